@@ -1,58 +1,103 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A page in Chinese, NAME.zh.md, says the same as NAME.md: the same commands, quotes
-of the same sentences, and in each section the same words in back-ticks and links.
+"""Every user page NAME.md has a Chinese page NAME.zh.md with the same structure.
 
 usage: tests/lint/languages.py, from the top of the checkout
 
-Only what a block says behind " # " is each language's own.
+The two have the same commands and the same levels of headings.  Each section has
+tables of the same size, and the same quotes, links and words in back-ticks.  Comments
+behind " # " in a block may differ.  A link leads to a page of the same language if
+there is one, and to a heading that this page has.
 """
 import os
 import re
 import sys
+from dataclasses import dataclass, field
 
 from quotes import LINK, listed, outside_fences, read
 
-# Pages that a reader of Chinese needs to install it, and when something is wrong.
-BOTH = ("README.md", "doc/install*.md", "doc/moving.md", "doc/faults/*.md")
+USER_PAGES = ("README*.md", "doc/*.md", ":!doc/developers/")
 SPAN = re.compile(r"`([^`]+)`")
 COMMENT = re.compile(r"\s+# .*$")
+HEADING = re.compile(r"(#+) +(.*)")
+CELL_BORDER = re.compile(r"(?<!\\)\|")
+LINK_WITH_ANCHOR = re.compile(r"\]\(([^)#\s]*)(?:#([^)\s]*))?\)")
 ZH = ".zh.md"
 
 
+@dataclass
+class Section:
+    line: int
+    level: int = 0
+    title: str = ""
+    words: list = field(default_factory=list)   # spans, links and quotes
+    tables: list = field(default_factory=list)  # for each table, the cells in each row
+
+
+def twin(name):
+    """The name of the same page in the other language."""
+    if name.endswith(ZH):
+        return name.removesuffix(ZH) + ".md"
+    return name.removesuffix(".md") + ZH
+
+
 def blocks(text):
-    """What stands in fences, their first lines too, without comments."""
+    """The lines of fenced blocks, fences included, without comments."""
     prose = {number for number, _ in outside_fences(text)}
     return [COMMENT.sub("", line.strip()) for number, line in enumerate(text.splitlines(), 1)
             if number not in prose]
 
 
 def sections(text):
-    """For each heading: its line's number, and the sorted spans, links and quotes."""
-    found = [(1, [])]
+    """The text before the first heading, and one section for each heading."""
+    found, last_row = [Section(1)], None
     for number, line in outside_fences(text):
-        if line.startswith("#"):
-            found.append((number, []))
+        if heading := HEADING.match(line):
+            found.append(Section(number, len(heading[1]), heading[2]))
+        section = found[-1]
         if line.startswith("> "):
-            found[-1][1].append(line)
+            section.words.append(line)
             continue
-        found[-1][1].extend(SPAN.findall(line))
-        found[-1][1].extend(target.replace(ZH, ".md") for target in LINK.findall(line))
-    return [(number, sorted(words)) for number, words in found]
+        section.words += SPAN.findall(line)
+        section.words += [target.replace(ZH, ".md") for target in LINK.findall(line)]
+        if line.lstrip().startswith("|"):
+            if last_row != number - 1:
+                section.tables.append([])
+            section.tables[-1].append(len(CELL_BORDER.split(line.strip().removesuffix("|"))) - 1)
+            last_row = number
+    return found
 
 
-def other(words, than):
-    """The first that is in one list only."""
-    rest = list(than)
-    for word in words:
-        if word not in rest:
-            return word
-        rest.remove(word)
-    return None
+def first_missing(words, among):
+    """The first of words that is less often in among, or None."""
+    return next((word for word in words if words.count(word) > among.count(word)), None)
+
+
+def table_differences(ours, theirs):
+    if len(ours) != len(theirs):
+        yield f"{len(ours)} tables, and {len(theirs)} in the English page"
+        return
+    for table, (our, their) in enumerate(zip(ours, theirs), 1):
+        if len(our) != len(their):
+            yield f"table {table} has {len(our)} lines, and {len(their)} in the English page"
+        elif our != their:
+            row = next(i for i, cells in enumerate(our) if cells != their[i])
+            yield (f"line {row + 1} of table {table} has {our[row]} columns, "
+                   f"and {their[row]} in the English page")
+
+
+def section_differences(our, their):
+    if our.level != their.level:
+        yield f"a heading of level {our.level}, and of level {their.level} in the English page"
+    yield from table_differences(our.tables, their.tables)
+    lacks, alone = first_missing(their.words, our.words), first_missing(our.words, their.words)
+    if lacks or alone:
+        yield "this section " + " and ".join(
+            [f"lacks '{lacks}'"] * bool(lacks) + [f"alone has '{alone}'"] * bool(alone))
 
 
 def differences(name, chinese, english):
-    """What a page in Chinese lacks, or has alone."""
+    """How a Chinese page differs from the English one."""
     ours, theirs = blocks(chinese), blocks(english)
     for our, their in zip(ours, theirs):
         if our != their:
@@ -64,23 +109,43 @@ def differences(name, chinese, english):
     if len(ours) != len(theirs):
         yield f"{name}: {len(ours) - 1} headings, and {len(theirs) - 1} in the English page"
         return
-    for (line, our), (_, their) in zip(ours, theirs):
-        if our != their:
-            lacks, alone = other(their, our), other(our, their)
-            yield f"{name}:{line}: this section " + " and ".join(
-                [f"lacks '{lacks}'"] * (lacks is not None)
-                + [f"alone has '{alone}'"] * (alone is not None))
+    for our, their in zip(ours, theirs):
+        for difference in section_differences(our, their):
+            yield f"{name}:{our.line}: {difference}"
+
+
+def anchors(text):
+    """The anchors that Markdown renderers make of the headings."""
+    return {re.sub(r"[^\w -]", "", section.title.strip().lower()).replace(" ", "-")
+            for section in sections(text)}
+
+
+def wrong_links(name, pages):
+    """A page may link to its own twin, but to no other page of the other language."""
+    for number, line in outside_fences(pages[name]):
+        for target, anchor in LINK_WITH_ANCHOR.findall(line):
+            path = os.path.normpath(os.path.join(os.path.dirname(name), target)) if target else name
+            if path not in pages:
+                continue
+            if path.endswith(ZH) != name.endswith(ZH) and path != twin(name):
+                yield f"{name}:{number}: the link to {target} must lead to {twin(target)}"
+            elif anchor and anchor not in anchors(pages[path]):
+                yield f"{name}:{number}: {path} has no heading #{anchor}"
+
+
+def findings(pages):
+    """All that is wrong.  pages: the text of each user page, by its path."""
+    for name in sorted(pages):
+        if twin(name) not in pages:
+            yield f"{name} has no page in the other language, {twin(name)}"
+        elif name.endswith(ZH):
+            yield from differences(name, pages[name], pages[twin(name)])
+        yield from wrong_links(name, pages)
 
 
 def main():
-    pages = [name for name in listed(*BOTH) if not name.endswith(ZH)]
-    wrong = [] if pages else ["there are no pages: is this the right directory?"]
-    for english in pages:
-        name = english.removesuffix(".md") + ZH
-        if os.path.exists(name):
-            wrong += differences(name, read(name), read(english))
-        else:
-            wrong.append(f"{english} has no page in Chinese, {name}")
+    pages = {name: read(name) for name in listed(*USER_PAGES)}
+    wrong = list(findings(pages)) if pages else ["there are no pages: is this the right directory?"]
     print("\n".join(wrong), end="\n" if wrong else "")
     sys.exit(bool(wrong))
 

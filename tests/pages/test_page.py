@@ -10,7 +10,6 @@ from xml.etree import ElementTree
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [HERE, f"{HERE}/../lint", f"{HERE}/.."]
-import languages  # noqa: E402
 import page  # noqa: E402
 import quotes  # noqa: E402
 from closing import main  # noqa: E402
@@ -88,25 +87,6 @@ class Quotes(unittest.TestCase):
         self.assertEqual(len(self.wrong("see [x](nowhere.md)\n")), 1)
         self.assertEqual(len(self.wrong("see `doc/nowhere.md`\n")), 1)
         self.assertEqual(self.wrong("```\n`doc/nowhere.md`\n```\n"), [])
-
-
-class Languages(unittest.TestCase):
-    ENGLISH = "# A\n\nType `a` or see [b](b.md).\n\n```sh n1\nc   # now\n```\n\n> d e f\n"
-
-    def wrong(self, *change):
-        chinese = self.ENGLISH.replace("b.md", "b.zh.md").replace("now", "现在")
-        return list(languages.differences(
-            "a.zh.md", chinese.replace(*change) if change else chinese, self.ENGLISH))
-
-    def test_the_same_commands_in_another_order_and_with_other_comments_are_the_same(self):
-        self.assertEqual(self.wrong(), [])
-        self.assertEqual(self.wrong("Type `a` or see [b](b.zh.md)", "见 [b](b.zh.md) 或 `a`"), [])
-
-    def test_what_one_page_has_alone_is_told(self):
-        for change in (("c   #", "d   #"), ("c   # 现在\n", ""), ("sh n1", "sh n2"), ("`a`", "`b`"),
-                       ("b.zh.md", "c.md"), ("> d e f", "> d e"), ("# A\n", "# A\n\n## B\n")):
-            with self.subTest(change):
-                self.assertEqual(len(self.wrong(*change)), 1)
 
 
 class Reference(unittest.TestCase):

@@ -1,0 +1,105 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""tests/lint/languages.py finds each way in which a Chinese page can differ."""
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+sys.path[:0] = [f"{HERE}/../lint", f"{HERE}/.."]
+import languages  # noqa: E402
+from closing import main  # noqa: E402
+
+ENGLISH = """# A
+
+Type `a` or see [b](faults/b.md#the-end-of-b), [c](developers/c.md), [中文](a.zh.md).
+
+```sh n1
+c   # now
+```
+
+## Table
+
+| x | y |
+| --- | --- |
+| 1 | on\\|off |
+
+> d e f
+"""
+CHINESE = """# 甲
+
+见 [乙](faults/b.zh.md#乙的结束)、[丙](developers/c.md)、[English](a.md)，或执行 `a`。
+
+```sh n1
+c   # 现在
+```
+
+## 表
+
+| 子 | 丑 |
+| --- | --- |
+| 1 | 开或关 |
+
+> d e f
+"""
+PAGES = {"doc/a.md": ENGLISH, "doc/a.zh.md": CHINESE,
+         "doc/faults/b.md": "# The end of b\n", "doc/faults/b.zh.md": "# 乙的结束\n"}
+
+
+class Differences(unittest.TestCase):
+    def assert_found(self, old, new, message, name="doc/a.zh.md"):
+        self.assertIn(old, PAGES[name])
+        found = list(languages.findings({**PAGES, name: PAGES[name].replace(old, new)}))
+        self.assertEqual(len(found), 1, found)
+        self.assertIn(message, found[0])
+
+    def test_other_prose_and_comments_are_no_difference(self):
+        self.assertEqual(list(languages.findings(PAGES)), [])
+
+    def test_a_command_differs(self):
+        self.assert_found("c   #", "d   #", "has 'd' where the English page has 'c'")
+        self.assert_found("c   # 现在\n", "", "where the English page has 'c'")
+        self.assert_found("sh n1", "sh n2", "has '```sh n2'")
+        self.assert_found("> d e f\n", "> d e f\n```\ng\n```\n", "6 lines in blocks, and 3")
+        self.assert_found("`a`", "`b`", "lacks 'a' and alone has 'b'")
+
+    def test_a_quote_differs(self):
+        self.assert_found("> d e f", "> d e", "lacks '> d e f'")
+
+    def test_a_table_differs(self):
+        self.assert_found("| 1 | 开或关 |\n", "", "table 1 has 2 lines, and 3")
+        self.assert_found("开或关", "开 | 关", "line 3 of table 1 has 3 columns, and 2")
+        self.assert_found("| 1 |", "\n| 1 |", "2 tables, and 1")
+
+    def test_a_heading_differs(self):
+        self.assert_found("## 表\n", "", "1 headings, and 2")
+        self.assert_found("## 表", "### 表", "doc/a.zh.md:9: a heading of level 3, and of level 2")
+
+    def test_a_link_leads_to_the_other_language(self):
+        self.assert_found("b.zh.md", "b.md", "must lead to faults/b.zh.md")
+        self.assert_found("b.md", "b.zh.md", "must lead to faults/b.md", name="doc/a.md")
+
+    def test_a_link_leads_to_another_page_or_to_no_heading(self):
+        self.assert_found("developers/c.md", "developers/d.md", "lacks 'developers/c.md'")
+        self.assert_found("#乙的结束", "#the-end-of-b", "has no heading #the-end-of-b")
+
+    def test_every_user_page_needs_both_languages_and_no_other_page_does(self):
+        lonely = ["README.md", "doc/a.md", "doc/b.zh.md", "doc/faults/c.md",
+                  "doc/monitoring/README.md"]
+        with tempfile.TemporaryDirectory() as top:
+            subprocess.run(["git", "init", "-q", top], check=True)
+            for name in (*lonely, "doc/developers/d.md", "tests/README.md"):
+                os.makedirs(os.path.dirname(f"{top}/{name}"), exist_ok=True)
+                with open(f"{top}/{name}", "w", encoding="utf-8") as file:
+                    file.write("# A\n")
+            done = subprocess.run([languages.__file__], cwd=top, stdout=subprocess.PIPE,
+                                  text=True, check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertEqual([line.partition(" has no page in the other language")[0]
+                          for line in done.stdout.splitlines()], lonely)
+
+
+if __name__ == "__main__":
+    main()
