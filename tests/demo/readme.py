@@ -2,9 +2,14 @@
 """The commands that README.md teaches, so that what is shown is what is run.
 
 A fenced block behind the line `<!-- demo: NAME -->` holds them, one a line; a
-line that ends with a backslash goes on in the next, as in a shell.
+line that ends with a backslash goes on in the next, as in a shell.  With the line
+`<!-- demo: NAME in PATH -->` the block is in that page of the checkout instead.
 """
+import os
+import re
 import shlex
+
+CHECKOUT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 
 
 class ReadmeError(Exception):
@@ -13,13 +18,25 @@ class ReadmeError(Exception):
 
 def commands(text, name):
     """The argv of every command in the block NAME."""
-    lines = block(text, name)
+    lines = block(page_with(text, name), name)
     joined = "\n".join(lines).replace("\\\n", " ")
     found = [shlex.split(line, comments=True) for line in joined.splitlines()]
     found = [argv for argv in found if argv]
     if not found:
         raise ReadmeError(f"the block '{name}' of README.md is empty")
     return found
+
+
+def page_with(text, name):
+    """The text of the page that the README names for this block, else its own."""
+    named = re.search(rf"(?m)^<!-- demo: {re.escape(name)} in (\S+) -->$", text)
+    if named is None:
+        return text
+    try:
+        with open(f"{CHECKOUT}/{named[1]}", encoding="utf-8") as file:
+            return file.read()
+    except OSError as error:
+        raise ReadmeError(f"cannot read the block '{name}': {error}") from error
 
 
 def block(text, name):

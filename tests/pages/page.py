@@ -3,7 +3,8 @@
 
 A fenced block with the info string "sh WHERE [USER]" holds commands, one a line;
 a line that ends with a backslash goes on in the next.  WHERE is a node,
-"all", or "primary": the one that crm_mon shows as Promoted just then.
+"all", "others" (all but n1), or "primary": the one that crm_mon shows as Promoted
+just then.  With "pair:" in front, the block is for a cluster of two nodes only.
 A block "text" behind it is what the block's last command shows: each of its lines
 is found in what is printed, in this order; "..." stands for anything, any blanks
 for any others.  Every other block is for the reader only and is not typed.
@@ -24,6 +25,8 @@ class Block:
     commands: list
     shows: list
     line: int
+    heading: str = ""
+    for_pair: bool = False
 
 
 def fences(text):
@@ -41,6 +44,12 @@ def fences(text):
         raise PageError(f"the block of line {begun} has no end")
 
 
+def heading_above(text, number):
+    """The last heading of the second level before this line; "" if there is none."""
+    above = [line[3:] for line in text.splitlines()[:number] if line.startswith("## ")]
+    return above[-1] if above else ""
+
+
 def blocks(text):
     """The blocks that are typed, in order."""
     found = []
@@ -52,8 +61,9 @@ def blocks(text):
                         else one.strip() for one in joined if one.strip()]
             if not commands:
                 raise PageError(f"the block of line {line} is empty")
-            found.append(Block(words[1], words[2] if len(words) == 3 else "root",
-                               commands, [], line))
+            found.append(Block(words[1].removeprefix("pair:"),
+                               words[2] if len(words) == 3 else "root", commands, [], line,
+                               heading_above(text, line), words[1].startswith("pair:")))
         elif info == "text":
             if not found or found[-1].shows:
                 raise PageError(f"what line {line} shows belongs to no command")

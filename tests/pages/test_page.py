@@ -41,6 +41,19 @@ class Commands(unittest.TestCase):
         self.assertEqual(block.commands, ["one two", "three four"])
         self.assertEqual(block.shows, ["a ... b", "c"])
 
+    def test_a_block_knows_its_heading_and_whether_it_is_for_a_pair(self):
+        first, second = page.blocks("```sh n1\na\n```\n## B\n```sh pair:all\nb\n```\n")
+        self.assertEqual((first.heading, first.for_pair), ("", False))
+        self.assertEqual((second.heading, second.for_pair, second.where), ("B", True, "all"))
+
+    def test_the_commands_of_the_readme_are_typed_by_the_pages_that_install(self):
+        typed = {command for name in ("install.md", "install-by-hand.md")
+                 for block in page.blocks(quotes.read(f"{HERE}/../../doc/{name}"))
+                 for command in block.commands}
+        _, _, lines = next(page.fences(quotes.read(f"{HERE}/../../README.md")))
+        shown = {line.partition("#")[0].strip() for line in lines}
+        self.assertEqual((len(shown), shown - typed), (4, set()))
+
     def test_what_is_quoted_keeps_its_blanks(self):
         block, = page.blocks("```sh n1\necho 'a  b'\n```\n")
         self.assertEqual((block.user, block.commands), ("root", ["echo 'a  b'"]))
@@ -63,7 +76,7 @@ class Commands(unittest.TestCase):
         self.assertEqual(rows.of("gs_ctl stop -D /x"), "gs_ctl stop -D /x")
         self.assertEqual(rows.of("systemctl enable --now pcsd"), "systemctl enable --now pcsd")
         before = len(rows.unused())
-        self.assertEqual(rows.of("systemctl enable --now chronyd"), "")
+        self.assertEqual(rows.of("mv /opt/openGauss /opt/openGauss-old"), "")
         self.assertEqual(len(rows.unused()), before - 1)
 
 

@@ -8,6 +8,7 @@ The nodes are as a new host is: no corosync.conf, no CIB, no key, nothing runs.
 """
 import contextlib
 import os
+import re
 import sys
 import time
 import unittest
@@ -19,12 +20,18 @@ import crm  # noqa: E402
 import database  # noqa: E402
 import page  # noqa: E402
 from closing import main  # noqa: E402
-from cluster import Lab, LabError  # noqa: E402
+from cluster import Lab, LabError, address  # noqa: E402
 from substitutions import Substitutions  # noqa: E402
 
 COMMAND_S, SEEN_S, LOOK_S = 400, 90, 0.5
 # What gives the database another primary.
 MOVES = ("gaussha switchover", "kill -9 ")
+# What the reader leaves out for a pair.
+THIRD_NODE = re.compile(r" n3( addr=\S+)+")
+BY_HAND, PREPARE = "install-by-hand.md", "1. Prepare every server"
+# The pages whose commands are typed here.
+PAGES = ("install.md", BY_HAND, "install-existing.md", "switchover.md", "settings.md",
+         "maintenance.md", "upgrade.md", "replace-node.md")
 # What a lab gives its nodes, and a page begins without.
 FOREIGN = ("/etc/corosync/corosync.conf", "/etc/corosync/authkey",
            "/etc/pacemaker/authkey", "/var/lib/pacemaker/cib/cib.xml")
@@ -75,6 +82,10 @@ class Reader:
         return found[0] if len(found) == 1 else None
 
     def nodes_of(self, block):
+        if block.for_pair and len(self.names) != 2:
+            return []
+        if block.where == "others":
+            return self.names[1:]
         if block.where == "all":
             return self.names
         return [self.primary() if block.where == "primary" else block.where]
@@ -91,8 +102,13 @@ class Reader:
             if block.shows:
                 self.look_again(block)
 
-    def follow_page(self, name):
-        for block in blocks_of(name):
+    def follow_page(self, name, *headings):
+        """The whole page, or the sections with these headings."""
+        blocks = [block for block in blocks_of(name)
+                  if not headings or block.heading in headings]
+        if missing := set(headings) - {block.heading for block in blocks}:
+            raise page.PageError(f"{name} has no commands below {sorted(missing)}")
+        for block in blocks:
             begun = time.monotonic()
             self.follow(block)
             print(f"{name}, line {block.line}, {block.where}: "
@@ -104,11 +120,26 @@ class Reader:
             self.follow(page.Block("n1", "root", [f"gaussha switchover --to {node}"], [], 0))
             self.see_whole(len(self.names))
 
+    def follow_sections(self, name, but=()):
+        """Each section begins with a healthy cluster whose primary is n1."""
+        for heading in dict.fromkeys(block.heading for block in blocks_of(name)):
+            if heading not in but:
+                self.see_whole(len(self.names))
+                self.begin_with("n1")
+                self.follow_page(name, heading)
+
+    def install_by_hand(self):
+        self.follow_page("install.md", PREPARE)
+        self.follow_page(BY_HAND)
+        self.see_whole(len(self.names))
+
     def see_whole(self, count):
         """So many nodes have a database that is a primary or follows it."""
-        self.lab.wait_until(
-            lambda: self.type_("n1", "root", "gaussha status").stdout.count(" Normal ") == count,
-            SEEN_S, f"{count} databases are well")
+        def is_whole():
+            said = self.type_("n1", "root", "gaussha status").stdout
+            return (said.count(" Normal ") == count and "nothing would be lost" in said
+                    and self.primary() is not None)
+        self.lab.wait_until(is_whole, SEEN_S, f"{count} databases are well")
 
     def lose(self, node):
         """It has burnt down, and Pacemaker has it fenced."""
@@ -122,10 +153,23 @@ class Reader:
         for node in self.nodes_of(block):
             self.see(block, node, command, self.need(block, node, command))
 
+    def filled_in(self, block, node):
+        """The block's commands with the addresses that the reader puts in on this node."""
+        others = [address(other) for other in self.names if other != node]
+        for command in block.commands:
+            if len(self.names) == 2:
+                command = THIRD_NODE.sub("", command)
+            command = command.replace("THIS", address(node))
+            if "OTHER" not in command:
+                yield command
+                continue
+            for number, other in enumerate(others, 1):
+                yield command.replace("OTHER", other).replace("infoN=", f"info{number}=")
+
     def type_all(self, block):
         for node in self.nodes_of(block):
             printed, command = "", ""
-            for typed in block.commands:
+            for typed in self.filled_in(block, node):
                 command = self.substitutions.of(typed)
                 if command:
                     printed = self.need(block, node, command)
@@ -150,36 +194,56 @@ def reading(name):
 
 
 class QuickStarts(unittest.TestCase):
-    def follow(self, name, count):
-        with reading(name.removesuffix(".md")) as reader:
-            reader.bare(count)
-            reader.follow_page(name)
+    def test_a_pair_is_set_up_by_hand_outlives_a_kill_and_gets_another_gateway(self):
+        with reading("install-pair") as reader:
+            reader.bare(2)
+            reader.install_by_hand()
+            reader.follow_page("install.md", "3. Check it", "4. Use it")
+            reader.follow_page("maintenance.md", "Switch off the gateway")
 
-    def test_a_pair_is_set_up_switched_over_and_outlives_a_kill_as_its_page_says(self):
-        self.follow("install-two-nodes.md", 2)
-
-    def test_three_nodes_are_set_up_switched_over_and_outlive_a_kill_as_their_page_says(self):
-        self.follow("install-three-nodes.md", 3)
+    def test_three_nodes_are_set_up_by_hand_switched_over_and_maintained(self):
+        with reading("install-three") as reader:
+            reader.bare(3)
+            reader.install_by_hand()
+            reader.follow_page("install.md", "3. Check it")
+            reader.follow_sections("switchover.md")
+            reader.follow_sections("maintenance.md")
+            reader.see_whole(3)
 
     def test_three_nodes_are_made_by_gaussha_create_as_its_page_says(self):
-        self.follow("install.md", 3)
+        with reading("install") as reader:
+            reader.bare(3)
+            reader.follow_page("install.md")
 
-    def test_a_setting_is_changed_and_a_node_stopped_and_replaced_as_their_pages_say(self):
+    def test_a_running_database_is_adopted_and_outlives_the_removal_of_gaussha(self):
+        with reading("install-existing") as reader:
+            reader.bare(2)
+            reader.follow_page(BY_HAND, "1. Create the database")
+            started = f"head -n 1 {database.DATADIR}/postmaster.pid"
+            pid = reader.type_("n1", "root", started).stdout
+            reader.follow_page("install.md", PREPARE)
+            reader.follow_page(BY_HAND, "2. Create the cluster")
+            reader.follow_page("install-existing.md")
+            reader.follow_page("upgrade.md", "Remove GaussHA")
+            self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
+            self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
+
+    def test_a_setting_is_changed_and_a_node_upgraded_replaced_and_removed(self):
         with reading("daily-work") as reader:
             reader.bare(4, used=3)
-            reader.follow_page("install-three-nodes.md")
-            reader.begin_with("n1")
-            for name in ("settings.md", "maintenance.md", "upgrade.md"):
-                reader.follow_page(name)
-            reader.begin_with("n1")
-            reader.lose("n3")
-            reader.follow_page("replace-node.md")
+            reader.install_by_hand()
+            reader.follow_sections("settings.md")
+            reader.follow_sections("upgrade.md", but=["Remove GaussHA"])
             reader.see_whole(3)
+            reader.lose("n3")
+            reader.follow_page("replace-node.md", "Replace a lost node", "Add a node")
+            reader.see_whole(3)
+            reader.follow_page("replace-node.md", "Remove a node")
+            reader.see_whole(2)
 
     def test_every_substitution_is_of_a_command_that_a_page_has(self):
         substitutions = Substitutions()
-        for name in ("install.md", "install-two-nodes.md", "install-three-nodes.md",
-                     "replace-node.md"):
+        for name in PAGES:
             for block in blocks_of(name):
                 for command in block.commands:
                     substitutions.of(command)
