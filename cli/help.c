@@ -4,7 +4,17 @@
 #include <string.h>
 
 #include "cli/arguments.h"
+#include "cli/language.h"
 #include "cli/subcommand.h"
+
+/* A description is the last column of its line, so the width of its
+ * translation does not affect the alignment. */
+static void
+put_line(FILE *out, const char *english)
+{
+	language_put(out, english);
+	fputc('\n', out);
+}
 
 static void
 put_option(FILE *out, const struct subcommand *subcommand, enum option option)
@@ -33,20 +43,22 @@ put_form(FILE *out, const struct subcommand *subcommand)
 void
 help_usage(FILE *out, const struct subcommand *subcommand)
 {
-	fputs("usage: ", out);
+	language_put(out, "usage: ");
 	put_form(out, subcommand);
 }
 
 void
 help_all(FILE *out, const struct subcommand *subcommands, size_t n)
 {
-	fputs("usage: gaussha COMMAND [OPTION...] [OPERAND]\n\n", out);
-	for (size_t i = 0; i < n; i++)
-		fprintf(out, "    %-12s %s\n", subcommands[i].name,
-		    subcommands[i].brief);
-	fputs(
-	    "\n\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything.\n",
-	    out);
+	language_put(out, "usage: ");
+	fputs("gaussha COMMAND [OPTION...] [OPERAND]\n\n", out);
+	for (size_t i = 0; i < n; i++) {
+		fprintf(out, "    %-12s ", subcommands[i].name);
+		put_line(out, subcommands[i].brief);
+	}
+	fputc('\n', out);
+	put_line(out,
+	    "\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything.");
 }
 
 /* A long option name leaves less space for the value. */
@@ -55,15 +67,17 @@ put_brief(FILE *out, const struct option_text *text)
 {
 	int width = 17 - (int)strlen(text->name);
 
-	fprintf(out, "    %-9s %-*s %s\n", text->name, width < 8 ? width : 8,
-	    text->value == NULL ? "" : text->value, text->brief);
+	fprintf(out, "    %-9s %-*s ", text->name, width < 8 ? width : 8,
+	    text->value == NULL ? "" : text->value);
+	put_line(out, text->brief);
 }
 
 void
 help_one(FILE *out, const struct subcommand *subcommand)
 {
 	help_usage(out, subcommand);
-	fprintf(out, "\n%s\n", subcommand->brief);
+	fputc('\n', out);
+	put_line(out, subcommand->brief);
 	if (subcommand->accepts != 0)
 		fputc('\n', out);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {

@@ -18,6 +18,7 @@ sys.path.insert(0, f"{CHECKOUT}/tests")
 from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
+os.environ["LANGUAGE"] = "en"
 
 
 def gaussha(*words, **more):

@@ -13,6 +13,8 @@ import sys
 import tempfile
 import xml.etree.ElementTree as ElementTree
 
+os.environ["LANGUAGE"] = "en"
+
 # What ends how, on a host without a cluster.
 ENDINGS = """
 gaussha

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/arguments.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/help.h"
@@ -98,6 +99,7 @@ the_usage_is_made_of_the_same_row(void)
 	char text[256] = "";
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
+	setenv("LANGUAGE", "en", 1);
 	help_usage(out, &move);
 	fclose(out);
 	CHECK(strcmp(text, "usage: gaussha move [--json] --to NODE "
@@ -110,6 +112,7 @@ help_tells_every_option_of_the_command_and_no_other(void)
 	char text[1024] = "";
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
+	setenv("LANGUAGE", "en", 1);
 	help_one(out, &move);
 	fclose(out);
 	CHECK(strstr(text, "moves it") != NULL);

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * chinese.h - the Chinese translations of the help texts.
+ * tests/agent/test_help.py names those that are missing, unused or too wide.
+ */
+#ifndef CLI_CHINESE_H
+#define CLI_CHINESE_H
+
+/* Returns the translation in UTF-8, or NULL if there is none. */
+const char *chinese_find(const char *english);
+
+#endif

@@ -1,0 +1,101 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha help is in Chinese if the user's locale is, and is translated completely."""
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unicodedata
+import unittest
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+CHECKOUT = os.path.dirname(os.path.dirname(HERE))
+sys.path[:0] = [f"{CHECKOUT}/tests", f"{CHECKOUT}/tests/lint"]
+import quotes  # noqa: E402
+from closing import main  # noqa: E402
+
+CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
+COLUMNS = 80
+
+
+def gaussha(*words, **environment):
+    return subprocess.run([CLI, *words], env=environment, stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60,
+                          check=False).stdout
+
+
+def all_help(locale, encoding="utf-8"):
+    """The lines of the overview and of every subcommand's help."""
+    commands = re.findall(r"(?m)^    ([a-z-]+) ", gaussha("help").decode())
+    assert "status" in commands
+    return [line for words in ([], *([command] for command in commands))
+            for line in gaussha("help", *words, LANG=locale).decode(encoding).splitlines() if line]
+
+
+def width(line):
+    return sum(2 if unicodedata.east_asian_width(character) in "WF" else 1 for character in line)
+
+
+class Texts(unittest.TestCase):
+    maxDiff = None
+
+    def test_every_text_has_a_translation(self):
+        missing = sorted({line for line in all_help("zh_CN.UTF-8") if line.isascii()})
+        self.assertFalse(missing, "\ncli/chinese.c has no translation of:\n" + "\n".join(missing))
+
+    def test_every_translation_is_used(self):
+        shown = "\n".join(all_help("zh_CN.UTF-8"))
+        source = quotes.read(f"{CHECKOUT}/cli/chinese.c")
+        translations = [text for text in quotes.sentences(source) if not text.isascii()]
+        self.assertGreater(len(translations), 40)
+        self.assertEqual([text for text in translations if text not in shown], [])
+
+    def test_descriptions_fit_a_terminal_with_two_columns_for_a_chinese_character(self):
+        self.assertEqual(width("主机：n1"), 8)
+        self.assertEqual([line for line in all_help("zh_CN.UTF-8")
+                          if width(line) > COLUMNS and not line.startswith("用法：")], [])
+
+    def test_all_texts_are_the_same_in_the_other_chinese_character_sets(self):
+        wanted = all_help("zh_CN.UTF-8")
+        for charset in ("utf8", "GBK", "gb18030", "GB2312"):
+            self.assertEqual(all_help(f"zh_CN.{charset}", charset), wanted, charset)
+
+
+class Locale(unittest.TestCase):
+    def assert_usage(self, beginning, environments):
+        for environment in environments:
+            variables = dict(word.split("=") for word in environment.split())
+            self.assertEqual(gaussha("help", **variables).partition(b"gaussha")[0], beginning,
+                             environment)
+
+    def test_these_select_chinese(self):
+        self.assert_usage("用法：".encode(), (
+            "LANG=zh_CN.UTF-8", "LANG=zh", "LANG=zh_SG.UTF-8@x", "LANG=zh_CN.",
+            "LANG=C LC_MESSAGES=zh_CN.UTF-8", "LC_MESSAGES=C LC_ALL=zh_CN.UTF-8",
+            "LC_ALL= LANG=zh_CN.UTF-8", "LANG=en_US.UTF-8 LANGUAGE=de::zh_CN:en",
+            "LANG=zh_CN.UTF-8 LANGUAGE=de", "LANG=zh_CN.GBK LC_CTYPE=C.UTF-8"))
+
+    def test_these_select_english(self):
+        self.assert_usage(b"usage: ", (
+            "", "LANG=de_DE.UTF-8", "LANG=zhx", "LANG=zh_CN.UTF-8 LC_ALL=C", "LANGUAGE=zh_CN",
+            "LANG=zh_CN.UTF-8 LC_MESSAGES=en_US.UTF-8", "LC_ALL=C.UTF-8 LANGUAGE=zh_CN",
+            "LANG=zh_CN.UTF-8 LANGUAGE=en:zh_CN"))
+
+    def test_a_character_set_without_chinese_gets_english(self):
+        self.assert_usage(b"usage: ", (
+            "LANG=en_US.ISO-8859-1 LANGUAGE=zh_CN", "LANG=zh_CN.nonsense",
+            "LANG=zh_CN." + "x" * 5000))
+
+    def test_an_installed_locale_has_its_own_character_set(self):
+        with tempfile.TemporaryDirectory() as top:
+            subprocess.run(["localedef", "-i", "C", "-f", "GBK", f"{top}/zh_CN"], check=True)
+            self.assert_usage("用法：".encode("gbk"), (f"LOCPATH={top} LANG=zh_CN",))
+
+    def test_the_option_and_a_usage_error_are_translated_too(self):
+        for words in (["--help"], ["status", "--help"], ["status", "--x"], []):
+            self.assertIn("用法：gaussha", gaussha(*words, LANG="zh_CN.UTF-8").decode(), words)
+
+
+if __name__ == "__main__":
+    main()
