@@ -22,6 +22,7 @@ COMMENT = re.compile(r"\s+# .*$")
 HEADING = re.compile(r"(#+) +(.*)")
 CELL_BORDER = re.compile(r"(?<!\\)\|")
 LINK_WITH_ANCHOR = re.compile(r"\]\(([^)#\s]*)(?:#([^)\s]*))?\)")
+EXPLICIT_ANCHOR = re.compile(r'<a (?:id|name)="([^"]+)"')
 ZH = ".zh.md"
 
 
@@ -115,9 +116,9 @@ def differences(name, chinese, english):
 
 
 def anchors(text):
-    """The anchors that Markdown renderers make of the headings."""
+    """The anchors that Markdown renderers make of the headings, and explicit ones."""
     return {re.sub(r"[^\w -]", "", section.title.strip().lower()).replace(" ", "-")
-            for section in sections(text)}
+            for section in sections(text)} | set(EXPLICIT_ANCHOR.findall(text))
 
 
 def wrong_links(name, pages):

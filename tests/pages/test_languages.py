@@ -85,6 +85,10 @@ class Differences(unittest.TestCase):
         self.assert_found("developers/c.md", "developers/d.md", "lacks 'developers/c.md'")
         self.assert_found("#乙的结束", "#the-end-of-b", "has no heading #the-end-of-b")
 
+    def test_a_link_may_lead_to_an_explicit_anchor(self):
+        pages = {**PAGES, "doc/faults/b.zh.md": '<a id="乙的结束"></a>\n\n# 乙\n'}
+        self.assertEqual(list(languages.findings(pages)), [])
+
     def test_every_user_page_needs_both_languages_and_no_other_page_does(self):
         lonely = ["README.md", "doc/a.md", "doc/b.zh.md", "doc/faults/c.md",
                   "doc/monitoring/README.md"]
