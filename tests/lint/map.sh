@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The pages name only files that exist, and every fault that
-# doc/developers/failures.md claims names a test that exists.
+# doc/developers/failures.md claims names a suite that exists.
 set -u
 
 wrong=$(
@@ -14,14 +14,15 @@ wrong=$(
 			[ -e "$path" ] || echo "$page:$line: there is no $path"
 		done
 	done
-	# A row of failures.md: | fault | what happens | `file` | test name |
-	grep -n '^| ' doc/developers/failures.md | grep -v '^[0-9]*:| *\(fault\|---\)' |
-	while IFS='|' read -r line fault _ file name _; do
-		file=$(echo "$file" | tr -d '` ')
-		name=$(echo "$name" | sed 's/^ *//; s/ *$//')
-		[ -n "$name" ] || { echo "doc/developers/failures.md:$line$fault names no test"; continue; }
-		[ -f "$file" ] && grep -qF -e "$name" -e "$(echo "$name" | tr " " _)" "$file" ||
-			echo "doc/developers/failures.md:$line no \"$name\" in $file"
+	# A row of failures.md: | fault | result | `suite`, `suite` |, below tests/.
+	grep -n '^| ' doc/developers/failures.md | grep -v '^[0-9]*:| *\(fault \|---\)' |
+	while IFS='|' read -r line fault _ suites _; do
+		suites=$(echo "$suites" | tr -d '`,' | sed 's/^ *//')
+		[ -n "$suites" ] || echo "doc/developers/failures.md:$line${fault}names no suite"
+		for suite in $suites; do
+			[ -f "tests/${suite#tests/}" ] ||
+				echo "doc/developers/failures.md:$line there is no tests/$suite"
+		done
 	done
 )
 [ -z "$wrong" ] || { echo "$wrong"; exit 1; }
