@@ -64,8 +64,9 @@ BOOTED   := gaussha-access
 # By a socket: a NAME.socket, a NAME.service, and a NAME@.service for one
 # connection.
 SOCKETS  := gaussha-health
-DOCS     := README.md README.zh.md $(sort $(wildcard doc/*.md doc/*.svg))
-MONITOR  := $(addprefix doc/monitoring/,README.md dashboard.json dashboard.svg gaussha.rules.yml gaussha.rules.test.yml)
+DOCS     := README.md README.zh.md $(filter-out doc/scale.svg,$(sort $(wildcard doc/*.md doc/*.svg)))
+MONITOR  := $(addprefix doc/monitoring/,dashboard.json dashboard.svg gaussha.rules.yml gaussha.rules.test.yml) \
+            $(sort $(wildcard doc/monitoring/*.md))
 FAULTS   := $(sort $(wildcard doc/faults/*.md))
 
 all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)) \
@@ -368,9 +369,9 @@ install: all
 	$(call put,644,packaging/systemd/gaussha.conf,$(TMPFILESD))
 	$(call put,644,packaging/sysusers.d/gaussha.conf,$(SYSUSERSD))
 	$(call put,644,$(DOCS),$(DOCDIR))
-	$(Q)sed -i '/](doc\/developers\//d;s|](doc/|](|g' $(addprefix $(DESTDIR)$(DOCDIR)/,$(filter README%,$(DOCS)))
 	$(call put,644,$(FAULTS),$(DOCDIR)/faults)
 	$(call put,644,$(MONITOR),$(DOCDIR)/monitoring)
+	$(Q)sed -i -E -f packaging/links.sed $(addprefix $(DESTDIR)$(DOCDIR)/,*.md */*.md)
 	$(Q)install -d -m 700 $(DESTDIR)$(STATEDIR)
 
 rpm:
