@@ -108,7 +108,7 @@ struct check_watchdog {
 struct check_database {
 	struct check_watchdog watchdog;
 	struct check_server_files files;
-	bool is_fit, archives_nowhere; /* 2nd: for lack of a command */
+	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct why unfit;
 	char owner[64];
 	unsigned uid;

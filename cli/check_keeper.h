@@ -41,6 +41,16 @@ struct check_keeper {
 	struct check_filter {
 		char database[64], node[64], rules[8], trouble[256];
 	} filters[32];
+	/* Warnings about kept WAL and logical slots. */
+	unsigned nwarnings;
+	struct check_warning {
+		char database[64];
+		struct why what, remedy;
+	} warnings[8];
+	/* The database whose next primary would replay longest, and how long.
+	 */
+	char slow_replay[64];
+	long replay_ms;
 	struct why taken_out; /* set if the cluster has removed this node */
 };
 

@@ -286,6 +286,7 @@ decide_check(const struct check_facts *facts, struct findings *ret_findings)
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
 		decide_check_database(facts, i, ret_findings);
 	decide_check_refusal(facts, ret_findings);
+	decide_check_wal(facts, ret_findings);
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
 		decide_check_watchdog(facts, i,
 		    decide_check_corosync_lease_ms(&facts->corosync),

@@ -36,6 +36,11 @@ void decide_check_database(
 void decide_check_refusal(
     const struct check_facts *facts, struct findings *findings);
 
+/* Reports kept WAL, slow replay, and logical slots that a failover would lose.
+ */
+void decide_check_wal(
+    const struct check_facts *facts, struct findings *findings);
+
 /* Checks parameters that contain node names. */
 void decide_check_preferences(
     const struct check_facts *facts, struct findings *findings);

@@ -201,6 +201,23 @@ node_wal(const struct point *point, int64_t *ret_value)
 	return is_known;
 }
 
+/* Also of a node that is off. */
+static bool
+node_wal_kept(const struct point *point, int64_t *ret_value)
+{
+	*ret_value = json_read_number(point->node, "wal_kept_mb") * 1024 * 1024;
+	return json_read_member(point->node, "wal_kept_mb") != NULL;
+}
+
+static bool
+slot_wal_kept(const struct point *point, int64_t *ret_value)
+{
+	const struct json_value *wal = part(point, "wal");
+
+	*ret_value = json_read_number(wal, "slot_mb") * 1024 * 1024;
+	return wal != NULL;
+}
+
 static const struct family {
 	const char *name, *help;
 	/* Returns false if the value is unknown. NULL: the value is the member
@@ -234,6 +251,12 @@ static const struct family {
 	{ "metadatabase_backlog",
 	    "Events that this node has not yet written to the metadatabase",
 	    .measure = metadatabase_backlog },
+	{ "slot_wal_kept_bytes",
+	    "WAL that is kept for the oldest logical or unused replication slot",
+	    .measure = slot_wal_kept },
+	{ "wal_disk_full_seconds",
+	    "When WAL that piles up would fill the primary's disk at the present rate",
+	    .part = "wal", .member = "full_in_s" },
 	{ "node_heard", "1 while the node's keeper responds", .of_nodes = true,
 	    .measure = node_heard },
 	{ "node_running", "1 while the node's database runs", .of_nodes = true,
@@ -271,8 +294,11 @@ static const struct family {
 	    .of_nodes = true, .measure = node_replay_paused },
 	{ "node_disk_percent", "How full the database's disk is",
 	    .of_nodes = true, .member = "disk_percent" },
-	{ "node_wal_bytes", "WAL files that the primary keeps",
-	    .of_nodes = true, .measure = node_wal },
+	{ "node_wal_bytes", "WAL files on the node", .of_nodes = true,
+	    .measure = node_wal },
+	{ "node_wal_kept_bytes",
+	    "WAL that the primary keeps because this node does not stream",
+	    .of_nodes = true, .measure = node_wal_kept },
 	{ "node_archive_waiting", "WAL files that the primary has to archive",
 	    .of_nodes = true, .member = "archive_waiting" },
 	{ "node_archive_late_seconds",

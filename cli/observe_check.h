@@ -31,7 +31,15 @@ struct json_value;
 void observe_replay(
     const struct json_value *database, struct check_keeper *keeper);
 
+/* Adds a database's warnings about WAL and slots, and its replay time. */
+void observe_wal(
+    const struct json_value *database, struct check_keeper *keeper);
+
 struct instance;
+
+/* Reads the settings of the archive, of logical slots and of replay. */
+void observe_wal_settings(
+    const struct instance *instance, struct check_database *database);
 
 /* Reads synchronous_commit as set for single users and databases.  Finds none
  * if the server does not answer. */

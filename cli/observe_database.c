@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/decide_setting.h"
 #include "cli/hba.h"
 #include "cli/observe_check.h"
 #include "gauss/conf_file.h"
@@ -101,22 +100,6 @@ read_settings(const struct instance *instance, struct check_database *database)
 	database->parse_workers = strtol(workers, NULL, 10);
 }
 
-/* openGauss copies archive_mode to the other nodes, but not the command. */
-static void
-look_at_archive(
-    const struct instance *instance, struct check_database *database)
-{
-	struct conf_setting settings[] = { { .name = "archive_mode" },
-		{ .name = "archive_command" }, { .name = "archive_dest" } };
-	struct why why;
-
-	database->archives_nowhere =
-	    conf_file_read(instance, "postgresql.conf", settings,
-		sizeof(settings) / sizeof(settings[0]), &why) &&
-	    decide_setting_is_on(settings[0].value) &&
-	    settings[1].value[0] == '\0' && settings[2].value[0] == '\0';
-}
-
 /* Finds out which nodes pg_hba.conf trusts.  The local node must be one of
  * them: a rebuild copies the file from another node. */
 static void
@@ -192,7 +175,7 @@ observe_database(
 	(void)conf_file_is_accepted(
 	    &instance, "postgresql.conf", &ret_database->refusal);
 	read_settings(&instance, ret_database);
-	look_at_archive(&instance, ret_database);
+	observe_wal_settings(&instance, ret_database);
 	read_peers(&instance, ret_database);
 	observe_server_files(&instance, &ret_database->files);
 	observe_own_levels(&instance, ret_database);

@@ -199,6 +199,7 @@ observe_keeper(struct check_keeper *ret_keeper)
 		find_filters(database, ret_keeper);
 		find_down(database, ret_keeper);
 		observe_replay(database, ret_keeper);
+		observe_wal(database, ret_keeper);
 	}
 	json_read_close(&document);
 }

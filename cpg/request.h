@@ -46,8 +46,7 @@ struct request_registration {
 	bool cascaded;
 	bool full;           /* the keeper chooses the synchronous standbys */
 	uint8_t preferences; /* enum preference */
-	/* Percentage of disk usage at which a primary becomes read-only; 0:
-	 * never. */
+	/* Disk usage in percent that makes a primary read-only; 0: never. */
 	uint8_t read_only_at;
 	/* Number of nodes with this database (clone-max): all of them must have
 	 * reported before the very first promotion. */
@@ -68,8 +67,9 @@ struct request_registration {
 	bool wants_build;
 	/* Connection string of the metadatabase for the history, or "". */
 	char metadatabase[CONNINFO_MAX];
-	/* Percentage of disk usage that causes a warning; 0: never. */
-	uint8_t disk_warning, local_access; /* the second: preference.h */
+	uint8_t disk_warning; /* percentage of disk usage; 0: never warn */
+	uint8_t local_access; /* enum local_access */
+	uint8_t wal_limit;    /* percent of the room for WAL; 0: no limit */
 	/* Writes stop if fewer synchronous standbys are left. */
 	uint32_t sync_least;
 	uint32_t nwishes;

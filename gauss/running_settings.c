@@ -29,7 +29,7 @@ running_settings_sql(void)
 	       " ('recovery_min_apply_delay', 'default_transaction_read_only',"
 	       " 'password_encryption_type', 'ssl', 'archive_mode',"
 	       " 'archive_command', 'archive_dest',"
-	       " 'max_size_for_xlog_prune')";
+	       " 'max_size_for_xlog_prune', 'enable_slot_log')";
 }
 
 static bool

@@ -170,18 +170,15 @@ look_at_disk(const char *directory, struct survey *survey)
 	    (uint32_t)((uint64_t)st.f_bavail * st.f_frsize / BYTES_MB);
 }
 
-/* The server shows the limit in kB. */
 static void
 look_at_wal(const struct instance *instance,
-    const struct running_settings *settings, const struct server_state *state,
-    struct survey *survey)
+    const struct running_settings *settings, struct survey *survey)
 {
-	const char *limit = value_of(settings, "max_size_for_xlog_prune");
-
-	if (state->role != ROLE_PRIMARY)
-		return;
 	wal_kept_observe(instance, &survey->wal);
-	survey->wal.limit_mb = (uint32_t)(strtoull(limit, NULL, 10) / 1024);
+	survey->wal.limit_kb = (uint32_t)strtoul(
+	    value_of(settings, "max_size_for_xlog_prune"), NULL, 10);
+	survey->slots.are_logged =
+	    strcmp(value_of(settings, "enable_slot_log"), "on") == 0;
 }
 
 /* A standby's marks say nothing: wal_archive.h. */
@@ -216,7 +213,8 @@ survey_make(const struct instance *instance, struct session *session,
 	ret_survey->lowers_locks =
 	    lowers_locks(instance, &settings, state->role, deadline);
 	look_at_peers(instance, ret_survey);
-	look_at_wal(instance, &settings, state, ret_survey);
+	slots_observe(session, state->lsn, deadline, &ret_survey->slots);
+	look_at_wal(instance, &settings, ret_survey);
 	look_at_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
 	look_at_disk(instance->datadir, ret_survey);

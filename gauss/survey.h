@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "gauss/likeness.h"
+#include "gauss/slots.h"
 #include "gauss/wal_archive.h"
 #include "gauss/wal_kept.h"
 #include "ocf/moment.h"
@@ -44,12 +45,13 @@ struct survey {
 	struct likeness likeness;
 	bool is_replay_paused;      /* see replay_pause.h */
 	struct wal_archive archive; /* of a primary with archive_mode=on */
+	struct wal_kept wal;
+	struct slots slots;
 	/* Not in reports: of the first replconninfo, of any of them, and of the
 	 * running server. */
 	char own_host[64];
 	bool has_more_channels;
 	unsigned port;
-	struct wal_kept wal; /* of a primary */
 };
 
 bool survey_make(const struct instance *instance, struct session *session,

@@ -22,9 +22,10 @@ wal_kept_observe(const struct instance *instance, struct wal_kept *ret_kept)
 	DIR *directory;
 
 	snprintf(path, sizeof(path), "%s/pg_xlog", instance->datadir);
-	if (statvfs(path, &st) == 0)
-		ret_kept->disk_mb =
-		    (uint32_t)((uint64_t)st.f_blocks * st.f_frsize / MB);
+	if (statvfs(path, &st) != 0)
+		return;
+	ret_kept->free_mb =
+	    (uint32_t)((uint64_t)st.f_bavail * st.f_frsize / MB);
 	directory = opendir(path);
 	if (directory == NULL)
 		return;
@@ -33,10 +34,4 @@ wal_kept_observe(const struct instance *instance, struct wal_kept *ret_kept)
 		    entry->d_name[NAME_DIGITS] == '\0')
 			ret_kept->mb += FILE_MB;
 	closedir(directory);
-}
-
-uint32_t
-wal_kept_better_limit(const struct wal_kept *kept)
-{
-	return kept->limit_mb < kept->disk_mb ? 0 : kept->disk_mb / 2;
 }

@@ -115,6 +115,7 @@ describe(const struct observer *observer, bool is_news, struct moment deadline,
 	of->gateway_s = params->gateway_timeout;
 	of->disk_warning = (uint8_t)params->disk_warning;
 	of->read_only_at = (uint8_t)params->read_only_at;
+	of->wal_limit = (uint8_t)params->wal_limit;
 	of->local_access = (uint8_t)local_access(params);
 	describe_wishes(params, of);
 	/* An invalid connection string is ignored. */

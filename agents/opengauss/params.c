@@ -326,6 +326,23 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 		      "this, crm_mon and gaussha status say so.  0: never.",
 	},
 	{
+	    FIELD(wal_limit),
+	    .type = PARAM_COUNT,
+	    .fallback = "50",
+	    .max = 90,
+	    .reloadable = true,
+	    .brief = "How much WAL is kept for an absent standby, in percent",
+	    .advice =
+		"A primary keeps WAL for a standby that does not stream, and "
+		"for an unused replication slot.  It may use this part of the "
+		"room for WAL, which is the free space and the WAL's own.  "
+		"Beyond that the standby must be rebuilt, and a physical slot "
+		"is dropped; a logical slot never is.  GaussHA sets "
+		"max_size_for_xlog_prune for this, unless mode=lite or you "
+		"have set a value that fits on the disk.  0: GaussHA sets and "
+		"drops nothing for the sake of space.",
+	},
+	{
 	    FIELD(read_only_at),
 	    .type = PARAM_COUNT,
 	    .fallback = "0",

@@ -35,8 +35,9 @@ struct opengauss_params {
 	unsigned restart_window;         /* in seconds */
 	unsigned double_primary_timeout; /* in seconds */
 	bool uce_detection;
-	unsigned gateway_timeout;            /* in seconds */
-	unsigned disk_warning, read_only_at; /* in percent; 0: never */
+	unsigned gateway_timeout; /* in seconds */
+	unsigned disk_warning, read_only_at,
+	    wal_limit;            /* in percent; 0: never */
 	const char *metadatabase; /* libpq connection string, or "" */
 	/* a stop leaves the server running, see release.h */
 	bool release;
@@ -44,7 +45,7 @@ struct opengauss_params {
 	const char *local_access; /* "all", "vip" or "owner" */
 };
 
-#define OPENGAUSS_NPARAMS 30
+#define OPENGAUSS_NPARAMS 31
 
 extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
 

@@ -58,6 +58,7 @@ enum db_worker_operation {
 	/* Has a primary archive its WAL from request->position on. */
 	DB_WORKER_ARCHIVE,
 	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
+	DB_WORKER_DROP_SLOT, /* request->names: an unused physical slot */
 };
 
 #define DB_WORKER_PROBE_MS 2000
@@ -79,7 +80,7 @@ struct db_worker_request {
 	union {
 		uint64_t term;     /* RAISE_TERM */
 		uint64_t position; /* ARCHIVE */
-		uint64_t limit_mb; /* LIMIT_WAL */
+		uint64_t limit_kb; /* LIMIT_WAL */
 	};
 };
 

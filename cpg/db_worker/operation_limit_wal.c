@@ -11,7 +11,7 @@ operation_limit_wal(struct operation_context *context,
 	enum session_failure failure;
 	char limit[32];
 
-	snprintf(limit, sizeof(limit), "%" PRIu64 "MB", request->limit_mb);
+	snprintf(limit, sizeof(limit), "%" PRIu64 "kB", request->limit_kb);
 	return operation_connect(
 		   context, request->deadline, &failure, &answer->why) &&
 	       session_alter_system(context->session, request->deadline,

@@ -8,6 +8,7 @@
 #include "cpg/keeper/database/report_code.h"
 #include "cpg/keeper/promotion/decide_likeness.h"
 #include "cpg/keeper/promotion/decide_outlook.h"
+#include "cpg/keeper/replication/wal_forecast.h"
 #include "ocf/json.h"
 
 static void
@@ -69,6 +70,8 @@ node_json_print(struct json *json, const struct database *database,
 		print_reach(json, &report.reach);
 		json_text(json, "data", incarnation);
 		report_code_print(json, &report);
+		json_number(json, "wal_kept_mb",
+		    wal_forecast_kept_mb(&database->peers, peer, now));
 		print_unlike(
 		    json, &report, peers_primary(&database->peers, now));
 	}

@@ -7,7 +7,7 @@
 #include "cpg/keeper/pacemaker/monitor_watch.h"
 #include "cpg/keeper/promotion/decide_likeness.h"
 #include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/wal_limit.h"
+#include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 #include "ocf/why.h"
 
@@ -126,9 +126,7 @@ remarks_print(struct json *json, const char *name,
 	}
 	print_unlike(
 	    json, peers_find(peers, next, now), peers_primary(peers, now));
-	wal_limit_why(database, now, &why);
-	if (why.text[0] != '\0')
-		json_text(json, NULL, why.text);
+	wal_json_print_remarks(json, database, now);
 	syncrep_delay(database, now, &why);
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);

@@ -16,6 +16,7 @@
 #include "cpg/keeper/record/fencings.h"
 #include "cpg/keeper/record/pause.h"
 #include "cpg/keeper/remarks.h"
+#include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 
 static void
@@ -176,6 +177,7 @@ print_outlook(struct json *json, const struct database *database,
     const struct outlook_facts *facts, struct moment now)
 {
 	struct outlook_verdict verdict = decide_outlook(facts);
+	const struct peer *next = peers_get(&database->peers, verdict.node);
 	struct why why;
 
 	decide_outlook_why(
@@ -188,6 +190,9 @@ print_outlook(struct json *json, const struct database *database,
 	    verdict.node == 0 ? ""
 			      : peers_name(&database->peers, verdict.node));
 	json_text(json, "sentence", why.text);
+	if (next != NULL && replay_progress_left_ms(&next->replay) >= 0)
+		json_number(
+		    json, "replay_ms", replay_progress_left_ms(&next->replay));
 	json_close(json, '}');
 	remarks_print(json, "remarks", database, verdict.node, now);
 }
@@ -270,6 +275,7 @@ print_database(
 	print_outlook(json, database, &outlook, now);
 	print_monitor(json, database, now);
 	print_metadatabase(json, database);
+	wal_json_print(json, database, now);
 	print_nodes(json, database, &outlook, now);
 	json_close(json, '}');
 }

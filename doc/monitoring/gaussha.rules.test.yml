@@ -53,6 +53,7 @@ tests:
       - {series: 'gaussha_record_term{database="db",instance="n1"}', values: "7x40 8x60"}
       - {series: 'gaussha_node_disk_percent{database="db",node="n2",instance="n1"}', values: "84x20 85x60"}
       - {series: 'gaussha_node_replay_paused{database="db",node="n2",instance="n1"}', values: "1x280"}
+      - {series: 'gaussha_wal_disk_full_seconds{database="db",instance="n1"}', values: "7200x24 1800x20"}
       - {series: 'gaussha_node_archive_late_seconds{database="db",node="n1",instance="n1"}', values: "300x24 480x20"}
       - {series: 'gaussha_node_read_only{database="db",node="n1",instance="n1"}', values: "1x60"}
       - {series: 'gaussha_node_read_only{database="db",node="n2",instance="n1"}', values: "1x60"}
@@ -83,6 +84,13 @@ tests:
           - exp_labels: {severity: warning, database: db, node: n2}
             exp_annotations:
               summary: "the disk of db on n2 is 85 % full"
+      - {eval_time: 5m, alertname: GausshaWalPilesUp, exp_alerts: []}
+      - eval_time: 10m
+        alertname: GausshaWalPilesUp
+        exp_alerts:
+          - exp_labels: {severity: warning, database: db}
+            exp_annotations:
+              summary: "WAL of db piles up, and would fill the disk in 30m 0s"
       - {eval_time: 5m, alertname: GausshaArchiveLate, exp_alerts: []}
       - eval_time: 9m
         alertname: GausshaArchiveLate

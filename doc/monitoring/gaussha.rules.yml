@@ -81,6 +81,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} has not archived WAL of {{ $labels.database }} for {{ $value | humanizeDuration }}, and keeps it"
+      - alert: GausshaWalPilesUp
+        expr: min by (database) (gaussha_wal_disk_full_seconds) < 3600
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "WAL of {{ $labels.database }} piles up, and would fill the disk in {{ $value | humanizeDuration }}"
       - alert: GausshaReadOnly
         expr: max by (database, node) (gaussha_node_read_only and on (database, node) gaussha_node_primary == 1) == 1
         for: 30s

@@ -43,6 +43,10 @@ class Join(Kept):
                 re.search(rf"^host all {database.OWNER} {host}/32 trust$",
                           self.text(node, "pg_hba.conf"), re.MULTILINE) is not None)
 
+    def slots(self):
+        return set(database.sql(
+            self.lab, self.primary, "select slot_name from pg_replication_slots").split())
+
     def wait_names(self, nodes, peer, wanted):
         for node in nodes:
             self.lab.wait_until(
@@ -55,6 +59,9 @@ class Join(Kept):
         self.lab.exec_(self.primary, "pcs", "cluster", "node", "remove", self.new,
                        timeout=120, check=True)
         self.wait_names(others, self.new, False)
+        self.lab.wait_until(lambda: self.slots() == {
+            database.instance(node) for node in others if node != self.primary},
+            CHANGED_S, f"the slot of {self.new} is dropped", 0.25)
         for node in others:
             self.assertRegex(self.text(node, "postgresql.conf"),
                              r"(?m)^replconninfo1 = 'localhost=")

@@ -287,14 +287,6 @@ class Standbys(Kept):
         for node in self.stage.names:
             self.reload(node, "archive_mode=off")
 
-    def test_b_wal_for_an_absent_standby_cannot_fill_the_disk(self):
-        disk_mb = int(self.lab.exec_(self.primary, "df", "-BM", "--output=size",
-                                     database.DATADIR, check=True).stdout.split()[1][:-1])
-        limit = "select setting::bigint / 1024 from pg_settings where name = '{}'".format(
-            "max_size_for_xlog_prune")
-        self.wait("the limit is half of it", lambda: 0 <= disk_mb // 2 - int(float(
-            database.sql(self.lab, self.primary, limit))) <= 1)
-
 
 if __name__ == "__main__":
     main()

@@ -161,6 +161,17 @@ def sql(lab, node, *statements, database="postgres", timeout=20):
                      timeout=timeout, check=True).stdout.strip()
 
 
+def load(lab, node, megabytes):
+    """Adds a table with so much data.  Its rows are wide, which is quick."""
+    if megabytes:
+        sql(lab, node, "create table ballast (filler text)",
+            "alter table ballast alter filler set storage plain")
+    for done in range(0, megabytes, 100):
+        rows = min(100, megabytes - done) * 128
+        sql(lab, node, "insert into ballast select repeat('x', 8000)"
+            f" from generate_series(1, {rows})", timeout=INITDB_S)
+
+
 def streaming(lab, primary):
     """The names of the standbys that stream from a primary."""
     return names_in(sql(lab, primary, "select application_name from "

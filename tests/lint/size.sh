@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Functions over 80 lines, sources over 500, headers over 150: names them.
+# Functions over 80 lines, sources over 700, headers over 150: names them.
 set -u
 
 rooms='ocf gauss cpg agents fencing cli packaging tests/writer tests/lab tests/double'
@@ -19,7 +19,7 @@ too_long=$(
 			print $2 ":" first ": " $1 " is " last - first + 1 " lines"
 	}'
 	for file in $(sources '*.c'); do
-		awk 'END { if (NR > 500) print FILENAME ": " NR " lines" }' "$file"
+		awk 'END { if (NR > 700) print FILENAME ": " NR " lines" }' "$file"
 	done
 	for file in $(sources '*.h'); do
 		awk 'END { if (NR > 150) print FILENAME ": " NR " lines" }' "$file"

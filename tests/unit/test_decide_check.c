@@ -605,6 +605,24 @@ an_archive_without_a_command_is_a_warning(void)
 	    "gs_guc reload -D /data -c "));
 }
 
+static void
+slots_and_slow_replay_get_advice(void)
+{
+	all_is_well();
+	facts.databases[0].loses_slots = true;
+	CHECK(finds(SEVERITY_NOTE, "db", "enable_slot_log is off",
+	    "enable_slot_log=on"));
+	all_is_well();
+	strcpy(facts.keeper.slow_replay, "db");
+	facts.keeper.replay_ms = 42000;
+	CHECK(finds(SEVERITY_NOTE, "db", "replay WAL for 42 s",
+	    "recovery_time_target=10"));
+	facts.databases[0].is_lite = facts.databases[0].has_replay_target =
+	    true;
+	CHECK(finds(
+	    SEVERITY_FAULT, "db", "openGauss Lite", "recovery_time_target=0"));
+}
+
 /* It need not be its node's name: installers have their own. */
 static void
 two_databases_must_not_share_a_name(void)
@@ -873,7 +891,7 @@ CHECK_MAIN(a_missing_user_for_packets_is_a_fault,
     hot_standby_is_as_the_version_wants_it,
     hot_standby_is_not_advised_where_it_could_stop_a_start,
     a_server_that_hides_its_sessions_is_a_fault,
-    an_archive_without_a_command_is_a_warning,
+    an_archive_without_a_command_is_a_warning, slots_and_slow_replay_get_advice,
     a_database_that_does_not_run_is_a_warning,
     two_databases_must_not_share_a_name,
     votes_and_addresses_that_do_not_fit_are_faults,

@@ -48,6 +48,18 @@ check_observation(struct db_worker_observation *seen)
 }
 
 static void
+check_slots(struct slots *slots)
+{
+	untrusted_read_flag(&slots->is_known);
+	untrusted_read_flag(&slots->are_logged);
+	untrusted_read_flag(&slots->oldest.is_logical);
+	UNTRUSTED_END_TEXT(slots->oldest.name);
+	UNTRUSTED_END_TEXT(slots->unused);
+	if (!slots_is_name(slots->oldest.name))
+		slots->oldest = (struct slot){ 0 };
+}
+
+static void
 check_survey(struct survey *survey)
 {
 	untrusted_read_flag(&survey->is_made);
@@ -60,6 +72,7 @@ check_survey(struct survey *survey)
 	UNTRUSTED_END_TEXT(survey->pending);
 	UNTRUSTED_END_TEXT(survey->peers);
 	UNTRUSTED_END_TEXT(survey->own_host);
+	check_slots(&survey->slots);
 	if (survey->port > 65535)
 		survey->port = 0;
 }
@@ -68,7 +81,7 @@ bool
 db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 {
 	if (size < DB_WORKER_ANSWER_LEAST || size > sizeof(*answer) ||
-	    answer->operation > DB_WORKER_LIMIT_WAL ||
+	    answer->operation > DB_WORKER_DROP_SLOT ||
 	    answer->outcome > DB_WORKER_FAILED || answer->pid < 0)
 		return false;
 	/* An answer without a survey, or from a worker of an earlier release,

@@ -367,6 +367,7 @@ take_answer(struct database *database, const struct db_worker_answer *answer,
 	case DB_WORKER_TAKE_WRITES:
 	case DB_WORKER_READDRESS:
 	case DB_WORKER_LIMIT_WAL:
+	case DB_WORKER_DROP_SLOT:
 		break;
 	}
 	if (answer->outcome != DB_WORKER_DONE &&

@@ -124,6 +124,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	peer->heard = now;
 	peer->has_report = true;
 	peer->is_current = true;
+	wal_rate_note(&peer->rate, report->lsn, now);
 	note_standbys(peers, report, now);
 	return true;
 }

@@ -12,6 +12,7 @@
 
 #include "cpg/keeper/database/replay_progress.h"
 #include "cpg/keeper/database/report.h"
+#include "cpg/keeper/database/wal_rate.h"
 #include "cpg/keeper/record/record.h"
 #include "ocf/moment.h"
 
@@ -36,6 +37,7 @@ struct peer {
 	struct moment moved;
 	struct report report;
 	struct replay_progress replay; /* of a standby */
+	struct wal_rate rate;
 };
 
 struct peers {

@@ -107,7 +107,14 @@ static const struct field last_fields[] = {
 	{ "local_access_trouble", TEXT(access.trouble),
 	    .is_optional = true }, /* since 0.5.0 */
 	{ NULL, NUMBER(survey.wal.mb, 4), .is_optional = true },
-	{ NULL, NUMBER(survey.wal.limit_mb, 4), .is_optional = true },
+	{ NULL, NUMBER(survey.wal.limit_kb, 4), .is_optional = true },
+	{ NULL, NUMBER(survey.wal.free_mb, 4), .is_optional = true },
+	{ NULL, FLAG(survey.slots.is_known), .is_optional = true },
+	{ NULL, FLAG(survey.slots.are_logged), .is_optional = true },
+	{ NULL, NUMBER(survey.slots.nlogical, 1), .is_optional = true },
+	{ NULL, TEXT(survey.slots.oldest.name), .is_optional = true },
+	{ NULL, NUMBER(survey.slots.oldest.mb, 4), .is_optional = true },
+	{ NULL, FLAG(survey.slots.oldest.is_logical), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are
@@ -210,6 +217,11 @@ print_more(struct json *json, const struct report *report)
 	json_flag(json, "replay_paused", report->survey.is_replay_paused);
 	if (report->survey.wal.mb != 0)
 		json_number(json, "wal_mb", report->survey.wal.mb);
+	if (report->survey.slots.is_known) {
+		json_number(
+		    json, "logical_slots", report->survey.slots.nlogical);
+		json_flag(json, "slot_log", report->survey.slots.are_logged);
+	}
 	if (report->survey.archive.from.bytes == 0)
 		return;
 	json_number(json, "archive_waiting", report->survey.archive.nwaiting);

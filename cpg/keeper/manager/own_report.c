@@ -143,7 +143,8 @@ put_without_positions(
 	still.nsenders = 0;
 	still.survey.replay_ms = 0;
 	still.survey.archive = (struct wal_archive){ 0 };
-	still.survey.wal.mb = 0;
+	still.survey.wal = (struct wal_kept){ 0 };
+	still.survey.slots.oldest = (struct slot){ 0 };
 	still.survey.likeness.free_mb = 0;
 	return message_code_put_report(buf, size, WIRE_NOBODYS, &still);
 }

@@ -1,72 +1,108 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/replication/wal_limit.h"
 
-#include "cpg/keeper/database/database.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include <stdio.h>
 
-#define SET_MS   5000
-#define AGAIN_MS 60000
-/* Less than this is normal also without an absent standby. */
-#define MUCH_MB 2048
-#define GB_MB   1024
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/replication/decide_wal_limit.h"
+#include "ocf/log.h"
+
+#define SET_MS 5000
+/* Interval between attempts, so that the next survey can show the change. */
+#define AGAIN_MS 15000
+
+static struct wal_limit_facts
+gather(const struct database *database, struct moment now)
+{
+	const struct survey *survey = &database->observer.survey;
+	const struct peers *peers = &database->peers;
+	struct wal_limit_facts facts = {
+		.percent = database->registration.wal_limit,
+		.wal = survey->wal,
+		.oldest = survey->slots.oldest,
+	};
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report =
+		    peers_find(peers, peers->peer[i].node, now);
+
+		if (report == NULL)
+			continue;
+		facts.is_building |= report->building;
+		if (report->receiving && report->survey.wal.mb != 0 &&
+		    report->survey.wal.free_mb < facts.wal.free_mb)
+			facts.wal.free_mb = report->survey.wal.free_mb;
+	}
+	return facts;
+}
+
+static bool
+ask(struct database *database, struct db_worker_request *request,
+    struct moment *asked_at, struct moment now)
+{
+	if ((asked_at->ms != 0 &&
+		moment_between_ms(*asked_at, now) < AGAIN_MS) ||
+	    observer_ask(database, request, SET_MS, now) == 0)
+		return false;
+	*asked_at = now;
+	return true;
+}
+
+static bool
+drop(struct database *database, const char *name, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_DROP_SLOT };
+
+	snprintf(request.names, sizeof(request.names), "%s", name);
+	return ask(database, &request, &database->wal_limit->dropped_at, now);
+}
+
+static void
+enforce(struct database *database, struct moment now)
+{
+	struct wal_limit_facts facts = gather(database, now);
+	struct db_worker_request request = {
+		.operation = DB_WORKER_LIMIT_WAL,
+		.limit_kb = decide_wal_limit_kb(&facts),
+	};
+
+	if (request.limit_kb != 0 && database->registration.full &&
+	    ask(database, &request, &database->wal_limit->limited_at, now))
+		log_info(
+		    "%s: max_size_for_xlog_prune becomes %u MB, by wal_limit=%u",
+		    database->name, (unsigned)((request.limit_kb + 1) >> 10),
+		    facts.percent);
+	if (decide_wal_limit_drops(&facts) &&
+	    drop(database, facts.oldest.name, now))
+		log_warning(
+		    "%s: the unused replication slot %s is dropped: it keeps %u MB of WAL, more than wal_limit=%u allows",
+		    database->name, facts.oldest.name, facts.oldest.mb,
+		    facts.percent);
+}
+
+/* Also on a standby: a former primary keeps its slots, and they would hold WAL
+ * after its next promotion. */
+static void
+drop_former(struct database *database, struct moment now)
+{
+	const char *name = former_names_find_slot(
+	    &database->wal_limit->names, &database->observer.survey.slots);
+
+	if (name != NULL && drop(database, name, now))
+		log_info(
+		    "%s: the replication slot %s is dropped: its node has left the cluster",
+		    database->name, name);
+}
 
 void
 wal_limit_review(struct database *database, struct moment now)
 {
-	const struct survey *survey = &database->observer.survey;
-	struct wal_limit *limit = database->wal_limit;
-	struct db_worker_request request = {
-		.operation = DB_WORKER_LIMIT_WAL,
-		.limit_mb = wal_kept_better_limit(&survey->wal),
-	};
-
-	if (!survey->is_made || survey->wal.limit_mb == 0 ||
-	    request.limit_mb == 0 || !observer_sees_primary(database) ||
-	    (limit->asked_at.ms != 0 &&
-		moment_between_ms(limit->asked_at, now) < AGAIN_MS) ||
-	    observer_ask(database, &request, SET_MS, now) == 0)
+	former_names_note(&database->wal_limit->names, &database->peers,
+	    &database->view.verdict);
+	if (!database->observer.survey.is_made || !observer_sees(database) ||
+	    database->grant != DATABASE_GRANT_NONE)
 		return;
-	limit->asked_at = now;
-	log_info(
-	    "%s: max_size_for_xlog_prune becomes %u MB, half of the disk: with the former limit, WAL for an absent standby could fill it",
-	    database->name, (unsigned)request.limit_mb);
-}
-
-/* Returns a node whose database should follow the primary and does not stream,
- * or NULL. */
-static const struct peer *
-find_absent(const struct database *database, const struct report *primary)
-{
-	const struct peers *peers = &database->peers;
-
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-
-		if (peer->node != primary->node && peer->has_report &&
-		    !peer->report.cascaded &&
-		    (!peer->is_current || !peer->report.receiving))
-			return peer;
-	}
-	return NULL;
-}
-
-void
-wal_limit_why(
-    const struct database *database, struct moment now, struct why *ret_why)
-{
-	const struct report *primary = peers_primary(&database->peers, now);
-	const struct wal_kept *wal =
-	    primary == NULL ? NULL : &primary->survey.wal;
-	const struct peer *absent;
-
-	why_set(ret_why, "%s", "");
-	if (wal == NULL || wal->mb < MUCH_MB || wal->limit_mb == 0)
-		return;
-	absent = find_absent(database, primary);
-	if (absent != NULL)
-		why_set(ret_why,
-		    "%s keeps %u GB of WAL, because %s does not stream; beyond %u GB %s must be rebuilt",
-		    primary->name, wal->mb / GB_MB, absent->report.name,
-		    wal->limit_mb / GB_MB, absent->report.name);
+	if (observer_sees_primary(database))
+		enforce(database, now);
+	drop_former(database, now);
 }

@@ -7,20 +7,18 @@
 #ifndef KEEPER_REPLICATION_WAL_LIMIT_H
 #define KEEPER_REPLICATION_WAL_LIMIT_H
 
+#include "cpg/keeper/replication/former_names.h"
 #include "ocf/moment.h"
 
 struct database;
-struct why;
 
 struct wal_limit {
-	struct moment asked_at;
+	struct moment limited_at, dropped_at; /* of the last requests */
+	struct former_names names;
 };
 
+/* Sets openGauss's limit, and drops unused physical slots that are beyond it or
+ * belonged to a node that has left the cluster. */
 void wal_limit_review(struct database *database, struct moment now);
-
-/* Sets *ret_why to a warning if a primary keeps much WAL for an absent standby,
- * otherwise to "". */
-void wal_limit_why(
-    const struct database *database, struct moment now, struct why *ret_why);
 
 #endif

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/db_worker/operation.h"
+
+#include "gauss/slots.h"
+
+bool
+operation_drop_slot(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	enum session_failure failure;
+
+	return operation_connect(
+		   context, request->deadline, &failure, &answer->why) &&
+	       slots_drop_unused(context->session, request->names,
+		   request->deadline, &answer->why);
+}

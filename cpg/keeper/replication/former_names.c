@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/replication/former_names.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cpg/partition.h"
+
+/* If the configuration is not known, every node counts as a part of it. */
+static bool
+is_configured(const struct partition_verdict *cluster, uint32_t node)
+{
+	for (unsigned i = 0; i < cluster->nvoters; i++)
+		if (cluster->voters[i].node == node)
+			return true;
+	return cluster->nvoters == 0;
+}
+
+static void
+add(struct former_names *names, const char *name, uint32_t node)
+{
+	unsigned at = 0;
+
+	while (at < names->n && strcmp(names->list[at].name, name) != 0)
+		at++;
+	if (at == FORMER_NAMES_MAX)
+		memmove(&names->list[0], &names->list[1],
+		    --at * sizeof(names->list[0]));
+	else if (at == names->n)
+		names->n++;
+	snprintf(
+	    names->list[at].name, sizeof(names->list[at].name), "%s", name);
+	names->list[at].node = node;
+}
+
+/* A node without data reports no name, and may get its former one again. */
+static bool
+has_another_name(const struct peer *peer, const char *name)
+{
+	return peer != NULL && peer->report.application_name[0] != '\0' &&
+	       strcmp(peer->report.application_name, name) != 0;
+}
+
+void
+former_names_note(struct former_names *names, const struct peers *peers,
+    const struct partition_verdict *cluster)
+{
+	for (unsigned i = 0; i < names->n; i++) {
+		struct former_name *one = &names->list[i];
+
+		if (!is_configured(cluster, one->node) ||
+		    has_another_name(peers_get(peers, one->node), one->name))
+			one->node = 0;
+	}
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+
+		if (peer->has_report &&
+		    peer->report.application_name[0] != '\0' &&
+		    is_configured(cluster, peer->node))
+			add(names, peer->report.application_name, peer->node);
+	}
+}
+
+bool
+former_names_have(const struct former_names *names, const char *name)
+{
+	for (unsigned i = 0; i < names->n; i++)
+		if (strcmp(names->list[i].name, name) == 0)
+			return names->list[i].node == 0;
+	return false;
+}
+
+const char *
+former_names_find_slot(
+    const struct former_names *names, const struct slots *slots)
+{
+	for (unsigned i = 0; i < names->n; i++)
+		if (names->list[i].node == 0 &&
+		    slots_is_unused(slots, names->list[i].name))
+			return names->list[i].name;
+	return NULL;
+}

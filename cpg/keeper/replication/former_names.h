@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * former_names.h - remembers the application_names of nodes that were removed
+ * from the cluster, replaced or renamed. A standby's replication slot has its
+ * application_name. Pure.
+ */
+#ifndef KEEPER_REPLICATION_FORMER_NAMES_H
+#define KEEPER_REPLICATION_FORMER_NAMES_H
+
+#include "cpg/keeper/database/peers.h"
+
+#define FORMER_NAMES_MAX (2 * PARTITION_NODES_MAX)
+
+struct partition_verdict;
+
+struct former_names {
+	unsigned n; /* the oldest first */
+	struct former_name {
+		char name[REPORT_NAME_MAX];
+		uint32_t node; /* that has it now; 0: none */
+	} list[FORMER_NAMES_MAX];
+};
+
+/* Compares the names with the peers' reports and with the configured nodes. */
+void former_names_note(struct former_names *names, const struct peers *peers,
+    const struct partition_verdict *cluster);
+
+/* Returns true if the node with this name has left. */
+bool former_names_have(const struct former_names *names, const char *name);
+
+/* Returns the name of an unused slot whose node has left, or NULL. */
+const char *former_names_find_slot(
+    const struct former_names *names, const struct slots *slots);
+
+#endif

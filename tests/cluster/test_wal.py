@@ -1,0 +1,141 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""WAL that a primary keeps for an absent standby or a replication slot, and logical
+slots through failovers.  DATA_MB: so much data is loaded first."""
+import json
+import os
+import re
+import sys
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+
+import database  # noqa: E402
+from closing import main  # noqa: E402
+from kept import Kept  # noqa: E402
+from stage import Fault, now_ms  # noqa: E402
+
+DATA_MB = int(os.environ.get("DATA_MB", "0"))
+BUILT_S = 120 + DATA_MB // 10
+FILE_MB = 16
+
+
+class Wal(Kept):
+    NAME = "wal"
+
+    @classmethod
+    def setUpClass(cls):
+        cls.addClassCleanup(database.SETTINGS.pop, "wal_level")
+        database.SETTINGS["wal_level"] = "logical"
+        super().setUpClass()
+        database.load(cls.lab, cls.stage.need_primary(), DATA_MB)
+
+    def setUp(self):
+        self.stage.wait_whole(BUILT_S)
+        self.primary = self.stage.need_primary()
+        self.standbys = [node for node in self.stage.names if node != self.primary]
+        self.begun_ms = now_ms()
+
+    def tearDown(self):
+        super().tearDown()
+        self.stage.wait_answer(now_ms(), 60)
+        judged = self.stage.judge(Fault("", self.begun_ms, now_ms(), "", ""))
+        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+
+    def said(self, *words):
+        return self.lab.exec_(self.primary, "gaussha", *words, timeout=BUILT_S).stdout
+
+    def sql(self, *statements, node=None):
+        return database.sql(self.lab, node or self.primary, *statements, timeout=BUILT_S)
+
+    def wait(self, what, holds, timeout=60):
+        self.lab.wait_until(holds, timeout, what, 0.5)
+
+    def node(self, name):
+        nodes = json.loads(self.said("status", "--json"))["databases"][0]["nodes"]
+        return next(node for node in nodes if node["name"] == name)
+
+    def limit_mb(self):
+        return int(float(self.sql("select setting::bigint / 1024 from pg_settings"
+                                  " where name = 'max_size_for_xlog_prune'")))
+
+    def set_least_limit(self):
+        """Returns the limit that wal_limit=1 gives."""
+        before = self.limit_mb()
+        self.lab.exec_(self.primary, "pcs", "resource", "update", "db", "wal_limit=1", check=True)
+        self.wait("the limit is lower", lambda: self.limit_mb() < max(before // 2, 257))
+        return self.limit_mb()
+
+    def write_wal(self, mb):
+        """A switch ends a file, whatever is in it."""
+        for _ in range(mb // FILE_MB + 1):
+            self.sql("select txid_current()", "select pg_switch_xlog()")
+
+    def slots(self, node=None):
+        return set(self.sql("select slot_name from pg_replication_slots", node=node).split())
+
+    def reload(self, setting):
+        database.everywhere(self.lab, self.stage.names, "gs_guc reload",
+                            "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)
+
+    def wait_pruned(self, mb):
+        def is_pruned():
+            self.sql("checkpoint")
+            return self.node(self.primary)["wal_mb"] < mb
+        self.wait("the WAL is removed", is_pruned, 180)
+
+    def test_1_an_absent_standby_is_given_up_before_the_disk_is_full(self):
+        room = int(self.lab.exec_(self.primary, "df", "-BM", "--output=avail", database.DATADIR,
+                                  check=True).stdout.split()[1][:-1])
+        self.wait("the limit is about half of the room",
+                  lambda: room // 4 < self.limit_mb() < room + self.node(self.primary)["wal_mb"])
+        limit, absent = self.set_least_limit(), self.standbys[0]
+        data = self.node(absent)["data"]
+        self.lab.power_off(absent)
+        self.stage.wait_answer(now_ms() + 3000, 60)
+        self.write_wal(limit // 2)
+        told = (rf"{self.primary} keeps \d+ MB of WAL, because {absent} does not stream; at this "
+                rf"rate its disk would be full in \d+ (min|h), but beyond \d+ MB {absent} is given")
+        self.wait("status says so", lambda: re.search(told, self.said("status")))
+        self.assertRegex(self.said("check"), told)
+        metrics = self.said("metrics")
+        kept = re.search(rf'gaussha_node_wal_kept_bytes{{.*"{absent}"}} (\d+)', metrics)
+        self.assertGreaterEqual(int(kept[1]) >> 20, limit // 4)
+        self.assertRegex(metrics, r"gaussha_wal_disk_full_seconds{.*} \d+")
+        self.assertIn(database.instance(absent), self.slots())
+        self.write_wal(limit + 256)
+        self.wait("its slot is dropped", lambda: database.instance(absent) not in self.slots())
+        self.wait_pruned(limit * 3 // 2 + 256)
+        self.lab.power_on(absent)
+        self.stage.wait_whole(BUILT_S)
+        self.wait("it was rebuilt", lambda: self.node(absent)["data"] != data)
+        self.assertEqual(self.stage.served(), self.primary)
+
+    def make_logical_slot(self, name):
+        plugin = "pgoutput" if database.is_double(self.lab) else "mppdb_decoding"
+        self.sql(f"select pg_create_logical_replication_slot('{name}', '{plugin}')")
+
+    def test_2_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
+        limit = self.set_least_limit()
+        self.assertIn("wal_level is logical, but enable_slot_log is off", self.said("check"))
+        self.make_logical_slot("idle")
+        self.wait("check warns of the setting",
+                  lambda: "a failover can lose the logical replication slots" in self.said("check"))
+        self.reload("enable_slot_log=on")
+        self.wait("status says that the slot was made too early",
+                  lambda: "lacks a logical replication slot" in self.said("status"))
+        self.write_wal(limit + 64)
+        told = r"keeps (\d+) MB of WAL for the logical replication slot idle"
+        self.wait("status names the slot", lambda: int(
+            (re.search(told, self.said("status")) or (0, 0))[1]) > limit)
+        self.assertIn("pg_drop_replication_slot('idle')", self.said("check"))
+        survey = self.node(self.primary)["survey"]
+        self.wait("the keeper has looked again",
+                  lambda: self.node(self.primary)["survey"] != survey)
+        self.assertIn("idle", self.slots())
+        self.sql("select pg_drop_replication_slot('idle')")
+        self.wait("nothing is left to say", lambda: "slot" not in self.said("status"))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/replication/wal_forecast.h"
+
+#include <string.h>
+
+#include "cpg/keeper/database/peers.h"
+#include "cpg/keeper/replication/former_names.h"
+#include "cpg/keeper/replication/slot_loss.h"
+#include "cpg/partition.h"
+#include "tests/unit/check.h"
+
+#define MB (UINT64_C(1) << 20)
+
+static struct peers peers;
+static struct report reports[3];
+static struct former_names names;
+static struct partition_verdict cluster;
+static struct wal_forecast forecast;
+static struct moment now;
+
+static void
+hear_all(void)
+{
+	for (unsigned i = 0; i < 3; i++)
+		(void)peers_post(&peers, &reports[i], now);
+	former_names_note(&names, &peers, &cluster);
+	wal_forecast_make(&peers, &names, true, now, &forecast);
+}
+
+/* n1 is the primary, with 100 GB free and a limit of 50 GB. */
+static void
+begin(void)
+{
+	static const uint32_t nodes[] = { 1, 2, 3 };
+
+	now = (struct moment){ 1000 };
+	names.n = 0;
+	cluster.nvoters = 3;
+	peers_init(&peers);
+	peers_regroup(&peers, nodes, 3);
+	for (uint32_t i = 0; i < 3; i++) {
+		reports[i] = (struct report){ .node = i + 1,
+			.has_database = true,
+			.running = true,
+			.answered = true,
+			.role = i == 0 ? ROLE_PRIMARY : ROLE_STANDBY,
+			.receiving = i != 0,
+			.lsn = { MB },
+			.survey = { .is_made = true,
+			    .wal = { 256, 102400, 52428799 },
+			    .slots.is_known = true } };
+		snprintf(reports[i].name, REPORT_NAME_MAX, "n%u", i + 1);
+		snprintf(reports[i].application_name, REPORT_NAME_MAX, "dn%u",
+		    i + 1);
+		cluster.voters[i].node = i + 1;
+	}
+	hear_all();
+}
+
+/* n1 and n2 go on by 20 MB a second. */
+static void
+write_for(unsigned seconds)
+{
+	now = moment_after(now, (int64_t)seconds * 1000);
+	reports[0].lsn.bytes += (uint64_t)seconds * 20 * MB;
+	reports[0].survey.wal.mb += seconds * 20;
+	reports[1].lsn = reports[0].lsn;
+	hear_all();
+}
+
+static bool
+warns(const char *text)
+{
+	return strcmp(forecast.warning.text, text) == 0;
+}
+
+static void
+much_wal_for_an_absent_standby_is_a_warning(void)
+{
+	static const uint32_t left[] = { 1, 2 };
+
+	begin();
+	write_for(10);
+	CHECK(warns("") && forecast.full_in_s == -1);
+	peers_regroup(&peers, left, 2);
+	write_for(10);
+	CHECK(warns("") && forecast.full_in_s == 5120);
+	write_for(180);
+	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[1], now) == 0);
+	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[2], now) == 4000);
+	CHECK(warns(
+	    "n1 keeps 4000 MB of WAL, because n3 does not stream; at this rate its disk would be full in 86 min, but beyond 50 GB n3 is given up and must be rebuilt"));
+	cluster.nvoters = 2;
+	hear_all();
+	CHECK(warns(""));
+}
+
+static void
+a_stopped_server_keeps_its_last_position(void)
+{
+	begin();
+	reports[2].lsn.bytes = 0;
+	reports[2].receiving = false;
+	write_for(10);
+	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[2], now) == 200);
+}
+
+static void
+much_wal_for_a_slot_is_a_warning(void)
+{
+	begin();
+	reports[0].survey.slots.oldest = (struct slot){ "feed", 12288, true };
+	hear_all();
+	CHECK(warns(
+	    "n1 keeps 12 GB of WAL for the logical replication slot feed"));
+	CHECK(strstr(forecast.remedy.text, "slot('feed')") != NULL);
+}
+
+static void
+only_slots_of_nodes_that_left_are_found(void)
+{
+	struct slots slots = { .unused = "backup dn22 dn2 dn3" };
+
+	begin();
+	reports[1].application_name[0] = '\0';
+	cluster.nvoters = 0;
+	hear_all();
+	CHECK(former_names_find_slot(&names, &slots) == NULL);
+	cluster.nvoters = 2;
+	hear_all();
+	CHECK(strcmp(former_names_find_slot(&names, &slots), "dn3") == 0);
+	cluster.nvoters = 3;
+	hear_all();
+	CHECK(former_names_find_slot(&names, &slots) == NULL);
+	strcpy(reports[1].application_name, "dn4");
+	hear_all();
+	CHECK(strcmp(former_names_find_slot(&names, &slots), "dn2") == 0);
+}
+
+static void
+a_logical_slot_that_a_failover_would_lose_is_a_warning(void)
+{
+	struct why warning, remedy;
+
+	begin();
+	slot_loss_find(&peers, now, &warning, &remedy);
+	CHECK(warning.text[0] == '\0');
+	reports[0].survey.slots.nlogical = reports[1].survey.slots.nlogical = 1;
+	hear_all();
+	slot_loss_find(&peers, now, &warning, &remedy);
+	CHECK(strstr(warning.text, "enable_slot_log is off on n1") != NULL);
+	for (unsigned i = 0; i < 3; i++)
+		reports[i].survey.slots.are_logged = true;
+	hear_all();
+	slot_loss_find(&peers, now, &warning, &remedy);
+	CHECK(strstr(warning.text, "n3 lacks a logical") != NULL);
+	reports[2].survey.slots.nlogical = 1;
+	hear_all();
+	slot_loss_find(&peers, now, &warning, &remedy);
+	CHECK(warning.text[0] == '\0');
+}
+
+CHECK_MAIN(much_wal_for_an_absent_standby_is_a_warning,
+    a_stopped_server_keeps_its_last_position, much_wal_for_a_slot_is_a_warning,
+    only_slots_of_nodes_that_left_are_found,
+    a_logical_slot_that_a_failover_would_lose_is_a_warning)
