@@ -93,13 +93,10 @@ int
 granted_directory_restore(
     const struct instance *instance, const char *resource, const char *path)
 {
-	char list[LIST_MAX], parent[PATH_MAX], *name;
+	char list[LIST_MAX];
 
 	read_list(resource, list);
 	if (!granted_directory_is_listed(list, instance->uid, path))
 		return -EACCES;
-	snprintf(parent, sizeof(parent), "%s", path);
-	name = strrchr(parent, '/');
-	*name++ = '\0';
-	return roots_directory_give(parent, name, instance->uid, instance->gid);
+	return roots_directory_make(path, instance->uid, instance->gid);
 }

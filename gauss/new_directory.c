@@ -110,13 +110,18 @@ new_directory_make(const char *resource, struct last_run *last, struct why *why)
 	if (last->uid == 0)
 		error = -EPERM;
 	else
-		error = owner_directory_make(&owner, last->directory);
+		error = owner_directory_make(
+		    &owner, last->datadir, last->directory);
 	last->restores_hba = true;
 	if (error == 0)
 		error = last_run_write(resource, last);
 	if (error == 0)
 		error = fill(resource, &owner, last);
-	if (error != 0)
+	if (error == -EPERM)
+		why_set(why,
+		    "a new data directory cannot be made at %.300s: create it empty, for the database's user",
+		    last->directory);
+	else if (error != 0)
 		why_set(why,
 		    "a new data directory cannot be made at %.300s: %s",
 		    last->directory, strerror(-error));

@@ -12,14 +12,12 @@
 #include "gauss/instance.h"
 #include "gauss/moved_server.h"
 #include "gauss/owner_euid.h"
-#include "gauss/roots_directory.h"
+#include "gauss/path_walk.h"
 #include "gauss/unmounted.h"
 #include "ocf/account.h"
 #include "ocf/why.h"
 
-/* Maximum length of a chain of symbolic links. */
-#define DEPTH_MAX 40
-#define FSTAB     "/etc/fstab"
+#define FSTAB "/etc/fstab"
 
 /* Files that openGauss or GaussHA creates in a data directory. */
 static const char *const own_names[] = { "asp_data", "base",
@@ -95,14 +93,6 @@ look_inside(const char *directory, struct no_data_facts *facts)
 	return true;
 }
 
-static bool
-join(const char *directory, const char *name, char ret_path[PATH_MAX])
-{
-	return snprintf(ret_path, PATH_MAX, "%s/%s",
-		   strcmp(directory, "/") == 0 ? "" : directory,
-		   name) < PATH_MAX;
-}
-
 /* Splits "/a/b/c" into "/a/b" and "c"; returns false if there is no parent
  * directory. */
 static bool
@@ -118,30 +108,14 @@ go_up(const char *path, char ret_above[PATH_MAX], const char **ret_name)
 	return true;
 }
 
-/* Works as realpath(3), but also if the last components do not exist. depth
- * limits their number together with that of the links. */
+/* Works as realpath(3), but also if the last names do not exist. */
 static bool
-resolve(const char *path, int depth, char ret_path[PATH_MAX])
+resolve(const char *path, struct path_walk *ret_walk)
 {
-	char target[PATH_MAX], above[PATH_MAX], real[PATH_MAX];
-	const char *name;
-	ssize_t n;
-
-	if (realpath(path, ret_path) != NULL)
-		return true;
-	if (errno != ENOENT || depth == DEPTH_MAX ||
-	    !go_up(path, above, &name) || !resolve(above, depth + 1, real))
-		return false;
-	n = readlink(path, target, sizeof(target) - 1);
-	if (n < 0)
-		return join(real, name, ret_path);
-	target[n] = '\0';
-	if (target[0] != '/') {
-		if (!join(real, target, above))
-			return false;
-		strcpy(target, above);
-	}
-	return resolve(target, depth + 1, ret_path);
+	path_walk_open(path, ret_walk);
+	path_walk_close(ret_walk);
+	errno = ret_walk->error;
+	return errno == 0 || errno == ENOENT;
 }
 
 /* Finds the file system of the directory, or of its nearest existing parent. */
@@ -176,11 +150,12 @@ look_at_directory(const struct last_run *last, struct no_data_facts *facts)
 {
 	char above[PATH_MAX];
 	const char *name;
+	struct path_walk walk;
 	struct stat st;
 
 	strcpy(facts->directory, last->directory);
-	if (!resolve(facts->datadir, 0, facts->leads_to))
-		facts->leads_to[0] = '\0';
+	strcpy(
+	    facts->leads_to, resolve(facts->datadir, &walk) ? walk.path : "");
 	facts->exists = stat(last->directory, &st) == 0;
 	if (facts->exists)
 		facts->uid_now = st.st_uid;
@@ -235,40 +210,12 @@ no_data_look(const char *resource, const char *datadir,
 	return verdict;
 }
 
-/* Cuts the path after its first component that is not in a directory which only
- * root can change. */
-static void
-cut_after_roots(const char *path, char ret_head[PATH_MAX])
-{
-	char above[PATH_MAX];
-	const char *name;
-
-	snprintf(ret_head, PATH_MAX, "%s", path);
-	while (go_up(ret_head, above, &name) && !roots_directory_is(above))
-		strcpy(ret_head, above);
-}
-
-/* Returns true if the path leads to the directory without a link that another
- * user than root could have made. Such a link could name any place, where root
- * would then create a directory for that user. */
-static bool
-is_plain(const char *path, const char *directory)
-{
-	char head[PATH_MAX], target[PATH_MAX], plain[PATH_MAX];
-
-	cut_after_roots(path, head);
-	return !resolve(head, 0, target) ||
-	       (strlen(target) + strlen(path) - strlen(head) < PATH_MAX &&
-		   snprintf(plain, sizeof(plain), "%s%s", target,
-		       path + strlen(head)) > 0 &&
-		   strcmp(plain, directory) == 0);
-}
-
 bool
 no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
     struct why *why)
 {
 	char mount[PATH_MAX];
+	struct path_walk walk;
 	struct account account;
 
 	memset(ret_last, 0, sizeof(*ret_last));
@@ -280,12 +227,13 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 	}
 	ret_last->uid = account.uid;
 	ret_last->gid = account.gid;
-	if (!resolve(datadir, 0, ret_last->directory) ||
-	    !find_disk(ret_last->directory, &ret_last->file_system)) {
+	if (!resolve(datadir, &walk) ||
+	    !find_disk(walk.path, &ret_last->file_system)) {
 		why_set(why, "%.300s: %s", datadir, strerror(errno));
 		return false;
 	}
-	if (!is_plain(datadir, ret_last->directory)) {
+	strcpy(ret_last->directory, walk.path);
+	if (walk.has_loose_link) {
 		why_set(why,
 		    "%.150s leads to %.150s by a link in a directory that is not root's: name that directory instead",
 		    datadir, ret_last->directory);

@@ -11,10 +11,11 @@ struct instance;
  * Creates the directory with mode 0700, or accepts the owner's. Returns 0 or
  * -errno.
  *
- * The owner can rename any directory of root within a directory of his own. A
- * directory of root is therefore given to him only if it is the root of a
- * mounted file system, or if it is empty and only root can change its parent.
+ * directory is where the data was, which the owner may have chosen: it is used
+ * with his rights only. If they do not suffice, root acts on datadir, the
+ * resource's parameter, as roots_directory.h allows.
  */
-int owner_directory_make(const struct instance *owner, const char *path);
+int owner_directory_make(
+    const struct instance *owner, const char *datadir, const char *directory);
 
 #endif

@@ -1,114 +1,95 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/roots_directory.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Maximum length of a chain of links; /var/run is a single one. */
-#define LINKS_MAX 4
+#include "gauss/file_system.h"
+#include "gauss/path_walk.h"
 
-static int walk(int from, const char *path, unsigned nlinks);
-
-/* Follows a link. walk() has checked that only root can change the directory
- * that contains it. */
-static int
-follow(int from, int link, unsigned nlinks)
+static bool
+is_empty(DIR *dir)
 {
-	char target[PATH_MAX];
-	ssize_t n = readlinkat(link, "", target, sizeof(target) - 1);
+	const struct dirent *entry;
 
-	if (n < 0)
-		return -errno;
-	if (nlinks == 0)
-		return -ELOOP;
-	target[n] = '\0';
-	return walk(from, target, nlinks - 1);
+	errno = 0;
+	while ((entry = readdir(dir)) != NULL)
+		if (strcmp(entry->d_name, ".") != 0 &&
+		    strcmp(entry->d_name, "..") != 0)
+			return false;
+	return errno == 0;
 }
 
 static int
-step(int from, const char *name, unsigned nlinks)
-{
-	int fd = openat(from, name, O_PATH | O_NOFOLLOW | O_CLOEXEC), next;
-	struct stat st;
-
-	if (fd < 0)
-		return -errno;
-	if (fstat(fd, &st) != 0)
-		next = -errno;
-	else if (S_ISLNK(st.st_mode))
-		next = follow(from, fd, nlinks);
-	else if (!S_ISDIR(st.st_mode))
-		next = -ENOTDIR;
-	else if (st.st_uid != 0 || (st.st_mode & (S_IWGRP | S_IWOTH)) != 0)
-		next = -EPERM;
-	else
-		return fd;
-	close(fd);
-	return next;
-}
-
-/* Returns a descriptor of the directory, or -errno. */
-static int
-walk(int from, const char *path, unsigned nlinks)
+give_if_empty(int parent, const char *name, uid_t uid, gid_t gid)
 {
 	int fd = openat(
-	    from, path[0] == '/' ? "/" : ".", O_PATH | O_DIRECTORY | O_CLOEXEC);
-	char text[PATH_MAX], *rest = text, *name;
+	    parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+	int error = 0;
 
-	if (fd < 0)
-		return -errno;
-	snprintf(text, sizeof(text), "%s", path);
-	while (fd >= 0 && (name = strsep(&rest, "/")) != NULL) {
-		int next;
-
-		if (name[0] == '\0')
-			continue;
-		next = step(fd, name, nlinks);
-		close(fd);
-		fd = next;
+	if (dir == NULL) {
+		error = -errno;
+		if (fd >= 0)
+			close(fd);
+		return error;
 	}
-	return fd;
+	if (!is_empty(dir))
+		error = -EPERM;
+	else if (fchmod(fd, S_IRWXU) != 0 || fchown(fd, uid, gid) != 0)
+		error = -errno;
+	closedir(dir);
+	return error;
 }
 
 static int
-give(int parent, const char *name, uid_t uid, gid_t gid)
+make(const struct path_walk *walk, uid_t uid, gid_t gid)
 {
-	int fd, error = 0;
+	const char *name;
 
-	if (mkdirat(parent, name, S_IRWXU) != 0)
+	if (walk->error == 0)
+		return -EEXIST;
+	if (walk->error != ENOENT || walk->parent < 0)
+		return -walk->error;
+	if (!walk->is_roots)
+		return -EPERM;
+	name = strrchr(walk->path, '/') + 1;
+	if (mkdirat(walk->parent, name, S_IRWXU) != 0)
 		return -errno;
-	fd = openat(
-	    parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	if (fd < 0 || fchown(fd, uid, gid) != 0)
-		error = -errno;
-	if (fd >= 0)
-		close(fd);
+	return give_if_empty(walk->parent, name, uid, gid);
+}
+
+int
+roots_directory_make(const char *path, uid_t uid, gid_t gid)
+{
+	struct path_walk walk;
+	int error;
+
+	path_walk_open(path, &walk);
+	error = make(&walk, uid, gid);
+	path_walk_close(&walk);
 	return error;
 }
 
 int
-roots_directory_give(const char *parent, const char *name, uid_t uid, gid_t gid)
+roots_directory_give(const char *path, uid_t uid, gid_t gid)
 {
-	int fd = walk(AT_FDCWD, parent, LINKS_MAX), error;
+	struct path_walk walk;
+	int error;
 
-	if (fd < 0)
-		return fd;
-	error = give(fd, name, uid, gid);
-	close(fd);
+	path_walk_open(path, &walk);
+	if (walk.error != 0)
+		error = -walk.error;
+	else if (walk.has_loose_link || walk.st.st_uid != 0 ||
+		 !(walk.is_roots ||
+		     file_system_is_mounted(walk.fd, walk.parent)))
+		error = -EPERM;
+	else
+		error = give_if_empty(walk.fd, ".", uid, gid);
+	path_walk_close(&walk);
 	return error;
-}
-
-bool
-roots_directory_is(const char *path)
-{
-	int fd = walk(AT_FDCWD, path, LINKS_MAX);
-
-	if (fd >= 0)
-		close(fd);
-	return fd >= 0;
 }

@@ -112,6 +112,12 @@ remember(const struct opengauss_params *params, const char *resource,
 	static struct last_run last;
 	int error;
 
+	if (params->user[0] != '\0' &&
+	    strcmp(params->user, settings->owner) != 0) {
+		why_set(why, "the primary runs as %s, not as user=%.64s",
+		    settings->owner, params->user);
+		return false;
+	}
 	if (!check_release(params, settings, why) ||
 	    !no_data_begin(params->datadir, settings->owner, &last, why))
 		return false;

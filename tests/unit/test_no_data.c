@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/no_data.h"
 
+#include <sched.h>
+#include <sys/mount.h>
+
 #include "gauss/last_run.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
@@ -45,4 +48,26 @@ a_new_directory_is_not_sought_through_a_link_of_the_owner(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_new_directory_is_not_sought_through_a_link_of_the_owner)
+static void
+nor_if_a_link_of_root_leads_to_that_link(void)
+{
+	struct scratch scratch;
+	char path[PATH_MAX];
+
+	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
+	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
+	    mount("none", "/mnt", "tmpfs", 0, "mode=755") != 0)
+		return;
+	scratch = scratch_make();
+	snprintf(path, sizeof(path), "%s/db", scratch.datadir);
+	CHECK(symlink(path, "/mnt/db") == 0);
+	CHECK(begins("/mnt/db", &scratch));
+	CHECK(strcmp(last.directory, path) == 0);
+	CHECK(symlink("/mnt/elsewhere", path) == 0);
+	CHECK(!begins("/mnt/db", &scratch));
+	CHECK(umount("/mnt") == 0);
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(nor_if_a_link_of_root_leads_to_that_link,
+    a_new_directory_is_not_sought_through_a_link_of_the_owner)

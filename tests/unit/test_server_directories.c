@@ -98,13 +98,13 @@ below_root_s_directory_it_is_given_to_the_owner_and_never_twice(void)
 	if (geteuid() != 0)
 		return;
 	/* /var/run is root's link. */
-	CHECK(roots_directory_give("/var/run", "gaussha-unit-test", 1, 1) == 0);
+	CHECK(roots_directory_make("/var/run/gaussha-unit-test", 1, 1) == 0);
 	CHECK(stat(path, &st) == 0 && st.st_uid == 1 && st.st_gid == 1 &&
 	      (st.st_mode & 07777) == 0700);
-	CHECK(
-	    roots_directory_give("/run", "gaussha-unit-test", 2, 2) == -EEXIST);
+	CHECK(roots_directory_make(path, 2, 2) == -EEXIST);
 	CHECK(stat(path, &st) == 0 && st.st_uid == 1);
-	CHECK(roots_directory_give(path, "below", 1, 1) == -EPERM);
+	CHECK(roots_directory_make("/run/gaussha-unit-test/below", 1, 1) ==
+	      -EPERM);
 	CHECK(rmdir(path) == 0);
 }
 
