@@ -10,9 +10,8 @@
 #define TIMEOUT_S 5
 
 static ssize_t
-receive(int fd, char *text, size_t size)
+receive(int fd, const struct sockaddr_un *address, char *text, size_t size)
 {
-	const struct sockaddr_un address = { AF_UNIX, STATUS_SOCKET_PATH };
 	const struct timeval timeout = { .tv_sec = TIMEOUT_S };
 	ssize_t n;
 
@@ -22,7 +21,7 @@ receive(int fd, char *text, size_t size)
 	    setsockopt(
 		fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof(timeout)) != 0)
 		return -errno;
-	if (connect(fd, (const struct sockaddr *)&address, sizeof(address)) !=
+	if (connect(fd, (const struct sockaddr *)address, sizeof(*address)) !=
 	    0)
 		return errno == EAGAIN ? 0 : -errno;
 	n = recv(fd, text, size - 1, 0);
@@ -32,12 +31,18 @@ receive(int fd, char *text, size_t size)
 ssize_t
 status_socket_read(char *text, size_t size)
 {
+	static const struct sockaddr_un health = { AF_UNIX,
+		STATUS_SOCKET_HEALTH_PATH };
+	static const struct sockaddr_un common = { AF_UNIX,
+		STATUS_SOCKET_PATH };
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
 	ssize_t n;
 
 	if (fd < 0)
 		return -errno;
-	n = receive(fd, text, size);
+	n = receive(fd, &health, text, size);
+	if (n < 0)
+		n = receive(fd, &common, text, size);
 	close(fd);
 	text[n > 0 ? n : 0] = '\0';
 	return n;

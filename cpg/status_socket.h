@@ -16,6 +16,9 @@
 
 /* Its mode admits root and members of the group gaussha-status. */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
+/* The same for the group gaussha-balancer, which only the health service has:
+ * other readers cannot fill its queue. */
+#define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
 
 /* Returns the length of the text, without the terminating NUL; 0 if the keeper
  * did not answer within five seconds; -errno if connect() was refused. */

@@ -52,7 +52,7 @@ keep(void)
 		(void)daemon_stop();
 		return fail(&why);
 	}
-	status_server_start("gaussha-status");
+	status_server_start("gaussha-status", "gaussha-balancer");
 	/* A keeper that waits for swapped memory could not renew its lease in
 	 * time. */
 	if (!locked_memory_begin())

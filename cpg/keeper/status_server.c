@@ -23,47 +23,57 @@
 /* How often the keeper checks whether the socket's file still exists. */
 #define REVIEW_MS 1000
 
-static int listener = -1;
-static gid_t readers;
-static struct loop_timer timer;
+struct listener {
+	struct sockaddr_un address;
+	int fd;
+	gid_t readers;
+	bool has_failed;
+	struct loop_timer timer;
+};
+
+static struct listener listeners[] = {
+	{ .address = { AF_UNIX, STATUS_SOCKET_PATH }, .fd = -1 },
+	{ .address = { AF_UNIX, STATUS_SOCKET_HEALTH_PATH }, .fd = -1 },
+};
 
 /* Only root can write to the directory, so the path leads to the file that
  * bind() has created. */
 static bool
-bind_and_listen(int fd)
+bind_and_listen(const struct listener *listener)
 {
-	const struct sockaddr_un address = { AF_UNIX, STATUS_SOCKET_PATH };
+	const char *path = listener->address.sun_path;
 
 	(void)own_directory_make(OWN_DIRECTORY_RUN);
-	(void)unlink(STATUS_SOCKET_PATH);
-	return bind(fd, (const struct sockaddr *)&address, sizeof(address)) ==
-		   0 &&
-	       chown(STATUS_SOCKET_PATH, 0, readers) == 0 &&
-	       chmod(STATUS_SOCKET_PATH, 0660) == 0 &&
-	       listen(fd, CLIENTS_MAX) == 0;
+	(void)unlink(path);
+	return bind(listener->fd, (const struct sockaddr *)&listener->address,
+		   sizeof(listener->address)) == 0 &&
+	       chown(path, 0, listener->readers) == 0 &&
+	       chmod(path, 0660) == 0 && listen(listener->fd, CLIENTS_MAX) == 0;
 }
 
 static void
-open_listener(void)
+close_listener(struct listener *listener)
 {
-	static bool has_failed;
+	if (listener->fd >= 0)
+		close(listener->fd);
+	listener->fd = -1;
+}
 
-	if (listener >= 0)
-		close(listener);
-	listener =
+static void
+open_listener(struct listener *listener)
+{
+	close_listener(listener);
+	listener->fd =
 	    socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	if (listener >= 0 && bind_and_listen(listener)) {
-		has_failed = false;
+	if (listener->fd >= 0 && bind_and_listen(listener)) {
+		listener->has_failed = false;
 		return;
 	}
-	if (!has_failed)
-		log_warning("members of gaussha-status cannot read the status: "
-			    "%s: %s",
-		    STATUS_SOCKET_PATH, strerror(errno));
-	has_failed = true;
-	if (listener >= 0)
-		close(listener);
-	listener = -1;
+	if (!listener->has_failed)
+		log_warning("the status cannot be served at %s: %s",
+		    listener->address.sun_path, strerror(errno));
+	listener->has_failed = true;
+	close_listener(listener);
 }
 
 static void attend(void *context);
@@ -72,47 +82,50 @@ static void
 answer(void *context)
 {
 	static char text[ANSWER_TEXT_MAX];
+	struct listener *listener = context;
 	size_t n = status_json_print("", moment_now(), text, sizeof(text));
 
-	(void)context;
 	for (int i = 0; i < CLIENTS_MAX; i++) {
-		int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+		int fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC);
 
 		if (fd < 0)
 			break;
 		(void)send(fd, text, n, MSG_DONTWAIT | MSG_NOSIGNAL);
 		close(fd);
 	}
-	loop_unwatch(listener);
-	loop_set(&timer, PAUSE_MS, attend, NULL);
+	loop_unwatch(listener->fd);
+	loop_set(&listener->timer, PAUSE_MS, attend, listener);
 }
 
 static void
 attend(void *context)
 {
-	(void)context;
-	loop_unwatch(listener);
-	if (listener < 0 || access(STATUS_SOCKET_PATH, F_OK) != 0)
-		open_listener();
-	if (listener >= 0)
-		(void)loop_watch(listener, answer, NULL);
-	loop_set(&timer, REVIEW_MS, attend, NULL);
+	struct listener *listener = context;
+
+	loop_unwatch(listener->fd);
+	if (listener->fd < 0 || access(listener->address.sun_path, F_OK) != 0)
+		open_listener(listener);
+	if (listener->fd >= 0)
+		(void)loop_watch(listener->fd, answer, listener);
+	loop_set(&listener->timer, REVIEW_MS, attend, listener);
 }
 
 void
-status_server_start(const char *group)
+status_server_start(const char *group, const char *health_group)
 {
-	if (account_find_group(group, &readers))
-		attend(NULL);
+	if (account_find_group(group, &listeners[0].readers))
+		attend(&listeners[0]);
+	if (account_find_group(health_group, &listeners[1].readers))
+		attend(&listeners[1]);
 }
 
 void
 status_server_stop(void)
 {
-	loop_unset(&timer);
-	loop_unwatch(listener);
-	if (listener >= 0)
-		close(listener);
-	listener = -1;
-	(void)unlink(STATUS_SOCKET_PATH);
+	for (size_t i = 0; i < sizeof(listeners) / sizeof(listeners[0]); i++) {
+		loop_unset(&listeners[i].timer);
+		loop_unwatch(listeners[i].fd);
+		close_listener(&listeners[i]);
+		(void)unlink(listeners[i].address.sun_path);
+	}
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * status_server.h - sends the status to members of a group, gaussha-status, as
+ * status_server.h - sends the status to members of two groups, as
  * status_socket.h describes.
  *
  * They are not served by server.h, because libqb lets a client replace and
@@ -10,8 +10,8 @@
 #ifndef KEEPER_STATUS_SERVER_H
 #define KEEPER_STATUS_SERVER_H
 
-/* Does nothing if the group does not exist. */
-void status_server_start(const char *group);
+/* Opens a socket for each of the groups that exists. */
+void status_server_start(const char *group, const char *health_group);
 void status_server_stop(void);
 
 #endif

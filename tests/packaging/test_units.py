@@ -382,6 +382,7 @@ class Units(unittest.TestCase):
         def gid(name):
             return self.machine.do("getent", "group", name).split(":")[2]
         self.assertIn(gid("gaussha-status"), groups)
+        self.assertIn(gid("gaussha-balancer"), groups)
         self.assertNotIn(gid("haclient"), groups)
         self.assertNotRegex(status, r"(?m)^Uid:\t0\t")
 

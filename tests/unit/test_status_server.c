@@ -18,9 +18,10 @@
 #include "ocf/moment.h"
 #include "tests/unit/check.h"
 
-#define GROUP  "daemon"
-#define NOBODY 65534
-#define WAIT_S 10
+#define GROUP        "daemon"
+#define HEALTH_GROUP "bin"
+#define NOBODY       65534
+#define WAIT_S       10
 /* More than the keeper answers at once, and than its queue has room for. */
 #define IDLE 100
 
@@ -92,7 +93,7 @@ members_of_the_group_read_the_status(void)
 	CHECK(loop_open() && account_find_group(GROUP, &group));
 	/* As a keeper that was killed leaves a file. */
 	CHECK(symlink("/nowhere", STATUS_SOCKET_PATH) == 0);
-	status_server_start(GROUP);
+	status_server_start(GROUP, HEALTH_GROUP);
 	CHECK(serve(read_status, group) == 0);
 	CHECK(serve(read_status, group) == 0);
 	CHECK(serve(read_status, NOBODY) == EACCES);
@@ -102,6 +103,27 @@ static void
 clients_that_do_not_read_hold_up_no_other(void)
 {
 	CHECK(serve(read_beside_idle, group) == 0);
+}
+
+/* Reads while the queue of the common socket is full. The keeper does not empty
+ * it, because the socket is the test's. */
+static void
+a_full_queue_does_not_hold_up_the_health_service(void)
+{
+	const struct sockaddr_un address = { AF_UNIX, STATUS_SOCKET_PATH };
+	const struct sockaddr *to = (const struct sockaddr *)&address;
+	int full = socket(AF_UNIX, SOCK_SEQPACKET, 0);
+	int waiting = socket(AF_UNIX, SOCK_SEQPACKET, 0);
+	gid_t health;
+
+	CHECK(account_find_group(HEALTH_GROUP, &health));
+	CHECK(unlink(STATUS_SOCKET_PATH) == 0 &&
+	      bind(full, to, sizeof(address)) == 0 && listen(full, 0) == 0 &&
+	      chmod(STATUS_SOCKET_PATH, 0666) == 0 &&
+	      connect(waiting, to, sizeof(address)) == 0);
+	CHECK(serve(read_status, health) == 0);
+	close(waiting);
+	close(full);
 }
 
 static void
@@ -123,10 +145,11 @@ a_deleted_file_is_created_again(void)
 static void
 nothing_is_served_without_the_group(void)
 {
-	status_server_start("no-such-group");
+	status_server_start("no-such-group", "no-such-group");
 	CHECK(access(STATUS_SOCKET_PATH, F_OK) != 0);
 }
 
 CHECK_MAIN(members_of_the_group_read_the_status,
-    clients_that_do_not_read_hold_up_no_other, a_deleted_file_is_created_again,
-    nothing_is_served_without_the_group)
+    clients_that_do_not_read_hold_up_no_other,
+    a_full_queue_does_not_hold_up_the_health_service,
+    a_deleted_file_is_created_again, nothing_is_served_without_the_group)
