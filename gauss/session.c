@@ -3,6 +3,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <malloc.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +30,8 @@ static const char options[] =
     " -c search_path=pg_catalog";
 
 #define SENTENCE_MAX 256
+/* The memory that libpq may allocate for one reply. */
+#define REPLY_MAX ((size_t)16 * 1024 * 1024)
 
 struct session {
 	PGconn *conn;
@@ -54,14 +57,41 @@ look(PGconn *conn, short events, int64_t ms)
 	return poll(&fd, 1, ms > INT32_MAX ? INT32_MAX : (int)ms);
 }
 
+static size_t
+allocated(void)
+{
+#if __GLIBC_PREREQ(2, 33)
+	struct mallinfo2 heap = mallinfo2();
+
+	return heap.uordblks + heap.hblkhd;
+#else
+	struct mallinfo heap = mallinfo();
+
+	return (size_t)(unsigned)heap.uordblks + (unsigned)heap.hblkhd;
+#endif
+}
+
+/* libpq has no limit for a reply, and does not report how much it has received.
+ * It allocates the length that a message announces before it reads the rest, so
+ * the growth of the heap limits both long messages and many rows. */
+static size_t allocated_most;
+
+static void
+begin_reply(void)
+{
+	allocated_most = allocated() + REPLY_MAX;
+}
+
 /* Waits for the events; returns false at the deadline, also if the server never
- * stops sending. */
+ * stops sending, and if its reply is too long. */
 static bool
 await(PGconn *conn, short events, struct moment deadline)
 {
 	int64_t ms;
 	int n;
 
+	if (allocated() > allocated_most)
+		return false;
 	do {
 		ms = moment_left_ms(deadline, moment_now());
 		n = ms == 0 ? 0 : look(conn, events, ms);
@@ -152,6 +182,7 @@ finish_connect(PGconn *conn, const struct session_target *target,
 {
 	PostgresPollingStatusType next = PGRES_POLLING_WRITING;
 
+	begin_reply();
 	/* Only the verbose error message has the SQLSTATE. */
 	libpq()->setErrorVerbosity(conn, PQERRORS_VERBOSE);
 	libpq()->setNoticeProcessor(conn, ignore_notice, NULL);
@@ -292,6 +323,7 @@ flush(PGconn *conn, struct moment deadline)
 {
 	int unsent;
 
+	begin_reply();
 	while ((unsent = libpq()->flush(conn)) > 0) {
 		if (!await(conn, POLLIN | POLLOUT, deadline) ||
 		    !libpq()->consumeInput(conn))
@@ -468,6 +500,7 @@ session_has_answered(struct session *session, struct moment deadline)
 	PGresult *result;
 	bool answered = !session->broken;
 
+	begin_reply();
 	while (answered &&
 	       (answered = next_result(session->conn, deadline, &result)) &&
 	       result != NULL)

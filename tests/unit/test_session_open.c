@@ -15,13 +15,11 @@ static struct instance instance;
 static struct why why;
 static uid_t listener_uid;
 
-/* Takes connections at that port's socket and cuts them without a word. */
-static pid_t
-cut_at(const struct scratch *scratch, unsigned port)
+static int
+listen_at(const struct scratch *scratch, unsigned port)
 {
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
 	int fd = socket(AF_UNIX, SOCK_STREAM, 0);
-	pid_t pid;
 
 	snprintf(address.sun_path, sizeof(address.sun_path), "%s/.s.PGSQL.%u",
 	    scratch->root, port);
@@ -30,7 +28,16 @@ cut_at(const struct scratch *scratch, unsigned port)
 	CHECK(chmod(address.sun_path, 0777) == 0 &&
 	      seteuid(listener_uid) == 0 && listen(fd, 9) == 0 &&
 	      seteuid(getuid()) == 0);
-	pid = fork();
+	return fd;
+}
+
+/* Takes connections at that port's socket and cuts them without a word. */
+static pid_t
+cut_at(const struct scratch *scratch, unsigned port)
+{
+	int fd = listen_at(scratch, port);
+	pid_t pid = fork();
+
 	while (pid == 0)
 		close(accept(fd, NULL, NULL));
 	close(fd);
@@ -127,6 +134,51 @@ where_nobody_listens_its_file_says_nothing(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_server_that_cuts_connections_may_only_be_starting,
+/* Admits a client, and begins a row of a gigabyte that never ends. */
+static void
+announce_long_row(int listener)
+{
+	static const char ready[] = "R\0\0\0\10\0\0\0\0Z\0\0\0\5I";
+	static const char row[] = "D\100\0\0\0";
+	int fd = accept(listener, NULL, NULL);
+	char text[1024];
+
+	if (read(fd, text, sizeof(text)) > 0 &&
+	    write(fd, ready, sizeof(ready) - 1) > 0 &&
+	    read(fd, text, sizeof(text)) > 0 &&
+	    write(fd, row, sizeof(row) - 1) > 0)
+		pause();
+	_exit(1);
+}
+
+static void
+a_reply_that_is_too_long_is_not_read(void)
+{
+	struct scratch scratch = scratch_with_state(1);
+	struct moment deadline = moment_after(moment_now(), 10000);
+	int fd = listen_at(&scratch, 15401);
+	enum session_failure failure;
+	struct session *session;
+	pid_t pid = fork();
+
+	if (pid == 0)
+		announce_long_row(fd);
+	close(fd);
+	session = session_open(&instance, deadline, &failure, &why);
+	CHECK(session != NULL);
+	/* The sanitizer's allocator has no statistics. */
+#ifndef __SANITIZE_ADDRESS__
+	CHECK(session != NULL &&
+	      !session_tell(session, deadline, "select 1", &why));
+	CHECK(moment_left_ms(deadline, moment_now()) > 0);
+#endif
+	session_close(session);
+	kill(pid, SIGKILL);
+	CHECK(waitpid(pid, NULL, 0) == pid);
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(a_reply_that_is_too_long_is_not_read,
+    a_server_that_cuts_connections_may_only_be_starting,
     a_stranger_at_a_socket_is_not_asked, the_caller_s_variables_do_not_count,
     where_nobody_listens_its_file_says_nothing)
