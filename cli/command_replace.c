@@ -48,8 +48,8 @@ print_here(const struct replace_plan *plan, const struct replace_wish *wish)
 	    wish->new, plan->to, wish->old, plan->from);
 	print(&plan->here);
 	printf(
-	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes.\n",
-	    plan->to);
+	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
+	    plan->to, plan->is_filtered ? " once it has joined" : "");
 }
 
 static void
@@ -108,7 +108,7 @@ apply(const struct arguments *arguments, const struct choice *choice,
 	}
 	/* Changes the databases first: after pcs has removed the old node, this
 	 * command could not be repeated. */
-	return change_peers(choice, plan, why) &&
+	return (plan->is_filtered || change_peers(choice, plan, why)) &&
 	       import_apply(&plan->here, why) &&
 	       known_nodes_forget(arguments->operand,
 		   moment_after(moment_now(), FORGET_MS), why);

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/import_apply.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/await_database.h"
+#include "cli/await_rules.h"
 #include "cli/import_plan.h"
 #include "cli/import_script.h"
 #include "cli/pcs_cause.h"
@@ -47,22 +45,6 @@ explain(const struct import_step *step, const struct run *tool, struct why *why)
 }
 
 static bool
-run_with_input(const char *path, struct run *tool, struct why *why)
-{
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	bool done;
-
-	if (fd < 0) {
-		why_set(why, "%.200s: %s", path, strerror(errno));
-		return false;
-	}
-	tool->input_fd = fd;
-	done = run(tool, why);
-	close(fd);
-	return done;
-}
-
-static bool
 run_step(const struct import_plan *plan, const struct import_step *step,
     struct why *why)
 {
@@ -77,15 +59,18 @@ run_step(const struct import_plan *plan, const struct import_step *step,
 		why_set(why, "the command is too long");
 		return false;
 	}
+	if (step->needs_rules && !await_rules(plan, why))
+		return false;
 	for (unsigned w = 0; w < step->nwords; w++)
 		argv[w] = step->words[w];
 	memset(&tool, 0, sizeof(tool));
 	tool.argv = step->user != NULL ? as : step->is_shell ? in_shell : argv;
 	if (step->takes_password)
 		tool.input_fd = plan->password_fd;
+	else if (step->input != NULL)
+		tool.input_fd = step->input_fd;
 	tool.deadline = moment_after(moment_now(), STEP_MS);
-	done = step->input != NULL ? run_with_input(step->input, &tool, why)
-				   : run(&tool, why);
+	done = run(&tool, why);
 	if (!done)
 		explain(step, &tool, why);
 	tool.argv = NULL;

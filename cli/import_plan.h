@@ -30,9 +30,12 @@ struct import_step {
 	const char *user;    /* runs the command; NULL for root */
 	bool is_shell;       /* words[0] is a shell command */
 	bool takes_password; /* that of hacluster, from stdin */
-	/* The file that it reads from stdin, or NULL.  root opens it, because
-	 * the user may not be allowed to. */
+	/* The name of the file that it reads from stdin, or NULL, and its
+	 * descriptor.  The name is only printed: the user may replace the file.
+	 */
 	const char *input;
+	int input_fd;
+	bool needs_rules; /* runs only after await_rules() */
 	enum import_await await;
 	unsigned nwords;
 	char words[IMPORT_WORDS_MAX][IMPORT_WORD_MAX];
@@ -54,7 +57,11 @@ struct import_plan {
 	 * nfirst. */
 	unsigned nsteps;
 	struct import_step steps[IMPORT_STEPS_MAX];
-	char database[64];  /* the resource for which steps wait */
+	char database[64]; /* the resource for which steps wait */
+	struct {
+		const char *owner;
+		unsigned port, nnodes;
+	} rules;            /* for the steps that need them */
 	char quorum[1024];  /* the section for corosync.conf */
 	char gateways[512]; /* the quorum device's, or "" */
 	bool has_metadatabase;

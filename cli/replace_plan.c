@@ -140,6 +140,15 @@ makes_sense(const struct json_value *database, const struct replace_wish *wish,
 }
 
 static bool
+is_filtered(const struct json_value *database)
+{
+	const char *access =
+	    json_read_text(status_lookup_primary(database), "local_access");
+
+	return access[0] != '\0' && strcmp(access, "all") != 0;
+}
+
+static bool
 check_addresses(const struct replace_wish *wish, struct why *why)
 {
 	const char *addresses = wish->addresses;
@@ -184,6 +193,7 @@ replace_plan_make(const struct json_value *database,
 	import_step_word(&ret_plan->here, "%s", wish->old);
 	import_step_add(&ret_plan->here, "--skip-offline --force");
 	plan_last(wish, &ret_plan->last);
+	ret_plan->is_filtered = is_filtered(database);
 	return true;
 }
 

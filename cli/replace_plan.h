@@ -23,6 +23,9 @@ struct replace_plan {
 	/* The database's addresses.  They are equal if the new machine has the
 	 * old one's. */
 	char from[64], to[64];
+	/* The nodes have the rules of local_access. The keepers then add the
+	 * new address themselves, when the new node has these rules too. */
+	bool is_filtered;
 	/* Both as root on a remaining node, the second when the new machine is
 	 * prepared. */
 	struct import_plan here, last;

@@ -104,6 +104,10 @@ enum request_kind {
 	 * primary_settings follows. WAITING: the keeper has requested it from
 	 * the others. */
 	REQUEST_SETTINGS,
+	/* All nodes must set the rules of local_access=owner for a database
+	 * that has no resource yet. registration: port, ndatabases; cause: the
+	 * owner's name. WAITING until all have reported them. */
+	REQUEST_CLOSE,
 };
 
 enum answer_kind {

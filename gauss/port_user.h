@@ -8,12 +8,8 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-struct port_users {
-	bool has_user;   /* processes of the user listen at each port */
-	bool has_others; /* a process of another user, root included, at any */
-};
-
-/* Looks at n ports together, beginning with the first; n is 32 at most. */
-struct port_users port_user_look(unsigned first, unsigned n, uid_t user);
+/* Returns true if another user, root included, listens at one of n ports,
+ * beginning with the first. */
+bool port_user_is_other(unsigned first, unsigned n, uid_t user);
 
 #endif

@@ -150,6 +150,19 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 	set(plan, "enable_thread_pool=on");
 }
 
+/* A new database gets local_access=owner. It trusts the nodes as soon as it
+ * runs, so they must have the rules before. */
+static void
+plan_start(const struct create_facts *facts, struct import_plan *plan)
+{
+	begin_own(facts, plan, "Start it as the primary", "gs_ctl start -D");
+	import_step_add(plan, "-M primary");
+	import_step_last(plan)->needs_rules = facts->adopt.is_new;
+	plan->rules.owner = facts->owner;
+	plan->rules.port = facts->adopt.instance.port;
+	plan->rules.nnodes = facts->nnodes;
+}
+
 /* Plans the steps that create and configure the database.  With "reload" a
  * running server reads the changed files immediately. */
 static void
@@ -174,10 +187,8 @@ plan_data(const struct create_facts *facts, const char *vips,
 	}
 	if (facts->adopt.is_alone)
 		plan_rules(facts, vips, command, plan);
-	if (facts->data == CREATE_DATA_SERVES)
-		return;
-	begin_own(facts, plan, "Start it as the primary", "gs_ctl start -D");
-	import_step_add(plan, "-M primary");
+	if (facts->data != CREATE_DATA_SERVES)
+		plan_start(facts, plan);
 }
 
 void

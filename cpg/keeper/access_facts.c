@@ -39,7 +39,7 @@ get_database(struct wire_in *from, struct access_database *database)
 	database->owner = (uid_t)wire_get(&in, 4);
 	database->port = wire_get_upto(&in, 4, PORT_MAX);
 	database->claim =
-	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_SEEN);
+	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_OWN);
 	wire_get_text(&in, database->gap, sizeof(database->gap));
 	return wire_is_read(&in) && wire_is_name(database->name);
 }

@@ -19,18 +19,15 @@
 #define ACCESS_FACTS_FILE "local-access"
 
 /* How far the rules close a database's ports. Its owner chooses them, and must
- * not close another user's service. */
+ * not close another user's service to other machines. */
 enum access_claim {
-	/* No rules: only another user listens there, or another database has
-	 * the ports. */
+	/* No rules: the port is privileged, or another database has it. */
 	ACCESS_CLAIM_NONE,
-	/* The database's server and another user have listened there, at
-	 * different addresses: closed to the nodes' users only. */
+	/* Another user has always listened there: closed to the nodes only. */
 	ACCESS_CLAIM_SHARED,
-	ACCESS_CLAIM_FREE, /* no other user listens there */
-	/* The database's server was there alone. Since then the ports are the
-	 * database's, also while it is stopped. */
-	ACCESS_CLAIM_SEEN,
+	/* No other user listened there at some time. Since then the ports are
+	 * the database's, also while it is stopped. */
+	ACCESS_CLAIM_OWN,
 };
 
 struct access_database {

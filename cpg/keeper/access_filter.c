@@ -16,18 +16,24 @@
 #include "cpg/keeper/record/store.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_filter.h"
+#include "cpg/nodelist_hash.h"
 #include "gauss/port_user.h"
+#include "ocf/account.h"
 #include "ocf/log.h"
 
 #define AGAIN_MS  60000
 #define FAILED_MS 10000 /* after an attempt that failed */
 #define LOST_MS   1000  /* least time between attempts */
 #define TOOLS_MS  5000  /* for Pacemaker's answers */
+#define ORDER_MS  30000 /* how long an order applies once there is a primary */
+#define RELOAD_MS 3000  /* for Corosync to reload its configuration */
 
 /* What is known of a database from its agent and its server. */
 struct source {
 	bool is_registered; /* otherwise its stored facts apply */
-	bool has_answered;  /* its server runs and has answered */
+	/* Of an order (close_order.h), or "". The writer finds the uid. */
+	char owner[ACCOUNT_NAME_MAX];
+	bool has_answered; /* its server runs and has answered */
 	bool has_routes;
 	struct access_routes routes;
 };
@@ -54,6 +60,8 @@ static struct {
 	bool is_lost; /* another program has deleted rules */
 	bool has_failed;
 	struct moment tried_at;
+	uint32_t nodes; /* nodelist_hash() */
+	struct moment nodes_changed_at;
 	struct outcome *outcome;
 	size_t nstored;
 	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */
@@ -99,7 +107,7 @@ static bool
 write_rules(const void *subject)
 {
 	struct access_facts *facts = &us.outcome->facts;
-	struct port_users users;
+	struct account owner;
 	struct moment deadline;
 	bool is_set;
 
@@ -109,18 +117,26 @@ write_rules(const void *subject)
 	for (unsigned i = 0; i < facts->n; i++) {
 		struct access_database *database = &facts->databases[i];
 
-		users = port_user_look(database->port, 2, database->owner);
-		access_port_judge(facts, i, &users);
+		if (us.plan.sources[i].owner[0] != '\0' &&
+		    account_find_named(us.plan.sources[i].owner, &owner))
+			database->owner = owner.uid;
+		access_port_judge(facts, i,
+		    port_user_is_other(database->port, 2, database->owner));
 		if (us.plan.sources[i].has_routes)
 			access_gap_find(&us.plan.sources[i].routes,
 			    &facts->cluster, database->gap,
 			    sizeof(database->gap));
 	}
 	is_set = set_rules(facts, &us.outcome->why);
+	if (is_set && facts->n > 0 && facts->cluster.nnodes == 0) {
+		why_set(&us.outcome->why, "Corosync's addresses are not known");
+		is_set = false;
+	}
 	deadline = moment_after(moment_now(), TOOLS_MS);
 	for (unsigned i = 0; i < facts->n; i++)
 		us.outcome->is_over[i] =
 		    !us.plan.sources[i].is_registered &&
+		    us.plan.sources[i].owner[0] == '\0' &&
 		    access_cib_is_open(facts->databases[i].name, deadline);
 	return is_set;
 }
@@ -280,16 +296,44 @@ add_registered(const struct database *database, struct plan *next)
 	note_source(database, &next->sources[next->facts.n++]);
 	if (!observer->has_worker)
 		return;
-	if (facts->owner != instance->uid || facts->port != instance->port)
+	if (facts->port != instance->port)
 		facts->claim = ACCESS_CLAIM_NONE;
 	facts->owner = instance->uid;
 	facts->port = instance->port;
 }
 
-/* Plans rules for the registered databases, and for those that had rules
- * before: they may run on other nodes. */
+/* An order lasts until the database has a primary, because Pacemaker's
+ * configuration may have no resource for it before. */
+static bool
+is_ordered(const struct database *database, struct moment now)
+{
+	return database->ordered_at.ms != 0 &&
+	       (database->had_primary_at.ms < database->ordered_at.ms ||
+		   moment_between_ms(database->ordered_at, now) < ORDER_MS);
+}
+
+/* Adds a database that this node does not have yet. Only root may connect if
+ * its owner has no account here. */
 static void
-gather(struct plan *next)
+add_ordered(const struct database *database, struct plan *next)
+{
+	const struct close_order *order = &database->order;
+	unsigned former = find_former(database->name);
+	struct access_database *facts = &next->facts.databases[next->facts.n];
+
+	if (former < us.plan.facts.n &&
+	    us.plan.facts.databases[former].port == order->port)
+		*facts = us.plan.facts.databases[former];
+	snprintf(facts->name, sizeof(facts->name), "%s", database->name);
+	facts->access = order->access;
+	facts->port = order->port;
+	strcpy(next->sources[next->facts.n++].owner, order->owner);
+}
+
+/* Plans rules for the registered and the ordered databases, and for those that
+ * had rules before: they may run on other nodes. */
+static void
+gather(struct plan *next, struct moment now)
 {
 	const struct database *database;
 
@@ -298,10 +342,13 @@ gather(struct plan *next)
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
 		if (database->is_registered)
 			add_registered(database, next);
+		else if (is_ordered(database, now))
+			add_ordered(database, next);
 	for (unsigned i = 0;
 	     i < us.plan.facts.n && next->facts.n < DATABASES_MAX; i++) {
 		database = databases_find(us.plan.facts.databases[i].name);
-		if (database != NULL && database->is_registered)
+		if (database != NULL &&
+		    (database->is_registered || is_ordered(database, now)))
 			us.is_over[i] = false;
 		else if (!us.is_over[i])
 			next->facts.databases[next->facts.n++] =
@@ -320,6 +367,7 @@ is_same(const struct plan *next, unsigned i)
 	return strcmp(facts->name, former->name) == 0 &&
 	       facts->access == former->access &&
 	       facts->owner == former->owner && facts->port == former->port &&
+	       strcmp(source->owner, before->owner) == 0 &&
 	       source->has_answered == before->has_answered &&
 	       source->has_routes == before->has_routes &&
 	       source->routes.has_more_channels ==
@@ -351,7 +399,12 @@ is_due(const struct plan *next, struct moment now)
 	if (us.tried_at.ms == 0 || !are_same(next) ||
 	    ms >= (us.has_failed ? FAILED_MS : AGAIN_MS))
 		return true;
-	if (!us.is_lost || ms < LOST_MS)
+	if (ms < LOST_MS)
+		return false;
+	/* A new node's database trusts this node. */
+	if (moment_between_ms(us.nodes_changed_at, us.tried_at) < RELOAD_MS)
+		return true;
+	if (!us.is_lost)
 		return false;
 	log_info(
 	    "another program has deleted the rules of local_access: they are set again");
@@ -362,11 +415,16 @@ void
 access_filter_review(struct moment now)
 {
 	static struct plan next;
+	uint32_t nodes = nodelist_hash();
 
+	if (nodes != 0 && nodes != us.nodes) {
+		us.nodes = nodes;
+		us.nodes_changed_at = now;
+	}
 	if (background_task_is_under_way(&us.writer))
 		return;
 	us.is_lost |= access_watch_has_lost();
-	gather(&next);
+	gather(&next, now);
 	if (!is_due(&next, now)) {
 		publish();
 		return;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * access_filter.h - keeps the rules of access_rules.h in this node's packet
- * filter, for each database that an agent has registered here.
+ * filter, for each database that an agent has registered here, or that another
+ * keeper has ordered (close_order.h).
  *
  * A database that is stopped here keeps its rules, because it may run on other
  * nodes. The facts behind them are stored, so that the rules are there again
@@ -32,8 +33,8 @@ void access_filter_start(
 /*
  * Must be called often; does not block. Writes the rules again at least once a
  * minute, in case an address has changed, and as soon as another program
- * removes them or the database has another port. Sets each database's access to
- * what is in force.
+ * removes them, a node is added or the database has another port. Sets each
+ * database's access to what is in force.
  */
 void access_filter_review(struct moment now);
 

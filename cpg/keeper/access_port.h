@@ -5,12 +5,14 @@
 #ifndef KEEPER_ACCESS_PORT_H
 #define KEEPER_ACCESS_PORT_H
 
-struct access_facts;
-struct port_users;
+#include <stdbool.h>
 
-/* Updates the claim of the database at this place. users: who listens at its
- * two ports. */
+struct access_facts;
+
+/* Updates the claim of the database at this place. A claim never falls, so that
+ * no user can remove rules. is_shared: another user listens at one of its two
+ * ports. */
 void access_port_judge(
-    struct access_facts *facts, unsigned place, const struct port_users *users);
+    struct access_facts *facts, unsigned place, bool is_shared);
 
 #endif

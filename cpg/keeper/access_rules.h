@@ -9,8 +9,8 @@
  * the connection knows the user, so its packet filter checks the user.
  *
  * The owner is less privileged than root. So the rules close no other machines
- * than Corosync's nodes, and no ports of this node that another user's service
- * has.
+ * than Corosync's nodes, and a port that another user's service has is closed
+ * only to these nodes.
  */
 #ifndef KEEPER_ACCESS_RULES_H
 #define KEEPER_ACCESS_RULES_H

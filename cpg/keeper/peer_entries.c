@@ -182,6 +182,23 @@ is_complete(const struct database *database)
 	       us.cluster.nnodes;
 }
 
+/* Finds the address to add. With local_access, a new machine needs its rule in
+ * pg_hba.conf also if replconninfo has kept the address from its predecessor.
+ */
+static bool
+find_host(const struct database *database, uint32_t node, struct moment now,
+    char ret_host[PEER_HOST_MAX])
+{
+	const char *own_host = database->observer.seen.ha_host;
+	const char *peers = database->observer.survey.peers;
+
+	return peer_host_find(&us.cluster, node, own_host, peers, ret_host) ||
+	       (database->registration.local_access != LOCAL_ACCESS_ALL &&
+		   settings_exchange_is_asked(database, node, now) &&
+		   peer_host_find(&us.cluster, node, own_host, "", ret_host) &&
+		   peer_host_is_listed(peers, ret_host));
+}
+
 /* Returns true if the cluster's configuration must be read first. */
 static bool
 add_missing(struct database *database, struct change *last, struct moment now)
@@ -200,9 +217,8 @@ add_missing(struct database *database, struct change *last, struct moment now)
 			continue;
 		if (!is_fresh)
 			return true;
-		if (!peer_host_find(&us.cluster, peer->node,
-			database->observer.seen.ha_host,
-			database->observer.survey.peers, host) ||
+		if (!find_host(database, peer->node, now, host) ||
+		    !database_may_trust(database, peer->node) ||
 		    !change(database, last, "", host, now))
 			continue;
 		log_info(

@@ -4,7 +4,8 @@
  * pg_hba.conf of this node's databases, and removes those that leave it.
  *
  * Their addresses are those in Corosync's configuration. Other entries are left
- * alone, and so is a database in lite mode.
+ * alone, and so is a database in lite mode. A node is added only after it has
+ * reported the rules of local_access.
  */
 #ifndef KEEPER_PEER_ENTRIES_H
 #define KEEPER_PEER_ENTRIES_H

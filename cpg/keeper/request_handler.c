@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/request_handler.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cpg/keeper/access_filter.h"
@@ -78,6 +79,7 @@ register_it(struct database *database, const struct request *request,
 	}
 	database->registration = request->registration;
 	database->is_registered = true;
+	database->ordered_at = (struct moment){ 0 };
 	database->attended_at = now;
 	agent_reload_on_registration(
 	    database->agent_reload, request->is_reload, now);
@@ -290,6 +292,7 @@ reply_about(struct database *database, const struct request *request,
 		break;
 	case REQUEST_SERVER:
 	case REQUEST_SETTINGS:
+	case REQUEST_CLOSE:
 	case REQUEST_CHECKPOINT:
 	case REQUEST_STATUS:
 	case REQUEST_HISTORY:
@@ -377,6 +380,42 @@ reply_with_settings(const struct request *request, struct answer *answer,
 }
 
 static void
+close_ports(
+    const struct request *request, struct answer *answer, struct moment now)
+{
+	struct database *database = databases_add(request->database, now);
+	struct close_order order = { .access = LOCAL_ACCESS_OWNER,
+		.port = request->registration.port };
+	unsigned nnodes = 0;
+
+	snprintf(order.owner, sizeof(order.owner), "%.*s",
+	    (int)sizeof(order.owner) - 1, request->cause);
+	if (database == NULL || !database_send_order(database, &order)) {
+		refuse(
+		    answer, "the keeper cannot send the rules of local_access");
+		return;
+	}
+	answer->kind = ANSWER_WAITING;
+	why_set(&answer->why,
+	    "not all nodes have set the rules of local_access: start gausshad on each");
+	for (unsigned i = 0; i < database->peers.npeers; i++) {
+		const struct peer *peer = &database->peers.peer[i];
+
+		if (close_order_is_met(peer, order.access))
+			nnodes++;
+		else if (peer->report.access.trouble[0] != '\0')
+			why_set(&answer->why,
+			    "%s cannot set the rules of local_access, which need nftables: %s",
+			    peers_name(&database->peers, peer->node),
+			    peer->report.access.trouble);
+	}
+	/* Until the order has arrived, rules may be those for another port. */
+	if (nnodes >= request->registration.ndatabases &&
+	    database->order.port == order.port)
+		answer->kind = ANSWER_DONE;
+}
+
+static void
 begin_checkpoints(const char *name, struct answer *answer, struct moment now)
 {
 	struct database *database;
@@ -405,6 +444,9 @@ reply_about_nodes(const struct request *request, struct answer *answer,
 		return true;
 	case REQUEST_ADDRESS_CONFLICT:
 		address_conflict_ask(request, now, answer);
+		return true;
+	case REQUEST_CLOSE:
+		close_ports(request, answer, now);
 		return true;
 	case REQUEST_CHECKPOINT:
 		begin_checkpoints(request->database, answer, now);

@@ -364,6 +364,7 @@ answer_to(const struct request *request, struct answer *answer,
 	case REQUEST_OFF:
 	case REQUEST_SERVER: /* the agent looks for itself */
 	case REQUEST_SETTINGS:
+	case REQUEST_CLOSE:
 	case REQUEST_CHECKPOINT:
 		answer->kind = ANSWER_REFUSED;
 		break;

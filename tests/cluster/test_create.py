@@ -110,6 +110,8 @@ class Create(unittest.TestCase):
         """As soon as there is an address, while gaussha create goes on."""
         self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S,
                             "the address is there", 0.5)
+        for node in self.lab.nodes():
+            self.assertIn("skuid", self.on(node, "nft list ruleset"), node)
         self.own("gs_guc", "reload", "-c", "password_encryption_type=1")
         self.own("gs_guc", "reload", "-h",
                  f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")

@@ -70,8 +70,8 @@ class Join(Kept):
         self.lab.exec_(self.primary, "pcs", "node", "standby", self.away, check=True)
         self.stage.wait(lambda: "node in standby" in self.status_of(self.away), 60,
                         f"gaussha status says that {self.away} is in standby")
+        self.add_without_rules(others)
         begun = now_ms()
-        pcsd.add(self.lab, self.primary, self.new, check=True)
         self.stage.wait(lambda: self.new in database.streaming(self.lab, self.primary), BUILT_S,
                         f"{self.new} follows the primary")
         print(f"{self.new} joined in {(now_ms() - begun) / 1000:.1f} s", flush=True)
@@ -83,6 +83,25 @@ class Join(Kept):
         judged = self.stage.judge(
             Fault("joined", self.begun_ms, now_ms(), self.primary, self.primary))
         self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+
+    def add_without_rules(self, others):
+        """No database trusts the new node until it can set its packet filter."""
+        self.lab.exec_(self.new, "nft", "flush", "ruleset", check=True)
+        nft = self.lab.exec_(self.new, "which", "nft", check=True).stdout.strip()
+        self.lab.exec_(self.new, "mount", "--bind", "/bin/false", nft, check=True)
+        pcsd.add(self.lab, self.primary, self.new, check=True)
+        self.stage.wait(
+            lambda: f"no full effect on {self.new}" in self.lab.exec_(
+                self.primary, "gaussha", "status").stdout, 60, "the missing rules are reported")
+        for node in others:
+            self.assertEqual(self.names(node, self.new), (False, False), node)
+        self.assertIn(address(self.new), self.rules(self.primary))
+        self.lab.exec_(self.new, "umount", nft, check=True)
+        self.lab.wait_until(lambda: "skuid" in self.rules(self.new), 30, "it has the rules")
+        self.lab.exec_(self.primary, "pcs", "resource", "cleanup", "db", check=True)
+
+    def rules(self, node):
+        return self.lab.exec_(node, "nft", "list", "table", "inet", "gaussha_access").stdout
 
     def status_of(self, node):
         """The node's line in the table."""

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cpg/keeper/database/close_order.h"
 #include "cpg/wire.h"
 #include "tests/fuzz/again.h"
 
@@ -45,6 +46,7 @@ write_again(const struct wire_packet *packet)
 	struct report report;
 	struct message_call call;
 	struct promotion_entry entry;
+	struct close_order order;
 
 	if (message_code_get_message(packet, 1, &message))
 		return message_code_put_message(
@@ -63,6 +65,8 @@ write_again(const struct wire_packet *packet)
 	if (message_code_get_promotion(packet, &entry))
 		return message_code_put_promotion(
 		    again, sizeof(again), "db", &entry);
+	if (close_order_get(packet, &order))
+		return close_order_put(again, sizeof(again), "db", &order);
 	return 0;
 }
 
@@ -74,7 +78,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	if (size < 1 || size > 32768)
 		return 0;
-	n = seal(data[0] % 24, data + 1, size - 1);
+	n = seal(data[0] % (MESSAGE_CODE_CLOSE + 1), data + 1, size - 1);
 	if (wire_open(buf, n, &packet) != WIRE_GOOD)
 		abort();
 	nagain = write_again(&packet);

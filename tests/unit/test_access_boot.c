@@ -35,7 +35,7 @@ the_stored_rules_are_set(void)
 		    .access = LOCAL_ACCESS_OWNER,
 		    .owner = 1900,
 		    .port = 15400,
-		    .claim = ACCESS_CLAIM_SEEN } } };
+		    .claim = ACCESS_CLAIM_OWN } } };
 	struct scratch scratch;
 
 	if (geteuid() != 0 || unshare(CLONE_NEWNET) != 0)

@@ -23,7 +23,7 @@ fill(void)
 		.access = LOCAL_ACCESS_OWNER,
 		.owner = 1900,
 		.port = 15400,
-		.claim = ACCESS_CLAIM_SEEN,
+		.claim = ACCESS_CLAIM_OWN,
 		.gap = "another network" };
 	facts.databases[1] = (struct access_database){ .name = "second",
 		.access = LOCAL_ACCESS_VIP,

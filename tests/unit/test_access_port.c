@@ -2,7 +2,6 @@
 #include "cpg/keeper/access_port.h"
 
 #include "cpg/keeper/access_facts.h"
-#include "gauss/port_user.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts;
@@ -17,40 +16,30 @@ begin(unsigned first, unsigned second)
 }
 
 static enum access_claim
-judge(unsigned place, bool has_user, bool has_others)
+judge(unsigned place, bool is_shared)
 {
-	const struct port_users users = { has_user, has_others };
-
-	access_port_judge(&facts, place, &users);
+	access_port_judge(&facts, place, is_shared);
 	return facts.databases[place].claim;
 }
 
 static void
-a_port_is_closed_before_its_server_has_run(void)
+a_listener_of_another_user_removes_no_rules(void)
 {
 	begin(15400, 25400);
-	CHECK(judge(0, false, false) == ACCESS_CLAIM_FREE);
-	CHECK(judge(0, false, true) == ACCESS_CLAIM_NONE);
-	CHECK(judge(0, true, false) == ACCESS_CLAIM_SEEN);
+	CHECK(judge(0, false) == ACCESS_CLAIM_OWN);
+	CHECK(judge(0, true) == ACCESS_CLAIM_OWN);
+	/* It was there first. */
+	CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
+	CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
+	CHECK(judge(1, false) == ACCESS_CLAIM_OWN);
 }
 
 static void
-the_service_of_another_user_stays_open(void)
+a_privileged_port_stays_open(void)
 {
-	begin(3306, 443);
-	CHECK(judge(0, false, true) == ACCESS_CLAIM_NONE);
-	CHECK(judge(1, true, false) == ACCESS_CLAIM_NONE);
-}
-
-/* He could otherwise listen at ::1 to have the database open at 127.0.0.1. */
-static void
-another_user_at_the_port_opens_no_database_that_runs(void)
-{
-	begin(15400, 25400);
-	CHECK(judge(0, true, true) == ACCESS_CLAIM_SHARED);
-	CHECK(judge(0, false, true) == ACCESS_CLAIM_SHARED);
-	CHECK(judge(0, true, false) == ACCESS_CLAIM_SEEN);
-	CHECK(judge(0, false, true) == ACCESS_CLAIM_SEEN);
+	begin(443, 65535);
+	CHECK(judge(0, false) == ACCESS_CLAIM_NONE);
+	CHECK(judge(1, false) == ACCESS_CLAIM_NONE);
 }
 
 static void
@@ -58,22 +47,18 @@ a_database_keeps_its_port_when_another_one_names_it(void)
 {
 	for (unsigned port = 15398; port <= 15402; port++) {
 		begin(port, 15400);
-		CHECK(judge(1, true, false) == ACCESS_CLAIM_SEEN);
-		CHECK((judge(0, true, false) == ACCESS_CLAIM_NONE) ==
+		CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
+		CHECK((judge(0, false) == ACCESS_CLAIM_NONE) ==
 		      (port > 15398 && port < 15402));
+		CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
 	}
-	/* It is judged first, and does not run. */
-	begin(15400, 15400);
-	CHECK(judge(0, false, true) == ACCESS_CLAIM_NONE);
-	CHECK(judge(1, true, false) == ACCESS_CLAIM_SEEN);
 	/* What one user can reach, he may name twice. */
 	begin(15400, 15400);
 	facts.databases[1].owner = 1001;
-	CHECK(judge(0, true, false) == ACCESS_CLAIM_SEEN);
-	CHECK(judge(1, true, false) == ACCESS_CLAIM_SEEN);
+	CHECK(judge(0, false) == ACCESS_CLAIM_OWN);
+	CHECK(judge(1, false) == ACCESS_CLAIM_OWN);
 }
 
-CHECK_MAIN(a_port_is_closed_before_its_server_has_run,
-    the_service_of_another_user_stays_open,
-    another_user_at_the_port_opens_no_database_that_runs,
+CHECK_MAIN(a_listener_of_another_user_removes_no_rules,
+    a_privileged_port_stays_open,
     a_database_keeps_its_port_when_another_one_names_it)

@@ -17,7 +17,7 @@ begin(enum local_access access)
 		.databases = { { .access = access,
 		    .owner = 1001,
 		    .port = 15400,
-		    .claim = ACCESS_CLAIM_FREE } },
+		    .claim = ACCESS_CLAIM_OWN } },
 		.cluster = { .self = 1,
 		    .nnodes = 3,
 		    .nodes = {
@@ -159,7 +159,7 @@ the_largest_cluster_fits(void)
 		    (struct access_database){ .access = LOCAL_ACCESS_VIP,
 			    .owner = UINT32_MAX,
 			    .port = 65000,
-			    .claim = ACCESS_CLAIM_SEEN };
+			    .claim = ACCESS_CLAIM_OWN };
 	facts.cluster.nnodes = CONFIG_NODES_MAX;
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {
 		struct config_node *node = &facts.cluster.nodes[i];

@@ -168,6 +168,17 @@ new_hosts_get_a_cluster_then_a_database_then_its_resources(void)
 }
 
 static void
+a_new_database_starts_after_all_nodes_have_the_rules(void)
+{
+	begin(3);
+	facts.adopt.is_new = true;
+	make_plan();
+	CHECK(plan.steps[find("gs_ctl start") - 1].needs_rules);
+	CHECK(plan.rules.nnodes == 3 && plan.rules.port == 15400);
+	CHECK(strcmp(plan.rules.owner, "omm") == 0);
+}
+
+static void
 two_nodes_get_the_gateway_and_go_on_alone(void)
 {
 	begin(2);
@@ -543,7 +554,8 @@ the_default_route_has_the_gateway(void)
 	CHECK(!default_route_parse("", gateway));
 }
 
-CHECK_MAIN(a_release_that_serves_pages_to_everybody_does_not,
+CHECK_MAIN(a_new_database_starts_after_all_nodes_have_the_rules,
+    a_release_that_serves_pages_to_everybody_does_not,
     new_hosts_get_a_cluster_then_a_database_then_its_resources,
     only_a_new_database_is_closed_to_other_local_users,
     two_nodes_get_the_gateway_and_go_on_alone, nine_nodes_fit,

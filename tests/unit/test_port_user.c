@@ -24,7 +24,6 @@ static void
 the_users_of_listeners_are_told_apart(void)
 {
 	static const int families[] = { AF_INET, AF_INET6 };
-	struct port_users users;
 
 	for (unsigned i = 0; i < 2; i++) {
 		int fd = socket(families[i], SOCK_STREAM, 0);
@@ -33,16 +32,10 @@ the_users_of_listeners_are_told_apart(void)
 		if (fd < 0)
 			continue; /* a host without IPv6 */
 		port = listen_at(fd, families[i]);
-		users = port_user_look(port, 1, geteuid());
-		CHECK(users.has_user && !users.has_others);
-		users = port_user_look(port - 1, 2, geteuid() + 1);
-		CHECK(!users.has_user && users.has_others);
-		/* at one port of two */
-		users = port_user_look(port, 2, geteuid());
-		CHECK(!users.has_user);
+		CHECK(!port_user_is_other(port, 1, geteuid()));
+		CHECK(port_user_is_other(port - 1, 2, geteuid() + 1));
 		close(fd);
-		users = port_user_look(port, 1, geteuid());
-		CHECK(!users.has_user && !users.has_others);
+		CHECK(!port_user_is_other(port, 1, geteuid() + 1));
 	}
 }
 

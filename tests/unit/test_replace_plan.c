@@ -183,8 +183,18 @@ a_new_node_gets_one_rule_which_goes_with_it(void)
 	CHECK(strcmp(with, "host all omm fd00::4/128 trust\n") == 0);
 }
 
-CHECK_MAIN(the_address_that_nobody_has_was_the_lost_ones,
-    each_link_needs_an_address, what_makes_no_sense_is_refused,
-    who_has_not_the_new_address_is_named,
+static void
+with_a_filter_the_new_address_is_not_trusted_in_advance(void)
+{
+	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4") && !plan.is_filtered);
+	CHECK(makes(keeper_spoilt(bereft(), "\"address\":\"10.0.0.1\",",
+			"\"address\":\"10.0.0.1\",\"local_access\":\"owner\","),
+	    "n3", "n4", "10.0.0.4"));
+	CHECK(plan.is_filtered);
+}
+
+CHECK_MAIN(with_a_filter_the_new_address_is_not_trusted_in_advance,
+    the_address_that_nobody_has_was_the_lost_ones, each_link_needs_an_address,
+    what_makes_no_sense_is_refused, who_has_not_the_new_address_is_named,
     who_was_let_in_from_there_is_let_in_from_here,
     a_new_node_gets_one_rule_which_goes_with_it)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/database/database.h"
 
+#include <stdio.h>
+
 #include "cpg/keeper/database/settings_code.h"
 
 struct member
@@ -77,6 +79,34 @@ database_send_settings(
 	    settings_code_put(buf, sizeof(buf), database->name, settings);
 
 	return n > 0 && database->callbacks->send(buf, n);
+}
+
+bool
+database_send_order(struct database *database, const struct close_order *order)
+{
+	unsigned char buf[512];
+	size_t n = close_order_put(buf, sizeof(buf), database->name, order);
+
+	return n > 0 && database->callbacks->send(buf, n);
+}
+
+bool
+database_may_trust(struct database *database, uint32_t node)
+{
+	const struct instance *instance = &database->observer.worker.instance;
+	const struct peer *peer = peers_get(&database->peers, node);
+	struct close_order order = { .node = node,
+		.access =
+		    (enum local_access)database->registration.local_access,
+		.port = instance->port };
+
+	if (order.access == LOCAL_ACCESS_ALL ||
+	    (peer != NULL && close_order_is_met(peer, order.access)))
+		return true;
+	snprintf(order.owner, sizeof(order.owner), "%s", instance->owner);
+	if (database->observer.has_worker)
+		(void)database_send_order(database, &order);
+	return false;
 }
 
 /* For this node the registration is newer than its report. */

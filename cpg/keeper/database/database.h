@@ -11,6 +11,7 @@
 #ifndef KEEPER_DATABASE_DATABASE_H
 #define KEEPER_DATABASE_DATABASE_H
 
+#include "cpg/keeper/database/close_order.h"
 #include "cpg/keeper/database/database_callbacks.h"
 #include "cpg/keeper/database/message_code.h"
 #include "cpg/keeper/database/observer.h"
@@ -47,6 +48,8 @@ struct database {
 	struct peers peers;
 	struct report own;          /* as sent last */
 	struct access_state access; /* of this node: access_filter.h */
+	struct close_order order;   /* the last one for this node */
+	struct moment ordered_at;   /* 0: there is none */
 	struct history history;
 	struct observer observer;
 	enum database_grant grant;
@@ -99,6 +102,12 @@ bool database_send_peer(
     struct database *database, const struct new_peer_message *peer);
 bool database_send_settings(
     struct database *database, const struct primary_settings *settings);
+bool database_send_order(
+    struct database *database, const struct close_order *order);
+
+/* Returns true if this node's database may trust the other node's address.
+ * Otherwise orders that node to set the rules of local_access. */
+bool database_may_trust(struct database *database, uint32_t node);
 
 /* Returns the reporting node's preferences, set by the administrator: enum
  * preference. */

@@ -234,6 +234,17 @@ on_switchover(struct database *database, const struct switchover_message *wish,
 	database_manager_publish(database, now);
 }
 
+static void
+on_order(struct database *database, const struct close_order *order,
+    struct moment now)
+{
+	if (database->is_registered ||
+	    (order->node != 0 && order->node != database->self))
+		return;
+	database->order = *order;
+	database->ordered_at = now;
+}
+
 bool
 database_manager_on_packet(struct database *database, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
@@ -246,6 +257,7 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 	struct switchover_message wish;
 	struct task_message task;
 	struct new_peer_message peer;
+	struct close_order order;
 
 	if (message_code_get_message(packet, sender, &message))
 		on_message(database, &message, now);
@@ -263,6 +275,8 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 		new_peer_on_message(database, &peer, now);
 	else if (settings_code_get(packet, &settings))
 		settings_exchange_on_message(database, sender, &settings, now);
+	else if (close_order_get(packet, &order))
+		on_order(database, &order, now);
 	else
 		return false;
 	return true;

@@ -116,6 +116,8 @@ settings_exchange_on_message(struct database *database, uint32_t sender,
     const struct primary_settings *settings, struct moment now)
 {
 	if (settings->owner[0] == '\0') {
+		if (!database_may_trust(database, sender))
+			return;
 		note_requester(database, sender, now);
 		send_own(database);
 		return;

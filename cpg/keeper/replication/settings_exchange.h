@@ -20,7 +20,8 @@ const struct primary_settings *settings_exchange_ask(
     struct database *database, struct moment now);
 
 /* Handles both messages: a request, which only the primary's node answers, and
- * the answer. */
+ * the answer. A request is ignored until its sender has the rules of
+ * local_access. */
 void settings_exchange_on_message(struct database *database, uint32_t sender,
     const struct primary_settings *settings, struct moment now);
 

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/database/close_order.h"
+
+#include <string.h>
+
+#include "cpg/keeper/database/message_code.h"
+#include "cpg/keeper/database/peers.h"
+#include "cpg/wire.h"
+
+size_t
+close_order_put(unsigned char *buf, size_t size, const char *database,
+    const struct close_order *order)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, MESSAGE_CODE_CLOSE, database);
+
+	wire_put(&out, order->node, 4);
+	wire_put(&out, order->access, 1);
+	wire_put(&out, order->port, 2);
+	wire_put_text(&out, order->owner);
+	return wire_end(&out);
+}
+
+bool
+close_order_get(const struct wire_packet *packet, struct close_order *ret_order)
+{
+	struct wire_in in = packet->in;
+
+	if (packet->kind != MESSAGE_CODE_CLOSE)
+		return false;
+	ret_order->node = (uint32_t)wire_get(&in, 4);
+	ret_order->access =
+	    (enum local_access)wire_get_upto(&in, 1, LOCAL_ACCESS_OWNER);
+	ret_order->port = (unsigned)wire_get(&in, 2);
+	wire_get_text(&in, ret_order->owner, sizeof(ret_order->owner));
+	return wire_is_read(&in) && ret_order->access != LOCAL_ACCESS_ALL;
+}
+
+bool
+close_order_is_met(const struct peer *peer, enum local_access access)
+{
+	const struct report *report = &peer->report;
+
+	return access == LOCAL_ACCESS_ALL ||
+	       (peer->is_current &&
+		   (report->access.rules >= 1 + access ||
+		       strverscmp(report->version, "0.5") < 0));
+}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * close_order.h - the packet that makes a node set the rules of local_access
+ * before it has the database. A database trusts a node's address only after
+ * that node has reported its rules. Pure.
+ */
+#ifndef KEEPER_DATABASE_CLOSE_ORDER_H
+#define KEEPER_DATABASE_CLOSE_ORDER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "cpg/preference.h"
+#include "ocf/account.h"
+
+struct peer;
+struct wire_packet;
+
+struct close_order {
+	uint32_t node; /* the recipient; 0: all nodes */
+	enum local_access access;
+	unsigned port;
+	char owner[ACCOUNT_NAME_MAX]; /* a name: the nodes' uids may differ */
+};
+
+/* Returns the packet's size, or 0 if it does not fit. */
+size_t close_order_put(unsigned char *buf, size_t size, const char *database,
+    const struct close_order *order);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool close_order_get(
+    const struct wire_packet *packet, struct close_order *ret_order);
+
+/* Returns false if the node lacks the rules for this value of local_access.
+ * Releases before 0.5.0 have no rules, and get no order. */
+bool close_order_is_met(const struct peer *peer, enum local_access access);
+
+#endif
