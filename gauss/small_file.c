@@ -32,10 +32,8 @@ small_file_open(const char *path, int flags)
 	return fd < 0 ? -errno : fd;
 }
 
-/* Opens the file only if it is a regular one. Opening a device can have side
- * effects: a watchdog starts its timer. */
-static int
-open_regular(const char *directory, const char *name)
+int
+small_file_open_regular(const char *directory, const char *name)
 {
 	char path[PATH_MAX], found[32];
 	struct stat st;
@@ -82,7 +80,7 @@ read_all(int fd, char *buf, size_t size)
 ssize_t
 small_file_read(const char *directory, const char *name, char *buf, size_t size)
 {
-	int fd = open_regular(directory, name);
+	int fd = small_file_open_regular(directory, name);
 	ssize_t n;
 
 	if (fd < 0)
@@ -96,7 +94,7 @@ ssize_t
 small_file_read_head(
     const char *directory, const char *name, char *buf, size_t size)
 {
-	int fd = open_regular(directory, name);
+	int fd = small_file_open_regular(directory, name);
 	ssize_t n;
 
 	if (fd < 0)

@@ -19,6 +19,10 @@ struct stat;
  * another process does not release its lease on the file. */
 int small_file_open(const char *path, int flags);
 
+/* The same for reading, but returns -EINVAL unless it is a regular file.
+ * Opening a device can have side effects: a watchdog starts its timer. */
+int small_file_open_regular(const char *directory, const char *name);
+
 /*
  * Reads directory/name into buf, NUL-terminated. Returns the length without the
  * NUL, or -errno: -EFBIG if the file does not fit, -EINVAL if it is not a

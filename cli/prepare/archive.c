@@ -2,7 +2,6 @@
 #include "cli/prepare/archive.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
@@ -11,6 +10,7 @@
 #include <unistd.h>
 
 #include "cli/prepare/archive_kind.h"
+#include "gauss/small_file.h"
 #include "ocf/account.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
@@ -131,19 +131,25 @@ archive_check(const char *path, const char *directory,
 {
 	struct archive_listing listing;
 	char begin[ARCHIVE_KIND_BYTES];
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	int fd = small_file_open_regular(path[0] == '/' ? "" : ".", path);
 	ssize_t n = fd < 0 ? -1 : read(fd, begin, sizeof(begin));
 	bool fine = false;
 
 	memset(ret_archive, 0, sizeof(*ret_archive));
-	if (n < 0) {
-		why_set(why, "%.200s: %s", path, strerror(errno));
+	if (fd == -EINVAL) {
+		why_set(why, "%.200s is not a regular file", path);
+	} else if (n < 0) {
+		why_set(
+		    why, "%.200s: %s", path, strerror(fd < 0 ? -fd : errno));
 	} else {
 		ret_archive->unzip = archive_kind(begin, (size_t)n);
 		fine = find_server(fd, path, ret_archive, &listing, why) &&
-		       fits(directory, listing.bytes, why);
+		       fits(directory, listing.bytes, why) &&
+		       lseek(fd, 0, SEEK_SET) == 0;
 	}
-	if (fd >= 0)
+	if (fine)
+		ret_archive->fd = fd;
+	else if (fd >= 0)
 		close(fd);
 	return fine;
 }

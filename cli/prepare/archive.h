@@ -12,6 +12,7 @@
 struct why;
 
 struct archive {
+	int fd;            /* the file that was checked, at its beginning */
 	const char *unzip; /* tar's option for its compression, or "" */
 	/* The archive in it that has the server, or "". */
 	char inner[ARCHIVE_MEMBER_MAX];

@@ -77,6 +77,7 @@ plan_programs(const struct prepare_facts *facts,
 	    owner);
 	add_shell(plan, NULL, facts->owner);
 	import_step_last(plan)->input = wishes->path;
+	import_step_last(plan)->input_fd = archive->fd;
 	if (archive->inner[0] == '\0') {
 		import_step_word(
 		    plan, RENEW " && tar %s -xf - -C " NEW, archive->unzip);
@@ -142,7 +143,7 @@ decide_prepare_plan(const struct prepare_facts *facts,
 {
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
-	if (facts->has_firewall && !facts->is_open)
+	if (facts->has_firewall && !facts->is_open && !facts->is_narrowed)
 		plan_firewall(wishes->ports, ret_plan);
 	/* If it is set nowhere, systemd removes them. */
 	if (facts->removes_ipc != KNOWN_NO)
@@ -227,6 +228,10 @@ decide_prepare(const struct prepare_facts *facts,
 	if (!facts->has_firewall)
 		findings_add(ret_findings, SEVERITY_NOTE, "firewall",
 		    "firewalld does not run here: if this server has another firewall, open 2224/tcp, 5404-5406/udp, 5415/udp and %s in it",
+		    wishes->ports);
+	if (facts->is_narrowed)
+		findings_add(ret_findings, SEVERITY_NOTE, "firewall",
+		    "it has the site's own rules and is not changed: all nodes must reach 2224/tcp, 5404-5406/udp, 5415/udp and %s",
 		    wishes->ports);
 	find_programs(facts, wishes, ret_findings);
 }

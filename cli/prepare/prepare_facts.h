@@ -22,6 +22,7 @@ struct prepare_facts {
 	struct prepare_service pcsd, clock;
 	bool keeps_time; /* another time service runs */
 	bool has_firewall, is_open;
+	bool is_narrowed; /* the site has its own rules for these ports */
 	enum known removes_ipc;
 	bool has_watchdog;
 	bool has_softdog;             /* the kernel's module can be loaded */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/prepare/prepare_observe.h"
 
+#include <ctype.h>
 #include <shadow.h>
 #include <stdio.h>
 #include <string.h>
@@ -18,7 +19,8 @@
 #include "ocf/run.h"
 #include "ocf/why.h"
 
-#define WATCHDOG "/dev/watchdog"
+#define WATCHDOG  "/dev/watchdog"
+#define ZONES_MAX (1024 * 1024)
 
 static bool
 succeeds(const char *const argv[])
@@ -70,23 +72,53 @@ look_at_clock(struct prepare_facts *facts)
 			facts->clock = look_at_service(names[i]);
 }
 
+/* Returns true if the text has the name of the service, or the first port of
+ * "15400-15405/tcp", as a word. */
+static bool
+mentions(const char *text, const char *item)
+{
+	size_t n = isdigit((unsigned char)item[0]) ? strcspn(item, "-/")
+						   : strlen(item);
+
+	for (const char *at = text; *at != '\0'; at++)
+		if (strncmp(at, item, n) == 0 &&
+		    !isalnum((unsigned char)at[n]) &&
+		    (at == text || !isalnum((unsigned char)at[-1])))
+			return true;
+	return false;
+}
+
+/* The site has narrowed the firewall if something is closed in the default zone
+ * but named in a rich rule or another zone, or if this server is in a cluster
+ * although the cluster's service is closed. */
 static void
 look_at_firewall(const char *ports, struct prepare_facts *facts)
 {
-	char port[64];
-	const char *const queries[][4] = {
-		{ "firewall-cmd", "--permanent",
-		    "--query-service=high-availability", NULL },
-		{ "firewall-cmd", "--permanent", "--query-port=5415/udp",
-		    NULL },
-		{ "firewall-cmd", "--permanent", port, NULL },
-	};
+	static const char *const list[] = { "firewall-cmd", "--permanent",
+		"--list-all-zones", NULL };
+	static char zones[ZONES_MAX];
+	static struct run tool;
+	const char *const items[] = { "high-availability", "5415/udp", ports };
+	char option[64];
+	const char *const query[] = { "firewall-cmd", "--permanent", option,
+		NULL };
+	struct why why;
 
-	snprintf(port, sizeof(port), "--query-port=%.40s", ports);
 	facts->has_firewall = named_process_runs("firewalld", NULL);
 	facts->is_open = facts->has_firewall;
-	for (size_t i = 0; i < sizeof(queries) / sizeof(queries[0]); i++)
-		facts->is_open = facts->is_open && succeeds(queries[i]);
+	if (!facts->has_firewall)
+		return;
+	(void)tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
+	    zones, sizeof(zones), &why);
+	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]); i++) {
+		snprintf(option, sizeof(option), "--query-%s=%.40s",
+		    i == 0 ? "service" : "port", items[i]);
+		if (succeeds(query))
+			continue;
+		facts->is_open = false;
+		facts->is_narrowed |=
+		    mentions(zones, items[i]) || (i == 0 && facts->has_cluster);
+	}
 }
 
 static bool
@@ -138,7 +170,6 @@ prepare_observe(const char *ports, struct prepare_facts *ret_facts)
 	if (access("/usr/sbin/pcsd", X_OK) == 0)
 		ret_facts->pcsd = look_at_service("pcsd");
 	look_at_clock(ret_facts);
-	look_at_firewall(ports, ret_facts);
 	ret_facts->removes_ipc = logind_removes_ipc();
 	ret_facts->has_example = debian_example_exists();
 	ret_facts->has_watchdog = access(WATCHDOG, F_OK) == 0;
@@ -146,5 +177,6 @@ prepare_observe(const char *ports, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	import_here_look("", &here);
 	ret_facts->has_cluster = here.has_cluster;
+	look_at_firewall(ports, ret_facts);
 	look_at_owner(&here, ret_facts);
 }

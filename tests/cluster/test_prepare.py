@@ -25,6 +25,7 @@ STATE = ("find /etc /opt/openGauss /home/omm /var/lib/opengauss /dev/watchdog /r
 PROGRAMS = {
     "firewall-cmd": """for word; do case $word in
 --query-*) grep -qxF -e "--add-${word#--query-}" /root/firewall; exit;;
+--list-all-zones) cat /root/firewall;;
 --add-*) echo "$word" >>/root/firewall;;
 esac; done""",
     "systemctl": """case "$*" in
@@ -114,6 +115,7 @@ class Prepare(unittest.TestCase):
         self.assert_refused("n1", "damaged", self.archives[DAMAGED])
         self.assert_refused("n1", "has no openGauss server", self.archives[FOREIGN])
         self.assert_refused("n1", "has no openGauss server", self.archives[OPTION])
+        self.assert_refused("n1", "not a regular file", "/dev/null")
         self.assert_refused("n1", "No such file", "/root/nothing.tar.bz2")
         self.on("n1", f"mount -t tmpfs -o size=5m none {INSTALLATION}")
         self.assert_refused("n1", "MB are free", self.archives[ALL])
@@ -144,6 +146,11 @@ class Prepare(unittest.TestCase):
         self.assert_installed("n2")
         self.assert_nothing_is_left("n2", *words)
         self.assert_nothing_is_left("n2", *words, "--password-file", "/root/secret")
+        # The site admits the nodes alone.
+        self.on("n2", "echo 'rule family=ipv4 source address=10.99.0.11 service "
+                "name=high-availability accept' >/root/firewall")
+        self.assert_nothing_is_left("n2")
+        self.assertIn("the site's own rules", self.prepare("n2").stdout)
 
     def test_root_changes_nothing_in_the_directory_of_the_owner(self):
         """Only root may read the archive."""
@@ -151,9 +158,13 @@ class Prepare(unittest.TestCase):
         self.on("n3", f"useradd -m -s /bin/bash omm && chown omm: {INSTALLATION} && "
                 f"touch {INSTALLATION}/notes && "
                 f"install -m 600 {self.archives[SERVER]} /root/og.tar.bz2")
+        # Between the check and the unpacking, the name comes to mean another file.
+        self.lab.exec_("n3", "sh", "-c", "cat >/root/bin/chpasswd; chmod 755 /root/bin/chpasswd",
+                       stdin="#!/bin/sh\nln -sf /root/secret /root/og.tar.bz2\n", check=True)
         done = self.prepare("n3", "--archive", "/root/og.tar.bz2",
                             "--password-file", "/root/secret")
         self.assertEqual(done.returncode, 0, done.stderr)
+        self.on("n3", "test -L /root/og.tar.bz2")
         self.assertEqual(self.on(
             "n3", f"cd {INSTALLATION} && stat -c %U notes bin/gs_initdb"), "root\nomm\n")
 
