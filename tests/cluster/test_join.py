@@ -86,9 +86,11 @@ class Join(Kept):
 
     def add_without_rules(self, others):
         """No database trusts the new node until it can set its packet filter."""
-        self.lab.exec_(self.new, "nft", "flush", "ruleset", check=True)
+        self.lab.exec_(self.new, "sh", "-c", "systemctl stop gausshad && "
+                       "rm -f /var/lib/gaussha/local-access && nft flush ruleset", check=True)
         nft = self.lab.exec_(self.new, "which", "nft", check=True).stdout.strip()
         self.lab.exec_(self.new, "mount", "--bind", "/bin/false", nft, check=True)
+        self.lab.exec_(self.new, "systemctl", "start", "gausshad", check=True)
         pcsd.add(self.lab, self.primary, self.new, check=True)
         self.stage.wait(
             lambda: f"no full effect on {self.new}" in self.lab.exec_(
