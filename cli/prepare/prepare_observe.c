@@ -89,8 +89,7 @@ mentions(const char *text, const char *item)
 }
 
 /* The site has narrowed the firewall if something is closed in the default zone
- * but named in a rich rule or another zone, or if this server is in a cluster
- * although the cluster's service is closed. */
+ * but named in a rich rule or another zone. */
 static void
 look_at_firewall(const char *ports, struct prepare_facts *facts)
 {
@@ -116,8 +115,7 @@ look_at_firewall(const char *ports, struct prepare_facts *facts)
 		if (succeeds(query))
 			continue;
 		facts->is_open = false;
-		facts->is_narrowed |=
-		    mentions(zones, items[i]) || (i == 0 && facts->has_cluster);
+		facts->is_narrowed |= mentions(zones, items[i]);
 	}
 }
 
