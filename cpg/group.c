@@ -135,19 +135,11 @@ group_open(const char *name, const struct group_listener *listener,
 		return NULL;
 	}
 	if (!join(group, name, why)) {
-		group_close(group);
+		(void)cpg_finalize(group->handle);
+		free(group);
 		return NULL;
 	}
 	return group;
-}
-
-void
-group_close(struct group *group)
-{
-	if (group == NULL)
-		return;
-	(void)cpg_finalize(group->handle);
-	free(group);
 }
 
 int

@@ -92,19 +92,11 @@ membership_open(void (*heard)(void *context, const struct verdict *verdict),
 		return NULL;
 	}
 	if (!follow(membership, why)) {
-		membership_close(membership);
+		(void)quorum_finalize(membership->handle);
+		free(membership);
 		return NULL;
 	}
 	return membership;
-}
-
-void
-membership_close(struct membership *membership)
-{
-	if (membership == NULL)
-		return;
-	(void)quorum_finalize(membership->handle);
-	free(membership);
 }
 
 int

@@ -31,12 +31,9 @@ struct membership *membership_open(
     void (*heard)(void *context, const struct verdict *verdict), void *context,
     struct why *why);
 
-void membership_close(struct membership *membership);
-
 int membership_fd(const struct membership *membership);
 
-/* Returns false if corosync has ended: close the connection and open it
- * again. */
+/* Returns false if corosync has ended. */
 bool membership_dispatch(struct membership *membership, struct why *why);
 
 #endif

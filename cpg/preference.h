@@ -12,8 +12,6 @@ enum preference {
 	PREFERENCE_PROMOTED_LAST = 1 << 2,
 };
 
-#define PREFERENCE_ALL 7
-
 /* Which users of a cluster node can connect to the database from there. */
 enum local_access {
 	LOCAL_ACCESS_ALL,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/votes.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -94,16 +93,6 @@ votes_open(uint32_t nodeid, struct why *why)
 		return NULL;
 	}
 	return votes;
-}
-
-void
-votes_close(struct votes *votes)
-{
-	if (votes == NULL)
-		return;
-	(void)cmap_finalize(votes->cmap);
-	(void)votequorum_finalize(votes->votequorum);
-	free(votes);
 }
 
 static uint32_t
@@ -266,17 +255,4 @@ votes_cluster(struct votes *votes, char *ret_name, size_t size)
 	snprintf(ret_name, size, "%s", error == CS_OK ? name : "");
 	free(name);
 	return true;
-}
-
-uint32_t
-votes_node_of(struct votes *votes, const char *name)
-{
-	char text[NAME_MAX + 1];
-	uint32_t node;
-
-	for (unsigned i = 0; votes_node_at(votes, i, &node, text, sizeof(text));
-	     i++)
-		if (strcmp(text, name) == 0)
-			return node;
-	return 0;
 }

@@ -20,14 +20,12 @@ struct why;
 
 /* Returns NULL with the reason in why if corosync does not run. */
 struct votes *votes_open(uint32_t nodeid, struct why *why);
-void votes_close(struct votes *votes);
 
 /*
  * Takes some tens of microseconds if corosync responds. Reads the list of nodes
  * again if with_list is set, which is needed with each verdict of the quorum
  * service, or if the list has changed: a reload of corosync.conf that removes
- * absent nodes causes no verdict. Returns false if corosync has ended: close
- * the connection and open it again.
+ * absent nodes causes no verdict. Returns false if corosync has ended.
  */
 bool votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
     struct why *why);
@@ -44,8 +42,5 @@ bool votes_node_at(struct votes *votes, unsigned i, uint32_t *ret_node,
 /* Gets the cluster's name in corosync.conf, "" if it has none. Returns false if
  * corosync does not answer. */
 bool votes_cluster(struct votes *votes, char *ret_name, size_t size);
-
-/* Returns the id of the node with this name, or 0 if there is none. */
-uint32_t votes_node_of(struct votes *votes, const char *name);
 
 #endif

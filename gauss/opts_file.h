@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * opts_file.h - reads postmaster.opts: the last role of an instance, and the
- * installation that ran it.
- *
- * This file is the only persistent record of the role: openGauss updates it at
- * promotion and demotion, and it survives a stop, a crash and a full build.
+ * opts_file.h - reads from postmaster.opts which installation last ran an
+ * instance.
  */
 #ifndef GAUSS_OPTS_FILE_H
 #define GAUSS_OPTS_FILE_H
@@ -12,16 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "gauss/role.h"
-
 struct instance;
-
-/* Parses the server's command line. Returns ROLE_UNKNOWN if it has no role. */
-enum role opts_file_parse(const char *text);
-
-/* Reads datadir/postmaster.opts. Also returns ROLE_UNKNOWN if the file is
- * missing, which is briefly so during every promotion. */
-enum role opts_file_role(const struct instance *instance);
 
 /*
  * Extracts "/opt/og" from "/opt/og/bin/gaussdb ...". Returns false and leaves

@@ -143,8 +143,9 @@ is_bound(int pid, const char *path)
 	return found;
 }
 
-void
-server_sockets_find(const struct instance *instance, int pid,
+/* Finds the sockets of the process in the kernel's tables. */
+static void
+find_in_kernel(const struct instance *instance, int pid,
     struct server_sockets *ret_sockets)
 {
 	ret_sockets->ntcp = 0;
@@ -169,6 +170,6 @@ server_sockets_are_lost(
 	if (!pid_file_read(instance, &file) ||
 	    !process_is_of(instance, file.pid))
 		return false;
-	server_sockets_find(instance, file.pid, ret_sockets);
+	find_in_kernel(instance, file.pid, ret_sockets);
 	return ret_sockets->path[0] != '\0';
 }

@@ -41,8 +41,4 @@ struct server_sockets {
 bool server_sockets_are_lost(
     const struct instance *instance, struct server_sockets *ret_sockets);
 
-/* Finds the sockets of the process in the kernel's tables. */
-void server_sockets_find(const struct instance *instance, int pid,
-    struct server_sockets *ret_sockets);
-
 #endif

@@ -116,12 +116,6 @@ const struct option_row options_rows[OPTIONS_COUNT] = {
 	},
 };
 
-const char *
-options_value(const struct options *options, const struct option_row *row)
-{
-	return (const char *)options + row->offset;
-}
-
 static bool
 set(struct options *options, const struct option_row *row, const char *value,
     struct why *why)
@@ -288,7 +282,7 @@ options_check(const struct options *options, struct why *why)
 {
 	for (size_t i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_row *row = &options_rows[i];
-		const char *value = options_value(options, row);
+		const char *value = (const char *)options + row->offset;
 
 		if (row->kind == OPTION_CHOICE &&
 		    !is_choice(row->choices, value)) {

@@ -65,7 +65,4 @@ bool options_check(const struct options *options, struct why *why);
 /* The option must have passed options_check(). */
 long options_seconds(const char *value);
 
-const char *options_value(
-    const struct options *options, const struct option_row *row);
-
 #endif

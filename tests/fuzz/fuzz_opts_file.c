@@ -11,12 +11,13 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = malloc(size + 1);
+	char home[32];
 
 	if (text == NULL)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	(void)opts_file_parse(text);
+	(void)opts_file_parse_gausshome(text, home, sizeof(home));
 	free(text);
 	return 0;
 }

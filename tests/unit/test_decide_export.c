@@ -86,16 +86,8 @@ with_nothing_to_tell_it_is_looked_at_now_and_then(void)
 	CHECK(decides(tried(false, 60000)) == EXPORT_LOOK);
 }
 
-static void
-every_verdict_has_a_sentence(void)
-{
-	for (int i = EXPORT_NOT_WANTED; i <= EXPORT_TELL; i++)
-		CHECK(strlen(decide_export_text((enum export_verdict)i)) > 5);
-}
-
 CHECK_MAIN(without_a_metadatabase_nobody_is_sent, one_is_under_way_at_a_time,
     the_primary_tells_when_clients_have_been_served,
     the_others_see_to_it_a_minute_later,
     what_failed_is_tried_again_after_a_while,
-    with_nothing_to_tell_it_is_looked_at_now_and_then,
-    every_verdict_has_a_sentence)
+    with_nothing_to_tell_it_is_looked_at_now_and_then)

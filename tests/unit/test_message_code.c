@@ -159,7 +159,8 @@ a_report_arrives_as_it_was_sent(void)
 	sent.percent = -1;
 	sent.heeded = (struct report_heeded){ 17, 3 };
 	sent.has_more = true;
-	sent.preferences = PREFERENCE_ALL;
+	sent.preferences = PREFERENCE_NEVER_SYNC | PREFERENCE_NEVER_PROMOTED |
+			   PREFERENCE_PROMOTED_LAST;
 	sent.task = REQUEST_TASK_REBUILD;
 	sent.is_inconsistent = true;
 	sent.began = INT64_MAX;

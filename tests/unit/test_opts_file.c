@@ -9,43 +9,16 @@
 #define COMMAND "/opt/openGauss/bin/gaussdb \"-D\" \"/data/dn1\""
 
 static void
-the_role_is_the_word_after_the_option(void)
-{
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"primary\"\n") == ROLE_PRIMARY);
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"standby\"") == ROLE_STANDBY);
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"cascade_standby\"\n") ==
-	      ROLE_CASCADE_STANDBY);
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"pending\" \"-c\" \"x=1\"\n") ==
-	      ROLE_PENDING);
-}
-
-static void
-of_two_roles_the_last_one_counts(void)
-{
-	CHECK(opts_file_parse(COMMAND
-		  " \"-M\" \"primary\" \"-M\" \"standby\"\n") == ROLE_STANDBY);
-}
-
-static void
-without_a_role_nothing_is_known(void)
-{
-	CHECK(opts_file_parse("") == ROLE_UNKNOWN);
-	CHECK(opts_file_parse(COMMAND "\n") == ROLE_UNKNOWN);
-	CHECK(opts_file_parse(COMMAND " \"-M\"\n") == ROLE_UNKNOWN);
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"") == ROLE_UNKNOWN);
-	CHECK(opts_file_parse(COMMAND " \"-M\" \"prim\"") == ROLE_UNKNOWN);
-}
-
-static void
-an_absent_file_tells_no_role(void)
+the_installation_is_read_from_the_file(void)
 {
 	struct scratch scratch = scratch_make();
 	struct instance instance = scratch_instance(&scratch);
+	char home[32];
 
-	CHECK(opts_file_role(&instance) == ROLE_UNKNOWN);
-	scratch_file(
-	    &scratch, "postmaster.opts", COMMAND " \"-M\" \"standby\"\n");
-	CHECK(opts_file_role(&instance) == ROLE_STANDBY);
+	CHECK(!opts_file_gausshome(&instance, home, sizeof(home)));
+	scratch_file(&scratch, "postmaster.opts", COMMAND "\n");
+	CHECK(opts_file_gausshome(&instance, home, sizeof(home)));
+	CHECK(strcmp(home, "/opt/openGauss") == 0);
 	scratch_drop(&scratch);
 }
 
@@ -67,6 +40,5 @@ the_server_tells_its_installation(void)
 	CHECK(strcmp(home, "/opt/o g") == 0);
 }
 
-CHECK_MAIN(the_server_tells_its_installation,
-    the_role_is_the_word_after_the_option, of_two_roles_the_last_one_counts,
-    without_a_role_nothing_is_known, an_absent_file_tells_no_role)
+CHECK_MAIN(
+    the_server_tells_its_installation, the_installation_is_read_from_the_file)

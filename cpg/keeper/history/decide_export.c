@@ -20,19 +20,3 @@ decide_export(const struct export_facts *facts)
 		return EXPORT_LOOK;
 	return EXPORT_LATER;
 }
-
-const char *
-decide_export_text(enum export_verdict verdict)
-{
-	switch (verdict) {
-	case EXPORT_NOT_WANTED:
-		return "no metadatabase is configured";
-	case EXPORT_LATER:
-		return "the next attempt is not due yet";
-	case EXPORT_LOOK:
-		return "the connection is checked";
-	case EXPORT_TELL:
-		return "there are events to export";
-	}
-	return "?";
-}

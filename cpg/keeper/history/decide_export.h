@@ -39,6 +39,4 @@ enum export_verdict {
 
 enum export_verdict decide_export(const struct export_facts *facts);
 
-const char *decide_export_text(enum export_verdict verdict);
-
 #endif
