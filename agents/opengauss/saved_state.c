@@ -143,6 +143,15 @@ saved_state_open(const char *resource, struct moment deadline,
 	return true;
 }
 
+static bool
+has_content(int fd, const char *text, int n)
+{
+	char stored[TEXT_MAX];
+
+	return pread(fd, stored, sizeof(stored), 0) == n &&
+	       memcmp(stored, text, (size_t)n) == 0;
+}
+
 void
 saved_state_close(struct saved_state_file *file)
 {
@@ -156,8 +165,9 @@ saved_state_close(struct saved_state_file *file)
 		n = sizeof(text) - 1;
 	/* If the truncation fails, old lines remain after the new ones. That is
 	 * harmless, because each line is parsed independently. */
-	if (pwrite(file->fd, text, (size_t)n, 0) != n ||
-	    ftruncate(file->fd, n) != 0)
+	if (!has_content(file->fd, text, n) &&
+	    (pwrite(file->fd, text, (size_t)n, 0) != n ||
+		ftruncate(file->fd, n) != 0))
 		log_debug("The state below /run could not be kept in full");
 	close(file->fd);
 	file->fd = -1;

@@ -32,7 +32,7 @@ struct saved_state_file {
 bool saved_state_open(const char *resource, struct moment deadline,
     struct saved_state_file *ret_file);
 
-/* Writes the data and releases the lock. */
+/* Writes the data if it has changed, and releases the lock. */
 void saved_state_close(struct saved_state_file *file);
 
 /* Results of a monitor. saved_state_learn() counts how often they occur in a
