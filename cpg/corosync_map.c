@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/corosync_map.h"
 
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
 #include "cpg/corosync_service.h"
+#include "ocf/why.h"
 
 static cs_error_t
 connect_map(cmap_handle_t *ret_handle, void *map)
@@ -16,4 +21,62 @@ corosync_map_open(cmap_map_t map, cmap_handle_t *ret_handle, struct why *why)
 		cmap_fd_get, cmap_finalize };
 
 	return corosync_service_open(&service, &map, ret_handle, why) >= 0;
+}
+
+uint32_t
+corosync_map_number(cmap_handle_t map, uint32_t fallback, const char *key, ...)
+{
+	char name[CMAP_KEYNAME_MAXLEN + 1];
+	union {
+		uint8_t u8;
+		uint16_t u16;
+		uint32_t u32;
+	} value;
+	size_t size = sizeof(value);
+	cmap_value_types_t type;
+	va_list arguments;
+
+	va_start(arguments, key);
+	vsnprintf(name, sizeof(name), key, arguments);
+	va_end(arguments);
+	if (cmap_get(map, name, &value, &size, &type) != CS_OK)
+		return fallback;
+	if (type == CMAP_VALUETYPE_UINT8)
+		return value.u8;
+	if (type == CMAP_VALUETYPE_UINT16)
+		return value.u16;
+	return type == CMAP_VALUETYPE_UINT32 ? value.u32 : fallback;
+}
+
+bool
+corosync_map_text(
+    cmap_handle_t map, char *ret_text, size_t size, const char *key, ...)
+{
+	char name[CMAP_KEYNAME_MAXLEN + 1];
+	char *value = NULL;
+	va_list arguments;
+	bool found;
+
+	va_start(arguments, key);
+	vsnprintf(name, sizeof(name), key, arguments);
+	va_end(arguments);
+	found = cmap_get_string(map, name, &value) == CS_OK;
+	snprintf(ret_text, size, "%s", found ? value : "");
+	free(value);
+	return found;
+}
+
+bool
+corosync_map_own_place(cmap_handle_t map, uint32_t *ret_place, struct why *why)
+{
+	if (cmap_get_uint32(map, "nodelist.local_node_pos", ret_place) == CS_OK)
+		return true;
+	why_set(why, "corosync.conf has no nodelist with this node");
+	return false;
+}
+
+uint32_t
+corosync_map_node_id(cmap_handle_t map, unsigned place)
+{
+	return corosync_map_number(map, 0, "nodelist.node.%u.nodeid", place);
 }

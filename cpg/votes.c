@@ -95,70 +95,44 @@ votes_open(uint32_t nodeid, struct why *why)
 	return votes;
 }
 
-static uint32_t
-number(struct votes *votes, const char *key, uint32_t fallback)
-{
-	uint32_t value;
-
-	return cmap_get_uint32(votes->cmap, key, &value) == CS_OK ? value
-								  : fallback;
-}
-
 /* Reads from corosync's configuration whether the quorum device is GaussHA's
  * own, and calculates T_lease. Values that are not configured get corosync's
  * own defaults. */
 static void
 read_device(struct votes *votes, struct tally *tally)
 {
-	char *model = NULL;
+	char model[16];
 	uint32_t sync_ms = 0;
 
-	tally->is_gateway = false;
-	if (cmap_get_string(votes->cmap, "quorum.device.model", &model) ==
-	    CS_OK) {
-		tally->is_gateway = strcmp(model, "gateway") == 0;
-		sync_ms = number(votes, "quorum.device.sync_timeout", 30000);
-		free(model);
-	}
-	tally->lease_ms =
-	    lease_time_ms(number(votes, "runtime.config.totem.token", 3000),
-		number(votes, "runtime.config.totem.consensus", 3600), sync_ms);
+	if (corosync_map_text(
+		votes->cmap, model, sizeof(model), "quorum.device.model"))
+		sync_ms = corosync_map_number(
+		    votes->cmap, 30000, "quorum.device.sync_timeout");
+	tally->is_gateway = strcmp(model, "gateway") == 0;
+	tally->lease_ms = lease_time_ms(corosync_map_number(votes->cmap, 3000,
+					    "runtime.config.totem.token"),
+	    corosync_map_number(
+		votes->cmap, 3600, "runtime.config.totem.consensus"),
+	    sync_ms);
 }
 
-/* Reads nodelist.node.<i>.<what>; returns fallback if it is not set. */
-static uint32_t
-node_number(
-    struct votes *votes, unsigned i, const char *what, uint32_t fallback)
-{
-	char key[CMAP_KEYNAME_MAXLEN + 1];
-	uint32_t value;
-
-	snprintf(key, sizeof(key), "nodelist.node.%u.%s", i, what);
-	return cmap_get_uint32(votes->cmap, key, &value) == CS_OK ? value
-								  : fallback;
-}
-
-/* Reads the configured nodes and their votes. The nodelist may have gaps where
- * nodes were removed. */
+/* Reads the configured nodes and their votes. */
 static bool
 read_voters(struct votes *votes, struct tally *tally, struct why *why)
 {
 	uint32_t own;
 
 	tally->nvoters = 0;
-	if (cmap_get_uint32(votes->cmap, "nodelist.local_node_pos", &own) !=
-	    CS_OK) {
-		why_set(why, "corosync.conf has no nodelist with this node");
+	if (!corosync_map_own_place(votes->cmap, &own, why))
 		return false;
-	}
 	for (unsigned i = 0; i < RING_MEMBERS_MAX; i++) {
-		uint32_t node = node_number(votes, i, "nodeid", 0);
+		uint32_t node = corosync_map_node_id(votes->cmap, i);
 
 		if (node != 0)
 			tally->voters[tally->nvoters++] = (struct tally_voter){
 				.node = node,
-				.votes =
-				    node_number(votes, i, "quorum_votes", 1),
+				.votes = corosync_map_number(votes->cmap, 1,
+				    "nodelist.node.%u.quorum_votes", i),
 			};
 	}
 	return true;
@@ -212,33 +186,19 @@ votes_expect(struct votes *votes, unsigned n, struct why *why)
 	return error == CS_OK || refused(why, "votequorum", error);
 }
 
-static bool
-read_text(struct votes *votes, unsigned i, const char *what, char *ret_text,
-    size_t size)
-{
-	char key[CMAP_KEYNAME_MAXLEN + 1];
-	char *text = NULL;
-	bool has;
-
-	snprintf(key, sizeof(key), "nodelist.node.%u.%s", i, what);
-	has = cmap_get_string(votes->cmap, key, &text) == CS_OK;
-	if (has)
-		snprintf(ret_text, size, "%s", text);
-	free(text);
-	return has;
-}
-
 /* Skips the gaps that removed nodes leave in the nodelist. */
 bool
 votes_node_at(struct votes *votes, unsigned i, uint32_t *ret_node,
     char *ret_name, size_t size)
 {
 	for (unsigned place = 0; place < RING_MEMBERS_MAX; place++) {
-		*ret_node = node_number(votes, place, "nodeid", 0);
+		*ret_node = corosync_map_node_id(votes->cmap, place);
 		if (*ret_node == 0 || i-- > 0)
 			continue;
-		return read_text(votes, place, "name", ret_name, size) ||
-		       read_text(votes, place, "ring0_addr", ret_name, size);
+		return corosync_map_text(votes->cmap, ret_name, size,
+			   "nodelist.node.%u.name", place) ||
+		       corosync_map_text(votes->cmap, ret_name, size,
+			   "nodelist.node.%u.ring0_addr", place);
 	}
 	return false;
 }

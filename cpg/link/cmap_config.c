@@ -74,32 +74,6 @@ cmap_config_close(struct cmap_config *cmap)
 	free(cmap);
 }
 
-static uint32_t
-number(const struct cmap_config *cmap, const char *key, uint32_t fallback)
-{
-	uint32_t value;
-	uint8_t small;
-
-	if (cmap_get_uint32(cmap->cmap, key, &value) == CS_OK)
-		return value;
-	if (cmap_get_uint8(cmap->cmap, key, &small) == CS_OK)
-		return small;
-	return fallback;
-}
-
-static void
-text(const struct cmap_config *cmap, const char *key, char *ret_text,
-    size_t size)
-{
-	char *value = NULL;
-
-	ret_text[0] = '\0';
-	if (cmap_get_string(cmap->cmap, key, &value) != CS_OK)
-		return;
-	snprintf(ret_text, size, "%s", value);
-	free(value);
-}
-
 /* Gets a node's addresses from corosync's configuration service, which is right
  * only about the node's first link. */
 static void
@@ -139,7 +113,8 @@ resolve(struct cmap_config *cmap, const char *name)
 		return NULL;
 	cmap->nresolved++;
 	strcpy(one->name, name);
-	text(cmap, "totem.ip_version", ip_version, sizeof(ip_version));
+	(void)corosync_map_text(
+	    cmap->cmap, ip_version, sizeof(ip_version), "totem.ip_version");
 	if (!link_address_resolve(name, ip_version, &one->address))
 		one->address.family = 0;
 	return one;
@@ -154,13 +129,12 @@ read_addresses(
 
 	ask_addresses(cmap, node->id, told);
 	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
-		char key[CMAP_KEYNAME_MAXLEN + 1], name[CONFIG_VALUE_MAX];
+		char name[CONFIG_VALUE_MAX];
 		struct address address;
 		const struct resolved *found = NULL;
 
-		snprintf(key, sizeof(key), "nodelist.node.%u.ring%u_addr",
-		    place, link);
-		text(cmap, key, name, sizeof(name));
+		(void)corosync_map_text(cmap->cmap, name, sizeof(name),
+		    "nodelist.node.%u.ring%u_addr", place, link);
 		if (name[0] == '\0')
 			continue;
 		if (!link_address_read(
@@ -180,15 +154,14 @@ static void
 read_name(
     const struct cmap_config *cmap, unsigned place, struct config_node *node)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1];
 	struct address address;
 
-	snprintf(key, sizeof(key), "nodelist.node.%u.name", place);
-	text(cmap, key, node->name, sizeof(node->name));
+	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
+	    "nodelist.node.%u.name", place);
 	if (node->name[0] != '\0')
 		return;
-	snprintf(key, sizeof(key), "nodelist.node.%u.ring0_addr", place);
-	text(cmap, key, node->name, sizeof(node->name));
+	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
+	    "nodelist.node.%u.ring0_addr", place);
 	if (address_parse(node->name, &address))
 		node->name[0] = '\0';
 }
@@ -196,15 +169,13 @@ read_name(
 static void
 read_node(struct cmap_config *cmap, unsigned place, struct config *config)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1];
 	struct config_node node = { .id = 0 };
 
-	snprintf(key, sizeof(key), "nodelist.node.%u.nodeid", place);
-	node.id = number(cmap, key, 0);
+	node.id = corosync_map_node_id(cmap->cmap, place);
 	if (node.id == 0)
 		return;
-	snprintf(key, sizeof(key), "nodelist.node.%u.quorum_votes", place);
-	node.votes = number(cmap, key, 1);
+	node.votes = corosync_map_number(
+	    cmap->cmap, 1, "nodelist.node.%u.quorum_votes", place);
 	read_name(cmap, place, &node);
 	if (config->nnodes < CONFIG_NODES_MAX) {
 		read_addresses(cmap, place, &node);
@@ -225,16 +196,11 @@ by_id(const void *a, const void *b)
 static bool
 read_nodes(struct cmap_config *cmap, struct config *config, struct why *why)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1];
 	uint32_t place;
 
-	if (cmap_get_uint32(cmap->cmap, "nodelist.local_node_pos", &place) !=
-	    CS_OK) {
-		why_set(why, "corosync.conf has no nodelist with this node");
+	if (!corosync_map_own_place(cmap->cmap, &place, why))
 		return false;
-	}
-	snprintf(key, sizeof(key), "nodelist.node.%u.nodeid", place);
-	config->self = number(cmap, key, 0);
+	config->self = corosync_map_node_id(cmap->cmap, place);
 	for (unsigned i = 0; i < PLACES_MAX; i++)
 		read_node(cmap, i, config);
 	if (config->nnodes <= CONFIG_NODES_MAX)
@@ -262,7 +228,8 @@ read_section(const struct cmap_config *cmap, struct config *config)
 		if (strlen(name) - strlen(SECTION) >= sizeof(row->name))
 			continue;
 		strcpy(row->name, name + strlen(SECTION));
-		text(cmap, name, row->value, sizeof(row->value));
+		(void)corosync_map_text(
+		    cmap->cmap, row->value, sizeof(row->value), "%s", name);
 		config->nrows++;
 	}
 	(void)cmap_iter_finalize(cmap->cmap, iterator);
@@ -275,10 +242,8 @@ read_exclusivity(const struct cmap_config *cmap, struct config *config)
 		"auto_tie_breaker", "allow_downscale", "device.master_wins" };
 
 	for (unsigned i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
-		char key[CMAP_KEYNAME_MAXLEN + 1];
-
-		snprintf(key, sizeof(key), "quorum.%s", options[i]);
-		if (number(cmap, key, 0) == 0)
+		if (corosync_map_number(
+			cmap->cmap, 0, "quorum.%s", options[i]) == 0)
 			continue;
 		snprintf(config->not_exclusive, sizeof(config->not_exclusive),
 		    "%s", options[i]);
@@ -293,21 +258,23 @@ cmap_config_read(
 	char model[CONFIG_VALUE_MAX];
 
 	memset(ret_config, 0, sizeof(*ret_config));
-	text(cmap, "quorum.device.model", model, sizeof(model));
+	(void)corosync_map_text(
+	    cmap->cmap, model, sizeof(model), "quorum.device.model");
 	ret_config->has_device = strcmp(model, CONFIG_MODEL) == 0;
 	if (!read_nodes(cmap, ret_config, why))
 		return false;
 	/* Without quorum.device.votes, votequorum uses this value too. */
-	ret_config->device_votes =
-	    number(cmap, "quorum.device.votes", ret_config->nnodes - 1);
+	ret_config->device_votes = corosync_map_number(
+	    cmap->cmap, ret_config->nnodes - 1, "quorum.device.votes");
 	read_section(cmap, ret_config);
 	read_exclusivity(cmap, ret_config);
-	ret_config->waits_for_all = number(cmap, "quorum.wait_for_all", 0) != 0;
-	ret_config->timeout_ms =
-	    number(cmap, "quorum.device.timeout", TIMEOUT_MS);
-	ret_config->sync_timeout_ms =
-	    number(cmap, "quorum.device.sync_timeout", SYNC_MS);
-	text(cmap, "totem.keyfile", ret_config->key_file,
-	    sizeof(ret_config->key_file));
+	ret_config->waits_for_all =
+	    corosync_map_number(cmap->cmap, 0, "quorum.wait_for_all") != 0;
+	ret_config->timeout_ms = corosync_map_number(
+	    cmap->cmap, TIMEOUT_MS, "quorum.device.timeout");
+	ret_config->sync_timeout_ms = corosync_map_number(
+	    cmap->cmap, SYNC_MS, "quorum.device.sync_timeout");
+	(void)corosync_map_text(cmap->cmap, ret_config->key_file,
+	    sizeof(ret_config->key_file), "totem.keyfile");
 	return true;
 }

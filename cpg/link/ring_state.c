@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/link/ring_state.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,14 +45,11 @@ ring_state_close(struct ring_state_source *source)
 static bool
 has_links(cmap_handle_t config)
 {
-	char *transport = NULL;
-	bool is_knet;
+	char transport[16];
 
-	if (cmap_get_string(config, "totem.transport", &transport) != CS_OK)
-		return true;
-	is_knet = strcmp(transport, "knet") == 0;
-	free(transport);
-	return is_knet;
+	return !corosync_map_text(
+		   config, transport, sizeof(transport), "totem.transport") ||
+	       strcmp(transport, "knet") == 0;
 }
 
 /* Returns true if corosync has a link with this number. The numbers may have
@@ -61,26 +57,10 @@ has_links(cmap_handle_t config)
 static bool
 has_link(cmap_handle_t config, unsigned link)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1];
-	char *address = NULL;
+	char address[CONFIG_VALUE_MAX];
 
-	snprintf(key, sizeof(key), "nodelist.node.0.ring%u_addr", link);
-	if (cmap_get_string(config, key, &address) != CS_OK)
-		return false;
-	free(address);
-	return true;
-}
-
-static uint16_t
-find_port(cmap_handle_t config, unsigned link)
-{
-	char key[CMAP_KEYNAME_MAXLEN + 1];
-	uint16_t port;
-
-	snprintf(key, sizeof(key), "totem.interface.%u.mcastport", link);
-	if (cmap_get_uint16(config, key, &port) == CS_OK)
-		return port;
-	return (uint16_t)(FIRST_PORT + link);
+	return corosync_map_text(config, address, sizeof(address),
+	    "nodelist.node.0.ring%u_addr", link);
 }
 
 void
@@ -89,14 +69,15 @@ ring_state_read_shape(
 {
 	memset(ret_shape, 0, sizeof(*ret_shape));
 	ret_shape->has_links = has_links(source->config);
-	if (cmap_get_uint32(source->config, "runtime.config.totem.token",
-		&ret_shape->token_ms) != CS_OK)
-		ret_shape->token_ms = TOKEN_MS;
+	ret_shape->token_ms = corosync_map_number(
+	    source->config, TOKEN_MS, "runtime.config.totem.token");
 	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
 		if (!has_link(source->config, link))
 			continue;
 		ret_shape->ports[ret_shape->nlinks] =
-		    find_port(source->config, link);
+		    (uint16_t)corosync_map_number(source->config,
+			FIRST_PORT + link, "totem.interface.%u.mcastport",
+			link);
 		ret_shape->links[ret_shape->nlinks++] = link;
 	}
 }
@@ -108,16 +89,11 @@ find_linked(cmap_handle_t stats, const struct config *config,
 	uint32_t linked = 0;
 
 	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
-		for (unsigned j = 0; j < shape->nlinks; j++) {
-			char key[CMAP_KEYNAME_MAXLEN + 1];
-			uint8_t is_connected;
-
-			snprintf(key, sizeof(key),
-			    "stats.knet.node%u.link%u.connected",
-			    config->nodes[i].id, shape->links[j]);
-			if (cmap_get_uint8(stats, key, &is_connected) == CS_OK)
-				linked |= (uint32_t)(is_connected != 0) << i;
-		}
+		for (unsigned j = 0; j < shape->nlinks; j++)
+			if (corosync_map_number(stats, 0,
+				"stats.knet.node%u.link%u.connected",
+				config->nodes[i].id, shape->links[j]) != 0)
+				linked |= UINT32_C(1) << i;
 	return linked;
 }
 
@@ -146,15 +122,11 @@ ring_state_members(
 	uint32_t members = 0;
 
 	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++) {
-		char key[CMAP_KEYNAME_MAXLEN + 1];
-		char *status = NULL;
+		char status[16];
 
-		snprintf(key, sizeof(key), "runtime.members.%u.status",
-		    config->nodes[i].id);
-		if (cmap_get_string(source->config, key, &status) != CS_OK)
-			continue;
+		(void)corosync_map_text(source->config, status, sizeof(status),
+		    "runtime.members.%u.status", config->nodes[i].id);
 		members |= (uint32_t)(strcmp(status, "joined") == 0) << i;
-		free(status);
 	}
 	return members;
 }
