@@ -7,7 +7,6 @@
 
 #include "cli/adopt_managers.h"
 #include "cli/adopt_server.h"
-#include "cli/decide_setting.h"
 #include "cli/hba.h"
 #include "cli/items.h"
 #include "cli/logind.h"
@@ -16,6 +15,7 @@
 #include "cli/vip_address.h"
 #include "gauss/conf_file.h"
 #include "gauss/owner_file.h"
+#include "gauss/setting_value.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
 
@@ -105,7 +105,7 @@ hides_standbys(const struct instance *instance)
 	struct why why;
 
 	return conf_file_read(instance, "postgresql.conf", &setting, 1, &why) &&
-	       decide_setting_is_off(setting.value);
+	       setting_value_is_off(setting.value);
 }
 
 static void

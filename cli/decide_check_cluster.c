@@ -5,21 +5,20 @@
 
 #include "cli/decide_leftover.h"
 #include "cli/import_step.h"
+#include "ocf/word_list.h"
 
 static const char subject[] = "pacemaker";
 
 static bool
 is_off(const char *value)
 {
-	return strcmp(value, "false") == 0 || strcmp(value, "no") == 0 ||
-	       strcmp(value, "off") == 0 || strcmp(value, "0") == 0;
+	return word_list_has("false no off 0", value);
 }
 
 static bool
 is_on(const char *value)
 {
-	return strcmp(value, "true") == 0 || strcmp(value, "yes") == 0 ||
-	       strcmp(value, "on") == 0 || strcmp(value, "1") == 0;
+	return word_list_has("true yes on 1", value);
 }
 
 static void

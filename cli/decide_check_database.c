@@ -6,8 +6,8 @@
 #include <strings.h>
 
 #include "cli/decide_lookalike.h"
-#include "cli/decide_setting.h"
 #include "cli/items.h"
+#include "gauss/setting_value.h"
 #include "ocf/shell_words.h"
 
 /* The database under examination. */
@@ -65,10 +65,10 @@ check_settings(const struct looked_at *at)
 		const char *good, *why;
 	} rows[] = {
 		{ "most_available_sync", database->most_available_sync,
-		    decide_setting_is_on, "off",
+		    setting_value_is_on, "off",
 		    "a primary without standbys acknowledges commits alone" },
 		{ "synchronous_commit", database->synchronous_commit,
-		    decide_setting_is_off, "on",
+		    setting_value_is_off, "on",
 		    "commits are acknowledged before they are written" },
 		{ "synchronous_commit", database->synchronous_commit, is_local,
 		    "on",
@@ -76,7 +76,7 @@ check_settings(const struct looked_at *at)
 		/* Without it pg_stat_replication is empty, and waiting commits
 		 * are not recorded. */
 		{ "track_activities", database->track_activities,
-		    decide_setting_is_off, "on",
+		    setting_value_is_off, "on",
 		    "the keepers see neither standbys nor commits that wait" },
 		{ "wal_receiver_status_interval",
 		    database->wal_receiver_status_interval, is_zero, "5s",
@@ -113,7 +113,7 @@ check_own_levels(const struct looked_at *at)
 		const struct check_own_level *own =
 		    &at->database->own_levels[i];
 
-		if (decide_setting_is_off(own->level) || is_local(own->level))
+		if (setting_value_is_off(own->level) || is_local(own->level))
 			findings_type(
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->of->name,
@@ -150,13 +150,13 @@ check_hot_standby(const struct looked_at *at)
 	enum known both =
 	    database->parse_workers > 1 ? has_both(database) : KNOWN_YES;
 
-	if (decide_setting_is_on(database->hot_standby) && both == KNOWN_NO)
+	if (setting_value_is_on(database->hot_standby) && both == KNOWN_NO)
 		type_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			"hot_standby is on and recovery_parse_workers is %ld: this version does not start with both",
 			database->parse_workers),
 		    "set", "-c", "hot_standby=off");
-	else if (decide_setting_is_off(database->hot_standby) &&
+	else if (setting_value_is_off(database->hot_standby) &&
 		 both == KNOWN_YES)
 		type_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
@@ -173,8 +173,8 @@ check_crash_report(const struct looked_at *at)
 		"-c", "enable_ffic_log=on", NULL };
 	char command[REMEDY_MAX - 32];
 
-	if (decide_setting_is_off(at->database->enable_ffic_log) &&
-	    !decide_setting_is_off(at->of->uce_detection) &&
+	if (setting_value_is_off(at->database->enable_ffic_log) &&
+	    !setting_value_is_off(at->of->uce_detection) &&
 	    shell_words_as(
 		at->database->owner, words, command, sizeof(command)))
 		findings_type(
@@ -325,7 +325,7 @@ check_replication_clients(const struct looked_at *at)
 	char address[64];
 	const char *node;
 
-	if (!decide_setting_is_on(database->enable_thread_pool) &&
+	if (!setting_value_is_on(database->enable_thread_pool) &&
 	    decide_lookalike(database, address, &node))
 		type_restart(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,

@@ -8,9 +8,8 @@
 
 #include <stdbool.h>
 
-/* Both return false for an invalid value, and for "", which means the
+/* Returns false for an invalid value, and for "", which means the
  * default. */
 bool decide_setting_is_on(const char *value);
-bool decide_setting_is_off(const char *value);
 
 #endif

@@ -13,6 +13,7 @@
 #include "gauss/small_file.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 #define DROP_INS_MAX 64
 #define BLANKS       " \t\r\n"
@@ -29,29 +30,17 @@ value_of(const char *line, const char *name)
 	return *line == '=' ? line + 1 + strspn(line + 1, BLANKS) : NULL;
 }
 
-static bool
-is_one_of(const char *value, const char *const words[])
-{
-	size_t n = strcspn(value, BLANKS);
-
-	for (; *words != NULL; words++)
-		if (strlen(*words) == n && strncasecmp(value, *words, n) == 0)
-			return true;
-	return false;
-}
-
 /* Ignores invalid values, as systemd does. */
 static void
 take(const char *value, enum known *removes)
 {
-	static const char *const yes[] = { "1", "yes", "y", "true", "t", "on",
-		NULL };
-	static const char *const no[] = { "0", "no", "n", "false", "f", "off",
-		NULL };
+	char word[8];
 
-	if (is_one_of(value, yes))
+	snprintf(
+	    word, sizeof(word), "%.*s", (int)strcspn(value, BLANKS), value);
+	if (word_list_has_any_case("1 yes y true t on", word))
 		*removes = KNOWN_YES;
-	else if (is_one_of(value, no))
+	else if (word_list_has_any_case("0 no n false f off", word))
 		*removes = KNOWN_NO;
 }
 

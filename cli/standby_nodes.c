@@ -1,23 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/standby_nodes.h"
 
-#include <strings.h>
-
 #include "cli/cib_query.h"
 #include "cli/items.h"
 #include "cli/xml.h"
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 /* Accepts what Pacemaker takes for true. */
 static bool
 is_true(const char *value)
 {
-	static const char *const words[] = { "true", "on", "yes", "y", "1" };
-
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
-		if (strcasecmp(value, words[i]) == 0)
-			return true;
-	return false;
+	return word_list_has_any_case("true on yes y 1", value);
 }
 
 void

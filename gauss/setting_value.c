@@ -8,6 +8,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "ocf/word_list.h"
+
 /* Sizes in bytes, times in milliseconds; only the ratio of two units is
  * used. */
 static const struct unit {
@@ -62,34 +64,23 @@ read_number(const char *text, const char *unit, double *ret_number)
 	return true;
 }
 
-/* Parses a boolean. Accepts any unambiguous prefix of a word, as the server
- * does. */
-static bool
-read_flag(const char *text, bool *ret_flag)
+bool
+setting_value_is_on(const char *text)
 {
-	static const struct {
-		const char *word;
-		size_t least;
-		bool flag;
-	} words[] = { { "true", 1, true }, { "yes", 1, true },
-		{ "on", 2, true }, { "1", 1, true }, { "false", 1, false },
-		{ "no", 1, false }, { "off", 2, false }, { "0", 1, false } };
-	size_t n = strlen(text);
+	return word_list_has_any_case("on true tru tr t yes ye y 1", text);
+}
 
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
-		if (n >= words[i].least &&
-		    strncasecmp(text, words[i].word, n) == 0) {
-			*ret_flag = words[i].flag;
-			return true;
-		}
-	return false;
+bool
+setting_value_is_off(const char *text)
+{
+	return word_list_has_any_case(
+	    "off of false fals fal fa f no n 0", text);
 }
 
 enum setting_change
 setting_value_compare(const char *text, const char *setting, const char *unit)
 {
 	double wanted, present;
-	bool wants, has;
 
 	if (strcasecmp(text, setting) == 0 || strcmp(text, "-1") == 0)
 		return SETTING_IS_SAME;
@@ -102,7 +93,8 @@ setting_value_compare(const char *text, const char *setting, const char *unit)
 		return wanted < present ? SETTING_IS_LOWERED
 					: SETTING_IS_CHANGED;
 	}
-	if (read_flag(text, &wants) && read_flag(setting, &has))
-		return wants == has ? SETTING_IS_SAME : SETTING_IS_CHANGED;
+	if ((setting_value_is_on(text) && setting_value_is_on(setting)) ||
+	    (setting_value_is_off(text) && setting_value_is_off(setting)))
+		return SETTING_IS_SAME;
 	return SETTING_IS_CHANGED;
 }

@@ -1,10 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * setting_value.h - checks whether a running server uses the value in its
- * postgresql.conf. Pure.
+ * setting_value.h - interprets values of postgresql.conf, and checks whether a
+ * running server uses them. Pure.
  */
 #ifndef GAUSS_SETTING_VALUE_H
 #define GAUSS_SETTING_VALUE_H
+
+#include <stdbool.h>
+
+/* Like the server, these accept any unambiguous prefix of a word. Both return
+ * false for an invalid value, and for "". */
+bool setting_value_is_on(const char *text);
+bool setting_value_is_off(const char *text);
 
 enum setting_change {
 	SETTING_IS_SAME,

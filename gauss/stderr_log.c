@@ -4,27 +4,13 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "gauss/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-
-/* Returns true if the server reads the value as true. It accepts any
- * unambiguous prefix of these words; "o" is ambiguous. */
-static bool
-is_on(const char *value)
-{
-	static const char *const words[] = { "on", "true", "yes", "1" };
-	size_t n = strlen(value);
-
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
-		if (strncasecmp(value, words[i], n) == 0)
-			return n > 1 || (n == 1 && strcasecmp(value, "o") != 0);
-	return false;
-}
+#include "gauss/setting_value.h"
 
 bool
 stderr_log_is_collected(const struct instance *instance)
@@ -32,7 +18,7 @@ stderr_log_is_collected(const struct instance *instance)
 	struct conf_setting setting = { .name = "logging_collector" };
 
 	return conf_file_read(instance, "postgresql.conf", &setting, 1, NULL) &&
-	       is_on(setting.value);
+	       setting_value_is_on(setting.value);
 }
 
 /* Returns true if the file can be opened for appending, and creates it if

@@ -2,11 +2,10 @@
 #include "gauss/storage_kind.h"
 
 #include <stddef.h>
-#include <string.h>
-#include <strings.h>
 
 #include "gauss/conf_file.h"
 #include "gauss/instance.h"
+#include "gauss/setting_value.h"
 #include "ocf/why.h"
 
 static const struct {
@@ -20,19 +19,6 @@ static const struct {
 
 #define NOTHERS (sizeof(others) / sizeof(others[0]))
 
-/* Returns true if the server reads the value as true. It accepts any
- * unambiguous prefix of these words; "o" is ambiguous. */
-static bool
-is_on(const char *value)
-{
-	size_t n = strlen(value);
-
-	return n > 0 &&
-	       (strncasecmp(value, "true", n) == 0 ||
-		   strncasecmp(value, "yes", n) == 0 ||
-		   strcasecmp(value, "on") == 0 || strcmp(value, "1") == 0);
-}
-
 bool
 storage_kind_is_supported(const struct instance *instance, struct why *why)
 {
@@ -44,7 +30,7 @@ storage_kind_is_supported(const struct instance *instance, struct why *why)
 		instance, "postgresql.conf", settings, NOTHERS, NULL))
 		return true;
 	for (size_t i = 0; i < NOTHERS; i++) {
-		if (!is_on(settings[i].value))
+		if (!setting_value_is_on(settings[i].value))
 			continue;
 		why_set(why,
 		    "%s = %.16s in %s/postgresql.conf: a database on %s is not "

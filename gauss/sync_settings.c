@@ -11,6 +11,7 @@
 #include "gauss/instance.h"
 #include "gauss/session.h"
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 /* Time for the server to reload its settings and pass them to its sessions. */
 #define RELOADED_MS 100
@@ -95,16 +96,13 @@ take_source(void *context, const char *const columns[])
 static bool
 is_file_level_enough(const struct instance *instance)
 {
-	static const char *const enough[] = { "on", "remote_apply", "true",
-		"yes", "1" };
 	struct conf_setting setting = { .name = "synchronous_commit" };
 
 	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
 		return false;
-	for (size_t i = 0; i < sizeof(enough) / sizeof(enough[0]); i++)
-		if (strcasecmp(setting.value, enough[i]) == 0)
-			return true;
-	return !setting.found;
+	return !setting.found ||
+	       word_list_has_any_case(
+		   "on remote_apply true yes 1", setting.value);
 }
 
 /*

@@ -8,26 +8,13 @@
 #include <strings.h>
 
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 /* A parsed value; the type depends on the row. */
 union value {
 	const char *text;
 	bool flag;
 	unsigned number;
-};
-
-static const struct {
-	const char *word;
-	bool flag;
-} flag_words[] = {
-	{ "true", true },
-	{ "yes", true },
-	{ "on", true },
-	{ "1", true },
-	{ "false", false },
-	{ "no", false },
-	{ "off", false },
-	{ "0", false },
 };
 
 /* The units that Pacemaker accepts for a time, in milliseconds. */
@@ -70,13 +57,8 @@ parse_digits(const char *text, uint64_t *ret_number)
 static bool
 parse_flag(const char *text, bool *ret_flag)
 {
-	for (size_t i = 0; i < COUNT(flag_words); i++) {
-		if (strcasecmp(text, flag_words[i].word) == 0) {
-			*ret_flag = flag_words[i].flag;
-			return true;
-		}
-	}
-	return false;
+	*ret_flag = word_list_has_any_case("true yes on 1", text);
+	return *ret_flag || word_list_has_any_case("false no off 0", text);
 }
 
 static bool
@@ -112,22 +94,6 @@ parse_seconds(const char *text, unsigned *ret_s)
 	return false;
 }
 
-static bool
-is_one_of(const char *text, const char *choices)
-{
-	size_t length = strlen(text);
-
-	for (const char *p = choices; *p != '\0';) {
-		size_t word = strcspn(p, " ");
-
-		if (word == length && strncmp(p, text, length) == 0)
-			return true;
-		p += word;
-		p += strspn(p, " ");
-	}
-	return false;
-}
-
 /* Returns NULL, or an error text that follows the value in the message. */
 static const char *
 parse_by_type(const struct param *row, const char *text, union value *ret_value)
@@ -150,8 +116,9 @@ parse_by_type(const struct param *row, const char *text, union value *ret_value)
 			   : "is no time in whole seconds";
 	case PARAM_CHOICE:
 		ret_value->text = text;
-		return is_one_of(text, row->choices) ? NULL
-						     : "is none of the choices";
+		return word_list_has(row->choices, text)
+			   ? NULL
+			   : "is none of the choices";
 	}
 	return "has a type unknown to this program";
 }

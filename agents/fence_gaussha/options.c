@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 #define SECONDS_MAX 86400
 
@@ -149,11 +150,8 @@ find_name(const char *name, size_t n)
 static const char *
 truth_of(const char *value)
 {
-	static const char *const no[] = { "", "0", "no", "false", "off" };
-
-	for (size_t i = 0; i < sizeof(no) / sizeof(no[0]); i++)
-		if (strcasecmp(value, no[i]) == 0)
-			return "";
+	if (value[0] == '\0' || word_list_has_any_case("0 no false off", value))
+		return "";
 	return "1";
 }
 
@@ -249,21 +247,6 @@ options_read(
 			: read_lines(ret, in, why);
 }
 
-static bool
-is_choice(const char *choices, const char *value)
-{
-	size_t n = strlen(value);
-
-	for (const char *at = choices; n > 0 && at != NULL;
-	     at = strchr(at, ' ')) {
-		at += *at == ' ';
-		if (strncmp(at, value, n) == 0 &&
-		    (at[n] == ' ' || at[n] == '\0'))
-			return true;
-	}
-	return false;
-}
-
 /* "50", or "50s" as written by Pacemaker. */
 long
 options_seconds(const char *value)
@@ -285,7 +268,7 @@ options_check(const struct options *options, struct why *why)
 		const char *value = (const char *)options + row->offset;
 
 		if (row->kind == OPTION_CHOICE &&
-		    !is_choice(row->choices, value)) {
+		    !word_list_has(row->choices, value)) {
 			why_set(why, "%s=%s: it is one of %s", row->name, value,
 			    row->choices);
 			return false;

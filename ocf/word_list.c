@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "ocf/word_list.h"
+
+#include <string.h>
+#include <strings.h>
+
+static bool
+search(const char *list, const char *word,
+    int (*compare)(const char *a, const char *b, size_t n))
+{
+	size_t length = strlen(word);
+
+	while (length > 0 && *list != '\0') {
+		size_t n = strcspn(list, " ");
+
+		if (n == length && compare(list, word, n) == 0)
+			return true;
+		list += n + strspn(list + n, " ");
+	}
+	return false;
+}
+
+bool
+word_list_has(const char *list, const char *word)
+{
+	return search(list, word, strncmp);
+}
+
+bool
+word_list_has_any_case(const char *list, const char *word)
+{
+	return search(list, word, strncasecmp);
+}
