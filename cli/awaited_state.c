@@ -36,7 +36,7 @@ explain_copy(const struct json_value *node, const char *name,
 /* Returns true if the node's database is the primary, or a standby that
  * receives from its primary. */
 static bool
-is_well(const struct json_value *node, struct awaited_state *state)
+is_node_healthy(const struct json_value *node, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
 	char buf[32];
@@ -68,11 +68,12 @@ is_well(const struct json_value *node, struct awaited_state *state)
 }
 
 static bool
-are_well(const struct json_value *database, struct awaited_state *state)
+are_nodes_healthy(
+    const struct json_value *database, struct awaited_state *state)
 {
 	const struct json_value *node = json_read_first(database, "nodes");
 
-	while (node != NULL && is_well(node, state))
+	while (node != NULL && is_node_healthy(node, state))
 		node = node->next;
 	return node == NULL;
 }
@@ -107,6 +108,6 @@ awaited_state_read(enum import_await what, const struct json_value *database,
 		ret_state->is_reached = is_writable(database, why);
 	else
 		ret_state->is_reached =
-		    are_well(database, ret_state) &&
+		    are_nodes_healthy(database, ret_state) &&
 		    (what == IMPORT_AWAIT_STANDBYS || is_safe(database, why));
 }

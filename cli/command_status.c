@@ -36,7 +36,7 @@ show_json(const char *database, struct why *why)
 
 /* Returns true if a node whose keeper answers does not run a database. */
 static bool
-lacks_one(const struct json_document *document)
+has_stopped_database(const struct json_document *document)
 {
 	const struct json_value *database =
 	    json_read_first(document->root, "databases");
@@ -63,7 +63,7 @@ show_table(const struct arguments *arguments, struct json_document *before,
 	if (!inquiry_document(
 		REQUEST_STATUS, arguments->operand, &document, why))
 		return false;
-	if (lacks_one(&document))
+	if (has_stopped_database(&document))
 		standby_nodes_find(
 		    moment_after(moment_now(), ANSWER_MS), in_standby);
 	if (color_is_wanted(arguments->color, isatty(STDOUT_FILENO) == 1,

@@ -56,7 +56,7 @@ is_method(const char *value)
 }
 
 static bool
-is_restarts(const char *value)
+is_restart_limit(const char *value)
 {
 	unsigned times, seconds;
 
@@ -193,7 +193,7 @@ static const struct {
 	    "is no number of seconds up to 3600" },
 	{ "config", "primary_down_handle_method", is_method,
 	    "is neither restart nor failover" },
-	{ "config", "restart_strategy", is_restarts,
+	{ "config", "restart_strategy", is_restart_limit,
 	    "is not times/minutes as in 10/3, up to 999/1440" },
 	{ "meta", "host", is_word, WORD_TEXT },
 	{ "meta", "port", is_port, "is no port" },

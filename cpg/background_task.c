@@ -39,7 +39,7 @@ child_ended(void *context)
 /* No child could be started: runs the task in the keeper itself, unless it may
  * be skipped. A necessary task is done late instead of not at all. */
 static void
-do_it_here(struct background_task *task, bool (*work)(const void *subject),
+run_in_parent(struct background_task *task, bool (*work)(const void *subject),
     const void *subject)
 {
 	log_error("the keeper has no child and %s: %s",
@@ -63,7 +63,7 @@ background_task_begin(struct background_task *task,
 	task->ended = ended;
 	task->context = context;
 	if (pipe2(ends, O_CLOEXEC) != 0) {
-		do_it_here(task, work, subject);
+		run_in_parent(task, work, subject);
 		return;
 	}
 	task->pid = fork();
@@ -79,7 +79,7 @@ background_task_begin(struct background_task *task,
 	close(task->fd);
 	if (task->pid > 0)
 		(void)waitpid(task->pid, NULL, 0);
-	do_it_here(task, work, subject);
+	run_in_parent(task, work, subject);
 }
 
 void *

@@ -125,7 +125,7 @@ by_number(const void *a, const void *b)
 /* Sorts the nodes and removes duplicates. A second process on a node is not a
  * working keeper, because its store worker does not get the lock. */
 static unsigned
-sort_out(uint32_t *nodes, unsigned n)
+sort_unique(uint32_t *nodes, unsigned n)
 {
 	unsigned kept = 0;
 
@@ -143,7 +143,7 @@ on_members(const uint32_t *nodeids, unsigned n)
 	bool is_excluded[PARTITION_NODES_MAX] = { false };
 
 	memcpy(nodes, nodeids, n * sizeof(nodes[0]));
-	n = sort_out(nodes, n);
+	n = sort_unique(nodes, n);
 	if (n > PARTITION_NODES_MAX) {
 		log_error("%u keepers are in the group, and there may be %u", n,
 		    PARTITION_NODES_MAX);

@@ -38,7 +38,8 @@ static struct {
 } us;
 
 static void
-tell_with(enum corosync_worker_kind kind, const void *bytes, size_t nbytes)
+send_with_payload(
+    enum corosync_worker_kind kind, const void *bytes, size_t nbytes)
 {
 	struct iovec parts[2] = {
 		{ .iov_base = &us.news, .iov_len = sizeof(us.news) },
@@ -58,7 +59,7 @@ tell_with(enum corosync_worker_kind kind, const void *bytes, size_t nbytes)
 static void
 tell(enum corosync_worker_kind kind)
 {
-	tell_with(kind, NULL, 0);
+	send_with_payload(kind, NULL, 0);
 }
 
 static void __attribute__((noreturn)) give_up(void)
@@ -89,7 +90,7 @@ on_message(void *context, uint32_t sender, const void *bytes, size_t nbytes)
 {
 	(void)context;
 	us.news.node = sender;
-	tell_with(COROSYNC_WORKER_MESSAGE, bytes, nbytes);
+	send_with_payload(COROSYNC_WORKER_MESSAGE, bytes, nbytes);
 }
 
 static void
@@ -105,7 +106,7 @@ tell_nodes(void)
 		   &nodes.nodes[nodes.nnodes].node,
 		   nodes.nodes[nodes.nnodes].name, sizeof(nodes.nodes[0].name)))
 		nodes.nnodes++;
-	tell_with(COROSYNC_WORKER_NODES, &nodes, sizeof(nodes));
+	send_with_payload(COROSYNC_WORKER_NODES, &nodes, sizeof(nodes));
 }
 
 static void

@@ -94,7 +94,7 @@ loop_unwatch(int fd)
 }
 
 static void
-timer_came(void *data)
+on_timer(void *data)
 {
 	struct loop_timer *timer = data;
 
@@ -113,7 +113,7 @@ loop_set(struct loop_timer *timer, int64_t in_ms, void (*come)(void *context),
 	timer->context = context;
 	if (qb_loop_timer_add(loop, QB_LOOP_HIGH,
 		(uint64_t)(in_ms > 0 ? in_ms : 0) * QB_TIME_NS_IN_MSEC, timer,
-		timer_came, &handle) == 0)
+		on_timer, &handle) == 0)
 		timer->handle = handle;
 }
 

@@ -37,7 +37,7 @@ of_member(const struct fence_facts *facts)
 		break;
 	}
 	if (facts->asked_ms < FENCE_ANSWER_MS)
-		return FENCE_AWAITS_WORD;
+		return FENCE_AWAITS_REPLY;
 	return facts->left_ms == 0 ? FENCE_NO_LEASE : FENCE_AWAITS_LEASE;
 }
 
@@ -101,7 +101,7 @@ decide_fence_why(const struct fence_facts *facts, enum fence_verdict verdict,
 		why_set(ret_why,
 		    "not every keeper has said yet whose lease it renewed");
 		break;
-	case FENCE_AWAITS_WORD:
+	case FENCE_AWAITS_REPLY:
 		why_set(ret_why,
 		    "%s was asked to stop everything, and has not answered",
 		    target);

@@ -188,7 +188,7 @@ left_of(struct moment until, struct moment now)
 }
 
 static struct moment
-sight_begins(const struct lease *lease)
+blind_period_end(const struct lease *lease)
 {
 	return moment_after(
 	    lease->started, lease_time_wait_ms(lease->lease_ms));
@@ -275,7 +275,7 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 		return false;
 	ret_beat->life = lease->life;
 	ret_beat->lease_ms = (uint32_t)lease->lease_ms;
-	ret_beat->blind_ms = left_of(sight_begins(lease), now);
+	ret_beat->blind_ms = left_of(blind_period_end(lease), now);
 	ret_beat->nhashes = lease->nhashes;
 	memcpy(ret_beat->hashes, lease->hashes, sizeof(lease->hashes));
 	lease->is_news = false;
@@ -337,7 +337,7 @@ hear_echoes(struct lease *lease, uint32_t sender, const struct lease_beat *beat,
  * Until these have expired, assume that any node may have a lease.
  */
 static void
-share_blindness(
+adopt_blind_period(
     struct lease *lease, const struct lease_beat *beat, struct moment now)
 {
 	struct moment until = moment_after(now, beat->blind_ms);
@@ -390,7 +390,7 @@ lease_on_beat(struct lease *lease, uint32_t sender,
 			peer->echoed = beat->number;
 	} else {
 		hear_echoes(lease, sender, beat, now);
-		share_blindness(lease, beat, now);
+		adopt_blind_period(lease, beat, now);
 		hear_question(lease, peer, beat, now);
 	}
 	count_echoes(lease);
@@ -414,7 +414,7 @@ lease_is_held(const struct lease *lease, struct moment now)
 struct moment
 lease_over(const struct lease *lease, uint32_t node)
 {
-	struct moment over = sight_begins(lease);
+	struct moment over = blind_period_end(lease);
 
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
 		if (lease->peers[i].node == node)

@@ -17,7 +17,7 @@ is_letter(char c)
 }
 
 static bool
-is_of_word(char c)
+is_word_char(char c)
 {
 	return is_letter(c) || (c >= '0' && c <= '9');
 }
@@ -40,7 +40,7 @@ span_word(const char *p)
 {
 	size_t n = 0;
 
-	while (is_letter(p[0]) && is_of_word(p[n]))
+	while (is_letter(p[0]) && is_word_char(p[n]))
 		n++;
 	return n;
 }
@@ -63,7 +63,7 @@ span_bare(const char *p)
 	size_t n = 0;
 
 	while (is_letter(p[0]) && p[n] != '\0' &&
-	       (is_of_word(p[n]) || strchr("-._:/", p[n]) != NULL))
+	       (is_word_char(p[n]) || strchr("-._:/", p[n]) != NULL))
 		n++;
 	return n;
 }

@@ -19,7 +19,7 @@ struct place {
 };
 
 static bool
-is_without_words(const char *line)
+is_blank_or_comment(const char *line)
 {
 	line += strspn(line, " \t\r");
 	return *line == '\0' || *line == '\n' || *line == '#';
@@ -44,7 +44,7 @@ find(const char *text, const char *name, struct place *ret_place)
 			ret_place->begin = line;
 			ret_place->end = end;
 			strcpy(ret_place->value, value);
-		} else if (end == NULL ? !is_without_words(line)
+		} else if (end == NULL ? !is_blank_or_comment(line)
 				       : is_include(key)) {
 			/* An include, or a line that was not understood, may
 			 * override the earlier assignment. */

@@ -71,7 +71,7 @@ specify(struct session *session, struct moment deadline, const char *host,
  * prohibiting a walreceiver that is starting takes 3 s.
  */
 bool
-following_nobody(struct session *session, struct moment deadline,
+following_refuse_all(struct session *session, struct moment deadline,
     struct moment ended, struct recovery_pause *pause, struct why *why)
 {
 	struct recovery_wake wake = { .sent = { 0 } };

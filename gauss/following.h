@@ -32,7 +32,7 @@ enum following {
  * would never finish: pause determines whether to resume it (see
  * recovery_end.h).
  */
-bool following_nobody(struct session *session, struct moment deadline,
+bool following_refuse_all(struct session *session, struct moment deadline,
     struct moment ended, struct recovery_pause *pause, struct why *why);
 
 /* Makes the standby stream only from host and port, which are remotehost and

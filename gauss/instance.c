@@ -328,7 +328,7 @@ name_occupant(const struct occupant *occupant, struct instance *instance)
 
 /* Reads the settings; uses defaults for those that cannot be read. */
 static void
-take_settings_as_they_are(struct instance *instance, unsigned port)
+take_settings_or_defaults(struct instance *instance, unsigned port)
 {
 	if (take_settings(instance, port, NULL) == OCF_SUCCESS)
 		return;
@@ -354,7 +354,7 @@ open_running(const struct place *place, struct instance *ret_instance)
 		return false;
 	snprintf(instance.gausshome, sizeof(instance.gausshome), "%s",
 	    place->gausshome);
-	take_settings_as_they_are(&instance, place->port);
+	take_settings_or_defaults(&instance, place->port);
 	if (!instance_follow_server(&instance))
 		return false;
 	*ret_instance = instance;

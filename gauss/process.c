@@ -92,8 +92,8 @@ links_to(const char *path, const char *directory)
 }
 
 bool
-process_any_thread(pid_t pid, bool (*is_it)(pid_t thread, const void *context),
-    const void *context)
+process_any_thread(pid_t pid,
+    bool (*matches)(pid_t thread, const void *context), const void *context)
 {
 	const struct dirent *entry;
 	bool found = false;
@@ -107,7 +107,7 @@ process_any_thread(pid_t pid, bool (*is_it)(pid_t thread, const void *context),
 	while (!found && (entry = readdir(tasks)) != NULL) {
 		long tid = strtol(entry->d_name, NULL, 10);
 
-		found = tid > 0 && is_it((pid_t)tid, context);
+		found = tid > 0 && matches((pid_t)tid, context);
 	}
 	closedir(tasks);
 	return found;

@@ -48,10 +48,10 @@ bool process_is_of(const struct instance *instance, pid_t pid);
  */
 bool process_is_stuck(pid_t pid);
 
-/* Returns true if is_it() returns true for any thread of the process; false if
- * the process does not exist. */
+/* Returns true if matches() returns true for any thread of the process; false
+ * if the process does not exist. */
 bool process_any_thread(pid_t pid,
-    bool (*is_it)(pid_t thread, const void *context), const void *context);
+    bool (*matches)(pid_t thread, const void *context), const void *context);
 
 /*
  * Returns a descriptor that becomes readable when the process exits; the caller

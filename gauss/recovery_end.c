@@ -119,7 +119,7 @@ recovery_end_begin_wake(
 }
 
 static bool
-has_come(
+has_reloaded(
     struct recovery_wake *wake, struct session *session, struct moment deadline)
 {
 	char before[sizeof(wake->loaded)];
@@ -146,7 +146,7 @@ wake(struct end *end, struct session *session, struct moment deadline,
 	}
 	if (moment_left_ms(end->next, now) > 0 ||
 	    (end->last.sent.ms != 0 &&
-		!has_come(&end->last, session, deadline) &&
+		!has_reloaded(&end->last, session, deadline) &&
 		moment_between_ms(end->last.sent, now) < LOST_MS))
 		return;
 	recovery_end_wake(session, deadline);

@@ -57,7 +57,7 @@ is_translated(const char *text)
  * startup and shutdown, but also for permanent conditions such as
  * hot_standby=off. */
 static enum session_failure
-not_now(const char *words)
+classify_cannot_connect(const char *words)
 {
 	if (has(words, "shutting down"))
 		return SESSION_STOPPING;
@@ -74,7 +74,7 @@ server_words_failure(const char *message)
 	const char *words = find_sqlstate(message, code);
 
 	if (strcmp(code, "57P03") == 0)
-		return not_now(words);
+		return classify_cannot_connect(words);
 	if (strncmp(code, "57P0", 4) == 0) /* admin_shutdown, crash_shutdown */
 		return SESSION_STOPPING;
 	if (code[0] != '\0')

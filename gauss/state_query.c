@@ -67,7 +67,7 @@ lsn_of(const char *text)
 }
 
 static const char *
-or_nothing(const char *text)
+or_empty(const char *text)
 {
 	return text == NULL ? "" : text;
 }
@@ -95,16 +95,16 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 	ret_state->role = role_parse(columns[COLUMN_ROLE]);
 	ret_state->db_state = db_state_parse(columns[COLUMN_DB_STATE]);
 	ret_state->detail = detail_parse(columns[COLUMN_DETAIL]);
-	ret_state->connections = atoi(or_nothing(columns[COLUMN_CONNECTIONS]));
-	ret_state->term = strtoull(or_nothing(columns[COLUMN_TERM]), NULL, 10);
+	ret_state->connections = atoi(or_empty(columns[COLUMN_CONNECTIONS]));
+	ret_state->term = strtoull(or_empty(columns[COLUMN_TERM]), NULL, 10);
 	ret_state->lsn = end_of_wal(current, flushed, replayed);
 	ret_state->receiving = columns[COLUMN_CHANNEL] != NULL;
 	if (ret_state->receiving)
 		ret_state->replayed_all = lsn_cmp(replayed, flushed) >= 0;
 	else
 		ret_state->replayed_all =
-		    strcmp(or_nothing(columns[COLUMN_REDO_FINISHED]), "true") ==
+		    strcmp(or_empty(columns[COLUMN_REDO_FINISHED]), "true") ==
 		    0;
 	server_words_upstream(
-	    or_nothing(columns[COLUMN_CHANNEL]), ret_state->upstream);
+	    or_empty(columns[COLUMN_CHANNEL]), ret_state->upstream);
 }

@@ -112,7 +112,7 @@ is_file_level_enough(const struct instance *instance)
  * affect other sessions, so check the level in postgresql.conf instead.
  */
 static bool
-look_behind_own_level(const struct instance *instance, struct session *session,
+ignore_session_level(const struct instance *instance, struct session *session,
     struct moment deadline, struct sync_settings *settings, struct why *why)
 {
 	bool is_own = false;
@@ -147,7 +147,7 @@ sync_settings_observe(const struct instance *instance, struct session *session,
 {
 	return ask(session, deadline, ret_guard, why) &&
 	       ((ret_guard->gaps & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
-		   look_behind_own_level(
+		   ignore_session_level(
 		       instance, session, deadline, ret_guard, why));
 }
 

@@ -292,7 +292,7 @@ parse_host(const char *line, char ret_node[NODE_NAME_MAX])
  * node only.
  */
 static const char *const *
-environment_of_nobody(void)
+environment_without_node(void)
 {
 	static const char *variables[ENVIRONMENT_MAX + 1];
 	static const char on_node[] = "OCF_RESKEY_CRM_meta_on_node";
@@ -314,7 +314,7 @@ pacemaker_get_everywhere(const char *name,
 	const char *const argv[] = { "attrd_updater", "--query", "--all",
 		name_option, NULL };
 	struct run query = { .argv = argv,
-		.env = environment_of_nobody(),
+		.env = environment_without_node(),
 		.deadline = deadline };
 	unsigned nfound = 0;
 	char *rest = query.output, *line;

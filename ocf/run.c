@@ -274,7 +274,7 @@ tell_end(struct run *run, struct moment begun, bool reaped, struct why *why)
 static bool
 conclude(struct run *run, struct child *child, struct why *why)
 {
-	struct spawn_mishap mishap;
+	struct spawn_failure mishap;
 	bool failed_to_start =
 	    read(child->mishap_fd, &mishap, sizeof(mishap)) == sizeof(mishap);
 	int status = 0;
@@ -285,7 +285,7 @@ conclude(struct run *run, struct child *child, struct why *why)
 	close_fd(&child->pidfd);
 	kept(run)[run->noutput] = '\0';
 	if (failed_to_start) {
-		spawn_tell_mishap(run, &mishap, why);
+		spawn_describe_failure(run, &mishap, why);
 		return false;
 	}
 	if (reaped && WIFSIGNALED(status))
@@ -393,7 +393,7 @@ has_started(const struct run *run, int mishap_fd, struct why *why)
 {
 	struct moment now = moment_now(), until = moment_after(now, START_MS);
 	struct pollfd fds = { mishap_fd, POLLIN, 0 };
-	struct spawn_mishap mishap;
+	struct spawn_failure mishap;
 	ssize_t n;
 
 	if (run->deadline.ms != 0)
@@ -403,7 +403,7 @@ has_started(const struct run *run, int mishap_fd, struct why *why)
 		now = moment_now();
 	n = fds.revents == 0 ? -1 : read(mishap_fd, &mishap, sizeof(mishap));
 	if (n == sizeof(mishap))
-		spawn_tell_mishap(run, &mishap, why);
+		spawn_describe_failure(run, &mishap, why);
 	else if (n != 0)
 		why_set(
 		    why, "%s could not be started in time", spawn_program(run));

@@ -33,7 +33,7 @@ spawn_program(const struct run *run)
 void
 spawn_fail(int mishap_fd, enum spawn_step step)
 {
-	struct spawn_mishap mishap = { step, errno };
+	struct spawn_failure mishap = { step, errno };
 	ssize_t written = write(mishap_fd, &mishap, sizeof(mishap));
 
 	/* the parent can also detect the failure by the exit status */
@@ -124,8 +124,8 @@ spawn_exec(const struct run *run, int out_fd, int mishap_fd, int death_signal,
 }
 
 void
-spawn_tell_mishap(
-    const struct run *run, const struct spawn_mishap *mishap, struct why *why)
+spawn_describe_failure(
+    const struct run *run, const struct spawn_failure *mishap, struct why *why)
 {
 	const char *program = spawn_program(run);
 

@@ -23,7 +23,7 @@ enum spawn_step {
 };
 
 /* The message in the pipe. */
-struct spawn_mishap {
+struct spawn_failure {
 	enum spawn_step step;
 	int error; /* errno */
 };
@@ -40,8 +40,8 @@ void spawn_exec(const struct run *run, int out_fd, int mishap_fd,
 void spawn_fail(int mishap_fd, enum spawn_step step) __attribute__((noreturn));
 
 /* In the parent: describes a failure that was read from the pipe. */
-void spawn_tell_mishap(
-    const struct run *run, const struct spawn_mishap *mishap, struct why *why);
+void spawn_describe_failure(
+    const struct run *run, const struct spawn_failure *mishap, struct why *why);
 
 /* Returns true if the program runs as another user than the caller. */
 bool spawn_changes_user(const struct run *run);

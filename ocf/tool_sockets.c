@@ -89,7 +89,7 @@ find_tool(const char *word)
 /* Returns true if PATH leads to the system's program of this name, and not to
  * a replacement, which is none of Pacemaker's. */
 static bool
-is_systems(const char *program)
+is_system_program(const char *program)
 {
 	const char *directories = getenv("PATH");
 	char path[PATH_MAX];
@@ -117,7 +117,7 @@ tool_sockets_are_safe(const char *const argv[], struct why *why)
 	while (i < 3 && argv[i] != NULL && strcmp(argv[i], idly[i]) == 0)
 		i++;
 	tool = argv[i] == NULL ? NULL : find_tool(argv[i]);
-	return tool == NULL || !is_systems(argv[i]) ||
+	return tool == NULL || !is_system_program(argv[i]) ||
 	       (argv[i + 1] != NULL && strcmp(argv[i + 1], "--version") == 0) ||
 	       are_safe(tool->sockets, why);
 }

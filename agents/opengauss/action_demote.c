@@ -64,7 +64,7 @@ count_restart(const struct observer *observer, struct facts *facts)
 /* Reports to the keeper that the start failed, so that another node is promoted
  * without waiting for this one. */
 static void
-tell_sick(struct observer *observer, const struct call *call,
+report_failed_start(struct observer *observer, const struct call *call,
     struct facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
@@ -160,7 +160,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 		keeper_register(
 		    &observer, KEEPER_USUAL, call->deadline, &facts);
 	else
-		tell_sick(&observer, call, &facts, why);
+		report_failed_start(&observer, call, &facts, why);
 	observe_close(&observer);
 	return status;
 }

@@ -114,7 +114,7 @@ restart(struct observer *observer, const struct call *call, struct facts *facts,
  * another one.
  */
 static void
-await_told(
+await_death_report(
     struct observer *observer, const struct call *call, struct facts *facts)
 {
 	struct moment until =
@@ -168,7 +168,7 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 		    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL,
 		    call->deadline, &facts);
 	if (!call->probe)
-		await_told(observer, call, &facts);
+		await_death_report(observer, call, &facts);
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	/* Do not restart or rebuild a running server if its next start would

@@ -46,7 +46,7 @@ built(const struct facts *facts, struct why *why)
  * count.
  */
 static bool
-was_told_dead(const struct facts *facts)
+is_death_reported(const struct facts *facts)
 {
 	return facts->presence != PROCESS_RUNNING && facts->kept &&
 	       facts->around.death_is_told && was_primary(facts);
@@ -205,7 +205,7 @@ running(const struct facts *facts, unsigned tries, struct why *why)
  * degraded, not as failed.
  */
 static struct health
-as_its_surroundings_are(
+judge_surroundings(
     const struct facts *facts, struct health health, struct why *why)
 {
 	const struct why *word = &facts->lost_socket;
@@ -237,7 +237,7 @@ decide_monitor(
 		return built(facts, ret_why);
 	if (facts->starts && facts->presence != PROCESS_RUNNING)
 		return says(OCF_SUCCESS);
-	if (was_told_dead(facts) && !probe)
+	if (is_death_reported(facts) && !probe)
 		return says(OCF_RUNNING_PROMOTED);
 	switch (facts->presence) {
 	case PROCESS_ABSENT:
@@ -253,7 +253,7 @@ decide_monitor(
 	case PROCESS_RUNNING:
 		break;
 	}
-	return as_its_surroundings_are(
+	return judge_surroundings(
 	    facts, running(facts, tries, ret_why), ret_why);
 }
 

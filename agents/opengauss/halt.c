@@ -168,7 +168,7 @@ end_starter(const struct observer *observer, struct moment until)
  * process that waits for its disk looks the same for a moment.
  */
 static bool
-is_beyond_words(const struct instance *instance)
+is_unresponsive(const struct instance *instance)
 {
 	pid_t pid;
 
@@ -219,7 +219,7 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 	end_helper(observer);
 	if (process_find(instance, &pid) == PROCESS_ABSENT)
 		return true;
-	if (is_beyond_words(instance))
+	if (is_unresponsive(instance))
 		log_warning("The process of the database in %s is stopped, or "
 			    "stuck in the kernel: it is killed",
 		    instance->datadir);

@@ -125,13 +125,13 @@ struct saying {
 };
 
 static bool
-has_said(int64_t *since_ms, bool says_so, int64_t for_ms, struct moment now)
+has_lasted(int64_t *since_ms, bool holds, int64_t for_ms, struct moment now)
 {
-	if (!says_so)
+	if (!holds)
 		*since_ms = 0;
 	else if (*since_ms == 0)
 		*since_ms = now.ms;
-	return says_so && now.ms - *since_ms >= for_ms;
+	return holds && now.ms - *since_ms >= for_ms;
 }
 
 static enum coming
@@ -158,10 +158,10 @@ look(struct observer *observer, enum launch_until until,
 		return AS_PRIMARY;
 	if (facts.answers)
 		return UP;
-	if (has_said(&saying->starting_ms, facts.failure == SESSION_STARTING,
+	if (has_lasted(&saying->starting_ms, facts.failure == SESSION_STARTING,
 		SETTLED_MS, now))
 		return UP;
-	return has_said(&saying->denied_ms, facts.failure == SESSION_DENIED,
+	return has_lasted(&saying->denied_ms, facts.failure == SESSION_DENIED,
 		   DENIED_MS, now)
 		   ? SHUT
 		   : COMING;
@@ -352,7 +352,8 @@ remember_start(const struct observer *observer, enum role role)
 /* Stores the pid of gs_ctl, so that later actions know that a start is in
  * progress. */
 static void
-hand_on(const struct observer *observer, const struct gs_ctl_child *child)
+remember_gs_ctl(
+    const struct observer *observer, const struct gs_ctl_child *child)
 {
 	struct saved_state_file file;
 
@@ -396,7 +397,7 @@ launch(struct observer *observer, enum launch_until until,
 	if (!gs_ctl_begin_start(&observer->instance, role, before, &child, why))
 		return false;
 	if (until == LAUNCH_HANDED) {
-		hand_on(observer, &child);
+		remember_gs_ctl(observer, &child);
 		return true;
 	}
 	up = await_up(observer, until, &child, &begun, before, why);

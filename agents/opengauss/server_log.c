@@ -19,7 +19,7 @@
 #define TAIL_MAX 16384
 
 /* Messages to a single client, which do not mean that the server exits. */
-static const char *const asides[] = {
+static const char *const irrelevant[] = {
 	"the database system is",
 	"could not connect to",
 	"terminating ",
@@ -28,10 +28,10 @@ static const char *const asides[] = {
 };
 
 static bool
-is_aside(const char *words)
+is_irrelevant(const char *words)
 {
-	for (size_t i = 0; i < sizeof(asides) / sizeof(asides[0]); i++)
-		if (strncmp(words, asides[i], strlen(asides[i])) == 0)
+	for (size_t i = 0; i < sizeof(irrelevant) / sizeof(irrelevant[0]); i++)
+		if (strncmp(words, irrelevant[i], strlen(irrelevant[i])) == 0)
 			return true;
 	return false;
 }
@@ -75,7 +75,7 @@ server_log_find_words(char *text, char *ret_words, size_t size)
 	while ((line = strsep(&text, "\n")) != NULL) {
 		const char *words = fatal_words(line);
 
-		if (words == NULL || is_aside(words) ||
+		if (words == NULL || is_irrelevant(words) ||
 		    is_aside_by_code(line, words))
 			continue;
 		if (server_words_is_sqlstate(words) && words[5] == ':')

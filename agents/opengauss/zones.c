@@ -130,7 +130,7 @@ all_are_zones(const char *zones, struct why *why)
 }
 
 static bool
-all_can_be(const char *zones, const char *sync_zones, struct why *why)
+are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
 	struct word word;
@@ -160,7 +160,7 @@ all_can_be(const char *zones, const char *sync_zones, struct why *why)
 }
 
 static bool
-none_is_twice(const char *sync_zones, struct why *why)
+has_no_duplicates(const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
 	struct word word, other;
@@ -183,8 +183,8 @@ bool
 zones_fit(const char *zones, const char *sync_zones, struct why *why)
 {
 	return all_are_zones(zones, why) &&
-	       all_can_be(zones, sync_zones, why) &&
-	       none_is_twice(sync_zones, why);
+	       are_sync_zones_valid(zones, sync_zones, why) &&
+	       has_no_duplicates(sync_zones, why);
 }
 
 void

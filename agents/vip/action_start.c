@@ -42,7 +42,7 @@ link_of(const struct facts *facts)
 /* Returns the time at which the last round of probes must start, to finish
  * before the deadline. */
 static struct moment
-end_of_patience(const struct vip_params *params, const struct call *call)
+last_probe_time(const struct vip_params *params, const struct call *call)
 {
 	int64_t round_ms =
 	    AGAIN_MS + (int64_t)params->probe_tries * params->probe_wait_ms;
@@ -61,7 +61,7 @@ static bool
 probe_network(struct facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
-	struct moment end = end_of_patience(params, call);
+	struct moment end = last_probe_time(params, call);
 
 	for (;;) {
 		if (!conflict_ask(
@@ -225,7 +225,7 @@ take_at_once(const struct target *target, const struct vip_params *params,
 	struct why why;
 
 	if (!observe_host(target, call->deadline, &facts, &why) ||
-	    decide_take(&facts) != TAKE_IT ||
+	    decide_take(&facts) != TAKE_NOW ||
 	    take(&facts, params, call, &why) != OCF_SUCCESS)
 		return false;
 	if (params->probe_tries == 0 ||
@@ -276,7 +276,7 @@ start(const struct vip_params *params, const struct call *call, struct why *why)
 	decide_take_tell(verdict, &facts, why);
 	if (verdict == TAKE_ALREADY_HELD)
 		announce(&facts, params);
-	if (verdict != TAKE_IT)
+	if (verdict != TAKE_NOW)
 		return decide_take_status(verdict);
 	return take(&facts, params, call, why);
 }

@@ -90,7 +90,8 @@ is_away(const struct ip *ip, struct moment end)
  * accepted any packet that arrived before this check.
  */
 static bool
-stays_away(struct nlmsg_socket *events, const struct ip *ip, struct moment end)
+is_address_still_absent(
+    struct nlmsg_socket *events, const struct ip *ip, struct moment end)
 {
 	struct pollfd pollfd = { .fd = events->fd, .events = POLLIN };
 
@@ -141,7 +142,7 @@ answer(struct ear *ear, struct nlmsg_socket *events, const struct ip *ip,
 	size = tcp_reset_build(ip, frame.bytes, frame.size, bytes);
 	if (size == 0 || frame.nmac != ear->link.nmac)
 		return true;
-	if (!stays_away(events, ip, end))
+	if (!is_address_still_absent(events, ip, end))
 		return false;
 	/* Sends it to the hardware address that the segment came from, either
 	 * the client or a router. */
@@ -178,7 +179,7 @@ answer_all(
 {
 	const struct ip *ip = &reset->ip;
 
-	if (!stays_away(events, ip, end))
+	if (!is_address_still_absent(events, ip, end))
 		return false;
 	for (unsigned i = 0; i < reset->nears; i++)
 		if (receive_claim(&reset->ears[i], ip) ||

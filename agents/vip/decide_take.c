@@ -20,14 +20,14 @@ static enum take_verdict
 judge_probe(const struct facts *facts, const struct link *link)
 {
 	if (!facts->wants_probe || !link->resolves)
-		return TAKE_IT;
+		return TAKE_NOW;
 	switch (facts->probe) {
 	case PROBE_NOT_ASKED:
 		return TAKE_PROBE_FIRST;
 	case PROBE_ANSWERED:
 		return TAKE_CONFLICT;
 	case PROBE_SILENT:
-		return TAKE_IT;
+		return TAKE_NOW;
 	}
 	return TAKE_CONFLICT;
 }
@@ -76,7 +76,7 @@ decide_take_status(enum take_verdict verdict)
 	switch (verdict) {
 	case TAKE_ALREADY_HELD:
 	case TAKE_PROBE_FIRST:
-	case TAKE_IT:
+	case TAKE_NOW:
 		return OCF_SUCCESS;
 	case TAKE_NO_SUCH_NIC:
 	case TAKE_NO_NETWORK:
@@ -149,7 +149,7 @@ decide_take_tell(
 	case TAKE_CONFLICT:
 		tell_conflict(facts, nic, ret_why);
 		return;
-	case TAKE_IT:
+	case TAKE_NOW:
 		why_set(ret_why, "%s may be taken on %s", address, nic);
 		return;
 	}

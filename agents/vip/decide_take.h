@@ -21,7 +21,7 @@ enum take_verdict {
 	TAKE_NO_CARRIER,
 	TAKE_PROBE_FIRST, /* probe the network, then decide again */
 	TAKE_CONFLICT,
-	TAKE_IT,
+	TAKE_NOW,
 };
 
 /* Pure. */

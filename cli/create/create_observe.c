@@ -98,7 +98,7 @@ look_at_pcsd_ports(struct create_facts *facts)
 }
 
 static void
-look_who_is_online(struct create_facts *facts)
+find_online_nodes(struct create_facts *facts)
 {
 	static const char *const argv[] = { "crm_node", "-p", NULL };
 	static struct run tool;
@@ -244,7 +244,7 @@ look_at_listening(struct create_facts *facts)
 /* Sets is_new if gaussha create has made the database, and did not get as far
  * as its resource.  Its port may not be configured yet. */
 static void
-look_for_former_try(unsigned port, struct create_facts *facts)
+find_earlier_attempt(unsigned port, struct create_facts *facts)
 {
 	struct instance *instance = &facts->adopt.instance;
 	struct conf_setting setting = { .name = "port" };
@@ -336,7 +336,7 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 	/* The default name of a standby for which none is configured. */
 	if (strcmp(instance->application_name, "walreceiver") == 0)
 		instance->application_name[0] = '\0';
-	look_for_former_try(arguments->port, facts);
+	find_earlier_attempt(arguments->port, facts);
 	look_at_peers(facts);
 	look_at_listening(facts);
 }
@@ -408,7 +408,7 @@ create_observe(
 		pcsd_status_look(ret_facts);
 	if (ret_facts->has_pcs && !ret_facts->is_authorised)
 		look_at_pcsd_ports(ret_facts);
-	look_who_is_online(ret_facts);
+	find_online_nodes(ret_facts);
 	look_at_data(arguments, ret_facts);
 	look_at_programs(ret_facts);
 	look_at_standbys(ret_facts);

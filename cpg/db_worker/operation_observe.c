@@ -11,7 +11,7 @@
 /* Reads which server the standby follows. The result is FOLLOWING_UNKNOWN if
  * replconninfo1 has a form that the server's function cannot parse. */
 static bool
-look_whom_it_follows(struct operation_context *context, struct moment deadline,
+observe_upstream(struct operation_context *context, struct moment deadline,
     struct db_worker_observation *seen, struct why *why)
 {
 	if (!following_observe(
@@ -61,7 +61,7 @@ look(struct operation_context *context, const struct db_worker_request *request,
 	if (seen->state.role == ROLE_NORMAL)
 		seen->sync_settings.gaps |= SYNC_SETTINGS_NORMAL_MODE;
 	if (operation_is_standby(seen->state.role))
-		return look_whom_it_follows(context, deadline, seen, why);
+		return observe_upstream(context, deadline, seen, why);
 	return look_at_senders(context, request, answer);
 }
 

@@ -80,7 +80,8 @@ cluster_info_fill(const struct database *database, struct moment now,
 
 	memset(ret_around, 0, sizeof(*ret_around));
 	look_for_primaries(database, now, ret_around);
-	ret_around->death_is_told = node_attributes_told_death(database, now);
+	ret_around->death_is_told =
+	    node_attributes_is_death_reported(database, now);
 	ret_around->fork_lsn =
 	    double_primary_fork(database, database->observer.seen.state.term);
 	if (primary != NULL)

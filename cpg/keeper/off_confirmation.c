@@ -53,7 +53,7 @@ refuse(struct answer *answer, const char *sentence)
 }
 
 static bool
-is_said(uint32_t node)
+is_confirmed_off(uint32_t node)
 {
 	for (unsigned i = 0; i < said.n; i++)
 		if (said.nodes[i] == node)
@@ -67,7 +67,7 @@ say(const struct qdevice_occasion *occasion, uint32_t node)
 	if (!qdevice_same_occasion(&said.occasion, occasion))
 		said.n = 0;
 	said.occasion = *occasion;
-	if (is_said(node) || said.n == QDEVICE_NODES_MAX)
+	if (is_confirmed_off(node) || said.n == QDEVICE_NODES_MAX)
 		return false;
 	said.nodes[said.n++] = node;
 	return true;

@@ -111,7 +111,7 @@ is_about_to_break(const struct outside_facts *facts, const struct reach *reach)
 /* Returns the nodes that must remain outside. The others can be in one ring
  * with all nodes inside. */
 static uint32_t
-let_in(const struct outside_facts *facts, const struct reach *reach)
+remaining_outside(const struct outside_facts *facts, const struct reach *reach)
 {
 	uint32_t outside = facts->outside;
 
@@ -134,6 +134,6 @@ decide_outside(const struct outside_facts *facts)
 	if (facts->is_troubled || is_about_to_break(facts, &reach))
 		best = find_best(facts, &reach);
 	if (best == 0)
-		return let_in(facts, &reach);
+		return remaining_outside(facts, &reach);
 	return (facts->alive & ~best) | (facts->outside & ~facts->alive);
 }

@@ -24,7 +24,7 @@ hearing_begin(struct hearing *hearing, unsigned nnodes, unsigned self,
 }
 
 bool
-hearing_goes_back(const struct hearing *hearing, unsigned place,
+hearing_is_from_earlier_run(const struct hearing *hearing, unsigned place,
     const struct hearing_word *word, struct moment now)
 {
 	const struct hearing_node *node = &hearing->nodes[place];

@@ -67,7 +67,7 @@ void hearing_take(struct hearing *hearing, unsigned place,
 /* Returns true if hearing_take() would accept this status although it is of an
  * earlier run of the keeper than the last one: the node's clock may have been
  * set back, or the message was recorded and sent again. */
-bool hearing_goes_back(const struct hearing *hearing, unsigned place,
+bool hearing_is_from_earlier_run(const struct hearing *hearing, unsigned place,
     const struct hearing_word *word, struct moment now);
 
 /* Updates the sets of nodes from which this node receives messages, or none. A

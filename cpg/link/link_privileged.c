@@ -63,7 +63,7 @@ read_key(void)
 }
 
 static void
-keep_off(uint32_t nodes)
+block_nodes(uint32_t nodes)
 {
 	static char text[RING_FILTER_TEXT_MAX];
 
@@ -87,7 +87,7 @@ carry_out(const struct order *order)
 		read_key();
 		break;
 	case KEEP_OFF:
-		keep_off(order->value);
+		block_nodes(order->value);
 		break;
 	case LEAVE_OUT:
 		/* Refuse 0, which would delete the record: only readmission.h

@@ -340,7 +340,7 @@ reply(struct link_watch *watch, const struct link_message *message,
 
 /* Handles a message of a node that has another list of nodes. */
 static void
-meet_stranger(struct link_watch *watch, const struct link_message *message,
+on_other_nodelist(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
 	struct left_out_facts facts;
@@ -381,7 +381,7 @@ take_words(struct link_watch *watch, const struct link_message *message,
 		const struct hearing_word *word = &message->words[i];
 
 		if (!is_proven &&
-		    hearing_goes_back(&watch->hearing, i, word, now))
+		    hearing_is_from_earlier_run(&watch->hearing, i, word, now))
 			is_asked |= !message->is_answer;
 		else
 			hearing_take(&watch->hearing, i, word,
@@ -424,7 +424,7 @@ take(struct link_watch *watch, const struct link_message *message,
 	}
 	if (!config_lists(
 		&watch->corosync.config, message->nodes, message->nnodes)) {
-		meet_stranger(watch, message, from, now);
+		on_other_nodelist(watch, message, from, now);
 		return;
 	}
 	service_time_learn(&watch->service, message->served_s, now);

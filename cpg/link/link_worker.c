@@ -80,7 +80,7 @@ prepare(struct why *why)
  * links are then not watched, because the worker must not parse packets with
  * root's rights. */
 static void
-stand_still(int fd, const struct why *why)
+idle_after_failure(int fd, const struct why *why)
 {
 	static struct link_news news;
 	struct link_order order;
@@ -111,7 +111,7 @@ attend(int fd)
 	struct why why;
 
 	if (!prepare(&why)) {
-		stand_still(fd, &why);
+		idle_after_failure(fd, &why);
 		return;
 	}
 	for (;;) {

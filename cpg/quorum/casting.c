@@ -207,7 +207,7 @@ note_occasion(struct quorumd *quorumd, const struct vote_facts *facts)
 /* Records, while a node is in the ring, whether its messages arrive and are
  * relayed. Only then does its silence after a failure prove anything. */
 static void
-remember_ways(struct quorumd *quorumd, struct moment now)
+record_working_paths(struct quorumd *quorumd, struct moment now)
 {
 	struct facts *facts = &quorumd->facts;
 	struct peer_liveness *liveness = &facts->liveness;
@@ -221,7 +221,7 @@ remember_ways(struct quorumd *quorumd, struct moment now)
 		    peer_liveness_is_relayed(
 			liveness, i, facts->config.self, now);
 		liveness->peers[i].words_came =
-		    peer_liveness_hears_words(liveness, i, now);
+		    peer_liveness_receives_messages(liveness, i, now);
 	}
 }
 
@@ -233,7 +233,7 @@ casting_review(struct quorumd *quorumd, struct moment now)
 	struct vote_verdict verdict;
 	bool matters;
 
-	remember_ways(quorumd, now);
+	record_working_paths(quorumd, now);
 	facts_fill(&quorumd->facts, now, &facts);
 	if (facts.self == VOTE_NODES_MAX)
 		return false;

@@ -176,19 +176,19 @@ static bool
 is_evidence(enum vote_reason reason)
 {
 	return reason == VOTE_SILENCE || reason == VOTE_YIELDED ||
-	       reason == VOTE_SAID_OFF;
+	       reason == VOTE_CONFIRMED_OFF;
 }
 
 /* Accepts an administrator's confirmation that the missing nodes are off,
  * unless one of them is alive. A sign of life refutes it for good, even if the
  * missing nodes are silent again later. */
 static enum vote_reason
-weigh_words(const struct weighing *weighing)
+weigh_confirmation(const struct weighing *weighing)
 {
 	const struct vote_facts *facts = weighing->facts;
 
 	if (decide_tie_living(facts, weighing->reports) == 0)
-		return VOTE_SAID_OFF;
+		return VOTE_CONFIRMED_OFF;
 	weighing->state->turn++;
 	return VOTE_LIFE_SEEN;
 }
@@ -203,7 +203,7 @@ may_act_at(const struct vote_facts *facts, enum vote_reason reason)
 	    facts->standing.sent, facts->standing.lease_ms + VOTE_GUARD_MS);
 	struct moment later = moment_after(facts->now, VOTE_GUARD_MS);
 
-	if (reason != VOTE_SAID_OFF || moment_between_ms(later, over) > 0)
+	if (reason != VOTE_CONFIRMED_OFF || moment_between_ms(later, over) > 0)
 		return over;
 	return later;
 }
@@ -217,7 +217,7 @@ weigh_tie(struct weighing *weighing)
 
 	if (decide_tie_is_said_now(state, weighing->facts) &&
 	    decide_tie_are_off(weighing->facts, weighing->newest))
-		reason = weigh_words(weighing);
+		reason = weigh_confirmation(weighing);
 	else if (all_are_continuous(weighing))
 		reason = look_for_evidence(weighing);
 	else
@@ -342,7 +342,7 @@ yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 
 /* Returns true if the missing evidence may arrive within moments. */
 static bool
-may_come(enum vote_reason reason)
+is_evidence_pending(enum vote_reason reason)
 {
 	return reason == VOTE_NOT_REPORTED || reason == VOTE_NO_KEEPER ||
 	       reason == VOTE_LIFE_SEEN;
@@ -429,8 +429,8 @@ decide_vote(struct vote_state *state, const struct vote_facts *facts)
 	verdict.may_act = verdict.reason == VOTE_MOST_NODES ||
 			  verdict.reason == VOTE_MOST_OF_VIEW ||
 			  state->latched == facts->ring;
-	verdict.wait = may_come(verdict.reason) && !verdict.gave_up &&
-		       is_early(state, facts);
+	verdict.wait = is_evidence_pending(verdict.reason) &&
+		       !verdict.gave_up && is_early(state, facts);
 	verdict.yields = yields(&weighing, &verdict);
 	verdict.report = *own(&weighing);
 	state->last = facts->now;
@@ -450,7 +450,7 @@ decide_vote_text(enum vote_reason reason)
 		return "the gateway answers and the missing nodes are silent";
 	case VOTE_YIELDED:
 		return "all missing nodes have said that they stop";
-	case VOTE_SAID_OFF:
+	case VOTE_CONFIRMED_OFF:
 		return "an administrator says that the missing nodes are off";
 	case VOTE_LATCHED:
 		return "this half serves, and keeps the vote until the others "

@@ -96,14 +96,14 @@ device_is_registered(uint32_t node)
 {
 	struct votequorum_info info;
 	votequorum_handle_t handle;
-	bool is_it;
+	bool matches;
 
 	if (corosync_service_open(&votequorum, NULL, &handle, NULL) < 0)
 		return false;
-	is_it = votequorum_getinfo(handle, node, &info) == CS_OK &&
-		(info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
+	matches = votequorum_getinfo(handle, node, &info) == CS_OK &&
+		  (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	(void)votequorum_finalize(handle);
-	return is_it;
+	return matches;
 }
 
 struct device *

@@ -56,7 +56,7 @@ on_ring(
 }
 
 static void
-let_go(void)
+disconnect(void)
 {
 	device_close(us.device);
 	cmap_config_close(us.cmap);
@@ -137,7 +137,7 @@ beat(void)
 	if (us.cmap == NULL)
 		us.cmap = cmap_config_open(&us.news.why);
 	if (us.cmap == NULL || !follow_config(&us.news.why))
-		let_go();
+		disconnect();
 	else
 		tell(DEVICE_WORKER_BEAT);
 }
@@ -154,7 +154,7 @@ take_order(void)
 		return;
 	untrusted_read_flag(&order.cast);
 	if (!device_vote(us.device, order.ring, order.cast, &us.news.why))
-		let_go();
+		disconnect();
 }
 
 void
@@ -170,7 +170,7 @@ device_worker_attend(int fd)
 		(void)poll(at, 2, (int)left);
 		if (at[1].revents != 0 &&
 		    !device_dispatch(us.device, &us.news.why))
-			let_go();
+			disconnect();
 		if (at[0].revents != 0)
 			take_order();
 		if (moment_left_ms(us.beat, moment_now()) == 0)

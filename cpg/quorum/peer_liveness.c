@@ -77,7 +77,7 @@ peer_liveness_lives(
 }
 
 bool
-peer_liveness_hears_words(
+peer_liveness_receives_messages(
     const struct peer_liveness *liveness, unsigned place, struct moment now)
 {
 	const struct peer_liveness_peer *peer = &liveness->peers[place];

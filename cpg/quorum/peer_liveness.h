@@ -76,7 +76,7 @@ bool peer_liveness_speaks(
     const struct peer_liveness *liveness, unsigned place, struct moment now);
 
 /* Returns true if messages from the node arrive, directly or relayed. */
-bool peer_liveness_hears_words(
+bool peer_liveness_receives_messages(
     const struct peer_liveness *liveness, unsigned place, struct moment now);
 
 /* Return true if messages from the node arrive through the gateway, or, by its

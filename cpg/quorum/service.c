@@ -258,7 +258,7 @@ watch_helpers(struct moment now)
 }
 
 static void
-tick_came(void *context)
+on_tick(void *context)
 {
 	struct moment now = moment_now();
 
@@ -279,7 +279,7 @@ tick_came(void *context)
 		probing_tick(&quorumd, now);
 	watch_helpers(now);
 	review(now);
-	loop_set(&tick, TICK_MS, tick_came, NULL);
+	loop_set(&tick, TICK_MS, on_tick, NULL);
 }
 
 bool
@@ -298,7 +298,7 @@ service_start(struct why *why)
 	    !start_worker(WORKER_STARTER_KEEPER, &quorumd.keeper_worker.fd,
 		inquirer_ready, "the keeper"))
 		return false;
-	tick_came(NULL);
+	on_tick(NULL);
 	return true;
 }
 

@@ -176,7 +176,7 @@ probe_refuse(struct probe *probe)
 	struct recovery_pause pause = { .may_end = true };
 
 	return connect_to(probe, NULL) &&
-	       following_nobody(probe->session, probe->deadline,
+	       following_refuse_all(probe->session, probe->deadline,
 		   (struct moment){ 0 }, &pause, &probe->why) &&
 	       print_state(probe);
 }

@@ -624,7 +624,7 @@ write_told(unsigned char *buf)
 
 	(void)history_export_to(history, "host=10.0.0.9 dbname=history");
 	(void)history_mark(history, 41, 1700000600);
-	return store_put_told(buf, SAMPLE_MAX, "db", history);
+	return store_put_exported(buf, SAMPLE_MAX, "db", history);
 }
 
 static size_t
@@ -632,8 +632,8 @@ repeat_told(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct history *history = sample_history();
 
-	return store_get_told(bytes, n, "db", history)
-		   ? store_put_told(buf, SAMPLE_MAX, "db", history)
+	return store_get_exported(bytes, n, "db", history)
+		   ? store_put_exported(buf, SAMPLE_MAX, "db", history)
 		   : 0;
 }
 

@@ -156,14 +156,14 @@ static bool
 is_refused(const void *connection, int listener, const char *name)
 {
 	char end[64];
-	bool is_it;
+	bool matches;
 
 	snprintf(end, sizeof(end),
 	    "of user 54321 has taken the name of its socket, %s", name);
-	is_it = connection == NULL && strstr(why.text, end) != NULL &&
-		heard_nothing(listener);
+	matches = connection == NULL && strstr(why.text, end) != NULL &&
+		  heard_nothing(listener);
 	why_set(&why, "%s", "");
-	return is_it;
+	return matches;
 }
 
 /* libqb would wait without end for an answer. */

@@ -70,7 +70,7 @@ a_member_is_asked_and_believed(void)
 
 	facts.is_member = true;
 	facts.left_ms = 5000;
-	CHECK(decide_fence(&facts) == FENCE_AWAITS_WORD);
+	CHECK(decide_fence(&facts) == FENCE_AWAITS_REPLY);
 	facts.word = FENCE_SAYS_ENDING;
 	CHECK(decide_fence(&facts) == FENCE_AWAITS_END);
 	facts.word = FENCE_SAYS_HARMLESS;
@@ -84,7 +84,7 @@ a_member_that_does_not_answer_is_as_good_as_gone(void)
 
 	facts.is_member = true;
 	facts.asked_ms = FENCE_ANSWER_MS - 1;
-	CHECK(decide_fence(&facts) == FENCE_AWAITS_WORD);
+	CHECK(decide_fence(&facts) == FENCE_AWAITS_REPLY);
 	facts.asked_ms = FENCE_ANSWER_MS;
 	CHECK(decide_fence(&facts) == FENCE_NO_LEASE);
 	facts.left_ms = 1000;

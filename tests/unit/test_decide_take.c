@@ -44,7 +44,7 @@ a_silent_network_lets_it_be_taken(void)
 {
 	struct facts facts = ready();
 
-	CHECK(is(&facts, TAKE_IT, OCF_SUCCESS, "eth0"));
+	CHECK(is(&facts, TAKE_NOW, OCF_SUCCESS, "eth0"));
 }
 
 static void
@@ -69,10 +69,10 @@ the_network_is_asked_first(void)
 	facts.probe = PROBE_NOT_ASKED;
 	CHECK(decide_take(&facts) == TAKE_PROBE_FIRST);
 	facts.wants_probe = false;
-	CHECK(decide_take(&facts) == TAKE_IT);
+	CHECK(decide_take(&facts) == TAKE_NOW);
 	facts.wants_probe = true;
 	facts.networks[0].link.resolves = false;
-	CHECK(decide_take(&facts) == TAKE_IT);
+	CHECK(decide_take(&facts) == TAKE_NOW);
 }
 
 static void
@@ -132,7 +132,7 @@ a_label_must_fit_the_interface_that_was_found(void)
 	struct facts facts = ready();
 
 	strcpy(facts.target.iflabel, "0123456789");
-	CHECK(decide_take(&facts) == TAKE_IT);
+	CHECK(decide_take(&facts) == TAKE_NOW);
 	strcpy(facts.target.iflabel, "0123456789a");
 	CHECK(is(&facts, TAKE_LABEL_TOO_LONG, OCF_ERR_ARGS, "eth0:0123"));
 }
@@ -153,7 +153,7 @@ no_other_fact_overrides_the_probe(void)
 		facts.nnetworks = (unsigned)(random() % 4 != 0);
 		facts.probe =
 		    random() % 2 == 0 ? PROBE_NOT_ASKED : PROBE_ANSWERED;
-		CHECK(decide_take(&facts) != TAKE_IT);
+		CHECK(decide_take(&facts) != TAKE_NOW);
 	}
 }
 

@@ -341,7 +341,7 @@ an_administrator_s_word_lets_the_survivor_go_on(void)
 
 	/* No lease of the other can last by then; all is silent for a moment.
 	 */
-	CHECK(verdict.cast && verdict.reason == VOTE_SAID_OFF);
+	CHECK(verdict.cast && verdict.reason == VOTE_CONFIRMED_OFF);
 	CHECK(!verdict.may_act && verdict.yields == 0);
 	verdict = go_on(&state, &facts, 60250 + VOTE_GUARD_MS);
 	CHECK(verdict.cast && verdict.may_act);
@@ -351,7 +351,7 @@ an_administrator_s_word_lets_the_survivor_go_on(void)
 	facts.now.ms = T0 + 2200;
 	verdict = decide_vote(&state, &facts);
 	CHECK(verdict.cast && !verdict.may_act);
-	CHECK(verdict.reason == VOTE_SAID_OFF);
+	CHECK(verdict.reason == VOTE_CONFIRMED_OFF);
 	verdict = go_on(&state, &facts, LEASE + VOTE_GUARD_MS);
 	CHECK(verdict.cast && verdict.may_act);
 }
@@ -399,7 +399,7 @@ whose_keeper_did_not_have_the_last_view_is_not_helped_by_a_word(void)
 	struct vote_state fresh = { .is_holding = false };
 	struct vote_facts facts = told(&fresh);
 
-	CHECK(ask(&fresh, facts).reason == VOTE_SAID_OFF);
+	CHECK(ask(&fresh, facts).reason == VOTE_CONFIRMED_OFF);
 	fresh = (struct vote_state){ .is_holding = false };
 	facts = told(&fresh);
 	facts.standing.is_complete = false;

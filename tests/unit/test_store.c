@@ -211,15 +211,16 @@ what_was_told_is_remembered(void)
 	CHECK(history_mark(&history, 3, 103));
 	/* Of another life of the database, and none at all. */
 	CHECK(!history_mark(&history, 2, 103) && !history_mark(&history, 9, 1));
-	n = store_put_told(buf, sizeof(buf), "db", &history);
+	n = store_put_exported(buf, sizeof(buf), "db", &history);
 	CHECK(n > 0 && store_write(directory, "db.told", buf, n, &why));
-	CHECK(store_read_told(directory, "db", &read, &why) == STORE_FOUND);
-	CHECK(history_count_untold(&read) == 1 && !read.entries[1].is_exported);
+	CHECK(store_read_exported(directory, "db", &read, &why) == STORE_FOUND);
+	CHECK(history_count_unexported(&read) == 1 &&
+	      !read.entries[1].is_exported);
 	CHECK(!history_export_to(&read, "host=a"));
 	CHECK(history_export_to(&read, "host=b"));
-	CHECK(history_count_untold(&read) == 3);
-	CHECK(!store_get_told(buf, n - 1, "db", &read));
-	CHECK(!store_get_told(buf, n, "other", &read));
+	CHECK(history_count_unexported(&read) == 3);
+	CHECK(!store_get_exported(buf, n - 1, "db", &read));
+	CHECK(!store_get_exported(buf, n, "other", &read));
 	end();
 }
 
@@ -233,11 +234,14 @@ a_damaged_file_of_marks_marks_nothing(void)
 	begin();
 	memset(&history, 0, sizeof(history));
 	CHECK(history_add(&history, &entry));
-	CHECK(store_read_told(directory, "db", &history, &why) == STORE_NONE);
+	CHECK(
+	    store_read_exported(directory, "db", &history, &why) == STORE_NONE);
 	CHECK(store_write(directory, "db.told", "x", 1, &why));
-	CHECK(store_read_told(directory, "db", &history, &why) == STORE_BROKEN);
-	CHECK(history_count_untold(&history) == 1);
-	CHECK(store_read_told(directory, "db", &history, &why) == STORE_NONE);
+	CHECK(store_read_exported(directory, "db", &history, &why) ==
+	      STORE_BROKEN);
+	CHECK(history_count_unexported(&history) == 1);
+	CHECK(
+	    store_read_exported(directory, "db", &history, &why) == STORE_NONE);
 	end();
 }
 

@@ -180,7 +180,7 @@ static bool
 is_tie(enum vote_reason reason)
 {
 	return reason == VOTE_SILENCE || reason == VOTE_YIELDED ||
-	       reason == VOTE_SAID_OFF || reason == VOTE_LATCHED;
+	       reason == VOTE_CONFIRMED_OFF || reason == VOTE_LATCHED;
 }
 
 /* The keeper remembers for its ring that it may act. */

@@ -153,7 +153,7 @@ end_without_lease(struct moment now)
 }
 
 static void
-edge_came(void *context)
+on_edge_timer(void *context)
 {
 	(void)context;
 	node_lease_review(moment_now());
@@ -175,7 +175,7 @@ watch_edges(struct moment now)
 	if (feed_ms > 0 && (left_ms == 0 || feed_ms < left_ms))
 		left_ms = feed_ms;
 	if (left_ms > 0)
-		loop_set(&us.edge, left_ms, edge_came, NULL);
+		loop_set(&us.edge, left_ms, on_edge_timer, NULL);
 	else
 		loop_unset(&us.edge);
 }
@@ -278,7 +278,7 @@ node_lease_on_words(uint32_t node, const struct lease_words *words)
 }
 
 static void
-beat_came(void *context)
+on_beat_timer(void *context)
 {
 	struct moment now = moment_now();
 
@@ -287,7 +287,7 @@ beat_came(void *context)
 	ask_each(now);
 	tell_direct(now);
 	node_lease_review(now);
-	loop_set(&us.beat, LEASE_BEAT_MS, beat_came, NULL);
+	loop_set(&us.beat, LEASE_BEAT_MS, on_beat_timer, NULL);
 }
 
 void
@@ -302,7 +302,7 @@ node_lease_init(const struct node_lease_callbacks *callbacks, struct moment now)
 	memset(&us, 0, sizeof(us));
 	us.callbacks = callbacks;
 	lease_init(&us.lease, life, now);
-	beat_came(NULL);
+	on_beat_timer(NULL);
 }
 
 void

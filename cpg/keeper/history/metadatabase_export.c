@@ -42,7 +42,7 @@ unsigned
 metadatabase_export_backlog(const struct database *database)
 {
 	return metadatabase_export_is_wanted(database)
-		   ? history_count_untold(&database->history)
+		   ? history_count_unexported(&database->history)
 		   : 0;
 }
 
@@ -56,8 +56,8 @@ write_told(struct database *database)
 
 	if (!export->is_exported_new || export->is_exported_written)
 		return;
-	store_told_file(database->name, file);
-	n = store_put_told(
+	store_exported_file(database->name, file);
+	n = store_put_exported(
 	    buf, sizeof(buf), database->name, &database->history);
 	if (n == 0 || !database->callbacks->write(
 			  database->tag | DATABASE_TAG_TOLD, file, buf, n))
@@ -275,7 +275,7 @@ weigh(const struct database *database, struct moment now)
 		.is_wanted = metadatabase_export_is_wanted(database),
 		.is_under_way = export->fd >= 0 || export->child.dying != 0,
 		.is_primary = observer_sees_primary(database),
-		.nuntold = history_count_untold(&database->history) +
+		.nuntold = history_count_unexported(&database->history) +
 			   fencing_history_nknown() - export->nfencings_told,
 		.since_news_ms = since_news_ms(export, now),
 		.was_tried = export->was_tried,

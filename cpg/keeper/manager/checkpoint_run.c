@@ -48,7 +48,7 @@ serves(const struct database *database)
 }
 
 static bool
-is_worth_it(const struct database *database, struct moment now)
+is_checkpoint_useful(const struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
 	const struct checkpoint_run *run = database->checkpoint_run;
@@ -67,7 +67,7 @@ checkpoint_run_is_under_way(struct database *database, struct moment now)
 	struct checkpoint_run *run = database->checkpoint_run;
 
 	if (!background_task_is_under_way(&run->writer) &&
-	    is_worth_it(database, now)) {
+	    is_checkpoint_useful(database, now)) {
 		run->begun_at = now;
 		run->term = view_record(&database->view)->term;
 		/* If it does not finish, the shutdown writes the rest. */

@@ -51,7 +51,8 @@ load(const char *directory, const char *name)
 		    why.text);
 	if (store_read_history(directory, name, &history, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
-	if (store_read_told(directory, name, &history, &why) == STORE_BROKEN)
+	if (store_read_exported(directory, name, &history, &why) ==
+	    STORE_BROKEN)
 		log_warning("%s", why.text);
 	(void)add(name, found == STORE_FOUND ? &ledger : NULL, &history);
 }

@@ -48,7 +48,7 @@ may(const struct score_facts *facts, const struct candidate *other)
 }
 
 static bool
-a_sound_one_may(const struct score_facts *facts)
+is_healthy_other_promotable(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (!facts->others_sick[i] &&
@@ -78,7 +78,8 @@ of_primary(const struct score_facts *facts)
 {
 	if (facts->is_superseded && !facts->has_grant)
 		return none("another node is the primary now");
-	if (facts->is_sick && !facts->has_grant && a_sound_one_may(facts))
+	if (facts->is_sick && !facts->has_grant &&
+	    is_healthy_other_promotable(facts))
 		return says(SCORE_SICK);
 	if (facts->is_out_of_reach && !facts->has_grant &&
 	    find_better_connected(facts) != 0)
@@ -89,7 +90,8 @@ of_primary(const struct score_facts *facts)
 /* Judges the node by its own state. Returns false if the other nodes matter,
  * too. */
 static bool
-by_itself(const struct score_facts *facts, struct score_verdict *ret_verdict)
+judge_by_own_state(
+    const struct score_facts *facts, struct score_verdict *ret_verdict)
 {
 	bool settled = true;
 
@@ -124,7 +126,7 @@ own(const struct score_facts *facts)
 }
 
 static bool
-another_may(const struct score_facts *facts)
+is_other_promotable(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (may(facts, &facts->world.candidates[i]))
@@ -189,7 +191,8 @@ of_candidate(
 		return says(SCORE_SICK);
 	if (facts->is_last)
 		return says(SCORE_LAST);
-	if (facts->holds_back && !facts->is_reviving && another_may(facts))
+	if (facts->holds_back && !facts->is_reviving &&
+	    is_other_promotable(facts))
 		return none(
 		    "it was the primary, and another node may take over");
 	if (facts->has_primary && (facts->catches_up || !facts->in_rule))
@@ -218,7 +221,7 @@ decide_score(
 	struct score_verdict verdict = { .score = SCORE_NONE };
 	struct promotion_verdict promotion;
 
-	if (by_itself(facts, &verdict))
+	if (judge_by_own_state(facts, &verdict))
 		return verdict;
 	if (facts->is_unsettled ||
 	    (facts->world.record == NULL && !facts->is_view_missing)) {

@@ -95,7 +95,7 @@ node_attributes_forgotten(struct database *database, bool is_controller)
 
 /* Pacemaker has the score -INFINITY, and no other score is being sent. */
 static bool
-is_told_never(const struct node_attributes *attributes)
+has_published_never(const struct node_attributes *attributes)
 {
 	const char *told = attributes->told.value[ATTR_SCORE];
 	const char *sent = attributes->sent.value[ATTR_SCORE];
@@ -109,13 +109,14 @@ is_told_never(const struct node_attributes *attributes)
 unsigned
 node_attributes_yields(const struct database *database, struct moment now)
 {
-	return is_told_never(database->node_attributes)
+	return has_published_never(database->node_attributes)
 		   ? restart_in_place_elsewhere(database, now)
 		   : 0;
 }
 
 bool
-node_attributes_told_death(const struct database *database, struct moment now)
+node_attributes_is_death_reported(
+    const struct database *database, struct moment now)
 {
 	const struct node_attributes *attributes = database->node_attributes;
 

@@ -95,7 +95,7 @@ unsigned node_attributes_yields(
     const struct database *database, struct moment now);
 
 /* True if a failure was reported a moment ago and Pacemaker is handling it. */
-bool node_attributes_told_death(
+bool node_attributes_is_death_reported(
     const struct database *database, struct moment now);
 
 #endif

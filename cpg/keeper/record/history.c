@@ -70,7 +70,7 @@ history_mark(struct history *history, uint64_t term, int64_t when_s)
 }
 
 unsigned
-history_count_untold(const struct history *history)
+history_count_unexported(const struct history *history)
 {
 	unsigned n = 0;
 

@@ -55,7 +55,7 @@ bool history_export_to(struct history *history, const char *conninfo);
  */
 bool history_mark(struct history *history, uint64_t term, int64_t when_s);
 
-unsigned history_count_untold(const struct history *history);
+unsigned history_count_unexported(const struct history *history);
 
 /*
  * Encode and decode an entry, without the fields that concern only this node.

@@ -109,11 +109,11 @@ store_get_history(const void *bytes, size_t nbytes, const char *database,
 }
 
 size_t
-store_put_told(unsigned char *buf, size_t size, const char *database,
+store_put_exported(unsigned char *buf, size_t size, const char *database,
     const struct history *history)
 {
 	struct wire_out out = wire_begin(buf, size, KIND_TOLD, database);
-	unsigned n = history->n - history_count_untold(history);
+	unsigned n = history->n - history_count_unexported(history);
 
 	wire_put_text(&out, history->told_to);
 	wire_put(&out, n, 2);
@@ -132,7 +132,7 @@ store_put_told(unsigned char *buf, size_t size, const char *database,
  * exported.
  */
 bool
-store_get_told(const void *bytes, size_t nbytes, const char *database,
+store_get_exported(const void *bytes, size_t nbytes, const char *database,
     struct history *history)
 {
 	struct wire_packet packet;
@@ -213,7 +213,7 @@ store_history_file(const char *database, char ret_name[STORE_NAME_MAX])
 }
 
 void
-store_told_file(const char *database, char ret_name[STORE_NAME_MAX])
+store_exported_file(const char *database, char ret_name[STORE_NAME_MAX])
 {
 	name_file(database, TOLD_SUFFIX, ret_name);
 }
@@ -334,7 +334,7 @@ store_read_history(const char *directory, const char *database,
 }
 
 enum store_found
-store_read_told(const char *directory, const char *database,
+store_read_exported(const char *directory, const char *database,
     struct history *history, struct why *why)
 {
 	unsigned char buf[STORE_BYTES_MAX];
@@ -342,9 +342,10 @@ store_read_told(const char *directory, const char *database,
 	enum store_found found;
 	size_t n = 0;
 
-	store_told_file(database, name);
+	store_exported_file(database, name);
 	found = store_read(directory, name, buf, &n, why);
-	if (found == STORE_FOUND && !store_get_told(buf, n, database, history))
+	if (found == STORE_FOUND &&
+	    !store_get_exported(buf, n, database, history))
 		return store_set_aside(directory, name, why);
 	return found;
 }

@@ -42,15 +42,15 @@ bool store_get_fencings(
     const void *bytes, size_t nbytes, struct fencings *ret_fencings);
 
 /* The exported entries of a history, and the metadatabase that has them.
- * store_get_told() sets both in the history. */
-size_t store_put_told(unsigned char *buf, size_t size, const char *database,
+ * store_get_exported() sets both in the history. */
+size_t store_put_exported(unsigned char *buf, size_t size, const char *database,
     const struct history *history);
-bool store_get_told(const void *bytes, size_t nbytes, const char *database,
+bool store_get_exported(const void *bytes, size_t nbytes, const char *database,
     struct history *history);
 
 void store_record_file(const char *database, char ret_name[STORE_NAME_MAX]);
 void store_history_file(const char *database, char ret_name[STORE_NAME_MAX]);
-void store_told_file(const char *database, char ret_name[STORE_NAME_MAX]);
+void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
 
 /*
  * Returns when the file is synced. Needs no free disk space (reserved_file.h).
@@ -79,8 +79,8 @@ enum store_found store_read_ledger(const char *directory, const char *database,
 enum store_found store_read_history(const char *directory, const char *database,
     struct history *ret_history, struct why *why);
 /* The history must have been read before. */
-enum store_found store_read_told(const char *directory, const char *database,
-    struct history *history, struct why *why);
+enum store_found store_read_exported(const char *directory,
+    const char *database, struct history *history, struct why *why);
 enum store_found store_read_fencings(
     const char *directory, struct fencings *ret_fencings, struct why *why);
 

@@ -5,7 +5,7 @@
 #define REPORT_AGE_MS 1500
 
 static bool
-lacks_much(struct lsn here, struct lsn written)
+is_far_behind(struct lsn here, struct lsn written)
 {
 	return here.bytes != 0 &&
 	       written.bytes > here.bytes + CONSISTENCY_LACK_MAX;
@@ -24,10 +24,10 @@ is_cut_off(const struct consistency_state *state,
 {
 	if (!facts->is_streaming)
 		return facts->has_died ||
-		       lacks_much(facts->received, facts->written);
+		       is_far_behind(facts->received, facts->written);
 	return is_note_due(state, facts->looked_at) &&
 	       lsn_cmp(facts->received, state->received) == 0 &&
-	       lacks_much(facts->received, state->written);
+	       is_far_behind(facts->received, state->written);
 }
 
 static void

@@ -46,7 +46,8 @@ is_kept(const struct sync_facts *facts, const struct sync_standby *standby)
 }
 
 static bool
-is_taken_in(const struct sync_facts *facts, const struct sync_standby *standby)
+should_be_added(
+    const struct sync_facts *facts, const struct sync_standby *standby)
 {
 	return can_acknowledge(standby) && !standby->delayed &&
 	       standby->is_near && !is_present(facts, standby);
@@ -110,7 +111,7 @@ choose_group(const struct sync_facts *facts, const struct sync_wish *wish,
 {
 	memset(ret_group, 0, sizeof(*ret_group));
 	add_all(facts, wish, is_kept, wish->wanted, ret_group);
-	add_all(facts, wish, is_taken_in, wish->wanted, ret_group);
+	add_all(facts, wish, should_be_added, wish->wanted, ret_group);
 	add_all(facts, wish, is_needed_though_late, wish->least, ret_group);
 	add_all(facts, wish, will_come_back, wish->least, ret_group);
 	add_all(facts, wish, is_waited_for, wish->least, ret_group);
@@ -157,7 +158,7 @@ tell_change(const struct sync_facts *facts, const struct rule *rule,
 
 /* True if the new rule lacks members of the present one. */
 static bool
-drops_some(const struct sync_facts *facts, const struct rule *rule)
+removes_members(const struct sync_facts *facts, const struct rule *rule)
 {
 	for (unsigned i = 0; i < facts->nstandbys; i++)
 		if (is_in_old_not_new(
@@ -223,7 +224,7 @@ decide_sync_set(const struct sync_facts *facts,
 	}
 	if (facts->present != NULL && rule_equal(facts->present, &rule))
 		return false;
-	if (!facts->may_drop && drops_some(facts, &rule)) {
+	if (!facts->may_drop && removes_members(facts, &rule)) {
 		why_set(why,
 		    "this node is alone and may not continue alone yet: writes wait");
 		return false;
