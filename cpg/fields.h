@@ -42,7 +42,7 @@ struct field {
 	const char *(*text)(unsigned value); /* of a FIELD_WORD */
 };
 
-/* Fill in offset and size, and the encoding that the name says. */
+/* These macros set offset and size; FIELD_IS_* also sets the encoding. */
 #define FIELD_AT(type, member)                                                 \
 	.offset = offsetof(type, member), .size = sizeof(((type *)0)->member)
 #define FIELD_IS_FLAG(type, member)                                            \

@@ -64,9 +64,10 @@ bool last_run_read_owner(
 /* Returns the uid of last_run_read_owner(), or 0. */
 uid_t last_run_uid(const char *resource, const char *datadir);
 
-/* The same for the keeper, to which the agent tells the directory: also returns
- * the last known user if that was in another directory. Otherwise the user
- * could rename his directory and have the keeper open another user's. */
+/* As last_run_uid(), for the keeper, which gets the directory from the agent.
+ * Also returns the last known user if the last run was in another directory.
+ * Otherwise that user could rename the directory and make the keeper open
+ * another user's. */
 uid_t last_run_owner(const char *resource, const char *datadir);
 
 /* Returns 0 or -errno. */

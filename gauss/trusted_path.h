@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * trusted_path.h - finds out who could have chosen where a path leads.
+ * trusted_path.h - finds the users that can redirect a path.
  */
 #ifndef GAUSS_TRUSTED_PATH_H
 #define GAUSS_TRUSTED_PATH_H

@@ -84,7 +84,7 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	return true;
 }
 
-/* The new time says since when the file has been waiting. */
+/* Renames the mark, and sets its time to now: the file's wait begins here. */
 static bool
 mark(int directory_fd, const char *name, const char *suffix)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * tool_sockets.h - the sockets to which the tools of Corosync and Pacemaker
- * connect: socket_holder.h says why their holders matter.
+ * connect. See socket_holder.h for why their owners are checked.
  */
 #ifndef OCF_TOOL_SOCKETS_H
 #define OCF_TOOL_SOCKETS_H

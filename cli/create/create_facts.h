@@ -20,7 +20,7 @@ enum create_data {
 	CREATE_DATA_SERVES,
 };
 
-/* What a node's pcsd tells about its host. */
+/* A host's properties, as reported by its pcsd. */
 struct create_pcsd {
 	char hostname[64]; /* without the domain; "" if unknown */
 	int64_t ahead_s;   /* its clock, compared with the local one */

@@ -23,8 +23,8 @@ const struct cib_database *decide_create_kept(
 void decide_create(const struct create_facts *facts,
     const struct create_wishes *wishes, struct findings *ret_findings);
 
-/* The part of decide_create() about what pcsd tells of the other nodes, which
- * is known only after "pcs host auth". */
+/* The part of decide_create() that checks pcsd's reports of the other nodes,
+ * which are available only after "pcs host auth". */
 void decide_create_peers(
     const struct create_facts *facts, struct findings *findings);
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * access_cib.h - determines from Pacemaker's configuration whether the rules of
- * access_rules.h for a database are no longer wanted, while no agent runs that
- * could say so.
+ * access_rules.h for a database are obsolete. Used while no agent runs that
+ * could report this.
  */
 #ifndef KEEPER_ACCESS_CIB_H
 #define KEEPER_ACCESS_CIB_H

@@ -19,7 +19,7 @@ is_upgraded(const struct link_watch *watch)
 
 /* A node that was removed from the cluster sends nothing any more, so
  * freshness.h cannot know its release. Once the whole cluster was upgraded, a
- * message without numbers is one that was recorded before. */
+ * message without numbers is a replay of an old one. */
 static bool
 is_fresh(const struct link_watch *watch, const struct link_message *message)
 {

@@ -46,8 +46,9 @@ void fencing_history_on_group(
 bool fencing_history_on_packet(const struct wire_packet *packet);
 void fencing_history_on_written(bool ok);
 
-/* Tells the quorum device which of the missing nodes were fenced. */
 struct qdevice;
+
+/* Reports to the quorum device which of the missing nodes were fenced. */
 void fencing_history_tell_device(struct qdevice *standing);
 
 const struct fencings *fencing_history_fencings(void);

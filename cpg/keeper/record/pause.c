@@ -5,8 +5,8 @@
 
 #define LEASES_COUNT UINT32_C(4)
 
-/* Returns who has paused promotions, as bits of enum pause_order. Without marks
- * it was an administrator, as in earlier releases. */
+/* Returns the sources of the pause, as bits of enum pause_order. A pause
+ * without these bits is an administrator's, as in earlier releases. */
 static uint32_t
 orders(const struct record *record)
 {
