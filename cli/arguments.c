@@ -15,7 +15,7 @@
 #define TIMEOUT_MAX_S 3600
 
 static bool
-take_timeout(struct arguments *arguments, const char *value)
+parse_seconds(const char *value, unsigned *ret_seconds)
 {
 	char *end;
 	unsigned long number;
@@ -25,8 +25,20 @@ take_timeout(struct arguments *arguments, const char *value)
 	number = strtoul(value, &end, 10);
 	if (*end != '\0' || number == 0 || number > TIMEOUT_MAX_S)
 		return false;
-	arguments->timeout_s = (unsigned)number;
+	*ret_seconds = (unsigned)number;
 	return true;
+}
+
+static bool
+take_timeout(struct arguments *arguments, const char *value)
+{
+	return parse_seconds(value, &arguments->timeout_s);
+}
+
+static bool
+take_wait(struct arguments *arguments, const char *value)
+{
+	return parse_seconds(value, &arguments->wait_s);
 }
 
 static bool
@@ -153,6 +165,9 @@ static const struct row {
 			    "the role; any: the primary if no standby "
 			    "streams" },
 	    "primary, standby or any", .take = take_on },
+	[OPTION_WAIT] = { { "--wait", "SECONDS",
+			      "first let running transactions end, for at most this time" },
+	    "a number from 1 to 3600", .take = take_wait },
 };
 
 const struct option_text *

@@ -39,6 +39,7 @@ enum option {
 	OPTION_PORT,
 	OPTION_ARCHIVE,
 	OPTION_ON,
+	OPTION_WAIT,
 	OPTIONS_COUNT,
 };
 
@@ -74,6 +75,7 @@ struct arguments {
 	const char *password_file, *datadir, *archive; /* paths */
 	unsigned port;                                 /* of a new database */
 	unsigned timeout_s;
+	unsigned wait_s; /* 0 if not given */
 };
 
 /* argv starts after the subcommand's name.  Returns false and sets *why for a

@@ -3,6 +3,8 @@
 
 #include "cli/arguments.h"
 #include "cli/choice.h"
+#include "cli/drain_status.h"
+#include "cli/drained_switchover.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/surveys.h"
@@ -57,6 +59,21 @@ makes_sense(const struct arguments *arguments)
 	return is_so;
 }
 
+static bool
+carry_out(const struct choice *choice, const struct arguments *arguments,
+    struct why *why)
+{
+	if (arguments->wait_s > 0 &&
+	    !drain_status_is_supported(choice->database, why))
+		return false;
+	if (arguments->dry_run)
+		return dry_run(choice, arguments->to, why);
+	if (arguments->wait_s > 0)
+		return drained_switchover_run(choice, arguments, why);
+	return switch_over(
+	    choice, arguments->to, "switchover", arguments->timeout_s, why);
+}
+
 int
 command_switchover(const struct arguments *arguments)
 {
@@ -74,9 +91,7 @@ command_switchover(const struct arguments *arguments)
 			    arguments->operand, arguments->operand);
 		return tell_failure(&why);
 	}
-	ok = arguments->dry_run ? dry_run(&choice, arguments->to, &why)
-				: switch_over(&choice, arguments->to,
-				      "switchover", arguments->timeout_s, &why);
+	ok = carry_out(&choice, arguments, &why);
 	choice_drop(&choice);
 	return ok ? 0 : tell_failure(&why);
 }

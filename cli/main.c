@@ -25,7 +25,7 @@ static const struct subcommand subcommands[] = {
 	    command_history },
 	{ "switchover", "[DATABASE]",
 	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DRY_RUN),
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_WAIT),
 	    0, "make another node the primary; nothing is lost",
 	    command_switchover },
 	{ "restart", "[DATABASE]",

@@ -108,6 +108,9 @@ enum request_kind {
 	 * that has no resource yet. registration: port, ndatabases; cause: the
 	 * owner's name. WAITING until all have reported them. */
 	REQUEST_CLOSE,
+	/* The primary of term request->action takes no new writes for the next
+	 * request->deadline_ms: drain_run.h. */
+	REQUEST_DRAIN,
 };
 
 enum answer_kind {

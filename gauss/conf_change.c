@@ -32,6 +32,7 @@
 #define CHANGED_MAX (CONF_FILE_MAX + 4096)
 
 struct conf {
+	const char *from;    /* required present value; NULL: any */
 	char path[PATH_MAX]; /* with symbolic links resolved */
 	char text[CONF_FILE_MAX];
 	char changed[CHANGED_MAX];
@@ -69,6 +70,15 @@ lock(const struct instance *instance, struct moment deadline, int *ret_fd,
 }
 
 static bool
+has_value(const char *text, const char *name, const char *value)
+{
+	struct conf_setting setting = { .name = name };
+
+	conf_file_take(text, &setting, 1);
+	return strcmp(setting.value, value) == 0;
+}
+
+static bool
 read_conf(const struct instance *instance, const char *name, const char *value,
     struct conf *conf, struct why *why)
 {
@@ -86,6 +96,9 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 		    n < 0 ? strerror((int)-n) : "it is no text");
 		return false;
 	}
+	conf->size = 0;
+	if (conf->from != NULL && !has_value(conf->text, name, conf->from))
+		return true;
 	conf->size = conf_text_set(
 	    conf->text, name, value, conf->changed, sizeof(conf->changed));
 	if (conf->size >= 0)
@@ -138,12 +151,13 @@ replace(const struct instance *instance, struct conf *conf)
 }
 
 static bool
-change(const struct instance *instance, const char *name, const char *value,
-    struct moment deadline, struct why *why)
+change(const struct instance *instance, const char *name, const char *from,
+    const char *value, struct moment deadline, struct why *why)
 {
 	struct conf conf;
 	int fd, error = 0;
 
+	conf.from = from;
 	if (!read_conf(instance, name, value, &conf, why))
 		return false;
 	if (conf.size == 0)
@@ -166,8 +180,9 @@ change(const struct instance *instance, const char *name, const char *value,
 }
 
 bool
-conf_change(const struct instance *instance, const char *name,
-    const char *value, struct moment deadline, struct why *why)
+conf_change_from(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why)
 {
 	struct owner_euid guise;
 	bool done;
@@ -177,9 +192,16 @@ conf_change(const struct instance *instance, const char *name,
 		    strerror(errno));
 		return false;
 	}
-	done = change(instance, name, value, deadline, why);
+	done = change(instance, name, from, value, deadline, why);
 	owner_euid_drop(&guise);
 	return done;
+}
+
+bool
+conf_change(const struct instance *instance, const char *name,
+    const char *value, struct moment deadline, struct why *why)
+{
+	return conf_change_from(instance, name, NULL, value, deadline, why);
 }
 
 bool

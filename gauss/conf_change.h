@@ -28,6 +28,12 @@ struct why;
 bool conf_change(const struct instance *instance, const char *name,
     const char *value, struct moment deadline, struct why *why);
 
+/* As conf_change(), but succeeds without a change unless the present value is
+ * exactly `from`; "" if the file has none. */
+bool conf_change_from(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why);
+
 /* Makes the running server reload its settings. The server skips the reload if
  * the file is locked, so check the result. */
 bool conf_change_tell(const struct instance *instance, struct why *why);

@@ -69,3 +69,23 @@ statement_is_old(struct session *session, struct moment deadline,
 	*ret_session = old.session;
 	return true;
 }
+
+/* With track_activities=off a session shows no transaction, so it counts as
+ * long as it exists. */
+bool
+statement_count_transactions(struct session *session, struct moment deadline,
+    int64_t since_us, int64_t *ret_number, struct why *why)
+{
+	char sql[512];
+
+	snprintf(sql, sizeof(sql),
+	    "select count(*) from pg_stat_activity a"
+	    " where client_port is not null and pid <> pg_backend_pid()"
+	    " and not exists (select 1 from pg_stat_replication r"
+	    " where r.pid = a.pid)"
+	    " and (state = 'disabled' or " US_OF("xact_start") " < %" PRId64
+							       ")",
+	    since_us);
+	return session_ask(
+	    session, deadline, sql, 1, take_number, ret_number, why);
+}

@@ -30,4 +30,9 @@ bool statement_clock(struct session *session, struct moment deadline,
 bool statement_is_old(struct session *session, struct moment deadline,
     int64_t since_us, bool *ret_is_old, int64_t *ret_session, struct why *why);
 
+/* Counts the open transactions of clients that began before since_us. */
+bool statement_count_transactions(struct session *session,
+    struct moment deadline, int64_t since_us, int64_t *ret_number,
+    struct why *why);
+
 #endif

@@ -16,6 +16,7 @@
 #include "gauss/running_settings.h"
 #include "gauss/server_sockets.h"
 #include "gauss/session.h"
+#include "gauss/write_stop.h"
 #include "ocf/why.h"
 
 #define BYTES_MB (UINT64_C(1024) * 1024)
@@ -95,8 +96,10 @@ note_settings(const struct instance *instance,
 	static char text[CONF_FILE_MAX];
 
 	if (owner_file_read(instance, "postgresql.conf", text, sizeof(text)) >=
-	    0)
+	    0) {
+		survey->has_write_stop = write_stop_is_marked(text);
 		running_settings_compare(settings, text);
+	}
 	running_settings_pending(
 	    settings, survey->pending, sizeof(survey->pending));
 	survey->delay_ms = (uint32_t)strtoul(

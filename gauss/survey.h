@@ -52,6 +52,7 @@ struct survey {
 	char own_host[64];
 	bool has_more_channels;
 	unsigned port;
+	bool has_write_stop; /* write_stop.h; not in reports */
 };
 
 bool survey_make(const struct instance *instance, struct session *session,

@@ -9,7 +9,9 @@
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
+#include "gauss/conf_change.h"
 #include "gauss/failover.h"
+#include "gauss/write_stop.h"
 #include "ocf/log.h"
 
 /* Interval between checks of the instance and requests to the keeper. */
@@ -23,6 +25,8 @@
 #define SETTLED_MS 200
 /* REQUEST_GRANT_OVER may be sent until this long after the deadline. */
 #define OVER_MS 1000
+/* How long a promotion waits for the lock of postgresql.conf. */
+#define CONF_MS 500
 
 struct promotion {
 	struct observer observer;
@@ -82,6 +86,22 @@ look(struct promotion *promotion, struct why *why)
 	return STEP_BACK;
 }
 
+/* Ends a read-only state that the standby has copied from a primary that was
+ * waiting for a switchover. The keeper would end it, too, but only after the
+ * first clients have arrived. */
+static void
+resume_writes(const struct instance *instance)
+{
+	bool is_ending;
+	struct why why;
+
+	if (!write_stop_end(instance, moment_after(moment_now(), CONF_MS),
+		&is_ending, &why) ||
+	    (is_ending && !conf_change_tell(instance, &why)))
+		log_warning(
+		    "The database may be read-only at first: %s", why.text);
+}
+
 /* Begins the failover, once for each grant, unless the instance is a primary
  * already. */
 static enum step
@@ -93,6 +113,7 @@ use_grant(struct promotion *promotion, struct why *why)
 		return STEP_AGAIN;
 	if (facts->starts)
 		launch_is_over(&promotion->observer);
+	resume_writes(&promotion->observer.instance);
 	promotion->begun = failover_begin(&promotion->observer.instance,
 	    promotion->answer.term, promotion->until, &promotion->failover,
 	    why);

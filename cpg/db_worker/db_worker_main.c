@@ -47,6 +47,10 @@ find(enum db_worker_operation kind)
 		return operation_limit_wal;
 	case DB_WORKER_DROP_SLOT:
 		return operation_drop_slot;
+	case DB_WORKER_DRAIN:
+		return operation_read_only_drain;
+	case DB_WORKER_END_DRAIN:
+		return operation_read_only_end_drain;
 	}
 	_exit(1); /* the keeper is of a later release */
 }

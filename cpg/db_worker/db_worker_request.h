@@ -59,6 +59,8 @@ enum db_worker_operation {
 	DB_WORKER_ARCHIVE,
 	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
 	DB_WORKER_DROP_SLOT, /* request->names: an unused physical slot */
+	DB_WORKER_DRAIN,     /* stops new writes, counts older transactions */
+	DB_WORKER_END_DRAIN,
 };
 
 #define DB_WORKER_PROBE_MS 2000
@@ -132,7 +134,10 @@ struct db_worker_answer {
 	int64_t since;
 	struct lsn mark; /* NAME with prove: decide_sync_names.h's reload */
 	bool probe_waited, has_resumed; /* NAME with from_nothing; REFUSE */
-	uint64_t incarnation;           /* RENEW */
+	union {
+		uint64_t incarnation;  /* RENEW */
+		int64_t ntransactions; /* DRAIN: begun before since */
+	};
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:
 	 * not known. */

@@ -5,9 +5,11 @@
 #include <string.h>
 
 #include "gauss/conf_change.h"
+#include "gauss/statement.h"
+#include "gauss/write_stop.h"
 #include "ocf/why.h"
 
-#define SETTING "default_transaction_read_only"
+#define SETTING WRITE_STOP_SETTING
 /* Time for the server to read its settings and to inform its sessions. */
 #define RELOADED_MS 100
 
@@ -22,17 +24,12 @@ is_set(struct operation_context *context, struct moment deadline,
 	       strcmp(shown, value) == 0;
 }
 
-/* Sets default_transaction_read_only. Repeats the reload, because a server that
- * cannot lock its settings at that moment ignores it. */
+/* Reloads until the server shows the value, because a server that cannot lock
+ * its settings at that moment ignores a reload. */
 static bool
-set(struct operation_context *context, struct moment deadline,
+reload(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)
 {
-	enum session_failure failure;
-
-	if (!operation_connect(context, deadline, &failure, why) ||
-	    !conf_change(context->instance, SETTING, value, deadline, why))
-		return false;
 	do {
 		if (!conf_change_tell(context->instance, why))
 			return false;
@@ -42,6 +39,17 @@ set(struct operation_context *context, struct moment deadline,
 	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
 	why_set(why, SETTING " could not be set to %s", value);
 	return false;
+}
+
+static bool
+set(struct operation_context *context, struct moment deadline,
+    const char *value, struct why *why)
+{
+	enum session_failure failure;
+
+	return operation_connect(context, deadline, &failure, why) &&
+	       conf_change(context->instance, SETTING, value, deadline, why) &&
+	       reload(context, deadline, value, why);
 }
 
 bool
@@ -56,4 +64,48 @@ operation_read_only_end(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	return set(context, request->deadline, "off", &answer->why);
+}
+
+/* request->since is that of the previous answer, or 0. A server that is already
+ * read-only keeps its setting. */
+bool
+operation_read_only_drain(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct moment deadline = request->deadline;
+	struct why *why = &answer->why;
+	enum session_failure failure;
+	char shown[16];
+
+	if (!operation_connect(context, deadline, &failure, why) ||
+	    !session_setting(
+		context->session, deadline, SETTING, shown, sizeof(shown), why))
+		return false;
+	if (strcmp(shown, "on") == 0)
+		answer->since = request->since;
+	else if (!write_stop_begin(context->instance, deadline, why) ||
+		 !reload(context, deadline, "on", why))
+		return false;
+	if (answer->since == 0 &&
+	    !statement_clock(context->session, deadline, &answer->since, why))
+		return false;
+	return statement_count_transactions(context->session, deadline,
+	    answer->since, &answer->ntransactions, why);
+}
+
+bool
+operation_read_only_end_drain(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct moment deadline = request->deadline;
+	struct why *why = &answer->why;
+	enum session_failure failure;
+	bool is_ending;
+
+	if (!write_stop_end(context->instance, deadline, &is_ending, why))
+		return false;
+	return !is_ending ||
+	       (operation_connect(context, deadline, &failure, why) &&
+		   reload(context, deadline, "off", why) &&
+		   write_stop_unmark(context->instance, deadline, why));
 }

@@ -67,7 +67,12 @@ print_of_node(struct json *json, const struct database *database,
 		    survey->used_percent);
 		json_text(json, NULL, why.text);
 	}
-	if (survey->is_read_only && report_is_primary(report)) {
+	if (report->drain.is_on) {
+		why_set(&why,
+		    "%s takes no new writes: a switchover waits for running transactions (%u)",
+		    report->name, report->drain.ntransactions);
+		json_text(json, NULL, why.text);
+	} else if (survey->is_read_only && report_is_primary(report)) {
 		why_set(&why,
 		    "%s takes no writes: default_transaction_read_only is on",
 		    report->name);

@@ -14,6 +14,7 @@
 #include "cpg/keeper/fencing/node_lease.h"
 #include "cpg/keeper/manager/checkpoint_run.h"
 #include "cpg/keeper/manager/databases.h"
+#include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/switchover_request.h"
 #include "cpg/keeper/record/pause.h"
@@ -290,6 +291,9 @@ reply_about(struct database *database, const struct request *request,
 	case REQUEST_TASK_TAKE:
 		standby_task_take(database, &answer->why);
 		break;
+	case REQUEST_DRAIN:
+		drain_run_request(database, request, now);
+		break;
 	case REQUEST_SERVER:
 	case REQUEST_SETTINGS:
 	case REQUEST_CLOSE:
@@ -491,7 +495,8 @@ request_handler_to(const struct request *request, struct answer *ret_answer,
 	if (reply_about_nodes(request, ret_answer, text, now))
 		return;
 	if (request->kind < REQUEST_REGISTER ||
-	    request->kind > REQUEST_NEW_PEER) {
+	    (request->kind > REQUEST_NEW_PEER &&
+		request->kind != REQUEST_DRAIN)) {
 		refuse(ret_answer, "the keeper does not know this request");
 		return;
 	}

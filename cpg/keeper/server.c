@@ -45,7 +45,8 @@ bool
 server_allows(uid_t uid, uint32_t kind)
 {
 	return uid == 0 || kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
-	       kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE;
+	       kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE ||
+	       kind == REQUEST_DRAIN;
 }
 
 /* Returns true if the client had this supplementary group when it connected. */

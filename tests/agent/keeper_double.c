@@ -365,6 +365,7 @@ answer_to(const struct request *request, struct answer *answer,
 	case REQUEST_SERVER: /* the agent looks for itself */
 	case REQUEST_SETTINGS:
 	case REQUEST_CLOSE:
+	case REQUEST_DRAIN:
 	case REQUEST_CHECKPOINT:
 		answer->kind = ANSWER_REFUSED;
 		break;

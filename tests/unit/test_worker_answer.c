@@ -39,7 +39,7 @@ an_answer_to_another_request_is_refused(void)
 	begin();
 	said.operation = DB_WORKER_REFUSE;
 	CHECK(take() == NULL);
-	said.operation = DB_WORKER_DROP_SLOT + 1;
+	said.operation = DB_WORKER_END_DRAIN + 1;
 	CHECK(take() == NULL);
 	begin();
 	said.outcome = DB_WORKER_UNANSWERED;

@@ -70,6 +70,7 @@ struct database {
 	struct wal_limit *wal_limit;
 	struct promotion_run *promotion_run;
 	struct switchover *switchover;
+	struct drain_run *drain_run;
 	struct restart_in_place *restart_in_place;
 	struct double_primary *double_primary;
 	struct incumbent *incumbent;

@@ -64,6 +64,7 @@ check_survey(struct survey *survey)
 {
 	untrusted_read_flag(&survey->is_made);
 	untrusted_read_flag(&survey->is_read_only);
+	untrusted_read_flag(&survey->has_write_stop);
 	untrusted_read_flag(&survey->lowers_locks);
 	untrusted_read_flag(&survey->is_replay_paused);
 	untrusted_read_flag(&survey->has_more_channels);
@@ -81,7 +82,7 @@ bool
 db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 {
 	if (size < DB_WORKER_ANSWER_LEAST || size > sizeof(*answer) ||
-	    answer->operation > DB_WORKER_DROP_SLOT ||
+	    answer->operation > DB_WORKER_END_DRAIN ||
 	    answer->outcome > DB_WORKER_FAILED || answer->pid < 0)
 		return false;
 	/* An answer without a survey, or from a worker of an earlier release,

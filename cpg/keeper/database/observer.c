@@ -45,12 +45,10 @@ uint32_t
 observer_ask(struct database *database, struct db_worker_request *request,
     int64_t deadline_ms, struct moment now)
 {
-	struct observer *observer = &database->observer;
-
-	if (!observer->has_worker || observer->pid == 0)
+	if (!database->observer.has_worker || database->observer.pid == 0)
 		return 0;
 	request->deadline = moment_after(now, deadline_ms);
-	return db_worker_send(&observer->worker, request, now);
+	return db_worker_send(&database->observer.worker, request, now);
 }
 
 bool
@@ -350,6 +348,8 @@ take_answer(struct database *database, const struct db_worker_answer *answer,
 		break;
 	case DB_WORKER_NAME:
 	case DB_WORKER_ARCHIVE:
+	case DB_WORKER_DRAIN:
+	case DB_WORKER_END_DRAIN:
 		database->observer_callbacks->acted(database, answer, now);
 		break;
 	case DB_WORKER_RENEW:

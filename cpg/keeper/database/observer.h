@@ -59,7 +59,7 @@ struct observer_callbacks {
 	void (*is_primary)(struct database *database);
 	/* The server was restarted since the last observation. */
 	void (*restarted)(struct database *database, struct moment now);
-	/* Answers to DB_WORKER_REFUSE, DB_WORKER_NAME and DB_WORKER_ARCHIVE. */
+	/* Answers to the operations whose results other parts await. */
 	void (*acted)(struct database *database,
 	    const struct db_worker_answer *answer, struct moment now);
 	/* Called after all pending answers were passed on. */

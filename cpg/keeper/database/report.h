@@ -53,6 +53,12 @@ struct report_heeded {
 	uint32_t ncalls;
 };
 
+/* drain_run.h */
+struct report_drain {
+	bool is_supported, is_on;
+	uint32_t ntransactions, wanted_term;
+};
+
 struct report {
 	uint32_t node;
 	uint64_t counter; /* counts the reports of this keeper process */
@@ -115,6 +121,7 @@ struct report {
 	 * starts them at once; since 0.5.0. */
 	unsigned survey_wish;
 	struct access_state access; /* since 0.5.0 */
+	struct report_drain drain;  /* since 0.5.0 */
 };
 
 /* Returns true for a primary, and for a server in a mode that acknowledges

@@ -115,6 +115,10 @@ static const struct field last_fields[] = {
 	{ NULL, TEXT(survey.slots.oldest.name), .is_optional = true },
 	{ NULL, NUMBER(survey.slots.oldest.mb, 4), .is_optional = true },
 	{ NULL, FLAG(survey.slots.oldest.is_logical), .is_optional = true },
+	{ "can_drain", FLAG(drain.is_supported), .is_optional = true },
+	{ NULL, FLAG(drain.is_on), .is_optional = true },
+	{ NULL, NUMBER(drain.ntransactions, 4), .is_optional = true },
+	{ NULL, NUMBER(drain.wanted_term, 4), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are
@@ -211,6 +215,8 @@ print_more(struct json *json, const struct report *report)
 	    (preferences & PREFERENCE_PROMOTED_LAST) != 0);
 	fields_print(json, more_fields, COUNT(more_fields), report);
 	fields_print(json, last_fields, COUNT(last_fields), report);
+	if (report->drain.is_on)
+		json_number(json, "draining", report->drain.ntransactions);
 	if (!report->survey.is_made)
 		return;
 	fields_print(json, survey_fields, COUNT(survey_fields), report);

@@ -349,6 +349,9 @@ on_act(struct database *database, const struct db_worker_answer *answer,
 		upstream_on_answer(database, answer, now);
 	else if (answer->operation == DB_WORKER_NAME)
 		syncrep_on_answer(database, answer, now);
+	else if (answer->operation == DB_WORKER_DRAIN ||
+		 answer->operation == DB_WORKER_END_DRAIN)
+		drain_run_on_answer(database, answer, now);
 	else
 		archive_handover_on_answer(database, answer);
 }
@@ -392,6 +395,7 @@ database_manager_tick(struct database *database, struct moment now)
 	archive_handover_review(database, now);
 	wal_limit_review(database, now);
 	switchover_review(database, now);
+	drain_run_review(database, now);
 	incumbent_review(database, now);
 	double_primary_review(database, now);
 	electors_review(database, &database->manager->attendance,
@@ -421,6 +425,7 @@ link_parts(struct database_manager *manager)
 	database->wal_limit = &manager->wal_limit;
 	database->promotion_run = &manager->promotion_run;
 	database->switchover = &manager->switchover;
+	database->drain_run = &manager->drain_run;
 	database->restart_in_place = &manager->restart_in_place;
 	database->double_primary = &manager->double_primary;
 	database->incumbent = &manager->incumbent;

@@ -19,6 +19,7 @@
 #include "cpg/keeper/pacemaker/node_attributes.h"
 #include "cpg/keeper/pacemaker/probe_record.h"
 #include "cpg/keeper/promotion/double_primary.h"
+#include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
@@ -59,6 +60,7 @@ struct database_manager {
 	struct wal_limit wal_limit;
 	struct promotion_run promotion_run;
 	struct switchover switchover;
+	struct drain_run drain_run;
 	struct restart_in_place restart_in_place;
 	struct double_primary double_primary;
 	struct incumbent incumbent;

@@ -8,6 +8,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/pacemaker/agent_reload.h"
 #include "cpg/keeper/pacemaker/node_attributes.h"
+#include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
@@ -70,6 +71,7 @@ add_more(const struct database *database, struct report *report)
 	report->survey_wish = observer->survey_wish;
 	report->knows_electors = true;
 	report->access = database->access;
+	drain_run_report(database, moment_now(), &report->drain);
 	report->is_inconsistent =
 	    database->consistency->doubt != CONSISTENCY_SOUND;
 	if (report->answered)

@@ -17,7 +17,8 @@ read_only_review(struct database *database, struct moment now)
 	struct read_only_facts facts = {
 		.used_percent = survey->used_percent,
 		.at_percent = database->registration.read_only_at,
-		.is_read_only = survey->is_read_only,
+		/* A switchover ends its own read-only state. */
+		.is_read_only = survey->is_read_only && !survey->has_write_stop,
 		.is_ours = read_only->is_ours,
 	};
 	enum read_only_verdict verdict = decide_read_only(&facts);

@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/promotion/drain_run.h"
+
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/promotion/decide_drain.h"
+#include "cpg/keeper/promotion/switchover.h"
+#include "ocf/log.h"
+
+#define WANTED_MAX_MS  10000
+#define SET_MS         3000
+#define COUNT_AGAIN_MS 200
+#define RETRY_MS       2000
+
+void
+drain_run_request(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct drain_run *run = database->drain_run;
+
+	run->wanted_term = request->action;
+	run->wanted_until = moment_after(
+	    now, request->deadline_ms < WANTED_MAX_MS ? request->deadline_ms
+						      : WANTED_MAX_MS);
+	database_report(database, now);
+}
+
+static bool
+is_wanted(const struct peers *peers, uint64_t term, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report =
+		    peers_find(peers, peers->peer[i].node, now);
+
+		if (report != NULL && report->drain.wanted_term != 0 &&
+		    report->drain.wanted_term == (uint32_t)term)
+			return true;
+	}
+	return false;
+}
+
+/* A primary looks for a mark once in each term without waiting for a survey,
+ * because a busy keeper makes none. */
+static void
+gather(const struct database *database, struct moment now,
+    struct drain_facts *ret_facts)
+{
+	const struct drain_run *run = database->drain_run;
+	const struct observer *observer = &database->observer;
+	const struct record *record = view_last_record(&database->view);
+	bool is_primary = observer->pid != 0 && observer->was_primary;
+
+	*ret_facts = (struct drain_facts){
+		.is_primary =
+		    is_primary && record->primary.node == database->self,
+		.term = record->term,
+		.is_wanted = is_wanted(&database->peers, record->term, now),
+		.drained_term = run->term,
+		.is_switching = database->switchover->node != 0,
+		.may_be_marked =
+		    run->must_end || observer->survey.has_write_stop ||
+		    (is_primary && run->checked_term != record->term),
+	};
+}
+
+/* The worker handles one request at a time, and a promotion must not wait. */
+static bool
+may_ask(const struct database *database, struct moment now)
+{
+	const struct db_worker *worker = &database->observer.worker;
+
+	return observer_sees(database) &&
+	       !database->observer.is_standing_down &&
+	       database->grant == DATABASE_GRANT_NONE &&
+	       (observer_sees_primary(database) ||
+		   !database->observer_callbacks->is_busy(database)) &&
+	       moment_left_ms(database->drain_run->next_at, now) == 0 &&
+	       !db_worker_is_busy_with(worker, DB_WORKER_DRAIN) &&
+	       !db_worker_is_busy_with(worker, DB_WORKER_END_DRAIN);
+}
+
+void
+drain_run_review(struct database *database, struct moment now)
+{
+	struct drain_run *run = database->drain_run;
+	struct db_worker_request request = { .operation = DB_WORKER_END_DRAIN };
+	struct drain_facts facts;
+
+	gather(database, now, &facts);
+	switch (decide_drain(&facts)) {
+	case DRAIN_NOTHING:
+		return;
+	case DRAIN_WRITES_STOP:
+		if (run->term != facts.term) {
+			log_info(
+			    "%s: new transactions become read-only, for a switchover",
+			    database->name);
+			run->since = 0;
+		}
+		run->term = facts.term;
+		run->must_end = true;
+		request.operation = DB_WORKER_DRAIN;
+		request.since = run->since;
+		break;
+	case DRAIN_WRITES_RESUME:
+		if (run->term != 0 && facts.is_primary)
+			log_info("%s: the switchover no longer stops writes",
+			    database->name);
+		run->term = 0;
+		run->since = 0;
+		break;
+	}
+	if (may_ask(database, now))
+		(void)observer_ask(database, &request, SET_MS, now);
+}
+
+void
+drain_run_on_answer(struct database *database,
+    const struct db_worker_answer *answer, struct moment now)
+{
+	struct drain_run *run = database->drain_run;
+	struct observer *observer = &database->observer;
+
+	if (answer->outcome != DB_WORKER_DONE) {
+		run->next_at = moment_after(now, RETRY_MS);
+	} else if (answer->operation == DB_WORKER_DRAIN) {
+		run->next_at = moment_after(now, COUNT_AGAIN_MS);
+		run->since = run->term != 0 ? answer->since : 0;
+		run->ntransactions = (uint32_t)answer->ntransactions;
+	} else {
+		/* The last survey may show the read-only state that has ended.
+		 */
+		if (observer->survey.has_write_stop) {
+			observer->survey.has_write_stop = false;
+			observer->survey.is_read_only = false;
+			observer->surveyed_at = (struct moment){ 0 };
+		}
+		run->must_end = run->term != 0;
+		run->checked_term = view_last_record(&database->view)->term;
+	}
+}
+
+void
+drain_run_report(const struct database *database, struct moment now,
+    struct report_drain *ret_drain)
+{
+	const struct drain_run *run = database->drain_run;
+
+	*ret_drain = (struct report_drain){
+		.is_supported = true,
+		.is_on = run->since != 0,
+		.ntransactions = run->since != 0 ? run->ntransactions : 0,
+		.wanted_term = moment_left_ms(run->wanted_until, now) > 0
+				   ? run->wanted_term
+				   : 0,
+	};
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * drain_run.h - stops new writes on the primary before a switchover, and counts
+ * the transactions that still run.
+ *
+ * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
+ * reports until it expires. Nothing but the mark in postgresql.conf is stored
+ * (gauss/write_stop.h); every keeper removes a mark that has no reason.
+ */
+#ifndef KEEPER_PROMOTION_DRAIN_RUN_H
+#define KEEPER_PROMOTION_DRAIN_RUN_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "ocf/moment.h"
+
+struct database;
+struct db_worker_answer;
+struct report_drain;
+struct request;
+
+struct drain_run {
+	uint32_t wanted_term; /* requested on this node */
+	struct moment wanted_until;
+
+	uint64_t term; /* in which this primary drains; 0: it does not */
+	int64_t since; /* server's clock when writes stopped; 0: not yet */
+	uint32_t ntransactions;
+	bool must_end;         /* a mark may be left from the last drain */
+	uint64_t checked_term; /* in which this keeper last removed any mark */
+	struct moment next_at; /* of a request to the worker */
+};
+
+void drain_run_request(struct database *database, const struct request *request,
+    struct moment now);
+
+void drain_run_review(struct database *database, struct moment now);
+
+/* Takes the answers to DB_WORKER_DRAIN and DB_WORKER_END_DRAIN. */
+void drain_run_on_answer(struct database *database,
+    const struct db_worker_answer *answer, struct moment now);
+
+void drain_run_report(const struct database *database, struct moment now,
+    struct report_drain *ret_drain);
+
+#endif
