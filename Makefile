@@ -202,7 +202,7 @@ $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,age
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lqb
 
 $(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli/create cli/prepare cli cpg/quorum $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lxml2 -ldl -lqb
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lxml2 -ldl -lqb -lcpg -lcorosync_common
 
 # build/old-kernel PROGRAM...: as on a kernel of before 5.1, such as RHEL 8's.
 $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h

@@ -168,6 +168,16 @@ static const struct row {
 	[OPTION_WAIT] = { { "--wait", "SECONDS",
 			      "first let running transactions end, for at most this time" },
 	    "a number from 1 to 3600", .take = take_wait },
+	[OPTION_SINCE] = { { "--since", "DURATION",
+			       "logs of the last 30m, 2h or 7d; 1d by default" },
+	    "a duration", FIELD(since) },
+	[OPTION_BEGIN] = { { "--from", "TIME",
+			       "logs from this time on: \"2026-12-25 18:30\"" },
+	    "a time", FIELD(begin) },
+	[OPTION_END] = { { "--to", "TIME", "logs up to this time" }, "a time",
+	    FIELD(end) },
+	[OPTION_LOCAL] = { { "--local", NULL, "only this node" }, NULL,
+	    FIELD(local) },
 };
 
 const struct option_text *

@@ -40,6 +40,10 @@ enum option {
 	OPTION_ARCHIVE,
 	OPTION_ON,
 	OPTION_WAIT,
+	OPTION_SINCE,
+	OPTION_BEGIN,
+	OPTION_END,
+	OPTION_LOCAL,
 	OPTIONS_COUNT,
 };
 
@@ -75,7 +79,9 @@ struct arguments {
 	const char *password_file, *datadir, *archive; /* paths */
 	unsigned port;                                 /* of a new database */
 	unsigned timeout_s;
-	unsigned wait_s; /* 0 if not given */
+	unsigned wait_s;                 /* 0 if not given */
+	const char *since, *begin, *end; /* time_span.h; NULL if not given */
+	bool local;
 };
 
 /* argv starts after the subcommand's name.  Returns false and sets *why for a

@@ -59,6 +59,12 @@ static const struct subcommand subcommands[] = {
 	{ "check", NULL, ACCEPTS(OPTION_JSON), 0,
 	    "find faults of this host and its cluster, with remedies",
 	    command_check },
+	{ "report", NULL,
+	    ACCEPTS(OPTION_SINCE) | ACCEPTS(OPTION_BEGIN) |
+		ACCEPTS(OPTION_END) | ACCEPTS(OPTION_LOCAL) |
+		ACCEPTS(OPTION_OUTPUT),
+	    0, "collect logs and configuration of all nodes into one file",
+	    command_report },
 	{ "prepare", NULL,
 	    ACCEPTS(OPTION_PASSWORD_FILE) | ACCEPTS(OPTION_ARCHIVE) |
 		ACCEPTS(OPTION_PORT),

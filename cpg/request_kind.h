@@ -111,6 +111,10 @@ enum request_kind {
 	/* The primary of term request->action takes no new writes for the next
 	 * request->deadline_ms: drain_run.h. */
 	REQUEST_DRAIN,
+	/* The other nodes collect their parts of the report request->action:
+	 * part_transfer.h. Its time span is request->cause, "FROM TO" in
+	 * seconds since 1970. */
+	REQUEST_PARTS,
 };
 
 enum answer_kind {

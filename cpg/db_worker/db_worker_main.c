@@ -88,8 +88,9 @@ serve(struct operation_context *context)
 		if (n != (ssize_t)sizeof(request))
 			return;
 		carry_out(context, &request, &answer);
-		nanswer =
-		    request.survey ? sizeof(answer) : DB_WORKER_ANSWER_LEAST;
+		nanswer = request.survey || request.operation == DB_WORKER_DRAIN
+			      ? sizeof(answer)
+			      : DB_WORKER_ANSWER_LEAST;
 		if (send(OWNER_SETUID_FD, &answer, nanswer, MSG_NOSIGNAL) !=
 		    (ssize_t)nanswer)
 			return;

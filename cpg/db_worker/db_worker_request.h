@@ -134,17 +134,15 @@ struct db_worker_answer {
 	int64_t since;
 	struct lsn mark; /* NAME with prove: decide_sync_names.h's reload */
 	bool probe_waited, has_resumed; /* NAME with from_nothing; REFUSE */
-	union {
-		uint64_t incarnation;  /* RENEW */
-		int64_t ntransactions; /* DRAIN: begun before since */
-	};
+	uint64_t incarnation;           /* RENEW */
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:
 	 * not known. */
 	pid_t pid;
 	bool is_building;
 	int percent;
-	struct survey survey; /* OBSERVE, if requested */
+	struct survey survey;  /* OBSERVE, if requested */
+	int64_t ntransactions; /* DRAIN: those that began before since */
 };
 
 /* Size without the survey, which releases before 0.3.0 do not have. */

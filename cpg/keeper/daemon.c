@@ -23,6 +23,7 @@
 #include "cpg/keeper/pacemaker/pacemaker_watch.h"
 #include "cpg/keeper/pacemaker/removed_nodes.h"
 #include "cpg/keeper/pacemaker_messages.h"
+#include "cpg/keeper/part_sender.h"
 #include "cpg/keeper/peer_entries.h"
 #include "cpg/keeper/qdevice_state.h"
 #include "cpg/keeper/readmission.h"
@@ -166,6 +167,7 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 	if (node_lease_on_packet(sender, packet, now) ||
 	    fence_on_packet(sender, packet, now) ||
 	    address_conflict_on_packet(sender, packet, now) ||
+	    part_sender_on_packet(sender, packet) ||
 	    fencing_history_on_packet(packet))
 		return;
 	switch (silent_keeper_get(packet, &node)) {
@@ -418,6 +420,7 @@ daemon_stop(void)
 	node_watchdog_done(moment_now());
 	node_lease_done();
 	links_stop();
+	part_sender_stop();
 	connection_stop();
 	databases_done();
 	pacemaker_messages_stop();

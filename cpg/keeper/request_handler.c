@@ -14,6 +14,7 @@
 #include "cpg/keeper/fencing/node_lease.h"
 #include "cpg/keeper/manager/checkpoint_run.h"
 #include "cpg/keeper/manager/databases.h"
+#include "cpg/keeper/part_sender.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/switchover_request.h"
@@ -294,6 +295,7 @@ reply_about(struct database *database, const struct request *request,
 	case REQUEST_DRAIN:
 		drain_run_request(database, request, now);
 		break;
+	case REQUEST_PARTS:
 	case REQUEST_SERVER:
 	case REQUEST_SETTINGS:
 	case REQUEST_CLOSE:
@@ -454,6 +456,9 @@ reply_about_nodes(const struct request *request, struct answer *answer,
 		return true;
 	case REQUEST_CHECKPOINT:
 		begin_checkpoints(request->database, answer, now);
+		return true;
+	case REQUEST_PARTS:
+		part_sender_request(request, answer);
 		return true;
 	case REQUEST_FENCE_LIST:
 		answer->ntext = (uint32_t)fence_list(text, ANSWER_TEXT_MAX);

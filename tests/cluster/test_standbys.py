@@ -12,7 +12,9 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 import database  # noqa: E402
 from cluster import CLIENT, address  # noqa: E402
 from closing import main  # noqa: E402
+from draining import Draining  # noqa: E402
 from kept import Kept  # noqa: E402
+from reporting import Reporting  # noqa: E402
 from stage import now_ms  # noqa: E402
 
 DELAY_S = 40
@@ -34,7 +36,7 @@ http.server.HTTPServer(("", 8080), Hook).serve_forever()
 """
 
 
-class Standbys(Kept):
+class Standbys(Draining, Reporting, Kept):
     NAME = "standbys"
 
     def setUp(self):

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * part_code.h - the packets by which gaussha report gets the other nodes'
+ * parts. Since 0.5.0.
+ */
+#ifndef CPG_PART_CODE_H
+#define CPG_PART_CODE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "ocf/why.h"
+
+struct wire_packet;
+
+/* Small, so that a piece does not delay the keepers' packets. */
+#define PART_CODE_PIECE_MAX 16000
+#define PART_CODE_MAX       16384
+
+enum part_code_kind {
+	PART_CODE_COLLECT = 38, /* to all keepers */
+	/* In the group of one transfer, part_transfer.h: */
+	PART_CODE_WANT,
+	PART_CODE_PIECE,
+	PART_CODE_FAILED,
+};
+
+struct part_message {
+	enum part_code_kind kind;
+	uint32_t id, from_s, to_s; /* COLLECT */
+	uint32_t offset;           /* WANT, PIECE */
+	uint32_t size, nbytes;     /* PIECE: of the file, and of this piece */
+	unsigned char bytes[PART_CODE_PIECE_MAX];
+	struct why why; /* FAILED */
+};
+
+/* Returns the size of the packet, or 0 if it does not fit. */
+size_t part_code_put(unsigned char *buf, size_t size, const char *database,
+    const struct part_message *message);
+
+/* Returns false if the packet is invalid or of another kind. */
+bool part_code_get(
+    const struct wire_packet *packet, struct part_message *ret_message);
+
+#endif

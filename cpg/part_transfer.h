@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * part_transfer.h - sends one node's part of gaussha report to another node,
+ * through a process group of Corosync that only the two processes join.
+ *
+ * The receiver requests one small piece at a time, so Corosync never has a
+ * queue of them. All functions block, so the keeper's own process must not use
+ * them.
+ */
+#ifndef CPG_PART_TRANSFER_H
+#define CPG_PART_TRANSFER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/part_code.h"
+#include "ocf/moment.h"
+
+/* Time for a node to collect its part, and for the whole report. */
+#define PART_TRANSFER_COLLECT_MS 120000
+#define PART_TRANSFER_ALL_MS     300000
+#define PART_TRANSFER_SIZE_MAX   (32 * 1024 * 1024)
+
+struct part_transfer {
+	struct group *group;        /* NULL: not open */
+	bool (*is_cancelled)(void); /* optional, set by the caller */
+	bool has_peer, had_peer;
+	bool has_message;
+	struct part_message message;
+};
+
+/* id: of the report. node: the one that sends. */
+bool part_transfer_open(struct part_transfer *transfer, uint32_t id,
+    uint32_t node, struct why *why);
+void part_transfer_close(struct part_transfer *transfer);
+
+/* Returns false if the other process has not joined by the deadline. */
+bool part_transfer_await_peer(
+    struct part_transfer *transfer, struct moment deadline);
+
+/* Writes the other node's file to fd. */
+bool part_transfer_fetch(struct part_transfer *transfer, int fd,
+    struct moment deadline, struct why *why);
+
+/* Answers the receiver until it leaves: with the file, or with *failure if fd
+ * is negative. */
+void part_transfer_serve(struct part_transfer *transfer, int fd,
+    const struct why *failure, struct moment deadline);
+
+#endif

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/redact.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/unit/check.h"
+
+#define AT "2026-12-25 18:00:00 "
+
+static struct redact_known known;
+
+/* expected NULL: anything without "S3cr". */
+static bool
+gives(enum redact_format format, const char *text, const char *expected)
+{
+	size_t n;
+	char *copy = redact_text(&known, format, text, strlen(text), &n);
+	bool is_so = expected == NULL ? strstr(copy, "S3cr") == NULL
+				      : strcmp(copy, expected) == 0;
+
+	if (!is_so)
+		printf("%s\n", copy);
+	free(copy);
+	return is_so;
+}
+
+static void
+secrets_in_lines_are_removed(void)
+{
+	static const char *const lines[] = {
+		"host=a PassWord='x S3cr' port=1",
+		"postgresql://u:S3cr@host/db",
+		"options='-c repl_uuid=S3cr'",
+		"parameter \"repl_uuid\" changed to \"S3cr\"",
+		"\tkey: S3cr",
+		"totem.key (str) = S3cr",
+		"alter user u IDENTIFIED BY S3cr replace S3cr",
+		"syntax error at or near \"S3cr\"",
+		"gsql -U u -W S3cr",
+		"ldap ldapbindpasswd=S3cr",
+		"++ <nvpair value=\"S3cr\" name=\"passwd\"/>",
+		"nvpair[@id='f-password']:  @value=S3cr",
+		"password authentication failed, password=S3cr",
+		"https://h/send?access_token=S3cr",
+	};
+
+	for (size_t i = 0; i < sizeof(lines) / sizeof(lines[0]); i++)
+		CHECK(gives(REDACT_LOG, lines[i], NULL));
+}
+
+static void
+what_an_analysis_needs_stays(void)
+{
+	static const char text[] =
+	    "\ttoken: 1000\npassword_encryption_type = 2\n"
+	    "password authentication failed for user x\ntransition-key=1:2 http://n1:8008/a\n";
+
+	CHECK(gives(REDACT_LINES, text, text));
+	CHECK(gives(REDACT_LINES, "\tkey: a\n\ttoken: 1\n",
+	    "\tkey: [removed]\n\ttoken: 1\n"));
+}
+
+static void
+the_rest_of_a_statement_goes_with_its_first_line(void)
+{
+	CHECK(gives(REDACT_LOG,
+	    AT "create user u\n\tpassword\n\t'S3cr'\n'S3cr'\n" AT "next\n",
+	    AT "create user u\n\tpassword [removed]\n" AT "next\n"));
+	CHECK(gives(REDACT_LOG, "identified\n\tby S3cr\nnext\n",
+	    "identified [removed]\nnext\n"));
+}
+
+static void
+json_and_xml_stay_valid(void)
+{
+	CHECK(gives(REDACT_JSON, "{\"a\":\"password=\\\"S3cr\",\"b\":1}",
+	    "{\"a\":\"password [removed]\",\"b\":1}"));
+	CHECK(gives(REDACT_XML,
+	    "<a><!-- S3cr --><nvpair id=\"f-passwd\" value='S3cr>' name=\"passwd\"/>\n<nvpair name=\"ip\" value=\"1\"/></a>",
+	    "<a><nvpair id=\"f-passwd\" value='[removed]' name=\"passwd\"/>\n<nvpair name=\"ip\" value=\"1\"/></a>"));
+	CHECK(gives(REDACT_XML,
+	    "<nvpair name=\"metadatabase\" value=\"password=S3cr\"/>", NULL));
+	CHECK(gives(REDACT_XML,
+	    "<recipient id=\"r\" value=\"https://h/S3cr\"/>", NULL));
+	CHECK(gives(REDACT_XML,
+	    "<op op-digest=\"S3cr\" op-secure-params=\" passwd \"/>", NULL));
+}
+
+static void
+a_secret_of_the_cib_is_removed_wherever_it_appears(void)
+{
+	known.n = 0;
+	CHECK(gives(REDACT_XML,
+	    "<nvpair name=\"password\" value=\"S3cr&amp;t\"/>", NULL));
+	CHECK(gives(
+	    REDACT_LOG, "ipmitool -P S3cr&t on\n", "ipmitool -P ****** on\n"));
+	redact_learn(&known, "password");
+	CHECK(gives(REDACT_LOG, "password=S3cr", NULL));
+}
+
+CHECK_MAIN(secrets_in_lines_are_removed, what_an_analysis_needs_stays,
+    the_rest_of_a_statement_goes_with_its_first_line, json_and_xml_stay_valid,
+    a_secret_of_the_cib_is_removed_wherever_it_appears)
