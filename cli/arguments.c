@@ -176,7 +176,7 @@ static const struct row {
 	    "a time", FIELD(begin) },
 	[OPTION_END] = { { "--to", "TIME", "logs up to this time" }, "a time",
 	    FIELD(end) },
-	[OPTION_LOCAL] = { { "--local", NULL, "only this node" }, NULL,
+	[OPTION_LOCAL] = { { "--local", NULL, "only the local node" }, NULL,
 	    FIELD(local) },
 };
 
