@@ -139,7 +139,7 @@ $(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/cpg/keeper/main.o $(call 
 # compiled with small bounds; the seams leave one rule out at a time.
 SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c ocf/why.c \
        $(addprefix cpg/keeper/record/,record.c rule.c view.c decide_view.c electors.c) \
-       $(addprefix cpg/keeper/promotion/,promotion.c decide_promotion.c) \
+       $(addprefix cpg/keeper/promotion/,promotion.c decide_promotion.c decide_loss.c) \
        $(addprefix cpg/keeper/replication/,rule_change.c decide_build.c decide_refusal.c decide_sync_names.c)
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
@@ -153,7 +153,7 @@ SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c
          $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
          $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
          cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c \
-         cpg/keeper/pacemaker/decide_score.c
+         cpg/keeper/pacemaker/decide_score.c cpg/keeper/promotion/decide_loss.c
 $(BUILD)/scale: $(SCALE)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) -o $@
@@ -176,6 +176,11 @@ $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@
 $(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/seams.flags
 	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/electorsim/seams.flags $(filter %.o,$^) -o $@
+
+# A primary that commits alone, and a standby that may replace it by max_lag_bytes.
+LOSSSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/losssim/*.c))
+$(BUILD)/losssim: $(LOSSSIM) $(call archives,$(KEEPER) $(BASE))
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard cpg/quorum/decide_*.c) ocf/moment.c
@@ -249,7 +254,7 @@ test: unit
 	$(Q)tests/units $(BUILD)
 
 check: deps
-	$(Q)$(MAKE) --no-print-directory -j2 all unit double lab $(BUILD)/sim $(BUILD)/keeper_double $(BUILD)/old-kernel $(BUILD)/votesim $(BUILD)/electorsim $(BUILD)/later/gausshad released WERROR=1
+	$(Q)$(MAKE) --no-print-directory -j2 all unit double lab $(BUILD)/sim $(BUILD)/keeper_double $(BUILD)/old-kernel $(BUILD)/votesim $(BUILD)/electorsim $(BUILD)/losssim $(BUILD)/later/gausshad released WERROR=1
 	$(Q)$(MAKE) --no-print-directory -j2 all unit SAN=1 WERROR=1
 	@echo "check: about 45 minutes on two cores"
 	$(Q)tests/run 'tests/units $(BUILD) build-san' tests/lint/lint $(SIMS) $(CHECKS) -- $(ALONE)
@@ -260,9 +265,9 @@ MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.
             workers.py zones.py) \
           tests/compat/test_mixed.py tests/pages/test_quick_start.py
 SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --seconds 2' \
-          '$(BUILD)/electorsim --seed 1 --seconds 5'
+          '$(BUILD)/electorsim --seed 1 --seconds 5' $(BUILD)/losssim
 # They measure how long clients wait, or load both cores: one at a time.
-ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py links.py pair.py services.py) tests/lab/test_lab.py \
+ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py links.py loss.py pair.py services.py) tests/lab/test_lab.py \
           tests/chaos/test_chaos.py
 CHECKS := $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \

@@ -71,6 +71,15 @@ metadatabase_backlog(const struct point *point, int64_t *ret_value)
 }
 
 static bool
+last_loss_unreported(const struct point *point, int64_t *ret_value)
+{
+	const struct json_value *of = part(point, "last_loss");
+
+	*ret_value = (json_read_number(of, "unreported_ms") + 999) / 1000;
+	return of != NULL;
+}
+
+static bool
 node_heard(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_heard(point->node);
@@ -238,6 +247,19 @@ static const struct family {
 	{ "takeover_safe",
 	    "1 if another node would take over without losing a commit if the primary failed",
 	    .part = "outlook", .member = "safe" },
+	{ "max_lag_bytes", "The parameter max_lag_bytes, if it is set",
+	    .part = "loss_limit", .member = "max_lag_bytes" },
+	{ "takeover_would_lose",
+	    "1 if another node would take over by max_lag_bytes, and commits could be lost",
+	    .part = "loss_limit", .member = "would_lose" },
+	{ "last_loss_timestamp_seconds",
+	    "Time of the last takeover by max_lag_bytes", .part = "last_loss",
+	    .member = "when" },
+	{ "last_loss_bytes", "Reported WAL that this takeover lost",
+	    .part = "last_loss", .member = "bytes" },
+	{ "last_loss_unreported_seconds",
+	    "Time after the last report whose commits it may have lost, too",
+	    .measure = last_loss_unreported },
 	{ "record_term", "Term of the last granted promotion", .part = "record",
 	    .member = "term" },
 	{ "record_rules", "Rules that a promotion must satisfy",

@@ -35,8 +35,9 @@ struct request_wish {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX];
-	char gausshome[REQUEST_PATH_MAX];
-	uint32_t port; /* 0: the one in postgresql.conf */
+	char gausshome[REQUEST_PATH_MAX - 4];
+	uint32_t max_lag_bytes; /* 0: off; the end of gausshome before 0.5.0 */
+	uint32_t port;          /* 0: the one in postgresql.conf */
 	/* The watchdog that resets the node if its keeper hangs; "": none,
 	 * leases are soft. */
 	char watchdog[REQUEST_DEVICE_MAX];

@@ -112,6 +112,7 @@ describe(const struct observer *observer, bool is_news, struct moment deadline,
 	of->port = params->port;
 	of->full = !params_are_lite(params);
 	of->double_primary_s = params->double_primary_timeout;
+	of->max_lag_bytes = params->max_lag_bytes;
 	of->gateway_s = params->gateway_timeout;
 	of->disk_warning = (uint8_t)params->disk_warning;
 	of->read_only_at = (uint8_t)params->read_only_at;

@@ -115,6 +115,20 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 		"node is promoted while it is away.",
 	},
 	{
+	    FIELD(max_lag_bytes),
+	    .type = PARAM_COUNT,
+	    .fallback = "0",
+	    .max = 2147483647,
+	    .reloadable = true,
+	    .brief = "How much WAL a failover may lose; 0: none",
+	    .advice =
+		"For sync_least=0.  If the node of a primary that commits alone "
+		"is lost, a standby takes over that lacks at most so many bytes "
+		"of the WAL that the primary last reported.  Those commits are "
+		"lost, and so are the commits of the seconds after that report, "
+		"whatever their size.  Needs lease=watchdog.",
+	},
+	{
 	    FIELD(zones),
 	    .type = PARAM_TEXT,
 	    .fallback = "",

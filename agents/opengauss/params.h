@@ -21,6 +21,7 @@ struct opengauss_params {
 	unsigned sync_standbys;
 	unsigned sync_acks;
 	unsigned sync_least;
+	unsigned max_lag_bytes; /* 0: no loss is allowed */
 	const char *zones;      /* "az1@north,az2@north,az3@south" */
 	const char *sync_zones; /* "az1=2/1,az2=1" */
 	const char *cascades;   /* "n7,n9" */
@@ -45,7 +46,7 @@ struct opengauss_params {
 	const char *local_access; /* "all", "vip" or "owner" */
 };
 
-#define OPENGAUSS_NPARAMS 31
+#define OPENGAUSS_NPARAMS 32
 
 extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
 

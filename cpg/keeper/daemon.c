@@ -77,6 +77,7 @@ static const struct database_callbacks callbacks = {
 	.leave = leave,
 	.news = pacemaker_messages_send,
 	.is_leased = node_lease_is_held,
+	.lease = node_lease_lease,
 	.watchdog_state = node_watchdog_state,
 	.is_armed = node_watchdog_make_ready,
 	.may_serve = node_watchdog_may_serve,

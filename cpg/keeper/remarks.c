@@ -4,6 +4,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/fencing/maintenance.h"
 #include "cpg/keeper/links.h"
+#include "cpg/keeper/loss_status.h"
 #include "cpg/keeper/pacemaker/monitor_watch.h"
 #include "cpg/keeper/promotion/decide_likeness.h"
 #include "cpg/keeper/replication/syncrep.h"
@@ -132,6 +133,7 @@ remarks_print(struct json *json, const char *name,
 	print_unlike(
 	    json, peers_find(peers, next, now), peers_primary(peers, now));
 	wal_json_print_remarks(json, database, now);
+	loss_status_print_remarks(json, database, now);
 	syncrep_delay(database, now, &why);
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);

@@ -9,6 +9,7 @@
 #include "cpg/keeper/foreign_answer.h"
 #include "cpg/keeper/history/fencing_history.h"
 #include "cpg/keeper/links.h"
+#include "cpg/keeper/loss_status.h"
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/node_json.h"
 #include "cpg/keeper/promotion/decide_outlook.h"
@@ -182,6 +183,7 @@ print_outlook(struct json *json, const struct database *database,
 
 	decide_outlook_why(
 	    facts, &verdict, peers_names(&database->peers), &why);
+	loss_status_outlook(database, facts, now, &why);
 	json_open(json, "outlook", '{');
 	json_flag(json, "safe",
 	    verdict.outlook == OUTLOOK_TAKES_OVER ||
@@ -273,6 +275,7 @@ print_database(
 	print_machines(json, database);
 	print_switchover(json, database, now);
 	print_outlook(json, database, &outlook, now);
+	loss_status_print(json, database, &outlook, now);
 	print_monitor(json, database, now);
 	print_metadatabase(json, database);
 	wal_json_print(json, database, now);
@@ -331,6 +334,7 @@ print_promotion(struct json *json, const struct promotion_entry *entry)
 	json_text(json, "cause", entry->cause);
 	fields_json_position(json, "lsn", entry->lsn);
 	json_number(json, "duration_ms", entry->duration_ms);
+	loss_status_print_entry(json, entry);
 	json_close(json, '}');
 }
 

@@ -48,6 +48,22 @@ a_database_and_its_nodes_are_measured(void)
 }
 
 static void
+a_loss_is_measured_where_one_is_allowed(void)
+{
+	show(keeper_says);
+	CHECK(strstr(shown, "max_lag_bytes{") == NULL);
+	CHECK(strstr(shown, "unreported_seconds{") == NULL);
+	show(keeper_spoilt(keeper_says, "\"promotion\":",
+	    "\"loss_limit\":{\"max_lag_bytes\":1000,\"would_lose\":true},"
+	    "\"last_loss\":{\"bytes\":70,\"unreported_ms\":9100},"
+	    "\"promotion\":"));
+	CHECK(has("gaussha_max_lag_bytes{database=\"db\"} 1000"));
+	CHECK(has("gaussha_takeover_would_lose{database=\"db\"} 1"));
+	CHECK(has("gaussha_last_loss_bytes{database=\"db\"} 70"));
+	CHECK(has("gaussha_last_loss_unreported_seconds{database=\"db\"} 10"));
+}
+
+static void
 a_metadatabase_is_measured_where_there_is_one(void)
 {
 	show(keeper_says);
@@ -97,6 +113,7 @@ labels_are_escaped(void)
 }
 
 CHECK_MAIN(a_database_and_its_nodes_are_measured,
+    a_loss_is_measured_where_one_is_allowed,
     a_metadatabase_is_measured_where_there_is_one,
     gateways_are_counted_where_they_are_pinged, what_is_not_known_is_not_there,
     labels_are_escaped)

@@ -74,6 +74,7 @@ struct database {
 	struct restart_in_place *restart_in_place;
 	struct double_primary *double_primary;
 	struct incumbent *incumbent;
+	struct loss_watch *loss_watch;
 	struct node_attributes *node_attributes;
 	struct agent_reload *agent_reload;
 	struct monitor_watch *monitor_watch;

@@ -15,6 +15,7 @@
 #include "ocf/moment.h"
 
 struct database;
+struct lease;
 struct record;
 struct why;
 
@@ -47,6 +48,8 @@ struct database_callbacks {
 	void (*news)(void);
 	/* Returns true if this node holds the lease. */
 	bool (*is_leased)(struct moment now);
+	/* Returns what this node knows of all leases. */
+	const struct lease *(*lease)(void);
 	/* Returns what resets this node if the keeper hangs, and the reason if
 	 * nothing does. */
 	enum watchdog_state (*watchdog_state)(

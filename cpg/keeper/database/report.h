@@ -122,6 +122,9 @@ struct report {
 	unsigned survey_wish;
 	struct access_state access; /* since 0.5.0 */
 	struct report_drain drain;  /* since 0.5.0 */
+	/* The parameter, and with it a primary's time since it read lsn; 0:
+	 * not set. Since 0.5.0. */
+	uint32_t max_lag_bytes, lsn_age_ms;
 };
 
 /* Returns true for a primary, and for a server in a mode that acknowledges

@@ -9,6 +9,7 @@
 #include "cpg/keeper/manager/own_report.h"
 #include "cpg/keeper/manager/view_effects.h"
 #include "cpg/keeper/promotion/gateway_reach.h"
+#include "cpg/keeper/promotion/loss_limit.h"
 #include "cpg/keeper/record/decide_history_sender.h"
 #include "cpg/keeper/record/store.h"
 #include "cpg/keeper/replication/new_peer.h"
@@ -185,6 +186,8 @@ on_report(
 
 	if (!peers_post(&database->peers, report, now))
 		return;
+	loss_watch_on_report(database->loss_watch, report, now);
+	loss_limit_review(database, now);
 	if (report->node != database->self && report->survey_wish != 0 &&
 	    report->survey_wish != wish)
 		survey_wish_heed(database);
@@ -387,6 +390,7 @@ database_manager_tick(struct database *database, struct moment now)
 	review_disk(database, now);
 	observer_tick(database, now);
 	consistency_review(database, now);
+	loss_limit_review(database, now);
 	promotion_run_review(database, now);
 	syncrep_review(database, now);
 	upstream_review(database, now);
@@ -429,6 +433,7 @@ link_parts(struct database_manager *manager)
 	database->restart_in_place = &manager->restart_in_place;
 	database->double_primary = &manager->double_primary;
 	database->incumbent = &manager->incumbent;
+	database->loss_watch = &manager->loss_watch;
 	database->node_attributes = &manager->node_attributes;
 	database->agent_reload = &manager->agent_reload;
 	database->monitor_watch = &manager->monitor_watch;

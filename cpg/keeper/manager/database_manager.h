@@ -21,6 +21,7 @@
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
+#include "cpg/keeper/promotion/loss_watch.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
 #include "cpg/keeper/promotion/switchover.h"
@@ -64,6 +65,7 @@ struct database_manager {
 	struct restart_in_place restart_in_place;
 	struct double_primary double_primary;
 	struct incumbent incumbent;
+	struct loss_watch loss_watch;
 	struct node_attributes node_attributes;
 	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;

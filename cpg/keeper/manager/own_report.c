@@ -10,6 +10,7 @@
 #include "cpg/keeper/pacemaker/node_attributes.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
+#include "cpg/keeper/promotion/loss_limit.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
 #include "cpg/keeper/replication/archive_handover.h"
@@ -128,6 +129,7 @@ own_report_make(const struct database *database, struct report *report)
 	if (report->role == ROLE_PRIMARY && report->term == 0)
 		report->term = database->incumbent->term;
 	add_more(database, report);
+	loss_limit_report(database, moment_now(), report);
 }
 
 /* Encodes the report without positions. They change all the time and are sent
@@ -140,6 +142,7 @@ put_without_positions(
 
 	still = *report;
 	still.lsn = (struct lsn){ 0 };
+	still.lsn_age_ms = 0;
 	still.counter = 0;
 	still.replayed_all = false;
 	still.nsenders = 0;

@@ -9,6 +9,7 @@
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/promotion/failover_facts.h"
 #include "cpg/keeper/promotion/gateway_reach.h"
+#include "cpg/keeper/promotion/loss_limit.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
@@ -90,6 +91,10 @@ fill_others(const struct database *database, struct moment now,
 			&database->observer.survey, &report->survey);
 		facts->others_need_build[i] =
 		    report->answered && detail_needs_build(report->detail);
+		/* While a primary runs, no score depends on the parameter. */
+		if (peers_primary(&database->peers, now) == NULL)
+			facts->world.candidates[i].max_lag_bytes =
+			    report->max_lag_bytes;
 		facts->others_reach[i] = report->reach;
 		facts->others_distance[i] =
 		    place_distance(&home, &report->place);
@@ -191,6 +196,7 @@ score_facts_gather(const struct database *database, struct moment now,
 	failover_facts_gather(database, database->self, now, &ret_facts->world);
 	(void)database->callbacks->watchdog_state(database, &unguarded);
 	ret_facts->world.unguarded = unguarded.text;
+	loss_limit_facts(database, now, &ret_facts->world.loss);
 	fill_own(database, ret_facts);
 	fill_others(database, now, ret_facts);
 	ret_facts->in_rule = is_in_rule(database);

@@ -184,6 +184,7 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
 		why_set(why,
 		    "%s may have acknowledged commits that no other node has",
 		    name(verdict->node));
+		decide_loss_add_why(verdict->limit, &verdict->loss, why);
 		break;
 	case PROMOTION_TOO_FEW:
 		tell_too_few(verdict, name, why);
@@ -269,6 +270,15 @@ add_replay(const struct outlook_facts *facts,
 		    why->text, facts->nodes[i].backlog >> 20);
 }
 
+static void
+add_loss(const struct promotion_verdict *verdict, struct why *why)
+{
+	if (verdict->limit == LOSS_ALLOWED)
+		decide_loss_add_why(verdict->limit, &verdict->loss, why);
+	else
+		why_set(why, "%s, nothing would be lost", why->text);
+}
+
 void
 decide_outlook_why(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
@@ -277,15 +287,16 @@ decide_outlook_why(const struct outlook_facts *facts,
 	switch (verdict->outlook) {
 	case OUTLOOK_TAKES_OVER:
 		why_set(ret_why,
-		    facts->primary == 0
-			? "no primary: %s may be promoted, nothing would be lost"
-			: "%s would take over, nothing would be lost",
+		    facts->primary == 0 ? "no primary: %s may be promoted"
+					: "%s would take over",
 		    name(verdict->node));
+		add_loss(&verdict->promotion, ret_why);
 		break;
 	case OUTLOOK_WITH_DEVICE:
 		why_set(ret_why,
-		    "%s would take over if the quorum device votes for it, nothing would be lost",
+		    "%s would take over if the quorum device votes for it",
 		    name(verdict->node));
+		add_loss(&verdict->promotion, ret_why);
 		break;
 	case OUTLOOK_DATABASE_ONLY:
 		why_set(ret_why,

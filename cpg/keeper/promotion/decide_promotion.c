@@ -275,6 +275,11 @@ rule_objects(const struct promotion_facts *facts, const struct rule *rule,
 	for (unsigned i = 0;
 	     i < rule->ngroups && verdict.objection != PROMOTION_SAFE; i++)
 		verdict = group_objects(facts, &rule->groups[i], asking);
+	if (verdict.objection == PROMOTION_OWNER_ONLY)
+		verdict.limit = decide_loss(
+		    &facts->loss, &rule->owner, asking, &verdict.loss);
+	if (verdict.limit == LOSS_ALLOWED)
+		verdict.objection = PROMOTION_SAFE;
 	verdict.rule = rule;
 	return verdict;
 }
@@ -293,7 +298,7 @@ struct promotion_verdict
 decide_promotion(const struct promotion_facts *facts)
 {
 	const struct candidate *asking = find(facts, facts->node);
-	struct promotion_verdict verdict = { PROMOTION_SAFE };
+	struct promotion_verdict allowed = { PROMOTION_SAFE };
 
 	for (size_t i = 0; i < sizeof(objections) / sizeof(objections[0]); i++)
 		if (objections[i].holds(facts, asking))
@@ -302,11 +307,15 @@ decide_promotion(const struct promotion_facts *facts)
 				.node = against(facts, asking) };
 	for (unsigned i = 0; !facts->is_forced && i < facts->record->nrules;
 	     i++) {
-		verdict = rule_objects(facts, &facts->record->rules[i], asking);
+		struct promotion_verdict verdict =
+		    rule_objects(facts, &facts->record->rules[i], asking);
+
 		if (verdict.objection != PROMOTION_SAFE)
 			return verdict;
+		if (verdict.limit == LOSS_ALLOWED)
+			allowed = verdict;
 	}
-	return (struct promotion_verdict){ PROMOTION_SAFE };
+	return allowed;
 }
 
 const char *
@@ -381,6 +390,7 @@ tell_objection(const struct promotion_facts *facts,
 		why_set(why,
 		    "%s acknowledged commits alone, and is not online as a standby",
 		    name(verdict->node));
+		decide_loss_add_why(verdict->limit, &verdict->loss, why);
 		break;
 	case PROMOTION_TOO_FEW:
 		why_set(why,
@@ -396,6 +406,11 @@ decide_promotion_why(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *ret_why)
 {
+	if (verdict->limit == LOSS_ALLOWED) {
+		why_set(ret_why, "%s may be promoted", name(facts->node));
+		decide_loss_add_why(verdict->limit, &verdict->loss, ret_why);
+		return;
+	}
 	if (verdict->objection == PROMOTION_SAFE) {
 		why_set(ret_why,
 		    facts->is_forced

@@ -5,13 +5,15 @@
  *
  * No other code decides this. Each rule of the record must be satisfied in one
  * of three ways. Otherwise the verdict names the rule and the node that prevent
- * the promotion.
+ * the promotion. The only exception is an empty rule, if the parameter
+ * max_lag_bytes allows a loss: decide_loss.h.
  */
 #ifndef KEEPER_PROMOTION_DECIDE_PROMOTION_H
 #define KEEPER_PROMOTION_DECIDE_PROMOTION_H
 
 #include <stddef.h>
 
+#include "cpg/keeper/promotion/decide_loss.h"
 #include "cpg/keeper/record/record.h"
 #include "cpg/keeper/replication/candidate.h"
 
@@ -40,6 +42,7 @@ struct promotion_facts {
 	 * mode=lite: one automatic failover, then none until `gaussha rearm`.
 	 */
 	bool is_lite;
+	struct loss_facts loss;
 };
 
 enum promotion_objection {
@@ -70,6 +73,10 @@ struct promotion_verdict {
 	uint32_t node;
 	const struct rule *rule; /* points into facts->record, else NULL */
 	unsigned heard, needed;  /* only for PROMOTION_TOO_FEW */
+	/* For PROMOTION_SAFE, LOSS_ALLOWED if commits may be lost. For
+	 * PROMOTION_OWNER_ONLY, why that is not allowed. */
+	enum loss_verdict limit;
+	struct loss loss;
 };
 
 struct promotion_verdict decide_promotion(const struct promotion_facts *facts);

@@ -3,8 +3,11 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/promotion/loss_cause.h"
+#include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/switchover.h"
 
 void
@@ -52,4 +55,24 @@ promotion_cause_since(const struct database *database, struct moment now)
 	if (old != NULL && !old->is_member && report_is_primary(&old->report))
 		return old->heard;
 	return database->had_primary_at;
+}
+
+void
+promotion_cause_entry(const struct database *database, struct moment now,
+    struct promotion_entry *ret_entry)
+{
+	const struct promotion_run *run = database->promotion_run;
+
+	*ret_entry = (struct promotion_entry){
+		.term = run->term,
+		.when_s = (int64_t)time(NULL),
+		.lsn = run->lsn,
+		.duration_ms = (unsigned)moment_between_ms(run->lost_at, now),
+	};
+	snprintf(ret_entry->from, sizeof(ret_entry->from), "%s", run->from);
+	snprintf(ret_entry->to, sizeof(ret_entry->to), "%s",
+	    database->registration.node);
+	snprintf(ret_entry->cause, sizeof(ret_entry->cause), "%s", run->cause);
+	if (run->loses)
+		loss_cause_write(&run->loss, ret_entry->cause);
 }

@@ -20,4 +20,8 @@ void promotion_cause_find(const struct database *database, const char *asked,
 struct moment promotion_cause_since(
     const struct database *database, struct moment now);
 
+/* Makes the history entry of this node's promotion, which has ended now. */
+void promotion_cause_entry(const struct database *database, struct moment now,
+    struct promotion_entry *ret_entry);
+
 #endif

@@ -6,6 +6,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/database/primary_place.h"
 #include "cpg/keeper/promotion/decide_promotion.h"
+#include "cpg/keeper/promotion/loss_limit.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/decide_refusal.h"
@@ -89,6 +90,7 @@ add_candidate(const struct database *database, const struct report *report,
 				PREFERENCE_NEVER_PROMOTED) != 0,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.remote = place_is_remote(home, &report->place),
+		.max_lag_bytes = report->max_lag_bytes,
 		.position = { report->term, end_of_log(database, report) },
 	};
 }
@@ -111,6 +113,7 @@ promotion_facts_gather(const struct database *database, struct moment now,
 	facts->is_forced = switchover_forces_us(database, now);
 	facts->is_wanted = switchover_is_for_us(database, now);
 	facts->is_lite = lite_holds(database);
+	loss_limit_facts(database, now, &facts->loss);
 	for (unsigned i = 0; i < group->nnodes; i++) {
 		const struct report *report =
 		    peers_find(&database->peers, group->nodes[i], now);

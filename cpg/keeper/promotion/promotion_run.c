@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/decide_promotion.h"
@@ -63,6 +62,8 @@ judge(struct database *database, struct moment now)
 	    promotion_facts_may_improve(database, &verdict, now))
 		return;
 	log_info("%s: %s", database->name, run->why.text);
+	run->loses = verdict.limit == LOSS_ALLOWED;
+	run->loss = verdict.loss;
 	on(database,
 	    verdict.objection == PROMOTION_SAFE ? PROMOTION_MAY
 						: PROMOTION_OBJECTED,
@@ -354,10 +355,7 @@ void
 promotion_run_on_writable(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
-	struct promotion_entry entry = { .term = run->term,
-		.when_s = (int64_t)time(NULL),
-		.lsn = run->lsn,
-		.duration_ms = (unsigned)moment_between_ms(run->lost_at, now) };
+	struct promotion_entry entry;
 
 	if (run->is_writable || !promotion_status_is_named(database))
 		return;
@@ -366,9 +364,7 @@ promotion_run_on_writable(struct database *database, struct moment now)
 	why_set(&run->why, "commits return, by term %llu",
 	    (unsigned long long)run->term);
 	log_info("%s: %s", database->name, run->why.text);
-	snprintf(entry.from, sizeof(entry.from), "%s", run->from);
-	snprintf(entry.to, sizeof(entry.to), "%s", database->registration.node);
-	snprintf(entry.cause, sizeof(entry.cause), "%s", run->cause);
+	promotion_cause_entry(database, now, &entry);
 	database_send_promotion(database, &entry);
 }
 

@@ -8,6 +8,7 @@
 #ifndef KEEPER_PROMOTION_PROMOTION_RUN_H
 #define KEEPER_PROMOTION_PROMOTION_RUN_H
 
+#include "cpg/keeper/promotion/decide_loss.h"
 #include "cpg/keeper/promotion/promotion.h"
 #include "cpg/keeper/record/history.h"
 #include "cpg/keeper/record/view.h"
@@ -37,6 +38,8 @@ struct promotion_run {
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
 	struct moment writable_at; /* valid if is_writable */
+	bool loses; /* max_lag_bytes allowed the grant, with this loss */
+	struct loss loss;
 	char cause[HISTORY_CAUSE_MAX];
 	char from[HISTORY_NAME_MAX];
 	struct why why; /* the state or result, for the requester */

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/loss_status.h"
+
+#include <inttypes.h>
+
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/promotion/decide_outlook.h"
+#include "cpg/keeper/promotion/loss_cause.h"
+#include "cpg/keeper/promotion/loss_limit.h"
+#include "ocf/json.h"
+
+/* Returns the facts of the outlook with max_lag_bytes, valid until the next
+ * call. A running primary is assumed to be lost now. */
+static const struct outlook_facts *
+with_loss(const struct database *database, const struct outlook_facts *without,
+    struct moment now)
+{
+	static struct outlook_facts facts;
+	struct promotion_facts *world = &facts.world;
+
+	facts = *without;
+	loss_limit_facts(database, now, &world->loss);
+	if (facts.primary != 0) {
+		world->loss.is_ended = true;
+		world->loss.unreported_ms = world->loss.most_ms;
+	}
+	for (unsigned i = 0; i < world->ncandidates; i++) {
+		struct candidate *candidate = &world->candidates[i];
+		const struct report *report =
+		    &peers_get(&database->peers, candidate->data.node)->report;
+
+		candidate->max_lag_bytes = report->max_lag_bytes;
+		/* The outlook ignores a small lag, but here it is lost. */
+		if (report_has_position(report))
+			candidate->position =
+			    (struct position){ report->term, report->lsn };
+	}
+	return &facts;
+}
+
+void
+loss_status_outlook(const struct database *database,
+    const struct outlook_facts *facts, struct moment now, struct why *why)
+{
+	struct outlook_verdict verdict;
+
+	if (loss_limit_bytes(database, now) == 0 ||
+	    decide_outlook(facts).promotion.objection != PROMOTION_OWNER_ONLY)
+		return;
+	facts = with_loss(database, facts, now);
+	verdict = decide_outlook(facts);
+	/* max_lag_bytes applies only to the loss of the node. */
+	if (verdict.outlook != OUTLOOK_DATABASE_ONLY)
+		decide_outlook_why(
+		    facts, &verdict, peers_names(&database->peers), why);
+}
+
+static void
+print_loss(struct json *json, const struct loss *loss)
+{
+	json_number(json, "bytes", (int64_t)loss->bytes);
+	json_number(json, "unreported_ms", loss->unreported_ms);
+}
+
+static void
+print_limit(struct json *json, const struct database *database,
+    const struct outlook_facts *facts, struct moment now)
+{
+	struct outlook_verdict verdict =
+	    decide_outlook(with_loss(database, facts, now));
+
+	json_open(json, "loss_limit", '{');
+	json_number(json, "max_lag_bytes", loss_limit_bytes(database, now));
+	json_number(json, "max_unreported_ms", loss_limit_most_ms(database));
+	json_flag(json, "would_lose",
+	    (verdict.outlook == OUTLOOK_TAKES_OVER ||
+		verdict.outlook == OUTLOOK_WITH_DEVICE) &&
+		verdict.promotion.limit == LOSS_ALLOWED);
+	json_close(json, '}');
+}
+
+/* Returns the newest takeover with a loss, or NULL. */
+static const struct promotion_entry *
+find_last(const struct history *history, struct loss *ret_loss)
+{
+	for (unsigned i = history->n; i-- > 0;)
+		if (loss_cause_read(history->entries[i].cause, ret_loss))
+			return &history->entries[i];
+	return NULL;
+}
+
+void
+loss_status_print(struct json *json, const struct database *database,
+    const struct outlook_facts *facts, struct moment now)
+{
+	struct loss loss;
+	const struct promotion_entry *last =
+	    find_last(&database->history, &loss);
+
+	if (loss_limit_bytes(database, now) != 0)
+		print_limit(json, database, facts, now);
+	if (last == NULL)
+		return;
+	json_open(json, "last_loss", '{');
+	json_number(json, "term", (int64_t)last->term);
+	json_number(json, "when", last->when_s);
+	print_loss(json, &loss);
+	json_close(json, '}');
+}
+
+void
+loss_status_print_remarks(
+    struct json *json, const struct database *database, struct moment now)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	uint32_t bytes = loss_limit_bytes(database, now);
+	struct loss loss;
+	const struct promotion_entry *last =
+	    find_last(&database->history, &loss);
+	struct why why;
+
+	if (bytes != 0 && primary != NULL &&
+	    primary->watchdog == WATCHDOG_SOFT) {
+		json_text(
+		    json, NULL, "max_lag_bytes has no effect with lease=soft");
+	} else if (bytes != 0) {
+		why_set(&why,
+		    "max_lag_bytes is set: while commits wait for no standby, a failover may lose %" PRIu32
+		    " bytes of WAL and %.1f s of later commits",
+		    bytes, (double)loss_limit_most_ms(database) / 1000);
+		json_text(json, NULL, why.text);
+	}
+	if (last == NULL ||
+	    last->term != view_last_record(&database->view)->term)
+		return;
+	why_set(&why, "%s took over from %s by %s", last->to, last->from,
+	    last->cause);
+	json_text(json, NULL, why.text);
+}
+
+void
+loss_status_print_entry(struct json *json, const struct promotion_entry *entry)
+{
+	struct loss loss;
+
+	if (!loss_cause_read(entry->cause, &loss))
+		return;
+	json_open(json, "loss", '{');
+	print_loss(json, &loss);
+	json_close(json, '}');
+}

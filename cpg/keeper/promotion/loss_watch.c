@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/promotion/loss_watch.h"
+
+#include <string.h>
+
+#include "cpg/keeper/database/report.h"
+#include "cpg/keeper/record/record.h"
+
+static void
+forget(struct loss_watch *watch)
+{
+	memset(watch, 0, sizeof(*watch));
+}
+
+/* Only a primary with max_lag_bytes reports the age of its position. */
+static bool
+is_of_primary(const struct report *report)
+{
+	return report_has_position(report) && report->role == ROLE_PRIMARY &&
+	       report->lsn_age_ms != 0;
+}
+
+static void
+note_primary(
+    struct loss_watch *watch, const struct report *report, struct moment now)
+{
+	struct member data = report_data(report);
+
+	if (!rule_same_data(&watch->last.owner, &data) ||
+	    watch->last.position.term != report->term)
+		forget(watch);
+	watch->last.owner = data;
+	watch->last.position = (struct position){ report->term, report->lsn };
+	watch->read_at = moment_after(now, -(int64_t)report->lsn_age_ms);
+}
+
+static void
+note_follower(struct loss_report *last, const struct report *report)
+{
+	unsigned i = 0;
+
+	if (!report_has_position(report) || !report->receiving ||
+	    report->term != last->position.term)
+		return;
+	while (i < last->nfollowers && last->followers[i].node != report->node)
+		i++;
+	if (i == RULE_MEMBERS_MAX)
+		return;
+	if (i == last->nfollowers)
+		last->nfollowers++;
+	last->followers[i] = report_data(report);
+}
+
+/*
+ * A primary that is reported to have stopped is forgotten: its node still has
+ * all commits, so neither a planned stop nor a crash of the server loses any.
+ * If the server only does not answer, the last position stays and grows old.
+ */
+void
+loss_watch_on_report(
+    struct loss_watch *watch, const struct report *report, struct moment now)
+{
+	bool is_owner = report->node == watch->last.owner.node;
+
+	if (is_of_primary(report) &&
+	    (is_owner || report->term > watch->last.position.term))
+		note_primary(watch, report, now);
+	else if (is_owner && (!report->running || report->answered))
+		forget(watch);
+	if (report->node != watch->last.owner.node) {
+		note_follower(&watch->last, report);
+		return;
+	}
+	watch->last.is_guarded =
+	    report->leased && report->watchdog == WATCHDOG_ARMED;
+	watch->view = 0;
+}
+
+void
+loss_watch_on_view(struct loss_watch *watch, const struct record *record,
+    bool is_active, struct moment now)
+{
+	/* During a pause a primary runs without lease and watchdog. */
+	if (record->paused) {
+		forget(watch);
+	} else if (!is_active ||
+		   record_has_member(record, watch->last.owner.node)) {
+		watch->view = 0;
+	} else if (watch->view != record->view) {
+		watch->view = record->view;
+		watch->excluded_at = now;
+	}
+}
+
+/* One T_wait to detect the loss and form a view, and one for the lease. */
+int64_t
+loss_watch_most_ms(int64_t wait_ms)
+{
+	return 2 * wait_ms;
+}
+
+/*
+ * Until this node had a majority without the primary, other nodes or a quorum
+ * device may have renewed the primary's lease without its knowledge. So the
+ * wait begins with the view, not with this node's last echo. T_wait is a second
+ * longer than a lease, which also covers the delivery of the report.
+ */
+void
+loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
+    struct moment lease_over, struct moment now, struct loss_facts *ret_facts)
+{
+	struct moment end = moment_after(watch->excluded_at, wait_ms);
+
+	if (moment_between_ms(end, lease_over) > 0)
+		end = lease_over;
+	*ret_facts = (struct loss_facts){
+		.last = watch->last,
+		.is_ended = watch->view != 0 && moment_left_ms(end, now) == 0,
+		.unreported_ms = moment_between_ms(watch->read_at, end),
+		.most_ms = loss_watch_most_ms(wait_ms),
+	};
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * loss_watch.h - remembers the primary's last report, for decide_loss().
+ *
+ * Pure; the clock is an argument. Nothing is stored on disk, because a keeper
+ * that was restarted cannot know what the primary has done meanwhile.
+ */
+#ifndef KEEPER_PROMOTION_LOSS_WATCH_H
+#define KEEPER_PROMOTION_LOSS_WATCH_H
+
+#include "cpg/keeper/promotion/decide_loss.h"
+#include "ocf/moment.h"
+
+struct record;
+struct report;
+
+/* All zero: nothing is known. */
+struct loss_watch {
+	struct loss_report last;
+	struct moment read_at; /* of the position, by this node's clock */
+	/* The active view that excludes the primary's node, and when it was
+	 * first seen; 0: there is none. */
+	uint64_t view;
+	struct moment excluded_at;
+};
+
+/* Must be called for the reports of all nodes. */
+void loss_watch_on_report(
+    struct loss_watch *watch, const struct report *report, struct moment now);
+
+/* Must be called regularly, with the last record and whether its view is
+ * active. */
+void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
+    bool is_active, struct moment now);
+
+/* The longest time after the primary's last report whose commits a takeover may
+ * lose. wait_ms is T_wait: lease_time.h. */
+int64_t loss_watch_most_ms(int64_t wait_ms);
+
+/* lease_over is the end of the last lease that this node knows of the primary's
+ * node. */
+void loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
+    struct moment lease_over, struct moment now, struct loss_facts *ret_facts);
+
+#endif
