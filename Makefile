@@ -149,7 +149,7 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
 
 # What the same parts cost with 32 nodes: build/scale, a table.
 SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
-         gauss/detail.c gauss/sender_query.c gauss/server_words.c ocf/why.c ocf/moment.c ocf/json.c \
+         gauss/detail.c gauss/sender_query.c gauss/server_words.c ocf/why.c ocf/moment.c ocf/json.c ocf/control_char.c \
          $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
          $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
          cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c \

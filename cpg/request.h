@@ -42,8 +42,7 @@ struct request_registration {
 	 * leases are soft. */
 	char watchdog[REQUEST_DEVICE_MAX];
 	char zone[REQUEST_NAME_MAX];
-	uint32_t zone_number; /* 0: none */
-	uint32_t city_number;
+	uint32_t zone_number, city_number; /* 0: none */
 	bool cascaded;
 	bool full;           /* the keeper chooses the synchronous standbys */
 	uint8_t preferences; /* enum preference */

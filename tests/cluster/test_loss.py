@@ -128,7 +128,8 @@ class Loss(Kept):
         loss = history["promotions"][-1]["loss"]
         print(f"lost: {loss}", flush=True)
         self.assertTrue(LIMIT // 8 <= loss["bytes"] <= LIMIT, loss)
-        self.assertTrue(pairs.WAIT_S <= loss["unreported_ms"] / 1000 <= 2 * pairs.WAIT_S, loss)
+        most_ms = self.status()["loss_limit"]["max_unreported_ms"]
+        self.assertTrue(pairs.WAIT_S * 1000 <= loss["unreported_ms"] <= most_ms, loss)
         for command in "status", "history":
             self.assertIn(f"max_lag_bytes: lost {loss['bytes']} bytes", self.gaussha(command))
         self.assertIn(f'gaussha_last_loss_bytes{{database="db"}} {loss["bytes"]}',

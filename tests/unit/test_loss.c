@@ -176,7 +176,9 @@ static void
 a_primary_that_continued_unseen_is_not_replaced(void)
 {
 	begin();
-	exclude_primary(WAIT_MS + 1);
+	exclude_primary(3000 + WAIT_MS);
+	CHECK(is(LOSS_ALLOWED, 60000));
+	exclude_primary(3001 + WAIT_MS);
 	CHECK(is(LOSS_TOO_OLD, 60000));
 	/* It may also have had the majority between two views. */
 	begin();

@@ -3,8 +3,7 @@
 
 #include <string.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/record/record.h"
+#include "cpg/keeper/database/peers.h"
 
 static void
 forget(struct loss_watch *watch)
@@ -92,11 +91,12 @@ loss_watch_on_view(struct loss_watch *watch, const struct record *record,
 	}
 }
 
-/* One T_wait to detect the loss and form a view, and one for the lease. */
+/* The age of a current report, one T_wait to detect the loss and form a view,
+ * and one for the lease. */
 int64_t
 loss_watch_most_ms(int64_t wait_ms)
 {
-	return 2 * wait_ms;
+	return REPORT_OLD_MS + 2 * wait_ms;
 }
 
 /*
