@@ -54,7 +54,7 @@ decide_loss_add_why(
 		break;
 	case LOSS_UNKNOWN:
 		why_set(why,
-		    "%s; max_lag_bytes does not apply: this keeper has no report of it as a running primary",
+		    "%s; max_lag_bytes does not apply: this keeper has no report of it as a running primary with that parameter",
 		    why->text);
 		break;
 	case LOSS_UNGUARDED:
