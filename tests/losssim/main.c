@@ -20,7 +20,7 @@ static const struct {
 	    WITHIN_BOUND },
 	{ "without the limit", true, THE_LIMIT, BEYOND_BOUND },
 	{ "without the end of the lease", true, THE_LEASE, TWO_WRITERS },
-	{ "without the wait from the view on", true, THE_VIEW, TWO_WRITERS },
+	{ "without the wait after a lent vote", true, THE_VIEW, TWO_WRITERS },
 	{ "without the watchdog", true, THE_WATCHDOG, TWO_WRITERS },
 	{ "without the age of a position", true, THE_AGE, BEYOND_BOUND },
 	{ "without the limit in time", true, THE_TIME_LIMIT, BEYOND_BOUND },

@@ -25,6 +25,7 @@ struct world {
 	uint32_t limit;
 	int now;
 	enum majority majority;
+	bool lends; /* the quorum device votes for either node at any time */
 	struct record record; /* the standby's */
 
 	bool runs, answers, keeper_hangs, has_watchdog;
@@ -67,6 +68,14 @@ change_majority(struct world *world)
 	world->due_at = 0;
 	if (world->majority != BOTH && world->majority != STANDBY_ALONE)
 		return;
+	/* Otherwise a third node remembers the lease, or an administrator has
+	 * confirmed that the primary is off. */
+	if (!world->lends && world->majority == STANDBY_ALONE) {
+		if (one_in(world, 4))
+			world->runs = false;
+		else
+			world->echoed = world->renewed;
+	}
 	world->record.view++;
 	world->record.members[0] = STANDBY;
 	world->record.members[1] = PRIMARY;
@@ -188,6 +197,7 @@ run_keeper(struct world *world)
 {
 	struct moment now = moment_of(world->now);
 	struct record record = world->record;
+	enum loss_view view = LOSS_VIEW_NONE;
 
 	if (world->due_at == world->now) {
 		loss_watch_on_report(&world->watch, &world->sent, now);
@@ -196,8 +206,11 @@ run_keeper(struct world *world)
 	loss_watch_on_report(&world->watch, &world->standby, now);
 	if (world->left_out == THE_PAUSE)
 		record.paused = false;
-	loss_watch_on_view(&world->watch, &record,
-	    world->majority == BOTH || world->majority == STANDBY_ALONE, now);
+	if (world->majority == BOTH || world->majority == STANDBY_ALONE)
+		view = world->lends && world->left_out != THE_VIEW
+			   ? LOSS_VIEW_LENT
+			   : LOSS_VIEW_ACTIVE;
+	loss_watch_on_view(&world->watch, &record, view, now);
 }
 
 /* Changes the facts so that one condition always holds. */
@@ -210,9 +223,6 @@ leave_out(const struct world *world, struct promotion_facts *facts)
 		facts->candidates[0].max_lag_bytes = UINT32_MAX;
 	if (world->left_out == THE_LEASE)
 		loss->is_ended = world->watch.view != 0;
-	if (world->left_out == THE_VIEW)
-		loss->is_ended = world->watch.view != 0 &&
-				 world->now >= world->echoed + WAIT;
 	if (world->left_out == THE_WATCHDOG)
 		loss->last.is_guarded = true;
 	if (world->left_out == THE_TIME_LIMIT)
@@ -288,6 +298,7 @@ begin(struct world *world)
 	world->record.members[1] = PRIMARY;
 	world->runs = world->answers = true;
 	world->has_watchdog = !one_in(world, 4);
+	world->lends = one_in(world, 2);
 	world->term = world->end = world->shared = 1;
 	world->observed = (struct report){ .node = PRIMARY,
 		.incarnation = alone.owner.incarnation,

@@ -22,7 +22,7 @@ enum left_out {
 	NOTHING,
 	THE_LIMIT,
 	THE_LEASE,      /* the takeover does not wait for its end */
-	THE_VIEW,       /* the wait begins with the last echo */
+	THE_VIEW,       /* a lent vote counts like any other */
 	THE_WATCHDOG,   /* a soft lease counts */
 	THE_AGE,        /* a position is as new as its report */
 	THE_TIME_LIMIT, /* a report counts however old it is */

@@ -18,6 +18,7 @@ static struct record record;
 static struct report primary, standby;
 static struct promotion_facts facts;
 static struct moment lease_over;
+static enum loss_view view;
 
 static const char *
 name(uint32_t node)
@@ -36,7 +37,7 @@ report_both(int64_t ms)
 {
 	loss_watch_on_report(&watch, &primary, at(ms));
 	loss_watch_on_report(&watch, &standby, at(ms));
-	loss_watch_on_view(&watch, &record, true, at(ms));
+	loss_watch_on_view(&watch, &record, view, at(ms));
 }
 
 /* n1 commits alone. It read its position at 0 ms, and n2 lacks 1000 bytes. */
@@ -69,6 +70,7 @@ begin(void)
 		.lsn = { 4000 },
 		.receiving = true,
 		.max_lag_bytes = 1000 };
+	view = LOSS_VIEW_LENT;
 	lease_over = at(400 + WAIT_MS);
 	report_both(400);
 }
@@ -78,7 +80,7 @@ exclude_primary(int64_t ms)
 {
 	record.view++;
 	record.nmembers = 1;
-	loss_watch_on_view(&watch, &record, true, at(ms));
+	loss_watch_on_view(&watch, &record, view, at(ms));
 }
 
 static struct promotion_verdict
@@ -168,8 +170,24 @@ the_lease_must_have_ended(void)
 	CHECK(is(LOSS_NOT_ENDED, 11999));
 	CHECK(
 	    is(LOSS_ALLOWED, 12000) && ask(12000).loss.unreported_ms == 12000);
-	loss_watch_on_view(&watch, &record, false, at(12000));
+	loss_watch_on_view(&watch, &record, LOSS_VIEW_NONE, at(12000));
 	CHECK(is(LOSS_NOT_ENDED, 60000));
+}
+
+static void
+without_a_lent_vote_the_known_lease_counts(void)
+{
+	begin();
+	view = LOSS_VIEW_ACTIVE;
+	exclude_primary(3000);
+	CHECK(is(LOSS_NOT_ENDED, 399 + WAIT_MS));
+	CHECK(is(LOSS_ALLOWED, 400 + WAIT_MS));
+	/* A new ring does not prevent the takeover, but a long absence does. */
+	exclude_primary(9000);
+	CHECK(
+	    is(LOSS_ALLOWED, 10000) && ask(10000).loss.unreported_ms == 10000);
+	exclude_primary(30000);
+	CHECK(is(LOSS_TOO_OLD, 60000));
 }
 
 static void
@@ -307,7 +325,8 @@ the_history_keeps_the_loss(void)
 
 CHECK_MAIN(a_standby_at_the_limit_takes_over_and_states_the_loss,
     one_byte_more_is_too_much, the_default_allows_no_loss,
-    the_lease_must_have_ended, a_primary_that_continued_unseen_is_not_replaced,
+    the_lease_must_have_ended, without_a_lent_vote_the_known_lease_counts,
+    a_primary_that_continued_unseen_is_not_replaced,
     the_position_of_a_silent_server_grows_old,
     nothing_is_known_after_a_restart_a_stop_or_a_pause,
     a_primary_of_an_earlier_release_is_not_replaced,

@@ -20,12 +20,21 @@ loss_limit_report(
 		    age_ms < UINT32_MAX ? (uint32_t)age_ms + 1 : UINT32_MAX;
 }
 
+static enum loss_view
+state_of(const struct view *view)
+{
+	if (!view_is_active(view))
+		return LOSS_VIEW_NONE;
+	return view->verdict.device_votes != 0 && !view->verdict.is_gateway
+		   ? LOSS_VIEW_LENT
+		   : LOSS_VIEW_ACTIVE;
+}
+
 void
 loss_limit_review(struct database *database, struct moment now)
 {
 	loss_watch_on_view(database->loss_watch,
-	    view_last_record(&database->view), view_is_active(&database->view),
-	    now);
+	    view_last_record(&database->view), state_of(&database->view), now);
 }
 
 void
@@ -41,7 +50,7 @@ loss_limit_facts(const struct database *database, struct moment now,
 		return;
 	/* The view may have changed since the last review. */
 	loss_watch_on_view(&watch, view_last_record(&database->view),
-	    view_is_active(&database->view), now);
+	    state_of(&database->view), now);
 	lease = database->callbacks->lease();
 	loss_watch_facts(&watch, lease_time_wait_ms(lease->lease_ms),
 	    lease_over(lease, watch.last.owner.node), now, ret_facts);

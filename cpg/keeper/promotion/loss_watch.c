@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/peers.h"
+#include "fencing/lease_time.h"
 
 static void
 forget(struct loss_watch *watch)
@@ -77,18 +78,20 @@ loss_watch_on_report(
 
 void
 loss_watch_on_view(struct loss_watch *watch, const struct record *record,
-    bool is_active, struct moment now)
+    enum loss_view view, struct moment now)
 {
 	/* During a pause a primary runs without lease and watchdog. */
 	if (record->paused) {
 		forget(watch);
-	} else if (!is_active ||
+	} else if (view == LOSS_VIEW_NONE ||
 		   record_has_member(record, watch->last.owner.node)) {
 		watch->view = 0;
 	} else if (watch->view != record->view) {
 		watch->view = record->view;
 		watch->excluded_at = now;
 	}
+	watch->was_lent =
+	    watch->view != 0 && (watch->was_lent || view == LOSS_VIEW_LENT);
 }
 
 /* The age of a current report, one T_wait to detect the loss and form a view,
@@ -100,16 +103,16 @@ loss_watch_most_ms(int64_t wait_ms)
 }
 
 /*
- * Until this node had a majority without the primary, other nodes or a quorum
- * device may have renewed the primary's lease without its knowledge. So the
- * wait begins with the view, not with this node's last echo. T_wait is a second
- * longer than a lease, which also covers the delivery of the report.
+ * The primary may have committed at any time before this view, and a lent vote
+ * may have renewed its lease without any member's knowledge. Both waits include
+ * a margin of a second, which also covers the delivery of the report.
  */
 void
 loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
     struct moment lease_over, struct moment now, struct loss_facts *ret_facts)
 {
-	struct moment end = moment_after(watch->excluded_at, wait_ms);
+	struct moment end = moment_after(watch->excluded_at,
+	    watch->was_lent ? wait_ms : LEASE_TIME_MARGIN_MS);
 
 	if (moment_between_ms(end, lease_over) > 0)
 		end = lease_over;

@@ -22,16 +22,24 @@ struct loss_watch {
 	 * first seen; 0: there is none. */
 	uint64_t view;
 	struct moment excluded_at;
+	bool was_lent; /* it has been LOSS_VIEW_LENT */
+};
+
+enum loss_view {
+	LOSS_VIEW_NONE,
+	LOSS_VIEW_ACTIVE,
+	/* Active with the vote of a quorum device other than the gateway, which
+	 * may have voted for the primary until a moment ago. */
+	LOSS_VIEW_LENT,
 };
 
 /* Must be called for the reports of all nodes. */
 void loss_watch_on_report(
     struct loss_watch *watch, const struct report *report, struct moment now);
 
-/* Must be called regularly, with the last record and whether its view is
- * active. */
+/* Must be called regularly, with the last record and the state of its view. */
 void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
-    bool is_active, struct moment now);
+    enum loss_view view, struct moment now);
 
 /* The longest time after the primary's last report whose commits a takeover may
  * lose. wait_ms is T_wait: lease_time.h. */
