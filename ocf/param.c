@@ -39,7 +39,7 @@ static const struct {
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-/* Parses at most nine digits, so that the callers' calculations cannot
+/* Parses a number of at most 32 bits, so that the callers' calculations cannot
  * overflow. */
 static const char *
 parse_digits(const char *text, uint64_t *ret_number)
@@ -47,9 +47,9 @@ parse_digits(const char *text, uint64_t *ret_number)
 	const char *p = text;
 
 	for (*ret_number = 0; *p >= '0' && *p <= '9'; p++) {
-		if (p - text == 9)
-			return NULL;
 		*ret_number = *ret_number * 10 + (uint64_t)(*p - '0');
+		if (*ret_number > UINT32_MAX)
+			return NULL;
 	}
 	return p == text ? NULL : p;
 }
