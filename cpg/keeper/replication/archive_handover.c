@@ -28,13 +28,21 @@ void
 archive_handover_review(struct database *database, struct moment now)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
+	struct archive_handover *handover = database->archive_handover;
+	uint64_t data = database_data(database).incarnation.id;
 
+	if (data != 0 && data != handover->data) {
+		if (handover->data != 0)
+			handover->from.bytes = 0;
+		handover->data = data;
+	}
 	if (observer_sees_primary(database))
 		ask(database, now);
 	else if (primary != NULL && primary->node != database->self &&
 		 primary->survey.is_made)
-		*database->archive_handover = (struct archive_handover){
+		*handover = (struct archive_handover){
 			.from = primary->survey.archive.from,
+			.data = handover->data,
 		};
 }
 

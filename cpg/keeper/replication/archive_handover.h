@@ -17,6 +17,9 @@ struct archive_handover {
 	/* How far the last primary on another node had archived; 0 if it did
 	 * not archive, or once this node's files are marked. */
 	struct lsn from;
+	/* The incarnation of this node's data at that time. Restored data has
+	 * other WAL, to which the position does not apply. */
+	uint64_t data;
 	struct moment asked_at;
 };
 
