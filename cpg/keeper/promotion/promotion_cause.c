@@ -41,6 +41,16 @@ promotion_cause_find(const struct database *database, const char *asked,
 		snprintf(ret_cause, HISTORY_CAUSE_MAX, "%.127s", asked);
 }
 
+/* Restored data has no standby until a rebuild has ended, which may take longer
+ * than Pacemaker waits for a promotion. */
+bool
+promotion_cause_is_restart(
+    const struct database *database, const char *from, struct moment now)
+{
+	return strcmp(from, database->registration.node) == 0 &&
+	       !switchover_forces_us(database, now);
+}
+
 /* If the primary's node was lost, the outage began with the last report from
  * that node. */
 struct moment

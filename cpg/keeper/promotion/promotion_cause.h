@@ -24,4 +24,9 @@ struct moment promotion_cause_since(
 void promotion_cause_entry(const struct database *database, struct moment now,
     struct promotion_entry *ret_entry);
 
+/* Returns true if the previous primary, from, was on this node, and the
+ * promotion is not forced. */
+bool promotion_cause_is_restart(
+    const struct database *database, const char *from, struct moment now);
+
 #endif

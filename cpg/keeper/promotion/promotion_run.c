@@ -163,12 +163,11 @@ send_over(struct database *database)
 	(void)database_send_call(database, MESSAGE_CODE_OVER, &call);
 }
 
-/* If the recorded primary was on this node before, this was a restart. */
 static void
 hand_on(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
-	bool is_in_place = strcmp(run->from, database->registration.node) == 0;
+	bool is_in_place = promotion_cause_is_restart(database, run->from, now);
 
 	if (is_in_place)
 		why_set(&run->why,
