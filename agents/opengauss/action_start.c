@@ -66,7 +66,9 @@ start_half_built(struct observer *observer, struct facts *facts,
 		return OCF_ERR_GENERIC;
 	}
 	remember_rebuild(observer, true);
-	log_info("The data directory is half built: %s", words.text);
+	log_info("The data directory is %s: %s",
+	    facts->superseded ? "from before the last restore" : "half built",
+	    words.text);
 	return OCF_SUCCESS;
 }
 
@@ -92,8 +94,10 @@ start(struct observer *observer, struct moment deadline, struct facts *facts,
 		if (!halt(observer, HALT_ENDED, deadline, why))
 			return OCF_ERR_GENERIC;
 	}
+	if (facts->presence != PROCESS_ABSENT)
+		observe_process(observer, facts);
 	facts->presence = PROCESS_ABSENT;
-	if (facts->half_built)
+	if (facts->half_built || facts->superseded)
 		return start_half_built(observer, facts, deadline, why);
 	rebuild_finish(observer);
 	if (!launch(observer, LAUNCH_UP, deadline, why))

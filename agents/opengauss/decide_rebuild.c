@@ -4,6 +4,9 @@
 #include "agents/opengauss/facts.h"
 #include "ocf/why.h"
 
+/* Room for the WAL of a new copy, which the primary's size does not include. */
+#define WAL_ROOM_MB 512
+
 static bool
 is_foreign(const struct facts *facts)
 {
@@ -24,7 +27,7 @@ static bool
 lies_unusable(const struct facts *facts)
 {
 	return facts->presence == PROCESS_ABSENT &&
-	       (facts->half_built ||
+	       (facts->half_built || facts->superseded ||
 		   (facts->memory.rebuilding && facts->build != BUILD_DONE));
 }
 
@@ -41,7 +44,8 @@ static bool
 is_done(const struct facts *facts)
 {
 	return facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
-	       facts->build == BUILD_DONE && !facts->half_built;
+	       facts->build == BUILD_DONE && !facts->half_built &&
+	       !facts->superseded;
 }
 
 /* A full disk does not prevent a build, which first empties the directory. */
@@ -110,6 +114,13 @@ decide_rebuild_loss(const struct facts *facts)
 		   : REBUILD_LOSES_NOTHING;
 }
 
+/* By a restore, an administrator has requested the rebuild. */
+static enum rebuild_policy
+policy_for(const struct facts *facts, enum rebuild_policy configured)
+{
+	return facts->superseded ? REBUILD_ALWAYS : configured;
+}
+
 enum rebuild
 decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 {
@@ -125,7 +136,7 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 		return source_objection(facts);
 	if (!runs_unusable(facts) && !lies_unusable(facts))
 		return REBUILD_NOT_NEEDED;
-	if (policy == REBUILD_NEVER)
+	if (policy_for(facts, policy) == REBUILD_NEVER)
 		return REBUILD_FORBIDDEN;
 	if (!can_be_written(facts))
 		return REBUILD_NO_DISK;
@@ -143,8 +154,16 @@ decide_rebuild_is_wanted(const struct facts *facts, enum rebuild_policy policy)
 {
 	return facts->build != BUILD_RUNNING &&
 	       (runs_unusable(facts) || lies_unusable(facts)) &&
-	       policy == REBUILD_ALWAYS && can_be_written(facts) &&
-	       !must_rest(facts);
+	       policy_for(facts, policy) == REBUILD_ALWAYS &&
+	       can_be_written(facts) && !must_rest(facts);
+}
+
+bool
+decide_rebuild_fits_beside(const struct facts *facts)
+{
+	uint64_t needed_mb = facts->room.needed_mb;
+
+	return facts->room.free_mb >= needed_mb + needed_mb / 4 + WAL_ROOM_MB;
 }
 
 static const char *

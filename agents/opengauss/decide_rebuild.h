@@ -55,6 +55,10 @@ enum rebuild decide_rebuild(
 bool decide_rebuild_is_wanted(
     const struct facts *facts, enum rebuild_policy policy);
 
+/* Returns true if a new copy fits on the disk beside the present data, with a
+ * margin. If the primary's size is unknown, only the margin must fit. */
+bool decide_rebuild_fits_beside(const struct facts *facts);
+
 /* The WAL that a rebuild destroys although no other node may have it. */
 enum rebuild_loss {
 	REBUILD_LOSES_NOTHING,

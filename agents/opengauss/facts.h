@@ -77,6 +77,8 @@ struct facts {
 	bool stuck;  /* stopped or in uninterruptible sleep */
 	bool starts; /* a gs_ctl of this agent is still starting the server */
 	bool half_built; /* a full build was begun and did not finish */
+	/* No server runs, and the data is from before the last restore. */
+	bool superseded;
 	enum build_progress build;
 	/* For a build into a new directory: free space on its disk, and size of
 	 * the primary's data. 0 if unknown. */

@@ -13,6 +13,7 @@
 #include "gauss/last_run.h"
 #include "gauss/owner_file.h"
 #include "gauss/owner_find.h"
+#include "gauss/restore_mark.h"
 #include "gauss/server_sockets.h"
 #include "gauss/session.h"
 #include "gauss/trusted_path.h"
@@ -150,6 +151,16 @@ find_lost_socket(const struct instance *instance, struct why *ret_lost)
 		    sockets.path);
 }
 
+static bool
+is_superseded(const struct observer *observer)
+{
+	static struct restore_mark mark;
+
+	return observer->params->restored != 0 &&
+	       restore_mark_read(&observer->instance, &mark) &&
+	       mark.time_s < observer->params->restored;
+}
+
 void
 observe_process(struct observer *observer, struct facts *ret_facts)
 {
@@ -163,6 +174,9 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 	}
 	ret_facts->half_built = instance_is_half_built(&observer->instance);
 	find_build(observer, ret_facts);
+	ret_facts->superseded = ret_facts->presence != PROCESS_RUNNING &&
+				!ret_facts->half_built &&
+				is_superseded(observer);
 }
 
 /* Reuses the previous session; the server may have closed it since. */

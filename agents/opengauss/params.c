@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/params.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "agents/opengauss/decide_rebuild.h"
@@ -427,6 +428,16 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 		"owner reach the database by the virtual address and the "
 		"socket only.  owner: nor by the virtual address; "
 		"choose this if no application runs on the nodes.  Needs nft.",
+	},
+	{
+	    FIELD(restored),
+	    .type = PARAM_COUNT,
+	    .fallback = "0",
+	    .max = UINT_MAX,
+	    .reloadable = true,
+	    .brief = "Time of the last restore, in s since 1970",
+	    .advice = "\"gaussha restore\" sets this; do not change it.  Data "
+		      "from before that restore is not started, but rebuilt.",
 	},
 };
 

@@ -44,9 +44,10 @@ struct opengauss_params {
 	bool release;
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */
+	unsigned restored;        /* gauss/restore_mark.h; 0: never */
 };
 
-#define OPENGAUSS_NPARAMS 32
+#define OPENGAUSS_NPARAMS 33
 
 extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
 

@@ -10,6 +10,7 @@
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/superseded.h"
 #include "gauss/gs_ctl.h"
 #include "gauss/new_directory.h"
 #include "ocf/log.h"
@@ -73,7 +74,8 @@ choose_mode(const struct observer *observer, const struct facts *facts,
     struct moment deadline, const char **ret_mode, struct why *ret_source)
 {
 	/* An incremental build needs existing data, and would keep its term. */
-	*ret_mode = facts->around.is_foreign || room_is_new(observer)
+	*ret_mode = facts->around.is_foreign || facts->superseded ||
+			    room_is_new(observer)
 			? BUILD_FULL
 			: BUILD_NEEDED;
 	why_set(ret_source, "%s", "");
@@ -137,6 +139,9 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
 	enum rebuild verdict = decide_rebuild(facts, policy);
 
+	if (verdict == REBUILD_BEGIN && facts->superseded &&
+	    !superseded_keep(observer, deadline, why))
+		return REBUILD_NO_DISK;
 	if (verdict == REBUILD_BEGIN && room_is_new(observer)) {
 		room_look(observer, deadline, facts);
 		verdict = decide_rebuild(facts, policy);

@@ -284,6 +284,41 @@ a_person_may_have_a_sound_standby_rebuilt(void)
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
 }
 
+static void
+superseded_data_is_never_started_and_is_rebuilt_under_every_policy(void)
+{
+	struct facts facts = diverged();
+
+	facts.presence = PROCESS_ABSENT;
+	facts.answers = false;
+	facts.superseded = true;
+	/* Left from a build before the restore. */
+	facts.build = BUILD_DONE;
+	facts.memory.rebuilding = true;
+	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_BEGIN);
+	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	CHECK(decide_rebuild_is_wanted(&facts, REBUILD_NEVER));
+	facts.around.may_build = false;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_COUNTED_ON);
+	facts.around.nprimaries = 0;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_PRIMARY);
+}
+
+static void
+data_is_kept_only_if_a_new_copy_fits_with_a_margin(void)
+{
+	struct facts facts = { .room = {
+				   .free_mb = 14000, .needed_mb = 10000 } };
+
+	CHECK(decide_rebuild_fits_beside(&facts));
+	facts.room.free_mb = 11000;
+	CHECK(!decide_rebuild_fits_beside(&facts));
+	facts.room.needed_mb = 0;
+	CHECK(decide_rebuild_fits_beside(&facts));
+	facts.room.free_mb = 100;
+	CHECK(!decide_rebuild_fits_beside(&facts));
+}
+
 CHECK_MAIN(a_diverged_standby_is_rebuilt_from_the_one_primary,
     a_lost_primary_is_no_reason_to_rebuild, a_rebuild_is_never_begun_twice,
     a_rebuild_may_be_forbidden, without_a_primary_or_beside_two_nothing_begins,
@@ -299,4 +334,6 @@ CHECK_MAIN(a_diverged_standby_is_rebuilt_from_the_one_primary,
     what_cannot_be_written_is_not_rebuilt_in_vain,
     when_the_build_is_done_the_standby_is_started,
     it_is_wanted_where_only_the_record_may_stand_against_it,
-    a_person_may_have_a_sound_standby_rebuilt)
+    a_person_may_have_a_sound_standby_rebuilt,
+    superseded_data_is_never_started_and_is_rebuilt_under_every_policy,
+    data_is_kept_only_if_a_new_copy_fits_with_a_margin)

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/superseded.h"
+
+#include <stdio.h>
+
+#include "agents/opengauss/decide_rebuild.h"
+#include "agents/opengauss/observe.h"
+#include "agents/opengauss/params.h"
+#include "agents/opengauss/room.h"
+#include "gauss/kept_directory.h"
+#include "gauss/last_run.h"
+#include "gauss/new_directory.h"
+#include "gauss/owner_file.h"
+#include "ocf/log.h"
+#include "ocf/pacemaker.h"
+#include "ocf/why.h"
+
+static bool
+has_room(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	struct facts facts = { 0 };
+
+	room_look(observer, deadline, &facts);
+	if (decide_rebuild_fits_beside(&facts))
+		return true;
+	why_set(why, "%u MB are free, the primary has %u MB",
+	    facts.room.free_mb, facts.room.needed_mb);
+	return false;
+}
+
+/* Sets the node attribute from which "gaussha restore" reports. */
+static void
+publish(const struct observer *observer, const char *prefix, const char *path,
+    struct moment deadline)
+{
+	char name[ATTRIBUTE_MAX], value[KEPT_DIRECTORY_MAX + 8];
+	const struct attribute attribute = { name, value };
+
+	snprintf(
+	    name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE, observer->resource);
+	snprintf(value, sizeof(value), "%s%s", prefix, path);
+	(void)pacemaker_set_attributes(&attribute, 1, deadline, NULL);
+}
+
+bool
+superseded_keep(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	static struct last_run last;
+	const struct instance *instance = &observer->instance;
+	struct why obstacle = { "no copy of this node's settings is stored" };
+	char path[KEPT_DIRECTORY_MAX];
+
+	kept_directory_name(
+	    instance->datadir, observer->params->restored, path);
+	if (owner_file_exists(instance, path))
+		return true;
+	if (!last_run_read(
+		observer->resource, observer->params->datadir, &last) ||
+	    !kept_directory_can_move(instance, &obstacle) ||
+	    !has_room(observer, deadline, &obstacle) ||
+	    !kept_directory_move(instance, path, &obstacle)) {
+		log_warning("The data from before the restore is not kept: %s",
+		    obstacle.text);
+		publish(observer, KEPT_DIRECTORY_NOT, path, deadline);
+		return true;
+	}
+	log_warning("The data from before the restore is kept in %s", path);
+	publish(observer, "", path, deadline);
+	return new_directory_make(observer->resource, &last, why);
+}
