@@ -9,6 +9,7 @@
 #include "board.h"
 #include "pool.h"
 #include "receiver.h"
+#include "recovery.h"
 #include "settings.h"
 #include "switchover.h"
 #include "sync_config.h"
@@ -26,8 +27,10 @@ _PG_init(void)
 	if (!process_shared_preload_libraries_in_progress)
 		return;
 	/* A single-user server at initdb's time has no other side. */
-	if (IsPostmasterEnvironment)
+	if (IsPostmasterEnvironment) {
 		settings_apply();
+		recovery_init();
+	}
 	board_init();
 	term_init();
 	receiver_init();

@@ -119,6 +119,7 @@ static const struct int_setting ints[] = {
 	{ "recovery_time_target", 0, PGC_SIGHUP, NULL },
 	{ "recovery_max_workers", 1, PGC_POSTMASTER, NULL },
 	{ "recovery_parse_workers", 1, PGC_POSTMASTER, NULL },
+	{ "job_queue_processes", 10, PGC_POSTMASTER, NULL },
 	{ "password_policy", 1, PGC_SIGHUP, NULL },
 	{ "operation_mode", 0, PGC_SIGHUP, NULL },
 	{ "comm_proxy_attr", 0, PGC_SIGHUP, NULL },
