@@ -2,6 +2,7 @@
 #include "cli/cib.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/cib_leftover.h"
@@ -84,6 +85,11 @@ note_lease(
 	database->may_stand_alone =
 	    xml_find_pair(primitive, set, "sync_least", value, sizeof(value)) &&
 	    strcmp(value, "0") == 0;
+	database->is_lite =
+	    xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
+	    strcmp(value, "lite") == 0;
+	if (xml_find_pair(primitive, set, "restored", value, sizeof(value)))
+		database->restored_s = (unsigned)strtoul(value, NULL, 10);
 	(void)xml_find_pair(primitive, set, "local_access",
 	    database->local_access, sizeof(database->local_access));
 	(void)xml_find_pair(primitive, set, "uce_detection",

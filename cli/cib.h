@@ -30,6 +30,8 @@ struct cib_database {
 	char datadir[CIB_PATH_MAX], gausshome[CIB_PATH_MAX];
 	bool is_soft;           /* lease=soft */
 	bool may_stand_alone;   /* sync_least=0 */
+	bool is_lite;           /* mode=lite */
+	unsigned restored_s;    /* the parameter restored */
 	char uce_detection[16]; /* "" if not set */
 	char local_access[16];  /* "" if not set */
 	char watchdog_device[CIB_PATH_MAX];

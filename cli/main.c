@@ -50,6 +50,11 @@ static const struct subcommand subcommands[] = {
 	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT), 0,
 	    "continue with the remaining nodes when most are permanently lost",
 	    command_survive },
+	{ "restore", "DIRECTORY",
+	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "replace the data of all nodes with a restored backup",
+	    command_restore },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),

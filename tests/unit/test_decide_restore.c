@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/decide_restore.h"
+
+#include <string.h>
+
+#include "ocf/why.h"
+#include "tests/unit/check.h"
+
+static struct why why;
+
+static struct restore_facts
+beside(void)
+{
+	return (struct restore_facts){ .name = "db",
+		.directory = "/data/db.restored",
+		.datadir = "/data/db",
+		.obstacle = "",
+		.has_majority = true,
+		.exists = true,
+		.is_beside = true,
+		.is_started_here = true,
+		.is_started = true };
+}
+
+static bool
+is_refused(const struct restore_facts *facts, const char *words)
+{
+	return decide_restore(facts, &why) == RESTORE_REFUSED &&
+	       strstr(why.text, words) != NULL;
+}
+
+static void
+a_cluster_that_could_not_finish_is_not_stopped(void)
+{
+	struct restore_facts facts = beside();
+
+	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	facts.is_cascade = true;
+	CHECK(is_refused(&facts, "another node"));
+	facts.is_lite = true;
+	CHECK(is_refused(&facts, "mode=lite"));
+	facts.is_mixed = true;
+	CHECK(is_refused(&facts, "upgrade"));
+	facts.is_paused = true;
+	CHECK(is_refused(&facts, "gaussha resume"));
+	facts.has_majority = false;
+	CHECK(is_refused(&facts, "no majority"));
+}
+
+static void
+a_directory_that_cannot_replace_the_data_is_refused(void)
+{
+	struct restore_facts facts = beside();
+
+	facts.is_beside = false;
+	CHECK(is_refused(&facts, "move it to /data/db.restored"));
+	facts.obstacle = "/data/db is a mount point";
+	CHECK(is_refused(&facts, "mount point: run pcs resource disable db"));
+	facts.is_of_other = true;
+	CHECK(is_refused(&facts, "another resource"));
+	facts.exists = false;
+	CHECK(is_refused(&facts, "no directory"));
+}
+
+static void
+in_place_needs_a_stopped_resource_but_no_renaming(void)
+{
+	struct restore_facts facts = beside();
+
+	facts.is_in_place = true;
+	facts.obstacle = "/data/db is a mount point";
+	CHECK(is_refused(&facts, "the cluster uses /data/db"));
+	facts.is_started_here = false;
+	CHECK(is_refused(&facts, "the cluster uses /data/db"));
+	facts.is_started = false;
+	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+}
+
+static void
+an_interrupted_restore_continues_but_another_backup_begins_anew(void)
+{
+	struct restore_facts facts = beside();
+
+	facts.is_marked = true;
+	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	facts.exists = false;
+	CHECK(decide_restore(&facts, &why) == RESTORE_CONTINUES);
+	facts.exists = facts.is_in_place = true;
+	CHECK(decide_restore(&facts, &why) == RESTORE_CONTINUES);
+	facts.is_started_here = facts.is_started = false;
+	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+}
+
+static enum recovery_step
+step(struct recovery_facts facts)
+{
+	facts.directory = "/data/db.restored";
+	return decide_restore_recovery(&facts, &why);
+}
+
+#define STEP(...) step((struct recovery_facts){ __VA_ARGS__ })
+
+static void
+data_is_recovered_until_it_is_shut_down_cleanly(void)
+{
+	CHECK(STEP(.has_conf = true, .state = CONTROL_SHUT_DOWN) ==
+	      RECOVERY_START);
+	CHECK(STEP(.has_label = true, .has_done = true,
+		  .state = CONTROL_IN_ARCHIVE_RECOVERY) == RECOVERY_START);
+	CHECK(STEP(.state = CONTROL_SHUT_DOWN_IN_RECOVERY) == RECOVERY_START);
+	CHECK(STEP(.has_done = true, .state = CONTROL_IN_PRODUCTION) ==
+	      RECOVERY_START);
+	CHECK(STEP(.has_done = true, .state = CONTROL_SHUT_DOWN) ==
+	      RECOVERY_DONE);
+}
+
+static void
+only_a_server_of_the_command_is_awaited(void)
+{
+	CHECK(STEP(.is_running = true, .has_log = true) == RECOVERY_AWAIT);
+	CHECK(STEP(.is_running = true, .has_conf = true) == RECOVERY_REFUSED);
+	CHECK(strstr(why.text, "pg_xlog_replay_resume()") != NULL);
+}
+
+static void
+data_that_is_not_at_its_target_is_refused(void)
+{
+	CHECK(STEP(.has_done = true, .state = CONTROL_SHUT_DOWN_IN_RECOVERY) ==
+	      RECOVERY_REFUSED);
+	CHECK(STEP(.has_done = true, .state = CONTROL_IN_ARCHIVE_RECOVERY) ==
+	      RECOVERY_REFUSED);
+	CHECK(strstr(why.text, "would replay too much") != NULL);
+	CHECK(STEP(.has_missed_target = true, .state = CONTROL_SHUT_DOWN) ==
+	      RECOVERY_REFUSED);
+	CHECK(strstr(why.text, "ended before") != NULL);
+}
+
+static void
+force_never_overrides_a_later_primary(void)
+{
+	CHECK(decide_restore_may_force(7, 7, false));
+	CHECK(decide_restore_may_force(7, 8, true));
+	CHECK(!decide_restore_may_force(7, 9, false));
+}
+
+static void
+a_restore_is_later_than_all_before_it(void)
+{
+	CHECK(decide_restore_time(100, 0, 0) == 100);
+	CHECK(decide_restore_time(100, 100, 0) == 101);
+	CHECK(decide_restore_time(100, 0, 200) == 201);
+}
+
+CHECK_MAIN(a_cluster_that_could_not_finish_is_not_stopped,
+    a_directory_that_cannot_replace_the_data_is_refused,
+    in_place_needs_a_stopped_resource_but_no_renaming,
+    an_interrupted_restore_continues_but_another_backup_begins_anew,
+    data_is_recovered_until_it_is_shut_down_cleanly,
+    only_a_server_of_the_command_is_awaited,
+    data_that_is_not_at_its_target_is_refused,
+    force_never_overrides_a_later_primary,
+    a_restore_is_later_than_all_before_it)
