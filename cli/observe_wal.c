@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "cli/decide_setting.h"
 #include "cli/observe_check.h"
 #include "cli/status_lookup.h"
 #include "gauss/conf_file.h"
+#include "gauss/setting_value.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
@@ -56,12 +56,12 @@ observe_wal_settings(
 	/* openGauss copies archive_mode to the other nodes, but not the
 	 * command. */
 	database->archives_nowhere =
-	    decide_setting_is_on(settings[MODE].value) &&
+	    setting_value_is_on(settings[MODE].value) &&
 	    settings[COMMAND].value[0] == '\0' &&
 	    settings[DEST].value[0] == '\0';
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
-	    !decide_setting_is_on(settings[SLOT_LOG].value);
+	    !setting_value_is_on(settings[SLOT_LOG].value);
 	database->has_replay_target =
 	    strtol(settings[TARGET].value, NULL, 10) > 0;
 }
