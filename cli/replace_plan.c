@@ -189,7 +189,7 @@ replace_plan_make(const struct json_value *database,
 		database, wish, ret_plan->to, ret_plan->from, why))
 		return false;
 	import_step_begin(
-	    &ret_plan->here, "pcs --request-timeout=10 cluster node remove");
+	    &ret_plan->here, "pcs --request-timeout=20 cluster node remove");
 	import_step_word(&ret_plan->here, "%s", wish->old);
 	import_step_add(&ret_plan->here, "--skip-offline --force");
 	plan_last(wish, &ret_plan->last);

@@ -135,11 +135,19 @@ group_open(const char *name, const struct group_listener *listener,
 		return NULL;
 	}
 	if (!join(group, name, why)) {
-		(void)cpg_finalize(group->handle);
-		free(group);
+		group_close(group);
 		return NULL;
 	}
 	return group;
+}
+
+void
+group_close(struct group *group)
+{
+	if (group == NULL)
+		return;
+	(void)cpg_finalize(group->handle);
+	free(group);
 }
 
 int

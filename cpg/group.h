@@ -41,16 +41,20 @@ struct group_listener {
 struct group *group_open(const char *name,
     const struct group_listener *listener, void *context, struct why *why);
 
+/* Leaves the group. NULL is allowed. */
+void group_close(struct group *group);
+
 /* Becomes readable when group_dispatch() has something to deliver. */
 int group_fd(const struct group *group);
 
-/* Delivers all pending events. Returns false if corosync has ended. */
+/* Delivers all pending events. Returns false if corosync has ended: close the
+ * group and open it again. */
 bool group_dispatch(struct group *group, struct why *why);
 
 enum group_sent {
 	GROUP_SENT,  /* delivered to all members that stay, or to none */
 	GROUP_LATER, /* corosync is changing its membership: try again */
-	GROUP_GONE,  /* corosync has ended */
+	GROUP_GONE,  /* close the group and open it again */
 };
 
 enum group_sent group_send(

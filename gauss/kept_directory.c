@@ -13,7 +13,6 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "gauss/roots_directory.h"
 #include "ocf/why.h"
 
 struct tablespaces {
@@ -162,8 +161,6 @@ move(const struct instance *instance, const char *to)
 	if (n == 0 || !kept_directory_is_beside(from, to))
 		return -EXDEV;
 	snprintf(parent, sizeof(parent), "%.*s", n > 1 ? (int)n - 1 : 1, from);
-	if (roots_directory_is(parent))
-		return rename_in(parent, from + n, to + n);
 	if (!owner_euid_take(instance, &guise))
 		return -errno;
 	error = rename_in(parent, from + n, to + n);

@@ -78,8 +78,8 @@ Requires:       pacemaker >= 2.1
 # Owns the directory of resource agents.
 Requires:       resource-agents
 Recommends:     pcs
-# Used to exclude a node with a broken link from the ring.
-Recommends:     nftables
+# Sets the rules of local_access, and excludes a node with a broken link.
+Requires:       nftables
 %{?systemd_requires}
 
 %description
@@ -177,6 +177,12 @@ fi
 - Requests that another local user sends on the connection of a client are dropped.
 - Other local users can no longer pass for a stopped Corosync.
 - gaussha adopt takes a database of another user than omm only if its directory is named.
+- wal_limit bounds the WAL that is kept for an absent standby or unused slot.
+- gaussha restore takes all nodes back to a point in time.
+- gaussha report collects the logs of all nodes.
+- gaussha switchover --wait lets running transactions end.
+- max_lag_bytes, off by default, allows a failover with a stated loss.
+- The manual and gaussha help are also in Chinese.
 
 * Tue Dec 22 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.4.8-1
 - On openGauss a switchover takes 1.0 s instead of 1.7 s: an old primary whose standbys have everything is not shut down first.
