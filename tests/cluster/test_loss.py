@@ -129,7 +129,7 @@ class Loss(Kept):
         print(f"lost: {loss}", flush=True)
         self.assertTrue(LIMIT // 8 <= loss["bytes"] <= LIMIT, loss)
         most_ms = self.status()["loss_limit"]["max_unreported_ms"]
-        self.assertTrue(pairs.WAIT_S * 1000 <= loss["unreported_ms"] <= most_ms, loss)
+        self.assertTrue(pairs.LEASE_S * 1000 <= loss["unreported_ms"] <= most_ms, loss)
         for command in "status", "history":
             self.assertIn(f"max_lag_bytes: lost {loss['bytes']} bytes", self.gaussha(command))
         self.assertIn(f'gaussha_last_loss_bytes{{database="db"}} {loss["bytes"]}',
