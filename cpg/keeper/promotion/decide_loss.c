@@ -47,7 +47,8 @@ void
 decide_loss_add_why(
     enum loss_verdict verdict, const struct loss *loss, struct why *why)
 {
-	double seconds = (double)((loss->unreported_ms + 99) / 100) / 10;
+	int64_t tenths = (loss->unreported_ms + 99) / 100;
+	double seconds = (double)tenths / 10;
 
 	switch (verdict) {
 	case LOSS_OFF:
