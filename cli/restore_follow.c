@@ -76,6 +76,9 @@ enum progress { PROGRESS_WAITS, PROGRESS_BUILDS, PROGRESS_DONE };
 static enum progress
 find_progress(const struct json_value *database, struct why *ret_why)
 {
+	const struct json_value *record = json_read_member(database, "record");
+	const char *primary =
+	    json_read_text(json_read_member(record, "primary"), "name");
 	enum progress progress = PROGRESS_DONE;
 	char buf[32];
 
@@ -85,7 +88,7 @@ find_progress(const struct json_value *database, struct why *ret_why)
 
 		if (!status_lookup_is_heard(node) ||
 		    !json_read_flag(node, "has_database") ||
-		    status_lookup_is_primary(node) ||
+		    strcmp(name, primary) == 0 ||
 		    json_read_flag(node, "receiving"))
 			continue;
 		if (json_read_flag(node, "building")) {

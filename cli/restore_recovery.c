@@ -25,7 +25,7 @@
 
 #define LOG     "gaussha-recovery.log"
 #define SOCKETS "gaussha-sockets"
-/* Only names the unix socket: the server listens on no address. */
+/* openGauss must listen on some address; pg_hba.conf admits no client there. */
 #define PORT 29400
 
 #define CONTROL_MS 30000
@@ -212,8 +212,9 @@ save(const struct instance *instance, const char *name, struct why *why)
 }
 
 /*
- * The server must share nothing with the cluster's one on this node. It keeps
- * archive_mode, so that WAL files that it completes are archived later.
+ * The server must share nothing with the cluster's one on this node. Its
+ * archive command fails, so that the WAL files that it completes are archived
+ * later, by the new primary.
  */
 static void
 format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
@@ -222,9 +223,10 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "\ndata_directory = '%s'\n"
 	    "unix_socket_directory = '%s/" SOCKETS "'\n"
 	    "port = %d\n"
-	    "listen_addresses = ''\n"
+	    "listen_addresses = '127.0.0.1'\n"
+	    "local_bind_address = '127.0.0.1'\n"
 	    "synchronous_standby_names = ''\n"
-	    "archive_command = ''\n"
+	    "archive_command = 'false %%p %%f'\n"
 	    "archive_dest = ''\n"
 	    "logging_collector = off\n"
 	    "log_destination = 'stderr'\n"

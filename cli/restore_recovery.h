@@ -4,7 +4,7 @@
  *
  * The agent starts a database only as a standby, and a standby ignores
  * restore_command. So the backup is recovered by a server of its own, which
- * has no TCP port, no peers and no archive command, and is then shut down.
+ * has no clients and no peers, archives nothing, and is then shut down.
  */
 #ifndef CLI_RESTORE_RECOVERY_H
 #define CLI_RESTORE_RECOVERY_H
