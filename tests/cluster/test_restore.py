@@ -126,7 +126,7 @@ class Restore(Kept):
             self.own(node, f"mkdir {ARCHIVE}; gs_guc reload -D {DATADIR} "
                      f"-c \"archive_command='{ARCHIVER} %p {ARCHIVE}/%f'\" -c archive_mode=on")
         self.own(self.source, f"mkdir -m 700 {RESTORED}; gs_basebackup -D {RESTORED} -X stream "
-                 f"-c fast -h {address(self.old)} -p {database.PORT + 1}")
+                 f"-c fast -h {address(self.old)} -p {database.PORT}")
         # Only the archive has this row.
         self.sql(self.old, "insert into wide values (0, 'after the backup')")
         self.write_target(self.sql(self.old, "select clock_timestamp()"))
