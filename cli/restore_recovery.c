@@ -260,8 +260,8 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 	return write_own(instance, resource, "postgresql.conf", added, why) &&
 	       write_text(
 		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
-	       check(instance, SOCKETS, owner_directory_make(instance, sockets),
-		   why) &&
+	       check(instance, SOCKETS,
+		   owner_directory_make_own(instance, sockets), why) &&
 	       /* A copy of a running server's directory has its pid. */
 	       remove_file(instance, "postmaster.pid", why) &&
 	       instance_remove_signal_files(instance, why);

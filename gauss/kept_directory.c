@@ -95,11 +95,22 @@ is_mount_point(const char *directory)
 	       own.st_dev != parent.st_dev;
 }
 
+static bool
+may_rename(const char *directory)
+{
+	char path[PATH_MAX + 16];
+
+	snprintf(path, sizeof(path), "%s/..", directory);
+	return faccessat(AT_FDCWD, path, R_OK | W_OK, AT_EACCESS) == 0;
+}
+
 static const char *
 find_obstacle(const char *directory)
 {
 	if (is_mount_point(directory))
 		return "is a mount point";
+	if (!may_rename(directory))
+		return "is in a directory that its owner may not change";
 	if (leads_outside(directory, "pg_xlog"))
 		return "has its WAL in another directory";
 	if (count_tablespaces(directory).noutside > 0)

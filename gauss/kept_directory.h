@@ -24,15 +24,15 @@ bool kept_directory_is_beside(const char *a, const char *b);
 
 /* Returns false and sets *why if renaming the directory would not move all of
  * the database: it is a mount point, or its WAL or a tablespace is elsewhere.
- */
+ * Also if the owner may not rename it. */
 bool kept_directory_can_move(const struct instance *instance, struct why *why);
 
 /* Tablespaces are linked by absolute paths, so the database runs only under the
  * directory name that it had. */
 bool kept_directory_has_tablespaces(const struct instance *instance);
 
-/* Renames the directory within its parent, with the owner's rights unless only
- * root can change the parent. The change is on disk when this returns true. */
+/* Renames the directory within its parent, with the owner's rights.
+ * The change is on disk when this returns true. */
 bool kept_directory_move(
     const struct instance *instance, const char *to, struct why *why);
 

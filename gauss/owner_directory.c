@@ -45,8 +45,8 @@ make(const char *path, uid_t uid)
 	return chmod(path, S_IRWXU) == 0 ? sync_name(path) : -errno;
 }
 
-static int
-make_as_owner(const struct instance *owner, const char *path)
+int
+owner_directory_make_own(const struct instance *owner, const char *path)
 {
 	struct owner_euid guise;
 	int error;
@@ -62,7 +62,7 @@ int
 owner_directory_make(
     const struct instance *owner, const char *datadir, const char *directory)
 {
-	int error = make_as_owner(owner, directory);
+	int error = owner_directory_make_own(owner, directory);
 
 	if (error == -EACCES)
 		error = roots_directory_make(datadir, owner->uid, owner->gid);
@@ -70,5 +70,5 @@ owner_directory_make(
 		error = roots_directory_give(datadir, owner->uid, owner->gid);
 	else
 		return error;
-	return error != 0 ? error : make_as_owner(owner, directory);
+	return error != 0 ? error : owner_directory_make_own(owner, directory);
 }

@@ -18,4 +18,7 @@ struct instance;
 int owner_directory_make(
     const struct instance *owner, const char *datadir, const char *directory);
 
+/* The same with the owner's rights alone. */
+int owner_directory_make_own(const struct instance *owner, const char *path);
+
 #endif

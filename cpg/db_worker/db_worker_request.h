@@ -55,11 +55,10 @@ enum db_worker_operation {
 	DB_WORKER_STOP_WRITES, /* default_transaction_read_only := on */
 	DB_WORKER_TAKE_WRITES, /* := off */
 	DB_WORKER_READDRESS,   /* request->names: "OLD NEW", or one of them */
-	/* Has a primary archive its WAL from request->position on. */
-	DB_WORKER_ARCHIVE,
-	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
-	DB_WORKER_DROP_SLOT, /* request->names: an unused physical slot */
-	DB_WORKER_DRAIN,     /* stops new writes, counts older transactions */
+	DB_WORKER_ARCHIVE,     /* a primary's WAL from request->position on */
+	DB_WORKER_LIMIT_WAL,   /* sets max_size_for_xlog_prune */
+	DB_WORKER_DROP_SLOT,   /* request->names: an unused physical slot */
+	DB_WORKER_DRAIN,       /* stops new writes, counts older transactions */
 	DB_WORKER_END_DRAIN,
 };
 
