@@ -17,6 +17,7 @@
 
 #define FILE_BYTES  (UINT64_C(16) * 1024 * 1024)
 #define NAME_DIGITS 24
+#define STATUS      "pg_xlog/archive_status"
 #define READY       ".ready"
 #define DONE        ".done"
 
@@ -37,12 +38,11 @@ parse_name(const char *name, const char *suffix, struct lsn *ret_begin)
 }
 
 static DIR *
-open_status(const struct instance *instance)
+open_directory(const struct instance *instance, const char *name)
 {
 	char path[PATH_MAX + 32];
 
-	snprintf(
-	    path, sizeof(path), "%s/pg_xlog/archive_status", instance->datadir);
+	snprintf(path, sizeof(path), "%s/%s", instance->datadir, name);
 	return opendir(path);
 }
 
@@ -62,7 +62,7 @@ bool
 wal_archive_observe(const struct instance *instance, struct lsn end,
     struct wal_archive *ret_archive)
 {
-	DIR *directory = open_status(instance);
+	DIR *directory = open_directory(instance, STATUS);
 	const struct dirent *entry;
 	struct lsn begin;
 
@@ -84,50 +84,68 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	return true;
 }
 
-/* Renames the mark, and sets its time to now: the file's wait begins here. */
+/* Replaces a file's mark, if it has one, by the other kind. */
 static bool
-mark(int directory_fd, const char *name, const char *suffix)
+mark(int status_fd, const char *name, const char *old, const char *new)
 {
-	char to[NAME_MAX + 1];
+	char from[NAME_DIGITS + 8], to[NAME_DIGITS + 8];
 
-	snprintf(to, sizeof(to), "%.*s%s", NAME_DIGITS, name, suffix);
-	return renameat(directory_fd, name, directory_fd, to) == 0 &&
-	       utimensat(directory_fd, to, NULL, 0) == 0;
+	snprintf(from, sizeof(from), "%.*s%s", NAME_DIGITS, name, old);
+	snprintf(to, sizeof(to), "%.*s%s", NAME_DIGITS, name, new);
+	return renameat(status_fd, from, status_fd, to) == 0 || errno == ENOENT;
 }
 
-/* Changes the mark of one file if it is wrong. Returns false on an error. */
+/* A standby has no mark for a file whose end it did not stream, as after a
+ * restart or a rebuild. The mark's time is the begin of the file's wait. */
 static bool
-correct(int directory_fd, const char *name, struct lsn from, struct lsn end)
+mark_ready(int status_fd, const char *name)
+{
+	char ready[NAME_DIGITS + 8];
+	int fd;
+
+	snprintf(ready, sizeof(ready), "%.*s" READY, NAME_DIGITS, name);
+	if (!mark(status_fd, name, DONE, READY))
+		return false;
+	fd = openat(status_fd, ready,
+	    O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC,
+	    S_IRUSR | S_IWUSR);
+	return fd >= 0 && close(fd) == 0;
+}
+
+/* Corrects the mark of one file of pg_xlog. Returns false on an error. */
+static bool
+correct(int status_fd, const char *name, struct lsn from, struct lsn end)
 {
 	struct lsn begin;
 
-	if (parse_name(name, DONE, &begin))
-		return lsn_cmp(begin, from) < 0 ||
-		       begin.bytes + FILE_BYTES > end.bytes ||
-		       mark(directory_fd, name, READY);
-	if (parse_name(name, READY, &begin))
-		return lsn_cmp(begin, from) >= 0 ||
-		       mark(directory_fd, name, DONE);
-	return true;
+	if (!parse_name(name, "", &begin))
+		return true;
+	if (lsn_cmp(begin, from) < 0)
+		return mark(status_fd, name, READY, DONE);
+	return begin.bytes + FILE_BYTES > end.bytes ||
+	       mark_ready(status_fd, name);
 }
 
 bool
 wal_archive_resume(const struct instance *instance, struct lsn from,
     struct lsn end, struct why *why)
 {
-	DIR *directory = open_status(instance);
+	DIR *status = open_directory(instance, STATUS);
+	DIR *files =
+	    status == NULL ? NULL : open_directory(instance, "pg_xlog");
 	const struct dirent *entry;
-	bool ok = directory != NULL;
+	bool ok = files != NULL;
 
-	/* The server itself removes marks meanwhile. */
-	while (ok && (entry = readdir(directory)) != NULL)
-		ok = correct(dirfd(directory), entry->d_name, from, end) ||
-		     errno == ENOENT;
+	while (ok && (entry = readdir(files)) != NULL)
+		ok = correct(dirfd(status), entry->d_name, from, end);
 	if (!ok)
 		why_set(why,
-		    "the WAL files to archive cannot be marked in pg_xlog/archive_status: %s",
+		    "the WAL files to archive cannot be marked in " STATUS
+		    ": %s",
 		    strerror(errno));
-	if (directory != NULL)
-		closedir(directory);
+	if (files != NULL)
+		closedir(files);
+	if (status != NULL)
+		closedir(status);
 	return ok;
 }

@@ -55,7 +55,12 @@ complete_files_behind_the_archives_end_are_marked_again(void)
 	scratch_file(&scratch, STATUS "01.done", "");
 	scratch_file(&scratch, STATUS "02.ready", "");
 	scratch_file(&scratch, STATUS "03.done", "");
-	scratch_file(&scratch, STATUS "04.done", "");
+	for (unsigned i = 1; i <= 6; i++) {
+		char name[64];
+
+		snprintf(name, sizeof(name), "pg_xlog/00000001%016X", i);
+		scratch_file(&scratch, name, "");
+	}
 	scratch_file(&scratch, STATUS "05.done", "");
 	CHECK(wal_archive_resume(&instance, (struct lsn){ FILE_AT(3) },
 	    (struct lsn){ FILE_AT(5) + 100 }, &why));
@@ -64,6 +69,8 @@ complete_files_behind_the_archives_end_are_marked_again(void)
 	CHECK(scratch_has(&scratch, STATUS "03.ready"));
 	CHECK(scratch_has(&scratch, STATUS "04.ready"));
 	CHECK(scratch_has(&scratch, STATUS "05.done"));
+	CHECK(!scratch_has(&scratch, STATUS "03.done"));
+	CHECK(!scratch_has(&scratch, STATUS "06.ready"));
 	scratch_drop(&scratch);
 	CHECK(!wal_archive_resume(
 	    &instance, (struct lsn){ 1 }, (struct lsn){ 2 }, &why));
