@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cli/arguments.h"
@@ -20,9 +21,9 @@
 #define CHANGED_MS 30000
 #define FORGET_MS  40000
 
-/* "pcs cluster node add" requires an address for each link. */
-static unsigned
-count_links(void)
+/* Returns NULL if corosync.conf cannot be read. */
+static const struct settings *
+read_corosync(void)
 {
 	static struct settings corosync;
 	static char text[65536];
@@ -30,8 +31,35 @@ count_links(void)
 	return small_file_read(
 		   "/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
 		       settings_of_file(text, &corosync)
-		   ? settings_links(&corosync)
-		   : 0;
+		   ? &corosync
+		   : NULL;
+}
+
+/* "pcs cluster node add" requires an address for each link. */
+static unsigned
+count_links(void)
+{
+	const struct settings *corosync = read_corosync();
+
+	return corosync == NULL ? 0 : settings_links(corosync);
+}
+
+/* On a busy host pcs can time out in its last step, after it has changed
+ * corosync.conf. It cannot be repeated then, and known_nodes_forget() does that
+ * step again. */
+static bool
+is_removed(const char *node)
+{
+	const struct settings *corosync = read_corosync();
+	unsigned n = corosync == NULL ? 0 : settings_nodes(corosync);
+
+	for (unsigned i = 0; i < n; i++) {
+		const char *name = settings_of_node(corosync, i, "name");
+
+		if (name == NULL || strcmp(name, node) == 0)
+			return false;
+	}
+	return n > 0;
 }
 
 static void
@@ -109,7 +137,8 @@ apply(const struct arguments *arguments, const struct choice *choice,
 	/* Changes the databases first: after pcs has removed the old node, this
 	 * command could not be repeated. */
 	return (plan->is_filtered || change_peers(choice, plan, why)) &&
-	       import_apply(&plan->here, why) &&
+	       (import_apply(&plan->here, why) ||
+		   is_removed(arguments->operand)) &&
 	       known_nodes_forget(arguments->operand,
 		   moment_after(moment_now(), FORGET_MS), why);
 }
