@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""WAL that a primary keeps for an absent standby or a replication slot, and logical
-slots through failovers.  DATA_MB: so much data is loaded first."""
+"""WAL that a primary keeps for an absent standby or a replication slot.
+DATA_MB: so much data is loaded first."""
 import json
 import os
 import re
@@ -20,8 +20,8 @@ BUILT_S = 120 + DATA_MB // 10
 FILE_MB = 16
 
 
-class Wal(Kept):
-    NAME = "wal"
+class WalBed(Kept):
+    """With wal_level=logical; after each case clients have lost nothing."""
 
     @classmethod
     def setUpClass(cls):
@@ -84,6 +84,14 @@ class Wal(Kept):
             return self.node(self.primary)["wal_mb"] < mb
         self.wait("the WAL is removed", is_pruned, 180)
 
+    def make_logical_slot(self, name):
+        plugin = "pgoutput" if database.is_double(self.lab) else "mppdb_decoding"
+        self.sql(f"select pg_create_logical_replication_slot('{name}', '{plugin}')")
+
+
+class Wal(WalBed):
+    NAME = "wal"
+
     def test_1_an_absent_standby_is_given_up_before_the_disk_is_full(self):
         room = int(self.lab.exec_(self.primary, "df", "-BM", "--output=avail", database.DATADIR,
                                   check=True).stdout.split()[1][:-1])
@@ -110,10 +118,6 @@ class Wal(Kept):
         self.stage.wait_whole(BUILT_S)
         self.wait("it was rebuilt", lambda: self.node(absent)["data"] != data)
         self.assertEqual(self.stage.served(), self.primary)
-
-    def make_logical_slot(self, name):
-        plugin = "pgoutput" if database.is_double(self.lab) else "mppdb_decoding"
-        self.sql(f"select pg_create_logical_replication_slot('{name}', '{plugin}')")
 
     def test_2_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
         limit = self.set_least_limit()
