@@ -74,7 +74,8 @@ stop_everywhere(const struct restore *restore, struct why *why)
 	return step(argv, why);
 }
 
-/* Pacemaker does not retry a start that has failed with the former data. */
+/* Pacemaker does not retry a start that has failed with the former data. A
+ * cleanup would disturb a primary that already serves the restored data. */
 static bool
 start_everywhere(const struct restore *restore, struct why *why)
 {
@@ -83,7 +84,8 @@ start_everywhere(const struct restore *restore, struct why *why)
 	const char *const enable[] = { "pcs", "resource", "enable",
 		clone_of(restore), NULL };
 
-	return step(cleanup, why) && step(enable, why);
+	return restore->has_primary ||
+	       (step(cleanup, why) && step(enable, why));
 }
 
 static bool
@@ -157,6 +159,7 @@ replace_data(
 		return false;
 	}
 	restore->mark = stopped.mark;
+	restore->has_primary = false;
 	if (supersede_others(restore, why) &&
 	    (restore->facts.is_in_place ||
 		kept_directory_move(

@@ -29,6 +29,7 @@ read_status(const struct json_value *database, struct restore *restore)
 	struct restore_facts *facts = &restore->facts;
 
 	restore->term = (uint64_t)json_read_number(record, "term");
+	restore->has_primary = status_lookup_primary(database) != NULL;
 	facts->has_majority =
 	    json_read_flag(json_read_member(database, "view"), "active");
 	facts->is_paused = json_read_flag(record, "held");

@@ -24,6 +24,7 @@ struct restore {
 	struct restore_mark mark; /* of the data directory */
 	struct instance restored; /* only the path if it does not exist */
 	uint64_t term;            /* of the last grant */
+	bool has_primary;
 	struct why obstacle;
 	struct restore_facts facts; /* points into this struct */
 };
