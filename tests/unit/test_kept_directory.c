@@ -38,6 +38,10 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 
 	snprintf(path, sizeof(path), "%s/pg_tblspc", scratch.datadir);
 	scratch_directory(&scratch, path, 0700);
+	CHECK(chmod(scratch.root, 0555) == 0);
+	CHECK(!kept_directory_can_move(&instance, &why));
+	CHECK(strstr(why.text, "may not change") != NULL);
+	CHECK(chmod(scratch.root, 0777) == 0);
 	CHECK(kept_directory_can_move(&instance, &why));
 	CHECK(!kept_directory_has_tablespaces(&instance));
 	make_link(&scratch, "pg_tblspc/16384", path);
