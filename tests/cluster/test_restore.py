@@ -3,7 +3,7 @@
 """After a wrong DELETE, one command takes all nodes back to a backup.
 
 RESTORE_MB is the size of the table, 8 by default.  The lab needs seven times as much
-room; above 500 it is in /var/tmp unless LAB_STATE says otherwise.  The cases build on
+room; LAB_STATE names a larger place, which must not be below /var.  The cases build on
 each other, and the last ones may be left out."""
 import json
 import os
@@ -21,8 +21,6 @@ from cluster import address  # noqa: E402
 import database  # noqa: E402
 
 MB = int(os.environ.get("RESTORE_MB", "8"))
-if MB > 500:
-    os.environ.setdefault("LAB_STATE", "/var/tmp")
 ROWS_PER_MB, BATCH_MB = 128, 100    # a row fills a page
 ROWS = MB * ROWS_PER_MB
 DELETED = 100
