@@ -11,6 +11,43 @@
 #define KIND     80 /* used in this file only */
 #define PORT_MAX 65535
 
+static void
+put_address(struct wire_out *out, const struct address *address)
+{
+	wire_put(out, address->family == AF_INET6, 1);
+	for (unsigned i = 0; i < sizeof(address->bytes); i++)
+		wire_put(out, address->bytes[i], 1);
+}
+
+static void
+get_address(struct wire_in *in, struct address *address)
+{
+	address->family = wire_get_upto(in, 1, 1) != 0 ? AF_INET6 : AF_INET;
+	for (unsigned i = 0; i < sizeof(address->bytes); i++)
+		address->bytes[i] = (uint8_t)wire_get(in, 1);
+}
+
+static void
+put_needs(struct wire_out *out, const struct access_needs *needs)
+{
+	wire_put(out, needs->own.family != 0, 1);
+	if (needs->own.family != 0)
+		put_address(out, &needs->own);
+	wire_put(out, needs->npeers, 1);
+	for (unsigned i = 0; i < needs->npeers; i++)
+		put_address(out, &needs->peers[i]);
+}
+
+static void
+get_needs(struct wire_in *in, struct access_needs *needs)
+{
+	if (wire_get_upto(in, 1, 1) != 0)
+		get_address(in, &needs->own);
+	needs->npeers = wire_get_upto(in, 1, ACCESS_NEEDS_MAX);
+	for (unsigned i = 0; i < needs->npeers; i++)
+		get_address(in, &needs->peers[i]);
+}
+
 /* Each database is a block, so that later releases can append to it. */
 static void
 put_database(struct wire_out *out, const struct access_database *database)
@@ -23,6 +60,7 @@ put_database(struct wire_out *out, const struct access_database *database)
 	wire_put(out, database->port, 4);
 	wire_put(out, database->claim, 1);
 	wire_put_text(out, database->gap);
+	put_needs(out, &database->needs);
 	wire_end_block(out, at);
 }
 
@@ -41,6 +79,7 @@ get_database(struct wire_in *from, struct access_database *database)
 	database->claim =
 	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_OWN);
 	wire_get_text(&in, database->gap, sizeof(database->gap));
+	get_needs(&in, &database->needs);
 	return wire_is_read(&in) && wire_is_name(database->name);
 }
 
@@ -50,11 +89,8 @@ put_node(struct wire_out *out, const struct config_node *node)
 	wire_put(out, node->id, 4);
 	wire_put_text(out, node->name);
 	wire_put(out, node->naddresses, 1);
-	for (unsigned i = 0; i < node->naddresses; i++) {
-		wire_put(out, node->addresses[i].family == AF_INET6, 1);
-		for (unsigned j = 0; j < sizeof(node->addresses[i].bytes); j++)
-			wire_put(out, node->addresses[i].bytes[j], 1);
-	}
+	for (unsigned i = 0; i < node->naddresses; i++)
+		put_address(out, &node->addresses[i]);
 }
 
 static void
@@ -63,12 +99,8 @@ get_node(struct wire_in *in, struct config_node *node)
 	node->id = (uint32_t)wire_get(in, 4);
 	wire_get_text(in, node->name, sizeof(node->name));
 	node->naddresses = wire_get_upto(in, 1, CONFIG_ADDRESSES_MAX);
-	for (unsigned i = 0; i < node->naddresses; i++) {
-		node->addresses[i].family =
-		    wire_get_upto(in, 1, 1) != 0 ? AF_INET6 : AF_INET;
-		for (unsigned j = 0; j < sizeof(node->addresses[i].bytes); j++)
-			node->addresses[i].bytes[j] = (uint8_t)wire_get(in, 1);
-	}
+	for (unsigned i = 0; i < node->naddresses; i++)
+		get_address(in, &node->addresses[i]);
 }
 
 size_t

@@ -30,6 +30,15 @@ enum access_claim {
 	ACCESS_CLAIM_OWN,
 };
 
+#define ACCESS_NEEDS_MAX 8
+
+/* The addresses of replconninfo that the database needs and Corosync lacks. */
+struct access_needs {
+	struct address own; /* family is 0 if there is none */
+	unsigned npeers;
+	struct address peers[ACCESS_NEEDS_MAX];
+};
+
 struct access_database {
 	char name[WIRE_NAME_MAX];
 	enum local_access access;
@@ -38,6 +47,7 @@ struct access_database {
 	enum access_claim claim; /* to these two ports */
 	/* Why the rules do not close everything, or "": access_gap.h. */
 	char gap[ACCESS_TROUBLE_MAX];
+	struct access_needs needs;
 };
 
 struct access_facts {

@@ -122,10 +122,12 @@ write_rules(const void *subject)
 			database->owner = owner.uid;
 		access_port_judge(facts, i,
 		    port_user_is_other(database->port, 2, database->owner));
-		if (us.plan.sources[i].has_routes)
-			access_gap_find(&us.plan.sources[i].routes,
-			    &facts->cluster, database->gap,
-			    sizeof(database->gap));
+		if (!us.plan.sources[i].has_routes)
+			continue;
+		access_gap_find(&us.plan.sources[i].routes, &facts->cluster,
+		    database->gap, sizeof(database->gap));
+		access_gap_needs(&us.plan.sources[i].routes, &facts->cluster,
+		    &database->needs);
 	}
 	is_set = set_rules(facts, &us.outcome->why);
 	if (is_set && facts->n > 0 && facts->cluster.nnodes == 0) {

@@ -2,7 +2,9 @@
 #include "cpg/keeper/access_gap.h"
 
 #include <stdio.h>
+#include <string.h>
 
+#include "cpg/keeper/access_facts.h"
 #include "cpg/keeper/peer_host.h"
 
 void
@@ -23,4 +25,20 @@ access_gap_find(const struct access_routes *routes,
 		snprintf(ret_gap, size,
 		    "the database of a node has the replication port %u: all nodes need the same ports",
 		    routes->other_port);
+}
+
+void
+access_gap_needs(const struct access_routes *routes,
+    const struct config *cluster, struct access_needs *ret_needs)
+{
+	size_t n = strcspn(routes->hosts, " ");
+	const char *peers = routes->hosts + n;
+	char own[PEER_HOST_MAX];
+
+	memset(ret_needs, 0, sizeof(*ret_needs));
+	snprintf(own, sizeof(own), "%.*s", (int)n, routes->hosts);
+	(void)peer_host_strangers(cluster, own, &ret_needs->own, 1);
+	if (!peer_host_lists_all(cluster, peers))
+		ret_needs->npeers = peer_host_strangers(
+		    cluster, peers, ret_needs->peers, ACCESS_NEEDS_MAX);
 }

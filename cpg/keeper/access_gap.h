@@ -11,11 +11,12 @@
 
 #include "gauss/survey.h"
 
+struct access_needs;
 struct config;
 
 /* What the database's replconninfo has. */
 struct access_routes {
-	char hosts[SURVEY_PEERS_MAX + 64]; /* of this node and of the others */
+	char hosts[SURVEY_PEERS_MAX + 64]; /* this node's, then the others' */
 	bool has_more_channels;
 	unsigned other_port; /* a node's replication port, if it is not the one
 				after this database's port; 0: there is none */
@@ -25,5 +26,11 @@ struct access_routes {
  * has Corosync's addresses. */
 void access_gap_find(const struct access_routes *routes,
     const struct config *cluster, char *ret_gap, size_t size);
+
+/* Finds the addresses that the rules must admit, although Corosync lacks them.
+ * A remote one is needed only while a node has no entry with its Corosync
+ * address: otherwise it is not a node's, or is a removed node's. */
+void access_gap_needs(const struct access_routes *routes,
+    const struct config *cluster, struct access_needs *ret_needs);
 
 #endif

@@ -6,8 +6,10 @@
 
 #include "cpg/keeper/access_facts.h"
 
-/* Matches only new connections, so that existing sessions continue. */
 #define SYN "tcp flags & (syn | ack) == syn"
+/* Also matches connections that are older than the rules: one that has sent
+ * nothing yet could log in once its node is trusted. A reset may pass. */
+#define ANY "tcp flags & rst == 0"
 
 /* Both are written for IPv4 and for IPv6. */
 static const struct {
@@ -45,14 +47,16 @@ add_set(FILE *out, const struct config *cluster, unsigned protocol, bool is_own)
 	fprintf(out, "%s}\n", n == 0 ? "" : " }\n");
 }
 
-/* Rejects whatever is sent here, unless root or the owner sends it. A socket
- * without a known user matches no skuid, so it is rejected. */
+/* Rejects whatever is sent here, unless root or the owner sends it. A closed
+ * socket matches no skuid: it may finish its connection, but not push data. */
 static void
 add_user_chain(FILE *out, const struct access_database *database, unsigned i)
 {
 	fprintf(out,
 	    "chain users_%u {\nmeta skuid { 0, %u } return\n"
-	    "reject with tcp reset\n}\n",
+	    "meta skuid != 0 reject with tcp reset\n" SYN
+	    " reject with tcp reset\n"
+	    "tcp flags & psh == psh reject with tcp reset\n}\n",
 	    i, (unsigned)database->owner);
 }
 
@@ -69,17 +73,16 @@ close_inside(FILE *out, const struct access_database *database, unsigned i)
 	unsigned port = database->port;
 
 	if (database->access == LOCAL_ACCESS_OWNER) {
-		fprintf(out,
-		    "oifname \"lo\" tcp dport %u-%u " SYN " jump users_%u\n",
+		fprintf(out, "oifname \"lo\" tcp dport %u-%u jump users_%u\n",
 		    port, port + 1, i);
 		return;
 	}
-	fprintf(out, "oifname \"lo\" tcp dport %u " SYN " jump users_%u\n",
-	    port + 1, i);
+	fprintf(
+	    out, "oifname \"lo\" tcp dport %u jump users_%u\n", port + 1, i);
 	for (unsigned p = 0; p < NPROTOCOLS; p++)
 		fprintf(out,
-		    "%s daddr %s tcp dport %u " SYN " jump users_%u\n"
-		    "%s daddr @own_%s tcp dport %u " SYN " jump users_%u\n",
+		    "%s daddr %s tcp dport %u jump users_%u\n"
+		    "%s daddr @own_%s tcp dport %u jump users_%u\n",
 		    protocols[p].ip, protocols[p].loopback, port, i,
 		    protocols[p].ip, protocols[p].ip, port, i);
 }
@@ -97,8 +100,7 @@ add_output(FILE *out, const struct access_database *database, unsigned i)
 	close_inside(out, database, i);
 	for (unsigned p = 0; p < NPROTOCOLS; p++)
 		fprintf(out,
-		    "%s daddr @others_%s tcp dport %u-%u " SYN
-		    " jump users_%u\n",
+		    "%s daddr @others_%s tcp dport %u-%u jump users_%u\n",
 		    protocols[p].ip, protocols[p].ip, port, port + 1, i);
 }
 
@@ -110,10 +112,27 @@ add_forward(FILE *out, const struct access_database *database, unsigned i)
 	(void)i;
 	for (unsigned p = 0; p < NPROTOCOLS; p++)
 		fprintf(out,
-		    "%s daddr @others_%s tcp dport %u-%u " SYN
+		    "%s daddr @others_%s tcp dport %u-%u " ANY
 		    " reject with tcp reset\n",
 		    protocols[p].ip, protocols[p].ip, database->port,
 		    database->port + 1);
+}
+
+/* Writes a condition that excludes each address of this protocol. field is
+ * saddr or daddr. */
+static void
+add_exceptions(FILE *out, unsigned protocol, const char *field,
+    const struct address *addresses, unsigned n)
+{
+	int family = protocols[protocol].family;
+	char text[INET6_ADDRSTRLEN];
+
+	for (unsigned i = 0; i < n; i++)
+		if (addresses[i].family == family &&
+		    inet_ntop(family, addresses[i].bytes, text, sizeof(text)) !=
+			NULL)
+			fprintf(out, "%s %s != %s ", protocols[protocol].ip,
+			    field, text);
 }
 
 /* Rejects connections from the other nodes to other addresses than this node's
@@ -125,15 +144,17 @@ close_other_addresses(FILE *out, const struct access_database *database)
 {
 	unsigned replication = database->port + 1;
 
-	for (unsigned p = 0; p < NPROTOCOLS; p++)
-		fprintf(out,
-		    "%s saddr @others_%s %s daddr != @own_%s "
-		    "tcp dport %u-%u " SYN " reject with tcp reset\n",
-		    protocols[p].ip, protocols[p].ip, protocols[p].ip,
-		    protocols[p].ip,
+	for (unsigned p = 0; p < NPROTOCOLS; p++) {
+		const char *ip = protocols[p].ip;
+
+		fprintf(out, "%s saddr @others_%s %s daddr != @own_%s ", ip, ip,
+		    ip, ip);
+		add_exceptions(out, p, "daddr", &database->needs.own, 1);
+		fprintf(out, "tcp dport %u-%u " ANY " reject with tcp reset\n",
 		    database->access == LOCAL_ACCESS_OWNER ? database->port
 							   : replication,
 		    replication);
+	}
 }
 
 /* Rejects connections from other machines to the replication port. openGauss
@@ -142,22 +163,23 @@ close_other_addresses(FILE *out, const struct access_database *database)
 static void
 close_to_strangers(FILE *out, const struct access_database *database)
 {
-	for (unsigned p = 0; p < NPROTOCOLS; p++)
+	for (unsigned p = 0; p < NPROTOCOLS; p++) {
+		const char *ip = protocols[p].ip;
+
 		fprintf(out,
-		    "iifname != \"lo\" %s saddr != @others_%s "
-		    "%s saddr != @own_%s tcp dport %u " SYN
-		    " reject with tcp reset\n",
-		    protocols[p].ip, protocols[p].ip, protocols[p].ip,
-		    protocols[p].ip, database->port + 1);
+		    "iifname != \"lo\" %s saddr != @others_%s %s saddr != @own_%s ",
+		    ip, ip, ip, ip);
+		add_exceptions(out, p, "saddr", database->needs.peers,
+		    database->needs.npeers);
+		fprintf(out, "tcp dport %u " SYN " reject with tcp reset\n",
+		    database->port + 1);
+	}
 }
 
 static void
 add_input(FILE *out, const struct access_database *database, unsigned i)
 {
 	(void)i;
-	/* The database may use other addresses than Corosync. */
-	if (database->gap[0] != '\0')
-		return;
 	close_other_addresses(out, database);
 	if (database->claim != ACCESS_CLAIM_SHARED)
 		close_to_strangers(out, database);

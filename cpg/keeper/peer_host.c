@@ -128,3 +128,28 @@ peer_host_find_stranger(const struct config *cluster, const char *list,
 			return true;
 	return false;
 }
+
+bool
+peer_host_lists_all(const struct config *cluster, const char *list)
+{
+	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+		if (cluster->nodes[i].id != cluster->self &&
+		    !is_any_listed(&cluster->nodes[i], list))
+			return false;
+	return true;
+}
+
+unsigned
+peer_host_strangers(const struct config *cluster, const char *list,
+    struct address *ret_addresses, unsigned max)
+{
+	char host[PEER_HOST_MAX];
+	struct address address;
+	unsigned n = 0;
+
+	while (n < max && take_host(&list, host))
+		if (!peer_host_is_member(cluster, host) &&
+		    address_parse(host, &address))
+			ret_addresses[n++] = address;
+	return n;
+}

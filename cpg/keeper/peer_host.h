@@ -34,4 +34,12 @@ bool peer_host_is_member(const struct config *cluster, const char *host);
 bool peer_host_find_stranger(const struct config *cluster, const char *list,
     char ret_host[PEER_HOST_MAX]);
 
+/* Returns true if the list has an address or the name of every other node. */
+bool peer_host_lists_all(const struct config *cluster, const char *list);
+
+/* Copies the list's addresses that no node has, at most max. Skips names.
+ * Returns their number. */
+unsigned peer_host_strangers(const struct config *cluster, const char *list,
+    struct address *ret_addresses, unsigned max);
+
 #endif

@@ -31,6 +31,21 @@ except ConnectionRefusedError:
 """
 
 
+# Sends an SSLRequest, to which a server replies with one byte.
+EARLY = """
+import socket, struct, sys
+early = [socket.create_connection((host, int(sys.argv[1])), 5) for host in sys.argv[2:]]
+print("connected")
+sys.stdin.read()
+for one in early:
+    try:
+        one.sendall(struct.pack("!II", 8, 80877103))
+        print("answered" if one.recv(1) else "closed")
+    except (ConnectionResetError, TimeoutError, socket.timeout):
+        print("cut")
+"""
+
+
 SERVER = """
 import select, socket, sys
 with socket.create_server(("", int(sys.argv[1]))) as server:
@@ -206,6 +221,39 @@ class LocalAccess(Kept):
             self.lab.exec_(self.standby, "cp", "-p", "/root/postgresql.conf", conf, check=True)
         self.lab.wait_until(lambda: "no full effect" not in self.check(self.primary), 20,
                             "all is well again")
+
+    def test_4_a_host_that_corosync_lacks_opens_nothing(self):
+        """As after the removal of a node, whose entry goes some seconds later."""
+        self.choose("owner")
+        conf = f"{database.DATADIR}/postgresql.conf"
+        host, above = address("client"), database.PORT + 1
+        line = (f"replconninfo7 = 'localhost={address(self.primary)} "
+                f"localport={above} remotehost={host} remoteport={above}'")
+        self.lab.exec_(self.primary, "sh", "-c", f'cp -p {conf} /root/ && echo "{line}" >>{conf}',
+                       check=True)
+        try:
+            self.lab.wait_until(lambda: f"has the host {host}" in self.check(self.primary), 20,
+                                "the primary's keeper has seen the entry")
+            self.assertFalse(self.reaches(self.standby, VIP, address(self.standby)))
+            self.assertFalse(self.gets_in("client", f"host={VIP} {OWNER} port={above}"))
+            self.assertIn("Connection refused", self.said)
+            self.assertTrue(self.gets_in("client", database.conninfo(VIP)), self.said)
+        finally:
+            self.lab.exec_(self.primary, "cp", "-p", "/root/postgresql.conf", conf, check=True)
+        self.lab.wait_until(lambda: "no full effect" not in self.check(self.primary), 20,
+                            "all is well again")
+
+    def test_4_a_connection_older_than_the_rules_does_not_get_through(self):
+        self.choose("all")
+        hosts = (address(self.primary), VIP, "127.0.0.1")
+        client = self.lab.popen(self.standby, *STRANGER, "/usr/bin/python3", "-u", "-c", EARLY,
+                                str(database.PORT), *hosts, stdin=subprocess.PIPE)
+        try:
+            self.assertEqual(client.stdout.readline(), "connected\n")
+            self.choose("owner")
+        finally:
+            said = client.communicate()[0]  # it sends at the end of its input
+        self.assertEqual(said.split(), ["cut"] * len(hosts))
 
     def test_4_check_names_the_node_that_has_no_rules(self):
         self.choose("owner")

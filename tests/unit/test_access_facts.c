@@ -24,7 +24,10 @@ fill(void)
 		.owner = 1900,
 		.port = 15400,
 		.claim = ACCESS_CLAIM_OWN,
-		.gap = "another network" };
+		.gap = "another network",
+		.needs = { .own = { AF_INET, { 10, 2, 0, 1 } },
+		    .npeers = 1,
+		    .peers = { { AF_INET6, { 0xfd, 2 } } } } };
 	facts.databases[1] = (struct access_database){ .name = "second",
 		.access = LOCAL_ACCESS_VIP,
 		.owner = 1901,
@@ -64,6 +67,7 @@ the_largest_cluster_fits(void)
 
 		*database = facts.databases[0];
 		memset(database->gap, 'g', sizeof(database->gap) - 1);
+		database->needs.npeers = ACCESS_NEEDS_MAX;
 	}
 	facts.cluster.nnodes = CONFIG_NODES_MAX;
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {

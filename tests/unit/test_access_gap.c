@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "cpg/keeper/access_facts.h"
 #include "cpg/link/config.h"
 #include "tests/unit/check.h"
 
@@ -50,5 +51,19 @@ what_the_rules_do_not_reach_is_named(void)
 	    &(struct access_routes){ .other_port = 25401 }, "port 25401"));
 }
 
-CHECK_MAIN(
+static void
+a_removed_node_opens_nothing_but_another_network_is_admitted(void)
+{
+	struct access_routes routes = { .hosts = "10.0.0.1 10.0.0.2 10.0.0.3" };
+	struct access_needs needs;
+
+	access_gap_needs(&routes, &cluster, &needs);
+	CHECK(needs.own.family == 0 && needs.npeers == 0);
+	strcpy(routes.hosts, "10.1.0.1 10.1.0.2 db3");
+	access_gap_needs(&routes, &cluster, &needs);
+	CHECK(needs.own.family == AF_INET && needs.own.bytes[3] == 1);
+	CHECK(needs.npeers == 1 && needs.peers[0].bytes[3] == 2);
+}
+
+CHECK_MAIN(a_removed_node_opens_nothing_but_another_network_is_admitted,
     the_nodes_of_corosync_are_closed, what_the_rules_do_not_reach_is_named)

@@ -43,6 +43,7 @@ from(const char *place)
 }
 
 #define SYN "tcp flags & (syn | ack) == syn "
+#define ANY "tcp flags & rst == 0 "
 
 static void
 other_users_do_not_connect_to_the_nodes(void)
@@ -62,30 +63,30 @@ other_users_do_not_connect_to_the_nodes(void)
 		"elements = { fd00::3 }\n}\n"
 		"chain users_0 {\n"
 		"meta skuid { 0, 1001 } return\n"
+		"meta skuid != 0 reject with tcp reset\n" SYN
 		"reject with tcp reset\n"
+		"tcp flags & psh == psh reject with tcp reset\n"
 		"}\n"
 		"chain output {\n"
 		"type filter hook output priority 0\n"
 		"tcp sport 15400-15401 meta skuid != { 0, 1001 } drop\n"
-		"oifname \"lo\" tcp dport 15400-15401 " SYN "jump users_0\n"
-		"ip daddr @others_ip tcp dport 15400-15401 " SYN
-		"jump users_0\n"
-		"ip6 daddr @others_ip6 tcp dport 15400-15401 " SYN
-		"jump users_0\n"
+		"oifname \"lo\" tcp dport 15400-15401 jump users_0\n"
+		"ip daddr @others_ip tcp dport 15400-15401 jump users_0\n"
+		"ip6 daddr @others_ip6 tcp dport 15400-15401 jump users_0\n"
 		"}\n"
 		"chain forward {\n"
 		"type filter hook forward priority 0\n"
-		"ip daddr @others_ip tcp dport 15400-15401 " SYN
+		"ip daddr @others_ip tcp dport 15400-15401 " ANY
 		"reject with tcp reset\n"
-		"ip6 daddr @others_ip6 tcp dport 15400-15401 " SYN
+		"ip6 daddr @others_ip6 tcp dport 15400-15401 " ANY
 		"reject with tcp reset\n"
 		"}\n"
 		"chain input {\n"
 		"type filter hook input priority 0\n"
 		"ip saddr @others_ip ip daddr != @own_ip "
-		"tcp dport 15400-15401 " SYN "reject with tcp reset\n"
+		"tcp dport 15400-15401 " ANY "reject with tcp reset\n"
 		"ip6 saddr @others_ip6 ip6 daddr != @own_ip6 "
-		"tcp dport 15400-15401 " SYN "reject with tcp reset\n"
+		"tcp dport 15400-15401 " ANY "reject with tcp reset\n"
 		"iifname != \"lo\" ip saddr != @others_ip ip saddr != @own_ip "
 		"tcp dport 15401 " SYN "reject with tcp reset\n"
 		"iifname != \"lo\" ip6 saddr != @others_ip6 "
@@ -99,20 +100,27 @@ static void
 the_virtual_address_can_stay_open(void)
 {
 	begin(LOCAL_ACCESS_VIP);
-	CHECK(from("oifname \"lo\" tcp dport 15401 " SYN "jump") != NULL);
+	CHECK(from("oifname \"lo\" tcp dport 15401 jump") != NULL);
 	CHECK(from("oifname \"lo\" tcp dport 15400") == NULL);
-	CHECK(from("\nip daddr 127.0.0.0/8 tcp dport 15400 " SYN) != NULL);
-	CHECK(from("\nip daddr @own_ip tcp dport 15400 " SYN) != NULL);
+	CHECK(from("\nip daddr 127.0.0.0/8 tcp dport 15400 jump") != NULL);
+	CHECK(from("\nip daddr @own_ip tcp dport 15400 jump") != NULL);
 	CHECK(from("ip daddr != @own_ip tcp dport 15401-15401 ") != NULL);
 }
 
 static void
-nobody_is_refused_if_the_database_may_use_other_addresses(void)
+a_gap_admits_only_what_the_database_needs(void)
 {
 	begin(LOCAL_ACCESS_OWNER);
 	strcpy(facts.databases[0].gap, "another network");
-	CHECK(from("hook input priority 0\n}\n") != NULL);
-	CHECK(from("daddr @others_ip tcp") != NULL);
+	CHECK(from("ip daddr != @own_ip tcp dport 15400-15401 ") != NULL);
+	CHECK(from("ip saddr != @own_ip tcp dport 15401 ") != NULL);
+	facts.databases[0].needs =
+	    (struct access_needs){ .own = { AF_INET, { 10, 2, 0, 1 } },
+		    .npeers = 1,
+		    .peers = { { AF_INET, { 10, 2, 0, 2 } } } };
+	CHECK(from("@own_ip ip daddr != 10.2.0.1 tcp dport 15400-") != NULL);
+	CHECK(from("@own_ip ip saddr != 10.2.0.2 tcp dport 15401 ") != NULL);
+	CHECK(from("ip6 saddr != @own_ip6 tcp dport 15401 ") != NULL);
 }
 
 /* Chains of one name would become one, which admits both owners or none. */
@@ -160,6 +168,14 @@ the_largest_cluster_fits(void)
 			    .owner = UINT32_MAX,
 			    .port = 65000,
 			    .claim = ACCESS_CLAIM_OWN };
+	for (unsigned i = 0; i < DATABASES_MAX; i++) {
+		struct access_needs *needs = &facts.databases[i].needs;
+
+		needs->own.family = AF_INET6;
+		memset(needs->own.bytes, 0xfd, 16);
+		while (needs->npeers < ACCESS_NEEDS_MAX)
+			needs->peers[needs->npeers++] = needs->own;
+	}
 	facts.cluster.nnodes = CONFIG_NODES_MAX;
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {
 		struct config_node *node = &facts.cluster.nodes[i];
@@ -175,7 +191,6 @@ the_largest_cluster_fits(void)
 
 CHECK_MAIN(other_users_do_not_connect_to_the_nodes,
     the_virtual_address_can_stay_open,
-    nobody_is_refused_if_the_database_may_use_other_addresses,
-    no_database_opens_another,
+    a_gap_admits_only_what_the_database_needs, no_database_opens_another,
     the_service_of_another_user_stays_reachable_from_outside,
     without_a_database_there_are_no_rules, the_largest_cluster_fits)
