@@ -70,6 +70,7 @@ print_plan(const struct import_plan *plan)
 	    "\n# The database keeps serving; writes wait for a moment during the takeover:\n",
 	    stdout);
 	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	import_script_print_access(plan, stdout);
 	(void)fflush(stdout);
 }
 

@@ -71,6 +71,7 @@ is_confirmed(const struct import_plan *plan, struct why *why)
 	char question[128];
 
 	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	import_script_print_access(plan, stdout);
 	(void)fflush(stdout);
 	snprintf(question, sizeof(question),
 	    "Run these %u commands in this cluster? Type yes:",

@@ -157,7 +157,8 @@ plan_database(
 	/* With two nodes, the primary must be able to continue alone. */
 	if (facts->nnodes == 2)
 		import_step_add(plan, "sync_standbys=1 sync_least=0");
-	if (facts->is_new)
+	/* gaussha create adds the rules that trust the nodes. */
+	if (facts->is_alone)
 		import_step_word(plan, "local_access=owner");
 	import_step_add(plan,
 	    IMPORT_STEP_OPERATIONS " meta failure-timeout=60s promotable");

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/import_script.h"
 
-#include <stdarg.h>
 #include <string.h>
 
 #include "cli/import_mapping.h"
@@ -20,19 +19,6 @@ import_script_line(
 		return shell_words_join(words, ret_line, IMPORT_COMMAND_MAX);
 	strcpy(ret_line, step->words[0]);
 	return true;
-}
-
-/* Prints a line of a comment without control characters. */
-static void __attribute__((format(printf, 2, 3)))
-print_line(FILE *out, const char *format, ...)
-{
-	static char line[IMPORT_COMMAND_MAX];
-	va_list ap;
-
-	va_start(ap, format);
-	vsnprintf(line, sizeof(line), format, ap);
-	va_end(ap);
-	table_say(out, line);
 }
 
 static void
@@ -99,11 +85,22 @@ import_script_print_steps(
 	}
 }
 
+void
+import_script_print_access(const struct import_plan *plan, FILE *out)
+{
+	fprintf(out,
+	    "# Every local user of a node can log in as the database's superuser, because\n"
+	    "# pg_hba.conf trusts the nodes. If no application runs on a node, run later:\n"
+	    "#     pcs resource update %s local_access=owner\n",
+	    plan->database[0] != '\0' ? plan->database : "db");
+}
+
 /* These steps are left to the administrator: gaussha cannot create the
  * metadatabase's tables or store its password. */
 void
 import_script_print_rest(const struct import_plan *plan, FILE *out)
 {
+	import_script_print_access(plan, out);
 	if (plan->gateways[0] != '\0') {
 		fputs(
 		    "# The gateway as quorum device, on every node whose corosync.conf does not have it\n# yet:\n"
@@ -126,7 +123,7 @@ print_settings(const struct node_conf *conf, FILE *out)
 	for (unsigned i = 0; i < conf->n; i++) {
 		const struct node_conf_entry *entry = &conf->list[i];
 
-		print_line(out, "# [%s] %s = %s: %s", entry->section,
+		table_say_format(out, "# [%s] %s = %s: %s", entry->section,
 		    entry->name,
 		    strstr(entry->name, "password") != NULL ? "..."
 							    : entry->value,
@@ -143,7 +140,7 @@ print_quorum(const char *text, FILE *out)
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
 
-		print_line(out, "#     %.*s", (int)n, text);
+		table_say_format(out, "#     %.*s", (int)n, text);
 		text += n + (text[n] == '\n');
 	}
 }
@@ -156,7 +153,7 @@ import_script_print(
 	print_settings(conf, out);
 	fputc('\n', out);
 	if (plan->obstacle.text[0] != '\0')
-		print_line(out, "# Note: %s.", plan->obstacle.text);
+		table_say_format(out, "# Note: %s.", plan->obstacle.text);
 	fputs("# By hand, if there is no cluster yet:\n", out);
 	import_script_print_steps(plan, 0, plan->nfirst, out);
 	if (plan->quorum[0] != '\0')

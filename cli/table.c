@@ -158,6 +158,18 @@ table_say(FILE *out, const char *sentence)
 }
 
 void
+table_say_format(FILE *out, const char *format, ...)
+{
+	static char line[16384];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(line, sizeof(line), format, ap);
+	va_end(ap);
+	table_say(out, line);
+}
+
+void
 table_say_in_color(
     FILE *out, const char *sentence, enum color color, bool is_changed)
 {

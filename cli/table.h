@@ -53,6 +53,8 @@ void table_print(const struct table *table, FILE *out);
 
 /* Print one line, without control characters. */
 void table_say(FILE *out, const char *sentence);
+void table_say_format(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 void table_say_in_color(
     FILE *out, const char *sentence, enum color color, bool is_changed);
 

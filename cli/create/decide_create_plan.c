@@ -95,6 +95,17 @@ add_peers(const struct create_facts *facts, struct import_plan *plan)
 	}
 }
 
+/* The server trusts the nodes from the last step on, so they must have the
+ * rules of local_access=owner before. */
+static void
+need_filter(const struct create_facts *facts, struct import_plan *plan)
+{
+	import_step_last(plan)->needs_rules = true;
+	plan->rules.owner = facts->owner;
+	plan->rules.port = facts->adopt.instance.port;
+	plan->rules.nnodes = facts->nnodes;
+}
+
 static void
 plan_rules(const struct create_facts *facts, const char *vips,
     const char *command, struct import_plan *plan)
@@ -109,6 +120,8 @@ plan_rules(const struct create_facts *facts, const char *vips,
 		import_step_word(plan, "-h");
 		import_step_word(plan, "host all %s %s/%s trust", facts->owner,
 		    of, strchr(of, ':') != NULL ? "128" : "32");
+		if (i == 0 && facts->data == CREATE_DATA_SERVES)
+			need_filter(facts, plan);
 	}
 	why = "Clients in the network of their address log in with a password";
 	while (facts->adopt.is_new && items_take(&vips, vip)) {
@@ -150,17 +163,13 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 	set(plan, "enable_thread_pool=on");
 }
 
-/* A new database gets local_access=owner. It trusts the nodes as soon as it
- * runs, so they must have the rules before. */
 static void
 plan_start(const struct create_facts *facts, struct import_plan *plan)
 {
 	begin_own(facts, plan, "Start it as the primary", "gs_ctl start -D");
 	import_step_add(plan, "-M primary");
-	import_step_last(plan)->needs_rules = facts->adopt.is_new;
-	plan->rules.owner = facts->owner;
-	plan->rules.port = facts->adopt.instance.port;
-	plan->rules.nnodes = facts->nnodes;
+	if (facts->adopt.is_alone)
+		need_filter(facts, plan);
 }
 
 /* Plans the steps that create and configure the database.  With "reload" a

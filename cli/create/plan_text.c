@@ -11,6 +11,13 @@ plan_text_warn(const struct import_plan *plan, FILE *out)
 		      "while it is the primary, is\n"
 		      "# rebooted, with all other programs on it.\n",
 		    out);
+	if (plan->rules.owner != NULL)
+		fprintf(out,
+		    "# pg_hba.conf will trust the nodes, so local_access=owner is set: on the nodes,\n"
+		    "# only root and %s can connect by TCP, and other users' sessions end.\n"
+		    "# For applications on the nodes, which can then log in as %s too, run later:\n"
+		    "#     pcs resource update %s local_access=vip\n",
+		    plan->rules.owner, plan->rules.owner, plan->database);
 }
 
 void

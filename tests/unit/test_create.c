@@ -88,9 +88,8 @@ has_remedy(const char *words)
 	return false;
 }
 
-/* A database that already serves may have applications on its node. */
 static void
-only_a_new_database_is_closed_to_other_local_users(void)
+a_database_that_gets_trust_is_closed_to_other_local_users(void)
 {
 	static char line[IMPORT_COMMAND_MAX];
 	unsigned step;
@@ -102,8 +101,14 @@ only_a_new_database_is_closed_to_other_local_users(void)
 		step = find("pcs resource create db ");
 		CHECK(step > 0);
 		CHECK(import_script_line(&plan.steps[step - 1], line));
-		CHECK((strstr(line, " local_access=owner ") != NULL) == is_new);
+		CHECK(strstr(line, " local_access=owner ") != NULL);
+		CHECK(plan.steps[find("gs_ctl start") - 1].needs_rules);
 	}
+	facts.adopt.is_new = false;
+	facts.data = CREATE_DATA_SERVES;
+	make_plan();
+	step = find("gs_guc reload -D /data/db -h");
+	CHECK(step > 0 && plan.steps[step - 1].needs_rules);
 }
 
 static bool
@@ -466,6 +471,7 @@ a_plan_that_is_only_shown_ends_with_how_to_apply_it(void)
 	make_plan();
 	CHECK(prints(false, end) && prints(false, "\npcs cluster setup "));
 	CHECK(!prints(true, end) && prints(true, "\npcs cluster setup "));
+	CHECK(prints(true, "pcs resource update db local_access=vip\n"));
 	plan.nsteps = 0;
 	CHECK(!prints(false, "--apply") && prints(false, "Nothing is left"));
 }
@@ -557,7 +563,7 @@ the_default_route_has_the_gateway(void)
 CHECK_MAIN(a_new_database_starts_after_all_nodes_have_the_rules,
     a_release_that_serves_pages_to_everybody_does_not,
     new_hosts_get_a_cluster_then_a_database_then_its_resources,
-    only_a_new_database_is_closed_to_other_local_users,
+    a_database_that_gets_trust_is_closed_to_other_local_users,
     two_nodes_get_the_gateway_and_go_on_alone, nine_nodes_fit,
     what_is_done_is_not_done_again, what_a_former_try_has_made_gets_the_rest,
     a_database_that_serves_with_standbys_is_left_to_adopt,

@@ -450,7 +450,19 @@ the_largest_cluster_fits(void)
 	CHECK(plan.nsteps < IMPORT_STEPS_MAX);
 }
 
-CHECK_MAIN(control_characters_are_not_printed,
+static void
+the_plan_says_how_to_keep_local_users_out(void)
+{
+	FILE *out = fmemopen(shown, sizeof(shown), "w");
+
+	import_script_print_rest(&plan, out);
+	CHECK(fclose(out) == 0);
+	CHECK(strstr(shown, "pcs resource update db local_access=owner\n") !=
+	      NULL);
+}
+
+CHECK_MAIN(the_plan_says_how_to_keep_local_users_out,
+    control_characters_are_not_printed,
     a_pair_becomes_a_cluster_and_its_database,
     a_zone_has_its_address_its_nodes_and_its_gateways,
     cascades_are_the_databases_to_know, links_are_as_many_as_every_host_has,
