@@ -11,6 +11,7 @@
 #include "cli/check_keeper.h"
 #include "cli/check_server_files.h"
 #include "cli/cib.h"
+#include "cli/hba.h"
 #include "gauss/replconninfo.h"
 #include "ocf/why.h"
 
@@ -52,7 +53,8 @@ struct check_corosync {
 	bool runs, is_encrypted;
 	bool is_late; /* timed out, may still run */
 	unsigned nnodes, nlinks;
-	unsigned nnameless; /* nodes without a name for Pacemaker */
+	char addresses[4096]; /* of all nodes and links, separated by blanks */
+	unsigned nnameless;   /* nodes without a name for Pacemaker */
 	/* a node, and the removed node that Pacemaker takes it for, or "" */
 	char mistaken[64], mistaken_for[64];
 	bool has_provider;   /* quorum.provider is set */
@@ -135,7 +137,9 @@ struct check_database {
 	struct check_peer
 	    peers[PEERS_MAX + 1]; /* followed by this node's own address */
 	unsigned nhosts;          /* npeers, or npeers + 1 */
-	struct why unreadable;    /* what could not be read, or "" */
+	unsigned nstrangers;
+	struct hba_stranger strangers[HBA_STRANGERS_MAX];
+	struct why unreadable; /* what could not be read, or "" */
 };
 
 struct check_facts {

@@ -23,8 +23,8 @@ observe(struct check_facts *facts)
 	observe_vips(&facts->cluster);
 	observe_keeper(&facts->keeper);
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		observe_database(
-		    &facts->cluster.cib.databases[i], &facts->databases[i]);
+		observe_database(&facts->cluster.cib.databases[i],
+		    &facts->corosync, &facts->databases[i]);
 	observe_watchdogs(facts);
 }
 

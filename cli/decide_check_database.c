@@ -266,6 +266,28 @@ check_peers(const struct looked_at *at)
 	}
 }
 
+/* A removed node's line remains on a node that was down at the time. Only a
+ * warning, because the site may want the line. */
+static void
+check_strangers(const struct looked_at *at)
+{
+	const struct check_database *database = at->database;
+	const char *const words[] = { "gs_ctl", "reload", "-D", at->of->datadir,
+		NULL };
+	char command[REMEDY_MAX - 128];
+
+	if (!shell_words_as(database->owner, words, command, sizeof(command)))
+		command[0] = '\0';
+	for (unsigned i = 0; i < database->nstrangers; i++)
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
+			database->strangers[i].line,
+			database->strangers[i].from, database->owner),
+		    "%s   # after you have deleted the line, or limited it to the nodes",
+		    command);
+}
+
 static bool
 trusts_a_node(const struct check_database *database)
 {
@@ -405,6 +427,7 @@ decide_check_database(
 	check_crash_report(&at);
 	check_listening(&at);
 	check_peers(&at);
+	check_strangers(&at);
 	check_local_users(&at);
 	check_replication_clients(&at);
 	check_remote_read(&at);

@@ -4,6 +4,7 @@
 #include <ifaddrs.h>
 #include <netdb.h>
 #include <netinet/in.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -191,13 +192,16 @@ is_local(const struct address *host, bool is_network)
 }
 
 struct line {
-	bool is_for_them;
+	bool is_for_them, is_for_user;
+	struct word from;         /* the address column; "" for a local line */
+	struct address net, mask; /* empty unless it is an IP address */
 	char method[WORD_MAX];
 };
 
 /* Returns an error message, or "" if the server would accept the address. */
 static const char *
-parse_address(const char **at, const char *host, bool *ret_matches)
+parse_address(
+    const char **at, const char *host, struct line *line, bool *ret_matches)
 {
 	struct address ours = parse(host), net, mask;
 	struct field field;
@@ -205,6 +209,7 @@ parse_address(const char **at, const char *host, bool *ret_matches)
 
 	if (!take_field(at, "", &field) || field.nwords > 1)
 		return "it has no address, or several";
+	line->from = field.first;
 	*ret_matches = is_keyword(&field.first, "all");
 	if (*ret_matches)
 		return "";
@@ -228,6 +233,8 @@ parse_address(const char **at, const char *host, bool *ret_matches)
 		return "its address has no network mask";
 	if (mask.nbytes != net.nbytes)
 		return "its network mask is invalid for this address";
+	line->net = net;
+	line->mask = mask;
 	*ret_matches = is_within(&ours, &net, &mask);
 	return "";
 }
@@ -262,16 +269,17 @@ parse_rest(const char **at, const char *type, const char *user,
 	    !take_field(at, user, &users))
 		return "it has no database, or no user";
 	if (strcmp(type, "local") != 0) {
-		error = parse_address(at, host, &is_from_there);
+		error = parse_address(at, host, line, &is_from_there);
 		if (error[0] != '\0')
 			return error;
 	}
 	if (!take_field(at, "", &method) || method.nwords > 1 ||
 	    !is_method(method.first.text))
 		return "openGauss has no such method";
+	line->is_for_user = users.has_all || users.has_wanted;
 	line->is_for_them = is_from_there && strcmp(type, "hostssl") != 0 &&
 			    (databases.has_all || databases.has_wanted) &&
-			    (users.has_all || users.has_wanted);
+			    line->is_for_user;
 	strcpy(line->method, method.first.text);
 	return "";
 }
@@ -303,6 +311,56 @@ hba_trusts(const char *text, const char *user, const char *host)
 			return strcmp(line.method, "trust") == 0;
 	}
 	return false;
+}
+
+/* Returns true if the line admits only loopback, or one address of the list. */
+static bool
+is_only_from(const struct line *line, const char *hosts)
+{
+	const struct address *net = &line->net, *mask = &line->mask;
+	char host[WORD_MAX];
+	int n;
+
+	if (net->nbytes == 4 && net->bytes[0] == 127 && mask->bytes[0] == 255)
+		return true;
+	for (size_t i = 0; i < mask->nbytes; i++)
+		if (mask->bytes[i] != 255)
+			return false;
+	strcpy(host, "::1");
+	for (;; hosts += n) {
+		struct address one = parse(host);
+
+		if (is_within(&one, net, mask))
+			return true;
+		if (sscanf(hosts, "%255s%n", host, &n) != 1)
+			return false;
+	}
+}
+
+unsigned
+hba_find_strangers(const char *text, const char *user, const char *hosts,
+    struct hba_stranger ret_found[HBA_STRANGERS_MAX])
+{
+	unsigned n = 0;
+
+	for (unsigned number = 1; *text != '\0' && n < HBA_STRANGERS_MAX;
+	     number++) {
+		struct line line;
+
+		if (parse_line(&text, user, "", &line)[0] != '\0' ||
+		    !line.is_for_user || strcmp(line.method, "trust") != 0)
+			continue;
+		if (line.net.nbytes > 0
+			? is_only_from(&line, hosts)
+			: !is_keyword(&line.from, "all") &&
+			      !is_keyword(&line.from, "samenet"))
+			continue;
+		ret_found[n].line = number;
+		snprintf(ret_found[n].from, sizeof(ret_found[n].from), "%.63s",
+		    line.from.text);
+		n++;
+	}
+	return n;
 }
 
 bool

@@ -19,6 +19,19 @@ struct why;
  */
 bool hba_trusts(const char *text, const char *user, const char *host);
 
+#define HBA_STRANGERS_MAX 16
+
+struct hba_stranger {
+	unsigned line;
+	char from[64]; /* its address column */
+};
+
+/* Finds the lines that trust user from other addresses than loopback and
+ * hosts, which are separated by blanks. Skips host names. Returns their
+ * number. */
+unsigned hba_find_strangers(const char *text, const char *user,
+    const char *hosts, struct hba_stranger ret_found[HBA_STRANGERS_MAX]);
+
 /* Returns false and sets *why to the first invalid line.  The server then
  * ignores the whole file. */
 bool hba_is_accepted(const char *text, struct why *why);

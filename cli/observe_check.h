@@ -22,8 +22,8 @@ void observe_vips(struct check_cluster *cluster);
 void observe_keeper(struct check_keeper *ret_keeper);
 /* Fills in the watchdogs of all databases. */
 void observe_watchdogs(struct check_facts *facts);
-void observe_database(
-    const struct cib_database *of, struct check_database *ret_database);
+void observe_database(const struct cib_database *of,
+    const struct check_corosync *corosync, struct check_database *ret_database);
 
 struct json_value;
 

@@ -124,6 +124,24 @@ test_file(struct why *ret_refusal)
 		why_set(ret_refusal, "%s", words);
 }
 
+static void
+list_addresses(const struct settings *settings, struct check_corosync *corosync)
+{
+	for (unsigned node = 0; node < corosync->nnodes; node++)
+		for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
+			size_t n = strlen(corosync->addresses);
+			const char *address;
+			char key[24];
+
+			snprintf(key, sizeof(key), "ring%u_addr", link);
+			address = settings_of_node(settings, node, key);
+			if (address != NULL)
+				snprintf(corosync->addresses + n,
+				    sizeof(corosync->addresses) - n, " %s",
+				    address);
+		}
+}
+
 /* While corosync does not run, computes the timeouts from the file as corosync
  * would. */
 static void
@@ -226,6 +244,7 @@ observe_corosync(struct check_corosync *ret_corosync)
 	    count_nameless(&settings, ret_corosync->nnodes);
 	if (ret_corosync->runs)
 		find_mistaken(&settings, ret_corosync);
+	list_addresses(&settings, ret_corosync);
 	fill_timings(&settings, ret_corosync);
 	fill_loss_limits(&settings, ret_corosync);
 	fill_quorum(&settings, ret_corosync);

@@ -5,6 +5,7 @@
 
 #include "cli/hba.h"
 #include "cli/observe_check.h"
+#include "cpg/link/address.h"
 #include "gauss/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/no_data.h"
@@ -100,10 +101,35 @@ read_settings(const struct instance *instance, struct check_database *database)
 	database->parse_workers = strtol(workers, NULL, 10);
 }
 
+/* If Corosync knows a node by name, or none at all, the hosts of replconninfo
+ * count as nodes. */
+static void
+find_strangers(
+    const char *hba, const char *nodes, struct check_database *database)
+{
+	char hosts[8192], host[256];
+	bool is_complete = nodes[0] != '\0';
+	struct address address;
+	int n;
+
+	snprintf(hosts, sizeof(hosts), "%s", nodes);
+	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
+		is_complete &= address_parse(host, &address);
+	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
+		size_t length = strlen(hosts);
+
+		snprintf(hosts + length, sizeof(hosts) - length, " %s",
+		    database->peers[i].host);
+	}
+	database->nstrangers = hba_find_strangers(
+	    hba, database->owner, hosts, database->strangers);
+}
+
 /* Finds out which nodes pg_hba.conf trusts.  The local node must be one of
  * them: a rebuild copies the file from another node. */
 static void
-read_peers(const struct instance *instance, struct check_database *database)
+read_peers(const struct instance *instance, const char *nodes,
+    struct check_database *database)
 {
 	static char hba[HBA_MAX];
 	struct peer_address peers[PEERS_MAX];
@@ -127,6 +153,7 @@ read_peers(const struct instance *instance, struct check_database *database)
 		database->peers[i].is_trusted =
 		    hba_trusts(hba, instance->owner, host);
 	}
+	find_strangers(hba, nodes, database);
 }
 
 /* Finds the port in use and the port after the next start.  They differ if the
@@ -151,8 +178,8 @@ find_ports(const struct instance *instance, struct check_database *database)
 }
 
 void
-observe_database(
-    const struct cib_database *of, struct check_database *ret_database)
+observe_database(const struct cib_database *of,
+    const struct check_corosync *corosync, struct check_database *ret_database)
 {
 	static struct last_run last;
 	struct instance instance;
@@ -176,7 +203,7 @@ observe_database(
 	    &instance, "postgresql.conf", &ret_database->refusal);
 	read_settings(&instance, ret_database);
 	observe_wal_settings(&instance, ret_database);
-	read_peers(&instance, ret_database);
+	read_peers(&instance, corosync->addresses, ret_database);
 	observe_server_files(&instance, &ret_database->files);
 	observe_own_levels(&instance, ret_database);
 	(void)recovery_slot_find(&instance, ret_database->recovery_slot);

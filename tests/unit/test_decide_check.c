@@ -466,6 +466,18 @@ a_server_without_crash_reports_hides_memory_errors(void)
 }
 
 static void
+a_trusted_address_that_is_no_node_gets_a_warning(void)
+{
+	all_is_well();
+	facts.databases[0].nstrangers = 1;
+	facts.databases[0].strangers[0] =
+	    (struct hba_stranger){ 7, "10.0.0.9/32" };
+	CHECK(finds(SEVERITY_WARNING, "db",
+	    "line 7 of pg_hba.conf trusts 10.0.0.9/32",
+	    "gs_ctl reload -D /data"));
+}
+
+static void
 a_node_whose_users_can_all_be_the_owner_gets_a_warning(void)
 {
 	struct cib_database *database = &facts.cluster.cib.databases[0];
@@ -886,6 +898,7 @@ CHECK_MAIN(a_missing_user_for_packets_is_a_fault,
     a_database_must_be_a_promotable_clone_that_is_monitored,
     settings_of_the_database_are_judged,
     a_server_without_crash_reports_hides_memory_errors,
+    a_trusted_address_that_is_no_node_gets_a_warning,
     a_node_whose_users_can_all_be_the_owner_gets_a_warning,
     what_a_user_was_given_is_judged, an_address_is_listened_to_as_a_whole,
     hot_standby_is_as_the_version_wants_it,

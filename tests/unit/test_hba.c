@@ -129,7 +129,29 @@ the_line_that_spoils_the_file_is_told(void)
 	CHECK(is_refused("host all all", "it has no address"));
 }
 
-CHECK_MAIN(a_line_for_the_address_lets_in, networks_and_masks_are_understood,
+static void
+trust_for_others_than_the_nodes_is_found(void)
+{
+	static const char text[] =
+	    "local all all trust\n"
+	    "host all all 127.0.0.1/32 trust\n"
+	    "host all all ::1/128 trust\n"
+	    "host all omm 10.0.0.2 255.255.255.255 trust\n"
+	    "host all app 10.0.0.3/32 trust\n"
+	    "host all all 0/0 sha256\n"
+	    "host all omm 10.0.0.3/32 trust\n"
+	    "host all all 10.0.0.1/24 trust\n"
+	    "hostssl app omm all trust\n";
+	struct hba_stranger found[HBA_STRANGERS_MAX];
+
+	CHECK(
+	    hba_find_strangers(text, "omm", " 10.0.0.1 10.0.0.2", found) == 3);
+	CHECK(found[0].line == 7 && strcmp(found[0].from, "10.0.0.3/32") == 0);
+	CHECK(found[1].line == 8 && found[2].line == 9);
+}
+
+CHECK_MAIN(trust_for_others_than_the_nodes_is_found,
+    a_line_for_the_address_lets_in, networks_and_masks_are_understood,
     the_networks_of_this_host_are_known, the_first_line_that_matches_decides,
     lists_and_quotes_are_understood, names_match_nothing,
     the_line_that_spoils_the_file_is_told)
