@@ -123,7 +123,8 @@ command_report(const struct arguments *arguments)
 		return tell_failure(&why);
 	summarize(stdout, &peers, span);
 	printf(
-	    "Passwords and keys are removed, but logs can contain SQL and its data.\n"
+	    "Known kinds of passwords and keys are removed. Others can remain, and logs can\n"
+	    "contain SQL and its data: read the report before you share it.\n"
 	    "The report is %s\n",
 	    file.path);
 	return 0;

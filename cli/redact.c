@@ -10,7 +10,9 @@
 #include "cli/log_span.h"
 #include "cli/secret_words.h"
 
-#define SECRET_MIN 4
+#define SECRET_MIN  4
+#define SECRET_LONG 8 /* is not part of a word by chance */
+#define MASK        "********"
 
 struct text {
 	const char *at;
@@ -192,19 +194,75 @@ holds_names(struct text name)
 	       is(name, "op-secure-params") || is(name, "op-force-restart");
 }
 
+static bool
+begins(const char *at, const char *end, const char *word)
+{
+	return (size_t)(end - at) >= strlen(word) &&
+	       memcmp(at, word, strlen(word)) == 0;
+}
+
+/* Returns an empty text if the tag has no such attribute. */
+static struct text
+attribute(const char *at, const char *end, const char *wanted)
+{
+	struct text name, value;
+
+	for (; next_attribute(at, end, &name, &value); at = after(value, end))
+		if (is(name, wanted))
+			return value;
+	return (struct text){ "", 0 };
+}
+
+/* Returns true if the text after this tag belongs to another project's fence
+ * agent or alert, whose secret parameters are not known. */
+static bool
+is_foreign_after(const char *at, const char *end, bool was_foreign)
+{
+	struct text path;
+
+	if (begins(at, end, "<primitive") || begins(at, end, "<template"))
+		return attribute(at, end, "template").n > 0 ||
+		       (is(attribute(at, end, "class"), "stonith") &&
+			   !is(attribute(at, end, "type"), "fence_gaussha"));
+	if (begins(at, end, "<alert ")) {
+		path = attribute(at, end, "path");
+		return memmem(path.at, path.n, "/gaussha-alert",
+			   strlen("/gaussha-alert")) == NULL;
+	}
+	return was_foreign && !begins(at, end, "</primitive") &&
+	       !begins(at, end, "</template") && !begins(at, end, "</alert") &&
+	       !begins(at, end, "</resources");
+}
+
+static bool
+is_harmless(struct text name)
+{
+	static const char *const names[] = { "ip", "ipaddr", "ipport", "port",
+		"plug", "lanplus", "delay", "devices", "method", "target-role",
+		"is-managed", "provides", "timeout" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+		if (is(name, names[i]))
+			return true;
+	return begins(name.at, name.at + name.n, "pcmk_");
+}
+
 /* Returns the position after the tag's last attribute. */
 static const char *
-put_attributes(
-    FILE *out, struct redact_known *known, const char *at, const char *end)
+put_attributes(FILE *out, struct redact_known *known, const char *at,
+    const char *end, bool is_foreign)
 {
 	bool is_secret = is_secret_tag(at, end);
+	bool is_hidden =
+	    is_secret ||
+	    (is_foreign && !is_harmless(attribute(at, end, "name")));
 	struct text name, value;
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end)) {
 		put(out, at, value.at);
 		if (is_secret && is(name, "value"))
 			learn_value(known, value);
-		if ((is_secret &&
+		if ((is_hidden &&
 			(is(name, "value") || is(name, "op-digest"))) ||
 		    (!holds_names(name) && has_secret(value)))
 			fputs(REDACT_MARK, out);
@@ -218,6 +276,8 @@ put_attributes(
 static void
 put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 {
+	bool is_foreign = false;
+
 	while (at < end) {
 		const char *stop;
 
@@ -226,8 +286,10 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 			at = stop != NULL ? stop + 3 : end;
 			continue;
 		}
-		if (*at == '<')
-			at = put_attributes(out, known, at, end);
+		if (*at == '<') {
+			is_foreign = is_foreign_after(at, end, is_foreign);
+			at = put_attributes(out, known, at, end, is_foreign);
+		}
 		if (at == end)
 			break;
 		stop = find_or_end(at + 1, end, '<');
@@ -236,15 +298,39 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 	}
 }
 
-static void
-mask(char *text, size_t n, const char *secret)
+/* Frees the text and returns a masked copy, or NULL. A short secret stays where
+ * it begins a longer word, because the rest of the word would betray it. */
+static char *
+mask(char *text, size_t *n, const char *secret)
 {
+	const char *at = text, *end = text + *n, *found;
 	size_t length = strlen(secret);
+	char *copy = NULL;
+	FILE *out;
 
-	for (char *at = text;
-	     (at = memmem(at, n - (size_t)(at - text), secret, length)) != NULL;
-	     at += length)
-		memset(at, '*', length);
+	if (memmem(text, *n, secret, length) == NULL)
+		return text;
+	out = open_memstream(&copy, n);
+	if (out == NULL) {
+		free(text);
+		return NULL;
+	}
+	while (
+	    (found = memmem(at, (size_t)(end - at), secret, length)) != NULL) {
+		put(out, at, found);
+		at = found + length;
+		fputs(length < SECRET_LONG && at < end &&
+			      isalpha((unsigned char)*at)
+			  ? secret
+			  : MASK,
+		    out);
+	}
+	put(out, at, end);
+	free(text);
+	if (fclose(out) == 0)
+		return copy;
+	free(copy);
+	return NULL;
 }
 
 /* Known secrets come last, because one of them may be the word "password". */
@@ -267,7 +353,7 @@ redact_text(struct redact_known *known, enum redact_format format,
 		free(copy);
 		return NULL;
 	}
-	for (unsigned i = 0; i < known->n; i++)
-		mask(copy, *ret_n, known->secrets[i]);
+	for (unsigned i = 0; i < known->n && copy != NULL; i++)
+		copy = mask(copy, ret_n, known->secrets[i]);
 	return copy;
 }

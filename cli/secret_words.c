@@ -8,6 +8,8 @@
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
+#define COMMAND "_command"
+
 static const char *const words[] = {
 	/* connection strings, fence agents, pg_hba.conf, webhooks */
 	"password",
@@ -27,6 +29,14 @@ static const char *const words[] = {
 	"&key=",
 	"authorization:",
 	"sshpass",
+	"access-key",
+	"hexadecimal_kg",
+	"trap_options",
+	"://hooks.",
+	/* the server's echo of archive_command and the like */
+	"command was",
+	"archive command \"",
+	"restore command \"",
 	/* Corosync; Pacemaker's hash of all parameters */
 	"totem.key",
 	"op-digest",
@@ -35,6 +45,8 @@ static const char *const words[] = {
 	"identified",
 	"gs_encrypt",
 	"gs_decrypt",
+	"aes_encrypt",
+	"aes_decrypt",
 	"at or near",
 	"parameters: $",
 };
@@ -43,7 +55,8 @@ static const char *const words[] = {
 static const char *const harmless[] = {
 	"password authentication failed",
 	"password,login denied",
-	"password_e",
+	"password_effect_time",
+	"password_encryption_type",
 	"password_lock",
 	"password_m",
 	"password_notify",
@@ -87,9 +100,26 @@ is_login(const char *text, size_t n)
 	return false;
 }
 
+/* Returns true for the end of a name such as archive_command, if its value may
+ * follow. A shell command can have a secret in any form. */
+static bool
+is_command(const char *text, size_t n)
+{
+	size_t at = strlen(COMMAND);
+
+	if (n < at || text[0] != '_' || strncasecmp(text, COMMAND, at) != 0)
+		return false;
+	while (at < n && isblank((unsigned char)text[at]))
+		at++;
+	return at == n || strchr("='\"\\", text[at]) != NULL ||
+	       (n - at >= 3 && strncasecmp(text + at, "to ", 3) == 0);
+}
+
 const char *
 secret_words_find(const char *text, size_t n)
 {
+	bool is_initdb =
+	    memmem(text, n, "gs_initdb", strlen("gs_initdb")) != NULL;
 	size_t at = 0;
 
 	while (at < n && isblank((unsigned char)text[at]))
@@ -104,9 +134,12 @@ secret_words_find(const char *text, size_t n)
 		if (length > 0 &&
 		    match(harmless, COUNT(harmless), text + at, n - at) == 0)
 			return text + at + length;
-		/* -W is the password of openGauss's tools. */
+		if (is_command(text + at, n - at))
+			return text + at + strlen(COMMAND);
+		/* -W is the password of openGauss's tools, -w of gs_initdb. */
 		if (is_login(text + at, n - at) ||
-		    begins(text + at, n - at, " -W"))
+		    begins(text + at, n - at, " -W") ||
+		    (is_initdb && begins(text + at, n - at, " -w")))
 			return text + at + 3;
 	}
 	return NULL;

@@ -44,6 +44,14 @@ secrets_in_lines_are_removed(void)
 		"nvpair[@id='f-password']:  @value=S3cr",
 		"password authentication failed, password=S3cr",
 		"https://h/send?access_token=S3cr",
+		"archive_command = 'curl -u u:S3cr'",
+		"restore_command 'lftp -u u,S3cr'",
+		"parameter \"archive_command\" changed to \"x S3cr\"",
+		"alter system set archive_command to 'x S3cr'",
+		"The failed archive command was: \"x S3cr\"",
+		"DB_PASSWORD_ENC=S3cr",
+		"gs_initdb -D d -w S3cr",
+		"select aes_encrypt('x','S3cr')",
 	};
 
 	for (size_t i = 0; i < sizeof(lines) / sizeof(lines[0]); i++)
@@ -55,7 +63,8 @@ what_an_analysis_needs_stays(void)
 {
 	static const char text[] =
 	    "\ttoken: 1000\npassword_encryption_type = 2\n"
-	    "password authentication failed for user x\ntransition-key=1:2 http://n1:8008/a\n";
+	    "password authentication failed for user x\ntransition-key=1:2 http://n1:8008/a\n"
+	    "archive_command is empty\ngs_ctl start -w -t 60\n";
 
 	CHECK(gives(REDACT_LINES, text, text));
 	CHECK(gives(REDACT_LINES, "\tkey: a\n\ttoken: 1\n",
@@ -94,12 +103,30 @@ a_secret_of_the_cib_is_removed_wherever_it_appears(void)
 	known.n = 0;
 	CHECK(gives(REDACT_XML,
 	    "<nvpair name=\"password\" value=\"S3cr&amp;t\"/>", NULL));
-	CHECK(gives(
-	    REDACT_LOG, "ipmitool -P S3cr&t on\n", "ipmitool -P ****** on\n"));
+	CHECK(gives(REDACT_LOG, "ipmitool -P S3cr&t on\n",
+	    "ipmitool -P ******** on\n"));
+	redact_learn(&known, "admin");
+	CHECK(gives(REDACT_LOG, "-Padmin administrator\n",
+	    "-P******** administrator\n"));
 	redact_learn(&known, "password");
 	CHECK(gives(REDACT_LOG, "password=S3cr", NULL));
 }
 
-CHECK_MAIN(secrets_in_lines_are_removed, what_an_analysis_needs_stays,
+static void
+a_foreign_agent_keeps_only_harmless_parameters(void)
+{
+	static const char own[] =
+	    "<primitive class='stonith' type='fence_gaussha'><nvpair name='a' value='1'/></primitive>";
+
+	CHECK(gives(REDACT_XML, own, own));
+	CHECK(gives(REDACT_XML,
+	    "<primitive class='stonith' type='x'><nvpair name='a' value='S3cr'/><nvpair name='ip' value='1'/></primitive><nvpair name='a' value='2'/>",
+	    "<primitive class='stonith' type='x'><nvpair name='a' value='[removed]'/><nvpair name='ip' value='1'/></primitive><nvpair name='a' value='2'/>"));
+	CHECK(gives(REDACT_XML,
+	    "<alert path='/x'><nvpair name='a' value='S3cr'/></alert>", NULL));
+}
+
+CHECK_MAIN(a_foreign_agent_keeps_only_harmless_parameters,
+    secrets_in_lines_are_removed, what_an_analysis_needs_stays,
     the_rest_of_a_statement_goes_with_its_first_line, json_and_xml_stay_valid,
     a_secret_of_the_cib_is_removed_wherever_it_appears)
