@@ -17,6 +17,7 @@
 #include "cli/restore_observe.h"
 #include "cli/restore_recovery.h"
 #include "cli/subcommand.h"
+#include "cli/table.h"
 #include "cli/tell.h"
 #include "cli/tool.h"
 #include "gauss/kept_directory.h"
@@ -112,7 +113,8 @@ keep_present(const struct restore *restore, struct why *why)
 	kept_directory_name(present->datadir, restore->mark.time_s, path);
 	if (!kept_directory_move(present, path, why))
 		return false;
-	printf("%s: its former data is in %s\n", restore->node, path);
+	table_say_format(
+	    stdout, "%s: its former data is in %s", restore->node, path);
 	return true;
 }
 
@@ -178,13 +180,13 @@ is_confirmed(const struct arguments *arguments, const struct restore *restore,
 	struct why target;
 
 	restore_recovery_describe(&restore->restored, &target);
+	table_say_format(stdout, "%s will be recovered %s.",
+	    restore->restored.datadir, target.text);
 	printf(
-	    "%s will be recovered %s.\n"
 	    "Then %s is stopped on all nodes, and %s becomes the primary with that data.\n"
 	    "All later commits are lost, also those that clients make until the stop.\n"
 	    "The other nodes are rebuilt from %s; each keeps its data if it has room.\n",
-	    restore->restored.datadir, target.text, name, restore->node,
-	    restore->node);
+	    name, restore->node, restore->node);
 	(void)fflush(stdout);
 	if (arguments->yes)
 		return true;

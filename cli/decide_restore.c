@@ -121,7 +121,11 @@ decide_restore_may_force(
 unsigned
 decide_restore_time(unsigned now_s, unsigned parameter_s, unsigned mark_s)
 {
-	unsigned latest = parameter_s > mark_s ? parameter_s : mark_s;
+	const unsigned year_s = 366 * 24 * 3600;
+	unsigned latest = parameter_s;
 
+	/* The owner can write the mark, and must not use up the numbers. */
+	if (mark_s > latest && (mark_s <= now_s || mark_s - now_s <= year_s))
+		latest = mark_s;
 	return now_s > latest ? now_s : latest + 1;
 }

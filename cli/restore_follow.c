@@ -10,6 +10,7 @@
 #include "cli/follow.h"
 #include "cli/restore_observe.h"
 #include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "gauss/kept_directory.h"
 
 #define ATTRIBUTE_MS 5000
@@ -134,7 +135,8 @@ print_kept(const struct restore *restore, const struct json_value *node)
 		    "%s: its former data could not be kept; its log says why\n",
 		    who);
 	else
-		printf("%s: its former data is in %s\n", who, value);
+		table_say_format(
+		    stdout, "%s: its former data is in %s", who, value);
 }
 
 static void

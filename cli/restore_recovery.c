@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/restore_recovery.h"
+#include "cli/table.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -338,7 +339,8 @@ has_recovered(const struct instance *instance)
 		    1, take_end, &last, NULL);
 	session_close(session);
 	if (last.text[0] != '\0')
-		printf("The last commit that was replayed: %s\n", last.text);
+		table_say_format(
+		    stdout, "The last commit that was replayed: %s", last.text);
 	return last.text[0] != '\0';
 }
 

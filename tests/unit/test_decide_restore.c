@@ -149,6 +149,7 @@ a_restore_is_later_than_all_before_it(void)
 	CHECK(decide_restore_time(100, 0, 0) == 100);
 	CHECK(decide_restore_time(100, 100, 0) == 101);
 	CHECK(decide_restore_time(100, 0, 200) == 201);
+	CHECK(decide_restore_time(100, 150, 4294967295u) == 151);
 }
 
 CHECK_MAIN(a_cluster_that_could_not_finish_is_not_stopped,
