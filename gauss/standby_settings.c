@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "gauss/conf_file.h"
+#include "gauss/hba_address.h"
 #include "gauss/replconninfo.h"
 #include "ocf/why.h"
 
@@ -209,4 +210,16 @@ standby_settings_make(const char *conf, const struct standby_node *node,
 		return true;
 	why_set(why, "the settings of the primary are too long");
 	return false;
+}
+
+bool
+standby_settings_make_hba(const char *conf, const char *hba, const char *owner,
+    const struct standby_node *node, char *ret_hba, size_t size)
+{
+	struct end primary, here;
+	ssize_t n = 0;
+
+	if (find_link(conf, node, &primary, &here))
+		n = hba_address_trust(hba, owner, here.host, ret_hba, size);
+	return n != 0 ? n > 0 : snprintf(ret_hba, size, "%s", hba) < (int)size;
 }

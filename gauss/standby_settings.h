@@ -28,4 +28,13 @@ struct standby_node {
 bool standby_settings_make(const char *conf, const struct standby_node *node,
     char *ret_conf, size_t size, struct why *why);
 
+/*
+ * Copies the primary's pg_hba.conf, with a rule that trusts the owner from this
+ * node's address in conf. The primary of a pair names a replaced node in
+ * replconninfo before it trusts it again. Returns false if it does not fit.
+ */
+bool standby_settings_make_hba(const char *conf, const char *hba,
+    const char *owner, const struct standby_node *node, char *ret_hba,
+    size_t size);
+
 #endif

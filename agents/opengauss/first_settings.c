@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/first_settings.h"
 
+#include <errno.h>
 #include <ifaddrs.h>
 #include <netdb.h>
 #include <poll.h>
@@ -110,6 +111,8 @@ remember(const struct opengauss_params *params, const char *resource,
     const struct primary_settings *settings, const char *conf, struct why *why)
 {
 	static struct last_run last;
+	static char hba[PRIMARY_SETTINGS_HBA_MAX + 256];
+	struct standby_node node = { .name = "" };
 	int error;
 
 	if (params->user[0] != '\0' &&
@@ -122,10 +125,16 @@ remember(const struct opengauss_params *params, const char *resource,
 	    !no_data_begin(params->datadir, settings->owner, &last, why))
 		return false;
 	memcpy(last.version, settings->version, sizeof(last.version));
-	error = last_run_replace_file(resource, "postgresql.conf", conf);
+	find_addresses(&node);
+	error = standby_settings_make_hba(settings->conf, settings->hba,
+		    settings->owner, &node, hba, sizeof(hba))
+		    ? 0
+		    : -ENOBUFS;
 	if (error == 0)
-		error = last_run_replace_file(
-		    resource, "pg_hba.conf", settings->hba);
+		error =
+		    last_run_replace_file(resource, "postgresql.conf", conf);
+	if (error == 0)
+		error = last_run_replace_file(resource, "pg_hba.conf", hba);
 	/* Written last, because it implies that the copies exist. */
 	if (error == 0)
 		error = last_run_write(resource, &last);

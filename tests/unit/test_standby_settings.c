@@ -85,6 +85,23 @@ a_node_that_the_primary_does_not_name_gets_none(void)
 }
 
 static void
+the_new_node_trusts_its_own_address_once(void)
+{
+	static const char wanted[] =
+	    "host all omm 10.0.0.3/32 trust\nhost all all 0.0.0.0/0 md5\n";
+	const char *other = strchr(wanted, '\n') + 1;
+	char text[256];
+
+	CHECK(standby_settings_make_hba(
+	    conf, other, "omm", &third, text, sizeof(text)));
+	CHECK(strcmp(text, wanted) == 0);
+	CHECK(standby_settings_make_hba(
+	    conf, wanted, "omm", &third, text, sizeof(text)));
+	CHECK(strcmp(text, wanted) == 0);
+	CHECK(!standby_settings_make_hba(conf, other, "omm", &third, text, 40));
+}
+
+static void
 comments_are_not_sent(void)
 {
 	char text[64];
@@ -145,6 +162,6 @@ a_file_system_that_should_be_mounted_is_found(void)
 CHECK_MAIN(the_primary_s_settings_become_those_of_another_node,
     the_other_nodes_are_seen_from_the_new_one,
     a_node_that_the_primary_does_not_name_gets_none, comments_are_not_sent,
-    the_release_of_the_primary_is_sent_with_its_settings,
+    the_new_node_trusts_its_own_address_once,
     the_release_of_the_primary_is_sent_with_its_settings,
     a_file_system_that_should_be_mounted_is_found)
