@@ -308,12 +308,16 @@ print_survive_hint(const struct json_value *database, FILE *out)
 {
 	const struct json_value *view = json_read_member(database, "view");
 
-	if (view != NULL && !json_read_flag(view, "active") &&
-	    json_read_first(view, "group") != NULL &&
-	    !json_read_flag(view, "quorate") &&
-	    status_lookup_taken_out(database)[0] == '\0')
+	if (view == NULL || json_read_flag(view, "active") ||
+	    json_read_first(view, "group") == NULL ||
+	    json_read_flag(view, "quorate") ||
+	    status_lookup_taken_out(database)[0] != '\0')
+		return;
+	if (json_read_number(view, "keepers") == 2)
 		table_say(out,
-		    "if the missing nodes are permanently lost, run gaussha survive");
+		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE");
+	table_say(out,
+	    "if the missing nodes are permanently lost, run gaussha survive");
 }
 
 static void

@@ -61,6 +61,12 @@ print_of_node(struct json *json, const struct database *database,
 		    report->name, report->access.trouble);
 		json_text(json, NULL, why.text);
 	}
+	if (report->reach.ngateways != 0 && report->reach.nanswering == 0) {
+		why_set(&why,
+		    "no gateway answers %s: it gets no vote of the quorum device if half of the nodes are lost",
+		    report->name);
+		json_text(json, NULL, why.text);
+	}
 	if (!report->running)
 		return;
 	if (is_filling(database, survey)) {
