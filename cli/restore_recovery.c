@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/restore_filter.h"
 #include "gauss/conf_file.h"
 #include "gauss/incarnation.h"
 #include "gauss/instance.h"
@@ -26,8 +27,7 @@
 
 #define LOG     "gaussha-recovery.log"
 #define SOCKETS "gaussha-sockets"
-/* openGauss must listen on some address; pg_hba.conf admits no client there. */
-#define PORT 29400
+#define PORT    29400 /* see restore_filter.h */
 
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
@@ -36,7 +36,7 @@
 #define STOP_S     "3600"
 #define GS_CTL_MS  3660000
 
-#define ADDED_MAX (3 * PATH_MAX)
+#define ADDED_MAX (4 * PATH_MAX)
 
 static char text[CONF_FILE_MAX + ADDED_MAX];
 
@@ -222,6 +222,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 {
 	int n = snprintf(ret_text, ADDED_MAX,
 	    "\ndata_directory = '%s'\n"
+	    "hba_file = '%s/pg_hba.conf'\n"
 	    "unix_socket_directory = '%s/" SOCKETS "'\n"
 	    "port = %d\n"
 	    "listen_addresses = '127.0.0.1'\n"
@@ -238,7 +239,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "job_queue_processes = 0\n"
 	    "enable_thread_pool = off\n"
 	    "shared_buffers = 256MB\n",
-	    instance->datadir, instance->datadir, PORT);
+	    instance->datadir, instance->datadir, instance->datadir, PORT);
 
 	for (unsigned i = 1; i <= PEERS_MAX; i++)
 		n += snprintf(ret_text + n, ADDED_MAX - (size_t)n,
@@ -362,6 +363,19 @@ await_end(const struct instance *instance, struct why *why)
 	return false;
 }
 
+static bool
+recover(const struct instance *instance, const char *resource,
+    enum recovery_step step, struct why *why)
+{
+	bool ok = restore_filter_set(PORT, instance->uid, why) &&
+		  (step != RECOVERY_START || start(instance, resource, why)) &&
+		  await_end(instance, why);
+
+	if (!runs(instance))
+		restore_filter_clear();
+	return ok;
+}
+
 static void
 remove_sockets(const struct instance *instance)
 {
@@ -388,9 +402,7 @@ restore_recovery_run(
 		printf("Recovering; the server's log is %s/" LOG "\n",
 		    instance->datadir);
 		(void)fflush(stdout);
-		if ((step == RECOVERY_START &&
-			!start(instance, resource, why)) ||
-		    !await_end(instance, why))
+		if (!recover(instance, resource, step, why))
 			return false;
 		why_set(why, "the server in %.300s has not shut down cleanly",
 		    instance->datadir);

@@ -80,6 +80,11 @@ class Restore(Kept):
         print(said, flush=True)
         self.assertEqual(killed.returncode, 0, said)
 
+    def connects(self, user):
+        """Can this user reach the server that recovers the backup?"""
+        return self.lab.exec_(self.source, "bash", "-c", ": </dev/tcp/127.0.0.1/29400",
+                              user=user).returncode == 0
+
     def reports(self):
         said = self.lab.exec_(self.source, "gaussha", "status", "--json").stdout
         return {node["name"]: node for node in json.loads(said)["databases"][0]["nodes"]}
@@ -161,6 +166,8 @@ class Restore(Kept):
                         self.absent not in self.stage.status().online, 60, "it is fenced")
         self.interrupt(lambda: self.has(self.source, f"{RESTORED}/postmaster.pid"),
                        "the recovery begins")
+        self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
+        self.assertFalse(self.connects("hacluster"))
         self.assertEqual(self.stage.need_primary(), self.old)
         self.interrupt(lambda: not self.has(self.source, RESTORED), "the data is replaced")
         # The old primary has more WAL, but its data is not even started.
@@ -171,6 +178,8 @@ class Restore(Kept):
         self.assertEqual(self.kept(self.old), [])
         done = self.restore("--yes", RESTORED)
         self.assertEqual(done.returncode, 0)
+        self.assertNotIn("gaussha_restore", self.lab.exec_(
+            self.source, "nft", "list", "tables", check=True).stdout)
         self.assertIn(f"{self.old}: its former data is in {self.kept(self.old)[0]}", done.stdout)
         self.assertIn(f"{self.absent}: is rebuilt later", done.stdout)
         self.assertEqual(self.kept(self.source), self.kept(self.old))
