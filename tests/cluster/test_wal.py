@@ -79,9 +79,14 @@ class WalBed(Kept):
                             "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)
 
     def wait_pruned(self, mb):
+        """Files beyond the present one are not counted: they wait to be used again."""
         def is_pruned():
-            self.sql("checkpoint")
-            return self.node(self.primary)["wal_mb"] < mb
+            present = self.sql("checkpoint", "select pg_current_xlog_location()")
+            upper, lower = (int(part, 16) for part in present.split("/"))
+            oldest = min(self.lab.exec_(self.primary, "ls", f"{database.DATADIR}/pg_xlog",
+                                        check=True).stdout.split())
+            return ((upper << 12) + (lower >> 20)
+                    - (int(oldest[8:16], 16) << 12) - int(oldest[16:24], 16) * FILE_MB) < mb
         self.wait("the WAL is removed", is_pruned, 180)
 
     def make_logical_slot(self, name):
@@ -100,6 +105,7 @@ class Wal(WalBed):
         limit, absent = self.set_least_limit(), self.standbys[0]
         data = self.node(absent)["data"]
         self.lab.power_off(absent)
+        self.addCleanup(lambda: self.lab.is_on(absent) or self.lab.power_on(absent))
         self.stage.wait_answer(now_ms() + 3000, 60)
         self.write_wal(limit // 2)
         told = (rf"{self.primary} keeps \d+ MB of WAL, because {absent} does not stream; at this "
