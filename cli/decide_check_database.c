@@ -319,7 +319,7 @@ check_local_users(const struct looked_at *at)
 	else
 		findings_type(
 		    findings_add(at->findings, SEVERITY_WARNING, name,
-			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
+			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses; and only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password",
 			owner),
 		    "pcs resource update %s local_access=owner   # vip, if an application runs on a node",
 		    name);
@@ -347,12 +347,18 @@ check_replication_clients(const struct looked_at *at)
 	char address[64];
 	const char *node;
 
-	if (!setting_value_is_on(database->enable_thread_pool) &&
-	    decide_lookalike(database, address, &node))
+	if (setting_value_is_on(database->enable_thread_pool))
+		return;
+	if (decide_lookalike(database, address, &node))
 		type_restart(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
 			address, node),
+		    "enable_thread_pool=on");
+	else if (database->version[0] >= 3)
+		type_restart(at,
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"enable_thread_pool is off: the clients' port then serves replication, too, for which openGauss does not always ask for a password"),
 		    "enable_thread_pool=on");
 }
 

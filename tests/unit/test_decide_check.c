@@ -120,6 +120,10 @@ a_host_whose_address_is_part_of_a_nodes_is_named(void)
 	    "enable_thread_pool=on"));
 	strcpy(facts.databases[0].enable_thread_pool, "on");
 	CHECK(!warns_with_peer("10.0.0.112"));
+	all_is_well();
+	facts.databases[0].version[0] = 3;
+	CHECK(finds(SEVERITY_WARNING, "db",
+	    "does not always ask for a password", "enable_thread_pool=on"));
 }
 
 static void
@@ -542,6 +546,7 @@ hot_standby_is_as_the_version_wants_it(void)
 	struct check_database *database = &facts.databases[0];
 
 	all_is_well();
+	strcpy(facts.databases[0].enable_thread_pool, "on");
 	strcpy(database->hot_standby, "off");
 	CHECK(finds(SEVERITY_NOTE, "db", "clients can read from no standby",
 	    "gs_guc set -D /data -c hot_standby=on"));
@@ -568,6 +573,7 @@ hot_standby_is_not_advised_where_it_could_stop_a_start(void)
 	struct check_database *database = &facts.databases[0];
 
 	all_is_well();
+	strcpy(facts.databases[0].enable_thread_pool, "on");
 	strcpy(database->hot_standby, "off");
 	database->parse_workers = 4;
 	database->version[0] = 6;
