@@ -18,6 +18,7 @@
 #include "gauss/owner_euid.h"
 #include "gauss/owner_file.h"
 #include "gauss/owner_run.h"
+#include "gauss/port_user.h"
 #include "gauss/process.h"
 #include "gauss/replconninfo.h"
 #include "gauss/session.h"
@@ -28,6 +29,8 @@
 #define LOG     "gaussha-recovery.log"
 #define SOCKETS "gaussha-sockets"
 #define PORT    29400 /* see restore_filter.h */
+
+#define NO_USER ((uid_t)-1)
 
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
@@ -367,9 +370,18 @@ static bool
 recover(const struct instance *instance, const char *resource,
     enum recovery_step step, struct why *why)
 {
-	bool ok = restore_filter_set(PORT, instance->uid, why) &&
-		  (step != RECOVERY_START || start(instance, resource, why)) &&
-		  await_end(instance, why);
+	bool ok;
+
+	/* The server of another, interrupted restore still needs its filter. */
+	if (step == RECOVERY_START && port_user_is_other(PORT, 2, NO_USER)) {
+		why_set(why,
+		    "port %d or %d is in use, perhaps by an interrupted restore: finish that one, or stop its server",
+		    PORT, PORT + 1);
+		return false;
+	}
+	ok = restore_filter_set(PORT, instance->uid, why) &&
+	     (step != RECOVERY_START || start(instance, resource, why)) &&
+	     await_end(instance, why);
 
 	if (!runs(instance))
 		restore_filter_clear();

@@ -164,9 +164,15 @@ class Restore(Kept):
         self.lab.power_off(self.absent)
         self.stage.wait(lambda: self.absent not in self.stage.status().unclean and
                         self.absent not in self.stage.status().online, 60, "it is fenced")
+        if MB <= 500:
+            self.own(self.source, f"cp -a {RESTORED} {DATADIR}.second")
         self.interrupt(lambda: self.has(self.source, f"{RESTORED}/postmaster.pid"),
                        "the recovery begins")
         self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
+        if MB <= 500:
+            self.refused("is in use, perhaps by an interrupted restore", "--yes",
+                         f"{DATADIR}.second")
+            self.own(self.source, f"rm -r {DATADIR}.second")
         self.assertFalse(self.connects("hacluster"))
         self.assertEqual(self.stage.need_primary(), self.old)
         self.interrupt(lambda: not self.has(self.source, RESTORED), "the data is replaced")
