@@ -57,18 +57,16 @@ look(PGconn *conn, short events, int64_t ms)
 	return poll(&fd, 1, ms > INT32_MAX ? INT32_MAX : (int)ms);
 }
 
+/* glibc 2.28 has no mallinfo2(). */
 static size_t
 allocated(void)
 {
-#if __GLIBC_PREREQ(2, 33)
-	struct mallinfo2 heap = mallinfo2();
-
-	return heap.uordblks + heap.hblkhd;
-#else
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 	struct mallinfo heap = mallinfo();
+#pragma GCC diagnostic pop
 
 	return (size_t)(unsigned)heap.uordblks + (unsigned)heap.hblkhd;
-#endif
 }
 
 /* libpq has no limit for a reply, and does not report how much it has received.
