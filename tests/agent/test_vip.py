@@ -8,7 +8,7 @@ Needs root.  The program is build/vip, or what VIP names.
 """
 import atexit
 import contextlib
-import glob
+import ctypes
 import json
 import os
 import re
@@ -23,6 +23,7 @@ import traceback
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 VIP = os.path.abspath(os.environ.get("VIP", os.path.join(TOP, "build", "vip")))
 PREFIX = f"vip{os.getpid()}"
+CLONE_NEWNS = 0x20000
 
 OK, ERROR, ARGS, UNIMPLEMENTED, CONFIGURED, NOT_RUNNING = 0, 1, 2, 3, 6, 7
 IP4, IP6 = "192.0.2.100", "2001:db8::100"
@@ -198,11 +199,12 @@ def remove_hosts():
         hosts.pop().remove()
 
 
-def remove_locks():
-    """Those of the documentation's addresses, which only tests have."""
-    for address in ("192.0.2.", "198.51.100.", "203.0.113.", "2001:db8:", "fe80::100"):
-        for path in glob.glob(f"/run/gaussha/vip-{address}*"):
-            os.unlink(path)
+def take_own_run():
+    """The agent's locks are in /run: two runs of this test must not share them."""
+    if ctypes.CDLL(None).unshare(CLONE_NEWNS) != 0:
+        sys.exit("no mount namespace can be made: this needs root")
+    sh("mount", "--make-rprivate", "/")
+    sh("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run")
 
 
 def expect(truth, *details):
@@ -1296,7 +1298,7 @@ def run(case):
 
 def main():
     global LOG
-    atexit.register(remove_locks)
+    take_own_run()
     atexit.register(remove_hosts)
     for number in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
         signal.signal(number, lambda *_: sys.exit(1))
