@@ -7,12 +7,19 @@
 #include "cpg/keeper/replication/wal_limit.h"
 #include "ocf/json.h"
 
+struct wal_warnings {
+	struct wal_forecast forecast;
+	struct why loss, loss_remedy; /* of logical slots */
+};
+
 static void
-forecast_of(const struct database *database, struct moment now,
-    struct wal_forecast *ret_forecast)
+find_warnings(const struct database *database, struct moment now,
+    struct wal_warnings *ret_found)
 {
 	wal_forecast_make(&database->peers, &database->wal_limit->names,
-	    database->registration.wal_limit != 0, now, ret_forecast);
+	    database->registration.wal_limit != 0, now, &ret_found->forecast);
+	slot_loss_find(
+	    &database->peers, now, &ret_found->loss, &ret_found->loss_remedy);
 }
 
 static void
@@ -31,18 +38,16 @@ void
 wal_json_print(
     struct json *json, const struct database *database, struct moment now)
 {
-	struct wal_forecast forecast;
-	struct why loss, remedy;
+	struct wal_warnings found;
 
-	forecast_of(database, now, &forecast);
-	slot_loss_find(&database->peers, now, &loss, &remedy);
+	find_warnings(database, now, &found);
 	json_open(json, "wal", '{');
-	json_number(json, "slot_mb", forecast.slot_mb);
-	if (forecast.full_in_s >= 0)
-		json_number(json, "full_in_s", forecast.full_in_s);
+	json_number(json, "slot_mb", found.forecast.slot_mb);
+	if (found.forecast.full_in_s >= 0)
+		json_number(json, "full_in_s", found.forecast.full_in_s);
 	json_open(json, "warnings", '[');
-	print_warning(json, &forecast.warning, &forecast.remedy);
-	print_warning(json, &loss, &remedy);
+	print_warning(json, &found.forecast.warning, &found.forecast.remedy);
+	print_warning(json, &found.loss, &found.loss_remedy);
 	json_close(json, ']');
 	json_close(json, '}');
 }
@@ -51,13 +56,11 @@ void
 wal_json_print_remarks(
     struct json *json, const struct database *database, struct moment now)
 {
-	struct wal_forecast forecast;
-	struct why loss, remedy;
+	struct wal_warnings found;
 
-	forecast_of(database, now, &forecast);
-	slot_loss_find(&database->peers, now, &loss, &remedy);
-	if (forecast.warning.text[0] != '\0')
-		json_text(json, NULL, forecast.warning.text);
-	if (loss.text[0] != '\0')
-		json_text(json, NULL, loss.text);
+	find_warnings(database, now, &found);
+	if (found.forecast.warning.text[0] != '\0')
+		json_text(json, NULL, found.forecast.warning.text);
+	if (found.loss.text[0] != '\0')
+		json_text(json, NULL, found.loss.text);
 }
