@@ -47,8 +47,7 @@ struct check_keeper {
 		char database[64];
 		struct why what, remedy;
 	} warnings[8];
-	/* The database whose next primary would replay longest, and how long.
-	 */
+	/* The database with the longest replay at a failover, and its time. */
 	char slow_replay[64];
 	long replay_ms;
 	struct why taken_out; /* set if the cluster has removed this node */

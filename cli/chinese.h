@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * chinese.h - the Chinese translations of the help texts.
- * tests/agent/test_help.py names those that are missing, unused or too wide.
+ * tests/agent/test_help.py reports missing, unused and too wide translations.
  */
 #ifndef CLI_CHINESE_H
 #define CLI_CHINESE_H

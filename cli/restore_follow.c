@@ -107,7 +107,7 @@ print_kept(const struct restore *restore, const struct json_value *node)
 {
 	char path[KEPT_DIRECTORY_MAX], name[ATTRIBUTE_MAX], buf[32];
 	char value[ATTRIBUTE_MAX];
-	const char *who = status_lookup_name(node, buf);
+	const char *node_name = status_lookup_name(node, buf);
 	const size_t n = strlen(KEPT_DIRECTORY_NOT);
 	const char *stamp, *theirs;
 
@@ -115,8 +115,8 @@ print_kept(const struct restore *restore, const struct json_value *node)
 	    restore->present.datadir, restore->mark.time_s, path);
 	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
 	    restore->resource.name);
-	if (!pacemaker_get_attribute(
-		who, name, value, moment_after(moment_now(), ATTRIBUTE_MS)))
+	if (!pacemaker_get_attribute(node_name, name, value,
+		moment_after(moment_now(), ATTRIBUTE_MS)))
 		value[0] = '\0';
 	/* The attribute may be from an earlier restore. */
 	stamp = strrchr(path, '.');
@@ -124,7 +124,7 @@ print_kept(const struct restore *restore, const struct json_value *node)
 	if (theirs == NULL || stamp == NULL || strcmp(theirs, stamp) != 0)
 		printf(
 		    "%s: %sif there is room, its former data is kept in %s\n",
-		    who,
+		    node_name,
 		    json_read_flag(node, "running") &&
 			    status_lookup_is_heard(node)
 			? ""
@@ -133,10 +133,10 @@ print_kept(const struct restore *restore, const struct json_value *node)
 	else if (strncmp(value, KEPT_DIRECTORY_NOT, n) == 0)
 		printf(
 		    "%s: its former data could not be kept; its log says why\n",
-		    who);
+		    node_name);
 	else
 		table_say_format(
-		    stdout, "%s: its former data is in %s", who, value);
+		    stdout, "%s: its former data is in %s", node_name, value);
 }
 
 static void

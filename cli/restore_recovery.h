@@ -3,7 +3,7 @@
  * restore_recovery.h - recovers a restored backup outside of the cluster.
  *
  * The agent starts a database only as a standby, and a standby ignores
- * restore_command. So the backup is recovered by a server of its own, which
+ * restore_command. So a separate server recovers the backup. That server
  * has no clients and no peers, archives nothing, and is then shut down.
  */
 #ifndef CLI_RESTORE_RECOVERY_H

@@ -29,7 +29,7 @@ struct part_transfer {
 	struct part_message message;
 };
 
-/* id: of the report. node: the one that sends. */
+/* id identifies the run of gaussha report; node is the sending node. */
 bool part_transfer_open(struct part_transfer *transfer, uint32_t id,
     uint32_t node, struct why *why);
 void part_transfer_close(struct part_transfer *transfer);

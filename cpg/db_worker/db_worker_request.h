@@ -141,7 +141,7 @@ struct db_worker_answer {
 	bool is_building;
 	int percent;
 	struct survey survey;  /* OBSERVE, if requested */
-	int64_t ntransactions; /* DRAIN: those that began before since */
+	int64_t ntransactions; /* DRAIN: still running, older than since */
 };
 
 /* Size without the survey, which releases before 0.3.0 do not have. */

@@ -332,8 +332,8 @@ add_ordered(const struct database *database, struct plan *next)
 	strcpy(next->sources[next->facts.n++].owner, order->owner);
 }
 
-/* Plans rules for the registered and the ordered databases, and for those that
- * had rules before: they may run on other nodes. */
+/* Plans rules for databases that are registered or have a close_order, and for
+ * databases that had rules before, because they may run on other nodes. */
 static void
 gather(struct plan *next, struct moment now)
 {

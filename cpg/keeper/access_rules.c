@@ -7,8 +7,8 @@
 #include "cpg/keeper/access_facts.h"
 
 #define SYN "tcp flags & (syn | ack) == syn"
-/* Also matches connections that are older than the rules: one that has sent
- * nothing yet could log in once its node is trusted. A reset may pass. */
+/* Matches every packet but a reset. Otherwise an idle connection, opened before
+ * the rules, could log in once its node is trusted. */
 #define ANY "tcp flags & rst == 0"
 
 /* Both are written for IPv4 and for IPv6. */

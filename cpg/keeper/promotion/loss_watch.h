@@ -41,8 +41,8 @@ void loss_watch_on_report(
 void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
     enum loss_view view, struct moment now);
 
-/* The longest time after the primary's last report whose commits a takeover may
- * lose. wait_ms is T_wait: lease_time.h. */
+/* A takeover may lose commits made up to this long after the primary's last
+ * report. wait_ms is T_wait: lease_time.h. */
 int64_t loss_watch_most_ms(int64_t wait_ms);
 
 /* lease_over is the end of the last lease that this node knows of the primary's

@@ -6,7 +6,7 @@
 /* The highest value that openGauss accepts, and its default. */
 #define MOST_KB INT32_MAX
 /* Our values are 1 kB short of a whole MB, like that default. Any other value
- * is an administrator's. So no node needs to remember who set it. */
+ * is an administrator's. So the value itself shows its origin. */
 #define OUR_MARK 1023
 
 static bool
