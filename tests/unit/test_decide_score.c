@@ -292,6 +292,19 @@ who_was_brought_down_holds_back_while_another_may(void)
 	CHECK(is(&facts, SCORE_READY, ""));
 }
 
+/* The other node may hold back as well, and no report says so. */
+static void
+a_former_primary_comes_last_when_no_other_node_has_taken_over(void)
+{
+	struct score_facts facts = orphaned();
+
+	facts.holds_back = facts.is_failover_overdue = true;
+	CHECK(is(&facts, SCORE_LAST, ""));
+	facts.world.candidates[0].position.lsn.bytes = 99;
+	CHECK(is(
+	    &facts, SCORE_NONE, "n2 may not be promoted: n3 has newer data"));
+}
+
 static void
 a_switchover_outbids_the_primary_but_not_the_rules(void)
 {
@@ -443,6 +456,7 @@ a_score_is_what_a_promotion_would_be_answered(void)
 		record.rules[0].groups[0].k = 1 + (unsigned)rand() % 2;
 		facts.has_primary = rand() % 2 == 0;
 		facts.holds_back = rand() % 2 == 0;
+		facts.is_failover_overdue = rand() % 2 == 0;
 		verdict = decide_score(&facts, name);
 		if (verdict.score != SCORE_NONE)
 			CHECK(decide_promotion(&facts.world).objection ==
@@ -571,6 +585,7 @@ CHECK_MAIN(a_standby_that_follows_is_ready,
     nothing_is_said_until_all_have_looked,
     without_a_view_the_score_stays_for_a_while_only,
     who_was_brought_down_holds_back_while_another_may,
+    a_former_primary_comes_last_when_no_other_node_has_taken_over,
     a_switchover_outbids_the_primary_but_not_the_rules,
     a_dead_primary_that_revives_keeps_its_score_until_the_others_yield,
     while_a_primary_revives_only_its_own_node_has_a_score,

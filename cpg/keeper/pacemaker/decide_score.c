@@ -173,6 +173,18 @@ out_of_reach(const struct score_facts *facts, const char *other)
 	return verdict;
 }
 
+/*
+ * A former primary leaves the role to another node, but not for ever. The other
+ * node may be a former primary, too, and then each would wait for the other.
+ */
+static struct score_verdict
+of_former_primary(const struct score_facts *facts)
+{
+	if (facts->is_failover_overdue)
+		return says(SCORE_LAST);
+	return none("it was the primary, and another node may take over");
+}
+
 static struct score_verdict
 of_candidate(
     const struct score_facts *facts, const char *(*name)(uint32_t node))
@@ -193,8 +205,7 @@ of_candidate(
 		return says(SCORE_LAST);
 	if (facts->holds_back && !facts->is_reviving &&
 	    is_other_promotable(facts))
-		return none(
-		    "it was the primary, and another node may take over");
+		return of_former_primary(facts);
 	if (facts->has_primary && (facts->catches_up || !facts->in_rule))
 		return says(SCORE_LAGGING);
 	if (!facts->has_primary && another_is_better(facts))

@@ -65,6 +65,8 @@ struct score_facts {
 	/* The primary was lost a moment ago, and not all standbys were observed
 	 * since. */
 	bool is_unsettled;
+	/* No primary has reported for longer than a failover takes. */
+	bool is_failover_overdue;
 	bool stands_down; /* is being stopped on purpose */
 	/* A stopped primary that has not followed another one yet. */
 	bool holds_back;

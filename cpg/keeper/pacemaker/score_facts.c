@@ -20,6 +20,8 @@
 #define UNSETTLED_MS 200
 /* Scores wait at most this long for standbys that still replay WAL. */
 #define REPLAY_MS 2000
+/* After this time without a primary, a former primary gets a score again. */
+#define OVERDUE_MS 10000
 /* Without an active view for this long, a standby loses its score. A view
  * normally forms within milliseconds. */
 #define VIEW_MISSING_MS 5000
@@ -203,6 +205,9 @@ score_facts_gather(const struct database *database, struct moment now,
 	ret_facts->has_primary = peers_primary(&database->peers, now) != NULL;
 	ret_facts->is_unsettled =
 	    !ret_facts->has_primary && is_unsettled(database, now);
+	ret_facts->is_failover_overdue =
+	    !ret_facts->has_primary &&
+	    moment_between_ms(database->had_primary_at, now) >= OVERDUE_MS;
 	ret_facts->stands_down = database->observer.is_standing_down;
 	ret_facts->holds_back = database->observer.holds_back;
 	ret_facts->is_out_of_reach = gateway_reach_hands_over(database, now);
