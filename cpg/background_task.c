@@ -5,12 +5,16 @@
 #include <fcntl.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "cpg/loop.h"
 #include "ocf/inherited.h"
 #include "ocf/log.h"
+
+/* In the child: the pipe whose closing tells the keeper that the task ended. */
+#define END_FD 3
 
 bool
 background_task_is_under_way(const struct background_task *task)
@@ -50,6 +54,26 @@ run_in_parent(struct background_task *task, bool (*work)(const void *subject),
 	task->ended(task->context);
 }
 
+/*
+ * A task may outlive the keeper. So it closes the keeper's descriptors: the
+ * next keeper could not open its sockets, and Corosync would not notice the end
+ * of this one.
+ */
+static void
+detach(int end_fd)
+{
+	const char *program = log_name();
+
+	inherited_signals_reset();
+	(void)prctl(PR_SET_NAME, "gausshad-task");
+	log_close();
+	if (end_fd != END_FD && dup3(end_fd, END_FD, O_CLOEXEC) < 0)
+		_exit(1);
+	inherited_close_from(END_FD + 1);
+	if (program != NULL)
+		log_open(program);
+}
+
 void
 background_task_begin(struct background_task *task,
     bool (*work)(const void *subject), const void *subject,
@@ -68,8 +92,7 @@ background_task_begin(struct background_task *task,
 	}
 	task->pid = fork();
 	if (task->pid == 0) {
-		inherited_signals_reset();
-		close(ends[0]);
+		detach(ends[1]);
 		_exit(work(subject) ? 0 : 1);
 	}
 	close(ends[1]);

@@ -22,9 +22,9 @@ struct background_task {
 };
 
 /*
- * Runs work(subject) in a child, with a copy of the keeper's present memory.
- * Calls ended(context) from the event loop when the child has ended. Does
- * nothing while another task is running.
+ * Runs work(subject) in a child, with a copy of the keeper's present memory,
+ * but without its descriptors. Calls ended(context) from the event loop when
+ * the child has ended. Does nothing while another task is running.
  */
 void background_task_begin(struct background_task *task,
     bool (*work)(const void *subject), const void *subject,

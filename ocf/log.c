@@ -112,6 +112,12 @@ log_open_at_need(const char *program)
 	name = program;
 }
 
+const char *
+log_name(void)
+{
+	return name;
+}
+
 void
 log_close(void)
 {

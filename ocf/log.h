@@ -15,6 +15,9 @@
 void log_open(const char *program);
 void log_close(void);
 
+/* The name given to log_open(), or NULL if logging is off. */
+const char *log_name(void);
+
 /*
  * As log_open(), but libqb's log is opened with the first message, because most
  * monitors log nothing. Not for clients of corosync, because its libraries

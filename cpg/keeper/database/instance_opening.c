@@ -38,6 +38,7 @@ answer(const struct request_registration *registration, uid_t uid, int fd)
 
 	inherited_signals_reset();
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	(void)prctl(PR_SET_NAME, "gausshad-task");
 	if (dup2(fd, ANSWER_FD) < 0)
 		_exit(1);
 	inherited_close_from(ANSWER_FD + 1);

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "tests/unit/check.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "cpg/background_task.h"
+#include "cpg/loop.h"
+#include "ocf/log.h"
+
+static void
+end_loop(void *context)
+{
+	(void)context;
+	loop_end();
+}
+
+/* Returns the result of work(subject) in a child. */
+static bool
+run_task(bool (*work)(const void *subject), const void *subject)
+{
+	static bool has_loop;
+	struct background_task task = { 0 };
+
+	has_loop = has_loop || loop_open();
+	background_task_begin(&task, work, subject, end_loop, NULL);
+	if (background_task_is_under_way(&task))
+		loop_run();
+	return task.is_done;
+}
+
+static bool
+is_socket(const void *subject)
+{
+	int type;
+	socklen_t size = sizeof(type);
+
+	return getsockopt(*(const int *)subject, SOL_SOCKET, SO_TYPE, &type,
+		   &size) == 0;
+}
+
+static void
+a_task_does_not_keep_the_keepers_sockets(void)
+{
+	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+	CHECK(is_socket(&fd));
+	CHECK(!run_task(is_socket, &fd));
+	close(fd);
+}
+
+static bool
+has_name(const void *subject)
+{
+	char name[16] = "";
+
+	return prctl(PR_GET_NAME, name) == 0 && strcmp(name, subject) == 0;
+}
+
+static void
+a_task_is_not_named_like_the_keeper(void)
+{
+	CHECK(run_task(has_name, "gausshad-task"));
+}
+
+static bool
+log_text(const void *subject)
+{
+	log_error("%s", (const char *)subject);
+	return true;
+}
+
+static void
+a_task_writes_to_the_keepers_log(void)
+{
+	char path[] = "/tmp/test_background_task.XXXXXX", text[1024] = "";
+	int fd = mkstemp(path);
+
+	setenv("HA_logfile", path, 1);
+	setenv("HA_logfacility", "none", 1);
+	log_open("keeper");
+	CHECK(run_task(log_text, "from the task"));
+	log_error("from the keeper");
+	log_close();
+	CHECK(read(fd, text, sizeof(text) - 1) > 0);
+	CHECK(strstr(text, "from the task") != NULL);
+	CHECK(strstr(text, "from the keeper") != NULL);
+	close(fd);
+	unlink(path);
+}
+
+CHECK_MAIN(a_task_does_not_keep_the_keepers_sockets,
+    a_task_is_not_named_like_the_keeper, a_task_writes_to_the_keepers_log)
