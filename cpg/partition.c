@@ -18,3 +18,12 @@ partition_verdict_equal(
 			return false;
 	return true;
 }
+
+bool
+partition_is_configured(const struct partition_verdict *verdict, uint32_t node)
+{
+	for (unsigned i = 0; i < verdict->nvoters; i++)
+		if (verdict->voters[i].node == node)
+			return true;
+	return verdict->nvoters == 0;
+}

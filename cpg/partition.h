@@ -47,4 +47,9 @@ struct partition_verdict {
 bool partition_verdict_equal(
     const struct partition_verdict *a, const struct partition_verdict *b);
 
+/* Returns true if corosync's configuration lists the node, or if that list is
+ * not known yet. */
+bool partition_is_configured(
+    const struct partition_verdict *verdict, uint32_t node);
+
 #endif

@@ -237,12 +237,7 @@ static bool
 is_of_cluster(
     const struct database *database, const struct peer *peer, struct moment now)
 {
-	const struct partition_verdict *verdict = &database->view.verdict;
-	unsigned i = 0;
-
-	while (i < verdict->nvoters && verdict->voters[i].node != peer->node)
-		i++;
-	return i < verdict->nvoters || verdict->nvoters == 0 ||
+	return partition_is_configured(&database->view.verdict, peer->node) ||
 	       peers_presence(peer, now) != PEERS_AWAY;
 }
 

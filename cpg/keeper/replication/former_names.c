@@ -6,16 +6,6 @@
 
 #include "cpg/partition.h"
 
-/* If the configuration is not known, every node counts as a part of it. */
-static bool
-is_configured(const struct partition_verdict *cluster, uint32_t node)
-{
-	for (unsigned i = 0; i < cluster->nvoters; i++)
-		if (cluster->voters[i].node == node)
-			return true;
-	return cluster->nvoters == 0;
-}
-
 static void
 add(struct former_names *names, const char *name, uint32_t node)
 {
@@ -48,7 +38,7 @@ former_names_note(struct former_names *names, const struct peers *peers,
 	for (unsigned i = 0; i < names->n; i++) {
 		struct former_name *one = &names->list[i];
 
-		if (!is_configured(cluster, one->node) ||
+		if (!partition_is_configured(cluster, one->node) ||
 		    has_another_name(peers_get(peers, one->node), one->name))
 			one->node = 0;
 	}
@@ -57,7 +47,7 @@ former_names_note(struct former_names *names, const struct peers *peers,
 
 		if (peer->has_report &&
 		    peer->report.application_name[0] != '\0' &&
-		    is_configured(cluster, peer->node))
+		    partition_is_configured(cluster, peer->node))
 			add(names, peer->report.application_name, peer->node);
 	}
 }
