@@ -224,7 +224,7 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
 	} while (has_name(cib, ret_name));
 }
 
-/* An address that exists without constraints was left by adopt --undo, which
+/* A virtual IP that exists without constraints was left by adopt --undo, which
  * has set its stickiness to INFINITY to keep it where it was.  That would also
  * keep the primary on this node. */
 static void

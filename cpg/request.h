@@ -94,7 +94,7 @@ struct request {
 	 * stopped after all. STATUS: only make surveys, on all nodes. */
 	bool flag;      /* OFF: confirm, do not only ask */
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
-	/* REGISTER: the interval of the recurring monitor, otherwise 0. */
+	/* REGISTER: the interval, if from a recurring monitor; else 0. */
 	uint16_t monitor_s;
 	struct qdevice_vote vote;         /* STANDING */
 	struct qdevice_occasion occasion; /* OFF */

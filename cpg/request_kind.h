@@ -91,8 +91,8 @@ enum request_kind {
 	 * node. DONE: the sentence names the source of a rebuild; "" for the
 	 * primary. */
 	REQUEST_TASK_TAKE,
-	/* The machine at request->address replaces the one at request->node:
-	 * every keeper changes the configuration of its database. */
+	/* A new machine (request->address) replaces the old address in
+	   request->node: every keeper reconfigures its database. */
 	REQUEST_NEW_PEER,
 	/* Returns the state of the server: struct seen_server. REFUSED if the
 	 * keeper has no recent one. */

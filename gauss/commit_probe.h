@@ -30,11 +30,11 @@ bool commit_probe_write(struct session *session, struct moment deadline,
     struct lsn *ret_lsn, struct why *why);
 
 /*
- * Runs a probe on a primary that has SYNC_SETTINGS_NAMES_CLOSED. *ret_waited is
- * true if the server reported that the probe waits for standbys, and false if
- * the commit returned or nothing was seen before the deadline. The probe is
- * terminated before this function returns; it holds no lock and only uses up a
- * transaction ID.
+ * Runs a test commit on a primary whose synchronous_standby_names matches no
+ * standby (SYNC_SETTINGS_NAMES_CLOSED). *ret_waited is true if the server
+ * reported that the probe waits for standbys, and false if the commit returned
+ * or nothing was seen before the deadline. The probe is terminated before this
+ * function returns; it holds no lock and only uses up a transaction ID.
  *
  * openGauss reports the wait only after 10,000 polls of at least a microsecond
  * each, so this takes half a second or longer.

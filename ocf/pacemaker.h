@@ -132,8 +132,8 @@ bool pacemaker_fencings(
 #define PACEMAKER_STATE_MAX 262144
 bool pacemaker_state(char ret_xml[PACEMAKER_STATE_MAX], struct moment deadline);
 
-/* Returns when the node was last fenced successfully, in seconds since 1970; 0
- * if never, or if the query fails. */
+/* Returns the time of the node's last successful fencing, in seconds since
+ * 1970; 0 if never, or if the query fails. */
 int64_t pacemaker_fenced_at(const char *node, struct moment deadline);
 
 #endif

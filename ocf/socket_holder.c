@@ -20,7 +20,8 @@ connect_to(int fd, const char *name)
 	struct timeval timeout = { .tv_usec = CONNECT_US };
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
 
-	/* As in libqb, the zeros behind the name are part of the address. */
+	/* As in libqb, the zeros behind the name are part of the socket's
+	 * address. */
 	snprintf(
 	    address.sun_path + 1, sizeof(address.sun_path) - 1, "%s", name);
 	if (setsockopt(

@@ -212,8 +212,9 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 	pid_t pid;
 
 	observe_close(observer);
-	/* A server that started after the keeper was informed would look like a
-	 * new run to it, and its end like a crash: inform the keeper again. */
+	/* A server that started after the keeper was informed of the stop would
+	 * look like a new run to it, and its end like a crash: inform the
+	 * keeper again. */
 	if (end_starter(observer, share(deadline, 20)))
 		keeper_stand_down(observer, deadline);
 	end_helper(observer);

@@ -44,7 +44,8 @@ bool keeper_sees(const struct observer *observer, struct moment deadline,
 void keeper_reload(const struct observer *observer, struct moment deadline);
 
 /* Announces that the instance is about to be stopped on purpose. If no keeper
- * replies, logs that and sets the score to -INFINITY, as the keeper would. */
+ * replies, logs that and sets the promotion score to -INFINITY, as the keeper
+ * would. */
 void keeper_stand_down(const struct observer *observer, struct moment deadline);
 
 /* Revokes keeper_stand_down(): the instance is not stopped after all. */

@@ -95,8 +95,8 @@ add_peers(const struct create_facts *facts, struct import_plan *plan)
 	}
 }
 
-/* The server trusts the nodes from the last step on, so they must have the
- * rules of local_access=owner before. */
+/* The plan's final step makes the server trust the nodes, so they need the
+ * packet filter of local_access=owner before it. */
 static void
 need_filter(const struct create_facts *facts, struct import_plan *plan)
 {

@@ -9,8 +9,9 @@
 #include "cpg/keeper/promotion/loss_limit.h"
 #include "ocf/json.h"
 
-/* Returns the facts of the outlook with max_lag_bytes, valid until the next
- * call. A running primary is assumed to be lost now. */
+/* Returns the facts for predicting a failover that may lose up to
+ * max_lag_bytes, valid until the next call. A running primary is assumed to be
+ * lost now. */
 static const struct outlook_facts *
 with_loss(const struct database *database, const struct outlook_facts *without,
     struct moment now)

@@ -39,9 +39,9 @@ struct why;
 /* A longer pause of this process voids the evidence. */
 #define VOTE_SLEPT_MS 1000
 #define VOTE_GUARD_MS 1000 /* added to the lease that a half must wait for */
-/* If a missing node is heard again during the wait, the vote remains cast for
- * this long, but the half must not act on it. In that time the node gives up,
- * or a ring with it forms. */
+/* If a missing node is heard again while this half of the cluster waits to
+ * continue alone, the vote remains cast for this long, but the half must not
+ * act on it. In that time the node gives up, or a ring with it forms. */
 #define VOTE_MEETING_MS 2000
 
 /* Must be zeroed when the process starts. */

@@ -240,9 +240,9 @@ find_first(const struct db_worker *worker)
 	return first;
 }
 
-/* Returns when the child must have answered. A request that waits behind a
- * longer one may miss its deadline: the child then reports a timeout when it
- * reads the request. */
+/* Returns the time by which the child must have answered. A request that waits
+ * behind a longer one may miss its deadline: the child then reports a timeout
+ * when it reads the request. */
 static struct moment
 end_of(const struct db_worker *worker, const struct db_worker_pending *first)
 {

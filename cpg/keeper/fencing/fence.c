@@ -358,7 +358,8 @@ tell_proof(struct round *round, const char *target, const struct why *proof)
 	round->is_told = true;
 }
 
-/* Returns when the node was last fenced, as the agent or the keeper knows. */
+/* Returns the time of the node's last fencing, as the agent or the keeper
+ * knows. */
 static int64_t
 fenced_at_s(const struct request *request, const char *node)
 {
