@@ -308,6 +308,11 @@ bench: deps
 	$(Q)$(MAKE) --no-print-directory -j2 lab
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 
+# make bench-beside [RUNS=n]: the last release and this tree, in turns.
+bench-beside: deps
+	$(Q)$(MAKE) --no-print-directory -j2 lab released
+	$(Q)tests/bench/beside $(RUNS)
+
 # make heal [ONLY=words]: what heals in minutes; tests/heal/README.md.
 heal: deps
 	$(Q)$(MAKE) --no-print-directory -j2 lab
@@ -387,6 +392,6 @@ deb:
 clean:
 	rm -rf build build-san build-fuzz
 
-.PHONY: all double lab released unit test check more real demo bench scale-plot dashboard-plot heal chaos chaos-broken platforms lint format fuzz deps install rpm deb clean FORCE
+.PHONY: all double lab released unit test check more real demo bench bench-beside scale-plot dashboard-plot heal chaos chaos-broken platforms lint format fuzz deps install rpm deb clean FORCE
 .SECONDARY:
 -include $(shell find build build-san -regex '[^/]*/\(root\|deb\|rpm\|systems\|released\)' -prune -o -name '*.d' -type f -print 2>/dev/null)
