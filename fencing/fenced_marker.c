@@ -3,26 +3,23 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "ocf/own_directory.h"
 #include "ocf/why.h"
 
-/* Returns the path of the marker file. Tests set GAUSSHA_TOMBSTONE. */
-static const char *
-path_of(void)
-{
-	const char *given = getenv("GAUSSHA_TOMBSTONE");
+static const char *path = FENCED_MARKER_PATH;
 
-	return given != NULL ? given : FENCED_MARKER_PATH;
+void
+fenced_marker_use(const char *other_path)
+{
+	path = other_path;
 }
 
 bool
 fenced_marker_set(const char *reason, struct why *why)
 {
-	const char *path = path_of();
 	size_t n = strlen(reason);
 	int fd;
 	bool ok;
@@ -49,18 +46,24 @@ fenced_marker_set(const char *reason, struct why *why)
 void
 fenced_marker_remove(void)
 {
-	(void)unlink(path_of());
+	(void)unlink(path);
 }
 
 bool
 fenced_marker_forbids(struct why *why)
 {
 	char reason[256];
-	int fd = open(path_of(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	ssize_t n;
 
-	if (fd < 0)
+	if (fd < 0 && errno == ENOENT)
 		return false;
+	if (fd < 0) {
+		why_set(why,
+		    "this node may have been fenced, and nothing is started here: %s: %s",
+		    path, strerror(errno));
+		return true;
+	}
 	n = read(fd, reason, sizeof(reason) - 1);
 	close(fd);
 	reason[n > 0 ? n : 0] = '\0';

@@ -23,4 +23,7 @@ void fenced_marker_remove(void);
 /* Returns true with the reason if this node must not start anything. */
 bool fenced_marker_forbids(struct why *why);
 
+/* For tests: replaces FENCED_MARKER_PATH. The text is not copied. */
+void fenced_marker_use(const char *other_path);
+
 #endif

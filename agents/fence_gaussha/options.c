@@ -180,9 +180,15 @@ read_lines(struct options *options, FILE *in, struct why *why)
 {
 	char line[1024];
 
-	while (fgets(line, sizeof(line), in) != NULL)
+	while (fgets(line, sizeof(line), in) != NULL) {
+		if (strlen(line) == sizeof(line) - 1 &&
+		    line[sizeof(line) - 2] != '\n') {
+			why_set(why, "a line of the input is too long");
+			return false;
+		}
 		if (!take_line(options, line, why))
 			return false;
+	}
 	return true;
 }
 

@@ -13,7 +13,6 @@
 static char directory[] = "/tmp/gaussha-tombstone-XXXXXX";
 static char path[128];
 
-/* GAUSSHA_TOMBSTONE is for tests. */
 static void
 begin(const char *name)
 {
@@ -23,7 +22,7 @@ begin(const char *name)
 		CHECK(mkdtemp(directory) != NULL);
 	made = true;
 	snprintf(path, sizeof(path), "%s/%s", directory, name);
-	CHECK(setenv("GAUSSHA_TOMBSTONE", path, 1) == 0);
+	fenced_marker_use(path);
 }
 
 static void
@@ -85,6 +84,8 @@ what_cannot_be_set_is_told_and_no_link_is_followed(void)
 	CHECK(symlink(target, path) == 0);
 	CHECK(!fenced_marker_set("reason", &why));
 	CHECK(access(target, F_OK) != 0);
+	CHECK(fenced_marker_forbids(&why));
+	CHECK(strstr(why.text, "may have been fenced") != NULL);
 	CHECK(unlink(path) == 0);
 	CHECK(rmdir(directory) == 0);
 }

@@ -93,7 +93,18 @@ what_is_too_long_is_refused(void)
 	CHECK(!from_stdin(line));
 }
 
-CHECK_MAIN(words_on_stdin_are_read_and_unknown_ones_passed_over,
+static void
+the_rest_of_a_long_line_is_no_option(void)
+{
+	char text[1100];
+
+	snprintf(text, sizeof(text), "x=%01021daction=off\n", 0);
+	CHECK(!from_stdin(text));
+	CHECK(strstr(why.text, "too long") != NULL);
+}
+
+CHECK_MAIN(the_rest_of_a_long_line_is_no_option,
+    words_on_stdin_are_read_and_unknown_ones_passed_over,
     other_names_of_the_api_mean_the_same, the_command_line_says_the_same,
     a_wrong_option_is_named, a_senseless_value_is_named,
     what_is_too_long_is_refused)
