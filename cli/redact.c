@@ -22,6 +22,9 @@ struct text {
 void
 redact_learn(struct redact_known *known, const char *secret)
 {
+	for (unsigned i = 0; i < known->n; i++)
+		if (strcmp(known->secrets[i], secret) == 0)
+			return;
 	if (strlen(secret) >= SECRET_MIN && known->n < REDACT_KNOWN_MAX)
 		snprintf(known->secrets[known->n++], REDACT_SECRET_MAX, "%s",
 		    secret);
@@ -247,7 +250,21 @@ is_harmless(struct text name)
 	return begins(name.at, name.at + name.n, "pcmk_");
 }
 
-/* Returns the position after the tag's last attribute. */
+/* Returns true for a value that also occurs as a literal of JSON, where masking
+ * it would break the file. */
+static bool
+is_common(struct text value)
+{
+	size_t n = 0;
+
+	while (n < value.n && isdigit((unsigned char)value.at[n]))
+		n++;
+	return (n == value.n && n < SECRET_LONG) || is(value, "true") ||
+	       is(value, "false") || is(value, "null");
+}
+
+/* Returns the position after the tag's last attribute. Half of the room in
+ * known is reserved for values whose name marks them as secret. */
 static const char *
 put_attributes(FILE *out, struct redact_known *known, const char *at,
     const char *end, bool is_foreign)
@@ -260,7 +277,9 @@ put_attributes(FILE *out, struct redact_known *known, const char *at,
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end)) {
 		put(out, at, value.at);
-		if (is_secret && is(name, "value"))
+		if (is(name, "value") &&
+		    (is_secret || (is_hidden && !is_common(value) &&
+				      known->n < REDACT_KNOWN_MAX / 2)))
 			learn_value(known, value);
 		if ((is_hidden &&
 			(is(name, "value") || is(name, "op-digest"))) ||

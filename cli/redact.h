@@ -13,7 +13,7 @@
 
 #define REDACT_MARK "[removed]"
 
-#define REDACT_KNOWN_MAX  128
+#define REDACT_KNOWN_MAX  256
 #define REDACT_SECRET_MAX 256
 
 enum redact_format {

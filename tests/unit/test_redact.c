@@ -126,7 +126,21 @@ a_foreign_agent_keeps_only_harmless_parameters(void)
 	    "<alert path='/x'><nvpair name='a' value='S3cr'/></alert>", NULL));
 }
 
-CHECK_MAIN(a_foreign_agent_keeps_only_harmless_parameters,
+static void
+a_foreign_agents_value_is_removed_from_logs(void)
+{
+	known.n = 0;
+	CHECK(gives(REDACT_XML,
+	    "<primitive class='stonith' type='x'><nvpair name='auth' value='S3cr1'/><nvpair name='ssl' value='true'/></primitive>",
+	    NULL));
+	CHECK(
+	    gives(REDACT_LOG, AT "nvpair[@id='f-auth']:  @value=S3cr1", NULL));
+	CHECK(gives(REDACT_JSON, "{\"a\":true}", "{\"a\":true}"));
+	known.n = 0;
+}
+
+CHECK_MAIN(a_foreign_agents_value_is_removed_from_logs,
+    a_foreign_agent_keeps_only_harmless_parameters,
     secrets_in_lines_are_removed, what_an_analysis_needs_stays,
     the_rest_of_a_statement_goes_with_its_first_line, json_and_xml_stay_valid,
     a_secret_of_the_cib_is_removed_wherever_it_appears)
