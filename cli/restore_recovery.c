@@ -249,6 +249,29 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 		    "replconninfo%u = ''\n", i);
 }
 
+/* Empties the cross_cluster_replconninfo that postgresql.conf has, because the
+ * server would listen at their addresses. Early versions refuse the name.
+ */
+static bool
+isolate_from_clusters(const struct instance *instance, struct why *why)
+{
+	ssize_t n =
+	    owner_file_read(instance, "postgresql.conf", text, CONF_FILE_MAX);
+	char added[PEERS_MAX * CONF_NAME_MAX] = "", name[CONF_NAME_MAX];
+	struct conf_setting setting = { .name = name };
+
+	for (unsigned i = 1; n >= 0 && i <= PEERS_MAX; i++) {
+		size_t length = strlen(added);
+
+		snprintf(name, sizeof(name), "cross_cluster_replconninfo%u", i);
+		conf_file_take(text, &setting, 1);
+		if (setting.found)
+			snprintf(added + length, sizeof(added) - length,
+			    "%s = ''\n", name);
+	}
+	return write_text(instance, "postgresql.conf", n, added, why);
+}
+
 static bool
 remove_file(const struct instance *instance, const char *name, struct why *why)
 {
@@ -263,6 +286,7 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 	format_isolation(instance, added);
 	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
 	return write_own(instance, resource, "postgresql.conf", added, why) &&
+	       isolate_from_clusters(instance, why) &&
 	       write_text(
 		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
 	       check(instance, SOCKETS,

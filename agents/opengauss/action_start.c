@@ -13,6 +13,7 @@
 #include "agents/opengauss/user.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/gs_ctl_lock.h"
+#include "gauss/restore_mark.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000
@@ -72,6 +73,20 @@ start_half_built(struct observer *observer, struct facts *facts,
 	return OCF_SUCCESS;
 }
 
+/* Without its mark, data may be from before the last restore. */
+static bool
+has_readable_mark(const struct observer *observer, struct why *why)
+{
+	static struct restore_mark mark;
+
+	if (restore_mark_read(&observer->instance, &mark))
+		return true;
+	why_set(why,
+	    "gaussha.restored in %.300s cannot be read, so the data may be from before the last restore: repair the file, or delete it to rebuild this node",
+	    observer->instance.datadir);
+	return false;
+}
+
 static enum ocf_status
 start(struct observer *observer, struct moment deadline, struct facts *facts,
     struct why *why)
@@ -99,6 +114,9 @@ start(struct observer *observer, struct moment deadline, struct facts *facts,
 	facts->presence = PROCESS_ABSENT;
 	if (facts->half_built || facts->superseded)
 		return start_half_built(observer, facts, deadline, why);
+	if (observer->params->restored != 0 &&
+	    !has_readable_mark(observer, why))
+		return OCF_ERR_GENERIC;
 	rebuild_finish(observer);
 	if (!launch(observer, LAUNCH_UP, deadline, why))
 		return OCF_ERR_GENERIC;

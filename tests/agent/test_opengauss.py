@@ -1092,6 +1092,13 @@ def without_gs_ctl_nothing_starts_and_what_runs_is_stopped(bed):
     assert not node.processes()
 
 
+def data_whose_restore_mark_is_unreadable_is_not_started(bed):
+    node, _ = bed.make_nodes(2)
+    os.mkdir(node.datadir + "/gaussha.restored")
+    expect(node.agent("start", restored=1), lab.ERROR, "gaussha.restored", "cannot be read")
+    assert not node.processes()
+
+
 def a_gs_ctl_that_hangs_ends_with_the_operation(bed):
     node, _ = bed.make_nodes(2)
     node.home = fake_home(bed, f"echo $$ >>{bed.top}/pids; exec sleep 1000\n")
