@@ -375,6 +375,8 @@ install: all
 	$(Q)sed -i 's|@SBINDIR@|$(SBINDIR)|;s|@BINDIR@|$(BINDIR)|' $(patsubst %,$(DESTDIR)$(UNITDIR)/%.service,$(DAEMONS) $(BOOTED) $(TIMERS) $(SOCKETS) $(SOCKETS:%=%@))
 	$(call put,644,packaging/systemd/corosync.service.d/gaussha.conf,$(UNITDIR)/corosync.service.d)
 	$(call put,644,packaging/systemd/pacemaker.service.d/gaussha.conf,$(UNITDIR)/pacemaker.service.d)
+	$(call put,644,packaging/systemd/nftables.service.d/gaussha.conf,$(UNITDIR)/nftables.service.d)
+	$(Q)sed -i 's|@SBINDIR@|$(SBINDIR)|' $(DESTDIR)$(UNITDIR)/nftables.service.d/gaussha.conf
 	$(call put,644,packaging/systemd/90-gaussha.preset,$(PRESETDIR))
 	$(call put,644,packaging/systemd/gaussha.conf,$(TMPFILESD))
 	$(call put,644,packaging/sysusers.d/gaussha.conf,$(SYSUSERSD))

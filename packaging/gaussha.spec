@@ -115,6 +115,7 @@ echo '%dir %{_prefix}/lib/ocf/resource.d/gaussha' >>installed
 echo '%dir %{_libexecdir}/gaussha' >>installed
 echo '%dir %{_docdir}/%{name}' >>installed
 echo '%dir %{_unitdir}/corosync.service.d' >>installed
+echo '%dir %{_unitdir}/nftables.service.d' >>installed
 echo '%dir %{_unitdir}/pacemaker.service.d' >>installed
 echo '%dir %{_docdir}/%{name}/faults' >>installed
 echo '%dir %{_docdir}/%{name}/monitoring' >>installed

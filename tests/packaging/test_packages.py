@@ -83,7 +83,7 @@ class WhatIsInThem(Case):
                      "/usr/share/doc/gaussha/faults", "/usr/share/doc/gaussha/monitoring",
                      "/usr/lib/ocf/resource.d/gaussha", "/usr/libexec/gaussha",
                      f"{UNIT}corosync.service.d", f"{UNIT}pacemaker.service.d",
-                     "/run/gaussha"):
+                     f"{UNIT}nftables.service.d", "/run/gaussha"):
             del rpm[path]
         self.assertEqual(deb, packages.listed())
         self.assertEqual(rpm, packages.listed())
