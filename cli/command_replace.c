@@ -14,8 +14,10 @@
 #include "cli/settings.h"
 #include "cli/subcommand.h"
 #include "cli/tell.h"
+#include "cli/tool.h"
 #include "gauss/small_file.h"
 #include "ocf/known_nodes.h"
+#include "ocf/run.h"
 #include "ocf/why.h"
 
 #define CHANGED_MS 30000
@@ -44,13 +46,25 @@ count_links(void)
 	return corosync == NULL ? 0 : settings_links(corosync);
 }
 
-/* On a busy host pcs can time out in its last step, after it has changed
- * corosync.conf. It cannot be repeated then, and known_nodes_forget() does that
- * step again. */
-static bool
-is_removed(const char *node)
+/* Returns NULL if the running Corosync does not answer. */
+static const struct settings *
+ask_corosync(void)
 {
-	const struct settings *corosync = read_corosync();
+	static const char *const argv[] = { "corosync-cmapctl", "nodelist.",
+		NULL };
+	static struct settings corosync;
+	static struct run tool;
+	struct why why;
+
+	if (!tool_run(argv, &tool, &why))
+		return NULL;
+	settings_of_cmap(tool.output, &corosync);
+	return &corosync;
+}
+
+static bool
+lacks(const struct settings *corosync, const char *node)
+{
 	unsigned n = corosync == NULL ? 0 : settings_nodes(corosync);
 
 	for (unsigned i = 0; i < n; i++) {
@@ -60,6 +74,15 @@ is_removed(const char *node)
 			return false;
 	}
 	return n > 0;
+}
+
+/* On a busy host pcs can time out in its last step, after Corosync has reloaded
+ * the changed corosync.conf. It cannot be repeated then, and
+ * known_nodes_forget() does that step again. */
+static bool
+is_removed(const char *node)
+{
+	return lacks(read_corosync(), node) && lacks(ask_corosync(), node);
 }
 
 static void
@@ -88,6 +111,17 @@ print_rest(const struct replace_plan *plan, const struct replace_wish *wish)
 	    wish->new);
 	print(&plan->last);
 	printf("# %s copies the database from the primary.\n", wish->new);
+	fputs(
+	    "\n# The old machine's disk has credentials that are equal to root on all nodes.\n"
+	    "# Unless it is wiped, revoke them. On every node:\n"
+	    "#     passwd hacluster; pcs pcsd deauth\n"
+	    "# Then on one node, with all nodes:\n"
+	    "#     pcs host auth NODE addr=ADDRESS... -u hacluster\n"
+	    "# Change Corosync's key, which interrupts the database:\n"
+	    "#     pcs cluster stop --all; pcs cluster authkey corosync\n"
+	    "#     systemctl stop gausshad gaussha-quorumd   # on every node\n"
+	    "#     pcs cluster start --all\n",
+	    stdout);
 }
 
 static bool
