@@ -12,6 +12,7 @@
 #include "cli/logind.h"
 #include "cli/observe_check.h"
 #include "cli/tool.h"
+#include "cli/unix_socket_access.h"
 #include "cli/vip_address.h"
 #include "gauss/conf_file.h"
 #include "gauss/owner_file.h"
@@ -315,6 +316,8 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 		return false;
 	query_server(ret_facts);
 	ret_facts->hides_standbys = hides_standbys(&ret_facts->instance);
+	ret_facts->has_wide_socket =
+	    observe_unix_socket_is_wide(&ret_facts->instance);
 	ret_facts->nmanagers =
 	    adopt_managers_find(ret_facts->instance.owner, ret_facts->managers);
 	if (!examine_cluster(ret_facts, why))

@@ -92,6 +92,11 @@ note_lease(
 		database->restored_s = (unsigned)strtoul(value, NULL, 10);
 	(void)xml_find_pair(primitive, set, "local_access",
 	    database->local_access, sizeof(database->local_access));
+	(void)xml_find_pair(primitive, set, "replication_access",
+	    database->replication_access, sizeof(database->replication_access));
+	database->allows_loss = xml_find_pair(primitive, set, "max_lag_bytes",
+				    value, sizeof(value)) &&
+				strtoul(value, NULL, 10) != 0;
 	(void)xml_find_pair(primitive, set, "uce_detection",
 	    database->uce_detection, sizeof(database->uce_detection));
 	if (!xml_find_pair(primitive, set, "watchdog_device",

@@ -7,6 +7,7 @@
 #include "cli/cluster_steps.h"
 #include "cli/decide_ipc.h"
 #include "cli/import_step.h"
+#include "cli/unix_socket_access.h"
 #include "gauss/role.h"
 #include "ocf/shell_words.h"
 
@@ -115,6 +116,16 @@ check_ipc(const struct adopt_facts *facts, struct findings *findings)
 		finding->severity = SEVERITY_WARNING;
 }
 
+/* Does not prevent the takeover either. */
+static void
+check_socket(const struct adopt_facts *facts, struct findings *findings)
+{
+	if (facts->has_wide_socket)
+		decide_unix_socket(database, facts->instance.owner,
+		    facts->instance.datadir, findings)
+		    ->severity = SEVERITY_WARNING;
+}
+
 static void
 check_nodes(const struct adopt_facts *facts, struct findings *findings)
 {
@@ -177,6 +188,7 @@ decide_adopt(const struct adopt_facts *facts,
 	check_standbys(facts, findings);
 	check_managers(facts, findings);
 	check_ipc(facts, findings);
+	check_socket(facts, findings);
 	check_cluster(facts, findings);
 	decide_resources_check(facts, wishes, findings);
 }

@@ -213,10 +213,17 @@ check_filters(const struct check_facts *facts, struct findings *findings)
 		    find_local_access(&facts->cluster.cib, filter->database);
 		struct finding *finding;
 
-		if ((strcmp(wanted, "vip") != 0 &&
-			strcmp(wanted, "owner") != 0) ||
-		    (strcmp(filter->rules, wanted) == 0 &&
-			filter->trouble[0] == '\0'))
+		if (strcmp(wanted, "vip") != 0 &&
+		    strcmp(wanted, "owner") != 0) {
+			if (filter->trouble[0] != '\0')
+				findings_add(findings, SEVERITY_FAULT,
+				    filter->database,
+				    "replication_access may have no full effect on %s: %s",
+				    filter->node, filter->trouble);
+			continue;
+		}
+		if (strcmp(filter->rules, wanted) == 0 &&
+		    filter->trouble[0] == '\0')
 			continue;
 		finding = findings_add(findings, SEVERITY_FAULT,
 		    filter->database,

@@ -7,6 +7,7 @@
 
 #include "cli/decide_lookalike.h"
 #include "cli/items.h"
+#include "gauss/replication_access.h"
 #include "gauss/setting_value.h"
 #include "ocf/shell_words.h"
 
@@ -319,10 +320,33 @@ check_local_users(const struct looked_at *at)
 	else
 		findings_type(
 		    findings_add(at->findings, SEVERITY_WARNING, name,
-			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses; and only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password",
+			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
 			owner),
 		    "pcs resource update %s local_access=owner   # vip, if an application runs on a node",
 		    name);
+}
+
+/* Independent of pg_hba.conf, which openGauss ignores at that port. */
+static void
+check_replication_port(const struct looked_at *at)
+{
+	const char *access = at->of->local_access;
+
+	if (!replication_access_is_closed(at->of->replication_access,
+		strcmp(access, "owner") == 0 || strcmp(access, "vip") == 0))
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password"),
+		    "pcs resource update %s replication_access=nodes   # \"nodes ADDRESS...\" also admits subscribers",
+		    at->of->name);
+}
+
+static void
+check_loss(const struct looked_at *at)
+{
+	if (at->of->allows_loss)
+		findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+		    "max_lag_bytes is set: a failover can lose acknowledged commits");
 }
 
 /* For settings that take effect at the next start. */
@@ -428,6 +452,7 @@ decide_check_database(
 	    database->owner, at.of->datadir, findings);
 	check_settings(&at);
 	check_own_levels(&at);
+	check_loss(&at);
 	check_archive(&at);
 	check_hot_standby(&at);
 	check_crash_report(&at);
@@ -435,6 +460,7 @@ decide_check_database(
 	check_peers(&at);
 	check_strangers(&at);
 	check_local_users(&at);
+	check_replication_port(&at);
 	check_replication_clients(&at);
 	check_remote_read(&at);
 }

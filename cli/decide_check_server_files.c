@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check_server_files.h"
 #include "cli/findings.h"
+#include "cli/unix_socket_access.h"
 #include "ocf/shell_words.h"
 
 /* Suggests logging_collector=on, which takes effect when the server starts. */
@@ -34,6 +35,8 @@ decide_check_server_files(const struct check_server_files *files,
 			files->missing[i].path, files->missing[i].setting),
 		    "if no other program uses it, create it for %s with mode 0700; if a boot removes it, add it to a file in /etc/tmpfiles.d (man tmpfiles.d)",
 		    owner);
+	if (files->has_wide_socket)
+		decide_unix_socket(database, owner, datadir, findings);
 	if (files->has_single_log)
 		type_collector(
 		    findings_add(findings, SEVERITY_NOTE, database,

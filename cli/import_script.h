@@ -24,7 +24,8 @@ void import_script_print_rest(const struct import_plan *plan, FILE *out);
 void import_script_print(
     const struct import_plan *plan, const struct node_conf *conf, FILE *out);
 
-/* Prints the consequence of local_access=all, and how to change it. */
+/* Prints the consequences of replication_access=nodes and local_access=all, and
+ * how to change them. */
 void import_script_print_access(const struct import_plan *plan, FILE *out);
 
 #endif

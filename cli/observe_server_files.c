@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "cli/check_server_files.h"
+#include "cli/unix_socket_access.h"
 #include "gauss/server_directories.h"
 #include "gauss/server_sockets.h"
 #include "gauss/stderr_log.h"
@@ -21,6 +22,7 @@ observe_server_files(
 		snprintf(ret_files->lost_socket, sizeof(ret_files->lost_socket),
 		    "%.255s", sockets.path);
 	ret_files->has_single_log = !stderr_log_is_collected(instance);
+	ret_files->has_wide_socket = observe_unix_socket_is_wide(instance);
 	ret_files->nmissing = server_directories_missing(instance, missing);
 	for (unsigned i = 0; i < ret_files->nmissing; i++) {
 		snprintf(ret_files->missing[i].setting,

@@ -14,6 +14,7 @@ resource_steps_database(struct import_plan *plan, const char *name,
 	import_step_word(plan, "ocf:gaussha:opengauss");
 	import_step_word(plan, "datadir=%s", datadir);
 	import_step_word(plan, "gausshome=%s", gausshome);
+	import_step_word(plan, "replication_access=nodes");
 }
 
 void

@@ -17,6 +17,7 @@
 #include "cpg/qdevice.h"
 #include "cpg/request_kind.h"
 #include "gauss/conninfo.h"
+#include "gauss/replication_access.h"
 #include "ocf/why.h"
 
 #define REQUEST_VERSION      11
@@ -35,8 +36,9 @@ struct request_wish {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX];
-	char gausshome[REQUEST_PATH_MAX - 4];
-	uint32_t max_lag_bytes; /* 0: off; the end of gausshome before 0.5.0 */
+	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
+	char replication_access[REPLICATION_ACCESS_MAX];
+	uint32_t max_lag_bytes; /* 0: off; both were gausshome before 0.5.0 */
 	uint32_t port;          /* 0: the one in postgresql.conf */
 	/* The watchdog that resets the node if its keeper hangs; "": none,
 	 * leases are soft. */
@@ -62,8 +64,7 @@ struct request_registration {
 	uint32_t gateway_s;
 	/* A fault that no restart repairs, such as a full disk; "": none. */
 	char sick[REQUEST_SENTENCE_MAX];
-	/* The database must be rebuilt, and nothing on its node prevents
-	 * that. */
+	/* The database must be rebuilt, and its node has no objection. */
 	bool wants_build;
 	/* Connection string of the metadatabase for the history, or "". */
 	char metadatabase[CONNINFO_MAX];
@@ -114,10 +115,8 @@ struct answer_surroundings {
 	/* ADDRESS_TAKE: the former holder has just removed the address, or was
 	 * fenced. */
 	bool is_vacated;
-	/*
-	 * Number of primaries that report, this node's included, and the one
-	 * with the highest term: "" if there is none, or if two have that term.
-	 */
+	/* Number of primaries that report, this node's included, and the one
+	 * with the highest term: "" if there is none, or if two have it. */
 	uint32_t nprimaries;
 	char primary[REQUEST_NAME_MAX]; /* the node's name */
 	uint64_t primary_term;

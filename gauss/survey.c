@@ -144,6 +144,9 @@ look_at_peers(const struct instance *instance, struct survey *survey)
 		strcpy(survey->own_host, peers[0].local_host);
 	for (unsigned i = 0; i < npeers; i++) {
 		survey->has_more_channels |= peers[i].has_more_channels;
+		if (peers[i].local_port != instance->port &&
+		    peers[i].local_port != instance->port + 1)
+			survey->other_local_port = peers[i].local_port;
 		if (n + strlen(peers[i].host) + 2 < sizeof(survey->peers))
 			n += (size_t)snprintf(survey->peers + n,
 			    sizeof(survey->peers) - n, "%s%s", n > 0 ? " " : "",

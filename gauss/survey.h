@@ -52,6 +52,9 @@ struct survey {
 	char own_host[64];
 	bool has_more_channels;
 	unsigned port;
+	/* A localport of replconninfo that is neither port nor the next one, or
+	 * 0. Not in reports. */
+	unsigned other_local_port;
 	bool has_write_stop; /* write_stop.h; not in reports */
 };
 

@@ -118,6 +118,10 @@ describe(const struct observer *observer, bool is_news, struct moment deadline,
 	of->read_only_at = (uint8_t)params->read_only_at;
 	of->wal_limit = (uint8_t)params->wal_limit;
 	of->local_access = (uint8_t)local_access(params);
+	if (!params->release &&
+	    !copy(of->replication_access, sizeof(of->replication_access),
+		params->replication_access))
+		strcpy(of->replication_access, "nodes");
 	describe_wishes(params, of);
 	/* An invalid connection string is ignored. */
 	if (params_metadatabase_fits(params, &why))

@@ -8,6 +8,7 @@
 #include "agents/opengauss/zones.h"
 #include "gauss/conninfo.h"
 #include "gauss/replconninfo.h"
+#include "gauss/replication_access.h"
 #include "ocf/why.h"
 
 #define FIELD(field)                                                           \
@@ -430,6 +431,19 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 		"choose this if no application runs on the nodes.  Needs nft.",
 	},
 	{
+	    FIELD(replication_access),
+	    .type = PARAM_TEXT,
+	    .fallback = "",
+	    .reloadable = true,
+	    .brief = "Which machines reach the replication port",
+	    .advice =
+		"openGauss does not always ask for a password there.  nodes: a "
+		"packet filter admits only the nodes, and up to 8 addresses "
+		"that follow, such as those of logical subscribers: \"nodes "
+		"10.0.0.7\".  all: no filter.  Without a value: all if "
+		"local_access is all, otherwise nodes.  Needs nft.",
+	},
+	{
 	    FIELD(restored),
 	    .type = PARAM_COUNT,
 	    .fallback = "0",
@@ -469,6 +483,12 @@ params_fit(const struct opengauss_params *params, struct why *why)
 		    "sync_least=%u is more than sync_acks=%u: writes would "
 		    "not stop while that many acknowledge",
 		    params->sync_least, params->sync_acks);
+		return false;
+	}
+	if (!replication_access_is_valid(params->replication_access)) {
+		why_set(why,
+		    "replication_access=%.100s is neither all, nor nodes followed by at most %d IP addresses",
+		    params->replication_access, REPLICATION_ACCESS_ADDRESSES);
 		return false;
 	}
 	return zones_fit(params->zones, params->sync_zones, why);

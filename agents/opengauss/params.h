@@ -44,10 +44,11 @@ struct opengauss_params {
 	bool release;
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */
-	unsigned restored;        /* gauss/restore_mark.h; 0: never */
+	const char *replication_access;
+	unsigned restored; /* gauss/restore_mark.h; 0: never */
 };
 
-#define OPENGAUSS_NPARAMS 33
+#define OPENGAUSS_NPARAMS 34
 
 extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
 

@@ -12,7 +12,6 @@
 #include "cli/prepare/same_password.h"
 #include "cli/subcommand.h"
 #include "cli/tell.h"
-#include "gauss/instance.h"
 
 int
 command_prepare(const struct arguments *arguments)
@@ -20,11 +19,10 @@ command_prepare(const struct arguments *arguments)
 	static struct prepare_facts facts;
 	static struct findings findings;
 	static struct import_plan plan;
-	char ports[32];
 	struct archive archive = { .unzip = "" };
 	const struct prepare_wishes wishes = { .path = arguments->archive,
 		.archive = &archive,
-		.ports = ports,
+		.port = arguments->port,
 		.sets_password =
 		    arguments->password_file[0] != '\0' &&
 		    !same_password("hacluster", arguments->password_file) };
@@ -34,9 +32,7 @@ command_prepare(const struct arguments *arguments)
 		why_set(&why, "prepare sets up this server: it is for root");
 		return tell_failure(&why);
 	}
-	snprintf(ports, sizeof(ports), "%u-%u/tcp", arguments->port,
-	    arguments->port + INSTANCE_PORTS_ABOVE);
-	prepare_observe(ports, &facts);
+	prepare_observe(arguments->port, &facts);
 	if (decide_prepare_installs(&facts, arguments->archive) &&
 	    !archive_check(
 		arguments->archive, PREPARE_GAUSSHOME, &archive, &why)) {

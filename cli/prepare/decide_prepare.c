@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/prepare/decide_prepare.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/import_step.h"
+#include "gauss/instance.h"
+#include "ocf/firewalld_sets.h"
 #include "ocf/shell_words.h"
 
 static void
@@ -23,14 +26,63 @@ plan_service(const struct prepare_service *service, const char *why,
 	import_step_word(plan, "%s", service->name);
 }
 
-static void
-plan_firewall(const char *ports, struct import_plan *plan)
+void
+decide_prepare_rule(
+    const char *set, unsigned port, char ret_rule[PREPARE_RULE_MAX])
 {
+	snprintf(ret_rule, PREPARE_RULE_MAX,
+	    "rule source ipset=%s port port=%u-%u protocol=tcp accept", set,
+	    port + 1, port + INSTANCE_PORTS_ABOVE);
+}
+
+/* The sets are empty until the keeper fills them. */
+static void
+plan_replication(
+    const struct prepare_facts *facts, unsigned port, struct import_plan *plan)
+{
+	static const char *const sets[] = { FIREWALLD_SET_IPV4,
+		FIREWALLD_SET_IPV6 };
+	char rule[PREPARE_RULE_MAX];
+
+	for (unsigned i = 0; i < sizeof(sets) / sizeof(sets[0]); i++) {
+		if (!facts->has_sets[i]) {
+			import_step_begin(plan, "firewall-cmd --permanent");
+			import_step_word(plan, "--new-ipset=%s", sets[i]);
+			import_step_word(plan, "--type=hash:ip");
+			import_step_word(
+			    plan, "--family=inet%s", i == 0 ? "" : "6");
+		}
+		decide_prepare_rule(sets[i], port, rule);
+		import_step_begin(plan, "firewall-cmd --permanent");
+		import_step_word(plan, "--add-rich-rule=%s", rule);
+	}
+}
+
+/* Leaves the port of a running database alone: its clients have their rules,
+ * and with enable_thread_pool=off that port serves replication too. */
+static void
+plan_firewall(
+    const struct prepare_facts *facts, unsigned port, struct import_plan *plan)
+{
+	unsigned first = plan->nsteps;
+
 	/* Beside --add-service, firewall-cmd ignores --add-port. */
-	begin(plan, "Let the nodes and the clients through the firewall",
-	    "firewall-cmd --permanent --add-service=high-availability");
-	import_step_begin(plan, "firewall-cmd --permanent --add-port=5415/udp");
-	import_step_word(plan, "--add-port=%s", ports);
+	if (!facts->is_open) {
+		import_step_begin(plan,
+		    "firewall-cmd --permanent --add-service=high-availability");
+		import_step_begin(
+		    plan, "firewall-cmd --permanent --add-port=5415/udp");
+	}
+	if (!facts->admits_clients && !facts->is_serving) {
+		import_step_begin(plan, "firewall-cmd --permanent");
+		import_step_word(plan, "--add-port=%u/tcp", port);
+	}
+	if (!facts->admits_nodes)
+		plan_replication(facts, port, plan);
+	if (plan->nsteps == first)
+		return;
+	plan->steps[first].why =
+	    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports";
 	import_step_begin(plan, "firewall-cmd --reload");
 }
 
@@ -143,8 +195,8 @@ decide_prepare_plan(const struct prepare_facts *facts,
 {
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
-	if (facts->has_firewall && !facts->is_open && !facts->is_narrowed)
-		plan_firewall(wishes->ports, ret_plan);
+	if (facts->has_firewall && !facts->is_narrowed)
+		plan_firewall(facts, wishes->port, ret_plan);
 	/* If it is set nowhere, systemd removes them. */
 	if (facts->removes_ipc != KNOWN_NO)
 		plan_ipc(ret_plan);
@@ -201,6 +253,24 @@ find_programs(const struct prepare_facts *facts,
 		    "openGauss-Server-VERSION.tar.bz2");
 }
 
+static void
+find_firewall(
+    const struct prepare_facts *facts, unsigned port, struct findings *findings)
+{
+	if (!facts->has_firewall)
+		findings_add(findings, SEVERITY_NOTE, "firewall",
+		    "firewalld does not run here: if this server has another firewall, open 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp to the nodes only, and %u/tcp to the clients",
+		    port, port + INSTANCE_PORTS_ABOVE, port);
+	else if (facts->is_narrowed)
+		findings_add(findings, SEVERITY_NOTE, "firewall",
+		    "it has the site's own rules and is not changed: all nodes must reach 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp",
+		    port, port + INSTANCE_PORTS_ABOVE);
+	else if (!facts->admits_clients && facts->is_serving)
+		findings_add(findings, SEVERITY_NOTE, "firewall",
+		    "a server already listens at %u/tcp, so that port is not opened: all nodes and the clients must reach it",
+		    port);
+}
+
 void
 decide_prepare(const struct prepare_facts *facts,
     const struct prepare_wishes *wishes, struct findings *ret_findings)
@@ -225,14 +295,7 @@ decide_prepare(const struct prepare_facts *facts,
 		findings_add(ret_findings, SEVERITY_WARNING, "watchdog",
 		    "the hardware has none, and this kernel has no softdog: "
 		    "install one that has it, or use lease=soft");
-	if (!facts->has_firewall)
-		findings_add(ret_findings, SEVERITY_NOTE, "firewall",
-		    "firewalld does not run here: if this server has another firewall, open 2224/tcp, 5404-5406/udp, 5415/udp and %s in it",
-		    wishes->ports);
-	if (facts->is_narrowed)
-		findings_add(ret_findings, SEVERITY_NOTE, "firewall",
-		    "it has the site's own rules and is not changed: all nodes must reach 2224/tcp, 5404-5406/udp, 5415/udp and %s",
-		    wishes->ports);
+	find_firewall(facts, wishes->port, ret_findings);
 	find_programs(facts, wishes, ret_findings);
 }
 

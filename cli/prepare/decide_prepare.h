@@ -19,9 +19,16 @@
 struct prepare_wishes {
 	const char *path; /* of openGauss's archive, or "" */
 	const struct archive *archive;
-	const char *ports;  /* ports of the database: "15400-15405/tcp" */
+	unsigned port;      /* of the database */
 	bool sets_password; /* replace an existing password of hacluster */
 };
+
+#define PREPARE_RULE_MAX 128
+
+/* Writes firewalld's rich rule that opens the replication ports to a set of
+ * ocf/firewalld_sets.h. */
+void decide_prepare_rule(
+    const char *set, unsigned port, char ret_rule[PREPARE_RULE_MAX]);
 
 /* Returns true if the archive must be unpacked. */
 bool decide_prepare_installs(

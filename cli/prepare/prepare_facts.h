@@ -21,8 +21,13 @@ struct prepare_facts {
 	bool is_debian;
 	struct prepare_service pcsd, clock;
 	bool keeps_time; /* another time service runs */
-	bool has_firewall, is_open;
-	bool is_narrowed; /* the site has its own rules for these ports */
+	bool has_firewall;
+	bool is_open;        /* the cluster's ports, to everybody */
+	bool admits_clients; /* the database's port is open to everybody */
+	bool admits_nodes;   /* the replication ports are open to the nodes */
+	bool has_sets[2];    /* of ocf/firewalld_sets.h: IPv4, IPv6 */
+	bool is_serving;     /* a server listens at the database's port */
+	bool is_narrowed;    /* the site has its own rules for these ports */
 	enum known removes_ipc;
 	bool has_watchdog;
 	bool has_softdog;             /* the kernel's module can be loaded */

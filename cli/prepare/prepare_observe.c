@@ -14,8 +14,11 @@
 #include "cli/prepare/decide_prepare.h"
 #include "cli/tool.h"
 #include "cli/usual_owner.h"
+#include "gauss/instance.h"
 #include "gauss/named_process.h"
+#include "gauss/port_user.h"
 #include "ocf/account.h"
+#include "ocf/firewalld_sets.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
 
@@ -88,35 +91,63 @@ mentions(const char *text, const char *item)
 	return false;
 }
 
+/* kind is "service", "port" or "rich-rule". */
+static bool
+default_zone_has(const char *kind, const char *item)
+{
+	char option[PREPARE_RULE_MAX + 32];
+	const char *const query[] = { "firewall-cmd", "--permanent", option,
+		NULL };
+
+	snprintf(option, sizeof(option), "--query-%s=%s", kind, item);
+	return succeeds(query);
+}
+
 /* The site has narrowed the firewall if something is closed in the default zone
  * but named in a rich rule or another zone. */
+static bool
+is_open(const char *zones, const char *kind, const char *item,
+    struct prepare_facts *facts)
+{
+	if (default_zone_has(kind, item))
+		return true;
+	facts->is_narrowed |= mentions(zones, item);
+	return false;
+}
+
 static void
-look_at_firewall(const char *ports, struct prepare_facts *facts)
+look_at_firewall(unsigned port, struct prepare_facts *facts)
 {
 	static const char *const list[] = { "firewall-cmd", "--permanent",
 		"--list-all-zones", NULL };
 	static char zones[ZONES_MAX];
 	static struct run tool;
-	const char *const items[] = { "high-availability", "5415/udp", ports };
-	char option[64];
-	const char *const query[] = { "firewall-cmd", "--permanent", option,
-		NULL };
+	char item[PREPARE_RULE_MAX];
 	struct why why;
 
 	facts->has_firewall = named_process_runs("firewalld", NULL);
-	facts->is_open = facts->has_firewall;
 	if (!facts->has_firewall)
 		return;
 	(void)tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
 	    zones, sizeof(zones), &why);
-	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]); i++) {
-		snprintf(option, sizeof(option), "--query-%s=%.40s",
-		    i == 0 ? "service" : "port", items[i]);
-		if (succeeds(query))
-			continue;
-		facts->is_open = false;
-		facts->is_narrowed |= mentions(zones, items[i]);
-	}
+	facts->is_open = is_open(zones, "service", "high-availability", facts);
+	facts->is_open &= is_open(zones, "port", "5415/udp", facts);
+	/* Earlier releases opened the whole range. */
+	snprintf(
+	    item, sizeof(item), "%u-%u/tcp", port, port + INSTANCE_PORTS_ABOVE);
+	facts->admits_clients = facts->admits_nodes =
+	    default_zone_has("port", item);
+	if (facts->admits_nodes)
+		return;
+	snprintf(item, sizeof(item), "%u/tcp", port);
+	facts->admits_clients = is_open(zones, "port", item, facts);
+	decide_prepare_rule(FIREWALLD_SET_IPV6, port, item);
+	facts->admits_nodes = default_zone_has("rich-rule", item);
+	facts->has_sets[0] =
+	    access(FIREWALLD_SET_FILE(FIREWALLD_SET_IPV4), F_OK) == 0;
+	facts->has_sets[1] =
+	    access(FIREWALLD_SET_FILE(FIREWALLD_SET_IPV6), F_OK) == 0;
+	facts->is_serving = port_user_is_other(port, 1, (uid_t)-1);
 }
 
 static bool
@@ -157,7 +188,7 @@ look_at_owner(const struct import_here *here, struct prepare_facts *facts)
 }
 
 void
-prepare_observe(const char *ports, struct prepare_facts *ret_facts)
+prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
 	static const char *const softdog[] = { "modprobe", "--dry-run",
 		"softdog", NULL };
@@ -175,6 +206,6 @@ prepare_observe(const char *ports, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	import_here_look("", &here);
 	ret_facts->has_cluster = here.has_cluster;
-	look_at_firewall(ports, ret_facts);
+	look_at_firewall(port, ret_facts);
 	look_at_owner(&here, ret_facts);
 }

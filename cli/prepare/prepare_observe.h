@@ -7,7 +7,7 @@
 
 #include "cli/prepare/prepare_facts.h"
 
-/* ports: those that the firewall must allow, "15400-15405/tcp". */
-void prepare_observe(const char *ports, struct prepare_facts *ret_facts);
+/* port: that of the database. */
+void prepare_observe(unsigned port, struct prepare_facts *ret_facts);
 
 #endif

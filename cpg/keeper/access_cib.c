@@ -17,7 +17,8 @@ access_cib_path(const char *database, char ret_path[ACCESS_CIB_PATH_MAX])
 	    "not(configuration/resources//primitive[@id='%s' and (@template or "
 	    "ancestor-or-self::*/instance_attributes[@id-ref or nvpair[@id-ref "
 	    "or (@name='local_access' and "
-	    "(@value='vip' or @value='owner'))]])])]",
+	    "(@value='vip' or @value='owner')) or "
+	    "(@name='replication_access' and @value!='all' and @value!='')]])])]",
 	    database);
 }
 

@@ -16,7 +16,7 @@
 
 /* Writes the XPath expression that finds something only if the configuration
  * is that of a partition with quorum, and has no resource of this name or does
- * not restrict local_access for it. Pure. */
+ * not restrict local_access or replication_access for it. Pure. */
 void access_cib_path(const char *database, char ret_path[ACCESS_CIB_PATH_MAX]);
 
 /* Returns true only if Pacemaker answers and confirms that. */

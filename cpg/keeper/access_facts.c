@@ -61,6 +61,8 @@ put_database(struct wire_out *out, const struct access_database *database)
 	wire_put(out, database->claim, 1);
 	wire_put_text(out, database->gap);
 	put_needs(out, &database->needs);
+	wire_put_text(out, database->replication_access);
+	wire_put(out, database->local_port, 4);
 	wire_end_block(out, at);
 }
 
@@ -80,6 +82,9 @@ get_database(struct wire_in *from, struct access_database *database)
 	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_OWN);
 	wire_get_text(&in, database->gap, sizeof(database->gap));
 	get_needs(&in, &database->needs);
+	wire_get_text(&in, database->replication_access,
+	    sizeof(database->replication_access));
+	database->local_port = wire_get_upto(&in, 4, PORT_MAX);
 	return wire_is_read(&in) && wire_is_name(database->name);
 }
 

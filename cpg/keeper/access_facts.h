@@ -15,6 +15,7 @@
 #include "cpg/link/config.h"
 #include "cpg/preference.h"
 #include "cpg/wire.h"
+#include "gauss/replication_access.h"
 
 #define ACCESS_FACTS_FILE "local-access"
 
@@ -23,7 +24,8 @@
 enum access_claim {
 	/* No rules: the port is privileged, or another database has it. */
 	ACCESS_CLAIM_NONE,
-	/* Another user has always listened there: closed to the nodes only. */
+	/* Another user has always listened there, and stays reachable from
+	 * other machines. */
 	ACCESS_CLAIM_SHARED,
 	/* No other user listened there at some time. Since then the ports are
 	 * the database's, also while it is stopped. */
@@ -48,6 +50,8 @@ struct access_database {
 	/* Why the rules do not close everything, or "": access_gap.h. */
 	char gap[ACCESS_TROUBLE_MAX];
 	struct access_needs needs;
+	char replication_access[REPLICATION_ACCESS_MAX];
+	unsigned local_port; /* a further replication port, or 0 */
 };
 
 struct access_facts {

@@ -124,6 +124,7 @@ write_rules(const void *subject)
 		    port_user_is_other(database->port, 2, database->owner));
 		if (!us.plan.sources[i].has_routes)
 			continue;
+		database->local_port = us.plan.sources[i].routes.local_port;
 		access_gap_find(&us.plan.sources[i].routes, &facts->cluster,
 		    database->gap, sizeof(database->gap));
 		access_gap_needs(&us.plan.sources[i].routes, &facts->cluster,
@@ -195,19 +196,26 @@ find_former(const char *name)
 	return i;
 }
 
+bool
+access_filter_is_wanted(const struct request_registration *registration)
+{
+	return registration->local_access != LOCAL_ACCESS_ALL ||
+	       replication_access_is_closed(
+		   registration->replication_access, false);
+}
+
 /* Describes the rules after the last attempt to write them. */
 static void
 describe(const struct database *database, struct access_state *ret_state)
 {
 	unsigned place = find_former(database->name);
 	const struct access_database *facts = &us.plan.facts.databases[place];
-	unsigned wanted = database->registration.local_access;
 	struct access_state state = { .rules = 1 + LOCAL_ACCESS_ALL };
 
 	if (place == us.plan.facts.n) {
 		if (!database->is_registered)
 			state.rules = 0;
-		else if (wanted != LOCAL_ACCESS_ALL)
+		else if (access_filter_is_wanted(&database->registration))
 			snprintf(state.trouble, sizeof(state.trouble),
 			    "the keeper does not know the database's port yet");
 	} else if (us.has_failed) {
@@ -221,7 +229,7 @@ describe(const struct database *database, struct access_state *ret_state)
 			snprintf(state.trouble, sizeof(state.trouble),
 			    "another user's process or database has the port %u or %u (ss -ltnp)",
 			    facts->port, facts->port + 1);
-		else
+		else if (facts->access != LOCAL_ACCESS_ALL)
 			strcpy(state.trouble, facts->gap);
 	}
 	*ret_state = state;
@@ -238,7 +246,7 @@ publish(void)
 		if (state.trouble[0] != '\0' &&
 		    strcmp(state.trouble, database->access.trouble) != 0)
 			log_warning(
-			    "%s: local_access has no full effect on this node: %s",
+			    "%s: the packet filter has no full effect on this node: %s",
 			    database->name, state.trouble);
 		database->access = state;
 	}
@@ -272,6 +280,7 @@ note_source(const struct database *database, struct source *source)
 	snprintf(routes->hosts, sizeof(routes->hosts), "%s %s",
 	    observer->survey.own_host, observer->survey.peers);
 	routes->has_more_channels = observer->survey.has_more_channels;
+	routes->local_port = observer->survey.other_local_port;
 	routes->other_port =
 	    find_other_port(database, observer->worker.instance.port);
 }
@@ -287,13 +296,15 @@ add_registered(const struct database *database, struct plan *next)
 	struct access_database *facts = &next->facts.databases[next->facts.n];
 	bool is_known = former < us.plan.facts.n;
 
-	if (database->registration.local_access == LOCAL_ACCESS_ALL ||
+	if (!access_filter_is_wanted(&database->registration) ||
 	    (!is_known && !observer->has_worker))
 		return;
 	memset(facts, 0, sizeof(*facts));
 	if (is_known)
 		*facts = us.plan.facts.databases[former];
 	facts->access = (enum local_access)database->registration.local_access;
+	strcpy(facts->replication_access,
+	    database->registration.replication_access);
 	snprintf(facts->name, sizeof(facts->name), "%s", database->name);
 	note_source(database, &next->sources[next->facts.n++]);
 	if (!observer->has_worker)
@@ -328,6 +339,7 @@ add_ordered(const struct database *database, struct plan *next)
 		*facts = us.plan.facts.databases[former];
 	snprintf(facts->name, sizeof(facts->name), "%s", database->name);
 	facts->access = order->access;
+	facts->replication_access[0] = '\0';
 	facts->port = order->port;
 	strcpy(next->sources[next->facts.n++].owner, order->owner);
 }
@@ -368,6 +380,9 @@ is_same(const struct plan *next, unsigned i)
 
 	return strcmp(facts->name, former->name) == 0 &&
 	       facts->access == former->access &&
+	       strcmp(facts->replication_access, former->replication_access) ==
+		   0 &&
+	       source->routes.local_port == before->routes.local_port &&
 	       facts->owner == former->owner && facts->port == former->port &&
 	       strcmp(source->owner, before->owner) == 0 &&
 	       source->has_answered == before->has_answered &&

@@ -18,6 +18,8 @@
 
 #include "ocf/moment.h"
 
+struct request_registration;
+
 /* Identifies the results of writes of the file. Above the tags of all
  * databases. */
 #define ACCESS_FILTER_TAG 1001
@@ -37,6 +39,9 @@ void access_filter_start(
  * database's access to what is in force.
  */
 void access_filter_review(struct moment now);
+
+/* Returns true if local_access or replication_access needs rules. */
+bool access_filter_is_wanted(const struct request_registration *registration);
 
 /* An agent has stopped the database, which needs no rules any more. */
 void access_filter_remove(const char *database);

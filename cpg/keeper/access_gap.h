@@ -18,6 +18,7 @@ struct config;
 struct access_routes {
 	char hosts[SURVEY_PEERS_MAX + 64]; /* this node's, then the others' */
 	bool has_more_channels;
+	unsigned local_port; /* as survey.other_local_port */
 	unsigned other_port; /* a node's replication port, if it is not the one
 				after this database's port; 0: there is none */
 };

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "cpg/keeper/access_facts.h"
+#include "cpg/keeper/peer_host.h"
 
 #define SYN "tcp flags & (syn | ack) == syn"
 /* Matches every packet but a reset. Otherwise an idle connection, opened before
@@ -140,10 +141,12 @@ add_exceptions(FILE *out, unsigned protocol, const char *field,
  * connection is from another user. With local_access=vip this applies only to
  * the replication port. */
 static void
-close_other_addresses(FILE *out, const struct access_database *database)
+close_other_addresses(
+    FILE *out, const struct access_database *database, unsigned i)
 {
 	unsigned replication = database->port + 1;
 
+	(void)i;
 	for (unsigned p = 0; p < NPROTOCOLS; p++) {
 		const char *ip = protocols[p].ip;
 
@@ -157,46 +160,94 @@ close_other_addresses(FILE *out, const struct access_database *database)
 	}
 }
 
-/* Rejects connections from other machines to the replication port. openGauss
- * accepts a client there without a password if replconninfo contains its
- * address as text: 10.0.0.1 is found in 10.0.0.11. */
-static void
-close_to_strangers(FILE *out, const struct access_database *database)
+static bool
+is_closed(const struct access_database *database)
 {
-	for (unsigned p = 0; p < NPROTOCOLS; p++) {
-		const char *ip = protocols[p].ip;
+	return replication_access_is_closed(
+	    database->replication_access, database->access != LOCAL_ACCESS_ALL);
+}
 
-		fprintf(out,
-		    "iifname != \"lo\" %s saddr != @others_%s %s saddr != @own_%s ",
-		    ip, ip, ip, ip);
-		add_exceptions(out, p, "saddr", database->needs.peers,
-		    database->needs.npeers);
+/* Writes a condition that matches other machines than the nodes and those of
+ * replication_access. field is saddr or daddr. */
+static void
+add_strangers(FILE *out, const struct access_database *database,
+    unsigned protocol, const char *field)
+{
+	static const struct config no_nodes;
+	struct address named[REPLICATION_ACCESS_ADDRESSES];
+	const char *ip = protocols[protocol].ip;
+
+	fprintf(out, "%s %s != @others_%s %s %s != @own_%s ", ip, field, ip, ip,
+	    field, ip);
+	add_exceptions(out, protocol, field, database->needs.peers,
+	    database->needs.npeers);
+	add_exceptions(out, protocol, field, named,
+	    peer_host_strangers(&no_nodes, database->replication_access, named,
+		REPLICATION_ACCESS_ADDRESSES));
+}
+
+/* Rejects connections from other machines to the replication port, where
+ * openGauss does not always ask for a password. */
+static void
+close_to_strangers(
+    FILE *out, const struct access_database *database, unsigned i)
+{
+	(void)i;
+	if (database->claim != ACCESS_CLAIM_OWN)
+		return;
+	for (unsigned p = 0; p < NPROTOCOLS; p++) {
+		fprintf(out, "iifname != \"lo\" ");
+		add_strangers(out, database, p, "saddr");
 		fprintf(out, "tcp dport %u " SYN " reject with tcp reset\n",
 		    database->port + 1);
 	}
 }
 
+/* Covers the replication ports that close_to_strangers() may not close, because
+ * they can be another user's too. Only the owner's replies are rejected. Owner
+ * 0 stands for a missing account. */
 static void
-add_input(FILE *out, const struct access_database *database, unsigned i)
+close_replies(FILE *out, const struct access_database *database, unsigned i)
 {
+	const unsigned ports[] = { database->local_port,
+		database->claim == ACCESS_CLAIM_OWN ? 0 : database->port + 1 };
+
 	(void)i;
-	close_other_addresses(out, database);
-	if (database->claim != ACCESS_CLAIM_SHARED)
-		close_to_strangers(out, database);
+	if (database->owner == 0)
+		return;
+	for (unsigned k = 0; k < sizeof(ports) / sizeof(ports[0]); k++)
+		for (unsigned p = 0; p < NPROTOCOLS; p++) {
+			if (ports[k] == 0 || ports[k] > UINT16_MAX)
+				continue;
+			fprintf(out, "oifname != \"lo\" ");
+			add_strangers(out, database, p, "daddr");
+			fprintf(out,
+			    "tcp sport %u meta skuid %u " ANY
+			    " reject with tcp reset\n",
+			    ports[k], (unsigned)database->owner);
+		}
 }
 
 typedef void add_rules(
     FILE *out, const struct access_database *database, unsigned i);
 
+/* for_users writes the rules of local_access, and for_strangers those of
+ * replication_access. */
 static void
-add_chain(FILE *out, const char *hook, add_rules *add,
-    const struct access_facts *facts)
+add_chain(FILE *out, const char *hook, add_rules *for_users,
+    add_rules *for_strangers, const struct access_facts *facts)
 {
 	fprintf(
 	    out, "chain %s {\ntype filter hook %s priority 0\n", hook, hook);
-	for (unsigned i = 0; i < facts->n; i++)
-		if (facts->databases[i].claim != ACCESS_CLAIM_NONE)
-			add(out, &facts->databases[i], i);
+	for (unsigned i = 0; i < facts->n; i++) {
+		const struct access_database *database = &facts->databases[i];
+
+		if (database->claim != ACCESS_CLAIM_NONE &&
+		    database->access != LOCAL_ACCESS_ALL)
+			for_users(out, database, i);
+		if (for_strangers != NULL && is_closed(database))
+			for_strangers(out, database, i);
+	}
 	fprintf(out, "}\n");
 }
 
@@ -220,10 +271,12 @@ access_rules_write(
 			add_set(out, &facts->cluster, p, false);
 		}
 		for (unsigned i = 0; i < facts->n; i++)
-			add_user_chain(out, &facts->databases[i], i);
-		add_chain(out, "output", add_output, facts);
-		add_chain(out, "forward", add_forward, facts);
-		add_chain(out, "input", add_input, facts);
+			if (facts->databases[i].access != LOCAL_ACCESS_ALL)
+				add_user_chain(out, &facts->databases[i], i);
+		add_chain(out, "output", add_output, close_replies, facts);
+		add_chain(out, "forward", add_forward, NULL, facts);
+		add_chain(out, "input", close_other_addresses,
+		    close_to_strangers, facts);
 		fprintf(out, "}\n");
 	}
 	ok = fflush(out) == 0 && ferror(out) == 0;

@@ -9,8 +9,8 @@
  * the connection knows the user, so its packet filter checks the user.
  *
  * The owner is less privileged than root. So the rules close no other machines
- * than Corosync's nodes, and a port that another user's service has is closed
- * only to these nodes.
+ * than Corosync's nodes, and another user's service at the database's port
+ * stays reachable from other machines.
  */
 #ifndef KEEPER_ACCESS_RULES_H
 #define KEEPER_ACCESS_RULES_H
@@ -22,7 +22,7 @@ struct access_facts;
 
 #define ACCESS_RULES_TABLE "gaussha_access"
 /* Enough for the largest cluster. */
-#define ACCESS_RULES_TEXT_MAX 32768
+#define ACCESS_RULES_TEXT_MAX 65536
 
 /* Writes the input for nft, which replaces all earlier rules. Returns false if
  * it does not fit. */

@@ -13,6 +13,7 @@
 #include "cpg/keeper/fencing/maintenance.h"
 #include "cpg/keeper/fencing/node_lease.h"
 #include "cpg/keeper/fencing/node_watchdog.h"
+#include "cpg/keeper/firewalld_nodes.h"
 #include "cpg/keeper/foreign_answer.h"
 #include "cpg/keeper/former_databases.h"
 #include "cpg/keeper/history/fencing_history.h"
@@ -329,7 +330,7 @@ store_worker_ready(void *context)
 			fencing_history_on_written(answer.ok);
 		else if (answer.tag == ACCESS_FILTER_TAG)
 			access_filter_on_written(answer.ok);
-		else
+		else if (answer.tag != PEER_ENTRIES_TAG)
 			databases_on_written(
 			    answer.tag, answer.ok, moment_now());
 	}
@@ -362,6 +363,7 @@ tick_came(void *context)
 	    databases_are_promoting(), now);
 	links_review();
 	access_filter_review(now);
+	firewalld_nodes_review(now);
 	peer_entries_review(now);
 	pacemaker_messages_send();
 	notify_alive(now);
@@ -392,6 +394,7 @@ daemon_start(const char *into, struct why *why)
 		return false;
 	}
 	access_filter_start(directory, write_file, moment_now());
+	peer_entries_start(directory, write_file);
 	if (!pacemaker_messages_start(&qdevice_state, why))
 		return false;
 	databases_init(&callbacks, directory);

@@ -10,10 +10,12 @@
 #include "cpg/keeper/manager/database_manager.h"
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/peer_host.h"
+#include "cpg/keeper/record/store.h"
 #include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/nodelist_hash.h"
 #include "ocf/log.h"
+#include "ocf/why.h"
 
 /* Corosync reloads its configuration node by node: read it when it has been
  * unchanged for this long. */
@@ -26,6 +28,13 @@
 #define PEERS_FULL (SURVEY_PEERS_MAX - PEER_HOST_MAX)
 
 #define REMOVED_MAX (2 * CONFIG_NODES_MAX)
+
+/* This node's first address, then those of all nodes, and those of removed
+ * nodes that may still have entries. Separated by blanks. */
+#define HOSTS_FILE "node-addresses"
+#define HOSTS_MAX  (1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_MAX)
+
+_Static_assert(HOSTS_MAX *PEER_HOST_MAX < STORE_BYTES_MAX, "all hosts fit");
 
 enum entry {
 	ENTRY_UNKNOWN,
@@ -57,6 +66,8 @@ static struct {
 	struct removed removed[REMOVED_MAX];
 	unsigned nremoved;
 	struct change last[DATABASES_MAX];
+	access_filter_write *write;
+	char stored[STORE_BYTES_MAX + 1]; /* the file's content */
 } us;
 
 static bool
@@ -100,6 +111,34 @@ drop_returned(void)
 	us.nremoved = n;
 }
 
+/* Returns false if a node's name is not resolved. */
+static bool
+has_all_addresses(const struct config *cluster)
+{
+	for (unsigned i = 0; i < cluster->nnodes; i++)
+		if (cluster->nodes[i].naddresses == 0)
+			return false;
+	return true;
+}
+
+/* Ignores the file if this node's own address has changed: Corosync was then
+ * moved to another network, and the databases may still use the old one. */
+static void
+note_stored(void)
+{
+	struct address former[REMOVED_MAX];
+	char own[PEER_HOST_MAX];
+	unsigned n;
+
+	snprintf(
+	    own, sizeof(own), "%.*s", (int)strcspn(us.stored, " "), us.stored);
+	if (!peer_host_is_member(us.page, own) || !has_all_addresses(us.page))
+		return;
+	n = peer_host_strangers(us.page, us.stored, former, REMOVED_MAX);
+	for (unsigned i = 0; i < n; i++)
+		note_removed(&former[i]);
+}
+
 static void
 was_read(void *context)
 {
@@ -108,6 +147,8 @@ was_read(void *context)
 	if (!us.reader.is_done || us.page->nnodes > CONFIG_NODES_MAX)
 		return;
 	drop_returned();
+	if (us.cluster.nnodes == 0)
+		note_stored();
 	for (unsigned i = 0; i < us.cluster.nnodes; i++)
 		for (unsigned j = 0; j < us.cluster.nodes[i].naddresses; j++)
 			note_removed(&us.cluster.nodes[i].addresses[j]);
@@ -254,6 +295,68 @@ remove_former(struct database *database, unsigned place, struct moment now)
 	}
 }
 
+/* Returns true if a database of this node may still trust the address. */
+static bool
+is_pending(const struct removed *removed)
+{
+	const struct database *database;
+
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+		if (database->is_registered && database->registration.full &&
+		    removed->entries[i] != ENTRY_REMOVED)
+			return true;
+	return !databases_are_registered();
+}
+
+static size_t
+put_addresses(char *to, const struct address *addresses, unsigned n)
+{
+	char host[PEER_HOST_MAX];
+	size_t length = 0;
+
+	for (unsigned i = 0; i < n; i++)
+		if (inet_ntop(addresses[i].family, addresses[i].bytes, host,
+			sizeof(host)) != NULL)
+			length += (size_t)snprintf(
+			    to + length, PEER_HOST_MAX + 1, "%s ", host);
+	return length;
+}
+
+static void
+store(void)
+{
+	static char text[STORE_BYTES_MAX];
+	unsigned self = config_place(&us.cluster, us.cluster.self);
+	size_t n;
+
+	if (self >= CONFIG_NODES_MAX || !has_all_addresses(&us.cluster))
+		return;
+	n = put_addresses(text, us.cluster.nodes[self].addresses, 1);
+	for (unsigned i = 0; i < us.cluster.nnodes; i++)
+		n += put_addresses(text + n, us.cluster.nodes[i].addresses,
+		    us.cluster.nodes[i].naddresses);
+	for (unsigned i = 0; i < us.nremoved; i++)
+		if (is_pending(&us.removed[i]))
+			n += (size_t)snprintf(text + n, sizeof(text) - n, "%s ",
+			    us.removed[i].host);
+	if (strcmp(text, us.stored) != 0 &&
+	    us.write(PEER_ENTRIES_TAG, HOSTS_FILE, text, n))
+		strcpy(us.stored, text);
+}
+
+void
+peer_entries_start(const char *directory, access_filter_write *write)
+{
+	struct why why;
+	size_t n = 0;
+
+	us.write = write;
+	if (store_read(directory, HOSTS_FILE, (unsigned char *)us.stored, &n,
+		&why) != STORE_FOUND)
+		n = 0;
+	us.stored[n] = '\0';
+}
+
 void
 peer_entries_review(struct moment now)
 {
@@ -277,6 +380,8 @@ peer_entries_review(struct moment now)
 		must_read |= add_missing(database, last, now);
 		remove_former(database, i, now);
 	}
+	if (us.is_current)
+		store();
 	if ((must_read || !us.is_current) &&
 	    moment_between_ms(us.changed_at, now) >= SETTLED_MS &&
 	    moment_between_ms(us.read_at, now) >= AGAIN_MS)

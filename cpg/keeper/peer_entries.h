@@ -10,7 +10,16 @@
 #ifndef KEEPER_PEER_ENTRIES_H
 #define KEEPER_PEER_ENTRIES_H
 
+#include "cpg/keeper/access_filter.h"
 #include "ocf/moment.h"
+
+/* Identifies the results of writes of the file. A failed write is not repeated
+ * before the next change. */
+#define PEER_ENTRIES_TAG (ACCESS_FILTER_TAG + 1)
+
+/* Reads the addresses that the last keeper knew, so that a node is also removed
+ * if it left the cluster while no keeper ran here. */
+void peer_entries_start(const char *directory, access_filter_write *write);
 
 /* Must be called often. */
 void peer_entries_review(struct moment now);

@@ -57,7 +57,7 @@ print_of_node(struct json *json, const struct database *database,
 	struct why why;
 
 	if (report->access.trouble[0] != '\0') {
-		why_set(&why, "local_access has no full effect on %s: %s",
+		why_set(&why, "the packet filter has no full effect on %s: %s",
 		    report->name, report->access.trouble);
 		json_text(json, NULL, why.text);
 	}

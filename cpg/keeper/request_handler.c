@@ -68,8 +68,11 @@ register_it(struct database *database, const struct request *request,
 				request->registration.metadatabase) != 0;
 	bool is_guarded_anew = strcmp(database->registration.watchdog,
 				   request->registration.watchdog) != 0;
-	bool is_opened_anew = database->registration.local_access !=
-			      request->registration.local_access;
+	bool is_opened_anew =
+	    database->registration.local_access !=
+		request->registration.local_access ||
+	    strcmp(database->registration.replication_access,
+		request->registration.replication_access) != 0;
 	struct why why = { "" };
 
 	if (!is_same)
@@ -111,7 +114,7 @@ unregister(
 {
 	observer_stop(database);
 	database->is_registered = false;
-	if (request->registration.local_access == LOCAL_ACCESS_ALL)
+	if (!access_filter_is_wanted(&request->registration))
 		access_filter_remove(database->name);
 	registry_forget(database->name);
 	node_attributes_forget_failure(database);

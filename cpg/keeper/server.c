@@ -134,6 +134,7 @@ is_sound(struct frame *frame, size_t size)
 	UNTRUSTED_END_TEXT(of->node);
 	UNTRUSTED_END_TEXT(of->datadir);
 	UNTRUSTED_END_TEXT(of->gausshome);
+	UNTRUSTED_END_TEXT(of->replication_access);
 	UNTRUSTED_END_TEXT(of->watchdog);
 	UNTRUSTED_END_TEXT(of->zone);
 	UNTRUSTED_END_TEXT(of->sick);

@@ -131,6 +131,12 @@ class Adopt(unittest.TestCase):
         self.assert_serves_on(begun_ms, SILENCE_S)
         self.stage.wait_whole()
         self.assertEqual(self.stage.served(), "n1")
+        self.assertIn('replication_access="nodes ADDRESS', done.stdout)
+        self.assertFalse(self.client_reaches_replication())
+
+    def client_reaches_replication(self):
+        return self.lab.exec_("client", "timeout", "3", "bash", "-c",
+                              f"exec 3<>/dev/tcp/{VIP}/{database.PORT + 1}").returncode == 0
 
     def address_start(self):
         """The CIB's entry, which a restart of the address replaces."""
@@ -159,6 +165,7 @@ class Adopt(unittest.TestCase):
             self.assertEqual(self.settings(), self.before)
         self.assertNotIn("ocf:gaussha:opengauss",
                          self.lab.exec_("n1", "pcs", "resource", "config").stdout)
+        self.lab.wait_until(self.client_reaches_replication, 10, "the filter is removed")
 
     def test_4_and_taken_over_again_it_outlives_its_primary(self):
         """First with a wrong address, which is given back and corrected."""

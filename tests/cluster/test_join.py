@@ -15,14 +15,35 @@ import pcsd  # noqa: E402
 from closing import main  # noqa: E402
 from cluster import address  # noqa: E402
 from kept import Kept  # noqa: E402
+from nodefiles import INTERCONNECT_NET  # noqa: E402
 from stage import Fault, now_ms  # noqa: E402
 
 DATADIR = database.DATADIR
 CHANGED_S, BUILT_S = 30, 120
+# A lab's nodes have no firewalld.
+FIREWALL_CMD = """#!/bin/sh
+file=/root/entries$3
+touch $file
+case $2 in
+--get-entries) cat $file;;
+--add-entry=*) echo "${2#*=}" >>$file;;
+--remove-entry=*) sed -i "/^${2#*=}$/d" $file;;
+*) exit 2;;
+esac
+"""
 
 
 class Join(Kept):
     NAME, NODES = "join", 4
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        for node in cls.stage.names:
+            cls.lab.exec_(node, "sh", "-c", "install -D /dev/stdin /run/more/firewall-cmd && "
+                          "mount -t overlay -o lowerdir=/run/more:/usr/sbin none /usr/sbin && "
+                          "install -D /dev/null /etc/firewalld/ipsets/gaussha-nodes.xml",
+                          stdin=FIREWALL_CMD, check=True)
 
     def setUp(self):
         self.stage.wait_whole()
@@ -59,6 +80,7 @@ class Join(Kept):
         self.lab.exec_(self.primary, "pcs", "cluster", "node", "remove", self.new,
                        timeout=120, check=True)
         self.wait_names(others, self.new, False)
+        self.wait_admitted(others, others)
         self.lab.wait_until(lambda: self.slots() == {
             database.instance(node) for node in others if node != self.primary},
             CHANGED_S, f"the slot of {self.new} is dropped", 0.25)
@@ -79,10 +101,56 @@ class Join(Kept):
         self.lab.exec_(self.primary, "pcs", "node", "unstandby", self.away, check=True)
         self.stage.wait_whole()
         self.wait_names(others, self.new, True)
+        self.wait_admitted(self.stage.names, self.stage.names)
         self.assertEqual(self.stage.need_primary(), self.primary)
         judged = self.stage.judge(
             Fault("joined", self.begun_ms, now_ms(), self.primary, self.primary))
         self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+
+    def test_b_a_node_that_left_while_a_keeper_was_down_is_forgotten(self):
+        others = [node for node in self.stage.names if node != self.new]
+        pcsd.start(self.lab, self.stage.names)
+        self.lab.wait_until(lambda: address(self.new) in self.lab.exec_(
+            self.away, "cat", "/var/lib/gaussha/node-addresses").stdout, CHANGED_S,
+            "the keeper has stored the addresses")
+        self.lab.exec_(self.primary, "pcs", "cluster", "stop", self.away, timeout=120, check=True)
+        self.lab.exec_(self.away, "systemctl", "stop", "gausshad", check=True)
+        self.lab.exec_(self.primary, "pcs", "cluster", "node", "remove", self.new, "--force",
+                       timeout=120, check=True)
+        self.assertEqual(self.names(self.away, self.new), (True, True))
+        self.lab.exec_(self.primary, "pcs", "cluster", "start", self.away, timeout=120, check=True)
+        self.wait_names(others, self.new, False)
+        self.wait_admitted(others, others)
+        self.assertEqual(self.names(self.away, self.primary), (True, True))
+        self.revoke(others)
+
+    def revoke(self, nodes):
+        """As gaussha replace prints it."""
+        def on(node, line):
+            return self.lab.exec_(node, "sh", "-c", line, timeout=180, check=True).stdout
+        key = on(self.away, "sha256sum /etc/corosync/authkey")
+        hosts = " ".join(f"{node} addr={address(node)}" for node in nodes)
+        for node in nodes:
+            on(node, "echo hacluster:another-secret | chpasswd && pcs pcsd deauth")
+        self.assertIn("Unable to authenticate", self.lab.exec_(
+            self.primary, "pcs", "pcsd", "status", self.away).stdout)
+        on(self.primary, f"pcs host auth {hosts} -u hacluster -p another-secret")
+        on(self.primary, "pcs cluster stop --all && pcs cluster authkey corosync")
+        for node in nodes:
+            on(node, "systemctl stop gausshad gaussha-quorumd")
+        on(self.primary, "pcs cluster start --all")
+        self.assertNotEqual(on(self.away, "sha256sum /etc/corosync/authkey"), key)
+        self.lab.wait_until(lambda: "nothing would be lost" in self.lab.exec_(
+            self.primary, "gaussha", "status").stdout, BUILT_S, "the cluster serves again")
+
+    def wait_admitted(self, nodes, admitted):
+        """Both of firewalld's configurations have exactly the addresses of these nodes."""
+        wanted = sorted(2 * [address(node, *net) for node in admitted
+                             for net in ((), (INTERCONNECT_NET,))])
+        for node in nodes:
+            self.lab.wait_until(lambda node=node: wanted == sorted(self.lab.exec_(
+                node, "sh", "-c", "cat /root/entries*").stdout.split()), CHANGED_S,
+                f"the firewall of {node} admits {admitted}", 0.25)
 
     def add_without_rules(self, others):
         """No database trusts the new node until it can set its packet filter."""

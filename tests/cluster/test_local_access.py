@@ -152,6 +152,26 @@ class LocalAccess(Kept):
         self.assertNotIn("Connection refused", self.said)
         self.choose("owner")
 
+    def admits(self, value):
+        """Sets replication_access, and returns a test of the client's connection."""
+        self.lab.exec_(self.primary, "pcs", "resource", "update", "db",
+                       f"replication_access={value}", check=True)
+        return lambda: self.lab.exec_(
+            "client", "timeout", "3", "bash", "-c",
+            f"exec 3<>/dev/tcp/{address(self.primary)}/{database.PORT + 1}").returncode == 0
+
+    def test_1_replication_access_needs_no_local_access(self):
+        reaches = self.admits("nodes")
+        self.lab.wait_until(lambda: not reaches(), 20, "the client is refused")
+        self.assertTrue(self.is_owner(address(self.primary), *STRANGER))
+        self.assertTrue(self.gets_in("client", database.conninfo(VIP)), self.said)
+        self.assertTrue(self.gets_in(
+            self.standby, f"host={address(self.primary)} {OWNER} port={database.PORT + 1}"))
+        self.lab.wait_until(self.admits(f"nodes {address('client')}"), 20, "it is admitted")
+        self.admits("")
+        self.lab.wait_until(lambda: not any(self.rules(node) for node in self.stage.names), 20,
+                            "no node has the rules")
+
     def flush(self, node):
         """What an administrator does, or a firewall that is loaded anew."""
         self.lab.exec_(node, "nft", "flush", "ruleset", check=True)

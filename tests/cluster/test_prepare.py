@@ -138,7 +138,8 @@ class Prepare(unittest.TestCase):
         words = ("--archive", self.archives[SERVER])
         done = self.prepare("n2", *words, "--password-file", "/root/secret")
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("--add-port=15400-15405/tcp", self.on("n2", "cat /root/firewall"))
+        self.assertEqual(self.on("n2", "grep -e --add-port /root/firewall").split(),
+                         ["--add-port=5415/udp", "--add-port=15400/tcp"])
         self.assertIn("RemoveIPC=no", self.on("n2", "cat /etc/systemd/logind.conf.d/*"))
         self.on("n2", "test -e /dev/watchdog && test -e /root/chronyd")
         self.assertEqual(self.on("n2", "systemctl is-active pcsd"), "active\n")

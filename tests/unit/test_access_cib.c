@@ -57,6 +57,9 @@ rules_stay_while_they_may_be_wanted(void)
 {
 	CHECK(!finds(JOINED, CLONE("", PAIR("owner"))));
 	CHECK(!finds(JOINED, CLONE("", PAIR("vip"))));
+	CHECK(!finds(JOINED,
+	    CLONE("",
+		"<instance_attributes><nvpair name='replication_access' value='nodes'/></instance_attributes>")));
 	CHECK(!finds(JOINED, CLONE(PAIR("owner"), "")));
 	CHECK(!finds(JOINED, "<primitive id='db' template='t'/>"));
 	CHECK(!finds(

@@ -146,7 +146,7 @@ the_service_of_another_user_stays_reachable_from_outside(void)
 	begin(LOCAL_ACCESS_OWNER);
 	facts.databases[0].claim = ACCESS_CLAIM_SHARED;
 	CHECK(from("oifname \"lo\" tcp dport 15400-15401 ") != NULL);
-	CHECK(from("sport") == NULL && from("iifname") == NULL);
+	CHECK(from("sport 15400") == NULL && from("iifname") == NULL);
 }
 
 static void
@@ -170,7 +170,13 @@ the_largest_cluster_fits(void)
 			    .claim = ACCESS_CLAIM_OWN };
 	for (unsigned i = 0; i < DATABASES_MAX; i++) {
 		struct access_needs *needs = &facts.databases[i].needs;
+		char *named = facts.databases[i].replication_access;
 
+		facts.databases[i].claim = ACCESS_CLAIM_SHARED;
+		facts.databases[i].local_port = 65009;
+		for (size_t j = 0; j < REPLICATION_ACCESS_ADDRESSES; j++)
+			strcpy(
+			    named + j * 30, "fdfd:fdfd:fdfd:fdfd:fdfd::fdf ");
 		needs->own.family = AF_INET6;
 		memset(needs->own.bytes, 0xfd, 16);
 		while (needs->npeers < ACCESS_NEEDS_MAX)
@@ -189,8 +195,40 @@ the_largest_cluster_fits(void)
 	CHECK(from("table") != NULL);
 }
 
-CHECK_MAIN(other_users_do_not_connect_to_the_nodes,
-    the_virtual_address_can_stay_open,
+static void
+the_replication_port_is_closed_without_local_access(void)
+{
+	begin(LOCAL_ACCESS_ALL);
+	strcpy(facts.databases[0].replication_access, "nodes 10.0.0.7 fd00::7");
+	CHECK(
+	    from("@own_ip ip saddr != 10.0.0.7 tcp dport 15401 " SYN) != NULL);
+	CHECK(from("@own_ip6 ip6 saddr != fd00::7 tcp dport 15401 ") != NULL);
+	CHECK(from("skuid") == NULL && from("15400") == NULL);
+	strcpy(facts.databases[0].replication_access, "al } accept");
+	CHECK(
+	    from("@own_ip tcp dport 15401 ") != NULL && from("accept") == NULL);
+	begin(LOCAL_ACCESS_OWNER);
+	strcpy(facts.databases[0].replication_access, "all");
+	CHECK(from("iifname") == NULL && from("jump users_0") != NULL);
+}
+
+static void
+the_owner_answers_no_stranger_at_a_port_that_stays_open(void)
+{
+	begin(LOCAL_ACCESS_OWNER);
+	facts.databases[0].local_port = 15409;
+	CHECK(from("@own_ip tcp sport 15409 meta skuid 1001 " ANY) != NULL);
+	CHECK(from("tcp sport 15401 meta") == NULL &&
+	      from("dport 15409") == NULL);
+	facts.databases[0].claim = ACCESS_CLAIM_SHARED;
+	CHECK(from("@own_ip6 tcp sport 15401 meta skuid 1001 " ANY) != NULL);
+	facts.databases[0].claim = ACCESS_CLAIM_NONE;
+	CHECK(from("@own_ip tcp sport 15401 meta skuid 1001 " ANY) != NULL);
+}
+
+CHECK_MAIN(the_owner_answers_no_stranger_at_a_port_that_stays_open,
+    the_replication_port_is_closed_without_local_access,
+    other_users_do_not_connect_to_the_nodes, the_virtual_address_can_stay_open,
     a_gap_admits_only_what_the_database_needs, no_database_opens_another,
     the_service_of_another_user_stays_reachable_from_outside,
     without_a_database_there_are_no_rules, the_largest_cluster_fits)

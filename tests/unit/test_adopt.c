@@ -91,7 +91,7 @@ a_primary_whose_standbys_stream_may_be_taken_over(void)
 	CHECK(has_step("pcs stonith create fence fence_gaussha"));
 	CHECK(has_step(
 	    "pcs resource create db ocf:gaussha:opengauss "
-	    "datadir=/data/dn1 gausshome=/opt/og op monitor "
+	    "datadir=/data/dn1 gausshome=/opt/og replication_access=nodes op monitor "
 	    "interval=3s role=Promoted op monitor interval=4s "
 	    "role=Unpromoted op promote timeout=60s on-fail=demote meta "
 	    "failure-timeout=60s promotable"));
@@ -239,12 +239,13 @@ a_pair_goes_on_alone_and_other_nodes_stay_without(void)
 	CHECK(faults() == 0 && is_said("no watchdog"));
 	make_plan("");
 	CHECK(has_step("pcs constraint location db-clone avoids arbiter"));
-	CHECK(has_step("pcs resource create db ocf:gaussha:opengauss "
-		       "datadir=/data/dn1 gausshome=/opt/og lease=soft "
-		       "sync_standbys=1 sync_least=0 op monitor interval=3s "
-		       "role=Promoted op monitor interval=4s role=Unpromoted "
-		       "op promote timeout=60s on-fail=demote "
-		       "meta failure-timeout=60s promotable clone-max=2"));
+	CHECK(has_step(
+	    "pcs resource create db ocf:gaussha:opengauss "
+	    "datadir=/data/dn1 gausshome=/opt/og replication_access=nodes lease=soft "
+	    "sync_standbys=1 sync_least=0 op monitor interval=3s "
+	    "role=Promoted op monitor interval=4s role=Unpromoted "
+	    "op promote timeout=60s on-fail=demote "
+	    "meta failure-timeout=60s promotable clone-max=2"));
 }
 
 static void
@@ -277,7 +278,16 @@ a_crontab_that_starts_it_is_seen_and_a_comment_is_not(void)
 	CHECK(!adopt_managers_is_in_crontab(""));
 }
 
-CHECK_MAIN(a_primary_whose_standbys_stream_may_be_taken_over,
+static void
+a_socket_for_other_users_gets_a_warning(void)
+{
+	begin();
+	facts.has_wide_socket = true;
+	CHECK(faults() == 0 && is_said("unix_socket_permissions admits"));
+}
+
+CHECK_MAIN(a_socket_for_other_users_gets_a_warning,
+    a_primary_whose_standbys_stream_may_be_taken_over,
     what_was_chosen_of_pacemaker_stays, a_path_is_quoted_in_a_command,
     what_would_have_writes_wait_stands_against_it,
     a_server_that_hides_its_standbys_stands_against_it,

@@ -882,11 +882,34 @@ nodes_without_the_rules_of_local_access_are_named(void)
 	*filter = (struct check_filter){ "db", "n2", "all", "no nft" };
 	CHECK(finds(SEVERITY_FAULT, "db", "no nft", "on n2: nft list tables"));
 	strcpy(facts.cluster.cib.databases[0].local_access, "");
+	CHECK(
+	    finds(SEVERITY_FAULT, "db", "replication_access may have no", ""));
+	filter->trouble[0] = '\0';
 	CHECK(!finds(SEVERITY_FAULT, "db", "on n2", ""));
 }
 
-CHECK_MAIN(a_missing_user_for_packets_is_a_fault,
-    where_all_is_well_nothing_is_wrong, what_is_missing_is_to_be_installed,
+static void
+open_ways_to_the_data_are_reported(void)
+{
+	struct cib_database *database = &facts.cluster.cib.databases[0];
+
+	all_is_well();
+	strcpy(database->local_access, "");
+	for (unsigned i = 0; i < facts.databases[0].nhosts; i++)
+		facts.databases[0].peers[i].is_trusted = false;
+	CHECK(finds(SEVERITY_WARNING, "db", "the replication port",
+	    "db replication_access=nodes"));
+	strcpy(database->replication_access, "nodes");
+	CHECK(!finds(SEVERITY_WARNING, "db", "the replication port", ""));
+	facts.databases[0].files.has_wide_socket = true;
+	CHECK(finds(SEVERITY_FAULT, "db", "unix_socket_permissions", "=0700"));
+	database->allows_loss = true;
+	CHECK(finds(SEVERITY_NOTE, "db", "max_lag_bytes", ""));
+}
+
+CHECK_MAIN(open_ways_to_the_data_are_reported,
+    a_missing_user_for_packets_is_a_fault, where_all_is_well_nothing_is_wrong,
+    what_is_missing_is_to_be_installed,
     a_host_whose_address_is_part_of_a_nodes_is_named,
     pages_that_openGauss_2_0_serves_to_everybody_are_told,
     who_is_late_is_not_missing, the_time_of_a_lease_is_told_with_its_sum,

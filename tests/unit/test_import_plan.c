@@ -77,13 +77,14 @@ a_pair_becomes_a_cluster_and_its_database(void)
 	CHECK(has("pcs host auth host1 addr=10.0.0.1 host2 addr=10.0.0.2"));
 	CHECK(has("pcs cluster setup gaussha host1 addr=10.0.0.1 host2 "
 		  "addr=10.0.0.2 " SETUP));
-	CHECK(has("pcs resource create db ocf:gaussha:opengauss "
-		  "datadir=/mogdb/data/db1 gausshome=/opt/og port=26000 "
-		  "sync_standbys=1 sync_least=0 op monitor interval=3s "
-		  "role=Promoted op "
-		  "monitor interval=4s role=Unpromoted op promote "
-		  "timeout=60s on-fail=demote meta "
-		  "migration-threshold=10 failure-timeout=180s promotable"));
+	CHECK(has(
+	    "pcs resource create db ocf:gaussha:opengauss "
+	    "datadir=/mogdb/data/db1 gausshome=/opt/og replication_access=nodes port=26000 "
+	    "sync_standbys=1 sync_least=0 op monitor interval=3s "
+	    "role=Promoted op "
+	    "monitor interval=4s role=Unpromoted op promote "
+	    "timeout=60s on-fail=demote meta "
+	    "migration-threshold=10 failure-timeout=180s promotable"));
 	CHECK(strstr(shown, "vip") == NULL);
 	CHECK(plan.nfirst == 2);
 }

@@ -21,6 +21,8 @@ begin(void)
 		.clock = { "chronyd", true },
 		.has_firewall = true,
 		.is_open = true,
+		.admits_clients = true,
+		.admits_nodes = true,
 		.removes_ipc = KNOWN_NO,
 		.has_watchdog = true,
 		.has_password = true,
@@ -31,7 +33,7 @@ begin(void)
 		.has_directory = true };
 	archive = (struct archive){ .unzip = "--bzip2" };
 	wishes = (struct prepare_wishes){
-		.path = "", .archive = &archive, .ports = "15400-15405/tcp"
+		.path = "", .archive = &archive, .port = 15400
 	};
 }
 
@@ -75,7 +77,7 @@ only_what_is_missing_is_changed(void)
 	begin();
 	facts.is_open = false;
 	decide();
-	CHECK(plan.nsteps == 3 && has_step("--add-port=15400-15405/tcp"));
+	CHECK(plan.nsteps == 3 && has_step("--add-port=5415/udp"));
 	facts.has_firewall = false;
 	decide();
 	CHECK(plan.nsteps == 0);
@@ -265,7 +267,23 @@ a_node_of_a_cluster_is_not_told_to_create_one(void)
 	CHECK(strstr(decide_prepare_next(&facts), "gaussha check") != NULL);
 }
 
-CHECK_MAIN(a_node_of_a_cluster_is_not_told_to_create_one,
+static void
+only_the_clients_port_is_opened_to_everybody(void)
+{
+	begin();
+	facts.admits_clients = facts.admits_nodes = false;
+	facts.has_sets[0] = true;
+	decide();
+	CHECK(plan.nsteps == 5 && has_step("--add-port=15400/tcp"));
+	CHECK(has_step("--new-ipset=gaussha-nodes6 "));
+	CHECK(has_step("source ipset=gaussha-nodes port port=15401-15405 "));
+	facts.is_serving = true;
+	decide();
+	CHECK(!has_step("--add-port") && findings.n == 1);
+}
+
+CHECK_MAIN(only_the_clients_port_is_opened_to_everybody,
+    a_node_of_a_cluster_is_not_told_to_create_one,
     a_server_that_is_ready_is_left_alone, only_what_is_missing_is_changed,
     the_password_is_set_where_there_is_none_or_one_is_given,
     an_archive_is_installed_for_its_user, an_installation_that_is_there_is_used,

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/firewalld_nodes.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cpg/background_task.h"
+#include "cpg/keeper/peer_host.h"
+#include "cpg/link/cmap_config.h"
+#include "cpg/nodelist_hash.h"
+#include "ocf/firewalld_sets.h"
+#include "ocf/log.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define AGAIN_MS   60000 /* a new link does not change nodelist_hash() */
+#define SOON_MS    1000
+#define RELOAD_MS  3000 /* for Corosync to reload its configuration */
+#define COMMAND_MS 30000
+
+#define ENTRIES_MAX (CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX)
+
+static const struct set {
+	int family;
+	const char *option, *file;
+} sets[] = {
+	{ AF_INET, "--ipset=" FIREWALLD_SET_IPV4,
+	    FIREWALLD_SET_FILE(FIREWALLD_SET_IPV4) },
+	{ AF_INET6, "--ipset=" FIREWALLD_SET_IPV6,
+	    FIREWALLD_SET_FILE(FIREWALLD_SET_IPV6) },
+};
+
+#define NSETS (sizeof(sets) / sizeof(sets[0]))
+
+struct outcome {
+	struct why why;
+	/* The nodes that each set was last filled with. */
+	struct config_node filled[NSETS][CONFIG_NODES_MAX];
+};
+
+static struct {
+	struct background_task writer;
+	struct outcome *outcome; /* shared with the writer */
+	uint32_t nodes;          /* nodelist_hash() */
+	struct moment changed_at, tried_at;
+	bool has_failed;
+} us;
+
+/* The functions up to fill_sets() run in a child process. */
+
+/* Returns the output as one line, or NULL. */
+static const char *
+command(const struct set *set, bool is_permanent, const char *option)
+{
+	const char *const argv[] = { "firewall-cmd", set->option, option,
+		is_permanent ? "--permanent" : NULL, NULL };
+	static struct run tool;
+
+	tool = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), COMMAND_MS) };
+	if (!run(&tool, &us.outcome->why))
+		return NULL;
+	for (char *at = tool.output; (at = strchr(at, '\n')) != NULL;)
+		*at = ' ';
+	return tool.output;
+}
+
+/* verb is "add" or "remove". Skips an address that entries has. */
+static bool
+change(const struct set *set, bool is_permanent, const char *verb,
+    const struct address *address, const char *entries)
+{
+	char host[INET6_ADDRSTRLEN], option[INET6_ADDRSTRLEN + 32];
+
+	if (address->family != set->family ||
+	    inet_ntop(set->family, address->bytes, host, sizeof(host)) ==
+		NULL ||
+	    peer_host_is_listed(entries, host))
+		return true;
+	snprintf(option, sizeof(option), "--%s-entry=%s", verb, host);
+	return command(set, is_permanent, option) != NULL;
+}
+
+/* Removes nothing while a node's name cannot be resolved, because its address
+ * would count as a stranger's. */
+static bool
+fill(const struct set *set, bool is_permanent, const struct config *cluster)
+{
+	static char entries[RUN_OUTPUT_MAX];
+	const char *output = command(set, is_permanent, "--get-entries");
+	struct address former[ENTRIES_MAX];
+	unsigned nformer;
+
+	if (output == NULL)
+		return false;
+	strcpy(entries, output);
+	nformer = peer_host_strangers(cluster, entries, former, ENTRIES_MAX);
+	for (unsigned i = 0; i < cluster->nnodes; i++) {
+		const struct config_node *node = &cluster->nodes[i];
+
+		if (node->naddresses == 0)
+			nformer = 0;
+		for (unsigned j = 0; j < node->naddresses; j++)
+			if (!change(set, is_permanent, "add",
+				&node->addresses[j], entries))
+				return false;
+	}
+	for (unsigned i = 0; i < nformer; i++)
+		if (!change(set, is_permanent, "remove", &former[i], ""))
+			return false;
+	return true;
+}
+
+static bool
+read_cluster(struct config *ret_cluster)
+{
+	struct cmap_config *cmap = cmap_config_open(&us.outcome->why);
+	bool done = cmap != NULL &&
+		    cmap_config_read(cmap, ret_cluster, &us.outcome->why);
+
+	cmap_config_close(cmap);
+	return done && ret_cluster->nnodes > 0 &&
+	       ret_cluster->nnodes <= CONFIG_NODES_MAX;
+}
+
+/* Changes the permanent configuration first, so that a reload of firewalld in
+ * between loses nothing. */
+static bool
+fill_sets(const void *subject)
+{
+	static struct config cluster;
+
+	(void)subject;
+	for (unsigned i = 0; i < NSETS; i++) {
+		struct config_node *filled = us.outcome->filled[i];
+		bool exists = access(sets[i].file, F_OK) == 0;
+
+		if (exists && !read_cluster(&cluster))
+			return false;
+		if (exists &&
+		    memcmp(filled, cluster.nodes, sizeof(cluster.nodes)) == 0)
+			continue;
+		memset(filled, 0, sizeof(cluster.nodes));
+		if (!exists)
+			continue;
+		if (!fill(&sets[i], true, &cluster) ||
+		    !fill(&sets[i], false, &cluster))
+			return false;
+		memcpy(filled, cluster.nodes, sizeof(cluster.nodes));
+	}
+	return true;
+}
+
+static void
+ended(void *context)
+{
+	(void)context;
+	if (!us.writer.is_done && !us.has_failed)
+		log_warning(
+		    "firewalld may keep nodes from the replication ports, because its set " FIREWALLD_SET_IPV4
+		    " cannot be filled: %s",
+		    us.outcome->why.text);
+	us.has_failed = !us.writer.is_done;
+}
+
+void
+firewalld_nodes_review(struct moment now)
+{
+	uint32_t nodes = nodelist_hash();
+	bool is_new;
+
+	if (nodes == 0 || background_task_is_under_way(&us.writer))
+		return;
+	if (nodes != us.nodes) {
+		us.nodes = nodes;
+		us.changed_at = now;
+	}
+	is_new = moment_between_ms(us.changed_at, us.tried_at) < RELOAD_MS;
+	if (moment_between_ms(us.tried_at, now) < (is_new ? SOON_MS : AGAIN_MS))
+		return;
+	us.outcome = background_task_share(us.outcome, sizeof(*us.outcome));
+	if (us.outcome == NULL)
+		return;
+	us.tried_at = now;
+	us.writer.may_be_left = true;
+	background_task_begin(&us.writer, fill_sets, NULL, ended, NULL);
+}
