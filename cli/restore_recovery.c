@@ -250,8 +250,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 }
 
 /* Empties the cross_cluster_replconninfo that postgresql.conf has, because the
- * server would listen at their addresses. Early versions refuse the name.
- */
+ * server would listen at their addresses. Old versions lack the name. */
 static bool
 isolate_from_clusters(const struct instance *instance, struct why *why)
 {

@@ -34,7 +34,7 @@
 #define HOSTS_FILE "node-addresses"
 #define HOSTS_MAX  (1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_MAX)
 
-_Static_assert(HOSTS_MAX *PEER_HOST_MAX < STORE_BYTES_MAX, "all hosts fit");
+_Static_assert(STORE_BYTES_MAX > HOSTS_MAX * PEER_HOST_MAX, "all hosts fit");
 
 enum entry {
 	ENTRY_UNKNOWN,

@@ -172,6 +172,16 @@ class LocalAccess(Kept):
         self.lab.wait_until(lambda: not any(self.rules(node) for node in self.stage.names), 20,
                             "no node has the rules")
 
+    def test_1_check_reports_a_socket_for_other_users(self):
+        conf = f"{database.DATADIR}/postgresql.conf"
+        self.assertNotIn("unix_socket_permissions", self.check(self.standby))
+        self.lab.exec_(self.standby, "sh", "-c", f"cp -p {conf} /root/ && "
+                       f"echo 'unix_socket_permissions = 0770' >>{conf}", check=True)
+        try:
+            self.assertRegex(self.check(self.standby), r"fault +db +unix_socket_permissions")
+        finally:
+            self.lab.exec_(self.standby, "cp", "-p", "/root/postgresql.conf", conf, check=True)
+
     def flush(self, node):
         """What an administrator does, or a firewall that is loaded anew."""
         self.lab.exec_(node, "nft", "flush", "ruleset", check=True)

@@ -182,6 +182,15 @@ class Units(unittest.TestCase):
         self.assertLess(self.when(KEEPER, "ActiveEnter"),
                         self.when("pacemaker", "ExecMainStart"))
 
+    def test_nftables_sets_the_packet_filter_again(self):
+        for verb, last in (("start", "ExecStartPost"), ("reload", "ExecReload"),
+                           ("stop", "ExecStopPost")):
+            self.machine.do("systemctl", verb, "nftables")
+            command = self.machine.show("nftables", last).splitlines()[-1]
+            self.assertIn("/usr/sbin/gausshad --local-access", command)
+            if verb != "stop":      # systemd then unloads the unit and its results
+                self.assertIn("code=exited ; status=0", command)
+
     def test_corosync_alone_brings_the_keeper(self):
         self.stop_pacemaker()
         self.machine.do("systemctl", "stop", "corosync", KEEPER)
