@@ -172,6 +172,7 @@ fi
 - Corosync and Pacemaker are started again however they ended.
 - Idle connections no longer keep a load balancer from its answers.
 - local_access keeps other local users of the nodes from the database's owner.
+- replication_access and gaussha prepare admit only the nodes to replication.
 - The WAL archive has no gap after a failover: a new primary archives what the
   former one had not.
 - Packets from the network are no longer read by a process of root's.
