@@ -2,14 +2,17 @@
 #include "cli/prepare/archive.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/statvfs.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "cli/prepare/archive_kind.h"
+#include "cli/prepare/program_machine.h"
 #include "gauss/small_file.h"
 #include "ocf/account.h"
 #include "ocf/run.h"
@@ -28,13 +31,20 @@
 #define LIST       "tar $1 --numeric-owner -tvf -"
 #define LIST_INNER "tar $1 -xOf - -- \"$2\" | tar --numeric-owner -tvjf -"
 
-/* Lists the archive's members, or those of the archive "inner" in it. */
-static bool
-list(int fd, const struct archive *archive, char *ret_text, size_t size)
+/* The beginning of the member $3, without tar's messages. */
+#define FIRST      "--occurrence -- \"$3\" | head -c 64"
+#define QUIET      "exec 2>/dev/null; "
+#define HEAD       QUIET "tar $1 -xOf - " FIRST
+#define HEAD_INNER QUIET "tar $1 -xOf - -- \"$2\" | tar -xjOf - " FIRST
+
+/* Runs a script on the archive. Returns the length of its output, or -1 if it
+ * fails or the output is too long. */
+static ssize_t
+examine(int fd, const struct archive *archive, const char *script,
+    const char *member, char *ret_text, size_t size)
 {
-	const char *const argv[] = { "sh", "-c",
-		archive->inner[0] == '\0' ? LIST : LIST_INNER, "sh",
-		archive->unzip, archive->inner, NULL };
+	const char *const argv[] = { "sh", "-c", script, "sh", archive->unzip,
+		archive->inner, member, NULL };
 	struct run tool = { 0 };
 	struct account nobody;
 
@@ -48,10 +58,13 @@ list(int fd, const struct archive *archive, char *ret_text, size_t size)
 	tool.deadline = moment_after(moment_now(), READ_MS);
 	tool.room = ret_text;
 	tool.room_size = size;
-	return lseek(fd, 0, SEEK_SET) == 0 && run(&tool, NULL) &&
-	       tool.noutput < size - 1;
+	if (lseek(fd, 0, SEEK_SET) != 0 || !run(&tool, NULL) ||
+	    tool.noutput >= size - 1)
+		return -1;
+	return (ssize_t)tool.noutput;
 }
 
+/* Lists the archive's members, or those of the archive "inner" in it. */
 static bool
 look(int fd, const char *path, const struct archive *archive,
     struct archive_listing *ret_listing, struct why *why)
@@ -59,7 +72,8 @@ look(int fd, const char *path, const struct archive *archive,
 	static char text[LISTING_MAX];
 
 	text[0] = '\0';
-	if (list(fd, archive, text, sizeof(text))) {
+	if (examine(fd, archive, archive->inner[0] == '\0' ? LIST : LIST_INNER,
+		"", text, sizeof(text)) >= 0) {
 		archive_listing_read(text, ret_listing);
 		return true;
 	}
@@ -125,6 +139,45 @@ find_server(int fd, const char *path, struct archive *archive,
 	return false;
 }
 
+/*
+ * Returns the processor of the archive's programs, or NULL. Opens the file
+ * again, because tar's decompressor may outlive a tar that ends early, and
+ * would move the position of fd.
+ */
+static const char *
+find_machine(int fd, const struct archive *archive,
+    const struct archive_listing *listing)
+{
+	char path[32], head[128];
+	ssize_t n;
+	int again;
+
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	again = open(path, O_RDONLY | O_CLOEXEC);
+	if (again < 0)
+		return NULL;
+	n = examine(again, archive,
+	    archive->inner[0] == '\0' ? HEAD : HEAD_INNER,
+	    listing->has_dot ? "./" ARCHIVE_PROGRAM : ARCHIVE_PROGRAM, head,
+	    sizeof(head));
+	close(again);
+	return n < 0 ? NULL : program_machine(head, (size_t)n);
+}
+
+static bool
+is_for_this_host(const char *path, const char *machine, struct why *why)
+{
+	struct utsname host;
+
+	if (machine == NULL || uname(&host) != 0 ||
+	    strcmp(machine, host.machine) == 0)
+		return true;
+	why_set(why,
+	    "%.200s has openGauss for %s, but this server is %s: use the archive for %s",
+	    path, machine, host.machine, host.machine);
+	return false;
+}
+
 bool
 archive_check(const char *path, const char *directory,
     struct archive *ret_archive, struct why *why)
@@ -144,6 +197,8 @@ archive_check(const char *path, const char *directory,
 	} else {
 		ret_archive->unzip = archive_kind(begin, (size_t)n);
 		fine = find_server(fd, path, ret_archive, &listing, why) &&
+		       is_for_this_host(path,
+			   find_machine(fd, ret_archive, &listing), why) &&
 		       fits(directory, listing.bytes, why) &&
 		       lseek(fd, 0, SEEK_SET) == 0;
 	}

@@ -20,8 +20,8 @@ struct archive {
 
 /*
  * Reads the whole archive, as an unprivileged user. Returns false and sets *why
- * if it is damaged, has no server, or does not fit on the disk with this
- * directory.
+ * if it is damaged, has no server or one for another processor, or does not fit
+ * on the disk with this directory.
  */
 bool archive_check(const char *path, const char *directory,
     struct archive *ret_archive, struct why *why);

@@ -23,7 +23,10 @@ add_member(const char *name, struct archive_listing *listing)
 {
 	const char *path = strncmp(name, "./", 2) == 0 ? name + 2 : name;
 
-	listing->has_server |= strcmp(path, "bin/gs_initdb") == 0;
+	if (strcmp(path, ARCHIVE_PROGRAM) == 0) {
+		listing->has_server = true;
+		listing->has_dot = path != name;
+	}
 	/* tar would take a name that begins with "-" for an option. */
 	if (listing->inner[0] == '\0' && name[0] != '-' &&
 	    ends_with(name, INNER_END))

@@ -10,9 +10,11 @@
 #include <stdint.h>
 
 #define ARCHIVE_MEMBER_MAX 256
+#define ARCHIVE_PROGRAM    "bin/gs_initdb"
 
 struct archive_listing {
-	bool has_server; /* bin/gs_initdb, at the top */
+	bool has_server; /* ARCHIVE_PROGRAM, at the top */
+	bool has_dot;    /* its name begins with "./" */
 	/* The archive of the server in an archive of all components, or "". */
 	char inner[ARCHIVE_MEMBER_MAX];
 	uint64_t bytes; /* size of all files */

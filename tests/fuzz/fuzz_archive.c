@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* An archive of openGauss: its beginning, its listing and its program. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/prepare/archive_kind.h"
+#include "cli/prepare/archive_listing.h"
+#include "cli/prepare/program_machine.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	const char *bytes = (const char *)data;
+	char *text = strndup(bytes, size);
+	struct archive_listing listing;
+
+	(void)archive_kind(bytes, size);
+	(void)program_machine(bytes, size);
+	if (text == NULL)
+		return 0;
+	archive_listing_read(text, &listing);
+	if (listing.inner[0] == '-' || (listing.has_dot && !listing.has_server))
+		abort();
+	free(text);
+	return 0;
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/prepare/archive.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "cli/prepare/program_machine.h"
+#include "ocf/why.h"
+#include "tests/unit/check.h"
+
+#define HEADER_BYTES 20
+#define ELF_BEGIN    "\177ELF\2\1\1\0\0\0\0\0\0\0\0\0\3\0"
+#define FOR_X86      ELF_BEGIN "\76\0"
+#define FOR_ARM      ELF_BEGIN "\267\0"
+#define FOR_LOONG    ELF_BEGIN "\2\1"
+#define SCRIPT       "#!/bin/sh\nexit 0\n###"
+
+/* Commands that pack bin into the file "a". */
+static const char *const layouts[] = {
+	"tar -cf a bin",
+	"tar -czf a ./bin",
+	"tar -cjf Server.tar.bz2 ./bin && tar -czf a Server.tar.bz2",
+};
+
+static bool
+is_named(const char *header, const char *name)
+{
+	const char *found = program_machine(header, HEADER_BYTES);
+
+	return found != NULL && strcmp(found, name) == 0;
+}
+
+static void
+the_header_names_the_processor(void)
+{
+	CHECK(is_named(FOR_X86, "x86_64"));
+	CHECK(is_named(FOR_ARM, "aarch64"));
+	CHECK(is_named(FOR_LOONG, "loongarch64"));
+	CHECK(program_machine(FOR_ARM, HEADER_BYTES - 1) == NULL);
+	CHECK(program_machine(ELF_BEGIN "\377\377", HEADER_BYTES) == NULL);
+	CHECK(program_machine(SCRIPT, HEADER_BYTES) == NULL);
+}
+
+static void
+shell(const char *directory, const char *words)
+{
+	char command[256];
+
+	snprintf(command, sizeof(command), "cd %s && %s", directory, words);
+	CHECK(system(command) == 0);
+}
+
+static bool
+is_accepted(const char *header, const char *layout, struct why *why)
+{
+	char directory[] = "/tmp/gaussha-archive-XXXXXX", path[64];
+	struct archive archive;
+	FILE *program;
+	bool accepted;
+
+	if (mkdtemp(directory) == NULL)
+		abort();
+	shell(directory, "mkdir bin");
+	snprintf(path, sizeof(path), "%s/bin/gs_initdb", directory);
+	program = fopen(path, "w");
+	CHECK(program != NULL &&
+	      fwrite(header, HEADER_BYTES, 1, program) == 1 &&
+	      fclose(program) == 0);
+	shell(directory, layout);
+	snprintf(path, sizeof(path), "%s/a", directory);
+	accepted = archive_check(path, directory, &archive, why);
+	if (accepted)
+		CHECK(lseek(archive.fd, 0, SEEK_CUR) == 0 &&
+		      close(archive.fd) == 0);
+	shell(directory, "rm -rf bin a Server.tar.bz2");
+	CHECK(rmdir(directory) == 0);
+	return accepted;
+}
+
+static void
+an_archive_for_another_processor_is_refused(void)
+{
+	static const char *const headers[] = { FOR_X86, FOR_ARM };
+	struct utsname host;
+	struct why why;
+
+	/* Only root can read the archive as another user. */
+	if (geteuid() != 0)
+		return;
+	CHECK(uname(&host) == 0);
+	for (size_t i = 0; i < sizeof(layouts) / sizeof(layouts[0]); i++) {
+		CHECK(is_accepted(SCRIPT, layouts[i], &why));
+		for (size_t j = 0; j < 2; j++) {
+			bool is_own = is_named(headers[j], host.machine);
+
+			CHECK(is_accepted(headers[j], layouts[i], &why) ==
+			      is_own);
+			CHECK(is_own ||
+			      (strstr(why.text, "has openGauss for") != NULL &&
+				  strstr(why.text, host.machine) != NULL));
+		}
+	}
+}
+
+CHECK_MAIN(
+    the_header_names_the_processor, an_archive_for_another_processor_is_refused)
