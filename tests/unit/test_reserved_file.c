@@ -106,13 +106,14 @@ a_missing_directory_is_made_again(void)
 	end();
 }
 
-/* A small file system, where this process may mount one. */
+/* A small file system, where this process may mount one. Each file takes a
+ * whole page, which has 64 kB on some ARM kernels. */
 static bool
 mount_small(void)
 {
 	return unshare(CLONE_NEWNS) == 0 &&
 	       mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
-	       mount("tmpfs", directory, "tmpfs", 0, "size=64k") == 0;
+	       mount("tmpfs", directory, "tmpfs", 0, "nr_blocks=16") == 0;
 }
 
 static void
