@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/locked_memory.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/resource.h>
@@ -9,7 +10,7 @@
 
 #include "tests/unit/check.h"
 
-enum { NOBODY = 65534, USED = 400 * 1024 };
+enum { NOBODY = 65534, USED = 400 * 1024, NOT_ALLOWED = 77 };
 
 /* The address sanitizer maps memory for itself at any time. */
 #ifdef __SANITIZE_ADDRESS__
@@ -54,8 +55,10 @@ a_locked_stack_is_large_enough(void)
 		struct rlimit limit;
 
 		limit.rlim_cur = limit.rlim_max = mapped_bytes() + 600 * 1024;
-		if (setrlimit(RLIMIT_MEMLOCK, &limit) != 0 ||
-		    (geteuid() == 0 && setuid(NOBODY) != 0) ||
+		/* The hard limit may be lower: 64 kB for a user of RHEL 8. */
+		if (setrlimit(RLIMIT_MEMLOCK, &limit) != 0)
+			_exit(errno == EPERM ? NOT_ALLOWED : 2);
+		if ((geteuid() == 0 && setuid(NOBODY) != 0) ||
 		    !locked_memory_begin())
 			_exit(2);
 		/* Nothing is left below the limit. */
@@ -66,7 +69,10 @@ a_locked_stack_is_large_enough(void)
 		_exit(0);
 	}
 	CHECK(waitpid(child, &status, 0) == child);
-	CHECK(status == 0);
+	if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_ALLOWED)
+		puts("not tested: RLIMIT_MEMLOCK cannot be raised");
+	else
+		CHECK(status == 0);
 }
 
 CHECK_MAIN(a_locked_stack_is_large_enough)
