@@ -40,8 +40,9 @@ struct adopt_facts {
 	struct instance instance;
 	struct why silence; /* why the server does not answer, or "" */
 	struct server_state state;
-	bool has_wide_socket; /* see unix_socket_access.h */
-	bool hides_standbys;  /* because of track_activities=off */
+	bool has_wide_socket;   /* see unix_socket_access.h */
+	bool lacks_thread_pool; /* see thread_pool.h */
+	bool hides_standbys;    /* because of track_activities=off */
 
 	unsigned nnodes;
 	struct adopt_node nodes[ADOPT_NODES_MAX];

@@ -11,6 +11,7 @@
 #include "cli/items.h"
 #include "cli/logind.h"
 #include "cli/observe_check.h"
+#include "cli/thread_pool.h"
 #include "cli/tool.h"
 #include "cli/unix_socket_access.h"
 #include "cli/vip_address.h"
@@ -316,6 +317,7 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 		return false;
 	query_server(ret_facts);
 	ret_facts->hides_standbys = hides_standbys(&ret_facts->instance);
+	ret_facts->lacks_thread_pool = thread_pool_is_off(&ret_facts->instance);
 	ret_facts->has_wide_socket =
 	    observe_unix_socket_is_wide(&ret_facts->instance);
 	ret_facts->nmanagers =

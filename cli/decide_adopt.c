@@ -7,6 +7,7 @@
 #include "cli/cluster_steps.h"
 #include "cli/decide_ipc.h"
 #include "cli/import_step.h"
+#include "cli/thread_pool.h"
 #include "cli/unix_socket_access.h"
 #include "gauss/role.h"
 #include "ocf/shell_words.h"
@@ -126,6 +127,17 @@ check_socket(const struct adopt_facts *facts, struct findings *findings)
 		    ->severity = SEVERITY_WARNING;
 }
 
+/* The remedy needs a restart, which gaussha restart does later without a long
+ * outage. */
+static void
+check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
+{
+	if (facts->lacks_thread_pool)
+		findings_type(findings_add(findings, SEVERITY_WARNING, database,
+				  THREAD_POOL_RISK),
+		    "gaussha check   # after the takeover, for the remedy");
+}
+
 static void
 check_nodes(const struct adopt_facts *facts, struct findings *findings)
 {
@@ -189,6 +201,7 @@ decide_adopt(const struct adopt_facts *facts,
 	check_managers(facts, findings);
 	check_ipc(facts, findings);
 	check_socket(facts, findings);
+	check_thread_pool(facts, findings);
 	check_cluster(facts, findings);
 	decide_resources_check(facts, wishes, findings);
 }

@@ -7,6 +7,7 @@
 
 #include "cli/decide_lookalike.h"
 #include "cli/items.h"
+#include "cli/thread_pool.h"
 #include "gauss/replication_access.h"
 #include "gauss/setting_value.h"
 #include "ocf/shell_words.h"
@@ -373,17 +374,17 @@ check_replication_clients(const struct looked_at *at)
 
 	if (setting_value_is_on(database->enable_thread_pool))
 		return;
-	if (decide_lookalike(database, address, &node))
+	if (database->version[0] >= 3)
+		type_restart(at,
+		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+			THREAD_POOL_RISK),
+		    THREAD_POOL_ON);
+	else if (decide_lookalike(database, address, &node))
 		type_restart(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
 			address, node),
-		    "enable_thread_pool=on");
-	else if (database->version[0] >= 3)
-		type_restart(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
-			"enable_thread_pool is off: the clients' port then serves replication, too, for which openGauss does not always ask for a password"),
-		    "enable_thread_pool=on");
+		    THREAD_POOL_ON);
 }
 
 /* Later versions read remote pages by an ordinary session. */

@@ -94,6 +94,7 @@ import_script_print_access(const struct import_plan *plan, FILE *out)
 	    "# Only the nodes can open new connections to the replication port, because openGauss\n"
 	    "# does not always ask for a password there. To admit subscribers or backup hosts:\n"
 	    "#     pcs resource update %s replication_access=\"nodes ADDRESS...\"\n"
+	    "# Without enable_thread_pool=on the clients' port has the same risk: see gaussha check.\n"
 	    "# Every local user of a node can log in as the database's superuser, because\n"
 	    "# pg_hba.conf trusts the nodes. If no application runs on a node, run later:\n"
 	    "#     pcs resource update %s local_access=owner\n",

@@ -23,7 +23,9 @@
 #include "cli/items.h"
 #include "cli/logind.h"
 #include "cli/observe_check.h"
+#include "cli/thread_pool.h"
 #include "cli/tool.h"
+#include "cli/unix_socket_access.h"
 #include "cli/usual_owner.h"
 #include "cli/vip_address.h"
 #include "gauss/conf_file.h"
@@ -339,6 +341,8 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 	find_earlier_attempt(arguments->port, facts);
 	look_at_peers(facts);
 	look_at_listening(facts);
+	facts->adopt.lacks_thread_pool = thread_pool_is_off(instance);
+	facts->adopt.has_wide_socket = observe_unix_socket_is_wide(instance);
 }
 
 /* Tests the login shell, because the administrator also needs PATH and

@@ -7,6 +7,8 @@
 #include <strings.h>
 
 #include "cli/items.h"
+#include "cli/thread_pool.h"
+#include "cli/unix_socket_access.h"
 #include "ocf/shell_words.h"
 
 /* More than the time that pcs needs to ask all nodes. */
@@ -200,6 +202,26 @@ check_stranger(const struct adopt_server *stranger, struct findings *findings)
 	    "gaussha create NODES --datadir %s", directory);
 }
 
+/* A database that the cluster has already is left to gaussha check. stop is the
+ * command that stops the server. */
+static void
+check_access(const struct create_facts *facts, const char *stop,
+    struct findings *findings)
+{
+	const struct adopt_facts *adopt = &facts->adopt;
+
+	if (!adopt->is_alone || decide_resources_find(adopt) != NULL)
+		return;
+	if (adopt->lacks_thread_pool && facts->names_peers &&
+	    facts->data == CREATE_DATA_SERVES)
+		findings_type(findings_add(findings, SEVERITY_FAULT, database,
+				  THREAD_POOL_RISK),
+		    "%s   # gaussha create starts it with the pool", stop);
+	if (adopt->has_wide_socket)
+		decide_unix_socket(
+		    database, facts->owner, adopt->instance.datadir, findings);
+}
+
 static void
 check_database(const struct create_facts *facts, struct findings *findings)
 {
@@ -233,6 +255,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 			"it listens on this node only: neither clients nor the other nodes reach it"),
 		    "gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
 		    directory, facts->owner);
+	check_access(facts, command, findings);
 	if (facts->taken_port != 0)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "another program listens on port %u: the database uses "

@@ -6,6 +6,7 @@
 #include "cli/create/decide_create.h"
 #include "cli/import_step.h"
 #include "cli/items.h"
+#include "cli/thread_pool.h"
 
 static void
 begin(struct import_plan *plan, const char *why, const char *words)
@@ -158,9 +159,17 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 	/* The default needs certificates. */
 	set(plan, facts->serves_pages ? "remote_read_mode=off"
 				      : "remote_read_mode=non_authentication");
-	/* With it openGauss refuses replication clients at this port, where it
-	 * takes 10.0.0.1 for 10.0.0.11 and asks neither for a password. */
-	set(plan, "enable_thread_pool=on");
+	set(plan, THREAD_POOL_ON);
+}
+
+/* For an existing database, which the plan opens to the network. */
+static void
+plan_thread_pool(const struct create_facts *facts, struct import_plan *plan)
+{
+	begin_own(facts, plan,
+	    "Without the thread pool, openGauss does not always ask clients for a password",
+	    "gs_guc set -D");
+	set(plan, THREAD_POOL_ON);
 }
 
 static void
@@ -186,6 +195,9 @@ plan_data(const struct create_facts *facts, const char *vips,
 		plan_initdb(facts, plan);
 	if (facts->adopt.is_new && facts->data != CREATE_DATA_SERVES)
 		plan_settings(facts, plan);
+	else if (facts->adopt.lacks_thread_pool &&
+		 facts->data != CREATE_DATA_SERVES)
+		plan_thread_pool(facts, plan);
 	if (!facts->names_peers) {
 		begin_own(facts, plan, "Where the other nodes are", command);
 		if (facts->is_local)

@@ -220,6 +220,8 @@ class Create(unittest.TestCase):
         self.own("gs_ctl", "stop")
         self.make("n1", "n2", "n3", answer="yes\n")
         self.assertEqual(self.sql("n3", "select what from kept"), "a row")
+        for node in ("n1", "n3"):
+            self.assertEqual(self.sql(node, "show enable_thread_pool"), "on", node)
 
     def own(self, *command):
         """One of openGauss's programs, about the instance of n1."""

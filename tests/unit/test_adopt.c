@@ -279,14 +279,17 @@ a_crontab_that_starts_it_is_seen_and_a_comment_is_not(void)
 }
 
 static void
-a_socket_for_other_users_gets_a_warning(void)
+a_way_in_without_a_password_gets_a_warning(void)
 {
 	begin();
 	facts.has_wide_socket = true;
 	CHECK(faults() == 0 && is_said("unix_socket_permissions admits"));
+	CHECK(!is_said("enable_thread_pool"));
+	facts.lacks_thread_pool = true;
+	CHECK(faults() == 0 && is_said("enable_thread_pool is off"));
 }
 
-CHECK_MAIN(a_socket_for_other_users_gets_a_warning,
+CHECK_MAIN(a_way_in_without_a_password_gets_a_warning,
     a_primary_whose_standbys_stream_may_be_taken_over,
     what_was_chosen_of_pacemaker_stays, a_path_is_quoted_in_a_command,
     what_would_have_writes_wait_stands_against_it,

@@ -272,6 +272,29 @@ what_a_former_try_has_made_gets_the_rest(void)
 }
 
 static void
+an_existing_database_is_not_opened_without_the_thread_pool(void)
+{
+	const char *pool = "gs_guc set -D /data/db -c enable_thread_pool=on";
+
+	begin(3);
+	facts.adopt.is_new = false;
+	facts.data = CREATE_DATA_STOPPED;
+	make_plan();
+	CHECK(find(pool) == 0);
+	facts.adopt.lacks_thread_pool = true;
+	make_plan();
+	CHECK(count_faults() == 0);
+	CHECK(find(pool) > 0 && find(pool) < find("gs_ctl start"));
+	facts.data = CREATE_DATA_SERVES;
+	facts.names_peers = true;
+	CHECK(count_faults() == 1 && is_said("enable_thread_pool is off"));
+	facts.adopt.lacks_thread_pool = false;
+	CHECK(count_faults() == 0);
+	facts.adopt.has_wide_socket = true;
+	CHECK(count_faults() == 1 && is_said("unix_socket_permissions"));
+}
+
+static void
 a_database_that_serves_with_standbys_is_left_to_adopt(void)
 {
 	begin(3);
@@ -560,7 +583,8 @@ the_default_route_has_the_gateway(void)
 	CHECK(!default_route_parse("", gateway));
 }
 
-CHECK_MAIN(a_new_database_starts_after_all_nodes_have_the_rules,
+CHECK_MAIN(an_existing_database_is_not_opened_without_the_thread_pool,
+    a_new_database_starts_after_all_nodes_have_the_rules,
     a_release_that_serves_pages_to_everybody_does_not,
     new_hosts_get_a_cluster_then_a_database_then_its_resources,
     a_database_that_gets_trust_is_closed_to_other_local_users,

@@ -122,8 +122,8 @@ a_host_whose_address_is_part_of_a_nodes_is_named(void)
 	CHECK(!warns_with_peer("10.0.0.112"));
 	all_is_well();
 	facts.databases[0].version[0] = 3;
-	CHECK(finds(SEVERITY_WARNING, "db",
-	    "does not always ask for a password", "enable_thread_pool=on"));
+	CHECK(finds(SEVERITY_FAULT, "db", "may become the superuser",
+	    "enable_thread_pool=on"));
 }
 
 static void
