@@ -35,6 +35,7 @@
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
 #define LOOK_MS    250
+#define FILTER_MS  1000
 #define START_S    "60"
 #define STOP_S     "3600"
 #define GS_CTL_MS  3660000
@@ -371,16 +372,32 @@ has_recovered(const struct instance *instance)
 	return last.text[0] != '\0';
 }
 
+/* A recovery can take hours, and a reload of nftables deletes all rules. */
+static bool
+renew_filter(
+    const struct instance *instance, struct moment *set_at, struct why *why)
+{
+	if (moment_between_ms(*set_at, moment_now()) < FILTER_MS)
+		return true;
+	*set_at = moment_now();
+	return restore_filter_set(PORT, instance->uid, why);
+}
+
 static bool
 await_end(const struct instance *instance, struct why *why)
 {
 	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
 		"fast", "-t", STOP_S, NULL };
+	struct moment filtered_at = moment_now();
 	struct recovery_log log;
 
 	while (runs(instance)) {
 		if (has_recovered(instance))
 			return run_gs_ctl(instance, argv, why);
+		if (!renew_filter(instance, &filtered_at, why)) {
+			(void)run_gs_ctl(instance, argv, NULL);
+			return false;
+		}
 		(void)poll(NULL, 0, LOOK_MS);
 	}
 	read_log(instance, &log);
