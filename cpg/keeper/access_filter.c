@@ -229,7 +229,8 @@ describe(const struct database *database, struct access_state *ret_state)
 			snprintf(state.trouble, sizeof(state.trouble),
 			    "another user's process or database has the port %u or %u (ss -ltnp)",
 			    facts->port, facts->port + 1);
-		else if (facts->access != LOCAL_ACCESS_ALL)
+		else if (facts->access != LOCAL_ACCESS_ALL ||
+			 facts->local_port != 0)
 			strcpy(state.trouble, facts->gap);
 	}
 	*ret_state = state;

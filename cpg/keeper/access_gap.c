@@ -14,7 +14,11 @@ access_gap_find(const struct access_routes *routes,
 	char host[PEER_HOST_MAX];
 
 	ret_gap[0] = '\0';
-	if (peer_host_find_stranger(cluster, routes->hosts, host))
+	if (routes->local_port != 0)
+		snprintf(ret_gap, size,
+		    "replconninfo has localport=%u: make it the database's port plus 1, on all nodes",
+		    routes->local_port);
+	else if (peer_host_find_stranger(cluster, routes->hosts, host))
 		snprintf(ret_gap, size,
 		    "replconninfo has the host %s, which Corosync has for no node (pcs cluster link add gives Corosync another network)",
 		    host);

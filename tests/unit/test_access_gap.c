@@ -49,6 +49,9 @@ what_the_rules_do_not_reach_is_named(void)
 	    &(struct access_routes){ .has_more_channels = true }, "several"));
 	CHECK(has_gap(
 	    &(struct access_routes){ .other_port = 25401 }, "port 25401"));
+	CHECK(has_gap(
+	    &(struct access_routes){ .local_port = 15409, .other_port = 15409 },
+	    "localport=15409: make it"));
 }
 
 static void
