@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/decide_ipc.h"
+#include "cli/profile.h"
 
 static const char *
 installer(const struct check_facts *facts)
@@ -76,19 +77,6 @@ check_oom_policy(const struct check_facts *facts, struct findings *findings)
 	    "mkdir -p /etc/systemd/system/pacemaker.service.d && printf '[Service]\\nOOMPolicy=continue\\n' >/etc/systemd/system/pacemaker.service.d/oom.conf && systemctl daemon-reload");
 }
 
-/* Warns if /etc/profile makes root load libraries from the installer's
- * directory.  It usually belongs to the database's owner, who could replace
- * them. */
-static void
-check_profile(const struct check_facts *facts, struct findings *findings)
-{
-	if (facts->host.profile_names_libraries)
-		findings_type(
-		    findings_add(findings, SEVERITY_WARNING, "host",
-			"/etc/profile sets LD_LIBRARY_PATH or PYTHONPATH to the directory of openGauss's installer: programs of root, such as pcs, load libraries that the database's owner can replace"),
-		    "in /etc/profile: move the lines with GPHOME to .bashrc of the database's owner, and log in again");
-}
-
 static void
 check_packet_user(const struct check_host *host, struct findings *findings)
 {
@@ -123,7 +111,8 @@ check_host(const struct check_facts *facts, struct findings *findings)
 {
 	check_ipc(facts, findings);
 	check_oom_policy(facts, findings);
-	check_profile(facts, findings);
+	if (facts->host.profile_names_libraries)
+		decide_profile(findings);
 	check_packet_user(&facts->host, findings);
 	check_clock(&facts->host, findings);
 	/* With databases configured, decide_check_watchdog() covers this. */

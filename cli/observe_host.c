@@ -113,17 +113,6 @@ find_watchdog(struct check_host *host)
 	fclose(file);
 }
 
-/* Reads /etc/profile, to which openGauss's installer can add its environment
- * for all users. */
-static void
-read_profile(struct check_host *host)
-{
-	static char text[65536];
-
-	if (small_file_read("/etc", "profile", text, sizeof(text)) > 0)
-		host->profile_names_libraries = profile_names_libraries(text);
-}
-
 void
 observe_host(struct check_host *ret_host)
 {
@@ -145,5 +134,5 @@ observe_host(struct check_host *ret_host)
 	ret_host->runs_chrony = named_process_runs(
 	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");
 	find_watchdog(ret_host);
-	read_profile(ret_host);
+	ret_host->profile_names_libraries = profile_of_all_names_libraries();
 }

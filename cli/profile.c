@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "gauss/small_file.h"
+
 static bool
 names_libraries(const char *line)
 {
@@ -29,4 +31,13 @@ profile_names_libraries(const char *text)
 		text += n + (text[n] == '\n');
 	}
 	return false;
+}
+
+bool
+profile_of_all_names_libraries(void)
+{
+	static char text[65536];
+
+	return small_file_read("/etc", "profile", text, sizeof(text)) > 0 &&
+	       profile_names_libraries(text);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/import_step.h"
+#include "cli/profile.h"
 #include "gauss/instance.h"
 #include "ocf/firewalld_sets.h"
 #include "ocf/shell_words.h"
@@ -295,6 +296,8 @@ decide_prepare(const struct prepare_facts *facts,
 		findings_add(ret_findings, SEVERITY_WARNING, "watchdog",
 		    "the hardware has none, and this kernel has no softdog: "
 		    "install one that has it, or use lease=soft");
+	if (facts->profile_names_libraries)
+		decide_profile(ret_findings);
 	find_firewall(facts, wishes->port, ret_findings);
 	find_programs(facts, wishes, ret_findings);
 }

@@ -29,6 +29,7 @@ struct prepare_facts {
 	bool is_serving;     /* a server listens at the database's port */
 	bool is_narrowed;    /* the site has its own rules for these ports */
 	enum known removes_ipc;
+	bool profile_names_libraries; /* /etc/profile, see profile.h */
 	bool has_watchdog;
 	bool has_softdog;             /* the kernel's module can be loaded */
 	bool has_cluster;             /* this server is a node of one */

@@ -282,7 +282,18 @@ only_the_clients_port_is_opened_to_everybody(void)
 	CHECK(!has_step("--add-port") && findings.n == 1);
 }
 
-CHECK_MAIN(only_the_clients_port_is_opened_to_everybody,
+static void
+a_profile_with_the_owners_libraries_gets_a_warning(void)
+{
+	begin();
+	facts.profile_names_libraries = true;
+	decide();
+	CHECK(findings_count(&findings, SEVERITY_WARNING) == 1);
+	CHECK(strstr(findings.list[0].remedy, "/etc/profile") != NULL);
+}
+
+CHECK_MAIN(a_profile_with_the_owners_libraries_gets_a_warning,
+    only_the_clients_port_is_opened_to_everybody,
     a_node_of_a_cluster_is_not_told_to_create_one,
     a_server_that_is_ready_is_left_alone, only_what_is_missing_is_changed,
     the_password_is_set_where_there_is_none_or_one_is_given,
