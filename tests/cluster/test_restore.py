@@ -85,6 +85,22 @@ class Restore(Kept):
         return self.lab.exec_(self.source, "bash", "-c", ": </dev/tcp/127.0.0.1/29400",
                               user=user).returncode == 0
 
+    def lose_filter(self, late):
+        """Deletes the rules during a recovery that waits for WAL and then fails."""
+        hold = f"{ARCHIVE}.hold"
+        self.own(self.source, f"touch {hold}; sed -i \"s|= 'cp |= 'while test -e {hold}; "
+                 f"do sleep 0.1; done; cp |\" {late}/recovery.conf")
+        child = self.lab.popen(self.source, "gaussha", "restore", "--yes", late)
+        try:
+            self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
+            self.lab.exec_(self.source, "nft", "delete table inet gaussha_restore", check=True)
+            self.stage.wait(lambda: not self.connects("hacluster"), 20, "the rules are back")
+            self.assertTrue(self.connects("root"))
+        finally:
+            self.own(self.source, f"rm {hold}")
+            said = "".join(child.communicate(timeout=COPY_S))
+        self.assertIn("the WAL ended before the recovery target", said)
+
     def reports(self):
         said = self.lab.exec_(self.source, "gaussha", "status", "--json").stdout
         return {node["name"]: node for node in json.loads(said)["databases"][0]["nodes"]}
@@ -153,9 +169,8 @@ class Restore(Kept):
         if MB <= 500:
             self.own(self.source, f"cp -a {RESTORED} {DATADIR}.late; sed -i "
                      f"\"s/_time = .*/_time = '2099-01-01'/\" {DATADIR}.late/recovery.conf")
-            for _ in range(2):
-                self.refused("the WAL ended before the recovery target", "--yes",
-                             f"{DATADIR}.late")
+            self.lose_filter(f"{DATADIR}.late")
+            self.refused("the WAL ended before the recovery target", "--yes", f"{DATADIR}.late")
             self.own(self.source, f"rm -r {DATADIR}.late")
         self.assertEqual(self.stage.need_primary(), self.old)
         self.assertTrue(self.stage.is_whole())
