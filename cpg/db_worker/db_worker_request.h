@@ -38,14 +38,13 @@ enum db_worker_operation {
 	 * received. Its position is read only after that was proven, and is in
 	 * the answer. Fails at once if the server is no standby. */
 	DB_WORKER_REFUSE,
-	DB_WORKER_FOLLOW,  /* follows only the server at request->host and port
-			    */
+	DB_WORKER_FOLLOW,  /* follows only request->host and port */
 	DB_WORKER_RELEASE, /* selects a primary by itself again */
 	/* Sets synchronous_standby_names to request->names; done when an
 	 * existing session shows the value. On a primary with request->prove,
 	 * the marks are taken afterwards: 0.1 s. With request->from_nothing it
 	 * first sets the closed names and probes until the server reports that
-	 * a commit waits: half a second or more, at most DB_WORKER_PROBE_MS. */
+	 * a commit waits: half a second or more, at most request->probe_ms. */
 	DB_WORKER_NAME,
 	/* Repairs those settings of sync_settings that need no restart. */
 	DB_WORKER_REPAIR,
@@ -82,6 +81,7 @@ struct db_worker_request {
 		uint64_t term;     /* RAISE_TERM */
 		uint64_t position; /* ARCHIVE */
 		uint64_t limit_kb; /* LIMIT_WAL */
+		int64_t probe_ms;  /* NAME; 0: DB_WORKER_PROBE_MS */
 	};
 };
 

@@ -63,17 +63,33 @@ set(struct operation_context *context, const char *names,
  * of the server decides that some time after the reload, and it can be observed
  * only while no standby could acknowledge. */
 static bool
-close_and_probe(struct operation_context *context, struct moment deadline,
-    struct db_worker_answer *answer)
+close_and_probe(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
 {
+	struct moment deadline = request->deadline;
+	int64_t probe_ms =
+	    request->probe_ms > 0 ? request->probe_ms : DB_WORKER_PROBE_MS;
 	struct moment probe_end =
-	    moment_earlier(moment_after(moment_now(), DB_WORKER_PROBE_MS),
-		moment_after(deadline, -DB_WORKER_PROBE_MS / 5));
+	    moment_earlier(moment_after(moment_now(), probe_ms),
+		moment_after(deadline, -probe_ms / 5));
 
 	return set(context, SYNC_SETTINGS_NAMES_CLOSED, deadline,
 		   &answer->why) &&
 	       commit_probe_probe(context->instance, context->session,
 		   probe_end, &answer->probe_waited, &answer->why);
+}
+
+/* A timeout of the probe breaks the session. Returns false if there is no new
+ * one, or if the server was restarted meanwhile. */
+static bool
+reconnect(struct operation_context *context, struct moment deadline)
+{
+	int64_t run = context->run;
+	enum session_failure failure;
+	struct why why;
+
+	return operation_connect(context, deadline, &failure, &why) &&
+	       context->run == run;
 }
 
 /* Writes the marks (commit_probe.h), and then reads the server's clock: by then
@@ -137,8 +153,10 @@ operation_name(struct operation_context *context,
 	    was_set_before(context, request->names, deadline))
 		return prove(context, deadline, answer);
 	done = !is_primary || !request->from_nothing ||
-	       close_and_probe(context, deadline, answer);
+	       close_and_probe(context, request, answer);
 	/* Set them also if the probe failed: the closed names must not stay. */
+	if (!done && !reconnect(context, deadline))
+		return false;
 	if (!set(context, request->names, deadline, done ? why : NULL) || !done)
 		return false;
 	remember_names(context, request->names);

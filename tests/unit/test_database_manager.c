@@ -802,6 +802,75 @@ a_commit_that_was_not_seen_to_wait_is_probed_again(void)
 	CHECK(syncrep->step == RULE_CHANGE_WAITING);
 }
 
+static void
+look_for(int64_t ms)
+{
+	for (; ms > 0; ms -= 500)
+		look(moment_after(now, 500));
+}
+
+/* Ends the pending attempt with this outcome, without a commit that waited.
+ * Returns the attempt's request. */
+static struct db_worker_request
+fail_probe(int worker, enum db_worker_outcome outcome)
+{
+	struct db_worker *own = &keepers[2]->observer.worker;
+	struct db_worker_request request = { 0 };
+	struct db_worker_answer answer = { .operation = DB_WORKER_NAME,
+		.outcome = outcome,
+		.mark = { 1200 } };
+
+	CHECK(recv(worker, &request, sizeof(request), MSG_DONTWAIT) ==
+	      (ssize_t)sizeof(request));
+	CHECK(request.operation == DB_WORKER_NAME && request.from_nothing);
+	CHECK(
+	    moment_left_ms(request.deadline, now) == request.probe_ms * 5 / 2);
+	look_for(request.probe_ms);
+	memset(own->pending, 0, sizeof(own->pending));
+	syncrep_on_answer(keepers[2], &answer, now);
+	return request;
+}
+
+static void
+a_slow_host_gets_more_time_for_each_test_commit(void)
+{
+	struct db_worker_answer waited = { .operation = DB_WORKER_NAME,
+		.outcome = DB_WORKER_DONE,
+		.mark = { 1200 },
+		.probe_waited = true };
+	struct syncrep *syncrep = keepers[2]->syncrep;
+	int worker;
+
+	the_third_is_primary_and_its_keeper_comes_anew();
+	the_others_stream();
+	for (unsigned i = 0; i < 2; i++) {
+		keepers[i]->observer.seen.state.receiving = true;
+		keepers[i]->observer.seen.state.lsn.bytes = 1200;
+	}
+	keepers[2]->observer.seen.sync_settings.gaps = 1;
+	look(now);
+	keepers[2]->observer.seen.sync_settings.gaps = 0;
+	worker = watch_worker(2);
+	look(moment_after(now, 500));
+	CHECK(fail_probe(worker, DB_WORKER_FAILED).probe_ms == 2000);
+	look(now);
+	CHECK(fail_probe(worker, DB_WORKER_UNANSWERED).probe_ms == 4000);
+	look(now);
+	CHECK(fail_probe(worker, DB_WORKER_DONE).probe_ms == 8000);
+	for (unsigned i = 0; i < 40; i++) {
+		/* Clients can write between two attempts. */
+		look_for(9500);
+		CHECK(syncrep->step == RULE_CHANGE_ENFORCING);
+		look_for(500);
+		CHECK(fail_probe(worker, DB_WORKER_DONE).probe_ms == 16000);
+	}
+	look_for(10000);
+	syncrep_on_answer(keepers[2], &waited, now);
+	look(moment_after(now, 500));
+	CHECK(syncrep->step == RULE_CHANGE_WAITING);
+	CHECK(syncrep->nprobes_failed == 0);
+}
+
 /* The server has but the name to tell its standbys by. */
 static void
 who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
@@ -1094,6 +1163,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before,
     a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait,
     a_commit_that_was_not_seen_to_wait_is_probed_again,
+    a_slow_host_gets_more_time_for_each_test_commit,
     who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted,
     who_has_not_what_it_is_said_to_have_flushed_is_not_counted,
     who_has_less_is_refused_with_the_name_of_who_has_more,

@@ -5,6 +5,8 @@
 
 #include "ocf/why.h"
 
+#define DOUBLINGS_MAX 3
+
 enum sync_names_verdict
 decide_sync_names(const struct sync_names_facts *facts)
 {
@@ -87,6 +89,12 @@ decide_sync_names_must_probe_again(
 	proven.probe_waited = true;
 	return !decide_sync_names_in_force(record, facts) &&
 	       decide_sync_names_in_force(record, &proven);
+}
+
+unsigned
+decide_sync_names_probe_factor(unsigned nfailed)
+{
+	return 1U << (nfailed < DOUBLINGS_MAX ? nfailed : DOUBLINGS_MAX);
 }
 
 /* openGauss also counts a standby that was rebuilt, but a rule names its old

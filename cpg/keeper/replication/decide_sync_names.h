@@ -67,6 +67,14 @@ bool decide_sync_names_in_force(
 bool decide_sync_names_must_probe_again(
     const struct record *record, const struct force_facts *facts);
 
+/*
+ * The factor for the time limits of the next attempt with a test commit: 1, and
+ * twice as much after each failed attempt, up to 8. Otherwise a slow host would
+ * never get a synchronous standby. Clients wait during an attempt, but it ends
+ * as soon as the commit is seen to wait.
+ */
+unsigned decide_sync_names_probe_factor(unsigned nfailed);
+
 /* Names the session that delays the rule, and the command that ends it; "" if
  * there is none. */
 void decide_sync_names_delay(const struct record *record,

@@ -111,6 +111,7 @@ set_names(struct database *database, struct moment now)
 	const struct record *record = view_record(&database->view);
 	struct db_worker_request request = { .operation = DB_WORKER_NAME,
 		.prove = true };
+	int64_t factor = 1;
 
 	if (record == NULL || !observer_sees_primary(database) ||
 	    !may_try(database, now))
@@ -132,7 +133,13 @@ set_names(struct database *database, struct moment now)
 	/* On a new primary, clients wait for the setting but not for the proof
 	 * that it is in force. */
 	request.prove = request.from_nothing || !syncrep->is_unproven;
-	(void)observer_ask(database, &request, NAME_MS, now);
+	if (request.from_nothing)
+		factor =
+		    decide_sync_names_probe_factor(syncrep->nprobes_failed);
+	request.probe_ms = factor * DB_WORKER_PROBE_MS;
+	syncrep->is_probing =
+	    observer_ask(database, &request, factor * NAME_MS, now) != 0 &&
+	    request.from_nothing;
 }
 
 static void
@@ -208,12 +215,25 @@ syncrep_on_effect(
 	}
 }
 
+static void
+count_probe(struct syncrep *syncrep, const struct db_worker_answer *answer,
+    struct moment now)
+{
+	syncrep->answered_at = now;
+	if (!syncrep->is_probing)
+		return;
+	syncrep->is_probing = false;
+	if (answer->outcome != DB_WORKER_DONE || !answer->probe_waited)
+		syncrep->nprobes_failed++;
+}
+
 void
 syncrep_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
 
+	count_probe(syncrep, answer, now);
 	if (answer->outcome != DB_WORKER_DONE ||
 	    syncrep->step != RULE_CHANGE_NAMING)
 		return;
@@ -350,7 +370,7 @@ pursue_alternatives(struct database *database, struct moment now)
 static bool
 may_probe_again(const struct database *database, struct moment now)
 {
-	return moment_between_ms(database->syncrep->sent_at, now) >=
+	return moment_between_ms(database->syncrep->answered_at, now) >=
 	       PROBE_AGAIN_MS;
 }
 
@@ -382,6 +402,7 @@ pursue_enforcing(struct database *database, struct moment now)
 	syncrep_facts_of_force(database, now, &facts);
 	if (decide_sync_names_in_force(record, &facts)) {
 		database->syncrep->nnamed = database->observer.nseen;
+		database->syncrep->nprobes_failed = 0;
 		on(database, RULE_CHANGE_IN_FORCE, now);
 	} else if (decide_sync_names_must_probe_again(record, &facts) &&
 		   may_probe_again(database, now)) {

@@ -35,6 +35,10 @@ struct syncrep {
 	struct lsn mark;
 	int64_t since;
 	bool probe_waited;
+	bool is_probing; /* the last request includes a test commit */
+	/* Such requests that failed since a rule last came into force. */
+	unsigned nprobes_failed;
+	struct moment answered_at; /* when the last request ended */
 	/* On a new primary, synchronous_standby_names is set first, and proven
 	 * to be in force later. */
 	bool is_unproven;
