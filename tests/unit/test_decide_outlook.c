@@ -213,6 +213,13 @@ a_pair_needs_the_device_or_only_survives_the_database(void)
 	CHECK(says(OUTLOOK_WITH_DEVICE,
 	    "n2 would take over if the quorum device votes for it, nothing "
 	    "would be lost"));
+	facts.lacks_gateway = true;
+	CHECK(says(OUTLOOK_DATABASE_ONLY,
+	    "n2 would take over if the database of n1 died, but nobody if its "
+	    "node died: the gateway does not answer"));
+	facts.votes = 2;
+	CHECK(says(
+	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
 }
 
 static void

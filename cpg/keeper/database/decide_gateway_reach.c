@@ -8,3 +8,10 @@ decide_gateway_reach_is_less(
 	return reach->ngateways != 0 && other->ngateways != 0 &&
 	       reach->nanswering < other->nanswering;
 }
+
+bool
+decide_gateway_reach_is_too_low(const struct reach *reach)
+{
+	return reach->ngateways != 0 &&
+	       2 * reach->nanswering <= reach->ngateways;
+}

@@ -21,4 +21,8 @@ struct reach {
 bool decide_gateway_reach_is_less(
     const struct reach *reach, const struct reach *other);
 
+/* Returns true if the node is known to reach too few gateways for the quorum
+ * device's vote, which needs more than half of them. */
+bool decide_gateway_reach_is_too_low(const struct reach *reach);
+
 #endif

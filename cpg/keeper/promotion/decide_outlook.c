@@ -86,6 +86,12 @@ choose(const struct outlook_facts *facts)
 	return best;
 }
 
+static bool
+is_device_enough(const struct outlook_facts *facts)
+{
+	return facts->votes + facts->device_votes >= facts->quorum;
+}
+
 /* Decides whether enough votes are left after the loss of the primary's node.
  * Without a primary no node has to fail first, so the present view decides. */
 static enum outlook
@@ -93,7 +99,7 @@ judge_votes(const struct outlook_facts *facts)
 {
 	if (facts->primary == 0 || facts->votes >= facts->quorum)
 		return OUTLOOK_TAKES_OVER;
-	if (facts->votes + facts->device_votes >= facts->quorum)
+	if (is_device_enough(facts) && !facts->lacks_gateway)
 		return OUTLOOK_WITH_DEVICE;
 	return OUTLOOK_DATABASE_ONLY;
 }
@@ -279,6 +285,22 @@ add_loss(const struct promotion_verdict *verdict, struct why *why)
 		why_set(why, "%s, nothing would be lost", why->text);
 }
 
+static void
+tell_database_only(const struct outlook_facts *facts,
+    const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
+    struct why *why)
+{
+	if (is_device_enough(facts))
+		why_set(why,
+		    "%s would take over if the database of %s died, but nobody if its node died: the gateway does not answer",
+		    name(verdict->node), name(facts->primary));
+	else
+		why_set(why,
+		    "%s would take over if the database of %s died, but nobody if its node died: %u of the %u votes needed would be left",
+		    name(verdict->node), name(facts->primary), facts->votes,
+		    facts->quorum);
+}
+
 void
 decide_outlook_why(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
@@ -299,10 +321,7 @@ decide_outlook_why(const struct outlook_facts *facts,
 		add_loss(&verdict->promotion, ret_why);
 		break;
 	case OUTLOOK_DATABASE_ONLY:
-		why_set(ret_why,
-		    "%s would take over if the database of %s died, but nobody if its node died: %u of the %u votes needed would be left",
-		    name(verdict->node), name(facts->primary), facts->votes,
-		    facts->quorum);
+		tell_database_only(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_NOBODY:
 		tell_nobody(facts, verdict, name, ret_why);

@@ -36,6 +36,9 @@ struct outlook_facts {
 	unsigned quorum; /* votes needed */
 	/* Votes that the quorum device gives at present. */
 	unsigned device_votes;
+	/* No node but the primary's reaches the gateway, so the device would
+	 * withdraw its votes. */
+	bool lacks_gateway;
 };
 
 enum outlook {

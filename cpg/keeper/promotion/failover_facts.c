@@ -152,6 +152,20 @@ count_votes(const struct view *view, struct outlook_facts *facts)
 	}
 }
 
+static bool
+lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report =
+		    peers_find(peers, peers->peer[i].node, now);
+
+		if (report != NULL && report->node != primary &&
+		    !decide_gateway_reach_is_too_low(&report->reach))
+			return false;
+	}
+	return true;
+}
+
 void
 failover_facts_of_outlook(const struct database *database, struct moment now,
     struct outlook_facts *ret_facts)
@@ -183,4 +197,6 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 		    replay_progress_left_ms(&peer->replay);
 	}
 	count_votes(&database->view, ret_facts);
+	ret_facts->lacks_gateway =
+	    lacks_gateway(&database->peers, ret_facts->primary, now);
 }
