@@ -93,6 +93,7 @@ struct check_database {
 	char wal_receiver_status_interval[16], listen_addresses[256];
 	char enable_ffic_log[16], enable_thread_pool[16];
 	long parse_workers; /* recovery_parse_workers; 0 if not configured */
+	long wal_senders;   /* max_wal_senders, likewise */
 	unsigned nown_levels;
 	/* synchronous_commit as ALTER USER or ALTER DATABASE set it */
 	struct check_own_level {

@@ -21,6 +21,12 @@ void decide_check_corosync(
 /* Returns whether two nodes without a quorum device await a third one, which
  * the database's configuration already names. */
 bool decide_check_corosync_awaits_node(const struct check_facts *facts);
+/* For a finding that ends when a missing node is added, as during gaussha
+ * replace. If replconninfo names more nodes than the cluster has, adding the
+ * node becomes the remedy, and the finding's own is the alternative. finding
+ * may be NULL. */
+void decide_check_corosync_prefer_node(
+    const struct check_facts *facts, struct finding *finding);
 void decide_check_cluster(
     const struct check_facts *facts, struct findings *findings);
 /* Returns the duration of the keepers' lease, which follows from corosync's

@@ -138,6 +138,30 @@ check_votes(const struct check_corosync *corosync, struct findings *findings)
 		    "in /etc/corosync/corosync.conf, nodelist: remove quorum_votes; then pcs cluster sync && pcs cluster reload corosync");
 }
 
+static bool
+lacks_node(const struct check_facts *facts)
+{
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		if (facts->databases[i].npeers >= facts->corosync.nnodes)
+			return true;
+	return false;
+}
+
+void
+decide_check_corosync_prefer_node(
+    const struct check_facts *facts, struct finding *finding)
+{
+	char other[REMEDY_MAX];
+
+	if (finding == NULL || facts->corosync.nnodes == 0 ||
+	    !lacks_node(facts))
+		return;
+	memcpy(other, finding->remedy, sizeof(other));
+	findings_type(finding,
+	    "pcs cluster node add NODE addr=ADDRESS --start --enable   # if no node is to be added: %s",
+	    other);
+}
+
 /* Returns true if two nodes have no quorum device, but the database's
  * replconninfo names a third node. Then the remedy is to add that node, and pcs
  * removes two_node. */
@@ -146,21 +170,27 @@ decide_check_corosync_awaits_node(const struct check_facts *facts)
 {
 	const struct check_corosync *corosync = &facts->corosync;
 
-	if (corosync->nnodes != 2 || has_device(corosync))
-		return false;
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		if (facts->databases[i].npeers >= corosync->nnodes)
-			return true;
-	return false;
+	return corosync->nnodes == 2 && !has_device(corosync) &&
+	       lacks_node(facts);
 }
 
+/* An even number of nodes needs a quorum device. */
 static void
-report_awaited_node(struct findings *findings)
+report_no_device(const struct check_facts *facts, struct findings *findings)
 {
-	findings_type(
-	    findings_add(findings, SEVERITY_FAULT, subject,
-		"2 nodes and no quorum device, but replconninfo names a third node: the cluster tolerates no failure until that node is added"),
-	    "pcs cluster node add NODE addr=ADDRESS --start --enable   # if no node is to be added: gaussha quorum enable --gateway ADDRESS");
+	unsigned nnodes = facts->corosync.nnodes;
+	struct finding *finding;
+
+	if (decide_check_corosync_awaits_node(facts))
+		finding = findings_add(findings, SEVERITY_FAULT, subject,
+		    "2 nodes and no quorum device, but replconninfo names a third node: the cluster tolerates no failure until that node is added");
+	else
+		finding = findings_add(findings,
+		    nnodes == 2 ? SEVERITY_FAULT : SEVERITY_WARNING, subject,
+		    "%u nodes and no quorum device: half of them stop when the other half fails",
+		    nnodes);
+	findings_type(finding, "gaussha quorum enable --gateway ADDRESS");
+	decide_check_corosync_prefer_node(facts, finding);
 }
 
 /* Suggests to set two_node to 0, which corosync applies immediately.  Some
@@ -199,28 +229,36 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 			    features[i].name);
 }
 
+static void
+check_device_votes(const struct check_facts *facts, struct findings *findings)
+{
+	const struct check_corosync *corosync = &facts->corosync;
+	long votes = (long)decide_device_votes(corosync->nnodes);
+	struct finding *finding;
+
+	if (corosync->device_votes == votes)
+		return;
+	finding = findings_add(findings,
+	    corosync->device_votes == 1 ? SEVERITY_WARNING : SEVERITY_FAULT,
+	    subject, "the quorum device has %s of votes for %u nodes%s",
+	    corosync->device_votes < 0 ? "no number" : "a wrong number",
+	    corosync->nnodes,
+	    corosync->device_votes < 0
+		? ": with the default, one node of four would be quorate"
+		: "");
+	findings_type(finding,
+	    "in /etc/corosync/corosync.conf, quorum, device: votes: %ld; then pcs cluster sync && pcs cluster reload corosync",
+	    votes);
+	if (corosync->device_votes ==
+	    (long)decide_device_votes(corosync->nnodes + 1))
+		decide_check_corosync_prefer_node(facts, finding);
+}
+
 /* Checks the settings of the quorum device, since votequorum's defaults do not
  * suit gaussha-quorumd. */
 static void
 check_device(const struct check_corosync *corosync, struct findings *findings)
 {
-	long votes = (long)decide_device_votes(corosync->nnodes);
-
-	if (corosync->device_votes != votes)
-		findings_type(
-		    findings_add(findings,
-			corosync->device_votes == 1 ? SEVERITY_WARNING
-						    : SEVERITY_FAULT,
-			subject,
-			"the quorum device has %s of votes for %u nodes%s",
-			corosync->device_votes < 0 ? "no number"
-						   : "a wrong number",
-			corosync->nnodes,
-			corosync->device_votes < 0
-			    ? ": with the default, one node of four would be quorate"
-			    : ""),
-		    "in /etc/corosync/corosync.conf, quorum, device: votes: %ld; then pcs cluster sync && pcs cluster reload corosync",
-		    votes);
 	if (corosync->sync_timeout_ms > SYNC_TIMEOUT_MAX)
 		findings_type(
 		    findings_add(findings, SEVERITY_WARNING, subject,
@@ -313,30 +351,20 @@ static void
 check_quorum(const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_corosync *corosync = &facts->corosync;
-	bool awaits_node = decide_check_corosync_awaits_node(facts);
 
-	if (awaits_node)
-		report_awaited_node(findings);
-	else
+	if (!decide_check_corosync_awaits_node(facts))
 		check_two_node(corosync, findings);
 	check_votes(corosync, findings);
 	check_features(corosync, findings);
 	check_expected_votes(corosync, findings);
 	if (has_gateway(corosync)) {
+		check_device_votes(facts, findings);
 		check_device(corosync, findings);
 		check_sbd(corosync, findings);
 		check_section(corosync, findings);
 		check_gateway(facts, findings);
-	} else if (!has_device(corosync) && corosync->nnodes % 2 == 0 &&
-		   !awaits_node)
-		findings_type(
-		    findings_add(findings,
-			corosync->nnodes == 2 ? SEVERITY_FAULT
-					      : SEVERITY_WARNING,
-			subject,
-			"%u nodes and no quorum device: half of them stop when the other half fails",
-			corosync->nnodes),
-		    "gaussha quorum enable --gateway ADDRESS");
+	} else if (!has_device(corosync) && corosync->nnodes % 2 == 0)
+		report_no_device(facts, findings);
 }
 
 static void

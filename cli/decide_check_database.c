@@ -238,6 +238,24 @@ type_rule(const struct looked_at *at, struct finding *finding, const char *host)
 	type_gs_guc(at, finding, "reload", "-h", rule);
 }
 
+/* Each standby needs a WAL sender, and two while it is built. */
+static void
+check_senders(const struct looked_at *at)
+{
+	long senders = at->database->wal_senders;
+	unsigned npeers = at->database->npeers;
+
+	if (senders <= 0 || senders > (long)npeers)
+		return;
+	type_gs_guc(at,
+	    findings_add(at->findings,
+		senders < (long)npeers ? SEVERITY_FAULT : SEVERITY_WARNING,
+		at->of->name,
+		"max_wal_senders is %ld, but %u standbys need %u while one is built: raise it on every node, then run gaussha restart",
+		senders, npeers, npeers + 1),
+	    "set", "-c", "max_wal_senders=16");
+}
+
 static void
 check_peers(const struct looked_at *at)
 {
@@ -268,6 +286,23 @@ check_peers(const struct looked_at *at)
 	}
 }
 
+/* Returns true if the line trusts only one host, and replconninfo names it. */
+static bool
+is_peer(
+    const struct check_database *database, const struct hba_stranger *stranger)
+{
+	for (unsigned i = 0; i < database->npeers; i++) {
+		const char *host = database->peers[i].host;
+		char from[sizeof(database->peers[i].host) + 8];
+
+		snprintf(from, sizeof(from), "%s/%s", host,
+		    strchr(host, ':') != NULL ? "128" : "32");
+		if (strcmp(from, stranger->from) == 0)
+			return true;
+	}
+	return false;
+}
+
 /* A removed node's line remains on a node that was down at the time. Only a
  * warning, because the site may want the line. */
 static void
@@ -280,14 +315,19 @@ check_strangers(const struct looked_at *at)
 
 	if (!shell_words_as(database->owner, words, command, sizeof(command)))
 		command[0] = '\0';
-	for (unsigned i = 0; i < database->nstrangers; i++)
-		findings_type(
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
-			"line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
-			database->strangers[i].line,
-			database->strangers[i].from, database->owner),
+	for (unsigned i = 0; i < database->nstrangers; i++) {
+		const struct hba_stranger *stranger = &database->strangers[i];
+		struct finding *finding = findings_add(at->findings,
+		    SEVERITY_WARNING, at->of->name,
+		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
+		    stranger->line, stranger->from, database->owner);
+
+		findings_type(finding,
 		    "%s   # after you have deleted the line, or limited it to the nodes",
 		    command);
+		if (is_peer(database, stranger))
+			decide_check_corosync_prefer_node(at->facts, finding);
+	}
 }
 
 static bool
@@ -458,6 +498,7 @@ decide_check_database(
 	check_hot_standby(&at);
 	check_crash_report(&at);
 	check_listening(&at);
+	check_senders(&at);
 	check_peers(&at);
 	check_strangers(&at);
 	check_local_users(&at);

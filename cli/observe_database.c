@@ -67,8 +67,9 @@ read_settings(const struct instance *instance, struct check_database *database)
 		{ .name = "enable_thread_pool" },
 		{ .name = "remote_read_mode" },
 		{ .name = "recovery_parse_workers" },
+		{ .name = "max_wal_senders" },
 	};
-	char workers[16];
+	char workers[16], senders[16];
 	struct {
 		char *to;
 		size_t size;
@@ -91,6 +92,7 @@ read_settings(const struct instance *instance, struct check_database *database)
 		{ database->remote_read_mode,
 		    sizeof(database->remote_read_mode) },
 		{ workers, sizeof(workers) },
+		{ senders, sizeof(senders) },
 	};
 
 	if (!conf_file_read(instance, "postgresql.conf", settings,
@@ -99,6 +101,7 @@ read_settings(const struct instance *instance, struct check_database *database)
 	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
 		snprintf(places[i].to, places[i].size, "%s", settings[i].value);
 	database->parse_workers = strtol(workers, NULL, 10);
+	database->wal_senders = strtol(senders, NULL, 10);
 }
 
 /* If Corosync knows a node by name, or none at all, the hosts of replconninfo

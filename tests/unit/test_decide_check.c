@@ -482,6 +482,66 @@ a_trusted_address_that_is_no_node_gets_a_warning(void)
 }
 
 static void
+a_standby_that_is_built_needs_two_wal_senders(void)
+{
+	all_is_well();
+	facts.databases[0].wal_senders = 3;
+	decide_check(&facts, &findings);
+	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	facts.databases[0].wal_senders = 2;
+	CHECK(finds(
+	    SEVERITY_WARNING, "db", "2 standbys need 3", "max_wal_senders=16"));
+	facts.databases[0].wal_senders = 1;
+	CHECK(
+	    finds(SEVERITY_FAULT, "db", "max_wal_senders is 1", "gs_guc set"));
+}
+
+/* Returns true if a finding has these words, and its remedy is to add a node.
+ */
+static bool
+says_to_add_a_node(const char *what)
+{
+	decide_check(&facts, &findings);
+	for (unsigned i = 0; i < findings.n; i++)
+		if (strstr(findings.list[i].what.text, what) != NULL)
+			return strstr(findings.list[i].remedy,
+				   "pcs cluster node add") ==
+			       findings.list[i].remedy;
+	CHECK(false);
+	return false;
+}
+
+static void
+while_a_node_is_replaced_the_remedy_is_to_add_it(void)
+{
+	struct check_database *database = &facts.databases[0];
+
+	all_is_well();
+	strcpy(database->peers[1].host, "10.0.0.9");
+	database->nstrangers = 2;
+	database->strangers[0] = (struct hba_stranger){ 7, "10.0.0.9/32" };
+	database->strangers[1] = (struct hba_stranger){ 8, "10.0.0.9/8" };
+	CHECK(!says_to_add_a_node("line 7 of"));
+	facts.corosync.nnodes = 2;
+	CHECK(says_to_add_a_node("line 7 of"));
+	CHECK(!says_to_add_a_node("line 8 of"));
+	CHECK(says_to_add_a_node("2 nodes and no quorum device"));
+
+	facts.corosync.nnodes = 4;
+	CHECK(!says_to_add_a_node("4 nodes and no quorum device"));
+	database->npeers = 4;
+	CHECK(says_to_add_a_node("4 nodes and no quorum device"));
+	strcpy(facts.corosync.device, "gateway");
+	facts.corosync.device_votes = 0;
+	CHECK(says_to_add_a_node("a wrong number of votes"));
+	facts.corosync.device_votes = 3;
+	CHECK(!says_to_add_a_node("a wrong number of votes"));
+	facts.corosync.device_votes = 0;
+	database->npeers = 3;
+	CHECK(!says_to_add_a_node("a wrong number of votes"));
+}
+
+static void
 a_node_whose_users_can_all_be_the_owner_gets_a_warning(void)
 {
 	struct cib_database *database = &facts.cluster.cib.databases[0];
@@ -928,6 +988,8 @@ CHECK_MAIN(open_ways_to_the_data_are_reported,
     settings_of_the_database_are_judged,
     a_server_without_crash_reports_hides_memory_errors,
     a_trusted_address_that_is_no_node_gets_a_warning,
+    while_a_node_is_replaced_the_remedy_is_to_add_it,
+    a_standby_that_is_built_needs_two_wal_senders,
     a_node_whose_users_can_all_be_the_owner_gets_a_warning,
     what_a_user_was_given_is_judged, an_address_is_listened_to_as_a_whole,
     hot_standby_is_as_the_version_wants_it,
