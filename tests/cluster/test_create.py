@@ -28,7 +28,13 @@ EXAMPLE = ("totem {\\n version: 2\\n cluster_name: debian\\n}\\nnodelist {\\n no
            "  name: node1\\n  nodeid: 1\\n  ring0_addr: 127.0.0.1\\n }\\n}\\n")
 GS_GUC = "/opt/openGauss/bin/gs_guc"
 SECOND_VIP, SALES_VIP = "10.99.0.101", "10.99.0.102"
-CREATE_S, SILENCE_S = 400, 3
+CREATE_S, SILENCE_S = 600, 3
+# Corosync spins until its ring is formed. More nodes than these would starve each
+# other on the lab's few cores, so they start without real-time priority.
+REAL_TIME_NODES = 5
+NO_REAL_TIME = ("mkdir /opt/crowded && cd /opt/crowded && printf '#!/bin/sh\\nexec nice -n -10 "
+                "setpriv --bounding-set -sys_nice /usr/sbin/corosync -f\\n' >corosync && chmod +x "
+                "corosync && echo PATH=/opt/crowded:/usr/sbin:/usr/bin >>/etc/default/corosync")
 # Where gaussha create lets the database have them.
 database.SOCKETS = "/tmp"
 
@@ -45,7 +51,10 @@ class Create(unittest.TestCase):
         for node in self.lab.nodes():
             self.on(node, f"rm -f {' '.join(FOREIGN)} && systemctl preset gausshad && "
                     f"echo '{SECRET}' >{SECRET_FILE}")
+            if count > REAL_TIME_NODES:
+                self.on(node, NO_REAL_TIME)
         self.on("n1", f"printf '{EXAMPLE}' >{FOREIGN[0]}")
+        self.begun = time.monotonic()
         for node in self.lab.nodes():
             said = self.on(node, f"gaussha prepare --password-file {SECRET_FILE}")
             self.assertIn("systemctl enable --now pcsd", said)
@@ -167,11 +176,38 @@ class Create(unittest.TestCase):
         self.assertIn(SECOND_VIP, addresses)
         self.assertIn(SALES_VIP, addresses)
 
-    def test_nine_new_hosts_acknowledge_a_write(self):
-        self.bare(9)
-        self.make(*self.lab.nodes())
+    def write_first(self, making):
+        """Commits as soon as the address is there. Returns the seconds since the
+        first gaussha prepare."""
+        self.lab.wait_until(lambda: making.done() or VIP in self.on("n1", "ip address"),
+                            CREATE_S, "the address is there", 0.5)
+        if making.done():
+            making.result()
+        database.sql(self.lab, "n1", "create table written as select 'a row'::text as what",
+                     timeout=CREATE_S)
+        return time.monotonic() - self.begun
+
+    def install(self, count):
+        """The commands of the install page and no others. Prints the times for
+        doc/figures.md."""
+        self.bare(count)
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            making = pool.submit(self.make, *self.lab.nodes())
+            written_s = self.write_first(making)
+            making.result()
+        print(f"{count} nodes: first write after {written_s:.0f} s, end after "
+              f"{time.monotonic() - self.begun:.0f} s, load {os.getloadavg()[0]:.0f}", flush=True)
         self.assert_sound()
-        self.sql("n1", "create table written (what text)")
+        for node in self.lab.nodes():
+            self.lab.wait_until(lambda node=node: self.sql(
+                node, "select count(*) from pg_class where relname = 'written'") == "1",
+                30, f"{node} has the table")
+
+    def test_a_new_pair_acknowledges_a_write(self):
+        self.install(2)
+
+    def test_nine_new_hosts_acknowledge_a_write(self):
+        self.install(9)
 
     def test_two_hosts_and_the_gateway_after_what_stood_against_it(self):
         """Nothing is done before everything is well, and what failed is gone on with."""
