@@ -25,7 +25,7 @@ ended(void *context)
 {
 	(void)context;
 	log_info("the quorum device ends, as it was told to");
-	loop_end();
+	service_end_soon();
 }
 
 static int

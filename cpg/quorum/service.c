@@ -5,6 +5,7 @@
 
 #include "cpg/loop.h"
 #include "cpg/quorum/casting.h"
+#include "cpg/quorum/decide_exit.h"
 #include "cpg/quorum/probing.h"
 #include "cpg/quorum/worker_starter.h"
 #include "ocf/log.h"
@@ -19,6 +20,7 @@ static struct quorumd quorumd = { .device_worker = { .fd = -1 },
 	.keeper_worker = { .fd = -1 } };
 static struct loop_timer tick;
 static struct moment last_tick;
+static struct moment signalled; /* when it was told to end; 0: not yet */
 
 static void
 review(struct moment now)
@@ -279,6 +281,8 @@ on_tick(void *context)
 		probing_tick(&quorumd, now);
 	watch_helpers(now);
 	review(now);
+	if (signalled.ms != 0 && decide_exit(&quorumd.facts, signalled, now))
+		loop_end();
 	loop_set(&tick, TICK_MS, on_tick, NULL);
 }
 
@@ -300,6 +304,13 @@ service_start(struct why *why)
 		return false;
 	on_tick(NULL);
 	return true;
+}
+
+void
+service_end_soon(void)
+{
+	if (signalled.ms == 0)
+		signalled = moment_now();
 }
 
 /* Stops the device. First sends this node's last state several times, so that a

@@ -11,6 +11,8 @@ struct why;
 
 /* The event loop must be open. */
 bool service_start(struct why *why);
+/* Ends the event loop once decide_exit() allows it. */
+void service_end_soon(void);
 void service_stop(void);
 
 #endif

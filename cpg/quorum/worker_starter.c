@@ -69,6 +69,22 @@ end(pid_t *pid)
 	*pid = 0;
 }
 
+/* systemd sends SIGTERM to all processes of the unit, but the daemon needs its
+ * workers until it exits (decide_exit.h). They end with it. */
+static void
+attend_device(int fd)
+{
+	(void)signal(SIGTERM, SIG_IGN);
+	device_worker_attend(fd);
+}
+
+static void
+attend_keeper(int fd)
+{
+	(void)signal(SIGTERM, SIG_IGN);
+	keeper_worker_attend(fd);
+}
+
 static void
 start(int fd, enum worker_starter_kind kind)
 {
@@ -76,10 +92,8 @@ start(int fd, enum worker_starter_kind kind)
 		const char *name;
 		void (*attend)(int fd);
 	} workers[WORKER_STARTER_KINDS] = {
-		[WORKER_STARTER_DEVICE] = { "gaussha-vote",
-		    device_worker_attend },
-		[WORKER_STARTER_KEEPER] = { "gaussha-query",
-		    keeper_worker_attend },
+		[WORKER_STARTER_DEVICE] = { "gaussha-vote", attend_device },
+		[WORKER_STARTER_KEEPER] = { "gaussha-query", attend_keeper },
 	};
 	static pid_t pids[WORKER_STARTER_KINDS];
 	struct reply reply = { .result = WORKER_STARTER_LINGERS };

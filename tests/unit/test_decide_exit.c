@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/quorum/decide_exit.h"
+
+#include <string.h>
+
+#include "tests/unit/check.h"
+
+static struct facts facts;
+static struct peer_liveness_peer *const other = &facts.liveness.peers[0];
+static const struct moment signalled = { 1000000 };
+
+/* This is node 20, whose corosync has ended. Node 10 has both in its view. */
+static void
+begin(void)
+{
+	memset(&facts, 0, sizeof(facts));
+	facts.config.nnodes = 2;
+	facts.config.self = 20;
+	other->has_said = true;
+	other->said.has_corosync = other->said.has_keeper = true;
+	other->said.members.n = 2;
+	other->said.members.ids[0] = 10;
+	other->said.members.ids[1] = 20;
+}
+
+/* The other node's last message has just arrived. */
+static bool
+exits_after(int64_t ms)
+{
+	other->said_at = moment_after(signalled, ms);
+	return decide_exit(&facts, signalled, other->said_at);
+}
+
+static void
+it_stays_until_its_yield_is_accepted(void)
+{
+	begin();
+	CHECK(!exits_after(3000));
+	other->said.has_keeper = false;
+	other->said.members.n = 0;
+	CHECK(!exits_after(3000));
+	other->said.yielded.n = 1;
+	other->said.yielded.ids[0] = 30;
+	CHECK(!exits_after(3000));
+	other->said.yielded.ids[0] = 20;
+	CHECK(exits_after(0));
+}
+
+static void
+the_wait_is_bounded(void)
+{
+	begin();
+	CHECK(!exits_after(EXIT_LATEST_MS - 1));
+	CHECK(exits_after(EXIT_LATEST_MS));
+	facts.has_corosync = true;
+	CHECK(!exits_after(EXIT_NOTICE_MS - 1));
+	CHECK(exits_after(EXIT_NOTICE_MS));
+}
+
+static void
+it_does_not_wait_for_a_node_that_needs_no_yield(void)
+{
+	begin();
+	other->said.has_corosync = false;
+	CHECK(exits_after(0));
+	begin();
+	other->said.members.n = 1;
+	CHECK(exits_after(0));
+	begin();
+	other->said_at = moment_after(signalled, -PEER_LIVENESS_WORD_MS);
+	CHECK(decide_exit(&facts, signalled, signalled));
+}
+
+CHECK_MAIN(it_stays_until_its_yield_is_accepted, the_wait_is_bounded,
+    it_does_not_wait_for_a_node_that_needs_no_yield)
