@@ -28,16 +28,23 @@ type_choice(struct finding *finding, const struct cib_database *of)
 
 static void
 check_device(const struct cib_database *of,
-    const struct check_watchdog *watchdog, int64_t lease_ms,
+    const struct check_watchdog *watchdog,
+    const struct check_corosync *corosync, int64_t lease_ms,
     struct findings *findings)
 {
-	unsigned timeout_s = lease_time_watchdog_s(lease_ms);
+	unsigned timeout_s = lease_time_reset_s((uint32_t)corosync->token_ms,
+	    (uint32_t)corosync->consensus_ms,
+	    corosync->device[0] != '\0' ? (uint32_t)corosync->sync_timeout_ms
+					: 0);
 
 	findings_add(findings, SEVERITY_OK, of->name,
-	    "the watchdog %s%s%s%s resets this node when its keeper is silent for %u s: the lease of %.1f s less 1.4 s for late renewals, in whole seconds",
+	    "the watchdog %s%s%s%s resets this node when its keeper is silent for %u s: the lease of %.1f s less %s, in whole seconds",
 	    of->watchdog_device, watchdog->identity[0] == '\0' ? "" : " (",
 	    watchdog->identity, watchdog->identity[0] == '\0' ? "" : ")",
-	    timeout_s, (double)lease_ms / 1000);
+	    timeout_s, (double)lease_ms / 1000,
+	    timeout_s < lease_time_watchdog_s(lease_ms)
+		? "the time to detect the reset"
+		: "1.4 s for late renewals");
 	if (watchdog->is_nowayout)
 		findings_add(findings, SEVERITY_NOTE, of->name,
 		    "the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",
@@ -74,5 +81,6 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 			(double)lease_ms / 1000),
 		    "pcs cluster config update totem token=1000 token_coefficient=0 consensus=1200");
 	else
-		check_device(of, watchdog, lease_ms, findings);
+		check_device(
+		    of, watchdog, &facts->corosync, lease_ms, findings);
 }

@@ -188,8 +188,8 @@ tell_verdict(void)
 
 	if (heard_last.ring.seq == 0)
 		return;
-	us.listener->lease(us.context, us.tally.lease_ms, us.tally.device_votes,
-	    heard_last.ring);
+	us.listener->lease(us.context, us.tally.lease_ms, us.tally.reset_s,
+	    us.tally.device_votes, heard_last.ring);
 	/* The device may vote before the partition may act on the vote
 	 * (cpg/qdevice.h). */
 	tally_judge(&us.tally, &heard_last,

@@ -31,9 +31,10 @@ struct connection_listener {
 	/* Returns true if the partition may act on the gateway device's vote
 	 * for this ring. */
 	bool (*may_act)(void *context, struct ring ring);
-	/* Reports T_lease, which depends on corosync's settings. */
-	void (*lease)(void *context, int64_t lease_ms, unsigned cast_votes,
-	    struct ring ring);
+	/* Reports T_lease and the watchdog's timeout, which depend on
+	 * corosync's settings. */
+	void (*lease)(void *context, int64_t lease_ms, unsigned reset_s,
+	    unsigned cast_votes, struct ring ring);
 };
 
 /* Joins the group now, or as soon as corosync runs. */

@@ -46,6 +46,7 @@ struct tally {
 	 * the keeper that the partition may act on it. */
 	bool is_gateway;
 	int64_t lease_ms; /* T_lease, from corosync's settings: lease_time.h */
+	unsigned reset_s; /* the watchdog's timeout, likewise */
 	/* The option, if any, by which less than a majority could act. It makes
 	 * device_votes 0. */
 	enum tally_option not_exclusive;

@@ -102,6 +102,10 @@ static void
 read_device(struct votes *votes, struct tally *tally)
 {
 	char model[16];
+	uint32_t token = corosync_map_number(
+	    votes->cmap, 3000, "runtime.config.totem.token");
+	uint32_t consensus = corosync_map_number(
+	    votes->cmap, 3600, "runtime.config.totem.consensus");
 	uint32_t sync_ms = 0;
 
 	if (corosync_map_text(
@@ -109,11 +113,8 @@ read_device(struct votes *votes, struct tally *tally)
 		sync_ms = corosync_map_number(
 		    votes->cmap, 30000, "quorum.device.sync_timeout");
 	tally->is_gateway = strcmp(model, "gateway") == 0;
-	tally->lease_ms = lease_time_ms(corosync_map_number(votes->cmap, 3000,
-					    "runtime.config.totem.token"),
-	    corosync_map_number(
-		votes->cmap, 3600, "runtime.config.totem.consensus"),
-	    sync_ms);
+	tally->lease_ms = lease_time_ms(token, consensus, sync_ms);
+	tally->reset_s = lease_time_reset_s(token, consensus, sync_ms);
 }
 
 /* Reads the configured nodes and their votes. */

@@ -25,3 +25,21 @@ lease_time_watchdog_s(int64_t lease_ms)
 	return ms < LEASE_TIME_WATCHDOG_LEAST_S * 1000 ? 0
 						       : (unsigned)(ms / 1000);
 }
+
+/* A restart of the keeper must fit in, also on a busy host. */
+#define RESET_LEAST_S 3
+
+unsigned
+lease_time_reset_s(uint32_t token, uint32_t consensus, uint32_t sync_timeout)
+{
+	int64_t lease_ms = lease_time_ms(token, consensus, sync_timeout);
+	int64_t fitting_s =
+	    (lease_ms - token - consensus - LEASE_TIME_MARGIN_MS) / 1000;
+	unsigned longest_s = lease_time_watchdog_s(lease_ms);
+
+	if (sync_timeout == 0)
+		return longest_s;
+	if (fitting_s < RESET_LEAST_S)
+		fitting_s = RESET_LEAST_S;
+	return fitting_s < longest_s ? (unsigned)fitting_s : longest_s;
+}

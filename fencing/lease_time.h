@@ -39,4 +39,13 @@ int64_t lease_time_wait_ms(int64_t lease_ms);
  */
 unsigned lease_time_watchdog_s(int64_t lease_ms);
 
+/*
+ * Returns the timeout to request, at most lease_time_watchdog_s(). The survivor
+ * of a pair gets the quorum device's vote only if its new ring forms within a
+ * lease after the other keeper fell silent. So the reset of that keeper's node
+ * must leave corosync token + consensus to detect it.
+ */
+unsigned lease_time_reset_s(
+    uint32_t token, uint32_t consensus, uint32_t sync_timeout);
+
 #endif

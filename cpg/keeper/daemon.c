@@ -267,10 +267,12 @@ may_act(void *context, struct ring ring)
 }
 
 static void
-on_lease(void *context, int64_t lease_ms, unsigned cast_votes, struct ring ring)
+on_lease(void *context, int64_t lease_ms, unsigned reset_s, unsigned cast_votes,
+    struct ring ring)
 {
 	(void)context;
 	qdevice_state.lease_ms = lease_ms;
+	node_watchdog_set_timeout(reset_s);
 	node_lease_set_time(lease_ms);
 	node_lease_on_device(cast_votes, ring);
 }

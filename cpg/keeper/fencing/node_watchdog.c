@@ -27,6 +27,7 @@ static struct {
 	const char *directory;
 	const struct lease *lease;
 	struct watchdog device;
+	unsigned wanted_s; /* the timeout to request; 0: not known yet */
 	struct moment started;
 	bool is_inherited; /* the previous keeper had armed it */
 	/* The device is running but closed. The keeper tries to open it again
@@ -185,20 +186,29 @@ fail(const struct why *why, struct moment now)
 	us.tried_at = now;
 }
 
+void
+node_watchdog_set_timeout(unsigned timeout_s)
+{
+	us.wanted_s = timeout_s;
+}
+
 static void
 arm(const struct watchdog_facts *facts, struct moment now)
 {
 	struct watchdog_facts found;
 	struct why why = { "" };
+	unsigned limit_s = (unsigned)(facts->limit_ms / 1000);
 
 	note_try(facts->path, now);
 	store_path(facts->path);
-	if (!watchdog_open(&us.device, facts->path,
-		(unsigned)(facts->limit_ms / 1000), &why)) {
+	if (!watchdog_open(&us.device, facts->path, us.wanted_s, &why)) {
 		remove_path();
 		fail(&why, now);
 		return;
 	}
+	/* A device that refuses the wanted timeout may accept a longer one. */
+	if (us.device.timeout_s > limit_s && us.wanted_s < limit_s)
+		watchdog_set(&us.device, limit_s);
 	(void)notify_keep(us.device.fd, NAME);
 	found = gather(now);
 	decide_watchdog_objection(&found, &why);
@@ -238,11 +248,9 @@ is_last(const struct watchdog_facts *facts)
 static void
 lengthen(const struct watchdog_facts *facts)
 {
-	unsigned wanted_s = (unsigned)(facts->limit_ms / 1000);
-
-	if (wanted_s > us.device.set_s &&
+	if (us.wanted_s > us.device.set_s &&
 	    (facts->is_harmless || facts->left_ms >= facts->limit_ms))
-		watchdog_set(&us.device, wanted_s);
+		watchdog_set(&us.device, us.wanted_s);
 }
 
 static void
