@@ -171,7 +171,8 @@ find_best(const struct json_value *database)
 
 /* Removes the lost nodes from Pacemaker's list of known nodes.  Otherwise they
  * would return to its configuration, and be fenced, as soon as another node
- * joins. */
+ * joins.  A lost node that was never fenced even keeps every resource from
+ * starting, and a single crm_node --remove may have no effect. */
 static bool
 forget_lost(const struct survive_plan *plan, struct why *why)
 {
@@ -285,6 +286,7 @@ survive(const struct arguments *arguments, const struct choice *choice,
 	    !is_confirmed(arguments, &plan, choice, why) ||
 	    (plan.is_alone && !remove_from_nodelist(&plan, why)) ||
 	    !import_apply(&plan.steps, why) ||
+	    (plan.is_alone && !forget_lost(&plan, why)) ||
 	    !await_primary(arguments, &plan, why) || !forget_lost(&plan, why))
 		return false;
 	if (plan.is_alone)

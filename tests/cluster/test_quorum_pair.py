@@ -15,10 +15,23 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"
 import keepers  # noqa: E402
 import pairs  # noqa: E402
 from closing import main  # noqa: E402
+from kept import Kept  # noqa: E402
 from proven import Proven  # noqa: E402
 from stage import CHECKOUT, Stage, now_ms  # noqa: E402
 
 AWAY_S = 5      # a lease is waited for for 7.4
+# Stops the quorum device as soon as it has lost corosync.
+STOP_ALL = """
+new=+$(($(wc -l </var/log/messages) + 1))
+await() {
+    timeout 30 sh -c "until tail -n $new /var/log/messages | grep -q '$1'; do sleep 0.02; done"
+}
+systemctl stop corosync gausshad &
+await 'corosync does not run'
+systemctl stop gaussha-quorumd &
+await 'the quorum device ends' && echo told
+wait
+"""
 
 
 class PairStage(Stage):
@@ -134,6 +147,75 @@ class Returning(unittest.TestCase):
             print(f"silence {judged['silence_s']} s", flush=True)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
             self.assertLess(judged["silence_s"], AWAY_S + 4)
+
+
+class GuardedPair(ProvenPair):
+    """As gaussha create installs it: with a watchdog."""
+    watchdog = True
+
+    def start_lab(self):
+        self.lab.down()
+        self.lab.up(self.count, token=pairs.TOKEN_MS, fence=False, watchdog=True, wait=False,
+                    quorum=pairs.device(), properties={"stonith-enabled": "true"})
+
+
+class Guarded(Kept):
+    NAME, NODES, STAGE = "quorumguarded", 2, GuardedPair
+
+    def setUp(self):
+        self.stage.wait_synchronous()
+        self.primary = self.stage.need_primary()
+        self.standby, = set(self.stage.names) - {self.primary}
+        self.begun = now_ms()
+
+    def shell(self, node, command):
+        self.lab.exec_(node, "sh", "-c", command, check=True)
+
+    def assert_serves(self, node):
+        fault = self.stage.settled(self.id(), self.begun, self.primary, lambda new: new == node)
+        judged = self.stage.judge(fault)
+        print(f"silence {judged['silence_s']} s", flush=True)
+        self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
+
+    def test_the_standby_takes_over_from_a_primary_whose_keeper_hangs(self):
+        self.shell(self.primary, "kill -STOP $(pgrep -x gausshad)")
+        self.assert_serves(self.standby)
+        self.assertFalse(self.lab.is_on(self.primary))
+        self.stage.power_on(self.primary)
+
+    def test_the_primary_serves_on_when_all_services_of_its_standby_are_stopped(self):
+        """The primary's device gets its new ring late, as on a busy host."""
+        postmaster = self.stage.postmaster(self.primary)
+        self.shell(self.standby, "systemctl stop pacemaker")
+        self.shell(self.primary, "kill -STOP $(pgrep -x gaussha-vote)")
+        stopping = self.lab.popen(self.standby, "sh", "-c", STOP_ALL)
+        self.assertEqual(stopping.stdout.readline(), "told\n")
+        self.shell(self.primary, "kill -CONT $(pgrep -x gaussha-vote)")
+        stopping.communicate()
+        self.stage.wait(lambda: self.keepers.view(self.primary) == (int(self.primary[1:]),), 30,
+                        "the primary's node acts alone")
+        self.stage.wait_answer(now_ms(), 20)
+        self.assertEqual(self.stage.postmaster(self.primary), postmaster)
+        self.shell(self.standby, "systemctl start gausshad gaussha-quorumd pacemaker")
+
+
+class Survivor(Kept):
+    NAME, NODES, STAGE = "quorumsurvivor", 2, GuardedPair
+
+    def test_a_rebooted_node_serves_alone_after_gaussha_survive(self):
+        """Its Pacemaker has never seen the other node, and cannot fence it."""
+        self.stage.wait_synchronous()
+        lost = self.stage.need_primary()
+        left, = set(self.stage.names) - {lost}
+        self.lab.power_off(lost)
+        self.lab.power_off(left)
+        self.lab.power_on(left)
+        self.stage.wait(lambda: "UNCLEAN" in (said := self.lab.exec_(left, "crm_mon", "-1").stdout)
+                        and f"Online: [ {left} ]" in said, 60, "the other node is unclean")
+        done = self.lab.exec_(left, "gaussha", "survive", "--yes", timeout=150)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.stage.wait_answer(now_ms(), 30)
+        self.assertNotIn("UNCLEAN", self.lab.exec_(left, "crm_mon", "-1").stdout)
 
 
 class Boot(unittest.TestCase):
