@@ -388,7 +388,7 @@ await_end(const struct instance *instance, struct why *why)
 {
 	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
 		"fast", "-t", STOP_S, NULL };
-	struct moment filtered_at = moment_now();
+	struct moment filtered_at = { 0 };
 	struct recovery_log log;
 
 	while (runs(instance)) {

@@ -86,10 +86,11 @@ class Restore(Kept):
                               user=user).returncode == 0
 
     def lose_filter(self, late):
-        """Deletes the rules during a recovery that waits for WAL and then fails."""
+        """Deletes the rules during a recovery that waits at the first missing WAL file."""
         hold = f"{ARCHIVE}.hold"
-        self.own(self.source, f"touch {hold}; sed -i \"s|= 'cp |= 'while test -e {hold}; "
-                 f"do sleep 0.1; done; cp |\" {late}/recovery.conf")
+        wait = f"while test -e {hold} -a $(expr length %f) = 24; do sleep 0.1; done; false"
+        self.own(self.source, f"touch {hold}; sed -i 's/%p/%p || {{ {wait}; }}/' "
+                 f"{late}/recovery.conf")
         child = self.lab.popen(self.source, "gaussha", "restore", "--yes", late)
         try:
             self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
