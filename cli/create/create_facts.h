@@ -50,6 +50,7 @@ struct create_facts {
 	bool serves_pages;
 	enum create_data data;
 	bool is_local;       /* listen_addresses has only loopback addresses */
+	bool lacks_senders;  /* max_wal_senders is too low for the nodes */
 	bool names_peers;    /* postgresql.conf has replconninfo */
 	unsigned taken_port; /* used by another program; 0 if free */
 	/* A port of the database that is in use on another node, or 0. */

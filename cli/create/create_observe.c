@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -243,6 +244,19 @@ look_at_listening(struct create_facts *facts)
 			  is_local(setting.value);
 }
 
+/* Each standby needs a WAL sender, and two while it is built. */
+static void
+look_at_senders(struct create_facts *facts)
+{
+	struct conf_setting setting = { .name = "max_wal_senders" };
+	struct why why;
+
+	facts->lacks_senders = conf_file_read(&facts->adopt.instance,
+				   "postgresql.conf", &setting, 1, &why) &&
+			       setting.found &&
+			       strtol(setting.value, NULL, 10) < facts->nnodes;
+}
+
 /* Sets is_new if gaussha create has made the database, and did not get as far
  * as its resource.  Its port may not be configured yet. */
 static void
@@ -341,6 +355,7 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 	find_earlier_attempt(arguments->port, facts);
 	look_at_peers(facts);
 	look_at_listening(facts);
+	look_at_senders(facts);
 	facts->adopt.lacks_thread_pool = thread_pool_is_off(instance);
 	facts->adopt.has_wide_socket = observe_unix_socket_is_wide(instance);
 }

@@ -205,18 +205,25 @@ check_stranger(const struct adopt_server *stranger, struct findings *findings)
 /* A database that the cluster has already is left to gaussha check. stop is the
  * command that stops the server. */
 static void
-check_access(const struct create_facts *facts, const char *stop,
+check_settings(const struct create_facts *facts, const char *stop,
     struct findings *findings)
 {
 	const struct adopt_facts *adopt = &facts->adopt;
+	/* Without replconninfo it has to be stopped anyway. */
+	bool is_running =
+	    facts->data == CREATE_DATA_SERVES && facts->names_peers;
 
 	if (!adopt->is_alone || decide_resources_find(adopt) != NULL)
 		return;
-	if (adopt->lacks_thread_pool && facts->names_peers &&
-	    facts->data == CREATE_DATA_SERVES)
+	if (adopt->lacks_thread_pool && is_running)
 		findings_type(findings_add(findings, SEVERITY_FAULT, database,
 				  THREAD_POOL_RISK),
 		    "%s   # gaussha create starts it with the pool", stop);
+	if (facts->lacks_senders && is_running)
+		findings_type(findings_add(findings, SEVERITY_FAULT, database,
+				  "max_wal_senders is too low for %u nodes",
+				  facts->nnodes),
+		    "%s   # gaussha create starts it with more", stop);
 	if (adopt->has_wide_socket)
 		decide_unix_socket(
 		    database, facts->owner, adopt->instance.datadir, findings);
@@ -255,7 +262,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 			"it listens on this node only: neither clients nor the other nodes reach it"),
 		    "gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
 		    directory, facts->owner);
-	check_access(facts, command, findings);
+	check_settings(facts, command, findings);
 	if (facts->taken_port != 0)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "another program listens on port %u: the database uses "

@@ -8,6 +8,10 @@
 #include "cli/items.h"
 #include "cli/thread_pool.h"
 
+/* Enough for eight standbys that are built at the same time. gs_initdb may set
+ * only 4. */
+#define SENDERS_FOR_ALL "max_wal_senders=16"
+
 static void
 begin(struct import_plan *plan, const char *why, const char *words)
 {
@@ -160,16 +164,25 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 	set(plan, facts->serves_pages ? "remote_read_mode=off"
 				      : "remote_read_mode=non_authentication");
 	set(plan, THREAD_POOL_ON);
+	set(plan, SENDERS_FOR_ALL);
 }
 
-/* For an existing database, which the plan opens to the network. */
+/* An existing database keeps its other settings. */
 static void
-plan_thread_pool(const struct create_facts *facts, struct import_plan *plan)
+plan_missing_settings(
+    const struct create_facts *facts, struct import_plan *plan)
 {
-	begin_own(facts, plan,
-	    "Without the thread pool, openGauss does not always ask clients for a password",
-	    "gs_guc set -D");
-	set(plan, THREAD_POOL_ON);
+	if (facts->adopt.lacks_thread_pool) {
+		begin_own(facts, plan,
+		    "Without the thread pool, openGauss does not always ask clients for a password",
+		    "gs_guc set -D");
+		set(plan, THREAD_POOL_ON);
+	}
+	if (facts->lacks_senders) {
+		begin_own(facts, plan, "Each standby needs a WAL sender",
+		    "gs_guc set -D");
+		set(plan, SENDERS_FOR_ALL);
+	}
 }
 
 static void
@@ -195,9 +208,8 @@ plan_data(const struct create_facts *facts, const char *vips,
 		plan_initdb(facts, plan);
 	if (facts->adopt.is_new && facts->data != CREATE_DATA_SERVES)
 		plan_settings(facts, plan);
-	else if (facts->adopt.lacks_thread_pool &&
-		 facts->data != CREATE_DATA_SERVES)
-		plan_thread_pool(facts, plan);
+	else if (facts->data != CREATE_DATA_SERVES)
+		plan_missing_settings(facts, plan);
 	if (!facts->names_peers) {
 		begin_own(facts, plan, "Where the other nodes are", command);
 		if (facts->is_local)

@@ -295,6 +295,27 @@ an_existing_database_is_not_opened_without_the_thread_pool(void)
 }
 
 static void
+every_standby_gets_a_wal_sender(void)
+{
+	static char line[IMPORT_COMMAND_MAX];
+
+	begin(9);
+	make_plan();
+	CHECK(import_script_line(
+	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
+	CHECK(strstr(line, " -c max_wal_senders=16") != NULL);
+	facts.adopt.is_new = false;
+	facts.data = CREATE_DATA_STOPPED;
+	facts.lacks_senders = true;
+	make_plan();
+	CHECK(find("gs_guc set -D /data/db -c max_wal_senders=16") > 0);
+	CHECK(count_faults() == 0);
+	facts.data = CREATE_DATA_SERVES;
+	facts.names_peers = true;
+	CHECK(count_faults() == 1 && is_said("too low for 9 nodes"));
+}
+
+static void
 a_database_that_serves_with_standbys_is_left_to_adopt(void)
 {
 	begin(3);
@@ -583,7 +604,8 @@ the_default_route_has_the_gateway(void)
 	CHECK(!default_route_parse("", gateway));
 }
 
-CHECK_MAIN(an_existing_database_is_not_opened_without_the_thread_pool,
+CHECK_MAIN(every_standby_gets_a_wal_sender,
+    an_existing_database_is_not_opened_without_the_thread_pool,
     a_new_database_starts_after_all_nodes_have_the_rules,
     a_release_that_serves_pages_to_everybody_does_not,
     new_hosts_get_a_cluster_then_a_database_then_its_resources,
