@@ -308,7 +308,7 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 		    (int)server->pid, server->datadir);
 		return false;
 	}
-	if (instance_open_as_it_is(server->datadir, server->gausshome, 0, 0,
+	if (instance_open_leniently(server->datadir, server->gausshome, 0, 0,
 		&ret_facts->instance, &ret_facts->flaw) != OCF_SUCCESS) {
 		*why = ret_facts->flaw;
 		return false;

@@ -74,7 +74,7 @@ say_progress(struct wait *wait)
 	why_set(&line,
 	    "new transactions are read-only, waiting for %" PRId64 " running",
 	    wait->count);
-	follow_say(wait->begun, &line);
+	follow_print_progress(wait->begun, &line);
 	wait->said_count = wait->count;
 	wait->said_at = moment_now();
 }
@@ -94,7 +94,7 @@ say_result(const struct wait *wait)
 	else
 		why_set(&line,
 		    "the time is over, and the primary has not counted its transactions: the switchover aborts them");
-	follow_say(wait->begun, &line);
+	follow_print_progress(wait->begun, &line);
 }
 
 static bool

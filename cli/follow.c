@@ -24,7 +24,7 @@ follow_wait(struct moment deadline)
 }
 
 void
-follow_say(struct moment begun, const struct why *why)
+follow_print_progress(struct moment begun, const struct why *why)
 {
 	int64_t ms = moment_between_ms(begun, moment_now());
 
@@ -47,7 +47,7 @@ poll_handover(struct handover *handover, const char *database,
 	found = status_lookup_database(&document, database, why);
 	if (found != NULL && handover_look(handover, found, why) &&
 	    handover->step != HANDOVER_FAILED)
-		follow_say(begun, why);
+		follow_print_progress(begun, why);
 	json_read_close(&document);
 	return found != NULL;
 }

@@ -18,7 +18,7 @@ struct why;
 bool follow_wait(struct moment deadline);
 
 /* Prints the seconds since begun, and *why. */
-void follow_say(struct moment begun, const struct why *why);
+void follow_print_progress(struct moment begun, const struct why *why);
 
 /*
  * Waits until the handover has reached the step target: HANDOVER_NAMED or

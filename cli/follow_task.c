@@ -19,7 +19,7 @@ poll_task(struct task_progress *progress, const char *database,
 	if (!choice_make(database, &choice, why))
 		return false;
 	if (task_progress_look(progress, choice.database, why))
-		follow_say(begun, why);
+		follow_print_progress(begun, why);
 	choice_drop(&choice);
 	return true;
 }

@@ -117,7 +117,7 @@ needs_old_name(
 /* Returns false and sets *why if the node cannot be replaced.  The new machine
  * may have the old node's name, but not that of another node. */
 static bool
-makes_sense(const struct json_value *database, const struct replace_wish *wish,
+can_replace(const struct json_value *database, const struct replace_wish *wish,
     struct why *why)
 {
 	const struct json_value *old = status_lookup_node(database, wish->old);
@@ -177,7 +177,7 @@ replace_plan_make(const struct json_value *database,
 	char to[NODE_CONF_NAME_MAX];
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	if (!makes_sense(database, wish, why) || !check_addresses(wish, why))
+	if (!can_replace(database, wish, why) || !check_addresses(wish, why))
 		return false;
 	(void)items_take(&addresses, to);
 	if (is_of_member(database, to)) {

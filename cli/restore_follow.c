@@ -174,7 +174,7 @@ restore_follow_rebuilds(
 			until = after_s(timeout_s);
 		if (progress != PROGRESS_DONE &&
 		    strcmp(told.text, why->text) != 0)
-			follow_say(begun, why);
+			follow_print_progress(begun, why);
 		told = *why;
 	} while (progress != PROGRESS_DONE && follow_wait(until));
 	print_all_kept(restore);

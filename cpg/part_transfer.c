@@ -102,7 +102,7 @@ send_message(struct part_transfer *transfer, const struct part_message *message,
     struct moment deadline, struct why *why)
 {
 	static unsigned char buf[PART_CODE_MAX];
-	size_t n = part_code_put(buf, sizeof(buf), WIRE_NOBODYS, message);
+	size_t n = part_code_put(buf, sizeof(buf), WIRE_NO_DATABASE, message);
 	enum group_sent sent;
 
 	while ((sent = group_send(transfer->group, buf, n)) == GROUP_LATER)

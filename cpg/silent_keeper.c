@@ -63,7 +63,8 @@ silent_keeper_put(unsigned char *buf, size_t size, enum silent_keeper_word word,
     uint32_t node)
 {
 	struct wire_out out = wire_begin(buf, size,
-	    word == SILENT_KEEPER_MUTE ? KIND_MUTE : KIND_HERE, WIRE_NOBODYS);
+	    word == SILENT_KEEPER_MUTE ? KIND_MUTE : KIND_HERE,
+	    WIRE_NO_DATABASE);
 
 	wire_put(&out, node, 4);
 	return wire_end(&out);

@@ -67,7 +67,7 @@ bool wire_get_block(struct wire_in *in, struct wire_in *ret_block);
 bool wire_is_read(const struct wire_in *in);
 
 /* Replaces the database's name in packets that are not about a database. */
-#define WIRE_NOBODYS "-"
+#define WIRE_NO_DATABASE "-"
 
 /* Begins a packet in buf. The caller then writes the data after the header. */
 struct wire_out wire_begin(

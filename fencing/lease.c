@@ -423,7 +423,7 @@ lease_over(const struct lease *lease, uint32_t node)
 }
 
 bool
-lease_all_told(
+lease_all_reported(
     const struct lease *lease, const uint32_t nodes[], unsigned nnodes)
 {
 	for (unsigned i = 0; i < nnodes; i++) {

@@ -144,7 +144,7 @@ struct moment lease_ends(const struct lease *lease);
 struct moment lease_over(const struct lease *lease, uint32_t node);
 
 /* True if all members of the group have reported their waits. */
-bool lease_all_told(
+bool lease_all_reported(
     const struct lease *lease, const uint32_t nodes[], unsigned nnodes);
 
 #endif

@@ -377,7 +377,7 @@ open_as_it_is(const struct place *place, struct instance *ret_instance,
 }
 
 enum ocf_status
-instance_open_as_it_is(const char *datadir, const char *gausshome,
+instance_open_leniently(const char *datadir, const char *gausshome,
     unsigned port, uid_t uid, struct instance *ret_instance,
     struct why *ret_flaw)
 {

@@ -69,14 +69,14 @@ enum ocf_status instance_open(const char *datadir, const char *gausshome,
  * user are those of the running server, even if the files have changed since;
  * application_name is "" if postgresql.conf cannot be read.
  */
-enum ocf_status instance_open_as_it_is(const char *datadir,
+enum ocf_status instance_open_leniently(const char *datadir,
     const char *gausshome, unsigned port, uid_t uid,
     struct instance *ret_instance, struct why *ret_flaw);
 
 /*
- * As instance_open_as_it_is(), but does not check the installation, because its
- * disk may hang. For the keeper, which must not block; the agent has checked
- * the installation before.
+ * As instance_open_leniently(), but does not check the installation, because
+ * its disk may hang. For the keeper, which must not block; the agent has
+ * checked the installation before.
  */
 enum ocf_status instance_open_registered(const char *datadir,
     const char *gausshome, unsigned port, uid_t uid,

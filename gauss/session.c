@@ -206,7 +206,7 @@ finish_connect(PGconn *conn, const struct session_target *target,
 /* Returns true if both ends of the connection have the same address, so that
  * the server runs on this host. */
 static bool
-is_at_home(PGconn *conn)
+is_local_connection(PGconn *conn)
 {
 	struct sockaddr_storage here = { 0 }, there = { 0 };
 	socklen_t nhere = sizeof(here), nthere = sizeof(there);
@@ -268,7 +268,7 @@ session_open_target(const struct instance *instance,
 		ret_refusal->wants_password =
 		    libpq()->connectionNeedsPassword(conn) ||
 		    server_words_want_password(libpq()->errorMessage(conn));
-	} else if (target->must_be_here && !is_at_home(conn)) {
+	} else if (target->must_be_here && !is_local_connection(conn)) {
 		why_set(why, "%s is another host's address", target->host);
 	} else {
 		session->conn = conn;

@@ -232,7 +232,7 @@ demote(struct promotion *promotion, const struct call *call)
 }
 
 static void
-tell_over(struct promotion *promotion, const struct call *call)
+report_promotion_over(struct promotion *promotion, const struct call *call)
 {
 	struct why why = { "" };
 
@@ -275,7 +275,7 @@ step_back(struct promotion *promotion, const struct call *call)
 			demote(promotion, call);
 	}
 	if (promotion->asked)
-		tell_over(promotion, call);
+		report_promotion_over(promotion, call);
 }
 
 /* Waits for the server's process, because a preceding demote action does not

@@ -127,7 +127,7 @@ start(struct observer *observer, struct moment deadline, struct facts *facts,
 /* Reports to the keeper that the start failed, so that the other nodes do not
  * wait for this one. */
 static void
-tell_sick(const struct observer *observer, struct moment deadline,
+report_start_failure(const struct observer *observer, struct moment deadline,
     struct facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
@@ -169,7 +169,7 @@ action_start(const void *params, const struct call *call, struct why *why)
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
 	status = start(&observer, call->deadline, &facts, why);
 	if (status != OCF_SUCCESS)
-		tell_sick(&observer, call->deadline, &facts, why);
+		report_start_failure(&observer, call->deadline, &facts, why);
 	if (status == OCF_SUCCESS) {
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);

@@ -14,7 +14,7 @@ is_foreign(const struct facts *facts)
 }
 
 static bool
-runs_unusable(const struct facts *facts)
+is_up_and_unusable(const struct facts *facts)
 {
 	return facts->presence == PROCESS_RUNNING && facts->answers &&
 	       (facts->server.role == ROLE_STANDBY ||
@@ -24,7 +24,7 @@ runs_unusable(const struct facts *facts)
 
 /* The server is down, and cannot start with this data. */
 static bool
-lies_unusable(const struct facts *facts)
+is_down_and_unusable(const struct facts *facts)
 {
 	return facts->presence == PROCESS_ABSENT &&
 	       (facts->half_built || facts->superseded ||
@@ -57,7 +57,7 @@ can_be_written(const struct facts *facts)
 }
 
 static bool
-must_rest(const struct facts *facts)
+is_too_soon_to_rebuild(const struct facts *facts)
 {
 	unsigned more = facts->memory.builds - REBUILDS_MAX;
 
@@ -134,13 +134,13 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 		return REBUILD_NO_DISK;
 	if (is_asked_for(facts))
 		return source_objection(facts);
-	if (!runs_unusable(facts) && !lies_unusable(facts))
+	if (!is_up_and_unusable(facts) && !is_down_and_unusable(facts))
 		return REBUILD_NOT_NEEDED;
 	if (policy_for(facts, policy) == REBUILD_NEVER)
 		return REBUILD_FORBIDDEN;
 	if (!can_be_written(facts))
 		return REBUILD_NO_DISK;
-	if (must_rest(facts))
+	if (is_too_soon_to_rebuild(facts))
 		return REBUILD_GIVEN_UP;
 	objection = source_objection(facts);
 	if (objection == REBUILD_BEGIN && policy == REBUILD_UNLESS_LOST &&
@@ -153,9 +153,9 @@ bool
 decide_rebuild_is_wanted(const struct facts *facts, enum rebuild_policy policy)
 {
 	return facts->build != BUILD_RUNNING &&
-	       (runs_unusable(facts) || lies_unusable(facts)) &&
+	       (is_up_and_unusable(facts) || is_down_and_unusable(facts)) &&
 	       policy_for(facts, policy) == REBUILD_ALWAYS &&
-	       can_be_written(facts) && !must_rest(facts);
+	       can_be_written(facts) && !is_too_soon_to_rebuild(facts);
 }
 
 bool

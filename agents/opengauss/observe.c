@@ -46,7 +46,7 @@ observe_open(struct observer *observer, const struct opengauss_params *params,
 	observer->session = NULL;
 	if (!user_find(params, resource, &uid, why))
 		return OCF_ERR_PERM;
-	status = instance_open_as_it_is(params->datadir, params->gausshome,
+	status = instance_open_leniently(params->datadir, params->gausshome,
 	    params->port, uid, &observer->instance, &observer->flaw);
 	if (status != OCF_SUCCESS)
 		*why = observer->flaw;
@@ -193,7 +193,7 @@ ask_again(struct observer *observer, struct moment deadline,
 
 /* Any user can create the lock file in /tmp while it is missing. */
 static bool
-is_strangers(const struct instance *instance, const char *path)
+belongs_to_other_user(const struct instance *instance, const char *path)
 {
 	struct stat st;
 
@@ -207,7 +207,8 @@ is_strangers(const struct instance *instance, const char *path)
  * one's. The socket's lock file has the pid of its server.
  */
 static bool
-is_of_another(const struct observer *observer, struct facts *facts)
+is_socket_of_other_instance(
+    const struct observer *observer, struct facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 	char path[PATH_MAX + 48], text[512];
@@ -215,7 +216,7 @@ is_of_another(const struct observer *observer, struct facts *facts)
 
 	snprintf(path, sizeof(path), "%s/.s.PGSQL.%u.lock",
 	    instance->socket_dir, instance->port);
-	if (is_strangers(instance, path) ||
+	if (belongs_to_other_user(instance, path) ||
 	    owner_file_read(instance, path, text, sizeof(text)) < 0)
 		return false;
 	pid = strtol(text, NULL, 10);
@@ -233,7 +234,7 @@ ask_anew(struct observer *observer, struct moment deadline, struct facts *facts)
 	struct why why = { "" };
 	bool answers = false;
 
-	if (is_of_another(observer, facts))
+	if (is_socket_of_other_instance(observer, facts))
 		return false;
 	facts->failure = SESSION_NO_ANSWER;
 	observer->instance.nsilent = facts->memory.slow;

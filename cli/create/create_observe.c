@@ -344,7 +344,7 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 		return;
 	}
 	facts->data = runs ? CREATE_DATA_SERVES : CREATE_DATA_STOPPED;
-	if (instance_open_as_it_is(datadir, here.gausshome, 0,
+	if (instance_open_leniently(datadir, here.gausshome, 0,
 		expected_owner(arguments), instance,
 		&facts->unusable) == OCF_SUCCESS)
 		facts->unusable = here.unsupported;

@@ -113,7 +113,7 @@ access_facts_put(
     unsigned char *buf, size_t size, const struct access_facts *facts)
 {
 	const struct config *cluster = &facts->cluster;
-	struct wire_out out = wire_begin(buf, size, KIND, WIRE_NOBODYS);
+	struct wire_out out = wire_begin(buf, size, KIND, WIRE_NO_DATABASE);
 
 	wire_put(&out, facts->n, 1);
 	for (unsigned i = 0; i < facts->n; i++)

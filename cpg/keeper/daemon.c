@@ -145,7 +145,7 @@ say(enum silent_keeper_word word, uint32_t node)
 /* Excludes a keeper that does not answer. All members do so at the same
  * message. If this keeper is the one, it announces that it responds again. */
 static void
-go_on_without(uint32_t node)
+exclude_silent_keeper(uint32_t node)
 {
 	log_warning("the keeper of node %u does not answer: the others go on "
 		    "without it",
@@ -178,7 +178,7 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 			bad_packet_log_about(sender, WIRE_GARBAGE, 0, now);
 		break;
 	case SILENT_KEEPER_MUTE:
-		go_on_without(node);
+		exclude_silent_keeper(node);
 		break;
 	case SILENT_KEEPER_HERE:
 		break;
@@ -188,7 +188,7 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 	}
 }
 
-static void tick_came(void *context);
+static void handle_tick(void *context);
 
 /* Sets the timer, unless before_ms is short enough. An event may have started
  * an operation for which the next regular tick would be too late. */
@@ -201,7 +201,7 @@ plan_tick(int64_t before_ms)
 	if (ms >= before_ms)
 		return;
 	tick_ms = ms;
-	loop_set(&tick, ms, tick_came, NULL);
+	loop_set(&tick, ms, handle_tick, NULL);
 }
 
 static void
@@ -348,7 +348,7 @@ store_worker_ready(void *context)
 }
 
 static void
-tick_came(void *context)
+handle_tick(void *context)
 {
 	struct moment now = moment_now();
 
@@ -374,12 +374,12 @@ tick_came(void *context)
 
 static const struct links_callbacks links_callbacks = {
 	.changed = on_left_out,
-	.heard = node_lease_on_words,
+	.heard = node_lease_on_direct,
 };
 
 static const struct node_lease_callbacks node_lease_callbacks = {
 	.send = connection_send,
-	.say = links_say,
+	.say = links_send_lease,
 	.is_fenced = fence_is_target,
 };
 
@@ -413,7 +413,7 @@ daemon_start(const char *into, struct why *why)
 	links_start(directory, &links_callbacks);
 	node_lease_init(&node_lease_callbacks, moment_now());
 	connection_start(&listener, NULL);
-	tick_came(NULL);
+	handle_tick(NULL);
 	return true;
 }
 

@@ -139,7 +139,7 @@ links_review(void)
 }
 
 void
-links_say(const struct lease_words *next)
+links_send_lease(const struct lease_words *next)
 {
 	words = *next;
 	links_review();

@@ -27,7 +27,7 @@ void links_stop(void);
 
 /* Sends this message about leases directly to each other node, repeatedly,
  * until the next call. */
-void links_say(const struct lease_words *words);
+void links_send_lease(const struct lease_words *words);
 
 /* Passes changes of this node's state to the process, and starts a new process
  * if it has ended. */

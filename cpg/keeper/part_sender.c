@@ -26,7 +26,7 @@ static int child_fd = -1;
 static pid_t child;
 
 /* The packet has a database's name, because a keeper before 0.5.0 would create
- * a record for WIRE_NOBODYS. */
+ * a record for WIRE_NO_DATABASE. */
 void
 part_sender_request(const struct request *request, struct answer *answer)
 {

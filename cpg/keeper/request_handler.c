@@ -195,7 +195,7 @@ hold(struct database *database, bool paused, struct answer *answer)
 /* Returns the name of a node where an agent still manages the database, or
  * NULL. */
 static const char *
-who_keeps(const struct database *database, struct moment now)
+find_managing_node(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
@@ -218,7 +218,7 @@ release(struct database *database, struct answer *answer, struct moment now)
 {
 	static struct record next;
 	const struct record *record = view_record(&database->view);
-	const char *node = who_keeps(database, now);
+	const char *node = find_managing_node(database, now);
 
 	if (node != NULL) {
 		answer->kind = ANSWER_REFUSED;
@@ -319,7 +319,7 @@ reply_about(struct database *database, const struct request *request,
 }
 
 static void
-wish_surveys(const char *name, struct moment now)
+request_surveys(const char *name, struct moment now)
 {
 	struct database *database;
 
@@ -338,7 +338,7 @@ reply_with_text(const struct request *request, struct answer *answer,
 	    databases_find(request->database) == NULL)
 		refuse(answer, "the keeper knows no database of this name");
 	else if (request->kind == REQUEST_STATUS && request->flag)
-		wish_surveys(request->database, now);
+		request_surveys(request->database, now);
 	else if (request->kind == REQUEST_STATUS)
 		answer->ntext = (uint32_t)status_json_print(
 		    request->database, now, text, ANSWER_TEXT_MAX);

@@ -115,7 +115,7 @@ decide_tie_all_yielded(const struct vote_facts *facts,
 }
 
 bool
-decide_tie_is_said_now(
+decide_tie_is_confirmation_current(
     const struct vote_state *state, const struct vote_facts *facts)
 {
 	return ring_equal(facts->off.ring, facts->ring_id) &&

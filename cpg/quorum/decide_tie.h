@@ -59,7 +59,7 @@ bool decide_tie_all_yielded(const struct vote_facts *facts,
 
 /* Returns true if an administrator's confirmation is about the present ring and
  * view, and no sign of life has refuted it. */
-bool decide_tie_is_said_now(
+bool decide_tie_is_confirmation_current(
     const struct vote_state *state, const struct vote_facts *facts);
 
 /* Returns true if an administrator has confirmed that all missing members of

@@ -215,7 +215,7 @@ weigh_tie(struct weighing *weighing)
 	struct vote_state *state = weighing->state;
 	enum vote_reason reason;
 
-	if (decide_tie_is_said_now(state, weighing->facts) &&
+	if (decide_tie_is_confirmation_current(state, weighing->facts) &&
 	    decide_tie_are_off(weighing->facts, weighing->newest))
 		reason = weigh_confirmation(weighing);
 	else if (all_are_continuous(weighing))

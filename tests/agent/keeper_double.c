@@ -85,7 +85,7 @@ session_with(const struct node *node, struct moment deadline)
 	static struct instance instance;
 	enum session_failure failure;
 
-	if (instance_open_as_it_is(node->of.datadir, node->of.gausshome,
+	if (instance_open_leniently(node->of.datadir, node->of.gausshome,
 		node->of.port, 0, &instance, NULL) != OCF_SUCCESS)
 		return NULL;
 	return session_open(&instance, deadline, &failure, NULL);
@@ -100,7 +100,7 @@ see(const struct node *node)
 	struct session *session;
 	pid_t pid;
 
-	if (instance_open_as_it_is(node->of.datadir, node->of.gausshome,
+	if (instance_open_leniently(node->of.datadir, node->of.gausshome,
 		node->of.port, 0, &instance, NULL) == OCF_SUCCESS)
 		liveness.runs =
 		    process_find(&instance, &pid) == PROCESS_RUNNING;

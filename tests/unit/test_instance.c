@@ -272,7 +272,7 @@ static bool
 runs_on(const struct scratch *scratch, const char *flaw)
 {
 	memset(&instance, 0, sizeof(instance));
-	if (instance_open_as_it_is(scratch->datadir, scratch->gausshome, 0, 0,
+	if (instance_open_leniently(scratch->datadir, scratch->gausshome, 0, 0,
 		&instance, &why) == OCF_SUCCESS &&
 	    instance.port == 15400 && strcmp(instance.socket_dir, "/s") == 0 &&
 	    instance.uid == scratch->uid &&
@@ -316,7 +316,7 @@ what_only_a_start_needs_is_no_objection_to_what_runs(void)
 		CHECK(runs_on(&scratch, "belongs to root"));
 	}
 	occupied_end(server);
-	CHECK(instance_open_as_it_is(scratch.datadir, scratch.gausshome, 0, 0,
+	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0, 0,
 		  &instance, &why) == OCF_ERR_PERM);
 	scratch_drop(&scratch);
 }
@@ -330,9 +330,9 @@ another_user_s_server_is_not_taken_for_the_known_one_s(void)
 	pid_t server = occupied_begin(&scratch, "15400\n/s", env);
 	uid_t other = scratch.uid == 2 ? 3 : 2;
 
-	CHECK(instance_open_as_it_is(scratch.datadir, scratch.gausshome, 0,
+	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
 		  scratch.uid, &instance, &why) == OCF_SUCCESS);
-	CHECK(instance_open_as_it_is(scratch.datadir, scratch.gausshome, 0,
+	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
 		  other, &instance, &why) != OCF_SUCCESS);
 	occupied_end(server);
 	scratch_drop(&scratch);

@@ -266,9 +266,9 @@ a_keeper_that_was_just_started_makes_all_wait(void)
 	lease_set_time(&nodes[2], LEASE_MS);
 	regroup();
 	group = view_of(1);
-	CHECK(!lease_all_told(&nodes[1], group.nodes, group.nnodes));
+	CHECK(!lease_all_reported(&nodes[1], group.nodes, group.nnodes));
 	pass();
-	CHECK(lease_all_told(&nodes[1], group.nodes, group.nnodes));
+	CHECK(lease_all_reported(&nodes[1], group.nodes, group.nnodes));
 	CHECK(lease_over(&nodes[1], 1).ms > now.ms + LEASE_MS / 2);
 	pass_ms(LEASE_MS + 2000);
 	CHECK(lease_over(&nodes[1], 1).ms <= now.ms);
@@ -452,7 +452,7 @@ half_of_a_pair_lives_by_the_device_s_vote(void)
 static bool
 may_act(unsigned i, const struct group *group)
 {
-	return lease_all_told(&nodes[i], group->nodes, group->nnodes) &&
+	return lease_all_reported(&nodes[i], group->nodes, group->nnodes) &&
 	       (group->nnodes >= 2 || (nnodes == 2 && ndevice == i));
 }
 

@@ -429,7 +429,7 @@ may_act(const struct node *node)
 	/* What it says comes back, and what came before that is read. */
 	return !node->is_frozen && node->n == 0 && node->ring == node->known &&
 	       is_whole(node) && node->greeted == node->members &&
-	       are_enough(node) && lease_all_told(&node->lease, members, n);
+	       are_enough(node) && lease_all_reported(&node->lease, members, n);
 }
 
 static bool

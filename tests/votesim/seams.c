@@ -96,7 +96,7 @@ SEAM(bool, decide_tie_all_are_due,
     (const struct vote_facts *facts, const struct vote_report reports[]),
     (facts, reports), SEAM_NO_OTHERS_DUE, true)
 
-SEAM(bool, decide_tie_is_said_now,
+SEAM(bool, decide_tie_is_confirmation_current,
     (const struct vote_state *state, const struct vote_facts *facts),
     (state, facts), SEAM_OLD_WORD, true)
 

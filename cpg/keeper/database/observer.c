@@ -105,7 +105,7 @@ static void ask_for_postmaster(struct database *database, struct moment now);
 /* On an old kernel a helper process watches the postmaster. Returns true if
  * only the helper has ended. */
 static bool
-lives_on(struct database *database)
+resume_watching(struct database *database)
 {
 	struct observer *observer = &database->observer;
 
@@ -148,7 +148,7 @@ postmaster_ended(void *context)
 {
 	struct database *database = context;
 
-	if (!lives_on(database))
+	if (!resume_watching(database))
 		take_end(database, moment_now());
 }
 

@@ -12,7 +12,7 @@ survey_now(struct observer *observer)
 }
 
 void
-survey_wish_heed(struct database *database)
+survey_wish_carry_out(struct database *database)
 {
 	database->observer.nwished = 2;
 	survey_now(&database->observer);
@@ -36,5 +36,5 @@ survey_wish_tell(struct database *database, struct moment now)
 		return;
 	observer->wished_at = now;
 	observer->survey_wish = observer->survey_wish % 255 + 1;
-	survey_wish_heed(database);
+	survey_wish_carry_out(database);
 }

@@ -13,7 +13,7 @@ struct observer;
 
 /* Makes two surveys on this node: the caller cannot know whether the first had
  * begun before the request. */
-void survey_wish_heed(struct database *database);
+void survey_wish_carry_out(struct database *database);
 
 /* Must be called when a survey begins. */
 void survey_wish_on_survey(struct observer *observer, struct moment now);

@@ -10,7 +10,7 @@ address_conflict_code_put(unsigned char *buf, size_t size,
     const struct address_conflict_message *message)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, ADDRESS_CONFLICT_CODE_KIND, WIRE_NOBODYS);
+	    wire_begin(buf, size, ADDRESS_CONFLICT_CODE_KIND, WIRE_NO_DATABASE);
 
 	wire_put(&out, message->is_question, 1);
 	wire_put_text(&out, message->address);

@@ -281,7 +281,7 @@ fill(const struct round *round, const char *target, struct moment now,
 		.is_minority = us.verdict.nvoters > 0 && !us.verdict.quorate &&
 			       ring_equal(us.verdict.ring, us.group.ring),
 		.is_active = views_are_active(),
-		.all_told = lease_all_told(
+		.all_told = lease_all_reported(
 		    node_lease_lease(), us.group.nodes, us.group.nnodes),
 		.is_alone = us.group.nnodes == 1 && us.verdict.nvoters > 1,
 		.unarmed_ms = unarmed_ms(now),
@@ -411,7 +411,7 @@ fence_ask_address(
 		    node_lease_is_held(now) && node_watchdog_may_serve(now),
 		.is_dropping = addresses_are_dropped(),
 		.was_ours = address_traces_has(request->address, now),
-		.all_told = lease_all_told(
+		.all_told = lease_all_reported(
 		    node_lease_lease(), us.group.nodes, us.group.nnodes),
 	};
 	enum address_verdict verdict;

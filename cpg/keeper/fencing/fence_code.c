@@ -8,7 +8,7 @@ fence_code_put(
     unsigned char *buf, size_t size, const struct fence_message *message)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, FENCE_CODE_KIND, WIRE_NOBODYS);
+	    wire_begin(buf, size, FENCE_CODE_KIND, WIRE_NO_DATABASE);
 
 	wire_put(&out, message->is_order, 1);
 	wire_put(&out, message->target, 4);

@@ -8,7 +8,7 @@ size_t
 lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, LEASE_CODE_KIND, WIRE_NOBODYS);
+	    wire_begin(buf, size, LEASE_CODE_KIND, WIRE_NO_DATABASE);
 
 	wire_put(&out, beat->life, 8);
 	wire_put(&out, beat->number, 8);

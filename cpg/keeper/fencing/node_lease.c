@@ -264,7 +264,7 @@ forget_replies(void)
 }
 
 void
-node_lease_on_words(uint32_t node, const struct lease_words *words)
+node_lease_on_direct(uint32_t node, const struct lease_words *words)
 {
 	struct moment now = moment_now();
 

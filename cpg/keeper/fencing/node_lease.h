@@ -44,7 +44,7 @@ bool node_lease_on_packet(
     uint32_t sender, const struct wire_packet *packet, struct moment now);
 
 /* Handles a message that has arrived directly, not through corosync. */
-void node_lease_on_words(uint32_t node, const struct lease_words *words);
+void node_lease_on_direct(uint32_t node, const struct lease_words *words);
 
 /* Sends urgent requests, and kills databases without a lease. Must be called
  * after each change. */

@@ -190,7 +190,7 @@ on_report(
 	loss_limit_review(database, now);
 	if (report->node != database->self && report->survey_wish != 0 &&
 	    report->survey_wish != wish)
-		survey_wish_heed(database);
+		survey_wish_carry_out(database);
 	promotion_run_review(database, now);
 	if (report->node != database->self)
 		upstream_review(database, now);

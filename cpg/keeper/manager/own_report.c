@@ -151,7 +151,7 @@ put_without_positions(
 	still.survey.wal = (struct wal_kept){ 0 };
 	still.survey.slots.oldest = (struct slot){ 0 };
 	still.survey.likeness.free_mb = 0;
-	return message_code_put_report(buf, size, WIRE_NOBODYS, &still);
+	return message_code_put_report(buf, size, WIRE_NO_DATABASE, &still);
 }
 
 bool

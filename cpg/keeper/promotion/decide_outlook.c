@@ -210,7 +210,7 @@ may_serve_unseen(const struct outlook_facts *facts)
 }
 
 static void
-tell_nobody(const struct outlook_facts *facts,
+explain_no_candidate(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
@@ -324,7 +324,7 @@ decide_outlook_why(const struct outlook_facts *facts,
 		tell_database_only(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_NOBODY:
-		tell_nobody(facts, verdict, name, ret_why);
+		explain_no_candidate(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_NO_VIEW:
 		if (facts->nkeepers == 0)

@@ -54,7 +54,7 @@ loss_limit_facts(const struct database *database, struct moment now,
 	lease = database->callbacks->lease();
 	loss_watch_facts(&watch, lease_time_wait_ms(lease->lease_ms),
 	    lease_over(lease, watch.last.owner.node), now, ret_facts);
-	if (!lease_all_told(lease, group->nodes, group->nnodes))
+	if (!lease_all_reported(lease, group->nodes, group->nnodes))
 		ret_facts->is_ended = false;
 }
 

@@ -164,7 +164,7 @@ send_over(struct database *database)
 }
 
 static void
-hand_on(struct database *database, struct moment now)
+start_replication(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
 	bool is_in_place = promotion_cause_is_restart(database, run->from, now);
@@ -198,7 +198,7 @@ carry_out(struct database *database, const struct promotion_row *row,
 	case PROMOTION_VERIFY:
 		break;
 	case PROMOTION_HAND_ON:
-		hand_on(database, now);
+		start_replication(database, now);
 		break;
 	case PROMOTION_WITHDRAW:
 		why_set(&database->promotion_run->why, "%s", row->why);

@@ -117,7 +117,7 @@ fencings_put_packet(
     unsigned char *buf, size_t size, const struct fencing *entry)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, FENCINGS_KIND, WIRE_NOBODYS);
+	    wire_begin(buf, size, FENCINGS_KIND, WIRE_NO_DATABASE);
 
 	fencings_put(&out, entry);
 	return wire_end(&out);

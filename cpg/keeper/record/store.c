@@ -164,7 +164,7 @@ store_put_fencings(
     unsigned char *buf, size_t size, const struct fencings *fencings)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, KIND_FENCINGS, WIRE_NOBODYS);
+	    wire_begin(buf, size, KIND_FENCINGS, WIRE_NO_DATABASE);
 
 	wire_put(&out, fencings->n, 2);
 	for (unsigned i = 0; i < fencings->n; i++)
@@ -180,7 +180,8 @@ store_get_fencings(
 	struct fencing entry;
 	unsigned n;
 
-	if (!open_packet(bytes, nbytes, KIND_FENCINGS, WIRE_NOBODYS, &packet))
+	if (!open_packet(
+		bytes, nbytes, KIND_FENCINGS, WIRE_NO_DATABASE, &packet))
 		return false;
 	memset(ret_fencings, 0, sizeof(*ret_fencings));
 	n = wire_get_upto(&packet.in, 2, FENCINGS_MAX);
