@@ -78,11 +78,13 @@ all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)
 KEEPER := cpg/keeper $(addprefix cpg/keeper/,fencing manager history pacemaker promotion replication database) \
           cpg/metadatabase cpg/keeper/record
 BASE   := cpg/link cpg fencing gauss ocf
-ROOMS  := cli/create cli/prepare cli agents/opengauss agents/vip agents/fence_gaussha cpg/quorum $(KEEPER) cpg/db_worker $(BASE) \
+ROOMS  := cli agents/opengauss agents/vip agents/fence_gaussha cpg/quorum $(KEEPER) cpg/db_worker $(BASE) \
           tests/writer tests/chaos/client
 archive  = $(BUILD)/$(subst /,-,$(1)).a
 archives = $(foreach r,$(1),$(call archive,$(r)))
-objects = $(patsubst %.c,$(BUILD)/%.o,$(filter-out %/main.c,$(wildcard $(1)/*.c)))
+# The subfolders of cli/ and gauss/ belong to their folder's archive.
+sources = $(filter-out %/main.c,$(wildcard $(1)/*.c $(if $(filter cli gauss,$(1)),$(1)/*/*.c)))
+objects = $(patsubst %.c,$(BUILD)/%.o,$(call sources,$(1)))
 define room
 $(call archive,$(1)): $(call objects,$(1))
 	$(Q)rm -f $$@ && ar rcs $$@ $$^
@@ -149,7 +151,7 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
 
 # What the same parts cost with 32 nodes: build/scale, a table.
 SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
-         gauss/detail.c gauss/sender_query.c gauss/server_words.c ocf/why.c ocf/moment.c ocf/json.c ocf/control_char.c \
+         gauss/detail.c gauss/sessions/sender_query.c gauss/sessions/server_words.c ocf/why.c ocf/moment.c ocf/json.c ocf/control_char.c \
          $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
          $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
          cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c \
@@ -191,7 +193,7 @@ $(BUILD)/votesim: $(VOTESIM:%.c=$(BUILD)/votes/%.o) tests/votesim/seams.flags
 	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/votesim/seams.flags $(filter %.o,$^) -o $@
 
 # The keeper, and the program by which it touches a database: libpq and what it
-# drags in are in that one only.  It is loaded when it is called (gauss/libpq.h);
+# drags in are in that one only.  It is loaded when it is called (gauss/sessions/libpq.h);
 # that it is named here has the packages depend on it.
 LIBPQ := -ldl -Wl,--no-as-needed -lpq
 $(BUILD)/gausshad: $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
@@ -206,7 +208,7 @@ $(BUILD)/gausshad-courier: $(BUILD)/cpg/metadatabase/main.o $(call archives,cpg/
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha $(BASE))
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lqb
 
-$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli/create cli/prepare cli cpg/quorum $(BASE))
+$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli cpg/quorum $(BASE))
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lxml2 -ldl -lqb -lcpg -lcorosync_common
 
 # build/old-kernel PROGRAM...: as on a kernel of before 5.1, such as RHEL 8's.
@@ -337,7 +339,7 @@ FOR  ?= 30
 FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. \
               -fsanitize=fuzzer-no-link,address,undefined
-FUZZED := $(patsubst %.c,build-fuzz/%.o,$(filter-out %/main.c tests/% agents/opengauss/%,$(wildcard $(ROOMS:%=%/*.c))))
+FUZZED := $(patsubst %.c,build-fuzz/%.o,$(filter-out tests/% agents/opengauss/%,$(foreach r,$(ROOMS),$(call sources,$(r)))))
 build-fuzz/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@

@@ -55,7 +55,7 @@ static const struct {
 	{ "mode=lite: allow the next failover",
 	    "mode=lite：允许下一次故障切换" },
 
-	/* Options, from cli/arguments.c. */
+	/* Options, from cli/common/arguments.c. */
 	{ "JSON, for programs", "以 JSON 格式输出，供程序读取" },
 	{ "refresh every second", "每秒刷新一次" },
 	{ "colours, by default on a terminal only",

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/arguments.h"
+#include "cli/common/arguments.h"
+#include "cli/common/subcommand.h"
 #include "cli/language.h"
-#include "cli/subcommand.h"
 
 /* A description is the last column of its line, so the width of its
  * translation does not affect the alignment. */

@@ -8,10 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/arguments.h"
+#include "cli/common/arguments.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
 #include "cli/help.h"
-#include "cli/subcommand.h"
-#include "cli/tell.h"
 #include "ocf/why.h"
 
 static const struct subcommand subcommands[] = {

@@ -8,7 +8,7 @@
 #include <sys/random.h>
 #include <sys/stat.h>
 
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/own_directory.h"
 
 #define FILE_NAME "keeper.socket"

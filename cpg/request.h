@@ -16,8 +16,8 @@
 #include "cpg/preference.h"
 #include "cpg/qdevice.h"
 #include "cpg/request_kind.h"
-#include "gauss/conninfo.h"
-#include "gauss/replication_access.h"
+#include "gauss/files/replication_access.h"
+#include "gauss/sessions/conninfo.h"
 #include "ocf/why.h"
 
 #define REQUEST_VERSION      11

@@ -11,7 +11,7 @@
 
 #include <stdint.h>
 
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 
 struct seen_server {
 	int32_t pid; /* of the postmaster */

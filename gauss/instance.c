@@ -9,15 +9,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/conf_file.h"
-#include "gauss/installation.h"
-#include "gauss/occupant.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/pid_file.h"
+#include "gauss/files/storage_kind.h"
+#include "gauss/files/trusted_path.h"
 #include "gauss/owner_euid.h"
-#include "gauss/owner_file.h"
-#include "gauss/pid_file.h"
-#include "gauss/process.h"
-#include "gauss/storage_kind.h"
-#include "gauss/trusted_path.h"
+#include "gauss/programs/installation.h"
+#include "gauss/programs/occupant.h"
+#include "gauss/programs/process.h"
 #include "ocf/account.h"
 #include "ocf/why.h"
 

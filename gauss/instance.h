@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "gauss/server_environment.h"
+#include "gauss/programs/server_environment.h"
 #include "ocf/account.h"
 #include "ocf/status.h"
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
+#include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
-#include "gauss/trusted_path.h"
 
 bool
 owner_find(const char *datadir, struct instance *ret_instance)

@@ -7,16 +7,16 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
-#include "gauss/conf_file.h"
-#include "gauss/control.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/running_settings.h"
+#include "gauss/files/write_stop.h"
 #include "gauss/instance.h"
-#include "gauss/owner_file.h"
-#include "gauss/process.h"
-#include "gauss/replay_pause.h"
-#include "gauss/running_settings.h"
-#include "gauss/server_sockets.h"
-#include "gauss/session.h"
-#include "gauss/write_stop.h"
+#include "gauss/programs/control.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/server_sockets.h"
+#include "gauss/sessions/replay_pause.h"
+#include "gauss/sessions/session.h"
 #include "ocf/why.h"
 
 #define BYTES_MB (UINT64_C(1024) * 1024)

@@ -10,10 +10,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/likeness.h"
-#include "gauss/slots.h"
-#include "gauss/wal_archive.h"
-#include "gauss/wal_kept.h"
+#include "gauss/files/likeness.h"
+#include "gauss/files/wal_archive.h"
+#include "gauss/files/wal_kept.h"
+#include "gauss/sessions/slots.h"
 #include "ocf/moment.h"
 
 #define SURVEY_PENDING_MAX 96

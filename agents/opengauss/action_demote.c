@@ -13,7 +13,7 @@
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/saved_state.h"
 #include "cpg/await_checkpoint.h"
-#include "gauss/process.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000

@@ -9,9 +9,9 @@
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
-#include "gauss/conf_change.h"
-#include "gauss/failover.h"
-#include "gauss/write_stop.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/write_stop.h"
+#include "gauss/programs/failover.h"
 #include "ocf/log.h"
 
 /* Interval between checks of the instance and requests to the keeper. */

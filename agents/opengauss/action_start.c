@@ -12,8 +12,8 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/user.h"
 #include "fencing/fenced_marker.h"
-#include "gauss/gs_ctl_lock.h"
-#include "gauss/restore_mark.h"
+#include "gauss/files/restore_mark.h"
+#include "gauss/programs/gs_ctl_lock.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000

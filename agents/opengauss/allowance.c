@@ -9,9 +9,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/login_limits.h"
-#include "gauss/small_file.h"
+#include "gauss/programs/login_limits.h"
 #include "ocf/account.h"
 #include "ocf/log.h"
 

@@ -5,8 +5,8 @@
 #include <stddef.h>
 
 #include "agents/opengauss/decide_end.h"
-#include "gauss/drain.h"
-#include "gauss/session.h"
+#include "gauss/sessions/drain.h"
+#include "gauss/sessions/session.h"
 
 /* After this time the server is shut down instead, which takes little more than
  * twice as long. */

@@ -13,10 +13,10 @@
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
-#include "gauss/memory_error.h"
 #include "gauss/owner_euid.h"
-#include "gauss/proc_stat.h"
-#include "gauss/server_environment.h"
+#include "gauss/programs/memory_error.h"
+#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/server_environment.h"
 #include "ocf/moment.h"
 
 #define REPORTS "ffic_log"

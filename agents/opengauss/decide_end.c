@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/decide_end.h"
 
-#include "gauss/decide_sent.h"
-#include "gauss/drain.h"
+#include "gauss/sessions/decide_sent.h"
+#include "gauss/sessions/drain.h"
 
 enum end
 decide_end(const struct drain *drain)

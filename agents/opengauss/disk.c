@@ -19,8 +19,8 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/run_dir.h"
 #include "agents/opengauss/temporary_files.h"
-#include "gauss/owner_setuid.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/programs/owner_setuid.h"
 
 #define PAGE_BYTES 8192
 /* A disk with less free space is full: the server stops if it cannot create its

@@ -8,9 +8,9 @@
 
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
+#include "gauss/files/small_file.h"
 #include "gauss/owner_euid.h"
-#include "gauss/server_environment.h"
-#include "gauss/small_file.h"
+#include "gauss/programs/server_environment.h"
 #include "ocf/log.h"
 
 /* Where the server's environment is stored. The directory survives a reboot. */

@@ -12,10 +12,10 @@
 #include <stdbool.h>
 
 #include "cpg/request.h"
-#include "gauss/gs_ctl.h"
-#include "gauss/process.h"
+#include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/process.h"
 #include "gauss/role.h"
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 #include "ocf/why.h"
 
 /* Data that one action leaves for the next on the same node (saved_state.h). */

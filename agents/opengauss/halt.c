@@ -11,9 +11,9 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
-#include "gauss/gs_ctl_lock.h"
-#include "gauss/process.h"
-#include "gauss/shutdown.h"
+#include "gauss/programs/gs_ctl_lock.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/shutdown.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000

@@ -14,7 +14,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "cpg/seen_server.h"
-#include "gauss/replconninfo.h"
+#include "gauss/files/replconninfo.h"
 #include "ocf/log.h"
 #include "ocf/pacemaker.h"
 

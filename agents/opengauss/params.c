@@ -6,9 +6,9 @@
 
 #include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/zones.h"
-#include "gauss/conninfo.h"
-#include "gauss/replconninfo.h"
-#include "gauss/replication_access.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/replication_access.h"
+#include "gauss/sessions/conninfo.h"
 #include "ocf/why.h"
 
 #define FIELD(field)                                                           \

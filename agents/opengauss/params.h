@@ -45,7 +45,7 @@ struct opengauss_params {
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */
 	const char *replication_access;
-	unsigned restored; /* gauss/restore_mark.h; 0: never */
+	unsigned restored; /* gauss/files/restore_mark.h; 0: never */
 };
 
 #define OPENGAUSS_NPARAMS 34

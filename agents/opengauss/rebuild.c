@@ -11,8 +11,8 @@
 #include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/superseded.h"
-#include "gauss/gs_ctl.h"
-#include "gauss/new_directory.h"
+#include "gauss/files/new_directory.h"
+#include "gauss/programs/gs_ctl.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000

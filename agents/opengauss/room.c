@@ -10,9 +10,9 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "gauss/owner_file.h"
-#include "gauss/replconninfo.h"
-#include "gauss/session.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/sessions/session.h"
 
 #define PEER_MS  1000
 #define BYTES_MB (UINT64_C(1024) * 1024)

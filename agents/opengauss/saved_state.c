@@ -11,7 +11,7 @@
 
 #include "agents/opengauss/decide_sick.h"
 #include "agents/opengauss/run_dir.h"
-#include "gauss/proc_stat.h"
+#include "gauss/programs/proc_stat.h"
 #include "ocf/log.h"
 
 #define TEXT_MAX       1024

@@ -10,10 +10,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/conf_file.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "gauss/server_words.h"
+#include "gauss/sessions/server_words.h"
 
 /* Only this much of the end of a file is read. */
 #define TAIL_MAX 16384

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * superseded.h - data from before the last "gaussha restore"
- * (gauss/restore_mark.h). It is not started, and remains unchanged until a
- * rebuild from the restored primary may begin.
+ * (gauss/files/restore_mark.h). It is not started, and remains unchanged until
+ * a rebuild from the restored primary may begin.
  */
 #ifndef OPENGAUSS_SUPERSEDED_H
 #define OPENGAUSS_SUPERSEDED_H

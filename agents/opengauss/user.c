@@ -3,7 +3,7 @@
 
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
-#include "gauss/last_run.h"
+#include "gauss/files/last_run.h"
 #include "ocf/account.h"
 #include "ocf/log.h"
 #include "ocf/why.h"

@@ -2,18 +2,18 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "cli/arguments.h"
-#include "cli/await_database.h"
-#include "cli/caller.h"
+#include "cli/check/findings_text.h"
+#include "cli/common/arguments.h"
+#include "cli/common/caller.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
 #include "cli/create/create_observe.h"
 #include "cli/create/decide_create.h"
 #include "cli/create/pcsd_status.h"
 #include "cli/create/plan_text.h"
-#include "cli/findings_text.h"
-#include "cli/import_apply.h"
-#include "cli/password.h"
-#include "cli/subcommand.h"
-#include "cli/tell.h"
+#include "cli/plan/await_database.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/password.h"
 
 /* pcsd describes the other nodes as soon as pcs is authorised.  So runs the
  * step that authorises it, then examines these nodes. */

@@ -9,10 +9,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/adopt_facts.h"
-#include "cli/adopt_server.h"
-#include "cli/arguments.h"
-#include "cli/cluster_steps.h"
+#include "cli/adopt/adopt_facts.h"
+#include "cli/adopt/adopt_server.h"
+#include "cli/common/arguments.h"
+#include "cli/plan/cluster_steps.h"
 
 enum create_data {
 	CREATE_DATA_NONE,    /* gs_initdb creates it */

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/items.h"
-#include "cli/thread_pool.h"
-#include "cli/unix_socket_access.h"
+#include "cli/common/items.h"
+#include "cli/common/thread_pool.h"
+#include "cli/common/unix_socket_access.h"
 #include "ocf/shell_words.h"
 
 /* More than the time that pcs needs to ask all nodes. */

@@ -6,8 +6,8 @@
 #ifndef CREATE_DECIDE_CREATE_H
 #define CREATE_DECIDE_CREATE_H
 
+#include "cli/adopt/decide_resources.h"
 #include "cli/create/create_facts.h"
-#include "cli/decide_resources.h"
 
 struct create_wishes {
 	struct resource_wishes resources;

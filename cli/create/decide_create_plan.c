@@ -2,11 +2,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/cluster_steps.h"
+#include "cli/common/items.h"
+#include "cli/common/thread_pool.h"
 #include "cli/create/decide_create.h"
-#include "cli/import_step.h"
-#include "cli/items.h"
-#include "cli/thread_pool.h"
+#include "cli/plan/cluster_steps.h"
+#include "cli/plan/import_step.h"
 
 /* Enough for eight standbys that are built at the same time. gs_initdb may set
  * only 4. */

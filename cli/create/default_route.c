@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 
 #define ROUTES_MAX 65536
 

@@ -8,8 +8,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/items.h"
-#include "gauss/readdress.h"
+#include "cli/common/items.h"
+#include "gauss/files/readdress.h"
 
 #define ANY_PORT "9"
 

@@ -6,8 +6,8 @@
 #include <strings.h>
 #include <time.h>
 
-#include "cli/items.h"
-#include "cli/tool.h"
+#include "cli/common/items.h"
+#include "cli/common/tool.h"
 #include "ocf/run.h"
 
 #define OUTPUT_MAX 131072

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/create/plan_text.h"
 
-#include "cli/import_script.h"
+#include "cli/plan/import_script.h"
 
 void
 plan_text_warn(const struct import_plan *plan, FILE *out)

@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "cli/import_plan.h"
+#include "cli/plan/import_plan.h"
 
 /* Warns of what the cluster may do to its nodes, if the plan has steps. */
 void plan_text_warn(const struct import_plan *plan, FILE *out);

@@ -13,7 +13,7 @@
 
 #include "cli/prepare/archive_kind.h"
 #include "cli/prepare/program_machine.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/account.h"
 #include "ocf/run.h"
 #include "ocf/why.h"

@@ -2,16 +2,16 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "cli/arguments.h"
-#include "cli/findings_text.h"
-#include "cli/import_apply.h"
-#include "cli/password.h"
+#include "cli/check/findings_text.h"
+#include "cli/common/arguments.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/password.h"
 #include "cli/prepare/archive.h"
 #include "cli/prepare/decide_prepare.h"
 #include "cli/prepare/prepare_observe.h"
 #include "cli/prepare/same_password.h"
-#include "cli/subcommand.h"
-#include "cli/tell.h"
 
 int
 command_prepare(const struct arguments *arguments)

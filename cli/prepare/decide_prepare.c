@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/import_step.h"
-#include "cli/profile.h"
+#include "cli/common/profile.h"
+#include "cli/plan/import_step.h"
 #include "gauss/instance.h"
 #include "ocf/firewalld_sets.h"
 #include "ocf/shell_words.h"

@@ -6,8 +6,8 @@
 #ifndef PREPARE_DECIDE_PREPARE_H
 #define PREPARE_DECIDE_PREPARE_H
 
-#include "cli/findings.h"
-#include "cli/import_plan.h"
+#include "cli/common/findings.h"
+#include "cli/plan/import_plan.h"
 #include "cli/prepare/archive.h"
 #include "cli/prepare/prepare_facts.h"
 

@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "cli/check_facts.h"
-#include "cli/import_here.h"
+#include "cli/observe/check_facts.h"
+#include "cli/plan/import_here.h"
 #include "ocf/account.h"
 
 struct prepare_service {

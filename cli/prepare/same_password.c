@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/password.h"
+#include "cli/plan/password.h"
 #include "ocf/why.h"
 
 typedef char *crypt_function(const char *password, const char *setting);

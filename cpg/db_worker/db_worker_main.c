@@ -10,7 +10,7 @@
 #include "cpg/db_worker/db_worker_request.h"
 #include "cpg/db_worker/operation.h"
 #include "gauss/instance.h"
-#include "gauss/owner_setuid.h"
+#include "gauss/programs/owner_setuid.h"
 #include "ocf/why.h"
 
 static operation *

@@ -13,10 +13,10 @@
 #include <sys/types.h>
 
 #include "cpg/worker_exec.h"
-#include "gauss/following.h"
-#include "gauss/session.h"
+#include "gauss/files/sync_settings.h"
+#include "gauss/sessions/following.h"
+#include "gauss/sessions/session.h"
 #include "gauss/survey.h"
-#include "gauss/sync_settings.h"
 #include "ocf/moment.h"
 #include "ocf/why.h"
 

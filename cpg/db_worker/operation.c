@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/term_file.h"
 #include "gauss/instance.h"
-#include "gauss/replconninfo.h"
-#include "gauss/term_file.h"
 
 bool
 operation_is_standby(enum role role)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/db_worker/operation.h"
 
-#include "gauss/wal_archive.h"
+#include "gauss/files/wal_archive.h"
 #include "ocf/why.h"
 
 bool

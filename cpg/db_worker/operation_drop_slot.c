@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/db_worker/operation.h"
 
-#include "gauss/slots.h"
+#include "gauss/sessions/slots.h"
 
 bool
 operation_drop_slot(struct operation_context *context,

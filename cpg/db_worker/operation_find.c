@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/db_worker/operation.h"
 
-#include "gauss/gs_ctl.h"
 #include "gauss/instance.h"
-#include "gauss/process.h"
-#include "gauss/shutdown.h"
+#include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/shutdown.h"
 
 bool
 operation_find(struct operation_context *context,

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/commit_probe.h"
-#include "gauss/conf_change.h"
-#include "gauss/statement.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/sessions/commit_probe.h"
+#include "gauss/sessions/statement.h"
 #include "ocf/why.h"
 
 #define NAMES "synchronous_standby_names"

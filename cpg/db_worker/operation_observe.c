@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "gauss/incarnation.h"
+#include "gauss/files/incarnation.h"
+#include "gauss/files/state_file.h"
 #include "gauss/instance.h"
-#include "gauss/state_file.h"
-#include "gauss/statement.h"
+#include "gauss/sessions/statement.h"
 
 /* Reads which server the standby follows. The result is FOLLOWING_UNKNOWN if
  * replconninfo1 has a form that the server's function cannot parse. */

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "gauss/term_file.h"
+#include "gauss/files/term_file.h"
 #include "ocf/why.h"
 
 /* Writes the term to a file, and then requests the primary's position, because

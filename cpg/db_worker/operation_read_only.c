@@ -4,9 +4,9 @@
 #include <poll.h>
 #include <string.h>
 
-#include "gauss/conf_change.h"
-#include "gauss/statement.h"
-#include "gauss/write_stop.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/write_stop.h"
+#include "gauss/sessions/statement.h"
 #include "ocf/why.h"
 
 #define SETTING WRITE_STOP_SETTING

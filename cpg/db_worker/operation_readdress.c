@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "gauss/readdress.h"
+#include "gauss/files/readdress.h"
 #include "ocf/why.h"
 
 static bool

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/db_worker/operation.h"
 
-#include "gauss/recovery_end.h"
+#include "gauss/sessions/recovery_end.h"
 #include "ocf/why.h"
 
 static bool

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/db_worker/operation.h"
 
-#include "gauss/incarnation.h"
+#include "gauss/files/incarnation.h"
 
 bool
 operation_renew(struct operation_context *context,

@@ -15,7 +15,7 @@
 #include "cpg/link/config.h"
 #include "cpg/preference.h"
 #include "cpg/wire.h"
-#include "gauss/replication_access.h"
+#include "gauss/files/replication_access.h"
 
 #define ACCESS_FACTS_FILE "local-access"
 

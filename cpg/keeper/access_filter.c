@@ -17,7 +17,7 @@
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_filter.h"
 #include "cpg/nodelist_hash.h"
-#include "gauss/port_user.h"
+#include "gauss/programs/port_user.h"
 #include "ocf/account.h"
 #include "ocf/log.h"
 

@@ -6,7 +6,7 @@
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/record/store.h"
 #include "cpg/link/left_out.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/log.h"
 #include "ocf/why.h"
 

@@ -8,7 +8,7 @@
 
 #include "cpg/request.h"
 #include "cpg/wire.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/log.h"
 #include "ocf/reserved_file.h"
 

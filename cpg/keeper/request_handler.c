@@ -26,7 +26,7 @@
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/status_json.h"
 #include "cpg/seen_server.h"
-#include "gauss/primary_settings.h"
+#include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
 
 #define DEADLINE_MAX_MS 600000

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/reserved_file.h"
 #include "ocf/why.h"
 

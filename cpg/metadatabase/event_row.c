@@ -7,7 +7,7 @@
 #include <time.h>
 
 #include "cpg/metadatabase/export_request.h"
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 #include "ocf/why.h"
 
 #define SQL_MAX     4096

@@ -3,8 +3,8 @@
 
 #include "cpg/metadatabase/event_row.h"
 #include "cpg/metadatabase/export_request.h"
-#include "gauss/session.h"
-#include "gauss/session_conninfo.h"
+#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_conninfo.h"
 
 static bool
 tell(struct session *session, const struct export_request *request,

@@ -18,7 +18,7 @@
 #include "cpg/keeper/record/history.h"
 #include "cpg/wire.h"
 #include "cpg/worker_exec.h"
-#include "gauss/conninfo.h"
+#include "gauss/sessions/conninfo.h"
 #include "ocf/why.h"
 
 #define EXPORT_REQUEST_MS          15000 /* the export worker's time limit */

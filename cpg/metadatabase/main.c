@@ -13,7 +13,7 @@
 #include "cpg/metadatabase/export.h"
 #include "cpg/metadatabase/export_request.h"
 #include "cpg/worker_exec.h"
-#include "gauss/owner_setuid.h"
+#include "gauss/programs/owner_setuid.h"
 
 /* Terminates all strings in the request. */
 static void

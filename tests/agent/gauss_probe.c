@@ -11,17 +11,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/conf_change.h"
-#include "gauss/control.h"
-#include "gauss/drain.h"
-#include "gauss/failover.h"
-#include "gauss/following.h"
-#include "gauss/gs_ctl.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/process.h"
-#include "gauss/recovery_end.h"
-#include "gauss/replconninfo.h"
-#include "gauss/session.h"
+#include "gauss/programs/control.h"
+#include "gauss/programs/failover.h"
+#include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/process.h"
+#include "gauss/sessions/drain.h"
+#include "gauss/sessions/following.h"
+#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/session.h"
 #include "ocf/why.h"
 
 struct probe {

@@ -24,10 +24,10 @@
 
 #include "cpg/keeper/server.h"
 #include "cpg/loop.h"
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/process.h"
-#include "gauss/session.h"
-#include "gauss/small_file.h"
+#include "gauss/programs/process.h"
+#include "gauss/sessions/session.h"
 #include "ocf/log.h"
 #include "ocf/moment.h"
 #include "ocf/why.h"

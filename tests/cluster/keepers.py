@@ -9,7 +9,7 @@ CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 BUILT = f"{CHECKOUT}/build/cluster"
 KEEPER = "/usr/sbin/gausshad"
 TOOLS = {
-    "ask": ("cpg/client.c", "cpg/keeper_socket.c", "ocf/socket_holder.c", "gauss/small_file.c",
+    "ask": ("cpg/client.c", "cpg/keeper_socket.c", "ocf/socket_holder.c", "gauss/files/small_file.c",
             "ocf/own_directory.c", "ocf/why.c", "ocf/moment.c", "-lqb"),
     "shout": ("cpg/group.c", "cpg/corosync_service.c", "ocf/socket_holder.c", "cpg/wire.c",
               "ocf/why.c", "-lcpg", "-lcorosync_common"),

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_read.h"
-#include "cli/metrics_text.h"
+#include "cli/common/json_read.h"
+#include "cli/metrics/metrics_text.h"
 #include "cpg/keeper/history/fencing_history.h"
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/pacemaker/attribute_values.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/http_request.h"
+#include "cli/health/http_request.h"
 
 #include <stdint.h>
 #include <stdlib.h>

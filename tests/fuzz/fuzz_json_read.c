@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/json_read.h"
+#include "cli/common/json_read.h"
 
 #include <stdint.h>
 #include <stdlib.h>

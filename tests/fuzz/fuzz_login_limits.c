@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/login_limits.h"
+#include "gauss/programs/login_limits.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/memory_error.h"
+#include "gauss/programs/memory_error.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/node_conf.h"
+#include "cli/common/node_conf.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/import_here.h"
-#include "cli/import_plan.h"
-#include "cli/import_script.h"
+#include "cli/plan/import_here.h"
+#include "cli/plan/import_plan.h"
+#include "cli/plan/import_script.h"
 #include "ocf/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/redact.h"
+#include "cli/report/redact.h"
 
 #include <stdint.h>
 #include <stdlib.h>

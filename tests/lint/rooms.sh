@@ -3,7 +3,8 @@
 # Who may include whom, and which file alone may meet a foreign library.
 # A line of the first table: a folder, then what the #include "" of the files in
 # it may start with, beside the folder's own; "above" is every folder of the
-# keeper that stands before it.
+# keeper that stands before it.  Every folder of cli/ may include ocf/ and
+# cli/common/.  The subfolders of gauss/ count as gauss/.
 set -u
 
 may_include='
@@ -27,14 +28,32 @@ cpg/quorum                ocf/ gauss/ fencing/ cpg/ cpg/link/
 agents/opengauss          ocf/ gauss/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h cpg/seen_server.h
 agents/vip                ocf/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h
 agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
-cli                       ocf/ gauss/ fencing/ cpg/ cpg/link/ cpg/quorum/
-cli/create                ocf/ gauss/ cpg/ cli/
-cli/prepare               ocf/ gauss/ cli/
+cli/common                gauss/ cpg/ cpg/quorum/
+cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/
+cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/
+cli/create                gauss/ cli/adopt/ cli/check/ cli/observe/ cli/plan/
+cli/health                gauss/ cli/metrics/
+cli/import                gauss/ cli/adopt/ cli/observe/ cli/plan/
+cli/metrics               gauss/
+cli/observe               gauss/ cpg/ cpg/link/ cpg/quorum/ cli/plan/
+cli/pause                 cli/observe/
+cli/plan                  gauss/ cpg/quorum/
+cli/prepare               gauss/ cli/check/ cli/observe/ cli/plan/
+cli/quorum                gauss/ cpg/ cpg/quorum/
+cli/rebuild               gauss/
+cli/replace               gauss/ cli/plan/
+cli/report                gauss/ cpg/ cpg/quorum/
+cli/restart               cli/switchover/
+cli/restore               gauss/ cli/observe/
+cli/run                   cpg/
+cli/status                gauss/ cli/observe/
+cli/survive               gauss/ cpg/quorum/ cli/plan/
+cli/switchover            cli/observe/
 packaging                 ocf/ agents/
 '
 only_in='
-libpq-fe.h               gauss/libpq.h
-libxml/                  ocf/metadata.c\|cli/xml.[ch]
+libpq-fe.h               gauss/sessions/libpq.h
+libxml/                  ocf/metadata.c\|cli/common/xml.[ch]
 qb/qblog.h               ocf/log.c
 corosync/cpg.h           cpg/group.c
 corosync/votequorum.h    cpg/votes.c\|cpg/quorum/device.c
@@ -62,7 +81,8 @@ refused=$(
 	# it may include nothing.
 	includes | sed 's/^\([^:]*\)\/\([^/:]*\):\([0-9]*\):#include "\([^"]*\)".*/\1 \1\/\2:\3 \4/' |
 	awk -v table="$may_include" '
-		function folder(path) { sub(/\/[^\/]*$/, "", path); return path }
+		function folder(path) { sub(/\/[^\/]*$/, "", path); return room(path) }
+		function room(path) { return path ~ /^gauss\// ? "gauss" : path }
 		BEGIN {
 			n = split(table, lines, "\n")
 			for (i = 1; i <= n; i++) {
@@ -79,6 +99,8 @@ refused=$(
 					keeper[word[1]]
 			}
 		}
+		{ $1 = room($1) }
+		$1 ~ /^cli/ && $3 ~ /^(ocf|cli\/common)\// { next }
 		folder($3) != $1 && !(($1, folder($3) "/") in may) && !(($1, $3) in may) {
 			print $2 ": " $1 " may not include " $3
 		}'

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_read.h"
+#include "cli/common/json_read.h"
 #include "ocf/why.h"
 
 #define SAYS_NODE(id, name, role, lsn, objection, more)                        \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt_server.h"
+#include "cli/adopt/adopt_server.h"
 
 #include "ocf/why.h"
 #include "tests/unit/check.h"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/arguments.h"
+#include "cli/common/arguments.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/common/subcommand.h"
 #include "cli/help.h"
-#include "cli/subcommand.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 

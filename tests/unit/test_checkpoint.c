@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/checkpoint.h"
+#include "gauss/sessions/checkpoint.h"
 
 #include <string.h>
 
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 #include "tests/unit/check.h"
 
-/* A server that notes what it is told, in the place of gauss/session.c. */
+/* A server that notes what it is told, in the place of
+ * gauss/sessions/session.c. */
 static char told[512];
 static struct lsn position, switched_at, sent;
 static unsigned nlooks;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/cib.h"
+#include "cli/common/cib.h"
 
 #include <string.h>
 
-#include "cli/cib_leftover.h"
+#include "cli/common/cib_leftover.h"
 #include "ocf/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"

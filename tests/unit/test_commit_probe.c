@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/commit_probe.h"
+#include "gauss/sessions/commit_probe.h"
 
 #include <stddef.h>
 

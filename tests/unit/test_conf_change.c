@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/conf_change.h"
+#include "gauss/files/conf_change.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/small_file.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/conf_text.h"
+#include "gauss/files/conf_text.h"
 
 #include <string.h>
 
-#include "gauss/conf_file.h"
+#include "gauss/files/conf_file.h"
 #include "tests/unit/check.h"
 
 static char changed[8192];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/control.h"
+#include "gauss/programs/control.h"
 
 #include "gauss/instance.h"
 #include "ocf/why.h"

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
+#include "cli/adopt/decide_server.h"
 #include "cli/create/decide_create.h"
 #include "cli/create/default_route.h"
 #include "cli/create/node_list.h"
 #include "cli/create/pcsd_status.h"
 #include "cli/create/plan_text.h"
-#include "cli/decide_server.h"
-#include "cli/import_script.h"
+#include "cli/plan/import_script.h"
 #include "tests/unit/check.h"
 
 static struct create_facts facts;

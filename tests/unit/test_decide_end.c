@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/decide_end.h"
 
-#include "gauss/drain.h"
+#include "gauss/sessions/drain.h"
 #include "tests/unit/check.h"
 
 static struct drain

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/decide_leftover.h"
+#include "cli/common/decide_leftover.h"
 
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/cib.h"
+#include "cli/common/cib.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 

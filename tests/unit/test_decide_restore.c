@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/decide_restore.h"
+#include "cli/restore/decide_restore.h"
 
 #include <string.h>
 

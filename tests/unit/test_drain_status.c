@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/drain_status.h"
+#include "cli/switchover/drain_status.h"
 
 #include <string.h>
 
-#include "cli/json_read.h"
+#include "cli/common/json_read.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/failover.h"
+#include "gauss/programs/failover.h"
 
 #include <poll.h>
 

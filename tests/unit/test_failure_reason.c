@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/failure_reason.h"
+#include "cli/common/failure_reason.h"
 
 #include <string.h>
 

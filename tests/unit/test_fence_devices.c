@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/fence_devices.h"
+#include "cli/survive/fence_devices.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/file_system.h"
+#include "gauss/files/file_system.h"
 
 #include <string.h>
 

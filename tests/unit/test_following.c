@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/following.h"
+#include "gauss/sessions/following.h"
 
 #include <stddef.h>
 #include <string.h>
 
-#include "gauss/session_memory.h"
+#include "gauss/sessions/session_memory.h"
 #include "tests/unit/check.h"
 
-/* A standby in the place of gauss/session.c, which streams once it has been
- * woken so often. */
+/* A standby in the place of gauss/sessions/session.c, which streams once it has
+ * been woken so often. */
 static unsigned nwakes, nwakes_needed;
 
 bool

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/gateway_words.h"
+#include "cli/observe/gateway_words.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/gs_ctl.h"
+#include "gauss/programs/gs_ctl.h"
 
 #include <poll.h>
 #include <signal.h>

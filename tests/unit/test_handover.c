@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/handover.h"
+#include "cli/common/handover.h"
 
 #include <stdio.h>
 
-#include "cli/status_lookup.h"
+#include "cli/common/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/import_plan.h"
+#include "cli/plan/import_plan.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/import_here.h"
-#include "cli/import_mapping.h"
-#include "cli/import_script.h"
-#include "cli/items.h"
-#include "cli/settings.h"
+#include "cli/common/items.h"
+#include "cli/common/settings.h"
+#include "cli/plan/import_here.h"
+#include "cli/plan/import_mapping.h"
+#include "cli/plan/import_script.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/installation.h"
+#include "gauss/programs/installation.h"
 
 #include <fcntl.h>
 #include <sched.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/likeness.h"
+#include "gauss/files/likeness.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "cpg/preference.h"
 #include "cpg/request_kind.h"
 #include "cpg/wire.h"
-#include "gauss/primary_settings.h"
+#include "gauss/files/primary_settings.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[MESSAGE_CODE_MAX];

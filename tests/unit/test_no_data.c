@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/no_data.h"
+#include "gauss/files/no_data.h"
 
 #include <sched.h>
 #include <sys/mount.h>
 
-#include "gauss/last_run.h"
+#include "gauss/files/last_run.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/node_conf.h"
+#include "cli/common/node_conf.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/nodelist_cut.h"
+#include "cli/survive/nodelist_cut.h"
 
 #include <string.h>
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/owner_file.h"
+#include "gauss/files/owner_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
 
-#include "gauss/conf_file.h"
-#include "gauss/installation.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/owner_euid.h"
 #include "gauss/owner_find.h"
+#include "gauss/programs/installation.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/port_user.h"
+#include "gauss/programs/port_user.h"
 
 #include <arpa/inet.h>
 #include <sys/socket.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/import_script.h"
+#include "cli/plan/import_script.h"
 #include "cli/prepare/archive_kind.h"
 #include "cli/prepare/archive_listing.h"
 #include "cli/prepare/decide_prepare.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/process.h"
+#include "gauss/programs/process.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
-#include "gauss/proc_stat.h"
+#include "gauss/programs/proc_stat.h"
 #include "ocf/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/readdress.h"
+#include "gauss/files/readdress.h"
 
+#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/replconninfo.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/repeats.h"
+#include "gauss/sessions/repeats.h"
 
 #include <stdio.h>
 #include <string.h>

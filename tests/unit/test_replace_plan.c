@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/replace_plan.h"
+#include "cli/replace/replace_plan.h"
 
 #include <stdio.h>
 
-#include "cli/status_lookup.h"
-#include "gauss/hba_address.h"
+#include "cli/common/status_lookup.h"
+#include "gauss/files/hba_address.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/decide_sbd.h"
-#include "cli/sbd.h"
+#include "cli/common/decide_sbd.h"
+#include "cli/common/sbd.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sender_query.h"
+#include "gauss/sessions/sender_query.h"
 
 #include <string.h>
 
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 #include "tests/unit/check.h"
 
 static void

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/server_directories.h"
+#include "gauss/files/server_directories.h"
 
 #include <errno.h>
 
-#include "gauss/granted_directory.h"
+#include "gauss/files/granted_directory.h"
+#include "gauss/files/roots_directory.h"
 #include "gauss/instance.h"
-#include "gauss/roots_directory.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/server_environment.h"
+#include "gauss/programs/server_environment.h"
 
 #include "tests/unit/check.h"
 #include "tests/unit/occupied.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 
 #include <signal.h>
 #include <sys/socket.h>

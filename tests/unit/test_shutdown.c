@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/shutdown.h"
+#include "gauss/programs/shutdown.h"
 
 #include <pthread.h>
 #include <sys/prctl.h>

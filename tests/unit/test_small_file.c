@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

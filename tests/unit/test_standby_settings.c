@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/standby_settings.h"
+#include "gauss/files/standby_settings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/conf_file.h"
-#include "gauss/primary_settings.h"
-#include "gauss/unmounted.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/primary_settings.h"
+#include "gauss/files/unmounted.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 

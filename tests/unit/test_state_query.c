@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/state_query.h"
+#include "gauss/sessions/state_query.h"
 
 #include <string.h>
 
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 #include "tests/unit/check.h"
 
 static struct server_state

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/status_table.h"
+#include "cli/status/status_table.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/items.h"
-#include "cli/standby_nodes.h"
+#include "cli/common/items.h"
+#include "cli/common/standby_nodes.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

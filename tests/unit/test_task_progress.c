@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/task_progress.h"
+#include "cli/common/task_progress.h"
 
 #include <stdio.h>
 
-#include "cli/restart_plan.h"
-#include "cli/status_lookup.h"
+#include "cli/common/status_lookup.h"
+#include "cli/restart/restart_plan.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

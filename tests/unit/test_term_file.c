@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/term_file.h"
+#include "gauss/files/term_file.h"
 
 #include <string.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/session.h"
-#include "gauss/small_file.h"
+#include "gauss/sessions/session.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/trusted_path.h"
+#include "gauss/files/trusted_path.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/vip_address.h"
+#include "cli/plan/vip_address.h"
 
 #include <stdbool.h>
 #include <string.h>

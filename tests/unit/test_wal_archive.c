@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal_archive.h"
+#include "gauss/files/wal_archive.h"
 
 #include "ocf/why.h"
 #include "tests/unit/check.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/write_stop.h"
+#include "gauss/files/write_stop.h"
 
-#include "gauss/conf_change.h"
-#include "gauss/conf_file.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"

@@ -15,7 +15,7 @@
 #include "cpg/keeper/database/db_worker_check.h"
 #include "cpg/keeper/database/db_worker_exec.h"
 #include "cpg/worker_exec.h"
-#include "gauss/process.h"
+#include "gauss/programs/process.h"
 #include "ocf/why.h"
 
 /* A child is killed if it has not answered by this time after the deadline of a

@@ -8,9 +8,9 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/database/survey_wish.h"
 #include "cpg/loop.h"
-#include "gauss/last_run.h"
-#include "gauss/proc_stat.h"
-#include "gauss/process.h"
+#include "gauss/files/last_run.h"
+#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 
 #define LOOK_MS        1500 /* deadline of one observation */

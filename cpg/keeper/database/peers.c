@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/session.h"
+#include "gauss/sessions/session.h"
 
 /* A standby that keeps up may lag by so much between two reports. */
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)

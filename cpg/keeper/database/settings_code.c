@@ -3,7 +3,7 @@
 
 #include "cpg/keeper/database/message_code.h"
 #include "cpg/wire.h"
-#include "gauss/primary_settings.h"
+#include "gauss/files/primary_settings.h"
 
 size_t
 settings_code_put(unsigned char *buf, size_t size, const char *database,

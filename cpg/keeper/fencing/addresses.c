@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "cpg/background_task.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/fnv1a.h"
 #include "ocf/log.h"
 #include "ocf/reserved_file.h"

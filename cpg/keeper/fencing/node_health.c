@@ -4,7 +4,7 @@
 #include "cpg/keeper/fencing/node_lease.h"
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/pacemaker/pacemaker_watch.h"
-#include "gauss/named_process.h"
+#include "gauss/programs/named_process.h"
 
 #define PACEMAKERD "pacemakerd"
 #define CONTROLLER "pacemaker-controld"

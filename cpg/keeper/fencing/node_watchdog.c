@@ -11,7 +11,7 @@
 #include "fencing/lease.h"
 #include "fencing/lease_time.h"
 #include "fencing/watchdog.h"
-#include "gauss/small_file.h"
+#include "gauss/files/small_file.h"
 #include "ocf/log.h"
 #include "ocf/notify.h"
 #include "ocf/reserved_file.h"

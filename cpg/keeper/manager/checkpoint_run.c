@@ -2,7 +2,7 @@
 #include "cpg/keeper/manager/checkpoint_run.h"
 
 #include "cpg/keeper/database/database.h"
-#include "gauss/checkpoint.h"
+#include "gauss/sessions/checkpoint.h"
 #include "ocf/log.h"
 #include "ocf/why.h"
 

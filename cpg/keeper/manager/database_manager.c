@@ -15,7 +15,7 @@
 #include "cpg/keeper/replication/new_peer.h"
 #include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/wire.h"
-#include "gauss/primary_settings.h"
+#include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
 
 #define REPORT_MS     500  /* between reports without changes */

@@ -4,7 +4,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/record/pause.h"
-#include "gauss/process.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 
 #define KILL_MS 5000 /* then the failure is logged and the kill is repeated */

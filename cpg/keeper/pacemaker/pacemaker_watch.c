@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "cpg/loop.h"
-#include "gauss/named_process.h"
-#include "gauss/process.h"
+#include "gauss/programs/named_process.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 
 #define LOOK_MS  1000

@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "gauss/likeness.h"
+#include "gauss/files/likeness.h"
 #include "ocf/why.h"
 
 /* Smaller differences in memory or free disk space are normal between machines

@@ -6,7 +6,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/promotion_status.h"
-#include "gauss/process.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 
 /* The older primary is stopped only after this time, because a running primary

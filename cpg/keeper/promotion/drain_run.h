@@ -5,7 +5,7 @@
  *
  * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
  * reports until it expires. Nothing but the mark in postgresql.conf is stored
- * (gauss/write_stop.h); every keeper removes a mark that has no reason.
+ * (gauss/files/write_stop.h); every keeper removes a mark that has no reason.
  */
 #ifndef KEEPER_PROMOTION_DRAIN_RUN_H
 #define KEEPER_PROMOTION_DRAIN_RUN_H

@@ -3,7 +3,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/promotion_run.h"
-#include "gauss/sender_query.h"
+#include "gauss/sessions/sender_query.h"
 
 #define GRANT_MS 10000
 /* Retry soon, because commits wait for the grant. */

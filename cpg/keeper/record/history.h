@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/conninfo.h"
 #include "gauss/lsn.h"
+#include "gauss/sessions/conninfo.h"
 
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64

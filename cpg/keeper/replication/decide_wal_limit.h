@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/slots.h"
-#include "gauss/wal_kept.h"
+#include "gauss/files/wal_kept.h"
+#include "gauss/sessions/slots.h"
 
 struct wal_limit_facts {
 	unsigned percent; /* parameter wal_limit; 0: no limit */

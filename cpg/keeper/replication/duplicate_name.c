@@ -7,7 +7,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/replication/syncrep.h"
-#include "gauss/sender_query.h"
+#include "gauss/sessions/sender_query.h"
 #include "ocf/log.h"
 
 /* Observing a busy server takes seconds, and so does the end of a dead

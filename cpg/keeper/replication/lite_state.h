@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "gauss/sync_settings.h"
+#include "gauss/files/sync_settings.h"
 #include "ocf/moment.h"
 
 struct lite {

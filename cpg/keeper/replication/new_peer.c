@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
-#include "gauss/readdress.h"
+#include "gauss/files/readdress.h"
 #include "ocf/log.h"
 #include "ocf/why.h"
 

@@ -5,7 +5,7 @@
 
 #include "cpg/background_task.h"
 #include "cpg/keeper/database/database.h"
-#include "gauss/primary_settings.h"
+#include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
 
 /* Settings are ignored if they were requested or received longer ago, because

@@ -2,7 +2,7 @@
 /*
  * sync_settings_repair.h - corrects settings that let the primary acknowledge
  * commits without a standby, in spite of synchronous_standby_names: see
- * gauss/sync_settings.h.
+ * gauss/files/sync_settings.h.
  */
 #ifndef KEEPER_REPLICATION_SYNC_SETTINGS_REPAIR_H
 #define KEEPER_REPLICATION_SYNC_SETTINGS_REPAIR_H

@@ -9,7 +9,7 @@
 #include "cpg/keeper/replication/decide_sync_names.h"
 #include "cpg/keeper/replication/decide_sync_set.h"
 #include "cpg/keeper/replication/syncrep.h"
-#include "gauss/sender_query.h"
+#include "gauss/sessions/sender_query.h"
 
 /* A standby stays synchronous during a short interruption. */
 #define STREAM_GRACE_MS 2000

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * wal_limit.h - keeps a primary from filling its disk with WAL for a standby
- * that does not stream: gauss/wal_kept.h. Beyond the limit that standby is
- * given up and rebuilt when it is back.
+ * that does not stream: gauss/files/wal_kept.h. Beyond the limit that standby
+ * is given up and rebuilt when it is back.
  */
 #ifndef KEEPER_REPLICATION_WAL_LIMIT_H
 #define KEEPER_REPLICATION_WAL_LIMIT_H

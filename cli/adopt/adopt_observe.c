@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/adopt/adopt_observe.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/adopt/adopt_managers.h"
+#include "cli/adopt/adopt_server.h"
+#include "cli/common/hba.h"
+#include "cli/common/items.h"
+#include "cli/common/thread_pool.h"
+#include "cli/common/tool.h"
+#include "cli/common/unix_socket_access.h"
+#include "cli/observe/logind.h"
+#include "cli/observe/observe_check.h"
+#include "cli/plan/vip_address.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/setting_value.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define ANSWER_MS 5000
+#define HBA_MAX   262144
+#define GROUP     "gaussha"
+/* The default of the resource agent's parameter watchdog_device. */
+#define WATCHDOG "/dev/watchdog"
+
+/* Finds the members of the keepers' group in the output of corosync-cpgtool.
+ * It prints the group's name on a line of its own, and its members indented
+ * below. */
+static const char *
+members_of(const char *text, size_t *ret_n)
+{
+	const char *line = text, *begin = NULL;
+
+	while (*line != '\0') {
+		size_t n = strcspn(line, "\n");
+		bool is_member = line[0] == '\t' || line[0] == ' ';
+
+		if (begin != NULL && !is_member)
+			break;
+		if (n == strlen(GROUP) && strncmp(line, GROUP, n) == 0)
+			begin = line + n;
+		line += n + (line[n] == '\n');
+	}
+	*ret_n = begin == NULL ? 0 : (size_t)(line - begin);
+	return begin;
+}
+
+bool
+adopt_observe_has_keeper(const char *cpgtool, const char *address)
+{
+	size_t n, length = strlen(address);
+	const char *members = members_of(cpgtool, &n);
+
+	for (const char *at = members; at != NULL; at++) {
+		at = memmem(at, n - (size_t)(at - members), address, length);
+		if (at == NULL)
+			return false;
+		if (strchr("( ", at[-1]) != NULL &&
+		    strchr(" )", at[length]) != NULL)
+			return true;
+	}
+	return false;
+}
+
+static void
+query_server(struct adopt_facts *facts)
+{
+	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct sender senders[SENDERS_MAX];
+	enum session_failure failure;
+	unsigned nsenders = 0;
+	struct session *session =
+	    session_open(&facts->instance, deadline, &failure, &facts->silence);
+
+	if (session == NULL)
+		return;
+	if (session_state(session, deadline, &facts->state, &facts->silence) &&
+	    (facts->state.role != ROLE_PRIMARY ||
+		session_senders(
+		    session, deadline, senders, &nsenders, &facts->silence)))
+		facts->silence.text[0] = '\0';
+	session_close(session);
+	for (unsigned s = 0; s < nsenders; s++)
+		for (unsigned i = 1; i < facts->nnodes; i++) {
+			struct adopt_node *node = &facts->nodes[i];
+
+			if (!items_same(node->address, senders[s].address))
+				continue;
+			node->streams =
+			    strcmp(senders[s].state, "Streaming") == 0;
+			snprintf(node->application_name,
+			    sizeof(node->application_name), "%s",
+			    senders[s].name);
+		}
+}
+
+/* Returns true if track_activities is off: then pg_stat_replication on the
+ * primary does not list the standbys. */
+static bool
+hides_standbys(const struct instance *instance)
+{
+	struct conf_setting setting = { .name = "track_activities" };
+	struct why why;
+
+	return conf_file_read(instance, "postgresql.conf", &setting, 1, &why) &&
+	       setting_value_is_off(setting.value);
+}
+
+static void
+add_node(struct adopt_facts *facts, const char *address, const char *hba)
+{
+	struct adopt_node *node = &facts->nodes[facts->nnodes++];
+
+	snprintf(node->address, sizeof(node->address), "%s", address);
+	node->is_trusted = hba_trusts(hba, facts->instance.owner, address);
+}
+
+static bool
+find_nodes(struct adopt_facts *facts, struct why *why)
+{
+	static char hba[HBA_MAX];
+	struct peer_address peers[PEERS_MAX];
+	unsigned npeers = 0;
+
+	if (!replconninfo_read(&facts->instance, peers, &npeers, why))
+		return false;
+	if (npeers == 0) {
+		why_set(why,
+		    "postgresql.conf names no other node (replconninfo1): without a standby there is nothing to manage");
+		return false;
+	}
+	if (owner_file_read(&facts->instance, "pg_hba.conf", hba, sizeof(hba)) <
+	    0)
+		hba[0] = '\0';
+	add_node(facts, peers[0].local_host, hba);
+	for (unsigned i = 0; i < npeers; i++)
+		add_node(facts, peers[i].host, hba);
+	return true;
+}
+
+/* Runs a tool; its output is "" if it fails.  Returns false and sets *why only
+ * if it times out, because its answer is then unknown. */
+static bool
+run_tool(const char *const argv[], struct run *tool, struct why *why)
+{
+	if (!tool_run(argv, tool, why))
+		tool->output[0] = '\0';
+	return !tool->timed_out;
+}
+
+static bool
+has_instance(const struct adopt_facts *facts, const char *name)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (strcmp(facts->nodes[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* Marks the nodes in list as online, and adds those without an instance of the
+ * database to others. list is the output of crm_node -p: names separated by
+ * blanks. */
+static void
+note_online_nodes(struct adopt_facts *facts, const char *list)
+{
+	char name[NODE_CONF_NAME_MAX];
+
+	while (items_take(&list, name)) {
+		for (unsigned i = 0; i < facts->nnodes; i++)
+			facts->nodes[i].is_online |=
+			    strcmp(facts->nodes[i].name, name) == 0;
+		if (!has_instance(facts, name) &&
+		    facts->nothers < SETTINGS_NODES_MAX)
+			snprintf(facts->others[facts->nothers++],
+			    sizeof(facts->others[0]), "%s", name);
+	}
+}
+
+#define AGENT_MS 15000
+
+/* The prefix of the error message in a resource agent's output. */
+static const char reason[] = "ocf-exit-reason:";
+
+/* Has the resource agent look for objections. */
+static void
+examine_vip(const char *vip, struct why *ret_objection)
+{
+	static const char *const argv[] = { VIP_PROGRAM, "validate-all", NULL };
+	static struct run agent;
+	size_t n = strcspn(vip, "/");
+	char ip[128], netmask[64];
+	/* With OCF_CHECK_LEVEL=20 the agent also probes the network for the
+	 * address. */
+	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+		"OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip",
+		"OCF_CHECK_LEVEL=20", ip, vip[n] == '/' ? netmask : NULL,
+		NULL };
+	const char *said;
+	struct why why;
+
+	ret_objection->text[0] = '\0';
+	snprintf(ip, sizeof(ip), "OCF_RESKEY_ip=%.*s", (int)n, vip);
+	snprintf(netmask, sizeof(netmask), "OCF_RESKEY_cidr_netmask=%s",
+	    vip[n] == '/' ? vip + n + 1 : "");
+	memset(&agent, 0, sizeof(agent));
+	agent.argv = argv;
+	agent.env = env;
+	agent.deadline = moment_after(moment_now(), AGENT_MS);
+	if (run(&agent, &why))
+		return;
+	said = strstr(agent.output, reason);
+	if (said == NULL)
+		return;
+	said += strlen(reason);
+	why_set(ret_objection, "%.*s", (int)strcspn(said, "\n"), said);
+}
+
+static const char *
+owner_of(const struct import_here *here, const struct adopt_facts *facts,
+    const char *address)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (items_same(facts->nodes[i].address, address))
+			return facts->nodes[i].name[0] != '\0'
+				   ? facts->nodes[i].name
+				   : address;
+	return import_here_node(here, address);
+}
+
+static bool
+is_resource(const struct cib *cib, const char *address)
+{
+	for (unsigned i = 0; i < cib->nvips; i++)
+		if (items_same(cib->vips[i].ip, address))
+			return true;
+	return false;
+}
+
+void
+adopt_observe_vips(const char *vips, struct adopt_facts *facts)
+{
+	struct why *objection = &facts->vip_objection;
+	static struct import_here here;
+	char vip[NODE_CONF_NAME_MAX];
+
+	memset(&here, 0, sizeof(here));
+	import_here_cluster(&here);
+	while (objection->text[0] == '\0' && items_take(&vips, vip)) {
+		char address[NODE_CONF_NAME_MAX];
+		const char *owner;
+
+		snprintf(address, sizeof(address), "%.*s",
+		    (int)strcspn(vip, "/"), vip);
+		owner = owner_of(&here, facts, address);
+		if (owner != NULL)
+			why_set(objection,
+			    "%s is the own address of %s: clients need one that is free",
+			    vip, owner);
+		else if (vip_address_objection(vip)[0] == '\0' &&
+			 !is_resource(&facts->cluster.cib, address))
+			examine_vip(vip, objection);
+	}
+}
+
+static bool
+examine_cluster(struct adopt_facts *facts, struct why *why)
+{
+	static const char *const online[] = { "crm_node", "-p", NULL };
+	static const char *const groups[] = { "corosync-cpgtool", NULL };
+	static struct import_here here;
+	static struct run tool;
+
+	import_here_look(facts->instance.datadir, &here);
+	facts->has_cluster = here.has_cluster;
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const char *name =
+		    import_here_node(&here, facts->nodes[i].address);
+
+		snprintf(facts->nodes[i].name, sizeof(facts->nodes[i].name),
+		    "%.63s", name == NULL ? "" : name);
+	}
+	if (!run_tool(online, &tool, why))
+		return false;
+	tool.output[strcspn(tool.output, "\n")] = '\0';
+	note_online_nodes(facts, tool.output);
+	if (!run_tool(groups, &tool, why))
+		return false;
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		facts->nodes[i].has_keeper = adopt_observe_has_keeper(
+		    tool.output, facts->nodes[i].address);
+	observe_cluster(&facts->cluster);
+	observe_keeper(&facts->keeper);
+	return true;
+}
+
+bool
+adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
+    struct why *why)
+{
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	if (server->gausshome[0] == '\0') {
+		why_set(why,
+		    "GAUSSHOME is not in the environment of process %d in %s: set it for gaussha adopt",
+		    (int)server->pid, server->datadir);
+		return false;
+	}
+	if (instance_open_leniently(server->datadir, server->gausshome, 0, 0,
+		&ret_facts->instance, &ret_facts->flaw) != OCF_SUCCESS) {
+		*why = ret_facts->flaw;
+		return false;
+	}
+	if (!find_nodes(ret_facts, why))
+		return false;
+	query_server(ret_facts);
+	ret_facts->hides_standbys = hides_standbys(&ret_facts->instance);
+	ret_facts->lacks_thread_pool = thread_pool_is_off(&ret_facts->instance);
+	ret_facts->has_wide_socket =
+	    observe_unix_socket_is_wide(&ret_facts->instance);
+	ret_facts->nmanagers =
+	    adopt_managers_find(ret_facts->instance.owner, ret_facts->managers);
+	if (!examine_cluster(ret_facts, why))
+		return false;
+	ret_facts->has_watchdog = access(WATCHDOG, F_OK) == 0;
+	ret_facts->removes_ipc = logind_removes_ipc();
+	return true;
+}

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/adopt/adopt_observe.h"
+#include "cli/adopt/adopt_server.h"
+#include "cli/adopt/adopt_undo.h"
+#include "cli/adopt/decide_adopt.h"
+#include "cli/check/findings_text.h"
+#include "cli/common/arguments.h"
+#include "cli/common/caller.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/import_script.h"
+
+/* How long to wait for the first acknowledged commit after the last command. */
+#define TAKEOVER_MS 60000
+#define POLL_MS     200
+
+static void
+print_nodes(const struct adopt_facts *facts)
+{
+	static const char *const heads[] = { "NODE", "ADDRESS", "ROLE", "NAME",
+		"STREAMS", "KEEPER" };
+	static struct table table;
+	static char line[2 * PATH_MAX + 256];
+
+	snprintf(line, sizeof(line),
+	    "openGauss in %s, port %u, owner %s, programs in %s",
+	    facts->instance.datadir, facts->instance.port,
+	    facts->instance.owner, facts->instance.gausshome);
+	table_say(stdout, line);
+	fputc('\n', stdout);
+	table_begin(&table, heads, sizeof(heads) / sizeof(heads[0]));
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct adopt_node *node = &facts->nodes[i];
+
+		table_row(&table);
+		table_set(
+		    &table, 0, "%s", node->name[0] == '\0' ? "?" : node->name);
+		table_set(&table, 1, "%s", node->address);
+		table_set(&table, 2, "%s",
+		    i == 0 ? role_text(facts->state.role) : "Standby");
+		table_set(&table, 3, "%s",
+		    i == 0 ? facts->instance.application_name
+			   : node->application_name);
+		table_set(&table, 4, "%s",
+		    i == 0 ? "" : (node->streams ? "yes" : "no"));
+		table_set(
+		    &table, 5, "%s", node->has_keeper ? "runs" : "missing");
+	}
+	table_print(&table, stdout);
+}
+
+static void
+print_plan(const struct import_plan *plan)
+{
+	if (plan->nfirst > 0) {
+		fputs(
+		    "\n# First, run these by hand, with GaussHA installed on every node; then gaussha adopt again:\n",
+		    stdout);
+		import_script_print_steps(plan, 0, plan->nfirst, stdout);
+	}
+	fputs(
+	    "\n# The database keeps serving; writes wait for a moment during the takeover:\n",
+	    stdout);
+	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	import_script_print_access(plan, stdout);
+	(void)fflush(stdout);
+}
+
+/* Returns true once the keeper reports that commits are acknowledged. */
+static bool
+is_taken_over(const char *name, struct why *why)
+{
+	struct json_document document;
+	const struct json_value *database, *promotion;
+	bool writable;
+
+	if (!inquiry_document(REQUEST_STATUS, name, &document, why))
+		return false;
+	database = json_read_first(document.root, "databases");
+	promotion = json_read_member(database, "promotion");
+	writable = json_read_flag(promotion, "writable");
+	why_set(why, "%s", json_read_text(promotion, "why"));
+	json_read_close(&document);
+	return writable;
+}
+
+static bool
+await_takeover(const char *name, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), TAKEOVER_MS);
+
+	while (!is_taken_over(name, why)) {
+		if (moment_left_ms(until, moment_now()) == 0) {
+			why_prefix(why,
+			    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
+			    name);
+			return false;
+		}
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	return true;
+}
+
+static bool
+carry_out(const struct import_plan *plan, bool skip_question, struct why *why)
+{
+	if (!skip_question &&
+	    !caller_confirms("Run these commands? Type yes:", "yes")) {
+		why_set(why, "not confirmed: nothing was done");
+		return false;
+	}
+	if (!import_apply(plan, why) || !await_takeover(plan->database, why))
+		return false;
+	fputs(
+	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n",
+	    stdout);
+	return true;
+}
+
+static int
+adopt(const struct arguments *arguments)
+{
+	static struct adopt_server server;
+	static struct adopt_facts facts;
+	static struct findings findings;
+	static struct import_plan plan;
+	const struct resource_wishes wishes = { .database = arguments->database,
+		.vips = arguments->vip };
+	unsigned nfaults;
+	struct why why;
+
+	if (!adopt_server_choose(arguments->operand, &server, &why) ||
+	    !adopt_observe(&server, &facts, &why))
+		return tell_failure(&why);
+	adopt_observe_vips(wishes.vips, &facts);
+	decide_adopt(&facts, &wishes, &findings);
+	decide_adopt_plan(&facts, &wishes, &plan);
+	nfaults = findings_count(&findings, SEVERITY_FAULT);
+	print_nodes(&facts);
+	if (findings.n > 0)
+		fputs(nfaults > 0 ? "\nThis must be solved first:\n"
+				  : "\nNote:\n",
+		    stdout);
+	findings_text_print(&findings, stdout);
+	print_plan(&plan);
+	if (nfaults > 0 && arguments->apply)
+		why_set(&why,
+		    "nothing was done: %u of the above must be solved first",
+		    nfaults);
+	if (nfaults > 0)
+		return arguments->apply ? tell_failure(&why) : 1;
+	if (!arguments->apply || carry_out(&plan, arguments->yes, &why))
+		return 0;
+	return tell_failure(&why);
+}
+
+int
+command_adopt(const struct arguments *arguments)
+{
+	struct why why;
+
+	if (geteuid() != 0) {
+		why_set(&why,
+		    "adopt reads the database's files and processes: run it as root");
+		return tell_failure(&why);
+	}
+	return arguments->undo ? adopt_undo(arguments) : adopt(arguments);
+}

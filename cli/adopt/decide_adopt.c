@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/adopt/decide_adopt.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/check/decide_ipc.h"
+#include "cli/common/thread_pool.h"
+#include "cli/common/unix_socket_access.h"
+#include "cli/plan/cluster_steps.h"
+#include "cli/plan/import_step.h"
+#include "gauss/role.h"
+#include "ocf/shell_words.h"
+
+static const char database[] = "database";
+static const char cluster[] = "cluster";
+
+static void
+check_server(const struct adopt_facts *facts, struct findings *findings)
+{
+	if (facts->silence.text[0] != '\0')
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "the server does not answer: %.400s", facts->silence.text);
+	else if (facts->state.role != ROLE_PRIMARY)
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "it runs as %s: run gaussha adopt on the primary's node%s%s",
+		    role_text(facts->state.role),
+		    facts->state.upstream[0] == '\0' ? "" : ", ",
+		    facts->state.upstream);
+	if (facts->flaw.text[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "it runs, but could not be started again: %.400s",
+		    facts->flaw.text);
+}
+
+/* Suggests gs_guc reload, as the database's owner, on every node. */
+static void
+type_gs_guc(const struct adopt_facts *facts, struct finding *finding,
+    const char *option, const char *value)
+{
+	const char *const words[] = { "gs_guc", "reload", "-D",
+		facts->instance.datadir, option, value, NULL };
+	char command[REMEDY_MAX - 32];
+
+	if (shell_words_as(
+		facts->instance.owner, words, command, sizeof(command)))
+		findings_type(finding, "%s   # on every node", command);
+}
+
+static void
+type_rule(const struct adopt_facts *facts, struct finding *finding,
+    const char *address)
+{
+	char rule[192];
+
+	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
+	    facts->instance.owner, address,
+	    strchr(address, ':') != NULL ? "128" : "32");
+	type_gs_guc(facts, finding, "-h", rule);
+}
+
+/* Every standby must stream before the takeover.  Otherwise the keepers cannot
+ * know which nodes have the acknowledged commits, and writes would wait for the
+ * missing standby. */
+static void
+check_standbys(const struct adopt_facts *facts, struct findings *findings)
+{
+	char directory[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(facts->instance.datadir, directory);
+	if (facts->hides_standbys)
+		type_gs_guc(facts,
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"track_activities is off: the keepers see neither standbys nor commits that wait"),
+		    "-c", "track_activities=on");
+	for (unsigned i = 1; i < facts->nnodes; i++) {
+		const struct adopt_node *node = &facts->nodes[i];
+
+		if (facts->state.role == ROLE_PRIMARY && !node->streams &&
+		    !facts->hides_standbys)
+			findings_type(
+			    findings_add(findings, SEVERITY_FAULT, database,
+				"the standby on %s does not stream: writes would wait for it",
+				node->address),
+			    "gs_ctl query -D %s   # on that node; gs_ctl build where it must be rebuilt",
+			    directory);
+	}
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (!facts->nodes[i].is_trusted)
+			type_rule(facts,
+			    findings_add(findings, SEVERITY_WARNING, database,
+				"pg_hba.conf does not let %s in from %s: no node can be rebuilt from another",
+				facts->instance.owner, facts->nodes[i].address),
+			    facts->nodes[i].address);
+}
+
+static void
+check_managers(const struct adopt_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->nmanagers; i++)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s manages it: two managers would work against each other",
+			facts->managers[i].name),
+		    "%s", facts->managers[i].remedy);
+}
+
+/* RemoveIPC endangers the database with or without the cluster, so it does not
+ * prevent the takeover. */
+static void
+check_ipc(const struct adopt_facts *facts, struct findings *findings)
+{
+	struct finding *finding = decide_ipc(
+	    facts->removes_ipc, (unsigned)facts->instance.uid, findings);
+
+	if (finding != NULL)
+		finding->severity = SEVERITY_WARNING;
+}
+
+/* Does not prevent the takeover either. */
+static void
+check_socket(const struct adopt_facts *facts, struct findings *findings)
+{
+	if (facts->has_wide_socket)
+		decide_unix_socket(database, facts->instance.owner,
+		    facts->instance.datadir, findings)
+		    ->severity = SEVERITY_WARNING;
+}
+
+/* The remedy needs a restart, which gaussha restart does later without a long
+ * outage. */
+static void
+check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
+{
+	if (facts->lacks_thread_pool)
+		findings_type(findings_add(findings, SEVERITY_WARNING, database,
+				  THREAD_POOL_RISK),
+		    "gaussha check   # after the takeover, for the remedy");
+}
+
+static void
+check_nodes(const struct adopt_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct adopt_node *node = &facts->nodes[i];
+
+		if (node->name[0] == '\0')
+			findings_add(findings, SEVERITY_FAULT, cluster,
+			    "no cluster node has the address %s, where a database instance runs",
+			    node->address);
+		else if (!node->is_online)
+			findings_type(
+			    findings_add(findings, SEVERITY_FAULT, cluster,
+				"%s is not online", node->name),
+			    "pcs cluster start %s", node->name);
+		else if (!node->has_keeper)
+			findings_type(
+			    findings_add(findings, SEVERITY_FAULT, cluster,
+				"the keeper (gausshad) does not run on %s",
+				node->name),
+			    "systemctl enable --now gausshad   # there");
+	}
+}
+
+static void
+check_cluster(const struct adopt_facts *facts, struct findings *findings)
+{
+	const struct cib_database *resource = decide_resources_find(facts);
+
+	if (!facts->has_cluster) {
+		findings_add(findings, SEVERITY_FAULT, cluster,
+		    "there is none yet: the first commands below create it");
+		return;
+	}
+	if (!facts->cluster.is_there) {
+		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
+				  "Pacemaker does not answer: %.400s",
+				  facts->cluster.why.text),
+		    "pcs cluster start --all");
+		return;
+	}
+	if (resource != NULL)
+		findings_add(findings, SEVERITY_FAULT, cluster,
+		    "it already manages this database, as %s", resource->name);
+
+	check_nodes(facts, findings);
+	if (!facts->has_watchdog)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, cluster,
+			"this node has no watchdog: lease=soft will be set, and nothing will reset a node whose keeper hangs"),
+		    "modprobe softdog   # on every node; after the takeover, pcs resource update db lease=watchdog");
+}
+
+void
+decide_adopt(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct findings *findings)
+{
+	findings->n = 0;
+	check_server(facts, findings);
+	check_standbys(facts, findings);
+	check_managers(facts, findings);
+	check_ipc(facts, findings);
+	check_socket(facts, findings);
+	check_thread_pool(facts, findings);
+	check_cluster(facts, findings);
+	decide_resources_check(facts, wishes, findings);
+}
+
+/* Without a cluster the nodes have no names yet: call them n1, n2 and so on. */
+static void
+plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
+{
+	struct cluster_node nodes[ADOPT_NODES_MAX];
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		nodes[i].naddresses = 1;
+		snprintf(nodes[i].name, sizeof(nodes[i].name), "n%u", i + 1);
+		snprintf(nodes[i].addresses[0], sizeof(nodes[i].addresses[0]),
+		    "%s", facts->nodes[i].address);
+	}
+	cluster_steps_authorise(nodes, facts->nnodes, plan);
+	cluster_steps_set_up("gaussha", nodes, facts->nnodes, plan);
+	import_step_begin(plan, "pcs cluster start --all --wait");
+	import_step_begin(plan, "pcs cluster enable --all");
+	plan->nfirst = plan->nsteps;
+}
+
+void
+decide_adopt_plan(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct import_plan *ret_plan)
+{
+	memset(ret_plan, 0, sizeof(*ret_plan));
+	if (!facts->has_cluster)
+		plan_cluster(facts, ret_plan);
+	decide_resources(facts, wishes, ret_plan);
+}

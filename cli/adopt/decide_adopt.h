@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_adopt.h - can the cluster take over this running database, and with
+ * which commands?  Pure.
+ */
+#ifndef CLI_ADOPT_DECIDE_ADOPT_H
+#define CLI_ADOPT_DECIDE_ADOPT_H
+
+#include "cli/adopt/decide_resources.h"
+
+/* A finding of SEVERITY_FAULT prevents the takeover; a warning does not. */
+void decide_adopt(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct findings *findings);
+
+/*
+ * Plans the commands that create the resources.  If there is no cluster yet,
+ * the first nfirst commands create it, and the administrator runs them by hand.
+ */
+void decide_adopt_plan(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct import_plan *ret_plan);
+
+#endif

@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/adopt/decide_resources.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/items.h"
+#include "cli/plan/import_step.h"
+#include "cli/plan/resource_steps.h"
+#include "cli/plan/vip_address.h"
+
+#define CLONE_MAX (CIB_NAME_MAX + 8)
+
+const struct cib_database *
+decide_resources_find(const struct adopt_facts *facts)
+{
+	const struct cib *cib = &facts->cluster.cib;
+
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].datadir,
+			facts->instance.datadir) == 0)
+			return &cib->databases[i];
+	return NULL;
+}
+
+static const char *
+name_of(const struct adopt_facts *facts, const struct resource_wishes *wishes)
+{
+	const struct cib_database *kept = decide_resources_find(facts);
+
+	if (kept != NULL)
+		return kept->name;
+	return wishes->database[0] != '\0' ? wishes->database
+					   : RESOURCES_DATABASE;
+}
+
+static void
+name_clone(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, char ret_clone[CLONE_MAX])
+{
+	const struct cib_database *kept = decide_resources_find(facts);
+
+	if (kept != NULL && kept->clone[0] != '\0')
+		snprintf(ret_clone, CLONE_MAX, "%s", kept->clone);
+	else
+		snprintf(ret_clone, CLONE_MAX, "%.63s-clone",
+		    name_of(facts, wishes));
+}
+
+static const struct cib_vip *
+find_vip(const struct cib *cib, const char *vip)
+{
+	char ip[NODE_CONF_NAME_MAX];
+
+	snprintf(ip, sizeof(ip), "%.*s", (int)strcspn(vip, "/"), vip);
+	for (unsigned i = 0; i < cib->nvips; i++)
+		if (items_same(cib->vips[i].ip, ip))
+			return &cib->vips[i];
+	return NULL;
+}
+
+/* Returns the clone of another database that has this address, or NULL. */
+static const char *
+find_rival(const struct cib *cib, const char *vip, const char *clone)
+{
+	const struct cib_vip *kept = find_vip(cib, vip);
+
+	for (unsigned i = 0; kept != NULL && i < cib->nbonds; i++)
+		if (strcmp(cib->bonds[i].what, kept->whole) == 0 &&
+		    strcmp(cib->bonds[i].with, clone) != 0)
+			return cib->bonds[i].with;
+	return NULL;
+}
+
+static void
+check_vips(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct findings *findings)
+{
+	static const char address[] = "address";
+	char clone[CLONE_MAX], vip[NODE_CONF_NAME_MAX];
+	const char *list = wishes->vips;
+
+	name_clone(facts, wishes, clone);
+	while (items_take(&list, vip)) {
+		const char *objection = vip_address_objection(vip);
+		const char *rival = find_rival(&facts->cluster.cib, vip, clone);
+
+		if (objection[0] != '\0')
+			findings_add(findings, SEVERITY_FAULT, address, "%s %s",
+			    vip, objection);
+		else if (rival != NULL)
+			findings_add(findings, SEVERITY_FAULT, address,
+			    "%s is the address of %s already", vip, rival);
+	}
+	if (facts->vip_objection.text[0] != '\0')
+		findings_add(findings, SEVERITY_FAULT, address, "%s",
+		    facts->vip_objection.text);
+}
+
+static bool
+is_name(const char *name)
+{
+	return strspn(name, "0123456789-_") == 0 &&
+	       strspn(name,
+		   "abcdefghijklmnopqrstuvwxyz"
+		   "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_") == strlen(name) &&
+	       strlen(name) < CIB_NAME_MAX - sizeof("-clone");
+}
+
+void
+decide_resources_check(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct findings *findings)
+{
+	const struct cib *cib = &facts->cluster.cib;
+	const char *name = name_of(facts, wishes);
+
+	if (!is_name(wishes->database))
+		findings_add(findings, SEVERITY_FAULT, "database",
+		    "\"%.100s\" is no name for a resource: type a letter, then letters, digits, - or _",
+		    wishes->database);
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (decide_resources_find(facts) == NULL &&
+		    strcmp(cib->databases[i].name, name) == 0)
+			findings_add(findings, SEVERITY_FAULT, "database",
+			    "the cluster has a database %s already, in %s: name the new one with --db",
+			    name, cib->databases[i].datadir);
+	check_vips(facts, wishes, findings);
+}
+
+/* Plans the cluster property and the fence device, unless the administrator has
+ * already configured them. */
+static void
+plan_pacemaker(const struct cib *cib, struct import_plan *plan)
+{
+	if (cib->load_threshold[0] == '\0')
+		import_step_begin(plan, "pcs property set load-threshold=0%");
+	if (cib->nstonith == 0)
+		import_step_begin(
+		    plan, "pcs stonith create fence fence_gaussha");
+}
+
+static void
+plan_database(
+    const struct adopt_facts *facts, const char *name, struct import_plan *plan)
+{
+	/* Pacemaker would demote a running primary that has no promotion score.
+	 * The keeper replaces this score as soon as the resource is managed. */
+	import_step_begin(plan, "crm_attribute --lifetime reboot --name");
+	import_step_word(plan, "master-%s", name);
+	import_step_add(plan, "--update 1000 --node");
+	import_step_word(plan, "%s",
+	    facts->nodes[0].name[0] == '\0' ? "n1" : facts->nodes[0].name);
+	resource_steps_database(
+	    plan, name, facts->instance.datadir, facts->instance.gausshome);
+	if (!facts->has_watchdog)
+		import_step_word(plan, "lease=soft");
+	/* With two nodes, the primary must be able to continue alone. */
+	if (facts->nnodes == 2)
+		import_step_add(plan, "sync_standbys=1 sync_least=0");
+	/* gaussha create adds the rules that trust the nodes. */
+	if (facts->is_alone)
+		import_step_word(plan, "local_access=owner");
+	import_step_add(plan,
+	    IMPORT_STEP_OPERATIONS " meta failure-timeout=60s promotable");
+	/* The keepers wait for clone-max databases before the first promotion.
+	 */
+	if (facts->is_alone)
+		import_step_word(plan, "clone-max=1");
+	else if (facts->nothers > 0)
+		import_step_word(plan, "clone-max=%u", facts->nnodes);
+}
+
+static void
+plan_others(const struct adopt_facts *facts, const char *clone,
+    struct import_plan *plan)
+{
+	if (facts->nothers == 0)
+		return;
+	import_step_begin(plan, "pcs constraint location");
+	import_step_word(plan, "%s", clone);
+	import_step_word(plan, "avoids");
+	for (unsigned i = 0; i < facts->nothers; i++)
+		import_step_word(plan, "%s", facts->others[i]);
+}
+
+/* Returns true if constraints tie the address to the primary. */
+static bool
+is_bound(const struct cib *cib, const struct cib_vip *vip)
+{
+	bool is_with = false, is_after = false;
+
+	for (unsigned i = 0; i < cib->nbonds; i++)
+		if (strcmp(cib->bonds[i].what, vip->whole) == 0) {
+			is_with |= !cib->bonds[i].is_order;
+			is_after |= cib->bonds[i].is_order;
+		}
+	return is_with && is_after;
+}
+
+static bool
+has_name(const struct cib *cib, const char *name)
+{
+	for (unsigned i = 0; i < cib->nvips; i++)
+		if (strcmp(cib->vips[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* Chooses the next free name: vip, vip2 and so on, or sales-vip, sales-vip2.
+ * *number is that of the last name. */
+static void
+name_vip(const struct cib *cib, const char *database, unsigned *number,
+    char ret_name[CLONE_MAX])
+{
+	bool is_usual = strcmp(database, RESOURCES_DATABASE) == 0;
+
+	do {
+		char digits[16] = "";
+
+		if (++*number > 1)
+			snprintf(digits, sizeof(digits), "%u", *number);
+		snprintf(ret_name, CLONE_MAX, "%.48s%svip%s",
+		    is_usual ? "" : database, is_usual ? "" : "-", digits);
+	} while (has_name(cib, ret_name));
+}
+
+/* A virtual IP that exists without constraints was left by adopt --undo, which
+ * has set its stickiness to INFINITY to keep it where it was.  That would also
+ * keep the primary on this node. */
+static void
+plan_vips(const struct adopt_facts *facts, const struct resource_wishes *wishes,
+    const char *clone, struct import_plan *plan)
+{
+	const struct cib *cib = &facts->cluster.cib;
+	char vip[NODE_CONF_NAME_MAX], name[CLONE_MAX];
+	const char *list = wishes->vips;
+	unsigned number = 0;
+
+	while (items_take(&list, vip)) {
+		const struct cib_vip *kept = find_vip(cib, vip);
+
+		if (kept != NULL && is_bound(cib, kept))
+			continue;
+		if (kept != NULL) {
+			snprintf(name, sizeof(name), "%s", kept->whole);
+		} else {
+			name_vip(cib, name_of(facts, wishes), &number, name);
+			resource_steps_address(plan, name, vip);
+		}
+		resource_steps_bind(plan, name, clone, "");
+		if (kept != NULL) {
+			import_step_begin(plan, "pcs resource meta");
+			import_step_word(plan, "%s", name);
+			import_step_word(plan, "resource-stickiness=");
+		}
+		resource_steps_enable(plan, name);
+	}
+}
+
+/* Adds the standbys after the first promotion of a single database. */
+static void
+plan_standbys(const struct adopt_facts *facts, const struct cib_database *kept,
+    const char *clone, struct import_plan *plan)
+{
+	bool is_new = facts->is_alone && kept == NULL;
+
+	if (is_new)
+		import_step_last(plan)->await = IMPORT_AWAIT_PRIMARY;
+	if (!is_new && (kept == NULL || strcmp(kept->clone_max, "1") != 0))
+		return;
+	import_step_begin(plan, "pcs resource meta");
+	import_step_word(plan, "%s", clone);
+	import_step_word(plan, "clone-max=");
+	import_step_last(plan)->why =
+	    "The other nodes copy the database from the primary";
+	import_step_last(plan)->await = IMPORT_AWAIT_STANDBYS;
+}
+
+void
+decide_resources(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct import_plan *plan)
+{
+	const struct cib_database *kept = decide_resources_find(facts);
+	const char *name = name_of(facts, wishes);
+	char clone[CLONE_MAX];
+
+	snprintf(plan->database, sizeof(plan->database), "%s", name);
+	name_clone(facts, wishes, clone);
+	plan_pacemaker(&facts->cluster.cib, plan);
+	if (kept == NULL) {
+		plan_database(facts, name, plan);
+		plan_others(facts, clone, plan);
+	}
+	plan_vips(facts, wishes, clone, plan);
+	plan_standbys(facts, kept, clone, plan);
+}

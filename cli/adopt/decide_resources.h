@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_resources.h - which resources does the database still need, and may it
+ * have these names and addresses?  Pure.
+ */
+#ifndef CLI_ADOPT_DECIDE_RESOURCES_H
+#define CLI_ADOPT_DECIDE_RESOURCES_H
+
+#include "cli/adopt/adopt_facts.h"
+#include "cli/common/findings.h"
+#include "cli/plan/import_plan.h"
+
+#define RESOURCES_DATABASE "db" /* the usual name */
+
+struct resource_wishes {
+	/* Name of the database's resource; "": that of the existing one, or the
+	 * usual one. */
+	const char *database;
+	const char *vips; /* "10.0.0.100/24 10.1.0.100/24", or "" */
+};
+
+/* Returns the resource that has the database's data directory, or NULL. */
+const struct cib_database *decide_resources_find(
+    const struct adopt_facts *facts);
+
+void decide_resources_check(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct findings *findings);
+
+/* Adds the commands that create the resources and constraints.  What exists is
+ * left out. */
+void decide_resources(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, struct import_plan *plan);
+
+#endif

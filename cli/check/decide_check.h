@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_check.h - evaluates the facts of gaussha check.  Each finding has a
+ * severity and, for a fault, the command that repairs it.  Pure.
+ */
+#ifndef CLI_CHECK_DECIDE_CHECK_H
+#define CLI_CHECK_DECIDE_CHECK_H
+
+#include <stdint.h>
+
+#include "cli/common/findings.h"
+#include "cli/observe/check_facts.h"
+
+/* Findings are in the order in which a cluster is set up. */
+void decide_check(
+    const struct check_facts *facts, struct findings *ret_findings);
+
+/* Parts of decide_check(), each in the file of its name. */
+void decide_check_corosync(
+    const struct check_facts *facts, struct findings *findings);
+/* Returns whether two nodes without a quorum device await a third one, which
+ * the database's configuration already names. */
+bool decide_check_corosync_awaits_node(const struct check_facts *facts);
+/* For a finding that ends when a missing node is added, as during gaussha
+ * replace. If replconninfo names more nodes than the cluster has, adding the
+ * node becomes the remedy, and the finding's own is the alternative. finding
+ * may be NULL. */
+void decide_check_corosync_prefer_node(
+    const struct check_facts *facts, struct finding *finding);
+void decide_check_cluster(
+    const struct check_facts *facts, struct findings *findings);
+/* Returns the duration of the keepers' lease, which follows from corosync's
+ * timeouts, or 0 if these are unknown. */
+int64_t decide_check_corosync_lease_ms(const struct check_corosync *corosync);
+void decide_check_watchdog(const struct check_facts *facts, unsigned which,
+    int64_t lease_ms, struct findings *findings);
+void decide_check_database(
+    const struct check_facts *facts, unsigned i, struct findings *findings);
+
+/* Finds conditions under which standbys cannot prove, or prove late, that they
+ * no longer receive from a lost primary. */
+void decide_check_refusal(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Reports kept WAL, slow replay, and logical slots that a failover would lose.
+ */
+void decide_check_wal(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Checks parameters that contain node names. */
+void decide_check_preferences(
+    const struct check_facts *facts, struct findings *findings);
+
+#endif

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/decide_check.h"
+
+#include <string.h>
+
+#include "cli/common/decide_leftover.h"
+#include "cli/plan/import_step.h"
+#include "ocf/word_list.h"
+
+static const char subject[] = "pacemaker";
+
+static bool
+is_off(const char *value)
+{
+	return word_list_has("false no off 0", value);
+}
+
+static bool
+is_on(const char *value)
+{
+	return word_list_has("true yes on 1", value);
+}
+
+static void
+check_fencing(const struct cib *cib, struct findings *findings)
+{
+	if (is_off(cib->stonith_enabled))
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, subject,
+			"fencing is switched off: a node that hangs keeps its addresses"),
+		    "pcs property set %s-enabled=true",
+		    cib->has_new_name ? "fencing" : "stonith");
+	if (cib->nstonith == 0)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, subject,
+			"there is no fencing device: no node can take over from a lost one"),
+		    "pcs stonith create fence fence_gaussha   # or that of your power hardware");
+	else
+		findings_add(findings, SEVERITY_OK, subject,
+		    "fencing devices: %u", cib->nstonith);
+}
+
+static void
+check_properties(const struct cib *cib, struct findings *findings)
+{
+	if (is_on(cib->maintenance_mode))
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, subject,
+			"it is in maintenance mode and does not react to failures"),
+		    "pcs property set maintenance-mode=false");
+	if (strcmp(cib->no_quorum_policy, "ignore") == 0)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, subject,
+			"no-quorum-policy=ignore: a node that loses contact continues as if it were the whole cluster"),
+		    "pcs property set no-quorum-policy=stop");
+	if (cib->load_threshold[0] == '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, subject,
+			"it limits parallel actions while a host is busy, which delays a failover"),
+		    "pcs property set load-threshold=0%%");
+}
+
+static void
+check_leftovers(const struct cib *cib, struct findings *findings)
+{
+	for (unsigned i = 0; i < cib->nleftovers; i++) {
+		const struct cib_leftover *leftover = &cib->leftovers[i];
+		struct why left;
+
+		decide_leftover_tell(leftover, &left);
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, leftover->what,
+			"%.300s: it affects every failover%s", left.text,
+			leftover->end[0] == '\0' ? "" : " until then"),
+		    "pcs resource clear %s", leftover->what);
+	}
+}
+
+static void
+check_clone(const struct cib_database *database, struct findings *findings)
+{
+	if (!database->is_promotable)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database->name,
+			"it is not a promotable clone"),
+		    database->clone[0] == '\0'
+			? "pcs resource promotable %s"
+			: "pcs resource meta %s promotable=true",
+		    database->clone[0] == '\0' ? database->name
+					       : database->clone);
+	if (!database->monitors_promoted || !database->monitors_unpromoted)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database->name,
+			"it is not monitored in the role %s",
+			database->monitors_promoted ? "Unpromoted"
+						    : "Promoted"),
+		    "pcs resource op add %s monitor interval=%s role=%s",
+		    database->name, database->monitors_promoted ? "4s" : "3s",
+		    database->monitors_promoted ? "Unpromoted" : "Promoted");
+	if (!database->demotes_on_failure)
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, database->name,
+			"if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
+		    "pcs resource update %s " IMPORT_STEP_PROMOTE,
+		    database->name);
+}
+
+static bool
+is_of(const struct cib_bond *bond, const struct cib_vip *vip,
+    const struct cib_database *database)
+{
+	return (strcmp(bond->what, vip->name) == 0 ||
+		   strcmp(bond->what, vip->whole) == 0) &&
+	       (strcmp(bond->with, database->clone) == 0 ||
+		   strcmp(bond->with, database->name) == 0);
+}
+
+/* Returns true if a mandatory order, or colocation, ties the address to the
+ * primary of some database. */
+static bool
+is_bound(const struct cib *cib, const struct cib_vip *vip, bool by_order)
+{
+	for (unsigned b = 0; b < cib->nbonds; b++)
+		for (unsigned d = 0; d < cib->ndatabases; d++)
+			if (cib->bonds[b].is_order == by_order &&
+			    cib->bonds[b].is_promoted &&
+			    cib->bonds[b].is_mandatory &&
+			    is_of(&cib->bonds[b], vip, &cib->databases[d]))
+				return true;
+	return false;
+}
+
+/* Checks that the address follows the primary.  Returns false without findings
+ * if no database is configured. */
+static bool
+check_bonds(
+    const struct cib *cib, const struct cib_vip *vip, struct findings *findings)
+{
+	const char *clone = cib->databases[0].clone;
+	bool is_with = is_bound(cib, vip, false);
+	bool is_after = is_bound(cib, vip, true);
+
+	if (cib->ndatabases == 0)
+		return false;
+	if (!is_with)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, vip->name,
+			"no constraint keeps %s on the primary's node",
+			vip->ip),
+		    "pcs constraint colocation add %s with Promoted %s",
+		    vip->whole, clone);
+	if (!is_after)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, vip->name,
+			"%s may start before its node has a primary", vip->ip),
+		    "pcs constraint order promote %s then start %s", clone,
+		    vip->whole);
+	return is_with && is_after;
+}
+
+static void
+check_vip(const struct check_cluster *cluster, unsigned which,
+    struct findings *findings)
+{
+	const struct cib *cib = &cluster->cib;
+	const struct cib_vip *vip = &cib->vips[which];
+	const char *owner = cluster->vip_owners[which];
+	bool is_bonded;
+
+	if (owner[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, vip->name,
+			"%s is %s's own address, which the node loses: choose a free address",
+			vip->ip, owner),
+		    "pcs resource update %s ip=ADDRESS", vip->name);
+	is_bonded = check_bonds(cib, vip, findings);
+	if (cluster->vip_has_failed[which])
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, vip->name,
+			"%s failed to start and is on no node: clients cannot reach the database through it",
+			vip->ip),
+		    "crm_mon -1   # shows why; then: pcs resource cleanup %s",
+		    vip->name);
+	else if (is_bonded)
+		findings_add(findings, SEVERITY_OK, vip->name,
+		    "%s follows the primary", vip->ip);
+}
+
+void
+decide_check_cluster(const struct check_facts *facts, struct findings *findings)
+{
+	const struct cib *cib = &facts->cluster.cib;
+
+	if (facts->cluster.is_late) {
+		findings_add(findings, SEVERITY_FAULT, subject,
+		    "cibadmin timed out: the host is busy, or Pacemaker hangs");
+		return;
+	}
+	if (!facts->cluster.is_there) {
+		findings_type(findings_add(findings, SEVERITY_FAULT, subject,
+				  "%s", facts->cluster.why.text),
+		    "pcs cluster start");
+		return;
+	}
+	if (cib->is_too_large)
+		findings_add(findings, SEVERITY_WARNING, subject,
+		    "there are too many resources or constraints to check: the findings below may be wrong");
+	check_fencing(cib, findings);
+	check_properties(cib, findings);
+	check_leftovers(cib, findings);
+	if (cib->ndatabases == 0)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, subject,
+			"there is no database: no resource of the agent ocf:gaussha:opengauss"),
+		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=DIRECTORY gausshome=DIRECTORY local_access=owner " IMPORT_STEP_OPERATIONS
+		    " promotable");
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		check_clone(&cib->databases[i], findings);
+	for (unsigned i = 0; i < cib->nvips; i++)
+		check_vip(&facts->cluster, i, findings);
+}

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/decide_check.h"
+
+#include <string.h>
+
+#include "ocf/shell_words.h"
+
+/* From this time on, replay is the longest step of a failover. */
+#define LONG_REPLAY_MS 10000
+
+static void
+type_setting(const struct check_facts *facts, unsigned i,
+    struct finding *finding, const char *setting)
+{
+	const char *const words[] = { "gs_guc", "reload", "-D",
+		facts->cluster.cib.databases[i].datadir, "-c", setting, NULL };
+	char command[REMEDY_MAX - 32];
+
+	if (shell_words_as(
+		facts->databases[i].owner, words, command, sizeof(command)))
+		findings_type(finding, "%s   # on every node", command);
+}
+
+static void
+check_replay(
+    const struct check_facts *facts, unsigned i, struct findings *findings)
+{
+	const struct check_database *database = &facts->databases[i];
+	const char *name = facts->cluster.cib.databases[i].name;
+
+	if (database->is_lite && database->has_replay_target)
+		type_setting(facts, i,
+		    findings_add(findings, SEVERITY_FAULT, name,
+			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
+		    "recovery_time_target=0");
+	if (!database->is_lite && !database->has_replay_target &&
+	    facts->keeper.replay_ms >= LONG_REPLAY_MS &&
+	    strcmp(facts->keeper.slow_replay, name) == 0)
+		type_setting(facts, i,
+		    findings_add(findings, SEVERITY_NOTE, name,
+			"a failover would first replay WAL for %ld s: recovery_time_target limits that by slowing the primary down (not in a server built with --enable-lite-mode)",
+			facts->keeper.replay_ms / 1000),
+		    "recovery_time_target=10");
+}
+
+void
+decide_check_wal(const struct check_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->keeper.nwarnings; i++) {
+		const struct check_warning *one = &facts->keeper.warnings[i];
+
+		findings_type(findings_add(findings, SEVERITY_WARNING,
+				  one->database, "%s", one->what.text),
+		    "%s", one->remedy.text);
+	}
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		if (!facts->databases[i].is_fit)
+			continue;
+		if (facts->databases[i].loses_slots)
+			type_setting(facts, i,
+			    findings_add(findings, SEVERITY_NOTE,
+				facts->cluster.cib.databases[i].name,
+				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
+			    "enable_slot_log=on");
+		check_replay(facts, i, findings);
+	}
+}

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * arguments.h - parses what follows a subcommand's name: options, from one
+ * table for all subcommands, and up to two operands.
+ */
+#ifndef CLI_COMMON_ARGUMENTS_H
+#define CLI_COMMON_ARGUMENTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct subcommand;
+struct why;
+
+/* The options of all subcommands.  ACCEPTS() converts one to its bit in struct
+ * subcommand. */
+enum option {
+	OPTION_JSON,
+	OPTION_WATCH,
+	OPTION_COLOR,
+	OPTION_TO,
+	OPTION_FORCE,
+	OPTION_YES,
+	OPTION_TIMEOUT,
+	OPTION_APPLY,
+	OPTION_GATEWAY,
+	OPTION_RELAY,
+	OPTION_OUTPUT,
+	OPTION_OFF,
+	OPTION_VIP,
+	OPTION_UNDO,
+	OPTION_DRY_RUN,
+	OPTION_NODE,
+	OPTION_FROM,
+	OPTION_DATABASE,
+	OPTION_ADDR,
+	OPTION_PASSWORD_FILE,
+	OPTION_DATADIR,
+	OPTION_PORT,
+	OPTION_ARCHIVE,
+	OPTION_ON,
+	OPTION_WAIT,
+	OPTION_SINCE,
+	OPTION_BEGIN,
+	OPTION_END,
+	OPTION_LOCAL,
+	OPTIONS_COUNT,
+};
+
+/* The largest number of operands: one for each node of a cluster. */
+#define OPERANDS_MAX 9
+
+#define ARGUMENTS_VIP_MAX 512
+
+#define ACCEPTS(option) (1u << (option))
+
+struct arguments {
+	const char *operand; /* "" if not given, like all texts below */
+	const char *second;  /* the second operand */
+	/* All operands of a subcommand that takes "NODE...". */
+	unsigned noperands;
+	const char *operands[OPERANDS_MAX];
+	/* The words after "--" of a subcommand that takes a command; ends with
+	 * NULL. */
+	char *const *words;
+	bool json, watch, yes, apply, undo, dry_run;
+	const char *to, *force; /* names of nodes */
+	const char *on;         /* "primary", "standby" or "any" */
+	const char *gateway;    /* addresses */
+	const char *relay;
+	const char *color;  /* "auto" if not given */
+	const char *output; /* path of a file */
+	const char *off;    /* name of a node */
+	/* addresses, separated by blanks */
+	char vip[ARGUMENTS_VIP_MAX];
+	const char *node, *from; /* names of nodes */
+	const char *database;
+	const char *addr;                              /* addresses */
+	const char *password_file, *datadir, *archive; /* paths */
+	unsigned port;                                 /* of a new database */
+	unsigned timeout_s;
+	unsigned wait_s;                 /* 0 if not given */
+	const char *since, *begin, *end; /* time_span.h; NULL if not given */
+	bool local;
+};
+
+/* argv starts after the subcommand's name.  Returns false and sets *why for a
+ * usage error. */
+bool arguments_parse(const struct subcommand *subcommand, int argc,
+    char *const argv[], struct arguments *ret_arguments, struct why *why);
+
+struct option_text {
+	const char *name;  /* "--to" */
+	const char *value; /* "NODE"; NULL for a flag */
+	const char *brief;
+};
+
+const struct option_text *arguments_option_text(enum option option);
+
+#endif

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/cib.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/common/cib_leftover.h"
+#include "cli/common/xml.h"
+
+/* Counts one more entry, or sets is_too_large if the array is full. */
+static bool
+has_room(unsigned *n, unsigned max, struct cib *cib)
+{
+	if (*n == max) {
+		cib->is_too_large = true;
+		return false;
+	}
+	(*n)++;
+	return true;
+}
+
+/* Accepts both names of the role: Pacemaker 2.1 renamed Master to Promoted. */
+static bool
+is_promoted_role(const xmlNode *node, const char *name)
+{
+	return xml_has(node, name, "Promoted") || xml_has(node, name, "Master");
+}
+
+static void
+add_properties(const xmlNode *section, struct cib *cib)
+{
+	static const char set[] = "cluster_property_set";
+
+	/* Pacemaker 3.0.2 renamed stonith-enabled, and accepts both names. */
+	cib->has_new_name = xml_find_pair(section, set, "fencing-enabled",
+	    cib->stonith_enabled, sizeof(cib->stonith_enabled));
+	if (!cib->has_new_name)
+		(void)xml_find_pair(section, set, "stonith-enabled",
+		    cib->stonith_enabled, sizeof(cib->stonith_enabled));
+	(void)xml_find_pair(section, set, "maintenance-mode",
+	    cib->maintenance_mode, sizeof(cib->maintenance_mode));
+	(void)xml_find_pair(section, set, "no-quorum-policy",
+	    cib->no_quorum_policy, sizeof(cib->no_quorum_policy));
+	(void)xml_find_pair(section, set, "load-threshold", cib->load_threshold,
+	    sizeof(cib->load_threshold));
+}
+
+static void
+note_operations(const xmlNode *primitive, struct cib_database *database)
+{
+	for (const xmlNode *set = primitive->children; set != NULL;
+	     set = set->next)
+		for (const xmlNode *op =
+			 xml_is(set, "operations") ? set->children : NULL;
+		     op != NULL; op = op->next) {
+			if (!xml_is(op, "op"))
+				continue;
+			database->demotes_on_failure |=
+			    xml_has(op, "name", "promote") &&
+			    xml_has(op, "on-fail", "demote");
+			if (!xml_has(op, "name", "monitor"))
+				continue;
+			if (is_promoted_role(op, "role"))
+				database->monitors_promoted = true;
+			else
+				database->monitors_unpromoted = true;
+		}
+}
+
+/* The group and the clone that contain a resource; NULL if there is none. */
+struct parents {
+	const xmlNode *clone, *group;
+};
+
+static void
+note_lease(
+    const xmlNode *primitive, const char *set, struct cib_database *database)
+{
+	char value[16] = "";
+
+	database->is_soft =
+	    xml_find_pair(primitive, set, "lease", value, sizeof(value)) &&
+	    strcmp(value, "soft") == 0;
+	database->may_stand_alone =
+	    xml_find_pair(primitive, set, "sync_least", value, sizeof(value)) &&
+	    strcmp(value, "0") == 0;
+	database->is_lite =
+	    xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
+	    strcmp(value, "lite") == 0;
+	if (xml_find_pair(primitive, set, "restored", value, sizeof(value)))
+		database->restored_s = (unsigned)strtoul(value, NULL, 10);
+	(void)xml_find_pair(primitive, set, "local_access",
+	    database->local_access, sizeof(database->local_access));
+	(void)xml_find_pair(primitive, set, "replication_access",
+	    database->replication_access, sizeof(database->replication_access));
+	database->allows_loss = xml_find_pair(primitive, set, "max_lag_bytes",
+				    value, sizeof(value)) &&
+				strtoul(value, NULL, 10) != 0;
+	(void)xml_find_pair(primitive, set, "uce_detection",
+	    database->uce_detection, sizeof(database->uce_detection));
+	if (!xml_find_pair(primitive, set, "watchdog_device",
+		database->watchdog_device, sizeof(database->watchdog_device)))
+		strcpy(database->watchdog_device, "/dev/watchdog");
+}
+
+static void
+note_preferences(
+    const xmlNode *primitive, const char *set, struct cib_database *database)
+{
+	(void)xml_find_pair(primitive, set, "never_sync", database->never_sync,
+	    sizeof(database->never_sync));
+	(void)xml_find_pair(primitive, set, "never_promoted",
+	    database->never_promoted, sizeof(database->never_promoted));
+	(void)xml_find_pair(primitive, set, "promoted_last",
+	    database->promoted_last, sizeof(database->promoted_last));
+}
+
+static void
+add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
+{
+	struct cib_database *database = &cib->databases[cib->ndatabases];
+	static const char set[] = "instance_attributes";
+	char promotable[8] = "";
+
+	if (!has_room(&cib->ndatabases, CIB_THINGS_MAX, cib))
+		return;
+	memset(database, 0, sizeof(*database));
+	xml_copy(primitive, "id", database->name, sizeof(database->name));
+	(void)xml_find_pair(primitive, set, "datadir", database->datadir,
+	    sizeof(database->datadir));
+	if (!xml_find_pair(primitive, set, "gausshome", database->gausshome,
+		sizeof(database->gausshome)))
+		strcpy(database->gausshome, "/opt/openGauss");
+	note_lease(primitive, set, database);
+	note_preferences(primitive, set, database);
+	note_operations(primitive, database);
+	if (parents.clone == NULL)
+		return;
+	xml_copy(parents.clone, "id", database->clone, sizeof(database->clone));
+	(void)xml_find_pair(parents.clone, "meta_attributes", "promotable",
+	    promotable, sizeof(promotable));
+	(void)xml_find_pair(parents.clone, "meta_attributes", "clone-max",
+	    database->clone_max, sizeof(database->clone_max));
+	database->is_promotable =
+	    strcmp(promotable, "true") == 0 || xml_is(parents.clone, "master");
+}
+
+static void
+add_vip(const xmlNode *primitive, struct parents parents, struct cib *cib)
+{
+	struct cib_vip *vip = &cib->vips[cib->nvips];
+
+	if (!has_room(&cib->nvips, CIB_THINGS_MAX, cib))
+		return;
+	memset(vip, 0, sizeof(*vip));
+	xml_copy(primitive, "id", vip->name, sizeof(vip->name));
+	xml_copy(parents.group != NULL ? parents.group : primitive, "id",
+	    vip->whole, sizeof(vip->whole));
+	(void)xml_find_pair(
+	    primitive, "instance_attributes", "ip", vip->ip, sizeof(vip->ip));
+}
+
+static void
+add_primitive(const xmlNode *primitive, struct parents parents, struct cib *cib)
+{
+	if (xml_has(primitive, "class", "stonith"))
+		cib->nstonith++;
+	else if (!xml_has(primitive, "provider", "gaussha"))
+		return;
+	else if (xml_has(primitive, "type", "opengauss"))
+		add_database(primitive, parents, cib);
+	else if (xml_has(primitive, "type", "vip"))
+		add_vip(primitive, parents, cib);
+}
+
+/* A clone can contain a group, and both contain primitives. */
+static void
+add_resources(const xmlNode *of, struct parents parents, struct cib *cib)
+{
+	for (const xmlNode *one = of->children; one != NULL; one = one->next) {
+		struct parents inner = parents;
+
+		if (xml_is(one, "primitive")) {
+			add_primitive(one, parents, cib);
+			continue;
+		}
+		if (xml_is(one, "group"))
+			inner.group = one;
+		else if (xml_is(one, "clone") || xml_is(one, "master"))
+			inner.clone = one;
+		else
+			continue;
+		add_resources(one, inner, cib);
+	}
+}
+
+static bool
+is_infinite(const xmlNode *node, const char *name)
+{
+	return xml_has(node, name, "INFINITY") ||
+	       xml_has(node, name, "+INFINITY");
+}
+
+static void
+add_bond(const xmlNode *node, bool is_order, struct cib *cib)
+{
+	struct cib_bond *bond = &cib->bonds[cib->nbonds];
+
+	if (!has_room(&cib->nbonds, CIB_BONDS_MAX, cib))
+		return;
+	memset(bond, 0, sizeof(*bond));
+	bond->is_order = is_order;
+	xml_copy(
+	    node, is_order ? "then" : "rsc", bond->what, sizeof(bond->what));
+	xml_copy(node, is_order ? "first" : "with-rsc", bond->with,
+	    sizeof(bond->with));
+	bond->is_promoted = is_order ? xml_has(node, "first-action", "promote")
+				     : is_promoted_role(node, "with-rsc-role");
+	if (is_order)
+		bond->is_mandatory =
+		    xml_has(node, "kind", "Mandatory") ||
+		    is_infinite(node, "score") ||
+		    (xml_has(node, "kind", "") && xml_has(node, "score", ""));
+	else
+		bond->is_mandatory = is_infinite(node, "score");
+}
+
+static void
+add_leftover(const xmlNode *node, struct cib *cib)
+{
+	struct cib_leftover leftover;
+
+	if (cib_leftover_read(node, &leftover) &&
+	    has_room(&cib->nleftovers, CIB_THINGS_MAX, cib))
+		cib->leftovers[cib->nleftovers - 1] = leftover;
+}
+
+static void
+add_constraints(const xmlNode *section, struct cib *cib)
+{
+	for (const xmlNode *one = section->children; one != NULL;
+	     one = one->next) {
+		if (xml_is(one, "rsc_colocation"))
+			add_bond(one, false, cib);
+		else if (xml_is(one, "rsc_order"))
+			add_bond(one, true, cib);
+		else if (xml_is(one, "rsc_location"))
+			add_leftover(one, cib);
+	}
+}
+
+bool
+cib_add(const char *xml, size_t n, struct cib *cib, struct why *why)
+{
+	xmlDoc *document = xml_read(xml, n, why);
+	const xmlNode *root;
+
+	if (document == NULL)
+		return false;
+	root = xmlDocGetRootElement(document);
+	if (xml_is(root, "crm_config"))
+		add_properties(root, cib);
+	else if (xml_is(root, "resources"))
+		add_resources(root, (struct parents){ NULL }, cib);
+	else if (xml_is(root, "constraints"))
+		add_constraints(root, cib);
+	xmlFreeDoc(document);
+	return true;
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cib.h - the parts of Pacemaker's configuration that GaussHA uses, parsed from
+ * cibadmin's XML.
+ *
+ * Only resources of GaussHA's own agents are listed.  Templates and references
+ * (id-ref) are not resolved.
+ */
+#ifndef CLI_COMMON_CIB_H
+#define CLI_COMMON_CIB_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct why;
+
+#define CIB_NAME_MAX   64
+#define CIB_PATH_MAX   256
+#define CIB_THINGS_MAX 64
+#define CIB_BONDS_MAX  256
+
+struct cib_database {
+	char name[CIB_NAME_MAX];
+	char clone[CIB_NAME_MAX]; /* "" if not cloned */
+	bool is_promotable;
+	char clone_max[8]; /* "" if it is not written */
+	bool monitors_promoted, monitors_unpromoted;
+	bool demotes_on_failure; /* op promote has on-fail=demote */
+	char datadir[CIB_PATH_MAX], gausshome[CIB_PATH_MAX];
+	bool is_soft;           /* lease=soft */
+	bool may_stand_alone;   /* sync_least=0 */
+	bool is_lite;           /* mode=lite */
+	unsigned restored_s;    /* the parameter restored */
+	char uce_detection[16]; /* "" if not set */
+	char local_access[16];  /* "" if not set */
+	char replication_access[256];
+	bool allows_loss; /* max_lag_bytes is set and not 0 */
+	char watchdog_device[CIB_PATH_MAX];
+	/* Node names, as given in the parameters of these names. */
+	char never_sync[256], never_promoted[256], promoted_last[256];
+};
+
+struct cib_vip {
+	char name[CIB_NAME_MAX];
+	char whole[CIB_NAME_MAX]; /* its group, or the resource itself */
+	char ip[CIB_NAME_MAX];
+};
+
+/* A constraint that ties "what" to "with": a colocation, or an order in which
+ * "what" starts second. */
+struct cib_bond {
+	char what[CIB_NAME_MAX], with[CIB_NAME_MAX];
+	bool is_order;
+	bool is_promoted;  /* applies to the promoted role */
+	bool is_mandatory; /* score INFINITY */
+};
+
+/* A location constraint left by "pcs resource move" or "ban", or by
+ * crm_resource. */
+struct cib_leftover {
+	char id[CIB_NAME_MAX], what[CIB_NAME_MAX];
+	char node[CIB_NAME_MAX]; /* "" for a rule without a node */
+	char end[40];            /* expiry as written, or "" */
+	int64_t end_s;           /* the same in seconds since 1970, or 0 */
+};
+
+struct cib {
+	char stonith_enabled[16];
+	/* stonith_enabled was set as fencing-enabled, its name since Pacemaker
+	 * 3.0.2 */
+	bool has_new_name;
+	char maintenance_mode[16], no_quorum_policy[16];
+	char load_threshold[16];
+	unsigned nstonith; /* fencing devices */
+	unsigned ndatabases, nvips, nbonds, nleftovers;
+	bool is_too_large; /* some entries did not fit and are missing */
+	struct cib_database databases[CIB_THINGS_MAX];
+	struct cib_vip vips[CIB_THINGS_MAX];
+	struct cib_bond bonds[CIB_BONDS_MAX];
+	struct cib_leftover leftovers[CIB_THINGS_MAX];
+};
+
+/*
+ * Adds one section (crm_config, resources or constraints).  Entries that do not
+ * fit are skipped and set is_too_large.  Returns false and sets *why if the
+ * text is not XML.
+ */
+bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
+
+#endif

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/cib_query.h"
+
+#include <string.h>
+
+#include "cli/common/tool.h"
+#include "ocf/run.h"
+#include "ocf/tool_sockets.h"
+#include "ocf/why.h"
+
+#define SECTION_MAX (4 * 1024 * 1024)
+
+/* Exit status of Pacemaker's tools if they reach no daemon: CRM_EX_DISCONNECT,
+ * since 2.0. */
+#define STATUS_DISCONNECT 102
+
+bool
+cib_query(const char *section, struct moment deadline,
+    struct cib_answer *ret_answer, struct why *why)
+{
+	const char *const argv[] = { "cibadmin", "--query", "--scope", section,
+		NULL };
+	static char text[SECTION_MAX];
+	static struct run tool;
+
+	bool ok = tool_run_into(argv, deadline, &tool, text, sizeof(text), why);
+
+	*ret_answer = (struct cib_answer){ text, tool.noutput, tool.timed_out };
+	/* Without a daemon the tool is not even started: ocf/tool_sockets.h. */
+	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
+		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
+		why_set(why, "it does not run here");
+	return ok;
+}

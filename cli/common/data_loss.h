@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * data_loss.h - finds the commits that a forced promotion could lose, to print
+ * them before asking for confirmation.  Pure.
+ */
+#ifndef CLI_COMMON_DATA_LOSS_H
+#define CLI_COMMON_DATA_LOSS_H
+
+#include <stdio.h>
+
+#include "cli/common/json_read.h"
+
+struct why;
+
+enum data_loss {
+	DATA_LOSS_NONE, /* promotion needs no force */
+	DATA_LOSS_POSSIBLE,
+	DATA_LOSS_NOT_PROMOTABLE, /* cannot be promoted even by force */
+};
+
+/* Sets *ret_why in every case. */
+enum data_loss data_loss_judge(
+    const struct json_value *database, const char *name, struct why *ret_why);
+
+/* Lists former primaries whose last acknowledged commits may be on none of the
+ * reachable nodes: "n1 and n2".  Returns false if there are none. */
+bool data_loss_owners(const struct json_value *database, struct why *ret_names);
+
+/* Prints which nodes may have the latest commits of each former primary, and
+ * each node whose last known WAL was longer than that of the node called name.
+ */
+void data_loss_print(
+    const struct json_value *database, const char *name, FILE *out);
+
+#endif

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/disks.h"
+
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+
+#include "cli/common/decide_disks.h"
+#include "cli/common/findings.h"
+#include "cli/common/table.h"
+#include "ocf/own_directory.h"
+
+static const char *const paths[DISKS_COUNT] = { OWN_DIRECTORY_STATE,
+	"/var/lib/pacemaker", "/var/lib/corosync" };
+
+/* Returns the used share in percent, rounded down: 100 means that nothing is
+ * free. */
+static unsigned
+used(fsblkcnt_t all, fsblkcnt_t left)
+{
+	return all == 0 ? 0 : (unsigned)((all - left) * 100 / all);
+}
+
+static void
+look(struct disk disks[DISKS_COUNT])
+{
+	struct statvfs room;
+	struct stat st;
+
+	memset(disks, 0, DISKS_COUNT * sizeof(disks[0]));
+	for (unsigned i = 0; i < DISKS_COUNT; i++) {
+		unsigned blocks, inodes;
+
+		disks[i].path = paths[i];
+		if (stat(paths[i], &st) != 0 || statvfs(paths[i], &room) != 0)
+			continue;
+		blocks = used(room.f_blocks, room.f_bfree);
+		inodes = used(room.f_files, room.f_ffree);
+		disks[i].is_there = true;
+		disks[i].device = st.st_dev;
+		disks[i].is_read_only = (room.f_flag & ST_RDONLY) != 0;
+		disks[i].used_percent = blocks > inodes ? blocks : inodes;
+	}
+}
+
+void
+disks_check(struct findings *findings)
+{
+	struct disk disks[DISKS_COUNT];
+
+	look(disks);
+	decide_disks(disks, findings);
+}
+
+void
+disks_print(FILE *out)
+{
+	static struct findings findings;
+	char line[WHY_MAX + REMEDY_MAX + 16];
+
+	findings.n = 0;
+	disks_check(&findings);
+	for (unsigned i = 0; i < findings.n; i++) {
+		snprintf(line, sizeof(line), "%s. Run %s",
+		    findings.list[i].what.text, findings.list[i].remedy);
+		table_say(out, line);
+	}
+}
+
+void
+disks_print_metrics(FILE *out)
+{
+	struct disk disks[DISKS_COUNT];
+
+	look(disks);
+	fputs(
+	    "# HELP gaussha_disk_used_percent How full the disk of this directory is.\n# TYPE gaussha_disk_used_percent gauge\n",
+	    out);
+	for (unsigned i = 0; i < DISKS_COUNT; i++)
+		if (disks[i].is_there)
+			fprintf(out,
+			    "gaussha_disk_used_percent{directory=\"%s\"} %u\n",
+			    disks[i].path, disks[i].used_percent);
+	fputs(
+	    "# HELP gaussha_disk_read_only 1 if the disk of this directory is read-only.\n"
+	    "# TYPE gaussha_disk_read_only gauge\n",
+	    out);
+	for (unsigned i = 0; i < DISKS_COUNT; i++)
+		if (disks[i].is_there)
+			fprintf(out,
+			    "gaussha_disk_read_only{directory=\"%s\"} %d\n",
+			    disks[i].path, disks[i].is_read_only);
+}

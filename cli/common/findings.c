@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/findings.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+struct finding *
+findings_add(struct findings *findings, enum severity severity,
+    const char *subject, const char *format, ...)
+{
+	struct finding *finding = &findings->list[findings->n];
+	va_list ap;
+
+	if (findings->n == FINDINGS_MAX)
+		return NULL;
+	findings->n++;
+	memset(finding, 0, sizeof(*finding));
+	finding->severity = severity;
+	snprintf(finding->subject, sizeof(finding->subject), "%s", subject);
+	va_start(ap, format);
+	vsnprintf(finding->what.text, sizeof(finding->what.text), format, ap);
+	va_end(ap);
+	return finding;
+}
+
+void
+findings_type(struct finding *finding, const char *format, ...)
+{
+	va_list ap;
+
+	if (finding == NULL)
+		return;
+	va_start(ap, format);
+	vsnprintf(finding->remedy, sizeof(finding->remedy), format, ap);
+	va_end(ap);
+}
+
+unsigned
+findings_count(const struct findings *findings, enum severity severity)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < findings->n; i++)
+		n += findings->list[i].severity == severity;
+	return n;
+}
+
+const char *
+findings_severity(enum severity severity)
+{
+	switch (severity) {
+	case SEVERITY_OK:
+		return "ok";
+	case SEVERITY_NOTE:
+		return "note";
+	case SEVERITY_WARNING:
+		return "warning";
+	case SEVERITY_FAULT:
+		return "fault";
+	}
+	return "unknown";
+}

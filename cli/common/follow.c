@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/follow.h"
+
+#include <stdio.h>
+#include <time.h>
+
+#include "cli/common/handover.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "ocf/why.h"
+
+#define POLL_MS           100
+#define POLLS_PER_REQUEST 5
+
+/* The keeper sends no notifications, so its status is polled. */
+bool
+follow_wait(struct moment deadline)
+{
+	const struct timespec pause = { 0, POLL_MS * 1000000L };
+
+	(void)nanosleep(&pause, NULL);
+	return moment_left_ms(deadline, moment_now()) > 0;
+}
+
+void
+follow_print_progress(struct moment begun, const struct why *why)
+{
+	int64_t ms = moment_between_ms(begun, moment_now());
+
+	printf("%3lld.%01lld s  ", (long long)(ms / 1000),
+	    (long long)(ms % 1000 / 100));
+	table_say(stdout, why->text);
+	(void)fflush(stdout);
+}
+
+/* Returns false if the keeper does not answer, which may be temporary. */
+static bool
+poll_handover(struct handover *handover, const char *database,
+    struct moment begun, struct why *why)
+{
+	struct json_document document;
+	const struct json_value *found;
+
+	if (!inquiry_document(REQUEST_STATUS, database, &document, why))
+		return false;
+	found = status_lookup_database(&document, database, why);
+	if (found != NULL && handover_look(handover, found, why) &&
+	    handover->step != HANDOVER_FAILED)
+		follow_print_progress(begun, why);
+	json_read_close(&document);
+	return found != NULL;
+}
+
+bool
+follow_handover(struct handover *handover, enum handover_step target,
+    const char *database, unsigned timeout_s, struct why *why)
+{
+	struct moment begun = moment_now();
+	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
+	bool is_answered;
+
+	do {
+		is_answered = poll_handover(handover, database, begun, why);
+		if (handover->step == HANDOVER_FAILED)
+			return false;
+		if (handover->step >= target)
+			return true;
+	} while (follow_wait(deadline));
+	if (is_answered)
+		why_set(why,
+		    "not done after %u s, but still in progress: see gaussha status",
+		    timeout_s);
+	return false;
+}
+
+/* Returns the keepers' record of the database.  On success the caller closes
+ * the document; otherwise NULL is returned and *why is set. */
+static const struct json_value *
+open_record(
+    const char *database, struct json_document *ret_document, struct why *why)
+{
+	const struct json_value *found;
+
+	if (!inquiry_document(REQUEST_STATUS, database, ret_document, why))
+		return NULL;
+	found = status_lookup_database(ret_document, database, why);
+	if (found == NULL)
+		json_read_close(ret_document);
+	return found == NULL ? NULL : json_read_member(found, "record");
+}
+
+static bool
+read_flag(const struct request *request, const char *name, bool *ret_flag,
+    struct why *why)
+{
+	struct json_document document;
+	const struct json_value *record =
+	    open_record(request->database, &document, why);
+
+	if (record == NULL)
+		return false;
+	*ret_flag = json_read_flag(record, name);
+	json_read_close(&document);
+	return true;
+}
+
+struct pause {
+	bool is_paused, by_person, by_maintenance, leases_count;
+};
+
+static bool
+read_pause(const char *database, struct pause *ret_pause, struct why *why)
+{
+	struct json_document document;
+	const struct json_value *record = open_record(database, &document, why);
+
+	if (record == NULL)
+		return false;
+	*ret_pause = (struct pause){
+		.is_paused = json_read_flag(record, "held"),
+		.by_person = json_read_flag(record, "held_by_person"),
+		.by_maintenance = json_read_flag(record, "held_by_maintenance"),
+		.leases_count = json_read_flag(record, "leases_count"),
+	};
+	json_read_close(&document);
+	return true;
+}
+
+/* Returns true once the requested change is complete.  A pause is complete when
+ * the primary may run without its lease. */
+static bool
+is_complete(const struct pause *pause, bool is_pause)
+{
+	return is_pause ? pause->by_person && !pause->leases_count
+			: !pause->is_paused;
+}
+
+static void
+explain_pause(const struct pause *pause, unsigned timeout_s, struct why *why)
+{
+	if (!pause->by_person && pause->by_maintenance)
+		why_set(why,
+		    "promotions stay paused until Pacemaker's maintenance ends");
+	else if (!pause->by_person && pause->is_paused)
+		why_set(why,
+		    "promotions stay paused until the primary is in the cluster again: see gaussha status");
+	else
+		why_set(why,
+		    "some keepers have not stored the change after %u s",
+		    timeout_s);
+}
+
+bool
+follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
+{
+	struct moment deadline =
+	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
+	struct why look_why;
+	struct pause pause;
+	unsigned npolls = 0;
+	bool agreed = false;
+
+	do {
+		if (!read_pause(request->database, &pause, &look_why)) {
+			*why = look_why;
+			return false;
+		}
+		if (is_complete(&pause, request->flag))
+			return true;
+		if (npolls++ % POLLS_PER_REQUEST == 0)
+			agreed = inquiry_tell(request, why);
+	} while (follow_wait(deadline));
+	if (agreed)
+		explain_pause(&pause, timeout_s, why);
+	return false;
+}
+
+/* The keeper refuses REQUEST_REARM until all conditions are met, which can take
+ * a moment, so the request is repeated. */
+bool
+follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
+{
+	struct moment deadline =
+	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
+	struct why look_why;
+	unsigned npolls = 0;
+	bool spent = true, agreed = false;
+
+	do {
+		if (npolls++ % POLLS_PER_REQUEST == 0)
+			agreed = inquiry_tell(request, why);
+		if (!read_flag(request, "spent", &spent, &look_why)) {
+			*why = look_why;
+			return false;
+		}
+		if (agreed && !spent)
+			return true;
+	} while (follow_wait(deadline));
+	if (agreed)
+		why_set(why,
+		    "some keepers have not stored the change after %u s",
+		    timeout_s);
+	return false;
+}

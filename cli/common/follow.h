@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * follow.h - after a request to the keeper, polls its status and prints each
+ * step until the request is done.
+ */
+#ifndef CLI_COMMON_FOLLOW_H
+#define CLI_COMMON_FOLLOW_H
+
+#include <stdbool.h>
+
+#include "cli/common/handover.h"
+#include "ocf/moment.h"
+
+struct request;
+struct why;
+
+/* Sleeps until the next poll.  Returns false if the deadline has passed. */
+bool follow_wait(struct moment deadline);
+
+/* Prints the seconds since begun, and *why. */
+void follow_print_progress(struct moment begun, const struct why *why);
+
+/*
+ * Waits until the handover has reached the step target: HANDOVER_NAMED or
+ * HANDOVER_DONE. Returns false and sets *why if it fails or times out.
+ */
+bool follow_handover(struct handover *handover, enum handover_step target,
+    const char *database, unsigned timeout_s, struct why *why);
+
+/*
+ * Waits until the keepers have recorded that promotions are paused, or allowed.
+ * Repeats the request, because another change of the record can displace it.
+ */
+bool follow_pause(
+    const struct request *request, unsigned timeout_s, struct why *why);
+
+/* Repeats REQUEST_REARM until the keepers' record allows the next failover.
+ * Returns false and sets *why after a timeout. */
+bool follow_rearm(
+    const struct request *request, unsigned timeout_s, struct why *why);
+
+#endif

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/follow_task.h"
+
+#include <stdio.h>
+
+#include "cli/common/choice.h"
+#include "cli/common/follow.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/table.h"
+#include "ocf/moment.h"
+#include "ocf/why.h"
+
+static bool
+poll_task(struct task_progress *progress, const char *database,
+    struct moment begun, struct why *why)
+{
+	struct choice choice;
+
+	if (!choice_make(database, &choice, why))
+		return false;
+	if (task_progress_look(progress, choice.database, why))
+		follow_print_progress(begun, why);
+	choice_drop(&choice);
+	return true;
+}
+
+bool
+follow_task_progress(struct task_progress *progress, const char *database,
+    unsigned timeout_s, struct why *why)
+{
+	struct moment begun = moment_now();
+	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
+	bool is_answered;
+
+	do {
+		is_answered = poll_task(progress, database, begun, why);
+		if (progress->step == TASK_DONE)
+			return true;
+	} while (follow_wait(deadline));
+	if (!is_answered)
+		return false;
+	if (progress->step == TASK_ASKED)
+		why_set(why,
+		    "%s has not begun after %u s: does Pacemaker monitor its database? See crm_mon",
+		    progress->node, timeout_s);
+	else
+		why_set(why,
+		    "%s is not back after %u s, but the task continues: see gaussha status",
+		    progress->node, timeout_s);
+	return false;
+}
+
+bool
+follow_task(const char *database, const char *node, enum request_task task,
+    const char *source, unsigned timeout_s, struct why *why)
+{
+	static struct request request;
+	struct task_progress progress;
+	struct choice choice;
+	bool ok;
+
+	if (!choice_make(database, &choice, why))
+		return false;
+	progress = task_progress_begin(
+	    choice.database, node, task == REQUEST_TASK_REBUILD);
+	ok = choice_request(&choice, REQUEST_TASK, node, &request, why);
+	choice_drop(&choice);
+	if (!ok)
+		return false;
+	if (snprintf(request.address, sizeof(request.address), "%s", source) >=
+	    (int)sizeof(request.address)) {
+		why_set(why, "the node's name is too long: %s", source);
+		return false;
+	}
+	request.action = task;
+	if (!inquiry_tell(&request, why))
+		return false;
+	table_say(stdout, why->text);
+	return follow_task_progress(&progress, choice.name, timeout_s, why);
+}

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * handover.h - tracks a requested promotion in the keeper's status, and
+ * describes each step once.  Pure.
+ */
+#ifndef CLI_COMMON_HANDOVER_H
+#define CLI_COMMON_HANDOVER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cli/common/json_read.h"
+
+struct why;
+
+#define HANDOVER_NAME_MAX 64
+
+enum handover_step {
+	HANDOVER_ASKED,
+	HANDOVER_NO_PRIMARY, /* the old primary has stopped */
+	HANDOVER_GRANTED,    /* the keepers have recorded a new term */
+	HANDOVER_PRIMARY,    /* the new primary runs */
+	HANDOVER_NAMED,      /* its synchronous_standby_names are in effect */
+	HANDOVER_DONE, /* enough standbys stream: commits are acknowledged */
+	HANDOVER_FAILED,
+};
+
+struct handover {
+	enum handover_step step;
+	bool was_attempted; /* the keepers have reported the attempt */
+	int64_t term;       /* the record's term before the request */
+	char from[HANDOVER_NAME_MAX]; /* the previous primary, or "" */
+	char to[HANDOVER_NAME_MAX];   /* the requested node, "" for any other */
+};
+
+/* Saves the state before the request is sent. */
+struct handover handover_begin(
+    const struct json_value *database, const char *to);
+
+/* Returns true and sets *ret_why if there was progress. */
+bool handover_look(struct handover *handover, const struct json_value *database,
+    struct why *ret_why);
+
+#endif

@@ -1,0 +1,387 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/hba.h"
+
+#include <ifaddrs.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "ocf/why.h"
+
+#define WORD_MAX 256
+
+struct word {
+	char text[WORD_MAX];
+	bool is_quoted; /* a quoted word is not a keyword */
+	bool has_more;  /* a comma follows */
+};
+
+/* A column of pg_hba.conf: a word, or several separated by commas. */
+struct field {
+	unsigned nwords;
+	struct word first;
+	bool has_wanted, has_all;
+};
+
+static bool
+is_blank(char c)
+{
+	return c == ' ' || c == '\t' || c == '\r';
+}
+
+static bool
+is_end(char c)
+{
+	return c == '\0' || c == '\n';
+}
+
+/* Returns false at the end of the line or at a comment, and does not move to
+ * the next line. */
+static bool
+take_word(const char **at, struct word *ret_word)
+{
+	const char *p = *at;
+	bool inside = false, was_quote = false;
+	size_t n = 0;
+
+	*ret_word = (struct word){ 0 };
+	while (is_blank(*p) || *p == ',')
+		p++;
+	ret_word->is_quoted = *p == '"';
+	for (; !is_end(*p) && (inside || !is_blank(*p)); p++) {
+		if (!inside && *p == '#')
+			break;
+		ret_word->has_more = !inside && *p == ',';
+		if (ret_word->has_more)
+			break;
+		if ((*p != '"' || was_quote) && n + 1 < WORD_MAX)
+			ret_word->text[n++] = *p;
+		was_quote = inside && *p == '"' && !was_quote;
+		if (*p == '"')
+			inside = !inside;
+	}
+	ret_word->text[n] = '\0';
+	if (*p == '#')
+		p += strcspn(p, "\n");
+	*at = p;
+	return n > 0 || ret_word->is_quoted;
+}
+
+static bool
+is_keyword(const struct word *word, const char *keyword)
+{
+	return !word->is_quoted && strcmp(word->text, keyword) == 0;
+}
+
+/* Returns false at the end of the line. */
+static bool
+take_field(const char **at, const char *wanted, struct field *ret_field)
+{
+	struct word word;
+
+	*ret_field = (struct field){ 0 };
+	do {
+		if (!take_word(at, &word))
+			break;
+		if (ret_field->nwords++ == 0)
+			ret_field->first = word;
+		ret_field->has_all |= is_keyword(&word, "all");
+		ret_field->has_wanted |= strcmp(word.text, wanted) == 0;
+	} while (word.has_more);
+	return ret_field->nwords > 0;
+}
+
+struct address {
+	size_t nbytes; /* 0 if there is no address */
+	unsigned char bytes[16];
+};
+
+static struct address
+bytes_of(const struct sockaddr *from)
+{
+	struct address address = { 0 };
+
+	if (from != NULL && from->sa_family == AF_INET) {
+		address.nbytes = 4;
+		memcpy(address.bytes,
+		    &((const struct sockaddr_in *)(const void *)from)->sin_addr,
+		    4);
+	} else if (from != NULL && from->sa_family == AF_INET6) {
+		address.nbytes = 16;
+		memcpy(address.bytes,
+		    &((const struct sockaddr_in6 *)(const void *)from)
+			 ->sin6_addr,
+		    16);
+	}
+	return address;
+}
+
+/* Parses an address as the server does: 0 is 0.0.0.0, and 10.1 is 10.0.0.1. */
+static struct address
+parse(const char *text)
+{
+	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST,
+		.ai_socktype = SOCK_STREAM };
+	struct address address = { 0 };
+	struct addrinfo *found = NULL;
+
+	if (getaddrinfo(text, NULL, &hints, &found) != 0)
+		return address;
+	address = bytes_of(found->ai_addr);
+	freeaddrinfo(found);
+	return address;
+}
+
+/* Makes a network mask of this many bits.  The mask is empty if the number is
+ * invalid. */
+static struct address
+mask_of(const char *text, size_t nbytes)
+{
+	struct address mask = { 0 };
+	char *end;
+	long bits = strtol(text, &end, 10);
+
+	if (*text == '\0' || *end != '\0' || bits < 0 ||
+	    (size_t)bits > nbytes * 8)
+		return mask;
+	mask.nbytes = nbytes;
+	for (long i = 0; i < bits; i++)
+		mask.bytes[i / 8] |= (unsigned char)(0x80u >> i % 8);
+	return mask;
+}
+
+static bool
+is_within(const struct address *host, const struct address *net,
+    const struct address *mask)
+{
+	if (host->nbytes != net->nbytes)
+		return false;
+	for (size_t i = 0; i < host->nbytes; i++)
+		if (((host->bytes[i] ^ net->bytes[i]) & mask->bytes[i]) != 0)
+			return false;
+	return true;
+}
+
+/* Returns true for an address of this host or, if is_network is set, of one of
+ * its networks. */
+static bool
+is_local(const struct address *host, bool is_network)
+{
+	static const struct address whole = { 16,
+		{ 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255,
+		    255, 255, 255, 255 } };
+	struct ifaddrs *found = NULL;
+	bool is = false;
+
+	if (getifaddrs(&found) != 0)
+		return false;
+	for (const struct ifaddrs *at = found; at != NULL && !is;
+	     at = at->ifa_next) {
+		struct address own = bytes_of(at->ifa_addr);
+		struct address mask = bytes_of(at->ifa_netmask);
+
+		is = own.nbytes > 0 &&
+		     is_within(host, &own,
+			 is_network && mask.nbytes > 0 ? &mask : &whole);
+	}
+	freeifaddrs(found);
+	return is;
+}
+
+struct line {
+	bool is_for_them, is_for_user;
+	struct word from;         /* the address column; "" for a local line */
+	struct address net, mask; /* empty unless it is an IP address */
+	char method[WORD_MAX];
+};
+
+/* Returns an error message, or "" if the server would accept the address. */
+static const char *
+parse_address(
+    const char **at, const char *host, struct line *line, bool *ret_matches)
+{
+	struct address ours = parse(host), net, mask;
+	struct field field;
+	char *slash;
+
+	if (!take_field(at, "", &field) || field.nwords > 1)
+		return "it has no address, or several";
+	line->from = field.first;
+	*ret_matches = is_keyword(&field.first, "all");
+	if (*ret_matches)
+		return "";
+	if (is_keyword(&field.first, "samehost") ||
+	    is_keyword(&field.first, "samenet")) {
+		*ret_matches =
+		    is_local(&ours, is_keyword(&field.first, "samenet"));
+		return "";
+	}
+	slash = strchr(field.first.text, '/');
+	if (slash != NULL)
+		*slash = '\0';
+	net = parse(field.first.text);
+	if (net.nbytes == 0)
+		return slash == NULL ? "" : "a name has no network mask";
+	if (slash != NULL)
+		mask = mask_of(slash + 1, net.nbytes);
+	else if (take_field(at, "", &field))
+		mask = parse(field.first.text);
+	else
+		return "its address has no network mask";
+	if (mask.nbytes != net.nbytes)
+		return "its network mask is invalid for this address";
+	line->net = net;
+	line->mask = mask;
+	*ret_matches = is_within(&ours, &net, &mask);
+	return "";
+}
+
+static bool
+is_method(const char *text)
+{
+	static const char *const methods[] = { "trust", "reject", "md5",
+		"sha256", "sm3", "peer", "ident", "krb5", "gss", "sspi", "pam",
+		"ldap", "cert" };
+
+	for (size_t i = 0; i < sizeof(methods) / sizeof(methods[0]); i++)
+		if (strcmp(text, methods[i]) == 0)
+			return true;
+	return false;
+}
+
+/* *at follows the connection type.  Returns an error message, or "" if the
+ * server would accept the line. */
+static const char *
+parse_rest(const char **at, const char *type, const char *user,
+    const char *host, struct line *line)
+{
+	struct field databases, users, method;
+	bool is_from_there = false;
+	const char *error;
+
+	if (strcmp(type, "local") != 0 && strcmp(type, "host") != 0 &&
+	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
+		return "it begins with neither local nor host";
+	if (!take_field(at, "postgres", &databases) ||
+	    !take_field(at, user, &users))
+		return "it has no database, or no user";
+	if (strcmp(type, "local") != 0) {
+		error = parse_address(at, host, line, &is_from_there);
+		if (error[0] != '\0')
+			return error;
+	}
+	if (!take_field(at, "", &method) || method.nwords > 1 ||
+	    !is_method(method.first.text))
+		return "openGauss has no such method";
+	line->is_for_user = users.has_all || users.has_wanted;
+	line->is_for_them = is_from_there && strcmp(type, "hostssl") != 0 &&
+			    (databases.has_all || databases.has_wanted) &&
+			    line->is_for_user;
+	strcpy(line->method, method.first.text);
+	return "";
+}
+
+/* Parses a line and advances *at to the next one. */
+static const char *
+parse_line(
+    const char **at, const char *user, const char *host, struct line *ret_line)
+{
+	struct field type;
+	const char *error = "";
+
+	*ret_line = (struct line){ 0 };
+	if (take_field(at, "", &type))
+		error = parse_rest(at, type.first.text, user, host, ret_line);
+	*at += strcspn(*at, "\n");
+	*at += **at == '\n';
+	return error;
+}
+
+bool
+hba_trusts(const char *text, const char *user, const char *host)
+{
+	while (*text != '\0') {
+		struct line line;
+
+		if (parse_line(&text, user, host, &line)[0] == '\0' &&
+		    line.is_for_them)
+			return strcmp(line.method, "trust") == 0;
+	}
+	return false;
+}
+
+/* Returns true if the line admits only loopback, or one address of the list. */
+static bool
+is_only_from(const struct line *line, const char *hosts)
+{
+	const struct address *net = &line->net, *mask = &line->mask;
+	char host[WORD_MAX];
+	int n;
+
+	if (net->nbytes == 4 && net->bytes[0] == 127 && mask->bytes[0] == 255)
+		return true;
+	for (size_t i = 0; i < mask->nbytes; i++)
+		if (mask->bytes[i] != 255)
+			return false;
+	strcpy(host, "::1");
+	for (;; hosts += n) {
+		struct address one = parse(host);
+
+		if (is_within(&one, net, mask))
+			return true;
+		if (sscanf(hosts, "%255s%n", host, &n) != 1)
+			return false;
+	}
+}
+
+unsigned
+hba_find_strangers(const char *text, const char *user, const char *hosts,
+    struct hba_stranger ret_found[HBA_STRANGERS_MAX])
+{
+	unsigned n = 0;
+
+	for (unsigned number = 1; *text != '\0' && n < HBA_STRANGERS_MAX;
+	     number++) {
+		struct line line;
+
+		if (parse_line(&text, user, "", &line)[0] != '\0' ||
+		    !line.is_for_user || strcmp(line.method, "trust") != 0)
+			continue;
+		if (line.net.nbytes > 0
+			? is_only_from(&line, hosts)
+			: !is_keyword(&line.from, "all") &&
+			      !is_keyword(&line.from, "samenet"))
+			continue;
+		ret_found[n].line = number;
+		snprintf(ret_found[n].from, sizeof(ret_found[n].from), "%.63s",
+		    line.from.text);
+		n++;
+	}
+	return n;
+}
+
+bool
+hba_is_accepted(const char *text, struct why *why)
+{
+	if (strncmp(text, "\xef\xbb\xbf", 3) == 0) {
+		why_set(why,
+		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
+		return false;
+	}
+	for (unsigned number = 1; *text != '\0'; number++) {
+		const char *begin = text;
+		struct line line;
+		const char *error = parse_line(&text, "", "", &line);
+
+		if (error[0] == '\0')
+			continue;
+		why_set(why,
+		    "line %u of pg_hba.conf: %s, and openGauss ignores the whole file: %.*s",
+		    number, error, (int)strcspn(begin, "\r\n"), begin);
+		return false;
+	}
+	return true;
+}

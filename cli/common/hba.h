@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * hba.h - parses pg_hba.conf as openGauss does, to find out which hosts it
+ * trusts.
+ */
+#ifndef CLI_COMMON_HBA_H
+#define CLI_COMMON_HBA_H
+
+#include <stdbool.h>
+
+struct why;
+
+/*
+ * Returns true if user can connect without a password from this host to the
+ * database postgres, by TCP without TLS. As in the server, the first matching
+ * line decides. host is an IP address; samehost and samenet refer to the local
+ * host.  Host names, roles and included files never match, because only the
+ * server can resolve them.
+ */
+bool hba_trusts(const char *text, const char *user, const char *host);
+
+#define HBA_STRANGERS_MAX 16
+
+struct hba_stranger {
+	unsigned line;
+	char from[64]; /* its address column */
+};
+
+/* Finds the lines that trust user from other addresses than loopback and
+ * hosts, which are separated by blanks. Skips host names. Returns their
+ * number. */
+unsigned hba_find_strangers(const char *text, const char *user,
+    const char *hosts, struct hba_stranger ret_found[HBA_STRANGERS_MAX]);
+
+/* Returns false and sets *why to the first invalid line.  The server then
+ * ignores the whole file. */
+bool hba_is_accepted(const char *text, struct why *why);
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * inquiry.h - sends requests to the local keeper.
+ *
+ * Each function returns false and sets *why if no keeper runs, or if it refuses
+ * or does not answer in time.
+ */
+#ifndef CLI_COMMON_INQUIRY_H
+#define CLI_COMMON_INQUIRY_H
+
+#include <stdbool.h>
+
+#include "cli/common/json_read.h"
+#include "cpg/request.h"
+
+struct why;
+
+/* Returns true if the keeper agreed.  *why is then its remark, or "". */
+bool inquiry_tell(const struct request *request, struct why *why);
+
+/* kind: REQUEST_STATUS or REQUEST_HISTORY. database: "" for all databases.
+ * *ret_text is the keeper's JSON, valid until the next request. */
+bool inquiry_text(enum request_kind kind, const char *database,
+    const char **ret_text, struct why *why);
+
+/* Like inquiry_text(), but parses the JSON.  The caller frees the document with
+ * json_read_close(). */
+bool inquiry_document(enum request_kind kind, const char *database,
+    struct json_document *ret_document, struct why *why);
+
+/* Prepares a request about a database.  Fails if the name is too long. */
+bool inquiry_make(enum request_kind kind, const char *database,
+    struct request *ret_request, struct why *why);
+
+/* Adds the name of a node to the request. */
+bool inquiry_name_node(
+    const char *node, struct request *request, struct why *why);
+
+#endif

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/items.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+static const char separators[] = ", \t\r\n";
+
+bool
+items_take(const char **list, char ret_item[NODE_CONF_NAME_MAX])
+{
+	size_t n;
+
+	*list += strspn(*list, separators);
+	n = strcspn(*list, separators);
+	if (n == 0 || n >= NODE_CONF_NAME_MAX)
+		return false;
+	memcpy(ret_item, *list, n);
+	ret_item[n] = '\0';
+	*list += n;
+	return true;
+}
+
+bool
+items_are_over(const char *list)
+{
+	return list[strspn(list, separators)] == '\0';
+}
+
+static int
+bytes_of(const char *text, unsigned char bytes[16])
+{
+	return inet_pton(AF_INET, text, bytes) == 1    ? 4
+	       : inet_pton(AF_INET6, text, bytes) == 1 ? 16
+						       : 0;
+}
+
+bool
+items_same(const char *a, const char *b)
+{
+	unsigned char a_bytes[16], b_bytes[16];
+	int n = bytes_of(a, a_bytes);
+
+	if (n == 0)
+		return strcasecmp(a, b) == 0;
+	return n == bytes_of(b, b_bytes) &&
+	       memcmp(a_bytes, b_bytes, (size_t)n) == 0;
+}
+
+bool
+items_have(const char *list, const char *wanted)
+{
+	char item[NODE_CONF_NAME_MAX];
+
+	while (items_take(&list, item))
+		if (items_same(item, wanted))
+			return true;
+	return false;
+}
+
+void
+items_append(char *list, size_t size, const char *item)
+{
+	size_t n = strlen(list);
+
+	if (n + strlen(item) + 2 <= size)
+		snprintf(list + n, size - n, " %s", item);
+}
+
+bool
+items_is_ip(const char *text)
+{
+	unsigned char bytes[16];
+
+	return bytes_of(text, bytes) > 0;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * items.h - lists separated by commas or blanks, as in MogHA's node.conf.
+ * Items are compared as IP addresses, or as names without regard to case.
+ */
+#ifndef CLI_COMMON_ITEMS_H
+#define CLI_COMMON_ITEMS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/common/node_conf.h"
+
+/* Copies the next item and advances *list past it.  Returns false at the end of
+ * the list, or if the item is too long. */
+bool items_take(const char **list, char ret_item[NODE_CONF_NAME_MAX]);
+
+/* Returns true if no item is left. */
+bool items_are_over(const char *list);
+
+bool items_same(const char *a, const char *b);
+
+bool items_have(const char *list, const char *wanted);
+
+/* Appends a blank and the item, or nothing if they do not fit. */
+void items_append(char *list, size_t size, const char *item);
+
+/* Returns true for an IPv4 or IPv6 address. */
+bool items_is_ip(const char *text);
+
+#endif

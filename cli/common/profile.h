@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * profile.h - recognises what openGauss's installer (gs_preinstall) writes into
+ * a shell's profile.
+ */
+#ifndef CLI_COMMON_PROFILE_H
+#define CLI_COMMON_PROFILE_H
+
+#include <stdbool.h>
+
+struct findings;
+
+/* Returns true if a line makes programs load libraries or modules from the
+ * installer's directory: "export LD_LIBRARY_PATH=$GPHOME/lib:...", or the same
+ * with PYTHONPATH. */
+bool profile_names_libraries(const char *text);
+
+/* The same for /etc/profile, which root's shell reads. */
+bool profile_of_all_names_libraries(void);
+
+/* Adds the warning about such an /etc/profile. Pure. */
+void decide_profile(struct findings *findings);
+
+#endif

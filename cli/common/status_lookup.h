@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * status_lookup.h - finds values in the keeper's status.  Here "database" is an
+ * element of the list "databases", and "node" one of that database's nodes.
+ * Pure.
+ *
+ * The result for a missing value is NULL, or the default of json_read.h.
+ */
+#ifndef CLI_COMMON_STATUS_LOOKUP_H
+#define CLI_COMMON_STATUS_LOOKUP_H
+
+#include <stdbool.h>
+
+#include "cli/common/json_read.h"
+
+struct lsn;
+struct why;
+
+/*
+ * Returns the database of this name, or the only database if name is "".
+ * Returns NULL and sets *why if there is none, or if there are several to
+ * choose from.
+ */
+const struct json_value *status_lookup_database(
+    const struct json_document *document, const char *name, struct why *why);
+
+/* Returns NULL if the keeper knows no such node. */
+const struct json_value *status_lookup_node(
+    const struct json_value *database, const char *name);
+
+/* Returns "n2", or "node 2" if the node has not reported its name yet. */
+const char *status_lookup_name(const struct json_value *node, char buf[32]);
+
+/* Returns the state of the node's keeper: "online", "offline", or "not
+ * responding" if the node is a member of Corosync's group but its keeper is
+ * silent. */
+const char *status_lookup_presence(const struct json_value *node);
+
+/* Returns true if the node's last report is current. */
+bool status_lookup_is_heard(const struct json_value *node);
+
+/* Returns true if the node's report is current and its instance runs as a
+ * primary. */
+bool status_lookup_is_primary(const struct json_value *node);
+
+/* Returns the primary or, if there are two, the one in the keepers' record.
+ * Returns NULL if there is none. */
+const struct json_value *status_lookup_primary(
+    const struct json_value *database);
+
+/* Returns the newest release among the keepers with a current report, or "". */
+const char *status_lookup_newest(const struct json_value *database);
+
+/* Returns true if the node's keeper is of an earlier release. */
+bool status_lookup_is_older(const struct json_value *node, const char *release);
+
+/* Returns true if the keepers are of several releases, as during an upgrade. */
+bool status_lookup_is_mixed(const struct json_value *database);
+
+/* Returns the primary's entry for this standby in its list "standbys", or
+ * NULL. */
+const struct json_value *status_lookup_standby(
+    const struct json_value *primary, const struct json_value *node);
+
+/* Returns true if commits wait for this standby. */
+bool status_lookup_is_synchronous(
+    const struct json_value *primary, const struct json_value *node);
+
+/* Returns true if the node's database answers and is not being rebuilt. */
+bool status_lookup_answers(const struct json_value *node);
+
+/* Gets the position at which the node's WAL ends.  Returns false if it is
+ * unknown. */
+bool status_lookup_lsn(const struct json_value *node, struct lsn *ret_lsn);
+
+/* Returns a position that this standby has replayed, or 0 if none is known. */
+struct lsn status_lookup_replayed(
+    const struct json_value *primary, const struct json_value *node);
+
+/* Gets how many bytes of WAL the node lacks.  Returns false if that is unknown,
+ * and for the primary itself. */
+bool status_lookup_lag(const struct json_value *primary,
+    const struct json_value *node, int64_t *ret_bytes);
+
+/* Returns a sentence if the cluster has removed this node and continues without
+ * it, otherwise "". */
+const char *status_lookup_taken_out(const struct json_value *database);
+
+#endif

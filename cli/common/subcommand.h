@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * subcommand.h - an entry in the table of subcommands: its name, arguments,
+ * description and function.
+ */
+#ifndef CLI_COMMON_SUBCOMMAND_H
+#define CLI_COMMON_SUBCOMMAND_H
+
+#include <stddef.h>
+
+struct arguments;
+
+#define STATUS_USAGE 2 /* exit status for a usage error */
+
+struct subcommand {
+	const char *name;
+	const char *operand; /* "DATABASE", in brackets if it is optional */
+	unsigned accepts;    /* options, as bits of ACCEPTS() */
+	unsigned needs;      /* the required options */
+	const char *brief;
+	/* Returns the exit status: 0, 1 after printing an error, or
+	 * STATUS_USAGE. */
+	int (*run)(const struct arguments *arguments);
+};
+
+/* Each is in the file of its name. */
+int command_status(const struct arguments *arguments);
+int command_history(const struct arguments *arguments);
+int command_switchover(const struct arguments *arguments);
+int command_promote(const struct arguments *arguments);
+int command_survive(const struct arguments *arguments);
+int command_restore(const struct arguments *arguments);
+int command_restart(const struct arguments *arguments);
+int command_rebuild(const struct arguments *arguments);
+int command_replace(const struct arguments *arguments);
+int command_pause(const struct arguments *arguments);
+int command_resume(const struct arguments *arguments);
+int command_rearm(const struct arguments *arguments);
+int command_run(const struct arguments *arguments);
+int command_check(const struct arguments *arguments);
+int command_report(const struct arguments *arguments);
+int command_prepare(const struct arguments *arguments);
+int command_create(const struct arguments *arguments);
+int command_import(const struct arguments *arguments);
+int command_adopt(const struct arguments *arguments);
+int command_metrics(const struct arguments *arguments);
+int command_health(const struct arguments *arguments);
+int command_quorum(const struct arguments *arguments);
+
+#endif

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/table.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "ocf/control_char.h"
+
+void
+table_begin(struct table *table, const char *const heads[], size_t n)
+{
+	table->heads = heads;
+	table->ncolumns = n < TABLE_COLUMNS_MAX ? n : TABLE_COLUMNS_MAX;
+	table->nrows = 0;
+}
+
+void
+table_row(struct table *table)
+{
+	if (table->nrows < TABLE_ROWS_MAX)
+		table->nrows++;
+	memset(table->cells[table->nrows - 1], 0, sizeof(table->cells[0]));
+}
+
+void
+table_set(struct table *table, size_t column, const char *format, ...)
+{
+	va_list ap;
+
+	if (table->nrows == 0 || column >= table->ncolumns)
+		return;
+	va_start(ap, format);
+	(void)vsnprintf(table->cells[table->nrows - 1][column].text,
+	    TABLE_CELL_MAX, format, ap);
+	va_end(ap);
+}
+
+void
+table_color(struct table *table, size_t column, enum color color)
+{
+	if (table->nrows != 0 && column < table->ncolumns)
+		table->cells[table->nrows - 1][column].color = color;
+}
+
+/* Returns the previous text of a cell. first: the text of the first cell in its
+ * row.  Returns "" if the row did not exist. */
+static const char *
+text_before(const struct table *before, const char *first, size_t column)
+{
+	for (size_t row = 0; row < before->nrows; row++)
+		if (strcmp(before->cells[row][0].text, first) == 0)
+			return before->cells[row][column].text;
+	return "";
+}
+
+void
+table_mark_changes(
+    struct table *table, size_t column, const struct table *before)
+{
+	for (size_t row = 0; row < table->nrows; row++) {
+		struct table_cell *cell = &table->cells[row][column];
+
+		cell->is_changed =
+		    strcmp(cell->text,
+			text_before(
+			    before, table->cells[row][0].text, column)) != 0;
+	}
+}
+
+/* Counts the characters, not the bytes, of UTF-8 text. */
+static size_t
+width_of(const char *text)
+{
+	size_t width = 0;
+
+	for (; *text != '\0'; text++)
+		width += ((unsigned char)*text & 0xc0) != 0x80;
+	return width;
+}
+
+/* Returns 0 for an empty column. */
+static size_t
+column_width(const struct table *table, size_t column)
+{
+	size_t widest = 0;
+
+	for (size_t row = 0; row < table->nrows; row++) {
+		size_t width = width_of(table->cells[row][column].text);
+
+		widest = width > widest ? width : widest;
+	}
+	if (widest == 0 || width_of(table->heads[column]) < widest)
+		return widest;
+	return width_of(table->heads[column]);
+}
+
+static void
+put(FILE *out, const char *text)
+{
+	while (*text != '\0') {
+		size_t ncontrol = control_char(text);
+
+		fputc(ncontrol > 0 ? '?' : *text, out);
+		text += ncontrol > 0 ? ncontrol : 1;
+	}
+}
+
+static void
+put_in_color(FILE *out, const char *text, enum color color, bool is_changed)
+{
+	color_begin(out, color, is_changed);
+	put(out, text);
+	color_end(out, color, is_changed);
+}
+
+/* Writes padding only when more text follows, so that no line ends with
+ * blanks. */
+static void
+print_row(
+    const struct table_cell cells[], const size_t widths[], size_t n, FILE *out)
+{
+	size_t padding = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		if (widths[i] == 0)
+			continue;
+		if (cells[i].text[0] != '\0') {
+			fprintf(out, "%*s", (int)padding, "");
+			put_in_color(out, cells[i].text, cells[i].color,
+			    cells[i].is_changed);
+			padding = 0;
+		}
+		padding += widths[i] - width_of(cells[i].text) + 2;
+	}
+	fputc('\n', out);
+}
+
+void
+table_print(const struct table *table, FILE *out)
+{
+	size_t widths[TABLE_COLUMNS_MAX];
+	struct table_cell heads[TABLE_COLUMNS_MAX] = { 0 };
+
+	for (size_t i = 0; i < table->ncolumns; i++) {
+		widths[i] = column_width(table, i);
+		snprintf(heads[i].text, sizeof(heads[i].text), "%s",
+		    table->heads[i]);
+	}
+	print_row(heads, widths, table->ncolumns, out);
+	for (size_t row = 0; row < table->nrows; row++)
+		print_row(table->cells[row], widths, table->ncolumns, out);
+}
+
+void
+table_say(FILE *out, const char *sentence)
+{
+	table_say_in_color(out, sentence, COLOR_NONE, false);
+}
+
+void
+table_say_format(FILE *out, const char *format, ...)
+{
+	static char line[16384];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(line, sizeof(line), format, ap);
+	va_end(ap);
+	table_say(out, line);
+}
+
+void
+table_say_in_color(
+    FILE *out, const char *sentence, enum color color, bool is_changed)
+{
+	put_in_color(out, sentence, color, is_changed);
+	fputc('\n', out);
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * usual_owner.h - the user to whom databases of this host are expected to
+ * belong: the owner of openGauss's programs, or omm.
+ */
+#ifndef CLI_COMMON_USUAL_OWNER_H
+#define CLI_COMMON_USUAL_OWNER_H
+
+#include "ocf/account.h"
+
+#define USUAL_OWNER "omm"
+
+void usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
+
+#endif

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_balancer.h - should a load balancer send clients to this node?  Paths
+ * and status codes are those of Patroni's REST API, so that configurations made
+ * for Patroni keep working.
+ */
+#ifndef CLI_HEALTH_DECIDE_BALANCER_H
+#define CLI_HEALTH_DECIDE_BALANCER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/lsn.h"
+
+#define BALANCER_YES     200
+#define BALANCER_NO      503
+#define BALANCER_UNKNOWN 404 /* unknown path */
+
+/* State of the local database; all false if its keeper does not answer. */
+struct balancer_facts {
+	bool keeper_answers;
+	bool answers;         /* and is not being rebuilt */
+	bool is_inconsistent; /* replay has not reached a consistent state */
+	bool is_primary;
+	bool has_lease; /* no other node can be promoted */
+	bool is_synchronous;
+	bool knows_lag;
+	uint64_t lag;        /* bytes behind the primary */
+	struct lsn replayed; /* of a standby: at least this; 0: unknown */
+};
+
+/* How old the data of a standby may be. */
+struct balancer_limits {
+	bool has_lag;
+	uint64_t lag;   /* bytes behind the primary, if has_lag */
+	struct lsn lsn; /* must have been replayed; 0: no such limit */
+};
+
+int decide_balancer(const char *path, const struct balancer_limits *limits,
+    const struct balancer_facts *facts);
+
+#endif

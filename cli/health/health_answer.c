@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/health/health_answer.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/common/status_lookup.h"
+#include "cli/health/decide_balancer.h"
+#include "cli/health/health_status.h"
+#include "cli/health/http_request.h"
+#include "cli/metrics/metrics_text.h"
+#include "ocf/json.h"
+#include "ocf/why.h"
+
+static const struct json_value *
+own_node(
+    const struct json_document *document, const struct json_value *database)
+{
+	int64_t self = json_read_number(document->root, "node");
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && json_read_number(node, "id") != self)
+		node = node->next;
+	return node;
+}
+
+static void
+find_facts(const struct json_value *database, const struct json_value *node,
+    struct balancer_facts *facts)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	int64_t lag;
+
+	facts->answers = status_lookup_answers(node);
+	facts->is_inconsistent = json_read_flag(node, "inconsistent");
+	facts->is_primary = status_lookup_is_primary(node);
+	facts->has_lease = json_read_flag(node, "leased");
+	facts->is_synchronous = status_lookup_is_synchronous(primary, node);
+	facts->knows_lag = status_lookup_lag(primary, node, &lag);
+	facts->lag = facts->knows_lag ? (uint64_t)lag : 0;
+	facts->replayed = status_lookup_replayed(primary, node);
+}
+
+static const char *
+reason(int status)
+{
+	switch (status) {
+	case BALANCER_YES:
+		return "OK";
+	case BALANCER_UNKNOWN:
+		return "Not Found";
+	case BALANCER_NO:
+		return "Service Unavailable";
+	case HTTP_METHOD_NOT_ALLOWED:
+		return "Method Not Allowed";
+	default:
+		return "Bad Request";
+	}
+}
+
+static void
+respond(FILE *out, int status, const char *type, const char *body,
+    const struct http_request *request)
+{
+	size_t length = request->wants_length ? strlen(body) : 0;
+
+	fprintf(out,
+	    "HTTP/1.0 %d %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"
+	    "Cache-Control: no-store\r\nConnection: close\r\n\r\n%s",
+	    status, reason(status), type, length,
+	    request->wants_body ? body : "");
+}
+
+static void
+respond_json(FILE *out, int status, const struct http_request *request,
+    const struct json_value *database, const struct json_value *node,
+    const struct balancer_facts *facts, const struct why *why)
+{
+	char text[1024], name[32];
+	struct json json = json_begin(text, sizeof(text) - 1);
+
+	json_open(&json, NULL, '{');
+	json_text(&json, "state", facts->answers ? "running" : "stopped");
+	json_text(&json, "role", facts->is_primary ? "primary" : "replica");
+	if (node != NULL) {
+		json_text(&json, "database", json_read_text(database, "name"));
+		json_text(&json, "node", status_lookup_name(node, name));
+		json_number(&json, "term", json_read_number(node, "term"));
+	}
+	if (facts->knows_lag)
+		json_number(&json, "lag", (int64_t)facts->lag);
+	if (why->text[0] != '\0')
+		json_text(&json, "error", why->text);
+	json_close(&json, '}');
+	text[json.ok ? json.n : 0] = '\0';
+	respond(out, status, "application/json", text, request);
+}
+
+static void
+respond_metrics(FILE *out, const struct health_status *status,
+    const struct http_request *request)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *metrics = open_memstream(&text, &size);
+
+	if (metrics == NULL)
+		return;
+	if (status->keeper_answers)
+		metrics_text_print(&status->document, metrics);
+	else
+		metrics_text_print_silence(metrics);
+	if (fclose(metrics) == 0)
+		respond(out, BALANCER_YES,
+		    "text/plain; version=0.0.4; charset=utf-8", text, request);
+	free(text);
+}
+
+static void
+respond_state(FILE *out, const struct health_status *status,
+    const struct http_request *request, const char *name)
+{
+	const struct json_value *database = NULL, *node = NULL;
+	struct balancer_facts facts = { 0 };
+	struct why why = status->why;
+
+	facts.keeper_answers = status->keeper_answers;
+	if (facts.keeper_answers)
+		database =
+		    status_lookup_database(&status->document, name, &why);
+	if (database != NULL) {
+		node = own_node(&status->document, database);
+		find_facts(database, node, &facts);
+	}
+	respond_json(out,
+	    decide_balancer(request->path, &request->limits, &facts), request,
+	    database, node, &facts, &why);
+}
+
+char *
+health_answer(const char *text, const char *database, size_t *ret_size)
+{
+	struct http_request request = { 0 };
+	int trouble = http_request_read(text, &request);
+	char *response = NULL;
+	FILE *out = open_memstream(&response, ret_size);
+
+	if (out == NULL)
+		return NULL;
+	if (trouble != 0)
+		respond(out, trouble, "text/plain", "", &request);
+	else if (strcmp(request.path, "/metrics") == 0)
+		respond_metrics(out, health_status_get(), &request);
+	else
+		respond_state(out, health_status_get(), &request,
+		    request.database[0] != '\0' ? request.database : database);
+	if (fclose(out) == 0)
+		return response;
+	free(response);
+	return NULL;
+}

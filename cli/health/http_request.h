@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * http_request.h - parses the request line that a load balancer sends: method,
+ * path and query.  Pure.
+ */
+#ifndef CLI_HEALTH_HTTP_REQUEST_H
+#define CLI_HEALTH_HTTP_REQUEST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/health/decide_balancer.h"
+
+#define HTTP_REQUEST_MAX 8192 /* including headers */
+
+#define HTTP_BAD_REQUEST        400
+#define HTTP_METHOD_NOT_ALLOWED 405
+
+struct http_request {
+	bool wants_body;   /* GET, but not HEAD or OPTIONS */
+	bool wants_length; /* GET and HEAD: reply with Content-Length */
+	char path[64];
+	char database[64]; /* ?database=, or "" */
+	/* ?lag=, in bytes such as 100 or 10MB, and ?lsn=, such as 0/3000148 */
+	struct balancer_limits limits;
+};
+
+/* Returns true once the blank line after the headers has been received. */
+bool http_request_is_whole(const char *text, size_t n);
+
+/* text is NUL-terminated.  Returns 0, or the HTTP status for the error. */
+int http_request_read(const char *text, struct http_request *ret_request);
+
+#endif

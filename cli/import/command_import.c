@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <errno.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/adopt/adopt_server.h"
+#include "cli/common/arguments.h"
+#include "cli/common/caller.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
+#include "cli/observe/observe_check.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/import_here.h"
+#include "cli/plan/import_plan.h"
+#include "cli/plan/import_script.h"
+#include "gauss/files/state_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner_find.h"
+#include "ocf/why.h"
+
+#define FILE_MAX 65536
+
+static bool
+read_whole(const char *path, char text[FILE_MAX], struct why *why)
+{
+	FILE *file;
+	size_t n = 0;
+
+	errno = 0;
+	file = fopen(path, "r");
+	if (file != NULL) {
+		n = fread(text, 1, FILE_MAX - 1, file);
+		fclose(file);
+	}
+	text[n] = '\0';
+	if (errno != 0)
+		why_set(why, "%s: %s", path, strerror(errno));
+	else if (n == FILE_MAX - 1)
+		why_set(why, "%s is too large for a node.conf", path);
+	else if (strlen(text) != n)
+		why_set(why, "%s is not a text file", path);
+	else
+		return true;
+	return false;
+}
+
+static bool
+plan_of_file(const char *path, struct node_conf *conf, struct import_plan *plan,
+    struct why *why)
+{
+	static struct import_here here;
+	static char text[FILE_MAX];
+
+	if (!read_whole(path, text, why))
+		return false;
+	if (node_conf_parse(text, conf, why)) {
+		import_here_look(
+		    node_conf_value(conf, "config", "db_datadir"), &here);
+		if (import_plan_make(conf, &here, plan, why))
+			return true;
+	}
+	why_prefix(why, "%s", path);
+	return false;
+}
+
+/* Prints the plan and asks for confirmation. */
+static bool
+is_confirmed(const struct import_plan *plan, struct why *why)
+{
+	char question[128];
+
+	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	import_script_print_access(plan, stdout);
+	(void)fflush(stdout);
+	snprintf(question, sizeof(question),
+	    "Run these %u commands in this cluster? Type yes:",
+	    plan->nsteps - plan->nfirst);
+	if (caller_confirms(question, "yes"))
+		return true;
+	why_set(why, "not confirmed: nothing was done");
+	return false;
+}
+
+static bool
+is_managed(const char *datadir)
+{
+	static struct check_cluster cluster;
+
+	observe_cluster(&cluster);
+	for (unsigned i = 0; i < cluster.cib.ndatabases; i++)
+		if (strcmp(cluster.cib.databases[i].datadir, datadir) == 0)
+			return true;
+	return false;
+}
+
+/* Returns true and sets *ret_why if a primary runs in datadir, or a standby
+ * that follows one, and the cluster does not manage it.  Such a database must
+ * be adopted, not imported: Pacemaker would demote a running primary that has
+ * no promotion score yet. */
+static bool
+is_in_use(const char *datadir, struct why *ret_why)
+{
+	static struct adopt_server server;
+	static struct instance owner;
+	struct state_file state;
+	bool follows;
+
+	if (!adopt_server_choose(datadir, &server, ret_why) ||
+	    !owner_find(server.datadir, &owner) ||
+	    !state_file_read(&owner, &state))
+		return false;
+	follows =
+	    state.role == ROLE_STANDBY && state.db_state == DB_STATE_NORMAL;
+	if ((state.role != ROLE_PRIMARY && !follows) || is_managed(datadir))
+		return false;
+	why_set(ret_why,
+	    "the database in %s is in use, and the cluster would stop it first: run gaussha adopt on the primary's node, which takes it over without a stop",
+	    datadir);
+	return true;
+}
+
+int
+command_import(const struct arguments *arguments)
+{
+	static struct node_conf conf;
+	static struct import_plan plan;
+	struct why why;
+
+	if (!plan_of_file(arguments->operand, &conf, &plan, &why))
+		return tell_failure(&why);
+	if (!arguments->apply) {
+		import_script_print(&plan, &conf, stdout);
+		return 0;
+	}
+	if (!is_in_use(node_conf_value(&conf, "config", "db_datadir"), &why))
+		why = plan.obstacle;
+	if (why.text[0] != '\0') {
+		why_prefix(&why, "nothing was done");
+		return tell_failure(&why);
+	}
+	if ((arguments->yes || is_confirmed(&plan, &why)) &&
+	    import_apply(&plan, &why)) {
+		import_script_print_rest(&plan, stdout);
+		return 0;
+	}
+	return tell_failure(&why);
+}

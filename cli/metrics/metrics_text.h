@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * metrics_text.h - prints the keeper's status in the OpenMetrics format.  It
+ * has only gauges, without units, so that older versions of Prometheus can read
+ * it.
+ *
+ * Unknown values are omitted, so that an alert can react to their absence.
+ */
+#ifndef CLI_METRICS_METRICS_TEXT_H
+#define CLI_METRICS_METRICS_TEXT_H
+
+#include <stdio.h>
+
+#include "cli/common/json_read.h"
+
+/* Prints the only metric that is known if the keeper does not answer: that it
+ * does not. */
+void metrics_text_print_silence(FILE *out);
+
+void metrics_text_print(const struct json_document *document, FILE *out);
+
+#endif

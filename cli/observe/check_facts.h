@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_facts.h - all facts that gaussha check evaluates: the host, the cluster
+ * and its databases.  The observe_*.c files fill them in.
+ */
+#ifndef CLI_OBSERVE_CHECK_FACTS_H
+#define CLI_OBSERVE_CHECK_FACTS_H
+
+#include <stdbool.h>
+
+#include "cli/common/cib.h"
+#include "cli/common/hba.h"
+#include "cli/observe/check_host.h"
+#include "cli/observe/check_keeper.h"
+#include "cli/observe/check_server_files.h"
+#include "gauss/files/replconninfo.h"
+#include "ocf/why.h"
+
+struct check_corosync {
+	bool is_known; /* from the daemon or from corosync.conf */
+	bool runs, is_encrypted;
+	bool is_late; /* timed out, may still run */
+	unsigned nnodes, nlinks;
+	char addresses[4096]; /* of all nodes and links, separated by blanks */
+	unsigned nnameless;   /* nodes without a name for Pacemaker */
+	/* a node, and the removed node that Pacemaker takes it for, or "" */
+	char mistaken[64], mistaken_for[64];
+	bool has_provider;   /* quorum.provider is set */
+	char votes[8];       /* first quorum_votes other than 1, or "" */
+	long expected_votes; /* 0 if not configured */
+	struct why refusal;  /* error of "corosync -t", or "" */
+	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
+	/* of a knet link, 0 if unknown */
+	long ping_interval_ms, ping_timeout_ms;
+	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
+	enum known wait_for_all;    /* KNOWN_NOT if not configured */
+	char device[32];            /* quorum.device.model, or "" */
+	long device_votes;          /* -1 if not configured */
+	long sync_timeout_ms;       /* defaults to corosync's 30 s */
+	unsigned sbd_watchdog_s;    /* 0 if SBD does not run */
+	struct why objection, hint; /* see gateway_words.h */
+};
+
+/* The gateway as seen by this node's quorum device. */
+struct check_gateway {
+	bool is_told;
+	bool is_late; /* Pacemaker timed out */
+	unsigned nanswering;
+	char relay[24]; /* node attribute gaussha-relay, or "" */
+};
+
+struct check_cluster {
+	bool is_there;
+	bool is_late; /* timed out, may still run */
+	struct cib cib;
+	/* nodes that use a virtual address as their own */
+	char vip_owners[CIB_THINGS_MAX][64];
+	bool vip_has_failed[CIB_THINGS_MAX]; /* failed to start, runs nowhere */
+	struct why why;                      /* why the CIB could not be read */
+};
+
+struct check_peer {
+	char host[64];
+	bool is_trusted; /* pg_hba.conf lets the owner connect from there */
+};
+
+/* The watchdog device that a database resource names.  The device is not
+ * opened, since that would arm it. */
+struct check_watchdog {
+	bool is_there;
+	char identity[64]; /* "" if unknown */
+	bool is_nowayout;
+	/* The local keeper's objection to the device, or "". */
+	struct why objection;
+};
+
+/* Facts about an entry of cib.databases; both arrays have the same order. */
+struct check_database {
+	struct check_watchdog watchdog;
+	struct check_server_files files;
+	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
+	struct why unfit;
+	char owner[64];
+	unsigned uid;
+	unsigned port_now, port_next; /* port_next: after a restart */
+	bool gs_ctl_runs, gs_ctl_is_late;
+	struct why gs_ctl_why;
+	char gs_ctl_version[96];
+	unsigned version[2]; /* openGauss's; 0 if unknown */
+	bool is_lite;        /* by the version string, which may omit it */
+	char most_available_sync[16], synchronous_commit[16], hot_standby[16];
+	char track_activities[16], remote_read_mode[24];
+	char wal_receiver_status_interval[16], listen_addresses[256];
+	char enable_ffic_log[16], enable_thread_pool[16];
+	long parse_workers; /* recovery_parse_workers; 0 if not configured */
+	long wal_senders;   /* max_wal_senders, likewise */
+	unsigned nown_levels;
+	/* synchronous_commit as ALTER USER or ALTER DATABASE set it */
+	struct check_own_level {
+		char whose[160]; /* the user or database: "user app" */
+		char level[32];
+	} own_levels[8];
+	struct why refusal;     /* why the server refuses a file, or "" */
+	char recovery_slot[64]; /* see gauss/files/recovery_slot.h; or "" */
+	unsigned npeers;        /* other nodes in replconninfo */
+	struct check_peer
+	    peers[PEERS_MAX + 1]; /* followed by this node's own address */
+	unsigned nhosts;          /* npeers, or npeers + 1 */
+	unsigned nstrangers;
+	struct hba_stranger strangers[HBA_STRANGERS_MAX];
+	struct why unreadable; /* what could not be read, or "" */
+};
+
+struct check_facts {
+	struct check_host host;
+	struct check_corosync corosync;
+	struct check_gateway gateway;
+	struct check_cluster cluster;
+	struct check_keeper keeper;
+	struct check_database databases[CIB_THINGS_MAX];
+};
+
+#endif

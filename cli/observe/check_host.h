@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* check_host.h - facts for gaussha check about this host and its programs. */
+#ifndef CLI_OBSERVE_CHECK_HOST_H
+#define CLI_OBSERVE_CHECK_HOST_H
+
+#include <stdbool.h>
+
+enum known {
+	KNOWN_NOT, /* not determined */
+	KNOWN_NO,
+	KNOWN_YES,
+};
+
+enum check_program {
+	PROGRAM_COROSYNC,
+	PROGRAM_PACEMAKER,
+	PROGRAM_CIBADMIN,
+	PROGRAM_PCS,
+	PROGRAM_KEEPER,
+	PROGRAMS_COUNT,
+};
+
+struct check_version {
+	bool is_there;
+	bool is_late;     /* timed out */
+	char version[48]; /* "" if not reported */
+};
+
+struct check_host {
+	char node[64]; /* its name in Pacemaker */
+	struct check_version programs[PROGRAMS_COUNT];
+	bool is_debian; /* packages come from apt, otherwise dnf */
+	enum known removes_ipc;
+	bool profile_names_libraries; /* /etc/profile, see profile.h */
+	char oom_policy[16];          /* of pacemaker.service, "" if unknown */
+	enum known clock_is_synchronised;
+	bool runs_chrony, has_watchdog, lacks_packet_user; /* PRIVILEGE_USER */
+	char watchdog[64]; /* the watchdog's identity, or "" */
+};
+
+#endif

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_keeper.h - facts for gaussha check from the local keeper's status:
+ * about itself, the other keepers and their databases.
+ */
+#ifndef CLI_OBSERVE_CHECK_KEEPER_H
+#define CLI_OBSERVE_CHECK_KEEPER_H
+
+#include <stdbool.h>
+
+#include "ocf/why.h"
+
+struct check_keeper {
+	bool answers;
+	struct why why;
+	/* The quorum option with which two parts of the cluster could be
+	 * quorate at the same time, or "" if they could not. */
+	char not_exclusive[256];
+	/* A database whose history the keeper cannot export to the
+	 * metadatabase: its name, the number of events that wait for the
+	 * export, and the error. */
+	char untold[64]; /* "" if there is none */
+	long backlog;
+	char trouble[256];
+	/* The newest release in the cluster, and the nodes with an older
+	 * one. */
+	char newest[16], behind[256];
+	/* An application_name used by two nodes, or "", and these nodes. */
+	char shared_name[64], sharing[2][64];
+	char nodes[1024];   /* known node names, separated by blanks */
+	struct why outlook; /* why a failover would not succeed, or "" */
+	bool has_primary;   /* the database in outlook has a primary */
+	char paused[256];   /* nodes with paused replay, separated by commas */
+	char down[256];     /* nodes whose database should run and does not */
+	/* A database on the local node that Pacemaker does not monitor, or "",
+	 * and the name of the node. */
+	char unmonitored[64], unmonitored_on[64];
+	struct why unmonitored_why;
+	/* What the nodes that report it have in force of local_access. */
+	unsigned nfilters;
+	struct check_filter {
+		char database[64], node[64], rules[8], trouble[256];
+	} filters[32];
+	/* Warnings about kept WAL and logical slots. */
+	unsigned nwarnings;
+	struct check_warning {
+		char database[64];
+		struct why what, remedy;
+	} warnings[8];
+	/* The database with the longest replay at a failover, and its time. */
+	char slow_replay[64];
+	long replay_ms;
+	struct why taken_out; /* set if the cluster has removed this node */
+};
+
+#endif

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_server_files.h - checks the files that a server needs outside of its
+ * data directory: its Unix socket, its log, and the directories of both.
+ */
+#ifndef CLI_OBSERVE_CHECK_SERVER_FILES_H
+#define CLI_OBSERVE_CHECK_SERVER_FILES_H
+
+#include <stdbool.h>
+
+#define CHECK_MISSING_MAX 5
+
+struct check_server_files {
+	/* socket file deleted while the server listens */
+	char lost_socket[256];
+	bool has_single_log;  /* logging_collector is off */
+	bool has_wide_socket; /* see unix_socket_access.h */
+	unsigned nmissing;
+	struct {
+		char setting[32], path[256];
+		/* configured directories that do not exist */
+	} missing[CHECK_MISSING_MAX];
+};
+
+struct findings;
+struct instance;
+
+void observe_server_files(
+    const struct instance *instance, struct check_server_files *ret_files);
+
+/* database: the name of the resource. */
+void decide_check_server_files(const struct check_server_files *files,
+    const char *database, const char *owner, const char *datadir,
+    struct findings *findings);
+
+#endif

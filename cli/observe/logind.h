@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * logind.h - does systemd remove a user's semaphores at logout?  Queries
+ * systemd-logind and, if it does not answer, reads logind.conf and its drop-ins
+ * as systemd does.
+ */
+#ifndef CLI_OBSERVE_LOGIND_H
+#define CLI_OBSERVE_LOGIND_H
+
+#include "cli/observe/check_facts.h"
+
+/* Sets *removes if the text contains a valid RemoveIPC, and otherwise leaves it
+ * unchanged. */
+void logind_parse(const char *text, enum known *removes);
+
+/* Parses the output of busctl get-property: "b true". */
+enum known logind_property(const char *said);
+
+/* in_force: the value that logind reports; configured: that of its files.
+ * Without logind, nothing removes semaphores. */
+enum known logind_decide(enum known in_force, bool runs, enum known configured);
+
+/* Returns KNOWN_NOT if logind runs, and neither it nor a file has the value. */
+enum known logind_removes_ipc(void);
+
+#endif

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/timex.h>
+#include <unistd.h>
+
+#include "cli/common/profile.h"
+#include "cli/common/tool.h"
+#include "cli/observe/logind.h"
+#include "cli/observe/observe_check.h"
+#include "cpg/privilege.h"
+#include "gauss/files/small_file.h"
+#include "gauss/programs/named_process.h"
+#include "ocf/account.h"
+#include "ocf/pacemaker.h"
+#include "ocf/run.h"
+
+#define NAME_MS 5000
+
+static const char *const version_commands[PROGRAMS_COUNT][3] = {
+	[PROGRAM_COROSYNC] = { "corosync", "-v" },
+	[PROGRAM_PACEMAKER] = { "pacemakerd", "--version" },
+	[PROGRAM_CIBADMIN] = { "cibadmin", "--version" },
+	[PROGRAM_PCS] = { "pcs", "--version" },
+	[PROGRAM_KEEPER] = { "gausshad", "--version" },
+};
+
+/* Copies the first word that starts with a digit, as in "Pacemaker 2.1.5" or
+ * "'3.1.7'". */
+static void
+find_version(const char *said, char *ret_version, size_t size)
+{
+	size_t n = 0;
+
+	while (*said != '\0' && !isdigit((unsigned char)*said))
+		said++;
+	while (n + 1 < size && (isalnum((unsigned char)said[n]) ||
+				   said[n] == '.' || said[n] == '-')) {
+		ret_version[n] = said[n];
+		n++;
+	}
+	ret_version[n] = '\0';
+}
+
+/* Some programs print their version and exit with a status other than 0.  From
+ * 126 on, the status means that the program could not be started.  A program
+ * that timed out or was killed by a signal was started. */
+static void
+read_version(const struct run *tool, struct check_version *ret_version)
+{
+	ret_version->is_late = tool->timed_out;
+	ret_version->is_there =
+	    tool->timed_out || tool->signal != 0 ||
+	    (tool->exit_status >= 0 && tool->exit_status < 126);
+	if (ret_version->is_there)
+		find_version(tool->output, ret_version->version,
+		    sizeof(ret_version->version));
+}
+
+/* Runs all programs in parallel. */
+static void
+read_versions(struct check_version ret_versions[PROGRAMS_COUNT])
+{
+	static struct run tools[PROGRAMS_COUNT];
+
+	for (unsigned i = 0; i < PROGRAMS_COUNT; i++)
+		tools[i] = (struct run){ .argv = version_commands[i],
+			.deadline = moment_after(moment_now(), TOOL_MS) };
+	(void)run_all(tools, PROGRAMS_COUNT, NULL);
+	for (unsigned i = 0; i < PROGRAMS_COUNT; i++)
+		read_version(&tools[i], &ret_versions[i]);
+}
+
+/* Reads the value in effect, whichever file sets it.  It is unknown before
+ * systemd 243. */
+static void
+read_oom_policy(struct check_host *host)
+{
+	static const char *const query[] = { "systemctl", "show",
+		"--property=OOMPolicy", "pacemaker.service", NULL };
+	static struct run tool;
+	struct why why;
+
+	if (tool_run(query, &tool, &why))
+		(void)sscanf(tool.output, "OOMPolicy=%15s", host->oom_policy);
+}
+
+/* The kernel reports whether a time service synchronises its clock. */
+static enum known
+read_clock(void)
+{
+	struct timex timex = { .modes = 0 };
+	int state = adjtimex(&timex);
+
+	if (state < 0)
+		return KNOWN_NOT;
+	return state == TIME_ERROR || (timex.status & STA_UNSYNC) != 0
+		   ? KNOWN_NO
+		   : KNOWN_YES;
+}
+
+static void
+find_watchdog(struct check_host *host)
+{
+	FILE *file = fopen("/sys/class/watchdog/watchdog0/identity", "r");
+
+	if (file == NULL)
+		return;
+	host->has_watchdog = true;
+	if (fgets(host->watchdog, sizeof(host->watchdog), file) != NULL)
+		host->watchdog[strcspn(host->watchdog, "\n")] = '\0';
+	fclose(file);
+}
+
+void
+observe_host(struct check_host *ret_host)
+{
+	struct account account;
+	char name[NODE_NAME_MAX];
+	struct why why;
+
+	memset(ret_host, 0, sizeof(*ret_host));
+	ret_host->lacks_packet_user =
+	    !account_find_named(PRIVILEGE_USER, &account);
+	read_versions(ret_host->programs);
+	if (pacemaker_node_name(
+		name, moment_after(moment_now(), NAME_MS), &why))
+		snprintf(ret_host->node, sizeof(ret_host->node), "%.63s", name);
+	ret_host->is_debian = access("/etc/debian_version", F_OK) == 0;
+	ret_host->removes_ipc = logind_removes_ipc();
+	read_oom_policy(ret_host);
+	ret_host->clock_is_synchronised = read_clock();
+	ret_host->runs_chrony = named_process_runs(
+	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");
+	find_watchdog(ret_host);
+	ret_host->profile_names_libraries = profile_of_all_names_libraries();
+}

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "cli/common/status_lookup.h"
+#include "cli/observe/observe_check.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/setting_value.h"
+
+#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
+
+void
+observe_wal(const struct json_value *database, struct check_keeper *keeper)
+{
+	const char *name = json_read_text(database, "name");
+	const struct json_value *one =
+	    json_read_first(json_read_member(database, "wal"), "warnings");
+	long replay_ms = (long)json_read_number(
+	    json_read_member(database, "outlook"), "replay_ms");
+
+	for (; one != NULL && keeper->nwarnings < COUNT(keeper->warnings);
+	     one = one->next) {
+		struct check_warning *to =
+		    &keeper->warnings[keeper->nwarnings++];
+
+		snprintf(to->database, sizeof(to->database), "%s", name);
+		why_set(&to->what, "%s", json_read_text(one, "sentence"));
+		why_set(&to->remedy, "%s", json_read_text(one, "remedy"));
+	}
+	if (replay_ms > keeper->replay_ms) {
+		keeper->replay_ms = replay_ms;
+		snprintf(keeper->slow_replay, sizeof(keeper->slow_replay), "%s",
+		    name);
+	}
+}
+
+void
+observe_wal_settings(
+    const struct instance *instance, struct check_database *database)
+{
+	enum { MODE, COMMAND, DEST, LEVEL, SLOT_LOG, TARGET };
+	struct conf_setting settings[] = {
+		[MODE] = { .name = "archive_mode" },
+		[COMMAND] = { .name = "archive_command" },
+		[DEST] = { .name = "archive_dest" },
+		[LEVEL] = { .name = "wal_level" },
+		[SLOT_LOG] = { .name = "enable_slot_log" },
+		[TARGET] = { .name = "recovery_time_target" },
+	};
+	struct why why;
+
+	if (!conf_file_read(
+		instance, "postgresql.conf", settings, COUNT(settings), &why))
+		return;
+	/* openGauss copies archive_mode to the other nodes, but not the
+	 * command. */
+	database->archives_nowhere =
+	    setting_value_is_on(settings[MODE].value) &&
+	    settings[COMMAND].value[0] == '\0' &&
+	    settings[DEST].value[0] == '\0';
+	database->loses_slots =
+	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
+	    !setting_value_is_on(settings[SLOT_LOG].value);
+	database->has_replay_target =
+	    strtol(settings[TARGET].value, NULL, 10) > 0;
+}

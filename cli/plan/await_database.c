@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/plan/await_database.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/failure_reason.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/table.h"
+#include "cli/plan/awaited_state.h"
+#include "ocf/moment.h"
+#include "ocf/why.h"
+
+#define PRIMARY_MS 60000
+/* How long to wait for the standbys since the last progress of a copy.  A copy
+ * that takes longer continues without gaussha. */
+#define STANDBYS_MS 300000
+#define LOOK_MS     500
+
+static void
+look(const char *name, enum import_await what, struct awaited_state *ret_state)
+{
+	struct json_document document;
+	const struct json_value *database;
+	struct why reason;
+
+	*ret_state = (struct awaited_state){ .is_reached = false };
+	if (!inquiry_document(
+		REQUEST_STATUS, name, &document, &ret_state->missing))
+		return;
+	database = json_read_first(document.root, "databases");
+	awaited_state_read(what, database, ret_state);
+	if (ret_state->stopped[0] != '\0' &&
+	    failure_reason_find(name, ret_state->stopped, &reason))
+		why_set(&ret_state->missing,
+		    "the database does not run on %s: %.400s",
+		    ret_state->stopped, reason.text);
+	json_read_close(&document);
+}
+
+static void
+print_progress(const char *text)
+{
+	static char line[WHY_MAX + 8];
+
+	snprintf(line, sizeof(line), "#   %s", text);
+	table_say(stdout, line);
+	(void)fflush(stdout);
+}
+
+bool
+await_database(const char *name, enum import_await what, struct why *why)
+{
+	int64_t ms = what == IMPORT_AWAIT_PRIMARY ? PRIMARY_MS : STANDBYS_MS;
+	struct moment until = moment_after(moment_now(), ms);
+	struct awaited_state now;
+	struct why told = { "" };
+	int percent = 0;
+
+	if (what == IMPORT_AWAIT_NOTHING)
+		return true;
+	for (look(name, what, &now); !now.is_reached; look(name, what, &now)) {
+		if (now.percent > percent)
+			until = moment_after(moment_now(), ms);
+		percent = now.percent;
+		if (moment_left_ms(until, moment_now()) == 0) {
+			*why = now.missing;
+			return false;
+		}
+		if (strcmp(told.text, now.missing.text) != 0)
+			print_progress(now.missing.text);
+		told = now.missing;
+		(void)poll(NULL, 0, LOOK_MS);
+	}
+	return true;
+}

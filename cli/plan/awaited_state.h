@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * awaited_state.h - finds out from the keeper's status whether the database has
+ * reached the state for which a plan waits.  Pure.
+ */
+#ifndef CLI_PLAN_AWAITED_STATE_H
+#define CLI_PLAN_AWAITED_STATE_H
+
+#include <stdbool.h>
+
+#include "cli/common/json_read.h"
+#include "cli/plan/import_plan.h"
+
+struct awaited_state {
+	bool is_reached;
+	struct why missing; /* what is still missing, or "" */
+	/* A node whose database does not run, or "".  Pacemaker may have stored
+	 * the reason. */
+	char stopped[64];
+	int percent; /* of the copy that is under way, or 0 */
+};
+
+/* database: an element of the list "databases" in the keeper's status, or NULL
+ * if there is none yet. */
+void awaited_state_read(enum import_await what,
+    const struct json_value *database, struct awaited_state *ret_state);
+
+#endif

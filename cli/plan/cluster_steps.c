@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/plan/cluster_steps.h"
+
+#include "cli/plan/import_step.h"
+
+void
+cluster_steps_authorise(
+    const struct cluster_node *nodes, unsigned nnodes, struct import_plan *plan)
+{
+	import_step_begin(plan, "pcs host auth");
+	for (unsigned i = 0; i < nnodes; i++) {
+		import_step_word(plan, "%s", nodes[i].name);
+		import_step_word(plan, "addr=%s", nodes[i].addresses[0]);
+	}
+}
+
+void
+cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
+    unsigned nnodes, struct import_plan *plan)
+{
+	import_step_begin(plan, "pcs cluster setup");
+	import_step_word(plan, "%s", cluster);
+	for (unsigned i = 0; i < nnodes; i++) {
+		import_step_word(plan, "%s", nodes[i].name);
+		for (unsigned a = 0; a < nodes[i].naddresses; a++)
+			import_step_word(
+			    plan, "addr=%s", nodes[i].addresses[a]);
+	}
+	import_step_add(plan, IMPORT_STEP_CLUSTER);
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cluster_steps.h - the steps that make a cluster of nodes, the same for
+ * gaussha create, adopt and import.  Pure.
+ */
+#ifndef CLI_PLAN_CLUSTER_STEPS_H
+#define CLI_PLAN_CLUSTER_STEPS_H
+
+#include "cli/common/settings.h"
+#include "cli/plan/import_plan.h"
+
+#define CLUSTER_LINKS_MAX 4
+
+struct cluster_node {
+	char name[SETTINGS_VALUE_MAX];
+	unsigned naddresses;
+	char addresses[CLUSTER_LINKS_MAX][64]; /* one in each network */
+};
+
+/* Adds "pcs host auth". */
+void cluster_steps_authorise(const struct cluster_node *nodes, unsigned nnodes,
+    struct import_plan *plan);
+
+/* Adds "pcs cluster setup" with the recommended settings. */
+void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
+    unsigned nnodes, struct import_plan *plan);
+
+#endif

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/plan/import_here.h"
+
+#include <netdb.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "cli/common/items.h"
+#include "gauss/files/opts_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/files/storage_kind.h"
+#include "gauss/instance.h"
+#include "gauss/owner_find.h"
+
+#define USUAL_GAUSSHOME "/opt/openGauss"
+
+static bool
+has_server(const char *gausshome)
+{
+	char path[IMPORT_GAUSSHOME_MAX + 16];
+
+	snprintf(path, sizeof(path), "%s/bin/gaussdb", gausshome);
+	return access(path, X_OK) == 0;
+}
+
+static void
+find_gausshome(const struct instance *owner, struct import_here *here)
+{
+	const char *told = getenv("GAUSSHOME");
+
+	if (told != NULL && told[0] == '/' &&
+	    strlen(told) < sizeof(here->gausshome)) {
+		strcpy(here->gausshome, told);
+		return;
+	}
+	if (opts_file_gausshome(
+		owner, here->gausshome, sizeof(here->gausshome)) &&
+	    has_server(here->gausshome))
+		return;
+	strcpy(here->gausshome, USUAL_GAUSSHOME);
+	here->is_guess = !has_server(USUAL_GAUSSHOME);
+}
+
+static void
+add(struct import_here *here, const char *node, const char *address)
+{
+	struct import_address *added = &here->addresses[here->naddresses];
+
+	/* Skips loopback addresses: a host's own name may resolve to one, and
+	 * Debian's default corosync.conf contains one. */
+	if (here->naddresses == IMPORT_ADDRESSES_MAX ||
+	    strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0)
+		return;
+	snprintf(added->node, sizeof(added->node), "%s", node);
+	snprintf(added->address, sizeof(added->address), "%.63s", address);
+	here->naddresses++;
+}
+
+/* Adds the link as it is written, and the addresses to which it resolves. */
+static void
+add_link(struct import_here *here, const char *node, const char *link)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
+	struct addrinfo *found = NULL;
+
+	add(here, node, link);
+	if (items_is_ip(link) || getaddrinfo(link, NULL, &hints, &found) != 0)
+		return;
+	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
+		char address[64];
+
+		if (getnameinfo(at->ai_addr, at->ai_addrlen, address,
+			sizeof(address), NULL, 0, NI_NUMERICHOST) == 0)
+			add(here, node, address);
+	}
+	freeaddrinfo(found);
+}
+
+void
+import_here_add_nodes(const struct settings *corosync, struct import_here *here)
+{
+	for (unsigned node = 0; node < SETTINGS_NODES_MAX; node++) {
+		const char *name = settings_of_node(corosync, node, "name");
+
+		/* Pacemaker names a node without a name after its first link,
+		 * unless that is an IP address. */
+		if (name == NULL)
+			name = settings_of_node(corosync, node, "ring0_addr");
+		if (name == NULL || items_is_ip(name))
+			continue;
+		for (unsigned link = 0; link < SETTINGS_LINKS_MAX; link++) {
+			char what[16];
+			const char *address;
+
+			snprintf(what, sizeof(what), "ring%u_addr", link);
+			address = settings_of_node(corosync, node, what);
+			if (address != NULL)
+				add_link(here, name, address);
+		}
+	}
+	here->has_cluster = here->naddresses > 0;
+}
+
+void
+import_here_cluster(struct import_here *here)
+{
+	static struct settings corosync;
+	static char text[65536];
+
+	if (small_file_read(
+		"/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
+	    settings_of_file(text, &corosync))
+		import_here_add_nodes(&corosync, here);
+}
+
+void
+import_here_look(const char *datadir, struct import_here *ret_here)
+{
+	static struct instance owner;
+
+	memset(ret_here, 0, sizeof(*ret_here));
+	/* Ignore a failure: datadir need not exist on this host. */
+	(void)owner_find(datadir, &owner);
+	find_gausshome(&owner, ret_here);
+	(void)storage_kind_is_supported(&owner, &ret_here->unsupported);
+	import_here_cluster(ret_here);
+}
+
+const char *
+import_here_node(const struct import_here *here, const char *address)
+{
+	for (unsigned i = 0; i < here->naddresses; i++)
+		if (items_same(here->addresses[i].address, address))
+			return here->addresses[i].node;
+	return NULL;
+}

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/plan/import_mapping.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "cli/common/items.h"
+#include "cli/plan/vip_address.h"
+#include "gauss/files/conf_file.h"
+#include "ocf/why.h"
+
+#define DOUBLE_PRIMARY_MAX 3600
+#define WORD_MAX           64
+#define WORD_TEXT          "is too long, or has blanks or quotes"
+#define MINUTES_MAX        1440 /* the limit of restart_window, a day */
+
+bool
+import_mapping_is_on(const char *value)
+{
+	return items_have("on true yes 1", value);
+}
+
+bool
+import_mapping_is_off(const char *value)
+{
+	return items_have("off false no 0", value);
+}
+
+bool
+import_mapping_restarts(
+    const char *text, unsigned *ret_times, unsigned *ret_seconds)
+{
+	unsigned minutes;
+	int n = 0;
+
+	if (sscanf(text, "%3u/%4u%n", ret_times, &minutes, &n) != 2 ||
+	    text[n] != '\0' || strspn(text, "0123456789/") != strlen(text) ||
+	    *ret_times == 0 || minutes == 0 || minutes > MINUTES_MAX)
+		return false;
+	*ret_seconds = minutes * 60;
+	return true;
+}
+
+static bool
+is_flag(const char *value)
+{
+	return import_mapping_is_on(value) || import_mapping_is_off(value);
+}
+
+static bool
+is_method(const char *value)
+{
+	return items_have("restart failover", value);
+}
+
+static bool
+is_restart_limit(const char *value)
+{
+	unsigned times, seconds;
+
+	return import_mapping_restarts(value, &times, &seconds);
+}
+
+static bool
+is_seconds(const char *value)
+{
+	return strspn(value, "0123456789") == strlen(value) &&
+	       strlen(value) <= 4 && atoi(value) <= DOUBLE_PRIMARY_MAX;
+}
+
+static bool
+is_port(const char *value)
+{
+	unsigned port;
+
+	return conf_file_port(value, &port);
+}
+
+static bool
+is_path(const char *value)
+{
+	return value[0] == '/';
+}
+
+/* Becomes a part of a connection string, which has 255 bytes. */
+static bool
+is_word(const char *value)
+{
+	return strpbrk(value, " \t'\\") == NULL && strlen(value) <= WORD_MAX;
+}
+
+static bool
+are_ips(const char *value)
+{
+	char item[NODE_CONF_NAME_MAX];
+
+	while (!items_are_over(value))
+		if (!items_take(&value, item) || !items_is_ip(item))
+			return false;
+	return true;
+}
+
+static bool
+is_vip(const char *value)
+{
+	return vip_address_objection(value)[0] == '\0';
+}
+
+/* Numbered sections share their rows: "host" is for [host1] to [host9]. */
+static const struct {
+	const char *section, *name, *action;
+} rows[] = {
+	{ "config", "db_port", "port of the resource db" },
+	{ "config", "db_user",
+	    "not needed: the owner of the data directory is the user" },
+	{ "config", "db_datadir", "datadir of the resource db" },
+	{ "config", "primary_info",
+	    "not needed: the keepers' record is on the disk of every node" },
+	{ "config", "standby_info",
+	    "not needed: the keepers' record is on the disk of every node" },
+	{ "config", "meta_file_type",
+	    "not needed: the keepers' record is on the disk of every node" },
+	{ "config", "lite_mode",
+	    "mode of the resource db; without it the keeper chooses the synchronous standbys and writes synchronous_standby_names, and one of two nodes continues alone: sync_least=0" },
+	{ "config", "agent_port",
+	    "not needed: nodes communicate through corosync, on its own ports" },
+	{ "config", "http_req_timeout",
+	    "not needed: corosync sees a lost node by its token" },
+	{ "config", "heartbeat_interval",
+	    "not needed: corosync sees a lost node by its token, and the keeper sees a dead process at once" },
+	{ "config", "primary_lost_timeout",
+	    "replaced by corosync's token and consensus, here 1.0 and 1.2 s" },
+	{ "config", "primary_lonely_timeout",
+	    "replaced by the lease, which follows from corosync's timings: gaussha check prints it" },
+	{ "config", "double_primary_timeout",
+	    "double_primary_timeout of the resource db, unless it is 10, the default of both; two primaries cannot both acknowledge" },
+	{ "config", "taskset",
+	    "not taken over: CPUs are bound by systemd, CPUAffinity= of pacemaker.service" },
+	{ "config", "logger_format", "not taken over: logs go to syslog" },
+	{ "config", "log_dir", "not taken over: logs go to syslog" },
+	{ "config", "log_max_size", "not taken over: logs go to syslog" },
+	{ "config", "log_backup_count", "not taken over: logs go to syslog" },
+	{ "config", "allow_ips", "not needed: there is no web service" },
+	{ "config", "handle_down_primary",
+	    "not taken over: a dead primary is always handled; gaussha pause prevents promotions" },
+	{ "config", "handle_down_standby",
+	    "not taken over: a dead standby is always started again; pcs resource unmanage prevents that" },
+	{ "config", "primary_down_handle_method",
+	    "on_primary_failure of the resource db" },
+	{ "config", "restart_strategy",
+	    "migration-threshold and failure-timeout of the resource db, and, if its primary is restarted, restart_limit and restart_window" },
+	{ "config", "uce_error_detection",
+	    "uce_detection of the resource db, unless it is true, the default of both" },
+	{ "config", "uce_detect_max_lines",
+	    "not needed: the last 16 KB of the server's log are checked" },
+	{ "config", "debug_mode",
+	    "not taken over: PCMK_debug in /etc/sysconfig/pacemaker" },
+	{ "meta", "ha_name",
+	    "the cluster's name, which identifies its events there" },
+	{ "meta", "host", "metadatabase of the resource db: host" },
+	{ "meta", "port", "metadatabase of the resource db: port" },
+	{ "meta", "db", "metadatabase of the resource db: dbname" },
+	{ "meta", "user", "metadatabase of the resource db: user" },
+	{ "meta", "password",
+	    "to be written to .pgpass of the data directory's owner, on every node: any user may read a resource's parameters" },
+	{ "meta", "connect_timeout",
+	    "not needed: nothing waits for the metadatabase" },
+	{ "host", "ip", "the node's address in corosync, and its first link" },
+	{ "host", "heartbeat_ips",
+	    "further links of corosync, as many as every host has, but at most two" },
+	{ "zone", "vip", "a resource ocf:gaussha:vip, on the primary's node" },
+	{ "zone", "hosts",
+	    "the node attribute zone, and zones of the resource db, to which the cities may be added; a VIP does not leave its zone" },
+	{ "zone", "ping_list", "gateways of the quorum device" },
+	{ "zone", "cascades", "cascades of the resource db" },
+	{ "zone", "arping",
+	    "not needed: the VIP agent announces the address itself" },
+};
+
+/* The values that the plan uses. */
+static const struct {
+	const char *section, *name;
+	bool (*fits)(const char *value);
+	const char *complaint;
+} checks[] = {
+	{ "config", "db_datadir", is_path, "is not an absolute path" },
+	{ "config", "db_port", is_port, "is no port" },
+	{ "config", "lite_mode", is_flag, "is neither on nor off" },
+	{ "config", "uce_error_detection", is_flag, "is neither on nor off" },
+	{ "config", "double_primary_timeout", is_seconds,
+	    "is no number of seconds up to 3600" },
+	{ "config", "primary_down_handle_method", is_method,
+	    "is neither restart nor failover" },
+	{ "config", "restart_strategy", is_restart_limit,
+	    "is not times/minutes as in 10/3, up to 999/1440" },
+	{ "meta", "host", is_word, WORD_TEXT },
+	{ "meta", "port", is_port, "is no port" },
+	{ "meta", "db", is_word, WORD_TEXT },
+	{ "meta", "user", is_word, WORD_TEXT },
+	{ "host", "ip", are_ips, "is not an address" },
+	{ "host", "heartbeat_ips", are_ips, "is not a list of addresses" },
+	{ "zone", "ping_list", are_ips, "is not a list of addresses" },
+	{ "zone", "vip", is_vip, "is not an address for clients" },
+};
+
+/* Returns the length of a section's name without its number. */
+static size_t
+stem(const char *section)
+{
+	return strcspn(section, "0123456789");
+}
+
+static bool
+is_row(const char *row_section, const char *row_name, const char *section,
+    const char *name)
+{
+	return strlen(row_section) == stem(section) &&
+	       strncmp(row_section, section, stem(section)) == 0 &&
+	       strcmp(row_name, name) == 0;
+}
+
+const char *
+import_mapping_of(const char *section, const char *name)
+{
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
+		if (is_row(rows[i].section, rows[i].name, section, name))
+			return rows[i].action;
+	return "unknown, not taken over";
+}
+
+/* Returns "" if the value can be converted. */
+static const char *
+complaint_about(const struct node_conf_entry *entry)
+{
+	const char *section = entry->section;
+
+	if (atoi(section + stem(section)) >
+	    (section[0] == 'h' ? IMPORT_HOSTS_MAX : IMPORT_ZONES_MAX))
+		return "is of a host above [host9] or a zone above [zone3]";
+	for (size_t i = 0; i < sizeof(checks) / sizeof(checks[0]); i++)
+		if (is_row(checks[i].section, checks[i].name, section,
+			entry->name) &&
+		    !checks[i].fits(entry->value))
+			return checks[i].complaint;
+	return "";
+}
+
+bool
+import_mapping_check(const struct node_conf *conf, struct why *why)
+{
+	for (unsigned i = 0; i < conf->n; i++) {
+		const struct node_conf_entry *entry = &conf->list[i];
+		const char *complaint =
+		    entry->value[0] == '\0' ? "" : complaint_about(entry);
+
+		if (complaint[0] == '\0')
+			continue;
+		why_set(why, "line %u: %s of [%s] %s: %s", entry->line,
+		    entry->name, entry->section, complaint, entry->value);
+		return false;
+	}
+	return true;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * import_mapping.h - the settings of MogHA: their valid values, and what
+ * replaces them.  Pure.
+ */
+#ifndef CLI_PLAN_IMPORT_MAPPING_H
+#define CLI_PLAN_IMPORT_MAPPING_H
+
+#include <stdbool.h>
+
+struct node_conf;
+struct why;
+
+#define IMPORT_HOSTS_MAX 9
+#define IMPORT_ZONES_MAX 3
+
+/* Returns a description for unknown settings as well. */
+const char *import_mapping_of(const char *section, const char *name);
+
+/* Returns false and sets *why for the first value that cannot be converted. */
+bool import_mapping_check(const struct node_conf *conf, struct why *why);
+
+/* These accept the same words as MogHA, in any case: on, true, yes, 1, and off,
+ * false, no, 0. */
+bool import_mapping_is_on(const char *value);
+bool import_mapping_is_off(const char *value);
+
+/* Parses restart_strategy: "10/3" means at most ten restarts within three
+ * minutes.  Returns false if the text is invalid. */
+bool import_mapping_restarts(
+    const char *text, unsigned *ret_times, unsigned *ret_seconds);
+
+#endif

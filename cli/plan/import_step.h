@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * import_step.h - adds commands to a plan.
+ */
+#ifndef CLI_PLAN_IMPORT_STEP_H
+#define CLI_PLAN_IMPORT_STEP_H
+
+#include "cli/plan/import_plan.h"
+
+/* Operations of the database resource, the same in every plan. */
+#define IMPORT_STEP_PROMOTE "op promote timeout=60s on-fail=demote"
+#define IMPORT_STEP_OPERATIONS                                                 \
+	"op monitor interval=3s role=Promoted "                                \
+	"op monitor interval=4s role=Unpromoted " IMPORT_STEP_PROMOTE
+
+/* Options of "pcs cluster setup".  They detect a lost node quickly, but
+ * tolerate a network that loses a third of its packets without forming a new
+ * membership. */
+#define IMPORT_STEP_CLUSTER                                                    \
+	"transport knet link_mode=active "                                     \
+	"link ping_interval=200 ping_timeout=800 pong_count=1 "                \
+	"totem token=1000 token_coefficient=0 "                                \
+	"token_retransmits_before_loss_const=10 consensus=1200"
+
+/* Starts a new step. words are separated by blanks. */
+void import_step_begin(struct import_plan *plan, const char *words);
+
+/* Adds a word to the last step.  A word that is too long is cut. */
+void import_step_word(struct import_plan *plan, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* The line that the step below adds to postgresql.conf. */
+#define IMPORT_STEP_MADE "# made by gaussha create"
+
+/* Starts a step that creates a database with a random password.  The password
+ * is neither an argument nor kept, because the superuser needs none on the
+ * local node. */
+void import_step_initdb(
+    struct import_plan *plan, const char *datadir, const char *owner);
+
+struct import_step *import_step_last(struct import_plan *plan);
+
+/* Adds words that are separated by blanks to the last step. */
+void import_step_add(struct import_plan *plan, const char *words);
+
+#endif

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/plan/vip_address.h"
+
+#include <arpa/inet.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Parses the prefix length after the '/'. Returns -1 if it is invalid. */
+static int
+prefix_of(const char *text, int most)
+{
+	int bits;
+
+	if (text[0] < '1' || text[0] > '9' || strlen(text) > 3 ||
+	    strspn(text, "0123456789") != strlen(text))
+		return -1;
+	bits = atoi(text);
+	return bits <= most ? bits : -1;
+}
+
+static const char *
+judge_ipv4(const unsigned char bytes[4], int bits)
+{
+	uint32_t address = (uint32_t)bytes[0] << 24 | (uint32_t)bytes[1] << 16 |
+			   (uint32_t)bytes[2] << 8 | bytes[3];
+	uint32_t host = bits >= 31 ? 0 : UINT32_MAX >> bits;
+
+	if (bytes[0] == 0 || bytes[0] == 127 || bytes[0] >= 224)
+		return "is not an address that clients can reach";
+	if (host != 0 && (address & host) == 0)
+		return "is the network itself";
+	if (host != 0 && (address & host) == host)
+		return "is the network's broadcast address";
+	return "";
+}
+
+static const char *
+judge_ipv6(const unsigned char bytes[16])
+{
+	static const unsigned char loopback[16] = { [15] = 1 }, none[16];
+
+	return bytes[0] == 0xff || memcmp(bytes, loopback, 16) == 0 ||
+		       memcmp(bytes, none, 16) == 0
+		   ? "is not an address that clients can reach"
+		   : "";
+}
+
+const char *
+vip_address_objection(const char *text)
+{
+	size_t n = strcspn(text, "/");
+	char address[INET6_ADDRSTRLEN];
+	unsigned char bytes[16];
+	int most, bits;
+
+	if (n >= sizeof(address))
+		return "is not an address";
+	memcpy(address, text, n);
+	address[n] = '\0';
+	most = inet_pton(AF_INET, address, bytes) == 1    ? 32
+	       : inet_pton(AF_INET6, address, bytes) == 1 ? 128
+							  : 0;
+	bits = text[n] == '\0' ? most : prefix_of(text + n + 1, most);
+	if (most == 0 || bits < 0)
+		return "is not an address";
+	return most == 32 ? judge_ipv4(bytes, bits) : judge_ipv6(bytes);
+}

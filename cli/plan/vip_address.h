@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vip_address.h - validates a virtual address such as "10.0.0.100/24".  Pure.
+ */
+#ifndef CLI_PLAN_VIP_ADDRESS_H
+#define CLI_PLAN_VIP_ADDRESS_H
+
+/* Returns "" if the address is valid.  Otherwise returns the end of a sentence
+ * about it, such as "is the network itself".  The prefix length is optional. */
+const char *vip_address_objection(const char *text);
+
+#endif

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/ask_promotion.h"
+#include "cli/common/caller.h"
+#include "cli/common/choice.h"
+#include "cli/common/data_loss.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "ocf/why.h"
+
+/* Prints which commits may be lost and asks for confirmation. */
+static bool
+is_confirmed(const struct arguments *arguments, const struct choice *choice,
+    struct why *why)
+{
+	const char *node = arguments->force;
+	char question[256];
+
+	switch (data_loss_judge(choice->database, node, why)) {
+	case DATA_LOSS_NOT_PROMOTABLE:
+		return false;
+	case DATA_LOSS_NONE:
+		table_say(stdout, why->text);
+		break;
+	case DATA_LOSS_POSSIBLE:
+		printf("Acknowledged commits may be lost if %s is promoted:\n",
+		    node);
+		table_say(stdout, why->text);
+		data_loss_print(choice->database, node, stdout);
+		break;
+	}
+	(void)fflush(stdout);
+	if (arguments->yes)
+		return true;
+	snprintf(question, sizeof(question),
+	    "Promote %s of %s? Type the name of the node:", node, choice->name);
+	if (caller_confirms(question, node))
+		return true;
+	why_set(why, "not confirmed: nothing was done");
+	return false;
+}
+
+int
+command_promote(const struct arguments *arguments)
+{
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	if (!choice_make(arguments->operand, &choice, &why))
+		return tell_failure(&why);
+	ok = is_confirmed(arguments, &choice, &why) &&
+	     ask_promotion(&choice, REQUEST_FORCE, arguments->force,
+		 "promote --force", arguments->timeout_s, &why);
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}

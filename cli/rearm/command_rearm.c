@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/follow.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
+#include "ocf/why.h"
+
+/* How long to repeat the request.  The keepers refuse it until new
+ * synchronous_standby_names have taken effect, which takes some seconds. */
+#define STORED_S 20
+
+int
+command_rearm(const struct arguments *arguments)
+{
+	static struct request request;
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	if (!choice_make(arguments->operand, &choice, &why))
+		return tell_failure(&why);
+	ok = choice_request(&choice, REQUEST_REARM, "", &request, &why) &&
+	     follow_rearm(&request, STORED_S, &why);
+	if (ok)
+		printf(
+		    "%s is armed: its standby takes over once, if its primary is lost\n",
+		    choice.name);
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/follow_task.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/common/tool.h"
+#include "gauss/files/no_data.h"
+#include "ocf/pacemaker.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define NAME_MS 3000
+
+enum new_disk {
+	NEW_DISK_NONE, /* nothing to confirm on this node */
+	NEW_DISK_TAKEN,
+	NEW_DISK_FAILED, /* *why is set */
+};
+
+/* Makes Pacemaker start the database again.  It does not retry a failed start
+ * by itself. */
+static bool
+start_again(const char *database, const char *node, struct why *why)
+{
+	const char *const argv[] = { "crm_resource", "--cleanup", "--resource",
+		database, "--node", node, NULL };
+	static struct run tool;
+
+	return tool_run(argv, &tool, why);
+}
+
+/* Confirms that this node's data was lost with its disk, and that the database
+ * may be rebuilt on the new one.  Does nothing unless node is the local one and
+ * the resource agent has refused to use an unknown disk. */
+static enum new_disk
+confirm_disk(const char *database, const char *node, struct why *why)
+{
+	static struct last_run last;
+	char here[NODE_NAME_MAX];
+	enum no_data verdict;
+
+	if (!pacemaker_node_name(
+		here, moment_after(moment_now(), NAME_MS), NULL) ||
+	    strcmp(here, node) != 0)
+		return NEW_DISK_NONE;
+	verdict = no_data_look(database, NULL, &last, NULL);
+	if (verdict != NO_DATA_NOT_MOUNTED && verdict != NO_DATA_OTHER_DISK)
+		return NEW_DISK_NONE;
+	if (!no_data_take_disk(database, &last, why) ||
+	    !start_again(database, node, why))
+		return NEW_DISK_FAILED;
+	return NEW_DISK_TAKEN;
+}
+
+static enum new_disk
+take_disk(const struct arguments *arguments, struct why *why)
+{
+	enum new_disk outcome;
+	struct choice choice;
+
+	if (!choice_make(arguments->database, &choice, why))
+		return NEW_DISK_NONE;
+	outcome = confirm_disk(choice.name, arguments->operand, why);
+	choice_drop(&choice);
+	return outcome;
+}
+
+int
+command_rebuild(const struct arguments *arguments)
+{
+	struct why why;
+
+	switch (take_disk(arguments, &why)) {
+	case NEW_DISK_TAKEN:
+		table_say(stdout,
+		    "The standby is being rebuilt on this disk: gaussha status shows the progress");
+		return 0;
+	case NEW_DISK_FAILED:
+		return tell_failure(&why);
+	case NEW_DISK_NONE:
+		break;
+	}
+	if (follow_task(arguments->database, arguments->operand,
+		REQUEST_TASK_REBUILD, arguments->from, arguments->timeout_s,
+		&why))
+		return 0;
+	return tell_failure(&why);
+}

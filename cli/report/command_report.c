@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/report/report_file.h"
+#include "cli/report/report_node.h"
+#include "cli/report/report_part.h"
+#include "cli/report/report_peers.h"
+#include "cpg/quorum/corosync_conf.h"
+#include "gauss/files/small_file.h"
+
+static void
+read_corosync(struct settings *ret_settings)
+{
+	static char text[COROSYNC_CONF_MAX];
+
+	if (small_file_read(
+		"/etc/corosync", "corosync.conf", text, sizeof(text)) > 0)
+		(void)settings_of_file(text, ret_settings);
+}
+
+static void
+summarize(FILE *out, const struct report_peers *peers, struct time_span span)
+{
+	char from[TIME_SPAN_TEXT_MAX], to[TIME_SPAN_TEXT_MAX], line[1024];
+	bool is_complete = true;
+
+	fprintf(out, "Logs from %s to %s\nNodes: %s",
+	    time_span_text(span.from, from), time_span_text(span.to, to),
+	    peers->self);
+	for (unsigned i = 0; i < peers->n; i++)
+		if (peers->peers[i].missing.text[0] == '\0')
+			fprintf(out, " %s", peers->peers[i].name);
+	fputc('\n', out);
+	for (unsigned i = 0; i < peers->n; i++) {
+		const struct report_peer *peer = &peers->peers[i];
+
+		if (peer->missing.text[0] == '\0')
+			continue;
+		snprintf(line, sizeof(line), "Missing: %s: %s", peer->name,
+		    peer->missing.text);
+		table_say(out, line);
+		is_complete = false;
+	}
+	if (!is_complete)
+		fputs(
+		    "On each missing node, run: gaussha report --local\n", out);
+	fputs("NODE/notes.txt lists what could not be collected on a node.\n",
+	    out);
+}
+
+static bool
+write_summary(const char *directory, const struct report_peers *peers,
+    struct time_span span, struct why *why)
+{
+	char path[PATH_MAX];
+	FILE *out;
+
+	snprintf(path, sizeof(path), "%s/summary.txt", directory);
+	out = fopen(path, "we");
+	if (out != NULL)
+		summarize(out, peers, span);
+	if (out != NULL && fclose(out) == 0)
+		return true;
+	why_set(why, "cannot write %.256s", path);
+	return false;
+}
+
+static bool
+make(const struct report_file *file, struct report_peers *peers,
+    struct time_span span, bool is_local, struct why *why)
+{
+	static struct settings corosync;
+	char own[PATH_MAX];
+
+	read_corosync(&corosync);
+	report_peers_list(&corosync, peers);
+	if (is_local)
+		peers->n = 0;
+	report_peers_ask(peers, span);
+	snprintf(own, sizeof(own), "%s/%s", file->content, peers->self);
+	if (!report_node_collect(own, span, &corosync, why))
+		return false;
+	report_peers_fetch(peers, file->content);
+	if (report_part_is_interrupted()) {
+		why_set(why, "interrupted: no report was written");
+		return false;
+	}
+	return write_summary(file->content, peers, span, why) &&
+	       report_file_write(file, why);
+}
+
+int
+command_report(const struct arguments *arguments)
+{
+	static struct report_peers peers;
+	static struct report_file file;
+	struct time_span span;
+	struct why why;
+	bool ok;
+
+	if (!time_span_parse(arguments->since, arguments->begin, arguments->end,
+		time(NULL), &span, &why)) {
+		(void)tell_failure(&why);
+		return STATUS_USAGE;
+	}
+	if (geteuid() != 0) {
+		why_set(&why, "only root can read the logs for a report");
+		return tell_failure(&why);
+	}
+	(void)umask(077);
+	report_part_catch_signals();
+	if (!report_file_open(arguments->output, &file, &why))
+		return tell_failure(&why);
+	ok = make(&file, &peers, span, arguments->local, &why);
+	report_file_close(&file);
+	if (!ok)
+		return tell_failure(&why);
+	summarize(stdout, &peers, span);
+	printf(
+	    "Known kinds of passwords and keys are removed. Others can remain, and logs can\n"
+	    "contain SQL and its data: read the report before you share it.\n"
+	    "The report is %s\n",
+	    file.path);
+	return 0;
+}

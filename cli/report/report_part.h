@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * report_part.h - the directory with one node's files for gaussha report. Every
+ * text is written through these functions, which remove its secrets first.
+ *
+ * A source that is missing is no failure: notes.txt in the directory names it.
+ */
+#ifndef CLI_REPORT_REPORT_PART_H
+#define CLI_REPORT_REPORT_PART_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/report/redact.h"
+#include "cli/report/time_span.h"
+#include "ocf/moment.h"
+
+struct run;
+
+/* The limit for each log, with its rotated files, and for each tool. */
+#define REPORT_PART_SOURCE_MAX ((size_t)8 * 1024 * 1024)
+
+struct report_part {
+	int directory;
+	struct time_span span;
+	struct moment deadline;
+	struct redact_known known;
+	int error; /* errno of the first write that failed, or 0 */
+};
+
+/* Returns true after the deadline, and after report_part_catch_signals() has
+ * caught a signal. */
+bool report_part_is_over(const struct report_part *part);
+
+/* Makes SIGINT, SIGTERM and SIGHUP end the collection, so that the caller can
+ * remove its files. */
+void report_part_catch_signals(void);
+bool report_part_is_interrupted(void);
+
+/* Appends the text to the file of this name. */
+void report_part_add(struct report_part *part, const char *name,
+    enum redact_format format, const char *text, size_t n);
+
+void report_part_note(struct report_part *part, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Runs the tool and adds its output, also if it fails. Sets the deadline and
+ * the room of *tool. Returns the output with its secrets, which is valid until
+ * the next call, or NULL on failure. */
+const char *report_part_add_run(struct report_part *part, const char *name,
+    enum redact_format format, struct run *tool);
+
+#endif

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/follow_task.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/restart/restart_plan.h"
+#include "cli/switchover/surveys.h"
+#include "cli/switchover/switch_over.h"
+#include "ocf/why.h"
+
+/* Prints the settings that wait for a restart. */
+static void
+print_pending_settings(const struct json_value *database)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+	char line[256];
+
+	for (; node != NULL; node = node->next) {
+		const char *settings =
+		    json_read_text(node, "waits_for_restart");
+
+		if (settings[0] == '\0')
+			continue;
+		snprintf(line, sizeof(line), "%s waits for a restart: %s",
+		    json_read_text(node, "name"), settings);
+		table_say(stdout, line);
+	}
+}
+
+/* Restarts the primary by a switchover, after which the old primary starts
+ * again as a standby. */
+static bool
+restart_primary(const struct arguments *arguments, const char *database,
+    const char *primary, struct why *why)
+{
+	struct task_progress progress;
+	struct choice choice;
+	bool ok;
+
+	if (!choice_make(database, &choice, why))
+		return false;
+	progress = task_progress_begin(choice.database, primary, false);
+	ok = switch_over(
+	    &choice, arguments->to, "restart", arguments->timeout_s, why);
+	choice_drop(&choice);
+	return ok && follow_task_progress(
+			 &progress, database, arguments->timeout_s, why);
+}
+
+/* Returns false and sets *why if the switchover at the end of the restart is
+ * not possible.  Called before anything is restarted. */
+static bool
+can_switch(const struct arguments *arguments, const struct choice *choice,
+    const struct restart_plan *plan, struct why *why)
+{
+	if (plan->primary[0] != '\0')
+		return switch_over_next(choice, arguments->to, why) != NULL;
+	if (arguments->to[0] == '\0')
+		return true;
+	why_set(why,
+	    "--to names the new primary, but %s, which is to be restarted, is not the primary",
+	    arguments->node);
+	return false;
+}
+
+static bool
+restart_all(const struct arguments *arguments, const struct choice *choice,
+    struct why *why)
+{
+	struct restart_plan plan;
+
+	if (!restart_plan_make(choice->database, arguments->node, &plan, why) ||
+	    !can_switch(arguments, choice, &plan, why))
+		return false;
+	print_pending_settings(choice->database);
+	restart_plan_tell(&plan, why);
+	table_say(stdout, why->text);
+	if (arguments->dry_run)
+		return true;
+	for (unsigned i = 0; i < plan.nstandbys; i++)
+		if (!follow_task(choice->name, plan.standbys[i],
+			REQUEST_TASK_RESTART, "", arguments->timeout_s, why))
+			return false;
+	return plan.primary[0] == '\0' ||
+	       restart_primary(arguments, choice->name, plan.primary, why);
+}
+
+int
+command_restart(const struct arguments *arguments)
+{
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	surveys_await(arguments->operand);
+	if (!choice_make(arguments->operand, &choice, &why))
+		return tell_failure(&why);
+	ok = restart_all(arguments, &choice, &why);
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}

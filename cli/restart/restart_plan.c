@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restart/restart_plan.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/items.h"
+#include "cli/common/status_lookup.h"
+#include "ocf/why.h"
+
+static bool
+is_selected(const struct json_value *node, const char *only)
+{
+	return only[0] == '\0' ||
+	       strcmp(json_read_text(node, "name"), only) == 0;
+}
+
+static void
+add(const struct json_value *database, const char *only, bool synchronous,
+    struct restart_plan *plan)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	for (; node != NULL; node = node->next)
+		if (node != primary && is_selected(node, only) &&
+		    status_lookup_is_heard(node) &&
+		    json_read_flag(node, "running") &&
+		    status_lookup_is_synchronous(primary, node) ==
+			synchronous &&
+		    plan->nstandbys < RESTART_PLAN_MAX)
+			plan->standbys[plan->nstandbys++] =
+			    json_read_text(node, "name");
+}
+
+/* Returns true and sets *why if only one standby runs although there should be
+ * more.  Writes would wait while it restarts, and permanently if it does not
+ * start again. */
+static bool
+is_last_standby(const struct json_value *database,
+    const struct restart_plan *plan, struct why *why)
+{
+	/* Nodes that are in the cluster only for their vote have no instance,
+	 * so count the primary's peers. */
+	const char *peers =
+	    json_read_text(status_lookup_primary(database), "peers");
+	char address[NODE_CONF_NAME_MAX];
+	unsigned nothers = 0;
+
+	while (items_take(&peers, address))
+		nothers++;
+	if (plan->nstandbys != 1 || nothers < 2)
+		return false;
+	why_set(why,
+	    "%s is the only running standby: see gaussha status for the others, or restart only this one with --node %s",
+	    plan->standbys[0], plan->standbys[0]);
+	return true;
+}
+
+/* Returns true and sets *why if max_locks_per_transaction was lowered.  A
+ * standby does not start with a lower value than its primary's, so it must not
+ * be restarted first. */
+static bool
+lowers_locks(const struct json_value *database, struct why *why)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && !json_read_flag(node, "lowers_locks"))
+		node = node->next;
+	if (node != NULL)
+		why_set(why,
+		    "max_locks_per_transaction is lowered on %s, and a standby does not start with a lower value than its primary: restart the primary first, by hand",
+		    json_read_text(node, "name"));
+	return node != NULL;
+}
+
+bool
+restart_plan_make(const struct json_value *database, const char *only,
+    struct restart_plan *ret_plan, struct why *why)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+
+	*ret_plan = (struct restart_plan){ .primary = "" };
+	if (only[0] != '\0' && status_lookup_node(database, only) == NULL) {
+		why_set(why, "the keepers know no node \"%s\"", only);
+		return false;
+	}
+	if (primary == NULL) {
+		why_set(why, "there is no primary: see gaussha status");
+		return false;
+	}
+	if (lowers_locks(database, why))
+		return false;
+	add(database, only, false, ret_plan);
+	add(database, only, true, ret_plan);
+	if (only[0] == '\0' && is_last_standby(database, ret_plan, why))
+		return false;
+	if (is_selected(primary, only))
+		ret_plan->primary = json_read_text(primary, "name");
+	if (ret_plan->nstandbys > 0 || ret_plan->primary[0] != '\0')
+		return true;
+	why_set(why, "%s has no running database", only);
+	return false;
+}
+
+void
+restart_plan_tell(const struct restart_plan *plan, struct why *ret_why)
+{
+	char text[WHY_MAX] = "";
+	size_t n = 0;
+
+	for (unsigned i = 0; i < plan->nstandbys && n < sizeof(text); i++)
+		n += (size_t)snprintf(text + n, sizeof(text) - n, "%s%s",
+		    i == 0                     ? ""
+		    : i + 1 == plan->nstandbys ? " and "
+					       : ", ",
+		    plan->standbys[i]);
+	if (plan->nstandbys > 0)
+		why_set(ret_why, "%.300s %s%s%.64s%s", text,
+		    plan->nstandbys == 1 ? "is restarted"
+					 : "are restarted, one by one",
+		    plan->primary[0] == '\0' ? "" : ", then ", plan->primary,
+		    plan->primary[0] == '\0' ? "" : ", by a switchover");
+	else
+		why_set(
+		    ret_why, "%s is restarted by a switchover", plan->primary);
+}

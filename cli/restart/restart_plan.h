@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * restart_plan.h - plans the order in which a database's instances restart
+ * without an interruption of service: first standbys that commits do not wait
+ * for, then the synchronous ones, and last the primary, by a switchover.  Pure.
+ */
+#ifndef CLI_RESTART_RESTART_PLAN_H
+#define CLI_RESTART_RESTART_PLAN_H
+
+#include <stdbool.h>
+
+#include "cli/common/json_read.h"
+
+struct why;
+
+#define RESTART_PLAN_MAX 16
+
+struct restart_plan {
+	unsigned nstandbys;
+	/* names, pointing into the status */
+	const char *standbys[RESTART_PLAN_MAX];
+	const char *primary; /* "" if it is not restarted */
+};
+
+/* only: the node to restart, or "" for all.  Returns false and sets *why if the
+ * restart would interrupt the service, or leave a standby stopped. */
+bool restart_plan_make(const struct json_value *database, const char *only,
+    struct restart_plan *ret_plan, struct why *why);
+
+/* Writes "n3 and n2 are restarted, one by one, then n1, by a switchover". */
+void restart_plan_tell(const struct restart_plan *plan, struct why *ret_why);
+
+#endif

@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The order of the steps makes every interruption safe. Until the parameter
+ * "restored" is set, the other nodes' data is valid, and the cluster can be
+ * started with it. From then on, only the restored data is started.
+ */
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/caller.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/common/tool.h"
+#include "cli/restore/restore_follow.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_recovery.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/owner_file.h"
+#include "ocf/own_directory.h"
+#include "ocf/run.h"
+
+#define LOCK_DIR "/run/gaussha"
+/* A shutdown writes all dirty pages. */
+#define STOP_WAIT "--wait=1800"
+#define STEP_MS   1860000
+
+/* The lock is held until the process exits. */
+static bool
+lock(struct why *why)
+{
+	int fd;
+
+	(void)own_directory_make(LOCK_DIR);
+	fd = open(LOCK_DIR "/restore.lock",
+	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	why_set(why, "%s",
+	    fd < 0 ? LOCK_DIR "/restore.lock cannot be created"
+		   : "another gaussha restore runs on this node");
+	return false;
+}
+
+static bool
+step(const char *const argv[], struct why *why)
+{
+	static struct run tool;
+
+	(void)fflush(stdout);
+	return tool_run_into(
+	    argv, moment_after(moment_now(), STEP_MS), &tool, NULL, 0, why);
+}
+
+static const char *
+clone_of(const struct restore *restore)
+{
+	const struct cib_database *resource = &restore->resource;
+
+	return resource->clone[0] != '\0' ? resource->clone : resource->name;
+}
+
+static bool
+stop_everywhere(const struct restore *restore, struct why *why)
+{
+	const char *const argv[] = { "pcs", "resource", "disable",
+		clone_of(restore), STOP_WAIT, NULL };
+
+	printf("Stopping %s on all nodes\n", restore->resource.name);
+	return step(argv, why);
+}
+
+/* Pacemaker does not retry a start that has failed with the former data. A
+ * cleanup would disturb a primary that already serves the restored data. */
+static bool
+start_everywhere(const struct restore *restore, struct why *why)
+{
+	const char *const cleanup[] = { "crm_resource", "--cleanup",
+		"--resource", restore->resource.name, NULL };
+	const char *const enable[] = { "pcs", "resource", "enable",
+		clone_of(restore), NULL };
+
+	return restore->has_primary ||
+	       (step(cleanup, why) && step(enable, why));
+}
+
+static bool
+supersede_others(const struct restore *restore, struct why *why)
+{
+	char value[16];
+	const char *const argv[] = { "crm_resource", "--resource",
+		restore->resource.name, "--set-parameter", "restored",
+		"--parameter-value", value, NULL };
+
+	snprintf(value, sizeof(value), "%u", restore->mark.time_s);
+	return step(argv, why);
+}
+
+static bool
+keep_present(const struct restore *restore, struct why *why)
+{
+	const struct instance *present = &restore->present;
+	char path[KEPT_DIRECTORY_MAX];
+
+	if (restore->facts.is_in_place ||
+	    !owner_file_exists(present, present->datadir))
+		return true;
+	kept_directory_name(present->datadir, restore->mark.time_s, path);
+	if (!kept_directory_move(present, path, why))
+		return false;
+	table_say_format(
+	    stdout, "%s: its former data is in %s", restore->node, path);
+	return true;
+}
+
+/* Observes again, because the recovery may have taken hours. */
+static bool
+may_still_begin(
+    const struct arguments *arguments, struct restore *restore, struct why *why)
+{
+	why_set(why, "%s", "the directory has changed meanwhile");
+	return restore_observe(
+		   arguments->database, arguments->operand, restore, why) &&
+	       decide_restore(&restore->facts, why) == RESTORE_BEGINS;
+}
+
+static bool
+mark(struct restore *restore, struct why *why)
+{
+	restore->mark.time_s = decide_restore_time((unsigned)time(NULL),
+	    restore->resource.restored_s, restore->mark.time_s);
+	restore->mark.term = restore->term;
+	strcpy(restore->mark.origin, restore->origin);
+	return restore_mark_write(&restore->restored, &restore->mark, why);
+}
+
+static bool
+replace_data(
+    const struct arguments *arguments, struct restore *restore, struct why *why)
+{
+	static struct restore stopped;
+
+	if (!restore_recovery_run(
+		&restore->restored, restore->resource.name, why) ||
+	    !may_still_begin(arguments, restore, why)) {
+		why_prefix(why, "the cluster is unchanged");
+		return false;
+	}
+	/* The term is final only after the stop. */
+	if (!stop_everywhere(restore, why) ||
+	    !may_still_begin(arguments, &stopped, why) ||
+	    !mark(&stopped, why) || !keep_present(&stopped, why)) {
+		why_prefix(why,
+		    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
+		    clone_of(restore));
+		return false;
+	}
+	restore->mark = stopped.mark;
+	restore->has_primary = false;
+	if (supersede_others(restore, why) &&
+	    (restore->facts.is_in_place ||
+		kept_directory_move(
+		    &restore->restored, restore->present.datadir, why)))
+		return true;
+	why_prefix(why, "the database is stopped; run the command again");
+	return false;
+}
+
+static bool
+is_confirmed(const struct arguments *arguments, const struct restore *restore,
+    struct why *why)
+{
+	const char *name = restore->resource.name;
+	char question[NODE_NAME_MAX + 128];
+	struct why target;
+
+	restore_recovery_describe(&restore->restored, &target);
+	table_say_format(stdout, "%s will be recovered %s.",
+	    restore->restored.datadir, target.text);
+	printf(
+	    "Then %s is stopped on all nodes, and %s becomes the primary with that data.\n"
+	    "All later commits are lost, also those that clients make until the stop.\n"
+	    "The other nodes are rebuilt from %s; each keeps its data if it has room.\n",
+	    name, restore->node, restore->node);
+	(void)fflush(stdout);
+	if (arguments->yes)
+		return true;
+	snprintf(question, sizeof(question),
+	    "Restore %s on all nodes? Type the name of this node, %s:", name,
+	    restore->node);
+	if (caller_confirms(question, restore->node))
+		return true;
+	why_set(why, "not confirmed: nothing was done");
+	return false;
+}
+
+static bool
+begin(
+    const struct arguments *arguments, struct restore *restore, struct why *why)
+{
+	switch (decide_restore(&restore->facts, why)) {
+	case RESTORE_REFUSED:
+		break;
+	case RESTORE_CONTINUES:
+		printf(
+		    "%s has replaced the data already: finishing that restore\n",
+		    restore->restored.datadir);
+		return true;
+	case RESTORE_BEGINS:
+		return restore_recovery_look(&restore->restored, why) !=
+			   RECOVERY_REFUSED &&
+		       is_confirmed(arguments, restore, why) &&
+		       replace_data(arguments, restore, why);
+	}
+	return false;
+}
+
+int
+command_restore(const struct arguments *arguments)
+{
+	static struct restore restore;
+	struct why why;
+
+	if (geteuid() != 0) {
+		why_set(&why, "restore changes the cluster: run it as root");
+		return tell_failure(&why);
+	}
+	if (!lock(&why) ||
+	    !restore_observe(
+		arguments->database, arguments->operand, &restore, &why) ||
+	    !begin(arguments, &restore, &why))
+		return tell_failure(&why);
+	if (!start_everywhere(&restore, &why) ||
+	    !restore_follow_promotion(&restore, arguments->timeout_s, &why)) {
+		why_prefix(&why, "not finished; run the command again");
+		return tell_failure(&why);
+	}
+	if (!restore_follow_rebuilds(&restore, arguments->timeout_s, &why))
+		return tell_failure(&why);
+	printf("%s is restored. Make a new base backup now.\n",
+	    restore.resource.name);
+	return 0;
+}

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_follow.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/ask_promotion.h"
+#include "cli/common/choice.h"
+#include "cli/common/failure_reason.h"
+#include "cli/common/follow.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "cli/restore/restore_observe.h"
+#include "gauss/files/kept_directory.h"
+
+#define ATTRIBUTE_MS 5000
+
+static struct moment
+after_s(unsigned seconds)
+{
+	return moment_after(moment_now(), (int64_t)seconds * 1000);
+}
+
+/* Returns true if there is a primary, or this node has become it. */
+static bool
+promote(const struct restore *restore, const struct choice *choice,
+    unsigned timeout_s, struct why *why)
+{
+	const struct json_value *record =
+	    json_read_member(choice->database, "record");
+	const char *last =
+	    json_read_text(json_read_member(record, "primary"), "name");
+	const struct json_value *self =
+	    status_lookup_node(choice->database, restore->node);
+
+	if (status_lookup_primary(choice->database) != NULL)
+		return true;
+	if (!decide_restore_may_force(restore->mark.term,
+		(uint64_t)json_read_number(record, "term"),
+		strcmp(last, restore->node) == 0))
+		why_set(why,
+		    "there is no primary, and %s was the primary after the restore: see gaussha status",
+		    last);
+	else if (self == NULL || !status_lookup_answers(self))
+		why_set(why, "the restored database does not answer");
+	else
+		return ask_promotion(choice, REQUEST_FORCE, restore->node,
+		    "restore", timeout_s, why);
+	return false;
+}
+
+bool
+restore_follow_promotion(
+    const struct restore *restore, unsigned timeout_s, struct why *why)
+{
+	struct moment until = after_s(timeout_s);
+	struct choice choice;
+	struct why reason;
+	bool ok = false;
+
+	do {
+		if (!choice_make(restore->resource.name, &choice, why))
+			continue;
+		ok = promote(restore, &choice, timeout_s, why);
+		choice_drop(&choice);
+	} while (!ok && follow_wait(until));
+	if (!ok &&
+	    failure_reason_find(restore->resource.name, restore->node, &reason))
+		why_set(why, "the restored database does not run: %.400s",
+		    reason.text);
+	return ok;
+}
+
+enum progress { PROGRESS_WAITS, PROGRESS_BUILDS, PROGRESS_DONE };
+
+/* Nodes on which Pacemaker has not started the database are not waited for. */
+static enum progress
+find_progress(const struct json_value *database, struct why *ret_why)
+{
+	const struct json_value *record = json_read_member(database, "record");
+	const char *primary =
+	    json_read_text(json_read_member(record, "primary"), "name");
+	enum progress progress = PROGRESS_DONE;
+	char buf[32];
+
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next) {
+		const char *name = status_lookup_name(node, buf);
+
+		if (!status_lookup_is_heard(node) ||
+		    !json_read_flag(node, "has_database") ||
+		    strcmp(name, primary) == 0 ||
+		    json_read_flag(node, "receiving"))
+			continue;
+		if (json_read_flag(node, "building")) {
+			why_set(ret_why, "%s is being rebuilt", name);
+			return PROGRESS_BUILDS;
+		}
+		why_set(ret_why, "%s does not stream yet", name);
+		progress = PROGRESS_WAITS;
+	}
+	return progress;
+}
+
+static void
+print_kept(const struct restore *restore, const struct json_value *node)
+{
+	char path[KEPT_DIRECTORY_MAX], name[ATTRIBUTE_MAX], buf[32];
+	char value[ATTRIBUTE_MAX];
+	const char *node_name = status_lookup_name(node, buf);
+	const size_t n = strlen(KEPT_DIRECTORY_NOT);
+	const char *stamp, *theirs;
+
+	kept_directory_name(
+	    restore->present.datadir, restore->mark.time_s, path);
+	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
+	    restore->resource.name);
+	if (!pacemaker_get_attribute(node_name, name, value,
+		moment_after(moment_now(), ATTRIBUTE_MS)))
+		value[0] = '\0';
+	/* The attribute may be from an earlier restore. */
+	stamp = strrchr(path, '.');
+	theirs = strrchr(value, '.');
+	if (theirs == NULL || stamp == NULL || strcmp(theirs, stamp) != 0)
+		printf(
+		    "%s: %sif there is room, its former data is kept in %s\n",
+		    node_name,
+		    json_read_flag(node, "running") &&
+			    status_lookup_is_heard(node)
+			? ""
+			: "is rebuilt later; ",
+		    path);
+	else if (strncmp(value, KEPT_DIRECTORY_NOT, n) == 0)
+		printf(
+		    "%s: its former data could not be kept; its log says why\n",
+		    node_name);
+	else
+		table_say_format(
+		    stdout, "%s: its former data is in %s", node_name, value);
+}
+
+static void
+print_all_kept(const struct restore *restore)
+{
+	struct choice choice;
+	struct why why;
+	char buf[32];
+
+	if (!choice_make(restore->resource.name, &choice, &why))
+		return;
+	for (const struct json_value *node =
+		 json_read_first(choice.database, "nodes");
+	     node != NULL; node = node->next)
+		if (strcmp(status_lookup_name(node, buf), restore->node) != 0)
+			print_kept(restore, node);
+	choice_drop(&choice);
+}
+
+bool
+restore_follow_rebuilds(
+    const struct restore *restore, unsigned timeout_s, struct why *why)
+{
+	struct moment begun = moment_now(), until = after_s(timeout_s);
+	enum progress progress = PROGRESS_WAITS;
+	struct why told = { "" };
+	struct choice choice;
+
+	do {
+		if (!choice_make(restore->resource.name, &choice, why))
+			continue;
+		progress = find_progress(choice.database, why);
+		choice_drop(&choice);
+		if (progress == PROGRESS_BUILDS)
+			until = after_s(timeout_s);
+		if (progress != PROGRESS_DONE &&
+		    strcmp(told.text, why->text) != 0)
+			follow_print_progress(begun, why);
+		told = *why;
+	} while (progress != PROGRESS_DONE && follow_wait(until));
+	print_all_kept(restore);
+	if (progress != PROGRESS_DONE)
+		why_prefix(why,
+		    "the database is restored, and the rebuilds continue by themselves");
+	return progress == PROGRESS_DONE;
+}

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_observe.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/common/choice.h"
+#include "cli/common/status_lookup.h"
+#include "cli/observe/observe_check.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/owner_euid.h"
+
+#define NAME_MS 5000
+/* The path is written into postgresql.conf, and gs_ctl passes it to a shell. */
+#define UNQUOTABLE "'\"\\$`\n"
+
+static struct check_cluster cluster;
+
+static void
+read_status(const struct json_value *database, struct restore *restore)
+{
+	const struct json_value *record = json_read_member(database, "record");
+	const struct json_value *self =
+	    status_lookup_node(database, restore->node);
+	struct restore_facts *facts = &restore->facts;
+
+	restore->term = (uint64_t)json_read_number(record, "term");
+	restore->has_primary = status_lookup_primary(database) != NULL;
+	facts->has_majority =
+	    json_read_flag(json_read_member(database, "view"), "active");
+	facts->is_paused = json_read_flag(record, "held");
+	facts->is_mixed = status_lookup_is_mixed(database);
+	facts->is_cascade = json_read_flag(self, "cascaded");
+	facts->is_started_here = json_read_flag(self, "has_database") &&
+				 json_read_flag(self, "running");
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next)
+		facts->is_started |= status_lookup_is_heard(node) &&
+				     json_read_flag(node, "has_database");
+}
+
+static bool
+find_resource(const char *name, struct restore *restore, struct why *why)
+{
+	observe_cluster(&cluster);
+	for (unsigned i = 0; cluster.is_there && i < cluster.cib.ndatabases;
+	     i++) {
+		if (strcmp(cluster.cib.databases[i].name, name) != 0)
+			continue;
+		restore->resource = cluster.cib.databases[i];
+		return true;
+	}
+	why_set(
+	    why, "Pacemaker does not run here, or has no resource %.64s", name);
+	return false;
+}
+
+static bool
+find_present(struct restore *restore, struct why *why)
+{
+	static struct last_run last;
+	struct instance *present = &restore->present;
+
+	if (!last_run_read(
+		restore->resource.name, restore->resource.datadir, &last)) {
+		why_set(why,
+		    "%s has never run on this node, so its settings here are not known: restore on another node",
+		    restore->resource.name);
+		return false;
+	}
+	strcpy(present->datadir, last.directory);
+	present->uid = last.uid;
+	present->gid = last.gid;
+	(void)restore_mark_read(present, &restore->mark);
+	return true;
+}
+
+/* Resolves links as the owner. Only the last component may be missing. */
+static bool
+resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
+{
+	char absolute[2 * PATH_MAX], parent[PATH_MAX] = "", *slash;
+	struct owner_euid guise;
+	bool is_found;
+	size_t n;
+
+	if (path[0] != '/' && getcwd(parent, sizeof(parent)) == NULL)
+		return false;
+	snprintf(absolute, sizeof(absolute), "%s/%s", parent, path);
+	for (n = strlen(absolute); n > 1 && absolute[n - 1] == '/'; n--)
+		absolute[n - 1] = '\0';
+	if (!owner_euid_take(owner, &guise))
+		return false;
+	is_found = realpath(absolute, ret_path) != NULL;
+	slash = strrchr(absolute, '/');
+	if (!is_found && slash != NULL) {
+		*slash = '\0';
+		is_found =
+		    realpath(absolute, parent) != NULL &&
+		    snprintf(ret_path, PATH_MAX, "%s/%s",
+			parent[1] == '\0' ? "" : parent, slash + 1) < PATH_MAX;
+	}
+	owner_euid_drop(&guise);
+	return is_found;
+}
+
+static bool
+is_of_other(const struct restore *restore)
+{
+	char path[PATH_MAX];
+
+	for (unsigned i = 0; i < cluster.cib.ndatabases; i++) {
+		const struct cib_database *other = &cluster.cib.databases[i];
+
+		if (strcmp(other->name, restore->resource.name) != 0 &&
+		    resolve(&restore->present, other->datadir, path) &&
+		    strcmp(path, restore->restored.datadir) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* A server that recovers beside the cluster's one would write into the same
+ * tablespaces. */
+static void
+find_obstacle(const struct instance *instance, struct why *obstacle)
+{
+	if (kept_directory_can_move(instance, obstacle) &&
+	    kept_directory_has_tablespaces(instance))
+		why_set(obstacle, "%.300s has tablespaces", instance->datadir);
+}
+
+static bool
+find_restored(const char *directory, struct restore *restore, struct why *why)
+{
+	struct restore_facts *facts = &restore->facts;
+	char path[PATH_MAX];
+
+	if (!resolve(&restore->present, directory, path)) {
+		why_set(why,
+		    "there is no directory %.300s that the database's owner can access",
+		    directory);
+		return false;
+	}
+	if (strpbrk(path, UNQUOTABLE) != NULL) {
+		why_set(why,
+		    "the directory's name must have no quote, backslash, dollar sign or line break");
+		return false;
+	}
+	strcpy(restore->restored.datadir, path);
+	snprintf(restore->origin, sizeof(restore->origin), "%s:%s",
+	    restore->node, path);
+	facts->exists = owner_file_exists(&restore->present, path);
+	facts->is_in_place = strcmp(path, facts->datadir) == 0;
+	facts->is_beside = kept_directory_is_beside(path, facts->datadir);
+	facts->is_of_other = is_of_other(restore);
+	if (!facts->exists)
+		return true;
+	if (instance_open(path, restore->resource.gausshome, 0,
+		restore->present.uid, &restore->restored, why) != OCF_SUCCESS)
+		return false;
+	if (instance_is_half_built(&restore->restored)) {
+		why_set(why, "a build was begun in %.300s and never finished",
+		    path);
+		return false;
+	}
+	find_obstacle(&restore->restored, &restore->obstacle);
+	find_obstacle(&restore->present, &restore->obstacle);
+	return true;
+}
+
+bool
+restore_observe(const char *database, const char *directory,
+    struct restore *ret_restore, struct why *why)
+{
+	struct restore_facts *facts = &ret_restore->facts;
+	struct choice choice;
+	bool ok;
+
+	memset(ret_restore, 0, sizeof(*ret_restore));
+	facts->name = ret_restore->resource.name;
+	facts->directory = ret_restore->restored.datadir;
+	facts->datadir = ret_restore->present.datadir;
+	facts->obstacle = ret_restore->obstacle.text;
+	if (!pacemaker_node_name(
+		ret_restore->node, moment_after(moment_now(), NAME_MS), why) ||
+	    !choice_make(database, &choice, why))
+		return false;
+	read_status(choice.database, ret_restore);
+	ok = find_resource(choice.name, ret_restore, why) &&
+	     find_present(ret_restore, why) &&
+	     find_restored(directory, ret_restore, why);
+	choice_drop(&choice);
+	facts->is_lite = ret_restore->resource.is_lite;
+	facts->is_marked =
+	    ret_restore->mark.time_s != 0 &&
+	    ret_restore->mark.time_s == ret_restore->resource.restored_s &&
+	    strcmp(ret_restore->mark.origin, ret_restore->origin) == 0;
+	return ok;
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <errno.h>
+#include <poll.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
+#include "cli/run/decide_run.h"
+#include "cpg/partition.h"
+#include "ocf/moment.h"
+#include "ocf/why.h"
+
+#define LOOK_MS 500
+
+static enum run_role
+role_of(const char *word)
+{
+	if (strcmp(word, "primary") == 0)
+		return RUN_PRIMARY;
+	return strcmp(word, "standby") == 0 ? RUN_STANDBY : RUN_ANY;
+}
+
+static struct run_node
+node_of(const struct json_value *node)
+{
+	bool answers = status_lookup_is_heard(node) &&
+		       status_lookup_answers(node) &&
+		       !json_read_flag(node, "inconsistent");
+	bool is_primary = status_lookup_is_primary(node);
+
+	return (struct run_node){
+		.id = json_read_number(node, "id"),
+		.is_primary =
+		    answers && is_primary && json_read_flag(node, "leased"),
+		.is_standby =
+		    answers && !is_primary && json_read_flag(node, "receiving"),
+		.is_spare = json_read_flag(node, "never_promoted") ||
+			    json_read_flag(node, "promoted_last"),
+	};
+}
+
+/* Returns 1 if the command is to run here, 0 if on another node, and -1 with
+ * *why if that is not known. */
+static int
+runs_here(const struct choice *choice, enum run_role role, struct why *why)
+{
+	struct run_node nodes[PARTITION_NODES_MAX];
+	const struct json_value *node =
+	    json_read_first(choice->database, "nodes");
+	size_t n = 0;
+	int64_t id;
+
+	if (!json_read_flag(
+		json_read_member(choice->database, "view"), "active")) {
+		why_set(why, "this node is not connected to a majority");
+		return -1;
+	}
+	for (; node != NULL && n < PARTITION_NODES_MAX; node = node->next)
+		nodes[n++] = node_of(node);
+	if (decide_run(RUN_PRIMARY, nodes, n) < 0) {
+		why_set(why, "%s has no primary", choice->name);
+		return -1;
+	}
+	id = decide_run(role, nodes, n);
+	if (id < 0) {
+		why_set(why, "%s has no standby that streams", choice->name);
+		return -1;
+	}
+	return id == json_read_number(choice->document.root, "node");
+}
+
+/* Waits for the end of a failover. */
+static int
+await_place(const struct arguments *arguments, struct why *why)
+{
+	struct moment until =
+	    moment_after(moment_now(), (int64_t)arguments->timeout_s * 1000);
+	struct choice choice;
+	int place;
+
+	do {
+		if (!choice_make(arguments->database, &choice, why))
+			return -1;
+		place = runs_here(&choice, role_of(arguments->on), why);
+		choice_drop(&choice);
+	} while (place < 0 && moment_left_ms(until, moment_now()) > 0 &&
+		 poll(NULL, 0, LOOK_MS) == 0);
+	return place;
+}
+
+int
+command_run(const struct arguments *arguments)
+{
+	struct why why;
+	int place = await_place(arguments, &why);
+
+	if (place < 0)
+		return tell_failure(&why);
+	if (place == 0)
+		return 0;
+	execvp(arguments->words[0], arguments->words);
+	why_set(&why, "%s: %s", arguments->words[0], strerror(errno));
+	(void)tell_failure(&why);
+	return errno == ENOENT ? 127 : 126;
+}

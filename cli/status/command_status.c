@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/color.h"
+#include "cli/common/decide_leftover.h"
+#include "cli/common/disks.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/json_read.h"
+#include "cli/common/standby_nodes.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/observe/observe_check.h"
+#include "cli/status/status_table.h"
+#include "ocf/why.h"
+
+#define WATCH_MS  1000
+#define ANSWER_MS 2000
+
+static bool
+show_json(const char *database, struct why *why)
+{
+	const char *text;
+
+	if (!inquiry_text(REQUEST_STATUS, database, &text, why))
+		return false;
+	puts(text);
+	return true;
+}
+
+/* Returns true if a node whose keeper answers does not run a database. */
+static bool
+has_stopped_database(const struct json_document *document)
+{
+	const struct json_value *database =
+	    json_read_first(document->root, "databases");
+
+	for (; database != NULL; database = database->next)
+		for (const struct json_value *node =
+			 json_read_first(database, "nodes");
+		     node != NULL; node = node->next)
+			if (status_lookup_is_heard(node) &&
+			    !json_read_flag(node, "running"))
+				return true;
+	return false;
+}
+
+/* Prints the status, with changes since *before marked, and replaces *before
+ * with it. */
+static bool
+show_table(const struct arguments *arguments, struct json_document *before,
+    struct why *why)
+{
+	char in_standby[STANDBY_NODES_MAX] = "";
+	struct json_document document;
+
+	if (!inquiry_document(
+		REQUEST_STATUS, arguments->operand, &document, why))
+		return false;
+	if (has_stopped_database(&document))
+		standby_nodes_find(
+		    moment_after(moment_now(), ANSWER_MS), in_standby);
+	if (color_is_wanted(arguments->color, isatty(STDOUT_FILENO) == 1,
+		getenv("NO_COLOR"), getenv("TERM")))
+		status_table_print_in_color(&document,
+		    before->root == NULL ? NULL : before, in_standby, stdout);
+	else
+		status_table_print(&document, in_standby, stdout);
+	disks_print(stdout);
+	json_read_close(before);
+	*before = document;
+	return true;
+}
+
+static bool
+show(const struct arguments *arguments, struct json_document *before,
+    struct why *why)
+{
+	return arguments->json ? show_json(arguments->operand, why)
+			       : show_table(arguments, before, why);
+}
+
+/* Clears the terminal.  JSON stays one line for each update. */
+static void
+clear(const struct arguments *arguments)
+{
+	if (arguments->json)
+		return;
+	if (isatty(STDOUT_FILENO))
+		fputs("\033[H\033[J", stdout);
+	else
+		fputc('\n', stdout);
+}
+
+/* Prints the status again and again, even after an error, since a keeper that
+ * restarts will answer again. */
+static int
+watch(const struct arguments *arguments)
+{
+	const struct timespec pause = { WATCH_MS / 1000,
+		WATCH_MS % 1000 * 1000000L };
+	struct json_document before = { 0 };
+	struct why why;
+
+	for (;;) {
+		clear(arguments);
+		if (!show(arguments, &before, &why))
+			(void)tell_failure(&why);
+		if (fflush(stdout) != 0)
+			return 1;
+		(void)nanosleep(&pause, NULL);
+	}
+}
+
+static void
+print_leftover(const struct cib_leftover *leftover, FILE *out)
+{
+	struct why left, line;
+
+	decide_leftover_tell(leftover, &left);
+	why_set(&line, "%.300s: run pcs resource clear %s", left.text,
+	    leftover->what);
+	table_say(out, line.text);
+}
+
+/* Prints the constraints that "pcs resource move" and "ban" have left.  Prints
+ * nothing if Pacemaker does not answer in time. */
+static void
+print_leftovers(const struct json_document *document, FILE *out)
+{
+	static struct check_cluster cluster;
+	const struct cib *cib = &cluster.cib;
+	const struct json_value *database =
+	    json_read_first(document->root, "databases");
+
+	observe_cluster_by(moment_after(moment_now(), ANSWER_MS), &cluster);
+	if (!cluster.is_there)
+		return;
+	for (; database != NULL; database = database->next)
+		for (unsigned i = 0; i < cib->nleftovers; i++)
+			if (decide_leftover_is_of(cib, &cib->leftovers[i],
+				json_read_text(database, "name")))
+				print_leftover(&cib->leftovers[i], out);
+}
+
+int
+command_status(const struct arguments *arguments)
+{
+	struct json_document shown = { 0 };
+	struct why why;
+
+	if (arguments->watch)
+		return watch(arguments);
+	if (!show(arguments, &shown, &why))
+		return tell_failure(&why);
+	if (!arguments->json) {
+		(void)fflush(stdout);
+		print_leftovers(&shown, stdout);
+	}
+	json_read_close(&shown);
+	return 0;
+}

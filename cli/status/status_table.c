@@ -1,0 +1,407 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/status/status_table.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "cli/common/items.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "cli/status/status_color.h"
+#include "gauss/lsn.h"
+#include "ocf/why.h"
+
+enum column {
+	COLUMN_NODE,
+	COLUMN_ZONE,
+	COLUMN_KEEPER,
+	COLUMN_ROLE,
+	COLUMN_STATE,
+	COLUMN_TERM,
+	COLUMN_LSN,
+	COLUMN_LAG,
+	COLUMN_SYNC,
+	COLUMN_LEASE,
+	COLUMN_GATEWAY,
+	COLUMN_VERSION,
+	COLUMNS_COUNT,
+};
+
+static const char *const heads[] = {
+	[COLUMN_NODE] = "NODE",
+	[COLUMN_ZONE] = "ZONE",
+	[COLUMN_KEEPER] = "KEEPER",
+	[COLUMN_ROLE] = "ROLE",
+	[COLUMN_STATE] = "STATE",
+	[COLUMN_TERM] = "TERM",
+	[COLUMN_LSN] = "LSN",
+	[COLUMN_LAG] = "LAG",
+	[COLUMN_SYNC] = "SYNC",
+	[COLUMN_LEASE] = "LEASE",
+	[COLUMN_GATEWAY] = "GATEWAY",
+	[COLUMN_VERSION] = "VERSION",
+};
+
+/* Writes "Need repair (Disconnected)": the state, and its reason if there is
+ * one. */
+static void
+put_server_state(struct table *table, const struct json_value *node)
+{
+	const char *state = json_read_text(node, "db_state");
+	const char *detail = json_read_text(node, "detail");
+	int64_t percent = json_read_number(node, "percent");
+	bool is_bare = detail[0] == '\0' || strcmp(detail, "Normal") == 0 ||
+		       strcmp(detail, "Unknown") == 0;
+
+	if (json_read_flag(node, "inconsistent") && is_bare)
+		state = "Catchup";
+	if (json_read_flag(node, "building") && percent >= 0)
+		table_set(
+		    table, COLUMN_STATE, "%s %" PRId64 "%%", state, percent);
+	else
+		table_set(table, COLUMN_STATE, "%s%s%s%s%s", state,
+		    is_bare ? "" : " (", is_bare ? "" : detail,
+		    is_bare ? "" : ")",
+		    json_read_flag(node, "refusing") ? ", cut off by GaussHA"
+						     : "");
+}
+
+/* Returns true if the server was stopped for a rebuild, which may not have
+ * started yet. */
+static bool
+is_ended_for_build(const struct json_value *node)
+{
+	return !json_read_flag(node, "running") &&
+	       (json_read_flag(node, "building") ||
+		   json_read_flag(node, "wants_build"));
+}
+
+static void
+put_build(struct table *table, const struct json_value *node)
+{
+	int64_t percent = json_read_number(node, "percent");
+
+	if (json_read_flag(node, "building") && percent >= 0)
+		table_set(
+		    table, COLUMN_STATE, "Building %" PRId64 "%%", percent);
+	else
+		table_set(table, COLUMN_STATE, "Building");
+}
+
+static void
+put_state(struct table *table, const struct json_value *node)
+{
+	if (!json_read_flag(node, "has_database"))
+		table_set(table, COLUMN_STATE, "no database");
+	else if (is_ended_for_build(node))
+		put_build(table, node);
+	else if (!json_read_flag(node, "running"))
+		table_set(table, COLUMN_STATE, "not running");
+	else if (!json_read_flag(node, "answered"))
+		table_set(table, COLUMN_STATE, "does not answer");
+	else
+		put_server_state(table, node);
+}
+
+/* Writes how many bytes of WAL the primary has and this node lacks. */
+static void
+put_lag(struct table *table, const struct json_value *primary,
+    const struct json_value *node)
+{
+	static const char *const units[] = { "B", "kB", "MB", "GB", "TB" };
+	struct lsn ours = { 0 }, theirs = { 0 };
+	int64_t late_s = json_read_number(node, "replay_age_ms") / 1000;
+	uint64_t lag;
+	size_t unit = 0;
+
+	if (primary == NULL || node == primary ||
+	    !lsn_parse(json_read_text(node, "lsn"), &ours) ||
+	    !lsn_parse(json_read_text(primary, "lsn"), &theirs))
+		return;
+	lag = theirs.bytes > ours.bytes ? theirs.bytes - ours.bytes : 0;
+	while (lag >= 10000 && unit + 1 < sizeof(units) / sizeof(units[0])) {
+		lag /= 1024;
+		unit++;
+	}
+	/* The bytes do not include WAL that the node has received but not yet
+	 * replayed, so print the delay of replay as well. */
+	if (late_s > 0)
+		table_set(table, COLUMN_LAG,
+		    "%" PRIu64 " %s, replays %" PRId64 " s late", lag,
+		    units[unit], late_s);
+	else
+		table_set(
+		    table, COLUMN_LAG, "%" PRIu64 " %s", lag, units[unit]);
+}
+
+/* Fills in what the database has reported, unless it has stopped answering. */
+static void
+put_database(struct table *table, const struct json_value *primary,
+    const struct json_value *node)
+{
+	int64_t term = json_read_number(node, "term");
+
+	put_state(table, node);
+	if (!json_read_flag(node, "answered"))
+		return;
+	table_set(table, COLUMN_ROLE, "%s", json_read_text(node, "role"));
+	if (term != 0)
+		table_set(table, COLUMN_TERM, "%" PRId64, term);
+	table_set(table, COLUMN_LSN, "%s", json_read_text(node, "lsn"));
+	put_lag(table, primary, node);
+	table_set(table, COLUMN_SYNC, "%s",
+	    json_read_text(status_lookup_standby(primary, node), "sync"));
+}
+
+static void
+put_node(struct table *table, const struct json_value *primary,
+    const struct json_value *node)
+{
+	char buf[32];
+
+	table_row(table);
+	table_set(table, COLUMN_NODE, "%s", status_lookup_name(node, buf));
+	table_set(table, COLUMN_ZONE, "%s", json_read_text(node, "zone"));
+	table_set(table, COLUMN_KEEPER, "%s", status_lookup_presence(node));
+	table_set(table, COLUMN_GATEWAY, "%s", json_read_text(node, "gateway"));
+	/* A standby can still have a lease, but only that of a primary has a
+	 * meaning. */
+	if (status_lookup_is_heard(node) && json_read_flag(node, "leased") &&
+	    strcmp(json_read_text(node, "role"), "Standby") != 0)
+		table_set(table, COLUMN_LEASE, "held (%s)",
+		    json_read_text(node, "guard"));
+	if (status_lookup_is_heard(node))
+		put_database(table, primary, node);
+}
+
+static void
+color_node(struct table *table, const struct json_value *node)
+{
+	table_color(table, COLUMN_KEEPER, status_color_keeper(node));
+	table_color(table, COLUMN_STATE, status_color_state(node));
+	table_color(table, COLUMN_LEASE, status_color_lease(node));
+	table_color(table, COLUMN_GATEWAY, status_color_gateway(node));
+}
+
+/* Returns true if the database does not run because its node is in standby. */
+static bool
+is_in_standby(const struct json_value *node, const char *in_standby)
+{
+	return status_lookup_is_heard(node) &&
+	       !json_read_flag(node, "running") &&
+	       items_have(in_standby, json_read_text(node, "name"));
+}
+
+static void
+put_nodes(struct table *table, const struct json_value *database,
+    const char *in_standby, bool in_color)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	bool is_mixed = status_lookup_is_mixed(database);
+
+	table_begin(table, heads, COLUMNS_COUNT);
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next) {
+		put_node(table, primary, node);
+		if (is_in_standby(node, in_standby))
+			table_set(table, COLUMN_STATE, "node in standby");
+		if (is_mixed)
+			table_set(table, COLUMN_VERSION, "%s",
+			    json_read_text(node, "version"));
+		if (in_color)
+			color_node(table, node);
+	}
+}
+
+/* Marks the cells that have changed, except for WAL positions, which change all
+ * the time. */
+static void
+mark_changes(struct table *table, const struct json_value *before,
+    const char *in_standby)
+{
+	static struct table table_before;
+
+	put_nodes(&table_before, before, in_standby, false);
+	for (size_t column = 0; column < COLUMNS_COUNT; column++)
+		if (column != COLUMN_LSN && column != COLUMN_LAG)
+			table_mark_changes(table, column, &table_before);
+}
+
+/* Returns true if the keepers are active but no node has the database: it was
+ * returned to its administrator, or its agents have not started yet. */
+static bool
+is_unmanaged(const struct json_value *database)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	if (!json_read_flag(json_read_member(database, "view"), "active"))
+		return false;
+	while (node != NULL && !json_read_flag(node, "has_database"))
+		node = node->next;
+	return node == NULL;
+}
+
+/* Writes "db: primary n1, term 7, promotions are paused". */
+static void
+write_head(const struct json_value *database, char *line, size_t size)
+{
+	const struct json_value *record = json_read_member(database, "record");
+	const struct json_value *primary = status_lookup_primary(database);
+	char buf[32];
+	size_t n;
+
+	if (is_unmanaged(database)) {
+		snprintf(line, size, "%s: not managed by the cluster",
+		    json_read_text(database, "name"));
+		return;
+	}
+	n = (size_t)snprintf(line, size, "%s: %s%s, term %" PRId64,
+	    json_read_text(database, "name"),
+	    primary == NULL ? "no primary" : "primary ",
+	    primary == NULL ? "" : status_lookup_name(primary, buf),
+	    json_read_number(record, "term"));
+	if (json_read_flag(record, "held") && n < size)
+		n += (size_t)snprintf(
+		    line + n, size - n, ", promotions are paused");
+	if (json_read_flag(record, "spent") && n < size)
+		snprintf(line + n, size - n,
+		    ", has failed over and waits for gaussha rearm");
+}
+
+static const char *
+outlook_of(const struct json_value *database)
+{
+	return json_read_text(
+	    json_read_member(database, "outlook"), "sentence");
+}
+
+static void
+print_remarks(const struct json_value *database, FILE *out)
+{
+	const struct json_value *remark = json_read_first(database, "remarks");
+
+	for (; remark != NULL; remark = remark->next)
+		table_say(out, remark->text);
+}
+
+/* Refers to crm_mon if a database does not run: only Pacemaker, not the
+ * keepers, knows the error of a failed resource action. */
+static void
+print_crm_mon_hint(
+    const struct json_value *database, const char *in_standby, FILE *out)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && (!status_lookup_is_heard(node) ||
+				   json_read_flag(node, "running") ||
+				   is_in_standby(node, in_standby)))
+		node = node->next;
+	if (node != NULL)
+		table_say(out, "crm_mon -1 shows why a database does not run");
+}
+
+/* Suggests gaussha survive if too few nodes are left for a quorum.  A keeper
+ * that has left its group cannot tell which other nodes are in it, and suggests
+ * nothing. */
+static void
+print_survive_hint(const struct json_value *database, FILE *out)
+{
+	const struct json_value *view = json_read_member(database, "view");
+
+	if (view == NULL || json_read_flag(view, "active") ||
+	    json_read_first(view, "group") == NULL ||
+	    json_read_flag(view, "quorate") ||
+	    status_lookup_taken_out(database)[0] != '\0')
+		return;
+	if (json_read_number(view, "keepers") == 2)
+		table_say(out,
+		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE");
+	table_say(out,
+	    "if the missing nodes are permanently lost, run gaussha survive");
+}
+
+static void
+print_metadatabase(const struct json_value *of, FILE *out)
+{
+	const char *trouble = json_read_text(of, "trouble");
+	char line[512];
+
+	if (trouble[0] == '\0')
+		return;
+	snprintf(line, sizeof(line),
+	    "the metadatabase gets no events, %" PRId64 " waiting: %s",
+	    json_read_number(of, "backlog"), trouble);
+	table_say(out, line);
+}
+
+/* before: the same database in the previous status, or NULL. */
+static void
+print_database(const struct json_value *database,
+    const struct json_value *before, const char *in_standby, bool in_color,
+    FILE *out)
+{
+	static struct table table;
+	char head[512], head_before[512];
+
+	write_head(database, head, sizeof(head));
+	write_head(before, head_before, sizeof(head_before));
+	table_say_in_color(out, head,
+	    in_color ? status_color_head(database) : COLOR_NONE,
+	    before != NULL && strcmp(head, head_before) != 0);
+	put_nodes(&table, database, in_standby, in_color);
+	if (before != NULL)
+		mark_changes(&table, before, in_standby);
+	table_print(&table, out);
+	if (is_unmanaged(database)) {
+		table_say(
+		    out, "its resource was removed, or has not started yet");
+		print_remarks(database, out);
+		return;
+	}
+	print_crm_mon_hint(database, in_standby, out);
+	print_remarks(database, out);
+	print_survive_hint(database, out);
+	table_say_in_color(out, outlook_of(database),
+	    in_color ? status_color_outlook(database) : COLOR_NONE,
+	    before != NULL &&
+		strcmp(outlook_of(database), outlook_of(before)) != 0);
+	print_metadatabase(json_read_member(database, "metadatabase"), out);
+}
+
+static void
+print_all(const struct json_document *document,
+    const struct json_document *before, const char *in_standby, bool in_color,
+    FILE *out)
+{
+	const struct json_value *database =
+	    json_read_first(document->root, "databases");
+	struct why why;
+
+	if (database == NULL)
+		table_say(out,
+		    "the keeper knows no database yet: an agent registers it when it is started");
+	for (; database != NULL; database = database->next) {
+		print_database(database,
+		    before == NULL
+			? NULL
+			: status_lookup_database(
+			      before, json_read_text(database, "name"), &why),
+		    in_standby, in_color, out);
+		if (database->next != NULL)
+			fputc('\n', out);
+	}
+}
+
+void
+status_table_print(
+    const struct json_document *document, const char *in_standby, FILE *out)
+{
+	print_all(document, NULL, in_standby, false, out);
+}
+
+void
+status_table_print_in_color(const struct json_document *document,
+    const struct json_document *before, const char *in_standby, FILE *out)
+{
+	print_all(document, before, in_standby, true, out);
+}

@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/ask_promotion.h"
+#include "cli/common/caller.h"
+#include "cli/common/choice.h"
+#include "cli/common/data_loss.h"
+#include "cli/common/follow.h"
+#include "cli/common/quorum_file.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/common/tool.h"
+#include "cli/plan/import_apply.h"
+#include "cli/survive/nodelist_cut.h"
+#include "cli/survive/power.h"
+#include "cli/survive/survive_plan.h"
+#include "gauss/lsn.h"
+#include "ocf/known_nodes.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define PING_MS 3000
+/* Added to the timeout, since Pacemaker itself promotes a node that has all
+ * commits some seconds after its database has started. */
+#define UNFORCED_MS 20000
+#define FORGET_MS   40000
+
+static struct settings settings;
+
+static bool
+read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
+{
+	static const char *const argv[] = { "corosync-cmapctl", "nodelist.",
+		"runtime.members.", NULL };
+	static struct run tool;
+
+	if (!tool_run(argv, &tool, why))
+		return false;
+	settings_of_cmap(tool.output, &settings);
+	return survive_plan_make(&settings, resource, ret_plan, why);
+}
+
+/* Returns false and sets *why if a lost node answers pings.  Such a node is not
+ * off, even if the administrator assumes so. */
+static bool
+answer_no_ping(const struct survive_plan *plan, struct why *why)
+{
+	static const char *argv[RUNS_MAX][9];
+	static struct run pings[RUNS_MAX];
+	const struct survive_node *whose[RUNS_MAX];
+	size_t n = 0;
+
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		for (unsigned j = 0; j < plan->nodes[i].naddresses &&
+				     !plan->nodes[i].is_here && n < RUNS_MAX;
+		     j++, n++) {
+			const char *const words[] = { "ping", "-c", "2", "-i",
+				"0.3", "-W", "1", plan->nodes[i].addresses[j],
+				NULL };
+
+			memcpy(argv[n], words, sizeof(words));
+			pings[n] = (struct run){ .argv = argv[n],
+				.deadline =
+				    moment_after(moment_now(), PING_MS) };
+			whose[n] = &plan->nodes[i];
+		}
+	(void)run_all(pings, n, NULL);
+	for (size_t i = 0; i < n; i++) {
+		if (pings[i].exit_status != 0)
+			continue;
+		why_set(why,
+		    "%s answers at %s, so it is not off. Repair the connection to it, or switch it off",
+		    whose[i]->name, argv[i][7]);
+		return false;
+	}
+	return true;
+}
+
+static unsigned
+list_lost(const struct survive_plan *plan, const char *ret_lost[])
+{
+	unsigned nlost = 0;
+
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		if (!plan->nodes[i].is_here)
+			ret_lost[nlost++] = plan->nodes[i].name;
+	return nlost;
+}
+
+/* Returns false and sets *why if a fence device reports that a lost node has
+ * power.  A node that has only lost its network may still serve clients. */
+static bool
+are_off(const struct survive_plan *plan, struct why *why)
+{
+	const char *lost[SETTINGS_NODES_MAX];
+	unsigned nlost = list_lost(plan, lost);
+
+	return !power_is_on(lost, nlost, why);
+}
+
+static bool
+is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
+    const struct choice *choice, struct why *why)
+{
+	const struct json_value *self =
+	    json_read_first(choice->database, "nodes");
+	char question[WHY_MAX + 64];
+	struct why owners;
+	char buf[32];
+
+	while (self != NULL && !status_lookup_is_heard(self))
+		self = self->next;
+	printf("Lost: %s. The cluster continues with %s alone.\n",
+	    plan->lost.text, plan->left.text);
+	if (data_loss_owners(choice->database, &owners))
+		printf("It may lack the last commits that %s acknowledged:\n",
+		    owners.text);
+	else
+		printf("It should have all commits that were acknowledged:\n");
+	data_loss_print(
+	    choice->database, status_lookup_name(self, buf), stdout);
+	if (plan->is_alone)
+		printf(
+		    "Until it has a standby, commits are only on its own disk (sync_least=0).\n");
+	printf(
+	    "A lost node that comes back stays out of the cluster until you add it again.\n");
+	(void)fflush(stdout);
+	if (arguments->yes)
+		return true;
+	snprintf(question, sizeof(question),
+	    "Are these nodes off permanently: %.400s? Type yes:",
+	    plan->lost.text);
+	if (caller_confirms(question, "yes"))
+		return true;
+	why_set(why, "not confirmed: nothing was done");
+	return false;
+}
+
+/* Returns the node with the most WAL of those with a running database, or
+ * NULL. */
+static const struct json_value *
+find_best(const struct json_value *database)
+{
+	const struct json_value *best = NULL;
+	struct lsn most = { 0 }, lsn;
+
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next) {
+		int64_t term = json_read_number(node, "term");
+
+		if (!status_lookup_is_heard(node) ||
+		    !json_read_flag(node, "running") ||
+		    !json_read_flag(node, "answered") ||
+		    !status_lookup_lsn(node, &lsn))
+			continue;
+		if (best != NULL &&
+		    (term < json_read_number(best, "term") ||
+			(term == json_read_number(best, "term") &&
+			    lsn_cmp(lsn, most) <= 0)))
+			continue;
+		best = node;
+		most = lsn;
+	}
+	return best;
+}
+
+/* Removes the lost nodes from Pacemaker's list of known nodes.  Otherwise they
+ * would return to its configuration, and be fenced, as soon as another node
+ * joins.  A lost node that was never fenced even keeps every resource from
+ * starting, and a single crm_node --remove may have no effect. */
+static bool
+forget_lost(const struct survive_plan *plan, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), FORGET_MS);
+
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		if (!plan->nodes[i].is_here &&
+		    !known_nodes_forget(plan->nodes[i].name, until, why))
+			return false;
+	return true;
+}
+
+enum stage { STAGE_WAITS, STAGE_SERVES, STAGE_NEEDS_FORCE };
+
+/* Forces a promotion only once the databases of all remaining nodes answer,
+ * since a better candidate could still start. */
+static enum stage
+find_stage(const struct choice *choice, const struct survive_plan *plan)
+{
+	unsigned nleft = 0, nrunning = 0;
+	const struct json_value *best = find_best(choice->database);
+	struct why why;
+	char buf[32];
+
+	if (status_lookup_primary(choice->database) != NULL)
+		return STAGE_SERVES;
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		nleft += plan->nodes[i].is_here;
+	for (const struct json_value *node =
+		 json_read_first(choice->database, "nodes");
+	     node != NULL; node = node->next)
+		nrunning += status_lookup_is_heard(node) &&
+			    json_read_flag(node, "answered");
+	if (best == NULL || nrunning < nleft ||
+	    !json_read_flag(
+		json_read_member(choice->database, "view"), "active") ||
+	    data_loss_judge(choice->database, status_lookup_name(best, buf),
+		&why) != DATA_LOSS_POSSIBLE)
+		return STAGE_WAITS;
+	return STAGE_NEEDS_FORCE;
+}
+
+static bool
+await_primary(const struct arguments *arguments,
+    const struct survive_plan *plan, struct why *why)
+{
+	struct moment until = moment_after(
+	    moment_now(), (int64_t)arguments->timeout_s * 1000 + UNFORCED_MS);
+	enum stage stage = STAGE_WAITS;
+	struct choice choice;
+	char buf[32];
+	bool ok = true;
+
+	printf("The database starts ...\n");
+	(void)fflush(stdout);
+	while (stage == STAGE_WAITS && follow_wait(until)) {
+		if (!choice_make(arguments->operand, &choice, why))
+			continue;
+		stage = find_stage(&choice, plan);
+		if (stage == STAGE_NEEDS_FORCE)
+			ok = ask_promotion(&choice, REQUEST_FORCE,
+			    status_lookup_name(find_best(choice.database), buf),
+			    "survive", arguments->timeout_s, why);
+		choice_drop(&choice);
+	}
+	if (stage != STAGE_WAITS)
+		return ok;
+	why_set(why,
+	    "the cluster consists of the remaining nodes, but no database was promoted in time: gaussha status shows why");
+	return false;
+}
+
+static bool
+remove_from_nodelist(const struct survive_plan *plan, struct why *why)
+{
+	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+	const char *lost[SETTINGS_NODES_MAX];
+	unsigned nlost = list_lost(plan, lost);
+
+	if (!quorum_file_read(before, why) ||
+	    !nodelist_cut(before, lost, nlost, after, sizeof(after), why) ||
+	    !quorum_file_replace(after, why))
+		return false;
+	printf("# corosync.conf lists only %s; the previous version is %s\n",
+	    plan->left.text, QUORUM_FILE_BACKUP);
+	return true;
+}
+
+static bool
+survive(const struct arguments *arguments, const struct choice *choice,
+    struct why *why)
+{
+	const char *taken_out = status_lookup_taken_out(choice->database);
+	static struct survive_plan plan;
+
+	/* The rest of the cluster has removed this node and continued without
+	 * it, so it may have newer commits. */
+	if (taken_out[0] != '\0') {
+		why_set(why, "%s", taken_out);
+		return false;
+	}
+	if (!quorum_file_lock(why) || !read_nodes(choice->name, &plan, why))
+		return false;
+	if (json_read_flag(
+		json_read_member(choice->database, "view"), "active")) {
+		why_set(why,
+		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or pcs cluster node remove");
+		return false;
+	}
+	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
+	    !is_confirmed(arguments, &plan, choice, why) ||
+	    (plan.is_alone && !remove_from_nodelist(&plan, why)) ||
+	    !import_apply(&plan.steps, why) ||
+	    (plan.is_alone && !forget_lost(&plan, why)) ||
+	    !await_primary(arguments, &plan, why) || !forget_lost(&plan, why))
+		return false;
+	if (plan.is_alone)
+		printf(
+		    "Once it has standbys again, run pcs resource update %s sync_least=1\n",
+		    choice->name);
+	return true;
+}
+
+int
+command_survive(const struct arguments *arguments)
+{
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	if (geteuid() != 0) {
+		why_set(&why, "survive changes the cluster: run it as root");
+		return tell_failure(&why);
+	}
+	if (!choice_make(arguments->operand, &choice, &why)) {
+		if (choice_misnomer(arguments->operand) != CHOICE_MISNOMER_NONE)
+			why_set(&why,
+			    "there is no database \"%.64s\". survive detects the remaining nodes itself: run gaussha survive",
+			    arguments->operand);
+		return tell_failure(&why);
+	}
+	ok = survive(arguments, &choice, &why);
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}

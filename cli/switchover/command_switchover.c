@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/switchover/drain_status.h"
+#include "cli/switchover/drained_switchover.h"
+#include "cli/switchover/surveys.h"
+#include "cli/switchover/switch_over.h"
+#include "ocf/why.h"
+
+/* Prints which node would take over, and how its settings differ from the
+ * primary's. */
+static bool
+dry_run(const struct choice *choice, const char *to, struct why *why)
+{
+	const struct json_value *next = switch_over_next(choice, to, why);
+	const struct json_value *primary =
+	    status_lookup_primary(choice->database);
+	const char *differences = json_read_text(next, "unlike_primary");
+	char line[768];
+
+	if (next == NULL)
+		return false;
+	snprintf(line, sizeof(line),
+	    "%s would take over from %s, and nothing would be lost",
+	    json_read_text(next, "name"), json_read_text(primary, "name"));
+	table_say(stdout, line);
+	if (differences[0] == '\0')
+		snprintf(line, sizeof(line), "%s does not differ from %s",
+		    json_read_text(next, "name"),
+		    json_read_text(primary, "name"));
+	else
+		snprintf(line, sizeof(line), "%s differs from %s: %s",
+		    json_read_text(next, "name"),
+		    json_read_text(primary, "name"), differences);
+	table_say(stdout, line);
+	return true;
+}
+
+/* Waiting for current settings takes seconds, so first check whether the
+ * switchover is possible at all. */
+static bool
+makes_sense(const struct arguments *arguments)
+{
+	struct choice choice;
+	struct why why;
+	bool is_so;
+
+	if (!switch_over_choose(
+		arguments->operand, arguments->to, &choice, &why))
+		return false;
+	is_so = switch_over_makes_sense(&choice, arguments->to, &why);
+	choice_drop(&choice);
+	return is_so;
+}
+
+static bool
+carry_out(const struct choice *choice, const struct arguments *arguments,
+    struct why *why)
+{
+	if (arguments->wait_s > 0 &&
+	    !drain_status_is_supported(choice->database, why))
+		return false;
+	if (arguments->dry_run)
+		return dry_run(choice, arguments->to, why);
+	if (arguments->wait_s > 0)
+		return drained_switchover_run(choice, arguments, why);
+	return switch_over(
+	    choice, arguments->to, "switchover", arguments->timeout_s, why);
+}
+
+int
+command_switchover(const struct arguments *arguments)
+{
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	if (arguments->dry_run && makes_sense(arguments))
+		surveys_await(arguments->operand);
+	if (!switch_over_choose(
+		arguments->operand, arguments->to, &choice, &why)) {
+		if (choice_misnomer(arguments->operand) == CHOICE_MISNOMER_NODE)
+			why_set(&why,
+			    "%s is a node, not a database: run gaussha switchover --to %s",
+			    arguments->operand, arguments->operand);
+		return tell_failure(&why);
+	}
+	ok = carry_out(&choice, arguments, &why);
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}

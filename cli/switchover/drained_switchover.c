@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/switchover/drained_switchover.h"
+
+#include <inttypes.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/choice.h"
+#include "cli/common/follow.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/status_lookup.h"
+#include "cli/switchover/drain_status.h"
+#include "cli/switchover/switch_over.h"
+#include "ocf/why.h"
+
+/* How long a request stops writes: while it is repeated, and the last one,
+ * which must last until the keepers have accepted the switchover. */
+#define REPEATED_MS 2000
+#define LAST_MS     10000
+/* How long the keeper or the primary may be missing, as during a restart. */
+#define ABSENT_MS 15000
+/* Minimum interval between lines about the progress. */
+#define SAY_AGAIN_MS 1000
+
+struct wait {
+	const struct choice *choice;
+	int64_t term;
+	int64_t count, said_count; /* of transactions; -1: not known */
+	struct moment begun, seen_at, said_at;
+};
+
+static void
+stop_writes(const struct wait *wait, uint32_t for_ms)
+{
+	static struct request request;
+	struct why why;
+
+	if (!choice_request(wait->choice, REQUEST_DRAIN, "", &request, &why))
+		return;
+	request.action = (uint32_t)wait->term;
+	request.deadline_ms = for_ms;
+	(void)inquiry_tell(&request, &why);
+}
+
+/* Returns false if waiting is pointless. */
+static bool
+look(struct wait *wait, struct why *why)
+{
+	struct choice now;
+	int64_t term = 0;
+
+	wait->count = -1;
+	if (choice_make(wait->choice->name, &now, why)) {
+		term = drain_status_term(now.database);
+		wait->count = drain_status_count(now.database);
+		if (status_lookup_primary(now.database) != NULL)
+			wait->seen_at = moment_now();
+		why_set(why,
+		    "the primary was lost during the wait: see gaussha status");
+		choice_drop(&now);
+	}
+	return term <= wait->term &&
+	       moment_between_ms(wait->seen_at, moment_now()) < ABSENT_MS;
+}
+
+static void
+say_progress(struct wait *wait)
+{
+	struct why line;
+
+	if (wait->count <= 0 || wait->count == wait->said_count ||
+	    (wait->said_count > 0 &&
+		moment_between_ms(wait->said_at, moment_now()) < SAY_AGAIN_MS))
+		return;
+	why_set(&line,
+	    "new transactions are read-only, waiting for %" PRId64 " running",
+	    wait->count);
+	follow_print_progress(wait->begun, &line);
+	wait->said_count = wait->count;
+	wait->said_at = moment_now();
+}
+
+static void
+say_result(const struct wait *wait)
+{
+	struct why line;
+
+	if (wait->count == 0)
+		why_set(&line, "all running transactions have ended");
+	else if (wait->count > 0)
+		why_set(&line,
+		    "the time is over: the switchover aborts the remaining transactions (%" PRId64
+		    ")",
+		    wait->count);
+	else
+		why_set(&line,
+		    "the time is over, and the primary has not counted its transactions: the switchover aborts them");
+	follow_print_progress(wait->begun, &line);
+}
+
+static bool
+await_transactions(struct wait *wait, unsigned wait_s, struct why *why)
+{
+	struct moment deadline =
+	    moment_after(wait->begun, (int64_t)wait_s * 1000);
+
+	do {
+		stop_writes(wait, REPEATED_MS);
+		if (!look(wait, why))
+			return false;
+		say_progress(wait);
+	} while (wait->count != 0 && follow_wait(deadline));
+	say_result(wait);
+	return true;
+}
+
+/* Reads the status again, because the wait may have been long. */
+static bool
+switch_now(
+    const struct wait *wait, const struct arguments *arguments, struct why *why)
+{
+	struct choice now;
+	bool ok = false;
+
+	stop_writes(wait, LAST_MS);
+	if (!switch_over_choose(wait->choice->name, arguments->to, &now, why))
+		return false;
+	if (drain_status_term(now.database) > wait->term)
+		why_set(why,
+		    "the primary was lost during the wait: see gaussha status");
+	else
+		ok = switch_over(&now, arguments->to, "switchover",
+		    arguments->timeout_s, why);
+	choice_drop(&now);
+	return ok;
+}
+
+bool
+drained_switchover_run(const struct choice *choice,
+    const struct arguments *arguments, struct why *why)
+{
+	struct wait wait = { .choice = choice,
+		.term = drain_status_term(choice->database) };
+	bool ok;
+
+	/* Do not stop writes for a switchover that would be refused. */
+	if (switch_over_next(choice, arguments->to, why) == NULL)
+		return false;
+	wait.begun = wait.seen_at = moment_now();
+	ok = await_transactions(&wait, arguments->wait_s, why) &&
+	     switch_now(&wait, arguments, why);
+	stop_writes(&wait, 0);
+	return ok;
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/switchover/surveys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/choice.h"
+#include "cli/common/follow.h"
+#include "cli/common/inquiry.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "ocf/why.h"
+
+#define TIMEOUT_MS  20000
+#define ANNOUNCE_MS 1500
+#define NODES_MAX   16
+
+struct seen {
+	char name[64];
+	int64_t number; /* the keeper's number of its last survey */
+	unsigned nnew;
+};
+
+static struct seen *
+find(struct seen seen[NODES_MAX], const struct json_value *node)
+{
+	const char *name = json_read_text(node, "name");
+
+	for (unsigned i = 0; i < NODES_MAX; i++) {
+		if (seen[i].name[0] == '\0') {
+			snprintf(
+			    seen[i].name, sizeof(seen[i].name), "%.63s", name);
+			seen[i].number = json_read_number(node, "survey");
+		}
+		if (strcmp(seen[i].name, name) == 0)
+			return &seen[i];
+	}
+	return NULL;
+}
+
+/* Returns true until the node has reported two new surveys, that is, two checks
+ * of its configuration files.  The first may have started before the last
+ * change of a file. */
+static bool
+is_waited_for(struct seen seen[NODES_MAX], const struct json_value *node)
+{
+	struct seen *of;
+	int64_t number = json_read_number(node, "survey");
+
+	if (!status_lookup_is_heard(node) || !json_read_flag(node, "running") ||
+	    json_read_member(node, "survey") == NULL)
+		return false;
+	of = find(seen, node);
+	if (of == NULL)
+		return false;
+	of->nnew += of->number != number;
+	of->number = number;
+	return of->nnew < 2;
+}
+
+/* Requests that the keepers check the configuration files immediately.  Keepers
+ * before 0.5.0 ignore this, but check the files every few seconds. */
+static void
+ask_for_surveys(const char *database)
+{
+	static struct request request;
+	struct why why;
+
+	if (!inquiry_make(REQUEST_STATUS, database, &request, &why))
+		return;
+	request.flag = true;
+	(void)inquiry_tell(&request, &why);
+}
+
+void
+surveys_await(const char *database)
+{
+	struct seen seen[NODES_MAX] = { 0 };
+	struct moment until = moment_after(moment_now(), TIMEOUT_MS);
+	struct choice choice;
+	struct moment begun = moment_now();
+	bool waits, is_asked = false, is_announced = false;
+	struct why why;
+
+	do {
+		if (!choice_make(database, &choice, &why))
+			return;
+		waits = false;
+		for (const struct json_value *node =
+			 json_read_first(choice.database, "nodes");
+		     node != NULL; node = node->next)
+			waits |= is_waited_for(seen, node);
+		choice_drop(&choice);
+		if (!is_asked)
+			ask_for_surveys(database);
+		is_asked = true;
+		if (waits && !is_announced &&
+		    moment_between_ms(begun, moment_now()) >= ANNOUNCE_MS) {
+			table_say(stdout,
+			    "reading the settings of all nodes, which takes some seconds");
+			is_announced = true;
+		}
+	} while (waits && follow_wait(until));
+}

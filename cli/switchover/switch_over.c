@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/switchover/switch_over.h"
+
+#include <poll.h>
+#include <stddef.h>
+
+#include "cli/common/ask_promotion.h"
+#include "cli/common/choice.h"
+#include "cli/common/decide_leftover.h"
+#include "cli/common/status_lookup.h"
+#include "cli/observe/observe_check.h"
+#include "ocf/moment.h"
+#include "ocf/why.h"
+
+/* How long to retry, and the interval. */
+#define RETRY_MS    5000
+#define INTERVAL_MS 200
+/* The keepers refuse a standby that lacks more WAL than this. */
+#define NEAR_BYTES (16 * 1024 * 1024)
+
+/* Returns true if there is a primary, and the requested standby lacks little
+ * enough WAL. to: "" for any standby. */
+static bool
+is_ready(const struct json_value *database, const char *to)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	const struct json_value *target = status_lookup_node(database, to);
+	int64_t lag;
+
+	return primary != NULL &&
+	       (target == NULL || !status_lookup_lag(primary, target, &lag) ||
+		   lag <= NEAR_BYTES);
+}
+
+bool
+switch_over_choose(const char *database, const char *to,
+    struct choice *ret_choice, struct why *why)
+{
+	struct moment deadline = moment_after(moment_now(), RETRY_MS);
+
+	while (choice_make(database, ret_choice, why)) {
+		if (is_ready(ret_choice->database, to) ||
+		    moment_left_ms(deadline, moment_now()) == 0)
+			return true;
+		choice_drop(ret_choice);
+		(void)poll(NULL, 0, INTERVAL_MS);
+	}
+	return false;
+}
+
+bool
+switch_over_makes_sense(
+    const struct choice *choice, const char *to, struct why *why)
+{
+	const struct json_value *primary =
+	    status_lookup_primary(choice->database);
+	const struct json_value *target =
+	    status_lookup_node(choice->database, to);
+
+	if (primary == NULL)
+		why_set(why, "there is no primary to take over from");
+	else if (to[0] != '\0' && target == NULL)
+		why_set(why, "the keepers know no node \"%s\"", to);
+	else if (target != NULL && target == primary)
+		why_set(why, "%s is already the primary", to);
+	else if (target != NULL && !status_lookup_is_heard(target))
+		why_set(why, "%s is %s", to, status_lookup_presence(target));
+	else
+		return true;
+	return false;
+}
+
+/* Returns false if a constraint in Pacemaker would prevent the switchover: the
+ * keepers would only try until they time out. */
+static bool
+is_free_to_move(const struct choice *choice, const char *to, struct why *why)
+{
+	static struct check_cluster cluster;
+	const struct cib_leftover *leftover;
+	struct why left;
+
+	observe_cluster(&cluster);
+	if (!cluster.is_there)
+		return true;
+	leftover = decide_leftover(&cluster.cib,
+	    json_read_text(choice->database, "name"),
+	    json_read_text(status_lookup_primary(choice->database), "name"),
+	    to);
+	if (leftover == NULL)
+		return true;
+	decide_leftover_tell(leftover, &left);
+	why_set(why, "%.300s: run pcs resource clear %s first", left.text,
+	    leftover->what);
+	return false;
+}
+
+/* Returns the requested node, or the best standby if to is "". */
+static const struct json_value *
+find_next(const struct choice *choice, const char *to)
+{
+	const char *outlook = json_read_text(
+	    json_read_member(choice->database, "outlook"), "node");
+
+	return status_lookup_node(
+	    choice->database, to[0] == '\0' ? outlook : to);
+}
+
+const struct json_value *
+switch_over_next(const struct choice *choice, const char *to, struct why *why)
+{
+	const struct json_value *next = find_next(choice, to);
+	const char *objection = json_read_text(next, "objection");
+
+	if (!switch_over_makes_sense(choice, to, why))
+		return NULL;
+	if (json_read_flag(
+		json_read_member(choice->database, "record"), "held")) {
+		why_set(why, "promotions are paused: run gaussha resume first");
+		return NULL;
+	}
+	if (!is_free_to_move(choice, to, why))
+		return NULL;
+	if (next != NULL && objection[0] == '\0')
+		return next;
+	if (next == NULL)
+		why_set(why, "no standby could take over");
+	else
+		why_set(why, "%.64s could not take over: %.400s",
+		    json_read_text(next, "name"), objection);
+	return NULL;
+}
+
+bool
+switch_over(const struct choice *choice, const char *to, const char *what,
+    unsigned timeout_s, struct why *why)
+{
+	return switch_over_makes_sense(choice, to, why) &&
+	       is_free_to_move(choice, to, why) &&
+	       ask_promotion(
+		   choice, REQUEST_SWITCHOVER, to, what, timeout_s, why);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * switch_over.h - requests a switchover, and waits until the new primary
+ * acknowledges commits.
+ */
+#ifndef CLI_SWITCHOVER_SWITCH_OVER_H
+#define CLI_SWITCHOVER_SWITCH_OVER_H
+
+#include <stdbool.h>
+
+struct choice;
+struct json_value;
+struct why;
+
+/* to: the new primary, or "" for the best standby. what: the command for the
+ * history.  Returns false and sets *why on failure. */
+bool switch_over(const struct choice *choice, const char *to, const char *what,
+    unsigned timeout_s, struct why *why);
+
+/* Returns the node that would take over: the requested one, or the best standby
+ * if to is "".  Returns NULL and sets *why if it could not. */
+const struct json_value *switch_over_next(
+    const struct choice *choice, const char *to, struct why *why);
+
+/*
+ * Like choice_make(), but retries for some seconds while there seems to be no
+ * primary, because a database on a busy host can miss a status query, or while
+ * the requested standby is still receiving recent WAL.
+ */
+bool switch_over_choose(const char *database, const char *to,
+    struct choice *ret_choice, struct why *why);
+
+/* Checks the request against the keeper's status: there is a primary, and the
+ * requested node is another one and online. */
+bool switch_over_makes_sense(
+    const struct choice *choice, const char *to, struct why *why);
+
+#endif

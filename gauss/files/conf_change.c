@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/conf_change.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/conf_file.h"
+#include "gauss/files/conf_text.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner_euid.h"
+#include "gauss/programs/server_signal.h"
+#include "ocf/why.h"
+
+#define CONF      "postgresql.conf"
+#define CONF_BAK  CONF ".bak"
+#define CONF_LOCK CONF ".lock"
+
+/* Interval between attempts to lock. openGauss's programs hold the lock only
+ * while they write a few files. */
+#define LOCK_AGAIN_MS 20
+
+/* The changed text may be longer by one line. */
+#define CHANGED_MAX (CONF_FILE_MAX + 4096)
+
+struct conf {
+	const char *from;    /* required present value; NULL: any */
+	char path[PATH_MAX]; /* with symbolic links resolved */
+	char text[CONF_FILE_MAX];
+	char changed[CHANGED_MAX];
+	ssize_t size; /* of the changed text; 0 if the value is already set */
+};
+
+/* Takes an fcntl() lock, because openGauss's programs lock the file that
+ * way. */
+static bool
+lock(const struct instance *instance, struct moment deadline, int *ret_fd,
+    struct why *why)
+{
+	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	char path[PATH_MAX + sizeof(CONF_LOCK)];
+	int fd;
+
+	snprintf(path, sizeof(path), "%s/" CONF_LOCK, instance->datadir);
+	fd = open(
+	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+	while (fd >= 0 && fcntl(fd, F_SETLK, &whole) != 0) {
+		if ((errno != EACCES && errno != EAGAIN) ||
+		    moment_left_ms(deadline, moment_now()) == 0) {
+			why_set(why,
+			    "%s cannot be locked, another program has it: %s",
+			    path, strerror(errno));
+			close(fd);
+			return false;
+		}
+		(void)poll(NULL, 0, LOCK_AGAIN_MS);
+	}
+	if (fd < 0)
+		why_set(why, "cannot open %s: %s", path, strerror(errno));
+	*ret_fd = fd;
+	return fd >= 0;
+}
+
+static bool
+has_value(const char *text, const char *name, const char *value)
+{
+	struct conf_setting setting = { .name = name };
+
+	conf_file_take(text, &setting, 1);
+	return strcmp(setting.value, value) == 0;
+}
+
+static bool
+read_conf(const struct instance *instance, const char *name, const char *value,
+    struct conf *conf, struct why *why)
+{
+	char path[PATH_MAX + sizeof(CONF)];
+	ssize_t n;
+
+	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
+	if (realpath(path, conf->path) == NULL) {
+		why_set(why, "cannot find %s: %s", path, strerror(errno));
+		return false;
+	}
+	n = small_file_read("/", conf->path, conf->text, sizeof(conf->text));
+	if (n < 0 || memchr(conf->text, '\0', (size_t)n) != NULL) {
+		why_set(why, "cannot read %s: %s", path,
+		    n < 0 ? strerror((int)-n) : "it is no text");
+		return false;
+	}
+	conf->size = 0;
+	if (conf->from != NULL && !has_value(conf->text, name, conf->from))
+		return true;
+	conf->size = conf_text_set(
+	    conf->text, name, value, conf->changed, sizeof(conf->changed));
+	if (conf->size >= 0)
+		return true;
+	why_set(
+	    why, "%.64s cannot be set to '%.128s' in %s", name, value, path);
+	return false;
+}
+
+/* Writes the new text into the existing file, for a postgresql.conf that is a
+ * symbolic link: the owner may be allowed to write the file, but not to replace
+ * it in its directory. */
+static int
+overwrite(const struct conf *conf)
+{
+	int fd = small_file_open(conf->path, O_WRONLY | O_NOFOLLOW);
+	int error = 0;
+
+	if (fd < 0)
+		return fd;
+	if (pwrite(fd, conf->changed, (size_t)conf->size, 0) != conf->size ||
+	    ftruncate(fd, conf->size) != 0 || fsync(fd) != 0)
+		error = errno == 0 ? -EIO : -errno;
+	close(fd);
+	return error;
+}
+
+static int
+replace(const struct instance *instance, struct conf *conf)
+{
+	char *name = strrchr(conf->path, '/');
+	struct stat like;
+	int error;
+
+	if (stat(conf->path, &like) != 0)
+		return -errno;
+	/* The server restores postgresql.conf from this copy if it is
+	 * missing. */
+	error = small_file_write_like(instance->datadir, CONF_BAK,
+	    conf->changed, (size_t)conf->size, &like);
+	if (error != 0)
+		return error;
+	*name = '\0';
+	error = small_file_write_like(
+	    conf->path, name + 1, conf->changed, (size_t)conf->size, &like);
+	*name = '/';
+	return error == -EACCES || error == -EPERM || error == -EROFS
+		   ? overwrite(conf)
+		   : error;
+}
+
+static bool
+change(const struct instance *instance, const char *name, const char *from,
+    const char *value, struct moment deadline, struct why *why)
+{
+	struct conf conf;
+	int fd, error = 0;
+
+	conf.from = from;
+	if (!read_conf(instance, name, value, &conf, why))
+		return false;
+	if (conf.size == 0)
+		return true;
+	if (!lock(instance, deadline, &fd, why))
+		return false;
+	/* The previous holder of the lock may have changed the file: read it
+	 * again. */
+	if (!read_conf(instance, name, value, &conf, why)) {
+		close(fd);
+		return false;
+	}
+	if (conf.size > 0)
+		error = replace(instance, &conf);
+	close(fd);
+	if (error != 0)
+		why_set(
+		    why, "cannot write %s: %s", conf.path, strerror(-error));
+	return error == 0;
+}
+
+bool
+conf_change_from(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why)
+{
+	struct owner_euid guise;
+	bool done;
+
+	if (!owner_euid_take(instance, &guise)) {
+		why_set(why, "cannot become %s: %s", instance->owner,
+		    strerror(errno));
+		return false;
+	}
+	done = change(instance, name, from, value, deadline, why);
+	owner_euid_drop(&guise);
+	return done;
+}
+
+bool
+conf_change(const struct instance *instance, const char *name,
+    const char *value, struct moment deadline, struct why *why)
+{
+	return conf_change_from(instance, name, NULL, value, deadline, why);
+}
+
+bool
+conf_change_tell(const struct instance *instance, struct why *why)
+{
+	if (server_signal_send(instance, SIGHUP))
+		return true;
+	why_set(why, "the database cannot be told to read its settings again");
+	return false;
+}
+
+bool
+conf_change_is_link(const struct instance *instance)
+{
+	char path[PATH_MAX + sizeof(CONF)];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
+	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * conf_change.h - changes a setting in an instance's postgresql.conf.
+ *
+ * gs_guc accepts in synchronous_standby_names only names known to openGauss's
+ * installer, and ALTER SYSTEM accepts no setting that a session may change.
+ * This code works as both do, and locks both out: it holds their lock,
+ * postgresql.conf.lock, replaces the file as a whole, and writes the same text
+ * to postgresql.conf.bak.
+ */
+#ifndef GAUSS_FILES_CONF_CHANGE_H
+#define GAUSS_FILES_CONF_CHANGE_H
+
+#include <stdbool.h>
+
+#include "ocf/moment.h"
+
+struct instance;
+struct why;
+
+/*
+ * Changes the setting as the database's owner. The file is on disk when this
+ * returns true, and is not written if it already has the value. conf_text.h
+ * describes how the text changes. A running server reads the file at its next
+ * reload. For single-threaded callers only, because it changes the effective
+ * user.
+ */
+bool conf_change(const struct instance *instance, const char *name,
+    const char *value, struct moment deadline, struct why *why);
+
+/* As conf_change(), but succeeds without a change unless the present value is
+ * exactly `from`; "" if the file has none. */
+bool conf_change_from(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why);
+
+/* Makes the running server reload its settings. The server skips the reload if
+ * the file is locked, so check the result. */
+bool conf_change_tell(const struct instance *instance, struct why *why);
+
+/* Returns true if postgresql.conf is a symbolic link, which ALTER SYSTEM would
+ * replace by a file. */
+bool conf_change_is_link(const struct instance *instance);
+
+#endif

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * conf_file.h - reads settings from postgresql.conf.
+ *
+ * Parses lines as openGauss does: the equals sign is optional, values may be
+ * quoted, '#' begins a comment, names are case-insensitive, and the last
+ * assignment wins. Lines that openGauss could not parse either are skipped
+ * here; conf_file_is_accepted() reports them. Included files are not read;
+ * gs_ctl build refuses them anyway.
+ */
+#ifndef GAUSS_FILES_CONF_FILE_H
+#define GAUSS_FILES_CONF_FILE_H
+
+#include <stdbool.h>
+
+#define CONF_NAME_MAX  64
+#define CONF_VALUE_MAX 1024
+/* The postgresql.conf that openGauss ships has about 40 kB, most of it
+ * comments. */
+#define CONF_FILE_MAX (256 * 1024)
+
+struct instance;
+struct why;
+
+/* A setting to look up: the caller sets name, conf_file_take() the rest. */
+struct conf_setting {
+	const char *name;
+	bool found;
+	char value[CONF_VALUE_MAX]; /* without quotes; "" when not found */
+};
+
+/* Fills all settings in one pass over the text of a file. */
+void conf_file_take(
+    const char *text, struct conf_setting *settings, unsigned nsettings);
+
+/* As conf_file_take(), for a file in the data directory. Returns false and sets
+ * *why if the file cannot be read; the settings are then undefined. */
+bool conf_file_read(const struct instance *instance, const char *name,
+    struct conf_setting *settings, unsigned nsettings, struct why *why);
+
+/*
+ * Parses one line, with or without its newline. Returns false for a blank line,
+ * a comment, anything else that is not an assignment, and an assignment that
+ * does not fit.
+ */
+bool conf_file_parse_line(const char *line, char ret_name[CONF_NAME_MAX],
+    char ret_value[CONF_VALUE_MAX]);
+
+/* As conf_file_parse_line(), but returns the end of the value, after its
+ * closing quote, or NULL. */
+const char *conf_file_parse_assignment(const char *line,
+    char ret_name[CONF_NAME_MAX], char ret_value[CONF_VALUE_MAX]);
+
+/*
+ * Returns false and sets *why to the first line that would prevent openGauss
+ * from starting, or that has typographic quotes, which openGauss would treat as
+ * part of the value. Returns true for a file that cannot be read: other checks
+ * report that.
+ */
+bool conf_file_is_accepted(
+    const struct instance *instance, const char *name, struct why *why);
+
+/* Parses a TCP port, 1 to 65535, digits only. Otherwise returns false and
+ * leaves *ret_port unchanged. */
+bool conf_file_port(const char *text, unsigned *ret_port);
+
+#endif

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * conf_text.h - changes one setting in the text of postgresql.conf.
+ *
+ * Everything except the value stays as it is, byte by byte: comments, line
+ * ends, other lines with the same name. Pure.
+ */
+#ifndef GAUSS_FILES_CONF_TEXT_H
+#define GAUSS_FILES_CONF_TEXT_H
+
+#include <stddef.h>
+#include <sys/types.h>
+
+/*
+ * Writes the changed text, NUL-terminated, and returns its length. Returns 0
+ * and leaves ret_text unchanged if the text already has the value. Returns -1
+ * if the result does not fit, or if the value has a character that no line can
+ * hold.
+ *
+ * The last assignment of a name takes effect in openGauss, and its own tools
+ * change that one, so this function does too. If an include or a line that is
+ * not understood follows it, a new assignment is added at the end.
+ */
+ssize_t conf_text_set(const char *text, const char *name, const char *value,
+    char *ret_text, size_t size);
+
+#endif

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/file_system.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+
+/* Reads the kernel's mount ID, which also distinguishes bind mounts. */
+static bool
+mount_id_of(int fd, long *ret_id)
+{
+	char name[16], text[512];
+	const char *line;
+	ssize_t n;
+
+	snprintf(name, sizeof(name), "%d", fd);
+	n = small_file_read("/proc/self/fdinfo", name, text, sizeof(text));
+	line = n < 0 ? NULL : strstr(text, "mnt_id:");
+	if (line == NULL) {
+		errno = n < 0 ? (int)-n : ENOTSUP;
+		return false;
+	}
+	*ret_id = strtol(line + strlen("mnt_id:"), NULL, 10);
+	return true;
+}
+
+static bool
+mount_id(const char *path, long *ret_id)
+{
+	int fd = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC), error;
+	bool is_read;
+
+	if (fd < 0)
+		return false;
+	is_read = mount_id_of(fd, ret_id);
+	error = errno;
+	close(fd);
+	errno = error;
+	return is_read;
+}
+
+bool
+file_system_is_mounted(int fd, int parent)
+{
+	long id, id_above;
+
+	return mount_id_of(fd, &id) && mount_id_of(parent, &id_above) &&
+	       id != id_above;
+}
+
+static void
+cut_last_name(char *path)
+{
+	char *slash = strrchr(path, '/');
+
+	slash[slash == path ? 1 : 0] = '\0';
+}
+
+/* Finds the topmost parent directory of path that is on the same mount. */
+static bool
+find_mount(const char *path, char ret_mount[PATH_MAX])
+{
+	char above[PATH_MAX];
+	long id, id_above;
+
+	if (path[0] != '/' || strlen(path) >= PATH_MAX) {
+		errno = EINVAL;
+		return false;
+	}
+	if (!mount_id(path, &id))
+		return false;
+	strcpy(ret_mount, path);
+	strcpy(above, path);
+	while (above[1] != '\0') {
+		cut_last_name(above);
+		if (!mount_id(above, &id_above))
+			return false;
+		if (id_above != id)
+			break;
+		strcpy(ret_mount, above);
+	}
+	return true;
+}
+
+bool
+file_system_find(const char *path, struct file_system *ret_file_system)
+{
+	struct file_system found = { .id = 0 };
+	struct statfs fs;
+	struct stat st;
+	int id[2];
+
+	if (!find_mount(path, found.mount) || stat(path, &st) != 0 ||
+	    statfs(path, &fs) != 0)
+		return false;
+	memcpy(id, &fs.f_fsid, sizeof(id));
+	found.id = (uint64_t)(uint32_t)id[0] << 32 | (uint32_t)id[1];
+	found.device = st.st_dev;
+	*ret_file_system = found;
+	return true;
+}
+
+bool
+file_system_is_same(const struct file_system *a, const struct file_system *b)
+{
+	if (strcmp(a->mount, b->mount) != 0)
+		return false;
+	return a->id != 0 || b->id != 0 ? a->id == b->id
+					: a->device == b->device;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * file_system.h - identifies the file system of a directory, to detect later
+ * whether the same one is mounted.
+ *
+ * The mount point of a file system that is not mounted looks like an empty
+ * directory.
+ */
+#ifndef GAUSS_FILES_FILE_SYSTEM_H
+#define GAUSS_FILES_FILE_SYSTEM_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+struct file_system {
+	char mount[PATH_MAX]; /* its mount point */
+	uint64_t id;          /* from statfs(2); 0 if it has none */
+	uint64_t device;      /* device number; may change at a reboot */
+};
+
+/* path must be without symbolic links. Returns false and sets errno on
+ * failure. */
+bool file_system_find(const char *path, struct file_system *ret_file_system);
+
+/* Returns true if the directory fd is on another mount than its parent, and so
+ * the root of that mount. */
+bool file_system_is_mounted(int fd, int parent);
+
+/* Returns true if mount point and file system are the same. */
+bool file_system_is_same(
+    const struct file_system *a, const struct file_system *b);
+
+#endif

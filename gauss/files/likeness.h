@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * likeness.h - compares properties that should be equal on two nodes, so that
+ * clients notice no difference after a failover.
+ *
+ * Texts are sent as hashes, so that everything fits into one packet. 0 means
+ * unknown.
+ */
+#ifndef GAUSS_FILES_LIKENESS_H
+#define GAUSS_FILES_LIKENESS_H
+
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "gauss/files/replconninfo.h"
+
+struct instance;
+
+/* Append new settings at the end: older keepers know only the first ones. */
+#define LIKENESS_SETTINGS 12
+
+struct likeness {
+	uint32_t hba; /* hash of pg_hba.conf without the rules for nodes */
+	uint32_t settings[LIKENESS_SETTINGS];
+	uint32_t nofile; /* the server's limit of open files */
+	uint32_t memory_mb, free_mb;
+};
+
+/* Returns the name of the i-th compared setting. */
+const char *likeness_setting(unsigned i);
+
+/* Returns the hash of a text, never 0. */
+uint32_t likeness_mark(const char *text);
+
+/* Returns the hash of pg_hba.conf's text, ignoring comments, white space, and
+ * rules for an address of this node or a peer. Pure. */
+uint32_t likeness_mark_of_hba(
+    char *text, const struct peer_address peers[], unsigned npeers);
+
+/* As likeness_mark_of_hba(), for the instance's file; returns 0 if it cannot be
+ * read. */
+uint32_t likeness_look_at_hba(const struct instance *instance,
+    const struct peer_address peers[], unsigned npeers);
+
+/* Fills in the server's limit of open files and the host's memory; leaves the
+ * other members unchanged. */
+void likeness_look(pid_t pid, struct likeness *likeness);
+
+#endif

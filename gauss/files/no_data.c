@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/no_data.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/path_walk.h"
+#include "gauss/files/unmounted.h"
+#include "gauss/instance.h"
+#include "gauss/owner_euid.h"
+#include "gauss/programs/moved_server.h"
+#include "ocf/account.h"
+#include "ocf/why.h"
+
+#define FSTAB "/etc/fstab"
+
+/* Files that openGauss or GaussHA creates in a data directory. */
+static const char *const own_names[] = { "asp_data", "base",
+	"build_completed.done", "build_completed.start",
+	"build_completed.start.new", "gaussdb.state", "gaussdb.state.temp",
+	"gaussha.incarnation", "global", "gs_build.pid", "gs_gazelle.conf",
+	"gs_profile", "pg_clog", "pg_copydir", "pg_csnlog", "pg_ctl.lock",
+	"pg_errorinfo", "pg_hba.conf", "pg_hba.conf.new", "pg_hba.conf.old",
+	"pg_ident.conf", "pg_llog", "pg_location", "pg_log", "pg_logical",
+	"pg_multixact", "pg_notify", "pg_replslot", "pg_serial", "pg_snapshots",
+	"pg_stat", "pg_stat_tmp", "pg_subtrans", "pg_tblspc", "pg_twophase",
+	"pg_wal", "pg_xlog", "postgresql.conf", "postgresql.conf.bak",
+	"postgresql.conf.lock", "postgresql.conf.new", "postmaster.opts",
+	"postmaster.pid", "rewind_lable", "sql_monitor", "term_file", "undo" };
+
+/* Matches "core", "core.4711" and "core-...": the server dumps core when its
+ * directory is deleted while it runs. */
+static bool
+is_core_dump(const char *name)
+{
+	return strncmp(name, "core", 4) == 0 && strchr(".-", name[4]) != NULL;
+}
+
+static bool
+is_own(const char *name)
+{
+	if (is_core_dump(name))
+		return true;
+	for (size_t i = 0; i < sizeof(own_names) / sizeof(own_names[0]); i++)
+		if (strcmp(name, own_names[i]) == 0)
+			return true;
+	return false;
+}
+
+static bool
+exists_in(const char *directory, const char *name)
+{
+	char path[PATH_MAX + 64];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/%s", directory, name);
+	return lstat(path, &st) == 0;
+}
+
+/*
+ * Checks for a database. Other files may be left without one: if a data
+ * directory is deleted under a running server, the server continues to create
+ * files in it.
+ */
+static bool
+has_data(const char *directory)
+{
+	if (exists_in(directory, "build_completed.start"))
+		return exists_in(directory, "postgresql.conf");
+	return exists_in(directory, "PG_VERSION") ||
+	       exists_in(directory, "global/pg_control");
+}
+
+static bool
+look_inside(const char *directory, struct no_data_facts *facts)
+{
+	const struct dirent *entry;
+	DIR *dir = opendir(directory);
+
+	if (dir == NULL)
+		return errno == ENOENT;
+	facts->has_data = has_data(directory);
+	while (facts->stranger[0] == '\0' && (entry = readdir(dir)) != NULL)
+		if (strcmp(entry->d_name, ".") != 0 &&
+		    strcmp(entry->d_name, "..") != 0 && !is_own(entry->d_name))
+			strcpy(facts->stranger, entry->d_name);
+	closedir(dir);
+	return true;
+}
+
+/* Splits "/a/b/c" into "/a/b" and "c"; returns false if there is no parent
+ * directory. */
+static bool
+go_up(const char *path, char ret_above[PATH_MAX], const char **ret_name)
+{
+	const char *slash = strrchr(path, '/');
+
+	if (slash == NULL || slash[1] == '\0')
+		return false;
+	snprintf(ret_above, PATH_MAX, "%.*s",
+	    slash == path ? 1 : (int)(slash - path), path);
+	*ret_name = slash + 1;
+	return true;
+}
+
+/* Works as realpath(3), but also if the last names do not exist. */
+static bool
+resolve(const char *path, struct path_walk *ret_walk)
+{
+	path_walk_open(path, ret_walk);
+	path_walk_close(ret_walk);
+	errno = ret_walk->error;
+	return errno == 0 || errno == ENOENT;
+}
+
+/* Finds the file system of the directory, or of its nearest existing parent. */
+static bool
+find_disk(const char *directory, struct file_system *ret_now)
+{
+	char path[PATH_MAX], above[PATH_MAX];
+	const char *name;
+
+	snprintf(path, sizeof(path), "%s", directory);
+	while (!file_system_find(path, ret_now)) {
+		if (errno != ENOENT || !go_up(path, above, &name))
+			return false;
+		strcpy(path, above);
+	}
+	return true;
+}
+
+static void
+look_at_disk(const struct last_run *last, struct no_data_facts *facts)
+{
+	struct file_system now = { .id = 0 };
+
+	strcpy(facts->mount, last->file_system.mount);
+	facts->is_same_disk = find_disk(last->directory, &now) &&
+			      file_system_is_same(&now, &last->file_system);
+	strcpy(facts->mount_now, now.mount);
+}
+
+static void
+look_at_directory(const struct last_run *last, struct no_data_facts *facts)
+{
+	char above[PATH_MAX];
+	const char *name;
+	struct path_walk walk;
+	struct stat st;
+
+	strcpy(facts->directory, last->directory);
+	strcpy(
+	    facts->leads_to, resolve(facts->datadir, &walk) ? walk.path : "");
+	facts->exists = stat(last->directory, &st) == 0;
+	if (facts->exists)
+		facts->uid_now = st.st_uid;
+	facts->has_parent = go_up(last->directory, above, &name) &&
+			    stat(above, &st) == 0 && S_ISDIR(st.st_mode);
+}
+
+/* Reads the directory as its owner, if known, because the path may lead
+ * anywhere. */
+static void
+look_at_files(const struct last_run *last, struct no_data_facts *facts)
+{
+	struct instance owner = { .uid = last->uid, .gid = last->gid };
+	struct owner_euid guise;
+
+	if (!facts->is_remembered) {
+		facts->has_data = has_data(facts->datadir);
+		return;
+	}
+	if (last->uid == 0 || !owner_euid_take(&owner, &guise))
+		return;
+	/* An unreadable directory may have data. */
+	if (!look_inside(facts->datadir, facts))
+		facts->has_data = true;
+	owner_euid_drop(&guise);
+}
+
+enum no_data
+no_data_look(const char *resource, const char *datadir,
+    struct last_run *ret_last, struct why *why)
+{
+	static struct no_data_facts facts;
+	struct account owner;
+	enum no_data verdict;
+
+	memset(&facts, 0, sizeof(facts));
+	memset(ret_last, 0, sizeof(*ret_last));
+	facts.is_remembered = last_run_read(resource, datadir, ret_last);
+	snprintf(facts.datadir, sizeof(facts.datadir), "%s",
+	    datadir != NULL ? datadir : ret_last->datadir);
+	look_at_files(ret_last, &facts);
+	if (facts.is_remembered && !facts.has_data) {
+		look_at_disk(ret_last, &facts);
+		look_at_directory(ret_last, &facts);
+		facts.uid = ret_last->uid;
+		facts.has_owner =
+		    ret_last->uid != 0 && account_find(ret_last->uid, &owner);
+		facts.moved = moved_server_find(ret_last, facts.moved_to);
+	}
+	verdict = decide_no_data(&facts);
+	decide_no_data_why(&facts, verdict, why);
+	return verdict;
+}
+
+bool
+no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
+    struct why *why)
+{
+	char mount[PATH_MAX];
+	struct path_walk walk;
+	struct account account;
+
+	memset(ret_last, 0, sizeof(*ret_last));
+	snprintf(ret_last->datadir, sizeof(ret_last->datadir), "%s", datadir);
+	if (!account_find_named(owner, &account) || account.uid == 0) {
+		why_set(
+		    why, "the database runs as %s, who is no user here", owner);
+		return false;
+	}
+	ret_last->uid = account.uid;
+	ret_last->gid = account.gid;
+	if (!resolve(datadir, &walk) ||
+	    !find_disk(walk.path, &ret_last->file_system)) {
+		why_set(why, "%.300s: %s", datadir, strerror(errno));
+		return false;
+	}
+	strcpy(ret_last->directory, walk.path);
+	if (walk.has_loose_link) {
+		why_set(why,
+		    "%.150s leads to %.150s by a link in a directory that is not root's: name that directory instead",
+		    datadir, ret_last->directory);
+		return false;
+	}
+	if (!unmounted_find(FSTAB, ret_last->directory, mount))
+		return true;
+	why_set(why,
+	    "%.300s is not mounted: mount it, or take it out of " FSTAB, mount);
+	return false;
+}
+
+bool
+no_data_take_disk(const char *resource, struct last_run *last, struct why *why)
+{
+	int error = 0;
+
+	if (!find_disk(last->directory, &last->file_system))
+		error = errno;
+	if (error == 0)
+		error = -last_run_write(resource, last);
+	if (error != 0)
+		why_set(why, "the disk of %.300s is not taken: %s",
+		    last->directory, strerror(error));
+	return error == 0;
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * owner_directory.h - creates the data directory for its owner.
+ */
+#ifndef GAUSS_FILES_OWNER_DIRECTORY_H
+#define GAUSS_FILES_OWNER_DIRECTORY_H
+
+struct instance;
+
+/*
+ * Creates the directory with mode 0700, or accepts the owner's. Returns 0 or
+ * -errno.
+ *
+ * directory is where the data was, which the owner may have chosen: it is used
+ * with his rights only. If they do not suffice, root acts on datadir, the
+ * resource's parameter, as roots_directory.h allows.
+ */
+int owner_directory_make(
+    const struct instance *owner, const char *datadir, const char *directory);
+
+/* The same with the owner's rights alone. */
+int owner_directory_make_own(const struct instance *owner, const char *path);
+
+#endif

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * restore_mark.h - the file gaussha.restored, which identifies the last
+ * "gaussha restore" that a data directory descends from.
+ *
+ * The command writes the file, and builds copy it to the other nodes. Data with
+ * an earlier time than the resource's parameter "restored" is superseded: the
+ * agent never starts it, so it cannot be promoted, however much WAL it has.
+ */
+#ifndef GAUSS_FILES_RESTORE_MARK_H
+#define GAUSS_FILES_RESTORE_MARK_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+struct instance;
+struct why;
+
+#define RESTORE_MARK_ORIGIN_MAX (PATH_MAX + 300)
+
+/* In the file: "TIME TERM ORIGIN\n". */
+struct restore_mark {
+	unsigned time_s; /* since 1970; 0: the data was never restored */
+	uint64_t term;   /* the last term that was granted before the restore */
+	char origin[RESTORE_MARK_ORIGIN_MAX]; /* "NODE:DIRECTORY" */
+};
+
+/* Returns false, and zeroes *ret_mark, for any other text. Pure. */
+bool restore_mark_parse(const char *text, struct restore_mark *ret_mark);
+
+/* A missing file gives time 0. Returns false if the file cannot be read. */
+bool restore_mark_read(
+    const struct instance *instance, struct restore_mark *ret_mark);
+
+/* The file is on disk when this returns true. */
+bool restore_mark_write(const struct instance *instance,
+    const struct restore_mark *mark, struct why *why);
+
+#endif

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/sync_settings.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/instance.h"
+#include "gauss/sessions/session.h"
+#include "ocf/why.h"
+#include "ocf/word_list.h"
+
+/* Time for the server to reload its settings and pass them to its sessions. */
+#define RELOADED_MS 100
+
+enum column {
+	COLUMN_NAMES,
+	COLUMN_MOST_AVAILABLE,
+	COLUMN_COMMIT_LEVEL,
+	COLUMN_STREAM,
+	COLUMN_SENDERS,
+};
+
+struct gap {
+	enum sync_settings_gap gap;
+	const char *setting; /* NULL if only a restart helps */
+	const char *value;   /* value that closes the gap */
+};
+
+static const struct gap gaps_known[] = {
+	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync", "off" },
+	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit", "on" },
+	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication", "on" },
+	{ SYNC_SETTINGS_NO_SENDERS, NULL, NULL },
+	{ SYNC_SETTINGS_NORMAL_MODE, NULL, NULL },
+};
+
+#define NGAPS (sizeof(gaps_known) / sizeof(gaps_known[0]))
+
+/* Returns true if a commit waits until a standby has it on disk. With
+ * "remote_receive" and "remote_write", a standby acknowledges a commit that is
+ * only in its memory. */
+static bool
+is_level_enough(const char *level)
+{
+	return strcmp(level, "on") == 0 || strcmp(level, "remote_apply") == 0;
+}
+
+bool
+sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
+    struct sync_settings *ret_guard)
+{
+	unsigned gaps = 0;
+
+	for (int i = 0; i < SYNC_SETTINGS_COLUMNS; i++)
+		if (columns[i] == NULL)
+			return false;
+	if (strlen(columns[COLUMN_NAMES]) >= sizeof(ret_guard->names))
+		return false;
+	if (strcmp(columns[COLUMN_MOST_AVAILABLE], "off") != 0)
+		gaps |= SYNC_SETTINGS_MOST_AVAILABLE;
+	if (!is_level_enough(columns[COLUMN_COMMIT_LEVEL]))
+		gaps |= SYNC_SETTINGS_COMMIT_LEVEL;
+	if (strcmp(columns[COLUMN_STREAM], "on") != 0)
+		gaps |= SYNC_SETTINGS_NO_STREAM;
+	if (strcmp(columns[COLUMN_SENDERS], "0") == 0)
+		gaps |= SYNC_SETTINGS_NO_SENDERS;
+	strcpy(ret_guard->names, columns[COLUMN_NAMES]);
+	ret_guard->gaps = gaps;
+	return true;
+}
+
+static bool
+take_guard(void *context, const char *const columns[])
+{
+	return sync_settings_read(columns, context);
+}
+
+static bool
+take_source(void *context, const char *const columns[])
+{
+	const char *source = columns[0] == NULL ? "" : columns[0];
+
+	*(bool *)context = strcmp(source, "user") == 0 ||
+			   strcmp(source, "database") == 0 ||
+			   strcmp(source, "database user") == 0;
+	return true;
+}
+
+/* Returns true if synchronous_commit in postgresql.conf makes commits wait
+ * until a standby has them on disk. Accepts the same words as the server does.
+ */
+static bool
+is_file_level_enough(const struct instance *instance)
+{
+	struct conf_setting setting = { .name = "synchronous_commit" };
+
+	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
+		return false;
+	return !setting.found ||
+	       word_list_has_any_case(
+		   "on remote_apply true yes 1", setting.value);
+}
+
+/*
+ * Removes the gap SYNC_SETTINGS_COMMIT_LEVEL if only this session has it. ALTER
+ * ROLE and ALTER DATABASE can set another synchronous_commit for some sessions,
+ * possibly including this one. That is a client's own choice and does not
+ * affect other sessions, so check the level in postgresql.conf instead.
+ */
+static bool
+ignore_session_level(const struct instance *instance, struct session *session,
+    struct moment deadline, struct sync_settings *settings, struct why *why)
+{
+	bool is_own = false;
+
+	if (!session_ask(session, deadline,
+		"select source from pg_settings"
+		" where name = 'synchronous_commit'",
+		1, take_source, &is_own, why))
+		return false;
+	if (is_own && is_file_level_enough(instance))
+		settings->gaps &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
+	return true;
+}
+
+static bool
+ask(struct session *session, struct moment deadline,
+    struct sync_settings *ret_guard, struct why *why)
+{
+	return session_ask(session, deadline,
+	    "select current_setting('synchronous_standby_names'),"
+	    " current_setting('most_available_sync'),"
+	    " current_setting('synchronous_commit'),"
+	    " current_setting('enable_stream_replication'),"
+	    " current_setting('max_wal_senders')",
+	    SYNC_SETTINGS_COLUMNS, take_guard, ret_guard, why);
+}
+
+/* Queries pg_settings only if needed, because it generates hundreds of rows. */
+bool
+sync_settings_observe(const struct instance *instance, struct session *session,
+    struct moment deadline, struct sync_settings *ret_guard, struct why *why)
+{
+	return ask(session, deadline, ret_guard, why) &&
+	       ((ret_guard->gaps & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
+		   ignore_session_level(
+		       instance, session, deadline, ret_guard, why));
+}
+
+static bool
+change(const struct instance *instance, struct moment deadline, unsigned gaps,
+    struct why *why)
+{
+	char text[128];
+
+	for (size_t i = 0; i < NGAPS; i++) {
+		const struct gap *gap = &gaps_known[i];
+
+		if ((gaps & (unsigned)gap->gap) == 0)
+			continue;
+		if (gap->setting == NULL) {
+			why_set(why, "%s, which only a restart changes",
+			    sync_settings_text(
+				(unsigned)gap->gap, text, sizeof(text)));
+			return false;
+		}
+		if (!conf_change(
+			instance, gap->setting, gap->value, deadline, why))
+			return false;
+	}
+	return true;
+}
+
+/* Reloads the settings until no gap is left. The server skips a reload if
+ * postgresql.conf is locked at that moment. */
+static bool
+await_closed(const struct instance *instance, struct session *session,
+    struct moment deadline, struct why *why)
+{
+	char text[128];
+	struct sync_settings settings;
+
+	do {
+		if (!conf_change_tell(instance, why))
+			return false;
+		(void)poll(NULL, 0, RELOADED_MS);
+		if (!sync_settings_observe(
+			instance, session, deadline, &settings, why))
+			return false;
+		if (settings.gaps == 0)
+			return true;
+	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
+	why_set(why, "%s, though postgresql.conf says otherwise",
+	    sync_settings_text(settings.gaps, text, sizeof(text)));
+	return false;
+}
+
+bool
+sync_settings_close(const struct instance *instance, struct session *session,
+    struct moment deadline, unsigned gaps, struct why *why)
+{
+	return gaps == 0 || (change(instance, deadline, gaps, why) &&
+				await_closed(instance, session, deadline, why));
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * sync_settings.h - the settings that decide whether a commit waits for
+ * standbys.
+ *
+ * synchronous_standby_names alone guarantees nothing: with other settings the
+ * server may acknowledge a commit that no standby has. keep_sync_window and
+ * catchup2normal_wait_time are not checked here, because they matter only if
+ * most_available_sync is on.
+ */
+#ifndef GAUSS_FILES_SYNC_SETTINGS_H
+#define GAUSS_FILES_SYNC_SETTINGS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "ocf/moment.h"
+
+#define SYNC_SETTINGS_NAMES_MAX 1025 /* ALTER SYSTEM accepts 1024 bytes */
+
+/* Contains a name that no standby has, so that no commit is acknowledged. */
+#define SYNC_SETTINGS_NAMES_CLOSED "ANY 1 (gaussha_none)"
+
+#define SYNC_SETTINGS_COLUMNS 5
+
+struct instance;
+struct session;
+struct why;
+
+/* Gaps: settings that let the server acknowledge a commit without a standby.
+ * Bits of sync_settings.gaps. */
+enum sync_settings_gap {
+	SYNC_SETTINGS_MOST_AVAILABLE = 1 << 0, /* most_available_sync is on */
+	SYNC_SETTINGS_COMMIT_LEVEL = 1
+				     << 1, /* synchronous_commit is below on */
+	SYNC_SETTINGS_NO_STREAM = 1 << 2, /* enable_stream_replication is off */
+	SYNC_SETTINGS_NO_SENDERS = 1 << 3, /* max_wal_senders is 0 */
+	/* The server runs in the role Normal. The caller sets this bit, because
+	 * it knows the role. */
+	SYNC_SETTINGS_NORMAL_MODE = 1 << 4,
+};
+
+struct sync_settings {
+	/* value of synchronous_standby_names */
+	char names[SYNC_SETTINGS_NAMES_MAX];
+	unsigned gaps; /* 0 if there are none */
+};
+
+/* Reads the settings. Detects all gaps but SYNC_SETTINGS_NORMAL_MODE. */
+bool sync_settings_observe(const struct instance *instance,
+    struct session *session, struct moment deadline,
+    struct sync_settings *ret_guard, struct why *why);
+
+/*
+ * Closes the gaps in postgresql.conf and makes the server reload it; this
+ * affects statements that begin afterwards. ALTER SYSTEM cannot be used,
+ * because it rejects settings that a session may change. Returns false also if
+ * a gap needs a restart of the server.
+ */
+bool sync_settings_close(const struct instance *instance,
+    struct session *session, struct moment deadline, unsigned gaps,
+    struct why *why);
+
+/* Describes the gaps for users: "most_available_sync is on and ...", or "". */
+const char *sync_settings_text(unsigned gaps, char *buf, size_t size);
+
+/* Parses the row of sync_settings_observe()'s query; returns false if a column
+ * is null. */
+bool sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
+    struct sync_settings *ret_guard);
+
+#endif

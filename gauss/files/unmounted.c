@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/unmounted.h"
+
+#include <mntent.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/files/file_system.h"
+
+static bool
+is_above(const char *mount, const char *directory)
+{
+	size_t n = strlen(mount);
+
+	return n > 1 && n < PATH_MAX && strncmp(mount, directory, n) == 0 &&
+	       strchr("/", directory[n]) != NULL;
+}
+
+static bool
+is_mounted(const char *mount)
+{
+	static struct file_system found;
+
+	return file_system_find(mount, &found) &&
+	       strcmp(found.mount, mount) == 0;
+}
+
+bool
+unmounted_find(
+    const char *fstab, const char *directory, char ret_mount[PATH_MAX])
+{
+	FILE *file = setmntent(fstab, "re");
+	const struct mntent *entry;
+	bool is_found = false;
+
+	while (file != NULL && !is_found && (entry = getmntent(file)) != NULL) {
+		is_found = is_above(entry->mnt_dir, directory) &&
+			   !is_mounted(entry->mnt_dir);
+		if (is_found)
+			strcpy(ret_mount, entry->mnt_dir);
+	}
+	if (file != NULL)
+		endmntent(file);
+	return is_found;
+}

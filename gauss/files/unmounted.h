@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * unmounted.h - finds a file system that /etc/fstab mounts above a directory,
+ * and that is not mounted.
+ */
+#ifndef GAUSS_FILES_UNMOUNTED_H
+#define GAUSS_FILES_UNMOUNTED_H
+
+#include <limits.h>
+#include <stdbool.h>
+
+/* directory must be without symbolic links, and need not exist. Returns false
+ * if all file systems above it are mounted. */
+bool unmounted_find(
+    const char *fstab, const char *directory, char ret_mount[PATH_MAX]);
+
+#endif

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/wal_archive.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "gauss/instance.h"
+#include "ocf/why.h"
+
+#define FILE_BYTES  (UINT64_C(16) * 1024 * 1024)
+#define NAME_DIGITS 24
+#define STATUS      "pg_xlog/archive_status"
+#define READY       ".ready"
+#define DONE        ".done"
+
+/* Parses the name of a status file: 8 digits for the timeline, and 8 each for
+ * the upper and lower part of the position, the latter in units of files. */
+static bool
+parse_name(const char *name, const char *suffix, struct lsn *ret_begin)
+{
+	uint32_t timeline, upper, lower;
+
+	if (strspn(name, "0123456789ABCDEF") != NAME_DIGITS ||
+	    strcmp(name + NAME_DIGITS, suffix) != 0 ||
+	    sscanf(name, "%8" SCNx32 "%8" SCNx32 "%8" SCNx32, &timeline, &upper,
+		&lower) != 3)
+		return false;
+	ret_begin->bytes = ((uint64_t)upper << 32) + lower * FILE_BYTES;
+	return true;
+}
+
+static DIR *
+open_directory(const struct instance *instance, const char *name)
+{
+	char path[PATH_MAX + 32];
+
+	snprintf(path, sizeof(path), "%s/%s", instance->datadir, name);
+	return opendir(path);
+}
+
+static uint32_t
+age_s(int directory_fd, const char *name)
+{
+	struct stat st;
+	time_t now = time(NULL);
+
+	if (fstatat(directory_fd, name, &st, AT_SYMLINK_NOFOLLOW) != 0 ||
+	    st.st_mtime >= now)
+		return 0;
+	return (uint32_t)(now - st.st_mtime);
+}
+
+bool
+wal_archive_observe(const struct instance *instance, struct lsn end,
+    struct wal_archive *ret_archive)
+{
+	DIR *directory = open_directory(instance, STATUS);
+	const struct dirent *entry;
+	struct lsn begin;
+
+	if (directory == NULL)
+		return false;
+	*ret_archive = (struct wal_archive){
+		.from = { end.bytes - end.bytes % FILE_BYTES },
+	};
+	while ((entry = readdir(directory)) != NULL) {
+		if (!parse_name(entry->d_name, READY, &begin))
+			continue;
+		ret_archive->nwaiting++;
+		if (lsn_cmp(begin, ret_archive->from) >= 0)
+			continue;
+		ret_archive->from = begin;
+		ret_archive->late_s = age_s(dirfd(directory), entry->d_name);
+	}
+	closedir(directory);
+	return true;
+}
+
+/* Replaces a file's mark, if it has one, by the other kind. */
+static bool
+mark(int status_fd, const char *name, const char *old, const char *new)
+{
+	char from[NAME_DIGITS + 8], to[NAME_DIGITS + 8];
+
+	snprintf(from, sizeof(from), "%.*s%s", NAME_DIGITS, name, old);
+	snprintf(to, sizeof(to), "%.*s%s", NAME_DIGITS, name, new);
+	return renameat(status_fd, from, status_fd, to) == 0 || errno == ENOENT;
+}
+
+/* A standby has no mark for a file whose end it did not stream, as after a
+ * restart or a rebuild. The mark's time is the begin of the file's wait. */
+static bool
+mark_ready(int status_fd, const char *name)
+{
+	char ready[NAME_DIGITS + 8];
+	int fd;
+
+	snprintf(ready, sizeof(ready), "%.*s" READY, NAME_DIGITS, name);
+	if (!mark(status_fd, name, DONE, READY))
+		return false;
+	fd = openat(status_fd, ready,
+	    O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC,
+	    S_IRUSR | S_IWUSR);
+	return fd >= 0 && close(fd) == 0;
+}
+
+/* Corrects the mark of one file of pg_xlog. Returns false on an error. */
+static bool
+correct(int status_fd, const char *name, struct lsn from, struct lsn end)
+{
+	struct lsn begin;
+
+	if (!parse_name(name, "", &begin))
+		return true;
+	if (lsn_cmp(begin, from) < 0)
+		return mark(status_fd, name, READY, DONE);
+	return begin.bytes + FILE_BYTES > end.bytes ||
+	       mark_ready(status_fd, name);
+}
+
+bool
+wal_archive_resume(const struct instance *instance, struct lsn from,
+    struct lsn end, struct why *why)
+{
+	DIR *status = open_directory(instance, STATUS);
+	DIR *files =
+	    status == NULL ? NULL : open_directory(instance, "pg_xlog");
+	const struct dirent *entry;
+	bool ok = files != NULL;
+
+	while (ok && (entry = readdir(files)) != NULL)
+		ok = correct(dirfd(status), entry->d_name, from, end);
+	if (!ok)
+		why_set(why,
+		    "the WAL files to archive cannot be marked in " STATUS
+		    ": %s",
+		    strerror(errno));
+	if (files != NULL)
+		closedir(files);
+	if (status != NULL)
+		closedir(status);
+	return ok;
+}

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/failover.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "gauss/files/term_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner_euid.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/server_signal.h"
+#include "ocf/why.h"
+
+/* How long the server may take to begin its promotion: normally milliseconds,
+ * on a busy host a few hundred. */
+#define BEGINS_MS 1000
+
+/* Creates the file "failover" as gs_ctl does, owned by the database's owner. */
+static bool
+leave_file(const struct instance *instance)
+{
+	char path[PATH_MAX + 16];
+	struct owner_euid guise;
+	int fd;
+
+	snprintf(path, sizeof(path), "%s/failover", instance->datadir);
+	if (!owner_euid_take(instance, &guise))
+		return false;
+	fd = open(path,
+	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
+	owner_euid_drop(&guise);
+	if (fd >= 0)
+		close(fd);
+	return fd >= 0;
+}
+
+static bool
+tell_server(const struct instance *instance, uint64_t term)
+{
+	struct why why;
+	pid_t pid;
+
+	return term != 0 && process_find(instance, &pid) == PROCESS_RUNNING &&
+	       term_file_write(instance, term, &why) && leave_file(instance) &&
+	       server_signal_send(instance, SIGUSR1);
+}
+
+bool
+failover_begin(const struct instance *instance, uint64_t term,
+    struct moment deadline, struct failover *ret_failover, struct why *why)
+{
+	*ret_failover = (struct failover){
+		.instance = instance,
+		.term = term,
+		.begun = moment_now(),
+		.deadline = deadline,
+		.child = { .exit_status = -1, .promoted = instance },
+	};
+	return tell_server(instance, term) ||
+	       failover_insist(ret_failover, why);
+}
+
+bool
+failover_is_under_way(struct failover *failover)
+{
+	if (failover->has_insisted)
+		return gs_ctl_is_running(&failover->child);
+	return moment_between_ms(failover->begun, moment_now()) < BEGINS_MS;
+}
+
+bool
+failover_insist(struct failover *failover, struct why *why)
+{
+	struct why words = { "" };
+
+	if (!failover->has_insisted) {
+		failover->has_insisted = true;
+		return gs_ctl_begin_failover(failover->instance, failover->term,
+		    failover->deadline, &failover->child, why);
+	}
+	gs_ctl_last_words(&failover->child, &words);
+	why_set(why, "gs_ctl did not promote: %.400s", words.text);
+	return false;
+}
+
+void
+failover_end(struct failover *failover)
+{
+	gs_ctl_end(&failover->child);
+}

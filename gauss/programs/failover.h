@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * failover.h - promotes a standby's server.
+ *
+ * Like gs_ctl failover, this writes a file and sends a signal. gs_ctl itself
+ * needs a tenth of a second more, because it first connects to the server, and
+ * clients wait meanwhile. It is therefore only run if the server has not begun
+ * its promotion within a second.
+ */
+#ifndef GAUSS_PROGRAMS_FAILOVER_H
+#define GAUSS_PROGRAMS_FAILOVER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/programs/gs_ctl.h"
+#include "ocf/moment.h"
+
+struct failover {
+	const struct instance *instance;
+	uint64_t term;
+	struct moment begun, deadline;
+	bool has_insisted;
+	struct gs_ctl_child child;
+};
+
+/* Begins the promotion. The caller must call failover_end() in every case. */
+bool failover_begin(const struct instance *instance, uint64_t term,
+    struct moment deadline, struct failover *ret_failover, struct why *why);
+
+/* While this returns true, the caller need not check whether the promotion has
+ * begun. */
+bool failover_is_under_way(struct failover *failover);
+
+/*
+ * Call this if the server has not begun its promotion: the first call runs
+ * gs_ctl failover, the second reports gs_ctl's failure. Returns false and sets
+ * *why on failure.
+ */
+bool failover_insist(struct failover *failover, struct why *why);
+
+/* Ends gs_ctl and removes the file "failover". A promotion that the server has
+ * not begun by then will not happen. */
+void failover_end(struct failover *failover);
+
+#endif

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * gs_ctl.h - runs gs_ctl's commands as the database's owner.
+ *
+ * gs_ctl's exit status is unreliable (0 for a start that did nothing, 0 for a
+ * switchover that timed out), and it polls the server only once a second.
+ * Commands that change a role are therefore started in the background, and the
+ * caller polls the instance itself every few milliseconds.
+ *
+ * Start, failover and build hold the data directory's pg_ctl.lock while they
+ * run, and each exits at once if another process holds it; start then exits
+ * with status 0.
+ */
+#ifndef GAUSS_PROGRAMS_GS_CTL_H
+#define GAUSS_PROGRAMS_GS_CTL_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "gauss/role.h"
+#include "ocf/moment.h"
+
+struct instance;
+struct why;
+
+/* A gs_ctl in the background. Its output goes to a file, one for each instance
+ * and command, to explain a failure; a link in /run/gaussha leads to it. */
+struct gs_ctl_child {
+	pid_t pid;       /* 0 after it has exited */
+	int exit_status; /* -1 while it runs, or if a signal killed it */
+	/* The instance that a failover promotes, or NULL: gs_ctl failover
+	 * leaves a file behind that promotes the server at its next start. */
+	const struct instance *promoted;
+	char output_path[128];
+};
+
+/* Starts "gs_ctl start -M <role>"; role is ROLE_STANDBY or
+ * ROLE_CASCADE_STANDBY. gs_ctl continues if the caller exits. */
+bool gs_ctl_begin_start(const struct instance *instance, enum role role,
+    struct moment deadline, struct gs_ctl_child *ret_child, struct why *why);
+
+/*
+ * Starts "gs_ctl failover -T <term>". It is killed when the caller exits, and
+ * times out soon after the deadline. The caller must call gs_ctl_end() in every
+ * case: gs_ctl writes the file "failover" every second, and that file also
+ * promotes the server at its next start.
+ */
+bool gs_ctl_begin_failover(const struct instance *instance, uint64_t term,
+    struct moment deadline, struct gs_ctl_child *ret_child, struct why *why);
+
+/*
+ * Starts "gs_ctl build -b <mode> -q", which continues if the caller exits.
+ * mode: auto, incremental, full or standby_full. source: "remotehost=...
+ * remoteport=...", or "" for any node that suits the mode.
+ */
+bool gs_ctl_begin_build(const struct instance *instance, const char *mode,
+    const char *source, struct gs_ctl_child *ret_child, struct why *why);
+
+/* Returns true while the child runs. Afterwards exit_status and
+ * gs_ctl_last_words() are valid. */
+bool gs_ctl_is_running(struct gs_ctl_child *child);
+
+/* Extracts the last meaningful message from gs_ctl's output, or "". */
+void gs_ctl_last_words(const struct gs_ctl_child *child, struct why *ret_why);
+
+/*
+ * Kills the child if it still runs, which frees its lock, and removes the file
+ * that a failover leaves behind. A server that was started, or a promotion that
+ * the server has begun, continues; a build is aborted.
+ */
+void gs_ctl_end(struct gs_ctl_child *child);
+
+enum build_progress { BUILD_NONE, BUILD_RUNNING, BUILD_FAILED, BUILD_DONE };
+
+/*
+ * Reads the progress of a build from the data directory; *ret_percent is -1 if
+ * unknown. BUILD_FAILED is also returned after gs_ctl has refused to build
+ * because the server runs.
+ */
+enum build_progress gs_ctl_build_progress(
+    const struct instance *instance, int *ret_percent);
+
+#endif

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/installation.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "gauss/files/owner_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_setuid.h"
+#include "ocf/moment.h"
+#include "ocf/program_home.h"
+#include "ocf/why.h"
+
+#define ANSWER_MS 1000
+
+/* Path below GAUSSHOME; the same in every release. */
+#define BKI_FILE "share/postgresql/postgres.bki"
+
+struct verdict {
+	enum ocf_status status;
+	struct why why;
+};
+
+static enum ocf_status
+find_gs_ctl(const struct instance *instance, struct why *why)
+{
+	char path[PATH_MAX + 16];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/bin/gs_ctl", instance->gausshome);
+	if (stat(path, &st) != 0) {
+		why_set(why, "openGauss is not here: %s: %s", path,
+		    strerror(errno));
+		return OCF_ERR_INSTALLED;
+	}
+	if (!S_ISREG(st.st_mode) || (st.st_mode & 0111) == 0) {
+		why_set(
+		    why, "%s/bin/gs_ctl is not a program", instance->gausshome);
+		return OCF_ERR_INSTALLED;
+	}
+	return OCF_SUCCESS;
+}
+
+static enum ocf_status
+check_owner(const struct instance *instance, struct why *why)
+{
+	struct program_home_stranger stranger;
+
+	if (program_home_is_safe(
+		instance->gausshome, "gs_ctl", instance->uid, &stranger))
+		return OCF_SUCCESS;
+	why_set(why,
+	    "user id %u could run any program as %s, because it owns %s",
+	    (unsigned)stranger.uid, instance->owner, stranger.path);
+	return OCF_ERR_PERM;
+}
+
+/* Reads the first word of PG_VERSION, which is "9.2" in all openGauss releases
+ * so far. */
+static bool
+data_version(const struct instance *instance, char ret_version[16])
+{
+	char text[16];
+
+	return owner_file_read(instance, "PG_VERSION", text, sizeof(text)) >
+		   0 &&
+	       sscanf(text, "%15s", ret_version) == 1;
+}
+
+/*
+ * Reads the version of the data directories that this installation creates,
+ * from the first line of its bootstrap file, "# PostgreSQL 9.2"; gs_initdb
+ * checks the same line. Running gaussdb --version would take 20 ms of each
+ * monitor.
+ */
+static bool
+programs_version(const struct instance *instance, char ret_version[16])
+{
+	char head[64];
+
+	return small_file_read_head(
+		   instance->gausshome, BKI_FILE, head, sizeof(head)) > 0 &&
+	       sscanf(head, "# PostgreSQL %15s", ret_version) == 1;
+}
+
+static enum ocf_status
+check_version(const struct instance *instance, struct why *why)
+{
+	char data[16], programs[16];
+
+	/* If a version cannot be read, accept it: the server checks again when
+	 * it starts. */
+	if (!data_version(instance, data) ||
+	    !programs_version(instance, programs) ||
+	    strcmp(data, programs) == 0)
+		return OCF_SUCCESS;
+	why_set(why,
+	    "%s was made by version %s, but the programs in %s are of %s",
+	    instance->datadir, data, instance->gausshome, programs);
+	return OCF_ERR_INSTALLED;
+}
+
+/* Checks the installation in the child process, which first gives up root's
+ * rights for good. */
+static void __attribute__((noreturn))
+look(const struct instance *instance, int answer_fd)
+{
+	struct verdict verdict = { .status = OCF_ERR_GENERIC };
+
+	if (!owner_setuid_become(instance)) {
+		why_set(&verdict.why, "cannot become %s: %s", instance->owner,
+		    strerror(errno));
+	} else {
+		verdict.status = find_gs_ctl(instance, &verdict.why);
+		if (verdict.status == OCF_SUCCESS)
+			verdict.status = check_owner(instance, &verdict.why);
+		if (verdict.status == OCF_SUCCESS)
+			verdict.status = check_version(instance, &verdict.why);
+	}
+	_exit(write(answer_fd, &verdict, sizeof(verdict)) !=
+	      (ssize_t)sizeof(verdict));
+}
+
+static bool
+receive(int fd, struct moment until, struct verdict *ret_verdict)
+{
+	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
+	int n;
+
+	do
+		n = poll(&poll_fd, 1, (int)moment_left_ms(until, moment_now()));
+	while (n < 0 && errno == EINTR);
+	return n > 0 && read(fd, ret_verdict, sizeof(*ret_verdict)) ==
+			    (ssize_t)sizeof(*ret_verdict);
+}
+
+void
+installation_begin(
+    const struct instance *instance, struct installation_look *ret_look)
+{
+	int fds[2];
+
+	*ret_look = (struct installation_look){ .pid = -1,
+		.fd = -1,
+		.until = moment_after(moment_now(), ANSWER_MS) };
+	if (pipe2(fds, O_CLOEXEC) != 0)
+		return;
+	ret_look->pid = fork();
+	if (ret_look->pid == 0)
+		look(instance, fds[1]);
+	close(fds[1]);
+	ret_look->fd = fds[0];
+}
+
+enum ocf_status
+installation_end(const struct instance *instance,
+    struct installation_look *look_at, struct why *why)
+{
+	struct verdict verdict;
+	bool is_answered =
+	    look_at->pid > 0 && receive(look_at->fd, look_at->until, &verdict);
+
+	if (look_at->fd >= 0)
+		close(look_at->fd);
+	if (look_at->pid > 0) {
+		/* Do not wait for a child that is blocked on a dead disk; init
+		 * reaps it. */
+		if (!is_answered)
+			(void)kill(look_at->pid, SIGKILL);
+		(void)waitpid(look_at->pid, NULL, is_answered ? 0 : WNOHANG);
+	}
+	if (!is_answered) {
+		why_set(why,
+		    "%s does not answer within %d s: is its disk away?",
+		    instance->gausshome, ANSWER_MS / 1000);
+		return OCF_ERR_GENERIC;
+	}
+	if (verdict.status != OCF_SUCCESS)
+		why_set(why, "%s", verdict.why.text);
+	return verdict.status;
+}

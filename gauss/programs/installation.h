@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * installation.h - checks that openGauss's programs are installed and match an
+ * instance's data.
+ */
+#ifndef GAUSS_PROGRAMS_INSTALLATION_H
+#define GAUSS_PROGRAMS_INSTALLATION_H
+
+#include <sys/types.h>
+
+#include "ocf/moment.h"
+#include "ocf/status.h"
+
+struct instance;
+struct why;
+
+struct installation_look {
+	pid_t pid;
+	int fd;
+	struct moment until;
+};
+
+/* Starts the check in a child process, as the database's owner, because the
+ * disk of GAUSSHOME may hang. Each call needs an installation_end(). */
+void installation_begin(
+    const struct instance *instance, struct installation_look *ret_look);
+
+/*
+ * Waits at most a second for the result. Every result but OCF_SUCCESS sets
+ * *why:
+ *
+ * OCF_ERR_INSTALLED: gs_ctl is missing, or its major version differs from the
+ *     data's.
+ * OCF_ERR_PERM: the programs belong to a user other than root and the owner.
+ *     That user could replace them, and so control the database.
+ * OCF_ERR_GENERIC: the check timed out.
+ */
+enum ocf_status installation_end(const struct instance *instance,
+    struct installation_look *look, struct why *why);
+
+#endif

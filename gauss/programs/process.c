@@ -1,0 +1,401 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/process.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "gauss/files/pid_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/process_place.h"
+#include "gauss/programs/vigil.h"
+#include "ocf/why.h"
+
+/* These calls exist since Linux 5.3; a build host may have older headers. */
+#ifndef SYS_pidfd_send_signal
+#define SYS_pidfd_send_signal 424
+#endif
+#ifndef SYS_pidfd_open
+#define SYS_pidfd_open 434
+#endif
+
+/* Number of processes killed at once; the next scan of /proc finds the rest. */
+#define VICTIMS_MAX 64
+/* How long to wait for killed processes before scanning for new ones. */
+#define LOOK_AGAIN_MS 100
+/* The same on a kernel without pidfd, where the end of a process is not
+ * reported. */
+#define LOOK_AGAIN_BLIND_MS 10
+
+/* The kernel appends this to the path of a deleted file. */
+#define DELETED " (deleted)"
+
+struct looks {
+	char state; /* state letter of proc(5): 'R', 'S', 'D', 'T', 'Z', ... */
+	uid_t uid;  /* effective user */
+	bool leads; /* a process, not a thread */
+};
+
+static bool
+has_line(const char *text, const char *key, const char **ret_value)
+{
+	const char *line = strstr(text, key);
+
+	if (line == NULL || line[-1] != '\n')
+		return false;
+	*ret_value = line + strlen(key);
+	return true;
+}
+
+static bool
+look_at(pid_t pid, struct looks *ret_looks)
+{
+	char directory[32], text[8192];
+	const char *state, *uid, *tgid;
+	unsigned effective;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	if (small_file_read(directory, "status", text, sizeof(text)) < 0 ||
+	    !has_line(text, "State:", &state) ||
+	    !has_line(text, "Tgid:", &tgid) || !has_line(text, "Uid:", &uid) ||
+	    sscanf(uid, "%*u %u", &effective) != 1)
+		return false;
+	ret_looks->state = state[strspn(state, " \t")];
+	ret_looks->uid = effective;
+	ret_looks->leads = strtol(tgid, NULL, 10) == pid;
+	return true;
+}
+
+/* Returns true if the link leads to this directory, even if that was deleted:
+ * the server continues to run in it and keeps its port. */
+static bool
+links_to(const char *path, const char *directory)
+{
+	char text[PATH_MAX + sizeof(DELETED)];
+	ssize_t n = readlink(path, text, sizeof(text) - 1);
+	size_t length = strlen(directory);
+
+	if (n < 0)
+		return false;
+	text[n] = '\0';
+	return strncmp(text, directory, length) == 0 &&
+	       (text[length] == '\0' || strcmp(text + length, DELETED) == 0);
+}
+
+bool
+process_any_thread(pid_t pid,
+    bool (*matches)(pid_t thread, const void *context), const void *context)
+{
+	const struct dirent *entry;
+	bool found = false;
+	char path[64];
+	DIR *tasks;
+
+	snprintf(path, sizeof(path), "/proc/%d/task", (int)pid);
+	tasks = opendir(path);
+	if (tasks == NULL)
+		return false;
+	while (!found && (entry = readdir(tasks)) != NULL) {
+		long tid = strtol(entry->d_name, NULL, 10);
+
+		found = tid > 0 && matches((pid_t)tid, context);
+	}
+	closedir(tasks);
+	return found;
+}
+
+/* Returns true if datadir is the thread's working directory. Compares paths as
+ * text, because stat() would block on a dead disk. */
+static bool
+is_in(pid_t thread, const void *datadir)
+{
+	char path[64];
+
+	snprintf(path, sizeof(path), "/proc/%d/cwd", (int)thread);
+	return links_to(path, datadir);
+}
+
+/*
+ * Returns true if the process, or any thread left of it, works in datadir. A
+ * zombie has no working directory. However, if a killed server still has
+ * threads that are blocked on a dead disk, only its main thread is a zombie;
+ * the other threads still have the working directory, and may yet write.
+ */
+static bool
+works_in(pid_t pid, const char *datadir)
+{
+	errno = 0;
+	if (is_in(pid, datadir))
+		return true;
+	return errno == ENOENT && process_any_thread(pid, is_in, datadir);
+}
+
+bool
+process_is_of(const struct instance *instance, pid_t pid)
+{
+	struct looks looks;
+
+	return works_in(pid, instance->datadir) && look_at(pid, &looks) &&
+	       looks.leads && looks.uid == instance->uid &&
+	       process_place_is_here(pid, instance->datadir);
+}
+
+static bool
+has_terminal(pid_t pid)
+{
+	struct proc_stat stat;
+
+	return proc_stat_read(pid, &stat) && stat.terminal != 0;
+}
+
+/* Matches "gaussdb" and MogDB's "mogdb", also with " (deleted)" appended after
+ * an update of the software. */
+static bool
+is_server_s_name(const char *name)
+{
+	return strncmp(name, "gaussdb", strlen("gaussdb")) == 0 ||
+	       strncmp(name, "mogdb", strlen("mogdb")) == 0;
+}
+
+/* Returns true if the process runs another program than openGauss's server;
+ * false if the program is unknown because the main thread has exited. */
+static bool
+has_other_program(pid_t pid)
+{
+	char path[64], exe[PATH_MAX];
+	const char *name;
+	ssize_t n;
+
+	snprintf(path, sizeof(path), "/proc/%d/exe", (int)pid);
+	n = readlink(path, exe, sizeof(exe) - 1);
+	if (n < 0)
+		return false;
+	exe[n] = '\0';
+	name = strrchr(exe, '/');
+	return name == NULL || !is_server_s_name(name + 1);
+}
+
+/*
+ * Returns true for the owner's shell, editor or pager in the data directory: it
+ * must neither prevent a start nor be killed. A server has a terminal only if
+ * it was started by hand.
+ */
+static bool
+is_administrator(pid_t pid)
+{
+	return has_terminal(pid) && has_other_program(pid);
+}
+
+/* Returns the pid of the postmaster, or 0 if it does not run. */
+static pid_t
+find_server(const struct instance *instance)
+{
+	struct pid_file file;
+
+	return pid_file_read(instance, &file) &&
+		       process_is_of(instance, file.pid)
+		   ? file.pid
+		   : 0;
+}
+
+/* Returns true for a process of the instance, but not for an administrator's.
+ * The process in postmaster.pid counts even if it has a terminal. */
+static bool
+is_victim(const struct instance *instance, pid_t server, pid_t pid)
+{
+	return process_is_of(instance, pid) &&
+	       (pid == server || !is_administrator(pid));
+}
+
+/* Finds up to max processes of the instance in /proc. Returns -1 if /proc
+ * cannot be read, so that nothing is known. */
+static int
+find_all(const struct instance *instance, pid_t *ret_pids, int max)
+{
+	pid_t server = find_server(instance);
+	DIR *proc = opendir("/proc");
+	const struct dirent *entry;
+	int npids = 0;
+
+	if (proc == NULL)
+		return -1;
+	while (npids < max && (entry = readdir(proc)) != NULL) {
+		long pid = strtol(entry->d_name, NULL, 10);
+
+		if (pid > 0 && pid != getpid() &&
+		    is_victim(instance, server, (pid_t)pid))
+			ret_pids[npids++] = (pid_t)pid;
+	}
+	closedir(proc);
+	return npids;
+}
+
+enum process_presence
+process_find(const struct instance *instance, pid_t *ret_pid)
+{
+	pid_t stray = 0;
+	int n;
+
+	*ret_pid = find_server(instance);
+	if (*ret_pid != 0)
+		return PROCESS_RUNNING;
+	n = find_all(instance, &stray, 1);
+	*ret_pid = stray;
+	/* If /proc cannot be read, assume that a process is left. */
+	return n == 0 ? PROCESS_ABSENT : PROCESS_STRAY;
+}
+
+bool
+process_runs_server(const struct instance *instance)
+{
+	pid_t pids[VICTIMS_MAX];
+	int npids = find_all(instance, pids, VICTIMS_MAX);
+
+	for (int i = 0; i < npids; i++)
+		if (!has_other_program(pids[i]))
+			return true;
+	return npids < 0;
+}
+
+bool
+process_is_stuck(pid_t pid)
+{
+	struct looks looks;
+
+	return look_at(pid, &looks) && strchr("TtDZ", looks.state) != NULL;
+}
+
+static int
+open_pidfd(pid_t pid)
+{
+	return (int)syscall(SYS_pidfd_open, pid, 0);
+}
+
+int
+process_watch(pid_t pid)
+{
+	int fd = open_pidfd(pid);
+
+	return fd < 0 && errno == ENOSYS ? vigil_open(pid) : fd;
+}
+
+/* Sends the signal. Without pidfd, fd is a vigil (vigil.h): while that reports
+ * the process as alive, its pid cannot have been reused. */
+bool
+process_signal(int fd, pid_t pid, int number)
+{
+	struct pollfd watch = { .fd = fd, .events = POLLIN };
+
+	if (syscall(SYS_pidfd_send_signal, fd, number, NULL, 0) == 0)
+		return true;
+	/* EBADF: Linux 5.1 has pidfd_send_signal(), but cannot use this
+	 * descriptor. */
+	return (errno == ENOSYS || errno == EBADF) && poll(&watch, 1, 0) == 0 &&
+	       kill(pid, number) == 0;
+}
+
+/*
+ * Kills a process of the instance. The pidfd is opened before the process is
+ * checked, so the signal cannot hit a later process with the same pid. Returns
+ * the pidfd, or -1.
+ */
+static int
+kill_one(const struct instance *instance, pid_t pid)
+{
+	pid_t server = find_server(instance);
+	int fd = open_pidfd(pid);
+	bool has_none = fd < 0 && errno == ENOSYS;
+
+	if (!is_victim(instance, server, pid)) {
+		if (fd >= 0)
+			close(fd);
+		return -1;
+	}
+	if (fd >= 0)
+		(void)syscall(SYS_pidfd_send_signal, fd, SIGKILL, NULL, 0);
+	else if (has_none)
+		(void)kill(pid, SIGKILL);
+	return fd;
+}
+
+/* Waits until all processes have exited, or until it is time to scan again. */
+static void
+await_deaths(struct pollfd *fds, int nfds, struct moment until)
+{
+	int left = nfds;
+
+	while (left > 0) {
+		int64_t ms = moment_left_ms(until, moment_now());
+
+		if (ms == 0 || poll(fds, (nfds_t)nfds, (int)ms) < 0)
+			return;
+		for (int i = 0; i < nfds; i++) {
+			if (fds[i].revents == 0)
+				continue;
+			close(fds[i].fd);
+			fds[i].fd = -1; /* makes poll() ignore the entry */
+			fds[i].revents = 0;
+			left--;
+		}
+	}
+}
+
+static void
+kill_some(const struct instance *instance, const pid_t *pids, int npids,
+    struct moment deadline)
+{
+	struct pollfd fds[VICTIMS_MAX];
+	int nfds = 0;
+	struct moment until;
+
+	for (int i = 0; i < npids; i++) {
+		int fd = kill_one(instance, pids[i]);
+
+		if (fd >= 0)
+			fds[nfds++] =
+			    (struct pollfd){ .fd = fd, .events = POLLIN };
+	}
+	until = moment_after(
+	    moment_now(), nfds > 0 ? LOOK_AGAIN_MS : LOOK_AGAIN_BLIND_MS);
+	until = moment_earlier(until, deadline);
+	if (nfds > 0)
+		await_deaths(fds, nfds, until);
+	else
+		(void)poll(NULL, 0, (int)moment_left_ms(until, moment_now()));
+	for (int i = 0; i < nfds; i++)
+		if (fds[i].fd >= 0)
+			close(fds[i].fd);
+}
+
+bool
+process_kill_all(
+    const struct instance *instance, struct moment deadline, struct why *why)
+{
+	pid_t pids[VICTIMS_MAX];
+
+	for (;;) {
+		int npids = find_all(instance, pids, VICTIMS_MAX);
+
+		if (npids == 0)
+			return true;
+		if (npids < 0) {
+			why_set(why, "cannot read /proc: %s", strerror(errno));
+			return false;
+		}
+		if (moment_left_ms(deadline, moment_now()) == 0) {
+			why_set(why, "process %d in %s does not die of SIGKILL",
+			    (int)pids[0], instance->datadir);
+			return false;
+		}
+		kill_some(instance, pids, npids, deadline);
+	}
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * process.h - finds and kills the processes of an instance.
+ *
+ * A pid file does not prove that a server runs. A process belongs to the
+ * instance if its user is the owner and its working directory is the data
+ * directory; openGauss uses the same test. A process with a terminal that is
+ * not a server belongs to an administrator, and is ignored.
+ */
+#ifndef GAUSS_PROGRAMS_PROCESS_H
+#define GAUSS_PROGRAMS_PROCESS_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "ocf/moment.h"
+
+struct instance;
+struct why;
+
+enum process_presence {
+	/* proven: no process of the owner runs in the directory */
+	PROCESS_ABSENT,
+	PROCESS_RUNNING, /* the postmaster in postmaster.pid runs */
+	PROCESS_STRAY, /* no postmaster, but another process still runs there */
+};
+
+/*
+ * Checks postmaster.pid first, which is cheap, and scans /proc only if that
+ * does not name a running postmaster. *ret_pid is the postmaster for
+ * PROCESS_RUNNING, one of the other processes for PROCESS_STRAY, otherwise 0.
+ */
+enum process_presence process_find(
+    const struct instance *instance, pid_t *ret_pid);
+
+/* Returns true if one of the instance's processes may be a server, by the name
+ * of its program. */
+bool process_runs_server(const struct instance *instance);
+
+/* Returns true if the process belongs to the instance. Uses only /proc, and
+ * does not access the data's disk. */
+bool process_is_of(const struct instance *instance, pid_t pid);
+
+/*
+ * Returns true if the process cannot respond: it is stopped (T), in
+ * uninterruptible sleep (D), or its main thread has exited and others are left
+ * (Z). State D may last only a moment.
+ */
+bool process_is_stuck(pid_t pid);
+
+/* Returns true if matches() returns true for any thread of the process; false
+ * if the process does not exist. */
+bool process_any_thread(pid_t pid,
+    bool (*matches)(pid_t thread, const void *context), const void *context);
+
+/*
+ * Returns a descriptor that becomes readable when the process exits; the caller
+ * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such
+ * process. Before Linux 5.3 the descriptor is that of a helper process
+ * (vigil.h), which reports the exit 10 ms late.
+ */
+int process_watch(pid_t pid);
+
+/* Sends a signal to the process that fd watches, never to a later process with
+ * the same pid. */
+bool process_signal(int fd, pid_t pid, int number);
+
+/* Sends SIGKILL to all processes of the instance until none is left. Returns
+ * false at the deadline, and names a process that did not exit in *why. */
+bool process_kill_all(
+    const struct instance *instance, struct moment deadline, struct why *why);
+
+#endif

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * server_environment.h - environment variables with which a server must be
+ * started.
+ *
+ * openGauss's installer writes them to the owner's ~/.bashrc, or to a separate
+ * file that is to be sourced. gs_ctl and the server use some of them. PGHOST is
+ * the directory of the server's socket if postgresql.conf does not set it, and
+ * gs_ctl looks there for a running upgrade. GAUSSLOG is the directory for logs
+ * that do not go to log_directory, such as crash reports.
+ */
+#ifndef GAUSS_PROGRAMS_SERVER_ENVIRONMENT_H
+#define GAUSS_PROGRAMS_SERVER_ENVIRONMENT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+#define SERVER_ENVIRONMENT_MAX   2048
+#define SERVER_ENVIRONMENT_COUNT 16
+
+/* "NAME=value" lines, only for variables that gs_ctl or the server reads. */
+struct server_environment {
+	char text[SERVER_ENVIRONMENT_MAX];
+};
+
+/* Reads a variable of the process's initial environment from /proc. Returns
+ * false and "" if it is not set or does not fit. */
+bool server_environment_get(
+    pid_t pid, const char *name, char *ret_value, size_t size);
+
+/* Reads the variables of the process's initial environment; returns false if
+ * that cannot be read. */
+bool server_environment_of(
+    pid_t pid, struct server_environment *ret_environment);
+
+/*
+ * Determines the variables that a shell would have after sourcing the file.
+ * Understands plain assignments only: "export NAME=value", quotes, $NAME of an
+ * earlier assignment, and other files that are sourced. Executes nothing.
+ * ret_gausshome receives the value of GAUSSHOME, or "". Returns false if the
+ * file cannot be read.
+ */
+bool server_environment_read(const char *path, const char *home,
+    struct server_environment *ret_environment, char *ret_gausshome,
+    size_t size);
+
+/* Returns the value of one variable; false and "" if there is none. */
+bool server_environment_value(const struct server_environment *environment,
+    const char *name, char *ret_value, size_t size);
+
+#endif

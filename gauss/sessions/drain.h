@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * drain.h - the work that a primary has left before it can shut down: client
+ * sessions, and WAL to send.
+ */
+#ifndef GAUSS_SESSIONS_DRAIN_H
+#define GAUSS_SESSIONS_DRAIN_H
+
+#include <stdbool.h>
+
+#include "gauss/lsn.h"
+#include "gauss/sessions/session.h"
+#include "ocf/moment.h"
+
+struct why;
+
+struct drain {
+	unsigned nclients; /* sessions other than GaussHA's own */
+	/* full_page_writes or enable_double_write is on: the server can repair
+	 * pages that are half written when it is killed. */
+	bool repairs_pages;
+	struct lsn end; /* end of its WAL, including what is only in memory */
+	struct moment seen; /* time before end was read */
+	unsigned nsenders;
+	struct sender senders[SENDERS_MAX];
+};
+
+/*
+ * Reads the state of the standbys first and the end of the WAL last: if the
+ * standbys have everything up to that end, nothing was missing when they were
+ * read.
+ */
+bool drain_look(struct session *session, struct moment deadline,
+    struct drain *ret_drain, struct why *why);
+
+/* Terminates the client sessions, as a fast shutdown does. Clients may
+ * reconnect. */
+bool drain_end_clients(
+    struct session *session, struct moment deadline, struct why *why);
+
+#endif

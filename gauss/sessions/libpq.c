@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/libpq.h"
+
+#include <dlfcn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "ocf/log.h"
+
+#define NAME "libpq.so.5"
+
+/* Exit status for agents: OCF_ERR_INSTALLED. */
+#define NOT_INSTALLED 5
+
+/* Stores a function pointer by memcpy(), because C does not convert void * to
+ * one. */
+static void
+find(void *library, const char *name, void *ret_call)
+{
+	void *found = library == NULL ? NULL : dlsym(library, name);
+
+	if (found == NULL) {
+		log_error("%s", dlerror());
+		exit(NOT_INSTALLED);
+	}
+	memcpy(ret_call, &found, sizeof(found));
+}
+
+const struct libpq *
+libpq(void)
+{
+	static struct libpq calls;
+	static void *library;
+
+	if (library != NULL)
+		return &calls;
+	library = dlopen(NAME, RTLD_NOW | RTLD_LOCAL);
+#define CALL(name) find(library, "PQ" #name, &calls.name)
+#include "gauss/sessions/libpq_calls.h"
+#undef CALL
+	return &calls;
+}
+
+void
+libpq_forget_environment(void)
+{
+	char **word = environ, name[64];
+
+	while (word != NULL && *word != NULL) {
+		size_t n = strcspn(*word, "=");
+
+		if (strncmp(*word, "PG", 2) != 0 || n >= sizeof(name)) {
+			word++;
+			continue;
+		}
+		memcpy(name, *word, n);
+		name[n] = '\0';
+		/* unsetenv() moves the following entries up, so do not
+		 * advance. */
+		if (unsetenv(name) != 0)
+			return;
+	}
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/recovery_end.h"
+
+#include <poll.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/sessions/replay_pause.h"
+#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_memory.h"
+#include "ocf/why.h"
+
+/*
+ * When its stream has ended, recovery searches its local files for more WAL
+ * this many times, with a pause after each, before it reports that replay is
+ * complete. A wake-up ends one pause.
+ */
+#define LOOKS    10
+#define PAUSE_MS 100
+/* Number of pauses assumed to be over if the end of the stream is unknown: one
+ * wake-up too many would make recovery start a new walreceiver at once. */
+#define PASSED 3
+
+/*
+ * After the last pause, recovery sleeps 50 ms and starts a new walreceiver.
+ * Prohibiting a walreceiver that is starting takes 3 s. Therefore never send
+ * more quick wake-ups than there are pauses; and if the end of replay is
+ * noticed more than SURE_MS late, wait for PASSES_MS until the new walreceiver
+ * has started.
+ */
+#define SURE_MS   25
+#define PASSES_MS 100
+
+/* LOOK_MS: interval between checks. LAST_MS: pause after the last quick
+ *     wake-up. SLOW_MS: interval between slow wake-ups. */
+#define LOOK_MS 5
+#define LAST_MS 150
+#define SLOW_MS 60
+/* After so many slow wake-ups the interval grows: recovery is probably
+ * replaying. */
+#define SLOW_MAX 6
+
+/*
+ * The server handles one reload at a time and drops requests that arrive
+ * meanwhile. So send the next wake-up only after this session has seen the
+ * previous reload, or after this time, when it counts as lost.
+ */
+#define LOST_MS 100
+
+struct end {
+	/* end of the stream, as given by the caller or as observed */
+	struct moment ended;
+	/* last time replay was seen incomplete; 0 if never */
+	struct moment undone;
+	bool is_over;    /* the stream has ended */
+	unsigned nquick; /* quick wake-ups left to send */
+	unsigned nslow;  /* slow wake-ups sent */
+	struct moment next;
+	struct recovery_wake last; /* the last quick wake-up */
+};
+
+void
+recovery_end_wake(struct session *session, struct moment deadline)
+{
+	struct why why;
+
+	/* A reload sends SIGHUP, which wakes the recovery. */
+	(void)session_tell(session, deadline, "select pg_reload_conf()", &why);
+}
+
+/* Returns how many pauses recovery has left. Counts the present one too,
+ * because a wake-up ends that as well. */
+static unsigned
+pauses_left(struct moment ended, struct moment now)
+{
+	int64_t passed = ended.ms == 0
+			     ? PASSED
+			     : moment_between_ms(ended, now) / PAUSE_MS + 1;
+
+	return passed < LOOKS ? (unsigned)(LOOKS - passed) : 0;
+}
+
+static int64_t
+next_in_ms(struct end *end)
+{
+	if (end->nquick > 0)
+		return --end->nquick > 0 ? 0 : LAST_MS;
+	return ++end->nslow < SLOW_MAX ? SLOW_MS : SLOW_MS * end->nslow;
+}
+
+static bool
+take_time(void *context, const char *const columns[])
+{
+	struct recovery_wake *wake = context;
+
+	snprintf(wake->loaded, sizeof(wake->loaded), "%.60s",
+	    columns[0] == NULL ? "" : columns[0]);
+	return true;
+}
+
+static bool
+read_time(
+    struct recovery_wake *wake, struct session *session, struct moment deadline)
+{
+	struct why why;
+
+	return session_ask(session, deadline, "select pg_conf_load_time()", 1,
+	    take_time, wake, &why);
+}
+
+void
+recovery_end_begin_wake(
+    struct session *session, struct moment deadline, struct recovery_wake *wake)
+{
+	*wake = (struct recovery_wake){ .sent = { 0 } };
+	if (read_time(wake, session, deadline))
+		wake->sent = moment_now();
+}
+
+static bool
+has_reloaded(
+    struct recovery_wake *wake, struct session *session, struct moment deadline)
+{
+	char before[sizeof(wake->loaded)];
+
+	memcpy(before, wake->loaded, sizeof(before));
+	return read_time(wake, session, deadline) &&
+	       strcmp(wake->loaded, before) != 0;
+}
+
+static void
+wake(struct end *end, struct session *session, struct moment deadline,
+    bool receives)
+{
+	struct moment now = moment_now();
+
+	if (receives) {
+		end->ended = now;
+	} else if (!end->is_over) {
+		end->is_over = true;
+		end->nquick = pauses_left(end->ended, now);
+		end->next = now;
+		if (end->last.sent.ms == 0)
+			(void)read_time(&end->last, session, deadline);
+	}
+	if (moment_left_ms(end->next, now) > 0 ||
+	    (end->last.sent.ms != 0 &&
+		!has_reloaded(&end->last, session, deadline) &&
+		moment_between_ms(end->last.sent, now) < LOST_MS))
+		return;
+	recovery_end_wake(session, deadline);
+	end->last.sent = end->nquick > 0 ? now : (struct moment){ 0 };
+	end->next = moment_after(now, next_in_ms(end));
+}
+
+/* If the end of replay was noticed late, a new walreceiver may be about to
+ * start: wait until it has. */
+static void
+let_receiver_begin(const struct end *end)
+{
+	if (end->undone.ms != 0 &&
+	    moment_between_ms(end->undone, moment_now()) > SURE_MS)
+		(void)poll(NULL, 0, PASSES_MS);
+}
+
+/* Resumes paused replay if the caller allows it. Returns true if replay is
+ * still paused. */
+static bool
+end_pause(struct session *session, struct moment deadline,
+    struct recovery_pause *pause)
+{
+	if (!replay_pause_observe(session, deadline))
+		return false;
+	if (!pause->may_end || !replay_pause_end(session, deadline))
+		return true;
+	pause->has_ended = true;
+	return false;
+}
+
+bool
+recovery_end_await(struct session *session, struct moment deadline,
+    struct moment ended, const struct recovery_wake *first,
+    struct recovery_pause *pause, struct why *why)
+{
+	bool is_pause_known = false, is_paused = false;
+	struct end end = {
+		.ended = ended,
+		.last = *first,
+		.next = moment_after(moment_now(), SLOW_MS),
+	};
+
+	while (moment_left_ms(deadline, moment_now()) > LOOK_MS) {
+		struct moment begun = moment_now();
+		struct server_state state;
+
+		if (!session_state(session, deadline, &state, why))
+			return false;
+		if (session_memory(session)->no_redo) {
+			recovery_end_wake(session, deadline);
+			(void)poll(NULL, 0, SLOW_MS);
+			return true;
+		}
+		if (!state.receiving && state.replayed_all) {
+			let_receiver_begin(&end);
+			return true;
+		}
+		if (!state.replayed_all && !is_pause_known) {
+			is_paused = end_pause(session, deadline, pause);
+			is_pause_known = true;
+		}
+		end.undone = begun;
+		wake(&end, session, deadline, state.receiving);
+		(void)poll(NULL, 0, LOOK_MS);
+	}
+	why_set(why, "the database has not replayed all of its log yet%s",
+	    is_paused ? ": its replay is paused" : "");
+	return false;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * recovery_end.h - waits until a standby has replayed all WAL that it received.
+ *
+ * Without wake-ups, the server reports that only a second after its stream has
+ * ended.
+ */
+#ifndef GAUSS_SESSIONS_RECOVERY_END_H
+#define GAUSS_SESSIONS_RECOVERY_END_H
+
+#include <stdbool.h>
+
+#include "ocf/moment.h"
+
+struct session;
+struct why;
+
+/* What to do if replay is paused. */
+struct recovery_pause {
+	bool may_end;   /* resume it; otherwise recovery never completes */
+	bool has_ended; /* set if it was paused and has been resumed */
+};
+
+/* Makes recovery look for its stream immediately, if it sleeps. */
+void recovery_end_wake(struct session *session, struct moment deadline);
+
+/* A wake-up that the server may not have handled yet. */
+struct recovery_wake {
+	struct moment sent; /* 0 if there is none */
+	char loaded[64];    /* pg_conf_load_time() before the wake-up */
+};
+
+/* Call this before recovery_end_wake(), to record the wake-up. */
+void recovery_end_begin_wake(struct session *session, struct moment deadline,
+    struct recovery_wake *wake);
+
+/*
+ * Wakes the recovery repeatedly until the server reports that replay is
+ * complete. As far as can be known, it returns at a moment when no new
+ * walreceiver is starting. If the server cannot report the end of replay, it
+ * returns after each wake-up, and the caller must retry. ended is the time at
+ * which the stream ended or an earlier one; 0 if unknown. first is a wake-up
+ * that was sent just before. Paused replay is resumed if WAL is left to replay
+ * and *pause allows it.
+ */
+bool recovery_end_await(struct session *session, struct moment deadline,
+    struct moment ended, const struct recovery_wake *first,
+    struct recovery_pause *pause, struct why *why);
+
+#endif

@@ -1,0 +1,521 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/session.h"
+
+#include <arpa/inet.h>
+#include <errno.h>
+#include <malloc.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "gauss/files/replconninfo.h"
+#include "gauss/instance.h"
+#include "gauss/owner_euid.h"
+#include "gauss/sessions/libpq.h"
+#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/session_conninfo.h"
+#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_target.h"
+#include "ocf/why.h"
+
+/*
+ * With statement_timeout the server cancels statements that the client has
+ * abandoned. search_path excludes other schemas, because functions that other
+ * users created there must not run with the owner's rights.
+ */
+static const char options[] =
+    "-c xc_maintenance_mode=on -c statement_timeout=5000"
+    " -c search_path=pg_catalog";
+
+#define SENTENCE_MAX 256
+/* The memory that libpq may allocate for one reply. */
+#define REPLY_MAX ((size_t)16 * 1024 * 1024)
+
+struct session {
+	PGconn *conn;
+	bool broken;  /* a reply is outstanding, or the connection is down */
+	bool is_owed; /* a reply is outstanding */
+	char objection[6]; /* SQLSTATE of the last statement's error, or "" */
+	struct session_memory memory;
+};
+
+/* Discards the server's notices, which libpq would print to stderr. */
+static void
+ignore_notice(void *unused, const char *message)
+{
+	(void)unused;
+	(void)message;
+}
+
+static int
+look(PGconn *conn, short events, int64_t ms)
+{
+	struct pollfd fd = { .fd = libpq()->socket(conn), .events = events };
+
+	return poll(&fd, 1, ms > INT32_MAX ? INT32_MAX : (int)ms);
+}
+
+/* glibc 2.28 has no mallinfo2(). */
+static size_t
+allocated(void)
+{
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+	struct mallinfo heap = mallinfo();
+#pragma GCC diagnostic pop
+
+	return (size_t)(unsigned)heap.uordblks + (unsigned)heap.hblkhd;
+}
+
+/* libpq has no limit for a reply, and does not report how much it has received.
+ * It allocates the length that a message announces before it reads the rest, so
+ * the growth of the heap limits both long messages and many rows. */
+static size_t allocated_most;
+
+static void
+begin_reply(void)
+{
+	allocated_most = allocated() + REPLY_MAX;
+}
+
+/* Waits for the events; returns false at the deadline, also if the server never
+ * stops sending, and if its reply is too long. */
+static bool
+await(PGconn *conn, short events, struct moment deadline)
+{
+	int64_t ms;
+	int n;
+
+	if (allocated() > allocated_most)
+		return false;
+	do {
+		ms = moment_left_ms(deadline, moment_now());
+		n = ms == 0 ? 0 : look(conn, events, ms);
+	} while (n < 0 && errno == EINTR);
+	return n > 0;
+}
+
+/* Begins to connect. Parameters that are not set here have libpq's defaults,
+ * because all PG* variables are removed from the environment. */
+static PGconn *
+begin_connect(
+    const struct instance *instance, const struct session_target *target)
+{
+	char port[16];
+	const char *const keys[] = { target->key, "port", "user", "dbname",
+		"application_name", "options", "sslmode",
+		"target_session_attrs", "passfile",
+		libpq()->libVersion() >= 120000 ? "gssencmode" : NULL, NULL };
+	const char *const values[] = { target->host, port, instance->owner,
+		"postgres", target->application, options, "disable", "any",
+		"/nonexistent", "disable", NULL };
+
+	snprintf(port, sizeof(port), "%u", target->port);
+	libpq_forget_environment();
+	return libpq()->connectStartParams(keys, values, 0);
+}
+
+/* Begins to connect with the owner's rights. Only this part needs them, because
+ * connectStartParams() calls connect(), and nothing later does. */
+static PGconn *
+begin_connect_as_owner(
+    const struct instance *instance, const struct session_target *target)
+{
+	struct owner_euid guise;
+	PGconn *conn;
+
+	if (!owner_euid_take(instance, &guise))
+		return NULL;
+	conn = begin_connect(instance, target);
+	owner_euid_drop(&guise);
+	return conn;
+}
+
+/* Counts the sessions of this process that were abandoned while the server owed
+ * a reply, since its last reply. */
+static unsigned nsilent;
+static bool has_answered;
+
+unsigned
+session_silences(const struct instance *instance)
+{
+	return has_answered ? nsilent : instance->nsilent + nsilent;
+}
+
+static enum session_failure
+tell_failure(PGconn *conn, const struct session_target *target, struct why *why)
+{
+	char words[SENTENCE_MAX];
+	enum session_failure failure =
+	    server_words_failure(libpq()->errorMessage(conn));
+
+	server_words_sentence(
+	    libpq()->errorMessage(conn), words, sizeof(words));
+	if (target->host == NULL)
+		why_set(why, "%s", words);
+	else if (failure == SESSION_REFUSED)
+		why_set(why, "nobody listens on %s port %u", target->host,
+		    target->port);
+	else
+		why_set(why, "the database on %s port %u says: %s",
+		    target->host, target->port, words);
+	return failure;
+}
+
+static void
+tell_silence(const struct session_target *target, struct why *why)
+{
+	if (target->host == NULL)
+		why_set(why, "it does not answer");
+	else
+		why_set(why, "the database on %s port %u does not answer",
+		    target->host, target->port);
+}
+
+static bool
+finish_connect(PGconn *conn, const struct session_target *target,
+    struct moment deadline, enum session_failure *ret_failure, struct why *why)
+{
+	PostgresPollingStatusType next = PGRES_POLLING_WRITING;
+
+	begin_reply();
+	/* Only the verbose error message has the SQLSTATE. */
+	libpq()->setErrorVerbosity(conn, PQERRORS_VERBOSE);
+	libpq()->setNoticeProcessor(conn, ignore_notice, NULL);
+	while (libpq()->status(conn) != CONNECTION_BAD &&
+	       next != PGRES_POLLING_OK && next != PGRES_POLLING_FAILED) {
+		short events = next == PGRES_POLLING_READING ? POLLIN : POLLOUT;
+
+		if (!await(conn, events, deadline)) {
+			tell_silence(target, why);
+			nsilent++;
+			*ret_failure = SESSION_NO_ANSWER;
+			return false;
+		}
+		next = libpq()->connectPoll(conn);
+	}
+	if (libpq()->status(conn) == CONNECTION_OK &&
+	    libpq()->setnonblocking(conn, 1) == 0)
+		return true;
+	*ret_failure = tell_failure(conn, target, why);
+	return false;
+}
+
+/* Returns true if both ends of the connection have the same address, so that
+ * the server runs on this host. */
+static bool
+is_local_connection(PGconn *conn)
+{
+	struct sockaddr_storage here = { 0 }, there = { 0 };
+	socklen_t nhere = sizeof(here), nthere = sizeof(there);
+	const struct sockaddr_in *here4 = (const void *)&here,
+				 *there4 = (const void *)&there;
+	const struct sockaddr_in6 *here6 = (const void *)&here,
+				  *there6 = (const void *)&there;
+
+	if (getsockname(
+		libpq()->socket(conn), (struct sockaddr *)&here, &nhere) != 0 ||
+	    getpeername(libpq()->socket(conn), (struct sockaddr *)&there,
+		&nthere) != 0 ||
+	    here.ss_family != there.ss_family)
+		return false;
+	if (here.ss_family == AF_INET)
+		return here4->sin_addr.s_addr == there4->sin_addr.s_addr;
+	return here.ss_family == AF_UNIX ||
+	       (here.ss_family == AF_INET6 &&
+		   memcmp(&here6->sin6_addr, &there6->sin6_addr,
+		       sizeof(here6->sin6_addr)) == 0);
+}
+
+/*
+ * Any user can create a socket in /tmp while the server is down, so check the
+ * peer's user before anything is sent. libpq's requirepeer compares names,
+ * which fails if the name service is down.
+ */
+static bool
+is_owners(PGconn *conn, const struct instance *instance)
+{
+	struct ucred peer;
+	socklen_t n = sizeof(peer);
+
+	/* A TCP connection has no peer credentials. */
+	return getsockopt(libpq()->socket(conn), SOL_SOCKET, SO_PEERCRED, &peer,
+		   &n) != 0 ||
+	       peer.uid == (uid_t)-1 || peer.uid == instance->uid;
+}
+
+struct session *
+session_open_target(const struct instance *instance,
+    const struct session_target *target, struct moment deadline,
+    struct session_refusal *ret_refusal, struct why *why)
+{
+	struct session *session = calloc(1, sizeof(*session));
+	PGconn *conn = begin_connect_as_owner(instance, target);
+
+	ret_refusal->failure = SESSION_DENIED;
+	ret_refusal->wants_password = false;
+	if (session == NULL || conn == NULL) {
+		why_set(why, "cannot connect as %s: %s", instance->owner,
+		    strerror(errno));
+	} else if (!is_owners(conn, instance)) {
+		ret_refusal->failure = SESSION_REFUSED;
+		why_set(why, "a process that is not %s's listens on %s port %u",
+		    instance->owner, target->host, target->port);
+	} else if (!finish_connect(
+		       conn, target, deadline, &ret_refusal->failure, why)) {
+		ret_refusal->wants_password =
+		    libpq()->connectionNeedsPassword(conn) ||
+		    server_words_want_password(libpq()->errorMessage(conn));
+	} else if (target->must_be_here && !is_local_connection(conn)) {
+		why_set(why, "%s is another host's address", target->host);
+	} else {
+		session->conn = conn;
+		return session;
+	}
+	libpq()->finish(conn);
+	free(session);
+	return NULL;
+}
+
+/* Parameters in the connection string override the earlier ones. */
+struct session *
+session_open_conninfo(
+    const char *conninfo, struct moment deadline, struct why *why)
+{
+	const char *const keys[] = { "options", "fallback_application_name",
+		"dbname", NULL };
+	const char *const values[] = { "-c statement_timeout=5000", "gaussha",
+		conninfo, NULL };
+	struct session_target target = { .host = NULL };
+	struct session *session = calloc(1, sizeof(*session));
+	PGconn *conn = libpq()->connectStartParams(keys, values, 1);
+	enum session_failure failure;
+
+	if (session == NULL || conn == NULL)
+		why_set(why, "no memory for a connection");
+	else if (finish_connect(conn, &target, deadline, &failure, why)) {
+		session->conn = conn;
+		return session;
+	}
+	libpq()->finish(conn);
+	free(session);
+	return NULL;
+}
+
+void
+session_close(struct session *session)
+{
+	if (session == NULL)
+		return;
+	nsilent += session->is_owed;
+	repeats_free(&session->memory.repeats);
+	libpq()->finish(session->conn);
+	free(session);
+}
+
+/* Sends the whole statement. May already receive a part of the reply. */
+static bool
+flush(PGconn *conn, struct moment deadline)
+{
+	int unsent;
+
+	begin_reply();
+	while ((unsent = libpq()->flush(conn)) > 0) {
+		if (!await(conn, POLLIN | POLLOUT, deadline) ||
+		    !libpq()->consumeInput(conn))
+			return false;
+	}
+	return unsent == 0;
+}
+
+/* Returns the next result, or NULL after the last. Returns false if the
+ * connection has failed. */
+static bool
+next_result(PGconn *conn, struct moment deadline, PGresult **ret_result)
+{
+	while (libpq()->isBusy(conn))
+		if (!await(conn, POLLIN, deadline) ||
+		    !libpq()->consumeInput(conn))
+			return false;
+	*ret_result = libpq()->getResult(conn);
+	return true;
+}
+
+/* Returns the first result of a statement, or NULL if the connection has
+ * failed. */
+static PGresult *
+exchange(PGconn *conn, const char *sql, struct moment deadline)
+{
+	PGresult *result = NULL, *more = NULL;
+
+	if (!libpq()->sendQuery(conn, sql) || !flush(conn, deadline) ||
+	    !next_result(conn, deadline, &result))
+		return NULL;
+	while (next_result(conn, deadline, &more)) {
+		if (more == NULL)
+			return result;
+		libpq()->clear(more);
+	}
+	libpq()->clear(result);
+	return NULL;
+}
+
+static bool
+has_succeeded(const PGresult *result)
+{
+	ExecStatusType status = libpq()->resultStatus(result);
+
+	return status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK;
+}
+
+/* The caller must clear the result. Returns NULL and sets *why on failure. */
+static PGresult *
+ask(struct session *session, const char *sql, struct moment deadline,
+    struct why *why)
+{
+	char words[SENTENCE_MAX];
+	PGresult *result = NULL;
+	const char *code;
+
+	session->objection[0] = '\0';
+	if (!session->broken)
+		result = exchange(session->conn, sql, deadline);
+	if (result == NULL) {
+		bool is_late = moment_left_ms(deadline, moment_now()) == 0;
+
+		session->is_owed |= !session->broken && is_late;
+		session->broken = true;
+		why_set(why, "the database %s",
+		    is_late ? "does not answer in time"
+			    : "has cut the connection");
+		return NULL;
+	}
+	has_answered = true;
+	nsilent = 0;
+	if (has_succeeded(result))
+		return result;
+	code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
+	snprintf(session->objection, sizeof(session->objection), "%s",
+	    code == NULL ? "" : code);
+	server_words_sentence(
+	    libpq()->resultErrorMessage(result), words, sizeof(words));
+	why_set(why, "the database says: %s", words);
+	libpq()->clear(result);
+	return NULL;
+}
+
+/* While no reply is outstanding, data on the connection can only mean that the
+ * server is closing it. */
+bool
+session_is_broken(struct session *session)
+{
+	if (!session->broken && look(session->conn, POLLIN, 0) > 0)
+		session->broken = true;
+	return session->broken;
+}
+
+struct session_memory *
+session_memory(struct session *session)
+{
+	return &session->memory;
+}
+
+bool
+session_is_idle(const struct session *session)
+{
+	return libpq()->transactionStatus(session->conn) == PQTRANS_IDLE;
+}
+
+const char *
+session_objection(const struct session *session)
+{
+	return session->objection;
+}
+
+bool
+session_tell(struct session *session, struct moment deadline, const char *sql,
+    struct why *why)
+{
+	PGresult *result = ask(session, sql, deadline, why);
+
+	libpq()->clear(result);
+	return result != NULL;
+}
+
+/* Reads the columns of a row; null is NULL. Returns false unless the row has
+ * ncolumns columns. */
+static bool
+take_row(
+    const PGresult *result, int row, const char **ret_columns, int ncolumns)
+{
+	if (row >= libpq()->ntuples(result) ||
+	    libpq()->nfields(result) != ncolumns)
+		return false;
+	for (int i = 0; i < ncolumns; i++)
+		ret_columns[i] = libpq()->getisnull(result, row, i)
+				     ? NULL
+				     : libpq()->getvalue(result, row, i);
+	return true;
+}
+
+bool
+session_ask_once(struct session *session, struct moment deadline,
+    const char *sql, unsigned ncolumns, session_row *row, void *context,
+    struct why *why)
+{
+	const char *columns[SESSION_COLUMNS_MAX];
+	PGresult *result = ask(session, sql, deadline, why);
+	bool understood = ncolumns <= SESSION_COLUMNS_MAX;
+
+	if (result == NULL)
+		return false;
+	for (int i = 0; understood && i < libpq()->ntuples(result); i++)
+		understood = take_row(result, i, columns, (int)ncolumns) &&
+			     row(context, columns);
+	if (!understood)
+		why_set(why, "the database's answer is not understood");
+	libpq()->clear(result);
+	return understood;
+}
+
+bool
+session_send(struct session *session, struct moment deadline, const char *sql,
+    struct why *why)
+{
+	if (!session->broken && libpq()->sendQuery(session->conn, sql) &&
+	    flush(session->conn, deadline))
+		return true;
+	session->broken = true;
+	why_set(why, "the database has cut the connection");
+	return false;
+}
+
+bool
+session_has_answered(struct session *session, struct moment deadline)
+{
+	PGresult *result;
+	bool answered = !session->broken;
+
+	begin_reply();
+	while (answered &&
+	       (answered = next_result(session->conn, deadline, &result)) &&
+	       result != NULL)
+		libpq()->clear(result);
+	return answered;
+}
+
+bool
+session_quote(
+    struct session *session, const char *text, char *ret_literal, size_t size)
+{
+	char *literal =
+	    libpq()->escapeLiteral(session->conn, text, strlen(text));
+	bool fits = literal != NULL && strlen(literal) < size;
+
+	if (fits)
+		strcpy(ret_literal, literal);
+	libpq()->freemem(literal);
+	return fits;
+}

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/state_file.h"
+#include "gauss/instance.h"
+#include "gauss/programs/server_sockets.h"
+#include "gauss/sessions/session_target.h"
+#include "ocf/shell_words.h"
+#include "ocf/why.h"
+
+/*
+ * Two application names that openGauss treats specially: it admits them even if
+ * all connections are in use, and without a password from the node's own
+ * address. Even a standby whose replay blocks other sessions replies to
+ * cm_agent, but only ten such sessions can exist; gs_clean has no limit. An
+ * abandoned session may continue to count, so after SILENCES_MAX of them
+ * gs_clean is tried first.
+ */
+static const char *const names[] = { "cm_agent", "gs_clean" };
+
+#define NNAMES       (sizeof(names) / sizeof(names[0]))
+#define SILENCES_MAX 2
+
+static struct session *
+open_by_name(const struct instance *instance, struct session_target *target,
+    struct moment deadline, struct session_refusal *ret_refusal,
+    struct why *why)
+{
+	size_t first = session_silences(instance) >= SILENCES_MAX ? 1 : 0;
+	struct session *session = NULL;
+
+	for (size_t i = 0; i < NNAMES && session == NULL; i++) {
+		target->application = names[(first + i) % NNAMES];
+		session = session_open_target(
+		    instance, target, deadline, ret_refusal, why);
+		/* For any other failure another name would not help. */
+		if (ret_refusal->failure != SESSION_DENIED ||
+		    ret_refusal->wants_password)
+			break;
+	}
+	return session;
+}
+
+/*
+ * Prefers the socket of the next port, because its sessions are not queued:
+ * with enable_thread_pool=on, a session at the ordinary port waits until a
+ * worker thread is free.
+ */
+static struct session *
+open_at_socket(const struct instance *instance, struct moment deadline,
+    struct session_refusal *ret_refusal, struct why *why)
+{
+	struct session_target target = { .key = "host",
+		.host = instance->socket_dir,
+		.port = instance->port + 1 };
+	struct session *session =
+	    open_by_name(instance, &target, deadline, ret_refusal, why);
+
+	if (session != NULL || ret_refusal->failure != SESSION_REFUSED)
+		return session;
+	target.port = instance->port;
+	return open_by_name(instance, &target, deadline, ret_refusal, why);
+}
+
+static bool
+is_address(const char *host)
+{
+	struct in6_addr address;
+
+	return inet_pton(AF_INET, host, &address) == 1 ||
+	       inet_pton(AF_INET6, host, &address) == 1;
+}
+
+/* If pg_hba.conf requires a password at the socket, the owner can still connect
+ * from the node's own address, because a build needs that. */
+static struct session *
+open_at_own_address(
+    const struct instance *instance, struct moment deadline, struct why *why)
+{
+	struct peer_address peers[PEERS_MAX];
+	struct session_refusal refusal;
+	struct session *session = NULL;
+	unsigned npeers = 0;
+	struct session_target target = { .key = "hostaddr",
+		.must_be_here = true };
+	char directory[SHELL_WORDS_PATH_MAX];
+
+	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
+	    !is_address(peers[0].local_host)) {
+		why_set(
+		    why, "pg_hba.conf asks %s for a password", instance->owner);
+		return NULL;
+	}
+	target.host = peers[0].local_host;
+	target.port = peers[0].local_port;
+	session = open_by_name(instance, &target, deadline, &refusal, NULL);
+	if (session != NULL)
+		return session;
+	shell_words_path(instance->datadir, directory);
+	why_set(why,
+	    "pg_hba.conf asks %s for a password: gs_guc reload -D %s "
+	    "-h 'host all %s %s/%s trust'",
+	    instance->owner, directory, instance->owner, target.host,
+	    strchr(target.host, ':') != NULL ? "128" : "32");
+	return session;
+}
+
+/* Connects to the replication port, which admits internal tools of the owner
+ * and does not queue their sessions. */
+static struct session *
+open_at_replication_address(const struct instance *instance,
+    const struct server_sockets *sockets, struct moment deadline,
+    struct session_refusal *ret_refusal, struct why *why)
+{
+	struct peer_address peers[PEERS_MAX];
+	struct session_target target = { .key = "hostaddr",
+		.must_be_here = true };
+	unsigned npeers = 0;
+	bool listens = false;
+
+	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
+	    !is_address(peers[0].local_host))
+		return NULL;
+	for (unsigned i = 0; i < sockets->ntcp; i++)
+		listens |= sockets->tcp[i].port == peers[0].local_port;
+	if (!listens)
+		return NULL;
+	target.host = peers[0].local_host;
+	target.port = peers[0].local_port;
+	return open_by_name(instance, &target, deadline, ret_refusal, why);
+}
+
+static bool
+is_kept_out(const struct session_refusal *refusal)
+{
+	return refusal->failure == SESSION_REFUSED ||
+	       refusal->failure == SESSION_DENIED;
+}
+
+/* Connects by TCP to a server whose unix socket file was deleted. The server
+ * then admits its initial user only with certain application names and
+ * authentication methods. */
+static struct session *
+open_without_socket(const struct instance *instance,
+    const struct server_sockets *sockets, struct moment deadline,
+    struct session_refusal *ret_refusal, struct why *why)
+{
+	struct session *session;
+
+	*ret_refusal = (struct session_refusal){ .failure = SESSION_REFUSED };
+	session = open_at_replication_address(
+	    instance, sockets, deadline, ret_refusal, why);
+	if (session == NULL && sockets->ntcp > 0 && is_kept_out(ret_refusal)) {
+		struct session_target target = { .key = "hostaddr",
+			.host = sockets->tcp[0].host,
+			.port = sockets->tcp[0].port,
+			.must_be_here = true };
+
+		session =
+		    open_by_name(instance, &target, deadline, ret_refusal, why);
+	}
+	if (session != NULL || !is_kept_out(ret_refusal))
+		return session;
+	ret_refusal->failure = SESSION_DENIED;
+	why_set(why,
+	    "%s is missing, and pg_hba.conf does not admit %s by TCP: switch "
+	    "over, or admit it as gaussha check shows and then restart",
+	    sockets->path, instance->owner);
+	return NULL;
+}
+
+/* Returns true if the server is starting. It closes connections without a
+ * message both then and during shutdown; gaussdb.state distinguishes the
+ * two. */
+static bool
+is_starting(const struct instance *instance)
+{
+	struct state_file state;
+
+	return state_file_read(instance, &state) && !state.building &&
+	       state.db_state == DB_STATE_STARTING;
+}
+
+struct session *
+session_open(const struct instance *instance, struct moment deadline,
+    enum session_failure *ret_failure, struct why *why)
+{
+	static struct server_sockets sockets;
+	struct session_refusal refusal;
+	struct session *session =
+	    open_at_socket(instance, deadline, &refusal, why);
+
+	if (session == NULL && refusal.wants_password)
+		session = open_at_own_address(instance, deadline, why);
+	else if (session == NULL && refusal.failure == SESSION_REFUSED &&
+		 server_sockets_are_lost(instance, &sockets))
+		session = open_without_socket(
+		    instance, &sockets, deadline, &refusal, why);
+	if (session == NULL && refusal.failure == SESSION_STOPPING &&
+	    is_starting(instance)) {
+		refusal.failure = SESSION_STARTING;
+		why_set(why, "the database is starting up");
+	}
+	*ret_failure = refusal.failure;
+	return session;
+}
+
+struct session *
+session_open_peer(const struct instance *instance,
+    const struct peer_address *peer, struct moment deadline,
+    enum session_failure *ret_failure, struct why *why)
+{
+	struct session_target target = {
+		.key = is_address(peer->host) ? "hostaddr" : "host",
+		.host = peer->host,
+		.port = peer->port
+	};
+	struct session_refusal refusal;
+	struct session *session =
+	    open_by_name(instance, &target, deadline, &refusal, why);
+
+	*ret_failure = refusal.failure;
+	return session;
+}

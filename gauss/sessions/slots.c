@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/slots.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/sessions/session.h"
+#include "ocf/why.h"
+
+/* The characters that openGauss allows in a slot's name. */
+#define NAME_CHARACTERS                                                        \
+	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_?<!-."
+
+enum column { COLUMN_NAME, COLUMN_TYPE, COLUMN_ACTIVE, COLUMN_POSITION };
+
+struct reading {
+	struct slots *slots;
+	struct lsn end;
+};
+
+bool
+slots_is_name(const char *text)
+{
+	return text != NULL && text[0] != '\0' &&
+	       strlen(text) < SLOTS_NAME_MAX &&
+	       text[strspn(text, NAME_CHARACTERS)] == '\0';
+}
+
+static bool
+is(const char *column, const char *value)
+{
+	return column != NULL && strcmp(column, value) == 0;
+}
+
+static uint32_t
+kept_mb(const char *position, struct lsn end)
+{
+	struct lsn from;
+	uint64_t mb;
+
+	if (position == NULL || !lsn_parse(position, &from) ||
+	    from.bytes == 0 || from.bytes > end.bytes)
+		return 0;
+	mb = (end.bytes - from.bytes) >> 20;
+	return mb > UINT32_MAX ? UINT32_MAX : (uint32_t)mb;
+}
+
+void
+slots_add(struct slots *slots, struct lsn end,
+    const char *const columns[SLOTS_COLUMNS])
+{
+	const char *name = columns[COLUMN_NAME];
+	struct slot slot = { .mb = kept_mb(columns[COLUMN_POSITION], end),
+		.is_logical = is(columns[COLUMN_TYPE], "logical") };
+	size_t n = strlen(slots->unused);
+
+	if (!slots_is_name(name) ||
+	    (!slot.is_logical && !is(columns[COLUMN_ACTIVE], "f")))
+		return;
+	snprintf(slot.name, sizeof(slot.name), "%s", name);
+	if (slot.mb > slots->oldest.mb)
+		slots->oldest = slot;
+	if (slot.is_logical && slots->nlogical < UINT8_MAX)
+		slots->nlogical++;
+	if (!slot.is_logical && n + strlen(name) + 2 <= sizeof(slots->unused))
+		snprintf(slots->unused + n, sizeof(slots->unused) - n, "%s%s",
+		    n == 0 ? "" : " ", name);
+}
+
+static bool
+take_row(void *context, const char *const columns[])
+{
+	const struct reading *reading = context;
+
+	slots_add(reading->slots, reading->end, columns);
+	return true;
+}
+
+void
+slots_observe(struct session *session, struct lsn end, struct moment deadline,
+    struct slots *ret_slots)
+{
+	struct reading reading = { ret_slots, end };
+	struct why why;
+
+	memset(ret_slots, 0, sizeof(*ret_slots));
+	ret_slots->is_known = session_ask(session, deadline,
+	    "select slot_name, slot_type, active, restart_lsn"
+	    " from pg_get_replication_slots()",
+	    SLOTS_COLUMNS, take_row, &reading, &why);
+}
+
+bool
+slots_is_unused(const struct slots *slots, const char *name)
+{
+	for (const char *at = slots->unused; *at != '\0';) {
+		size_t n = strcspn(at, " ");
+
+		if (n == strlen(name) && strncmp(at, name, n) == 0)
+			return true;
+		at += n + strspn(at + n, " ");
+	}
+	return false;
+}
+
+bool
+slots_drop_unused(struct session *session, const char *name,
+    struct moment deadline, struct why *why)
+{
+	char literal[2 * SLOTS_NAME_MAX + 4], sql[384];
+
+	if (!slots_is_name(name) ||
+	    !session_quote(session, name, literal, sizeof(literal))) {
+		why_set(why, "invalid name of a replication slot: %.64s", name);
+		return false;
+	}
+	snprintf(sql, sizeof(sql),
+	    "select pg_drop_replication_slot(slot_name::name)"
+	    " from pg_get_replication_slots() where slot_name = %s"
+	    " and slot_type = 'physical' and not active",
+	    literal);
+	return session_tell(session, deadline, sql, why);
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * slots.h - reads and drops a server's replication slots.
+ *
+ * A primary keeps all WAL from a slot's position on. openGauss has no limit for
+ * that as long as all standbys of replconninfo stream.
+ */
+#ifndef GAUSS_SESSIONS_SLOTS_H
+#define GAUSS_SESSIONS_SLOTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/lsn.h"
+#include "ocf/moment.h"
+
+#define SLOTS_NAME_MAX 64
+#define SLOTS_COLUMNS  4
+
+struct session;
+struct why;
+
+struct slots {
+	bool is_known;
+	bool are_logged; /* enable_slot_log: standbys get the logical slots */
+	uint8_t nlogical;
+	/* Of the logical and the unused slots, the one that keeps most WAL. */
+	struct slot {
+		char name[SLOTS_NAME_MAX]; /* "": there is none */
+		uint32_t mb;
+		bool is_logical;
+	} oldest;
+	/* The unused physical slots, separated by blanks; not in reports. */
+	char unused[4 * SLOTS_NAME_MAX];
+};
+
+bool slots_is_name(const char *text);
+
+/* Adds a row of name, type, active and restart_lsn. end is the end of the
+ * server's WAL. Pure. */
+void slots_add(struct slots *slots, struct lsn end,
+    const char *const columns[SLOTS_COLUMNS]);
+
+/* Fills in all but are_logged. */
+void slots_observe(struct session *session, struct lsn end,
+    struct moment deadline, struct slots *ret_slots);
+
+bool slots_is_unused(const struct slots *slots, const char *name);
+
+/* Drops the slot if it is physical and still unused. */
+bool slots_drop_unused(struct session *session, const char *name,
+    struct moment deadline, struct why *why);
+
+#endif

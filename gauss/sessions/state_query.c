@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/state_query.h"
+
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/session.h"
+
+enum column {
+	COLUMN_ROLE,
+	COLUMN_DB_STATE,
+	COLUMN_DETAIL,
+	COLUMN_CONNECTIONS,
+	COLUMN_TERM,
+	COLUMN_REPLAYED,
+	COLUMN_CURRENT,
+	COLUMN_FLUSHED,
+	COLUMN_CHANNEL,
+	COLUMN_REDO_FINISHED,
+};
+
+/*
+ * A single statement, to need only one round trip. It relies on these facts:
+ *
+ * - pg_stat_get_wal_receiver() has a row only while a stream is up, and then
+ *   returns the flushed position. pg_last_xlog_receive_location() is null
+ *   without a stream. gs_get_recv_locations() is not, but it is missing in 5.0
+ *   and 5.1, and reads all WAL files on a standby that never streamed.
+ * - Without a stream, the end of the WAL is the end of the replay, once the
+ *   server reports that replay is complete (redo_finished). It reports that
+ *   repeatedly while it looks for a primary, but not while it is connecting to
+ *   one.
+ * - pg_current_xlog_location() fails on a standby.
+ */
+/* clang-format off */
+#define SELECT \
+	"select s.local_role, s.db_state, s.detail_information," \
+	" s.static_connections, p.term, p.lsn," \
+	" case when pg_is_in_recovery() then null" \
+	" else pg_current_xlog_location() end," \
+	" w.receiver_flush_location, w.channel, "
+#define REDO \
+	"case when pg_is_in_recovery() then" \
+	" (select redo_finished from read_disable_conn_file()) end"
+#define FROM \
+	" from pg_stat_get_stream_replications() s" \
+	" cross join pg_last_xlog_replay_location() p" \
+	" left join pg_stat_get_wal_receiver() w on true"
+/* clang-format on */
+
+const char *
+state_query_sql(bool with_redo)
+{
+	return with_redo ? SELECT REDO FROM : SELECT "null" FROM;
+}
+
+static struct lsn
+lsn_of(const char *text)
+{
+	struct lsn lsn = { 0 };
+
+	if (text != NULL)
+		(void)lsn_parse(text, &lsn);
+	return lsn;
+}
+
+static const char *
+or_empty(const char *text)
+{
+	return text == NULL ? "" : text;
+}
+
+/* Returns the end of the WAL. On a standby that is the flushed position, or the
+ * replayed one if the WAL came from a build or an archive. */
+static struct lsn
+end_of_wal(struct lsn current, struct lsn flushed, struct lsn replayed)
+{
+	/* Check this first, because a promoted primary still reports its replay
+	 * position. */
+	if (current.bytes != 0)
+		return current;
+	return lsn_cmp(flushed, replayed) < 0 ? replayed : flushed;
+}
+
+void
+state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
+    struct server_state *ret_state)
+{
+	struct lsn current = lsn_of(columns[COLUMN_CURRENT]),
+		   replayed = lsn_of(columns[COLUMN_REPLAYED]),
+		   flushed = lsn_of(columns[COLUMN_FLUSHED]);
+
+	ret_state->role = role_parse(columns[COLUMN_ROLE]);
+	ret_state->db_state = db_state_parse(columns[COLUMN_DB_STATE]);
+	ret_state->detail = detail_parse(columns[COLUMN_DETAIL]);
+	ret_state->connections = atoi(or_empty(columns[COLUMN_CONNECTIONS]));
+	ret_state->term = strtoull(or_empty(columns[COLUMN_TERM]), NULL, 10);
+	ret_state->lsn = end_of_wal(current, flushed, replayed);
+	ret_state->receiving = columns[COLUMN_CHANNEL] != NULL;
+	if (ret_state->receiving)
+		ret_state->replayed_all = lsn_cmp(replayed, flushed) >= 0;
+	else
+		ret_state->replayed_all =
+		    strcmp(or_empty(columns[COLUMN_REDO_FINISHED]), "true") ==
+		    0;
+	server_words_upstream(
+	    or_empty(columns[COLUMN_CHANNEL]), ret_state->upstream);
+}
