@@ -89,7 +89,7 @@ class Restore(Kept):
         """Deletes the rules during a recovery that waits at the first missing WAL file."""
         hold = f"{ARCHIVE}.hold"
         wait = f"while test -e {hold} -a $(expr length %f) = 24; do sleep 0.1; done; false"
-        self.own(self.source, f"touch {hold}; sed -i 's/%p/%p || {{ {wait}; }}/' "
+        self.own(self.source, f"touch {hold}; sed -i 's,%p,%p || {{ {wait}; }},' "
                  f"{late}/recovery.conf")
         child = self.lab.popen(self.source, "gaussha", "restore", "--yes", late)
         try:
