@@ -123,6 +123,8 @@ is_confirmed(const struct import_plan *plan, const struct arguments *arguments,
     struct why *why)
 {
 	fputs(
+	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
+	    "# of a node, and only your firewall protects the replication port.\n"
 	    "# The database keeps running with its previous settings. The cluster will no\n# longer start or promote it:\n",
 	    stdout);
 	import_script_print_steps(plan, 0, plan->nsteps, stdout);
