@@ -67,7 +67,8 @@ read_password(const char *file, const char *question,
 		return password_read_file(file, ret_password, why);
 	if (ask(question, ret_password))
 		return true;
-	why_set(why, "no password was typed");
+	why_set(why,
+	    "no password was typed: use a terminal, or --password-file FILE");
 	return false;
 }
 

@@ -21,7 +21,7 @@
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
-#define SELF "/proc/self/exe"
+#define SELF REPORT_PART_SELF
 /* So many lines fit into REPORT_PART_SOURCE_MAX. */
 #define JOURNAL_LINES 30000
 

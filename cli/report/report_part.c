@@ -103,8 +103,12 @@ report_part_add_run(struct report_part *part, const char *name,
 	if (!ok && tool->noutput == 0)
 		report_part_note(part, "%s: %s", name, why.text);
 	else if (!ok)
-		report_part_note(part, "%s: the command %s", name,
-		    tool->timed_out ? "timed out" : "did not exit with 0");
+		report_part_note(part, "%s: %s %s%s", name,
+		    strcmp(tool->argv[0], REPORT_PART_SELF) == 0
+			? "gaussha"
+			: tool->argv[0],
+		    tool->timed_out ? "timed out" : "did not exit with 0",
+		    format == REDACT_XML ? "" : "; that file has its output");
 	else if (tool->noutput >= sizeof(output) - 1)
 		report_part_note(part,
 		    "%s: the end is cut off: choose a shorter time span", name);

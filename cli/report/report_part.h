@@ -15,6 +15,9 @@
 #include "cli/report/time_span.h"
 #include "ocf/moment.h"
 
+/* The path by which a report runs other commands of gaussha. */
+#define REPORT_PART_SELF "/proc/self/exe"
+
 struct run;
 
 /* The limit for each log, with its rotated files, and for each tool. */
