@@ -76,6 +76,8 @@ check_survey(struct survey *survey)
 	check_slots(&survey->slots);
 	if (survey->port > 65535)
 		survey->port = 0;
+	if (survey->other_local_port > 65535)
+		survey->other_local_port = 0;
 }
 
 bool
