@@ -258,8 +258,8 @@ test: unit
 check: deps
 	$(Q)$(MAKE) --no-print-directory -j2 all unit double lab $(BUILD)/sim $(BUILD)/keeper_double $(BUILD)/old-kernel $(BUILD)/votesim $(BUILD)/electorsim $(BUILD)/losssim $(BUILD)/later/gausshad released WERROR=1
 	$(Q)$(MAKE) --no-print-directory -j2 all unit SAN=1 WERROR=1
-	@echo "check: about 45 minutes on two cores"
-	$(Q)tests/run 'tests/units $(BUILD) build-san' tests/lint/lint $(SIMS) $(CHECKS) -- $(ALONE)
+	@echo "check: about 50 minutes on two cores"
+	$(Q)tests/run 'tests/units $(BUILD) build-san' tests/lint/lint $(FIRST) $(SIMS) $(CHECKS) -- $(ALONE)
 
 # What takes long, or is still being built: `make more` runs them.
 MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py import.py lease.py lite.py \
@@ -271,6 +271,8 @@ SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --secon
 # They measure how long clients wait, or load both cores: one at a time.
 ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py links.py loss.py pair.py services.py) tests/lab/test_lab.py \
           tests/chaos/test_chaos.py
+# It compiles for minutes, so it runs beside the lint and not beside a lab.
+FIRST  := tests/packaging/test_packages.py
 CHECKS := $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
           $(sort $(wildcard tests/agent/test_*.py)) \
@@ -278,7 +280,7 @@ CHECKS := $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           '$(BUILD)/old-kernel tests/agent/test_opengauss.py not_running' \
           tests/double/test_captures.py tests/double/test_behaviour.py \
           tests/compat/test_offered.py tests/compat/test_later.py \
-          $(filter-out $(MORE) $(ALONE),$(sort $(wildcard \
+          $(filter-out $(MORE) $(ALONE) $(FIRST),$(sort $(wildcard \
             $(addsuffix /test_*.py,tests/packaging tests/lab tests/pages tests/cluster))))
 
 more: deps
