@@ -12,6 +12,7 @@ static bool
 fits(unsigned standbys, unsigned acks, unsigned least)
 {
 	struct opengauss_params params = { .metadatabase = "",
+		.replication_access = "",
 		.sync_standbys = standbys,
 		.sync_acks = acks,
 		.sync_least = least };
@@ -47,7 +48,8 @@ a_least_at_which_writes_would_not_stop_is_refused(void)
 static bool
 takes_metadatabase(const char *text)
 {
-	struct opengauss_params params = { .metadatabase = text };
+	struct opengauss_params params = { .metadatabase = text,
+		.replication_access = "" };
 
 	/* A failover does not need it. */
 	CHECK(params_fit(&params, &why));
