@@ -90,8 +90,12 @@ class KeepersAmongThemselves(ByHand):
             self.lab.heal()
         self.keepers.wait_for_view(*NODES, timeout=30)
         self.assertTrue(self.record("n3")["held"])
-        self.keepers.ask("n3", "hold", "flag=0")
-        self.lab.wait_until(lambda: not self.record("n1")["held"], 20, "n1 does not")
+
+        def is_resumed():
+            """A view that changes once more after the repair drops the request."""
+            self.keepers.ask("n3", "hold", "flag=0")
+            return not self.record("n1")["held"]
+        self.lab.wait_until(is_resumed, 20, "n1 does not")
 
     def test_garbage_in_the_group_is_dropped_with_one_line(self):
         before = len(self.keepers.said("n1", "an unreadable message"))

@@ -174,15 +174,16 @@ class LocalAccess(Kept):
 
     def test_1_check_reports_a_socket_for_other_users(self):
         conf = f"{database.DATADIR}/postgresql.conf"
-        self.lab.exec_(self.standby, "sh", "-c", f"cp -p {conf} /root/ && "
+        node = self.stage.need_primary()    # a standby's file may be replaced at any time
+        self.lab.exec_(node, "sh", "-c", f"cp -p {conf} /root/ && "
                        f"echo 'unix_socket_permissions = 0770' >>{conf}", check=True)
         try:
-            self.assertNotIn("unix_socket_permissions", self.check(self.standby))
-            self.lab.exec_(self.standby, "chmod", "750", database.SOCKETS, check=True)
-            self.assertRegex(self.check(self.standby), r"fault +db +unix_socket_permissions")
+            self.assertNotIn("unix_socket_permissions admits", self.check(node))
+            self.lab.exec_(node, "chmod", "750", database.SOCKETS, check=True)
+            self.assertRegex(self.check(node), r"fault +db +unix_socket_permissions")
         finally:
-            self.lab.exec_(self.standby, "chmod", "700", database.SOCKETS, check=True)
-            self.lab.exec_(self.standby, "cp", "-p", "/root/postgresql.conf", conf, check=True)
+            self.lab.exec_(node, "chmod", "700", database.SOCKETS, check=True)
+            self.lab.exec_(node, "cp", "-p", "/root/postgresql.conf", conf, check=True)
 
     def flush(self, node):
         """What an administrator does, or a firewall that is loaded anew."""
