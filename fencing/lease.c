@@ -48,19 +48,13 @@ peer_of(struct lease *lease, uint32_t node)
 	return peer;
 }
 
-static struct moment
-later(struct moment a, struct moment b)
-{
-	return a.ms > b.ms ? a : b;
-}
-
 static void
 wait_for(struct lease *lease, uint32_t node, struct moment until)
 {
 	struct lease_peer *peer = peer_of(lease, node);
 
 	if (peer != NULL)
-		peer->over = later(peer->over, until);
+		peer->over = moment_later(peer->over, until);
 }
 
 static uint64_t
@@ -118,8 +112,8 @@ count_echoes(struct lease *lease)
 		if (sent.ms < lease->wanted_at.ms)
 			return;
 		lease->renewed = sent;
-		lease->end =
-		    later(lease->end, moment_after(sent, lease->lease_ms));
+		lease->end = moment_later(
+		    lease->end, moment_after(sent, lease->lease_ms));
 		return;
 	}
 }
@@ -366,8 +360,8 @@ lease_promise(struct lease *lease, struct lease_peer *peer, uint64_t number,
 
 	peer->number = number;
 	peer->is_due = true;
-	peer->over =
-	    later(peer->over, moment_after(now, lease_time_wait_ms(longer_ms)));
+	peer->over = moment_later(
+	    peer->over, moment_after(now, lease_time_wait_ms(longer_ms)));
 }
 
 static void
@@ -427,7 +421,7 @@ lease_over(const struct lease *lease, uint32_t node)
 
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
 		if (lease->peers[i].node == node)
-			over = later(over, lease->peers[i].over);
+			over = moment_later(over, lease->peers[i].over);
 	return over;
 }
 

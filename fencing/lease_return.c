@@ -15,8 +15,7 @@ bool
 lease_return_hear(
     struct lease_peer *sender, const struct lease_echo *echo, struct moment now)
 {
-	struct moment over =
-	    sender->direct_over.ms > now.ms ? sender->direct_over : now;
+	struct moment over = moment_later(sender->direct_over, now);
 
 	if (echo->number != 0 || echo->left_ms != 0)
 		return false;

@@ -26,6 +26,12 @@ moment_earlier(struct moment a, struct moment b)
 	return a.ms < b.ms ? a : b;
 }
 
+struct moment
+moment_later(struct moment a, struct moment b)
+{
+	return a.ms > b.ms ? a : b;
+}
+
 int64_t
 moment_left_ms(struct moment t, struct moment now)
 {

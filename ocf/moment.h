@@ -21,8 +21,9 @@ struct moment moment_now(void);
 /* Returns t + ms; ms may be negative. */
 struct moment moment_after(struct moment t, int64_t ms);
 
-/* Returns the earlier of two points in time. */
+/* Return the earlier and the later of two points in time. */
 struct moment moment_earlier(struct moment a, struct moment b);
+struct moment moment_later(struct moment a, struct moment b);
 
 /* Returns the milliseconds from now to t, or 0 if t has passed. */
 int64_t moment_left_ms(struct moment t, struct moment now);

@@ -13,7 +13,6 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/rebuild.h"
-#include "agents/opengauss/region_place.h"
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
@@ -135,9 +134,7 @@ examine(const struct observer *observer, const struct call *call,
 {
 	if (call->probe)
 		return;
-	facts->wanted = observer->params->regions[0] != '\0'
-			    ? region_place_role(observer, call->deadline)
-			    : node_zone_role(observer, call->deadline);
+	facts->wanted = node_zone_role(observer, call->deadline);
 	disk_look(observer, call->deadline, &facts->disk);
 	/* Read the logs only if their disk responds. */
 	if (facts->presence == PROCESS_RUNNING &&

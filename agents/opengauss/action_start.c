@@ -91,7 +91,7 @@ static enum ocf_status
 start(struct observer *observer, struct moment deadline, struct facts *facts,
     struct why *why)
 {
-	enum role wanted = node_zone_role(observer, deadline);
+	enum role wanted = node_zone_start_role(observer, deadline);
 
 	observe_database(observer, deadline, facts);
 	if (is_up(facts, wanted))

@@ -380,7 +380,7 @@ launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment before = moment_after(deadline, -MARGIN_MS);
-	enum role role = node_zone_role(observer, before);
+	enum role role = node_zone_start_role(observer, before);
 	struct gs_ctl_child child;
 	struct why missing;
 	struct timespec begun;

@@ -102,16 +102,30 @@ node_zone_find(const struct observer *observer, const char *node, bool is_news,
 		    node, of->zone, params->zones);
 }
 
-enum role
-node_zone_role(const struct observer *observer, struct moment deadline)
+static enum role
+configured_role(const struct observer *observer, struct moment deadline)
 {
 	char node[NODE_NAME_MAX] = "";
 
-	if (observer->params->regions[0] != '\0' &&
-	    region_place_role(observer, deadline) == ROLE_CASCADE_STANDBY)
-		return ROLE_CASCADE_STANDBY;
 	(void)pacemaker_node_name(node, deadline, NULL);
 	return zones_names(observer->params->cascades, node)
 		   ? ROLE_CASCADE_STANDBY
 		   : ROLE_STANDBY;
+}
+
+enum role
+node_zone_role(const struct observer *observer, struct moment deadline)
+{
+	return observer->params->regions[0] != '\0'
+		   ? region_place_role(observer, deadline)
+		   : configured_role(observer, deadline);
+}
+
+enum role
+node_zone_start_role(const struct observer *observer, struct moment deadline)
+{
+	enum role role = node_zone_role(observer, deadline);
+
+	return role != ROLE_UNKNOWN ? role
+				    : configured_role(observer, deadline);
 }

@@ -25,8 +25,14 @@ void node_zone_find(const struct observer *observer, const char *node,
     bool is_news, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint);
 
-/* Returns ROLE_CASCADE_STANDBY if the parameter cascades has the node. */
+/* Returns the role for this node's standby. With regions the keeper decides,
+ * and the result is ROLE_UNKNOWN until it has. Otherwise the parameter cascades
+ * does. */
 enum role node_zone_role(
+    const struct observer *observer, struct moment deadline);
+
+/* The same, but the parameter cascades decides if the keeper has not. */
+enum role node_zone_start_role(
     const struct observer *observer, struct moment deadline);
 
 #endif

@@ -46,23 +46,32 @@ publish(const struct observer *observer, const char *prefix, const char *path,
 	(void)pacemaker_set_attributes(&attribute, 1, deadline, NULL);
 }
 
+/* Returns true if the data directory can be renamed and a new one made. */
+static bool
+can_keep(const struct observer *observer, struct moment deadline,
+    struct last_run *ret_last, struct why *why)
+{
+	why_set(why, "no copy of this node's settings is stored");
+	return last_run_read(
+		   observer->resource, observer->params->datadir, ret_last) &&
+	       kept_directory_can_move(&observer->instance, why) &&
+	       has_room(observer, deadline, why);
+}
+
 bool
 superseded_keep(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
-	struct why obstacle = { "no copy of this node's settings is stored" };
+	struct why obstacle;
 	char path[KEPT_DIRECTORY_MAX];
 
 	kept_directory_name(
 	    instance->datadir, observer->params->restored, path);
 	if (owner_file_exists(instance, path))
 		return true;
-	if (!last_run_read(
-		observer->resource, observer->params->datadir, &last) ||
-	    !kept_directory_can_move(instance, &obstacle) ||
-	    !has_room(observer, deadline, &obstacle) ||
+	if (!can_keep(observer, deadline, &last, &obstacle) ||
 	    !kept_directory_move(instance, path, &obstacle)) {
 		log_warning("The data from before the restore is not kept: %s",
 		    obstacle.text);
@@ -81,14 +90,8 @@ superseded_keep_for_region(
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
 	char path[KEPT_DIRECTORY_MAX];
-	bool can_move;
 
-	why_set(why, "no copy of this node's settings is stored");
-	can_move = last_run_read(
-		       observer->resource, observer->params->datadir, &last) &&
-		   kept_directory_can_move(instance, why) &&
-		   has_room(observer, deadline, why);
-	if (!can_move) {
+	if (!can_keep(observer, deadline, &last, why)) {
 		publish(observer, KEPT_DIRECTORY_NOT, why->text, deadline);
 		why_prefix(why, "no copy can be kept");
 		return false;

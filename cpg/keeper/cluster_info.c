@@ -28,12 +28,8 @@ look_for_primaries(const struct database *database, struct moment now,
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL || !report->running ||
-		    report->role != ROLE_PRIMARY)
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->running || report->role != ROLE_PRIMARY)
 			continue;
 		around->nprimaries++;
 		if (report->term == around->primary_term) {

@@ -123,13 +123,8 @@ remarks_print(struct json *json, const char *name,
 	maintenance_why(database, now, &why);
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL)
-			print_of_node(json, database, report);
-	}
+	PEERS_EACH_HEARD (report, peers, now)
+		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&
 	    database->observer.denial.text[0] != '\0') {
 		why_set(&why, "the keeper of %s cannot log in: %.400s",

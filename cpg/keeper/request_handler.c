@@ -221,13 +221,9 @@ find_managing_node(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_database)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_database)
 			return peers_name(peers, report->node);
-	}
 	return NULL;
 }
 

@@ -171,6 +171,16 @@ peers_find(const struct peers *peers, uint32_t node, struct moment now)
 		   : NULL;
 }
 
+const struct report *
+peers_after(const struct peers *peers, uint32_t node, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].node > node &&
+		    peers_presence(&peers->peer[i], now) == PEERS_HEARD)
+			return &peers->peer[i].report;
+	return NULL;
+}
+
 bool
 peers_take_more(const struct peers *peers)
 {
@@ -224,15 +234,10 @@ peers_primary(const struct peers *peers, struct moment now)
 {
 	const struct report *found = NULL;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->running &&
-		    report->role == ROLE_PRIMARY &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->running && report->role == ROLE_PRIMARY &&
 		    (found == NULL || report->term > found->term))
 			found = report;
-	}
 	return found;
 }
 

@@ -66,6 +66,15 @@ const struct peer *peers_named(const struct peers *peers, const char *name);
 const struct report *peers_find(
     const struct peers *peers, uint32_t node, struct moment now);
 
+/* Returns the current report with the lowest node above this one, or NULL. */
+const struct report *peers_after(
+    const struct peers *peers, uint32_t node, struct moment now);
+
+/* Loops over the current reports, by ascending node. */
+#define PEERS_EACH_HEARD(each, peers, now)                                     \
+	for (const struct report *(each) = peers_after(peers, 0, now);         \
+	     (each) != NULL; (each) = peers_after(peers, (each)->node, now))
+
 /* Returns true if every member has reported its release, and none is 0.1.0,
  * which refuses packets that are longer than it expects. */
 bool peers_take_more(const struct peers *peers);

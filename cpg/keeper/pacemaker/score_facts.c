@@ -114,14 +114,10 @@ somebody_replays(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report_has_position(report) &&
-		    !report_is_primary(report) && !report->replayed_all)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report_has_position(report) && !report_is_primary(report) &&
+		    !report->replayed_all)
 			return true;
-	}
 	return false;
 }
 

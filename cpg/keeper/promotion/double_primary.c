@@ -31,13 +31,9 @@ somebody_has_a_grant(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_grant)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_grant)
 			return true;
-	}
 	return promotion_status_has_grant(database);
 }
 

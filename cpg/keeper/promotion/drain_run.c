@@ -27,14 +27,10 @@ drain_run_request(
 static bool
 is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 {
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->drain.wanted_term != 0 &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->drain.wanted_term != 0 &&
 		    report->drain.wanted_term == (uint32_t)term)
 			return true;
-	}
 	return false;
 }
 

@@ -77,12 +77,8 @@ failover_facts_gather(const struct database *database, uint32_t node,
 	ret_world->is_lite = lite_holds(database);
 	region_grant_facts(database, now, ret_world);
 	ret_world->ndatabases = database->registration.ndatabases;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL || !report->has_database ||
-		    report_is_primary(report) ||
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->has_database || report_is_primary(report) ||
 		    (report->node != node && !report_has_position(report)))
 			continue;
 		ret_world->candidates[ret_world->ncandidates++] =
@@ -95,13 +91,9 @@ is_under_way(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_grant)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_grant)
 			return true;
-	}
 	return moment_left_ms(database->switchover->until, now) > 0 &&
 	       database->switchover->node != 0;
 }
@@ -157,14 +149,10 @@ count_votes(const struct view *view, struct outlook_facts *facts)
 static bool
 lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
 {
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->node != primary &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != primary &&
 		    !decide_gateway_reach_is_too_low(&report->reach))
 			return false;
-	}
 	return true;
 }
 

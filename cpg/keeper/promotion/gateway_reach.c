@@ -11,15 +11,11 @@ find_better(
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->node != database->self &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != database->self &&
 		    report_has_position(report) &&
 		    decide_gateway_reach_is_less(own, &report->reach))
 			return report;
-	}
 	return NULL;
 }
 

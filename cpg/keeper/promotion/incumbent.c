@@ -17,11 +17,8 @@ is_the_only_one(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	unsigned nheard = 0;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL || !report_has_position(report))
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report_has_position(report))
 			continue;
 		nheard++;
 		if (report->node != database->self && report_is_primary(report))

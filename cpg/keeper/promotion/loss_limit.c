@@ -64,13 +64,9 @@ loss_limit_bytes(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	uint32_t bytes = database->registration.max_lag_bytes;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->max_lag_bytes > bytes)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->max_lag_bytes > bytes)
 			bytes = report->max_lag_bytes;
-	}
 	return bytes;
 }
 

@@ -43,14 +43,10 @@ is_confirmed_by_member(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->node != database->self &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != database->self &&
 		    (report->region & REPORT_REGION_CONFIRMED) != 0)
 			return true;
-	}
 	return false;
 }
 
@@ -60,17 +56,16 @@ is_confirmed_by_member(const struct database *database, struct moment now)
  * new view knows nothing: that turn may be over.
  */
 static void
-confirm(
-    struct database *database, const struct record *record, struct moment now)
+confirm(struct database *database, const struct record *record,
+    const struct region_facts *facts, struct moment now)
 {
 	struct region_state *state = database->region;
-	struct region_facts facts = region_state_facts(database, now);
 	bool has_begun =
-	    state->view == record->view && facts.own.turn > state->last.turn;
+	    state->view == record->view && facts->own.turn > state->last.turn;
 
-	state->is_confirmed = facts.own.stance == REGION_LEADS &&
+	state->is_confirmed = facts->own.stance == REGION_LEADS &&
 			      (state->is_confirmed || has_begun ||
-				  decide_region_confirms(&facts) ||
+				  decide_region_confirms(facts) ||
 				  region_state_head(database, now) != NULL ||
 				  is_confirmed_by_member(database, now));
 }
@@ -112,11 +107,8 @@ choose_leader(const struct database *database, struct moment now)
 	struct region_node nodes[PARTITION_NODES_MAX];
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL || !report->running || !report->answered ||
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->running || !report->answered ||
 		    (report->cascaded &&
 			(report->region & REPORT_REGION_CASCADE) == 0))
 			continue;
@@ -161,14 +153,9 @@ has_returned(const struct database *database, struct moment now)
 	    region_state_count_streaming(database, now) <
 		database->registration.ndatabases)
 		return false;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_database &&
-		    report->term != term)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_database && report->term != term)
 			return false;
-	}
 	return true;
 }
 
@@ -197,15 +184,10 @@ have_standbys_given_way(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_database &&
-		    report->node != database->self &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_database && report->node != database->self &&
 		    (report->region & REPORT_REGION_GIVES_WAY) == 0)
 			return false;
-	}
 	return true;
 }
 
@@ -258,16 +240,16 @@ leave(struct database *database, const struct record *record, struct moment now)
 }
 
 static void
-calm_down(struct database *database, struct moment now)
+calm_down(struct database *database, const struct region_facts *facts,
+    struct moment now)
 {
-	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = database->region;
-	bool other_serves = facts.other.stance == REGION_LEADS &&
-			    facts.has_head && !state->other.is_leaving;
+	bool other_serves = facts->other.stance == REGION_LEADS &&
+			    facts->has_head && !state->other.is_leaving;
 
 	if (moment_left_ms(state->hurry_until, now) == 0 ||
 	    (!region_state_is_leaving(database, now) &&
-		(facts.has_primary || other_serves)))
+		(facts->has_primary || other_serves)))
 		state->hurry_until = (struct moment){ 0 };
 }
 
@@ -291,15 +273,16 @@ void
 region_run_review(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
+	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = database->region;
 
 	if (moment_between_ms(state->active_at, now) >= AWAY_MS)
 		state->is_confirmed = false;
-	calm_down(database, now);
+	calm_down(database, &facts, now);
 	if (record == NULL)
 		return;
 	state->active_at = now;
-	confirm(database, record, now);
+	confirm(database, record, &facts, now);
 	note_change(database, record, now);
 	if (!region_state_is_on(database) || !database->is_registered)
 		return;
@@ -355,14 +338,9 @@ common_objection(const struct database *database, struct moment now)
 		return "promotions are paused";
 	if (database->region->side < 0)
 		return "this node does not know its region: see gaussha status";
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->has_database &&
-		    report->region == 0)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->has_database && report->region == 0)
 			return "a node does not have the parameter regions yet, or has a release before 0.5.0";
-	}
 	return NULL;
 }
 

@@ -43,15 +43,10 @@ all_yield(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->node != database->self &&
-		    report->has_database &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != database->self && report->has_database &&
 		    report->yields != database->restart_in_place->number)
 			return false;
-	}
 	return true;
 }
 
@@ -82,13 +77,8 @@ restart_in_place_elsewhere(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->node != database->self &&
-		    report->reviving != 0)
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != database->self && report->reviving != 0)
 			return report->reviving;
-	}
 	return 0;
 }

@@ -28,15 +28,11 @@ is_ready(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report != NULL && report->running &&
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->running &&
 		    (!report->receiving ||
 			(report->region & REPORT_REGION_CASCADE) != 0))
 			return false;
-	}
 	return true;
 }
 

@@ -97,13 +97,9 @@ region_state_count_streaming(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		n += report != NULL && report->running && report->answered &&
-		     report->receiving && !detail_needs_build(report->detail);
-	}
+	PEERS_EACH_HEARD (report, peers, now)
+		n += report->running && report->answered && report->receiving &&
+		     !detail_needs_build(report->detail);
 	return n;
 }
 
@@ -113,11 +109,8 @@ region_state_namesake(const struct database *database, struct moment now)
 	const struct region_notice *other = &database->region->other;
 	const struct peers *peers = &database->peers;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		for (unsigned k = 0; report != NULL && k < other->nnames; k++)
+	PEERS_EACH_HEARD (report, peers, now) {
+		for (unsigned k = 0; k < other->nnames; k++)
 			if (region_notice_hash(report->application_name) ==
 			    other->names[k])
 				return report;

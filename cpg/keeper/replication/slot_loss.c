@@ -15,12 +15,8 @@ slot_loss_find(const struct peers *peers, struct moment now,
 	ret_warning->text[0] = ret_remedy->text[0] = '\0';
 	if (primary == NULL || primary->survey.slots.nlogical == 0)
 		return;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL || !report->answered ||
-		    !report->survey.slots.is_known)
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->answered || !report->survey.slots.is_known)
 			continue;
 		if (!report->survey.slots.are_logged) {
 			why_set(ret_warning,

@@ -39,14 +39,10 @@ count_missing(const struct database *database, uint32_t node, struct moment now)
 
 	if (rule == NULL || !rule_names(rule, node))
 		return 0;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		others += report != NULL && report->node != node &&
-			  follows(report) && !report->cascaded &&
+	PEERS_EACH_HEARD (report, peers, now)
+		others += report->node != node && follows(report) &&
+			  !report->cascaded &&
 			  (report->preferences & PREFERENCE_NEVER_SYNC) == 0;
-	}
 	return others >= least ? 0 : least - others;
 }
 

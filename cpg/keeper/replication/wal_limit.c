@@ -22,12 +22,7 @@ gather(const struct database *database, struct moment now)
 		.oldest = survey->slots.oldest,
 	};
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct report *report =
-		    peers_find(peers, peers->peer[i].node, now);
-
-		if (report == NULL)
-			continue;
+	PEERS_EACH_HEARD (report, peers, now) {
 		facts.is_building |= report->building;
 		if (report->receiving && report->survey.wal.mb != 0 &&
 		    report->survey.wal.free_mb < facts.wal.free_mb)
