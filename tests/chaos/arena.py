@@ -31,6 +31,10 @@ class Arena(Stage):
     """root: another installation than the lab's own; synchronous: standbys;
     proven: fence_gaussha is the only fence device."""
 
+    addresses = (VIP,)
+    ends_with_survival = True
+    needed = 0      # nodes that are a majority; 0: more than half
+
     def __init__(self, name, nodes, root=None, synchronous=2, proven=False):
         self.root = root
         self.synchronous = min(synchronous, nodes - 1)
@@ -73,9 +77,9 @@ class Arena(Stage):
 
     # Clients.
 
-    def conninfo(self, via):
+    def conninfo(self, via, vip=VIP):
         if via == "vip":
-            return database.conninfo(VIP)
+            return database.conninfo(vip)
         if via == "hosts":
             return (database.conninfo(",".join(address(name) for name in self.names))
                     + " target_session_attrs=read-write")
@@ -84,16 +88,16 @@ class Arena(Stage):
     def begin_clients(self):
         self.lab.exec_("client", CLIENT, "prepare", self.conninfo("vip"), check=True)
         for what, count, via, pause in THROUGH_ANY:
-            for _ in range(count):
-                self.begin_client(what, via, pause)
+            for vip in count * (self.addresses if via == "vip" else (VIP,)):
+                self.begin_client(what, via, pause, vip)
         for name in self.names:
             for what, pause in ON_EACH:
                 self.begin_client(what, name, pause)
 
-    def begin_client(self, what, via, pause):
+    def begin_client(self, what, via, pause, vip=VIP):
         self.sessions += 1
         self.clients.append(self.lab.popen(
-            "client", CLIENT, what, self.conninfo(via), self.sessions, via, self.journal,
+            "client", CLIENT, what, self.conninfo(via, vip), self.sessions, via, self.journal,
             pause, LIMIT_MS, stdout=subprocess.DEVNULL))
 
     def end_clients(self):

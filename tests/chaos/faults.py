@@ -336,10 +336,10 @@ class Delay(Fault):
 class Switchover(Fault):
     """No fault, but a demotion and a promotion for others to meet."""
     word, fences, lasts = "switchover", False, False
-    asked = None
+    command, asked = ("switchover",), None
 
     def strike(self):
-        self.asked = self.lab.popen(self.node, "gaussha", "switchover", "--timeout", 20,
+        self.asked = self.lab.popen(self.node, "gaussha", *self.command, "--timeout", 20,
                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
     def heal(self):

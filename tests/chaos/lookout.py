@@ -17,8 +17,8 @@ class Lookout:
     """marks: (us, node, "vip", "power" or "stopped", True or False) of every
     change; sightings: of two with the address."""
 
-    def __init__(self, lab):
-        self.lab = lab
+    def __init__(self, lab, addresses=(VIP,)):
+        self.lab, self.addresses = lab, addresses
         self.marks, self.sightings = [], []
         self.state = {}
         self.looked, self.still = None, 0.0
@@ -52,14 +52,14 @@ class Lookout:
             # Looked for first: who is stopped and has it, had it when it was stopped.
             self.state.setdefault((node, "stopped"), False)
             self.note(node, "stopped", pid is not None and self.is_stopped(node))
-            has = pid is not None and holds_address(pid)
+            has = pid is not None and holds_address(pid, self.addresses)
             self.note(node, "power", pid is not None)
             self.note(node, "vip", has)
             if has:
                 holders.append((node, pid))
         if len(holders) > 1:
             # Those who still have it now that the last one was seen to have it.
-            still = [node for node, pid in holders if holds_address(pid)]
+            still = [node for node, pid in holders if holds_address(pid, self.addresses)]
             self.sightings += [Sighting(now_us(), *two)
                                for two in itertools.combinations(still, 2)]
 
@@ -74,9 +74,10 @@ class Lookout:
             self.marks.append((now_us(), node, what, is_so))
 
 
-def holds_address(pid):
+def holds_address(pid, addresses):
     try:
         with open(f"/proc/{pid}/net/fib_trie", encoding="ascii") as file:
-            return f"|-- {VIP}\n" in file.read()
+            routes = file.read()
     except OSError:
         return False
+    return any(f"|-- {one}\n" in routes for one in addresses)

@@ -5,16 +5,16 @@ The nodes' logs tell what the cluster waited for.  Whether a majority was up and
 connected is told by the faults instead, because the cluster may be wrong about that.
 """
 import dataclasses
-import datetime
 import itertools
 import re
 
+import logtime
 from history import NEVER
 
-STAMP = re.compile(r"(\w{3} +\d+ \d\d:\d\d:\d\d\.\d+) (n\d+) ")
 MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
 LEASE, PROMOTION, ORDER = "the lease", "a promotion", "Pacemaker's order to promote"
 ADDRESS, COMMIT = "the address", "a synchronous standby, or the way to the clients"
+REGION = "a region that leads"
 # A line, and what holds from then on for its node, or for the node that it names.
 LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"gausshad.*: the keeper \(version", {"has_view": False, "step": "idle"}),
@@ -28,6 +28,8 @@ LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"gausshad.*: promotion: .* to (taking the lease)", {"step": LEASE}),
     (r"gausshad.*: promotion: .* to (recording|promoting|verifying) ", {"step": PROMOTION}),
     (r"gausshad.*: promotion: .* to idle", {"step": "idle"}),
+    (r"gausshad.*: this region leads", {"follows": False}),
+    (r"gausshad.*: this region (?!leads)", {"follows": True}),
     (r"Setting db-promotion\[(?P<node>n\d+)\]: .* -> ", {"is_refused": False}),
     (r"Setting db-promotion\[(?P<node>n\d+)\]: .* -> n\d+ may not be", {"is_refused": True}),
     (r"Requesting fencing \(\w+\) (of|targeting) node (?P<node>n\d+)", {"is_target": True}),
@@ -46,6 +48,7 @@ class Node:
     has_address: bool = False
     is_primary: bool = False
     is_refused: bool = False
+    follows: bool = False       # its region does not lead
     step: str = "idle"
 
 
@@ -53,23 +56,23 @@ def changes_of(lines, marks, year, epoch_us):
     """[(us, node, {field: value})], in order, on the clock that was 0 at epoch_us."""
     found = [(at, node, dataclasses.asdict(Node(is_on=False)) if (what, so) == ("power", False)
               else {MARKS[what]: so}) for at, node, what, so in marks]
-    for line in lines:
-        stamp = STAMP.match(line)
-        for pattern, changes in LINES if stamp else ():
-            match = pattern.search(line)
+    for at, node, words in logtime.timed(lines, year, epoch_us):
+        for pattern, changes in LINES:
+            match = pattern.search(words)
             if match:
-                at = datetime.datetime.strptime(f"{year} {stamp[1]}", "%Y %b %d %H:%M:%S.%f")
-                found.append((round(at.timestamp() * 1e6) - epoch_us,
-                              match.groupdict().get("node", stamp[2]), changes))
+                found.append((at, match.groupdict().get("node", node), changes))
     return sorted(found, key=lambda one: one[0])
 
 
 def condition(nodes):
     """The first one that is missing on the way to an acknowledged write."""
     members = [one for one in nodes if one.has_view and not one.is_stopped]
-    primaries = [one for one in members if one.is_primary]
     if not members:
         return MAJORITY
+    members = [one for one in members if not one.follows]
+    primaries = [one for one in members if one.is_primary]
+    if not members:
+        return REGION
     if any(one.has_address for one in primaries):
         return COMMIT
     if any(one.is_target for one in nodes):
@@ -96,20 +99,23 @@ def conditions(changes, names, begin, end):
     return dict(sorted(spent.items(), key=lambda one: -one[1]))
 
 
-def has_majority(at, faults, marks, names):
-    """Were more than half of the nodes on, unharmed and connected?"""
+def has_majority(at, faults, marks, names, needed):
+    """Were the needed nodes on, unharmed and connected?"""
     power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
     working = [one.fault for one in faults if one.lasts and one.begun <= at < (one.healed or NEVER)]
     return any(not any(fault.harms(some) for fault in working) for some in itertools.combinations(
-        [name for name in names if power.get(name, True)], len(names) // 2 + 1))
+        [name for name in names if power.get(name, True)], needed))
 
 
-def longest_with_majority_s(faults, marks, names, begin, end):
-    """The longest part of a silence in which a majority was up and connected."""
+def longest_with_majority_s(faults, marks, names, begin, end, needed=0):
+    """The longest part of a silence in which a majority was up and connected: more than
+    half of the nodes, unless needed says how many."""
+    needed = needed or len(names) // 2 + 1
     moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     longest = length = 0
     for since, until in zip(cuts, cuts[1:]):
-        length = length + until - since if has_majority(since, faults, marks, names) else 0
+        is_up = has_majority(since, faults, marks, names, needed)
+        length = length + until - since if is_up else 0
         longest = max(longest, length)
     return longest / 1e6

@@ -6,9 +6,8 @@ import re
 import time
 
 from arena import now_us
-from faults import BY_NAME
 from history import NEVER
-from schedule import AIM_S
+from schedule import AIM_S, BY_NAME
 from stage import LabError
 
 LOOK_S = 0.002

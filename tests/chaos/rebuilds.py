@@ -3,10 +3,8 @@
 
 openGauss lets clients in on one that was rebuilt or cut off before it has caught up;
 GaussHA sends none there, and these clients ask each node by its own address."""
-import datetime
-import re
+import logtime
 
-LINE = re.compile(r"(\w{3} +\d+ \d\d:\d\d:\d\d\.\d+) (\w+) gausshad\[\d+\]: (.*)")
 BEGINS = "no clients are sent here to read"
 ENDS = ("clients may read here", "the keeper (version")
 
@@ -14,13 +12,9 @@ ENDS = ("clients may read here", "the keeper (version")
 def spans(lines, year, epoch_us):
     """{node: [(first, last)]} in us of the clock that was 0 at epoch_us of the wall's."""
     found, begun = {}, {}
-    for line in lines:
-        match = LINE.match(line)
-        if not match:
+    for at, node, words in logtime.timed(lines, year, epoch_us):
+        if not words.startswith("gausshad["):
             continue
-        stamp, node, words = match.groups()
-        at = round(datetime.datetime.strptime(f"{year} {stamp}", "%Y %b %d %H:%M:%S.%f")
-                   .timestamp() * 1e6) - epoch_us
         if BEGINS in words:
             begun.setdefault(node, at)
         elif node in begun and any(end in words for end in ENDS):

@@ -36,6 +36,7 @@ class Run:
     title: str = ""
     stood_still: float = 0.0    # seconds in which the host itself did not run us
     changes: list = ()  # of the nodes' states, by their logs: missing.py
+    needed: int = 0     # nodes that are a majority; 0: more than half
 
     def violations(self):
         return [one for one in self.findings if not one.warning]
@@ -52,7 +53,8 @@ class Run:
                                 outage.silences(self.ops, self.begun, self.ended))
 
     def with_majority_s(self, begin, end):
-        return missing.longest_with_majority_s(self.faults, self.marks, self.nodes, begin, end)
+        return missing.longest_with_majority_s(
+            self.faults, self.marks, self.nodes, begin, end, self.needed)
 
     def needless_silences(self):
         return [(begin, end) for begin, end, _ in self.long_silences()

@@ -23,9 +23,11 @@ from button import Button
 from faults import Links, Misjudged
 from lookout import Lookout
 from nemesis import Nemesis
+from region_arena import RegionArena
 from stage import FAILURES
 from verdict import Finding
 
+TWO_REGIONS = 6     # nodes
 TAIL = 65536
 CALM_US = 15 * 10 ** 6  # a fencing so long after a fault is nobody's
 
@@ -85,11 +87,11 @@ class Chaos:
     """A run to be; what it leaves behind is below directory."""
 
     def __init__(self, seed, duration, nodes, directory=None, plan=None, told=print,
-                 title="", patience=ending.WHOLE_S, **arena):
+                 title="", patience=ending.WHOLE_S, regions=False, **arena):
         self.seed, self.duration, self.title, self.told = seed, duration, title, told
         self.directory = directory or f"{CHECKOUT}/build/chaos/seed-{seed}"
-        self.plan = schedule.make(seed, duration) if plan is None else plan
-        self.arena = Arena(f"chaos-{seed}"[:32], nodes, **arena)
+        self.plan = schedule.make(seed, duration, regions) if plan is None else plan
+        self.arena = (RegionArena if regions else Arena)(f"chaos-{seed}"[:32], nodes, **arena)
         self.patience = patience
         self.findings, self.trouble = [], ""
         self.begun = self.struck = self.ended = 0
@@ -104,7 +106,8 @@ class Chaos:
             self.arena.set_up()
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal))
-            with Lookout(self.arena.lab) as lookout, Button(self.arena.lab, nemesis.holds):
+            with (Lookout(self.arena.lab, self.arena.addresses) as lookout,
+                  Button(self.arena.lab, nemesis.holds)):
                 try:
                     self.play(nemesis)
                 except FAILURES as error:
@@ -124,7 +127,7 @@ class Chaos:
                 self.seed, self.arena.names, self.begun or ended, ended, self.struck, ops,
                 nemesis.done, lookout.marks, samples(ops), self.findings, self.trouble,
                 self.title, lookout.stood_still(),
-                missing.changes_of(logs, lookout.marks, *clock))
+                missing.changes_of(logs, lookout.marks, *clock), self.arena.needed)
             self.keep(result)
         return result
 
@@ -138,7 +141,8 @@ class Chaos:
         self.told(f"  seed {self.seed}: {len(nemesis.done)} faults healed, "
                   f"waiting until all is well")
         found = ending.check(arena, now_us, self.patience)
-        if not found and self.duration >= schedule.LONG_RUN_S and arena.count > 2:
+        if (not found and self.duration >= schedule.LONG_RUN_S and arena.count > 2
+                and arena.ends_with_survival):
             self.told(f"  seed {self.seed}: all is well; now all but one are lost")
             survival.play(arena, nemesis)
             found = ending.check(arena, now_us, self.patience)
@@ -161,6 +165,9 @@ class Chaos:
 
 def by_seed(seed, duration, nodes=0):
     """The run that a seed stands for; nodes: other than the seed says."""
+    if nodes == TWO_REGIONS:
+        return Chaos(seed, duration, nodes, regions=True, synchronous=1 + seed % 2,
+                     title=", two regions")
     proven = seed % 3 == 0
     return Chaos(seed, duration, nodes or 2 + seed % 4, synchronous=1 + seed // 4 % 2,
                  proven=proven, title=", fence_gaussha" if proven else "")

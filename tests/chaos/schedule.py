@@ -8,9 +8,12 @@ waited for.  So the plan is the same whoever is primary.
 import dataclasses
 import random
 
-from faults import BY_NAME, LASTING, WEIGHTS
+import faults
+import region_faults
+from faults import LASTING, WEIGHTS
 from history import NEVER
 
+BY_NAME = {**faults.BY_NAME, **region_faults.BY_NAME}
 ROLES = ("primary", "primary", "primary", "standby", "standby", "any")
 # What is struck first so that a keeper or an agent says one of these; then the
 # second fault.
@@ -33,6 +36,12 @@ AIMS = (
 )
 SECOND = ("PostmasterKill", "KeeperKill", "KeeperStop", "PowerOff", "Isolate", "Pause",
           "CorosyncKill", "PairCut", "OneWay", "PacemakerKill")
+# With two regions, half of the aimed faults meet a switch.
+REGION_AIMS = AIMS + len(AIMS) * (
+    (("RegionSwitch",), "primary", (
+        "was asked for as the one that leads", "has ended", "this region follows",
+        "the cascade becomes", "to promoting the database", "this region leads")),)
+REGION_SECOND = SECOND + ("RegionsApart", "RegionsApart", "RegionsApart", "RegionOff")
 NEVER_HEALED = 0.08
 AIMED, PAIRED, OVERLAPPING = 0.3, 0.25, 0.2
 BEGIN_S, AIM_S = 4.0, 15.0
@@ -53,13 +62,15 @@ class Strike:
         return f"{self.at:6.1f} s {self.kind} at {self.role}{aimed}, until {self.until:.1f} s"
 
 
-def make(seed, duration):
+def make(seed, duration, regions=False):
     """The strikes of one run, in order."""
     dice = random.Random(seed)
     plan, at = [], BEGIN_S
+    weighted = {**WEIGHTS, **(LASTING if duration >= LONG_RUN_S else {}),
+                **(region_faults.WEIGHTS if regions else {})}
+    aims = (REGION_AIMS, REGION_SECOND) if regions else (AIMS, SECOND)
     while at < duration - 2:
-        strikes = aimed(dice, at) if dice.random() < AIMED else drawn(
-            dice, at, {**WEIGHTS, **LASTING} if duration >= LONG_RUN_S else WEIGHTS)
+        strikes = aimed(dice, at, *aims) if dice.random() < AIMED else drawn(dice, at, weighted)
         plan += [clipped(one, duration) for one in strikes if one.at < duration]
         ends = [one.until for one in strikes
                 if one.until != NEVER and BY_NAME[one.kind] not in LASTING]
@@ -76,7 +87,7 @@ def clipped(strike, duration):
 
 def until(dice, at, kind):
     # Without any node there is nothing left to look at.
-    if dice.random() < NEVER_HEALED and kind != "Blackout":
+    if dice.random() < NEVER_HEALED and kind not in ("Blackout", "RegionOff"):
         return NEVER
     return at + dice.uniform(*BY_NAME[kind].dwell)
 
@@ -91,9 +102,9 @@ def drawn(dice, at, weighted):
     return strikes
 
 
-def aimed(dice, at):
-    firsts, role, lines = dice.choice(AIMS)
-    first, second = dice.choice(firsts), dice.choice(SECOND)
+def aimed(dice, at, aims, seconds):
+    firsts, role, lines = dice.choice(aims)
+    first, second = dice.choice(firsts), dice.choice(seconds)
     return [Strike(at, first, role, until(dice, at, first)),
             Strike(at + 0.001, second, dice.choice(("there", "there", "any", "primary")),
                    until(dice, at + 5, second), dice.choice(lines))]

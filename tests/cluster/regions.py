@@ -25,10 +25,10 @@ class Regions(Stage):
     def other(region):
         return "south" if region == "north" else "north"
 
-    def set_up(self):
+    def set_up(self, **lab):
         """Two clusters that know nothing of each other."""
         self.lab.down()
-        self.lab.up(self.count, fence=True, first_region=len(self.nodes["north"]))
+        self.lab.up(self.count, fence=True, first_region=len(self.nodes["north"]), **lab)
         database.make(self.lab, self.nodes["north"])
         # From another gs_initdb, so that the system identifiers differ.
         with mock.patch.object(database, "pristine",
@@ -59,7 +59,9 @@ class Regions(Stage):
     # Looking.
 
     def live(self, region):
-        return next(node for node in self.nodes[region] if self.lab.is_on(node))
+        for node in filter(self.lab.is_on, self.nodes[region]):
+            return node
+        raise LabError(f"no node of {region} is on")
 
     def gaussha(self, region, *words, timeout=300):
         return self.lab.exec_(self.live(region), "gaussha", *words, timeout=timeout)
@@ -100,7 +102,10 @@ class Regions(Stage):
                   timeout, f"{leading} leads, and the other region follows")
 
     def leading(self):
-        return next(region for region in self.nodes if self.region(region).get("leads"))
+        for region in self.nodes:
+            if self.region(region).get("leads"):
+                return region
+        raise LabError("no region leads")
 
     def writers(self):
         """The nodes that acknowledge a commit now."""

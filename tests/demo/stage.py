@@ -136,11 +136,11 @@ class Stage:
         """For the cluster's state: asking too often would slow it down."""
         return self.lab.wait_until(holds, timeout, what, LOOK_S)
 
-    def status(self):
-        """What the cluster says of itself, asked on any node that is on; of two
+    def status(self, names=None):
+        """What the cluster says of itself, asked on any of these nodes that is on; of two
         parts the one that is quorate, if there is one."""
         complaint, without_quorum = "no node is on", None
-        for node in self.names:
+        for node in names or self.names:
             if not self.lab.is_on(node):
                 continue
             seen = self.lab.exec_(node, "crm_mon", "-1", "--output-as=xml", timeout=20)
@@ -179,6 +179,9 @@ class Stage:
     def wait_whole(self, timeout=REJOIN_S):
         return self.wait(self.is_whole, timeout, "all nodes are online and every "
                          "standby streams from the one primary")
+
+    def all_have_scores(self):
+        return all(self.lab.attribute(node, "master-db").isdigit() for node in self.names)
 
     def complaints(self, off_expected=()):
         """Sentences on what a human would have to look after now."""
