@@ -49,6 +49,10 @@ print_warnings(struct json *json, const struct database *database,
 	else if (leads && facts->other.stance == REGION_LEADS)
 		print_warning(json, "both regions lead, each with its own data",
 		    "gaussha region follow   # in the region whose data is to be replaced");
+	else if (!leads && facts->other.stance != REGION_LEADS &&
+		 !region_state_is_busy(database))
+		print_warning(json, "neither region leads",
+		    "gaussha region takeover   # in the region that had the last primary");
 	else if (facts->own.stance == REGION_HELD ||
 		 facts->other.stance == REGION_HELD)
 		print_warning(json,

@@ -248,9 +248,12 @@ release(struct database *database, struct answer *answer, struct moment now)
 		return;
 	}
 	next = *record;
-	next.primary = (struct member){ 0 };
-	next.nrules = 0;
-	memset(next.rules, 0, sizeof(next.rules));
+	/* Without its rule, a region that follows would lead. */
+	if (region_state_leads(database)) {
+		next.primary = (struct member){ 0 };
+		next.nrules = 0;
+		memset(next.rules, 0, sizeof(next.rules));
+	}
 	next.paused = false;
 	next.marks = 0;
 	next.spent = false;

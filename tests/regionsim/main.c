@@ -24,6 +24,7 @@ static const struct {
 	{ "without the confirmation", THE_CONFIRMATION, BLIND_RETURN },
 	{ "without the turn in the confirmation", THE_TURN_HEARD,
 	    BLIND_RETURN },
+	{ "without the takeover in the notice", THE_INTENT, BLIND_RETURN },
 	{ "without the replacement", THE_REPLACEMENT, LASTING_SPLIT },
 	{ "without the sides", THE_SIDES, LASTING_SPLIT },
 	{ "without the WAL of the offer", THE_OFFER_WAL, SWITCH_LOSES },

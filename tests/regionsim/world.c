@@ -14,7 +14,7 @@ struct wal {
 };
 
 struct notice {
-	bool is_valid, has_head;
+	bool is_valid, has_head, is_taking_over;
 	struct region region;
 	struct position head;
 };
@@ -23,7 +23,8 @@ struct site {
 	bool is_up, is_confirmed, writes, is_leaving, is_forced;
 	bool is_declared_lost; /* in the turn in which it leads */
 	bool was_replaced_when_down;
-	bool is_cut; /* from the other one */
+	bool is_doomed; /* a takeover was typed before its boot */
+	bool is_cut;    /* from the other one */
 	struct record record;
 	struct wal wal, cascade;
 	struct notice on_its_way, heard;
@@ -90,17 +91,26 @@ facts_of(const struct site *site)
 		    site->is_confirmed || world.left_out == THE_CONFIRMATION,
 		.has_primary = site->writes,
 		.is_heard = site->heard.is_valid,
+		.is_news = true,
 		.other = site->heard.region,
+		.other_is_taking_over =
+		    site->heard.is_taking_over && world.left_out != THE_INTENT,
 		.has_head = site->heard.has_head,
 		.head = site->heard.head,
 	};
 }
 
 static void
+end_takeover(struct site *site)
+{
+	site->is_forced = other_of(site)->is_doomed = false;
+}
+
+static void
 follow(struct site *site, const struct region *next)
 {
 	if (next->stance != region(site).stance)
-		site->is_forced = false;
+		end_takeover(site);
 	region_follow(&site->record, next);
 	site->writes &=
 	    world.left_out == THE_STOP && next->offer_lsn.bytes != 0;
@@ -117,7 +127,8 @@ static void
 lose_power(struct site *site)
 {
 	site->is_up = site->is_confirmed = site->writes = false;
-	site->is_leaving = site->is_forced = false;
+	site->is_leaving = false;
+	end_takeover(site);
 	site->on_its_way.is_valid = site->heard.is_valid = false;
 }
 
@@ -130,6 +141,7 @@ boot(struct site *site)
 		return;
 	site->is_up = true;
 	site->was_replaced_when_down = other.turn > region(site).turn;
+	site->is_doomed = other_of(site)->is_forced;
 }
 
 static void
@@ -187,7 +199,7 @@ read_notice(struct site *site)
 		return;
 	site->on_its_way = (struct notice){ true,
 		leads ? other->writes : is_prefix(&other->wal, &site->wal),
-		region(other), end_of(&other->wal) };
+		other->is_forced, region(other), end_of(&other->wal) };
 }
 
 static void
@@ -275,7 +287,7 @@ declare_lost(struct site *site, const struct member *data)
 {
 	region_lead(&site->record, forced_turn(site), data);
 	site->is_confirmed = true;
-	site->was_replaced_when_down = false;
+	site->was_replaced_when_down = site->is_doomed = false;
 	other_of(site)->is_declared_lost = true;
 	world.tally->ntakeovers++;
 }
@@ -321,15 +333,17 @@ promote(struct site *site)
 	    decide_promotion(&facts).objection != PROMOTION_SAFE)
 		return;
 	if (region(site).stance == REGION_LEADS) {
-		if (site->was_replaced_when_down)
+		if (site->was_replaced_when_down || site->is_doomed)
 			find(BLIND_RETURN);
 	} else if (site->is_forced) {
 		declare_lost(site, &rule.owner);
+		other->was_replaced_when_down |=
+		    other->is_doomed && region(site).turn > region(other).turn;
 	} else {
 		region_lead(
 		    &site->record, site->heard.region.turn, &rule.owner);
 		site->is_confirmed = true;
-		site->was_replaced_when_down = false;
+		site->was_replaced_when_down = site->is_doomed = false;
 		world.tally->nswitches++;
 		if (!site->is_declared_lost &&
 		    region(other).offer_lsn.bytes != 0 &&
@@ -341,7 +355,7 @@ promote(struct site *site)
 	site->wal.term = site->record.term;
 	feed_cascade(site);
 	site->writes = true;
-	site->is_forced = false;
+	end_takeover(site);
 }
 
 static void

@@ -19,6 +19,7 @@ enum left_out {
 	THE_GATE,         /* a region that follows promotes by itself */
 	THE_CONFIRMATION, /* a region writes at once after a boot */
 	THE_TURN_HEARD,   /* any answer confirms */
+	THE_INTENT,       /* so does a region in which a takeover was typed */
 	THE_REPLACEMENT,  /* a region that hears a later turn goes on */
 	THE_SIDES,        /* both regions use the same turns */
 	THE_OFFER_WAL,    /* a node accepts the offer with any WAL */

@@ -65,15 +65,16 @@ a_keeper_that_knows_no_regions_promotes_no_node(void)
 static void
 a_notice_is_read_as_it_was_written(void)
 {
-	struct region_notice notice = { "north", offer, .nnodes = 3,
-		.head = "n'1", .position = { 5, { 6 } }, .nnames = 2,
-		.names = { 1, UINT32_MAX } },
+	struct region_notice notice = { "north", offer, .is_paused = true,
+		.nnodes = 3, .head = "n'1", .position = { 5, { 6 } },
+		.nnames = 2, .names = { 1, UINT32_MAX } },
 			     read;
 	char text[WHY_MAX];
 
 	region_notice_put(&notice, text);
 	CHECK(region_notice_get(text, &read));
 	CHECK(is_offer(&read.region) && read.names[1] == UINT32_MAX);
+	CHECK(read.is_paused && !read.is_leaving && !read.is_taking_over);
 	CHECK(read.position.term == 5 && read.position.lsn.bytes == 6);
 	CHECK(strcmp(read.head, "unnamed") == 0 && read.head_host[0] == '\0');
 	CHECK(region_notice_get(
@@ -109,16 +110,57 @@ the_lag_never_claims_a_commit_that_has_not_arrived(void)
 static void
 the_leader_has_the_most_wal_unless_it_is_the_last_choice(void)
 {
-	const struct region_node nodes[] = { { 1, true, { 2, { 90 } } },
-		{ 2, false, { 1, { 80 } } }, { 3, false, { 2, { 70 } } } };
+	const struct region_node nodes[] = { { 1, false, true, { 2, { 90 } } },
+		{ 2, false, false, { 1, { 80 } } },
+		{ 3, false, false, { 2, { 70 } } },
+		{ 4, true, false, { 2, { 99 } } },
+		{ 5, false, false, { 2, { 70 } } } };
 
-	CHECK(decide_region_leader(nodes, 3) == 3);
-	CHECK(decide_region_leader(nodes, 1) == 1);
-	CHECK(decide_region_leader(nodes, 0) == 0);
+	CHECK(decide_region_leader(nodes, 5, 0) == 3);
+	CHECK(decide_region_leader(nodes, 5, 4) == 3);
+	CHECK(decide_region_leader(nodes, 5, 2) == 3);
+	CHECK(decide_region_leader(nodes, 5, 5) == 5);
+	CHECK(decide_region_leader(nodes, 1, 0) == 1);
+	CHECK(decide_region_leader(nodes, 0, 1) == 0);
+}
+
+static void
+every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
+{
+	for (unsigned i = 0; i < 8; i++) {
+		uint64_t turn = i / 2, term = turn * REGION_TERMS + 5;
+		struct position end = { term, { 9 } };
+		struct region_facts facts = { .side = i % 2,
+			.own = { REGION_LEADS, turn },
+			.is_heard = true,
+			.other = { REGION_FOLLOWS, turn },
+			.head = end };
+		struct region offered = decide_region_offer(&facts, &end);
+
+		CHECK(offered.turn > turn &&
+		      !decide_region_is_before_takeover(term, offered.turn));
+		CHECK(decide_region_is_before_takeover(
+		    term, decide_region_forced_turn(&facts, term)));
+		facts.other_is_paused = true;
+		CHECK(decide_region_offer(&facts, &end).stance == REGION_LEADS);
+	}
+}
+
+static void
+a_notice_from_before_the_return_confirms_nothing(void)
+{
+	struct region_facts facts = { .is_heard = true,
+		.other = { REGION_FOLLOWS } };
+
+	CHECK(!decide_region_confirms(&facts));
+	facts.is_news = true;
+	CHECK(decide_region_confirms(&facts));
 }
 
 CHECK_MAIN(the_state_survives_the_format_of_earlier_releases,
     a_keeper_that_knows_no_regions_promotes_no_node,
     a_notice_is_read_as_it_was_written,
     the_lag_never_claims_a_commit_that_has_not_arrived,
-    the_leader_has_the_most_wal_unless_it_is_the_last_choice)
+    the_leader_has_the_most_wal_unless_it_is_the_last_choice,
+    every_takeover_and_no_switch_makes_a_node_keep_its_data,
+    a_notice_from_before_the_return_confirms_nothing)

@@ -182,6 +182,16 @@ peers_after(const struct peers *peers, uint32_t node, struct moment now)
 }
 
 bool
+peers_all_heard(const struct peers *peers, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].is_member &&
+		    peers_presence(&peers->peer[i], now) != PEERS_HEARD)
+			return false;
+	return true;
+}
+
+bool
 peers_take_more(const struct peers *peers)
 {
 	for (unsigned i = 0; i < peers->npeers; i++) {

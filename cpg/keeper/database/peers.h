@@ -75,6 +75,9 @@ const struct report *peers_after(
 	for (const struct report *(each) = peers_after(peers, 0, now);         \
 	     (each) != NULL; (each) = peers_after(peers, (each)->node, now))
 
+/* Returns true if every member has a current report. */
+bool peers_all_heard(const struct peers *peers, struct moment now);
+
 /* Returns true if every member has reported its release, and none is 0.1.0,
  * which refuses packets that are longer than it expects. */
 bool peers_take_more(const struct peers *peers);

@@ -21,12 +21,17 @@ region_grant_begin(const struct database *database, bool is_forced,
 {
 	struct region_facts region = region_state_facts(database, now);
 	struct member heir = database_data(database);
+	uint64_t turn = region.other.turn;
 
-	if (region.own.stance != REGION_LEADS)
-		region_lead(next,
-		    is_forced ? decide_region_forced_turn(&region, term_seen)
-			      : region.other.turn,
-		    &heir);
+	if (region.own.stance == REGION_LEADS)
+		return;
+	/* A cluster that was separated must not replace the other one if they
+	 * are joined again. */
+	if (!region_state_is_on(database))
+		turn = region.own.turn;
+	else if (is_forced)
+		turn = decide_region_forced_turn(&region, term_seen);
+	region_lead(next, turn, &heir);
 }
 
 bool
@@ -41,7 +46,8 @@ region_grant_offer(const struct database *database,
 		    !facts->candidates[i].is_primary)
 			offer = decide_region_offer(
 			    &region, &facts->candidates[i].position);
-	if (offer.stance == REGION_LEADS)
+	if (offer.stance == REGION_LEADS ||
+	    !region_state_primary_has_stopped(database, now))
 		return false;
 	offer.leader = database->self;
 	region_follow(next, &offer);

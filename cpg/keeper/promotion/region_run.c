@@ -12,13 +12,16 @@
 #include "cpg/keeper/replication/region_state.h"
 #include "ocf/log.h"
 
-/* After this long without a majority, a region must ask the other region before
- * it writes again. No failover takes this long. */
+/* After this long without a majority or a server, a region must ask the other
+ * region before it writes again. No failover takes this long. */
 #define AWAY_MS   20000
 #define LEADER_MS 2000 /* then a leader that does not work is replaced */
 /* The same while its node is online: a server starts some seconds after its
  * build. */
 #define STARTING_MS 15000
+/* When the other region has not served for this long, the leader must be the
+ * best node for a takeover. */
+#define UNSERVED_MS 5000
 #define SWITCH_MS   60000
 /* A switch is given up this long after the primary has stopped. */
 #define STOPPED_MS 8000
@@ -101,7 +104,8 @@ note_change(
 }
 
 static uint32_t
-choose_leader(const struct database *database, struct moment now)
+choose_leader(
+    const struct database *database, uint32_t leader, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 	struct region_node nodes[PARTITION_NODES_MAX];
@@ -113,50 +117,71 @@ choose_leader(const struct database *database, struct moment now)
 			(report->region & REPORT_REGION_CASCADE) == 0))
 			continue;
 		nodes[n++] = (struct region_node){ report->node,
+			report_must_be_built(report),
 			failover_facts_is_last(database, report) ||
 			    (report->preferences & PREFERENCE_NEVER_PROMOTED) !=
 				0,
 			{ report->term, report->lsn } };
 	}
-	return decide_region_leader(nodes, n);
+	return decide_region_leader(nodes, n, leader);
 }
 
-/* A leader that is being rebuilt stays, because the others are copied from it.
- */
-static uint32_t
-find_leader(struct database *database, uint32_t leader, struct moment now)
+/* While the other region serves, a leader that is being rebuilt stays, because
+ * the others are copied from it. */
+static bool
+leader_stays(const struct database *database, const struct region *own,
+    struct moment now)
 {
-	const struct report *report = peers_find(&database->peers, leader, now);
+	const struct report *report =
+	    peers_find(&database->peers, own->leader, now);
+	const struct region_state *state = database->region;
+
+	if (report == NULL || !report->has_database)
+		return own->leader != 0 &&
+		       moment_between_ms(state->led_at, now) < LEADER_MS;
+	if (moment_between_ms(state->led_at, now) >= STARTING_MS)
+		return false;
+	if (moment_between_ms(state->served_at, now) < UNSERVED_MS ||
+	    database->switchover->node != 0 || region_state_is_busy(database))
+		return true;
+	/* Positions can be compared only while they stand still. */
+	return !report->building && (report->receiving || !report->answered);
+}
+
+static uint32_t
+find_leader(
+    struct database *database, const struct region *own, struct moment now)
+{
+	const struct report *report =
+	    peers_find(&database->peers, own->leader, now);
 	uint32_t next;
 
 	if (report != NULL &&
 	    (report->building || (report->running && report->answered)))
 		database->region->led_at = now;
-	if (leader != 0 &&
-	    moment_between_ms(database->region->led_at, now) <
-		(report != NULL && report->has_database ? STARTING_MS
-							: LEADER_MS))
-		return leader;
-	next = choose_leader(database, now);
-	return next != 0 ? next : leader;
+	if (leader_stays(database, own, now))
+		return own->leader;
+	next = choose_leader(database, own->leader, now);
+	return next != 0 ? next : own->leader;
 }
 
-/* True if all nodes stream, and have WAL of the other region's turn. */
+/* True if all nodes that are online stream, and have WAL of the other region's
+ * turn. The others keep a copy when they come, by their term. */
 static bool
 has_returned(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-	const struct report *leader = region_state_head(database, now);
 	uint64_t term = database->region->other.position.term;
+	unsigned nheard = 0;
 
-	if (leader == NULL || term == 0 ||
-	    region_state_count_streaming(database, now) <
-		database->registration.ndatabases)
+	if (region_state_head(database, now) == NULL || term == 0)
 		return false;
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_HEARD (report, &database->peers, now) {
 		if (report->has_database && report->term != term)
 			return false;
-	return true;
+		nheard += report->has_database;
+	}
+	return region_state_count_streaming(database, now) >= nheard &&
+	       peers_all_heard(&database->peers, now);
 }
 
 /* Every keeper may propose the change; the record takes only the first. */
@@ -166,9 +191,11 @@ update_record(struct database *database, struct moment now)
 	struct region_facts facts = region_state_facts(database, now);
 	struct region next = decide_region_next(&facts);
 
+	if (decide_region_other_serves(&facts) || next.stance == REGION_LEADS)
+		database->region->served_at = now;
 	if (next.stance == REGION_LEADS)
 		return;
-	next.leader = find_leader(database, next.leader, now);
+	next.leader = find_leader(database, &next, now);
 	if (next.stance == REGION_RETURNS && has_returned(database, now))
 		next.stance = REGION_FOLLOWS;
 	if (database->grant == DATABASE_GRANT_NONE &&
@@ -209,8 +236,9 @@ find_prover(const struct database *database, struct moment now)
 static void
 leave(struct database *database, const struct record *record, struct moment now)
 {
-	const struct report *old =
-	    peers_find(&database->peers, record->primary.node, now);
+	const struct peer *old =
+	    peers_get(&database->peers, record->primary.node);
+	bool has_stopped = region_state_primary_has_stopped(database, now);
 	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = database->region;
 
@@ -220,17 +248,22 @@ leave(struct database *database, const struct record *record, struct moment now)
 	    (state->other.is_ready || moment_left_ms(state->leaving_until,
 					  now) < SWITCH_MS - READY_MS) &&
 	    have_standbys_given_way(database, now);
-	if (state->stopped_at.ms == 0 &&
-	    (old == NULL || !old->running || old->role == ROLE_STANDBY))
+	if (state->stopped_at.ms == 0 && (has_stopped || !facts.has_primary))
 		state->stopped_at = now;
-	if (state->stopped_at.ms != 0
-		? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
-		: facts.has_primary && !facts.is_heard) {
+	/* It may still acknowledge commits, until a failover has fenced it. */
+	if (old == NULL || !old->is_member) {
+		log_warning(
+		    "%s: the switch is given up: the primary's keeper is gone",
+		    database->name);
+		state->leaving_until = (struct moment){ 0 };
+	} else if (state->stopped_at.ms != 0
+		       ? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
+		       : facts.has_primary && !facts.is_heard) {
 		log_warning(
 		    "%s: the switch is given up: the other region does not answer, or lacks commits",
 		    database->name);
 		state->leaving_until = (struct moment){ 0 };
-	} else if (state->stopped_at.ms != 0 && !facts.has_primary &&
+	} else if (has_stopped && !facts.has_primary &&
 		   moment_between_ms(state->tried_at, now) >= AGAIN_MS &&
 		   find_prover(database, now) == database->self) {
 		state->tried_at = now;
@@ -269,6 +302,15 @@ measure_lag(struct database *database, struct moment now)
 		region_lag_on_leader(&database->region->lag, &position);
 }
 
+static bool
+has_server(const struct database *database, struct moment now)
+{
+	PEERS_EACH_HEARD (report, &database->peers, now)
+		if (report->running)
+			return true;
+	return false;
+}
+
 void
 region_run_review(struct database *database, struct moment now)
 {
@@ -276,13 +318,18 @@ region_run_review(struct database *database, struct moment now)
 	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = database->region;
 
-	if (moment_between_ms(state->active_at, now) >= AWAY_MS)
-		state->is_confirmed = false;
+	if (state->active_at.ms == 0 ||
+	    moment_between_ms(state->active_at, now) >= AWAY_MS) {
+		state->is_confirmed = facts.is_news = false;
+		state->back_at = now;
+	}
 	calm_down(database, &facts, now);
 	if (record == NULL)
 		return;
-	state->active_at = now;
-	confirm(database, record, &facts, now);
+	if (has_server(database, now)) {
+		state->active_at = now;
+		confirm(database, record, &facts, now);
+	}
 	note_change(database, record, now);
 	if (!region_state_is_on(database) || !database->is_registered)
 		return;

@@ -18,8 +18,8 @@ turn_after(uint64_t turn, unsigned side)
 	return (turn + 1) % 2 == side ? turn + 1 : turn + 2;
 }
 
-static bool
-other_serves(const struct region_facts *facts)
+bool
+decide_region_other_serves(const struct region_facts *facts)
 {
 	return facts->is_heard && facts->other.stance == REGION_LEADS &&
 	       facts->has_head;
@@ -41,6 +41,7 @@ bool
 decide_region_confirms(const struct region_facts *facts)
 {
 	return facts->own.stance == REGION_LEADS && facts->is_heard &&
+	       facts->is_news && !facts->other_is_taking_over &&
 	       facts->other.turn <= facts->own.turn;
 }
 
@@ -74,6 +75,8 @@ heir_objection(const struct region_facts *facts)
 		return "not all nodes of the other region stream yet";
 	if (facts->other.stance != REGION_FOLLOWS)
 		return "the other region does not follow: run gaussha region follow there";
+	if (facts->other_is_paused)
+		return "the other region is paused or in maintenance, and would not promote a node";
 	if (facts->other.turn != facts->own.turn || has_offer(&facts->other))
 		return "the other region has not heard this one yet";
 	return facts->own.turn + 2 > REGION_TURN_MAX ? NO_TURN : NULL;
@@ -134,7 +137,7 @@ decide_region_takeover(const struct region_facts *facts)
 {
 	if (facts->own.stance == REGION_LEADS && facts->is_confirmed)
 		return "this region leads already";
-	if (other_serves(facts))
+	if (decide_region_other_serves(facts))
 		return "the other region answers and has a primary: run gaussha region switch there";
 	return decide_region_forced_turn(facts, 0) > REGION_TURN_MAX ? NO_TURN
 								     : NULL;
@@ -145,16 +148,25 @@ decide_region_follow(const struct region_facts *facts)
 {
 	if (!facts->is_heard)
 		return NOT_HEARD;
-	if (!other_serves(facts))
+	if (!decide_region_other_serves(facts))
 		return "the other region has no primary";
 	if (facts->other.turn < facts->own.turn)
 		return "this region has led after the other one, which must follow";
 	return NULL;
 }
 
+/* A switch adds one turn or two, a takeover at least three. */
+bool
+decide_region_is_before_takeover(uint64_t term, uint64_t present_turn)
+{
+	return term / REGION_TERMS + 3 <= present_turn;
+}
+
 static bool
 is_better(const struct region_node *a, const struct region_node *b)
 {
+	if (a->must_be_built != b->must_be_built)
+		return b->must_be_built;
 	if (a->is_last != b->is_last)
 		return b->is_last;
 	if (a->position.term != b->position.term)
@@ -163,12 +175,15 @@ is_better(const struct region_node *a, const struct region_node *b)
 }
 
 uint32_t
-decide_region_leader(const struct region_node nodes[], unsigned n)
+decide_region_leader(
+    const struct region_node nodes[], unsigned n, uint32_t present)
 {
 	unsigned best = 0;
 
 	for (unsigned i = 1; i < n; i++)
-		if (is_better(&nodes[i], &nodes[best]))
+		if (nodes[i].node == present
+			? !is_better(&nodes[best], &nodes[i])
+			: is_better(&nodes[i], &nodes[best]))
 			best = i;
 	return n == 0 ? 0 : nodes[best].node;
 }

@@ -20,7 +20,9 @@ struct region_facts {
 	bool is_confirmed;
 	bool has_primary;
 	bool is_heard; /* the fields below are recent */
+	bool is_news;  /* they are from after this region's last absence */
 	struct region other;
+	bool other_is_taking_over, other_is_paused;
 	/* The other region has a primary, or a leader that streams. */
 	bool has_head;
 	struct position head;
@@ -38,6 +40,9 @@ enum region_gate decide_region_gate(const struct region_facts *facts);
 
 /* True if the other region confirms that this one still leads. */
 bool decide_region_confirms(const struct region_facts *facts);
+
+/* True if the other region answers, leads and has a primary. */
+bool decide_region_other_serves(const struct region_facts *facts);
 
 /* Returns this region's state after it has heard the other one. */
 struct region decide_region_next(const struct region_facts *facts);
@@ -62,13 +67,20 @@ uint64_t decide_region_forced_turn(
 bool decide_region_has(
     const struct position *own, const struct position *wanted);
 
+/* True if a takeover may have come after WAL of this term. A node with such WAL
+ * may have rows that the primary lacks. */
+bool decide_region_is_before_takeover(uint64_t term, uint64_t present_turn);
+
 struct region_node {
 	uint32_t node;
+	bool must_be_built;
 	bool is_last; /* never_promoted, or its replay is delayed */
 	struct position position;
 };
 
-/* Chooses a leader among nodes whose servers work. Returns 0 if n is 0. */
-uint32_t decide_region_leader(const struct region_node nodes[], unsigned n);
+/* Chooses a leader among nodes whose servers work. The present one stays if no
+ * other is better. Returns 0 if n is 0. */
+uint32_t decide_region_leader(
+    const struct region_node nodes[], unsigned n, uint32_t present);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/loop.h"
 #include "ocf/log.h"
@@ -47,6 +48,10 @@ make_notice(const struct database *database, struct moment now,
 	*notice = (struct region_notice){
 		.region = region_state_own(database),
 		.is_leaving = region_state_is_leaving(database, now),
+		.is_taking_over = !region_state_leads(database) &&
+				  database->switchover->node != 0 &&
+				  database->switchover->is_forced,
+		.is_paused = view_last_record(&database->view)->paused,
 		.is_ready = is_ready(database, now),
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
@@ -126,6 +131,7 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 			state->hurry_until = moment_after(now, HURRY_MS);
 		state->other = notice;
 		state->heard_at = now;
+		state->read_at = state->asked_at;
 		state->trouble.text[0] = '\0';
 		take_position(database, &answer->seen.state);
 		prefer_head(state, now);

@@ -15,6 +15,9 @@
 #define EMPTY      "."
 #define DIGITS_MAX 19
 
+/* The bits of one word. Further ones are ignored. */
+enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4 };
+
 uint32_t
 region_notice_hash(const char *application_name)
 {
@@ -40,11 +43,14 @@ void
 region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 {
 	const struct region *region = &notice->region;
+	int flags = (notice->is_leaving ? IS_LEAVING : 0) |
+		    (notice->is_taking_over ? IS_TAKING_OVER : 0) |
+		    (notice->is_paused ? IS_PAUSED : 0);
 	int n = snprintf(ret_text, WHY_MAX,
 	    "%d %s %d %" PRIu64 " %" PRIu64 " %" PRIu64
 	    " %d %d %u %u %s %s %d %" PRIu64 " %" PRIu64 " %u",
 	    FORMAT, word_of(notice->name), region->stance, region->turn,
-	    region->offer_term, region->offer_lsn.bytes, notice->is_leaving,
+	    region->offer_term, region->offer_lsn.bytes, flags,
 	    notice->is_ready, notice->nnodes, notice->nstreaming,
 	    word_of(notice->head), word_of(notice->head_host),
 	    notice->head_streams, notice->position.term,
@@ -93,6 +99,7 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 {
 	struct region *region = &ret_notice->region;
 	struct reader in = { text, true };
+	uint64_t flags;
 
 	memset(ret_notice, 0, sizeof(*ret_notice));
 	if (get_number(&in, FORMAT) != FORMAT)
@@ -102,7 +109,10 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 	region->turn = get_number(&in, REGION_TURN_MAX);
 	region->offer_term = get_number(&in, INT32_MAX);
 	region->offer_lsn.bytes = get_number(&in, INT64_MAX);
-	ret_notice->is_leaving = get_number(&in, 1) != 0;
+	flags = get_number(&in, UINT32_MAX);
+	ret_notice->is_leaving = (flags & IS_LEAVING) != 0;
+	ret_notice->is_taking_over = (flags & IS_TAKING_OVER) != 0;
+	ret_notice->is_paused = (flags & IS_PAUSED) != 0;
 	ret_notice->is_ready = get_number(&in, 1) != 0;
 	ret_notice->nnodes = (unsigned)get_number(&in, PARTITION_NODES_MAX);
 	ret_notice->nstreaming = (unsigned)get_number(&in, PARTITION_NODES_MAX);

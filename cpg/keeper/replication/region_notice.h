@@ -16,6 +16,8 @@ struct region_notice {
 	char name[REGIONS_NAME_MAX];
 	struct region region; /* without its leader */
 	bool is_leaving;      /* a planned switch has begun */
+	bool is_taking_over; /* a takeover was typed, and is not recorded yet */
+	bool is_paused;      /* it would not promote a node */
 	bool is_ready; /* for that: its cascades stream from the primary */
 	unsigned nnodes, nstreaming;
 	/* The primary, or the leader of a region that does not lead; "" if it

@@ -5,6 +5,8 @@
 
 /* A notice is read twice a second, and a node that is off delays that. */
 #define HEARD_MS 4000
+/* No notice is older than this when it is read. */
+#define NOTICE_MS 4000
 
 bool
 region_state_is_on(const struct database *database)
@@ -51,7 +53,11 @@ region_state_facts(const struct database *database, struct moment now)
 		.has_primary = peers_primary(&database->peers, now) != NULL,
 		.is_heard = state->heard_at.ms != 0 &&
 			    moment_between_ms(state->heard_at, now) < HEARD_MS,
+		.is_news = moment_between_ms(state->back_at, state->read_at) >=
+			   NOTICE_MS,
 		.other = other->region,
+		.other_is_taking_over = other->is_taking_over,
+		.other_is_paused = other->is_paused,
 		.has_head = other->head[0] != '\0' &&
 			    (other->region.stance == REGION_LEADS ||
 				other->head_streams),
@@ -72,6 +78,18 @@ region_state_head(const struct database *database, struct moment now)
 	    (own.stance == REGION_LEADS && report->role != ROLE_PRIMARY))
 		return NULL;
 	return report;
+}
+
+bool
+region_state_primary_has_stopped(
+    const struct database *database, struct moment now)
+{
+	const struct report *report = peers_find(&database->peers,
+	    view_last_record(&database->view)->primary.node, now);
+
+	return report != NULL && report->has_database &&
+	       (report->running ? report->role == ROLE_STANDBY
+				: report->reviving == 0);
 }
 
 enum role

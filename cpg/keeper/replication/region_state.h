@@ -34,6 +34,7 @@ struct region_state {
 	unsigned host; /* which one of the other region is read */
 	struct moment asked_at, admitted_at, failed_at;
 	struct moment heard_at;     /* 0: never */
+	struct moment read_at;      /* when that reading began */
 	struct region_notice other; /* the last one */
 	struct why flaw, trouble;   /* of the settings; of the last reading */
 	struct region_lag lag;
@@ -41,10 +42,13 @@ struct region_state {
 
 	/* region_run.h */
 	bool is_confirmed;
-	struct moment active_at; /* when a view was last active */
-	uint64_t view;           /* in which the record had this state */
+	/* When it last had a majority and a server, and since when without a
+	 * long interruption. */
+	struct moment active_at, back_at;
+	uint64_t view; /* in which the record had this state */
 	struct region last;
 	struct moment led_at;        /* when the leader last worked */
+	struct moment served_at;     /* when the other region last did */
 	struct moment leaving_until; /* of a planned switch */
 	bool has_given_way;          /* this primary, in a planned switch */
 	struct moment stopped_at, tried_at;
@@ -73,6 +77,11 @@ struct region_facts region_state_facts(
 /* Returns the primary, or the leader of a region that does not lead. NULL
  * unless its server answers. */
 const struct report *region_state_head(
+    const struct database *database, struct moment now);
+
+/* True if the recorded primary's keeper says that its server takes no writes. A
+ * keeper that is not heard proves nothing. */
+bool region_state_primary_has_stopped(
     const struct database *database, struct moment now);
 
 /* Returns the role in which this node's standby must run. */

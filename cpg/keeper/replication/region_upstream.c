@@ -131,6 +131,11 @@ region_upstream_tell(const struct database *database,
 		return;
 	if (view_is_active(&database->view))
 		around->role = (uint8_t)region_state_role(database);
+	around->keeps_copy =
+	    facts.own.stance == REGION_RETURNS ||
+	    (observer_sees_standby(database) &&
+		decide_region_is_before_takeover(
+		    database->observer.seen.state.term, facts.own.turn));
 	/* gs_ctl copies from the first primary that it finds. It takes a source
 	 * only for a build from a standby. */
 	if (facts.own.stance == REGION_LEADS) {
@@ -140,7 +145,6 @@ region_upstream_tell(const struct database *database,
 		return;
 	}
 	around->builds_from_leader = builds_from_leader(database);
-	around->keeps_copy = facts.own.stance == REGION_RETURNS;
 	around->fork_lsn = 0;
 	around->is_foreign = around->may_build = false;
 	around->primary[0] = '\0';
