@@ -22,6 +22,7 @@ class Fault:
     word = ""
     fences = True
     lasts = True            # until it is healed
+    ends_with_boot = True   # of its node
     dwell = (1.0, 12.0)     # seconds until it is healed
 
     def __init__(self, lab, node, dice, primary=None):
@@ -188,6 +189,7 @@ class Pause(Freeze):
 
 class Links(Fault):
     """Cuts; each is the arguments of Lab.cut() and Lab.heal()."""
+    ends_with_boot = False
     percent = 100       # of the frames, lost
     made = ()
 
@@ -309,7 +311,7 @@ class GatewayForAll(Links):
 
 
 class Loss(Fault):
-    word = "loss"
+    word, ends_with_boot = "loss", False
 
     def strike(self):
         percent = self.dice.choice((5, 20, 40))
@@ -322,7 +324,7 @@ class Loss(Fault):
 
 class Delay(Fault):
     """Of all that it sends and is sent, which also loses its order."""
-    word = "delay"
+    word, ends_with_boot = "delay", False
 
     def strike(self):
         mean_ms = self.dice.choice((10, 50, 200))
@@ -351,7 +353,7 @@ class Switchover(Fault):
 
 class FencingDenied(Fault):
     """Nobody reaches the power switch: who should be fenced is not."""
-    word, fences = "fencing denied", False
+    word, fences, ends_with_boot = "fencing denied", False, False
 
     def strike(self):
         self.detail = "to all"
@@ -409,12 +411,14 @@ class HalfBuilt(Fault):
     """As a build that was killed on its way leaves a standby: it must be rebuilt.
     Not drawn by itself: schedule.py waits for the rebuild and strikes it."""
     word, fences, lasts = "data half built", False, False
+    has_struck = False
 
     def strike(self):
         # A primary's data may be all there is, and nothing can heal that.
         if self.primary in (None, self.node):
             self.detail = f"{self.node}: let be, it follows nobody"
             return
+        self.has_struck = True
         with contextlib.suppress(LabError):
             self.lab.exec_(self.node, "touch", f"{database.DATADIR}/build_completed.start",
                            user=database.OWNER, timeout=EXEC_S)

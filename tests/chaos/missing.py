@@ -9,6 +9,7 @@ import itertools
 import re
 
 import logtime
+from faults import HalfBuilt
 from history import NEVER
 
 MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
@@ -35,6 +36,7 @@ LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"Requesting fencing \(\w+\) (of|targeting) node (?P<node>n\d+)", {"is_target": True}),
     (r"Peer (?P<node>n\d+) was terminated", {"is_target": False}),
 ))
+REBUILD_US = 15 * 10 ** 6
 MARKS = {"vip": "has_address", "power": "is_on", "stopped": "is_stopped"}
 
 
@@ -99,10 +101,17 @@ def conditions(changes, names, begin, end):
     return dict(sorted(spent.items(), key=lambda one: -one[1]))
 
 
+def is_at_work(done, at, marks):
+    return done.lasts and done.begun <= at < (done.healed or NEVER) and not (
+        done.fault.ends_with_boot and any(
+            done.begun < when <= at and mark == [done.fault.node, "power", True]
+            for when, *mark in marks))
+
+
 def has_majority(at, faults, marks, names, needed):
     """Were the needed nodes on, unharmed and connected?"""
     power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
-    working = [one.fault for one in faults if one.lasts and one.begun <= at < (one.healed or NEVER)]
+    working = [one.fault for one in faults if is_at_work(one, at, marks)]
     return any(not any(fault.harms(some) for fault in working) for some in itertools.combinations(
         [name for name in names if power.get(name, True)], needed))
 
@@ -111,6 +120,9 @@ def longest_with_majority_s(faults, marks, names, begin, end, needed=0):
     """The longest part of a silence in which a majority was up and connected: more than
     half of the nodes, unless needed says how many."""
     needed = needed or len(names) // 2 + 1
+    # A node without data is rebuilt only from a primary.
+    names = set(names) - {one.fault.node for one in faults if isinstance(one.fault, HalfBuilt)
+                          and one.fault.has_struck and begin - REBUILD_US < one.begun < end}
     moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     longest = length = 0

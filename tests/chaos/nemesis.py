@@ -6,6 +6,7 @@ import re
 import time
 
 from arena import now_us
+from faults import Links
 from history import NEVER
 from schedule import AIM_S, BY_NAME
 from stage import LabError
@@ -156,6 +157,11 @@ class Nemesis:
         except LabError as error:
             done.trouble = str(error)
         done.healed = now_us()
+        # The same cut is gone with it.
+        for other in self.done:
+            if not other.healed and isinstance(other.fault, Links) and isinstance(
+                    done.fault, Links) and other.fault.made == done.fault.made:
+                other.healed = done.healed
 
     def holds(self, node):
         """Is there a fault that is not healed and keeps this node off?"""
