@@ -85,6 +85,7 @@ print_other(struct json *json, const struct region_state *state, bool is_heard)
 		    json, "stance", region_stance_text(other->region.stance));
 		json_number(json, "turn", (int64_t)other->region.turn);
 		json_text(json, "head", other->head);
+		json_flag(json, "paused", other->is_paused);
 		json_number(json, "nodes", other->nnodes);
 		json_number(json, "streaming", other->nstreaming);
 	}

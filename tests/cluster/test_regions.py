@@ -17,14 +17,14 @@ from stage import CHECKOUT, now_ms  # noqa: E402
 import database  # noqa: E402
 
 ROUNDS = int(os.environ.get("ROUNDS", "1"))
+NODES = int(os.environ.get("REGION_NODES", "4"))
 KEPT = re.compile(r"(n\d): its former data is kept in (\S+) until you delete it")
 
 
 class TwoRegions(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = Regions(os.environ.get("LAB_NAME") or "regions",
-                            int(os.environ.get("REGION_NODES", "4")))
+        cls.stage = Regions(os.environ.get("LAB_NAME") or "regions", NODES)
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.stage.set_up()
@@ -138,6 +138,66 @@ class TwoRegions(unittest.TestCase):
                             "this region does not lead")
         self.assert_refused(self.first, ["region", "follow", "--yes"], "has no primary")
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
+
+    def test_a_switch_to_a_paused_region_is_refused(self):
+        self.lab.exec_(self.head(self.second), "gaussha", "pause", check=True)
+        try:
+            self.stage.wait(lambda: self.stage.region(self.first)["other"]["paused"], 10,
+                            "the pause is known in the other region")
+            self.assert_refused(self.first, ["region", "switch"], "the other region is paused")
+        finally:
+            self.lab.exec_(self.head(self.second), "gaussha", "resume", check=True)
+
+    def test_a_leader_that_is_ahead_of_a_new_primary_follows_it_by_itself(self):
+        self.assert_row_arrives()
+        old, leader, begun = self.head(self.first), self.head(self.second), now_ms()
+        self.lab.split([old], set(self.stage.nodes[self.first]) - {old}, net="service")
+        unacknowledged = str(now_ms())
+        database.sql(self.lab, old, "set synchronous_commit = local",
+                     f"insert into mark values ({unacknowledged})")
+        self.stage.wait(lambda: self.last_mark(leader) == unacknowledged, 5, "the leader is ahead")
+        self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
+        self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")
+        self.lab.heal()
+        self.settle(self.first)
+        self.assertLess(self.assert_nothing_lost("failover", begun), 15)
+        self.assert_row_arrives()
+        for node in self.stage.names:
+            self.assertEqual(database.sql(
+                self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
+
+    def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
+        lost, heir, leader = self.first, self.second, self.head(self.second)
+        mark = self.assert_row_arrives()
+        self.stage.off(lost)
+        self.lab.exec_(leader, "touch", f"{database.DATADIR}/build_completed.start",
+                       user=database.OWNER, check=True)
+        self.lab.exec_(leader, "kill", "-KILL", self.stage.postmaster(leader), check=True)
+        self.stage.wait(lambda: self.head(heir) not in ("", leader), 30, "another leader")
+        self.stage.command(heir, "takeover")
+        self.assertEqual(self.last_mark(self.head(heir)), mark)
+        self.stage.boot(lost)
+        self.come_back(lost)
+
+    @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
+    def test_a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(self):
+        lost, heir, old = self.first, self.second, self.head(self.first)
+        self.assert_row_arrives()
+        self.stage.cut()
+        database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
+        self.stage.off(lost)
+        self.take_over(heir)
+        self.lab.heal()
+        others = [node for node in self.stage.nodes[lost] if node != old]
+        for node in others:
+            self.lab.power_on(node, services=False)
+        self.lab.start_services(others)
+        self.come_back(lost)
+        self.stage.command(heir, "switch")
+        self.lab.power_on(old)
+        self.settle(lost)
+        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
+                       f"rm -r {database.DATADIR}.before-*", check=True)
 
     def test_a_switch_to_and_fro_loses_nothing(self):
         for _ in range(2 * ROUNDS):
@@ -271,7 +331,7 @@ class TwoRegions(unittest.TestCase):
         self.stage.boot(self.second)
         self.settle(self.first)
 
-    def test_zz_separated_both_clusters_write(self):
+    def test_zz_separated_both_clusters_write_until_one_follows_again(self):
         leader = self.head(self.second)
         for region, nodes in self.stage.nodes.items():
             self.lab.exec_(nodes[0], "pcs", "resource", "update", "db", "regions=", check=True)
@@ -283,6 +343,13 @@ class TwoRegions(unittest.TestCase):
             self.stage.live(self.first))["record"]["primary"]["name"]])
         self.lab.exec_(leader, "gaussha", "promote", "--force", leader, "--yes", check=True)
         self.stage.wait(lambda: len(self.stage.writers()) == 2, 60, "both clusters write")
+        self.lab.heal()
+        self.stage.introduce()
+        self.assertIn("both regions lead", self.said(self.first, "check"))
+        self.stage.never(lambda: len(self.stage.writers()) != 2, 3, "a primary was stopped")
+        self.stage.command(self.second, "follow")
+        self.settle(self.first)
+        self.assert_row_arrives()
 
 
 if __name__ == "__main__":
