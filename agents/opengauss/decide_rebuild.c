@@ -56,12 +56,21 @@ can_be_written(const struct facts *facts)
 	       facts->disk.trouble == DISK_FULL;
 }
 
+unsigned
+decide_rebuild_tries(const struct facts *facts)
+{
+	return facts->kept && facts->memory.built_term != 0 &&
+		       facts->around.primary_term > facts->memory.built_term
+		   ? 0
+		   : facts->memory.builds;
+}
+
 static bool
 is_too_soon_to_rebuild(const struct facts *facts)
 {
 	unsigned more = facts->memory.builds - REBUILDS_MAX;
 
-	if (facts->memory.builds < REBUILDS_MAX)
+	if (decide_rebuild_tries(facts) < REBUILDS_MAX)
 		return false;
 	if (more > REBUILD_DOUBLES)
 		more = REBUILD_DOUBLES;

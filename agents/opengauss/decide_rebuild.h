@@ -74,4 +74,8 @@ enum rebuild_loss decide_rebuild_loss(const struct facts *facts);
 void decide_rebuild_why(
     const struct facts *facts, enum rebuild rebuild, struct why *ret_why);
 
+/* Returns the number of builds that have failed. Those from an earlier primary
+ * do not count: its loss may have been the cause. */
+unsigned decide_rebuild_tries(const struct facts *facts);
+
 #endif

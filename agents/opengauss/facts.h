@@ -24,7 +24,8 @@ struct memory {
 	enum role last_role; /* last role that the server reported */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
-	unsigned builds;  /* builds since it last streamed */
+	unsigned builds;     /* builds since it last streamed */
+	unsigned built_term; /* of the primary that the last one copied */
 	unsigned built_s; /* start of the last build, in seconds since boot */
 	/* The agent set the score to -INFINITY because no keeper replied. The
 	 * keeper does not know that. */

@@ -27,8 +27,8 @@
 #define BUILD_FROM_STANDBY "standby_full"
 
 static void
-remember(const struct observer *observer, bool rebuilding, unsigned builds,
-    const struct gs_ctl_child *child)
+remember(const struct observer *observer, const struct facts *facts,
+    bool rebuilding, unsigned builds, const struct gs_ctl_child *child)
 {
 	struct saved_state_file file;
 
@@ -36,6 +36,7 @@ remember(const struct observer *observer, bool rebuilding, unsigned builds,
 	    moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.rebuilding = rebuilding;
 	file.memory.builds = builds;
+	file.memory.built_term = (unsigned)facts->around.primary_term;
 	file.memory.built_s = (unsigned)(moment_now().ms / 1000);
 	if (child != NULL)
 		saved_state_keep_helper(&file, child->pid);
@@ -106,14 +107,14 @@ begin(struct observer *observer, struct facts *facts, struct moment deadline,
 	observe_close(observer);
 	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
-	remember(observer, true, facts->memory.builds + 1, NULL);
+	remember(observer, facts, true, facts->memory.builds + 1, NULL);
 	if (!gs_ctl_begin_build(
 		&observer->instance, mode, source.text, &child, why)) {
-		remember(observer, facts->presence == PROCESS_ABSENT,
+		remember(observer, facts, facts->presence == PROCESS_ABSENT,
 		    facts->memory.builds + 1, NULL);
 		return;
 	}
-	remember(observer, true, facts->memory.builds + 1, &child);
+	remember(observer, facts, true, facts->memory.builds + 1, &child);
 	facts->build = BUILD_RUNNING;
 	facts->memory.rebuilding = true;
 	if (facts->memory.builds < REBUILDS_MAX)
@@ -149,7 +150,7 @@ keep_copy(struct observer *observer, struct facts *facts,
 		return true;
 	is_kept = superseded_keep_for_region(observer, deadline, why);
 	if (is_kept) {
-		remember(observer, true, facts->memory.builds, NULL);
+		remember(observer, facts, true, facts->memory.builds, NULL);
 		facts->presence = PROCESS_ABSENT;
 		facts->memory.rebuilding = facts->half_built = true;
 		facts->answers = facts->around.is_foreign = false;
@@ -164,6 +165,7 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
 	enum rebuild verdict = decide_rebuild(facts, policy);
 
+	facts->memory.builds = decide_rebuild_tries(facts);
 	if (verdict == REBUILD_BEGIN && facts->superseded &&
 	    !superseded_keep(observer, deadline, why))
 		return REBUILD_NO_DISK;

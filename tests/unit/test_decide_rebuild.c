@@ -205,6 +205,12 @@ after_a_rest_it_is_built_again_and_each_rest_is_longer(void)
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
 	facts.build_age_s = 2 * REBUILD_REST_S;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	facts.build_age_s = 0;
+	facts.memory.built_term = (unsigned)facts.around.primary_term;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
+	facts.around.primary_term++;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	facts.around.primary_term--;
 	facts.memory.builds = 1000000000;
 	facts.build_age_s = 64 * REBUILD_REST_S;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
