@@ -6,6 +6,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/pacemaker/node_attributes.h"
+#include "cpg/keeper/peer_entries.h"
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/remarks.h"
 #include "cpg/keeper/replication/decide_build.h"
@@ -85,6 +86,12 @@ cluster_info_fill(const struct database *database, struct moment now,
 		build.source = report_data(primary);
 	ret_around->may_build = decide_build(&build,
 	    peers_names(&database->peers), &ret_around->build_objection);
+	if (ret_around->may_build && primary != NULL &&
+	    peer_entries_awaits(database, primary->node, now)) {
+		ret_around->may_build = false;
+		why_set(&ret_around->build_objection,
+		    "the primary is not in replconninfo yet");
+	}
 	ret_around->is_foreign = is_foreign(database, primary);
 	region_upstream_tell(database, build.refusal, now, ret_around);
 	standby_task_tell(database, ret_around);

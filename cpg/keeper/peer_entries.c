@@ -23,6 +23,8 @@
 #define SETTLED_MS 3000
 #define FRESH_MS   5000
 #define AGAIN_MS   3000 /* between changes of the same database */
+/* A build waits for an entry until this long after the nodes have changed. */
+#define AWAITED_MS 30000
 #define CHANGE_MS  5000
 #define RETRY_MS   60000 /* before a change that had no effect is repeated */
 /* survey.peers is cut off when it is full. */
@@ -344,6 +346,21 @@ store(void)
 	if (strcmp(text, us.stored) != 0 &&
 	    us.write(PEER_ENTRIES_TAG, HOSTS_FILE, text, n))
 		strcpy(us.stored, text);
+}
+
+bool
+peer_entries_awaits(
+    const struct database *database, uint32_t primary, struct moment now)
+{
+	const struct peer *peer = peers_get(&database->peers, primary);
+
+	if (peer == NULL || !database->registration.full ||
+	    !observer_sees(database) ||
+	    moment_between_ms(us.changed_at, now) >= AWAITED_MS)
+		return false;
+	return !database->observer.survey.is_made ||
+	       (may_be_missing(database, peer, now) &&
+		   !(us.is_current && is_complete(database)));
 }
 
 void

@@ -13,6 +13,8 @@
 #include "cpg/keeper/access_filter.h"
 #include "ocf/moment.h"
 
+struct database;
+
 /* Identifies the results of writes of the file. A failed write is not repeated
  * before the next change. */
 #define PEER_ENTRIES_TAG (ACCESS_FILTER_TAG + 1)
@@ -23,5 +25,9 @@ void peer_entries_start(const char *directory, access_filter_write *write);
 
 /* Must be called often. */
 void peer_entries_review(struct moment now);
+
+/* True while the primary is about to be added: a build would not find it. */
+bool peer_entries_awaits(
+    const struct database *database, uint32_t primary, struct moment now);
 
 #endif
