@@ -19,6 +19,7 @@ switchover_on_message(struct database *database,
 
 	*database->switchover = (struct switchover){
 		.node = message->node,
+		.from = view_last_record(&database->view)->primary.node,
 		.is_forced = message->is_forced,
 		.until = moment_after(now, for_ms),
 		.latest = moment_after(now, for_ms > SWITCHOVER_FORCED_MS
@@ -59,6 +60,19 @@ wait_for_stop(struct switchover *switchover, struct moment now)
 		switchover->until = soon;
 }
 
+/* True if a third node got the grant. Stopping it would make clients wait
+ * again. */
+static bool
+is_overtaken(const struct database *database)
+{
+	uint32_t primary = view_last_record(&database->view)->primary.node;
+	const struct switchover *switchover = database->switchover;
+
+	return !switchover->is_forced && switchover->from != 0 &&
+	       primary != 0 && primary != switchover->from &&
+	       primary != switchover->node;
+}
+
 void
 switchover_review(struct database *database, struct moment now)
 {
@@ -74,7 +88,8 @@ switchover_review(struct database *database, struct moment now)
 		log_info("%s: %s is the primary, as requested", database->name,
 		    primary->name);
 		switchover->node = 0;
-	} else if (moment_left_ms(switchover->until, now) == 0) {
+	} else if (moment_left_ms(switchover->until, now) == 0 ||
+		   is_overtaken(database)) {
 		log_warning(
 		    "%s: %s did not become the primary in time: the request is dropped",
 		    database->name,

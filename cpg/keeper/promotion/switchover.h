@@ -26,6 +26,7 @@ struct switchover_message;
 
 struct switchover {
 	uint32_t node; /* requested primary; 0: none */
+	uint32_t from; /* the recorded primary at that time */
 	bool is_forced;
 	struct moment until;
 	struct moment latest;          /* limit for extensions of until */
