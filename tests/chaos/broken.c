@@ -57,11 +57,12 @@ SEAM(bool, decide_sync_names_in_force,
 	       __real_decide_sync_names_in_force(record, facts);
 }
 
-SEAM(bool, rule_text,
-    (const struct rule *rule, const struct peers *peers,
+SEAM(bool, rule_text_instead_of,
+    (const char *setting, const struct rule *rule, const struct peers *peers,
 	char ret_names[DB_WORKER_NAMES_MAX], struct why *why))
 {
-	bool good = __real_rule_text(rule, peers, ret_names, why);
+	bool good =
+	    __real_rule_text_instead_of(setting, rule, peers, ret_names, why);
 
 	if (LEFT_OUT == NAMES && good)
 		ret_names[0] = '\0';

@@ -97,6 +97,23 @@ a_name_that_is_unknown_or_shared_makes_no_text(void)
 }
 
 static void
+only_a_server_that_acknowledges_nothing_gets_a_placeholder(void)
+{
+	const char *const partial = "ANY 1 (dn_3,gaussha_unknown_4)";
+	struct rule rule = rule_of(1, 3, 4);
+
+	begin();
+	CHECK(!rule_text_instead_of(
+	    "ANY 1 (dn_3,dn_4)", &rule, &peers, names, NULL));
+	CHECK(rule_text_instead_of(
+	    DB_WORKER_NAMES_CLOSED, &rule, &peers, names, NULL));
+	CHECK(strcmp(names, partial) == 0);
+	post(4, "dn_4");
+	CHECK(rule_text_instead_of(partial, &rule, &peers, names, NULL));
+	CHECK(strcmp(names, "ANY 1 (dn_3,dn_4)") == 0);
+}
+
+static void
 names_that_are_too_long_are_refused(void)
 {
 	struct rule rule = rule_of(1, 1, 9);
@@ -123,4 +140,5 @@ names_that_are_too_long_are_refused(void)
 CHECK_MAIN(a_rule_is_written_as_the_server_reads_it,
     a_name_that_is_no_plain_word_is_quoted,
     a_name_that_is_unknown_or_shared_makes_no_text,
+    only_a_server_that_acknowledges_nothing_gets_a_placeholder,
     names_that_are_too_long_are_refused)

@@ -24,12 +24,20 @@ is_shared(const struct peers *peers, const struct peer *peer)
 	return false;
 }
 
+static bool
+is_known(const struct peers *peers, uint32_t node)
+{
+	const struct peer *peer = peers_get(peers, node);
+
+	return peer != NULL && peer->report.application_name[0] != '\0';
+}
+
 static const char *
 find_name(const struct peers *peers, uint32_t node, struct why *why)
 {
 	const struct peer *peer = peers_get(peers, node);
 
-	if (peer == NULL || peer->report.application_name[0] == '\0') {
+	if (!is_known(peers, node)) {
 		why_set(why, "the application_name of %s is not known",
 		    peers_name(peers, node));
 		return NULL;
@@ -63,6 +71,7 @@ struct text {
 	char *at;
 	size_t left;
 	bool ok;
+	bool has_placeholders;
 };
 
 static void __attribute__((format(printf, 2, 3)))
@@ -88,10 +97,15 @@ append_group(struct text *text, const struct rule_group *group,
 {
 	append(text, "ANY %u (", group->k);
 	for (unsigned i = 0; i < group->nmembers; i++) {
-		const char *name =
-		    find_name(peers, group->members[i].node, why);
-		const char *quote;
+		uint32_t node = group->members[i].node;
+		const char *name, *quote;
 
+		if (text->has_placeholders && !is_known(peers, node)) {
+			append(text, "%s" RULE_TEXT_PLACEHOLDER "%u",
+			    i > 0 ? "," : "", node);
+			continue;
+		}
+		name = find_name(peers, node, why);
 		if (name == NULL)
 			return false;
 		quote = is_plain(name) ? "" : "\"";
@@ -101,11 +115,12 @@ append_group(struct text *text, const struct rule_group *group,
 	return true;
 }
 
-bool
-rule_text(const struct rule *rule, const struct peers *peers,
-    char ret_names[DB_WORKER_NAMES_MAX], struct why *why)
+static bool
+format(const struct rule *rule, const struct peers *peers,
+    bool has_placeholders, char ret_names[DB_WORKER_NAMES_MAX], struct why *why)
 {
-	struct text text = { ret_names, DB_WORKER_NAMES_MAX, true };
+	struct text text = { ret_names, DB_WORKER_NAMES_MAX, true,
+		has_placeholders };
 
 	ret_names[0] = '\0';
 	for (unsigned i = 0; i < rule->ngroups; i++) {
@@ -118,4 +133,22 @@ rule_text(const struct rule *rule, const struct peers *peers,
 		why_set(why,
 		    "the names of the standbys are too long for synchronous_standby_names");
 	return text.ok;
+}
+
+bool
+rule_text(const struct rule *rule, const struct peers *peers,
+    char ret_names[DB_WORKER_NAMES_MAX], struct why *why)
+{
+	return format(rule, peers, false, ret_names, why);
+}
+
+bool
+rule_text_instead_of(const char *setting, const struct rule *rule,
+    const struct peers *peers, char ret_names[DB_WORKER_NAMES_MAX],
+    struct why *why)
+{
+	bool is_open = strcmp(setting, DB_WORKER_NAMES_CLOSED) != 0 &&
+		       strstr(setting, RULE_TEXT_PLACEHOLDER) == NULL;
+
+	return format(rule, peers, !is_open, ret_names, why);
 }

@@ -22,4 +22,16 @@ struct why;
 bool rule_text(const struct rule *rule, const struct peers *peers,
     char ret_names[DB_WORKER_NAMES_MAX], struct why *why);
 
+#define RULE_TEXT_PLACEHOLDER "gaussha_unknown_"
+
+/*
+ * The same for a server with this setting. If it acknowledges nothing so far, a
+ * placeholder stands for each unknown name, so that a promotion does not wait
+ * for a node that is off. No standby has that name, so the text is stricter
+ * than the rule.
+ */
+bool rule_text_instead_of(const char *setting, const struct rule *rule,
+    const struct peers *peers, char ret_names[DB_WORKER_NAMES_MAX],
+    struct why *why);
+
 #endif

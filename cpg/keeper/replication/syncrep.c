@@ -123,8 +123,9 @@ set_names(struct database *database, struct moment now)
 			on(database, RULE_CHANGE_CUT, now);
 		return;
 	}
-	if (!rule_text(record_last_rule(record), &database->peers,
-		request.names, &syncrep->why)) {
+	if (!rule_text_instead_of(database->observer.seen.sync_settings.names,
+		record_last_rule(record), &database->peers, request.names,
+		&syncrep->why)) {
 		log_warning("%s: %s", database->name, syncrep->why.text);
 		return;
 	}
@@ -309,11 +310,12 @@ is_deadlocked(struct database *database, struct moment now)
 static bool
 is_setting_outdated(struct database *database, const struct record *record)
 {
+	const char *setting = database->observer.seen.sync_settings.names;
 	char names[DB_WORKER_NAMES_MAX];
 
-	return rule_text(record_last_rule(record), &database->peers, names,
-		   &database->syncrep->why) &&
-	       strcmp(names, database->observer.seen.sync_settings.names) != 0;
+	return rule_text_instead_of(setting, record_last_rule(record),
+		   &database->peers, names, &database->syncrep->why) &&
+	       strcmp(names, setting) != 0;
 }
 
 static void
@@ -361,7 +363,11 @@ has_looked_since(const struct database *database)
 static void
 pursue_alternatives(struct database *database, struct moment now)
 {
-	if (wants_new_rule(database, now))
+	if (strstr(database->observer.seen.sync_settings.names,
+		RULE_TEXT_PLACEHOLDER) != NULL &&
+	    is_setting_outdated(database, view_record(&database->view)))
+		on(database, RULE_CHANGE_CUT, now);
+	else if (wants_new_rule(database, now))
 		on(database, RULE_CHANGE_WANTED, now);
 	else if (is_deadlocked(database, now))
 		on(database, RULE_CHANGE_DEADLOCKED, now);
