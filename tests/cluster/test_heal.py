@@ -3,6 +3,7 @@
 """What fell comes back by itself: three nodes, a client that writes, the judge,
 and nobody who types a command."""
 import os
+import re
 import sys
 import time
 
@@ -182,6 +183,28 @@ class Sick(Healing):
         self.assert_nothing_lost(fault)
         self.lab.power_on(third)
         self.assert_healed(fault)
+
+    def test_after_a_boot_a_promotion_does_not_wait_for_the_name_of_a_node_that_is_off(self):
+        old, (broken, heir), begun = self.primary, self.standbys(self.primary), now_ms()
+        self.lab.split([broken], [old, heir], net="service")
+        try:
+            self.stage.wait(lambda: re.fullmatch(
+                rf"term \d+ of {old}, ANY 1 \({heir}\)",
+                database.by_node(self.lab.attribute(old, "db-record"))), 60, f"{broken} is dropped")
+            self.lab.exec_(broken, "touch", HALF_BUILT, user=database.OWNER, check=True)
+            for node in (old, heir, broken):
+                self.lab.power_off(node)
+            for node in (heir, broken):
+                self.lab.power_on(node, services=False)
+            self.lab.start_services([heir, broken])
+            self.stage.wait(lambda: self.stage.served() == heir, 60, f"{heir} is promoted")
+            self.assertIn("gaussha_unknown_", database.sql(
+                self.lab, heir, "show synchronous_standby_names"))
+            self.lab.power_on(old)
+            fault = self.stage.settled("boot", begun, old, lambda node: node == heir)
+        finally:
+            self.lab.heal()
+        self.assert_healed(fault, 180)
 
 
 if __name__ == "__main__":
