@@ -107,10 +107,10 @@ class Regions(Stage):
                 return region
         raise LabError("no region leads")
 
-    def writers(self):
+    def writers(self, region=None):
         """The nodes that acknowledge a commit now."""
         found = []
-        for node in filter(self.lab.is_on, self.names):
+        for node in filter(self.lab.is_on, self.nodes.get(region, self.names)):
             try:
                 if database.sql(self.lab, node, "select pg_is_in_recovery()", timeout=3) == "f":
                     database.sql(self.lab, node, "create table if not exists probe (a int)",

@@ -103,8 +103,7 @@ class TwoRegions(unittest.TestCase):
         """Returns what the command said."""
         begun = now_ms()
         said = self.stage.command(region, "takeover")
-        self.stage.wait(lambda: set(self.stage.writers()) & set(self.stage.nodes[region]), 30,
-                        f"{region} acknowledges commits")
+        self.stage.wait(lambda: self.stage.writers(region), 30, f"{region} acknowledges commits")
         print(f"[takeover: {(now_ms() - begun) / 1000:.1f} s] ", end="", flush=True)
         self.assert_within((now_ms() - begun) / 1000, 10)
         return said
