@@ -81,6 +81,17 @@ carry_out(struct operation_context *context,
 		answer->outcome = DB_WORKER_DONE;
 }
 
+/* A keeper rejects an answer that is longer than those of its release. */
+static size_t
+size_of_answer(const struct db_worker_request *request)
+{
+	if (request->operation == DB_WORKER_REGION_READ)
+		return sizeof(struct db_worker_answer);
+	return request->survey || request->operation == DB_WORKER_DRAIN
+		   ? DB_WORKER_ANSWER_SURVEYED
+		   : DB_WORKER_ANSWER_LEAST;
+}
+
 static void
 serve(struct operation_context *context)
 {
@@ -96,9 +107,7 @@ serve(struct operation_context *context)
 		if (n != (ssize_t)sizeof(request))
 			return;
 		carry_out(context, &request, &answer);
-		nanswer = request.survey || request.operation == DB_WORKER_DRAIN
-			      ? sizeof(answer)
-			      : DB_WORKER_ANSWER_LEAST;
+		nanswer = size_of_answer(&request);
 		if (send(OWNER_SETUID_FD, &answer, nanswer, MSG_NOSIGNAL) !=
 		    (ssize_t)nanswer)
 			return;

@@ -84,6 +84,7 @@ struct db_worker_request {
 		uint64_t position; /* ARCHIVE */
 		uint64_t limit_kb; /* LIMIT_WAL */
 		int64_t probe_ms;  /* NAME; 0: DB_WORKER_PROBE_MS */
+		bool adds_nodes;   /* REGION_ADMIT: may change the files */
 	};
 };
 
@@ -142,9 +143,12 @@ struct db_worker_answer {
 	int percent;
 	struct survey survey;  /* OBSERVE, if requested */
 	int64_t ntransactions; /* DRAIN: still running, older than since */
+	char notice[WHY_MAX];  /* REGION_READ */
 };
 
 /* Size without the survey, which releases before 0.3.0 do not have. */
 #define DB_WORKER_ANSWER_LEAST offsetof(struct db_worker_answer, survey)
+/* Size without the notice, which releases before 0.5.0 do not have. */
+#define DB_WORKER_ANSWER_SURVEYED offsetof(struct db_worker_answer, notice)
 
 #endif

@@ -37,8 +37,9 @@ is_admitted(const struct instance *instance, const char *host,
 
 /*
  * Finds this node in the regions of request->names, and returns its address and
- * port in answer->seen. With request->prove, adds the nodes that replconninfo
- * or pg_hba.conf lack; a build from the other region replaces the latter.
+ * port in answer->seen. With request->adds_nodes, adds the nodes that
+ * replconninfo or pg_hba.conf lack; a build from the other region replaces the
+ * latter.
  */
 bool
 operation_region_admit(struct operation_context *context,
@@ -58,7 +59,7 @@ operation_region_admit(struct operation_context *context,
 	}
 	strcpy(answer->seen.ha_host, peers[0].local_host);
 	answer->seen.ha_port = peers[0].local_port;
-	for (unsigned side = 0; side < 2 && request->prove; side++)
+	for (unsigned side = 0; side < 2 && request->adds_nodes; side++)
 		for (unsigned i = 0; i < regions.sides[side].nhosts; i++) {
 			const char *host = regions.sides[side].hosts[i];
 
@@ -105,20 +106,14 @@ connect_remote(const struct instance *instance,
 	return remote != NULL;
 }
 
-/* Returns the notice of the server at request->host in answer->why, and that
- * server's state. */
+/* Returns the notice and the state of the server at request->host. */
 bool
 operation_region_read(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	char text[WHY_MAX];
-
-	if (!connect_remote(context->instance, request, &answer->why) ||
-	    !notice_read(
-		remote, request->deadline, text, sizeof(text), &answer->why) ||
-	    !session_state(
-		remote, request->deadline, &answer->seen.state, &answer->why))
-		return false;
-	why_set(&answer->why, "%s", text);
-	return true;
+	return connect_remote(context->instance, request, &answer->why) &&
+	       notice_read(remote, request->deadline, answer->notice,
+		   sizeof(answer->notice), &answer->why) &&
+	       session_state(remote, request->deadline, &answer->seen.state,
+		   &answer->why);
 }

@@ -91,6 +91,7 @@ db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 	 * is shorter: set the rest to zero. */
 	memset((char *)answer + size, 0, sizeof(*answer) - size);
 	UNTRUSTED_END_TEXT(answer->why.text);
+	UNTRUSTED_END_TEXT(answer->notice);
 	untrusted_read_flag(&answer->probe_waited);
 	untrusted_read_flag(&answer->has_resumed);
 	untrusted_read_flag(&answer->is_building);

@@ -119,7 +119,7 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 
 	if (answer->outcome != DB_WORKER_DONE) {
 		why_set(&state->trouble, "%s: %.400s", host, answer->why.text);
-	} else if (!region_notice_get(answer->why.text, &notice)) {
+	} else if (!region_notice_get(answer->notice, &notice)) {
 		why_set(
 		    &state->trouble, "%s: its notice is not understood", host);
 	} else if (strcmp(notice.name, side->name) != 0) {
@@ -210,11 +210,11 @@ static void
 admit(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
-	struct db_worker_request request = {
-		.operation = DB_WORKER_REGION_ADMIT,
+	struct db_worker_request request = { .operation =
+						 DB_WORKER_REGION_ADMIT,
 		.deadline = moment_after(now, ADMIT_MS),
-		.prove = observer_sees(database) && database->registration.full
-	};
+		.adds_nodes =
+		    observer_sees(database) && database->registration.full };
 
 	strcpy(request.names, state->text);
 	if (db_worker_send(&state->worker, &request, now) != 0)
