@@ -431,6 +431,20 @@ def story_of_a_site(s):
     s.expect("by the ordinary port it is told otherwise", "FATAL:  Too many CMA connections "
              "already, current/reserved: 10/10" in answer, answer)
     wake(s, children)
+    replication_needs_the_uuid(s)
+
+
+def replication_needs_the_uuid(s):
+    port = s.port("dn1") + 1
+    s.bed.ok(f"gs_guc reload -D {s.directory('dn1')} -c repl_auth_mode=uuid "
+             "-c \"repl_uuid='word1'\"")
+    s.bed.wait(lambda: s.bed.sql(port, "show repl_uuid") == "word1")
+    s.replay("uuid-01-replication-without")
+    s.replay("uuid-02-replication-with-another")
+    s.replay("uuid-03-tools-need-none-and-read-it")
+    answer, _ = s.bed.shell(f"psql -X 'host=/tmp port={port} replication=true' "
+                            "-c IDENTIFY_SYSTEM", PGOPTIONS="-c repl_uuid=word1")
+    s.expect("replication with the right repl_uuid", "systemid" in answer, answer)
 
 
 def main():

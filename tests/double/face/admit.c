@@ -152,6 +152,35 @@ check_password(const Port *port)
 		refuse_vanilla();
 }
 
+/* Removes the option, because PostgreSQL would try to change the setting. */
+static void
+check_uuid(Port *port)
+{
+	const char *wanted = settings_uuid_option();
+	char *option =
+	    port->cmdline_options == NULL
+		? NULL
+		: strstr(port->cmdline_options, SETTINGS_UUID_OPTION);
+	size_t n = strlen(SETTINGS_UUID_OPTION);
+	char *word = "";
+
+	if (option != NULL) {
+		word = pnstrdup(option + n, strcspn(option + n, " "));
+		memset(option, ' ', n + strlen(word));
+	}
+	if (!am_walsender || am_db_walsender || wanted[0] == '\0')
+		return;
+	if (option == NULL)
+		ereport(FATAL,
+		    (errmsg("UUID replication auth is required."),
+			errhint(
+			    "Please pass standby's replication UUID within startup packet -c option.")));
+	if (strcmp(word, wanted + n) != 0)
+		ereport(FATAL,
+		    (errmsg("Standby UUID \"%s\" does not match primary UUID.",
+			word)));
+}
+
 static void
 authenticate(Port *port, int status)
 {
@@ -162,6 +191,7 @@ authenticate(Port *port, int status)
 		    FATAL, (errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			       errmsg("replication should connect HA port in "
 				      "thread_pool")));
+	check_uuid(port);
 	/* A thread of openGauss's does not outlive it. */
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	if (status != STATUS_OK || am_walsender)

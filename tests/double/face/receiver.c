@@ -71,7 +71,7 @@ await_socket(PGconn *conn, int events, TimestampTz deadline)
 static PGconn *
 open_connection(const struct peer *peer, const char *range)
 {
-	char port[16], options[128], user[NAMEDATALEN];
+	char port[16], options[256], user[NAMEDATALEN];
 	const char *words[] = { "host", "port", "user", "dbname", "replication",
 		"application_name", "options", NULL };
 	const char *values[] = { peer->host, port, user, "replication", "true",
@@ -83,7 +83,8 @@ open_connection(const struct peer *peer, const char *range)
 
 	snprintf(port, sizeof(port), "%d", peer->port);
 	snprintf(user, sizeof(user), "%s", get_user_name_or_exit("gaussdb"));
-	snprintf(options, sizeof(options), "-c gaussface.wal=%s", range);
+	snprintf(options, sizeof(options), "-c gaussface.wal=%s %s", range,
+	    settings_uuid_option());
 	conn = PQconnectStartParams(words, values, 0);
 	while (conn != NULL && PQstatus(conn) != CONNECTION_BAD) {
 		if (!await_socket(conn,

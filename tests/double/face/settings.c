@@ -24,6 +24,7 @@ bool settings_thread_pool;
 static char *replconninfo[PEERS_MAX];
 static char *socket_directory;
 static char *node_name;
+static char *auth_mode, *uuid;
 static char *pool_attributes;
 static char *listen_addresses_shown;
 static int wal_keep_segments;
@@ -66,8 +67,8 @@ static const struct text_setting texts[] = {
 	{ "remote_read_mode", "authentication", PGC_POSTMASTER, NULL },
 	{ "available_zone", "", PGC_POSTMASTER, NULL },
 	{ "local_bind_address", "0.0.0.0", PGC_POSTMASTER, NULL },
-	{ "repl_auth_mode", "default", PGC_SIGHUP, NULL },
-	{ "repl_uuid", "", PGC_SIGHUP, NULL },
+	{ "repl_auth_mode", "default", PGC_SIGHUP, &auth_mode },
+	{ "repl_uuid", "", PGC_SIGHUP, &uuid },
 	{ "remotetype", "", PGC_USERSET, NULL },
 	{ "archive_dest", "", PGC_SIGHUP, NULL },
 	{ "audit_directory", "pg_audit", PGC_POSTMASTER, NULL },
@@ -257,6 +258,20 @@ settings_hide_ha_addresses(void)
 {
 	if (listen_addresses_shown != NULL)
 		override("listen_addresses", listen_addresses_shown);
+}
+
+const char *
+settings_uuid_option(void)
+{
+	static char option[NAMEDATALEN + 16];
+
+	option[0] = '\0';
+	if (strcmp(auth_mode, "uuid") == 0 && uuid[0] != '\0')
+		snprintf(
+		    option, sizeof(option), SETTINGS_UUID_OPTION "%s", uuid);
+	for (char *at = option; *at != '\0'; at++)
+		*at = (char)pg_tolower((unsigned char)*at);
+	return option;
 }
 
 bool

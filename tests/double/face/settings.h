@@ -46,6 +46,11 @@ bool settings_peer(int index, struct peer *ret_peer);
 /* How many transactions the thread pool serves at the same time. */
 int settings_pool_workers(void);
 
+#define SETTINGS_UUID_OPTION "-c repl_uuid="
+
+/* The option that a replication client must send, or "". */
+const char *settings_uuid_option(void);
+
 /* Passwords are kept in the form that vanilla libpq can use. */
 bool settings_md5_passwords(void);
 

@@ -29,16 +29,16 @@ static bool asked; /* the primary said yes */
 static bool
 ask_peer(const char *what, char *ret_answer, size_t size)
 {
-	char conninfo[256], command[64];
+	char conninfo[512], command[64];
 	PGconn *conn;
 	PGresult *result;
 	bool answered;
 
 	snprintf(conninfo, sizeof(conninfo),
 	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
-	    "application_name=gs_ctl",
+	    "application_name=gs_ctl options='%s'",
 	    board->peer_host, board->peer_port,
-	    get_user_name_or_exit("gaussdb"));
+	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
 	snprintf(command, sizeof(command), "SHOW gaussface.%s", what);
 	conn = PQconnectdb(conninfo);
 	result = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, command) : NULL;

@@ -26,6 +26,8 @@
 #include "settings.h"
 
 #define LOOK_MS 2000
+/* The first line from a server that sends its changes. */
+#define PUSHES "# pushes\n"
 
 static void
 append_line(const char *name, const char *value, void *to)
@@ -41,6 +43,8 @@ sync_config_show(void)
 	if (!am_walsender)
 		return "";
 	initStringInfo(&lines);
+	if (strcmp(settings_sync_config_strategy, "none_node") != 0)
+		appendStringInfoString(&lines, PUSHES);
 	conf_each(conf_read(), append_line, &lines);
 	return lines.data;
 }
@@ -54,7 +58,7 @@ is_reserved(const char *name)
 		"available_zone", "synchronous_standby_names",
 		"archive_command", "archive_dest", "recovery_min_apply_delay",
 		"sync_config_strategy", "local_bind_address",
-		"cluster_run_mode", "repl_uuid" };
+		"cluster_run_mode", "repl_uuid", "repl_auth_mode" };
 
 	if (strncmp(name, "replconninfo", 12) == 0 ||
 	    strncmp(name, "ssl", 3) == 0)
@@ -131,16 +135,16 @@ take_over(const char *theirs)
 static char *
 fetch(void)
 {
-	char conninfo[256];
+	char conninfo[512];
 	PGconn *conn;
 	PGresult *result;
 	char *text = NULL;
 
 	snprintf(conninfo, sizeof(conninfo),
 	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
-	    "application_name=gs_ctl",
+	    "application_name=gs_ctl options='%s'",
 	    board->peer_host, board->peer_port,
-	    get_user_name_or_exit("gaussdb"));
+	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
 	conn = PQconnectdb(conninfo);
 	result = PQstatus(conn) == CONNECTION_OK
 		     ? PQexec(conn, "SHOW gaussface.config")
@@ -152,7 +156,8 @@ fetch(void)
 	return text;
 }
 
-/* Once at every connect, and whenever the primary's file changes. */
+/* At every connect unless this node has none_node, and whenever the primary's
+ * file changes unless the primary has. */
 static void
 look(void)
 {
@@ -161,8 +166,7 @@ look(void)
 	char *theirs;
 	uint32 hash;
 
-	if (!board->streaming || board->role != FACE_STANDBY ||
-	    strcmp(settings_sync_config_strategy, "none_node") == 0) {
+	if (!board->streaming || board->role != FACE_STANDBY) {
 		connected = false;
 		return;
 	}
@@ -172,7 +176,9 @@ look(void)
 		return;
 	}
 	hash = hash_bytes((unsigned char *)theirs, (int)strlen(theirs));
-	if (!connected || hash != last_hash)
+	if (connected ? hash != last_hash &&
+			    strncmp(theirs, PUSHES, strlen(PUSHES)) == 0
+		      : strcmp(settings_sync_config_strategy, "none_node") != 0)
 		take_over(theirs);
 	last_hash = hash;
 	connected = true;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sync_config.h - the primary's postgresql.conf comes over to its standbys,
- * but for what belongs to a node; sync_config_strategy=none_node ends that.
+ * but for what belongs to a node; sync_config_strategy=none_node on both ends
+ * that.
  */
 #ifndef DOUBLE_SYNC_CONFIG_H
 #define DOUBLE_SYNC_CONFIG_H

@@ -102,11 +102,23 @@ def conninfo_peer(text):
     return dict(word.split("=", 1) for word in text.split() if "=" in word)
 
 
-def identity(peer):
+def auth_settings(options):
+    """repl_auth_mode and repl_uuid."""
+    conf = face.read_conf(options.datadir)
+    return conf.get("repl_auth_mode", ""), conf.get("repl_uuid", "").lower()
+
+
+def uuid_option(options):
+    mode, word = auth_settings(options)
+    return f"-c repl_uuid={word}" if mode == "uuid" and word else ""
+
+
+def identity(options, peer):
     """role, term, system id of a peer's HA port; None where it is silent."""
     try:
         session = face.Session(peer["remotehost"], int(peer["remoteport"]),
-                               face.owner_name(), 3.0, replication=True)
+                               face.owner_name(), 3.0, replication=True,
+                               options=uuid_option(options))
         rows = session.query("SHOW gaussface.identity")
         session.close()
         role, term, system = rows[0][0].split()
@@ -117,7 +129,8 @@ def identity(peer):
 
 def find_source(options, wanted, prefix=""):
     """The first peer in the wanted roles with a term of at least -T."""
-    say("Get repl_auth_mode is  and repl_uuid is ")
+    mode, word = auth_settings(options)
+    say(f"Get repl_auth_mode is {mode} and repl_uuid is {word}")
     return look_for_source(options, wanted, lambda text: say(prefix + text))
 
 
@@ -126,7 +139,7 @@ def look_for_source(options, wanted, tell):
     if options.conninfo:
         candidates = [conninfo_peer(options.conninfo)]
     for peer in candidates:
-        found = identity(peer)
+        found = identity(options, peer)
         fits = found is not None and found[0] in wanted and found[1] >= options.term
         tell(f"build try host({peer['remotehost']}) port({peer['remoteport']}) "
              f"{'success' if fits else 'failed'}")
@@ -157,7 +170,8 @@ def receive(options, peer, mode, words):
          f"host={peer['remotehost']} port={peer['remoteport']} user={face.owner_name()} "
          "application_name=gs_ctl connect_timeout=5"],
         stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, bufsize=0,
-        env={"LC_ALL": "C", "PATH": "/usr/bin:/bin", "PGOPTIONS": PATIENT})
+        env={"LC_ALL": "C", "PATH": "/usr/bin:/bin",
+             "PGOPTIONS": f"{PATIENT} {uuid_option(options)}"})
     verb, _ = words
     put(f"Begin {verb}ing files ")
     total, shown, text = 0, -1, b""
@@ -332,7 +346,7 @@ def rewind(options):
         program="gs_rewind")
     say("connect to primary success", program="gs_rewind")
     say("get pg_control success", program="gs_rewind")
-    if identity(peer)[2] != system_id(options):
+    if identity(options, peer)[2] != system_id(options):
         fatal("source and target clusters are from different systems")
         return False
     say("sanityChecks success", program="gs_rewind")
@@ -379,7 +393,7 @@ def check(options):
         say(f"build check failed({options.datadir}).", program="gs_rewind")
         return False
     verdict = "incremental build"
-    if identity(peer)[2] != system_id(options):
+    if identity(options, peer)[2] != system_id(options):
         verdict = "full build"
     say("sanityChecks success", program="gs_rewind")
     say(f"Build check result : {verdict}", program="gs_rewind")

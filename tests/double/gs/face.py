@@ -234,7 +234,7 @@ class Session:
     """A connection over the unix socket, or TCP where host is no directory."""
 
     def __init__(self, host, port, user, timeout=5.0, name="gs_ctl",
-                 replication=False, database="postgres"):
+                 replication=False, database="postgres", options=""):
         import socket
         self.where = f"{host}:{port}"
         try:
@@ -245,7 +245,7 @@ class Session:
             else:
                 self.socket = socket.create_connection((host, int(port)), timeout)
             words = ["user", user, "database", database, "application_name", name,
-                     "options", "-c xc_maintenance_mode=on"]
+                     "options", f"-c xc_maintenance_mode=on {options}"]
             if replication:
                 words += ["replication", "true"]
             body = struct.pack("!i", 196608) + b"".join(
