@@ -142,7 +142,9 @@ static bool
 lacks_node(const struct check_facts *facts)
 {
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		if (facts->databases[i].npeers >= facts->corosync.nnodes)
+		if (facts->databases[i].npeers -
+			facts->databases[i].region.npeers >=
+		    facts->corosync.nnodes)
 			return true;
 	return false;
 }

@@ -217,13 +217,36 @@ type_peer(const struct looked_at *at, struct finding *finding, unsigned place)
 	type_gs_guc(at, finding, "set", setting);
 }
 
+/* The remedy is a reload, after the administrator has edited pg_hba.conf. */
 static void
-type_rule(const struct looked_at *at, struct finding *finding, const char *host)
+type_edit(const struct looked_at *at, struct finding *finding, const char *edit)
 {
+	const char *const words[] = { "gs_ctl", "reload", "-D", at->of->datadir,
+		NULL };
+	char command[REMEDY_MAX - 128];
+
+	if (!shell_words_as(
+		at->database->owner, words, command, sizeof(command)))
+		command[0] = '\0';
+	findings_type(finding, "%s   # after you have %s", command, edit);
+}
+
+static void
+type_rule(const struct looked_at *at, struct finding *finding,
+    const struct check_peer *peer)
+{
+	const char *host = peer->host;
 	char rule[192], command[REMEDY_MAX];
 	const char *const words[] = { "gs_guc", "reload", "-D", at->of->datadir,
 		"-h", rule, NULL };
 
+	if (peer->obstacle != 0) {
+		snprintf(rule, sizeof(rule),
+		    "moved line %u of pg_hba.conf below the rules for the nodes",
+		    peer->obstacle);
+		type_edit(at, finding, rule);
+		return;
+	}
 	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
 	    at->database->owner, host,
 	    strchr(host, ':') != NULL ? "128" : "32");
@@ -253,16 +276,16 @@ static void
 check_peers(const struct looked_at *at)
 {
 	unsigned nnodes = at->facts->corosync.nnodes;
-	unsigned npeers = at->database->npeers;
+	unsigned npeers = at->database->npeers - at->database->region.npeers;
 
-	if (npeers == 0 || npeers + 1 < nnodes)
+	if (at->database->npeers == 0 || npeers + 1 < nnodes)
 		type_peer(at,
 		    findings_add(at->findings,
 			npeers == 0 ? SEVERITY_FAULT : SEVERITY_WARNING,
 			at->of->name,
 			"replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
 			npeers, nnodes > 0 ? nnodes - 1 : 0),
-		    npeers + 1);
+		    at->database->npeers + 1);
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
 		const struct check_peer *peer = &at->database->peers[i];
 
@@ -275,7 +298,7 @@ check_peers(const struct looked_at *at)
 			i == at->database->npeers
 			    ? " (this node itself; the others may copy this file in a rebuild)"
 			    : ""),
-		    peer->host);
+		    peer);
 	}
 }
 
@@ -302,12 +325,7 @@ static void
 check_strangers(const struct looked_at *at)
 {
 	const struct check_database *database = at->database;
-	const char *const words[] = { "gs_ctl", "reload", "-D", at->of->datadir,
-		NULL };
-	char command[REMEDY_MAX - 128];
 
-	if (!shell_words_as(database->owner, words, command, sizeof(command)))
-		command[0] = '\0';
 	for (unsigned i = 0; i < database->nstrangers; i++) {
 		const struct hba_stranger *stranger = &database->strangers[i];
 		struct finding *finding = findings_add(at->findings,
@@ -315,9 +333,8 @@ check_strangers(const struct looked_at *at)
 		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
 		    stranger->line, stranger->from, database->owner);
 
-		findings_type(finding,
-		    "%s   # after you have deleted the line, or limited it to the nodes",
-		    command);
+		type_edit(at, finding,
+		    "deleted the line, or limited it to the nodes");
 		if (is_peer(database, stranger))
 			decide_check_corosync_prefer_node(at->facts, finding);
 	}
@@ -528,4 +545,6 @@ decide_check_database(
 	check_open_port(&at);
 	check_replication_clients(&at);
 	check_remote_read(&at);
+	decide_check_region(&database->region, at.of->name, database->owner,
+	    at.of->datadir, findings);
 }

@@ -94,6 +94,8 @@ note_lease(
 	    database->local_access, sizeof(database->local_access));
 	(void)xml_find_pair(primitive, set, "replication_access",
 	    database->replication_access, sizeof(database->replication_access));
+	(void)xml_find_pair(primitive, set, "regions", database->regions,
+	    sizeof(database->regions));
 	database->allows_loss = xml_find_pair(primitive, set, "max_lag_bytes",
 				    value, sizeof(value)) &&
 				strtoul(value, NULL, 10) != 0;

@@ -35,7 +35,8 @@ struct cib_database {
 	char uce_detection[16]; /* "" if not set */
 	char local_access[16];  /* "" if not set */
 	char replication_access[256];
-	bool allows_loss; /* max_lag_bytes is set and not 0 */
+	char regions[512]; /* "" if not set */
+	bool allows_loss;  /* max_lag_bytes is set and not 0 */
 	char watchdog_device[CIB_PATH_MAX];
 	/* Node names, as given in the parameters of these names. */
 	char never_sync[256], never_promoted[256], promoted_last[256];

@@ -313,6 +313,25 @@ hba_trusts(const char *text, const char *user, const char *host)
 	return false;
 }
 
+unsigned
+hba_find_obstacle(const char *text, const char *user, const char *host)
+{
+	unsigned first = 0;
+
+	for (unsigned number = 1; *text != '\0'; number++) {
+		struct line line;
+
+		if (parse_line(&text, user, host, &line)[0] != '\0' ||
+		    !line.is_for_them)
+			continue;
+		if (strcmp(line.method, "trust") == 0)
+			return first;
+		if (first == 0)
+			first = number;
+	}
+	return 0;
+}
+
 /* Returns true if the line admits only loopback, or one address of the list. */
 static bool
 is_only_from(const struct line *line, const char *hosts)

@@ -19,6 +19,11 @@ struct why;
  */
 bool hba_trusts(const char *text, const char *user, const char *host);
 
+/* Returns the number of the line that keeps user out although a later line
+ * trusts that host, or 0. */
+unsigned hba_find_obstacle(
+    const char *text, const char *user, const char *host);
+
 #define HBA_STRANGERS_MAX 16
 
 struct hba_stranger {

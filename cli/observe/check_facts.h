@@ -13,6 +13,7 @@
 #include "cli/common/settings.h"
 #include "cli/observe/check_host.h"
 #include "cli/observe/check_keeper.h"
+#include "cli/observe/check_region.h"
 #include "cli/observe/check_server_files.h"
 #include "gauss/files/replconninfo.h"
 #include "ocf/why.h"
@@ -66,7 +67,8 @@ struct check_cluster {
 
 struct check_peer {
 	char host[64];
-	bool is_trusted; /* pg_hba.conf lets the owner connect from there */
+	bool is_trusted;   /* pg_hba.conf lets the owner connect from there */
+	unsigned obstacle; /* see hba_find_obstacle() */
 };
 
 /* The watchdog device that a database resource names.  The device is not
@@ -83,6 +85,7 @@ struct check_watchdog {
 struct check_database {
 	struct check_watchdog watchdog;
 	struct check_server_files files;
+	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct why unfit;
 	char owner[64];

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/common/hba.h"
+#include "cli/common/items.h"
 #include "cli/observe/observe_check.h"
 #include "cpg/link/address.h"
 #include "gauss/files/conf_file.h"
@@ -105,7 +106,7 @@ read_settings(const struct instance *instance, struct check_database *database)
 }
 
 /* If Corosync knows a node by name, or none at all, the hosts of replconninfo
- * count as nodes. */
+ * count as nodes. Those of the other region always do. */
 static void
 find_strangers(
     const char *hba, const char *nodes, struct check_database *database)
@@ -124,6 +125,9 @@ find_strangers(
 		snprintf(hosts + length, sizeof(hosts) - length, " %s",
 		    database->peers[i].host);
 	}
+	for (unsigned i = 0; i < database->region.other.nhosts; i++)
+		items_append(
+		    hosts, sizeof(hosts), database->region.other.hosts[i]);
 	database->nstrangers = hba_find_strangers(
 	    hba, database->owner, hosts, database->strangers);
 }
@@ -155,6 +159,8 @@ read_peers(const struct instance *instance, const char *nodes,
 		    sizeof(database->peers[i].host), "%.63s", host);
 		database->peers[i].is_trusted =
 		    hba_trusts(hba, instance->owner, host);
+		database->peers[i].obstacle =
+		    hba_find_obstacle(hba, instance->owner, host);
 	}
 	find_strangers(hba, nodes, database);
 }
@@ -206,6 +212,7 @@ observe_database(const struct cib_database *of,
 	    &instance, "postgresql.conf", &ret_database->refusal);
 	read_settings(&instance, ret_database);
 	observe_wal_settings(&instance, ret_database);
+	observe_region(&instance, of->regions, &ret_database->region);
 	read_peers(&instance, corosync->addresses, ret_database);
 	ret_database->open_port = replconninfo_find_open_port(&instance);
 	observe_server_files(&instance, &ret_database->files);

@@ -23,6 +23,7 @@
 #define DB_WORKER_NAMES_MAX 1025 /* ALTER SYSTEM takes 1024 bytes */
 #define DB_WORKER_HOST_MAX  64
 #define DB_WORKER_NODE_MAX  256
+#define DB_WORKER_PROBE_MS  2000
 
 #define DB_WORKER_NAMES_CLOSED SYNC_SETTINGS_NAMES_CLOSED
 
@@ -63,8 +64,6 @@ enum db_worker_operation {
 	DB_WORKER_REGION_READ,
 };
 
-#define DB_WORKER_PROBE_MS 2000
-
 struct db_worker_request {
 	uint32_t id; /* set by db_worker_send() */
 	enum db_worker_operation operation;
@@ -88,7 +87,6 @@ struct db_worker_request {
 	};
 };
 
-/* The result of one observation. */
 struct db_worker_observation {
 	/*
 	 * Start of the server in microseconds; it identifies this run. 0: the
@@ -109,8 +107,7 @@ struct db_worker_observation {
 	bool is_statement_old; /* relative to since; true if that was not set */
 	unsigned nsenders;     /* of a primary */
 	struct sender senders[SENDERS_MAX];
-	uint64_t incarnation; /* 0: none, or that of another node: send
-				 DB_WORKER_RENEW */
+	uint64_t incarnation; /* 0: none, or another node's: send RENEW */
 	/* The address from which its standbys would stream; "" if unknown. */
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
@@ -146,9 +143,8 @@ struct db_worker_answer {
 	char notice[WHY_MAX];  /* REGION_READ */
 };
 
-/* Size without the survey, which releases before 0.3.0 do not have. */
-#define DB_WORKER_ANSWER_LEAST offsetof(struct db_worker_answer, survey)
-/* Size without the notice, which releases before 0.5.0 do not have. */
+/* Sizes in releases before 0.3.0 and before 0.5.0. */
+#define DB_WORKER_ANSWER_LEAST    offsetof(struct db_worker_answer, survey)
 #define DB_WORKER_ANSWER_SURVEYED offsetof(struct db_worker_answer, notice)
 
 #endif

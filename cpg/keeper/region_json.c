@@ -6,6 +6,7 @@
 #include "ocf/json.h"
 
 #define LAG_WARNING_MS 60000
+#define WAL_WARNING_MB 64
 
 static void
 print_warning(struct json *json, const char *sentence, const char *remedy)
@@ -32,11 +33,48 @@ print_silence(struct json *json, const struct database *database)
 	    "gaussha check   # there; the replication port must be open between the regions");
 }
 
+/* A keeper that started while the other region was absent does not know its
+ * position, and reports all of the primary's WAL. */
+static void
+print_kept_wal(struct json *json, const struct region_state *state,
+    const struct report *primary)
+{
+	const struct wal_kept *wal = &primary->survey.wal;
+	uint64_t has = state->lag.arrived.lsn.bytes, end = primary->lsn.bytes;
+	uint64_t lacks_mb = has < end ? (end - has) >> 20 : 0;
+	uint32_t mb = lacks_mb < wal->mb ? (uint32_t)lacks_mb : wal->mb;
+	uint32_t limit_mb = wal->limit_kb / 1024 + 1;
+	struct why why;
+
+	if (mb < WAL_WARNING_MB)
+		return;
+	why_set(&why,
+	    "%s keeps %s%u MB of WAL, because the region %s does not stream; its disk has %u MB free",
+	    primary->name, has == 0 ? "up to " : "", mb,
+	    state->regions.sides[1 - state->side].name, wal->free_mb);
+	if (wal->limit_kb != 0 && limit_mb < (uint64_t)wal->mb + wal->free_mb)
+		why_set(&why,
+		    "%s, and beyond %u MB that region must be rebuilt",
+		    why.text, limit_mb);
+	print_warning(json, why.text,
+	    "gaussha status   # in that region; if it is lost for good, separate the clusters");
+}
+
+static bool
+is_other_absent(
+    const struct region_state *state, const struct region_facts *facts)
+{
+	return state->side >= 0 &&
+	       (!facts->is_heard || (facts->other.stance != REGION_LEADS &&
+					!state->other.head_streams));
+}
+
 static void
 print_warnings(struct json *json, const struct database *database,
     const struct region_facts *facts, struct moment now)
 {
 	const struct report *namesake = region_state_namesake(database, now);
+	const struct report *head = region_state_head(database, now);
 	const struct region_state *state = database->region;
 	bool leads = facts->own.stance == REGION_LEADS;
 	struct why why;
@@ -62,12 +100,16 @@ print_warnings(struct json *json, const struct database *database,
 		print_warning(json,
 		    "the region that follows is more than a minute behind",
 		    "gaussha status   # in that region");
+	if (leads && head != NULL && is_other_absent(state, facts))
+		print_kept_wal(json, state, head);
 	if (namesake != NULL) {
 		why_set(&why,
 		    "%s has the application_name %s, and so has a node of the other region",
 		    namesake->name, namesake->application_name);
+		/* The keeper reads the name when Pacemaker starts the server.
+		 */
 		print_warning(json, why.text,
-		    "gs_guc reload -D DATADIR -c \"application_name='NAME'\"; gaussha restart");
+		    "pcs node standby --wait && pcs node unstandby   # on that node, after gs_guc set -D DATADIR -c \"application_name='name'\"");
 	}
 	json_close(json, ']');
 }

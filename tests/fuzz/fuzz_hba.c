@@ -18,6 +18,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	text[size] = 0;
 	(void)hba_trusts(text, "omm", "10.0.0.2");
 	(void)hba_trusts(text, "omm", "fd99::2");
+	(void)hba_find_obstacle(text, "omm", "10.0.0.2");
 	free(text);
 	return 0;
 }

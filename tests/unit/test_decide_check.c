@@ -67,7 +67,7 @@ all_is_well(void)
 	database->npeers = 2;
 	database->nhosts = 3;
 	for (int i = 0; i < 3; i++)
-		database->peers[i] = (struct check_peer){ "10.0.0.2", true };
+		database->peers[i] = (struct check_peer){ "10.0.0.2", true, 0 };
 }
 
 static bool

@@ -150,8 +150,22 @@ trust_for_others_than_the_nodes_is_found(void)
 	CHECK(found[1].line == 8 && found[2].line == 9);
 }
 
-CHECK_MAIN(trust_for_others_than_the_nodes_is_found,
-    a_line_for_the_address_lets_in, networks_and_masks_are_understood,
-    the_networks_of_this_host_are_known, the_first_line_that_matches_decides,
-    lists_and_quotes_are_understood, names_match_nothing,
-    the_line_that_spoils_the_file_is_told)
+static void
+a_line_that_hides_the_trust_is_found(void)
+{
+	static const char text[] = "# nodes\n"
+				   "host all omm 10.0.0.1/32 trust\n"
+				   "host all all 10.0.0.0/24 reject\n"
+				   "host all all all sha256\n"
+				   "host all omm 10.0.0.2/32 trust\n";
+
+	CHECK(hba_find_obstacle(text, "omm", "10.0.0.1") == 0);
+	CHECK(hba_find_obstacle(text, "omm", "10.0.0.2") == 3);
+	CHECK(hba_find_obstacle(text, "omm", "10.0.0.3") == 0);
+}
+
+CHECK_MAIN(a_line_that_hides_the_trust_is_found,
+    trust_for_others_than_the_nodes_is_found, a_line_for_the_address_lets_in,
+    networks_and_masks_are_understood, the_networks_of_this_host_are_known,
+    the_first_line_that_matches_decides, lists_and_quotes_are_understood,
+    names_match_nothing, the_line_that_spoils_the_file_is_told)

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <string.h>
+
+#include "cli/common/findings.h"
+#include "cli/observe/check_region.h"
+#include "gauss/files/setting_value.h"
+
+#define EVERYWHERE "on every node of both clusters"
+
+/* The database under examination. */
+struct looked_at {
+	const struct check_region *region;
+	const char *name, *owner, *datadir;
+	struct findings *findings;
+};
+
+static void
+check_denials(const struct looked_at *at)
+{
+	const struct check_region *region = at->region;
+
+	for (unsigned i = 0; i < region->other.nhosts; i++)
+		if (region->servers[i].denial.text[0] != '\0')
+			findings_type(
+			    findings_add(at->findings, SEVERITY_WARNING,
+				at->name,
+				"a node of the region %s does not admit this one: %s",
+				region->other.name,
+				region->servers[i].denial.text),
+			    "gaussha check   # on %s", region->other.hosts[i]);
+}
+
+/* Returns the hash of the word that the server demands and sends, or "". The
+ * mode has no effect without a word. */
+static const char *
+word_of(const struct check_region_server *server)
+{
+	return strcmp(server->values[CHECK_REGION_AUTH_MODE], "uuid") == 0
+		   ? server->values[CHECK_REGION_UUID]
+		   : "";
+}
+
+/* The remedy is no gs_guc command, which would show the word to all users. */
+static void
+check_word(const struct looked_at *at)
+{
+	const struct check_region *region = at->region;
+	struct finding *finding = NULL;
+
+	for (unsigned i = 0; i < region->other.nhosts && finding == NULL; i++)
+		if (region->servers[i].has_answered &&
+		    strcmp(word_of(&region->servers[i]),
+			word_of(&region->own)) != 0)
+			finding = findings_add(at->findings, SEVERITY_FAULT,
+			    at->name,
+			    "repl_auth_mode or repl_uuid differs on %s of the region %s: a new stream or a rebuild between the two nodes is refused",
+			    region->other.hosts[i], region->other.name);
+	if (finding == NULL && word_of(&region->own)[0] == '\0' &&
+	    region->own.values[CHECK_REGION_AUTH_MODE][0] != '\0')
+		finding = findings_add(at->findings, SEVERITY_WARNING, at->name,
+		    "repl_auth_mode=uuid with a repl_uuid is not set: only its address identifies a standby in %s",
+		    region->other.name);
+	findings_type(finding,
+	    "in postgresql.conf " EVERYWHERE
+	    ": repl_auth_mode = uuid, and the same random repl_uuid = 'WORD'; then gs_ctl reload");
+}
+
+static bool
+is_in_directory(const char *path, const char *directory)
+{
+	size_t n = strlen(directory);
+
+	while (n > 0 && directory[n - 1] == '/')
+		n--;
+	return path[0] != '/' ||
+	       (strncmp(path, directory, n) == 0 && path[n] == '/');
+}
+
+/* No build copies the certificate. A server starts without it, and its standbys
+ * then stream without TLS. */
+static void
+check_tls(const struct looked_at *at)
+{
+	const struct check_region_server *own = &at->region->own;
+
+	if (!setting_value_is_on(own->values[CHECK_REGION_SSL]))
+		findings_type(
+		    findings_add(at->findings, SEVERITY_NOTE, at->name,
+			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",
+			at->region->other.name),
+		    "set ssl=on, ssl_cert_file and ssl_key_file " EVERYWHERE
+		    ", then gaussha restart");
+	else if (is_in_directory(
+		     own->values[CHECK_REGION_CERTIFICATE], at->datadir) ||
+		 is_in_directory(own->values[CHECK_REGION_KEY], at->datadir))
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, at->name,
+			"the server's certificate or key is in the data directory: gaussha region follow replaces that without them, and TLS then fails"),
+		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
+}
+
+/* A sender pushes its settings after a reload, and a receiver fetches them when
+ * it connects, even with only_sync_node. Each obeys only its own strategy. */
+static bool
+keeps_settings(const struct check_region_server *server)
+{
+	return strcmp(server->values[CHECK_REGION_STRATEGY], "none_node") == 0;
+}
+
+static void
+check_copied(const struct looked_at *at, enum check_region_setting setting)
+{
+	static const char *const names[] = CHECK_REGION_NAMES;
+	const struct check_region *region = at->region;
+	const char *here = region->own.values[setting];
+
+	for (unsigned i = 0; i < region->other.nhosts; i++) {
+		const struct check_region_server *server = &region->servers[i];
+
+		if (!server->has_answered ||
+		    strcmp(here, server->values[setting]) == 0 ||
+		    (keeps_settings(&region->own) && keeps_settings(server)))
+			continue;
+		findings_type_setting(
+		    findings_add(at->findings, SEVERITY_WARNING, at->name,
+			"%s is '%s' here and '%s' on %s of the region %s, but openGauss copies the primary's value to both regions",
+			names[setting], here, server->values[setting],
+			region->other.hosts[i], region->other.name),
+		    at->owner, at->datadir, "set",
+		    "sync_config_strategy=none_node",
+		    EVERYWHERE
+		    ", then gaussha restart; restore any overwritten value");
+		return;
+	}
+}
+
+void
+decide_check_region(const struct check_region *region, const char *database,
+    const char *owner, const char *datadir, struct findings *findings)
+{
+	struct looked_at at = { region, database, owner, datadir, findings };
+
+	check_denials(&at);
+	if (!region->own.has_answered)
+		return;
+	check_word(&at);
+	check_tls(&at);
+	for (unsigned i = CHECK_REGION_COPIED; i < CHECK_REGION_SETTINGS; i++)
+		check_copied(&at, i);
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_region.h - facts for gaussha check about the link to the other region:
+ * the settings in force on this node's server and on each of that region's.
+ */
+#ifndef CLI_OBSERVE_CHECK_REGION_H
+#define CLI_OBSERVE_CHECK_REGION_H
+
+#include <stdbool.h>
+
+#include "gauss/files/regions.h"
+#include "ocf/why.h"
+
+enum check_region_setting {
+	CHECK_REGION_AUTH_MODE, /* "" before openGauss 5.0 */
+	CHECK_REGION_UUID,      /* only its hash */
+	CHECK_REGION_SSL,
+	CHECK_REGION_CERTIFICATE,
+	CHECK_REGION_KEY,
+	CHECK_REGION_STRATEGY,
+	/* The rest depend on the host, but openGauss copies them. */
+	CHECK_REGION_COPIED,
+	CHECK_REGION_SETTINGS = CHECK_REGION_COPIED + 7,
+};
+
+#define CHECK_REGION_NAMES                                                     \
+	{                                                                      \
+		"repl_auth_mode", "repl_uuid", "ssl", "ssl_cert_file",         \
+		    "ssl_key_file", "sync_config_strategy", "shared_buffers",  \
+		    "cstore_buffers", "max_process_memory", "max_connections", \
+		    "thread_pool_attr", "unix_socket_directory",               \
+		    "archive_mode"                                             \
+	}
+
+struct check_region_server {
+	bool has_answered;
+	struct why denial; /* why it does not admit this node, or "" */
+	char values[CHECK_REGION_SETTINGS][128];
+};
+
+/* All zero without the parameter regions. */
+struct check_region {
+	struct regions_side other;
+	unsigned npeers; /* its hosts that replconninfo names */
+	struct check_region_server own, servers[REGIONS_HOSTS_MAX];
+};
+
+struct findings;
+struct instance;
+
+/* regions: the value of the parameter. */
+void observe_region(const struct instance *instance, const char *regions,
+    struct check_region *ret_region);
+
+/* database: the name of the resource. */
+void decide_check_region(const struct check_region *region,
+    const char *database, const char *owner, const char *datadir,
+    struct findings *findings);
+
+#endif
