@@ -5,6 +5,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
+#include "cli/common/follow.h"
 #include "cli/common/follow_task.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
@@ -13,6 +14,8 @@
 #include "cli/switchover/surveys.h"
 #include "cli/switchover/switch_over.h"
 #include "ocf/why.h"
+
+#define SUCCESSOR_MS 15000
 
 /* Prints the settings that wait for a restart. */
 static void
@@ -33,6 +36,23 @@ print_pending_settings(const struct json_value *database)
 	}
 }
 
+/* A standby that has just been restarted becomes synchronous a moment after it
+ * streams. */
+static bool
+await_successor(const char *database, const char *to, struct choice *ret_choice,
+    struct why *why)
+{
+	struct moment until = moment_after(moment_now(), SUCCESSOR_MS);
+
+	while (choice_make(database, ret_choice, why)) {
+		if (switch_over_next(ret_choice, to, why) != NULL ||
+		    !follow_wait(until))
+			return true;
+		choice_drop(ret_choice);
+	}
+	return false;
+}
+
 /* Restarts the primary by a switchover, after which the old primary starts
  * again as a standby. */
 static bool
@@ -43,7 +63,7 @@ restart_primary(const struct arguments *arguments, const char *database,
 	struct choice choice;
 	bool ok;
 
-	if (!choice_make(database, &choice, why))
+	if (!await_successor(database, arguments->to, &choice, why))
 		return false;
 	progress = task_progress_begin(choice.database, primary, false);
 	ok = switch_over(

@@ -92,11 +92,8 @@ class Link(unittest.TestCase):
 
     @classmethod
     def restart(cls, region):
-        """The standby first. A pair can switch over only when it is synchronous again."""
-        roles = cls.stage.roles(region)
-        for node in sorted(roles, key=roles.get, reverse=True):
-            cls.lab.exec_(node, "gaussha", "restart", "--node", node, timeout=300, check=True)
-            cls.stage.wait(lambda: cls.stage.is_protected(region), 90, f"{region} is whole")
+        cls.lab.exec_(cls.stage.live(region), "gaussha", "restart", timeout=300, check=True)
+        cls.stage.wait(lambda: cls.stage.is_protected(region), 90, f"{region} is whole")
 
     @classmethod
     def findings(cls, node):
