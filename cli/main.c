@@ -58,7 +58,8 @@ static const struct subcommand subcommands[] = {
 	{ "region", "follow|switch|takeover",
 	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),
-	    0, "follow the other region, hand over to it, or replace it",
+	    0,
+	    "let this region follow the other, hand over to it, or replace it",
 	    command_region },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |

@@ -101,7 +101,7 @@ region_text_loss(
 		    other);
 	else
 		why_set(ret_text,
-		    "All commits up to %s are here. Missing are %" PRId64
+		    "All commits up to %s are here. Later ones may be lost: at least %" PRId64
 		    " bytes of WAL, and all that %s has written since it was last seen, at %s.",
 		    time_before(
 			now, json_read_number(region, "lag_ms"), complete),

@@ -258,7 +258,9 @@ write_head(const struct json_value *database, char *line, size_t size)
 	}
 	n = (size_t)snprintf(line, size, "%s: %s%s, term %" PRId64,
 	    json_read_text(database, "name"),
-	    primary == NULL ? "no primary" : "primary ",
+	    primary != NULL                 ? "primary "
+	    : region_text_follows(database) ? "read-only region"
+					    : "no primary",
 	    primary == NULL ? "" : status_lookup_name(primary, buf),
 	    json_read_number(record, "term"));
 	if (json_read_flag(record, "held") && n < size)

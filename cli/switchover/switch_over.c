@@ -7,6 +7,7 @@
 #include "cli/common/ask_promotion.h"
 #include "cli/common/choice.h"
 #include "cli/common/decide_leftover.h"
+#include "cli/common/region_text.h"
 #include "cli/common/status_lookup.h"
 #include "cli/observe/observe_check.h"
 #include "ocf/moment.h"
@@ -57,7 +58,10 @@ switch_over_makes_sense(
 	const struct json_value *target =
 	    status_lookup_node(choice->database, to);
 
-	if (primary == NULL)
+	if (region_text_follows(choice->database))
+		why_set(why,
+		    "this region does not lead: run gaussha region switch in the other one");
+	else if (primary == NULL)
 		why_set(why, "there is no primary to take over from");
 	else if (to[0] != '\0' && target == NULL)
 		why_set(why, "the keepers know no node \"%s\"", to);

@@ -140,7 +140,7 @@ struct db_worker_answer {
 	int percent;
 	struct survey survey;  /* OBSERVE, if requested */
 	int64_t ntransactions; /* DRAIN: still running, older than since */
-	char notice[WHY_MAX];  /* REGION_READ */
+	char notice[WHY_MAX];  /* of the other region */
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

@@ -91,10 +91,13 @@ print_warnings(struct json *json, const struct database *database,
 		 !region_state_is_busy(database))
 		print_warning(json, "neither region leads",
 		    "gaussha region takeover   # in the region that had the last primary");
-	else if (facts->own.stance == REGION_HELD ||
-		 facts->other.stance == REGION_HELD)
+	else if (facts->own.stance == REGION_HELD)
 		print_warning(json,
-		    "a region was replaced by a takeover, and gets no commits",
+		    "this region was replaced by a takeover, and gets no commits",
+		    "gaussha region follow");
+	else if (facts->other.stance == REGION_HELD)
+		print_warning(json,
+		    "the other region was replaced by a takeover, and gets no commits",
 		    "gaussha region follow   # in that region");
 	else if (region_lag_ms(&state->lag, now) >= LAG_WARNING_MS)
 		print_warning(json,
@@ -187,6 +190,9 @@ region_json_outlook(
 	if (!region_state_is_on(database))
 		why_set(why,
 		    "this cluster has followed another region: gaussha promote --force makes it independent");
+	else if (region_state_own(database).stance == REGION_HELD)
+		why_set(why,
+		    "this region was replaced: gaussha region follow keeps a copy of its data, and attaches it again");
 	else if (leader == NULL)
 		why_set(why,
 		    "this region has no leader that answers, so it cannot take over");

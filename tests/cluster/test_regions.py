@@ -141,7 +141,7 @@ class TwoRegions(unittest.TestCase):
         self.assert_refused(self.second, ["region", "takeover", "--yes"], "has a primary")
         self.assert_refused(self.second, ["promote", "--force", self.head(self.second), "--yes"],
                             "this region does not lead")
-        self.assert_refused(self.first, ["region", "follow", "--yes"], "has no primary")
+        self.assert_refused(self.first, ["region", "follow", "--yes"], "only this region leads")
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
 
     def test_a_switch_to_a_paused_region_is_refused(self):
@@ -293,7 +293,7 @@ class TwoRegions(unittest.TestCase):
             database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
             self.stage.off(lost)
             self.assertRegex(self.take_over(heir),
-                             r"All commits up to \d.* are here. Missing are \d+ bytes")
+                             r"All commits up to \d.* are here. Later ones may be lost: at least \d+ ")
             self.assertEqual(self.last_mark(self.head(heir)), mark)
             self.stage.boot(lost)
             self.stage.wait(lambda lost=lost: len(self.stage.roles(lost)) > 1 and

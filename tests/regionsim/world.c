@@ -23,7 +23,8 @@ struct site {
 	bool is_up, is_confirmed, writes, is_leaving, is_forced;
 	bool is_declared_lost; /* in the turn in which it leads */
 	bool was_replaced_when_down;
-	bool is_doomed; /* a takeover was typed before its boot */
+	bool is_doomed; /* the other region began a takeover before this one
+			   booted */
 	bool is_cut;    /* from the other one */
 	struct record record;
 	struct wal wal, cascade;

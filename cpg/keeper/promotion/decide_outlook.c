@@ -128,6 +128,12 @@ static void
 tell_too_few(const struct promotion_verdict *verdict,
     const char *(*name)(uint32_t node), struct why *why)
 {
+	if (verdict->rule->owner.node == REGION_NODE) {
+		why_set(why,
+		    "only %s is known to have the other region's commits, until a standby has caught up",
+		    name(verdict->node));
+		return;
+	}
 	why_set(why,
 	    "%u of the nodes that may have commits of %s must be online, and %s is not",
 	    verdict->needed, name(verdict->rule->owner.node),

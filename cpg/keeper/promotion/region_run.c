@@ -323,6 +323,9 @@ region_run_review(struct database *database, struct moment now)
 		state->is_confirmed = facts.is_news = false;
 		state->back_at = now;
 	}
+	state->is_taking_over = facts.own.stance != REGION_LEADS &&
+				database->switchover->node != 0 &&
+				database->switchover->is_forced;
 	calm_down(database, &facts, now);
 	if (record == NULL)
 		return;

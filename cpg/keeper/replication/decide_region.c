@@ -137,6 +137,9 @@ decide_region_takeover(const struct region_facts *facts)
 {
 	if (facts->own.stance == REGION_LEADS && facts->is_confirmed)
 		return "this region leads already";
+	if (decide_region_other_serves(facts) &&
+	    facts->own.stance == REGION_HELD)
+		return "the other region has taken over and has a primary: run gaussha region follow here";
 	if (decide_region_other_serves(facts))
 		return "the other region answers and has a primary: run gaussha region switch there";
 	return decide_region_forced_turn(facts, 0) > REGION_TURN_MAX ? NO_TURN
@@ -148,6 +151,9 @@ decide_region_follow(const struct region_facts *facts)
 {
 	if (!facts->is_heard)
 		return NOT_HEARD;
+	if (facts->own.stance == REGION_LEADS &&
+	    facts->other.stance != REGION_LEADS)
+		return "only this region leads: run the command in the other one";
 	if (!decide_region_other_serves(facts))
 		return "the other region has no primary";
 	if (facts->other.turn < facts->own.turn)

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/loop.h"
 #include "ocf/log.h"
@@ -48,9 +47,7 @@ make_notice(const struct database *database, struct moment now,
 	*notice = (struct region_notice){
 		.region = region_state_own(database),
 		.is_leaving = region_state_is_leaving(database, now),
-		.is_taking_over = !region_state_leads(database) &&
-				  database->switchover->node != 0 &&
-				  database->switchover->is_forced,
+		.is_taking_over = state->is_taking_over,
 		.is_paused = view_last_record(&database->view)->paused,
 		.is_ready = is_ready(database, now),
 		.nnodes = state->regions.sides[state->side].nhosts,

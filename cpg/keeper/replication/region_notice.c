@@ -15,7 +15,7 @@
 #define EMPTY      "."
 #define DIGITS_MAX 19
 
-/* The bits of one word. Further ones are ignored. */
+/* Flags that share one number in the notice. A reader ignores unknown ones. */
 enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4 };
 
 uint32_t

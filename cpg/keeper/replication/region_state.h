@@ -42,6 +42,7 @@ struct region_state {
 
 	/* region_run.h */
 	bool is_confirmed;
+	bool is_taking_over; /* as in the notice */
 	/* When it last had a majority and a server, and since when without a
 	 * long interruption. */
 	struct moment active_at, back_at;

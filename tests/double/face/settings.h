@@ -48,7 +48,7 @@ int settings_pool_workers(void);
 
 #define SETTINGS_UUID_OPTION "-c repl_uuid="
 
-/* The option that a replication client must send, or "". */
+/* Returns "-c repl_uuid=WORD" if a replication client must send that, or "". */
 const char *settings_uuid_option(void);
 
 /* Passwords are kept in the form that vanilla libpq can use. */
