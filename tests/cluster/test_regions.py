@@ -171,6 +171,14 @@ class TwoRegions(unittest.TestCase):
             self.assertEqual(database.sql(
                 self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
 
+    def test_a_leader_whose_monitor_pacemaker_has_lost_is_monitored_again(self):
+        leader = self.head(self.second)
+        with open(f"{HERE}/drop_monitor.py", encoding="utf-8") as file:
+            self.lab.exec_(leader, "python3", "-c", file.read(), "db", "4000", check=True)
+        self.stage.wait(lambda: any("Pacemaker monitors the database again" in line
+                                    for line in self.lab.logs([leader])), 120,
+                        f"{leader} is monitored again")
+
     def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
         lost, heir, leader = self.first, self.second, self.head(self.second)
         mark = self.assert_row_arrives()

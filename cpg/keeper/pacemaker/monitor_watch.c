@@ -5,6 +5,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/pacemaker/decide_lost_monitor.h"
+#include "cpg/keeper/replication/region_state.h"
 #include "ocf/log.h"
 #include "ocf/maintenance.h"
 #include "ocf/pacemaker.h"
@@ -44,7 +45,8 @@ judge(const struct database *database, struct moment now)
 		.interval_s = watch->interval_s,
 		.is_standby = observer_sees_standby(database),
 		.is_primary = observer_sees_primary(database),
-		.has_primary = peers_primary(&database->peers, now) != NULL,
+		.has_primary = peers_primary(&database->peers, now) != NULL ||
+			       !region_state_leads(database),
 		.was_refreshed = watch->was_refreshed,
 	};
 
