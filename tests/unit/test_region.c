@@ -147,6 +147,19 @@ every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
 }
 
 static void
+a_switch_needs_a_standby_in_the_other_region(void)
+{
+	struct region_facts facts = { .has_primary = true,
+		.is_heard = true,
+		.other = { REGION_FOLLOWS },
+		.has_head = true };
+
+	CHECK(decide_region_switch(&facts) == NULL);
+	facts.other_lacks_standby = true;
+	CHECK(decide_region_switch(&facts) != NULL);
+}
+
+static void
 a_notice_from_before_the_return_confirms_nothing(void)
 {
 	struct region_facts facts = { .is_heard = true,
@@ -163,4 +176,5 @@ CHECK_MAIN(the_state_survives_the_format_of_earlier_releases,
     the_lag_never_claims_a_commit_that_has_not_arrived,
     the_leader_has_the_most_wal_unless_it_is_the_last_choice,
     every_takeover_and_no_switch_makes_a_node_keep_its_data,
+    a_switch_needs_a_standby_in_the_other_region,
     a_notice_from_before_the_return_confirms_nothing)

@@ -91,8 +91,11 @@ decide_region_switch(const struct region_facts *facts)
 		return objection;
 	if (!facts->has_primary)
 		return "this region has no primary";
-	return facts->has_head ? NULL
-			       : "the other region's leader does not stream";
+	if (!facts->has_head)
+		return "the other region's leader does not stream";
+	return facts->other_lacks_standby
+		   ? "only the other region's leader streams: it would have no standby for its commits"
+		   : NULL;
 }
 
 bool

@@ -23,6 +23,8 @@ struct region_facts {
 	bool is_news;  /* they are from after this region's last absence */
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
+	/* It has three nodes or more, and at most its leader streams. */
+	bool other_lacks_standby;
 	/* The other region has a primary, or a leader that streams. */
 	bool has_head;
 	struct position head;

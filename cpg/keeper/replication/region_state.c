@@ -58,6 +58,8 @@ region_state_facts(const struct database *database, struct moment now)
 		.other = other->region,
 		.other_is_taking_over = other->is_taking_over,
 		.other_is_paused = other->is_paused,
+		.other_lacks_standby =
+		    other->nnodes > 2 && other->nstreaming < 2,
 		.has_head = other->head[0] != '\0' &&
 			    (other->region.stance == REGION_LEADS ||
 				other->head_streams),
