@@ -182,6 +182,8 @@ fi
 - gaussha region and the parameter regions keep a second cluster in another
   region, switch to it, and let it take over.
 - After pcs cluster stop on the primary's node the address waits for no lease.
+- gaussha restart in a pair waits until the standby can take over.
+- A node that is added again is rebuilt once the primary admits it.
 - gaussha report collects the logs of all nodes.
 - gaussha switchover --wait lets running transactions end.
 - max_lag_bytes, off by default, allows a failover with a stated loss.

@@ -90,7 +90,7 @@ cluster_info_fill(const struct database *database, struct moment now,
 	    peer_entries_awaits(database, primary->node, now)) {
 		ret_around->may_build = false;
 		why_set(&ret_around->build_objection,
-		    "the primary is not in replconninfo yet");
+		    "it and the primary do not have each other in replconninfo yet");
 	}
 	ret_around->is_foreign = is_foreign(database, primary);
 	region_upstream_tell(database, build.refusal, now, ret_around);

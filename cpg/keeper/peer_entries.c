@@ -348,6 +348,19 @@ store(void)
 		strcpy(us.stored, text);
 }
 
+/* The primary adds this node only while this node's server answers. */
+static bool
+is_missing_there(const struct database *database, const struct report *primary)
+{
+	const char *host = database->observer.seen.ha_host;
+
+	return primary->survey.is_made && host[0] != '\0' &&
+	       !database->own.cascaded &&
+	       !peer_host_is_listed(primary->survey.peers, host) &&
+	       (!us.is_current || peer_host_count(primary->survey.peers) + 1 <
+				      us.cluster.nnodes);
+}
+
 bool
 peer_entries_awaits(
     const struct database *database, uint32_t primary, struct moment now)
@@ -359,6 +372,7 @@ peer_entries_awaits(
 	    moment_between_ms(us.changed_at, now) >= AWAITED_MS)
 		return false;
 	return !database->observer.survey.is_made ||
+	       is_missing_there(database, &peer->report) ||
 	       (may_be_missing(database, peer, now) &&
 		   !(us.is_current && is_complete(database)));
 }

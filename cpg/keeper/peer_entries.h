@@ -26,8 +26,8 @@ void peer_entries_start(const char *directory, access_filter_write *write);
 /* Must be called often. */
 void peer_entries_review(struct moment now);
 
-/* True while this node's replconninfo lacks the primary and is about to get it.
- * A rebuild would fail until then. */
+/* True while this node and the primary are about to add each other to
+ * replconninfo. A rebuild would fail until then. */
 bool peer_entries_awaits(
     const struct database *database, uint32_t primary, struct moment now);
 
