@@ -41,7 +41,7 @@ struct request_registration {
 	char regions[REGIONS_TEXT_MAX]; /* was datadir before 0.5.0 */
 	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
 	char replication_access[REPLICATION_ACCESS_MAX];
-	uint32_t max_lag_bytes; /* 0: off; both were gausshome before 0.5.0 */
+	uint32_t max_lag_bytes; /* 0: off; part of gausshome before 0.5.0 */
 	uint32_t port;          /* 0: the one in postgresql.conf */
 	/* The watchdog that resets the node if its keeper hangs; "": none,
 	 * leases are soft. */

@@ -80,7 +80,7 @@ enum request_kind {
 	 */
 	REQUEST_ADDRESS_CONFLICT,
 	/* No cluster manages the database any more, so the next one that adopts
-	 * it under this name starts afresh. REFUSED while a node has it. */
+	 * it under this name starts afresh. REFUSED while a node manages it. */
 	REQUEST_RELEASE,
 	/* Has request->node's standby restarted or rebuilt: request->action.
 	 * Rebuilt from the node request->address, if it is set. DONE when its

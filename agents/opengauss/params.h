@@ -69,7 +69,7 @@ bool params_fit(const struct opengauss_params *params, struct why *why);
 bool params_metadatabase_fits(
     const struct opengauss_params *params, struct why *why);
 
-/* Returns the value of the parameter rebuild. */
+/* Returns the policy of the parameter rebuild; REBUILD_NEVER with mode=lite. */
 enum rebuild_policy params_rebuild_policy(
     const struct opengauss_params *params);
 

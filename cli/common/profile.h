@@ -18,7 +18,7 @@ bool profile_names_libraries(const char *text);
 /* The same for /etc/profile, which root's shell reads. */
 bool profile_in_etc_names_libraries(void);
 
-/* Adds the warning about such an /etc/profile. Pure. */
+/* Adds the warning that /etc/profile loads the installer's libraries. Pure. */
 void decide_profile(struct findings *findings);
 
 #endif

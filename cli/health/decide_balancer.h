@@ -22,7 +22,7 @@ struct balancer_facts {
 	bool answers;         /* and is not being rebuilt */
 	bool is_inconsistent; /* replay has not reached a consistent state */
 	bool is_primary;
-	bool has_lease; /* no other node can be promoted */
+	bool has_lease; /* so no other node can be promoted now */
 	bool is_synchronous;
 	bool is_leader; /* of a region that follows */
 	bool knows_lag;

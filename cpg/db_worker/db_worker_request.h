@@ -82,7 +82,7 @@ struct db_worker_request {
 		uint64_t term;     /* RAISE_TERM */
 		uint64_t position; /* ARCHIVE */
 		uint64_t limit_kb; /* LIMIT_WAL */
-		int64_t probe_ms;  /* NAME; 0: DB_WORKER_PROBE_MS */
+		int64_t probe_ms;  /* of DB_WORKER_NAME; 0: default */
 		bool adds_nodes;   /* REGION_ADMIT: may change the files */
 	};
 };

@@ -69,7 +69,8 @@ struct vote_verdict {
 	 * again. */
 	bool wait;
 	bool gave_up; /* this decision gave up the continuity */
-	/* The view that this node announces to have given up; 0: none. */
+	/* The view in which this node announces that it gives up the vote; 0:
+	 * none. */
 	uint64_t yields;
 	struct vote_report report; /* to be sent to the other nodes */
 };

@@ -39,8 +39,8 @@ bool running_settings_take(
 const struct running_setting *running_settings_find(
     const struct running_settings *settings, const char *name);
 
-/* Compares the settings with the text of postgresql.conf and records the
- * differences. Modifies text. */
+/* Records which of the settings that need a restart differ in text, which is
+ * postgresql.conf. Modifies text. */
 void running_settings_compare(struct running_settings *settings, char *text);
 
 /* Lists the settings that need a restart, separated by commas; "" if there are

@@ -13,8 +13,8 @@ struct why;
 /* Size including the terminating NUL. */
 #define CONNINFO_MAX 256
 
-/* Returns false and sets *why if the string cannot be parsed, or if it contains
- * a password: the string is stored where every user can read it. */
+/* Returns false and sets *why if the string is too long, cannot be parsed, or
+ * contains a password: the string is stored where every user can read it. */
 bool conninfo_is_fit(const char *text, struct why *why);
 
 #endif

@@ -67,7 +67,6 @@ remove_path(void)
 }
 
 /* Returns true if the database is configured with lease=watchdog. */
-
 static bool
 wants(const struct database *database)
 {

@@ -39,7 +39,7 @@ struct node_attributes {
 	bool after_join; /* wait until the controller has joined again */
 	struct score_verdict score;
 	bool is_judged;       /* score is valid */
-	enum score_kept kept; /* AS_IT_IS: not known yet */
+	enum score_kept kept; /* should this node have the permanent score? */
 	struct moment changed_at, positions_at, all_at, failed_at, died_at;
 	struct moment primary_at; /* when a primary was last online; 0: never */
 };

@@ -54,9 +54,9 @@ is_confirmed_by_member(const struct database *database, struct moment now)
 }
 
 /*
- * A region knows that it leads while it serves, when the other one says so, and
- * when its turn begins. A keeper that only finds a new turn in the record of a
- * new view knows nothing: that turn may be over.
+ * Sets is_confirmed: this region is known to lead. It is if it has a primary,
+ * if the other region says so, or if this keeper saw its turn begin. A turn
+ * that is first seen after a change of view proves nothing: it may be over.
  */
 static void
 confirm(struct database *database, const struct record *record,

@@ -42,8 +42,8 @@ struct fencings {
 	struct fencing entries[FENCINGS_MAX];
 };
 
-/* Returns false if the entry is known or older than a full list. Otherwise it
- * may replace the oldest entry. */
+/* Returns false for a duplicate, or if the list is full and all its entries are
+ * newer. Otherwise it may replace the oldest entry. */
 bool fencings_add(struct fencings *fencings, const struct fencing *entry);
 
 /*

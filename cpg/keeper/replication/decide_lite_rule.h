@@ -49,8 +49,8 @@ struct lite_facts {
 
 /*
  * Always returns a valid rule. A name that no keeper knows becomes a member
- * that never answers. ret_why is "", or the reason for an empty rule, or a name
- * that is used twice.
+ * that never answers. ret_why explains an empty rule or a duplicate name;
+ * otherwise it is "".
  */
 struct rule decide_lite_rule(
     const struct lite_facts *facts, struct why *ret_why);

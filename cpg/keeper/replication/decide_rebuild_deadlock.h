@@ -25,7 +25,7 @@
 struct why;
 
 struct rebuild_deadlock_facts {
-	const struct record *record; /* its last grant went to this node */
+	const struct record *record; /* names this node as the primary */
 	int64_t short_ms; /* how long too few standbys have streamed */
 	/* Another standby is online and may stream soon. */
 	bool is_other_left;

@@ -64,8 +64,8 @@ struct region decide_region_offer(
 uint64_t decide_region_forced_turn(
     const struct region_facts *facts, uint64_t term);
 
-/* True if WAL that ends at own contains the WAL up to wanted. WAL of a
- * later turn does not count: that turn has made the offer void. */
+/* True if position own has reached position wanted in the same turn. A later
+ * turn voids the offer to hand over the lead. */
 bool decide_region_has(
     const struct position *own, const struct position *wanted);
 
