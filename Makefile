@@ -264,7 +264,7 @@ check: deps
 	$(Q)$(MAKE) --no-print-directory -j2 all unit double lab $(BUILD)/sim $(BUILD)/keeper_double $(BUILD)/old-kernel $(BUILD)/votesim $(BUILD)/electorsim $(BUILD)/losssim $(BUILD)/regionsim $(BUILD)/later/gausshad released WERROR=1
 	@echo "check: about 35 more minutes on two cores"
 	$(Q)tests/run $(ALONE) --idle tests/lint/lint '$(SUBMAKE) sanitized' '$(SUBMAKE) fuzz FOR=seeded' $(SIMS) \
-	    --together $(FIRST) $(CHECKS) --beside $(WAITING)
+	    --together $(FIRST) $(CHECKS)
 
 # Runs a target as a program of tests/run.  $(MAKE) would run even under make -n.
 SUBMAKE := make --no-print-directory
@@ -287,12 +287,12 @@ FIRST  := tests/packaging/test_packages.py
 # They begin before the other labs, so that none of them runs alone at the end.
 LONG   := tests/cluster/test_standbys.py tests/cluster/test_upgrade.py tests/packaging/test_units.py \
           tests/cluster/test_local_access.py tests/cluster/test_survive.py
-# They have no lab, and mostly wait.
-WAITING := $(sort $(wildcard tests/agent/test_*.py)) 'env VIP=build-san/vip tests/agent/test_vip.py' \
-          '$(BUILD)/old-kernel tests/agent/test_opengauss.py not_running' \
-          tests/double/test_captures.py tests/double/test_behaviour.py
 CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
+          $(sort $(wildcard tests/agent/test_*.py)) \
+          'env VIP=build-san/vip tests/agent/test_vip.py' \
+          '$(BUILD)/old-kernel tests/agent/test_opengauss.py not_running' \
+          tests/double/test_captures.py tests/double/test_behaviour.py \
           tests/compat/test_offered.py tests/compat/test_later.py $(LONG) \
           'tests/cluster/test_fence.py without_power isolated_primary minority' \
           $(filter-out $(MORE) $(ALONE) $(FIRST) $(LONG),$(sort $(wildcard \
