@@ -1332,7 +1332,12 @@ esac
     with open(n2.home + "/bin/gs_ctl", "w", encoding="utf-8") as file:
         file.write(text)
     expect(n2.agent("start"), lab.OK)
-    wait_for("the build", lambda: os.path.exists(n2.datadir + "/gs_build.pid"))
+
+    def is_building():
+        """If the keeper or the disk answered the start too late, a monitor begins it."""
+        n2.monitor()
+        return os.path.exists(n2.datadir + "/gs_build.pid")
+    wait_for("the build", is_building)
     expect(n2.monitor(), lab.OK)
     expect(n2.monitor(), lab.OK)
     expect(n2.probe(), lab.OK)
