@@ -6,13 +6,12 @@ import json
 import os
 import re
 import sys
-import unittest
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
 
 from closing import main  # noqa: E402
-from regions import Regions  # noqa: E402
+from region_case import RegionCase  # noqa: E402
 from stage import CHECKOUT, now_ms  # noqa: E402
 import database  # noqa: E402
 from cluster import address  # noqa: E402
@@ -39,12 +38,10 @@ def taught(beginning):
                     if block.startswith(beginning))
 
 
-class Link(unittest.TestCase):
+class Link(RegionCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = Regions(os.environ.get("LAB_NAME") or "region-link")
-        cls.lab = cls.stage.lab
-        cls.addClassCleanup(cls.lab.down)
+        cls.make_stage("region-link")
         try:
             cls.set_up()
         except database.LabError:
@@ -65,19 +62,12 @@ class Link(unittest.TestCase):
         cls.stage.introduce()
         cls.stage.command("south", "follow")
 
-    def run(self, result=None):
-        wrong = len(result.failures) + len(result.errors)
-        super().run(result)
-        if len(result.failures) + len(result.errors) > wrong:
-            self.stage.write_log(f"{CHECKOUT}/build/{self.id().split('.')[-1][:40]}.log")
-
     def setUp(self):
         self.lab.heal()
         self.settle(self.stage.leading())
 
     def settle(self, leading):
-        self.first, self.second = leading, self.stage.other(leading)
-        self.stage.wait_pair(leading)
+        super().settle(leading)
         self.primary = self.stage.region(self.first)["head"]
         self.leader = self.stage.region(self.second)["head"]
 

@@ -12,8 +12,9 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
 
 from closing import main  # noqa: E402
-from regions import VIPS, Regions  # noqa: E402
-from stage import CHECKOUT, now_ms  # noqa: E402
+from region_case import RegionCase  # noqa: E402
+from regions import VIPS  # noqa: E402
+from stage import now_ms  # noqa: E402
 import database  # noqa: E402
 
 ROUNDS = int(os.environ.get("ROUNDS", "1"))
@@ -21,21 +22,13 @@ NODES = int(os.environ.get("REGION_NODES", "4"))
 KEPT = re.compile(r"(n\d): its former data is kept in (\S+) until you delete it")
 
 
-class TwoRegions(unittest.TestCase):
+class TwoRegions(RegionCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = Regions(os.environ.get("LAB_NAME") or "regions", NODES)
-        cls.lab = cls.stage.lab
-        cls.addClassCleanup(cls.lab.down)
+        cls.make_stage("regions", NODES)
         cls.stage.set_up()
         cls.stage.introduce()
         cls.attached = cls.stage.command("south", "follow")
-
-    def run(self, result=None):
-        wrong = len(result.failures) + len(result.errors)
-        super().run(result)
-        if len(result.failures) + len(result.errors) > wrong:
-            self.stage.write_log(f"{CHECKOUT}/build/{self.id().split('.')[-1][:40]}.log")
 
     def setUp(self):
         self.lab.heal()
@@ -45,10 +38,6 @@ class TwoRegions(unittest.TestCase):
         self.settle(self.stage.leading())
         self.addCleanup(self.stage.drop_writer)
         self.stage.begin_writing(self.stage.hosts)
-
-    def settle(self, leading):
-        self.first, self.second = leading, self.stage.other(leading)
-        self.stage.wait_pair(leading)
 
     def head(self, region):
         return self.stage.region(region)["head"]
