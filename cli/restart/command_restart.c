@@ -36,8 +36,9 @@ print_pending_settings(const struct json_value *database)
 	}
 }
 
-/* A standby that has just been restarted becomes synchronous a moment after it
- * streams. */
+/* Reads the status until a standby could take over, for at most SUCCESSOR_MS. A
+ * restarted standby becomes synchronous a moment after it streams. Returns
+ * false only if the status cannot be read. */
 static bool
 await_successor(const char *database, const char *to, struct choice *ret_choice,
     struct why *why)

@@ -348,7 +348,8 @@ store(void)
 		strcpy(us.stored, text);
 }
 
-/* The primary adds this node only while this node's server answers. */
+/* True if the primary's replconninfo lacks this node. The primary adds it only
+ * while this node's server answers. */
 static bool
 is_missing_there(const struct database *database, const struct report *primary)
 {

@@ -45,8 +45,8 @@ judge(const struct database *database, struct moment now)
 		.interval_s = watch->interval_s,
 		.is_standby = observer_sees_standby(database),
 		.is_primary = observer_sees_primary(database),
-		.has_primary = peers_primary(&database->peers, now) != NULL ||
-			       !region_state_leads(database),
+		.has_primary =
+		    region_state_has_primary_or_follows(database, now),
 		.was_refreshed = watch->was_refreshed,
 	};
 

@@ -80,8 +80,9 @@ struct region_node {
 	struct position position;
 };
 
-/* Chooses a leader among nodes whose servers work. The present one stays if no
- * other is better. Returns 0 if n is 0. */
+/* Chooses the node that streams from the other region, among nodes whose
+ * servers run. On a tie the node with the id present wins. Returns 0 if n is 0.
+ */
 uint32_t decide_region_leader(
     const struct region_node nodes[], unsigned n, uint32_t present);
 

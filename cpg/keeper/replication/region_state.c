@@ -27,6 +27,14 @@ region_state_leads(const struct database *database)
 }
 
 bool
+region_state_has_primary_or_follows(
+    const struct database *database, struct moment now)
+{
+	return peers_primary(&database->peers, now) != NULL ||
+	       !region_state_leads(database);
+}
+
+bool
 region_state_is_leaving(const struct database *database, struct moment now)
 {
 	return moment_left_ms(database->region->leaving_until, now) > 0 &&

@@ -42,14 +42,14 @@ struct region_state {
 
 	/* region_run.h */
 	bool is_confirmed;
-	bool is_taking_over; /* as in the notice */
+	bool is_taking_over; /* a takeover is requested, and not recorded yet */
 	/* When it last had a majority and a server, and since when without a
 	 * long interruption. */
 	struct moment active_at, back_at;
 	uint64_t view; /* in which the record had this state */
 	struct region last;
 	struct moment led_at;        /* when the leader last worked */
-	struct moment served_at;     /* when the other region last did */
+	struct moment served_at;     /* when the other region last served */
 	struct moment leaving_until; /* of a planned switch */
 	bool has_given_way;          /* this primary, in a planned switch */
 	struct moment stopped_at, tried_at;
@@ -64,6 +64,11 @@ bool region_state_is_on(const struct database *database);
 /* Returns the state in the last record, also without an active view. */
 struct region region_state_own(const struct database *database);
 bool region_state_leads(const struct database *database);
+
+/* True if this cluster has a primary, or follows the other region and needs
+ * none. */
+bool region_state_has_primary_or_follows(
+    const struct database *database, struct moment now);
 
 /* True between gaussha region switch and the offer. */
 bool region_state_is_leaving(

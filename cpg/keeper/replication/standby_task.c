@@ -65,8 +65,8 @@ gather(const struct database *database, const struct request *request,
 		.source = request->address,
 		.is_known = peer != NULL,
 		.has_database = peer != NULL && peer->report.has_database,
-		.has_primary = peers_primary(&database->peers, now) != NULL ||
-			       !region_state_leads(database),
+		.has_primary =
+		    region_state_has_primary_or_follows(database, now),
 		/* The primary is the default source anyway. */
 		.from.is_named =
 		    request->address[0] != '\0' && !is_primary(source),
