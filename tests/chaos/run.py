@@ -161,6 +161,7 @@ class Chaos:
                 file.write(content)
         shutil.copy(self.arena.journal, f"{self.directory}/history.txt")
         self.arena.write_log(f"{self.directory}/nodes.log")
+        self.arena.copy_server_logs(self.directory)
 
 
 def by_seed(seed, duration, nodes=0):
