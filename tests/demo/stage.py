@@ -12,6 +12,7 @@ and clients are served again, and returns a Fault.  All waits are for something
 one can ask for, and end with a sentence.
 """
 import dataclasses
+import itertools
 import json
 import os
 import subprocess
@@ -355,6 +356,20 @@ class Stage:
         finally:
             self.lab.heal()
         return fault
+
+    def cut_all_nodes(self):
+        """No node reaches another; clients and the gateway still reach all."""
+        self.lab.cut_ways([way for a, b in itertools.permutations(self.names, 2)
+                           for way in self.lab.ways(a, b, "all", True)])
+
+    def apart(self, length_s):
+        """No node reaches another for so long."""
+        old = self.need_primary()
+        begun_ms = now_ms()
+        self.cut_all_nodes()
+        time.sleep(length_s)
+        self.lab.heal()
+        return self.settled("apart", begun_ms, old)
 
     def power_on(self, node):
         """The node is switched on; returns when it is a streaming standby."""

@@ -6,7 +6,6 @@ returns for how many seconds the disturbance lasted.
 """
 import contextlib
 import dataclasses
-import itertools
 import random
 import time
 import typing
@@ -88,8 +87,7 @@ def keeper_stopped(stage, node):
 def all_apart(length_s, primary_later_s=0):
     """No node reaches another.  The primary's node may come back after the others."""
     def deed(stage, node):
-        pairs = list(itertools.permutations(stage.names, 2))
-        stage.lab.cut_ways([way for a, b in pairs for way in stage.lab.ways(a, b, "all", True)])
+        stage.cut_all_nodes()
         time.sleep(length_s)
         if primary_later_s:
             stage.lab.heal(*(other for other in stage.names if other != node))
