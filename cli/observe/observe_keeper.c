@@ -44,17 +44,20 @@ find_shared_name(const struct json_value *database, struct check_keeper *keeper)
 		     b = b->next) {
 			const char *name =
 			    json_read_text(a, "application_name");
+			bool is_swapped;
 
 			if (name[0] == '\0' ||
 			    strcasecmp(name,
 				json_read_text(b, "application_name")) != 0)
 				continue;
+			/* The second one will be restarted. */
+			is_swapped = status_lookup_is_primary(b);
 			snprintf(keeper->shared_name,
 			    sizeof(keeper->shared_name), "%s", name);
 			snprintf(keeper->sharing[0], sizeof(keeper->sharing[0]),
-			    "%s", json_read_text(a, "name"));
+			    "%s", json_read_text(is_swapped ? b : a, "name"));
 			snprintf(keeper->sharing[1], sizeof(keeper->sharing[1]),
-			    "%s", json_read_text(b, "name"));
+			    "%s", json_read_text(is_swapped ? a : b, "name"));
 		}
 }
 

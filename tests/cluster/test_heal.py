@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What fell comes back by itself: three nodes, a client that writes, the judge,
 and nobody who types a command."""
+import json
 import os
 import re
 import sys
@@ -205,6 +206,37 @@ class Sick(Healing):
         finally:
             self.lab.heal()
         self.assert_healed(fault, 180)
+
+
+class Namesake(Healing):
+    """A standby has the primary's application_name."""
+    NAME = "namesake"
+
+    def findings(self):
+        said = json.loads(self.lab.exec_(self.primary, "gaussha", "check", "--json").stdout)
+        return [one for one in said["findings"] if "same application_name" in one["sentence"]]
+
+    def follow(self, remedy):
+        restart, node, change = re.fullmatch(r"(.*) # on (\w+), after (.*)", remedy).groups()
+        self.lab.exec_(node, "bash", "-lc", change.replace("DATADIR", database.DATADIR),
+                       user=database.OWNER, check=True)
+        self.lab.exec_(node, "sh", "-c", restart, timeout=120, check=True)
+
+    def test_the_remedy_for_equal_names_works_and_spares_the_primary(self):
+        # The primary is listed after its namesake.
+        if self.primary == "n1":
+            self.primary = self.stage.switchover().new
+            self.stage.wait_whole()
+        begun, pid = now_ms(), self.stage.postmaster(self.primary)
+        self.follow("pcs node standby --wait && pcs node unstandby # on n1, after gs_guc set -D "
+                    f"DATADIR -c \"application_name='{database.instance(self.primary)}'\"")
+        self.stage.wait(self.findings, 40, "check finds the equal names")
+        self.follow(self.findings()[0]["remedy"])
+        self.stage.wait(lambda: not self.findings(), 40, "check no longer finds them")
+        self.stage.wait(lambda: "n1" in database.sql(
+            self.lab, self.primary, "show synchronous_standby_names"), 40, "n1 is synchronous")
+        self.assertEqual(self.stage.postmaster(self.primary), pid)
+        self.assert_nothing_lost(self.stage.settled("rename", begun, self.primary))
 
 
 if __name__ == "__main__":

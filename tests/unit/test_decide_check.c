@@ -711,7 +711,7 @@ two_databases_must_not_share_a_name(void)
 	strcpy(facts.keeper.sharing[1], "n2");
 	CHECK(finds(SEVERITY_FAULT, "keeper",
 	    "n1 and n2 have the same application_name, dn_6001",
-	    "owner on n2: gs_guc reload -D DIRECTORY -c "
+	    "pcs node unstandby   # on n2, after gs_guc set -D DATADIR -c "
 	    "\"application_name='n2'\""));
 }
 
