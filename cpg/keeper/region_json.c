@@ -153,12 +153,14 @@ void
 region_json_print(
     struct json *json, const struct database *database, struct moment now)
 {
-	const struct report *head = region_state_head(database, now);
-	struct region_facts facts = region_state_facts(database, now);
 	const struct region_state *state = database->region;
+	const struct report *head;
+	struct region_facts facts;
 
 	if (!region_state_is_on(database))
 		return;
+	head = region_state_head(database, now);
+	facts = region_state_facts(database, now);
 	json_open(json, "region", '{');
 	json_text(json, "name",
 	    state->side < 0 ? "" : state->regions.sides[state->side].name);
