@@ -8,7 +8,17 @@ from stage import CHECKOUT, Stage
 from cluster import Lab
 
 
-class Kept(unittest.TestCase):
+class Logged(unittest.TestCase):
+    """If a case or its setUp fails, the logs of self.stage are kept as build/CASE.log."""
+
+    def run(self, result=None):
+        wrong = len(result.failures) + len(result.errors)
+        super().run(result)
+        if len(result.failures) + len(result.errors) > wrong:
+            self.stage.write_log(f"{CHECKOUT}/build/{self._testMethodName[:80]}.log")
+
+
+class Kept(Logged):
     """The README's resources, keepers that can be asked, and a client that writes."""
     NAME, NODES, STAGE = "", 3, Stage
 
@@ -22,11 +32,6 @@ class Kept(unittest.TestCase):
         cls.lab = cls.stage.lab
         cls.keepers = keepers.Keepers(cls.lab)
         cls.stage.begin_writing()
-
-    def tearDown(self):
-        """What the nodes said, where a case has failed."""
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/{self.NAME}.log")
 
 
 class ByHand(unittest.TestCase):

@@ -4,7 +4,6 @@
 its administrator, while a client writes: its processes stay the same."""
 import os
 import sys
-import unittest
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
@@ -12,7 +11,8 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
 
 from closing import main  # noqa: E402
 from cluster import VIP, LabError, address  # noqa: E402
-from stage import CHECKOUT, Fault, Stage, now_ms  # noqa: E402
+from kept import Logged  # noqa: E402
+from stage import Fault, Stage, now_ms  # noqa: E402
 import database  # noqa: E402
 
 SILENCE_S = 10
@@ -31,7 +31,7 @@ class Served(Stage):
                                 "-D", database.DATADIR, "-M", role)
 
 
-class Adopt(unittest.TestCase):
+class Adopt(Logged):
     @classmethod
     def setUpClass(cls):
         cls.stage = Served("adopt")
@@ -58,10 +58,6 @@ class Adopt(unittest.TestCase):
     @classmethod
     def settings(cls):
         return [database.sql(cls.lab, node, f"show {NAMES}") for node in cls.stage.names]
-
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/adopt.log")
 
     def adopt(self, node, *words, **more):
         return self.lab.exec_(node, "gaussha", "adopt", *words, timeout=150, **more)

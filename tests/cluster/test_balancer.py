@@ -4,13 +4,13 @@
 client that writes through it while the primary dies, loses its power and is moved."""
 import os
 import sys
-import unittest
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..")]
 
 from closing import main  # noqa: E402
-from stage import CHECKOUT, Stage  # noqa: E402
+from kept import Logged  # noqa: E402
+from stage import Stage  # noqa: E402
 import database  # noqa: E402
 from cluster import address  # noqa: E402
 
@@ -35,7 +35,7 @@ listen reads
 """
 
 
-class Balancer(unittest.TestCase):
+class Balancer(Logged):
     @classmethod
     def setUpClass(cls):
         cls.stage = Stage(os.environ.get("LAB_NAME") or "balancer")
@@ -91,10 +91,6 @@ class Balancer(unittest.TestCase):
 
     def setUp(self):
         self.stage.wait_whole()
-
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/balancer.log")
 
     def assert_served(self, fault):
         """Through the balancer, without a lost row, and by nobody else."""

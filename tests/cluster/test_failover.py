@@ -14,7 +14,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 
 from closing import main  # noqa: E402
 from kept import Kept  # noqa: E402
-from stage import CHECKOUT, Fault, LabError, Stage, now_ms  # noqa: E402
+from stage import Fault, LabError, Stage, now_ms  # noqa: E402
 import database  # noqa: E402
 
 
@@ -24,13 +24,6 @@ def set_params(stage, **params):
 
 
 class Bed(Kept):
-    def run(self, result=None):
-        """The nodes' logs are kept of a case that fails, be it in its setUp."""
-        wrong = len(result.failures) + len(result.errors)
-        super().run(result)
-        if len(result.failures) + len(result.errors) > wrong:
-            self.stage.write_log(f"{CHECKOUT}/build/{self.NAME}.log")
-
     def attribute(self, node, name):
         """As crm_mon -A shows it; "" when there is none."""
         return self.lab.attribute(node, f"db-{name}")

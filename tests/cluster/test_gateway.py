@@ -11,7 +11,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"
 
 import pairs  # noqa: E402
 from closing import main  # noqa: E402
-from stage import CHECKOUT, Stage, now_ms  # noqa: E402
+from stage import Stage, now_ms  # noqa: E402
 from kept import Kept  # noqa: E402
 
 HANDS_OVER_S = 4
@@ -48,8 +48,6 @@ class Gateway(Kept):
         self.boots = {node: self.stage.lab.pid(node) for node in self.stage.names}
 
     def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/gateway.log")
         self.stage.lab.heal()
 
     def assert_clean(self, fault):

@@ -11,7 +11,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 
 from closing import main  # noqa: E402
 from kept import Kept  # noqa: E402
-from stage import CHECKOUT, LabError, Stage, now_ms  # noqa: E402
+from stage import LabError, Stage, now_ms  # noqa: E402
 import database  # noqa: E402
 
 # token 1.0, twice consensus 1.2, no device, and 1 s; and another.
@@ -41,8 +41,6 @@ class Leases(Kept):
 
     def tearDown(self):
         self.lab.heal()
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/lease.log")
 
     def lives(self):
         """The primary's process of the beginning."""

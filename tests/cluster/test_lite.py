@@ -4,13 +4,13 @@
 failover is made, and somebody rearms."""
 import os
 import sys
-import unittest
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
 
 from closing import main  # noqa: E402
-from stage import CHECKOUT, Stage, now_ms  # noqa: E402
+from kept import Logged  # noqa: E402
+from stage import Stage, now_ms  # noqa: E402
 import database  # noqa: E402
 import keepers  # noqa: E402
 from test_zones import taught  # noqa: E402
@@ -20,7 +20,7 @@ NAMES = {"n1": "ANY 1(dn_6002)", "n2": "ANY 1(dn_6001)"}
 SETTINGS = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf")
 
 
-class TwoOfThree(unittest.TestCase):
+class TwoOfThree(Logged):
     @classmethod
     def setUpClass(cls):
         keepers.build()
@@ -73,10 +73,6 @@ class TwoOfThree(unittest.TestCase):
         primary = cls.stage.served()
         others = set(cls.stage.names) - {primary}
         return primary is not None and database.streaming(cls.lab, primary) >= others
-
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/lite.log")
 
     def wait_streaming(self):
         self.lab.wait_until(self.all_stream, 60, "both standbys stream", 0.3)

@@ -27,7 +27,6 @@ class NoData(Kept):
 
     def tearDown(self):
         """Whatever was lost, clients lost nothing."""
-        super().tearDown()
         self.stage.wait_answer(now_ms(), 60)
         fault = type("Fault", (), {"begun_ms": self.begun_ms, "answered_ms": now_ms()})
         judged = self.stage.judge(fault)

@@ -12,7 +12,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 from closing import main  # noqa: E402
 from kept import Kept  # noqa: E402
 from proven import Proven  # noqa: E402
-from stage import CHECKOUT, Fault, LabError, now_ms  # noqa: E402
+from stage import Fault, now_ms  # noqa: E402
 
 LONGER_THAN_A_LEASE_S = 6
 SILENCE_S = 3
@@ -22,11 +22,7 @@ class Services(Kept):
     NAME, STAGE = "services", Proven
 
     def setUp(self):
-        try:
-            self.stage.wait_whole()
-        except LabError:
-            self.stage.write_log(f"{CHECKOUT}/build/{self.NAME}.log")
-            raise
+        self.stage.wait_whole()
         self.primary = self.stage.need_primary()
         self.standby = next(node for node in self.stage.names if node != self.primary)
         self.begun = now_ms()

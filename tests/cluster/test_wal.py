@@ -37,7 +37,6 @@ class WalBed(Kept):
         self.begun_ms = now_ms()
 
     def tearDown(self):
-        super().tearDown()
         self.stage.wait_answer(now_ms(), 60)
         judged = self.stage.judge(Fault("", self.begun_ms, now_ms(), "", ""))
         self.assertEqual((judged["lost"], judged["violations"]), (0, []))

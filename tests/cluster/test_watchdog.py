@@ -12,7 +12,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 
 from closing import main  # noqa: E402
 from kept import Kept  # noqa: E402
-from stage import CHECKOUT, Stage, now_ms  # noqa: E402
+from stage import Stage, now_ms  # noqa: E402
 
 # token 1.0, twice consensus 1.2, no device, and 1 s; what the others wait for;
 # and the longest whole number of seconds that fits into a lease with late echoes.
@@ -47,7 +47,6 @@ class Watchdogs(Kept):
 
     def tearDown(self):
         if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/watchdog.log")
             for node in self.stage.names:
                 print(node, self.lab.watchdog_said(node))
         self.lab.heal()
