@@ -23,7 +23,9 @@
 #define LISTENS_MS 2000
 #define LOOK_MS    10
 /* How long the keeper may take to notice that the server has shut down. */
-#define TOLD_MS      2000
+#define TOLD_MS 2000
+/* How long the keepers may take to permit a rebuild that was just requested. */
+#define PERMITTED_MS 500
 #define TOLD_LOOK_MS 100
 
 /* Waits for the server to listen, because a demote action ends as soon as the
@@ -127,6 +129,24 @@ await_death_report(
 	}
 }
 
+/* The keepers learn of a needed rebuild from this monitor, and may have to
+ * change their record first. If commits wait for this standby, the next monitor
+ * would be seconds too late. */
+static void
+await_rebuild_permission(
+    struct observer *observer, const struct call *call, struct facts *facts)
+{
+	enum rebuild_policy policy = params_rebuild_policy(observer->params);
+	struct moment until = moment_earlier(
+	    call->deadline, moment_after(moment_now(), PERMITTED_MS));
+
+	while (decide_rebuild(facts, policy) == REBUILD_COUNTED_ON &&
+	       moment_left_ms(until, moment_now()) > 0) {
+		(void)poll(NULL, 0, TOLD_LOOK_MS);
+		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
+	}
+}
+
 /* Collects more facts, except for a probe, which only checks what runs. */
 static void
 examine(const struct observer *observer, const struct call *call,
@@ -167,8 +187,10 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 		keeper_register(observer,
 		    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL,
 		    call->deadline, &facts);
-	if (!call->probe)
+	if (!call->probe) {
 		await_death_report(observer, call, &facts);
+		await_rebuild_permission(observer, call, &facts);
+	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	/* Do not restart or rebuild a running server if its next start would

@@ -12,6 +12,7 @@
  *   withdraw_late       a grant is withdrawn when the database is primary
  *   complain            what is not as it should be
  *   forbid_build        nobody may be rebuilt
+ *   permit_next         forbid_build ends after the next registration
  * It writes "NODE WORD" for each request to the file "asked" there; a
  * registration after which all is to be told again is "register-anew".
  */
@@ -174,6 +175,12 @@ register_it(
 	answer->kind = ANSWER_DONE;
 	look_around(&answer->around);
 	answer->around.death_is_told = is_death_told(node);
+	if (is_told("permit_next", NULL)) {
+		char path[4096];
+
+		snprintf(path, sizeof(path), "%s/forbid_build", directory);
+		(void)unlink(path);
+	}
 	(void)is_told("complain", &answer->why);
 }
 

@@ -874,6 +874,19 @@ def data_that_a_rule_counts_on_is_not_rebuilt(bed):
     assert untouched(n2) == before and not n2.processes()
 
 
+def a_rebuild_that_is_permitted_a_moment_later_does_not_wait_for_the_next_monitor(bed):
+    _, n2 = cluster(bed, 2)
+    expect(n2.agent("stop"), lab.OK)
+    n2.write("build_completed.start", "")
+    n2.write("gs_build.pid", "4194303")
+    bed.keeper.say("forbid_build", "the rule of n1 counts on n2")
+    expect(n2.agent("start"), lab.OK)
+    before = len(bed.keeper.asked(n2))
+    bed.keeper.say("permit_next", "")
+    n2.monitor()
+    assert "stand-down" in bed.keeper.asked(n2)[before:], bed.keeper.asked(n2)
+
+
 def owned(directory):
     """Gives a directory that the test has made to the database's owner."""
     os.chown(directory, lab.OWNER.pw_uid, lab.OWNER.pw_gid)
