@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster with the README's resources, and many clients at once."""
-import os
-import shutil
 import signal
 import subprocess
 import time
@@ -135,13 +133,6 @@ class Arena(Stage):
             self.sessions += 1
             self.lab.exec_("client", CLIENT, "final", self.conninfo(name), self.sessions, name,
                            self.journal, 0, FINAL_S * 1000, timeout=FINAL_S + 20, check=True)
-
-    def copy_server_logs(self, directory):
-        """The database's own logs, to directory/NODE."""
-        for name in self.names:
-            logs = f"{self.lab.state}/{name}{database.LOGS}/pg_log"
-            if os.path.isdir(logs):
-                shutil.copytree(logs, f"{directory}/{name}")
 
     def has_replayed(self, node, position):
         return database.sql(

@@ -15,6 +15,7 @@ import dataclasses
 import itertools
 import json
 import os
+import shutil
 import subprocess
 import sys
 import time
@@ -417,3 +418,10 @@ class Stage:
         """All nodes' logs in one sequence."""
         with open(path, "w", encoding="utf-8") as file:
             file.writelines(line + "\n" for line in self.lab.logs())
+
+    def copy_server_logs(self, directory):
+        """The database's own logs, to directory/NODE."""
+        for name in self.names:
+            logs = f"{self.lab.state}/{name}{database.LOGS}/pg_log"
+            if os.path.isdir(logs):
+                shutil.copytree(logs, f"{directory}/{name}", dirs_exist_ok=True)
