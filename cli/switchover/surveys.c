@@ -79,7 +79,7 @@ surveys_await(const char *database)
 	struct moment until = moment_after(moment_now(), TIMEOUT_MS);
 	struct choice choice;
 	struct moment begun = moment_now();
-	bool waits, is_asked = false, is_announced = false;
+	bool waits, is_announced = false;
 	struct why why;
 
 	do {
@@ -91,9 +91,9 @@ surveys_await(const char *database)
 		     node != NULL; node = node->next)
 			waits |= is_waited_for(seen, node);
 		choice_drop(&choice);
-		if (!is_asked)
+		/* Repeated, because a keeper takes one request a second. */
+		if (waits)
 			ask_for_surveys(database);
-		is_asked = true;
 		if (waits && !is_announced &&
 		    moment_between_ms(begun, moment_now()) >= ANNOUNCE_MS) {
 			table_say(stdout,
