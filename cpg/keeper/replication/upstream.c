@@ -162,12 +162,22 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 	       report->reviving == 0 && !report->building;
 }
 
+/* The survivor of a pair has the quorum device's vote seconds before it has an
+ * active view. */
+static bool
+has_device_vote(const struct partition_verdict *verdict)
+{
+	return verdict->quorate && verdict->device_votes > 0;
+}
+
 /* True if the primary's node has left Corosync's ring, so it will be fenced, or
  * if its server has stopped. A silent keeper alone proves nothing. */
 static bool
 is_primary_lost(const struct database *database, struct moment now)
 {
-	const struct record *record = view_record(&database->view);
+	const struct record *record = has_device_vote(&database->view.verdict)
+					  ? view_last_record(&database->view)
+					  : view_record(&database->view);
 
 	return record != NULL && !record->paused && record->primary.node != 0 &&
 	       record->primary.node != database->self &&
