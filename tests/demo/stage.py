@@ -401,7 +401,7 @@ class Stage:
         # What it prints and returns is the database's matter.
         self.lab.exec_(target, "bash", "-lc", f"timeout 20 gs_ctl switchover -D {database.DATADIR}",
                        user=database.OWNER, timeout=FAILOVER_S)
-        return self.settled("typed-switchover", begun_ms, old, lambda new: new != old)
+        return self.settled("typed-switchover", begun_ms, old, lambda new: new == target)
 
     def node_stop(self):
         """The cluster is stopped on the primary's node, and started again."""

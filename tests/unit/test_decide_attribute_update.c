@@ -109,6 +109,21 @@ while_another_is_promoted_no_score_is_told(void)
 }
 
 static void
+a_server_that_promoted_itself_is_told_at_once(void)
+{
+	struct attribute_update_facts facts = calm;
+
+	CHECK(
+	    !decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
+	facts.has_promoted_itself = true;
+	CHECK(
+	    decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
+	facts.another_has_grant = true;
+	CHECK(
+	    !decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
+}
+
+static void
 while_a_role_is_learned_anew_only_a_lost_score_is_told(void)
 {
 	struct attribute_update_facts facts = calm;
@@ -124,6 +139,7 @@ while_a_role_is_learned_anew_only_a_lost_score_is_told(void)
 CHECK_MAIN(a_score_is_told_at_once_where_it_is_chosen_by,
     a_new_primary_that_is_outbid_is_told_at_once,
     while_another_is_promoted_no_score_is_told,
+    a_server_that_promoted_itself_is_told_at_once,
     while_a_role_is_learned_anew_only_a_lost_score_is_told,
     what_has_settled_is_shown,
     while_a_lost_primary_is_replaced_nothing_is_shown,

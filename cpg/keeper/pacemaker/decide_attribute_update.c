@@ -45,5 +45,6 @@ decide_attribute_update_score(
 	if (score == SCORE_WANTED || told >= SCORE_PRIMARY ||
 	    decide_attribute_update_is_outbid(score, told))
 		return true;
-	return !facts->has_primary && !is_chosen(facts);
+	return (!facts->has_primary || facts->has_promoted_itself) &&
+	       !is_chosen(facts);
 }

@@ -30,6 +30,9 @@ struct attribute_update_facts {
 	bool is_relearning;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
+	/* This node's server is the only primary, but the record names another
+	 * node, as after gs_ctl switchover. */
+	bool has_promoted_itself;
 };
 
 bool decide_attribute_update(const struct attribute_update_facts *facts);
@@ -38,10 +41,10 @@ bool decide_attribute_update(const struct attribute_update_facts *facts);
  * May a changed score be sent at once? told is the score that Pacemaker has.
  *
  * True if Pacemaker needs it to choose a node: the primary loses its score,
- * there is no primary, or an administrator has requested a switchover. The
- * score of a new primary can wait. Otherwise its address is delayed, as by any
- * other change during the promotion: updates of seven standbys cost half a
- * second.
+ * there is no primary, or an administrator has requested or made a switchover.
+ * The score of a primary that Pacemaker has promoted can wait. Otherwise its
+ * address is delayed, as by any other change during the promotion: updates of
+ * seven standbys cost half a second.
  */
 bool decide_attribute_update_score(
     const struct attribute_update_facts *facts, enum score score, int told);

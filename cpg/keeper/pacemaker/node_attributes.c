@@ -248,6 +248,19 @@ another_has_grant(const struct database *database, struct moment now)
 	return false;
 }
 
+static bool
+has_promoted_itself(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != database->self && report_is_primary(report))
+			return false;
+	return observer_sees_primary(database) &&
+	       record->primary.node != database->self;
+}
+
 static struct attribute_update_facts
 attribute_update_facts(const struct database *database, struct moment now)
 {
@@ -265,6 +278,7 @@ attribute_update_facts(const struct database *database, struct moment now)
 		 * standby. */
 		.is_relearning = primary != NULL && primary->relearning,
 		.another_has_grant = another_has_grant(database, now),
+		.has_promoted_itself = has_promoted_itself(database, now),
 	};
 }
 

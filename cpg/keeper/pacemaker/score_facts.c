@@ -121,6 +121,21 @@ somebody_replays(const struct database *database, struct moment now)
 	return false;
 }
 
+/* After gs_ctl switchover, a standby promotes itself. If Pacemaker chose
+ * another one meanwhile, that standby would have to be rebuilt. */
+static bool
+somebody_promotes_itself(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->running && !report->has_grant &&
+		    (report->db_state == DB_STATE_WAIT_PROMOTING ||
+			report->db_state == DB_STATE_PROMOTING))
+			return true;
+	return false;
+}
+
 static bool
 is_later(const struct report *a, const struct report *b)
 {
@@ -180,9 +195,11 @@ is_unsettled(const struct database *database, struct moment now)
 	int64_t since_ms = moment_between_ms(database->had_primary_at, now);
 
 	return since_ms < UNSETTLED_MS ||
-	       (since_ms < REPLAY_MS && (switchover_is_for_us(database, now) ||
-					    somebody_replays(database, now) ||
-					    seems_behind(database, now)));
+	       (since_ms < REPLAY_MS &&
+		   (switchover_is_for_us(database, now) ||
+		       somebody_replays(database, now) ||
+		       somebody_promotes_itself(database, now) ||
+		       seems_behind(database, now)));
 }
 
 void
