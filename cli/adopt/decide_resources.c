@@ -127,13 +127,15 @@ decide_resources_check(const struct adopt_facts *facts,
 	check_vips(facts, wishes, findings);
 }
 
-/* Plans the cluster property and the fence device, unless the administrator has
- * already configured them. */
+/* Plans the cluster properties and the fence device, unless the administrator
+ * has already configured them. */
 static void
 plan_pacemaker(const struct cib *cib, struct import_plan *plan)
 {
 	if (cib->load_threshold[0] == '\0')
 		import_step_begin(plan, "pcs property set load-threshold=0%");
+	if (cib->transition_delay[0] == '\0')
+		import_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	if (cib->nstonith == 0)
 		import_step_begin(
 		    plan, "pcs stonith create fence fence_gaussha");

@@ -58,6 +58,11 @@ check_properties(const struct cib *cib, struct findings *findings)
 		    findings_add(findings, SEVERITY_NOTE, subject,
 			"it limits parallel actions while a host is busy, which delays a failover"),
 		    "pcs property set load-threshold=0%%");
+	if (cib->transition_delay[0] == '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, subject,
+			"it may sleep for a second after the loss of a node, which delays a failover"),
+		    CIB_SET_TRANSITION_DELAY);
 }
 
 static void

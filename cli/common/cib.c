@@ -44,6 +44,8 @@ add_properties(const xmlNode *section, struct cib *cib)
 	    cib->no_quorum_policy, sizeof(cib->no_quorum_policy));
 	(void)xml_find_pair(section, set, "load-threshold", cib->load_threshold,
 	    sizeof(cib->load_threshold));
+	(void)xml_find_pair(section, set, "transition-delay",
+	    cib->transition_delay, sizeof(cib->transition_delay));
 }
 
 static void

@@ -13,6 +13,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Without this delay, Pacemaker may sleep for a second after a node is lost,
+ * because its own updates of the CIB are not done. pcs refuses milliseconds. */
+#define CIB_SET_TRANSITION_DELAY                                               \
+	"crm_attribute --name transition-delay --update 50ms"
+
 struct why;
 
 #define CIB_NAME_MAX   64
@@ -72,7 +77,7 @@ struct cib {
 	 * 3.0.2 */
 	bool has_new_name;
 	char maintenance_mode[16], no_quorum_policy[16];
-	char load_threshold[16];
+	char load_threshold[16], transition_delay[16];
 	unsigned nstonith; /* fencing devices */
 	unsigned ndatabases, nvips, nbonds, nleftovers;
 	bool is_too_large; /* some entries did not fit and are missing */

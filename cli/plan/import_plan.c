@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/common/cib.h"
 #include "cli/common/items.h"
 #include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_here.h"
@@ -374,6 +375,7 @@ plan_database(const struct plan_of *of)
 	unsigned times, seconds;
 
 	import_step_begin(plan, "pcs property set load-threshold=0%");
+	import_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	resource_steps_database(
 	    plan, "db", config(of, "db_datadir"), of->here->gausshome);
 	if (port[0] != '\0')

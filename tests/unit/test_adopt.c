@@ -84,8 +84,9 @@ a_primary_whose_standbys_stream_may_be_taken_over(void)
 	begin();
 	CHECK(faults() == 0 && findings.n == 0);
 	make_plan("");
-	CHECK(plan.nfirst == 0 && plan.nsteps == 4);
+	CHECK(plan.nfirst == 0 && plan.nsteps == 5);
 	CHECK(has_step("pcs property set load-threshold=0%"));
+	CHECK(has_step("crm_attribute --name transition-delay --update 50ms"));
 	CHECK(has_step("crm_attribute --lifetime reboot --name master-db "
 		       "--update 1000 --node db1"));
 	CHECK(has_step("pcs stonith create fence fence_gaussha"));
@@ -102,6 +103,7 @@ what_was_chosen_of_pacemaker_stays(void)
 {
 	begin();
 	strcpy(facts.cluster.cib.load_threshold, "150%");
+	strcpy(facts.cluster.cib.transition_delay, "2s");
 	facts.cluster.cib.nstonith = 1;
 	make_plan("");
 	CHECK(plan.nsteps == 2);

@@ -227,10 +227,11 @@ what_is_done_is_not_done_again(void)
 	CHECK(find("pcs host") + find("pcs cluster") + find("{ od") +
 		  find("gs_ctl") ==
 	      0);
-	CHECK(find("pcs stonith") == 5);
+	CHECK(find("pcs stonith") == 6);
 	/* It stopped after the database had become a resource. */
 	cib->nstonith = cib->ndatabases = 1;
 	strcpy(cib->load_threshold, "0%");
+	strcpy(cib->transition_delay, "50ms");
 	strcpy(cib->databases[0].name, "db");
 	strcpy(cib->databases[0].datadir, "/data/db");
 	strcpy(cib->databases[0].clone_max, "1");
@@ -444,6 +445,7 @@ another_address_or_database_gets_a_name_of_its_own(void)
 	facts.is_authorised = facts.has_cluster = facts.is_online = true;
 	cib->nstonith = cib->nvips = cib->ndatabases = 1;
 	strcpy(cib->load_threshold, "0%");
+	strcpy(cib->transition_delay, "50ms");
 	strcpy(cib->databases[0].name, "db");
 	strcpy(cib->databases[0].clone, "db-clone");
 	strcpy(cib->databases[0].datadir, "/data/db");

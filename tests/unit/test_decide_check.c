@@ -47,6 +47,7 @@ all_is_well(void)
 	facts.keeper.answers = true;
 	cib->nstonith = 1;
 	strcpy(cib->load_threshold, "0%");
+	strcpy(cib->transition_delay, "50ms");
 	cib->ndatabases = 1;
 	cib->databases[0] = (struct cib_database){ .name = "db",
 		.local_access = "owner",
@@ -378,9 +379,12 @@ a_pacemaker_that_is_slow_on_a_busy_host_is_told(void)
 {
 	all_is_well();
 	facts.cluster.cib.load_threshold[0] = '\0';
+	facts.cluster.cib.transition_delay[0] = '\0';
 	facts.cluster.cib.databases[0].demotes_on_failure = false;
 	CHECK(finds(SEVERITY_NOTE, "pacemaker", "while a host is busy",
 	    "pcs property set load-threshold=0%"));
+	CHECK(finds(SEVERITY_NOTE, "pacemaker", "sleep for a second",
+	    "crm_attribute --name transition-delay --update 50ms"));
 	CHECK(finds(SEVERITY_NOTE, "db",
 	    "restarted before another one is tried",
 	    "pcs resource update db op promote timeout=60s on-fail=demote"));
