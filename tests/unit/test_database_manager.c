@@ -649,7 +649,7 @@ who_has_lost_its_primary_refuses_it_before_anybody_asks(void)
 }
 
 static void
-a_survivor_with_the_device_s_vote_refuses_before_it_has_a_view(void)
+a_survivor_without_a_stream_refuses_before_it_has_a_view(void)
 {
 	struct partition_verdict verdict;
 	int worker;
@@ -661,14 +661,14 @@ a_survivor_with_the_device_s_vote_refuses_before_it_has_a_view(void)
 	verdict.voters[2].in_ring = verdict.quorate = false;
 	worker = watch_worker(0);
 	acting = 0;
-	for (unsigned votes = 0; votes <= 1; votes++) {
-		verdict.quorate = votes;
-		verdict.device_votes = votes;
+	verdict.has_device = true;
+	for (int receives = 1; receives >= 0; receives--) {
+		keepers[0]->observer.seen.state.receiving = receives;
 		database_manager_on_verdict(keepers[0], &verdict, NULL, now);
 		keepers[0]->observer.looked_at = now;
 		upstream_review(keepers[0], now);
 		CHECK(!view_is_active(&keepers[0]->view));
-		CHECK(is_asked_to_refuse(worker) == (votes == 1));
+		CHECK(is_asked_to_refuse(worker) == !receives);
 	}
 	keepers[0]->observer.has_worker = false;
 }
@@ -1184,7 +1184,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     a_refusal_that_fails_is_not_answered_by_an_earlier_one,
     a_refusal_that_failed_is_tried_again_while_somebody_waits_for_it,
     who_has_lost_its_primary_refuses_it_before_anybody_asks,
-    a_survivor_with_the_device_s_vote_refuses_before_it_has_a_view,
+    a_survivor_without_a_stream_refuses_before_it_has_a_view,
     a_standby_that_cannot_refuse_yet_is_waited_for,
     a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before,
     a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait,

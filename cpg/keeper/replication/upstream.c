@@ -162,12 +162,15 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 	       report->reviving == 0 && !report->building;
 }
 
-/* The survivor of a pair has the quorum device's vote seconds before it has an
- * active view. */
-static bool
-has_device_vote(const struct partition_verdict *verdict)
+/* The survivor of a pair has no active view for a lease's time. If its stream
+ * has ended, a refusal takes nothing from the primary. */
+static const struct record *
+record_for_loss(const struct database *database)
 {
-	return verdict->quorate && verdict->device_votes > 0;
+	return database->view.verdict.has_device &&
+		       !database->observer.seen.state.receiving
+		   ? view_last_record(&database->view)
+		   : view_record(&database->view);
 }
 
 /* True if the primary's node has left Corosync's ring, so it will be fenced, or
@@ -175,9 +178,7 @@ has_device_vote(const struct partition_verdict *verdict)
 static bool
 is_primary_lost(const struct database *database, struct moment now)
 {
-	const struct record *record = has_device_vote(&database->view.verdict)
-					  ? view_last_record(&database->view)
-					  : view_record(&database->view);
+	const struct record *record = record_for_loss(database);
 
 	return record != NULL && !record->paused && record->primary.node != 0 &&
 	       record->primary.node != database->self &&
