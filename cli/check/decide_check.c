@@ -302,8 +302,8 @@ check_keeper(const struct check_facts *facts, struct findings *findings)
 			"the databases of %s and %s have the same application_name, %s: a primary cannot distinguish them",
 			facts->keeper.sharing[0], facts->keeper.sharing[1],
 			facts->keeper.shared_name),
-		    "pcs node standby --wait && pcs node unstandby   # on %s, after gs_guc set -D DATADIR -c \"application_name='%s'\"",
-		    facts->keeper.sharing[1], facts->keeper.sharing[1]);
+		    "as the database's owner on %1$s: gs_guc set -D DIRECTORY -c \"application_name='%1$s'\"; then as root: pcs node standby %1$s --wait && pcs node unstandby %1$s",
+		    facts->keeper.sharing[1]);
 	if (facts->keeper.untold[0] != '\0')
 		findings_add(findings, SEVERITY_WARNING, facts->keeper.untold,
 		    "the metadatabase gets no events from this node, %ld waiting: %s",

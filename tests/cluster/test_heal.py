@@ -216,11 +216,10 @@ class Namesake(Healing):
         said = json.loads(self.lab.exec_(self.primary, "gaussha", "check", "--json").stdout)
         return [one for one in said["findings"] if "same application_name" in one["sentence"]]
 
-    def follow(self, remedy):
-        restart, node, change = re.fullmatch(r"(.*) # on (\w+), after (.*)", remedy).groups()
-        self.lab.exec_(node, "bash", "-lc", change.replace("DATADIR", database.DATADIR),
+    def rename(self, node, change, restart):
+        self.lab.exec_(node, "bash", "-lc", change.replace("DIRECTORY", database.DATADIR),
                        user=database.OWNER, check=True)
-        self.lab.exec_(node, "sh", "-c", restart, timeout=120, check=True)
+        self.lab.exec_(self.primary, "sh", "-c", restart, timeout=120, check=True)
 
     def test_the_remedy_for_equal_names_works_and_spares_the_primary(self):
         # The primary is listed after its namesake.
@@ -228,10 +227,12 @@ class Namesake(Healing):
             self.primary = self.stage.switchover().new
             self.stage.wait_whole()
         begun, pid = now_ms(), self.stage.postmaster(self.primary)
-        self.follow("pcs node standby --wait && pcs node unstandby # on n1, after gs_guc set -D "
-                    f"DATADIR -c \"application_name='{database.instance(self.primary)}'\"")
+        self.rename("n1", "gs_guc set -D DIRECTORY -c "
+                    f"\"application_name='{database.instance(self.primary)}'\"",
+                    "pcs node standby n1 --wait && pcs node unstandby n1")
         self.stage.wait(self.findings, 40, "check finds the equal names")
-        self.follow(self.findings()[0]["remedy"])
+        self.rename(*re.fullmatch(r"as the database's owner on (\w+): (.*); then as root: (.*)",
+                                  self.findings()[0]["remedy"]).groups())
         self.stage.wait(lambda: not self.findings(), 40, "check no longer finds them")
         self.stage.wait(lambda: "n1" in database.sql(
             self.lab, self.primary, "show synchronous_standby_names"), 40, "n1 is synchronous")

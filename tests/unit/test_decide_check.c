@@ -715,8 +715,8 @@ two_databases_must_not_share_a_name(void)
 	strcpy(facts.keeper.sharing[1], "n2");
 	CHECK(finds(SEVERITY_FAULT, "keeper",
 	    "n1 and n2 have the same application_name, dn_6001",
-	    "pcs node unstandby   # on n2, after gs_guc set -D DATADIR -c "
-	    "\"application_name='n2'\""));
+	    "owner on n2: gs_guc set -D DIRECTORY -c "
+	    "\"application_name='n2'\"; then as root: pcs node standby n2 "));
 }
 
 static void
