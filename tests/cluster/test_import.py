@@ -130,10 +130,10 @@ class Bed:
     def test_5_a_failing_command_stops_it_and_what_is_left_is_told(self):
         done = self.stage.import_("--apply", "--yes")
         self.assertEqual(done.returncode, 1)
-        # The zone of each and Pacemaker's property are said again, which changes
+        # The zone of each and Pacemaker's properties are said again, which changes
         # nothing.
         self.assertRegex(done.stderr,
-                         rf"{self.NODES + 1} of \d+ steps are done and remain in effect; the others are listed above: pcs")
+                         rf"{self.NODES + 2} of \d+ steps are done and remain in effect; the others are listed above: pcs")
         self.assertIn("Remaining commands, including this one:\npcs resource create db ", done.stdout)
 
 

@@ -54,7 +54,9 @@ class TwoOfThree(Logged):
 
     @classmethod
     def create_resources(cls):
-        create, *rest = cls.stage.taught("resources")
+        rest = cls.stage.taught("resources")
+        create = next(argv for argv in rest if argv[2:4] == ["create", "db"])
+        rest.remove(create)
         place = create.index("op")
         create = [*create[:place], "mode=lite", *create[place:]]
         begin, two, constraint, push = taught("third standby")

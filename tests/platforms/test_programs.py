@@ -59,7 +59,10 @@ class Programs(unittest.TestCase):
         for page, name in BLOCKS:
             with open(f"{CHECKOUT}/{page}", encoding="utf-8") as file:
                 commands = readme.commands(file.read(), name)
-            for _, *words in commands:
+            for program, *words in commands:
+                if program != "pcs":
+                    self.lab.exec_("n1", "env", f"CIB_file={CIB}", program, *words, check=True)
+                    continue
                 if words[0] == "-f":
                     words = words[2:]
                 if words[0] != "cluster":
