@@ -22,8 +22,8 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path.insert(0, f"{os.path.dirname(HERE)}/lab")
 from logs import MONTHS, STAMP  # noqa: E402
 
-# What began longer before the silence is no part of it.
-BEFORE = datetime.timedelta(seconds=5)
+# What began longer before the silence, or ended longer after it, is no part of it.
+MARGIN = datetime.timedelta(seconds=5)
 BAR, SHORT = 40, 0.02
 FENCED = re.compile(r"Peer (\S+) was terminated")
 
@@ -58,6 +58,7 @@ UNTIL_ADDRESS = (
     ("noticing the death", "GaussHA", None, DEATH),
     ("telling Pacemaker of the death", "GaussHA", DEATH, "-> S_POLICY_ENGINE"),
     ("going on to the next action", "Pacemaker", "-> S_POLICY_ENGINE", "-> S_IDLE"),
+    action("db", "start", "openGauss", "starting a server"),
     ("monitor before the next action", "GaussHA",
      "execution of monitor operation for db ", r"Result of monitor operation for db on \w+: [a-z]"),
     action("vip", "stop", "GaussHA", "stopping the address"),
@@ -65,6 +66,7 @@ UNTIL_ADDRESS = (
     ("ending the old primary", "openGauss", "executing - rsc:db action:demote ",
      "has ended, as it was told to"),
     NOTICING,
+    ("waiting for a majority", "corosync", "Quorum lost", "Quorum acquired"),
     ("electing a coordinator", "Pacemaker", "-> S_ELECTION",
      "S_FINALIZE_JOIN -> |-> S_PENDING"),
     ("deciding what to do", "Pacemaker", "-> S_POLICY_ENGINE", "S_POLICY_ENGINE -> "),
@@ -86,7 +88,7 @@ FROM_ADDRESS = (
 )
 
 
-def timed(lines, begin):
+def timed(lines, begin, end):
     """(time, line) of those that matter; the logs do not tell the year."""
     for line in lines:
         stamp = STAMP.match(line)
@@ -96,7 +98,7 @@ def timed(lines, begin):
         year = begin.year + (begin.month == 12 and month == 1)
         at = datetime.datetime.fromisoformat(
             f"{year}-{month:02}-{int(stamp[2]):02} {stamp[3]}")
-        if at >= begin - BEFORE:
+        if begin - MARGIN <= at <= end + MARGIN:
             yield at, line
 
 
@@ -132,7 +134,7 @@ def steps(lines, begin, end):
     """The whole time from begin to end, as a list of Step."""
     def ms(at):
         return round((at - begin).total_seconds() * 1000)
-    seen = list(timed(lines, begin))
+    seen = list(timed(lines, begin, end))
     start = action("vip", "start", "", "")
     up = max((at for _, at in spans(seen, start, begin, end) if begin < at < end), default=end)
     # Nobody waits to notice a node that leaves in order.
