@@ -76,7 +76,7 @@ heal(struct observer *observer, const struct call *call, struct facts *facts,
 	    mishap.text[0] != '\0' ? ": " : "", mishap.text);
 }
 
-/* Restarts the standby because an administrator requested it. The monitor
+/* Restarts the standby as an administrator or the keeper requested. The monitor
  * reports an error only if the restart fails. */
 static void
 start_again(struct observer *observer, const struct call *call,

@@ -185,6 +185,20 @@ class Sick(Healing):
         self.lab.power_on(third)
         self.assert_healed(fault)
 
+    def test_a_standby_that_does_not_connect_to_a_new_primary_is_restarted(self):
+        stalled, heir = self.standbys(self.primary)
+        pid = self.stage.postmaster(stalled)
+        self.lab.cut(stalled, heir, net="service")
+        try:
+            fault = self.stage.switchover(heir)
+            self.await_logged(stalled, "has not connected to the new primary", 60)
+            self.stage.wait(lambda: self.role(stalled) == "Standby"
+                            and self.stage.postmaster(stalled) != pid, 30, "it is restarted")
+        finally:
+            self.lab.heal()
+        self.assert_healed(fault)
+        self.assert_nobody_was_fenced()
+
     def test_after_a_boot_a_promotion_does_not_wait_for_the_name_of_a_node_that_is_off(self):
         old, (broken, heir), begun = self.primary, self.standbys(self.primary), now_ms()
         self.lab.split([broken], [old, heir], net="service")

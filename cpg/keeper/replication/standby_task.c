@@ -138,6 +138,17 @@ standby_task_on_message(struct database *database,
 	database_report(database, now);
 }
 
+void
+standby_task_restart(struct database *database, struct moment now)
+{
+	if (database->standby_task->kind != REQUEST_TASK_NONE)
+		return;
+	*database->standby_task = (struct standby_task){
+		.kind = REQUEST_TASK_RESTART,
+		.until = moment_after(now, FOR_MS),
+	};
+}
+
 /* A rebuild waits while commits need this standby, until the primary has chosen
  * another one. */
 void

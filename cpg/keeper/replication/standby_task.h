@@ -35,6 +35,10 @@ bool standby_task_request(struct database *database,
 void standby_task_on_message(struct database *database,
     const struct task_message *message, struct moment now);
 
+/* The keeper's own request for a restart. An administrator's task comes first.
+ */
+void standby_task_restart(struct database *database, struct moment now);
+
 /* Adds the task, and whether it may start, to the answer for the agent. */
 void standby_task_tell(
     const struct database *database, struct answer_surroundings *around);

@@ -13,6 +13,7 @@
 #define KEEPER_REPLICATION_UPSTREAM_H
 
 #include "cpg/keeper/replication/decide_refusal.h"
+#include "cpg/keeper/replication/decide_stalled.h"
 #include "ocf/moment.h"
 
 struct database;
@@ -43,6 +44,7 @@ struct upstream {
 	 * follow it may be repeated. */
 	uint32_t told_node;
 	uint64_t told_term;
+	struct stalled stalled;
 };
 
 /*
