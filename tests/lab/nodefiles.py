@@ -86,7 +86,7 @@ def hosts(nodes):
     return "\n".join(lines) + "\n"
 
 
-def scheduling(quorum):
+def scheduling(quorum, count):
     """In real time, as corosync is everywhere: else Pacemaker, which asks at once when
     a node has left, is quicker than a ring that is only forming, and then sleeps for
     a second, or for two.
@@ -94,8 +94,9 @@ def scheduling(quorum):
     But all nodes share the host's cores, and corosync spins while it waits for a
     quorum device and has a request that it may not take yet (libqb's level-triggered
     poll): in real time four of them let nobody else run on two cores, the device
-    neither."""
-    return ["sched_rr: no", "priority: -10"] if "device" in quorum else ["sched_rr: yes"]
+    neither.  Nine starve each other even without a device."""
+    is_starving = "device" in quorum or count > 6
+    return ["sched_rr: no", "priority: -10"] if is_starving else ["sched_rr: yes"]
 
 
 def timestamp(system):
@@ -140,7 +141,7 @@ def corosync_conf(settings, node="n1"):
         + link + "}\n\nnodelist {\n" + listed
         + "}\n\nquorum {\n    provider: corosync_votequorum\n"
         + indent(quorum.splitlines())
-        + "}\n\nsystem {\n" + indent(scheduling(quorum))
+        + "}\n\nsystem {\n" + indent(scheduling(quorum, settings["nodes"]))
         + "}\n\nlogging {\n" + indent([
             "to_logfile: yes", "logfile: /var/log/corosync/corosync.log",
             "to_syslog: no", "to_stderr: no", f"timestamp: {timestamp(settings['system'])}"])
