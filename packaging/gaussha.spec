@@ -182,6 +182,10 @@ fi
 - gaussha region and the parameter regions keep a second cluster in another
   region, switch to it, and let it take over.
 - After pcs cluster stop on the primary's node the address waits for no lease.
+- New clusters get transition-delay=50ms, which spares Pacemaker a second's
+  sleep after the loss of a node. gaussha check suggests it for others.
+- After gs_ctl switchover the chosen standby stays the primary.
+- A standby that does not connect to a new primary is restarted once.
 - gaussha restart in a pair waits until the standby can take over.
 - A node that is added again is rebuilt once the primary admits it.
 - gaussha report collects the logs of all nodes.
