@@ -26,7 +26,7 @@
 /* A walreceiver's name if application_name is not set. */
 #define APPLICATION_NAME_DEFAULT "walreceiver"
 
-/* Returns true during a full build, which keeps only these files. */
+/* A full build empties the data directory, except for its two marker files. */
 static bool
 is_being_built(const struct instance *instance)
 {

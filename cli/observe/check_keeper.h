@@ -34,8 +34,8 @@ struct check_keeper {
 	bool has_primary;   /* the database in outlook has a primary */
 	char paused[256];   /* nodes with paused replay, separated by commas */
 	char down[256];     /* nodes whose database should run and does not */
-	/* Databases that run with an earlier value of a setting that keeps
-	 * strangers out, as in down. */
+	/* Databases that need a restart to apply a setting that
+	 * restricts access. */
 	char unrestarted[256];
 	/* A database on the local node that Pacemaker does not monitor, or "",
 	 * and the name of the node. */

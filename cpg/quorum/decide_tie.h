@@ -57,8 +57,9 @@ uint32_t decide_tie_living(
 bool decide_tie_all_yielded(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
 
-/* Returns true if an administrator's confirmation is about the present ring and
- * view, and no sign of life has refuted it. */
+/* Returns true if an administrator's confirmation that the missing nodes are
+ * off still holds: the membership is the same, and none of them has shown a
+ * sign of life. */
 bool decide_tie_is_confirmation_current(
     const struct vote_state *state, const struct vote_facts *facts);
 

@@ -36,7 +36,7 @@ static struct {
 	unsigned nmembers;
 	unsigned npromoting; /* reads during a promotion since the loss */
 	struct moment lost, read;
-	int64_t lost_s; /* the time of the loss by the wall clock */
+	int64_t lost_s; /* when the node was lost, by the wall clock */
 } us;
 
 bool

@@ -25,9 +25,9 @@ has_answered(const struct database *database, const struct report *report)
 }
 
 /*
- * A refusal counts only after all received WAL is replayed. If replay is
- * delayed or paused on a standby, and no rule depends on that standby, the
- * promotion does not wait for it.
+ * A standby confirms that it has left the old primary only after it has
+ * replayed all received WAL. A promotion does not wait for a standby with
+ * delayed or paused replay, unless it may hold the only copy of a commit.
  */
 static bool
 is_not_needed(const struct database *database, uint32_t node)

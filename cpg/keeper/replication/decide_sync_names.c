@@ -19,8 +19,8 @@ decide_sync_names(const struct sync_names_facts *facts)
 	return SYNC_NAMES_RULE;
 }
 
-/* True for rules that the running primary added earlier, because its server may
- * still act on them. */
+/* True if entry i is an earlier list of synchronous standbys of the running
+ * primary, which its server may still use. */
 static bool
 is_earlier(const struct record *record, unsigned i)
 {
