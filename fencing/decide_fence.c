@@ -120,7 +120,7 @@ decide_fence_why(const struct fence_facts *facts, enum fence_verdict verdict,
 		break;
 	case FENCE_IS_WELL:
 		why_set(ret_why,
-		    "%s is healthy, only its Pacemaker controller crashed: it is stopped, since Pacemaker asked again",
+		    "%s is healthy, only its Pacemaker controller crashed: it is spared, unless Pacemaker asks again",
 		    target);
 		break;
 	case FENCE_HARMLESS:

@@ -362,6 +362,17 @@ class Fencing(Kept):
         self.assertEqual(self.stage.postmaster(healthy), pid)
         self.spared("controller", begun)
 
+    def test_a_dead_primary_does_not_wait_for_its_controller(self):
+        old, begun = self.primary, now_ms()
+        pid = self.stage.postmaster(old)
+        # So that the controller is not started again.
+        self.lab.exec_(old, "pkill", "-STOP", "-x", "pacemakerd", check=True)
+        self.lab.exec_(old, "kill", "-KILL", self.controller(old), pid, check=True)
+        fault = self.stage.settled("controller", begun, old, lambda new: new != old)
+        self.assertFalse([line for line in self.lab.logs() if f"{old} is healthy, only" in line])
+        self.stage.wait_whole()
+        self.judge(fault)
+
     def test_a_node_may_be_isolated_instead_of_being_rebooted(self):
         target, begun = self.standbys[0], now_ms()
         pid = self.stage.postmaster(target)

@@ -18,8 +18,10 @@ is_well(const struct database *database)
 {
 	const struct observer *observer = &database->observer;
 
-	return observer->pid == 0 ||
-	       (observer->is_seen && observer->seen.run != 0);
+	/* Sparing the node of a dead primary would only delay the failover. */
+	if (observer->pid == 0)
+		return !observer->has_died;
+	return observer->is_seen && observer->seen.run != 0;
 }
 
 bool
