@@ -186,6 +186,7 @@ fi
   sleep after the loss of a node. gaussha check suggests it for others.
 - After gs_ctl switchover the chosen standby stays the primary.
 - A standby that does not connect to a new primary is restarted once.
+- A restarted primary no longer keeps Pacemaker from starting its standby.
 - gaussha restart in a pair waits until the standby can take over.
 - A node that is added again is rebuilt once the primary admits it.
 - gaussha report collects the logs of all nodes.

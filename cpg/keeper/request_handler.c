@@ -158,6 +158,9 @@ tell_promotion(
 
 	promotion_run_review(database, now);
 	promotion_status(database, answer);
+	if (answer->kind == ANSWER_WAITING &&
+	    promotion_run_gives_way(database, now, &answer->why))
+		answer->kind = ANSWER_REFUSED;
 	if (answer->kind != ANSWER_WRITABLE ||
 	    !node_attributes_is_outbid(database) ||
 	    moment_between_ms(run->writable_at, now) >= OUTBID_MS)

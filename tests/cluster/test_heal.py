@@ -86,6 +86,24 @@ class Restart(Healing):
                             f"{standby} has the row")
         self.assert_nobody_was_fenced()
 
+    def test_a_restarted_primary_lets_pacemaker_start_the_standby_that_it_needs(self):
+        self.forget_restarts()
+        primary, (away, booting), begun = self.primary, self.standbys(self.primary), now_ms()
+        self.lab.power_off(booting)
+        self.await_logged(primary, f"Peer {booting} was terminated")
+        self.lab.cut(primary, away, net="service")
+        try:
+            pid = self.stage.postmaster(primary)
+            self.kill(primary)
+            self.stage.wait(lambda: self.role(primary) == "Primary"
+                            and self.stage.postmaster(primary) != pid, 60, "it is a primary again")
+            self.lab.power_on(booting)
+            self.await_logged(primary, f"Pacemaker must start the one on {booting} first", 30)
+            fault = self.stage.settled("give way", begun, primary)
+        finally:
+            self.lab.heal()
+        self.assert_healed(fault)
+
     def test_a_primary_that_cannot_be_started_is_handed_over_and_comes_back_later(self):
         self.forget_restarts()
         control = f"{database.DATADIR}/global/pg_control"

@@ -411,11 +411,37 @@ promotion_run_on_writable(struct database *database, struct moment now)
 		return;
 	run->is_writable = true;
 	run->writable_at = now;
+	run->give_way = (struct give_way){ 0 };
 	why_set(&run->why, "commits return, by term %llu",
 	    (unsigned long long)run->term);
 	log_info("%s: %s", database->name, run->why.text);
 	promotion_cause_entry(database, now, &entry);
 	database_send_promotion(database, &entry);
+}
+
+bool
+promotion_run_gives_way(
+    struct database *database, struct moment now, struct why *ret_why)
+{
+	struct promotion_run *run = database->promotion_run;
+	const struct peers *peers = &database->peers;
+	struct give_way_facts facts = { .term = run->term };
+	uint32_t node;
+
+	if (run->is_asked || !promotion_status_is_named(database) ||
+	    !database->syncrep->waits_for_barrier)
+		return false;
+	PEERS_EACH_HEARD (report, peers, now) {
+		facts.is_rebuilt |= report->building;
+		if (!report->running)
+			facts.idle[facts.nidle++] = report->node;
+	}
+	node = decide_give_way(&run->give_way, &facts, now);
+	if (node != 0)
+		why_set(ret_why,
+		    "no standby has all of its log, and Pacemaker must start the one on %s first",
+		    peers_name(peers, node));
+	return node != 0;
 }
 
 static void

@@ -8,6 +8,7 @@
 #ifndef KEEPER_PROMOTION_PROMOTION_RUN_H
 #define KEEPER_PROMOTION_PROMOTION_RUN_H
 
+#include "cpg/keeper/promotion/decide_give_way.h"
 #include "cpg/keeper/promotion/decide_loss.h"
 #include "cpg/keeper/promotion/promotion.h"
 #include "cpg/keeper/record/history.h"
@@ -41,6 +42,7 @@ struct promotion_run {
 	struct moment writable_at; /* valid if is_writable */
 	bool loses; /* max_lag_bytes allowed the grant, with this loss */
 	struct loss loss;
+	struct give_way give_way;
 	char cause[HISTORY_CAUSE_MAX];
 	char from[HISTORY_NAME_MAX];
 	struct why why; /* the state or result, for the requester */
@@ -77,6 +79,11 @@ void promotion_run_on_down(struct database *database, struct moment now);
  * synchronous_standby_names is set for this grant, so commits are acknowledged.
  */
 void promotion_run_on_writable(struct database *database, struct moment now);
+
+/* Returns true, with the reason, if the waiting agent should give up so that
+ * Pacemaker can start a standby. */
+bool promotion_run_gives_way(
+    struct database *database, struct moment now, struct why *ret_why);
 
 /* Checks peers, server and deadline, and takes the next step if possible. */
 void promotion_run_review(struct database *database, struct moment now);

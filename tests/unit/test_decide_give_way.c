@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/promotion/decide_give_way.h"
+
+#include "tests/unit/check.h"
+
+static struct give_way state;
+static struct moment now = { 1 };
+
+/* The verdict when these facts have held for so long. */
+static uint32_t
+after(struct give_way_facts facts, int64_t ms)
+{
+	CHECK(decide_give_way(&state, &facts, now) == 0);
+	now = moment_after(now, ms);
+	return decide_give_way(&state, &facts, now);
+}
+
+static void
+each_node_is_a_reason_once(void)
+{
+	state = (struct give_way){ 0 };
+	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } },
+		  GIVE_WAY_MS - 1) == 0);
+	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } }, 1) == 3);
+	CHECK(after((struct give_way_facts){ 2, false, 1, { 3 } },
+		  GIVE_WAY_MS) == 0);
+	CHECK(after((struct give_way_facts){ 2, false, 2, { 2, 3 } },
+		  GIVE_WAY_MS) == 2);
+}
+
+static void
+a_rebuild_is_not_interrupted(void)
+{
+	state = (struct give_way){ 0 };
+	CHECK(after((struct give_way_facts){ 1, true, 1, { 3 } },
+		  GIVE_WAY_MS) == 0);
+}
+
+static void
+each_promotion_gets_the_whole_time(void)
+{
+	state = (struct give_way){ 0 };
+	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } },
+		  GIVE_WAY_MS - 1) == 0);
+	CHECK(after((struct give_way_facts){ 2, false, 1, { 3 } },
+		  GIVE_WAY_MS - 1) == 0);
+}
+
+CHECK_MAIN(each_node_is_a_reason_once, a_rebuild_is_not_interrupted,
+    each_promotion_gets_the_whole_time)
