@@ -3,7 +3,7 @@
  * decide_stalled.h - must a standby be restarted because it does not connect
  * to a new primary? Pure.
  *
- * After a failover, openGauss may report "Disconnected" for minutes, without
+ * After a failover, openGauss may report "Disconnected" for long, without
  * streaming and without asking for a rebuild. A broken network looks the same,
  * so the standby is restarted only once for each term.
  */
