@@ -21,7 +21,7 @@ import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.append(os.path.join(ROOT, "tests", "double"))
-from bed import drop_sockets  # noqa: E402
+from bed import drop_sockets, reserve_ports  # noqa: E402
 AGENT = os.path.join(ROOT, os.environ.get("BUILD", "build"), "opengauss")
 KEEPER = os.path.join(ROOT, os.environ.get("BUILD", "build"), "keeper_double")
 OWNER = pwd.getpwnam("postgres")
@@ -42,6 +42,7 @@ def reachable_home():
 
 
 HOME = reachable_home()
+BASE_PORT = reserve_ports()
 RESOURCE = "db"
 NEVER = -1000000
 
@@ -366,8 +367,6 @@ class Bed:
         self.top = os.path.realpath(tempfile.mkdtemp(prefix="gaussha-bed-"))
         os.chmod(self.top, 0o755)
         self.bin = os.path.join(self.top, "bin")
-        # Below the ports that the kernel hands out; another run has others.
-        self.base_port = 20000 + os.getpid() % 120 * 100
         self.params = {}
         self.nodes = []
         self.keeper = Keeper(self.top)
@@ -415,7 +414,7 @@ class Bed:
         os.chown(self.top, OWNER.pw_uid, OWNER.pw_gid)
         if self.template is None:
             self.make_template()
-        self.nodes = [Node(self, f"n{i + 1}", self.base_port + 10 * i) for i in range(count)]
+        self.nodes = [Node(self, f"n{i + 1}", BASE_PORT + 10 * i) for i in range(count)]
         for node in self.nodes:
             subprocess.run(["cp", "-a", self.template, node.datadir], check=True)
             node.configure([peer for peer in self.nodes if peer is not node])

@@ -21,10 +21,9 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 sys.path[0:0] = [os.path.join(ROOT, "tests"), os.path.join(ROOT, "tests", "agent")]
 
 import closing  # noqa: E402
-from opengauss_bed import HOME, OWNER, as_owner, wait_for  # noqa: E402
+from opengauss_bed import BASE_PORT, HOME, OWNER, as_owner, wait_for  # noqa: E402
 
 BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
-BASE_PORT = 18200
 
 
 def state_of(pid):

@@ -15,18 +15,41 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 
 
-def free_ports(count):
-    """count pairs (P, P+1), all free, twenty apart as in the captures."""
-    for base in range(25400 + os.getpid() % 97 * 100, 60000, 100):
-        wanted = [base + 20 * i + j for i in range(count) for j in (0, 1)]
+# Below the ports that the kernel hands out.
+PORT_BLOCKS = range(20000, 32400, 400)
+reservations = []
+
+
+def reserve_ports():
+    """The first of 399 ports that no other test uses until this process ends.
+
+    The 400th is held as the reservation.  A network namespace is no substitute,
+    because servers in different ones share the lock files in /tmp: call this
+    before leaving the host's."""
+    for base in PORT_BLOCKS:
         try:
-            for port in wanted:
-                with socket.socket() as probe:
-                    probe.bind(("127.0.0.1", port))
+            held = socket.create_server(("127.0.0.1", base + PORT_BLOCKS.step - 1))
         except OSError:
             continue
-        return [base + 20 * i for i in range(count)]
+        if all(map(is_free, range(base, base + PORT_BLOCKS.step - 1))):
+            reservations.append(held)
+            return base
+        held.close()
     raise RuntimeError("no free ports")
+
+
+def is_free(port):
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+    except OSError:
+        return False
+    return True
+
+
+def free_ports(count):
+    """count pairs (P, P+1), twenty apart as in the captures."""
+    base = reserve_ports()
+    return [base + 20 * i for i in range(count)]
 
 
 def drop_sockets(port):
