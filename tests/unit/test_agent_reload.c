@@ -60,7 +60,39 @@ a_second_reload_begins_anew(void)
 	CHECK(at(21700));
 }
 
-CHECK_MAIN(without_a_reload_there_is_nothing_to_learn,
+static bool
+may_follow(const struct agent_reload_changes *changes, int64_t ms)
+{
+	return agent_reload_may_follow(changes, (struct moment){ ms });
+}
+
+static void
+a_reload_may_follow_for_two_seconds_after_a_change(void)
+{
+	struct agent_reload_changes changes = { 0 };
+
+	CHECK(!may_follow(&changes, 1000));
+	agent_reload_on_change(&changes, (struct moment){ 1000 });
+	CHECK(may_follow(&changes, 1000) && may_follow(&changes, 2999));
+	CHECK(!may_follow(&changes, 3000));
+}
+
+static void
+continuous_changes_count_for_twenty_seconds(void)
+{
+	struct agent_reload_changes changes = { 0 };
+
+	for (int64_t ms = 1000; ms < 30000; ms += 1000) {
+		agent_reload_on_change(&changes, (struct moment){ ms });
+		CHECK(may_follow(&changes, ms) == (ms < 21000));
+	}
+	agent_reload_on_change(&changes, (struct moment){ 31000 });
+	CHECK(may_follow(&changes, 31000));
+}
+
+CHECK_MAIN(a_reload_may_follow_for_two_seconds_after_a_change,
+    continuous_changes_count_for_twenty_seconds,
+    without_a_reload_there_is_nothing_to_learn,
     from_a_reload_to_the_monitor_after_it_and_a_moment_longer,
     a_reload_that_no_monitor_follows_is_over_after_ten_seconds,
     a_second_reload_begins_anew)

@@ -136,7 +136,21 @@ while_a_role_is_learned_anew_only_a_lost_score_is_told(void)
 	CHECK(decide_attribute_update_score(&facts, SCORE_NONE, SCORE_PRIMARY));
 }
 
-CHECK_MAIN(a_score_is_told_at_once_where_it_is_chosen_by,
+static void
+a_changed_configuration_delays_only_what_can_wait(void)
+{
+	struct attribute_update_facts facts = calm;
+
+	facts.reload_may_follow = true;
+	CHECK(!decide_attribute_update(&facts));
+	CHECK(decide_attribute_update_score(&facts, SCORE_WANTED, SCORE_READY));
+	CHECK(decide_attribute_update_score(&facts, SCORE_NONE, SCORE_PRIMARY));
+	facts.has_primary = facts.had_primary = false;
+	CHECK(decide_attribute_update(&facts));
+}
+
+CHECK_MAIN(a_changed_configuration_delays_only_what_can_wait,
+    a_score_is_told_at_once_where_it_is_chosen_by,
     a_new_primary_that_is_outbid_is_told_at_once,
     while_another_is_promoted_no_score_is_told,
     a_server_that_promoted_itself_is_told_at_once,

@@ -6,6 +6,12 @@
 /* Time between a monitor's registration and the arrival of its result in the
  * CIB. */
 #define RECORDED_MS 1500
+/* Time from a change of the configuration until all keepers know about the
+ * primary's reload, on a busy host. */
+#define KNOWN_MS 2000
+/* A script that changes the configuration continuously must not delay the
+ * attributes forever. */
+#define CHANGES_MS 20000
 
 void
 agent_reload_on_registration(
@@ -26,4 +32,22 @@ agent_reload_is_under_way(
 		return false;
 	return agent_reload->monitored_at.ms == 0 ||
 	       moment_between_ms(agent_reload->monitored_at, now) < RECORDED_MS;
+}
+
+void
+agent_reload_on_change(struct agent_reload_changes *changes, struct moment now)
+{
+	if (changes->last_at.ms == 0 ||
+	    moment_between_ms(changes->last_at, now) >= KNOWN_MS)
+		changes->first_at = now;
+	changes->last_at = now;
+}
+
+bool
+agent_reload_may_follow(
+    const struct agent_reload_changes *changes, struct moment now)
+{
+	return changes->last_at.ms != 0 &&
+	       moment_between_ms(changes->last_at, now) < KNOWN_MS &&
+	       moment_between_ms(changes->first_at, now) < CHANGES_MS;
 }

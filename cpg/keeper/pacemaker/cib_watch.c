@@ -6,6 +6,7 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
+#include "cpg/keeper/pacemaker/agent_reload.h"
 #include "cpg/loop.h"
 
 #define DIRECTORY "/var/lib/pacemaker/cib"
@@ -13,6 +14,7 @@
 
 static int fd = -1;
 static void (*changed_to)(void);
+static struct agent_reload_changes changes;
 
 /* Returns true if the file has changed. ret_lost is set if the directory was
  * replaced. */
@@ -43,6 +45,9 @@ ready(void *context)
 	bool is_lost, is_about_it = read_events(&is_lost);
 
 	(void)context;
+	/* Any event counts: Pacemaker creates a backup first, and replaces the
+	 * file only after it has waited for the disk. */
+	agent_reload_on_change(&changes, moment_now());
 	if (is_lost)
 		cib_watch_stop();
 	if (is_about_it || is_lost)
@@ -57,8 +62,8 @@ cib_watch_start(void (*changed)(void))
 		return true;
 	fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
 	if (fd >= 0 &&
-	    inotify_add_watch(fd, DIRECTORY, IN_MOVED_TO | IN_CLOSE_WRITE) >=
-		0 &&
+	    inotify_add_watch(
+		fd, DIRECTORY, IN_CREATE | IN_MOVED_TO | IN_CLOSE_WRITE) >= 0 &&
 	    loop_watch(fd, ready, NULL))
 		return true;
 	if (fd >= 0)
@@ -75,4 +80,10 @@ cib_watch_stop(void)
 	loop_unwatch(fd);
 	close(fd);
 	fd = -1;
+}
+
+bool
+cib_watch_reload_may_follow(struct moment now)
+{
+	return agent_reload_may_follow(&changes, now);
 }

@@ -10,10 +10,15 @@
 
 #include <stdbool.h>
 
+#include "ocf/moment.h"
+
 /* The event loop calls changed(). Returns false if the directory does not exist
  * or cannot be watched. Does nothing if the watch exists. */
 bool cib_watch_start(void (*changed)(void));
 
 void cib_watch_stop(void);
+
+/* True if the configuration has just changed: see agent_reload.h. */
+bool cib_watch_reload_may_follow(struct moment now);
 
 #endif

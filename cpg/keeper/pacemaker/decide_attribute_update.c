@@ -19,7 +19,8 @@ bool
 decide_attribute_update(const struct attribute_update_facts *facts)
 {
 	return facts->since_change_ms >= ATTRIBUTE_SETTLED_MS &&
-	       !is_failover(facts) && !facts->is_relearning;
+	       !is_failover(facts) && !facts->is_relearning &&
+	       !(facts->has_primary && facts->reload_may_follow);
 }
 
 /* Returns true if another node is being promoted after the loss of the primary.

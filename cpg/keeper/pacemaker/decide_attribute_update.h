@@ -28,6 +28,8 @@ struct attribute_update_facts {
 	int64_t since_primary_ms; /* since it was last online */
 	/* Pacemaker does not know the primary's role: agent_reload.h. */
 	bool is_relearning;
+	/* The configuration has just changed, so a reload-agent may follow. */
+	bool reload_may_follow;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
 	/* This node's server is the only primary, but the record names another

@@ -7,6 +7,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/pacemaker/attribute_values.h"
+#include "cpg/keeper/pacemaker/cib_watch.h"
 #include "cpg/keeper/pacemaker/decide_attribute_update.h"
 #include "cpg/keeper/pacemaker/score_facts.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
@@ -277,6 +278,7 @@ attribute_update_facts(const struct database *database, struct moment now)
 		/* A change now could make Pacemaker treat the primary as a
 		 * standby. */
 		.is_relearning = primary != NULL && primary->relearning,
+		.reload_may_follow = cib_watch_reload_may_follow(now),
 		.another_has_grant = another_has_grant(database, now),
 		.has_promoted_itself = has_promoted_itself(database, now),
 	};
