@@ -49,3 +49,15 @@ moment_between_ms(struct moment from, struct moment to)
 {
 	return to.ms - from.ms;
 }
+
+int64_t
+moment_lasted_ms(struct moment *since, bool holds, struct moment now)
+{
+	if (!holds) {
+		since->ms = 0;
+		return 0;
+	}
+	if (since->ms == 0)
+		*since = now;
+	return moment_between_ms(*since, now);
+}

@@ -34,4 +34,8 @@ struct moment moment_share(struct moment t, struct moment now, int64_t percent);
 /* Returns the milliseconds from `from` to `to`, negative if `to` is earlier. */
 int64_t moment_between_ms(struct moment from, struct moment to);
 
+/* Call it regularly. Returns how long a condition has held without a break, or
+ * 0 if it does not hold. *since remembers its beginning, and starts as 0. */
+int64_t moment_lasted_ms(struct moment *since, bool holds, struct moment now);
+
 #endif

@@ -108,43 +108,45 @@ restart(struct observer *observer, const struct call *call, struct facts *facts,
 		start_again(observer, call, facts, health, why);
 }
 
-/*
- * Waits until the keeper has noticed that a primary was shut down although its
- * process remains. That takes less than a second; then the keeper withdraws the
- * promotion score, as after a crash. If the monitor reported a failure before
- * that, Pacemaker would restart the database on this node before it promotes
- * another one.
- */
+/* Asks the keeper again while is_awaited() holds, for at most most_ms. */
 static void
-await_death_report(
-    struct observer *observer, const struct call *call, struct facts *facts)
+await_keeper(struct observer *observer, const struct call *call,
+    bool (*is_awaited)(const struct observer *, const struct facts *),
+    int64_t most_ms, struct facts *facts)
 {
 	struct moment until =
-	    moment_earlier(call->deadline, moment_after(moment_now(), TOLD_MS));
+	    moment_earlier(call->deadline, moment_after(moment_now(), most_ms));
 
-	while (decide_monitor_awaits_keeper(facts) &&
+	while (is_awaited(observer, facts) &&
 	       moment_left_ms(until, moment_now()) > 0) {
 		(void)poll(NULL, 0, TOLD_LOOK_MS);
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 	}
 }
 
+/*
+ * True until the keeper has noticed that a primary was shut down although its
+ * process remains. That takes less than a second; then the keeper withdraws the
+ * promotion score, as after a crash. If the monitor reported a failure before
+ * that, Pacemaker would restart the database on this node before it promotes
+ * another one.
+ */
+static bool
+lacks_death_report(const struct observer *observer, const struct facts *facts)
+{
+	(void)observer;
+	return decide_monitor_awaits_keeper(facts);
+}
+
 /* The keepers learn of a needed rebuild from this monitor, and may have to
  * change their record first. If commits wait for this standby, the next monitor
  * would be seconds too late. */
-static void
-await_rebuild_permission(
-    struct observer *observer, const struct call *call, struct facts *facts)
+static bool
+lacks_rebuild_permission(
+    const struct observer *observer, const struct facts *facts)
 {
-	enum rebuild_policy policy = params_rebuild_policy(observer->params);
-	struct moment until = moment_earlier(
-	    call->deadline, moment_after(moment_now(), PERMITTED_MS));
-
-	while (decide_rebuild(facts, policy) == REBUILD_COUNTED_ON &&
-	       moment_left_ms(until, moment_now()) > 0) {
-		(void)poll(NULL, 0, TOLD_LOOK_MS);
-		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
-	}
+	return decide_rebuild(facts, params_rebuild_policy(observer->params)) ==
+	       REBUILD_COUNTED_ON;
 }
 
 /* Collects more facts, except for a probe, which only checks what runs. */
@@ -188,8 +190,10 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 		    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL,
 		    call->deadline, &facts);
 	if (!call->probe) {
-		await_death_report(observer, call, &facts);
-		await_rebuild_permission(observer, call, &facts);
+		await_keeper(
+		    observer, call, lacks_death_report, TOLD_MS, &facts);
+		await_keeper(observer, call, lacks_rebuild_permission,
+		    PERMITTED_MS, &facts);
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);

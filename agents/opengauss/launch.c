@@ -121,18 +121,8 @@ enum coming { COMING, UP, DOWN, AS_PRIMARY, SHUT };
 /* The times at which the server began to report that it is starting, and that
  * it refuses sessions; 0 if it does not report that at present. */
 struct saying {
-	int64_t starting_ms, denied_ms;
+	struct moment starting, denied;
 };
-
-static bool
-has_lasted(int64_t *since_ms, bool holds, int64_t for_ms, struct moment now)
-{
-	if (!holds)
-		*since_ms = 0;
-	else if (*since_ms == 0)
-		*since_ms = now.ms;
-	return holds && now.ms - *since_ms >= for_ms;
-}
 
 static enum coming
 look(struct observer *observer, enum launch_until until,
@@ -158,11 +148,11 @@ look(struct observer *observer, enum launch_until until,
 		return AS_PRIMARY;
 	if (facts.answers)
 		return UP;
-	if (has_lasted(&saying->starting_ms, facts.failure == SESSION_STARTING,
-		SETTLED_MS, now))
+	if (moment_lasted_ms(&saying->starting,
+		facts.failure == SESSION_STARTING, now) >= SETTLED_MS)
 		return UP;
-	return has_lasted(&saying->denied_ms, facts.failure == SESSION_DENIED,
-		   DENIED_MS, now)
+	return moment_lasted_ms(&saying->denied,
+		   facts.failure == SESSION_DENIED, now) >= DENIED_MS
 		   ? SHUT
 		   : COMING;
 }

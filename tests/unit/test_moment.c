@@ -43,6 +43,18 @@ the_way_back_is_negative(void)
 	CHECK(moment_between_ms(late, early) == -500);
 }
 
-CHECK_MAIN(time_does_not_run_backwards, a_moment_moves_both_ways,
+static void
+a_condition_is_timed_from_its_last_beginning(void)
+{
+	struct moment since = { 0 };
+
+	CHECK(moment_lasted_ms(&since, true, early) == 0);
+	CHECK(moment_lasted_ms(&since, true, late) == 500);
+	CHECK(moment_lasted_ms(&since, false, late) == 0);
+	CHECK(moment_lasted_ms(&since, true, late) == 0);
+}
+
+CHECK_MAIN(a_condition_is_timed_from_its_last_beginning,
+    time_does_not_run_backwards, a_moment_moves_both_ways,
     the_earlier_of_two_is_found_in_any_order, what_has_passed_leaves_no_time,
     the_way_back_is_negative)

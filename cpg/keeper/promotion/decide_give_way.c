@@ -19,14 +19,11 @@ decide_give_way(struct give_way *state, const struct give_way_facts *facts,
 	for (unsigned i = 0; i < facts->nidle; i++)
 		if (!was_tried(state, facts->idle[i]))
 			node = facts->idle[i];
-	if (node == 0 || facts->is_rebuilt) {
+	if (state->term != facts->term)
 		state->since = (struct moment){ 0 };
-		return 0;
-	}
-	if (state->since.ms == 0 || state->term != facts->term)
-		state->since = now;
 	state->term = facts->term;
-	if (moment_between_ms(state->since, now) < GIVE_WAY_MS)
+	if (moment_lasted_ms(&state->since, node != 0 && !facts->is_rebuilt,
+		now) < GIVE_WAY_MS)
 		return 0;
 	state->tried[state->ntried++] = node;
 	return node;
