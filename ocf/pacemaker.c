@@ -411,6 +411,21 @@ pacemaker_refresh_resource(const char *resource, const char *node,
 }
 
 bool
+pacemaker_clear_failed_start(const char *resource, const char *node,
+    struct moment deadline, struct why *why)
+{
+	char resource_option[OPTION_MAX], node_option[OPTION_MAX];
+	const char *const argv[] = { "crm_resource", "--cleanup",
+		"--operation=start", resource_option, node_option, NULL };
+	struct run cleanup = { .argv = argv, .deadline = deadline };
+
+	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
+	    resource);
+	snprintf(node_option, sizeof(node_option), "--node=%s", node);
+	return run(&cleanup, why);
+}
+
+bool
 pacemaker_fence(const char *node, struct moment deadline, struct why *why)
 {
 	char node_option[OPTION_MAX];

@@ -66,6 +66,10 @@ bool pacemaker_has_joined(
 bool pacemaker_refresh_resource(const char *resource, const char *node,
     struct moment deadline, struct why *why);
 
+/* Makes Pacemaker forget a failed start on the node, so that it tries again. */
+bool pacemaker_clear_failed_start(const char *resource, const char *node,
+    struct moment deadline, struct why *why);
+
 /* Makes Pacemaker write all transient attributes into the CIB again. */
 bool pacemaker_refresh_attributes(struct moment deadline, struct why *why);
 

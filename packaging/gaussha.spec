@@ -187,6 +187,8 @@ fi
 - After gs_ctl switchover the chosen standby stays the primary.
 - A standby that does not connect to a new primary is restarted once.
 - A restarted primary no longer keeps Pacemaker from starting its standby.
+- A failed start is repeated after 4 s while clients wait for that node.
+- Position attributes no longer restart the address after a parameter change.
 - gaussha restart in a pair waits until the standby can take over.
 - A node that is added again is rebuilt once the primary admits it.
 - gaussha report collects the logs of all nodes.

@@ -59,8 +59,8 @@ start_half_built(struct observer *observer, struct facts *facts,
 	if (why->text[0] != '\0')
 		return OCF_ERR_GENERIC;
 	if (verdict == REBUILD_FORBIDDEN || verdict == REBUILD_GIVEN_UP) {
-		/* The next start is presumably a manual one, after a repair:
-		 * allow builds again. */
+		/* The cause may be repaired by the next start: allow builds
+		 * again. */
 		remember_rebuild(observer, false);
 		why_set(why, "a build was begun in %s and never finished; %s",
 		    observer->instance.datadir, words.text);

@@ -23,8 +23,8 @@ enum new_disk {
 	NEW_DISK_FAILED, /* *why is set */
 };
 
-/* Makes Pacemaker start the database again.  It does not retry a failed start
- * by itself. */
+/* Makes Pacemaker start the database again.  By itself it repeats a failed
+ * start only after failure-timeout. */
 static bool
 start_again(const char *database, const char *node, struct why *why)
 {

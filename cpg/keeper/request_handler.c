@@ -87,6 +87,7 @@ register_it(struct database *database, const struct request *request,
 		node_attributes_begin(database);
 		syncrep_begin(database, now);
 	}
+	start_retry_on_registration(database, request, now);
 	database->registration = request->registration;
 	database->is_registered = true;
 	database->ordered_at = (struct moment){ 0 };

@@ -133,6 +133,52 @@ class Sick(Healing):
         self.assert_healed(fault, 180)
         self.assert_nobody_was_fenced()
 
+    def test_a_failed_start_is_repeated_while_commits_wait_for_that_standby(self):
+        (away, needed), begun = self.standbys(self.primary), now_ms()
+        control = f"{database.DATADIR}/global/pg_control"
+        timeout = ("n1", "pcs", "resource", "meta", "db")
+        self.lab.exec_(*timeout, "failure-timeout=600s", check=True)
+        self.lab.exec_(needed, "mv", control, f"{control}.away", check=True)
+        try:
+            self.kill(needed)
+            self.await_said(needed, "the database did not start")
+            failed = now_ms()
+            self.stage.wait(lambda: now_ms() - failed > 8000, 20, "two pauses have passed")
+            self.assertFalse(self.logged(needed, "clearing this node's failed start"))
+            self.lab.cut(self.primary, away, net="service")
+            self.await_logged(needed, "clearing this node's failed start", 90)
+            self.lab.exec_(needed, "mv", f"{control}.away", control, check=True)
+            self.stage.wait_answer(now_ms(), 30)
+            fault = self.stage.settled("failed start", begun, self.primary)
+        finally:
+            self.lab.exec_(needed, "mv", f"{control}.away", control)
+            self.lab.heal()
+            self.lab.exec_(*timeout, "failure-timeout=15s", check=True)
+        self.assert_healed(fault)
+
+    def test_a_failed_start_is_repeated_while_no_other_node_can_be_promoted(self):
+        needed, begun = self.standbys(self.primary)[0], now_ms()
+        control, spoiled = f"{database.DATADIR}/global/pg_control", self.stage.names
+        timeout = ("n1", "pcs", "resource", "meta", "db")
+        self.lab.exec_(*timeout, "failure-timeout=600s", check=True)
+        self.lab.exec_("n1", "pcs", "resource", "disable", "db-clone", "--wait=60", check=True,
+                       timeout=90)
+        try:
+            for node in spoiled:
+                self.lab.exec_(node, "mv", control, f"{control}.away", check=True)
+            self.lab.exec_("n1", "pcs", "resource", "enable", "db-clone", check=True)
+            self.await_said(needed, "the database did not start")
+            self.await_logged(self.primary, "clearing this node's failed start")
+        finally:
+            for node in spoiled:
+                self.lab.exec_(node, "mv", f"{control}.away", control)
+        try:
+            self.stage.wait_answer(now_ms(), 30)
+            fault = self.stage.settled("failed starts", begun, self.primary)
+        finally:
+            self.lab.exec_(*timeout, "failure-timeout=15s", check=True)
+        self.assert_healed(fault)
+
     def test_a_standby_whose_disk_is_read_only_is_rebuilt_when_it_is_not(self):
         """Not three times in vain before, after which somebody had to look."""
         standby, begun = self.standbys(self.primary)[0], now_ms()

@@ -63,6 +63,7 @@ struct database {
 	struct database_manager *manager;
 	struct upstream *upstream;
 	struct standby_task *standby_task;
+	struct stalled *stalled;
 	struct consistency_state *consistency;
 	struct syncrep *syncrep;
 	struct read_only *read_only;
@@ -80,6 +81,7 @@ struct database {
 	struct agent_reload *agent_reload;
 	struct monitor_watch *monitor_watch;
 	struct probe_record *probe_record;
+	struct start_retry *start_retry;
 	struct metadatabase_export *metadatabase_export;
 	struct leased_database *leased_database;
 	struct checkpoint_run *checkpoint_run;

@@ -16,6 +16,7 @@
 #include "cpg/keeper/replication/new_peer.h"
 #include "cpg/keeper/replication/region_link.h"
 #include "cpg/keeper/replication/settings_exchange.h"
+#include "cpg/keeper/replication/stalled_standby.h"
 #include "cpg/wire.h"
 #include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
@@ -402,6 +403,7 @@ database_manager_tick(struct database *database, struct moment now)
 	promotion_run_review(database, now);
 	syncrep_review(database, now);
 	upstream_review(database, now);
+	stalled_standby_review(database, now);
 	standby_task_review(database, now);
 	read_only_review(database, now);
 	archive_handover_review(database, now);
@@ -430,6 +432,7 @@ link_parts(struct database_manager *manager)
 	database->manager = manager;
 	database->upstream = &manager->upstream;
 	database->standby_task = &manager->standby_task;
+	database->stalled = &manager->stalled;
 	database->consistency = &manager->consistency;
 	database->syncrep = &manager->syncrep;
 	database->read_only = &manager->read_only;
@@ -448,6 +451,7 @@ link_parts(struct database_manager *manager)
 	database->agent_reload = &manager->agent_reload;
 	database->monitor_watch = &manager->monitor_watch;
 	database->probe_record = &manager->probe_record;
+	database->start_retry = &manager->start_retry;
 	database->metadatabase_export = &manager->metadatabase_export;
 	database->leased_database = &manager->leased_database;
 	database->checkpoint_run = &manager->checkpoint_run;

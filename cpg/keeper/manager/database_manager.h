@@ -18,6 +18,7 @@
 #include "cpg/keeper/pacemaker/monitor_watch.h"
 #include "cpg/keeper/pacemaker/node_attributes.h"
 #include "cpg/keeper/pacemaker/probe_record.h"
+#include "cpg/keeper/pacemaker/start_retry.h"
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
@@ -27,6 +28,7 @@
 #include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/archive_handover.h"
 #include "cpg/keeper/replication/consistency.h"
+#include "cpg/keeper/replication/decide_stalled.h"
 #include "cpg/keeper/replication/read_only.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/standby_task.h"
@@ -55,6 +57,7 @@ struct database_manager {
 
 	struct upstream upstream;
 	struct standby_task standby_task;
+	struct stalled stalled;
 	struct consistency_state consistency;
 	struct syncrep syncrep;
 	struct read_only read_only;
@@ -72,6 +75,7 @@ struct database_manager {
 	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;
 	struct probe_record probe_record;
+	struct start_retry start_retry;
 	struct metadatabase_export metadatabase_export;
 	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;

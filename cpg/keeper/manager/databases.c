@@ -250,6 +250,7 @@ databases_tick(struct moment now)
 		database_manager_tick(&all.managers[i].database, now);
 		monitor_watch_review(&all.managers[i].database, now);
 		probe_record_review(&all.managers[i].database, now);
+		start_retry_review(&all.managers[i].database, now);
 	}
 }
 

@@ -47,8 +47,8 @@ may(const struct score_facts *facts, const struct candidate *other)
 	       decide_promotion(&theirs).objection == PROMOTION_SAFE;
 }
 
-static bool
-is_healthy_other_promotable(const struct score_facts *facts)
+bool
+decide_score_has_other_candidate(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (!facts->others_sick[i] &&
@@ -79,7 +79,7 @@ of_primary(const struct score_facts *facts)
 	if (facts->is_superseded && !facts->has_grant)
 		return none("another node is the primary now");
 	if (facts->is_sick && !facts->has_grant &&
-	    is_healthy_other_promotable(facts))
+	    decide_score_has_other_candidate(facts))
 		return says(SCORE_SICK);
 	if (facts->is_out_of_reach && !facts->has_grant &&
 	    find_better_connected(facts) != 0)

@@ -108,6 +108,9 @@ struct score_verdict {
 struct score_verdict decide_score(
     const struct score_facts *facts, const char *(*name)(uint32_t node));
 
+/* Returns true if a healthy other node could be promoted. */
+bool decide_score_has_other_candidate(const struct score_facts *facts);
+
 /* Returns true if the disks of both nodes are almost full: a handover would not
  * help. */
 bool decide_score_is_as_full(

@@ -8,7 +8,6 @@
 #include "cpg/keeper/replication/lite.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/region_upstream.h"
-#include "cpg/keeper/replication/standby_task.h"
 #include "ocf/log.h"
 
 #define REFUSE_MS 1000 /* then the candidate has stopped waiting */
@@ -451,32 +450,6 @@ end_refusal(struct database *database, struct moment now)
 	}
 }
 
-static void
-restart_if_stalled(struct database *database, struct moment now)
-{
-	const struct server_state *state = &database->observer.seen.state;
-	const struct record *record = view_record(&database->view);
-	const struct report *primary = peers_primary(&database->peers, now);
-	struct stalled_facts facts = {
-		.is_idle = observer_sees_standby(database) &&
-			   !is_cascade(database) && !state->receiving &&
-			   state->replayed_all &&
-			   !detail_needs_build(state->detail),
-		.own_term = state->term,
-	};
-
-	if (primary != NULL && record != NULL && !record->paused &&
-	    !lite_holds(database) &&
-	    upstream_verdict(database) == REFUSAL_FOLLOWS)
-		facts.primary_term = primary->term;
-	if (!decide_stalled(&database->upstream->stalled, &facts, now))
-		return;
-	log_warning(
-	    "%s: the standby has not connected to the new primary for %d s: it is restarted",
-	    database->name, STALLED_MS / 1000);
-	standby_task_restart(database, now);
-}
-
 void
 upstream_review(struct database *database, struct moment now)
 {
@@ -484,5 +457,4 @@ upstream_review(struct database *database, struct moment now)
 	attempt(database, now);
 	region_upstream_lift(database, now);
 	end_refusal(database, now);
-	restart_if_stalled(database, now);
 }

@@ -13,7 +13,6 @@
 #define KEEPER_REPLICATION_UPSTREAM_H
 
 #include "cpg/keeper/replication/decide_refusal.h"
-#include "cpg/keeper/replication/decide_stalled.h"
 #include "ocf/moment.h"
 
 struct database;
@@ -44,7 +43,6 @@ struct upstream {
 	 * follow it may be repeated. */
 	uint32_t told_node;
 	uint64_t told_term;
-	struct stalled stalled;
 };
 
 /*

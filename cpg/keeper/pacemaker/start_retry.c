@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/pacemaker/start_retry.h"
+
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/pacemaker/cib_watch.h"
+#include "cpg/keeper/pacemaker/decide_score.h"
+#include "cpg/keeper/pacemaker/decide_start_retry.h"
+#include "cpg/keeper/pacemaker/score_facts.h"
+#include "cpg/keeper/replication/region_state.h"
+#include "ocf/log.h"
+#include "ocf/pacemaker.h"
+#include "ocf/why.h"
+
+#define TOOLS_MS 20000
+
+void
+start_retry_on_registration(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct start_retry *retry = database->start_retry;
+
+	/* Only a monitor or a new start ends the failure. Pacemaker may run a
+	 * demote between a failed start and the stop. */
+	if (request->monitor_s > 0 || !database->is_registered)
+		retry->failed_at = (struct moment){ 0 };
+	if (request->monitor_s == 0 && request->registration.sick[0] != '\0') {
+		retry->failed_at = now;
+		retry->took_ms = moment_between_ms(retry->registered_at, now);
+	}
+	retry->registered_at = now;
+}
+
+static bool
+has_too_few(const struct peers *peers, const struct rule_group *group,
+    struct moment now)
+{
+	unsigned n = 0;
+
+	PEERS_EACH_HEARD (report, peers, now)
+		n += report->answered && report->receiving &&
+		     rule_group_find(group, report->node) != NULL;
+	return n < group->k;
+}
+
+/* True if there is no primary, or it has too few synchronous standbys. False if
+ * no start could end the wait, as without a majority, and before the first
+ * promotion, when there are no clients yet. */
+static bool
+do_clients_wait(const struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	const struct rule *rule;
+
+	if (record == NULL || record->paused || !region_state_leads(database))
+		return false;
+	rule = record_last_rule(record);
+	if (rule == NULL)
+		return false;
+	for (unsigned i = 0; i < rule->ngroups; i++)
+		if (has_too_few(&database->peers, &rule->groups[i], now))
+			return true;
+	return peers_primary(&database->peers, now) == NULL;
+}
+
+static bool
+is_due(const struct database *database, int64_t waited_ms, struct moment now)
+{
+	const struct start_retry *retry = database->start_retry;
+	const struct report *primary = peers_primary(&database->peers, now);
+	static struct score_facts scores;
+
+	score_facts_gather(database, now, &scores);
+	return decide_start_retry(&(struct start_retry_facts){
+	    .took_ms = retry->took_ms,
+	    .failed_ms = moment_between_ms(retry->failed_at, now),
+	    .waited_ms = waited_ms,
+	    .has_primary = primary != NULL,
+	    .has_other_candidate = decide_score_has_other_candidate(&scores),
+	    .may_be_reloaded = cib_watch_reload_may_follow(now) ||
+			       (primary != NULL && primary->relearning),
+	});
+}
+
+/* Runs in a child process, because Pacemaker's tools may be slow. */
+static bool
+clear_failure(const void *subject)
+{
+	const struct database *database = subject;
+	struct why why;
+
+	if (pacemaker_clear_failed_start(database->name,
+		database->registration.node,
+		moment_after(moment_now(), TOOLS_MS), &why))
+		return true;
+	log_warning(
+	    "%s: crm_resource --cleanup failed: %s", database->name, why.text);
+	return false;
+}
+
+static void
+has_ended(void *context)
+{
+	(void)context;
+}
+
+void
+start_retry_review(struct database *database, struct moment now)
+{
+	struct start_retry *retry = database->start_retry;
+	int64_t waited_ms = moment_lasted_ms(
+	    &retry->clients_wait_since, do_clients_wait(database, now), now);
+
+	/* Pacemaker stops the database after a failed start, which ends the
+	 * registration. */
+	if (retry->failed_at.ms == 0 || database->is_registered ||
+	    background_task_is_under_way(&retry->task) ||
+	    !is_due(database, waited_ms, now))
+		return;
+	log_info(
+	    "%s: clients wait: clearing this node's failed start, so that Pacemaker may repeat it",
+	    database->name);
+	retry->failed_at = (struct moment){ 0 };
+	retry->task.may_be_left = true;
+	background_task_begin(
+	    &retry->task, clear_failure, database, has_ended, NULL);
+}
