@@ -280,13 +280,12 @@ MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.
 SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --seconds 2' \
           '$(BUILD)/electorsim --seed 1 --seconds 5' $(BUILD)/losssim $(BUILD)/regionsim
 # They measure how long clients wait, or load both cores: one at a time.
-ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py links.py loss.py pair.py services.py) tests/lab/test_lab.py \
-          tests/chaos/test_chaos.py 'tests/cluster/test_regions.py attached wrong_region to_and_fro'
+ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py links.py loss.py pair.py services.py survive.py upgrade.py) \
+          tests/lab/test_lab.py tests/chaos/test_chaos.py 'tests/cluster/test_regions.py attached wrong_region to_and_fro'
 # They compute for minutes, so they run beside each other and not beside a lab.
 FIRST  := tests/packaging/test_packages.py
 # They begin before the other labs, so that none of them runs alone at the end.
-LONG   := tests/cluster/test_standbys.py tests/cluster/test_upgrade.py tests/packaging/test_units.py \
-          tests/cluster/test_local_access.py tests/cluster/test_survive.py
+LONG   := tests/cluster/test_standbys.py tests/packaging/test_units.py tests/cluster/test_local_access.py
 CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
           $(sort $(wildcard tests/agent/test_*.py)) \

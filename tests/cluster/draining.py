@@ -28,6 +28,8 @@ class Draining:
         return session
 
     def begin_waiting(self, node, *words):
+        self.wait("a switchover is possible", lambda: self.lab.exec_(
+            node, "gaussha", "switchover", "--dry-run", *words).returncode == 0)
         command = self.lab.popen(node, "gaussha", "switchover", "--wait", "60", *words)
         self.addCleanup(command.wait)
         self.addCleanup(command.kill)
@@ -70,8 +72,6 @@ class Draining:
             if with_keeper:
                 self.keepers.signal(self.primary, "KILL")
             self.wait("writes resume", self.can_write, 15)
-            self.wait("a switchover is possible", lambda: self.lab.exec_(
-                self.primary, "gaussha", "switchover", "--dry-run").returncode == 0)
         command = self.begin_waiting(self.standbys[0])
         self.stage.kill_primary()
         self.assertIn("the primary was lost during the wait", command.communicate(timeout=30)[1])

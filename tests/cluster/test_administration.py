@@ -168,10 +168,10 @@ class Administration(unittest.TestCase):
         steps = self.said("n3", "switchover", "--to", wanted).splitlines()
         self.assertIn(f"{wanted} is to be the primary", steps[0])
         self.assertIn(f"{wanted} acknowledges commits", steps[-1])
-        self.assertEqual(self.primary("n1"), wanted)
-        self.wait_until_safe("n3")
+        self.wait("n1", f"{wanted} is the primary", lambda: self.primary("n1") == wanted)
+        self.wait_until_safe("n1")
         self.said("n1", "switchover")
-        self.assertNotEqual(self.primary("n1"), wanted)
+        self.wait("n1", "another is the primary", lambda: self.primary("n1") not in (None, wanted))
         self.wait_until_safe("n3")
         self.assertRegex(self.said("n2", "history"), rf"(?m) {old} +{wanted} .* s  gaussha switchover, by root")
         self.refuse_what_a_move_forbids()
@@ -197,7 +197,8 @@ class Administration(unittest.TestCase):
                        f'<date_expression id="cli-prefer-lifetime-end-{clone}" operation="lt" '
                        'end="2126-01-01 00:00:00Z"/></rule></rsc_location>', check=True)
         left = (f"a move or a ban has left cli-prefer-{clone}, about node {old}, until 2126-01-01 00:00:00Z: run pcs resource clear {clone}")
-        self.assertEqual(self.said("n2", "status").splitlines()[-1], left)
+        self.wait("n2", "status names the constraint",
+                  lambda: self.said("n2", "status").splitlines()[-1] == left)
         for more in ([], ["--dry-run"]):
             refused = self.gaussha("n2", "switchover", "--to", wanted, *more)
             self.assertNotEqual(refused.returncode, 0)

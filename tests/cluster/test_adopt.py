@@ -140,13 +140,20 @@ class Adopt(Logged):
                               "//lrm_rsc_op[@id='vip_last_0' and @operation='start']",
                               check=True).stdout
 
+    def was_reload_aborted(self):
+        """By an attribute that was on its way: doc/developers/failures.md, "Not covered"."""
+        last = "\n".join(self.lab.logs()).rsplit("Initiating reload-agent", 1)[1]
+        return "Transient attribute change" in last.split("(Complete=")[0]
+
     def test_2b_a_parameter_is_changed_without_a_restart(self):
         """Although Pacemaker's probes found the database running."""
-        begun_ms, start = now_ms(), self.address_start()
-        self.lab.exec_("n1", "pcs", "resource", "update", "db", "sync_least=0", check=True)
-        self.lab.exec_("n1", "crm_resource", "--wait", check=True, timeout=60)
-        self.assertIn("reload-agent", "".join(self.lab.logs()))
-        self.assert_serves_on(begun_ms, SILENCE_S)
+        for value in (0, 1, 0):
+            begun_ms, start = now_ms(), self.address_start()
+            self.stage.update_database(f"sync_least={value}")
+            self.assertIn("Initiating reload-agent", "".join(self.lab.logs()))
+            self.assert_serves_on(begun_ms, SILENCE_S)
+            if not self.was_reload_aborted():
+                break
         self.assertEqual(self.address_start(), start)
 
     def test_3_it_is_given_back_running_with_the_settings_it_had(self):

@@ -128,8 +128,8 @@ class Fencing(Kept):
         pid = self.stage.postmaster(self.primary)
         deed()
         self.lab.wait_until(
-            lambda: self.lab.exec_(self.primary, "kill", "-0", pid).returncode != 0,
-            seconds, what)
+            lambda: self.lab.exec_(self.primary, "ps", "-o", "state=", "-p", pid).stdout.strip()
+            in ("", "Z"), seconds, what)
 
     def assert_replaced(self, name, begun, deed):
         """Another serves while the primary's node, which can be asked nothing, is on.
@@ -244,7 +244,7 @@ class Fencing(Kept):
         lonely, begun = self.standbys[0], now_ms()
         self.lab.cut(lonely)
         self.lab.wait_until(
-            lambda: "majority" in self.fence(lonely, self.primary, "-t", "1")[1], 20,
+            lambda: "may fence nobody" in self.fence(lonely, self.primary, "-t", "1")[1], 20,
             "the lonely node knows that it is without a majority")
         code, words, took = self.fence(lonely, self.primary)
         self.assertEqual(code, 1, words)

@@ -70,11 +70,17 @@ class LocalAccess(Kept):
         self.standby = next(name for name in self.stage.names if name != self.primary)
 
     def choose(self, value):
-        self.lab.exec_(self.primary, "pcs", "resource", "update", "db", f"local_access={value}",
-                       check=True)
+        self.stage.update_database(f"local_access={value}")
         self.lab.wait_until(
-            lambda: all(("skuid" in self.rules(node)) == (value != "all")
-                        for node in self.stage.names), 30, f"the nodes' filters are for {value}")
+            lambda: all(self.in_force(node) == value for node in self.stage.names), 30,
+            f"the nodes' filters are for {value}")
+
+    def in_force(self, node):
+        """The value of local_access that the node's rules are for."""
+        rules = self.rules(node)
+        if f'oifname "lo" tcp dport {database.PORT}-{database.PORT + 1} ' in rules:
+            return "owner"
+        return "vip" if "skuid" in rules else "all"
 
     def rules(self, node):
         return self.lab.exec_(node, "nft", "list", "table", "inet", "gaussha_access").stdout
@@ -113,8 +119,9 @@ class LocalAccess(Kept):
     def test_3_nor_by_the_virtual_address_where_no_application_is_on_the_nodes(self):
         self.assertTrue(self.is_owner(VIP, *STRANGER))
         self.choose("owner")
-        self.lab.wait_until(lambda: not self.is_owner(VIP, *STRANGER), 20,
-                            "a user of another node does not reach the virtual address")
+        self.lab.wait_until(
+            lambda: not self.is_owner(VIP, *STRANGER) and "Connection refused" in self.said, 20,
+            "a user of another node does not reach the virtual address")
         self.assertTrue(self.is_owner(address(self.primary)))
         self.assertTrue(self.gets_in("client", database.conninfo(VIP)))
 
@@ -154,8 +161,7 @@ class LocalAccess(Kept):
 
     def admits(self, value):
         """Sets replication_access, and returns a test of the client's connection."""
-        self.lab.exec_(self.primary, "pcs", "resource", "update", "db",
-                       f"replication_access={value}", check=True)
+        self.stage.update_database(f"replication_access={value}")
         return lambda: self.lab.exec_(
             "client", "timeout", "3", "bash", "-c",
             f"exec 3<>/dev/tcp/{address(self.primary)}/{database.PORT + 1}").returncode == 0

@@ -76,9 +76,6 @@ class Standbys(Draining, Reporting, Kept):
     def wait(self, what, holds, timeout=40):
         self.lab.wait_until(holds, timeout, what, 0.25)
 
-    def set_params(self, *words):
-        self.lab.exec_("n1", "pcs", "resource", "update", "db", *words, check=True)
-
     def reload(self, node, setting):
         database.finish("gs_guc reload", {node: database.own(
             self.lab, node, "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)})
@@ -103,19 +100,19 @@ class Standbys(Draining, Reporting, Kept):
 
     def test_2_who_is_named_is_never_synchronous_never_promoted_or_the_last(self):
         one, two = self.standbys
-        self.set_params(f"never_sync={one}", f"never_promoted={two}")
+        self.stage.update_database(f"never_sync={one}", f"never_promoted={two}")
         self.wait(f"only {two} is counted on", lambda: self.counted_on() == {two})
         self.wait(f"{two} cannot take over",
                   lambda: self.node(two)["objection"] == f"never_promoted names {two}")
         refused = self.gaussha("switchover", "--to", two)
         self.assertEqual(refused.returncode, 1)
         self.assertIn("never_promoted names it", refused.stderr)
-        self.set_params("never_sync=", "never_promoted=", f"promoted_last={one}")
+        self.stage.update_database("never_sync=", "never_promoted=", f"promoted_last={one}")
         self.wait("both are counted on", lambda: self.counted_on() == {one, two})
         self.wait(f"{two} would take over", lambda: self.status()["outlook"]["node"] == two)
         self.wait(f"Pacemaker wants {one} least",
                   lambda: self.lab.attribute(one, "master-db") == "20")
-        self.set_params("promoted_last=")
+        self.stage.update_database("promoted_last=")
         self.wait("Pacemaker knows both again",
                   lambda: self.lab.attribute(one, "master-db") == "200")
 
@@ -167,7 +164,7 @@ class Standbys(Draining, Reporting, Kept):
             self.assertEqual(node["waits_for_restart"], "")
             self.assertEqual(database.sql(self.lab, node["name"], "show max_connections"), "210")
         self.assertIn("gaussha restart, by root", self.said("history"))
-        self.assertEqual(self.stage.complaints(), [])
+        self.assertEqual(self.stage.wait_no_complaint(), [])
 
     def test_4_a_standby_is_rebuilt_from_another_when_a_person_wants_it(self):
         target, source = self.standbys
@@ -201,16 +198,16 @@ class Standbys(Draining, Reporting, Kept):
 
     def test_6_before_the_disk_is_full_writes_stop_and_come_back(self):
         """Any disk is fuller than 1 %."""
-        self.set_params("disk_warning=1")
+        self.stage.update_database("disk_warning=1")
         self.wait("status says so", lambda: f"the disk of {self.primary} is" in self.said("status"))
         self.wait("crm_mon says so", lambda: "the disk of the database is" in self.lab.exec_(
             "n1", "crm_mon", "-1").stdout)
-        self.set_params("read_only_at=1")
+        self.stage.update_database("read_only_at=1")
         self.wait("the primary takes no writes", lambda: self.node(self.primary)["read_only"])
         self.assertIn(f"{self.primary} takes no writes", self.said("status"))
-        self.set_params("read_only_at=99", "disk_warning=80")
+        self.stage.update_database("read_only_at=99", "disk_warning=80")
         self.wait("it takes them again", lambda: not self.node(self.primary)["read_only"])
-        self.set_params("read_only_at=0")
+        self.stage.update_database("read_only_at=0")
 
     def test_7_people_are_told_of_a_new_primary(self):
         # The client has the host's files: what is left there is read by the next run.
@@ -229,7 +226,7 @@ class Standbys(Draining, Reporting, Kept):
             self.wait("a file has it", lambda: told in self.lab.exec_(
                 target, "cat", path).stdout)
             self.wait("a web address has it", lambda: json.loads(self.lab.exec_(
-                "client", "grep", "-h", told, heard).stdout or "{}").get("node") == target)
+                "client", "grep", "-m1", told, heard).stdout or "{}").get("node") == target)
         finally:
             self.lab.exec_("n1", "pcs", "alert", "remove", "gaussha")
             server.kill()

@@ -19,7 +19,8 @@ class Upgrade(Kept):
     NAME, STAGE = "upgrade", Mixed
 
     def keeper(self, node):
-        return self.lab.exec_(node, "pgrep", "-x", "gausshad").stdout.split()
+        """The oldest of that name: a new child has it too, for a moment."""
+        return self.lab.exec_(node, "pgrep", "-o", "-x", "gausshad").stdout.split()
 
     def processes(self):
         """The databases and Pacemaker, none of which may be another afterwards."""
@@ -45,7 +46,7 @@ class Upgrade(Kept):
             self.assertEqual(self.stage.dpkg(node, "-V", "gaussha"), "")
             self.stage.wait_one_view()
         self.assertEqual(self.processes(), before)
-        self.assertEqual(self.stage.complaints(), [])
+        self.assertEqual(self.stage.wait_no_complaint(), [])
 
     def test_an_upgrade_and_a_downgrade_restart_the_keeper_and_nobody_notices(self):
         stage = self.stage
@@ -79,7 +80,7 @@ class Upgrade(Kept):
         self.lab.exec_(node, "pcs", "cluster", "stop", timeout=120, check=True)
         self.assertEqual(self.keeper(node), old)
         self.lab.exec_(node, "systemctl", "stop", "gausshad", check=True)
-        self.assertEqual(self.keeper(node), [])
+        self.lab.wait_until(lambda: not self.keeper(node), 10, "the keeper has ended")
         self.lab.exec_(node, "pcs", "cluster", "start", timeout=120, check=True)
         self.assertTrue(self.keeper(node))
         self.stage.wait_whole()

@@ -132,6 +132,13 @@ class Stage:
         self.wait_first_primary()
         self.wait_whole()
 
+    def update_database(self, *parameters):
+        """Returns when Pacemaker has carried out the change, and a primary serves."""
+        node = self.need_primary()
+        self.lab.exec_(node, "pcs", "resource", "update", "db", *parameters, check=True)
+        self.lab.exec_(node, "crm_resource", "--wait", check=True, timeout=60)
+        self.wait_server(lambda _: True, "a primary serves with the new parameters")
+
     # Looking.
 
     def wait(self, holds, timeout, what):

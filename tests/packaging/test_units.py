@@ -325,7 +325,8 @@ class Units(unittest.TestCase):
         self.machine.do("dpkg", "-i", "/mnt/gaussha.deb")
         self.assertNotIn(self.pids(KEEPER), (["0"], [old]))
         self.machine.do("dpkg", "-r", "gaussha")
-        self.assertEqual(self.machine.run("pgrep", "gausshad").stdout, "")
+        self.machine.wait_until(lambda: not self.machine.run("pgrep", "gausshad").stdout, 30,
+                                "the keeper and its children have ended")
         self.assertEqual(self.pids("pacemaker", "corosync"), others)
         self.machine.do("dpkg", "-i", "/mnt/gaussha.deb")
 
@@ -415,7 +416,9 @@ class Units(unittest.TestCase):
         self.machine.do("systemctl", "daemon-reload")
         self.serve_balancers()
         self.assertIn("200 OK", self.asked(8009))
-        self.assertEqual(self.machine.run("pgrep", "-f", "gaussha health").stdout, "")
+        self.machine.wait_until(
+            lambda: not self.machine.run("pgrep", "-f", "gaussha health").stdout, 10,
+            "the process for that connection has ended")
         self.machine.do("dpkg", "-i", "/mnt/gaussha.deb")
         self.assertIn("200 OK", self.asked(8009))
         one = self.machine.main_pid(HEALTH)
