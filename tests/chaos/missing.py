@@ -34,7 +34,7 @@ LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"Setting db-promotion\[(?P<node>n\d+)\]: .* -> ", {"is_refused": False}),
     (r"Setting db-promotion\[(?P<node>n\d+)\]: .* -> n\d+ may not be", {"is_refused": True}),
     (r"Requesting fencing \(\w+\) (of|targeting) node (?P<node>n\d+)", {"is_target": True}),
-    (r"Peer (?P<node>n\d+) was terminated", {"is_target": False}),
+    (r"Peer (?P<node>n\d+) was (not )?terminated", {"is_target": False}),
 ))
 REBUILD_US = 15 * 10 ** 6
 MARKS = {"vip": "has_address", "power": "is_on", "stopped": "is_stopped"}

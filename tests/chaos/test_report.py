@@ -66,6 +66,15 @@ class Missing(unittest.TestCase):
             missing.MAJORITY: 2, missing.FENCING: 3, missing.SERVER: 3, missing.WITNESS: 5,
             missing.ORDER: 6, missing.LEASE: 7, missing.ADDRESS: 8, missing.COMMIT: 9})
 
+    def test_a_fencing_that_has_failed_is_no_longer_waited_for(self):
+        log = (*self.LOG[4:6], (16, "n2 pacemaker-controld  [8] notice: Peer n1 was not "
+                                    "terminated (off) by n2"))
+        changes = missing.changes_of(
+            [f"Jan  5 00:00:{at:02}.000 {words}" for at, words in log], [], 2026,
+            round(datetime.datetime(2026, 1, 5).timestamp()) * SECOND)
+        self.assertEqual(missing.conditions(changes, self.NODES, 13 * SECOND, 20 * SECOND),
+                         {missing.SERVER: 4, missing.FENCING: 3})
+
     def with_majority_s(self, marks, *cuts):
         """Of a minute, in which these links are cut from second 10 to 20."""
         links = faults.Links(types.SimpleNamespace(pid=lambda node: 1), "n1", None)
