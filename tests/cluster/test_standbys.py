@@ -151,7 +151,8 @@ class Standbys(Draining, Reporting, Kept):
                 self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
                 "max_connections=210")})
         self.wait("all say that it waits", lambda: all(
-            node["waits_for_restart"] == "max_connections" for node in self.status()["nodes"]))
+            node.get("waits_for_restart") == "max_connections"
+            for node in self.status()["nodes"]))
         self.assertIn("settings of n1 wait for a restart (gaussha restart): max_connections",
                       self.said("status"))
         plan = self.said("restart", "--dry-run").splitlines()[-1]
@@ -161,8 +162,9 @@ class Standbys(Draining, Reporting, Kept):
         self.assertIn(f"{self.primary} is restarted", self.said("restart"))
         for node in self.status()["nodes"]:
             self.assertGreater(node["began_us"], before[node["name"]])
-            self.assertEqual(node["waits_for_restart"], "")
             self.assertEqual(database.sql(self.lab, node["name"], "show max_connections"), "210")
+        self.wait("no node waits for a restart", lambda: all(
+            node.get("waits_for_restart") == "" for node in self.status()["nodes"]))
         self.assertIn("gaussha restart, by root", self.said("history"))
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
@@ -171,7 +173,7 @@ class Standbys(Draining, Reporting, Kept):
         before = self.node(target)["data"]
         done = self.said("rebuild", target, "--from", source, "--timeout", "90")
         self.assertIn(f"{target} is rebuilt", done)
-        self.assertNotEqual(self.node(target)["data"], before)
+        self.wait("it has other data", lambda: self.node(target).get("data", before) != before)
         log = self.lab.exec_(target, "sh", "-c", "cat /run/gaussha/gs_ctl-build-*.log").stdout
         self.assertIn(f"try host({address(source)})", log)
         self.wait("clients may read on it again",
@@ -203,7 +205,7 @@ class Standbys(Draining, Reporting, Kept):
         self.wait("crm_mon says so", lambda: "the disk of the database is" in self.lab.exec_(
             "n1", "crm_mon", "-1").stdout)
         self.stage.update_database("read_only_at=1")
-        self.wait("the primary takes no writes", lambda: self.node(self.primary)["read_only"])
+        self.wait("the primary takes no writes", lambda: self.node(self.primary).get("read_only"))
         self.assertIn(f"{self.primary} takes no writes", self.said("status"))
         self.stage.update_database("read_only_at=99", "disk_warning=80")
         self.wait("it takes them again", lambda: not self.node(self.primary)["read_only"])

@@ -35,6 +35,9 @@ class WalBed(Kept):
         self.primary = self.stage.need_primary()
         self.standbys = [node for node in self.stage.names if node != self.primary]
         self.begun_ms = now_ms()
+        self.wait("the keepers have measured the primary's WAL, and know all data",
+                  lambda: "wal_mb" in self.node(self.primary)
+                  and all("data" in self.node(name) for name in self.standbys))
 
     def tearDown(self):
         self.stage.wait_answer(now_ms(), 60)
@@ -121,7 +124,7 @@ class Wal(WalBed):
         self.wait_pruned(limit * 3 // 2 + 256)
         self.lab.power_on(absent)
         self.stage.wait_whole(BUILT_S)
-        self.wait("it was rebuilt", lambda: self.node(absent)["data"] != data)
+        self.wait("it was rebuilt", lambda: self.node(absent).get("data", data) != data)
         self.assertEqual(self.stage.served(), self.primary)
 
     def test_2_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
