@@ -371,8 +371,8 @@ print_database(const struct json_value *database,
 		mark_changes(&table, before, in_standby);
 	table_print(&table, out);
 	if (is_unmanaged(database)) {
-		table_say(
-		    out, "its resource was removed, or has not started yet");
+		table_say(out,
+		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why");
 		print_remarks(database, out);
 		return;
 	}
