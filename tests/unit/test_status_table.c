@@ -85,7 +85,8 @@ a_database_that_was_given_back_is_told_to_be_nobody_s(void)
 
 	CHECK(strstr(show(says), "db: not managed by the cluster\n") != NULL);
 	CHECK(strstr(shown, "no primary") == NULL);
-	CHECK(strstr(shown, "crm_mon") == NULL);
+	CHECK(strstr(shown, "why a database does not run") == NULL);
+	CHECK(strstr(shown, "if a start has failed") != NULL);
 	CHECK(strstr(show(keeper_says), "not managed") == NULL);
 }
 
