@@ -37,7 +37,8 @@ child_ended(void *context)
 	task->pid = 0;
 	task->is_done =
 	    pid > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
-	task->ended(task->context);
+	if (task->ended != NULL)
+		task->ended(task->context);
 }
 
 /* No child could be started: runs the task in the keeper itself, unless it may
@@ -51,7 +52,8 @@ run_in_parent(struct background_task *task, bool (*work)(const void *subject),
 	    strerror(errno));
 	task->pid = 0;
 	task->is_done = !task->may_be_left && work(subject);
-	task->ended(task->context);
+	if (task->ended != NULL)
+		task->ended(task->context);
 }
 
 /*

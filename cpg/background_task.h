@@ -24,7 +24,8 @@ struct background_task {
 /*
  * Runs work(subject) in a child, with a copy of the keeper's present memory,
  * but without its descriptors. Calls ended(context) from the event loop when
- * the child has ended. Does nothing while another task is running.
+ * the child has ended; ended may be NULL. Does nothing while another task is
+ * running.
  */
 void background_task_begin(struct background_task *task,
     bool (*work)(const void *subject), const void *subject,

@@ -275,12 +275,6 @@ expel_one(const void *subject)
 	return drop_one(subject);
 }
 
-static void
-expelled(void *context)
-{
-	(void)context;
-}
-
 void
 addresses_expel(const char *address)
 {
@@ -289,5 +283,5 @@ addresses_expel(const char *address)
 	log_error(
 	    "%s is on this node but is assigned to another: it is removed",
 	    address);
-	background_task_begin(&us.expeller, expel_one, address, expelled, NULL);
+	background_task_begin(&us.expeller, expel_one, address, NULL, NULL);
 }

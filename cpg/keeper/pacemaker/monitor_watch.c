@@ -83,12 +83,6 @@ refresh(const void *subject)
 	return false;
 }
 
-static void
-was_refreshed(void *context)
-{
-	(void)context;
-}
-
 /* Pacemaker's tools have ended. The verdict is made again, because a monitor
  * may have run in the meantime. */
 static void
@@ -122,8 +116,7 @@ was_looked_at(void *context)
 	    "%s: refreshing the resource, so that Pacemaker starts the monitor again",
 	    database->name);
 	watch->was_refreshed = true;
-	background_task_begin(
-	    &watch->tool, refresh, database, was_refreshed, database);
+	background_task_begin(&watch->tool, refresh, database, NULL, NULL);
 }
 
 void

@@ -48,12 +48,6 @@ remove_entry(const void *subject)
 	return true;
 }
 
-static void
-has_ended(void *context)
-{
-	(void)context;
-}
-
 void
 probe_record_review(struct database *database, struct moment now)
 {
@@ -68,5 +62,5 @@ probe_record_review(struct database *database, struct moment now)
 	record->looked_at = now;
 	record->task.may_be_left = true;
 	background_task_begin(
-	    &record->task, remove_entry, database, has_ended, NULL);
+	    &record->task, remove_entry, database, NULL, NULL);
 }

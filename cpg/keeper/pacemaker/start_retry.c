@@ -97,12 +97,6 @@ clear_failure(const void *subject)
 	return false;
 }
 
-static void
-has_ended(void *context)
-{
-	(void)context;
-}
-
 void
 start_retry_review(struct database *database, struct moment now)
 {
@@ -122,5 +116,5 @@ start_retry_review(struct database *database, struct moment now)
 	retry->failed_at = (struct moment){ 0 };
 	retry->task.may_be_left = true;
 	background_task_begin(
-	    &retry->task, clear_failure, database, has_ended, NULL);
+	    &retry->task, clear_failure, database, NULL, NULL);
 }
