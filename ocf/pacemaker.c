@@ -395,34 +395,36 @@ pacemaker_get_meta(const char *resource, const char *name,
 	       next_word(query.output, ret_value, ATTRIBUTE_MAX) != NULL;
 }
 
-bool
-pacemaker_refresh_resource(const char *resource, const char *node,
-    struct moment deadline, struct why *why)
+/* Runs crm_resource for one resource on one node. option may be NULL. */
+static bool
+run_crm_resource(const char *command, const char *option, const char *resource,
+    const char *node, struct moment deadline, struct why *why)
 {
 	char resource_option[OPTION_MAX], node_option[OPTION_MAX];
-	const char *const argv[] = { "crm_resource", "--refresh",
-		resource_option, node_option, NULL };
-	struct run refresh = { .argv = argv, .deadline = deadline };
+	const char *const argv[] = { "crm_resource", command, resource_option,
+		node_option, option, NULL };
+	struct run tool = { .argv = argv, .deadline = deadline };
 
 	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
 	    resource);
 	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	return run(&refresh, why);
+	return run(&tool, why);
+}
+
+bool
+pacemaker_refresh_resource(const char *resource, const char *node,
+    struct moment deadline, struct why *why)
+{
+	return run_crm_resource(
+	    "--refresh", NULL, resource, node, deadline, why);
 }
 
 bool
 pacemaker_clear_failed_start(const char *resource, const char *node,
     struct moment deadline, struct why *why)
 {
-	char resource_option[OPTION_MAX], node_option[OPTION_MAX];
-	const char *const argv[] = { "crm_resource", "--cleanup",
-		"--operation=start", resource_option, node_option, NULL };
-	struct run cleanup = { .argv = argv, .deadline = deadline };
-
-	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
-	    resource);
-	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	return run(&cleanup, why);
+	return run_crm_resource(
+	    "--cleanup", "--operation=start", resource, node, deadline, why);
 }
 
 bool
