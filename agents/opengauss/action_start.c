@@ -59,8 +59,8 @@ start_half_built(struct observer *observer, struct facts *facts,
 	if (why->text[0] != '\0')
 		return OCF_ERR_GENERIC;
 	if (verdict == REBUILD_FORBIDDEN || verdict == REBUILD_GIVEN_UP) {
-		/* The cause may be repaired by the next start: allow builds
-		 * again. */
+		/* Allow builds again at the next start, because the cause may
+		 * have been repaired by then. */
 		remember_rebuild(observer, false);
 		why_set(why, "a build was begun in %s and never finished; %s",
 		    observer->instance.datadir, words.text);

@@ -7,7 +7,8 @@
  * Meanwhile Pacemaker starts nothing, not even that standby on a node that has
  * just booted. After a failed action it starts the standby and promotes again.
  *
- * A node may have no database on purpose, so each is a reason only once.
+ * A node may have no database on purpose, so the promotion fails at most once
+ * for each node.
  */
 #ifndef KEEPER_PROMOTION_DECIDE_GIVE_WAY_H
 #define KEEPER_PROMOTION_DECIDE_GIVE_WAY_H
@@ -22,8 +23,9 @@
 #define GIVE_WAY_MS 8000
 
 struct give_way_facts {
-	uint64_t term;   /* of the promotion */
-	bool is_rebuilt; /* some standby: its rebuild needs this primary */
+	uint64_t term; /* of the promotion */
+	/* A standby is being rebuilt, and needs this primary for that. */
+	bool is_rebuilt;
 	unsigned nidle;
 	uint32_t idle[PARTITION_NODES_MAX]; /* online, but no server runs */
 };
