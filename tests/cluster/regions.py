@@ -97,9 +97,17 @@ class Regions(Stage):
         return (state.get("stance") == "follows" and roles == wanted
                 and "Standby" in roles.values() and state.get("lag_ms", 9999) < 3000)
 
+    def knows_the_other(self, region):
+        """News of the other region takes up to 4 s."""
+        known, real = self.region(region), self.region(self.other(region))
+        return "lag_ms" in known and all(
+            key in real and known["other"].get(key) == real[key]
+            for key in ("stance", "head", "streaming"))
+
     def wait_pair(self, leading, timeout=180):
-        self.wait(lambda: self.is_protected(leading) and self.is_following(self.other(leading)),
-                  timeout, f"{leading} leads, and the other region follows")
+        self.wait(lambda: self.is_protected(leading) and self.is_following(self.other(leading))
+                  and all(map(self.knows_the_other, self.nodes)),
+                  timeout, f"{leading} leads, the other region follows, and both know it")
 
     def leading(self):
         for region in self.nodes:
