@@ -287,7 +287,7 @@ FIRST  := tests/packaging/test_packages.py
 # They begin before the other labs, so that none of them runs alone at the end.
 LONG   := tests/cluster/test_standbys.py tests/packaging/test_units.py tests/cluster/test_local_access.py
 CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
-          tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
+          tests/test_closing.py tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
           $(sort $(wildcard tests/agent/test_*.py)) \
           'env VIP=build-san/vip tests/agent/test_vip.py' \
           '$(BUILD)/old-kernel tests/agent/test_opengauss.py not_running' \
