@@ -149,6 +149,16 @@ skip_preface(struct line *line)
 	}
 }
 
+/* The server puts the cause of some errors on a last line, after "but". */
+static void
+skip_conjunction(struct line *line)
+{
+	static const char *const but = "but ";
+
+	if (begins_with_one(line, &but, 1))
+		skip(line, strlen(but));
+}
+
 static void
 drop_end(struct line *line)
 {
@@ -166,6 +176,7 @@ take_line(const char *p, struct line *ret_line)
 
 	*ret_line = (struct line){ p, n };
 	skip_preface(ret_line);
+	skip_conjunction(ret_line);
 	drop_end(ret_line);
 	return p[n] == '\0' ? NULL : p + n + 1;
 }

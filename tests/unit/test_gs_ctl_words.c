@@ -85,6 +85,14 @@ the_server_s_own_last_words_are_the_reason(void)
 }
 
 static void
+a_reason_of_several_lines_does_not_begin_with_but(void)
+{
+	CHECK(says(output_of("nocontrol-01-start"),
+	    "could not open file \"/data/dn1/global/pg_control\": No such file "
+	    "or directory"));
+}
+
+static void
 nothing_said_is_no_sentence(void)
 {
 	CHECK(says("", ""));
@@ -104,5 +112,6 @@ a_long_sentence_is_cut(void)
 CHECK_MAIN(a_lock_that_another_holds_is_told,
     a_reason_counts_more_than_the_outcome_after_it,
     without_a_reason_the_outcome_is_told,
-    the_server_s_own_last_words_are_the_reason, nothing_said_is_no_sentence,
-    a_long_sentence_is_cut)
+    the_server_s_own_last_words_are_the_reason,
+    a_reason_of_several_lines_does_not_begin_with_but,
+    nothing_said_is_no_sentence, a_long_sentence_is_cut)
