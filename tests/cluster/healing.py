@@ -8,10 +8,10 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
 
 from stage import now_ms  # noqa: E402
-from test_failover import Bed, set_params  # noqa: E402
+from test_failover import Bed  # noqa: E402
 import database  # noqa: E402
 
-__all__ = ["HALF_BUILT", "Healing", "now_ms", "set_params"]
+__all__ = ["HALF_BUILT", "Healing", "now_ms"]
 
 # What a build leaves that was begun and never finished.
 HALF_BUILT = f"{database.DATADIR}/build_completed.start"

@@ -9,7 +9,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 
 from closing import main  # noqa: E402
 from stage import now_ms  # noqa: E402
-from test_failover import Bed, set_params  # noqa: E402
+from test_failover import Bed  # noqa: E402
 from test_zones import follow  # noqa: E402
 import database  # noqa: E402
 
@@ -103,9 +103,9 @@ class OneCascade(Bed):
         promoted, demoted = self.begun("promote"), self.begun("demote")
         begun, shown = now_ms(), self.stage.status().failures
         for _ in range(3):
-            set_params(self.stage, cascades="")
+            self.stage.update_database("cascades=")
             self.wait_role("Standby Normal")
-            set_params(self.stage, cascades=CASCADE)
+            self.stage.update_database(f"cascades={CASCADE}")
             self.wait_role("Cascade Standby Normal")
             self.assertEqual(set(self.stage.status().failures) - set(shown), set())
         fault = self.stage.settled("parameters", begun, self.primary,
@@ -117,7 +117,7 @@ class OneCascade(Bed):
         self.assertLess(self.assert_nothing_lost(fault)["gap_ms"], 3000)
 
     def test_taken_off_the_list_it_is_a_standby_that_may_be_promoted(self):
-        set_params(self.stage, cascades="")
+        self.stage.update_database("cascades=")
         self.stage.cascades = set()
         try:
             self.stage.wait_whole()
@@ -126,7 +126,7 @@ class OneCascade(Bed):
             self.switch_over("n1")
         finally:
             self.stage.cascades = {CASCADE}
-            set_params(self.stage, cascades=CASCADE)
+            self.stage.update_database(f"cascades={CASCADE}")
 
 
 if __name__ == "__main__":

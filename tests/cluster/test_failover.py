@@ -18,11 +18,6 @@ from stage import Fault, LabError, Stage, now_ms  # noqa: E402
 import database  # noqa: E402
 
 
-def set_params(stage, **params):
-    stage.lab.exec_("n1", "pcs", "resource", "update", "db",
-                    *(f"{name}={value}" for name, value in params.items()), check=True)
-
-
 class Bed(Kept):
     def attribute(self, node, name):
         """As crm_mon -A shows it; "" when there is none."""
@@ -87,7 +82,7 @@ class FiveNodes(Bed):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        set_params(cls.stage, sync_standbys=1)
+        cls.stage.update_database("sync_standbys=1")
 
     def setUp(self):
         self.stage.wait_whole()

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What fell comes back by itself: three nodes, a client that writes, the judge,
 and nobody who types a command."""
+import contextlib
 import json
 import os
 import re
@@ -12,7 +13,7 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 sys.path[:0] = [os.path.join(HERE, ".."), HERE]
 
 from closing import main  # noqa: E402
-from healing import HALF_BUILT, Healing, now_ms, set_params  # noqa: E402
+from healing import HALF_BUILT, Healing, now_ms  # noqa: E402
 from stage import LabError  # noqa: E402
 import database  # noqa: E402
 
@@ -24,8 +25,8 @@ class Restart(Healing):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        set_params(cls.stage, on_primary_failure="restart", restart_limit=2,
-                   restart_window=600)
+        cls.stage.update_database("on_primary_failure=restart", "restart_limit=2",
+                                  "restart_window=600")
 
     def forget_restarts(self):
         """As after a boot; what is counted is told with the next monitor."""
@@ -133,13 +134,34 @@ class Sick(Healing):
         self.assert_healed(fault, 180)
         self.assert_nobody_was_fenced()
 
+    @contextlib.contextmanager
+    def failing_starts(self, *nodes):
+        """Their servers cannot start.  Until the case ends, Pacemaker does not repeat a
+        failed start by itself."""
+        control, meta = f"{database.DATADIR}/global/pg_control", ("pcs", "resource", "meta", "db")
+        self.addCleanup(self.lab.exec_, "n1", *meta, "failure-timeout=15s", check=True)
+        self.lab.exec_("n1", *meta, "failure-timeout=600s", check=True)
+        try:
+            for node in nodes:
+                self.lab.exec_(node, "mv", control, f"{control}.away", check=True)
+            yield
+        finally:
+            for node in nodes:
+                self.lab.exec_(node, "mv", f"{control}.away", control)
+
+    @contextlib.contextmanager
+    def failed_starts_everywhere(self):
+        self.lab.exec_("n1", "pcs", "resource", "disable", "db-clone", "--wait=60", check=True,
+                       timeout=90)
+        with self.failing_starts(*self.stage.names):
+            self.lab.exec_("n1", "pcs", "resource", "enable", "db-clone", check=True)
+            self.await_said(self.primary, "the database did not start")
+            yield
+
     def test_a_failed_start_is_repeated_while_commits_wait_for_that_standby(self):
         (away, needed), begun = self.standbys(self.primary), now_ms()
-        control = f"{database.DATADIR}/global/pg_control"
-        timeout = ("n1", "pcs", "resource", "meta", "db")
-        self.lab.exec_(*timeout, "failure-timeout=600s", check=True)
-        self.lab.exec_(needed, "mv", control, f"{control}.away", check=True)
-        try:
+        self.addCleanup(self.lab.heal)
+        with self.failing_starts(needed):
             self.kill(needed)
             self.await_said(needed, "the database did not start")
             failed = now_ms()
@@ -147,37 +169,28 @@ class Sick(Healing):
             self.assertFalse(self.logged(needed, "clearing this node's failed start"))
             self.lab.cut(self.primary, away, net="service")
             self.await_logged(needed, "clearing this node's failed start", 90)
-            self.lab.exec_(needed, "mv", f"{control}.away", control, check=True)
-            self.stage.wait_answer(now_ms(), 30)
-            fault = self.stage.settled("failed start", begun, self.primary)
-        finally:
-            self.lab.exec_(needed, "mv", f"{control}.away", control)
-            self.lab.heal()
-            self.lab.exec_(*timeout, "failure-timeout=15s", check=True)
+        self.stage.wait_answer(now_ms(), 30)
+        fault = self.stage.settled("failed start", begun, self.primary)
+        self.lab.heal()
         self.assert_healed(fault)
 
     def test_a_failed_start_is_repeated_while_no_other_node_can_be_promoted(self):
-        needed, begun = self.standbys(self.primary)[0], now_ms()
-        control, spoiled = f"{database.DATADIR}/global/pg_control", self.stage.names
-        timeout = ("n1", "pcs", "resource", "meta", "db")
-        self.lab.exec_(*timeout, "failure-timeout=600s", check=True)
-        self.lab.exec_("n1", "pcs", "resource", "disable", "db-clone", "--wait=60", check=True,
-                       timeout=90)
-        try:
-            for node in spoiled:
-                self.lab.exec_(node, "mv", control, f"{control}.away", check=True)
-            self.lab.exec_("n1", "pcs", "resource", "enable", "db-clone", check=True)
-            self.await_said(needed, "the database did not start")
+        begun = now_ms()
+        with self.failed_starts_everywhere():
             self.await_logged(self.primary, "clearing this node's failed start")
-        finally:
-            for node in spoiled:
-                self.lab.exec_(node, "mv", f"{control}.away", control)
-        try:
-            self.stage.wait_answer(now_ms(), 30)
-            fault = self.stage.settled("failed starts", begun, self.primary)
-        finally:
-            self.lab.exec_(*timeout, "failure-timeout=15s", check=True)
+        self.stage.wait_answer(now_ms(), 30)
+        fault = self.stage.settled("failed starts", begun, self.primary)
+        self.doCleanups()
         self.assert_healed(fault)
+
+    def test_after_two_minutes_a_failed_start_is_left_to_pacemaker_and_the_log_says_so(self):
+        begun = now_ms()
+        with self.failed_starts_everywhere():
+            self.await_logged(self.primary, "this node's failed start is left to Pacemaker", 150)
+            self.assertGreater(now_ms() - begun, 120000)
+            self.await_said(self.primary, "the database did not start")
+        self.doCleanups()
+        self.assert_healed(self.stage.settled("failed starts", begun, self.primary))
 
     def test_a_standby_whose_disk_is_read_only_is_rebuilt_when_it_is_not(self):
         """Not three times in vain before, after which somebody had to look."""

@@ -15,7 +15,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
 
 from closing import main  # noqa: E402
 from cluster import address  # noqa: E402
-from test_failover import Bed, set_params  # noqa: E402
+from test_failover import Bed  # noqa: E402
 import database  # noqa: E402
 import plain_postgres  # noqa: E402
 
@@ -98,7 +98,7 @@ class Metadatabase(Bed):
     # One life of a cluster; each step rests on the one before.
 
     def test_1_it_is_told_what_was_before_it_was_named(self):
-        set_params(self.stage, metadatabase=self.conninfo)
+        self.stage.update_database(f"metadatabase={self.conninfo}")
         self.wait_told()
         self.assertGreater(len(self.rows()), 0)
 
@@ -182,12 +182,12 @@ class Metadatabase(Bed):
         self.postgres.sql("DELETE FROM gaussha_history WHERE term = "
                           "(SELECT max(term) FROM gaussha_history)")
         # What a service file says is its owner's.
-        set_params(self.stage, metadatabase="service=meta")
+        self.stage.update_database("metadatabase=service=meta")
         self.lab.wait_until(lambda: self.rows() == before, TOLD_S,
                             "the row that was deleted is back", 1)
 
     def test_7_without_one_nobody_speaks_of_it(self):
-        set_params(self.stage, metadatabase="")
+        self.stage.update_database("metadatabase=")
         with contextlib.suppress(AssertionError):
             self.lab.wait_until(lambda: self.metric("n1", "backlog") is None, 30,
                                 "it is forgotten", 1)

@@ -97,6 +97,20 @@ clear_failure(const void *subject)
 	return false;
 }
 
+static void
+log_giving_up(struct database *database, int64_t waited_ms)
+{
+	struct start_retry *retry = database->start_retry;
+	bool gives_up =
+	    retry->failed_at.ms != 0 && waited_ms >= START_RETRY_GIVE_UP_MS;
+
+	if (gives_up && !retry->has_given_up)
+		log_warning(
+		    "%s: clients have waited for %d s or more: this node's failed start is left to Pacemaker's failure-timeout; crm_mon -1 says why it failed",
+		    database->name, START_RETRY_GIVE_UP_MS / 1000);
+	retry->has_given_up = gives_up;
+}
+
 void
 start_retry_review(struct database *database, struct moment now)
 {
@@ -104,6 +118,7 @@ start_retry_review(struct database *database, struct moment now)
 	int64_t waited_ms = moment_lasted_ms(
 	    &retry->clients_wait_since, do_clients_wait(database, now), now);
 
+	log_giving_up(database, waited_ms);
 	/* Pacemaker stops the database after a failed start, which ends the
 	 * registration. */
 	if (retry->failed_at.ms == 0 || database->is_registered ||

@@ -21,6 +21,7 @@ struct start_retry {
 	struct moment failed_at;
 	int64_t took_ms;                  /* duration of that start */
 	struct moment clients_wait_since; /* 0: they do not wait */
+	bool has_given_up;                /* for this failure and this wait */
 	struct background_task task;
 };
 
