@@ -51,11 +51,11 @@ child_start(const char *name, unsigned life_s, int *const keep[],
 		why_set(why, "cannot start a process: %s", strerror(errno));
 	if (pid != 0)
 		return pid; /* init reaps the child */
+	prctl(PR_SET_NAME, name);
 	setsid();
 	keep_only(keep, nkeep);
 	if (chdir("/") != 0)
 		_exit(1);
-	prctl(PR_SET_NAME, name);
 	inherited_signals_reset();
 	alarm(life_s);
 	return 0;

@@ -33,8 +33,11 @@
 #include "ocf/moment.h"
 #include "ocf/why.h"
 
-#define NODES_MAX    9
-#define ANSWER_MS    300
+#define NODES_MAX 9
+#define ANSWER_MS 300
+#define BUSY_MS                                                                \
+	900 /* for a server that is only slow; two fit into the 2 s of an      \
+	       agent */
 #define TOLD_MS      3000
 #define SENTENCE_MAX 400
 
@@ -105,6 +108,8 @@ see(const struct node *node)
 		node->of.port, 0, &instance, NULL) == OCF_SUCCESS)
 		liveness.runs =
 		    process_find(&instance, &pid) == PROCESS_RUNNING;
+	if (liveness.runs && !process_is_stuck(pid))
+		deadline = moment_after(moment_now(), BUSY_MS);
 	session = liveness.runs ? session_with(node, deadline) : NULL;
 	if (session != NULL)
 		liveness.answers =

@@ -474,7 +474,7 @@ def a_death_that_the_keeper_has_told_is_no_second_failure(bed):
     n1, n2, n3 = cluster(bed)
     n1.sql("create table t as select generate_series(1,1000) i")
     n1.kill()
-    wait_for("the end of n1", lambda: not n1.postmaster())
+    wait_for("the end of n1", lambda: not n1.processes())
     # A monitor in the window before the demotion adds no failure to it.
     expect(n1.monitor(), lab.PROMOTED)
     expect(n1.probe(), lab.NOT_RUNNING)
@@ -1372,6 +1372,7 @@ def a_build_that_has_not_begun_to_write_is_not_begun_again(bed):
 while :; do sleep 1; done
 """)
     expect(n2.agent("start"), lab.OK)
+    wait_for("the build", lambda: expect(n2.monitor(), lab.OK) and read(n2.datadir + "/built"))
     expect(n2.monitor(), lab.OK)
     with open(n2.datadir + "/built", encoding="utf-8") as file:
         assert len(file.readlines()) == 1

@@ -9,6 +9,7 @@ Needs root.  The program is build/vip, or what VIP names.
 import atexit
 import contextlib
 import ctypes
+import itertools
 import json
 import os
 import re
@@ -24,6 +25,7 @@ TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))
 VIP = os.path.abspath(os.environ.get("VIP", os.path.join(TOP, "build", "vip")))
 PREFIX = f"vip{os.getpid()}"
 CLONE_NEWNS = 0x20000
+LAST_FRAME = "88b5"  # an Ethernet type for experiments; it ends a Capture
 
 OK, ERROR, ARGS, UNIMPLEMENTED, CONFIGURED, NOT_RUNNING = 0, 1, 2, 3, 6, 7
 IP4, IP6 = "192.0.2.100", "2001:db8::100"
@@ -627,7 +629,8 @@ class Capture:
 
     def __init__(self, host, expression):
         self.child = subprocess.Popen(
-            host.inside("tcpdump", "-i", "eth0", "-nel", "--immediate-mode", expression),
+            host.inside("tcpdump", "-i", "eth0", "-nel", "--immediate-mode",
+                        f"({expression}) or ether proto 0x{LAST_FRAME}"),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
             text=True)
         for line in self.child.stderr:
@@ -635,10 +638,17 @@ class Capture:
                 return
         raise RuntimeError("tcpdump does not listen")
 
-    def lines(self):
+    def lines(self, sender):
+        """All up to a frame that this host sends now."""
+        sh(*sender.inside(sys.executable, "-c", "import socket\n"
+                          "s = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)\n"
+                          "s.bind(('eth0', 0))\n"
+                          f"s.send(bytes.fromhex('{'f' * 12}020000000001{LAST_FRAME}') + bytes(46))"))
+        found = list(itertools.takewhile(lambda line: f"0x{LAST_FRAME}" not in line,
+                                         self.child.stdout))
         self.child.terminate()
-        out, _ = self.child.communicate(timeout=10)
-        return out.splitlines()
+        self.child.communicate(timeout=10)
+        return found
 
 
 def announcements_are_repeated_without_holding_start(a, b):
@@ -646,7 +656,7 @@ def announcements_are_repeated_without_holding_start(a, b):
     result = start(a, probe_tries="0", announcements="4", announce_interval_ms="400")
     expect(result.seconds < 1, result)
     expect(eventually(lambda: not a.processes()), a.processes())
-    lines = [line for line in capture.lines() if a.mac() in line and IP4 in line]
+    lines = [line for line in capture.lines(a) if a.mac() in line and IP4 in line]
     requests = [line for line in lines if f"who-has {IP4}" in line]
     replies = [line for line in lines if f"{IP4} is-at {a.mac()}" in line]
     expect(len(requests) == 4 and len(replies) == 4, "\n".join(lines))
@@ -657,7 +667,7 @@ def ipv6_announcements_are_repeated_as_well(a, b):
     expect_status(a.agent("start", ip=IP6, announcements="3",
                           announce_interval_ms="100"), OK)
     expect(eventually(lambda: not a.processes()), a.processes())
-    lines = [line for line in capture.lines() if f"tgt is {IP6}" in line]
+    lines = [line for line in capture.lines(a) if f"tgt is {IP6}" in line]
     # Each goes to all nodes' multicast address and to Ethernet's broadcast address.
     for to in ("33:33:00:00:00:01", "ff:ff:ff:ff:ff:ff"):
         expect(sum(f"> {to}," in line for line in lines) == 3, "\n".join(lines))
@@ -670,12 +680,15 @@ def announcements_end_when_the_address_leaves(a, b):
     expect_status(a.agent("stop", ip=IP4), OK)
     capture = Capture(b, "arp")
     expect(eventually(lambda: not a.processes("vip-announce")), a.processes())
-    lines = [line for line in capture.lines() if a.mac() in line]
+    lines = [line for line in capture.lines(a) if a.mac() in line]
     expect(not lines, "\n".join(lines))
 
 
 def check_holds_nothing_of_its_parent(pid, *own):
-    opened = [os.readlink(f"/proc/{pid}/fd/{fd}") for fd in os.listdir(f"/proc/{pid}/fd")]
+    opened = []
+    for fd in os.listdir(f"/proc/{pid}/fd"):
+        with contextlib.suppress(FileNotFoundError):
+            opened.append(os.readlink(f"/proc/{pid}/fd/{fd}"))
     strange = [name for name in opened
                if name not in ("/dev/null", *own) and not name.startswith("socket:")]
     expect(not strange, opened)
@@ -901,11 +914,19 @@ def knock(host, address, patience_s=3):
     return word, float(seconds)
 
 
+def holds_its_lock(pid):
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/fdinfo/3", encoding="ascii") as info:
+        return "POSIX" in info.read()
+    return False
+
+
 def leave(a, b, address, **params):
     """The address was here, and the neighbours remember where."""
     expect_status(a.agent("start", ip=address), OK)
     sh(*b.inside("ping", "-c1", "-W2", address))
     expect_status(a.agent("stop", ip=address, **params), OK)
+    if params.get("reset_connections") != "false":
+        expect(eventually(lambda: any(map(holds_its_lock, a.farewells()))), a.processes())
 
 
 def check_refused(b, address):

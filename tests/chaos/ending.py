@@ -11,10 +11,22 @@ WHOLE_S, SYNC_S = 150, 40
 EXPIRED_S = 100
 
 
+def is_at_rest(arena):
+    """Every node reaches its coordinator, and that is idle."""
+    try:
+        return all("S_IDLE" in arena.lab.exec_(
+            node, "crmadmin", "--status", arena.status([node]).coordinator, timeout=5).stdout
+            for node in arena.names)
+    except LabError:
+        return False
+
+
 def check(arena, now, patience=WHOLE_S):
     """Findings; empty when the cluster has healed by itself."""
     found = []
     try:
+        # Until Pacemaker has dealt with the last fault, the cluster may look whole.
+        arena.wait(lambda: is_at_rest(arena), patience, "Pacemaker has nothing left to do")
         arena.wait_whole(patience)
     except LabError as error:
         return [Finding("not healed", f"{patience} s after the last heal it is not so that "

@@ -286,6 +286,8 @@ class Faults(Kept):
         def degraded():
             return [str(failure) for failure in stage.status().failures if failure.degraded]
 
+        # What an earlier case has left expires by the failure-timeout of that time.
+        stage.wait(lambda: not degraded(), 90, "no earlier degraded monitor is shown")
         self.addCleanup(self.pcs, "resource", "meta", "db", "failure-timeout=60s")
         self.addCleanup(stage.lab.heal)
         self.pcs("resource", "meta", "db", "failure-timeout=5s")
@@ -320,11 +322,12 @@ class Faults(Kept):
         stage.wait(lambda: lab.attribute(primary, "vip-failed") != mark, 30,
                    f"the address is tried again on {primary}")
         self.assertEqual(stage.status().nodes_of("db", "Promoted"), [primary])
-        told = lab.exec_("n1", "gaussha", "check").stdout
-        self.assertIn("failed to start and is on no node", told)
+        stage.wait(lambda: "failed to start and is on no node"
+                   in lab.exec_("n1", "gaussha", "check").stdout, 30,
+                   "gaussha check says that the address is on no node")
         mend()
         stage.wait_answer(now_ms(), 30)
-        self.assertEqual(stage.need_primary(), primary)
+        self.assertEqual(stage.wait_server(lambda _: True, "the address is back"), primary)
         judged = stage.judge(type("Fault", (), {"begun_ms": begun_ms, "answered_ms": now_ms()}))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 
@@ -439,7 +442,8 @@ class Faults(Kept):
         for node in stage.names:
             stage.lab.power_off(node)
         for node in stage.names:
-            stage.lab.power_on(node)
+            stage.lab.power_on(node, services=False)
+        stage.lab.start_services(stage.names)
         fault = stage.settled("blackout", begun, primary)
         stage.wait_whole()
         self.fenced = self.boots()

@@ -43,6 +43,7 @@ class Gateway(Kept):
         self.stage.lab.heal()
         self.stage.wait_whole()
         self.stage.wait_gateways({node: "1" for node in self.stage.names})
+        self.stage.wait(self.stage.all_have_scores, 30, "every node may be promoted")
         self.primary = self.stage.need_primary()
         self.standbys = [name for name in self.stage.names if name != self.primary]
         self.boots = {node: self.stage.lab.pid(node) for node in self.stage.names}

@@ -177,11 +177,14 @@ class CommandLine(ByHand):
             self.assertIn(sentence, self.refused("n2", *words))
 
     def test_08_who_lacks_a_commit_is_foretold_and_what_force_would_lose_is_said(self):
+        def waits_for_n2_alone():
+            status = self.keepers.status("n1")
+            return "(dn_6002)" in status["rule"]["names"] and [["n2"]] == [
+                [one["name"] for group in rule["groups"] for one in group["of"]]
+                for rule in status["record"]["rules"]]
+
         self.kill_database("n3")
-        self.lab.wait_until(
-            lambda: len(self.keepers.status("n1")["record"]["rules"]) == 1
-            and "(dn_6002)" in self.keepers.status("n1")["rule"]["names"], 20,
-            "n1 waits for n2 alone")
+        self.lab.wait_until(waits_for_n2_alone, 20, "n1 waits for n2 alone")
         database.sql(self.lab, "n1", "create table t (a int)", "insert into t values (1)")
         self.kill_database("n1")
         self.kill_database("n2")

@@ -133,6 +133,8 @@ class Grants(ByHand):
         self.assertLess(time.monotonic() - begun, 1.0)
 
     def test_05_a_standby_that_has_all_is_promoted_and_nothing_is_lost(self):
+        for node in ("n2", "n3"):
+            self.wait_for("n2", node, answered=True, receiving=False)
         self.assert_promoted("n2")
         self.insert("n2", 4)
         self.assertEqual(self.values("n2"), ["1", "2", "3", "4"])

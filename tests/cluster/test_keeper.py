@@ -48,6 +48,14 @@ class KeepersAmongThemselves(ByHand):
     def record(self, node):
         return self.keepers.status(node)["record"]
 
+    def hold(self, asked, held, seen):
+        """Repeats the request as gaussha pause does: another update of the record, or a new
+        view, drops it."""
+        def is_stored():
+            self.keepers.ask(asked, "hold", f"flag={int(held)}")
+            return self.record(seen)["held"] == held
+        self.lab.wait_until(is_stored, 20, f"{seen} has held={held}")
+
     def test_a_keeper_that_heard_of_a_database_from_another_keeps_its_record(self):
         for node in NODES:
             self.assertTrue(self.keepers.status(node)["view"]["witness"])
@@ -84,18 +92,12 @@ class KeepersAmongThemselves(ByHand):
             word, _, sentence, _ = self.keepers.ask("n3", "hold", "flag=1")
             self.assertEqual(word, "refused")
             self.assertIn("no majority", sentence)
-            self.keepers.ask("n1", "hold", "flag=1")
-            self.lab.wait_until(lambda: self.record("n2")["held"], 20, "n2 holds")
+            self.hold("n1", True, "n2")
         finally:
             self.lab.heal()
         self.keepers.wait_for_view(*NODES, timeout=30)
         self.assertTrue(self.record("n3")["held"])
-
-        def is_resumed():
-            """A view that changes once more after the repair drops the request."""
-            self.keepers.ask("n3", "hold", "flag=0")
-            return not self.record("n1")["held"]
-        self.lab.wait_until(is_resumed, 20, "n1 does not")
+        self.hold("n3", False, "n1")
 
     def test_garbage_in_the_group_is_dropped_with_one_line(self):
         before = len(self.keepers.said("n1", "an unreadable message"))
@@ -110,9 +112,13 @@ class KeepersAmongThemselves(ByHand):
     def test_a_keeper_of_another_message_version_is_gone_on_without(self):
         self.keepers.stop("n2")
         self.keepers.wait_for_view("n1", "n3")
+        before = self.record("n1")["view"]
         stranger = self.lab.popen("n2", self.keepers.tools["shout"], "version")
         try:
             self.assertIn("said", str(stranger.stdout.readline()))
+            self.lab.wait_until(
+                lambda: all(self.record(node)["view"] > before for node in ("n1", "n3")), 15,
+                "n1 and n3 have a later view")
             self.keepers.wait_for_view("n1", "n3")
             self.stay(lambda: self.keepers.have_view(("n1", "n3")))
         finally:
@@ -171,13 +177,11 @@ class KeepersAmongThemselves(ByHand):
         self.keepers.signal("n3", "STOP")
         self.keepers.wait_for_view("n1", "n2")
         self.stay(lambda: self.keepers.have_view(("n1", "n2")))
-        self.keepers.ask("n1", "hold", "flag=1")
-        self.lab.wait_until(lambda: self.record("n2")["held"], 20, "n2 holds")
+        self.hold("n1", True, "n2")
         self.keepers.signal("n3", "CONT")
         self.keepers.wait_for_view(*NODES)
         self.assertTrue(self.record("n3")["held"])
-        self.keepers.ask("n3", "hold", "flag=0")
-        self.lab.wait_until(lambda: not self.record("n1")["held"], 20, "n1 does not")
+        self.hold("n3", False, "n1")
 
     def test_a_keeper_is_small(self):
         text = self.lab.exec_("n1", "sh", "-c",

@@ -17,6 +17,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE
 from closing import main  # noqa: E402
 from kept import Kept  # noqa: E402
 from stage import Fault, now_ms  # noqa: E402
+from cluster import PowerCut  # noqa: E402
 import database  # noqa: E402
 import rights  # noqa: E402
 
@@ -30,7 +31,7 @@ class Links(Kept):
     NAME = "links"
 
     def setUp(self):
-        self.stage.wait_whole()
+        self.wait_whole()
         self.primary = self.stage.need_primary()
         self.standbys = [node for node in self.stage.names if node != self.primary]
 
@@ -39,13 +40,23 @@ class Links(Kept):
         said = self.lab.exec_(self.primary, "gaussha", "status", check=True).stdout
         return [line for line in said.splitlines() if " hear " in line]
 
+    def boot(self):
+        """Whoever is fenced is a machine that starts again, also into a broken network."""
+        for node in self.stage.names:
+            with contextlib.suppress(PowerCut):
+                self.lab.power_on(node)
+
     def let_it_boot(self, until):
-        """Whoever is fenced is a machine that starts again, into the broken network."""
         while time.monotonic() < until:
-            for node in self.stage.names:
-                if not self.lab.is_on(node):
-                    self.lab.power_on(node)
+            self.boot()
             time.sleep(1)
+
+    def wait_whole(self):
+        """A fencing may land after the link is mended."""
+        def is_whole():
+            self.boot()
+            return self.stage.is_whole()
+        self.stage.wait(is_whole, 90, "all nodes are back, and every standby streams")
 
     def hold(self, one, other):
         """The link is broken from the one to the other."""
@@ -67,7 +78,7 @@ class Links(Kept):
             self.assertEqual(self.stage.need_primary(), self.primary)
         finally:
             self.lab.heal()
-        self.stage.wait_whole()
+        self.wait_whole()
         self.stage.wait(lambda: not self.trouble(), TOLD_S, "no link is broken any more")
         judged = self.stage.judge(Fault("link", begun_ms, now_ms(), self.primary, self.primary))
         print(f"{what}, the primary is {self.primary}: {judged['silence_s']:.1f} s, "

@@ -109,6 +109,11 @@ class PcsKnowsTheAgents(unittest.TestCase):
         self.lab.power_off("n3")
         self.lab.wait_until(lambda: "3 n3 lost" in self.n1("crm_node", "--list").stdout, 30,
                             "n3 is lost")
+        # A new coordinator writes all nodes that it knows into the CIB.
+        self.lab.wait_until(
+            lambda: sorted(self.lab.online("n1")) == ["n1", "n2"] and any(
+                "S_IDLE" in self.n1("crmadmin", "--status", node).stdout for node in ("n1", "n2")),
+            60, "the coordinator has dealt with the loss")
         entry = NODE_3.search(self.n1("cat", COROSYNC_CONF, check=True).stdout)[0]
         self.set_nodelist(("n1", "n2"), lambda text: text.replace(entry, ""))
         self.n1("cibadmin", "--delete", "--force", "--xpath",

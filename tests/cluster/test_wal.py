@@ -18,6 +18,7 @@ from stage import Fault, now_ms  # noqa: E402
 DATA_MB = int(os.environ.get("DATA_MB", "0"))
 BUILT_S = 120 + DATA_MB // 10
 FILE_MB = 16
+NO_DATA = "0" * 16  # until a keeper has looked at its database
 
 
 class WalBed(Kept):
@@ -37,7 +38,8 @@ class WalBed(Kept):
         self.begun_ms = now_ms()
         self.wait("the keepers have measured the primary's WAL, and know all data",
                   lambda: "wal_mb" in self.node(self.primary)
-                  and all("data" in self.node(name) for name in self.standbys))
+                  and NO_DATA not in [self.node(name).get("data", NO_DATA)
+                                      for name in self.standbys])
 
     def tearDown(self):
         self.stage.wait_answer(now_ms(), 60)
@@ -124,7 +126,8 @@ class Wal(WalBed):
         self.wait_pruned(limit * 3 // 2 + 256)
         self.lab.power_on(absent)
         self.stage.wait_whole(BUILT_S)
-        self.wait("it was rebuilt", lambda: self.node(absent).get("data", data) != data)
+        self.wait("it was rebuilt",
+                  lambda: self.node(absent).get("data", data) not in (data, NO_DATA))
         self.assertEqual(self.stage.served(), self.primary)
 
     def test_2_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):

@@ -30,12 +30,13 @@ class Later(Kept):
                                 f"{each} has {node} with {version} in its view")
 
     def version(self, asked, node):
+        """Of a standby's keeper, once that has seen its server stream."""
         status = self.keepers.status(asked)
         if status is None or not status["view"]["active"] or \
                 len(status["view"]["group"]) != len(self.stage.names):
             return None
-        return next((one.get("version") for one in status["nodes"]
-                     if one.get("name") == node and one["presence"] == "heard"), None)
+        return next((one.get("version") for one in status["nodes"] if one.get("name") == node
+                     and one["presence"] == "heard" and one["receiving"]), None)
 
     def judge(self, begun_ms):
         fault = type("Fault", (), {"begun_ms": begun_ms, "answered_ms": now_ms()})

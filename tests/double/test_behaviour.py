@@ -100,10 +100,17 @@ def waits(child, seconds=0.5):
         return True
 
 
+def await_waiting_commit(t):
+    t.check("the commit has reached its wait", t.bed.wait(lambda: t.sql(
+        "a", "select count(*) from pg_thread_wait_status "
+        "where wait_status = 'wait wal sync'") == "1"))
+
+
 def a_commit_waits(t):
     """With the names "nobody" of the test before."""
     mine = "from pg_stat_activity where query like 'insert%'"
     child = beside(t, "insert into t values (1)")
+    await_waiting_commit(t)
     t.check("a commit waits for a standby that nobody is", waits(child))
     t.sql("a", f"select pg_cancel_backend(pid::int) {mine}")
     t.check("a cancel does not end the wait", waits(child))
@@ -111,9 +118,10 @@ def a_commit_waits(t):
     t.check("the commit returns at once when the names become empty",
             not waits(child, 5) and "INSERT" in child.stdout.read())
     t.sql("a", "alter system set synchronous_standby_names='nobody'")
-    time.sleep(0.3)
+    t.check("the names are in force", t.bed.wait(
+        lambda: t.sql("a", "show synchronous_standby_names") == "nobody"))
     child = beside(t, "insert into t values (2)")
-    waits(child)
+    await_waiting_commit(t)
     t.sql("a", f"select pg_terminate_backend(pid::int) {mine}")
     t.check("a terminated waiter is told no success",
             not waits(child, 5) and "INSERT" not in child.stdout.read())

@@ -81,6 +81,11 @@ def views(s):
     controldata("pg_controldata-02-running-standby", s)
 
 
+def await_setting(s, node, name, value):
+    s.expect(f"{name} becomes '{value}'",
+             s.bed.wait(lambda: s.bed.sql(s.port(node), f"show {name}") == value))
+
+
 def controldata(name, s):
     """The names of all lines, and the values that are words."""
     s.replay(name, drop=(
@@ -100,7 +105,7 @@ def standby_stops_and_starts(s):
     s.replay("sql-30-primary-standby-stopped-stream_replications", drop=NO_SLOT_NAME)
     s.replay("sql-32-primary-no-standby-local-commit")
     s.bed.ok(f"gs_guc reload -D {s.directory('dn1')} -c most_available_sync=on")
-    time.sleep(0.4)
+    await_setting(s, "dn1", "most_available_sync", "on")
     s.expect("with most_available_sync a commit returns without a standby", s.bed.sql(
         s.port("dn1"), "insert into labt values (5001)") == "INSERT 0 1")
     s.bed.ok(f"gs_guc reload -D {s.directory('dn1')} -c most_available_sync=off")
@@ -192,7 +197,7 @@ def named(s):
                         ("", "empty"), ("*", "_")):
         s.bed.ok(f"gs_guc reload -D {s.directory('dn2')} "
                  f"-c \"synchronous_standby_names='{value}'\"")
-        time.sleep(0.3)
+        await_setting(s, "dn2", "synchronous_standby_names", value)
         s.replay("sync-03-names-value-" + name)
     s.replay("sync-05-pg_reload_conf")
 
@@ -238,8 +243,13 @@ def stopped_cleanly(s):
 def interrupted(s):
     """A full build is killed in the middle, here by a slow source."""
     s.ctl("stop -D /data/dn1 -m immediate")
-    s.bed.shell("timeout -s KILL 0.9 " + s.translated(
-        "gs_ctl build -D /data/dn1 -b full -M standby"), GAUSSDB_BUILD_WAIT_S="5")
+    with subprocess.Popen(
+            s.bed.argv_as_owner(s.translated("gs_ctl build -D /data/dn1 -b full -M standby").split()),
+            cwd=s.bed.data, env=s.bed.environment(GAUSSDB_BUILD_WAIT_S="600"),
+            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True) as build:
+        s.expect("the build receives files", s.bed.wait(
+            lambda: os.path.exists(s.translated("/data/dn1/.double_new")), 30))
+        os.killpg(build.pid, 9)
     s.replay("build-12-start-M-standby-after-interrupted-full")
     s.replay("build-13-start-M-primary-after-interrupted-full")
     s.replay("build-14-querybuild-after-interrupted-full-later")
@@ -278,13 +288,19 @@ def dead_primary(s):
     s.replay("lock-05-failover-after-switchover-timeout")
 
 
+def is_stopped(pid):
+    try:
+        with open(f"/proc/{pid}/stat", encoding="ascii") as file:
+            return file.read().rpartition(")")[2].split()[0] == "T"
+    except OSError:
+        return False
+
+
 def frozen(s):
     """A stopped process keeps its role in the state file, and its port."""
     os.kill(s.bed.pid(s.names["dn1"]), 19)
-    time.sleep(0.1)
-    s.expect("every process of a stopped server is stopped", all(
-        open(f"/proc/{pid}/stat", encoding="ascii").read().rpartition(")")[2].split()[0] == "T"
-        for pid in s.bed.servers_in(s.names["dn1"])))
+    s.expect("every process of a stopped server is stopped", s.bed.wait(
+        lambda: all(map(is_stopped, s.bed.servers_in(s.names["dn1"])))))
     s.replay("sigstop-02-status", drop=(r'"-M"',))
     s.replay("sigstop-01-query-stopped-process", drop=(r"local_role",))
     s.replay("sigstop-05-stop-immediate")

@@ -54,19 +54,6 @@ class Server:
         return [int(pid) for pid in self.sql(
             f"select pid from pg_stat_activity where {where}").split()]
 
-    def freeze(self, pid):
-        """Stops a session; False when that was in a statement, where it may hold a
-        lock that all others need: it runs again then."""
-        os.kill(pid, signal.SIGSTOP)
-        try:
-            if self.sql(f"select 1 from pg_stat_activity where pid = {pid} and "
-                        "wait_event = 'ClientRead'", timeout=0.2):
-                return True
-        except subprocess.TimeoutExpired:
-            pass
-        os.kill(pid, signal.SIGCONT)
-        return False
-
     def close(self):
         self.ctl("stop", "-m", "immediate")
         shutil.rmtree(self.top)
@@ -170,10 +157,16 @@ class Writer(unittest.TestCase):
 
     def test_a_server_that_hangs_costs_the_limit_and_is_asked_anew(self):
         child = self.begin("--limit-ms", "300")
-        pid, = self.server.pids("query ~ 'insert' and application_name <> 'psql'")
-        self.addCleanup(os.kill, pid, signal.SIGCONT)
-        until(lambda: self.server.freeze(pid), "the session is stopped between two statements")
-        until(lambda: self.count("unknown") == 1, "the hung statement is given up")
+        before = self.count("unknown")
+        self.addCleanup(self.server.sql, "select pg_terminate_backend(pid) from pg_stat_activity "
+                        "where wait_event = 'PgSleep'",
+                        "alter table gaussha_writer drop constraint hang", "drop sequence once")
+        # Only the next insert hangs.
+        self.server.sql("create sequence once",
+                        "alter table gaussha_writer add constraint hang check (case when "
+                        "nextval('once') > 1 then true else pg_sleep(600) is null end) not valid")
+        until(lambda: self.server.pids("wait_event = 'PgSleep'"), "a statement hangs")
+        until(lambda: self.count("unknown") > before, "the hung statement is given up")
         acknowledged = self.count("ok")
         until(lambda: self.count("ok") > acknowledged + 5, "a new session is served")
         self.end(child)
