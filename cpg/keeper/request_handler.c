@@ -208,7 +208,7 @@ hold(struct database *database, bool paused, struct answer *answer)
 	const struct record *record = view_record(&database->view);
 
 	if (record == NULL) {
-		refuse(answer, "the keepers have no majority");
+		refuse(answer, view_why_no_record(&database->view));
 		return;
 	}
 	next = *record;
@@ -248,7 +248,7 @@ release(struct database *database, struct answer *answer, struct moment now)
 		return;
 	}
 	if (record == NULL) {
-		refuse(answer, "the keepers have no majority");
+		refuse(answer, view_why_no_record(&database->view));
 		return;
 	}
 	next = *record;

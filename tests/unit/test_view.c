@@ -130,6 +130,7 @@ the_first_view_needs_everybody(void)
 	form(2, 3);
 	CHECK(!view_is_active(&nodes[0]));
 	CHECK(view_record(&nodes[0]) == NULL);
+	CHECK(strstr(view_why_no_record(&nodes[0]), "no majority") != NULL);
 }
 
 static void
@@ -157,6 +158,7 @@ nothing_is_decided_upon_while_an_update_is_under_way(void)
 	view_on_message(&nodes[1], &queue[0], &effects);
 	CHECK(view_is_active(&nodes[1]));
 	CHECK(view_record(&nodes[1]) == NULL);
+	CHECK(strstr(view_why_no_record(&nodes[1]), "try again") != NULL);
 	CHECK(view_last_record(&nodes[1]) != NULL);
 }
 

@@ -383,7 +383,7 @@ common_objection(const struct database *database, struct moment now)
 	if (!region_state_is_on(database))
 		return "the resource has no parameter regions";
 	if (view_record(&database->view) == NULL)
-		return "the keepers have no majority";
+		return view_why_no_record(&database->view);
 	if (view_record(&database->view)->paused)
 		return "promotions are paused";
 	if (database->region->side < 0)

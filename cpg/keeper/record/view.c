@@ -449,6 +449,14 @@ view_record(const struct view *view)
 						       : NULL;
 }
 
+const char *
+view_why_no_record(const struct view *view)
+{
+	return view_is_active(view)
+		   ? "the keepers are storing a change: try again"
+		   : "the keepers have no majority";
+}
+
 const struct record *
 view_last_record(const struct view *view)
 {

@@ -116,12 +116,9 @@ void view_on_written(
     struct view *view, bool ok, struct view_effects *ret_effects);
 void view_retry_disk(struct view *view, struct view_effects *ret_effects);
 
-/*
- * Requests an update of the record. next is a changed copy of view_record().
- * The request is refused if the view is not active, another update is pending,
- * or the record has changed since it was copied. The result is one of the three
- * UPDATE effects.
- */
+/* Requests an update of the record. next is a changed copy of view_record().
+ * The request is refused if that is NULL now, another request is pending, or
+ * the record has changed. The result is one of the three UPDATE effects. */
 void view_request(struct view *view, const struct record *next,
     struct view_effects *ret_effects);
 
@@ -136,6 +133,9 @@ bool view_has_majority(const struct view *view);
 /* The record for decisions. NULL without an active view, and while an update is
  * pending, because its result is unknown. */
 const struct record *view_record(const struct view *view);
+
+/* The reason for users why view_record() is NULL. */
+const char *view_why_no_record(const struct view *view);
 
 /* The stored record, also without an active view; it may be outdated. */
 const struct record *view_last_record(const struct view *view);

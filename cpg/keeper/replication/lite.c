@@ -314,7 +314,7 @@ may_rearm_here(
 	if (database->is_registered && !lite_is_on(database))
 		why_set(why, "mode=full is always armed");
 	else if (view_record(&database->view) == NULL)
-		why_set(why, "the keepers have no majority");
+		why_set(why, "%s", view_why_no_record(&database->view));
 	else if (primary == NULL)
 		why_set(why, "no primary runs: pcs status says why");
 	else if (primary->node != database->self)
