@@ -80,6 +80,17 @@ status_lookup_is_heard(const struct json_value *node)
 }
 
 bool
+status_lookup_awaits_reports(const struct json_value *database)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL &&
+	       strcmp(json_read_text(node, "presence"), "not heard yet") != 0)
+		node = node->next;
+	return node != NULL;
+}
+
+bool
 status_lookup_is_primary(const struct json_value *node)
 {
 	const char *role = json_read_text(node, "role");

@@ -39,6 +39,10 @@ const char *status_lookup_presence(const struct json_value *node);
 /* Returns true if the node's last report is current. */
 bool status_lookup_is_heard(const struct json_value *node);
 
+/* Returns true if a keeper has not reported since the last one joined or left.
+ * That normally takes up to half a second. */
+bool status_lookup_awaits_reports(const struct json_value *database);
+
 /* Returns true if the node's report is current and its instance runs as a
  * primary. */
 bool status_lookup_is_primary(const struct json_value *node);

@@ -19,8 +19,8 @@
 /* The keepers refuse a standby that lacks more WAL than this. */
 #define NEAR_BYTES (16 * 1024 * 1024)
 
-/* Returns true if there is a primary, and the requested standby lacks little
- * enough WAL. to: "" for any standby. */
+/* Returns true if all keepers have reported, there is a primary, and the
+ * requested standby lacks little enough WAL. to: "" for any standby. */
 static bool
 is_ready(const struct json_value *database, const char *to)
 {
@@ -28,7 +28,7 @@ is_ready(const struct json_value *database, const char *to)
 	const struct json_value *target = status_lookup_node(database, to);
 	int64_t lag;
 
-	return primary != NULL &&
+	return primary != NULL && !status_lookup_awaits_reports(database) &&
 	       (target == NULL || !status_lookup_lag(primary, target, &lag) ||
 		   lag <= NEAR_BYTES);
 }

@@ -69,7 +69,7 @@ class Faults(Kept):
     def is_settled(self):
         """One that was away streams before it may take over."""
         primary, lab = self.stage.served(), self.stage.lab
-        return (primary is not None and "older rules" not in lab.attribute(primary, "db-record")
+        return (primary is not None and self.stage.all_standbys_count()
                 and all(lab.attribute(node, "master-db") == "200"
                         for node in self.stage.names if node != primary))
 

@@ -45,15 +45,10 @@ class PairStage(Stage):
     def taught(self, name):
         return pairs.with_parameters(super().taught(name), "sync_least=0")
 
-    def record(self, node):
-        return self.lab.attribute(node, "db-record")
-
     def wait_synchronous(self):
         """Every commit is on both nodes: either may be lost now."""
         self.wait_whole()
-        self.wait(lambda: "ANY 1" in self.record(self.need_primary())
-                  and "older" not in self.record(self.need_primary()), 30,
-                  "the standby is waited for")
+        self.wait(self.all_standbys_count, 30, "the standby is waited for")
 
     def begin(self, case):
         """Every commit is on both nodes, and a client writes until the case has ended:

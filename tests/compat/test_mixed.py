@@ -113,8 +113,7 @@ class Pair(Case):
         for node in (stage.need_primary(), None):
             if node is not None:
                 self.change(node, CURRENT)
-            stage.wait(lambda: "ANY 1" in self.lab.attribute(stage.need_primary(), "db-record"),
-                       30, "the standby is waited for")
+            stage.wait(stage.all_standbys_count, 30, "the standby is waited for")
             begun, old = now_ms(), stage.need_primary()
             self.lab.power_off(old)
             fault = stage.settled("power-off", begun, old, lambda new, old=old: new != old)

@@ -189,6 +189,17 @@ class Stage:
         return self.wait(self.is_whole, timeout, "all nodes are online and every "
                          "standby streams from the one primary")
 
+    def all_standbys_count(self):
+        """The only rule in the record names them all.  Asks the primary's keeper, because
+        the attribute db-record lags."""
+        primary = self.served()
+        said = primary and self.lab.exec_(primary, "gaussha", "status", "--json")
+        if not said or said.returncode != 0:
+            return False
+        return [set(self.names) - {primary}] == [
+            {one["name"] for group in rule["groups"] for one in group["of"]}
+            for rule in json.loads(said.stdout)["databases"][0]["record"]["rules"]]
+
     def all_have_scores(self):
         return all(self.lab.attribute(node, "master-db").isdigit() for node in self.names)
 

@@ -83,6 +83,22 @@ an_earlier_release_is_known_by_its_number(void)
 	(void)keeper_read(NULL);
 }
 
+static void
+only_a_keeper_that_is_about_to_report_is_awaited(void)
+{
+	CHECK(status_lookup_awaits_reports(find(
+	    "{\"databases\":[{\"nodes\":["
+	    "{\"presence\":\"heard\"},{\"presence\":\"not heard yet\"}]}]}",
+	    "")));
+	CHECK(!status_lookup_awaits_reports(
+	    find("{\"databases\":[{\"nodes\":["
+		 "{\"presence\":\"heard\"},{\"presence\":\"silent\"},"
+		 "{\"presence\":\"away\"}]}]}",
+		"")));
+	(void)keeper_read(NULL);
+}
+
 CHECK_MAIN(the_only_database_needs_no_name, of_several_one_must_be_named,
     the_primary_and_its_standbys_are_found, who_is_not_heard_is_no_primary,
-    an_earlier_release_is_known_by_its_number)
+    an_earlier_release_is_known_by_its_number,
+    only_a_keeper_that_is_about_to_report_is_awaited)
