@@ -184,6 +184,9 @@ fi
 - After pcs cluster stop on the primary's node the address waits for no lease.
 - New clusters get transition-delay=50ms, which spares Pacemaker a second's
   sleep after the loss of a node. gaussha check suggests it for others.
+- A database that is stopped or released while its keeper is down no longer
+  stays registered there.
+- gaussha switchover is not refused just after a keeper has joined or left.
 - After gs_ctl switchover the chosen standby stays the primary.
 - A standby that does not connect to a new primary is restarted once.
 - A restarted primary no longer keeps Pacemaker from starting its standby.

@@ -13,9 +13,11 @@
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
+#include "cpg/registry.h"
 #include "cpg/seen_server.h"
 #include "gauss/files/replconninfo.h"
 #include "ocf/log.h"
+#include "ocf/own_directory.h"
 #include "ocf/pacemaker.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
@@ -413,12 +415,15 @@ keeper_unregister(const struct observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	if (!is_done(ask(observer, &request, share(deadline, KEEPER_MS),
-			 &answer, &why),
+	if (is_done(ask(observer, &request, share(deadline, KEEPER_MS), &answer,
+			&why),
 		&answer, &why))
-		log_warning("The keeper could not be told that the database "
-			    "has stopped: %s",
-		    why.text);
+		return;
+	log_warning(
+	    "The keeper learns only later that the database has stopped: %s",
+	    why.text);
+	registry_init(OWN_DIRECTORY_RUN);
+	registry_revoke(observer->resource);
 }
 
 enum client_outcome

@@ -20,7 +20,6 @@
 #include "cpg/keeper/promotion/region_run.h"
 #include "cpg/keeper/promotion/switchover_request.h"
 #include "cpg/keeper/record/pause.h"
-#include "cpg/keeper/registry.h"
 #include "cpg/keeper/replication/lite.h"
 #include "cpg/keeper/replication/new_peer.h"
 #include "cpg/keeper/replication/region_state.h"
@@ -28,6 +27,7 @@
 #include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/status_json.h"
+#include "cpg/registry.h"
 #include "cpg/seen_server.h"
 #include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
@@ -115,12 +115,12 @@ register_it(struct database *database, const struct request *request,
 }
 
 static void
-unregister(
-    struct database *database, const struct request *request, struct moment now)
+unregister(struct database *database,
+    const struct request_registration *registration, struct moment now)
 {
 	observer_stop(database);
 	database->is_registered = false;
-	if (!access_filter_is_wanted(&request->registration))
+	if (!access_filter_is_wanted(registration))
 		access_filter_remove(database->name);
 	registry_forget(database->name);
 	node_attributes_forget_failure(database);
@@ -128,6 +128,27 @@ unregister(
 	syncrep_on_cut(database, now);
 	database_report(database, now);
 	database_manager_publish(database, now);
+}
+
+static void
+take_revocation(struct database *database, struct moment now)
+{
+	if (!registry_take_revocation(database->name) ||
+	    !database->is_registered)
+		return;
+	log_info(
+	    "%s: an agent has stopped or released the database while the keeper did not answer",
+	    database->name);
+	unregister(database, &database->registration, now);
+}
+
+void
+request_handler_take_revocations(struct moment now)
+{
+	struct database *database;
+
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+		take_revocation(database, now);
 }
 
 static void
@@ -270,10 +291,11 @@ reply_about(struct database *database, const struct request *request,
 {
 	switch ((enum request_kind)request->kind) {
 	case REQUEST_REGISTER:
+		take_revocation(database, now);
 		register_it(database, request, answer, now);
 		break;
 	case REQUEST_UNREGISTER:
-		unregister(database, request, now);
+		unregister(database, &request->registration, now);
 		break;
 	case REQUEST_RELOAD:
 		agent_reload_on_registration(database->agent_reload, true, now);

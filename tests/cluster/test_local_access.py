@@ -326,10 +326,20 @@ class LocalAccess(Kept):
         self.assertTrue(self.is_owner(address(self.primary), *STRANGER))
 
     def test_7_and_with_the_resource(self):
+        """Also where the keeper misses the stop."""
         self.choose("owner")
-        self.lab.exec_(self.primary, "pcs", "resource", "delete", "db", "--force", check=True,
-                       timeout=120)
-        self.assertIn("skuid", self.rules(self.standby))
+        self.keepers.signal(self.standby, "STOP")
+        try:
+            self.lab.exec_(self.primary, "pcs", "resource", "delete", "db", "--force", check=True,
+                           timeout=120)
+            self.lab.wait_until(lambda: any("The keeper learns only later" in line
+                                            for line in self.lab.logs([self.standby])), 60,
+                                "the agent has stopped the database without its keeper", 0.5)
+            self.assertIn("skuid", self.rules(self.standby))
+        finally:
+            self.keepers.signal(self.standby, "CONT")
+        self.lab.wait_until(lambda: self.keepers.said(self.standby, "has stopped or released"), 30,
+                            "the keeper learns of the stop", 0.5)
         self.lab.exec_(self.standby, "systemctl", "restart", "gausshad", check=True)
         self.lab.wait_until(lambda: not any(self.rules(node) for node in self.stage.names), 180,
                             "no node has the rules")

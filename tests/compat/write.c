@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cpg/keeper/fencing/addresses.h"
-#include "cpg/keeper/registry.h"
+#include "cpg/registry.h"
 #include "tests/compat/samples.h"
 
 static bool

@@ -25,7 +25,7 @@ cpg/keeper/manager        ocf/ gauss/ fencing/ cpg/ above
 cpg/keeper/fencing        ocf/ gauss/ fencing/ cpg/ above
 cpg/keeper                ocf/ gauss/ fencing/ cpg/ cpg/link/ above
 cpg/quorum                ocf/ gauss/ fencing/ cpg/ cpg/link/
-agents/opengauss          ocf/ gauss/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h cpg/seen_server.h
+agents/opengauss          ocf/ gauss/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/registry.h cpg/request.h cpg/seen_server.h
 agents/vip                ocf/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h
 agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
 cli/common                gauss/ cpg/ cpg/quorum/

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/registry.h"
+#include "cpg/registry.h"
 
 #include <fcntl.h>
 #include <stdbool.h>
@@ -41,6 +41,32 @@ a_successor_finds_what_was_registered(void)
 }
 
 static void
+a_revoked_entry_is_none_and_is_reported_once(void)
+{
+	begin();
+	registry_revoke("db");
+	CHECK(!registry_take_revocation("db"));
+	registry_save("db", &in);
+	CHECK(!registry_take_revocation("db"));
+	registry_revoke("db");
+	CHECK(!registry_load("db", &out));
+	CHECK(registry_take_revocation("db"));
+	CHECK(!registry_take_revocation("db"));
+}
+
+static void
+a_later_registration_outdates_a_revocation(void)
+{
+	begin();
+	registry_save("db", &in);
+	registry_revoke("db");
+	registry_save("db", &in);
+	CHECK(!registry_take_revocation("db"));
+	CHECK(registry_load("db", &out));
+	registry_forget("db");
+}
+
+static void
 a_damaged_entry_is_none(void)
 {
 	char path[128];
@@ -73,5 +99,7 @@ without_a_directory_nothing_is_kept(void)
 	CHECK(rmdir(directory) == 0);
 }
 
-CHECK_MAIN(a_successor_finds_what_was_registered, a_damaged_entry_is_none,
+CHECK_MAIN(a_successor_finds_what_was_registered,
+    a_revoked_entry_is_none_and_is_reported_once,
+    a_later_registration_outdates_a_revocation, a_damaged_entry_is_none,
     without_a_directory_nothing_is_kept)

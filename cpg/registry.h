@@ -7,8 +7,8 @@
  * is emptied at boot. Another release can read the files if its REQUEST_VERSION
  * is the same.
  */
-#ifndef KEEPER_REGISTRY_H
-#define KEEPER_REGISTRY_H
+#ifndef CPG_REGISTRY_H
+#define CPG_REGISTRY_H
 
 #include <stdbool.h>
 
@@ -22,6 +22,15 @@ void registry_save(
     const char *database, const struct request_registration *registration);
 
 void registry_forget(const char *database);
+
+/* For an agent that cannot tell the keeper that it has stopped or released the
+ * database. Otherwise the database would stay registered until the next boot.
+ */
+void registry_revoke(const char *database);
+
+/* Returns true once after a registry_revoke() that no registry_save() has
+ * followed. */
+bool registry_take_revocation(const char *database);
 
 bool registry_load(
     const char *database, struct request_registration *ret_registration);

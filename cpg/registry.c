@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/registry.h"
+#include "cpg/registry.h"
 
+#include <limits.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cpg/request.h"
 #include "cpg/wire.h"
@@ -12,7 +14,6 @@
 #include "ocf/log.h"
 #include "ocf/reserved_file.h"
 
-#define DIRECTORY     "/run/gaussha"
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)
 
 /* Always the first release, because that one reads no other value. A change of
@@ -73,6 +74,40 @@ registry_forget(const char *database)
 	name_of(database, name);
 	if (directory != NULL)
 		(void)small_file_remove(directory, name);
+}
+
+static void
+paths_of(const char *database, char saved[PATH_MAX], char revoked[PATH_MAX])
+{
+	char name[FILE_NAME_MAX];
+
+	name_of(database, name);
+	snprintf(saved, PATH_MAX, "%s/%s", directory, name);
+	snprintf(revoked, PATH_MAX, "%s/%s.revoked", directory, name);
+}
+
+/* Renames the file, because that also works on a full file system. */
+void
+registry_revoke(const char *database)
+{
+	char saved[PATH_MAX], revoked[PATH_MAX];
+
+	if (directory == NULL)
+		return;
+	paths_of(database, saved, revoked);
+	(void)rename(saved, revoked);
+}
+
+bool
+registry_take_revocation(const char *database)
+{
+	char saved[PATH_MAX], revoked[PATH_MAX];
+
+	if (directory == NULL)
+		return false;
+	paths_of(database, saved, revoked);
+	/* A keeper before 0.5.0 saves without removing a revocation. */
+	return unlink(revoked) == 0 && access(saved, F_OK) != 0;
 }
 
 /* Returns false if a text is not terminated. Only root can write the file, but
