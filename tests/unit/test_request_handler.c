@@ -239,10 +239,15 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	ask(REQUEST_CHECKPOINT, "another");
 	CHECK(answer.kind == ANSWER_DONE);
 	CHECK(database->checkpoint_run->begun_at.ms == 0);
-	/* No loop runs here, so it ends at once. */
+	/* No loop runs here, so it ends at once. An update of the record does
+	 * not matter, for the first request or for a repeated one. */
+	database->view.updating = true;
+	CHECK(view_record(&database->view) == NULL);
 	ask(REQUEST_CHECKPOINT, "db");
 	CHECK(database->checkpoint_run->begun_at.ms != 0);
 	CHECK(database->checkpoint_run->ended_at.ms != 0);
+	ask(REQUEST_CHECKPOINT, "db");
+	CHECK(answer.kind == ANSWER_DONE);
 	observer->has_worker = false;
 }
 

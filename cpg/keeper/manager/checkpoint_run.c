@@ -59,7 +59,7 @@ is_checkpoint_useful(const struct database *database, struct moment now)
 	       moment_between_ms(observer->looked_at, now) < FRESH_MS &&
 	       database->registration.sick[0] == '\0' &&
 	       (run->ended_at.ms == 0 ||
-		   run->term != view_record(&database->view)->term ||
+		   run->term != view_last_record(&database->view)->term ||
 		   moment_between_ms(run->ended_at, now) >= JUST_NOW_MS);
 }
 
@@ -71,7 +71,7 @@ checkpoint_run_is_under_way(struct database *database, struct moment now)
 	if (!background_task_is_under_way(&run->writer) &&
 	    is_checkpoint_useful(database, now)) {
 		run->begun_at = now;
-		run->term = view_record(&database->view)->term;
+		run->term = view_last_record(&database->view)->term;
 		/* If it does not finish, the shutdown writes the rest. */
 		run->writer.may_be_left = true;
 		background_task_begin(&run->writer, take_checkpoint,
