@@ -183,6 +183,13 @@ class KeepersAmongThemselves(ByHand):
         self.assertTrue(self.record("n3")["held"])
         self.hold("n3", False, "n1")
 
+    def test_zz_a_keeper_that_crashes_comes_back_and_the_lab_notes_it(self):
+        self.assertEqual(self.lab.crashes(), [])
+        self.keepers.signal("n2", "SEGV")
+        self.lab.wait_until(self.lab.crashes, 20, "the lab notes the crash")
+        self.assertRegex(*self.lab.crashes(), r"gausshad crashed with SIGSEGV .*n2")
+        self.keepers.wait_for_view(*NODES, timeout=30)
+
     def test_a_keeper_is_small(self):
         text = self.lab.exec_("n1", "sh", "-c",
                               'cat /proc/"$(pgrep -x gausshad | head -n 1)"/status').stdout

@@ -224,7 +224,7 @@ class Stage:
             found.append("a location constraint was left behind")
         found += [f"{node} is off" for node in self.names
                   if not self.lab.is_on(node) and node not in off_expected]
-        return found
+        return found + self.lab.crashes()
 
     def wait_no_complaint(self, off_expected=()):
         """Returns what is still to complain of when it had time to settle."""
@@ -296,6 +296,7 @@ class Stage:
         if judged.returncode not in (0, 1):
             raise LabError(f"the judge could not judge: {judged.stderr.strip()}")
         found = json.loads(judged.stdout)
+        found["violations"] += self.lab.crashes()
         longest = max("outage", "gap", key=lambda name: found[f"{name}_ms"])
         found["silence_s"] = found[f"{longest}_ms"] / 1000
         found["silence_begin_ms"] = found[f"{longest}_begin_ms"]

@@ -460,6 +460,11 @@ class Lab(Links):
         return {"name": self.name, "state": self.state, "nodes": nodes,
                 "gausshome": settings["gausshome"], "faults": self.switch.load()}
 
+    def crashes(self):
+        """A sentence for each crash of a keeper or quorum device since the lab was made."""
+        return [line for node in self.nodes()
+                for _, line in logs.read(f"{self.state}/{node}/var/log/crashes", node)]
+
     def logs(self, nodes=None):
         """The nodes' corosync, pacemaker and syslog lines in one sequence."""
         for node in nodes or []:
