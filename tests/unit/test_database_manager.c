@@ -442,6 +442,34 @@ a_primary_from_before_serves(void)
 	seen->state.lsn.bytes = 5000;
 }
 
+static bool
+is_second_unsettled(void)
+{
+	static struct score_facts facts;
+
+	score_facts_gather(keepers[1], now, &facts);
+	CHECK(facts.has_primary);
+	return facts.is_unsettled;
+}
+
+static void
+the_target_of_a_switchover_keeps_its_score_just_after_its_stream_ends(void)
+{
+	begin();
+	a_primary_from_before_serves();
+	keepers[1]->observer.seen.state.receiving = true;
+	tick_all(600);
+	switchover_on_message(keepers[1],
+	    &(struct switchover_message){ .node = 2, .for_ms = 30000 }, now);
+	CHECK(!is_second_unsettled());
+	keepers[1]->observer.seen.state.receiving = false;
+	tick_all(600);
+	CHECK(is_second_unsettled());
+	for (unsigned i = 0; i < 3; i++)
+		tick_all(600);
+	CHECK(!is_second_unsettled());
+}
+
 static void
 a_primary_from_before_is_granted_the_first_term_in_its_place(void)
 {
@@ -1177,6 +1205,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     a_database_that_has_just_ended_counts_as_the_data_it_was,
     clients_wait_from_the_loss_of_the_primary_on,
     who_was_looked_at_before_another_is_not_behind_it_yet,
+    the_target_of_a_switchover_keeps_its_score_just_after_its_stream_ends,
     a_primary_from_before_is_granted_the_first_term_in_its_place,
     a_primary_from_before_is_not_granted_what_another_may_have,
     a_node_whose_watchdog_does_not_work_waits_until_it_does,
