@@ -66,16 +66,6 @@ registry_save(
 		    database);
 }
 
-void
-registry_forget(const char *database)
-{
-	char name[FILE_NAME_MAX];
-
-	name_of(database, name);
-	if (directory != NULL)
-		(void)small_file_remove(directory, name);
-}
-
 static void
 paths_of(const char *database, char saved[PATH_MAX], char revoked[PATH_MAX])
 {
@@ -84,6 +74,18 @@ paths_of(const char *database, char saved[PATH_MAX], char revoked[PATH_MAX])
 	name_of(database, name);
 	snprintf(saved, PATH_MAX, "%s/%s", directory, name);
 	snprintf(revoked, PATH_MAX, "%s/%s.revoked", directory, name);
+}
+
+void
+registry_forget(const char *database)
+{
+	char saved[PATH_MAX], revoked[PATH_MAX];
+
+	if (directory == NULL)
+		return;
+	paths_of(database, saved, revoked);
+	(void)unlink(saved);
+	(void)unlink(revoked);
 }
 
 /* Renames the file, because that also works on a full file system. */
@@ -99,15 +101,14 @@ registry_revoke(const char *database)
 }
 
 bool
-registry_take_revocation(const char *database)
+registry_is_revoked(const char *database)
 {
 	char saved[PATH_MAX], revoked[PATH_MAX];
 
 	if (directory == NULL)
 		return false;
 	paths_of(database, saved, revoked);
-	/* A keeper before 0.5.0 saves without removing a revocation. */
-	return unlink(revoked) == 0 && access(saved, F_OK) != 0;
+	return access(revoked, F_OK) == 0 && access(saved, F_OK) != 0;
 }
 
 /* Returns false if a text is not terminated. Only root can write the file, but

@@ -28,9 +28,8 @@ void registry_forget(const char *database);
  */
 void registry_revoke(const char *database);
 
-/* Returns true once after a registry_revoke() that no registry_save() has
- * followed. */
-bool registry_take_revocation(const char *database);
+/* Returns true from registry_revoke() until the entry is saved or forgotten. */
+bool registry_is_revoked(const char *database);
 
 bool registry_load(
     const char *database, struct request_registration *ret_registration);

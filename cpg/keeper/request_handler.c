@@ -133,9 +133,13 @@ unregister(struct database *database,
 static void
 take_revocation(struct database *database, struct moment now)
 {
-	if (!registry_take_revocation(database->name) ||
-	    !database->is_registered)
+	if (!registry_is_revoked(database->name))
 		return;
+	database->was_revoked = true;
+	if (!database->is_registered) {
+		registry_forget(database->name);
+		return;
+	}
 	log_info(
 	    "%s: an agent has stopped or released the database while the keeper did not answer",
 	    database->name);

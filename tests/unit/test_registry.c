@@ -41,17 +41,18 @@ a_successor_finds_what_was_registered(void)
 }
 
 static void
-a_revoked_entry_is_none_and_is_reported_once(void)
+a_revoked_entry_is_not_loaded(void)
 {
 	begin();
 	registry_revoke("db");
-	CHECK(!registry_take_revocation("db"));
+	CHECK(!registry_is_revoked("db"));
 	registry_save("db", &in);
-	CHECK(!registry_take_revocation("db"));
+	CHECK(!registry_is_revoked("db"));
 	registry_revoke("db");
 	CHECK(!registry_load("db", &out));
-	CHECK(registry_take_revocation("db"));
-	CHECK(!registry_take_revocation("db"));
+	CHECK(registry_is_revoked("db"));
+	registry_forget("db");
+	CHECK(!registry_is_revoked("db"));
 }
 
 static void
@@ -61,7 +62,7 @@ a_later_registration_outdates_a_revocation(void)
 	registry_save("db", &in);
 	registry_revoke("db");
 	registry_save("db", &in);
-	CHECK(!registry_take_revocation("db"));
+	CHECK(!registry_is_revoked("db"));
 	CHECK(registry_load("db", &out));
 	registry_forget("db");
 }
@@ -99,7 +100,6 @@ without_a_directory_nothing_is_kept(void)
 	CHECK(rmdir(directory) == 0);
 }
 
-CHECK_MAIN(a_successor_finds_what_was_registered,
-    a_revoked_entry_is_none_and_is_reported_once,
+CHECK_MAIN(a_successor_finds_what_was_registered, a_revoked_entry_is_not_loaded,
     a_later_registration_outdates_a_revocation, a_damaged_entry_is_none,
     without_a_directory_nothing_is_kept)

@@ -38,6 +38,7 @@ struct database {
 	const struct observer_callbacks *observer_callbacks;
 	struct request_registration registration;
 	bool is_registered;
+	bool was_revoked;          /* since the keeper started: registry.h */
 	struct moment attended_at; /* when an agent last registered it */
 	/* The database's application_name. It is kept after an agent has
 	 * unregistered the database, because a rule may still contain it. */

@@ -12,6 +12,7 @@
 #include "cpg/keeper/manager/databases.h"
 #include "cpg/keeper/record/pause.h"
 #include "cpg/loop.h"
+#include "cpg/registry.h"
 #include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
 #include "ocf/log.h"
@@ -155,7 +156,9 @@ node_lease_end(const char *cause)
 	if (!is_paused())
 		addresses_drop(cause);
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		if (leased_database_lives_by_lease(database))
+		/* An agent may have released it while the keeper hung. */
+		if (leased_database_lives_by_lease(database) &&
+		    !registry_is_revoked(database->name))
 			leased_database_kill(database, cause);
 }
 

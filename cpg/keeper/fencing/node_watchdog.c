@@ -109,7 +109,7 @@ waits_for_databases(struct moment now)
 	    moment_between_ms(us.started, now) >= INHERIT_MS)
 		return false;
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		if (database->is_registered)
+		if (database->is_registered || database->was_revoked)
 			return false;
 	return true;
 }
