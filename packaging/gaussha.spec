@@ -187,6 +187,8 @@ fi
 - A database that is stopped or released while its keeper is down no longer
   stays registered there.
 - gaussha switchover is not refused just after a keeper has joined or left.
+- A change of the synchronous standbys no longer crashes the keeper of a
+  primary that is being stopped.
 - After gs_ctl switchover the chosen standby stays the primary.
 - A standby that does not connect to a new primary is restarted once.
 - A restarted primary no longer keeps Pacemaker from starting its standby.

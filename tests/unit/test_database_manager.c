@@ -356,6 +356,22 @@ the_latest_of_all_who_refuse_is_granted_the_first_term(void)
 	}
 }
 
+static void
+a_promotion_waits_for_a_pending_update_of_the_record(void)
+{
+	begin();
+	all_see_standbys();
+	acting = 2;
+	promotion_run_ask(keepers[2], "test", 60000, now);
+	settle(7);
+	keepers[2]->view.updating = true;
+	pretend_refusals();
+	CHECK(state_of(2).kind != ANSWER_REFUSED);
+	keepers[2]->view.updating = false;
+	tick_all(10);
+	CHECK(state_of(2).kind == ANSWER_GRANTED);
+}
+
 /* The old primary's keeper cannot say which data it has: it will come back. */
 static void
 a_database_that_has_just_ended_counts_as_the_data_it_was(void)
@@ -1204,6 +1220,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     the_latest_of_all_who_refuse_is_granted_the_first_term,
     a_database_that_has_just_ended_counts_as_the_data_it_was,
     clients_wait_from_the_loss_of_the_primary_on,
+    a_promotion_waits_for_a_pending_update_of_the_record,
     who_was_looked_at_before_another_is_not_behind_it_yet,
     the_target_of_a_switchover_keeps_its_score_just_after_its_stream_ends,
     a_primary_from_before_is_granted_the_first_term_in_its_place,

@@ -21,7 +21,7 @@
 struct why;
 
 struct promotion_facts {
-	const struct record *record; /* NULL: no view is active */
+	const struct record *record; /* view_record(): may be NULL */
 	uint32_t node;               /* the candidate */
 	/* The members of the view that have answered, each at most once. */
 	unsigned ncandidates;

@@ -457,8 +457,7 @@ begin(struct database *database, struct moment now)
 		return;
 	}
 	if (view_record(&database->view) == NULL) {
-		why_set(&run->why, "the keepers have no majority");
-
+		why_set(&run->why, "%s", view_why_no_record(&database->view));
 		return;
 	}
 	/* The agent has found the server, but the keeper must see it, too. */
@@ -477,7 +476,9 @@ pursue_refusing(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = database->promotion_run;
 
-	if (run->number == 0)
+	/* A pending update of the record is no objection: it ends soon. */
+	if (run->number == 0 || (view_is_active(&database->view) &&
+				    view_record(&database->view) == NULL))
 		return;
 	if ((promotion_facts_all_heard(database, now) ||
 		promotion_facts_are_enough(database, now) ||

@@ -23,7 +23,7 @@
 struct why;
 
 struct build_facts {
-	const struct record *record; /* NULL: no view is active */
+	const struct record *record; /* view_record(): may be NULL */
 	struct member data;          /* the data to be overwritten */
 	struct member source;        /* the primary; node 0: none is online */
 	enum refusal_verdict refusal;

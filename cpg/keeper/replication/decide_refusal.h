@@ -34,7 +34,7 @@ bool decide_refusal_is_held(
 bool decide_refusal_is_needed(const struct record *record, uint32_t node);
 
 struct refusal_facts {
-	const struct record *record; /* NULL: no view is active */
+	const struct record *record; /* view_record(): may be NULL */
 	uint64_t own_term;           /* highest term known to the database */
 	/* View and term of the last request to refuse. view 0: none since the
 	 * keeper started. */

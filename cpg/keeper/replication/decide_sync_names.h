@@ -12,7 +12,7 @@
 struct why;
 
 struct sync_names_facts {
-	const struct record *record; /* NULL: no view is active */
+	const struct record *record; /* view_record(): may be NULL */
 	struct member data;          /* of the local database */
 	bool is_primary;
 	uint64_t own_term;

@@ -103,7 +103,7 @@ build_objection(const struct database *database, enum refusal_verdict refusal,
 	const struct report *leader = region_state_head(database, now);
 
 	if (view_record(&database->view) == NULL)
-		return "the keepers have no majority";
+		return view_why_no_record(&database->view);
 	if (facts->own.stance == REGION_HELD ||
 	    (facts->own.stance == REGION_FOLLOWS &&
 		is_foreign(database, facts)))
