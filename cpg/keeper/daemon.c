@@ -29,7 +29,7 @@
 #include "cpg/keeper/qdevice_state.h"
 #include "cpg/keeper/readmission.h"
 #include "cpg/keeper/record/store_worker.h"
-#include "cpg/keeper/request_handler.h"
+#include "cpg/keeper/unregister.h"
 #include "cpg/loop.h"
 #include "cpg/registry.h"
 #include "cpg/silent_keeper.h"
@@ -354,7 +354,7 @@ handle_tick(void *context)
 	struct moment now = moment_now();
 
 	(void)context;
-	request_handler_take_revocations(now);
+	unregister_review(now);
 	databases_tick(now);
 	node_lease_review(now);
 	fence_review(now);

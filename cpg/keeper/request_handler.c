@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/access_filter.h"
 #include "cpg/keeper/cluster_info.h"
 #include "cpg/keeper/daemon.h"
 #include "cpg/keeper/database/survey_wish.h"
@@ -27,6 +26,7 @@
 #include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/status_json.h"
+#include "cpg/keeper/unregister.h"
 #include "cpg/registry.h"
 #include "cpg/seen_server.h"
 #include "gauss/files/primary_settings.h"
@@ -112,47 +112,6 @@ register_it(struct database *database, const struct request *request,
 	if (request->flag)
 		node_attributes_renew(database);
 	database_report(database, now);
-}
-
-static void
-unregister(struct database *database,
-    const struct request_registration *registration, struct moment now)
-{
-	observer_stop(database);
-	database->is_registered = false;
-	if (!access_filter_is_wanted(registration))
-		access_filter_remove(database->name);
-	registry_forget(database->name);
-	node_attributes_forget_failure(database);
-	promotion_run_on_down(database, now);
-	syncrep_on_cut(database, now);
-	database_report(database, now);
-	database_manager_publish(database, now);
-}
-
-static void
-take_revocation(struct database *database, struct moment now)
-{
-	if (!registry_is_revoked(database->name))
-		return;
-	database->was_revoked = true;
-	if (!database->is_registered) {
-		registry_forget(database->name);
-		return;
-	}
-	log_info(
-	    "%s: an agent has stopped or released the database while the keeper did not answer",
-	    database->name);
-	unregister(database, &database->registration, now);
-}
-
-void
-request_handler_take_revocations(struct moment now)
-{
-	struct database *database;
-
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		take_revocation(database, now);
 }
 
 static void
@@ -295,11 +254,10 @@ reply_about(struct database *database, const struct request *request,
 {
 	switch ((enum request_kind)request->kind) {
 	case REQUEST_REGISTER:
-		take_revocation(database, now);
 		register_it(database, request, answer, now);
 		break;
 	case REQUEST_UNREGISTER:
-		unregister(database, &request->registration, now);
+		unregister_database(database, &request->registration, now);
 		break;
 	case REQUEST_RELOAD:
 		agent_reload_on_registration(database->agent_reload, true, now);
@@ -566,8 +524,10 @@ request_handler_to(const struct request *request, struct answer *ret_answer,
 	database = request->kind == REQUEST_REGISTER
 		       ? databases_add(request->database, now)
 		       : databases_find(request->database);
-	if (database == NULL)
+	if (database == NULL) {
 		refuse(ret_answer, "the keeper knows no such database");
-	else
-		reply_about(database, request, ret_answer, now);
+		return;
+	}
+	unregister_if_revoked(database, now);
+	reply_about(database, request, ret_answer, now);
 }
