@@ -458,32 +458,30 @@ a_primary_from_before_serves(void)
 	seen->state.lsn.bytes = 5000;
 }
 
-static bool
-is_second_unsettled(void)
+/* The stream of the third has ended with the primary's last record, and its
+ * report is the first to tell. The second is the target of a switchover. */
+static void
+no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet(void)
 {
 	static struct score_facts facts;
+	const struct candidate *standbys = facts.world.candidates;
 
-	score_facts_gather(keepers[1], now, &facts);
-	CHECK(facts.has_primary);
-	return facts.is_unsettled;
-}
-
-static void
-the_target_of_a_switchover_keeps_its_score_just_after_its_stream_ends(void)
-{
 	begin();
 	a_primary_from_before_serves();
+	for (unsigned i = 0; i < KEEPERS; i++)
+		keepers[i]->observer.seen.state.term = 2;
 	keepers[1]->observer.seen.state.receiving = true;
+	keepers[2]->observer.seen.state.receiving = false;
+	keepers[2]->observer.seen.state.lsn.bytes = 5100;
 	tick_all(600);
-	switchover_on_message(keepers[1],
-	    &(struct switchover_message){ .node = 2, .for_ms = 30000 }, now);
-	CHECK(!is_second_unsettled());
-	keepers[1]->observer.seen.state.receiving = false;
+	score_facts_gather(keepers[1], now, &facts);
+	CHECK(facts.has_primary && facts.world.ncandidates == 2);
+	CHECK(standbys[0].position.lsn.bytes == 5000);
+	CHECK(standbys[1].position.lsn.bytes == 5000);
+	keepers[2]->observer.seen.state.lsn.bytes = 4900;
 	tick_all(600);
-	CHECK(is_second_unsettled());
-	for (unsigned i = 0; i < 3; i++)
-		tick_all(600);
-	CHECK(!is_second_unsettled());
+	score_facts_gather(keepers[1], now, &facts);
+	CHECK(standbys[1].position.lsn.bytes == 4900);
 }
 
 static void
@@ -1222,7 +1220,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     clients_wait_from_the_loss_of_the_primary_on,
     a_promotion_waits_for_a_pending_update_of_the_record,
     who_was_looked_at_before_another_is_not_behind_it_yet,
-    the_target_of_a_switchover_keeps_its_score_just_after_its_stream_ends,
+    no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet,
     a_primary_from_before_is_granted_the_first_term_in_its_place,
     a_primary_from_before_is_not_granted_what_another_may_have,
     a_node_whose_watchdog_does_not_work_waits_until_it_does,

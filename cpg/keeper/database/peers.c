@@ -121,8 +121,6 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	if (!peer->has_report || peer->report.term != report->term ||
 	    lsn_cmp(peer->report.lsn, report->lsn) != 0)
 		peer->moved = now;
-	if (report->receiving)
-		peer->streamed = now;
 	peer->report = *report;
 	peer->heard = now;
 	peer->has_report = true;

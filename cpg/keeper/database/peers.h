@@ -35,7 +35,6 @@ struct peer {
 	struct moment heard;
 	/* When it first reported its present WAL position. */
 	struct moment moved;
-	struct moment streamed; /* when it last reported a stream */
 	struct report report;
 	struct replay_progress replay; /* of a standby */
 	struct wal_rate rate;

@@ -62,8 +62,8 @@ struct score_facts {
 	bool catches_up;
 	bool in_rule;     /* the present primary's rule names this node */
 	bool has_primary; /* a primary is online */
-	/* The primary was lost or stopped a moment ago, and not all nodes were
-	 * observed since. */
+	/* The primary was lost a moment ago, and not all standbys were observed
+	 * since. */
 	bool is_unsettled;
 	/* No primary has reported for longer than a failover takes. */
 	bool is_failover_overdue;

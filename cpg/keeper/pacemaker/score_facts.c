@@ -202,18 +202,6 @@ is_unsettled(const struct database *database, struct moment now)
 		       seems_behind(database, now)));
 }
 
-/* The stream of a switchover's target ends a moment before the stop of the
- * primary is reported. In between, a standby that still streams seems ahead. */
-static bool
-is_stop_unreported(const struct database *database, struct moment now)
-{
-	const struct peer *own = peers_get(&database->peers, database->self);
-
-	return switchover_is_for_us(database, now) && own != NULL &&
-	       !own->report.receiving && own->streamed.ms != 0 &&
-	       moment_between_ms(own->streamed, now) < REPLAY_MS;
-}
-
 void
 score_facts_gather(const struct database *database, struct moment now,
     struct score_facts *ret_facts)
@@ -229,9 +217,8 @@ score_facts_gather(const struct database *database, struct moment now,
 	fill_others(database, now, ret_facts);
 	ret_facts->in_rule = is_in_rule(database);
 	ret_facts->has_primary = peers_primary(&database->peers, now) != NULL;
-	ret_facts->is_unsettled = ret_facts->has_primary
-				      ? is_stop_unreported(database, now)
-				      : is_unsettled(database, now);
+	ret_facts->is_unsettled =
+	    !ret_facts->has_primary && is_unsettled(database, now);
 	ret_facts->is_failover_overdue =
 	    !ret_facts->has_primary &&
 	    moment_between_ms(database->had_primary_at, now) >= OVERDUE_MS;

@@ -19,6 +19,8 @@
 /*
  * A standby that follows closely gets the primary's position. Otherwise the
  * small differences between such standbys would change the result all the time.
+ * So does one that seems ahead of the primary: its report is only newer, as
+ * when the primary has just stopped.
  */
 static struct position
 position_of(const struct database *database, const struct report *report,
@@ -27,7 +29,9 @@ position_of(const struct database *database, const struct report *report,
 	const struct report *primary = peers_primary(&database->peers, now);
 	struct position position = { report->term, report->lsn };
 
-	if (primary != NULL && peers_is_near(&database->peers, report, now))
+	if (primary != NULL && (peers_is_near(&database->peers, report, now) ||
+				   (report->term == primary->term &&
+				       lsn_cmp(report->lsn, primary->lsn) > 0)))
 		position = (struct position){ primary->term, primary->lsn };
 	return position;
 }
