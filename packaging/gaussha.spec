@@ -186,7 +186,8 @@ fi
   sleep after the loss of a node. gaussha check suggests it for others.
 - A database that is stopped or released while its keeper is down no longer
   stays registered there.
-- gaussha switchover is not refused just after a keeper has joined or left.
+- Just after a keeper has joined or left, gaussha status shows the primary
+  and gaussha switchover is not refused.
 - A change of the synchronous standbys no longer crashes the keeper of a
   primary that is being stopped.
 - After gs_ctl switchover the chosen standby stays the primary.

@@ -40,7 +40,7 @@ const char *status_lookup_presence(const struct json_value *node);
 bool status_lookup_is_heard(const struct json_value *node);
 
 /* Returns true if a keeper has not reported since the last one joined or left.
- * That normally takes up to half a second. */
+ * Keepers before 0.5.0 take up to half a second. */
 bool status_lookup_awaits_reports(const struct json_value *database);
 
 /* Returns true if the node's report is current and its instance runs as a

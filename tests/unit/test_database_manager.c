@@ -356,6 +356,18 @@ the_latest_of_all_who_refuse_is_granted_the_first_term(void)
 	}
 }
 
+/* Otherwise status and health checks find no primary for half a second. */
+static void
+in_a_new_group_all_report_at_once(void)
+{
+	begin();
+	all_see_standbys();
+	tick_all(600);
+	regroup(3, 2);
+	for (unsigned i = 0; i < 2; i++)
+		CHECK(peers_find(&keepers[0]->peers, i + 1, now) != NULL);
+}
+
 static void
 a_promotion_waits_for_a_pending_update_of_the_record(void)
 {
@@ -1218,6 +1230,7 @@ CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     the_latest_of_all_who_refuse_is_granted_the_first_term,
     a_database_that_has_just_ended_counts_as_the_data_it_was,
     clients_wait_from_the_loss_of_the_primary_on,
+    in_a_new_group_all_report_at_once,
     a_promotion_waits_for_a_pending_update_of_the_record,
     who_was_looked_at_before_another_is_not_behind_it_yet,
     no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet,

@@ -82,6 +82,8 @@ database_manager_on_group(struct database *database, uint32_t self,
 		return;
 	if (is_sender)
 		send_history(database);
+	/* No earlier report counts in a new group, so repeat it at once. */
+	database->manager->reported_at = moment_after(now, -REPORT_MS);
 	database_report(database, now);
 }
 
