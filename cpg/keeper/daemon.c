@@ -35,12 +35,12 @@
 #include "cpg/silent_keeper.h"
 #include "ocf/log.h"
 #include "ocf/notify.h"
+#include "ocf/own_directory.h"
 
-#define TICK_MS       250 /* while no operation is in progress */
-#define TICK_BUSY_MS  20
-#define LOCK_MS       10000 /* time for the previous keeper's last write */
-#define LEAVE_MS      500
-#define RUN_DIRECTORY "/run/gaussha"
+#define TICK_MS      250 /* while no operation is in progress */
+#define TICK_BUSY_MS 20
+#define LOCK_MS      10000 /* time for the previous keeper's last write */
+#define LEAVE_MS     500
 
 static struct store_worker store_worker = { .fd = -1 };
 static struct loop_timer tick;
@@ -425,10 +425,10 @@ daemon_start(const char *into, struct why *why)
 	databases_init(&callbacks, directory);
 	fencing_history_init(&fencing_history_callbacks, directory);
 	qdevice_state_init(&qdevice_state, moment_now());
-	registry_init(RUN_DIRECTORY);
-	addresses_init(RUN_DIRECTORY);
+	registry_init(OWN_DIRECTORY_RUN);
+	addresses_init(OWN_DIRECTORY_RUN);
 	resume_databases(moment_now());
-	node_watchdog_init(RUN_DIRECTORY, node_lease_lease(), moment_now());
+	node_watchdog_init(OWN_DIRECTORY_RUN, node_lease_lease(), moment_now());
 	fence_init(connection_send);
 	address_conflict_init(connection_send);
 	pacemaker_watch_init(pacemaker_messages_repeat);
