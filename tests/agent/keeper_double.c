@@ -35,9 +35,8 @@
 
 #define NODES_MAX 9
 #define ANSWER_MS 300
-#define BUSY_MS                                                                \
-	900 /* for a server that is only slow; two fit into the 2 s of an      \
-	       agent */
+/* For a server that is only slow. An agent waits 2 s, enough for two. */
+#define BUSY_MS      900
 #define TOLD_MS      3000
 #define SENTENCE_MAX 400
 

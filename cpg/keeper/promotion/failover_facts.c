@@ -19,8 +19,10 @@
 /*
  * A standby that follows closely gets the primary's position. Otherwise the
  * small differences between such standbys would change the result all the time.
- * So does one that seems ahead of the primary: its report is only newer, as
- * when the primary has just stopped.
+ *
+ * A standby that reports more WAL than the primary in the same term also gets
+ * the primary's position. It cannot really be ahead: the primary's last report
+ * is just older than the standby's.
  */
 static struct position
 position_of(const struct database *database, const struct report *report,
