@@ -191,6 +191,18 @@ class Units(unittest.TestCase):
             if verb != "stop":      # systemd then unloads the unit and its results
                 self.assertIn("code=exited ; status=0", command)
 
+    def test_corosync_has_the_keepers_priority_only_on_a_single_processor(self):
+        def priorities(unit):
+            said = self.machine.run("ps", "-L", "-o", "class=,nice=", "-p", self.machine.main_pid(unit))
+            return {tuple(line.split()) for line in said.stdout.splitlines()}
+        self.assertEqual(priorities(KEEPER), {("TS", "-15")})
+        self.assertEqual(priorities("corosync") == priorities(KEEPER), len(os.sched_getaffinity(0)) == 1)
+        self.stop_pacemaker()
+        self.addCleanup(self.machine.run, "systemctl", "stop", "corosync")
+        self.hurry("corosync", f"[Service]\nCPUAffinity={min(os.sched_getaffinity(0))}\n")
+        self.machine.do("systemctl", "restart", "corosync")
+        self.assertEqual(priorities("corosync"), priorities(KEEPER))
+
     def test_corosync_alone_brings_the_keeper(self):
         self.stop_pacemaker()
         self.machine.do("systemctl", "stop", "corosync", KEEPER)

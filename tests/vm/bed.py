@@ -77,12 +77,15 @@ class Bed:
             guest.disk.unlink()
 
     def install(self, guest):
-        """Installs the package, unless the guest's checkpoint already has this build."""
-        if guest.attempt("cat installed")[1].strip() != self.package_sum:
-            guest.run(delivery.UNPACK)
-            guest.run(f"apt install -y chrony ./{self.package.name}" if guest.attempt("test -e installed")[0]
-                      else f"dpkg -i ./{self.package.name}")
-            guest.run(f"echo {self.package_sum} >installed")
+        """Installs the package, unless the guest's checkpoint already has this build.
+        Returns whether it did."""
+        if guest.attempt("cat installed")[1].strip() == self.package_sum:
+            return False
+        guest.run(delivery.UNPACK)
+        guest.run(f"apt install -y chrony ./{self.package.name}" if guest.attempt("test -e installed")[0]
+                  else f"dpkg -i ./{self.package.name}")
+        guest.run(f"echo {self.package_sum} >installed")
+        return True
 
 
 class Case(unittest.TestCase):

@@ -101,13 +101,21 @@ class Pair(Case):
         for guest in self.both():
             guest.run("touch admitted && sync")
 
+    def boot(self):
+        """After a change of the package the guests boot again, because a running Corosync
+        keeps the options of its former unit."""
+        guests = [self.bed.start(node, node) for node in network.NODES]
+        if [guest for guest in guests if self.bed.install(guest)]:
+            self.bed.save(**self.bed.guests)
+            self.bed.stop()
+            self.boot()
+
     def begin(self):
         """Continues with the pair of the previous case, if that has passed."""
         if not all(self.bed.checkpoint(node).exists() for node in network.NODES):
             self.create()
         elif not self.bed.guests:
-            for guest in [self.bed.start(node, node) for node in network.NODES]:
-                self.bed.install(guest)
+            self.boot()
         self.wait_redundant()
         self.host.wait("the primary has the virtual IP", lambda: self.has_address(self.primary), 1)
         self.admit_client()
