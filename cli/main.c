@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/common/arguments.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/help.h"
@@ -209,6 +210,7 @@ main(int argc, char **argv)
 	int status;
 
 	clean_environment_restart(argv);
+	interrupt_catch();
 	status = run_command(argc, argv);
 	if (fflush(stdout) == 0 && ferror(stdout) == 0)
 		return status;

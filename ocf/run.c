@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "ocf/descendants.h"
 #include "ocf/spawn.h"
 #include "ocf/tool_sockets.h"
 #include "ocf/why.h"
@@ -154,6 +155,17 @@ signal_group(const struct child *child, int signal_number)
 		kill(child->pid, signal_number);
 }
 
+/* Stops the child meanwhile, so that it does not continue with its next
+ * command.
+ */
+static void
+end_with_descendants(const struct child *child)
+{
+	kill(child->pid, SIGSTOP);
+	descendants_end(child->pid, TERM_GRACE_MS);
+	kill(child->pid, SIGKILL);
+}
+
 /*
  * Advances the state of one child. After SIGTERM, waits until no process of the
  * group has the output open; then sends SIGKILL for processes that have closed
@@ -174,6 +186,8 @@ advance(struct run *run, struct child *child, struct moment now)
 			child->phase = PHASE_ENDED;
 		} else if (due) {
 			run->timed_out = true;
+			if (run->ends_descendants)
+				end_with_descendants(child);
 			signal_group(child, SIGTERM);
 			child->phase = PHASE_TERMINATED;
 			child->until = moment_after(now, TERM_GRACE_MS);

@@ -41,6 +41,9 @@ struct run {
 	 * caller exits (PR_SET_PDEATHSIG, set after the change of user, which
 	 * resets it). 0: the child continues. */
 	int death_signal;
+	/* At the deadline, also end the child's descendants outside its process
+	 * group, such as the command of su. */
+	bool ends_descendants;
 	/* For run() only: a larger buffer for the output, which is
 	 * NUL-terminated; NULL to use `output`. */
 	char *room;

@@ -95,6 +95,7 @@ run_step(const struct import_plan *plan, const struct import_step *step,
 	else if (step->input != NULL)
 		tool.input_fd = step->input_fd;
 	tool.deadline = moment_after(moment_now(), STEP_MS);
+	tool.ends_descendants = true;
 	done = run(&tool, why);
 	if (!done)
 		explain(step, &tool, why);

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/interrupt.h"
+
+#include <signal.h>
+#include <stdatomic.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "ocf/descendants.h"
+
+/* su itself waits two seconds after SIGTERM. */
+#define GRACE_MS 3000
+
+static const int signals[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
+
+static const char *_Atomic present_advice;
+static atomic_flag is_ending = ATOMIC_FLAG_INIT;
+static pid_t command;
+
+static void
+say(const char *text)
+{
+	ssize_t written = write(STDERR_FILENO, text, strlen(text));
+
+	(void)written; /* the terminal may be gone */
+}
+
+static void
+end_command(void)
+{
+	const char *advice = present_advice;
+
+	descendants_end(command, GRACE_MS);
+	if (advice == NULL)
+		return;
+	say("\ngaussha: interrupted: ");
+	say(advice);
+	say("\n");
+}
+
+/* Also runs in a child before its exec, and for a second signal in another
+ * thread. */
+static void
+handle(int number)
+{
+	if (getpid() == command) {
+		if (atomic_flag_test_and_set(&is_ending))
+			return;
+		end_command();
+	}
+	(void)signal(number, SIG_DFL);
+	(void)raise(number);
+}
+
+void
+interrupt_catch(void)
+{
+	struct sigaction action = { .sa_handler = handle }, before;
+
+	command = getpid();
+	sigfillset(&action.sa_mask);
+	for (size_t i = 0; i < sizeof(signals) / sizeof(signals[0]); i++)
+		if (sigaction(signals[i], NULL, &before) == 0 &&
+		    before.sa_handler != SIG_IGN)
+			(void)sigaction(signals[i], &action, NULL);
+}
+
+void
+interrupt_advise(const char *advice)
+{
+	present_advice = advice;
+}

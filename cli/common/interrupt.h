@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * interrupt.h - what every command does at Ctrl-C, SIGTERM or the loss of its
+ * terminal: it ends its child processes, says how to continue, and exits by
+ * that signal.  It undoes nothing, because a power cut would not either.
+ */
+#ifndef CLI_COMMON_INTERRUPT_H
+#define CLI_COMMON_INTERRUPT_H
+
+/* The advice of a command that has no way back. */
+#define INTERRUPT_REPEAT "type the same command again to finish it"
+
+/* A signal that is ignored, as by nohup, stays ignored. */
+void interrupt_catch(void);
+
+/* Sets the end of the message, which must stay valid.  Without advice there is
+ * no message, as suits a command that changes nothing. */
+void interrupt_advise(const char *advice);
+
+#endif
