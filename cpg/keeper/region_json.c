@@ -164,6 +164,26 @@ is_other_absent(
 }
 
 static void
+print_contest(struct json *json, const struct region_facts *facts)
+{
+	if (decide_region_other_serves(facts) && !facts->has_primary)
+		print_warning(json,
+		    "both regions have led, each with its own data, and the other one serves",
+		    "gaussha region follow");
+	else if (facts->has_primary && !facts->has_head)
+		print_warning(json,
+		    "both regions have led, each with its own data, and this one serves",
+		    "gaussha region follow   # in the other region; it is refused while this one is paused");
+	else if (!facts->is_confirmed && facts->other_is_unconfirmed)
+		print_warning(json,
+		    "both regions have led, each with its own data, and neither writes",
+		    "gaussha region takeover   # in the region whose data is to stay; gaussha history shows the last promotion of each");
+	else
+		print_warning(json, "both regions lead, each with its own data",
+		    "gaussha status   # again, when one of them has stopped");
+}
+
+static void
 print_warnings(struct json *json, const struct database *database,
     const struct region_facts *facts, struct moment now)
 {
@@ -181,6 +201,8 @@ print_warnings(struct json *json, const struct database *database,
 	else if (decide_region_is_far_ahead(facts))
 		print_warning(json, "the other region's state is not believed",
 		    "gaussha status   # in that region");
+	else if (decide_region_is_contested(facts))
+		print_contest(json, facts);
 	else if (leads && facts->other.stance == REGION_LEADS)
 		print_warning(json, "both regions lead, each with its own data",
 		    "gaussha region follow   # in the region whose data is to be replaced");
@@ -294,8 +316,16 @@ region_json_outlook(
     const struct database *database, struct moment now, struct why *why)
 {
 	const struct report *leader = region_state_head(database, now);
+	struct region_facts facts = region_state_facts(database, now);
 
-	if (region_state_leads(database) || !view_is_active(&database->view))
+	if (!view_is_active(&database->view))
+		return;
+	if (decide_region_is_contested(&facts) && !facts.is_confirmed)
+		why_set(why, "%s",
+		    facts.has_head
+			? "the other region serves: gaussha region follow keeps a copy of this one's data, and attaches it again"
+			: "both regions have led: run gaussha region takeover in the one whose data is to stay");
+	if (region_state_leads(database))
 		return;
 	if (!region_state_is_on(database))
 		why_set(why,

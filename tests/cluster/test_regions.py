@@ -411,6 +411,39 @@ class TwoRegions(RegionCase):
         self.stage.boot(self.second)
         self.settle(self.first)
 
+    def boot_and_take_over(self, region):
+        self.stage.boot(region)
+        self.stage.wait(lambda: len(self.stage.roles(region)) > 1, 60,
+                        f"the servers of {region} answer")
+        self.stage.command(region, "takeover")
+        self.stage.wait(lambda: self.stage.is_protected(region), 60, f"{region} could fail over")
+
+    def test_after_two_takeovers_the_region_that_serves_goes_on_and_the_other_keeps_a_copy(self):
+        earlier, later = self.first, self.second
+        self.assert_row_arrives()
+        for region in VIPS:
+            self.stage.off(region)
+        self.boot_and_take_over(earlier)
+        turn = self.stage.region(earlier)["turn"]
+        self.stage.off(earlier)
+        self.boot_and_take_over(later)
+        self.assertLess(self.stage.region(later)["turn"], turn)
+        primary, mark = self.head(later), str(now_ms())
+        process = self.stage.postmaster(primary)
+        database.sql(self.lab, primary, f"insert into mark values ({mark})")
+        self.stage.boot(earlier)
+
+        def has_given_way():
+            self.assertEqual(self.stage.writers(earlier), [])
+            return self.stage.region(earlier).get("stance") == "replaced"
+        self.stage.wait(has_given_way, 60, f"{earlier} knows that it was replaced")
+        self.assert_refused(earlier, ["region", "takeover", "--yes"], "region follow here")
+        self.assert_refused(later, ["region", "follow", "--yes"], "only this region leads")
+        self.assertEqual(sorted(self.come_back(earlier)), self.stage.nodes[earlier])
+        self.assertEqual(self.stage.writers(), [primary])
+        self.assertEqual(self.stage.postmaster(primary), process)
+        self.assertEqual(self.last_mark(self.head(earlier)), mark)
+
     def test_zz_separated_both_clusters_write_until_one_follows_again(self):
         leader = self.head(self.second)
         for region, nodes in self.stage.nodes.items():

@@ -11,7 +11,8 @@
 #include "tests/regionsim/world.h"
 
 static const char *const endings[ENDINGS] = { "no fault", "two writers",
-	"a replaced region writes after its boot", "two writers for good",
+	"a replaced region writes after its boot",
+	"the region that serves is stopped", "two writers for good",
 	"a switch loses a commit", "a commit is destroyed", "no way back" };
 
 static const struct {
@@ -26,6 +27,12 @@ static const struct {
 	    BLIND_RETURN },
 	{ "without the takeover in the notice", THE_INTENT, BLIND_RETURN },
 	{ "without the replacement", THE_REPLACEMENT, LASTING_SPLIT },
+	{ "without the wait after two takeovers", THE_CONTEST, BLIND_RETURN },
+	{ "without the primary in the replacement", THE_PRIMARY,
+	    SERVICE_TAKEN },
+	{ "without the doubt", THE_DOUBT, SERVICE_TAKEN },
+	{ "without the new turn", THE_NEW_TURN, NO_SERVICE },
+	{ "without the proof of the handover", THE_HANDOVER, ROW_DESTROYED },
 	{ "without the sides", THE_SIDES, LASTING_SPLIT },
 	{ "without the WAL of the offer", THE_OFFER_WAL, SWITCH_LOSES },
 	{ "without the turn of the WAL", THE_LATER_WAL, LASTING_SPLIT },

@@ -14,7 +14,8 @@ struct wal {
 };
 
 struct notice {
-	bool is_valid, has_head, is_taking_over;
+	bool is_valid, has_head, is_taking_over, is_unconfirmed;
+	unsigned nboots; /* of its sender */
 	struct region region;
 	struct position head;
 };
@@ -23,11 +24,16 @@ struct site {
 	bool is_up, is_confirmed, writes, is_leaving, is_forced;
 	bool is_declared_lost; /* in the turn in which it leads */
 	bool was_replaced_when_down;
-	bool is_doomed; /* the other region began a takeover before this one
-			   booted */
-	bool is_cut;    /* from the other one */
+	bool is_doomed;    /* the other region began a takeover before this one
+			      booted */
+	bool is_cut;       /* from the other one */
+	bool is_stalled;   /* it has long had no primary */
+	bool is_overtaken; /* and has heard that the other region serves */
+	uint64_t offered_turn;
+	unsigned nboots;
+	unsigned began; /* counts the takeovers and switches of both regions */
 	struct record record;
-	struct wal wal, cascade;
+	struct wal wal, cascade, absent;
 	struct notice on_its_way, heard;
 };
 
@@ -37,11 +43,13 @@ static struct {
 	struct site sites[2];
 	unsigned calm; /* one of so many faults happens */
 	bool has_false_turns;
-	unsigned nrows;
+	unsigned nrows, nbegun;
 	uint64_t kept; /* rows in copies */
 	enum ending ending;
 	struct tally *tally;
 } world;
+
+static const struct rule rule = { .owner = { 1, { 1 } } };
 
 static unsigned
 draw(unsigned n)
@@ -92,11 +100,13 @@ facts_of(const struct site *site)
 		.is_confirmed =
 		    site->is_confirmed || world.left_out == THE_CONFIRMATION,
 		.has_primary = site->writes,
+		.is_stalled = site->is_stalled && world.left_out != THE_DOUBT,
 		.is_heard = site->heard.is_valid,
 		.is_news = true,
 		.other = site->heard.region,
 		.other_is_taking_over =
 		    site->heard.is_taking_over && world.left_out != THE_INTENT,
+		.other_is_unconfirmed = site->heard.is_unconfirmed,
 		.has_head = site->heard.has_head,
 		.head = site->heard.head,
 	};
@@ -116,7 +126,7 @@ follow(struct site *site, const struct region *next)
 	region_follow(&site->record, next);
 	site->writes &=
 	    world.left_out == THE_STOP && next->offer_lsn.bytes != 0;
-	site->is_confirmed = site->is_leaving = false;
+	site->is_confirmed = site->is_leaving = site->is_overtaken = false;
 	site->was_replaced_when_down = false;
 	/* It has learned of the takeover. */
 	if (next->turn >= region(other_of(site)).turn)
@@ -129,20 +139,32 @@ static void
 lose_power(struct site *site)
 {
 	site->is_up = site->is_confirmed = site->writes = false;
-	site->is_leaving = false;
+	site->is_leaving = site->is_stalled = site->is_overtaken = false;
+	site->offered_turn = 0;
 	end_takeover(site);
 	site->on_its_way.is_valid = site->heard.is_valid = false;
+}
+
+/* By the order of events, which the turns do not show if two takeovers have not
+ * heard of each other. */
+static bool
+is_replaced(const struct site *site)
+{
+	const struct site *other = other_of(site);
+
+	return region(other).stance == REGION_LEADS
+		   ? other->began > site->began
+		   : region(other).turn > region(site).turn;
 }
 
 static void
 boot(struct site *site)
 {
-	struct region other = region(other_of(site));
-
 	if (site->is_up)
 		return;
 	site->is_up = true;
-	site->was_replaced_when_down = other.turn > region(site).turn;
+	site->nboots++;
+	site->was_replaced_when_down = is_replaced(site);
 	site->is_doomed = other_of(site)->is_forced;
 }
 
@@ -181,6 +203,33 @@ feed_cascade(struct site *site)
 }
 
 static void
+stall(struct site *site)
+{
+	site->is_stalled = !site->writes;
+}
+
+/* The absent node comes back, gets the region's WAL, and leaves again. */
+static void
+visit(struct site *site)
+{
+	struct region own = region(site);
+	const struct site *source = site->writes ? site : other_of(site);
+	uint64_t term = site->absent.term;
+	bool is_kept = world.left_out == THE_HANDOVER
+			   ? term / REGION_TERMS + 3 <= own.turn
+			   : !decide_region_has_inherited(
+				 term, own.turn, site->offered_turn);
+
+	if (!site->writes && (own.stance != REGION_FOLLOWS || !source->writes ||
+				 own.turn != region(source).turn ||
+				 site->wal.term != source->wal.term))
+		return;
+	if ((site->absent.rows & ~source->wal.rows) != 0 && !is_kept)
+		find(ROW_DESTROYED);
+	site->absent = site->wal;
+}
+
+static void
 commit(struct site *site)
 {
 	if (!site->writes || world.nrows == ROWS_MAX)
@@ -201,9 +250,24 @@ read_notice(struct site *site)
 		return;
 	site->on_its_way = (struct notice){ true,
 		leads ? other->writes : is_prefix(&other->wal, &site->wal),
-		other->is_forced, region(other), end_of(&other->wal) };
+		other->is_forced, leads && !other->is_confirmed, other->nboots,
+		region(other), end_of(&other->wal) };
 	if (world.has_false_turns && draw(8) == 0)
 		site->on_its_way.region.turn = REGION_TURN_MAX;
+}
+
+static void
+confirm(struct site *site, struct region_facts facts)
+{
+	site->is_overtaken |= site->is_stalled &&
+			      decide_region_is_contested(&facts) &&
+			      facts.has_head;
+	if (world.left_out == THE_CONTEST)
+		facts.other.stance = REGION_FOLLOWS;
+	site->is_confirmed |=
+	    decide_region_confirms(&facts) ||
+	    (world.left_out == THE_TURN_HEARD && facts.is_heard);
+	site->is_confirmed &= !decide_region_doubts(&facts);
 }
 
 static void
@@ -216,9 +280,11 @@ receive_notice(struct site *site)
 		site->heard = site->on_its_way;
 	site->on_its_way.is_valid = false;
 	facts = facts_of(site);
-	site->is_confirmed |=
-	    decide_region_confirms(&facts) ||
-	    (world.left_out == THE_TURN_HEARD && facts.is_heard);
+	confirm(site, facts);
+	if (decide_region_offered_turn(&facts) != 0)
+		site->offered_turn = decide_region_offered_turn(&facts);
+	if (world.left_out == THE_PRIMARY)
+		facts.has_primary = facts.other_is_unconfirmed = false;
 	if (facts.own.stance == REGION_LEADS &&
 	    (world.left_out == THE_REPLACEMENT ||
 		(world.left_out == THE_TURN_HEARD && !site->writes)))
@@ -226,8 +292,16 @@ receive_notice(struct site *site)
 	if (world.left_out == THE_LIMIT && decide_region_is_far_ahead(&facts))
 		facts.own.turn = facts.other.turn - 1;
 	next = decide_region_next(&facts);
-	if (next.stance != REGION_LEADS)
-		follow(site, &next);
+	if (next.stance == REGION_LEADS)
+		return;
+	if (site->writes && facts.other.stance == REGION_LEADS &&
+	    !facts.has_head)
+		find(SERVICE_TAKEN);
+	follow(site, &next);
+	/* Both regions were running, and this one has given way. */
+	if (facts.own.stance == REGION_LEADS &&
+	    site->heard.nboots != other_of(site)->nboots)
+		other_of(site)->was_replaced_when_down = false;
 }
 
 static void
@@ -292,7 +366,9 @@ static void
 declare_lost(struct site *site, const struct member *data)
 {
 	region_lead(&site->record, forced_turn(site), data);
+	site->began = ++world.nbegun;
 	site->is_confirmed = true;
+	site->is_stalled = site->is_overtaken = false;
 	site->was_replaced_when_down = site->is_doomed = false;
 	other_of(site)->is_declared_lost = true;
 	world.tally->ntakeovers++;
@@ -329,9 +405,19 @@ candidacy(const struct site *site, const struct member *data)
 }
 
 static void
+grant(struct site *site)
+{
+	(void)record_grant(&site->record, &rule, site->wal.term);
+	record_keep_last_rule(&site->record);
+	site->wal.term = site->record.term;
+	feed_cascade(site);
+	site->writes = true;
+	site->is_stalled = site->is_overtaken = false;
+}
+
+static void
 promote(struct site *site)
 {
-	const struct rule rule = { .owner = { 1, { 1 } } };
 	struct promotion_facts facts = candidacy(site, &rule.owner);
 	struct site *other = other_of(site);
 
@@ -341,13 +427,16 @@ promote(struct site *site)
 	if (region(site).stance == REGION_LEADS) {
 		if (site->was_replaced_when_down || site->is_doomed)
 			find(BLIND_RETURN);
+		if (site->is_overtaken && other->writes &&
+		    region(other).turn < region(site).turn)
+			find(SERVICE_TAKEN);
 	} else if (site->is_forced) {
 		declare_lost(site, &rule.owner);
-		other->was_replaced_when_down |=
-		    other->is_doomed && region(site).turn > region(other).turn;
+		other->was_replaced_when_down |= other->is_doomed;
 	} else {
 		region_lead(
 		    &site->record, site->heard.region.turn, &rule.owner);
+		site->began = ++world.nbegun;
 		site->is_confirmed = true;
 		site->was_replaced_when_down = site->is_doomed = false;
 		world.tally->nswitches++;
@@ -356,12 +445,19 @@ promote(struct site *site)
 		    !is_prefix(&other->wal, &site->wal))
 			find(SWITCH_LOSES);
 	}
-	(void)record_grant(&site->record, &rule, site->wal.term);
-	record_keep_last_rule(&site->record);
-	site->wal.term = site->record.term;
-	feed_cascade(site);
-	site->writes = true;
+	grant(site);
 	end_takeover(site);
+}
+
+static void
+renew(struct site *site)
+{
+	struct region_facts facts = facts_of(site);
+
+	if (!decide_region_renews(&facts) || world.left_out == THE_NEW_TURN)
+		return;
+	declare_lost(site, NULL);
+	grant(site);
 }
 
 static void
@@ -418,6 +514,9 @@ static const struct {
 	{ forget, 2, false },
 	{ lose_leader, 3, false },
 	{ feed_cascade, 2, false },
+	{ visit, 1, false },
+	{ stall, 1, false },
+	{ renew, 4, false },
 	{ commit, 5, false },
 	{ read_notice, 14, false },
 	{ receive_notice, 14, false },
@@ -474,6 +573,7 @@ settle(void)
 		read_notice(site);
 		receive_notice(site);
 		promote(site);
+		renew(site);
 		stream(site);
 		judge();
 	}

@@ -66,8 +66,9 @@ static void
 a_notice_is_read_as_it_was_written(void)
 {
 	struct region_notice notice = { "north", offer, .is_paused = true,
-		.nnodes = 3, .head = "n'1", .position = { 5, { 6 } },
-		.nnames = 2, .names = { 1, UINT32_MAX } },
+		.is_unconfirmed = true, .nnodes = 3, .head = "n'1",
+		.position = { 5, { 6 } }, .nnames = 2,
+		.names = { 1, UINT32_MAX } },
 			     read;
 	char text[WHY_MAX];
 
@@ -75,6 +76,7 @@ a_notice_is_read_as_it_was_written(void)
 	CHECK(region_notice_get(text, &read));
 	CHECK(is_offer(&read.region) && read.names[1] == UINT32_MAX);
 	CHECK(read.is_paused && !read.is_leaving && !read.is_taking_over);
+	CHECK(read.is_unconfirmed);
 	CHECK(read.position.term == 5 && read.position.lsn.bytes == 6);
 	CHECK(strcmp(read.head, "unnamed") == 0 && read.head_host[0] == '\0');
 	CHECK(region_notice_get(
@@ -130,20 +132,69 @@ every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
 	for (unsigned i = 0; i < 8; i++) {
 		uint64_t turn = i / 2, term = turn * REGION_TERMS + 5;
 		struct position end = { term, { 9 } };
-		struct region_facts facts = { .side = i % 2,
+		/* Only in turn 0 can either side lead. */
+		struct region_facts facts = { .side =
+						  turn == 0 ? i % 2 : turn % 2,
 			.own = { REGION_LEADS, turn },
 			.is_heard = true,
 			.other = { REGION_FOLLOWS, turn },
 			.head = end };
 		struct region offered = decide_region_offer(&facts, &end);
 
-		CHECK(offered.turn > turn &&
-		      !decide_region_is_before_takeover(term, offered.turn));
-		CHECK(decide_region_is_before_takeover(
-		    term, decide_region_forced_turn(&facts, term)));
+		CHECK(offered.turn > turn && decide_region_has_inherited(term,
+						 offered.turn, offered.turn));
+		CHECK(!decide_region_has_inherited(term,
+		    decide_region_forced_turn(&facts, term), offered.turn));
 		facts.other_is_paused = true;
 		CHECK(decide_region_offer(&facts, &end).stance == REGION_LEADS);
 	}
+}
+
+static void
+wal_of_a_neighbouring_turn_is_kept_unless_the_switch_was_seen(void)
+{
+	CHECK(decide_region_has_inherited(300001, 3, 0));
+	CHECK(decide_region_has_inherited(300001, 4, 4));
+	CHECK(!decide_region_has_inherited(300001, 4, 0));
+	CHECK(!decide_region_has_inherited(300001, 5, 5));
+	CHECK(!decide_region_has_inherited(400001, 3, 3));
+}
+
+/* North took over first, in turn 4, and boots while south serves in turn 3. */
+static void
+after_two_takeovers_the_region_that_serves_goes_on(void)
+{
+	struct region_facts north = { .own = { REGION_LEADS, 4 },
+		.is_heard = true,
+		.is_news = true,
+		.other = { REGION_LEADS, 3 },
+		.has_head = true };
+	struct region_facts south = { .side = 1,
+		.own = north.other,
+		.is_confirmed = true,
+		.has_primary = true,
+		.is_heard = true,
+		.other = north.own,
+		.other_is_unconfirmed = true };
+
+	CHECK(!decide_region_confirms(&north) && !decide_region_renews(&north));
+	CHECK(strstr(decide_region_takeover(&north), "follow here") != NULL);
+	CHECK(decide_region_next(&south).stance == REGION_LEADS);
+	CHECK(decide_region_follow(&south) != NULL);
+	CHECK(decide_region_renews(&south));
+	north.other.turn = decide_region_forced_turn(&south, 300001);
+	CHECK(decide_region_next(&north).stance == REGION_HELD);
+	CHECK(decide_region_follow(&north) == NULL);
+	/* A failover continues, but a long outage needs an administrator. */
+	south.has_primary = false;
+	CHECK(decide_region_next(&south).stance == REGION_LEADS);
+	CHECK(!decide_region_doubts(&south) && !decide_region_renews(&south));
+	south.is_stalled = true;
+	CHECK(decide_region_doubts(&south));
+	/* If both serve, the higher turn stays. */
+	south.has_primary = south.has_head = true;
+	CHECK(decide_region_next(&south).stance == REGION_HELD);
+	CHECK(!decide_region_renews(&south));
 }
 
 static void
@@ -218,6 +269,8 @@ CHECK_MAIN(the_state_survives_the_format_of_earlier_releases,
     the_lag_never_claims_a_commit_that_has_not_arrived,
     the_leader_has_the_most_wal_unless_it_is_the_last_choice,
     every_takeover_and_no_switch_makes_a_node_keep_its_data,
+    wal_of_a_neighbouring_turn_is_kept_unless_the_switch_was_seen,
+    after_two_takeovers_the_region_that_serves_goes_on,
     a_switch_needs_a_standby_in_the_other_region,
     a_notice_from_before_the_return_confirms_nothing,
     a_turn_far_ahead_changes_nothing,

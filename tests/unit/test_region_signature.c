@@ -11,7 +11,7 @@
 #define SECRET "0123456789abcdef"
 #define HOST   "10.0.1.11"
 #define PORT   15401
-#define WORDS  "1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 1 77"
+#define WORDS  "1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 900 1 77"
 
 static uint8_t key[SHA256_BYTES];
 
@@ -68,6 +68,7 @@ the_longest_notice_has_room_for_its_signature(void)
 		.names = { UINT32_MAX, UINT32_MAX },
 		.has_format_2 = true,
 		.filter = ACCESS_PROOF_WEAK,
+		.free_mb = UINT32_MAX,
 		.answers.n = REGION_ANSWERS_MAX },
 			     read;
 	char text[WHY_MAX];
@@ -81,6 +82,7 @@ the_longest_notice_has_room_for_its_signature(void)
 	CHECK(region_signature_add(text, key, HOST, PORT));
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
 	CHECK(read.filter == ACCESS_PROOF_WEAK && !read.all_verify);
+	CHECK(read.free_mb == UINT32_MAX);
 	CHECK(read.answers.numbers[6] == INT64_MAX - 6);
 	CHECK(!region_signature_add(text, key, HOST, PORT));
 }
@@ -93,7 +95,7 @@ damaged_words_of_format_2_leave_a_notice_of_format_1(void)
 
 	CHECK(region_notice_get(WORDS " later", &read) && read.all_verify);
 	CHECK(region_notice_get(
-		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 2 77", &read) &&
+		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 900 2 77", &read) &&
 	      !read.has_format_2 && !read.all_verify && read.answers.n == 0);
 	region_notice_get_answers("5 6 7 ", 2, &answers);
 	CHECK(answers.n == 2 && answers.numbers[1] == 6);

@@ -290,6 +290,22 @@ promotion_run_ask(struct database *database, const char *cause,
 	promotion_run_review(database, now);
 }
 
+bool
+promotion_run_renew(struct database *database, const char *cause,
+    int64_t deadline_ms, struct moment now)
+{
+	struct promotion_run *run = database->promotion_run;
+
+	if (run->step != PROMOTION_IDLE || run->is_asked ||
+	    database->observer.is_standing_down ||
+	    syncrep_facts_verdict(database) != SYNC_NAMES_RULE)
+		return false;
+	promotion_run_ask(database, cause, deadline_ms, now);
+	run->is_asked = true;
+	promotion_run_review(database, now);
+	return true;
+}
+
 void
 promotion_run_hand_over(
     struct database *database, struct moment deadline, struct moment now)

@@ -53,6 +53,11 @@ struct promotion_run {
 void promotion_run_ask(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now);
 
+/* Requests a new grant for the recorded primary. Returns false unless that runs
+ * here with the record's term, and no promotion is under way. */
+bool promotion_run_renew(struct database *database, const char *cause,
+    int64_t deadline_ms, struct moment now);
+
 /* Runs the steps up to the grant, which goes to the other region. */
 void promotion_run_hand_over(
     struct database *database, struct moment deadline, struct moment now);

@@ -23,6 +23,9 @@ region_grant_begin(const struct database *database, bool is_forced,
 	struct member heir = database_data(database);
 	uint64_t turn = region.other.turn;
 
+	if (decide_region_renews(&region))
+		region_lead(
+		    next, decide_region_forced_turn(&region, term_seen), &heir);
 	if (region.own.stance == REGION_LEADS)
 		return;
 	/* A cluster that was separated must not replace the other one if they

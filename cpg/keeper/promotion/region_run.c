@@ -12,9 +12,6 @@
 #include "cpg/keeper/replication/region_state.h"
 #include "ocf/log.h"
 
-/* After this long without a majority or a server, a region must ask the other
- * region before it writes again. No failover takes this long. */
-#define AWAY_MS   20000
 #define LEADER_MS 2000 /* then a leader that does not work is replaced */
 /* The same while its node is online: a server starts some seconds after its
  * build. */
@@ -28,6 +25,7 @@
 #define READY_MS   10000 /* then a switch does not wait for cascades */
 #define AGAIN_MS   200
 #define HURRY_MS   20000
+#define RENEW_MS   30000 /* the deadline of that grant, and its interval */
 /* Clients would wait while more than this is sent. */
 #define SWITCH_LAG_BYTES (INT64_C(64) * 1024 * 1024)
 
@@ -67,6 +65,7 @@ confirm(struct database *database, const struct record *record,
 	    state->view == record->view && facts->own.turn > state->last.turn;
 
 	state->is_confirmed = facts->own.stance == REGION_LEADS &&
+			      !decide_region_doubts(facts) &&
 			      (state->is_confirmed || has_begun ||
 				  decide_region_confirms(facts) ||
 				  region_state_head(database, now) != NULL ||
@@ -205,6 +204,24 @@ update_record(struct database *database, struct moment now)
 		record_region(database, &next);
 }
 
+/* The primary gets the new turn with a grant, as it gets any term. */
+static void
+renew(struct database *database, const struct region_facts *facts,
+    struct moment now)
+{
+	struct region_state *state = database->region;
+
+	if (!decide_region_renews(facts) || !observer_sees_primary(database) ||
+	    view_last_record(&database->view)->paused ||
+	    (state->renewed_at.ms != 0 &&
+		moment_between_ms(state->renewed_at, now) < RENEW_MS) ||
+	    !promotion_run_renew(database,
+		"the other region had taken over too, and the primary continues in a later turn",
+		RENEW_MS, now))
+		return;
+	state->renewed_at = now;
+}
+
 /* Otherwise Pacemaker would promote a standby when the primary gives way. */
 static bool
 have_standbys_given_way(const struct database *database, struct moment now)
@@ -319,10 +336,16 @@ region_run_review(struct database *database, struct moment now)
 	struct region_state *state = database->region;
 
 	if (state->active_at.ms == 0 ||
-	    moment_between_ms(state->active_at, now) >= AWAY_MS) {
+	    moment_between_ms(state->active_at, now) >= REGION_AWAY_MS) {
 		state->is_confirmed = facts.is_news = false;
-		state->back_at = now;
+		state->back_at = state->primary_at = now;
 	}
+	if (facts.has_primary || facts.own.turn != state->last.turn) {
+		state->primary_at = now;
+		facts.is_stalled = false;
+	}
+	if (decide_region_offered_turn(&facts) != 0)
+		state->offered_turn = decide_region_offered_turn(&facts);
 	state->is_taking_over = facts.own.stance != REGION_LEADS &&
 				database->switchover->node != 0 &&
 				database->switchover->is_forced;
@@ -341,6 +364,7 @@ region_run_review(struct database *database, struct moment now)
 		leave(database, record, now);
 	if (view_record(&database->view) != NULL)
 		update_record(database, now);
+	renew(database, &facts, now);
 }
 
 void

@@ -3,8 +3,9 @@
 
 #include <stddef.h>
 
-#define NOT_HEARD "the other region does not answer"
-#define NO_TURN   "all terms are used up"
+#define NOT_HEARD      "the other region does not answer"
+#define FIRST_TAKEOVER 3 /* the lowest turn that one can begin */
+#define NO_TURN        "all terms are used up"
 
 static bool
 has_offer(const struct region *region)
@@ -38,6 +39,20 @@ decide_region_other_serves(const struct region_facts *facts)
 	       facts->has_head;
 }
 
+bool
+decide_region_is_contested(const struct region_facts *facts)
+{
+	return is_believed(facts) && facts->own.stance == REGION_LEADS &&
+	       facts->other.stance == REGION_LEADS &&
+	       facts->other.turn != facts->own.turn;
+}
+
+static bool
+other_waits(const struct region_facts *facts)
+{
+	return facts->other_is_unconfirmed && !facts->has_head;
+}
+
 enum region_gate
 decide_region_gate(const struct region_facts *facts)
 {
@@ -55,7 +70,32 @@ decide_region_confirms(const struct region_facts *facts)
 {
 	return facts->own.stance == REGION_LEADS && facts->is_heard &&
 	       facts->is_news && !facts->other_is_taking_over &&
-	       facts->other.turn <= facts->own.turn;
+	       facts->other.turn <= facts->own.turn &&
+	       !decide_region_is_contested(facts);
+}
+
+bool
+decide_region_doubts(const struct region_facts *facts)
+{
+	return decide_region_is_contested(facts) && facts->is_stalled &&
+	       (facts->has_head || facts->other.turn > facts->own.turn);
+}
+
+bool
+decide_region_renews(const struct region_facts *facts)
+{
+	return decide_region_is_contested(facts) && facts->has_primary &&
+	       other_waits(facts) && facts->other.turn > facts->own.turn &&
+	       decide_region_forced_turn(facts, 0) <= REGION_TURN_MAX;
+}
+
+/* A higher turn replaces a primary only if it has one too, and replaces nothing
+ * while it waits for its own confirmation. */
+static bool
+holds_out(const struct region_facts *facts)
+{
+	return decide_region_is_contested(facts) && !facts->has_head &&
+	       (facts->has_primary || other_waits(facts));
 }
 
 struct region
@@ -65,7 +105,7 @@ decide_region_next(const struct region_facts *facts)
 	struct region next = { own->stance, other->turn, own->leader, 0,
 		{ 0 } };
 
-	if (!is_believed(facts) || other->turn < own->turn)
+	if (!is_believed(facts) || other->turn < own->turn || holds_out(facts))
 		return *own;
 	if (own->stance != REGION_LEADS && other->stance != REGION_LEADS)
 		return *own;
@@ -81,7 +121,7 @@ static const char *
 heir_objection(const struct region_facts *facts)
 {
 	if (facts->own.stance != REGION_LEADS)
-		return "this region does not lead: run the command in the other one";
+		return "this region does not lead: gaussha region switch in the other one moves the primary here";
 	if (!facts->is_heard)
 		return NOT_HEARD;
 	if (facts->other.stance == REGION_RETURNS)
@@ -154,7 +194,8 @@ decide_region_takeover(const struct region_facts *facts)
 	if (facts->own.stance == REGION_LEADS && facts->is_confirmed)
 		return "this region leads already";
 	if (decide_region_other_serves(facts) &&
-	    facts->own.stance == REGION_HELD)
+	    (facts->own.stance == REGION_HELD ||
+		decide_region_is_contested(facts)))
 		return "the other region has taken over and has a primary: run gaussha region follow here";
 	if (decide_region_other_serves(facts))
 		return "the other region answers and has a primary: run gaussha region switch there";
@@ -172,6 +213,9 @@ decide_region_follow(const struct region_facts *facts)
 		return "only this region leads: run the command in the other one";
 	if (!decide_region_other_serves(facts))
 		return "the other region has no primary";
+	if (facts->other.turn < facts->own.turn &&
+	    decide_region_gate(facts) == REGION_GATE_UNCONFIRMED)
+		return "the other region needs a later turn first, which it begins when it hears this one and is not paused: see gaussha status there";
 	if (facts->other.turn < facts->own.turn)
 		return "this region has led after the other one, which must follow";
 	/* A new cluster must be able to follow an old one. */
@@ -179,6 +223,30 @@ decide_region_follow(const struct region_facts *facts)
 	    facts->other.turn > REGION_TURN_MAX / 2)
 		return "the other region's turn is too far ahead: see gaussha check";
 	return NULL;
+}
+
+uint64_t
+decide_region_offered_turn(const struct region_facts *facts)
+{
+	if (has_offer(&facts->own))
+		return facts->own.turn;
+	return is_believed(facts) && has_offer(&facts->other)
+		   ? facts->other.turn
+		   : 0;
+}
+
+/* The distance proves nothing: two takeovers that have not heard of each other
+ * may begin neighbouring turns. No takeover begins a turn that was offered. */
+bool
+decide_region_has_inherited(
+    uint64_t term, uint64_t present_turn, uint64_t offered_turn)
+{
+	uint64_t turn = term / REGION_TERMS;
+
+	if (turn >= present_turn)
+		return turn == present_turn;
+	return present_turn < FIRST_TAKEOVER ||
+	       (offered_turn == present_turn && turn + 1 == present_turn);
 }
 
 /* A switch adds one turn or two, a takeover at least three. */

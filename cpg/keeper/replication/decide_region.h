@@ -19,10 +19,13 @@ struct region_facts {
 	/* It has known that it may write ever since it last had a majority. */
 	bool is_confirmed;
 	bool has_primary;
-	bool is_heard; /* the fields below are recent */
-	bool is_news;  /* they are from after this region's last absence */
+	bool
+	    is_stalled; /* without a primary for longer than a failover takes */
+	bool is_heard;  /* the fields below are recent */
+	bool is_news;   /* they are from after this region's last absence */
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
+	bool other_is_unconfirmed; /* release 0.5.0 does not report it */
 	/* It has three nodes or more, and at most its leader streams. */
 	bool other_lacks_standby;
 	/* The other region has a primary, or a leader that streams. */
@@ -51,6 +54,18 @@ enum region_gate decide_region_gate(const struct region_facts *facts);
 /* True if the other region confirms that this one still leads. */
 bool decide_region_confirms(const struct region_facts *facts);
 
+/* True if this region loses its confirmation: it does not serve, and the other
+ * one leads too and may have the later commits. */
+bool decide_region_doubts(const struct region_facts *facts);
+
+/* True if both regions lead, in different turns. If each has taken over without
+ * hearing of the other, the higher turn need not be the later takeover. */
+bool decide_region_is_contested(const struct region_facts *facts);
+
+/* True if this region's primary needs a turn above the other region's, which
+ * waits with a higher one. That region is then replaced, and can follow. */
+bool decide_region_renews(const struct region_facts *facts);
+
 /* True if the other region answers, leads and has a primary. */
 bool decide_region_other_serves(const struct region_facts *facts);
 
@@ -76,6 +91,15 @@ uint64_t decide_region_forced_turn(
  * turn voids the offer to hand over the lead. */
 bool decide_region_has(
     const struct position *own, const struct position *wanted);
+
+/* Returns the turn that a notice or the record offers in a switch, or 0. */
+uint64_t decide_region_offered_turn(const struct region_facts *facts);
+
+/* True if the present turn has continued the WAL of this term: it is the same
+ * turn, or was handed over. Otherwise a node with such WAL may have rows that
+ * the primary lacks. offered_turn: the last one that is known; 0: none. */
+bool decide_region_has_inherited(
+    uint64_t term, uint64_t present_turn, uint64_t offered_turn);
 
 /* True if a takeover may have come after WAL of this term. A node with such WAL
  * may have rows that the primary lacks. */

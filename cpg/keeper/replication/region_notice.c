@@ -17,7 +17,7 @@
 #define DIGITS_MAX 19
 
 /* Flags that share one number in the notice. A reader ignores unknown ones. */
-enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4 };
+enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4, IS_UNCONFIRMED = 8 };
 enum { ALL_VERIFY = 1 }; /* those of format 2 */
 
 uint32_t
@@ -47,7 +47,8 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 	const struct region *region = &notice->region;
 	int flags = (notice->is_leaving ? IS_LEAVING : 0) |
 		    (notice->is_taking_over ? IS_TAKING_OVER : 0) |
-		    (notice->is_paused ? IS_PAUSED : 0);
+		    (notice->is_paused ? IS_PAUSED : 0) |
+		    (notice->is_unconfirmed ? IS_UNCONFIRMED : 0);
 	int n = snprintf(ret_text, WHY_MAX,
 	    "%d %s %d %" PRIu64 " %" PRIu64 " %" PRIu64
 	    " %d %d %u %u %s %s %d %" PRIu64 " %" PRIu64 " %u",
@@ -63,8 +64,9 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 		    notice->names[i]);
 	if (!notice->has_format_2 || n >= WHY_MAX)
 		return;
-	n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %d %d %d %u",
-	    NEXT_FORMAT, notice->filter, notice->all_verify ? ALL_VERIFY : 0,
+	n += snprintf(ret_text + n, (size_t)(WHY_MAX - n),
+	    " %d %d %d %" PRIu32 " %u", NEXT_FORMAT, notice->filter,
+	    notice->all_verify ? ALL_VERIFY : 0, notice->free_mb,
 	    notice->answers.n);
 	for (unsigned i = 0; i < notice->answers.n && n < WHY_MAX; i++)
 		n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %" PRIu64,
@@ -112,6 +114,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	bool is_next = get_number(&in, NEXT_FORMAT) == NEXT_FORMAT;
 	uint64_t filter = get_number(&in, ACCESS_PROOF_FULL);
 	uint64_t flags = get_number(&in, UINT32_MAX);
+	uint64_t free_mb = get_number(&in, UINT32_MAX);
 	struct region_answers answers = { 0 };
 
 	answers.n = (unsigned)get_number(&in, REGION_ANSWERS_MAX);
@@ -122,6 +125,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	notice->has_format_2 = true;
 	notice->filter = (enum access_proof)filter;
 	notice->all_verify = (flags & ALL_VERIFY) != 0;
+	notice->free_mb = (uint32_t)free_mb;
 	notice->answers = answers;
 }
 
@@ -159,6 +163,7 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 	ret_notice->is_leaving = (flags & IS_LEAVING) != 0;
 	ret_notice->is_taking_over = (flags & IS_TAKING_OVER) != 0;
 	ret_notice->is_paused = (flags & IS_PAUSED) != 0;
+	ret_notice->is_unconfirmed = (flags & IS_UNCONFIRMED) != 0;
 	ret_notice->is_ready = get_number(&in, 1) != 0;
 	ret_notice->nnodes = (unsigned)get_number(&in, PARTITION_NODES_MAX);
 	ret_notice->nstreaming = (unsigned)get_number(&in, PARTITION_NODES_MAX);

@@ -30,6 +30,7 @@ struct region_notice {
 	struct region region; /* without its leader */
 	bool is_leaving;      /* a planned switch has begun */
 	bool is_taking_over; /* a takeover was typed, and is not recorded yet */
+	bool is_unconfirmed; /* it leads, but waits; never set by 0.5.0 */
 	bool is_paused;      /* it would not promote a node */
 	bool is_ready; /* for that: its cascades stream from the primary */
 	unsigned nnodes, nstreaming;
@@ -46,6 +47,8 @@ struct region_notice {
 	enum access_proof filter; /* of all its nodes */
 	bool all_verify;          /* each node's key has proven a notice */
 	struct region_answers answers;
+	/* On the fullest WAL disk of the nodes that stream; 0: not known. */
+	uint32_t free_mb;
 };
 
 void region_notice_put(

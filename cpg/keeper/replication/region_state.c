@@ -50,13 +50,17 @@ region_state_facts(const struct database *database, struct moment now)
 {
 	const struct region_state *state = database->region;
 	const struct region_notice *other = &state->other;
+	bool has_primary = peers_primary(&database->peers, now) != NULL;
 
 	return (struct region_facts){
 		.side = state->side == 1,
 		.own = region_state_own(database),
 		.is_confirmed =
 		    state->is_confirmed || !region_state_is_on(database),
-		.has_primary = peers_primary(&database->peers, now) != NULL,
+		.has_primary = has_primary,
+		.is_stalled =
+		    !has_primary &&
+		    moment_between_ms(state->primary_at, now) >= REGION_AWAY_MS,
 		.is_heard = state->heard_at.ms != 0 &&
 			    moment_between_ms(state->heard_at, now) < HEARD_MS,
 		.is_news = moment_between_ms(state->back_at, state->read_at) >=
@@ -64,6 +68,7 @@ region_state_facts(const struct database *database, struct moment now)
 		.other = other->region,
 		.other_is_taking_over = other->is_taking_over,
 		.other_is_paused = other->is_paused,
+		.other_is_unconfirmed = other->is_unconfirmed,
 		.other_lacks_standby =
 		    other->nnodes > 2 && other->nstreaming < 2,
 		.has_head = other->head[0] != '\0' &&
@@ -71,6 +76,13 @@ region_state_facts(const struct database *database, struct moment now)
 				other->head_streams),
 		.head = other->position,
 	};
+}
+
+bool
+region_state_has_inherited(const struct database *database, uint64_t term)
+{
+	return decide_region_has_inherited(term,
+	    region_state_own(database).turn, database->region->offered_turn);
 }
 
 bool

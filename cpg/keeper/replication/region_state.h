@@ -16,6 +16,10 @@ struct database;
 /* No notice was older than this at region_state.read_at. */
 #define REGION_NOTICE_MS 4000
 
+/* After this long without a majority or a server, a region must ask the other
+ * region before it writes again. No failover takes this long. */
+#define REGION_AWAY_MS 20000
+
 /* Bits of report.region, which is 0 without the parameter regions. */
 enum report_region {
 	REPORT_REGION_KNOWN = 1,
@@ -58,6 +62,7 @@ struct region_state {
 	struct moment heard_at;     /* 0: never */
 	struct moment read_at;      /* when that reading began */
 	struct region_notice other; /* the last one */
+	uint32_t other_free_mb;     /* the last that a notice knew */
 	struct why flaw, trouble;   /* of the settings; of the last reading */
 	struct region_lag lag;
 	struct moment hurry_until; /* a switch is under way */
@@ -68,7 +73,11 @@ struct region_state {
 	/* When it last had a majority and a server, and since when without a
 	 * long interruption. */
 	struct moment active_at, back_at;
-	uint64_t view; /* in which the record had this state */
+	/* When it last had a primary, began its turn or came back. */
+	struct moment primary_at;
+	struct moment renewed_at; /* of the last attempt at a later turn */
+	uint64_t offered_turn;    /* in the last switch that this keeper saw */
+	uint64_t view;            /* in which the record had this state */
 	struct region last;
 	struct moment led_at;        /* when the leader last worked */
 	struct moment served_at;     /* when the other region last served */
@@ -101,6 +110,9 @@ bool region_state_is_busy(const struct database *database);
 
 struct region_facts region_state_facts(
     const struct database *database, struct moment now);
+
+/* True if the present turn is known to have continued the WAL of this term. */
+bool region_state_has_inherited(const struct database *database, uint64_t term);
 
 /* True if a recent notice names a primary in the other region, also a notice
  * that was refused. */

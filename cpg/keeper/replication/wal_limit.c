@@ -5,29 +5,49 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/replication/decide_wal_limit.h"
+#include "cpg/keeper/replication/region_state.h"
 #include "ocf/log.h"
 
 #define SET_MS 5000
 /* Interval between attempts, so that the next survey can show the change. */
 #define AGAIN_MS 15000
 
+uint32_t
+wal_limit_least_free_mb(const struct database *database, struct moment now)
+{
+	uint32_t least = 0;
+
+	PEERS_EACH_HEARD (report, &database->peers, now) {
+		const struct wal_kept *wal = &report->survey.wal;
+		uint32_t mb = wal->free_mb != 0 ? wal->free_mb : 1;
+
+		if (report->receiving && wal->mb != 0 &&
+		    (least == 0 || mb < least))
+			least = mb;
+	}
+	return least;
+}
+
 static struct wal_limit_facts
 gather(const struct database *database, struct moment now)
 {
 	const struct survey *survey = &database->observer.survey;
 	const struct peers *peers = &database->peers;
+	/* Also of a region that is absent now: it will get all that is kept. */
+	const uint32_t free_mb[] = { wal_limit_least_free_mb(database, now),
+		region_state_is_on(database) ? database->region->other_free_mb
+					     : 0 };
 	struct wal_limit_facts facts = {
 		.percent = database->registration.wal_limit,
 		.wal = survey->wal,
 		.oldest = survey->slots.oldest,
 	};
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_HEARD (report, peers, now)
 		facts.is_building |= report->building;
-		if (report->receiving && report->survey.wal.mb != 0 &&
-		    report->survey.wal.free_mb < facts.wal.free_mb)
-			facts.wal.free_mb = report->survey.wal.free_mb;
-	}
+	for (unsigned i = 0; i < 2; i++)
+		if (free_mb[i] != 0 && free_mb[i] < facts.wal.free_mb)
+			facts.wal.free_mb = free_mb[i];
 	return facts;
 }
 

@@ -7,6 +7,8 @@
 #ifndef KEEPER_REPLICATION_WAL_LIMIT_H
 #define KEEPER_REPLICATION_WAL_LIMIT_H
 
+#include <stdint.h>
+
 #include "cpg/keeper/replication/former_names.h"
 #include "ocf/moment.h"
 
@@ -20,5 +22,10 @@ struct wal_limit {
 /* Sets openGauss's limit, and drops unused physical slots that are beyond it or
  * belonged to a node that has left the cluster. */
 void wal_limit_review(struct database *database, struct moment now);
+
+/* Returns the free space on the fullest WAL disk of this cluster's standbys
+ * that stream, at least 1; 0 if none is known. */
+uint32_t wal_limit_least_free_mb(
+    const struct database *database, struct moment now);
 
 #endif
