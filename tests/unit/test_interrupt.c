@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/interrupt.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "ocf/run.h"
+#include "tests/unit/check.h"
+
+#define LONG_MS 60000
+
+static const char *program;
+
+/* A step as su runs it: its work is in another session, and ignores SIGTERM.
+ * The worker has stdin open until it exits; its pid is sent there. */
+static int
+be_step(bool waits)
+{
+	pid_t worker;
+
+	signal(SIGTERM, SIG_IGN);
+	worker = fork();
+	if (worker == 0) {
+		(void)setsid();
+		return poll(NULL, 0, LONG_MS);
+	}
+	signal(SIGTERM, SIG_DFL);
+	while (worker > 0 && getsid(worker) != worker)
+		(void)poll(NULL, 0, 1);
+	return write(STDIN_FILENO, &worker, sizeof(worker)) < 0 ||
+	       (waits && waitpid(worker, NULL, 0) < 0);
+}
+
+static void
+run_step(const char *kind, int fd, int ms)
+{
+	const char *const argv[] = { program, kind, NULL };
+	static struct run step;
+
+	step = (struct run){ .argv = argv,
+		.input_fd = fd,
+		.ends_descendants = true,
+		.deadline = moment_after(moment_now(), ms) };
+	(void)run(&step, NULL);
+}
+
+/* Starts a command with one step, whose stderr is *ret_fd too. */
+static pid_t
+start(const char *kind, int ms, int *ret_fd, pid_t *ret_worker)
+{
+	int fds[2];
+	pid_t command;
+
+	CHECK(socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0);
+	command = fork();
+	if (command == 0) {
+		dup2(fds[1], STDERR_FILENO);
+		signal(SIGINT, SIG_DFL);
+		signal(SIGHUP, SIG_IGN);
+		interrupt_catch();
+		interrupt_advise("go on");
+		run_step(kind, fds[1], ms);
+		if (write(fds[1], "!", 1) == 1)
+			(void)poll(NULL, 0, LONG_MS);
+		_exit(0);
+	}
+	close(fds[1]);
+	*ret_fd = fds[0];
+	CHECK(recv(fds[0], ret_worker, sizeof(pid_t), MSG_WAITALL) ==
+	      sizeof(pid_t));
+	return command;
+}
+
+static bool
+ends_by(pid_t command, int number)
+{
+	int status;
+
+	return kill(command, number) == 0 &&
+	       waitpid(command, &status, 0) == command && WIFSIGNALED(status) &&
+	       WTERMSIG(status) == number;
+}
+
+/* Returns true if no process has the other end open. */
+static bool
+is_closed(int fd)
+{
+	struct pollfd end = { fd, 0, 0 };
+
+	return poll(&end, 1, 0) == 1 && (end.revents & POLLHUP) != 0;
+}
+
+static void
+no_child_outlives_an_interrupted_command(void)
+{
+	char said[64] = "";
+	pid_t worker;
+	int fd;
+	pid_t command = start("step", LONG_MS, &fd, &worker);
+
+	CHECK(kill(command, SIGHUP) == 0 && ends_by(command, SIGINT));
+	CHECK(is_closed(fd) && read(fd, said, sizeof(said) - 1) > 0);
+	CHECK(strcmp(said, "\ngaussha: interrupted: go on\n") == 0);
+	close(fd);
+}
+
+static void
+no_child_outlives_the_deadline_of_its_step(void)
+{
+	pid_t worker;
+	char end;
+	int fd;
+	pid_t command = start("step", 3000, &fd, &worker);
+
+	CHECK(read(fd, &end, 1) == 1 && ends_by(command, SIGKILL));
+	CHECK(is_closed(fd));
+	close(fd);
+}
+
+static void
+a_daemon_of_a_finished_step_stays(void)
+{
+	pid_t worker;
+	char end;
+	int fd;
+	pid_t command = start("daemon", LONG_MS, &fd, &worker);
+
+	CHECK(read(fd, &end, 1) == 1 && ends_by(command, SIGTERM));
+	CHECK(!is_closed(fd) && worker > 1 && kill(worker, SIGKILL) == 0);
+	close(fd);
+}
+
+#define main run_cases
+int run_cases(void);
+CHECK_MAIN(no_child_outlives_an_interrupted_command,
+    no_child_outlives_the_deadline_of_its_step,
+    a_daemon_of_a_finished_step_stays)
+#undef main
+
+int
+main(int argc, char **argv)
+{
+	program = argv[0];
+	return argc > 1 ? be_step(strcmp(argv[1], "step") == 0) : run_cases();
+}
