@@ -2,6 +2,7 @@
 #include "agents/opengauss/release.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -15,12 +16,16 @@
 #include "gauss/files/small_file.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/programs/process.h"
+#include "gauss/sessions/session.h"
 #include "ocf/log.h"
 #include "ocf/why.h"
 
 /* Where the original settings are stored. Not in the data directory, because a
  * build clears that. */
 #define DIRECTORY "/var/lib/gaussha"
+
+#define RELOAD_MS 10000
+#define AGAIN_MS  200
 
 /* The settings that the keeper changes, with the server's defaults. */
 static const struct {
@@ -123,8 +128,8 @@ put_aside(const struct observer *observer)
 }
 
 static bool
-restore(
-    const struct observer *observer, struct moment deadline, struct why *why)
+restore(const struct observer *observer, struct moment deadline,
+    const char **ret_names, struct why *why)
 {
 	static struct former former;
 	char file[128];
@@ -142,6 +147,8 @@ restore(
 	}
 	if (n >= 0)
 		conf_file_take(former.text, former.settings, NOWNED);
+	*ret_names = former.settings[0].found ? former.settings[0].value
+					      : owned[0].usual;
 	for (unsigned i = 0; i < NOWNED; i++) {
 		const struct conf_setting *setting = &former.settings[i];
 
@@ -153,27 +160,61 @@ restore(
 	return true;
 }
 
-/* Makes a running server read its settings again. A server that is down reads
+/* Returns false if the server does not answer. */
+static bool
+has_other_names(
+    const struct instance *instance, const char *names, struct moment deadline)
+{
+	struct sync_settings settings;
+	enum session_failure failure;
+	struct why why;
+	struct session *session =
+	    session_open(instance, deadline, &failure, &why);
+	bool has = session != NULL &&
+		   sync_settings_observe(
+		       instance, session, deadline, &settings, &why) &&
+		   strcmp(settings.names, names) != 0;
+
+	session_close(session);
+	return has;
+}
+
+/* Makes a running server read its settings again, until it has these names: it
+ * skips a reload while postgresql.conf is locked. A server that is down reads
  * them when it starts. */
 static bool
-tell(const struct observer *observer, struct why *why)
+tell(const struct instance *instance, const char *names, struct moment deadline,
+    struct why *why)
 {
+	struct moment until =
+	    moment_earlier(deadline, moment_after(moment_now(), RELOAD_MS));
 	pid_t pid;
 
-	return process_find(&observer->instance, &pid) != PROCESS_RUNNING ||
-	       conf_change_tell(&observer->instance, why);
+	if (process_find(instance, &pid) != PROCESS_RUNNING)
+		return true;
+	while (moment_left_ms(until, moment_now()) > 2 * AGAIN_MS) {
+		if (!conf_change_tell(instance, why))
+			return false;
+		(void)poll(NULL, 0, AGAIN_MS);
+		if (!has_other_names(instance, names, until))
+			return true;
+	}
+	why_set(why, "the server has not reloaded them: run gs_ctl reload");
+	return false;
 }
 
 void
 release_do(struct observer *observer, struct moment deadline)
 {
 	struct why why = { "" };
+	const char *names;
 
 	/* Unregister first; otherwise the keeper would change
 	 * synchronous_standby_names again. */
 	keeper_unregister(observer, deadline);
 	if (!params_are_lite(observer->params) &&
-	    (!restore(observer, deadline, &why) || !tell(observer, &why)))
+	    (!restore(observer, deadline, &names, &why) ||
+		!tell(&observer->instance, names, deadline, &why)))
 		log_error("The settings of synchronous standbys are not as "
 			  "they were: %s",
 		    why.text);
