@@ -6,16 +6,21 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/caller.h"
+#include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
 #include "cli/plan/import_apply.h"
 #include "cli/plan/import_script.h"
 #include "cli/plan/import_step.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/instance.h"
 
 /* The first release with the agent's parameter "release". */
 #define RELEASE_SINCE "0.2.0"
+#define RELEASE_MS    10000
 
 static bool
 is_named(const struct cib_database *database, const char *name)
@@ -136,31 +141,144 @@ is_confirmed(const struct import_plan *plan, const struct arguments *arguments,
 	return false;
 }
 
+/* The other nodes' keepers report the end of their instances a moment later. */
+static bool
+release_record(const char *name, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), RELEASE_MS);
+	static struct request request;
+
+	if (!inquiry_make(REQUEST_RELEASE, name, &request, why))
+		return false;
+	while (!inquiry_tell(&request, why))
+		if (!follow_wait(until))
+			return false;
+	return true;
+}
+
+static bool
+is_resource(const struct cib *cib, const char *name)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* The keepers do not know the directory of a deleted resource, but only an
+ * unfinished command leaves a primary in its record. */
+static bool
+is_meant(const struct json_value *database, const char *operand)
+{
+	const char *name = json_read_text(database, "name");
+	size_t n = strlen(name);
+
+	if (operand[0] == '/')
+		return json_read_number(
+			   json_read_member(
+			       json_read_member(database, "record"), "primary"),
+			   "id") != 0;
+	return operand[0] == '\0' ||
+	       (strncmp(operand, name, n) == 0 &&
+		   (operand[n] == '\0' || strcmp(operand + n, "-clone") == 0));
+}
+
+/* Finds the database whose resource is deleted, but which the keepers know.
+ * Returns false unless there is exactly one. */
+static bool
+find_deleted(
+    const struct cib *cib, const char *operand, char ret_name[CIB_NAME_MAX])
+{
+	struct json_document document;
+	unsigned n = 0;
+	struct why why;
+
+	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+		return false;
+	for (const struct json_value *database =
+		 json_read_first(document.root, "databases");
+	     database != NULL; database = database->next) {
+		const char *name = json_read_text(database, "name");
+
+		if (is_resource(cib, name) || !is_meant(database, operand))
+			continue;
+		snprintf(ret_name, CIB_NAME_MAX, "%s", name);
+		n++;
+	}
+	json_read_close(&document);
+	return n == 1;
+}
+
+static void
+warn_of_archive(const struct cib_database *database)
+{
+	static struct instance instance;
+	struct conf_setting command = { .name = "archive_command" };
+	struct why why;
+
+	if (instance_open_leniently(database->datadir, database->gausshome, 0,
+		0, &instance, &why) == OCF_SUCCESS &&
+	    conf_file_read(&instance, "postgresql.conf", &command, 1, &why) &&
+	    strstr(command.value, "/gaussha/gaussha-archive") != NULL)
+		fputs(
+		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk.\n",
+		    stdout);
+}
+
+/* Nothing promotes a standby once release=true is set. */
+static void
+conclude(bool was_interrupted)
+{
+	fputs(
+	    was_interrupted
+		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
+		: "The database keeps running, and the cluster no longer manages it.\n",
+	    stdout);
+}
+
+static bool
+undo(const struct cib *cib, const struct cib_database *database,
+    const struct arguments *arguments, struct why *why)
+{
+	static struct import_plan plan;
+
+	if (!can_release(database, why))
+		return false;
+	make_plan(cib, database, &plan);
+	if (!is_confirmed(&plan, arguments, why))
+		return false;
+	if (!import_apply(&plan, why) || !release_record(database->name, why)) {
+		why_prefix(why, INTERRUPT_REPEAT);
+		return false;
+	}
+	warn_of_archive(database);
+	conclude(database->is_released);
+	return true;
+}
+
 int
 adopt_undo(const struct arguments *arguments)
 {
 	static struct check_cluster cluster;
-	static struct import_plan plan;
-	static struct request request;
 	const struct cib_database *database;
+	char deleted[CIB_NAME_MAX];
 	struct why why;
 
+	interrupt_advise(INTERRUPT_REPEAT);
 	observe_cluster(&cluster);
 	if (!cluster.is_there) {
 		why_prefix(&cluster.why, "Pacemaker does not answer");
 		return tell_failure(&cluster.why);
 	}
 	database = choose(&cluster.cib, arguments->operand, &why);
-	if (database == NULL || !can_release(database, &why))
+	if (database != NULL)
+		return undo(&cluster.cib, database, arguments, &why)
+			   ? 0
+			   : tell_failure(&why);
+	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||
+	    !find_deleted(&cluster.cib, arguments->operand, deleted) ||
+	    !release_record(deleted, &why))
 		return tell_failure(&why);
-	make_plan(&cluster.cib, database, &plan);
-	if (!is_confirmed(&plan, arguments, &why) ||
-	    !import_apply(&plan, &why) ||
-	    !inquiry_make(REQUEST_RELEASE, database->name, &request, &why) ||
-	    !inquiry_tell(&request, &why))
-		return tell_failure(&why);
-	fputs(
-	    "The database keeps running, and the cluster no longer manages it.\n",
-	    stdout);
+	conclude(true);
 	return 0;
 }

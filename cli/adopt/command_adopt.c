@@ -12,6 +12,8 @@
 #include "cli/common/arguments.h"
 #include "cli/common/caller.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -24,6 +26,8 @@
 /* How long to wait for the first acknowledged commit after the last command. */
 #define TAKEOVER_MS 60000
 #define POLL_MS     200
+
+#define UNFINISHED INTERRUPT_REPEAT ", or gaussha adopt --undo to go back"
 
 static void
 print_nodes(const struct adopt_facts *facts)
@@ -77,19 +81,24 @@ print_plan(const struct import_plan *plan)
 	(void)fflush(stdout);
 }
 
-/* Returns true once the keeper reports that commits are acknowledged. */
+/* Returns true once the keeper reports that commits are acknowledged, or that
+ * another node has been promoted since an interrupted command. */
 static bool
 is_taken_over(const char *name, struct why *why)
 {
 	struct json_document document;
-	const struct json_value *database, *promotion;
+	const struct json_value *database, *promotion, *primary;
 	bool writable;
 
 	if (!inquiry_document(REQUEST_STATUS, name, &document, why))
 		return false;
 	database = json_read_first(document.root, "databases");
 	promotion = json_read_member(database, "promotion");
-	writable = json_read_flag(promotion, "writable");
+	primary = status_lookup_primary(database);
+	writable = json_read_flag(promotion, "writable") ||
+		   (primary != NULL && !json_read_flag(primary, "has_grant") &&
+		       json_read_number(primary, "id") !=
+			   json_read_number(document.root, "node"));
 	why_set(why, "%s", json_read_text(promotion, "why"));
 	json_read_close(&document);
 	return writable;
@@ -120,7 +129,11 @@ carry_out(const struct import_plan *plan, bool skip_question, struct why *why)
 		why_set(why, "not confirmed: nothing was done");
 		return false;
 	}
-	if (!import_apply(plan, why) || !await_takeover(plan->database, why))
+	if (!import_apply(plan, why)) {
+		why_prefix(why, UNFINISHED);
+		return false;
+	}
+	if (!await_takeover(plan->database, why))
 		return false;
 	watchdog_notice_cluster(plan->database, stdout);
 	fputs(
@@ -138,6 +151,7 @@ adopt(const struct arguments *arguments)
 	static struct import_plan plan;
 	const struct resource_wishes wishes = { .database = arguments->database,
 		.vips = arguments->vip };
+	const struct cib_database *kept;
 	unsigned nfaults;
 	struct why why;
 
@@ -145,7 +159,12 @@ adopt(const struct arguments *arguments)
 	    !adopt_observe(&server, &facts, &why))
 		return tell_failure(&why);
 	adopt_observe_vips(wishes.vips, &facts);
-	decide_adopt(&facts, &wishes, &findings);
+	kept = arguments->apply ? decide_resources_find(&facts) : NULL;
+	if (kept != NULL)
+		decide_adopt_rest(
+		    &facts, &wishes, arguments->local_access, &findings);
+	else
+		decide_adopt(&facts, &wishes, &findings);
 	decide_adopt_plan(&facts, &wishes, &plan);
 	nfaults = findings_count(&findings, SEVERITY_FAULT);
 	print_nodes(&facts);
@@ -154,9 +173,12 @@ adopt(const struct arguments *arguments)
 				  : "\nNote:\n",
 		    stdout);
 	findings_text_print(&findings, stdout);
+	if (kept != NULL && kept->local_access[0] != '\0')
+		plan.local_access = kept->local_access;
 	if (!import_step_check(&plan, &why) ||
-	    !local_access_choose(
-		arguments, arguments->apply && nfaults == 0, &plan, &why))
+	    (kept == NULL &&
+		!local_access_choose(
+		    arguments, arguments->apply && nfaults == 0, &plan, &why)))
 		return tell_failure(&why);
 	print_plan(&plan);
 	if (decide_resources_is_soft(&facts))
@@ -187,5 +209,7 @@ command_adopt(const struct arguments *arguments)
 		    "--undo removes the packet filter, and takes no --local-access");
 		return tell_failure(&why);
 	}
+	if (arguments->apply)
+		interrupt_advise(UNFINISHED);
 	return arguments->undo ? adopt_undo(arguments) : adopt(arguments);
 }

@@ -179,9 +179,10 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 		return;
 	}
 	if (resource != NULL)
-		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "it already manages this database, as %s", resource->name);
-
+		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
+				  "it already manages this database, as %s",
+				  resource->name),
+		    "gaussha adopt --apply   # with the same options, to finish an interrupted takeover");
 	check_nodes(facts, findings);
 	if (!facts->has_watchdog)
 		findings_type(
@@ -202,6 +203,34 @@ decide_adopt(const struct adopt_facts *facts,
 	check_socket(facts, findings);
 	check_thread_pool(facts, findings);
 	check_cluster(facts, findings);
+	decide_resources_check(facts, wishes, findings);
+}
+
+void
+decide_adopt_rest(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, const char *local_access,
+    struct findings *findings)
+{
+	const struct cib_database *kept = decide_resources_find(facts);
+	const char *present =
+	    kept->local_access[0] != '\0' ? kept->local_access : "all";
+
+	findings->n = 0;
+	findings_add(findings, SEVERITY_NOTE, cluster,
+	    "it already manages this database, as %s: only what is missing is done",
+	    kept->name);
+	if (wishes->database[0] != '\0' &&
+	    strcmp(wishes->database, kept->name) != 0)
+		findings_add(findings, SEVERITY_FAULT, cluster,
+		    "%s cannot be renamed to %.64s", kept->name,
+		    wishes->database);
+	if (local_access != NULL && strcmp(local_access, present) != 0)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, cluster,
+			"%s has local_access=%s", kept->name, present),
+		    "pcs resource update %s local_access=%s", kept->name,
+		    local_access);
+	check_managers(facts, findings);
 	decide_resources_check(facts, wishes, findings);
 }
 

@@ -19,4 +19,10 @@ void decide_adopt(const struct adopt_facts *facts,
 void decide_adopt_plan(const struct adopt_facts *facts,
     const struct resource_wishes *wishes, struct import_plan *ret_plan);
 
+/* Replaces decide_adopt() for --apply if the resource exists: an interrupted
+ * command is then finished, on any node.  local_access may be NULL. */
+void decide_adopt_rest(const struct adopt_facts *facts,
+    const struct resource_wishes *wishes, const char *local_access,
+    struct findings *findings);
+
 #endif

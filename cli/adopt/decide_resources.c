@@ -112,15 +112,21 @@ decide_resources_check(const struct adopt_facts *facts,
     const struct resource_wishes *wishes, struct findings *findings)
 {
 	const struct cib *cib = &facts->cluster.cib;
+	const struct cib_database *kept = decide_resources_find(facts);
 	const char *name = name_of(facts, wishes);
 
+	if (kept != NULL && kept->is_released && !facts->is_new)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, "database",
+			"gaussha adopt --undo was interrupted, and %s has no failover: finish it first",
+			name),
+		    "gaussha adopt --undo %s", name);
 	if (!is_name(wishes->database))
 		findings_add(findings, SEVERITY_FAULT, "database",
 		    "\"%.100s\" is no name for a resource: type a letter, then letters, digits, - or _",
 		    wishes->database);
 	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (decide_resources_find(facts) == NULL &&
-		    strcmp(cib->databases[i].name, name) == 0)
+		if (kept == NULL && strcmp(cib->databases[i].name, name) == 0)
 			findings_add(findings, SEVERITY_FAULT, "database",
 			    "the cluster has a database %s already, in %s: name the new one with --db",
 			    name, cib->databases[i].datadir);
@@ -329,10 +335,10 @@ decide_resources(const struct adopt_facts *facts,
 	name_clone(facts, wishes, clone);
 	plan_watchdog(facts, plan);
 	plan_pacemaker(&facts->cluster.cib, plan);
-	if (kept == NULL) {
+	if (kept == NULL)
 		plan_database(facts, name, plan);
-		plan_others(facts, clone, plan);
-	}
+	/* pcs replaces the constraints that exist. */
+	plan_others(facts, clone, plan);
 	plan_vips(facts, wishes, clone, plan);
 	plan_standbys(facts, kept, clone, plan);
 }

@@ -90,6 +90,9 @@ note_lease(
 	database->is_lite =
 	    xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
 	    strcmp(value, "lite") == 0;
+	database->is_released =
+	    xml_find_pair(primitive, set, "release", value, sizeof(value)) &&
+	    strcmp(value, "true") == 0;
 	if (xml_find_pair(primitive, set, "restored", value, sizeof(value)))
 		database->restored_s = (unsigned)strtoul(value, NULL, 10);
 	(void)xml_find_pair(primitive, set, "local_access",

@@ -36,6 +36,7 @@ struct cib_database {
 	bool is_soft;           /* lease=soft */
 	bool may_stand_alone;   /* sync_least=0 */
 	bool is_lite;           /* mode=lite */
+	bool is_released;       /* release=true */
 	unsigned restored_s;    /* the parameter restored */
 	char uce_detection[16]; /* "" if not set */
 	char local_access[16];  /* "" if not set */

@@ -236,6 +236,20 @@ settings_nodes(const struct settings *settings)
 }
 
 /* Link numbers can have gaps, and need not start with 0. */
+bool
+settings_lists(const struct settings *settings, const char *node)
+{
+	for (unsigned i = 0; i < settings_nodes(settings); i++) {
+		const char *name = settings_of_node(settings, i, "name");
+
+		if (name == NULL)
+			name = settings_of_node(settings, i, "ring0_addr");
+		if (name != NULL && strcmp(name, node) == 0)
+			return true;
+	}
+	return false;
+}
+
 unsigned
 settings_links(const struct settings *settings)
 {

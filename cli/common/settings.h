@@ -58,6 +58,10 @@ long settings_number(
 /* Returns the number of nodes in nodelist. */
 unsigned settings_nodes(const struct settings *settings);
 
+/* Returns true if nodelist has this node.  A node without a name is called by
+ * its first address. */
+bool settings_lists(const struct settings *settings, const char *node);
+
 /* Returns the number of links, which is that of the first node's addresses. */
 unsigned settings_links(const struct settings *settings);
 

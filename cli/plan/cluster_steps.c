@@ -28,3 +28,19 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
 	}
 	import_step_add(plan, IMPORT_STEP_CLUSTER);
 }
+
+void
+cluster_steps_spread(struct import_plan *plan)
+{
+	import_step_begin(plan, "pcs cluster sync corosync");
+	import_step_last(plan)->why =
+	    "Finish an interrupted removal on all remaining nodes";
+	import_step_begin(plan, "pcs cluster reload corosync");
+}
+
+void
+cluster_steps_forget(const char *node, struct import_plan *plan)
+{
+	import_step_begin(plan, "crm_node --force --remove");
+	import_step_word(plan, "%s", node);
+}

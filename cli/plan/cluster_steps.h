@@ -25,4 +25,12 @@ void cluster_steps_authorise(const struct cluster_node *nodes, unsigned nnodes,
 void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, struct import_plan *plan);
 
+/* Adds the steps that make all remaining nodes use this node's corosync.conf.
+ * "pcs cluster node remove" cannot be repeated once it has changed that file.
+ */
+void cluster_steps_spread(struct import_plan *plan);
+
+/* Adds the step that removes a node from Pacemaker's configuration. */
+void cluster_steps_forget(const char *node, struct import_plan *plan);
+
 #endif

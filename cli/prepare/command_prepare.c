@@ -7,6 +7,7 @@
 #include "cli/check/findings_text.h"
 #include "cli/common/arguments.h"
 #include "cli/common/file_writer.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -131,6 +132,7 @@ command_prepare(const struct arguments *arguments)
 		(void)tell_failure(&why);
 		return STATUS_USAGE;
 	}
+	interrupt_advise(INTERRUPT_REPEAT);
 	prepare_observe(arguments->port, &facts);
 	if (!has_versions(&facts, &why) ||
 	    (arguments->password_file[0] != '\0' &&

@@ -103,10 +103,10 @@ plan_firewall(
 		plan_replication(port, plan);
 	if (lacks_rules)
 		plan_service_rules(plan);
-	if (plan->nsteps > first) {
+	if (plan->nsteps > first || facts->lacks_reload) {
+		import_step_begin(plan, "firewall-cmd --reload");
 		plan->steps[first].why =
 		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports";
-		import_step_begin(plan, "firewall-cmd --reload");
 	}
 	if (is_wide && !facts->has_order)
 		begin(plan,
@@ -172,8 +172,9 @@ plan_programs(const struct prepare_facts *facts,
 		? "Its programs start"
 		: "Its programs start; the previous files are kept as bin.~1~ and so on",
 	    facts->owner);
-	import_step_word(plan, "mv --backup=numbered " NEW
-			       "/* " PREPARE_GAUSSHOME " && rmdir " NEW);
+	import_step_word(plan,
+	    "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
+	    " && sync -f " NEW " && rmdir " NEW);
 	return plan->nsteps - 1;
 }
 
@@ -196,6 +197,8 @@ decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 
 	if (archive[0] == '\0')
 		return false;
+	if (facts->has_unpacked && !facts->runs_server)
+		return true;
 	if (strcmp(trial->gausshome, PREPARE_GAUSSHOME) == 0)
 		return !facts->runs_server &&
 		       (trial->nmissing > 0 || trial->version[0] != '\0' ||
@@ -366,6 +369,12 @@ decide_prepare(const struct prepare_facts *facts,
 	if (facts->profile_names_libraries)
 		decide_profile(ret_findings);
 	find_firewall(facts, wishes->port, ret_findings);
+	if (facts->has_unpacked && wishes->path[0] == '\0')
+		findings_type(
+		    findings_add(ret_findings, SEVERITY_FAULT, "database",
+			"the installation of openGauss in " PREPARE_GAUSSHOME
+			" was interrupted, and may be incomplete"),
+		    "gaussha prepare --archive FILE   # if it is complete, remove " PREPARE_UNPACKED);
 	find_programs(facts, wishes, ret_findings);
 	decide_fitness_start(&facts->trial, facts->is_debian, ret_findings);
 	find_directory(facts, ret_findings);

@@ -31,8 +31,9 @@ struct prepare_facts {
 	bool admits_clients; /* the database's port is open to everybody */
 	bool admits_nodes;   /* the replication ports are open to the nodes */
 	bool has_sets[2];    /* of ocf/firewalld_sets.h: IPv4, IPv6 */
-	bool is_serving;     /* a server listens at the database's port */
-	bool is_narrowed;    /* the site has its own rules for these ports */
+	bool lacks_reload; /* admits_nodes holds only for the permanent rules */
+	bool is_serving;   /* a server listens at the database's port */
+	bool is_narrowed;  /* the site has its own rules for these ports */
 	enum known removes_ipc;
 	bool profile_names_libraries; /* /etc/profile, see profile.h */
 	struct host_watchdog watchdog;
@@ -49,6 +50,7 @@ struct prepare_facts {
 	/* Where openGauss is installed, whether or not the owner's login shell
 	 * finds it; "" if it is not found. */
 	char gausshome[IMPORT_GAUSSHOME_MAX];
+	bool has_unpacked; /* an installation from an archive was interrupted */
 	bool has_directory; /* the directory for the data exists */
 	/* The user who has that directory, if the owner can keep no data in it;
 	 * otherwise "". */

@@ -97,14 +97,21 @@ mentions(const char *text, const char *item)
 
 /* kind is "service", "port" or "rich-rule". */
 static bool
-default_zone_has(const char *kind, const char *item)
+query_zone(const char *kind, const char *item, bool is_permanent)
 {
 	char option[PREPARE_RULE_MAX + 32];
-	const char *const query[] = { "firewall-cmd", "--permanent", option,
+	const char *const permanent[] = { "firewall-cmd", "--permanent", option,
 		NULL };
+	const char *const running[] = { "firewall-cmd", option, NULL };
 
 	snprintf(option, sizeof(option), "--query-%s=%s", kind, item);
-	return succeeds(query);
+	return succeeds(is_permanent ? permanent : running);
+}
+
+static bool
+default_zone_has(const char *kind, const char *item)
+{
+	return query_zone(kind, item, true);
 }
 
 /* The site has narrowed the firewall if something is closed in the default zone
@@ -165,6 +172,8 @@ look_at_firewall(unsigned port, struct prepare_facts *facts)
 	facts->admits_clients = is_open(zones, "port", item, facts);
 	decide_prepare_rule(FIREWALLD_SET_IPV6, port, item);
 	facts->admits_nodes = default_zone_has("rich-rule", item);
+	facts->lacks_reload =
+	    facts->admits_nodes && !query_zone("rich-rule", item, false);
 	facts->is_serving = port_user_is_other(port, 1, (uid_t)-1);
 }
 
@@ -259,6 +268,7 @@ look_at_owner(const struct import_here *here, struct prepare_facts *facts)
 	facts->has_programs = facts->has_owner && succeeds(find);
 	if (has_initdb(here->gausshome))
 		strcpy(facts->gausshome, here->gausshome);
+	facts->has_unpacked = access(PREPARE_UNPACKED, F_OK) == 0;
 	facts->has_directory = stat(PREPARE_DIRECTORY, &st) == 0;
 	facts->is_owner_sure =
 	    strcmp(facts->owner, USUAL_OWNER) == 0 ||

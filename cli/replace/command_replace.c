@@ -8,19 +8,24 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/settings.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/common/tool.h"
 #include "cli/plan/import_apply.h"
 #include "cli/plan/import_script.h"
+#include "cli/plan/pcsd_host.h"
 #include "cli/replace/replace_plan.h"
 #include "ocf/known_nodes.h"
-#include "ocf/run.h"
 #include "ocf/why.h"
 
 #define CHANGED_MS 30000
 #define FORGET_MS  40000
+
+/* The new node would get the id that some nodes still have for the old one,
+ * which breaks the cluster. */
+#define UNFINISHED "do not add the new node yet; " INTERRUPT_REPEAT
 
 /* "pcs cluster node add" requires an address for each link. */
 static unsigned
@@ -31,46 +36,26 @@ count_links(void)
 	return settings_read(&corosync) ? settings_links(&corosync) : 0;
 }
 
-/* Returns NULL if the running Corosync does not answer. */
-static const struct settings *
-ask_corosync(void)
-{
-	static const char *const argv[] = { "corosync-cmapctl", "nodelist.",
-		NULL };
-	static struct settings corosync;
-	static struct run tool;
-	struct why why;
-
-	if (!tool_run(argv, &tool, &why))
-		return NULL;
-	settings_of_cmap(tool.output, &corosync);
-	return &corosync;
-}
-
 static bool
-lacks(const struct settings *corosync, const char *node)
-{
-	unsigned n = corosync == NULL ? 0 : settings_nodes(corosync);
-
-	for (unsigned i = 0; i < n; i++) {
-		const char *name = settings_of_node(corosync, i, "name");
-
-		if (name == NULL || strcmp(name, node) == 0)
-			return false;
-	}
-	return n > 0;
-}
-
-/* On a busy host pcs can time out in its last step, after Corosync has reloaded
- * the changed corosync.conf. It cannot be repeated then, and
- * known_nodes_forget() does that step again. */
-static bool
-is_removed(const char *node)
+is_unlisted(const char *node)
 {
 	static struct settings file;
 
-	return settings_read(&file) && lacks(&file, node) &&
-	       lacks(ask_corosync(), node);
+	return settings_read(&file) && !settings_lists(&file, node);
+}
+
+/* Tells a node that has been removed from a mistyped name. */
+static bool
+was_node(const char *node)
+{
+	struct known_nodes known;
+	struct pcsd_host host;
+	struct why why;
+
+	return pcsd_host_read(node, &host) ||
+	       (known_nodes_read(
+		    &known, moment_after(moment_now(), TOOL_MS), &why) &&
+		   known_nodes_find(&known, node) != NULL);
 }
 
 static void
@@ -84,8 +69,9 @@ print_here(const struct replace_plan *plan, const struct replace_wish *wish)
 {
 	printf(
 	    "%s (%s) replaces %s (%s).\n\n# On a remaining node, as root, or with --apply:\n",
-	    wish->new, plan->to, wish->old, plan->from);
-	print(&plan->here);
+	    wish->new, plan->to, wish->old,
+	    wish->is_removed ? "no longer in corosync.conf" : plan->from);
+	print(wish->is_removed ? &plan->rest : &plan->here);
 	printf(
 	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
 	    plan->to, plan->is_filtered ? " once it has joined" : "");
@@ -146,6 +132,20 @@ change_peers(const struct choice *choice, const struct replace_plan *plan,
 	       await_changed(choice->name, plan->to, why);
 }
 
+/* On a busy host pcs can time out after it has changed corosync.conf.  That
+ * file proves nothing about the other nodes, so the rest must succeed. */
+static bool
+remove_node(const char *node, const struct replace_plan *plan, struct why *why)
+{
+	if (!is_unlisted(node)) {
+		if (import_apply(&plan->here, why))
+			return true;
+		if (!is_unlisted(node))
+			return false;
+	}
+	return import_apply(&plan->rest, why);
+}
+
 static bool
 apply(const struct arguments *arguments, const struct choice *choice,
     const struct replace_plan *plan, struct why *why)
@@ -156,13 +156,15 @@ apply(const struct arguments *arguments, const struct choice *choice,
 		why_set(why, "not confirmed: nothing was done");
 		return false;
 	}
-	/* Changes the databases first: after pcs has removed the old node, this
-	 * command could not be repeated. */
-	return (plan->is_filtered || change_peers(choice, plan, why)) &&
-	       (import_apply(&plan->here, why) ||
-		   is_removed(arguments->operand)) &&
-	       known_nodes_forget(arguments->operand,
-		   moment_after(moment_now(), FORGET_MS), why);
+	/* Changes the databases first, while the keepers know the old address.
+	 */
+	if ((plan->is_filtered || change_peers(choice, plan, why)) &&
+	    remove_node(arguments->operand, plan, why) &&
+	    known_nodes_forget(
+		arguments->operand, moment_after(moment_now(), FORGET_MS), why))
+		return true;
+	why_prefix(why, UNFINISHED);
+	return false;
 }
 
 static bool
@@ -171,10 +173,17 @@ replace(const struct arguments *arguments, const struct choice *choice,
 {
 	static struct replace_plan plan;
 	const struct replace_wish wish = { arguments->operand,
-		arguments->second, arguments->addr, count_links() };
+		arguments->second, arguments->addr, count_links(),
+		is_unlisted(arguments->operand) };
 
+	if (wish.is_removed && !was_node(wish.old)) {
+		why_set(why, "no node is lost that could be \"%s\"", wish.old);
+		return false;
+	}
 	if (!replace_plan_make(choice->database, &wish, &plan, why))
 		return false;
+	if (arguments->apply)
+		interrupt_advise(UNFINISHED);
 	print_here(&plan, &wish);
 	(void)fflush(stdout);
 	if (arguments->apply && !apply(arguments, choice, &plan, why))

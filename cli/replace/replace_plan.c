@@ -6,6 +6,7 @@
 
 #include "cli/common/items.h"
 #include "cli/common/status_lookup.h"
+#include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_step.h"
 #include "ocf/why.h"
 
@@ -185,15 +186,22 @@ replace_plan_make(const struct json_value *database,
 		return false;
 	}
 	snprintf(ret_plan->to, sizeof(ret_plan->to), "%.63s", to);
-	if (!find_lost_address(
-		database, wish, ret_plan->to, ret_plan->from, why))
+	ret_plan->is_filtered = is_filtered(database);
+	/* The databases may have forgotten the address of a removed node. */
+	if (wish->is_removed && (ret_plan->is_filtered ||
+				    replace_plan_missing(database, to) == NULL))
+		strcpy(ret_plan->from, ret_plan->to);
+	else if (!find_lost_address(
+		     database, wish, ret_plan->to, ret_plan->from, why))
 		return false;
 	import_step_begin(
 	    &ret_plan->here, "pcs --request-timeout=20 cluster node remove");
 	import_step_word(&ret_plan->here, "%s", wish->old);
 	import_step_add(&ret_plan->here, "--skip-offline --force");
 	plan_last(wish, &ret_plan->last);
-	ret_plan->is_filtered = is_filtered(database);
+	cluster_steps_spread(&ret_plan->rest);
+	cluster_steps_forget(wish->old, &ret_plan->rest);
+	ret_plan->here.is_resumable = ret_plan->rest.is_resumable = true;
 	return import_step_check(&ret_plan->here, why) &&
 	       import_step_check(&ret_plan->last, why);
 }

@@ -17,6 +17,8 @@ struct replace_wish {
 	const char *old, *new; /* names of nodes */
 	const char *addresses; /* of the new node, the database's first */
 	unsigned nlinks;       /* in corosync.conf; 0 if unknown */
+	bool is_removed; /* this node's corosync.conf no longer has the old one
+			  */
 };
 
 struct replace_plan {
@@ -29,6 +31,8 @@ struct replace_plan {
 	/* Both as root on a remaining node, the second when the new machine is
 	 * prepared. */
 	struct import_plan here, last;
+	/* Replaces "here" once that has changed corosync.conf. */
+	struct import_plan rest;
 };
 
 /* Returns false and sets *why if the replacement is not possible. */

@@ -7,6 +7,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/follow_task.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -16,6 +17,7 @@
 #include "ocf/why.h"
 
 #define SUCCESSOR_MS 15000
+#define QUIET_MS     30000
 
 /* Prints the settings that wait for a restart. */
 static void
@@ -34,6 +36,29 @@ print_pending_settings(const struct json_value *database)
 		    json_read_text(node, "name"), settings);
 		table_say(stdout, line);
 	}
+}
+
+/* The keepers finish the step of an interrupted command by themselves.  A node
+ * that is still not ready after QUIET_MS is left to the plan. */
+static void
+await_quiet(const char *database)
+{
+	struct moment until = moment_after(moment_now(), QUIET_MS);
+	struct why why, told = { "" };
+	struct choice choice;
+	bool waits;
+
+	do {
+		if (!choice_make(database, &choice, &why))
+			return;
+		waits = restart_plan_must_wait(choice.database, &why);
+		choice_drop(&choice);
+		if (waits && strcmp(why.text, told.text) != 0) {
+			table_say(stdout, why.text);
+			(void)fflush(stdout);
+			told = why;
+		}
+	} while (waits && follow_wait(until));
 }
 
 /* Reads the status until a standby could take over, for at most SUCCESSOR_MS. A
@@ -102,6 +127,7 @@ restart_all(const struct arguments *arguments, const struct choice *choice,
 	print_pending_settings(choice->database);
 	restart_plan_tell(&plan, why);
 	table_say(stdout, why->text);
+	(void)fflush(stdout);
 	if (arguments->dry_run)
 		return true;
 	for (unsigned i = 0; i < plan.nstandbys; i++)
@@ -119,6 +145,11 @@ command_restart(const struct arguments *arguments)
 	struct why why;
 	bool ok;
 
+	if (!arguments->dry_run) {
+		interrupt_advise(
+		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
+		await_quiet(arguments->operand);
+	}
 	surveys_await(arguments->operand);
 	if (!choice_make(arguments->operand, &choice, &why))
 		return tell_failure(&why);

@@ -109,6 +109,43 @@ restart_plan_make(const struct json_value *database, const char *only,
 	return false;
 }
 
+/* A node has no database for a moment between Pacemaker's stop and start, and
+ * always if it only votes.  The primary has no replconninfo for the latter. */
+static bool
+is_restarting(const struct json_value *primary, const struct json_value *node)
+{
+	const char *address = json_read_text(node, "address");
+
+	if (!status_lookup_is_heard(node) || json_read_flag(node, "building"))
+		return false;
+	if (!json_read_flag(node, "has_database"))
+		return address[0] != '\0' &&
+		       items_have(json_read_text(primary, "peers"), address);
+	return strcmp(json_read_text(node, "task"), "restart") == 0 ||
+	       json_read_flag(node, "has_grant") ||
+	       !json_read_flag(node, "answered") ||
+	       (primary != NULL && node != primary &&
+		   !json_read_flag(node, "receiving"));
+}
+
+bool
+restart_plan_must_wait(const struct json_value *database, struct why *ret_why)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && !is_restarting(primary, node))
+		node = node->next;
+	if (json_read_member(database, "wish") != NULL)
+		why_set(ret_why, "waiting for the end of a switchover");
+	else if (node != NULL)
+		why_set(ret_why, "waiting until the database on %s is ready",
+		    json_read_text(node, "name"));
+	else
+		return false;
+	return true;
+}
+
 void
 restart_plan_tell(const struct restart_plan *plan, struct why *ret_why)
 {

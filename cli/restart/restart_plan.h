@@ -30,4 +30,9 @@ bool restart_plan_make(const struct json_value *database, const char *only,
 /* Writes "n3 and n2 are restarted, one by one, then n1, by a switchover". */
 void restart_plan_tell(const struct restart_plan *plan, struct why *ret_why);
 
+/* Returns true and sets *ret_why if a restart or switchover may be in progress,
+ * such as that of an interrupted command. */
+bool restart_plan_must_wait(
+    const struct json_value *database, struct why *ret_why);
+
 #endif

@@ -9,6 +9,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/data_loss.h"
 #include "cli/common/follow.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/quorum_file.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
@@ -18,6 +19,7 @@
 #include "cli/plan/import_apply.h"
 #include "cli/survive/nodelist_cut.h"
 #include "cli/survive/power.h"
+#include "cli/survive/survive_note.h"
 #include "cli/survive/survive_plan.h"
 #include "gauss/lsn.h"
 #include "ocf/known_nodes.h"
@@ -30,6 +32,8 @@
 #define UNFORCED_MS 20000
 #define FORGET_MS   40000
 
+#define UNFINISHED "keep the lost nodes off, and " INTERRUPT_REPEAT
+
 static struct settings settings;
 
 static bool
@@ -37,12 +41,21 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 {
 	static const char *const argv[] = { "corosync-cmapctl", "nodelist.",
 		"runtime.members.", NULL };
+	static char unfinished[SURVIVE_NOTE_MAX];
+	static struct settings file;
 	static struct run tool;
+	const struct survive_facts facts = { &settings, &file, resource,
+		unfinished };
 
 	if (!tool_run(argv, &tool, why))
 		return false;
+	if (!settings_read(&file)) {
+		why_set(why, "%s cannot be read", QUORUM_FILE);
+		return false;
+	}
+	survive_note_read(unfinished);
 	settings_of_cmap(tool.output, &settings);
-	return survive_plan_make(&settings, resource, ret_plan, why);
+	return survive_plan_make(&facts, ret_plan, why);
 }
 
 /* Returns false and sets *why if a lost node answers pings.  Such a node is not
@@ -250,14 +263,48 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 {
 	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
 	const char *lost[SETTINGS_NODES_MAX];
-	unsigned nlost = list_lost(plan, lost);
+	unsigned nlost = 0;
 
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		if (!plan->nodes[i].is_here && plan->nodes[i].is_listed)
+			lost[nlost++] = plan->nodes[i].name;
+	if (nlost == 0)
+		return true;
 	if (!quorum_file_read(before, why) ||
 	    !nodelist_cut(before, lost, nlost, after, sizeof(after), why) ||
 	    !quorum_file_replace(after, why))
 		return false;
 	printf("# corosync.conf lists only %s; the previous version is %s\n",
 	    plan->left.text, QUORUM_FILE_BACKUP);
+	return true;
+}
+
+static bool
+reduce_to_one(struct survive_plan *plan, struct why *why)
+{
+	struct import_plan *steps = &plan->steps;
+	unsigned nsteps = steps->nsteps;
+
+	steps->nsteps = 1;
+	if (!import_apply(steps, why) || !remove_from_nodelist(plan, why))
+		return false;
+	steps->nfirst = 1;
+	steps->nsteps = nsteps;
+	return import_apply(steps, why) && forget_lost(plan, why);
+}
+
+static bool
+carry_out(const struct arguments *arguments, struct survive_plan *plan,
+    struct why *why)
+{
+	if (!survive_note_write(plan, why))
+		return false;
+	if (!(plan->is_alone ? reduce_to_one(plan, why)
+			     : import_apply(&plan->steps, why)) ||
+	    !await_primary(arguments, plan, why) || !forget_lost(plan, why)) {
+		why_prefix(why, UNFINISHED);
+		return false;
+	}
 	return true;
 }
 
@@ -276,19 +323,19 @@ survive(const struct arguments *arguments, const struct choice *choice,
 	}
 	if (!quorum_file_lock(why) || !read_nodes(choice->name, &plan, why))
 		return false;
-	if (json_read_flag(
+	if (!plan.is_reduced &&
+	    json_read_flag(
 		json_read_member(choice->database, "view"), "active")) {
 		why_set(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or pcs cluster node remove");
 		return false;
 	}
+	interrupt_advise(UNFINISHED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, choice, why) ||
-	    (plan.is_alone && !remove_from_nodelist(&plan, why)) ||
-	    !import_apply(&plan.steps, why) ||
-	    (plan.is_alone && !forget_lost(&plan, why)) ||
-	    !await_primary(arguments, &plan, why) || !forget_lost(&plan, why))
+	    !carry_out(arguments, &plan, why))
 		return false;
+	survive_note_remove();
 	if (plan.is_alone)
 		printf(
 		    "Once it has standbys again, run pcs resource update %s sync_least=1\n",

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/common/items.h"
+#include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_step.h"
 #include "ocf/why.h"
 
@@ -73,66 +75,97 @@ list(const struct survive_plan *plan, bool is_here, struct why *ret_names)
 	}
 }
 
+static void
+plan_forgetting(struct survive_plan *plan)
+{
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		if (!plan->nodes[i].is_here)
+			cluster_steps_forget(plan->nodes[i].name, &plan->steps);
+}
+
 /* Removes the lost nodes with pcs, which changes corosync.conf on all remaining
  * nodes. */
 static void
 plan_together(struct survive_plan *plan)
 {
+	bool is_listed = false;
+
+	for (unsigned i = 0; i < plan->nnodes; i++)
+		is_listed |=
+		    !plan->nodes[i].is_here && plan->nodes[i].is_listed;
+	if (!is_listed) {
+		cluster_steps_spread(&plan->steps);
+		plan_forgetting(plan);
+		return;
+	}
 	import_step_begin(&plan->steps, "pcs cluster node remove");
 	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here)
+		if (!plan->nodes[i].is_here && plan->nodes[i].is_listed)
 			import_step_word(
 			    &plan->steps, "%s", plan->nodes[i].name);
 	import_step_add(&plan->steps, "--skip-offline --force");
 }
 
-/* Plans the steps of a single remaining node, which has already changed its
- * corosync.conf.  Without pcs it does not have to wait for the lost nodes to
- * time out. */
+/* Plans the steps of a single remaining node.  Without pcs it does not have to
+ * wait for the lost nodes to time out. */
 static void
 plan_alone(const char *resource, struct survive_plan *plan)
 {
 	/* sync_least=0 lets the primary acknowledge commits without a standby.
-	 * It must be set before there is a quorum, because the promotion that
-	 * follows uses the value of that moment. */
+	 * It must be set before there can be a quorum, also by a reboot,
+	 * because the promotion that follows uses the value of that moment. */
 	import_step_begin(&plan->steps, "pcs resource update");
 	import_step_word(&plan->steps, "%s", resource);
 	import_step_add(&plan->steps, "sync_least=0");
 	import_step_begin(&plan->steps, "corosync-cfgtool -R");
-	for (unsigned i = 0; i < plan->nnodes; i++) {
-		if (plan->nodes[i].is_here)
-			continue;
-		import_step_begin(&plan->steps, "crm_node --force --remove");
-		import_step_word(&plan->steps, "%s", plan->nodes[i].name);
-	}
+	plan_forgetting(plan);
+}
+
+/* Adds the lost nodes that an interrupted command has removed from Corosync. */
+static void
+add_removed(const struct survive_facts *facts, struct survive_plan *plan)
+{
+	const char *names = facts->unfinished;
+	char name[NODE_CONF_NAME_MAX];
+
+	while (plan->nnodes < SETTINGS_NODES_MAX && items_take(&names, name))
+		if (!settings_lists(facts->running, name))
+			snprintf(plan->nodes[plan->nnodes++].name,
+			    SETTINGS_NAME_MAX, "%.64s", name);
 }
 
 bool
-survive_plan_make(const struct settings *settings, const char *resource,
+survive_plan_make(const struct survive_facts *facts,
     struct survive_plan *ret_plan, struct why *why)
 {
-	unsigned nlost = 0;
+	unsigned nleft = 0;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	ret_plan->nnodes = settings_nodes(settings);
+	ret_plan->nnodes = settings_nodes(facts->running);
 	for (unsigned i = 0; i < ret_plan->nnodes; i++) {
-		read_node(settings, i, &ret_plan->nodes[i]);
-		nlost += !ret_plan->nodes[i].is_here;
+		struct survive_node *node = &ret_plan->nodes[i];
+
+		read_node(facts->running, i, node);
+		node->is_listed = settings_lists(facts->file, node->name);
+		nleft += node->is_here;
 	}
-	if (nlost == 0) {
+	ret_plan->is_reduced = nleft == ret_plan->nnodes;
+	add_removed(facts, ret_plan);
+	if (nleft == ret_plan->nnodes) {
 		why_set(why, "no node is lost: all nodes are in the cluster");
 		return false;
 	}
-	if (nlost == ret_plan->nnodes) {
+	if (nleft == 0) {
 		why_set(why,
 		    "corosync does not report the cluster's members: run pcs cluster start");
 		return false;
 	}
 	list(ret_plan, false, &ret_plan->lost);
 	list(ret_plan, true, &ret_plan->left);
-	ret_plan->is_alone = nlost + 1 == ret_plan->nnodes;
+	ret_plan->is_alone = nleft == 1;
+	ret_plan->steps.is_resumable = true;
 	if (ret_plan->is_alone)
-		plan_alone(resource, ret_plan);
+		plan_alone(facts->resource, ret_plan);
 	else
 		plan_together(ret_plan);
 	return import_step_check(&ret_plan->steps, why);

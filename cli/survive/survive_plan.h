@@ -19,6 +19,7 @@ struct survive_node {
 	/* pointing into the settings */
 	const char *addresses[SETTINGS_LINKS_MAX];
 	bool is_here;
+	bool is_listed; /* in corosync.conf */
 };
 
 struct survive_plan {
@@ -26,14 +27,21 @@ struct survive_plan {
 	struct survive_node nodes[SETTINGS_NODES_MAX];
 	struct why lost, left; /* "n1 and n3" */
 	/* Only one node remains.  It has to remove the others from its
-	 * corosync.conf before the steps. */
+	 * corosync.conf after the first step. */
 	bool is_alone;
+	bool is_reduced; /* Corosync runs without the lost nodes already */
 	struct import_plan steps;
 };
 
-/* settings: corosync's nodelist and members. resource: the database resource.
- * Returns false and sets *why if no node is lost. */
-bool survive_plan_make(const struct settings *settings, const char *resource,
+struct survive_facts {
+	const struct settings *running; /* corosync's nodelist and members */
+	const struct settings *file;    /* corosync.conf */
+	const char *resource;           /* of the database */
+	const char *unfinished;         /* see survive_note.h */
+};
+
+/* Returns false and sets *why if no node is lost. */
+bool survive_plan_make(const struct survive_facts *facts,
     struct survive_plan *ret_plan, struct why *why);
 
 #endif

@@ -191,6 +191,7 @@ the_address_of_a_node_is_not_the_clients(void)
 static void
 a_database_that_is_kept_is_not_taken_twice(void)
 {
+	const struct resource_wishes same = { "", "" };
 	struct cib *cib = &facts.cluster.cib;
 
 	begin();
@@ -198,6 +199,15 @@ a_database_that_is_kept_is_not_taken_twice(void)
 	strcpy(cib->databases[cib->ndatabases++].datadir, "/data/dn1");
 	CHECK(
 	    faults() == 1 && is_said("already manages this database, as pay"));
+	/* With --apply, also after a failover. */
+	facts.state.role = ROLE_STANDBY;
+	decide_adopt_rest(&facts, &same, "all", &findings);
+	CHECK(findings_count(&findings, SEVERITY_FAULT) == 0);
+	decide_adopt_rest(&facts, &same, "owner", &findings);
+	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	cib->databases[cib->ndatabases - 1].is_released = true;
+	decide_adopt_rest(&facts, &same, NULL, &findings);
+	CHECK(is_said("--undo was interrupted"));
 }
 
 static void

@@ -11,6 +11,7 @@
 static struct replace_plan plan;
 static struct why why;
 static unsigned nlinks;
+static bool is_removed;
 
 /* Each node with its address and those of its peers. */
 static const char *
@@ -47,7 +48,8 @@ bereft(void)
 static bool
 makes(const char *text, const char *old, const char *new, const char *addresses)
 {
-	const struct replace_wish wish = { old, new, addresses, nlinks };
+	const struct replace_wish wish = { old, new, addresses, nlinks,
+		is_removed };
 	struct why ignored;
 
 	why_set(&why, "%s", "");
@@ -193,7 +195,25 @@ with_a_filter_the_new_address_is_not_trusted_in_advance(void)
 	CHECK(plan.is_filtered);
 }
 
-CHECK_MAIN(with_a_filter_the_new_address_is_not_trusted_in_advance,
+/* The keepers know neither the node nor its address any longer. */
+static void
+an_interrupted_removal_is_finished_on_all_nodes(void)
+{
+	const char *text = keeper_spoilt(bereft(), "\"address\":\"10.0.0.1\",",
+	    "\"address\":\"10.0.0.1\",\"local_access\":\"owner\",");
+
+	text = keeper_spoilt(text, "10.0.0.2 10.0.0.3", "10.0.0.2");
+	text = keeper_spoilt(text, "10.0.0.1 10.0.0.3", "10.0.0.1");
+	CHECK(!makes(text, "n9", "n4", "10.0.0.4"));
+	is_removed = true;
+	CHECK(makes(text, "n9", "n4", "10.0.0.4") && plan.rest.nsteps == 3);
+	CHECK(has(&plan.rest, 0, 2, "sync") && has(&plan.rest, 1, 2, "reload"));
+	CHECK(has(&plan.rest, 2, 3, "n9"));
+	is_removed = false;
+}
+
+CHECK_MAIN(an_interrupted_removal_is_finished_on_all_nodes,
+    with_a_filter_the_new_address_is_not_trusted_in_advance,
     the_address_that_nobody_has_was_the_lost_ones, each_link_needs_an_address,
     what_makes_no_sense_is_refused, who_has_not_the_new_address_is_named,
     who_was_let_in_from_there_is_let_in_from_here,

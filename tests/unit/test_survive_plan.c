@@ -6,11 +6,10 @@
 
 #include "tests/unit/check.h"
 
-#define N 5
-
 static struct settings settings;
 static struct survive_plan plan;
 static struct why why;
+static struct survive_facts facts = { &settings, &settings, "db", "" };
 
 /* joined: a word for each node that is a member. */
 static void
@@ -19,7 +18,7 @@ read(const char *joined)
 	char text[4096] = "";
 	size_t n = 0;
 
-	for (unsigned i = 0; i < N; i++) {
+	for (unsigned i = 0; joined[i] != '\0'; i++) {
 		n += (size_t)snprintf(text + n, sizeof(text) - n,
 		    "nodelist.node.%u.name (str) = n%u\n"
 		    "nodelist.node.%u.nodeid (u32) = %u\n"
@@ -48,7 +47,7 @@ who_is_left_becomes_the_cluster(void)
 	char text[256];
 
 	read("-+-+-");
-	CHECK(survive_plan_make(&settings, "db", &plan, &why));
+	CHECK(survive_plan_make(&facts, &plan, &why));
 	CHECK(strcmp(plan.lost.text, "n1, n3 and n5") == 0);
 	CHECK(strcmp(plan.left.text, "n2 and n4") == 0);
 	CHECK(plan.steps.nsteps == 1 && !plan.is_alone);
@@ -65,7 +64,7 @@ one_alone_need_not_wait_for_a_standby(void)
 	char text[256];
 
 	read("---+-");
-	CHECK(survive_plan_make(&settings, "db", &plan, &why));
+	CHECK(survive_plan_make(&facts, &plan, &why));
 	CHECK(strcmp(plan.left.text, "n4") == 0);
 	CHECK(plan.steps.nsteps == 6 && plan.is_alone);
 	join(&plan.steps.steps[0], text);
@@ -80,13 +79,37 @@ static void
 where_nobody_is_lost_or_nobody_known_nothing_is_planned(void)
 {
 	read("+++++");
-	CHECK(!survive_plan_make(&settings, "db", &plan, &why));
+	CHECK(!survive_plan_make(&facts, &plan, &why));
 	CHECK(strstr(why.text, "no node is lost") != NULL);
 	read("-----");
-	CHECK(!survive_plan_make(&settings, "db", &plan, &why));
+	CHECK(!survive_plan_make(&facts, &plan, &why));
 	CHECK(strstr(why.text, "corosync does not report") != NULL);
 }
 
-CHECK_MAIN(who_is_left_becomes_the_cluster,
+static void
+an_interrupted_command_is_continued(void)
+{
+	static struct settings file;
+	char text[256];
+
+	read("++");
+	file = settings;
+	facts = (struct survive_facts){ &settings, &file, "db", " n3 n4 n5" };
+	/* pcs has changed the file, but Corosync has not reloaded it. */
+	read("++---");
+	CHECK(survive_plan_make(&facts, &plan, &why) && !plan.is_reduced);
+	CHECK(plan.nnodes == 5 && plan.steps.nsteps == 5);
+	join(&plan.steps.steps[1], text);
+	CHECK(strcmp(text, "pcs cluster reload corosync") == 0);
+	read("++");
+	CHECK(survive_plan_make(&facts, &plan, &why) && plan.is_reduced);
+	CHECK(strcmp(plan.lost.text, "n3, n4 and n5") == 0 && !plan.is_alone);
+	/* The lost nodes have been added again. */
+	read("+++++");
+	CHECK(!survive_plan_make(&facts, &plan, &why));
+	facts = (struct survive_facts){ &settings, &settings, "db", "" };
+}
+
+CHECK_MAIN(an_interrupted_command_is_continued, who_is_left_becomes_the_cluster,
     one_alone_need_not_wait_for_a_standby,
     where_nobody_is_lost_or_nobody_known_nothing_is_planned)
