@@ -5,10 +5,13 @@
 #include "cli/check/findings_text.h"
 #include "cli/common/arguments.h"
 #include "cli/common/caller.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/create/create_observe.h"
 #include "cli/create/decide_create.h"
+#include "cli/create/decide_directory.h"
+#include "cli/create/directory_look.h"
 #include "cli/create/pcsd_status.h"
 #include "cli/create/plan_text.h"
 #include "cli/plan/await_database.h"
@@ -20,7 +23,8 @@
 /* pcsd describes the other nodes as soon as pcs is authorised.  So runs the
  * step that authorises it, then examines these nodes. */
 static bool
-authorise(struct create_facts *facts, struct import_plan *plan, struct why *why)
+authorise(const char *database, struct create_facts *facts,
+    struct import_plan *plan, struct why *why)
 {
 	static struct findings findings;
 	unsigned nsteps = plan->nsteps;
@@ -35,8 +39,10 @@ authorise(struct create_facts *facts, struct import_plan *plan, struct why *why)
 	if (!done)
 		return false;
 	pcsd_status_look(facts);
+	directory_look_there(database, facts);
 	findings.n = 0;
 	decide_create_peers(facts, &findings);
+	decide_directory_peers(facts, &findings);
 	findings_text_print(&findings, stdout);
 	if (findings_count(&findings, SEVERITY_FAULT) == 0)
 		return true;
@@ -49,7 +55,6 @@ apply(const struct arguments *arguments, struct create_facts *facts,
     struct import_plan *plan, struct why *why)
 {
 	bool is_ready;
-
 	char password[PASSWORD_MAX];
 
 	plan->is_resumable = true;
@@ -68,7 +73,9 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 		 arguments->password_file, PASSWORD_EXISTING, password, why) ||
 		!password_supply(plan, "", password, why)))
 		return false;
-	if (!authorise(facts, plan, why) || !import_apply(plan, why)) {
+	interrupt_advise(INTERRUPT_REPEAT);
+	if (!authorise(arguments->database, facts, plan, why) ||
+	    !import_apply(plan, why)) {
 		puts("# Solve what follows, and type the same command again: "
 		     "it goes on here.");
 		(void)fflush(stdout);

@@ -14,11 +14,35 @@
 #include "cli/common/arguments.h"
 #include "cli/observe/trial_start.h"
 #include "cli/plan/cluster_steps.h"
+#include "gauss/decide_overwrite.h"
 
 enum create_data {
 	CREATE_DATA_NONE,    /* gs_initdb creates it */
 	CREATE_DATA_STOPPED, /* a server must be started */
 	CREATE_DATA_SERVES,
+};
+
+/* gs_initdb works in a subdirectory of the data directory, because that may be
+ * a mount point.  A rename marks the result as complete, and then its files
+ * move up.  So the names show how far an interrupted command came. */
+#define CREATE_UNFINISHED "gaussha.new"
+#define CREATE_FINISHED   "gaussha.made"
+
+/* This node's data directory, if it has no database. */
+struct create_directory {
+	char unmounted[PATH_MAX]; /* a mount point of fstab above it, or "" */
+	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
+	bool is_finished;         /* CREATE_FINISHED exists */
+	bool has_leftover;        /* CREATE_UNFINISHED exists */
+	enum content leftover;
+	bool runs_initdb; /* only determined for a leftover */
+};
+
+/* Another node's files. */
+struct create_peer {
+	enum content content; /* of the data directory */
+	bool lacks_cluster;   /* it has no corosync.conf */
+	struct why silence;   /* why pcsd did not answer, or "" */
 };
 
 /* A host's properties, as reported by its pcsd. */
@@ -58,7 +82,10 @@ struct create_facts {
 	/* This release can serve the database's pages to everybody. */
 	bool serves_pages;
 	enum create_data data;
-	bool is_local;       /* listen_addresses has only loopback addresses */
+	struct create_directory directory;
+	struct create_peer peers[OPERANDS_MAX];
+	bool has_record; /* the keepers remember a primary of this resource */
+	bool is_local;   /* listen_addresses has only loopback addresses */
 	bool lacks_senders;  /* max_wal_senders is too low for the nodes */
 	bool names_peers;    /* postgresql.conf has replconninfo */
 	unsigned taken_port; /* used by another program; 0 if free */

@@ -21,6 +21,7 @@
 #include "cli/common/usual_owner.h"
 #include "cli/create/decide_create.h"
 #include "cli/create/default_route.h"
+#include "cli/create/directory_look.h"
 #include "cli/create/node_list.h"
 #include "cli/create/pcsd_status.h"
 #include "cli/create/selinux.h"
@@ -251,15 +252,6 @@ choose_datadir(const char *name, struct create_facts *facts)
 }
 
 static bool
-has_data(const char *datadir)
-{
-	char path[PATH_MAX + 16];
-
-	snprintf(path, sizeof(path), "%s/PG_VERSION", datadir);
-	return access(path, F_OK) == 0;
-}
-
-static bool
 is_local(const char *addresses)
 {
 	char address[NODE_CONF_NAME_MAX];
@@ -365,12 +357,14 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 	snprintf(instance->datadir, sizeof(instance->datadir), "%s", datadir);
 	strcpy(instance->gausshome, here.gausshome);
 	instance->port = arguments->port;
-	if (!runs && !has_data(datadir)) {
+	if (!runs && !directory_look_has_data(datadir)) {
 		facts->adopt.is_new = true;
 		usual_owner(here.gausshome, facts->owner);
 		memcpy(instance->owner, facts->owner, sizeof(instance->owner));
 		facts->serves_pages = is_release_2_0(&here, facts->owner);
 		look_at_ports(facts);
+		directory_look_here(
+		    datadir, facts->owner, "/etc/fstab", &facts->directory);
 		return;
 	}
 	facts->data = runs ? CREATE_DATA_SERVES : CREATE_DATA_STOPPED;
@@ -469,6 +463,7 @@ create_observe(
 	look_at_programs(ret_facts);
 	look_at_standbys(ret_facts);
 	look_at_ports_there(ret_facts);
+	directory_look_there(arguments->database, ret_facts);
 	name_nodes(ret_facts);
 	adopt_observe_vips(arguments->vip, &ret_facts->adopt);
 	(void)default_route_find(ret_facts->gateway);

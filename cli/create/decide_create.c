@@ -9,6 +9,7 @@
 #include "cli/check/decide_fitness.h"
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
+#include "cli/create/decide_directory.h"
 #include "ocf/shell_words.h"
 
 /* More than the time that pcs needs to ask all nodes. */
@@ -271,6 +272,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    "gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
 		    directory, facts->owner);
 	check_settings(facts, command, findings);
+	decide_directory(facts, findings);
 	if (facts->taken_port != 0)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "another program listens on port %u: the database uses "

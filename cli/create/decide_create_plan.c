@@ -5,6 +5,7 @@
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
 #include "cli/create/decide_create.h"
+#include "cli/create/decide_directory.h"
 #include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_step.h"
 
@@ -43,6 +44,15 @@ is_unfinished(const struct create_facts *facts)
 
 	return cib->ndatabases == 0 ||
 	       (kept != NULL && strcmp(kept->clone_max, "1") == 0);
+}
+
+static bool
+lacks_cluster_somewhere(const struct create_facts *facts)
+{
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		if (facts->has_cluster && facts->peers[i].lacks_cluster)
+			return true;
+	return false;
 }
 
 /* Returns the gateway for gaussha quorum enable, or NULL if that command is not
@@ -96,6 +106,9 @@ plan_cluster(const struct create_facts *facts,
 	bool changes_device;
 
 	plan_nodes(facts, plan);
+	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
+		begin(plan, "An interrupted setup has not reached every node",
+		    "pcs cluster sync corosync");
 	changes_device = plan_device(facts, wishes->gateway, plan);
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
 		begin(plan, "Every node starts the cluster at boot",
@@ -188,14 +201,6 @@ plan_rules(const struct create_facts *facts, const char *vips,
 }
 
 static void
-plan_initdb(const struct create_facts *facts, struct import_plan *plan)
-{
-	import_step_initdb(plan, facts->adopt.instance.datadir, facts->owner);
-	import_step_last(plan)->why = "A new database, on this node";
-	import_step_last(plan)->user = facts->owner;
-}
-
-static void
 plan_settings(const struct create_facts *facts, struct import_plan *plan)
 {
 	char setting[64];
@@ -253,7 +258,7 @@ plan_data(const struct create_facts *facts, const char *vips,
 				  : "gs_guc set -D";
 
 	if (facts->data == CREATE_DATA_NONE)
-		plan_initdb(facts, plan);
+		decide_directory_plan(facts, plan);
 	if (facts->adopt.is_new && facts->data != CREATE_DATA_SERVES)
 		plan_settings(facts, plan);
 	else if (facts->data != CREATE_DATA_SERVES)
@@ -272,6 +277,45 @@ plan_data(const struct create_facts *facts, const char *vips,
 		plan_start(facts, plan);
 }
 
+/* Removes the resource and its constraints from the facts. */
+static void
+drop_resource(const struct cib_database *kept, struct cib *cib)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < cib->nbonds; i++)
+		if (strcmp(cib->bonds[i].with, kept->clone) != 0)
+			cib->bonds[n++] = cib->bonds[i];
+	cib->nbonds = n;
+	n = 0;
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, kept->name) != 0)
+			cib->databases[n++] = cib->databases[i];
+	cib->ndatabases = n;
+}
+
+/* Returns the facts as they will be after the step. */
+static const struct create_facts *
+plan_undo(const struct create_facts *facts, const char *wish,
+    struct import_plan *plan)
+{
+	static struct create_facts after;
+	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+
+	begin(plan,
+	    "No node has the database of an earlier attempt: the cluster forgets it",
+	    "gaussha adopt --undo --yes");
+	after = *facts;
+	if (kept == NULL) {
+		import_step_word(
+		    plan, "%s", wish[0] != '\0' ? wish : RESOURCES_DATABASE);
+		return &after;
+	}
+	import_step_word(plan, "%s", kept->name);
+	drop_resource(kept, &after.adopt.cluster.cib);
+	return &after;
+}
+
 void
 decide_create_plan(const struct create_facts *facts,
     const struct create_wishes *wishes, struct import_plan *ret_plan)
@@ -282,6 +326,8 @@ decide_create_plan(const struct create_facts *facts,
 	plan_cluster(facts, wishes, ret_plan);
 	only_enables =
 	    ret_plan->nsteps == 1 && facts->is_online && facts->names_nodes;
+	if (decide_directory_starts_anew(facts))
+		facts = plan_undo(facts, wishes->resources.database, ret_plan);
 	if (decide_resources_find(&facts->adopt) == NULL)
 		plan_data(facts, wishes->resources.vips, ret_plan);
 	decide_resources(&facts->adopt, &wishes->resources, ret_plan);

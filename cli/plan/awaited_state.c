@@ -12,10 +12,12 @@ is_writable(const struct json_value *database, struct why *why)
 {
 	const struct json_value *promotion =
 	    json_read_member(database, "promotion");
+	const char *reason = json_read_text(promotion, "why");
 
 	if (json_read_flag(promotion, "writable"))
 		return true;
-	why_set(why, "writes wait: %s", json_read_text(promotion, "why"));
+	why_set(why, "writes wait: %s",
+	    reason[0] != '\0' ? reason : "this node is not the primary yet");
 	return false;
 }
 

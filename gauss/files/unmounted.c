@@ -30,10 +30,13 @@ unmounted_find(
     const char *fstab, const char *directory, char ret_mount[PATH_MAX])
 {
 	FILE *file = setmntent(fstab, "re");
-	const struct mntent *entry;
+	struct mntent *entry;
 	bool is_found = false;
 
 	while (file != NULL && !is_found && (entry = getmntent(file)) != NULL) {
+		for (size_t n = strlen(entry->mnt_dir);
+		     n > 1 && entry->mnt_dir[n - 1] == '/'; n--)
+			entry->mnt_dir[n - 1] = '\0';
 		is_found = is_above(entry->mnt_dir, directory) &&
 			   !is_mounted(entry->mnt_dir);
 		if (is_found)

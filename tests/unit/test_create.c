@@ -1,14 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cli/adopt/decide_server.h"
 #include "cli/create/decide_create.h"
+#include "cli/create/decide_directory.h"
 #include "cli/create/default_route.h"
+#include "cli/create/directory_look.h"
 #include "cli/create/node_list.h"
+#include "cli/create/pcsd_files.h"
 #include "cli/create/pcsd_status.h"
 #include "cli/create/plan_text.h"
 #include "cli/plan/import_script.h"
 #include "cli/plan/import_step.h"
+#include "cli/plan/pcsd_host.h"
+#include "ocf/run.h"
 #include "tests/unit/check.h"
 
 static struct create_facts facts;
@@ -702,7 +709,151 @@ the_owners_name_is_quoted_for_the_shell(void)
 	CHECK(strstr(plan.steps[0].words[0], " -U 'DOMAIN\\db user' ") != NULL);
 }
 
-CHECK_MAIN(an_interrupted_pair_gets_its_quorum_device_on_both_nodes,
+static void
+no_database_is_made_beside_that_of_another_node(void)
+{
+	begin(3);
+	facts.peers[1].content = CONTENT_NONE;
+	facts.peers[2].content = CONTENT_UNPROVEN;
+	CHECK(count_faults() == 1 && is_said("n3 has a database in /data/db,"));
+	facts.data = CREATE_DATA_STOPPED;
+	CHECK(count_faults() == 0 && is_said("if it has later commits"));
+	begin(3);
+	why_set(&facts.peers[1].silence, "no answer");
+	CHECK(count_faults() == 0 && is_said("could not be examined on n2"));
+}
+
+/* An earlier attempt has made the resource, and its data is gone. */
+static void
+the_database_is_made_again_only_if_no_node_has_it(void)
+{
+	struct cib *cib = &facts.adopt.cluster.cib;
+
+	begin(3);
+	cib->ndatabases = cib->nvips = cib->nbonds = 1;
+	cib->databases[0] = (struct cib_database){ "db", "db-clone",
+		.clone_max = "1", .datadir = "/data/db" };
+	cib->vips[0] = (struct cib_vip){ "vip", "vip", "10.0.0.100",
+		.is_disabled = false };
+	cib->bonds[0] =
+	    (struct cib_bond){ "vip", "db-clone", .is_order = false };
+	facts.peers[1].content = CONTENT_NONE;
+	make_plan();
+	CHECK(find("gaussha adopt") + find("{ od") == 0);
+	facts.peers[2].content = CONTENT_NONE;
+	CHECK(count_faults() == 0);
+	make_plan();
+	CHECK(find("gaussha adopt --undo --yes db") + 1 == find("{ od"));
+	CHECK(find("pcs resource create db") > 0 &&
+	      find("pcs constraint colocation") > 0);
+	/* It has served with standbys. */
+	cib->databases[0].clone_max[0] = '\0';
+	CHECK(count_faults() == 1 && is_said("no node has its data"));
+}
+
+static char top[] = "/tmp/gaussha-create-XXXXXX";
+
+static bool
+shell(const char *line)
+{
+	static struct run sh;
+	const char *const argv[] = { "sh", "-c", line, NULL };
+
+	sh = (struct run){ .argv = argv,
+		.directory = top,
+		.deadline = moment_after(moment_now(), 60000) };
+	return run(&sh, NULL);
+}
+
+/* Plans for TOP/db as it is now. */
+static void
+look_and_plan(void)
+{
+	char *datadir = facts.adopt.instance.datadir, fstab[64];
+
+	begin(3);
+	snprintf(datadir, PATH_MAX, "%s/db", top);
+	snprintf(fstab, sizeof(fstab), "%s/fstab", top);
+	directory_look_here(datadir, "omm", fstab, &facts.directory);
+	facts.directory.runs_initdb = false; /* other tests may run one */
+	memset(&plan, 0, sizeof(plan));
+	decide_directory_plan(&facts, &plan);
+}
+
+#define INITDB                                                                 \
+	"mkdir -p db/gaussha.new/base && cd db/gaussha.new && touch PG_VERSION .hidden"
+#define MADE " && echo '" IMPORT_STEP_MADE "' >postgresql.conf"
+
+static void
+an_unfinished_directory_is_never_taken_for_a_database(void)
+{
+	const char *datadir = facts.adopt.instance.datadir;
+
+	CHECK(mkdtemp(top) != NULL && shell(INITDB));
+	look_and_plan();
+	CHECK(!directory_look_has_data(datadir) && count_faults() == 0);
+	CHECK(plan.nsteps == 4 && !shell(plan.steps[2].words[0]));
+	CHECK(shell(plan.steps[0].words[0]) && shell("rmdir db"));
+	CHECK(shell(INITDB MADE) && shell(plan.steps[2].words[0]));
+	CHECK(shell("mv db/gaussha.made/PG_VERSION db"));
+	look_and_plan();
+	CHECK(!directory_look_has_data(datadir) && count_faults() == 0);
+	CHECK(plan.nsteps == 1 && shell(plan.steps[0].words[0]));
+	CHECK(directory_look_has_data(datadir) && shell("test -e db/.hidden"));
+	/* The plan is typed by hand a second time. */
+	CHECK(shell("mv db kept"));
+	look_and_plan();
+	CHECK(shell("mv kept db && " INITDB MADE));
+	CHECK(!shell(plan.steps[1].words[0]) && !shell(plan.steps[2].words[0]));
+
+	CHECK(shell("rm -r db && " INITDB " postmaster.opts"));
+	look_and_plan();
+	CHECK(count_faults() == 1 && is_said("a server may have run"));
+	CHECK(shell("rm -r db/* && touch db/notes"));
+	look_and_plan();
+	CHECK(count_faults() == 1 && is_said("other files, such as notes"));
+	CHECK(shell(
+	    "rm -r db && mkdir -p disk/data && ln -s disk/data db && echo /dev/sdz $PWD/disk/ xfs >fstab"));
+	look_and_plan();
+	CHECK(count_faults() == 1 && is_said("/disk is not mounted"));
+	CHECK(shell("rm -r db disk fstab") && rmdir(top) == 0);
+}
+
+static void
+pcsd_must_answer_for_every_file(void)
+{
+	static const char hosts[] =
+	    "{\"known_hosts\":{"
+	    "\"n2\":{\"dest_list\":[{\"addr\":\"fd00::2\",\"port\":2224}],\"token\":\"a-1\"},"
+	    "\"n3\":{\"dest_list\":[{\"addr\":\"n3\",\"port\":2224}],\"token\":\"a\\\"\"}}}";
+	const char *const paths[] = { "/a", "/b", NULL };
+	struct pcsd_host host;
+	bool exist[2];
+	struct why why;
+
+	CHECK(pcsd_host_parse(hosts, "n2", &host) && host.port == 2224);
+	CHECK(strcmp(host.address, "fd00::2") == 0 &&
+	      strcmp(host.token, "a-1") == 0);
+	CHECK(!pcsd_host_parse(hosts, "n3", &host) &&
+	      !pcsd_host_parse(hosts, "n4", &host));
+	CHECK(pcsd_files_parse(
+	    "{\"device_list\":[{\"path\":\"/b\",\"exist\":true},"
+	    "{\"path\":\"/a\",\"exist\":false}]}",
+	    paths, exist, &why));
+	CHECK(!exist[0] && exist[1]);
+	CHECK(!pcsd_files_parse(
+	    "{\"device_list\":[{\"path\":\"/b\",\"exist\":true}]}", paths,
+	    exist, &why));
+	CHECK(!pcsd_files_parse(
+	    "{\"notauthorized\":\"true\"}", paths, exist, &why));
+	CHECK(!pcsd_files_parse("<html>", paths, exist, &why));
+}
+
+CHECK_MAIN(no_database_is_made_beside_that_of_another_node,
+    the_database_is_made_again_only_if_no_node_has_it,
+    an_unfinished_directory_is_never_taken_for_a_database,
+    pcsd_must_answer_for_every_file,
+    an_interrupted_pair_gets_its_quorum_device_on_both_nodes,
     an_interrupted_address_gets_only_the_missing_steps,
     every_standby_gets_a_wal_sender,
     an_existing_database_is_not_opened_without_the_thread_pool,

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/create/decide_directory.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/adopt/decide_resources.h"
+#include "cli/plan/import_step.h"
+#include "ocf/shell_words.h"
+
+static const char database[] = "database";
+
+static bool
+may_overwrite(enum content content)
+{
+	const struct overwrite_facts facts = { .content = content };
+
+	return decide_overwrite(&facts) == OVERWRITE_ALLOWED;
+}
+
+static bool
+is_empty_everywhere(const struct create_facts *facts)
+{
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		if (!may_overwrite(facts->peers[i].content))
+			return false;
+	return facts->data == CREATE_DATA_NONE;
+}
+
+bool
+decide_directory_starts_anew(const struct create_facts *facts)
+{
+	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+
+	return is_empty_everywhere(facts) &&
+	       (kept != NULL ? strcmp(kept->clone_max, "1") == 0
+			     : facts->has_record);
+}
+
+static void
+check_peer(
+    const struct create_facts *facts, unsigned i, struct findings *findings)
+{
+	const struct create_peer *peer = &facts->peers[i];
+	const char *node = facts->nodes[i].name;
+	char directory[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(facts->adopt.instance.datadir, directory);
+	if (peer->silence.text[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "%s could not be examined on %s: %s", directory, node,
+		    peer->silence.text);
+	else if (peer->content != CONTENT_UNPROVEN)
+		return;
+	else if (facts->data == CREATE_DATA_NONE)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s has a database in %s, and this node has none: to keep it, type gaussha create on the node that was its primary last; otherwise move it away",
+			node, directory),
+		    "mv -T %s %s.old   # on %s, only if that database is not needed",
+		    directory, directory, node);
+	else if (facts->adopt.is_alone)
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "%s has a database in %s too, and will become a standby of this node: if it has later commits, type gaussha create there instead",
+		    node, directory);
+}
+
+void
+decide_directory_peers(
+    const struct create_facts *facts, struct findings *findings)
+{
+	if (decide_resources_find(&facts->adopt) != NULL)
+		return;
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		check_peer(facts, i, findings);
+}
+
+static void
+check_here(const struct create_facts *facts, struct findings *findings)
+{
+	const struct create_directory *here = &facts->directory;
+	char directory[SHELL_WORDS_PATH_MAX], mount[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(facts->adopt.instance.datadir, directory);
+	shell_words_path(here->unmounted, mount);
+	if (here->unmounted[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s is not mounted, and may have a database: mount it, or take it out of /etc/fstab",
+			mount),
+		    "mount %s", mount);
+	else if (here->stray[0] != '\0')
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
+		    directory, here->stray);
+	else if (here->runs_initdb)
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "gs_initdb still runs: repeat this command when it has ended");
+	else if (here->has_leftover && !may_overwrite(here->leftover))
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "a server may have run in %s/" CREATE_UNFINISHED
+		    ": move that directory away",
+		    directory);
+}
+
+void
+decide_directory(const struct create_facts *facts, struct findings *findings)
+{
+	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+
+	decide_directory_peers(facts, findings);
+	if (facts->data != CREATE_DATA_NONE)
+		return;
+	if (kept == NULL || decide_directory_starts_anew(facts))
+		check_here(facts, findings);
+	else if (is_empty_everywhere(facts))
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"the cluster manages %s, but no node has its data: mount the disks, or restore a backup",
+			kept->name),
+		    "gaussha adopt --undo %s   # only to give the data up; then repeat this command",
+		    kept->name);
+}
+
+static void
+describe(
+    const struct create_facts *facts, const char *why, struct import_plan *plan)
+{
+	import_step_last(plan)->why = why;
+	import_step_last(plan)->user = facts->owner;
+	import_step_last(plan)->is_shell = true;
+}
+
+static void
+plan_initdb(const struct create_facts *facts, const char *quoted,
+    struct import_plan *plan)
+{
+	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
+
+	if (facts->directory.has_leftover) {
+		import_step_begin(plan, "");
+		import_step_word(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
+		describe(facts, "Remove what an interrupted gs_initdb has left",
+		    plan);
+	}
+	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
+	    facts->adopt.instance.datadir);
+	import_step_initdb(plan, unfinished, facts->owner);
+	describe(facts, "A new database, on this node", plan);
+	/* The tests protect an administrator who types the plan, and continues
+	 * after a failure. */
+	import_step_begin(plan, "");
+	import_step_word(plan,
+	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED
+	    " && grep -q '" IMPORT_STEP_MADE "' " CREATE_UNFINISHED
+	    "/postgresql.conf && sync -f . && mv " CREATE_UNFINISHED
+	    " " CREATE_FINISHED,
+	    quoted);
+	describe(facts, NULL, plan);
+}
+
+void
+decide_directory_plan(
+    const struct create_facts *facts, struct import_plan *plan)
+{
+	char quoted[IMPORT_WORD_MAX / 2];
+
+	import_step_quote(
+	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
+	if (!facts->directory.is_finished)
+		plan_initdb(facts, quoted, plan);
+	import_step_begin(plan, "");
+	import_step_word(plan,
+	    "cd %s && chmod 700 . && find " CREATE_FINISHED
+	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
+	    " && sync -f .",
+	    quoted);
+	describe(facts, "Its files move into place", plan);
+}

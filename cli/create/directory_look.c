@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/create/directory_look.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/adopt/decide_resources.h"
+#include "cli/common/choice.h"
+#include "cli/create/pcsd_files.h"
+#include "gauss/files/unmounted.h"
+#include "gauss/programs/named_process.h"
+
+/* Returns 0 if the file exists, otherwise errno. */
+static int
+find(const char *datadir, const char *name)
+{
+	char path[PATH_MAX + 64];
+
+	snprintf(path, sizeof(path), "%s/%s", datadir, name);
+	return access(path, F_OK) == 0 ? 0 : errno;
+}
+
+bool
+directory_look_has_data(const char *datadir)
+{
+	return find(datadir, "PG_VERSION") == 0 &&
+	       find(datadir, CREATE_FINISHED) != 0;
+}
+
+/* Resolves the links in the part of the path that exists. */
+static void
+resolve(const char *path, char ret_path[PATH_MAX])
+{
+	char head[PATH_MAX], real[PATH_MAX] = "";
+	char *slash;
+
+	snprintf(head, sizeof(head), "%s", path);
+	while (realpath(head, real) == NULL) {
+		real[0] = '\0';
+		slash = strrchr(head, '/');
+		if (slash == NULL)
+			break;
+		*slash = '\0';
+	}
+	if (snprintf(ret_path, PATH_MAX, "%s%s", real, path + strlen(head)) >=
+	    PATH_MAX)
+		ret_path[0] = '\0';
+}
+
+static void
+find_stray(const char *datadir, char ret_name[NAME_MAX + 1])
+{
+	DIR *directory = opendir(datadir);
+	const struct dirent *entry;
+
+	if (directory == NULL)
+		return;
+	while ((entry = readdir(directory)) != NULL)
+		if (strcmp(entry->d_name, ".") != 0 &&
+		    strcmp(entry->d_name, "..") != 0 &&
+		    strcmp(entry->d_name, CREATE_UNFINISHED) != 0)
+			snprintf(ret_name, NAME_MAX + 1, "%s", entry->d_name);
+	closedir(directory);
+}
+
+/* Every server that accepts clients writes postmaster.opts; gs_initdb does not.
+ */
+static enum content
+examine_leftover(const char *datadir)
+{
+	int error = find(datadir, CREATE_UNFINISHED "/postmaster.opts");
+
+	if (error == 0)
+		return CONTENT_UNPROVEN;
+	return error == ENOENT ? CONTENT_NONE : CONTENT_UNSEEN;
+}
+
+void
+directory_look_here(const char *datadir, const char *owner, const char *fstab,
+    struct create_directory *ret_directory)
+{
+	char real[PATH_MAX];
+
+	memset(ret_directory, 0, sizeof(*ret_directory));
+	resolve(datadir, real);
+	(void)unmounted_find(fstab, real, ret_directory->unmounted);
+	ret_directory->is_finished = find(datadir, CREATE_FINISHED) == 0;
+	if (ret_directory->is_finished)
+		return;
+	find_stray(datadir, ret_directory->stray);
+	ret_directory->has_leftover = find(datadir, CREATE_UNFINISHED) == 0;
+	if (!ret_directory->has_leftover)
+		return;
+	ret_directory->leftover = examine_leftover(datadir);
+	ret_directory->runs_initdb = named_process_runs("gs_initdb", owner);
+}
+
+static void
+look_at_peer(const char *node, const char *datadir, struct create_peer *peer)
+{
+	char version[PATH_MAX + 16];
+	const char *const paths[] = { version, "/etc/corosync/corosync.conf",
+		NULL };
+	bool exist[2];
+
+	snprintf(version, sizeof(version), "%s/PG_VERSION", datadir);
+	memset(peer, 0, sizeof(*peer));
+	if (!pcsd_files_exist(node, paths, exist, &peer->silence))
+		return;
+	peer->content = exist[0] ? CONTENT_UNPROVEN : CONTENT_NONE;
+	peer->lacks_cluster = !exist[1];
+}
+
+static bool
+has_record(const char *database)
+{
+	struct choice choice;
+	struct why why;
+	int64_t primary;
+
+	if (!choice_make(database, &choice, &why))
+		return false;
+	primary = json_read_number(
+	    json_read_member(
+		json_read_member(choice.database, "record"), "primary"),
+	    "id");
+	choice_drop(&choice);
+	return primary != 0;
+}
+
+void
+directory_look_there(const char *database, struct create_facts *facts)
+{
+	if (!facts->is_authorised ||
+	    (facts->data != CREATE_DATA_NONE &&
+		decide_resources_find(&facts->adopt) != NULL))
+		return;
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		look_at_peer(facts->nodes[i].name,
+		    facts->adopt.instance.datadir, &facts->peers[i]);
+	facts->has_record =
+	    facts->is_online &&
+	    has_record(database[0] != '\0' ? database : RESOURCES_DATABASE);
+}
