@@ -35,7 +35,7 @@ a_signature_covers_every_byte_the_address_and_the_port(void)
 	CHECK(
 	    strcmp(text, WORDS
 		" hmac:"
-		"8b156cf69c7b85215e9fc188869283fa6e24578a0ed2120a38a7cf4752345d5e") ==
+		"5f4f8e2ebd1e669a72764e828afb41f41055e1a7dc4b512603bfba2fb88439c8") ==
 	    0);
 	CHECK(check(text) == REGION_SIGNATURE_VALID);
 	CHECK(region_signature_check(text, other, HOST, PORT) ==
