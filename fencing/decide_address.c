@@ -2,6 +2,7 @@
 #include "fencing/decide_address.h"
 
 #include <stddef.h>
+#include <string.h>
 
 /* A member of the group reports its own addresses. Any other node may have the
  * address as long as it may have a lease. */
@@ -92,4 +93,19 @@ decide_address_why(enum address_verdict verdict,
 		why_set(ret_why, "no other node can have the address");
 		break;
 	}
+}
+
+bool
+decide_address_stays(
+    const char *name, const struct address_database all[], unsigned n)
+{
+	bool is_one_paused = false, may_move = false;
+
+	for (unsigned i = 0; i < n; i++) {
+		if (strcmp(all[i].name, name) == 0)
+			return all[i].is_paused;
+		is_one_paused |= all[i].is_paused;
+		may_move |= all[i].is_primary_here && !all[i].is_paused;
+	}
+	return is_one_paused && !may_move;
 }

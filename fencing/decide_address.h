@@ -53,4 +53,16 @@ bool decide_address_is_vacated(const struct address_facts *facts);
 void decide_address_why(enum address_verdict verdict,
     const struct address_other *other, struct why *ret_why);
 
+/* A database of this node. */
+struct address_database {
+	const char *name;
+	bool is_paused;       /* so that it needs no lease */
+	bool is_primary_here; /* or was, when the node last had a majority */
+};
+
+/* True if an address stays on a node without a lease, because its database is
+ * paused. name: of that database; "": it may belong to any. */
+bool decide_address_stays(
+    const char *name, const struct address_database all[], unsigned n);
+
 #endif

@@ -88,6 +88,41 @@ a_successor_finds_what_was_held(void)
 	CHECK(!addresses_any());
 }
 
+static char asked[128];
+
+static bool
+stays(const char *database)
+{
+	size_t n = strlen(asked);
+
+	snprintf(asked + n, sizeof(asked) - n, "<%s>", database);
+	return true;
+}
+
+static void
+a_successor_knows_the_database_of_each(void)
+{
+	char path[64];
+
+	begin();
+	CHECK(addresses_hold("192.0.2.1", now));
+	CHECK(addresses_hold("192.0.2.2", now));
+	addresses_assign("192.0.2.1", "shop");
+	addresses_assign("192.0.2.2", "stock");
+	addresses_leave("192.0.2.2");
+	CHECK(addresses_hold("192.0.2.2", now));
+	addresses_init(directory);
+	addresses_drop("a test", stays);
+	CHECK(strcmp(asked, "<shop><>") == 0);
+	CHECK(!addresses_are_dropped() && count() == 2);
+	addresses_leave("192.0.2.1");
+	addresses_leave("192.0.2.2");
+	snprintf(path, sizeof(path), "%s/address-databases", directory);
+	CHECK(unlink(path) == 0);
+	snprintf(path, sizeof(path), "%s/address-databases.new", directory);
+	CHECK(unlink(path) == 0);
+}
+
 /* A start that was promised one has a while to add it. */
 static void
 what_is_on_no_interface_any_more_is_forgotten_after_a_while(void)
@@ -131,6 +166,7 @@ what_the_host_had_before_the_keeper_is_no_stray(void)
 
 CHECK_MAIN(what_is_held_has_a_mark_until_it_is_left,
     none_and_one_too_many_are_refused, a_successor_finds_what_was_held,
+    a_successor_knows_the_database_of_each,
     what_is_on_no_interface_any_more_is_forgotten_after_a_while,
     without_a_directory_nothing_is_kept,
     what_the_host_had_before_the_keeper_is_no_stray)

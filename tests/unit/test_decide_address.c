@@ -196,7 +196,25 @@ it_is_never_free_while_another_can_have_it(void)
 	}
 }
 
-CHECK_MAIN(what_nobody_has_is_free,
+static void
+a_pause_keeps_only_the_address_of_its_database(void)
+{
+	struct address_database all[] = { { "shop", true, true },
+		{ "stock", false, true } };
+
+	CHECK(decide_address_stays("shop", all, 2));
+	CHECK(!decide_address_stays("stock", all, 2));
+	CHECK(!decide_address_stays("", all, 2));
+	CHECK(!decide_address_stays("", all, 0));
+	all[1].is_primary_here = false;
+	CHECK(decide_address_stays("", all, 2));
+	CHECK(!decide_address_stays("stock", all, 2));
+	all[0].is_paused = all[0].is_primary_here = false;
+	CHECK(!decide_address_stays("", all, 2));
+}
+
+CHECK_MAIN(a_pause_keeps_only_the_address_of_its_database,
+    what_nobody_has_is_free,
     without_a_view_or_a_lease_or_everybody_s_word_it_is_not_taken,
     while_addresses_are_taken_away_here_none_is_taken,
     a_node_that_was_fenced_takes_none,

@@ -15,13 +15,19 @@
 #include "ocf/run.h"
 #include "ocf/why.h"
 
-#define FILE_NAME  "addresses"
-#define DROP_MS    5000
-#define PROMISE_MS 20000 /* how long an agent may take to add it */
-#define LOOK_MS    1000
+#define FILE_NAME "addresses"
+/* Lines of an address and its database. Earlier releases read only the other
+ * file. */
+#define DATABASES_NAME "address-databases"
+#define DATABASE_MAX   64
+#define DROP_MS        5000
+#define PROMISE_MS     20000 /* how long an agent may take to add it */
+#define LOOK_MS        1000
 
 struct held {
 	char address[ADDRESS_MAX]; /* "": unused entry */
+	char database[DATABASE_MAX];
+	bool is_being_dropped;
 	struct moment since;
 };
 
@@ -51,6 +57,22 @@ save(void)
 		    "cannot store the addresses of this node: a restarted keeper will not know them");
 }
 
+static void
+save_databases(void)
+{
+	char text[ADDRESSES_MAX * (ADDRESS_MAX + DATABASE_MAX) + 1] = "";
+	size_t n = 0;
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (us.held[i].database[0] != '\0')
+			n += (size_t)snprintf(text + n, sizeof(text) - n,
+			    "%s %s\n", us.held[i].address, us.held[i].database);
+	if (us.directory != NULL &&
+	    reserved_file_write(us.directory, DATABASES_NAME, text, n) != 0)
+		log_warning(
+		    "cannot store the databases of this node's addresses");
+}
+
 static struct held *
 find(const char *address)
 {
@@ -58,6 +80,27 @@ find(const char *address)
 		if (strcmp(us.held[i].address, address) == 0)
 			return &us.held[i];
 	return NULL;
+}
+
+static void
+load_databases(void)
+{
+	char text[ADDRESSES_MAX * (ADDRESS_MAX + DATABASE_MAX) + 1], *rest;
+	char address[ADDRESS_MAX], database[DATABASE_MAX];
+
+	if (small_file_read(us.directory, DATABASES_NAME, text, sizeof(text)) <
+	    0)
+		return;
+	for (const char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		struct held *held =
+		    sscanf(line, "%63s %63s", address, database) == 2
+			? find(address)
+			: NULL;
+
+		if (held != NULL)
+			strcpy(held->database, database);
+	}
 }
 
 void
@@ -81,6 +124,7 @@ addresses_init(const char *directory)
 		if (strlen(line) < ADDRESS_MAX)
 			snprintf(
 			    us.held[n++].address, ADDRESS_MAX, "%.63s", line);
+	load_databases();
 }
 
 bool
@@ -103,12 +147,24 @@ addresses_hold(const char *address, struct moment now)
 }
 
 void
+addresses_assign(const char *address, const char *database)
+{
+	struct held *held = address[0] == '\0' ? NULL : find(address);
+
+	if (held == NULL || strcmp(held->database, database) == 0)
+		return;
+	snprintf(held->database, sizeof(held->database), "%.63s", database);
+	save_databases();
+}
+
+void
 addresses_leave(const char *address)
 {
 	struct held *held = address[0] == '\0' ? NULL : find(address);
 
 	if (held == NULL)
 		return;
+	addresses_assign(address, "");
 	memset(held, 0, sizeof(*held));
 	save();
 }
@@ -239,7 +295,7 @@ drop_all(const void *subject)
 	bool all = true;
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (held[i].address[0] != '\0')
+		if (held[i].is_being_dropped)
 			all &= drop_one(held[i].address);
 	return all;
 }
@@ -250,14 +306,27 @@ dropped(void *context)
 	(void)context;
 	if (!us.dropper.is_done)
 		return;
-	memset(us.held, 0, sizeof(us.held));
-	save();
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (us.held[i].is_being_dropped)
+			addresses_leave(us.held[i].address);
 }
 
 void
-addresses_drop(const char *reason)
+addresses_drop(const char *reason, bool (*may_stay)(const char *database))
 {
-	if (!addresses_any() || background_task_is_under_way(&us.dropper))
+	bool any = false;
+
+	if (background_task_is_under_way(&us.dropper))
+		return;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
+		struct held *held = &us.held[i];
+
+		held->is_being_dropped =
+		    held->address[0] != '\0' &&
+		    (may_stay == NULL || !may_stay(held->database));
+		any |= held->is_being_dropped;
+	}
+	if (!any)
 		return;
 	log_error("the clients' addresses are removed: %s", reason);
 	background_task_begin(&us.dropper, drop_all, us.held, dropped, NULL);

@@ -21,6 +21,8 @@ void addresses_init(const char *directory);
 
 /* Returns false if the list is full. */
 bool addresses_hold(const char *address, struct moment now);
+/* Notes the database of a held address; "": the agent has named none. */
+void addresses_assign(const char *address, const char *database);
 void addresses_leave(const char *address);
 
 /* Removes addresses that are no longer on any interface, unless an agent may
@@ -44,9 +46,10 @@ void addresses_expel(const char *address);
 unsigned addresses_hashes(uint32_t ret_hashes[ADDRESSES_MAX]);
 uint32_t addresses_hash(const char *address);
 
-/* Removes all addresses in a child process, like the stop action of the vip
- * agent. Does nothing while one is running. */
-void addresses_drop(const char *reason);
+/* Removes addresses in a child process, like the stop action of the vip agent.
+ * Does nothing while one is running. may_stay is called with the database of
+ * each address; NULL: none stays. */
+void addresses_drop(const char *reason, bool (*may_stay)(const char *database));
 
 /* True while addresses are being removed. No address may be added meanwhile. */
 bool addresses_are_dropped(void);

@@ -143,7 +143,7 @@ everything_has_ended(void)
 		leased_database_end(database);
 	}
 	if (addresses_any())
-		addresses_drop("this node is fenced");
+		addresses_drop("this node is fenced", NULL);
 	return all && !addresses_any();
 }
 
@@ -425,6 +425,7 @@ fence_ask_address(
 		why_set(&answer->why, "the keeper has no room for an address");
 		return;
 	}
+	addresses_assign(request->address, request->database);
 	node_lease_review(now);
 	facts.others = list_others(request, now, &facts.nothers);
 	verdict = decide_address(&facts, &other);

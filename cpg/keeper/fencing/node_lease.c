@@ -13,6 +13,7 @@
 #include "cpg/keeper/record/pause.h"
 #include "cpg/loop.h"
 #include "cpg/registry.h"
+#include "fencing/decide_address.h"
 #include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
 #include "ocf/log.h"
@@ -135,17 +136,25 @@ tell_change(struct moment now)
 		log_info("this node gave up its lease: nothing here needs it");
 }
 
-/* Returns true if a pause lets databases and addresses continue without a
+/* Returns true if a pause lets an address of this database stay without a
  * lease. */
 static bool
-is_paused(void)
+may_stay(const char *name)
 {
-	struct database *database;
+	struct address_database all[DATABASES_MAX];
+	const struct database *database;
+	unsigned n = 0;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		if (pause_frees_leases(view_last_record(&database->view)))
-			return true;
-	return false;
+	for (; n < DATABASES_MAX && (database = databases_at(n)) != NULL; n++) {
+		const struct record *record = view_last_record(&database->view);
+
+		all[n] = (struct address_database){ .name = database->name,
+			.is_paused = pause_frees_leases(record),
+			.is_primary_here =
+			    record->primary.node == database->self ||
+			    leased_database_needs_lease(database) };
+	}
+	return decide_address_stays(name, all, n);
 }
 
 void
@@ -153,8 +162,7 @@ node_lease_end(const char *cause)
 {
 	struct database *database;
 
-	if (!is_paused())
-		addresses_drop(cause);
+	addresses_drop(cause, may_stay);
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
 		/* An agent may have released it while the keeper hung. */
 		if (leased_database_lives_by_lease(database) &&
