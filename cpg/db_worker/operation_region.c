@@ -40,6 +40,31 @@ is_trusted(const struct instance *instance, const char *host)
 		   hba, instance->owner, host, changed, sizeof(changed)) == 0;
 }
 
+/* Otherwise the primary would miss the other region's cascades for ever, and
+ * keep all WAL up to its limit. */
+static bool
+mark_cascades(const struct instance *instance, const struct regions *regions,
+    int own, struct moment deadline, struct why *why)
+{
+	struct peer_address peers[PEERS_MAX];
+	unsigned npeers = 0;
+	const char *counted;
+
+	if (!replconninfo_read(instance, peers, &npeers, why))
+		return false;
+	counted = regions_counted_host(regions, own, peers, npeers);
+	for (unsigned i = 0; i < npeers; i++) {
+		bool is_cascade = strcmp(peers[i].host, counted) != 0;
+
+		if (regions_find(regions, peers[i].host) == 1 - own &&
+		    peers[i].cascade != is_cascade &&
+		    !readdress_mark_cascade(
+			instance, peers[i].host, is_cascade, deadline, why))
+			return false;
+	}
+	return true;
+}
+
 /*
  * Finds this node in the regions of request->names, and returns its address and
  * port in answer->seen. With request->adds_nodes, adds the nodes that
@@ -86,7 +111,9 @@ operation_region_admit(struct operation_context *context,
 				     request->deadline, &answer->why))
 				return false;
 		}
-	return true;
+	return !request->adds_nodes ||
+	       mark_cascades(context->instance, &regions, own,
+		   request->deadline, &answer->why);
 }
 
 /* Posts request->names on this node's server. Unless request->question is 0,

@@ -19,6 +19,9 @@
 #define HBA     "pg_hba.conf"
 #define REMOTE  "remotehost="
 #define CASCADE " iscascade=true"
+/* openGauss ends all streams when an entry changes, except if both of these
+ * words are added, or if its end is cut off. */
+#define MARK CASCADE " iscrossregion=false"
 
 struct peers {
 	char names[PEERS_MAX][16]; /* "replconninfo1" */
@@ -106,6 +109,22 @@ replace_peer(const struct instance *instance, const char *from, const char *to,
 	return true;
 }
 
+static void
+remove_words(char *value, const char *words)
+{
+	char *at;
+
+	while ((at = strstr(value, words)) != NULL)
+		memmove(at, at + strlen(words), strlen(at + strlen(words)) + 1);
+}
+
+static void
+remove_mark(char *value)
+{
+	remove_words(value, MARK);
+	remove_words(value, CASCADE);
+}
+
 /* Copies the replconninfo of another node for the new one, which has the same
  * ports. */
 static bool
@@ -113,7 +132,6 @@ copy_peer(
     const struct peers *peers, const char *to, char ret_value[CONF_VALUE_MAX])
 {
 	char first[CONF_VALUE_MAX], host[CONF_VALUE_MAX];
-	char *cascade;
 
 	for (unsigned i = 0; i < PEERS_MAX; i++) {
 		const char *at = find_host(peers, i);
@@ -124,10 +142,7 @@ copy_peer(
 		snprintf(first, sizeof(first), "%.*s",
 		    (int)strcspn(peers->settings[i].value, ","),
 		    peers->settings[i].value);
-		cascade = strstr(first, CASCADE);
-		if (cascade != NULL)
-			memmove(cascade, cascade + strlen(CASCADE),
-			    strlen(cascade + strlen(CASCADE)) + 1);
+		remove_mark(first);
 		snprintf(
 		    host, sizeof(host), "%.*s", (int)strcspn(at, " ,"), at);
 		return replace_host(first, host, to, ret_value);
@@ -208,6 +223,33 @@ change_peers(const struct instance *instance, const char *from, const char *to,
 	if (to[0] == '\0')
 		return remove_peer(instance, from, deadline, why);
 	return replace_peer(instance, from, to, deadline, why);
+}
+
+bool
+readdress_mark_cascade(const struct instance *instance, const char *host,
+    bool is_cascade, struct moment deadline, struct why *why)
+{
+	char plain[CONF_VALUE_MAX], value[CONF_VALUE_MAX + sizeof(MARK)];
+	static struct peers peers;
+	unsigned i = 0;
+	size_t n;
+
+	if (!read_peers(instance, &peers, why))
+		return false;
+	while (i < PEERS_MAX && !is_for(&peers, i, host))
+		i++;
+	if (i == PEERS_MAX)
+		return true;
+	strcpy(plain, peers.settings[i].value);
+	remove_mark(plain);
+	remove_words(plain, " iscascade=false");
+	/* Only the first address of the node counts. */
+	n = strcspn(plain, ",");
+	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,
+	    is_cascade ? MARK : "", plain + n);
+	return strcmp(value, peers.settings[i].value) == 0 ||
+	       (conf_change(instance, peers.names[i], value, deadline, why) &&
+		   conf_change_tell(instance, why));
 }
 
 static ssize_t

@@ -28,6 +28,15 @@ struct why;
 bool readdress(const struct instance *instance, const char *from,
     const char *to, struct moment deadline, struct why *why);
 
+/*
+ * Marks the host's replconninfo as a cascade's, or removes the mark. A primary
+ * keeps all WAL up to its limit while it has fewer standbys than unmarked
+ * entries. Makes a running server reload its settings, without interrupting its
+ * streams.
+ */
+bool readdress_mark_cascade(const struct instance *instance, const char *host,
+    bool is_cascade, struct moment deadline, struct why *why);
+
 /* Returns true if the text is an address or a host name, which is safe to write
  * into both files. */
 bool readdress_is_host(const char *text);

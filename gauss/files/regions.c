@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "gauss/files/replconninfo.h"
 #include "ocf/why.h"
 
 #define LETTERS                                                                \
@@ -101,4 +102,24 @@ regions_parse(const char *text, struct regions *ret_regions, struct why *why)
 		sides[0] = first;
 	}
 	return true;
+}
+
+const char *
+regions_counted_host(const struct regions *regions, int own,
+    const struct peer_address *peers, unsigned npeers)
+{
+	const struct peer_address *counted = NULL;
+
+	for (unsigned i = 0; i < npeers; i++) {
+		int side = regions_find(regions, peers[i].host);
+
+		/* A node that has left the other region counts already. */
+		if (side < 0 && !peers[i].cascade)
+			return "";
+		if (side == 1 - own &&
+		    (counted == NULL ||
+			(counted->cascade && !peers[i].cascade)))
+			counted = &peers[i];
+	}
+	return counted == NULL ? "" : counted->host;
 }

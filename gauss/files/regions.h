@@ -13,6 +13,7 @@
 #define REGIONS_HOST_MAX  46
 #define REGIONS_HOSTS_MAX 9 /* in both regions together */
 
+struct peer_address;
 struct why;
 
 struct regions_side {
@@ -31,5 +32,14 @@ bool regions_parse(
 
 /* Returns the side that has this address, or -1. */
 int regions_find(const struct regions *regions, const char *host);
+
+/*
+ * Returns the host of the other region whose replconninfo is not marked as a
+ * cascade's, or "". Only one of its nodes streams from the primary, which
+ * compares just the number of its standbys with that of the unmarked entries.
+ * own: this node's side.
+ */
+const char *regions_counted_host(const struct regions *regions, int own,
+    const struct peer_address *peers, unsigned npeers);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/readdress.h"
 
+#include "gauss/files/conf_file.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "ocf/why.h"
@@ -69,4 +70,32 @@ a_removed_node_leaves_replconninfo1_in_use(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_new_node_is_added_once, a_removed_node_leaves_replconninfo1_in_use)
+static void
+a_mark_is_appended_and_cut_off_and_not_copied(void)
+{
+	struct scratch scratch = scratch_make();
+	struct conf_setting first = { .name = "replconninfo1" };
+	struct moment deadline = moment_after(moment_now(), 5000);
+	char before[CONF_VALUE_MAX];
+
+	scratch_file(&scratch, "pg_hba.conf", "local all all trust\n");
+	scratch_file(&scratch, "postgresql.conf", LINE("1", "10.0.0.2", ""));
+	CHECK(strcmp(hosts_after(&scratch, "", "10.0.0.2"), "10.0.0.2 ") == 0);
+	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
+	strcpy(before, first.value);
+	(void)readdress_mark_cascade(
+	    &instance, "10.0.0.2", true, deadline, &why);
+	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
+	CHECK(strcmp(first.value + strlen(before),
+		  " iscascade=true iscrossregion=false") == 0);
+	CHECK(strcmp(hosts_after(&scratch, "", "10.0.0.3"),
+		  "10.0.0.2(cascade) 10.0.0.3 ") == 0);
+	(void)readdress_mark_cascade(
+	    &instance, "10.0.0.2", false, deadline, &why);
+	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
+	CHECK(strcmp(first.value, before) == 0);
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(a_mark_is_appended_and_cut_off_and_not_copied,
+    a_new_node_is_added_once, a_removed_node_leaves_replconninfo1_in_use)

@@ -5,6 +5,7 @@
 
 #include "cpg/keeper/access_region.h"
 #include "cpg/keeper/peer_host.h"
+#include "gauss/files/replconninfo.h"
 #include "ocf/why.h"
 #include "tests/unit/check.h"
 
@@ -68,5 +69,28 @@ the_packet_filter_gets_the_other_region_once(void)
 	CHECK(!peer_host_is_member(&cluster, "10.0.1.1"));
 }
 
-CHECK_MAIN(the_sides_are_ordered_by_name, a_wrong_value_says_what_is_wrong,
+static void
+one_host_of_the_other_region_is_counted(void)
+{
+	struct peer_address peers[] = { { .host = "10.0.1.2" },
+		{ .host = "10.0.2.1" }, { .host = "10.0.2.2" },
+		{ .host = "10.0.2.9" } };
+	struct regions pair;
+
+	CHECK(regions_parse(
+	    "north=10.0.1.1,10.0.1.2 south=10.0.2.1,10.0.2.2", &pair, NULL));
+	CHECK(strcmp(regions_counted_host(&pair, 0, peers, 1), "") == 0);
+	CHECK(
+	    strcmp(regions_counted_host(&pair, 0, peers, 3), "10.0.2.1") == 0);
+	CHECK(strcmp(regions_counted_host(&pair, 0, peers, 4), "") == 0);
+	peers[1].cascade = peers[3].cascade = true;
+	CHECK(
+	    strcmp(regions_counted_host(&pair, 0, peers, 4), "10.0.2.2") == 0);
+	peers[2].cascade = true;
+	CHECK(
+	    strcmp(regions_counted_host(&pair, 0, peers, 4), "10.0.2.1") == 0);
+}
+
+CHECK_MAIN(one_host_of_the_other_region_is_counted,
+    the_sides_are_ordered_by_name, a_wrong_value_says_what_is_wrong,
     the_packet_filter_gets_the_other_region_once)

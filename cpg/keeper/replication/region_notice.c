@@ -33,6 +33,15 @@ region_notice_hash(const char *application_name)
 	return hash;
 }
 
+bool
+region_notice_names(const struct region_notice *notice, const char *name)
+{
+	for (unsigned i = 0; i < notice->nnames; i++)
+		if (notice->names[i] == region_notice_hash(name))
+			return true;
+	return false;
+}
+
 static const char *
 word_of(const char *text)
 {

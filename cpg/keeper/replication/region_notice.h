@@ -61,6 +61,9 @@ bool region_notice_get(const char *text, struct region_notice *ret_notice);
 void region_notice_get_answers(
     const char *text, unsigned max, struct region_answers *ret_answers);
 
+/* Returns true if a node of the notice's region has this application_name. */
+bool region_notice_names(const struct region_notice *notice, const char *name);
+
 /* Ignores case, as openGauss does. */
 uint32_t region_notice_hash(const char *application_name);
 

@@ -158,11 +158,8 @@ region_state_namesake(const struct database *database, struct moment now)
 	const struct region_notice *other = &database->region->other;
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now) {
-		for (unsigned k = 0; k < other->nnames; k++)
-			if (region_notice_hash(report->application_name) ==
-			    other->names[k])
-				return report;
-	}
+	PEERS_EACH_HEARD (report, peers, now)
+		if (region_notice_names(other, report->application_name))
+			return report;
 	return NULL;
 }

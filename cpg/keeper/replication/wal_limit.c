@@ -2,6 +2,7 @@
 #include "cpg/keeper/replication/wal_limit.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/replication/decide_wal_limit.h"
@@ -109,6 +110,29 @@ drop_former(struct database *database, struct moment now)
 		    database->name, name);
 }
 
+/* A former leader of the other region streams from the present one, and its
+ * slot here would keep WAL up to the limit. */
+static void
+drop_former_leader(struct database *database, struct moment now)
+{
+	const struct region_notice *other = &database->region->other;
+	struct region_facts facts = region_state_facts(database, now);
+	struct slots slots = database->observer.survey.slots;
+	char *rest;
+
+	if (!facts.is_heard || facts.other.stance != REGION_FOLLOWS ||
+	    !facts.has_head || other->nstreaming < other->nnodes ||
+	    region_state_namesake(database, now) != NULL)
+		return;
+	for (const char *name = strtok_r(slots.unused, " ", &rest);
+	     name != NULL; name = strtok_r(NULL, " ", &rest))
+		if (region_notice_names(other, name) &&
+		    drop(database, name, now))
+			log_info(
+			    "%s: the replication slot %s is dropped: its node streams from the other region's leader",
+			    database->name, name);
+}
+
 void
 wal_limit_review(struct database *database, struct moment now)
 {
@@ -117,7 +141,9 @@ wal_limit_review(struct database *database, struct moment now)
 	if (!database->observer.survey.is_made || !observer_sees(database) ||
 	    database->grant != DATABASE_GRANT_NONE)
 		return;
-	if (observer_sees_primary(database))
+	if (observer_sees_primary(database)) {
 		enforce(database, now);
+		drop_former_leader(database, now);
+	}
 	drop_former(database, now);
 }
