@@ -8,6 +8,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/region_text.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
@@ -61,12 +62,51 @@ is_confirmed(const struct arguments *arguments, const char *question,
 	return false;
 }
 
+/* The keepers continue a switch whose command was interrupted. */
+static bool
+is_switching(const struct json_value *region)
+{
+	const struct json_value *other = json_read_member(region, "other");
+
+	return json_read_flag(region, "leaving") ||
+	       (strcmp(json_read_text(region, "stance"), "follows") == 0 &&
+		   strcmp(json_read_text(other, "stance"), "follows") == 0 &&
+		   json_read_number(region, "turn") >
+		       json_read_number(other, "turn"));
+}
+
 static bool
 switch_regions(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
 {
-	return ask(choice, REQUEST_REGION_SWITCH, false, why) &&
+	return (is_switching(region_of(choice)) ||
+		   ask(choice, REQUEST_REGION_SWITCH, false, why)) &&
 	       region_await_switch(choice->name, arguments->timeout_s, why);
+}
+
+static bool
+leads_without_doubt(const struct json_value *region)
+{
+	return json_read_flag(region, "leads") &&
+	       json_read_flag(region, "confirmed");
+}
+
+/* After a refusal: true if a takeover whose command was interrupted has been
+ * recorded, and had no primary yet when this command began. */
+static bool
+was_taking_over(const struct choice *choice)
+{
+	struct choice present;
+	struct why ignored;
+	bool leads;
+
+	if ((leads_without_doubt(region_of(choice)) &&
+		json_read_text(region_of(choice), "head")[0] != '\0') ||
+	    !choice_make(choice->name, &present, &ignored))
+		return false;
+	leads = leads_without_doubt(region_of(&present));
+	choice_drop(&present);
+	return leads;
 }
 
 static bool
@@ -77,8 +117,11 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	    json_read_member(region_of(choice), "other"), "name");
 	struct choice present;
 
-	if (!ask(choice, REQUEST_REGION_TAKEOVER, true, why) ||
-	    !choice_make(choice->name, &present, why))
+	if (!ask(choice, REQUEST_REGION_TAKEOVER, true, why))
+		return was_taking_over(choice) &&
+		       region_await_primary(
+			   choice->name, arguments->timeout_s, why);
+	if (!choice_make(choice->name, &present, why))
 		return false;
 	region_text_loss(region_of(&present), time(NULL), why);
 	choice_drop(&present);
@@ -88,7 +131,8 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	    other);
 	return is_confirmed(
 		   arguments, "Is the other region lost?", other, why) &&
-	       ask(choice, REQUEST_REGION_TAKEOVER, false, why) &&
+	       (ask(choice, REQUEST_REGION_TAKEOVER, false, why) ||
+		   was_taking_over(choice)) &&
 	       region_await_primary(choice->name, arguments->timeout_s, why);
 }
 
@@ -177,6 +221,8 @@ command_region(const struct arguments *arguments)
 	why_set(&why,
 	    "%s has no second region: set its parameter regions in both clusters",
 	    choice.name);
+	interrupt_advise(
+	    "the keepers continue what was requested; " INTERRUPT_REPEAT);
 	ok = region_of(&choice) != NULL &&
 	     verbs[i].run(arguments, &choice, &why);
 	choice_drop(&choice);

@@ -192,7 +192,7 @@ const char *
 decide_region_takeover(const struct region_facts *facts)
 {
 	if (facts->own.stance == REGION_LEADS && facts->is_confirmed)
-		return "this region leads already";
+		return "this region leads already: gaussha status shows its primary";
 	if (decide_region_other_serves(facts) &&
 	    (facts->own.stance == REGION_HELD ||
 		decide_region_is_contested(facts)))
