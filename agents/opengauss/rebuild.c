@@ -8,6 +8,7 @@
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
+#include "agents/opengauss/region_name.h"
 #include "agents/opengauss/region_place.h"
 #include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
@@ -93,6 +94,20 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 	return region_place_source(observer, deadline, ret_source);
 }
 
+/* Returns false if the build must wait. An administrator's request would be
+ * lost by waiting, and gaussha check reports a wrong name. */
+static bool
+take_name(const struct observer *observer, const struct facts *facts,
+    const char *source, struct moment deadline, const char **mode)
+{
+	enum region_name name = region_name_take(observer, source, deadline);
+
+	if (name == REGION_NAME_NEEDS_FULL_BUILD && source[0] == '\0')
+		*mode = BUILD_FULL;
+	return name != REGION_NAME_UNKNOWN ||
+	       facts->around.task == REQUEST_TASK_REBUILD;
+}
+
 static void
 begin(struct observer *observer, struct facts *facts, struct moment deadline,
     struct why *why)
@@ -101,7 +116,8 @@ begin(struct observer *observer, struct facts *facts, struct moment deadline,
 	struct why source;
 	const char *mode;
 
-	if (!choose_mode(observer, facts, deadline, &mode, &source))
+	if (!choose_mode(observer, facts, deadline, &mode, &source) ||
+	    !take_name(observer, facts, source.text, deadline, &mode))
 		return;
 	tell_loss(facts);
 	observe_close(observer);

@@ -134,6 +134,47 @@ check_copied(const struct looked_at *at, enum check_region_setting setting)
 	}
 }
 
+static void
+check_tablespaces(const struct looked_at *at)
+{
+	const char *stored = at->region->tablespaces.other;
+
+	if (stored[0] != '\0')
+		findings_type(
+		    findings_add(at->findings, SEVERITY_FAULT, at->name,
+			"a tablespace is stored under the pgxc_node_name %s, but the server has the name %s and cannot read it",
+			stored, at->region->own.values[CHECK_REGION_NODE_NAME]),
+		    "gaussha rebuild NODE   # if this node is a standby; on a primary, set pgxc_node_name = '%s' in postgresql.conf, then gaussha restart",
+		    stored);
+}
+
+/* openGauss may copy the setting from the primary at any time, and a standby
+ * then loses its tablespaces at its next start. */
+static void
+check_node_name(const struct looked_at *at)
+{
+	const struct check_region *region = at->region;
+	const char *here = region->own.values[CHECK_REGION_NODE_NAME];
+
+	for (unsigned i = 0; i < region->other.nhosts; i++) {
+		const struct check_region_server *server = &region->servers[i];
+		const char *there = server->values[CHECK_REGION_NODE_NAME];
+
+		if (!server->has_answered || strcmp(here, there) == 0)
+			continue;
+		findings_type(
+		    findings_add(at->findings,
+			region->tablespaces.has_tablespaces ? SEVERITY_FAULT
+							    : SEVERITY_WARNING,
+			at->name,
+			"pgxc_node_name is %s here and %s on %s of the region %s: tablespaces and scheduled jobs work only under one name",
+			here, there, region->other.hosts[i],
+			region->other.name),
+		    "gaussha rebuild NODE   # for each node of the region that follows, its leader first; if none follows yet, gaussha region follow sets the name");
+		return;
+	}
+}
+
 void
 decide_check_region(const struct check_region *region, const char *database,
     const char *owner, const char *datadir, struct findings *findings)
@@ -145,6 +186,8 @@ decide_check_region(const struct check_region *region, const char *database,
 		return;
 	check_word(&at);
 	check_tls(&at);
+	check_tablespaces(&at);
+	check_node_name(&at);
 	for (unsigned i = CHECK_REGION_COPIED; i < CHECK_REGION_SETTINGS; i++)
 		check_copied(&at, i);
 }

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 #include "gauss/files/regions.h"
+#include "gauss/files/tablespace_name.h"
 #include "ocf/why.h"
 
 enum check_region_setting {
@@ -18,6 +19,7 @@ enum check_region_setting {
 	CHECK_REGION_CERTIFICATE,
 	CHECK_REGION_KEY,
 	CHECK_REGION_STRATEGY,
+	CHECK_REGION_NODE_NAME,
 	/* The rest depend on the host, but openGauss copies them. */
 	CHECK_REGION_COPIED,
 	CHECK_REGION_SETTINGS = CHECK_REGION_COPIED + 7,
@@ -26,7 +28,8 @@ enum check_region_setting {
 #define CHECK_REGION_NAMES                                                     \
 	{                                                                      \
 		"repl_auth_mode", "repl_uuid", "ssl", "ssl_cert_file",         \
-		    "ssl_key_file", "sync_config_strategy", "shared_buffers",  \
+		    "ssl_key_file", "sync_config_strategy",                    \
+		    TABLESPACE_NAME_SETTING, "shared_buffers",                 \
 		    "cstore_buffers", "max_process_memory", "max_connections", \
 		    "thread_pool_attr", "unix_socket_directory",               \
 		    "archive_mode"                                             \
@@ -43,6 +46,7 @@ struct check_region {
 	struct regions_side other;
 	unsigned npeers; /* its hosts that replconninfo names */
 	struct check_region_server own, servers[REGIONS_HOSTS_MAX];
+	struct tablespace_name tablespaces; /* of this node's server */
 };
 
 struct findings;

@@ -5,6 +5,7 @@
 #include "cli/observe/check_region.h"
 #include "cpg/untrusted.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/instance.h"
 #include "gauss/programs/owner_call.h"
 #include "gauss/sessions/session.h"
 #include "ocf/control_char.h"
@@ -142,5 +143,7 @@ observe_region(const struct instance *instance, const char *regions,
 		ret_region->npeers +=
 		    regions_find(&parsed, peers[i].host) == 1 - side;
 	(void)ask(instance, NULL, &ret_region->own);
+	ret_region->tablespaces = tablespace_name_look(
+	    instance->datadir, ret_region->own.values[CHECK_REGION_NODE_NAME]);
 	ask_others(instance, peers[0].local_port, ret_region);
 }

@@ -128,6 +128,17 @@ class TwoRegions(RegionCase):
             node for node in self.stage.names if self.health(node, "/standby-leader") == "200"],
             20, "only the leader is the standby leader")
 
+    def test_attached_all_nodes_have_one_name_and_count_one_standby_of_the_other_region(self):
+        self.assertEqual(len({database.sql(self.lab, node, "show pgxc_node_name")
+                              for node in self.stage.names}), 1)
+        for region, nodes in self.stage.nodes.items():
+            for node in nodes:
+                entries = [database.sql(self.lab, node, f"show replconninfo{number}")
+                           for number in range(1, NODES)]
+                self.assertEqual([address(other) for other in self.stage.nodes[self.stage.other(region)][1:]],
+                                 [re.search(r"remotehost=(\S+)", entry)[1] for entry in entries
+                                  if "iscascade=true" in entry])
+
     def test_attached_no_unsigned_notice_replaces_the_leading_region(self):
         primary, turn = self.head(self.first), self.stage.region(self.first)["turn"]
         with self.stage.posting(self.second,
@@ -359,6 +370,9 @@ class TwoRegions(RegionCase):
         self.settle(self.first)
         self.assertNotEqual(self.head(self.second), old)
         self.assert_row_arrives()
+        self.stage.wait(lambda: not database.sql(
+            self.lab, self.head(self.first), "select slot_name from pg_get_replication_slots() "
+            "where not active"), 90, "the slot of the former leader keeps no WAL")
 
     def test_a_lost_region_is_replaced_does_not_write_after_its_boot_and_keeps_a_copy(self):
         for _ in range(2 * ROUNDS):

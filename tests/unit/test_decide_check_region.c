@@ -15,7 +15,7 @@ secure(void)
 {
 	static const struct check_region_server server = { .has_answered = true,
 		.values = { "uuid", "hash", "on", "/tls/crt", "/data.tls/key",
-		    "none_node", "1GB" } };
+		    "none_node", "dn1", "1GB" } };
 
 	region = (struct check_region){
 		.other = { "south", 2, { "10.0.2.1", "10.0.2.2" } },
@@ -123,7 +123,24 @@ only_none_node_on_both_ends_keeps_a_setting(void)
 	CHECK(count() == 0);
 }
 
-CHECK_MAIN(a_secured_link_or_none_is_no_finding,
+static void
+another_node_name_is_a_fault_with_tablespaces(void)
+{
+	secure();
+	region.tablespaces.has_tablespaces = true;
+	CHECK(count() == 0);
+	strcpy(far->values[CHECK_REGION_NODE_NAME], "dn2");
+	CHECK(finds(SEVERITY_FAULT,
+	    "pgxc_node_name is dn1 here and dn2 on 10.0.2.2", "rebuild"));
+	region.tablespaces.has_tablespaces = false;
+	CHECK(finds(SEVERITY_WARNING, "pgxc_node_name", "rebuild"));
+	secure();
+	strcpy(region.tablespaces.other, "dn0");
+	CHECK(finds(SEVERITY_FAULT, "cannot read it", "= 'dn0'"));
+}
+
+CHECK_MAIN(another_node_name_is_a_fault_with_tablespaces,
+    a_secured_link_or_none_is_no_finding,
     a_server_that_does_not_answer_is_not_compared,
     the_mode_needs_a_word_and_a_version_that_has_it,
     another_word_or_mode_is_a_fault, tls_needs_files_outside_of_the_data,

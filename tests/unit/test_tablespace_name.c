@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/tablespace_name.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
+
+#define NORTH "pg_tblspc/16384/PG_9.2_201611171_dn_6001_6002"
+#define SOUTH "pg_tblspc/16384/PG_9.2_201611171_dn_6003"
+
+static struct scratch scratch;
+
+static void
+make(const char *name)
+{
+	char path[2 * PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/%s", scratch.datadir, name);
+	CHECK(mkdir(path, 0700) == 0);
+}
+
+static bool
+finds(const char *name, bool has_tablespaces, const char *other)
+{
+	struct tablespace_name found =
+	    tablespace_name_look(scratch.datadir, name);
+
+	return found.has_tablespaces == has_tablespaces &&
+	       strcmp(found.other, other) == 0;
+}
+
+static void
+files_are_misplaced_if_only_another_name_has_them(void)
+{
+	scratch = scratch_make();
+	CHECK(finds("dn_6003", false, ""));
+	make("pg_tblspc");
+	CHECK(finds("dn_6003", false, ""));
+	make("pg_tblspc/16384");
+	make(NORTH);
+	CHECK(finds("dn_6003", true, ""));
+	make(NORTH "/15737");
+	CHECK(finds("dn_6001_6002", true, ""));
+	CHECK(finds("6002", true, "dn_6001_6002"));
+	make(SOUTH);
+	make(SOUTH "/pgsql_tmp");
+	CHECK(finds("dn_6003", true, "dn_6001_6002"));
+	/* Two servers of one host may share a location. */
+	make(SOUTH "/15737");
+	CHECK(finds("dn_6003", true, ""));
+	scratch_drop(&scratch);
+}
+
+static void
+a_name_is_one_printable_word(void)
+{
+	CHECK(tablespace_name_is_valid("dn_6001"));
+	CHECK(!tablespace_name_is_valid(""));
+	CHECK(!tablespace_name_is_valid("a'b"));
+	CHECK(!tablespace_name_is_valid("a/b"));
+	CHECK(!tablespace_name_is_valid("a\nb"));
+}
+
+CHECK_MAIN(files_are_misplaced_if_only_another_name_has_them,
+    a_name_is_one_printable_word)
