@@ -101,6 +101,20 @@ check_archive(const struct looked_at *at)
 		    "'/usr/libexec/gaussha/gaussha-archive %p DIRECTORY/%f'");
 }
 
+static void
+check_archive_gap(const struct looked_at *at)
+{
+	const struct archived_gap *gap = &at->database->archive_gap;
+
+	if (gap->nmissing != 0)
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"the WAL archive has a gap, at which a restore of an older backup ends: it lacks %s, and continues with %s",
+			gap->first, gap->next),
+		    "make a new base backup; then move the files before %s out of the archive",
+		    gap->next);
+}
+
 /* A user's or database's own synchronous_commit overrides postgresql.conf, and
  * is easily overlooked. */
 static void
@@ -533,6 +547,7 @@ decide_check_database(
 	check_own_levels(&at);
 	check_loss(&at);
 	check_archive(&at);
+	check_archive_gap(&at);
 	check_hot_standby(&at);
 	check_crash_report(&at);
 	check_listening(&at);

@@ -16,6 +16,7 @@
 #include "cli/observe/check_keeper.h"
 #include "cli/observe/check_region.h"
 #include "cli/observe/check_server_files.h"
+#include "gauss/files/archived_wal.h"
 #include "gauss/files/replconninfo.h"
 #include "ocf/why.h"
 
@@ -86,6 +87,7 @@ struct check_database {
 	struct check_server_files files;
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
+	struct archived_gap archive_gap;
 	struct why unfit;
 	char owner[64];
 	unsigned uid;

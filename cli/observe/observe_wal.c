@@ -7,7 +7,9 @@
 #include "cli/observe/observe_check.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/setting_value.h"
+#include "gauss/programs/owner_call.h"
 
+#define ARCHIVE_MS   5000
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 static void
@@ -46,6 +48,35 @@ observe_wal(const struct json_value *database, struct check_keeper *keeper)
 	}
 }
 
+static void
+find_gap(const struct instance *instance, const void *directory,
+    struct moment deadline, void *ret_gap)
+{
+	struct archived_wal archive;
+
+	(void)deadline;
+	if (archived_wal_read(instance, directory, &archive))
+		archived_wal_find_gap(&archive, ret_gap);
+	archived_wal_done(&archive);
+}
+
+/* A child lists the archive, because a network disk may hang. */
+static void
+observe_archive(const struct instance *instance, const char *command,
+    const char *destination, struct archived_gap *ret_gap)
+{
+	char directory[PATH_MAX];
+
+	if (destination[0] == '\0' &&
+	    !archived_wal_directory(command, directory))
+		return;
+	(void)owner_call(instance, find_gap,
+	    destination[0] != '\0' ? destination : directory,
+	    moment_after(moment_now(), ARCHIVE_MS), ret_gap, sizeof(*ret_gap));
+	ret_gap->first[sizeof(ret_gap->first) - 1] = '\0';
+	ret_gap->next[sizeof(ret_gap->next) - 1] = '\0';
+}
+
 void
 observe_wal_settings(
     const struct instance *instance, struct check_database *database)
@@ -70,6 +101,9 @@ observe_wal_settings(
 	    setting_value_is_on(settings[MODE].value) &&
 	    settings[COMMAND].value[0] == '\0' &&
 	    settings[DEST].value[0] == '\0';
+	if (setting_value_is_on(settings[MODE].value))
+		observe_archive(instance, settings[COMMAND].value,
+		    settings[DEST].value, &database->archive_gap);
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
 	    !setting_value_is_on(settings[SLOT_LOG].value);

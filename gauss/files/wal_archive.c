@@ -15,16 +15,26 @@
 #include "gauss/instance.h"
 #include "ocf/why.h"
 
-#define FILE_BYTES  (UINT64_C(16) * 1024 * 1024)
 #define NAME_DIGITS 24
 #define STATUS      "pg_xlog/archive_status"
 #define READY       ".ready"
 #define DONE        ".done"
 
-/* Parses the name of a status file: 8 digits for the timeline, and 8 each for
- * the upper and lower part of the position, the latter in units of files. */
-static bool
-parse_name(const char *name, const char *suffix, struct lsn *ret_begin)
+/* The offset of a page's own position in its header. */
+#define PAGE_ADDRESS_AT 8
+
+struct lsn
+wal_archive_file_begin(struct lsn position)
+{
+	return (struct lsn){ position.bytes -
+			     position.bytes % WAL_ARCHIVE_FILE_BYTES };
+}
+
+/* A name has 8 digits for the timeline, and 8 each for the upper and lower part
+ * of the position, the latter in units of files. */
+bool
+wal_archive_parse_name(
+    const char *name, const char *suffix, struct lsn *ret_begin)
 {
 	uint32_t timeline, upper, lower;
 
@@ -33,8 +43,18 @@ parse_name(const char *name, const char *suffix, struct lsn *ret_begin)
 	    sscanf(name, "%8" SCNx32 "%8" SCNx32 "%8" SCNx32, &timeline, &upper,
 		&lower) != 3)
 		return false;
-	ret_begin->bytes = ((uint64_t)upper << 32) + lower * FILE_BYTES;
+	ret_begin->bytes =
+	    ((uint64_t)upper << 32) + lower * WAL_ARCHIVE_FILE_BYTES;
 	return true;
+}
+
+const char *
+wal_archive_name(struct lsn position, char ret_name[WAL_ARCHIVE_NAME_MAX])
+{
+	snprintf(ret_name, WAL_ARCHIVE_NAME_MAX,
+	    "00000001%08" PRIX32 "%08" PRIX32, (uint32_t)(position.bytes >> 32),
+	    (uint32_t)((uint32_t)position.bytes / WAL_ARCHIVE_FILE_BYTES));
+	return ret_name;
 }
 
 static DIR *
@@ -69,10 +89,10 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	if (directory == NULL)
 		return false;
 	*ret_archive = (struct wal_archive){
-		.from = { end.bytes - end.bytes % FILE_BYTES },
+		.from = wal_archive_file_begin(end),
 	};
 	while ((entry = readdir(directory)) != NULL) {
-		if (!parse_name(entry->d_name, READY, &begin))
+		if (!wal_archive_parse_name(entry->d_name, READY, &begin))
 			continue;
 		ret_archive->nwaiting++;
 		if (lsn_cmp(begin, ret_archive->from) >= 0)
@@ -82,6 +102,42 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	}
 	closedir(directory);
 	return true;
+}
+
+/* A recycled file has a new name, but still its former WAL. */
+static bool
+has_own_wal(int directory_fd, const char *name, struct lsn begin)
+{
+	int fd = openat(directory_fd, name, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	uint64_t address = 0;
+	ssize_t n;
+
+	if (fd < 0)
+		return false;
+	n = pread(fd, &address, sizeof(address), PAGE_ADDRESS_AT);
+	close(fd);
+	return n == (ssize_t)sizeof(address) && address == begin.bytes;
+}
+
+struct lsn
+wal_archive_oldest(const struct instance *instance, struct lsn end)
+{
+	DIR *files = open_directory(instance, "pg_xlog");
+	struct lsn oldest = wal_archive_file_begin(end);
+	char name[WAL_ARCHIVE_NAME_MAX];
+
+	if (files == NULL)
+		return oldest;
+	while (oldest.bytes > WAL_ARCHIVE_FILE_BYTES) {
+		struct lsn before = { oldest.bytes - WAL_ARCHIVE_FILE_BYTES };
+
+		if (!has_own_wal(
+			dirfd(files), wal_archive_name(before, name), before))
+			break;
+		oldest = before;
+	}
+	closedir(files);
+	return oldest;
 }
 
 /* Replaces a file's mark, if it has one, by the other kind. */
@@ -118,11 +174,11 @@ correct(int status_fd, const char *name, struct lsn from, struct lsn end)
 {
 	struct lsn begin;
 
-	if (!parse_name(name, "", &begin))
+	if (!wal_archive_parse_name(name, "", &begin))
 		return true;
 	if (lsn_cmp(begin, from) < 0)
 		return mark(status_fd, name, READY, DONE);
-	return begin.bytes + FILE_BYTES > end.bytes ||
+	return begin.bytes + WAL_ARCHIVE_FILE_BYTES > end.bytes ||
 	       mark_ready(status_fd, name);
 }
 

@@ -695,6 +695,16 @@ an_archive_without_a_command_is_a_warning(void)
 }
 
 static void
+a_gap_in_the_archive_is_a_warning(void)
+{
+	all_is_well();
+	facts.databases[0].archive_gap = (struct archived_gap){ 3,
+		"000000010000000000000002", "000000010000000000000005" };
+	CHECK(finds(SEVERITY_WARNING, "db", "lacks 000000010000000000000002",
+	    "make a new base backup"));
+}
+
+static void
 slots_and_slow_replay_get_advice(void)
 {
 	all_is_well();
@@ -1062,7 +1072,8 @@ CHECK_MAIN(a_pcsd_that_every_host_reaches_is_named,
     hot_standby_is_as_the_version_wants_it,
     hot_standby_is_not_advised_where_it_could_stop_a_start,
     a_server_that_hides_its_sessions_is_a_fault,
-    an_archive_without_a_command_is_a_warning, slots_and_slow_replay_get_advice,
+    an_archive_without_a_command_is_a_warning,
+    a_gap_in_the_archive_is_a_warning, slots_and_slow_replay_get_advice,
     a_database_that_does_not_run_is_a_warning,
     two_databases_must_not_share_a_name,
     votes_and_addresses_that_do_not_fit_are_faults,

@@ -77,5 +77,41 @@ complete_files_behind_the_archives_end_are_marked_again(void)
 	CHECK(strstr(why.text, "archive_status") != NULL);
 }
 
-CHECK_MAIN(the_first_file_that_waits_says_how_far_the_archive_is,
+static void
+write_wal(const struct scratch *scratch, uint64_t number, uint64_t content)
+{
+	const uint64_t header[2] = { 0, FILE_AT(content) };
+	char name[WAL_ARCHIVE_NAME_MAX], path[PATH_MAX];
+	FILE *file;
+
+	snprintf(path, sizeof(path), "%s/pg_xlog/%s", scratch->datadir,
+	    wal_archive_name((struct lsn){ FILE_AT(number) }, name));
+	file = fopen(path, "w");
+	CHECK(file != NULL && fwrite(header, sizeof(header), 1, file) == 1 &&
+	      fclose(file) == 0);
+}
+
+static void
+the_oldest_wal_is_not_behind_a_missing_or_recycled_file(void)
+{
+	struct scratch scratch = make_marks();
+	struct instance instance = scratch_instance(&scratch);
+	const struct lsn end = { FILE_AT(258) + 100 };
+
+	write_wal(&scratch, 253, 253);
+	write_wal(&scratch, 254, 254);
+	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(258));
+	write_wal(&scratch, 257, 257);
+	write_wal(&scratch, 256, 256);
+	CHECK(scratch_has(&scratch, "pg_xlog/000000010000000100000000"));
+	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(256));
+	write_wal(&scratch, 255, 7);
+	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(256));
+	write_wal(&scratch, 255, 255);
+	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(253));
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
+    the_first_file_that_waits_says_how_far_the_archive_is,
     complete_files_behind_the_archives_end_are_marked_again)

@@ -6,6 +6,46 @@
 
 #define MARK_MS  5000
 #define AGAIN_MS 5000
+/* Most databases without a known position do not archive at all, so the
+ * requests of their promotion go first. */
+#define UNKNOWN_MS 1000
+
+void
+archive_handover_learn(
+    struct archive_handover *handover, const struct archive_facts *facts)
+{
+	if (facts->data != 0 && facts->data != handover->data) {
+		if (handover->data != 0)
+			handover->from.bytes = 0;
+		handover->data = facts->data;
+	}
+	if (facts->is_primary) {
+		if (!handover->is_due && facts->own.bytes != 0)
+			handover->from = facts->own;
+		return;
+	}
+	if (facts->hears_primary)
+		handover->from = facts->heard;
+	if (!facts->is_standby)
+		return;
+	handover->is_due = true;
+	/* After a promotion, the files beyond this node's end get other WAL. */
+	if (lsn_cmp(wal_archive_file_begin(facts->end), handover->from) < 0)
+		handover->from = wal_archive_file_begin(facts->end);
+}
+
+struct lsn
+archive_handover_position(const struct archive_handover *handover)
+{
+	return handover->from.bytes != 0 ? handover->from
+					 : (struct lsn){ WAL_ARCHIVE_UNKNOWN };
+}
+
+static bool
+is_known(const struct archive_handover *handover)
+{
+	return handover->from.bytes > WAL_ARCHIVE_UNKNOWN;
+}
 
 static void
 ask(struct database *database, struct moment now)
@@ -13,15 +53,12 @@ ask(struct database *database, struct moment now)
 	struct archive_handover *handover = database->archive_handover;
 	struct db_worker_request request = {
 		.operation = DB_WORKER_ARCHIVE,
-		.position = handover->from.bytes,
+		.position = archive_handover_position(handover).bytes,
 	};
 
-	if (handover->from.bytes == 0 ||
-	    (handover->asked_at.ms != 0 &&
-		moment_between_ms(handover->asked_at, now) < AGAIN_MS) ||
-	    observer_ask(database, &request, MARK_MS, now) == 0)
-		return;
-	handover->asked_at = now;
+	if (moment_between_ms(handover->ask_at, now) >= 0 &&
+	    observer_ask(database, &request, MARK_MS, now) != 0)
+		handover->ask_at = moment_after(now, AGAIN_MS);
 }
 
 void
@@ -29,21 +66,25 @@ archive_handover_review(struct database *database, struct moment now)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	struct archive_handover *handover = database->archive_handover;
-	uint64_t data = database_data(database).incarnation.id;
+	struct archive_facts facts = {
+		.data = database_data(database).incarnation.id,
+		.is_primary = observer_sees_primary(database),
+		.is_standby = observer_sees_standby(database),
+		.end = database->observer.seen.state.lsn,
+		.own = database->observer.survey.archive.from,
+		.hears_primary = primary != NULL &&
+				 primary->node != database->self &&
+				 primary->survey.is_made,
+	};
 
-	if (data != 0 && data != handover->data) {
-		if (handover->data != 0)
-			handover->from.bytes = 0;
-		handover->data = data;
-	}
-	if (observer_sees_primary(database))
+	if (facts.hears_primary)
+		facts.heard = primary->survey.archive.from;
+	archive_handover_learn(handover, &facts);
+	if (!facts.is_primary)
+		handover->ask_at =
+		    moment_after(now, is_known(handover) ? 0 : UNKNOWN_MS);
+	else if (handover->is_due)
 		ask(database, now);
-	else if (primary != NULL && primary->node != database->self &&
-		 primary->survey.is_made)
-		*handover = (struct archive_handover){
-			.from = primary->survey.archive.from,
-			.data = handover->data,
-		};
 }
 
 void
@@ -53,19 +94,24 @@ archive_handover_on_answer(
 	struct archive_handover *handover = database->archive_handover;
 	char position[LSN_TEXT_MAX];
 
-	if (answer->outcome != DB_WORKER_DONE || handover->from.bytes == 0)
+	if (answer->outcome != DB_WORKER_DONE || !handover->is_due ||
+	    !observer_sees_primary(database))
 		return;
-	log_info(
-	    "%s: this primary archives the WAL from %s on, which the former one had not archived",
-	    database->name, lsn_text(handover->from, position));
+	if (answer->mark.bytes != 0)
+		log_info(
+		    "%s: this primary archives the WAL from %s on, which the former one %s archived",
+		    database->name, lsn_text(answer->mark, position),
+		    is_known(handover) ? "had not" : "may not have");
 	archive_handover_correct(database, &database->observer.survey);
-	handover->from.bytes = 0;
+	handover->is_due = false;
 }
 
 void
 archive_handover_correct(const struct database *database, struct survey *survey)
 {
-	if (observer_sees_primary(database) &&
-	    database->archive_handover->from.bytes != 0)
-		survey->archive.from = database->archive_handover->from;
+	const struct archive_handover *handover = database->archive_handover;
+
+	if (observer_sees_primary(database) && handover->is_due &&
+	    (is_known(handover) || survey->archive.from.bytes != 0))
+		survey->archive.from = archive_handover_position(handover);
 }

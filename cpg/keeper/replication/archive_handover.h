@@ -6,6 +6,8 @@
 #ifndef KEEPER_REPLICATION_ARCHIVE_HANDOVER_H
 #define KEEPER_REPLICATION_ARCHIVE_HANDOVER_H
 
+#include <stdbool.h>
+
 #include "gauss/lsn.h"
 #include "ocf/moment.h"
 
@@ -14,14 +16,33 @@ struct db_worker_answer;
 struct survey;
 
 struct archive_handover {
-	/* How far the last primary on another node had archived; 0 if it did
-	 * not archive, or once this node's files are marked. */
+	/* All WAL before this position is archived. 0 if that is not known: the
+	 * keepers have restarted, or the primary was in the other region. */
 	struct lsn from;
 	/* The incarnation of this node's data at that time. Restored data has
 	 * other WAL, to which the position does not apply. */
 	uint64_t data;
-	struct moment asked_at;
+	/* The server has been a standby since its files were last marked. */
+	bool is_due;
+	struct moment ask_at;
 };
+
+struct archive_facts {
+	uint64_t data; /* the incarnation; 0: unknown */
+	bool is_primary, is_standby;
+	struct lsn end; /* of a standby's WAL */
+	/* How far this node and the primary on another node have archived; 0
+	 * for a server that does not archive. */
+	struct lsn own, heard;
+	bool hears_primary;
+};
+
+/* Pure, as is archive_handover_position(). */
+void archive_handover_learn(
+    struct archive_handover *handover, const struct archive_facts *facts);
+
+/* Returns where a new primary must begin, or WAL_ARCHIVE_UNKNOWN. */
+struct lsn archive_handover_position(const struct archive_handover *handover);
 
 void archive_handover_review(struct database *database, struct moment now);
 

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/replication/archive_handover.h"
+
+#include "gauss/files/wal_archive.h"
+#include "tests/unit/check.h"
+
+#define FILE_AT(n) ((n)*WAL_ARCHIVE_FILE_BYTES)
+
+static struct archive_handover handover;
+
+static uint64_t
+learn(struct archive_facts facts)
+{
+	archive_handover_learn(&handover, &facts);
+	return archive_handover_position(&handover).bytes;
+}
+
+#define LEARN(...) learn((struct archive_facts){ __VA_ARGS__ })
+#define STANDBY(file, ...)                                                     \
+	LEARN(.is_standby = true, .end = { FILE_AT(file) + 40 }, __VA_ARGS__)
+#define HEARS(file) .hears_primary = true, .heard = { FILE_AT(file) }
+
+static void
+a_standby_that_has_heard_no_primary_archives_all_that_it_has(void)
+{
+	handover = (struct archive_handover){ 0 };
+	CHECK(STANDBY(9, .data = 1) == WAL_ARCHIVE_UNKNOWN);
+	CHECK(LEARN(.is_primary = true, .own = { FILE_AT(9) }) ==
+	      WAL_ARCHIVE_UNKNOWN);
+	CHECK(handover.is_due);
+}
+
+static void
+the_heard_position_holds_for_the_same_data(void)
+{
+	handover = (struct archive_handover){ 0 };
+	CHECK(STANDBY(9, .data = 1, HEARS(6)) == FILE_AT(6));
+	CHECK(STANDBY(9, .data = 1) == FILE_AT(6));
+	CHECK(LEARN(.data = 0) == FILE_AT(6));
+	CHECK(STANDBY(9, .data = 2) == WAL_ARCHIVE_UNKNOWN);
+}
+
+static void
+files_that_the_standby_lacks_do_not_count_as_archived(void)
+{
+	handover = (struct archive_handover){ 0 };
+	CHECK(STANDBY(5, HEARS(9)) == FILE_AT(5));
+	CHECK(STANDBY(12, .data = 0) == FILE_AT(5));
+}
+
+static void
+a_primary_that_is_restarted_continues_where_it_was(void)
+{
+	handover = (struct archive_handover){ 0 };
+	(void)LEARN(.is_primary = true, .own = { FILE_AT(7) });
+	CHECK(!handover.is_due);
+	CHECK(STANDBY(9, .data = 0) == FILE_AT(7) && handover.is_due);
+}
+
+CHECK_MAIN(a_standby_that_has_heard_no_primary_archives_all_that_it_has,
+    the_heard_position_holds_for_the_same_data,
+    files_that_the_standby_lacks_do_not_count_as_archived,
+    a_primary_that_is_restarted_continues_where_it_was)

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/archived_wal.h"
+
+#include <utime.h>
+
+#include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
+
+#define WAL "00000001000000000000"
+
+static struct scratch scratch;
+static struct archived_wal archive;
+
+/* Adds a file with this time, and lists the directory again. */
+static void
+add(const char *name, time_t time)
+{
+	const struct instance instance = scratch_instance(&scratch);
+	const struct utimbuf times = { time, time };
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/%s", scratch.datadir, name);
+	scratch_write(&scratch, path, "");
+	CHECK(utime(path, &times) == 0);
+	archived_wal_done(&archive);
+	CHECK(archived_wal_read(&instance, scratch.datadir, &archive));
+}
+
+static void
+finish(void)
+{
+	archived_wal_done(&archive);
+	scratch_drop(&scratch);
+}
+
+static bool
+names(const char *command, const char *wanted)
+{
+	char directory[PATH_MAX];
+
+	return archived_wal_directory(command, directory)
+		   ? strcmp(directory, wanted) == 0
+		   : wanted[0] == '\0';
+}
+
+static void
+the_directory_is_found_in_a_command(void)
+{
+	CHECK(names("cp /mnt/archive/%f %p", "/mnt/archive"));
+	CHECK(names("/bin/gaussha-archive %p /mnt/a/%f", "/mnt/a"));
+	CHECK(names("cp \"/mnt/a/%f\" \"%p\"", "/mnt/a"));
+	CHECK(names("scp %p host:/mnt/a/%f", ""));
+	CHECK(names("cp ../a/%f %p", ""));
+	CHECK(names("false", ""));
+}
+
+static void
+the_newest_gap_is_found(void)
+{
+	struct archived_gap gap;
+
+	scratch = scratch_make();
+	add(".gaussha-restored-100", 0);
+	CHECK(archived_wal_is_empty(&archive));
+	add(WAL "00FE", 0);
+	add(WAL "00FF.gz", 0);
+	add("000000010000000100000000", 0);
+	add(WAL "0003.00000028.backup", 0);
+	archived_wal_find_gap(&archive, &gap);
+	CHECK(!archived_wal_is_empty(&archive) && gap.nmissing == 0);
+	add(WAL "00F0", 0);
+	add("000000010000000100000003", 0);
+	add("000000010000000100000001.20260131T120000", 0);
+	archived_wal_find_gap(&archive, &gap);
+	CHECK(gap.nmissing == 2);
+	CHECK(strcmp(gap.first, "000000010000000100000001") == 0);
+	CHECK(strcmp(gap.next, "000000010000000100000003") == 0);
+	finish();
+}
+
+static void
+the_first_restore_after_a_time_is_found(void)
+{
+	scratch = scratch_make();
+	add(WAL "0001", 150);
+	add(".gaussha-restored-300", 0);
+	add(".gaussha-restored-100", 0);
+	add(".gaussha-restored-200", 0);
+	CHECK(archived_wal_restore_after(&archive, 99) == 100);
+	CHECK(archived_wal_restore_after(&archive, 100) == 200);
+	CHECK(archived_wal_restore_after(&archive, 300) == 0);
+	finish();
+}
+
+static void
+only_files_of_the_same_history_count_as_beyond_the_end(void)
+{
+	const struct lsn end = { 3 * WAL_ARCHIVE_FILE_BYTES + 40 };
+
+	scratch = scratch_make();
+	add(WAL "0002", 200);
+	add(WAL "0004", 100);
+	add(WAL "0005", 400);
+	CHECK(archived_wal_count_beyond(&archive, end, 300) == 0);
+	CHECK(archived_wal_count_beyond(&archive, end, 500) == 1);
+	finish();
+}
+
+CHECK_MAIN(the_directory_is_found_in_a_command, the_newest_gap_is_found,
+    the_first_restore_after_a_time_is_found,
+    only_files_of_the_same_history_count_as_beyond_the_end)
