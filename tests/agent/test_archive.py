@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -59,6 +60,47 @@ class Archive(unittest.TestCase):
         self.assertEqual(found.pop(NAME), "new")
         self.assertEqual(list(found.values()), ["old"])
         self.assertRegex(next(iter(found)), rf"^{NAME}\.\d{{8}}T\d{{6}}$")
+
+    def test_files_that_are_replaced_in_one_second_are_all_kept(self):
+        for text in "abcd":
+            self.assertEqual(self.archive(text).returncode, 0)
+        self.assertEqual([text for _, text in sorted(self.archived().items())], list("dabc"))
+
+    def test_a_kept_copy_archives_nothing(self):
+        self.archive("true")
+        os.rename(f"{self.directory.name}/data", f"{self.directory.name}/db.before-20260131-235959")
+        os.symlink("db.before-20260131-235959", f"{self.directory.name}/data")
+        done = self.archive("abandoned")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("is a kept copy", done.stdout)
+        self.assertEqual(self.archived(), {NAME: "true"})
+
+    def test_the_time_of_a_restore_is_noted(self):
+        self.write("data/gaussha.restored", "1769860800 7 n1:/data/db.restored\n")
+        self.assertEqual(self.archive("new").returncode, 0)
+        self.assertEqual(self.archived(), {NAME: "new", ".gaussha-restored-1769860800": ""})
+
+    def fetch(self, before):
+        """Returns the content of the file as it was at that local time, or None."""
+        source, target = f"../archive dir/{NAME}", f"{self.directory.name}/data/fetched"
+        moment = int(time.mktime(time.strptime(before, "%Y-%m-%d %H:%M")))
+        done = subprocess.run([COMMAND, "--before", str(moment), source, target, "cp", source, target],
+                              cwd=f"{self.directory.name}/data", timeout=60, check=False,
+                              stderr=subprocess.DEVNULL)
+        if done.returncode != 0:
+            return None
+        with open(target, encoding="ascii") as file:
+            return file.read()
+
+    def test_a_file_is_fetched_as_it_was_before_a_restore(self):
+        self.assertIsNone(self.fetch("2026-01-31 12:00"))
+        for suffix, text in (("", "third"), (".20260131T110000", "first"),
+                             (".20260131T130000", "second"), (".00000028.backup", "label")):
+            self.write(f"archive dir/{NAME}{suffix}", text)
+        self.assertEqual([self.fetch(f"2026-01-31 {hour}:00") for hour in (10, 12, 14)],
+                         ["first", "second", "third"])
+        os.remove(f"{self.directory.name}/archive dir/{NAME}")
+        self.assertEqual(self.fetch("2026-01-31 12:00"), "second")
 
     def test_a_server_that_is_gone_replaces_nothing(self):
         self.archive("new")
