@@ -262,6 +262,30 @@ class Create(unittest.TestCase):
             "pcs cluster enable --all", "pcs cluster start --all --wait=60",
             "pcs resource enable vip"])
 
+    def test_no_database_is_made_where_data_may_exist(self):
+        """Another node has it, or a disk that is not mounted."""
+        self.bare(2)
+        self.on("n2", f"mkdir {database.DATADIR} && touch {database.DATADIR}/PG_VERSION")
+        self.assertIn(f"n2 has a database in {database.DATADIR}", self.refused("n1", "n2"))
+        self.on("n2", f"test ! -e {FOREIGN[0]} && rm -r {database.DATADIR}")
+        self.on("n1", "echo /dev/sdz /var/lib/opengauss xfs nofail >>/etc/fstab")
+        said = self.refused("n1", "n2")
+        self.assertIn("/var/lib/opengauss is not mounted", said)
+        self.assertNotIn("n2", said)
+        self.assertEqual(self.on("n1", "ls /var/lib/opengauss"), "")
+
+    def test_a_database_that_is_gone_before_the_first_copy_is_made_again(self):
+        self.bare(3)
+        plan = self.create("n1", "n2", "n3", "--vip", f"{VIP}/24").stdout
+        typed = plan[:plan.index("pcs resource meta db-clone clone-max=")]
+        self.on("n1", f"exec <{SECRET_FILE}; set -e\n{typed}")
+        self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S, "it serves", 0.5)
+        self.on("n1", f"pcs resource disable db --wait && rm -r {database.DATADIR} && "
+                "pcs resource enable db")
+        self.make("n1", "n2", "n3")
+        self.assertEqual(self.sql("n3", "select pg_is_in_recovery()"), "t")
+        self.assertIn(VIP, self.on("n1", "ip address"))
+
     def wait_closed(self, node):
         self.lab.wait_until(lambda: not firewalld.reaches(self.lab, "client", node, PCSD_PORT),
                             CLOSED_S, f"the client does not reach pcsd of {node}", 0.5)

@@ -1,0 +1,223 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Interrupts a command at its first step, types it again and interrupts it at the next
+one, and so on until it finishes.
+
+    said = Walk(lab, "n1", CTRL_C).run("gaussha", "restart")
+
+The steps are found by watching the command, so a new command needs no list of them.  A step
+is a line of output or a child process that no earlier attempt had.  Children before the
+first line only observe, and do not count.  A slow child is also interrupted in its middle.
+"""
+import collections
+import contextlib
+import os
+import re
+import select
+import signal
+import time
+
+from cluster import LabError
+
+CTRL_C, POWER_CUT, FAILURE = "Ctrl-C", "power cut", "failure"
+SLOW_S, LOOK_S, BURST_S = 1.5, 0.005, 0.02
+ATTEMPT_S, END_S, ATTEMPTS_MAX = 600, 20, 200
+# Times, percentages, terms and process ids differ between attempts.
+VARYING = re.compile(r"^ *\d+\.\d s |\d+ ?%|term \d+|\d{4,}|\d\d:\d\d:\d\d")
+# They are started in order to stay.
+SERVERS = re.compile(r"(?!.* --(single|boot))(\S*/)?(gaussdb|postgres|puma)\b|.*(/pcsd|/systemctl )")
+
+Process = collections.namedtuple("Process", "pid parent state begun")
+
+
+def read_process(pid):
+    """None if it has exited."""
+    try:
+        with open(f"/proc/{pid}/stat", encoding="utf-8", errors="replace") as file:
+            fields = file.read().rpartition(") ")[2].split()
+        return None if fields[0] in "ZX" else Process(
+            int(pid), int(fields[1]), fields[0], fields[19])
+    except (OSError, IndexError):
+        return None
+
+
+def words_of(process):
+    try:
+        with open(f"/proc/{process.pid}/cmdline", encoding="utf-8", errors="replace") as file:
+            return file.read().replace("\0", " ").strip()
+    except OSError:
+        return ""
+
+
+def is_alive(process):
+    now = read_process(process.pid)
+    return now is not None and now.begun == process.begun
+
+
+def send(process, number):
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(process.pid, number)
+
+
+class Attempt:
+    """One run of the command."""
+
+    def __init__(self, lab, node, words):
+        self.procs = f"{lab.cgroup}/{node}/cgroup.procs"
+        self.known = {}
+        self.entered = lab.popen(node, *words, text=False)
+        self.out, self.counts, self.burst = "", collections.Counter(), ""
+        self.is_over = False
+        self.children_since = {}
+
+    def children(self, pid):
+        with open(self.procs, encoding="ascii") as file:
+            self.known = {one: self.known.get(one) or read_process(one)
+                          for one in file.read().split()}
+        return [one for one in self.known.values() if one and one.parent == pid]
+
+    def command(self):
+        return next(iter(self.children(self.entered.pid)), None)
+
+    def descendants(self, process):
+        return [one for child in self.children(process.pid)
+                for one in (child, *self.descendants(child))]
+
+    def read_lines(self):
+        """The steps of the lines that were printed together."""
+        text, wait_s = b"", LOOK_S
+        while not self.is_over and select.select([self.entered.stdout], [], [], wait_s)[0]:
+            part = os.read(self.entered.stdout.fileno(), 65536)
+            self.is_over, text, wait_s = not part, text + part, BURST_S
+        if text:
+            self.burst = text.decode(errors="replace")
+            self.out += self.burst
+        steps = []
+        for line in text.decode(errors="replace").splitlines():
+            line = VARYING.sub("", line).strip()
+            self.counts[line] += 1
+            steps.append(("line", self.counts[line], line))
+        return steps
+
+    def read_children(self):
+        """The steps of the running children, each with its process."""
+        command = self.out and self.command()
+        for child in self.children(command.pid) if command else ():
+            words = words_of(child)
+            if words not in ("", words_of(command)):
+                since = self.children_since.setdefault(child, time.monotonic())
+                yield ("child", 1, VARYING.sub("", words)), child
+                if time.monotonic() - since > SLOW_S:
+                    yield ("middle of", 1, VARYING.sub("", words)), child
+
+    def has_announced(self, child):
+        """The command has printed this child as a step of its plan."""
+        return words_of(child).split()[-2:] == self.burst.split()[-2:]
+
+    def end(self):
+        """Returns the exit status and all output."""
+        out, err = self.entered.communicate(timeout=END_S)
+        return self.entered.returncode, self.out + (out + err).decode(errors="replace")
+
+
+class Walk:
+    """boot() brings the node back after a power cut.  ways_back maps what a refusing command
+    may say to a function that follows this advice; any other refusal is an error."""
+
+    def __init__(self, lab, node, way, boot=None, ways_back=None):
+        self.lab, self.node, self.way = lab, node, way
+        self.boot, self.ways_back = boot, dict(ways_back or {})
+        self.done = set()
+        self.interruptions = 0
+
+    def run(self, *words):
+        """Returns the output of the attempt that ends with 0.  The caller checks the result."""
+        for _ in range(ATTEMPTS_MAX):
+            attempt = Attempt(self.lab, self.node, words)
+            try:
+                said = self.follow(attempt)
+            finally:
+                attempt.entered.kill()
+                attempt.entered.communicate()
+            if said is None:
+                continue
+            if self.interruptions == 0:
+                raise LabError(f"{' '.join(words)} was never interrupted: {said}")
+            return said
+        raise LabError(f"{' '.join(words)} has not finished in {ATTEMPTS_MAX} attempts")
+
+    def take(self, steps):
+        """Returns the last step that is new, or None."""
+        new = [step for step in steps if step not in self.done]
+        self.done.update(new)
+        return new[-1] if new else None
+
+    def note(self, step):
+        self.interruptions += 1
+        print(f"{time.strftime('%T')} {self.way} at {step[0]} {step[2][:100]}", flush=True)
+
+    def follow(self, attempt):
+        """Returns None unless the command has ended with 0."""
+        until = time.monotonic() + ATTEMPT_S
+        killed = must_fail = None
+        while not attempt.is_over:
+            if time.monotonic() > until:
+                raise LabError(f"the command hangs after: {attempt.out}")
+            step = self.take(attempt.read_lines())
+            for found, child in attempt.read_children():
+                is_announced = attempt.has_announced(child)
+                if self.way == FAILURE:
+                    if found[0] == "child" and self.take([found]) and self.fail(attempt, child):
+                        self.note(found)
+                        killed, must_fail = found, must_fail or is_announced
+                elif self.take([found]) and not (found[0] == "child" and is_announced):
+                    step = found
+            if step and self.way != FAILURE and self.interrupt(attempt):
+                self.note(step)
+                return None
+        status, said = attempt.end()
+        if status == 0 and must_fail:
+            raise LabError(f"the command has ended with 0 after a failed step: {said}")
+        if status == 0:
+            return said
+        if not killed:
+            self.go_back(status, said)
+        return None
+
+    def go_back(self, status, said):
+        for advice, follow in self.ways_back.items():
+            if advice in said:
+                print(f"following the advice: {advice}", flush=True)
+                follow()
+                return
+        raise LabError(f"typed again after a {self.way}, the command ends with {status}: {said}")
+
+    def fail(self, attempt, child):
+        """Returns False if the child has ended by itself first."""
+        send(child, signal.SIGSTOP)
+        self.lab.wait_until(lambda: getattr(read_process(child.pid), "state", "T") == "T", END_S,
+                            "the child is stopped", LOOK_S)
+        if not is_alive(child):
+            return False
+        for process in (*attempt.descendants(child), child):
+            send(process, signal.SIGKILL)
+        return True
+
+    def interrupt(self, attempt):
+        """Returns False if the command has ended by itself first."""
+        command = attempt.command()
+        if command is None or not is_alive(command):
+            return False
+        if self.way == POWER_CUT:
+            self.lab.power_off(self.node)
+            self.boot()
+            return True
+        below = attempt.descendants(command)
+        send(command, signal.SIGINT)
+        status, said = attempt.end()
+        left = [words_of(process) for process in below if is_alive(process)]
+        left = [words for words in left if not SERVERS.match(words)]
+        if left:
+            raise LabError(f"these children outlive a Ctrl-C: {left}")
+        if status == 128 + signal.SIGINT and "gaussha: interrupted: " not in said:
+            raise LabError(f"the interrupted command does not say how to continue: {said}")
+        return True
