@@ -85,6 +85,8 @@ Conflicts:      pcs < 0.10.10
 # Sets the rules of local_access, and excludes a node with a broken link.
 Requires:       nftables
 %{?systemd_requires}
+# "gaussha create" asks pcsd for the other nodes' data with it.
+Recommends:     curl
 # "gaussha prepare --archive" unpacks openGauss with these.
 Recommends:     tar
 Recommends:     gzip
