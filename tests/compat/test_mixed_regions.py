@@ -81,6 +81,8 @@ class Upgrade(Logged):
         self.await_warning("n2", f"warning: notices .* are not signed: {KEY} is missing")
         self.stage.copy_key("n2", key)
         self.await_warning("n1", "warning: the other region runs a release before 0.6.0")
+        self.stage.wait(lambda: "iscascade=true" in database.sql(self.lab, "n1", "show replconninfo3"),
+                        30, "the other region's cascade is marked")
         self.switch()
         self.switch()
 
