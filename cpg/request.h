@@ -86,7 +86,8 @@ struct request {
 	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
 	char cause[128];      /* for history; STANDING: foreign_answer.h */
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
-	/* FENCE: enum request_fence_action; TASK: enum request_task. */
+	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
+	 * the enum content of data that waits for an administrator, or 0. */
 	uint32_t action;
 	char address[REQUEST_NAME_MAX]; /* ADDRESS_...; TASK: a node's name */
 	int64_t fenced_at_s;            /* of node, by the clock; 0: never */
@@ -119,16 +120,15 @@ struct answer_surroundings {
 	uint32_t nprimaries;
 	char primary[REQUEST_NAME_MAX]; /* the node's name */
 	uint64_t primary_term;
-	/* End of the WAL of the first primary after this node's term, when it
-	 * was granted. Only this database may have WAL behind that position. 0:
-	 * not known. */
+	/* Where the first primary after this node's term began; 0: unknown. */
 	uint64_t fork_lsn;
 	/* No rule in the record relies on the data that a rebuild would
 	 * destroy. Otherwise build_objection has the reason. */
 	bool may_build;
 	struct why build_objection;
 	uint8_t role; /* with regions: enum role that this standby must have */
-	bool builds_from_leader, keeps_copy;
+	bool builds_from_leader, keeps_copy, sees_server;
+	uint8_t content; /* enum content, as stored unless sees_server */
 };
 
 struct answer {

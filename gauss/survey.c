@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/survey.h"
 
+#include <dirent.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -199,6 +200,32 @@ look_at_archive(const struct instance *instance,
 		    instance, state->lsn, &survey->archive);
 }
 
+static bool
+has_kept_copy(const char *datadir)
+{
+	static const char suffix[] = ".before-";
+	const char *name = strrchr(datadir, '/');
+	const struct dirent *entry;
+	char parent[PATH_MAX];
+	bool found = false;
+	DIR *directory;
+	size_t n;
+
+	if (name == NULL)
+		return false;
+	n = strlen(++name);
+	snprintf(
+	    parent, sizeof(parent), "%.*s", (int)(name - datadir), datadir);
+	directory = opendir(parent);
+	if (directory == NULL)
+		return false;
+	while (!found && (entry = readdir(directory)) != NULL)
+		found = strncmp(entry->d_name, name, n) == 0 &&
+			strncmp(entry->d_name + n, suffix, strlen(suffix)) == 0;
+	closedir(directory);
+	return found;
+}
+
 bool
 survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
@@ -223,6 +250,7 @@ survey_make(const struct instance *instance, struct session *session,
 	look_at_wal(instance, &settings, ret_survey);
 	look_at_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
+	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
 	look_at_disk(instance->datadir, ret_survey);
 	snprintf(log, sizeof(log), "%s/pg_xlog", instance->datadir);
 	look_at_disk(log, ret_survey);

@@ -139,14 +139,16 @@ lacks_death_report(const struct observer *observer, const struct facts *facts)
 }
 
 /* The keepers learn of a needed rebuild from this monitor, and may have to
- * change their record first. If commits wait for this standby, the next monitor
- * would be seconds too late. */
+ * change their record or observe the server first. If commits wait for this
+ * standby, the next monitor would be seconds too late. */
 static bool
 lacks_rebuild_permission(
     const struct observer *observer, const struct facts *facts)
 {
-	return decide_rebuild(facts, params_rebuild_policy(observer->params)) ==
-	       REBUILD_COUNTED_ON;
+	enum rebuild verdict =
+	    decide_rebuild(facts, params_rebuild_policy(observer->params));
+
+	return verdict == REBUILD_COUNTED_ON || verdict == REBUILD_UNEXAMINED;
 }
 
 /* Collects more facts, except for a probe, which only checks what runs. */

@@ -56,6 +56,12 @@ start_half_built(struct observer *observer, struct facts *facts,
 	keeper_register(observer, KEEPER_FORGOTTEN, deadline, facts);
 	verdict = rebuild(observer, facts, deadline, why);
 	decide_rebuild_why(facts, verdict, &words);
+	/* Data that cannot be kept is no failure: the node waits, or an
+	 * administrator has given it up. */
+	if (facts->is_immovable) {
+		log_warning("%s", why->text);
+		why_set(why, "%s", "");
+	}
 	if (why->text[0] != '\0')
 		return OCF_ERR_GENERIC;
 	if (verdict == REBUILD_FORBIDDEN || verdict == REBUILD_GIVEN_UP) {

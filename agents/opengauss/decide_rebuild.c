@@ -31,13 +31,14 @@ is_down_and_unusable(const struct facts *facts)
 		   (facts->memory.rebuilding && facts->build != BUILD_DONE));
 }
 
-/* An administrator requested a rebuild of a standby that works. */
+/* An administrator requested the rebuild of this node. */
 static bool
 is_asked_for(const struct facts *facts)
 {
 	return facts->kept && facts->around.task == REQUEST_TASK_REBUILD &&
-	       facts->presence == PROCESS_RUNNING && facts->answers &&
-	       facts->server.role != ROLE_PRIMARY;
+	       (is_down_and_unusable(facts) ||
+		   (facts->presence == PROCESS_RUNNING && facts->answers &&
+		       facts->server.role != ROLE_PRIMARY));
 }
 
 static bool
@@ -102,6 +103,70 @@ source_objection(const struct facts *facts)
 	return REBUILD_BEGIN;
 }
 
+bool
+decide_rebuild_follows(const struct facts *facts)
+{
+	return facts->answers && facts->server.receiving &&
+	       (facts->server.db_state == DB_STATE_NORMAL ||
+		   facts->server.db_state == DB_STATE_CATCHUP);
+}
+
+/* The last build from this primary was permitted, and the server has not run
+ * since. */
+static bool
+is_retry(const struct facts *facts)
+{
+	return facts->presence == PROCESS_ABSENT && facts->memory.builds > 0 &&
+	       facts->memory.built_term == facts->around.primary_term;
+}
+
+enum content
+decide_rebuild_content(const struct facts *facts)
+{
+	enum content content = (enum content)facts->around.content;
+	bool runs = facts->presence != PROCESS_ABSENT;
+
+	if (facts->superseded)
+		return CONTENT_SUPERSEDED;
+	if ((!runs && facts->half_built) || is_retry(facts))
+		return CONTENT_NONE;
+	if (facts->answers &&
+	    facts->server.detail == DETAIL_SYSTEM_ID_NOT_MATCHED)
+		return CONTENT_OTHER_DATABASE;
+	if (!facts->kept || (runs && !facts->around.sees_server))
+		content = CONTENT_UNSEEN;
+	if (content == CONTENT_UNSEEN && decide_rebuild_follows(facts))
+		return CONTENT_CONTAINED;
+	/* A copy that this agent has made need not have streamed yet. */
+	if (content == CONTENT_STRANGER && facts->memory.builds > 0)
+		content = CONTENT_UNACKNOWLEDGED;
+	return facts->ran_alone && decide_overwrite_is_proof(content)
+		   ? CONTENT_OUTSIDE
+		   : content;
+}
+
+/* Every build passes here. */
+static enum rebuild
+overwrite_objection(const struct facts *facts)
+{
+	struct overwrite_facts data = {
+		.content = decide_rebuild_content(facts),
+		.can_keep = !facts->is_immovable,
+		.is_ordered = is_asked_for(facts),
+	};
+
+	switch (decide_overwrite(&data)) {
+	case OVERWRITE_ALLOWED:
+		return REBUILD_BEGIN;
+	case OVERWRITE_KEEP:
+		return REBUILD_KEEP_FIRST;
+	case OVERWRITE_REFUSED:
+		break;
+	}
+	return data.content == CONTENT_UNSEEN ? REBUILD_UNEXAMINED
+					      : REBUILD_NO_COPY;
+}
+
 /*
  * A standby with the primary's term only lags behind. A standby with an older
  * term has WAL of its own if its WAL extends beyond the position at which the
@@ -130,10 +195,25 @@ policy_for(const struct facts *facts, enum rebuild_policy configured)
 	return facts->superseded ? REBUILD_ALWAYS : configured;
 }
 
+/* rebuild=keep also keeps commits that were never acknowledged. A restore and a
+ * change of regions are orders to keep a copy and continue. */
+static bool
+is_kept_in_place(const struct facts *facts, enum rebuild_policy policy)
+{
+	enum content content = decide_rebuild_content(facts);
+
+	if (policy_for(facts, policy) != REBUILD_UNLESS_LOST ||
+	    facts->around.keeps_copy || content == CONTENT_NONE ||
+	    content == CONTENT_UNSEEN)
+		return false;
+	return !decide_overwrite_is_proof(content) ||
+	       decide_rebuild_loss(facts) != REBUILD_LOSES_NOTHING;
+}
+
 enum rebuild
 decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 {
-	enum rebuild objection;
+	enum rebuild objection = source_objection(facts);
 
 	if (facts->build == BUILD_RUNNING)
 		return REBUILD_UNDER_WAY;
@@ -142,7 +222,8 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 	if (!can_be_written(facts) && is_asked_for(facts))
 		return REBUILD_NO_DISK;
 	if (is_asked_for(facts))
-		return source_objection(facts);
+		return objection == REBUILD_BEGIN ? overwrite_objection(facts)
+						  : objection;
 	if (!is_up_and_unusable(facts) && !is_down_and_unusable(facts))
 		return REBUILD_NOT_NEEDED;
 	if (policy_for(facts, policy) == REBUILD_NEVER)
@@ -151,12 +232,14 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 		return REBUILD_NO_DISK;
 	if (is_too_soon_to_rebuild(facts))
 		return REBUILD_GIVEN_UP;
-	objection = source_objection(facts);
-	if (objection == REBUILD_BEGIN && policy == REBUILD_UNLESS_LOST &&
-	    !facts->around.keeps_copy &&
-	    decide_rebuild_loss(facts) != REBUILD_LOSES_NOTHING)
+	/* Only an administrator ends this wait, so say so even while the record
+	 * forbids the rebuild. */
+	if ((objection == REBUILD_BEGIN ||
+		(objection == REBUILD_COUNTED_ON && !is_foreign(facts))) &&
+	    is_kept_in_place(facts, policy))
 		return REBUILD_KEPT;
-	return objection;
+	return objection == REBUILD_BEGIN ? overwrite_objection(facts)
+					  : objection;
 }
 
 bool
@@ -212,8 +295,11 @@ sentence(enum rebuild rebuild)
 	case REBUILD_KEPT:
 		return "the standby must be rebuilt, but may have commits that "
 		       "no other node has, and rebuild=keep";
+	case REBUILD_UNEXAMINED:
+		return "the standby must be rebuilt, but the keeper has not examined its data yet";
 	case REBUILD_NO_COPY:
-		return "the standby may have rows that the other region lacks: save them, then run gaussha rebuild";
+		return "the standby is not rebuilt until you run gaussha rebuild";
+	case REBUILD_KEEP_FIRST:
 	case REBUILD_BEGIN:
 		return "the standby is rebuilt from the primary";
 	}
@@ -234,6 +320,9 @@ decide_rebuild_why(
 		why_set(ret_why, "%s: its log from %s to %s", sentence(rebuild),
 		    lsn_text((struct lsn){ facts->around.fork_lsn }, from),
 		    lsn_text(facts->server.lsn, to));
+	else if (rebuild == REBUILD_NO_COPY)
+		why_set(ret_why, "%s: its data %s", sentence(rebuild),
+		    decide_overwrite_text(decide_rebuild_content(facts)));
 	else if (rebuild == REBUILD_NO_ROOM)
 		why_set(ret_why,
 		    "the standby must be rebuilt, but its disk is too small: "

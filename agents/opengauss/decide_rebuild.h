@@ -8,6 +8,8 @@
 
 #include <stdbool.h>
 
+#include "gauss/decide_overwrite.h"
+
 struct facts;
 struct why;
 
@@ -33,9 +35,11 @@ enum rebuild {
 	REBUILD_TWO_PRIMARIES,
 	/* acknowledged commits may depend on the data that it would destroy */
 	REBUILD_COUNTED_ON,
-	REBUILD_NO_ROOM, /* the disk is too small for the primary's data */
-	REBUILD_KEPT,    /* its data may exist on no other node */
-	REBUILD_NO_COPY, /* the same, and the copy of it has failed */
+	REBUILD_NO_ROOM,    /* the disk is too small for the primary's data */
+	REBUILD_UNEXAMINED, /* the keeper has not judged its data yet */
+	REBUILD_KEPT,    /* its data may exist on no other node: rebuild=keep */
+	REBUILD_NO_COPY, /* the same, and it cannot be renamed */
+	REBUILD_KEEP_FIRST, /* rename the data, and decide again */
 	REBUILD_BEGIN,
 };
 
@@ -55,6 +59,14 @@ enum rebuild decide_rebuild(
  */
 bool decide_rebuild_is_wanted(
     const struct facts *facts, enum rebuild_policy policy);
+
+/* Returns what a rebuild would destroy, from the keeper's verdict and from what
+ * only the agent knows. */
+enum content decide_rebuild_content(const struct facts *facts);
+
+/* Returns true if the server streams from its upstream, which proves that its
+ * WAL is a beginning of the upstream's. */
+bool decide_rebuild_follows(const struct facts *facts);
 
 /* Returns true if a new copy fits on the disk beside the present data, with a
  * margin. If the primary's size is unknown, only the margin must fit. */

@@ -12,6 +12,7 @@
 #include <stdbool.h>
 
 #include "cpg/request.h"
+#include "gauss/decide_overwrite.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/role.h"
@@ -27,6 +28,9 @@ struct memory {
 	unsigned builds;     /* builds since it last streamed */
 	unsigned built_term; /* of the primary that the last one copied */
 	unsigned built_s; /* start of the last build, in seconds since boot */
+	/* The enum content of data whose rebuild waits for an administrator, or
+	 * 0. */
+	unsigned held;
 	/* The agent set the score to -INFINITY because no keeper replied. The
 	 * keeper does not know that. */
 	bool score_withdrawn;
@@ -80,6 +84,8 @@ struct facts {
 	bool half_built; /* a full build was begun and did not finish */
 	/* No server runs, and the data is from before the last restore. */
 	bool superseded;
+	bool ran_alone;    /* see gauss/files/lone_run.h */
+	bool is_immovable; /* an attempt to keep the data has just failed */
 	enum build_progress build;
 	/* For a build into a new directory: free space on its disk, and size of
 	 * the primary's data. 0 if unknown. */

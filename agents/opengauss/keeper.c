@@ -327,6 +327,7 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 		    facts->ailment.text);
 	request.flag =
 	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
+	request.action = facts->memory.held;
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
 	outcome = ask(observer, &request, share(deadline, KEEPER_MS), &answer,

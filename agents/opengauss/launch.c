@@ -19,6 +19,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/server_log.h"
 #include "gauss/files/conf_change.h"
+#include "gauss/files/lone_run.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/pid_file.h"
 #include "gauss/files/server_directories.h"
@@ -54,8 +55,9 @@ close_names(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	release_remember(observer);
-	return conf_change(&observer->instance, "synchronous_standby_names",
-	    SYNC_SETTINGS_NAMES_CLOSED, deadline, why);
+	return lone_run_note(&observer->instance, why) &&
+	       conf_change(&observer->instance, "synchronous_standby_names",
+		   SYNC_SETTINGS_NAMES_CLOSED, deadline, why);
 }
 
 static bool

@@ -11,6 +11,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/user.h"
 #include "gauss/files/last_run.h"
+#include "gauss/files/lone_run.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/restore_mark.h"
 #include "gauss/files/trusted_path.h"
@@ -173,6 +174,7 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 		find_lost_socket(&observer->instance, &ret_facts->lost_socket);
 	}
 	ret_facts->half_built = instance_is_half_built(&observer->instance);
+	ret_facts->ran_alone = lone_run_is_noted(&observer->instance);
 	find_build(observer, ret_facts);
 	ret_facts->superseded = ret_facts->presence != PROCESS_RUNNING &&
 				!ret_facts->half_built &&

@@ -13,6 +13,7 @@
 #include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/superseded.h"
+#include "gauss/files/lone_run.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/programs/gs_ctl.h"
 #include "ocf/log.h"
@@ -153,25 +154,59 @@ rebuild_finish(const struct observer *observer)
 		log_warning("%s", why.text);
 }
 
-/* Keeps a copy of the data if the keeper asks for one. Returns false if that
- * fails, unless an administrator has requested the rebuild. */
 static bool
-keep_copy(struct observer *observer, struct facts *facts,
-    struct moment deadline, struct why *why)
+is_in_service(const struct facts *facts)
 {
-	bool is_kept;
+	return decide_rebuild_follows(facts) ||
+	       (facts->answers && facts->server.role == ROLE_PRIMARY);
+}
 
-	if (!facts->around.keeps_copy || facts->half_built ||
-	    facts->memory.rebuilding || room_is_new(observer))
-		return true;
-	is_kept = superseded_keep_for_region(observer, deadline, why);
-	if (is_kept) {
-		remember(observer, facts, true, facts->memory.builds, NULL);
-		facts->presence = PROCESS_ABSENT;
-		facts->memory.rebuilding = facts->half_built = true;
-		facts->answers = facts->around.is_foreign = false;
-	}
-	return is_kept || facts->around.task == REQUEST_TASK_REBUILD;
+/* Renames the data and creates a new directory, or sets is_immovable. */
+static void
+keep(struct observer *observer, struct facts *facts, struct moment deadline,
+    struct why *why)
+{
+	enum content content = decide_rebuild_content(facts);
+
+	if (facts->memory.held == 0)
+		log_warning("The data is not overwritten: it %s",
+		    decide_overwrite_text(content));
+	facts->is_immovable =
+	    !(facts->superseded
+		    ? superseded_keep(observer, deadline, why)
+		    : superseded_keep_for_region(observer, deadline, why));
+	if (facts->is_immovable)
+		return;
+	remember(observer, facts, true, decide_rebuild_tries(facts), NULL);
+	facts->presence = PROCESS_ABSENT;
+	facts->memory.rebuilding = facts->half_built = true;
+	facts->answers = facts->around.is_foreign = facts->superseded = false;
+}
+
+/* Stores why the rebuild waits for an administrator, and has the keeper show
+ * it. */
+static void
+hold(const struct observer *observer, struct facts *facts, enum rebuild verdict,
+    struct moment deadline)
+{
+	enum content content = decide_rebuild_content(facts);
+	struct saved_state_file file;
+
+	if (verdict != REBUILD_KEPT && verdict != REBUILD_NO_COPY)
+		content = CONTENT_UNSEEN;
+	else if (decide_overwrite_is_proof(content))
+		content = CONTENT_UNPROVEN;
+	/* Another objection in between, or a lost connection, does not end the
+	 * wait. */
+	if (content == facts->memory.held ||
+	    (content == CONTENT_UNSEEN && facts->build != BUILD_RUNNING &&
+		!is_in_service(facts)))
+		return;
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	file.memory.held = facts->memory.held = content;
+	saved_state_close(&file);
+	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 
 enum rebuild
@@ -181,17 +216,17 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
 	enum rebuild verdict = decide_rebuild(facts, policy);
 
-	facts->memory.builds = decide_rebuild_tries(facts);
-	if (verdict == REBUILD_BEGIN && facts->superseded &&
-	    !superseded_keep(observer, deadline, why))
-		return REBUILD_NO_DISK;
-	if (verdict == REBUILD_BEGIN &&
-	    !keep_copy(observer, facts, deadline, why))
-		return REBUILD_NO_COPY;
+	if (facts->ran_alone && is_in_service(facts))
+		lone_run_forget(&observer->instance);
+	if (verdict == REBUILD_KEEP_FIRST) {
+		keep(observer, facts, deadline, why);
+		verdict = decide_rebuild(facts, policy);
+	}
 	if (verdict == REBUILD_BEGIN && room_is_new(observer)) {
 		room_look(observer, deadline, facts);
 		verdict = decide_rebuild(facts, policy);
 	}
+	facts->memory.builds = decide_rebuild_tries(facts);
 	if (verdict == REBUILD_BEGIN)
 		begin(observer, facts, deadline, why);
 	if (verdict == REBUILD_DONE)
@@ -201,5 +236,6 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 		observe_database(observer, deadline, facts);
 		keeper_register(observer, KEEPER_USUAL, deadline, facts);
 	}
+	hold(observer, facts, verdict, deadline);
 	return verdict;
 }

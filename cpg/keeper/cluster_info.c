@@ -11,6 +11,7 @@
 #include "cpg/keeper/remarks.h"
 #include "cpg/keeper/replication/decide_build.h"
 #include "cpg/keeper/replication/lite.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/region_upstream.h"
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/replication/syncrep.h"
@@ -93,6 +94,7 @@ cluster_info_fill(const struct database *database, struct moment now,
 		    "it and the primary do not have each other in replconninfo yet");
 	}
 	ret_around->is_foreign = is_foreign(database, primary);
+	own_data_tell(database, now, ret_around);
 	region_upstream_tell(database, build.refusal, now, ret_around);
 	standby_task_tell(database, ret_around);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/remarks.h"
 
+#include "cpg/keeper/content_json.h"
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/fencing/maintenance.h"
 #include "cpg/keeper/links.h"
@@ -123,6 +124,7 @@ remarks_print(struct json *json, const char *name,
 	maintenance_why(database, now, &why);
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);
+	content_json_print_remarks(json, peers, now);
 	PEERS_EACH_HEARD (report, peers, now)
 		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&

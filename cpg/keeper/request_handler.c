@@ -21,6 +21,7 @@
 #include "cpg/keeper/record/pause.h"
 #include "cpg/keeper/replication/lite.h"
 #include "cpg/keeper/replication/new_peer.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/region_upstream.h"
 #include "cpg/keeper/replication/settings_exchange.h"
@@ -108,6 +109,9 @@ register_it(struct database *database, const struct request *request,
 		refuse(answer, why.text);
 	else
 		cluster_info_complaint(database, now, &answer->why);
+	/* Publish a loss before the agent stops the server for its rebuild. */
+	database->own_data->held = (enum content)(request->action & UINT8_MAX);
+	own_data_review(database, now);
 	cluster_info_fill(database, now, &answer->around);
 	if (request->flag)
 		node_attributes_renew(database);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/status_json.h"
 #include "cpg/fields.h"
+#include "cpg/keeper/content_json.h"
 #include "cpg/keeper/region_json.h"
 
 #include <inttypes.h>
@@ -279,6 +280,7 @@ print_database(
 	print_monitor(json, database, now);
 	print_metadatabase(json, database);
 	wal_json_print(json, &wal);
+	content_json_print(json, &database->peers, now);
 	region_json_print(json, database, now);
 	print_nodes(json, database, &outlook, now);
 	json_close(json, '}');

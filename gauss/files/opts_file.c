@@ -34,3 +34,19 @@ opts_file_gausshome(
 		   instance, "postmaster.opts", text, sizeof(text)) >= 0 &&
 	       opts_file_parse_gausshome(text, ret_gausshome, size);
 }
+
+enum role
+opts_file_role(const struct instance *instance)
+{
+	char text[OPTS_FILE_MAX];
+
+	if (owner_file_read(instance, "postmaster.opts", text, sizeof(text)) <=
+	    0)
+		return ROLE_UNKNOWN;
+	if (strstr(text, " \"-M\" \"primary\"") != NULL)
+		return ROLE_PRIMARY;
+	return strstr(text, " \"-M") == NULL ||
+		       strstr(text, " \"-M\" \"normal\"") != NULL
+		   ? ROLE_NORMAL
+		   : ROLE_UNKNOWN;
+}

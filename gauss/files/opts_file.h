@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * opts_file.h - reads from postmaster.opts which installation last ran an
- * instance.
+ * instance, and in which role.
  */
 #ifndef GAUSS_FILES_OPTS_FILE_H
 #define GAUSS_FILES_OPTS_FILE_H
 
 #include <stdbool.h>
 #include <stddef.h>
+
+#include "gauss/role.h"
 
 struct instance;
 
@@ -22,5 +24,9 @@ bool opts_file_parse_gausshome(
 /* As opts_file_parse_gausshome(), for the instance's file. */
 bool opts_file_gausshome(
     const struct instance *instance, char *ret_gausshome, size_t size);
+
+/* Returns ROLE_PRIMARY or ROLE_NORMAL if the last server accepted writes,
+ * otherwise ROLE_UNKNOWN. openGauss updates the file at a promotion. */
+enum role opts_file_role(const struct instance *instance);
 
 #endif

@@ -90,11 +90,9 @@ take_source(void *context, const char *const columns[])
 	return true;
 }
 
-/* Returns true if synchronous_commit in postgresql.conf makes commits wait
- * until a standby has them on disk. Accepts the same words as the server does.
- */
-static bool
-is_file_level_enough(const struct instance *instance)
+/* Accepts the same words as the server does. */
+bool
+sync_settings_is_file_level_enough(const struct instance *instance)
 {
 	struct conf_setting setting = { .name = "synchronous_commit" };
 
@@ -122,7 +120,7 @@ ignore_session_level(const struct instance *instance, struct session *session,
 		" where name = 'synchronous_commit'",
 		1, take_source, &is_own, why))
 		return false;
-	if (is_own && is_file_level_enough(instance))
+	if (is_own && sync_settings_is_file_level_enough(instance))
 		settings->gaps &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
 	return true;
 }

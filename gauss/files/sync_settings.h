@@ -61,6 +61,10 @@ bool sync_settings_close(const struct instance *instance,
     struct session *session, struct moment deadline, unsigned gaps,
     struct why *why);
 
+/* Returns true if synchronous_commit in postgresql.conf makes commits wait
+ * until a standby has them on disk. */
+bool sync_settings_is_file_level_enough(const struct instance *instance);
+
 /* Describes the gaps for users: "most_available_sync is on and ...", or "". */
 const char *sync_settings_text(unsigned gaps, char *buf, size_t size);
 

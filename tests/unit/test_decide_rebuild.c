@@ -20,7 +20,9 @@ diverged(void)
 		.around = { .nprimaries = 1,
 		    .primary = "n1",
 		    .primary_term = 2,
-		    .may_build = true },
+		    .may_build = true,
+		    .sees_server = true,
+		    .content = CONTENT_UNACKNOWLEDGED },
 	};
 }
 
@@ -91,7 +93,8 @@ one_of_a_term_that_nobody_granted_is_built_though_opengauss_says_nothing(void)
 	facts.server.detail = DETAIL_DISCONNECTED;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
 	facts.around.is_foreign = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	facts.around.content = CONTENT_OTHER_HISTORY;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
 	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
 	CHECK(decide_rebuild_loss(&facts) == REBUILD_LOSES_UNKNOWN);
 }
@@ -301,8 +304,9 @@ superseded_data_is_never_started_and_is_rebuilt_under_every_policy(void)
 	/* Left from a build before the restore. */
 	facts.build = BUILD_DONE;
 	facts.memory.rebuilding = true;
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_BEGIN);
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_KEEP_FIRST);
+	CHECK(
+	    decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEEP_FIRST);
 	CHECK(decide_rebuild_is_wanted(&facts, REBUILD_NEVER));
 	facts.around.may_build = false;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_COUNTED_ON);
@@ -325,7 +329,111 @@ data_is_kept_only_if_a_new_copy_fits_with_a_margin(void)
 	CHECK(!decide_rebuild_fits_beside(&facts));
 }
 
-CHECK_MAIN(a_diverged_standby_is_rebuilt_from_the_one_primary,
+/* Whatever the terms are, and whatever the keeper believes. */
+static void
+another_database_is_never_overwritten_unasked(void)
+{
+	struct facts facts = diverged();
+	struct why why;
+
+	facts.server.term = facts.around.primary_term;
+	facts.server.detail = DETAIL_SYSTEM_ID_NOT_MATCHED;
+	facts.memory.builds = 1;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
+	facts.is_immovable = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	decide_rebuild_why(&facts, REBUILD_NO_COPY, &why);
+	CHECK(strstr(why.text, "gaussha rebuild") != NULL);
+	CHECK(strstr(why.text, "another system identifier") != NULL);
+	facts.around.task = REQUEST_TASK_REBUILD;
+	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	facts.is_immovable = false;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+}
+
+static void
+a_server_that_the_keeper_does_not_see_is_left_alone(void)
+{
+	struct facts facts = diverged();
+
+	facts.around.sees_server = false;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+	facts.is_immovable = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+	/* The keeper of an earlier release sends neither. */
+	facts.around.content = CONTENT_UNSEEN;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+}
+
+static void
+a_broken_build_is_repeated_without_a_copy(void)
+{
+	struct facts facts = diverged();
+
+	facts.around.content = CONTENT_STRANGER;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	facts.memory.builds = 1;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	facts.presence = PROCESS_ABSENT;
+	facts.answers = facts.around.sees_server = false;
+	facts.around.content = CONTENT_AFTER_LOSS;
+	facts.memory.rebuilding = true;
+	facts.memory.built_term = (unsigned)facts.around.primary_term;
+	facts.build = BUILD_FAILED;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	/* It failed before it changed a file, and the primary is another. */
+	facts.around.primary_term++;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	facts.half_built = true;
+	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+}
+
+static void
+commits_of_a_server_that_ran_alone_are_kept(void)
+{
+	struct facts facts = diverged();
+
+	facts.ran_alone = true;
+	CHECK(decide_rebuild_content(&facts) == CONTENT_OUTSIDE);
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+}
+
+static void
+a_standby_that_streams_is_rebuilt_on_request_without_a_copy(void)
+{
+	struct facts facts = diverged();
+
+	facts.around.content = CONTENT_UNSEEN;
+	facts.around.task = REQUEST_TASK_REBUILD;
+	facts.server.detail = DETAIL_DISCONNECTED;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	facts.server.detail = DETAIL_NORMAL;
+	facts.server.db_state = DB_STATE_NORMAL;
+	facts.server.receiving = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+}
+
+static void
+superseded_data_that_cannot_be_kept_waits_for_an_order(void)
+{
+	struct facts facts = diverged();
+
+	facts.presence = PROCESS_ABSENT;
+	facts.answers = false;
+	facts.superseded = facts.is_immovable = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	facts.around.task = REQUEST_TASK_REBUILD;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+}
+
+CHECK_MAIN(another_database_is_never_overwritten_unasked,
+    a_server_that_the_keeper_does_not_see_is_left_alone,
+    a_broken_build_is_repeated_without_a_copy,
+    commits_of_a_server_that_ran_alone_are_kept,
+    a_standby_that_streams_is_rebuilt_on_request_without_a_copy,
+    superseded_data_that_cannot_be_kept_waits_for_an_order,
+    a_diverged_standby_is_rebuilt_from_the_one_primary,
     a_lost_primary_is_no_reason_to_rebuild, a_rebuild_is_never_begun_twice,
     a_rebuild_may_be_forbidden, without_a_primary_or_beside_two_nothing_begins,
     a_primary_of_an_older_term_is_no_source,

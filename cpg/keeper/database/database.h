@@ -65,6 +65,7 @@ struct database {
 	struct database_manager *manager;
 	struct upstream *upstream;
 	struct standby_task *standby_task;
+	struct own_data *own_data;
 	struct stalled *stalled;
 	struct consistency_state *consistency;
 	struct syncrep *syncrep;

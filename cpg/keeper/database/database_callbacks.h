@@ -29,10 +29,11 @@ enum database_requester {
 };
 
 /* The low bits of a tag identify the file of the database. */
-#define DATABASE_TAGS        4u
-#define DATABASE_TAG_LEDGER  0u
-#define DATABASE_TAG_HISTORY 1u
-#define DATABASE_TAG_TOLD    2u
+#define DATABASE_TAGS          4u
+#define DATABASE_TAG_LEDGER    0u
+#define DATABASE_TAG_HISTORY   1u
+#define DATABASE_TAG_TOLD      2u
+#define DATABASE_TAG_WATERMARK 3u
 
 struct database_callbacks {
 	/* Returns false if it cannot be sent; then the group changes. */

@@ -33,6 +33,7 @@ struct observer {
 	 * answered. */
 	struct moment began_at, looked_at;
 	struct survey survey; /* the last one, also of an earlier postmaster */
+	int64_t surveyed_run; /* seen.run of that survey */
 	unsigned nwished;     /* surveys to make at once */
 	unsigned survey_wish; /* number of the last request: survey_wish.h */
 	struct moment wished_at;

@@ -19,6 +19,13 @@ report_must_be_built(const struct report *report)
 }
 
 bool
+report_is_stranded(const struct report *report)
+{
+	return report->held != 0 ||
+	       (report->answered && detail_needs_build(report->detail));
+}
+
+bool
 report_has_position(const struct report *report)
 {
 	return report->running && report->answered && report->lsn.bytes != 0;

@@ -12,6 +12,7 @@
 #include "cpg/keeper/database/decide_gateway_reach.h"
 #include "cpg/keeper/database/place.h"
 #include "cpg/keeper/record/rule.h"
+#include "cpg/keeper/record/watermark.h"
 #include "gauss/db_state.h"
 #include "gauss/detail.h"
 #include "gauss/lsn.h"
@@ -119,6 +120,10 @@ struct report {
 	 * not set. Since 0.5.0. */
 	uint32_t max_lag_bytes, lsn_age_ms;
 	unsigned region; /* since 0.5.0: enum report_region */
+	/* Since 0.6.0: own_data.h. */
+	struct lsn acknowledged;
+	unsigned held; /* enum content */
+	struct lost_wal lost;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */
@@ -126,6 +131,8 @@ bool report_is_primary(const struct report *report);
 
 /* Returns true if its data is useless until it is rebuilt. */
 bool report_must_be_built(const struct report *report);
+/* The same without a rebuild that is under way, or only requested. */
+bool report_is_stranded(const struct report *report);
 
 /* Returns true if the end of its WAL is known. */
 bool report_has_position(const struct report *report);

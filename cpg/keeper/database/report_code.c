@@ -124,6 +124,11 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(region, 1), .is_optional = true },
 	{ NULL, NUMBER(access.regions, 4),
 	    .is_optional = true }, /* since 0.6.0 */
+	{ NULL, POSITION(acknowledged), .is_optional = true },
+	{ NULL, NUMBER(held, 1), .is_optional = true },
+	{ NULL, POSITION(lost.from), .is_optional = true },
+	{ NULL, POSITION(lost.to), .is_optional = true },
+	{ NULL, FLAG(lost.was_allowed), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

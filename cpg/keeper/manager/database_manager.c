@@ -105,11 +105,15 @@ database_manager_on_written(
 {
 	struct view_effects effects;
 
-	if (tag & DATABASE_TAG_TOLD) {
+	if (tag % DATABASE_TAGS == DATABASE_TAG_WATERMARK) {
+		own_data_on_written(database, ok, now);
+		return;
+	}
+	if (tag % DATABASE_TAGS == DATABASE_TAG_TOLD) {
 		metadatabase_export_on_written(database, ok);
 		return;
 	}
-	if (tag & DATABASE_TAG_HISTORY) {
+	if (tag % DATABASE_TAGS == DATABASE_TAG_HISTORY) {
 		database->manager->is_history_written = false;
 		if (ok)
 			write_history(database);
@@ -228,9 +232,11 @@ on_promotion(struct database *database, const struct promotion_entry *entry,
 	bool is_full = database->history.n == HISTORY_MAX;
 	struct promotion_entry oldest = database->history.entries[0];
 
-	if (!history_add(&database->history, entry))
+	if (history_add(&database->history, entry))
+		metadatabase_export_on_news(
+		    database, is_full ? &oldest : NULL, now);
+	else if (!history_amend(&database->history, entry))
 		return;
-	metadatabase_export_on_news(database, is_full ? &oldest : NULL, now);
 	database->manager->is_history_new = true;
 	write_history(database);
 }
@@ -407,6 +413,7 @@ database_manager_tick(struct database *database, struct moment now)
 	upstream_review(database, now);
 	stalled_standby_review(database, now);
 	standby_task_review(database, now);
+	own_data_review(database, now);
 	read_only_review(database, now);
 	archive_handover_review(database, now);
 	wal_limit_review(database, now);
@@ -434,6 +441,7 @@ link_parts(struct database_manager *manager)
 	database->manager = manager;
 	database->upstream = &manager->upstream;
 	database->standby_task = &manager->standby_task;
+	database->own_data = &manager->own_data;
 	database->stalled = &manager->stalled;
 	database->consistency = &manager->consistency;
 	database->syncrep = &manager->syncrep;

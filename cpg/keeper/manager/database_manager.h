@@ -29,6 +29,7 @@
 #include "cpg/keeper/replication/archive_handover.h"
 #include "cpg/keeper/replication/consistency.h"
 #include "cpg/keeper/replication/decide_stalled.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/read_only.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/standby_task.h"
@@ -57,6 +58,7 @@ struct database_manager {
 
 	struct upstream upstream;
 	struct standby_task standby_task;
+	struct own_data own_data;
 	struct stalled stalled;
 	struct consistency_state consistency;
 	struct syncrep syncrep;

@@ -37,10 +37,26 @@ add(const char *name, const struct ledger *found, const struct history *history)
 }
 
 static void
+load_watermark(
+    struct database *database, const char *directory, bool has_record)
+{
+	struct watermark mark;
+	struct why why;
+	enum store_found found =
+	    store_read_watermark(directory, database->name, &mark, &why);
+
+	if (found == STORE_BROKEN)
+		log_warning("%s", why.text);
+	own_data_load(database, found == STORE_FOUND ? &mark : NULL,
+	    has_record && found == STORE_NONE);
+}
+
+static void
 load(const char *directory, const char *name)
 {
 	static struct ledger ledger;
 	static struct history history;
+	struct database *database;
 	struct why why;
 	enum store_found found =
 	    store_read_ledger(directory, name, &ledger, &why);
@@ -55,7 +71,9 @@ load(const char *directory, const char *name)
 	if (store_read_exported(directory, name, &history, &why) ==
 	    STORE_BROKEN)
 		log_warning("%s", why.text);
-	(void)add(name, found == STORE_FOUND ? &ledger : NULL, &history);
+	database = add(name, found == STORE_FOUND ? &ledger : NULL, &history);
+	if (database != NULL)
+		load_watermark(database, directory, found == STORE_FOUND);
 }
 
 void
@@ -211,6 +229,7 @@ databases_add(const char *name, struct moment now)
 	database = add(name, NULL, NULL);
 	if (database == NULL)
 		return NULL;
+	own_data_load(database, NULL, false);
 	log_info("%s: a record is kept of this database", name);
 	database_manager_on_verdict(
 	    database, &all.verdict, all.not_exclusive, now);

@@ -15,6 +15,7 @@
 #include "cpg/keeper/promotion/restart_in_place.h"
 #include "cpg/keeper/replication/archive_handover.h"
 #include "cpg/keeper/replication/consistency.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/replication/upstream.h"
@@ -96,6 +97,7 @@ add_more(const struct database *database, struct report *report)
 	report->region = region_bits(database, report);
 	report->access = database->access;
 	drain_run_report(database, moment_now(), &report->drain);
+	own_data_report(database, report);
 	report->is_inconsistent =
 	    database->consistency->doubt != CONSISTENCY_SOUND;
 	if (report->answered)
@@ -164,7 +166,7 @@ put_without_positions(
 	static struct report still;
 
 	still = *report;
-	still.lsn = (struct lsn){ 0 };
+	still.lsn = still.acknowledged = (struct lsn){ 0 };
 	still.lsn_age_ms = 0;
 	still.counter = 0;
 	still.replayed_all = false;

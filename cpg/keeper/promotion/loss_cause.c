@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BEGIN  "max_lag_bytes: lost "
+#define BEGIN  HISTORY_LAG
 #define MIDDLE " bytes of reported WAL, and at most "
 #define END    " s of later commits"
 

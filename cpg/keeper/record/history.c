@@ -45,6 +45,42 @@ history_add(struct history *history, const struct promotion_entry *entry)
 	return true;
 }
 
+static bool
+names_loss(const struct promotion_entry *entry)
+{
+	return strncmp(entry->cause, HISTORY_LOST, strlen(HISTORY_LOST)) == 0 ||
+	       strncmp(entry->cause, HISTORY_LAG, strlen(HISTORY_LAG)) == 0;
+}
+
+bool
+history_name_loss(
+    struct promotion_entry *entry, const char *node, struct lsn to)
+{
+	char cause[2 * HISTORY_CAUSE_MAX], position[LSN_TEXT_MAX];
+
+	if (names_loss(entry))
+		return false;
+	snprintf(cause, sizeof(cause), HISTORY_LOST " (%.24s had %s); %s", node,
+	    lsn_text(to, position), entry->cause);
+	snprintf(entry->cause, sizeof(entry->cause), "%.*s",
+	    HISTORY_CAUSE_MAX - 1, cause);
+	return true;
+}
+
+bool
+history_amend(struct history *history, const struct promotion_entry *entry)
+{
+	unsigned at = place_of(history, entry->term);
+	struct promotion_entry *known = &history->entries[at];
+
+	if (at == history->n || known->term != entry->term ||
+	    known->when_s != entry->when_s || names_loss(known) ||
+	    !names_loss(entry))
+		return false;
+	memcpy(known->cause, entry->cause, sizeof(known->cause));
+	return true;
+}
+
 bool
 history_export_to(struct history *history, const char *conninfo)
 {

@@ -19,6 +19,12 @@
 #define HISTORY_NAME_MAX  64
 #define HISTORY_CAUSE_MAX 128
 
+/* The beginning of the cause of a promotion that has turned out to lack
+ * commits. The original cause follows after a semicolon. */
+#define HISTORY_LOST "acknowledged commits were lost"
+/* That of a takeover which max_lag_bytes has allowed. */
+#define HISTORY_LAG "max_lag_bytes: lost "
+
 struct wire_in;
 struct wire_out;
 
@@ -45,6 +51,16 @@ struct history {
 /* Returns false if the term is known or older than a full list. Otherwise the
  * entry may replace the oldest one. */
 bool history_add(struct history *history, const struct promotion_entry *entry);
+
+/* Adds to the cause that this node had acknowledged WAL up to that position.
+ * Returns false without a change if the cause names a loss already. */
+bool history_name_loss(
+    struct promotion_entry *entry, const char *node, struct lsn to);
+
+/* Takes the cause of a known promotion from an entry that names a loss. Returns
+ * true if that is a change. */
+bool history_amend(
+    struct history *history, const struct promotion_entry *entry);
 
 /* Sets the metadatabase to export to. Returns true if it has changed. Then all
  * entries must be exported again. */

@@ -13,9 +13,10 @@
 #include "ocf/reserved_file.h"
 #include "ocf/why.h"
 
-#define RECORD_SUFFIX  ".record"
-#define HISTORY_SUFFIX ".history"
-#define TOLD_SUFFIX    ".told"
+#define RECORD_SUFFIX    ".record"
+#define HISTORY_SUFFIX   ".history"
+#define TOLD_SUFFIX      ".told"
+#define WATERMARK_SUFFIX ".watermark"
 
 /* Packet kinds that are used in files only. */
 enum kind {
@@ -24,6 +25,7 @@ enum kind {
 	KIND_TOLD,
 	KIND_FENCINGS,
 	KIND_LEDGER_ELECTORS, /* the ledger's record names electors */
+	KIND_WATERMARK,
 };
 
 size_t
@@ -193,6 +195,46 @@ store_get_fencings(
 	return wire_is_read(&packet.in);
 }
 
+size_t
+store_put_watermark(unsigned char *buf, size_t size, const char *database,
+    const struct watermark *mark)
+{
+	struct wire_out out = wire_begin(buf, size, KIND_WATERMARK, database);
+
+	wire_put(&out, mark->incarnation, 8);
+	wire_put(&out, mark->term, 8);
+	wire_put_text(&out, mark->primary);
+	wire_put(&out, mark->lsn.bytes, 8);
+	wire_put(&out, mark->wrote_alone, 1);
+	wire_put(&out, mark->lost.from.bytes, 8);
+	wire_put(&out, mark->lost.to.bytes, 8);
+	wire_put(&out, mark->lost.was_allowed, 1);
+	return wire_end(&out);
+}
+
+bool
+store_get_watermark(const void *bytes, size_t nbytes, const char *database,
+    struct watermark *ret_mark)
+{
+	struct wire_packet packet;
+	struct watermark mark = { 0 };
+
+	if (!open_packet(bytes, nbytes, KIND_WATERMARK, database, &packet))
+		return false;
+	mark.incarnation = wire_get(&packet.in, 8);
+	mark.term = wire_get(&packet.in, 8);
+	wire_get_text(&packet.in, mark.primary, sizeof(mark.primary));
+	mark.lsn.bytes = wire_get(&packet.in, 8);
+	mark.wrote_alone = wire_get_upto(&packet.in, 1, 1) != 0;
+	mark.lost.from.bytes = wire_get(&packet.in, 8);
+	mark.lost.to.bytes = wire_get(&packet.in, 8);
+	mark.lost.was_allowed = wire_get_upto(&packet.in, 1, 1) != 0;
+	if (!wire_is_read(&packet.in))
+		return false;
+	*ret_mark = mark;
+	return true;
+}
+
 static void
 name_file(
     const char *database, const char *suffix, char ret_name[STORE_NAME_MAX])
@@ -217,6 +259,12 @@ void
 store_exported_file(const char *database, char ret_name[STORE_NAME_MAX])
 {
 	name_file(database, TOLD_SUFFIX, ret_name);
+}
+
+void
+store_watermark_file(const char *database, char ret_name[STORE_NAME_MAX])
+{
+	name_file(database, WATERMARK_SUFFIX, ret_name);
 }
 
 bool
@@ -347,6 +395,23 @@ store_read_exported(const char *directory, const char *database,
 	found = store_read(directory, name, buf, &n, why);
 	if (found == STORE_FOUND &&
 	    !store_get_exported(buf, n, database, history))
+		return store_set_aside(directory, name, why);
+	return found;
+}
+
+enum store_found
+store_read_watermark(const char *directory, const char *database,
+    struct watermark *ret_mark, struct why *why)
+{
+	unsigned char buf[STORE_BYTES_MAX];
+	char name[STORE_NAME_MAX];
+	enum store_found found;
+	size_t n = 0;
+
+	store_watermark_file(database, name);
+	found = store_read(directory, name, buf, &n, why);
+	if (found == STORE_FOUND &&
+	    !store_get_watermark(buf, n, database, ret_mark))
 		return store_set_aside(directory, name, why);
 	return found;
 }

@@ -4,7 +4,8 @@
  *
  * <database>.record has the ledger, <database>.history the completed
  * promotions, <database>.told the entries that were exported to the
- * metadatabase, and fencings the fencings of all nodes.
+ * metadatabase, <database>.watermark this node's watermark, and fencings the
+ * fencings of all nodes.
  *
  * A file is replaced as a whole and synced before the call returns, because a
  * promise must survive a power loss. A node without a record file is new: it
@@ -18,6 +19,7 @@
 #include "cpg/keeper/record/fencings.h"
 #include "cpg/keeper/record/history.h"
 #include "cpg/keeper/record/record.h"
+#include "cpg/keeper/record/watermark.h"
 #include "cpg/wire.h"
 
 struct why;
@@ -36,6 +38,10 @@ size_t store_put_history(unsigned char *buf, size_t size, const char *database,
     const struct history *history);
 bool store_get_history(const void *bytes, size_t nbytes, const char *database,
     struct history *ret_history);
+size_t store_put_watermark(unsigned char *buf, size_t size,
+    const char *database, const struct watermark *mark);
+bool store_get_watermark(const void *bytes, size_t nbytes, const char *database,
+    struct watermark *ret_mark);
 size_t store_put_fencings(
     unsigned char *buf, size_t size, const struct fencings *fencings);
 bool store_get_fencings(
@@ -50,6 +56,7 @@ bool store_get_exported(const void *bytes, size_t nbytes, const char *database,
 
 void store_record_file(const char *database, char ret_name[STORE_NAME_MAX]);
 void store_history_file(const char *database, char ret_name[STORE_NAME_MAX]);
+void store_watermark_file(const char *database, char ret_name[STORE_NAME_MAX]);
 void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
 
 /*
@@ -81,6 +88,8 @@ enum store_found store_read_history(const char *directory, const char *database,
 /* The history must have been read before. */
 enum store_found store_read_exported(const char *directory,
     const char *database, struct history *history, struct why *why);
+enum store_found store_read_watermark(const char *directory,
+    const char *database, struct watermark *ret_mark, struct why *why);
 enum store_found store_read_fencings(
     const char *directory, struct fencings *ret_fencings, struct why *why);
 

@@ -36,7 +36,7 @@ enum sync_names_verdict decide_sync_names(const struct sync_names_facts *facts);
 struct sender_fact {
 	uint32_t node;
 	struct incarnation incarnation; /* of the standby's data; 0: unknown */
-	struct lsn flushed;
+	struct lsn flushed, replayed;
 };
 
 /* Observations since synchronous_standby_names was changed and reloaded. */

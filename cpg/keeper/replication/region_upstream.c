@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "ocf/log.h"
 
@@ -119,23 +120,62 @@ build_objection(const struct database *database, enum refusal_verdict refusal,
 	return NULL;
 }
 
+/* True if the data may have commits of this region that the other one never
+ * received. */
+static bool
+needs_copy(const struct database *database, const struct region_facts *facts,
+    const struct content_facts *data)
+{
+	if (facts->own.stance == REGION_RETURNS)
+		return true;
+	return (observer_sees_standby(database) ||
+		   database->observer.pid == 0) &&
+	       !region_state_has_inherited(database, data->term);
+}
+
+/* The promotions of the other region are not in this cluster's history: they
+ * count as lossless. Commits that this cluster has acknowledged in the other
+ * region's turn are from a time when the two were separated. */
+static enum content
+content_of_follower(const struct database *database,
+    const struct region_facts *facts, const struct content_facts *data)
+{
+	const struct watermark *mark = data->watermark;
+	enum content content = decide_content_descent(data);
+
+	if (database->observer.pid != 0 &&
+	    (!observer_sees_standby(database) ||
+		(!detail_needs_build(database->observer.seen.state.detail) &&
+		    !is_foreign(database, facts))))
+		return CONTENT_UNSEEN;
+	if (content != CONTENT_OTHER_DATABASE &&
+	    (is_foreign(database, facts) ||
+		(mark->incarnation == data->incarnation &&
+		    mark->lsn.bytes != 0 &&
+		    mark->term / REGION_TERMS == facts->own.turn)))
+		return CONTENT_OTHER_REGION;
+	return content;
+}
+
 void
 region_upstream_tell(const struct database *database,
     enum refusal_verdict refusal, struct moment now,
     struct answer_surroundings *around)
 {
 	struct region_facts facts = region_state_facts(database, now);
+	struct content_facts data = own_data_facts(database, now);
 	const char *objection;
 
 	if (!region_state_is_on(database))
 		return;
 	if (view_is_active(&database->view))
 		around->role = (uint8_t)region_state_role(database);
-	around->keeps_copy =
-	    facts.own.stance == REGION_RETURNS ||
-	    (observer_sees_standby(database) &&
-		decide_region_is_before_takeover(
-		    database->observer.seen.state.term, facts.own.turn));
+	around->keeps_copy = needs_copy(database, &facts, &data);
+	if (around->keeps_copy)
+		around->content = CONTENT_OTHER_REGION;
+	else if (facts.own.stance != REGION_LEADS)
+		around->content =
+		    (uint8_t)content_of_follower(database, &facts, &data);
 	/* gs_ctl copies from the first primary that it finds. It takes a source
 	 * only for a build from a standby. */
 	if (facts.own.stance == REGION_LEADS) {

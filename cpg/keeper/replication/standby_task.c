@@ -84,7 +84,8 @@ gather(const struct database *database, const struct request *request,
 	facts->from.follows = source != NULL &&
 			      peers_presence(source, now) == PEERS_HEARD &&
 			      follows(&source->report);
-	facts->nmissing = count_missing(database, peer->node, now);
+	if (!report_is_stranded(report))
+		facts->nmissing = count_missing(database, peer->node, now);
 }
 
 bool
@@ -160,7 +161,8 @@ standby_task_tell(
 
 	around->task = (uint8_t)database->standby_task->kind;
 	if (around->task != REQUEST_TASK_REBUILD || rule == NULL ||
-	    !rule_names(rule, database->self))
+	    !rule_names(rule, database->self) ||
+	    report_is_stranded(&database->own))
 		return;
 	around->may_build = false;
 	why_set(&around->build_objection,

@@ -312,7 +312,8 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 			continue;
 		ret_facts->is_other_left |= may_stream_soon(&peer->report);
 		if (peer->report.wants_build &&
-		    peer->report.task == REQUEST_TASK_NONE &&
+		    (peer->report.task == REQUEST_TASK_NONE ||
+			report_is_stranded(&peer->report)) &&
 		    ret_facts->nwanting < RULE_MEMBERS_MAX)
 			ret_facts->wanting[ret_facts->nwanting++] =
 			    report_data(&peer->report);
@@ -336,7 +337,8 @@ syncrep_facts_of_force(const struct database *database, struct moment now,
 		const struct sender *sender = &seen->senders[i];
 		const struct peer *peer =
 		    peers_sender(&database->peers, sender);
-		struct sender_fact fact = { .flushed = sender->flushed };
+		struct sender_fact fact = { .flushed = sender->flushed,
+			.replayed = sender->replayed };
 
 		if (peer == NULL || ret_facts->nsenders == RULE_MEMBERS_MAX)
 			continue;

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/content_json.h"
+
+#include "cpg/keeper/database/peers.h"
+#include "gauss/decide_overwrite.h"
+#include "ocf/json.h"
+#include "ocf/why.h"
+
+struct warning {
+	struct why sentence, remedy;
+	bool is_fault;
+};
+
+static void
+describe_loss(const struct report *report, struct warning *ret_warning)
+{
+	const struct lost_wal *lost = &report->lost;
+	char from[LSN_TEXT_MAX] = "", to[LSN_TEXT_MAX];
+
+	if (lost->from.bytes != 0)
+		(void)lsn_text(lost->from, from);
+	why_set(&ret_warning->sentence,
+	    "acknowledged commits are lost: the primary is missing the WAL that %s had %s%s%sup to %s",
+	    report->name, from[0] == '\0' ? "" : "from ", from,
+	    from[0] == '\0' ? "" : " ", lsn_text(lost->to, to));
+	why_set(&ret_warning->remedy,
+	    "save the rows from the copy DATADIR.before-TIME on %s, then delete or move all such copies",
+	    report->name);
+	if (report->held != CONTENT_UNSEEN)
+		why_set(&ret_warning->remedy,
+		    "save the rows from the data directory of %s",
+		    report->name);
+	ret_warning->is_fault = !lost->was_allowed;
+}
+
+static void
+describe_wait(const struct report *report, struct warning *ret_warning)
+{
+	why_set(&ret_warning->sentence, "%s is not rebuilt: its data %s",
+	    report->name, decide_overwrite_text((enum content)report->held));
+	why_set(&ret_warning->remedy,
+	    "copy its data directory if you need it, then run gaussha rebuild %s",
+	    report->name);
+	ret_warning->is_fault = true;
+}
+
+static void
+print_all(struct json *json, const struct peers *peers, struct moment now,
+    void (*print)(struct json *json, const struct warning *warning))
+{
+	struct warning warning;
+
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (report->lost.to.bytes != 0) {
+			describe_loss(report, &warning);
+			print(json, &warning);
+		}
+		if (report->held != CONTENT_UNSEEN) {
+			describe_wait(report, &warning);
+			print(json, &warning);
+		}
+	}
+}
+
+static void
+print_warning(struct json *json, const struct warning *warning)
+{
+	json_open(json, NULL, '{');
+	json_text(json, "sentence", warning->sentence.text);
+	json_text(json, "remedy", warning->remedy.text);
+	json_flag(json, "fault", warning->is_fault);
+	json_close(json, '}');
+}
+
+static void
+print_remark(struct json *json, const struct warning *warning)
+{
+	struct why why;
+
+	why_set(&why, "%.250s; %.250s", warning->sentence.text,
+	    warning->remedy.text);
+	json_text(json, NULL, why.text);
+}
+
+void
+content_json_print(
+    struct json *json, const struct peers *peers, struct moment now)
+{
+	json_open(json, "content", '{');
+	json_open(json, "warnings", '[');
+	print_all(json, peers, now, print_warning);
+	json_close(json, ']');
+	json_close(json, '}');
+}
+
+void
+content_json_print_remarks(
+    struct json *json, const struct peers *peers, struct moment now)
+{
+	print_all(json, peers, now, print_remark);
+}
