@@ -76,6 +76,8 @@ take_row(void *context, const char *const columns[])
 	return true;
 }
 
+/* The query selects a text, because a boolean is printed as "f" or "0",
+ * depending on the database's compatibility mode. */
 void
 slots_observe(struct session *session, struct lsn end, struct moment deadline,
     struct slots *ret_slots)
@@ -85,7 +87,8 @@ slots_observe(struct session *session, struct lsn end, struct moment deadline,
 
 	memset(ret_slots, 0, sizeof(*ret_slots));
 	ret_slots->is_known = session_ask(session, deadline,
-	    "select slot_name, slot_type, active, restart_lsn"
+	    "select slot_name, slot_type,"
+	    " case when active then 't' else 'f' end, restart_lsn"
 	    " from pg_get_replication_slots()",
 	    SLOTS_COLUMNS, take_row, &reading, &why);
 }

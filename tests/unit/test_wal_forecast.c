@@ -160,7 +160,28 @@ a_logical_slot_that_a_failover_would_lose_is_a_warning(void)
 	CHECK(warning.text[0] == '\0');
 }
 
-CHECK_MAIN(much_wal_for_an_absent_standby_is_a_warning,
+static bool
+is_dropped(const char *name, bool is_logical)
+{
+	struct slot slot = { .is_logical = is_logical };
+	struct former_names known = { 1, { { "n3", 0 } } };
+
+	strcpy(slot.name, name);
+	return decide_overwrite_is_proof(
+	    former_names_slot_content(&known, &slot));
+}
+
+static void
+only_a_slot_that_is_named_like_a_node_may_be_dropped(void)
+{
+	CHECK(is_dropped("n3", false) && is_dropped("dn_6004", false));
+	CHECK(!is_dropped("n3", true));
+	CHECK(!is_dropped("obs_archive", false) && !is_dropped("n", false));
+	CHECK(!is_dropped("dn_", false) && !is_dropped("dn_6001_nas", false));
+}
+
+CHECK_MAIN(only_a_slot_that_is_named_like_a_node_may_be_dropped,
+    much_wal_for_an_absent_standby_is_a_warning,
     a_stopped_server_keeps_its_last_position, much_wal_for_a_slot_is_a_warning,
     only_slots_of_nodes_that_left_are_found,
     a_logical_slot_that_a_failover_would_lose_is_a_warning)

@@ -61,6 +61,26 @@ former_names_have(const struct former_names *names, const char *name)
 	return false;
 }
 
+/* "dn_6002" */
+static bool
+is_installers_name(const char *name)
+{
+	return strncmp(name, "dn_", 3) == 0 && name[3] != '\0' &&
+	       name[3 + strspn(name + 3, "0123456789")] == '\0';
+}
+
+enum content
+former_names_slot_content(
+    const struct former_names *names, const struct slot *slot)
+{
+	bool is_of_node = is_installers_name(slot->name);
+
+	for (unsigned i = 0; i < names->n; i++)
+		is_of_node |= strcmp(names->list[i].name, slot->name) == 0;
+	return is_of_node && !slot->is_logical ? CONTENT_CONTAINED
+					       : CONTENT_UNPROVEN;
+}
+
 const char *
 former_names_find_slot(
     const struct former_names *names, const struct slots *slots)

@@ -8,6 +8,7 @@
 #define KEEPER_REPLICATION_FORMER_NAMES_H
 
 #include "cpg/keeper/database/peers.h"
+#include "gauss/decide_overwrite.h"
 
 #define FORMER_NAMES_MAX (2 * PARTITION_NODES_MAX)
 
@@ -27,6 +28,15 @@ void former_names_note(struct former_names *names, const struct peers *peers,
 
 /* Returns true if the node with this name has left. */
 bool former_names_have(const struct former_names *names, const char *name);
+
+/*
+ * Returns CONTENT_CONTAINED for the physical slot of a standby, which only
+ * keeps WAL for it: it has the name of a present or former node, or one that
+ * openGauss's installer gives. Other slots may hold the configuration of an
+ * archive, or belong to a backup tool.
+ */
+enum content former_names_slot_content(
+    const struct former_names *names, const struct slot *slot);
 
 /* Returns the name of an unused slot whose node has left, or NULL. */
 const char *former_names_find_slot(

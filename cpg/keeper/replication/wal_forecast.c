@@ -78,7 +78,7 @@ warn_of_node(const struct report *primary, const char *node, uint32_t mb,
 }
 
 static void
-warn_of_slot(const struct report *primary, bool is_limited,
+warn_of_slot(const struct report *primary, bool is_dropped,
     struct wal_forecast *forecast)
 {
 	const struct slot *slot = &primary->survey.slots.oldest;
@@ -89,7 +89,7 @@ warn_of_slot(const struct report *primary, bool is_limited,
 	    size_text(slot->mb, size), slot->is_logical ? "logical" : "unused",
 	    slot->name);
 	add_time(forecast);
-	if (is_limited && !slot->is_logical)
+	if (is_dropped)
 		why_set(&forecast->warning,
 		    "%s, but the slot is dropped before",
 		    forecast->warning.text);
@@ -153,5 +153,8 @@ wal_forecast_make(const struct peers *peers, const struct former_names *names,
 		strcmp(slot->name, absent->report.application_name) == 0))
 		warn_of_node(primary, absent->report.name, mb, ret_forecast);
 	else if (is_much(&primary->survey.wal, slot->mb))
-		warn_of_slot(primary, is_limited, ret_forecast);
+		warn_of_slot(primary,
+		    is_limited && decide_overwrite_is_proof(
+				      former_names_slot_content(names, slot)),
+		    ret_forecast);
 }

@@ -65,12 +65,25 @@ ask(struct database *database, struct db_worker_request *request,
 }
 
 static bool
-drop(struct database *database, const char *name, struct moment now)
+drop(struct database *database, const char *name, enum content content,
+    struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_DROP_SLOT };
+	struct overwrite_facts slot = { .content = content };
 
+	if (decide_overwrite(&slot) != OVERWRITE_ALLOWED)
+		return false;
 	snprintf(request.names, sizeof(request.names), "%s", name);
 	return ask(database, &request, &database->wal_limit->dropped_at, now);
+}
+
+static enum content
+content_of(const struct database *database, const struct slot *slot)
+{
+	if (!slot->is_logical &&
+	    region_notice_names(&database->region->other, slot->name))
+		return CONTENT_CONTAINED;
+	return former_names_slot_content(&database->wal_limit->names, slot);
 }
 
 static void
@@ -89,7 +102,8 @@ enforce(struct database *database, struct moment now)
 		    database->name, (unsigned)((request.limit_kb + 1) >> 10),
 		    facts.percent);
 	if (decide_wal_limit_drops(&facts) &&
-	    drop(database, facts.oldest.name, now))
+	    drop(database, facts.oldest.name,
+		content_of(database, &facts.oldest), now))
 		log_warning(
 		    "%s: the unused replication slot %s is dropped: it keeps %u MB of WAL, more than wal_limit=%u allows",
 		    database->name, facts.oldest.name, facts.oldest.mb,
@@ -104,7 +118,7 @@ drop_former(struct database *database, struct moment now)
 	const char *name = former_names_find_slot(
 	    &database->wal_limit->names, &database->observer.survey.slots);
 
-	if (name != NULL && drop(database, name, now))
+	if (name != NULL && drop(database, name, CONTENT_CONTAINED, now))
 		log_info(
 		    "%s: the replication slot %s is dropped: its node has left the cluster",
 		    database->name, name);
@@ -127,7 +141,7 @@ drop_former_leader(struct database *database, struct moment now)
 	for (const char *name = strtok_r(slots.unused, " ", &rest);
 	     name != NULL; name = strtok_r(NULL, " ", &rest))
 		if (region_notice_names(other, name) &&
-		    drop(database, name, now))
+		    drop(database, name, CONTENT_CONTAINED, now))
 			log_info(
 			    "%s: the replication slot %s is dropped: its node streams from the other region's leader",
 			    database->name, name);

@@ -19,8 +19,8 @@ struct wal_limit {
 	struct former_names names;
 };
 
-/* Sets openGauss's limit, and drops unused physical slots that are beyond it or
- * belonged to a node that has left the cluster. */
+/* Sets openGauss's limit, and drops unused slots of standbys that are beyond it
+ * or belonged to a node that has left the cluster. */
 void wal_limit_review(struct database *database, struct moment now);
 
 /* Returns the free space on the fullest WAL disk of this cluster's standbys
