@@ -225,9 +225,11 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 		"primary no longer has, is rebuilt from the primary with "
 		"gs_ctl build.  After three failed tries it rests, and tries "
 		"again.  If the standby may have commits that no other node "
-		"has, the log says from where to where.  keep: such a standby "
-		"is not rebuilt and stays degraded until you have looked at "
-		"them.  never: you rebuild every standby yourself.",
+		"has, the log says from where to where; if they may have been "
+		"acknowledged, its data directory is first renamed and kept.  "
+		"keep: such a standby is not rebuilt and stays degraded until "
+		"you run gaussha rebuild.  never: you rebuild every standby "
+		"yourself.",
 	},
 	{
 	    FIELD(lease),

@@ -13,9 +13,7 @@
  *   complain            what is not as it should be
  *   forbid_build        nobody may be rebuilt
  *   permit_next         forbid_build ends after the next registration
- *   content             the number of the enum content of all data
  *   blind               the keeper does not see the servers
- *   order               an administrator has requested a rebuild
  * It writes "NODE WORD" for each request to the file "asked" there; a
  * registration after which all is to be told again is "register-anew".
  */
@@ -135,8 +133,6 @@ is_primary(const struct peer_liveness *liveness)
 static void
 look_around(struct answer_surroundings *around)
 {
-	struct why content;
-
 	memset(around, 0, sizeof(*around));
 	for (unsigned i = 0; i < nnodes; i++) {
 		struct peer_liveness liveness = { .runs = false };
@@ -156,11 +152,7 @@ look_around(struct answer_surroundings *around)
 	}
 	around->may_build = !is_told("forbid_build", &around->build_objection);
 	around->sees_server = !is_told("blind", NULL);
-	around->content = is_told("content", &content)
-			      ? (uint8_t)atoi(content.text)
-			      : CONTENT_UNACKNOWLEDGED;
-	if (is_told("order", NULL))
-		around->task = REQUEST_TASK_REBUILD;
+	around->content = CONTENT_UNACKNOWLEDGED;
 }
 
 static bool
@@ -355,7 +347,6 @@ answer_to(const struct request *request, struct answer *answer,
 		node->is_registered = node->was_primary = false;
 		break;
 	case REQUEST_RELOAD:
-	case REQUEST_TASK_TAKE:
 		break;
 	case REQUEST_GRANT_ASK:
 		ask_for_grant(node, &answer->why);
@@ -383,6 +374,7 @@ answer_to(const struct request *request, struct answer *answer,
 	case REQUEST_ADDRESS_CONFLICT:
 	case REQUEST_RELEASE:
 	case REQUEST_TASK:
+	case REQUEST_TASK_TAKE:
 	case REQUEST_NEW_PEER:
 	case REQUEST_OFF:
 	case REQUEST_SERVER: /* the agent looks for itself */

@@ -887,6 +887,24 @@ def a_rebuild_that_is_permitted_a_moment_later_does_not_wait_for_the_next_monito
     assert "stand-down" in bed.keeper.asked(n2)[before:], bed.keeper.asked(n2)
 
 
+def a_standby_that_was_started_by_hand_is_kept_once_its_keeper_sees_it(bed):
+    _, n2 = cluster(bed, 2)
+    expect(n2.agent("stop"), lab.OK)
+    n2.gs_ctl("start")
+    n2.await_up()
+    n2.sql("create table precious as select 'written-by-hand'::text")
+    n2.gs_ctl("stop")
+    bed.keeper.say("blind", "")
+    expect(n2.agent("start"), lab.OK)
+    wait_for("n2 cannot follow", lambda: "has not examined its data" in n2.monitor().reason, 30)
+    bed.keeper.say_no_more("blind")
+    n2.await_built()
+    copy, = glob.glob(n2.datadir + ".before-*")
+    assert subprocess.run(["grep", "-rqF", "written-by-hand", copy], check=False).returncode == 0
+    shutil.rmtree(copy)
+    assert n2.sql("select count(*) from pg_class where relname = 'precious'") == "0"
+
+
 def owned(directory):
     """Gives a directory that the test has made to the database's owner."""
     os.chown(directory, lab.OWNER.pw_uid, lab.OWNER.pw_gid)

@@ -249,13 +249,6 @@ decide_region_has_inherited(
 	       (offered_turn == present_turn && turn + 1 == present_turn);
 }
 
-/* A switch adds one turn or two, a takeover at least three. */
-bool
-decide_region_is_before_takeover(uint64_t term, uint64_t present_turn)
-{
-	return term / REGION_TERMS + 3 <= present_turn;
-}
-
 static bool
 is_better(const struct region_node *a, const struct region_node *b)
 {

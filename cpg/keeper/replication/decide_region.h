@@ -101,10 +101,6 @@ uint64_t decide_region_offered_turn(const struct region_facts *facts);
 bool decide_region_has_inherited(
     uint64_t term, uint64_t present_turn, uint64_t offered_turn);
 
-/* True if a takeover may have come after WAL of this term. A node with such WAL
- * may have rows that the primary lacks. */
-bool decide_region_is_before_takeover(uint64_t term, uint64_t present_turn);
-
 struct region_node {
 	uint32_t node;
 	bool must_be_built;

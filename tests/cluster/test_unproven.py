@@ -1,0 +1,167 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A rebuild overwrites data only with a proof that no acknowledged commit is lost.
+Other data is renamed and kept, or its node waits for gaussha rebuild."""
+import json
+import os
+import shutil
+import subprocess
+import sys
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+
+from closing import main  # noqa: E402
+from healing import Healing, now_ms  # noqa: E402
+from stage import Fault, LabError  # noqa: E402
+import database  # noqa: E402
+
+DATADIR = database.DATADIR
+PARENT = os.path.dirname(DATADIR)
+LOST = "acknowledged commits are lost"
+BUILT_S = 240
+
+
+class Unproven(Healing):
+    NAME = "unproven"
+
+    def setUp(self):
+        super().setUp()
+        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
+        self.standby = self.standbys(self.primary)[0]
+        for node in self.stage.names:
+            self.delete_copies(node)
+
+    def said(self, node, *command):
+        done = self.lab.exec_(node, "gaussha", *command, timeout=BUILT_S)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def copies(self, node):
+        return self.lab.exec_(node, "find", PARENT, "-maxdepth", "1", "-path",
+                              f"{DATADIR}.before-*", check=True).stdout.split()
+
+    def delete_copies(self, node):
+        self.lab.exec_(node, "rm", "-rf", *self.copies(node), check=True)
+
+    def has(self, node, directory, text):
+        return self.lab.exec_(node, "grep", "-rqF", text, directory, timeout=BUILT_S).returncode == 0
+
+    def faults(self, node):
+        found = json.loads(self.lab.exec_(node, "gaussha", "check", "--json").stdout)["findings"]
+        return " ".join(json.dumps(one) for one in found if one["severity"] == "fault")
+
+    def as_owner(self, node, *command):
+        database.finish(command[0], {node: database.own(self.lab, node, *command)}, database.INITDB_S)
+
+    def take_out(self, node):
+        self.lab.exec_(self.primary, "pcs", "node", "standby", node, "--wait=90", timeout=120, check=True)
+
+    def put_back(self, node):
+        self.lab.exec_(self.primary, "pcs", "node", "unstandby", node, check=True)
+
+    def write_by_hand(self, node, row):
+        """Without -M the server acknowledges commits alone."""
+        self.as_owner(node, "gs_ctl", "start", "-D", DATADIR)
+        database.sql(self.lab, node, "create table precious (what text)", f"insert into precious values ('{row}')")
+        self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
+
+    def give_another_database(self, node, row):
+        self.take_out(node)
+        self.as_owner(node, "gs_initdb", "-D", f"{DATADIR}.new", "--nodename=dn", "-E", "UTF-8",
+                      "--locale=C", "-U", database.OWNER, "-w", database.PASSWORD)
+        self.as_owner(node, "sh", "-ec", f"cd {DATADIR}; cp postgresql.conf pg_hba.conf {DATADIR}.new; "
+                      f"cd ..; rm -r {DATADIR}; mv {DATADIR}.new {DATADIR}")
+        self.write_by_hand(node, row)
+
+    def assert_kept(self, node, row):
+        self.stage.wait_whole(BUILT_S)
+        copy, = self.copies(node)
+        self.assertTrue(self.has(node, copy, row))
+
+    def test_an_old_primary_is_rebuilt_without_a_copy_after_a_failover(self):
+        old = self.primary
+        database.sql(self.lab, old, "create table untold (a int)")
+        for standby in self.standbys(old):
+            self.lab.cut(old, standby, net="service")
+        try:
+            with self.assertRaises(LabError):
+                database.sql(self.lab, old, "insert into untold values (7)", timeout=3)
+            begun = now_ms()
+            self.lab.power_off(old)
+        finally:
+            self.lab.heal()
+        fault = self.stage.settled("power-off", begun, old, lambda new: new != old)
+        self.lab.power_on(old)
+        self.assert_healed(fault, BUILT_S)
+        self.assertTrue(self.logged(old, "The standby is rebuilt from the primary"))
+        self.assertEqual(self.copies(old), [])
+        self.assertNotIn(LOST, self.said(old, "status"))
+
+    def test_another_database_is_kept_beside_the_new_copy(self):
+        self.give_another_database(self.standby, "of-another-database")
+        self.put_back(self.standby)
+        self.assert_kept(self.standby, "of-another-database")
+
+    def test_data_that_cannot_be_kept_waits_for_the_command_that_status_names(self):
+        node, command = self.standby, f"gaussha rebuild {self.standby}"
+        self.give_another_database(node, "on-a-mount-point")
+        self.lab.exec_(node, "chmod", "500", PARENT, check=True)
+        self.addCleanup(self.lab.exec_, node, "chmod", "700", PARENT)
+        self.put_back(node)
+        self.stage.wait(lambda: command in self.said(self.primary, "status"), 90, "status names the command")
+        self.assertIn("another system identifier", self.faults(self.primary))
+        self.assertTrue(self.has(node, DATADIR, "on-a-mount-point"))
+        self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
+        self.assertNotIn(command, self.said(self.primary, "status"))
+
+    def test_commits_of_a_standby_that_was_started_by_hand_are_kept(self):
+        self.take_out(self.standby)
+        self.write_by_hand(self.standby, "written-by-hand")
+        self.put_back(self.standby)
+        self.assert_kept(self.standby, "written-by-hand")
+
+    def commit_and_wait_for_the_watermark(self, row):
+        """Returns when the primary's keeper has stored a position behind this commit."""
+        database.sql(self.lab, self.primary, "create table late (what text)", f"insert into late values ('{row}')")
+        seen = set()
+
+        def is_written_thrice():
+            seen.add(self.lab.exec_(self.primary, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout)
+            return len(seen) > 3
+        self.stage.wait(is_written_thrice, 60, "the watermark follows the commits")
+
+    def test_with_a_witness_set_back_to_a_snapshot_the_old_primary_is_kept_and_the_loss_is_named(self):
+        old, (restored, away), begun = self.primary, self.standbys(self.primary), now_ms()
+        disks = f"{self.lab.state}/{restored}"
+        self.lab.power_off(restored)
+        subprocess.run(["cp", "-a", disks, f"{disks}.snapshot"], check=True)
+        self.stage.wait(lambda: restored not in self.stage.status().online + self.stage.status().unclean,
+                        60, f"{restored} is fenced")
+        self.stage.power_on(restored)
+        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count again")
+        self.lab.power_off(away)
+        self.stage.wait_answer(now_ms(), 60)
+        self.commit_and_wait_for_the_watermark("after-the-snapshot")
+        self.lab.power_off(restored)
+        self.lab.power_off(old)
+        shutil.rmtree(disks)
+        os.rename(f"{disks}.snapshot", disks)
+        self.lab.power_on(restored)
+        self.lab.power_on(away)
+        self.stage.wait(self.stage.served, 120, "a standby is promoted")
+        new = self.stage.need_primary()
+        self.lab.power_on(old)
+        self.assert_kept(old, "after-the-snapshot")
+        self.stage.wait_answer(now_ms(), 60)
+        self.assertGreater(self.stage.judge(Fault("snapshot", begun, now_ms(), old, new))["lost"], 0)
+        for node in (old, new):
+            self.assertIn(f"{LOST}: the primary is missing the WAL that {old} had", self.said(node, "status"))
+            self.assertIn(f"acknowledged commits were lost ({old} had", self.said(node, "history"))
+        self.assertIn(LOST, self.faults(new))
+        self.delete_copies(old)
+        self.stage.wait(lambda: LOST not in self.said(new, "status"), 30, "status is quiet again")
+        self.assertIn("acknowledged commits were lost", self.said(new, "history"))
+
+
+if __name__ == "__main__":
+    main()
