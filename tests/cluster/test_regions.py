@@ -270,12 +270,27 @@ class TwoRegions(RegionCase):
         self.stage.boot(lost)
         self.come_back(lost)
 
+    def assert_waits_also_while_its_keeper_is_blind(self, node):
+        """The keeper's workers are stopped until the agent has noticed that."""
+        incarnation = f"{database.DATADIR}/gaussha.incarnation"
+        before = self.lab.exec_(node, "cat", incarnation, check=True).stdout
+
+        def is_noticed():
+            self.lab.exec_(node, "pkill", "-STOP", "-x", "gausshad-sql")
+            return any("the keeper has not examined its data" in line for line in self.lab.logs([node]))
+        self.stage.wait(lambda: f"gaussha rebuild {node}" in " ".join(
+            self.lab.exec_(node, "gaussha", "status").stdout.split()), 120, "status names the command")
+        self.lab.wait_until(is_noticed, 60, "the agent waits for its keeper")
+        self.lab.exec_(node, "pkill", "-CONT", "-x", "gausshad-sql")
+        self.assertEqual(self.lab.exec_(node, "cat", incarnation).stdout, before)
+
     @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
     def test_a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(self):
         lost, heir, old = self.first, self.second, self.head(self.first)
         self.assert_row_arrives()
         self.stage.cut()
         database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
+        self.lab.exec_(old, "chmod", "500", os.path.dirname(database.DATADIR), check=True)
         self.stage.off(lost)
         self.take_over(heir)
         self.lab.heal()
@@ -286,6 +301,8 @@ class TwoRegions(RegionCase):
         self.come_back(lost)
         self.stage.command(heir, "switch")
         self.lab.power_on(old)
+        self.assert_waits_also_while_its_keeper_is_blind(old)
+        self.lab.exec_(old, "chmod", "700", os.path.dirname(database.DATADIR), check=True)
         self.settle(lost)
         self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
                        f"rm -r {database.DATADIR}.before-*", check=True)
