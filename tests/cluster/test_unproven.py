@@ -130,6 +130,17 @@ class Unproven(Healing):
             return len(seen) > 3
         self.stage.wait(is_written_thrice, 60, "the watermark follows the commits")
 
+    def raise_view(self, node, by):
+        """So that the old primary returns with a record that seems to be the newest."""
+        def view():
+            return self.keepers.status(self.primary)["view"]
+        wanted = view()["number"] + by
+        while view()["number"] < wanted:
+            before = view()["number"]
+            self.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
+            self.stage.wait(lambda before=before: view()["active"] and view()["number"] > before,
+                            60, "a new view is active")
+
     def test_with_a_witness_set_back_to_a_snapshot_the_old_primary_is_kept_and_the_loss_is_named(self):
         old, (restored, away), begun = self.primary, self.standbys(self.primary), now_ms()
         disks = f"{self.lab.state}/{restored}"
@@ -140,6 +151,7 @@ class Unproven(Healing):
         self.stage.power_on(restored)
         self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count again")
         self.lab.power_off(away)
+        self.raise_view(restored, by=6)
         self.stage.wait_answer(now_ms(), 60)
         self.commit_and_wait_for_the_watermark("after-the-snapshot")
         self.lab.power_off(restored)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/promotion/incumbent.h"
 
+#include <string.h>
+
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "gauss/sessions/sender_query.h"
@@ -61,12 +63,31 @@ is_unrecorded(const struct database *database)
 	       record->nrules == 0 && !record->paused;
 }
 
+/* A node that has returned has brought a record from before this primary's
+ * grant: the majority that made the grant had a node from a snapshot. */
+static bool
+is_forgotten(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	const struct history *history = &database->history;
+	uint64_t term = database->observer.seen.state.term;
+
+	if (record == NULL || record->paused || record->term >= term)
+		return false;
+	for (unsigned i = 0; i < history->n; i++)
+		if (history->entries[i].term == term)
+			return strcmp(history->entries[i].to,
+				   database->registration.node) == 0;
+	return false;
+}
+
 void
 incumbent_review(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = database->promotion_run;
 
-	if (!database->is_registered || !is_unrecorded(database) ||
+	if (!database->is_registered ||
+	    (!is_unrecorded(database) && !is_forgotten(database)) ||
 	    !observer_sees_primary(database)) {
 		database->incumbent->term = 0;
 		return;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * incumbent.h - gives the first grant to a primary that ran before GaussHA
- * managed it.
+ * managed it, and a new one to a primary whose grant the record has lost.
  *
  * Pacemaker does not promote a running primary, so the keeper requests the
  * grant itself. decide_promotion() judges it like any other: all databases must

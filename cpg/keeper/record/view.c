@@ -290,12 +290,25 @@ on_greeting(struct view *view, const struct message *message, unsigned from)
 	view->greeted |= UINT32_C(1) << from;
 }
 
+/*
+ * Within a view the term only grows, so this is the order of record_cmp(). But
+ * a node that was set back to a snapshot can help to form a view whose number
+ * was used before. All members must then choose the same of the two records.
+ */
+static bool
+is_newer(const struct record *a, const struct record *b)
+{
+	if (a->view == b->view && a->term != b->term)
+		return a->term > b->term;
+	return record_cmp(a, b) > 0;
+}
+
 static void
 on_promise(struct view *view, const struct message *message, unsigned from)
 {
 	if (view->phase != VIEW_PROMISING || message->view != view->number)
 		return;
-	if (record_cmp(&message->record, &view->next) > 0)
+	if (is_newer(&message->record, &view->next))
 		view->next = message->record;
 	view->answered |= UINT32_C(1) << from;
 }
