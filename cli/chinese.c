@@ -30,6 +30,8 @@ static const struct {
 	    "使本地域跟随另一地域、向其切换或接管其业务" },
 	{ "replace the data of all nodes with a restored backup",
 	    "用已还原的备份替换所有节点的数据" },
+	{ "start or stop a server in a kept copy, to read its rows",
+	    "启动或停止保留副本中的数据库，以读取其数据" },
 	{ "continue with the remaining nodes when most are permanently lost",
 	    "多数节点永久丢失后，由剩余节点继续提供服务" },
 	{ "run a command, such as a backup, on one node of a role",

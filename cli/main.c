@@ -57,6 +57,9 @@ static const struct subcommand subcommands[] = {
 		ACCEPTS(OPTION_DATABASE),
 	    0, "replace the data of all nodes with a restored backup",
 	    command_restore },
+	{ "copy", "open|close DIRECTORY", 0, 0,
+	    "start or stop a server in a kept copy, to read its rows",
+	    command_copy },
 	{ "region", "follow|switch|takeover",
 	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),

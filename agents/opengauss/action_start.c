@@ -10,6 +10,7 @@
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/superseded.h"
 #include "agents/opengauss/user.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/restore_mark.h"
@@ -158,6 +159,9 @@ action_start(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		status = renew(&observer, status, params, call->instance,
 		    call->deadline, why);
+	if (status == OCF_SUCCESS &&
+	    superseded_review_copies(&observer.instance))
+		status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		return status;
 	user_remember(&observer);

@@ -10,10 +10,12 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/room.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/files/owner_file.h"
+#include "gauss/programs/process.h"
 #include "ocf/log.h"
 #include "ocf/pacemaker.h"
 #include "ocf/why.h"
@@ -58,29 +60,54 @@ can_keep(const struct observer *observer, struct moment deadline,
 	       has_room(observer, deadline, why);
 }
 
+static void
+isolate_copies(const struct instance *instance)
+{
+	struct why why;
+
+	if (!kept_copy_isolate_all(instance, &why))
+		log_warning("A kept copy is not isolated yet: %s", why.text);
+}
+
+/* Call this after the rename to path. */
+static bool
+renew_directory(const struct observer *observer, const char *path,
+    struct last_run *last, struct moment deadline, struct why *why)
+{
+	log_warning("The data is kept in %s", path);
+	isolate_copies(&observer->instance);
+	publish(observer, "", path, deadline);
+	why_set(why, "%s", "");
+	if (!new_directory_make(observer->resource, last, why))
+		return false;
+	if (!kept_copy_return_keys(&observer->instance, path))
+		log_warning("The files for TLS cannot be copied from %s", path);
+	return true;
+}
+
 bool
 superseded_keep(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
-	struct why obstacle;
 	char path[KEPT_DIRECTORY_MAX];
 
 	kept_directory_name(
 	    instance->datadir, observer->params->restored, path);
-	if (owner_file_exists(instance, path))
-		return true;
-	if (!can_keep(observer, deadline, &last, &obstacle) ||
-	    !kept_directory_move(instance, path, &obstacle)) {
-		log_warning("The data from before the restore is not kept: %s",
-		    obstacle.text);
-		publish(observer, KEPT_DIRECTORY_NOT, path, deadline);
-		return true;
+	if (owner_file_exists(instance, path)) {
+		if (instance_is_half_built(instance))
+			return true;
+		/* An administrator has put other data here since. */
+		kept_directory_name(
+		    instance->datadir, (unsigned)time(NULL), path);
 	}
-	log_warning("The data from before the restore is kept in %s", path);
-	publish(observer, "", path, deadline);
-	return new_directory_make(observer->resource, &last, why);
+	if (can_keep(observer, deadline, &last, why) &&
+	    kept_directory_move(instance, path, why))
+		return renew_directory(observer, path, &last, deadline, why);
+	publish(observer, KEPT_DIRECTORY_NOT, path, deadline);
+	why_prefix(why, "no copy can be kept");
+	return false;
 }
 
 bool
@@ -98,13 +125,24 @@ superseded_keep_for_region(
 	}
 	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
 	keeper_stand_down(observer, deadline);
-	if (!halt(observer, HALT_ENDED, deadline, why) ||
-	    !kept_directory_move(instance, path, why))
+	return halt(observer, HALT_ENDED, deadline, why) &&
+	       kept_directory_move(instance, path, why) &&
+	       renew_directory(observer, path, &last, deadline, why);
+}
+
+bool
+superseded_review_copies(const struct instance *instance)
+{
+	struct why why;
+
+	isolate_copies(instance);
+	if (!kept_copy_is_isolated(instance) || process_runs_server(instance))
 		return false;
-	log_warning(
-	    "The data may have rows that the other region lacks, and is kept in %s",
-	    path);
-	publish(observer, "", path, deadline);
-	why_set(why, "%s", "");
-	return new_directory_make(observer->resource, &last, why);
+	if (!kept_copy_release(instance, &why)) {
+		log_warning("%s", why.text);
+		return false;
+	}
+	log_info("%s was a kept copy, and has its former settings again",
+	    instance->datadir);
+	return true;
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * superseded.h - data from before the last "gaussha restore"
- * (gauss/files/restore_mark.h). It is not started, and remains unchanged until
- * a rebuild from the restored primary may begin.
+ * superseded.h - keeps a node's data before a rebuild replaces it, as a kept
+ * copy (gauss/files/kept_copy.h).
  */
 #ifndef OPENGAUSS_SUPERSEDED_H
 #define OPENGAUSS_SUPERSEDED_H
@@ -11,20 +10,23 @@
 
 #include "ocf/moment.h"
 
+struct instance;
 struct observer;
 struct why;
 
-/*
- * Call this just before the rebuild. If there is room, renames the data
- * directory and creates a new one; otherwise the rebuild overwrites the data.
- * Returns false and sets *why if the new directory cannot be created.
- */
+/* For data from before the last restore, which is never started. Renames the
+ * data directory and creates a new one. Returns false and sets *why if either
+ * is impossible. */
 bool superseded_keep(
     const struct observer *observer, struct moment deadline, struct why *why);
 
-/* Stops the server and moves its data aside, before a rebuild from the other
- * region. Returns false if the data cannot be kept. */
+/* The same for any other data; stops the server first. */
 bool superseded_keep_for_region(
     struct observer *observer, struct moment deadline, struct why *why);
+
+/* Call this before a start. Isolates the copies beside the data directory.
+ * Returns true if that directory was a copy itself, and its settings have
+ * changed. */
+bool superseded_review_copies(const struct instance *instance);
 
 #endif

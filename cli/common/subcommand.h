@@ -30,6 +30,7 @@ int command_switchover(const struct arguments *arguments);
 int command_promote(const struct arguments *arguments);
 int command_survive(const struct arguments *arguments);
 int command_restore(const struct arguments *arguments);
+int command_copy(const struct arguments *arguments);
 int command_region(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * kept_directory.h - renames data directories, to keep the data that a restore
- * replaces. No server may run in them.
+ * kept_directory.h - renames data directories, to keep data that is replaced.
+ * No server may run in them. kept_copy.h makes the result harmless.
  */
 #ifndef GAUSS_FILES_KEPT_DIRECTORY_H
 #define GAUSS_FILES_KEPT_DIRECTORY_H
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stddef.h>
 
 struct instance;
 struct why;
@@ -19,6 +20,12 @@ struct why;
 void kept_directory_name(
     const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX]);
 
+/* Returns true for such a name. Pure, as is the next function. */
+bool kept_directory_is_copy(const char *path);
+
+/* Returns the length of DIRECTORY in such a name, or of any other path. */
+size_t kept_directory_origin_length(const char *path);
+
 /* Returns true if both paths have the same parent directory. Pure. */
 bool kept_directory_is_beside(const char *a, const char *b);
 
@@ -27,9 +34,14 @@ bool kept_directory_is_beside(const char *a, const char *b);
  * Also if the owner may not rename it. */
 bool kept_directory_can_move(const struct instance *instance, struct why *why);
 
-/* Tablespaces are linked by absolute paths, so the database runs only under the
- * directory name that it had. */
+/* Returns false and sets *why if its WAL or a tablespace is elsewhere. */
+bool kept_directory_is_whole(const struct instance *instance, struct why *why);
+
 bool kept_directory_has_tablespaces(const struct instance *instance);
+
+/* openGauss links a tablespace by an absolute path, even inside the data
+ * directory. Corrects these links after the directory was renamed. */
+bool kept_directory_relink(const struct instance *instance, struct why *why);
 
 /* Renames the directory within its parent, with the owner's rights.
  * The change is on disk when this returns true. */

@@ -31,6 +31,7 @@ agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
 cli/common                gauss/ fencing/decide_watchdog_trust.h cpg/ cpg/quorum/
 cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/
 cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/
+cli/copy                  gauss/
 cli/create                gauss/ cli/adopt/ cli/check/ cli/observe/ cli/plan/
 cli/health                gauss/ cli/metrics/
 cli/import                gauss/ cli/adopt/ cli/observe/ cli/plan/

@@ -24,6 +24,9 @@ the_name_has_the_time_and_is_beside_the_directory(void)
 
 	kept_directory_name("/data/db", 86399, path);
 	CHECK(strcmp(path, "/data/db.before-19700101-235959") == 0);
+	CHECK(kept_directory_is_copy(path) &&
+	      !kept_directory_is_copy("/data/db.before-upgrade"));
+	CHECK(kept_directory_origin_length(path) == strlen("/data/db"));
 	CHECK(kept_directory_is_beside("/data/db", path));
 	CHECK(!kept_directory_is_beside("/data/db", "/data/db/new"));
 	CHECK(!kept_directory_is_beside("/data/db", "/disk/db"));
@@ -50,6 +53,8 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 	make_link(&scratch, "pg_tblspc/16384", scratch.gausshome);
 	CHECK(!kept_directory_can_move(&instance, &why));
 	CHECK(strstr(why.text, "a tablespace") != NULL);
+	make_link(&scratch, "pg_tblspc/16384", "/not/mounted");
+	CHECK(!kept_directory_can_move(&instance, &why));
 	make_link(&scratch, "pg_xlog", scratch.gausshome);
 	CHECK(!kept_directory_can_move(&instance, &why));
 	CHECK(strstr(why.text, "its WAL") != NULL);
@@ -69,6 +74,8 @@ a_directory_is_not_renamed_over_another(void)
 	kept_directory_name(instance.datadir, 1, path);
 	CHECK(kept_directory_move(&instance, path, &why));
 	CHECK(!scratch_has(&scratch, "PG_VERSION") && access(path, F_OK) == 0);
+	/* A restore that is repeated now must not be refused. */
+	CHECK(kept_directory_can_move(&instance, &why));
 	scratch_drop(&scratch);
 }
 

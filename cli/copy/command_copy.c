@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * gaussha copy - starts and stops a server in a kept copy, so that its rows can
+ * be read. It needs no cluster, and no rights but the owner's.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/un.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/tell.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_settings.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_run.h"
+#include "gauss/programs/port_user.h"
+#include "gauss/programs/process.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define LOG     "gaussha-copy.log"
+#define NO_USER ((uid_t)-1)
+/* gs_ctl passes the path to a shell. */
+#define UNQUOTABLE "'\"\\$`\n"
+/* The server's socket is in the copy. */
+#define DIRECTORY_MAX                                                          \
+	(sizeof(((struct sockaddr_un *)0)->sun_path) -                         \
+	    sizeof("/.s.PGSQL.65535"))
+
+/* The first start replays the copy's WAL. */
+#define START_S   "3600"
+#define STOP_S    "15"
+#define GS_CTL_MS 3660000
+
+static bool
+find_copy(const char *directory, struct instance *ret_copy, struct why *why)
+{
+	const char *gausshome = getenv("GAUSSHOME");
+	char path[PATH_MAX];
+
+	if (gausshome == NULL) {
+		why_set(why,
+		    "GAUSSHOME is not set: run this as the database's owner, for example after su - omm");
+		return false;
+	}
+	if (realpath(directory, path) == NULL) {
+		why_set(why, "%.300s: %s", directory, strerror(errno));
+		return false;
+	}
+	if (strpbrk(path, UNQUOTABLE) != NULL) {
+		why_set(why,
+		    "the directory's name must have no quote, backslash, dollar sign or line break");
+		return false;
+	}
+	if (instance_open(path, gausshome, 0, 0, ret_copy, why) != OCF_SUCCESS)
+		return false;
+	why_set(why,
+	    "%.300s is not a kept copy, which is named DATADIR.before-TIME",
+	    path);
+	return kept_directory_is_copy(path) || kept_copy_is_isolated(ret_copy);
+}
+
+static bool
+run_gs_ctl(const struct instance *copy, const char *argv[], struct why *why)
+{
+	char program[OWNER_RUN_PROGRAM_MAX];
+	static struct run tool;
+
+	owner_run_prepare(
+	    copy, argv, moment_after(moment_now(), GS_CTL_MS), program, &tool);
+	return run(&tool, why);
+}
+
+static bool
+can_start(const struct instance *copy, struct why *why)
+{
+	if (instance_is_half_built(copy))
+		why_set(why, "a build was begun in %.300s and never finished",
+		    copy->datadir);
+	else if (strlen(copy->datadir) > DIRECTORY_MAX)
+		why_set(why,
+		    "the path is too long for a socket: move the copy to one of at most %zu bytes",
+		    DIRECTORY_MAX);
+	else if (port_user_is_other(KEPT_SETTINGS_PORT, 2, NO_USER))
+		why_set(why,
+		    "port %d or %d is in use, perhaps by another copy: close that one first",
+		    KEPT_SETTINGS_PORT, KEPT_SETTINGS_PORT + 1);
+	else
+		return kept_directory_relink(copy, why) &&
+		       kept_directory_is_whole(copy, why);
+	return false;
+}
+
+static bool
+start(const struct instance *copy, struct why *why)
+{
+	char log[PATH_MAX + 32];
+	const char *argv[] = { "gs_ctl", "start", "-D", copy->datadir, "-l",
+		log, "-t", START_S, NULL };
+
+	snprintf(log, sizeof(log), "%s/" LOG, copy->datadir);
+	printf("Starting a server; its log is %s\n", log);
+	(void)fflush(stdout);
+	/* After a reboot, another server may have that pid. */
+	(void)owner_file_remove(copy, "postmaster.pid");
+	return run_gs_ctl(copy, argv, why);
+}
+
+static bool
+open_copy(const struct instance *copy, struct why *why)
+{
+	if (!kept_copy_isolate(copy, why) ||
+	    (!process_runs_server(copy) &&
+		(!can_start(copy, why) || !start(copy, why))))
+		return false;
+	printf("The copy is open for reading: gsql -h %s -p %d -d postgres\n",
+	    copy->datadir, KEPT_SETTINGS_PORT);
+	return true;
+}
+
+static bool
+stop(const struct instance *copy, const char *mode, struct why *why)
+{
+	const char *argv[] = { "gs_ctl", "stop", "-D", copy->datadir, "-m",
+		mode, "-t", STOP_S, NULL };
+
+	if (process_runs_server(copy))
+		(void)run_gs_ctl(copy, argv, NULL);
+	why_set(why, "the server in %.300s does not stop", copy->datadir);
+	return !process_runs_server(copy);
+}
+
+/* An immediate stop loses nothing: the next start replays the WAL. */
+static bool
+close_copy(const struct instance *copy, struct why *why)
+{
+	if (!stop(copy, "fast", why) && !stop(copy, "immediate", why))
+		return false;
+	printf("The copy is closed.\n");
+	return true;
+}
+
+int
+command_copy(const struct arguments *arguments)
+{
+	static struct instance copy;
+	const bool opens = strcmp(arguments->operand, "open") == 0;
+	struct why why;
+
+	if (!opens && strcmp(arguments->operand, "close") != 0) {
+		why_set(&why, "copy takes open or close, not \"%.64s\"",
+		    arguments->operand);
+		(void)tell_failure(&why);
+		return STATUS_USAGE;
+	}
+	interrupt_advise(
+	    "type the same command again; gaussha copy close stops the server");
+	if (!find_copy(arguments->second, &copy, &why) ||
+	    !(opens ? open_copy(&copy, &why) : close_copy(&copy, &why)))
+		return tell_failure(&why);
+	return 0;
+}

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/kept_copy.h"
+
+#include "gauss/files/conf_file.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/owner_file.h"
+#include "ocf/why.h"
+#include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
+
+#define SETTINGS                                                               \
+	"Port = 15400\r\n"                                                     \
+	"  data_directory '/data/db'\n"                                        \
+	"replconninfo1 = 'remotehost=10.0.0.2'\n"                              \
+	"archive_mode = on\n"                                                  \
+	"archive_dest = '/mnt/archive'\n"                                      \
+	"ssl_cert_file = 'own.crt'\n"                                          \
+	"pgxc_node_name = 'dn'\n"
+
+static struct scratch scratch;
+static struct instance live, copy;
+static struct why why;
+
+static const char *
+inside(const struct instance *instance, const char *name)
+{
+	static char paths[2][PATH_MAX + 64];
+	static unsigned turn;
+	char *path = paths[turn++ % 2];
+
+	snprintf(path, sizeof(paths[0]), "%s/%s", instance->datadir, name);
+	return path;
+}
+
+/* A copy as 0.5.0 or a power cut leaves it, beside a new data directory. */
+static void
+make_copy(void)
+{
+	char path[KEPT_DIRECTORY_MAX];
+
+	scratch = scratch_make();
+	copy = live = scratch_instance(&scratch);
+	CHECK(chown(scratch.root, scratch.uid, scratch.gid) == 0);
+	scratch_file(&scratch, "postgresql.conf", SETTINGS);
+	scratch_file(&scratch, "postmaster.pid", "1\n");
+	scratch_file(&scratch, "failover", "");
+	scratch_directory(&scratch, inside(&live, "pg_tblspc"), 0700);
+	scratch_directory(&scratch, inside(&live, "pg_location"), 0700);
+	scratch_directory(&scratch, inside(&live, "pg_location/a"), 0700);
+	CHECK(symlink(inside(&live, "pg_location/a"),
+		  inside(&live, "pg_tblspc/1")) == 0);
+	kept_directory_name(live.datadir, 1, path);
+	CHECK(kept_directory_move(&live, path, &why));
+	snprintf(copy.datadir, PATH_MAX, "%.300s", path);
+	scratch_directory(&scratch, live.datadir, 0700);
+}
+
+static bool
+has_own_tablespace(const struct instance *instance)
+{
+	char target[PATH_MAX] = "";
+
+	return readlink(inside(instance, "pg_tblspc/1"), target,
+		   sizeof(target) - 1) > 0 &&
+	       strcmp(target, inside(instance, "pg_location/a")) == 0;
+}
+
+/* value: "" if it must not be set */
+static bool
+has(const char *name, const char *value)
+{
+	struct conf_setting setting = { .name = name };
+
+	return conf_file_read(&copy, "postgresql.conf", &setting, 1, &why) &&
+	       strcmp(setting.value, value) == 0;
+}
+
+static void
+a_copy_shares_nothing_with_the_node(void)
+{
+	make_copy();
+	scratch_program(&scratch, "cluster_guc.conf",
+	    "port|int|\nmax_logical_replication_workers|int|\n");
+	CHECK(!kept_copy_is_isolated(&copy));
+	CHECK(kept_copy_isolate_all(&live, &why));
+	CHECK(kept_copy_is_isolated(&copy) && has_own_tablespace(&copy));
+	CHECK(has("port", "25400") && has("archive_mode", "off"));
+	CHECK(has("data_directory", "") && has("replconninfo1", "") &&
+	      has("archive_dest", ""));
+	CHECK(has("unix_socket_directory", copy.datadir));
+	CHECK(has("max_logical_replication_workers", "0"));
+	CHECK(has("pgxc_node_name", "dn"));
+	CHECK(!owner_file_exists(&copy, "postmaster.pid") &&
+	      !owner_file_exists(&copy, "failover"));
+	scratch_drop(&scratch);
+}
+
+static void
+a_copy_that_is_moved_is_isolated_anew_or_released(void)
+{
+	char text[1024];
+
+	make_copy();
+	CHECK(kept_copy_isolate(&copy, &why));
+	CHECK(has("max_logical_replication_workers", ""));
+	snprintf(text, sizeof(text), "%s/saved", scratch.root);
+	CHECK(kept_directory_move(&copy, text, &why));
+	strcpy(copy.datadir, text);
+	CHECK(kept_copy_isolate(&copy, &why) && has_own_tablespace(&copy));
+	CHECK(has("unix_socket_directory", copy.datadir));
+	CHECK(kept_directory_move(&copy, live.datadir, &why));
+	CHECK(kept_copy_release(&live, &why) && has_own_tablespace(&live));
+	CHECK(
+	    owner_file_read(&live, "postgresql.conf", text, sizeof(text)) > 0);
+	CHECK(strcmp(text, SETTINGS) == 0);
+	scratch_drop(&scratch);
+}
+
+static void
+a_tablespace_elsewhere_is_not_taken_for_an_own_directory(void)
+{
+	make_copy();
+	scratch_directory(&scratch, inside(&copy, "base"), 0700);
+	CHECK(kept_copy_isolate(&copy, &why));
+	CHECK(kept_directory_is_whole(&copy, &why));
+	CHECK(symlink("/ssd/base", inside(&copy, "pg_tblspc/2")) == 0);
+	CHECK(kept_directory_relink(&copy, &why));
+	CHECK(!kept_directory_is_whole(&copy, &why));
+	scratch_drop(&scratch);
+}
+
+static void
+the_new_directory_gets_the_certificates(void)
+{
+	make_copy();
+	scratch_file(&scratch, "postgresql.conf", SETTINGS);
+	scratch_write(&scratch, inside(&copy, "own.crt"), "certificate");
+	scratch_write(&scratch, inside(&copy, "server.key"), "key");
+	CHECK(kept_copy_return_keys(&live, copy.datadir));
+	CHECK(scratch_has(&scratch, "own.crt") &&
+	      scratch_has(&scratch, "server.key") &&
+	      !scratch_has(&scratch, "cacert.pem"));
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(a_copy_shares_nothing_with_the_node,
+    a_copy_that_is_moved_is_isolated_anew_or_released,
+    a_tablespace_elsewhere_is_not_taken_for_an_own_directory,
+    the_new_directory_gets_the_certificates)
