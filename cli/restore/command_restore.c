@@ -13,6 +13,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/caller.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -20,6 +21,8 @@
 #include "cli/restore/restore_follow.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_recovery.h"
+#include "cli/restore/restore_result.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/owner_file.h"
 #include "ocf/own_directory.h"
@@ -101,24 +104,30 @@ supersede_others(const struct restore *restore, struct why *why)
 	return step(argv, why);
 }
 
+/* An interrupted command may have renamed the directory already. */
 static bool
 keep_present(const struct restore *restore, struct why *why)
 {
 	const struct instance *present = &restore->present;
 	char path[KEPT_DIRECTORY_MAX];
+	struct why flaw;
 
-	if (restore->facts.is_in_place ||
-	    !owner_file_exists(present, present->datadir))
+	if (restore->facts.is_in_place)
 		return true;
 	kept_directory_name(present->datadir, restore->mark.time_s, path);
-	if (!kept_directory_move(present, path, why))
-		return false;
-	table_say_format(
-	    stdout, "%s: its former data is in %s", restore->node, path);
+	if (owner_file_exists(present, present->datadir)) {
+		if (!kept_directory_move(present, path, why))
+			return false;
+		table_say_format(stdout, "%s: its former data is in %s",
+		    restore->node, path);
+	}
+	if (!kept_copy_isolate_all(present, &flaw))
+		table_say_format(
+		    stdout, "A kept copy is not isolated yet: %s", flaw.text);
 	return true;
 }
 
-/* Observes again, because the recovery may have taken hours. */
+/* Observes again, because the recovery and the question may take hours. */
 static bool
 may_still_begin(
     const struct arguments *arguments, struct restore *restore, struct why *why)
@@ -145,16 +154,12 @@ replace_data(
 {
 	static struct restore stopped;
 
-	if (!restore_recovery_run(
-		&restore->restored, restore->resource.name, why) ||
-	    !may_still_begin(arguments, restore, why)) {
-		why_prefix(why, "the cluster is unchanged");
-		return false;
-	}
+	interrupt_advise(INTERRUPT_REPEAT);
 	/* The term is final only after the stop. */
 	if (!stop_everywhere(restore, why) ||
 	    !may_still_begin(arguments, &stopped, why) ||
-	    !mark(&stopped, why) || !keep_present(&stopped, why)) {
+	    !restore_recovery_finish(&stopped, why) || !mark(&stopped, why) ||
+	    !keep_present(&stopped, why)) {
 		why_prefix(why,
 		    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
 		    clone_of(restore));
@@ -171,32 +176,95 @@ replace_data(
 	return false;
 }
 
-static bool
-is_confirmed(const struct arguments *arguments, const struct restore *restore,
-    struct why *why)
+static void
+print_plan(const struct restore *restore)
 {
-	const char *name = restore->resource.name;
-	char question[NODE_NAME_MAX + 128];
-	struct why target;
-
-	restore_recovery_describe(&restore->restored, &target);
-	table_say_format(stdout, "%s will be recovered %s.",
-	    restore->restored.datadir, target.text);
 	printf(
-	    "Then %s is stopped on all nodes, and %s becomes the primary with that data.\n"
+	    "%s will be stopped on all nodes, and %s becomes the primary with that data.\n"
 	    "All later commits are lost, also those that clients make until the stop.\n"
-	    "The other nodes are rebuilt from %s; each keeps its data if it has room.\n",
-	    name, restore->node, restore->node);
+	    "The other nodes keep their data in a copy, and are rebuilt from %s.\n",
+	    restore->resource.name, restore->node, restore->node);
 	(void)fflush(stdout);
-	if (arguments->yes)
-		return true;
+}
+
+static bool
+is_confirmed(const struct restore *restore, struct why *why)
+{
+	char question[NODE_NAME_MAX + 128];
+
+	print_plan(restore);
 	snprintf(question, sizeof(question),
-	    "Restore %s on all nodes? Type the name of this node, %s:", name,
-	    restore->node);
+	    "Restore %s on all nodes? Type the name of this node, %s:",
+	    restore->resource.name, restore->node);
 	if (caller_confirms(question, restore->node))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, "not confirmed: nothing was done to the cluster");
 	return false;
+}
+
+/* Shows how far the recovery has come. was_asked: before the recovery, which is
+ * enough unless the archive has added to the data. */
+static bool
+is_accepted(const struct arguments *arguments, const struct restore *restore,
+    bool was_asked, struct why *why)
+{
+	static struct restore_result result;
+
+	if (!restore_result_observe(restore, &result, why))
+		return false;
+	restore_result_print(&result);
+	if (!decide_restore_reached(&result.facts, why)) {
+		const struct why missed = *why;
+
+		if (arguments->yes) {
+			why_set(why,
+			    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
+			    missed.text);
+			return false;
+		}
+		table_say_format(
+		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed.text);
+	}
+	if (arguments->yes)
+		print_plan(restore);
+	return arguments->yes || (was_asked && !result.facts.has_conf) ||
+	       is_confirmed(restore, why);
+}
+
+static bool
+leave_unchanged(struct why *why)
+{
+	why_prefix(why, "the cluster is unchanged");
+	return false;
+}
+
+/* Returns true if the directory is recovered, and may replace the data. */
+static bool
+recover(
+    const struct arguments *arguments, struct restore *restore, struct why *why)
+{
+	const bool asks_first =
+	    decide_restore_asks_first(&restore->facts, arguments->yes);
+
+	if (restore_recovery_look(&restore->restored, why) == RECOVERY_REFUSED)
+		return false;
+	interrupt_advise(
+	    "the cluster is unchanged; type the same command again to finish it");
+	if (asks_first) {
+		table_say_format(stdout,
+		    "%s is no backup: its own data will be recovered.",
+		    restore->restored.datadir);
+		if (!is_confirmed(restore, why))
+			return false;
+	}
+	if (!restore_recovery_run(restore, why))
+		return leave_unchanged(why);
+	if (!is_accepted(arguments, restore, asks_first, why))
+		return false;
+	/* The administrator may have opened the directory to read it. */
+	return (may_still_begin(arguments, restore, why) &&
+		   restore_recovery_run(restore, why)) ||
+	       leave_unchanged(why);
 }
 
 static bool
@@ -212,9 +280,7 @@ begin(
 		    restore->restored.datadir);
 		return true;
 	case RESTORE_BEGINS:
-		return restore_recovery_look(&restore->restored, why) !=
-			   RECOVERY_REFUSED &&
-		       is_confirmed(arguments, restore, why) &&
+		return recover(arguments, restore, why) &&
 		       replace_data(arguments, restore, why);
 	}
 	return false;
@@ -230,6 +296,7 @@ command_restore(const struct arguments *arguments)
 		why_set(&why, "restore changes the cluster: run it as root");
 		return tell_failure(&why);
 	}
+	interrupt_advise(INTERRUPT_REPEAT);
 	if (!lock(&why) ||
 	    !restore_observe(
 		arguments->database, arguments->operand, &restore, &why) ||

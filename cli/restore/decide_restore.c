@@ -3,6 +3,7 @@
 
 #include <stddef.h>
 
+#include "gauss/decide_overwrite.h"
 #include "ocf/why.h"
 
 static const char *
@@ -74,6 +75,20 @@ decide_restore(const struct restore_facts *facts, struct why *ret_why)
 	return can_replace(facts, ret_why) ? RESTORE_BEGINS : RESTORE_REFUSED;
 }
 
+/* A backup is a copy of the primary's history, and can be restored again. */
+bool
+decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
+{
+	const bool is_original =
+	    !facts->is_backup && (facts->is_in_place || facts->is_kept_copy);
+	const struct overwrite_facts directory = {
+		.content = is_original ? CONTENT_UNPROVEN : CONTENT_CONTAINED,
+		.is_ordered = is_yes,
+	};
+
+	return decide_overwrite(&directory) != OVERWRITE_ALLOWED;
+}
+
 /*
  * openGauss renames recovery.conf as soon as it finds the target, and removes
  * only the WAL after the first commit that it must not replay. A server that is
@@ -103,14 +118,33 @@ decide_restore_recovery(const struct recovery_facts *facts, struct why *ret_why)
 		why_set(ret_why,
 		    "the recovery in %.200s was stopped at its target, and another start would replay too much: restore the backup again, or remove recovery.done to use this data anyway",
 		    facts->directory);
-	else if (facts->has_missed_target)
-		why_set(ret_why,
-		    "the WAL ended before the recovery target: complete the archive and restore the backup again, or remove %.200s/recovery.done to use this data anyway",
-		    facts->directory);
 	else
 		return facts->state == CONTROL_SHUT_DOWN ? RECOVERY_DONE
 							 : RECOVERY_START;
 	return RECOVERY_REFUSED;
+}
+
+/* The WAL of an earlier restore continues the backup as well as the original
+ * WAL does, and its first commit is later than the target too. */
+bool
+decide_restore_reached(const struct reach_facts *facts, struct why *ret_why)
+{
+	if (facts->has_target && !facts->has_stopped)
+		why_set(ret_why, "the WAL ended before the recovery target");
+	else if (facts->next_restore_s != 0 &&
+		 facts->stop_s >= facts->next_restore_s)
+		why_set(ret_why,
+		    "an earlier restore has replaced the archive's WAL before the recovery target");
+	else if (facts->is_archive_empty)
+		why_set(ret_why,
+		    "the directory of restore_command has no WAL, and may not be mounted");
+	else if (facts->nbeyond > 0)
+		why_set(ret_why,
+		    "the WAL ended at a gap, before the archive's last %zu files",
+		    facts->nbeyond);
+	else
+		return true;
+	return false;
 }
 
 bool

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * decide_restore.h - the decisions of gaussha restore: whether it may begin,
- * what the restored directory needs, and whether a promotion is forced. Pure.
+ * what the restored directory needs, whether its recovery has reached the
+ * target, and whether a promotion is forced. Pure.
  */
 #ifndef CLI_RESTORE_DECIDE_RESTORE_H
 #define CLI_RESTORE_DECIDE_RESTORE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
+#include <time.h>
 
 #include "gauss/programs/control.h"
 
@@ -22,6 +25,9 @@ struct restore_facts {
 	bool is_cascade; /* this node follows a standby */
 	bool exists;
 	bool is_in_place; /* the directory is datadir */
+	bool is_kept_copy;
+	/* It has a backup_label, or this command has begun to recover it. */
+	bool is_backup;
 	bool is_beside;   /* it has the same parent */
 	bool is_of_other; /* it is the datadir of another resource */
 	/* Why it cannot replace datadir by renaming, or "". */
@@ -42,15 +48,16 @@ enum restore_verdict {
 enum restore_verdict decide_restore(
     const struct restore_facts *facts, struct why *ret_why);
 
+/* Returns true if the recovery needs a confirmation of its own, because it
+ * would change data that may exist nowhere else. */
+bool decide_restore_asks_first(const struct restore_facts *facts, bool is_yes);
+
 struct recovery_facts {
 	const char *directory;
 	bool is_running;
 	bool has_log; /* gaussha restore has started a server in it */
 	bool has_conf, has_done; /* recovery.conf, recovery.done */
 	bool has_label;          /* backup_label */
-	/* recovery.done has a target, and the log does not say that recovery
-	 * stopped there. */
-	bool has_missed_target;
 	enum control_state state;
 };
 
@@ -63,6 +70,23 @@ enum recovery_step {
 
 enum recovery_step decide_restore_recovery(
     const struct recovery_facts *facts, struct why *ret_why);
+
+struct reach_facts {
+	bool has_conf, has_target;
+	bool has_stopped; /* at a target */
+	/* The times of the commit at which it stopped, and of the first restore
+	 * after the target; 0: none. */
+	time_t stop_s, next_restore_s;
+	/* Without a target: the archive's directory has no WAL, or so many
+	 * files beyond the end of the recovery. */
+	bool is_archive_empty;
+	size_t nbeyond;
+};
+
+/* Returns false and sets *ret_why if the recovery has not come as far as
+ * recovery.conf asks. */
+bool decide_restore_reached(
+    const struct reach_facts *facts, struct why *ret_why);
 
 /* Returns true if the restored node may be promoted by force: no other node was
  * granted a term since the restore, and so none has commits that it lacks. */

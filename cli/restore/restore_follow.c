@@ -71,17 +71,50 @@ restore_follow_promotion(
 	return ok;
 }
 
-enum progress { PROGRESS_WAITS, PROGRESS_BUILDS, PROGRESS_DONE };
+enum copy { COPY_UNKNOWN, COPY_KEPT, COPY_IMPOSSIBLE };
+
+/* Reads the node's attribute, which may be from an earlier restore. */
+static enum copy
+find_copy(const struct restore *restore, const char *node,
+    char ret_path[ATTRIBUTE_MAX])
+{
+	char path[KEPT_DIRECTORY_MAX], name[ATTRIBUTE_MAX];
+	const char *stamp, *theirs;
+
+	kept_directory_name(
+	    restore->present.datadir, restore->mark.time_s, path);
+	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
+	    restore->resource.name);
+	if (!pacemaker_get_attribute(
+		node, name, ret_path, moment_after(moment_now(), ATTRIBUTE_MS)))
+		return COPY_UNKNOWN;
+	stamp = strrchr(path, '.');
+	theirs = strrchr(ret_path, '.');
+	if (theirs == NULL || stamp == NULL || strcmp(theirs, stamp) != 0)
+		return COPY_UNKNOWN;
+	return strncmp(ret_path, KEPT_DIRECTORY_NOT,
+		   strlen(KEPT_DIRECTORY_NOT)) == 0
+		   ? COPY_IMPOSSIBLE
+		   : COPY_KEPT;
+}
+
+enum progress {
+	PROGRESS_WAITS,
+	PROGRESS_BUILDS,
+	PROGRESS_HELD, /* the remaining nodes wait for an administrator */
+	PROGRESS_DONE,
+};
 
 /* Nodes on which Pacemaker has not started the database are not waited for. */
 static enum progress
-find_progress(const struct json_value *database, struct why *ret_why)
+find_progress(const struct restore *restore, const struct json_value *database,
+    struct why *ret_why)
 {
 	const struct json_value *record = json_read_member(database, "record");
 	const char *primary =
 	    json_read_text(json_read_member(record, "primary"), "name");
 	enum progress progress = PROGRESS_DONE;
-	char buf[32];
+	char buf[32], path[ATTRIBUTE_MAX];
 
 	for (const struct json_value *node = json_read_first(database, "nodes");
 	     node != NULL; node = node->next) {
@@ -96,8 +129,16 @@ find_progress(const struct json_value *database, struct why *ret_why)
 			why_set(ret_why, "%s is being rebuilt", name);
 			return PROGRESS_BUILDS;
 		}
-		why_set(ret_why, "%s does not stream yet", name);
-		progress = PROGRESS_WAITS;
+		if (!json_read_flag(node, "wants_build") ||
+		    find_copy(restore, name, path) != COPY_IMPOSSIBLE) {
+			why_set(ret_why, "%s does not stream yet", name);
+			progress = PROGRESS_WAITS;
+		} else if (progress == PROGRESS_DONE) {
+			why_set(ret_why,
+			    "%s cannot keep its former data, and waits: save the data if you need it, and run gaussha rebuild %s",
+			    name, name);
+			progress = PROGRESS_HELD;
+		}
 	}
 	return progress;
 }
@@ -105,38 +146,29 @@ find_progress(const struct json_value *database, struct why *ret_why)
 static void
 print_kept(const struct restore *restore, const struct json_value *node)
 {
-	char path[KEPT_DIRECTORY_MAX], name[ATTRIBUTE_MAX], buf[32];
-	char value[ATTRIBUTE_MAX];
-	const char *node_name = status_lookup_name(node, buf);
-	const size_t n = strlen(KEPT_DIRECTORY_NOT);
-	const char *stamp, *theirs;
+	char path[KEPT_DIRECTORY_MAX], value[ATTRIBUTE_MAX], buf[32];
+	const char *name = status_lookup_name(node, buf);
+	const bool runs =
+	    json_read_flag(node, "running") && status_lookup_is_heard(node);
 
-	kept_directory_name(
-	    restore->present.datadir, restore->mark.time_s, path);
-	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
-	    restore->resource.name);
-	if (!pacemaker_get_attribute(node_name, name, value,
-		moment_after(moment_now(), ATTRIBUTE_MS)))
-		value[0] = '\0';
-	/* The attribute may be from an earlier restore. */
-	stamp = strrchr(path, '.');
-	theirs = strrchr(value, '.');
-	if (theirs == NULL || stamp == NULL || strcmp(theirs, stamp) != 0)
+	switch (find_copy(restore, name, value)) {
+	case COPY_UNKNOWN:
+		kept_directory_name(
+		    restore->present.datadir, restore->mark.time_s, path);
 		printf(
 		    "%s: %sif there is room, its former data is kept in %s\n",
-		    node_name,
-		    json_read_flag(node, "running") &&
-			    status_lookup_is_heard(node)
-			? ""
-			: "is rebuilt later; ",
-		    path);
-	else if (strncmp(value, KEPT_DIRECTORY_NOT, n) == 0)
+		    name, runs ? "" : "is rebuilt later; ", path);
+		break;
+	case COPY_KEPT:
+		table_say_format(
+		    stdout, "%s: its former data is in %s", name, value);
+		break;
+	case COPY_IMPOSSIBLE:
 		printf(
 		    "%s: its former data could not be kept; its log says why\n",
-		    node_name);
-	else
-		table_say_format(
-		    stdout, "%s: its former data is in %s", node_name, value);
+		    name);
+		break;
+	}
 }
 
 static void
@@ -168,17 +200,19 @@ restore_follow_rebuilds(
 	do {
 		if (!choice_make(restore->resource.name, &choice, why))
 			continue;
-		progress = find_progress(choice.database, why);
+		progress = find_progress(restore, choice.database, why);
 		choice_drop(&choice);
 		if (progress == PROGRESS_BUILDS)
 			until = after_s(timeout_s);
-		if (progress != PROGRESS_DONE &&
+		if (progress < PROGRESS_HELD &&
 		    strcmp(told.text, why->text) != 0)
 			follow_print_progress(begun, why);
 		told = *why;
-	} while (progress != PROGRESS_DONE && follow_wait(until));
+	} while (progress < PROGRESS_HELD && follow_wait(until));
 	print_all_kept(restore);
-	if (progress != PROGRESS_DONE)
+	if (progress == PROGRESS_HELD)
+		why_prefix(why, "the database is restored");
+	else if (progress != PROGRESS_DONE)
 		why_prefix(why,
 		    "the database is restored, and the rebuilds continue by themselves");
 	return progress == PROGRESS_DONE;

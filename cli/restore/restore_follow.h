@@ -17,7 +17,8 @@ bool restore_follow_promotion(
     const struct restore *restore, unsigned timeout_s, struct why *why);
 
 /* Waits until the online nodes stream, and prints where each has kept its data.
- * Returns false and sets *why if no rebuild runs for timeout_s before that. */
+ * Returns false and sets *why if no rebuild runs for timeout_s before that,
+ * or if a node cannot keep its data and waits for gaussha rebuild. */
 bool restore_follow_rebuilds(
     const struct restore *restore, unsigned timeout_s, struct why *why);
 

@@ -10,6 +10,7 @@
 #include "cli/common/region_text.h"
 #include "cli/common/status_lookup.h"
 #include "cli/observe/observe_check.h"
+#include "cli/restore/restore_result.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/owner_file.h"
@@ -75,6 +76,8 @@ find_present(struct restore *restore, struct why *why)
 		return false;
 	}
 	strcpy(present->datadir, last.directory);
+	snprintf(present->gausshome, sizeof(present->gausshome), "%s",
+	    restore->resource.gausshome);
 	present->uid = last.uid;
 	present->gid = last.gid;
 	(void)restore_mark_read(present, &restore->mark);
@@ -159,6 +162,7 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 	facts->exists = owner_file_exists(&restore->present, path);
 	facts->is_in_place = strcmp(path, facts->datadir) == 0;
 	facts->is_beside = kept_directory_is_beside(path, facts->datadir);
+	facts->is_kept_copy = kept_directory_is_copy(path);
 	facts->is_of_other = is_of_other(restore);
 	if (!facts->exists)
 		return true;
@@ -170,6 +174,9 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 		    path);
 		return false;
 	}
+	facts->is_backup =
+	    owner_file_exists(&restore->restored, "backup_label") ||
+	    owner_file_exists(&restore->restored, RESTORE_RESULT_LOG);
 	find_obstacle(&restore->restored, &restore->obstacle);
 	find_obstacle(&restore->present, &restore->obstacle);
 	return true;

@@ -19,7 +19,7 @@ struct restore {
 	struct cib_database resource;
 	char node[NODE_NAME_MAX];
 	char origin[RESTORE_MARK_ORIGIN_MAX];
-	/* The data directory, which may be missing: only path and owner. */
+	/* The data directory, which may be missing: only paths and owner. */
 	struct instance present;
 	struct restore_mark mark; /* of the data directory */
 	struct instance restored; /* only the path if it does not exist */

@@ -1,22 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/restore/restore_recovery.h"
-#include "cli/common/table.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/restore/restore_filter.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_result.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_settings.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/owner_directory.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/owner_run.h"
@@ -26,7 +28,7 @@
 #include "ocf/run.h"
 #include "ocf/why.h"
 
-#define LOG     "gaussha-recovery.log"
+#define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"
 #define PORT    29400 /* see restore_filter.h */
 
@@ -43,91 +45,6 @@
 #define ADDED_MAX (4 * PATH_MAX)
 
 static char text[CONF_FILE_HBA_MAX + ADDED_MAX];
-
-/* What the server has logged. */
-struct recovery_log {
-	bool has_stopped; /* at the recovery target */
-	char error[256];  /* the last fatal one, or "" */
-};
-
-static void
-take_line(const char *line, struct recovery_log *log)
-{
-	const char *error = strstr(line, "FATAL: ");
-
-	if (error == NULL)
-		error = strstr(line, "PANIC: ");
-	/* Each early connection is refused with such a message. */
-	if (error != NULL && strstr(error, "the database system is") == NULL)
-		snprintf(log->error, sizeof(log->error), "%.*s",
-		    (int)strcspn(error, "\n"), error);
-	log->has_stopped |= strstr(line, "recovery stopping") != NULL;
-}
-
-static void
-read_log(const struct instance *instance, struct recovery_log *ret_log)
-{
-	char path[PATH_MAX + 32], line[4096];
-	struct owner_euid guise;
-	FILE *file;
-	int fd;
-
-	memset(ret_log, 0, sizeof(*ret_log));
-	snprintf(path, sizeof(path), "%s/" LOG, instance->datadir);
-	if (!owner_euid_take(instance, &guise))
-		return;
-	fd = small_file_open(path, O_RDONLY);
-	owner_euid_drop(&guise);
-	if (fd < 0)
-		return;
-	file = fdopen(fd, "r");
-	if (file == NULL) {
-		close(fd);
-		return;
-	}
-	while (fgets(line, sizeof(line), file) != NULL)
-		take_line(line, ret_log);
-	(void)fclose(file);
-}
-
-/* Returns false if the file sets no recovery target. */
-static bool
-find_target(
-    const struct instance *instance, const char *file, struct why *ret_text)
-{
-	static struct conf_setting targets[] = {
-		{ .name = "recovery_target_time" },
-		{ .name = "recovery_target_lsn" },
-		{ .name = "recovery_target_xid" },
-		{ .name = "recovery_target_name" },
-	};
-	const unsigned n = sizeof(targets) / sizeof(targets[0]);
-
-	if (!conf_file_read(instance, file, targets, n, NULL))
-		return false;
-	for (unsigned i = 0; i < n; i++) {
-		if (!targets[i].found)
-			continue;
-		why_set(ret_text, "to %s '%.100s'", targets[i].name,
-		    targets[i].value);
-		return true;
-	}
-	return false;
-}
-
-void
-restore_recovery_describe(const struct instance *instance, struct why *ret_text)
-{
-	/* An interrupted command may have got as far as recovery.done. */
-	if (find_target(instance, "recovery.conf", ret_text) ||
-	    (owner_file_exists(instance, LOG) &&
-		find_target(instance, "recovery.done", ret_text)))
-		return;
-	why_set(ret_text, "%s",
-	    owner_file_exists(instance, "recovery.conf")
-		? "to the end of the archive, since recovery.conf has no target"
-		: "as far as its own WAL goes, since it has no recovery.conf");
-}
 
 static bool
 runs(const struct instance *instance)
@@ -156,18 +73,12 @@ restore_recovery_look(const struct instance *instance, struct why *why)
 		.has_done = owner_file_exists(instance, "recovery.done"),
 		.has_label = owner_file_exists(instance, "backup_label"),
 	};
-	struct recovery_log log;
 	struct control control;
-	struct why target;
 
 	if (!control_read(instance, moment_after(moment_now(), CONTROL_MS),
 		&control, why))
 		return RECOVERY_REFUSED;
 	facts.state = control.state;
-	read_log(instance, &log);
-	facts.has_missed_target =
-	    facts.has_log && !log.has_stopped &&
-	    find_target(instance, "recovery.done", &target);
 	return decide_restore_recovery(&facts, why);
 }
 
@@ -245,6 +156,9 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "shared_buffers = 256MB\n",
 	    instance->datadir, instance->datadir, instance->datadir, PORT);
 
+	if (kept_copy_has_workers(instance))
+		n += snprintf(ret_text + n, ADDED_MAX - (size_t)n,
+		    KEPT_SETTINGS_WORKERS " = 0\n");
 	for (unsigned i = 1; i <= PEERS_MAX; i++)
 		n += snprintf(ret_text + n, ADDED_MAX - (size_t)n,
 		    "replconninfo%u = ''\n", i);
@@ -285,7 +199,8 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 
 	format_isolation(instance, added);
 	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
-	return write_own(instance, resource, "postgresql.conf", added, why) &&
+	return kept_directory_relink(instance, why) &&
+	       write_own(instance, resource, "postgresql.conf", added, why) &&
 	       isolate_from_clusters(instance, why) &&
 	       write_text(
 		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
@@ -296,21 +211,40 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 	       instance_remove_signal_files(instance, why);
 }
 
-/* A recovery.done beside recovery.conf or backup_label is from an earlier
- * recovery. */
 static bool
-prepare_recovery(const struct instance *instance, struct why *why)
+prepare_conf(const struct restore *restore, struct why *why)
 {
+	const struct instance *instance = &restore->restored;
+	const char *name = "recovery.conf";
+	struct restore_target target;
+	time_t restore_s;
+
+	if (!check(instance, name,
+		owner_file_read(instance, name, text, CONF_FILE_MAX), why))
+		return false;
+	restore_target_take(text, &target);
+	restore_s = restore_result_next_restore(restore, &target, target.time);
+	return write_text(instance, name,
+	    restore_target_add(&target, restore_s, text, CONF_FILE_MAX)
+		? (ssize_t)strlen(text)
+		: -EFBIG,
+	    "", why);
+}
+
+/* A recovery.done is from an earlier recovery, unless it has come with the log
+ * and replaced both recovery.conf and backup_label. */
+static bool
+prepare_recovery(const struct restore *restore, struct why *why)
+{
+	const struct instance *instance = &restore->restored;
 	bool has_conf = owner_file_exists(instance, "recovery.conf");
 
-	if (!has_conf && !owner_file_exists(instance, "backup_label"))
+	if (!has_conf && !owner_file_exists(instance, "backup_label") &&
+	    owner_file_exists(instance, LOG))
 		return true;
 	return remove_file(instance, "recovery.done", why) &&
 	       remove_file(instance, LOG, why) &&
-	       (!has_conf || write_text(instance, "recovery.conf",
-				 owner_file_read(instance, "recovery.conf",
-				     text, CONF_FILE_HBA_MAX),
-				 "\npause_at_recovery_target = false\n", why));
+	       (!has_conf || prepare_conf(restore, why));
 }
 
 static bool
@@ -326,15 +260,16 @@ run_gs_ctl(const struct instance *instance, const char *argv[], struct why *why)
 
 /* gs_ctl fails if the recovery takes long, so await_end() finds the result. */
 static bool
-start(const struct instance *instance, const char *resource, struct why *why)
+start(const struct restore *restore, struct why *why)
 {
+	const struct instance *instance = &restore->restored;
 	char log[PATH_MAX + 32];
 	const char *argv[] = { "gs_ctl", "start", "-D", instance->datadir, "-l",
 		log, "-t", START_S, NULL };
 
 	snprintf(log, sizeof(log), "%s/" LOG, instance->datadir);
-	if (!isolate(instance, resource, why) ||
-	    !prepare_recovery(instance, why))
+	if (!isolate(instance, restore->resource.name, why) ||
+	    !prepare_recovery(restore, why))
 		return false;
 	return run_gs_ctl(instance, argv, why) ||
 	       owner_file_exists(instance, LOG);
@@ -343,33 +278,30 @@ start(const struct instance *instance, const char *resource, struct why *why)
 static bool
 take_end(void *context, const char *const columns[])
 {
-	why_set(context, "%s", columns[0] == NULL ? "none" : columns[0]);
+	(void)columns;
+	*(bool *)context = true;
 	return true;
 }
 
-/* Returns true once the server has left recovery, and prints how far it got. */
+/* Returns true once the server has left recovery. */
 static bool
 has_recovered(const struct instance *instance)
 {
 	struct moment deadline = moment_after(moment_now(), QUERY_MS);
 	struct instance running = *instance;
 	enum session_failure failure;
-	struct why last = { "" };
 	struct session *session;
+	bool has_ended = false;
 
 	if (!instance_follow_server(&running))
 		return false;
 	session = session_open(&running, deadline, &failure, NULL);
 	if (session != NULL)
 		(void)session_ask(session, deadline,
-		    "select pg_last_xact_replay_timestamp() "
-		    "where not pg_is_in_recovery()",
-		    1, take_end, &last, NULL);
+		    "select 1 where not pg_is_in_recovery()", 1, take_end,
+		    &has_ended, NULL);
 	session_close(session);
-	if (last.text[0] != '\0')
-		table_say_format(
-		    stdout, "The last commit that was replayed: %s", last.text);
-	return last.text[0] != '\0';
+	return has_ended;
 }
 
 /* A recovery can take hours, and a reload of nftables deletes all rules. */
@@ -400,16 +332,16 @@ await_end(const struct instance *instance, struct why *why)
 		}
 		(void)poll(NULL, 0, LOOK_MS);
 	}
-	read_log(instance, &log);
+	restore_result_read_log(instance, &log);
 	why_set(why, "the recovery has failed, see %.200s/" LOG "%s%s",
 	    instance->datadir, log.error[0] == '\0' ? "" : ": ", log.error);
 	return false;
 }
 
 static bool
-recover(const struct instance *instance, const char *resource,
-    enum recovery_step step, struct why *why)
+recover(const struct restore *restore, enum recovery_step step, struct why *why)
 {
+	const struct instance *instance = &restore->restored;
 	bool ok;
 
 	/* The server of another, interrupted restore still needs its filter. */
@@ -420,7 +352,7 @@ recover(const struct instance *instance, const char *resource,
 		return false;
 	}
 	ok = restore_filter_set(PORT, instance->uid, why) &&
-	     (step != RECOVERY_START || start(instance, resource, why)) &&
+	     (step != RECOVERY_START || start(restore, why)) &&
 	     await_end(instance, why);
 
 	if (!runs(instance))
@@ -441,10 +373,22 @@ remove_sockets(const struct instance *instance)
 	owner_euid_drop(&guise);
 }
 
-bool
-restore_recovery_run(
-    const struct instance *instance, const char *resource, struct why *why)
+static bool
+take_own_settings(const struct restore *restore, struct why *why)
 {
+	const struct instance *instance = &restore->restored;
+	const char *resource = restore->resource.name;
+
+	return kept_copy_release(instance, why) &&
+	       write_own(instance, resource, "postgresql.conf", "", why) &&
+	       write_own(instance, resource, "pg_hba.conf", "", why) &&
+	       incarnation_remove(instance, why);
+}
+
+bool
+restore_recovery_run(const struct restore *restore, struct why *why)
+{
+	const struct instance *instance = &restore->restored;
 	enum recovery_step step = restore_recovery_look(instance, why);
 
 	if (step == RECOVERY_REFUSED || !save(instance, "pg_hba.conf", why) ||
@@ -454,7 +398,7 @@ restore_recovery_run(
 		printf("Recovering; the server's log is %s/" LOG "\n",
 		    instance->datadir);
 		(void)fflush(stdout);
-		if (!recover(instance, resource, step, why))
+		if (!recover(restore, step, why))
 			return false;
 		why_set(why, "the server in %.300s has not shut down cleanly",
 		    instance->datadir);
@@ -462,9 +406,24 @@ restore_recovery_run(
 			return false;
 	}
 	remove_sockets(instance);
-	return write_own(instance, resource, "postgresql.conf", "", why) &&
-	       write_own(instance, resource, "pg_hba.conf", "", why) &&
+	return take_own_settings(restore, why) &&
+	       (restore->facts.is_in_place || kept_copy_isolate(instance, why));
+}
+
+bool
+restore_recovery_finish(const struct restore *restore, struct why *why)
+{
+	const struct instance *instance = &restore->restored;
+
+	why_set(why, "a server runs in %.200s: run gaussha copy close %.200s",
+	    instance->datadir, instance->datadir);
+	if (runs(instance) || !take_own_settings(restore, why))
+		return false;
+	why_set(why, "the files for TLS cannot be copied from %.300s",
+	    restore->present.datadir);
+	return (restore->facts.is_in_place ||
+		   kept_copy_return_keys(instance, restore->present.datadir)) &&
+	       remove_file(instance, KEPT_SETTINGS_HBA, why) &&
 	       remove_file(instance, "recovery.done", why) &&
-	       remove_file(instance, LOG, why) &&
-	       incarnation_remove(instance, why);
+	       remove_file(instance, LOG, why);
 }

@@ -14,23 +14,23 @@
 #include "cli/restore/decide_restore.h"
 
 struct instance;
+struct restore;
 struct why;
 
 /* Examines the directory; changes nothing. Sets *why for RECOVERY_REFUSED. */
 enum recovery_step restore_recovery_look(
     const struct instance *instance, struct why *why);
 
-/* Describes how far the data will be recovered: "to recovery_target_time ...".
- */
-void restore_recovery_describe(
-    const struct instance *instance, struct why *ret_text);
-
 /*
- * Recovers the directory, or waits for the recovery that an interrupted command
- * has begun. Then gives it this node's settings, and removes its incarnation.
- * Waits as long as the server runs. Returns false and sets *why on failure.
+ * Recovers the restored directory, or waits for the recovery that an
+ * interrupted command has begun. Waits as long as the server runs. A directory
+ * beside the data directory is then isolated like a kept copy, so that it can
+ * be read before it is used. Returns false and sets *why on failure.
  */
-bool restore_recovery_run(
-    const struct instance *instance, const char *resource, struct why *why);
+bool restore_recovery_run(const struct restore *restore, struct why *why);
+
+/* Gives the recovered directory this node's settings, and removes what
+ * restore_result_observe() reads. */
+bool restore_recovery_finish(const struct restore *restore, struct why *why);
 
 #endif

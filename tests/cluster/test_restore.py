@@ -69,6 +69,7 @@ class Restore(Kept):
         done = self.restore(*words, **options)
         self.assertEqual(done.returncode, 1)
         self.assertIn(why, done.stderr)
+        return done.stdout
 
     def interrupt(self, has_come, what):
         child = self.lab.popen(self.source, "sh", "-c",
@@ -165,13 +166,13 @@ class Restore(Kept):
         self.refused("is not a data directory", "--yes", ARCHIVE)
         self.refused("pcs resource disable db", "--yes", DATADIR)
         self.refused("run it as root", "--yes", RESTORED, user=database.OWNER)
-        self.refused("nothing was done", RESTORED, stdin="yes\n")
-        self.assertTrue(self.has(self.source, f"{RESTORED}/backup_label"))
         if MB <= 500:
             self.own(self.source, f"cp -a {RESTORED} {DATADIR}.late; sed -i "
                      f"\"s/_time = .*/_time = '2099-01-01'/\" {DATADIR}.late/recovery.conf")
             self.lose_filter(f"{DATADIR}.late")
             self.refused("the WAL ended before the recovery target", "--yes", f"{DATADIR}.late")
+            said = self.refused("nothing was done", f"{DATADIR}.late", stdin="yes\n")
+            self.assertIn("THE TARGET WAS NOT REACHED", said)
             self.own(self.source, f"rm -r {DATADIR}.late")
         self.assertEqual(self.stage.need_primary(), self.old)
         self.assertTrue(self.stage.is_whole())
@@ -246,10 +247,13 @@ class Restore(Kept):
         self.own(self.old, f"rm -r {DATADIR}; mv {kept} {DATADIR}")
         for node in (self.source, self.absent):
             self.own(node, f"rm -r {kept}")
-        # Without the right to rename it, a node's data is overwritten.
+        # Without the right to rename it, a node waits until its data is given up.
         self.own(self.absent, f"chmod u-w {os.path.dirname(DATADIR)}")
         done = self.restore(DATADIR, node=self.old, stdin=f"{self.old}\n")
-        self.assertEqual(done.returncode, 0)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(f"run gaussha rebuild {self.absent}", done.stderr)
+        self.lab.exec_(self.old, "gaussha", "rebuild", self.absent, "--timeout", min(COPY_S, 3600),
+                       timeout=2 * COPY_S, check=True)
         # The last primary's node is promoted without waiting for a standby, too.
         self.assertIn("is being rebuilt", done.stdout.partition("commits wait until")[2])
         self.assertIn(f"{self.absent}: its former data could not be kept", done.stdout)

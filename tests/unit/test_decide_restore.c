@@ -130,9 +130,50 @@ data_that_is_not_at_its_target_is_refused(void)
 	CHECK(STEP(.has_done = true, .state = CONTROL_IN_ARCHIVE_RECOVERY) ==
 	      RECOVERY_REFUSED);
 	CHECK(strstr(why.text, "would replay too much") != NULL);
-	CHECK(STEP(.has_missed_target = true, .state = CONTROL_SHUT_DOWN) ==
-	      RECOVERY_REFUSED);
-	CHECK(strstr(why.text, "ended before") != NULL);
+}
+
+static void
+a_backup_is_recovered_unasked_but_no_original_data(void)
+{
+	struct restore_facts facts = beside();
+
+	CHECK(!decide_restore_asks_first(&facts, false));
+	facts.is_kept_copy = true;
+	CHECK(decide_restore_asks_first(&facts, false));
+	CHECK(!decide_restore_asks_first(&facts, true));
+	facts.is_kept_copy = false;
+	facts.is_in_place = true;
+	CHECK(decide_restore_asks_first(&facts, false));
+	facts.is_backup = true;
+	CHECK(!decide_restore_asks_first(&facts, false));
+}
+
+/* Returns "" if the target is reached. */
+static const char *
+miss(struct reach_facts facts)
+{
+	return decide_restore_reached(&facts, &why) ? "" : why.text;
+}
+
+#define MISS(...) miss((struct reach_facts){ .has_conf = true, __VA_ARGS__ })
+#define STOPPED   .has_target = true, .has_stopped = true
+
+static void
+a_target_is_reached_only_in_its_own_history(void)
+{
+	CHECK(strstr(MISS(.has_target = true), "ended before") != NULL);
+	CHECK(MISS(STOPPED, .stop_s = 200)[0] == '\0');
+	CHECK(MISS(STOPPED, .stop_s = 199, .next_restore_s = 200)[0] == '\0');
+	CHECK(strstr(MISS(STOPPED, .stop_s = 200, .next_restore_s = 200),
+		  "an earlier restore") != NULL);
+}
+
+static void
+without_a_target_the_archive_must_be_there_and_whole(void)
+{
+	CHECK(MISS(.nbeyond = 0)[0] == '\0');
+	CHECK(strstr(MISS(.is_archive_empty = true), "mounted") != NULL);
+	CHECK(strstr(MISS(.nbeyond = 2), "last 2 files") != NULL);
 }
 
 static void
@@ -159,5 +200,8 @@ CHECK_MAIN(a_cluster_that_could_not_finish_is_not_stopped,
     data_is_recovered_until_it_is_shut_down_cleanly,
     only_a_server_of_the_command_is_awaited,
     data_that_is_not_at_its_target_is_refused,
+    a_backup_is_recovered_unasked_but_no_original_data,
+    a_target_is_reached_only_in_its_own_history,
+    without_a_target_the_archive_must_be_there_and_whole,
     force_never_overrides_a_later_primary,
     a_restore_is_later_than_all_before_it)

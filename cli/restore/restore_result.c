@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_result.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/common/table.h"
+#include "cli/restore/restore_observe.h"
+#include "gauss/files/archived_wal.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/owner_euid.h"
+
+#define DONE       "recovery.done"
+#define CONTROL_MS 30000
+
+/* Returns the rest of the line after the words, or NULL. */
+static const char *
+after(const char *line, const char *words)
+{
+	const char *found = strstr(line, words);
+
+	return found == NULL ? NULL : found + strlen(words);
+}
+
+static void
+take_error(const char *line, struct recovery_log *log)
+{
+	const char *error = strstr(line, "FATAL: ");
+
+	if (error == NULL)
+		error = strstr(line, "PANIC: ");
+	/* Each early connection is refused with such a message. */
+	if (error != NULL && strstr(error, "the database system is") == NULL)
+		snprintf(log->error, sizeof(log->error), "%.*s",
+		    (int)strcspn(error, "\n"), error);
+}
+
+void
+restore_result_take_line(const char *line, struct recovery_log *log)
+{
+	const char *target = after(line, "starting point-in-time recovery to ");
+	const char *stop = after(line, "recovery stopping");
+	const char *last =
+	    after(line, "last completed transaction was at log time ");
+
+	take_error(line, log);
+	if (target != NULL)
+		log->target_s = restore_target_parse_time(target);
+	log->has_stopped |= stop != NULL;
+	if (stop != NULL && (stop = after(stop, ", time ")) != NULL)
+		log->stop_s = restore_target_parse_time(stop);
+	if (last != NULL)
+		snprintf(log->last_commit, sizeof(log->last_commit), "%.*s",
+		    (int)strspn(last, "0123456789-+:. "), last);
+}
+
+void
+restore_result_read_log(
+    const struct instance *instance, struct recovery_log *ret_log)
+{
+	struct owner_euid guise;
+	char line[4096];
+	FILE *file;
+	int fd;
+
+	memset(ret_log, 0, sizeof(*ret_log));
+	if (!owner_euid_take(instance, &guise))
+		return;
+	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
+	owner_euid_drop(&guise);
+	if (fd < 0)
+		return;
+	file = fdopen(fd, "r");
+	if (file == NULL) {
+		close(fd);
+		return;
+	}
+	while (fgets(line, sizeof(line), file) != NULL)
+		restore_result_take_line(line, ret_log);
+	(void)fclose(file);
+}
+
+/* Returns false if the command names no directory. One that cannot be read is
+ * empty. */
+static bool
+read_archive(const struct restore *restore, const struct restore_target *target,
+    struct archived_wal *ret_archive)
+{
+	char directory[PATH_MAX];
+
+	*ret_archive = (struct archived_wal){ 0 };
+	if (!archived_wal_directory(target->command, directory))
+		return false;
+	(void)archived_wal_read(&restore->restored, directory, ret_archive);
+	return true;
+}
+
+time_t
+restore_result_next_restore(const struct restore *restore,
+    const struct restore_target *target, time_t time)
+{
+	const time_t last = restore->resource.restored_s;
+	struct archived_wal archive;
+	time_t noted;
+
+	if (time == 0)
+		return 0;
+	(void)read_archive(restore, target, &archive);
+	noted = archived_wal_restore_after(&archive, time);
+	archived_wal_done(&archive);
+	return last > time && (noted == 0 || last < noted) ? last : noted;
+}
+
+/* recovery.done was written when the recovery began. The primary may have
+ * archived more since. */
+static bool
+observe_archive(const struct restore *restore, struct restore_result *result,
+    struct why *why)
+{
+	struct archived_wal archive;
+	struct control control;
+	struct stat st = { 0 };
+
+	if (!control_read(&restore->restored,
+		moment_after(moment_now(), CONTROL_MS), &control, why))
+		return false;
+	(void)owner_file_stat(&restore->restored, DONE, &st);
+	result->facts.is_archive_empty =
+	    read_archive(restore, &result->target, &archive) &&
+	    archived_wal_is_empty(&archive);
+	result->facts.nbeyond = archived_wal_count_beyond(
+	    &archive, control.checkpoint, st.st_mtime);
+	archived_wal_done(&archive);
+	return true;
+}
+
+bool
+restore_result_observe(const struct restore *restore,
+    struct restore_result *ret_result, struct why *why)
+{
+	static char text[CONF_FILE_MAX];
+	const struct instance *instance = &restore->restored;
+	struct reach_facts *facts = &ret_result->facts;
+	ssize_t n = owner_file_read(instance, DONE, text, sizeof(text));
+
+	memset(ret_result, 0, sizeof(*ret_result));
+	restore_result_read_log(instance, &ret_result->log);
+	/* Without the log, the file is from an earlier recovery. */
+	if (n == -ENOENT || !owner_file_exists(instance, RESTORE_RESULT_LOG))
+		return true;
+	if (n < 0) {
+		why_set(why, DONE " in %.300s cannot be read: %s",
+		    instance->datadir, strerror((int)-n));
+		return false;
+	}
+	restore_target_take(text, &ret_result->target);
+	facts->has_conf = true;
+	facts->has_target = ret_result->target.text[0] != '\0';
+	facts->has_stopped = ret_result->log.has_stopped;
+	facts->stop_s = ret_result->log.stop_s;
+	facts->next_restore_s = restore_result_next_restore(
+	    restore, &ret_result->target, ret_result->log.target_s);
+	return facts->has_target || observe_archive(restore, ret_result, why);
+}
+
+void
+restore_result_print(const struct restore_result *result)
+{
+	const char *target = result->target.text;
+	const char *last = result->log.last_commit;
+
+	if (!result->facts.has_conf)
+		target =
+		    "the end of its own WAL, since it has no recovery.conf";
+	else if (!result->facts.has_target)
+		target = "the end of the archive, since recovery.conf has none";
+	table_say_format(stdout, "The target: %s", target);
+	table_say_format(stdout, "The last commit that was replayed: %s",
+	    last[0] == '\0' ? "none" : last);
+}

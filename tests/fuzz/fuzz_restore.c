@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a restored backup or a kept copy has: recovery.conf, the log of its
+ * recovery, and postgresql.conf. */
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/restore/restore_result.h"
+#include "cli/restore/restore_target.h"
+#include "gauss/files/archived_wal.h"
+#include "gauss/files/kept_settings.h"
+
+#define TEXT_MAX 8192
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void
+isolate(const char *text)
+{
+	static char isolated[TEXT_MAX], undone[TEXT_MAX];
+	const struct kept_settings copy = { "/data/db's", true };
+	struct conf_setting mode = { .name = "archive_mode" };
+
+	if (!kept_settings_isolate(text, &copy, isolated, TEXT_MAX))
+		return;
+	conf_file_take(isolated, &mode, 1);
+	if (strcmp(mode.value, "off") != 0 ||
+	    !kept_settings_undo(isolated, undone, TEXT_MAX))
+		abort();
+}
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	static char text[TEXT_MAX], directory[PATH_MAX];
+	struct recovery_log log = { 0 };
+	struct restore_target target;
+
+	if (size >= TEXT_MAX)
+		return 0;
+	memcpy(text, data, size);
+	text[size] = '\0';
+	isolate(text);
+	restore_result_take_line(text, &log);
+	(void)restore_target_parse_time(text);
+	if (archived_wal_directory(text, directory) && directory[0] != '/')
+		abort();
+	restore_target_take(text, &target);
+	(void)restore_target_add(&target, 1, text, TEXT_MAX);
+	return 0;
+}
