@@ -275,7 +275,7 @@ sanitized:
 	@echo "1 passed, 0 failed"
 
 # What takes long, or is still being built: `make more` runs them.
-MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py import.py interrupted.py lease.py lite.py \
+MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py history_kept.py import.py interrupted.py lease.py lite.py \
             join.py metadatabase.py multihost.py nine.py old_kernel.py prepare.py quorum.py quorum_pair.py region_link.py regions.py removal.py \
             surroundings.py unproven.py watchdog.py workers.py zones.py) \
           tests/compat/test_mixed.py tests/compat/test_mixed_regions.py tests/pages/test_quick_start.py
