@@ -91,7 +91,22 @@ rows_of_slots_are_sorted_by_kind(void)
 	CHECK(slots_is_unused(&slots, "new") && !slots_is_unused(&slots, "dn"));
 }
 
-CHECK_MAIN(the_limit_follows_the_free_space,
+static void
+a_smaller_disk_of_the_other_region_lowers_the_limit(void)
+{
+	struct wal_limit_facts facts = with(9000, INT32_MAX);
+
+	facts.other_room_mb = 20000;
+	CHECK(decide_wal_limit_kb(&facts) == OURS(5000));
+	facts.other_room_mb = 3000;
+	CHECK(decide_wal_limit_kb(&facts) == OURS(1500));
+	/* The limit does not grow with the WAL that is kept here. */
+	facts.wal.mb = 2500;
+	CHECK(decide_wal_limit_kb(&facts) == OURS(1500));
+}
+
+CHECK_MAIN(a_smaller_disk_of_the_other_region_lowers_the_limit,
+    the_limit_follows_the_free_space,
     an_administrators_value_stays_while_it_fits,
     nothing_is_changed_without_the_parameter_or_without_facts,
     only_a_physical_slot_beyond_the_limit_is_dropped,

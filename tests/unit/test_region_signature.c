@@ -68,7 +68,7 @@ the_longest_notice_has_room_for_its_signature(void)
 		.names = { UINT32_MAX, UINT32_MAX },
 		.has_format_2 = true,
 		.filter = ACCESS_PROOF_WEAK,
-		.free_mb = UINT32_MAX,
+		.room_mb = UINT32_MAX,
 		.answers.n = REGION_ANSWERS_MAX },
 			     read;
 	char text[WHY_MAX];
@@ -82,7 +82,7 @@ the_longest_notice_has_room_for_its_signature(void)
 	CHECK(region_signature_add(text, key, HOST, PORT));
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
 	CHECK(read.filter == ACCESS_PROOF_WEAK && !read.all_verify);
-	CHECK(read.free_mb == UINT32_MAX);
+	CHECK(read.room_mb == UINT32_MAX);
 	CHECK(read.answers.numbers[6] == INT64_MAX - 6);
 	CHECK(!region_signature_add(text, key, HOST, PORT));
 }

@@ -20,7 +20,11 @@ is_on(const struct wal_limit_facts *facts)
 static uint64_t
 room_kb(const struct wal_limit_facts *facts)
 {
-	return ((uint64_t)facts->wal.mb + facts->wal.free_mb) << 10;
+	uint64_t mb = (uint64_t)facts->wal.mb + facts->wal.free_mb;
+
+	if (facts->other_room_mb != 0 && facts->other_room_mb < mb)
+		mb = facts->other_room_mb;
+	return mb << 10;
 }
 
 static uint32_t

@@ -16,6 +16,9 @@ struct wal_limit_facts {
 	unsigned percent; /* parameter wal_limit; 0: no limit */
 	/* free_mb: of the fullest node, since standbys keep the same WAL. */
 	struct wal_kept wal;
+	/* The space for WAL on the other region's smallest disk, also while
+	 * that region is absent: it will get all that is kept. 0: not known. */
+	uint32_t other_room_mb;
 	struct slot oldest;
 	bool is_building; /* a standby is being rebuilt */
 };

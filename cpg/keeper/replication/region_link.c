@@ -59,7 +59,7 @@ make_notice(const struct database *database, struct moment now,
 		.is_ready = is_ready(database, now),
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
-		.free_mb = wal_limit_least_free_mb(database, now),
+		.room_mb = wal_limit_least_room_mb(database, now),
 	};
 	strcpy(notice->name, state->regions.sides[state->side].name);
 	for (unsigned i = 0; i < peers->npeers; i++) {
@@ -143,8 +143,8 @@ take_notice(struct database *database, const struct region_notice *notice,
 	if (notice->is_leaving && !state->other.is_leaving)
 		state->hurry_until = moment_after(now, HURRY_MS);
 	state->other = *notice;
-	if (notice->free_mb != 0)
-		state->other_free_mb = notice->free_mb;
+	if (notice->room_mb != 0)
+		state->other_room_mb = notice->room_mb;
 	state->heard_at = now;
 	state->read_at = state->asked_at;
 	/* A proven notice is only known to be newer than its question. */
@@ -316,7 +316,7 @@ region_link_stop(struct database *database)
 	region_trust_forget(database);
 	state->has_worker = state->has_tried_all = false;
 	state->side = -1;
-	state->host = state->other_free_mb = 0;
+	state->host = state->other_room_mb = 0;
 	state->withheld[0] = '\0';
 	state->heard_at = state->admitted_at = (struct moment){ 0 };
 }

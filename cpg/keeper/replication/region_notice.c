@@ -75,7 +75,7 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 		return;
 	n += snprintf(ret_text + n, (size_t)(WHY_MAX - n),
 	    " %d %d %d %" PRIu32 " %u", NEXT_FORMAT, notice->filter,
-	    notice->all_verify ? ALL_VERIFY : 0, notice->free_mb,
+	    notice->all_verify ? ALL_VERIFY : 0, notice->room_mb,
 	    notice->answers.n);
 	for (unsigned i = 0; i < notice->answers.n && n < WHY_MAX; i++)
 		n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %" PRIu64,
@@ -123,7 +123,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	bool is_next = get_number(&in, NEXT_FORMAT) == NEXT_FORMAT;
 	uint64_t filter = get_number(&in, ACCESS_PROOF_FULL);
 	uint64_t flags = get_number(&in, UINT32_MAX);
-	uint64_t free_mb = get_number(&in, UINT32_MAX);
+	uint64_t room_mb = get_number(&in, UINT32_MAX);
 	struct region_answers answers = { 0 };
 
 	answers.n = (unsigned)get_number(&in, REGION_ANSWERS_MAX);
@@ -134,7 +134,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	notice->has_format_2 = true;
 	notice->filter = (enum access_proof)filter;
 	notice->all_verify = (flags & ALL_VERIFY) != 0;
-	notice->free_mb = (uint32_t)free_mb;
+	notice->room_mb = (uint32_t)room_mb;
 	notice->answers = answers;
 }
 

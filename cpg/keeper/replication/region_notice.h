@@ -47,8 +47,8 @@ struct region_notice {
 	enum access_proof filter; /* of all its nodes */
 	bool all_verify;          /* each node's key has proven a notice */
 	struct region_answers answers;
-	/* On the fullest WAL disk of the nodes that stream; 0: not known. */
-	uint32_t free_mb;
+	/* wal_limit_least_room_mb(); 0: not known. */
+	uint32_t room_mb;
 };
 
 void region_notice_put(

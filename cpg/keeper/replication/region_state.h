@@ -62,7 +62,7 @@ struct region_state {
 	struct moment heard_at;     /* 0: never */
 	struct moment read_at;      /* when that reading began */
 	struct region_notice other; /* the last one */
-	uint32_t other_free_mb;     /* the last that a notice knew */
+	uint32_t other_room_mb;     /* the last that a notice knew */
 	struct why flaw, trouble;   /* of the settings; of the last reading */
 	struct region_lag lag;
 	struct moment hurry_until; /* a switch is under way */

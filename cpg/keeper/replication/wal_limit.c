@@ -14,13 +14,15 @@
 #define AGAIN_MS 15000
 
 uint32_t
-wal_limit_least_free_mb(const struct database *database, struct moment now)
+wal_limit_least_room_mb(const struct database *database, struct moment now)
 {
 	uint32_t least = 0;
 
 	PEERS_EACH_HEARD (report, &database->peers, now) {
 		const struct wal_kept *wal = &report->survey.wal;
-		uint32_t mb = wal->free_mb != 0 ? wal->free_mb : 1;
+		uint32_t mb = wal->free_mb < UINT32_MAX - wal->mb
+				  ? wal->mb + wal->free_mb
+				  : UINT32_MAX;
 
 		if (report->receiving && wal->mb != 0 &&
 		    (least == 0 || mb < least))
@@ -34,21 +36,19 @@ gather(const struct database *database, struct moment now)
 {
 	const struct survey *survey = &database->observer.survey;
 	const struct peers *peers = &database->peers;
-	/* Also of a region that is absent now: it will get all that is kept. */
-	const uint32_t free_mb[] = { wal_limit_least_free_mb(database, now),
-		region_state_is_on(database) ? database->region->other_free_mb
-					     : 0 };
 	struct wal_limit_facts facts = {
 		.percent = database->registration.wal_limit,
 		.wal = survey->wal,
+		.other_room_mb = database->region->other_room_mb,
 		.oldest = survey->slots.oldest,
 	};
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_HEARD (report, peers, now) {
 		facts.is_building |= report->building;
-	for (unsigned i = 0; i < 2; i++)
-		if (free_mb[i] != 0 && free_mb[i] < facts.wal.free_mb)
-			facts.wal.free_mb = free_mb[i];
+		if (report->receiving && report->survey.wal.mb != 0 &&
+		    report->survey.wal.free_mb < facts.wal.free_mb)
+			facts.wal.free_mb = report->survey.wal.free_mb;
+	}
 	return facts;
 }
 

@@ -23,9 +23,9 @@ struct wal_limit {
  * or belonged to a node that has left the cluster. */
 void wal_limit_review(struct database *database, struct moment now);
 
-/* Returns the free space on the fullest WAL disk of this cluster's standbys
- * that stream, at least 1; 0 if none is known. */
-uint32_t wal_limit_least_free_mb(
+/* Returns the least space that the WAL has or could use on a standby of this
+ * cluster that streams; 0 if none is known. */
+uint32_t wal_limit_least_room_mb(
     const struct database *database, struct moment now);
 
 #endif
