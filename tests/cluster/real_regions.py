@@ -67,7 +67,13 @@ class RealRegions(RegionCase):
         self.stage.never(lambda: self.sql(primary, senders) != before, 5, "a stream has ended")
 
     def test_3_after_a_switch_the_tablespace_is_read_and_wal_is_removed(self):
-        self.stage.command("north", "switch")
+        # A slow server makes a switch give up after 8 s; test_regions.py tests its speed.
+        said = self.stage.gaussha("north", "region", "switch")
+        if "the switch was given up" in " ".join(said.stderr.split()):
+            print("[given up once] ", end="", flush=True)
+            self.stage.wait_pair("north", BUILT_S)
+            said = self.stage.gaussha("north", "region", "switch")
+        self.assertEqual(said.returncode, 0, said.stderr)
         self.stage.wait_pair("south", BUILT_S)
         primary = self.primary()
         self.assertEqual(self.sql(primary, "select a from kept"), "7")
