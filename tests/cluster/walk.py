@@ -121,13 +121,14 @@ class Attempt:
 
 class Walk:
     """boot() brings the node back after a power cut.  ways_back maps what a refusing command
-    may say to a function that follows this advice; any other refusal is an error."""
+    may say to a function that follows this advice, or to None if it says that the work is done.
+    Any other refusal is an error."""
 
     def __init__(self, lab, node, way, boot=None, ways_back=None):
         self.lab, self.node, self.way = lab, node, way
         self.boot, self.ways_back = boot, dict(ways_back or {})
         self.done = set()
-        self.interruptions = 0
+        self.interruptions, self.advised = 0, None
 
     def run(self, *words):
         """Returns the output of the attempt that ends with 0.  The caller checks the result."""
@@ -179,16 +180,18 @@ class Walk:
             raise LabError(f"the command has ended with 0 after a failed step: {said}")
         if status == 0:
             return said
-        if not killed:
-            self.go_back(status, said)
-        return None
+        return None if killed else self.go_back(status, said)
 
     def go_back(self, status, said):
+        """Returns as follow().  Advice that is needed twice in a row does not help."""
         for advice, follow in self.ways_back.items():
-            if advice in said:
-                print(f"following the advice: {advice}", flush=True)
+            if advice in said and self.advised != (advice, self.interruptions):
+                print(f"the command says: {advice}", flush=True)
+                self.advised = (advice, self.interruptions)
+                if follow is None:
+                    return said
                 follow()
-                return
+                return None
         raise LabError(f"typed again after a {self.way}, the command ends with {status}: {said}")
 
     def fail(self, attempt, child):
