@@ -237,7 +237,7 @@ class RegionCommands:
         cls.stage.set_up()
         cls.stage.introduce()
 
-    def walk(self, region, verb):
+    def walk(self, region, verb, ways_back=None):
         """Types the command on a node that is not the region's primary or leader."""
         def boot():
             self.stage.boot(region)
@@ -246,17 +246,17 @@ class RegionCommands:
                             f"{node} has joined")
         node = next(one for one in self.stage.nodes[region]
                     if one != self.stage.region(region)["head"])
-        Walk(self.lab, node, self.WAY, boot).run(
+        Walk(self.lab, node, self.WAY, boot, ways_back).run(
             "gaussha", "region", verb, "--yes", "--timeout", str(LONG_S))
 
     def test_8_region(self):
         database.sql(self.lab, self.stage.region("north")["head"], "create table kept (i int)")
         self.walk("south", "follow")
         self.settle("north")
-        self.walk("north", "switch")
+        self.walk("north", "switch", {"this region does not lead": None})
         self.settle("south")
         self.stage.off("south")
-        self.walk("north", "takeover")
+        self.walk("north", "takeover", {"this region leads already": None})
         self.stage.wait(lambda: self.stage.writers("north"), LONG_S, "north acknowledges commits")
         database.sql(self.lab, self.stage.region("north")["head"], "insert into kept values (1)")
 

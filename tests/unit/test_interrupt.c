@@ -115,7 +115,7 @@ no_child_outlives_the_deadline_of_its_step(void)
 	pid_t worker;
 	char end;
 	int fd;
-	pid_t command = start("step", 3000, &fd, &worker);
+	pid_t command = start("step", 5000, &fd, &worker);
 
 	CHECK(read(fd, &end, 1) == 1 && ends_by(command, SIGKILL));
 	CHECK(is_closed(fd));
