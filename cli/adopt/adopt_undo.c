@@ -97,6 +97,22 @@ make_plan(const struct cib *cib, const struct cib_database *database,
 	    database->clone[0] == '\0' ? database->name : database->clone);
 }
 
+/* Returns true if the keeper answers, and has never heard of the database: no
+ * node could start it. */
+static bool
+is_unknown(const char *name)
+{
+	struct json_document document;
+	struct why why;
+	bool is;
+
+	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+		return false;
+	is = status_lookup_database(&document, name, &why) == NULL;
+	json_read_close(&document);
+	return is;
+}
+
 /* Returns false and sets *why if the database cannot be released, because a
  * node has an agent without the parameter "release": that agent would stop the
  * database. */
@@ -148,6 +164,8 @@ release_record(const char *name, struct why *why)
 	struct moment until = moment_after(moment_now(), RELEASE_MS);
 	static struct request request;
 
+	if (is_unknown(name))
+		return true;
 	if (!inquiry_make(REQUEST_RELEASE, name, &request, why))
 		return false;
 	while (!inquiry_tell(&request, why))
@@ -242,7 +260,7 @@ undo(const struct cib *cib, const struct cib_database *database,
 {
 	static struct import_plan plan;
 
-	if (!can_release(database, why))
+	if (!is_unknown(database->name) && !can_release(database, why))
 		return false;
 	make_plan(cib, database, &plan);
 	if (!is_confirmed(&plan, arguments, why))

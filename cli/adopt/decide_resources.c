@@ -315,6 +315,11 @@ plan_standbys(const struct adopt_facts *facts, const struct cib_database *kept,
 	 */
 	if (plan->nsteps > 0)
 		import_step_last(plan)->await = IMPORT_AWAIT_PRIMARY;
+	/* While this node was off, Pacemaker has tried to start the others. */
+	if (kept != NULL) {
+		import_step_begin(plan, "crm_resource --cleanup --resource");
+		import_step_word(plan, "%s", kept->name);
+	}
 	import_step_begin(plan, "pcs resource meta");
 	import_step_word(plan, "%s", clone);
 	import_step_word(plan, "clone-max=");

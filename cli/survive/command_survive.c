@@ -297,6 +297,7 @@ static bool
 carry_out(const struct arguments *arguments, struct survive_plan *plan,
     struct why *why)
 {
+	interrupt_advise(UNFINISHED);
 	if (!survive_note_write(plan, why))
 		return false;
 	if (!(plan->is_alone ? reduce_to_one(plan, why)
@@ -330,7 +331,7 @@ survive(const struct arguments *arguments, const struct choice *choice,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or pcs cluster node remove");
 		return false;
 	}
-	interrupt_advise(UNFINISHED);
+	interrupt_advise("this attempt has changed nothing");
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, choice, why) ||
 	    !carry_out(arguments, &plan, why))

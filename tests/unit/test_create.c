@@ -247,7 +247,8 @@ what_is_done_is_not_done_again(void)
 	CHECK(find("pcs resource create vip") == 2);
 	CHECK(find("pcs resource create db") == 0);
 	CHECK(find("pcs resource meta db-clone clone-max=") == plan.nsteps);
-	CHECK(plan.steps[plan.nsteps - 2].await == IMPORT_AWAIT_PRIMARY);
+	CHECK(find("crm_resource --cleanup --resource db") == plan.nsteps - 1);
+	CHECK(plan.steps[plan.nsteps - 3].await == IMPORT_AWAIT_PRIMARY);
 	/* And after everything. */
 	cib->databases[0].clone_max[0] = '\0';
 	wishes.resources.vips = "";
