@@ -892,7 +892,7 @@ def a_standby_that_was_started_by_hand_is_kept_once_its_keeper_sees_it(bed):
     expect(n2.agent("stop"), lab.OK)
     n2.gs_ctl("start")
     n2.await_up()
-    n2.sql("create table precious as select 'written-by-hand'::text")
+    n2.sql("set synchronous_commit = local; create table precious as select 'written-by-hand'::text")
     n2.gs_ctl("stop")
     bed.keeper.say("blind", "")
     expect(n2.agent("start"), lab.OK)

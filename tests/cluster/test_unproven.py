@@ -60,9 +60,10 @@ class Unproven(Healing):
         self.lab.exec_(self.primary, "pcs", "node", "unstandby", node, check=True)
 
     def write_by_hand(self, node, row):
-        """Without -M the server acknowledges commits alone."""
+        """The stand-in waits for standbys even if it was started without -M."""
         self.as_owner(node, "gs_ctl", "start", "-D", DATADIR)
-        database.sql(self.lab, node, "create table precious (what text)", f"insert into precious values ('{row}')")
+        database.sql(self.lab, node, "set synchronous_commit = local", "create table precious (what text)",
+                     f"insert into precious values ('{row}')")
         self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
 
     def give_another_database(self, node, row):
