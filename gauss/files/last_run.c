@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
@@ -90,6 +91,8 @@ last_run_parse(const char *text, struct last_run *ret_last)
 		return false;
 	(void)find(text, "version", last.version, sizeof(last.version));
 	(void)find(text, "wal", last.wal, sizeof(last.wal));
+	(void)find(
+	    text, "tablespaces", last.tablespaces, sizeof(last.tablespaces));
 	last.restores_hba = find(text, "restore-hba", value, sizeof(value));
 	*ret_last = last;
 	return true;
@@ -119,6 +122,9 @@ last_run_format(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 	    last->file_system.mount, last->wal[0] != '\0' ? "wal " : "",
 	    last->wal, last->wal[0] != '\0' ? "\n" : "",
 	    last->restores_hba ? "restore-hba yes\n" : "");
+	if (n < LAST_RUN_TEXT_MAX && last->tablespaces[0] != '\0')
+		n += snprintf(ret_text + n, (size_t)(LAST_RUN_TEXT_MAX - n),
+		    "tablespaces %s\n", last->tablespaces);
 	return n < LAST_RUN_TEXT_MAX ? n : -1;
 }
 
@@ -263,17 +269,14 @@ last_run_replace_file(const char *resource, const char *name, const char *text)
 	return write_file(resource, name, text, strlen(text));
 }
 
-/* Remembers where pg_xlog links to, if that is outside of the data directory. A
- * link within the directory is created by a build. */
-static void
-learn_wal(const struct instance *instance, struct last_run *last)
+int
+last_run_remove_file(const char *resource, const char *name)
 {
-	char path[PATH_MAX + 16];
-	ssize_t n;
+	char file[NAME_MAX];
 
-	snprintf(path, sizeof(path), "%s/pg_xlog", instance->datadir);
-	n = readlink(path, last->wal, sizeof(last->wal) - 1);
-	last->wal[n > 0 && last->wal[0] == '/' ? n : 0] = '\0';
+	return name_file(resource, name, file)
+		   ? small_file_remove(DIRECTORY, file)
+		   : -ENAMETOOLONG;
 }
 
 /* Reads facts about the directory as its owner. */
@@ -285,7 +288,7 @@ learn_directory(const struct instance *instance, struct last_run *last)
 
 	if (!owner_euid_take(instance, &guise))
 		return false;
-	learn_wal(instance, last);
+	outside_parts_learn(last);
 	is_found = file_system_find(last->directory, &last->file_system);
 	owner_euid_drop(&guise);
 	return is_found;

@@ -10,6 +10,7 @@
  *   db.pg_hba.conf
  *   db.owner            datadir, directory and owner alone, while the other
  *                       files cannot be stored
+ *   db.started          see lone_run.h
  *
  * Each file is replaced atomically when its content changes. Unknown keys are
  * skipped, so that an older release can read the file of a newer one.
@@ -27,7 +28,7 @@
 struct instance;
 struct why;
 
-#define LAST_RUN_TEXT_MAX (5 * PATH_MAX)
+#define LAST_RUN_TEXT_MAX (6 * PATH_MAX)
 
 struct last_run {
 	char datadir[PATH_MAX];   /* "datadir": as configured */
@@ -36,6 +37,8 @@ struct last_run {
 	gid_t gid;
 	char version[16];   /* "version": the content of PG_VERSION */
 	char wal[PATH_MAX]; /* "wal": target of the link pg_xlog, or "" */
+	/* "tablespaces": the locations outside of directory, between tabs */
+	char tablespaces[PATH_MAX];
 	/* "file-system ID DEVICE MOUNT" */
 	struct file_system file_system;
 	/* "restore-hba": this node's pg_hba.conf must be restored after the
@@ -90,5 +93,8 @@ ssize_t last_run_file(
 /* Replaces the stored copy's text. Returns 0 or -errno. */
 int last_run_replace_file(
     const char *resource, const char *name, const char *text);
+
+/* Returns 0 or -errno. */
+int last_run_remove_file(const char *resource, const char *name);
 
 #endif

@@ -5,13 +5,16 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/owner_directory.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
+#include "gauss/files/tablespace_name.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "ocf/why.h"
@@ -101,6 +104,28 @@ fill(const char *resource, const struct instance *owner,
 	return error;
 }
 
+static bool
+keep_outside_parts(const char *resource, const struct instance *owner,
+    const struct last_run *last, struct why *why)
+{
+	static char conf[CONF_FILE_MAX];
+	struct conf_setting name = { .name = TABLESPACE_NAME_SETTING };
+	struct owner_euid guise;
+	bool is_kept;
+
+	if (last_run_file(resource, "postgresql.conf", conf, sizeof(conf)) > 0)
+		conf_file_take(conf, &name, 1);
+	if (!owner_euid_take(owner, &guise)) {
+		why_set(why, "the owner's rights cannot be taken: %s",
+		    strerror(errno));
+		return false;
+	}
+	is_kept =
+	    outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
+	owner_euid_drop(&guise);
+	return is_kept;
+}
+
 bool
 new_directory_make(const char *resource, struct last_run *last, struct why *why)
 {
@@ -109,6 +134,8 @@ new_directory_make(const char *resource, struct last_run *last, struct why *why)
 
 	if (last->uid == 0)
 		error = -EPERM;
+	else if (!keep_outside_parts(resource, &owner, last, why))
+		return false;
 	else
 		error = owner_directory_make(
 		    &owner, last->datadir, last->directory);

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/outside_parts.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/decide_overwrite.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/last_run.h"
+#include "ocf/log.h"
+#include "ocf/why.h"
+
+#define SEPARATOR '\t'
+
+/* A link within the data directory is created by a build. */
+static void
+read_outward_link(const char *path, char ret_target[PATH_MAX])
+{
+	ssize_t n = readlink(path, ret_target, PATH_MAX - 1);
+
+	ret_target[n > 0 && ret_target[0] == '/' ? n : 0] = '\0';
+}
+
+/* Lists the matches of a pattern below a directory; the caller frees them.
+ * Returns false if the directory exists, but cannot be read. */
+static bool
+list_below(const char *directory, const char *pattern, glob_t *ret_found)
+{
+	char quoted[2 * PATH_MAX + NAME_MAX];
+	size_t n = 0;
+
+	*ret_found = (glob_t){ 0 };
+	for (const char *p = directory; *p != '\0' && n < 2 * PATH_MAX; p++) {
+		if (strchr("*?[\\", *p) != NULL)
+			quoted[n++] = '\\';
+		quoted[n++] = *p;
+	}
+	snprintf(quoted + n, sizeof(quoted) - n, "/%s", pattern);
+	(void)glob(quoted, 0, NULL, ret_found);
+	return faccessat(AT_FDCWD, directory, R_OK | X_OK, AT_EACCESS) == 0 ||
+	       errno == ENOENT;
+}
+
+static void
+add_tablespace(struct last_run *last, const char *location)
+{
+	size_t n = strlen(last->tablespaces), own = strlen(last->directory);
+
+	if (location[0] == '\0' || strpbrk(location, "\t\n") != NULL ||
+	    (strncmp(location, last->directory, own) == 0 &&
+		location[own] == '/') ||
+	    n + strlen(location) + 1 >= sizeof(last->tablespaces))
+		return;
+	if (n > 0)
+		last->tablespaces[n++] = SEPARATOR;
+	strcpy(last->tablespaces + n, location);
+}
+
+void
+outside_parts_learn(struct last_run *last)
+{
+	char path[PATH_MAX + 16];
+	glob_t links;
+
+	snprintf(path, sizeof(path), "%s/pg_xlog", last->directory);
+	read_outward_link(path, last->wal);
+	last->tablespaces[0] = '\0';
+	(void)list_below(last->directory, "pg_tblspc/[0-9]*", &links);
+	for (size_t i = 0; i < links.gl_pathc; i++) {
+		read_outward_link(links.gl_pathv[i], path);
+		add_tablespace(last, path);
+	}
+	globfree(&links);
+}
+
+/* WAL files and the directories of databases begin with a digit. */
+static enum content
+content_of(const char *part)
+{
+	glob_t found;
+	bool is_empty =
+	    list_below(part, "[0-9]*", &found) && found.gl_pathc == 0;
+
+	globfree(&found);
+	return is_empty ? CONTENT_NONE : CONTENT_UNPROVEN;
+}
+
+static bool
+keep(const char *part, unsigned time_s, struct why *why)
+{
+	const struct overwrite_facts facts = { .content = content_of(part),
+		.can_keep = true };
+	char real[PATH_MAX], kept[KEPT_DIRECTORY_MAX];
+
+	if (decide_overwrite(&facts) == OVERWRITE_ALLOWED)
+		return true;
+	if (realpath(part, real) != NULL) {
+		kept_directory_name(real, time_s, kept);
+		if (rename(real, kept) == 0) {
+			log_warning(
+			    "A part of the former data is kept in %s", kept);
+			/* The part's path may be a link to this one. */
+			(void)mkdir(real, 0700);
+			return true;
+		}
+	}
+	why_set(why,
+	    "%.300s has files of the former data: move them away, then the database is built anew. It cannot be renamed: %s",
+	    part, strerror(errno));
+	return false;
+}
+
+/* Other servers of the host may use the same location, under their names. */
+static bool
+keep_tablespace(const char *location, const char *node_name, unsigned time_s,
+    struct why *why)
+{
+	char pattern[NAME_MAX];
+	bool is_kept = true;
+	glob_t found;
+
+	snprintf(pattern, sizeof(pattern), "PG_*_?????????_%s", node_name);
+	(void)list_below(location, pattern, &found);
+	for (size_t i = 0; is_kept && i < found.gl_pathc; i++)
+		is_kept = keep(found.gl_pathv[i], time_s, why);
+	globfree(&found);
+	return is_kept;
+}
+
+bool
+outside_parts_keep(const struct last_run *last, const char *node_name,
+    unsigned time_s, struct why *why)
+{
+	char location[PATH_MAX];
+	size_t n;
+
+	for (const char *p = last->tablespaces; *p != '\0';
+	     p += n + (p[n] != '\0')) {
+		n = (size_t)(strchrnul(p, SEPARATOR) - p);
+		snprintf(location, sizeof(location), "%.*s", (int)n, p);
+		if (!keep_tablespace(location, node_name, time_s, why))
+			return false;
+	}
+	return last->wal[0] == '\0' || keep(last->wal, time_s, why);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * outside_parts.h - the WAL and the tablespaces that a database has outside of
+ * its data directory.
+ *
+ * They remain when that directory is deleted, or moved away to save it, and a
+ * build into a new directory would empty them. Call these functions with the
+ * owner's rights.
+ */
+#ifndef GAUSS_FILES_OUTSIDE_PARTS_H
+#define GAUSS_FILES_OUTSIDE_PARTS_H
+
+#include <stdbool.h>
+
+struct last_run;
+struct why;
+
+/* Sets wal and tablespaces from the links in last->directory. */
+void outside_parts_learn(struct last_run *last);
+
+/* Renames each part that has data to NAME.before-TIME. node_name is the
+ * server's pgxc_node_name. Returns false and sets *why if one remains. */
+bool outside_parts_keep(const struct last_run *last, const char *node_name,
+    unsigned time_s, struct why *why);
+
+#endif
