@@ -129,6 +129,9 @@ struct answer_surroundings {
 	uint8_t role; /* with regions: enum role that this standby must have */
 	bool builds_from_leader, keeps_copy, sees_server;
 	uint8_t content; /* enum content, as stored unless sees_server */
+	/* This node is the primary, and its standbys have the WAL that it had
+	 * when it got its grant. */
+	bool is_replicated;
 };
 
 struct answer {

@@ -17,6 +17,7 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
+#include "gauss/files/lone_run.h"
 #include "ocf/log.h"
 
 /* Maximum time from the start of a server's process until it listens. */
@@ -168,6 +169,22 @@ examine(const struct observer *observer, const struct call *call,
 	    facts, observer->params->degraded_tries, &facts->ailment);
 }
 
+/* Detects a server that an administrator has started. */
+static void
+review_start(const struct observer *observer, struct facts *facts)
+{
+	struct why why;
+
+	if (!facts->answers || facts->disk.trouble != DISK_SOUND ||
+	    facts->build == BUILD_RUNNING || params_are_lite(observer->params))
+		return;
+	if (!lone_run_review(&observer->instance, observer->resource, &why)) {
+		log_warning("%s", why.text);
+		facts->ran_alone = true;
+	}
+	facts->ran_alone |= lone_run_is_noted(&observer->instance);
+}
+
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
@@ -186,6 +203,7 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	if (facts.answers && facts.disk.trouble == DISK_SOUND)
 		environment_remember(observer, facts.pid);
 	renew_prepare(observer, &facts);
+	review_start(observer, &facts);
 	/* A probe that finds no running server has nothing to register. */
 	if (!call->probe || facts.presence == PROCESS_RUNNING)
 		keeper_register(observer,

@@ -111,6 +111,14 @@ decide_rebuild_follows(const struct facts *facts)
 		   facts->server.db_state == DB_STATE_CATCHUP);
 }
 
+bool
+decide_rebuild_is_replicated(const struct facts *facts)
+{
+	return decide_rebuild_follows(facts) ||
+	       (facts->answers && facts->server.role == ROLE_PRIMARY &&
+		   facts->kept && facts->around.is_replicated);
+}
+
 /* The last build from this primary was permitted, and the server has not run
  * since. */
 static bool
@@ -140,9 +148,14 @@ decide_rebuild_content(const struct facts *facts)
 	/* A copy that this agent has made need not have streamed yet. */
 	if (content == CONTENT_STRANGER && facts->memory.builds > 0)
 		content = CONTENT_UNACKNOWLEDGED;
-	return facts->ran_alone && decide_overwrite_is_proof(content)
-		   ? CONTENT_OUTSIDE
-		   : content;
+	if (!decide_overwrite_is_proof(content))
+		return content;
+	/* The keeper may know less than before, as after a switch of regions.
+	 * Data that only rebuild=keep holds back is CONTENT_UNPROVEN. */
+	if (facts->memory.held > CONTENT_UNPROVEN &&
+	    !decide_rebuild_follows(facts))
+		return (enum content)facts->memory.held;
+	return facts->ran_alone ? CONTENT_OUTSIDE : content;
 }
 
 /* Every build passes here. */

@@ -68,6 +68,10 @@ enum content decide_rebuild_content(const struct facts *facts);
  * WAL is a beginning of the upstream's. */
 bool decide_rebuild_follows(const struct facts *facts);
 
+/* Returns true if another node has all that this data had when its server was
+ * started or promoted. */
+bool decide_rebuild_is_replicated(const struct facts *facts);
+
 /* Returns true if a new copy fits on the disk beside the present data, with a
  * margin. If the primary's size is unknown, only the margin must fit. */
 bool decide_rebuild_fits_beside(const struct facts *facts);

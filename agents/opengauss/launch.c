@@ -55,7 +55,7 @@ close_names(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	release_remember(observer);
-	return lone_run_note(&observer->instance, why) &&
+	return lone_run_note(&observer->instance, observer->resource, why) &&
 	       conf_change(&observer->instance, "synchronous_standby_names",
 		   SYNC_SETTINGS_NAMES_CLOSED, deadline, why);
 }
@@ -401,5 +401,9 @@ launch(struct observer *observer, enum launch_until until,
 		keeper_stand_down(observer, deadline);
 		(void)halt(observer, HALT_ENDED, deadline, NULL);
 	}
+	/* A server that has only begun may not have written its files yet. */
+	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
+		(void)lone_run_review(
+		    &observer->instance, observer->resource, NULL);
 	return up;
 }

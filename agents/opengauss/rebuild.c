@@ -125,6 +125,7 @@ begin(struct observer *observer, struct facts *facts, struct moment deadline,
 	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
 	remember(observer, facts, true, facts->memory.builds + 1, NULL);
+	lone_run_expect_start(observer->resource);
 	if (!gs_ctl_begin_build(
 		&observer->instance, mode, source.text, &child, why)) {
 		remember(observer, facts, facts->presence == PROCESS_ABSENT,
@@ -216,7 +217,7 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
 	enum rebuild verdict = decide_rebuild(facts, policy);
 
-	if (facts->ran_alone && is_in_service(facts))
+	if (facts->ran_alone && decide_rebuild_is_replicated(facts))
 		lone_run_forget(&observer->instance);
 	if (verdict == REBUILD_KEEP_FIRST) {
 		keep(observer, facts, deadline, why);

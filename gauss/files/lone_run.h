@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * lone_run.h - remembers that a server could acknowledge commits without any
- * standby, as one does that was started by hand.
+ * lone_run.h - remembers that a server may have acknowledged commits without
+ * any standby, as one can that was started by hand.
  *
- * The next start overwrites the evidence, in postmaster.opts and
- * postgresql.conf. So it is noted in the file gaussha.alone, until the data
- * follows a primary or is promoted.
+ * The server rewrites postmaster.opts at each start and promotion. The agent
+ * stores that file's time and the server's process in /var/lib/gaussha, for the
+ * resource "db" in db.started: a later time without that process shows a start
+ * by somebody else. If nothing is stored, only the last start is judged, by its
+ * role and by postgresql.conf.
+ *
+ * The next start overwrites this evidence. So the result is noted in the file
+ * gaussha.alone, until another node has all of the data.
  */
 #ifndef GAUSS_FILES_LONE_RUN_H
 #define GAUSS_FILES_LONE_RUN_H
@@ -15,8 +20,17 @@
 struct instance;
 struct why;
 
+/* Notes a start by somebody else, and stores the last start. Do not call this
+ * during an own start or build. Returns false if the note cannot be written. */
+bool lone_run_review(
+    const struct instance *instance, const char *resource, struct why *why);
+
+/* Call this before a build: the next start is the agent's own. */
+void lone_run_expect_start(const char *resource);
+
 /* Call this before a start. Returns false if the note cannot be written. */
-bool lone_run_note(const struct instance *instance, struct why *why);
+bool lone_run_note(
+    const struct instance *instance, const char *resource, struct why *why);
 
 bool lone_run_is_noted(const struct instance *instance);
 

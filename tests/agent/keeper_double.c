@@ -153,6 +153,7 @@ look_around(struct answer_surroundings *around)
 	around->may_build = !is_told("forbid_build", &around->build_objection);
 	around->sees_server = !is_told("blind", NULL);
 	around->content = CONTENT_UNACKNOWLEDGED;
+	around->is_replicated = true;
 }
 
 static bool

@@ -307,6 +307,36 @@ class TwoRegions(RegionCase):
         self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
                        f"rm -r {database.DATADIR}.before-*", check=True)
 
+    @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
+    def test_a_node_with_commits_that_a_forced_promotion_gave_up_keeps_a_copy_after_a_switch(self):
+        first, old = self.first, self.head(self.first)
+        witness, heir = (node for node in self.stage.nodes[first] if node != old)
+
+        def pcs_node(*words):
+            self.lab.exec_(heir, "pcs", "node", *words, timeout=120, check=True)
+        self.stage.drop_writer()
+        self.assert_row_arrives()
+        self.stage.cut()
+        pcs_node("standby", heir, "--wait=90")
+        database.sql(self.lab, old, f"insert into mark values ({now_ms()})", timeout=60)
+        self.lab.power_off(old)
+        self.lab.power_off(witness)
+        self.lab.power_on(witness, services=False)
+        self.lab.exec_(witness, "rm", "-r", database.DATADIR, check=True)
+        self.lab.start_services([witness])
+        pcs_node("unstandby", heir)
+        self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
+                                               timeout=120).returncode == 0, 180, f"{heir} is promoted")
+        self.lab.heal()
+        self.stage.wait(lambda: self.stage.is_following(self.second) and self.stage.writers(first),
+                        240, f"{self.second} follows {heir}")
+        self.stage.command(first, "switch")
+        self.lab.power_on(old)
+        self.settle(self.second)
+        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
+        for node in self.stage.names:
+            self.lab.exec_(node, "sh", "-ec", f"rm -rf {database.DATADIR}.before-*", check=True)
+
     def test_a_switch_to_and_fro_loses_nothing(self):
         for _ in range(2 * ROUNDS):
             # A real server may be built without optimization, and is slow to shut down.

@@ -62,7 +62,7 @@ class Unproven(Healing):
     def write_by_hand(self, node, row):
         """The stand-in waits for standbys even if it was started without -M."""
         self.as_owner(node, "gs_ctl", "start", "-D", DATADIR)
-        database.sql(self.lab, node, "set synchronous_commit = local", "create table precious (what text)",
+        database.sql(self.lab, node, "set synchronous_commit = local", "create table if not exists precious (what text)",
                      f"insert into precious values ('{row}')")
         self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
 
@@ -118,8 +118,43 @@ class Unproven(Healing):
     def test_commits_of_a_standby_that_was_started_by_hand_are_kept(self):
         self.take_out(self.standby)
         self.write_by_hand(self.standby, "written-by-hand")
+        # This leaves no trace of the first start in postmaster.opts.
+        self.as_owner(self.standby, "gs_ctl", "start", "-D", DATADIR, "-M", "standby")
+        self.as_owner(self.standby, "gs_ctl", "stop", "-D", DATADIR)
         self.put_back(self.standby)
         self.assert_kept(self.standby, "written-by-hand")
+
+    def test_commits_by_hand_are_kept_if_their_node_is_promoted_and_fails_before_it_is_copied(self):
+        node, begun = self.standby, now_ms()
+        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.write_by_hand(node, "never-sent")
+        self.addCleanup(self.lab.heal)
+        for other in self.standbys(node):
+            self.lab.cut(node, other, net="service")
+        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
+        self.stage.wait(lambda: self.stage.served() == node, 90, f"{node} is promoted")
+        self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
+        self.lab.power_off(node)
+        self.lab.heal()
+        self.stage.settled("power-off", begun, node, lambda new: new != node)
+        self.lab.power_on(node)
+        self.assert_kept(node, "never-sent")
+
+    def test_wal_elsewhere_is_kept_when_its_data_directory_was_moved_away(self):
+        node, wal = self.standby, f"{PARENT}/wal"
+        real = "pg_wal" if database.is_double(self.lab) else "pg_xlog"
+        self.take_out(node)
+        self.as_owner(node, "sh", "-ec", f"cd {DATADIR}; mv {real} {wal}; "
+                      f"ln -sfn {wal} pg_xlog; ln -sfn {wal} {real}")
+        self.put_back(node)
+        self.stage.wait(lambda: self.has(node, "/var/lib/gaussha/db.last-run", f"wal {wal}"), 60,
+                        "the agent knows where the WAL is")
+        self.take_out(node)
+        self.write_by_hand(node, "only-in-this-wal")
+        self.as_owner(node, "mv", DATADIR, f"{DATADIR}.saved")
+        self.put_back(node)
+        self.stage.wait_whole(BUILT_S)
+        self.lab.exec_(node, "sh", "-ec", f"grep -rqF only-in-this-wal {wal}.before-*", check=True)
 
     def commit_and_wait_for_the_watermark(self, row):
         """Returns when the primary's keeper has stored a position behind this commit."""

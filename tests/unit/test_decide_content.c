@@ -72,6 +72,26 @@ after_a_failover_the_rest_was_never_acknowledged(void)
 }
 
 static void
+a_region_that_follows_remembers_its_own_promotions(void)
+{
+	struct content_facts facts = after_failover();
+
+	facts.primary = NULL;
+	CHECK(decide_content_of_follower(&facts).content ==
+	      CONTENT_UNACKNOWLEDGED);
+	facts = old_primary("gaussha promote --force, by root");
+	facts.primary = NULL;
+	CHECK(decide_content_of_follower(&facts).content == CONTENT_AFTER_LOSS);
+	mark.lsn.bytes = FORK + 1;
+	CHECK(
+	    decide_content_of_follower(&facts).content == CONTENT_ACKNOWLEDGED);
+	/* A copy of the other region's data, whose term is as low. */
+	mark.lsn.bytes = 0;
+	CHECK(decide_content_of_follower(&facts).content ==
+	      CONTENT_UNACKNOWLEDGED);
+}
+
+static void
 a_standby_that_lags_behind_is_contained(void)
 {
 	struct content_facts facts = after_failover();
@@ -267,7 +287,8 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
 }
 
-CHECK_MAIN(after_a_failover_the_rest_was_never_acknowledged,
+CHECK_MAIN(a_region_that_follows_remembers_its_own_promotions,
+    after_a_failover_the_rest_was_never_acknowledged,
     a_standby_that_lags_behind_is_contained,
     the_watermark_refutes_a_promotion_that_believed_a_snapshot,
     a_later_promotion_can_lose_the_commits_too,

@@ -400,6 +400,31 @@ commits_of_a_server_that_ran_alone_are_kept(void)
 }
 
 static void
+a_promotion_does_not_replicate_the_commits_of_a_lone_run(void)
+{
+	struct facts facts = diverged();
+
+	facts.around.is_replicated = true;
+	CHECK(!decide_rebuild_is_replicated(&facts));
+	facts.server.role = ROLE_PRIMARY;
+	CHECK(decide_rebuild_is_replicated(&facts));
+	facts.around.is_replicated = false;
+	CHECK(!decide_rebuild_is_replicated(&facts));
+}
+
+static void
+data_that_waits_for_an_order_is_not_released_by_a_later_verdict(void)
+{
+	struct facts facts = diverged();
+
+	facts.is_immovable = true;
+	facts.memory.held = CONTENT_AFTER_LOSS;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	facts.memory.held = CONTENT_UNPROVEN; /* rebuild=keep was taken back */
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+}
+
+static void
 a_standby_that_streams_is_rebuilt_on_request_without_a_copy(void)
 {
 	struct facts facts = diverged();
@@ -431,6 +456,8 @@ CHECK_MAIN(another_database_is_never_overwritten_unasked,
     a_server_that_the_keeper_does_not_see_is_left_alone,
     a_broken_build_is_repeated_without_a_copy,
     commits_of_a_server_that_ran_alone_are_kept,
+    a_promotion_does_not_replicate_the_commits_of_a_lone_run,
+    data_that_waits_for_an_order_is_not_released_by_a_later_verdict,
     a_standby_that_streams_is_rebuilt_on_request_without_a_copy,
     superseded_data_that_cannot_be_kept_waits_for_an_order,
     a_diverged_standby_is_rebuilt_from_the_one_primary,

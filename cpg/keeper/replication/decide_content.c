@@ -175,8 +175,8 @@ judge_history(const struct content_facts *facts)
 	return verdict;
 }
 
-enum content
-decide_content_descent(const struct content_facts *facts)
+static enum content
+judge_descent(const struct content_facts *facts)
 {
 	if (facts->is_other_database)
 		return CONTENT_OTHER_DATABASE;
@@ -190,7 +190,7 @@ decide_content_descent(const struct content_facts *facts)
 struct content_verdict
 decide_content(const struct content_facts *facts)
 {
-	enum content descent = decide_content_descent(facts);
+	enum content descent = judge_descent(facts);
 	struct content_verdict verdict;
 
 	if (descent == CONTENT_OTHER_DATABASE)
@@ -202,4 +202,19 @@ decide_content(const struct content_facts *facts)
 	    !decide_overwrite_is_proof(descent))
 		return says(descent);
 	return verdict;
+}
+
+/* Only a primary of this cluster gives the watermark a position. Other data has
+ * the other region's terms, which this history does not know. */
+struct content_verdict
+decide_content_of_follower(const struct content_facts *facts)
+{
+	enum content descent = judge_descent(facts);
+	struct content_verdict verdict;
+
+	if (descent == CONTENT_OTHER_DATABASE || acknowledged(facts).bytes == 0)
+		return says(descent);
+	verdict = judge_promotions(facts, term_of(facts));
+	return decide_overwrite_is_proof(verdict.content) ? says(descent)
+							  : verdict;
 }

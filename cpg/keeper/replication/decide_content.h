@@ -42,8 +42,10 @@ struct content_verdict {
 
 struct content_verdict decide_content(const struct content_facts *facts);
 
-/* The part of the decision that needs neither primary nor history. Returns
+/* For a region that follows, and so has no primary: judges the data's descent,
+ * and the promotions from the time when this cluster led. Returns
  * CONTENT_UNACKNOWLEDGED if it has no objection. */
-enum content decide_content_descent(const struct content_facts *facts);
+struct content_verdict decide_content_of_follower(
+    const struct content_facts *facts);
 
 #endif

@@ -76,15 +76,29 @@ writes_alone(const struct database *database)
 static void
 note_acknowledged(struct database *database, struct moment now)
 {
+	struct own_data *own = database->own_data;
+	struct lsn end = database->observer.seen.state.lsn;
 	struct force_facts facts;
 
-	database->own_data->acknowledged = (struct lsn){ 0 };
-	if (!is_granted(database))
+	if (!is_granted(database)) {
+		own->acknowledged = own->granted_end = (struct lsn){ 0 };
 		return;
+	}
+	if (own->granted_end.bytes == 0)
+		own->granted_end = end;
 	syncrep_facts_of_force(database, now, &facts);
-	database->own_data->acknowledged = decide_watermark(
-	    record_last_rule(view_record(&database->view)),
-	    database->observer.seen.state.lsn, facts.senders, facts.nsenders);
+	own->acknowledged =
+	    decide_watermark(record_last_rule(view_record(&database->view)),
+		end, facts.senders, facts.nsenders);
+}
+
+static bool
+is_replicated(const struct database *database)
+{
+	const struct own_data *own = database->own_data;
+
+	return is_granted(database) && own->granted_end.bytes != 0 &&
+	       lsn_cmp(own->acknowledged, own->granted_end) >= 0;
 }
 
 /* The data is that of the primary, or a beginning of it. */
@@ -112,8 +126,12 @@ raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 		mark->lsn = lsn;
 		own->is_new = true;
 	}
-	own->is_new |= mark->wrote_alone;
-	own->is_inherited = mark->wrote_alone = false;
+	own->is_inherited = false;
+	if (mark->wrote_alone &&
+	    (is_streaming(database) || is_replicated(database))) {
+		mark->wrote_alone = false;
+		own->is_new = true;
+	}
 }
 
 static void
@@ -202,6 +220,7 @@ own_data_tell(const struct database *database, struct moment now,
 	struct content_facts facts = own_data_facts(database, now);
 
 	around->sees_server = observer_sees(database);
+	around->is_replicated = is_replicated(database);
 	around->content = CONTENT_UNSEEN;
 	if (database->observer.pid == 0 ||
 	    cannot_follow(database, facts.primary_term))
@@ -230,9 +249,12 @@ detect_loss(struct database *database, struct moment now)
 	struct content_verdict verdict;
 	char to[LSN_TEXT_MAX];
 
-	if (!cannot_follow(database, facts.primary_term))
+	if (!cannot_follow(database, facts.primary_term) ||
+	    is_streaming(database))
 		return;
-	verdict = decide_content(&facts);
+	verdict = region_state_leads(database)
+		      ? decide_content(&facts)
+		      : decide_content_of_follower(&facts);
 	if (verdict.content != CONTENT_ACKNOWLEDGED ||
 	    lsn_cmp(verdict.lost.to, mark->lost.to) == 0)
 		return;
@@ -299,8 +321,7 @@ own_data_review(struct database *database, struct moment now)
 	note_primary(database, now);
 	note_acknowledged(database, now);
 	follow_commits(database, now);
-	if (region_state_leads(database))
-		detect_loss(database, now);
+	detect_loss(database, now);
 	forget_loss(database);
 	write_watermark(database, now);
 }

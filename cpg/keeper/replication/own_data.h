@@ -21,6 +21,7 @@ struct own_data {
 	bool is_writing;          /* a write is pending */
 	struct moment written_at; /* end of the last write */
 	struct lsn acknowledged;  /* by this node as the primary */
+	struct lsn granted_end;   /* of its WAL, when first seen as that */
 	uint64_t primary_term;    /* of the recorded primary, */
 	struct moment primary_at; /* and since when it runs with it */
 	/* Why the agent does not rebuild the data; CONTENT_UNSEEN: it does not
@@ -42,7 +43,7 @@ void own_data_on_written(struct database *database, bool ok, struct moment now);
 struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
-/* Sets content and sees_server. */
+/* Sets content, sees_server and is_replicated. */
 void own_data_tell(const struct database *database, struct moment now,
     struct answer_surroundings *around);
 

@@ -141,7 +141,7 @@ content_of_follower(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
 {
 	const struct watermark *mark = data->watermark;
-	enum content content = decide_content_descent(data);
+	enum content content = decide_content_of_follower(data).content;
 
 	if (database->observer.pid != 0 &&
 	    (!observer_sees_standby(database) ||
