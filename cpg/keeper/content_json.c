@@ -39,7 +39,7 @@ describe_wait(const struct report *report, struct warning *ret_warning)
 	why_set(&ret_warning->sentence, "%s is not rebuilt: its data %s",
 	    report->name, decide_overwrite_text((enum content)report->held));
 	why_set(&ret_warning->remedy,
-	    "copy its data directory if you need it, then run gaussha rebuild %s",
+	    "copy its data with cp -aL if you need it, then run gaussha rebuild %s",
 	    report->name);
 	ret_warning->is_fault = true;
 }

@@ -196,11 +196,10 @@ class HistoryKept(Kept):
                                              "where relname = 'placed'") == "1"
                         and database.sql(self.lab, node, "select what from placed") == "both",
                         60, f"{node} has the row")
-        self.lab.power_off(node)
-        self.lab.power_on(node, services=False)
+        self.lab.exec_(self.primary, "pcs", "node", "standby", node, "--wait=90", timeout=120, check=True)
         self.own(node, f"mv {DATADIR} {copy}")
         self.add("placed", "later")
-        self.lab.start_services([node])
+        self.lab.exec_(self.primary, "pcs", "node", "unstandby", node, check=True)
         self.stage.wait_whole(COPY_S)
         self.own(node, f"grep -q 'kept copy' {copy}/postgresql.conf")
         self.assertEqual(self.read_copy(node, copy, "placed"), ["both"])

@@ -319,12 +319,12 @@ class TwoRegions(RegionCase):
         self.stage.cut()
         pcs_node("standby", heir, "--wait=90")
         database.sql(self.lab, old, f"insert into mark values ({now_ms()})", timeout=60)
+        pcs_node("standby", witness, "--wait=90")
         self.lab.power_off(old)
-        self.lab.power_off(witness)
-        self.lab.power_on(witness, services=False)
+        self.stage.wait(lambda: old not in (status := self.stage.status([heir])).online + status.unclean,
+                        60, f"{old} is fenced")
         self.lab.exec_(witness, "rm", "-r", database.DATADIR, check=True)
-        self.lab.start_services([witness])
-        pcs_node("unstandby", heir)
+        pcs_node("unstandby", heir, witness)
         self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
                                                timeout=120).returncode == 0, 180, f"{heir} is promoted")
         self.lab.heal()

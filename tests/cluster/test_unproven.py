@@ -125,7 +125,7 @@ class Unproven(Healing):
         self.assert_kept(self.standby, "written-by-hand")
 
     def test_commits_by_hand_are_kept_if_their_node_is_promoted_and_fails_before_it_is_copied(self):
-        node, begun = self.standby, now_ms()
+        node, begun = self.primary, now_ms()
         self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
         self.write_by_hand(node, "never-sent")
         self.addCleanup(self.lab.heal)

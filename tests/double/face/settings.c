@@ -235,8 +235,10 @@ settings_apply(void)
 
 	snprintf(megabytes, sizeof(megabytes), "%dMB", wal_keep_segments * 16);
 	override("wal_keep_size", megabytes);
+	/* The second one becomes the HA port's socket, and must be another. */
 	override("unix_socket_directories",
-	    psprintf("%s,.", socket_directory[0] ? socket_directory : "/tmp"));
+	    psprintf("%s,%s", socket_directory[0] ? socket_directory : "/tmp",
+		strcmp(socket_directory, DataDir) == 0 ? "./base" : "."));
 	if (settings_npeers() > 0)
 		open_ha_addresses();
 	/* What the receiver does with it is decided in receiver.c. */
