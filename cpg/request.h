@@ -115,10 +115,9 @@ struct answer_surroundings {
 	bool is_foreign;
 	/* ADDRESS_TAKE: the former holder has just left it, or was fenced. */
 	bool is_vacated;
-	/* Number of primaries that report, this node's included, and the one
-	 * with the highest term: "" if there is none, or if two have it. */
-	uint32_t nprimaries;
-	char primary[REQUEST_NAME_MAX]; /* the node's name */
+	uint32_t nprimaries; /* that report, this node's included */
+	/* The node with the highest term: "" if none or two have it. */
+	char primary[REQUEST_NAME_MAX];
 	uint64_t primary_term;
 	/* Where the first primary after this node's term began; 0: unknown. */
 	uint64_t fork_lsn;
@@ -128,10 +127,8 @@ struct answer_surroundings {
 	struct why build_objection;
 	uint8_t role; /* with regions: enum role that this standby must have */
 	bool builds_from_leader, keeps_copy, sees_server;
-	uint8_t content; /* enum content, as stored unless sees_server */
-	/* This node is the primary, and its standbys have the WAL that it had
-	 * when it got its grant. */
-	bool is_replicated;
+	uint8_t content;    /* enum content, as stored unless sees_server */
+	bool is_replicated; /* standbys have this primary's WAL of its grant */
 };
 
 struct answer {
