@@ -87,7 +87,7 @@ struct request {
 	char cause[128];      /* for history; STANDING: foreign_answer.h */
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
 	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
-	 * the enum content of data that waits for an administrator, or 0. */
+	 * see REQUEST_RAN_ALONE. */
 	uint32_t action;
 	char address[REQUEST_NAME_MAX]; /* ADDRESS_...; TASK: a node's name */
 	int64_t fenced_at_s;            /* of node, by the clock; 0: never */

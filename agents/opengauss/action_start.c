@@ -13,6 +13,7 @@
 #include "agents/opengauss/superseded.h"
 #include "agents/opengauss/user.h"
 #include "fencing/fenced_marker.h"
+#include "gauss/files/lone_run.h"
 #include "gauss/files/restore_mark.h"
 #include "gauss/programs/gs_ctl_lock.h"
 #include "ocf/log.h"
@@ -128,6 +129,7 @@ start(struct observer *observer, struct moment deadline, struct facts *facts,
 	if (!launch(observer, LAUNCH_UP, deadline, why))
 		return OCF_ERR_GENERIC;
 	facts->memory.last_role = wanted;
+	facts->ran_alone = lone_run_is_noted(&observer->instance);
 	return OCF_SUCCESS;
 }
 

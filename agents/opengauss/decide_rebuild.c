@@ -41,12 +41,14 @@ is_asked_for(const struct facts *facts)
 		       facts->server.role != ROLE_PRIMARY));
 }
 
+/* An administrator may have put other data in the place of a failed build. That
+ * is started too, and then judged anew. */
 static bool
 is_done(const struct facts *facts)
 {
 	return facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
-	       facts->build == BUILD_DONE && !facts->half_built &&
-	       !facts->superseded;
+	       (facts->build == BUILD_DONE || facts->is_replaced) &&
+	       !facts->half_built && !facts->superseded;
 }
 
 /* A full disk does not prevent a build, which first empties the directory. */

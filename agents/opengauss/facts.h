@@ -9,6 +9,7 @@
 #ifndef OPENGAUSS_FACTS_H
 #define OPENGAUSS_FACTS_H
 
+#include <limits.h>
 #include <stdbool.h>
 
 #include "cpg/request.h"
@@ -31,6 +32,7 @@ struct memory {
 	/* The enum content of data whose rebuild waits for an administrator, or
 	 * 0. */
 	unsigned held;
+	unsigned built_data; /* observe_data_id() before the last build */
 	/* The agent set the score to -INFINITY because no keeper replied. The
 	 * keeper does not know that. */
 	bool score_withdrawn;
@@ -85,12 +87,15 @@ struct facts {
 	/* No server runs, and the data is from before the last restore. */
 	bool superseded;
 	bool ran_alone;    /* see gauss/files/lone_run.h */
+	bool is_replaced;  /* not the data that the last build began with */
 	bool is_immovable; /* an attempt to keep the data has just failed */
 	enum build_progress build;
 	/* For a build into a new directory: free space on its disk, and size of
 	 * the primary's data. 0 if unknown. */
 	struct {
 		unsigned free_mb, needed_mb;
+		char
+		    tablespaces[PATH_MAX]; /* the primary's, as in last_run.h */
 	} room;
 	unsigned build_age_s; /* time since the last build began */
 

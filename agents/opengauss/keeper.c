@@ -327,7 +327,8 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 		    facts->ailment.text);
 	request.flag =
 	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
-	request.action = facts->memory.held;
+	request.action =
+	    facts->memory.held | (facts->ran_alone ? REQUEST_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
 	outcome = ask(observer, &request, share(deadline, KEEPER_MS), &answer,

@@ -18,9 +18,11 @@
 #include "gauss/owner_find.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
+#include "ocf/fnv1a.h"
 #include "ocf/why.h"
 
 /* A server that needs longer than this to report its state is slow. */
+#define DATA_IDS       999983 /* the saved state has only small numbers */
 #define ANSWER_MS      2000
 #define SAVED_STATE_MS 200
 
@@ -162,6 +164,21 @@ is_superseded(const struct observer *observer)
 	       mark.time_s < observer->params->restored;
 }
 
+unsigned
+observe_data_id(const struct observer *observer)
+{
+	struct stat st;
+	uint64_t id[3];
+
+	if (owner_file_stat(&observer->instance, "PG_VERSION", &st) != 0)
+		return DATA_IDS;
+	id[0] = st.st_dev;
+	id[1] = st.st_ino;
+	id[2] = (uint64_t)st.st_ctime;
+	return fnv1a_add(FNV1A_BEGIN, (const char *)id, sizeof(id)) % DATA_IDS +
+	       1;
+}
+
 void
 observe_process(struct observer *observer, struct facts *ret_facts)
 {
@@ -175,6 +192,9 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 	}
 	ret_facts->half_built = instance_is_half_built(&observer->instance);
 	ret_facts->ran_alone = lone_run_is_noted(&observer->instance);
+	ret_facts->is_replaced =
+	    ret_facts->memory.rebuilding &&
+	    observe_data_id(observer) != ret_facts->memory.built_data;
 	find_build(observer, ret_facts);
 	ret_facts->superseded = ret_facts->presence != PROCESS_RUNNING &&
 				!ret_facts->half_built &&

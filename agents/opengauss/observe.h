@@ -51,4 +51,8 @@ void observe_process(struct observer *observer, struct facts *ret_facts);
 void observe_database(
     struct observer *observer, struct moment deadline, struct facts *ret_facts);
 
+/* Returns a number, never 0, that changes when other data is moved, copied or
+ * mounted to the data directory. */
+unsigned observe_data_id(const struct observer *observer);
+
 #endif

@@ -38,6 +38,8 @@ remember(const struct observer *observer, const struct facts *facts,
 	    moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.rebuilding = rebuilding;
 	file.memory.builds = builds;
+	if (child == NULL)
+		file.memory.built_data = observe_data_id(observer);
 	file.memory.built_term = (unsigned)facts->around.primary_term;
 	file.memory.built_s = (unsigned)(moment_now().ms / 1000);
 	if (child != NULL)
@@ -184,6 +186,20 @@ keep(struct observer *observer, struct facts *facts, struct moment deadline,
 	facts->answers = facts->around.is_foreign = facts->superseded = false;
 }
 
+/* Nothing is known about data that an administrator has put here. */
+static void
+distrust(const struct observer *observer, struct facts *facts)
+{
+	struct why why;
+
+	log_warning(
+	    "%s has other data than the last rebuild began with: it is started",
+	    observer->instance.datadir);
+	remember(observer, facts, true, facts->memory.builds = 0, NULL);
+	if (!lone_run_write_note(&observer->instance, &why))
+		log_warning("%s", why.text);
+}
+
 /* Stores why the rebuild waits for an administrator, and has the keeper show
  * it. */
 static void
@@ -228,8 +244,13 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 		verdict = decide_rebuild(facts, policy);
 	}
 	facts->memory.builds = decide_rebuild_tries(facts);
-	if (verdict == REBUILD_BEGIN)
+	/* After a failed build the tablespaces have only its remains. */
+	if (verdict == REBUILD_BEGIN &&
+	    (!room_is_new(observer) || facts->memory.builds > 0 ||
+		room_clear(observer, facts, why)))
 		begin(observer, facts, deadline, why);
+	if (verdict == REBUILD_DONE && facts->build != BUILD_DONE)
+		distrust(observer, facts);
 	if (verdict == REBUILD_DONE)
 		rebuild_finish(observer);
 	if (verdict == REBUILD_DONE &&

@@ -5,11 +5,15 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/new_directory.h"
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/programs/owner_call.h"
@@ -17,6 +21,12 @@
 
 #define PEER_MS  1000
 #define BYTES_MB (UINT64_C(1024) * 1024)
+
+/* What a copy of the primary needs. */
+struct needs {
+	unsigned is_primary, mb;
+	char tablespaces[PATH_MAX];
+};
 
 bool
 room_is_new(const struct observer *observer)
@@ -35,25 +45,40 @@ take_size(void *context, const char *const columns[])
 	return true;
 }
 
-/* Finds the size of the peer's databases, or 0 if it is not a primary or does
- * not reply. */
-static void
-ask_size(const struct instance *instance, const void *peer,
-    struct moment deadline, void *ret_mb)
+static bool
+take_location(void *last, const char *const columns[])
 {
+	if (columns[0] != NULL)
+		outside_parts_add_tablespace(last, columns[0]);
+	return true;
+}
+
+/* Leaves the result 0 if the peer is not a primary or does not reply. The size
+ * is asked last, because it may take too long. */
+static void
+ask_needs(const struct instance *instance, const void *peer,
+    struct moment deadline, void *ret_needs)
+{
+	static struct last_run last;
+	struct needs *needs = ret_needs;
 	enum session_failure failure;
 	struct server_state state;
 	struct session *session =
 	    session_open_peer(instance, peer, deadline, &failure, NULL);
-	unsigned mb = 0;
 
+	strcpy(last.directory, instance->datadir);
 	if (session != NULL && session_state(session, deadline, &state, NULL) &&
 	    state.role == ROLE_PRIMARY &&
 	    session_ask(session, deadline,
-		"select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
-		"from pg_database",
-		1, take_size, &mb, NULL))
-		*(unsigned *)ret_mb = mb;
+		"select pg_tablespace_location(oid) from pg_tablespace", 1,
+		take_location, &last, NULL)) {
+		needs->is_primary = true;
+		strcpy(needs->tablespaces, last.tablespaces);
+		(void)session_ask(session, deadline,
+		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
+		    "from pg_database",
+		    1, take_size, &needs->mb, NULL);
+	}
 	session_close(session);
 }
 
@@ -64,6 +89,7 @@ room_look(const struct observer *observer, struct moment deadline,
 	const struct instance *instance = &observer->instance;
 	struct peer_address peers[PEERS_MAX];
 	unsigned npeers = 0;
+	static struct needs needs;
 	struct statvfs fs;
 
 	if (statvfs(instance->datadir, &fs) != 0 ||
@@ -71,9 +97,24 @@ room_look(const struct observer *observer, struct moment deadline,
 		return;
 	facts->room.free_mb =
 	    (unsigned)((uint64_t)fs.f_bavail * fs.f_frsize / BYTES_MB);
-	for (unsigned i = 0; i < npeers && facts->room.needed_mb == 0; i++)
-		(void)owner_call(instance, ask_size, &peers[i],
+	memset(&needs, 0, sizeof(needs));
+	for (unsigned i = 0; i < npeers && !needs.is_primary; i++)
+		(void)owner_call(instance, ask_needs, &peers[i],
 		    moment_earlier(
 			deadline, moment_after(moment_now(), PEER_MS)),
-		    &facts->room.needed_mb, sizeof(facts->room.needed_mb));
+		    &needs, sizeof(needs));
+	facts->room.needed_mb = needs.mb;
+	snprintf(facts->room.tablespaces, sizeof(facts->room.tablespaces),
+	    "%.*s", PATH_MAX - 1, needs.tablespaces);
+}
+
+bool
+room_clear(
+    const struct observer *observer, const struct facts *facts, struct why *why)
+{
+	static struct last_run parts;
+
+	strcpy(parts.tablespaces, facts->room.tablespaces);
+	return new_directory_keep_parts(
+	    observer->resource, &observer->instance, &parts, why);
 }

@@ -12,14 +12,20 @@
 
 struct facts;
 struct observer;
+struct why;
 
 /* Returns true if no build has copied data into the directory yet, so that the
  * disk's free space is all that a build can use. */
 bool room_is_new(const struct observer *observer);
 
-/* Queries the primary for the size of its data; 0 if it does not reply in
- * time. */
+/* Queries the primary for the size of its data and its tablespaces; 0 and none
+ * if it does not reply in time. */
 void room_look(const struct observer *observer, struct moment deadline,
     struct facts *facts);
+
+/* Renames what this node has in those tablespaces, because the build would
+ * delete it. Returns false and sets *why if that is impossible. */
+bool room_clear(const struct observer *observer, const struct facts *facts,
+    struct why *why);
 
 #endif

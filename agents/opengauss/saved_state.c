@@ -60,6 +60,8 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 		(void)parse_count(value, &file->memory.built_s);
 	else if (strcmp(key, "built_term") == 0)
 		(void)parse_count(value, &file->memory.built_term);
+	else if (strcmp(key, "built_data") == 0)
+		(void)parse_count(value, &file->memory.built_data);
 	else if (strcmp(key, "held") == 0)
 		(void)parse_count(value, &file->memory.held);
 	else if (strcmp(key, "hangs") == 0)
@@ -113,8 +115,12 @@ int
 saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 {
 	char term[sizeof("built_term 4294967295\n")] = "";
+	char data[sizeof("built_data 4294967295\n")] = "";
 	char held[sizeof("held 4294967295\n")] = "";
 
+	if (file->memory.built_data != 0)
+		snprintf(data, sizeof(data), "built_data %u\n",
+		    file->memory.built_data);
 	if (file->memory.held != 0)
 		snprintf(held, sizeof(held), "held %u\n", file->memory.held);
 	if (file->memory.built_term != 0)
@@ -125,7 +131,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    "keeper_late %d\nrole %s\nhelper %d %" PRIu64 "\n"
 	    "hangs %u\nmisplaced %u\nrestarts %u\nrestarts_begun_s %u\n"
 	    "launched_s %u\nlaunched_before_s %u\nbuilt_s %u\nzone_read_s %u\n"
-	    "told %u\nzone %s\n%s%s",
+	    "told %u\nzone %s\n%s%s%s",
 	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
 	    file->memory.score_withdrawn, file->memory.keeper_late,
 	    role_text(file->memory.last_role), (int)file->helper,
@@ -133,7 +139,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    file->memory.restarts, file->memory.restarts_begun_s,
 	    file->memory.launched_s, file->memory.launched_before_s,
 	    file->memory.built_s, file->memory.zone_read_s, file->memory.told,
-	    file->memory.zone, term, held);
+	    file->memory.zone, term, held, data);
 }
 
 bool

@@ -38,8 +38,8 @@ waits_for_standbys(const struct instance *instance)
 	       sync_settings_is_file_level_enough(instance);
 }
 
-static bool
-write_note(const struct instance *instance, struct why *why)
+bool
+lone_run_write_note(const struct instance *instance, struct why *why)
 {
 	int error = lone_run_is_noted(instance)
 			? 0
@@ -108,7 +108,7 @@ lone_run_review(
 	bool is_stored = read_start(resource, &stored);
 
 	if (is_stored && is_foreign(&start, &stored) &&
-	    !write_note(instance, why))
+	    !lone_run_write_note(instance, why))
 		return false;
 	if (!is_stored || start.opts_ms != stored.opts_ms)
 		store_start(resource, &start);
@@ -131,7 +131,7 @@ lone_run_note(
 	if (((read_start(resource, &stored) && is_foreign(&start, &stored)) ||
 		role == ROLE_NORMAL ||
 		(role == ROLE_PRIMARY && !waits_for_standbys(instance))) &&
-	    !write_note(instance, why))
+	    !lone_run_write_note(instance, why))
 		return false;
 	lone_run_expect_start(resource);
 	return true;

@@ -32,6 +32,8 @@ void lone_run_expect_start(const char *resource);
 bool lone_run_note(
     const struct instance *instance, const char *resource, struct why *why);
 
+bool lone_run_write_note(const struct instance *instance, struct why *why);
+
 bool lone_run_is_noted(const struct instance *instance);
 
 void lone_run_forget(const struct instance *instance);

@@ -104,8 +104,8 @@ fill(const char *resource, const struct instance *owner,
 	return error;
 }
 
-static bool
-keep_outside_parts(const char *resource, const struct instance *owner,
+bool
+new_directory_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why)
 {
 	static char conf[CONF_FILE_MAX];
@@ -134,7 +134,7 @@ new_directory_make(const char *resource, struct last_run *last, struct why *why)
 
 	if (last->uid == 0)
 		error = -EPERM;
-	else if (!keep_outside_parts(resource, &owner, last, why))
+	else if (!new_directory_keep_parts(resource, &owner, last, why))
 		return false;
 	else
 		error = owner_directory_make(

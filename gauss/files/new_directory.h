@@ -31,4 +31,8 @@ bool new_directory_make(
 bool new_directory_finish(const struct instance *instance, const char *resource,
     const char *datadir, struct why *why);
 
+/* Calls outside_parts_keep() with the owner's rights. */
+bool new_directory_keep_parts(const char *resource,
+    const struct instance *owner, const struct last_run *last, struct why *why);
+
 #endif

@@ -47,12 +47,12 @@ list_below(const char *directory, const char *pattern, glob_t *ret_found)
 	       errno == ENOENT;
 }
 
-static void
-add_tablespace(struct last_run *last, const char *location)
+void
+outside_parts_add_tablespace(struct last_run *last, const char *location)
 {
 	size_t n = strlen(last->tablespaces), own = strlen(last->directory);
 
-	if (location[0] == '\0' || strpbrk(location, "\t\n") != NULL ||
+	if (location[0] != '/' || strpbrk(location, "\t\n") != NULL ||
 	    (strncmp(location, last->directory, own) == 0 &&
 		location[own] == '/') ||
 	    n + strlen(location) + 1 >= sizeof(last->tablespaces))
@@ -74,7 +74,7 @@ outside_parts_learn(struct last_run *last)
 	(void)list_below(last->directory, "pg_tblspc/[0-9]*", &links);
 	for (size_t i = 0; i < links.gl_pathc; i++) {
 		read_outward_link(links.gl_pathv[i], path);
-		add_tablespace(last, path);
+		outside_parts_add_tablespace(last, path);
 	}
 	globfree(&links);
 }

@@ -18,6 +18,9 @@ struct why;
 /* Sets wal and tablespaces from the links in last->directory. */
 void outside_parts_learn(struct last_run *last);
 
+/* Ignores a location that is relative, or inside last->directory. */
+void outside_parts_add_tablespace(struct last_run *last, const char *location);
+
 /* Renames each part that has data to NAME.before-TIME. node_name is the
  * server's pgxc_node_name. Returns false and sets *why if one remains. */
 bool outside_parts_keep(const struct last_run *last, const char *node_name,

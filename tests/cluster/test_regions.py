@@ -307,18 +307,24 @@ class TwoRegions(RegionCase):
         self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
                        f"rm -r {database.DATADIR}.before-*", check=True)
 
+    def delete_copies(self):
+        for node in self.stage.names:
+            self.lab.exec_(node, "sh", "-ec", f"rm -rf {database.DATADIR}.before-*", check=True)
+
+    def assert_has_copy(self, node):
+        self.lab.exec_(node, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
+
     @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
-    def test_a_node_with_commits_that_a_forced_promotion_gave_up_keeps_a_copy_after_a_switch(self):
-        first, old = self.first, self.head(self.first)
+    def test_commits_that_a_forced_promotion_gave_up_are_kept_in_the_other_region_and_after_a_switch(self):
+        first, old, leader = self.first, self.head(self.first), self.head(self.second)
         witness, heir = (node for node in self.stage.nodes[first] if node != old)
 
         def pcs_node(*words):
             self.lab.exec_(heir, "pcs", "node", *words, timeout=120, check=True)
         self.stage.drop_writer()
-        self.assert_row_arrives()
-        self.stage.cut()
+        self.delete_copies()
         pcs_node("standby", heir, "--wait=90")
-        database.sql(self.lab, old, f"insert into mark values ({now_ms()})", timeout=60)
+        self.assert_row_arrives()
         pcs_node("standby", witness, "--wait=90")
         self.lab.power_off(old)
         self.stage.wait(lambda: old not in (status := self.stage.status([heir])).online + status.unclean,
@@ -327,15 +333,14 @@ class TwoRegions(RegionCase):
         pcs_node("unstandby", heir, witness)
         self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
                                                timeout=120).returncode == 0, 180, f"{heir} is promoted")
-        self.lab.heal()
         self.stage.wait(lambda: self.stage.is_following(self.second) and self.stage.writers(first),
                         240, f"{self.second} follows {heir}")
+        self.assert_has_copy(leader)
         self.stage.command(first, "switch")
         self.lab.power_on(old)
         self.settle(self.second)
-        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
-        for node in self.stage.names:
-            self.lab.exec_(node, "sh", "-ec", f"rm -rf {database.DATADIR}.before-*", check=True)
+        self.assert_has_copy(old)
+        self.delete_copies()
 
     def test_a_switch_to_and_fro_loses_nothing(self):
         for _ in range(2 * ROUNDS):
@@ -521,9 +526,30 @@ class TwoRegions(RegionCase):
         self.stage.introduce()
         self.assertIn("both regions lead", self.said(self.first, "check"))
         self.stage.never(lambda: len(self.stage.writers()) != 2, 3, "a primary was stopped")
+        away = self.take_out_with_own_row(leader) if NODES == 6 else None
         self.stage.command(self.second, "follow")
-        self.settle(self.first)
+        if away:
+            self.stage.command(self.first, "switch")
+            self.lab.power_on(away)
+        self.settle(self.second if away else self.first)
         self.assert_row_arrives()
+        if away:
+            self.assert_has_copy(away)
+
+    def take_out_with_own_row(self, primary):
+        """Returns a standby that is off, and whose keeper has stored a watermark."""
+        node = next(one for one in self.stage.nodes[self.second] if one != primary)
+        seen = set()
+
+        def is_stored():
+            database.sql(self.lab, primary, "select txid_current()")
+            seen.add(self.lab.exec_(node, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout)
+            return len(seen) > 3
+        self.delete_copies()
+        self.stage.wait(is_stored, 60, "the watermark follows the commits")
+        self.lab.power_off(node)
+        database.sql(self.lab, self.head(self.first), "create table filler as select generate_series(1, 1000000)")
+        return node
 
 
 if __name__ == "__main__":

@@ -59,11 +59,11 @@ class Unproven(Healing):
     def put_back(self, node):
         self.lab.exec_(self.primary, "pcs", "node", "unstandby", node, check=True)
 
-    def write_by_hand(self, node, row):
+    def write_by_hand(self, node, row, *more):
         """The stand-in waits for standbys even if it was started without -M."""
         self.as_owner(node, "gs_ctl", "start", "-D", DATADIR)
         database.sql(self.lab, node, "set synchronous_commit = local", "create table if not exists precious (what text)",
-                     f"insert into precious values ('{row}')")
+                     f"insert into precious values ('{row}')", *more)
         self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
 
     def give_another_database(self, node, row):
@@ -139,6 +139,38 @@ class Unproven(Healing):
         self.stage.settled("power-off", begun, node, lambda new: new != node)
         self.lab.power_on(node)
         self.assert_kept(node, "never-sent")
+
+    def test_a_standby_with_more_wal_by_hand_is_not_promoted_over_commits_that_it_lacks(self):
+        old, node = self.primary, self.standby
+        self.stage.end_writing()
+        self.take_out(node)
+        database.sql(self.lab, old, "create table lacked as select 'acknowledged'::text as what")
+        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.take_out(old)
+        self.write_by_hand(node, "more-wal", "create table filler as select generate_series(1, 1000000)")
+        self.put_back(node)
+        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
+        self.stage.wait(lambda: "was started by hand" in self.said(node, "status"), 60, "status names the cause")
+        self.assertNotEqual(self.stage.served(), node)
+        self.put_back(old)
+        self.assert_kept(node, "more-wal")
+        self.assertEqual(database.sql(self.lab, self.stage.need_primary(), "select what from lacked"), "acknowledged")
+        self.stage.begin_writing()
+
+    def test_data_that_is_moved_back_after_a_failed_build_is_kept(self):
+        node = self.standby
+        self.take_out(node)
+        self.write_by_hand(node, "moved-back")
+        self.as_owner(node, "sh", "-ec", f"mv {DATADIR} {DATADIR}.saved; rm -f {DATADIR}.saved/gs_build.pid")
+        self.addCleanup(self.lab.heal)
+        self.lab.cut(node, self.primary, net="service")
+        self.put_back(node)
+        self.stage.wait(lambda: self.lab.exec_(node, "pgrep", "-f", "gs_ctl build").returncode == 0, 60,
+                        "a build has begun")
+        self.as_owner(node, "sh", "-ec", f"pkill -KILL -f '[g]s_ctl build' || :; mv {DATADIR} {DATADIR}.new; "
+                      f"mv {DATADIR}.saved {DATADIR}; rm -r {DATADIR}.new")
+        self.lab.heal()
+        self.assert_kept(node, "moved-back")
 
     def test_wal_elsewhere_is_kept_when_its_data_directory_was_moved_away(self):
         node, wal = self.standby, f"{PARENT}/wal"

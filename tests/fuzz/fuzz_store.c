@@ -33,6 +33,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	(void)store_get_ledger(data, size, "db", &ledger);
 	n = seal(64 + data[0] % 3, data + 1, size - 1);
 	(void)store_get_history(buf, n, "db", &history);
+	(void)store_get_watermark(buf, n, "db", &(struct watermark){ 0 });
 	if (store_get_exported(buf, n, "db", &history) &&
 	    store_put_exported(again, sizeof(again), "db", &history) == 0)
 		abort();

@@ -92,6 +92,18 @@ a_region_that_follows_remembers_its_own_promotions(void)
 }
 
 static void
+the_other_region_learns_of_the_last_promotion_that_may_have_lost(void)
+{
+	struct content_facts facts = after_failover();
+
+	CHECK(decide_content_loss_term(&history) == 0);
+	facts = old_primary(HISTORY_BY_HAND "; n1 was not in the cluster");
+	CHECK(content(&facts) == CONTENT_AFTER_LOSS);
+	promote(4, "n2", "n3", FORK, "gaussha switchover, by root");
+	CHECK(decide_content_loss_term(&history) == 3);
+}
+
+static void
 a_standby_that_lags_behind_is_contained(void)
 {
 	struct content_facts facts = after_failover();
@@ -287,7 +299,8 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
 }
 
-CHECK_MAIN(a_region_that_follows_remembers_its_own_promotions,
+CHECK_MAIN(the_other_region_learns_of_the_last_promotion_that_may_have_lost,
+    a_region_that_follows_remembers_its_own_promotions,
     after_a_failover_the_rest_was_never_acknowledged,
     a_standby_that_lags_behind_is_contained,
     the_watermark_refutes_a_promotion_that_believed_a_snapshot,

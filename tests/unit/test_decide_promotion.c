@@ -370,6 +370,21 @@ one_in_another_city_is_promoted_when_a_person_wants_it_and_it_is_safe(void)
 }
 
 static void
+a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate(void)
+{
+	struct promotion_facts facts = after_a_crash();
+
+	facts.candidates[1].ran_alone = true;
+	CHECK(decide_promotion(&facts).objection == PROMOTION_SAFE);
+	facts.candidates[1].position.lsn.bytes = 200;
+	CHECK(decide_promotion(&facts).objection == PROMOTION_IS_BEHIND);
+	facts.node = facts.candidates[1].data.node;
+	CHECK(decide_promotion(&facts).objection == PROMOTION_RAN_ALONE);
+	facts.is_forced = true;
+	CHECK(decide_promotion(&facts).objection == PROMOTION_SAFE);
+}
+
+static void
 who_must_have_a_watchdog_and_has_none_is_not_promoted_and_says_why(void)
 {
 	struct promotion_facts facts = after_a_crash();
@@ -410,7 +425,8 @@ who_is_never_promoted_is_so_by_force_alone(void)
 	CHECK(decide_promotion(&facts).objection == PROMOTION_SAFE);
 }
 
-CHECK_MAIN(who_must_have_a_watchdog_and_has_none_is_not_promoted_and_says_why,
+CHECK_MAIN(a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate,
+    who_must_have_a_watchdog_and_has_none_is_not_promoted_and_says_why,
     after_one_failover_of_lite_mode_only_a_person_or_the_primary_itself_goes_on,
     one_in_another_city_is_promoted_when_a_person_wants_it_and_it_is_safe,
     a_standby_with_every_commit_may, nobody_may_without_an_active_view,

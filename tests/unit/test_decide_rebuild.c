@@ -385,6 +385,9 @@ a_broken_build_is_repeated_without_a_copy(void)
 	/* It failed before it changed a file, and the primary is another. */
 	facts.around.primary_term++;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	/* An administrator has put other data there. */
+	facts.is_replaced = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_DONE);
 	facts.half_built = true;
 	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
 }

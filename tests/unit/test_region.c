@@ -263,7 +263,21 @@ a_command_follows_a_turn_far_ahead_unless_few_would_remain(void)
 	CHECK(decide_region_follow(&facts) == NULL);
 }
 
-CHECK_MAIN(the_state_survives_the_format_of_earlier_releases,
+static void
+own_commits_of_the_other_regions_turn_are_from_a_separation(void)
+{
+	struct region own = { .stance = REGION_LEADS, .turn = 1 };
+
+	CHECK(decide_region_has_led(&own, REGION_TERMS + 2));
+	CHECK(!decide_region_has_led(&own, 2));
+	own.stance = REGION_FOLLOWS;
+	CHECK(decide_region_has_led(&own, 2));
+	own.turn = 2;
+	CHECK(!decide_region_has_led(&own, 2));
+}
+
+CHECK_MAIN(own_commits_of_the_other_regions_turn_are_from_a_separation,
+    the_state_survives_the_format_of_earlier_releases,
     a_keeper_that_knows_no_regions_promotes_no_node,
     a_notice_is_read_as_it_was_written,
     the_lag_never_claims_a_commit_that_has_not_arrived,

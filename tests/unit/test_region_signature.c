@@ -11,7 +11,7 @@
 #define SECRET "0123456789abcdef"
 #define HOST   "10.0.1.11"
 #define PORT   15401
-#define WORDS  "1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 900 1 77"
+#define WORDS  "1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 1 77"
 
 static uint8_t key[SHA256_BYTES];
 
@@ -35,7 +35,7 @@ a_signature_covers_every_byte_the_address_and_the_port(void)
 	CHECK(
 	    strcmp(text, WORDS
 		" hmac:"
-		"5f4f8e2ebd1e669a72764e828afb41f41055e1a7dc4b512603bfba2fb88439c8") ==
+		"8b156cf69c7b85215e9fc188869283fa6e24578a0ed2120a38a7cf4752345d5e") ==
 	    0);
 	CHECK(check(text) == REGION_SIGNATURE_VALID);
 	CHECK(region_signature_check(text, other, HOST, PORT) ==
@@ -69,6 +69,7 @@ the_longest_notice_has_room_for_its_signature(void)
 		.has_format_2 = true,
 		.filter = ACCESS_PROOF_WEAK,
 		.room_mb = UINT32_MAX,
+		.loss_term = INT32_MAX,
 		.answers.n = REGION_ANSWERS_MAX },
 			     read;
 	char text[WHY_MAX];
@@ -82,7 +83,7 @@ the_longest_notice_has_room_for_its_signature(void)
 	CHECK(region_signature_add(text, key, HOST, PORT));
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
 	CHECK(read.filter == ACCESS_PROOF_WEAK && !read.all_verify);
-	CHECK(read.room_mb == UINT32_MAX);
+	CHECK(read.room_mb == UINT32_MAX && read.loss_term == INT32_MAX);
 	CHECK(read.answers.numbers[6] == INT64_MAX - 6);
 	CHECK(!region_signature_add(text, key, HOST, PORT));
 }
@@ -95,7 +96,7 @@ damaged_words_of_format_2_leave_a_notice_of_format_1(void)
 
 	CHECK(region_notice_get(WORDS " later", &read) && read.all_verify);
 	CHECK(region_notice_get(
-		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 900 2 77", &read) &&
+		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 2 77", &read) &&
 	      !read.has_format_2 && !read.all_verify && read.answers.n == 0);
 	region_notice_get_answers("5 6 7 ", 2, &answers);
 	CHECK(answers.n == 2 && answers.numbers[1] == 6);

@@ -124,6 +124,7 @@ struct report {
 	struct lsn acknowledged;
 	unsigned held; /* enum content */
 	struct lost_wal lost;
+	bool ran_alone;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -129,6 +129,7 @@ static const struct field last_fields[] = {
 	{ NULL, POSITION(lost.from), .is_optional = true },
 	{ NULL, POSITION(lost.to), .is_optional = true },
 	{ NULL, FLAG(lost.was_allowed), .is_optional = true },
+	{ NULL, FLAG(ran_alone), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

@@ -185,6 +185,11 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
 	case PROMOTION_UNGUARDED:
 		why_set(why, "%s has no watchdog that works", name(node));
 		break;
+	case PROMOTION_RAN_ALONE:
+		why_set(why,
+		    "%s was started by hand, and has not followed a primary since",
+		    name(node));
+		break;
 	case PROMOTION_REMOTE:
 		why_set(why, "%s is in another city", name(node));
 		break;

@@ -156,6 +156,21 @@ unguarded(const struct promotion_facts *facts, const struct candidate *asking)
 	return asking->unguarded && !asking->is_primary;
 }
 
+/*
+ * A standby that was started by hand may have WAL of its own in place of
+ * commits that it lacked, so its position proves nothing. It remains a witness,
+ * because a position that is too high only prevents promotions. The recorded
+ * primary lacked nothing, and a running primary is not stopped for it.
+ */
+static bool
+ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
+{
+	return asking->ran_alone && !asking->is_primary && !facts->is_forced &&
+	       facts->record->nrules > 0 &&
+	       facts->gate != REGION_GATE_OFFERED &&
+	       !record_is_primary(facts->record, &asking->data);
+}
+
 /* Only an administrator may move the primary to another city. */
 static bool
 remote(const struct promotion_facts *facts, const struct candidate *asking)
@@ -230,6 +245,7 @@ static const struct {
 	{ cascaded, PROMOTION_CASCADED },
 	{ excluded, PROMOTION_EXCLUDED },
 	{ unguarded, PROMOTION_UNGUARDED },
+	{ ran_alone, PROMOTION_RAN_ALONE },
 	{ remote, PROMOTION_REMOTE },
 	{ not_refusing, PROMOTION_NOT_REFUSING },
 	{ lacks_offer, PROMOTION_LACKS_OFFER },
@@ -406,6 +422,10 @@ tell_objection(const struct promotion_facts *facts,
 		why_set(why, "%s, and lease=soft was not chosen",
 		    facts->unguarded == NULL ? "no watchdog works there"
 					     : facts->unguarded);
+		break;
+	case PROMOTION_RAN_ALONE:
+		why_set(why,
+		    "it was started by hand, and has not followed a primary since");
 		break;
 	case PROMOTION_REMOTE:
 		why_set(why, "it is in another city, and nobody asked for it");

@@ -50,6 +50,7 @@ candidate_of(const struct database *database, const struct report *report,
 		.excluded = (database_preferences(database, report) &
 				PREFERENCE_NEVER_PROMOTED) != 0,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
+		.ran_alone = report->ran_alone,
 		.remote = place_is_remote(home, &report->place),
 		.position = report_has_position(report)
 				? position_of(database, report, now)

@@ -90,6 +90,7 @@ add_candidate(const struct database *database, const struct report *report,
 		.excluded = (database_preferences(database, report) &
 				PREFERENCE_NEVER_PROMOTED) != 0,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
+		.ran_alone = report->ran_alone,
 		.remote = place_is_remote(home, &report->place),
 		.max_lag_bytes = report->max_lag_bytes,
 		.position = { report->term, end_of_log(database, report) },

@@ -31,6 +31,7 @@ struct candidate {
 	bool excluded;   /* listed in never_promoted */
 	bool unguarded;  /* needs a watchdog but has none that works */
 	bool remote;     /* not in the same city as the primary */
+	bool ran_alone;  /* its WAL may have been extended by hand */
 	uint32_t max_lag_bytes;   /* decide_loss.h; 0: no loss is allowed */
 	struct position position; /* lsn 0: unknown */
 };

@@ -26,6 +26,24 @@ allowed_a_loss(const struct promotion_entry *entry)
 	       begins(cause, HISTORY_LAG);
 }
 
+bool
+decide_content_may_have_lost(const struct promotion_entry *entry)
+{
+	return allowed_a_loss(entry) || begins(entry->cause, HISTORY_LOST) ||
+	       begins(entry->cause, HISTORY_BY_HAND);
+}
+
+uint64_t
+decide_content_loss_term(const struct history *history)
+{
+	uint64_t term = 0;
+
+	for (unsigned i = 0; i < history->n; i++)
+		if (decide_content_may_have_lost(&history->entries[i]))
+			term = history->entries[i].term;
+	return term;
+}
+
 static bool
 has_watermark(const struct content_facts *facts)
 {
@@ -89,7 +107,7 @@ static enum content
 doubt_about(const struct content_facts *facts,
     const struct promotion_entry *entry, uint64_t term)
 {
-	if (allowed_a_loss(entry) || begins(entry->cause, HISTORY_LOST))
+	if (decide_content_may_have_lost(entry))
 		return CONTENT_AFTER_LOSS;
 	/* The first promotion knows nothing about earlier primaries. */
 	if (entry->from[0] == '\0' || entry->lsn.bytes == 0)

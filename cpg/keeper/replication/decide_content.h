@@ -48,4 +48,9 @@ struct content_verdict decide_content(const struct content_facts *facts);
 struct content_verdict decide_content_of_follower(
     const struct content_facts *facts);
 
+bool decide_content_may_have_lost(const struct promotion_entry *entry);
+
+/* Returns the term of the last promotion that may have lost commits, or 0. */
+uint64_t decide_content_loss_term(const struct history *history);
+
 #endif

@@ -249,6 +249,15 @@ decide_region_has_inherited(
 	       (offered_turn == present_turn && turn + 1 == present_turn);
 }
 
+/* A switch raises the turn by one. About earlier turns nothing is known. */
+bool
+decide_region_has_led(const struct region *own, uint64_t term)
+{
+	uint64_t turn = term / REGION_TERMS;
+
+	return turn + (own->stance != REGION_LEADS) >= own->turn;
+}
+
 static bool
 is_better(const struct region_node *a, const struct region_node *b)
 {

@@ -101,6 +101,9 @@ uint64_t decide_region_offered_turn(const struct region_facts *facts);
 bool decide_region_has_inherited(
     uint64_t term, uint64_t present_turn, uint64_t offered_turn);
 
+/* Returns false if own commits of this term may be from a separation. */
+bool decide_region_has_led(const struct region *own, uint64_t term);
+
 struct region_node {
 	uint32_t node;
 	bool must_be_built;

@@ -321,6 +321,8 @@ own_data_review(struct database *database, struct moment now)
 	note_primary(database, now);
 	note_acknowledged(database, now);
 	follow_commits(database, now);
+	if (is_streaming(database) || is_replicated(database))
+		database->own_data->ran_alone = false;
 	detect_loss(database, now);
 	forget_loss(database);
 	write_watermark(database, now);
@@ -335,5 +337,6 @@ own_data_report(const struct database *database, struct report *report)
 		report->acknowledged = own->acknowledged;
 	if (database->is_registered)
 		report->held = own->held;
+	report->ran_alone = own->ran_alone;
 	report->lost = own->watermark.lost;
 }

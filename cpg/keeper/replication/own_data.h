@@ -27,6 +27,7 @@ struct own_data {
 	/* Why the agent does not rebuild the data; CONTENT_UNSEEN: it does not
 	 * wait for an administrator. */
 	enum content held;
+	bool ran_alone; /* by the agent's note: gauss/files/lone_run.h */
 };
 
 /* found is the stored watermark, or NULL. Without one, is_inherited is true if

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/replication/decide_content.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/wal_limit.h"
 #include "cpg/loop.h"
@@ -60,6 +61,7 @@ make_notice(const struct database *database, struct moment now,
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
 		.room_mb = wal_limit_least_room_mb(database, now),
+		.loss_term = decide_content_loss_term(&database->history),
 	};
 	strcpy(notice->name, state->regions.sides[state->side].name);
 	for (unsigned i = 0; i < peers->npeers; i++) {

@@ -73,13 +73,16 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 		    notice->names[i]);
 	if (!notice->has_format_2 || n >= WHY_MAX)
 		return;
-	n += snprintf(ret_text + n, (size_t)(WHY_MAX - n),
-	    " %d %d %d %" PRIu32 " %u", NEXT_FORMAT, notice->filter,
-	    notice->all_verify ? ALL_VERIFY : 0, notice->room_mb,
+	n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %d %d %d %u",
+	    NEXT_FORMAT, notice->filter, notice->all_verify ? ALL_VERIFY : 0,
 	    notice->answers.n);
 	for (unsigned i = 0; i < notice->answers.n && n < WHY_MAX; i++)
 		n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %" PRIu64,
 		    notice->answers.numbers[i]);
+	if (n < WHY_MAX && (notice->room_mb != 0 || notice->loss_term != 0))
+		snprintf(ret_text + n, (size_t)(WHY_MAX - n),
+		    " %" PRIu32 " %" PRIu64, notice->room_mb,
+		    notice->loss_term);
 }
 
 struct reader {
@@ -123,7 +126,6 @@ get_format_2(struct reader in, struct region_notice *notice)
 	bool is_next = get_number(&in, NEXT_FORMAT) == NEXT_FORMAT;
 	uint64_t filter = get_number(&in, ACCESS_PROOF_FULL);
 	uint64_t flags = get_number(&in, UINT32_MAX);
-	uint64_t room_mb = get_number(&in, UINT32_MAX);
 	struct region_answers answers = { 0 };
 
 	answers.n = (unsigned)get_number(&in, REGION_ANSWERS_MAX);
@@ -134,8 +136,10 @@ get_format_2(struct reader in, struct region_notice *notice)
 	notice->has_format_2 = true;
 	notice->filter = (enum access_proof)filter;
 	notice->all_verify = (flags & ALL_VERIFY) != 0;
-	notice->room_mb = (uint32_t)room_mb;
 	notice->answers = answers;
+	/* These words may be missing. */
+	notice->room_mb = (uint32_t)get_number(&in, UINT32_MAX);
+	notice->loss_term = get_number(&in, INT32_MAX);
 }
 
 void

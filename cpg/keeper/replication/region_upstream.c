@@ -120,6 +120,14 @@ build_objection(const struct database *database, enum refusal_verdict refusal,
 	return NULL;
 }
 
+/* True if a primary of this cluster has acknowledged commits in the data. */
+static bool
+has_own_commits(const struct content_facts *data)
+{
+	return data->watermark->incarnation == data->incarnation &&
+	       data->watermark->lsn.bytes != 0;
+}
+
 /* True if the data may have commits of this region that the other one never
  * received. */
 static bool
@@ -130,12 +138,24 @@ needs_copy(const struct database *database, const struct region_facts *facts,
 		return true;
 	return (observer_sees_standby(database) ||
 		   database->observer.pid == 0) &&
-	       !region_state_has_inherited(database, data->term);
+	       (!region_state_has_inherited(database, data->term) ||
+		   (has_own_commits(data) && !decide_region_has_led(&facts->own,
+						 data->watermark->term)));
 }
 
-/* The promotions of the other region are not in this cluster's history: they
- * count as lossless. Commits that this cluster has acknowledged in the other
- * region's turn are from a time when the two were separated. */
+/* True if a promotion in the other region may have given up commits that this
+ * data has. Before the first switch, that region's terms mean nothing here. */
+static bool
+is_before_loss(const struct database *database,
+    const struct region_facts *facts, const struct content_facts *data)
+{
+	return data->term < database->region->other.loss_term &&
+	       (facts->own.stance != REGION_LEADS ||
+		   data->term / REGION_TERMS < facts->own.turn);
+}
+
+/* Commits that this cluster has acknowledged in the other region's turn are
+ * from a time when the two were separated. */
 static enum content
 content_of_follower(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
@@ -150,8 +170,7 @@ content_of_follower(const struct database *database,
 		return CONTENT_UNSEEN;
 	if (content != CONTENT_OTHER_DATABASE &&
 	    (is_foreign(database, facts) ||
-		(mark->incarnation == data->incarnation &&
-		    mark->lsn.bytes != 0 &&
+		(has_own_commits(data) &&
 		    mark->term / REGION_TERMS == facts->own.turn)))
 		return CONTENT_OTHER_REGION;
 	return content;
@@ -176,6 +195,9 @@ region_upstream_tell(const struct database *database,
 	else if (facts.own.stance != REGION_LEADS)
 		around->content =
 		    (uint8_t)content_of_follower(database, &facts, &data);
+	if (decide_overwrite_is_proof((enum content)around->content) &&
+	    is_before_loss(database, &facts, &data))
+		around->content = CONTENT_AFTER_LOSS;
 	/* gs_ctl copies from the first primary that it finds. It takes a source
 	 * only for a build from a standby. */
 	if (facts.own.stance == REGION_LEADS) {
