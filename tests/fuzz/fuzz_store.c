@@ -31,7 +31,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (size < 1 || size > 32768)
 		return 0;
 	(void)store_get_ledger(data, size, "db", &ledger);
-	n = seal(64 + data[0] % 3, data + 1, size - 1);
+	n = seal(64 + data[0] % 6, data + 1, size - 1);
 	(void)store_get_history(buf, n, "db", &history);
 	(void)store_get_watermark(buf, n, "db", &(struct watermark){ 0 });
 	if (store_get_exported(buf, n, "db", &history) &&
