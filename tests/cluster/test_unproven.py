@@ -132,7 +132,9 @@ class Unproven(Healing):
         for other in self.standbys(node):
             self.lab.cut(node, other, net="service")
         self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
-        self.stage.wait(lambda: self.stage.served() == node, 90, f"{node} is promoted")
+        # Pacemaker's promote action does not end before a standby has the WAL.
+        self.stage.wait(lambda: any(line.split()[:3] == [node, "online", "Primary"] for line in self.lab.exec_(
+            node, "gaussha", "status").stdout.splitlines()), 90, f"{node} is promoted")
         self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
         self.lab.power_off(node)
         self.lab.heal()
