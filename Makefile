@@ -293,6 +293,8 @@ LONG   := +tests/cluster/test_standbys.py +tests/packaging/test_units.py +tests/
 # The other labs that take turns.
 TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py electors.py filter_scope.py full_disk.py no_data.py \
             pcs.py restore.py wal.py) \
+          '+tests/cluster/test_unproven.py after_a_failover another_database set_back' \
+          '+tests/cluster/test_history_kept.py second_restore' '+tests/cluster/test_interrupted.py .CtrlC.test_3 .CtrlC.test_5' \
           '+tests/cluster/test_create.py close_pcsd' '+tests/cluster/test_prepare.py safe_from_others only_a_fit_host'
 CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/test_closing.py tests/test_run.py tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
@@ -308,7 +310,9 @@ CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*
 
 more: deps-more
 	$(Q)$(MAKE) --no-print-directory -j2 all lab double released
-	$(Q)tests/run $(MORE)
+	$(Q)TEST_DEADLINE_S=3600 tests/run $(filter-out %/test_interrupted.py,$(MORE)) \
+	    $(foreach way,CtrlC Failure PowerCut Region,'tests/cluster/test_interrupted.py .$(way)') \
+	    'env REGION_NODES=6 tests/cluster/test_regions.py is_off_until gave_up separated'
 
 # make real GAUSSHOME=DIR [ONLY=words]: the lab's tests on a real openGauss.
 real: deps-more
