@@ -39,26 +39,28 @@ print_pending_settings(const struct json_value *database)
 }
 
 /* The keepers finish the step of an interrupted command by themselves.  A node
- * that is still not ready after QUIET_MS is left to the plan. */
-static void
-await_quiet(const char *database)
+ * that is still not ready after most_ms is left to the plan.  Returns the
+ * status that was judged, because the next one may differ. */
+static bool
+await_quiet(const char *database, int64_t most_ms, struct choice *ret_choice,
+    struct why *why)
 {
-	struct moment until = moment_after(moment_now(), QUIET_MS);
-	struct why why, told = { "" };
-	struct choice choice;
-	bool waits;
+	struct moment until = moment_after(moment_now(), most_ms);
+	struct why told = { "" };
 
-	do {
-		if (!choice_make(database, &choice, &why))
-			return;
-		waits = restart_plan_must_wait(choice.database, &why);
-		choice_drop(&choice);
-		if (waits && strcmp(why.text, told.text) != 0) {
-			table_say(stdout, why.text);
+	for (;;) {
+		if (!choice_make(database, ret_choice, why))
+			return false;
+		if (!restart_plan_must_wait(ret_choice->database, why) ||
+		    !follow_wait(until))
+			return true;
+		choice_drop(ret_choice);
+		if (strcmp(why->text, told.text) != 0) {
+			table_say(stdout, why->text);
 			(void)fflush(stdout);
-			told = why;
+			told = *why;
 		}
-	} while (waits && follow_wait(until));
+	}
 }
 
 /* Reads the status until a standby could take over, for at most SUCCESSOR_MS. A
@@ -145,13 +147,12 @@ command_restart(const struct arguments *arguments)
 	struct why why;
 	bool ok;
 
-	if (!arguments->dry_run) {
+	if (!arguments->dry_run)
 		interrupt_advise(
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
-		await_quiet(arguments->operand);
-	}
 	surveys_await(arguments->operand);
-	if (!choice_make(arguments->operand, &choice, &why))
+	if (!await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
+		&choice, &why))
 		return tell_failure(&why);
 	ok = restart_all(arguments, &choice, &why);
 	choice_drop(&choice);
