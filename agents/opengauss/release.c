@@ -115,6 +115,16 @@ release_remember(const struct observer *observer)
 		    observer->instance.datadir, strerror(-error));
 }
 
+void
+release_remember_defaults(const char *resource)
+{
+	char file[128];
+
+	snprintf(file, sizeof(file), "%.90s." BEFORE, resource);
+	if (!is_remembered(file))
+		(void)small_file_write(DIRECTORY, file, "", 0);
+}
+
 static void
 put_aside(const struct observer *observer)
 {

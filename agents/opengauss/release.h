@@ -21,4 +21,8 @@ void release_remember(const struct observer *observer);
  * because a failed stop would make Pacemaker fence the node. */
 void release_do(struct observer *observer, struct moment deadline);
 
+/* For a node that has never had the database. The settings that it copies are
+ * the keeper's, and may name no standby. */
+void release_remember_defaults(const char *resource);
+
 #endif

@@ -6,6 +6,7 @@
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
+#include "agents/opengauss/release.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/server_directories.h"
@@ -55,6 +56,8 @@ renew(struct observer *observer, enum ocf_status status,
 	if (verdict == NO_DATA_UNKNOWN &&
 	    first_settings_take(params, resource, deadline, &may_come, why)) {
 		*why = before;
+		if (!params_are_lite(params))
+			release_remember_defaults(resource);
 		verdict = no_data_look(resource, params->datadir, &last, why);
 	}
 	/* After "not installed" Pacemaker would never try again. */
