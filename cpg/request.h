@@ -87,7 +87,7 @@ struct request {
 	char cause[128];      /* for history; STANDING: foreign_answer.h */
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
 	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
-	 * see REQUEST_RAN_ALONE. */
+	 * the enum content of data that waits, or 0, plus CONTENT_RAN_ALONE. */
 	uint32_t action;
 	char address[REQUEST_NAME_MAX]; /* ADDRESS_...; TASK: a node's name */
 	int64_t fenced_at_s;            /* of node, by the clock; 0: never */
@@ -127,8 +127,8 @@ struct answer_surroundings {
 	struct why build_objection;
 	uint8_t role; /* with regions: enum role that this standby must have */
 	bool builds_from_leader, keeps_copy, sees_server;
-	uint8_t content;    /* enum content, as stored unless sees_server */
-	bool is_replicated; /* standbys have this primary's WAL of its grant */
+	uint8_t content; /* enum content, as stored unless sees_server */
+	bool is_replicated, is_astray; /* see own_data_tell() */
 };
 
 struct answer {

@@ -147,8 +147,4 @@ enum request_fence_action {
 	REQUEST_FENCE_ACTION_ISOLATE,
 };
 
-/* The action of REQUEST_REGISTER is the enum content of data that waits for an
- * administrator, or 0, and may have this flag: gauss/files/lone_run.h. */
-#define REQUEST_RAN_ALONE 0x100
-
 #endif

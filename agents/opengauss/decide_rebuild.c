@@ -116,9 +116,9 @@ decide_rebuild_follows(const struct facts *facts)
 bool
 decide_rebuild_is_replicated(const struct facts *facts)
 {
-	return decide_rebuild_follows(facts) ||
-	       (facts->answers && facts->server.role == ROLE_PRIMARY &&
-		   facts->kept && facts->around.is_replicated);
+	return facts->kept && facts->around.is_replicated &&
+	       (decide_rebuild_follows(facts) ||
+		   (facts->answers && facts->server.role == ROLE_PRIMARY));
 }
 
 /* The last build from this primary was permitted, and the server has not run
@@ -127,7 +127,8 @@ static bool
 is_retry(const struct facts *facts)
 {
 	return facts->presence == PROCESS_ABSENT && facts->memory.builds > 0 &&
-	       facts->memory.built_term == facts->around.primary_term;
+	       facts->memory.built_term == facts->around.primary_term &&
+	       !facts->ran_alone;
 }
 
 enum content
@@ -138,6 +139,8 @@ decide_rebuild_content(const struct facts *facts)
 
 	if (facts->superseded)
 		return CONTENT_SUPERSEDED;
+	if (facts->has_guest)
+		return CONTENT_UNPROVEN;
 	if ((!runs && facts->half_built) || is_retry(facts))
 		return CONTENT_NONE;
 	if (facts->answers &&

@@ -88,6 +88,7 @@ struct facts {
 	bool superseded;
 	bool ran_alone;    /* see gauss/files/lone_run.h */
 	bool is_replaced;  /* not the data that the last build began with */
+	bool has_guest;    /* see new_directory_has_guest() */
 	bool is_immovable; /* an attempt to keep the data has just failed */
 	enum build_progress build;
 	/* For a build into a new directory: free space on its disk, and size of

@@ -15,6 +15,7 @@
 #include "agents/opengauss/zones.h"
 #include "cpg/registry.h"
 #include "cpg/seen_server.h"
+#include "gauss/decide_overwrite.h"
 #include "gauss/files/replconninfo.h"
 #include "ocf/log.h"
 #include "ocf/own_directory.h"
@@ -328,7 +329,7 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 	request.flag =
 	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
 	request.action =
-	    facts->memory.held | (facts->ran_alone ? REQUEST_RAN_ALONE : 0);
+	    facts->memory.held | (facts->ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
 	outcome = ask(observer, &request, share(deadline, KEEPER_MS), &answer,

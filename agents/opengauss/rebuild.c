@@ -127,7 +127,7 @@ begin(struct observer *observer, struct facts *facts, struct moment deadline,
 	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
 	remember(observer, facts, true, facts->memory.builds + 1, NULL);
-	lone_run_expect_start(observer->resource);
+	(void)lone_run_review(&observer->instance, observer->resource, NULL);
 	if (!gs_ctl_begin_build(
 		&observer->instance, mode, source.text, &child, why)) {
 		remember(observer, facts, facts->presence == PROCESS_ABSENT,
@@ -184,20 +184,7 @@ keep(struct observer *observer, struct facts *facts, struct moment deadline,
 	facts->presence = PROCESS_ABSENT;
 	facts->memory.rebuilding = facts->half_built = true;
 	facts->answers = facts->around.is_foreign = facts->superseded = false;
-}
-
-/* Nothing is known about data that an administrator has put here. */
-static void
-distrust(const struct observer *observer, struct facts *facts)
-{
-	struct why why;
-
-	log_warning(
-	    "%s has other data than the last rebuild began with: it is started",
-	    observer->instance.datadir);
-	remember(observer, facts, true, facts->memory.builds = 0, NULL);
-	if (!lone_run_write_note(&observer->instance, &why))
-		log_warning("%s", why.text);
+	facts->has_guest = false;
 }
 
 /* Stores why the rebuild waits for an administrator, and has the keeper show
@@ -226,15 +213,36 @@ hold(const struct observer *observer, struct facts *facts, enum rebuild verdict,
 	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 
+/* An administrator may also have started the server after a failed build. */
+static void
+review_note(const struct observer *observer, struct facts *facts)
+{
+	const struct instance *instance = &observer->instance;
+
+	if (facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
+	    facts->build != BUILD_RUNNING && facts->build != BUILD_DONE)
+		facts->ran_alone =
+		    !lone_run_review(instance, observer->resource, NULL) ||
+		    lone_run_is_noted(instance);
+	if (!facts->ran_alone && facts->kept && facts->around.is_astray)
+		(void)lone_run_write_note(instance, NULL);
+	else if (facts->ran_alone && decide_rebuild_is_replicated(facts))
+		lone_run_forget(instance);
+}
+
 enum rebuild
 rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
     struct why *why)
 {
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
-	enum rebuild verdict = decide_rebuild(facts, policy);
+	enum rebuild verdict;
 
-	if (facts->ran_alone && decide_rebuild_is_replicated(facts))
-		lone_run_forget(&observer->instance);
+	review_note(observer, facts);
+	verdict = decide_rebuild(facts, policy);
+	if (verdict == REBUILD_BEGIN) {
+		facts->has_guest = new_directory_has_guest(&observer->instance);
+		verdict = decide_rebuild(facts, policy);
+	}
 	if (verdict == REBUILD_KEEP_FIRST) {
 		keep(observer, facts, deadline, why);
 		verdict = decide_rebuild(facts, policy);
@@ -249,8 +257,6 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	    (!room_is_new(observer) || facts->memory.builds > 0 ||
 		room_clear(observer, facts, why)))
 		begin(observer, facts, deadline, why);
-	if (verdict == REBUILD_DONE && facts->build != BUILD_DONE)
-		distrust(observer, facts);
 	if (verdict == REBUILD_DONE)
 		rebuild_finish(observer);
 	if (verdict == REBUILD_DONE &&

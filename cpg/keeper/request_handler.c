@@ -111,8 +111,8 @@ register_it(struct database *database, const struct request *request,
 		cluster_info_complaint(database, now, &answer->why);
 	/* Publish a loss before the agent stops the server for its rebuild. */
 	database->own_data->held = (enum content)(request->action & UINT8_MAX);
-	database->own_data->ran_alone =
-	    (request->action & REQUEST_RAN_ALONE) != 0;
+	database->own_data->ran_alone |=
+	    (request->action & CONTENT_RAN_ALONE) != 0;
 	own_data_review(database, now);
 	cluster_info_fill(database, now, &answer->around);
 	if (request->flag)

@@ -13,15 +13,17 @@
 #include "gauss/files/setting_value.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/instance.h"
+#include "gauss/programs/gs_ctl.h"
 #include "ocf/why.h"
 
 #define FILE_NAME "gaussha.alone"
 #define STARTED   "started"
-#define START_MAX 80
+#define START_MAX 100
 
 /* Members are 0 if their file is missing. */
 struct start {
 	long long opts_ms, pid, begun_s;
+	long long data_ms; /* the time of PG_VERSION, which a copy keeps */
 };
 
 static bool
@@ -51,16 +53,23 @@ lone_run_write_note(const struct instance *instance, struct why *why)
 	return error == 0;
 }
 
+static long long
+time_of(const struct instance *instance, const char *name)
+{
+	struct stat st;
+
+	return owner_file_stat(instance, name, &st) == 0
+		   ? st.st_mtim.tv_sec * 1000LL + st.st_mtim.tv_nsec / 1000000
+		   : 0;
+}
+
 static struct start
 observe_start(const struct instance *instance)
 {
 	static struct pid_file process;
-	struct start start = { 0 };
-	struct stat st;
+	struct start start = { .opts_ms = time_of(instance, "postmaster.opts"),
+		.data_ms = time_of(instance, "PG_VERSION") };
 
-	if (owner_file_stat(instance, "postmaster.opts", &st) == 0)
-		start.opts_ms =
-		    st.st_mtim.tv_sec * 1000LL + st.st_mtim.tv_nsec / 1000000;
 	if (pid_file_read(instance, &process)) {
 		start.pid = process.pid;
 		start.begun_s = process.begun_s;
@@ -74,8 +83,9 @@ read_start(const char *resource, struct start *ret_start)
 	char text[START_MAX];
 
 	return last_run_file(resource, STARTED, text, sizeof(text)) > 0 &&
-	       sscanf(text, "%18lld %18lld %18lld", &ret_start->opts_ms,
-		   &ret_start->pid, &ret_start->begun_s) == 3;
+	       sscanf(text, "%18lld %18lld %18lld %18lld", &ret_start->opts_ms,
+		   &ret_start->pid, &ret_start->begun_s,
+		   &ret_start->data_ms) == 4;
 }
 
 /* A start that cannot be stored must not count as somebody else's. */
@@ -84,20 +94,35 @@ store_start(const char *resource, const struct start *start)
 {
 	char text[START_MAX];
 
-	snprintf(text, sizeof(text), "%lld %lld %lld\n", start->opts_ms,
-	    start->pid, start->begun_s);
+	snprintf(text, sizeof(text), "%lld %lld %lld %lld\n", start->opts_ms,
+	    start->pid, start->begun_s, start->data_ms);
 	if (last_run_replace_file(resource, STARTED, text) != 0)
-		lone_run_expect_start(resource);
+		(void)last_run_remove_file(resource, STARTED);
 }
 
-/* A power cut can set the time back, because the server does not sync the
- * file. A promotion changes the time, but not the process. */
+/* No server has run since the last build, which has finished or is still to be.
+ */
 static bool
-is_foreign(const struct start *start, const struct start *stored)
+is_fresh_copy(const struct instance *instance, const struct start *start)
 {
-	return start->opts_ms > stored->opts_ms &&
-	       (start->pid == 0 || start->pid != stored->pid ||
-		   start->begun_s != stored->begun_s);
+	int percent;
+
+	return instance_is_half_built(instance) ||
+	       (time_of(instance, "gs_build.pid") >= start->opts_ms &&
+		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
+}
+
+/* A power cut can set the time of postmaster.opts back, because the server does
+ * not sync it. A promotion changes that time, but not the process. */
+static bool
+is_foreign(const struct instance *instance, const struct start *start,
+    const struct start *stored)
+{
+	return (start->data_ms != stored->data_ms ||
+		   (start->opts_ms > stored->opts_ms &&
+		       (start->pid == 0 || start->pid != stored->pid ||
+			   start->begun_s != stored->begun_s))) &&
+	       !is_fresh_copy(instance, start);
 }
 
 bool
@@ -107,18 +132,15 @@ lone_run_review(
 	struct start start = observe_start(instance), stored;
 	bool is_stored = read_start(resource, &stored);
 
-	if (is_stored && is_foreign(&start, &stored) &&
+	if (is_stored && instance_is_half_built(instance))
+		return true;
+	if (is_stored && is_foreign(instance, &start, &stored) &&
 	    !lone_run_write_note(instance, why))
 		return false;
-	if (!is_stored || start.opts_ms != stored.opts_ms)
+	if (!is_stored || start.opts_ms != stored.opts_ms ||
+	    start.data_ms != stored.data_ms)
 		store_start(resource, &start);
 	return true;
-}
-
-void
-lone_run_expect_start(const char *resource)
-{
-	(void)last_run_remove_file(resource, STARTED);
 }
 
 bool
@@ -128,12 +150,13 @@ lone_run_note(
 	struct start start = observe_start(instance), stored;
 	enum role role = opts_file_role(instance);
 
-	if (((read_start(resource, &stored) && is_foreign(&start, &stored)) ||
+	if (((read_start(resource, &stored) &&
+		 is_foreign(instance, &start, &stored)) ||
 		role == ROLE_NORMAL ||
 		(role == ROLE_PRIMARY && !waits_for_standbys(instance))) &&
 	    !lone_run_write_note(instance, why))
 		return false;
-	lone_run_expect_start(resource);
+	(void)last_run_remove_file(resource, STARTED);
 	return true;
 }
 

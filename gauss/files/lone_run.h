@@ -6,8 +6,8 @@
  * The server rewrites postmaster.opts at each start and promotion. The agent
  * stores that file's time and the server's process in /var/lib/gaussha, for the
  * resource "db" in db.started: a later time without that process shows a start
- * by somebody else. If nothing is stored, only the last start is judged, by its
- * role and by postgresql.conf.
+ * by somebody else. So does other data that no build has brought. If nothing is
+ * stored, only the last start is judged, by its role and by postgresql.conf.
  *
  * The next start overwrites this evidence. So the result is noted in the file
  * gaussha.alone, until another node has all of the data.
@@ -24,9 +24,6 @@ struct why;
  * during an own start or build. Returns false if the note cannot be written. */
 bool lone_run_review(
     const struct instance *instance, const char *resource, struct why *why);
-
-/* Call this before a build: the next start is the agent's own. */
-void lone_run_expect_start(const char *resource);
 
 /* Call this before a start. Returns false if the note cannot be written. */
 bool lone_run_note(

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/new_directory.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -19,12 +20,15 @@
 #include "gauss/owner_euid.h"
 #include "ocf/why.h"
 
-#define MODE 0700
+#define MODE   0700
+#define MARKER "build_completed.start"
+/* The content of the marker until gs_ctl, which empties it, has begun. */
+#define EMPTY "made by GaussHA\n"
 
 static bool
 has_file(const char *directory, const char *name)
 {
-	char path[PATH_MAX + 64];
+	char path[PATH_MAX + NAME_MAX + 64];
 	struct stat st;
 
 	snprintf(path, sizeof(path), "%s/%s", directory, name);
@@ -73,7 +77,7 @@ write_files(const struct last_run *last, const char *conf, ssize_t nconf,
 	char version[sizeof(last->version) + 1];
 	int n = snprintf(version, sizeof(version), "%s\n", last->version);
 	int error =
-	    small_file_write(last->directory, "build_completed.start", "", 0);
+	    small_file_write(last->directory, MARKER, EMPTY, strlen(EMPTY));
 
 	if (error == 0)
 		error = link_wal(last);
@@ -153,6 +157,43 @@ new_directory_make(const char *resource, struct last_run *last, struct why *why)
 		    "a new data directory cannot be made at %.300s: %s",
 		    last->directory, strerror(-error));
 	return error == 0;
+}
+
+static bool
+has_inner_database(const char *directory)
+{
+	char inner[PATH_MAX + NAME_MAX + 2];
+	DIR *entries = opendir(directory);
+	const struct dirent *entry;
+	bool has = false;
+
+	while (!has && entries != NULL && (entry = readdir(entries)) != NULL) {
+		snprintf(
+		    inner, sizeof(inner), "%s/%s", directory, entry->d_name);
+		has = strcmp(entry->d_name, ".") != 0 &&
+		      strcmp(entry->d_name, "..") != 0 &&
+		      has_file(inner, "global/pg_control");
+	}
+	if (entries != NULL)
+		closedir(entries);
+	return has;
+}
+
+bool
+new_directory_has_guest(const struct instance *instance)
+{
+	const char *directory = instance->datadir;
+	struct owner_euid guise;
+	bool has;
+
+	if (!owner_euid_take(instance, &guise))
+		return true;
+	has =
+	    has_inner_database(directory) ||
+	    (has_file(directory, MARKER) &&
+		(has_file(directory, "base") || has_file(directory, "global")));
+	owner_euid_drop(&guise);
+	return has;
 }
 
 bool

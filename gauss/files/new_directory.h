@@ -35,4 +35,8 @@ bool new_directory_finish(const struct instance *instance, const char *resource,
 bool new_directory_keep_parts(const char *resource,
     const struct instance *owner, const struct last_run *last, struct why *why);
 
+/* Returns true if an administrator has put a database into the data directory:
+ * as a subdirectory, or among the files of a new directory. */
+bool new_directory_has_guest(const struct instance *instance);
+
 #endif

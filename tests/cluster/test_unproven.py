@@ -163,7 +163,8 @@ class Unproven(Healing):
         node = self.standby
         self.take_out(node)
         self.write_by_hand(node, "moved-back")
-        self.as_owner(node, "sh", "-ec", f"mv {DATADIR} {DATADIR}.saved; rm -f {DATADIR}.saved/gs_build.pid")
+        self.as_owner(node, "sh", "-ec", f"gs_ctl start -D {DATADIR} -M standby; gs_ctl stop -D {DATADIR}; "
+                      f"mv {DATADIR} {DATADIR}.saved")
         self.addCleanup(self.lab.heal)
         self.lab.cut(node, self.primary, net="service")
         self.put_back(node)
@@ -173,6 +174,36 @@ class Unproven(Healing):
                       f"mv {DATADIR}.saved {DATADIR}; rm -r {DATADIR}.new")
         self.lab.heal()
         self.assert_kept(node, "moved-back")
+
+    def test_data_that_is_moved_into_a_new_directory_is_kept(self):
+        node = self.standby
+        for row, move in (("nested", f"mv {DATADIR}.saved {DATADIR}"),
+                          ("mixed-in", f"cp -a {DATADIR}.saved/* {DATADIR}; rm -r {DATADIR}.saved")):
+            self.take_out(node)
+            self.write_by_hand(node, row)
+            self.as_owner(node, "mv", DATADIR, f"{DATADIR}.saved")
+            self.lab.exec_(node, "pcs", "resource", "update", "db", "rebuild=never", check=True)
+            self.put_back(node)
+            self.stage.wait(lambda: self.lab.exec_(node, "test", "-e", f"{DATADIR}/PG_VERSION").returncode == 0,
+                            60, "a new directory is made")
+            self.as_owner(node, "sh", "-ec", move)
+            self.lab.exec_(node, "sh", "-ec", "pcs resource update db rebuild=; pcs resource cleanup db", check=True)
+            self.assert_kept(node, row)
+            self.delete_copies(node)
+
+    def test_standbys_are_kept_when_the_primary_was_set_back_and_ran_by_hand(self):
+        old = self.primary
+        self.stage.end_writing()
+        self.as_owner(old, "sh", "-ec", f"kill -STOP $(head -n 1 {DATADIR}/postmaster.pid); "
+                      f"cp -a {DATADIR} {DATADIR}.old || :; kill -CONT $(head -n 1 {DATADIR}/postmaster.pid)")
+        database.sql(self.lab, old, "create table later as select 'after-the-copy'::text as what")
+        self.lab.exec_(old, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.as_owner(old, "sh", "-ec", f"rm -r {DATADIR}; mv {DATADIR}.old {DATADIR}; rm {DATADIR}/postmaster.pid")
+        self.write_by_hand(old, "other-history", "create table ballast as select generate_series(1, 1000000)")
+        self.lab.exec_(old, "pcs", "resource", "enable", "db", check=True)
+        self.stage.wait_whole(BUILT_S)
+        self.assertTrue(any(self.has(node, PARENT, "after-the-copy") for node in self.stage.names))
+        self.stage.begin_writing()
 
     def test_wal_elsewhere_is_kept_when_its_data_directory_was_moved_away(self):
         node, wal = self.standby, f"{PARENT}/wal"

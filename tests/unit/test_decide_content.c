@@ -96,11 +96,16 @@ the_other_region_learns_of_the_last_promotion_that_may_have_lost(void)
 {
 	struct content_facts facts = after_failover();
 
-	CHECK(decide_content_loss_term(&history) == 0);
+	CHECK(decide_content_last_loss(&history).term == 2);
 	facts = old_primary(HISTORY_BY_HAND "; n1 was not in the cluster");
 	CHECK(content(&facts) == CONTENT_AFTER_LOSS);
 	promote(4, "n2", "n3", FORK, "gaussha switchover, by root");
-	CHECK(decide_content_loss_term(&history) == 3);
+	history.entries[1].when_s = 1700000000;
+	CHECK(decide_content_last_loss(&history).term == 3);
+	CHECK(decide_content_last_loss(&history).id == 1700000000);
+	facts = after_failover();
+	facts.primary_ran_alone = true;
+	CHECK(content(&facts) == CONTENT_UNPROVEN);
 }
 
 static void
@@ -284,7 +289,7 @@ the_watermark_is_what_k_members_have_replayed(void)
 static void
 the_file_keeps_every_field_and_rejects_damage(void)
 {
-	const struct watermark written = { DATA, 2, "n1", { FORK }, true,
+	const struct watermark written = { DATA, 2, "n1", { FORK }, true, 99,
 		{ { 10 }, { 20 }, true } };
 	static unsigned char buf[STORE_BYTES_MAX];
 	size_t n = store_put_watermark(buf, sizeof(buf), "db", &written);
@@ -295,6 +300,7 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	CHECK(strcmp(got.primary, "n1") == 0 && got.lsn.bytes == FORK);
 	CHECK(got.lost.from.bytes == 10 && got.lost.to.bytes == 20 &&
 	      got.lost.was_allowed);
+	CHECK(got.other_loss_id == 99);
 	CHECK(!store_get_watermark(buf, n, "other", &got));
 	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
 }

@@ -382,6 +382,10 @@ a_broken_build_is_repeated_without_a_copy(void)
 	facts.memory.built_term = (unsigned)facts.around.primary_term;
 	facts.build = BUILD_FAILED;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	/* An administrator has started its server since. */
+	facts.ran_alone = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	facts.ran_alone = false;
 	/* It failed before it changed a file, and the primary is another. */
 	facts.around.primary_term++;
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
@@ -390,6 +394,8 @@ a_broken_build_is_repeated_without_a_copy(void)
 	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_DONE);
 	facts.half_built = true;
 	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	facts.has_guest = true;
+	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
 }
 
 static void

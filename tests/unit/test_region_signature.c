@@ -70,6 +70,7 @@ the_longest_notice_has_room_for_its_signature(void)
 		.filter = ACCESS_PROOF_WEAK,
 		.room_mb = UINT32_MAX,
 		.loss_term = INT32_MAX,
+		.loss_id = UINT32_MAX,
 		.answers.n = REGION_ANSWERS_MAX },
 			     read;
 	char text[WHY_MAX];
@@ -84,6 +85,7 @@ the_longest_notice_has_room_for_its_signature(void)
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
 	CHECK(read.filter == ACCESS_PROOF_WEAK && !read.all_verify);
 	CHECK(read.room_mb == UINT32_MAX && read.loss_term == INT32_MAX);
+	CHECK(read.loss_id == UINT32_MAX);
 	CHECK(read.answers.numbers[6] == INT64_MAX - 6);
 	CHECK(!region_signature_add(text, key, HOST, PORT));
 }

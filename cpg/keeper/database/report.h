@@ -119,10 +119,9 @@ struct report {
 	/* The parameter, and with it a primary's time since it read lsn; 0:
 	 * not set. Since 0.5.0. */
 	uint32_t max_lag_bytes, lsn_age_ms;
-	unsigned region; /* since 0.5.0: enum report_region */
-	/* Since 0.6.0: own_data.h. */
-	struct lsn acknowledged;
-	unsigned held; /* enum content */
+	unsigned region;         /* since 0.5.0: enum report_region */
+	struct lsn acknowledged; /* this and the rest since 0.6.0: own_data.h */
+	unsigned held;           /* enum content */
 	struct lost_wal lost;
 	bool ran_alone;
 };

@@ -10,7 +10,7 @@
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/record/region.h"
-#include "cpg/keeper/replication/own_data.h"
+#include "cpg/keeper/replication/decide_content.h"
 
 void
 promotion_cause_find(const struct database *database, const char *asked,
@@ -90,8 +90,7 @@ promotion_cause_entry(const struct database *database, struct moment now,
 	snprintf(ret_entry->cause, sizeof(ret_entry->cause), "%s", run->cause);
 	if (run->loses)
 		loss_cause_write(&run->loss, ret_entry->cause);
-	else if (database->own_data->ran_alone && run->from[0] != '\0' &&
-		 strcmp(run->from, ret_entry->to) != 0 &&
+	else if (run->ran_alone && run->from[0] != '\0' &&
 		 !decide_content_may_have_lost(ret_entry))
 		snprintf(ret_entry->cause, sizeof(ret_entry->cause),
 		    HISTORY_BY_HAND "; %.100s", run->cause);

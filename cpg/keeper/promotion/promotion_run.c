@@ -13,6 +13,7 @@
 #include "cpg/keeper/replication/decide_sync_names.h"
 #include "cpg/keeper/replication/first_rule.h"
 #include "cpg/keeper/replication/lite.h"
+#include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/syncrep.h"
 #include "cpg/keeper/replication/syncrep_facts.h"
 #include "ocf/log.h"
@@ -78,6 +79,7 @@ judge(struct database *database, struct moment now)
 		return;
 	log_info("%s: %s", database->name, run->why.text);
 	run->loses = verdict.limit == LOSS_ALLOWED;
+	run->ran_alone = database->own_data->ran_alone;
 	run->loss = verdict.loss;
 	on(database,
 	    verdict.objection == PROMOTION_SAFE ? PROMOTION_MAY

@@ -40,6 +40,7 @@ struct promotion_run {
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
 	struct moment writable_at; /* valid if is_writable */
+	bool ran_alone;            /* at the grant; see own_data.h */
 	bool loses; /* max_lag_bytes allowed the grant, with this loss */
 	struct loss loss;
 	struct give_way give_way;

@@ -209,6 +209,7 @@ store_put_watermark(unsigned char *buf, size_t size, const char *database,
 	wire_put(&out, mark->lost.from.bytes, 8);
 	wire_put(&out, mark->lost.to.bytes, 8);
 	wire_put(&out, mark->lost.was_allowed, 1);
+	wire_put(&out, mark->other_loss_id, 4);
 	return wire_end(&out);
 }
 
@@ -229,6 +230,7 @@ store_get_watermark(const void *bytes, size_t nbytes, const char *database,
 	mark.lost.from.bytes = wire_get(&packet.in, 8);
 	mark.lost.to.bytes = wire_get(&packet.in, 8);
 	mark.lost.was_allowed = wire_get_upto(&packet.in, 1, 1) != 0;
+	mark.other_loss_id = (uint32_t)wire_get(&packet.in, 4);
 	if (!wire_is_read(&packet.in))
 		return false;
 	*ret_mark = mark;

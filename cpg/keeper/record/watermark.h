@@ -29,6 +29,8 @@ struct watermark {
 	struct lsn lsn;                 /* 0: not known */
 	/* Afterwards its server could acknowledge commits without a grant. */
 	bool wrote_alone;
+	/* The other region's loss_id when the data last followed a primary. */
+	uint32_t other_loss_id;
 	struct lost_wal lost; /* until the node has no kept copy any more */
 };
 

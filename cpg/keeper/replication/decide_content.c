@@ -33,15 +33,28 @@ decide_content_may_have_lost(const struct promotion_entry *entry)
 	       begins(entry->cause, HISTORY_BY_HAND);
 }
 
-uint64_t
-decide_content_loss_term(const struct history *history)
+/* The first promotion knows nothing about earlier primaries. */
+static bool
+is_first(const struct promotion_entry *entry)
 {
-	uint64_t term = 0;
+	return entry->from[0] == '\0' || entry->lsn.bytes == 0;
+}
 
-	for (unsigned i = 0; i < history->n; i++)
-		if (decide_content_may_have_lost(&history->entries[i]))
-			term = history->entries[i].term;
-	return term;
+struct content_loss
+decide_content_last_loss(const struct history *history)
+{
+	struct content_loss loss = { 0 };
+
+	if (history->n == HISTORY_MAX)
+		loss.term = history->entries[0].term - 1;
+	for (unsigned i = 0; i < history->n; i++) {
+		const struct promotion_entry *entry = &history->entries[i];
+
+		if (decide_content_may_have_lost(entry) || is_first(entry))
+			loss = (struct content_loss){ entry->term,
+				(uint32_t)entry->when_s };
+	}
+	return loss;
 }
 
 static bool
@@ -109,8 +122,7 @@ doubt_about(const struct content_facts *facts,
 {
 	if (decide_content_may_have_lost(entry))
 		return CONTENT_AFTER_LOSS;
-	/* The first promotion knows nothing about earlier primaries. */
-	if (entry->from[0] == '\0' || entry->lsn.bytes == 0)
+	if (is_first(entry))
 		return CONTENT_UNPROVEN;
 	if (entry->term == term + 1 && had_other_primary(facts, entry->from))
 		return CONTENT_OTHER_HISTORY;
@@ -219,6 +231,9 @@ decide_content(const struct content_facts *facts)
 	if (decide_overwrite_is_proof(verdict.content) &&
 	    !decide_overwrite_is_proof(descent))
 		return says(descent);
+	if (decide_overwrite_is_proof(verdict.content) &&
+	    facts->primary_ran_alone)
+		return says(CONTENT_UNPROVEN);
 	return verdict;
 }
 

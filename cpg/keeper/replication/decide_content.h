@@ -27,6 +27,7 @@ struct content_facts {
 	const char *primary;
 	uint64_t primary_term;
 	struct lsn primary_end;
+	bool primary_ran_alone; /* its position proves nothing */
 	const struct history *history;
 	/* A promotion enters the history when commits return. */
 	bool is_history_late; /* that takes longer than usual */
@@ -50,7 +51,13 @@ struct content_verdict decide_content_of_follower(
 
 bool decide_content_may_have_lost(const struct promotion_entry *entry);
 
-/* Returns the term of the last promotion that may have lost commits, or 0. */
-uint64_t decide_content_loss_term(const struct history *history);
+/* Names the last promotion that is not proven lossless; all 0 if there is none.
+ * The id differs from that of a cluster that was set up anew. */
+struct content_loss {
+	uint64_t term;
+	uint32_t id;
+};
+
+struct content_loss decide_content_last_loss(const struct history *history);
 
 #endif

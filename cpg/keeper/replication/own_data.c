@@ -92,13 +92,38 @@ note_acknowledged(struct database *database, struct moment now)
 		end, facts.senders, facts.nsenders);
 }
 
+/* The old primary of a failover has an older term, and does not count. */
 static bool
-is_replicated(const struct database *database)
+is_astray(const struct database *database, struct moment now)
 {
+	const struct server_state *state = &database->observer.seen.state;
+	const struct record *record = view_record(&database->view);
+	const struct peers *peers = &database->peers;
+
+	if (!is_streaming(database) || state->role != ROLE_STANDBY ||
+	    record == NULL || record->primary.node == 0 ||
+	    state->term != record->term || !region_state_leads(database) ||
+	    state->upstream[0] == '\0')
+		return false;
+	PEERS_EACH_HEARD (report, peers, now)
+		if (report->node != record->primary.node &&
+		    report_is_primary(report) &&
+		    strcmp(report->ha_host, state->upstream) == 0)
+			return true;
+	return false;
+}
+
+static bool
+is_replicated(const struct database *database, struct moment now)
+{
+	const struct report *primary = find_primary(database, now);
 	const struct own_data *own = database->own_data;
 
-	return is_granted(database) && own->granted_end.bytes != 0 &&
-	       lsn_cmp(own->acknowledged, own->granted_end) >= 0;
+	if (is_granted(database))
+		return own->granted_end.bytes != 0 &&
+		       lsn_cmp(own->acknowledged, own->granted_end) >= 0;
+	return is_streaming(database) && !is_astray(database, now) &&
+	       (primary != NULL || !region_state_leads(database));
 }
 
 /* The data is that of the primary, or a beginning of it. */
@@ -127,11 +152,6 @@ raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 		own->is_new = true;
 	}
 	own->is_inherited = false;
-	if (mark->wrote_alone &&
-	    (is_streaming(database) || is_replicated(database))) {
-		mark->wrote_alone = false;
-		own->is_new = true;
-	}
 }
 
 static void
@@ -154,6 +174,33 @@ follow_commits(struct database *database, struct moment now)
 		own->is_inherited = false;
 		own->is_new = own->watermark.wrote_alone = true;
 	}
+}
+
+static void
+review_lone_run(struct database *database, struct moment now)
+{
+	struct own_data *own = database->own_data;
+
+	own->ran_alone |= is_astray(database, now);
+	if (!is_replicated(database, now))
+		return;
+	own->is_new |= own->watermark.wrote_alone;
+	own->ran_alone = own->watermark.wrote_alone = false;
+}
+
+/* A notice that is not heard at present may be outdated. */
+static void
+note_other_loss(struct database *database, struct moment now)
+{
+	uint32_t id = database->region->other.loss_id;
+	struct own_data *own = database->own_data;
+
+	if (id == own->watermark.other_loss_id ||
+	    !is_replicated(database, now) ||
+	    !region_state_facts(database, now).is_heard)
+		return;
+	own->watermark.other_loss_id = id;
+	own->is_new = true;
 }
 
 static void
@@ -194,6 +241,7 @@ own_data_facts(const struct database *database, struct moment now)
 	facts.primary = primary->name;
 	facts.primary_term = primary->term;
 	facts.primary_end = primary->lsn;
+	facts.primary_ran_alone = primary->ran_alone;
 	facts.is_history_late =
 	    primary->term == own->primary_term &&
 	    moment_between_ms(own->primary_at, now) >= HISTORY_MS;
@@ -220,7 +268,8 @@ own_data_tell(const struct database *database, struct moment now,
 	struct content_facts facts = own_data_facts(database, now);
 
 	around->sees_server = observer_sees(database);
-	around->is_replicated = is_replicated(database);
+	around->is_replicated = is_replicated(database, now);
+	around->is_astray = is_astray(database, now);
 	around->content = CONTENT_UNSEEN;
 	if (database->observer.pid == 0 ||
 	    cannot_follow(database, facts.primary_term))
@@ -321,8 +370,8 @@ own_data_review(struct database *database, struct moment now)
 	note_primary(database, now);
 	note_acknowledged(database, now);
 	follow_commits(database, now);
-	if (is_streaming(database) || is_replicated(database))
-		database->own_data->ran_alone = false;
+	review_lone_run(database, now);
+	note_other_loss(database, now);
 	detect_loss(database, now);
 	forget_loss(database);
 	write_watermark(database, now);

@@ -44,7 +44,11 @@ void own_data_on_written(struct database *database, bool ok, struct moment now);
 struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
-/* Sets content, sees_server and is_replicated. */
+/*
+ * Sets content and sees_server. is_replicated: the recorded primary streams to
+ * this node, or is this node and its standbys have the WAL that it had at its
+ * grant. is_astray: this standby streams from another node instead.
+ */
 void own_data_tell(const struct database *database, struct moment now,
     struct answer_surroundings *around);
 

@@ -47,6 +47,7 @@ make_notice(const struct database *database, struct moment now,
 	const struct region_state *state = database->region;
 	const struct report *head = region_state_head(database, now);
 	const struct peers *peers = &database->peers;
+	struct content_loss loss = decide_content_last_loss(&database->history);
 	/* With more names the signature might not fit. */
 	unsigned nnames = REGIONS_HOSTS_MAX - other_side(state)->nhosts;
 
@@ -61,7 +62,8 @@ make_notice(const struct database *database, struct moment now,
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
 		.room_mb = wal_limit_least_room_mb(database, now),
-		.loss_term = decide_content_loss_term(&database->history),
+		.loss_term = loss.term,
+		.loss_id = loss.id,
 	};
 	strcpy(notice->name, state->regions.sides[state->side].name);
 	for (unsigned i = 0; i < peers->npeers; i++) {

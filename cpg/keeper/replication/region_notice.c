@@ -81,8 +81,8 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 		    notice->answers.numbers[i]);
 	if (n < WHY_MAX && (notice->room_mb != 0 || notice->loss_term != 0))
 		snprintf(ret_text + n, (size_t)(WHY_MAX - n),
-		    " %" PRIu32 " %" PRIu64, notice->room_mb,
-		    notice->loss_term);
+		    " %" PRIu32 " %" PRIu64 " %" PRIu32, notice->room_mb,
+		    notice->loss_term, notice->loss_id);
 }
 
 struct reader {
@@ -140,6 +140,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	/* These words may be missing. */
 	notice->room_mb = (uint32_t)get_number(&in, UINT32_MAX);
 	notice->loss_term = get_number(&in, INT32_MAX);
+	notice->loss_id = (uint32_t)get_number(&in, UINT32_MAX);
 }
 
 void

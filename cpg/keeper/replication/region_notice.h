@@ -49,7 +49,8 @@ struct region_notice {
 	struct region_answers answers;
 	/* wal_limit_least_room_mb(); 0: not known. */
 	uint32_t room_mb;
-	uint64_t loss_term; /* decide_content_loss_term() */
+	uint64_t loss_term; /* decide_content_last_loss() */
+	uint32_t loss_id;
 };
 
 void region_notice_put(

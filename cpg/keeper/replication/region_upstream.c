@@ -149,7 +149,12 @@ static bool
 is_before_loss(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
 {
-	return data->term < database->region->other.loss_term &&
+	const struct region_notice *other = &database->region->other;
+	uint32_t known = data->watermark->other_loss_id;
+
+	return (data->term < other->loss_term ||
+		   (known != 0 && other->loss_id != 0 &&
+		       known != other->loss_id)) &&
 	       (facts->own.stance != REGION_LEADS ||
 		   data->term / REGION_TERMS < facts->own.turn);
 }

@@ -53,7 +53,7 @@ def note_state(options, mode, done=0, total=0):
 
 
 def touch(options, name):
-    os.close(os.open(options.path(name), os.O_WRONLY | os.O_CREAT, 0o600))
+    os.close(os.open(options.path(name), os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600))
 
 
 def remove(options, name):
