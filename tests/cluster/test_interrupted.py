@@ -167,10 +167,11 @@ class Commands:
     def test_5_restore(self):
         self.need_cluster()
         node = self.stage.need_primary()
-        self.own(node, f"mkdir -m 700 {ARCHIVE} {RESTORED}; gs_guc reload -D {DATADIR} -c "
+        self.own(node, f"echo 'local replication all trust' >>{DATADIR}/pg_hba.conf; "
+                 f"mkdir -m 700 {ARCHIVE} {RESTORED}; gs_guc reload -D {DATADIR} -c "
                  f"\"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'\" "
                  f"-c archive_mode=on; gs_basebackup -D {RESTORED} -X stream -c fast "
-                 f"-h {address(node)} -p {database.PORT}")
+                 f"-h {database.SOCKETS} -p {database.PORT}")
         self.sql(node, "create table after_backup (i int)")
         target = self.sql(node, "select clock_timestamp()")
         self.sql(node, "delete from kept")
