@@ -116,9 +116,7 @@ decide_rebuild_follows(const struct facts *facts)
 bool
 decide_rebuild_is_replicated(const struct facts *facts)
 {
-	return facts->kept && facts->around.is_replicated &&
-	       (decide_rebuild_follows(facts) ||
-		   (facts->answers && facts->server.role == ROLE_PRIMARY));
+	return facts->kept && facts->answers && facts->around.is_replicated;
 }
 
 /* The last build from this primary was permitted, and the server has not run

@@ -132,7 +132,9 @@ lone_run_review(
 	struct start start = observe_start(instance), stored;
 	bool is_stored = read_start(resource, &stored);
 
-	if (is_stored && instance_is_half_built(instance))
+	/* Without PG_VERSION the directory is being deleted. */
+	if (start.data_ms == 0 ||
+	    (is_stored && instance_is_half_built(instance)))
 		return true;
 	if (is_stored && is_foreign(instance, &start, &stored) &&
 	    !lone_run_write_note(instance, why))
@@ -149,11 +151,12 @@ lone_run_note(
 {
 	struct start start = observe_start(instance), stored;
 	enum role role = opts_file_role(instance);
+	bool is_suspect =
+	    read_start(resource, &stored)
+		? is_foreign(instance, &start, &stored)
+		: role == ROLE_PRIMARY && !waits_for_standbys(instance);
 
-	if (((read_start(resource, &stored) &&
-		 is_foreign(instance, &start, &stored)) ||
-		role == ROLE_NORMAL ||
-		(role == ROLE_PRIMARY && !waits_for_standbys(instance))) &&
+	if ((is_suspect || role == ROLE_NORMAL) &&
 	    !lone_run_write_note(instance, why))
 		return false;
 	(void)last_run_remove_file(resource, STARTED);

@@ -153,7 +153,6 @@ look_around(struct answer_surroundings *around)
 	around->may_build = !is_told("forbid_build", &around->build_objection);
 	around->sees_server = !is_told("blind", NULL);
 	around->content = CONTENT_UNACKNOWLEDGED;
-	around->is_replicated = true;
 }
 
 static bool
@@ -175,6 +174,16 @@ is_death_told(struct node *node)
 	return moment_between_ms(node->died_at, moment_now()) < TOLD_MS;
 }
 
+static bool
+is_replicated(struct node *node)
+{
+	struct peer_liveness liveness = see(node);
+
+	return is_primary(&liveness) ||
+	       (liveness.answers && liveness.state.receiving &&
+		   liveness.state.db_state == DB_STATE_NORMAL);
+}
+
 static void
 register_it(
     struct node *node, const struct request *request, struct answer *answer)
@@ -184,6 +193,7 @@ register_it(
 	answer->kind = ANSWER_DONE;
 	look_around(&answer->around);
 	answer->around.death_is_told = is_death_told(node);
+	answer->around.is_replicated = is_replicated(node);
 	if (is_told("permit_next", NULL)) {
 		char path[4096];
 

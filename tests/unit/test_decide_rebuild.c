@@ -413,11 +413,11 @@ a_promotion_does_not_replicate_the_commits_of_a_lone_run(void)
 {
 	struct facts facts = diverged();
 
-	facts.around.is_replicated = true;
-	CHECK(!decide_rebuild_is_replicated(&facts));
 	facts.server.role = ROLE_PRIMARY;
+	CHECK(!decide_rebuild_is_replicated(&facts));
+	facts.around.is_replicated = true;
 	CHECK(decide_rebuild_is_replicated(&facts));
-	facts.around.is_replicated = false;
+	facts.kept = false;
 	CHECK(!decide_rebuild_is_replicated(&facts));
 }
 

@@ -176,14 +176,30 @@ follow_commits(struct database *database, struct moment now)
 	}
 }
 
+static bool
+was_replicated(const struct database *database)
+{
+	return observer_sees(database) &&
+	       database->observer.seen.run ==
+		   database->own_data->replicated_run;
+}
+
 static void
 review_lone_run(struct database *database, struct moment now)
 {
 	struct own_data *own = database->own_data;
 
-	own->ran_alone |= is_astray(database, now);
+	if (is_astray(database, now)) {
+		own->ran_alone = true;
+		own->replicated_run = 0;
+	}
+	/* The agent repeats its note until it has learned of the replication.
+	 */
+	if (was_replicated(database))
+		own->ran_alone = false;
 	if (!is_replicated(database, now))
 		return;
+	own->replicated_run = database->observer.seen.run;
 	own->is_new |= own->watermark.wrote_alone;
 	own->ran_alone = own->watermark.wrote_alone = false;
 }
@@ -268,7 +284,7 @@ own_data_tell(const struct database *database, struct moment now,
 	struct content_facts facts = own_data_facts(database, now);
 
 	around->sees_server = observer_sees(database);
-	around->is_replicated = is_replicated(database, now);
+	around->is_replicated = was_replicated(database);
 	around->is_astray = is_astray(database, now);
 	around->content = CONTENT_UNSEEN;
 	if (database->observer.pid == 0 ||

@@ -28,6 +28,7 @@ struct own_data {
 	 * wait for an administrator. */
 	enum content held;
 	bool ran_alone; /* by the agent's note: gauss/files/lone_run.h */
+	int64_t replicated_run; /* of the server; see own_data_tell() */
 };
 
 /* found is the stored watermark, or NULL. Without one, is_inherited is true if
@@ -45,9 +46,10 @@ struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
 /*
- * Sets content and sees_server. is_replicated: the recorded primary streams to
- * this node, or is this node and its standbys have the WAL that it had at its
- * grant. is_astray: this standby streams from another node instead.
+ * Sets content and sees_server. is_replicated: since the server's start, the
+ * recorded primary has streamed to it; or it is that primary, and its standbys
+ * have the WAL that it had at its grant. is_astray: this standby streams from
+ * another primary.
  */
 void own_data_tell(const struct database *database, struct moment now,
     struct answer_surroundings *around);
