@@ -45,7 +45,7 @@ decide_overwrite_text(enum content content)
 	case CONTENT_AFTER_LOSS:
 		return "is from before a promotion that may have lost commits";
 	case CONTENT_OUTSIDE:
-		return "may have commits of a server that was started by hand";
+		return "may have commits of a server that was started or changed by hand";
 	case CONTENT_OTHER_REGION:
 		return "may have rows that the other region lacks";
 	case CONTENT_SUPERSEDED:

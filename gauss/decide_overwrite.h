@@ -27,7 +27,7 @@ enum content {
 	CONTENT_STRANGER,       /* it has never followed a primary here */
 	CONTENT_OTHER_HISTORY,  /* written under another line of primaries */
 	CONTENT_AFTER_LOSS, /* a later promotion was allowed to lose commits */
-	CONTENT_OUTSIDE,    /* its server was started by hand, as a writer */
+	CONTENT_OUTSIDE,    /* its server was started or changed by hand */
 	CONTENT_OTHER_REGION, /* from before the other region took over */
 	CONTENT_SUPERSEDED,   /* from before a restore */
 	CONTENT_ACKNOWLEDGED, /* acknowledged commits that the primary lacks */

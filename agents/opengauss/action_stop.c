@@ -7,11 +7,13 @@
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
+#include "gauss/files/lone_run.h"
 #include "ocf/log.h"
 
 #define SAVED_STATE_MS 1000
 
-static void
+/* Returns true if the agent has started a server since the boot. */
+static bool
 forget(const char *resource)
 {
 	struct saved_state_file file;
@@ -22,6 +24,7 @@ forget(const char *resource)
 	file.memory.rebuilding = false;
 	file.memory.last_role = ROLE_UNKNOWN;
 	saved_state_close(&file);
+	return file.memory.launched_s != 0;
 }
 
 enum ocf_status
@@ -46,7 +49,9 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	keeper_stand_down(&observer, call->deadline);
 	if (!halt(&observer, HALT_ENDED, call->deadline, why))
 		return OCF_ERR_GENERIC;
-	forget(call->instance);
+	/* No monitor has seen the server that a demote action has started. */
+	if (forget(call->instance) && !params_are_lite(observer.params))
+		(void)lone_run_review(&observer.instance, call->instance, NULL);
 	keeper_unregister(&observer, call->deadline);
 	return OCF_SUCCESS;
 }

@@ -15,6 +15,7 @@
 #include "agents/opengauss/superseded.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/files/new_directory.h"
+#include "gauss/files/outer_links.h"
 #include "gauss/programs/gs_ctl.h"
 #include "ocf/log.h"
 
@@ -120,7 +121,8 @@ begin(struct observer *observer, struct facts *facts, struct moment deadline,
 	const char *mode;
 
 	if (!choose_mode(observer, facts, deadline, &mode, &source) ||
-	    !take_name(observer, facts, source.text, deadline, &mode))
+	    !take_name(observer, facts, source.text, deadline, &mode) ||
+	    !outer_links_park(&observer->instance, why))
 		return;
 	tell_loss(facts);
 	observe_close(observer);
@@ -154,6 +156,8 @@ rebuild_finish(const struct observer *observer)
 
 	if (!new_directory_finish(&observer->instance, observer->resource,
 		observer->params->datadir, &why))
+		log_warning("%s", why.text);
+	if (!outer_links_return(&observer->instance, &why))
 		log_warning("%s", why.text);
 }
 

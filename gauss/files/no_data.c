@@ -42,8 +42,8 @@ is_core_dump(const char *name)
 	return strncmp(name, "core", 4) == 0 && strchr(".-", name[4]) != NULL;
 }
 
-static bool
-is_own(const char *name)
+bool
+no_data_is_own_name(const char *name)
 {
 	if (is_core_dump(name))
 		return true;
@@ -88,7 +88,8 @@ look_inside(const char *directory, struct no_data_facts *facts)
 	facts->has_data = has_data(directory);
 	while (facts->stranger[0] == '\0' && (entry = readdir(dir)) != NULL)
 		if (strcmp(entry->d_name, ".") != 0 &&
-		    strcmp(entry->d_name, "..") != 0 && !is_own(entry->d_name))
+		    strcmp(entry->d_name, "..") != 0 &&
+		    !no_data_is_own_name(entry->d_name))
 			strcpy(facts->stranger, entry->d_name);
 	closedir(dir);
 	return true;

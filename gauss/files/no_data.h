@@ -35,4 +35,7 @@ bool no_data_begin(const char *datadir, const char *owner,
 bool no_data_take_disk(
     const char *resource, struct last_run *last, struct why *why);
 
+/* Returns true if openGauss or GaussHA creates this in a data directory. */
+bool no_data_is_own_name(const char *name);
+
 #endif

@@ -54,7 +54,7 @@ class Unproven(Healing):
         database.finish(command[0], {node: database.own(self.lab, node, *command)}, database.INITDB_S)
 
     def take_out(self, node):
-        self.lab.exec_(self.primary, "pcs", "node", "standby", node, "--wait=90", timeout=120, check=True)
+        self.lab.exec_(node, "pcs", "node", "standby", node, "--wait=90", timeout=120, check=True)
 
     def put_back(self, node):
         self.lab.exec_(self.primary, "pcs", "node", "unstandby", node, check=True)
@@ -115,14 +115,47 @@ class Unproven(Healing):
         self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
         self.assertNotIn(command, self.said(self.primary, "status"))
 
-    def test_commits_of_a_standby_that_was_started_by_hand_are_kept(self):
-        self.take_out(self.standby)
-        self.write_by_hand(self.standby, "written-by-hand")
-        # This leaves no trace of the first start in postmaster.opts.
-        self.as_owner(self.standby, "gs_ctl", "start", "-D", DATADIR, "-M", "standby")
-        self.as_owner(self.standby, "gs_ctl", "stop", "-D", DATADIR)
-        self.put_back(self.standby)
-        self.assert_kept(self.standby, "written-by-hand")
+    def test_commits_of_a_server_that_was_started_by_hand_are_kept(self):
+        for node in (self.standby, self.primary):
+            self.take_out(node)
+            self.write_by_hand(node, "written-by-hand")
+            # This leaves no trace of the first start in postmaster.opts.
+            self.as_owner(node, "gs_ctl", "start", "-D", DATADIR, "-M", "standby")
+            self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
+            self.put_back(node)
+            self.assert_kept(node, "written-by-hand")
+
+    def test_commits_of_a_primary_that_was_told_to_go_on_without_a_majority_are_kept(self):
+        old, others = self.primary, self.standbys(self.primary)
+        self.stage.end_writing()
+        self.lab.exec_(old, "pcs", "property", "set", "maintenance-mode=true", check=True)
+        self.stage.wait(lambda: self.keepers.status(old)["record"]["paused"], 30, "promotions are paused")
+        for node in others:
+            self.lab.power_off(node)
+        self.stage.wait(lambda: not self.keepers.status(old)["view"]["active"], 30, "the majority is lost")
+        before = self.lab.exec_(old, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout
+        self.as_owner(old, "gs_guc", "reload", "-D", DATADIR, "-c", "synchronous_standby_names=''")
+        database.sql(self.lab, old, "create table lonely as select 'without-majority'::text as what")
+        self.stage.wait(lambda: self.lab.exec_(old, "md5sum", "/var/lib/gaussha/db.watermark").stdout != before,
+                        30, "the keeper has noticed it")
+        self.lab.power_off(old)
+        for node in others:
+            self.lab.power_on(node, services=False)
+        self.lab.start_services(others)
+        self.stage.wait(lambda: self.lab.exec_(others[0], "pcs", "property", "set", "maintenance-mode=false")
+                        .returncode == 0, 60, "the maintenance ends")
+        self.stage.wait(self.stage.served, 120, "a standby is promoted")
+        self.lab.power_on(old)
+        self.assert_kept(old, "without-majority")
+        self.stage.begin_writing()
+
+    def test_a_full_build_spares_what_a_link_leads_to(self):
+        node = self.standby
+        self.as_owner(node, "sh", "-ec", f"mkdir {PARENT}/shared; echo spared >{PARENT}/shared/file; "
+                      f"ln -s {PARENT}/shared {DATADIR}/archive")
+        self.addCleanup(self.lab.exec_, node, "rm", f"{DATADIR}/archive")
+        self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
+        self.assertTrue(self.has(node, f"{DATADIR}/archive/file", "spared"))
 
     def test_commits_by_hand_are_kept_if_their_node_is_promoted_and_fails_before_it_is_copied(self):
         node, begun = self.primary, now_ms()

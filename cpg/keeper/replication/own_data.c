@@ -60,15 +60,17 @@ is_granted(const struct database *database)
 	return syncrep_facts_verdict(database) == SYNC_NAMES_RULE;
 }
 
-/* A server that is not the recorded primary, and waits for no standby. */
+/* A server that waits for no standby, while the record cannot say so: it is not
+ * the recorded primary, or the keepers have no majority. */
 static bool
 writes_alone(const struct database *database)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
+	const struct record *record = view_record(&database->view);
 	struct member data = database_data(database);
 
 	return observer_sees(database) && !observer_sees_standby(database) &&
-	       !record_is_primary(view_last_record(&database->view), &data) &&
+	       (record == NULL || !record_is_primary(record, &data)) &&
 	       (seen->sync_settings.gaps != 0 ||
 		   seen->sync_settings.names[0] == '\0');
 }
