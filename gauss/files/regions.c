@@ -108,7 +108,7 @@ const char *
 regions_counted_host(const struct regions *regions, int own,
     const struct peer_address *peers, unsigned npeers)
 {
-	const struct peer_address *counted = NULL;
+	unsigned counted = npeers; /* none */
 
 	for (unsigned i = 0; i < npeers; i++) {
 		int side = regions_find(regions, peers[i].host);
@@ -117,9 +117,9 @@ regions_counted_host(const struct regions *regions, int own,
 		if (side < 0 && !peers[i].cascade)
 			return "";
 		if (side == 1 - own &&
-		    (counted == NULL ||
-			(counted->cascade && !peers[i].cascade)))
-			counted = &peers[i];
+		    (counted == npeers ||
+			(peers[counted].cascade && !peers[i].cascade)))
+			counted = i;
 	}
-	return counted == NULL ? "" : counted->host;
+	return counted == npeers ? "" : peers[counted].host;
 }
