@@ -6,11 +6,29 @@
 #define TESTS_OCCUPIED_H
 
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdint.h>
 #include <sys/wait.h>
 
 #include "tests/unit/scratch.h"
+
+/* The kernel closes descriptors before it sets a new program's environment. */
+static inline void
+occupied_await_sleep(pid_t pid)
+{
+	char path[32], state = 'R';
+
+	snprintf(path, sizeof(path), "/proc/%d/stat", (int)pid);
+	while (state == 'R' || state == 'D') {
+		FILE *file = fopen(path, "re");
+
+		if (file == NULL || fscanf(file, "%*d %*s %c", &state) != 1)
+			exit(1);
+		fclose(file);
+		(void)poll(NULL, 0, 1);
+	}
+}
 
 /* Its environment is the words in env, and postmaster.pid names it. */
 static inline pid_t
@@ -27,7 +45,7 @@ occupied_begin(
 		exit(1);
 	if (pid == 0) {
 		close(ready[0]);
-		/* Closed by exec: then the process is what it will be. */
+		/* It is closed by exec. */
 		if (dup2(ready[1], 9) < 0 || fcntl(9, F_SETFD, FD_CLOEXEC) != 0)
 			_exit(1);
 		close(ready[1]);
@@ -43,6 +61,7 @@ occupied_begin(
 	if (read(ready[0], &c, 1) != 0)
 		exit(1);
 	close(ready[0]);
+	occupied_await_sleep(pid);
 	snprintf(text, sizeof(text), "%d\n%s\n1\n%s\n", (int)pid,
 	    scratch->datadir, address);
 	scratch_file(scratch, "postmaster.pid", text);
