@@ -129,7 +129,7 @@ class Unproven(Healing):
         old, others = self.primary, self.standbys(self.primary)
         self.stage.end_writing()
         self.lab.exec_(old, "pcs", "property", "set", "maintenance-mode=true", check=True)
-        self.stage.wait(lambda: self.keepers.status(old)["record"]["paused"], 30, "promotions are paused")
+        self.stage.wait(lambda: not self.keepers.status(old)["record"]["leases_count"], 30, "promotions are paused")
         for node in others:
             self.lab.power_off(node)
         self.stage.wait(lambda: not self.keepers.status(old)["view"]["active"], 30, "the majority is lost")
