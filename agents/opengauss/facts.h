@@ -29,8 +29,8 @@ struct memory {
 	unsigned builds;     /* builds since it last streamed */
 	unsigned built_term; /* of the primary that the last one copied */
 	unsigned built_s; /* start of the last build, in seconds since boot */
-	/* The enum content of data whose rebuild waits for an administrator, or
-	 * 0. */
+	/* Why the rebuild waits for an administrator: an enum content, or 0 if
+	 * it does not wait. */
 	unsigned held;
 	unsigned built_data; /* observe_data_id() before the last build */
 	/* The agent set the score to -INFINITY because no keeper replied. The
@@ -95,8 +95,8 @@ struct facts {
 	 * the primary's data. 0 if unknown. */
 	struct {
 		unsigned free_mb, needed_mb;
-		char
-		    tablespaces[PATH_MAX]; /* the primary's, as in last_run.h */
+		/* The primary's locations, separated by tabs. */
+		char tablespaces[PATH_MAX];
 	} room;
 	unsigned build_age_s; /* time since the last build began */
 

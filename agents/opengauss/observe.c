@@ -21,8 +21,9 @@
 #include "ocf/fnv1a.h"
 #include "ocf/why.h"
 
+/* The range of observe_data_id(): the saved state has only small numbers. */
+#define DATA_IDS 999983
 /* A server that needs longer than this to report its state is slow. */
-#define DATA_IDS       999983 /* the saved state has only small numbers */
 #define ANSWER_MS      2000
 #define SAVED_STATE_MS 200
 

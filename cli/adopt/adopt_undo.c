@@ -201,8 +201,8 @@ is_meant(const struct json_value *database, const char *operand)
 		   (operand[n] == '\0' || strcmp(operand + n, "-clone") == 0));
 }
 
-/* Finds the database whose resource is deleted, but which the keepers know.
- * Returns false unless there is exactly one. */
+/* Finds a database that the keepers still list although its resource is
+ * deleted. Returns false unless there is exactly one. */
 static bool
 find_deleted(
     const struct cib *cib, const char *operand, char ret_name[CIB_NAME_MAX])

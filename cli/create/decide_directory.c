@@ -147,8 +147,8 @@ plan_initdb(const struct create_facts *facts, const char *quoted,
 	    facts->adopt.instance.datadir);
 	import_step_initdb(plan, unfinished, facts->owner);
 	describe(facts, "A new database, on this node", plan);
-	/* The tests protect an administrator who types the plan, and continues
-	 * after a failure. */
+	/* An administrator who types the plan may continue after a failed
+	 * gs_initdb, so this step checks its result. */
 	import_step_begin(plan, "");
 	import_step_word(plan,
 	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED

@@ -62,7 +62,8 @@ is_confirmed(const struct arguments *arguments, const char *question,
 	return false;
 }
 
-/* The keepers continue a switch whose command was interrupted. */
+/* True if a switch is in progress. It continues without the command that began
+ * it. */
 static bool
 is_switching(const struct json_value *region)
 {
@@ -91,8 +92,9 @@ leads_without_doubt(const struct json_value *region)
 	       json_read_flag(region, "confirmed");
 }
 
-/* After a refusal: true if a takeover whose command was interrupted has been
- * recorded, and had no primary yet when this command began. */
+/* Call this after the keeper has refused a takeover. Returns true if an
+ * earlier, interrupted command has started one, and the region had no primary
+ * yet when this command began. */
 static bool
 was_taking_over(const struct choice *choice)
 {

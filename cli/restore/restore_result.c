@@ -84,8 +84,8 @@ restore_result_read_log(
 	(void)fclose(file);
 }
 
-/* Returns false if the command names no directory. One that cannot be read is
- * empty. */
+/* Returns false if restore_command names no directory. A directory that cannot
+ * be read counts as empty. */
 static bool
 read_archive(const struct restore *restore, const struct restore_target *target,
     struct archived_wal *ret_archive)

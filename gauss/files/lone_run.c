@@ -100,8 +100,7 @@ store_start(const char *resource, const struct start *start)
 		(void)last_run_remove_file(resource, STARTED);
 }
 
-/* No server has run since the last build, which has finished or is still to be.
- */
+/* True if a build is unfinished, or no server has run since it has finished. */
 static bool
 is_fresh_copy(const struct instance *instance, const struct start *start)
 {

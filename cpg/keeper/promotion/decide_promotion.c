@@ -157,8 +157,8 @@ unguarded(const struct promotion_facts *facts, const struct candidate *asking)
 }
 
 /*
- * A standby that was started by hand may have WAL of its own in place of
- * commits that it lacked, so its position proves nothing. It remains a witness,
+ * A standby that was started by hand may have written WAL. It can then have the
+ * highest position and still lack acknowledged commits. It remains a witness,
  * because a position that is too high only prevents promotions. The recorded
  * primary lacked nothing, and a running primary is not stopped for it.
  */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * incumbent.h - gives the first grant to a primary that ran before GaussHA
- * managed it, and a new one to a primary whose grant the record has lost.
+ * managed it, and a new grant to a primary that is missing from the record
+ * after a node was set back to a snapshot.
  *
  * Pacemaker does not promote a running primary, so the keeper requests the
  * grant itself. decide_promotion() judges it like any other: all databases must

@@ -24,7 +24,7 @@
 #define HISTORY_LOST "acknowledged commits were lost"
 /* That of a takeover which max_lag_bytes has allowed. */
 #define HISTORY_LAG "max_lag_bytes: lost "
-/* That of a node whose server an administrator had started. */
+/* Begins the cause if an administrator had started the promoted server. */
 #define HISTORY_BY_HAND "it was started by hand"
 
 struct wire_in;

@@ -97,7 +97,7 @@ uint64_t decide_region_offered_turn(const struct region_facts *facts);
 
 /* True if the present turn has continued the WAL of this term: it is the same
  * turn, or was handed over. Otherwise a node with such WAL may have rows that
- * the primary lacks. offered_turn: the last one that is known; 0: none. */
+ * the primary lacks. offered_turn: last turn begun by a switch, or 0. */
 bool decide_region_has_inherited(
     uint64_t term, uint64_t present_turn, uint64_t offered_turn);
 

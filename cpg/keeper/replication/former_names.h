@@ -30,10 +30,10 @@ void former_names_note(struct former_names *names, const struct peers *peers,
 bool former_names_have(const struct former_names *names, const char *name);
 
 /*
- * Returns CONTENT_CONTAINED for the physical slot of a standby, which only
- * keeps WAL for it: it has the name of a present or former node, or one that
- * openGauss's installer gives. Other slots may hold the configuration of an
- * archive, or belong to a backup tool.
+ * Returns CONTENT_CONTAINED for a standby's physical slot, which only retains
+ * WAL. Such a slot is named after a present or former node, or as openGauss's
+ * installer names them. Other slots may hold the configuration of an archive,
+ * or belong to a backup tool.
  */
 enum content former_names_slot_content(
     const struct former_names *names, const struct slot *slot);
