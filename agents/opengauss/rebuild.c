@@ -181,7 +181,7 @@ keep(struct observer *observer, struct facts *facts, struct moment deadline,
 	facts->is_immovable =
 	    !(facts->superseded
 		    ? superseded_keep(observer, deadline, why)
-		    : superseded_keep_for_region(observer, deadline, why));
+		    : superseded_stop_and_keep(observer, deadline, why));
 	if (facts->is_immovable)
 		return;
 	remember(observer, facts, true, decide_rebuild_tries(facts), NULL);

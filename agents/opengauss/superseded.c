@@ -111,7 +111,7 @@ superseded_keep(
 }
 
 bool
-superseded_keep_for_region(
+superseded_stop_and_keep(
     struct observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;

@@ -21,7 +21,7 @@ bool superseded_keep(
     const struct observer *observer, struct moment deadline, struct why *why);
 
 /* The same for any other data; stops the server first. */
-bool superseded_keep_for_region(
+bool superseded_stop_and_keep(
     struct observer *observer, struct moment deadline, struct why *why);
 
 /* Call this before a start. Isolates the copies beside the data directory.
