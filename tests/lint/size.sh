@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Functions over 80 lines, sources over 700, headers over 150: names them.
+# Functions over 80 lines, sources over 700, headers over 200: names them.
 set -u
 
 rooms='ocf gauss cpg agents fencing cli packaging tests/writer tests/lab tests/double'
@@ -22,7 +22,7 @@ too_long=$(
 		awk 'END { if (NR > 700) print FILENAME ": " NR " lines" }' "$file"
 	done
 	for file in $(sources '*.h'); do
-		awk 'END { if (NR > 150) print FILENAME ": " NR " lines" }' "$file"
+		awk 'END { if (NR > 200) print FILENAME ": " NR " lines" }' "$file"
 	done
 )
 [ -z "$too_long" ] || { echo "$too_long"; exit 1; }
