@@ -7,7 +7,6 @@
 
 #include "cli/adopt/adopt_managers.h"
 #include "cli/adopt/adopt_server.h"
-#include "cli/common/hba.h"
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
 #include "cli/common/tool.h"
@@ -16,6 +15,7 @@
 #include "cli/observe/observe_watchdogs.h"
 #include "cli/plan/vip_address.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/owner_file.h"
 #include "ocf/run.h"
 #include "ocf/why.h"

@@ -10,13 +10,13 @@
 
 #include "cli/common/cib.h"
 #include "cli/common/decide_host_watchdog.h"
-#include "cli/common/hba.h"
 #include "cli/common/settings.h"
 #include "cli/observe/check_host.h"
 #include "cli/observe/check_keeper.h"
 #include "cli/observe/check_region.h"
 #include "cli/observe/check_server_files.h"
 #include "gauss/files/archived_wal.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "ocf/why.h"
 

@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/hba.h"
 #include "cli/common/items.h"
 #include "cli/observe/observe_check.h"
 #include "cpg/link/address.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/recovery_slot.h"

@@ -16,7 +16,6 @@
 #include "ocf/why.h"
 #if RELEASE >= 500
 #include "cli/adopt/adopt_managers.h"
-#include "cli/common/hba.h"
 #include "cli/common/profile.h"
 #include "cli/common/sbd.h"
 #include "cli/common/settings.h"
@@ -27,6 +26,11 @@
 #include "gauss/files/unmounted.h"
 #include "gauss/programs/login_limits.h"
 #include "gauss/programs/server_environment.h"
+#if RELEASE > 500
+#include "gauss/files/hba.h"
+#else
+#include "cli/common/hba.h"
+#endif
 #define DATA(instance) (instance)
 #else
 #include "cli/hba.h"

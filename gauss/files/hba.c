@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/hba.h"
+#include "gauss/files/hba.h"
 
 #include <ifaddrs.h>
 #include <netdb.h>
