@@ -40,6 +40,7 @@ observe_wal(const struct json_value *database, struct check_keeper *keeper)
 	    json_read_member(database, "outlook"), "replay_ms");
 
 	add_warnings(database, "content", keeper);
+	add_warnings(database, "service", keeper);
 	add_warnings(database, "wal", keeper);
 	add_warnings(database, "region", keeper);
 	if (replay_ms > keeper->replay_ms) {

@@ -54,7 +54,9 @@ status_color_head(const struct json_value *database)
 {
 	const struct json_value *record = json_read_member(database, "record");
 
-	if (status_lookup_primary(database) == NULL)
+	if (status_lookup_primary(database) == NULL ||
+	    json_read_number(
+		json_read_member(database, "service"), "writes_waiting_s") > 0)
 		return COLOR_BAD;
 	return json_read_flag(record, "held") || json_read_flag(record, "spent")
 		   ? COLOR_WARNING

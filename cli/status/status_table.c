@@ -248,6 +248,8 @@ write_head(const struct json_value *database, char *line, size_t size)
 {
 	const struct json_value *record = json_read_member(database, "record");
 	const struct json_value *primary = status_lookup_primary(database);
+	const char *wait =
+	    json_read_text(json_read_member(database, "service"), "sentence");
 	char buf[32];
 	size_t n;
 
@@ -267,8 +269,10 @@ write_head(const struct json_value *database, char *line, size_t size)
 		n += (size_t)snprintf(
 		    line + n, size - n, ", promotions are paused");
 	if (json_read_flag(record, "spent") && n < size)
-		snprintf(line + n, size - n,
+		n += (size_t)snprintf(line + n, size - n,
 		    ", has failed over and waits for gaussha rearm");
+	if (wait[0] != '\0' && n < size)
+		snprintf(line + n, size - n, ", %s", wait);
 }
 
 static const char *

@@ -9,6 +9,7 @@
 #include "cpg/keeper/pacemaker/monitor_watch.h"
 #include "cpg/keeper/promotion/decide_likeness.h"
 #include "cpg/keeper/replication/syncrep.h"
+#include "cpg/keeper/service_json.h"
 #include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 #include "ocf/why.h"
@@ -125,6 +126,7 @@ remarks_print(struct json *json, const char *name,
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);
 	content_json_print_remarks(json, peers, now);
+	service_json_print_remarks(json, peers, now);
 	PEERS_EACH_HEARD (report, peers, now)
 		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&

@@ -19,6 +19,7 @@
 #include "cpg/keeper/record/fencings.h"
 #include "cpg/keeper/record/pause.h"
 #include "cpg/keeper/remarks.h"
+#include "cpg/keeper/service_json.h"
 #include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 
@@ -281,6 +282,7 @@ print_database(
 	print_metadatabase(json, database);
 	wal_json_print(json, &wal);
 	content_json_print(json, &database->peers, now);
+	service_json_print(json, &database->peers, now);
 	region_json_print(json, database, now);
 	print_nodes(json, database, &outlook, now);
 	json_close(json, '}');

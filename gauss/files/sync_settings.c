@@ -69,6 +69,8 @@ sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
 	if (strcmp(columns[COLUMN_SENDERS], "0") == 0)
 		gaps |= SYNC_SETTINGS_NO_SENDERS;
 	strcpy(ret_guard->names, columns[COLUMN_NAMES]);
+	ret_guard->awaits_replay =
+	    strcmp(columns[COLUMN_COMMIT_LEVEL], "remote_apply") == 0;
 	ret_guard->gaps = gaps;
 	return true;
 }

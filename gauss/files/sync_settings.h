@@ -43,6 +43,9 @@ enum sync_settings_gap {
 struct sync_settings {
 	/* value of synchronous_standby_names */
 	char names[SYNC_SETTINGS_NAMES_MAX];
+	/* Not 0: synchronous_commit is remote_apply. This byte is padding in
+	 * the answers of database workers before 0.6.0. */
+	unsigned char awaits_replay;
 	unsigned gaps; /* 0 if there are none */
 };
 

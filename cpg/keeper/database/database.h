@@ -80,6 +80,8 @@ struct database {
 	struct double_primary *double_primary;
 	struct incumbent *incumbent;
 	struct loss_watch *loss_watch;
+	struct port_watch *port_watch;
+	struct commit_watch *commit_watch;
 	struct node_attributes *node_attributes;
 	struct agent_reload *agent_reload;
 	struct monitor_watch *monitor_watch;

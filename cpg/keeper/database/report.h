@@ -11,6 +11,7 @@
 #include "cpg/keeper/database/access_proof.h"
 #include "cpg/keeper/database/decide_gateway_reach.h"
 #include "cpg/keeper/database/place.h"
+#include "cpg/keeper/database/service_state.h"
 #include "cpg/keeper/record/rule.h"
 #include "cpg/keeper/record/watermark.h"
 #include "gauss/db_state.h"
@@ -124,6 +125,7 @@ struct report {
 	unsigned held;           /* enum content */
 	struct lost_wal lost;
 	bool ran_alone;
+	struct service_state service;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -130,6 +130,15 @@ static const struct field last_fields[] = {
 	{ NULL, POSITION(lost.to), .is_optional = true },
 	{ NULL, FLAG(lost.was_allowed), .is_optional = true },
 	{ NULL, FLAG(ran_alone), .is_optional = true },
+	{ NULL, NUMBER(service.client_port, 2), .is_optional = true },
+	{ NULL, NUMBER(service.ports[PORT_CLIENTS], 4), .is_optional = true },
+	{ NULL, NUMBER(service.ports[PORT_REPLICATION], 4),
+	    .is_optional = true },
+	{ NULL, NUMBER(service.cause, 1), .is_optional = true },
+	{ NULL, NUMBER(service.waited_s, 4), .is_optional = true },
+	{ NULL, NUMBER(service.nneeded, 1), .is_optional = true },
+	{ NULL, NUMBER(service.nstreaming, 1), .is_optional = true },
+	{ NULL, FLAG(service.hands_over), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

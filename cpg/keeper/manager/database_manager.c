@@ -33,6 +33,7 @@ database_manager_done(struct database *database)
 {
 	observer_stop(database);
 	region_link_stop(database);
+	port_watch_stop(database);
 	metadatabase_export_stop(database);
 }
 
@@ -356,6 +357,7 @@ on_observation(struct database *database, struct moment now)
 	promotion_run_review(database, now);
 	syncrep_review(database, now);
 	upstream_review(database, now);
+	commit_watch_review(database, now);
 	report(database, now);
 }
 
@@ -424,6 +426,7 @@ database_manager_tick(struct database *database, struct moment now)
 	electors_review(database, &database->manager->attendance,
 	    !database_manager_is_busy(database), now);
 	gateway_reach_review(database, now);
+	port_watch_review(database, now);
 	look_for_primary(database, now);
 	if (view_is_active(&database->view))
 		database->active_at = now;
@@ -457,6 +460,8 @@ link_parts(struct database_manager *manager)
 	database->double_primary = &manager->double_primary;
 	database->incumbent = &manager->incumbent;
 	database->loss_watch = &manager->loss_watch;
+	database->port_watch = &manager->port_watch;
+	database->commit_watch = &manager->commit_watch;
 	database->node_attributes = &manager->node_attributes;
 	database->agent_reload = &manager->agent_reload;
 	database->monitor_watch = &manager->monitor_watch;

@@ -19,6 +19,7 @@
 #include "cpg/keeper/pacemaker/node_attributes.h"
 #include "cpg/keeper/pacemaker/probe_record.h"
 #include "cpg/keeper/pacemaker/start_retry.h"
+#include "cpg/keeper/promotion/commit_watch.h"
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
@@ -30,6 +31,7 @@
 #include "cpg/keeper/replication/consistency.h"
 #include "cpg/keeper/replication/decide_stalled.h"
 #include "cpg/keeper/replication/own_data.h"
+#include "cpg/keeper/replication/port_watch.h"
 #include "cpg/keeper/replication/read_only.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/standby_task.h"
@@ -73,6 +75,8 @@ struct database_manager {
 	struct double_primary double_primary;
 	struct incumbent incumbent;
 	struct loss_watch loss_watch;
+	struct port_watch port_watch;
+	struct commit_watch commit_watch;
 	struct node_attributes node_attributes;
 	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;

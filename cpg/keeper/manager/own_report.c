@@ -8,6 +8,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/pacemaker/agent_reload.h"
 #include "cpg/keeper/pacemaker/node_attributes.h"
+#include "cpg/keeper/promotion/commit_watch.h"
 #include "cpg/keeper/promotion/drain_run.h"
 #include "cpg/keeper/promotion/incumbent.h"
 #include "cpg/keeper/promotion/loss_limit.h"
@@ -16,6 +17,7 @@
 #include "cpg/keeper/replication/archive_handover.h"
 #include "cpg/keeper/replication/consistency.h"
 #include "cpg/keeper/replication/own_data.h"
+#include "cpg/keeper/replication/port_watch.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "cpg/keeper/replication/standby_task.h"
 #include "cpg/keeper/replication/upstream.h"
@@ -98,6 +100,8 @@ add_more(const struct database *database, struct report *report)
 	report->access = database->access;
 	drain_run_report(database, moment_now(), &report->drain);
 	own_data_report(database, report);
+	port_watch_report(database, &report->service);
+	commit_watch_report(database, &report->service);
 	report->is_inconsistent =
 	    database->consistency->doubt != CONSISTENCY_SOUND;
 	if (report->answered)
@@ -168,6 +172,7 @@ put_without_positions(
 	still = *report;
 	still.lsn = still.acknowledged = (struct lsn){ 0 };
 	still.lsn_age_ms = 0;
+	still.service.waited_s = 0;
 	still.counter = 0;
 	still.replayed_all = false;
 	still.nsenders = 0;

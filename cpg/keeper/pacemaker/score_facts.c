@@ -6,6 +6,7 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/database/primary_place.h"
 #include "cpg/keeper/pacemaker/decide_score.h"
+#include "cpg/keeper/promotion/commit_watch.h"
 #include "cpg/keeper/promotion/double_primary.h"
 #include "cpg/keeper/promotion/failover_facts.h"
 #include "cpg/keeper/promotion/gateway_reach.h"
@@ -70,6 +71,7 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->is_reviving = database->restart_in_place->is_under_way;
 	facts->others_yield = database->restart_in_place->others_yield;
 	facts->is_sick = database->registration.sick[0] != '\0';
+	facts->is_sick |= database->commit_watch->hands_over;
 	facts->is_last = failover_facts_is_last(database, &database->own);
 	facts->reach = database->own.reach;
 	facts->is_superseded = double_primary_is_here(database);

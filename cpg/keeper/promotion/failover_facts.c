@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/database/port_results.h"
 #include "cpg/keeper/database/primary_place.h"
 #include "cpg/keeper/promotion/decide_outlook.h"
 #include "cpg/keeper/promotion/decide_switchover.h"
@@ -63,6 +64,8 @@ failover_facts_is_last(
     const struct database *database, const struct report *report)
 {
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
+	       port_results_is_worse(&database->peers, report->node,
+		   PORT_REPLICATION, moment_now()) ||
 	       (database_preferences(database, report) &
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }

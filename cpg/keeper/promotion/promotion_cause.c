@@ -39,6 +39,10 @@ promotion_cause_find(const struct database *database, const char *asked,
 	else if (peer == NULL || !peer->is_member)
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "%.63s was not in the cluster", name);
+	else if (peer->report.service.hands_over)
+		snprintf(ret_cause, HISTORY_CAUSE_MAX,
+		    "writes waited: the standbys could not stream from %.63s",
+		    name);
 	else if (peer->report.died)
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "the database of %.63s died", name);

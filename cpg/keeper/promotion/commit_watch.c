@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/promotion/commit_watch.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/database/port_results.h"
+#include "cpg/keeper/promotion/failover_facts.h"
+#include "gauss/sessions/sender_query.h"
+#include "ocf/log.h"
+
+static bool
+has_stream(
+    const struct db_worker_observation *seen, const struct report *report)
+{
+	for (unsigned i = 0; i < seen->nsenders; i++)
+		if (strcasecmp(
+			seen->senders[i].name, report->application_name) == 0 &&
+		    sender_query_is_streaming(&seen->senders[i]))
+			return report->receiving;
+	return false;
+}
+
+/* The standby opens the connection, and the primary sends the long packets. */
+static bool
+fails_probe(const struct database *database, const struct report *report)
+{
+	const struct peers *peers = &database->peers;
+
+	return port_results_is_failure(port_results_get(
+		   peers, report, database->self, PORT_REPLICATION)) ||
+	       port_results_get(peers, &database->own, report->node,
+		   PORT_REPLICATION) == PORT_LOSES_LONG;
+}
+
+static struct handover_standby
+standby_of(const struct database *database, const struct report *report,
+    const struct promotion_facts *world)
+{
+	struct handover_standby standby = {
+		.is_healthy = report->role == ROLE_STANDBY && !report->sick &&
+			      !report->refusing &&
+			      !report_must_be_built(report),
+		.may_acknowledge = !report->cascaded &&
+				   (database_preferences(database, report) &
+				       PREFERENCE_NEVER_SYNC) == 0,
+		.streams = has_stream(&database->observer.seen, report),
+		.wants_wal = report->replayed_all || report->receiving ||
+			     report->detail == DETAIL_CONNECTING,
+		.fails_probe = fails_probe(database, report),
+	};
+
+	for (unsigned i = 0; i < world->ncandidates; i++)
+		standby.reaches[i] = port_results_get(&database->peers, report,
+					 world->candidates[i].data.node,
+					 PORT_REPLICATION) == PORT_OPEN;
+	return standby;
+}
+
+static void
+gather(const struct database *database, struct moment now,
+    struct handover_facts *ret_facts)
+{
+	struct promotion_facts *world = &ret_facts->world;
+	unsigned least = database->registration.sync_least;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	failover_facts_gather(database, 0, now, world);
+	for (unsigned i = 0; i < world->ncandidates; i++) {
+		struct candidate *candidate = &world->candidates[i];
+		const struct report *report =
+		    peers_find(&database->peers, candidate->data.node, now);
+
+		candidate->position =
+		    (struct position){ report->term, report->lsn };
+		ret_facts->standbys[i] = standby_of(database, report, world);
+	}
+	/* Its shutdown will write WAL that no standby gets. */
+	ret_facts->primary =
+	    (struct candidate){ .data = database_data(database),
+		    .refusing = true,
+		    .position = { database->own.term, { UINT64_MAX } } };
+	ret_facts->nneeded = least > 0 ? least : 1;
+	ret_facts->has_tried = database->commit_watch->has_tried;
+}
+
+static void
+review_handover(struct database *database, struct moment now)
+{
+	static struct handover_facts facts;
+	struct commit_watch *watch = database->commit_watch;
+	bool was_decided = watch->hands_over;
+
+	if (watch->wait.cause != WAIT_TOO_FEW &&
+	    watch->wait.cause != WAIT_FLUSH) {
+		watch->handover = (struct handover){ 0 };
+		watch->hands_over = false;
+		return;
+	}
+	gather(database, now, &facts);
+	watch->hands_over = decide_handover(&watch->handover, &facts, now);
+	if (watch->hands_over && !was_decided)
+		log_warning(
+		    "%s: the standbys reach each other, but get no WAL from this primary: it hands over",
+		    database->name);
+}
+
+static void
+review_primary(struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+	struct commit_watch *watch = database->commit_watch;
+	struct commit_wait before = watch->wait;
+
+	decide_commit_wait(&watch->wait, &observer->seen, observer->looked_at);
+	if (before.cause == WAIT_NONE && watch->wait.cause != WAIT_NONE)
+		log_warning("%s: writes wait; gaussha status shows why",
+		    database->name);
+	if (before.cause != WAIT_NONE && watch->wait.cause == WAIT_NONE)
+		log_info("%s: writes continue after %.0f s", database->name,
+		    (double)before.waited_ms / 1000);
+	if (before.since.ms != 0 && before.since.ms != watch->wait.since.ms)
+		watch->has_tried = false;
+	if (!observer->is_standing_down)
+		review_handover(database, now);
+}
+
+void
+commit_watch_review(struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+	struct commit_watch *watch = database->commit_watch;
+	bool is_standby = observer_sees_standby(database);
+
+	if (is_standby && observer->seen.state.receiving) {
+		*watch = (struct commit_watch){ 0 };
+	} else if (is_standby || observer->pid == 0) {
+		*watch = (struct commit_watch){ .hands_over = watch->hands_over,
+			.has_tried = watch->has_tried || watch->hands_over };
+	} else if (observer_sees_primary(database) &&
+		   watch->nseen != observer->nseen) {
+		watch->nseen = observer->nseen;
+		review_primary(database, now);
+	}
+}
+
+void
+commit_watch_report(
+    const struct database *database, struct service_state *service)
+{
+	const struct commit_wait *wait = &database->commit_watch->wait;
+
+	service->hands_over = database->commit_watch->hands_over;
+	if (wait->cause == WAIT_NONE)
+		return;
+	service->cause = wait->cause;
+	service->waited_s = (uint32_t)(wait->waited_ms / 1000);
+	service->nneeded = wait->nneeded & 0xff;
+	service->nstreaming = wait->nstreaming;
+}
