@@ -5,7 +5,9 @@
 #include "cpg/keeper/database/port_results.h"
 
 #define INTERVAL_MS 5000
-#define RETRY_MS    500 /* after the first failure */
+/* A failed probe is repeated sooner, so many times in a row. */
+#define RETRY_MS 500
+#define RETRIES  60
 
 static void
 forget(struct watched_port *port)
@@ -17,14 +19,17 @@ forget(struct watched_port *port)
 static void
 take_result(struct watched_port *port, struct moment now)
 {
-	bool has_failed = port_results_is_failure(port->probe.result);
-
 	port->state = port->probe.result;
-	if (has_failed && !port->has_failed) {
+	if (!port_results_is_failure(port->state)) {
+		port->nfailures = 0;
+		return;
+	}
+	if (port->nfailures == 0)
 		port->state = PORT_UNKNOWN;
+	if (port->nfailures < RETRIES) {
+		port->nfailures++;
 		port->due = moment_after(now, RETRY_MS);
 	}
-	port->has_failed = has_failed;
 }
 
 static void

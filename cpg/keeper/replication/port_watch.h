@@ -19,7 +19,7 @@ struct watched_port {
 	uint32_t node; /* 0: not in use */
 	struct port_probe probe;
 	struct moment due;
-	bool has_failed; /* the last probe */
+	unsigned nfailures; /* in a row */
 	enum port_state state;
 };
 
