@@ -291,9 +291,10 @@ class Faults(Kept):
         self.addCleanup(self.pcs, "resource", "meta", "db", "failure-timeout=60s")
         self.addCleanup(stage.lab.heal)
         self.pcs("resource", "meta", "db", "failure-timeout=5s")
+        # If the standbys reached each other, the primary would hand over.
         for node in stage.names:
             if node != primary:
-                stage.lab.cut(primary, node, net="service")
+                stage.lab.cut(node, net="service")
         stage.wait(degraded, 60, "the primary is degraded without its standbys")
         stage.lab.heal()
         stage.wait_whole()
