@@ -5,6 +5,18 @@ evaluation_interval: 15s
 tests:
   - interval: 15s
     input_series:
+      - {series: 'gaussha_writes_waiting_seconds{database="db",instance="n1"}', values: "0+15x8"}
+    alert_rule_test:
+      - {eval_time: 30s, alertname: GausshaWritesWait, exp_alerts: []}
+      - eval_time: 1m
+        alertname: GausshaWritesWait
+        exp_alerts:
+          - exp_labels: {severity: critical, database: db}
+            exp_annotations:
+              summary: "writes to db wait"
+              description: "The first line of gaussha status says why."
+  - interval: 15s
+    input_series:
       - {series: 'gaussha_has_primary{database="db",instance="n1"}', values: "0x40"}
       - {series: 'gaussha_region_leads{database="db",instance="n1"}', values: "0x40"}
       - {series: 'gaussha_region_other_answers{database="db",instance="n1"}', values: "1x40"}

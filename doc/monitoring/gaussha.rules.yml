@@ -10,6 +10,12 @@ groups:
         annotations:
           summary: "{{ $labels.database }} has no primary"
           description: "gaussha status says who may be promoted, and for whom it is waited."
+      - alert: GausshaWritesWait
+        expr: max by (database) (gaussha_writes_waiting_seconds) > 30
+        labels: {severity: critical}
+        annotations:
+          summary: "writes to {{ $labels.database }} wait"
+          description: "The first line of gaussha status says why."
       - alert: GausshaNoView
         expr: gaussha_view_active == 0
         for: 30s
