@@ -34,22 +34,39 @@ find_version(struct check_database *database)
 		database->version[0] = 0;
 }
 
-/* Runs gs_ctl like the resource agent: as the owner, in openGauss's
- * environment. */
+/* Runs the program like the resource agent: as the owner, in openGauss's
+ * environment. Keeps only the first line of the output. */
+static bool
+ask_version(const struct instance *instance, const char *program,
+    struct run *tool, struct why *why)
+{
+	char path[OWNER_RUN_PROGRAM_MAX];
+	const char *argv[] = { program, "--version", NULL };
+	bool runs;
+
+	owner_run_prepare(
+	    instance, argv, moment_after(moment_now(), GS_CTL_MS), path, tool);
+	runs = run(tool, why);
+	tool->output[strcspn(tool->output, "\n")] = '\0';
+	return runs;
+}
+
+/* Some releases print "gs_ctl (openGauss) 9.2.4", the version of PostgreSQL
+ * from which they derive. The server prints the release. */
 static void
 try_gs_ctl(const struct instance *instance, struct check_database *database)
 {
 	static struct run tool;
-	char path[OWNER_RUN_PROGRAM_MAX];
-	const char *argv[] = { "gs_ctl", "--version", NULL };
+	struct why why;
+	bool has_release;
 
-	owner_run_prepare(
-	    instance, argv, moment_after(moment_now(), GS_CTL_MS), path, &tool);
-	database->gs_ctl_runs = run(&tool, &database->gs_ctl_why);
+	database->gs_ctl_runs =
+	    ask_version(instance, "gs_ctl", &tool, &database->gs_ctl_why);
 	database->gs_ctl_is_late = tool.timed_out;
-	tool.output[strcspn(tool.output, "\n")] = '\0';
+	has_release = strstr(tool.output, ") 9.2.") == NULL ||
+		      ask_version(instance, "gaussdb", &tool, &why);
 	snprintf(database->gs_ctl_version, sizeof(database->gs_ctl_version),
-	    "%.95s", tool.output);
+	    "%.95s", has_release ? tool.output : "gs_ctl");
 	find_version(database);
 }
 
@@ -195,8 +212,13 @@ observe_database(const struct cib_database *of,
 		last_run_uid(of->name, of->datadir), &instance,
 		&ret_database->unfit) == OCF_SUCCESS;
 	if (!ret_database->is_fit) {
-		(void)no_data_look(
-		    of->name, of->datadir, &last, &ret_database->unfit);
+		struct why cause = ret_database->unfit;
+
+		if (no_data_look(of->name, of->datadir, &last,
+			&ret_database->unfit) == NO_DATA_UNKNOWN)
+			why_set(&ret_database->unfit,
+			    "%.300s: a new node copies the primary's data by itself, except with mode=lite or rebuild=never; crm_mon -1 shows why it has not",
+			    cause.text);
 		return;
 	}
 	snprintf(ret_database->owner, sizeof(ret_database->owner), "%s",

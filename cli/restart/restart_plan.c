@@ -160,11 +160,11 @@ restart_plan_tell(const struct restart_plan *plan, struct why *ret_why)
 		    plan->standbys[i]);
 	if (plan->nstandbys > 0)
 		why_set(ret_why, "%.300s %s%s%.64s%s", text,
-		    plan->nstandbys == 1 ? "is restarted"
-					 : "are restarted, one by one",
+		    plan->nstandbys == 1 ? "will be restarted"
+					 : "will be restarted, one by one",
 		    plan->primary[0] == '\0' ? "" : ", then ", plan->primary,
 		    plan->primary[0] == '\0' ? "" : ", by a switchover");
 	else
-		why_set(
-		    ret_why, "%s is restarted by a switchover", plan->primary);
+		why_set(ret_why, "%s will be restarted by a switchover",
+		    plan->primary);
 }

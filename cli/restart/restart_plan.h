@@ -27,7 +27,8 @@ struct restart_plan {
 bool restart_plan_make(const struct json_value *database, const char *only,
     struct restart_plan *ret_plan, struct why *why);
 
-/* Writes "n3 and n2 are restarted, one by one, then n1, by a switchover". */
+/* Writes "n3 and n2 will be restarted, one by one, then n1, by a switchover".
+ */
 void restart_plan_tell(const struct restart_plan *plan, struct why *ret_why);
 
 /* Returns true and sets *ret_why if a restart or switchover may be in progress,

@@ -164,15 +164,17 @@ put_node(struct table *table, const struct json_value *primary,
 	table_set(table, COLUMN_NODE, "%s", status_lookup_name(node, buf));
 	table_set(table, COLUMN_ZONE, "%s", json_read_text(node, "zone"));
 	table_set(table, COLUMN_KEEPER, "%s", status_lookup_presence(node));
+	/* The last report of a silent node is out of date. */
+	if (!status_lookup_is_heard(node))
+		return;
 	table_set(table, COLUMN_GATEWAY, "%s", json_read_text(node, "gateway"));
 	/* A standby can still have a lease, but only that of a primary has a
 	 * meaning. */
-	if (status_lookup_is_heard(node) && json_read_flag(node, "leased") &&
+	if (json_read_flag(node, "leased") &&
 	    strcmp(json_read_text(node, "role"), "Standby") != 0)
 		table_set(table, COLUMN_LEASE, "held (%s)",
 		    json_read_text(node, "guard"));
-	if (status_lookup_is_heard(node))
-		put_database(table, primary, node);
+	put_database(table, primary, node);
 }
 
 static void
@@ -193,6 +195,20 @@ is_in_standby(const struct json_value *node, const char *in_standby)
 	       items_have(in_standby, json_read_text(node, "name"));
 }
 
+/* Returns true if the keepers are active but no node has the database: it was
+ * returned to its administrator, or its agents have not started yet. */
+static bool
+is_unmanaged(const struct json_value *database)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	if (!json_read_flag(json_read_member(database, "view"), "active"))
+		return false;
+	while (node != NULL && !json_read_flag(node, "has_database"))
+		node = node->next;
+	return node == NULL;
+}
+
 static void
 put_nodes(struct table *table, const struct json_value *database,
     const char *in_standby, bool in_color)
@@ -206,6 +222,8 @@ put_nodes(struct table *table, const struct json_value *database,
 		put_node(table, primary, node);
 		if (is_in_standby(node, in_standby))
 			table_set(table, COLUMN_STATE, "node in standby");
+		else if (status_lookup_is_heard(node) && is_unmanaged(database))
+			table_set(table, COLUMN_STATE, "not managed");
 		if (is_mixed)
 			table_set(table, COLUMN_VERSION, "%s",
 			    json_read_text(node, "version"));
@@ -226,20 +244,6 @@ mark_changes(struct table *table, const struct json_value *before,
 	for (size_t column = 0; column < COLUMNS_COUNT; column++)
 		if (column != COLUMN_LSN && column != COLUMN_LAG)
 			table_mark_changes(table, column, &table_before);
-}
-
-/* Returns true if the keepers are active but no node has the database: it was
- * returned to its administrator, or its agents have not started yet. */
-static bool
-is_unmanaged(const struct json_value *database)
-{
-	const struct json_value *node = json_read_first(database, "nodes");
-
-	if (!json_read_flag(json_read_member(database, "view"), "active"))
-		return false;
-	while (node != NULL && !json_read_flag(node, "has_database"))
-		node = node->next;
-	return node == NULL;
 }
 
 /* Writes "db: primary n1, term 7, promotions are paused". */
@@ -299,9 +303,10 @@ print_crm_mon_hint(
 {
 	const struct json_value *node = json_read_first(database, "nodes");
 
-	while (node != NULL && (!status_lookup_is_heard(node) ||
-				   json_read_flag(node, "running") ||
-				   is_in_standby(node, in_standby)))
+	while (
+	    node != NULL &&
+	    (!status_lookup_is_heard(node) || json_read_flag(node, "running") ||
+		is_ended_for_build(node) || is_in_standby(node, in_standby)))
 		node = node->next;
 	if (node != NULL)
 		table_say(out, "crm_mon -1 shows why a database does not run");

@@ -156,7 +156,7 @@ class Standbys(Draining, Reporting, Kept):
         self.assertIn("settings of n1 wait for a restart (gaussha restart): max_connections",
                       self.said("status"))
         plan = self.said("restart", "--dry-run").splitlines()[-1]
-        self.assertRegex(plan, rf"^n\d and n\d are restarted, one by one, then {self.primary}, "
+        self.assertRegex(plan, rf"^n\d and n\d will be restarted, one by one, then {self.primary}, "
                                "by a switchover$")
         before = {node["name"]: node["began_us"] for node in self.status()["nodes"]}
         self.assertIn(f"{self.primary} is restarted", self.said("restart"))

@@ -86,6 +86,7 @@ a_database_that_was_given_back_is_told_to_be_nobody_s(void)
 	CHECK(strstr(show(says), "db: not managed by the cluster\n") != NULL);
 	CHECK(strstr(shown, "no primary") == NULL);
 	CHECK(strstr(shown, "why a database does not run") == NULL);
+	CHECK(strstr(shown, "n1    online  not managed\n") != NULL);
 	CHECK(strstr(shown, "if a start has failed") != NULL);
 	CHECK(strstr(show(keeper_says), "not managed") == NULL);
 }
@@ -98,8 +99,8 @@ what_is_not_known_is_not_shown(void)
 	CHECK(shows("\"running\":true", "\"running\":false", "not running"));
 	CHECK(shows(
 	    "\"answered\":true", "\"answered\":false", "does not answer"));
-	CHECK(shows(
-	    "\"has_database\":true", "\"has_database\":false", "no database"));
+	CHECK(shows("\"n3\",\"has_database\":true",
+	    "\"n3\",\"has_database\":false", "no database"));
 	CHECK(shows("\"id\":3,\"presence\":\"heard\"",
 	    "\"id\":3,\"presence\":\"away\"", "\nn3    offline\n"));
 	CHECK(shows("\"presence\":\"heard\",\"name\":\"n3\"",
@@ -224,7 +225,25 @@ a_keeper_without_a_database_is_no_fault(void)
 		  "when it is started\n") == 0);
 }
 
-CHECK_MAIN(a_database_that_was_given_back_is_told_to_be_nobody_s,
+static void
+a_build_is_no_reason_to_ask_pacemaker(void)
+{
+	CHECK(shows("\"n3\",\"has_database\":true,\"running\":true",
+	    "\"n3\",\"has_database\":true,\"wants_build\":true", "Building"));
+	CHECK(strstr(shown, "crm_mon") == NULL);
+}
+
+static void
+an_offline_node_reaches_no_gateway(void)
+{
+	CHECK(shows("\"id\":3,\"presence\":\"heard\"",
+	    "\"id\":3,\"presence\":\"away\",\"gateway\":\"1 of 1\"",
+	    "\nn3    offline\n"));
+}
+
+CHECK_MAIN(a_build_is_no_reason_to_ask_pacemaker,
+    an_offline_node_reaches_no_gateway,
+    a_database_that_was_given_back_is_told_to_be_nobody_s,
     a_healthy_database_is_a_line_a_node_and_a_verdict,
     where_the_reason_stands_is_told_while_a_database_does_not_run,
     a_state_is_told_with_its_reason, what_is_not_known_is_not_shown,

@@ -93,15 +93,15 @@ static void
 the_primary_is_restarted_last(void)
 {
 	CHECK(plans(keeper_says, "",
-	    "n2 and n3 are restarted, one by one, then n1, by a switchover"));
+	    "n2 and n3 will be restarted, one by one, then n1, by a switchover"));
 	/* Commits do not wait for n3. */
 	CHECK(plans(
 	    keeper_spoilt(keeper_says, "{\"name\":\"n3\",\"sync\":\"Quorum\"}",
 		"{\"name\":\"n3\",\"sync\":\"Async\"}"),
 	    "",
-	    "n3 and n2 are restarted, one by one, then n1, by a switchover"));
-	CHECK(plans(keeper_says, "n3", "n3 is restarted"));
-	CHECK(plans(keeper_says, "n1", "n1 is restarted by a switchover"));
+	    "n3 and n2 will be restarted, one by one, then n1, by a switchover"));
+	CHECK(plans(keeper_says, "n3", "n3 will be restarted"));
+	CHECK(plans(keeper_says, "n1", "n1 will be restarted by a switchover"));
 	CHECK(plans(keeper_says, "n9", "the keepers know no node \"n9\""));
 }
 
@@ -129,7 +129,7 @@ the_last_standby_is_restarted_only_by_name(void)
 	    "\"name\":\"n1\",\"peers\":\"10.0.0.2 10.0.0.3\",\"has_database\"");
 	CHECK(plans(one, "",
 	    "n3 is the only running standby: see gaussha status for the others, or restart only this one with --node n3"));
-	CHECK(plans(one, "n3", "n3 is restarted"));
+	CHECK(plans(one, "n3", "n3 will be restarted"));
 }
 
 CHECK_MAIN(a_restart_is_told_step_by_step, a_rebuild_ends_with_other_data,
