@@ -75,7 +75,10 @@ struct create_facts {
 	char device_gateway[SETTINGS_VALUE_MAX], device_relay[16];
 	enum known enabled[UNITS_COUNT]; /* at boot, on this node */
 	bool has_example;                /* see debian_example.h */
-	char gateway[64];  /* gateway of the default route, or "" */
+	char gateway[64]; /* gateway of the default route, or "" */
+	/* The virtual addresses. One that was typed without a prefix length has
+	 * that of its interface, if there is one. */
+	char client_networks[2 * ARGUMENTS_VIP_MAX];
 	char owner[64];    /* owner of the database */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
 	struct trial_start trial;

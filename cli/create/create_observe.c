@@ -15,6 +15,7 @@
 #include "cli/adopt/decide_server.h"
 #include "cli/check/decide_fitness.h"
 #include "cli/common/debian_example.h"
+#include "cli/common/hba.h"
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
 #include "cli/common/tool.h"
@@ -441,6 +442,21 @@ name_nodes(struct create_facts *facts)
 	}
 }
 
+static void
+find_client_networks(const char *vips, struct create_facts *facts)
+{
+	char vip[NODE_CONF_NAME_MAX], network[NODE_CONF_NAME_MAX + 16];
+
+	while (items_take(&vips, vip)) {
+		unsigned bits =
+		    strchr(vip, '/') == NULL ? hba_local_prefix(vip) : 0;
+
+		snprintf(network, sizeof(network), "%s/%u", vip, bits);
+		items_append(facts->client_networks,
+		    sizeof(facts->client_networks), bits != 0 ? network : vip);
+	}
+}
+
 void
 create_observe(
     const struct arguments *arguments, struct create_facts *ret_facts)
@@ -466,6 +482,7 @@ create_observe(
 	directory_look_there(arguments->database, ret_facts);
 	name_nodes(ret_facts);
 	adopt_observe_vips(arguments->vip, &ret_facts->adopt);
+	find_client_networks(arguments->vip, ret_facts);
 	(void)default_route_find(ret_facts->gateway);
 	ret_facts->adopt.has_cluster = true;
 	ret_facts->adopt.nmanagers =

@@ -10,6 +10,7 @@
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
 #include "cli/create/decide_directory.h"
+#include "cli/plan/vip_address.h"
 #include "ocf/shell_words.h"
 
 /* More than the time that pcs needs to ask all nodes. */
@@ -298,6 +299,28 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    "gaussha adopt");
 }
 
+/* A new database admits only the clients in the networks of its addresses. */
+static void
+check_clients(const struct create_facts *facts, struct findings *findings)
+{
+	const char *vips = facts->client_networks;
+	char vip[NODE_CONF_NAME_MAX];
+	unsigned n = 0;
+
+	if (!facts->adopt.is_new ||
+	    decide_resources_find(&facts->adopt) != NULL)
+		return;
+	for (; items_take(&vips, vip); n++)
+		if (vip_address_objection(vip)[0] == '\0' &&
+		    !vip_address_spans(vip))
+			findings_add(findings, SEVERITY_WARNING, "address",
+			    "%s names no network, so its clients cannot log in until you add a rule to pg_hba.conf as in doc/settings.md",
+			    vip);
+	if (n == 0)
+		findings_add(findings, SEVERITY_WARNING, "address",
+		    "without --vip, clients on other hosts cannot log in until you add a rule to pg_hba.conf as in doc/settings.md");
+}
+
 void
 decide_create(const struct create_facts *facts,
     const struct create_wishes *wishes, struct findings *ret_findings)
@@ -310,6 +333,7 @@ decide_create(const struct create_facts *facts,
 		check_stranger(&facts->stranger, ret_findings);
 	else
 		check_database(facts, ret_findings);
+	check_clients(facts, ret_findings);
 	if (!facts->is_other_cluster)
 		decide_resources_check(
 		    &facts->adopt, &wishes->resources, ret_findings);

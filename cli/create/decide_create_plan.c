@@ -173,10 +173,11 @@ need_filter(const struct create_facts *facts, struct import_plan *plan)
 }
 
 static void
-plan_rules(const struct create_facts *facts, const char *vips,
-    const char *command, struct import_plan *plan)
+plan_rules(const struct create_facts *facts, const char *command,
+    struct import_plan *plan)
 {
 	const char *why = "The nodes may copy the database from each other";
+	const char *vips = facts->client_networks;
 	char vip[NODE_CONF_NAME_MAX];
 
 	for (unsigned i = 0; i < facts->nnodes; i++) {
@@ -250,8 +251,7 @@ plan_start(const struct create_facts *facts, struct import_plan *plan)
 /* Plans the steps that create and configure the database.  With "reload" a
  * running server reads the changed files immediately. */
 static void
-plan_data(const struct create_facts *facts, const char *vips,
-    struct import_plan *plan)
+plan_data(const struct create_facts *facts, struct import_plan *plan)
 {
 	const char *command = facts->data == CREATE_DATA_SERVES
 				  ? "gs_guc reload -D"
@@ -272,7 +272,7 @@ plan_data(const struct create_facts *facts, const char *vips,
 		add_peers(facts, plan);
 	}
 	if (facts->adopt.is_alone)
-		plan_rules(facts, vips, command, plan);
+		plan_rules(facts, command, plan);
 	if (facts->data != CREATE_DATA_SERVES)
 		plan_start(facts, plan);
 }
@@ -329,7 +329,7 @@ decide_create_plan(const struct create_facts *facts,
 	if (decide_directory_starts_anew(facts))
 		facts = plan_undo(facts, wishes->resources.database, ret_plan);
 	if (decide_resources_find(&facts->adopt) == NULL)
-		plan_data(facts, wishes->resources.vips, ret_plan);
+		plan_data(facts, ret_plan);
 	decide_resources(&facts->adopt, &wishes->resources, ret_plan);
 	if (only_enables && ret_plan->nsteps == 1)
 		ret_plan->steps[0].why =

@@ -66,3 +66,12 @@ vip_address_objection(const char *text)
 		return "is not an address";
 	return most == 32 ? judge_ipv4(bytes, bits) : judge_ipv6(bytes);
 }
+
+bool
+vip_address_spans(const char *text)
+{
+	const char *slash = strchr(text, '/');
+
+	return slash != NULL &&
+	       prefix_of(slash + 1, strchr(text, ':') != NULL ? 127 : 31) > 0;
+}

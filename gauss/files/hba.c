@@ -191,6 +191,38 @@ is_local(const struct address *host, bool is_network)
 	return is;
 }
 
+static unsigned
+count_bits(const struct address *mask)
+{
+	unsigned n = 0;
+
+	for (size_t i = 0; i < mask->nbytes; i++)
+		n += (unsigned)__builtin_popcount(mask->bytes[i]);
+	return n;
+}
+
+unsigned
+hba_local_prefix(const char *address)
+{
+	struct address host = parse(address);
+	struct ifaddrs *found = NULL;
+	unsigned longest = 0;
+
+	if (getifaddrs(&found) != 0)
+		return 0;
+	for (const struct ifaddrs *at = found; at != NULL; at = at->ifa_next) {
+		struct address own = bytes_of(at->ifa_addr);
+		struct address mask = bytes_of(at->ifa_netmask);
+		unsigned bits = count_bits(&mask);
+
+		if (bits > longest && bits < own.nbytes * 8 &&
+		    is_within(&host, &own, &mask))
+			longest = bits;
+	}
+	freeifaddrs(found);
+	return longest;
+}
+
 struct line {
 	bool is_for_them, is_for_user;
 	struct word from;         /* the address column; "" for a local line */

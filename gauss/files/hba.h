@@ -24,6 +24,10 @@ bool hba_trusts(const char *text, const char *user, const char *host);
 unsigned hba_find_obstacle(
     const char *text, const char *user, const char *host);
 
+/* Returns the prefix length for a rule that admits the address's neighbours:
+ * that of the smallest local network that contains it, or 0 if none does. */
+unsigned hba_local_prefix(const char *address);
+
 #define HBA_STRANGERS_MAX 16
 
 struct hba_stranger {

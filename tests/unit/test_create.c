@@ -30,6 +30,7 @@ begin(unsigned nnodes)
 	memset(&facts, 0, sizeof(facts));
 	wishes =
 	    (struct create_wishes){ { "", "10.0.0.100/24" }, .gateway = "" };
+	strcpy(facts.client_networks, "10.0.0.100/24");
 	strcpy(facts.hostname, "n1");
 	strcpy(facts.owner, "omm");
 	strcpy(facts.gateway, "10.0.0.1");
@@ -850,7 +851,29 @@ pcsd_must_answer_for_every_file(void)
 	CHECK(!pcsd_files_parse("<html>", paths, exist, &why));
 }
 
-CHECK_MAIN(no_database_is_made_beside_that_of_another_node,
+static void
+clients_get_a_rule_or_the_administrator_a_warning(void)
+{
+	static const char *const lonely[] = { "", "10.0.0.100", "10.0.0.100/32",
+		"10.0.0.100/24 fd00::9/128" };
+
+	begin(3);
+	wishes.resources.vips = "10.0.0.100 fd00::9";
+	strcpy(facts.client_networks, "10.0.0.100/24 fd00::9/32");
+	make_plan();
+	CHECK(is_planned("host all all 10.0.0.100/24 sha256"));
+	CHECK(is_planned("host all all fd00::9/32 sha256"));
+	CHECK(count_faults() == 0 && !is_said("cannot log in"));
+	for (size_t i = 0; i < sizeof(lonely) / sizeof(lonely[0]); i++) {
+		strcpy(facts.client_networks, lonely[i]);
+		CHECK(count_faults() == 0 && is_said("cannot log in"));
+	}
+	facts.adopt.is_new = false;
+	CHECK(count_faults() == 0 && !is_said("cannot log in"));
+}
+
+CHECK_MAIN(clients_get_a_rule_or_the_administrator_a_warning,
+    no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,
     an_unfinished_directory_is_never_taken_for_a_database,
     pcsd_must_answer_for_every_file,

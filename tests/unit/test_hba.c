@@ -164,7 +164,17 @@ a_line_that_hides_the_trust_is_found(void)
 	CHECK(hba_find_obstacle(text, "omm", "10.0.0.3") == 0);
 }
 
-CHECK_MAIN(a_line_that_hides_the_trust_is_found,
+static void
+an_address_has_the_prefix_of_its_interface(void)
+{
+	CHECK(hba_local_prefix("127.1.2.3") == 8);
+	CHECK(hba_local_prefix("::1") == 0); /* has no neighbours */
+	CHECK(hba_local_prefix("255.0.0.1") == 0);
+	CHECK(hba_local_prefix("no address") == 0);
+}
+
+CHECK_MAIN(an_address_has_the_prefix_of_its_interface,
+    a_line_that_hides_the_trust_is_found,
     trust_for_others_than_the_nodes_is_found, a_line_for_the_address_lets_in,
     networks_and_masks_are_understood, the_networks_of_this_host_are_known,
     the_first_line_that_matches_decides, lists_and_quotes_are_understood,
