@@ -25,6 +25,8 @@
 /* How long the process may take to exit after its shutdown is complete; then it
  * is killed. */
 #define EXIT_MS 1000
+/* The longest wait for a moment at which a shutdown does not stall. */
+#define MOMENT_MS 5000
 
 /* Returns the end of a percentage of the time left. */
 static struct moment
@@ -72,6 +74,16 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 	return ended || is_over;
 }
 
+static void
+await_moment(pid_t postmaster, struct moment until)
+{
+	if (!shutdown_await_moment(
+		postmaster, moment_earlier(share(until, 25),
+				moment_after(moment_now(), MOMENT_MS))))
+		log_warning(
+		    "The server's thread txnsnapcapturer stays busy: the shutdown may take 30 s longer");
+}
+
 /* Sends a signal to the server and waits for its end. "gs_ctl stop" does the
  * same, but checks for the end only once a second, and may be missing while it
  * is being upgraded. */
@@ -85,6 +97,8 @@ stop_by(const struct instance *instance, int signal, enum halt_until what,
 
 	if (process_find(instance, &postmaster) != PROCESS_RUNNING)
 		return true;
+	if (signal == SIGINT)
+		await_moment(postmaster, until);
 	fd = process_watch(postmaster);
 	if (fd < 0 && errno == ESRCH)
 		return true;

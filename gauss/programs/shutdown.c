@@ -1,14 +1,75 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/shutdown.h"
 
+#include <poll.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "gauss/files/pid_file.h"
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/control.h"
 #include "gauss/programs/proc_stat.h"
 #include "gauss/programs/process.h"
+
+/* During a round, txnsnapcapturer wakes every 10 ms. */
+#define ASLEEP_MS 25
+
+/* Returns how often the thread has gone to sleep, or 0 if that is unknown. */
+static unsigned long
+count_sleeps(pid_t thread)
+{
+	static const char key[] = "\nvoluntary_ctxt_switches:";
+	char directory[32], text[8192];
+	const char *line;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)thread);
+	if (small_file_read(directory, "status", text, sizeof(text)) < 0)
+		return 0;
+	line = strstr(text, key);
+	return line == NULL ? 0 : strtoul(line + strlen(key), NULL, 10);
+}
+
+/* Returns false unless the thread sleeps throughout ASLEEP_MS, or has ended. */
+static bool
+stays_asleep(pid_t thread)
+{
+	unsigned long before = count_sleeps(thread);
+	struct proc_stat stat;
+
+	(void)poll(NULL, 0, ASLEEP_MS);
+	return !proc_stat_read(thread, &stat) ||
+	       (stat.state == 'S' && count_sleeps(thread) == before);
+}
+
+/* context points to the address at which the thread's id is stored. */
+static bool
+is_capturer(pid_t thread, const void *context)
+{
+	pid_t *const *ret_thread = context;
+	struct proc_stat stat;
+
+	**ret_thread = thread;
+	return proc_stat_read(thread, &stat) &&
+	       strcmp(stat.name, "txnsnapcapturer") == 0;
+}
+
+/* Watches the thread in /proc, because a server that must be stopped may not
+ * answer queries. */
+bool
+shutdown_await_moment(pid_t postmaster, struct moment deadline)
+{
+	pid_t capturer = 0, *found = &capturer;
+
+	if (!process_any_thread(postmaster, is_capturer, &found))
+		return true;
+	while (!stays_asleep(capturer))
+		if (moment_left_ms(deadline, moment_now()) <= 0)
+			return false;
+	return true;
+}
 
 bool
 shutdown_may_lose(const char *thread)

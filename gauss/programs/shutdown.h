@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shutdown.h - detects that a server that is shutting down has nothing left to
- * write or to send.
+ * shutdown.h - finds the moment to begin a server's shutdown, and detects that
+ * the server has nothing left to write or to send.
  *
  * openGauss's process exits up to a second later than that, because its
  * heartbeat thread checks for a shutdown only once a second, and because much
@@ -16,6 +16,16 @@
 #include "ocf/moment.h"
 
 struct instance;
+
+/*
+ * Waits until a fast shutdown would not stall. Returns false at the deadline.
+ *
+ * Every 3 s a primary's thread txnsnapcapturer has the postmaster start a
+ * worker for each database in turn. During such a round it ignores a shutdown,
+ * but the postmaster starts no more workers. The thread then waits 30 s for the
+ * next one, and the shutdown checkpoint waits for the thread.
+ */
+bool shutdown_await_moment(pid_t postmaster, struct moment deadline);
 
 /* Returns true if the thread neither writes data nor sends any to a standby. */
 bool shutdown_may_lose(const char *thread);

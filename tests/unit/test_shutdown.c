@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/shutdown.h"
 
+#include <poll.h>
 #include <pthread.h>
+#include <stdatomic.h>
 #include <sys/prctl.h>
 
 #include "gauss/instance.h"
@@ -149,6 +151,53 @@ a_server_without_a_pid_file_whose_data_was_shut_down_is_over(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_real_primary_has_sent_all_before_its_end,
+static atomic_bool in_round;
+
+static void *
+be_a_capturer(void *name)
+{
+	(void)prctl(PR_SET_NAME, name);
+	(void)pthread_barrier_wait(&named);
+	while (in_round)
+		(void)poll(NULL, 0, 1);
+	(void)pthread_barrier_wait(&named);
+	return NULL;
+}
+
+/* Returns true if a shutdown waits while a thread of this name is busy. */
+static bool
+waits_for(char *name)
+{
+	unsigned nwaits = 0;
+	pthread_t thread;
+
+	in_round = true;
+	(void)pthread_barrier_init(&named, NULL, 2);
+	if (pthread_create(&thread, NULL, be_a_capturer, name) != 0)
+		exit(1);
+	(void)pthread_barrier_wait(&named);
+	/* Several times, because the host may stall the thread's timer. */
+	for (int i = 0; i < 9; i++)
+		nwaits += !shutdown_await_moment(getpid(), moment_now());
+	in_round = false;
+	CHECK(shutdown_await_moment(
+	    getpid(), moment_after(moment_now(), LOOK_MS)));
+	(void)pthread_barrier_wait(&named);
+	(void)pthread_join(thread, NULL);
+	(void)pthread_barrier_destroy(&named);
+	return nwaits > 4;
+}
+
+static void
+a_shutdown_begins_between_the_rounds_of_snapshots(void)
+{
+	char capturer[] = "txnsnapcapturer", writer[] = "WALwriter";
+
+	CHECK(waits_for(capturer));
+	CHECK(!waits_for(writer));
+}
+
+CHECK_MAIN(a_shutdown_begins_between_the_rounds_of_snapshots,
+    a_real_primary_has_sent_all_before_its_end,
     only_data_that_was_shut_down_is_saved,
     a_server_without_a_pid_file_whose_data_was_shut_down_is_over)
