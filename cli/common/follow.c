@@ -12,6 +12,9 @@
 
 #define POLL_MS           100
 #define POLLS_PER_REQUEST 5
+#define SILENT_MS         5000
+
+static struct moment last_printed;
 
 /* The keeper sends no notifications, so its status is polled. */
 bool
@@ -32,6 +35,18 @@ follow_print_progress(struct moment begun, const struct why *why)
 	    (long long)(ms % 1000 / 100));
 	table_say(stdout, why->text);
 	(void)fflush(stdout);
+	last_printed = moment_now();
+}
+
+/* The lines become rarer during a long wait, such as a rebuild. */
+bool
+follow_is_silent(struct moment begun)
+{
+	int64_t waited_ms = moment_between_ms(begun, moment_now());
+	int64_t silent_ms = moment_between_ms(last_printed, moment_now());
+
+	return waited_ms >= SILENT_MS && silent_ms >= SILENT_MS &&
+	       silent_ms >= waited_ms / 4;
 }
 
 /* Returns false if the keeper does not answer, which may be temporary. */
@@ -45,9 +60,13 @@ poll_handover(struct handover *handover, const char *database,
 	if (!inquiry_document(REQUEST_STATUS, database, &document, why))
 		return false;
 	found = status_lookup_database(&document, database, why);
-	if (found != NULL && handover_look(handover, found, why) &&
-	    handover->step != HANDOVER_FAILED)
+	if (found != NULL && handover_look(handover, found, why)) {
+		if (handover->step != HANDOVER_FAILED)
+			follow_print_progress(begun, why);
+	} else if (found != NULL && follow_is_silent(begun)) {
+		handover_awaited(handover, found, why);
 		follow_print_progress(begun, why);
+	}
 	json_read_close(&document);
 	return found != NULL;
 }

@@ -20,6 +20,10 @@ bool follow_wait(struct moment deadline);
 /* Prints the seconds since begun, and *why. */
 void follow_print_progress(struct moment begun, const struct why *why);
 
+/* Returns true if no progress was printed for so long that the caller should
+ * print what it waits for. */
+bool follow_is_silent(struct moment begun);
+
 /*
  * Waits until the handover has reached the step target: HANDOVER_NAMED or
  * HANDOVER_DONE. Returns false and sets *why if it fails or times out.

@@ -18,8 +18,12 @@ poll_task(struct task_progress *progress, const char *database,
 
 	if (!choice_make(database, &choice, why))
 		return false;
-	if (task_progress_look(progress, choice.database, why))
+	if (task_progress_look(progress, choice.database, why)) {
 		follow_print_progress(begun, why);
+	} else if (follow_is_silent(begun)) {
+		task_progress_awaited(progress, why);
+		follow_print_progress(begun, why);
+	}
 	choice_drop(&choice);
 	return true;
 }

@@ -209,3 +209,33 @@ handover_look(struct handover *handover, const struct json_value *database,
 	    handover, name, json_read_number(record, "term"), ret_why);
 	return true;
 }
+
+void
+handover_awaited(const struct handover *handover,
+    const struct json_value *database, struct why *ret_why)
+{
+	const struct json_value *old =
+	    status_lookup_node(database, handover->from);
+	const char *next =
+	    granted_to(handover, json_read_member(database, "record"));
+
+	if (handover->step < HANDOVER_GRANTED && old != NULL &&
+	    status_lookup_is_heard(old) && !json_read_flag(old, "answered"))
+		why_set(ret_why,
+		    "waiting for %s to shut down and start as a standby",
+		    handover->from);
+	else if (handover->step == HANDOVER_ASKED)
+		why_set(ret_why,
+		    "waiting for %s to write a checkpoint and be demoted",
+		    handover->from);
+	else if (handover->step == HANDOVER_GRANTED)
+		why_set(ret_why,
+		    "waiting for %s to replay its WAL and become the primary",
+		    next);
+	else if (handover->step > HANDOVER_GRANTED)
+		why_set(ret_why, "waiting for the standbys to follow %s", next);
+	else
+		why_set(ret_why, "waiting for a promotion: %s",
+		    json_read_text(
+			json_read_member(database, "outlook"), "sentence"));
+}

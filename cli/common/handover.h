@@ -41,4 +41,8 @@ struct handover handover_begin(
 bool handover_look(struct handover *handover, const struct json_value *database,
     struct why *ret_why);
 
+/* Describes what the present step waits for. */
+void handover_awaited(const struct handover *handover,
+    const struct json_value *database, struct why *ret_why);
+
 #endif

@@ -128,3 +128,17 @@ task_progress_look(struct task_progress *progress,
 	describe_step(progress, ret_why);
 	return true;
 }
+
+void
+task_progress_awaited(const struct task_progress *progress, struct why *ret_why)
+{
+	if (progress->step == TASK_ASKED)
+		why_set(ret_why, "waiting for %s to shut down", progress->node);
+	else if (progress->step == TASK_BEGUN)
+		why_set(ret_why,
+		    "waiting for %s to stream from the primary again",
+		    progress->node);
+	else
+		why_set(ret_why,
+		    "waiting until as many standbys are synchronous as before");
+}

@@ -40,4 +40,8 @@ struct task_progress task_progress_begin(
 bool task_progress_look(struct task_progress *progress,
     const struct json_value *database, struct why *ret_why);
 
+/* Describes what the present step waits for. */
+void task_progress_awaited(
+    const struct task_progress *progress, struct why *ret_why);
+
 #endif

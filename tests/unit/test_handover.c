@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "cli/common/follow.h"
 #include "cli/common/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
@@ -173,7 +174,44 @@ without_a_primary_there_is_nobody_to_hand_over(void)
 	(void)keeper_read(NULL);
 }
 
-CHECK_MAIN(each_step_is_told_once,
+static bool
+awaits(const char *text, const char *words)
+{
+	const struct json_value *status = database(text);
+	struct why why;
+
+	(void)handover_look(&handover, status, &why);
+	handover_awaited(&handover, status, &why);
+	return strstr(why.text, words) != NULL;
+}
+
+static void
+each_step_names_what_it_waits_for(void)
+{
+	handover = handover_begin(database(keeper_says), "n2");
+	CHECK(awaits(keeper_says, "for n1 to write a checkpoint"));
+	CHECK(
+	    awaits(keeper_spoilt(keeper_says, "\"answered\":true,\"data\":\"n1",
+		       "\"answered\":false,\"data\":\"n1"),
+		"for n1 to shut down"));
+	CHECK(awaits(stopped(), "for a promotion: n2 would"));
+	CHECK(awaits(granted(stopped(), "2", "n2"), "for n2 to replay"));
+	CHECK(awaits(settled(), "for the standbys to follow n2"));
+}
+
+static void
+a_wait_is_printed_only_after_a_silence(void)
+{
+	struct moment begun = moment_after(moment_now(), -6000);
+
+	CHECK(!follow_is_silent(moment_now()));
+	CHECK(follow_is_silent(begun));
+	follow_print_progress(begun, &(struct why){ "waiting" });
+	CHECK(!follow_is_silent(begun));
+}
+
+CHECK_MAIN(each_step_names_what_it_waits_for,
+    a_wait_is_printed_only_after_a_silence, each_step_is_told_once,
     its_own_keeper_knows_earlier_that_it_is_writable,
     another_than_was_wished_is_a_failure, the_old_primary_again_is_a_failure,
     what_the_keepers_give_up_is_a_failure,
