@@ -164,18 +164,22 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 }
 
 static void
-check_outlook(const struct check_keeper *keeper, struct findings *findings)
+check_outlook(const struct check_facts *facts, struct findings *findings)
 {
-	if (keeper->outlook.text[0] != '\0')
-		findings_type(
-		    findings_add(findings,
-			keeper->has_primary ? SEVERITY_WARNING : SEVERITY_FAULT,
-			"keeper", "%s: %s",
-			keeper->has_primary
-			    ? "the next failure may stop the service"
-			    : "there is no primary",
-			keeper->outlook.text),
-		    "gaussha status; crm_mon -1 shows why a database does not run");
+	const struct check_keeper *keeper = &facts->keeper;
+	struct finding *finding;
+
+	if (keeper->outlook.text[0] == '\0')
+		return;
+	finding = findings_add(findings,
+	    keeper->has_primary ? SEVERITY_WARNING : SEVERITY_FAULT, "keeper",
+	    "%s: %s",
+	    keeper->has_primary ? "the next failure may stop the service"
+				: "there is no primary",
+	    keeper->outlook.text);
+	findings_type(finding,
+	    "gaussha status; crm_mon -1 shows why a database does not run");
+	decide_check_corosync_prefer_votes(facts, finding);
 }
 
 static bool
@@ -207,12 +211,17 @@ check_offline(const struct check_facts *facts, struct findings *findings)
 }
 
 static void
-check_down(const struct check_keeper *keeper, struct findings *findings)
+check_down(const struct check_facts *facts, struct findings *findings)
 {
-	if (keeper->down[0] != '\0')
-		findings_type(findings_add(findings, SEVERITY_WARNING, "keeper",
-				  "no database runs: %s", keeper->down),
-		    "crm_mon -1   # shows why; correct that, then: pcs resource cleanup");
+	struct finding *finding;
+
+	if (facts->keeper.down[0] == '\0')
+		return;
+	finding = findings_add(findings, SEVERITY_WARNING, "keeper",
+	    "no database runs: %s", facts->keeper.down);
+	findings_type(finding,
+	    "crm_mon -1   # shows why; correct that, then: pcs resource cleanup");
+	decide_check_corosync_prefer_votes(facts, finding);
 }
 
 static void
@@ -303,9 +312,9 @@ check_keeper(const struct check_facts *facts, struct findings *findings)
 		return;
 	}
 	check_releases(facts, findings);
-	check_outlook(&facts->keeper, findings);
+	check_outlook(facts, findings);
 	check_offline(facts, findings);
-	check_down(&facts->keeper, findings);
+	check_down(facts, findings);
 	check_unrestarted(&facts->keeper, findings);
 	check_monitor(&facts->keeper, findings);
 	check_filters(facts, findings);

@@ -29,6 +29,11 @@ bool decide_check_corosync_awaits_node(const struct check_facts *facts);
  * may be NULL. */
 void decide_check_corosync_prefer_node(
     const struct check_facts *facts, struct finding *finding);
+/* For a finding that can follow from keepers without a majority. If they lack
+ * only the vote that the quorum device should not have, taking it away becomes
+ * the remedy. finding may be NULL. */
+void decide_check_corosync_prefer_votes(
+    const struct check_facts *facts, struct finding *finding);
 void decide_check_cluster(
     const struct check_facts *facts, struct findings *findings);
 /* Returns the duration of the keepers' lease, which follows from corosync's
@@ -52,7 +57,7 @@ void decide_check_refusal(
 void decide_check_wal(
     const struct check_facts *facts, struct findings *findings);
 
-/* Checks parameters that contain node names. */
+/* Checks parameters that depend on the nodes' names or number. */
 void decide_check_preferences(
     const struct check_facts *facts, struct findings *findings);
 

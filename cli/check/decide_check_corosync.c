@@ -231,6 +231,30 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 			    features[i].name);
 }
 
+/* The command sets the votes, and also starts a device that does not run. */
+static void
+type_enable(const struct check_corosync *corosync, struct finding *finding)
+{
+	findings_type(finding,
+	    "gaussha quorum enable --gateway \"%s\"%s%s   # on every node; it sets votes: %u",
+	    corosync->gateways[0] != '\0' ? corosync->gateways : "ADDRESS",
+	    corosync->relay[0] != '\0' ? " --relay " : "", corosync->relay,
+	    decide_device_votes(corosync->nnodes));
+}
+
+void
+decide_check_corosync_prefer_votes(
+    const struct check_facts *facts, struct finding *finding)
+{
+	const struct check_corosync *corosync = &facts->corosync;
+
+	if (has_gateway(corosync) && facts->keeper.lacks_majority &&
+	    facts->keeper.nonline == corosync->nnodes &&
+	    corosync->device_votes >
+		(long)decide_device_votes(corosync->nnodes))
+		type_enable(corosync, finding);
+}
+
 static void
 check_device_votes(const struct check_facts *facts, struct findings *findings)
 {
@@ -248,9 +272,7 @@ check_device_votes(const struct check_facts *facts, struct findings *findings)
 	    corosync->device_votes < 0
 		? ": with the default, one node of four would be quorate"
 		: "");
-	findings_type(finding,
-	    "in /etc/corosync/corosync.conf, quorum, device: votes: %ld; then pcs cluster sync && pcs cluster reload corosync",
-	    votes);
+	type_enable(corosync, finding);
 	if (corosync->device_votes ==
 	    (long)decide_device_votes(corosync->nnodes + 1))
 		decide_check_corosync_prefer_node(facts, finding);

@@ -292,14 +292,16 @@ check_peers(const struct looked_at *at)
 	unsigned nnodes = at->facts->corosync.nnodes;
 	unsigned npeers = at->database->npeers - at->database->region.npeers;
 
-	if (at->database->npeers == 0 || npeers + 1 < nnodes)
-		type_peer(at,
-		    findings_add(at->findings,
-			npeers == 0 ? SEVERITY_FAULT : SEVERITY_WARNING,
-			at->of->name,
-			"replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
-			npeers, nnodes > 0 ? nnodes - 1 : 0),
-		    at->database->npeers + 1);
+	if (at->database->npeers == 0 || npeers + 1 < nnodes) {
+		struct finding *finding = findings_add(at->findings,
+		    npeers == 0 ? SEVERITY_FAULT : SEVERITY_WARNING,
+		    at->of->name,
+		    "replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
+		    npeers, nnodes > 0 ? nnodes - 1 : 0);
+
+		type_peer(at, finding, at->database->npeers + 1);
+		decide_check_corosync_prefer_votes(at->facts, finding);
+	}
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
 		const struct check_peer *peer = &at->database->peers[i];
 
@@ -518,8 +520,9 @@ decide_check_database(
 	const struct check_database *database = at.database;
 
 	if (!database->is_fit) {
-		findings_add(findings, SEVERITY_FAULT, at.of->name, "%s",
-		    database->unfit.text);
+		decide_check_corosync_prefer_votes(
+		    facts, findings_add(findings, SEVERITY_FAULT, at.of->name,
+			       "%s", database->unfit.text));
 		return;
 	}
 	if (database->gs_ctl_runs)

@@ -87,6 +87,10 @@ note_lease(
 	database->may_stand_alone =
 	    xml_find_pair(primitive, set, "sync_least", value, sizeof(value)) &&
 	    strcmp(value, "0") == 0;
+	database->wants_one_standby =
+	    xml_find_pair(
+		primitive, set, "sync_standbys", value, sizeof(value)) &&
+	    strcmp(value, "1") == 0;
 	database->is_lite =
 	    xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
 	    strcmp(value, "lite") == 0;
@@ -115,6 +119,8 @@ static void
 note_preferences(
     const xmlNode *primitive, const char *set, struct cib_database *database)
 {
+	(void)xml_find_pair(primitive, set, "cascades", database->cascades,
+	    sizeof(database->cascades));
 	(void)xml_find_pair(primitive, set, "never_sync", database->never_sync,
 	    sizeof(database->never_sync));
 	(void)xml_find_pair(primitive, set, "never_promoted",

@@ -35,6 +35,7 @@ struct cib_database {
 	char datadir[CIB_PATH_MAX], gausshome[CIB_PATH_MAX];
 	bool is_soft;           /* lease=soft */
 	bool may_stand_alone;   /* sync_least=0 */
+	bool wants_one_standby; /* sync_standbys=1 */
 	bool is_lite;           /* mode=lite */
 	bool is_released;       /* release=true */
 	unsigned restored_s;    /* the parameter restored */
@@ -46,6 +47,7 @@ struct cib_database {
 	char watchdog_device[CIB_PATH_MAX];
 	/* Node names, as given in the parameters of these names. */
 	char never_sync[256], never_promoted[256], promoted_last[256];
+	char cascades[256];
 };
 
 struct cib_vip {

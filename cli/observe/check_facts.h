@@ -47,6 +47,8 @@ struct check_corosync {
 	long sync_timeout_ms;       /* defaults to corosync's 30 s */
 	unsigned sbd_watchdog_s;    /* 0 if SBD does not run */
 	struct why objection, hint; /* see gateway_words.h */
+	/* The device's address and relay; "" if not configured. */
+	char gateways[SETTINGS_VALUE_MAX], relay[16];
 };
 
 /* The gateway as seen by this node's quorum device. */

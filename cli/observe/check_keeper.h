@@ -28,6 +28,7 @@ struct check_keeper {
 	/* An application_name used by two nodes, or "", and these nodes. */
 	char shared_name[64], sharing[2][64];
 	char nodes[1024]; /* known node names, separated by blanks */
+	bool lacks_majority;
 	unsigned nonline;
 	long online[32];    /* ids of the nodes whose keepers report */
 	struct why outlook; /* why a failover would not succeed, or "" */

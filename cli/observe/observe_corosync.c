@@ -214,8 +214,14 @@ fill_quorum(const struct settings *settings, struct check_corosync *corosync)
 static void
 fill_gateway(const struct settings *settings, struct check_corosync *corosync)
 {
+	const char *address = settings_find(settings, GATEWAY "address");
+	const char *relay = settings_find(settings, GATEWAY "relay");
 	static struct config config;
 
+	snprintf(corosync->gateways, sizeof(corosync->gateways), "%s",
+	    address != NULL ? address : "");
+	snprintf(corosync->relay, sizeof(corosync->relay), "%.15s",
+	    relay != NULL ? relay : "");
 	config.nrows = 0;
 	for (size_t i = 0; i < settings->n; i++) {
 		const struct setting *setting = &settings->list[i];

@@ -224,6 +224,9 @@ observe_keeper(struct check_keeper *ret_keeper)
 	    "%s",
 	    json_read_text(
 		json_read_member(database, "view"), "not_exclusive"));
+	ret_keeper->lacks_majority =
+	    database != NULL &&
+	    !json_read_flag(json_read_member(database, "view"), "active");
 	find_export_error(database, ret_keeper);
 	find_releases(database, ret_keeper);
 	note_nodes(database, ret_keeper);

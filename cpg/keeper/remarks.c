@@ -113,6 +113,20 @@ print_unlike(
 	json_text(json, NULL, why.text);
 }
 
+/* A new node does not count before it has been in a view. So the other nodes of
+ * a grown pair depend on a vote that the device should no longer have. */
+static void
+print_surplus_vote(struct json *json, const struct view *view)
+{
+	const struct partition_verdict *verdict = &view->verdict;
+
+	if (!view_is_active(view) && verdict->has_device &&
+	    verdict->is_gateway && verdict->nvoters > 1 &&
+	    verdict->nvoters % 2 == 1 && view->group.nnodes == verdict->nvoters)
+		json_text(json, NULL,
+		    "the quorum device still has the vote for an even number of nodes: run gaussha quorum enable --gateway ADDRESS on every node");
+}
+
 void
 remarks_print(struct json *json, const char *name,
     const struct database *database, const struct wal_warnings *wal,
@@ -148,5 +162,6 @@ remarks_print(struct json *json, const char *name,
 		json_text(json, NULL, why.text);
 	if (links_trouble()[0] != '\0')
 		json_text(json, NULL, links_trouble());
+	print_surplus_vote(json, &database->view);
 	json_close(json, ']');
 }

@@ -4,6 +4,7 @@
 import concurrent.futures
 import contextlib
 import os
+import re
 import sys
 import time
 import unittest
@@ -29,7 +30,7 @@ EXAMPLE = ("totem {\\n version: 2\\n cluster_name: debian\\n}\\nnodelist {\\n no
            "  name: node1\\n  nodeid: 1\\n  ring0_addr: 127.0.0.1\\n }\\n}\\n")
 GS_GUC = "/opt/openGauss/bin/gs_guc"
 SECOND_VIP, SALES_VIP = "10.99.0.101", "10.99.0.102"
-CREATE_S, SILENCE_S, CLOSED_S = 600, 3, 90
+CREATE_S, SILENCE_S, CLOSED_S, STATUS_S = 600, 3, 90, 120
 PCSD_PORT = 2224
 # Corosync spins until its ring is formed. More nodes than these would starve each
 # other on the lab's few cores, so they start without real-time priority.
@@ -71,9 +72,9 @@ class Create(unittest.TestCase):
         print(done.stdout + done.stderr, flush=True)
         return done
 
-    def make(self, *words, answer=None):
+    def make(self, *words, answer=None, vip=f"{VIP}/24"):
         begun = time.monotonic()
-        done = self.create(*words, "--vip", f"{VIP}/24", "--password-file", SECRET_FILE,
+        done = self.create(*words, "--vip", vip, "--password-file", SECRET_FILE,
                            "--apply", *([] if answer else ["--yes"]), answer=answer)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(done.stdout.count("pcs resource create db "), 1, "one plan")
@@ -332,6 +333,42 @@ class Create(unittest.TestCase):
                             CLOSED_S, "n4 does not reach pcsd of n2", 0.5)
         self.on("n4", "gaussha prepare")
         self.assertTrue(firewalld.reaches(self.lab, "client", "n4", PCSD_PORT))
+
+    def wait_status(self, pattern):
+        def status():
+            return self.lab.exec_("n1", "gaussha", "status").stdout
+        try:
+            self.lab.wait_until(lambda: re.search(pattern, status()), STATUS_S, pattern, 1)
+        finally:
+            print(status(), flush=True)
+
+    def test_a_pair_boots_with_its_quorum_device_and_grows_by_the_remedies(self):
+        self.bare(3)
+        self.make("n1", "n2", vip=VIP)
+        self.assertRegex(self.on("n1", f"cat {database.DATADIR}/pg_hba.conf"),
+                         rf"host\s+all\s+all\s+{VIP}/24\s+sha256")
+        self.on("n2", "pcs cluster stop --force")
+        self.lab.power_off("n2")
+        self.lab.power_on("n2")
+        self.wait_status("n2 +online +Standby +Normal .* 1 of 1")
+        # Without the device's vote there, the new node cannot join by itself.
+        self.on("n2", "systemctl stop gaussha-quorumd")
+        self.on("n1", f"pcs host auth n3 addr={address('n3')} -u hacluster <{SECRET_FILE} && "
+                f"pcs cluster node add n3 addr={address('n3')} --start --enable")
+        self.on("n3", "systemctl is-enabled corosync-qdevice && systemctl is-active gaussha-quorumd")
+        self.wait_status("run gaussha quorum enable")
+        checks = {node: self.checked(node) for node in self.lab.nodes()}
+        for node, said in checks.items():
+            print(said, flush=True)
+            self.assertNotRegex(said, "resource cleanup|replconninfo2=|gs_initdb")
+            self.on(node, re.search('gaussha quorum enable --gateway ".*', said)[0])
+        self.wait_status("n3 +online +Standby +Normal")
+        server = self.stage.postmaster("n1")
+        self.on("n1", re.search("pcs resource update db sync_least=1.*", self.checked("n1"))[0])
+        self.wait_status("n2 .* Quorum .*\nn3 .* Quorum ")
+        self.assertEqual(self.stage.postmaster("n1"), server)
+        self.assertNotRegex(self.checked("n1"), "sync_least|sync_standbys|quorum enable")
+        self.assert_sound()
 
     def test_a_database_that_is_there_gets_standbys_and_loses_no_row(self):
         self.bare(3)

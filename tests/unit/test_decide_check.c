@@ -1044,9 +1044,65 @@ a_pcsd_that_every_host_reaches_is_named(void)
 	    SEVERITY_WARNING, "host", "2224/tcp", "--remove-port=2224/tcp"));
 }
 
-CHECK_MAIN(a_pcsd_that_every_host_reaches_is_named,
-    open_ways_to_the_data_are_reported, a_missing_user_for_packets_is_a_fault,
-    where_all_is_well_nothing_is_wrong, what_is_missing_is_to_be_installed,
+static bool
+finds_nothing(void)
+{
+	decide_check(&facts, &findings);
+	return findings_count(&findings, SEVERITY_OK) == findings.n;
+}
+
+static void
+a_grown_pair_must_not_keep_its_settings(void)
+{
+	struct cib_database *of = &facts.cluster.cib.databases[0];
+
+	all_is_well();
+	strcpy(facts.keeper.nodes, "n1 n2 n3");
+	of->wants_one_standby = true;
+	CHECK(finds(SEVERITY_NOTE, "db", "one of 2", "db sync_standbys=2"));
+	of->may_stand_alone = true;
+	CHECK(finds(SEVERITY_WARNING, "db", "on its disk only",
+	    "db sync_least=1 sync_standbys=2"));
+	strcpy(of->cascades, "n3");
+	CHECK(finds_nothing());
+	of->cascades[0] = '\0';
+	strcpy(of->never_sync, "n3");
+	CHECK(finds_nothing());
+	of->never_sync[0] = '\0';
+	facts.databases[0].npeers = 1; /* n3 only votes */
+	CHECK(!finds(SEVERITY_WARNING, "db", "on its disk only", ""));
+}
+
+static void
+a_pair_that_cannot_grow_gets_one_remedy(void)
+{
+	static const char enable[] =
+	    "gaussha quorum enable --gateway \"10.0.0.1\" --relay required ";
+
+	all_is_well();
+	strcpy(facts.corosync.device, "gateway");
+	strcpy(facts.corosync.gateways, "10.0.0.1");
+	strcpy(facts.corosync.relay, "required");
+	facts.corosync.device_votes = 1;
+	facts.databases[0].npeers = 1;
+	facts.keeper.nonline = 3;
+	strcpy(facts.keeper.down, "db on n3");
+	CHECK(finds(SEVERITY_WARNING, "corosync", "a wrong number", enable));
+	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
+	facts.keeper.lacks_majority = true;
+	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", enable));
+	CHECK(finds(SEVERITY_WARNING, "db", "replconninfo1..8", enable));
+	facts.databases[0].is_fit = false;
+	CHECK(finds(SEVERITY_FAULT, "db", "", enable));
+	facts.keeper.nonline = 1;
+	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
+}
+
+CHECK_MAIN(a_grown_pair_must_not_keep_its_settings,
+    a_pair_that_cannot_grow_gets_one_remedy,
+    a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
+    a_missing_user_for_packets_is_a_fault, where_all_is_well_nothing_is_wrong,
+    what_is_missing_is_to_be_installed,
     a_host_whose_address_is_part_of_a_nodes_is_named,
     pages_that_openGauss_2_0_serves_to_everybody_are_told,
     who_is_late_is_not_missing, the_time_of_a_lease_is_told_with_its_sum,
