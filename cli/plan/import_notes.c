@@ -9,6 +9,7 @@
 #include "cli/plan/import_here.h"
 #include "cli/plan/import_meta.h"
 #include "cli/plan/import_step.h"
+#include "cli/plan/vip_address.h"
 
 /* --apply fails with the first obstacle, since others may follow from it. */
 static void
@@ -139,6 +140,36 @@ note_gateways(const struct plan_of *of)
 		    of->nhosts);
 }
 
+/* Only a virtual address can have a prefix length in this file. */
+static void
+note_broadcast(const struct plan_of *of, const char *zone)
+{
+	const char *list = node_conf_value(of->conf, zone, "ping_list");
+	const char *vip = node_conf_value(of->conf, zone, "vip");
+	char gateway[NODE_CONF_NAME_MAX];
+
+	while (items_take(&list, gateway))
+		if (vip_address_broadcasts(vip, gateway))
+			import_step_note(of->plan,
+			    "line %u: %s in ping_list of [%s] looks like a broadcast address, which counts as a gateway that never answers: write the router's address instead",
+			    node_conf_find(of->conf, zone, "ping_list")->line,
+			    gateway, zone);
+}
+
+/* A missing key keeps the meaning that earlier releases gave it, although
+ * MogHA's differs. */
+static void
+note_defaults(const struct plan_of *of)
+{
+	if (node_conf_value(of->conf, "config", "lite_mode")[0] == '\0')
+		import_step_note(of->plan,
+		    "lite_mode is not set, and False is assumed although MogHA's default is True: GaussHA will write synchronous_standby_names, and fail over more than once. For a pair that should not, write lite_mode=True in [config]");
+	if (node_conf_value(
+		of->conf, "config", "primary_down_handle_method")[0] == '\0')
+		import_step_note(of->plan,
+		    "primary_down_handle_method is not set, and failover is assumed although MogHA's template has restart: to restart a crashed primary on its node first, write primary_down_handle_method=restart in [config]");
+}
+
 static void
 note_cluster(const struct plan_of *of)
 {
@@ -179,6 +210,9 @@ import_notes(const struct plan_of *of)
 	note_members(of);
 	note_zones(of);
 	note_gateways(of);
+	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
+		note_broadcast(of, import_check_zones[z]);
 	note_cluster(of);
 	note_settings(of);
+	note_defaults(of);
 }

@@ -3,6 +3,7 @@
 
 #include <arpa/inet.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -74,4 +75,21 @@ vip_address_spans(const char *text)
 
 	return slash != NULL &&
 	       prefix_of(slash + 1, strchr(text, ':') != NULL ? 127 : 31) > 0;
+}
+
+bool
+vip_address_broadcasts(const char *text, const char *other)
+{
+	size_t n = strcspn(text, "/");
+	int bits = text[n] == '/' ? prefix_of(text + n + 1, 30) : -1;
+	char address[INET6_ADDRSTRLEN];
+	uint32_t own, given, host = 0xff;
+
+	if (inet_pton(AF_INET, other, &given) != 1)
+		return false;
+	snprintf(address, sizeof(address), "%.*s", (int)n, text);
+	if (bits > 0 && inet_pton(AF_INET, address, &own) == 1 &&
+	    ntohl(own ^ given) <= UINT32_MAX >> bits)
+		host = UINT32_MAX >> bits;
+	return (ntohl(given) & host) == host;
 }

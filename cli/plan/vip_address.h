@@ -14,4 +14,8 @@ const char *vip_address_objection(const char *text);
 /* Returns true if it has a prefix length that includes other hosts. */
 bool vip_address_spans(const char *text);
 
+/* Returns true if other is the broadcast address of text's network. Outside of
+ * that network, or if text has no prefix length, /24 is assumed. */
+bool vip_address_broadcasts(const char *text, const char *other);
+
 #endif

@@ -153,7 +153,7 @@ class Programs(Case):
         self.assertEqual(changed, set(), release)
         if release == "0.4.8":
             notes = [note for note in re.findall(r"(?m)^# Note: .*", now)
-                     if "there is no cluster" not in note]
+                     if "there is no cluster" not in note and " is assumed " not in note]
             self.assertEqual(len(notes), len(re.findall(r"(?m)^# - ", then)))
 
     def test_corosync_conf_names_the_nodes(self):

@@ -62,11 +62,15 @@ is_refused(const char *text, const char *sentence)
 	return ok;
 }
 
-/* Without the note that there is no cluster yet. */
+/* Without the notes on missing keys, and that there is no cluster yet. */
 static unsigned
 count_notes(void)
 {
-	return plan.nnotes - !here.has_cluster;
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < plan.nnotes; i++)
+		n += strstr(plan.notes[i].text, " is assumed ") == NULL;
+	return n - !here.has_cluster;
 }
 
 static void
@@ -174,7 +178,7 @@ a_cluster_that_is_there_has_named_its_nodes(void)
 	CHECK(has("pcs node attribute left zone=zone1"));
 	CHECK(has("pcs node attribute right zone=zone1"));
 	CHECK(has("pcs host auth left addr=10.0.0.1 right addr=10.0.0.2"));
-	CHECK(plan.obstacle.text[0] == '\0' && plan.nnotes == 0);
+	CHECK(plan.obstacle.text[0] == '\0' && count_notes() == 0);
 	leave();
 	CHECK(makes(CONFIG TWO GATEWAY));
 	CHECK(strstr(plan.obstacle.text, "there is no cluster on this host") !=
@@ -544,7 +548,46 @@ the_plan_says_how_to_keep_local_users_out(void)
 	      NULL);
 }
 
-CHECK_MAIN(the_plan_says_how_to_keep_local_users_out,
+static void
+a_default_that_differs_from_MogHAs_is_noted(void)
+{
+	CHECK(makes(CONFIG TWO));
+	CHECK(strstr(shown, "# Note: lite_mode is not set") != NULL);
+	CHECK(strstr(shown, "# Note: primary_down_handle_method is") != NULL);
+	CHECK(strstr(shown, " mode=lite") == NULL);
+	CHECK(strstr(shown, "on_primary_failure=") == NULL);
+	CHECK(makes(CONFIG
+	    "lite_mode=False\nprimary_down_handle_method=failover\n" TWO));
+	CHECK(strstr(shown, " is assumed ") == NULL);
+}
+
+static bool
+is_broadcast(const char *vip, const char *gateways)
+{
+	char text[512];
+
+	snprintf(text, sizeof(text),
+	    CONFIG TWO "[zone1]\nhosts=host1,host2\nvip=%s\nping_list=%s\n",
+	    vip, gateways);
+	CHECK(makes(text));
+	return strstr(shown, "a broadcast address") != NULL;
+}
+
+static void
+a_broadcast_address_is_no_gateway(void)
+{
+	CHECK(is_broadcast("10.0.0.100", "10.0.0.254,10.0.0.255"));
+	CHECK(strstr(shown, "line 11: 10.0.0.255 in ping_list") != NULL);
+	CHECK(is_broadcast("", "255.255.255.255"));
+	CHECK(is_broadcast("10.0.0.100/25", "10.0.0.127"));
+	CHECK(!is_broadcast("10.0.0.100/25", "10.0.1.127"));
+	CHECK(!is_broadcast("10.0.0.100/16", "10.0.0.255"));
+	CHECK(!is_broadcast("10.0.0.100", "10.0.0.254,fd00::ff"));
+}
+
+CHECK_MAIN(a_default_that_differs_from_MogHAs_is_noted,
+    a_broadcast_address_is_no_gateway,
+    the_plan_says_how_to_keep_local_users_out,
     control_characters_are_not_printed,
     a_pair_becomes_a_cluster_and_its_database,
     a_zone_has_its_address_its_nodes_and_its_gateways,
