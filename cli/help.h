@@ -6,6 +6,7 @@
 #ifndef CLI_HELP_H
 #define CLI_HELP_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -17,7 +18,12 @@ void help_usage(FILE *out, const struct subcommand *subcommand);
 /* Lists all subcommands with their descriptions. */
 void help_all(FILE *out, const struct subcommand *subcommands, size_t n);
 
-/* Describes one subcommand and its options. */
+/* Prints the subcommands that are nearest to a mistyped word. Returns false if
+ * none is near. */
+bool help_suggest(FILE *out, const char *word,
+    const struct subcommand *subcommands, size_t n);
+
+/* Describes one subcommand and its options, with an example. */
 void help_one(FILE *out, const struct subcommand *subcommand);
 
 #endif

@@ -17,106 +17,199 @@
 #include "ocf/why.h"
 
 static const struct subcommand subcommands[] = {
-	{ "status", "[DATABASE]",
-	    ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_WATCH) |
-		ACCEPTS(OPTION_COLOR),
-	    0, "show every node, and what would happen if the primary died now",
-	    command_status },
-	{ "history", "[DATABASE]", ACCEPTS(OPTION_JSON), 0,
-	    "show every promotion: when, from which node to which, why",
-	    command_history },
-	{ "switchover", "[DATABASE]",
-	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_WAIT),
-	    0, "make another node the primary; nothing is lost",
-	    command_switchover },
-	{ "restart", "[DATABASE]",
-	    ACCEPTS(OPTION_NODE) | ACCEPTS(OPTION_TO) |
-		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DRY_RUN),
-	    0, "restart openGauss, one node after another", command_restart },
-	{ "rebuild", "NODE",
-	    ACCEPTS(OPTION_FROM) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DATABASE),
-	    0, "copy a standby's data anew", command_rebuild },
-	{ "replace", "OLD NEW",
-	    ACCEPTS(OPTION_ADDR) | ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_DATABASE),
-	    ACCEPTS(OPTION_ADDR), "replace a lost node with a new machine",
-	    command_replace },
-	{ "promote", "[DATABASE]",
-	    ACCEPTS(OPTION_FORCE) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_TIMEOUT),
-	    ACCEPTS(OPTION_FORCE),
-	    "promote a node by force: commits may be lost", command_promote },
-	{ "survive", "[DATABASE]",
-	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT), 0,
-	    "continue with the remaining nodes when most are permanently lost",
-	    command_survive },
-	{ "restore", "DIRECTORY",
-	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DATABASE),
-	    0, "replace the data of all nodes with a restored backup",
-	    command_restore },
-	{ "copy", "open|close DIRECTORY", 0, 0,
-	    "start or stop a server in a kept copy, to read its rows",
-	    command_copy },
-	{ "region", "follow|switch|takeover",
-	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DATABASE),
-	    0,
-	    "let this region follow the other, hand over to it, or replace it",
-	    command_region },
-	{ "run", "-- COMMAND...",
-	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DATABASE),
-	    ACCEPTS(OPTION_ON),
-	    "run a command, such as a backup, on one node of a role",
-	    command_run },
-	{ "check", NULL, ACCEPTS(OPTION_JSON), 0,
-	    "find faults of this host and its cluster, with remedies",
-	    command_check },
-	{ "report", NULL,
-	    ACCEPTS(OPTION_SINCE) | ACCEPTS(OPTION_BEGIN) |
-		ACCEPTS(OPTION_END) | ACCEPTS(OPTION_LOCAL) |
-		ACCEPTS(OPTION_OUTPUT),
-	    0, "collect logs and configuration of all nodes into one file",
-	    command_report },
 	{ "prepare", NULL,
 	    ACCEPTS(OPTION_PASSWORD_FILE) | ACCEPTS(OPTION_ARCHIVE) |
 		ACCEPTS(OPTION_SHA256) | ACCEPTS(OPTION_PORT),
-	    0, "make this server ready for a cluster", command_prepare },
+	    0, "make this server ready for a cluster", command_prepare,
+	    PURPOSE_SET_UP,
+	    "Makes this server ready for a cluster: it starts pcsd and the time service,\n"
+	    "opens the firewall, and sets up a watchdog and the password of hacluster.\n"
+	    "Run it as root on every server. It changes only what is missing.",
+	    "gaussha prepare --archive openGauss-Server.tar.bz2" },
 	{ "create", "[NODE...]",
 	    ACCEPTS(OPTION_VIP) | ACCEPTS(OPTION_DATABASE) |
 		ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_DATADIR) |
 		ACCEPTS(OPTION_PORT) | ACCEPTS(OPTION_PASSWORD_FILE) |
 		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES),
 	    0, "make a cluster of these nodes, with its database",
-	    command_create },
+	    command_create, PURPOSE_SET_UP,
+	    "Makes a cluster of these nodes, with a database and its virtual IP. Run it\n"
+	    "as root on one node, after gaussha prepare on all of them. Without --apply\n"
+	    "it only prints its plan. After a failure, repeat it to continue.",
+	    "gaussha create n1 n2 n3 --vip 10.0.0.100/24 --apply" },
 	{ "adopt", "[DATADIR]",
 	    ACCEPTS(OPTION_VIP) | ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_UNDO) |
 		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DATABASE) |
 		ACCEPTS(OPTION_LOCAL_ACCESS),
-	    0, "take over a running database", command_adopt },
+	    0, "take over a running database", command_adopt, PURPOSE_SET_UP,
+	    "Brings a running primary and its standbys under the cluster without stopping\n"
+	    "them. Run it as root on the primary's node. It prints its plan, and --apply\n"
+	    "carries it out.",
+	    "gaussha adopt --vip 10.0.0.100/24 --apply" },
 	{ "import", "NODE.CONF",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
 		ACCEPTS(OPTION_LOCAL_ACCESS),
-	    0, "turn MogHA's configuration into commands", command_import },
-	{ "metrics", "[DATABASE]", ACCEPTS(OPTION_OUTPUT), 0,
-	    "print the status as OpenMetrics, for Prometheus",
-	    command_metrics },
-	{ "health", "[DATABASE]", 0, 0,
-	    "answer one HTTP request of a load balancer", command_health },
+	    0, "turn MogHA's configuration into commands", command_import,
+	    PURPOSE_SET_UP,
+	    "Reads MogHA's node.conf, and prints what becomes of each setting and the\n"
+	    "commands that make the cluster. Read its notes first. For a database that is\n"
+	    "running, use gaussha adopt.",
+	    "gaussha import node.conf" },
 	{ "quorum", "enable|disable|status|confirm",
 	    ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_RELAY) |
 		ACCEPTS(OPTION_OFF) | ACCEPTS(OPTION_YES),
 	    0, "make the gateway a third vote, in this node's corosync.conf",
-	    command_quorum },
+	    command_quorum, PURPOSE_SET_UP,
+	    "Manages the quorum device, by which the gateway decides between two halves\n"
+	    "of the cluster. Run enable as root on every node, and again after adding or\n"
+	    "removing a node. With confirm you declare that a lost node is off: if it is\n"
+	    "not, both nodes may serve.",
+	    "gaussha quorum enable --gateway 10.0.0.1" },
+	{ "status", "[DATABASE]",
+	    ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_WATCH) |
+		ACCEPTS(OPTION_COLOR),
+	    0, "show every node, and what would happen if the primary died now",
+	    command_status, PURPOSE_LOOK,
+	    "Shows the role, state and lag of every node. The sentence below the table\n"
+	    "says what would happen if the primary failed now.",
+	    "gaussha status --watch" },
+	{ "check", NULL, ACCEPTS(OPTION_JSON), 0,
+	    "find faults of this host and its cluster, with remedies",
+	    command_check, PURPOSE_LOOK,
+	    "Examines this server, the cluster and the database's settings, and prints\n"
+	    "remedies. It changes nothing. Run it as root on every node. The exit status\n"
+	    "is 1 if it finds a fault.",
+	    "gaussha check" },
+	{ "history", "[DATABASE]", ACCEPTS(OPTION_JSON), 0,
+	    "show every promotion: when, from which node to which, why",
+	    command_history, PURPOSE_LOOK,
+	    "Shows the recent promotions with their cause and duration, and the recent\n"
+	    "fencings.",
+	    "gaussha history" },
+	{ "report", NULL,
+	    ACCEPTS(OPTION_SINCE) | ACCEPTS(OPTION_BEGIN) |
+		ACCEPTS(OPTION_END) | ACCEPTS(OPTION_LOCAL) |
+		ACCEPTS(OPTION_OUTPUT),
+	    0, "collect logs and configuration of all nodes into one file",
+	    command_report, PURPOSE_LOOK,
+	    "Collects the logs, status and configuration of all nodes into one archive.\n"
+	    "Run it as root. Known kinds of passwords are removed, but logs can contain\n"
+	    "SQL and its data.",
+	    "gaussha report --since 2h" },
+	{ "metrics", "[DATABASE]", ACCEPTS(OPTION_OUTPUT), 0,
+	    "print the status as OpenMetrics, for Prometheus", command_metrics,
+	    PURPOSE_LOOK,
+	    "Prints the status as OpenMetrics, for Prometheus. Once enabled,\n"
+	    "gaussha-metrics.timer writes it to a file every 15 seconds.",
+	    "gaussha metrics --output gaussha.prom" },
+	{ "health", "[DATABASE]", 0, 0,
+	    "answer one HTTP request of a load balancer", command_health,
+	    PURPOSE_LOOK,
+	    "Answers a load balancer's HTTP request for this node's role. Enable\n"
+	    "gaussha-health.socket to serve port 8008. Run by hand, it reads one request\n"
+	    "from standard input.",
+	    "printf 'GET /primary HTTP/1.0\\r\\n\\r\\n' | gaussha health" },
+	{ "switchover", "[DATABASE]",
+	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_WAIT),
+	    0, "make another node the primary; nothing is lost",
+	    command_switchover, PURPOSE_OPERATE,
+	    "Makes a standby the primary, and the old primary its standby. No commit is\n"
+	    "lost, but clients must reconnect. Without --to, the best standby is chosen.",
+	    "gaussha switchover --to n2" },
+	{ "restart", "[DATABASE]",
+	    ACCEPTS(OPTION_NODE) | ACCEPTS(OPTION_TO) |
+		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DRY_RUN),
+	    0, "restart openGauss, one node after another", command_restart,
+	    PURPOSE_OPERATE,
+	    "Restarts openGauss so that changed settings take effect: first the standbys,\n"
+	    "one by one, then the primary by a switchover.",
+	    "gaussha restart --node n3" },
+	{ "rebuild", "NODE",
+	    ACCEPTS(OPTION_FROM) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "copy a standby's data anew", command_rebuild, PURPOSE_OPERATE,
+	    "Replaces a standby's data with a new copy. Data that may have commits which\n"
+	    "the primary lacks is renamed first; if that is impossible, it is\n"
+	    "overwritten.",
+	    "gaussha rebuild n3 --from n2" },
+	{ "replace", "OLD NEW",
+	    ACCEPTS(OPTION_ADDR) | ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DATABASE),
+	    ACCEPTS(OPTION_ADDR), "replace a lost node with a new machine",
+	    command_replace, PURPOSE_OPERATE,
+	    "Removes the lost node OLD from the cluster, and prints the commands that add\n"
+	    "the server NEW. Run it as root on a remaining node. Without --apply it only\n"
+	    "prints its plan.",
+	    "gaussha replace n3 n4 --addr 10.0.0.14 --apply" },
+	{ "run", "-- COMMAND...",
+	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
+	    ACCEPTS(OPTION_ON),
+	    "run a command, such as a backup, on one node of a role",
+	    command_run, PURPOSE_OPERATE,
+	    "Runs a command if this node is the one chosen for the role, and otherwise\n"
+	    "exits with 0. So the same timer on all nodes makes one backup. The role any\n"
+	    "means a standby, or the primary if no standby streams.",
+	    "gaussha run --on standby -- /usr/local/bin/backup" },
 	{ "pause", "[DATABASE]", 0, 0,
-	    "allow no promotion until gaussha resume", command_pause },
+	    "allow no promotion until gaussha resume", command_pause,
+	    PURPOSE_OPERATE,
+	    "Forbids all promotions, even if the primary fails, until you run gaussha\n"
+	    "resume. Pacemaker still starts and stops databases.",
+	    "gaussha pause" },
 	{ "resume", "[DATABASE]", 0, 0, "allow promotions again",
-	    command_resume },
+	    command_resume, PURPOSE_OPERATE,
+	    "Allows promotions again after gaussha pause.", "gaussha resume" },
 	{ "rearm", "[DATABASE]", 0, 0, "mode=lite: allow the next failover",
-	    command_rearm },
+	    command_rearm, PURPOSE_OPERATE,
+	    "Allows the next failover of a database with mode=lite, which fails over only\n"
+	    "once. Run it on the primary's node.",
+	    "gaussha rearm" },
+	{ "region", "follow|switch|takeover",
+	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
+	    0,
+	    "let this region follow the other, hand over to it, or replace it",
+	    command_region, PURPOSE_OPERATE,
+	    "Changes which of two regions leads. With follow, this region copies the\n"
+	    "other one. With switch, it hands over to the other one and loses no commit.\n"
+	    "With takeover, it replaces a lost region, and commits may be lost.",
+	    "gaussha region switch" },
+	{ "promote", "[DATABASE]",
+	    ACCEPTS(OPTION_FORCE) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_TIMEOUT),
+	    ACCEPTS(OPTION_FORCE),
+	    "promote a node by force: commits may be lost", command_promote,
+	    PURPOSE_EMERGENCY,
+	    "Promotes a node although the nodes with the last commits are missing.\n"
+	    "Acknowledged commits may be lost, so use it only if those nodes will never\n"
+	    "return. It asks first.",
+	    "gaussha promote --force n2" },
+	{ "survive", "[DATABASE]",
+	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT), 0,
+	    "continue with the remaining nodes when most are permanently lost",
+	    command_survive, PURPOSE_EMERGENCY,
+	    "Removes the lost nodes from a cluster that has no majority, so that the\n"
+	    "others serve again. Run it as root on a remaining node. It shows what may be\n"
+	    "lost, and asks. This cannot be undone.",
+	    "gaussha survive" },
+	{ "restore", "DIRECTORY",
+	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "replace the data of all nodes with a restored backup",
+	    command_restore, PURPOSE_EMERGENCY,
+	    "Takes all nodes back to the backup that you have restored into DIRECTORY.\n"
+	    "The database loses all later commits. Run it as root on the node with that\n"
+	    "directory. It asks before it stops the database.",
+	    "gaussha restore /var/lib/opengauss/restored" },
+	{ "copy", "open|close DIRECTORY", 0, 0,
+	    "start or stop a server in a kept copy, to read its rows",
+	    command_copy, PURPOSE_EMERGENCY,
+	    "Starts or stops a server on port 25400 in a data directory that a restore or\n"
+	    "a rebuild has kept, so that you can read its rows. Run it as the database's\n"
+	    "owner.",
+	    "gaussha copy open /var/lib/opengauss/db.before-TIME" },
 };
 
 #define NSUBCOMMANDS (sizeof(subcommands) / sizeof(subcommands[0]))
@@ -143,7 +236,8 @@ refuse_subcommand(const char *word)
 
 	why_set(&why, "there is no command \"%s\"", word);
 	(void)tell_failure(&why);
-	help_all(stderr, subcommands, NSUBCOMMANDS);
+	if (!help_suggest(stderr, word, subcommands, NSUBCOMMANDS))
+		help_all(stderr, subcommands, NSUBCOMMANDS);
 	return STATUS_USAGE;
 }
 

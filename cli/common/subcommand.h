@@ -12,6 +12,15 @@ struct arguments;
 
 #define STATUS_USAGE 2 /* exit status for a usage error */
 
+/* The groups of gaussha help. */
+enum purpose {
+	PURPOSE_SET_UP,
+	PURPOSE_LOOK,
+	PURPOSE_OPERATE,
+	PURPOSE_EMERGENCY,
+	PURPOSES_COUNT,
+};
+
 struct subcommand {
 	const char *name;
 	const char *operand; /* "DATABASE", in brackets if it is optional */
@@ -21,6 +30,9 @@ struct subcommand {
 	/* Returns the exit status: 0, 1 after printing an error, or
 	 * STATUS_USAGE. */
 	int (*run)(const struct arguments *arguments);
+	enum purpose purpose;
+	const char *description; /* sentences, in lines for a terminal */
+	const char *example;
 };
 
 /* Each is in the file of its name. */

@@ -45,9 +45,10 @@ class Texts(unittest.TestCase):
         self.assertFalse(missing, "\ncli/chinese.c has no translation of:\n" + "\n".join(missing))
 
     def test_every_translation_is_used(self):
-        shown = "\n".join(all_help("zh_CN.UTF-8"))
+        shown = "\n".join(all_help("zh_CN.UTF-8")) + gaussha("stauts", LANG="zh").decode()
         source = quotes.read(f"{CHECKOUT}/cli/chinese.c")
-        translations = [text for text in quotes.sentences(source) if not text.isascii()]
+        translations = [text.replace("\\n", "\n") for text in quotes.sentences(source)
+                        if not text.isascii()]
         self.assertGreater(len(translations), 40)
         self.assertEqual([text for text in translations if text not in shown], [])
 
@@ -60,6 +61,38 @@ class Texts(unittest.TestCase):
         wanted = all_help("zh_CN.UTF-8")
         for charset in ("utf8", "GBK", "gb18030", "GB2312"):
             self.assertEqual(all_help(f"zh_CN.{charset}", charset), wanted, charset)
+
+
+class Guidance(unittest.TestCase):
+    def test_the_commands_are_grouped_and_begin_with_the_first_steps(self):
+        groups = [re.findall(r"(?m)^    (\w+)", part)
+                  for part in gaussha("help").decode().split("\n\n")[1:-1]]
+        self.assertEqual([group[:2] for group in groups], [
+            ["prepare", "create"], ["status", "check"], ["switchover", "restart"],
+            ["promote", "survive"]])
+
+    def test_every_command_has_sentences_and_an_example_with_its_own_options(self):
+        for command in re.findall(r"(?m)^    (\w+) ", gaussha("help").decode()):
+            usage, description, *options, example = gaussha("help", command).decode().split("\n\n")
+            self.assertRegex(description, r"(?s)^[A-Z].*\.$")
+            for line in "".join(options).splitlines():
+                self.assertRegex(line, r" [A-Z][a-z]+ .*\.$")
+            self.assertRegex(example, rf"^Example: .*gaussha {command}\b")
+            self.assertLessEqual(set(re.findall(r"--\w+", example)), set(re.findall(r"--\w+", usage)))
+            for line in "\n".join([description, *options, example]).splitlines():
+                self.assertLessEqual(len(line), COLUMNS, line)
+
+    def test_a_typo_gets_the_nearest_commands_instead_of_all(self):
+        for word, meant in (("stauts", "status"), ("STATUS", "status"), ("chek", "check"),
+                            ("--status", "status"), ("switch", "switchover"), ("rnu", "run"),
+                            ("rest", "restart, gaussha restore")):
+            for words in ([word], ["help", word]):
+                self.assertEqual(gaussha(*words).decode().splitlines()[1:],
+                                 [f"Did you mean: gaussha {meant}"], words)
+
+    def test_another_word_gets_all_commands(self):
+        for word in ("", "add", "stop", "frobnicate", "状态", "s" * 5000):
+            self.assertIn(b"\n    status ", gaussha(word), word)
 
 
 class Locale(unittest.TestCase):

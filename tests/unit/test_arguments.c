@@ -16,6 +16,8 @@ static const struct subcommand move = {
 	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_TIMEOUT),
 	.needs = ACCEPTS(OPTION_TO),
 	.brief = "moves it",
+	.description = "Moves it.",
+	.example = "gaussha move --to n2",
 };
 
 static struct arguments arguments;
@@ -115,8 +117,8 @@ help_tells_every_option_of_the_command_and_no_other(void)
 	setenv("LANGUAGE", "en", 1);
 	help_one(out, &move);
 	fclose(out);
-	CHECK(strstr(text, "moves it") != NULL);
-	CHECK(strstr(text, "    --to      NODE     the new primary") != NULL);
+	CHECK(strstr(text, "Moves it.") != NULL);
+	CHECK(strstr(text, "    --to      NODE     Makes this node") != NULL);
 	CHECK(strstr(text, "--watch") == NULL);
 }
 
