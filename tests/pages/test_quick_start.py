@@ -44,6 +44,7 @@ class Reader:
         self.lab = lab
         self.substitutions = None
         self.names = []     # the nodes that a page means by "all"
+        self.is_pair = False    # three nodes that have lost one are no pair
 
     def bare(self, count, used=None):
         """New hosts, of which a page uses the first ones."""
@@ -53,6 +54,7 @@ class Reader:
         for node in self.lab.nodes():
             self.lab.exec_(node, "rm", "-f", *FOREIGN, check=True)
         self.names = self.lab.nodes()[:used]
+        self.is_pair = len(self.names) == 2
 
     def type_(self, node, user, command):
         return self.lab.exec_(node, "bash", "-lc", command, user=user,
@@ -82,7 +84,7 @@ class Reader:
         return found[0] if len(found) == 1 else None
 
     def nodes_of(self, block):
-        if block.for_pair and len(self.names) != 2:
+        if block.for_pair and not self.is_pair:
             return []
         if block.where == "others":
             return self.names[1:]
