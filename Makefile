@@ -276,7 +276,7 @@ sanitized:
 
 # What takes long, or is still being built: `make more` runs them.
 MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py history_kept.py import.py interrupted.py lease.py lite.py \
-            join.py metadatabase.py multihost.py nine.py old_kernel.py ports.py prepare.py quorum.py quorum_pair.py region_link.py regions.py removal.py \
+            join.py metadatabase.py multihost.py nine.py old_kernel.py ports.py prepare.py quorum.py quorum_pair.py readers.py region_link.py regions.py removal.py \
             surroundings.py unproven.py watchdog.py workers.py zones.py) \
           tests/compat/test_mixed.py tests/compat/test_mixed_regions.py tests/pages/test_quick_start.py
 SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --seconds 2' \
@@ -296,6 +296,7 @@ TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py electors.p
           '+tests/cluster/test_unproven.py after_a_failover another_database set_back' \
           '+tests/cluster/test_ports.py dropped_on_the_way_in closed_client_ports' \
           '+tests/cluster/test_history_kept.py second_restore' '+tests/cluster/test_interrupted.py .CtrlC.test_3 .CtrlC.test_5' \
+          '+tests/cluster/test_readers.py power_cut switchover its_result' \
           '+tests/cluster/test_create.py close_pcsd' '+tests/cluster/test_prepare.py safe_from_others only_a_fit_host'
 CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
           tests/test_closing.py tests/test_run.py tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \

@@ -79,14 +79,20 @@ carry_out(struct operation_context *context,
 		why_set(&answer->why, "its turn came after its deadline");
 	else if (act(context, request, answer))
 		answer->outcome = DB_WORKER_DONE;
+	answer->suspects = context->readers.suspects;
+	answer->ended = context->readers.ended;
+	context->readers.ended.n = 0;
 }
 
-/* A keeper rejects an answer that is longer than those of its release. */
+/* Leaves out the unused end. A keeper of an earlier release reads only as much
+ * as it knows. */
 static size_t
-size_of_answer(const struct db_worker_request *request)
+size_of_answer(const struct db_worker_request *request,
+    const struct db_worker_answer *answer)
 {
 	if (request->operation == DB_WORKER_REGION_READ ||
-	    request->operation == DB_WORKER_REGION_POST)
+	    request->operation == DB_WORKER_REGION_POST ||
+	    answer->suspects.n > 0 || answer->ended.n > 0)
 		return sizeof(struct db_worker_answer);
 	return request->survey || request->operation == DB_WORKER_DRAIN
 		   ? DB_WORKER_ANSWER_SURVEYED
@@ -108,7 +114,7 @@ serve(struct operation_context *context)
 		if (n != (ssize_t)sizeof(request))
 			return;
 		carry_out(context, &request, &answer);
-		nanswer = size_of_answer(&request);
+		nanswer = size_of_answer(&request, &answer);
 		if (send(OWNER_SETUID_FD, &answer, nanswer, MSG_NOSIGNAL) !=
 		    (ssize_t)nanswer)
 			return;

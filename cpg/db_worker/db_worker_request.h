@@ -13,6 +13,7 @@
 #include "cpg/worker_exec.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/sessions/following.h"
+#include "gauss/sessions/readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/survey.h"
 #include "ocf/moment.h"
@@ -71,7 +72,9 @@ struct db_worker_request {
 	 * died; 0: unknown */
 	int64_t since;
 	char names[DB_WORKER_NAMES_MAX]; /* NAME */
-	bool prove; /* NAME; REFUSE: also resume a paused replay if necessary */
+	/* NAME. REFUSE: resume a paused replay if necessary. REFUSE and FOLLOW:
+	 * end the readers that block replay. */
+	bool prove;
 	bool from_nothing;             /* NAME, implies prove */
 	char host[DB_WORKER_HOST_MAX]; /* FOLLOW: replconninfo's remotehost */
 	bool survey;                   /* OBSERVE: with a survey */
@@ -141,6 +144,9 @@ struct db_worker_answer {
 	struct survey survey;  /* OBSERVE, if requested */
 	int64_t ntransactions; /* DRAIN: still running, older than since */
 	char notice[WHY_MAX];  /* of the other region */
+	/* Since 0.6.0: readers that block replay, and those that this operation
+	 * has ended. */
+	struct readers suspects, ended;
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

@@ -54,6 +54,15 @@ find_ha_address(struct operation_context *context)
 	context->ha_port = peers[0].local_port;
 }
 
+struct replay_watch *
+operation_readers(struct operation_context *context)
+{
+	if (context->watched_run != context->run)
+		memset(&context->readers, 0, sizeof(context->readers));
+	context->watched_run = context->run;
+	return &context->readers;
+}
+
 void
 operation_disconnect(struct operation_context *context)
 {

@@ -9,6 +9,7 @@
 #define DB_WORKER_OPERATION_H
 
 #include "cpg/db_worker/db_worker_request.h"
+#include "gauss/sessions/replay_watch.h"
 
 struct instance;
 
@@ -23,6 +24,8 @@ struct operation_context {
 	char names[DB_WORKER_NAMES_MAX];
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
+	struct replay_watch readers;
+	int64_t watched_run; /* the run to which readers belongs */
 };
 
 typedef bool operation(struct operation_context *context,
@@ -44,6 +47,9 @@ bool operation_connect(struct operation_context *context,
 /* Reads the state of the server, with the term also on a primary. */
 bool operation_state(struct operation_context *context, struct moment deadline,
     struct server_state *ret_state, struct why *why);
+
+/* Returns the watch for the connected server. */
+struct replay_watch *operation_readers(struct operation_context *context);
 
 void operation_disconnect(struct operation_context *context);
 

@@ -22,6 +22,8 @@ observe_upstream(struct operation_context *context, struct moment deadline,
 	seen->is_refusing = seen->following == FOLLOWING_NOBODY &&
 			    context->refused_run == context->run &&
 			    !seen->state.receiving;
+	(void)replay_watch_review(operation_readers(context), context->session,
+	    deadline, &seen->state, false);
 	return true;
 }
 

@@ -47,6 +47,7 @@ operation_refuse(struct operation_context *context,
 		return false;
 	if (refuses_already(context, request, answer))
 		return true;
+	pause.readers = operation_readers(context);
 	refuses = following_refuse_all(context->session, request->deadline,
 	    (struct moment){ request->since }, &pause, why);
 	answer->has_resumed = pause.has_ended;

@@ -88,6 +88,12 @@ print_of_node(struct json *json, const struct database *database,
 		json_text(json, NULL, why.text);
 	}
 	print_archive(json, report);
+	if (report->holdup.reader[0] != '\0') {
+		why_set(&why,
+		    "replay on %s is blocked by %s: a failover or switchover that needs %s ends it",
+		    report->name, report->holdup.reader, report->name);
+		json_text(json, NULL, why.text);
+	}
 	if (survey->pending[0] != '\0') {
 		why_set(&why,
 		    "settings of %s wait for a restart (gaussha restart): %s",

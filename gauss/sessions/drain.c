@@ -4,23 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/sessions/notice.h"
-
-/*
- * Sessions of clients. The server's own threads have no client port, and
- * walsenders are counted separately. The keeper's sessions, which reconnect
- * immediately, are those of the initial user with one of the two application
- * names: any client can choose the name.
- */
-#define CLIENTS                                                                \
-	"from pg_stat_activity a where client_port is not null"                \
-	" and pid <> pg_backend_pid()"                                         \
-	" and not (usesysid = 10"                                              \
-	" and (application_name in ('cm_agent', 'gs_clean')"                   \
-	" or application_name like '" NOTICE_READER "%'))"                     \
-	" and not exists (select 1 from pg_stat_replication r"                 \
-	" where r.pid = a.pid)"
-
 enum column { COLUMN_CLIENTS, COLUMN_REPAIRS, COLUMN_END, COLUMNS };
 
 static bool
@@ -47,7 +30,7 @@ drain_look(struct session *session, struct moment deadline,
 		return false;
 	ret_drain->seen = moment_now();
 	return session_ask(session, deadline,
-	    "select (select count(*) " CLIENTS "),"
+	    "select (select count(*) " DRAIN_CLIENTS "),"
 	    " case when 'on' in (current_setting('full_page_writes'),"
 	    " current_setting('enable_double_write')) then 'on' else 'off'"
 	    " end,"
@@ -60,5 +43,5 @@ drain_end_clients(
     struct session *session, struct moment deadline, struct why *why)
 {
 	return session_tell(session, deadline,
-	    "select pg_terminate_session(pid, sessionid) " CLIENTS, why);
+	    "select pg_terminate_session(pid, sessionid) " DRAIN_CLIENTS, why);
 }

@@ -9,8 +9,24 @@
 #include <stdbool.h>
 
 #include "gauss/lsn.h"
+#include "gauss/sessions/notice.h"
 #include "gauss/sessions/session.h"
 #include "ocf/moment.h"
+
+/*
+ * Sessions of clients. The server's own threads have no client port, and
+ * walsenders are counted separately. The keeper's sessions, which reconnect
+ * immediately, are those of the initial user with one of the two application
+ * names: any client can choose the name.
+ */
+#define DRAIN_CLIENTS                                                          \
+	"from pg_stat_activity a where client_port is not null"                \
+	" and pid <> pg_backend_pid()"                                         \
+	" and not (usesysid = 10"                                              \
+	" and (application_name in ('cm_agent', 'gs_clean')"                   \
+	" or application_name like '" NOTICE_READER "%'))"                     \
+	" and not exists (select 1 from pg_stat_replication r"                 \
+	" where r.pid = a.pid)"
 
 struct why;
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_pause.h"
+#include "gauss/sessions/replay_watch.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_memory.h"
 #include "ocf/why.h"
@@ -196,6 +197,10 @@ recovery_end_await(struct session *session, struct moment deadline,
 
 		if (!session_state(session, deadline, &state, why))
 			return false;
+		if (pause->readers != NULL &&
+		    replay_watch_review(pause->readers, session, deadline,
+			&state, pause->may_end))
+			recovery_end_wake(session, deadline);
 		if (session_memory(session)->no_redo) {
 			recovery_end_wake(session, deadline);
 			(void)poll(NULL, 0, SLOW_MS);

@@ -12,13 +12,15 @@
 
 #include "ocf/moment.h"
 
+struct replay_watch;
 struct session;
 struct why;
 
-/* What to do if replay is paused. */
+/* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {
 	bool may_end;   /* resume it; otherwise recovery never completes */
 	bool has_ended; /* set if it was paused and has been resumed */
+	struct replay_watch *readers; /* NULL: leave them alone */
 };
 
 /* Makes recovery look for its stream immediately, if it sleeps. */
@@ -41,7 +43,7 @@ void recovery_end_begin_wake(struct session *session, struct moment deadline,
  * returns after each wake-up, and the caller must retry. ended is the time at
  * which the stream ended or an earlier one; 0 if unknown. first is a wake-up
  * that was sent just before. Paused replay is resumed if WAL is left to replay
- * and *pause allows it.
+ * and *pause allows it, and readers that block replay are ended.
  */
 bool recovery_end_await(struct session *session, struct moment deadline,
     struct moment ended, const struct recovery_wake *first,

@@ -14,6 +14,7 @@
 struct session_memory {
 	struct repeats repeats;
 	bool no_redo; /* the server cannot report whether replay is complete */
+	struct lsn replayed; /* at the last session_state() */
 };
 
 struct session_memory *session_memory(struct session *session);

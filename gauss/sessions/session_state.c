@@ -10,6 +10,7 @@
 
 struct state_row {
 	struct server_state *state;
+	struct session_memory *memory;
 	bool is_there;
 };
 
@@ -19,6 +20,7 @@ take_state(void *context, const char *const columns[])
 	struct state_row *row = context;
 
 	state_query_read(columns, row->state);
+	row->memory->replayed = state_query_replayed(columns);
 	row->is_there = true;
 	return true;
 }
@@ -49,7 +51,8 @@ bool
 session_state(struct session *session, struct moment deadline,
     struct server_state *ret_state, struct why *why)
 {
-	struct state_row row = { .state = ret_state };
+	struct state_row row = { .state = ret_state,
+		.memory = session_memory(session) };
 
 	for (int tries = 0; tries < TRIES; tries++) {
 		const char *sql =

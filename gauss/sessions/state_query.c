@@ -74,12 +74,18 @@ end_of_wal(struct lsn current, struct lsn flushed, struct lsn replayed)
 	return lsn_cmp(flushed, replayed) < 0 ? replayed : flushed;
 }
 
+struct lsn
+state_query_replayed(const char *const columns[STATE_QUERY_COLUMNS])
+{
+	return lsn_of(columns[COLUMN_REPLAYED]);
+}
+
 void
 state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
     struct server_state *ret_state)
 {
 	struct lsn current = lsn_of(columns[COLUMN_CURRENT]),
-		   replayed = lsn_of(columns[COLUMN_REPLAYED]),
+		   replayed = state_query_replayed(columns),
 		   flushed = lsn_of(columns[COLUMN_FLUSHED]);
 
 	ret_state->role = role_parse(columns[COLUMN_ROLE]);

@@ -8,6 +8,8 @@
 
 #include <stdbool.h>
 
+#include "gauss/lsn.h"
+
 #define STATE_QUERY_COLUMNS 10
 
 struct server_state;
@@ -22,5 +24,8 @@ const char *state_query_sql(bool with_redo);
 /* Parses the only row of the result; null columns are NULL. */
 void state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
     struct server_state *ret_state);
+
+/* Returns the position of replay in that row. */
+struct lsn state_query_replayed(const char *const columns[STATE_QUERY_COLUMNS]);
 
 #endif

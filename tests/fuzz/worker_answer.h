@@ -97,6 +97,8 @@ worker_answer_report(const struct db_worker_answer *answer)
 	size_t n;
 
 	WORKER_ANSWER_READ(answer->why.text);
+	WORKER_ANSWER_READ(answer->suspects.named[0].user);
+	WORKER_ANSWER_READ(answer->ended.named[READERS_NAMED_MAX - 1].host);
 	WORKER_ANSWER_READ(answer->seen.sync_settings.names);
 	worker_answer_fill(&answer->seen, &report);
 	report.percent = answer->percent;

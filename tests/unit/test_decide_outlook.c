@@ -321,7 +321,41 @@ who_is_kept_for_the_last_takes_over_from_nobody_else(void)
 	CHECK(objects(2, "never_promoted names n2"));
 }
 
-CHECK_MAIN(of_equals_the_first_takes_over, who_has_more_takes_over,
+static void
+a_failed_refusal_counts_as_it_does_for_the_grant(void)
+{
+	all_is_well();
+	facts.primary = 0;
+	facts.world.nlaggards = 1;
+	facts.world.laggards[0] =
+	    (struct promotion_laggard){ 3, "it replays", "" };
+	CHECK(says(OUTLOOK_NOBODY,
+	    "no primary: n2 may not be promoted: waiting for n3: it replays"));
+	facts.world.laggards[0].reader = "session 7";
+	CHECK(objects(3,
+	    "n3 may not be promoted: waiting for n3, whose replay is blocked by session 7"));
+	record.rules[0].groups[0].k = 2;
+	CHECK(says(OUTLOOK_TAKES_OVER,
+	    "no primary: n2 may be promoted, nothing would be lost"));
+}
+
+static void
+the_answer_to_an_agent_overrules_the_simulation(void)
+{
+	all_is_well();
+	strcpy(facts.nodes[1].holdup.request, "waiting for the lease");
+	CHECK(says(
+	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	facts.primary = 0;
+	CHECK(says(OUTLOOK_HELD_UP,
+	    "no primary: n3 is not promoted yet: waiting for the lease"));
+	strcpy(facts.nodes[0].holdup.request, "n2 may not be promoted: why");
+	CHECK(says(OUTLOOK_HELD_UP, "no primary: n2 may not be promoted: why"));
+}
+
+CHECK_MAIN(a_failed_refusal_counts_as_it_does_for_the_grant,
+    the_answer_to_an_agent_overrules_the_simulation,
+    of_equals_the_first_takes_over, who_has_more_takes_over,
     of_equals_who_is_in_the_primarys_zone_takes_over,
     a_paused_replay_is_told_with_its_remedy,
     a_long_replay_is_told_of_the_node_that_would_take_over,

@@ -30,6 +30,14 @@ session_ask(struct session *session, struct moment deadline, const char *sql,
 }
 
 bool
+session_ask_once(struct session *session, struct moment deadline,
+    const char *sql, unsigned ncolumns, session_row *row, void *context,
+    struct why *why)
+{
+	return session_ask(session, deadline, sql, ncolumns, row, context, why);
+}
+
+bool
 session_state(struct session *session, struct moment deadline,
     struct server_state *ret_state, struct why *why)
 {

@@ -178,6 +178,7 @@ a_report_arrives_as_it_was_sent(void)
 		    .free_mb = 1 },
 		.is_replay_paused = true };
 	sent.survey_wish = 255;
+	sent.holdup = (struct holdup){ "session 7", "it replays", "waiting" };
 	sent.nsenders = REPORT_SENDERS_MAX;
 	for (unsigned i = 0; i < REPORT_SENDERS_MAX; i++) {
 		strcpy(sent.senders[i].name, "dn_1");

@@ -64,6 +64,7 @@ struct database {
 
 	struct database_manager *manager;
 	struct upstream *upstream;
+	struct blocking_readers *blocking_readers;
 	struct standby_task *standby_task;
 	struct own_data *own_data;
 	struct stalled *stalled;

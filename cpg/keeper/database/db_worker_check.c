@@ -80,6 +80,16 @@ check_survey(struct survey *survey)
 		survey->other_local_port = 0;
 }
 
+static void
+check_readers(struct readers *readers)
+{
+	for (unsigned i = 0; i < READERS_NAMED_MAX; i++) {
+		UNTRUSTED_END_TEXT(readers->named[i].user);
+		UNTRUSTED_END_TEXT(readers->named[i].application);
+		UNTRUSTED_END_TEXT(readers->named[i].host);
+	}
+}
+
 bool
 db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 {
@@ -98,5 +108,7 @@ db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 	if (answer->percent < 0 || answer->percent > 100)
 		answer->percent = -1;
 	check_survey(&answer->survey);
+	check_readers(&answer->suspects);
+	check_readers(&answer->ended);
 	return check_observation(&answer->seen);
 }

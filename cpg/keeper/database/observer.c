@@ -326,6 +326,8 @@ static void
 take_answer(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
+	if (answer->outcome != DB_WORKER_UNANSWERED)
+		database->observer.suspects = answer->suspects;
 	switch (answer->operation) {
 	case DB_WORKER_FIND:
 		if (answer->outcome == DB_WORKER_DONE)
@@ -359,6 +361,9 @@ take_answer(struct database *database, const struct db_worker_answer *answer,
 			    answer->incarnation;
 		break;
 	case DB_WORKER_FOLLOW:
+		observer_forget_refusal(database);
+		database->observer_callbacks->acted(database, answer, now);
+		break;
 	case DB_WORKER_RELEASE:
 		observer_forget_refusal(database);
 		break;

@@ -32,6 +32,7 @@ struct observer {
 	/* Begin of the observation in progress, and of the last that was
 	 * answered. */
 	struct moment began_at, looked_at;
+	struct readers suspects; /* of blocking the standby's replay */
 	struct survey survey; /* the last one, also of an earlier postmaster */
 	int64_t surveyed_run; /* seen.run of that survey */
 	unsigned nwished;     /* surveys to make at once */

@@ -10,6 +10,7 @@
 
 #include "cpg/keeper/database/access_proof.h"
 #include "cpg/keeper/database/decide_gateway_reach.h"
+#include "cpg/keeper/database/holdup.h"
 #include "cpg/keeper/database/place.h"
 #include "cpg/keeper/database/service_state.h"
 #include "cpg/keeper/record/rule.h"
@@ -126,6 +127,7 @@ struct report {
 	struct lost_wal lost;
 	bool ran_alone;
 	struct service_state service;
+	struct holdup holdup;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -139,6 +139,9 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(service.nneeded, 1), .is_optional = true },
 	{ NULL, NUMBER(service.nstreaming, 1), .is_optional = true },
 	{ NULL, FLAG(service.hands_over), .is_optional = true },
+	{ "replay_blocked_by", TEXT(holdup.reader), .is_optional = true },
+	{ NULL, TEXT(holdup.refusal), .is_optional = true },
+	{ NULL, TEXT(holdup.request), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

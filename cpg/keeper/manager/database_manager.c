@@ -365,6 +365,7 @@ static void
 on_act(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
+	blocking_readers_on_answer(database, answer);
 	if (answer->operation == DB_WORKER_REFUSE)
 		upstream_on_answer(database, answer, now);
 	else if (answer->operation == DB_WORKER_NAME)
@@ -372,7 +373,7 @@ on_act(struct database *database, const struct db_worker_answer *answer,
 	else if (answer->operation == DB_WORKER_DRAIN ||
 		 answer->operation == DB_WORKER_END_DRAIN)
 		drain_run_on_answer(database, answer, now);
-	else
+	else if (answer->operation == DB_WORKER_ARCHIVE)
 		archive_handover_on_answer(database, answer);
 }
 
@@ -413,6 +414,7 @@ database_manager_tick(struct database *database, struct moment now)
 	promotion_run_review(database, now);
 	syncrep_review(database, now);
 	upstream_review(database, now);
+	blocking_readers_review(database, now);
 	stalled_standby_review(database, now);
 	standby_task_review(database, now);
 	own_data_review(database, now);
@@ -443,6 +445,7 @@ link_parts(struct database_manager *manager)
 
 	database->manager = manager;
 	database->upstream = &manager->upstream;
+	database->blocking_readers = &manager->blocking_readers;
 	database->standby_task = &manager->standby_task;
 	database->own_data = &manager->own_data;
 	database->stalled = &manager->stalled;

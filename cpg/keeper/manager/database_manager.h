@@ -28,6 +28,7 @@
 #include "cpg/keeper/promotion/restart_in_place.h"
 #include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/archive_handover.h"
+#include "cpg/keeper/replication/blocking_readers.h"
 #include "cpg/keeper/replication/consistency.h"
 #include "cpg/keeper/replication/decide_stalled.h"
 #include "cpg/keeper/replication/own_data.h"
@@ -59,6 +60,7 @@ struct database_manager {
 	bool is_orphaned;        /* a primary was lost recently */
 
 	struct upstream upstream;
+	struct blocking_readers blocking_readers;
 	struct standby_task standby_task;
 	struct own_data own_data;
 	struct stalled stalled;

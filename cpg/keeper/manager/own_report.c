@@ -15,6 +15,7 @@
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
 #include "cpg/keeper/replication/archive_handover.h"
+#include "cpg/keeper/replication/blocking_readers.h"
 #include "cpg/keeper/replication/consistency.h"
 #include "cpg/keeper/replication/own_data.h"
 #include "cpg/keeper/replication/port_watch.h"
@@ -85,6 +86,17 @@ region_bits(const struct database *database, const struct report *report)
 }
 
 static void
+report_holdup(const struct database *database, struct holdup *holdup)
+{
+	blocking_readers_text(database, holdup->reader, sizeof(holdup->reader));
+	snprintf(holdup->refusal, sizeof(holdup->refusal), "%.*s",
+	    (int)sizeof(holdup->refusal) - 1, database->upstream->failure.text);
+	snprintf(holdup->request, sizeof(holdup->request), "%.*s",
+	    (int)sizeof(holdup->request) - 1,
+	    promotion_status_holdup(database, moment_now()));
+}
+
+static void
 add_more(const struct database *database, struct report *report)
 {
 	const struct observer *observer = &database->observer;
@@ -102,6 +114,7 @@ add_more(const struct database *database, struct report *report)
 	own_data_report(database, report);
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);
+	report_holdup(database, &report->holdup);
 	report->is_inconsistent =
 	    database->consistency->doubt != CONSISTENCY_SOUND;
 	if (report->answered)

@@ -2,6 +2,7 @@
 #include "cpg/keeper/promotion/decide_outlook.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "ocf/why.h"
 
@@ -61,13 +62,54 @@ is_better(const struct outlook_facts *facts, const struct choice *one,
 		   &candidate_of(facts, other)->position) > 0;
 }
 
-static struct promotion_verdict
-judge_node(const struct outlook_facts *facts, uint32_t node)
+static struct promotion_facts
+world_of(const struct outlook_facts *facts, uint32_t node)
 {
 	struct promotion_facts world = facts->world;
 
 	world.node = node;
+	for (unsigned i = 0; i < world.ncandidates; i++)
+		for (unsigned l = 0; l < world.nlaggards; l++)
+			if (world.laggards[l].node ==
+			    world.candidates[i].data.node)
+				world.candidates[i].refusing = false;
+	return world;
+}
+
+static struct promotion_verdict
+judge_node(const struct outlook_facts *facts, uint32_t node)
+{
+	struct promotion_facts world = world_of(facts, node);
+
 	return decide_promotion(&world);
+}
+
+/* Returns what that node's agent is told instead of a grant, or NULL. */
+static const char *
+answer_to(const struct outlook_facts *facts, uint32_t node)
+{
+	for (unsigned i = 0; i < facts->world.ncandidates; i++)
+		if (facts->primary == 0 &&
+		    facts->world.candidates[i].data.node == node &&
+		    facts->nodes[i].holdup.request[0] != '\0')
+			return facts->nodes[i].holdup.request;
+	return NULL;
+}
+
+/* Pacemaker may have chosen another node than the best one. */
+static void
+heed_requests(
+    const struct outlook_facts *facts, struct outlook_verdict *verdict)
+{
+	uint32_t node = verdict->node;
+
+	for (unsigned i = 0; answer_to(facts, node) == NULL; i++) {
+		if (i == facts->world.ncandidates)
+			return;
+		node = facts->world.candidates[i].data.node;
+	}
+	verdict->outlook = OUTLOOK_HELD_UP;
+	verdict->node = node;
 }
 
 static struct choice
@@ -118,8 +160,10 @@ decide_outlook(const struct outlook_facts *facts)
 	best = choose(facts);
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
-	if (may(&best))
+	if (may(&best)) {
 		verdict.outlook = judge_votes(facts);
+		heed_requests(facts, &verdict);
+	}
 	return verdict;
 }
 
@@ -215,6 +259,33 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
 	}
 }
 
+/* If the node waits for a laggard, sets the sentence that its agent gets, and
+ * returns true. */
+static bool
+tell_laggard(const struct outlook_facts *facts, uint32_t node,
+    const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
+    struct why *why)
+{
+	struct promotion_facts world = world_of(facts, node);
+
+	if (decide_promotion_laggard(&world, verdict) == NULL)
+		return false;
+	decide_promotion_why(&world, verdict, name, why);
+	return true;
+}
+
+static void
+tell_answer(const char *answer, const char *node, struct why *why)
+{
+	size_t n = strlen(node);
+
+	if (strncmp(answer, node, n) == 0 && answer[n] == ' ')
+		why_set(why, "no primary: %s", answer);
+	else
+		why_set(why, "no primary: %s is not promoted yet: %s", node,
+		    answer);
+}
+
 /* While Pacemaker is in maintenance mode, the primary keeps running when the
  * cluster is stopped on its node. Other nodes then do not see it. */
 static bool
@@ -235,6 +306,11 @@ explain_no_candidate(const struct outlook_facts *facts,
 		why_set(why,
 		    "promotions are paused, and no primary is seen here: %s may serve while its cluster is stopped; gaussha status there shows it",
 		    name(facts->world.record->primary.node));
+		return;
+	}
+	if (tell_laggard(
+		facts, verdict->node, &verdict->promotion, name, why)) {
+		why_prefix(why, "no primary");
 		return;
 	}
 	if (verdict->node == 0)
@@ -343,6 +419,10 @@ decide_outlook_why(const struct outlook_facts *facts,
 	case OUTLOOK_NOBODY:
 		explain_no_candidate(facts, verdict, name, ret_why);
 		break;
+	case OUTLOOK_HELD_UP:
+		tell_answer(answer_to(facts, verdict->node),
+		    name(verdict->node), ret_why);
+		break;
 	case OUTLOOK_NO_VIEW:
 		if (facts->nkeepers == 0)
 			why_set(ret_why,
@@ -368,5 +448,6 @@ decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
 	if (node == facts->primary)
 		return;
 	verdict = judge_node(facts, node);
-	tell_objection(facts, node, &verdict, name, ret_why);
+	if (!tell_laggard(facts, node, &verdict, name, ret_why))
+		tell_objection(facts, node, &verdict, name, ret_why);
 }

@@ -5,10 +5,15 @@
  * Runs decide_promotion() on a simulated failure: the primary and its node are
  * gone, and every other node that is online has cut its stream from the
  * primary. The result is only displayed; no grant depends on it.
+ *
+ * Without a primary the failure is real. A standby whose refusal has failed
+ * then counts as it does for the grant, and an answer that a keeper is giving
+ * to its agent overrules the simulation.
  */
 #ifndef KEEPER_PROMOTION_DECIDE_OUTLOOK_H
 #define KEEPER_PROMOTION_DECIDE_OUTLOOK_H
 
+#include "cpg/keeper/database/holdup.h"
 #include "cpg/keeper/promotion/decide_promotion.h"
 
 struct outlook_facts {
@@ -24,6 +29,7 @@ struct outlook_facts {
 		bool catches_up;
 		bool is_last; /* promoted only if no other node can be */
 		bool is_replay_paused;
+		struct holdup holdup;
 		/* It must first replay so many bytes, in so many ms; -1 if the
 		 * time is not known. */
 		uint64_t backlog;
@@ -48,6 +54,7 @@ enum outlook {
 	 * left. */
 	OUTLOOK_DATABASE_ONLY,
 	OUTLOOK_NOBODY,
+	OUTLOOK_HELD_UP, /* the node has requested a grant, and has none */
 	OUTLOOK_NO_VIEW,
 };
 

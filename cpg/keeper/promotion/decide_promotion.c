@@ -364,6 +364,27 @@ decide_promotion(const struct promotion_facts *facts)
 	return allowed;
 }
 
+bool
+decide_promotion_awaits(const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, uint32_t node)
+{
+	if (verdict->objection == PROMOTION_NOT_REFUSING)
+		return node == facts->node;
+	return verdict->objection == PROMOTION_TOO_FEW &&
+	       rule_names(verdict->rule, node);
+}
+
+const struct promotion_laggard *
+decide_promotion_laggard(const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict)
+{
+	for (unsigned i = 0; i < facts->nlaggards; i++)
+		if (decide_promotion_awaits(
+			facts, verdict, facts->laggards[i].node))
+			return &facts->laggards[i];
+	return NULL;
+}
+
 const char *
 decide_promotion_halt(enum promotion_objection objection)
 {
@@ -465,6 +486,9 @@ decide_promotion_why(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *ret_why)
 {
+	const struct promotion_laggard *laggard =
+	    decide_promotion_laggard(facts, verdict);
+
 	if (verdict->limit == LOSS_ALLOWED) {
 		why_set(ret_why, "%s may be promoted", name(facts->node));
 		decide_loss_add_why(verdict->limit, &verdict->loss, ret_why);
@@ -478,6 +502,14 @@ decide_promotion_why(const struct promotion_facts *facts,
 		    name(facts->node));
 		return;
 	}
-	tell_objection(facts, verdict, name, ret_why);
+	if (laggard == NULL)
+		tell_objection(facts, verdict, name, ret_why);
+	else if (laggard->reader[0] != '\0')
+		why_set(ret_why,
+		    "waiting for %s, whose replay is blocked by %s",
+		    name(laggard->node), laggard->reader);
+	else
+		why_set(ret_why, "waiting for %s: %s", name(laggard->node),
+		    laggard->why);
 	why_prefix(ret_why, "%s may not be promoted", name(facts->node));
 }

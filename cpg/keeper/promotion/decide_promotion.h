@@ -20,6 +20,13 @@
 
 struct why;
 
+/* A standby that has tried to refuse the old primary, and failed so far. */
+struct promotion_laggard {
+	uint32_t node;
+	const char *why;
+	const char *reader; /* the session that blocks its replay, or "" */
+};
+
 struct promotion_facts {
 	const struct record *record; /* view_record(): may be NULL */
 	uint32_t node;               /* the candidate */
@@ -46,6 +53,9 @@ struct promotion_facts {
 	struct loss_facts loss;
 	enum region_gate gate;
 	struct position offer; /* for REGION_GATE_OFFERED */
+	/* Only for the explanation. */
+	unsigned nlaggards;
+	struct promotion_laggard laggards[PARTITION_NODES_MAX];
 };
 
 enum promotion_objection {
@@ -97,6 +107,15 @@ bool decide_promotion_is_untaken(
  * b. */
 int decide_promotion_compare(
     const struct position *a, const struct position *b);
+
+/* True if the promotion fails for want of refusals, and this node's counts. */
+bool decide_promotion_awaits(const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, uint32_t node);
+
+/* Returns a laggard that the promotion waits for, or NULL. */
+const struct promotion_laggard *decide_promotion_laggard(
+    const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict);
 
 /* The reason if the objection applies to all nodes alike, otherwise "". */
 const char *decide_promotion_halt(enum promotion_objection objection);

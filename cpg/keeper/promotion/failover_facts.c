@@ -9,6 +9,7 @@
 #include "cpg/keeper/promotion/decide_outlook.h"
 #include "cpg/keeper/promotion/decide_switchover.h"
 #include "cpg/keeper/promotion/double_primary.h"
+#include "cpg/keeper/promotion/promotion_facts.h"
 #include "cpg/keeper/promotion/promotion_run.h"
 #include "cpg/keeper/promotion/promotion_status.h"
 #include "cpg/keeper/promotion/region_grant.h"
@@ -66,6 +67,7 @@ failover_facts_is_last(
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_REPLICATION, moment_now()) ||
+	       report->holdup.reader[0] != '\0' ||
 	       (database_preferences(database, report) &
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }
@@ -178,6 +180,8 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 	failover_facts_gather(database, 0, now, &ret_facts->world);
 	if (primary != NULL)
 		ret_facts->primary = primary->node;
+	else
+		promotion_facts_add_laggards(database, now, &ret_facts->world);
 	for (unsigned i = 0; i < world->ncandidates; i++) {
 		const struct peer *peer =
 		    peers_get(&database->peers, world->candidates[i].data.node);
@@ -190,6 +194,7 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 		    failover_facts_is_last(database, &peer->report);
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
+		ret_facts->nodes[i].holdup = peer->report.holdup;
 		if (primary == NULL)
 			continue; /* positions of an earlier primary */
 		ret_facts->nodes[i].backlog = peer->replay.backlog;

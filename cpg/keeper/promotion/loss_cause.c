@@ -30,9 +30,11 @@ loss_cause_read(const char *cause, struct loss *ret_loss)
 		&seconds, &tenths) != 3)
 		return false;
 	loss.unreported_ms = (int64_t)seconds * 1000 + (int64_t)tenths * 100;
-	/* sscanf() also accepts signs and blanks, and ignores the end. */
+	/* sscanf() also accepts signs and blanks, and ignores the end. Ended
+	 * sessions may follow after a semicolon. */
 	loss_cause_write(&loss, again);
-	if (strcmp(again, cause) != 0)
+	if (strcspn(cause, ";") != strlen(again) ||
+	    strncmp(again, cause, strlen(again)) != 0)
 		return false;
 	*ret_loss = loss;
 	return true;

@@ -27,7 +27,8 @@ has_answered(const struct database *database, const struct report *report)
 /*
  * A standby confirms that it has left the old primary only after it has
  * replayed all received WAL. A promotion does not wait for a standby with
- * delayed or paused replay, unless it may hold the only copy of a commit.
+ * delayed, paused or blocked replay, unless it may hold the only copy of a
+ * commit.
  */
 static bool
 is_not_needed(const struct database *database, uint32_t node)
@@ -36,7 +37,8 @@ is_not_needed(const struct database *database, uint32_t node)
 
 	return node != database->self && peer != NULL &&
 	       (peer->report.survey.delay_ms != 0 ||
-		   peer->report.survey.is_replay_paused) &&
+		   peer->report.survey.is_replay_paused ||
+		   peer->report.holdup.reader[0] != '\0') &&
 	       !decide_refusal_is_needed(
 		   view_last_record(&database->view), node);
 }
@@ -98,6 +100,19 @@ add_candidate(const struct database *database, const struct report *report,
 }
 
 void
+promotion_facts_add_laggards(const struct database *database, struct moment now,
+    struct promotion_facts *facts)
+{
+	PEERS_EACH_HEARD (report, &database->peers, now)
+		if (!report->refusing && report->holdup.refusal[0] != '\0' &&
+		    facts->nlaggards < PARTITION_NODES_MAX)
+			facts->laggards[facts->nlaggards++] =
+			    (struct promotion_laggard){ report->node,
+				    report->holdup.refusal,
+				    report->holdup.reader };
+}
+
+void
 promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *facts)
 {
@@ -116,6 +131,7 @@ promotion_facts_gather(const struct database *database, struct moment now,
 	facts->is_wanted = switchover_is_for_us(database, now);
 	facts->is_lite = lite_holds(database);
 	region_grant_facts(database, now, facts);
+	promotion_facts_add_laggards(database, now, facts);
 	/* A planned switch must lose nothing. */
 	if (database->promotion_run->is_handover)
 		facts->is_forced = false;
@@ -171,25 +187,9 @@ promotion_facts_term(const struct promotion_facts *facts)
 	return highest;
 }
 
-/* Does the promotion fail because this node has not cut its stream yet? */
-static bool
-is_wanted(const struct database *database,
-    const struct promotion_verdict *verdict, uint32_t node)
-{
-	const struct rule *rule = verdict->rule;
-
-	if (verdict->objection == PROMOTION_NOT_REFUSING)
-		return node == database->self;
-	if (verdict->objection != PROMOTION_TOO_FEW)
-		return false;
-	for (unsigned i = 0; i < rule->ngroups; i++)
-		if (rule_group_find(&rule->groups[i], node) != NULL)
-			return true;
-	return false;
-}
-
 bool
 promotion_facts_may_improve(const struct database *database,
+    const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, struct moment now)
 {
 	const struct partition_group *group = &database->view.group;
@@ -200,7 +200,7 @@ promotion_facts_may_improve(const struct database *database,
 
 		if (report != NULL && report->running && !report->refusing &&
 		    !report->building && !report_is_primary(report) &&
-		    is_wanted(database, verdict, report->node))
+		    decide_promotion_awaits(facts, verdict, report->node))
 			return true;
 	}
 	return false;

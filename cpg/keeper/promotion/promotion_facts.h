@@ -35,9 +35,15 @@ bool promotion_facts_are_fresh(struct database *database);
 void promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *ret_facts);
 
+/* Adds the standbys whose refusal has failed. The texts point into their
+ * reports. */
+void promotion_facts_add_laggards(const struct database *database,
+    struct moment now, struct promotion_facts *facts);
+
 /* True if the promotion only lacks a running standby that has not cut its
  * stream yet. The standby keeps trying, so waiting helps. */
 bool promotion_facts_may_improve(const struct database *database,
+    const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, struct moment now);
 
 /* The highest term that any candidate knows. */

@@ -72,7 +72,7 @@ judge(struct database *database, struct moment now)
 	decide_promotion_why(
 	    &facts, &verdict, peers_names(&database->peers), &run->why);
 	if (moment_between_ms(run->called_at, now) < IMPROVES_MS &&
-	    promotion_facts_may_improve(database, &verdict, now))
+	    promotion_facts_may_improve(database, &facts, &verdict, now))
 		return;
 	if (verdict.objection == PROMOTION_SAFE &&
 	    awaits_other_region(database, &facts, now))
@@ -101,6 +101,7 @@ ask_all(struct database *database, struct moment now)
 	run->call_term = record->term;
 	run->term = 0;
 	run->called_at = now;
+	run->refused_at = (struct moment){ 0 };
 	run->is_given_up = false;
 	run->is_writable = false;
 	snprintf(run->from, sizeof(run->from), "%s",
@@ -260,6 +261,8 @@ on(struct database *database, enum promotion_event event, struct moment now)
 	if (row->to == PROMOTION_IDLE && event != PROMOTION_OBJECTED &&
 	    event != PROMOTION_REFUSED)
 		why_set(&run->why, "%s", row->why);
+	if (event == PROMOTION_OBJECTED || event == PROMOTION_REFUSED)
+		run->refused_at = now;
 	carry_out(database, row, now);
 	database_report(database, now);
 }

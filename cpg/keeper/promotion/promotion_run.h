@@ -31,7 +31,8 @@ struct promotion_run {
 	 */
 	unsigned look_wanted;
 	struct moment asked_at, called_at, deadline;
-	struct moment lost_at; /* when the previous primary was lost */
+	struct moment refused_at; /* 0 unless the last request was refused */
+	struct moment lost_at;    /* when the previous primary was lost */
 	uint64_t term;  /* of the grant; 0: none since the keeper started */
 	struct lsn lsn; /* end of the WAL at the time of the grant */
 	/* The term of the current grant, or of the last one with a known

@@ -8,6 +8,11 @@
 #include "cpg/keeper/replication/syncrep.h"
 #include "cpg/keeper/replication/syncrep_facts.h"
 
+/* An ordinary request is granted sooner. */
+#define USUAL_MS 1000
+/* Pacemaker usually repeats a refused request by then. */
+#define REFUSED_MS 5000
+
 bool
 promotion_status_is_named(const struct database *database)
 {
@@ -72,6 +77,26 @@ promotion_status(const struct database *database, struct answer *answer)
 		answer->kind = ANSWER_WITHDRAWN;
 		break;
 	}
+}
+
+const char *
+promotion_status_holdup(const struct database *database, struct moment now)
+{
+	const struct promotion_run *run = database->promotion_run;
+	bool waits = run->is_asked || (run->step != PROMOTION_IDLE &&
+					  run->step < PROMOTION_PROMOTING);
+
+	if (run->is_handover)
+		return "";
+	if (waits)
+		return moment_between_ms(run->asked_at, now) >= USUAL_MS
+			   ? run->why.text
+			   : "";
+	if (run->refused_at.ms != 0 &&
+	    moment_between_ms(run->refused_at, now) < REFUSED_MS &&
+	    view_last_record(&database->view)->term == run->call_term)
+		return run->why.text;
+	return "";
 }
 
 bool

@@ -16,6 +16,11 @@ struct answer;
 /* Fills in kind, term and why of the answer. */
 void promotion_status(const struct database *database, struct answer *answer);
 
+/* Returns what the agent is told while it waits unusually long for a grant, and
+ * shortly after a refusal. Otherwise "". */
+const char *promotion_status_holdup(
+    const struct database *database, struct moment now);
+
 /* True if the node has a grant that may still produce a primary. */
 bool promotion_status_has_grant(const struct database *database);
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/keeper/record/history.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/wire.h"
+#include "gauss/sessions/readers.h"
 
 /* The number of entries with a lower term. */
 static unsigned
@@ -67,6 +69,51 @@ history_name_loss(
 	return true;
 }
 
+static bool
+append(struct promotion_entry *entry, const char *head, const char *text,
+    const char *tail)
+{
+	size_t at = strlen(entry->cause), room = sizeof(entry->cause) - at;
+
+	if ((size_t)snprintf(
+		entry->cause + at, room, "%s%s%s", head, text, tail) < room)
+		return true;
+	entry->cause[at] = '\0';
+	return false;
+}
+
+bool
+history_name_readers(struct promotion_entry *entry, const char *node,
+    const struct reader *reader, uint32_t n)
+{
+	char head[HISTORY_CAUSE_MAX], brief[32], full[HISTORY_CAUSE_MAX];
+	char more[16] = "";
+
+	snprintf(
+	    head, sizeof(head), "; %.*s ended ", (int)strcspn(node, "."), node);
+	if (strstr(entry->cause, head) != NULL)
+		return false;
+	if (n > 1)
+		snprintf(more, sizeof(more), " +%" PRIu32, n - 1);
+	snprintf(brief, sizeof(brief), "session %" PRIu64, reader->id);
+	snprintf(full, sizeof(full), "%s (%.16s, %.16s)", brief, reader->user,
+	    reader->application);
+	return append(entry, head, full, more) ||
+	       append(entry, head, brief, more) ||
+	       append(entry, head, "sessions", "");
+}
+
+static bool
+says_more(
+    const struct promotion_entry *entry, const struct promotion_entry *known)
+{
+	size_t n = strlen(known->cause);
+
+	return (names_loss(entry) && !names_loss(known)) ||
+	       (strncmp(entry->cause, known->cause, n) == 0 &&
+		   entry->cause[n] == ';');
+}
+
 bool
 history_amend(struct history *history, const struct promotion_entry *entry)
 {
@@ -74,8 +121,7 @@ history_amend(struct history *history, const struct promotion_entry *entry)
 	struct promotion_entry *known = &history->entries[at];
 
 	if (at == history->n || known->term != entry->term ||
-	    known->when_s != entry->when_s || names_loss(known) ||
-	    !names_loss(entry))
+	    known->when_s != entry->when_s || !says_more(entry, known))
 		return false;
 	memcpy(known->cause, entry->cause, sizeof(known->cause));
 	return true;

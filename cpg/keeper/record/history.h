@@ -27,6 +27,7 @@
 /* Begins the cause if an administrator had started the promoted server. */
 #define HISTORY_BY_HAND "it was started by hand"
 
+struct reader;
 struct wire_in;
 struct wire_out;
 
@@ -59,8 +60,14 @@ bool history_add(struct history *history, const struct promotion_entry *entry);
 bool history_name_loss(
     struct promotion_entry *entry, const char *node, struct lsn to);
 
-/* Takes the cause of a known promotion from an entry that names a loss. Returns
- * true if that is a change. */
+/* Adds to the cause that the node has ended n sessions, and names one as far as
+ * there is room. Returns false without a change if the cause names that node's
+ * sessions already, or is full. */
+bool history_name_readers(struct promotion_entry *entry, const char *node,
+    const struct reader *reader, uint32_t n);
+
+/* Takes the cause of a known promotion from an entry that names a loss or
+ * continues the known cause. Returns true if that is a change. */
 bool history_amend(
     struct history *history, const struct promotion_entry *entry);
 

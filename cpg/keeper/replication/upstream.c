@@ -25,6 +25,8 @@
 #define RECEIVED_MS 50
 /* In a planned shutdown, connections end this long before the process. */
 #define STOPPING_MS 100
+/* Pacemaker repeats a refused promotion sooner. */
+#define STALE_MS 30000
 
 /*
  * Returns the candidate's entry, a free one, or the one with the oldest view.
@@ -108,10 +110,12 @@ upstream_on_answer(struct database *database,
 		    "%s: the replay of WAL was paused here and has been resumed: no standby can be promoted until this one has replayed all that it received",
 		    database->name);
 	database->upstream->failed_at = (struct moment){ 0 };
+	database->upstream->failure.text[0] = '\0';
 	/* The refusal failed: drop the cached state. */
 	if (answer->outcome != DB_WORKER_DONE) {
 		observer_forget_refusal(database);
 		database->upstream->failed_at = now;
+		database->upstream->failure = answer->why;
 	}
 	database->upstream->nattempted = 0;
 	mark_processed(database, n, now);
@@ -265,7 +269,8 @@ stream_ended_ms(const struct database *database, struct moment now)
 		   : 0;
 }
 
-/* Replay may be resumed if this node is a candidate or a rule depends on it. */
+/* Replay may be resumed, and readers that block it ended, if this node is a
+ * candidate or a rule depends on it. */
 static bool
 may_resume_replay(const struct database *database)
 {
@@ -361,6 +366,8 @@ follow(struct database *database, struct moment now)
 		return;
 	snprintf(request.host, sizeof(request.host), "%s", primary->ha_host);
 	request.port = primary->ha_port;
+	request.prove = upstream_verdict(database) == REFUSAL_FOLLOWS &&
+			decide_refusal_is_needed(record, database->self);
 	if (observer_ask(database, &request, FOLLOW_MS, now) == 0)
 		return;
 	database->upstream->tried_at = now;
@@ -450,10 +457,28 @@ end_refusal(struct database *database, struct moment now)
 	}
 }
 
+/* A failed refusal also explains the wait between two requests. */
+static void
+forget_failure(struct database *database, struct moment now)
+{
+	struct upstream *upstream = database->upstream;
+	bool is_stale =
+	    upstream->failed_at.ms != 0 &&
+	    moment_between_ms(upstream->failed_at, now) >= STALE_MS &&
+	    database->observer.seen.state.replayed_all;
+
+	if (upstream->failure.text[0] != '\0' &&
+	    (is_stale || database->observer.pid == 0 ||
+		(facts_of(database).asked_in_view == 0 &&
+		    peers_primary(&database->peers, now) != NULL)))
+		upstream->failure.text[0] = '\0';
+}
+
 void
 upstream_review(struct database *database, struct moment now)
 {
 	note_loss(database, now);
+	forget_failure(database, now);
 	attempt(database, now);
 	region_upstream_lift(database, now);
 	end_refusal(database, now);

@@ -14,6 +14,7 @@
 
 #include "cpg/keeper/replication/decide_refusal.h"
 #include "ocf/moment.h"
+#include "ocf/why.h"
 
 struct database;
 struct db_worker_answer;
@@ -36,6 +37,7 @@ struct upstream {
 	struct moment tried_at;
 	/* When the last refusal failed; 0: it did not. */
 	struct moment failed_at;
+	struct why failure; /* of the last refusal, while that matters; or "" */
 	/* When the recorded primary was lost; 0: it is online. */
 	struct moment lost_at;
 	bool is_ahead; /* the stream was cut before a candidate requested it */

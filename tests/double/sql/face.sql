@@ -32,9 +32,23 @@ LANGUAGE sql VOLATILE STRICT AS $$
 SELECT pg_catalog.pg_terminate_backend($1::int4, 0)
 $$;
 
+-- A session that is blocked in send() ends only when its socket is closed.
+
 CREATE FUNCTION pg_catalog.pg_terminate_session(int8, int8) RETURNS bool
 LANGUAGE sql VOLATILE STRICT AS $$
+SELECT CASE WHEN wait_event = 'ClientWrite' THEN true
+	ELSE pg_catalog.pg_terminate_backend(pid, 0) END
+FROM pg_stat_get_activity($2::int4)
+$$;
+
+CREATE FUNCTION pg_catalog.pg_terminate_active_session_socket(int8, int8)
+RETURNS bool LANGUAGE sql VOLATILE STRICT AS $$
 SELECT pg_catalog.pg_terminate_backend($2::int4, 0)
+$$;
+
+CREATE FUNCTION pg_catalog.pg_get_running_xacts(OUT xmin xid, OUT pid int8)
+RETURNS SETOF record LANGUAGE sql VOLATILE AS $$
+SELECT coalesce(backend_xmin, '0'), pid::int8 FROM pg_stat_get_activity(NULL)
 $$;
 
 -- The state of this instance.
@@ -217,14 +231,21 @@ WHERE s.backend_type = 'client backend';
 
 GRANT SELECT ON pg_catalog.pg_stat_activity TO PUBLIC;
 
--- What the threads wait for; only the waits for standbys have a name here.
+-- What the threads wait for; only the waits for standbys, for a client that
+-- does not read, and of replay for a transaction have a name here.
 
 CREATE VIEW pg_catalog.pg_thread_wait_status AS
 SELECT current_setting('pgxc_node_name') AS node_name, d.datname::text AS db_name,
-	s.application_name AS thread_name, coalesce(s.query_id, 0) AS query_id,
+	CASE s.backend_type WHEN 'startup' THEN 'Startup'
+		ELSE s.application_name END AS thread_name,
+	coalesce(s.query_id, 0) AS query_id,
 	s.pid::int8 AS tid, s.pid::int8 AS sessionid, s.pid AS lwtid,
 	NULL::int8 AS psessionid, 0 AS tlevel, 0 AS smpid,
 	CASE WHEN s.wait_event = 'SyncRep' THEN 'wait wal sync'
+		WHEN s.wait_event = 'ClientWrite' THEN 'flush data'
+		WHEN s.backend_type = 'startup' AND (s.wait_event_type = 'Lock'
+			OR s.wait_event LIKE 'RecoveryConflict%')
+			THEN 'stanby read recovery conflict'
 		ELSE 'none' END AS wait_status,
 	'none'::text AS wait_event, NULL::text AS locktag,
 	NULL::text AS lockmode, NULL::int8 AS block_sessionid,
