@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <mntent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,6 +56,31 @@ file_system_is_mounted(int fd, int parent)
 	       id != id_above;
 }
 
+bool
+file_system_find_listed(
+    const char *table, const char *path, char *ret_mount, size_t size)
+{
+	FILE *file = setmntent(table, "re");
+	char line[2 * PATH_MAX];
+	struct mntent entry;
+	size_t longest = 1;
+
+	snprintf(ret_mount, size, "/");
+	if (file == NULL)
+		return false;
+	while (getmntent_r(file, &entry, line, sizeof(line)) != NULL) {
+		size_t n = strlen(entry.mnt_dir);
+
+		if (n <= longest || strncmp(path, entry.mnt_dir, n) != 0 ||
+		    (path[n] != '/' && path[n] != '\0'))
+			continue;
+		longest = n;
+		snprintf(ret_mount, size, "%s", entry.mnt_dir);
+	}
+	endmntent(file);
+	return true;
+}
+
 static void
 cut_last_name(char *path)
 {
@@ -74,8 +100,12 @@ find_mount(const char *path, char ret_mount[PATH_MAX])
 		errno = EINVAL;
 		return false;
 	}
+	/* On older kernels, such as RHEL 8's, fdinfo has mode 0400, and belongs
+	 * to root once the process has changed its user. */
 	if (!mount_id(path, &id))
-		return false;
+		return errno == EACCES &&
+		       file_system_find_listed(
+			   FILE_SYSTEM_MOUNTS, path, ret_mount, PATH_MAX);
 	strcpy(ret_mount, path);
 	strcpy(above, path);
 	while (above[1] != '\0') {

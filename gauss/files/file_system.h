@@ -11,7 +11,10 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
+
+#define FILE_SYSTEM_MOUNTS "/proc/self/mounts"
 
 struct file_system {
 	char mount[PATH_MAX]; /* its mount point */
@@ -22,6 +25,12 @@ struct file_system {
 /* path must be without symbolic links. Returns false and sets errno on
  * failure. */
 bool file_system_find(const char *path, struct file_system *ret_file_system);
+
+/* Finds the mount point of path in a table such as FILE_SYSTEM_MOUNTS, without
+ * accessing a file system that may hang; "/" if none matches. Returns false if
+ * the table cannot be read. */
+bool file_system_find_listed(
+    const char *table, const char *path, char *ret_mount, size_t size);
 
 /* Returns true if the directory fd is on another mount than its parent, and so
  * the root of that mount. */
