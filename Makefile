@@ -291,7 +291,7 @@ FIRST  := tests/packaging/test_packages.py
 # They begin before the other labs, so that none of them runs alone at the end.
 LONG   := +tests/cluster/test_standbys.py +tests/packaging/test_units.py +tests/cluster/test_local_access.py
 # The other labs that take turns.
-TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py electors.py filter_scope.py full_disk.py no_data.py \
+TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py defects.py electors.py filter_scope.py full_disk.py no_data.py \
             pcs.py restore.py wal.py) \
           '+tests/cluster/test_unproven.py after_a_failover another_database set_back' \
           '+tests/cluster/test_ports.py dropped_on_the_way_in closed_client_ports' \

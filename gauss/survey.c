@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/owner_file.h"
@@ -19,8 +18,6 @@
 #include "gauss/sessions/replay_pause.h"
 #include "gauss/sessions/session.h"
 #include "ocf/why.h"
-
-#define BYTES_MB (UINT64_C(1024) * 1024)
 
 static bool
 take_setting(void *context, const char *const columns[])
@@ -156,27 +153,6 @@ look_at_peers(const struct instance *instance, struct survey *survey)
 	survey->likeness.hba = likeness_look_at_hba(instance, peers, npeers);
 }
 
-/* Computes the usage as df does: space reserved for root does not count as
- * free. */
-static void
-look_at_disk(const char *directory, struct survey *survey)
-{
-	struct statvfs st;
-	uint64_t used, all;
-	uint8_t percent;
-
-	if (statvfs(directory, &st) != 0 || st.f_blocks <= st.f_bfree)
-		return;
-	used = st.f_blocks - st.f_bfree;
-	all = used + st.f_bavail;
-	percent = (uint8_t)((used * 100 + all - 1) / all);
-	if (percent < survey->used_percent)
-		return;
-	survey->used_percent = percent;
-	survey->likeness.free_mb =
-	    (uint32_t)((uint64_t)st.f_bavail * st.f_frsize / BYTES_MB);
-}
-
 static void
 look_at_wal(const struct instance *instance,
     const struct running_settings *settings, struct survey *survey)
@@ -229,10 +205,11 @@ has_kept_copy(const char *datadir)
 bool
 survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
-    struct survey *ret_survey, struct why *why)
+    struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],
+    struct why *why)
 {
 	static struct running_settings settings;
-	char log[PATH_MAX + 16];
+	struct disk_usage usage;
 	pid_t pid;
 
 	memset(ret_survey, 0, sizeof(*ret_survey));
@@ -251,9 +228,10 @@ survey_make(const struct instance *instance, struct session *session,
 	look_at_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
 	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
-	look_at_disk(instance->datadir, ret_survey);
-	snprintf(log, sizeof(log), "%s/pg_xlog", instance->datadir);
-	look_at_disk(log, ret_survey);
+	disk_usage_observe(instance, deadline, &usage);
+	ret_survey->used_percent = usage.percent;
+	ret_survey->likeness.free_mb = usage.free_mb;
+	strcpy(ret_fullest, usage.mount);
 	if (process_find(instance, &pid) == PROCESS_RUNNING)
 		likeness_look(pid, &ret_survey->likeness);
 	ret_survey->is_made = true;

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "gauss/files/disk_usage.h"
 #include "gauss/files/likeness.h"
 #include "gauss/files/wal_archive.h"
 #include "gauss/files/wal_kept.h"
@@ -36,7 +37,7 @@ struct survey {
 	 * or, for a standby, fewer than its primary, so that it would not
 	 * start. */
 	bool lowers_locks;
-	/* usage of the data's or the WAL's disk, whichever is higher */
+	/* of the fullest file system: disk_usage.h */
 	uint8_t used_percent;
 	/* Settings that differ between postgresql.conf and the server until a
 	 * restart: "max_connections, shared_buffers". */
@@ -59,8 +60,11 @@ struct survey {
 	bool has_kept_copy;  /* kept_directory.h; not in reports */
 };
 
+/* ret_fullest is disk_usage.mount. It is no member of the survey, whose size
+ * the database workers of earlier releases rely on. */
 bool survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
-    struct survey *ret_survey, struct why *why);
+    struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],
+    struct why *why);
 
 #endif

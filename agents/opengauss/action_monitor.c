@@ -8,6 +8,7 @@
 #include "agents/opengauss/decide_sick.h"
 #include "agents/opengauss/disk.h"
 #include "agents/opengauss/environment.h"
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/node_zone.h"
 #include "agents/opengauss/observe.h"
@@ -154,8 +155,7 @@ lacks_rebuild_permission(
 
 /* Collects more facts, except for a probe, which only checks what runs. */
 static void
-examine(const struct observer *observer, const struct call *call,
-    struct facts *facts)
+examine(struct observer *observer, const struct call *call, struct facts *facts)
 {
 	if (call->probe)
 		return;
@@ -167,6 +167,7 @@ examine(const struct observer *observer, const struct call *call,
 		crash_look(observer, facts);
 	facts->is_sick = decide_sick(
 	    facts, observer->params->degraded_tries, &facts->ailment);
+	examination_review(observer, call->deadline, facts);
 }
 
 /* Detects a server that an administrator has started. */
@@ -219,7 +220,9 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	/* Do not restart or rebuild a running server if its next start would
 	 * fail. */
-	if (facts.flaw.text[0] != '\0')
+	if (facts.is_damaged)
+		heal(observer, call, &facts, &health, why);
+	else if (facts.flaw.text[0] != '\0')
 		log_debug("It is left as it runs");
 	else if (decide_monitor_must_be_placed(&facts))
 		start_again(observer, call, &facts, &health, why);

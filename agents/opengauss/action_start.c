@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/actions.h"
 
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
@@ -144,8 +145,18 @@ report_start_failure(const struct observer *observer, struct moment deadline,
 	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 
-enum ocf_status
-action_start(const void *params, const struct call *call, struct why *why)
+/* Pacemaker may promote the node before its first monitor has ended. */
+static void
+examine(struct observer *observer, struct moment deadline)
+{
+	struct facts facts;
+
+	observe_process(observer, &facts);
+	examination_review(observer, deadline, &facts);
+}
+
+static enum ocf_status
+open_and_start(const void *params, const struct call *call, struct why *why)
 {
 	struct observer observer;
 	struct facts facts;
@@ -183,6 +194,7 @@ action_start(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		report_start_failure(&observer, call->deadline, &facts, why);
 	if (status == OCF_SUCCESS) {
+		examine(&observer, call->deadline);
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
 		if (facts.keeper_word.text[0] != '\0')
@@ -190,5 +202,17 @@ action_start(const void *params, const struct call *call, struct why *why)
 			    "It is started, but: %s", facts.keeper_word.text);
 	}
 	observe_close(&observer);
+	return status;
+}
+
+enum ocf_status
+action_start(const void *params, const struct call *call, struct why *why)
+{
+	enum ocf_status status;
+
+	examination_note_failure(call->instance, "");
+	status = open_and_start(params, call, why);
+	if (status != OCF_SUCCESS)
+		examination_note_failure(call->instance, why->text);
 	return status;
 }

@@ -19,8 +19,11 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/run_dir.h"
 #include "agents/opengauss/temporary_files.h"
+#include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
+#include "gauss/files/volumes.h"
 #include "gauss/programs/owner_setuid.h"
+#include "ocf/log.h"
 
 #define PAGE_BYTES 8192
 /* A disk with less free space is full: the server stops if it cannot create its
@@ -30,14 +33,14 @@
 #define HANGS_MS 2000
 /* How long to wait for a simultaneous check, for example by an
  * administrator. */
-#define OTHERS_MS 300
-#define SHARE     20 /* percentage of the time left */
-#define MOUNT_MAX 65536
+#define OTHERS_MS   300
+#define SHARE       20 /* percentage of the time left */
+#define DEVICES_MAX 64
 
-/* A report from the child: one before it accesses a directory, and one with the
- * result. */
+/* A report from the child: one before it accesses a directory, and a last one
+ * with the result. */
 struct word {
-	char path[PATH_MAX];
+	char path[1024]; /* short enough for an atomic write to a pipe */
 	bool is_over;
 	enum disk_trouble trouble;
 	int error;
@@ -45,6 +48,13 @@ struct word {
 };
 
 /* The following functions run in the child. */
+
+struct probe {
+	const char *datadir;
+	int out;
+	unsigned ndevices;
+	dev_t devices[DEVICES_MAX]; /* to which a page was written */
+};
 
 static void
 fail(struct word *word, int error)
@@ -110,39 +120,69 @@ say(int fd, const struct word *word)
 		_exit(EXIT_FAILURE);
 }
 
-/* Checks a directory and reports the result to the agent. A missing directory,
- * as in a half built instance, is not a fault of the disk. */
+/* Returns true for the first directory of each file system. */
+static bool
+is_new_device(struct probe *probe, int directory)
+{
+	struct stat st;
+
+	if (fstat(directory, &st) != 0)
+		return true;
+	for (unsigned i = 0; i < probe->ndevices; i++)
+		if (probe->devices[i] == st.st_dev)
+			return false;
+	if (probe->ndevices < DEVICES_MAX)
+		probe->devices[probe->ndevices++] = st.st_dev;
+	return true;
+}
+
 static void
-try_directory(int out, const char *datadir, const char *path)
+announce(const struct probe *probe, const char *path, struct word *word)
+{
+	snprintf(word->path, sizeof(word->path), "%.1023s", path);
+	say(probe->out, word);
+}
+
+/* Checks a directory, and exits after reporting a fault. A missing directory is
+ * not a fault of the disk: volumes_examine() finds it. */
+static void
+try_directory(struct probe *probe, const char *path, bool has_links)
 {
 	struct word word = { .is_over = false };
+	char real[PATH_MAX];
 	int fd;
 
-	snprintf(word.path, sizeof(word.path), "%s", path);
-	say(out, &word);
-	if (realpath(path, word.path) == NULL)
-		snprintf(word.path, sizeof(word.path), "%s", path);
-	say(out, &word);
-	word.is_over = true;
+	announce(probe, path, &word);
+	if (has_links && realpath(path, real) != NULL)
+		announce(probe, real, &word);
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd >= 0) {
 		look_for_room(fd, &word);
-		if (word.trouble == DISK_SOUND)
+		if (word.trouble == DISK_SOUND && is_new_device(probe, fd))
 			write_page(fd, &word);
-		look_for_the_cause(fd, datadir, &word);
+		look_for_the_cause(fd, probe->datadir, &word);
 		close(fd);
 	} else if (errno != ENOENT) {
 		fail(&word, errno);
 	}
-	say(out, &word);
+	if (word.trouble == DISK_SOUND)
+		return;
+	word.is_over = true;
+	say(probe->out, &word);
+	_exit(EXIT_SUCCESS);
+}
+
+static void
+try_volume(const struct volume *volume, void *probe)
+{
+	try_directory(probe, volume->path, volume->is_link);
 }
 
 /* Runs as the owner, because root may also write into the reserved space. */
 static void
 work(const struct instance *instance, int out)
 {
-	char log[PATH_MAX + 16];
-
+	struct probe probe = { .datadir = instance->datadir, .out = out };
 	int none = open("/dev/null", O_RDWR | O_CLOEXEC);
 
 	/* Close the agent's output, because its reader would wait for this
@@ -152,9 +192,9 @@ work(const struct instance *instance, int out)
 	(void)signal(SIGPIPE, SIG_DFL);
 	if (!owner_setuid_become(instance))
 		_exit(EXIT_FAILURE);
-	try_directory(out, instance->datadir, instance->datadir);
-	snprintf(log, sizeof(log), "%s/pg_xlog", instance->datadir);
-	try_directory(out, instance->datadir, log);
+	try_directory(&probe, instance->datadir, false);
+	volumes_each(instance->datadir, try_volume, &probe);
+	say(out, &(struct word){ .is_over = true });
 	_exit(EXIT_SUCCESS);
 }
 
@@ -170,64 +210,11 @@ hear(int fd, struct moment until, struct word *word)
 	       read(fd, word, sizeof(*word)) == (ssize_t)sizeof(*word);
 }
 
-/* Decodes octal escapes: "/var/lib\040x" is "/var/lib x". */
-static void
-unescape(char *text)
-{
-	char *to = text;
-
-	for (const char *from = text; *from != '\0'; to++) {
-		if (from[0] == '\\' && strspn(from + 1, "01234567") >= 3) {
-			*to = (char)((from[1] - '0') * 64 +
-				     (from[2] - '0') * 8 + (from[3] - '0'));
-			from += 4;
-		} else {
-			*to = *from++;
-		}
-	}
-	*to = '\0';
-}
-
-static bool
-is_within(const char *path, const char *mount)
-{
-	size_t n = strlen(mount);
-
-	return strcmp(mount, "/") == 0 ||
-	       (strncmp(path, mount, n) == 0 &&
-		   (path[n] == '/' || path[n] == '\0'));
-}
-
-void
-disk_find_mount(char *mountinfo, const char *path, char *ret_mount, size_t size)
-{
-	char *line;
-	size_t longest = 0;
-
-	snprintf(ret_mount, size, "/");
-	while ((line = strsep(&mountinfo, "\n")) != NULL) {
-		char *rest = line, *word = NULL;
-
-		for (unsigned i = 0; i < 5; i++)
-			word = strsep(&rest, " ");
-		if (word == NULL)
-			continue;
-		unescape(word);
-		if (strlen(word) < longest || !is_within(path, word))
-			continue;
-		longest = strlen(word);
-		snprintf(ret_mount, size, "%s", word);
-	}
-}
-
 static void
 name_mount(const char *path, struct disk_facts *disk)
 {
-	static char text[MOUNT_MAX];
-
-	if (small_file_read("/proc/self", "mountinfo", text, sizeof(text)) < 0)
-		text[0] = '\0';
-	disk_find_mount(text, path, disk->mount, sizeof(disk->mount));
+	(void)file_system_find_listed(
+	    FILE_SYSTEM_MOUNTS, path, disk->mount, sizeof(disk->mount));
 }
 
 /* Reads the child's reports until the first fault. If the child stops
@@ -236,15 +223,10 @@ static void
 listen(int fd, struct moment until, struct disk_facts *disk)
 {
 	struct word word = { .is_over = true };
-	unsigned nover = 0;
 
-	while (nover < 2 && hear(fd, until, &word)) {
-		nover += word.is_over;
-		if (word.trouble != DISK_SOUND)
-			break;
-	}
-	if (nover == 2 && word.trouble == DISK_SOUND)
-		return;
+	while (hear(fd, until, &word) && !word.is_over)
+		continue;
+	word.path[sizeof(word.path) - 1] = '\0';
 	disk->trouble = word.trouble;
 	disk->error = word.error;
 	disk->free_mb = word.free_mb;
@@ -283,6 +265,18 @@ look(const struct instance *instance, struct moment until,
 	close(fds[0]);
 }
 
+/* The check that began to hang has left the mount point in its lock file. */
+static void
+recall_mount(const struct observer *observer, struct disk_facts *disk)
+{
+	char name[PATH_MAX];
+
+	snprintf(name, sizeof(name), "%s.probe", observer->resource);
+	if (small_file_read_head(
+		RUN_DIR, name, disk->mount, sizeof(disk->mount)) <= 0)
+		name_mount(observer->instance.datadir, disk);
+}
+
 void
 disk_look(const struct observer *observer, struct moment deadline,
     struct disk_facts *ret_disk)
@@ -302,9 +296,12 @@ disk_look(const struct observer *observer, struct moment deadline,
 		if (errno != EWOULDBLOCK)
 			return;
 		ret_disk->trouble = DISK_HANGS;
-		name_mount(observer->instance.datadir, ret_disk);
+		recall_mount(observer, ret_disk);
 		return;
 	}
 	look(&observer->instance, until, ret_disk);
+	if (ret_disk->is_new &&
+	    pwrite(lock, ret_disk->mount, sizeof(ret_disk->mount), 0) < 0)
+		log_debug("The file system that hangs is not remembered");
 	close(lock);
 }

@@ -5,25 +5,18 @@
 #ifndef OPENGAUSS_DISK_H
 #define OPENGAUSS_DISK_H
 
-#include <stddef.h>
-
 #include "ocf/moment.h"
 
 struct disk_facts;
 struct observer;
 
 /*
- * Writes and syncs a page as the owner, in an unnamed file beside the data and
- * another beside the WAL. A child process does this, because a disk may hang
- * forever. It gets a share of the time until the deadline; after that it is
- * left alone, and no second check is started while it runs.
+ * Writes and syncs a page as the owner, in an unnamed file on each file system
+ * that has data (gauss/files/volumes.h). A child process does this, because a
+ * disk may hang forever. It gets a share of the time until the deadline; after
+ * that it is left alone, and no second check is started while it runs.
  */
 void disk_look(const struct observer *observer, struct moment deadline,
     struct disk_facts *ret_disk);
-
-/* Finds the mount point of path in the text of /proc/self/mountinfo, without
- * accessing a file system that may hang. Returns "/" if none matches. */
-void disk_find_mount(
-    char *mountinfo, const char *path, char *ret_mount, size_t size);
 
 #endif

@@ -65,7 +65,7 @@ enum disk_trouble {
 	DISK_HANGS, /* a write did not finish in time */
 };
 
-/* State of the data's or the WAL's file system, whichever is worse. */
+/* The first fault of a file system that has data. */
 struct disk_facts {
 	enum disk_trouble trouble;
 	int error;
@@ -124,6 +124,7 @@ struct facts {
 	/* The reason why the next start of the running server would fail, or
 	 * "". */
 	struct why flaw;
+	bool is_damaged; /* a rebuild repairs that flaw */
 
 	/* The reply of this node's keeper, in actions that register the
 	 * instance. */

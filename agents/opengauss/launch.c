@@ -10,6 +10,7 @@
 
 #include "agents/opengauss/allowance.h"
 #include "agents/opengauss/environment.h"
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/node_zone.h"
@@ -199,15 +200,21 @@ await_log(const struct instance *instance, const struct timespec *begun,
 	return true;
 }
 
-/* Reports why the server did not start. Prefers the server's own log; gs_ctl
- * has only the messages from before that was open. */
+/* Reports why the server did not start. Prefers a fault of its files, because
+ * the server's last message seldom names it, and then the server's own log.
+ * gs_ctl has only the messages from before that was open. */
 static void
-tell_down(const struct instance *instance, const struct gs_ctl_child *child,
-    const struct timespec *begun, struct why *why)
+tell_down(const struct observer *observer, const struct gs_ctl_child *child,
+    const struct timespec *begun, struct moment deadline, struct why *why)
 {
+	const struct instance *instance = &observer->instance;
 	struct why words = { "" };
 	char text[WHY_MAX];
 
+	if (examination_explain_failure(observer, deadline, why)) {
+		why_prefix(why, "the database did not start");
+		return;
+	}
 	if (!await_log(instance, begun, &words))
 		gs_ctl_last_words(child, &words);
 	snprintf(text, sizeof(text), "%s", words.text);
@@ -239,7 +246,7 @@ await_up(struct observer *observer, enum launch_until until,
 		case UP:
 			return true;
 		case DOWN:
-			tell_down(&observer->instance, child, begun, why);
+			tell_down(observer, child, begun, deadline, why);
 			return false;
 		case AS_PRIMARY:
 			why_set(why, "the database came up as a primary, "
@@ -378,7 +385,9 @@ launch(struct observer *observer, enum launch_until until,
 	struct timespec begun;
 	bool up;
 
-	if (!open_anew(observer, why) || !prepare(observer, before, why))
+	if (!open_anew(observer, why) ||
+	    !examination_allows_start(observer, before, why) ||
+	    !prepare(observer, before, why))
 		return false;
 	remember_start(observer, role);
 	environment_find(observer);

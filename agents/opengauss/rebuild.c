@@ -257,7 +257,7 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	}
 	facts->memory.builds = decide_rebuild_tries(facts);
 	/* After a failed build the tablespaces have only its remains. */
-	if (verdict == REBUILD_BEGIN &&
+	if (verdict == REBUILD_BEGIN && room_is_mounted(observer, facts, why) &&
 	    (!room_is_new(observer) || facts->memory.builds > 0 ||
 		room_clear(observer, facts, why)))
 		begin(observer, facts, deadline, why);

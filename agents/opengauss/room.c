@@ -16,11 +16,15 @@
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/files/unmounted.h"
+#include "gauss/files/volumes.h"
+#include "gauss/owner_euid.h"
 #include "gauss/programs/owner_call.h"
 #include "gauss/sessions/session.h"
 
-#define PEER_MS  1000
-#define BYTES_MB (UINT64_C(1024) * 1024)
+#define PEER_MS     1000
+#define DEVICES_MAX 64
+#define BYTES_MB    (UINT64_C(1024) * 1024)
 
 /* What a copy of the primary needs. */
 struct needs {
@@ -82,6 +86,37 @@ ask_needs(const struct instance *instance, const void *peer,
 	session_close(session);
 }
 
+static unsigned
+free_mb(const struct statvfs *fs)
+{
+	return (unsigned)((uint64_t)fs->f_bavail * fs->f_frsize / BYTES_MB);
+}
+
+/* Returns the free space of the tablespaces' file systems, other than the data
+ * directory's. The primary's size includes its tablespaces. */
+static unsigned
+free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
+{
+	char list[PATH_MAX], *rest = strcpy(list, tablespaces);
+	dev_t counted[DEVICES_MAX];
+	unsigned n = 0, mb = 0;
+	struct statvfs fs;
+	struct stat st;
+
+	for (const char *path = instance->datadir;
+	     path != NULL && n < DEVICES_MAX; path = strsep(&rest, "\t")) {
+		bool is_new = stat(path, &st) == 0 && statvfs(path, &fs) == 0;
+
+		for (unsigned i = 0; i < n && is_new; i++)
+			is_new = counted[i] != st.st_dev;
+		if (is_new && n > 0)
+			mb += free_mb(&fs);
+		if (is_new)
+			counted[n++] = st.st_dev;
+	}
+	return mb;
+}
+
 void
 room_look(const struct observer *observer, struct moment deadline,
     struct facts *facts)
@@ -95,8 +130,6 @@ room_look(const struct observer *observer, struct moment deadline,
 	if (statvfs(instance->datadir, &fs) != 0 ||
 	    !replconninfo_read(instance, peers, &npeers, NULL))
 		return;
-	facts->room.free_mb =
-	    (unsigned)((uint64_t)fs.f_bavail * fs.f_frsize / BYTES_MB);
 	memset(&needs, 0, sizeof(needs));
 	for (unsigned i = 0; i < npeers && !needs.is_primary; i++)
 		(void)owner_call(instance, ask_needs, &peers[i],
@@ -106,6 +139,51 @@ room_look(const struct observer *observer, struct moment deadline,
 	facts->room.needed_mb = needs.mb;
 	snprintf(facts->room.tablespaces, sizeof(facts->room.tablespaces),
 	    "%.*s", PATH_MAX - 1, needs.tablespaces);
+	facts->room.free_mb =
+	    free_mb(&fs) + free_elsewhere_mb(instance, facts->room.tablespaces);
+}
+
+struct search {
+	const char *datadir;
+	struct why *why;
+	bool is_unmounted;
+};
+
+static void
+check_mount(const char *path, struct search *search)
+{
+	char mount[PATH_MAX];
+
+	if (!volumes_find_unmounted(
+		search->datadir, UNMOUNTED_FSTAB, path, mount))
+		return;
+	search->is_unmounted = true;
+	why_set(search->why, "the build waits until %s is mounted, for %s",
+	    mount, path);
+}
+
+static void
+check_volume(const struct volume *volume, void *search)
+{
+	check_mount(volume->path, search);
+}
+
+bool
+room_is_mounted(
+    const struct observer *observer, const struct facts *facts, struct why *why)
+{
+	struct search search = { observer->instance.datadir, why, false };
+	char list[PATH_MAX], *rest = strcpy(list, facts->room.tablespaces);
+	struct owner_euid guise;
+	const char *path;
+
+	if (!owner_euid_take(&observer->instance, &guise))
+		return true;
+	volumes_each(search.datadir, check_volume, &search);
+	while ((path = strsep(&rest, "\t")) != NULL)
+		check_mount(path, &search);
+	owner_euid_drop(&guise);
+	return !search.is_unmounted;
 }
 
 bool

@@ -23,6 +23,11 @@ bool room_is_new(const struct observer *observer);
 void room_look(const struct observer *observer, struct moment deadline,
     struct facts *facts);
 
+/* Returns false and sets *why if a build would copy WAL or a tablespace to a
+ * place whose disk is not mounted. */
+bool room_is_mounted(const struct observer *observer, const struct facts *facts,
+    struct why *why);
+
 /* Renames what this node has in those tablespaces, because the build would
  * delete it. Returns false and sets *why if that is impossible. */
 bool room_clear(const struct observer *observer, const struct facts *facts,

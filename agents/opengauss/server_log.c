@@ -14,9 +14,16 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/sessions/server_words.h"
+#include "ocf/why.h"
 
 /* Only this much of the end of a file is read. */
-#define TAIL_MAX 16384
+#define TAIL_MAX     16384
+#define LOG_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 2)
+
+struct tail {
+	char directory[LOG_PATH_MAX], name[NAME_MAX + 1];
+	char text[TAIL_MAX];
+};
 
 /* Messages to a single client, which do not mean that the server exits. */
 static const char *const irrelevant[] = {
@@ -66,21 +73,41 @@ is_aside_by_code(const char *line, const char *words)
 	return false;
 }
 
+/* Returns a message such as 'could not open file "x": ...', or NULL. The server
+ * often logs the cause like that, and only its consequence as FATAL. */
+static const char *
+find_file_error(const char *line)
+{
+	const char *words = strstr(line, ":  could not ");
+
+	return words != NULL && (strstr(words, " file \"") != NULL ||
+				    strstr(words, " directory \"") != NULL)
+		   ? words + strspn(words, ": ")
+		   : NULL;
+}
+
 bool
 server_log_find_words(char *text, char *ret_words, size_t size)
 {
+	const char *file_error = NULL;
 	bool found = false;
 	char *line;
 
 	while ((line = strsep(&text, "\n")) != NULL) {
 		const char *words = fatal_words(line);
 
+		if (words == NULL && find_file_error(line) != NULL)
+			file_error = find_file_error(line);
 		if (words == NULL || is_irrelevant(words) ||
 		    is_aside_by_code(line, words))
 			continue;
 		if (server_words_is_sqlstate(words) && words[5] == ':')
 			words += 6 + strspn(words + 6, " ");
-		snprintf(ret_words, size, "%s", words);
+		if (file_error != NULL && strchr(words, '"') == NULL)
+			snprintf(ret_words, size, "%s, after: %s", words,
+			    file_error);
+		else
+			snprintf(ret_words, size, "%s", words);
 		found = true;
 	}
 	return found;
@@ -96,39 +123,40 @@ is_later(const struct timespec *a, const struct timespec *b)
 
 /* Opens log_directory, which may be on another file system. */
 static int
-open_directory(const struct instance *instance)
+open_directory(const struct instance *instance, char ret_path[LOG_PATH_MAX])
 {
 	struct conf_setting setting = { .name = "log_directory" };
-	char path[PATH_MAX + CONF_VALUE_MAX + 2];
 	const char *given;
 
 	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
 		return -1;
 	given = setting.value[0] != '\0' ? setting.value : "pg_log";
 	if (given[0] == '/')
-		snprintf(path, sizeof(path), "%s", given);
+		snprintf(ret_path, LOG_PATH_MAX, "%s", given);
 	else
-		snprintf(path, sizeof(path), "%s/%s", instance->datadir, given);
-	return open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+		snprintf(
+		    ret_path, LOG_PATH_MAX, "%s/%s", instance->datadir, given);
+	return open(ret_path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 }
 
 /* Opens the newest regular file that was written after `since`; returns -1 if
  * there is none. */
 static int
-open_newest(DIR *directory, const struct timespec *since)
+open_newest(
+    DIR *directory, const struct timespec *since, char name[NAME_MAX + 1])
 {
 	struct timespec newest = *since;
 	const struct dirent *entry;
-	char name[NAME_MAX + 1] = "";
 	struct stat st;
 
+	name[0] = '\0';
 	while ((entry = readdir(directory)) != NULL) {
 		if (fstatat(dirfd(directory), entry->d_name, &st,
 			AT_SYMLINK_NOFOLLOW) != 0 ||
 		    !S_ISREG(st.st_mode) || !is_later(&st.st_mtim, &newest))
 			continue;
 		newest = st.st_mtim;
-		snprintf(name, sizeof(name), "%s", entry->d_name);
+		snprintf(name, NAME_MAX + 1, "%s", entry->d_name);
 	}
 	if (name[0] == '\0')
 		return -1;
@@ -157,18 +185,19 @@ read_tail(int fd, char text[TAIL_MAX])
  * false if there is none. */
 static bool
 read_newest(const struct instance *instance, const struct timespec *since,
-    char text[TAIL_MAX])
+    struct tail *ret_tail)
 {
-	int directory_fd = open_directory(instance), fd = -1;
+	int directory_fd = open_directory(instance, ret_tail->directory),
+	    fd = -1;
 	DIR *directory = NULL;
 	bool is_read = false;
 
 	if (directory_fd >= 0)
 		directory = fdopendir(directory_fd);
 	if (directory != NULL)
-		fd = open_newest(directory, since);
+		fd = open_newest(directory, since, ret_tail->name);
 	if (fd >= 0) {
-		is_read = read_tail(fd, text);
+		is_read = read_tail(fd, ret_tail->text);
 		close(fd);
 	}
 	if (directory != NULL)
@@ -182,13 +211,18 @@ bool
 server_log_last_words(const struct instance *instance,
     const struct timespec *since, char *ret_words, size_t size)
 {
-	char text[TAIL_MAX];
+	static struct tail tail;
+	char words[WHY_MAX];
 	struct owner_euid guise;
 	bool is_read;
 
 	if (!owner_euid_take(instance, &guise))
 		return false;
-	is_read = read_newest(instance, since, text);
+	is_read = read_newest(instance, since, &tail);
 	owner_euid_drop(&guise);
-	return is_read && server_log_find_words(text, ret_words, size);
+	if (!is_read || !server_log_find_words(tail.text, words, sizeof(words)))
+		return false;
+	snprintf(ret_words, size, "%.260s (see %s/%s)", words, tail.directory,
+	    tail.name);
+	return true;
 }

@@ -17,7 +17,8 @@ struct instance;
 
 /*
  * Copies the last FATAL or PANIC message from the newest file in log_directory,
- * one line without its prefix, truncated to size. Returns false if no file was
+ * one line without its prefix, truncated to size. Adds the last error of a file
+ * before it, and the log's path. Returns false if no file was
  * written after `since`, or if all messages concern single connections.
  */
 bool server_log_last_words(const struct instance *instance,

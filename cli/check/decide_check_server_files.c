@@ -2,12 +2,29 @@
 #include "cli/common/findings.h"
 #include "cli/common/server_settings.h"
 #include "cli/observe/check_server_files.h"
+#include "ocf/why.h"
+
+static void
+check_defect(const struct defect *defect, const char *database,
+    struct findings *findings)
+{
+	struct why why;
+
+	if (defect->kind == DEFECT_NONE)
+		return;
+	decide_defect_why(defect, "this node", &why);
+	findings_type(
+	    findings_add(findings, SEVERITY_FAULT, database, "%s", why.text),
+	    "%s", decide_defect_remedy(defect->kind));
+}
 
 void
 decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings)
 {
+	check_defect(&files->start, database, findings);
+	check_defect(&files->tls, database, findings);
 	if (files->lost_socket[0] != '\0')
 		findings_type(
 		    findings_add(findings, SEVERITY_WARNING, database,

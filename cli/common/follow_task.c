@@ -6,13 +6,14 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "ocf/moment.h"
 #include "ocf/why.h"
 
 static bool
 poll_task(struct task_progress *progress, const char *database,
-    struct moment begun, struct why *why)
+    struct moment begun, bool *ret_is_refused, struct why *why)
 {
 	struct choice choice;
 
@@ -24,6 +25,11 @@ poll_task(struct task_progress *progress, const char *database,
 		task_progress_awaited(progress, why);
 		follow_print_progress(begun, why);
 	}
+	/* The agent may find a new defect only when it is about to begin. */
+	*ret_is_refused =
+	    progress->step == TASK_ASKED && !progress->is_rebuild &&
+	    !status_lookup_would_start(
+		status_lookup_node(choice.database, progress->node), why);
 	choice_drop(&choice);
 	return true;
 }
@@ -34,14 +40,15 @@ follow_task_progress(struct task_progress *progress, const char *database,
 {
 	struct moment begun = moment_now();
 	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
-	bool is_answered;
+	bool is_answered, is_refused = false;
 
 	do {
-		is_answered = poll_task(progress, database, begun, why);
+		is_answered =
+		    poll_task(progress, database, begun, &is_refused, why);
 		if (progress->step == TASK_DONE)
 			return true;
-	} while (follow_wait(deadline));
-	if (!is_answered)
+	} while (!is_refused && follow_wait(deadline));
+	if (!is_answered || is_refused)
 		return false;
 	if (progress->step == TASK_ASKED)
 		why_set(why,

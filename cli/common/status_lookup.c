@@ -226,3 +226,23 @@ status_lookup_taken_out(const struct json_value *database)
 {
 	return json_read_text(json_read_member(database, "view"), "taken_out");
 }
+
+const struct json_value *
+status_lookup_defect(const struct json_value *node)
+{
+	return status_lookup_is_heard(node) ? json_read_member(node, "defect")
+					    : NULL;
+}
+
+bool
+status_lookup_would_start(const struct json_value *node, struct why *why)
+{
+	const struct json_value *defect = status_lookup_defect(node);
+
+	if (!json_read_flag(node, "running") ||
+	    !json_read_flag(defect, "prevents_start"))
+		return true;
+	why_set(why, "%s; %s", json_read_text(defect, "sentence"),
+	    json_read_text(defect, "remedy"));
+	return false;
+}

@@ -90,4 +90,11 @@ bool status_lookup_lag(const struct json_value *primary,
  * it, otherwise "". */
 const char *status_lookup_taken_out(const struct json_value *database);
 
+/* Returns why a node that is online could not serve, or NULL. */
+const struct json_value *status_lookup_defect(const struct json_value *node);
+
+/* Returns false and sets *why if the node's server runs, but would not start
+ * again. */
+bool status_lookup_would_start(const struct json_value *node, struct why *why);
+
 #endif

@@ -142,6 +142,13 @@ node_could_take_over(const struct point *point, int64_t *ret_value)
 }
 
 static bool
+node_defect(const struct point *point, int64_t *ret_value)
+{
+	*ret_value = 1;
+	return status_lookup_defect(point->node) != NULL;
+}
+
+static bool
 node_term(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = json_read_number(point->node, "term");
@@ -325,6 +332,12 @@ static const struct family {
 	{ "node_could_take_over",
 	    "1 if the node could be promoted if the primary failed",
 	    .of_nodes = true, .measure = node_could_take_over },
+	{ "node_could_serve",
+	    "1 if the node's database runs and has all that clients need",
+	    .of_nodes = true, .member = "could_serve" },
+	{ "node_defect",
+	    "1 with the kind, cause and remedy of a node's worst defect",
+	    .of_nodes = true, .measure = node_defect },
 	{ "node_synchronous", "1 for a standby that commits wait for",
 	    .of_nodes = true, .measure = node_synchronous },
 	{ "node_term", "Highest term that the database knows", .of_nodes = true,
@@ -375,6 +388,17 @@ put_label(FILE *out, const char *name, const char *value)
 	fputc('"', out);
 }
 
+static void
+put_defect_labels(FILE *out, const struct json_value *defect)
+{
+	static const char *const labels[] = { "kind", "cause", "remedy" };
+
+	for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
+		fputc(',', out);
+		put_label(out, labels[i], json_read_text(defect, labels[i]));
+	}
+}
+
 /* Returns false for a member that the node's release does not report. */
 static bool
 measure_member(
@@ -413,6 +437,8 @@ print_point(size_t family, const struct point *point, FILE *out)
 		fputc(',', out);
 		put_label(out, "node", status_lookup_name(point->node, buf));
 	}
+	if (families[family].measure == node_defect)
+		put_defect_labels(out, status_lookup_defect(point->node));
 	fprintf(out, "} %" PRId64 "\n", value);
 }
 

@@ -53,7 +53,7 @@ struct check_keeper {
 		char database[64];
 		struct why what, remedy;
 		bool is_fault;
-	} warnings[16];
+	} warnings[32];
 	/* The database with the longest replay at a failover, and its time. */
 	char slow_replay[64];
 	long replay_ms;

@@ -9,9 +9,12 @@
 
 #include <stdbool.h>
 
+#include "gauss/decide_defect.h"
+
 #define CHECK_MISSING_MAX 5
 
 struct check_server_files {
+	struct defect start, tls; /* see gauss/files/requirements.h */
 	/* socket file deleted while the server listens */
 	char lost_socket[256];
 	bool has_single_log;  /* logging_collector is off */

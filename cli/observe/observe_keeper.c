@@ -9,6 +9,7 @@
 #include "cli/common/standby_nodes.h"
 #include "cli/common/status_lookup.h"
 #include "cli/observe/observe_check.h"
+#include "gauss/decide_defect.h"
 
 #define STANDBY_MS 5000 /* for Pacemaker's answer */
 
@@ -163,6 +164,41 @@ find_down(const struct json_value *database, struct check_keeper *keeper)
 	}
 }
 
+static bool
+is_of_kind(const struct json_value *defect, enum defect_kind kind)
+{
+	return strcmp(json_read_text(defect, "kind"),
+		   decide_defect_text(kind)) == 0;
+}
+
+/* This node's files and quorum device are examined anew, because the keeper's
+ * knowledge is some seconds old. */
+static void
+find_defects(const struct json_value *database, int64_t self,
+    struct check_keeper *keeper)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+	const unsigned most =
+	    sizeof(keeper->warnings) / sizeof(keeper->warnings[0]);
+
+	for (; node != NULL && keeper->nwarnings < most; node = node->next) {
+		const struct json_value *defect = status_lookup_defect(node);
+		struct check_warning *to = &keeper->warnings[keeper->nwarnings];
+
+		if (defect == NULL || (json_read_number(node, "id") == self &&
+					  !is_of_kind(defect, DEFECT_HOST) &&
+					  !is_of_kind(defect, DEFECT_FAILED)))
+			continue;
+		snprintf(to->database, sizeof(to->database), "%s",
+		    json_read_text(database, "name"));
+		why_set(&to->what, "%s", json_read_text(defect, "sentence"));
+		why_set(&to->remedy, "%s", json_read_text(defect, "remedy"));
+		/* A node that is down is a warning, whatever the cause. */
+		to->is_fault = json_read_flag(node, "running");
+		keeper->nwarnings++;
+	}
+}
+
 /* The other checks of these settings read postgresql.conf. */
 static void
 find_unrestarted(const struct json_value *database, struct check_keeper *keeper)
@@ -240,6 +276,8 @@ observe_keeper(struct check_keeper *ret_keeper)
 		find_filters(database, ret_keeper);
 		find_down(database, ret_keeper);
 		find_unrestarted(database, ret_keeper);
+		find_defects(database, json_read_number(document.root, "node"),
+		    ret_keeper);
 		observe_replay(database, ret_keeper);
 		observe_wal(database, ret_keeper);
 	}

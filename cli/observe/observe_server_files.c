@@ -6,11 +6,16 @@
 
 #include "cli/common/server_settings.h"
 #include "cli/observe/check_server_files.h"
+#include "gauss/files/requirements.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/files/stderr_log.h"
 #include "gauss/instance.h"
+#include "gauss/programs/conf_trial.h"
+#include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
 #include "ocf/account.h"
+
+#define EXAMINE_MS 10000
 
 _Static_assert(
     CHECK_MISSING_MAX == SERVER_DIRECTORIES_MAX, "there is room for all");
@@ -64,6 +69,24 @@ find_loose_program(
 	    files->loose_program, sizeof(files->loose_program), "%.255s", path);
 }
 
+static void
+find_defects(const struct instance *instance, struct check_server_files *files)
+{
+	struct moment deadline = moment_after(moment_now(), EXAMINE_MS);
+	struct requirements found;
+	struct defect trial;
+	int percent;
+
+	if (instance_is_half_built(instance) ||
+	    gs_ctl_build_progress(instance, &percent) == BUILD_RUNNING ||
+	    !requirements_examine(instance, deadline, &found))
+		return;
+	files->start = found.start;
+	files->tls = found.tls;
+	if (conf_trial_run(instance, deadline, &trial))
+		decide_defect_add(&files->start, trial.kind, trial.cause);
+}
+
 void
 observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files)
@@ -80,6 +103,7 @@ observe_server_files(
 	(void)server_settings_read(instance, &settings);
 	ret_files->has_wide_socket = settings.has_wide_socket;
 	find_loose_program(instance, ret_files);
+	find_defects(instance, ret_files);
 	ret_files->nmissing = server_directories_missing(instance, missing);
 	for (unsigned i = 0; i < ret_files->nmissing; i++) {
 		snprintf(ret_files->missing[i].setting,

@@ -80,6 +80,18 @@ lowers_locks(const struct json_value *database, struct why *why)
 	return node != NULL;
 }
 
+static bool
+would_all_start(
+    const struct json_value *database, const char *only, struct why *why)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && (!is_selected(node, only) ||
+				   status_lookup_would_start(node, why)))
+		node = node->next;
+	return node == NULL;
+}
+
 bool
 restart_plan_make(const struct json_value *database, const char *only,
     struct restart_plan *ret_plan, struct why *why)
@@ -95,7 +107,8 @@ restart_plan_make(const struct json_value *database, const char *only,
 		why_set(why, "there is no primary: see gaussha status");
 		return false;
 	}
-	if (lowers_locks(database, why))
+	if (lowers_locks(database, why) ||
+	    !would_all_start(database, only, why))
 		return false;
 	add(database, only, false, ret_plan);
 	add(database, only, true, ret_plan);

@@ -306,6 +306,7 @@ print_crm_mon_hint(
 	while (
 	    node != NULL &&
 	    (!status_lookup_is_heard(node) || json_read_flag(node, "running") ||
+		json_read_flag(status_lookup_defect(node), "prevents_start") ||
 		is_ended_for_build(node) || is_in_standby(node, in_standby)))
 		node = node->next;
 	if (node != NULL)

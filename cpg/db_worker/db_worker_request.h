@@ -147,6 +147,7 @@ struct db_worker_answer {
 	/* Since 0.6.0: readers that block replay, and those that this operation
 	 * has ended. */
 	struct readers suspects, ended;
+	char fullest[DISK_USAGE_MOUNT_MAX]; /* with the survey */
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

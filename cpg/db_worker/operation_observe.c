@@ -94,7 +94,7 @@ operation_observe(struct operation_context *context,
 		if (request->survey)
 			(void)survey_make(context->instance, context->session,
 			    &seen->state, request->deadline, &answer->survey,
-			    NULL);
+			    answer->fullest, NULL);
 	} else {
 		read_role(context->instance, seen);
 	}

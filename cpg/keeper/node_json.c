@@ -6,6 +6,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/database/report_code.h"
+#include "cpg/keeper/defect_json.h"
 #include "cpg/keeper/promotion/decide_likeness.h"
 #include "cpg/keeper/promotion/decide_outlook.h"
 #include "cpg/keeper/replication/wal_forecast.h"
@@ -70,6 +71,7 @@ node_json_print(struct json *json, const struct database *database,
 		print_reach(json, &report.reach);
 		json_text(json, "data", incarnation);
 		report_code_print(json, &report);
+		defect_json_print(json, &report);
 		json_number(json, "wal_kept_mb",
 		    wal_forecast_kept_mb(&database->peers, peer, now));
 		print_unlike(

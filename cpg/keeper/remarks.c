@@ -3,6 +3,7 @@
 
 #include "cpg/keeper/content_json.h"
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/defect_json.h"
 #include "cpg/keeper/fencing/maintenance.h"
 #include "cpg/keeper/links.h"
 #include "cpg/keeper/loss_status.h"
@@ -29,11 +30,13 @@ void
 remarks_of_disk(const struct database *database, struct why *ret_why)
 {
 	const struct survey *survey = &database->observer.survey;
+	const char *fullest = database->observer.fullest;
 
 	why_set(ret_why, "%s", "");
 	if (is_filling(database, survey))
-		why_set(ret_why, "the disk of the database is %u %% full",
-		    survey->used_percent);
+		why_set(ret_why, "the disk of the database is %u %% full%s%s",
+		    survey->used_percent, fullest[0] == '\0' ? "" : ": ",
+		    fullest);
 }
 
 /* A primary that cannot archive keeps all its WAL until the disk is full. */
@@ -69,11 +72,13 @@ print_of_node(struct json *json, const struct database *database,
 		    report->name);
 		json_text(json, NULL, why.text);
 	}
+	defect_json_print_remark(json, report);
 	if (!report->running)
 		return;
 	if (is_filling(database, survey)) {
-		why_set(&why, "the disk of %s is %u %% full", report->name,
-		    survey->used_percent);
+		why_set(&why, "the disk of %s is %u %% full%s%s", report->name,
+		    survey->used_percent,
+		    report->fullest[0] == '\0' ? "" : ": ", report->fullest);
 		json_text(json, NULL, why.text);
 	}
 	if (report->drain.is_on) {

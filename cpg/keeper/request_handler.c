@@ -93,6 +93,7 @@ register_it(struct database *database, const struct request *request,
 	database->is_registered = true;
 	database->ordered_at = (struct moment){ 0 };
 	database->attended_at = now;
+	own_defect_read(database, now);
 	agent_reload_on_registration(
 	    database->agent_reload, request->is_reload, now);
 	if (request->monitor_s > 0)

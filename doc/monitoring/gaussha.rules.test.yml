@@ -17,6 +17,18 @@ tests:
               description: "The first line of gaussha status says why."
   - interval: 15s
     input_series:
+      - {series: 'gaussha_node_defect{database="db",node="n2",instance="n1",kind="directory",cause="/a is missing",remedy="mount the disk"}', values: "1x20"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: GausshaNodeDefect, exp_alerts: []}
+      - eval_time: 3m
+        alertname: GausshaNodeDefect
+        exp_alerts:
+          - exp_labels: {severity: warning, database: db, node: n2, kind: directory, remedy: mount the disk}
+            exp_annotations:
+              summary: "n2 could not serve db, or not after a restart"
+              description: "gaussha status names the cause; mount the disk."
+  - interval: 15s
+    input_series:
       - {series: 'gaussha_has_primary{database="db",instance="n1"}', values: "0x40"}
       - {series: 'gaussha_region_leads{database="db",instance="n1"}', values: "0x40"}
       - {series: 'gaussha_region_other_answers{database="db",instance="n1"}', values: "1x40"}

@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: "nobody would take over from the primary of {{ $labels.database }}"
           description: "The last line of gaussha status says why."
+      - alert: GausshaNodeDefect
+        expr: max by (database, node, kind, remedy) (gaussha_node_defect) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} could not serve {{ $labels.database }}, or not after a restart"
+          description: "gaussha status names the cause; {{ $labels.remedy }}."
       - alert: GausshaRegionLags
         expr: max by (database) (gaussha_region_other_answers) == 0 or min by (database) (gaussha_region_lag_seconds) > 60 or max by (database) (gaussha_region_other_answers) unless max by (database) (gaussha_region_lag_seconds)
         for: 2m

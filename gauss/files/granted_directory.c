@@ -45,12 +45,19 @@ format_line(uid_t uid, const char *path, char ret_line[LINE_MAX_SIZE])
 }
 
 bool
-granted_directory_is_listed(const char *list, uid_t uid, const char *path)
+granted_directory_is_possible(const char *path)
 {
 	size_t length = find_length(path);
+
+	return length > 0 && path[length] == '\0';
+}
+
+bool
+granted_directory_is_listed(const char *list, uid_t uid, const char *path)
+{
 	char line[LINE_MAX_SIZE];
 
-	if (length == 0 || path[length] != '\0')
+	if (!granted_directory_is_possible(path))
 		return false;
 	format_line(uid, path, line);
 	for (const char *at = list; (at = strstr(at, line)) != NULL; at++)

@@ -27,6 +27,9 @@ void granted_directory_learn(
 int granted_directory_restore(
     const struct instance *instance, const char *resource, const char *path);
 
+/* Returns true for a directory directly below /run or /var/log. */
+bool granted_directory_is_possible(const char *path);
+
 /* Returns true if the text of the list has the directory. Pure; exported for
  * the tests. */
 bool granted_directory_is_listed(const char *list, uid_t uid, const char *path);

@@ -11,7 +11,8 @@
 
 #include "ocf/why.h"
 
-#define WORD_MAX 256
+#define WORD_MAX        256
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 struct word {
 	char text[WORD_MAX];
@@ -224,7 +225,7 @@ hba_local_prefix(const char *address)
 }
 
 struct line {
-	bool is_for_them, is_for_user;
+	bool is_for_them, is_for_user, needs_tls;
 	struct word from;         /* the address column; "" for a local line */
 	struct address net, mask; /* empty unless it is an IP address */
 	char method[WORD_MAX];
@@ -309,7 +310,8 @@ parse_rest(const char **at, const char *type, const char *user,
 	    !is_method(method.first.text))
 		return "openGauss has no such method";
 	line->is_for_user = users.has_all || users.has_wanted;
-	line->is_for_them = is_from_there && strcmp(type, "hostssl") != 0 &&
+	line->needs_tls = strcmp(type, "hostssl") == 0;
+	line->is_for_them = is_from_there && !line->needs_tls &&
 			    (databases.has_all || databases.has_wanted) &&
 			    line->is_for_user;
 	strcpy(line->method, method.first.text);
@@ -417,7 +419,7 @@ hba_find_strangers(const char *text, const char *user, const char *hosts,
 bool
 hba_is_accepted(const char *text, struct why *why)
 {
-	if (strncmp(text, "\xef\xbb\xbf", 3) == 0) {
+	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0) {
 		why_set(why,
 		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
 		return false;
@@ -435,4 +437,44 @@ hba_is_accepted(const char *text, struct why *why)
 		return false;
 	}
 	return true;
+}
+
+/* Returns why the server refuses a line whose columns are valid, or "". */
+static const char *
+find_conflict(const struct line *line, bool has_tls)
+{
+	if (line->needs_tls && !has_tls)
+		return "hostssl needs ssl=on";
+	if (!line->needs_tls && strcmp(line->method, "cert") == 0)
+		return "the method cert needs hostssl";
+	if (line->from.text[0] != '\0' && strcmp(line->method, "peer") == 0)
+		return "the method peer is for local connections only";
+	return "";
+}
+
+bool
+hba_allows_start(const char *text, bool has_tls, struct why *why)
+{
+	bool has_rules = false;
+
+	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0) {
+		why_set(why, "line 1: it begins with a byte-order mark");
+		return false;
+	}
+	for (unsigned number = 1; *text != '\0'; number++) {
+		struct line line;
+		/* Only the server reads the words of an included "@file". */
+		bool includes = text[strcspn(text, "@#\n")] == '@';
+		const char *error = parse_line(&text, "", "", &line);
+
+		if (error[0] == '\0')
+			error = find_conflict(&line, has_tls);
+		if (error[0] != '\0' && !includes) {
+			why_set(why, "line %u: %s", number, error);
+			return false;
+		}
+		has_rules |= includes || line.method[0] != '\0';
+	}
+	why_set(why, "it has no rules");
+	return has_rules;
 }

@@ -45,4 +45,8 @@ unsigned hba_find_strangers(const char *text, const char *user,
  * ignores the whole file. */
 bool hba_is_accepted(const char *text, struct why *why);
 
+/* Returns false and sets *why, without quoting the file, if the server would
+ * not start with it. has_tls is the setting ssl. */
+bool hba_allows_start(const char *text, bool has_tls, struct why *why);
+
 #endif

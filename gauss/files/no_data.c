@@ -17,8 +17,6 @@
 #include "ocf/account.h"
 #include "ocf/why.h"
 
-#define FSTAB "/etc/fstab"
-
 /* Files that openGauss or GaussHA creates in a data directory. */
 static const char *const own_names[] = { "asp_data", "base",
 	"build_completed.done", "build_completed.start",
@@ -241,10 +239,11 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 		    datadir, ret_last->directory);
 		return false;
 	}
-	if (!unmounted_find(FSTAB, ret_last->directory, mount))
+	if (!unmounted_find(UNMOUNTED_FSTAB, ret_last->directory, mount))
 		return true;
 	why_set(why,
-	    "%.300s is not mounted: mount it, or take it out of " FSTAB, mount);
+	    "%.300s is not mounted: mount it, or take it out of " UNMOUNTED_FSTAB,
+	    mount);
 	return false;
 }
 

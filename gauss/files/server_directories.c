@@ -77,6 +77,44 @@ server_directories_missing(const struct instance *instance,
 	return n;
 }
 
+/* Returns 0 if the directory can be written or created, otherwise an errno.
+ * Only root can read which directories it would create again. */
+static int
+try_access(const char *path)
+{
+	char head[PATH_MAX];
+
+	strcpy(head, path);
+	while (access(head, W_OK | X_OK) != 0) {
+		char *slash = strrchr(head, '/');
+
+		if (errno != ENOENT || slash == NULL)
+			return errno;
+		if (granted_directory_is_possible(head))
+			break;
+		*slash = '\0';
+	}
+	return 0;
+}
+
+bool
+server_directories_are_usable(const struct instance *instance, struct why *why)
+{
+	static struct server_directory named[SERVER_DIRECTORIES_MAX];
+	unsigned n = find_named(instance, named);
+
+	for (unsigned i = 0; i < n; i++) {
+		int error = try_access(named[i].path);
+
+		if (error == 0)
+			continue;
+		why_set(why, "%s, which %s names, cannot be written: %s",
+		    named[i].path, named[i].setting, strerror(error));
+		return false;
+	}
+	return true;
+}
+
 void
 server_directories_learn(const struct instance *instance, const char *resource)
 {

@@ -29,6 +29,11 @@ struct server_directory {
 unsigned server_directories_missing(const struct instance *instance,
     struct server_directory ret_missing[SERVER_DIRECTORIES_MAX]);
 
+/* Returns false and sets *why if the server could neither write to a configured
+ * directory nor get it created. The real user must be the owner. */
+bool server_directories_are_usable(
+    const struct instance *instance, struct why *why);
+
 /* Call this while the server runs: lists the directories that root may create
  * again after a reboot (granted_directory.h). */
 void server_directories_learn(

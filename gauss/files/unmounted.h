@@ -9,6 +9,8 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#define UNMOUNTED_FSTAB "/etc/fstab"
+
 /* directory must be without symbolic links, and need not exist. Returns false
  * if all file systems above it are mounted. */
 bool unmounted_find(

@@ -47,6 +47,18 @@ prepare_child(const struct instance *instance, int result_fd, pid_t parent)
 		_exit(1);
 }
 
+/* A child that is blocked on a dead disk does not end when it is killed. */
+static void
+end_child(pid_t child, bool has_replied)
+{
+	struct moment until = moment_after(moment_now(), GRACE_MS);
+
+	(void)kill(child, SIGKILL);
+	while (waitpid(child, NULL, has_replied ? 0 : WNOHANG) == 0 &&
+	       moment_left_ms(until, moment_now()) > 0)
+		(void)poll(NULL, 0, 1);
+}
+
 bool
 owner_call(const struct instance *instance, owner_call_function *function,
     const void *argument, struct moment deadline, void *ret_result, size_t size)
@@ -70,10 +82,8 @@ owner_call(const struct instance *instance, owner_call_function *function,
 	    child > 0 &&
 	    receive(fds[0], moment_after(deadline, GRACE_MS), ret_result, size);
 	close(fds[0]);
-	if (child > 0) {
-		(void)kill(child, SIGKILL);
-		(void)waitpid(child, NULL, 0);
-	}
+	if (child > 0)
+		end_child(child, has_replied);
 	if (!has_replied)
 		memset(ret_result, 0, size);
 	return has_replied;

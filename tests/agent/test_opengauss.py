@@ -650,13 +650,17 @@ def what_only_the_next_start_needs_does_not_fail_what_runs(bed):
     conf, conf2 = (read(node.datadir + "/postgresql.conf") for node in (n1, n2))
     bed.params = {"port": None}
     # For a later restart: nothing is wrong.
-    for line in ("port = 26000", "unix_socket_directory = '/var/run'", "replconninfo1 = 'what'"):
+    for line in ("port = 26000", "unix_socket_directory = '/tmp'", "replconninfo1 = 'what'"):
         edit(n1, line)
         expect(n1.monitor(), lab.PROMOTED)
+    edit(n1, "unix_socket_directory = '/usr'")
+    expect(n1.monitor(), lab.DEGRADED_PROMOTED, "/usr, which unix_socket_directory names")
+    rules = read(n1.datadir + "/pg_hba.conf")
     n1.write("pg_hba.conf", "local\n")
-    expect(n1.monitor(), lab.PROMOTED)
+    expect_another(n1, lab.DEGRADED_PROMOTED, "its next start would fail", "pg_hba.conf: line 1")
+    n1.write("pg_hba.conf", rules)
     edit(n1, "port = none")
-    expect(n1.monitor(), lab.DEGRADED_PROMOTED, "its next start would fail", "is no port")
+    expect_another(n1, lab.DEGRADED_PROMOTED, "its next start would fail", "is no port")
     n1.write("postgresql.conf", conf)
     edit(n1, "enable_dcf = on")
     expect_another(n1, lab.DEGRADED_PROMOTED, "its next start would fail", "Paxos")
@@ -1198,7 +1202,9 @@ def a_line_that_the_server_cannot_read_is_told(bed):
     node, _ = bed.make_nodes(2)
     with open(node.datadir + "/postgresql.conf", "a", encoding="utf-8") as file:
         file.write("shared_buffers = many\n")
-    expect(node.agent("start"), lab.ERROR, "did not start: configuration file")
+    line = len(read(node.datadir + "/postgresql.conf").splitlines())
+    expect(node.agent("start"), lab.ERROR,
+           f"did not start: line {line} of {node.datadir}/postgresql.conf", "shared_buffers")
     assert not node.processes()
 
 
@@ -1218,6 +1224,29 @@ def a_full_file_system_is_named(bed):
             subprocess.run(["umount", wal_of(node)], check=False)
     expect(n1.monitor(), lab.PROMOTED)
     expect(n2.monitor(), lab.OK)
+
+
+def a_tablespace_that_hangs_or_is_read_only_is_named(bed):
+    n1, _ = cluster(bed, 2)
+    disk, link = f"{bed.top}/space", n1.datadir + "/pg_tblspc/7"
+    subprocess.run(f"mkdir {disk} && mkfs.ext4 -q {disk}.img 64M >/dev/null && "
+                   f"mount -o loop {disk}.img {disk} && mkdir {disk}/PG_n1 && "
+                   f"chown -R {lab.OWNER.pw_uid} {disk}", shell=True, check=True)
+    try:
+        os.symlink(disk, link)
+        expect(n1.monitor(), lab.PROMOTED)
+        subprocess.run(["fsfreeze", "--freeze", disk], check=True)
+        try:
+            for times in (1, 2):
+                expect(n1.monitor(), lab.DEGRADED_PROMOTED, f"on {disk} hangs ({times} of")
+        finally:
+            subprocess.run(["fsfreeze", "--unfreeze", disk], check=True)
+        wait_for("the write has ended", lambda: n1.monitor().code == lab.PROMOTED)
+        subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
+        expect(n1.monitor(), lab.DEGRADED_PROMOTED, f"on {disk} is read-only")
+    finally:
+        subprocess.run(["umount", disk], check=False)
+        os.unlink(link)
 
 
 def temporary_files_that_fill_a_file_system_are_named(bed):

@@ -353,7 +353,46 @@ the_answer_to_an_agent_overrules_the_simulation(void)
 	CHECK(says(OUTLOOK_HELD_UP, "no primary: n2 may not be promoted: why"));
 }
 
-CHECK_MAIN(a_failed_refusal_counts_as_it_does_for_the_grant,
+static void
+no_takeover_is_promised_by_a_node_that_could_not_serve(void)
+{
+	all_is_well();
+	facts.nodes[0].defect = (struct defect){ DEFECT_TLS, "no key" };
+	facts.nodes[1].is_last = true;
+	CHECK(says(
+	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	CHECK(objects(2, "n2 could not serve clients with TLS: no key"));
+	facts.nodes[1].defect = (struct defect){ DEFECT_DIRECTORY, "no /a" };
+	CHECK(says(OUTLOOK_CANNOT_SERVE,
+	    "n2 is the best candidate, but n2 could not serve clients with TLS: no key"));
+	facts.primarys_defect = DEFECT_TLS;
+	CHECK(says(
+	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	facts.primarys_defect = DEFECT_SETTINGS;
+	for (unsigned i = 0; i < 2; i++) {
+		facts.nodes[i].defect =
+		    (struct defect){ DEFECT_SETTINGS, "line 7" };
+		facts.world.candidates[i].defect = DEFECT_SETTINGS;
+	}
+	CHECK(says(OUTLOOK_NOBODY,
+	    "nobody could take over: n2 cannot reload its settings, start again or be promoted: line 7"));
+}
+
+static void
+a_missing_quorum_device_matters_if_its_vote_is_needed(void)
+{
+	all_is_well();
+	facts.nodes[0].lacks_device = true;
+	CHECK(says(
+	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	facts.votes = facts.device_votes = 1;
+	CHECK(says(OUTLOOK_DATABASE_ONLY,
+	    "n2 would take over if the database of n1 died, but nobody if its node died: the quorum device (gaussha-quorumd) does not run on n2"));
+}
+
+CHECK_MAIN(a_missing_quorum_device_matters_if_its_vote_is_needed,
+    no_takeover_is_promised_by_a_node_that_could_not_serve,
+    a_failed_refusal_counts_as_it_does_for_the_grant,
     the_answer_to_an_agent_overrules_the_simulation,
     of_equals_the_first_takes_over, who_has_more_takes_over,
     of_equals_who_is_in_the_primarys_zone_takes_over,

@@ -569,7 +569,46 @@ a_node_whose_disk_is_as_full_takes_nothing_over(void)
 	CHECK(!decide_score_is_as_full(&full, &(struct survey){ 0 }));
 }
 
-CHECK_MAIN(a_standby_that_follows_is_ready,
+static void
+a_defect_counts_only_beside_a_fitter_candidate(void)
+{
+	struct score_facts facts = healthy();
+	struct candidate *own = &facts.world.candidates[0], *other = own + 1;
+
+	facts.is_last = true;
+	facts.defect = own->defect = DEFECT_START;
+	CHECK(is(&facts, SCORE_FLAWED, ""));
+	facts.is_last = false;
+	facts.defect = own->defect = DEFECT_TLS;
+	CHECK(is(&facts, SCORE_SICK, ""));
+	other->defect = DEFECT_START;
+	CHECK(is(&facts, SCORE_SICK, ""));
+	other->defect = DEFECT_TLS;
+	CHECK(is(&facts, SCORE_READY, ""));
+	facts.defect = own->defect = DEFECT_SETTINGS;
+	CHECK(is(&facts, SCORE_NONE,
+	    "n2 may not be promoted: its postgresql.conf has an error"));
+}
+
+static void
+a_defective_primary_yields_only_to_a_fitter_node(void)
+{
+	struct score_facts facts = healthy();
+
+	facts.world.node = 1;
+	facts.is_primary = true;
+	facts.defect = DEFECT_DIRECTORY;
+	CHECK(is(&facts, SCORE_PRIMARY, ""));
+	facts.yields_for_defect = true;
+	facts.world.candidates[0].defect = DEFECT_DIRECTORY;
+	CHECK(is(&facts, SCORE_SICK, ""));
+	facts.world.candidates[1].defect = DEFECT_TLS;
+	CHECK(is(&facts, SCORE_PRIMARY, ""));
+}
+
+CHECK_MAIN(a_defective_primary_yields_only_to_a_fitter_node,
+    a_defect_counts_only_beside_a_fitter_candidate,
+    a_standby_that_follows_is_ready,
     of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary,
     who_is_nearer_comes_first_even_if_a_farther_one_is_ahead,
     a_preference_for_a_zone_never_outweighs_a_refusal,

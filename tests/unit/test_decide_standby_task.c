@@ -105,6 +105,21 @@ a_source_must_stream(void)
 	CHECK(says(&facts, "n2 cannot be rebuilt from itself"));
 }
 
-CHECK_MAIN(a_standby_is_restarted_and_rebuilt,
+static void
+a_server_that_would_not_start_again_is_not_stopped(void)
+{
+	struct standby_task_facts facts = healthy(REQUEST_TASK_RESTART);
+
+	facts.defect = (struct defect){ DEFECT_DAMAGE, "no WAL" };
+	CHECK(says(&facts,
+	    "n2 would not start again: no WAL; put the files back, or run gaussha rebuild for that node"));
+	facts.task = REQUEST_TASK_REBUILD;
+	CHECK(says(&facts, ""));
+	facts.defect.kind = DEFECT_SETTINGS;
+	CHECK(!decide_standby_task(&facts, NULL));
+}
+
+CHECK_MAIN(a_server_that_would_not_start_again_is_not_stopped,
+    a_standby_is_restarted_and_rebuilt,
     what_cannot_be_is_refused_with_its_reason,
     commits_must_not_rest_on_what_is_rebuilt, a_source_must_stream)

@@ -118,6 +118,20 @@ force_asks_no_rule_but_a_view_and_a_sound_database(void)
 	CHECK(refused(&facts, "the keepers have no majority"));
 }
 
-CHECK_MAIN(a_standby_that_follows_closely_may, each_obstacle_is_named,
+static void
+clients_are_not_moved_to_a_worse_node(void)
+{
+	struct switchover_facts facts = to_n2();
+
+	facts.defect = (struct defect){ DEFECT_TLS, "no key" };
+	CHECK(refused(&facts, "n2 could not serve clients with TLS: no key"));
+	facts.primarys_defect = DEFECT_TLS;
+	CHECK(decide_switchover(&facts, name, NULL));
+	facts.defect.kind = DEFECT_START;
+	CHECK(decide_switchover(&facts, name, NULL));
+}
+
+CHECK_MAIN(clients_are_not_moved_to_a_worse_node,
+    a_standby_that_follows_closely_may, each_obstacle_is_named,
     what_the_promotion_would_be_refused_for_is_said_before,
     force_asks_no_rule_but_a_view_and_a_sound_database)

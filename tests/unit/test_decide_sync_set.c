@@ -282,7 +282,27 @@ who_replays_late_is_waited_for_only_where_writes_would_stop(void)
 	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 3));
 }
 
-CHECK_MAIN(near_standbys_are_taken_in_and_then_all_is_well,
+static void
+a_defective_standby_counts_only_where_a_disk_would_be_lost(void)
+{
+	struct sync_facts facts = a_trio();
+	struct why why;
+
+	decide(&facts, &why);
+	facts.standbys[0].defective = true;
+	CHECK(decide(&facts, &why) && !rule_names(&present, 2));
+	CHECK(strcmp(why.text,
+		  "n2 is no longer synchronous: it could not serve") == 0);
+	facts.wishes[0].acks = 2;
+	CHECK(decide(&facts, &why) && present.groups[0].k == 2);
+	/* A pair, which may also commit alone. */
+	facts.nstandbys = 1;
+	facts.wishes[0] = (struct sync_wish){ .wanted = 1, .acks = 1 };
+	CHECK(decide(&facts, &why) && rule_names(&present, 2));
+}
+
+CHECK_MAIN(a_defective_standby_counts_only_where_a_disk_would_be_lost,
+    near_standbys_are_taken_in_and_then_all_is_well,
     a_standby_that_does_not_stream_is_dropped,
     a_standby_that_lags_is_kept_but_not_taken_in,
     below_the_least_writes_rather_stop,

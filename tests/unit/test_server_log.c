@@ -71,7 +71,7 @@ a_log_that_the_owner_may_not_read_is_not_read_for_him(void)
 	struct scratch scratch = scratch_make();
 	struct instance instance = scratch_instance(&scratch);
 	const struct timespec since = { 0 };
-	char directory[PATH_MAX], text[PATH_MAX + 32], found[64] = "";
+	char directory[PATH_MAX], text[PATH_MAX + 32], found[256] = "";
 
 	snprintf(directory, sizeof(directory), "%s/log", scratch.root);
 	snprintf(text, sizeof(text), "log_directory = '%s'\n", directory);
@@ -80,7 +80,8 @@ a_log_that_the_owner_may_not_read_is_not_read_for_him(void)
 	snprintf(text, sizeof(text), "%s/1.log", directory);
 	scratch_write(&scratch, text, "1 FATAL:  words\n");
 	CHECK(server_log_last_words(&instance, &since, found, sizeof(found)));
-	CHECK(strcmp(found, "words") == 0);
+	CHECK(strncmp(found, "words (see ", 11) == 0 &&
+	      strstr(found, text) == found + 11);
 	if (geteuid() == 0) {
 		CHECK(chown(text, 0, 0) == 0 && chmod(text, 0600) == 0);
 		CHECK(!server_log_last_words(
@@ -89,7 +90,20 @@ a_log_that_the_owner_may_not_read_is_not_read_for_him(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_log_that_the_owner_may_not_read_is_not_read_for_him,
+static void
+the_file_behind_a_fatal_message_is_named(void)
+{
+	CHECK(finds(
+	    "1 LOG:  could not open file \"pg_xlog/07\": Permission denied\n"
+	    "1 LOG:  invalid checkpoint record\n"
+	    "1 PANIC:  could not locate a checkpoint\n",
+	    "could not locate a checkpoint, after: could not open file \"pg_xlog/07\": Permission denied"));
+	CHECK(finds("1 LOG:  could not open file \"a\"\n1 FATAL:  bad \"b\"\n",
+	    "bad \"b\""));
+}
+
+CHECK_MAIN(the_file_behind_a_fatal_message_is_named,
+    a_log_that_the_owner_may_not_read_is_not_read_for_him,
     the_last_thing_that_ended_the_server_is_found,
     what_a_single_connection_was_told_is_not,
     a_server_that_speaks_chinese_is_understood, long_words_are_cut)

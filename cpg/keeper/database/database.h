@@ -15,6 +15,7 @@
 #include "cpg/keeper/database/database_callbacks.h"
 #include "cpg/keeper/database/message_code.h"
 #include "cpg/keeper/database/observer.h"
+#include "cpg/keeper/database/own_defect.h"
 #include "cpg/keeper/database/peers.h"
 #include "cpg/keeper/record/history.h"
 #include "cpg/keeper/record/view.h"
@@ -52,6 +53,7 @@ struct database {
 	enum access_proof others_access; /* of all other nodes */
 	struct close_order order;        /* the last one for this node */
 	struct moment ordered_at;        /* 0: there is none */
+	struct own_defect own_defect;
 	struct history history;
 	struct observer observer;
 	enum database_grant grant;

@@ -65,6 +65,7 @@ check_survey(struct survey *survey)
 	untrusted_read_flag(&survey->is_made);
 	untrusted_read_flag(&survey->is_read_only);
 	untrusted_read_flag(&survey->has_write_stop);
+	untrusted_read_flag(&survey->has_kept_copy);
 	untrusted_read_flag(&survey->lowers_locks);
 	untrusted_read_flag(&survey->is_replay_paused);
 	untrusted_read_flag(&survey->has_more_channels);
@@ -102,6 +103,7 @@ db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 	memset((char *)answer + size, 0, sizeof(*answer) - size);
 	UNTRUSTED_END_TEXT(answer->why.text);
 	UNTRUSTED_END_TEXT(answer->notice);
+	UNTRUSTED_END_TEXT(answer->fullest);
 	untrusted_read_flag(&answer->probe_waited);
 	untrusted_read_flag(&answer->has_resumed);
 	untrusted_read_flag(&answer->is_building);

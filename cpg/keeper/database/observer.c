@@ -308,6 +308,7 @@ take_survey(struct observer *observer, const struct db_worker_answer *answer)
 
 	observer->survey = answer->survey;
 	observer->survey.number = number;
+	strcpy(observer->fullest, answer->fullest);
 	observer->surveyed_run = answer->seen.run;
 	if (answer->survey.port != 0)
 		observer->worker.instance.port = answer->survey.port;

@@ -34,6 +34,7 @@ struct observer {
 	struct moment began_at, looked_at;
 	struct readers suspects; /* of blocking the standby's replay */
 	struct survey survey; /* the last one, also of an earlier postmaster */
+	char fullest[DISK_USAGE_MOUNT_MAX];
 	int64_t surveyed_run; /* seen.run of that survey */
 	unsigned nwished;     /* surveys to make at once */
 	unsigned survey_wish; /* number of the last request: survey_wish.h */

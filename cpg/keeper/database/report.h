@@ -16,6 +16,7 @@
 #include "cpg/keeper/record/rule.h"
 #include "cpg/keeper/record/watermark.h"
 #include "gauss/db_state.h"
+#include "gauss/decide_defect.h"
 #include "gauss/detail.h"
 #include "gauss/lsn.h"
 #include "gauss/role.h"
@@ -128,6 +129,8 @@ struct report {
 	bool ran_alone;
 	struct service_state service;
 	struct holdup holdup;
+	struct defect defect;               /* why this node could not serve */
+	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -142,6 +142,12 @@ static const struct field last_fields[] = {
 	{ "replay_blocked_by", TEXT(holdup.reader), .is_optional = true },
 	{ NULL, TEXT(holdup.refusal), .is_optional = true },
 	{ NULL, TEXT(holdup.request), .is_optional = true },
+	{ NULL,
+	    WORD(defect.kind, DEFECT_UNKNOWN, DEFECT_UNKNOWN,
+		decide_defect_text),
+	    .is_optional = true },
+	{ NULL, TEXT(defect.cause), .is_optional = true },
+	{ NULL, TEXT(fullest), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

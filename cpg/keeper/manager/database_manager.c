@@ -406,6 +406,7 @@ void
 database_manager_tick(struct database *database, struct moment now)
 {
 	review_disk(database, now);
+	own_defect_review(database, now);
 	observer_tick(database, now);
 	consistency_review(database, now);
 	region_link_review(database, now);

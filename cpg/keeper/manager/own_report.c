@@ -107,6 +107,8 @@ add_more(const struct database *database, struct report *report)
 	report->survey = observer->survey;
 	archive_handover_correct(database, &report->survey);
 	report->survey_wish = observer->survey_wish;
+	strcpy(report->fullest, observer->fullest);
+	report->defect = database->own_defect.defect;
 	report->knows_electors = true;
 	report->region = region_bits(database, report);
 	report->access = database->access;

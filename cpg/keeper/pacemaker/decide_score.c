@@ -57,6 +57,22 @@ decide_score_has_other_candidate(const struct score_facts *facts)
 	return false;
 }
 
+/* Returns true if another node could be promoted and has a lesser defect. Among
+ * nodes with equal defects the usual preferences decide. */
+static bool
+another_is_fitter(const struct score_facts *facts)
+{
+	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
+		const struct candidate *other = &facts->world.candidates[i];
+
+		if (decide_defect_rank(other->defect) <
+			decide_defect_rank(facts->defect) &&
+		    !facts->others_sick[i] && may(facts, other))
+			return true;
+	}
+	return false;
+}
+
 /* Returns a healthy node that could be promoted and reaches more gateways, or
  * 0. */
 static uint32_t
@@ -64,6 +80,8 @@ find_better_connected(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (!facts->others_sick[i] &&
+		    !decide_defect_is_worse(
+			facts->world.candidates[i].defect, facts->defect) &&
 		    decide_gateway_reach_is_less(
 			&facts->reach, &facts->others_reach[i]) &&
 		    may(facts, &facts->world.candidates[i]))
@@ -80,6 +98,9 @@ of_primary(const struct score_facts *facts)
 		return none("another node is the primary now");
 	if (facts->is_sick && !facts->has_grant &&
 	    decide_score_has_other_candidate(facts))
+		return says(SCORE_SICK);
+	if (facts->yields_for_defect && !facts->has_grant &&
+	    another_is_fitter(facts))
 		return says(SCORE_SICK);
 	if (facts->is_out_of_reach && !facts->has_grant &&
 	    find_better_connected(facts) != 0)
@@ -203,6 +224,10 @@ of_candidate(
 		return out_of_reach(facts, name(reaches_more));
 	if (facts->is_sick)
 		return says(SCORE_SICK);
+	if (another_is_fitter(facts))
+		return says(decide_defect_harms_clients(facts->defect)
+				? SCORE_SICK
+				: SCORE_FLAWED);
 	if (facts->is_last)
 		return says(SCORE_LAST);
 	if (facts->holds_back && !facts->is_reviving &&

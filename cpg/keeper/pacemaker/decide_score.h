@@ -24,6 +24,7 @@ enum score {
 	 * constraint could promote a node without a score. */
 	SCORE_NONE = 0,
 	SCORE_SICK = 10,    /* has a fault that a restart does not correct */
+	SCORE_FLAWED = 15,  /* would serve, but another node has no defect */
 	SCORE_LAST = 20,    /* only if no other node can be promoted */
 	SCORE_LAGGING = 50, /* catching up, or not in the rule */
 	SCORE_NEXT = 100,   /* could be promoted, but another node is better */
@@ -81,6 +82,8 @@ struct score_facts {
 	bool is_barred; /* by the other region: region_run.h */
 	bool is_last;   /* promoted only if no other node can be */
 	bool is_sick;
+	enum defect_kind defect;
+	bool yields_for_defect; /* decide_defect_hands_over() */
 	/* In the order of world.candidates. */
 	bool others_sick[PARTITION_NODES_MAX];
 	/* Nodes that must be rebuilt have no score. */

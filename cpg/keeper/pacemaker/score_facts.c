@@ -78,6 +78,15 @@ fill_own(const struct database *database, struct score_facts *facts)
 }
 
 static void
+fill_defect(
+    const struct own_defect *own, struct moment now, struct score_facts *facts)
+{
+	facts->defect = own->defect.kind;
+	facts->yields_for_defect = decide_defect_hands_over(own->defect.kind,
+	    moment_between_ms(own->since, now), own->had_it_as_standby);
+}
+
+static void
 fill_others(const struct database *database, struct moment now,
     struct score_facts *facts)
 {
@@ -92,6 +101,8 @@ fill_others(const struct database *database, struct moment now,
 			continue;
 		facts->others_sick[i] =
 		    report->sick ||
+		    (report->defect.kind == DEFECT_DIRECTORY &&
+			facts->defect != DEFECT_DIRECTORY) ||
 		    decide_score_is_as_full(
 			&database->observer.survey, &report->survey);
 		facts->others_need_build[i] =
@@ -216,6 +227,7 @@ score_facts_gather(const struct database *database, struct moment now,
 	ret_facts->world.unguarded = unguarded.text;
 	loss_limit_facts(database, now, &ret_facts->world.loss);
 	fill_own(database, ret_facts);
+	fill_defect(&database->own_defect, now, ret_facts);
 	fill_others(database, now, ret_facts);
 	ret_facts->in_rule = is_in_rule(database);
 	ret_facts->has_primary = peers_primary(&database->peers, now) != NULL;

@@ -39,9 +39,9 @@ is_ready(const struct outlook_facts *facts, const struct choice *choice)
 }
 
 /*
- * Order of preference: may be promoted, not marked as last choice, ready,
- * nearest to the primary, most WAL. Ties go to the lower node id, because
- * candidates are sorted by it.
+ * Order of preference: may be promoted, the least defect, not marked as last
+ * choice, ready, nearest to the primary, most WAL. Ties go to the lower node
+ * id, because candidates are sorted by it.
  */
 static bool
 is_better(const struct outlook_facts *facts, const struct choice *one,
@@ -49,9 +49,15 @@ is_better(const struct outlook_facts *facts, const struct choice *one,
 {
 	unsigned one_is = facts->nodes[one->i].distance;
 	unsigned other_is = facts->nodes[other->i].distance;
+	unsigned ones_rank =
+	    decide_defect_rank(facts->nodes[one->i].defect.kind);
+	unsigned others_rank =
+	    decide_defect_rank(facts->nodes[other->i].defect.kind);
 
 	if (may(one) != may(other))
 		return may(one);
+	if (ones_rank != others_rank)
+		return ones_rank < others_rank;
 	if (facts->nodes[one->i].is_last != facts->nodes[other->i].is_last)
 		return facts->nodes[other->i].is_last;
 	if (is_ready(facts, one) != is_ready(facts, other))
@@ -128,6 +134,34 @@ choose(const struct outlook_facts *facts)
 	return best;
 }
 
+/* Returns world.ncandidates if the node is no candidate. */
+static unsigned
+index_of(const struct outlook_facts *facts, uint32_t node)
+{
+	unsigned i = 0;
+
+	while (i < facts->world.ncandidates &&
+	       facts->world.candidates[i].data.node != node)
+		i++;
+	return i;
+}
+
+static bool
+is_worse(const struct outlook_facts *facts, unsigned i)
+{
+	return i < facts->world.ncandidates &&
+	       decide_defect_is_worse(
+		   facts->nodes[i].defect.kind, facts->primarys_defect);
+}
+
+static void
+tell_defect(const struct outlook_facts *facts, uint32_t node,
+    const char *(*name)(uint32_t node), struct why *why)
+{
+	decide_defect_why(
+	    &facts->nodes[index_of(facts, node)].defect, name(node), why);
+}
+
 static bool
 is_device_enough(const struct outlook_facts *facts)
 {
@@ -137,11 +171,12 @@ is_device_enough(const struct outlook_facts *facts)
 /* Decides whether enough votes are left after the loss of the primary's node.
  * Without a primary no node has to fail first, so the present view decides. */
 static enum outlook
-judge_votes(const struct outlook_facts *facts)
+judge_votes(const struct outlook_facts *facts, const struct choice *best)
 {
 	if (facts->primary == 0 || facts->votes >= facts->quorum)
 		return OUTLOOK_TAKES_OVER;
-	if (is_device_enough(facts) && !facts->lacks_gateway)
+	if (is_device_enough(facts) && !facts->lacks_gateway &&
+	    !facts->nodes[best->i].lacks_device)
 		return OUTLOOK_WITH_DEVICE;
 	return OUTLOOK_DATABASE_ONLY;
 }
@@ -161,7 +196,9 @@ decide_outlook(const struct outlook_facts *facts)
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
 	if (may(&best)) {
-		verdict.outlook = judge_votes(facts);
+		verdict.outlook = is_worse(facts, best.i)
+				      ? OUTLOOK_CANNOT_SERVE
+				      : judge_votes(facts, &best);
 		heed_requests(facts, &verdict);
 	}
 	return verdict;
@@ -194,6 +231,9 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
     struct why *why)
 {
 	switch (verdict->objection) {
+	case PROMOTION_NO_RELOAD:
+		tell_defect(facts, node, name, why);
+		break;
 	case PROMOTION_SAFE:
 	case PROMOTION_ASKED_BEFORE: /* not possible in a simulated promotion */
 		break;
@@ -349,11 +389,8 @@ static void
 add_replay(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, struct why *why)
 {
-	unsigned i = 0;
+	unsigned i = index_of(facts, verdict->node);
 
-	while (i < facts->world.ncandidates &&
-	       facts->world.candidates[i].data.node != verdict->node)
-		i++;
 	if (i == facts->world.ncandidates || facts->nodes[i].is_replay_paused ||
 	    verdict->promotion.objection != PROMOTION_SAFE)
 		return;
@@ -383,7 +420,12 @@ tell_database_only(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
-	if (is_device_enough(facts))
+	if (facts->nodes[index_of(facts, verdict->node)].lacks_device)
+		why_set(why,
+		    "%s would take over if the database of %s died, but nobody if its node died: the quorum device (gaussha-quorumd) does not run on %s",
+		    name(verdict->node), name(facts->primary),
+		    name(verdict->node));
+	else if (is_device_enough(facts))
 		why_set(why,
 		    "%s would take over if the database of %s died, but nobody if its node died: the gateway does not answer",
 		    name(verdict->node), name(facts->primary));
@@ -415,6 +457,12 @@ decide_outlook_why(const struct outlook_facts *facts,
 		break;
 	case OUTLOOK_DATABASE_ONLY:
 		tell_database_only(facts, verdict, name, ret_why);
+		break;
+	case OUTLOOK_CANNOT_SERVE:
+		tell_defect(facts, verdict->node, name, ret_why);
+		why_set(ret_why, "%s%s is the best candidate, but %s",
+		    facts->primary == 0 ? "no primary: " : "",
+		    name(verdict->node), ret_why->text);
 		break;
 	case OUTLOOK_NOBODY:
 		explain_no_candidate(facts, verdict, name, ret_why);
@@ -448,6 +496,9 @@ decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
 	if (node == facts->primary)
 		return;
 	verdict = judge_node(facts, node);
-	if (!tell_laggard(facts, node, &verdict, name, ret_why))
+	if (verdict.objection == PROMOTION_SAFE && facts->primary != 0 &&
+	    is_worse(facts, index_of(facts, node)))
+		tell_defect(facts, node, name, ret_why);
+	else if (!tell_laggard(facts, node, &verdict, name, ret_why))
 		tell_objection(facts, node, &verdict, name, ret_why);
 }

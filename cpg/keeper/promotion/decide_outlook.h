@@ -26,6 +26,8 @@ struct outlook_facts {
 	/* Further facts about world.candidates, in the same order. */
 	struct {
 		unsigned distance; /* from the primary: place.h */
+		struct defect defect;
+		bool lacks_device; /* its quorum device does not run */
 		bool catches_up;
 		bool is_last; /* promoted only if no other node can be */
 		bool is_replay_paused;
@@ -35,7 +37,8 @@ struct outlook_facts {
 		uint64_t backlog;
 		int64_t replay_ms;
 	} nodes[PARTITION_NODES_MAX];
-	uint32_t primary;       /* node id of the running primary; 0: none */
+	uint32_t primary; /* node id of the running primary; 0: none */
+	enum defect_kind primarys_defect;
 	unsigned nkeepers;      /* configured */
 	unsigned nkeepers_here; /* online */
 	unsigned votes;  /* of the nodes online, without the primary's node */
@@ -53,6 +56,7 @@ enum outlook {
 	/* If only the database fails; if the node fails, too few votes are
 	 * left. */
 	OUTLOOK_DATABASE_ONLY,
+	OUTLOOK_CANNOT_SERVE, /* promoted, but clients would get errors */
 	OUTLOOK_NOBODY,
 	OUTLOOK_HELD_UP, /* the node has requested a grant, and has none */
 	OUTLOOK_NO_VIEW,

@@ -171,6 +171,15 @@ ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
 	       !record_is_primary(facts->record, &asking->data);
 }
 
+/* Its synchronous standbys could not be set. The promotion would fail, and
+ * leave a server that does not start again. */
+static bool
+no_reload(const struct promotion_facts *facts, const struct candidate *asking)
+{
+	return asking->defect == DEFECT_SETTINGS && !asking->is_primary &&
+	       !facts->is_forced;
+}
+
 /* Only an administrator may move the primary to another city. */
 static bool
 remote(const struct promotion_facts *facts, const struct candidate *asking)
@@ -246,6 +255,7 @@ static const struct {
 	{ excluded, PROMOTION_EXCLUDED },
 	{ unguarded, PROMOTION_UNGUARDED },
 	{ ran_alone, PROMOTION_RAN_ALONE },
+	{ no_reload, PROMOTION_NO_RELOAD },
 	{ remote, PROMOTION_REMOTE },
 	{ not_refusing, PROMOTION_NOT_REFUSING },
 	{ lacks_offer, PROMOTION_LACKS_OFFER },
@@ -447,6 +457,9 @@ tell_objection(const struct promotion_facts *facts,
 	case PROMOTION_RAN_ALONE:
 		why_set(why,
 		    "it was started by hand, and has not followed a primary since");
+		break;
+	case PROMOTION_NO_RELOAD:
+		why_set(why, "its postgresql.conf has an error");
 		break;
 	case PROMOTION_REMOTE:
 		why_set(why, "it is in another city, and nobody asked for it");

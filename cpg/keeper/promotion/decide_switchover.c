@@ -38,6 +38,12 @@ decide_switchover(const struct switchover_facts *facts,
 		why_set(ret_why, "%s %s", name(facts->world.node), sentence);
 		return false;
 	}
+	if (!facts->is_forced && decide_defect_is_worse(facts->defect.kind,
+				     facts->primarys_defect)) {
+		decide_defect_why(
+		    &facts->defect, name(facts->world.node), ret_why);
+		return false;
+	}
 	verdict = decide_promotion(&facts->world);
 	if (verdict.objection == PROMOTION_SAFE)
 		return true;

@@ -11,6 +11,7 @@
 #include <stdbool.h>
 
 #include "cpg/keeper/promotion/decide_promotion.h"
+#include "gauss/decide_defect.h"
 
 struct switchover_facts {
 	/* The promotion of that node as it will be judged after a clean stop of
@@ -22,6 +23,8 @@ struct switchover_facts {
 	bool is_heard;   /* its keeper and its database answer */
 	bool follows;    /* streams from the primary */
 	bool is_near;    /* not far behind the primary */
+	struct defect defect;
+	enum defect_kind primarys_defect;
 	bool has_primary;
 	bool is_under_way; /* another promotion or switchover is running */
 };

@@ -53,6 +53,7 @@ candidate_of(const struct database *database, const struct report *report,
 				PREFERENCE_NEVER_PROMOTED) != 0,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.ran_alone = report->ran_alone,
+		.defect = report->defect.kind,
 		.remote = place_is_remote(home, &report->place),
 		.position = report_has_position(report)
 				? position_of(database, report, now)
@@ -116,18 +117,22 @@ failover_facts_of_switchover(const struct database *database, uint32_t node,
 {
 	const struct peer *peer = peers_get(&database->peers, node);
 	const struct report *report = peers_find(&database->peers, node, now);
+	const struct report *primary = peers_primary(&database->peers, now);
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	failover_facts_gather(database, node, now, &ret_facts->world);
 	ret_facts->world.is_forced = is_forced;
 	ret_facts->is_forced = is_forced;
 	ret_facts->is_known = peer != NULL && peer->has_report;
-	ret_facts->has_primary = peers_primary(&database->peers, now) != NULL;
+	ret_facts->has_primary = primary != NULL;
+	if (primary != NULL)
+		ret_facts->primarys_defect = primary->defect.kind;
 	ret_facts->is_under_way = is_under_way(database, now);
 	if (report == NULL)
 		return;
 	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
 	ret_facts->is_heard = report->running && report->answered;
+	ret_facts->defect = report->defect;
 	ret_facts->follows = report->receiving;
 	ret_facts->is_near = peers_is_near(&database->peers, report, now);
 }
@@ -178,16 +183,22 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	failover_facts_gather(database, 0, now, &ret_facts->world);
-	if (primary != NULL)
+	if (primary != NULL) {
 		ret_facts->primary = primary->node;
-	else
+		ret_facts->primarys_defect = primary->defect.kind;
+	} else {
 		promotion_facts_add_laggards(database, now, &ret_facts->world);
+	}
 	for (unsigned i = 0; i < world->ncandidates; i++) {
 		const struct peer *peer =
 		    peers_get(&database->peers, world->candidates[i].data.node);
 
 		ret_facts->nodes[i].distance =
 		    place_distance(&home, &peer->report.place);
+		ret_facts->nodes[i].defect = peer->report.defect;
+		ret_facts->nodes[i].lacks_device =
+		    database->view.verdict.is_gateway &&
+		    peer->report.reach.ngateways == 0;
 		ret_facts->nodes[i].catches_up =
 		    peer->report.db_state == DB_STATE_CATCHUP;
 		ret_facts->nodes[i].is_last =

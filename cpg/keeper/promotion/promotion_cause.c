@@ -46,6 +46,10 @@ promotion_cause_find(const struct database *database, const char *asked,
 	else if (peer->report.died)
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "the database of %.63s died", name);
+	else if (decide_defect_harms_clients(peer->report.defect.kind))
+		snprintf(ret_cause, HISTORY_CAUSE_MAX,
+		    "%.24s could not serve: %.84s", name,
+		    peer->report.defect.cause);
 	else
 		snprintf(ret_cause, HISTORY_CAUSE_MAX, "%.127s", asked);
 }

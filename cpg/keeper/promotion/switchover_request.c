@@ -36,7 +36,8 @@ choose(const struct database *database, bool is_last, struct moment now,
 		const struct report *report = peers_find(peers, node, now);
 
 		if (report == NULL || report_is_primary(report) ||
-		    failover_facts_is_last(database, report) != is_last)
+		    (failover_facts_is_last(database, report) ||
+			report->defect.kind != DEFECT_NONE) != is_last)
 			continue;
 		if (may(database, node, false, false, now, why))
 			return node;

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "cpg/keeper/record/rule.h"
+#include "gauss/decide_defect.h"
 #include "gauss/lsn.h"
 
 /* End of a database's WAL. A higher term is later than any byte position of a
@@ -32,6 +33,7 @@ struct candidate {
 	bool unguarded;  /* needs a watchdog but has none that works */
 	bool remote;     /* not in the same city as the primary */
 	bool ran_alone;  /* its WAL may have been extended by hand */
+	enum defect_kind defect;
 	uint32_t max_lag_bytes;   /* decide_loss.h; 0: no loss is allowed */
 	struct position position; /* lsn 0: unknown */
 };

@@ -52,6 +52,16 @@ decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 		why_set(ret_why, "%s %s", facts->node, sentence);
 		return false;
 	}
+	if (decide_defect_prevents_start(facts->defect.kind) &&
+	    (facts->task != REQUEST_TASK_REBUILD ||
+		facts->defect.kind != DEFECT_DAMAGE)) {
+		struct why why;
+
+		decide_defect_why(&facts->defect, facts->node, &why);
+		why_set(ret_why, "%s; %s", why.text,
+		    decide_defect_remedy(facts->defect.kind));
+		return false;
+	}
 	if (facts->task != REQUEST_TASK_REBUILD)
 		return true;
 	if (!facts->has_primary) {

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 
 #include "cpg/request_kind.h"
+#include "gauss/decide_defect.h"
 
 struct why;
 
@@ -30,6 +31,7 @@ struct standby_task_facts {
 	bool understands; /* its keeper's release is new enough */
 	bool is_primary;
 	bool is_busy; /* being rebuilt or promoted, or has another task */
+	struct defect defect; /* of a server that runs */
 	bool has_primary;
 	struct task_source from;
 	/* Number of further standbys that must stream before commits can do

@@ -42,7 +42,7 @@ static bool
 is_kept(const struct sync_facts *facts, const struct sync_standby *standby)
 {
 	return can_acknowledge(standby) && !standby->delayed &&
-	       is_present(facts, standby);
+	       !standby->defective && is_present(facts, standby);
 }
 
 static bool
@@ -50,7 +50,19 @@ should_be_added(
     const struct sync_facts *facts, const struct sync_standby *standby)
 {
 	return can_acknowledge(standby) && !standby->delayed &&
-	       standby->is_near && !is_present(facts, standby);
+	       !standby->defective && standby->is_near &&
+	       !is_present(facts, standby);
+}
+
+/* A standby that could not serve still stores commits. It is used if they would
+ * otherwise be on fewer disks. */
+static bool
+is_needed_though_defective(
+    const struct sync_facts *facts, const struct sync_standby *standby)
+{
+	return can_acknowledge(standby) && standby->defective &&
+	       !standby->delayed &&
+	       (standby->is_near || is_present(facts, standby));
 }
 
 /* A delayed standby is used only if writes would stop otherwise. */
@@ -103,6 +115,12 @@ smaller(unsigned a, unsigned b)
 	return a < b ? a : b;
 }
 
+static unsigned
+larger(unsigned a, unsigned b)
+{
+	return a > b ? a : b;
+}
+
 /* Returns false if there are fewer than the minimum. The present rule stays
  * then. */
 static bool
@@ -112,6 +130,10 @@ choose_group(const struct sync_facts *facts, const struct sync_wish *wish,
 	memset(ret_group, 0, sizeof(*ret_group));
 	add_all(facts, wish, is_kept, wish->wanted, ret_group);
 	add_all(facts, wish, should_be_added, wish->wanted, ret_group);
+	add_all(facts, wish, is_needed_though_defective,
+	    smaller(wish->wanted,
+		larger(wish->acks, larger(wish->least, facts->least))),
+	    ret_group);
 	add_all(facts, wish, is_needed_though_late, wish->least, ret_group);
 	add_all(facts, wish, will_come_back, wish->least, ret_group);
 	add_all(facts, wish, is_waited_for, wish->least, ret_group);
@@ -123,6 +145,17 @@ static bool
 is_in_old_not_new(const struct rule *old, const struct rule *new, uint32_t node)
 {
 	return old != NULL && rule_names(old, node) && !rule_names(new, node);
+}
+
+static const char *
+removal_text(const struct sync_standby *standby)
+{
+	if (!standby->streaming)
+		return "does not stream";
+	if (!can_acknowledge(standby))
+		return "cannot acknowledge commits";
+	return standby->defective ? "could not serve"
+				  : "is not needed any more";
 }
 
 /* Names the first standby added or removed. If there is none, only the numbers
@@ -137,10 +170,7 @@ tell_change(const struct sync_facts *facts, const struct rule *rule,
 
 		if (is_in_old_not_new(facts->present, rule, node)) {
 			why_set(why, "%s is no longer synchronous: it %s",
-			    name(node),
-			    can_acknowledge(standby) ? "is not needed any more"
-			    : standby->streaming ? "cannot acknowledge commits"
-						 : "does not stream");
+			    name(node), removal_text(standby));
 			return;
 		}
 		if (rule_names(rule, node) &&

@@ -29,6 +29,9 @@ struct sync_standby {
 	bool excluded; /* cascaded, or listed in never_sync */
 	/* Replay is delayed by configuration, which would delay a failover. */
 	bool delayed;
+	/* It could not serve, so it should not be the only standby with the
+	 * last commit. */
+	bool defective;
 	bool building; /* being rebuilt, or waiting for that */
 };
 

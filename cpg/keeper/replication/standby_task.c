@@ -80,6 +80,8 @@ gather(const struct database *database, const struct request *request,
 	facts->is_primary = report_is_primary(report);
 	facts->is_busy =
 	    report->building || report->has_grant || report->task != 0;
+	if (report->running)
+		facts->defect = report->defect;
 	facts->from.is_itself = source == peer;
 	facts->from.follows = source != NULL &&
 			      peers_presence(source, now) == PEERS_HEARD &&
@@ -187,6 +189,14 @@ standby_task_review(struct database *database, struct moment now)
 {
 	struct standby_task *task = database->standby_task;
 
+	/* Otherwise the restart would follow the repair unexpectedly. */
+	if (task->kind == REQUEST_TASK_RESTART &&
+	    decide_defect_prevents_start(database->own.defect.kind)) {
+		log_warning(
+		    "%s: the standby is not restarted, because it would not start again",
+		    database->name);
+		task->kind = REQUEST_TASK_NONE;
+	}
 	if (task->kind == REQUEST_TASK_NONE ||
 	    moment_left_ms(task->until, now) > 0)
 		return;

@@ -91,7 +91,8 @@ is_near(const struct database *database, const struct report *report)
 }
 
 static struct sync_standby
-standby_of(const struct peer *peer, struct moment now)
+standby_of(
+    const struct database *database, const struct peer *peer, struct moment now)
 {
 	const struct report *report = &peer->report;
 	bool is_heard = peers_presence(peer, now) == PEERS_HEARD;
@@ -105,6 +106,8 @@ standby_of(const struct peer *peer, struct moment now)
 			(report->region & REPORT_REGION_CASCADE) == 0) ||
 		    (report->preferences & PREFERENCE_NEVER_SYNC) != 0,
 		.delayed = report->survey.delay_ms > 0,
+		.defective = decide_defect_is_worse(
+		    report->defect.kind, database->own.defect.kind),
 		.building = report_must_be_built(report),
 	};
 }
@@ -174,7 +177,7 @@ syncrep_facts_of_primary(const struct database *database, struct moment now,
 	fill(database, ret_facts);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
-		struct sync_standby standby = standby_of(peer, now);
+		struct sync_standby standby = standby_of(database, peer, now);
 
 		if (!is_standby(database, peer, ret_facts))
 			continue;
@@ -268,7 +271,7 @@ syncrep_facts_of_candidate(const struct database *database, struct moment now,
 	fill(database, ret_facts);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
-		struct sync_standby standby = standby_of(peer, now);
+		struct sync_standby standby = standby_of(database, peer, now);
 
 		if (!is_standby(database, peer, ret_facts))
 			continue;

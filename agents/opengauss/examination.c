@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/examination.h"
+
+#include <string.h>
+
+#include "agents/opengauss/environment.h"
+#include "agents/opengauss/observe.h"
+#include "agents/opengauss/params.h"
+#include "agents/opengauss/run_dir.h"
+#include "gauss/files/defect_file.h"
+#include "gauss/files/requirements.h"
+#include "gauss/programs/conf_trial.h"
+#include "ocf/log.h"
+
+#define FILES_MS 2000
+#define TRIAL_MS 5000
+#define SHARE    25 /* percentage of the time left */
+/* A trial that failed is repeated after this time, because its cause may be
+ * outside of the files. */
+#define REPEAT_S 30
+
+static struct moment
+share(struct moment deadline, int64_t most_ms)
+{
+	struct moment now = moment_now();
+
+	return moment_earlier(
+	    moment_share(deadline, now, SHARE), moment_after(now, most_ms));
+}
+
+static void
+store(const char *resource, const struct defect_file *file)
+{
+	int error = defect_file_write(RUN_DIR, resource, file);
+
+	if (error != 0)
+		log_warning(
+		    "The keeper does not learn whether this node could serve: %s: %s",
+		    RUN_DIR, strerror(-error));
+}
+
+static uint32_t
+stamp_for(const struct defect *trial, const struct requirements *found)
+{
+	return trial->kind == DEFECT_NONE ? found->stamp : found->exact_stamp;
+}
+
+/* A trial costs as much as many monitors, so it runs only after a change. */
+static void
+review_trial(struct observer *observer, const struct requirements *found,
+    struct moment deadline, struct defect_file *file)
+{
+	uint32_t now_s = (uint32_t)(moment_now().ms / 1000);
+	bool is_same = file->stamp == stamp_for(&file->trial, found), is_known;
+	struct defect trial;
+
+	if (is_same && (file->repeat_s == 0 || now_s < file->repeat_s))
+		return;
+	environment_find(observer);
+	is_known = conf_trial_run(
+	    &observer->instance, share(deadline, TRIAL_MS), &trial);
+	if (is_known || !is_same)
+		file->trial = trial;
+	file->stamp = stamp_for(&file->trial, found);
+	file->repeat_s =
+	    is_known && trial.kind == DEFECT_NONE ? 0 : now_s + REPEAT_S;
+}
+
+/* Returns false if a disk has not answered. */
+static bool
+examine_files(struct observer *observer, const struct facts *facts,
+    struct moment deadline, struct defect_file *file,
+    struct requirements *ret_found)
+{
+	enum defect_kind kind;
+
+	if (facts->disk.trouble == DISK_HANGS ||
+	    !requirements_examine(
+		&observer->instance, share(deadline, FILES_MS), ret_found))
+		return false;
+	/* The programs may be missing, or unsafe to run. */
+	if (facts->flaw.text[0] != '\0')
+		return true;
+	review_trial(observer, ret_found, deadline, file);
+	kind = file->trial.kind;
+	/* In lite mode a promotion needs no reload. */
+	if (kind == DEFECT_SETTINGS && params_are_lite(observer->params))
+		kind = DEFECT_START;
+	decide_defect_add(&ret_found->start, kind, file->trial.cause);
+	return true;
+}
+
+void
+examination_review(
+    struct observer *observer, struct moment deadline, struct facts *facts)
+{
+	bool runs =
+	    facts->presence == PROCESS_RUNNING && facts->build != BUILD_RUNNING;
+	struct requirements found = { .stamp = 0 };
+	struct defect worst = { DEFECT_NONE, "" };
+	struct defect_file file;
+
+	defect_file_read(RUN_DIR, observer->resource, &file);
+	/* A slow disk does not repair a defect of the files. */
+	if (runs && !examine_files(observer, facts, deadline, &file, &found) &&
+	    file.worst.kind != DEFECT_HOST)
+		worst = file.worst;
+	if (facts->is_sick && found.start.kind != DEFECT_DIRECTORY)
+		decide_defect_add(&worst, DEFECT_HOST, facts->ailment.text);
+	decide_defect_add(&worst, DEFECT_START, facts->flaw.text);
+	decide_defect_add(&worst, found.start.kind, found.start.cause);
+	decide_defect_add(&worst, found.tls.kind, found.tls.cause);
+	file.worst = worst;
+	store(observer->resource, &file);
+	if (facts->flaw.text[0] == '\0') {
+		why_set(&facts->flaw, "%s", found.start.cause);
+		facts->is_damaged = found.start.kind == DEFECT_DAMAGE;
+	}
+	if (facts->ailment.text[0] == '\0')
+		why_set(&facts->ailment, "%s", found.tls.cause);
+}
+
+bool
+examination_allows_start(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	struct defect defect;
+
+	/* A server whose disk hangs cannot write to the wrong one. */
+	(void)requirements_examine_volumes(
+	    &observer->instance, share(deadline, FILES_MS), &defect);
+	if (defect.kind != DEFECT_NONE)
+		why_set(why, "%s", defect.cause);
+	return defect.kind == DEFECT_NONE;
+}
+
+bool
+examination_explain_failure(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	struct requirements found;
+	struct defect defect;
+
+	(void)conf_trial_run(
+	    &observer->instance, share(deadline, TRIAL_MS), &defect);
+	if (defect.kind == DEFECT_NONE &&
+	    requirements_examine(
+		&observer->instance, share(deadline, FILES_MS), &found))
+		defect = found.start;
+	if (defect.kind != DEFECT_NONE)
+		why_set(why, "%s", defect.cause);
+	return defect.kind != DEFECT_NONE;
+}
+
+void
+examination_note_failure(const char *resource, const char *reason)
+{
+	struct defect_file file;
+
+	defect_file_read(RUN_DIR, resource, &file);
+	file.worst = (struct defect){ DEFECT_NONE, "" };
+	decide_defect_add(&file.worst, DEFECT_FAILED, reason);
+	store(resource, &file);
+}

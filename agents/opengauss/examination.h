@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * examination.h - finds out whether this node could serve, and stores the
+ * result for the keeper (gauss/files/defect_file.h).
+ */
+#ifndef OPENGAUSS_EXAMINATION_H
+#define OPENGAUSS_EXAMINATION_H
+
+#include <stdbool.h>
+
+#include "ocf/moment.h"
+
+struct facts;
+struct observer;
+struct why;
+
+/* For a monitor, after decide_sick(). Sets facts->flaw and facts->ailment if it
+ * finds a defect and they are empty. */
+void examination_review(
+    struct observer *observer, struct moment deadline, struct facts *facts);
+
+/* Returns false and sets *why if a volume forbids the start: volumes.h. */
+bool examination_allows_start(
+    const struct observer *observer, struct moment deadline, struct why *why);
+
+/* Searches the files for the reason why the server did not start. Returns false
+ * and leaves *why unchanged if they have none. */
+bool examination_explain_failure(
+    const struct observer *observer, struct moment deadline, struct why *why);
+
+/* Stores why a start has failed; "" when the next one begins. */
+void examination_note_failure(const char *resource, const char *reason);
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * requirements.h - checks that a node has what its database and its settings
+ * refer to: volumes, files, libraries, addresses and memory.
+ *
+ * The server finds these faults only late in a start, or when a client
+ * connects, so conf_trial.h cannot ask it.
+ */
+#ifndef GAUSS_FILES_REQUIREMENTS_H
+#define GAUSS_FILES_REQUIREMENTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/decide_defect.h"
+#include "ocf/moment.h"
+
+struct instance;
+
+struct requirements {
+	struct defect start; /* why the server would not start, or must not */
+	struct defect tls;
+	/* A hash of the settings and of the server's program. It ignores
+	 * synchronous_standby_names, which changes at every failover. */
+	uint32_t stamp;
+	/* The same with that setting, and with the numbers of the lines. */
+	uint32_t exact_stamp;
+};
+
+/* Checks in a child process as the owner, because any of the disks may hang.
+ * Returns false if the child has not finished by the deadline. */
+bool requirements_examine(const struct instance *instance,
+    struct moment deadline, struct requirements *ret_requirements);
+
+/* The same for volumes_examine() alone. */
+bool requirements_examine_volumes(const struct instance *instance,
+    struct moment deadline, struct defect *ret_defect);
+
+#endif

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/conf_trial.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "gauss/decide_defect.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/conf_walk.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_run.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
+
+/* After these messages a running server applies no setting of the file. After
+ * an invalid value it applies the others. */
+static bool
+rejects_whole_file(const char *message)
+{
+	static const char *const beginnings[] = {
+		"unrecognized configuration parameter",
+		"syntax error in file",
+		"could not open configuration file",
+	};
+
+	for (size_t i = 0; i < COUNT(beginnings); i++)
+		if (strncmp(message, beginnings[i], strlen(beginnings[i])) == 0)
+			return true;
+	return false;
+}
+
+/* Returns the text after the label, or NULL if the line has none. */
+static const char *
+after(const char *line, const char *label)
+{
+	const char *found = strstr(line, label);
+
+	if (found == NULL)
+		return NULL;
+	found += strlen(label);
+	return found + strspn(found, " ");
+}
+
+/* The loader's errors, and some of the server's, have only the program's
+ * name. */
+static const char *
+find_fatal(const char *line)
+{
+	const char *message = after(line, "FATAL:");
+
+	return message != NULL ? message : after(line, "gaussdb: ");
+}
+
+bool
+conf_trial_parse(char *output, struct defect *ret_defect)
+{
+	const char *line, *detail = NULL, *fatal = NULL;
+
+	*ret_defect = (struct defect){ DEFECT_NONE, "" };
+	if (strstr(output, "\"" CONF_TRIAL_NOWHERE "\"") != NULL)
+		return true;
+	while (fatal == NULL && (line = strsep(&output, "\r\n")) != NULL) {
+		const char *message = after(line, "LOG:");
+
+		if (message == NULL) {
+			fatal = find_fatal(line);
+		} else if (rejects_whole_file(message)) {
+			decide_defect_add(ret_defect, DEFECT_SETTINGS, message);
+			return true;
+		} else if (detail == NULL ||
+			   strstr(detail, "parameter \"") == NULL) {
+			detail = message;
+		}
+	}
+	if (fatal == NULL)
+		return false;
+	if (detail == NULL || strstr(fatal, "contains errors") == NULL)
+		detail = fatal;
+	decide_defect_add(ret_defect, DEFECT_START, detail);
+	return true;
+}
+
+struct search {
+	const char *message;
+	char name[CONF_NAME_MAX];
+	bool has_value; /* the message quotes the value of the line found */
+	struct why found;
+};
+
+/* A setting may occur several times, and the server checks each of them. */
+static void
+match_line(const struct conf_entry *entry, void *context)
+{
+	struct search *search = context;
+	char quoted[CONF_VALUE_MAX + 2];
+
+	if (search->has_value || strcasecmp(entry->name, search->name) != 0)
+		return;
+	snprintf(quoted, sizeof(quoted), "\"%s\"", entry->value);
+	search->has_value = strstr(search->message, quoted) != NULL;
+	why_set(&search->found, "line %u of %s: %s", entry->number, entry->file,
+	    search->message);
+}
+
+/* The server names neither the file nor the line of an invalid value. */
+static void
+add_line(const struct instance *instance, struct defect *defect)
+{
+	const struct defect plain = *defect;
+	const char *name = after(plain.cause, "parameter \"");
+	struct search search = { .message = plain.cause };
+
+	if (strstr(plain.cause, "shared libraries") != NULL)
+		return;
+	why_set(&search.found, "%s/postgresql.conf: %s", instance->datadir,
+	    plain.cause);
+	if (name != NULL && sscanf(name, "%63[^\"]", search.name) == 1)
+		conf_walk(instance, match_line, &search);
+	defect->kind = DEFECT_NONE;
+	decide_defect_add(defect, plain.kind, search.found.text);
+}
+
+bool
+conf_trial_run(const struct instance *instance, struct moment deadline,
+    struct defect *ret_defect)
+{
+	static const char nowhere[] = "--data_directory=" CONF_TRIAL_NOWHERE;
+	static struct run trial;
+	char file[PATH_MAX + 32], program[OWNER_RUN_PROGRAM_MAX];
+	/* The server still checks the file's values of overridden settings. */
+	const char *argv[] = { "gaussdb", file, nowhere, "-D", "/", "-M",
+		"standby", "--log_destination=stderr", "--lc_messages=C",
+		"--log_min_messages=warning", "--log_error_verbosity=terse",
+		"--log_line_prefix=", NULL };
+
+	*ret_defect = (struct defect){ DEFECT_NONE, "" };
+	snprintf(file, sizeof(file), "--config_file=%s/postgresql.conf",
+	    instance->datadir);
+	owner_run_prepare(instance, argv, deadline, program, &trial);
+	(void)run(&trial, NULL);
+	if (trial.timed_out || !conf_trial_parse(trial.output, ret_defect))
+		return false;
+	if (ret_defect->kind == DEFECT_START)
+		add_line(instance, ret_defect);
+	return true;
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * conf_trial.h - lets the server's program judge postgresql.conf.
+ *
+ * gaussdb is started with that file, and with a data directory that cannot
+ * exist. It checks each setting, then their combination, and ends when it looks
+ * for the directory. So it changes nothing, also beside a running server.
+ */
+#ifndef GAUSS_PROGRAMS_CONF_TRIAL_H
+#define GAUSS_PROGRAMS_CONF_TRIAL_H
+
+#include <stdbool.h>
+
+#include "ocf/moment.h"
+
+#define CONF_TRIAL_NOWHERE "/proc/gaussha-trial"
+
+struct defect;
+struct instance;
+
+/* Sets *ret_defect to DEFECT_NONE, DEFECT_START or DEFECT_SETTINGS. Returns
+ * false if the program gave no verdict by the deadline. */
+bool conf_trial_run(const struct instance *instance, struct moment deadline,
+    struct defect *ret_defect);
+
+/* Finds the verdict in the program's output, which it modifies. Returns false
+ * if there is none. Pure. */
+bool conf_trial_parse(char *output, struct defect *ret_defect);
+
+#endif
