@@ -158,6 +158,10 @@ decide_rebuild_content(const struct facts *facts)
 	if (facts->memory.held > CONTENT_UNPROVEN &&
 	    !decide_rebuild_follows(facts))
 		return (enum content)facts->memory.held;
+	/* A copy that this agent has made may have its source's note. */
+	if (facts->was_async && content == CONTENT_UNACKNOWLEDGED &&
+	    facts->memory.builds == 0)
+		return CONTENT_OUTSIDE;
 	return facts->ran_alone ? CONTENT_OUTSIDE : content;
 }
 

@@ -87,6 +87,7 @@ struct facts {
 	/* No server runs, and the data is from before the last restore. */
 	bool superseded;
 	bool ran_alone;    /* see gauss/files/lone_run.h */
+	bool was_async;    /* see lone_run_was_async() */
 	bool is_replaced;  /* not the data that the last build began with */
 	bool has_guest;    /* see new_directory_has_guest() */
 	bool is_immovable; /* an attempt to keep the data has just failed */

@@ -193,6 +193,7 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 	}
 	ret_facts->half_built = instance_is_half_built(&observer->instance);
 	ret_facts->ran_alone = lone_run_is_noted(&observer->instance);
+	ret_facts->was_async = lone_run_was_async(&observer->instance);
 	ret_facts->is_replaced =
 	    ret_facts->memory.rebuilding &&
 	    observe_data_id(observer) != ret_facts->memory.built_data;

@@ -230,7 +230,8 @@ review_note(const struct observer *observer, struct facts *facts)
 		    lone_run_is_noted(instance);
 	if (!facts->ran_alone && facts->kept && facts->around.is_astray)
 		(void)lone_run_write_note(instance, NULL);
-	else if (facts->ran_alone && decide_rebuild_is_replicated(facts))
+	else if ((facts->ran_alone || facts->was_async) &&
+		 decide_rebuild_is_replicated(facts))
 		lone_run_forget(instance);
 }
 

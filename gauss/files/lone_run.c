@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
@@ -11,14 +12,17 @@
 #include "gauss/files/owner_file.h"
 #include "gauss/files/pid_file.h"
 #include "gauss/files/setting_value.h"
+#include "gauss/files/small_file.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/instance.h"
+#include "gauss/owner_euid.h"
 #include "gauss/programs/gs_ctl.h"
 #include "ocf/why.h"
 
-#define FILE_NAME "gaussha.alone"
-#define STARTED   "started"
-#define START_MAX 100
+#define FILE_NAME  "gaussha.alone"
+#define ASYNC_NAME "gaussha.async"
+#define STARTED    "started"
+#define START_MAX  100
 
 /* Members are 0 if their file is missing. */
 struct start {
@@ -40,17 +44,23 @@ waits_for_standbys(const struct instance *instance)
 	       sync_settings_is_file_level_enough(instance);
 }
 
+static bool
+write_note(const struct instance *instance, const char *name, struct why *why)
+{
+	int error = owner_file_exists(instance, name)
+			? 0
+			: owner_file_write(instance, name, "", 0);
+
+	if (error != 0)
+		why_set(why, "%s in %s cannot be written: %s", name,
+		    instance->datadir, strerror(-error));
+	return error == 0;
+}
+
 bool
 lone_run_write_note(const struct instance *instance, struct why *why)
 {
-	int error = lone_run_is_noted(instance)
-			? 0
-			: owner_file_write(instance, FILE_NAME, "", 0);
-
-	if (error != 0)
-		why_set(why, "%s in %s cannot be written: %s", FILE_NAME,
-		    instance->datadir, strerror(-error));
-	return error == 0;
+	return write_note(instance, FILE_NAME, why);
 }
 
 static long long
@@ -88,12 +98,31 @@ read_start(const char *resource, struct start *ret_start)
 		   &ret_start->data_ms) == 4;
 }
 
+/* The server does not sync the file, so a power cut could set its time back. */
+static void
+sync_opts(const struct instance *instance)
+{
+	struct owner_euid guise;
+	int fd;
+
+	if (!owner_euid_take(instance, &guise))
+		return;
+	fd = small_file_open_regular(instance->datadir, "postmaster.opts");
+	owner_euid_drop(&guise);
+	if (fd < 0)
+		return;
+	(void)fsync(fd);
+	close(fd);
+}
+
 /* A start that cannot be stored must not count as somebody else's. */
 static void
-store_start(const char *resource, const struct start *start)
+store_start(const struct instance *instance, const char *resource,
+    const struct start *start)
 {
 	char text[START_MAX];
 
+	sync_opts(instance);
 	snprintf(text, sizeof(text), "%lld %lld %lld %lld\n", start->opts_ms,
 	    start->pid, start->begun_s, start->data_ms);
 	if (last_run_replace_file(resource, STARTED, text) != 0)
@@ -111,17 +140,42 @@ is_fresh_copy(const struct instance *instance, const struct start *start)
 		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
 }
 
-/* A power cut can set the time of postmaster.opts back, because the server does
- * not sync it. A promotion changes that time, but not the process. */
+/* An earlier time of postmaster.opts shows another copy of the data. A
+ * promotion changes that time, but not the process. */
 static bool
 is_foreign(const struct instance *instance, const struct start *start,
     const struct start *stored)
 {
 	return (start->data_ms != stored->data_ms ||
-		   (start->opts_ms > stored->opts_ms &&
+		   (start->opts_ms != stored->opts_ms && start->opts_ms != 0 &&
 		       (start->pid == 0 || start->pid != stored->pid ||
 			   start->begun_s != stored->begun_s))) &&
 	       !is_fresh_copy(instance, start);
+}
+
+/* Data that was moved to a new disk often remains below the mount point. It has
+ * the same incarnation, and would vouch for commits that it lacks. */
+static bool
+is_hidden_copy(const struct instance *instance, const char *resource,
+    const struct start *start, const struct start *stored, struct why *why)
+{
+	static struct last_run last;
+	char mount[PATH_MAX];
+
+	/* A copy by tar has whole seconds. */
+	if (start->opts_ms == 0 ||
+	    start->opts_ms / 1000 >= stored->opts_ms / 1000 ||
+	    is_fresh_copy(instance, start) ||
+	    !last_run_read(resource, NULL, &last) ||
+	    strcmp(last.directory, instance->datadir) != 0 ||
+	    !file_system_find_listed(
+		FILE_SYSTEM_MOUNTS, last.directory, mount, sizeof(mount)) ||
+	    strlen(mount) >= strlen(last.file_system.mount))
+		return false;
+	why_set(why,
+	    "%s is not mounted, and %s has an older copy of the data: mount it, or delete /var/lib/gaussha/%s.last-run to use that copy",
+	    last.file_system.mount, instance->datadir, resource);
+	return true;
 }
 
 bool
@@ -138,9 +192,12 @@ lone_run_review(
 	if (is_stored && is_foreign(instance, &start, &stored) &&
 	    !lone_run_write_note(instance, why))
 		return false;
+	if (is_stored &&
+	    is_hidden_copy(instance, resource, &start, &stored, NULL))
+		return true;
 	if (!is_stored || start.opts_ms != stored.opts_ms ||
 	    start.data_ms != stored.data_ms)
-		store_start(resource, &start);
+		store_start(instance, resource, &start);
 	return true;
 }
 
@@ -150,11 +207,16 @@ lone_run_note(
 {
 	struct start start = observe_start(instance), stored;
 	enum role role = opts_file_role(instance);
+	bool is_stored = read_start(resource, &stored);
+	bool was_async = role == ROLE_PRIMARY && !waits_for_standbys(instance);
 	bool is_suspect =
-	    read_start(resource, &stored)
-		? is_foreign(instance, &start, &stored)
-		: role == ROLE_PRIMARY && !waits_for_standbys(instance);
+	    is_stored ? is_foreign(instance, &start, &stored) : was_async;
 
+	if (is_stored &&
+	    is_hidden_copy(instance, resource, &start, &stored, why))
+		return false;
+	if (was_async && !write_note(instance, ASYNC_NAME, why))
+		return false;
 	if ((is_suspect || role == ROLE_NORMAL) &&
 	    !lone_run_write_note(instance, why))
 		return false;
@@ -168,8 +230,15 @@ lone_run_is_noted(const struct instance *instance)
 	return owner_file_exists(instance, FILE_NAME);
 }
 
+bool
+lone_run_was_async(const struct instance *instance)
+{
+	return owner_file_exists(instance, ASYNC_NAME);
+}
+
 void
 lone_run_forget(const struct instance *instance)
 {
 	(void)owner_file_remove(instance, FILE_NAME);
+	(void)owner_file_remove(instance, ASYNC_NAME);
 }

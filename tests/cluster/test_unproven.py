@@ -149,6 +149,73 @@ class Unproven(Healing):
         self.assert_kept(old, "without-majority")
         self.stage.begin_writing()
 
+    def test_commits_that_a_primary_made_alone_while_its_keeper_was_stopped_are_kept(self):
+        old = self.primary
+        self.stage.end_writing()
+        self.lab.exec_(old, "pcs", "property", "set", "maintenance-mode=true", check=True)
+        self.stage.wait(lambda: "runs on if" in self.said(old, "status"), 30, "promotions are paused")
+        self.lab.exec_(old, "sh", "-ec", "pcs cluster stop --force; systemctl stop gausshad", check=True, timeout=120)
+        self.addCleanup(self.lab.heal)
+        self.lab.cut(old)
+        self.as_owner(old, "gs_guc", "reload", "-D", DATADIR, "-c", "synchronous_standby_names=''")
+        database.sql(self.lab, old, "create table unseen as select 'without-keeper'::text as what")
+        self.lab.power_off(old)
+        self.lab.heal()
+        self.lab.exec_(self.standby, "pcs", "property", "set", "maintenance-mode=false", check=True)
+        self.stage.wait_server(lambda new: new != old, "a standby is promoted")
+        self.lab.power_on(old)
+        self.assert_kept(old, "without-keeper")
+        self.stage.begin_writing()
+
+    def test_a_standby_that_is_promoted_by_hand_without_its_primary_is_noted(self):
+        old, node = self.primary, self.standby
+        self.stage.end_writing()
+        self.lab.exec_(node, "pcs", "resource", "unmanage", "db-clone", check=True)
+        self.lab.power_off(old)
+        self.stage.wait(lambda: "no primary" in self.said(node, "status"), 60, f"{old} is missed")
+        self.as_owner(node, "gs_ctl", "failover", "-D", DATADIR)
+        self.stage.wait(lambda: self.lab.exec_(node, "test", "-e", f"{DATADIR}/gaussha.alone").returncode == 0,
+                        60, "the promotion is noted")
+        self.stage.wait(lambda: old not in self.stage.status().unclean, 60, f"{old} is fenced")
+        self.lab.power_on(old)
+        self.lab.exec_(node, "pcs", "resource", "manage", "db-clone", check=True)
+        self.stage.wait_whole(BUILT_S)
+        self.stage.begin_writing()
+
+    def test_an_older_copy_below_a_disk_that_is_not_mounted_is_not_started(self):
+        node, disk = self.standby, "/var/lib/new-disk"
+        self.take_out(node)
+        self.lab.exec_(node, "sh", "-ec", f"cp -a {PARENT} {disk}; mount --bind {disk} {PARENT}", check=True)
+        self.put_back(node)
+        self.stage.wait(lambda: self.lab.exec_(node, "grep", f"^file-system .* {PARENT}$", "/var/lib/gaussha/db.last-run")
+                        .returncode == 0, 90, "the new disk is known")
+        self.take_out(node)
+        self.lab.exec_(node, "umount", "--lazy", PARENT, check=True)
+        self.put_back(node)
+        refusal = f"error: {PARENT} is not mounted, and {DATADIR} has an older copy"
+        self.stage.wait(lambda: sum(refusal in line for line in self.lab.logs([node])) >= 2, 90,
+                        "a second start is refused too")
+        self.take_out(node)
+        self.lab.exec_(node, "sh", "-ec", f"rm -r {DATADIR}; mv {disk}/* {PARENT}", check=True)
+        self.put_back(node)
+        self.stage.wait_whole(BUILT_S)
+        self.assertEqual(self.copies(node), [])
+
+    def test_a_requested_rebuild_waits_until_another_standby_has_the_commits(self):
+        node, slow = self.standbys(self.primary)
+        self.lab.exec_(slow, "nft", "add table inet slow; add chain inet slow i { type filter hook input priority -10; }; "
+                       f"add rule inet slow i tcp sport {database.PORT + 1} limit rate over 300 kbytes/second drop",
+                       check=True)
+        try:
+            database.load(self.lab, self.primary, 30)
+            server = self.stage.postmaster(node)
+            self.assertIn("has not begun", self.said(self.primary, "rebuild", node, "--timeout", "12"))
+            self.assertEqual(self.stage.postmaster(node), server)
+        finally:
+            self.lab.exec_(slow, "nft", "delete table inet slow", check=True)
+        self.stage.wait(lambda: not self.stage.is_whole(), 90, "the rebuild begins")
+        self.stage.wait_whole(BUILT_S)
+
     def test_a_full_build_spares_what_a_link_leads_to(self):
         node = self.standby
         self.as_owner(node, "sh", "-ec", f"mkdir {PARENT}/shared; echo spared >{PARENT}/shared/file; "

@@ -186,12 +186,35 @@ was_replicated(const struct database *database)
 		   database->own_data->replicated_run;
 }
 
+/* After gs_ctl failover a standby writes WAL in place of commits that it may
+ * lack. gs_ctl switchover loses nothing, and needs the primary to run. */
+static void
+note_promotion_by_hand(struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct report *recorded =
+	    peers_find(&database->peers, record->primary.node, now);
+	struct own_data *own = database->own_data;
+	int64_t run = database->observer.seen.run;
+
+	if (observer_sees_standby(database))
+		own->standby_run = run;
+	if (!observer_sees_primary(database) || own->standby_run != run)
+		return;
+	own->standby_run = 0;
+	own->was_promoted_by_hand |= database->grant != DATABASE_GRANT_HELD &&
+				     record->primary.node != 0 &&
+				     record->primary.node != database->self &&
+				     (recorded == NULL || !recorded->running);
+}
+
 static void
 review_lone_run(struct database *database, struct moment now)
 {
 	struct own_data *own = database->own_data;
 
-	if (is_astray(database, now)) {
+	note_promotion_by_hand(database, now);
+	if (own->was_promoted_by_hand || is_astray(database, now)) {
 		own->ran_alone = true;
 		own->replicated_run = 0;
 	}
@@ -204,6 +227,7 @@ review_lone_run(struct database *database, struct moment now)
 	own->replicated_run = database->observer.seen.run;
 	own->is_new |= own->watermark.wrote_alone;
 	own->ran_alone = own->watermark.wrote_alone = false;
+	own->was_promoted_by_hand = false;
 }
 
 /* A notice that is not heard at present may be outdated. */
@@ -287,7 +311,8 @@ own_data_tell(const struct database *database, struct moment now,
 
 	around->sees_server = observer_sees(database);
 	around->is_replicated = was_replicated(database);
-	around->is_astray = is_astray(database, now);
+	around->is_astray = database->own_data->was_promoted_by_hand ||
+			    is_astray(database, now);
 	around->content = CONTENT_UNSEEN;
 	if (database->observer.pid == 0 ||
 	    cannot_follow(database, facts.primary_term))

@@ -28,6 +28,8 @@ struct own_data {
 	 * wait for an administrator. */
 	enum content held;
 	bool ran_alone; /* by the agent's note: gauss/files/lone_run.h */
+	bool was_promoted_by_hand;
+	int64_t standby_run;    /* the server's run, while it is a standby */
 	int64_t replicated_run; /* of the server; see own_data_tell() */
 };
 
@@ -49,7 +51,7 @@ struct content_facts own_data_facts(
  * Sets content and sees_server. is_replicated: since the server's start, the
  * recorded primary has streamed to it; or it is that primary, and its standbys
  * have the WAL that it had at its grant. is_astray: this standby streams from
- * another primary.
+ * another primary, or was promoted by hand.
  */
 void own_data_tell(const struct database *database, struct moment now,
     struct answer_surroundings *around);

@@ -152,18 +152,25 @@ standby_task_restart(struct database *database, struct moment now)
 	};
 }
 
-/* A rebuild waits while commits need this standby, until the primary has chosen
- * another one. */
+static bool
+is_in_any_rule(const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	for (unsigned i = 0; i < record->nrules; i++)
+		if (rule_names(&record->rules[i], database->self))
+			return true;
+	return false;
+}
+
+/* A rebuild waits while commits need this standby: until the primary has chosen
+ * another one, and that one has the earlier commits too. */
 void
 standby_task_tell(
     const struct database *database, struct answer_surroundings *around)
 {
-	const struct rule *rule =
-	    record_last_rule(view_last_record(&database->view));
-
 	around->task = (uint8_t)database->standby_task->kind;
-	if (around->task != REQUEST_TASK_REBUILD || rule == NULL ||
-	    !rule_names(rule, database->self) ||
+	if (around->task != REQUEST_TASK_REBUILD || !is_in_any_rule(database) ||
 	    report_is_stranded(&database->own))
 		return;
 	around->may_build = false;
