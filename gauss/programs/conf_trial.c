@@ -60,7 +60,7 @@ conf_trial_parse(char *output, struct defect *ret_defect)
 	const char *line, *detail = NULL, *fatal = NULL;
 
 	*ret_defect = (struct defect){ DEFECT_NONE, "" };
-	if (strstr(output, "\"" CONF_TRIAL_NOWHERE "\"") != NULL)
+	if (strstr(output, CONF_TRIAL_NOWHERE) != NULL)
 		return true;
 	while (fatal == NULL && (line = strsep(&output, "\r\n")) != NULL) {
 		const char *message = after(line, "LOG:");

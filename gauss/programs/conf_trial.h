@@ -2,9 +2,10 @@
 /*
  * conf_trial.h - lets the server's program judge postgresql.conf.
  *
- * gaussdb is started with that file, and with a data directory that cannot
- * exist. It checks each setting, then their combination, and ends when it looks
- * for the directory. So it changes nothing, also beside a running server.
+ * gaussdb is started with that file, and with a data directory that belongs
+ * to root and can hold no file. It checks each setting, then their combination,
+ * and ends when it examines the directory. So it changes nothing, also beside a
+ * running server.
  */
 #ifndef GAUSS_PROGRAMS_CONF_TRIAL_H
 #define GAUSS_PROGRAMS_CONF_TRIAL_H
@@ -13,7 +14,7 @@
 
 #include "ocf/moment.h"
 
-#define CONF_TRIAL_NOWHERE "/proc/gaussha-trial"
+#define CONF_TRIAL_NOWHERE "/proc/fs"
 
 struct defect;
 struct instance;

@@ -1115,6 +1115,7 @@ def fake_home(bed, script):
     with open(f"{home}/bin/gs_ctl", "w", encoding="utf-8") as file:
         file.write("#!/bin/sh\n" + script)
     os.chmod(f"{home}/bin/gs_ctl", 0o755)
+    shutil.copy("/bin/true", f"{home}/bin/gaussdb")
     return home
 
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * captures.h - what a real openGauss 6.0.2 printed, from captures/.
+ * captures.h - what a real openGauss 6.0.2 printed, from captures/; those named
+ * trial- are of 5.0.3.
  *
  * The first line of a capture is the command, the last its exit status; the
  * parsers must see past both.
