@@ -343,7 +343,8 @@ bench: deps-lab
 
 # make bench-beside [RUNS=n]: the last release and this tree, in turns.
 bench-beside: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab released
+	$(Q)$(MAKE) --no-print-directory -j2 lab
+	$(Q)tests/compat/build optimized
 	$(Q)tests/bench/beside $(RUNS)
 
 # make drills [ONLY=words]: everyday disturbances, each with a limit.
