@@ -104,6 +104,32 @@ peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
 		    (struct sockaddr *)&at, length);
 }
 
+/* Only a connected socket has an MTU. It gets the link's source address,
+ * because that may select the route. */
+unsigned
+peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
+    const struct address *to)
+{
+	bool is_ipv4 = to->family == AF_INET;
+	struct sockaddr_storage at = { 0 };
+	socklen_t length = sizeof(at), size = sizeof(int);
+	int fd = find_fd(peer_socket, link, to->family), mtu = 0;
+	struct address from;
+
+	if (fd < 0 || getsockname(fd, (struct sockaddr *)&at, &length) != 0)
+		return 0;
+	from = address_of(&at);
+	fd = open_link(&from, 0);
+	if (fd < 0)
+		return 0;
+	length = fill(to, peer_socket->port, &at);
+	if (connect(fd, (struct sockaddr *)&at, length) == 0)
+		(void)getsockopt(fd, is_ipv4 ? IPPROTO_IP : IPPROTO_IPV6,
+		    is_ipv4 ? IP_MTU : IPV6_MTU, &mtu, &size);
+	close(fd);
+	return (unsigned)mtu;
+}
+
 enum packet
 peer_socket_receive(
     int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from)

@@ -36,6 +36,11 @@ void peer_socket_close(struct peer_socket *peer_socket);
 void peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to, const void *bytes, size_t nbytes);
 
+/* Returns the kernel's MTU for such a packet: that of the interface or the
+ * route, or a smaller one that a router has reported. 0: there is no route. */
+unsigned peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
+    const struct address *to);
+
 /* Reads one packet; its sender is not verified yet. */
 enum packet peer_socket_receive(
     int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from);

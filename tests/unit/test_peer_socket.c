@@ -58,5 +58,21 @@ a_node_without_an_address_cannot_listen(void)
 	CHECK(!peer_socket_open(&peer_socket, &self, 0, &why));
 }
 
-CHECK_MAIN(only_the_node_s_own_addresses_are_listened_on,
+static void
+the_mtu_is_known_only_for_the_family_of_a_link(void)
+{
+	struct config_node self = { .naddresses = 1 };
+	struct peer_socket peer_socket;
+	struct address other;
+
+	CHECK(address_parse("127.0.0.1", &self.addresses[0]));
+	CHECK(address_parse("::1", &other));
+	CHECK(peer_socket_open(&peer_socket, &self, 0, NULL));
+	CHECK(peer_socket_mtu(&peer_socket, 0, &self.addresses[0]) >= 1500);
+	CHECK(peer_socket_mtu(&peer_socket, 0, &other) == 0);
+	peer_socket_close(&peer_socket);
+}
+
+CHECK_MAIN(the_mtu_is_known_only_for_the_family_of_a_link,
+    only_the_node_s_own_addresses_are_listened_on,
     a_node_without_an_address_cannot_listen)
