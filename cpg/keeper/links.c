@@ -23,10 +23,11 @@ static void
 take(const struct link_news *next)
 {
 	struct link_news before = news;
+	bool is_new = strcmp(next->why.text, news.why.text) != 0;
 
-	if (next->why.text[0] != '\0')
+	if (is_new && next->why.text[0] != '\0')
 		log_warning("%s", next->why.text);
-	else if (news.why.text[0] != '\0')
+	else if (is_new)
 		log_info("every node hears every other one again");
 	news = *next;
 	if (news.is_left_out != before.is_left_out)
@@ -149,6 +150,12 @@ const char *
 links_trouble(void)
 {
 	return news.why.text;
+}
+
+const char *
+links_narrow(void)
+{
+	return news.narrow.text;
 }
 
 bool

@@ -35,6 +35,8 @@ void links_review(void);
 
 /* Returns a sentence about broken links, or "" if there are none. */
 const char *links_trouble(void);
+/* Returns only the part about paths that lose long packets, or "". */
+const char *links_narrow(void);
 
 /* Returns true if the node reports that it runs a primary without corosync. */
 bool links_serves_beside(uint32_t node);

@@ -71,16 +71,16 @@ is_better(const struct outside_facts *facts, uint32_t a, uint32_t b)
 	       node_set_count(b & ~facts->outside);
 }
 
-/* Returns the best group of nodes, or 0 if no group has a majority. */
+/* Returns the best group of nodes, or 0 if no group has the needed votes. */
 static uint32_t
-find_best(const struct outside_facts *facts, const struct reach *reach)
+find_best(const struct outside_facts *facts, const struct reach *reach,
+    unsigned needed)
 {
-	unsigned all = count_votes(facts, BIT(facts->nnodes) - 1);
 	uint32_t best = 0;
 
 	for (uint32_t nodes = facts->alive; nodes != 0;
 	     nodes = (nodes - 1) & facts->alive)
-		if (2 * count_votes(facts, nodes) > all &&
+		if (count_votes(facts, nodes) >= needed &&
 		    is_group(nodes, reach, facts->nnodes) &&
 		    (best == 0 || is_better(facts, nodes, best)))
 			best = nodes;
@@ -125,6 +125,7 @@ remaining_outside(const struct outside_facts *facts, const struct reach *reach)
 uint32_t
 decide_outside(const struct outside_facts *facts)
 {
+	unsigned all = count_votes(facts, BIT(facts->nnodes) - 1);
 	uint32_t best = 0;
 	struct reach reach;
 
@@ -132,7 +133,9 @@ decide_outside(const struct outside_facts *facts)
 	if (is_group(facts->alive, &reach, facts->nnodes))
 		return facts->outside & ~facts->alive;
 	if (facts->is_troubled || is_about_to_break(facts, &reach))
-		best = find_best(facts, &reach);
+		best = find_best(facts, &reach, all / 2 + 1);
+	if (best == 0 && facts->may_halve)
+		best = find_best(facts, &reach, (all + 1) / 2);
 	if (best == 0)
 		return remaining_outside(facts, &reach);
 	return (facts->alive & ~best) | (facts->outside & ~facts->alive);

@@ -26,6 +26,8 @@ struct outside_facts {
 	uint32_t primaries; /* nodes that run a primary */
 	uint32_t unfit;     /* nodes that could not acknowledge a commit */
 	bool is_troubled;   /* a node has lost the token recently */
+	/* Half of the votes are enough if no group has a majority. */
+	bool may_halve;
 	uint32_t deaf[CONFIG_NODES_MAX];
 	uint32_t hears[CONFIG_NODES_MAX];
 	uint32_t outside; /* the nodes that have been kept out so far */

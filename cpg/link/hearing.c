@@ -72,8 +72,12 @@ hearing_take(struct hearing *hearing, unsigned place,
 		node->word = *word;
 		node->at = now;
 	}
-	if (is_direct && word->life == node->word.life)
-		hear(node, word->number);
+	if (!is_direct || word->life != node->word.life)
+		return;
+	hear(node, word->number);
+	/* An older release may have forwarded this status without them. */
+	if (word->number == node->word.number)
+		node->word.sizes = word->sizes;
 }
 
 /* Counts the messages of the node's present life that other nodes received, and

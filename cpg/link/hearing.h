@@ -23,6 +23,17 @@
 /* A node without a new status for this long counts as absent. */
 #define HEARING_ALIVE_MS 1000
 
+/* A node's findings about the long packets that it sends (narrow.h). */
+struct hearing_sizes {
+	bool is_told; /* releases before 0.6.0 neither send nor echo probes */
+	bool is_stalled;    /* its corosync retransmits without success */
+	uint32_t blocked;   /* nodes with which it cannot share a ring */
+	uint32_t suspected; /* nodes for which that is being measured */
+	uint32_t narrow;    /* nodes to which some path loses long packets */
+	unsigned links;     /* of those paths; bit i: the nodes' i-th address */
+	unsigned limit;     /* the longest IP packet that passes them all */
+};
+
 /* The status that a node sends about itself. */
 struct hearing_word {
 	/* Identifies a run of the node's keeper, and grows with each; 0: no
@@ -40,6 +51,7 @@ struct hearing_word {
 	uint32_t deaf;    /* living nodes from which it receives nothing */
 	uint32_t hears;   /* nodes from which it receives all messages */
 	uint32_t outside; /* nodes that it keeps out of the ring */
+	struct hearing_sizes sizes;
 };
 
 struct hearing_node {

@@ -17,11 +17,26 @@ link_message_key(
 	return sha256_hmac(secret, nsecret, purpose, sizeof(purpose), ret_key);
 }
 
+/* Writes nothing while all long packets arrive. */
+static void
+put_sizes(struct wire_out *out, const struct hearing_sizes *sizes)
+{
+	if ((sizes->blocked | sizes->suspected | sizes->narrow | sizes->links |
+		sizes->limit) == 0)
+		return;
+	wire_put(out, sizes->blocked, 2);
+	wire_put(out, sizes->suspected, 2);
+	wire_put(out, sizes->narrow, 2);
+	wire_put(out, sizes->links, 1);
+	wire_put(out, sizes->limit, 2);
+}
+
 static void
 put_word(struct wire_out *out, const struct hearing_word *word)
 {
 	const bool flags[] = { word->has_corosync, word->has_primary,
-		word->is_troubled, word->is_unfit, word->tells_fitness };
+		word->is_troubled, word->is_unfit, word->tells_fitness,
+		word->sizes.is_told, word->sizes.is_stalled };
 	size_t block = wire_begin_block(out);
 	unsigned packed = 0;
 
@@ -33,6 +48,7 @@ put_word(struct wire_out *out, const struct hearing_word *word)
 	wire_put(out, word->deaf, 4);
 	wire_put(out, word->hears, 4);
 	wire_put(out, word->outside, 4);
+	put_sizes(out, &word->sizes);
 	wire_end_block(out, block);
 }
 
@@ -99,6 +115,18 @@ link_message_put(const struct link_message *message,
 	return out.n + SHA256_BYTES;
 }
 
+static void
+get_sizes(struct wire_in *in, struct hearing_sizes *sizes)
+{
+	if (in->at == in->size)
+		return;
+	sizes->blocked = (uint32_t)wire_get(in, 2);
+	sizes->suspected = (uint32_t)wire_get(in, 2);
+	sizes->narrow = (uint32_t)wire_get(in, 2);
+	sizes->links = (unsigned)wire_get(in, 1);
+	sizes->limit = (unsigned)wire_get(in, 2);
+}
+
 static bool
 get_word(struct wire_in *in, struct hearing_word *word)
 {
@@ -115,9 +143,12 @@ get_word(struct wire_in *in, struct hearing_word *word)
 	word->is_troubled = flags >> 2 & 1;
 	word->is_unfit = flags >> 3 & 1;
 	word->tells_fitness = flags >> 4 & 1;
+	word->sizes.is_told = flags >> 5 & 1;
+	word->sizes.is_stalled = flags >> 6 & 1;
 	word->deaf = (uint32_t)wire_get(&block, 4);
 	word->hears = (uint32_t)wire_get(&block, 4);
 	word->outside = (uint32_t)wire_get(&block, 4);
+	get_sizes(&block, &word->sizes);
 	return block.ok;
 }
 

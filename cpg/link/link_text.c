@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cpg/link/narrow_text.h"
+
 #define NAMES_MAX 160
 
 const char *
@@ -56,11 +58,10 @@ tell_broken(const struct hearing *hearing, const struct config *config,
 	}
 }
 
-void
-link_text(const struct hearing *hearing, const struct config *config,
-    uint32_t outside, struct moment now, struct why *ret_why)
+static void
+tell_outside(const struct hearing *hearing, const struct config *config,
+    uint32_t outside, uint32_t alive, struct why *ret_why)
 {
-	uint32_t alive = hearing_alive(hearing, now);
 	struct why broken;
 	char names[NAMES_MAX];
 
@@ -75,4 +76,21 @@ link_text(const struct hearing *hearing, const struct config *config,
 	    "%.200s: the cluster goes on without %s until every node hears "
 	    "every other one",
 	    broken.text, names);
+}
+
+void
+link_text(const struct hearing *hearing, const struct config *config,
+    uint32_t outside, struct moment now, struct why *ret_why)
+{
+	uint32_t alive = hearing_alive(hearing, now);
+	struct why narrow, broken;
+	/* A node outside is still named after it was fenced. */
+	uint32_t named = narrow_text(hearing, config, alive | outside, &narrow);
+	char names[NAMES_MAX];
+
+	tell_outside(hearing, config, outside & ~named, alive, &broken);
+	list_names(config, outside & named, names);
+	why_set(ret_why, "%s%s%s%s%s", broken.text,
+	    broken.text[0] != '\0' && named != 0 ? "; " : "", narrow.text,
+	    names[0] != '\0' ? ": the cluster goes on without " : "", names);
 }

@@ -8,8 +8,9 @@
 #include "cpg/link/hearing.h"
 #include "ocf/why.h"
 
-/* Describes the broken links between living nodes, and the nodes that are kept
- * outside. The text is empty if there are none. */
+/* Describes the broken links between living nodes, the paths that lose long
+ * packets, and the nodes that are kept outside. The text is empty if there are
+ * none. */
 void link_text(const struct hearing *hearing, const struct config *config,
     uint32_t outside, struct moment now, struct why *ret_why);
 

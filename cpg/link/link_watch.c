@@ -7,6 +7,7 @@
 
 #include "cpg/link/left_out_facts.h"
 #include "cpg/link/link_text.h"
+#include "cpg/link/narrow_text.h"
 #include "cpg/link/outside_facts.h"
 #include "ocf/why.h"
 
@@ -77,6 +78,7 @@ open_up(struct link_watch *watch, struct moment now)
 			   LINK_WATCH_PORT, &watch->trouble);
 	hearing_begin(
 	    &watch->hearing, config->nnodes, self, new_life_number(), now);
+	memset(&watch->probes, 0, sizeof(watch->probes));
 	watch->begun = now;
 	watch->has_adopted = false;
 	watch->outside = 0;
@@ -91,11 +93,14 @@ ask_corosync(struct link_watch *watch, struct moment now)
 
 	if (watch->corosync.is_there && !is_anew &&
 	    !hearing_is_disturbed(&watch->hearing) &&
+	    watch->probes.nrising == 0 &&
 	    moment_between_ms(watch->asked, now) < ASK_MS)
 		return;
 	watch->asked = now;
 	link_privileged_ask_corosync(
 	    &watch->privileged, is_anew, &watch->corosync);
+	probes_note_retransmits(
+	    &watch->probes, watch->corosync.state.retransmits);
 }
 
 static bool
@@ -258,6 +263,7 @@ decide(struct link_watch *watch, struct moment now)
 	hearing_judge(&watch->hearing,
 	    needed > NEEDED_LEAST ? needed : NEEDED_LEAST,
 	    watch->corosync.state.linked);
+	own->hears &= ~watch->probes.unclear;
 	adopt(watch, hearing_alive(&watch->hearing, now), now);
 	outside_facts_gather(watch, now, &facts);
 	watch->outside = decide_outside(&facts) & ~find_forgotten(watch, now);
@@ -327,6 +333,7 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 	if (has_corosync)
 		look_for_trouble(watch, gathers, now);
 	note_service(watch, now);
+	probes_tick(watch, now);
 	speak(watch, now);
 	decide(watch, now);
 }
@@ -460,7 +467,7 @@ take(struct link_watch *watch, const struct link_message *message,
 static bool
 hear(struct link_watch *watch, unsigned link, struct moment now)
 {
-	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
+	static uint8_t bytes[PATH_MTU_MAX];
 	static struct link_message message;
 	struct origin from = { .link = link };
 	bool has_heard = false;
@@ -473,7 +480,8 @@ hear(struct link_watch *watch, unsigned link, struct moment now)
 		if (peer_socket_receive(watch->socket.links[link].fd, bytes,
 			sizeof(bytes), &n, &from.address) == PACKET_NONE)
 			break;
-		if (!link_message_get(bytes, n, watch->key, &message))
+		if (probes_take(watch, bytes, n) ||
+		    !link_message_get(bytes, n, watch->key, &message))
 			continue;
 		take(watch, &message, &from, now);
 		has_heard = true;
@@ -515,4 +523,14 @@ link_watch_text(
 	else if (watch->is_open && watch->trouble.text[0] == '\0')
 		link_text(&watch->hearing, &watch->corosync.config,
 		    watch->outside, now, ret_why);
+}
+
+void
+link_watch_narrow_text(
+    const struct link_watch *watch, struct moment now, struct why *ret_why)
+{
+	uint32_t nodes = hearing_alive(&watch->hearing, now) | watch->outside;
+
+	(void)narrow_text(&watch->hearing, &watch->corosync.config,
+	    watch->is_open ? nodes : 0, ret_why);
 }

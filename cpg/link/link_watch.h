@@ -11,6 +11,7 @@
 #include "cpg/link/link_message.h"
 #include "cpg/link/link_privileged.h"
 #include "cpg/link/peer_socket.h"
+#include "cpg/link/probes.h"
 #include "cpg/link/service_time.h"
 #include "ocf/why.h"
 
@@ -50,6 +51,7 @@ struct link_watch {
 	uint8_t key[SHA256_BYTES];
 	struct peer_socket socket;
 	struct hearing hearing;
+	struct probes probes;
 	struct moment begun;
 	struct moment troubled;
 	struct moment fit_at; /* the last time that this node was not unfit */
@@ -85,6 +87,10 @@ bool link_watch_has_begun(const struct link_watch *watch);
 
 /* Describes broken links, or why they cannot be found; "" if all is well. */
 void link_watch_text(
+    const struct link_watch *watch, struct moment now, struct why *ret_why);
+
+/* Describes only the paths that lose long packets; "" if there are none. */
+void link_watch_narrow_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why);
 
 #endif

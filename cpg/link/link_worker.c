@@ -48,11 +48,13 @@ tell_news(int fd, struct moment now)
 
 	memset(&news, 0, sizeof(news));
 	link_watch_text(&watch, now, &news.why);
+	link_watch_narrow_text(&watch, now, &news.narrow);
 	news.is_left_out = watch.left_out_by != 0;
 	news.is_outserved = news.is_left_out && watch.is_outserved;
 	news.beside = hearing_beside(&watch.hearing, now);
 	memcpy(news.heard, watch.heard, sizeof(news.heard));
 	if (is_told && strcmp(news.why.text, told.why.text) == 0 &&
+	    strcmp(news.narrow.text, told.narrow.text) == 0 &&
 	    news.is_left_out == told.is_left_out &&
 	    news.beside == told.beside && !has_heard_more(&news, &told))
 		return;
@@ -156,6 +158,7 @@ static bool
 check_news(struct link_news *news)
 {
 	UNTRUSTED_END_TEXT(news->why.text);
+	UNTRUSTED_END_TEXT(news->narrow.text);
 	untrusted_read_flag(&news->is_left_out);
 	untrusted_read_flag(&news->is_outserved);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)

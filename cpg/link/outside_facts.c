@@ -23,6 +23,48 @@ add_alive(
 	facts->is_troubled |= word->is_troubled;
 }
 
+/* Returns false while a path is being measured: the first verdict alone may
+ * blame the wrong end. Also if a node has an older release, which would choose
+ * another group. */
+static bool
+are_sizes_known(const struct hearing *hearing, uint32_t alive)
+{
+	for (unsigned i = 0; i < hearing->nnodes; i++) {
+		const struct hearing_sizes *sizes =
+		    &hearing->nodes[i].word.sizes;
+
+		if ((alive >> i & 1) != 0 &&
+		    (!sizes->is_told || (sizes->suspected & alive) != 0))
+			return false;
+	}
+	return true;
+}
+
+/* A link that loses long packets counts as broken. It stalls the ring although
+ * the token passes. Unlike a dead link it does not split a pair by itself, so
+ * that is done here if the quorum device lets one half continue. */
+static void
+add_blocked(const struct link_watch *watch, struct outside_facts *facts)
+{
+	const struct config *config = &watch->corosync.config;
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		uint32_t blocked =
+		    watch->hearing.nodes[i].word.sizes.blocked & facts->alive;
+
+		if ((facts->alive >> i & 1) == 0 || blocked == 0)
+			continue;
+		facts->deaf[i] |= blocked;
+		facts->is_troubled = true;
+		/* An excluded primary whose paths heal one by one must not
+		 * displace a healthy node. */
+		facts->primaries &=
+		    ~(facts->outside & (blocked | UINT32_C(1) << i));
+		facts->may_halve =
+		    config->has_device && config->device_votes > 0;
+	}
+}
+
 void
 outside_facts_gather(const struct link_watch *watch, struct moment now,
     struct outside_facts *ret_facts)
@@ -49,4 +91,6 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 	 * here too. */
 	if (!all_tell)
 		ret_facts->unfit = 0;
+	if (are_sizes_known(&watch->hearing, ret_facts->alive))
+		add_blocked(watch, ret_facts);
 }

@@ -110,6 +110,8 @@ ring_state_read(struct ring_state_source *source, const struct config *config,
 	    cmap_get_uint64(source->stats, "stats.srp.gather_entered",
 		&ret_state->gathers) != CS_OK)
 		return false;
+	(void)cmap_get_uint64(
+	    source->stats, "stats.srp.mcast_retx", &ret_state->retransmits);
 	ret_state->silent_ms = (unsigned)silent_ms;
 	ret_state->linked = find_linked(source->stats, config, shape);
 	return true;

@@ -25,8 +25,9 @@ struct ring_shape {
 };
 
 struct ring_state {
-	unsigned silent_ms; /* since the last token was received */
-	uint64_t gathers;   /* how often corosync has begun to form a ring */
+	unsigned silent_ms;   /* since the last token was received */
+	uint64_t gathers;     /* how often corosync has begun to form a ring */
+	uint64_t retransmits; /* messages that it has sent again */
 	/* Nodes that corosync reaches over at least one link. */
 	uint32_t linked;
 };

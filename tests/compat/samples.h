@@ -22,6 +22,7 @@
 #include "cpg/keeper/record/region.h"
 #include "cpg/keeper/record/store.h"
 #include "cpg/link/link_message.h"
+#include "cpg/link/probe_message.h"
 #include "cpg/quorum/peer_message.h"
 #include "cpg/request.h"
 #include "fencing/lease.h"
@@ -454,6 +455,42 @@ write_numbered_link(unsigned char *buf)
 }
 
 static size_t
+write_narrow_link(unsigned char *buf)
+{
+	const struct link_message message = { .sender = 3,
+		.nnodes = 1,
+		.nodes = { 3 },
+		.words = { { .life = 77,
+		    .sizes = { true, true, 2, 4, 6, 3, 1400 } } } };
+	uint8_t key[SHA256_BYTES];
+
+	link_message_key("secret", 6, key);
+	return link_message_put(&message, key, buf);
+}
+
+static size_t
+write_path_probe(unsigned char *buf)
+{
+	const struct probe_message echo = { true, 3, 77, 1, 9, 1400, 1500,
+		9000 };
+	const uint8_t key[SHA256_BYTES] = { 7 };
+
+	return probe_message_put(&echo, key, buf) ? PROBE_MESSAGE_BYTES : 0;
+}
+
+static size_t
+repeat_path_probe(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	const uint8_t key[SHA256_BYTES] = { 7 };
+	struct probe_message message;
+
+	return probe_message_get(bytes, n, key, &message) &&
+		       probe_message_put(&message, key, buf)
+		   ? PROBE_MESSAGE_BYTES
+		   : 0;
+}
+
+static size_t
 repeat_link(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct link_message message;
@@ -785,6 +822,8 @@ static const struct sample samples[] = {
 	{ "write-stop.conf", write_stop_line, repeat_stop_line },
 	{ "loss.cause", write_loss, repeat_loss },
 	{ "signed-region.notice", write_signed_notice, repeat_signed_notice },
+	{ "narrow-link.packet", write_narrow_link, repeat_link },
+	{ "path-probe.packet", write_path_probe, repeat_path_probe },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

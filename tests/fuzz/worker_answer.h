@@ -151,6 +151,7 @@ worker_answer_of_links(
 	if (heard != WORKER_MESSAGE)
 		return heard;
 	WORKER_ANSWER_READ(ret_news->why.text);
+	WORKER_ANSWER_READ(ret_news->narrow.text);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
 		if (!lease_direct_equal(
 			&ret_news->heard[i].words, &ret_news->heard[i].words))
