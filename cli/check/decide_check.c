@@ -295,6 +295,15 @@ check_filters(const struct check_facts *facts, struct findings *findings)
 }
 
 static void
+check_packets(const struct check_keeper *keeper, struct findings *findings)
+{
+	if (keeper->lost_packets.text[0] != '\0')
+		findings_type(findings_add(findings, SEVERITY_FAULT, "network",
+				  "%s", keeper->lost_packets.text),
+		    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
+}
+
+static void
 check_keeper(const struct check_facts *facts, struct findings *findings)
 {
 	if (!facts->keeper.answers) {
@@ -311,6 +320,7 @@ check_keeper(const struct check_facts *facts, struct findings *findings)
 		    facts->keeper.taken_out.text);
 		return;
 	}
+	check_packets(&facts->keeper, findings);
 	check_releases(facts, findings);
 	check_outlook(facts, findings);
 	check_offline(facts, findings);

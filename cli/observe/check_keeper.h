@@ -57,7 +57,8 @@ struct check_keeper {
 	/* The database with the longest replay at a failover, and its time. */
 	char slow_replay[64];
 	long replay_ms;
-	struct why taken_out; /* set if the cluster has removed this node */
+	struct why taken_out;    /* set if the cluster has removed this node */
+	struct why lost_packets; /* set if a link loses long packets */
 };
 
 #endif

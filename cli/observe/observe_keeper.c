@@ -263,6 +263,8 @@ observe_keeper(struct check_keeper *ret_keeper)
 	ret_keeper->lacks_majority =
 	    database != NULL &&
 	    !json_read_flag(json_read_member(database, "view"), "active");
+	why_set(&ret_keeper->lost_packets, "%s",
+	    json_read_text(json_read_member(database, "view"), "lost_packets"));
 	find_export_error(database, ret_keeper);
 	find_releases(database, ret_keeper);
 	note_nodes(database, ret_keeper);

@@ -131,6 +131,7 @@ print_view(struct json *json, const struct database *database)
 	json_text(json, "not_exclusive",
 	    database->not_exclusive == NULL ? "" : database->not_exclusive);
 	json_text(json, "taken_out", taken_out());
+	json_text(json, "lost_packets", links_narrow());
 	json_close(json, '}');
 }
 

@@ -925,6 +925,16 @@ a_failover_that_is_not_possible_is_told(void)
 }
 
 static void
+lost_long_packets_are_a_fault(void)
+{
+	all_is_well();
+	why_set(&facts.keeper.lost_packets,
+	    "packets of more than 1400 bytes are lost to n3");
+	CHECK(finds(
+	    SEVERITY_FAULT, "network", "1400 bytes are lost to n3", "mtu"));
+}
+
+static void
 whoever_was_taken_out_is_told_that_alone(void)
 {
 	all_is_well();
@@ -1144,7 +1154,7 @@ CHECK_MAIN(a_grown_pair_must_not_keep_its_settings,
     libraries_of_the_installer_are_told,
     what_the_owners_logout_would_destroy_is_told,
     a_failover_that_is_not_possible_is_told,
-    whoever_was_taken_out_is_told_that_alone,
+    whoever_was_taken_out_is_told_that_alone, lost_long_packets_are_a_fault,
     a_parameter_that_names_nobody_is_told,
     nodes_without_the_rules_of_local_access_are_named,
     what_the_filter_and_the_agent_do_not_prevent_is_reported,
