@@ -276,7 +276,7 @@ sanitized:
 
 # What takes long, or is still being built: `make more` runs them.
 MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py history_kept.py import.py interrupted.py lease.py lite.py \
-            join.py metadatabase.py multihost.py nine.py old_kernel.py ports.py prepare.py quorum.py quorum_pair.py readers.py region_link.py regions.py removal.py \
+            join.py metadatabase.py mtu_networks.py multihost.py nine.py old_kernel.py ports.py prepare.py quorum.py quorum_pair.py readers.py region_link.py regions.py removal.py \
             surroundings.py unproven.py watchdog.py workers.py zones.py) \
           tests/compat/test_mixed.py tests/compat/test_mixed_regions.py tests/pages/test_quick_start.py
 SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --seconds 2' \
@@ -291,7 +291,7 @@ FIRST  := tests/packaging/test_packages.py
 # They begin before the other labs, so that none of them runs alone at the end.
 LONG   := +tests/cluster/test_standbys.py +tests/packaging/test_units.py +tests/cluster/test_local_access.py
 # The other labs that take turns.
-TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py defects.py electors.py filter_scope.py full_disk.py no_data.py \
+TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py defects.py electors.py filter_scope.py full_disk.py mtu.py no_data.py \
             pcs.py restore.py wal.py) \
           '+tests/cluster/test_unproven.py after_a_failover another_database set_back' \
           '+tests/cluster/test_ports.py dropped_on_the_way_in closed_client_ports' \

@@ -50,6 +50,15 @@ class Links:
                 faults["thinned"] += [[*way, percent] for way in ways]
             self.apply(faults)
 
+    def narrow(self, longest, a, b="all", net="all", one_way=False):
+        """IP packets of more bytes between a and b are silently lost; see cut()."""
+        ways = self.ways(a, b, net, one_way)
+        with self.locked():
+            faults = self.switch.load()
+            drop_ways(faults, ways)
+            faults["narrow"] += [[*way, longest] for way in ways]
+            self.apply(faults)
+
     def unplug(self, node, net="all"):
         """Pulls a node's cable: its carrier is gone, it can tell."""
         self.check_node(node)
@@ -118,8 +127,8 @@ class Links:
 
 
 def drop_ways(faults, ways):
-    """Of cuts and thinned links."""
-    for kind in ("cut", "thinned"):
+    """Of cuts, thinned and narrow links."""
+    for kind in ("cut", "thinned", "narrow"):
         faults[kind] = [one for one in faults[kind] if one[:3] not in ways]
 
 

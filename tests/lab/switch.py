@@ -17,8 +17,8 @@ from nodefiles import (GATEWAY, INTERCONNECT_NET, SERVICE_NET, SERVICE_NET6,
                        address, address6)
 
 NETS = {"service": "svc", "interconnect": "int"}
-NO_FAULTS = {"cut": [], "thinned": [], "loss": [], "delay": [], "carrier": [], "paused": [],
-             "fence_denied": [], "fence_lies": False, "relay": True}
+NO_FAULTS = {"cut": [], "thinned": [], "narrow": [], "loss": [], "delay": [], "carrier": [],
+             "paused": [], "fence_denied": [], "fence_lies": False, "relay": True}
 
 
 class LabError(Exception):
@@ -161,6 +161,9 @@ def rules(faults):
     chance = "".join(
         f'    iifname "{port(a, net)}" oifname "{port(b, net)}" {by_chance(percent)} drop\n'
         for a, b, net, percent in faults["thinned"])
+    chance += "".join(
+        f'    iifname "{port(a, net)}" oifname "{port(b, net)}" meta length > {longest} drop\n'
+        for a, b, net, longest in faults["narrow"])
     chance += "".join(
         f'    {way} "{port(name, net)}" {by_chance(percent)} drop\n'
         for name, net, percent in lost for way in ("iifname", "oifname"))
