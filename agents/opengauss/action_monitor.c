@@ -218,9 +218,9 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
-	/* Do not restart or rebuild a running server if its next start would
+	/* Do not restart a running server if its next start would
 	 * fail. */
-	if (facts.is_damaged)
+	if (facts.flaw_allows_build)
 		heal(observer, call, &facts, &health, why);
 	else if (facts.flaw.text[0] != '\0')
 		log_debug("It is left as it runs");

@@ -114,7 +114,8 @@ examination_review(
 	store(observer->resource, &file);
 	if (facts->flaw.text[0] == '\0') {
 		why_set(&facts->flaw, "%s", found.start.cause);
-		facts->is_damaged = found.start.kind == DEFECT_DAMAGE;
+		facts->flaw_allows_build = found.start.kind != DEFECT_NONE &&
+					   found.start.kind != DEFECT_DIRECTORY;
 	}
 	if (facts->ailment.text[0] == '\0')
 		why_set(&facts->ailment, "%s", found.tls.cause);

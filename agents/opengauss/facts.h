@@ -125,7 +125,9 @@ struct facts {
 	/* The reason why the next start of the running server would fail, or
 	 * "". */
 	struct why flaw;
-	bool is_damaged; /* a rebuild repairs that flaw */
+	/* That flaw does not hold up a rebuild: a standby that needs one is of
+	 * no use as it runs. */
+	bool flaw_allows_build;
 
 	/* The reply of this node's keeper, in actions that register the
 	 * instance. */
