@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has: logical slots on standbys, and gs_probackup.  The
-commands are those of doc/after-a-failover.md.  DATA_MB as in test_wal.py."""
+commands are those of doc/backups.md and doc/after-a-failover.md.
+DATA_MB as in test_wal.py."""
 import os
 import re
 import subprocess
@@ -19,9 +20,11 @@ ARCHIVE, BACKUPS, RESTORED = "/mnt/archive", "/mnt/backup", "/var/lib/opengauss/
 
 
 def taught(word):
-    """The page's commands that have this word."""
-    with open(f"{CHECKOUT}/doc/after-a-failover.md", encoding="utf-8") as file:
-        blocks = "".join(file.read().split("```")[1::2])
+    """The pages' commands that have this word."""
+    blocks = ""
+    for name in ("backups.md", "after-a-failover.md"):
+        with open(f"{CHECKOUT}/doc/{name}", encoding="utf-8") as file:
+            blocks += "".join(file.read().split("```")[1::2])
     found = [line.partition("  # ")[0] for line in blocks.splitlines() if word in line]
     assert found, f"the page has no command with {word}"
     return [line.replace("/mnt/", "/var/lib/opengauss/") for line in found]

@@ -194,7 +194,7 @@ class Create(unittest.TestCase):
 
     def install(self, count):
         """The commands of the install page and no others. Prints the times for
-        doc/figures.md."""
+        doc/developers/figures.md."""
         self.bare(count)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             making = pool.submit(self.make, *self.lab.nodes())

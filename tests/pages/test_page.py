@@ -50,7 +50,8 @@ class Commands(unittest.TestCase):
         typed = {command for name in ("install.md", "install-by-hand.md")
                  for block in page.blocks(quotes.read(f"{HERE}/../../doc/{name}"))
                  for command in block.commands}
-        _, _, lines = next(page.fences(quotes.read(f"{HERE}/../../README.md")))
+        section = quotes.read(f"{HERE}/../../README.md").partition("## Install it\n")[2]
+        _, _, lines = next(page.fences(section))
         shown = {line.partition("#")[0].strip() for line in lines}
         self.assertEqual((len(shown), shown - typed), (4, set()))
 
