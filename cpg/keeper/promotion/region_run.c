@@ -118,6 +118,7 @@ choose_leader(
 		nodes[n++] = (struct region_node){ report->node,
 			report_must_be_built(report),
 			failover_facts_is_last(database, report) ||
+			    decide_defect_harms_clients(report->defect.kind) ||
 			    (report->preferences & PREFERENCE_NEVER_PROMOTED) !=
 				0,
 			{ report->term, report->lsn } };
