@@ -42,12 +42,14 @@ decide_check_wal(const struct check_facts *facts, struct findings *findings)
 {
 	for (unsigned i = 0; i < facts->keeper.nwarnings; i++) {
 		const struct check_warning *one = &facts->keeper.warnings[i];
+		struct finding *finding = findings_add(findings,
+		    one->is_fault ? SEVERITY_FAULT : SEVERITY_WARNING,
+		    one->database, "%s", one->what.text);
 
-		findings_type(
-		    findings_add(findings,
-			one->is_fault ? SEVERITY_FAULT : SEVERITY_WARNING,
-			one->database, "%s", one->what.text),
-		    "%s", one->remedy.text);
+		findings_type(finding, "%s", one->remedy.text);
+		/* Without a majority, a new node's start would fail again. */
+		if (strstr(one->remedy.text, "pcs resource cleanup") != NULL)
+			decide_check_corosync_prefer_votes(facts, finding);
 	}
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
 		if (!facts->databases[i].is_fit)

@@ -1102,6 +1102,10 @@ a_pair_that_cannot_grow_gets_one_remedy(void)
 	facts.keeper.lacks_majority = true;
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", enable));
 	CHECK(finds(SEVERITY_WARNING, "db", "replconninfo1..8", enable));
+	facts.keeper.warnings[facts.keeper.nwarnings++] =
+	    (struct check_warning){ "db", { "n3 failed to start" },
+		    { "run pcs resource cleanup" }, false };
+	CHECK(finds(SEVERITY_WARNING, "db", "n3 failed to start", enable));
 	facts.databases[0].is_fit = false;
 	CHECK(finds(SEVERITY_FAULT, "db", "", enable));
 	facts.keeper.nonline = 1;
