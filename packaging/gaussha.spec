@@ -197,6 +197,16 @@ fi
   database is stopped. gaussha adopt and import have --local-access.
 - Notices between regions are signed with a key of both clusters.
 - A new node gets a pg_hba.conf of up to 1 MB.
+- A rebuild overwrites data only with a proof that no commit is lost, and
+  otherwise keeps a copy, which gaussha copy opens.
+- Interrupted commands finish when they are typed again. gaussha restore asks
+  when the recovery's result is known.
+- Each node checks all the time whether it could serve: its settings,
+  tablespaces, certificate and quorum device. A server is not started while a
+  tablespace is missing.
+- A primary hands over when its standbys cannot stream from it, and a node
+  whose long packets are lost is excluded.
+- A failover ends the sessions on a standby that hold it up.
 
 * Tue Dec 22 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.5.0-1
 - A paused replay, a full /var, removed socket files or a directory service that
