@@ -171,7 +171,7 @@ is_of_kind(const struct json_value *defect, enum defect_kind kind)
 		   decide_defect_text(kind)) == 0;
 }
 
-/* This node's files and quorum device are examined anew, because the keeper's
+/* This node's files are examined anew, because the keeper's
  * knowledge is some seconds old. */
 static void
 find_defects(const struct json_value *database, int64_t self,
@@ -186,6 +186,7 @@ find_defects(const struct json_value *database, int64_t self,
 		struct check_warning *to = &keeper->warnings[keeper->nwarnings];
 
 		if (defect == NULL || (json_read_number(node, "id") == self &&
+					  !is_of_kind(defect, DEFECT_DEVICE) &&
 					  !is_of_kind(defect, DEFECT_HOST) &&
 					  !is_of_kind(defect, DEFECT_FAILED)))
 			continue;

@@ -201,7 +201,7 @@ class Device(Defects):
         for node in self.stage.names:
             self.assertIn("but nobody if its node died: the quorum device (gaussha-quorumd) "
                           f"does not run on {self.first}", self.outlook(node))
-        self.assert_refused(self.primary, "check", "its quorum device")
+            self.assert_refused(node, "check", "its quorum device")
         self.shell(self.first, "systemctl start gaussha-quorumd", None)
         self.await_status("nothing would be lost")
 
