@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define CLIENTS DRAIN_CLIENTS_OF("pg_stat_activity")
+
 enum column { COLUMN_CLIENTS, COLUMN_REPAIRS, COLUMN_END, COLUMNS };
 
 static bool
@@ -30,7 +32,7 @@ drain_look(struct session *session, struct moment deadline,
 		return false;
 	ret_drain->seen = moment_now();
 	return session_ask(session, deadline,
-	    "select (select count(*) " DRAIN_CLIENTS "),"
+	    "select (select count(*) " CLIENTS "),"
 	    " case when 'on' in (current_setting('full_page_writes'),"
 	    " current_setting('enable_double_write')) then 'on' else 'off'"
 	    " end,"
@@ -43,5 +45,5 @@ drain_end_clients(
     struct session *session, struct moment deadline, struct why *why)
 {
 	return session_tell(session, deadline,
-	    "select pg_terminate_session(pid, sessionid) " DRAIN_CLIENTS, why);
+	    "select pg_terminate_session(pid, sessionid) " CLIENTS, why);
 }

@@ -19,8 +19,8 @@
  * immediately, are those of the initial user with one of the two application
  * names: any client can choose the name.
  */
-#define DRAIN_CLIENTS                                                          \
-	"from pg_stat_activity a where client_port is not null"                \
+#define DRAIN_CLIENTS_OF(activity)                                             \
+	"from " activity " a where client_port is not null"                    \
 	" and pid <> pg_backend_pid()"                                         \
 	" and not (usesysid = 10"                                              \
 	" and (application_name in ('cm_agent', 'gs_clean')"                   \

@@ -11,14 +11,16 @@
 #include "gauss/sessions/session_memory.h"
 
 /* clang-format off */
+/* pg_stat_activity hides the sessions of a dropped database or user. */
+#define CLIENTS DRAIN_CLIENTS_OF("pg_stat_get_activity_with_conninfo(null)")
 #define BEGAN_US "(extract(epoch from backend_start) * 1000000)::int8"
-#define READER "sessionid, " BEGAN_US ", usename, application_name," \
-	" coalesce(host(client_addr), 'local')"
+#define READER "sessionid, " BEGAN_US ", pg_get_userbyid(usesysid)," \
+	" application_name, coalesce(host(client_addr), 'local')"
 #define SENDS "sessionid in (select sessionid from pg_thread_wait_status" \
 	" where wait_status = 'flush data')"
 /* Every transaction holds a lock on its virtual id, even with track_activities
  * off. An idle session of the thread pool may show another one's pid. */
-#define SUSPECTS DRAIN_CLIENTS " and (" SENDS " or (state <> 'idle'" \
+#define SUSPECTS CLIENTS " and (" SENDS " or (state <> 'idle'" \
 	" and pid in (select pid from pg_locks)))"
 #define HAS_TABLE "pid in (select pid from pg_locks" \
 	" where locktype = 'relation' and granted and pid is not null)"
@@ -159,7 +161,7 @@ readers_disconnect(struct session *session, struct moment deadline,
 {
 	(void)session_tell(session, deadline,
 	    limited(
-		"select pg_terminate_active_session_socket(pid, sessionid) " DRAIN_CLIENTS
+		"select pg_terminate_active_session_socket(pid, sessionid) " CLIENTS
 		" and pg_is_in_recovery() and " SENDS,
 		reader),
 	    NULL);

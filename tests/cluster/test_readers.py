@@ -3,6 +3,7 @@
 """Readers block a standby's replay in every way, and then another node must take over."""
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -17,7 +18,7 @@ PSQL = f"psql -XAtq -h {database.SOCKETS} -p {database.PORT + 1}"
 SNAPSHOT = "begin isolation level repeatable read; select count(*) from sales;"
 LOCK = "begin; lock sales in access share mode;"
 SLEEP = "select pg_sleep(600);"
-FLOOD = "copy (select repeat('x', 1000000) from sales) to stdout;"
+FLOOD = "copy (select repeat('x', 10000) from sales) to stdout;"
 SALES = "create table sales as select generate_series(1, 1000) as id"
 GO_ON = "/tmp/readers-go-on"
 
@@ -183,8 +184,8 @@ class Readers(Kept):
         self.lab.power_off(self.primary)
         self.addCleanup(self.stage.power_on, self.primary)
         sentence = f"{self.other} may not be promoted: waiting for {self.busy}: "
-        self.wait("status says why", lambda: f"no primary: {sentence}" in self.said("status"))
-        self.assertIn("disable_conn_file", self.said("status").splitlines()[-1])
+        self.wait("status says why", lambda: re.search(f"no primary: {sentence}.*disable_conn_file",
+                                                       self.said("status")))
 
         def is_refused():
             self.assertNotIn(f"{self.other} may be promoted", self.said("status"))

@@ -259,9 +259,31 @@ def interrupted(s):
     s.replay("build-17-query")
 
 
+def replay_is_blocked(s):
+    """The capture is of openGauss 5.0.3."""
+    bed, primary, standby = s.bed, s.port("dn1"), s.port("dn2")
+    bed.sql(primary, "create table sales as select generate_series(1, 1000)")
+    bed.wait(lambda: bed.sql(standby, "select count(*) from sales") == "1000")
+
+    def waits(words):
+        return words in bed.sql(standby, "select wait_status from pg_thread_wait_status")
+
+    with subprocess.Popen(bed.argv_as_owner(
+            ["/usr/bin/psql", "-X", f"host=/tmp port={standby} dbname=postgres application_name=deaf",
+             "-c", "copy (select repeat('x', 1000000) from sales) to stdout"]),
+            cwd=bed.data, env=bed.environment(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT):
+        bed.wait(lambda: waits("flush data"))
+        bed.sql(primary, "drop table sales")
+        bed.wait(lambda: waits("conflict"))
+        s.replay("readers-01-lock-held-by-a-client-that-does-not-read")
+        bed.sql(standby, "select pg_terminate_active_session_socket(pid, sessionid) "
+                "from pg_stat_activity where application_name = 'deaf'")
+        s.expect("replay continues", bed.wait(lambda: not waits("conflict")))
+
+
 def story_of_failures(s):
-    for part in (primary_and_standby, views, standby_stops_and_starts, standby_is_killed,
-                 primary_is_killed, two_primaries):
+    for part in (primary_and_standby, views, replay_is_blocked, standby_stops_and_starts,
+                 standby_is_killed, primary_is_killed, two_primaries):
         part(s)
 
 

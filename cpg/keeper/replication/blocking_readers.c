@@ -20,7 +20,10 @@ blocking_readers_on_answer(
 	struct blocking_readers *readers = database->blocking_readers;
 	const struct readers *ended = &answer->ended;
 
-	if (ended->n == 0)
+	/* A session that is slow to exit is ended again. */
+	if (ended->n == 0 ||
+	    (ended->n == 1 && ended->named[0].id == readers->last.id &&
+		ended->named[0].began_us == readers->last.began_us))
 		return;
 	for (unsigned i = 0; i < ended->n && i < READERS_NAMED_MAX; i++) {
 		const struct reader *one = &ended->named[i];

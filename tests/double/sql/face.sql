@@ -231,6 +231,11 @@ WHERE s.backend_type = 'client backend';
 
 GRANT SELECT ON pg_catalog.pg_stat_activity TO PUBLIC;
 
+CREATE FUNCTION pg_catalog.pg_stat_get_activity_with_conninfo(int8)
+RETURNS SETOF pg_catalog.pg_stat_activity LANGUAGE sql STABLE AS $$
+SELECT * FROM pg_catalog.pg_stat_activity WHERE $1 IS NULL OR pid = $1
+$$;
+
 -- What the threads wait for; only the waits for standbys, for a client that
 -- does not read, and of replay for a transaction have a name here.
 
