@@ -2,6 +2,7 @@
 #include "cpg/keeper/manager/checkpoint_run.h"
 
 #include "cpg/keeper/database/database.h"
+#include "cpg/keeper/promotion/commit_watch.h"
 #include "cpg/keeper/replication/region_state.h"
 #include "gauss/sessions/checkpoint.h"
 #include "ocf/log.h"
@@ -40,12 +41,14 @@ ended(void *context)
 }
 
 /* Without a majority, or if the other region leads, no commits are
- * acknowledged, so the stop need not wait. */
+ * acknowledged, so the stop need not wait. Nor while commits wait for standbys:
+ * openGauss does not finish a checkpoint then. */
 static bool
 serves(const struct database *database)
 {
 	return database->observer.has_worker &&
 	       observer_sees_primary(database) &&
+	       database->commit_watch->wait.cause == WAIT_NONE &&
 	       view_is_active(&database->view) && region_state_leads(database);
 }
 
