@@ -26,7 +26,8 @@ class QuickToken(Stage):
 class Narrow(Kept):
     def setUp(self):
         self.heal()
-        self.stage.wait(self.stage.all_standbys_count, WAIT_S, "all standbys count")
+        if self.NODES <= 3:     # of more standbys, only two are synchronous
+            self.stage.wait(self.stage.all_standbys_count, WAIT_S, "all standbys count")
         self.primary = self.stage.need_primary()
         self.postmaster = self.stage.postmaster(self.primary)
         self.standbys = [node for node in self.stage.names if node != self.primary]
