@@ -20,13 +20,11 @@ DROP = f"tcp dport {REPLICATION} drop"
 STAYS_S = 35
 
 
-class Ports(Bed):
-    NAME = "ports"
-
+class Filtered(Bed):
     def setUp(self):
         self.addCleanup(self.remove_filters)
         self.stage.wait_whole(180)
-        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
+        self.stage.wait(self.stage.all_standbys_count, 60, "all standbys count")
         self.primary = self.stage.need_primary()
         self.standby = self.standbys(self.primary)[0]
         self.stage.wait(lambda: self.metric("ports_unreachable") == self.metric("writes_waiting_seconds") == 0
@@ -75,6 +73,23 @@ class Ports(Bed):
         self.lab.wait_until(lambda: self.metric("writes_waiting_seconds") >= STAYS_S, 3 * STAYS_S,
                             "writes wait for long", 1)
         self.assert_same_primary()
+
+
+class Pair(Filtered):
+    NAME, NODES = "ports-pair", 2
+
+    def test_a_pair_waits_or_commits_alone(self):
+        self.add_filter(self.primary, "input", DROP)
+        self.assert_stays()
+        self.stage.update_database("sync_least=0")
+        self.stage.wait_answer(now_ms(), 60)
+        self.stage.wait(lambda: self.metric("writes_waiting_seconds") == 0, 30, "no write waits")
+        self.assert_fault(f"{self.standby} cannot reach the replication port {PORT + 1}")
+        self.assert_same_primary()
+
+
+class Three(Filtered):
+    NAME = "ports"
 
     def test_dropped_on_the_way_in(self):
         self.add_filter(self.primary, "input", DROP)
