@@ -93,6 +93,9 @@ weaker_evidence_takes_longer(void)
 	CHECK(delay(NULL) == HANDOVER_UNPROBED_MS);
 	begin(false);
 	CHECK(delay(flap) >= HANDOVER_UNPROBED_MS);
+	begin(false);
+	facts.standbys[0].streams = facts.standbys[0].replayed_all = true;
+	CHECK(delay(NULL) == HANDOVER_STARVED_MS);
 }
 
 static void

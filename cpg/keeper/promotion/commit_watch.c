@@ -48,6 +48,7 @@ standby_of(const struct database *database, const struct report *report,
 		.streams = has_stream(&database->observer.seen, report),
 		.wants_wal = report->replayed_all || report->receiving ||
 			     report->detail == DETAIL_CONNECTING,
+		.replayed_all = report->replayed_all,
 		.fails_probe = fails_probe(database, report),
 	};
 

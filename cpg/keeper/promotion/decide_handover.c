@@ -67,33 +67,40 @@ bool
 decide_handover(struct handover *handover, const struct handover_facts *facts,
     struct moment now)
 {
-	unsigned nusable = 0, nprobed = 0, ncut_off = 0;
+	unsigned nusable = 0, nprobed = 0, ncut_off = 0, nstarved = 0;
 	bool helps = has_successor(facts);
-	int64_t probed_ms, unprobed_ms;
+	int64_t probed_ms, unprobed_ms, starved_ms;
 
 	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
 		const struct candidate *candidate = &facts->world.candidates[i];
 		const struct handover_standby *standby = &facts->standbys[i];
 		struct handover_stream *stream = &handover->streams[i];
+		/* A stream counts only if it has worked in this term, so a
+		 * fault of all nodes moves the role at most once. */
+		bool has_worked =
+		    candidate->position.term == facts->primary.position.term;
 
 		nusable += is_usable(standby);
 		if (follow_stream(stream, candidate, standby) ||
 		    !is_usable(standby))
 			continue;
 		nprobed += standby->fails_probe;
-		/* A broken stream counts only if it has worked in this term, so
-		 * a fault of all nodes moves the role at most once. */
 		ncut_off +=
-		    standby->fails_probe ||
-		    (stream->has_retried && candidate->position.term ==
-						facts->primary.position.term);
+		    standby->fails_probe || (has_worked && stream->has_retried);
+		/* openGauss keeps a stream open while its heartbeats pass. */
+		nstarved += standby->fails_probe ||
+			    (has_worked &&
+				(stream->has_retried || standby->replayed_all));
 	}
 	probed_ms = moment_lasted_ms(&handover->probed_since,
 	    helps && nusable - nprobed < facts->nneeded, now);
 	unprobed_ms = moment_lasted_ms(&handover->unprobed_since,
 	    helps && nusable - ncut_off < facts->nneeded, now);
+	starved_ms = moment_lasted_ms(&handover->starved_since,
+	    helps && nusable - nstarved < facts->nneeded, now);
 	if (facts->has_tried)
-		return unprobed_ms >= HANDOVER_AGAIN_MS;
+		return starved_ms >= HANDOVER_AGAIN_MS;
 	return probed_ms >= HANDOVER_PROBED_MS ||
-	       unprobed_ms >= HANDOVER_UNPROBED_MS;
+	       unprobed_ms >= HANDOVER_UNPROBED_MS ||
+	       starved_ms >= HANDOVER_STARVED_MS;
 }

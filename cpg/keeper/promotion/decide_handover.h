@@ -13,10 +13,11 @@
 #include "ocf/moment.h"
 
 /* How long the conditions must hold without a break: if probes of the primary's
- * port fail, if only the streams fail, and after a handover that ended with the
- * same primary. */
+ * port fail, if only the streams fail, if they stay open but bring nothing, and
+ * after a handover that ended with the same primary. */
 #define HANDOVER_PROBED_MS   8000
 #define HANDOVER_UNPROBED_MS 20000
+#define HANDOVER_STARVED_MS  45000
 #define HANDOVER_AGAIN_MS    300000
 
 struct handover_standby {
@@ -24,7 +25,8 @@ struct handover_standby {
 	bool may_acknowledge; /* neither cascaded nor in never_sync */
 	bool streams;         /* according to the primary and to itself */
 	bool wants_wal;       /* replay does not keep it from connecting */
-	bool fails_probe;     /* of its replication path to the primary */
+	bool replayed_all;
+	bool fails_probe; /* of its replication path to the primary */
 	/* It reaches the replication port of the standby with this index. */
 	bool reaches[PARTITION_NODES_MAX];
 };
@@ -47,7 +49,7 @@ struct handover {
 		 * standby has wanted WAL afterwards. */
 		bool has_broken, has_retried;
 	} streams[PARTITION_NODES_MAX];
-	struct moment probed_since, unprobed_since;
+	struct moment probed_since, unprobed_since, starved_since;
 };
 
 /* Call it regularly while commits wait for WAL to reach the standbys. */
