@@ -13,11 +13,13 @@
 #include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/superseded.h"
+#include "gauss/files/incarnation.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/files/outer_links.h"
 #include "gauss/programs/gs_ctl.h"
 #include "ocf/log.h"
+#include "ocf/pacemaker.h"
 
 #define SAVED_STATE_MS 1000
 
@@ -235,6 +237,16 @@ review_note(const struct observer *observer, struct facts *facts)
 		lone_run_forget(instance);
 }
 
+static bool
+has_guest(const struct instance *instance, struct moment deadline)
+{
+	char node[NODE_NAME_MAX];
+
+	return new_directory_has_guest(instance) ||
+	       (pacemaker_node_name(node, deadline, NULL) &&
+		   incarnation_has_returned(instance, node));
+}
+
 enum rebuild
 rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
     struct why *why)
@@ -245,7 +257,7 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	review_note(observer, facts);
 	verdict = decide_rebuild(facts, policy);
 	if (verdict == REBUILD_BEGIN) {
-		facts->has_guest = new_directory_has_guest(&observer->instance);
+		facts->has_guest = has_guest(&observer->instance, deadline);
 		verdict = decide_rebuild(facts, policy);
 	}
 	if (verdict == REBUILD_KEEP_FIRST) {

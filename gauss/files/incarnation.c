@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/random.h>
+#include <sys/stat.h>
 
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
@@ -108,4 +109,16 @@ incarnation_remove(const struct instance *instance, struct why *why)
 	why_set(why, "%s in %s cannot be removed: %s", FILE_NAME,
 	    instance->datadir, strerror(-error));
 	return false;
+}
+
+bool
+incarnation_has_returned(const struct instance *instance, const char *node)
+{
+	struct stat marker, file;
+
+	return owner_file_stat(instance, "build_completed.start", &marker) ==
+		   0 &&
+	       owner_file_stat(instance, FILE_NAME, &file) == 0 &&
+	       file.st_ctime > marker.st_mtime &&
+	       incarnation_read(instance, node) != 0;
 }

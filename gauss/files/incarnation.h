@@ -29,6 +29,11 @@ bool incarnation_renew(const struct instance *instance, const char *node,
 /* Removes the file. Also returns true if there was none. */
 bool incarnation_remove(const struct instance *instance, struct why *why);
 
+/* Returns true if data of this node was put into the directory after an
+ * unfinished build had begun there. */
+bool incarnation_has_returned(
+    const struct instance *instance, const char *node);
+
 /* Parses "<16 hexadecimal digits> <node>"; returns 0 for any other text. */
 uint64_t incarnation_parse(const char *text, const char *node);
 

@@ -2,6 +2,7 @@
 #include "gauss/files/incarnation.h"
 
 #include <string.h>
+#include <utime.h>
 
 #include "gauss/instance.h"
 #include "ocf/why.h"
@@ -114,8 +115,29 @@ only_what_was_written_here_counts(void)
 	CHECK(incarnation_parse("", "n1") == 0);
 }
 
-CHECK_MAIN(what_was_renewed_is_read_by_its_node_alone,
-    every_renewal_is_another_number, the_file_is_the_owners,
-    what_was_removed_is_gone_and_may_be_removed_again,
+static void
+data_that_is_put_into_an_unfinished_build_is_recognized(void)
+{
+	struct scratch scratch = scratch_make();
+	struct instance instance = scratch_instance(&scratch);
+	char marker[PATH_MAX];
+	uint64_t id;
+
+	snprintf(marker, sizeof(marker), "%s/build_completed.start",
+	    scratch.datadir);
+	CHECK(incarnation_renew(&instance, "n1", &id, NULL));
+	CHECK(!incarnation_has_returned(&instance, "n1"));
+	scratch_write(&scratch, marker, "");
+	CHECK(!incarnation_has_returned(&instance, "n1"));
+	CHECK(utime(marker, &(struct utimbuf){ 1, 1 }) == 0);
+	CHECK(incarnation_has_returned(&instance, "n1"));
+	/* A build copies the file of its source. */
+	CHECK(!incarnation_has_returned(&instance, "n2"));
+	scratch_drop(&scratch);
+}
+
+CHECK_MAIN(data_that_is_put_into_an_unfinished_build_is_recognized,
+    what_was_renewed_is_read_by_its_node_alone, every_renewal_is_another_number,
+    the_file_is_the_owners, what_was_removed_is_gone_and_may_be_removed_again,
     where_nothing_can_be_written_there_is_a_sentence,
     only_what_was_written_here_counts)
