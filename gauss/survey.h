@@ -57,7 +57,7 @@ struct survey {
 	 * 0. Not in reports. */
 	unsigned other_local_port;
 	bool has_write_stop; /* write_stop.h; not in reports */
-	bool has_kept_copy;  /* kept_directory.h; not in reports */
+	bool has_kept_copy;  /* kept_directory.h */
 };
 
 /* ret_fullest is disk_usage.mount. It is no member of the survey, whose size

@@ -97,5 +97,16 @@ void
 content_json_print_remarks(
     struct json *json, const struct peers *peers, struct moment now)
 {
+	struct why why;
+
 	print_all(json, peers, now, print_remark);
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->running || !report->survey.has_kept_copy ||
+		    report->lost.to.bytes != 0)
+			continue;
+		why_set(&why,
+		    "%s has former data in DATADIR.before-TIME: gaussha copy open reads it; delete it when you no longer need it",
+		    report->name);
+		json_text(json, NULL, why.text);
+	}
 }

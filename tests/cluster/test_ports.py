@@ -160,7 +160,7 @@ class Three(Filtered):
             self.assert_fault(f"cannot reach the clients' port {PORT} of {node}")
         self.stage.wait(lambda: self.metric("ports_unreachable") == 2, 60, "the metric counts both")
         self.stage.wait(lambda: [self.lab.attribute(node, "master-db") for node in (self.primary, self.standby)]
-                        == ["1000", "200"], 30, "both have their usual scores")
+                        == ["1000", "20"], 30, "the primary keeps its score, and the standby comes last")
         self.assert_same_primary()
 
 

@@ -102,6 +102,8 @@ class Unproven(Healing):
         self.give_another_database(self.standby, "of-another-database")
         self.put_back(self.standby)
         self.assert_kept(self.standby, "of-another-database")
+        self.stage.wait(lambda: f"{self.standby} has former data" in self.said(self.primary, "status"), 60,
+                        "status names the copy")
 
     def test_data_that_cannot_be_kept_waits_for_the_command_that_status_names(self):
         node, command = self.standby, f"gaussha rebuild {self.standby}"

@@ -368,6 +368,9 @@ no_takeover_is_promised_by_a_node_that_could_not_serve(void)
 	facts.primarys_defect = DEFECT_TLS;
 	CHECK(says(
 	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	facts.nodes[0].is_closed = true;
+	CHECK(says(OUTLOOK_CANNOT_SERVE,
+	    "n2 is the best candidate, but its clients' port is closed"));
 	facts.primarys_defect = DEFECT_SETTINGS;
 	for (unsigned i = 0; i < 2; i++) {
 		facts.nodes[i].defect =

@@ -196,9 +196,10 @@ decide_outlook(const struct outlook_facts *facts)
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
 	if (may(&best)) {
-		verdict.outlook = is_worse(facts, best.i)
-				      ? OUTLOOK_CANNOT_SERVE
-				      : judge_votes(facts, &best);
+		verdict.outlook =
+		    is_worse(facts, best.i) || facts->nodes[best.i].is_closed
+			? OUTLOOK_CANNOT_SERVE
+			: judge_votes(facts, &best);
 		heed_requests(facts, &verdict);
 	}
 	return verdict;
@@ -459,7 +460,10 @@ decide_outlook_why(const struct outlook_facts *facts,
 		tell_database_only(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_CANNOT_SERVE:
-		tell_defect(facts, verdict->node, name, ret_why);
+		if (is_worse(facts, index_of(facts, verdict->node)))
+			tell_defect(facts, verdict->node, name, ret_why);
+		else
+			why_set(ret_why, "its clients' port is closed");
 		why_set(ret_why, "%s%s is the best candidate, but %s",
 		    facts->primary == 0 ? "no primary: " : "",
 		    name(verdict->node), ret_why->text);

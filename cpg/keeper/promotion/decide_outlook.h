@@ -28,6 +28,7 @@ struct outlook_facts {
 		unsigned distance; /* from the primary: place.h */
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
+		bool is_closed; /* its clients' port, unlike another node's */
 		bool catches_up;
 		bool is_last; /* promoted only if no other node can be */
 		bool is_replay_paused;

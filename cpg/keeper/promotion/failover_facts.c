@@ -69,6 +69,8 @@ failover_facts_is_last(
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_REPLICATION, moment_now()) ||
 	       report->holdup.reader[0] != '\0' ||
+	       port_results_is_worse(&database->peers, report->node,
+		   PORT_CLIENTS, moment_now()) ||
 	       (database_preferences(database, report) &
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }
@@ -199,6 +201,8 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 		ret_facts->nodes[i].lacks_device =
 		    database->view.verdict.is_gateway &&
 		    peer->report.reach.ngateways == 0;
+		ret_facts->nodes[i].is_closed = port_results_is_worse(
+		    &database->peers, peer->node, PORT_CLIENTS, now);
 		ret_facts->nodes[i].catches_up =
 		    peer->report.db_state == DB_STATE_CATCHUP;
 		ret_facts->nodes[i].is_last =

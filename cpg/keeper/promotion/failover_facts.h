@@ -24,8 +24,9 @@ struct switchover_facts;
 void failover_facts_gather(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world);
 
-/* True if the node is promoted only when no other can be: by configuration, or
- * because its replay is delayed or paused. */
+/* True if the node is promoted only when no other can be: by configuration,
+ * because its replay is delayed, paused or blocked, or because a port is
+ * closed. */
 bool failover_facts_is_last(
     const struct database *database, const struct report *report);
 
