@@ -186,6 +186,22 @@ review_start(const struct observer *observer, struct facts *facts)
 	facts->ran_alone |= lone_run_is_noted(&observer->instance);
 }
 
+/* Does not restart a running server if its next start would fail. */
+static void
+act(struct observer *observer, const struct call *call, struct facts *facts,
+    struct health *health, struct why *why)
+{
+	bool would_start = facts->flaw.text[0] == '\0';
+
+	if (would_start && decide_monitor_must_be_placed(facts))
+		start_again(observer, call, facts, health, why);
+	else if (!call->probe && would_start &&
+		 decide_monitor_must_be_restarted(facts))
+		restart(observer, call, facts, health, why);
+	else if (!call->probe && (would_start || facts->flaw_allows_build))
+		heal(observer, call, facts, health, why);
+}
+
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
@@ -218,18 +234,7 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
-	/* Do not restart a running server if its next start would
-	 * fail. */
-	if (facts.flaw_allows_build)
-		heal(observer, call, &facts, &health, why);
-	else if (facts.flaw.text[0] != '\0')
-		log_debug("It is left as it runs");
-	else if (decide_monitor_must_be_placed(&facts))
-		start_again(observer, call, &facts, &health, why);
-	else if (!call->probe && decide_monitor_must_be_restarted(&facts))
-		restart(observer, call, &facts, &health, why);
-	else if (!call->probe)
-		heal(observer, call, &facts, &health, why);
+	act(observer, call, &facts, &health, why);
 	look = (struct saved_state_look){ health.slow,
 		decide_monitor_is_misplaced(&facts), facts.memory.told };
 	if (!call->probe)
