@@ -179,6 +179,9 @@ a_report_arrives_as_it_was_sent(void)
 		.is_replay_paused = true };
 	sent.survey_wish = 255;
 	sent.holdup = (struct holdup){ "session 7", "it replays", "waiting" };
+	sent.defect = (struct defect){ DEFECT_TLS, "no key" };
+	strcpy(sent.fullest, "/space");
+	sent.survey.has_kept_copy = true;
 	sent.nsenders = REPORT_SENDERS_MAX;
 	for (unsigned i = 0; i < REPORT_SENDERS_MAX; i++) {
 		strcpy(sent.senders[i].name, "dn_1");
