@@ -7,6 +7,7 @@
 #include "agents/opengauss/decide_restart.h"
 #include "agents/opengauss/decide_sick.h"
 #include "agents/opengauss/disk.h"
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
@@ -121,8 +122,12 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	enum ocf_status status;
 
 	status = observe_open(&observer, params, call->instance, why);
-	if (status != OCF_SUCCESS)
+	if (status != OCF_SUCCESS) {
+		/* Pacemaker may demote after a failed start, and crm_mon shows
+		 * only the last failure. */
+		examination_recall_failure(call->instance, why);
 		return status;
+	}
 	/* release=true: the following stop leaves the database as it is. */
 	if (observer.params->release) {
 		observe_close(&observer);

@@ -163,3 +163,13 @@ examination_note_failure(const char *resource, const char *reason)
 	decide_defect_add(&file.worst, DEFECT_FAILED, reason);
 	store(resource, &file);
 }
+
+void
+examination_recall_failure(const char *resource, struct why *why)
+{
+	struct defect_file file;
+
+	defect_file_read(RUN_DIR, resource, &file);
+	if (file.worst.kind == DEFECT_FAILED)
+		why_set(why, "%s", file.worst.cause);
+}

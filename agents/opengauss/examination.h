@@ -31,4 +31,7 @@ bool examination_explain_failure(
 /* Stores why a start has failed; "" when the next one begins. */
 void examination_note_failure(const char *resource, const char *reason);
 
+/* Replaces *why by that reason, if the last start has failed. */
+void examination_recall_failure(const char *resource, struct why *why);
+
 #endif
