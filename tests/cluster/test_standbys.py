@@ -243,7 +243,14 @@ class Standbys(Draining, Reporting, Kept):
         self.assertIn(told, self.gaussha("check").stdout)
         self.assertRegex(self.said("metrics"),
                          rf'gaussha_node_replay_paused{{[^}}]*node="{paused}"}} 1\n')
-        fault = self.stage.power_off()
+        self.wait("it comes last", lambda: self.lab.attribute(paused, "master-db") == "20")
+        # If it alone received the last WAL, no other node could be promoted.
+        self.lab.cut(self.stage.need_primary(), paused, net="service")
+        try:
+            self.stage.wait_answer(now_ms(), 30)
+            fault = self.stage.power_off()
+        finally:
+            self.lab.heal()
         self.assertEqual(fault.new, other)
         self.assertIn("the replay of WAL was paused here and has been resumed",
                       "\n".join(self.lab.logs([paused])))
