@@ -60,8 +60,6 @@ conf_trial_parse(char *output, struct defect *ret_defect)
 	const char *line, *detail = NULL, *fatal = NULL;
 
 	*ret_defect = (struct defect){ DEFECT_NONE, "" };
-	if (strstr(output, CONF_TRIAL_NOWHERE) != NULL)
-		return true;
 	while (fatal == NULL && (line = strsep(&output, "\r\n")) != NULL) {
 		const char *message = after(line, "LOG:");
 
@@ -77,6 +75,8 @@ conf_trial_parse(char *output, struct defect *ret_defect)
 	}
 	if (fatal == NULL)
 		return false;
+	if (strstr(fatal, CONF_TRIAL_NOWHERE) != NULL)
+		return true;
 	if (detail == NULL || strstr(fatal, "contains errors") == NULL)
 		detail = fatal;
 	decide_defect_add(ret_defect, DEFECT_START, detail);
