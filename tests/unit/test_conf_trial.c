@@ -77,5 +77,18 @@ a_missing_library_is_a_defect_and_silence_is_no_verdict(void)
 	      defect.kind == DEFECT_NONE);
 }
 
-CHECK_MAIN(the_verdicts_of_a_real_server_are_understood,
+static void
+an_earlier_mention_of_the_directory_hides_no_error(void)
+{
+	struct defect defect;
+
+	CHECK(try_output(
+	    "LOG:  skipping " CONF_TRIAL_NOWHERE "/a\n"
+	    "LOG:  syntax error in file\nFATAL:  it contains errors\n",
+	    &defect));
+	CHECK(defect.kind == DEFECT_SETTINGS);
+}
+
+CHECK_MAIN(an_earlier_mention_of_the_directory_hides_no_error,
+    the_verdicts_of_a_real_server_are_understood,
     a_missing_library_is_a_defect_and_silence_is_no_verdict)
