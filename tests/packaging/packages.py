@@ -10,7 +10,7 @@ import subprocess
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-BUILD_S = 900
+BUILD_S = 1800
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 # The programs, data and headers of a package are directly below one of these.
 OWNED = re.compile(r"(?m)^(?:/usr)?/((?:bin|sbin|share|lib|libexec|include)/[^/\n]+)$")
