@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# One Makefile, read top to bottom: settings, rooms, programs, tests, install.
+# Read top to bottom: settings, rooms, programs, tests, install.  tests/tests.mk
+# builds the programs of the tests.
+
+# Searching the built-in rules takes most of the time of a make that has little to do.
+MAKEFLAGS += --no-builtin-rules
 
 # What a packager sets.
 CC         ?= cc
-CFLAGS     ?= -O2 -g
+CFLAGS     ?= $(if $(SAN),-O0 -g1,-O2 -g)
 PREFIX     ?= /usr
 BINDIR     ?= $(PREFIX)/bin
 SBINDIR    ?= $(PREFIX)/sbin
@@ -31,9 +35,9 @@ WARNINGS := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 HARDEN   := -fstack-protector-strong -fPIE \
             $(if $(findstring FORTIFY,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
 SANITIZE := $(if $(SAN),-fsanitize=address$(comma)undefined -fno-sanitize-recover,$(HARDEN))
-# Asked when a source is compiled, not when this file is read: `make deps` may
-# have to install pkg-config first.
-LIBRARIES = $(shell pkg-config --cflags libqb libpq libxml-2.0)
+# Evaluated once, when the first source is compiled: `make deps` may have to
+# install pkg-config first.
+LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0))$(LIBRARIES)
 DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
             -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-hand"' \
             -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-courier"' \
@@ -117,86 +121,6 @@ $(BUILD)/$(1): $(BUILD)/agents/$(1)/main.o $(BUILD)/$(1)_metadata.o $(call archi
 endef
 $(foreach a,$(AGENTS),$(eval $(call agent,$(a))))
 
-# The client that writes, and the judge of what it wrote.
-$(BUILD)/writer: $(BUILD)/tests/writer/main.o $(call archive,tests/writer)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lpq
-
-# A client of the chaos test, and keepers and a quorum device that it must find out.
-$(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archive,tests/chaos/client) $(call archive,tests/writer)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lpq
-BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
-$(BROKEN): $(BUILD)/broken/%: tests/chaos/broken.c tests/chaos/broken.flags $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter-out %.flags,$^) -o $@ -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-$(BUILD)/broken/SILENCE: tests/chaos/broken_vote.c $(BUILD)/cpg/quorum/main.o $(call archives,cpg/quorum $(BASE))
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $^ -o $@ -ldl -lqb -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-
-# A keeper of a later release, for a cluster of today's.
-$(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $^ -o $@ -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-
-# The simulator of small worlds links the keeper's own decisions and record,
-# compiled with small bounds; the seams leave one rule out at a time.
-SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c ocf/why.c \
-       $(addprefix cpg/keeper/record/,record.c rule.c view.c decide_view.c electors.c) \
-       $(addprefix cpg/keeper/promotion/,promotion.c decide_promotion.c decide_loss.c) \
-       $(addprefix cpg/keeper/replication/,rule_change.c decide_build.c decide_refusal.c decide_region.c decide_sync_names.c)
-$(BUILD)/small/%.o: %.c tests/sim/bounds.flags
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
-$(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/sim/seams.flags $^ -o $@
-
-# What the same parts cost with 32 nodes: build/scale, a table.
-SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
-         gauss/detail.c gauss/sessions/sender_query.c gauss/sessions/server_words.c ocf/why.c ocf/moment.c ocf/json.c ocf/control_char.c \
-         $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
-         $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
-         cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c cpg/keeper/replication/decide_region.c \
-         cpg/keeper/pacemaker/decide_score.c cpg/keeper/promotion/decide_loss.c
-$(BUILD)/scale: $(SCALE)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) -o $@
-
-# make scale-plot: measured anew, and drawn.
-scale-plot: $(BUILD)/scale
-	$(Q)$(BUILD)/scale | tests/bench/plot >doc/scale.svg
-
-# make dashboard-plot: a failover in the lab, as the dashboard for Grafana shows it.
-dashboard-plot: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/bench/sample_failover >$(BUILD)/failover.tsv
-	$(Q)tests/bench/plot_dashboard doc/monitoring/dashboard.json <$(BUILD)/failover.tsv >doc/monitoring/dashboard.svg
-
-# Five keepers that change of whom a majority is counted.
-ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c ocf/why.c \
-              $(addprefix cpg/keeper/record/,decide_view.c electors.c record.c rule.c view.c)
-$(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@
-$(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/seams.flags
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/electorsim/seams.flags $(filter %.o,$^) -o $@
-
-# A primary that commits alone, and a standby that may replace it by max_lag_bytes.
-LOSSSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/losssim/*.c))
-$(BUILD)/losssim: $(LOSSSIM) $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
-
-# Two regions, their link, and people who type commands in both.
-REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
-$(BUILD)/regionsim: $(REGIONSIM) $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
-
-# The same for the quorum device's votes.
-VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard cpg/quorum/decide_*.c) ocf/moment.c
-$(BUILD)/votes/%.o: %.c tests/votesim/bounds.flags
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/votesim/bounds.flags -c $< -o $@
-$(BUILD)/votesim: $(VOTESIM:%.c=$(BUILD)/votes/%.o) tests/votesim/seams.flags
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/votesim/seams.flags $(filter %.o,$^) -o $@
-
 # The keeper, and the program by which it touches a database: libpq and what it
 # drags in are in that one only.  It is loaded when it is called (gauss/sessions/libpq.h);
 # that it is named here has the packages depend on it.
@@ -216,50 +140,13 @@ $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,age
 $(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli cpg/quorum $(BASE))
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lxml2 -ldl -lqb -lcpg -lcorosync_common
 
-# build/old-kernel PROGRAM...: as on a kernel of before 5.1, such as RHEL 8's.
-$(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) $< -o $@
-
-# Stands in for the keeper where an agent is tried without corosync.
-$(BUILD)/keeper_double: $(BUILD)/tests/agent/keeper_double.o $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb
-
 # The quorum device.
 $(BUILD)/gaussha-quorumd: $(BUILD)/cpg/quorum/main.o $(call archives,cpg/quorum $(BASE))
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
 
-# The database of the tests, an openGauss face over PostgreSQL.
-$(BUILD)/double/installed: $(shell find tests/double -type f ! -name '*.md' ! -path '*/captures/*' ! -name 'test_*' 2>/dev/null)
-	$(Q)tests/double/install $(BUILD)/double
-	$(Q)touch $@
-double: $(BUILD)/double/installed
-
-# The lab's nodes have what the Debian package has: what it lacks is missed
-# there.  Its unit tests are run elsewhere.
-$(BUILD)/root/installed: FORCE
-	$(Q)packaging/make-deb nocheck
-	$(Q)tests/lab/unpack $(BUILD)
-lab: deps-lab $(BUILD)/root/installed $(BUILD)/double/installed $(BUILD)/writer $(BUILD)/chaos-client
-	$(Q)tests/lab/build
-
-# The packages of earlier releases, for clusters that are of two.
-released:
-	$(Q)tests/compat/build
+include tests/tests.mk
 
 ## Tests, what fails fast first.
-
-UNIT   := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/unit/test_*.c))
-SUITES  = $(foreach r,$(ROOMS),$(call archive,$(r)))
-$(UNIT): $(BUILD)/tests/unit/%: $(BUILD)/tests/unit/%.o $(SUITES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $< -Wl,--start-group $(SUITES) -Wl,--end-group -o $@ -lxml2 -lpq -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-
-unit: $(UNIT)
-
-# What a package runs when it is built, with UNITS=--unprivileged.  It needs only
-# what building needs.
-test: unit
-	$(Q)tests/units --self-contained $(UNITS) $(BUILD)
 
 check: deps-check
 	$(Q)tests/platforms/el8 --install
