@@ -14,14 +14,13 @@ import pwd
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
 
+from tests.double.bed import drop_sockets, reserve_ports
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path.append(os.path.join(ROOT, "tests", "double"))
-from bed import drop_sockets, reserve_ports  # noqa: E402
 AGENT = os.path.join(ROOT, os.environ.get("BUILD", "build"), "opengauss")
 KEEPER = os.path.join(ROOT, os.environ.get("BUILD", "build"), "keeper_double")
 OWNER = pwd.getpwnam("postgres")

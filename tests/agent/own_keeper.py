@@ -3,14 +3,13 @@
 (keeper_double.c), which has the product's own server, and a client."""
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
+from tests.harness import keepers
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests/cluster"]
-import keepers  # noqa: E402
 
 KEEPER = f"{CHECKOUT}/{os.environ.get('BUILD', 'build')}/keeper_double"
 

@@ -1,19 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha-alert sends JSON to a recipient, whose address no other user sees."""
 import http.server
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import threading
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 ALERT = f"{CHECKOUT}/packaging/alerts/gaussha-alert"
 # Notes its arguments, which ps shows, and does its work.
@@ -62,7 +62,3 @@ class Alert(unittest.TestCase):
         self.assertEqual((called, said["text"]), (path, "node n1 is lost"))
         with open(f"{self.directory.name}/arguments", encoding="utf-8") as file:
             self.assertNotIn("token", file.read())
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha-archive copies WAL files, and keeps what a former primary has archived."""
 import os
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 COMMAND = f"{CHECKOUT}/packaging/archive/gaussha-archive"
 NAME = "000000010000000000000003"
@@ -114,7 +114,3 @@ class Archive(unittest.TestCase):
         done = self.archive("new", "missing")
         self.assertNotEqual(done.returncode, 0)
         self.assertIn("missing", done.stdout)
-
-
-if __name__ == "__main__":
-    main()

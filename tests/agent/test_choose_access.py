@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha import lets the administrator choose local_access, and scripts that do
 not choose keep working.  A stand-in for pcs records the commands."""
@@ -6,14 +5,15 @@ import os
 import pty
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 WARNING = "# Warning: without --local-access, every local user of a node can log in"
@@ -106,7 +106,3 @@ class Choice(unittest.TestCase):
         self.assertRegex(done.stderr, rf"\A{WARNING}.*\n\Z")
         self.assertIn("--local-access VALUE", done.stdout)
         subprocess.run(["sh", "-n"], input=done.stdout, text=True, check=True)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha on a host without a keeper: what it says of itself, and that every
 word of it is in its manual and its completion."""
@@ -8,14 +7,15 @@ import re
 import shutil
 import struct
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 os.environ["LANGUAGE"] = "en"
@@ -405,7 +405,3 @@ class OtherPrograms(unittest.TestCase):
         done = self.run_it("fence_gaussha", "-o", "off", "-n", name)
         self.assertEqual((done.returncode, done.stderr),
                          (1, f"the node name is too long: {name}\n"))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The keeper's hand on living servers: a primary and its standbys, all doubles.
 
@@ -10,17 +9,18 @@ import os
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path[0:0] = [os.path.join(ROOT, "tests"), os.path.join(ROOT, "tests", "agent")]
+import pytest
 
-import closing  # noqa: E402
-import opengauss_bed  # noqa: E402
-from opengauss_bed import HOME, OWNER, as_owner, wait_for  # noqa: E402
+from tests.agent import opengauss_bed
+from tests.agent.opengauss_bed import HOME, OWNER, as_owner, wait_for
+
+pytestmark = pytest.mark.quick
+
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
 CLOSED = "ANY 1 (gaussha_none)"
@@ -497,7 +497,3 @@ class OnTheDouble(unittest.TestCase):
         self.assertLess(time.monotonic() - begun, 2.5)
         wait_for("another child", lambda: hand.pid() not in (0, self.frozen[0]), 10)
         self.assertEqual("Primary", hand.see()["role"])
-
-
-if __name__ == "__main__":
-    closing.main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gauss/ against living servers: a primary and its standby, both doubles.
 
@@ -11,17 +10,18 @@ import os
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
 import unittest
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path[0:0] = [os.path.join(ROOT, "tests"), os.path.join(ROOT, "tests", "agent")]
+import pytest
 
-import closing  # noqa: E402
-from opengauss_bed import BASE_PORT, HOME, OWNER, as_owner, wait_for  # noqa: E402
+from tests.agent.opengauss_bed import BASE_PORT, HOME, OWNER, as_owner, wait_for
+
+pytestmark = pytest.mark.quick
+
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
 
@@ -278,7 +278,3 @@ class OnTheDouble(unittest.TestCase):
         self.assertEqual("0", self.ask(1, "senders")["senders"])
         self.ask(2, "follow")
         wait_for("n2 streams again", lambda: bed.streams(2))
-
-
-if __name__ == "__main__":
-    closing.main()

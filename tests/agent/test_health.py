@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`gaussha health` on a socket of systemd's, without a keeper: what connections
 that send nothing, or only half a request, do to a load balancer."""
@@ -7,14 +6,15 @@ import resource
 import signal
 import socket
 import subprocess
-import sys
 import time
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 IDLE = 1000
@@ -126,7 +126,3 @@ class Served(unittest.TestCase):
         """As sockets with Accept=yes start it."""
         self.start("--accept", "--inetd")
         self.assertIn("503", self.ask()[0])
-
-
-if __name__ == "__main__":
-    main()

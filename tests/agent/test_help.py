@@ -1,19 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha help is in Chinese if the user's locale is, and is translated completely."""
 import os
 import re
 import subprocess
-import sys
 import tempfile
 import unicodedata
 import unittest
 
+import pytest
+
+from tests.lint import quotes
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests", f"{CHECKOUT}/tests/lint"]
-import quotes  # noqa: E402
-from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 COLUMNS = 80
@@ -128,7 +129,3 @@ class Locale(unittest.TestCase):
     def test_the_option_and_a_usage_error_are_translated_too(self):
         for words in (["--help"], ["status", "--help"], ["status", "--x"], []):
             self.assertIn("用法：gaussha", gaussha(*words, LANG="zh_CN.UTF-8").decode(), words)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,14 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A process of another user has the name of the keeper's socket.  The stand-in for
 the keeper (keeper_double.c) has the product's own server; all runs in a network and
 with a /run/gaussha of its own.  Needs root."""
-import os
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests"]
-from closing import main  # noqa: E402
-from own_keeper import OwnKeeper  # noqa: E402
+import pytest
+
+from tests.agent.own_keeper import OwnKeeper
+
+pytestmark = pytest.mark.quick
 
 NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 PLACE = """mkdir -p /run/gaussha && mount -t tmpfs -o mode=755 tmpfs /run/gaussha &&
@@ -90,7 +87,3 @@ class Impostor(OwnKeeper):
         self.assertTrue(self.has_second_name())
         self.assertIn("accepts no connections", self.logged())
         self.assertIn("refused", self.ask())
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The keeper's courier and a real PostgreSQL, with the table that
 doc/metadatabase.md has.
@@ -10,15 +9,16 @@ import os
 import shutil
 import socket
 import subprocess
-import sys
 import time
 import unittest
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path[:0] = [os.path.join(ROOT, "tests"), os.path.join(ROOT, "tests", "agent")]
+import pytest
 
-import closing  # noqa: E402
-from plain_postgres import OWNER, Postgres, documented_table, free_port  # noqa: E402
+from tests.agent.plain_postgres import OWNER, Postgres, documented_table, free_port
+
+pytestmark = pytest.mark.quick
+
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
 SECRET = "not to be seen"
@@ -178,7 +178,3 @@ class Courier(unittest.TestCase):
                       "target_session_attrs=read-write"), ["told 7", "done"])
         self.assertEqual(self.postgres.sql("SELECT count(*) FROM ha.gaussha_history"), "1")
         self.assertEqual(self.rows(), "0")
-
-
-if __name__ == "__main__":
-    closing.main()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The opengauss agent as Pacemaker calls it, on instances of the double.
 
@@ -16,10 +16,8 @@ import threading
 import time
 import traceback
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-
-import opengauss_bed as lab  # noqa: E402
-from opengauss_bed import wait_for  # noqa: E402
+from tests.agent import opengauss_bed as lab
+from tests.agent.opengauss_bed import wait_for
 
 TRIES = 6  # more monitors than may go without an answer
 CLOSED = "ANY 1 (gaussha_none)"

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What gaussha quorum makes of corosync.conf, and what corosync says to it.
 
@@ -7,14 +6,15 @@ own, on which one corosync may run alone.
 """
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-from closing import main  # noqa: E402
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 ENABLE = "gaussha quorum enable --gateway 192.0.2.254"
@@ -124,7 +124,3 @@ class Start(unittest.TestCase):
             done
             cat said; kill $pid; wait""")
         self.assertRegex(said, r"(?m)^Expected votes: +2$")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Local users without rights at the keeper's socket: what they cost.  The stand-in
 for the keeper (keeper_double.c) has the product's own server, in a network of its
 own.  Needs root."""
 import os
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests"]
-from closing import main  # noqa: E402
-from own_keeper import KEEPER, OwnKeeper  # noqa: E402
+import pytest
+
+from tests.agent.own_keeper import KEEPER, OwnKeeper
+
+pytestmark = pytest.mark.quick
 
 IDLE = 500
 # As libqb names it: the whole address, ended by zeros.
@@ -97,7 +95,3 @@ class Strangers(OwnKeeper):
     def logged(self):
         with open(self.log, encoding="utf-8") as file:
             return file.read().splitlines()
-
-
-if __name__ == "__main__":
-    main()

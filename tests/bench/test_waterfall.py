@@ -1,15 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a silence was spent on, by logs of the lab: captures/ has their lines that matter."""
 import os
-import sys
 import unittest
 from datetime import datetime, timedelta
 
+import pytest
+
+from tests.bench import waterfall
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, f"{HERE}/.."]
-import waterfall  # noqa: E402
-from closing import main  # noqa: E402
 
 # When clients had no answer, by the writer's journal.
 SILENCES = {"switchover": ("06:29:42.986", "06:29:46.917"),
@@ -101,7 +102,3 @@ class Waterfall(unittest.TestCase):
         self.assertEqual(sum(int(row[46:52]) for row in rows[1:]), 4297)
         self.assertEqual(last, "  in all: GaussHA 2585 ms, openGauss 1231 ms, "
                                "Pacemaker 356 ms, clients 125 ms")
-
-
-if __name__ == "__main__":
-    main()

@@ -14,13 +14,9 @@ rows hold.
 """
 import dataclasses
 import datetime
-import os
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path.insert(0, f"{os.path.dirname(HERE)}/lab")
-from logs import MONTHS, STAMP  # noqa: E402
+from tests.lab.logs import MONTHS, STAMP
 
 # What began longer before the silence, or ended longer after it, is no part of it.
 MARGIN = datetime.timedelta(seconds=5)

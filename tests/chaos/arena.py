@@ -4,10 +4,10 @@ import signal
 import subprocess
 import time
 
-import database
-from stage import CHECKOUT, LabError, Stage, VIP
-from cluster import address
-from nodefiles import GATEWAY_DEVICE
+from tests.harness import database
+from tests.harness.stage import CHECKOUT, LabError, Stage, VIP
+from tests.lab.cluster import address
+from tests.lab.nodefiles import GATEWAY_DEVICE
 
 CLIENT = f"{CHECKOUT}/build/chaos-client"
 TOTAL = 10 * 100        # client/load.h: accounts and what each holds

@@ -8,7 +8,7 @@ keeper that runs again ends what it may not have any more.
 """
 import dataclasses
 
-from verdict import Finding
+from tests.chaos.verdict import Finding
 
 THAWED_US = 2 * 10 ** 6
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Was there anything to judge?  A history without answers has no errors.  Pure."""
-from verdict import Finding
+from tests.chaos.verdict import Finding
 
 KINDS = ("append", "transfer", "write", "cas", "read", "scan")
 

@@ -9,8 +9,8 @@ without an answer, that is a warning.
 """
 import dataclasses
 
-from history import NEVER
-from verdict import Finding
+from tests.chaos.history import NEVER
+from tests.chaos.verdict import Finding
 
 STEPS_MAX = 200000
 INITIAL = "0"

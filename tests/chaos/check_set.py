@@ -8,9 +8,9 @@ accounts.  A row is known by its session and its number.
 import bisect
 import dataclasses
 
-import rebuilds
-from history import WRITES
-from verdict import Finding
+from tests.chaos import rebuilds
+from tests.chaos.history import WRITES
+from tests.chaos.verdict import Finding
 
 
 @dataclasses.dataclass

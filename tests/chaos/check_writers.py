@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Who acknowledged when: never two, and never an earlier term again.  Pure."""
-from verdict import Finding
+from tests.chaos.verdict import Finding
 
 
 def acknowledged(ops):

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """All that a history is judged by.  Pure."""
-import check_register
-import check_set
-import check_writers
+from tests.chaos import check_register, check_set, check_writers
 
 
 def check(ops, total, samples=(), rebuilt=None):

@@ -2,9 +2,9 @@
 """What must be so some time after the last heal, without anybody's command."""
 import re
 
-import database
-from stage import LabError
-from verdict import Finding
+from tests.chaos.verdict import Finding
+from tests.harness import database
+from tests.harness.stage import LabError
 
 WHOLE_S, SYNC_S = 150, 40
 # The README's failure-timeout is 60 s; a repetition of what failed starts it anew.

@@ -8,8 +8,8 @@ are off are switched on by nemesis.py.  Neither waits for the cluster.  `fences`
 import contextlib
 import subprocess
 
-import database
-from stage import LabError
+from tests.harness import database
+from tests.harness.stage import LabError
 
 EXEC_S = 5
 # A process's name is cut after 15 letters.

@@ -6,8 +6,8 @@ import contextlib
 import itertools
 import threading
 
-from arena import VIP, now_us
-from check_address import Sighting
+from tests.chaos.arena import VIP, now_us
+from tests.chaos.check_address import Sighting
 
 LOOK_S = 0.1
 STILL_S = 0.5

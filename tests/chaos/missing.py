@@ -8,9 +8,9 @@ import dataclasses
 import itertools
 import re
 
-import logtime
-from faults import HalfBuilt
-from history import NEVER
+from tests.chaos import logtime
+from tests.chaos.faults import HalfBuilt
+from tests.chaos.history import NEVER
 
 MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
 LEASE, PROMOTION, ORDER = "the lease", "a promotion", "Pacemaker's order to promote"

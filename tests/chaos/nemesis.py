@@ -5,11 +5,11 @@ import os
 import re
 import time
 
-from arena import now_us
-from faults import Links
-from history import NEVER
-from schedule import AIM_S, BY_NAME
-from stage import LabError
+from tests.chaos.arena import now_us
+from tests.chaos.faults import Links
+from tests.chaos.history import NEVER
+from tests.chaos.schedule import AIM_S, BY_NAME
+from tests.harness.stage import LabError
 
 LOOK_S = 0.002
 

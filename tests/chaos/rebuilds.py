@@ -3,7 +3,7 @@
 
 openGauss lets clients in on one that was rebuilt or cut off before it has caught up;
 GaussHA sends none there, and these clients ask each node by its own address."""
-import logtime
+from tests.chaos import logtime
 
 BEGINS = "no clients are sent here to read"
 ENDS = ("clients may read here", "the keeper (version")

@@ -1,14 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two regions of three nodes as the arena.  It answers for the one that leads."""
 import dataclasses
-import sys
 
-import database
-from arena import DISK_MB, Arena
-from stage import CHECKOUT, LabError, REJOIN_S
-
-sys.path.append(f"{CHECKOUT}/tests/cluster")
-from regions import VIPS, Regions  # noqa: E402
+from tests.chaos.arena import DISK_MB, Arena
+from tests.harness import database
+from tests.harness.regions import VIPS, Regions
+from tests.harness.stage import LabError, REJOIN_S
 
 
 class RegionArena(Regions, Arena):

@@ -2,7 +2,7 @@
 """The faults of two regions with equally many nodes; faults.py has those of nodes.
 
 A takeover is not among them: it may lose commits, which the checker never excuses."""
-from faults import Fault, Links, Switchover
+from tests.chaos.faults import Fault, Links, Switchover
 
 
 def region_of(lab, node):

@@ -3,9 +3,8 @@
 import dataclasses
 import html
 
-import missing
-import outage
-from verdict import shortest
+from tests.chaos import missing, outage
+from tests.chaos.verdict import shortest
 
 WIDTH, LEFT, ROW, GRAPH = 1180, 110, 16, 90
 COLOURS = {"primary": "#2b7a3d", "standby": "#b8cfe6", "none": "#f1d5d5"}

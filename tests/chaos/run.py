@@ -8,24 +8,16 @@ import signal
 import sys
 import time
 
-import check_address
-import check_effort
-import checker
-import ending
-import history
-import missing
-import rebuilds
-import report
-import schedule
-import survival
-from arena import CHECKOUT, TOTAL, Arena, now_us
-from button import Button
-from faults import Links, Misjudged
-from lookout import Lookout
-from nemesis import Nemesis
-from region_arena import RegionArena
-from stage import FAILURES
-from verdict import Finding
+from tests.chaos import (check_address, check_effort, checker, ending, history, missing, rebuilds,
+                         report, schedule, survival)
+from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
+from tests.chaos.faults import Links, Misjudged
+from tests.chaos.lookout import Lookout
+from tests.chaos.nemesis import Nemesis
+from tests.chaos.region_arena import RegionArena
+from tests.chaos.verdict import Finding
+from tests.harness.button import Button
+from tests.harness.stage import FAILURES
 
 TWO_REGIONS = 6     # nodes
 TAIL = 65536

@@ -8,10 +8,9 @@ waited for.  So the plan is the same whoever is primary.
 import dataclasses
 import random
 
-import faults
-import region_faults
-from faults import LASTING, WEIGHTS
-from history import NEVER
+from tests.chaos import faults, region_faults
+from tests.chaos.faults import LASTING, WEIGHTS
+from tests.chaos.history import NEVER
 
 BY_NAME = {**faults.BY_NAME, **region_faults.BY_NAME}
 ROLES = ("primary", "primary", "primary", "standby", "standby", "any")

@@ -4,10 +4,10 @@ are lost; then all nodes but the primary are, he says so again, clients are serv
 and the lost ones are let in again."""
 import contextlib
 
-import pcsd
-from history import NEVER
-from schedule import Strike
-from stage import LabError
+from tests.chaos.history import NEVER
+from tests.chaos.schedule import Strike
+from tests.harness.stage import LabError
+from tests.lab import pcsd
 
 SAID_S, SERVED_S, BACK_S = 60, 30, 60
 

@@ -1,16 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Some fixed seeds of the chaos test."""
-import os
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, ".."), os.path.join(HERE, "..", "demo")]
+import pytest
 
-from closing import main  # noqa: E402
-from run import by_seed  # noqa: E402
-import report  # noqa: E402
+from tests.chaos import report
+from tests.chaos.run import by_seed
+
+pytestmark = pytest.mark.rotating
 
 FAULTS_S = 45
 
@@ -30,7 +27,3 @@ class Seeds(unittest.TestCase):
     def test_nothing_that_must_not_be_is_found_of_three_nodes_with_power_fencing(self):
         result = self.play(265)
         self.assertEqual((len(result.nodes), result.title), (3, ""))
-
-
-if __name__ == "__main__":
-    main()

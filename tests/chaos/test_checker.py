@@ -1,23 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The checker of the chaos test, with histories made by hand, good and bad."""
 import datetime
-import os
 import random
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..")]
+import pytest
 
-import check_address  # noqa: E402
-import check_effort  # noqa: E402
-import check_register  # noqa: E402
-import checker  # noqa: E402
-import history  # noqa: E402
-import rebuilds  # noqa: E402
-import verdict  # noqa: E402
-from closing import main  # noqa: E402
+from tests.chaos import (check_address, check_effort, check_register, checker, history, rebuilds,
+                         verdict)
+
+pytestmark = pytest.mark.quick
 
 TOTAL = 1000
 
@@ -427,7 +419,3 @@ class Journals(unittest.TestCase):
         found = [verdict.Finding("lost", f"row {n}", n) for n in range(9, 0, -1)]
         kept = [one.sentence for one in verdict.shortest(found, 2)]
         self.assertEqual(kept, ["row 1", "row 2", "and 7 more of this kind"])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,27 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Plans, outages and pages of the chaos test, without a cluster."""
 import datetime
 import os
-import sys
 import tempfile
 import types
 import unittest
 import xml.etree.ElementTree as xml
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, ".."), os.path.join(HERE, "..", "demo")]
+import pytest
 
-import faults  # noqa: E402
-import history  # noqa: E402
-import missing  # noqa: E402
-import nemesis  # noqa: E402
-import outage  # noqa: E402
-import report  # noqa: E402
-import run  # noqa: E402
-import schedule  # noqa: E402
-from closing import main  # noqa: E402
-from verdict import Finding  # noqa: E402
+from tests.chaos import faults, history, missing, nemesis, outage, report, run, schedule
+from tests.chaos.verdict import Finding
+
+pytestmark = pytest.mark.quick
 
 SECOND = 10 ** 6
 
@@ -252,7 +243,3 @@ class Pages(unittest.TestCase):
         self.assertTrue(xml.fromstring(picture).findall(".//{*}rect"))
         self.assertNotIn("http://", page.replace("http://www.w3.org/2000/svg", ""))
         self.assertNotIn("power <off>", page)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,20 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has: logical slots on standbys, and gs_probackup.  The
 commands are those of doc/backups.md and doc/after-a-failover.md.
 DATA_MB as in test_wal.py."""
-import os
 import re
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from stage import CHECKOUT  # noqa: E402
-from test_wal import BUILT_S, WalBed  # noqa: E402
+from tests.cluster.test_wal import BUILT_S, WalBed
+from tests.harness import database
+from tests.harness.stage import CHECKOUT
+
+pytestmark = pytest.mark.real
 
 ARCHIVE, BACKUPS, RESTORED = "/mnt/archive", "/mnt/backup", "/var/lib/opengauss/restored"
 
@@ -36,7 +33,6 @@ def here(path):
 
 
 class AfterFailover(WalBed):
-    NAME = "after-failover"
 
     def as_owner(self, node, command):
         return self.lab.exec_(node, "bash", "-lc", command, user=database.OWNER,
@@ -137,7 +133,3 @@ class AfterFailover(WalBed):
         self.wait("recovery has ended", lambda: self.as_owner(
             node, f"{ask} 'select pg_is_in_recovery()'").strip() == "f", BUILT_S)
         return self.as_owner(node, f"{ask} 'select count(*) from kept'").strip()
-
-
-if __name__ == "__main__":
-    main()

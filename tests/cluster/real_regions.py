@@ -1,16 +1,12 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has in two regions: it counts its standbys before it removes
 WAL, and has pgxc_node_name in the paths of tablespaces.  The cases build on each other."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.region_case import RegionCase
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from region_case import RegionCase  # noqa: E402
+pytestmark = pytest.mark.real
 
 BUILT_S = 600
 KEPT_FILES = 16  # wal_keep_segments
@@ -24,7 +20,7 @@ def file_number(name):
 class RealRegions(RegionCase):
     @classmethod
     def setUpClass(cls):
-        cls.make_stage("realregions")
+        cls.make_stage()
         cls.stage.set_up()
         database.sql(cls.lab, cls.stage.writers("north")[0],
                      "create tablespace inside relative location 'inside'",
@@ -85,7 +81,3 @@ class RealRegions(RegionCase):
             self.sql(primary, "select txid_current()", "checkpoint")
             return self.oldest_file(primary) > first
         self.lab.wait_until(is_removed, 180, "the primary has removed WAL", 3)
-
-
-if __name__ == "__main__":
-    main()

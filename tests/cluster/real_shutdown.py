@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has: a shutdown stalls if it begins during a round of the
 thread txnsnapcapturer.  See gauss/programs/shutdown.h."""
-import os
-import sys
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, "..")]
+import pytest
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import INSTALLATION, Lab  # noqa: E402
+from tests.harness import database
+from tests.lab.cluster import INSTALLATION, Lab
+
+pytestmark = pytest.mark.real
 
 THREADS = f"/proc/$(head -1 {database.DATADIR}/postmaster.pid)/task/*/comm"
 BY_HAND = f"su - {database.OWNER} -c 'gs_ctl stop -m fast -D {database.DATADIR}'"
@@ -44,7 +40,7 @@ class Shutdown(unittest.TestCase):
         return "txnsnapworker took too long" in log
 
     def test_the_agent_avoids_the_stall_of_gs_ctl_stop(self):
-        self.lab = Lab(os.environ.get("LAB_NAME") or "shutdown")
+        self.lab = Lab()
         self.addCleanup(self.lab.down)
         self.lab.down()
         self.lab.up(2, cluster=False, keeper=False)
@@ -57,7 +53,3 @@ class Shutdown(unittest.TestCase):
             self.assertFalse(self.stalls(BY_AGENT))
         if not self.stalls(BY_HAND):
             self.skipTest("this openGauss does not stall")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """An administrator's day with gaussha, Pacemaker and a database: taken over
 from a MogHA configuration, examined, switched over, and saved by force."""
 import json
-import os
 import re
 import subprocess
-import sys
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "demo")]
+import pytest
 
-import database  # noqa: E402
-from cluster import VIP, Lab, LabError, address  # noqa: E402
-from closing import main  # noqa: E402
+from tests.harness import database
+from tests.lab.cluster import VIP, Lab, LabError, address
+
+pytestmark = pytest.mark.rotating
 
 NODES = ("n1", "n2", "n3")
 NODE_CONF = f"""
@@ -35,7 +31,7 @@ ping_list={address("gateway")}
 class Administration(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.lab = Lab("administration")
+        cls.lab = Lab()
         cls.addClassCleanup(cls.lab.down)
         cls.lab.down()
         cls.lab.up(3, fence=True)
@@ -247,7 +243,3 @@ class Administration(unittest.TestCase):
     def answers(self, name):
         return any(one.get("name") == name and one.get("answered")
                    for one in self.status(name)["nodes"])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A database that serves comes under the cluster by gaussha adopt, and back to
 its administrator, while a client writes: its processes stay the same."""
-import os
-import sys
+import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "lab")]
+import pytest
 
-from closing import main  # noqa: E402
-from cluster import VIP, LabError, address  # noqa: E402
-from kept import Logged  # noqa: E402
-from stage import Fault, Stage, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.stage import Fault, Stage, now_ms
+from tests.lab.cluster import VIP, LabError, address
+
+pytestmark = pytest.mark.rotating
 
 SILENCE_S = 10
 OTHER_VIP = "10.99.0.109"
@@ -31,7 +27,7 @@ class Served(Stage):
                                 "-D", database.DATADIR, "-M", role)
 
 
-class Adopt(Logged):
+class Adopt(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.stage = Served("adopt")
@@ -211,7 +207,3 @@ class Adopt(Logged):
         self.stage.wait_whole()
         self.assertEqual(self.stage.served(), primary)
         self.assertEqual(self.stage.postmaster(primary), pid)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,18 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A real HAProxy in front of the nodes, whose checks `gaussha health` answers, and a
 client that writes through it while the primary dies, loses its power and is moved."""
-import os
-import sys
+import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Logged  # noqa: E402
-from stage import Stage  # noqa: E402
-import database  # noqa: E402
-from cluster import address  # noqa: E402
+from tests.harness import database
+from tests.harness.stage import Stage
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
 
 HERE_ONLY, CHECKS = "127.0.0.1", 8008
 CONFIGURATION = """
@@ -35,10 +32,10 @@ listen reads
 """
 
 
-class Balancer(Logged):
+class Balancer(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = Stage(os.environ.get("LAB_NAME") or "balancer")
+        cls.stage = Stage()
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
@@ -134,7 +131,3 @@ class Balancer(Logged):
         ahead = f"{int(position.split('/')[0], 16) + 1:X}/0"
         self.assertEqual(self.asked(standby, f"/replica?lsn={ahead}"), 503)
         self.assertEqual(self.asked(primary, f"/read-only?lsn={ahead}"), 200)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A healthy primary is never stopped for being busy: every worker of its pool taken,
 all its sessions, all cores, and a disk that answers after two seconds.
@@ -6,17 +5,16 @@ all its sessions, all cores, and a disk that answers after two seconds.
 BUSY_S: for how many seconds each is kept up (20)."""
 import os
 import subprocess
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from keepers import BUILT  # noqa: E402
-from stage import CHECKOUT, Stage, VIP, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.keepers import BUILT
+from tests.harness.kept import Kept
+from tests.harness.stage import CHECKOUT, Stage, VIP, now_ms
+
+pytestmark = pytest.mark.rotating
 
 BUSY_S = float(os.environ.get("BUSY_S", "20"))
 SLOW = "/run/slow-disk"
@@ -43,7 +41,7 @@ def build():
 
 
 class Busy(Kept):
-    NAME, STAGE = "busy", SlowDisks
+    STAGE = SlowDisks
 
     @classmethod
     def setUpClass(cls):
@@ -126,7 +124,3 @@ class Busy(Kept):
         finally:
             self.lab.exec_(self.primary, "rm", SLOW, check=True)
         self.assert_still_there("a slow disk")
-
-
-if __name__ == "__main__":
-    main()

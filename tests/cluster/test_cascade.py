@@ -1,23 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A standby that follows a standby."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.deployments import follow
+from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
 
-from closing import main  # noqa: E402
-from stage import now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
-from test_zones import follow  # noqa: E402
-import database  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 CASCADE = "n4"
 
 
 class OneCascade(Bed):
-    NAME, NODES = "cascade", 4
+    NODES = 4
 
     @classmethod
     def setUpClass(cls):
@@ -127,7 +123,3 @@ class OneCascade(Bed):
         finally:
             self.stage.cascades = {CASCADE}
             self.stage.update_database(f"cascades={CASCADE}")
-
-
-if __name__ == "__main__":
-    main()

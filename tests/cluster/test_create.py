@@ -1,24 +1,21 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """New hosts become a cluster with a database by gaussha create, typed on one."""
 import concurrent.futures
 import contextlib
 import os
 import re
-import sys
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "lab")]
+import pytest
 
-import database  # noqa: E402
-import firewalld  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import VIP, address  # noqa: E402
-from nodefiles import INTERCONNECT_NET  # noqa: E402
-from stage import Fault, Stage, now_ms  # noqa: E402
+from tests.harness import database
+from tests.harness.stage import Fault, Stage, now_ms
+from tests.lab import firewalld
+from tests.lab.cluster import VIP, address
+from tests.lab.nodefiles import INTERCONNECT_NET
+
+pytestmark = pytest.mark.rotating
 
 SECRET = "secret of pcs"
 SECRET_FILE = "/root/secret"
@@ -45,7 +42,7 @@ database.SOCKETS = "/tmp"
 class Create(unittest.TestCase):
     def bare(self, count, firewall=False):
         """New hosts with the packages, on which gaussha prepare was typed."""
-        self.stage = Stage(os.environ.get("LAB_NAME") or "create", count)
+        self.stage = Stage(nodes=count)
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
         self.addCleanup(self.stage.drop_writer)
@@ -391,7 +388,3 @@ class Create(unittest.TestCase):
 
     def sql(self, node, *statements):
         return database.sql(self.lab, node, *statements)
-
-
-if __name__ == "__main__":
-    main()

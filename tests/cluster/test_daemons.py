@@ -1,18 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What crashes of Pacemaker is started again, and costs a healthy database nothing:
 fence_gaussha is the only device, and a client writes."""
 import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from proven import Proven  # noqa: E402
-from stage import CHECKOUT, LabError, now_ms  # noqa: E402
+from tests.harness.kept import Kept
+from tests.harness.proven import Proven
+from tests.harness.stage import CHECKOUT, LabError, now_ms
+
+pytestmark = pytest.mark.rotating
 
 # As the kernel cuts their names; execd has the watches of what it started.
 CONTROLLER, ATTRIBUTES = "pacemaker-contr", "pacemaker-attrd"
@@ -28,7 +26,7 @@ ROUNDS = int(os.environ.get("ROUNDS", "2"))
 
 
 class Daemons(Kept):
-    NAME, STAGE = "daemons", Proven
+    STAGE = Proven
 
     def setUp(self):
         self.stage.wait_whole()
@@ -134,7 +132,3 @@ class Daemons(Kept):
         self.stage.settled("moved", begun, self.primary, lambda new: new == self.standby)
         self.lab.wait_until(lambda: self.lasting() == {self.standby}, 30,
                             "the new primary alone has it")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A node that could not serve says so beforehand, and is not chosen while another one could."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.healing import Healing, now_ms
+from tests.harness.pair_stage import PairStage
+from tests.harness.stage import VIP, LabError, Stage
 
-from closing import main  # noqa: E402
-from healing import Healing, now_ms  # noqa: E402
-from stage import VIP, LabError, Stage  # noqa: E402
-from test_quorum_pair import PairStage  # noqa: E402
-import database  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 DATADIR = database.DATADIR
 TYPO = "log_min_duraton_statement"
@@ -50,7 +46,6 @@ class Defects(Healing):
 
 
 class Settings(Defects):
-    NAME = "defects-conf"
 
     def edit_everywhere(self, script):
         for node in (self.primary, self.first, self.last):
@@ -88,7 +83,6 @@ class Settings(Defects):
 
 
 class Tablespace(Defects):
-    NAME = "defects-disk"
 
     @classmethod
     def setUpClass(cls):
@@ -163,7 +157,7 @@ class WithTls(Stage):
 
 
 class Certificate(Defects):
-    NAME, STAGE = "defects-tls", WithTls
+    STAGE = WithTls
 
     def test_a_standby_without_certificate_serves_only_until_another_one_can(self):
         # openGauss's builds leave the certificate out; the stand-in's copy it.
@@ -193,7 +187,7 @@ class Certificate(Defects):
 
 
 class Device(Defects):
-    NAME, NODES, STAGE = "defects-pair", 2, PairStage
+    NODES, STAGE = 2, PairStage
 
     def test_no_takeover_is_promised_without_the_quorum_device(self):
         self.shell(self.first, "systemctl stop gaussha-quorumd", None)
@@ -204,7 +198,3 @@ class Device(Defects):
             self.assert_refused(node, "check", "its quorum device")
         self.shell(self.first, "systemctl start gaussha-quorumd", None)
         self.await_status("nothing would be lost")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Machines are lost one after the other until two of five are left, and nobody does
 anything about it; then all return."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness.kept import Bed
+from tests.harness.stage import LabError, now_ms
 
-from closing import main  # noqa: E402
-from stage import LabError, now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 COUNTED_S = 30      # who is lost for five seconds is counted no more
 
 
 class OneAfterTheOther(Bed):
-    NAME, NODES = "electors", 5
+    NODES = 5
 
     def view(self, node):
         return self.keepers.status(node)["view"]
@@ -80,7 +76,3 @@ class OneAfterTheOther(Bed):
             self.lab.power_on(node)
         fault = self.stage.settled("three boot", begun, primary)
         self.assert_nothing_lost(fault)
-
-
-if __name__ == "__main__":
-    main()

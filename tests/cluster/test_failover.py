@@ -1,83 +1,24 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Who takes over, and who may not: keepers and Pacemaker together, with a
 client that writes and the judge."""
 import json
 import os
-import sys
 import threading
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Fault, LabError, Stage, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Bed
+from tests.harness.stage import Fault, LabError, Stage, now_ms
 
-
-class Bed(Kept):
-    def attribute(self, node, name):
-        """As crm_mon -A shows it; "" when there is none."""
-        return self.lab.attribute(node, f"db-{name}")
-
-    def outlook(self, node):
-        """What gaussha status says there, in one line."""
-        return " ".join(self.lab.exec_(node, "gaussha", "status").stdout.split())
-
-    def rule(self, node):
-        """(k, names) of the only rule of the record, as a node's keeper has it."""
-        status = self.keepers.status(node)
-        rules = status["record"]["rules"]
-        if len(rules) != 1 or len(rules[0]["groups"]) != 1:
-            return None
-        group = rules[0]["groups"][0]
-        return group["k"], sorted(one["name"] for one in group["of"])
-
-    def assert_nothing_lost(self, fault):
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
-        return judged
-
-    def left(self):
-        return [node for node in self.stage.names if self.lab.is_on(node)]
-
-    def standbys(self, primary):
-        return [node for node in self.stage.names if node != primary]
-
-    @classmethod
-    def answers(cls, node):
-        """What n1's keeper has heard of a node's database last."""
-        return any(one["name"] == node and one["presence"] == "heard" and one["receiving"]
-                   for one in cls.keepers.status("n1")["nodes"] if "name" in one)
-
-    @classmethod
-    def switch_over(cls, node):
-        """As soon as the keepers know what Pacemaker, and the primary, know: a
-        database that was started a moment ago has not answered its keeper yet."""
-        cls.lab.wait_until(lambda: cls.answers(node), 30,
-                           f"{node} is heard, and streams", 0.3)
-        cls.lab.exec_("n1", "gaussha", "switchover", "--to", node, check=True, timeout=60)
-        cls.stage.wait_server(lambda primary: primary == node, f"{node} serves")
-
-    @classmethod
-    def make_cascaded(cls, node, follow):
-        """follow() names it in the parameters.  Whoever was promoted first is no
-        cascade as long as it is the primary."""
-        if cls.stage.need_primary() == node:
-            cls.switch_over("n1")
-            cls.stage.wait_whole()
-        cls.stage.cascades = {node}
-        follow()
+pytestmark = pytest.mark.rotating
 
 
 class FiveNodes(Bed):
     """One synchronous standby of four: most may not take over."""
-    NAME, NODES = "five", 5
+    NODES = 5
 
     @classmethod
     def setUpClass(cls):
@@ -175,7 +116,6 @@ class FiveNodes(Bed):
 
 class Keepers(Bed):
     """What a keeper's own death and silence does."""
-    NAME = "keepers"
 
     def setUp(self):
         self.stage.wait_whole()
@@ -310,7 +250,7 @@ class Keepers(Bed):
 
 class TwoDatabases(unittest.TestCase):
     def test_two_databases_of_one_node_fail_over_to_different_nodes(self):
-        stage = Stage("two")
+        stage = Stage()
         second = database.second()
         with stage:
             stage.start_lab()
@@ -366,7 +306,3 @@ class TwoDatabases(unittest.TestCase):
         except LabError:
             self.assertEqual(found, promoted)
             raise
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Faults on three virtual nodes with the resources of README.md, a client that
 writes all the time, and the judge."""
@@ -6,18 +5,19 @@ import json
 import os
 import re
 import subprocess
-import sys
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from keepers import BUILT  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import CHECKOUT, Stage, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.keepers import BUILT
+from tests.harness.kept import Kept
+from tests.harness.stage import CHECKOUT, Stage, now_ms
+
+pytestmark = pytest.mark.rotating
+
+HERE = os.path.dirname(os.path.realpath(__file__))
 
 SEGMENT = 16 << 20  # bytes of the log in one file
 
@@ -48,7 +48,7 @@ class Laden(Stage):
 
 
 class Faults(Kept):
-    NAME, STAGE = "faults", Laden
+    STAGE = Laden
 
     @classmethod
     def setUpClass(cls):
@@ -455,7 +455,7 @@ class OneNode(unittest.TestCase):
     """What needs a database but no fault."""
 
     def test_ocf_tester_accepts_the_database_agent(self):
-        stage = Stage("tester", nodes=2)
+        stage = Stage(nodes=2)
         with stage:
             stage.start_lab()
             stage.make_database()
@@ -472,7 +472,3 @@ class OneNode(unittest.TestCase):
                 timeout=180)
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             self.assertIn("passed all tests", done.stdout)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,23 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Fencing by proof: fence_gaussha is the only device, and nothing can switch a node
 off but itself and its watchdog."""
 import json
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "chaos"), HERE]
+import pytest
 
-from button import Button  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from lookout import Lookout  # noqa: E402
-from proven import Guarded  # noqa: E402
-from stage import CHECKOUT, VIP, now_ms  # noqa: E402
-import check_address  # noqa: E402
+from tests.chaos import check_address
+from tests.chaos.lookout import Lookout
+from tests.harness.button import Button
+from tests.harness.kept import Kept
+from tests.harness.proven import Guarded
+from tests.harness.stage import CHECKOUT, VIP, now_ms
+
+pytestmark = pytest.mark.rotating
 
 AGENT = "/usr/sbin/fence_gaussha"
 DATABASE_AGENT = "/usr/lib/ocf/resource.d/gaussha/opengauss"
@@ -27,7 +23,7 @@ LEASE_S, WAIT_S = 4.4, 5.4
 
 
 class Fencing(Kept):
-    NAME, STAGE = "fence", Guarded
+    STAGE = Guarded
 
     @classmethod
     def setUpClass(cls):
@@ -507,7 +503,3 @@ class Fencing(Kept):
         self.lab.heal()
         self.stage.wait_whole()
         self.spared("gate", begun)
-
-
-if __name__ == "__main__":
-    main()

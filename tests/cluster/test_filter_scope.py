@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The packet filter where no database runs: on a node that is excluded, while the
 resource is stopped, and before it exists."""
 import contextlib
-import os
+import unittest
 import re
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Logged  # noqa: E402
-from cluster import address  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
-import database  # noqa: E402
-import keepers  # noqa: E402
+from tests.harness import database, keepers
+from tests.harness.stage import Stage, now_ms
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
 
 PAIR, THIRD = ["n1", "n2"], "n3"
 PORTS = (database.PORT, database.PORT + 1)
@@ -34,11 +30,11 @@ sys.stdin.read()
 """
 
 
-class FilterScope(Logged):
+class FilterScope(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         keepers.build()
-        stage = cls.stage = Stage(os.environ.get("LAB_NAME") or "filter-scope")
+        stage = cls.stage = Stage()
         lab = cls.lab = stage.lab
         cls.addClassCleanup(lab.down)
         cls.addClassCleanup(stage.drop_writer)
@@ -209,7 +205,3 @@ class FilterScope(Logged):
         self.assertIn("26000", self.rules("n1"))
         self.wait(lambda: not any(str(database.PORT) in self.on(node, "nft list ruleset")
                                   for node in self.stage.names), "no table has the old rules")
-
-
-if __name__ == "__main__":
-    main()

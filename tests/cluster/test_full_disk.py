@@ -1,16 +1,12 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The disk of /var/lib is full, or read-only, on a node whose database has a disk of
 its own."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness.kept import Kept
+from tests.harness.stage import Stage, now_ms
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 DISK = "/mnt"
 RECORDS = "/var/lib/gaussha"
@@ -31,7 +27,7 @@ class SmallDisk(Stage):
 
 
 class FullDisk(Kept):
-    NAME, STAGE = "full-disk", SmallDisk
+    STAGE = SmallDisk
 
     def setUp(self):
         self.primary = self.stage.need_primary()
@@ -66,7 +62,3 @@ class FullDisk(Kept):
         self.lab.power_off(self.primary)
         self.stage.wait_server(lambda new: new in (full, other), "a standby was promoted")
         self.stage.wait_answer(now_ms(), 10)
-
-
-if __name__ == "__main__":
-    main()

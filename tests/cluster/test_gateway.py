@@ -1,18 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The quorum device's second service, in a cluster of three: who does not reach
 the gateway is not promoted, and hands over."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+from tests.harness import pairs
+from tests.harness.kept import Kept
+from tests.harness.stage import Stage, now_ms
 
-import pairs  # noqa: E402
-from closing import main  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
-from kept import Kept  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 HANDS_OVER_S = 4
 
@@ -37,7 +32,7 @@ class GatewayStage(Stage):
 
 
 class Gateway(Kept):
-    NAME, STAGE = "gateway", GatewayStage
+    STAGE = GatewayStage
 
     def setUp(self):
         self.stage.lab.heal()
@@ -103,7 +98,3 @@ class Gateway(Kept):
         fault = self.stage.kill_primary()
         self.assertIn(fault.new, self.standbys)
         self.assert_clean(fault)
-
-
-if __name__ == "__main__":
-    main()

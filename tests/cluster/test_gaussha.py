@@ -1,28 +1,23 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The command line, asked on nodes with keepers and a database: what it shows
 of them, what it foretells, and what it makes the keepers do."""
 import json
-import os
 import re
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "demo"), HERE]
+import pytest
 
-import database  # noqa: E402
-from cluster import INSTALLATION, LabError  # noqa: E402
-from closing import main  # noqa: E402
-from kept import ByHand  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import ByHand
+from tests.lab.cluster import INSTALLATION, LabError
+
+pytestmark = pytest.mark.rotating
 
 NODES = ("n1", "n2", "n3")
 GAUSSHA = "/usr/bin/gaussha"
 
 
 class CommandLine(ByHand):
-    NAME = "gaussha"
 
     @classmethod
     def setUpClass(cls):
@@ -212,7 +207,3 @@ class CommandLine(ByHand):
         self.assertRegex(lines[2], r"^\d{4}-.* - +n1 .* s  the first promotion$")
         history = json.loads(self.said("n3", "history", "--json"))
         self.assertEqual(history["databases"][0]["promotions"][0]["to"], "n1")
-
-
-if __name__ == "__main__":
-    main()

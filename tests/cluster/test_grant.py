@@ -1,25 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Keepers and a database, without Pacemaker: who is granted a promotion, who
 is refused and why, and what then becomes of the commits."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "demo"), HERE]
+import pytest
 
-import database  # noqa: E402
-from cluster import INSTALLATION, LabError  # noqa: E402
-from closing import main  # noqa: E402
-from kept import ByHand  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import ByHand
+from tests.lab.cluster import INSTALLATION, LabError
+
+pytestmark = pytest.mark.rotating
 
 NODES = ("n1", "n2", "n3")
 
 
 class Grants(ByHand):
-    NAME = "grant"
 
     @classmethod
     def setUpClass(cls):
@@ -210,7 +205,3 @@ class Grants(ByHand):
         histories = {self.keepers.ask(node, "history")[3] for node in NODES}
         self.assertEqual(len(histories), 1)
         self.assertIn('"to":"n2"', histories.pop())
-
-
-if __name__ == "__main__":
-    main()

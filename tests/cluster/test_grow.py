@@ -1,20 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One of two machines is lost and replaced by a new one.  The other one serves all the
 time, also while the new one is configured and is not there yet."""
-import os
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import pairs  # noqa: E402
-import pcsd  # noqa: E402
-from closing import main  # noqa: E402
-from stage import CHECKOUT, Fault, now_ms  # noqa: E402
-from test_quorum_pair import PairStage  # noqa: E402
+from tests.harness import pairs
+from tests.harness.pair_stage import PairStage
+from tests.harness.stage import CHECKOUT, Fault, now_ms
+from tests.lab import pcsd
+
+pytestmark = pytest.mark.rotating
 
 SILENT_S = 1
 ABSENT_MS = 8000    # longer than a lease
@@ -61,7 +57,7 @@ class Grow(unittest.TestCase):
             stage.wait(lambda: not stage.status().unclean, 30, "it was fenced")
             stage.lab.exec_(left, "pcs", "cluster", "node", "remove", lost, "--skip-offline",
                             "--force", check=True, timeout=120)
-        self.replace(PairStage("growgateway", nodes=2), remove)
+        self.replace(PairStage(nodes=2), remove)
 
     def test_a_machine_is_replaced_after_the_other_survived_it(self):
         def survive(stage, left, _):
@@ -70,7 +66,3 @@ class Grow(unittest.TestCase):
                                        timeout=120).returncode == 0
             stage.wait(is_said, 60, "gaussha survive has it go on alone")
         self.replace(WithoutDevice("growsurvive", nodes=2), survive)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,26 +1,22 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What fell comes back by itself: three nodes, a client that writes, the judge,
 and nobody who types a command."""
 import contextlib
 import json
-import os
 import re
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from healing import HALF_BUILT, Healing, now_ms  # noqa: E402
-from stage import LabError  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.healing import HALF_BUILT, Healing, now_ms
+from tests.harness.stage import LabError
+
+pytestmark = pytest.mark.rotating
 
 
 class Restart(Healing):
     """on_primary_failure=restart."""
-    NAME = "restart"
 
     @classmethod
     def setUpClass(cls):
@@ -120,7 +116,6 @@ class Restart(Healing):
 
 class Sick(Healing):
     """Disks, memory, hung processes, and a rebuild that is stuck."""
-    NAME = "sick"
 
     def test_a_primary_whose_disk_is_read_only_hands_over_and_comes_back_when_it_is_not(self):
         begun = now_ms()
@@ -301,7 +296,6 @@ class Sick(Healing):
 
 class Namesake(Healing):
     """A standby has the primary's application_name."""
-    NAME = "namesake"
 
     def findings(self):
         said = json.loads(self.lab.exec_(self.primary, "gaussha", "check", "--json").stdout)
@@ -329,7 +323,3 @@ class Namesake(Healing):
             self.lab, self.primary, "show synchronous_standby_names"), 40, "n1 is synchronous")
         self.assertEqual(self.stage.postmaster(self.primary), pid)
         self.assert_nothing_lost(self.stage.settled("rename", begun, self.primary))
-
-
-if __name__ == "__main__":
-    main()

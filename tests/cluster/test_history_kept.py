@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Earlier data stays within reach: the archive has no gap, a restore can be repeated
 with another time, and a kept copy can be read without harm to the cluster.
 
 The lab's nodes share no directory, so each has an archive of its own."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import CHECKOUT
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import CHECKOUT  # noqa: E402
-import database  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 DATADIR = database.DATADIR
 ARCHIVE = "/var/lib/opengauss/archive"
@@ -28,7 +24,6 @@ def recipe(copy):
 
 
 class HistoryKept(Kept):
-    NAME = "history-kept"
 
     @classmethod
     def setUpClass(cls):
@@ -206,7 +201,3 @@ class HistoryKept(Kept):
         self.assertEqual(database.sql(self.lab, node, "select count(*) from placed"), "2")
         self.assertIn("is not a kept copy", self.lab.exec_(
             node, "bash", "-lc", f"gaussha copy close {DATADIR}", user=database.OWNER).stderr)
-
-
-if __name__ == "__main__":
-    main()

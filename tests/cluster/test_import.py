@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Three of MogHA's node.conf, each brought up by gaussha import --apply: a pair
 in Lite mode, one room with three, two cities with three centres.  A client
@@ -6,18 +5,18 @@ writes, the primary's process is killed, and nothing is lost."""
 import json
 import os
 import re
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "lab"), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from cluster import VIP, address  # noqa: E402
-from pairs import device  # noqa: E402
-from stage import CHECKOUT, FAILURES, Stage  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.pairs import device
+from tests.harness.stage import CHECKOUT, FAILURES, Stage
+from tests.lab.cluster import VIP, address
+
+pytestmark = pytest.mark.rotating
+
+HERE = os.path.dirname(os.path.realpath(__file__))
 
 
 class Imported(Stage):
@@ -190,7 +189,3 @@ class ThreeCentres(Bed, unittest.TestCase):
     def assert_followed(self, fault):
         self.assertIn(fault.new, ("n1", "n2", "n3"))
         self.assertNotEqual(fault.new, fault.old)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,26 +1,21 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each command that changes a cluster is interrupted at every step (walk.py): by Ctrl-C, by
 the failure of the step, and by a power cut.  Typed again, it finishes.
 
 A new command needs one case in Commands, which checks the result.  A selection such as
-".CtrlC.test_2" runs alone."""
-import os
-import sys
+".CtrlC.test_2" runs alone."""import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-import firewalld  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import INSTALLATION, VIP, LabError, address  # noqa: E402
-from kept import Logged  # noqa: E402
-from region_case import RegionCase  # noqa: E402
-from stage import Stage  # noqa: E402
-from test_create import FOREIGN, SECRET, SECRET_FILE  # noqa: E402
-from walk import CTRL_C, FAILURE, POWER_CUT, Walk  # noqa: E402
+from tests.cluster.test_create import FOREIGN, SECRET, SECRET_FILE
+from tests.harness import database
+from tests.harness.region_case import RegionCase
+from tests.harness.stage import Stage
+from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
+from tests.lab import firewalld
+from tests.lab.cluster import INSTALLATION, VIP, LabError, address
+
+pytestmark = pytest.mark.rotating
 
 LONG_S = 300
 DATADIR = database.DATADIR
@@ -37,7 +32,7 @@ class Commands:
 
     @classmethod
     def setUpClass(cls):
-        cls.stage = Stage(os.environ.get("LAB_NAME") or "interrupted")
+        cls.stage = Stage()
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.lab.down()
@@ -234,7 +229,7 @@ class RegionCommands:
 
     @classmethod
     def setUpClass(cls):
-        cls.make_stage("interrupted")
+        cls.make_stage()
         cls.stage.set_up()
         cls.stage.introduce()
 
@@ -262,16 +257,16 @@ class RegionCommands:
         database.sql(self.lab, self.stage.region("north")["head"], "insert into kept values (1)")
 
 
-class CtrlC(Commands, Logged):
+class CtrlC(Commands, unittest.TestCase):
     WAY = CTRL_C
 
 
-class Failure(Commands, Logged):
+class Failure(Commands, unittest.TestCase):
     WAY = FAILURE
     test_3_restart = None   # the keepers do its work, so it has no child that could fail
 
 
-class PowerCut(Commands, Logged):
+class PowerCut(Commands, unittest.TestCase):
     WAY = POWER_CUT
 
 
@@ -281,7 +276,3 @@ class RegionCtrlC(RegionCommands, RegionCase):
 
 class RegionPowerCut(RegionCommands, RegionCase):
     WAY = POWER_CUT
-
-
-if __name__ == "__main__":
-    main()

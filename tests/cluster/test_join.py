@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A node leaves the cluster, and a new one joins it by `pcs cluster node add` alone,
 while clients write."""
-import os
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-import pcsd  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import address  # noqa: E402
-from kept import Kept  # noqa: E402
-from nodefiles import INTERCONNECT_NET  # noqa: E402
-from stage import Fault, now_ms  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import Fault, now_ms
+from tests.lab import pcsd
+from tests.lab.cluster import address
+from tests.lab.nodefiles import INTERCONNECT_NET
+
+pytestmark = pytest.mark.rotating
 
 DATADIR = database.DATADIR
 CHANGED_S, BUILT_S = 30, 120
@@ -34,7 +30,7 @@ esac
 
 
 class Join(Kept):
-    NAME, NODES = "join", 4
+    NODES = 4
 
     @classmethod
     def setUpClass(cls):
@@ -183,6 +179,3 @@ class Join(Kept):
         """The node's line in the table."""
         shown = self.lab.exec_(self.primary, "gaussha", "status").stdout
         return next(line for line in shown.splitlines() if line.startswith(f"{node} "))
-
-
-main()

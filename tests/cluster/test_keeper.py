@@ -1,26 +1,21 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Keepers among themselves: views, strangers, deaths of every kind.  No
 database runs here; the record of one is kept all the same."""
 import json
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import keepers  # noqa: E402
-from closing import main  # noqa: E402
-from kept import ByHand  # noqa: E402
+from tests.harness import keepers
+from tests.harness.kept import ByHand
+
+pytestmark = pytest.mark.rotating
 
 NODES = ("n1", "n2", "n3")
 PLACE = "node={} datadir=/var/lib/opengauss/none gausshome=/opt/openGauss ndatabases=3"
 
 
 class KeepersAmongThemselves(ByHand):
-    NAME = "keeper"
 
     @classmethod
     def setUpClass(cls):
@@ -196,7 +191,3 @@ class KeepersAmongThemselves(ByHand):
         lines = dict(line.split(":", 1) for line in text.splitlines() if ":" in line)
         own = int(lines["RssAnon"].split()[0])
         self.assertLess(own, 10 * 1024, "kB of its own memory")
-
-
-if __name__ == "__main__":
-    main()

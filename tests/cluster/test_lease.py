@@ -1,18 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A primary that nobody hears any more ends by itself, in time, and a healthy one
 never does: without any fencing, and with a Pacemaker that lets it run on."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import LabError, Stage, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import LabError, Stage, now_ms
+
+pytestmark = pytest.mark.rotating
 
 # token 1.0, twice consensus 1.2, no device, and 1 s; and another.
 WAIT_S = 5.4
@@ -30,7 +27,7 @@ class Unfenced(Stage):
 
 
 class Leases(Kept):
-    NAME, STAGE = "lease", Unfenced
+    STAGE = Unfenced
 
     def setUp(self):
         self.stage.wait_whole()
@@ -210,7 +207,3 @@ class Leases(Kept):
         self.judge(fault)
         self.assertEqual(database.sql(self.lab, old, "select count(*) from pg_class "
                                       "where relname = 'alone'"), "0")
-
-
-if __name__ == "__main__":
-    main()

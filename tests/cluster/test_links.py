@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One link of three is broken, one way, and stays so: between two standbys, and
 between the primary and a standby.  Corosync alone would form its ring anew again and
@@ -8,18 +7,16 @@ LINKS_S: for so many seconds (default 18).
 """
 import contextlib
 import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Fault, now_ms  # noqa: E402
-from cluster import PowerCut  # noqa: E402
-import database  # noqa: E402
-import rights  # noqa: E402
+from tests.harness import database, rights
+from tests.harness.kept import Kept
+from tests.harness.stage import Fault, now_ms
+from tests.lab.cluster import PowerCut
+
+pytestmark = pytest.mark.rotating
 
 BROKEN_S = float(os.environ.get("LINKS_S", "18"))
 SILENCE_S = 3       # less than a power cut costs
@@ -28,7 +25,6 @@ UNFIT_S = 11        # a database that is away for less is being restarted
 
 
 class Links(Kept):
-    NAME = "links"
 
     def setUp(self):
         self.wait_whole()
@@ -140,7 +136,3 @@ class Links(Kept):
             self.lab.exec_(node, "pkill", "-STOP", "-x", "corosync", check=True)
             self.let_it_boot(until)
             self.lab.exec_(node, "pkill", "-CONT", "-x", "corosync")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,30 +1,26 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """mode=lite: two databases of three are managed, no setting is touched, one
 failover is made, and somebody rearms."""
-import os
-import sys
+import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Logged  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
-import database  # noqa: E402
-import keepers  # noqa: E402
-from test_zones import taught  # noqa: E402
+from tests.harness import database, keepers
+from tests.harness.deployments import taught
+from tests.harness.stage import Stage, now_ms
+
+pytestmark = pytest.mark.rotating
 
 MANAGED, ALONE = ("n1", "n2"), "n3"
 NAMES = {"n1": "ANY 1(dn_6002)", "n2": "ANY 1(dn_6001)"}
 SETTINGS = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf")
 
 
-class TwoOfThree(Logged):
+class TwoOfThree(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         keepers.build()
-        cls.stage = Stage("lite", nodes=3)
+        cls.stage = Stage(nodes=3)
         cls.addClassCleanup(cls.stage.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
         cls.lab = cls.stage.lab
@@ -204,7 +200,3 @@ class TwoOfThree(Logged):
         self.lab.wait_until(lambda: self.promotion(other) == "", 30,
                             f"{other} may be promoted", 0.3)
         self.assertEqual(self.settings(primary), was)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,19 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """pg_hba.conf admits the owner from every node by `trust`: local_access keeps the
 nodes' other users from saying that they are the owner."""
-import os
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from cluster import VIP, address  # noqa: E402
-from stage import Stage, without  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import Stage, without
+from tests.lab.cluster import VIP, address
+
+pytestmark = pytest.mark.rotating
 
 STRANGER = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 # As one of openGauss's own tools: it admits its first user by no other name.
@@ -30,7 +27,6 @@ except ConnectionRefusedError:
     print("refused")
 """
 
-
 # Sends an SSLRequest, to which a server replies with one byte.
 EARLY = """
 import socket, struct, sys
@@ -44,7 +40,6 @@ for one in early:
     except (ConnectionResetError, TimeoutError, socket.timeout):
         print("cut")
 """
-
 
 SERVER = """
 import select, socket, sys
@@ -62,7 +57,7 @@ class Upgraded(Stage):
 
 
 class LocalAccess(Kept):
-    NAME, STAGE, said = "access", Upgraded, ""
+    STAGE, said = Upgraded, ""
 
     def setUp(self):
         self.stage.wait_whole()
@@ -346,7 +341,3 @@ class LocalAccess(Kept):
         self.lab.exec_(self.standby, "systemctl", "restart", "gausshad", check=True)
         self.lab.wait_until(lambda: not any(self.rules(node) for node in self.stage.names), 180,
                             "no node has the rules")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,21 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """max_lag_bytes: the node of a primary that commits alone is lost.  The standby takes
 over if it lacks no more WAL than the limit, and otherwise waits."""
 import json
-import os
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-import pairs  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import FAILOVER_S, now_ms  # noqa: E402
-from test_quorum_pair import PairStage  # noqa: E402
+from tests.harness import database, pairs
+from tests.harness.kept import Kept
+from tests.harness.pair_stage import PairStage
+from tests.harness.stage import FAILOVER_S, now_ms
+
+pytestmark = pytest.mark.rotating
 
 LIMIT = 2 << 20
 ROW_BYTES = 1000
@@ -44,7 +39,7 @@ class Limited(PairStage):
 
 
 class Loss(Kept):
-    NAME, NODES, STAGE = "loss", 2, Limited
+    NODES, STAGE = 2, Limited
 
     def setUp(self):
         """The standby's stream is cut, and the primary commits alone."""
@@ -140,7 +135,3 @@ class Loss(Kept):
         self.stage.power_on(self.old)
         self.assertEqual(self.stage.need_primary(), self.new)
         self.assertEqual(self.sql(self.old, "select count(*) from ballast"), "0")
-
-
-if __name__ == "__main__":
-    main()

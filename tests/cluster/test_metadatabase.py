@@ -1,23 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """History in a metadatabase, a PostgreSQL on the client's host: away and back,
 nothing lost, nothing twice, and no client waits for it."""
 import contextlib
 import json
-import os
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."),
-                os.path.join(HERE, "..", "agent"),
-                os.path.join(HERE, "..", "lab"), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from cluster import address  # noqa: E402
-from test_failover import Bed  # noqa: E402
-import database  # noqa: E402
-import plain_postgres  # noqa: E402
+from tests.agent import plain_postgres
+from tests.harness import database
+from tests.harness.kept import Bed
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
 
 SECRET = "not to be seen"
 # One that could not be told is tried again after 15 s; others than the primary
@@ -27,7 +22,7 @@ DEADLINE_S = 15  # of who tells it, cpg/metadatabase/export_request.h
 
 
 class Metadatabase(Bed):
-    NAME, NODES = "metadatabase", 3
+    NODES = 3
 
     @classmethod
     def setUpClass(cls):
@@ -193,7 +188,3 @@ class Metadatabase(Bed):
                                 "it is forgotten", 1)
         for node in self.stage.names:
             self.assertNotIn("metadatabase", self.gaussha(node, "status", "--json"))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,18 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The switch silently drops the long packets of one of three nodes; short ones pass."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import narrow
 
-from closing import main  # noqa: E402
-import narrow  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 
 class Three(narrow.Narrow):
-    NAME = "mtu"
 
     def test_a_narrow_standby_is_excluded_until_its_link_heals(self):
         node = self.standbys[0]
@@ -45,7 +40,3 @@ class Three(narrow.Narrow):
         self.wait_named(new, f"1000 bytes are lost from {self.primary}")
         self.assert_served(new)
         self.assertEqual(sorted(self.stage.status().online), self.standbys)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Lost long packets in a pair and with five nodes, with other MTUs, and with Corosync's
 default settings."""
-import os
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from test_quorum_pair import PairStage  # noqa: E402
-from switch import NETS, port  # noqa: E402
-import narrow  # noqa: E402
+from tests.harness import narrow
+from tests.harness.pair_stage import PairStage
+from tests.lab.switch import NETS, port
+
+pytestmark = pytest.mark.rotating
+
+
+
 
 
 def set_interfaces(lab, node, *settings):
@@ -20,7 +20,7 @@ def set_interfaces(lab, node, *settings):
 
 
 class Pair(narrow.Narrow):
-    NAME, NODES, STAGE = "mtupair", 2, PairStage
+    NODES, STAGE = 2, PairStage
 
     def test_the_primary_of_a_pair_serves_alone(self):
         self.lab.narrow(1400, self.standbys[0])
@@ -32,7 +32,7 @@ class Pair(narrow.Narrow):
 
 
 class Five(narrow.Narrow):
-    NAME, NODES = "mtufive", 5
+    NODES = 5
 
     def corosync_mtu(self, node):
         return [int(line.split()[-1]) for line in self.lab.logs([node])
@@ -60,7 +60,7 @@ class Passive(narrow.QuickToken):
 
 
 class Defaults(narrow.Narrow):
-    NAME, STAGE = "mtudefaults", Passive
+    STAGE = Passive
 
     def test_a_narrow_link_that_corosync_uses_alone_does_not_end_the_service(self):
         node = self.standbys[0]
@@ -86,7 +86,3 @@ class Defaults(narrow.Narrow):
         self.wait_no_finding()
         self.assert_primary_stayed()
         self.assertTrue(self.stage.is_whole())
-
-
-if __name__ == "__main__":
-    main()

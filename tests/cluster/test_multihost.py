@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clients that know all nodes instead of an address: the faults of the demo."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness.deployments import taught
+from tests.harness.kept import Bed
 
-from closing import main  # noqa: E402
-from test_failover import Bed  # noqa: E402
-from test_zones import taught  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 
 class EveryNodeByName(Bed):
-    NAME, NODES = "multihost", 3
+    NODES = 3
 
     @classmethod
     def setUpClass(cls):
@@ -49,7 +45,3 @@ class EveryNodeByName(Bed):
 
     def test_they_follow_a_switchover(self):
         self.assert_followed(self.stage.switchover())
-
-
-if __name__ == "__main__":
-    main()

@@ -1,20 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One primary and eight standbys in two cities and three centres: the primary's
 node, or its database alone, is lost again and again, and nobody does anything
 about it."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from stage import LabError, now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
-from test_zones import follow  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.deployments import follow
+from tests.harness.kept import Bed
+from tests.harness.stage import LabError, now_ms
+
+pytestmark = pytest.mark.rotating
 
 ZONES = {"az1": ("n1", "n2", "n3", "n4"), "az2": ("n5", "n6", "n7"), "az3": ("n8", "n9")}
 WANTED = {"az1": 1, "az2": 2}   # synchronous standbys, by the zones that are to have any
@@ -28,7 +25,7 @@ def zone_of(node):
 
 
 class OneAndEight(Bed):
-    NAME, NODES = "nine", 9
+    NODES = 9
     spoiled = set()             # their databases cannot be started
 
     @classmethod
@@ -199,7 +196,3 @@ class OneAndEight(Bed):
         self.lab.power_on("n2")
         fault = self.stage.settled("a fifth returns", begun, old, lambda new: new != old)
         self.assert_nothing_lost(fault)
-
-
-if __name__ == "__main__":
-    main()

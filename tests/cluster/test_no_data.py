@@ -1,23 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A node loses its data directory while clients write."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import now_ms
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import now_ms  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 DATADIR = database.DATADIR
 OWN_RULE = "# of this node only"
 
 
 class NoData(Kept):
-    NAME = "no-data"
 
     def setUp(self):
         self.stage.wait_whole()
@@ -98,6 +93,3 @@ class NoData(Kept):
         self.on("n1", "pcs resource cleanup db")
         self.stage.wait_whole()
         self.assertIn(rules, self.on(node, f"cat {hba}"))
-
-
-main()

@@ -1,23 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster whose kernel has no pidfd, as RHEL 8's: a process that is killed, a
 switchover, a stop."""
 import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
+from tests.harness.kept import Kept
+
+pytestmark = pytest.mark.rotating
 
 STOP_S = 120    # a stop's timeout, of which one that sees no end takes most
 PIDFD = "import os; os.pidfd_open(os.getpid())"
 
 
 class OldKernel(Kept):
-    NAME = "oldkernel"
 
     @classmethod
     def setUpClass(cls):
@@ -64,7 +61,3 @@ class OldKernel(Kept):
         self.lab.exec_("n1", "pcs", "node", "unstandby", standby, check=True)
         self.stage.wait_whole()
         self.assertEqual(self.stage.wait_no_complaint(), [])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,24 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A pair with the gateway as quorum device: whichever node is lost, the other one
 serves as soon as the lost one was fenced."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+from tests.harness.kept import Kept
+from tests.harness.pair_stage import PairStage
+from tests.harness.stage import now_ms
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import now_ms  # noqa: E402
-from test_quorum_pair import PairStage  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 SILENCE_S = 15      # a lease is waited for where nobody fences, and takes 7.4
 
 
 class Pair(Kept):
-    NAME, NODES, STAGE = "pair", 2, PairStage
+    NODES, STAGE = 2, PairStage
 
     def setUp(self):
         self.stage.wait_synchronous()
@@ -41,7 +36,3 @@ class Pair(Kept):
 
     def test_the_standby_goes_on_alone_when_the_primary_is_lost(self):
         self.lose(self.stage.need_primary())
-
-
-if __name__ == "__main__":
-    main()

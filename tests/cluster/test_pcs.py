@@ -1,18 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What administrators' tools make of the agents: pcs, crm_resource, the
 schemas, ocf-tester."""
-import os
 import re
 import subprocess
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, "..")]
+import pytest
 
-from cluster import Lab  # noqa: E402
-from closing import main  # noqa: E402
+from tests.lab.cluster import Lab
+
+pytestmark = pytest.mark.rotating
 
 AGENTS = ("opengauss", "vip")
 DATADIR = "/var/lib/opengauss/db"
@@ -24,7 +21,7 @@ DATABASE = (f"datadir={DATADIR}", "gausshome=/opt/openGauss")
 class PcsKnowsTheAgents(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.lab = Lab("pcs")
+        cls.lab = Lab()
         cls.addClassCleanup(cls.lab.down)
         cls.lab.down()
         cls.lab.up(3)
@@ -133,7 +130,3 @@ class PcsKnowsTheAgents(unittest.TestCase):
                        "cidr_netmask=24", "/usr/lib/ocf/resource.d/gaussha/vip")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertIn("passed all tests", done.stdout)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,18 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A packet filter closes the database's ports while Corosync keeps working.  The primary
 hands over if that helps, and status, check and the metrics name the port."""
-import os
 import re
 import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from database import PORT, sql  # noqa: E402
-from stage import now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
+from tests.harness.database import PORT, sql
+from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
+
+pytestmark = pytest.mark.rotating
 
 REPLICATION = f"{PORT + 1}-{PORT + 5}"
 DROP = f"tcp dport {REPLICATION} drop"
@@ -76,7 +74,7 @@ class Filtered(Bed):
 
 
 class Pair(Filtered):
-    NAME, NODES = "ports-pair", 2
+    NODES = 2
 
     def test_a_pair_waits_or_commits_alone(self):
         self.add_filter(self.primary, "input", DROP)
@@ -89,7 +87,6 @@ class Pair(Filtered):
 
 
 class Three(Filtered):
-    NAME = "ports"
 
     def test_dropped_on_the_way_in(self):
         self.add_filter(self.primary, "input", DROP)
@@ -162,7 +159,3 @@ class Three(Filtered):
         self.stage.wait(lambda: [self.lab.attribute(node, "master-db") for node in (self.primary, self.standby)]
                         == ["1000", "20"], 30, "the primary keeps its score, and the standby comes last")
         self.assert_same_primary()
-
-
-if __name__ == "__main__":
-    main()

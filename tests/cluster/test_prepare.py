@@ -1,20 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha prepare on new hosts: it installs openGauss from its archives, sets up what
 a node needs, and changes nothing when it is typed again."""
 import hashlib
 import os
 import subprocess
-import sys
 import tarfile
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from cluster import CHECKOUT, INSTALLATION, Lab  # noqa: E402
+from tests.lab.cluster import CHECKOUT, INSTALLATION, Lab
+
+pytestmark = pytest.mark.rotating
 
 SERVER = "openGauss-Server-6.0.2-openEuler22.03-x86_64.tar.bz2"
 ALL = "openGauss-All-6.0.2-openEuler22.03-x86_64.tar.gz"
@@ -102,7 +100,7 @@ def pack(directory):
 class Prepare(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.lab = Lab(os.environ.get("LAB_NAME") or "prepare")
+        cls.lab = Lab()
         cls.lab.down()
         none = tempfile.TemporaryDirectory(dir=f"{CHECKOUT}/build")
         cls.addClassCleanup(none.cleanup)
@@ -326,7 +324,3 @@ class Prepare(unittest.TestCase):
         self.on("n3", "test -L /root/og.tar.bz2")
         self.assertEqual(self.on(
             "n3", f"cd {INSTALLATION} && stat -c %U notes bin/gs_initdb"), "root\nomm\n")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,20 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The quorum device in a pair: the faults that matter most, its own death, and
 its set-up.  All faults, many times each: tests/cluster/quorum_table."""
-import os
-import sys
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "lab"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-import pairs  # noqa: E402
-import pcsd  # noqa: E402
-import rights  # noqa: E402
-from cluster import Lab  # noqa: E402
-from closing import main  # noqa: E402
+from tests.harness import pairs, rights
+from tests.lab import pcsd
+from tests.lab.cluster import Lab
+
+pytestmark = pytest.mark.rotating
 
 
 def write_log(pair, name):
@@ -26,7 +22,7 @@ def write_log(pair, name):
 class Device(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.pair = pairs.Pair(Lab("quorum"))
+        cls.pair = pairs.Pair(Lab())
         cls.addClassCleanup(cls.pair.lab.down)
         cls.pair.up()
         cls.pair.wait_relay()
@@ -185,7 +181,7 @@ class Required(unittest.TestCase):
     each other."""
 
     def test_a_gateway_that_must_relay_and_does_not_lets_nobody_act_alone(self):
-        with Lab("quorumstrict") as lab:
+        with Lab() as lab:
             pair = pairs.Pair(lab, relay="required")
             pair.up()
             pair.wait_relay()
@@ -211,7 +207,7 @@ class Halves(unittest.TestCase):
     """Four nodes."""
 
     def test_of_two_halves_of_four_nodes_exactly_one_acts(self):
-        with Lab("quorumfour") as lab:
+        with Lab() as lab:
             pair = pairs.Pair(lab, 4)
             pair.up()
             pair.wait_relay()
@@ -231,7 +227,7 @@ class SetUp(unittest.TestCase):
     """A pair as pcs sets it up, with two_node, that runs."""
 
     def test_a_running_pair_gets_the_device_and_loses_it_again(self):
-        with Lab("quorumset") as lab:
+        with Lab() as lab:
             lab.down()
             lab.up(2)
             self.assertIn("2Node", lab.exec_("n1", "corosync-quorumtool", "-s").stdout)
@@ -256,7 +252,7 @@ class SetUp(unittest.TestCase):
 
     def test_pcs_adds_a_node_to_a_cluster_with_the_device(self):
         """Where nothing was typed, and pcs starts a service for the device."""
-        with Lab("quorumadd") as lab:
+        with Lab() as lab:
             lab.down()
             lab.up(3)
             pcsd.start(lab, lab.nodes())
@@ -269,7 +265,3 @@ class SetUp(unittest.TestCase):
             lab.wait_until(lambda: len(lab.online()) == 3, 60, "three nodes are online")
             lab.wait_until(lambda: "A,V" in lab.exec_(
                 "n3", "corosync-quorumtool", "-s").stdout, 20, "its device votes")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,23 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A pair with the gateway as quorum device, the resources of README.md, a client
 that writes all the time, and the judge."""
-import os
-import sys
 import threading
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import keepers  # noqa: E402
-import pairs  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from proven import Proven  # noqa: E402
-from stage import CHECKOUT, Stage, now_ms  # noqa: E402
+from tests.harness import keepers, pairs
+from tests.harness.kept import Kept
+from tests.harness.pair_stage import PairStage, ProvenPair
+from tests.harness.stage import CHECKOUT, now_ms
+
+pytestmark = pytest.mark.rotating
 
 AWAY_S = 5      # a lease is waited for for 7.4
 # Stops the quorum device as soon as it has lost corosync.
@@ -34,39 +29,12 @@ wait
 """
 
 
-class PairStage(Stage):
-    """sync_least=0: a node that is alone, and may act, goes on alone."""
-
-    def start_lab(self):
-        self.lab.down()
-        self.lab.up(self.count, token=pairs.TOKEN_MS, fence=True, wait=False,
-                    quorum=pairs.device())
-
-    def taught(self, name):
-        return pairs.with_parameters(super().taught(name), "sync_least=0")
-
-    def wait_synchronous(self):
-        """Every commit is on both nodes: either may be lost now."""
-        self.wait_whole()
-        self.wait(self.all_standbys_count, 30, "the standby is waited for")
-
-    def begin(self, case):
-        """Every commit is on both nodes, and a client writes until the case has ended:
-        (primary, standby)."""
-        self.set_up()
-        case.addCleanup(self.drop_writer)
-        self.wait_synchronous()
-        self.begin_writing()
-        primary = self.need_primary()
-        return primary, next(node for node in self.names if node != primary)
-
-
 class Vouched(unittest.TestCase):
     """Without gateway a survivor stops; an administrator can say that the other
     is off."""
 
     def test_a_standby_without_gateway_is_promoted_on_an_administrator_s_word(self):
-        with PairStage("quorumvouched", nodes=2) as stage:
+        with PairStage(nodes=2) as stage:
             old, new = stage.begin(self)
             begun = now_ms()
             stage.lab.cut("gateway")
@@ -92,7 +60,7 @@ class Vouched(unittest.TestCase):
 
 class Isolated(unittest.TestCase):
     def test_an_isolated_primary_is_replaced_by_the_one_standby_without_losing_a_row(self):
-        with PairStage("quorumpair", nodes=2) as stage:
+        with PairStage(nodes=2) as stage:
             old, _ = stage.begin(self)
             begun = now_ms()
             stage.lab.cut(old)
@@ -111,19 +79,10 @@ class Isolated(unittest.TestCase):
             stage.power_on(old)
 
 
-class ProvenPair(Proven, PairStage):
-    """Without power fencing."""
-
-    def start_lab(self):
-        self.lab.down()
-        self.lab.up(self.count, token=pairs.TOKEN_MS, fence=False, wait=False,
-                    quorum=pairs.device(), properties={"stonith-enabled": "true"})
-
-
 class Returning(unittest.TestCase):
     def test_a_standby_that_is_away_for_seconds_costs_these_seconds(self):
         """Less than the primary has to wait before it may go on alone."""
-        with ProvenPair("quorumreturning", nodes=2) as stage:
+        with ProvenPair(nodes=2) as stage:
             primary, standby = stage.begin(self)
             begun = now_ms()
             stage.lab.cut(standby)
@@ -155,7 +114,7 @@ class GuardedPair(ProvenPair):
 
 
 class Guarded(Kept):
-    NAME, NODES, STAGE = "quorumguarded", 2, GuardedPair
+    NODES, STAGE = 2, GuardedPair
 
     def setUp(self):
         self.stage.wait_synchronous()
@@ -195,7 +154,7 @@ class Guarded(Kept):
 
 
 class Survivor(Kept):
-    NAME, NODES, STAGE = "quorumsurvivor", 2, GuardedPair
+    NODES, STAGE = 2, GuardedPair
 
     def test_a_rebooted_node_serves_alone_after_gaussha_survive(self):
         """Its Pacemaker has never seen the other node, and cannot fence it."""
@@ -231,7 +190,7 @@ class Boot(unittest.TestCase):
         starting.join()
 
     def test_a_pair_that_boots_with_its_links_cut_is_whole_when_they_are_mended(self):
-        with PairStage("quorumboot", nodes=2) as stage:
+        with PairStage(nodes=2) as stage:
             stage.set_up()
             self.addCleanup(stage.drop_writer)
             stage.begin_writing()
@@ -286,7 +245,7 @@ class Halves(unittest.TestCase):
         return stage.settled("halves", begun, old), watch
 
     def test_of_four_nodes_cut_into_halves_one_half_serves_and_no_row_is_lost(self):
-        with PairStage("quorumhalves", nodes=4) as stage:
+        with PairStage(nodes=4) as stage:
             self.addCleanup(stage.drop_writer)
             try:
                 fault, watch = self.fault(stage)
@@ -298,7 +257,3 @@ class Halves(unittest.TestCase):
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
             self.assertGreater(judged["acknowledged"], 0)
             self.assertEqual(watch.apart(), [])
-
-
-if __name__ == "__main__":
-    main()

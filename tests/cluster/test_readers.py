@@ -1,18 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Readers block a standby's replay in every way, and then another node must take over."""
 import json
 import os
 import re
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+
+pytestmark = pytest.mark.rotating
 
 PSQL = f"psql -XAtq -h {database.SOCKETS} -p {database.PORT + 1}"
 SNAPSHOT = "begin isolation level repeatable read; select count(*) from sales;"
@@ -24,7 +22,6 @@ GO_ON = "/tmp/readers-go-on"
 
 
 class Readers(Kept):
-    NAME = "readers"
 
     def setUp(self):
         self.stage.wait_whole()
@@ -194,7 +191,3 @@ class Readers(Kept):
         self.assertEqual(self.sessions(self.busy, "innocent"), reader)
         self.lab.exec_(self.busy, "rmdir", path, check=True)
         self.stage.wait_server(lambda node: node != self.primary, "another node serves")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,20 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The link between two regions: secured as doc/second-region.md says, and what
 gaussha check finds about it."""
 import json
-import os
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from region_case import RegionCase  # noqa: E402
-from stage import CHECKOUT, now_ms  # noqa: E402
-import database  # noqa: E402
-from cluster import address  # noqa: E402
+from tests.harness import database
+from tests.harness.region_case import RegionCase
+from tests.harness.stage import CHECKOUT, now_ms
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
 
 WORD = "Kx7pQ2mZr9"
 HBA = f"{database.DATADIR}/pg_hba.conf"
@@ -41,7 +38,7 @@ def taught(beginning):
 class Link(RegionCase):
     @classmethod
     def setUpClass(cls):
-        cls.make_stage("region-link")
+        cls.make_stage()
         try:
             cls.set_up()
         except database.LabError:
@@ -232,7 +229,3 @@ class Link(RegionCase):
         for each in (node, self.primary):
             self.await_finding(each, "warning: cstore_buffers is .*'32MB'.* => "
                                ".*sync_config_strategy=none_node")
-
-
-if __name__ == "__main__":
-    main()

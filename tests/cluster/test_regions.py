@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two regions, with a client that writes.
 
@@ -7,18 +6,19 @@ import base64
 import json
 import os
 import re
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from region_case import RegionCase  # noqa: E402
-from regions import KEY, VIPS  # noqa: E402
-from stage import now_ms  # noqa: E402
-import database  # noqa: E402
-from cluster import address  # noqa: E402
+from tests.harness import database
+from tests.harness.region_case import RegionCase
+from tests.harness.regions import KEY, VIPS
+from tests.harness.stage import now_ms
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
+
+HERE = os.path.dirname(os.path.realpath(__file__))
 
 ROUNDS = int(os.environ.get("ROUNDS", "1"))
 NODES = int(os.environ.get("REGION_NODES", "4"))
@@ -28,7 +28,7 @@ KEPT = re.compile(r"(n\d): its former data is kept in (\S+) until you delete it"
 class TwoRegions(RegionCase):
     @classmethod
     def setUpClass(cls):
-        cls.make_stage("regions", NODES)
+        cls.make_stage(NODES)
         cls.stage.set_up()
         cls.stage.introduce()
         cls.attached = cls.stage.command("south", "follow")
@@ -550,7 +550,3 @@ class TwoRegions(RegionCase):
         self.lab.power_off(node)
         database.sql(self.lab, self.head(self.first), "create table filler as select generate_series(1, 1000000)")
         return node
-
-
-if __name__ == "__main__":
-    main()

@@ -1,26 +1,22 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Nodes that are off are taken out of the cluster for good, and what they do when they
 come back.  doc/deployments.md teaches it."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.deployments import taught
+from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
+from tests.lab import pcsd
 
-from closing import main  # noqa: E402
-from stage import now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
-from test_zones import taught  # noqa: E402
-import database  # noqa: E402
-import pcsd  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 STAYING, REMOVED = ("n1", "n2", "n3"), ("n4", "n5")
 
 
 class Removal(Bed):
     """Five nodes with a pcsd each."""
-    NAME, NODES = "removal", 5
+    NODES = 5
 
     @classmethod
     def setUpClass(cls):
@@ -125,7 +121,3 @@ class Removal(Bed):
         fault = self.stage.settled("added", begun, primary, lambda new: new == primary)
         self.assert_nothing_lost(fault)
         self.assertEqual(self.stage.wait_no_complaint(), [])
-
-
-if __name__ == "__main__":
-    main()

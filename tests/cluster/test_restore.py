@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """After a wrong DELETE, one command takes all nodes back to a backup.
 
@@ -9,16 +8,15 @@ import json
 import os
 import shlex
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import LabError, now_ms  # noqa: E402
-from cluster import address  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import LabError, now_ms
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.rotating
 
 MB = int(os.environ.get("RESTORE_MB", "8"))
 ROWS_PER_MB, BATCH_MB = 128, 100    # a row fills a page
@@ -32,7 +30,6 @@ ARCHIVER = "/usr/libexec/gaussha/gaussha-archive"
 
 
 class Restore(Kept):
-    NAME = "restore"
 
     @classmethod
     def setUpClass(cls):
@@ -261,7 +258,3 @@ class Restore(Kept):
         self.stage.begin_writing()
         self.stage.wait_answer(now_ms(), 20)
         self.assertEqual(self.stage.wait_no_complaint(), [])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,25 +1,22 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The cluster's own services, on nodes without a power switch: one that ends comes
 back by itself, and an administrator may stop them in maintenance."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from proven import Proven  # noqa: E402
-from stage import Fault, now_ms  # noqa: E402
+from tests.harness.kept import Kept
+from tests.harness.proven import Proven
+from tests.harness.stage import Fault, now_ms
+
+pytestmark = pytest.mark.rotating
 
 LONGER_THAN_A_LEASE_S = 6
 SILENCE_S = 3
 
 
 class Services(Kept):
-    NAME, STAGE = "services", Proven
+    STAGE = Proven
 
     def setUp(self):
         self.stage.wait_whole()
@@ -78,7 +75,3 @@ class Services(Kept):
         self.assertEqual(self.stage.need_primary(), self.primary)
         self.assertEqual(self.stage.postmaster(self.primary), pid)
         self.assert_unnoticed()
-
-
-if __name__ == "__main__":
-    main()

@@ -1,21 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What an administrator does with standbys while clients write: names those that
 are weak, restarts and rebuilds them, compares them, and lets a disk fill."""
 import json
-import os
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-from cluster import CLIENT, address  # noqa: E402
-from closing import main  # noqa: E402
-from draining import Draining  # noqa: E402
-from kept import Kept  # noqa: E402
-from reporting import Reporting  # noqa: E402
-from stage import now_ms  # noqa: E402
+from tests.harness import database
+from tests.harness.draining import Draining
+from tests.harness.kept import Kept
+from tests.harness.reporting import Reporting
+from tests.harness.stage import now_ms
+from tests.lab.cluster import CLIENT, address
+
+pytestmark = pytest.mark.rotating
 
 DELAY_S = 40
 ARCHIVE = "/var/lib/opengauss/archive"
@@ -23,6 +20,7 @@ ARCHIVER = "/usr/libexec/gaussha/gaussha-archive"
 # Writes what is posted to it into a file, a line each.
 LISTENER = """
 import http.server, sys
+
 
 class Hook(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
@@ -37,7 +35,6 @@ http.server.HTTPServer(("", 8080), Hook).serve_forever()
 
 
 class Standbys(Draining, Reporting, Kept):
-    NAME = "standbys"
 
     def setUp(self):
         self.stage.wait_whole()
@@ -294,7 +291,3 @@ class Standbys(Draining, Reporting, Kept):
         self.stage.power_on(fault.old)
         for node in self.stage.names:
             self.reload(node, "archive_mode=off")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,14 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Files, disks and programs beside the primary are full, gone or read-only: it
 goes on serving.  doc/developers/surroundings.md has the list."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import now_ms  # noqa: E402
+from tests.harness.kept import Kept
+from tests.harness.stage import now_ms
+
+pytestmark = pytest.mark.rotating
 
 # Several monitors of each kind, and more than a lease.
 WATCHED_S = 25
@@ -19,7 +16,6 @@ LIBPQ = "$(readlink -f $(ldconfig -p | awk '/libpq.so.5 /{print $NF; exit}'))"
 
 
 class Surroundings(Kept):
-    NAME = "surroundings"
 
     def break_and_watch(self, spoil, mend):
         """The same process serves all the time, its clients wait for nothing, and the
@@ -89,7 +85,3 @@ class Surroundings(Kept):
         self.break_and_watch("cp /etc/resolv.conf /etc/resolv.before; "
                              "echo nameserver 10.99.0.77 >/etc/resolv.conf",
                              "cat /etc/resolv.before >/etc/resolv.conf")
-
-
-if __name__ == "__main__":
-    main()

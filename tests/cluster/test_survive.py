@@ -1,28 +1,24 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two of three nodes are lost for good: one command has the third one serve.  The
 two come back all the same, and must do nothing."""
 import json
-import os
 import subprocess
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import LabError, now_ms  # noqa: E402
-import database  # noqa: E402
-import pcsd  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import LabError, now_ms
+from tests.lab import pcsd
+
+pytestmark = pytest.mark.rotating
 
 SERVED_S = 15       # after the command
 WATCHED_S = 18      # longer than the nodes that come back need to promote
 
 
 class Survive(Kept):
-    NAME = "survive"
 
     @classmethod
     def setUpClass(cls):
@@ -115,7 +111,3 @@ class Survive(Kept):
         pcsd.let_in(self.lab, left, lost)
         self.stage.wait_whole()
         self.assertEqual(self.stage.need_primary(), left)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A rebuild overwrites data only with a proof that no acknowledged commit is lost.
 Other data is renamed and kept, or its node waits for gaussha rebuild."""
@@ -6,15 +5,14 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from healing import Healing, now_ms  # noqa: E402
-from stage import Fault, LabError  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.healing import Healing, now_ms
+from tests.harness.stage import Fault, LabError
+
+pytestmark = pytest.mark.rotating
 
 DATADIR = database.DATADIR
 PARENT = os.path.dirname(DATADIR)
@@ -23,7 +21,6 @@ BUILT_S = 240
 
 
 class Unproven(Healing):
-    NAME = "unproven"
 
     def setUp(self):
         super().setUp()
@@ -376,7 +373,3 @@ class Unproven(Healing):
         self.delete_copies(old)
         self.stage.wait(lambda: LOST not in self.said(new, "status"), 30, "status is quiet again")
         self.assertIn("acknowledged commits were lost", self.said(new, "history"))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Three nodes are upgraded from the release before, one after the other, and go
 back to it, under a database that runs and a client that writes; while they are of
 two releases a process is killed, a power is cut and the primary is moved.  dpkg
 does it, with the packages' own scripts.  tests/compat/test_mixed.py has more."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "compat"), os.path.join(HERE, ".."), HERE]
+from tests.harness.kept import Kept
+from tests.harness.mixed import CURRENT, FORMER, Mixed
 
-from closing import main  # noqa: E402
-from mixed import CURRENT, FORMER, Mixed  # noqa: E402
-from kept import Kept  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 
 class Upgrade(Kept):
-    NAME, STAGE = "upgrade", Mixed
+    STAGE = Mixed
 
     def keeper(self, node):
         """The oldest of that name: a new child has it too, for a moment."""
@@ -84,7 +80,3 @@ class Upgrade(Kept):
         self.lab.exec_(node, "pcs", "cluster", "start", timeout=120, check=True)
         self.assertTrue(self.keeper(node))
         self.stage.wait_whole()
-
-
-if __name__ == "__main__":
-    main()

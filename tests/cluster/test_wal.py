@@ -1,19 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """WAL that a primary keeps for an absent standby or a replication slot.
 DATA_MB: so much data is loaded first."""
 import json
 import os
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-import database  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Fault, now_ms  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import Fault, now_ms
+
+pytestmark = pytest.mark.rotating
 
 DATA_MB = int(os.environ.get("DATA_MB", "0"))
 BUILT_S = 120 + DATA_MB // 10
@@ -99,7 +97,6 @@ class WalBed(Kept):
 
 
 class Wal(WalBed):
-    NAME = "wal"
 
     def test_1_an_absent_standby_is_given_up_before_the_disk_is_full(self):
         room = int(self.lab.exec_(self.primary, "df", "-BM", "--output=avail", database.DATADIR,
@@ -150,7 +147,3 @@ class Wal(WalBed):
         self.assertIn("idle", self.slots())
         self.sql("select pg_drop_replication_slot('idle')")
         self.wait("nothing is left to say", lambda: "slot" not in self.said("status"))
-
-
-if __name__ == "__main__":
-    main()

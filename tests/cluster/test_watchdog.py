@@ -1,20 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The watchdog resets the node of a primary whose keeper hangs, before any other
 acts; what ends by itself, or only comes back, it does not touch.  Nothing else
 fences here, and Pacemaker lets a lost primary run on."""
 import os
 import subprocess
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
-from cluster import BUILT  # noqa: E402
+from tests.harness.kept import Kept
+from tests.harness.stage import Stage, now_ms
+from tests.lab.cluster import BUILT
+
+pytestmark = pytest.mark.rotating
 
 # token 1.0, twice consensus 1.2, no device, and 1 s; what the others wait for;
 # and the longest whole number of seconds that fits into a lease with late echoes.
@@ -35,7 +33,7 @@ class Guarded(Stage):
 
 
 class Watchdogs(Kept):
-    NAME, STAGE = "watchdog", Guarded
+    STAGE = Guarded
 
     def setUp(self):
         self.stage.wait_whole()
@@ -301,7 +299,3 @@ class Watchdogs(Kept):
         self.assertRegex(self.checked(standby), r"ok +db +the watchdog /dev/watchdog resets this "
                          r"node when its keeper is silent for 3 s: the lease of 4\.4 s")
         self.assert_reset()
-
-
-if __name__ == "__main__":
-    main()

@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each process of GaussHA is killed on the primary's node, under a client that
 writes: doc/developers/processes.md has what happens."""
-import os
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..", "lab"),
-                os.path.join(HERE, ".."), HERE]
+import pytest
 
-import pairs  # noqa: E402
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from stage import Stage, now_ms  # noqa: E402
+from tests.harness import pairs
+from tests.harness.kept import Kept
+from tests.harness.stage import Stage, now_ms
+
+pytestmark = pytest.mark.rotating
 
 PROCESSES = ("gausshad-sql", "gausshad-attrd", "gausshad-links", "gausshad-filter",
              "gausshad-store", "gausshad-cpg", "gausshad", "gaussha-query", "gaussha-vote",
@@ -31,7 +27,7 @@ class WithDevice(Stage):
 
 
 class Processes(Kept):
-    NAME, NODES, STAGE = "workers", 2, WithDevice
+    NODES, STAGE = 2, WithDevice
 
     def pids(self, node, name):
         """The quorum device may have a process of the same name."""
@@ -63,7 +59,3 @@ class Processes(Kept):
                 self.assertEqual(self.stage.postmaster(primary), server)
                 print(f"({name}: again after {again_s:.1f} s, in a view after {view_s:.1f} s, "
                       f"clients waited {judged['silence_s']:.1f} s) ", end="", flush=True)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,37 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two centres in one city and a third elsewhere: who takes over, where copies
 are, and which addresses follow.  doc/deployments.md teaches what is set here."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
+from tests.harness import database
+from tests.harness.deployments import follow
+from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
 
-from closing import main  # noqa: E402
-from stage import CHECKOUT, now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
-import database  # noqa: E402
-import readme  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 ZONES = {"n1": "az1", "n2": "az1", "n3": "az2", "n4": "az2", "n5": "az3"}
 
 
-def taught(block):
-    """The commands of doc/deployments.md."""
-    with open(f"{CHECKOUT}/doc/deployments.md", encoding="utf-8") as file:
-        return readme.commands(file.read(), block)
-
-
-def follow(lab, *blocks):
-    """Types the commands of these blocks on n1."""
-    for block in blocks:
-        for argv in taught(block):
-            lab.exec_("n1", *argv, check=True)
-
-
 class ThreeZones(Bed):
-    NAME, NODES = "zones", 5
+    NODES = 5
 
     @classmethod
     def setUpClass(cls):
@@ -146,7 +129,3 @@ class ThreeZones(Bed):
         self.stage.wait(lambda: self.place("vip-read") != [standby] and on_synchronous(), 40,
                         "vip-read is on another one")
         self.assertEqual(self.stage.need_primary(), "n1")
-
-
-if __name__ == "__main__":
-    main()

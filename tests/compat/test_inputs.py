@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """An input file that a release accepted keeps its meaning.
 
@@ -12,15 +11,17 @@ import os
 import re
 import shlex
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+from tests.compat import inputs
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [HERE, f"{CHECKOUT}/tests"]
-from closing import main  # noqa: E402
-import inputs  # noqa: E402
 
 with open(f"{HERE}/releases", encoding="utf-8") as listed:
     RELEASES = [line.split()[0] for line in listed if not line.startswith("#")]
@@ -216,7 +217,3 @@ class Readers(Case):
                 self.assertIn(RELEASES[-1], read)
                 self.assertEqual(read[TREE][0], f" {meaning}")
                 self.assert_spellings_keep_their_meaning(names, read)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,23 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A keeper of a later release, whose every packet and file has more than today's
 know, joins a cluster, leads it and leaves it again, while clients write."""
-import os
-import sys
+import pytest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, *(os.path.join(HERE, "..", room) for room in ("cluster", "demo", ""))]
+from tests.harness.kept import Kept
+from tests.harness.mixed import CURRENT, OPEN_USR
+from tests.harness.stage import CHECKOUT, now_ms
 
-from closing import main  # noqa: E402
-from kept import Kept  # noqa: E402
-from mixed import CURRENT, OPEN_USR  # noqa: E402
-from stage import CHECKOUT, now_ms  # noqa: E402
+pytestmark = pytest.mark.rotating
 
 KEEPER, LATER = "/usr/sbin/gausshad", "99.0.0"
 
 
 class Later(Kept):
-    NAME = "later"
 
     def run_keeper(self, node, path, version):
         """Another program under the same name; returns when all hear it."""
@@ -66,7 +61,3 @@ class Later(Kept):
         self.stage.switchover(node)
         self.stage.wait_whole()
         self.judge(begun_ms)
-
-
-if __name__ == "__main__":
-    main()

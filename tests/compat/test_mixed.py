@@ -1,18 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clusters that stay of two releases: every fault in every mixture of three nodes,
 fencing by proof, and a pair with its quorum device, under a client that writes."""
-import os
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..", "cluster"), os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from mixed import CURRENT, FORMER, Mixed  # noqa: E402
-from stage import CHECKOUT, FAILOVER_S, now_ms  # noqa: E402
-import pairs  # noqa: E402
+from tests.harness import pairs
+from tests.harness.mixed import CURRENT, FORMER, Mixed
+from tests.harness.stage import CHECKOUT, FAILOVER_S, now_ms
+
+pytestmark = pytest.mark.rotating
 
 
 class Case(unittest.TestCase):
@@ -130,7 +127,3 @@ class Pair(Case):
             self.assertLess((fault.answered_ms - begun) / 1000, FAILOVER_S)
             self.judge(fault)
             stage.power_on(old)
-
-
-if __name__ == "__main__":
-    main()

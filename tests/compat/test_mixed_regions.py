@@ -1,21 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two regions of release 0.5.0 are upgraded and get their key node by node, under a
 client that writes.  The cases build on each other."""
-import os
+import unittest
 import re
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..", "cluster"), os.path.join(HERE, "..", "demo"),
-                os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from kept import Logged  # noqa: E402
-from mixed import CURRENT, OPEN_USR, Mixed  # noqa: E402
-from regions import KEY, MARK, Regions  # noqa: E402
-from stage import CHECKOUT, LabError, now_ms  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.mixed import CURRENT, OPEN_USR, Mixed
+from tests.harness.regions import KEY, MARK, Regions
+from tests.harness.stage import CHECKOUT, LabError, now_ms
+
+pytestmark = pytest.mark.rotating
 
 UNSIGNING = "0.5.0"
 
@@ -23,7 +19,7 @@ UNSIGNING = "0.5.0"
 class MixedRegions(Regions):
     install, dpkg = Mixed.install, Mixed.dpkg
 
-    def __init__(self, name):
+    def __init__(self, name=None):
         super().__init__(name)
         self.versions = {}
 
@@ -33,10 +29,10 @@ class MixedRegions(Regions):
             self.lab.exec_(node, "sh", "-euc", OPEN_USR, check=True)
 
 
-class Upgrade(Logged):
+class Upgrade(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = MixedRegions(os.environ.get("LAB_NAME") or "mixedregions")
+        cls.stage = MixedRegions()
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.stage.set_up()
@@ -134,7 +130,3 @@ class Upgrade(Logged):
         for node in self.stage.names:
             self.await_warning(node, "warning: notices between the regions are not signed")
         self.stage.wait(self.all_hear, 20, "all nodes hear")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,18 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a release offered is offered still: offered.txt beside its samples has
 every program, option, parameter with its default, node attribute, JSON key,
 metric and exit code of it.  More may be offered, nothing less."""
 import glob
 import os
-import sys
 import unittest
+
+import pytest
+
+from tests.compat.offered import offered
+
+pytestmark = pytest.mark.quick
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [HERE, f"{CHECKOUT}/tests"]
-from closing import main  # noqa: E402
-from offered import offered  # noqa: E402
 
 
 class Offered(unittest.TestCase):
@@ -27,7 +28,3 @@ class Offered(unittest.TestCase):
                 promised = file.read().splitlines()
             self.assertGreater(len(promised), 300)
             self.assertEqual([line for line in promised if line not in now], [], path)
-
-
-if __name__ == "__main__":
-    main()

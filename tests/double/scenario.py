@@ -10,7 +10,7 @@ import re
 import threading
 import traceback
 
-import bed as beds
+from tests.double import bed as beds
 
 # Where the installer's file says that dn_6001 is.
 INSTALLED = "/var/lib/opengauss/db"

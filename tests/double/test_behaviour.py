@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What was measured on a real openGauss 6.0.2 without a capture, on the
 double: three nodes, promotion in time, terms, refusal, who may connect."""
@@ -8,8 +8,7 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, os.path.dirname(os.path.realpath(__file__)))
-import bed as beds  # noqa: E402
+from tests.double import bed as beds
 
 NODES = ("a", "b", "c")
 

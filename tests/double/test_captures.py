@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Holds the double to what a real openGauss 6.0.2 printed: each command of
 captures/ is run again, in the same situation, and compared."""
@@ -7,9 +7,8 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, os.path.dirname(os.path.realpath(__file__)))
-import bed as beds  # noqa: E402
-from scenario import Scenario  # noqa: E402
+from tests.double import bed as beds
+from tests.double.scenario import Scenario
 
 SQL_BOTH = (
     "02-{}-select---from-pg_stat_get_stream_replications",

@@ -10,9 +10,9 @@ import random
 import time
 import typing
 
-import database
-import faults
-from stage import LabError
+from tests.chaos import faults
+from tests.harness import database
+from tests.harness.stage import LabError
 
 GRACE_S = 3
 # The loss of a node that is also Pacemaker's coordinator, with a power switch.

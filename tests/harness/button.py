@@ -5,7 +5,7 @@ import contextlib
 import threading
 import time
 
-from stage import LabError
+from tests.harness.stage import LabError
 
 LOOK_S, OFF_S = 0.5, 4.0
 

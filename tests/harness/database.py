@@ -1,9 +1,9 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Makes the database that GaussHA is to keep, as openGauss's installer leaves
 one: with openGauss's own commands, inside the nodes.
 
-usage: tests/demo/database.py [NODE...]     (default: all nodes of the lab)
+usage: tests/harness/database.py [NODE...]     (default: all nodes of the lab)
 
 One instance is initialised and copied to the other nodes before it was ever
 started, so that nine nodes cost little more than three; a user and a database
@@ -25,9 +25,9 @@ import sys
 import tempfile
 import time
 
+from tests.lab.cluster import INSTALLATION, Lab, LabError, address
+
 HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path.insert(0, f"{os.path.dirname(HERE)}/lab")
-from cluster import INSTALLATION, Lab, LabError, address  # noqa: E402
 
 OWNER, PORT = "omm", 15400
 DATADIR = "/var/lib/opengauss/db"

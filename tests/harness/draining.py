@@ -2,8 +2,8 @@
 """Cases of test_standbys.py: gaussha switchover --wait."""
 import subprocess
 
-import database
-from cluster import VIP
+from tests.harness import database
+from tests.lab.cluster import VIP
 
 SETTING = "default_transaction_read_only"
 

@@ -1,15 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster that is to heal by itself: deeds that hurt a node, and what to wait
 for.  test_heal.py has the short ones, tests/heal those that take minutes."""
-import os
-import sys
-
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, ".."), HERE]
-
-from stage import now_ms  # noqa: E402
-from test_failover import Bed  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
 
 __all__ = ["HALF_BUILT", "Healing", "now_ms"]
 

@@ -4,14 +4,9 @@ with the packages' own scripts."""
 import concurrent.futures
 import glob
 import json
-import os
-import sys
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [os.path.join(HERE, "..", "demo"), os.path.join(HERE, "..")]
-
-from stage import CHECKOUT, Fault, Stage, now_ms, without  # noqa: E402
-import database  # noqa: E402
+from tests.harness import database
+from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms, without
 
 # A node's /usr and /lib are the host's and read-only.  Here they become its own,
 # and without the policy that keeps a package from starting anything.
@@ -24,7 +19,7 @@ rm -f /usr/sbin/policy-rc.d
 
 def releases():
     """The versions of tests/compat/releases, the oldest first."""
-    with open(f"{HERE}/releases", encoding="utf-8") as file:
+    with open(f"{CHECKOUT}/tests/compat/releases", encoding="utf-8") as file:
         return [line.split()[0] for line in file if not line.startswith("#")]
 
 
@@ -48,7 +43,7 @@ class Mixed(Stage):
 
     fence, more = True, {}      # of Lab.up()
 
-    def __init__(self, name, nodes=3, version=FORMER):
+    def __init__(self, name=None, nodes=3, version=FORMER):
         self.begun_with = version
         super().__init__(name, nodes)
         self.versions = {}

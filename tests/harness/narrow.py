@@ -2,10 +2,10 @@
 """What the tests of links that lose long packets share."""
 import contextlib
 
-from kept import Kept
-from stage import REJOIN_S, Fault, Stage, now_ms
-from cluster import PowerCut
-import database
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.stage import REJOIN_S, Fault, Stage, now_ms
+from tests.lab.cluster import PowerCut
 
 WAIT_S = 60
 # A stalled Corosync spins.  In real time it would starve the nodes that share its cores.

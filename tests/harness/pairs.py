@@ -14,9 +14,9 @@ import threading
 import time
 import typing
 
-import keepers
-from cluster import LabError, PowerCut
-from nodefiles import GATEWAY_DEVICE
+from tests.harness import keepers
+from tests.lab.cluster import LabError, PowerCut
+from tests.lab.nodefiles import GATEWAY_DEVICE
 
 TOKEN_MS, SYNC_MS = 1000, 2000
 # lease_time.c: token, twice consensus, sync_timeout, a second; and a second more.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster whose only fence device is fence_gaussha."""
-from stage import Stage
+from tests.harness.stage import Stage
 
 
 class Proven(Stage):

@@ -1,15 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The base of test cases that share one lab of two regions."""
-import os
+import unittest
 
-from kept import Logged
-from regions import Regions
+from tests.harness.regions import Regions
 
 
-class RegionCase(Logged):
+class RegionCase(unittest.TestCase):
     @classmethod
-    def make_stage(cls, name, nodes=4):
-        cls.stage = Regions(os.environ.get("LAB_NAME") or name, nodes)
+    def make_stage(cls, nodes=4):
+        cls.stage = Regions(nodes=nodes)
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
 

@@ -7,9 +7,9 @@ import subprocess
 import time
 from unittest import mock
 
-from stage import Fault, LabError, Stage, VIP, now_ms
-import database
-from cluster import address
+from tests.harness import database
+from tests.harness.stage import Fault, LabError, Stage, VIP, now_ms
+from tests.lab.cluster import address
 
 VIPS = {"north": VIP, "south": VIP.rsplit(".", 1)[0] + ".101"}
 KEY, MARK = "/etc/corosync/gaussha-region.key", "/var/lib/gaussha/db.signed"
@@ -18,7 +18,7 @@ KEY, MARK = "/etc/corosync/gaussha-region.key", "/var/lib/gaussha/db.signed"
 class Regions(Stage):
     """north is n1 and the next ones, south the rest."""
 
-    def __init__(self, name, nodes=4):
+    def __init__(self, name=None, nodes=4):
         super().__init__(name, nodes)
         half = nodes // 2
         self.nodes = {"north": self.names[:half], "south": self.names[half:]}

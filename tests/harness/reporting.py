@@ -6,7 +6,7 @@ import json
 import tarfile
 import xml.etree.ElementTree
 
-import database
+from tests.harness import database
 
 FENCE_SECRET, SQL_SECRET, ROOTS_SECRET = "Fence-4711", "Sql@4711x", "only-root-reads-this"
 # A resource that Pacemaker does not start.

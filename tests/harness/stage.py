@@ -17,17 +17,14 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 import time
+
+from tests.harness import crm, database, readme
+from tests.harness.journal import Follower
+from tests.lab.cluster import Lab, LabError, VIP
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [HERE, f"{CHECKOUT}/tests/lab"]
-import crm  # noqa: E402
-import database  # noqa: E402
-import readme  # noqa: E402
-from cluster import Lab, LabError, VIP  # noqa: E402,F401
-from journal import Follower  # noqa: E402
 
 WRITER = f"{CHECKOUT}/build/writer"
 # What a step can end with when the cluster does not do what it should.
@@ -70,7 +67,7 @@ class Stage:
 
     watchdog = False    # its nodes have one; else leases are soft
 
-    def __init__(self, name, nodes=3):
+    def __init__(self, name=None, nodes=3):
         self.lab = Lab(name)
         self.count = nodes
         self.names = [f"n{i}" for i in range(1, nodes + 1)]

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the demo reads from others' texts: the README, crm_mon, the journal."""
 import os
@@ -6,12 +6,10 @@ import sys
 import tempfile
 import unittest
 
+from tests.harness import crm, database, readme
+from tests.harness.journal import Follower
+
 HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path.insert(0, HERE)
-import crm  # noqa: E402
-import database  # noqa: E402
-import readme  # noqa: E402
-from journal import Follower  # noqa: E402
 
 PAGE = """\
 # Title

@@ -16,7 +16,7 @@ import select
 import signal
 import time
 
-from cluster import LabError
+from tests.lab.cluster import LabError
 
 CTRL_C, POWER_CUT, FAILURE = "Ctrl-C", "power cut", "failure"
 SLOW_S, LOOK_S, BURST_S = 1.5, 0.005, 0.02

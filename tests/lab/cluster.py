@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The lab: virtual nodes with a real corosync, pacemaker and pcs on one host.
 
-    from cluster import Lab
+    from tests.lab.cluster import Lab
     with Lab("mine") as lab:
         lab.up(3, fence=True)
         lab.exec_("n1", "pcs", "resource", "create", "d", "ocf:pacemaker:Dummy")
@@ -22,12 +22,11 @@ import signal
 import subprocess
 import time
 
-import disk
-import logs
-import nodefiles
-from nodefiles import CLIENT, DATA_DIRECTORY, GATEWAY, INSTALLATION, VIP, address, address6
-from links import Links
-from switch import LabError, PowerCut, Switch
+from tests.lab import disk, logs, nodefiles
+from tests.lab.links import Links
+from tests.lab.nodefiles import (CLIENT, DATA_DIRECTORY, GATEWAY, INSTALLATION, VIP, address,
+                                 address6)
+from tests.lab.switch import LabError, PowerCut, Switch
 
 # The lab as its users import it: where things are in a node comes with it.
 __all__ = ["CLIENT", "DATA_DIRECTORY", "GATEWAY", "INSTALLATION", "VIP", "Lab", "LabError",
@@ -183,7 +182,7 @@ class Lab(Links):
             self.boot(name, nodefiles.machine_plan(self.state, extra))
             self.switch.plug(name)
         os.makedirs(f"{self.state}/power/tools")
-        run([f"{HERE}/powerd", self.name])
+        run(["env", "-C", CHECKOUT, "tests/lab/powerd", self.name])
 
     def add_tool(self, program):
         """A program of the host's, seen by every node; its path there."""
@@ -203,7 +202,11 @@ class Lab(Links):
             self.wait_until(self.is_empty, 20, "all processes of the lab ended", 0.005)
             remove_cgroup(self.cgroup)
         if os.path.isdir(self.state):
+            self.before_removal()
             shutil.rmtree(self.state)
+
+    def before_removal(self):
+        """The tests' harness replaces this method to copy the logs."""
 
     def is_empty(self):
         with open(f"{self.cgroup}/cgroup.events", encoding="ascii") as file:

@@ -6,7 +6,7 @@ import os
 import sys
 import time
 
-from cluster import Lab, LabError, labs
+from tests.lab.cluster import Lab, LabError, labs
 
 ABOUT = """\
 A cluster of virtual nodes on this host: n1, n2, ... with a real corosync,

@@ -3,7 +3,7 @@
 netfilter's whose number is the delay, and lab-delay holds them back."""
 import os
 
-from switch import in_namespace, port
+from tests.lab.switch import in_namespace, port
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 PROGRAM = f"{os.path.dirname(os.path.dirname(HERE))}/build/lab/lab-delay"

@@ -6,8 +6,8 @@ import os
 import subprocess
 import time
 
-from nodefiles import OMM_ID
-from switch import LabError
+from tests.lab.nodefiles import OMM_ID
+from tests.lab.switch import LabError
 
 LEFT_S = 20
 

@@ -2,7 +2,7 @@
 """A stand-in for firewalld in a node: firewall-cmd with a running and a permanent
 configuration, which filters the ports of the service high-availability with nftables.
 It admits all other ports.  tests/platforms/test_install.py has the real firewalld."""
-from cluster import address
+from tests.lab.cluster import address
 
 FIREWALL_CMD = r"""#!/bin/sh
 cd /etc/firewalld || exit

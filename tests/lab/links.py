@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a Lab can do to links; tests/lab/switch.py has what a broken link is."""
-import delay
-from switch import NETS, LabError, directed
+from tests.lab import delay
+from tests.lab.switch import NETS, LabError, directed
 
 
 class Links:

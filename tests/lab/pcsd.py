@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """pcs across nodes: a pcsd on each, and each known to the others."""
-from nodefiles import INTERCONNECT_NET, address
+from tests.lab.nodefiles import INTERCONNECT_NET, address
 
 SECRET = "secret-of-pcs"
 

@@ -13,8 +13,8 @@ import json
 import os
 import subprocess
 
-from nodefiles import (GATEWAY, INTERCONNECT_NET, SERVICE_NET, SERVICE_NET6,
-                       address, address6)
+from tests.lab.nodefiles import (GATEWAY, INTERCONNECT_NET, SERVICE_NET, SERVICE_NET6, address,
+                                 address6)
 
 NETS = {"service": "svc", "interconnect": "int"}
 NO_FAULTS = {"cut": [], "thinned": [], "narrow": [], "loss": [], "delay": [], "carrier": [],

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The lab does what tests rely on.  usage: test_lab.py [WORD]: only the cases
 whose names contain WORD.  Needs root; takes half a minute."""
@@ -11,8 +11,7 @@ import tempfile
 import time
 import traceback
 
-sys.path.insert(0, os.path.dirname(os.path.realpath(__file__)))
-from cluster import HERE, VIP, Lab, LabError  # noqa: E402
+from tests.lab.cluster import HERE, VIP, Lab, LabError
 
 CASES = []
 NAMESPACES = ("net", "mnt", "pid", "ipc", "uts")

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Every user page NAME.md has a Chinese page NAME.zh.md with the same structure.
 
@@ -14,7 +14,7 @@ import re
 import sys
 from dataclasses import dataclass, field
 
-from quotes import LINK, listed, outside_fences, read
+from tests.lint.quotes import LINK, listed, outside_fences, read
 
 USER_PAGES = ("README*.md", "doc/*.md", ":!doc/developers/")
 SPAN = re.compile(r"`([^`]+)`")

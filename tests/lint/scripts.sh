@@ -11,7 +11,7 @@ with_first_line() {
 }
 
 status=0
-{ with_first_line '/usr/bin/python3'; git ls-files '*.py'; } | sort -u |
+{ with_first_line '.*/usr/bin/python3'; git ls-files '*.py'; } | sort -u |
 xargs pyflakes3 || status=1
 with_first_line '/bin/(ba)?sh' | xargs shellcheck -S warning -e SC3013 -f gcc || status=1
 exit $status

@@ -4,13 +4,10 @@ system's root directory, below an overlay; namespaces and a control group of its
 import os
 import signal
 import subprocess
-import sys
 import time
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "lab"))
-import nodefiles  # noqa: E402
-from cluster import cgroup_root, remove_cgroup  # noqa: E402
+from tests.lab import nodefiles
+from tests.lab.cluster import cgroup_root, remove_cgroup
 
 COROSYNC = """
 totem {

@@ -4,7 +4,7 @@ import glob
 import os
 import shutil
 
-from packages import output, run
+from tests.packaging.packages import output, run
 
 
 def write_program(path, script):

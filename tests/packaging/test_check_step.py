@@ -1,18 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """tests/units, which package builds run, on a host without a usable Python."""
 import glob
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, f"{CHECKOUT}/tests")
-
-from closing import main  # noqa: E402
 
 NAMES = sorted(os.path.basename(path)[:-2] for path in glob.glob(f"{CHECKOUT}/tests/unit/test_*.c"))
 PASSES = "echo 2 passed, 0 failed"
@@ -51,7 +50,3 @@ class CheckStep(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn("    the cause\n", done.stdout)
         self.assertEqual(done.stdout.splitlines()[-1], f"{2 * len(NAMES) - 6} passed, 7 failed")
-
-
-if __name__ == "__main__":
-    main()

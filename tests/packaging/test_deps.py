@@ -1,20 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What building starts from: the packages that packaging/deps installs, and the sources
 that packaging/export finds.  Nothing is installed on this host.  Needs root."""
 import os
 import re
 import shutil
-import sys
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from packages import AS_NOBODY, CHECKOUT, needs, output, read, run  # noqa: E402
-from repositories import Host, make_repository, write_program  # noqa: E402
+from tests.packaging.packages import AS_NOBODY, CHECKOUT, needs, output, read, run
+from tests.packaging.repositories import Host, make_repository, write_program
+
+pytestmark = pytest.mark.quick
 
 DEPS = f"{CHECKOUT}/packaging/deps"
 # The repositories' ids on RHEL, and on its rebuilds since 9 and in 8.
@@ -162,7 +160,3 @@ class Sources(Case):
         output("sh", "-ec", "mkdir -p build/rpm; touch build/rpm/log; chown nobody .", cwd=self.top)
         output(f"{CHECKOUT}/packaging/give-back", "build/rpm", cwd=self.top)
         self.assertEqual(output("find", self.top, "!", "-user", "nobody"), "")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,18 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The alerts and the dashboard of doc/monitoring name metrics that there are."""
 import json
 import os
 import re
 import subprocess
-import sys
 import unittest
+
+import pytest
+
+pytestmark = pytest.mark.quick
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, os.path.join(HERE, ".."))
-
-from closing import main  # noqa: E402
 
 PLACE = f"{CHECKOUT}/doc/monitoring"
 
@@ -61,7 +60,3 @@ class Monitoring(unittest.TestCase):
             self.assertEqual(panel["datasource"]["uid"], "${source}", panel["title"])
             for target in panel["targets"]:
                 self.assertIn('database="$database"', target["expr"], panel["title"])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The packages: built from a clean export, looked into, installed, upgraded,
 downgraded and removed.  Needs root.  What an upgrade does to a database that
@@ -8,20 +7,17 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, ".."), os.path.join(HERE, "..", "demo"),
-                os.path.join(HERE, "..", "lint")]
+import pytest
 
-import packages  # noqa: E402
-import quotes  # noqa: E402
-import readme  # noqa: E402
-import repositories  # noqa: E402
-from closing import main  # noqa: E402
-from packages import CHECKOUT, output, read, run  # noqa: E402
+from tests.harness import readme
+from tests.lint import quotes
+from tests.packaging import packages, repositories
+from tests.packaging.packages import CHECKOUT, output, read, run
+
+pytestmark = pytest.mark.release
 
 PROGRAMS = ("/usr/bin/", "/usr/sbin/", "/usr/lib/ocf/", "/usr/libexec/")
 UNIT = "/usr/lib/systemd/system/"
@@ -398,7 +394,3 @@ class Dnf(Case):
             self.assertEqual(done.returncode, 1, done.stdout)
             self.assertRegex(done.stdout, rf"{name} (>=|<) ")
             self.assertEqual(host.installed(), {name: version})
-
-
-if __name__ == "__main__":
-    main()

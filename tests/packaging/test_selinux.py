@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The units ask systemd for nothing that RHEL's SELinux policy denies it.
 
@@ -8,15 +7,13 @@ it is denied a mount, the unit fails with 226/NAMESPACE, even if the path begins
 "-".  An option or a path that is not listed fails the test: look it up, then add it.
 """
 import glob
-import os
-import sys
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from packages import CHECKOUT, read  # noqa: E402
+from tests.packaging.packages import CHECKOUT, read
+
+pytestmark = pytest.mark.quick
 
 # init_t may mount on directories and regular files of every type that is not about
 # security (the boolean init_create_dirs, on by default), and on those of /proc.  No rule
@@ -106,7 +103,3 @@ class Units(unittest.TestCase):
                             ("ExecStart=/opt/program", "/opt/program")):
             found, = objections(f"[Service]\n{lines}\n")
             self.assertIn(word, found)
-
-
-if __name__ == "__main__":
-    main()

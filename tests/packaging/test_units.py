@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The units under a real systemd, with a real corosync and pacemaker of one
 node: what starts with what, what outlives what, what the package's scripts do.
@@ -8,16 +7,17 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tarfile
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "..")]
+import pytest
 
-from closing import main  # noqa: E402
-from machine import Machine  # noqa: E402
+from tests.packaging.machine import Machine
+
+pytestmark = pytest.mark.rotating
+
+HERE = os.path.dirname(os.path.realpath(__file__))
 
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 KEEPER, QUORUM = "gausshad.service", "gaussha-quorumd.service"
@@ -468,7 +468,3 @@ class Units(unittest.TestCase):
         said += self.machine.show(QUORUM, "ExecMainStatus")
         self.assertEqual(done.returncode, 0, done.stdout + said)
         self.assertIn("all as it should be", said)
-
-
-if __name__ == "__main__":
-    main()

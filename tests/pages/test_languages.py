@@ -1,16 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """tests/lint/languages.py finds each way in which a Chinese page can differ."""
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [f"{HERE}/../lint", f"{HERE}/.."]
-import languages  # noqa: E402
-from closing import main  # noqa: E402
+import pytest
+
+from tests.lint import languages
+
+pytestmark = pytest.mark.quick
 
 ENGLISH = """# A
 
@@ -103,7 +102,3 @@ class Differences(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertEqual([line.partition(" has no page in the other language")[0]
                           for line in done.stdout.splitlines()], lonely)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,19 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """How a page is read: its commands and what they show, its quotes and its links."""
 import os
 import re
 import subprocess
-import sys
 import unittest
 from xml.etree import ElementTree
 
+import pytest
+
+from tests.lint import quotes
+from tests.pages import page
+from tests.pages.substitutions import Substitutions
+
+pytestmark = pytest.mark.quick
+
 HERE = os.path.dirname(os.path.realpath(__file__))
-sys.path[:0] = [HERE, f"{HERE}/../lint", f"{HERE}/.."]
-import page  # noqa: E402
-import quotes  # noqa: E402
-from closing import main  # noqa: E402
-from substitutions import Substitutions  # noqa: E402
 
 PAGE = """Words.
 
@@ -120,7 +121,3 @@ class Reference(unittest.TestCase):
                      for one in ElementTree.fromstring(said).iter("parameter")}
             self.assertGreater(len(known), 5)
             self.assertEqual(self.documented(agent), known)
-
-
-if __name__ == "__main__":
-    main()

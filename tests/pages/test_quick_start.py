@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The pages that install a cluster and those of daily work, followed to the letter
 in the lab: their own commands on the nodes that they name, and what they say will be
@@ -9,19 +8,20 @@ The nodes are as a new host is: no corosync.conf, no CIB, no key, nothing runs.
 import contextlib
 import os
 import re
-import sys
 import time
 import unittest
 
+import pytest
+
+from tests.harness import crm, database
+from tests.lab.cluster import Lab, LabError, address
+from tests.pages import page
+from tests.pages.substitutions import Substitutions
+
+pytestmark = pytest.mark.release
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [HERE, f"{CHECKOUT}/tests/lab", f"{CHECKOUT}/tests", f"{CHECKOUT}/tests/demo"]
-import crm  # noqa: E402
-import database  # noqa: E402
-import page  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import Lab, LabError, address  # noqa: E402
-from substitutions import Substitutions  # noqa: E402
 
 COMMAND_S, SEEN_S, LOOK_S = 400, 90, 0.5
 # What gives the database another primary.
@@ -250,7 +250,3 @@ class QuickStarts(unittest.TestCase):
                 for command in block.commands:
                     substitutions.of(command)
         self.assertEqual(substitutions.unused(), [])
-
-
-if __name__ == "__main__":
-    main()

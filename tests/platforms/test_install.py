@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The commands of doc/install.md on new hosts whose first process is systemd, behind
 firewalld if the system has it."""
@@ -7,17 +6,18 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
+import pytest
+
+from tests.packaging.machine import Machine
+
+pytestmark = pytest.mark.release
+
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests/packaging", f"{CHECKOUT}/tests"]
-
-from closing import main  # noqa: E402
-from machine import Machine  # noqa: E402
 
 ADDRESSES = {"n1": "10.99.0.11", "n2": "10.99.0.12", "n3": "10.99.0.13"}
 GATEWAY = "10.99.0.1"
@@ -168,7 +168,3 @@ def connect(machine, address, port):
     """Returns the error, or "" if the connection was accepted."""
     return machine.run("bash", "-c", f"timeout 5 bash -c ': </dev/tcp/{address}/{port}' || "
                        "echo failed").stdout
-
-
-if __name__ == "__main__":
-    main()

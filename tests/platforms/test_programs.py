@@ -1,17 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a system has: the product's programs find their libraries there, and its pcs
 takes the commands of the pages."""
 import os
-import sys
 import unittest
+
+import pytest
+
+from tests.harness import readme
+from tests.lab.cluster import Lab
+
+pytestmark = pytest.mark.release
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
-sys.path[:0] = [f"{CHECKOUT}/tests/lab", f"{CHECKOUT}/tests", f"{CHECKOUT}/tests/demo"]
-import readme  # noqa: E402
-from closing import main  # noqa: E402
-from cluster import Lab  # noqa: E402
 
 VERSIONS = (("corosync", "-v"), ("pacemakerd", "--version"), ("pcs", "--version"))
 INSTALLED = f"{CHECKOUT}/tests/packaging/files.txt"
@@ -24,7 +25,7 @@ CIB = "/root/pages.xml"
 class Programs(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.lab = Lab("programs")
+        cls.lab = Lab()
         cls.addClassCleanup(cls.lab.down)
         cls.lab.down()
         cls.lab.up(2, cluster=False, keeper=False)
@@ -69,7 +70,3 @@ class Programs(unittest.TestCase):
                     self.lab.exec_("n1", "pcs", "-f", CIB, *words, check=True)
         made = self.lab.exec_("n1", "pcs", "-f", CIB, "constraint", check=True).stdout
         self.assertIn("vip-read", made)
-
-
-if __name__ == "__main__":
-    main()

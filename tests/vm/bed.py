@@ -8,10 +8,8 @@ import sys
 import time
 import unittest
 
-import delivery
-import image
-import network
-from guest import Guest, GuestError, Host
+from tests.vm import delivery, image, network
+from tests.vm.guest import Guest, GuestError, Host
 
 CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = CHECKOUT / "build"

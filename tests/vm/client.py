@@ -4,8 +4,8 @@ import json
 import subprocess
 import time
 
-import network
-from journal import Follower
+from tests.harness.journal import Follower
+from tests.vm import network
 
 PORT, USER, PASSWORD = 15400, "app", "Gauss@1234"
 # The client has shown that the database serves once so many more rows are acknowledged.

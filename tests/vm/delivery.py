@@ -5,7 +5,7 @@ import re
 import shutil
 import tempfile
 
-from system import output
+from tests.vm.system import output
 
 UNPACK = "rm -rf /root/*.deb && tar -xmf /dev/vdb -C /root"
 ARCHIVE = "openGauss-Server-6.0.2-x86_64.tar.bz2"

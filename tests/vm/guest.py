@@ -11,7 +11,7 @@ import subprocess
 import threading
 import time
 
-import network
+from tests.vm import network
 
 QEMU = "qemu-system-x86_64"
 MACHINES = {

@@ -8,8 +8,7 @@ import shutil
 import subprocess
 import tempfile
 
-import network
-import system
+from tests.vm import network, system
 
 HERE = pathlib.Path(__file__).resolve().parent
 MODULES = ("virtio_pci", "virtio_blk", "virtio_console", "crc32c_generic", "ext4")

@@ -2,8 +2,8 @@
 """One guest: gaussha prepare, the order at boot, and the watchdogs."""
 import time
 
-import delivery
-from bed import Case
+from tests.vm import delivery
+from tests.vm.bed import Case
 
 PREPARE = f"gaussha prepare --archive {delivery.ARCHIVE} --password-file password"
 IDENTITIES = "cat /sys/class/watchdog/*/identity"

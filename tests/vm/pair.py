@@ -4,11 +4,9 @@ import re
 import socket
 import time
 
-import client
-import delivery
-import network
-from bed import BUILD, DIRECTORY, Case
-from one_server import need_prepared
+from tests.vm import client, delivery, network
+from tests.vm.bed import BUILD, DIRECTORY, Case
+from tests.vm.one_server import need_prepared
 
 CREATE = f"gaussha create n1 n2 --vip {network.VIP}/24 --apply --yes --password-file password"
 CAN_TAKE_OVER = r"would take over( if the quorum device votes for it)?, nothing would be lost"

@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The labs of a pytest run: their names, their logs after a failure, and their removal."""
+import contextlib
+import glob
+import os
+import re
+import shutil
+import signal
+import tempfile
+import unittest
+
+import pytest
+
+from tests.harness import database
+from tests.lab import cluster, logs
+
+FAILED = pytest.StashKey[bool]()
+# Has a folder for each lab that went down during the running case, with the nodes' logs.
+COPIES = pytest.StashKey[str]()
+
+
+def labs_named(name):
+    """The running labs with this name, alone or followed by a dash and more."""
+    try:
+        return [cluster.Lab(one) for one in cluster.labs() if f"{one}-".startswith(f"{name}-")]
+    except cluster.LabError:
+        return []   # This host cannot run labs.
+
+
+def pytest_configure(config):
+    worker = getattr(config, "workerinput", None)
+    name = f"{os.environ['LAB_NAME']}-{worker['workerid']}" if worker else f"test{os.getpid()}"
+    os.environ["LAB_NAME"] = name
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    config.add_cleanup(lambda: [lab.down() for lab in labs_named(name)])
+
+
+def copy_logs(lab, copies):
+    target = tempfile.mkdtemp(prefix="lab-", dir=copies)
+    for node in glob.glob("n?", root_dir=lab.state):
+        for source, name in (("/var/log", node), (f"{database.LOGS}/pg_log", f"{node}/pg_log")):
+            # A node may have no such logs, or remove one meanwhile.
+            with contextlib.suppress(OSError):
+                shutil.copytree(f"{lab.state}/{node}{source}", f"{target}/{name}", symlinks=True)
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_protocol(item):
+    """A case may end its lab before pytest knows that the case has failed."""
+    root = item.config.rootpath / "build" / "logs"
+    root.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=root) as copies, pytest.MonkeyPatch.context() as patch:
+        item.stash[COPIES] = copies
+        patch.setattr(cluster.Lab, "before_removal", lambda lab: copy_logs(lab, copies))
+        yield
+
+
+def save_logs(item, report):
+    """Returns the folder that has the failure and each lab's logs, also merged as all.log."""
+    copies = item.stash[COPIES]
+    for lab in labs_named(os.environ["LAB_NAME"]):
+        copy_logs(lab, copies)
+    name = re.sub(r"\W+", ".", item.nodeid.removeprefix("tests/").replace(".py", ""))[:200]
+    folder = item.config.rootpath / "build" / "logs" / name
+    shutil.rmtree(folder, ignore_errors=True)
+    shutil.copytree(copies, folder, symlinks=True)
+    for lab in folder.iterdir():
+        lines = logs.merged({node.name: node for node in lab.iterdir()})
+        (lab / "all.log").write_text("\n".join(lines) + "\n", encoding="utf-8")
+    (folder / "failure.txt").write_text(f"{report.longreprtext}\n{report.capstdout}",
+                                        encoding="utf-8", errors="replace")
+    return folder
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item):
+    report = (yield).get_result()
+    if report.failed and FAILED not in item.stash:
+        item.stash[FAILED] = True
+        report.sections.append(("logs", str(save_logs(item, report))))
+
+
+@pytest.fixture(autouse=True)
+def new_lab_after_a_failure(request):
+    """A failed case may have damaged the lab of its class, so the class is set up again."""
+    group = request.node.parent
+    if group.stash.get(FAILED, False):
+        request.cls.tearDownClass()
+        request.cls.doClassCleanups()
+        request.cls.setUpClass()
+    yield
+    group.stash[FAILED] = FAILED in request.node.stash and issubclass(request.cls or object, unittest.TestCase)

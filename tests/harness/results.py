@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The results of test runs in a file, the journal, which has one line for each case.
+
+usage: python3 -m tests.harness.results sum|durations JOURNAL
+  sum        prints the failed cases and the closing line
+  durations  writes the measured seconds to tests/durations.tsv
+"""
+import collections
+import pathlib
+import sys
+
+DURATIONS = pathlib.Path(__file__).parents[1] / "durations.tsv"
+Result = collections.namedtuple("Result", "outcome seconds tier")
+
+
+def group_of(case):
+    """The class of a case, or its file.  One worker runs a whole group."""
+    return case.partition("[")[0].rsplit("::", 1)[0]
+
+
+def rows(path):
+    """Ignores a last line that is incomplete."""
+    text = path.read_text(encoding="utf-8") if path.exists() else ""
+    return [line.split("\t") for line in text.split("\n")[:-1]]
+
+
+def read(journal):
+    """{case: its last Result}"""
+    return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal) if len(row) == 4}
+
+
+def append(journal, case, result):
+    journal.parent.mkdir(parents=True, exist_ok=True)
+    with journal.open("a", encoding="utf-8") as file:
+        file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\n")
+
+
+def closing_line(results):
+    count = collections.Counter(result.outcome for result in results)
+    skipped = f", {count['skipped']} skipped" if count["skipped"] else ""
+    return f"{count['passed']} passed, {count['failed']} failed{skipped}"
+
+
+def durations():
+    """{(tier, group): its usual seconds}"""
+    return {(tier, group): int(seconds) for tier, seconds, group in rows(DURATIONS)}
+
+
+def write_durations(results):
+    measured = collections.Counter()
+    for case, result in results.items():
+        measured[result.tier, group_of(case)] += result.seconds
+    DURATIONS.write_text("".join(
+        f"{tier}\t{seconds:.0f}\t{group}\n"
+        for (tier, group), seconds in sorted({**durations(), **measured}.items())
+        if seconds >= 10), encoding="utf-8")
+
+
+def main():
+    if len(sys.argv) != 3 or sys.argv[1] not in ("sum", "durations"):
+        sys.exit(__doc__)
+    results = read(pathlib.Path(sys.argv[2]))
+    if sys.argv[1] == "durations":
+        write_durations(results)
+        return
+    failed = [f"FAILED {case}" for case, result in results.items() if result.outcome == "failed"]
+    print(*failed, closing_line(results.values()), sep="\n")
+    sys.exit(bool(failed) or not results)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The harness, tried on small suites in a pytest of their own."""
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import textwrap
+
+import pytest
+
+from tests.harness import results, selection
+from tests.harness.stage import CHECKOUT
+
+pytestmark = pytest.mark.quick
+
+HEAD = """
+import os, signal, unittest, pytest
+from tests.harness import speed
+from tests.harness.story import run_steps
+pytestmark = pytest.mark.quick
+"""
+
+
+@pytest.fixture
+def run(tmp_path):
+    """run(source, option...) returns the exit status, the last line and the whole output."""
+    for name in ("pytest.ini", "tests/conftest.py"):
+        shutil.copy(f"{CHECKOUT}/{name}", tmp_path)
+
+    def run_suite(source, *options):
+        (tmp_path / "test_sample.py").write_text(HEAD + textwrap.dedent(source))
+        done = subprocess.run([sys.executable, "-m", "pytest", "test_sample.py", *options],
+                              cwd=tmp_path, env={"PATH": os.environ["PATH"], "PYTHONPATH": CHECKOUT},
+                              stdout=subprocess.PIPE, text=True, check=False)
+        print(done.stdout)
+        return done.returncode, done.stdout.splitlines()[-1], done.stdout
+    return run_suite
+
+
+@pytest.mark.parametrize("workers", ["0", "1"])
+def test_each_case_counts_once_and_a_failure_names_values_and_logs(run, tmp_path, workers):
+    status, last, output = run("""
+        def test_good(): pass
+        def test_bad(): assert 6 * 7 == 41
+        def test_left_out(): pytest.skip("no tool")
+        class Parts(unittest.TestCase):
+            def test_two_of_three_fail(self):
+                for n in range(3):
+                    with self.subTest(n=n): self.assertEqual(n, 2)
+        """, "-n", workers)
+    assert (status, last) == (1, "1 passed, 2 failed, 1 skipped")
+    logs = tmp_path / "build/logs/test_sample.test_bad"
+    assert str(logs) in output and "2 of 2, minute" in output
+    assert "== 41" in (logs / "failure.txt").read_text()
+
+
+@pytest.mark.parametrize("source", [
+    "import a_missing_module", "del pytestmark\ndef test_a(): pass",
+    "def test_a(): speed.limit(1, 2, 'wait')", "@pytest.mark.timeout(0.1)\ndef test_a(): signal.pause()"],
+    ids=["import", "no_tier", "unmarked_limit", "hangs"])
+def test_a_broken_suite_fails(run, source):
+    status, last, _ = run(source)
+    assert (status != 0, last) == (True, "0 passed, 1 failed")
+
+
+def test_a_crashed_worker_fails(run):
+    assert run("def test_a(): os._exit(0)", "-n1")[:2] == (1, "0 passed, 1 failed")
+
+
+def test_a_run_without_cases_fails(run):
+    assert run("def test_a(): pass", "--only=typo")[0] == pytest.ExitCode.NO_TESTS_COLLECTED
+
+
+def test_limits_on_time_count_only_with_speed(run):
+    source = "@pytest.mark.speed\ndef test_a(): speed.limit(3, 2, 'wait')"
+    assert run(source)[1] == "1 passed, 0 failed"
+    assert run(source, "--speed")[1] == "0 passed, 1 failed"
+
+
+def test_an_interrupted_run_cleans_up_and_is_continued(run, tmp_path):
+    source = """
+        class Three(unittest.TestCase):
+            @classmethod
+            def setUpClass(cls): cls.addClassCleanup(os.makedirs, "cleaned", exist_ok=True)
+            def test_a(self): pass
+            def test_b(self): os.path.exists("cleaned") or os.kill(os.getpid(), signal.SIGTERM)
+            def test_c(self): pass
+        """
+    options = ("--journal=journal", "--resume")
+    assert run(source, *options)[:2] == (2, "1 passed, 0 failed, 2 skipped")
+    assert run(source, *options)[:2] == (0, "2 passed, 0 failed")
+    assert results.closing_line(results.read(tmp_path / "journal").values()) == "3 passed, 0 failed"
+
+
+def test_a_failure_does_not_spread_and_steps_keep_their_order(run):
+    assert run("""
+        class Shared(unittest.TestCase):
+            @classmethod
+            def setUpClass(cls): cls.seen = []
+            def test_a(self): self.fail(self.seen.append("damage"))
+            def step_z(self): self.seen.append("z")
+            def step_a(self): self.seen.append("a")
+            def test_b(self):
+                run_steps(self)
+                assert self.seen == ["z", "a"]
+        """)[1] == "1 passed, 1 failed"
+
+
+def test_three_consecutive_shares_run_each_rotating_case_once(run, tmp_path):
+    source = "def test_quick(): pass\n" + "".join(
+        f"@pytest.mark.rotating\nclass Test{n}:\n  def test_a(self): pass\n" for n in range(9))
+    for share in (7, 8, 9):
+        run(source, "--tier=rotating", f"--share={share}", "--journal=journal")
+    assert sorted(row[3] for row in results.rows(tmp_path / "journal")) == [
+        f"test_sample.py::Test{n}::test_a" for n in range(9)]
+
+
+def test_shares_are_balanced_by_duration():
+    durations = {("rotating", name): seconds for name, seconds in zip("abcde", (9, 6, 5, 4, 3))}
+    assert selection.balanced_shares({**durations, ("quick", "f"): 99}) == dict(a=0, b=1, c=2, d=2, e=1)
+
+
+def test_the_durations_name_only_files_that_exist():
+    assert [group for _, group in results.durations()
+            if not pathlib.Path(CHECKOUT, group.partition("::")[0]).exists()] == []
