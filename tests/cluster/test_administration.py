@@ -9,7 +9,8 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
+from tests.harness.story import run_steps
 from tests.lab.cluster import VIP, Lab, LabError, address
 
 pytestmark = pytest.mark.rotating
@@ -61,7 +62,7 @@ class Administration(unittest.TestCase):
 
     def wait(self, node, what, holds, seconds=60):
         try:
-            self.lab.wait_until(holds, seconds, what)
+            self.lab.wait_until(holds, seconds, what, 0.25)
         except LabError:
             self.fail(f"{what}: not so; {node} says\n" + self.gaussha(node, "status").stdout)
 
@@ -76,9 +77,11 @@ class Administration(unittest.TestCase):
                     and sum(one.get("receiving", False) for one in status["nodes"]) == 2)
         self.wait(node, "both standbys could take over", is_so)
 
-    # One life of a cluster; each step rests on the one before.
+    @pytest.mark.speed
+    def test_a_cluster_is_imported_examined_switched_over_and_saved_by_force(self):
+        run_steps(self)
 
-    def test_1_a_mogha_configuration_becomes_resources_that_run(self):
+    def step_a_mogha_configuration_becomes_resources_that_run(self):
         done = self.lab.exec_("n1", "sh", "-c", "cat >/root/node.conf", stdin=NODE_CONF)
         self.assertEqual(done.returncode, 0)
         script = self.said("n1", "import", "/root/node.conf")
@@ -94,7 +97,7 @@ class Administration(unittest.TestCase):
         self.wait("n2", "the address is there",
                   lambda: self.lab.exec_("client", "ping", "-c1", "-W1", VIP).returncode == 0)
 
-    def test_2_a_second_time_it_stops_at_what_is_there(self):
+    def step_a_second_time_it_stops_at_what_is_there(self):
         done = self.gaussha("n1", "import", "--apply", "/root/node.conf", stdin="yes\n")
         self.assertEqual(done.returncode, 1)
         self.assertIn("5 of 10 steps are done", done.stderr)
@@ -107,7 +110,7 @@ class Administration(unittest.TestCase):
         return [f"{one['subject']}: {one['sentence']}" for one in found
                 if one["severity"] in ("fault", "warning") and one["subject"] != "host"]
 
-    def test_3_a_healthy_cluster_has_no_fault_on_any_node(self):
+    def step_a_healthy_cluster_has_no_fault_on_any_node(self):
         for node in NODES:
             self.assertEqual(self.findings(node), [])
 
@@ -115,7 +118,7 @@ class Administration(unittest.TestCase):
         database.everywhere(self.lab, [node], "gs_guc set", "gs_guc", "set", "-D",
                             database.DATADIR, "-c", f"{name}={value}")
 
-    def test_4_what_is_spoiled_is_found(self):
+    def step_what_is_spoiled_is_found(self):
         # On a standby: to ban the address from the primary's node would move both.
         node = next(node for node in NODES if node != self.primary("n1"))
         self.set(node, "wal_receiver_status_interval", "0")
@@ -149,7 +152,7 @@ class Administration(unittest.TestCase):
         self.lab.exec_("n1", "crm_resource", "--ban", "--resource", resource, "--node", node,
                        "--lifetime", lifetime, check=True)
 
-    def test_5_prometheus_can_read_the_metrics(self):
+    def step_prometheus_can_read_the_metrics(self):
         text = self.said("n2", "metrics")
         self.assertRegex(text, r'(?m)^gaussha_takeover_safe\{database="db"\} 1$')
         self.assertEqual(len(re.findall(r"(?m)^gaussha_node_lag_bytes\{.*\} \d+$", text)), 2)
@@ -157,7 +160,7 @@ class Administration(unittest.TestCase):
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         self.assertEqual((done.returncode, done.stdout), (0, ""))
 
-    def test_6_a_switchover_goes_where_it_was_sent_and_says_its_steps(self):
+    def step_a_switchover_goes_where_it_was_sent_and_says_its_steps(self):
         self.wait_until_safe("n3")
         old = self.primary("n1")
         wanted = next(node for node in NODES if node != old)
@@ -175,7 +178,7 @@ class Administration(unittest.TestCase):
         refused = self.gaussha("n1", "switchover", "--to", "n9", "--dry-run")
         self.assertIn('the keepers know no node "n9"', refused.stderr)
         # What is possible takes some seconds: all databases are looked at.
-        self.assertLess(time.monotonic() - begun, 2)
+        speed.limit(time.monotonic() - begun, 2, "the refusal of a dry run")
 
     def refuse_what_a_move_forbids(self):
         """It would be waited for in vain."""
@@ -204,7 +207,7 @@ class Administration(unittest.TestCase):
         self.said("n2", "switchover", "--to", wanted)
         self.wait_until_safe("n3")
 
-    def test_7_the_last_commits_are_given_up_by_force_only(self):
+    def step_the_last_commits_are_given_up_by_force_only(self):
         old = self.primary("n1")
         keeps, lacks = (node for node in NODES if node != old)
         self.lab.exec_(old, "pcs", "node", "standby", lacks, check=True)
@@ -223,9 +226,9 @@ class Administration(unittest.TestCase):
         self.assertIn(f"commits of {old} are on 1 of {keeps} (", asked.stdout)
         self.assertIn("nothing was done", asked.stderr)
         self.assertIsNone(self.primary(lacks))
-        type(self).lacks = lacks
+        self.lacks = lacks
 
-    def test_8_whoever_is_left_is_promoted_by_force(self):
+    def step_whoever_is_left_is_promoted_by_force(self):
         """And is the primary; it acknowledges when a standby has come."""
         forced = self.gaussha(self.lacks, "promote", "--timeout", "20", "--force", self.lacks,
                               stdin=f"{self.lacks}\n")

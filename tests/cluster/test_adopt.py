@@ -5,8 +5,9 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.stage import Fault, Stage, now_ms
+from tests.harness.story import run_steps
 from tests.lab.cluster import VIP, LabError, address
 
 pytestmark = pytest.mark.rotating
@@ -30,7 +31,7 @@ class Served(Stage):
 class Adopt(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = Served("adopt")
+        cls.stage = Served()
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
@@ -58,18 +59,21 @@ class Adopt(unittest.TestCase):
     def adopt(self, node, *words, **more):
         return self.lab.exec_(node, "gaussha", "adopt", *words, timeout=150, **more)
 
-    def assert_serves_on(self, begun_ms, most_s):
-        """No row was lost, and no client without an answer for longer."""
+    def assert_serves_on(self, begun_ms):
+        """No row was lost, and no server was restarted."""
         self.stage.wait_answer(now_ms(), 20)
         fault = Fault("adopt", begun_ms, now_ms(), "n1", "n1")
         judged = self.stage.judge(fault, address("n1"))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
         self.assertGreater(judged["acknowledged"], 0)
-        print(f"longest silence: {judged['silence_s']:.1f} s")
-        self.assertLess(judged["silence_s"], most_s)
+        speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
         self.assertEqual(self.postmasters(), self.pids)
 
-    def test_1_what_speaks_against_it_is_said_and_nothing_is_done(self):
+    @pytest.mark.speed
+    def test_a_serving_database_is_adopted_given_back_and_adopted_again(self):
+        run_steps(self)
+
+    def step_what_speaks_against_it_is_said_and_nothing_is_done(self):
         done = self.adopt("n2", "--apply", "--yes")
         self.assertEqual(done.returncode, 1)
         self.assertIn("it runs as Standby", done.stdout)
@@ -77,7 +81,7 @@ class Adopt(unittest.TestCase):
         self.lab.exec_("n1", "cp", "/bin/sleep", "/tmp/om_monitor", check=True)
         other = self.lab.popen("n1", "/tmp/om_monitor", "600")
         try:
-            self.lab.wait_until(lambda: "om_monitor" in self.adopt("n1").stdout, 10,
+            self.lab.wait_until(lambda: "om_monitor" in self.adopt("n1").stdout, 30,
                                 "the other manager is seen")
             self.assertEqual(self.adopt("n1").returncode, 1)
         finally:
@@ -120,11 +124,11 @@ class Adopt(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, r"(?m)^fault +database +track_activities is off: ")
 
-    def test_2_a_database_that_serves_is_taken_over_and_goes_on(self):
+    def step_a_database_that_serves_is_taken_over_and_goes_on(self):
         begun_ms = now_ms()
         done = self.adopt("n1", "--vip", f"{VIP}/24", "--apply", stdin="yes\n")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assert_serves_on(begun_ms, SILENCE_S)
+        self.assert_serves_on(begun_ms)
         self.stage.wait_whole()
         self.assertEqual(self.stage.served(), "n1")
         self.assertIn('replication_access="nodes ADDRESS', done.stdout)
@@ -145,32 +149,32 @@ class Adopt(unittest.TestCase):
         last = "\n".join(self.lab.logs()).rsplit("Initiating reload-agent", 1)[1]
         return "Transient attribute change" in last.split("(Complete=")[0]
 
-    def test_2b_a_parameter_is_changed_without_a_restart(self):
+    def step_a_parameter_is_changed_without_a_restart(self):
         """Although Pacemaker's probes found the database running."""
         for value in (0, 1, 0):
             begun_ms, start = now_ms(), self.address_start()
             self.stage.update_database(f"sync_least={value}")
             self.assertIn("Initiating reload-agent", "".join(self.lab.logs()))
-            self.assert_serves_on(begun_ms, SILENCE_S)
+            self.assert_serves_on(begun_ms)
             if not self.was_reload_aborted():
                 break
         self.assertEqual(self.address_start(), start)
 
-    def test_3_it_is_given_back_running_with_the_settings_it_had(self):
+    def step_it_is_given_back_running_with_the_settings_it_had(self):
         begun_ms = now_ms()
         done = self.adopt("n1", "--undo", stdin="yes\n")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assert_serves_on(begun_ms, SILENCE_S)
+        self.assert_serves_on(begun_ms)
         try:
-            self.lab.wait_until(lambda: self.settings() == self.before, 10,
+            self.lab.wait_until(lambda: self.settings() == self.before, 30,
                                 "the settings are as they were")
         except LabError:
             self.assertEqual(self.settings(), self.before)
         self.assertNotIn("ocf:gaussha:opengauss",
                          self.lab.exec_("n1", "pcs", "resource", "config").stdout)
-        self.lab.wait_until(self.client_reaches_replication, 10, "the filter is removed")
+        self.lab.wait_until(self.client_reaches_replication, 30, "the filter is removed")
 
-    def test_4_and_taken_over_again_it_outlives_its_primary(self):
+    def step_and_taken_over_again_it_outlives_its_primary(self):
         """First with a wrong address, which is given back and corrected."""
         for words in (("--vip", f"{OTHER_VIP}/24", "--local-access=owner", "--apply", "--yes"),
                       ("--undo", "--yes"),
@@ -188,7 +192,7 @@ class Adopt(unittest.TestCase):
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
         self.assertNotEqual(fault.new, fault.old)
 
-    def test_5_an_administrator_restarts_it_by_hand_and_it_is_taken_up_as_it_runs(self):
+    def step_an_administrator_restarts_it_by_hand_and_it_is_taken_up_as_it_runs(self):
         """As an upgrade of openGauss does, on the primary."""
         self.stage.wait_whole()
         primary = self.stage.served()

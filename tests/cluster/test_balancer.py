@@ -53,7 +53,7 @@ class Balancer(unittest.TestCase):
         cls.balancer = cls.lab.popen("client", "haproxy", "-db", "-f", path)
         cls.addClassCleanup(cls.end_balancer)
         # Until its first checks it takes every node for good.
-        cls.lab.wait_until(lambda: cls.in_recovery(0) == "f" and cls.in_recovery(1) == "t", 10,
+        cls.lab.wait_until(lambda: cls.in_recovery(0) == "f" and cls.in_recovery(1) == "t", 30,
                            "the balancer has asked the nodes")
         cls.stage.begin_writing(HERE_ONLY)
 
@@ -68,7 +68,7 @@ class Balancer(unittest.TestCase):
         one_by_one = ("--accept", "--inetd") if node == "n3" else ()
         cls.listeners[node] = cls.lab.popen(
             node, "systemd-socket-activate", *one_by_one, "-l", CHECKS, "gaussha", "health")
-        cls.lab.wait_until(lambda: cls.asked(node, "/liveness") == 200, 10,
+        cls.lab.wait_until(lambda: cls.asked(node, "/liveness") == 200, 30,
                            f"{node} answers a load balancer")
 
     @classmethod
@@ -98,13 +98,13 @@ class Balancer(unittest.TestCase):
         for node in self.stage.names:
             self.assertEqual(self.asked(node, "/primary"), 200 if node == fault.new else 503)
 
-    def test_1_a_death(self):
+    def test_a_death(self):
         self.assert_served(self.stage.kill_primary())
 
-    def test_2_a_switchover(self):
+    def test_a_switchover(self):
         self.assert_served(self.stage.switchover())
 
-    def test_3_a_power_cut(self):
+    def test_a_power_cut(self):
         fault = self.stage.power_off()
         self.assertIsNone(self.asked(fault.old, "/primary"))
         self.stage.power_on(fault.old)
@@ -112,20 +112,20 @@ class Balancer(unittest.TestCase):
         self.listen(fault.old)
         self.assert_served(fault)
 
-    def test_4_readers_are_sent_to_a_standby(self):
+    def test_readers_are_sent_to_a_standby(self):
         self.assertEqual({self.in_recovery(1) for _ in range(4)}, {"t"})
 
     def query(self, node, statement):
         return database.sql(self.lab, node, statement).strip()
 
-    def test_5_a_client_that_names_a_position_reads_what_it_wrote(self):
+    def test_a_client_that_names_a_position_reads_what_it_wrote(self):
         primary = self.stage.served()
         standby = next(node for node in self.stage.names if node != primary)
         self.query(primary, "create table own_writes (number int)")
         for number in range(5):
             self.query(primary, f"insert into own_writes values ({number})")
             position = self.query(primary, "select pg_current_xlog_location()")
-            self.lab.wait_until(lambda: self.asked(standby, f"/replica?lsn={position}") == 200, 10,
+            self.lab.wait_until(lambda: self.asked(standby, f"/replica?lsn={position}") == 200, 30,
                                 f"{standby} has replayed {position}")
             self.assertEqual(self.query(standby, "select max(number) from own_writes"), str(number))
         ahead = f"{int(position.split('/')[0], 16) + 1:X}/0"

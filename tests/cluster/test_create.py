@@ -9,7 +9,8 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, new_hosts, speed
+from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.stage import Fault, Stage, now_ms
 from tests.lab import firewalld
 from tests.lab.cluster import VIP, address
@@ -17,11 +18,6 @@ from tests.lab.nodefiles import INTERCONNECT_NET
 
 pytestmark = pytest.mark.rotating
 
-SECRET = "secret of pcs"
-SECRET_FILE = "/root/secret"
-# What a lab gives its nodes, and a new host has not.
-FOREIGN = ("/etc/corosync/corosync.conf", "/etc/corosync/authkey",
-           "/etc/pacemaker/authkey", "/var/lib/pacemaker/cib/cib.xml")
 # What Debian's package comes with.
 EXAMPLE = ("totem {\\n version: 2\\n cluster_name: debian\\n}\\nnodelist {\\n node {\\n"
            "  name: node1\\n  nodeid: 1\\n  ring0_addr: 127.0.0.1\\n }\\n}\\n")
@@ -35,8 +31,6 @@ REAL_TIME_NODES = 5
 NO_REAL_TIME = ("mkdir /opt/crowded && cd /opt/crowded && printf '#!/bin/sh\\nexec nice -n -10 "
                 "setpriv --bounding-set -sys_nice /usr/sbin/corosync -f\\n' >corosync && chmod +x "
                 "corosync && echo PATH=/opt/crowded:/usr/sbin:/usr/bin >>/etc/default/corosync")
-# Where gaussha create lets the database have them.
-database.SOCKETS = "/tmp"
 
 
 class Create(unittest.TestCase):
@@ -46,16 +40,14 @@ class Create(unittest.TestCase):
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
         self.addCleanup(self.stage.drop_writer)
-        self.lab.down()
-        self.lab.up(count, cluster=False, keeper=False, watchdog=True)
+        new_hosts.use_default_sockets(self)
+        new_hosts.start(self.lab, count)
         for node in self.lab.nodes():
-            self.on(node, f"rm -f {' '.join(FOREIGN)} && systemctl preset gausshad && "
-                    f"echo '{SECRET}' >{SECRET_FILE}")
             if count > REAL_TIME_NODES:
                 self.on(node, NO_REAL_TIME)
             if firewall:
                 self.addCleanup(firewalld.start(self.lab, node).kill)
-        self.on("n1", f"printf '{EXAMPLE}' >{FOREIGN[0]}")
+        self.on("n1", f"printf '{EXAMPLE}' >{COROSYNC_CONF}")
         self.begun = time.monotonic()
         for node in self.lab.nodes():
             said = self.on(node, f"gaussha prepare --password-file {SECRET_FILE}")
@@ -117,10 +109,16 @@ class Create(unittest.TestCase):
         self.assertIn(VIP, self.on("n1", "ip address"))
         self.assertIn("db: primary n1, term 1", self.on("n1", "gaussha status"))
 
-    def begin_writing(self):
+    def wait_address(self, making):
+        """Fails at once if gaussha create does."""
+        self.lab.wait_until(lambda: making.done() or VIP in self.on("n1", "ip address"),
+                            CREATE_S, "the address is there", 0.5)
+        if making.done():
+            making.result()
+
+    def begin_writing(self, making):
         """As soon as there is an address, while gaussha create goes on."""
-        self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S,
-                            "the address is there", 0.5)
+        self.wait_address(making)
         for node in self.lab.nodes():
             self.assertIn("skuid", self.on(node, "nft list ruleset"), node)
         self.own("gs_guc", "reload", "-c", "password_encryption_type=1")
@@ -134,14 +132,14 @@ class Create(unittest.TestCase):
         """The address never moved, and no client waited."""
         self.stage.wait_answer(now_ms(), 20)
         judged = self.stage.judge(Fault("create", begun_ms, now_ms(), "n1", "n1"))
-        print(f"longest silence: {judged['silence_s']:.1f} s", flush=True)
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-        self.assertLess(judged["silence_s"], SILENCE_S)
+        speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
         self.assertNotIn(f"{VIP} is no longer on", "".join(self.lab.logs()))
 
     def checked(self, node):
         return self.lab.exec_(node, "gaussha", "check", timeout=CREATE_S).stdout
 
+    @pytest.mark.speed
     def test_three_new_hosts_become_a_cluster_whose_commits_are_on_two_disks(self):
         self.bare(3)
         planned = self.create("n1", "n2", "n3", "--vip", f"{VIP}/24")
@@ -149,10 +147,11 @@ class Create(unittest.TestCase):
         self.assertIn("\npcs cluster setup ", planned.stdout)
         self.assertEqual(self.on("n1", "ls /var/lib/opengauss"), "")
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            writing = pool.submit(self.begin_writing)
-            self.make(*(f"{node}={address(node)},{address(node, INTERCONNECT_NET)}"
-                        for node in self.lab.nodes()))
-            begun_ms = writing.result()
+            making = pool.submit(self.make, *(
+                f"{node}={address(node)},{address(node, INTERCONNECT_NET)}"
+                for node in self.lab.nodes()))
+            begun_ms = self.begin_writing(making)
+            making.result()
         self.on("n1", "pcs resource update db disk_warning=81 && crm_resource --wait")
         self.assert_served_since(begun_ms)
         self.assert_sound()
@@ -181,10 +180,7 @@ class Create(unittest.TestCase):
     def write_first(self, making):
         """Commits as soon as the address is there. Returns the seconds since the
         first gaussha prepare."""
-        self.lab.wait_until(lambda: making.done() or VIP in self.on("n1", "ip address"),
-                            CREATE_S, "the address is there", 0.5)
-        if making.done():
-            making.result()
+        self.wait_address(making)
         database.sql(self.lab, "n1", "create table written as select 'a row'::text as what",
                      timeout=CREATE_S)
         return time.monotonic() - self.begun
@@ -205,9 +201,12 @@ class Create(unittest.TestCase):
                 node, "select count(*) from pg_class where relname = 'written'") == "1",
                 30, f"{node} has the table")
 
+    @pytest.mark.smoke
     def test_a_new_pair_acknowledges_a_write(self):
         self.install(2)
 
+    @pytest.mark.release
+    @pytest.mark.alone
     def test_nine_new_hosts_acknowledge_a_write(self):
         self.install(9)
 
@@ -265,13 +264,14 @@ class Create(unittest.TestCase):
         self.bare(2)
         self.on("n2", f"mkdir {database.DATADIR} && touch {database.DATADIR}/PG_VERSION")
         self.assertIn(f"n2 has a database in {database.DATADIR}", self.refused("n1", "n2"))
-        self.on("n2", f"test ! -e {FOREIGN[0]} && rm -r {database.DATADIR}")
+        self.on("n2", f"test ! -e {COROSYNC_CONF} && rm -r {database.DATADIR}")
         self.on("n1", "echo /dev/sdz /var/lib/opengauss xfs nofail >>/etc/fstab")
         said = self.refused("n1", "n2")
         self.assertIn("/var/lib/opengauss is not mounted", said)
         self.assertNotIn("n2", said)
         self.assertEqual(self.on("n1", "ls /var/lib/opengauss"), "")
 
+    @pytest.mark.release
     def test_a_database_that_is_gone_before_the_first_copy_is_made_again(self):
         self.bare(3)
         plan = self.create("n1", "n2", "n3", "--vip", f"{VIP}/24").stdout
@@ -311,6 +311,7 @@ class Create(unittest.TestCase):
                 node, "systemctl is-enabled corosync pacemaker corosync-qdevice gausshad"),
                 4 * "enabled\n")
 
+    @pytest.mark.release
     def test_a_node_is_added_and_removed_behind_the_firewall(self):
         """By the commands of doc/replace-node.md."""
         self.bare(4, firewall=True)
@@ -339,6 +340,7 @@ class Create(unittest.TestCase):
         finally:
             print(status(), flush=True)
 
+    @pytest.mark.release
     def test_a_pair_boots_with_its_quorum_device_and_grows_by_the_remedies(self):
         self.bare(3)
         self.make("n1", "n2", vip=VIP)
@@ -367,6 +369,7 @@ class Create(unittest.TestCase):
         self.assertNotRegex(self.checked("n1"), "sync_least|sync_standbys|quorum enable")
         self.assert_sound()
 
+    @pytest.mark.release
     def test_a_database_that_is_there_gets_standbys_and_loses_no_row(self):
         self.bare(3)
         database.create(self.lab, "n1")

@@ -10,6 +10,7 @@ import pytest
 
 from tests.harness import database, keepers
 from tests.harness.stage import Stage, now_ms
+from tests.harness.story import run_steps
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
@@ -52,7 +53,8 @@ class FilterScope(unittest.TestCase):
             else:
                 lab.exec_("n1", "env", "CIB_file=/run/pair.xml", *argv, check=True)
         lab.exec_("n1", "pcs", "cluster", "cib-push", "/run/pair.xml", "--config", check=True)
-        stage.wait_first_primary()
+        primary = stage.wait_first_primary()
+        stage.wait(lambda: database.streaming(lab, primary), 90, "the standby streams")
 
     def on(self, node, command):
         return self.lab.exec_(node, "sh", "-c", command, check=True, timeout=90).stdout
@@ -98,13 +100,15 @@ class FilterScope(unittest.TestCase):
         """Does what a boot does to the filter, up to the keeper's start."""
         self.on(node, "systemctl stop gausshad && nft flush ruleset && gausshad --local-access")
 
-    def test_1_a_node_that_never_runs_the_database_has_rules(self):
+
+class Running(FilterScope):
+    def test_a_node_that_never_runs_the_database_has_rules(self):
         primary = address(self.stage.need_primary())
         self.wait(lambda: not self.reached(THIRD, primary, STRANGER) and
                   self.reached(THIRD, primary, database.OWNER) == PORTS,
                   "of the third node's users only the owner reaches the primary")
 
-    def test_2_a_node_without_rules_is_refused_and_reported(self):
+    def test_a_node_without_rules_is_refused_and_reported(self):
         primary = self.stage.need_primary()
         with self.without_nft(THIRD):
             self.wait(lambda: not self.reached(THIRD, address(primary)),
@@ -112,7 +116,7 @@ class FilterScope(unittest.TestCase):
             self.wait_fault(primary, THIRD)
         self.wait(lambda: self.reached(THIRD, address(primary)) == PORTS, "it is admitted again")
 
-    def test_2_a_silent_keeper_closes_the_ports_only_to_a_node_that_needs_none(self):
+    def test_a_silent_keeper_closes_the_ports_only_to_a_node_that_needs_none(self):
         primary = self.stage.need_primary()
         standby = next(node for node in PAIR if node != primary)
         self.stage.begin_writing()
@@ -131,12 +135,13 @@ class FilterScope(unittest.TestCase):
         self.stage.end_writing()
         self.assertEqual(self.stage.need_primary(), primary)
 
-    def test_3_a_flush_opens_nothing(self):
+    def test_a_flush_opens_nothing(self):
         primary = self.stage.need_primary()
         standby = next(node for node in PAIR if node != primary)
         if self.lab.exec_(standby, "nft", "table inet probe { flags owner; }").returncode != 0:
             self.skipTest("the kernel or nft lacks the flag owner")
-        self.wait(lambda: self.rules(standby), "the standby has rules")
+        self.wait(lambda: self.rules(standby) and self.rules(standby, "gaussha_held"),
+                  "the standby has both tables")
         self.keepers.signal(standby, "STOP")    # so that it does not repair them
         try:
             self.on(standby, "nft flush ruleset")
@@ -148,12 +153,17 @@ class FilterScope(unittest.TestCase):
         self.on(standby, "kill -KILL $(pgrep -x gausshad-rules)")
         self.wait(lambda: self.rules(standby, "gaussha_held"), "a new process holds the rules")
 
+
+class Stopped(FilterScope):
     def set_regions(self):
         self.on("n1", f"pcs resource update db 'regions={REGIONS}'")
         self.wait(lambda: all(address("client") in self.rules(node) for node in PAIR),
                   "the rules have the other region")
 
-    def test_4_the_other_region_is_admitted_only_at_the_address_in_regions(self):
+    def test_the_rules_last_from_the_stop_to_the_deletion(self):
+        run_steps(self)
+
+    def step_the_other_region_is_admitted_only_at_the_address_in_regions(self):
         self.set_regions()
         self.on("client", f"ip route replace {SECOND_LINK} via {address('n1')}")
         self.on("client", f"ping -c 1 -W 5 {SECOND_LINK}")
@@ -168,7 +178,7 @@ class FilterScope(unittest.TestCase):
         finally:
             self.keepers.start("n1")
 
-    def test_5_a_stopped_database_keeps_the_other_region_closed_over_a_boot(self):
+    def step_a_stopped_database_keeps_the_other_region_closed_over_a_boot(self):
         other = address("client")
         with self.listening("client"):
             for node in ("n2", THIRD):
@@ -178,20 +188,20 @@ class FilterScope(unittest.TestCase):
                 self.assertEqual(self.reached(node, other, database.OWNER), PORTS, node)
                 self.keepers.start(node)
 
-    def test_6_a_change_takes_effect_while_the_database_is_stopped_everywhere(self):
+    def step_a_change_takes_effect_while_the_database_is_stopped_everywhere(self):
         added = "10.99.0.60"
         self.on("n1", f"pcs resource update db 'regions={REGIONS},{added}'")
         self.wait(lambda: all(added in self.rules(node) for node in self.stage.names),
                   "all nodes have the new address")
 
-    def test_6_check_reports_a_node_that_has_had_no_order(self):
+    def step_check_reports_a_node_that_has_had_no_order(self):
         self.on(THIRD, "systemctl stop gausshad && rm -f /var/lib/gaussha/local-access && "
                 "nft flush ruleset")
         self.keepers.start(THIRD)
         self.keepers.wait_for_view(*self.stage.names)
         self.wait_fault("n1", THIRD)
 
-    def test_7_the_rules_for_gaussha_create_outlive_a_boot_and_others_end_with_the_resource(self):
+    def step_the_rules_for_gaussha_create_outlive_a_boot_and_others_end_with_the_resource(self):
         order = (self.keepers.tools["ask"], "close", "new", "port=26000", "ndatabases=3",
                  f"cause={database.OWNER}")
         self.wait(lambda: self.lab.exec_("n1", *order).stdout.startswith("done"),

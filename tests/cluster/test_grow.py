@@ -5,9 +5,9 @@ import unittest
 
 import pytest
 
-from tests.harness import pairs
+from tests.harness import pairs, speed
 from tests.harness.pair_stage import PairStage
-from tests.harness.stage import CHECKOUT, Fault, now_ms
+from tests.harness.stage import Fault, now_ms
 from tests.lab import pcsd
 
 pytestmark = pytest.mark.rotating
@@ -22,35 +22,33 @@ class WithoutDevice(PairStage):
         self.lab.up(self.count, token=pairs.TOKEN_MS, fence=True, wait=False)
 
 
+@pytest.mark.speed
 class Grow(unittest.TestCase):
     def replace(self, stage, take_out):
         """take_out has the one that is left serve without the lost one."""
         with stage:
             left, lost = stage.begin(self)
             pcsd.start(stage.lab, stage.names)
-            try:
-                stage.lab.power_off(lost)
-                take_out(stage, left, lost)
-                stage.wait_answer(now_ms(), 20)
-                self.add(stage, left, lost)
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/grow.log")
-                raise
+            stage.lab.power_off(lost)
+            take_out(stage, left, lost)
+            stage.wait_answer(now_ms(), 20)
+            self.add(stage, left, lost)
 
     def add(self, stage, left, new):
         """A new machine has no record, and is started when somebody comes to it."""
         stage.lab.power_on(new)
         stage.lab.exec_(new, "pcs", "cluster", "destroy", check=True, timeout=60)
         stage.lab.exec_(new, "sh", "-c", "rm -rf /var/lib/gaussha/*", check=True)
-        begun = now_ms()
+        begun, server = now_ms(), stage.postmaster(left)
         pcsd.add(stage.lab, left, new, "--enable", check=True)
-        stage.wait_answer(now_ms() + ABSENT_MS, 2 * ABSENT_MS / 1000)
+        stage.wait_answer(now_ms() + ABSENT_MS, 60)
         stage.lab.exec_(new, "pcs", "cluster", "start", check=True, timeout=60)
         stage.wait_whole()
         self.assertEqual(stage.need_primary(), left)
-        silence_s = stage.judge(Fault("added", begun, now_ms(), left, left))["silence_s"]
-        print(f"clients waited {silence_s:.1f} s", flush=True)
-        self.assertLess(silence_s, SILENT_S)
+        self.assertEqual(stage.postmaster(left), server)
+        judged = stage.judge(Fault("added", begun, now_ms(), left, left))
+        self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
+        speed.limit(judged["silence_s"], SILENT_S, "clients' wait")
 
     def test_a_machine_is_replaced_beside_the_gateway(self):
         def remove(stage, left, lost):
@@ -59,10 +57,11 @@ class Grow(unittest.TestCase):
                             "--force", check=True, timeout=120)
         self.replace(PairStage(nodes=2), remove)
 
+    @pytest.mark.release
     def test_a_machine_is_replaced_after_the_other_survived_it(self):
         def survive(stage, left, _):
             def is_said():
                 return stage.lab.exec_(left, "gaussha", "survive", "--yes",
                                        timeout=120).returncode == 0
             stage.wait(is_said, 60, "gaussha survive has it go on alone")
-        self.replace(WithoutDevice("growsurvive", nodes=2), survive)
+        self.replace(WithoutDevice(nodes=2), survive)

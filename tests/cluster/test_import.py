@@ -11,7 +11,8 @@ import pytest
 
 from tests.harness import database
 from tests.harness.pairs import device
-from tests.harness.stage import CHECKOUT, FAILURES, Stage
+from tests.harness.stage import FAILURES, Stage
+from tests.harness.story import run_steps
 from tests.lab.cluster import VIP, address
 
 pytestmark = pytest.mark.rotating
@@ -22,8 +23,8 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 class Imported(Stage):
     """Its addresses are called as import calls them, one a zone."""
 
-    def __init__(self, name, nodes, file):
-        super().__init__(name, nodes)
+    def __init__(self, nodes, file):
+        super().__init__(nodes=nodes)
         with open(f"{HERE}/mogha/{file}.conf", encoding="utf-8") as text:
             self.conf = text.read()
 
@@ -63,7 +64,7 @@ class Bed:
 
     @classmethod
     def setUpClass(cls):
-        cls.stage = Imported(f"import-{cls.FILE}", cls.NODES, cls.FILE)
+        cls.stage = Imported(cls.NODES, cls.FILE)
         cls.addClassCleanup(cls.stage.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
         cls.stage.cascades = set(cls.CASCADES)
@@ -80,17 +81,16 @@ class Bed:
         cls.stage.wait_online()
         cls.stage.write_conf()
 
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/import-{self.FILE}.log")
-
     def params(self):
         """The parameters of the resource db, and its meta attributes."""
         said = self.lab.exec_("n1", "cibadmin", "--query", "--xpath", "//resources",
                               check=True).stdout
         return dict(re.findall(r'<nvpair [^>]*name="([^"]+)" value="([^"]*)"', said))
 
-    def test_1_every_setting_has_its_sentence(self):
+    def test_the_file_becomes_a_cluster_that_survives_a_kill(self):
+        run_steps(self)
+
+    def step_every_setting_has_its_sentence(self):
         done = self.stage.import_()
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertNotIn("unknown, not taken over", done.stdout)
@@ -101,13 +101,13 @@ class Bed:
         self.assertIn(f"#             address: {address('gateway')}\n",
                       re.sub(r"(?m)^# +address:", "#             address:", done.stdout))
 
-    def test_2_a_no_changes_nothing(self):
+    def step_a_no_changes_nothing(self):
         done = self.stage.import_("--apply", stdin="no\n")
         self.assertEqual(done.returncode, 1)
         self.assertIn("not confirmed: nothing was done", done.stderr)
         self.assertNotIn("ocf:gaussha", self.lab.exec_("n1", "pcs", "resource").stdout)
 
-    def test_3_a_yes_makes_a_cluster_that_serves(self):
+    def step_a_yes_makes_a_cluster_that_serves(self):
         done = self.stage.import_("--apply", stdin="yes\n")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.stage.wait_first_primary()
@@ -115,7 +115,7 @@ class Bed:
         self.stage.begin_writing(self.HOSTS)
         self.assert_as_the_file_says(self.params())
 
-    def test_4_a_primary_whose_process_dies_is_followed_and_nothing_is_lost(self):
+    def step_a_primary_whose_process_dies_is_followed_and_nothing_is_lost(self):
         fault = self.stage.kill_primary()
         judged = self.stage.judge(fault, self.HOSTS)
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
@@ -126,7 +126,7 @@ class Bed:
     def assert_followed(self, fault):
         self.assertNotEqual(fault.new, fault.old)
 
-    def test_5_a_failing_command_stops_it_and_what_is_left_is_told(self):
+    def step_a_failing_command_stops_it_and_what_is_left_is_told(self):
         done = self.stage.import_("--apply", "--yes")
         self.assertEqual(done.returncode, 1)
         # The zone of each and Pacemaker's properties are said again, which changes
@@ -150,6 +150,7 @@ class ALitePair(Bed, unittest.TestCase):
         self.assertEqual(fault.new, fault.old)
 
 
+@pytest.mark.release
 class OneRoom(Bed, unittest.TestCase):
     FILE, NODES = "one-room", 3
 
@@ -166,6 +167,7 @@ class OneRoom(Bed, unittest.TestCase):
             "the metadatabase is missed", 1)
 
 
+@pytest.mark.release
 class ThreeCentres(Bed, unittest.TestCase):
     FILE, NODES = "three-centres", 5
     CASCADES = ("n5",)

@@ -2,20 +2,20 @@
 """Each command that changes a cluster is interrupted at every step (walk.py): by Ctrl-C, by
 the failure of the step, and by a power cut.  Typed again, it finishes.
 
-A new command needs one case in Commands, which checks the result.  A selection such as
-".CtrlC.test_2" runs alone."""import unittest
+A new command needs one case in Commands, which checks the result."""
+import unittest
 
 import pytest
 
-from tests.cluster.test_create import FOREIGN, SECRET, SECRET_FILE
-from tests.harness import database
+from tests.harness import database, new_hosts
+from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.region_case import RegionCase
 from tests.harness.stage import Stage
 from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
 from tests.lab import firewalld
-from tests.lab.cluster import INSTALLATION, VIP, LabError, address
+from tests.lab.cluster import INSTALLATION, VIP, Lab, LabError, address
 
-pytestmark = pytest.mark.rotating
+pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 LONG_S = 300
 DATADIR = database.DATADIR
@@ -27,22 +27,25 @@ ARCHIVE, RESTORED = "/var/lib/opengauss/archive", f"{DATADIR}.restored"
 
 
 class Commands:
-    """The life of one cluster.  n4 is the spare machine."""
+    """The cases share a cluster where they can, because gaussha create is slow.  n4 is the
+    spare machine."""
     WAY = None
 
     @classmethod
     def setUpClass(cls):
-        cls.stage = Stage()
+        cls.addClassCleanup(Lab().down)
+        cls.has_cluster = False
+
+    def setUp(self):
+        new_hosts.use_default_sockets(self)
+
+    @classmethod
+    def start_hosts(cls, prepared=("n1", "n2", "n3")):
+        cls.stage, cls.has_cluster, cls.lost = Stage(), False, []
         cls.lab = cls.stage.lab
-        cls.addClassCleanup(cls.lab.down)
-        cls.lab.down()
-        cls.lab.up(4, cluster=False, keeper=False, watchdog=True)
-        for node in cls.lab.nodes():
-            cls.on(node, f"rm -f {' '.join(FOREIGN)} && systemctl preset gausshad && "
-                   f"echo '{SECRET}' >{SECRET_FILE}")
-        for node in cls.stage.names:
+        new_hosts.start(cls.lab, 4)
+        for node in prepared:
             cls.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
-        cls.has_row, cls.lost = False, []
 
     @classmethod
     def on(cls, node, line, **options):
@@ -82,13 +85,18 @@ class Commands:
             ready()
         return Walk(self.lab, node, self.WAY, boot, ways_back).run(*words)
 
-    def need_cluster(self):
-        if not self.succeeds("n1", "test", "-e", FOREIGN[0]):
-            self.lab.exec_("n1", *CREATE, timeout=2 * LONG_S, check=True)
+    def share_cluster(self):
+        """Writes the row that assert_whole() expects."""
         self.stage.wait_whole(LONG_S)
-        if not self.has_row:
-            self.sql(self.stage.need_primary(), "create table kept as select 'a row'::text as what")
-            type(self).has_row = True
+        self.sql(self.stage.need_primary(), "create table kept as select 'a row'::text as what")
+        type(self).has_cluster = True
+
+    def need_cluster(self):
+        if not self.has_cluster:
+            self.start_hosts()
+            self.lab.exec_("n1", *CREATE, timeout=2 * LONG_S, check=True)
+            self.share_cluster()
+        self.stage.wait_whole(LONG_S)
 
     def assert_whole(self):
         self.stage.wait_whole(LONG_S)
@@ -97,9 +105,10 @@ class Commands:
                       f"{node} has the row")
         self.assertEqual(self.lab.crashes(), [])
 
-    def test_1_prepare(self):
+    def test_a_host_is_prepared(self):
         def start_firewall():
             self.addCleanup(firewalld.start(self.lab, "n4").kill)
+        self.start_hosts(prepared=())
         archive = "/root/openGauss-Server.tar.gz"
         files = f"cd {INSTALLATION}; find bin lib share | sort"
         before = self.on("n4", files)
@@ -111,12 +120,13 @@ class Commands:
         self.on("n4", "cmp /etc/firewalld/running /etc/firewalld/permanent; "
                 "systemctl is-active pcsd")
 
-    def test_2_create(self):
+    def test_create(self):
         def destroy():
             for node in self.stage.names:
                 self.on(node, "pcs cluster destroy")
+        self.start_hosts()
         self.walk("n1", *CREATE, ways_back={"type pcs cluster destroy there": destroy})
-        self.need_cluster()
+        self.share_cluster()
         self.assert_whole()
         primary = self.stage.need_primary()
         self.assertEqual(self.sql(primary, "show port"), str(database.PORT))
@@ -127,7 +137,7 @@ class Commands:
     def starts(self):
         return {self.sql(node, "select pg_postmaster_start_time()") for node in self.stage.names}
 
-    def test_3_restart(self):
+    def test_restart(self):
         self.need_cluster()
         before = self.starts()
         self.walk("n1", "gaussha", "restart", ready=self.assert_whole)
@@ -142,7 +152,7 @@ class Commands:
         self.own(primary, f"gs_ctl start -D {DATADIR} -M primary")
         self.wait(lambda: len(database.streaming(self.lab, primary)) == 2, "the standbys stream")
 
-    def test_4_undo_and_adopt(self):
+    def test_giving_back_and_adopting(self):
         self.need_cluster()
         primary = self.stage.need_primary()
         standby = next(node for node in self.stage.names if node != primary)
@@ -159,7 +169,7 @@ class Commands:
         if self.WAY != POWER_CUT:
             self.assertEqual(self.stage.postmaster(primary), pid)
 
-    def test_5_restore(self):
+    def test_restore(self):
         self.need_cluster()
         node = self.stage.need_primary()
         self.own(node, f"echo 'local replication all trust' >>{DATADIR}/pg_hba.conf; "
@@ -187,7 +197,7 @@ class Commands:
             self.lab.power_off(node)
         self.wait(lambda: not set(nodes) & set(self.lab.online("n1")), "they are missed")
 
-    def test_6_replace(self):
+    def test_replace(self):
         def wait_primary():
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean
                       and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
@@ -198,7 +208,7 @@ class Commands:
         self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
                   "--yes", ready=wait_primary)
         for node in ("n1", "n2"):
-            self.assertNotRegex(self.on(node, f"cat {FOREIGN[0]}; corosync-cmapctl nodelist.; "
+            self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
                                         "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
         self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
         self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}; "
@@ -206,7 +216,7 @@ class Commands:
         self.stage.names[2] = "n4"
         self.assert_whole()
 
-    def test_7_survive(self):
+    def test_survive(self):
         def wait_status():
             self.wait(lambda: self.succeeds("n1", "gaussha", "history"), "the keeper answers")
         self.need_cluster()
@@ -214,6 +224,7 @@ class Commands:
         if self.stage.need_primary() == "n1":
             self.on("n1", "gaussha switchover")
             self.assert_whole()
+        type(self).has_cluster = False
         self.lose(*self.stage.names[1:])
         self.wait(lambda: "no majority" in self.lab.exec_("n1", "gaussha", "status").stdout,
                   "the last node is alone")
@@ -245,7 +256,7 @@ class RegionCommands:
         Walk(self.lab, node, self.WAY, boot, ways_back).run(
             "gaussha", "region", verb, "--yes", "--timeout", str(LONG_S))
 
-    def test_8_region(self):
+    def test_region(self):
         database.sql(self.lab, self.stage.region("north")["head"], "create table kept (i int)")
         self.walk("south", "follow")
         self.settle("north")
@@ -260,10 +271,18 @@ class RegionCommands:
 class CtrlC(Commands, unittest.TestCase):
     WAY = CTRL_C
 
+    @pytest.mark.rotating
+    def test_restart(self):
+        super().test_restart()
+
+    @pytest.mark.rotating
+    def test_restore(self):
+        super().test_restore()
+
 
 class Failure(Commands, unittest.TestCase):
     WAY = FAILURE
-    test_3_restart = None   # the keepers do its work, so it has no child that could fail
+    test_restart = None   # the keepers do its work, so it has no child that could fail
 
 
 class PowerCut(Commands, unittest.TestCase):

@@ -8,6 +8,7 @@ import pytest
 from tests.harness import database
 from tests.harness.kept import Kept
 from tests.harness.stage import Fault, now_ms
+from tests.harness.story import run_steps
 from tests.lab import pcsd
 from tests.lab.cluster import address
 from tests.lab.nodefiles import INTERCONNECT_NET
@@ -41,7 +42,7 @@ class Join(Kept):
                           "install -D /dev/null /etc/firewalld/ipsets/gaussha-nodes.xml",
                           stdin=FIREWALL_CMD, check=True)
 
-    def setUp(self):
+    def choose_nodes(self):
         self.stage.wait_whole()
         self.primary = self.stage.need_primary()
         # The one that leaves is in replconninfo1 of another one.
@@ -70,7 +71,10 @@ class Join(Kept):
                 lambda node=node: self.names(node, peer) == (wanted, wanted), CHANGED_S,
                 f"{node} {'names' if wanted else 'forgets'} {peer}", 0.25)
 
-    def test_a_node_joins_by_pcs_alone_and_the_entries_of_one_that_left_go(self):
+    def test_nodes_leave_and_join(self):
+        run_steps(self, before=self.choose_nodes)
+
+    def step_a_node_joins_by_pcs_alone_and_the_entries_of_one_that_left_go(self):
         others = [node for node in self.stage.names if node != self.new]
         pcsd.start(self.lab, self.stage.names)
         # The first attempt to remove the entries fails on one node.
@@ -109,7 +113,7 @@ class Join(Kept):
             Fault("joined", self.begun_ms, now_ms(), self.primary, self.primary))
         self.assertEqual((judged["lost"], judged["violations"]), (0, []))
 
-    def test_b_a_node_that_left_while_a_keeper_was_down_is_forgotten(self):
+    def step_a_node_that_left_while_a_keeper_was_down_is_forgotten(self):
         others = [node for node in self.stage.names if node != self.new]
         pcsd.start(self.lab, self.stage.names)
         self.lab.wait_until(lambda: address(self.new) in self.lab.exec_(

@@ -5,9 +5,10 @@ import subprocess
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Stage, without
+from tests.harness.story import run_steps
 from tests.lab.cluster import VIP, address
 
 pytestmark = pytest.mark.rotating
@@ -56,8 +57,13 @@ class Upgraded(Stage):
         return without(super().taught(name), "local_access")
 
 
-class LocalAccess(Kept):
+class Case(Kept):
     STAGE, said = Upgraded, ""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.chosen = ""
 
     def setUp(self):
         self.stage.wait_whole()
@@ -65,10 +71,13 @@ class LocalAccess(Kept):
         self.standby = next(name for name in self.stage.names if name != self.primary)
 
     def choose(self, value):
-        self.stage.update_database(f"local_access={value}")
-        self.lab.wait_until(
-            lambda: all(self.in_force(node) == value for node in self.stage.names), 30,
-            f"the nodes' filters are for {value}")
+        """Sets local_access; "" removes the parameter."""
+        if value != self.chosen:
+            self.stage.update_database(f"local_access={value}")
+            type(self).chosen = value
+        wanted = value or "all"
+        self.stage.wait(lambda: all(self.in_force(node) == wanted for node in self.stage.names),
+                        30, f"the nodes' filters are for {wanted}")
 
     def in_force(self, node):
         """The value of local_access that the node's rules are for."""
@@ -89,12 +98,18 @@ class LocalAccess(Kept):
     def is_owner(self, host, *guise):
         return self.gets_in(self.standby, f"host={host} {OWNER}", *guise)
 
-    def test_1_an_upgrade_changes_nothing(self):
-        self.assertTrue(self.is_owner("127.0.0.1", *STRANGER))
-        self.assertEqual(self.rules(self.standby), "")
-        self.assertTrue(self.is_owner(address(self.primary), *STRANGER))
 
-    def test_2_another_user_of_a_node_is_not_the_owner(self):
+@pytest.mark.smoke
+class SwitchedOn(Case):
+    def test_other_users_are_refused_once_the_parameter_is_set(self):
+        run_steps(self)
+
+    def step_an_upgrade_changes_nothing(self):
+        self.assertTrue(self.is_owner("127.0.0.1", *STRANGER), self.said)
+        self.assertEqual(self.rules(self.standby), "")
+        self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
+
+    def step_another_user_of_a_node_is_not_the_owner(self):
         self.choose("vip")
         for node in (self.primary, self.standby):
             self.assertFalse(self.is_owner(address(node), *STRANGER), node)
@@ -104,21 +119,25 @@ class LocalAccess(Kept):
         self.assertTrue(self.is_owner("127.0.0.1"), self.said)
         self.assertFalse(self.is_owner("127.0.0.1", *STRANGER))
         guise = ("setpriv", "--reuid=omm", "--regid=omm", "--clear-groups")
-        self.assertTrue(self.is_owner(address(self.primary), *guise))
+        self.assertTrue(self.is_owner(address(self.primary), *guise), self.said)
         # An application needs no other port of the virtual address than this one.
         above = OWNER.replace(f"port={database.PORT}", f"port={database.PORT + 1}")
         self.assertFalse(self.gets_in(self.standby, f"host={VIP} {above}", *STRANGER))
-        self.assertTrue(self.gets_in(self.standby, database.conninfo(VIP), *STRANGER))
-        self.assertTrue(self.gets_in("client", database.conninfo(address(self.primary))))
+        self.assertTrue(self.gets_in(self.standby, database.conninfo(VIP), *STRANGER), self.said)
+        self.assertTrue(self.gets_in("client", database.conninfo(address(self.primary))), self.said)
 
-    def test_3_nor_by_the_virtual_address_where_no_application_is_on_the_nodes(self):
-        self.assertTrue(self.is_owner(VIP, *STRANGER))
+
+class LocalAccess(Case):
+    def test_owner_closes_the_virtual_address_to_other_users_of_the_nodes(self):
+        self.choose("vip")
+        self.stage.wait(lambda: self.is_owner(VIP, *STRANGER), 20,
+                        "a user of another node reaches the virtual address")
         self.choose("owner")
         self.lab.wait_until(
             lambda: not self.is_owner(VIP, *STRANGER) and "Connection refused" in self.said, 20,
             "a user of another node does not reach the virtual address")
-        self.assertTrue(self.is_owner(address(self.primary)))
-        self.assertTrue(self.gets_in("client", database.conninfo(VIP)))
+        self.assertTrue(self.is_owner(address(self.primary)), self.said)
+        self.assertTrue(self.gets_in("client", database.conninfo(VIP)), self.said)
 
     def reaches(self, node, host, source):
         """Another user, whose socket is bound to this source."""
@@ -127,7 +146,7 @@ class LocalAccess(Kept):
         self.assertIn(done.stdout, ("reached\n", "refused\n"), done.stderr)
         return done.stdout == "reached\n"
 
-    def test_3_the_nodes_own_address_is_no_source_for_other_users(self):
+    def test_the_nodes_own_address_is_no_source_for_other_users(self):
         self.choose("vip")
         self.lab.wait_until(lambda: self.reaches(self.primary, VIP, address(self.primary)), 20,
                             "a user of the primary's node reaches the virtual address")
@@ -142,7 +161,7 @@ class LocalAccess(Kept):
             self.assertFalse(self.reaches(node, "127.0.0.1", "127.0.0.1"), node)
         self.assertTrue(self.gets_in(self.primary, database.conninfo(VIP)), self.said)
 
-    def test_3_the_ports_of_replication_are_for_the_nodes_alone(self):
+    def test_the_ports_of_replication_are_for_the_nodes_alone(self):
         above = OWNER.replace(f"port={database.PORT}", f"port={database.PORT + 1}")
         conninfo = f"host={address(self.primary)} {above}"
         self.choose("owner")
@@ -152,7 +171,6 @@ class LocalAccess(Kept):
         self.choose("all")
         self.gets_in("client", conninfo)
         self.assertNotIn("Connection refused", self.said)
-        self.choose("owner")
 
     def admits(self, value):
         """Sets replication_access, and returns a test of the client's connection."""
@@ -161,10 +179,11 @@ class LocalAccess(Kept):
             "client", "timeout", "3", "bash", "-c",
             f"exec 3<>/dev/tcp/{address(self.primary)}/{database.PORT + 1}").returncode == 0
 
-    def test_1_replication_access_needs_no_local_access(self):
+    def test_replication_access_needs_no_local_access(self):
+        self.choose("")
         reaches = self.admits("nodes")
         self.lab.wait_until(lambda: not reaches(), 20, "the client is refused")
-        self.assertTrue(self.is_owner(address(self.primary), *STRANGER))
+        self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
         self.assertTrue(self.gets_in("client", database.conninfo(VIP)), self.said)
         self.assertTrue(self.gets_in(
             self.standby, f"host={address(self.primary)} {OWNER} port={database.PORT + 1}"))
@@ -173,7 +192,8 @@ class LocalAccess(Kept):
         self.lab.wait_until(lambda: not any(self.rules(node) for node in self.stage.names), 20,
                             "no node has the rules")
 
-    def test_1_check_reports_a_socket_for_other_users(self):
+    def test_check_reports_a_socket_for_other_users(self):
+        self.choose("")
         conf = f"{database.DATADIR}/postgresql.conf"
         node = self.stage.need_primary()    # a standby's file may be replaced at any time
         self.lab.exec_(node, "sh", "-c", f"cp -p {conf} /root/ && "
@@ -190,13 +210,16 @@ class LocalAccess(Kept):
         """What an administrator does, or a firewall that is loaded anew."""
         self.lab.exec_(node, "nft", "flush", "ruleset", check=True)
 
-    def test_4_rules_that_were_flushed_come_back_at_once(self):
+    @pytest.mark.speed
+    def test_rules_that_were_flushed_come_back_at_once(self):
         self.choose("owner")
         self.flush(self.standby)
-        self.lab.wait_until(lambda: "skuid" in self.rules(self.standby), 5,
-                            "the rules are there again")
+        waited_s = self.lab.wait_until(lambda: "skuid" in self.rules(self.standby), 30,
+                                       "the rules are there again")
+        speed.limit(waited_s, 5, "time without rules")
 
-    def test_4_the_rules_of_a_stopped_database_outlive_a_boot(self):
+    @pytest.mark.speed
+    def test_the_rules_of_a_stopped_database_outlive_a_boot(self):
         self.choose("owner")
         self.lab.wait_until(lambda: "@refused" in self.rules(self.standby), 20,
                             "the rules have what the running server reports")
@@ -209,8 +232,9 @@ class LocalAccess(Kept):
             self.keepers.stop(self.standby)
             self.flush(self.standby)
             self.keepers.start(self.standby)
-            self.lab.wait_until(lambda: self.rules(self.standby) == before, 5,
-                                "the new keeper has set the same rules")
+            waited_s = self.lab.wait_until(lambda: self.rules(self.standby) == before, 30,
+                                           "the new keeper has set the same rules")
+            speed.limit(waited_s, 5, "time without rules")
         finally:
             self.lab.exec_(self.standby, "pcs", "resource", "clear", "db-clone", check=True)
         self.stage.wait_whole()
@@ -228,7 +252,7 @@ class LocalAccess(Kept):
         finally:
             server.communicate()  # it ends with its input
 
-    def test_4_nobody_else_takes_the_place_of_a_stopped_database(self):
+    def test_nobody_else_takes_the_place_of_a_stopped_database(self):
         self.choose("owner")
         self.lab.exec_(self.standby, "pcs", "resource", "ban", "db-clone", self.standby,
                        "--wait=60", check=True)
@@ -240,7 +264,7 @@ class LocalAccess(Kept):
             self.lab.exec_(self.standby, "pcs", "resource", "clear", "db-clone", check=True)
         self.stage.wait_whole()
 
-    def test_4_the_owner_closes_no_other_machine(self):
+    def test_the_owner_closes_no_other_machine(self):
         """He writes the client's address into postgresql.conf."""
         self.choose("owner")
         conf = f"{database.DATADIR}/postgresql.conf"
@@ -259,7 +283,7 @@ class LocalAccess(Kept):
         self.lab.wait_until(lambda: "no full effect" not in self.check(self.primary), 20,
                             "all is well again")
 
-    def test_4_a_host_that_corosync_lacks_opens_nothing(self):
+    def test_a_host_that_corosync_lacks_opens_nothing(self):
         """As after the removal of a node, whose entry goes some seconds later."""
         self.choose("owner")
         conf = f"{database.DATADIR}/postgresql.conf"
@@ -280,7 +304,7 @@ class LocalAccess(Kept):
         self.lab.wait_until(lambda: "no full effect" not in self.check(self.primary), 20,
                             "all is well again")
 
-    def test_4_a_connection_older_than_the_rules_does_not_get_through(self):
+    def test_a_connection_older_than_the_rules_does_not_get_through(self):
         self.choose("all")
         hosts = (address(self.primary), VIP, "127.0.0.1")
         client = self.lab.popen(self.standby, *STRANGER, "/usr/bin/python3", "-u", "-c", EARLY,
@@ -292,7 +316,7 @@ class LocalAccess(Kept):
             said = client.communicate()[0]  # it sends at the end of its input
         self.assertEqual(said.split(), ["cut"] * len(hosts))
 
-    def test_4_check_names_the_node_that_has_no_rules(self):
+    def test_check_names_the_node_that_has_no_rules(self):
         self.choose("owner")
         nft = self.lab.exec_(self.standby, "which", "nft", check=True).stdout.strip()
         self.flush(self.standby)
@@ -312,18 +336,22 @@ class LocalAccess(Kept):
     def check(self, node):
         return self.lab.exec_(node, "gaussha", "check").stdout
 
-    def test_5_a_standby_is_rebuilt_through_the_filter(self):
+    def test_a_standby_is_rebuilt_through_the_filter(self):
+        self.choose("owner")
         done = self.lab.exec_(self.primary, "gaussha", "rebuild", self.standby, timeout=300)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertTrue(self.lab.exec_(self.standby, "gaussha", "status").stdout)
         self.stage.wait_whole()
 
-    def test_6_the_filter_goes_with_the_parameter(self):
+    def test_the_filter_goes_with_the_parameter(self):
+        self.choose("owner")
         self.choose("all")
         self.assertEqual(self.rules(self.standby), "")
-        self.assertTrue(self.is_owner(address(self.primary), *STRANGER))
+        self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
 
-    def test_7_and_with_the_resource(self):
+
+class Deleted(Case):
+    def test_the_filter_goes_with_the_resource(self):
         """Also where the keeper misses the stop."""
         self.choose("owner")
         self.keepers.signal(self.standby, "STOP")

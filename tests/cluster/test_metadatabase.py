@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """History in a metadatabase, a PostgreSQL on the client's host: away and back,
 nothing lost, nothing twice, and no client waits for it."""
-import contextlib
 import json
 import re
 
 import pytest
 
 from tests.agent import plain_postgres
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.kept import Bed
+from tests.harness.stage import now_ms
+from tests.harness.story import run_steps
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
@@ -86,18 +87,27 @@ class Metadatabase(Bed):
             self.gaussha(node, "check", "--json"))["findings"]
             if one["severity"] == "warning" and "metadatabase" in one["sentence"]]
 
+    def serves_during_export(self, node):
+        def exporter():
+            return self.lab.exec_(node, "pgrep", "-x", "gausshad-export").stdout
+        before = exporter()
+        self.stage.wait_answer(now_ms(), TOLD_S)
+        return before and self.metric(node, "backlog") == 1 and exporter() == before
+
     def is_gone(self, node):
         status = self.stage.status()
         return node not in status.online and not status.unclean
 
-    # One life of a cluster; each step rests on the one before.
+    @pytest.mark.speed
+    def test_every_event_is_exported_once_whatever_happens(self):
+        run_steps(self)
 
-    def test_1_it_is_told_what_was_before_it_was_named(self):
+    def step_it_is_told_what_was_before_it_was_named(self):
         self.stage.update_database(f"metadatabase={self.conninfo}")
         self.wait_told()
         self.assertGreater(len(self.rows()), 0)
 
-    def test_2_a_failover_is_told_when_it_has_ended(self):
+    def step_a_failover_is_told_when_it_has_ended(self):
         fault = self.stage.kill_primary()
         self.assert_nothing_lost(fault)
         self.wait_told()
@@ -105,14 +115,16 @@ class Metadatabase(Bed):
         self.stage.wait_whole()
         self.wait_all_know()
 
-    def test_3_while_it_hangs_no_client_waits_for_it(self):
+    def step_while_it_hangs_no_client_waits_for_it(self):
         self.postgres.signal("STOP")
         try:
             fault = self.stage.kill_primary()
             judged = self.assert_nothing_lost(fault)
             # Whoever waited would have waited until its deadline.
-            self.assertLess(judged["silence_s"], DEADLINE_S)
+            speed.limit(judged["silence_s"], DEADLINE_S, "clients' wait")
             self.assertNotEqual(fault.new, fault.old)
+            self.stage.wait(lambda: self.serves_during_export(fault.new), ALL_KNOW_S,
+                            "the keeper and the database reply while an export hangs")
             self.lab.wait_until(lambda: self.metric(fault.new, "reached") == 0, 60,
                                 "it is told that it does not answer", 1)
             self.assertIn("the metadatabase gets no events, 1 waiting: it does not answer",
@@ -122,7 +134,7 @@ class Metadatabase(Bed):
         self.wait_told()
         self.stage.wait_whole()
 
-    def test_4_what_happens_while_it_is_away_waits_on_the_disk(self):
+    def step_what_happens_while_it_is_away_waits_on_the_disk(self):
         self.wait_all_know()
         before = self.rows()
         self.postgres.stop()
@@ -144,7 +156,7 @@ class Metadatabase(Bed):
                             "a new keeper has the same backlog", 1)
         self.assertEqual(len(self.history(primary)), len(before) + 3)
 
-    def test_5_back_again_it_has_each_event_once(self):
+    def step_back_again_it_has_each_event_once(self):
         self.postgres.start()
         self.stage.wait(lambda: self.rows() == self.history(self.stage.need_primary()), TOLD_S,
                         "the metadatabase has the history")
@@ -152,11 +164,11 @@ class Metadatabase(Bed):
             self.lab.power_on(node)
         self.stage.wait_whole()
         self.wait_all_know()
-        self.assertTrue(self.told())
+        self.assertEqual(self.rows(), self.history("n1"))
         self.assertNotIn("metadatabase", self.gaussha("n1", "status"))
         self.assertEqual(self.warned("n1"), [])
 
-    def test_5b_a_fencing_is_told_with_its_proof(self):
+    def step_a_fencing_is_told_with_its_proof(self):
         primary = self.stage.need_primary()
         fenced = self.standbys(primary)[0]
         self.lab.exec_(primary, "fence_gaussha", "-o", "off", "-n", fenced, check=True,
@@ -171,7 +183,7 @@ class Metadatabase(Bed):
         self.stage.wait_whole()
         self.wait_all_know()
 
-    def test_6_another_string_tells_all_again_and_makes_no_row_twice(self):
+    def step_another_string_tells_all_again_and_makes_no_row_twice(self):
         before = self.rows()
         # Every node knows that it was told, and does not tell it again.
         self.postgres.sql("DELETE FROM gaussha_history WHERE term = "
@@ -181,10 +193,9 @@ class Metadatabase(Bed):
         self.lab.wait_until(lambda: self.rows() == before, TOLD_S,
                             "the row that was deleted is back", 1)
 
-    def test_7_without_one_nobody_speaks_of_it(self):
+    def step_without_one_nobody_speaks_of_it(self):
         self.stage.update_database("metadatabase=")
-        with contextlib.suppress(AssertionError):
-            self.lab.wait_until(lambda: self.metric("n1", "backlog") is None, 30,
-                                "it is forgotten", 1)
         for node in self.stage.names:
+            self.lab.wait_until(lambda node=node: self.metric(node, "backlog") is None, 30,
+                                f"{node} has forgotten it", 1)
             self.assertNotIn("metadatabase", self.gaussha(node, "status", "--json"))

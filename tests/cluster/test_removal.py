@@ -3,7 +3,7 @@
 come back.  doc/deployments.md teaches it."""
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.deployments import taught
 from tests.harness.kept import Bed
 from tests.harness.stage import now_ms
@@ -41,11 +41,6 @@ class Removal(Bed):
         members = [int(line.split()[0]) for line in said.partition("Name\n")[2].splitlines()]
         return sorted(members), "Quorate:          Yes" in said
 
-    def forms_a_ring(self, nodes):
-        """Their corosyncs have found each other, and nobody else."""
-        ids = [int(node[1:]) for node in nodes]
-        return all(self.ring(node)[0] == ids for node in nodes)
-
     def streams(self, primary, nodes):
         return database.streaming(self.lab, primary) >= set(nodes) - {primary}
 
@@ -54,10 +49,15 @@ class Removal(Bed):
 
     def assert_does_nothing(self, node):
         """It has neither quorum, nor a view, nor a database that runs."""
-        self.assertFalse(self.ring(node)[1])
+        self.assertFalse(self.ring(node)[1], f"{node} is quorate")
         self.assertEqual(self.keepers.view(node), ())
-        self.assertFalse(self.has_a_database(node))
+        self.assertFalse(self.has_a_database(node), node)
 
+    def assert_undisturbed(self, fault, server):
+        self.assertEqual(self.stage.postmaster(fault.new), server)
+        speed.limit(self.assert_nothing_lost(fault)["silence_s"], 4, "clients' wait")
+
+    @pytest.mark.speed
     def test_of_five_two_are_removed_then_two_of_three_go_on_and_the_removed_do_nothing(self):
         if self.stage.need_primary() in REMOVED:
             self.switch_over("n1")
@@ -69,7 +69,7 @@ class Removal(Bed):
         self.stage.wait(lambda: not self.stage.status().unclean, 30, "they were fenced")
         # Two at once can take corosync longer than a lease lasts: then it is another.
         primary = self.stage.wait_server(lambda node: node in STAYING, "one of the three serves")
-        begun = now_ms()
+        begun, server = now_ms(), self.stage.postmaster(primary)
         self.assertEqual(self.type_("n1", "remove").count(": Succeeded"), len(STAYING))
         for node in STAYING:
             self.lab.wait_until(lambda node=node: self.view_of(node) == (2, 3, (1, 2, 3)), 20,
@@ -78,7 +78,7 @@ class Removal(Bed):
                             and "nobody" not in self.outlook("n1"), 20,
                             "gaussha status says that a node may be lost")
         fault = self.stage.settled("removed", begun, primary, lambda new: new == primary)
-        self.assertLess(self.assert_nothing_lost(fault)["silence_s"], 4)
+        self.assert_undisturbed(fault, server)
         self.lose_of_three(primary)
         self.removed_come_back(primary)
         self.added_again()
@@ -93,6 +93,7 @@ class Removal(Bed):
     def removed_come_back(self, lost):
         """Both, with the corosync.conf of five, before the one that was lost."""
         begun, primary = now_ms(), self.stage.need_primary()
+        server = self.stage.postmaster(primary)
         for node in REMOVED:
             self.lab.power_on(node)
         self.lab.wait_until(
@@ -100,14 +101,14 @@ class Removal(Bed):
             30, "the removed say that they were taken out")
         self.lab.power_on(lost)
         self.stage.wait(lambda: self.streams(primary, STAYING), 90, f"{lost} is a standby")
-        self.assertTrue(self.forms_a_ring(STAYING))
         for node in STAYING:
-            self.assertTrue(self.has_a_database(node))
+            self.assertEqual(self.ring(node)[0], [1, 2, 3], node)
+            self.assertTrue(self.has_a_database(node), node)
         for node in REMOVED:
             self.assert_does_nothing(node)
         fault = self.stage.settled("removed are back", begun, primary,
                                    lambda new: new == primary)
-        self.assertLess(self.assert_nothing_lost(fault)["silence_s"], 4)
+        self.assert_undisturbed(fault, server)
 
     def added_again(self):
         begun, primary = now_ms(), self.stage.need_primary()

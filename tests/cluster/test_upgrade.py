@@ -5,12 +5,14 @@ two releases a process is killed, a power is cut and the primary is moved.  dpkg
 does it, with the packages' own scripts.  tests/compat/test_mixed.py has more."""
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.mixed import CURRENT, FORMER, Mixed
 
 pytestmark = pytest.mark.rotating
 
 
+@pytest.mark.speed
 class Upgrade(Kept):
     STAGE = Mixed
 
@@ -35,7 +37,7 @@ class Upgrade(Kept):
             old = self.keeper(node)
             fault = self.stage.quietly(
                 f"{node} gets {version}", lambda node=node: self.stage.install(node, version))
-            self.assertLess(self.judge(fault), 1, fault.name)
+            speed.limit(self.judge(fault), 1, f"clients' wait while {fault.name}")
             self.assertEqual(fault.new, fault.old)
             new = self.keeper(node)
             self.assertTrue(old and new and new != old, f"{node}: {old}, {new}")
@@ -46,6 +48,7 @@ class Upgrade(Kept):
 
     def test_an_upgrade_and_a_downgrade_restart_the_keeper_and_nobody_notices(self):
         stage = self.stage
+        self.change(FORMER, *(node for node in stage.names if stage.versions[node] != FORMER))
         primary = stage.need_primary()
         first, second = [node for node in stage.names if node != primary]
         self.change(CURRENT, first)
@@ -76,7 +79,7 @@ class Upgrade(Kept):
         self.lab.exec_(node, "pcs", "cluster", "stop", timeout=120, check=True)
         self.assertEqual(self.keeper(node), old)
         self.lab.exec_(node, "systemctl", "stop", "gausshad", check=True)
-        self.lab.wait_until(lambda: not self.keeper(node), 10, "the keeper has ended")
+        self.lab.wait_until(lambda: not self.keeper(node), 30, "the keeper has ended")
         self.lab.exec_(node, "pcs", "cluster", "start", timeout=120, check=True)
         self.assertTrue(self.keeper(node))
         self.stage.wait_whole()

@@ -5,7 +5,7 @@ import pytest
 
 from tests.harness.kept import Kept
 from tests.harness.mixed import CURRENT, OPEN_USR
-from tests.harness.stage import CHECKOUT, now_ms
+from tests.harness.stage import CHECKOUT, Fault, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -34,7 +34,7 @@ class Later(Kept):
                      and one["presence"] == "heard" and one["receiving"]), None)
 
     def judge(self, begun_ms):
-        fault = type("Fault", (), {"begun_ms": begun_ms, "answered_ms": now_ms()})
+        fault = Fault("later release", begun_ms, now_ms(), "", "")
         judged = self.stage.judge(fault)
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 

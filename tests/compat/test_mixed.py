@@ -5,9 +5,9 @@ import unittest
 
 import pytest
 
-from tests.harness import pairs
+from tests.harness import pairs, speed
 from tests.harness.mixed import CURRENT, FORMER, Mixed
-from tests.harness.stage import CHECKOUT, FAILOVER_S, now_ms
+from tests.harness.stage import FAILOVER_S, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -16,18 +16,12 @@ class Case(unittest.TestCase):
     STAGE, NODES = Mixed, 3
 
     def setUp(self):
-        name = f"mixed{type(self).__name__.lower()}"
-        self.stage = self.STAGE(name, nodes=self.NODES)
+        self.stage = self.STAGE(nodes=self.NODES)
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
-        self.addCleanup(self.write_log, f"{CHECKOUT}/build/{name}.log")
         self.addCleanup(self.stage.drop_writer)
         self.stage.set_up()
         self.stage.begin_writing()
-
-    def write_log(self, path):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(path)
 
     def judge(self, fault):
         judged = self.stage.judge(fault)
@@ -42,7 +36,23 @@ class Case(unittest.TestCase):
         self.stage.wait_one_view()
 
 
+@pytest.mark.smoke
+class OneUpgraded(Case):
+    def test_each_release_takes_over_from_the_other(self):
+        stage = self.stage
+        node = stage.status().nodes_of("db", "Unpromoted")[0]
+        self.change(node, CURRENT)
+        stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
+        self.judge(stage.switchover(node))
+        stage.wait_whole()
+        stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
+        fault = stage.kill_primary()
+        self.judge(fault)
+        self.assertEqual(stage.versions[fault.new], FORMER)
+
+
 class Faults(Case):
+    @pytest.mark.release
     def test_in_every_mixture_every_fault_is_survived(self):
         stage = self.stage
         for version in (CURRENT, stage.begun_with):
@@ -64,8 +74,8 @@ class Faults(Case):
 
 
 class Earlier(Mixed):
-    def __init__(self, name, nodes):
-        super().__init__(name, nodes, version="0.4.8")
+    def __init__(self, nodes):
+        super().__init__(nodes=nodes, version="0.4.8")
 
 
 class Skipping(Faults):
@@ -115,6 +125,7 @@ class PairStage(Mixed):
 class Pair(Case):
     STAGE, NODES = PairStage, 2
 
+    @pytest.mark.speed
     def test_either_half_of_a_pair_goes_on_alone(self):
         stage = self.stage
         for node in (stage.need_primary(), None):
@@ -124,6 +135,6 @@ class Pair(Case):
             begun, old = now_ms(), stage.need_primary()
             self.lab.power_off(old)
             fault = stage.settled("power-off", begun, old, lambda new, old=old: new != old)
-            self.assertLess((fault.answered_ms - begun) / 1000, FAILOVER_S)
+            speed.limit((fault.answered_ms - begun) / 1000, FAILOVER_S, "the failover")
             self.judge(fault)
             stage.power_on(old)

@@ -122,5 +122,5 @@ class Mixed(Stage):
         primary, begun = self.need_primary(), now_ms()
         deed()
         self.wait_whole()
-        self.wait_answer(now_ms(), 10)
+        self.wait_answer(now_ms(), 30)
         return Fault(name, begun, now_ms(), primary, self.need_primary())

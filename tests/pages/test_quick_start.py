@@ -5,7 +5,6 @@ seen.
 
 The nodes are as a new host is: no corosync.conf, no CIB, no key, nothing runs.
 """
-import contextlib
 import os
 import re
 import time
@@ -13,7 +12,7 @@ import unittest
 
 import pytest
 
-from tests.harness import crm, database
+from tests.harness import crm, database, new_hosts
 from tests.lab.cluster import Lab, LabError, address
 from tests.pages import page
 from tests.pages.substitutions import Substitutions
@@ -32,9 +31,6 @@ BY_HAND, PREPARE = "install-by-hand.md", "1. Prepare every server"
 # The pages whose commands are typed here.
 PAGES = ("install.md", BY_HAND, "install-existing.md", "switchover.md", "settings.md",
          "maintenance.md", "upgrade.md", "replace-node.md")
-# What a lab gives its nodes, and a page begins without.
-FOREIGN = ("/etc/corosync/corosync.conf", "/etc/corosync/authkey",
-           "/etc/pacemaker/authkey", "/var/lib/pacemaker/cib/cib.xml")
 
 
 class Reader:
@@ -48,11 +44,8 @@ class Reader:
 
     def bare(self, count, used=None):
         """New hosts, of which a page uses the first ones."""
-        self.lab.down()
-        self.lab.up(count, cluster=False, keeper=False, watchdog=True)
+        new_hosts.start_bare(self.lab, count)
         self.substitutions = Substitutions(database.is_double(self.lab))
-        for node in self.lab.nodes():
-            self.lab.exec_(node, "rm", "-f", *FOREIGN, check=True)
         self.names = self.lab.nodes()[:used]
         self.is_pair = len(self.names) == 2
 
@@ -141,7 +134,7 @@ class Reader:
             said = self.type_("n1", "root", "gaussha status").stdout
             return (said.count(" Normal ") == count and "nothing would be lost" in said
                     and self.primary() is not None)
-        self.lab.wait_until(is_whole, SEEN_S, f"{count} databases are well")
+        self.lab.wait_until(is_whole, SEEN_S, f"{count} databases are well", LOOK_S)
 
     def lose(self, node):
         """It has burnt down, and Pacemaker has it fenced."""
@@ -183,66 +176,56 @@ def blocks_of(name):
         return page.blocks(file.read())
 
 
-@contextlib.contextmanager
-def reading(name):
-    """A lab of this name, whose logs are kept where a page was wrong."""
-    with Lab(name) as lab:
-        try:
-            yield Reader(lab)
-        except LabError:
-            with open(f"{CHECKOUT}/build/{name}.log", "w", encoding="utf-8") as log:
-                log.writelines(f"{line}\n" for line in lab.logs())
-            raise
-
-
 class QuickStarts(unittest.TestCase):
+    def new_reader(self, count, used=None):
+        reader = Reader(Lab())
+        self.addCleanup(reader.lab.down)
+        reader.bare(count, used)
+        return reader
+
     def test_a_pair_is_set_up_by_hand_outlives_a_kill_and_gets_another_gateway(self):
-        with reading("install-pair") as reader:
-            reader.bare(2)
-            reader.install_by_hand()
-            reader.follow_page("install.md", "3. Check it", "4. Use it")
-            reader.follow_page("maintenance.md", "Switch off the gateway")
+        reader = self.new_reader(2)
+        reader.install_by_hand()
+        reader.follow_page("install.md", "3. Check it", "4. Use it")
+        reader.follow_page("maintenance.md", "Switch off the gateway")
 
     def test_three_nodes_are_set_up_by_hand_switched_over_and_maintained(self):
-        with reading("install-three") as reader:
-            reader.bare(3)
-            reader.install_by_hand()
-            reader.follow_page("install.md", "3. Check it")
-            reader.follow_sections("switchover.md")
-            reader.follow_sections("maintenance.md")
-            reader.see_whole(3)
+        reader = self.new_reader(3)
+        reader.install_by_hand()
+        reader.follow_page("install.md", "3. Check it")
+        reader.follow_sections("switchover.md")
+        reader.follow_sections("maintenance.md")
+        reader.see_whole(3)
 
     def test_three_nodes_are_made_by_gaussha_create_as_its_page_says(self):
-        with reading("install") as reader:
-            reader.bare(3)
-            reader.follow_page("install.md")
+        reader = self.new_reader(3)
+        reader.follow_page("install.md")
 
     def test_a_running_database_is_adopted_and_outlives_the_removal_of_gaussha(self):
-        with reading("install-existing") as reader:
-            reader.bare(2)
-            reader.follow_page(BY_HAND, "1. Create the database")
-            started = f"head -n 1 {database.DATADIR}/postmaster.pid"
-            pid = reader.type_("n1", "root", started).stdout
-            reader.follow_page("install.md", PREPARE)
-            reader.follow_page(BY_HAND, "2. Create the cluster")
-            reader.follow_page("install-existing.md")
-            reader.follow_page("upgrade.md", "Remove GaussHA")
-            self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
-            self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
+        reader = self.new_reader(2)
+        reader.follow_page(BY_HAND, "1. Create the database")
+        started = f"head -n 1 {database.DATADIR}/postmaster.pid"
+        pid = reader.type_("n1", "root", started).stdout
+        reader.follow_page("install.md", PREPARE)
+        reader.follow_page(BY_HAND, "2. Create the cluster")
+        reader.follow_page("install-existing.md")
+        reader.follow_page("upgrade.md", "Remove GaussHA")
+        self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
+        self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
 
     def test_a_setting_is_changed_and_a_node_upgraded_replaced_and_removed(self):
-        with reading("daily-work") as reader:
-            reader.bare(4, used=3)
-            reader.install_by_hand()
-            reader.follow_sections("settings.md")
-            reader.follow_sections("upgrade.md", but=["Remove GaussHA"])
-            reader.see_whole(3)
-            reader.lose("n3")
-            reader.follow_page("replace-node.md", "Replace a lost node", "Add a node")
-            reader.see_whole(3)
-            reader.follow_page("replace-node.md", "Remove a node")
-            reader.see_whole(2)
+        reader = self.new_reader(4, used=3)
+        reader.install_by_hand()
+        reader.follow_sections("settings.md")
+        reader.follow_sections("upgrade.md", but=["Remove GaussHA"])
+        reader.see_whole(3)
+        reader.lose("n3")
+        reader.follow_page("replace-node.md", "Replace a lost node", "Add a node")
+        reader.see_whole(3)
+        reader.follow_page("replace-node.md", "Remove a node")
+        reader.see_whole(2)
 
+    @pytest.mark.quick
     def test_every_substitution_is_of_a_command_that_a_page_has(self):
         substitutions = Substitutions()
         for name in PAGES:

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Nodes that have the packages but belong to no cluster, as gaussha prepare finds them."""
+from unittest import mock
+
+from tests.harness import database
+
+SECRET_FILE = "/root/secret"    # has the password for hacluster
+COROSYNC_CONF = "/etc/corosync/corosync.conf"
+CLUSTER_FILES = (COROSYNC_CONF, "/etc/corosync/authkey", "/etc/pacemaker/authkey",
+                 "/var/lib/pacemaker/cib/cib.xml")
+
+
+def start_bare(lab, count):
+    """The package's files are there, but its scripts have not run."""
+    lab.down()
+    lab.up(count, cluster=False, keeper=False, watchdog=True)
+    for node in lab.nodes():
+        lab.exec_(node, "rm", "-f", *CLUSTER_FILES, check=True)
+
+
+def start(lab, count):
+    start_bare(lab, count)
+    for node in lab.nodes():
+        lab.exec_(node, "sh", "-ec",
+                  f"systemctl preset gausshad; echo 'secret of pcs' >{SECRET_FILE}", check=True)
+
+
+def use_default_sockets(case):
+    """Until the case ends, database.sql() connects where gaussha create leaves the sockets."""
+    patch = mock.patch.object(database, "SOCKETS", "/tmp")
+    patch.start()
+    case.addCleanup(patch.stop)
