@@ -31,6 +31,8 @@ def pytest_configure(config):
     worker = getattr(config, "workerinput", None)
     name = f"{os.environ['LAB_NAME']}-{worker['workerid']}" if worker else f"test{os.getpid()}"
     os.environ["LAB_NAME"] = name
+    if not config.option.speed:
+        os.environ["LAB_SHARED_HOST"] = "1"
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     config.add_cleanup(lambda: [lab.down() for lab in labs_named(name)])
 

@@ -182,6 +182,8 @@ class Lab(Links):
             self.boot(name, nodefiles.machine_plan(self.state, extra))
             self.switch.plug(name)
         os.makedirs(f"{self.state}/power/tools")
+        if os.environ.get("LAB_SHARED_HOST"):
+            write(f"{self.state}/power/shared-host", "")
         run(["env", "-C", CHECKOUT, "tests/lab/powerd", self.name])
 
     def add_tool(self, program):
