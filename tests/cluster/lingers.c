@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Preloaded: while LINGER exists, the process of a server that has shut down
- * needs fifteen seconds more to end, as one with much memory does.
+ * does not end. A real one with much memory needs many seconds for that.
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #define LINGER "/run/linger"
-#define LONG_S 15
 
 int
 unlink(const char *path)
@@ -19,8 +18,8 @@ unlink(const char *path)
 	int result = next(path);
 
 	if (strcmp(path, "postmaster.pid") == 0 &&
-	    strncmp(program_invocation_short_name, "gaussdb", 7) == 0 &&
-	    access(LINGER, F_OK) == 0)
-		(void)sleep(LONG_S);
+	    strncmp(program_invocation_short_name, "gaussdb", 7) == 0)
+		while (access(LINGER, F_OK) == 0)
+			(void)sleep(1);
 	return result;
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A directory service, "away" in nsswitch.conf: it has no groups, and while
- * AWAY exists, each query for a user's groups needs ten seconds to fail.
+ * A directory service, "away" in nsswitch.conf: it has no groups, and each
+ * query for a user's groups hangs while AWAY exists, and then fails.
  */
 #include <errno.h>
 #include <grp.h>
 #include <nss.h>
+#include <string.h>
 #include <unistd.h>
 
-#define AWAY   "/run/away"
-#define LONG_S 10
+#define AWAY "/run/away"
 
 enum nss_status _nss_away_initgroups_dyn(const char *user, gid_t group,
     long *start, long *size, gid_t **groups, long limit, int *ret_errno);
@@ -21,8 +21,11 @@ _nss_away_initgroups_dyn(const char *user, gid_t group, long *start, long *size,
 	(void)user, (void)group, (void)start, (void)size;
 	(void)groups, (void)limit;
 	*ret_errno = ENOENT;
-	if (access(AWAY, F_OK) != 0)
+	/* The commands of the test itself must not hang. */
+	if (access(AWAY, F_OK) != 0 ||
+	    strcmp(program_invocation_short_name, "lab-enter") == 0)
 		return NSS_STATUS_NOTFOUND;
-	(void)sleep(LONG_S);
+	while (access(AWAY, F_OK) == 0)
+		(void)sleep(1);
 	return NSS_STATUS_UNAVAIL;
 }

@@ -76,16 +76,11 @@ class Busy(Kept):
             self.assertEqual(self.stage.postmaster(self.primary), self.server)
             time.sleep(0.5)
 
-    def assert_nothing_lost(self, fault):
-        self.stage.wait_whole()
-        judged = self.stage.judge(fault)
-        self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-        self.assertGreater(judged["acknowledged"], 0)
-
     def assert_still_there(self, what):
         fault = self.stage.settled(what, self.begun, self.primary,
                                    lambda new: new == self.primary)
         self.assertEqual(self.stage.postmaster(self.primary), self.server)
+        self.stage.wait_whole()
         self.assert_nothing_lost(fault)
 
     def test_every_worker_taken(self):
@@ -95,6 +90,7 @@ class Busy(Kept):
         # Whom it is handed to has them no more.
         fault = self.stage.switchover()
         end()
+        self.stage.wait_whole()
         self.assert_nothing_lost(fault)
 
     def test_every_session_taken(self):
@@ -104,6 +100,8 @@ class Busy(Kept):
         end()
         self.assert_still_there("no session free")
 
+    @pytest.mark.release
+    @pytest.mark.alone
     def test_every_core_taken(self):
         hogs = [self.lab.popen(self.primary, "timeout", BUSY_S + 60, "sh", "-c",
                                "while :; do :; done") for _ in range(4 * os.cpu_count())]
@@ -118,9 +116,10 @@ class Busy(Kept):
     def test_a_disk_that_answers_after_two_seconds(self):
         self.lab.exec_(self.primary, "touch", SLOW, check=True)
         try:
-            rows = self.stage.acknowledged()
+            since, rows = time.monotonic(), self.stage.acknowledged()
             self.assert_stays()
-            self.assertLessEqual(self.stage.acknowledged() - rows, BUSY_S / 2 + 1)
+            # The disk was slow indeed: each commit took at least two seconds.
+            self.assertLessEqual(self.stage.acknowledged() - rows, (time.monotonic() - since) / 2 + 1)
         finally:
             self.lab.exec_(self.primary, "rm", SLOW, check=True)
         self.assert_still_there("a slow disk")

@@ -6,9 +6,10 @@ import time
 
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.proven import Proven
-from tests.harness.stage import CHECKOUT, LabError, now_ms
+from tests.harness.stage import LabError, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -39,10 +40,6 @@ class Daemons(Kept):
         self.lab.wait_until(lambda: self.scores() == set(self.stage.names), 30,
                             "every node has a score")
 
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/daemons-{self._testMethodName[:30]}.log")
-
     def lasting(self):
         """Nodes that have the score that Pacemaker does not forget."""
         return {node for node in self.stage.names if self.lab.exec_(
@@ -58,12 +55,12 @@ class Daemons(Kept):
     def crash(self, node, name):
         """Kills it; returns when another one is there and the score is told again."""
         pid = self.lab.exec_(node, "pgrep", "-x", name, check=True).stdout.strip()
-        begun, since = now_ms(), time.monotonic()
+        begun = now_ms()
         self.lab.exec_(node, "kill", "-KILL", pid, check=True)
         self.lab.wait_until(
             lambda: self.lab.exec_(node, "pgrep", "-x", name).stdout.strip() not in ("", pid),
             20, f"pacemakerd has started another {name}")
-        return begun, since
+        return begun
 
     def spared(self, name, begun):
         """Nobody was moved, restarted or fenced.  Judged."""
@@ -76,44 +73,52 @@ class Daemons(Kept):
                          self.pids)
         print(f"({name}: {judged['silence_s']:.1f} s) ", end="", flush=True)
 
-    def wait_told_again(self, node, since):
-        self.lab.wait_until(lambda: node in self.scores(), AGAIN_S,
-                            f"Pacemaker knows the score of {node} again", 0.1)
-        print(f"(told again after {time.monotonic() - since:.1f} s) ", end="", flush=True)
+    def wait_told_again(self, node):
+        took = self.stage.wait(lambda: node in self.scores(), 60,
+                               f"Pacemaker knows the score of {node} again")
+        speed.limit(took, AGAIN_S, "the time without a score")
 
+    @pytest.mark.speed
     def test_a_crashed_attribute_manager_costs_a_primary_nothing(self):
         for _ in range(ROUNDS):
-            begun, since = self.crash(self.primary, ATTRIBUTES)
-            self.wait_told_again(self.primary, since)
+            begun = self.crash(self.primary, ATTRIBUTES)
+            self.wait_told_again(self.primary)
             self.spared("attributes", begun)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_standby_whose_attribute_manager_crashed_has_its_score_again(self):
         for _ in range(ROUNDS):
-            begun, since = self.crash(self.standby, ATTRIBUTES)
-            self.wait_told_again(self.standby, since)
+            begun = self.crash(self.standby, ATTRIBUTES)
+            self.wait_told_again(self.standby)
             self.spared("standby", begun)
 
+    @pytest.mark.speed
     def test_a_crashed_controller_costs_a_primary_nothing(self):
         for _ in range(ROUNDS):
-            begun, since = self.crash(self.primary, CONTROLLER)
+            begun = self.crash(self.primary, CONTROLLER)
             # The others forget it as soon as they see that it is gone.
             time.sleep(2)
-            self.wait_told_again(self.primary, since)
+            self.wait_told_again(self.primary)
             self.spared("controller", begun)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_any_other_daemon_that_crashes_costs_a_primary_nothing(self):
         for name in OTHERS:
-            begun, since = self.crash(self.primary, name)
+            begun = self.crash(self.primary, name)
             time.sleep(2)
-            self.wait_told_again(self.primary, since)
+            self.wait_told_again(self.primary)
             self.spared(name, begun)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_crashed_cib_manager_costs_a_primary_nothing_where_it_is_started_again(self):
         begun = now_ms()
         try:
-            begun, since = self.crash(self.primary, CIB_MANAGER)
+            begun = self.crash(self.primary, CIB_MANAGER)
             time.sleep(2)
-            self.wait_told_again(self.primary, since)
+            self.wait_told_again(self.primary)
             self.spared(CIB_MANAGER, begun)
         except (LabError, AssertionError):
             if not any(NOT_STARTED in line for line in self.lab.logs([self.primary])):

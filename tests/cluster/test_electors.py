@@ -8,11 +8,23 @@ from tests.harness.stage import LabError, now_ms
 
 pytestmark = pytest.mark.rotating
 
-COUNTED_S = 30      # who is lost for five seconds is counted no more
+COUNTED_S = 60      # who is lost for five seconds is counted no more
 
 
 class OneAfterTheOther(Bed):
     NODES = 5
+
+    def setUp(self):
+        for node in self.stage.names:
+            self.lab.power_on(node)
+        self.stage.wait_whole()
+        self.wait_all_count()
+
+    def wait_all_count(self):
+        """Four electors need three votes as well, so the quorum alone does not show it."""
+        primary = self.stage.need_primary()
+        self.stage.wait(lambda: len(self.view(primary)["electors"]) == 5, COUNTED_S, "all five count")
+        self.wait_needed(3)
 
     def view(self, node):
         return self.keepers.status(node)["view"]
@@ -39,8 +51,6 @@ class OneAfterTheOther(Bed):
               "answer", flush=True)
 
     def test_two_of_five_are_left_and_all_return(self):
-        self.stage.wait_whole()
-        self.wait_needed(3)
         self.lose_the_primary()
         self.lose_the_primary()
         self.wait_needed(2)
@@ -54,14 +64,11 @@ class OneAfterTheOther(Bed):
         fault = self.stage.settled("all return", begun, primary)
         self.assertEqual(fault.new, primary)
         self.assert_nothing_lost(fault)
-        # Four need three as well.
-        self.lab.wait_until(lambda: len(self.view(primary)["electors"]) == 5, COUNTED_S,
-                            "all five count")
-        self.wait_needed(3)
+        self.wait_all_count()
 
+    @pytest.mark.release
     def test_who_was_left_goes_on_after_a_power_cut_of_all(self):
         """The others stay off; corosync.conf still lists five."""
-        self.stage.wait_whole()
         off = [node for node in self.stage.names if node != self.stage.need_primary()][:2]
         for node in off:
             self.lab.power_off(node)

@@ -9,7 +9,7 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.kept import Bed
 from tests.harness.stage import Fault, LabError, Stage, now_ms
 
@@ -28,7 +28,7 @@ class FiveNodes(Bed):
     def setUp(self):
         self.stage.wait_whole()
         self.primary = self.stage.need_primary()
-        self.lab.wait_until(lambda: self.has_one_synchronous(), 30,
+        self.lab.wait_until(lambda: self.has_one_synchronous(), 60,
                             "one standby is synchronous")
         self.synchronous = self.rule(self.primary)[1][0]
 
@@ -46,7 +46,7 @@ class FiveNodes(Bed):
             # The cluster is whole; only the laggard's stream is not.
             self.lab.cut(self.primary, laggard, net="service")
             self.lab.wait_until(
-                lambda: laggard not in database.streaming(self.lab, self.primary), 20,
+                lambda: laggard not in database.streaming(self.lab, self.primary), 60,
                 f"{laggard} does not stream")
             database.sql(self.lab, self.primary, "create table if not exists lag (a int)",
                          "insert into lag select generate_series(1, 1000)")
@@ -75,7 +75,7 @@ class FiveNodes(Bed):
         self.lab.wait_until(
             lambda: all(self.synchronous in self.attribute(node, "promotion")
                         for node in left),
-            30, f"the others say that they wait for {self.synchronous}")
+            60, f"the others say that they wait for {self.synchronous}")
         for node in left:
             self.assertIn("nodes that may have commits", self.attribute(node, "promotion"))
         # It stays so: nothing is promoted.  Where fencing takes no time Pacemaker may
@@ -96,13 +96,14 @@ class FiveNodes(Bed):
         self.stage.wait_whole()
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
+    @pytest.mark.release
     def test_somebody_may_force_a_promotion_and_everything_else_follows(self):
         for node in (self.primary, self.synchronous):
             self.lab.power_off(node)
         chosen = next(node for node in self.stage.names
                       if node not in (self.primary, self.synchronous))
         self.lab.wait_until(lambda: self.synchronous in self.attribute(chosen, "promotion"),
-                            30, f"{chosen} says that it waits for {self.synchronous}")
+                            60, f"{chosen} says that it waits for {self.synchronous}")
         begun = now_ms()
         done = self.lab.exec_(chosen, "gaussha", "promote", "--force", chosen, "--yes")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -112,6 +113,9 @@ class FiveNodes(Bed):
             self.lab.power_on(node)
         self.stage.wait_whole()
         self.assertEqual(self.stage.wait_no_complaint(), [])
+        # A forced promotion may lose commits, which must not count against another case.
+        self.stage.end_writing()
+        self.stage.begin_writing()
 
 
 class Keepers(Bed):
@@ -119,7 +123,9 @@ class Keepers(Bed):
 
     def setUp(self):
         self.stage.wait_whole()
+        self.stage.wait(self.stage.all_standbys_count, 60, "all standbys count")
         self.primary = self.stage.need_primary()
+        self.postmaster = self.stage.postmaster(self.primary)
         self.boots = {node: self.lab.pid(node) for node in self.stage.names}
 
     def assert_nobody_was_fenced(self):
@@ -129,6 +135,7 @@ class Keepers(Bed):
         rule = self.rule(self.primary)
         return rule is not None and node not in rule[1]
 
+    @pytest.mark.speed
     def test_the_death_of_a_keeper_costs_its_primary_nothing(self):
         begun = now_ms()
         self.lab.exec_(self.primary, "systemctl", "kill", "gausshad", check=True)
@@ -136,13 +143,14 @@ class Keepers(Bed):
             # More than one monitor, and a keeper that nobody starts again.
             self.lab.wait_until(
                 lambda: "no keeper" in self.lab.exec_(self.primary, "crm_mon", "-1").stdout,
-                20, "crm_mon says that there is no keeper")
+                60, "crm_mon says that there is no keeper")
             fault = self.stage.settled("keeper", begun, self.primary,
                                        lambda new: new == self.primary)
         finally:
             self.lab.exec_(self.primary, "systemctl", "start", "gausshad", check=True)
         judged = self.assert_nothing_lost(fault)
-        self.assertLess(judged["silence_s"], 1)
+        self.assertEqual(self.stage.postmaster(self.primary), self.postmaster)
+        speed.limit(judged["silence_s"], 1, "clients' wait")
         self.keepers.wait_for_view(*self.stage.names)
         self.assert_nobody_was_fenced()
 
@@ -152,10 +160,10 @@ class Keepers(Bed):
         try:
             self.lab.wait_until(
                 lambda: self.lab.attribute(keeperless, "master-db") == "-INFINITY",
-                20, f"{keeperless} says that it is not to be promoted")
+                60, f"{keeperless} says that it is not to be promoted")
             # While the rule counts on a node that cannot refuse, nobody but the
             # owner may be promoted.
-            self.lab.wait_until(lambda: self.counts_on_others_than(keeperless), 20,
+            self.lab.wait_until(lambda: self.counts_on_others_than(keeperless), 60,
                                 f"the rule does without {keeperless}")
             fault = self.stage.kill_primary()
             self.assertNotEqual(fault.new, keeperless)
@@ -165,6 +173,7 @@ class Keepers(Bed):
         self.keepers.wait_for_view(*self.stage.names)
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.speed
     def test_a_stopped_keeper_costs_its_primary_nothing_and_does_not_hold_up_a_failover(self):
         begun = now_ms()
         self.keepers.signal(self.primary, "STOP")
@@ -173,7 +182,8 @@ class Keepers(Bed):
             fault = self.stage.settled("stopped", begun, self.primary,
                                        lambda new: new == self.primary)
             judged = self.assert_nothing_lost(fault)
-            self.assertLess(judged["silence_s"], 1)
+            self.assertEqual(self.stage.postmaster(self.primary), self.postmaster)
+            speed.limit(judged["silence_s"], 1, "clients' wait")
             fault = self.stage.kill_primary()
             self.stage.wait(lambda: self.stage.served() not in (None, self.primary), 60,
                             "another takes over")
@@ -189,7 +199,7 @@ class Keepers(Bed):
         fault = self.stage.settled("corosync", begun, self.primary,
                                    lambda new: new != self.primary)
         self.assert_nothing_lost(fault)
-        self.stage.wait(lambda: not self.lab.is_on(self.primary), 30, "it was fenced")
+        self.stage.wait(lambda: not self.lab.is_on(self.primary), 60, "it was fenced")
         self.lab.power_on(self.primary)
         self.stage.wait_whole()
         self.assertEqual(self.stage.wait_no_complaint(), [])
@@ -204,6 +214,7 @@ class Keepers(Bed):
         return [one["device"] for one in json.loads(said)["fencings"]
                 if one["target"] == target]
 
+    @pytest.mark.release
     def test_a_keeper_killed_at_any_step_of_a_promotion_costs_time_and_no_commit(self):
         for step in ("waiting for refusals", "recording the grant", "promoting the database",
                      "verifying the grant", "setting the names", "waiting until the names",
@@ -222,7 +233,7 @@ class Keepers(Bed):
             watcher.start()
         try:
             fault = self.stage.kill_primary()
-            self.lab.wait_until(lambda: killed, 20, f"somebody came to {step}")
+            self.lab.wait_until(lambda: killed, 60, f"somebody came to {step}")
         finally:
             ended.set()
             for watcher in watchers:
@@ -270,13 +281,13 @@ class TwoDatabases(unittest.TestCase):
                           "role=Promoted", "score=2000", "#uname", "eq", "n1", check=True)
             self.wait_for(stage, db=["n1"], db2=["n1"])
             stage.wait(lambda: all(one.streaming(lab, "n1") >= {"n2", "n3"}
-                                   for one in (database, second)), 30, "all stream")
+                                   for one in (database, second)), 60, "all stream")
             second.sql(lab, "n1", "create table t (a int)", "insert into t values (7)")
             stage.begin_writing()
             stage.end_writing()
             # One that is ahead takes over, whatever is preferred.
             stage.wait(lambda: all(self.is_level(one, lab) for one in (database, second)),
-                       30, "both standbys have all that n1 wrote")
+                       60, "both standbys have all that n1 wrote")
             begun = now_ms()
             lab.power_off("n1")
             self.wait_for(stage, db=["n2"], db2=["n3"])

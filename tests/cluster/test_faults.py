@@ -10,10 +10,11 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.keepers import BUILT
 from tests.harness.kept import Kept
-from tests.harness.stage import CHECKOUT, Stage, now_ms
+from tests.harness.log_tail import LogTail
+from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -36,7 +37,7 @@ sed -i '/^initgroups:/d; s/^group:.*/group: files away/' /etc/nsswitch.conf"""
 
 
 class Laden(Stage):
-    """Its servers can be made slow to end, its directory service can be made to fail:
+    """Its servers can be kept from ending, its directory service can be made to hang:
     /run/linger and /run/away on a node."""
 
     def make_database(self):
@@ -59,12 +60,10 @@ class Faults(Kept):
         super().setUpClass()
 
     def setUp(self):
-        """What a case that failed left off does not fail the next."""
-        for node in self.stage.names:
-            self.stage.lab.power_on(node)
         self.stage.wait_whole()
-        self.stage.wait(self.is_settled, 30, "every standby is counted, and may be promoted")
+        self.stage.wait(self.is_settled, 60, "every standby is counted, and may be promoted")
         self.fenced = self.boots()
+        self.log = LogTail(self.lab)
 
     def is_settled(self):
         """One that was away streams before it may take over."""
@@ -78,22 +77,22 @@ class Faults(Kept):
 
     def assert_clean(self, fault, off=()):
         """Nothing lost, one primary with its address, nothing for a human."""
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
+        judged = self.assert_nothing_lost(fault)
         self.assertEqual(self.stage.wait_no_complaint(off), [])
         for node in set(self.stage.names) - set(off):
             self.assertEqual(self.boots()[node], self.fenced[node], f"{node} was fenced")
         return judged
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_the_death_of_the_primary_s_process_costs_a_moment_and_no_row(self):
         fault = self.stage.kill_primary()
         self.stage.wait_whole()
         judged = self.assert_clean(fault)
         self.assertNotEqual(fault.new, fault.old)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
 
+    @pytest.mark.speed
     def test_a_primary_that_was_shut_down_by_hand_has_a_successor_though_its_process_remains(self):
         old, begun = self.stage.need_primary(), now_ms()
         pid = self.stage.postmaster(old)
@@ -107,9 +106,11 @@ class Faults(Kept):
             self.stage.lab.exec_(old, "rm", "/run/linger")
         self.stage.wait_whole()
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
         self.assertNotEqual(self.stage.postmaster(old), pid)
+        self.assertEqual(self.log.of(old, "stop did not end the database"), [])
 
+    @pytest.mark.speed
     def test_a_directory_service_that_is_away_does_not_delay_a_failover(self):
         for node in self.stage.names:
             self.stage.lab.exec_(node, "touch", "/run/away", check=True)
@@ -121,13 +122,15 @@ class Faults(Kept):
                 self.stage.lab.exec_(node, "rm", "/run/away")
         judged = self.assert_clean(fault)
         self.assertNotEqual(fault.new, fault.old)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_a_node_without_power_is_fenced_and_another_takes_over_without_losing_a_row(self):
         fault = self.stage.power_off()
         judged = self.assert_clean(fault, {fault.old})
-        self.assertAlmostEqual(self.promotions()[-1]["duration_ms"] / 1000, judged["silence_s"],
-                               delta=2)
+        speed.limit(abs(self.promotions()[-1]["duration_ms"] / 1000 - judged["silence_s"]), 2,
+                    "the difference between the history's outage and the clients'")
         self.stage.power_on(fault.old)
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
@@ -141,30 +144,32 @@ class Faults(Kept):
         status = self.stage.status()
         return node not in status.online and node not in status.unclean
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_second_fencing_of_a_node_is_seen_and_its_address_is_not_waited_for(self):
         node = next(name for name in self.stage.names if name != self.stage.need_primary())
         self.stage.lab.power_off(node)
-        self.stage.wait(lambda: self.is_known_to_be_off(node), 30, f"{node} is fenced")
+        self.stage.wait(lambda: self.is_known_to_be_off(node), 60, f"{node} is fenced")
         self.stage.power_on(node)
         self.stage.switchover(node)
         self.stage.wait_whole()
-        before = len(self.stage.lab.logs())
+        log = LogTail(self.lab)
         fault = self.stage.power_off()
         self.assert_clean(fault, {node})
-        lines = self.stage.lab.logs()[before:]
-        asked = [line for line in lines if "is not taken yet" in line]
-        taken = [line for line in lines if "is on eth0 now" in line]
+        asked, taken = log.of(fault.new, "is not taken yet"), log.of(fault.new, "is on eth0 now")
         self.assertTrue(taken)
         # Otherwise: as long as a lease of the lost node may last.
-        self.assertLess(seconds_between(asked[0] if asked else taken[0], taken[0]), 1)
+        speed.limit(seconds_between((asked or taken)[0], taken[0]), 1, "the wait for the address")
         self.stage.power_on(node)
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_a_switchover_goes_where_it_was_sent_and_loses_no_row(self):
         fault = self.stage.switchover()
         self.stage.wait_whole()
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
 
     def test_a_planned_stop_has_little_left_to_write(self):
         """A busy primary does while it serves what clients would wait for afterwards."""
@@ -195,7 +200,6 @@ class Faults(Kept):
                               check=True).stdout
 
     def test_a_planned_move_soon_after_a_death_is_no_death_in_the_history(self):
-        before = len(self.stage.lab.logs())
         fault = self.stage.kill_primary()
         self.move(fault.old)
         self.move(fault.new)
@@ -205,27 +209,29 @@ class Faults(Kept):
                           (fault.old, "gaussha switchover, by root"),
                           (fault.new, "gaussha switchover, by root")])
         # Nor is what Pacemaker stops right after it has demoted it.
-        ended = [line for line in self.stage.lab.logs()[before:]
-                 if "the standby has ended" in line]
-        self.assertEqual(ended, [])
+        self.assertEqual(self.log.anywhere("the standby has ended"), [])
 
     def move(self, node):
         self.stage.wait_whole()
         self.stage.switchover(node)
 
+    @pytest.mark.speed
     def test_the_death_of_a_standby_s_process_costs_clients_nothing(self):
         stage = self.stage
         primary = stage.need_primary()
         standby = next(node for node in stage.names if node != primary)
-        begun = now_ms()
+        begun, pid = now_ms(), stage.postmaster(primary)
         stage.lab.exec_(standby, "kill", "-KILL", stage.postmaster(standby), check=True)
-        stage.wait(lambda: standby not in database.streaming(stage.lab, primary), 20,
+        stage.wait(lambda: standby not in database.streaming(stage.lab, primary), 60,
                    f"the primary misses {standby}")
         stage.wait_whole()
         fault = stage.settled("standby", begun, primary, lambda new: new == primary)
+        self.assertEqual(stage.postmaster(primary), pid)
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 1)
+        speed.limit(judged["silence_s"], 1, "clients' wait")
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_standby_whose_monitor_pacemaker_has_lost_is_monitored_again(self):
         stage = self.stage
         primary = stage.need_primary()
@@ -233,24 +239,21 @@ class Faults(Kept):
         begun = now_ms()
         with open(f"{HERE}/drop_monitor.py", encoding="utf-8") as file:
             stage.lab.exec_(standby, "python3", "-c", file.read(), "db", "4000", check=True)
-        before = len(stage.lab.logs())
-        stage.wait(lambda: any("Pacemaker monitors the database again" in line
-                               for line in stage.lab.logs()[before:]), 100,
+        stage.wait(lambda: self.log.anywhere("Pacemaker monitors the database again"), 100,
                    f"{standby} is monitored again")
         fault = stage.settled("monitor", begun, primary, lambda new: new == primary)
-        self.assertLess(self.assert_clean(fault)["silence_s"], 1)
+        speed.limit(self.assert_clean(fault)["silence_s"], 1, "clients' wait")
 
     def test_a_standby_that_is_demoted_in_vain_is_one_whose_death_is_told(self):
         stage = self.stage
         standby = next(node for node in stage.names if node != stage.need_primary())
-        before = len(stage.lab.logs())
         stage.lab.exec_(standby, "crm_resource", "--force-demote", "--force", "--resource", "db",
                         check=True)
         stage.lab.exec_(standby, "kill", "-KILL", stage.postmaster(standby), check=True)
-        stage.wait(lambda: any("the standby has ended" in line
-                               for line in stage.lab.logs()[before:]), 20, "it is told")
+        stage.wait(lambda: self.log.anywhere("the standby has ended"), 60, "it is told")
         stage.wait_whole()
 
+    @pytest.mark.release
     def test_a_senseless_value_ends_nobody_and_keeps_no_standby_from_taking_over(self):
         stage = self.stage
         primary = stage.need_primary()
@@ -264,14 +267,14 @@ class Faults(Kept):
         self.addCleanup(self.pcs, "resource", "cleanup", "db")
         self.addCleanup(self.pcs, "resource", "update", "db", "degraded_tries=")
         self.pcs("node", "standby", standby)
-        stage.wait(lambda: standby not in database.streaming(stage.lab, primary), 30,
+        stage.wait(lambda: standby not in database.streaming(stage.lab, primary), 60,
                    f"the primary misses {standby}")
         # A Pacemaker before 2.1.7 may move another standby there as long as it has
         # a score of one that does not run.
         stage.wait(lambda: stage.lab.attribute(standby, "master-db") in ("", "-INFINITY"),
-                   30, f"{standby} has no score")
+                   60, f"{standby} has no score")
         self.pcs("node", "unstandby", standby)
-        stage.wait(refused, 30, f"{standby} refuses to start")
+        stage.wait(refused, 60, f"{standby} refuses to start")
         self.assertIn("degraded_tries", refused()[0].why)
         fault = stage.kill_primary()
         self.assertNotIn(fault.new, (primary, standby))
@@ -280,6 +283,7 @@ class Faults(Kept):
         stage.wait_whole()
         self.assert_clean(fault)
 
+    @pytest.mark.release
     def test_the_record_of_a_degraded_monitor_leaves_crm_mon_once_it_is_over(self):
         stage, primary = self.stage, self.stage.need_primary()
 
@@ -301,6 +305,7 @@ class Faults(Kept):
         stage.wait(lambda: not degraded(), 40, "the degraded monitor is gone from crm_mon")
         self.assertEqual(stage.need_primary(), primary)
 
+    @pytest.mark.release
     def test_an_address_that_no_node_can_have_moves_the_primary_once_around(self):
         stage = self.stage
         lab, begun_ms = stage.lab, now_ms()
@@ -320,16 +325,16 @@ class Faults(Kept):
         stage.wait(stays, 60, "every node has tried")
         primary = stays()[0].node
         mark = lab.attribute(primary, "vip-failed")
-        stage.wait(lambda: lab.attribute(primary, "vip-failed") != mark, 30,
+        stage.wait(lambda: lab.attribute(primary, "vip-failed") != mark, 60,
                    f"the address is tried again on {primary}")
         self.assertEqual(stage.status().nodes_of("db", "Promoted"), [primary])
         stage.wait(lambda: "failed to start and is on no node"
-                   in lab.exec_("n1", "gaussha", "check").stdout, 30,
+                   in lab.exec_("n1", "gaussha", "check").stdout, 60,
                    "gaussha check says that the address is on no node")
         mend()
         stage.wait_answer(now_ms(), 30)
         self.assertEqual(stage.wait_server(lambda _: True, "the address is back"), primary)
-        judged = stage.judge(type("Fault", (), {"begun_ms": begun_ms, "answered_ms": now_ms()}))
+        judged = stage.judge(Fault("address", begun_ms, now_ms(), primary, primary))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 
     def pcs(self, *words):
@@ -348,6 +353,8 @@ class Faults(Kept):
         self.assertEqual(stage.postmaster(primary), pid)
         self.assert_clean(fault)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_primary_whose_socket_files_are_removed_goes_on_and_fails_over_as_ever(self):
         stage = self.stage
         primary = stage.need_primary()
@@ -361,20 +368,21 @@ class Faults(Kept):
             seen = stage.lab.exec_(primary, "crm_mon", "-1").stdout
             return f".s.PGSQL.{database.PORT} is missing" in seen
 
-        stage.wait(is_told_of, 30, "the missing file is shown")
+        stage.wait(is_told_of, 60, "the missing file is shown")
         # More monitors than may go without an answer.
         time.sleep(20)
         told = stage.lab.exec_(primary, "gaussha", "check").stdout
         self.assertIn("is missing while the server listens there", told)
         fault = stage.settled("sockets", begun, primary, lambda new: new == primary)
         self.assertEqual(stage.postmaster(primary), pid)
-        self.assertLess(stage.judge(fault)["silence_s"], 1)
+        speed.limit(stage.judge(fault)["silence_s"], 1, "clients' wait")
         fault = stage.kill_primary()
         stage.wait_whole()
         judged = self.assert_clean(fault)
         self.assertNotEqual(fault.new, primary)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
 
+    @pytest.mark.speed
     def test_a_hung_primary_is_ended_without_being_asked_for_a_minute(self):
         stage = self.stage
         primary = stage.need_primary()
@@ -383,7 +391,8 @@ class Faults(Kept):
         fault = stage.settled("hang", begun, primary)
         stage.wait_whole()
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 40)
+        self.assertTrue(self.log.of(primary, "is stopped, or stuck in the kernel: it is killed"))
+        speed.limit(judged["silence_s"], 40, "clients' wait")
 
     def names(self, primary):
         return database.by_node(
@@ -414,7 +423,7 @@ class Faults(Kept):
         begun = now_ms()
         self.addCleanup(clear)
         stage.lab.cut(a=standby, b=primary, net="service")
-        stage.wait(lambda: standby not in self.names(primary), 30, f"{standby} is dropped")
+        stage.wait(lambda: standby not in self.names(primary), 60, f"{standby} is dropped")
         gauss("mkdir", "-m", "700", stray)
         gauss("cp", f"{database.DATADIR}/postgresql.conf", f"{database.DATADIR}/pg_hba.conf", stray)
         gauss("gs_guc", "set", "-D", stray, "-c", f"port={database.PORT + 50}",
@@ -425,13 +434,13 @@ class Faults(Kept):
               f"{stray}/postgresql.conf")
         gauss("env", "GAUSSDB_BUILD_WAIT_S=0", "gs_ctl", "build", "-D", stray, "-b", "full",
               "-M", "standby")
-        stage.wait(lambda: standby in database.streaming(stage.lab, primary), 20,
+        stage.wait(lambda: standby in database.streaming(stage.lab, primary), 60,
                    f"a stranger streams as {standby}")
         stage.wait(is_told_of, 40, "the stranger is told of, and not counted")
         self.assertIn(standby, database.streaming(stage.lab, primary))
         clear()
         stage.wait(lambda: standby in self.names(primary), 60, f"{standby} is counted again")
-        stage.wait(lambda: stage.lab.attribute(standby, "master-db").isdigit(), 20,
+        stage.wait(lambda: stage.lab.attribute(standby, "master-db").isdigit(), 60,
                    f"{standby} may be promoted again")
         stage.wait_whole()
         self.assert_clean(stage.settled("stranger", begun, primary, lambda new: new == primary))

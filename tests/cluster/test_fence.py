@@ -8,21 +8,22 @@ import pytest
 
 from tests.chaos import check_address
 from tests.chaos.lookout import Lookout
+from tests.harness import speed
 from tests.harness.button import Button
-from tests.harness.kept import Kept
+from tests.harness.leased import WAIT_S, Leased
 from tests.harness.proven import Guarded
-from tests.harness.stage import CHECKOUT, VIP, now_ms
+from tests.harness.stage import VIP, now_ms
 
 pytestmark = pytest.mark.rotating
 
 AGENT = "/usr/sbin/fence_gaussha"
 DATABASE_AGENT = "/usr/lib/ocf/resource.d/gaussha/opengauss"
 VIP_AGENT = "/usr/lib/ocf/resource.d/gaussha/vip"
-# token 1.0, twice consensus 1.2, no device, and 1 s; and another.
-LEASE_S, WAIT_S = 4.4, 5.4
+# What the agent prints while it waits for the end of a lease.
+AWAITS_LEASE = "may have a lease for another"
 
 
-class Fencing(Kept):
+class Fencing(Leased):
     STAGE = Guarded
 
     @classmethod
@@ -35,12 +36,9 @@ class Fencing(Kept):
         cls.addClassCleanup(button.__exit__)
 
     def setUp(self):
-        self.stage.wait_whole()
-        self.keepers.wait_for_view(*self.stage.names)
-        self.primary = self.stage.need_primary()
-        self.standbys = [node for node in self.stage.names if node != self.primary]
+        super().setUp()
         self.lab.wait_until(
-            lambda: self.lab.attribute(self.primary, "db-lease") == "held (watchdog)", 20,
+            lambda: self.lab.attribute(self.primary, "db-lease") == "held (watchdog)", 60,
             f"the watchdog of {self.primary} is armed")
         self.boots = {node: self.lab.pid(node) for node in self.stage.names}
         self.lookout = Lookout(self.lab)
@@ -48,10 +46,6 @@ class Fencing(Kept):
         self.addCleanup(self.lookout.__exit__)
 
     def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.stage.write_log(f"{CHECKOUT}/build/fence-{self._testMethodName[:30]}.log")
-            for node in self.kept_off:
-                self.lab.power_off(node)
         self.lab.heal()
         for node in self.stage.names:
             if self.lab.is_on(node) and self.lab.is_frozen(node):
@@ -70,7 +64,7 @@ class Fencing(Kept):
     def fence(self, by, node, *words):
         """(exit code, words, seconds)"""
         begun = time.monotonic()
-        done = self.lab.exec_(by, AGENT, "-o", "off", "-n", node, *words, timeout=70)
+        done = self.lab.exec_(by, AGENT, "--verbose", "-o", "off", "-n", node, *words, timeout=70)
         return done.returncode, done.stdout + done.stderr, time.monotonic() - begun
 
     def controller(self, node):
@@ -97,40 +91,33 @@ class Fencing(Kept):
 
     def judge(self, fault, is_misplaced=False):
         """By the writer, and by who was seen to have the address."""
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
+        judged = self.assert_nothing_lost(fault)
         twice = check_address.check(self.lookout.sightings, self.lookout.marks)
         self.assertEqual([seen for seen in twice if not (seen.warning or is_misplaced)], [])
         print(f"({fault.name}: {judged['silence_s']:.1f} s) ", end="", flush=True)
         return judged
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_a_primary_without_power_is_fenced_by_proof(self):
         # Else it may boot, and say itself that it does no harm.
         self.kept_off.add(self.primary)
         fault = self.stage.power_off()
         judged = self.judge(fault)
-        self.assertLess(judged["silence_s"], 20)
-        self.assertTrue(any(self.keepers.said(node, "a fencing has succeeded", "no lease")
+        speed.limit(judged["silence_s"], 20, "clients' wait")
+        self.assertTrue(any(self.log.of(node, "a fencing has succeeded", "no lease")
                             for node in self.standbys))
         self.kept_off.clear()
         self.stage.power_on(fault.old)
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
-    def dead_database(self, seconds, deed, what):
-        """Does it; returns when, after so many seconds at most, the primary's
-        database has no process any more."""
-        pid = self.stage.postmaster(self.primary)
-        deed()
-        self.lab.wait_until(
-            lambda: self.lab.exec_(self.primary, "ps", "-o", "state=", "-p", pid).stdout.strip()
-            in ("", "Z"), seconds, what)
-
-    def assert_replaced(self, name, begun, deed):
+    def assert_replaced(self, name, deed):
         """Another serves while the primary's node, which can be asked nothing, is on.
         Then that is switched off and comes back.  Judged."""
+        begun = now_ms()
         deed()
+        self.assert_dies_in_time(time.monotonic())
+        self.assertTrue(self.lab.is_on(self.primary), f"{self.primary} was reset")
         self.stage.wait_answer(now_ms(), 60)
         # Off, so that the others are asked who serves.
         self.lab.power_off(self.primary)
@@ -148,46 +135,47 @@ class Fencing(Kept):
         return any(one["when"] >= since and one["device"] == "fence_gaussha"
                    for one in self.fencings(asked, target))
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_an_isolated_primary_ends_itself_and_is_fenced_by_proof(self):
-        self.assert_replaced("isolated", now_ms(), lambda: self.dead_database(
-            WAIT_S, lambda: self.lab.cut(self.primary), "the isolated database is dead"))
+        self.assert_replaced("isolated", lambda: self.lab.cut(self.primary))
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_primary_that_nobody_hears_ends_itself_and_is_fenced_by_proof(self):
-        self.assert_replaced("not heard", now_ms(), lambda: self.dead_database(
-            WAIT_S, lambda: self.lab.cut(self.primary, one_way=True),
-            "the database that nobody hears is dead"))
+        self.assert_replaced("not heard", lambda: self.lab.cut(self.primary, one_way=True))
 
+    @pytest.mark.speed
     def test_a_primary_without_corosync_ends_itself_and_is_fenced_by_proof(self):
-        self.assert_replaced("corosync", now_ms(), lambda: self.dead_database(
-            WAIT_S, lambda: self.lab.exec_(self.primary, "pkill", "-KILL", "-x", "corosync",
-                                           check=True),
-            "the database without corosync is dead"))
+        self.assert_replaced("corosync", lambda: self.lab.exec_(
+            self.primary, "pkill", "-KILL", "-x", "corosync", check=True))
 
     def runs_fencer(self, node):
         """For longer than Pacemaker's monitor of the device, which is the same program."""
         return self.lab.exec_(node, "pgrep", "--older", "1", "-x",
                               "fence_gaussha").returncode == 0
 
+    @pytest.mark.release
     def test_a_node_that_is_back_before_its_fencing_is_told_starts_the_cluster_again(self):
         """Pacemaker stops itself and corosync there, and would stay down."""
         controller = self.controller(self.primary)
         self.lab.cut(self.primary)
         fencers = []
         self.lab.wait_until(lambda: fencers.extend(filter(self.runs_fencer, self.standbys))
-                            or fencers, 20, "somebody fences it")
+                            or fencers, 60, "somebody fences it")
 
         def signal_fencer(name):
             self.lab.exec_(fencers[0], "pkill", f"-{name}", "-x", "pacemaker-fence", check=True)
         signal_fencer("STOP")
         try:
-            self.lab.wait_until(lambda: self.keepers.said(
-                fencers[0], "a fencing has succeeded", self.primary), 20, "it is proven")
+            self.lab.wait_until(lambda: self.log.of(
+                fencers[0], "a fencing has succeeded", self.primary), 60, "it is proven")
             self.lab.heal()
             self.lab.wait_until(lambda: len(self.members(fencers[0])) == len(self.stage.names),
                                 20, f"{self.primary} is back")
         finally:
             signal_fencer("CONT")
-        self.lab.wait_until(lambda: self.controller(self.primary) not in ("", controller), 40,
+        self.lab.wait_until(lambda: self.controller(self.primary) not in ("", controller), 60,
                             "its Pacemaker has stopped, and another runs")
         self.stage.wait_whole()
         self.assertEqual(self.lab.pid(self.primary), self.boots[self.primary])
@@ -196,15 +184,13 @@ class Fencing(Kept):
 
     def assert_reset_and_replaced(self, name, deed):
         """Its node is reset before its lease is over, and fenced by proof."""
+        earlier = len(self.lab.watchdog_said(self.primary))
         begun, since = now_ms(), time.monotonic()
         # Else it may boot, and say itself that it does no harm.
         self.kept_off.add(self.primary)
         deed()
-        self.lab.wait_until(lambda: not self.lab.is_on(self.primary), WAIT_S,
-                            f"{self.primary} is reset", 0.01)
-        self.assertLess(time.monotonic() - since, LEASE_S)
-        self.assertTrue(any(line.startswith("reset")
-                            for line in self.lab.watchdog_said(self.primary)))
+        self.assert_reset_in_time(since)
+        self.assertRegex("\n".join(self.lab.watchdog_said(self.primary)[earlier:]), "(?m)^reset")
         self.judge(self.stage.settled(name, begun, self.primary,
                                       lambda new: new != self.primary))
         self.assertEqual(self.lookout.sightings, [])
@@ -212,39 +198,43 @@ class Fencing(Kept):
         self.kept_off.clear()
         self.stage.power_on(self.primary)
 
+    @pytest.mark.speed
+    @pytest.mark.smoke
     def test_a_primary_whose_keeper_hangs_is_reset_by_its_watchdog_and_fenced_by_proof(self):
         self.assert_reset_and_replaced(
             "keeper hangs", lambda: self.keepers.signal(self.primary, "STOP"))
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_primary_whose_machine_hangs_is_reset_by_its_watchdog_and_fenced_by_proof(self):
         self.assert_reset_and_replaced("machine hangs", lambda: self.lab.freeze(self.primary))
 
+    @pytest.mark.speed
     def test_a_primary_that_was_paused_until_another_serves_does_no_harm_when_it_goes_on(self):
         begun = now_ms()
-        pid = self.stage.postmaster(self.primary)
         self.lab.freeze(self.primary, silent=True)
         self.stage.wait_answer(now_ms(), 60)
         self.assertTrue(self.was_fenced(self.primary, begun))
         self.lab.thaw(self.primary)
         # Killed by its keeper, or with its node.
-        self.lab.wait_until(
-            lambda: not self.lab.is_on(self.primary) or
-            self.lab.exec_(self.primary, "kill", "-0", pid).returncode != 0, 3,
-            f"the database of {self.primary} is dead", 0.02)
+        speed.limit(self.wait_dead(), 3, "the primary's life after the thaw")
         fault = self.stage.settled("paused", begun, self.primary,
                                    lambda new: new != self.primary)
         self.stage.wait_whole()
         self.judge(fault)
 
+    @pytest.mark.speed
     def test_a_node_in_the_minority_fences_nobody(self):
         lonely, begun = self.standbys[0], now_ms()
         self.lab.cut(lonely)
         self.lab.wait_until(
-            lambda: "may fence nobody" in self.fence(lonely, self.primary, "-t", "1")[1], 20,
+            lambda: "may fence nobody" in self.fence(lonely, self.primary, "-t", "1")[1], 60,
             "the lonely node knows that it is without a majority")
         code, words, took = self.fence(lonely, self.primary)
         self.assertEqual(code, 1, words)
-        self.assertLess(took, 2)
+        # It is the reason of the refusal, and never a reason to wait.
+        self.assertEqual(words.count("may fence nobody"), words.count("is not fenced"), words)
+        speed.limit(took, 2, "the refusal")
         self.lab.power_off(lonely)
         self.lab.heal()
         self.stage.wait_whole()
@@ -254,38 +244,42 @@ class Fencing(Kept):
         """A member that is cut off, and has no lease."""
         self.lab.cut(silent)
         self.lab.wait_until(lambda: self.keepers.have_view(
-            [node for node in self.stage.names if node != silent]), 20,
+            [node for node in self.stage.names if node != silent]), 60,
             "the others have a view without it")
         code, words, took = self.fence(self.primary, silent)
         self.assertEqual(code, 0, words)
-        self.assertLess(took, 1.5)
+        self.assertNotIn(AWAITS_LEASE, words)
+        speed.limit(took, 1.5, "the fencing")
         self.lab.power_off(silent)
         self.lab.heal()
         self.lab.power_on(silent)
         self.stage.wait_whole()
 
+    @pytest.mark.speed
     def test_a_standby_without_a_lease_is_fenced_at_once(self):
         silent, begun = self.standbys[0], now_ms()
         # A keeper that was just started asks for one, for a quarter of a minute.
-        self.lab.wait_until(lambda: not self.is_leased(silent), 30, f"{silent} has no lease")
+        self.lab.wait_until(lambda: not self.is_leased(silent), 60, f"{silent} has no lease")
         # What is tried: that long after its last echo.
         time.sleep(WAIT_S)
         self.assertFalse(self.is_leased(silent))
         self.fenced_at_once(silent)
         self.spared("no lease", begun)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_node_that_never_had_a_lease_is_fenced_at_once(self):
         silent, begun = self.standbys[0], now_ms()
         self.kept_off.add(silent)
         self.lab.power_off(silent)
-        self.lab.wait_until(lambda: self.was_fenced(silent, begun), 30, f"{silent} was fenced")
+        self.lab.wait_until(lambda: self.was_fenced(silent, begun), 60, f"{silent} was fenced")
         # It joins, and no keeper there asks for one.
         self.lab.power_on(silent, services=False)
         self.lab.exec_(silent, "systemctl", "disable", "gausshad", check=True)
         self.lab.exec_(silent, "systemctl", "start", "corosync", check=True)
         self.lab.exec_(silent, "systemctl", "enable", "gausshad", check=True)
         self.lab.wait_until(
-            lambda: len(self.members(self.primary)) == len(self.stage.names), 20,
+            lambda: len(self.members(self.primary)) == len(self.stage.names), 60,
             f"{silent} is a member of corosync")
         self.fenced_at_once(silent)
         self.spared("never leased", begun)
@@ -299,29 +293,31 @@ class Fencing(Kept):
     def test_a_live_node_ends_everything_and_switches_itself_off(self):
         live, begun = self.standbys[0], now_ms()
         self.lab.exec_(self.primary, "pcs", "stonith", "fence", live, timeout=60, check=True)
-        self.lab.wait_until(lambda: not self.lab.is_on(live), 20, f"{live} is off")
+        self.lab.wait_until(lambda: self.lab.pid(live) != self.boots[live], 60, f"{live} went off")
         self.lab.power_on(live)
         self.stage.wait_whole()
-        self.assertTrue(self.keepers.said(self.primary, "a fencing has succeeded") or
-                        self.keepers.said(self.standbys[1], "a fencing has succeeded"))
+        self.assertTrue(self.log.of(self.primary, "a fencing has succeeded") or
+                        self.log.of(self.standbys[1], "a fencing has succeeded"))
         self.spared("fenced", begun)
         # Every node has it, also the one that was away.
         for node in self.stage.names:
-            self.lab.wait_until(lambda node=node: self.fencings(node, live), 20,
+            self.lab.wait_until(lambda node=node: self.fencings(node, live), 60,
                                 f"history has it on {node}")
             newest = self.fencings(node, live)[-1]
             self.assertIn("databases have stopped", newest["proof"])
             self.assertEqual(newest["device"], "fence_gaussha")
             self.assertIn(newest["by"], (self.primary, self.standbys[1]))
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_hung_database_does_not_keep_its_node_from_being_fenced(self):
         hung, begun = self.standbys[0], now_ms()
         pid = self.stage.postmaster(hung)
         self.lab.exec_(hung, "kill", "-STOP", pid, check=True)
         code, words, took = self.fence(self.primary, hung)
         self.assertEqual(code, 0, words)
-        self.assertLess(took, 5)
-        self.lab.wait_until(lambda: self.lab.pid(hung) != self.boots[hung], 30,
+        speed.limit(took, 5, "the fencing")
+        self.lab.wait_until(lambda: self.lab.pid(hung) != self.boots[hung], 60,
                             f"{hung} boots again")
         self.stage.wait_whole()
         self.spared("hung", begun)
@@ -346,18 +342,20 @@ class Fencing(Kept):
         self.stage.wait_whole()
         self.spared("stop failed", begun)
 
+    @pytest.mark.release
     def test_a_node_of_which_only_the_controller_died_is_not_ended(self):
         healthy, begun = self.standbys[0], now_ms()
         pid = self.stage.postmaster(healthy)
         controller = self.controller(healthy)
         self.lab.exec_(healthy, "kill", "-KILL", controller, check=True)
-        self.lab.wait_until(lambda: self.controller(healthy) not in ("", controller), 20,
+        self.lab.wait_until(lambda: self.controller(healthy) not in ("", controller), 60,
                             "pacemakerd has started another one")
         self.stage.wait_whole()
         self.assertEqual(self.lab.pid(healthy), self.boots[healthy], "it was fenced")
         self.assertEqual(self.stage.postmaster(healthy), pid)
         self.spared("controller", begun)
 
+    @pytest.mark.release
     def test_a_dead_primary_does_not_wait_for_its_controller(self):
         old, begun = self.primary, now_ms()
         pid = self.stage.postmaster(old)
@@ -365,7 +363,7 @@ class Fencing(Kept):
         self.lab.exec_(old, "pkill", "-STOP", "-x", "pacemakerd", check=True)
         self.lab.exec_(old, "kill", "-KILL", self.controller(old), pid, check=True)
         fault = self.stage.settled("controller", begun, old, lambda new: new != old)
-        self.assertFalse([line for line in self.lab.logs() if f"{old} is healthy, only" in line])
+        self.assertEqual(self.log.anywhere(f"{old} is healthy, only"), [])
         self.stage.wait_whole()
         self.judge(fault)
 
@@ -377,7 +375,7 @@ class Fencing(Kept):
         self.assertEqual(self.lab.pid(target), self.boots[target], "it was rebooted")
         # Without a lease it harms nobody while its database ends.
         self.lab.wait_until(
-            lambda: self.lab.exec_(target, "kill", "-0", pid).returncode != 0, 10,
+            lambda: self.lab.exec_(target, "kill", "-0", pid).returncode != 0, 60,
             f"the database of {target} has ended")
         # Pacemaker there starts nothing that would live.
         self.lab.exec_(target, "test", "-e", "/run/gaussha/fenced", check=True)
@@ -408,9 +406,10 @@ class Fencing(Kept):
         self.move()
         wrong = self.standbys[1]
         self.assertFalse(self.has_address(wrong))
-        self.assertTrue(self.keepers.said(wrong, VIP, "is assigned to another"))
+        self.assertTrue(self.log.of(wrong, VIP, "is assigned to another"))
         self.assertEqual(self.lab.pid(wrong), self.boots[wrong], "it was fenced")
 
+    @pytest.mark.release
     def test_a_member_that_does_not_let_go_of_an_address_is_fenced(self):
         wrong = self.standbys[1]
         self.lab.exec_(wrong, "mount", "--bind", "/bin/false", VIP_AGENT, check=True)
@@ -423,15 +422,14 @@ class Fencing(Kept):
         # By whichever proof: it had no lease, or has ended everything.
         self.assertTrue(self.fencings(self.primary, wrong))
 
+    @pytest.mark.release
     def test_a_stranger_that_has_the_address_is_named_and_nobody_is_fenced(self):
         self.lab.exec_("gateway", "ip", "address", "add", f"{VIP}/32", "dev", "eth0", check=True)
         try:
             self.lab.exec_(self.primary, "gaussha", "switchover", "--to", self.standbys[0],
                            timeout=120)
-            self.lab.wait_until(
-                lambda: "in use by another machine" in self.lab.exec_(
-                    self.standbys[0], "cat", "/var/log/pacemaker/pacemaker.log").stdout, 60,
-                "the stranger is named")
+            self.stage.wait(lambda: self.log.of(self.standbys[0], "in use by another machine"), 60,
+                            "the stranger is named")
         finally:
             self.lab.exec_("gateway", "ip", "address", "delete", f"{VIP}/32", "dev", "eth0")
             # Else the next case moves to where the address has just failed.
@@ -440,18 +438,16 @@ class Fencing(Kept):
         for node in self.stage.names:
             self.assertEqual(self.lab.pid(node), self.boots[node], f"{node} was fenced")
 
+    @pytest.mark.release
     def test_the_address_of_a_fenced_node_is_given_back_to_a_stranger_that_has_it(self):
         # Back with the others it would say itself that it has it no more.
         self.kept_off.add(self.primary)
         self.lab.exec_("gateway", "ip", "address", "add", f"{VIP}/32", "dev", "eth0", check=True)
         try:
             self.lab.power_off(self.primary)
+            self.stage.wait(lambda: self.log.anywhere("is given back"), 60, "the address is given back")
             self.lab.wait_until(
-                lambda: any("is given back" in self.lab.exec_(
-                    node, "cat", "/var/log/pacemaker/pacemaker.log").stdout
-                            for node in self.standbys), 60, "the address is given back")
-            self.lab.wait_until(
-                lambda: not any(self.has_address(node) for node in self.standbys), 10,
+                lambda: not any(self.has_address(node) for node in self.standbys), 60,
                 "nobody has it beside the stranger")
         finally:
             self.lab.exec_("gateway", "ip", "address", "delete", f"{VIP}/32", "dev", "eth0")
@@ -469,10 +465,10 @@ class Fencing(Kept):
         for name in set(names) - {"action", "help", "version"}:
             self.assertIn(f"  {name}", done.stdout)
 
+    @pytest.mark.release
     def test_on_a_level_with_a_power_switch_the_gate_is_asked_first(self):
         target, begun = self.standbys[0], now_ms()
         pcs, words = ("pcs", "stonith"), "it was fenced"
-        said = len(self.keepers.said(target, words))
         self.lab.exec_("n1", *pcs, "create", "gate", "fence_gaussha", "mode=gate", check=True)
         self.lab.exec_("n1", *pcs, "create", "switch", "fence_lab",
                        "pcmk_host_check=static-list", f"pcmk_host_list={target}", check=True)
@@ -481,7 +477,7 @@ class Fencing(Kept):
             self.lab.exec_(self.primary, *pcs, "fence", target, timeout=60, check=True)
             self.assertNotEqual(self.lab.pid(target), self.boots[target])
             # By the switch, not by its keeper.
-            self.assertEqual(len(self.keepers.said(target, words)), said)
+            self.assertEqual(self.log.of(target, "gausshad", words), [])
             self.stage.wait_whole()
             self.spared("level", begun)
         finally:
@@ -496,7 +492,7 @@ class Fencing(Kept):
         self.assertEqual(self.lab.pid(lonely), self.boots[lonely], "the gate itself ends nobody")
         self.lab.cut(lonely)
         self.lab.wait_until(
-            lambda: self.fence(lonely, self.primary, "--mode", "gate")[0] == 1, 30,
+            lambda: self.fence(lonely, self.primary, "--mode", "gate")[0] == 1, 60,
             "the lonely node may fence nobody")
         self.assertIn("majority", self.fence(lonely, self.primary, "--mode", "gate")[1])
         self.lab.power_off(lonely)

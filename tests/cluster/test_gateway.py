@@ -3,7 +3,7 @@
 the gateway is not promoted, and hands over."""
 import pytest
 
-from tests.harness import pairs
+from tests.harness import pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Stage, now_ms
 
@@ -27,7 +27,7 @@ class GatewayStage(Stage):
         return self.lab.attribute(node, "gaussha-gateway")
 
     def wait_gateways(self, expected):
-        self.wait(lambda: {node: self.gateways(node) for node in self.names} == expected, 20,
+        self.wait(lambda: {node: self.gateways(node) for node in self.names} == expected, 60,
                   f"gateways are reached like this: {expected}")
 
 
@@ -47,10 +47,7 @@ class Gateway(Kept):
         self.stage.lab.heal()
 
     def assert_clean(self, fault):
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
+        judged = self.assert_nothing_lost(fault)
         self.assertEqual({node: self.stage.lab.pid(node) for node in self.stage.names},
                          self.boots, "somebody was fenced")
         return judged
@@ -58,13 +55,14 @@ class Gateway(Kept):
     def score(self, node):
         return self.stage.lab.attribute(node, "master-db")
 
+    @pytest.mark.speed
     def test_a_primary_without_its_gateway_hands_over_to_a_standby_that_reaches_it(self):
         begun = now_ms()
         self.stage.lab.cut(self.primary, "gateway")
         fault = self.stage.settled("no gateway", begun, self.primary,
                                    lambda new: new != self.primary)
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
         self.assertGreaterEqual(fault.answered_ms - begun, HANDS_OVER_S * 1000)
         self.stage.wait_whole()
         self.assertEqual(self.score(self.primary), "-INFINITY")
@@ -73,7 +71,7 @@ class Gateway(Kept):
         """Where only the other one has all commits it does first, and hands over."""
         alone, other = self.standbys
         self.stage.lab.cut(alone, "gateway")
-        self.stage.wait(lambda: self.score(alone) == "-INFINITY", 20,
+        self.stage.wait(lambda: self.score(alone) == "-INFINITY", 60,
                         f"{alone} is not to be promoted")
         # The killed one comes back as a standby: it is not to be a third choice.
         self.stage.lab.cut(self.primary, "gateway")
@@ -83,18 +81,20 @@ class Gateway(Kept):
         fault = self.stage.settled("kill", begun, self.primary, lambda new: new == other)
         self.assert_clean(fault)
 
+    @pytest.mark.speed
     def test_a_gateway_that_answers_nobody_changes_nothing(self):
-        begun = now_ms()
+        begun, pid = now_ms(), self.stage.postmaster(self.primary)
         self.stage.lab.cut("gateway")
         self.stage.wait_gateways({node: "0" for node in self.stage.names})
         # As long again as the primary would wait before it hands over.
         until = now_ms() + 2 * HANDS_OVER_S * 1000
         self.stage.wait(lambda: now_ms() > until or self.stage.served() != self.primary,
-                        3 * HANDS_OVER_S, "nothing happens")
+                        60, "nothing happens")
         fault = self.stage.settled("gateway", begun, self.primary,
                                    lambda new: new == self.primary)
         judged = self.assert_clean(fault)
-        self.assertLess(judged["silence_s"], 1)
+        speed.limit(judged["silence_s"], 1, "clients' wait")
+        self.assertEqual(self.stage.postmaster(self.primary), pid)
         fault = self.stage.kill_primary()
         self.assertIn(fault.new, self.standbys)
         self.assert_clean(fault)

@@ -3,13 +3,13 @@
 of them, what it foretells, and what it makes the keepers do."""
 import json
 import re
-import time
 
 import pytest
 
 from tests.harness import database
-from tests.harness.kept import ByHand
-from tests.lab.cluster import INSTALLATION, LabError
+from tests.harness.by_hand import DatabasesByHand
+from tests.harness.story import run_steps
+from tests.lab.cluster import LabError
 
 pytestmark = pytest.mark.rotating
 
@@ -17,14 +17,7 @@ NODES = ("n1", "n2", "n3")
 GAUSSHA = "/usr/bin/gaussha"
 
 
-class CommandLine(ByHand):
-
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        database.make(cls.lab, list(NODES))
-        for node in NODES:
-            cls.start_keeper(node)
+class CommandLine(DatabasesByHand):
 
     def gaussha(self, node, *words, **more):
         return self.lab.exec_(node, GAUSSHA, *words, **more)
@@ -46,61 +39,36 @@ class CommandLine(ByHand):
 
     def wait_for_verdict(self, words, node="n2"):
         try:
-            self.lab.wait_until(lambda: words in self.verdict(node), 20, words)
+            self.lab.wait_until(lambda: words in self.verdict(node), 60, words)
         except LabError:
             self.fail(f"{node} does not foretell: {words}\n"
                       + self.gaussha(node, "status").stdout)
 
     def wait_for_row(self, by, pattern):
         self.lab.wait_until(
-            lambda: re.search(pattern, self.gaussha(by, "status").stdout, re.M), 20,
+            lambda: re.search(pattern, self.gaussha(by, "status").stdout, re.M), 60,
             f"{by} shows {pattern}")
 
-    def start_database(self, *nodes):
-        database.everywhere(self.lab, nodes, "gs_ctl start", "gs_ctl", "start", "-D",
-                            database.DATADIR, "-M", "standby")
+    def test_the_commands_describe_a_cluster_from_its_start_to_the_loss_of_its_majority(self):
+        run_steps(self)
 
-    def kill_database(self, node):
-        self.lab.exec_(node, "sh", "-c",
-                       f'kill -9 "$(head -n 1 {database.DATADIR}/postmaster.pid)"',
-                       check=True)
-
-    def promote(self, node):
-        """What an agent does when Pacemaker promotes."""
-        word, term, sentence, _ = self.keepers.ask(node, "grant-ask", "deadline_ms=20000")
-        promoter = None
-        deadline = time.monotonic() + 30
-        while word in ("waiting", "granted") and time.monotonic() < deadline:
-            if word == "granted" and promoter is None:
-                promoter = database.own(self.lab, node, "gs_ctl", "failover", "-D",
-                                        database.DATADIR, "-T", str(term))
-            time.sleep(0.02)
-            word, term, sentence, _ = self.keepers.ask(node, "grant-state")
-        if promoter is not None:
-            promoter.communicate(timeout=30)
-        self.assertEqual(word, "writable", sentence)
-
-    # One life of a cluster; each step rests on the one before.
-
-    def test_01_a_keeper_without_a_database_says_so(self):
+    def step_a_keeper_without_a_database_says_so(self):
         self.assertIn("knows no database yet", self.said("n1", "status"))
         self.assertIn("knows no database yet", self.said("n1", "history"))
         self.assertIn("knows no database yet", self.refused("n1", "pause"))
         self.assertIn("no database of this name", self.refused("n1", "status", "dc"))
 
-    def test_02_the_first_promotion_needs_all_and_status_says_so(self):
+    def step_the_first_promotion_needs_all_and_status_says_so(self):
         for node in NODES:
-            self.keepers.ask(node, "register", f"node={node}",
-                             f"datadir={database.DATADIR}", f"gausshome={INSTALLATION}",
-                             "full=1", "wanted=2", "acks=1", "least=1", "ndatabases=3")
+            self.register(node)
         self.start_database("n1", "n2")
         self.wait_for_verdict("no primary, and nobody may be promoted: the first promotion "
                               "needs all 3 databases, 2 of them online")
         self.start_database("n3")
         self.wait_for_verdict("no primary: n1 may be promoted, nothing would be lost")
 
-    def test_03_of_a_healthy_database_everything_is_shown(self):
-        self.promote("n1")
+    def step_of_a_healthy_database_everything_is_shown(self):
+        self.assert_promoted("n1")
         self.wait_for_verdict("n2 would take over, nothing would be lost")
         for node in NODES:
             for standby in ("n2", "n3"):
@@ -114,7 +82,7 @@ class CommandLine(ByHand):
             self.assertEqual(len(lines), 6)
         self.assertEqual(self.said("n1", "status", "db").splitlines()[0], lines[0])
 
-    def test_03b_a_command_runs_on_one_node_of_a_role(self):
+    def step_a_command_runs_on_one_node_of_a_role(self):
         for role, place in (("primary", "n1"), ("standby", "n2"), ("any", "n2")):
             ran = [node for node in NODES
                    if self.said(node, "run", "--on", role, "--", "echo", "here")]
@@ -122,7 +90,7 @@ class CommandLine(ByHand):
         self.refused("n1", "run", "--on", "primary", "--", "sh", "-c", "exit 7", status=7)
         self.refused("n1", "run", "--on", "primary", "--", "/no/program", status=127)
 
-    def test_04_for_programs_it_is_json(self):
+    def step_for_programs_it_is_json(self):
         status = json.loads(self.said("n3", "status", "--json"))["databases"][0]
         self.assertEqual(status["outlook"]["sentence"],
                          "n2 would take over, nothing would be lost")
@@ -130,7 +98,7 @@ class CommandLine(ByHand):
         self.assertEqual([node["objection"] for node in status["nodes"]], [""] * 3)
         self.assertEqual(status["view"]["keepers"], 3)
 
-    def test_05_a_watcher_sees_what_changes(self):
+    def step_a_watcher_sees_what_changes(self):
         watcher = self.lab.popen("n3", GAUSSHA, "status", "--watch")
         try:
             self.assertIn("n2 would take over", self.wait_for_line(watcher, "would take over"))
@@ -149,17 +117,17 @@ class CommandLine(ByHand):
                 return line
         return ""
 
-    def test_06_a_pause_is_shown_until_it_is_over(self):
+    def step_a_pause_is_shown_until_it_is_over(self):
         self.assertIn("promotions are paused", self.said("n2", "status").splitlines()[0])
         word, _, sentence, _ = self.keepers.ask("n2", "grant-ask", "deadline_ms=5000")
         self.assertIn(word, ("waiting", "refused"))
         self.lab.wait_until(lambda: "paused" in self.keepers.ask("n2", "grant-state")[2],
-                            20, "the promotion is refused")
+                            60, "the promotion is refused")
         self.assertEqual(self.said("n3", "resume", "db"), "promotions of db are allowed\n")
         self.assertEqual(self.said("n3", "resume", "db"), "promotions of db are allowed\n")
         self.wait_for_verdict("n2 would take over, nothing would be lost")
 
-    def test_07_senseless_switchovers_and_promotions_are_refused_at_once(self):
+    def step_senseless_switchovers_and_promotions_are_refused_at_once(self):
         for words, sentence in (
                 (("switchover", "--to", "n1"), "n1 is already the primary"),
                 (("switchover", "--to", "n9"), 'the keepers know no node "n9"'),
@@ -171,7 +139,7 @@ class CommandLine(ByHand):
                  "n1 is the primary and answers: use gaussha switchover, which loses nothing")):
             self.assertIn(sentence, self.refused("n2", *words))
 
-    def test_08_who_lacks_a_commit_is_foretold_and_what_force_would_lose_is_said(self):
+    def step_who_lacks_a_commit_is_foretold_and_what_force_would_lose_is_said(self):
         def waits_for_n2_alone():
             status = self.keepers.status("n1")
             return "(dn_6002)" in status["rule"]["names"] and [["n2"]] == [
@@ -179,7 +147,7 @@ class CommandLine(ByHand):
                 for rule in status["record"]["rules"]]
 
         self.kill_database("n3")
-        self.lab.wait_until(waits_for_n2_alone, 20, "n1 waits for n2 alone")
+        self.lab.wait_until(waits_for_n2_alone, 60, "n1 waits for n2 alone")
         database.sql(self.lab, "n1", "create table t (a int)", "insert into t values (1)")
         self.kill_database("n1")
         self.kill_database("n2")
@@ -193,14 +161,14 @@ class CommandLine(ByHand):
                       done.stdout)
         self.assertIn("not confirmed: nothing was done", done.stderr)
 
-    def test_09_without_a_view_nobody_may_and_the_missing_are_counted(self):
+    def step_without_a_view_nobody_may_and_the_missing_are_counted(self):
         self.lab.power_off("n1")
         self.lab.power_off("n2")
         self.wait_for_verdict("nobody may be promoted: the keepers have no majority, 1 of 3 is "
                               "online", "n3")
         self.assertIn("the keepers have no majority", self.refused("n3", "pause"))
 
-    def test_10_history_tells_what_happened(self):
+    def step_history_tells_what_happened(self):
         lines = self.said("n3", "history").splitlines()
         self.assertEqual(lines[0], "db:")
         self.assertEqual(lines[1].split(), ["WHEN", "FROM", "TO", "TERM", "LSN", "TOOK", "CAUSE"])

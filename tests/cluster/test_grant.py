@@ -5,44 +5,22 @@ import time
 
 import pytest
 
-from tests.harness import database
-from tests.harness.kept import ByHand
-from tests.lab.cluster import INSTALLATION, LabError
+from tests.harness import database, speed
+from tests.harness.by_hand import DatabasesByHand
+from tests.harness.story import run_steps
+from tests.lab.cluster import LabError
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.smoke
 
 NODES = ("n1", "n2", "n3")
 
 
-class Grants(ByHand):
-
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        database.make(cls.lab, list(NODES))
-        for node in NODES:
-            cls.start_keeper(node)
-        cls.keepers.wait_for_view(*NODES)
+class Grants(DatabasesByHand):
 
     @classmethod
     def start_keeper(cls, node):
         super().start_keeper(node)
         cls.register(node)
-
-    @classmethod
-    def register(cls, node):
-        cls.keepers.ask(node, "register", f"node={node}", f"datadir={database.DATADIR}",
-                        f"gausshome={INSTALLATION}", "full=1", "wanted=2", "acks=1",
-                        "least=1", "ndatabases=3")
-
-    def start_database(self, *nodes):
-        database.everywhere(self.lab, nodes, "gs_ctl start", "gs_ctl", "start", "-D",
-                            database.DATADIR, "-M", "standby")
-
-    def kill_database(self, node):
-        self.lab.exec_(node, "sh", "-c",
-                       f'kill -9 "$(head -n 1 {database.DATADIR}/postmaster.pid)"',
-                       check=True)
 
     def seen(self, by, node):
         """The report of a node, as another node's keeper has it; {} if it is old."""
@@ -55,33 +33,14 @@ class Grants(ByHand):
         self.lab.wait_until(
             lambda: all(self.seen(by, node).get(name) == value
                         for name, value in facts.items()),
-            20, f"{by} sees {node} as {facts}")
+            60, f"{by} sees {node} as {facts}")
 
     def wait_for_standbys(self, primary, *standbys):
         names = {f"ANY 1 ({','.join(order)})" for order in (standbys, standbys[::-1])}
         self.lab.wait_until(
             lambda: database.by_node(self.keepers.status(primary)["rule"]["names"]) in names
             and len(self.keepers.status(primary)["record"]["rules"]) == 1,
-            20, f"{standbys} are the standbys of {primary}, and the record says so")
-
-    def promote(self, node):
-        """What an agent does; the last word of the keeper and its sentence."""
-        word, term, sentence, _ = self.keepers.ask(node, "grant-ask", "deadline_ms=20000")
-        promoter = None
-        deadline = time.monotonic() + 30
-        while word in ("waiting", "granted") and time.monotonic() < deadline:
-            if word == "granted" and promoter is None:
-                promoter = database.own(self.lab, node, "gs_ctl", "failover", "-D",
-                                        database.DATADIR, "-T", str(term))
-            time.sleep(0.02)
-            word, term, sentence, _ = self.keepers.ask(node, "grant-state")
-        if promoter is not None:
-            promoter.communicate(timeout=30)
-        return word, sentence
-
-    def assert_promoted(self, node):
-        word, sentence = self.promote(node)
-        self.assertEqual(word, "writable", sentence)
+            60, f"{standbys} are the standbys of {primary}, and the record says so")
 
     def insert(self, node, value):
         database.sql(self.lab, node, "create table if not exists t (a int)",
@@ -90,9 +49,12 @@ class Grants(ByHand):
     def values(self, node):
         return database.sql(self.lab, node, "select a from t order by a").split()
 
-    # One life of a cluster; each step rests on the one before.
+    @pytest.mark.speed
+    def test_only_a_node_with_every_commit_is_granted_a_promotion(self):
+        self.keepers.wait_for_view(*NODES)
+        run_steps(self)
 
-    def test_01_the_first_promotion_waits_until_every_database_was_heard(self):
+    def step_the_first_promotion_waits_until_every_database_was_heard(self):
         self.start_database("n1", "n2")
         self.wait_for("n1", "n2", answered=True)
         self.wait_for("n2", "n1", answered=True)
@@ -100,14 +62,14 @@ class Grants(ByHand):
         self.assertEqual(word, "refused")
         self.assertIn("2 of 3 databases answer", sentence)
 
-    def test_02_the_first_primary_acknowledges_by_its_rule(self):
+    def step_the_first_primary_acknowledges_by_its_rule(self):
         self.start_database("n3")
         self.wait_for("n1", "n3", answered=True)
         self.assert_promoted("n1")
         self.insert("n1", 1)
         self.wait_for_standbys("n1", "n2", "n3")
 
-    def test_03_the_death_of_a_keeper_leaves_its_primary_alone(self):
+    def step_the_death_of_a_keeper_leaves_its_primary_alone(self):
         # And one that nobody starts again.
         self.lab.exec_("n1", "systemctl", "kill", "gausshad", check=True)
         self.insert("n1", 2)
@@ -120,14 +82,14 @@ class Grants(ByHand):
         self.wait_for("n2", "n1", role="Primary")
         self.wait_for_standbys("n1", "n2", "n3")
 
-    def test_04_a_dead_postmaster_is_told_at_once(self):
+    def step_a_dead_postmaster_is_told_at_once(self):
         self.kill_database("n1")
         begun = time.monotonic()
         self.lab.wait_until(lambda: self.seen("n2", "n1").get("running") is False,
                             20, "n2 knows", 0.01)
-        self.assertLess(time.monotonic() - begun, 1.0)
+        speed.limit(time.monotonic() - begun, 1.0, "the report of the death")
 
-    def test_05_a_standby_that_has_all_is_promoted_and_nothing_is_lost(self):
+    def step_a_standby_that_has_all_is_promoted_and_nothing_is_lost(self):
         for node in ("n2", "n3"):
             self.wait_for("n2", node, answered=True, receiving=False)
         self.assert_promoted("n2")
@@ -137,7 +99,7 @@ class Grants(ByHand):
         self.start_database("n1")
         self.wait_for_standbys("n2", "n1", "n3")
 
-    def test_06_a_primary_that_lost_its_standbys_waits_with_its_commits(self):
+    def step_a_primary_that_lost_its_standbys_waits_with_its_commits(self):
         self.kill_database("n1")
         self.kill_database("n3")
         self.wait_for("n2", "n1", running=False)
@@ -147,7 +109,7 @@ class Grants(ByHand):
         self.wait_for_standbys("n2", "n1", "n3")
         self.insert("n2", 6)
 
-    def test_07_who_may_lack_a_commit_is_refused_with_the_reason(self):
+    def step_who_may_lack_a_commit_is_refused_with_the_reason(self):
         self.kill_database("n3")
         self.wait_for_standbys("n2", "n1")
         self.insert("n2", 7)
@@ -161,7 +123,7 @@ class Grants(ByHand):
         self.assertIn("n3 may not be promoted", sentence)
         self.assertIn("n1", sentence)
 
-    def test_08_it_heals_when_one_returns_who_has_everything(self):
+    def step_it_heals_when_one_returns_who_has_everything(self):
         self.start_database("n1")
         self.wait_for("n1", "n1", answered=True)
         self.wait_for("n3", "n1", answered=True)
@@ -169,11 +131,11 @@ class Grants(ByHand):
         self.assertIn("7", self.values("n1"))
         self.insert("n1", 8)
 
-    def test_09_a_keeper_killed_with_a_grant_in_hand_is_granted_a_later_one(self):
+    def step_a_keeper_killed_with_a_grant_in_hand_is_granted_a_later_one(self):
         self.start_database("n2")
         self.wait_for_standbys("n1", "n2", "n3")
         self.kill_database("n1")
-        word, deadline = "refused", time.monotonic() + 10
+        word, deadline = "refused", time.monotonic() + 30
         while word != "granted" and time.monotonic() < deadline:
             # A standby that loses its primary may not answer for a moment.
             word, first, sentence, _ = (
@@ -191,7 +153,7 @@ class Grants(ByHand):
         self.start_database("n1")
         self.wait_for_standbys("n2", "n1", "n3")
 
-    def test_10_a_switchover_loses_nothing(self):
+    def step_a_switchover_loses_nothing(self):
         database.everywhere(self.lab, ["n2"], "gs_ctl stop", "gs_ctl", "stop", "-D",
                             database.DATADIR, "-m", "fast")
         self.start_database("n2")
@@ -201,7 +163,7 @@ class Grants(ByHand):
         self.wait_for_standbys("n3", "n1", "n2")
         self.assertEqual(self.values("n3")[-1], "10")
 
-    def test_11_every_node_has_the_same_history(self):
+    def step_every_node_has_the_same_history(self):
         histories = {self.keepers.ask(node, "history")[3] for node in NODES}
-        self.assertEqual(len(histories), 1)
+        self.assertEqual(len(histories), 1, histories)
         self.assertIn('"to":"n2"', histories.pop())

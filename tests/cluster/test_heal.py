@@ -10,12 +10,26 @@ import pytest
 
 from tests.harness import database
 from tests.harness.healing import HALF_BUILT, Healing, now_ms
+from tests.harness.log_tail import LogTail
 from tests.harness.stage import LabError
 
 pytestmark = pytest.mark.rotating
 
 
-class Restart(Healing):
+class Case(Healing):
+    """Begins when every standby may take over, and ignores the logs of earlier cases."""
+
+    def setUp(self):
+        super().setUp()
+        self.stage.wait(lambda: self.stage.all_standbys_count() and self.stage.all_have_scores(), 60,
+                        "every standby is counted, and may be promoted")
+        self.log = LogTail(self.lab)
+
+    def logged(self, node, words):
+        return self.log.of(node, words)
+
+
+class Restart(Case):
     """on_primary_failure=restart."""
 
     @classmethod
@@ -83,6 +97,7 @@ class Restart(Healing):
                             f"{standby} has the row")
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.release
     def test_a_restarted_primary_lets_pacemaker_start_the_standby_that_it_needs(self):
         self.forget_restarts()
         primary, (away, booting), begun = self.primary, self.standbys(self.primary), now_ms()
@@ -101,6 +116,7 @@ class Restart(Healing):
             self.lab.heal()
         self.assert_healed(fault)
 
+    @pytest.mark.release
     def test_a_primary_that_cannot_be_started_is_handed_over_and_comes_back_later(self):
         self.forget_restarts()
         control = f"{database.DATADIR}/global/pg_control"
@@ -114,7 +130,7 @@ class Restart(Healing):
         self.assert_nobody_was_fenced()
 
 
-class Sick(Healing):
+class Sick(Case):
     """Disks, memory, hung processes, and a rebuild that is stuck."""
 
     def test_a_primary_whose_disk_is_read_only_hands_over_and_comes_back_when_it_is_not(self):
@@ -153,6 +169,7 @@ class Sick(Healing):
             self.await_said(self.primary, "the database did not start")
             yield
 
+    @pytest.mark.release
     def test_a_failed_start_is_repeated_while_commits_wait_for_that_standby(self):
         (away, needed), begun = self.standbys(self.primary), now_ms()
         self.addCleanup(self.lab.heal)
@@ -178,6 +195,7 @@ class Sick(Healing):
         self.doCleanups()
         self.assert_healed(fault)
 
+    @pytest.mark.release
     def test_after_two_minutes_a_failed_start_is_left_to_pacemaker_and_the_log_says_so(self):
         begun = now_ms()
         with self.failed_starts_everywhere():
@@ -187,6 +205,7 @@ class Sick(Healing):
         self.doCleanups()
         self.assert_healed(self.stage.settled("failed starts", begun, self.primary))
 
+    @pytest.mark.release
     def test_a_standby_whose_disk_is_read_only_is_rebuilt_when_it_is_not(self):
         """Not three times in vain before, after which somebody had to look."""
         standby, begun = self.standbys(self.primary)[0], now_ms()
@@ -233,6 +252,7 @@ class Sick(Healing):
         self.assert_healed(fault)
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.release
     def test_a_rebuild_that_old_rules_forbid_comes_about_when_nothing_else_is_left(self):
         old, begun = self.primary, now_ms()
         # No standby has its last commits, and whoever is promoted has no standby.
@@ -257,6 +277,7 @@ class Sick(Healing):
         self.lab.power_on(third)
         self.assert_healed(fault)
 
+    @pytest.mark.release
     def test_a_standby_that_does_not_connect_to_a_new_primary_is_restarted(self):
         stalled, heir = self.standbys(self.primary)
         pid = self.stage.postmaster(stalled)
@@ -271,6 +292,7 @@ class Sick(Healing):
         self.assert_healed(fault)
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.release
     def test_after_a_boot_a_promotion_does_not_wait_for_the_name_of_a_node_that_is_off(self):
         old, (broken, heir), begun = self.primary, self.standbys(self.primary), now_ms()
         self.lab.split([broken], [old, heir], net="service")
@@ -294,7 +316,8 @@ class Sick(Healing):
         self.assert_healed(fault, 180)
 
 
-class Namesake(Healing):
+@pytest.mark.release
+class Namesake(Case):
     """A standby has the primary's application_name."""
 
     def findings(self):

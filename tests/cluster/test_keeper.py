@@ -6,8 +6,8 @@ import time
 
 import pytest
 
-from tests.harness import keepers
-from tests.harness.kept import ByHand
+from tests.harness import keepers, speed
+from tests.harness.by_hand import ByHand
 
 pytestmark = pytest.mark.rotating
 
@@ -32,12 +32,14 @@ class KeepersAmongThemselves(ByHand):
         for node in NODES:
             if self.keepers.ask(node, "status")[0] == "no-keeper":
                 self.keepers.start(node)
-        self.keepers.wait_for_view(*NODES, timeout=30)
+        self.keepers.wait_for_view(*NODES)
+        self.assertEqual(self.lab.crashes(), [])
 
-    def stay(self, holds, seconds=1.0):
-        until = time.monotonic() + seconds
+    def assert_view_stays(self, *nodes):
+        until = time.monotonic() + 1
         while time.monotonic() < until:
-            self.assertTrue(holds())
+            for node in nodes:
+                self.assertEqual(self.keepers.view(node), tuple(int(one[1:]) for one in nodes), node)
             time.sleep(0.05)
 
     def record(self, node):
@@ -76,7 +78,7 @@ class KeepersAmongThemselves(ByHand):
         self.lab.exec_("n2", "sh", "-c", 'kill -9 "$(pgrep -x corosync)"', check=True)
         self.lab.wait_until(lambda: self.keepers.view("n2") == (), 20, "n2 has no view")
         # Its unit has corosync started again.
-        self.keepers.wait_for_view(*NODES, timeout=30)
+        self.keepers.wait_for_view(*NODES)
 
     def test_a_minority_decides_nothing_and_forgets_nothing(self):
         self.lab.cut("n3")
@@ -90,7 +92,7 @@ class KeepersAmongThemselves(ByHand):
             self.hold("n1", True, "n2")
         finally:
             self.lab.heal()
-        self.keepers.wait_for_view(*NODES, timeout=30)
+        self.keepers.wait_for_view(*NODES)
         self.assertTrue(self.record("n3")["held"])
         self.hold("n3", False, "n1")
 
@@ -115,7 +117,7 @@ class KeepersAmongThemselves(ByHand):
                 lambda: all(self.record(node)["view"] > before for node in ("n1", "n3")), 15,
                 "n1 and n3 have a later view")
             self.keepers.wait_for_view("n1", "n3")
-            self.stay(lambda: self.keepers.have_view(("n1", "n3")))
+            self.assert_view_stays("n1", "n3")
         finally:
             stranger.kill()
             stranger.communicate()
@@ -132,10 +134,10 @@ class KeepersAmongThemselves(ByHand):
         self.lab.exec_("n2", "test", "-s", "/var/lib/gaussha/db.record.broken", check=True)
 
     def test_a_second_keeper_of_a_node_does_not_start(self):
-        done = self.lab.exec_("n1", keepers.KEEPER, timeout=30)
+        done = self.lab.exec_("n1", keepers.KEEPER)
         self.assertNotEqual(done.returncode, 0)
         self.assertIn("another keeper", done.stderr)
-        self.stay(lambda: self.keepers.have_view(NODES))
+        self.assert_view_stays(*NODES)
 
     def test_who_is_neither_root_nor_of_haclient_is_not_answered(self):
         # Where that user reaches it, wherever the checkout lies.
@@ -161,29 +163,30 @@ class KeepersAmongThemselves(ByHand):
             done = self.lab.exec_("n1", *reader, "/tmp/ask", kind, "db")
             self.assertIn("only root and members of haclient", done.stdout, kind)
 
+    @pytest.mark.speed
     def test_a_stopped_keeper_does_not_hold_who_asks_it(self):
         self.keepers.signal("n1", "STOP")
         begun = time.monotonic()
         self.assertEqual(self.keepers.ask("n1", "status")[0], "late")
-        self.assertLess(time.monotonic() - begun, 4)
+        speed.limit(time.monotonic() - begun, 4, "the caller's wait")
         self.keepers.signal("n1", "CONT")
 
     def test_a_keeper_that_says_nothing_is_gone_on_without_until_it_speaks(self):
         self.keepers.signal("n3", "STOP")
         self.keepers.wait_for_view("n1", "n2")
-        self.stay(lambda: self.keepers.have_view(("n1", "n2")))
+        self.assert_view_stays("n1", "n2")
         self.hold("n1", True, "n2")
         self.keepers.signal("n3", "CONT")
         self.keepers.wait_for_view(*NODES)
         self.assertTrue(self.record("n3")["held"])
         self.hold("n3", False, "n1")
 
-    def test_zz_a_keeper_that_crashes_comes_back_and_the_lab_notes_it(self):
-        self.assertEqual(self.lab.crashes(), [])
+    def test_a_keeper_that_crashes_comes_back_and_the_lab_notes_it(self):
         self.keepers.signal("n2", "SEGV")
         self.lab.wait_until(self.lab.crashes, 20, "the lab notes the crash")
         self.assertRegex(*self.lab.crashes(), r"gausshad crashed with SIGSEGV .*n2")
-        self.keepers.wait_for_view(*NODES, timeout=30)
+        self.lab.exec_("n2", "truncate", "--size=0", "/var/log/crashes", check=True)
+        self.keepers.wait_for_view(*NODES)
 
     def test_a_keeper_is_small(self):
         text = self.lab.exec_("n1", "sh", "-c",

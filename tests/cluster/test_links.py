@@ -11,7 +11,7 @@ import time
 
 import pytest
 
-from tests.harness import database, rights
+from tests.harness import database, rights, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Fault, now_ms
 from tests.lab.cluster import PowerCut
@@ -28,6 +28,7 @@ class Links(Kept):
 
     def setUp(self):
         self.wait_whole()
+        self.stage.wait(self.stage.all_standbys_count, 60, "all standbys count")
         self.primary = self.stage.need_primary()
         self.standbys = [node for node in self.stage.names if node != self.primary]
 
@@ -35,6 +36,9 @@ class Links(Kept):
         """What gaussha status says of links."""
         said = self.lab.exec_(self.primary, "gaussha", "status", check=True).stdout
         return [line for line in said.splitlines() if " hear " in line]
+
+    def wait_status(self, holds, what):
+        speed.limit(self.stage.wait(holds, 60, what), TOLD_S, f"the time until {what}")
 
     def boot(self):
         """Whoever is fenced is a machine that starts again, also into a broken network."""
@@ -58,7 +62,7 @@ class Links(Kept):
         """The link is broken from the one to the other."""
         with self.broken(f"one way from {one} to {other}") as until:
             self.lab.cut(one, other, one_way=True)
-            self.stage.wait(self.trouble, TOLD_S, "gaussha status names the link")
+            self.wait_status(self.trouble, "gaussha status names the link")
             told = self.trouble()[0]
             self.assertIn(one, told)
             self.assertIn(other, told)
@@ -69,19 +73,22 @@ class Links(Kept):
     def broken(self, what):
         """Gives until when to wait; then all is mended, and judged."""
         begun_ms, until = now_ms(), time.monotonic() + BROKEN_S
+        pid = self.stage.postmaster(self.primary)
         try:
             yield until
+            self.stage.wait_answer(now_ms(), 60)
+            self.assertEqual(self.stage.postmaster(self.primary), pid)
             self.assertEqual(self.stage.need_primary(), self.primary)
         finally:
             self.lab.heal()
         self.wait_whole()
-        self.stage.wait(lambda: not self.trouble(), TOLD_S, "no link is broken any more")
+        self.wait_status(lambda: not self.trouble(), "no link is broken any more")
         judged = self.stage.judge(Fault("link", begun_ms, now_ms(), self.primary, self.primary))
         print(f"{what}, the primary is {self.primary}: {judged['silence_s']:.1f} s, "
               f"{(judged['silence_begin_ms'] - begun_ms) / 1000:.1f} s after it", flush=True)
         self.assertEqual(judged["violations"], [])
         self.assertEqual(judged["lost"], 0)
-        self.assertLess(judged["silence_s"], SILENCE_S)
+        speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
         for node in self.stage.names:
             tables = self.lab.exec_(node, "nft", "list", "tables", check=True).stdout
             self.assertNotIn("gaussha_ring", tables)
@@ -90,9 +97,12 @@ class Links(Kept):
         readers = rights.of_readers(self.lab, self.primary, 5404)
         self.assertEqual(readers, [rights.of_user(self.lab, self.primary, 0)])
 
+    @pytest.mark.speed
     def test_a_standby_that_does_not_hear_another_costs_clients_nothing(self):
         self.hold(*self.standbys)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_of_two_standbys_the_one_that_has_a_database_stays_in_the_ring(self):
         """Nobody else could acknowledge what the primary commits."""
         left, without = sorted(self.standbys)   # of equals the latter would stay
@@ -103,7 +113,7 @@ class Links(Kept):
         time.sleep(UNFIT_S)
         with self.broken(f"one way from {left} to {without}, which has no database") as until:
             self.lab.cut(left, without, one_way=True)
-            self.stage.wait(self.trouble, TOLD_S, "gaussha status names the link")
+            self.wait_status(self.trouble, "gaussha status names the link")
             self.let_it_boot(until)
             self.at_work(without, "off")
 
@@ -111,12 +121,17 @@ class Links(Kept):
         """An administrator is at work there: Pacemaker runs nothing on it."""
         self.lab.exec_(self.primary, "crm_standby", "--node", node, "--update", is_on, check=True)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_standby_that_does_not_hear_the_primary_costs_clients_nothing(self):
         self.hold(self.primary, self.standbys[0])
 
+    @pytest.mark.speed
     def test_a_primary_that_does_not_hear_a_standby_stays_the_primary(self):
         self.hold(self.standbys[1], self.primary)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_network_that_loses_frames_costs_clients_nothing(self):
         one, other = self.standbys
         percent = int(os.environ.get("LINKS_PERCENT", "30"))
@@ -124,12 +139,15 @@ class Links(Kept):
             self.lab.cut(one, other, one_way=True, percent=percent)
             self.let_it_boot(until)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_standby_that_hears_nobody_costs_clients_nothing(self):
         deaf = self.standbys[0]
         with self.broken(f"{deaf} hears nobody") as until:
             self.lab.cut("all", deaf, one_way=True)
             self.let_it_boot(until)
 
+    @pytest.mark.speed
     def test_a_standby_whose_corosync_is_stopped_costs_clients_nothing(self):
         node = self.standbys[0]
         with self.broken(f"corosync of {node} stopped") as until:

@@ -97,6 +97,7 @@ class TwoOfThree(unittest.TestCase):
 
     def setUp(self):
         self.said = []
+        self.wait_streaming()
 
     def await_received(self, primary, standby):
         """Until the standby has all that the primary had a moment ago."""
@@ -177,7 +178,6 @@ class TwoOfThree(unittest.TestCase):
                 if "degraded" in line or "FAILED" in line]
 
     def test_names_that_promise_nothing_let_nobody_take_over(self):
-        self.wait_streaming()
         primary = self.stage.need_primary()
         other = "n2" if primary == "n1" else "n1"
         was = self.settings(primary)

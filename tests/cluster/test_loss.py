@@ -9,6 +9,7 @@ from tests.harness import database, pairs
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage
 from tests.harness.stage import FAILOVER_S, now_ms
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
@@ -41,7 +42,10 @@ class Limited(PairStage):
 class Loss(Kept):
     NODES, STAGE = 2, Limited
 
-    def setUp(self):
+    def test_the_standby_takes_over_only_within_the_limit(self):
+        run_steps(self, before=self.cut_stream)
+
+    def cut_stream(self):
         """The standby's stream is cut, and the primary commits alone."""
         self.stage.wait_synchronous()
         self.old = self.stage.need_primary()
@@ -74,14 +78,14 @@ class Loss(Kept):
         rows = nbytes // ROW_BYTES
         self.sql(self.old, f"insert into ballast select repeat('x', {ROW_BYTES}) "
                            f"from generate_series(1, {rows})")
-        self.stage.wait(lambda: end_of(self.old) - end_of(self.new) >= nbytes, 10,
+        self.stage.wait(lambda: end_of(self.old) - end_of(self.new) >= nbytes, 30,
                         "the primary has reported the rows")
         return rows
 
     def allow_stream(self):
         self.lab.exec_(self.new, "nft", "delete", "table", "inet", "no_stream", check=True)
 
-    def test_beyond_the_limit_the_standby_waits_and_nothing_is_lost(self):
+    def step_beyond_the_limit_the_standby_waits_and_nothing_is_lost(self):
         rows = self.write(2 * LIMIT)
         self.assertFalse(self.status()["loss_limit"]["would_lose"])
         begun, term = now_ms(), self.status()["record"]["term"]
@@ -91,7 +95,8 @@ class Loss(Kept):
         self.wait_outlook("more than max_lag_bytes")
         self.assertIn("more than max_lag_bytes", self.gaussha("status"))
         word, _, sentence, _ = self.ask_for_grant()
-        self.assertEqual((word, "more than max_lag_bytes" in sentence), ("refused", True))
+        self.assertEqual(word, "refused", sentence)
+        self.assertIn("more than max_lag_bytes", sentence)
         self.assertEqual(self.status()["record"]["term"], term)
         self.allow_stream()
         self.stage.power_on(self.old)
@@ -105,10 +110,10 @@ class Loss(Kept):
         """The keeper's final answer, as if Pacemaker had ignored the score."""
         self.keepers.ask(self.new, "grant-ask", "deadline_ms=10000")
         self.stage.wait(lambda: self.keepers.ask(self.new, "grant-state")[0] != "waiting",
-                        15, "the keeper has judged")
+                        30, "the keeper has judged")
         return self.keepers.ask(self.new, "grant-state")
 
-    def test_within_the_limit_the_standby_takes_over_and_states_the_loss(self):
+    def step_within_the_limit_the_standby_takes_over_and_states_the_loss(self):
         self.stage.end_writing()
         self.write(LIMIT // 8)
         self.assertIn(f"a failover may lose {LIMIT} bytes of WAL", self.gaussha("status"))
@@ -116,7 +121,7 @@ class Loss(Kept):
         self.assertFalse(self.status()["outlook"]["safe"])
         self.lab.power_off(self.old)
         self.stage.wait_server(lambda node: node == self.new, "the standby serves")
-        self.stage.wait(lambda: "last_loss" in self.status(), 10, "the history has the loss")
+        self.stage.wait(lambda: "last_loss" in self.status(), 30, "the history has the loss")
         self.assertEqual(self.sql(self.new, "select count(*) from ballast"), "0")
 
         history = json.loads(self.gaussha("history", "--json"))["databases"][0]

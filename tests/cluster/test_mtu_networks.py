@@ -31,6 +31,7 @@ class Pair(narrow.Narrow):
         self.heal()
 
 
+@pytest.mark.release
 class Five(narrow.Narrow):
     NODES = 5
 
@@ -59,6 +60,7 @@ class Passive(narrow.QuickToken):
     TOTEM = {**narrow.QuickToken.TOTEM, "link_mode": "passive"}
 
 
+@pytest.mark.release
 class Defaults(narrow.Narrow):
     STAGE = Passive
 
@@ -69,6 +71,12 @@ class Defaults(narrow.Narrow):
         self.wait_fenced(node)
         self.wait_named(self.primary, f"1400 bytes are lost from and to {node}")
         self.assert_primary_stayed()
+
+
+@pytest.mark.release
+class SmallerMtu(narrow.Narrow):
+    """Has its own lab, because it changes the interfaces."""
+    STAGE = Passive
 
     def test_a_node_returns_with_the_mtu_that_check_suggests(self):
         node = self.standbys[0]

@@ -6,7 +6,9 @@ import time
 
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
+from tests.harness.log_tail import LogTail
 
 pytestmark = pytest.mark.rotating
 
@@ -22,30 +24,20 @@ class OldKernel(Kept):
         cls.addClassCleanup(os.environ.pop, "LAB_OLD_KERNEL")
         super().setUpClass()
 
-    def assert_nothing_lost(self, fault):
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
-
-    def seen_in(self, node, sentence):
-        """How often the node's keeper has said so."""
-        with open(f"{self.lab.state}/{node}/var/log/messages", encoding="utf-8",
-                  errors="replace") as file:
-            return sum(sentence in line and "gausshad" in line for line in file)
-
     def runs_on(self, node):
         return any(resource == "db" and where == node
                    for resource, _, where in self.stage.status().places)
 
+    @pytest.mark.speed
     def test_the_end_of_a_process_is_seen_and_waited_for(self):
         self.assertIn("Function not implemented",
                       self.lab.exec_("n1", "python3", "-c", PIDFD).stderr)
+        log = LogTail(self.lab)
         old = self.stage.need_primary()
         pid = self.stage.postmaster(old)
         fault = self.stage.kill_primary()
         self.assert_nothing_lost(fault)
-        self.assertEqual(self.seen_in(old, f"postmaster (process {pid}) has ended"), 1)
+        self.assertEqual(len(log.of(old, "gausshad", f"postmaster (process {pid}) has ended")), 1)
 
         self.stage.wait_whole()
         self.assert_nothing_lost(self.stage.switchover())
@@ -57,7 +49,8 @@ class OldKernel(Kept):
         self.lab.exec_("n1", "pcs", "node", "standby", standby, check=True)
         self.stage.wait(lambda: not self.runs_on(standby), STOP_S,
                         f"the database of {standby} is stopped")
-        self.assertLess(time.monotonic() - begun, STOP_S / 4)
+        speed.limit(time.monotonic() - begun, STOP_S / 4, "the stop")
+        self.assertEqual(log.anywhere("stop did not end the database"), [])
         self.lab.exec_("n1", "pcs", "node", "unstandby", standby, check=True)
         self.stage.wait_whole()
         self.assertEqual(self.stage.wait_no_complaint(), [])

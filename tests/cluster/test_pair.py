@@ -3,6 +3,7 @@
 serves as soon as the lost one was fenced."""
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage
 from tests.harness.stage import now_ms
@@ -12,6 +13,7 @@ pytestmark = pytest.mark.rotating
 SILENCE_S = 15      # a lease is waited for where nobody fences, and takes 7.4
 
 
+@pytest.mark.speed
 class Pair(Kept):
     NODES, STAGE = 2, PairStage
 
@@ -24,15 +26,14 @@ class Pair(Kept):
         begun, old = now_ms(), self.stage.need_primary()
         self.lab.power_off(lost)
         fault = self.stage.settled(f"the loss of {lost}", begun, old, lambda new: new == left)
-        judged = self.stage.judge(fault)
-        print(f"clients waited {judged['silence_s']:.1f} s", flush=True)
-        self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-        self.assertLess(judged["silence_s"], SILENCE_S)
+        judged = self.assert_nothing_lost(fault)
+        speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
         self.stage.power_on(lost)
 
     def test_the_primary_goes_on_alone_when_the_standby_is_lost(self):
         primary = self.stage.need_primary()
         self.lose(next(node for node in self.stage.names if node != primary))
 
+    @pytest.mark.smoke
     def test_the_standby_goes_on_alone_when_the_primary_is_lost(self):
         self.lose(self.stage.need_primary())

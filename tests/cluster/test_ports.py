@@ -73,6 +73,7 @@ class Filtered(Bed):
         self.assert_same_primary()
 
 
+@pytest.mark.release
 class Pair(Filtered):
     NODES = 2
 
@@ -97,10 +98,12 @@ class Three(Filtered):
         self.stage.wait(lambda: self.lab.attribute(self.primary, "master-db") == "20", 60,
                         "the former primary would be promoted last")
 
+    @pytest.mark.release
     def test_rejected_on_the_way_in(self):
         self.add_filter(self.primary, "input", f"tcp dport {REPLICATION} reject with tcp reset")
         self.assert_hands_over("cannot reach the replication port")
 
+    @pytest.mark.release
     def test_dropped_on_the_way_out(self):
         self.add_filter(self.primary, "output", f"tcp sport {REPLICATION} drop")
         self.add_filter(self.primary, "output", DROP)
@@ -115,16 +118,19 @@ class Three(Filtered):
         sql(self.lab, self.primary, "set synchronous_commit = local; "
             f"create table long_{now_ms()} as select generate_series(1, 2000) n")
 
+    @pytest.mark.release
     def test_long_packets_are_lost(self):
         self.lose_long_packets(self.primary)
         self.write_long_record()
         self.assert_hands_over("long packets from")
 
+    @pytest.mark.release
     def test_wal_is_lost_but_probes_pass(self):
         self.add_filter(self.primary, "output", f"tcp sport {REPLICATION} meta length gt 600 drop")
         self.write_long_record()
         self.assert_hands_over(f"replication port {PORT + 1}")
 
+    @pytest.mark.release
     def test_all_nodes_are_filtered(self):
         self.add_filter(self.primary, "input", DROP)
         self.add_filter(self.standby, "input", DROP)
@@ -135,6 +141,7 @@ class Three(Filtered):
         self.stage.wait_answer(now_ms(), 60)
         self.assert_same_primary()
 
+    @pytest.mark.release
     def test_a_pause_delays_the_handover(self):
         self.gaussha("pause")
         self.addCleanup(self.gaussha, "resume")

@@ -6,17 +6,12 @@ import unittest
 
 import pytest
 
-from tests.harness import pairs, rights
+from tests.harness import pairs, rights, speed
+from tests.harness.log_tail import LogTail
 from tests.lab import pcsd
 from tests.lab.cluster import Lab
 
 pytestmark = pytest.mark.rotating
-
-
-def write_log(pair, name):
-    """All that was said, for who looks for the cause of a failure."""
-    with open(f"{pairs.keepers.CHECKOUT}/build/{name}", "w", encoding="utf-8") as file:
-        file.writelines(line + "\n" for line in pair.lab.logs())
 
 
 class Device(unittest.TestCase):
@@ -29,36 +24,36 @@ class Device(unittest.TestCase):
 
     def setUp(self):
         self.pair.mend()
-
-    def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            write_log(self.pair, "quorum.log")
+        self.log = LogTail(self.pair.lab)
 
     def shell(self, node, command):
         return self.pair.lab.exec_(node, "sh", "-c", command, check=True).stdout
 
     def assert_fault(self, name):
-        _, seconds, wrong = pairs.run(self.pair, name)
+        _, seconds, wrong = pairs.run(self.pair, name, grace_s=30)
         self.assertEqual(wrong, [])
+        if seconds is not None:
+            speed.limit(seconds, pairs.SETTLE_S, "the time until a node acts alone")
         return seconds
 
+    @pytest.mark.speed
     def test_a_dead_node_is_survived_and_corosync_had_its_answer_at_once(self):
-        begun = len(self.pair.said("n1", "corosync had its answer"))
         self.assertIsNotNone(self.assert_fault("second off"))
-        answers = self.pair.said("n1", "corosync had its answer")[begun:]
+        answers = self.log.of("n1", "corosync had its answer")
         delays = [int(line.split("after ")[1].split(" ")[0]) for line in answers]
-        self.assertLess(delays[0], 50, "ms, from history")
-        self.assertTrue(self.pair.said("n1", "device votes for n1, without n2"))
+        speed.limit(delays[0], 50, "Corosync's wait for the vote, in ms")
+        self.assertTrue(self.log.of("n1", "device votes for n1, without n2"))
 
+    @pytest.mark.speed
     def test_of_two_that_lost_each_other_the_lower_gives_up(self):
         self.assert_fault("cut from each other, both see the gateway, which relays")
-        self.assertTrue(self.pair.said("n2", "has given up"))
-        self.assertTrue(self.pair.said("n1", "have said that they stop"))
+        self.assertTrue(self.log.of("n2", "has given up"))
+        self.assertTrue(self.log.of("n1", "have said that they stop"))
 
     def test_without_its_gateway_a_survivor_stops_and_says_why(self):
         self.assert_fault("gateway dead, then the second off")
         self.assertFalse(self.pair.quorate("n1"))
-        self.assertTrue(self.pair.said("n1", "does not vote for n1", "gateway does not answer"))
+        self.assertTrue(self.log.of("n1", "does not vote for n1", "gateway does not answer"))
 
     def confirm(self, node, off):
         return self.pair.lab.exec_(node, "gaussha", "quorum", "confirm", "--off", off,
@@ -75,6 +70,7 @@ class Device(unittest.TestCase):
         self.assertEqual(said.returncode, 1, said.stdout)
         self.assertIn(reason, said.stderr)
 
+    @pytest.mark.release
     def test_without_its_gateway_a_survivor_goes_on_when_an_administrator_says_so(self):
         self.assert_not_said("n1", "n2", "it is with this node")
         self.assert_not_said("n1", "n7", "no such node")
@@ -96,7 +92,7 @@ class Device(unittest.TestCase):
         self.pair.lab.wait_until(
             lambda: self.confirm("n1", "n2").returncode == 0, 20, "it is believed")
         self.assertEqual(self.pair.acting("n1"), (1,))
-        self.assertTrue(self.pair.said("n1", "an administrator says that the missing"))
+        self.assertTrue(self.log.of("n1", "an administrator says that the missing"))
         self.assertIn("administrator", self.shell("n1", "gaussha history"))
         # It was the lone last view, and is so after a boot; the other waits for it.
         self.pair.lab.power_off("n1")
@@ -134,6 +130,8 @@ class Device(unittest.TestCase):
             lambda: "A,V" in self.shell("n1", "corosync-quorumtool -s"), 20,
             "the device votes again")
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_survivor_whose_device_was_late_has_its_quorum_all_the_same(self):
         """It hangs while the other node dies, and longer than corosync waits for it."""
         for seconds in (3, 5):
@@ -145,7 +143,7 @@ class Device(unittest.TestCase):
                     self.pair.stay(seconds)
                 finally:
                     self.shell("n1", "kill -CONT $(pgrep -x gaussha-quorumd)")
-                self.pair.wait_acting(("n1",), 15)
+                speed.limit(self.pair.wait_acting(("n1",)), 15, "the time until n1 acts alone")
                 self.assertTrue(self.pair.quorate("n1"))
 
     def test_what_reads_packets_is_not_root_and_has_the_network_s_rights_only(self):
@@ -169,7 +167,7 @@ class Device(unittest.TestCase):
         self.shell("n1", "sed -i 's/relay: .*/relay: perhaps/' "
                    "/etc/corosync/corosync.conf && corosync-cfgtool -R")
         self.pair.lab.wait_until(
-            lambda: self.pair.said("n1", "half of the nodes would get no vote", "relay"), 20,
+            lambda: self.log.of("n1", "half of the nodes would get no vote", "relay"), 20,
             "it is told that the value makes no sense")
         self.assertTrue(self.pair.quorate("n1"))
         self.shell("n1", "sed -i 's/relay: .*/relay: on/' "
@@ -194,8 +192,6 @@ class Required(unittest.TestCase):
                 lab.cut("n1", "n2")
                 pair.stay(pairs.SETTLE_S)
                 acting = [pair.acting(node) for node in pair.names]
-            if acting != [(), ()]:
-                write_log(pair, "quorum_required.log")
             self.assertEqual(acting, [(), ()])
             self.assertEqual(watch.apart(), [])
             self.assertTrue(pair.said("n1", "does not vote for n1", "relay"))
@@ -203,6 +199,7 @@ class Required(unittest.TestCase):
             pair.wait_whole()
 
 
+@pytest.mark.release
 class Halves(unittest.TestCase):
     """Four nodes."""
 
@@ -211,14 +208,10 @@ class Halves(unittest.TestCase):
             pair = pairs.Pair(lab, 4)
             pair.up()
             pair.wait_relay()
-            try:
-                with pairs.Watch(pair) as watch:
-                    lab.split(("n1", "n2"), ("n3", "n4"))
-                    pair.wait_acting(("n1", "n2"), 30)
-                    pair.stay(3)
-            except Exception:
-                write_log(pair, "quorum_four.log")
-                raise
+            with pairs.Watch(pair) as watch:
+                lab.split(("n1", "n2"), ("n3", "n4"))
+                pair.wait_acting(("n1", "n2"))
+                pair.stay(3)
             self.assertEqual(watch.apart(), [])
             self.assertTrue(pair.said("n3", "has given up"))
 
@@ -250,6 +243,7 @@ class SetUp(unittest.TestCase):
             self.assertNotIn("Qdevice", lab.exec_(
                 "n1", "corosync-quorumtool", "-s").stdout.partition("Flags")[2])
 
+    @pytest.mark.release
     def test_pcs_adds_a_node_to_a_cluster_with_the_device(self):
         """Where nothing was typed, and pcs starts a service for the device."""
         with Lab() as lab:

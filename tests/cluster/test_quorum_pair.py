@@ -7,10 +7,10 @@ import unittest
 
 import pytest
 
-from tests.harness import keepers, pairs
+from tests.harness import keepers, pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage, ProvenPair
-from tests.harness.stage import CHECKOUT, now_ms
+from tests.harness.stage import now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -42,15 +42,11 @@ class Vouched(unittest.TestCase):
             stage.lab.power_off(old)
             time.sleep(pairs.SETTLE_S)
             self.assertFalse(stage.status().quorate)
-            try:
-                said = stage.lab.exec_(new, "gaussha", "quorum", "confirm", "--off", old,
-                                       "--yes")
-                self.assertEqual(said.returncode, 0, said.stderr)
-                confirmed = now_ms()
-                fault = stage.settled("vouched", begun, old, lambda now: now == new)
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/quorum_vouched.log")
-                raise
+            said = stage.lab.exec_(new, "gaussha", "quorum", "confirm", "--off", old,
+                                   "--yes")
+            self.assertEqual(said.returncode, 0, said.stderr)
+            confirmed = now_ms()
+            fault = stage.settled("vouched", begun, old, lambda now: now == new)
             print(f"served {(now_ms() - confirmed) / 1000} s after the word", flush=True)
             judged = stage.judge(fault)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
@@ -59,27 +55,26 @@ class Vouched(unittest.TestCase):
 
 
 class Isolated(unittest.TestCase):
+    @pytest.mark.speed
     def test_an_isolated_primary_is_replaced_by_the_one_standby_without_losing_a_row(self):
         with PairStage(nodes=2) as stage:
             old, _ = stage.begin(self)
             begun = now_ms()
             stage.lab.cut(old)
-            try:
-                fault = stage.settled("isolation", begun, old, lambda new: new != old)
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/quorum_pair.log")
-                raise
+            fault = stage.settled("isolation", begun, old, lambda new: new != old)
             judged = stage.judge(fault)
             print(f"silence {judged['silence_s']} s", flush=True)
             self.assertEqual(judged["violations"], [])
             self.assertEqual(judged["lost"], 0)
             self.assertGreater(judged["acknowledged"], 0)
-            self.assertLess(judged["silence_s"], 30)
+            speed.limit(judged["silence_s"], 30, "clients' wait")
             stage.lab.heal()
             stage.power_on(old)
 
 
+@pytest.mark.release
 class Returning(unittest.TestCase):
+    @pytest.mark.speed
     def test_a_standby_that_is_away_for_seconds_costs_these_seconds(self):
         """Less than the primary has to wait before it may go on alone."""
         with ProvenPair(nodes=2) as stage:
@@ -88,19 +83,15 @@ class Returning(unittest.TestCase):
             stage.lab.cut(standby)
             time.sleep(AWAY_S)
             stage.lab.heal()
-            try:
-                fault = stage.settled("absence", begun, primary, lambda now: now == primary)
-                stage.lab.wait_until(lambda: not stage.lab.is_on(standby), 30,
-                                     "the standby reboots: Pacemaker had it fenced")
-                stage.power_on(standby)
-                stage.wait_synchronous()
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/quorum_pair.log")
-                raise
+            fault = stage.settled("absence", begun, primary, lambda now: now == primary)
+            stage.lab.wait_until(lambda: not stage.lab.is_on(standby), 30,
+                                 "the standby reboots: Pacemaker had it fenced")
+            stage.power_on(standby)
+            stage.wait_synchronous()
             judged = stage.judge(fault)
             print(f"silence {judged['silence_s']} s", flush=True)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-            self.assertLess(judged["silence_s"], AWAY_S + 4)
+            speed.limit(judged["silence_s"], AWAY_S + 4, "clients' wait")
 
 
 class GuardedPair(ProvenPair):
@@ -148,11 +139,12 @@ class Guarded(Kept):
         stopping.communicate()
         self.stage.wait(lambda: self.keepers.view(self.primary) == (int(self.primary[1:]),), 30,
                         "the primary's node acts alone")
-        self.stage.wait_answer(now_ms(), 20)
+        self.stage.wait_answer(now_ms(), 60)
         self.assertEqual(self.stage.postmaster(self.primary), postmaster)
         self.shell(self.standby, "systemctl start gausshad gaussha-quorumd pacemaker")
 
 
+@pytest.mark.release
 class Survivor(Kept):
     NODES, STAGE = 2, GuardedPair
 
@@ -172,6 +164,7 @@ class Survivor(Kept):
         self.assertNotIn("UNCLEAN", self.lab.exec_(left, "crm_mon", "-1").stdout)
 
 
+@pytest.mark.release
 class Boot(unittest.TestCase):
     """Both nodes come back from a power cut, and corosync's links fail as they
     start: what each did not hear must not keep it from serving later."""
@@ -196,19 +189,15 @@ class Boot(unittest.TestCase):
             stage.begin_writing()
             stage.wait_synchronous()
             begun, old = now_ms(), stage.need_primary()
-            try:
-                self.boot(stage)
-                time.sleep(pairs.SETTLE_S)
-                stage.lab.heal()
-                healed = now_ms()
-                fault = stage.settled("boot", begun, old)
-                print(f"served {(now_ms() - healed) / 1000} s after the links", flush=True)
-                for node in stage.names:    # One may have been fenced.
-                    stage.power_on(node)
-                stage.wait_synchronous()
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/quorum_boot.log")
-                raise
+            self.boot(stage)
+            time.sleep(pairs.SETTLE_S)
+            stage.lab.heal()
+            healed = now_ms()
+            fault = stage.settled("boot", begun, old)
+            print(f"served {(now_ms() - healed) / 1000} s after the links", flush=True)
+            for node in stage.names:    # One may have been fenced.
+                stage.power_on(node)
+            stage.wait_synchronous()
             judged = stage.judge(fault)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 
@@ -221,7 +210,7 @@ class Halves(unittest.TestCase):
         others = [node for node in stage.names if node not in half]
         with pairs.Watch(four) as watch:
             stage.lab.split(half, others)
-            four.wait_acting(half, 30)
+            four.wait_acting(half)
             four.stay(3)
         stage.lab.heal()
         for node in stage.names:    # Who was fenced is off.
@@ -247,11 +236,7 @@ class Halves(unittest.TestCase):
     def test_of_four_nodes_cut_into_halves_one_half_serves_and_no_row_is_lost(self):
         with PairStage(nodes=4) as stage:
             self.addCleanup(stage.drop_writer)
-            try:
-                fault, watch = self.fault(stage)
-            except Exception:
-                stage.write_log(f"{CHECKOUT}/build/quorum_halves.log")
-                raise
+            fault, watch = self.fault(stage)
             judged = stage.judge(fault)
             print(f"silence {judged['silence_s']} s", flush=True)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))

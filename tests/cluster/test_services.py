@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.proven import Proven
 from tests.harness.stage import Fault, now_ms
@@ -15,6 +16,7 @@ LONGER_THAN_A_LEASE_S = 6
 SILENCE_S = 3
 
 
+@pytest.mark.speed
 class Services(Kept):
     STAGE = Proven
 
@@ -22,6 +24,7 @@ class Services(Kept):
         self.stage.wait_whole()
         self.primary = self.stage.need_primary()
         self.standby = next(node for node in self.stage.names if node != self.primary)
+        self.postmaster = self.stage.postmaster(self.primary)
         self.begun = now_ms()
 
     def assert_unnoticed(self):
@@ -29,7 +32,8 @@ class Services(Kept):
         judged = self.stage.judge(Fault("service", self.begun, now_ms(), self.primary,
                                         self.primary))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-        self.assertLess(judged["silence_s"], SILENCE_S)
+        self.assertEqual(self.stage.postmaster(self.primary), self.postmaster)
+        speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
 
     def pid(self, program):
         return self.lab.exec_(self.standby, "pgrep", "-x", program).stdout.strip()
@@ -58,20 +62,18 @@ class Services(Kept):
                        check=True)
 
     def test_in_maintenance_the_cluster_is_stopped_and_the_database_runs_on(self):
-        pid = self.stage.postmaster(self.primary)
         self.set_maintenance("true")
         self.lab.wait_until(lambda: "the database runs on if the cluster is stopped"
-                            in self.status(self.primary), 20, "the keepers have agreed")
+                            in self.status(self.primary), 60, "the keepers have agreed")
         self.lab.exec_(self.primary, "pcs", "cluster", "stop", timeout=120, check=True)
         time.sleep(LONGER_THAN_A_LEASE_S)
         # Ended too early, the maintenance gives nobody else the role.
         self.set_maintenance("false")
         self.lab.wait_until(lambda: f"type pcs cluster start {self.primary}"
-                            in self.status(self.standby), 20, "status says what to do")
+                            in self.status(self.standby), 60, "status says what to do")
         self.lab.exec_(self.primary, "pcs", "cluster", "start", timeout=120, check=True)
         self.lab.wait_until(lambda: "promotions" not in self.status(self.standby), 60,
                             "promotions are allowed")
         self.stage.wait_whole()
         self.assertEqual(self.stage.need_primary(), self.primary)
-        self.assertEqual(self.stage.postmaster(self.primary), pid)
         self.assert_unnoticed()

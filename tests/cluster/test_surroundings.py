@@ -5,8 +5,9 @@ import time
 
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
-from tests.harness.stage import now_ms
+from tests.harness.stage import Fault, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -15,6 +16,7 @@ WATCHED_S = 25
 LIBPQ = "$(readlink -f $(ldconfig -p | awk '/libpq.so.5 /{print $NF; exit}'))"
 
 
+@pytest.mark.speed
 class Surroundings(Kept):
 
     def break_and_watch(self, spoil, mend):
@@ -34,15 +36,15 @@ class Surroundings(Kept):
             end = time.monotonic() + WATCHED_S
             while time.monotonic() < end:
                 self.assertEqual(stage.postmaster(primary), process)
-                stage.wait_answer(now_ms(), 5)
+                stage.wait_answer(now_ms(), 60)
                 time.sleep(1)   # the pace of looking, no condition
         finally:
             on_primary(mend)
         stage.wait_whole()
         self.assertEqual(stage.need_primary(), primary)
-        judged = stage.judge(type("Fault", (), {"begun_ms": begun_ms, "answered_ms": now_ms()}))
+        judged = stage.judge(Fault(spoil, begun_ms, now_ms(), primary, primary))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
-        self.assertLess(judged["silence_s"], 5)
+        speed.limit(judged["silence_s"], 5, "clients' wait")
 
     def hide(self, program):
         """A program that cannot be run any more."""
@@ -56,31 +58,38 @@ class Surroundings(Kept):
         self.break_and_watch("! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null",
                              "rm -f /run/fill")
 
+    @pytest.mark.release
     def test_a_full_tmp(self):
         self.break_and_watch(
             "mount -t tmpfs -o size=1m tmpfs /mnt; ! cat /dev/zero >/mnt/fill 2>/dev/null; "
             "mount --bind /mnt /tmp", "umount /tmp; umount /mnt")
 
+    @pytest.mark.release
     def test_a_read_only_var_log(self):
         self.break_and_watch("mount --bind /var/log /var/log; mount -o remount,bind,ro /var/log",
                              "umount /var/log")
 
+    @pytest.mark.release
     def test_a_missing_syslog(self):
         self.break_and_watch("mv /dev/log /dev/log.away", "mv /dev/log.away /dev/log")
 
+    @pytest.mark.release
     def test_a_missing_attrd_updater(self):
         self.hide("$(command -v attrd_updater)")
 
+    @pytest.mark.release
     def test_a_missing_nft(self):
         self.hide("$(command -v nft)")
 
     def test_a_missing_libpq(self):
         self.hide(LIBPQ)
 
+    @pytest.mark.release
     def test_a_missing_gs_ctl(self):
         program = "/opt/openGauss/bin/gs_ctl"
         self.break_and_watch(f"mv {program} {program}.away", f"mv {program}.away {program}")
 
+    @pytest.mark.release
     def test_a_name_server_that_does_not_answer(self):
         self.break_and_watch("cp /etc/resolv.conf /etc/resolv.before; "
                              "echo nameserver 10.99.0.77 >/etc/resolv.conf",

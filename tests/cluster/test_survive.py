@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import LabError, now_ms
 from tests.lab import pcsd
@@ -45,11 +45,12 @@ class Survive(Kept):
             self.assertEqual([node for node in back if self.has_primary(node)], [])
             time.sleep(0.5)
         self.assertEqual(self.stage.need_primary(), left)
-        self.stage.wait_answer(now_ms(), 5)
+        self.stage.wait_answer(now_ms(), 60)
         for node in back:
-            self.stage.wait(lambda node=node: self.says(node, "taken out of the cluster"), 10,
+            self.stage.wait(lambda node=node: self.says(node, "taken out of the cluster"), 60,
                             f"{node} says that it was taken out")
 
+    @pytest.mark.speed
     def test_the_last_node_serves_when_told_so_and_the_lost_ones_do_nothing_when_they_are_back(
             self):
         self.stage.wait_whole()
@@ -87,10 +88,8 @@ class Survive(Kept):
         done = self.survive(left, "--yes")
         print(done.stdout, flush=True)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.stage.wait_answer(now_ms(), 20)
-        served_s = time.monotonic() - begun
-        print(f"it serves {served_s:.1f} s after the command", flush=True)
-        self.assertLess(served_s, SERVED_S)
+        self.stage.wait_answer(now_ms(), 60)
+        speed.limit(time.monotonic() - begun, SERVED_S, "clients' wait after the command")
         for node in lost:
             self.lab.power_on(node)
         self.watch(left, lost)

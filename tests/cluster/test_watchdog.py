@@ -8,15 +8,15 @@ import time
 
 import pytest
 
-from tests.harness.kept import Kept
+from tests.harness import speed
+from tests.harness.leased import WAIT_S, Leased
 from tests.harness.stage import Stage, now_ms
 from tests.lab.cluster import BUILT
 
 pytestmark = pytest.mark.rotating
 
-# token 1.0, twice consensus 1.2, no device, and 1 s; what the others wait for;
-# and the longest whole number of seconds that fits into a lease with late echoes.
-LEASE_S, WAIT_S, WATCHDOG_S = 4.4, 5.4, 3
+# The longest whole number of seconds that fits into a lease with late echoes.
+WATCHDOG_S = 3
 # Another program that has the device, as sbd would: it feeds it, and stops it.
 ENOUGH = "/run/enough"
 INTRUDER = (f"exec 3>/dev/watchdog; while [ ! -e {ENOUGH} ]; do echo >&3; sleep 0.2; done; "
@@ -32,25 +32,19 @@ class Guarded(Stage):
             "stonith-enabled": "false", "no-quorum-policy": "freeze"})
 
 
-class Watchdogs(Kept):
+class Watchdogs(Leased):
     STAGE = Guarded
 
     def setUp(self):
-        self.stage.wait_whole()
-        self.keepers.wait_for_view(*self.stage.names)
-        self.primary = self.stage.need_primary()
-        self.standbys = [node for node in self.stage.names if node != self.primary]
-        self.pid = self.stage.postmaster(self.primary)
-        self.lab.wait_until(self.all_receive, 20, "the keepers see every standby receive")
+        super().setUp()
+        self.lab.wait_until(self.all_receive, 30, "the keepers see every standby receive")
         self.wait_shown(self.primary, "held (watchdog)")
         self.resets = {node: self.count(node, "reset") for node in self.stage.names}
 
     def tearDown(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            for node in self.stage.names:
-                print(node, self.lab.watchdog_said(node))
         self.lab.heal()
         for node in self.stage.names:
+            print(node, self.lab.watchdog_said(node))
             if self.lab.is_on(node) and self.lab.is_frozen(node):
                 self.lab.thaw(node)
             self.lab.power_on(node)
@@ -78,12 +72,6 @@ class Watchdogs(Kept):
             self.assertEqual(self.count(node, "reset") - self.resets[node],
                              int(node in nodes), self.lab.watchdog_said(node))
 
-    def wait_off(self, since, timeout):
-        """Seconds since then until the primary's node was off."""
-        self.lab.wait_until(lambda: not self.lab.is_on(self.primary), timeout,
-                            f"{self.primary} is reset", 0.01)
-        return time.monotonic() - since
-
     # And the others.
 
     def shown(self, node):
@@ -94,69 +82,53 @@ class Watchdogs(Kept):
         return row[row.find("held"):].strip() if "held" in row else ""
 
     def wait_shown(self, node, text):
-        self.lab.wait_until(lambda: self.shown(node) == text, 15,
+        self.lab.wait_until(lambda: self.shown(node) == text, 30,
                             f"{node} shows '{text}', not '{self.shown(node)}'")
-        self.lab.wait_until(lambda: self.lab.attribute(node, "db-lease") == text, 15,
+        self.lab.wait_until(lambda: self.lab.attribute(node, "db-lease") == text, 30,
                             f"crm_mon shows '{text}' of {node}")
 
     def checked(self, node):
         """What `gaussha check` says there, without its line breaks."""
         return " ".join(self.lab.exec_(node, "gaussha", "check").stdout.split())
 
-    def lives(self):
-        return self.lab.exec_(self.primary, "kill", "-0", self.pid).returncode == 0
-
-    def assert_lives_for(self, seconds):
-        until = time.monotonic() + seconds
-        while time.monotonic() < until:
-            self.assertTrue(self.lab.is_on(self.primary), f"{self.primary} was reset")
-            self.assertTrue(self.lives(), f"the database of {self.primary} was ended")
-            time.sleep(0.1)
-
-    def assert_alone(self, *resources):
-        """No other node has these; a database may be promoted before the lease of
-        another is over, since the standbys refuse that."""
-        status = self.stage.status()
-        found = {node for resource, role in resources
-                 for node in status.nodes_of(resource, role)}
-        self.assertLessEqual(found, {self.primary})
-
     def judge(self, name, begun, wanted=lambda new: True):
         fault = self.stage.settled(name, begun, self.primary, wanted)
         self.lab.power_on(self.primary)
         self.stage.wait_whole()
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
+        self.assert_nothing_lost(fault)
 
     # What it guards against.
 
+    @pytest.mark.speed
     def test_the_node_of_a_keeper_that_hangs_is_reset_before_others_act(self):
         begun, since = now_ms(), time.monotonic()
         self.keepers.signal(self.primary, "STOP")
-        took = self.wait_off(since, WAIT_S)
-        self.assert_alone(("db", "Promoted"), ("vip", "Started"))
+        took = self.assert_reset_in_time(since)
+        self.assertEqual(self.log.anywhere("gausshad", "to promoting the database"), [])
         # By its own timeout, which begins with the last time it was fed.
-        self.assertLess(took, LEASE_S)
         self.assertGreater(took, WATCHDOG_S - 1)
         self.judge("hangs", begun, lambda new: new != self.primary)
         self.assert_reset(self.primary)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_machine_that_hangs_is_reset_before_others_have_the_address(self):
         begun, since = now_ms(), time.monotonic()
         self.lab.freeze(self.primary)
-        self.assertLess(self.wait_off(since, WAIT_S), LEASE_S)
-        self.assert_alone(("vip", "Started"))
+        self.assert_reset_in_time(since)
         self.judge("frozen", begun, lambda new: new != self.primary)
         self.assert_reset(self.primary)
 
+    @pytest.mark.speed
     def test_a_keeper_that_does_not_come_back_costs_its_node(self):
         begun, since = now_ms(), time.monotonic()
         self.lab.exec_(self.primary, "systemctl", "kill", "gausshad", check=True)
-        self.assertLess(self.wait_off(since, WAIT_S), LEASE_S)
+        self.assert_reset_in_time(since)
         self.judge("no keeper", begun, lambda new: new != self.primary)
         self.assert_reset(self.primary)
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_an_inherited_watchdog_that_is_too_slow_is_replaced_under_the_primary(self):
         """As at an upgrade from a release that took any device."""
         second = f"{self.primary}-second"
@@ -168,7 +140,7 @@ class Watchdogs(Kept):
             file.write("iTCO_wdt")
         try:
             self.keepers.signal(self.primary, "KILL")
-            self.lab.wait_until(lambda: self.is_running(second), 10, "the second one runs")
+            self.lab.wait_until(lambda: self.is_running(second), 30, "the second one runs")
             self.assert_lives_for(WAIT_S)
             self.assertFalse(self.is_running(self.primary))
             self.wait_shown(self.primary, "held (watchdog)")
@@ -183,7 +155,7 @@ class Watchdogs(Kept):
             os.remove(identity)
         begun, since = now_ms(), time.monotonic()
         self.keepers.signal(self.primary, "STOP")
-        self.assertLess(self.wait_off(since, WAIT_S), LEASE_S)
+        self.assert_reset_in_time(since)
         self.assertEqual(self.count(second, "reset"), 1)
         self.judge("replaced", begun, lambda new: new != self.primary)
         self.assert_reset()
@@ -194,13 +166,13 @@ class Watchdogs(Kept):
         opened = self.count(self.primary, "opened")
         self.keepers.signal(self.primary, "KILL")
         self.assert_lives_for(WAIT_S + 2)
-        self.assertTrue(self.keepers.said(self.primary, "was handed over"))
+        self.assertTrue(self.log.of(self.primary, "was handed over"))
         self.assertEqual(self.count(self.primary, "opened"), opened)
         self.wait_shown(self.primary, "held (watchdog)")
         # Told to end and started, nobody keeps it: it is opened again.
         self.lab.exec_(self.primary, "systemctl", "restart", "gausshad", check=True)
         self.assert_lives_for(WAIT_S + 2)
-        self.assertTrue(self.keepers.said(self.primary, "was opened again"))
+        self.assertTrue(self.log.of(self.primary, "was opened again"))
         self.assertTrue(self.is_running(self.primary))
         self.assert_reset()
 
@@ -210,7 +182,7 @@ class Watchdogs(Kept):
         self.assertTrue(self.is_running(self.primary))
         self.assertFalse(self.is_running(new))
         self.lab.exec_(self.primary, "gaussha", "switchover", "--to", new, check=True)
-        self.lab.wait_until(lambda: not self.is_running(self.primary), 20,
+        self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
                             f"the watchdog of {self.primary} is stopped")
         self.assertTrue(self.is_running(new))
         self.keepers.signal(self.primary, "STOP")
@@ -219,12 +191,12 @@ class Watchdogs(Kept):
         self.judge("demoted", begun, lambda served: served == new)
         self.assert_reset()
 
+    @pytest.mark.speed
     def test_a_primary_that_is_cut_off_ends_and_its_node_is_not_reset(self):
-        begun = now_ms()
+        begun, since = now_ms(), time.monotonic()
         self.lab.cut(self.primary)
-        self.lab.wait_until(lambda: not self.lives(), WAIT_S,
-                            f"the database of {self.primary} is dead", 0.02)
-        self.lab.wait_until(lambda: not self.is_running(self.primary), 5,
+        self.assert_dies_in_time(since)
+        self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
                             f"the watchdog of {self.primary} is stopped")
         time.sleep(WAIT_S)
         self.stage.settled("cut", begun, self.primary, lambda new: new != self.primary)
@@ -232,21 +204,21 @@ class Watchdogs(Kept):
         self.judge("cut", begun)
         self.assert_reset()
 
+    @pytest.mark.speed
+    @pytest.mark.release
     def test_a_machine_that_was_paused_ends_its_database_when_it_goes_on(self):
         begun = now_ms()
         self.lab.freeze(self.primary, silent=True)
         time.sleep(WAIT_S + 2)
         self.lab.thaw(self.primary)
         # Killed by its keeper, or with its node.
-        self.lab.wait_until(
-            lambda: not self.lab.is_on(self.primary) or not self.lives(), 3,
-            f"the database of {self.primary} is dead", 0.02)
+        speed.limit(self.wait_dead(), 3, "the primary's life after the thaw")
         self.judge("paused", begun)
 
     def test_while_promotions_are_paused_it_is_stopped(self):
         self.lab.exec_(self.primary, "gaussha", "pause", check=True)
         try:
-            self.lab.wait_until(lambda: not self.is_running(self.primary), 5,
+            self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
                                 f"the watchdog of {self.primary} is stopped")
             self.keepers.stop(self.primary)
             self.assert_lives_for(WATCHDOG_S + 2)
@@ -254,13 +226,14 @@ class Watchdogs(Kept):
             self.keepers.wait_for_view(*self.stage.names)
         finally:
             self.lab.exec_(self.standbys[0], "gaussha", "resume", check=True)
-        self.lab.wait_until(lambda: self.is_running(self.primary), 10,
+        self.lab.wait_until(lambda: self.is_running(self.primary), 30,
                             f"the watchdog of {self.primary} runs again")
         self.assert_lives_for(WAIT_S)
         self.assert_reset()
 
     # What is shown.
 
+    @pytest.mark.release
     def test_soft_leases_are_shown_and_stop_the_watchdog(self):
         self.lab.exec_("n1", "pcs", "resource", "update", "db", "lease=soft", check=True)
         try:
@@ -280,7 +253,7 @@ class Watchdogs(Kept):
         self.keepers.stop(standby)
         intruder = self.lab.popen(standby, "sh", "-c", INTRUDER)
         try:
-            self.lab.wait_until(lambda: self.is_running(standby), 5,
+            self.lab.wait_until(lambda: self.is_running(standby), 30,
                                 f"the watchdog of {standby} is in use")
             self.keepers.start(standby)
             self.lab.wait_until(

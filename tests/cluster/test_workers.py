@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from tests.harness import pairs
+from tests.harness import pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Stage, now_ms
 
@@ -36,6 +36,7 @@ class Processes(Kept):
         parent = ["-P", keeper] if is_child else []
         return self.lab.exec_(node, "pgrep", "-x", *parent, name).stdout.split()
 
+    @pytest.mark.speed
     def test_one_that_is_killed_is_started_again_and_costs_no_failover(self):
         primary = self.stage.need_primary()
         server = self.stage.postmaster(primary)
@@ -48,8 +49,9 @@ class Processes(Kept):
                 self.lab.exec_(primary, "kill", "-KILL", before[0], check=True)
                 self.lab.wait_until(
                     lambda: len(self.pids(primary, name)) == 1 and
-                    self.pids(primary, name) != before, AGAIN_S, f"there is another {name}", 0.02)
+                    self.pids(primary, name) != before, 60, f"there is another {name}")
                 again_s = time.monotonic() - since
+                speed.limit(again_s, AGAIN_S, f"the restart of {name}")
                 self.keepers.wait_for_view("n1", "n2")
                 view_s = time.monotonic() - since
                 fault = self.stage.settled(name, begun, primary)

@@ -76,7 +76,7 @@ class Keepers:
         ids = tuple(int(node[1:]) for node in nodes)
         return all(self.view(node) == ids for node in nodes)
 
-    def wait_for_view(self, *nodes, timeout=15):
+    def wait_for_view(self, *nodes, timeout=60):
         self.lab.wait_until(lambda: self.have_view(nodes), timeout,
                             f"the keepers of {', '.join(nodes)} have a view")
 

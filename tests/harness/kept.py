@@ -4,7 +4,6 @@ import unittest
 
 from tests.harness import keepers
 from tests.harness.stage import Stage
-from tests.lab.cluster import Lab
 
 
 class Kept(unittest.TestCase):
@@ -22,25 +21,12 @@ class Kept(unittest.TestCase):
         cls.keepers = keepers.Keepers(cls.lab)
         cls.stage.begin_writing()
 
-
-class ByHand(unittest.TestCase):
-    """Three nodes without resources, whose keepers the test starts."""
-    NODES = ("n1", "n2", "n3")
-
-    @classmethod
-    def setUpClass(cls):
-        keepers.build()
-        cls.lab = Lab()
-        cls.addClassCleanup(cls.lab.down)
-        cls.lab.down()
-        cls.lab.up(len(cls.NODES), keeper=False)
-        cls.keepers = keepers.Keepers(cls.lab)
-
-    @classmethod
-    def start_keeper(cls, node):
-        cls.keepers.start(node)
-        cls.lab.wait_until(lambda: cls.keepers.ask(node, "status")[0] != "no-keeper",
-                           20, f"the keeper of {node} answers")
+    def assert_nothing_lost(self, fault):
+        judged = self.stage.judge(fault)
+        self.assertEqual(judged["violations"], [])
+        self.assertEqual(judged["lost"], 0)
+        self.assertGreater(judged["acknowledged"], 0)
+        return judged
 
 
 class Bed(Kept):
@@ -62,13 +48,6 @@ class Bed(Kept):
             return None
         group = rules[0]["groups"][0]
         return group["k"], sorted(one["name"] for one in group["of"])
-
-    def assert_nothing_lost(self, fault):
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
-        self.assertGreater(judged["acknowledged"], 0)
-        return judged
 
     def left(self):
         return [node for node in self.stage.names if self.lab.is_on(node)]

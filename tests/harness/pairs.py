@@ -121,7 +121,7 @@ class Pair:
             return self.lab.attribute(node, name)
         return ""
 
-    def wait_acting(self, nodes, timeout=25):
+    def wait_acting(self, nodes, timeout=60):
         """These nodes, and only they, act together."""
         ids = tuple(int(node[1:]) for node in nodes)
         return self.lab.wait_until(
@@ -129,13 +129,13 @@ class Pair:
                         for node in self.names), timeout,
             f"{' '.join(nodes) or 'nobody'} and nobody else acts", 0.1)
 
-    def wait_relay(self, state="works", timeout=30):
+    def wait_relay(self, state="works", timeout=60):
         self.lab.wait_until(
             lambda: all(self.attribute(node, "gaussha-relay") == state
                         for node in self.names),
             timeout, f"of the relay every node says: {state}")
 
-    def wait_gateway(self, timeout=15):
+    def wait_gateway(self, timeout=60):
         self.lab.wait_until(
             lambda: all(self.attribute(node, "gaussha-gateway") == "1"
                         for node in self.names), timeout, "every node sees the gateway")
@@ -154,7 +154,7 @@ class Pair:
                 f"{node} has read relay: {value}")
         self.relay_set = value
 
-    def wait_whole(self, timeout=40):
+    def wait_whole(self, timeout=60):
         """A fault of a view that no device has seen yet is survived by nobody."""
         def is_whole():
             # Who comes back may be fenced once more: it was asked for before.
@@ -397,14 +397,19 @@ def named(nodes):
     return " ".join(nodes) or "nobody"
 
 
-def run(pair, name, is_written=False):
-    """Does it; returns (who acts, seconds from the deed, [what was wrong])."""
+def run(pair, name, is_written=False, grace_s=0):
+    """Does it; returns (who acts, seconds from the deed, [what was wrong]).  A node that
+    is expected to act may begin grace_s late."""
     ends = FAULTS[name].of(is_written)
     wrong = []
     with Watch(pair) as watch:
         begun = time.monotonic() - watch.begun
         FAULTS[name].deed(pair)
         pair.stay(SETTLE_S)
+        if NOBODY not in ends:
+            with contextlib.suppress(LabError):
+                pair.lab.wait_until(
+                    lambda: any(watch.samples[-1][1].values()), grace_s, "a node acts")
         now = tuple(node for node in pair.names if pair.acting(node))
         if now not in ends:
             wrong.append(f"{named(now)} acts, not {' or '.join(map(named, ends))}")
