@@ -2,7 +2,7 @@
 """A standby that follows a standby."""
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.deployments import follow
 from tests.harness.kept import Bed
 from tests.harness.stage import now_ms
@@ -92,6 +92,7 @@ class OneCascade(Bed):
         self.lab.wait_until(lambda: self.attribute(CASCADE, "state") == word, 40,
                             f"{CASCADE} is {word}", 0.25)
 
+    @pytest.mark.speed
     def test_a_change_of_parameters_leaves_the_primary_its_role_and_its_address(self):
         # The primary is a standby to Pacemaker while the transition lasts that brings
         # it the parameters.  What cuts that short is a failed action of before, too:
@@ -110,7 +111,7 @@ class OneCascade(Bed):
         # A position that a node was telling just then, every 15 s, cuts it short all
         # the same: then the address is restarted.  A cause of ours is there each time.
         self.assertLess(self.begun("promote") - promoted, 2)
-        self.assertLess(self.assert_nothing_lost(fault)["gap_ms"], 3000)
+        speed.limit(self.assert_nothing_lost(fault)["gap_ms"], 3000, "clients' wait in ms")
 
     def test_taken_off_the_list_it_is_a_standby_that_may_be_promoted(self):
         self.stage.update_database("cascades=")

@@ -3,8 +3,10 @@
 its own."""
 import pytest
 
+from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Stage, now_ms
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
@@ -36,24 +38,33 @@ class FullDisk(Kept):
     def says(self, node, command):
         return self.lab.exec_(node, "gaussha", command).stdout
 
+    def await_answer(self, limit_s):
+        begun = now_ms()
+        self.stage.wait_answer(begun, 60)
+        speed.limit((now_ms() - begun) / 1000, limit_s, "clients' wait")
+
     def is_witness(self, node):
         status = self.keepers.status(node)
         return status is not None and status["view"]["witness"]
 
-    def test_a_primary_whose_record_cannot_be_written_stays_the_primary(self):
+    @pytest.mark.speed
+    def test_the_cluster_serves_with_a_read_only_and_a_full_disk(self):
+        run_steps(self)
+
+    def step_a_primary_whose_record_cannot_be_written_stays_the_primary(self):
         self.lab.exec_(self.primary, "sh", "-ec", f"mount --bind {RECORDS} {RECORDS}; "
                        f"mount -o remount,ro,bind {RECORDS}", check=True)
         self.keepers.signal(self.standbys[0], "KILL")   # the next view is written by all
-        self.stage.wait(lambda: not self.is_witness(self.primary), 20,
+        self.stage.wait(lambda: not self.is_witness(self.primary), 60,
                         "the record cannot be written")
-        self.keepers.wait_for_view(*self.stage.names, timeout=20)
+        self.keepers.wait_for_view(*self.stage.names, timeout=60)
         self.assertIn(f"the disk of {RECORDS} is read-only", self.says(self.primary, "check"))
         self.lab.exec_(self.primary, "umount", RECORDS, check=True)
-        self.stage.wait(lambda: self.is_witness(self.primary), 20, "the record is written again")
+        self.stage.wait(lambda: self.is_witness(self.primary), 60, "the record is written again")
         self.assertEqual(self.stage.need_primary(), self.primary)
-        self.stage.wait_answer(now_ms(), 5)
+        self.await_answer(5)
 
-    def test_a_standby_with_a_full_disk_holds_up_no_failover(self):
+    def step_a_standby_with_a_full_disk_holds_up_no_failover(self):
         full, other = self.standbys
         self.lab.exec_(full, "sh", "-c", f"cat /dev/zero >{DISK}/log")
         for command in ("check", "status"):
@@ -61,4 +72,4 @@ class FullDisk(Kept):
         self.assertNotIn("gaussha survive", self.says(full, "status"))
         self.lab.power_off(self.primary)
         self.stage.wait_server(lambda new: new in (full, other), "a standby was promoted")
-        self.stage.wait_answer(now_ms(), 10)
+        self.await_answer(10)

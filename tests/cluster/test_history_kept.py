@@ -108,7 +108,21 @@ class HistoryKept(Kept):
         for node in self.stage.names:
             self.own(node, f"rm -rf {DATADIR}.*")
 
-    def test_a_a_second_restore_reaches_a_later_time_and_asks_when_that_is_known(self):
+    @pytest.mark.smoke
+    def test_a_restore_takes_all_nodes_back_to_a_time(self):
+        self.addCleanup(self.delete_copies)
+        self.sql("create table undone (what text)")
+        self.back_up("backup")
+        self.aim("backup", self.add("undone", "wanted"))
+        self.add("undone", "mistake")
+        self.archive_all()
+        self.restore(0, "backup", "--yes")
+        self.stage.wait_whole(COPY_S)
+        for node in self.stage.names:
+            self.assertEqual(database.sql(self.lab, node, "select what from undone"), "wanted", node)
+            self.own(node, f"test -s {DATADIR}.before-*/global/pg_control")
+
+    def test_a_second_restore_reaches_a_later_time_and_asks_when_that_is_known(self):
         self.addCleanup(self.delete_copies)
         self.sql("create table tried (what text)")
         self.back_up("first", "second")
@@ -135,7 +149,7 @@ class HistoryKept(Kept):
         self.restore(0, "second", stdin=f"{self.primary}\n")
         self.assertEqual(self.rows("tried"), ["early", "late"])
 
-    def test_b_a_restore_without_its_archive_is_refused_and_one_between_its_renames_goes_on(self):
+    def test_a_restore_without_its_archive_is_refused_and_one_between_its_renames_goes_on(self):
         self.addCleanup(self.delete_copies)
         self.sql("create table renamed as select 'before'::text as what")
         self.back_up("backup")
@@ -152,7 +166,7 @@ class HistoryKept(Kept):
         self.assertEqual(self.rows("renamed"), ["before"])
         self.own(self.primary, f"grep -q 'kept copy' {DATADIR}.before-*/postgresql.conf")
 
-    def test_c_the_archive_has_no_gap_after_a_power_cut_of_all_nodes(self):
+    def test_the_archive_has_no_gap_after_a_power_cut_of_all_nodes(self):
         old = self.primary
         self.archive_all()
         self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
@@ -175,10 +189,11 @@ class HistoryKept(Kept):
         def check():
             return " ".join(self.lab.exec_(self.primary, "gaussha", "check").stdout.split())
         self.assertNotIn("has a gap", check())
-        self.own(self.primary, f"rm {ARCHIVE}/{max(waiting)}")
+        self.own(self.primary, f"mv {ARCHIVE}/{max(waiting)} {ARCHIVE}.away")
+        self.addCleanup(self.own, self.primary, f"mv {ARCHIVE}.away {ARCHIVE}/{max(waiting)}")
         self.assertIn(f"it lacks {max(waiting)}", check())
 
-    def test_d_a_copy_that_was_only_renamed_gets_its_own_tablespace(self):
+    def test_a_copy_that_was_only_renamed_gets_its_own_tablespace(self):
         """So 0.5.0 or a power cut leaves it.  Only openGauss has RELATIVE LOCATION."""
         self.addCleanup(self.delete_copies)
         node, copy = self.standbys[0], f"{DATADIR}.before-20260131-235959"

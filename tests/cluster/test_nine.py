@@ -11,7 +11,7 @@ from tests.harness.deployments import follow
 from tests.harness.kept import Bed
 from tests.harness.stage import LabError, now_ms
 
-pytestmark = pytest.mark.rotating
+pytestmark = [pytest.mark.rotating, pytest.mark.alone]
 
 ZONES = {"az1": ("n1", "n2", "n3", "n4"), "az2": ("n5", "n6", "n7"), "az3": ("n8", "n9")}
 WANTED = {"az1": 1, "az2": 2}   # synchronous standbys, by the zones that are to have any
@@ -115,6 +115,39 @@ class OneAndEight(Bed):
                                 min(2, len(others)))
         self.lab.wait_until(self.is_fed, 60, f"{CASCADE} follows a standby", 0.5)
 
+
+class SeveralAtOnce(OneAndEight):
+    def test_three_of_nine_go_dark_one_after_the_other_and_the_primary_stays(self):
+        """Each falls while corosync still forms the ring without the one before it,
+        which takes longer than a lease lasts."""
+        begun, primary = now_ms(), self.stage.need_primary()
+        server = self.stage.postmaster(primary)
+        for node in ("n7", "n8", "n2"):
+            self.lab.power_off(node)
+            time.sleep(1.1)     # less than corosync waits for those that are left
+        fault = self.stage.settled("three of nine go dark", begun, primary)
+        self.assert_nothing_lost(fault)
+        self.assertEqual(self.stage.postmaster(primary), server)
+
+    def test_of_nine_five_at_once_are_too_many_and_one_that_returns_changes_that(self):
+        begun, old = now_ms(), "n1"
+        for node in (*ZONES["az1"], "n9"):
+            self.lab.power_off(node)
+        left = self.left()
+        self.lab.wait_until(lambda: not any(self.keepers.view(node) for node in left), 30,
+                            "no keeper of the four has a view")
+        # What crm_mon shows without quorum is how it was before.
+        with self.assertRaises(LabError):
+            self.stage.wait_answer(now_ms(), 10)
+        self.assertIn("the keepers have no majority, 4 of 9 are online",
+                      self.outlook(left[0]))
+        self.lab.power_on("n2")
+        fault = self.stage.settled("a fifth returns", begun, old, lambda new: new != old)
+        self.assert_nothing_lost(fault)
+
+
+@pytest.mark.release
+class DownToTwo(OneAndEight):
     def wait_spare(self):
         """Who stays away is counted no more, so that one may be lost again."""
         node = self.stage.need_primary()
@@ -168,31 +201,3 @@ class OneAndEight(Bed):
         self.assertEqual(fault.new, primary)
         self.assert_nothing_lost(fault)
         self.assertEqual(self.stage.wait_no_complaint(), [])
-
-    def test_three_of_nine_go_dark_one_after_the_other_and_the_primary_stays(self):
-        """Each falls while corosync still forms the ring without the one before it,
-        which takes longer than a lease lasts."""
-        begun, primary = now_ms(), self.stage.need_primary()
-        server = self.stage.postmaster(primary)
-        for node in ("n7", "n8", "n2"):
-            self.lab.power_off(node)
-            time.sleep(1.1)     # less than corosync waits for those that are left
-        fault = self.stage.settled("three of nine go dark", begun, primary)
-        self.assert_nothing_lost(fault)
-        self.assertEqual(self.stage.postmaster(primary), server)
-
-    def test_of_nine_five_at_once_are_too_many_and_one_that_returns_changes_that(self):
-        begun, old = now_ms(), "n1"
-        for node in (*ZONES["az1"], "n9"):
-            self.lab.power_off(node)
-        left = self.left()
-        self.lab.wait_until(lambda: not any(self.keepers.view(node) for node in left), 30,
-                            "no keeper of the four has a view")
-        # What crm_mon shows without quorum is how it was before.
-        with self.assertRaises(LabError):
-            self.stage.wait_answer(now_ms(), 10)
-        self.assertIn("the keepers have no majority, 4 of 9 are online",
-                      self.outlook(left[0]))
-        self.lab.power_on("n2")
-        fault = self.stage.settled("a fifth returns", begun, old, lambda new: new != old)
-        self.assert_nothing_lost(fault)

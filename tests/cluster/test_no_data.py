@@ -3,8 +3,7 @@
 import pytest
 
 from tests.harness import database
-from tests.harness.kept import Kept
-from tests.harness.stage import now_ms
+from tests.harness.lossless import Lossless
 
 pytestmark = pytest.mark.rotating
 
@@ -12,20 +11,7 @@ DATADIR = database.DATADIR
 OWN_RULE = "# of this node only"
 
 
-class NoData(Kept):
-
-    def setUp(self):
-        self.stage.wait_whole()
-        self.primary = self.stage.need_primary()
-        self.standby = next(node for node in self.stage.names if node != self.primary)
-        self.begun_ms = now_ms()
-
-    def tearDown(self):
-        """Whatever was lost, clients lost nothing."""
-        self.stage.wait_answer(now_ms(), 60)
-        fault = type("Fault", (), {"begun_ms": self.begun_ms, "answered_ms": now_ms()})
-        judged = self.stage.judge(fault)
-        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+class NoData(Lossless):
 
     def on(self, node, script, check=True):
         done = self.lab.exec_(node, "sh", "-c", script, check=check)
@@ -39,8 +25,10 @@ class NoData(Kept):
         self.lab.wait_until(lambda: words in self.on("n1", "crm_mon -1"), 90,
                             f"crm_mon says '{words}'", 0.25)
 
-    def test_1_a_standby_whose_directory_was_deleted_is_built_anew(self):
-        node = self.standby
+
+class Deleted(NoData):
+    def test_a_standby_whose_directory_was_deleted_is_built_anew(self):
+        node = self.standbys[0]
         self.on(node, f"echo '{OWN_RULE}' >>{DATADIR}/pg_hba.conf")
         self.lab.wait_until(
             lambda: OWN_RULE in self.on(node, "cat /var/lib/gaussha/db.pg_hba.conf", False),
@@ -53,29 +41,15 @@ class NoData(Kept):
         self.assertEqual(self.on(node, f"grep ^application_name {DATADIR}/postgresql.conf"), name)
         self.assertEqual(self.stage.need_primary(), self.primary)
 
-    def test_2_nothing_is_built_over_files_of_others_or_on_another_disk(self):
-        node = self.standby
-        self.delete(node, f"mkdir {DATADIR} && touch {DATADIR}/dump.sql")
-        self.wait_failure("dump.sql")
-        self.assertEqual(self.on(node, f"ls {DATADIR}"), "dump.sql\n")
-        self.on(node, f"rm {DATADIR}/dump.sql; mount -t tmpfs none {DATADIR}")
-        self.on("n1", "pcs resource cleanup db")
-        self.wait_failure("gaussha rebuild")
-        self.assertEqual(self.on(node, f"ls {DATADIR}"), "")
-        self.assertIn("gaussha rebuild", self.on(node, "gaussha check", False))
-        self.on(node, f"gaussha rebuild {node}")
-        self.stage.wait_whole()
-        self.assertIn("PG_VERSION", self.on(node, f"ls {DATADIR}"))
-
-    def test_3_a_primary_whose_directory_was_deleted_is_replaced_then_built(self):
+    def test_a_primary_whose_directory_was_deleted_is_replaced_then_built(self):
         self.delete(self.primary)
         self.stage.wait(lambda: self.stage.served() not in (None, self.primary), 60,
                         "another node serves")
         self.stage.wait_whole()
         self.assertNotEqual(self.stage.need_primary(), self.primary)
 
-    def test_4_large_settings_reach_a_new_node_and_larger_ones_are_refused(self):
-        node, hba = self.standby, f"{DATADIR}/pg_hba.conf"
+    def test_large_settings_reach_a_new_node_and_larger_ones_are_refused(self):
+        node, hba = self.standbys[0], f"{DATADIR}/pg_hba.conf"
         rules = "".join(f"host accounts_{n:04} reporting_user_{n:04} 172.20.{n // 250}.{n % 250}/32"
                         "            sha256\n" for n in range(2000))
         self.lab.exec_(self.primary, "sh", "-c", f"cat >>{hba}", stdin=rules, check=True)
@@ -93,3 +67,21 @@ class NoData(Kept):
         self.on("n1", "pcs resource cleanup db")
         self.stage.wait_whole()
         self.assertIn(rules, self.on(node, f"cat {hba}"))
+
+
+class Replaced(NoData):
+    """Has its own lab, because the data directory stays a mount point."""
+
+    def test_nothing_is_built_over_files_of_others_or_on_another_disk(self):
+        node = self.standbys[0]
+        self.delete(node, f"mkdir {DATADIR} && touch {DATADIR}/dump.sql")
+        self.wait_failure("dump.sql")
+        self.assertEqual(self.on(node, f"ls {DATADIR}"), "dump.sql\n")
+        self.on(node, f"rm {DATADIR}/dump.sql; mount -t tmpfs none {DATADIR}")
+        self.on("n1", "pcs resource cleanup db")
+        self.wait_failure("gaussha rebuild")
+        self.assertEqual(self.on(node, f"ls {DATADIR}"), "")
+        self.assertIn("gaussha rebuild", self.on(node, "gaussha check", False))
+        self.on(node, f"gaussha rebuild {node}")
+        self.stage.wait_whole()
+        self.assertIn("PG_VERSION", self.on(node, f"ls {DATADIR}"))

@@ -25,6 +25,7 @@ class Readers(Kept):
 
     def setUp(self):
         self.stage.wait_whole()
+        self.wait("both standbys count", self.stage.all_standbys_count)
         self.primary = self.stage.need_primary()
         self.other, self.busy = [node for node in self.stage.names if node != self.primary]
         self.set("max_standby_streaming_delay=-1", self.stage.names)
@@ -94,7 +95,7 @@ class Readers(Kept):
         print(f"\n{judged['silence_s']:.1f} s: {self.cause()}", flush=True)
         self.wait("nothing is blocked", lambda: "is blocked" not in self.said("status"))
 
-    def test_1_a_report_is_ended_after_a_power_cut_and_no_other_reader(self):
+    def test_a_report_is_ended_after_a_power_cut_and_no_other_reader(self):
         pooled = self.read(self.busy, "pooled", "select 1;")
         report = self.read(self.busy, "report", SNAPSHOT, SLEEP)
         younger = self.read(self.busy, "younger", "begin; lock pg_am in access share mode;")
@@ -114,14 +115,14 @@ class Readers(Kept):
             if node != fault.new:
                 self.assertEqual(self.sessions(node, name), session)
 
-    def test_2_idle_transactions_hold_a_lock_on_both_standbys_in_a_switchover(self):
+    def test_idle_transactions_hold_a_lock_on_both_standbys_in_a_switchover(self):
         holders = {node: self.read(node, "idle", LOCK) for node in (self.busy, self.other)}
         self.sql(self.primary, "truncate sales")
         for node, session in holders.items():
             self.await_blocked(node, session)
         self.survives(self.stage.switchover(self.busy), *(f"{node} ended session" for node in holders))
 
-    def test_3_a_cursor_pins_a_buffer(self):
+    def test_a_cursor_pins_a_buffer(self):
         """Its snapshot is too young to conflict."""
         self.write("alter table sales set (autovacuum_enabled = off)",
                    "delete from sales where id between 2 and 9")
@@ -131,13 +132,13 @@ class Readers(Kept):
         self.await_blocked(self.busy, cursor, vacuum=True)
         self.survives(self.stage.kill_primary(), f"{self.busy} ended session {cursor}")
 
-    def test_4_a_client_does_not_read_its_result(self):
+    def test_a_client_does_not_read_its_result(self):
         deaf = self.read(self.busy, "deaf", FLOOD)
         self.sql(self.primary, "truncate sales")
         self.await_blocked(self.busy, deaf)
         self.survives(self.stage.kill_primary(), f"{self.busy} ended session {deaf}")
 
-    def test_5_readers_reconnect_at_once(self):
+    def test_readers_reconnect_at_once(self):
         self.lab.exec_(self.busy, "touch", GO_ON, check=True)
         for _ in range(6):
             self.shell(self.busy, "eager", f"while test -e {GO_ON}; do "
@@ -149,7 +150,7 @@ class Readers(Kept):
         self.await_blocked(self.busy)
         self.survives(self.stage.kill_primary(), "(omm, eager) +")
 
-    def test_6_temporary_files_are_in_a_dropped_tablespace(self):
+    def test_temporary_files_are_in_a_dropped_tablespace(self):
         place = "/var/lib/opengauss/scratch"
         for node in self.stage.names:
             self.lab.exec_(node, "mkdir", "-m", "700", place, user=database.OWNER, check=True)
@@ -161,7 +162,7 @@ class Readers(Kept):
         self.await_blocked(self.busy, sorter)
         self.survives(self.stage.kill_primary(), f"{self.busy} ended session {sorter}")
 
-    def test_7_a_client_of_a_dropped_database_does_not_read(self):
+    def test_a_client_of_a_dropped_database_does_not_read(self):
         """The stand-in ends such a session by itself."""
         self.write("create database shop")
         self.write(SALES, database="shop")
@@ -171,12 +172,13 @@ class Readers(Kept):
             self.await_blocked(self.busy, deaf)
         self.survives(self.stage.kill_primary())
 
-    def test_8_status_names_the_awaited_standby_and_its_readers_stay(self):
+    def test_status_names_the_awaited_standby_and_its_readers_stay(self):
         """Its server cannot record a refusal, which is no fault of a reader."""
         reader = self.read(self.busy, "innocent", LOCK)
         path = f"{database.DATADIR}/disable_conn_file"
         self.lab.exec_(self.busy, "sh", "-c", f"rm -f {path} && mkdir {path}", check=True)
         self.stage.update_database(f"promoted_last={self.busy}")
+        self.addCleanup(self.stage.update_database, "promoted_last=")
         self.wait("it comes last", lambda: self.lab.attribute(self.busy, "master-db") == "20")
         self.lab.power_off(self.primary)
         self.addCleanup(self.stage.power_on, self.primary)

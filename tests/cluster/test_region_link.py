@@ -39,14 +39,6 @@ class Link(RegionCase):
     @classmethod
     def setUpClass(cls):
         cls.make_stage()
-        try:
-            cls.set_up()
-        except database.LabError:
-            cls.stage.write_log(f"{CHECKOUT}/build/region_link.log")
-            raise
-
-    @classmethod
-    def set_up(cls):
         cls.stage.set_up()
         for node in cls.stage.nodes["south"]:
             cls.set(node, "cstore_buffers=32MB", "set")
@@ -217,15 +209,21 @@ class Link(RegionCase):
         self.settle(self.first)
         self.await_no_finding()
 
-    def test_zz_an_unsecured_link_and_a_setting_that_would_be_overwritten_are_found(self):
-        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
+    def reconfigure(self, node, auth_mode, *settings):
+        """Sets repl_auth_mode on all nodes, and restarts one node with the settings."""
         for each in self.stage.names:
-            self.set(each, "repl_auth_mode=default")
-        for setting in ("ssl=off", "sync_config_strategy=all_node"):
+            self.set(each, f"repl_auth_mode={auth_mode}")
+        for setting in settings:
             self.set(node, setting, "set")
         self.lab.exec_(node, "gaussha", "restart", "--node", node, timeout=300, check=True)
+
+    def test_an_unsecured_link_and_a_setting_that_would_be_overwritten_are_found(self):
+        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
+        self.reconfigure(node, "default", "ssl=off", "sync_config_strategy=all_node")
         self.await_finding(node, "warning: repl_auth_mode=uuid .* is not set.* => in postgresql")
         self.await_finding(node, f"note: ssl is off: this node sends WAL to {self.first} unenc")
         for each in (node, self.primary):
             self.await_finding(each, "warning: cstore_buffers is .*'32MB'.* => "
                                ".*sync_config_strategy=none_node")
+        self.reconfigure(node, "uuid", "ssl=on", "sync_config_strategy=none_node")
+        self.await_no_finding()

@@ -6,11 +6,10 @@ import base64
 import json
 import os
 import re
-import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, speed
 from tests.harness.region_case import RegionCase
 from tests.harness.regions import KEY, VIPS
 from tests.harness.stage import now_ms
@@ -21,14 +20,15 @@ pytestmark = pytest.mark.rotating
 HERE = os.path.dirname(os.path.realpath(__file__))
 
 ROUNDS = int(os.environ.get("ROUNDS", "1"))
-NODES = int(os.environ.get("REGION_NODES", "4"))
 KEPT = re.compile(r"(n\d): its former data is kept in (\S+) until you delete it")
 
 
 class TwoRegions(RegionCase):
+    NODES = int(os.environ.get("REGION_NODES", "4"))
+
     @classmethod
     def setUpClass(cls):
-        cls.make_stage(NODES)
+        cls.make_stage(cls.NODES)
         cls.stage.set_up()
         cls.stage.introduce()
         cls.attached = cls.stage.command("south", "follow")
@@ -39,6 +39,7 @@ class TwoRegions(RegionCase):
         self.stage.wait(lambda: any(self.stage.region(one).get("leads") for one in VIPS), 60,
                         "a region leads")
         self.settle(self.stage.leading())
+        self.delete_copies()
         self.addCleanup(self.stage.drop_writer)
         self.stage.begin_writing(self.stage.hosts)
 
@@ -57,14 +58,13 @@ class TwoRegions(RegionCase):
     def assert_nothing_lost(self, name, begun):
         judged = self.stage.verdict(self.stage.answered(name, begun))
         self.assertEqual(judged["violations"], [])
-        print(f"[{name}: clients waited {judged['silence_s']:.1f} s] ", end="", flush=True)
+        print(f"{name}: clients waited {judged['silence_s']:.1f} s")
         return judged["silence_s"]
 
-    def assert_within(self, seconds, limit):
+    def limit(self, seconds, most, what):
         """A slow round does not end the series."""
-        print(f"[load {os.getloadavg()[0]:.0f}] ", end="", flush=True)
         with self.subTest():
-            self.assertLess(seconds, limit)
+            speed.limit(seconds, most, f"{what} at load {os.getloadavg()[0]:.0f}")
 
     def assert_row_arrives(self):
         mark = str(now_ms())
@@ -84,20 +84,12 @@ class TwoRegions(RegionCase):
         return self.lab.exec_(node, "gaussha", "health",
                               stdin=f"GET {path} HTTP/1.0\r\n\r\n").stdout.split()[1]
 
-    def switch(self):
-        begun = now_ms()
-        self.assertIn(f"{self.second} leads", self.stage.command(self.first, "switch"))
-        waited = self.assert_nothing_lost("switch", begun)
-        self.settle(self.second)
-        return waited
-
     def take_over(self, region):
         """Returns what the command said."""
         begun = now_ms()
         said = self.stage.command(region, "takeover")
         self.stage.wait(lambda: self.stage.writers(region), 30, f"{region} acknowledges commits")
-        print(f"[takeover: {(now_ms() - begun) / 1000:.1f} s] ", end="", flush=True)
-        self.assert_within((now_ms() - begun) / 1000, 10)
+        self.limit((now_ms() - begun) / 1000, 10, "takeover")
         return said
 
     def come_back(self, region):
@@ -111,7 +103,32 @@ class TwoRegions(RegionCase):
         self.settle(self.stage.other(region))
         return kept
 
-    def test_attached_it_kept_its_own_data_and_shows_both_regions(self):
+    def delete_copies(self):
+        for node in self.stage.names:
+            self.lab.exec_(node, "sh", "-ec", f"rm -rf {database.DATADIR}.before-*", check=True)
+
+    def separate_and_introduce(self):
+        """Afterwards both regions lead.  Returns the primary of the second one."""
+        leader = self.head(self.second)
+        for region, nodes in self.stage.nodes.items():
+            self.lab.exec_(nodes[0], "pcs", "resource", "update", "db", "regions=", check=True)
+            self.stage.wait(lambda nodes=nodes: not any(
+                "region" in self.stage.keeper(node) for node in nodes), 30, f"{region} is alone")
+        self.stage.cut()
+        self.assertIn("promote --force makes it independent", self.said(self.second, "status"))
+        self.assertEqual(self.stage.writers(), [self.stage.keeper(
+            self.stage.live(self.first))["record"]["primary"]["name"]])
+        self.lab.exec_(leader, "gaussha", "promote", "--force", leader, "--yes", check=True)
+        self.stage.wait(lambda: len(self.stage.writers()) == 2, 60, "both clusters write")
+        self.lab.heal()
+        self.stage.introduce()
+        self.assertIn("both regions lead", self.said(self.first, "check"))
+        self.stage.never(lambda: len(self.stage.writers()) != 2, 3, "a primary was stopped")
+        return leader
+
+
+class Attached(TwoRegions):
+    def test_the_follower_kept_its_own_data_and_shows_both_regions(self):
         self.assertEqual(sorted(dict(KEPT.findall(self.attached))), self.stage.nodes["south"])
         self.assert_row_arrives()
         primary, leader = self.head(self.first), self.head(self.second)
@@ -128,18 +145,18 @@ class TwoRegions(RegionCase):
             node for node in self.stage.names if self.health(node, "/standby-leader") == "200"],
             20, "only the leader is the standby leader")
 
-    def test_attached_all_nodes_have_one_name_and_count_one_standby_of_the_other_region(self):
+    def test_all_nodes_have_one_name_and_count_one_standby_of_the_other_region(self):
         self.assertEqual(len({database.sql(self.lab, node, "show pgxc_node_name")
                               for node in self.stage.names}), 1)
         for region, nodes in self.stage.nodes.items():
             for node in nodes:
                 entries = [database.sql(self.lab, node, f"show replconninfo{number}")
-                           for number in range(1, NODES)]
+                           for number in range(1, self.NODES)]
                 self.assertEqual([address(other) for other in self.stage.nodes[self.stage.other(region)][1:]],
                                  [re.search(r"remotehost=(\S+)", entry)[1] for entry in entries
                                   if "iscascade=true" in entry])
 
-    def test_attached_no_unsigned_notice_replaces_the_leading_region(self):
+    def test_no_unsigned_notice_replaces_the_leading_region(self):
         primary, turn = self.head(self.first), self.stage.region(self.first)["turn"]
         with self.stage.posting(self.second,
                                 f"1 {self.second} 0 {turn + 3} 0 0 0 0 2 1 . . 0 0 0 0"):
@@ -163,7 +180,7 @@ class TwoRegions(RegionCase):
         self.stage.wait(lambda: all(self.stage.keeper(node).get("region", {}).get("other_answers")
                                     for node in self.stage.names), 30, "all nodes hear")
 
-    def test_attached_only_the_same_secret_key_is_accepted(self):
+    def test_only_the_same_secret_key_is_accepted(self):
         primary, key = self.head(self.first), self.stage.make_key("n1")
         standby, = [node for node in self.stage.nodes[self.first] if node != primary][:1]
         begun = now_ms()
@@ -177,7 +194,7 @@ class TwoRegions(RegionCase):
         self.assert_nothing_lost("keys", begun)
         self.assertEqual(self.stage.writers(), [primary])
 
-    def test_attached_the_weaker_filter_of_a_region_is_a_fault_and_its_new_node_not_trusted(self):
+    def test_the_weaker_filter_of_a_region_is_a_fault_and_its_new_node_not_trusted(self):
         primary, newcomer = self.head(self.first), address("n9")
         self.stage.update(self.second, "local_access=all")
         self.assert_fault(primary, f"the packet filter of the region {self.second} is weaker")
@@ -195,7 +212,7 @@ class TwoRegions(RegionCase):
         self.stage.wait(lambda: self.stage.region(self.first)["other"].get("filter") == "owner",
                         30, "the filter is known again")
 
-    def test_attached_trust_waits_for_the_rules_of_the_node(self):
+    def test_trust_waits_for_the_rules_of_the_node(self):
         node, other = self.head(self.first), address(self.stage.nodes[self.second][0])
         hba = f"{database.DATADIR}/pg_hba.conf"
 
@@ -225,127 +242,27 @@ class TwoRegions(RegionCase):
     def test_a_switch_to_a_paused_region_is_refused(self):
         self.lab.exec_(self.head(self.second), "gaussha", "pause", check=True)
         try:
-            self.stage.wait(lambda: self.stage.region(self.first)["other"]["paused"], 10,
+            self.stage.wait(lambda: self.stage.region(self.first)["other"]["paused"], 30,
                             "the pause is known in the other region")
             self.assert_refused(self.first, ["region", "switch"], "the other region is paused")
         finally:
             self.lab.exec_(self.head(self.second), "gaussha", "resume", check=True)
 
-    def test_a_leader_that_is_ahead_of_a_new_primary_follows_it_by_itself(self):
-        self.assert_row_arrives()
-        old, leader, begun = self.head(self.first), self.head(self.second), now_ms()
-        self.lab.split([old], set(self.stage.nodes[self.first]) - {old}, net="service")
-        unacknowledged = str(now_ms())
-        database.sql(self.lab, old, "set synchronous_commit = local",
-                     f"insert into mark values ({unacknowledged})")
-        self.stage.wait(lambda: self.last_mark(leader) == unacknowledged, 5, "the leader is ahead")
-        self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
-        self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")
-        self.lab.heal()
-        self.assert_nothing_lost("failover", begun)
-        self.settle(self.first)
-        self.assert_row_arrives()
-        for node in self.stage.names:
-            self.assertEqual(database.sql(
-                self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
 
-    def test_a_leader_whose_monitor_pacemaker_has_lost_is_monitored_again(self):
-        leader = self.head(self.second)
-        with open(f"{HERE}/drop_monitor.py", encoding="utf-8") as file:
-            self.lab.exec_(leader, "python3", "-c", file.read(), "db", "4000", check=True)
-        self.stage.wait(lambda: any("Pacemaker monitors the database again" in line
-                                    for line in self.lab.logs([leader])), 120,
-                        f"{leader} is monitored again")
-
-    def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
-        lost, heir, leader = self.first, self.second, self.head(self.second)
-        mark = self.assert_row_arrives()
-        self.stage.off(lost)
-        self.lab.exec_(leader, "touch", f"{database.DATADIR}/build_completed.start",
-                       user=database.OWNER, check=True)
-        self.lab.exec_(leader, "kill", "-KILL", self.stage.postmaster(leader), check=True)
-        self.stage.wait(lambda: self.head(heir) not in ("", leader), 30, "another leader")
-        self.stage.command(heir, "takeover")
-        self.assertEqual(self.last_mark(self.head(heir)), mark)
-        self.stage.boot(lost)
-        self.come_back(lost)
-
-    def assert_waits_also_while_its_keeper_is_blind(self, node):
-        """The keeper's workers are stopped until the agent has noticed that."""
-        incarnation = f"{database.DATADIR}/gaussha.incarnation"
-        before = self.lab.exec_(node, "cat", incarnation, check=True).stdout
-
-        def is_noticed():
-            self.lab.exec_(node, "pkill", "-STOP", "-x", "gausshad-sql")
-            return any("the keeper has not examined its data" in line for line in self.lab.logs([node]))
-        self.stage.wait(lambda: f"gaussha rebuild {node}" in " ".join(
-            self.lab.exec_(node, "gaussha", "status").stdout.split()), 120, "status names the command")
-        self.lab.wait_until(is_noticed, 60, "the agent waits for its keeper")
-        self.lab.exec_(node, "pkill", "-CONT", "-x", "gausshad-sql")
-        self.assertEqual(self.lab.exec_(node, "cat", incarnation).stdout, before)
-
-    @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
-    def test_a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(self):
-        lost, heir, old = self.first, self.second, self.head(self.first)
-        self.assert_row_arrives()
-        self.stage.cut()
-        database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
-        self.lab.exec_(old, "chmod", "500", os.path.dirname(database.DATADIR), check=True)
-        self.stage.off(lost)
-        self.take_over(heir)
-        self.lab.heal()
-        others = [node for node in self.stage.nodes[lost] if node != old]
-        for node in others:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(others)
-        self.come_back(lost)
-        self.stage.command(heir, "switch")
-        self.lab.power_on(old)
-        self.assert_waits_also_while_its_keeper_is_blind(old)
-        self.lab.exec_(old, "chmod", "700", os.path.dirname(database.DATADIR), check=True)
-        self.settle(lost)
-        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
-                       f"rm -r {database.DATADIR}.before-*", check=True)
-
-    def delete_copies(self):
-        for node in self.stage.names:
-            self.lab.exec_(node, "sh", "-ec", f"rm -rf {database.DATADIR}.before-*", check=True)
-
-    def assert_has_copy(self, node):
-        self.lab.exec_(node, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
-
-    @unittest.skipUnless(NODES == 6, "a pair has no majority without a node")
-    def test_commits_that_a_forced_promotion_gave_up_are_kept_in_the_other_region_and_after_a_switch(self):
-        first, old, leader = self.first, self.head(self.first), self.head(self.second)
-        witness, heir = (node for node in self.stage.nodes[first] if node != old)
-
-        def pcs_node(*words):
-            self.lab.exec_(heir, "pcs", "node", *words, timeout=120, check=True)
-        self.stage.drop_writer()
-        self.delete_copies()
-        pcs_node("standby", heir, "--wait=90")
-        self.assert_row_arrives()
-        pcs_node("standby", witness, "--wait=90")
-        self.lab.power_off(old)
-        self.stage.wait(lambda: old not in (status := self.stage.status([heir])).online + status.unclean,
-                        60, f"{old} is fenced")
-        self.lab.exec_(witness, "rm", "-r", database.DATADIR, check=True)
-        pcs_node("unstandby", heir, witness)
-        self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
-                                               timeout=120).returncode == 0, 180, f"{heir} is promoted")
-        self.stage.wait(lambda: self.stage.is_following(self.second) and self.stage.writers(first),
-                        240, f"{self.second} follows {heir}")
-        self.assert_has_copy(leader)
-        self.stage.command(first, "switch")
-        self.lab.power_on(old)
+class Switch(TwoRegions):
+    def switch(self):
+        begun = now_ms()
+        self.assertIn(f"{self.second} leads", self.stage.command(self.first, "switch"))
+        waited = self.assert_nothing_lost("switch", begun)
         self.settle(self.second)
-        self.assert_has_copy(old)
-        self.delete_copies()
+        return waited
 
+    @pytest.mark.smoke
+    @pytest.mark.speed
     def test_a_switch_to_and_fro_loses_nothing(self):
         for _ in range(2 * ROUNDS):
             # A real server may be built without optimization, and is slow to shut down.
-            self.assert_within(self.switch(), 5 if database.is_double(self.lab) else 10)
+            self.limit(self.switch(), 5 if database.is_double(self.lab) else 10, "clients' wait")
         self.assert_row_arrives()
 
     def test_a_switch_over_a_slow_link_loses_nothing(self):
@@ -365,31 +282,6 @@ class TwoRegions(RegionCase):
         self.assert_nothing_lost("no switch", begun)
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
 
-    def test_nodes_of_the_following_region_are_restarted_and_rebuilt(self):
-        self.lab.exec_(self.head(self.second), "gaussha", "restart", timeout=180, check=True)
-        for node in self.stage.nodes[self.second]:
-            self.settle(self.first)
-            self.lab.exec_(node, "gaussha", "rebuild", node, timeout=180, check=True)
-        self.settle(self.first)
-        self.assert_row_arrives()
-
-    def test_data_that_cannot_be_kept_is_overwritten_only_on_request(self):
-        lost, heir, parent = self.first, self.second, os.path.dirname(database.DATADIR)
-        self.stage.cut()
-        self.take_over(heir)
-        self.lab.heal()
-        self.stage.wait(lambda: self.stage.region(lost).get("stance") == "replaced" and
-                        self.head(lost) and "Primary" not in self.stage.roles(lost).values(),
-                        60, f"{lost} has a leader")
-        leader = self.head(lost)
-        self.lab.exec_(leader, "chmod", "500", parent, check=True)
-        self.assertIn(f"{leader}: no copy can be kept",
-                      self.said(lost, "region", "follow", "--yes", "--timeout", "15"))
-        self.lab.exec_(leader, "test", "-s", f"{database.DATADIR}/global/pg_control", check=True)
-        self.lab.exec_(leader, "gaussha", "rebuild", leader, timeout=180, check=True)
-        self.lab.exec_(leader, "chmod", "700", parent, check=True)
-        self.settle(heir)
-
     def test_with_the_link_cut_a_failover_does_not_wait_and_nothing_else_is_promoted(self):
         self.stage.cut()
         self.stage.wait(lambda: not self.stage.region(self.first)["other_answers"], 20,
@@ -402,6 +294,49 @@ class TwoRegions(RegionCase):
         self.assert_nothing_lost("failover", begun)
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
         self.lab.heal()
+        self.settle(self.first)
+        self.assert_row_arrives()
+
+    def test_separated_both_clusters_write_until_one_follows_again(self):
+        self.separate_and_introduce()
+        self.stage.command(self.second, "follow")
+        self.settle(self.first)
+        self.assert_row_arrives()
+
+
+@pytest.mark.release
+class Leader(TwoRegions):
+    def test_a_leader_that_is_ahead_of_a_new_primary_follows_it_by_itself(self):
+        self.assert_row_arrives()
+        old, leader, begun = self.head(self.first), self.head(self.second), now_ms()
+        self.lab.split([old], set(self.stage.nodes[self.first]) - {old}, net="service")
+        unacknowledged = str(now_ms())
+        database.sql(self.lab, old, "set synchronous_commit = local",
+                     f"insert into mark values ({unacknowledged})")
+        self.stage.wait(lambda: self.last_mark(leader) == unacknowledged, 30, "the leader is ahead")
+        self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
+        self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")
+        self.lab.heal()
+        self.assert_nothing_lost("failover", begun)
+        self.settle(self.first)
+        self.assert_row_arrives()
+        for node in self.stage.names:
+            self.assertEqual(database.sql(
+                self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
+
+    def test_a_leader_whose_monitor_pacemaker_has_lost_is_monitored_again(self):
+        leader = self.head(self.second)
+        with open(f"{HERE}/drop_monitor.py", encoding="utf-8") as file:
+            self.lab.exec_(leader, "python3", "-c", file.read(), "db", "4000", check=True)
+        self.stage.wait(lambda: any("Pacemaker monitors the database again" in line
+                                    for line in self.lab.logs([leader])), 120,
+                        f"{leader} is monitored again")
+
+    def test_nodes_of_the_following_region_are_restarted_and_rebuilt(self):
+        self.lab.exec_(self.head(self.second), "gaussha", "restart", timeout=180, check=True)
+        for node in self.stage.nodes[self.second]:
+            self.settle(self.first)
+            self.lab.exec_(node, "gaussha", "rebuild", node, timeout=180, check=True)
         self.settle(self.first)
         self.assert_row_arrives()
 
@@ -426,6 +361,9 @@ class TwoRegions(RegionCase):
             self.lab, self.head(self.first), "select slot_name from pg_get_replication_slots() "
             "where not active"), 90, "the slot of the former leader keeps no WAL")
 
+
+class Takeover(TwoRegions):
+    @pytest.mark.speed
     def test_a_lost_region_is_replaced_does_not_write_after_its_boot_and_keeps_a_copy(self):
         for _ in range(2 * ROUNDS):
             lost, heir, old = self.first, self.second, self.head(self.first)
@@ -445,6 +383,7 @@ class TwoRegions(RegionCase):
             self.lab.heal()
             self.assertIn(old, self.come_back(lost))
 
+    @pytest.mark.speed
     def test_a_region_that_was_declared_lost_but_runs_stops_when_it_hears_the_other(self):
         lost, heir, old = self.first, self.second, self.head(self.first)
         self.stage.cut()
@@ -463,6 +402,41 @@ class TwoRegions(RegionCase):
         self.settle(self.first)
         self.assert_nothing_lost("power cut", begun)
 
+
+@pytest.mark.release
+class DifficultTakeover(TwoRegions):
+    def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
+        lost, heir, leader = self.first, self.second, self.head(self.second)
+        mark = self.assert_row_arrives()
+        self.stage.off(lost)
+        self.lab.exec_(leader, "touch", f"{database.DATADIR}/build_completed.start",
+                       user=database.OWNER, check=True)
+        self.lab.exec_(leader, "kill", "-KILL", self.stage.postmaster(leader), check=True)
+        self.stage.wait(lambda: self.head(heir) not in ("", leader), 30, "another leader")
+        self.stage.command(heir, "takeover")
+        self.assertEqual(self.last_mark(self.head(heir)), mark)
+        self.stage.boot(lost)
+        self.come_back(lost)
+
+    @pytest.mark.speed
+    def test_data_that_cannot_be_kept_is_overwritten_only_on_request(self):
+        lost, heir, parent = self.first, self.second, os.path.dirname(database.DATADIR)
+        self.stage.cut()
+        self.take_over(heir)
+        self.lab.heal()
+        self.stage.wait(lambda: self.stage.region(lost).get("stance") == "replaced" and
+                        self.head(lost) and "Primary" not in self.stage.roles(lost).values(),
+                        60, f"{lost} has a leader")
+        leader = self.head(lost)
+        self.lab.exec_(leader, "chmod", "500", parent, check=True)
+        self.assertIn(f"{leader}: no copy can be kept",
+                      self.said(lost, "region", "follow", "--yes", "--timeout", "15"))
+        self.lab.exec_(leader, "test", "-s", f"{database.DATADIR}/global/pg_control", check=True)
+        self.lab.exec_(leader, "gaussha", "rebuild", leader, timeout=180, check=True)
+        self.lab.exec_(leader, "chmod", "700", parent, check=True)
+        self.settle(heir)
+
+    @pytest.mark.speed
     def test_booted_alone_the_leading_region_waits_for_a_takeover(self):
         begun = now_ms()
         for region in VIPS:
@@ -510,31 +484,76 @@ class TwoRegions(RegionCase):
         self.assertEqual(self.stage.postmaster(primary), process)
         self.assertEqual(self.last_mark(self.head(earlier)), mark)
 
-    def test_zz_separated_both_clusters_write_until_one_follows_again(self):
-        leader = self.head(self.second)
-        for region, nodes in self.stage.nodes.items():
-            self.lab.exec_(nodes[0], "pcs", "resource", "update", "db", "regions=", check=True)
-            self.stage.wait(lambda nodes=nodes: not any(
-                "region" in self.stage.keeper(node) for node in nodes), 30, f"{region} is alone")
-        self.stage.cut()
-        self.assertIn("promote --force makes it independent", self.said(self.second, "status"))
-        self.assertEqual(self.stage.writers(), [self.stage.keeper(
-            self.stage.live(self.first))["record"]["primary"]["name"]])
-        self.lab.exec_(leader, "gaussha", "promote", "--force", leader, "--yes", check=True)
-        self.stage.wait(lambda: len(self.stage.writers()) == 2, 60, "both clusters write")
-        self.lab.heal()
-        self.stage.introduce()
-        self.assertIn("both regions lead", self.said(self.first, "check"))
-        self.stage.never(lambda: len(self.stage.writers()) != 2, 3, "a primary was stopped")
-        away = self.take_out_with_own_row(leader) if NODES == 6 else None
-        self.stage.command(self.second, "follow")
-        if away:
-            self.stage.command(self.first, "switch")
-            self.lab.power_on(away)
-        self.settle(self.second if away else self.first)
+
+@pytest.mark.release
+class ThreeAndThree(TwoRegions):
+    """One node is off, which would leave a pair without a majority."""
+    NODES = 6
+
+    def assert_has_copy(self, node):
+        self.lab.exec_(node, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
+
+    def assert_waits_also_while_its_keeper_is_blind(self, node):
+        """The keeper's workers are stopped until the agent has noticed that."""
+        incarnation = f"{database.DATADIR}/gaussha.incarnation"
+        before = self.lab.exec_(node, "cat", incarnation, check=True).stdout
+
+        def is_noticed():
+            self.lab.exec_(node, "pkill", "-STOP", "-x", "gausshad-sql")
+            return any("the keeper has not examined its data" in line for line in self.lab.logs([node]))
+        self.stage.wait(lambda: f"gaussha rebuild {node}" in " ".join(
+            self.lab.exec_(node, "gaussha", "status").stdout.split()), 120, "status names the command")
+        self.lab.wait_until(is_noticed, 60, "the agent waits for its keeper")
+        self.lab.exec_(node, "pkill", "-CONT", "-x", "gausshad-sql")
+        self.assertEqual(self.lab.exec_(node, "cat", incarnation).stdout, before)
+
+    @pytest.mark.speed
+    def test_a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(self):
+        lost, heir, old = self.first, self.second, self.head(self.first)
         self.assert_row_arrives()
-        if away:
-            self.assert_has_copy(away)
+        self.stage.cut()
+        database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
+        self.lab.exec_(old, "chmod", "500", os.path.dirname(database.DATADIR), check=True)
+        self.stage.off(lost)
+        self.take_over(heir)
+        self.lab.heal()
+        others = [node for node in self.stage.nodes[lost] if node != old]
+        for node in others:
+            self.lab.power_on(node, services=False)
+        self.lab.start_services(others)
+        self.come_back(lost)
+        self.stage.command(heir, "switch")
+        self.lab.power_on(old)
+        self.assert_waits_also_while_its_keeper_is_blind(old)
+        self.lab.exec_(old, "chmod", "700", os.path.dirname(database.DATADIR), check=True)
+        self.settle(lost)
+        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
+                       f"rm -r {database.DATADIR}.before-*", check=True)
+
+    def test_commits_that_a_forced_promotion_gave_up_are_kept_in_the_other_region_and_after_a_switch(self):
+        first, old, leader = self.first, self.head(self.first), self.head(self.second)
+        witness, heir = (node for node in self.stage.nodes[first] if node != old)
+
+        def pcs_node(*words):
+            self.lab.exec_(heir, "pcs", "node", *words, timeout=120, check=True)
+        self.stage.drop_writer()
+        pcs_node("standby", heir, "--wait=90")
+        self.assert_row_arrives()
+        pcs_node("standby", witness, "--wait=90")
+        self.lab.power_off(old)
+        self.stage.wait(lambda: old not in (status := self.stage.status([heir])).online + status.unclean,
+                        60, f"{old} is fenced")
+        self.lab.exec_(witness, "rm", "-r", database.DATADIR, check=True)
+        pcs_node("unstandby", heir, witness)
+        self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
+                                               timeout=120).returncode == 0, 180, f"{heir} is promoted")
+        self.stage.wait(lambda: self.stage.is_following(self.second) and self.stage.writers(first),
+                        240, f"{self.second} follows {heir}")
+        self.assert_has_copy(leader)
+        self.stage.command(first, "switch")
+        self.lab.power_on(old)
+        self.settle(self.second)
+        self.assert_has_copy(old)
 
     def take_out_with_own_row(self, primary):
         """Returns a standby that is off, and whose keeper has stored a watermark."""
@@ -550,3 +569,12 @@ class TwoRegions(RegionCase):
         self.lab.power_off(node)
         database.sql(self.lab, self.head(self.first), "create table filler as select generate_series(1, 1000000)")
         return node
+
+    def test_a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(self):
+        away = self.take_out_with_own_row(self.separate_and_introduce())
+        self.stage.command(self.second, "follow")
+        self.stage.command(self.first, "switch")
+        self.lab.power_on(away)
+        self.settle(self.second)
+        self.assert_row_arrives()
+        self.assert_has_copy(away)

@@ -2,8 +2,7 @@
 """After a wrong DELETE, one command takes all nodes back to a backup.
 
 RESTORE_MB is the size of the table, 8 by default.  The lab needs seven times as much
-room; LAB_STATE names a larger place, which must not be below /var.  The cases build on
-each other, and the last ones may be left out."""
+room; LAB_STATE names a larger place, which must not be below /var."""
 import json
 import os
 import shlex
@@ -14,6 +13,7 @@ import pytest
 from tests.harness import database
 from tests.harness.kept import Kept
 from tests.harness.stage import LabError, now_ms
+from tests.harness.story import run_steps
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
@@ -37,10 +37,6 @@ class Restore(Kept):
         cls.stage.end_writing()
         cls.old = cls.stage.need_primary()
         cls.source, cls.absent = [node for node in cls.stage.names if node != cls.old]
-
-    def setUp(self):
-        if self._outcome.result.failures or self._outcome.result.errors:
-            self.skipTest("an earlier case has failed")
 
     def sql(self, node, *statements):
         return database.sql(self.lab, node, *statements, timeout=COPY_S)
@@ -137,7 +133,11 @@ class Restore(Kept):
                  f"restore_command = 'cp {ARCHIVE}/%f %p'\n"
                  f"recovery_target_time = '{time}'\nEND")
 
-    def test_a_a_backup_is_made_and_then_rows_are_deleted(self):
+    @pytest.mark.timeout(10 * COPY_S)
+    def test_deleted_rows_are_restored_and_the_restore_is_undone(self):
+        run_steps(self)
+
+    def step_a_backup_is_made_and_then_rows_are_deleted(self):
         """Each node has an archive of its own, so the primary's is copied."""
         self.load()
         for node in self.stage.names:
@@ -149,7 +149,7 @@ class Restore(Kept):
         self.sql(self.old, "insert into wide values (0, 'after the backup')")
         self.write_target(self.sql(self.old, "select clock_timestamp()"))
         self.sql(self.old, f"delete from wide where id between 1 and {DELETED}")
-        type(self).first_file = self.archive_all(self.old)
+        self.first_file = self.archive_all(self.old)
         for _ in range(2):
             self.archive_all(self.old)
         read = self.lab.command(self.old, "tar", "-C", ARCHIVE, "-c", ".", user=database.OWNER)
@@ -158,7 +158,7 @@ class Restore(Kept):
                         f"{shlex.join(read)} | {shlex.join(write)}"], check=True)
         self.wait_rows(self.stage.names, ROWS + 1 - DELETED)
 
-    def test_b_wrong_commands_change_nothing(self):
+    def step_wrong_commands_change_nothing(self):
         self.refused("there is no directory", "--yes", f"{DATADIR}.typo")
         self.refused("is not a data directory", "--yes", ARCHIVE)
         self.refused("pcs resource disable db", "--yes", DATADIR)
@@ -174,7 +174,7 @@ class Restore(Kept):
         self.assertEqual(self.stage.need_primary(), self.old)
         self.assertTrue(self.stage.is_whole())
 
-    def test_c_the_rows_are_back_though_the_command_is_interrupted_and_a_node_is_off(self):
+    def step_the_rows_are_back_though_the_command_is_interrupted_and_a_node_is_off(self):
         self.lab.power_off(self.absent)
         self.stage.wait(lambda: self.absent not in self.stage.status().unclean and
                         self.absent not in self.stage.status().online, 60, "it is fenced")
@@ -213,14 +213,14 @@ class Restore(Kept):
         self.assertIn("gaussha restore, by root",
                       self.lab.exec_(self.old, "gaussha", "history").stdout)
 
-    def test_d_the_archive_has_the_new_wal_under_the_old_names(self):
+    def step_the_archive_has_the_new_wal_under_the_old_names(self):
         last = self.archive_all(self.source)
         for name in self.own(self.source, f"ls {DATADIR}/pg_xlog").split():
             if len(name) == len(last) and self.first_file <= name <= last:
                 self.own(self.source, f"cmp {DATADIR}/pg_xlog/{name} {ARCHIVE}/{name}")
         self.assertEqual(len(self.own(self.source, f"ls {ARCHIVE}/{self.first_file}*").split()), 2)
 
-    def test_e_the_node_that_was_off_is_rebuilt_and_the_rows_stay_after_a_failover(self):
+    def step_the_node_that_was_off_is_rebuilt_and_the_rows_stay_after_a_failover(self):
         self.lab.power_on(self.absent)
         self.stage.wait_whole(COPY_S)
         self.assertEqual(self.kept(self.absent), self.kept(self.old))
@@ -234,7 +234,7 @@ class Restore(Kept):
         self.assertIn("has replaced the data already", self.restore("--yes", RESTORED).stdout)
         self.assertEqual(self.stage.need_primary(), fault.new)
 
-    def test_f_the_kept_data_is_restored_in_place_and_that_undoes_it(self):
+    def step_the_kept_data_is_restored_in_place_and_that_undoes_it(self):
         kept = self.kept(self.old)[0]
         if self.stage.need_primary() != self.old:
             self.lab.exec_(self.old, "gaussha", "switchover", "--to", self.old, check=True,

@@ -1,20 +1,25 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What an administrator does with standbys while clients write: names those that
-are weak, restarts and rebuilds them, compares them, and lets a disk fill."""
+are weak, restarts and rebuilds them, compares them, lets a disk fill, drains the
+primary before a switchover, and collects a report."""
+import base64
+import io
 import json
+import subprocess
+import tarfile
+import xml.etree.ElementTree
 
 import pytest
 
-from tests.harness import database
-from tests.harness.draining import Draining
-from tests.harness.kept import Kept
-from tests.harness.reporting import Reporting
-from tests.harness.stage import now_ms
-from tests.lab.cluster import CLIENT, address
+from tests.harness import database, speed
+from tests.harness.lossless import Lossless
+from tests.harness.stage import FAILOVER_S, now_ms
+from tests.lab.cluster import CLIENT, VIP, address
 
 pytestmark = pytest.mark.rotating
 
-DELAY_S = 40
+DELAY_S = 3 * FAILOVER_S    # a failover that waited for the replay would time out
+SETTING = "default_transaction_read_only"
 ARCHIVE = "/var/lib/opengauss/archive"
 ARCHIVER = "/usr/libexec/gaussha/gaussha-archive"
 # Writes what is posted to it into a file, a line each.
@@ -32,22 +37,15 @@ class Hook(http.server.BaseHTTPRequestHandler):
 
 http.server.HTTPServer(("", 8080), Hook).serve_forever()
 """
+FENCE_SECRET, SQL_SECRET, ROOTS_SECRET = "Fence-4711", "Sql@4711x", "only-root-reads-this"
+# A resource that Pacemaker does not start.
+DEVICE = f"""<primitive id="spare" class="ocf" provider="pacemaker" type="Dummy">
+<meta_attributes id="spare-m"><nvpair id="spare-r" name="target-role" value="Stopped"/></meta_attributes>
+<instance_attributes id="spare-i"><nvpair id="spare-p" value="{FENCE_SECRET}" name="passwd"/>
+</instance_attributes></primitive>"""
 
 
-class Standbys(Draining, Reporting, Kept):
-
-    def setUp(self):
-        self.stage.wait_whole()
-        self.primary = self.stage.need_primary()
-        self.standbys = [node for node in self.stage.names if node != self.primary]
-        self.begun_ms = now_ms()
-
-    def tearDown(self):
-        """Whatever was done, clients lost nothing."""
-        self.stage.wait_answer(now_ms(), 60)
-        fault = type("Fault", (), {"begun_ms": self.begun_ms, "answered_ms": now_ms()})
-        judged = self.stage.judge(fault)
-        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+class Standbys(Lossless):
 
     def gaussha(self, *words, timeout=120):
         return self.lab.exec_("n1", "gaussha", *words, timeout=timeout)
@@ -70,14 +68,23 @@ class Standbys(Draining, Reporting, Kept):
             return None
         return {one["name"] for one in rules[0]["groups"][0]["of"]}
 
-    def wait(self, what, holds, timeout=40):
-        self.lab.wait_until(holds, timeout, what, 0.25)
+    def wait(self, what, holds, timeout=60):
+        return self.lab.wait_until(holds, timeout, what, 0.25)
 
     def reload(self, node, setting):
         database.finish("gs_guc reload", {node: database.own(
             self.lab, node, "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)})
 
-    def test_1_commits_do_not_wait_for_a_standby_that_replays_late(self):
+    def psql(self, *words):
+        return "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", *words, database.conninfo(VIP)
+
+    def client(self, statement):
+        return self.lab.exec_("client", *self.psql("-c", statement))
+
+
+class Candidates(Standbys):
+    @pytest.mark.speed
+    def test_commits_do_not_wait_for_a_standby_that_replays_late(self):
         late, other = self.standbys
         self.wait("both are counted on", lambda: self.counted_on() == {late, other})
         self.addCleanup(self.reload, late, "recovery_min_apply_delay=0")
@@ -90,12 +97,13 @@ class Standbys(Draining, Reporting, Kept):
         fault = self.stage.kill_primary()
         self.assertEqual(fault.new, other)
         # Sometimes the old primary must be rebuilt first, and is all there is to wait for.
-        self.assertLess(self.stage.judge(fault)["silence_s"], DELAY_S / 2)
+        speed.limit(self.stage.judge(fault)["silence_s"], 20, "clients' wait")
         self.reload(late, "recovery_min_apply_delay=0")
-        self.stage.wait_whole()
-        self.wait("it is counted on again", lambda: late in (self.counted_on() or ()))
+        # openGauss applies the former delay to the commit that is waiting.
+        self.stage.wait_whole(DELAY_S + 60)
+        self.wait("it is counted on again", lambda: late in (self.counted_on() or ()), DELAY_S + 60)
 
-    def test_2_who_is_named_is_never_synchronous_never_promoted_or_the_last(self):
+    def test_who_is_named_is_never_synchronous_never_promoted_or_the_last(self):
         one, two = self.standbys
         self.stage.update_database(f"never_sync={one}", f"never_promoted={two}")
         self.wait(f"only {two} is counted on", lambda: self.counted_on() == {two})
@@ -113,77 +121,7 @@ class Standbys(Draining, Reporting, Kept):
         self.wait("Pacemaker knows both again",
                   lambda: self.lab.attribute(one, "master-db") == "200")
 
-    def set_locks(self, number):
-        for node in self.stage.names:
-            database.finish("gs_guc set", {node: database.own(
-                self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
-                f"max_locks_per_transaction={number}")})
-
-    def test_8_fewer_locks_come_first_to_the_primary(self):
-        """No standby starts with fewer than its primary has."""
-        self.set_locks(300)
-        self.said("restart")
-        self.stage.wait_whole()
-        self.set_locks(200)
-        refused = self.gaussha("restart")
-        self.assertEqual(refused.returncode, 1, refused.stdout)
-        self.assertIn("restart the primary first", refused.stderr)
-        primary = self.stage.need_primary()
-        self.said("pause")
-        self.lab.exec_("n1", "pcs", "resource", "unmanage", "db", "--monitor", check=True)
-        database.finish("gs_ctl restart", {primary: database.own(
-            self.lab, primary, "gs_ctl", "restart", "-D", database.DATADIR, "-M", "primary")})
-        self.wait("Pacemaker knows the primary again",
-                  lambda: self.lab.attribute(primary, "master-db") == "1000")
-        self.lab.exec_("n1", "pcs", "resource", "manage", "db", "--monitor", check=True)
-        self.said("resume")
-        self.said("restart")
-        for node in self.stage.names:
-            self.assertEqual(database.sql(self.lab, node, "show max_locks_per_transaction"),
-                             "200")
-
-    def test_3_a_changed_setting_comes_by_restarts_one_after_the_other(self):
-        for node in self.stage.names:
-            database.finish("gs_guc set", {node: database.own(
-                self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
-                "max_connections=210")})
-        self.wait("all say that it waits", lambda: all(
-            node.get("waits_for_restart") == "max_connections"
-            for node in self.status()["nodes"]))
-        self.assertIn("settings of n1 wait for a restart (gaussha restart): max_connections",
-                      self.said("status"))
-        plan = self.said("restart", "--dry-run").splitlines()[-1]
-        self.assertRegex(plan, rf"^n\d and n\d will be restarted, one by one, then {self.primary}, "
-                               "by a switchover$")
-        before = {node["name"]: node["began_us"] for node in self.status()["nodes"]}
-        self.assertIn(f"{self.primary} is restarted", self.said("restart"))
-        for node in self.status()["nodes"]:
-            self.assertGreater(node["began_us"], before[node["name"]])
-            self.assertEqual(database.sql(self.lab, node["name"], "show max_connections"), "210")
-        self.wait("no node waits for a restart", lambda: all(
-            node.get("waits_for_restart") == "" for node in self.status()["nodes"]))
-        self.assertIn("gaussha restart, by root", self.said("history"))
-        self.assertEqual(self.stage.wait_no_complaint(), [])
-
-    def test_4_a_standby_is_rebuilt_from_another_when_a_person_wants_it(self):
-        target, source = self.standbys
-        before = self.node(target)["data"]
-        done = self.said("rebuild", target, "--from", source, "--timeout", "90")
-        self.assertIn(f"{target} is rebuilt", done)
-        self.wait("it has other data", lambda: self.node(target).get("data", before) != before)
-        log = self.lab.exec_(target, "sh", "-c", "cat /run/gaussha/gs_ctl-build-*.log").stdout
-        self.assertIn(f"try host({address(source)})", log)
-        self.wait("clients may read on it again",
-                  lambda: not self.node(target)["inconsistent"])
-        said = "\n".join(self.lab.logs([target]))
-        self.assertLess(0, said.find("no clients are sent here to read"))
-        self.assertLess(said.find("no clients are sent here to read"),
-                        said.find("clients may read here"))
-        refused = self.gaussha("rebuild", self.primary)
-        self.assertEqual(refused.returncode, 1)
-        self.assertIn(f"{self.primary} is the primary", refused.stderr)
-
-    def test_5_the_next_primary_is_compared_with_this_one(self):
+    def test_the_next_primary_is_compared_with_this_one(self):
         target = self.standbys[0]
         self.assertIn(f"{target} does not differ from {self.primary}",
                       self.said("switchover", "--dry-run", "--to", target))
@@ -195,43 +133,7 @@ class Standbys(Draining, Reporting, Kept):
         self.lab.exec_(target, "sed", "-i", "/ other /d", rules, check=True)
         self.wait("they are equal again", lambda: not self.node(target)["unlike_primary"])
 
-    def test_6_before_the_disk_is_full_writes_stop_and_come_back(self):
-        """Any disk is fuller than 1 %."""
-        self.stage.update_database("disk_warning=1")
-        self.wait("status says so", lambda: f"the disk of {self.primary} is" in self.said("status"))
-        self.wait("crm_mon says so", lambda: "the disk of the database is" in self.lab.exec_(
-            "n1", "crm_mon", "-1").stdout)
-        self.stage.update_database("read_only_at=1")
-        self.wait("the primary takes no writes", lambda: self.node(self.primary).get("read_only"))
-        self.assertIn(f"{self.primary} takes no writes", self.said("status"))
-        self.stage.update_database("read_only_at=99", "disk_warning=80")
-        self.wait("it takes them again", lambda: not self.node(self.primary)["read_only"])
-        self.stage.update_database("read_only_at=0")
-
-    def test_7_people_are_told_of_a_new_primary(self):
-        # The client has the host's files: what is left there is read by the next run.
-        path, heard = "/var/log/pacemaker/alerts.log", f"{self.lab.state}/alerts.json"
-        agent = "/usr/libexec/gaussha/gaussha-alert"
-        server = self.lab.popen("client", "python3", "-c", LISTENER, heard)
-        try:
-            self.lab.exec_("n1", "pcs", "alert", "create", "id=gaussha", f"path={agent}",
-                           check=True)
-            for recipient in (path, f"http://{CLIENT}:8080/hook"):
-                self.lab.exec_("n1", "pcs", "alert", "recipient", "add", "gaussha",
-                               f"value={recipient}", check=True)
-            target = self.standbys[0]
-            self.said("switchover", "--to", target)
-            told = f"db: {target} is the primary"
-            self.wait("a file has it", lambda: told in self.lab.exec_(
-                target, "cat", path).stdout)
-            self.wait("a web address has it", lambda: json.loads(self.lab.exec_(
-                "client", "grep", "-m1", told, heard).stdout or "{}").get("node") == target)
-        finally:
-            self.lab.exec_("n1", "pcs", "alert", "remove", "gaussha")
-            server.kill()
-            server.communicate()
-
-    def test_9_a_paused_replay_is_told_beforehand_and_resumed_for_a_failover(self):
+    def test_a_paused_replay_is_told_beforehand_and_resumed_for_a_failover(self):
         paused, other = self.standbys
         database.sql(self.lab, paused, "select pg_xlog_replay_pause()")
         told = f"replay is paused on {paused}"
@@ -267,7 +169,7 @@ class Standbys(Draining, Reporting, Kept):
         for _ in range(count):
             database.sql(self.lab, node, "select pg_switch_xlog()")
 
-    def test_a_the_archive_has_no_gap_after_a_failover(self):
+    def test_the_archive_has_no_gap_after_a_failover(self):
         """The old primary could not archive its last files; each node has an archive."""
         for node in self.stage.names:
             self.lab.exec_(node, "mkdir", "-p", ARCHIVE, user="omm", check=True)
@@ -291,3 +193,264 @@ class Standbys(Draining, Reporting, Kept):
         self.stage.power_on(fault.old)
         for node in self.stage.names:
             self.reload(node, "archive_mode=off")
+
+
+class Maintenance(Standbys):
+    def set_locks(self, number):
+        for node in self.stage.names:
+            database.finish("gs_guc set", {node: database.own(
+                self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
+                f"max_locks_per_transaction={number}")})
+
+    def test_fewer_locks_come_first_to_the_primary(self):
+        """No standby starts with fewer than its primary has."""
+        self.set_locks(300)
+        self.said("restart")
+        self.stage.wait_whole()
+        self.set_locks(200)
+        refused = self.gaussha("restart")
+        self.assertEqual(refused.returncode, 1, refused.stdout)
+        self.assertIn("restart the primary first", refused.stderr)
+        primary = self.stage.need_primary()
+        self.said("pause")
+        self.lab.exec_("n1", "pcs", "resource", "unmanage", "db", "--monitor", check=True)
+        database.finish("gs_ctl restart", {primary: database.own(
+            self.lab, primary, "gs_ctl", "restart", "-D", database.DATADIR, "-M", "primary")})
+        self.wait("Pacemaker knows the primary again",
+                  lambda: self.lab.attribute(primary, "master-db") == "1000")
+        self.lab.exec_("n1", "pcs", "resource", "manage", "db", "--monitor", check=True)
+        self.said("resume")
+        self.said("restart")
+        for node in self.stage.names:
+            self.assertEqual(database.sql(self.lab, node, "show max_locks_per_transaction"),
+                             "200")
+
+    def test_a_changed_setting_comes_by_restarts_one_after_the_other(self):
+        for node in self.stage.names:
+            database.finish("gs_guc set", {node: database.own(
+                self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
+                "max_connections=210")})
+        self.wait("all say that it waits", lambda: all(
+            node.get("waits_for_restart") == "max_connections"
+            for node in self.status()["nodes"]))
+        self.assertIn("settings of n1 wait for a restart (gaussha restart): max_connections",
+                      self.said("status"))
+        plan = self.said("restart", "--dry-run").splitlines()[-1]
+        self.assertRegex(plan, rf"^n\d and n\d will be restarted, one by one, then {self.primary}, "
+                               "by a switchover$")
+        before = {node["name"]: node["began_us"] for node in self.status()["nodes"]}
+        self.assertIn(f"{self.primary} is restarted", self.said("restart"))
+        for node in self.status()["nodes"]:
+            self.assertGreater(node["began_us"], before[node["name"]])
+            self.assertEqual(database.sql(self.lab, node["name"], "show max_connections"), "210")
+        self.wait("no node waits for a restart", lambda: all(
+            node.get("waits_for_restart") == "" for node in self.status()["nodes"]))
+        self.assertIn("gaussha restart, by root", self.said("history"))
+        self.assertEqual(self.stage.wait_no_complaint(), [])
+
+    @pytest.mark.smoke
+    def test_a_standby_is_rebuilt_from_another_when_a_person_wants_it(self):
+        target, source = self.standbys
+        before = self.node(target)["data"]
+        done = self.said("rebuild", target, "--from", source, "--timeout", "90")
+        self.assertIn(f"{target} is rebuilt", done)
+        self.wait("it has other data", lambda: self.node(target).get("data", before) != before)
+        log = self.lab.exec_(target, "sh", "-c", "cat /run/gaussha/gs_ctl-build-*.log").stdout
+        self.assertIn(f"try host({address(source)})", log)
+        self.wait("clients may read on it again",
+                  lambda: not self.node(target)["inconsistent"])
+        said = "\n".join(self.lab.logs([target]))
+        self.assertLess(0, said.find("no clients are sent here to read"))
+        self.assertLess(said.find("no clients are sent here to read"),
+                        said.find("clients may read here"))
+        refused = self.gaussha("rebuild", self.primary)
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn(f"{self.primary} is the primary", refused.stderr)
+
+    def test_before_the_disk_is_full_writes_stop_and_come_back(self):
+        """Any disk is fuller than 1 %."""
+        self.stage.update_database("disk_warning=1")
+        self.wait("status says so", lambda: f"the disk of {self.primary} is" in self.said("status"))
+        self.wait("crm_mon says so", lambda: "the disk of the database is" in self.lab.exec_(
+            "n1", "crm_mon", "-1").stdout)
+        self.stage.update_database("read_only_at=1")
+        self.wait("the primary takes no writes", lambda: self.node(self.primary).get("read_only"))
+        self.assertIn(f"{self.primary} takes no writes", self.said("status"))
+        self.stage.update_database("read_only_at=99", "disk_warning=80")
+        self.wait("it takes them again", lambda: not self.node(self.primary)["read_only"])
+        self.stage.update_database("read_only_at=0")
+
+    def test_people_are_told_of_a_new_primary(self):
+        # The client has the host's files: what is left there is read by the next run.
+        path, heard = "/var/log/pacemaker/alerts.log", f"{self.lab.state}/alerts.json"
+        agent = "/usr/libexec/gaussha/gaussha-alert"
+        server = self.lab.popen("client", "python3", "-c", LISTENER, heard)
+        try:
+            self.lab.exec_("n1", "pcs", "alert", "create", "id=gaussha", f"path={agent}",
+                           check=True)
+            for recipient in (path, f"http://{CLIENT}:8080/hook"):
+                self.lab.exec_("n1", "pcs", "alert", "recipient", "add", "gaussha",
+                               f"value={recipient}", check=True)
+            target = self.standbys[0]
+            self.said("switchover", "--to", target)
+            told = f"db: {target} is the primary"
+            self.wait("a file has it", lambda: told in self.lab.exec_(
+                target, "cat", path).stdout)
+            self.wait("a web address has it", lambda: json.loads(self.lab.exec_(
+                "client", "grep", "-m1", told, heard).stdout or "{}").get("node") == target)
+        finally:
+            self.lab.exec_("n1", "pcs", "alert", "remove", "gaussha")
+            server.kill()
+            server.communicate()
+
+
+class Draining(Standbys):
+    """gaussha switchover --wait."""
+
+    def can_write(self):
+        return self.client("insert into drained values (0)").returncode == 0
+
+    def begin_transaction(self, value):
+        self.client("create table drained (value int)")
+        session = self.lab.popen("client", *self.psql(), stdin=subprocess.PIPE)
+        self.addCleanup(session.communicate, timeout=20)
+        session.stdin.write(f"begin; insert into drained values ({value});\nselect 'open';\n")
+        session.stdin.flush()
+        self.assertEqual(session.stdout.readline(), "open\n")
+        return session
+
+    def begin_waiting(self, node, *words):
+        self.wait("a switchover is possible", lambda: self.lab.exec_(
+            node, "gaussha", "switchover", "--dry-run", *words).returncode == 0)
+        command = self.lab.popen(node, "gaussha", "switchover", "--wait", "300", *words)
+        self.addCleanup(command.wait)
+        self.addCleanup(command.kill)
+        self.assertIn("new transactions are read-only, waiting for", command.stdout.readline())
+        return command
+
+    def in_file(self, node):
+        return self.lab.exec_(node, "sed", "-n", rf"s/^{SETTING} *= *'*\([A-Za-z]*\).*/\1/p",
+                              f"{database.DATADIR}/postgresql.conf", check=True).stdout.split()
+
+    def wait_off_everywhere(self):
+        self.stage.wait_whole()
+        self.wait("no node keeps the setting", lambda: all(
+            self.in_file(node) in ([], ["off"])
+            and database.sql(self.lab, node, f"show {SETTING}") == "off"
+            for node in self.stage.names))
+
+    def test_drain_lets_a_transaction_end_and_no_new_one_write(self):
+        target, other = self.standbys
+        session = self.begin_transaction(1)
+        command = self.begin_waiting(other, "--to", target)
+        self.assertIn("read-only transaction", self.client("insert into drained values (2)").stderr)
+        self.assertIn("a switchover waits for running transactions", self.said("status"))
+        session.stdin.write("insert into drained values (1); commit;\nselect 'done';\n")
+        session.stdin.flush()
+        self.assertEqual(session.stdout.readline(), "done\n")
+        out, err = command.communicate(timeout=50)
+        self.assertEqual(command.returncode, 0, out + err)
+        self.assertIn("all running transactions have ended", out)
+        self.assertEqual(database.sql(self.lab, target, f"show {SETTING}"), "off")
+        self.wait("its rows are there",
+                  lambda: self.client("select sum(value) from drained").stdout == "2\n")
+        self.wait_off_everywhere()
+
+    @pytest.mark.speed
+    def test_drain_ends_when_its_command_its_keeper_or_its_primary_is_killed(self):
+        self.begin_transaction(3)
+        for with_keeper in (False, True):
+            command = self.begin_waiting(self.primary)
+            command.kill()
+            if with_keeper:
+                self.keepers.signal(self.primary, "KILL")
+            # The deadline is far below that of --wait.
+            speed.limit(self.wait("writes resume", self.can_write), 15, "time until writes resume")
+        command = self.begin_waiting(self.standbys[0])
+        self.stage.kill_primary()
+        self.assertIn("the primary was lost during the wait", command.communicate(timeout=30)[1])
+        self.assertTrue(self.can_write())
+        self.wait_off_everywhere()
+
+    def test_drain_is_limited_in_time_and_keeps_an_administrators_setting(self):
+        target = self.standbys[0]
+        self.begin_transaction(4)
+        self.reload(self.primary, f"{SETTING}=on")
+        self.wait("the standby has it", lambda: self.in_file(target) == ["on"])
+        self.assertIn("the time is over", self.said("switchover", "--wait", "1", "--to", target))
+        self.assertEqual(database.sql(self.lab, target, f"show {SETTING}"), "on")
+        self.assertEqual(self.in_file(target), ["on"])
+        for node in self.stage.names:
+            self.wait(f"{node} runs", lambda node=node: self.node(node)["answered"])
+            self.reload(node, f"{SETTING}=off")
+        self.wait_off_everywhere()
+
+
+class Reporting(Standbys):
+    """gaussha report."""
+
+    def report(self, node, *words):
+        """What the command printed, and the archive's files as {"n1/cib.xml": text}."""
+        out = self.lab.exec_(node, "gaussha", "report", *words, timeout=120, check=True).stdout
+        path = out.split()[-1]
+        self.assertEqual(self.lab.exec_(node, "stat", "-c", "%a %U", path).stdout, "600 root\n")
+        packed = base64.b64decode(self.lab.exec_(node, "base64", path, check=True).stdout)
+        self.lab.exec_(node, "rm", path, check=True)
+        self.assertEqual(self.lab.exec_(node, "find", "/var/tmp", "/run", "-maxdepth", "1",
+                                        "-name", "*gaussha-collect*").stdout, "")
+        with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
+            return out, {one.name.partition("/")[2]: archive.extractfile(one).read().decode(
+                errors="replace") for one in archive if one.isfile()}
+
+    def plant_secrets(self):
+        self.lab.exec_("n1", "cibadmin", "--create", "--scope", "resources", "--xml-pipe",
+                       stdin=DEVICE, check=True)
+        self.addCleanup(self.lab.exec_, "n1", "cibadmin", "--delete", "--xml-text",
+                        '<primitive id="spare"/>')
+        self.client(f"create user 4711 password\n'{SQL_SECRET}'")
+        logs = database.sql(self.lab, "n2", "show log_directory")
+        self.lab.exec_("n2", "sh", "-ec", f"""
+            logger -t pacemaker-fenced 'stderr: ipmitool -P {FENCE_SECRET} failed'
+            cd {database.DATADIR}; mkdir -p {logs}; cd {logs}
+            echo {ROOTS_SECRET} >roots.log; chmod 600 roots.log; ln -s roots.log link.log
+            echo '2001-01-01 00:00:00 long ago' >large.log
+            head -c 300000 /dev/urandom | base64 | sed "s/^/$(date '+%F %T') /" >>large.log
+            echo 'last line' >>large.log; chown {database.OWNER} large.log""", check=True)
+
+    def test_report_has_all_nodes_and_no_secret(self):
+        self.plant_secrets()
+        out, files = self.report("n1", "--since", "1h")
+        self.assertIn("Nodes: n1 n2 n3\n", out)
+        for node in self.stage.names:
+            self.assertEqual(json.loads(files[f"{node}/status.json"])["databases"][0]["name"], "db")
+            xml.etree.ElementTree.fromstring(files[f"{node}/cib.xml"])
+            for name, word in (("messages", "gausshad"), ("corosync.log", "TOTEM"),
+                               ("pacemaker.log", "pacemaker-controld"), ("history.txt", "TERM"),
+                               ("check.txt", "\n"), ("corosync.conf", "nodelist"),
+                               ("db-postgresql.conf", "replconninfo1")):
+                self.assertIn(word, files.get(f"{node}/{name}", ""), files.get(f"{node}/notes.txt"))
+        self.assertTrue(any(name.startswith("n2/gaussha-gs_ctl-") for name in files))
+        self.assertIn("ipmitool -P ****", files["n2/messages"])
+        self.assertTrue(any("create user 4711 password [removed]" in text for name, text
+                            in files.items() if name.startswith(f"{self.primary}/db-")))
+        self.assertTrue(files["n2/db-large.log"].endswith("last line\n"))
+        self.assertIn("roots.log: Permission denied", files["n2/notes.txt"])
+        for word in (FENCE_SECRET, SQL_SECRET, ROOTS_SECRET, "long ago"):
+            self.assertEqual([name for name, text in files.items() if word in text], [], word)
+
+    def test_report_names_missing_nodes_and_needs_no_cluster(self):
+        down = self.standbys[0]
+        self.addCleanup(self.lab.start_services, [down], "pacemaker")
+        for service in ("pacemaker", "corosync", "gausshad"):
+            self.lab.exec_(down, "systemctl", "stop", service, check=True)
+        version = f"{database.DATADIR}/PG_VERSION"
+        self.lab.exec_(down, "mv", version, f"{version}.away", check=True)
+        self.addCleanup(self.lab.exec_, down, "mv", f"{version}.away", version, check=True)
+        out, files = self.report(down)
+        self.assertIn(f"Nodes: {down}\n", out)
+        self.assertIn(f"Missing: {self.primary}: not asked", out)
+        self.assertIn("replconninfo1", files[f"{down}/db-postgresql.conf"])
+        self.assertIn("gausshad", files[f"{down}/messages"])
+        out, files = self.report(self.primary, "--since", "1m")
+        self.assertIn(f"Missing: {down}: no answer", files["summary.txt"])
+        self.assertIn(f"{self.standbys[1]}/status.txt", files)

@@ -63,19 +63,13 @@ class Unproven(Healing):
                      f"insert into precious values ('{row}')", *more)
         self.as_owner(node, "gs_ctl", "stop", "-D", DATADIR)
 
-    def give_another_database(self, node, row):
-        self.take_out(node)
-        self.as_owner(node, "gs_initdb", "-D", f"{DATADIR}.new", "--nodename=dn", "-E", "UTF-8",
-                      "--locale=C", "-U", database.OWNER, "-w", database.PASSWORD)
-        self.as_owner(node, "sh", "-ec", f"cd {DATADIR}; cp postgresql.conf pg_hba.conf {DATADIR}.new; "
-                      f"cd ..; rm -r {DATADIR}; mv {DATADIR}.new {DATADIR}")
-        self.write_by_hand(node, row)
-
     def assert_kept(self, node, row):
         self.stage.wait_whole(BUILT_S)
         copy, = self.copies(node)
-        self.assertTrue(self.has(node, copy, row))
+        self.assertTrue(self.has(node, copy, row), f"{copy} on {node} lacks {row}")
 
+
+class Proof(Unproven):
     def test_an_old_primary_is_rebuilt_without_a_copy_after_a_failover(self):
         old = self.primary
         database.sql(self.lab, old, "create table untold (a int)")
@@ -94,6 +88,14 @@ class Unproven(Healing):
         self.assertTrue(self.logged(old, "The standby is rebuilt from the primary"))
         self.assertEqual(self.copies(old), [])
         self.assertNotIn(LOST, self.said(old, "status"))
+
+    def give_another_database(self, node, row):
+        self.take_out(node)
+        self.as_owner(node, "gs_initdb", "-D", f"{DATADIR}.new", "--nodename=dn", "-E", "UTF-8",
+                      "--locale=C", "-U", database.OWNER, "-w", database.PASSWORD)
+        self.as_owner(node, "sh", "-ec", f"cd {DATADIR}; cp postgresql.conf pg_hba.conf {DATADIR}.new; "
+                      f"cd ..; rm -r {DATADIR}; mv {DATADIR}.new {DATADIR}")
+        self.write_by_hand(node, row)
 
     def test_another_database_is_kept_beside_the_new_copy(self):
         self.give_another_database(self.standby, "of-another-database")
@@ -114,6 +116,89 @@ class Unproven(Healing):
         self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
         self.assertNotIn(command, self.said(self.primary, "status"))
 
+    def test_a_requested_rebuild_waits_until_another_standby_has_the_commits(self):
+        node, slow = self.standbys(self.primary)
+        self.lab.exec_(slow, "nft", "add table inet slow; add chain inet slow i { type filter hook input priority -10; }; "
+                       f"add rule inet slow i tcp sport {database.PORT + 1} limit rate over 300 kbytes/second drop",
+                       check=True)
+        try:
+            database.load(self.lab, self.primary, 30)
+            server = self.stage.postmaster(node)
+            self.assertIn("has not begun", self.said(self.primary, "rebuild", node, "--timeout", "12"))
+            self.assertEqual(self.stage.postmaster(node), server)
+        finally:
+            self.lab.exec_(slow, "nft", "delete table inet slow", check=True)
+        self.stage.wait(lambda: not self.stage.is_whole(), 90, "the rebuild begins")
+        self.stage.wait_whole(BUILT_S)
+
+    def test_a_full_build_spares_what_a_link_leads_to(self):
+        node = self.standby
+        self.as_owner(node, "sh", "-ec", f"mkdir {PARENT}/shared; echo spared >{PARENT}/shared/file; "
+                      f"ln -s {PARENT}/shared {DATADIR}/archive")
+        self.addCleanup(self.lab.exec_, node, "rm", f"{DATADIR}/archive")
+        self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
+        self.assertTrue(self.has(node, f"{DATADIR}/archive/file", "spared"))
+
+    def commit_and_wait_for_the_watermark(self, row):
+        """Returns when the primary's keeper has stored a position behind this commit."""
+        database.sql(self.lab, self.primary, "create table late (what text)", f"insert into late values ('{row}')")
+        seen = set()
+
+        def is_written_thrice():
+            seen.add(self.lab.exec_(self.primary, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout)
+            return len(seen) > 3
+        self.stage.wait(is_written_thrice, 60, "the watermark follows the commits")
+
+    def raise_view(self, node, by):
+        """So that the old primary returns with a record that seems to be the newest."""
+        def view():
+            return self.keepers.status(self.primary)["view"]
+        wanted = view()["number"] + by
+        while view()["number"] < wanted:
+            before = view()["number"]
+            self.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
+            self.stage.wait(lambda before=before: view()["active"] and view()["number"] > before,
+                            60, "a new view is active")
+
+    def test_with_a_witness_set_back_to_a_snapshot_the_old_primary_is_kept_and_the_loss_is_named(self):
+        old, (restored, away), begun = self.primary, self.standbys(self.primary), now_ms()
+        disks = f"{self.lab.state}/{restored}"
+        self.lab.power_off(restored)
+        subprocess.run(["cp", "-a", disks, f"{disks}.snapshot"], check=True)
+        self.stage.wait(lambda: restored not in self.stage.status().online + self.stage.status().unclean,
+                        60, f"{restored} is fenced")
+        self.stage.power_on(restored)
+        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count again")
+        self.lab.power_off(away)
+        self.raise_view(restored, by=6)
+        self.stage.wait_answer(now_ms(), 60)
+        self.commit_and_wait_for_the_watermark("after-the-snapshot")
+        self.lab.power_off(restored)
+        self.lab.power_off(old)
+        shutil.rmtree(disks)
+        os.rename(f"{disks}.snapshot", disks)
+        self.lab.power_on(restored)
+        self.lab.power_on(away)
+        self.stage.wait(self.stage.served, 120, "a standby is promoted")
+        new = self.stage.need_primary()
+        self.lab.power_on(old)
+        self.assert_kept(old, "after-the-snapshot")
+        self.stage.wait_answer(now_ms(), 60)
+        self.assertGreater(self.stage.judge(Fault("snapshot", begun, now_ms(), old, new))["lost"], 0)
+        for node in (old, new):
+            self.assertIn(f"{LOST}: the primary is missing the WAL that {old} had", self.said(node, "status"))
+            self.assertIn(f"acknowledged commits were lost ({old} had", self.said(node, "history"))
+        self.assertIn(LOST, self.faults(new))
+        self.delete_copies(old)
+        self.stage.wait(lambda: LOST not in self.said(new, "status"), 30, "status is quiet again")
+        self.assertIn("acknowledged commits were lost", self.said(new, "history"))
+        # A new journal, because the present one has the lost commits.
+        self.stage.end_writing()
+        self.stage.begin_writing()
+
+
+@pytest.mark.release
+class StartedByHand(Unproven):
     def test_commits_of_a_server_that_was_started_by_hand_are_kept(self):
         for node in (self.standby, self.primary):
             self.take_out(node)
@@ -124,6 +209,58 @@ class Unproven(Healing):
             self.put_back(node)
             self.assert_kept(node, "written-by-hand")
 
+    def test_commits_by_hand_are_kept_if_their_node_is_promoted_and_fails_before_it_is_copied(self):
+        node, begun = self.primary, now_ms()
+        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.write_by_hand(node, "never-sent")
+        self.addCleanup(self.lab.heal)
+        for other in self.standbys(node):
+            self.lab.cut(node, other, net="service")
+        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
+        # Pacemaker's promote action does not end before a standby has the WAL.
+        self.stage.wait(lambda: any(line.split()[:3] == [node, "online", "Primary"] for line in self.lab.exec_(
+            node, "gaussha", "status").stdout.splitlines()), 90, f"{node} is promoted")
+        self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
+        self.lab.power_off(node)
+        self.lab.heal()
+        self.stage.settled("power-off", begun, node, lambda new: new != node)
+        self.lab.power_on(node)
+        self.assert_kept(node, "never-sent")
+
+    def test_a_standby_with_more_wal_by_hand_is_not_promoted_over_commits_that_it_lacks(self):
+        old, node = self.primary, self.standby
+        self.stage.end_writing()
+        self.take_out(node)
+        database.sql(self.lab, old, "create table lacked as select 'acknowledged'::text as what")
+        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.take_out(old)
+        self.write_by_hand(node, "more-wal", "create table filler as select generate_series(1, 1000000)")
+        self.put_back(node)
+        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
+        self.stage.wait(lambda: "was started by hand" in self.said(node, "status"), 60, "status names the cause")
+        self.assertNotEqual(self.stage.served(), node)
+        self.put_back(old)
+        self.assert_kept(node, "more-wal")
+        self.assertEqual(database.sql(self.lab, self.stage.need_primary(), "select what from lacked"), "acknowledged")
+        self.stage.begin_writing()
+
+    def test_standbys_are_kept_when_the_primary_was_set_back_and_ran_by_hand(self):
+        old = self.primary
+        self.stage.end_writing()
+        self.as_owner(old, "sh", "-ec", f"kill -STOP $(head -n 1 {DATADIR}/postmaster.pid); "
+                      f"cp -a {DATADIR} {DATADIR}.old || :; kill -CONT $(head -n 1 {DATADIR}/postmaster.pid)")
+        database.sql(self.lab, old, "create table later as select 'after-the-copy'::text as what")
+        self.lab.exec_(old, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
+        self.as_owner(old, "sh", "-ec", f"rm -r {DATADIR}; mv {DATADIR}.old {DATADIR}; rm {DATADIR}/postmaster.pid")
+        self.write_by_hand(old, "other-history", "create table ballast as select generate_series(1, 1000000)")
+        self.lab.exec_(old, "pcs", "resource", "enable", "db", check=True)
+        self.stage.wait_whole(BUILT_S)
+        self.assertTrue(any(self.has(node, PARENT, "after-the-copy") for node in self.stage.names))
+        self.stage.begin_writing()
+
+
+@pytest.mark.release
+class Unmanaged(Unproven):
     def test_commits_of_a_primary_that_was_told_to_go_on_without_a_majority_are_kept(self):
         old, others = self.primary, self.standbys(self.primary)
         self.stage.end_writing()
@@ -181,6 +318,9 @@ class Unproven(Healing):
         self.stage.wait_whole(BUILT_S)
         self.stage.begin_writing()
 
+
+@pytest.mark.release
+class Moved(Unproven):
     def test_an_older_copy_below_a_disk_that_is_not_mounted_is_not_started(self):
         node, disk = self.standby, "/var/lib/new-disk"
         self.take_out(node)
@@ -199,64 +339,6 @@ class Unproven(Healing):
         self.put_back(node)
         self.stage.wait_whole(BUILT_S)
         self.assertEqual(self.copies(node), [])
-
-    def test_a_requested_rebuild_waits_until_another_standby_has_the_commits(self):
-        node, slow = self.standbys(self.primary)
-        self.lab.exec_(slow, "nft", "add table inet slow; add chain inet slow i { type filter hook input priority -10; }; "
-                       f"add rule inet slow i tcp sport {database.PORT + 1} limit rate over 300 kbytes/second drop",
-                       check=True)
-        try:
-            database.load(self.lab, self.primary, 30)
-            server = self.stage.postmaster(node)
-            self.assertIn("has not begun", self.said(self.primary, "rebuild", node, "--timeout", "12"))
-            self.assertEqual(self.stage.postmaster(node), server)
-        finally:
-            self.lab.exec_(slow, "nft", "delete table inet slow", check=True)
-        self.stage.wait(lambda: not self.stage.is_whole(), 90, "the rebuild begins")
-        self.stage.wait_whole(BUILT_S)
-
-    def test_a_full_build_spares_what_a_link_leads_to(self):
-        node = self.standby
-        self.as_owner(node, "sh", "-ec", f"mkdir {PARENT}/shared; echo spared >{PARENT}/shared/file; "
-                      f"ln -s {PARENT}/shared {DATADIR}/archive")
-        self.addCleanup(self.lab.exec_, node, "rm", f"{DATADIR}/archive")
-        self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
-        self.assertTrue(self.has(node, f"{DATADIR}/archive/file", "spared"))
-
-    def test_commits_by_hand_are_kept_if_their_node_is_promoted_and_fails_before_it_is_copied(self):
-        node, begun = self.primary, now_ms()
-        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
-        self.write_by_hand(node, "never-sent")
-        self.addCleanup(self.lab.heal)
-        for other in self.standbys(node):
-            self.lab.cut(node, other, net="service")
-        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
-        # Pacemaker's promote action does not end before a standby has the WAL.
-        self.stage.wait(lambda: any(line.split()[:3] == [node, "online", "Primary"] for line in self.lab.exec_(
-            node, "gaussha", "status").stdout.splitlines()), 90, f"{node} is promoted")
-        self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
-        self.lab.power_off(node)
-        self.lab.heal()
-        self.stage.settled("power-off", begun, node, lambda new: new != node)
-        self.lab.power_on(node)
-        self.assert_kept(node, "never-sent")
-
-    def test_a_standby_with_more_wal_by_hand_is_not_promoted_over_commits_that_it_lacks(self):
-        old, node = self.primary, self.standby
-        self.stage.end_writing()
-        self.take_out(node)
-        database.sql(self.lab, old, "create table lacked as select 'acknowledged'::text as what")
-        self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
-        self.take_out(old)
-        self.write_by_hand(node, "more-wal", "create table filler as select generate_series(1, 1000000)")
-        self.put_back(node)
-        self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
-        self.stage.wait(lambda: "was started by hand" in self.said(node, "status"), 60, "status names the cause")
-        self.assertNotEqual(self.stage.served(), node)
-        self.put_back(old)
-        self.assert_kept(node, "more-wal")
-        self.assertEqual(database.sql(self.lab, self.stage.need_primary(), "select what from lacked"), "acknowledged")
-        self.stage.begin_writing()
 
     def test_data_that_is_moved_back_after_a_failed_build_is_kept(self):
         node = self.standby
@@ -290,19 +372,10 @@ class Unproven(Healing):
             self.assert_kept(node, row)
             self.delete_copies(node)
 
-    def test_standbys_are_kept_when_the_primary_was_set_back_and_ran_by_hand(self):
-        old = self.primary
-        self.stage.end_writing()
-        self.as_owner(old, "sh", "-ec", f"kill -STOP $(head -n 1 {DATADIR}/postmaster.pid); "
-                      f"cp -a {DATADIR} {DATADIR}.old || :; kill -CONT $(head -n 1 {DATADIR}/postmaster.pid)")
-        database.sql(self.lab, old, "create table later as select 'after-the-copy'::text as what")
-        self.lab.exec_(old, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
-        self.as_owner(old, "sh", "-ec", f"rm -r {DATADIR}; mv {DATADIR}.old {DATADIR}; rm {DATADIR}/postmaster.pid")
-        self.write_by_hand(old, "other-history", "create table ballast as select generate_series(1, 1000000)")
-        self.lab.exec_(old, "pcs", "resource", "enable", "db", check=True)
-        self.stage.wait_whole(BUILT_S)
-        self.assertTrue(any(self.has(node, PARENT, "after-the-copy") for node in self.stage.names))
-        self.stage.begin_writing()
+
+@pytest.mark.release
+class WalElsewhere(Unproven):
+    """Has its own lab, because the WAL stays outside the data directory."""
 
     def test_wal_elsewhere_is_kept_when_its_data_directory_was_moved_away(self):
         node, wal = self.standby, f"{PARENT}/wal"
@@ -319,57 +392,3 @@ class Unproven(Healing):
         self.put_back(node)
         self.stage.wait_whole(BUILT_S)
         self.lab.exec_(node, "sh", "-ec", f"grep -rqF only-in-this-wal {wal}.before-*", check=True)
-
-    def commit_and_wait_for_the_watermark(self, row):
-        """Returns when the primary's keeper has stored a position behind this commit."""
-        database.sql(self.lab, self.primary, "create table late (what text)", f"insert into late values ('{row}')")
-        seen = set()
-
-        def is_written_thrice():
-            seen.add(self.lab.exec_(self.primary, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout)
-            return len(seen) > 3
-        self.stage.wait(is_written_thrice, 60, "the watermark follows the commits")
-
-    def raise_view(self, node, by):
-        """So that the old primary returns with a record that seems to be the newest."""
-        def view():
-            return self.keepers.status(self.primary)["view"]
-        wanted = view()["number"] + by
-        while view()["number"] < wanted:
-            before = view()["number"]
-            self.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
-            self.stage.wait(lambda before=before: view()["active"] and view()["number"] > before,
-                            60, "a new view is active")
-
-    def test_with_a_witness_set_back_to_a_snapshot_the_old_primary_is_kept_and_the_loss_is_named(self):
-        old, (restored, away), begun = self.primary, self.standbys(self.primary), now_ms()
-        disks = f"{self.lab.state}/{restored}"
-        self.lab.power_off(restored)
-        subprocess.run(["cp", "-a", disks, f"{disks}.snapshot"], check=True)
-        self.stage.wait(lambda: restored not in self.stage.status().online + self.stage.status().unclean,
-                        60, f"{restored} is fenced")
-        self.stage.power_on(restored)
-        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count again")
-        self.lab.power_off(away)
-        self.raise_view(restored, by=6)
-        self.stage.wait_answer(now_ms(), 60)
-        self.commit_and_wait_for_the_watermark("after-the-snapshot")
-        self.lab.power_off(restored)
-        self.lab.power_off(old)
-        shutil.rmtree(disks)
-        os.rename(f"{disks}.snapshot", disks)
-        self.lab.power_on(restored)
-        self.lab.power_on(away)
-        self.stage.wait(self.stage.served, 120, "a standby is promoted")
-        new = self.stage.need_primary()
-        self.lab.power_on(old)
-        self.assert_kept(old, "after-the-snapshot")
-        self.stage.wait_answer(now_ms(), 60)
-        self.assertGreater(self.stage.judge(Fault("snapshot", begun, now_ms(), old, new))["lost"], 0)
-        for node in (old, new):
-            self.assertIn(f"{LOST}: the primary is missing the WAL that {old} had", self.said(node, "status"))
-            self.assertIn(f"acknowledged commits were lost ({old} had", self.said(node, "history"))
-        self.assertIn(LOST, self.faults(new))
-        self.delete_copies(old)
-        self.stage.wait(lambda: LOST not in self.said(new, "status"), 30, "status is quiet again")
-        self.assertIn("acknowledged commits were lost", self.said(new, "history"))

@@ -1,62 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """WAL that a primary keeps for an absent standby or a replication slot.
 DATA_MB: so much data is loaded first."""
-import json
-import os
 import re
 
 import pytest
 
 from tests.harness import database
-from tests.harness.kept import Kept
-from tests.harness.stage import Fault, now_ms
+from tests.harness.stage import now_ms
+from tests.harness.wal_bed import BUILT_S, FILE_MB, NO_DATA, WalBed
 
 pytestmark = pytest.mark.rotating
 
-DATA_MB = int(os.environ.get("DATA_MB", "0"))
-BUILT_S = 120 + DATA_MB // 10
-FILE_MB = 16
-NO_DATA = "0" * 16  # until a keeper has looked at its database
 
-
-class WalBed(Kept):
-    """With wal_level=logical; after each case clients have lost nothing."""
-
-    @classmethod
-    def setUpClass(cls):
-        cls.addClassCleanup(database.SETTINGS.pop, "wal_level")
-        database.SETTINGS["wal_level"] = "logical"
-        super().setUpClass()
-        database.load(cls.lab, cls.stage.need_primary(), DATA_MB)
-
-    def setUp(self):
-        self.stage.wait_whole(BUILT_S)
-        self.primary = self.stage.need_primary()
-        self.standbys = [node for node in self.stage.names if node != self.primary]
-        self.begun_ms = now_ms()
-        self.wait("the keepers have measured the primary's WAL, and know all data",
-                  lambda: "wal_mb" in self.node(self.primary)
-                  and NO_DATA not in [self.node(name).get("data", NO_DATA)
-                                      for name in self.standbys])
-
-    def tearDown(self):
-        self.stage.wait_answer(now_ms(), 60)
-        judged = self.stage.judge(Fault("", self.begun_ms, now_ms(), "", ""))
-        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
-
-    def said(self, *words):
-        return self.lab.exec_(self.primary, "gaussha", *words, timeout=BUILT_S).stdout
-
-    def sql(self, *statements, node=None):
-        return database.sql(self.lab, node or self.primary, *statements, timeout=BUILT_S)
-
-    def wait(self, what, holds, timeout=60):
-        self.lab.wait_until(holds, timeout, what, 0.5)
-
-    def node(self, name):
-        nodes = json.loads(self.said("status", "--json"))["databases"][0]["nodes"]
-        return next(node for node in nodes if node["name"] == name)
-
+class Wal(WalBed):
     def limit_mb(self):
         return int(float(self.sql("select setting::bigint / 1024 from pg_settings"
                                   " where name = 'max_size_for_xlog_prune'")))
@@ -66,15 +22,13 @@ class WalBed(Kept):
         before = self.limit_mb()
         self.lab.exec_(self.primary, "pcs", "resource", "update", "db", "wal_limit=1", check=True)
         self.wait("the limit is lower", lambda: self.limit_mb() < max(before // 2, 257))
-        return self.limit_mb()
+        least = self.limit_mb()
+        self.addCleanup(self.reset_limit, least)
+        return least
 
-    def write_wal(self, mb):
-        """A switch ends a file, whatever is in it."""
-        for _ in range(mb // FILE_MB + 1):
-            self.sql("select txid_current()", "select pg_switch_xlog()")
-
-    def slots(self, node=None):
-        return set(self.sql("select slot_name from pg_replication_slots", node=node).split())
+    def reset_limit(self, least):
+        self.stage.update_database("wal_limit=")
+        self.wait("the limit is higher", lambda: self.limit_mb() > least)
 
     def reload(self, setting):
         database.everywhere(self.lab, self.stage.names, "gs_guc reload",
@@ -91,14 +45,8 @@ class WalBed(Kept):
                     - (int(oldest[8:16], 16) << 12) - int(oldest[16:24], 16) * FILE_MB) < mb
         self.wait("the WAL is removed", is_pruned, 180)
 
-    def make_logical_slot(self, name):
-        plugin = "pgoutput" if database.is_double(self.lab) else "mppdb_decoding"
-        self.sql(f"select pg_create_logical_replication_slot('{name}', '{plugin}')")
 
-
-class Wal(WalBed):
-
-    def test_1_an_absent_standby_is_given_up_before_the_disk_is_full(self):
+    def test_an_absent_standby_is_given_up_before_the_disk_is_full(self):
         room = int(self.lab.exec_(self.primary, "df", "-BM", "--output=avail", database.DATADIR,
                                   check=True).stdout.split()[1][:-1])
         self.wait("the limit is about half of the room",
@@ -127,13 +75,14 @@ class Wal(WalBed):
                   lambda: self.node(absent).get("data", data) not in (data, NO_DATA))
         self.assertEqual(self.stage.served(), self.primary)
 
-    def test_2_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
+    def test_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
         limit = self.set_least_limit()
         self.assertIn("wal_level is logical, but enable_slot_log is off", self.said("check"))
         self.make_logical_slot("idle")
         self.wait("check warns of the setting",
                   lambda: "a failover can lose the logical replication slots" in self.said("check"))
         self.reload("enable_slot_log=on")
+        self.addCleanup(self.reload, "enable_slot_log=off")
         self.wait("status says that the slot was made too early",
                   lambda: "lacks a logical replication slot" in self.said("status"))
         self.write_wal(limit + 64)

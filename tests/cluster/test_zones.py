@@ -90,9 +90,7 @@ class ThreeZones(Bed):
     def test_a_zone_that_is_cut_off_as_a_whole_acknowledges_nothing_and_is_followed(self):
         begun = now_ms()
         try:
-            for here in ("n1", "n2"):
-                for there in ("n3", "n4", "n5", "client"):
-                    self.lab.cut(here, there)
+            self.lab.split(("n1", "n2"), ("n3", "n4", "n5", "client"))
             fault = self.stage.settled("zone cut off", begun, "n1",
                                        lambda new: new not in ("n1", "n2"))
         finally:

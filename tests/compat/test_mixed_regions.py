@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two regions of release 0.5.0 are upgraded and get their key node by node, under a
-client that writes.  The cases build on each other."""
+client that writes."""
 import unittest
 import re
 
@@ -10,6 +10,7 @@ from tests.harness import database
 from tests.harness.mixed import CURRENT, OPEN_USR, Mixed
 from tests.harness.regions import KEY, MARK, Regions
 from tests.harness.stage import CHECKOUT, LabError, now_ms
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
@@ -35,13 +36,14 @@ class Upgrade(unittest.TestCase):
         cls.stage = MixedRegions()
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
+        cls.addClassCleanup(cls.stage.drop_writer)
         cls.stage.set_up()
         cls.stage.introduce(signed=False)
         cls.stage.command("south", "follow")
         cls.stage.wait_pair("north")
 
-    def setUp(self):
-        self.addCleanup(self.stage.drop_writer)
+    def restart_writer(self):
+        self.stage.drop_writer()
         self.stage.begin_writing(self.stage.hosts)
 
     def upgrade(self, node):
@@ -70,7 +72,10 @@ class Upgrade(unittest.TestCase):
         self.assertEqual(self.stage.verdict(self.stage.answered("switch", begun))["violations"], [])
         self.stage.wait_pair(self.stage.other(first))
 
-    def test_1_beside_a_region_of_the_earlier_release_switches_work_both_ways(self):
+    def test_regions_are_upgraded_and_get_their_key(self):
+        run_steps(self, before=self.restart_writer)
+
+    def step_beside_a_region_of_the_earlier_release_switches_work_both_ways(self):
         key = self.stage.make_key("n1")
         for node in self.stage.nodes["north"]:
             self.upgrade(node)
@@ -82,14 +87,14 @@ class Upgrade(unittest.TestCase):
         self.switch()
         self.switch()
 
-    def test_2_without_signatures_a_turn_far_ahead_is_only_reported(self):
+    def step_without_signatures_a_turn_far_ahead_is_only_reported(self):
         turn = self.stage.region("north")["turn"]
         with self.stage.posting("south", "1 south 0 21473 0 0 0 0 2 1 . . 0 0 0 0"):
             self.await_warning("n1", "fault: .* names the turn 21473, far ahead")
         self.assertEqual([self.stage.region("north")[key] for key in ("stance", "turn")],
                          ["leads", turn])
 
-    def test_3_a_different_or_open_key_is_reported_and_interrupts_nothing(self):
+    def step_a_different_or_open_key_is_reported_and_interrupts_nothing(self):
         key = self.stage.make_key("n1")
         for node in self.stage.nodes["south"]:
             self.upgrade(node)
@@ -106,7 +111,7 @@ class Upgrade(unittest.TestCase):
         self.await_no_warning()
         self.switch()
 
-    def test_4_restarted_keepers_refuse_unsigned_and_replayed_notices(self):
+    def step_restarted_keepers_refuse_unsigned_and_replayed_notices(self):
         first = self.stage.leading()
         second, turn = self.stage.other(first), self.stage.region(first)["turn"]
         reader, poster = self.stage.nodes[first][0], self.stage.region(second)["head"]
@@ -122,7 +127,7 @@ class Upgrade(unittest.TestCase):
             self.await_warning(reader, "is not proven to be recent, and is refused")
         self.stage.wait_pair(first)
 
-    def test_5_a_lost_key_is_a_fault_until_all_nodes_give_up_signatures(self):
+    def step_a_lost_key_is_a_fault_until_all_nodes_give_up_signatures(self):
         self.lab.exec_("n2", "rm", KEY, MARK, check=True)
         self.await_warning("n2", f"fault: this node refuses all notices .*{KEY} is missing")
         for node in self.stage.names:

@@ -7,9 +7,9 @@ import subprocess
 
 import pytest
 
-from tests.cluster.test_wal import BUILT_S, WalBed
 from tests.harness import database
 from tests.harness.stage import CHECKOUT
+from tests.harness.wal_bed import BUILT_S, WalBed
 
 pytestmark = pytest.mark.real
 
@@ -54,11 +54,13 @@ class AfterFailover(WalBed):
         self.sql(f"insert into {table} select coalesce(max(n), 0) + generate_series(1, 100)"
                  f" from {table}")
 
+
+class Subscriber(AfterFailover):
     def read_feed(self):
         changes = self.sql("select data from pg_logical_slot_get_changes('feed', null, null)")
         return {int(n) for n in re.findall(r'"public.feed".*?"columns_val":\["(\d+)"', changes)}
 
-    def test_1_a_subscriber_misses_no_row(self):
+    def test_a_subscriber_misses_no_row(self):
         for node in self.stage.names:
             self.as_owner(node, *taught("enable_slot_log"))
         self.wait("all have it", lambda: all(
@@ -79,6 +81,8 @@ class AfterFailover(WalBed):
         self.assertIn("feed", self.slots(standby))
         self.sql("select pg_drop_replication_slot('feed')")
 
+
+class Backup(AfterFailover):
     def gather_archive(self, source, target):
         """Later files replace earlier ones, as gaussha-archive would have it."""
         if source != target:
@@ -87,7 +91,7 @@ class AfterFailover(WalBed):
             with subprocess.Popen(read, stdout=subprocess.PIPE) as reader:
                 subprocess.run(write, stdin=reader.stdout, check=True)
 
-    def test_2_a_standbys_backup_is_restored_across_failovers(self):
+    def test_a_standbys_backup_is_restored_across_failovers(self):
         self.sql("create table kept (n int primary key)")
         for node in self.stage.names:
             self.as_owner(node, f"mkdir {here(ARCHIVE)}")

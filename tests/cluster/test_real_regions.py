@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has in two regions: it counts its standbys before it removes
-WAL, and has pgxc_node_name in the paths of tablespaces.  The cases build on each other."""
+WAL, and has pgxc_node_name in the paths of tablespaces."""
 import pytest
 
 from tests.harness import database
 from tests.harness.region_case import RegionCase
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.real
 
@@ -40,7 +41,10 @@ class RealRegions(RegionCase):
         names = self.lab.exec_(node, "ls", f"{database.DATADIR}/pg_xlog", check=True).stdout
         return min(file_number(name) for name in names.split() if len(name) == 24)
 
-    def test_1_the_region_that_follows_takes_the_name_and_reads_a_tablespace(self):
+    def test_a_region_with_another_name_follows_and_then_leads(self):
+        run_steps(self)
+
+    def step_the_region_that_follows_takes_the_name_and_reads_a_tablespace(self):
         self.assertRegex(self.check("n1"), r"pgxc_node_name is \w+ here and \w+ on")
         self.lab.exec_("n3", "gaussha", "region", "follow", "--yes", "--timeout", BUILT_S,
                        timeout=2 * BUILT_S, check=True)
@@ -49,7 +53,7 @@ class RealRegions(RegionCase):
             self.assertEqual(self.sql(node, "select a from kept"), "7")
             self.assertNotIn("pgxc_node_name", self.check(node))
 
-    def test_2_entries_of_an_earlier_release_are_marked_and_no_stream_ends(self):
+    def step_entries_of_an_earlier_release_are_marked_and_no_stream_ends(self):
         primary = self.primary()
         senders = "select pid, backend_start from pg_stat_replication order by 1"
         before = self.sql(primary, senders)
@@ -62,7 +66,7 @@ class RealRegions(RegionCase):
             30, "the mark is back")
         self.stage.never(lambda: self.sql(primary, senders) != before, 5, "a stream has ended")
 
-    def test_3_after_a_switch_the_tablespace_is_read_and_wal_is_removed(self):
+    def step_after_a_switch_the_tablespace_is_read_and_wal_is_removed(self):
         # A slow server makes a switch give up after 8 s; test_regions.py tests its speed.
         said = self.stage.gaussha("north", "region", "switch")
         if "the switch was given up" in " ".join(said.stderr.split()):

@@ -36,7 +36,7 @@ class Shutdown(unittest.TestCase):
         self.on(stop)
         print(f"[{time.monotonic() - begun:.1f} s] ", end="", flush=True)
         log = self.on(f"cat {database.LOGS}/pg_log/*/*.log")
-        self.assertTrue("database system is shut down" in log)
+        self.assertIn("database system is shut down", log)
         return "txnsnapworker took too long" in log
 
     def test_the_agent_avoids_the_stall_of_gs_ctl_stop(self):
