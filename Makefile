@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Read top to bottom: settings, rooms, programs, tests, install.  tests/tests.mk
-# builds the programs of the tests.
+# builds the programs of the tests, and tests/tiers.mk runs them.
 
 # Searching the built-in rules takes most of the time of a make that has little to do.
 MAKEFLAGS += --no-builtin-rules
@@ -145,147 +145,7 @@ $(BUILD)/gaussha-quorumd: $(BUILD)/cpg/quorum/main.o $(call archives,cpg/quorum 
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
 
 include tests/tests.mk
-
-## Tests, what fails fast first.
-
-check: deps-check
-	$(Q)tests/platforms/el8 --install
-	$(Q)$(MAKE) --no-print-directory -j2 all unit double lab $(BUILD)/sim $(BUILD)/keeper_double $(BUILD)/old-kernel $(BUILD)/votesim $(BUILD)/electorsim $(BUILD)/losssim $(BUILD)/regionsim $(BUILD)/later/gausshad released WERROR=1
-	@echo "check: about $(if $(SHARE),40,65) more minutes on two cores"
-	$(Q)tests/run $(ALONE) --idle tests/lint/lint '$(SUBMAKE) sanitized' '$(SUBMAKE) fuzz FOR=seeded' tests/platforms/el8 $(SIMS) \
-	    --together $(FIRST) $(CHECKS)
-
-# Runs a target as a program of tests/run.  $(MAKE) would run even under make -n.
-SUBMAKE := make --no-print-directory
-sanitized:
-	$(Q)$(MAKE) --no-print-directory -j2 all unit SAN=1 WERROR=1
-	@echo "1 passed, 0 failed"
-
-# What takes long, or is still being built: `make more` runs them.
-MORE   := $(addprefix tests/cluster/test_,balancer.py busy.py cascade.py create.py daemons.py fence.py grow.py heal.py history_kept.py import.py interrupted.py lease.py lite.py \
-            join.py metadatabase.py mtu_networks.py multihost.py nine.py old_kernel.py ports.py prepare.py quorum.py quorum_pair.py readers.py region_link.py regions.py removal.py \
-            surroundings.py unproven.py watchdog.py workers.py zones.py) \
-          tests/compat/test_mixed.py tests/compat/test_mixed_regions.py tests/pages/test_quick_start.py
-SIMS   := '$(BUILD)/sim --seed 1 --seconds 2' '$(BUILD)/votesim --seed 1 --seconds 2' \
-          '$(BUILD)/electorsim --seed 1 --seconds 5' $(BUILD)/losssim $(BUILD)/regionsim
-# With SHARE=n, a third of the programs with a "+" runs: tests/run.
-# They measure how long clients wait, or load both cores: one at a time.
-ALONE  := $(addprefix tests/cluster/test_,failover.py faults.py gateway.py pair.py) \
-          $(addprefix +tests/cluster/test_,links.py loss.py services.py survive.py upgrade.py) \
-          '+tests/cluster/test_regions.py attached wrong_region to_and_fro' tests/lab/test_lab.py +tests/chaos/test_chaos.py
-# They compute for minutes, so they run beside each other and not beside a lab.
-FIRST  := tests/packaging/test_packages.py
-# They begin before the other labs, so that none of them runs alone at the end.
-LONG   := +tests/cluster/test_standbys.py +tests/packaging/test_units.py +tests/cluster/test_local_access.py
-# The other labs that take turns.
-TURNS  := $(addprefix +tests/cluster/test_,administration.py adopt.py defects.py electors.py filter_scope.py full_disk.py mtu.py no_data.py \
-            pcs.py restore.py wal.py) \
-          '+tests/cluster/test_unproven.py after_a_failover another_database set_back' \
-          '+tests/cluster/test_ports.py dropped_on_the_way_in closed_client_ports' \
-          '+tests/cluster/test_history_kept.py second_restore' '+tests/cluster/test_interrupted.py .CtrlC.test_3 .CtrlC.test_5' \
-          '+tests/cluster/test_readers.py power_cut switchover its_result' \
-          '+tests/cluster/test_create.py close_pcsd' '+tests/cluster/test_prepare.py safe_from_others only_a_fit_host'
-CHECKS := 'tests/units $(BUILD) build-san' $(sort $(wildcard tests/writer/test_*.py tests/demo/test_*.py)) \
-          tests/test_closing.py tests/test_run.py tests/bench/test_waterfall.py tests/chaos/test_checker.py tests/chaos/test_report.py \
-          $(sort $(wildcard tests/agent/test_*.py)) \
-          'env VIP=build-san/vip tests/agent/test_vip.py' \
-          '$(BUILD)/old-kernel tests/agent/test_opengauss.py not_running' \
-          tests/double/test_captures.py tests/double/test_behaviour.py \
-          tests/compat/test_inputs.py tests/compat/test_offered.py tests/compat/test_later.py $(LONG) \
-          'tests/cluster/test_fence.py without_power isolated_primary minority' \
-          $(TURNS) \
-          $(filter-out $(MORE) $(FIRST) $(patsubst +%,%,$(ALONE) $(LONG) $(TURNS)),$(sort $(wildcard \
-            $(addsuffix /test_*.py,tests/packaging tests/lab tests/pages tests/cluster))))
-
-more: deps-more
-	$(Q)$(MAKE) --no-print-directory -j2 all lab double released
-	$(Q)TEST_DEADLINE_S=3600 tests/run $(filter-out %/test_interrupted.py,$(MORE)) \
-	    $(foreach way,CtrlC Failure PowerCut Region,'tests/cluster/test_interrupted.py .$(way)') \
-	    'env REGION_NODES=6 tests/cluster/test_regions.py is_off_until gave_up separated'
-
-# make real GAUSSHOME=DIR [ONLY=words]: the lab's tests on a real openGauss.
-real: deps-more
-	$(Q)$(MAKE) --no-print-directory -j2 lab released
-	$(Q)tests/real "$(GAUSSHOME)" $(ONLY)
-
-demo: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/demo/demo
-
-# make chaos [DURATION=seconds] [SEED=n] [NODES=3..5]: faults at random, the
-# clients' histories judged; make chaos-broken: products that it must find out.
-DURATION ?= 300
-SEED     ?= 1
-chaos: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/chaos/chaos $(DURATION) $(SEED) $(NODES)
-chaos-broken: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab $(BROKEN) $(BUILD)/broken/SILENCE
-	$(Q)tests/chaos/broken_test
-
-# make bench [ONLY=name] [RUNS=n]
-bench: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
-
-# make bench-beside [RUNS=n]: the last release and this tree, in turns.
-bench-beside: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/compat/build optimized
-	$(Q)tests/bench/beside $(RUNS)
-
-# make drills [ONLY=words]: everyday disturbances, each with a limit.
-drills: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/drills/drills $(ONLY)
-
-# make heal [ONLY=words]: what heals in minutes; tests/heal/README.md.
-heal: deps-lab
-	$(Q)$(MAKE) --no-print-directory -j2 lab
-	$(Q)tests/heal/heal $(ONLY)
-
-# make platforms [ONLY="SYSTEM SUITE"]: on the programs of several systems, of
-# which those that the host has not are made in build/systems.  SYSTEM may also
-# be the path of a root directory.
-platforms: deps-platforms
-	$(Q)$(MAKE) --no-print-directory -j2 lab released
-	$(Q)tests/platforms/platforms $(ONLY)
-
-# make vm [ONLY=words]: virtual machines with their own kernel; tests/vm/README.md.
-vm: deps-vm
-	$(Q)$(MAKE) --no-print-directory deb
-	$(Q)$(MAKE) --no-print-directory -j2 double $(BUILD)/writer $(BUILD)/vm/starve $(BUILD)/vm/slow_clock.so
-	$(Q)tests/vm/vm $(ONLY)
-$(BUILD)/vm/starve: $(BUILD)/tests/vm/starve.o $(call archives,fencing gauss ocf)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lqb
-$(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
-	@mkdir -p $(@D)
-	$(Q)$(CC) -D_GNU_SOURCE $(WARNINGS) -O2 -shared -fPIC $< -o $@ -ldl
-
-lint: deps-lint
-	$(Q)$(MAKE) --no-print-directory -j2 all unit
-	$(Q)tests/lint/lint
-
-format:
-	$(Q)clang-format -i $$(git ls-files '*.[ch]')
-
-# make fuzz [FOR=seconds]: every parser of foreign bytes, one after the other.
-FOR  ?= 30
-FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
-FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. -MMD -MP -Werror=int-conversion -Werror=incompatible-pointer-types \
-              -fsanitize=fuzzer-no-link,address,undefined
-FUZZED := $(patsubst %.c,build-fuzz/%.o,$(filter-out tests/% agents/opengauss/%,$(foreach r,$(ROOMS),$(call sources,$(r)))))
-build-fuzz/%.o: %.c
-	@mkdir -p $(@D)
-	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
-build-fuzz/all.a: $(FUZZED)
-	$(Q)rm -f $@ && ar rcs $@ $^
-build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
-	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $(filter-out %.h,$^) -o $@ \
-	    -lxml2 -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-fuzz: deps-fuzz $(FUZZ)
-	$(Q)tests/fuzz/run $(FOR) $(FUZZ)
+include tests/tiers.mk
 
 # make deps: what building this host's package needs.  make deps-SET: a set of
 # packaging/deps.
@@ -337,6 +197,6 @@ deb:
 clean:
 	rm -rf build build-san build-fuzz
 
-.PHONY: all double lab released unit sanitized test check more real demo bench bench-beside scale-plot dashboard-plot drills heal chaos chaos-broken platforms vm lint format fuzz deps install rpm deb clean FORCE
+.PHONY: all deps install rpm deb clean FORCE
 .SECONDARY:
 -include $(shell find build build-san build-fuzz -regex '[^/]*/\(root\|deb\|rpm\|systems\|vm\|released\)' -prune -o -name '*.d' -type f -print 2>/dev/null)

@@ -129,6 +129,31 @@ released: last-release
 last-release:
 	$(Q)tests/compat/build last
 
+## For the virtual machines.
+
+$(BUILD)/vm/starve: $(BUILD)/tests/vm/starve.o $(call archives,fencing gauss ocf)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lqb
+$(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
+	@mkdir -p $(@D)
+	$(Q)$(CC) -D_GNU_SOURCE $(WARNINGS) -O2 -shared -fPIC $< -o $@ -ldl
+
+## Fuzzers.
+
+FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
+FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. -MMD -MP -Werror=int-conversion -Werror=incompatible-pointer-types \
+              -fsanitize=fuzzer-no-link,address,undefined
+FUZZED := $(patsubst %.c,build-fuzz/%.o,$(filter-out tests/% agents/opengauss/%,$(foreach r,$(ROOMS),$(call sources,$(r)))))
+build-fuzz/%.o: %.c
+	@mkdir -p $(@D)
+	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
+build-fuzz/all.a: $(FUZZED)
+	$(Q)rm -f $@ && ar rcs $@ $^
+build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
+	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $(filter-out %.h,$^) -o $@ \
+	    -lxml2 -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+fuzzers: $(FUZZ)
+
 ## Everything that make check runs.
 
 # The last release comes first, because its packaging uses only one core.
@@ -138,4 +163,5 @@ check-programs:
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip
 
-.PHONY: last-release check-programs sanitized-programs
+.PHONY: double lab released unit test scale-plot dashboard-plot fuzzers \
+        last-release check-programs sanitized-programs

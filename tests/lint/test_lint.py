@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Everything that can be said of the sources without running them.  Needs a build."""
+import os
+
+import pytest
+
+from tests.harness.programs import CHECKOUT, succeeds
+
+pytestmark = pytest.mark.quick
+
+RULES = {
+    "folders include only what they may": "rooms.sh",
+    "no files call each other in a circle": "circles.sh build",
+    "decisions are pure": "pure.sh build",
+    "nothing is too new for the oldest systems": "oldest.sh build",
+    "functions and files are short": "size.sh",
+    "exported names start with their file's name": "names.sh build",
+    "the maps name only what exists": "map.sh",
+    "pages quote and link to what there is": "quotes.py",
+    "every user page has a matching Chinese page": "languages.py",
+    "every source carries its licence": "texts.sh",
+    "pyflakes and shellcheck find nothing": "scripts.sh",
+}
+PRODUCT = ("*.c", ":!tests")
+
+
+def sources(*patterns):
+    return [name for name in succeeds("git", "ls-files", *patterns).split()
+            if os.path.exists(f"{CHECKOUT}/{name}")]
+
+
+@pytest.mark.parametrize("rule", RULES)
+def test_rule(rule):
+    succeeds(*f"tests/lint/{RULES[rule]}".split())
+
+
+def test_the_layout_is_that_of_clang_format():
+    succeeds("clang-format", "--dry-run", "--Werror", *sources("*.c", "*.h"))
+
+
+@pytest.mark.analyser
+@pytest.mark.timeout(3000)
+class TestAnalysers:
+    def test_cppcheck_finds_nothing(self):
+        succeeds("cppcheck", "--quiet", "--error-exitcode=1", "--inline-suppr", "-I.", "-j2",
+                 "--enable=warning,performance,portability", "--std=c11",
+                 "--suppress=missingIncludeSystem", *sources(*PRODUCT))
+
+    def test_clang_tidy_finds_nothing(self):
+        succeeds("tests/lint/tidy.sh", *sources(*PRODUCT))

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Each simulator finds no violation, and finds one for every rule that it leaves out.
+Their seconds are CPU time, so a busy host searches as far as a quiet one."""
+import re
+
+import pytest
+
+from tests.harness.programs import succeeds
+
+pytestmark = pytest.mark.quick
+
+OPTIONS = {"sim": "--seed 1 --seconds 2", "votesim": "--seed 1 --seconds 2",
+           "electorsim": "--seed 1 --seconds 5", "losssim": "", "regionsim": ""}
+
+
+@pytest.mark.parametrize("name", OPTIONS)
+def test_simulator(name):
+    output = succeeds(f"build/{name}", *OPTIONS[name].split())
+    assert re.fullmatch(r"[1-9]\d* passed, 0 failed", output.splitlines()[-1])

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# The targets that run tests; doc/developers/testing.md.  The markers of the
+# cases say which target runs them.  ONLY=words selects cases by name, and
+# JOURNAL=file records their results.
+
+WORKERS ?= 3
+PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL))
+TOGETHER = $(PYTEST) -n $(WORKERS)
+
+check: deps-check
+	@echo "check: building, which takes some minutes the first time"
+	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
+	$(Q)$(TOGETHER) --tier=quick --tier=smoke
+
+lint: deps-lint
+	$(Q)$(MAKE) $(IN_PARALLEL) all
+	$(Q)$(TOGETHER) tests/lint
+
+# Each fuzzer runs FOR seconds, or with FOR=seeded on a fixed series of inputs.
+FOR ?= 30
+fuzz: deps-fuzz
+	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
+	$(Q)FOR=$(FOR) $(PYTEST) tests/fuzz
+
+# The suites that make check leaves out; with SHARE=n a third of them.
+more: more-programs
+	$(Q)$(TOGETHER) --tier=rotating $(if $(SHARE),--share=$(SHARE))
+more-programs: deps-check
+	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
+	$(Q)$(MAKE) $(IN_PARALLEL) released
+
+# Continues where it has stopped, as long as the sources are the same.
+check-all: JOURNAL ?= $(BUILD)/check-all/$(SOURCES_SUM).tsv
+SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
+check-all: more-programs vm-programs
+	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers $(BROKEN) $(BUILD)/broken/SILENCE
+	$(Q)$(TOGETHER) --resume -m 'not real and not alone'; together=$$?; \
+	    [ $$together -le 1 ] || exit $$together; \
+	    $(PYTEST) --resume -m 'not real and alone'; alone=$$?; \
+	    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$alone = 00 ]
+
+# make real GAUSSHOME=DIR: the lab's tests on a real openGauss.
+real:
+	@test -x "$(GAUSSHOME)/bin/gaussdb" && test ! -d "$(GAUSSHOME)/lib/double" || \
+	    { echo "real: GAUSSHOME must name a real openGauss, with bin/gaussdb; '$(GAUSSHOME)' does not" >&2; exit 2; }
+	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
+	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
+	    tests/demo tests/pages tests/cluster tests/chaos
+
+lab-programs: deps-lab
+	$(Q)$(MAKE) $(IN_PARALLEL) lab
+
+demo: lab-programs
+	$(Q)tests/demo/demo
+
+# make chaos [DURATION=seconds] [SEED=n] [NODES=3..5]: faults at random, the
+# clients' histories judged; make chaos-broken: products that it must find out.
+DURATION ?= 300
+SEED     ?= 1
+chaos: lab-programs
+	$(Q)tests/chaos/chaos $(DURATION) $(SEED) $(NODES)
+chaos-broken: lab-programs
+	$(Q)$(MAKE) $(IN_PARALLEL) $(BROKEN) $(BUILD)/broken/SILENCE
+	$(Q)$(PYTEST) tests/chaos/test_broken.py
+
+# make bench: the table of clients' waits, then the limits on time of all tests.
+# With ONLY=name or RUNS=n, only the table.
+bench: lab-programs
+	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
+	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
+bench-limits: more-programs
+	$(if $(ONLY),,$(Q)SPEED=1 $(MAKE) --no-print-directory test)
+	$(Q)$(PYTEST) --speed -m 'speed and not real and not vm'
+
+# make bench-beside [RUNS=n]: the last release and this tree, in turns.
+bench-beside: lab-programs
+	$(Q)tests/compat/build optimized
+	$(Q)tests/bench/beside $(RUNS)
+
+# Everyday disturbances, each with a limit.
+drills: lab-programs
+	$(Q)$(PYTEST) --speed tests/drills
+
+# What heals in minutes; tests/heal/README.md.
+heal: lab-programs
+	$(Q)$(PYTEST) tests/heal
+
+# make platforms [ONLY="SYSTEM SUITE"]: on the programs of several systems, of
+# which those that the host has not are made in build/systems.  SYSTEM may also
+# be the path of a root directory.
+platforms: deps-platforms
+	$(Q)$(MAKE) $(IN_PARALLEL) lab released
+	$(Q)tests/platforms/platforms $(ONLY)
+
+# Virtual machines with their own kernel; tests/vm/README.md.
+vm: vm-programs
+	$(Q)$(PYTEST) tests/vm
+vm-programs: deps-vm
+	$(Q)$(MAKE) --no-print-directory deb
+	$(Q)$(MAKE) $(IN_PARALLEL) double $(BUILD)/writer $(BUILD)/vm/starve $(BUILD)/vm/slow_clock.so
+
+sanitized:
+	$(Q)$(MAKE) $(IN_PARALLEL) all unit SAN=1 WERROR=1
+
+format:
+	$(Q)clang-format -i $$(git ls-files '*.[ch]')
+
+.PHONY: check lint fuzz more more-programs check-all real lab-programs demo chaos chaos-broken \
+        bench bench-limits bench-beside drills heal platforms vm vm-programs sanitized format
