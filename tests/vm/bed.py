@@ -2,39 +2,44 @@
 """What the cases share: the guests that run, the checkpoints, and a log for each case."""
 import fcntl
 import hashlib
+import os
 import pathlib
+import platform
 import shutil
-import sys
-import time
 import unittest
 
+import pytest
+
+from tests.harness.one_host import namespaces
 from tests.vm import delivery, image, network
 from tests.vm.guest import Guest, GuestError, Host
 
 CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = CHECKOUT / "build"
 DIRECTORY = BUILD / "vm"
+PREPARE = f"gaussha prepare --archive {delivery.ARCHIVE} --password-file password"
 
 
 class Bed:
     def __init__(self):
+        if os.geteuid() != 0 or platform.machine() != "x86_64":
+            raise GuestError("run it as root on an x86-64 host")
         DIRECTORY.mkdir(parents=True, exist_ok=True)
         self.lock = open(DIRECTORY / "lock", "w", encoding="utf-8")
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            sys.exit(f"vm: another run uses {DIRECTORY}")
+            raise GuestError(f"another run uses {DIRECTORY}")
         self.image = image.make(DIRECTORY)
         packages = list(BUILD.glob("deb/gaussha_*_amd64.deb"))
         if len(packages) != 1:
-            sys.exit("vm: build/deb must have exactly one package of GaussHA; run make vm")
+            raise GuestError("build/deb must have exactly one package of GaussHA; run make vm")
         self.package = packages[0]
         self.package_sum = hashlib.sha256(self.package.read_bytes()).hexdigest()
         self.host = Host(self.image, delivery.make(BUILD, self.package, self.image / "files.tar"),
                          DIRECTORY / "slow_clock.so")
         self.guests = {}
         self.begun = set()    # the checkpoints that this run has tried to make
-        network.enter()
 
     def checkpoint(self, name):
         return self.image / f"{name}.qcow2"
@@ -86,20 +91,42 @@ class Bed:
         return True
 
 
+def prepare_new_server(bed):
+    """The first two commands of the README.  Leaves the checkpoints "package" and "prepared"."""
+    bed.begin_checkpoint("prepared")
+    bed.forget_checkpoints()
+    guest = bed.start("n1")
+    guest.attempt("systemctl is-system-running --wait")
+    bed.install(guest)
+    bed.save(package=guest)
+    said = guest.run(PREPARE)
+    bed.save(prepared=guest)
+    return guest, said
+
+
+def need_prepared(bed):
+    if not bed.checkpoint("prepared").exists():
+        prepare_new_server(bed)
+        bed.stop()
+
+
+@pytest.mark.timeout(4 * 3600)
 class Case(unittest.TestCase):
     """After a failure the guests are discarded, and the next case starts from a checkpoint."""
 
-    bed = None  # set by the main program
+    bed = None  # one for all classes
 
-    def run(self, result=None):
+    @classmethod
+    def setUpClass(cls):
+        Case.bed = Case.bed or Bed()    # It downloads, so it needs the host's network.
+        cls.enterClassContext(namespaces("net"))
+        network.build()
+
+    def setUp(self):
         self.host = self.bed.host
         path = DIRECTORY / f"{self.id().split('.test_')[-1]}.log"
         self.host.log_to(path)
-        before, begun = len(result.errors + result.failures), time.monotonic()
-        super().run(result)
-        print(f"    {time.monotonic() - begun:.0f} s, log: {path.relative_to(CHECKOUT)}", flush=True)
-        if len(result.errors + result.failures) > before:
-            self.bed.stop()
+        print(f"log: {path}")
 
     @classmethod
     def tearDownClass(cls):

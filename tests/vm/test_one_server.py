@@ -2,36 +2,20 @@
 """One guest: gaussha prepare, the order at boot, and the watchdogs."""
 import time
 
-from tests.vm import delivery
-from tests.vm.bed import Case
+import pytest
 
-PREPARE = f"gaussha prepare --archive {delivery.ARCHIVE} --password-file password"
+from tests.vm.bed import Case, need_prepared, prepare_new_server
+
+pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
+
 IDENTITIES = "cat /sys/class/watchdog/*/identity"
 # They take most of the time of a boot, and have no part in the watchdog.  The pair boots with them.
 SLOW_UNITS = ("firewalld.service", "pcsd.service", "pcsd-ruby.service")
 
 
-def prepare_new_server(bed):
-    """The first two commands of the README.  Leaves the checkpoints "package" and "prepared"."""
-    bed.begin_checkpoint("prepared")
-    bed.forget_checkpoints()
-    guest = bed.start("n1")
-    guest.attempt("systemctl is-system-running --wait")
-    bed.install(guest)
-    bed.save(package=guest)
-    said = guest.run(PREPARE)
-    bed.save(prepared=guest)
-    return guest, said
-
-
-def need_prepared(bed):
-    if not bed.checkpoint("prepared").exists():
-        prepare_new_server(bed)
-        bed.stop()
-
-
 class OneServer(Case):
     def setUp(self):
+        super().setUp()
         self.addCleanup(self.bed.stop)
 
     def start(self, checkpoint, machine, masked=()):

@@ -4,9 +4,12 @@ import re
 import socket
 import time
 
+import pytest
+
 from tests.vm import client, delivery, network
-from tests.vm.bed import BUILD, DIRECTORY, Case
-from tests.vm.one_server import need_prepared
+from tests.vm.bed import BUILD, DIRECTORY, Case, need_prepared
+
+pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
 
 CREATE = f"gaussha create n1 n2 --vip {network.VIP}/24 --apply --yes --password-file password"
 CAN_TAKE_OVER = r"would take over( if the quorum device votes for it)?, nothing would be lost"
