@@ -100,12 +100,48 @@ def only_with(purpose, layer):
             'mount -t overlay overlay -o "ro,lowerdir=$0:/usr" /usr; exec "$@"', layer]
 
 
-class Packages:
+class Deb:
+    """A Debian package that lies below top."""
+
+    def __init__(self, top, path):
+        self.top, self.deb = top, path
+        self.unpacked = f"{top}/unpacked"
+        output("dpkg-deb", "-x", self.deb, self.unpacked)
+
+    def deb_scripts(self):
+        """{name: text}"""
+        output("dpkg-deb", "-e", self.deb, f"{self.top}/control")
+        return {name: read(f"{self.top}/control/{name}")
+                for name in ("preinst", "postinst", "prerm", "postrm")
+                if os.path.exists(f"{self.top}/control/{name}")}
+
+    def deb_files(self):
+        """{path: (mode, owner)}, without the directories that others own."""
+        found = {}
+        for line in output("dpkg-deb", "-c", self.deb).splitlines():
+            mode, owner, _, _, _, path = line.split(None, 5)
+            path = usual(path[1:].partition(" -> ")[0].rstrip("/"))
+            if mode[0] != "d" or path == "/var/lib/gaussha":
+                found[path] = (mode, owner)
+        return found
+
+    def deb_as(self, version):
+        """The same package as another version."""
+        tree, path = f"{self.top}/deb-{version}", f"{self.top}/gaussha_{version}.deb"
+        output("dpkg-deb", "-R", self.deb, tree)
+        text = read(f"{tree}/DEBIAN/control")
+        with open(f"{tree}/DEBIAN/control", "w", encoding="utf-8") as file:
+            file.write(re.sub(r"^Version: .*$", f"Version: {version}", text, flags=re.M))
+        output("dpkg-deb", "--root-owner-group", "-b", tree, path)
+        shutil.rmtree(tree)
+        return path
+
+
+class Packages(Deb):
     """Both kinds, made by `make rpm` and `make deb` at the same time, each as on a host
     that has nothing but what that command installs."""
 
     def __init__(self, top):
-        self.top = top
         clean = f"{top}/clean"
         output(f"{CHECKOUT}/packaging/export", clean)
         # As build hosts do it: not as root, and nothing is found at home.
@@ -128,53 +164,24 @@ class Packages:
         self.last_lines = [text.splitlines()[-1] for text in said]
         self.version = read(f"{clean}/VERSION").strip()
         self.rpm, = glob.glob(f"{clean}/build/rpm/gaussha-{self.version}-*.{os.uname().machine}.rpm")
-        self.deb, = glob.glob(f"{clean}/build/deb/gaussha_*.deb")
-        self.unpacked = f"{top}/unpacked"
-        output("dpkg-deb", "-x", self.deb, self.unpacked)
-
-    def deb_scripts(self):
-        """{name: text}"""
-        output("dpkg-deb", "-e", self.deb, f"{self.top}/control")
-        return {name: read(f"{self.top}/control/{name}")
-                for name in ("preinst", "postinst", "prerm", "postrm")
-                if os.path.exists(f"{self.top}/control/{name}")}
+        deb, = glob.glob(f"{clean}/build/deb/gaussha_*.deb")
+        super().__init__(top, deb)
 
     def rpm_scripts(self):
         text = output("rpm", "-qp", "--scripts", self.rpm)
         parts = re.split(r"^(\w+) scriptlet \(using /bin/sh\):\n", text, flags=re.M)
         return dict(zip(parts[1::2], parts[2::2]))
 
-    def deb_files(self):
-        """{path: (mode, owner)}, without the directories that others own."""
-        found = {}
-        for line in output("dpkg-deb", "-c", self.deb).splitlines():
-            mode, owner, _, _, _, path = line.split(None, 5)
-            path = usual(path[1:].partition(" -> ")[0].rstrip("/"))
-            if mode[0] != "d" or path == "/var/lib/gaussha":
-                found[path] = (mode, owner)
-        return found
-
     def rpm_files(self):
-        """The same, without the links by which a debugger finds symbols."""
+        """Like deb_files(), without the links by which a debugger finds symbols."""
         lines = output("rpm", "-qp", "--qf", "[%{FILEMODES:perms} %{FILEUSERNAME}/"
                        "%{FILEGROUPNAME} %{FILENAMES}\n]", self.rpm).splitlines()
         found = [line.split(None, 2) for line in lines]
         return {usual(path): (mode, owner) for mode, owner, path in found
                 if not path.startswith("/usr/lib/.build-id")}
 
-    def deb_as(self, version):
-        """The same package as another version."""
-        tree, path = f"{self.top}/deb-{version}", f"{self.top}/gaussha_{version}.deb"
-        output("dpkg-deb", "-R", self.deb, tree)
-        text = read(f"{tree}/DEBIAN/control")
-        with open(f"{tree}/DEBIAN/control", "w", encoding="utf-8") as file:
-            file.write(re.sub(r"^Version: .*$", f"Version: {version}", text, flags=re.M))
-        output("dpkg-deb", "--root-owner-group", "-b", tree, path)
-        shutil.rmtree(tree)
-        return path
-
     def rpm_as(self, version):
-        """The same: the spec's own scriptlets and files, but what is installed
+        """Like deb_as(): the spec's own scriptlets and files, but what is installed
         comes out of the package that was built."""
         top = f"{self.top}/rpm-{version}"
         os.makedirs(f"{top}/BUILD")

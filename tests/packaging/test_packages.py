@@ -30,27 +30,18 @@ DPKG = ("/var/lib/dpkg/", "/var/log/", "/var/cache/", "/etc/ld.so.cache", *ACCOU
 RPM = ("/tmp/", "/var/cache/", *ACCOUNTS)
 
 
-class Made:
-    """Once for all cases."""
-    @classmethod
-    def setUpModule(cls):
-        # In memory: an overlay's upper half cannot be on every file system.
-        cls.top = tempfile.mkdtemp(prefix="gaussha-packages-", dir="/dev/shm")
-        unittest.addModuleCleanup(shutil.rmtree, cls.top)
-        cls.packages = packages.Packages(cls.top)
-
-
-setUpModule = Made.setUpModule
-
-
 class Case(unittest.TestCase):
     maxDiff = None
 
-    def setUp(self):
-        self.packages = Made.packages
+    @classmethod
+    def setUpClass(cls):
+        # In memory: an overlay's upper half cannot be on every file system.
+        cls.top = tempfile.mkdtemp(prefix="gaussha-packages-", dir="/dev/shm")
+        cls.addClassCleanup(shutil.rmtree, cls.top)
+        cls.packages = cls.make_packages()
 
     def root(self):
-        top = tempfile.mkdtemp(prefix="root-", dir=Made.top)
+        top = tempfile.mkdtemp(prefix="root-", dir=self.top)
         return packages.Root(top, self.packages)
 
     def unpacked(self, path):
@@ -69,7 +60,7 @@ class Case(unittest.TestCase):
         return [path for path in self.listed(UNIT) if ".d/" not in path and ".wants/" not in path]
 
 
-class Building(Case):
+class Building:
     def test_it_ends_with_the_path_of_the_package(self):
         self.assertEqual(self.packages.last_lines, [self.packages.rpm, self.packages.deb])
 
@@ -82,7 +73,7 @@ class Building(Case):
             self.assertEqual(run(*self.packages.minimal["rpm"], "test", "-e", path).returncode, 1, path)
 
 
-class WhatIsInThem(Case):
+class WhatIsInThem:
     def test_both_have_the_listed_files_with_these_modes_and_owners(self):
         deb, rpm = self.packages.deb_files(), self.packages.rpm_files()
         for path in ("/usr/share/doc/gaussha/copyright", "/usr/share/doc/gaussha/changelog",
@@ -150,20 +141,6 @@ class WhatIsInThem(Case):
                    for name in known["timers"]}
         self.assertEqual(units, set.union(*known.values()) | started)
 
-    def test_both_ask_for_every_library_that_is_linked(self):
-        """What builds here also builds where nothing else is installed."""
-        linked = set(re.findall(r" -l([a-z0-9_]+)", read(f"{CHECKOUT}/Makefile"))) - {"dl"}
-        spec = read(f"{CHECKOUT}/packaging/gaussha.spec")
-        control = read(f"{CHECKOUT}/packaging/debian/control")
-        self.assertIn("cfg", linked)
-        for name in linked:
-            module, package = {"xml2": ("libxml-2.0", "libxml2-dev"),
-                               "crypto": ("libcrypto", "libssl-dev"),
-                               "corosync_common": ("libcpg", "libcorosync-common-dev")}.get(
-                                   name, (f"lib{name}", f"lib{name}-dev"))
-            self.assertRegex(spec, rf"(?m)^BuildRequires:  pkgconfig\({re.escape(module)}\)( >=|$)")
-            self.assertRegex(control, rf"(?m)^ {re.escape(package)}( \(>= .*\))?,$")
-
     def test_a_daemon_says_what_its_unit_waits_for(self):
         """Else systemd ends it: when it has started, or again and again."""
         for path in self.units():
@@ -215,7 +192,7 @@ class WhatIsInThem(Case):
         self.assertEqual(found, "")
 
 
-class ManualPages(Case):
+class ManualPages:
     def pages(self):
         return [self.unpacked(path) for path in self.listed("/usr/share/man/")]
 
@@ -243,7 +220,7 @@ class ManualPages(Case):
             self.assertIn(command, said)
 
 
-class Debian(Case):
+class Debian:
     def install(self, root, path):
         return root.do("dpkg", "-i", root.inside(path))
 
@@ -275,26 +252,13 @@ class Debian(Case):
         said = root.do("systemd-analyze", "verify", "pacemaker.service")
         self.assertNotIn("gaussha", said)
 
-    def test_units_of_programs_to_come_are_sound(self):
-        top = f"{Made.top}/units"
-        os.mkdir(top)
-        for name in os.listdir(f"{CHECKOUT}/packaging/systemd"):
-            if name.endswith((".service", ".socket")):
-                with open(f"{top}/{name}", "w", encoding="utf-8") as file:
-                    file.write(read(f"{CHECKOUT}/packaging/systemd/{name}")
-                               .replace("@SBINDIR@/" + name.removesuffix(".service"), "/bin/true")
-                               .replace("@SBINDIR@/gausshad", "/bin/true")
-                               .replace("@BINDIR@/gaussha", "/bin/true"))
-        for path in glob.glob(f"{top}/*.service"):
-            self.assertEqual(output("systemd-analyze", "verify", "--man=no", path), "")
 
-
-class Rpm(Case):
+class Rpm:
     """rpm knows of no package that apt installed: hence --nodeps."""
     RPM = ("rpm", "--dbpath", "/tmp/rpmdb")
 
     def test_it_is_installed_into_an_empty_root_and_verified(self):
-        top = f"{Made.top}/empty"
+        top = f"{self.top}/empty"
         os.makedirs(top)
         rpm = ("rpm", "--root", top, "--dbpath", "/var/lib/rpm")
         output(*rpm, "-i", "--nodeps", "--noscripts", self.packages.rpm)
@@ -349,13 +313,13 @@ class Rpm(Case):
                              {"gausshad.service"}, kind)
 
 
-class Dnf(Case):
+class Dnf:
     """The pages' own commands, typed in the directory where `make rpm` left the package."""
     CLUSTER = {"corosync 3.1.0": [], "pacemaker 2.1.0": [], "pcs 0.10.10": [], "resource-agents 4": []}
 
     def host(self, cluster):
         """The system's other packages are one that provides what the programs link to."""
-        top = tempfile.mkdtemp(prefix="dnf-", dir=Made.top)
+        top = tempfile.mkdtemp(prefix="dnf-", dir=self.top)
         linked = [f"Provides: {line}" for line in output("rpm", "-qpR", self.packages.rpm).splitlines()
                   if line.startswith("/") or line.endswith(")") and not line.startswith("rpmlib(")]
         host = repositories.Host(top)
@@ -394,3 +358,51 @@ class Dnf(Case):
             self.assertEqual(done.returncode, 1, done.stdout)
             self.assertRegex(done.stdout, rf"{name} (>=|<) ")
             self.assertEqual(host.installed(), {name: version})
+
+
+@pytest.mark.timeout(2 * packages.BUILD_S)
+class CleanBuild(Building, WhatIsInThem, ManualPages, Debian, Rpm, Dnf, Case):
+    """One class, so that one worker builds the packages, once."""
+
+    @classmethod
+    def make_packages(cls):
+        return packages.Packages(cls.top)
+
+
+@pytest.mark.rotating
+class LabPackage(ManualPages, Debian, Case):
+    """The Debian package that the other tests install."""
+
+    @classmethod
+    def make_packages(cls):
+        path, = glob.glob(f"{CHECKOUT}/build/deb/gaussha_*.deb")
+        return packages.Deb(cls.top, shutil.copy(path, cls.top))
+
+
+@pytest.mark.quick
+class Sources(unittest.TestCase):
+    def test_both_ask_for_every_library_that_is_linked(self):
+        """What builds here also builds where nothing else is installed."""
+        linked = set(re.findall(r" -l([a-z0-9_]+)", read(f"{CHECKOUT}/Makefile"))) - {"dl"}
+        spec = read(f"{CHECKOUT}/packaging/gaussha.spec")
+        control = read(f"{CHECKOUT}/packaging/debian/control")
+        self.assertIn("cfg", linked)
+        for name in linked:
+            module, package = {"xml2": ("libxml-2.0", "libxml2-dev"),
+                               "crypto": ("libcrypto", "libssl-dev"),
+                               "corosync_common": ("libcpg", "libcorosync-common-dev")}.get(
+                                   name, (f"lib{name}", f"lib{name}-dev"))
+            self.assertRegex(spec, rf"(?m)^BuildRequires:  pkgconfig\({re.escape(module)}\)( >=|$)")
+            self.assertRegex(control, rf"(?m)^ {re.escape(package)}( \(>= .*\))?,$")
+
+    def test_units_of_programs_to_come_are_sound(self):
+        top = self.enterContext(tempfile.TemporaryDirectory())
+        for name in os.listdir(f"{CHECKOUT}/packaging/systemd"):
+            if name.endswith((".service", ".socket")):
+                with open(f"{top}/{name}", "w", encoding="utf-8") as file:
+                    file.write(read(f"{CHECKOUT}/packaging/systemd/{name}")
+                               .replace("@SBINDIR@/" + name.removesuffix(".service"), "/bin/true")
+                               .replace("@SBINDIR@/gausshad", "/bin/true")
+                               .replace("@BINDIR@/gaussha", "/bin/true"))
+        for path in glob.glob(f"{top}/*.service"):
+            self.assertEqual(output("systemd-analyze", "verify", "--man=no", path), "")

@@ -13,6 +13,7 @@ import unittest
 
 import pytest
 
+from tests.harness import speed
 from tests.packaging.machine import Machine
 
 pytestmark = pytest.mark.rotating
@@ -103,16 +104,15 @@ import socket, time
 def connect():
     return socket.create_connection(("127.0.0.1", 8008), timeout=5)
 idle = [connect() for _ in range(900)]
-late = 0
+took = []
 for _ in range(20):
     idle += [connect() for _ in range(5)]
     begun = time.monotonic()
     check = connect()
     check.sendall(b"GET /liveness HTTP/1.0\\r\\n\\r\\n")
     assert b"200 OK" in check.recv(1000)
-    late = late + 1 if time.monotonic() - begun > 1 else 0
-    assert late < 3
-print("all were answered")
+    took.append(time.monotonic() - begun)
+print(max(map(min, took, took[1:], took[2:])))
 """
 
 
@@ -169,7 +169,7 @@ class Units(unittest.TestCase):
     def when(self, unit, what):
         return int(self.machine.show(unit, f"{what}TimestampMonotonic"))
 
-    def wait_another(self, old, timeout=10):
+    def wait_another(self, old, timeout=30):
         self.machine.wait_until(
             lambda: self.machine.main_pid(KEEPER) not in (old, "0")
             and self.machine.is_active(KEEPER), timeout, "another keeper serves")
@@ -274,9 +274,8 @@ class Units(unittest.TestCase):
             self.wait_another(old)
 
     def test_a_keeper_that_hangs_is_replaced(self):
-        self.machine.do("sh", "-c", f'mkdir -p /run/systemd/system/{KEEPER}.d && printf "%s" "$1" '
-                        f'>/run/systemd/system/{KEEPER}.d/sooner.conf', "sooner", SOONER)
-        self.machine.do("systemctl", "daemon-reload")
+        self.addCleanup(self.machine.do, "systemctl", "restart", KEEPER)
+        self.hurry("gausshad", SOONER)
         self.machine.do("systemctl", "restart", KEEPER)
         old, = self.pids(KEEPER)
         # One that works is left alone for longer than that.
@@ -284,8 +283,6 @@ class Units(unittest.TestCase):
         self.assertEqual((alive, self.pids(KEEPER)), ("124\n", [old]))
         self.machine.do("kill", "-STOP", old)
         self.wait_another(old)
-        self.machine.do("rm", "-r", f"/run/systemd/system/{KEEPER}.d")
-        self.machine.do("systemctl", "daemon-reload")
 
     def test_an_open_watchdog_is_handed_to_the_next_keeper(self):
         """Not to one that was stopped and started: that one opens it again."""
@@ -390,7 +387,7 @@ class Units(unittest.TestCase):
         self.assertIn("200 OK", self.asked())
         self.machine.do("systemctl", "stop", KEEPER)
         # Requests within 100 ms share one status.
-        self.machine.wait_until(lambda: "503 Service Unavailable" in self.asked(), 5,
+        self.machine.wait_until(lambda: "503 Service Unavailable" in self.asked(), 20,
                                 "the missing keeper is noticed")
         self.machine.do("systemctl", "stop", SOCKET)
         self.assertEqual(self.asked(), "")
@@ -408,9 +405,11 @@ class Units(unittest.TestCase):
         self.assertNotIn(gid("haclient"), groups)
         self.assertNotRegex(status, r"(?m)^Uid:\t0\t")
 
+    @pytest.mark.speed
     def test_idle_connections_do_not_keep_a_load_balancer_out(self):
         self.serve_balancers()
-        self.assertIn("all were answered", self.machine.do("python3", "-c", IDLERS))
+        speed.limit(float(self.machine.do("python3", "-c", IDLERS)), 1,
+                    "the quickest of three checks in a row")
         self.assertEqual(self.machine.show(SOCKET, "Result"), "success")
 
     def test_a_socket_of_an_earlier_release_is_taken_over_while_it_listens(self):
@@ -460,6 +459,8 @@ class Units(unittest.TestCase):
         unit = re.sub(r"^ExecStart=.*$", "ExecStart=/usr/bin/python3 /etc/gaussha-probe.py", unit,
                       flags=re.M)
         self.machine.write(f"/run/systemd/system/{QUORUM}", unit)
+        self.addCleanup(self.machine.do, "systemctl", "daemon-reload")
+        self.addCleanup(self.machine.do, "rm", f"/run/systemd/system/{QUORUM}")
         self.machine.write("/etc/gaussha-probe.py", PROBE)
         self.machine.do("systemctl", "daemon-reload")
         self.machine.run("systemctl", "stop", QUORUM)
