@@ -4,44 +4,25 @@ fakes of Pacemaker's tools that remember what they were told.
 
 Every node has a mount namespace's view of its own on /run/gaussha and
 /var/lib/gaussha, since on a
-cluster each is a host of its own.
+cluster each is a host of its own.  Use it inside own_host(), which removes all.
 """
-import atexit
-import ctypes
+import functools
 import json
 import os
-import pwd
 import shutil
 import signal
 import subprocess
 import tempfile
-import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
-from tests.double.bed import drop_sockets, reserve_ports
+from tests.double.bed import (
+    AS_OWNER, BASE_PORT, ENVIRONMENT, HOME, OWNER, PSQL, copy_template, install, print_logs)
+from tests.harness.one_host import CHECKOUT, processes_with, wait_for
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-AGENT = os.path.join(ROOT, os.environ.get("BUILD", "build"), "opengauss")
-KEEPER = os.path.join(ROOT, os.environ.get("BUILD", "build"), "keeper_double")
-OWNER = pwd.getpwnam("postgres")
-# Where the owner may stand, wherever the checkout lies.
-os.chdir("/")
-
-
-def reachable_home():
-    """A copy of the double where the owner can reach it, wherever the checkout
-    lies (below /root, say); gone when the test ends."""
-    top = tempfile.mkdtemp(prefix="gaussha-double-")
-    atexit.register(shutil.rmtree, top, ignore_errors=True)
-    os.chmod(top, 0o755)
-    home = os.path.join(top, "home")
-    shutil.copytree(os.environ.get("DOUBLE", os.path.join(ROOT, "build", "double")), home,
-                    symlinks=True)
-    return home
-
-
-HOME = reachable_home()
-BASE_PORT = reserve_ports()
+BUILD = os.path.join(CHECKOUT, os.environ.get("BUILD", "build"))
+AGENT, KEEPER = f"{BUILD}/opengauss", f"{BUILD}/keeper_double"
+CLOSED = "ANY 1 (gaussha_none)"
 RESOURCE = "db"
 NEVER = -1000000
 
@@ -86,57 +67,25 @@ with open(os.environ["FAKE_DIR"] + "/calls", "a") as calls:
 '''
 
 
-def leave_network():
-    """A loopback of our own: ports and the keeper's door are nobody else's."""
-    if ctypes.CDLL(None, use_errno=True).unshare(0x40000000) != 0:  # CLONE_NEWNET
-        raise OSError(ctypes.get_errno(), "no network namespace")
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+@functools.cache
+def compile_driver(name, archives):
+    """Returns the program's bytes, because each case has a new /tmp."""
+    extra = ["-fsanitize=address,undefined"] if BUILD.endswith("-san") else []
+    subprocess.run(
+        ["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", *extra, f"-I{CHECKOUT}",
+         "-I/usr/include/postgresql", f"{CHECKOUT}/tests/agent/{name}.c",
+         *(f"{BUILD}/{archive}.a" for archive in archives), "-lpq", "-lqb", "-o", f"/tmp/{name}"],
+        check=True)
+    with open(f"/tmp/{name}", "rb") as file:
+        return file.read()
 
 
-def wait_for(what, condition, seconds=15.0):
-    """The first true value of condition(); fails with `what` at the deadline."""
-    end = time.monotonic() + seconds
-    while True:
-        value = condition()
-        if value:
-            return value
-        if time.monotonic() > end:
-            raise AssertionError(f"not within {seconds} s: {what}")
-        time.sleep(0.02)
-
-
-def as_owner():
-    os.initgroups(OWNER.pw_name, OWNER.pw_gid)
-    os.setgid(OWNER.pw_gid)
-    os.setuid(OWNER.pw_uid)
-
-
-def dead_servers():
-    """The servers among the zombies that fell to this process."""
-    for thread in os.listdir("/proc/self/task"):
-        with open(f"/proc/self/task/{thread}/children", encoding="ascii") as file:
-            children = file.read().split()
-        for pid in children:
-            with open(f"/proc/{pid}/stat", encoding="utf-8", errors="replace") as file:
-                name, _, rest = file.read().partition("(")[2].rpartition(") ")
-            if rest[0] == "Z" and name in ("gaussdb", "postgres", "gaussdb worker"):
-                yield int(pid)
-
-
-def reap_for_ever():
-    """What a real init does at once: the server takes a zombie for a living one."""
-    while True:
-        try:
-            for pid in dead_servers():
-                os.waitpid(pid, 0)
-        except OSError:
-            pass  # gone while it was looked at
-        time.sleep(0.01)
-
-
-def become_init():
-    ctypes.CDLL(None, use_errno=True).prctl(36, 1, 0, 0, 0)  # PR_SET_CHILD_SUBREAPER
-    threading.Thread(target=reap_for_ever, daemon=True).start()
+def install_driver(path, *archives):
+    """Builds the program of that name in this folder, with these archives of the product."""
+    program = compile_driver(os.path.basename(path), archives)
+    with open(path, "wb") as file:
+        file.write(program)
+    os.chmod(path, 0o755)
 
 
 class Answer:
@@ -156,14 +105,15 @@ class Answer:
 class Keeper:
     """One stand-in for the keepers of all nodes; keeper_double.c."""
 
-    def __init__(self, top):
+    def __init__(self, top, launcher):
+        self.launcher = launcher
         self.directory = os.path.join(top, "keeper")
         self.process = None
 
     def start(self):
         os.makedirs(self.directory, exist_ok=True)
-        self.process = subprocess.Popen([KEEPER, self.directory], stdout=subprocess.PIPE,
-                                        text=True)
+        self.process = subprocess.Popen([*self.launcher, KEEPER, self.directory],
+                                        stdout=subprocess.PIPE, text=True)
         if self.process.stdout.readline() != "ready\n":
             raise RuntimeError("the stand-in for the keeper does not run")
 
@@ -177,10 +127,6 @@ class Keeper:
             self.process.wait()
             self.process.stdout.close()
         self.process = None
-
-    def forget(self):
-        self.end()
-        shutil.rmtree(self.directory, ignore_errors=True)
 
     def say(self, what, sentence):
         """From now on; written so that it is never seen half."""
@@ -210,7 +156,9 @@ class Node:
         self.datadir = os.path.join(bed.top, name)
         self.run = os.path.join(bed.top, "run-" + name)
         self.home = HOME
+        self.log = f"/tmp/agent-{name}.log"
         os.mkdir(self.run)
+        os.mknod(self.log)
 
     def begin(self, action, level=0, interval=None, timeout=20, **params):
         """Starts the agent as Pacemaker would: the process that is returned."""
@@ -219,7 +167,7 @@ class Node:
                "FAKE_DIR": self.bed.top, "FAKE_NODE": self.name, "LANG": "C",
                "OCF_RESKEY_CRM_meta_on_node": self.name,
                "OCF_RESKEY_CRM_meta_timeout": str(int(timeout * 1000)),
-               "HA_logfacility": "none"}
+               "HA_logfacility": "none", "HA_logfile": self.log}
         if interval is not None:
             env["OCF_RESKEY_CRM_meta_interval"] = str(int(interval * 1000))
         given = {"datadir": self.datadir, "gausshome": self.home, "port": self.port}
@@ -232,7 +180,7 @@ class Node:
                    ' { [ ! -e "$1/kmsg" ] || { mount --bind "$1/meminfo" /proc/meminfo &&'
                    ' mount --bind "$1/kmsg" /dev/kmsg; }; } &&'
                    ' shift && exec "$@"', "sh",
-                   self.run, AGENT, action]
+                   self.run, *self.bed.launcher, AGENT, action]
         return subprocess.Popen(command, env=env, stdout=subprocess.PIPE,
                                 stderr=subprocess.PIPE, text=True)
 
@@ -293,24 +241,7 @@ class Node:
 
     def processes(self):
         """All of the owner's in the data directory."""
-        found = []
-        for entry in os.listdir("/proc"):
-            try:
-                if entry.isdigit() and os.readlink(f"/proc/{entry}/cwd") == self.datadir:
-                    found.append(int(entry))
-            except OSError:
-                pass
-        return found
-
-    def kill_all(self):
-        """Returns the processes that it found.  They may have started others meanwhile."""
-        found = self.processes()
-        for pid in found:
-            try:
-                os.kill(pid, signal.SIGKILL)
-            except ProcessLookupError:
-                pass
-        return found
+        return processes_with("cwd", self.datadir)
 
     def kill(self, number=signal.SIGKILL):
         os.kill(self.postmaster(), number)
@@ -321,20 +252,18 @@ class Node:
     def own(self, program, *words):
         """Its output goes nowhere: a server that it starts would keep a pipe open."""
         return subprocess.run(
-            [f"{HOME}/bin/{program}", words[0], "-D", self.datadir, *words[1:]],
-            env={"GAUSSHOME": HOME, "PATH": f"{HOME}/bin:/usr/bin:/bin",
-                 "LD_LIBRARY_PATH": f"{HOME}/lib", "HOME": OWNER.pw_dir},
-            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, timeout=60, cwd="/",
-            preexec_fn=as_owner, check=False)
+            [*AS_OWNER, f"{HOME}/bin/{program}", words[0], "-D", self.datadir, *words[1:]],
+            env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, timeout=60,
+            check=False)
 
-    def sql(self, statement, timeout=5, port=None, host="/tmp"):
+    def sql(self, statement, timeout=30, port=None, host="/tmp"):
         done = subprocess.run(
-            ["psql", "-XAtq", "-h", host, "-p", str(port or self.port), "-d", "postgres",
+            [*AS_OWNER, PSQL, "-XAtq", "-h", host, "-p", str(port or self.port), "-d", "postgres",
              "-c", statement],
-            env={"PATH": "/usr/bin:/bin", "PGCONNECT_TIMEOUT": "3", "PGUSER": "postgres",
+            env={"PATH": "/usr/bin:/bin", "PGCONNECT_TIMEOUT": "20", "PGUSER": "postgres",
                  "HOME": OWNER.pw_dir},
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=timeout,
-            preexec_fn=as_owner, check=False)
+            check=False)
         return done.stdout.strip()
 
     def write(self, name, text):
@@ -369,10 +298,12 @@ class Node:
 
 
 class Bed:
-    def __init__(self):
+    def __init__(self, *launcher):
+        """launcher: a program that starts the agent and the keeper."""
+        self.launcher = launcher
         for name in ("/run/gaussha", "/var/lib/gaussha"):
             os.makedirs(name, mode=0o700 if "lib" in name else 0o755, exist_ok=True)
-        become_init()
+        install()
         self.top = os.path.realpath(tempfile.mkdtemp(prefix="gaussha-bed-"))
         os.chmod(self.top, 0o755)
         # Not below top, which becomes the owner's: root runs nothing from such a path.
@@ -380,8 +311,7 @@ class Bed:
         os.chmod(self.bin, 0o755)
         self.params = {}
         self.nodes = []
-        self.keeper = Keeper(self.top)
-        self.template = None
+        self.keeper = Keeper(self.top, launcher)
         for name, text in (("attrd_updater", ATTRD), ("crm_resource", OTHER),
                            ("crm_node", OTHER)):
             self.program(name, text)
@@ -408,47 +338,94 @@ class Bed:
         with open(f"{self.top}/calls", encoding="utf-8") as file:
             return [json.loads(line) for line in file]
 
-    def make_template(self):
-        self.template = os.path.join(self.top, "template")
-        done = subprocess.run(
-            [f"{HOME}/bin/gs_initdb", "-D", self.template, "--nodename=dn", "-U", OWNER.pw_name],
-            env={"GAUSSHOME": HOME, "PATH": f"{HOME}/bin:/usr/bin:/bin", "HOME": OWNER.pw_dir,
-                 "LD_LIBRARY_PATH": f"{HOME}/lib"},
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-            cwd="/", preexec_fn=as_owner, timeout=60, check=False)
-        if done.returncode != 0:
-            raise RuntimeError("gs_initdb: " + done.stdout)
-
     def make_nodes(self, count):
         """n1, n2, ... with the same, empty database, all down."""
         os.chown(self.top, OWNER.pw_uid, OWNER.pw_gid)
-        if self.template is None:
-            self.make_template()
         self.nodes = [Node(self, f"n{i + 1}", BASE_PORT + 10 * i) for i in range(count)]
         for node in self.nodes:
-            subprocess.run(["cp", "-a", self.template, node.datadir], check=True)
+            copy_template(node.datadir)
             node.configure([peer for peer in self.nodes if peer is not node])
         return self.nodes
 
-    def clear(self):
-        """Ends and removes all nodes; the fakes forget."""
-        self.keeper.forget()
+    def print_logs(self):
         for node in self.nodes:
-            node.kill_all()
-        for node in self.nodes:
-            wait_for("the end of all processes", lambda n=node: not n.kill_all())
-            shutil.rmtree(node.datadir, ignore_errors=True)
-            for name in os.listdir(node.run):
-                path = os.path.join(node.run, name)
-                if os.path.islink(path) and os.path.exists(path):
-                    os.unlink(os.readlink(path))    # gs_ctl's output
-            shutil.rmtree(node.run, ignore_errors=True)
-            drop_sockets(node.port)
-        self.nodes = []
-        self.params = {}
-        self.forget()
+            print_logs(node.log, f"{node.datadir}/pg_log/*.log")
 
-    def close(self):
-        self.clear()
-        shutil.rmtree(self.top, ignore_errors=True)
-        shutil.rmtree(self.bin, ignore_errors=True)
+
+def expect(answer, code, *words):
+    """The exit code, and words that the reason must have in it."""
+    assert answer.code == code, f"expected {code}: {answer}"
+    for word in words:
+        assert word in answer.reason, f"no \"{word}\" in: {answer}"
+    return answer
+
+
+def expect_another(node, code, *words):
+    """Another reason than before, which Pacemaker would not show: it is well once."""
+    expect(node.monitor(), OK if code == DEGRADED else PROMOTED)
+    expect(node.monitor(), code, *words)
+
+
+def cluster(bed, count=3):
+    """n1 is the primary, the others stream."""
+    nodes = bed.make_nodes(count)
+    with ThreadPoolExecutor() as pool:
+        for answer in pool.map(lambda node: node.agent("start"), nodes):
+            expect(answer, OK)
+    expect(nodes[0].agent("promote"), OK)
+    for node in nodes[1:]:
+        node.await_streaming()
+    return nodes
+
+
+def pair_with(bed, settings):
+    """n1 has these settings as well, and is the primary."""
+    n1, n2 = bed.make_nodes(2)
+    with open(n1.datadir + "/postgresql.conf", "a", encoding="utf-8") as file:
+        file.write(settings)
+    for node in (n1, n2):
+        expect(node.agent("start"), OK)
+    expect(n1.agent("promote"), OK)
+    return n1, n2
+
+
+def names(node):
+    return node.sql("show synchronous_standby_names")
+
+
+def sleepers(node, count, port, **more):
+    """Sessions that hold what they have until they are killed."""
+    return [subprocess.Popen(
+        [*AS_OWNER, PSQL, "-X", "-h", "/tmp", "-p", str(port), "-d", "postgres", "-c",
+         "select pg_sleep(600)"],
+        env={"PATH": "/usr/bin:/bin", "PGUSER": OWNER.pw_name, "HOME": "/", **more},
+        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        for _ in range(count)]
+
+
+def sleeping(node):
+    return int(node.sql("select count(*) from pg_stat_activity where query like '%sleep(600)'",
+                        port=node.port + 1) or 0)
+
+
+def edit(node, line):
+    """Appended to postgresql.conf: the last line of a name counts."""
+    with open(node.datadir + "/postgresql.conf", "a", encoding="utf-8") as file:
+        file.write(line + "\n")
+
+
+def untouched(node):
+    """All names and sizes below the data directory that a start must not change."""
+    return sorted((os.path.relpath(os.path.join(top, name), node.datadir))
+                  for top, _, names in os.walk(node.datadir) for name in names)
+
+
+def fake_home(bed, script):
+    """An installation whose gs_ctl is a script of the test."""
+    home = os.path.join(bed.top, "fake")
+    os.makedirs(home + "/bin", exist_ok=True)
+    with open(f"{home}/bin/gs_ctl", "w", encoding="utf-8") as file:
+        file.write("#!/bin/sh\n" + script)
+    os.chmod(f"{home}/bin/gs_ctl", 0o755)
+    shutil.copy("/bin/true", f"{home}/bin/gaussdb")
+    return home

@@ -17,8 +17,11 @@ KEEPER = f"{CHECKOUT}/{os.environ.get('BUILD', 'build')}/keeper_double"
 class OwnKeeper(unittest.TestCase):
     """self.directory has copies that every user can run; self.log is their log."""
 
-    def setUp(self):
+    @classmethod
+    def setUpClass(cls):
         keepers.build()
+
+    def setUp(self):
         # pylint: disable-next=consider-using-with
         place = tempfile.TemporaryDirectory()
         self.addCleanup(place.cleanup)

@@ -12,13 +12,17 @@ import unittest
 
 import pytest
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
-os.environ["LANGUAGE"] = "en"
+
+
+@pytest.fixture(autouse=True)
+def english(monkeypatch):
+    monkeypatch.setenv("LANGUAGE", "en")
 
 
 def gaussha(*words, **more):
@@ -299,6 +303,7 @@ class Check(unittest.TestCase):
         self.assertEqual(found, [f"10.99.0.{i} follows the primary"
                                  for i in addresses])
 
+    @pytest.mark.rotating
     def test_a_program_that_starts_slowly_is_not_missing(self):
         """As pcs is on a host that swaps: a large program in Python."""
         with tempfile.TemporaryDirectory() as top:

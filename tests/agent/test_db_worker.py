@@ -1,47 +1,30 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The keeper's hand on living servers: a primary and its standbys, all doubles.
 
-usage: tests/agent/test_db_worker.py [WORD...]   only the cases that hold a word
-
 Needs root, so that the hand is seen to become the owner for good.
 """
+import contextlib
 import os
-import shutil
 import signal
 import subprocess
-import tempfile
 import time
 import unittest
 
 import pytest
 
-from tests.agent import opengauss_bed
-from tests.agent.opengauss_bed import HOME, OWNER, as_owner, wait_for
+from tests.agent.opengauss_bed import CLOSED, Bed, install_driver
+from tests.double.bed import AS_OWNER, HOME, OWNER, PSQL
+from tests.harness import speed
+from tests.harness.one_host import wait_for
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-
-BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
-CLOSED = "ANY 1 (gaussha_none)"
 UNKNOWN = "0" * 16
 ANYBODY, ONE, NOBODY = "1", "2", "3"  # enum following
 REFUSED, NO_ANSWER = "0", "3"  # enum session_failure
 
-programs = tempfile.mkdtemp(prefix="hand-")
-DRIVER = os.path.join(programs, "db_worker_driver")
-
-
-def compile_driver():
-    extra = ["-fsanitize=address,undefined"] if "san" in BUILD else []
-    subprocess.run(
-        ["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", *extra, f"-I{ROOT}",
-         "-I/usr/include/postgresql",
-         os.path.join(ROOT, "tests", "agent", "db_worker_driver.c"),
-         *(os.path.join(BUILD, f"{archive}.a") for archive in
-           ("cpg-keeper-database", "cpg-db_worker", "cpg", "gauss", "ocf")),
-         "-lpq", "-lqb", "-o", DRIVER], check=True)
-    os.chmod(programs, 0o755)
+NEVER_MS = 600000  # longer than a case of Child may take
+DRIVER = "/tmp/db_worker_driver"
 
 
 def position(text):
@@ -72,13 +55,13 @@ class Hand:
         self.begin(verb, ms, rest)
         return self.end()
 
-    def do(self, verb, ms=3000, rest=""):
+    def do(self, verb, ms=10000, rest=""):
         found = self.ask(verb, ms, rest)
         if found["outcome"] != "done":
             raise AssertionError(f"{verb}: {found}")
         return found
 
-    def see(self, ms=2000, since=0):
+    def see(self, ms=10000, since=0):
         return self.do("observe", ms, str(since))
 
     def pid(self):
@@ -95,10 +78,10 @@ class Statement:
 
     def __init__(self, node, sql):
         self.process = subprocess.Popen(
-            ["psql", "-XAtq", "-h", "/tmp", "-p", str(node.port), "-d", "postgres", "-c", sql],
+            [*AS_OWNER, PSQL, "-XAtq", "-h", "/tmp", "-p", str(node.port), "-d", "postgres",
+             "-c", sql],
             env={"PATH": "/usr/bin:/bin", "PGUSER": OWNER.pw_name, "HOME": OWNER.pw_dir},
-            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-            preexec_fn=as_owner)
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
     def returns(self, seconds):
         try:
@@ -113,37 +96,18 @@ class Statement:
         self.process.stdout.close()
 
 
-class OnTheDouble(unittest.TestCase):
-    bed = None
-
-    @classmethod
-    def setUpClass(cls):
-        compile_driver()
-        cls.bed = opengauss_bed.Bed()
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.bed.close()
-        shutil.rmtree(programs)
-
+class Case(unittest.TestCase):
     def setUp(self):
-        self.primary, self.standby = self.bed.make_nodes(2)
-        self.frozen, self.dropped = [], []
-
-    def tearDown(self):
-        for pid in self.frozen:
-            try:
-                os.kill(pid, signal.SIGCONT)
-            except ProcessLookupError:
-                pass
-        for thing in self.dropped:
-            thing()
-        self.bed.clear()
+        install_driver(DRIVER, "cpg-keeper-database", "cpg-db_worker", "cpg", "gauss", "ocf")
+        bed = Bed()
+        self.addCleanup(bed.print_logs)
+        self.primary, self.standby = bed.make_nodes(2)
+        self.frozen = []
 
     def start(self, *nodes):
         for node in nodes:
             mode = "primary" if node is self.primary else "standby"
-            self.assertEqual(0, node.gs_ctl("start", "-M", mode).returncode)
+            self.assertEqual(0, node.gs_ctl("start", "-W", "-M", mode).returncode)
             node.await_up()
         for node in nodes:
             if node is not self.primary:
@@ -151,12 +115,12 @@ class OnTheDouble(unittest.TestCase):
 
     def hand(self, node, name=None):
         hand = Hand(node, name)
-        self.dropped.append(hand.close)
+        self.addCleanup(hand.close)
         return hand
 
     def statement(self, node, sql):
         statement = Statement(node, sql)
-        self.dropped.append(statement.drop)
+        self.addCleanup(statement.drop)
         return statement
 
     def commit(self, text="1"):
@@ -166,6 +130,12 @@ class OnTheDouble(unittest.TestCase):
     def freeze(self, pid):
         self.frozen.append(pid)
         os.kill(pid, signal.SIGSTOP)
+        self.addCleanup(self.thaw, pid)
+
+    @staticmethod
+    def thaw(pid):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGCONT)
 
     def process_of(self, node, word):
         for pid in [p for p in os.listdir("/proc") if p.isdigit()]:
@@ -179,8 +149,8 @@ class OnTheDouble(unittest.TestCase):
                 pass
         raise AssertionError(f"no {word} of {node.name}")
 
-    # What is seen.
 
+class Observation(Case):
     def test_a_primary_its_standbys_and_its_settings_are_seen(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.primary)
@@ -196,16 +166,18 @@ class OnTheDouble(unittest.TestCase):
         seen = self.hand(self.standby).see()
         self.assertEqual(("0", REFUSED), (seen["run"], seen["failure"]))
 
+    @pytest.mark.speed
     def test_a_server_that_hangs_is_seen_to_hang_by_the_deadline(self):
         self.start(self.primary)
         hand = self.hand(self.primary)
         hand.see()
         for pid in self.primary.processes():
-            self.freeze(pid)
+            with contextlib.suppress(ProcessLookupError):   # a session that ended
+                self.freeze(pid)
         begun = time.monotonic()
         seen = hand.see(ms=400)
         self.assertEqual(("0", NO_ANSWER), (seen["run"], seen["failure"]))
-        self.assertLess(time.monotonic() - begun, 2.0)
+        speed.limit(time.monotonic() - begun, 2.0, "the observation")
 
     def test_another_run_of_the_server_is_another_number(self):
         self.start(self.primary)
@@ -244,14 +216,14 @@ class OnTheDouble(unittest.TestCase):
         self.primary.own("gs_guc", "reload", "-c", "synchronous_commit = off")
         wait_for("the gap", lambda: "synchronous_commit" in hand.see()["gaps"])
 
-    # Whom it follows.
 
+class Upstream(Case):
     def test_a_refusal_ends_acknowledgements_and_outlives_a_restart(self):
         self.start(self.primary, self.standby)
         self.hand(self.primary).do("name", rest="ANY 1 (n2)")
-        self.assertTrue(self.commit().returns(5))
+        self.assertTrue(self.commit().returns(30))
         hand = self.hand(self.standby)
-        refused = hand.do("refuse", 3000)
+        refused = hand.do("refuse")
         self.assertEqual(("1", "0", NOBODY),
                          (refused["refusing"], refused["receiving"], refused["following"]))
         waiter = self.statement(self.primary, "insert into t values (2)")
@@ -262,12 +234,13 @@ class OnTheDouble(unittest.TestCase):
         self.standby.await_up()
         self.assertFalse(waiter.returns(1.5))
         self.assertEqual("0", hand.see()["refusing"], "not proven in this run")
-        again = hand.do("refuse", 3000)
+        again = hand.do("refuse")
         self.assertEqual((refused["lsn"], "1"), (again["lsn"], again["refusing"]))
         hand.do("release")
-        self.assertTrue(waiter.returns(10))
+        self.assertTrue(waiter.returns(30))
         self.assertEqual("0", hand.see()["refusing"])
 
+    @pytest.mark.speed
     def test_a_standby_without_a_primary_refuses_at_once(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.standby)
@@ -275,13 +248,13 @@ class OnTheDouble(unittest.TestCase):
         self.primary.gs_ctl("stop", "-m", "immediate")
         begun = time.monotonic()
         self.assertEqual("1", hand.do("refuse", 5000)["refusing"])
-        self.assertLess(time.monotonic() - begun, 2.5)
+        speed.limit(time.monotonic() - begun, 2.5, "the refusal")
 
     def test_a_paused_replay_is_resumed_where_the_proof_needs_it(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.standby)
         self.standby.sql("select pg_xlog_replay_pause()")
-        self.assertTrue(self.commit().returns(5))
+        self.assertTrue(self.commit().returns(30))
         found = hand.ask("refuse", 600)
         self.assertEqual(("failed", "0"), (found["outcome"], found["resumed"]))
         self.assertIn("its replay is paused", found["why"])
@@ -308,24 +281,25 @@ class OnTheDouble(unittest.TestCase):
         self.assertEqual("failed", found["outcome"])
         self.assertIn("Primary", found["why"])
 
-    # Names and what proves them.
 
+class Names(Case):
+    @pytest.mark.speed
     def test_nothing_is_acknowledged_under_the_closed_names(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.primary)
-        self.assertTrue(self.commit().returns(5))
+        self.assertTrue(self.commit().returns(30))
         hand.do("name", rest=CLOSED)
         waiter = self.statement(self.primary, "insert into t values (2)")
         self.assertFalse(waiter.returns(1.0))
         begun = time.monotonic()
         hand.do("name", rest="ANY 1 (n2)")
-        self.assertTrue(waiter.returns(5))
-        self.assertLess(time.monotonic() - begun, 3.0)
+        self.assertTrue(waiter.returns(30))
+        speed.limit(time.monotonic() - begun, 3.0, "the commit's wait")
 
     def test_a_server_that_let_the_reload_pass_is_told_again(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.primary)
-        self.assertTrue(self.commit().returns(5))
+        self.assertTrue(self.commit().returns(30))
         hand.do("name", rest=CLOSED)
         waiter = self.statement(self.primary, "insert into t values (2)")
         missed = f"{self.primary.datadir}/.double/sends_settings"
@@ -333,7 +307,7 @@ class OnTheDouble(unittest.TestCase):
             pass
         hand.do("name", 2000, "ANY 1 (n2)")
         self.assertFalse(os.path.exists(missed))
-        self.assertTrue(waiter.returns(5))
+        self.assertTrue(waiter.returns(30))
 
     def test_a_postgresql_conf_that_is_a_link_stays_one(self):
         conf, real = f"{self.primary.datadir}/postgresql.conf", f"{self.primary.datadir}/real"
@@ -357,7 +331,7 @@ class OnTheDouble(unittest.TestCase):
         # A thread of its own sets the flag, and may be late.
         found = wait_for("the probe waits", lambda: self.probed(hand))
         self.assertEqual("ANY 1 (n2)", hand.see()["names"])
-        self.assertTrue(self.commit().returns(5))
+        self.assertTrue(self.commit().returns(30))
         wait_for("n2 has flushed the mark", lambda: position(
             hand.see()["sender_n2"]) >= position(found["mark"]))
         self.assertEqual("0", self.primary.sql(
@@ -379,17 +353,18 @@ class OnTheDouble(unittest.TestCase):
     def test_a_statement_that_began_before_is_old_until_it_ends(self):
         self.start(self.primary, self.standby)
         hand = self.hand(self.primary)
-        old = self.statement(self.primary, "select 1 from pg_sleep(2)")
+        old = self.statement(self.primary, "select 1 from pg_sleep(600)")
         wait_for("it runs", lambda: self.primary.sql(
-            "select count(*) from pg_stat_activity where query like '%pg_sleep(2)'"
+            "select count(*) from pg_stat_activity where query like '%pg_sleep(600)'"
             " and pid <> pg_backend_pid()") == "1")
         session = self.primary.sql(
-            "select pid from pg_stat_activity where query = 'select 1 from pg_sleep(2)'")
+            "select pid from pg_stat_activity where query = 'select 1 from pg_sleep(600)'")
         since = hand.do("prove", rest="ANY 1 (n3)")["since"]
         seen = hand.see(since=since)
         self.assertEqual("1", seen["old"])
         self.assertEqual(session, seen["session"])
-        self.assertTrue(old.returns(5))
+        self.primary.sql(f"select pg_cancel_backend({session})")
+        old.process.wait(30)
         self.assertEqual("0", hand.see(since=since)["old"])
 
     def test_an_old_statement_does_not_count_before_it_is_asked_for(self):
@@ -428,8 +403,8 @@ class OnTheDouble(unittest.TestCase):
         self.assertEqual("9", hand.see()["term"])
         self.assertEqual("failed", hand.ask("raise-term", rest=str(1 << 32))["outcome"])
 
-    # The data's name.
 
+class Incarnation(Case):
     def test_an_incarnation_is_lost_with_a_copy_from_another_node(self):
         self.start(self.primary, self.standby)
         mine, other = self.hand(self.primary), self.hand(self.standby)
@@ -447,8 +422,9 @@ class OnTheDouble(unittest.TestCase):
         path = os.path.join(self.standby.datadir, "gaussha.incarnation")
         self.assertEqual(OWNER.pw_uid, os.stat(path).st_uid)
 
-    # The child.
 
+@pytest.mark.timeout(120)
+class Child(Case):
     def test_the_child_is_the_owner_for_good_and_has_no_descriptor_of_the_keeper(self):
         self.start(self.primary)
         hand = self.hand(self.primary)
@@ -469,6 +445,7 @@ class OnTheDouble(unittest.TestCase):
         wait_for("its end", lambda: not os.path.exists(f"/proc/{pid}") or
                  open(f"/proc/{pid}/stat", encoding="ascii").read().split(")")[1][1] == "Z", 5)
 
+    @pytest.mark.speed
     def test_a_child_that_hangs_is_replaced_at_the_deadline(self):
         self.start(self.primary)
         hand = self.hand(self.primary)
@@ -477,23 +454,24 @@ class OnTheDouble(unittest.TestCase):
         self.freeze(first)
         begun = time.monotonic()
         hand.begin("observe", 300)
-        hand.begin("observe", 8000)
+        hand.begin("observe", NEVER_MS)
         self.assertEqual("unanswered", hand.end()["outcome"])
         self.assertEqual("unanswered", hand.end()["outcome"])
-        self.assertLess(time.monotonic() - begun, 4)
+        speed.limit(time.monotonic() - begun, 4, "both answers")
         wait_for("another child", lambda: hand.pid() not in (0, first), 10)
         self.assertEqual("Primary", hand.see()["role"])
 
+    @pytest.mark.speed
     def test_a_child_that_dies_is_replaced_and_what_it_owed_is_answered(self):
         self.start(self.primary)
         hand = self.hand(self.primary)
         hand.see()
         self.freeze(hand.pid())
-        hand.begin("observe", 5000)
+        hand.begin("observe", NEVER_MS)
         hand.pid()  # answered in order: the request is on its way
         begun = time.monotonic()
         os.kill(self.frozen[0], signal.SIGKILL)
         self.assertEqual("unanswered", hand.end()["outcome"])
-        self.assertLess(time.monotonic() - begun, 2.5)
+        speed.limit(time.monotonic() - begun, 2.5, "the answer")
         wait_for("another child", lambda: hand.pid() not in (0, self.frozen[0]), 10)
         self.assertEqual("Primary", hand.see()["role"])

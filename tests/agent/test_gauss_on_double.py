@@ -1,76 +1,44 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gauss/ against living servers: a primary and its standby, both doubles.
 
-usage: tests/agent/test_gauss_on_double.py [WORD...]   only the cases that hold a word
-
 Needs root, so that the change of user for a connect is seen to work.
 """
-import ctypes
 import os
-import shutil
 import signal
 import subprocess
 import tempfile
-import threading
 import time
 import unittest
 
 import pytest
 
-from tests.agent.opengauss_bed import BASE_PORT, HOME, OWNER, as_owner, wait_for
+from tests.agent.opengauss_bed import install_driver
+from tests.double.bed import (
+    AS_OWNER, BASE_PORT, ENVIRONMENT, HOME, OWNER, PSQL, copy_template, install, print_logs)
+from tests.harness import speed
+from tests.harness.one_host import wait_for
 
-pytestmark = pytest.mark.quick
-
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-
-BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
-
-
-def state_of(pid):
-    """("gaussdb", "Z"), or None when it is gone."""
-    try:
-        with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
-            name, _, rest = file.read().partition("(")[2].rpartition(")")
-    except OSError:
-        return None
-    return name, rest.split()[0]
-
-
-def reap_for_ever():
-    """What a real init does at once: a server takes a zombie for a living one."""
-    children = f"/proc/{os.getpid()}/task/{os.getpid()}/children"
-    while True:
-        with open(children, encoding="ascii") as file:
-            for pid in file.read().split():
-                if state_of(pid) in (("gaussdb", "Z"), ("postgres", "Z")):
-                    os.waitpid(int(pid), 0)
-        time.sleep(0.01)
-
-
-def become_init():
-    ctypes.CDLL(None).prctl(36, 1, 0, 0, 0)  # PR_SET_CHILD_SUBREAPER
-    threading.Thread(target=reap_for_ever, daemon=True).start()
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
 
 class Bed:
-    """Two data directories; n2 was built from n1."""
+    """n1 is the primary, and n2 streams from it."""
 
     def __init__(self):
+        install()
         self.top = tempfile.mkdtemp(prefix="gauss-double-")
         os.chmod(self.top, 0o755)
-        self.probe_path = os.path.join(self.top, "probe")
-        subprocess.run(
-            ["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", f"-I{ROOT}",
-             "-I/usr/include/postgresql",
-             os.path.join(ROOT, "tests", "agent", "gauss_probe.c"),
-             os.path.join(BUILD, "gauss.a"), os.path.join(BUILD, "ocf.a"),
-             "-lpq", "-lqb", "-o", self.probe_path], check=True)
+        self.probe_path = self.path("gauss_probe")
+        install_driver(self.probe_path, "gauss", "ocf")
         os.mkdir(self.path("data"))
         os.chown(self.path("data"), OWNER.pw_uid, OWNER.pw_gid)
         for number in (1, 2):
             self.make(number)
-        self.tool("gs_ctl", "start", "-D", self.datadir(1), "-M", "primary")
-        self.tool("gs_ctl", "build", "-D", self.datadir(2), "-b", "full", "-M", "standby")
+        self.tool("gs_ctl", "start", "-W", "-D", self.datadir(1), "-M", "primary")
+        wait_for("n1 answers", lambda: self.probe(1, "state")[0])
+        self.tool("gs_ctl", "start", "-W", "-D", self.datadir(2), "-M", "standby")
+        wait_for("n2 streams", lambda: self.streams(2) and
+                 self.probe(1, "senders")[1].get("state") == "Streaming")
 
     def path(self, name):
         return os.path.join(self.top, name)
@@ -79,18 +47,15 @@ class Bed:
         return self.path(f"data/n{number}")
 
     def tool(self, *words):
-        env = {"GAUSSHOME": HOME, "LD_LIBRARY_PATH": f"{HOME}/lib", "LANG": "C",
-               "PATH": f"{HOME}/bin:/usr/bin:/bin", "HOME": "/"}
-        done = subprocess.run([f"{HOME}/bin/{words[0]}", *words[1:]], env=env, cwd="/",
-                              preexec_fn=as_owner, stdin=subprocess.DEVNULL,
+        done = subprocess.run([*AS_OWNER, f"{HOME}/bin/{words[0]}", *words[1:]], env=ENVIRONMENT,
+                              stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               text=True, timeout=90, check=False)
         if done.returncode != 0:
             raise RuntimeError(f"{' '.join(words)}: {done.stdout}")
 
     def make(self, number):
-        self.tool("gs_initdb", "-D", self.datadir(number), f"--nodename=dn{number}",
-                  "-U", OWNER.pw_name, "-w", "secret")
+        copy_template(self.datadir(number))
         hba = os.path.join(self.datadir(number), "pg_hba.conf")
         with open(hba, encoding="utf-8") as file:
             rules = file.read()
@@ -109,7 +74,7 @@ replconninfo1 = 'localhost=127.0.0.1 localport={mine + 1} \
 remotehost=127.0.0.1 remoteport={other + 1}'
 """)
 
-    def probe(self, number, verb, *arguments, ms=3000):
+    def probe(self, number, verb, *arguments, ms=10000):
         """(succeeded, {key: value}, seconds) of one call."""
         begun = time.monotonic()
         done = subprocess.run(
@@ -126,44 +91,14 @@ remotehost=127.0.0.1 remoteport={other + 1}'
         well, state, _ = self.probe(number, "state")
         return well and state["role"] == "Standby" and state["receiving"] == "1"
 
-    def restore(self):
-        """n1 the primary, n2 streaming from it, whatever a case has done."""
-        for number in (1, 2):
-            pid = self.pid(number)
-            if pid:
-                os.kill(pid, signal.SIGCONT)
-        if self.probe(1, "state")[1].get("role") != "Primary" or not self.streams(2):
-            for number in (2, 1):
-                self.probe(number, "kill", ms=5000)
-            self.tool("gs_ctl", "start", "-D", self.datadir(1), "-M", "primary")
-            self.tool("gs_ctl", "build", "-D", self.datadir(2), "-b", "full", "-M", "standby")
-        wait_for("n2 streams", lambda: self.streams(2))
-
-    def drop(self):
-        for number in (1, 2):
-            self.probe(number, "kill", ms=5000)
-        shutil.rmtree(self.top)
-
-
-bed = None
-
-
-def setUpModule():
-    global bed  # pylint: disable=global-statement
-    become_init()
-    bed = Bed()
-
-
-def tearDownModule():
-    bed.drop()
-
 
 class OnTheDouble(unittest.TestCase):
     def setUp(self):
-        bed.restore()
+        self.bed = Bed()
+        self.addCleanup(print_logs, self.bed.path("data/*/pg_log/*.log"))
 
-    def ask(self, number, verb, *arguments, ms=3000):
-        well, found, _ = bed.probe(number, verb, *arguments, ms=ms)
+    def ask(self, number, verb, *arguments, ms=10000):
+        well, found, _ = self.bed.probe(number, verb, *arguments, ms=ms)
         self.assertTrue(well, found)
         return found
 
@@ -214,7 +149,7 @@ class OnTheDouble(unittest.TestCase):
         environment = {"PATH": os.environ["PATH"], "PGAPPNAME": "gs_clean",
                        "PGPASSWORD": "Gauss@1234"}
         with subprocess.Popen(
-                ["psql", "-X", "-h", bed.path("data"), "-p", str(BASE_PORT + 20), "-U", "app",
+                [PSQL, "-X", "-h", self.bed.path("data"), "-p", str(BASE_PORT + 20), "-U", "app",
                  "postgres", "-c", "select pg_sleep(100)"], env=environment) as client:
             try:
                 wait_for("the client counts", lambda: self.ask(1, "drain")["clients"] == "1")
@@ -227,14 +162,15 @@ class OnTheDouble(unittest.TestCase):
         self.assertEqual("in archive recovery", second["state"])
         self.assertEqual(first["system_identifier"], second["system_identifier"])
 
+    @pytest.mark.speed
     def test_a_stopped_server_costs_the_deadline_and_no_more(self):
-        pid = bed.pid(2)
+        pid = self.bed.pid(2)
         os.kill(pid, signal.SIGSTOP)
-        well, found, seconds = bed.probe(2, "state", ms=500)
+        well, found, seconds = self.bed.probe(2, "state", ms=500)
         self.assertFalse(well)
         self.assertEqual("no answer", found["failure"])
-        self.assertLess(seconds, 1.5)
-        well, found, _ = bed.probe(2, "find")
+        speed.limit(seconds, 1.5, "the query")
+        well, found, _ = self.bed.probe(2, "find")
         self.assertEqual(("running", "1"), (found["presence"], found["stuck"]))
         os.kill(pid, signal.SIGCONT)
 
@@ -250,22 +186,22 @@ class OnTheDouble(unittest.TestCase):
     def test_a_killed_server_is_absent_and_refuses(self):
         self.ask(2, "kill", ms=5000)
         self.assertEqual("absent", self.ask(2, "find")["presence"])
-        well, found, _ = bed.probe(2, "state")
+        well, found, _ = self.bed.probe(2, "state")
         self.assertFalse(well)
         self.assertEqual("refused", found["failure"])
 
     def test_a_server_starts_as_a_standby_and_is_promoted(self):
         self.ask(1, "kill", ms=5000)
-        bed.tool("gs_ctl", "stop", "-D", bed.datadir(2), "-m", "fast")
+        self.bed.tool("gs_ctl", "stop", "-D", self.bed.datadir(2), "-m", "fast")
         self.assertEqual("absent", self.ask(2, "find")["presence"])
         self.ask(2, "start", ms=20000)
         self.ask(2, "failover", "7", ms=20000)
         state = self.ask(2, "state")
         self.assertEqual(("Primary", "7"), (state["role"], state["term"]))
-        self.assertFalse(os.path.exists(os.path.join(bed.datadir(2), "failover")))
+        self.assertFalse(os.path.exists(os.path.join(self.bed.datadir(2), "failover")))
 
     def test_a_setting_is_written_while_the_server_is_down(self):
-        bed.tool("gs_ctl", "stop", "-D", bed.datadir(2), "-m", "fast")
+        self.bed.tool("gs_ctl", "stop", "-D", self.bed.datadir(2), "-m", "fast")
         self.ask(2, "set", "synchronous_standby_names", "ANY 1 (gaussha_none)")
         self.ask(2, "start", ms=20000)
         self.assertEqual("ANY 1 (gaussha_none)", self.ask(
@@ -275,6 +211,6 @@ class OnTheDouble(unittest.TestCase):
     def test_a_standby_that_refuses_follows_nobody_until_it_is_let(self):
         state = self.ask(2, "refuse", ms=10000)
         self.assertEqual("0", state["receiving"])
-        self.assertEqual("0", self.ask(1, "senders")["senders"])
+        wait_for("its walsender has ended", lambda: self.ask(1, "senders")["senders"] == "0")
         self.ask(2, "follow")
-        wait_for("n2 streams again", lambda: bed.streams(2))
+        wait_for("n2 streams again", lambda: self.bed.streams(2))

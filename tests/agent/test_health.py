@@ -11,7 +11,9 @@ import unittest
 
 import pytest
 
-pytestmark = pytest.mark.quick
+from tests.harness import speed
+
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
@@ -69,13 +71,14 @@ class Served(unittest.TestCase):
             said += more
         return said.decode()
 
+    @pytest.mark.speed
     def test_a_balancer_is_answered_at_once_beside_a_thousand_idle_connections(self):
         self.assertIn("503", self.ask()[0])
         idle = [self.connect() for _ in range(IDLE)]
         for _ in range(20):
             said, took_s = self.ask()
             self.assertIn("HTTP/1.0 503 Service Unavailable", said)
-            self.assertLess(took_s, SOON_S)
+            speed.limit(took_s, SOON_S, "the balancer's wait")
             idle += [self.connect() for _ in range(50)]
 
     def test_a_flood_from_one_host_does_not_close_the_connection_of_another(self):
@@ -89,12 +92,13 @@ class Served(unittest.TestCase):
         self.service.send_signal(signal.SIGCONT)
         self.assertIn("400 Bad Request", self.read(balancer), "it had its whole second")
 
+    @pytest.mark.speed
     def test_a_request_that_is_not_whole_after_a_second_is_refused(self):
         connection = self.connect()
         begun = time.monotonic()
         connection.sendall(b"GET /primary HTTP/1.0\r\n")
         self.assertIn("400 Bad Request", self.read(connection))
-        self.assertLess(time.monotonic() - begun, 3)
+        speed.limit(time.monotonic() - begun, 3, "the refusal")
 
     def test_a_request_may_come_in_pieces(self):
         connection = self.connect()

@@ -8,7 +8,7 @@ import pytest
 
 from tests.agent.own_keeper import OwnKeeper
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
 NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 PLACE = """mkdir -p /run/gaussha && mount -t tmpfs -o mode=755 tmpfs /run/gaussha &&

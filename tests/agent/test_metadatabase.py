@@ -15,6 +15,7 @@ import unittest
 import pytest
 
 from tests.agent.plain_postgres import OWNER, Postgres, documented_table, free_port
+from tests.harness import speed
 
 pytestmark = pytest.mark.quick
 
@@ -146,6 +147,8 @@ class Courier(unittest.TestCase):
         said = self.send("7 1700000000 n1 n2 a", more=f"port={free_port()}")
         self.assertIn("Connection refused", said[0])
 
+    @pytest.mark.rotating
+    @pytest.mark.speed
     def test_one_that_never_answers_holds_it_up_for_its_deadline_only(self):
         with socket.socket() as deaf:
             deaf.bind(("127.0.0.1", 0))
@@ -153,7 +156,7 @@ class Courier(unittest.TestCase):
             begun = time.monotonic()
             said = self.send("7 1700000000 n1 n2 a", more=f"port={deaf.getsockname()[1]}")
             self.assertEqual(said, ["failed it does not answer"])
-            self.assertLess(time.monotonic() - begun, 20)
+            speed.limit(time.monotonic() - begun, 20, "the attempt")
 
     def test_a_wrong_password_is_told_and_none_is_shown(self):
         self.postgres.sql("ALTER ROLE gaussha PASSWORD 'another'")

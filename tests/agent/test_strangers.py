@@ -9,7 +9,7 @@ import pytest
 
 from tests.agent.own_keeper import KEEPER, OwnKeeper
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
 IDLE = 500
 # As libqb names it: the whole address, ended by zeros.

@@ -18,7 +18,7 @@ import pytest
 
 from tests.compat import inputs
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.rotating
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
@@ -141,7 +141,7 @@ class Programs(Case):
             now = scripts[TREE][i]
             accepted = [release for release in RELEASES if scripts[release][i]]
             with self.subTest(value=value):
-                self.assertTrue(accepted and now)
+                self.assertTrue(accepted and now, (accepted, now))
                 for release in accepted:
                     self.assert_same_plan(release, value, scripts[release][i], now)
 

@@ -7,14 +7,13 @@ Numbers that differ from run to run are masked on both sides.
 import difflib
 import os
 import re
-import threading
-import traceback
 
-from tests.double import bed as beds
+from tests.harness.one_host import CHECKOUT
 
 # Where the installer's file says that dn_6001 is.
 INSTALLED = "/var/lib/opengauss/db"
-CAPTURES = os.path.join(beds.HERE, "captures")
+CAPTURES = f"{CHECKOUT}/tests/double/captures"
+PORTS = {"dn1": 15400, "dn2": 15420, "dn3": 15440}
 
 MASKS = [(re.compile(pattern, re.M), mask) for pattern, mask in (
     (r"\[\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}\]\[\d+\]\[[^\]]*\]", "[T][P][N]"),
@@ -57,36 +56,20 @@ def masked(text, directories):
     return [line.rstrip("\n") for line in text.strip("\n").split("\n")]
 
 
-class Scenario(threading.Thread):
-    """A set of instances, taken through a story; one thread."""
+class Scenario:
+    """names: the bed's directory for each directory of the captures."""
 
-    def __init__(self, bed, names, ports, story):
-        super().__init__()
-        self.bed, self.names, self.ports, self.story = bed, names, ports, story
-        self.results = []
-
-    def run(self):
-        try:
-            self.story(self)
-        except Exception:  # pylint: disable=broad-except
-            self.note(f"the story {self.story.__name__} goes to its end", False,
-                      traceback.format_exc())
-
-    def note(self, sentence, good, detail=""):
-        self.results.append((sentence, good, detail))
+    def __init__(self, bed, names):
+        self.bed, self.names = bed, names
 
     def translated(self, command):
-        """The capture's command, on this scenario's directories and ports."""
+        """The capture's command, on this scenario's directories."""
         for old in ("dn1", "dn2", "dn3"):
             command = re.sub(rf"/data/(t1/)?{old}\b",
                              self.bed.path(self.names.get(old, old)), command)
             command = command.replace(f"/var/log/omm/{old}", self.bed.path(f"{old}.out"))
         command = command.replace("/data/single", self.bed.path("single"))
         command = command.replace(INSTALLED, self.bed.path(self.names.get("dn1", "dn1")))
-        for old, new in self.ports.items():
-            command = re.sub(rf"\b{old}\b", str(new), command)
-            command = re.sub(rf"\b{old + 1}\b", str(new + 1), command)
-            command = command.replace(f"PGSQL.{old // 10}", f"PGSQL.{new // 10}")
         return command
 
     def directories(self):
@@ -121,18 +104,15 @@ class Scenario(threading.Thread):
                     at += wanted[at:].index(line) + 1
                 else:
                     missing.append(line)
-            self.note(name, not missing, "\n".join(
-                ["lines that are not in the capture, or not there:", *missing]))
+            assert not missing, "\n".join(
+                [f"{name} lacks these lines, or has them elsewhere:", *missing])
             return
-        self.note(name, wanted == got, "\n".join(
-            difflib.unified_diff(wanted, got, "captured", "double", lineterm="")))
-
-    def expect(self, sentence, condition, detail=""):
-        self.note(sentence, bool(condition), str(detail))
+        assert wanted == got, "\n".join(
+            difflib.unified_diff(wanted, got, name, "double", lineterm=""))
 
     # Where things are, in the words of the captures.
     def port(self, name):
-        return self.ports[{"dn1": 15400, "dn2": 15420, "dn3": 15440}[name]]
+        return PORTS[name]
 
     def directory(self, name):
         return self.bed.path(self.names[name])
@@ -142,4 +122,5 @@ class Scenario(threading.Thread):
 
     def await_normal(self, *names):
         for name in names:
-            self.bed.await_state(self.port(name), "Standby|Normal|Normal")
+            assert self.bed.await_state(self.port(name), "Standby|Normal|Normal"), \
+                self.bed.state(self.port(name))

@@ -3,12 +3,18 @@
 """Holds the double to what a real openGauss 6.0.2 printed: each command of
 captures/ is run again, in the same situation, and compared."""
 import os
+import signal
 import subprocess
-import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 
-from tests.double import bed as beds
+import pytest
+
 from tests.double.scenario import Scenario
+from tests.harness import speed
+from tests.harness.one_host import wait_for
+
+pytestmark = pytest.mark.rotating
 
 SQL_BOTH = (
     "02-{}-select---from-pg_stat_get_stream_replications",
@@ -38,9 +44,14 @@ NO_SLOT_NAME = (r"^slot_name ",)
 SERVER_TALK = (r"LOG: ", r"WARNING: ", r"HINT: ", r"^\t*$", r"^\.*$", r"^\.\d* ?$")
 
 
+@pytest.fixture
+def s(bed):
+    return Scenario(bed, {f"dn{i}": f"node{i}" for i in (1, 2, 3)})
+
+
 def make_both(s):
     s.bed.make(s.names["dn1"], s.port("dn1"), [s.port("dn2")])
-    s.bed.make(s.names["dn2"], s.port("dn2"), [s.port("dn1")])
+    s.bed.make(s.names["dn2"], s.port("dn2"), [s.port("dn1")], unrelated=True)
 
 
 def pair(s, primary="dn1", standby="dn2"):
@@ -81,8 +92,8 @@ def views(s):
 
 
 def await_setting(s, node, name, value):
-    s.expect(f"{name} becomes '{value}'",
-             s.bed.wait(lambda: s.bed.sql(s.port(node), f"show {name}") == value))
+    assert s.bed.wait(lambda: s.bed.sql(s.port(node), f"show {name}") == value), \
+        f"{name} becomes '{value}'"
 
 
 def controldata(name, s):
@@ -105,8 +116,8 @@ def standby_stops_and_starts(s):
     s.replay("sql-32-primary-no-standby-local-commit")
     s.bed.ok(f"gs_guc reload -D {s.directory('dn1')} -c most_available_sync=on")
     await_setting(s, "dn1", "most_available_sync", "on")
-    s.expect("with most_available_sync a commit returns without a standby", s.bed.sql(
-        s.port("dn1"), "insert into labt values (5001)") == "INSERT 0 1")
+    assert s.bed.sql(s.port("dn1"), "insert into labt values (5001)") == "INSERT 0 1", \
+        "with most_available_sync a commit returns without a standby"
     s.bed.ok(f"gs_guc reload -D {s.directory('dn1')} -c most_available_sync=off")
     s.replay("gs_ctl-start-02-standby")
     s.replay("gs_ctl-stop-04-standby-immediate")
@@ -141,8 +152,9 @@ def primary_is_killed(s):
     s.replay("kill9-primary-05-standby-query-right-after", drop=(r"detail_information",))
     begun = time.monotonic()
     s.replay("failover-01-standby-primary-dead")
-    s.expect("gs_ctl failover returns after a second",
-             0.9 < time.monotonic() - begun < 4, time.monotonic() - begun)
+    took = time.monotonic() - begun
+    assert took > 0.9, "gs_ctl failover returns after a second"
+    speed.limit(took, 4, "gs_ctl failover")
     s.replay("failover-02-query-new-primary")
     s.replay("failover-05-sql")
     s.replay("failover-06-status-new-primary")
@@ -188,7 +200,7 @@ def named(s):
     s.ctl("restart -D /data/dn1")
     s.await_normal("dn1")
     s.replay("sync-01-gs_guc-reload-synchronous_standby_names")
-    time.sleep(0.3)
+    await_setting(s, "dn2", "synchronous_standby_names", "node1")
     s.replay("sync-02-names-match", drop=(r"slot_name|active|RECORD",))
     for value, name in (("ANY 1 (node1)", "ANY_1__node1_"),
                         ("ANY 1 (node1,node2)", "ANY_1__node1_node2_"),
@@ -246,9 +258,11 @@ def interrupted(s):
             s.bed.argv_as_owner(s.translated("gs_ctl build -D /data/dn1 -b full -M standby").split()),
             cwd=s.bed.data, env=s.bed.environment(GAUSSDB_BUILD_WAIT_S="600"),
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True) as build:
-        s.expect("the build receives files", s.bed.wait(
-            lambda: os.path.exists(s.translated("/data/dn1/.double_new")), 30))
-        os.killpg(build.pid, 9)
+        try:
+            wait_for("the build receives files",
+                     lambda: os.path.exists(s.translated("/data/dn1/.double_new")))
+        finally:
+            os.killpg(build.pid, signal.SIGKILL)
     s.replay("build-12-start-M-standby-after-interrupted-full")
     s.replay("build-13-start-M-primary-after-interrupted-full")
     s.replay("build-14-querybuild-after-interrupted-full-later")
@@ -277,16 +291,18 @@ def replay_is_blocked(s):
         s.replay("readers-01-lock-held-by-a-client-that-does-not-read")
         bed.sql(standby, "select pg_terminate_active_session_socket(pid, sessionid) "
                 "from pg_stat_activity where application_name = 'deaf'")
-        s.expect("replay continues", bed.wait(lambda: not waits("conflict")))
+        assert bed.wait(lambda: not waits("conflict")), "replay continues"
 
 
-def story_of_failures(s):
+@pytest.mark.speed
+@pytest.mark.quick
+def test_views_stops_kills_and_two_primaries(s):
     for part in (primary_and_standby, views, replay_is_blocked, standby_stops_and_starts,
                  standby_is_killed, primary_is_killed, two_primaries):
         part(s)
 
 
-def story_of_builds(s):
+def test_switchover_names_and_builds(s):
     pair(s)
     for part in (switched_over, named, built, stopped_cleanly, interrupted):
         part(s)
@@ -297,15 +313,14 @@ def dead_primary(s):
     bed = s.bed
     pair(s, "dn2", "dn1")
     bed.kill9(s.names["dn2"])
-    slow = Scenario(bed, {"dn2": s.names["dn1"]}, {15420: s.port("dn1")},
-                    lambda t: t.replay("switchover-01-when-primary-is-dead"))
-    slow.start()
-    bed.wait(lambda: os.path.exists(os.path.join(s.directory("dn1"), "switchover")))
-    s.replay("lock-01-failover-while-switchover-waits")
-    s.replay("lock-02-start-while-switchover-waits")
-    s.replay("lock-03-restart-while-switchover-waits")
-    slow.join()
-    s.results += slow.results
+    with ThreadPoolExecutor() as pool:
+        slow = pool.submit(Scenario(bed, {"dn2": s.names["dn1"]}).replay,
+                           "switchover-01-when-primary-is-dead")
+        bed.wait(lambda: os.path.exists(os.path.join(s.directory("dn1"), "switchover")))
+        s.replay("lock-01-failover-while-switchover-waits")
+        s.replay("lock-02-start-while-switchover-waits")
+        s.replay("lock-03-restart-while-switchover-waits")
+        slow.result()
     s.replay("lock-05-failover-after-switchover-timeout")
 
 
@@ -320,26 +335,26 @@ def is_stopped(pid):
 def frozen(s):
     """A stopped process keeps its role in the state file, and its port."""
     os.kill(s.bed.pid(s.names["dn1"]), 19)
-    s.expect("every process of a stopped server is stopped", s.bed.wait(
-        lambda: all(map(is_stopped, s.bed.servers_in(s.names["dn1"])))))
+    assert s.bed.wait(lambda: all(map(is_stopped, s.bed.servers_in(s.names["dn1"])))), \
+        "every process of a stopped server is stopped"
     s.replay("sigstop-02-status", drop=(r'"-M"',))
     s.replay("sigstop-01-query-stopped-process", drop=(r"local_role",))
     s.replay("sigstop-05-stop-immediate")
     s.replay("gs_ctl-start-04-after-forced-kill")
 
 
-def story_of_waiting(s):
+def test_commands_that_wait_in_vain(s):
     dead_primary(s)
     frozen(s)
 
 
 def single(s):
     bed = s.bed
-    bed.make("single", s.ports[15440])
+    bed.make("single", s.port("dn3"))
     s.replay("single-01-start-no-M-no-replconninfo")
     s.replay("single-02-query")
-    s.expect("without replication nobody waits for a standby", bed.sql(
-        s.ports[15440], "create table t(i int)") == "CREATE TABLE")
+    assert bed.sql(s.port("dn3"), "create table t(i int)") == "CREATE TABLE", \
+        "without replication nobody waits for a standby"
     s.replay("single-03-stop")
     s.replay("single-04-start-M-primary-no-replconninfo")
     s.replay("single-05-query")
@@ -347,8 +362,8 @@ def single(s):
     s.replay("single-06-start-M-standby-no-replconninfo")
     s.replay("single-07-query")
     output, status = bed.shell(f"gs_ctl failover -t 2 -D {bed.path('single')}")
-    s.expect("a standby without a peer cannot be promoted",
-             status == 1 and "failover timeout after 2 seconds" in output, output)
+    assert status == 1 and "failover timeout after 2 seconds" in output, \
+        "a standby without a peer cannot be promoted"
     bed.ok(f"gs_ctl stop -D {bed.path('single')}")
 
 
@@ -356,30 +371,28 @@ def bad_starts(s):
     bed = s.bed
     bed.make(s.names["dn3"], s.port("dn3"), [s.port("dn1")])
     s.replay("start-bad-01-config-error", drop=(r"cannot access",))
-    os.remove("/tmp/omm.conf.bak")  # the command's own
     clean = f"env -i LD_LIBRARY_PATH={bed.home}/lib {bed.home}/bin/"
     output, status = bed.shell(f"{clean}gs_ctl start -D {s.directory('dn3')} -M standby "
                                f"-l {bed.path('x.log')}")
-    s.expect("without GAUSSHOME a start fails and leaves an empty pid file", status == 1 and
-             os.path.getsize(os.path.join(s.directory("dn3"), "postmaster.pid")) == 0, output)
+    assert (status == 1 and
+            os.path.getsize(os.path.join(s.directory("dn3"), "postmaster.pid")) == 0), \
+        ("without GAUSSHOME a start fails and leaves an empty pid file", output)
     s.replay("emptypid-01-status")
     s.replay("emptypid-02-stop-immediate")
     output, status = bed.shell(f"env -i {bed.home}/bin/gs_ctl status -D {s.directory('dn3')}")
-    s.expect("without LD_LIBRARY_PATH the loader complains", status == 127 and
-             "libboundscheck.so" in output, output)
+    assert status == 127 and "libboundscheck.so" in output, \
+        "without LD_LIBRARY_PATH the loader complains"
 
 
 def refuse_root(s):
-    if os.geteuid() != 0:
-        return
     home, directory = s.bed.home, s.directory("dn3")
     done = os.popen(f"LD_LIBRARY_PATH={home}/lib {home}/bin/gs_ctl query -D {directory};"
                     "echo status $?").read()
-    s.expect("gs_ctl refuses root with status 1",
-             "cannot be run as root" in done and "status 1" in done, done)
+    assert "cannot be run as root" in done and "status 1" in done, \
+        "gs_ctl refuses root with status 1"
 
 
-def story_of_one(s):
+def test_a_single_instance_and_bad_starts(s):
     single(s)
     bad_starts(s)
     refuse_root(s)
@@ -391,9 +404,9 @@ def sleepers(s, count, port, **more):
                                 "-c", "select pg_sleep(600)"])
     children = [subprocess.Popen(argv, env=dict(os.environ, **more), stdout=subprocess.DEVNULL,
                                  stderr=subprocess.DEVNULL) for _ in range(count)]
-    s.expect(f"{count} sessions sleep", s.bed.wait(lambda: s.bed.sql(
+    assert s.bed.wait(lambda: s.bed.sql(
         s.port("dn1") + 1, "select count(*) from pg_stat_activity where query like "
-        "'select pg_sleep%'") == str(count), 30))
+        "'select pg_sleep%'") == str(count), 30), f"{count} sessions sleep"
     return children
 
 
@@ -420,8 +433,8 @@ def installed_names(s):
         # The captured instance had the setting twice.
         s.replay(f"site-{name}", drop=(r"^WARNING: There are 2",), GAUSSHOME=site)
         with open(f"{s.directory('dn1')}/postgresql.conf", encoding="utf-8") as file:
-            s.expect(f"after {name} the file has '{written}'",
-                     f"\nsynchronous_standby_names = '{written}" in file.read())
+            assert f"\nsynchronous_standby_names = '{written}" in file.read(), \
+                f"after {name} the file has '{written}'"
     s.replay("site-06-gs_guc-without-GAUSSHOME")
 
 
@@ -437,7 +450,7 @@ def application(s):
         s.bed.sql(s.port("dn1"), f"create {words}")
 
 
-def story_of_a_site(s):
+def test_an_instance_of_the_installer(s):
     """An instance as openGauss's installer leaves it, with a thread pool."""
     port = s.port("dn1")
     s.bed.make(s.names["dn1"], port, [s.port("dn2")], [
@@ -457,16 +470,16 @@ def story_of_a_site(s):
                       (port + 1, "systemid")):
         answer, _ = s.bed.shell(f"psql -X 'host=/tmp port={at} replication=true' "
                                 "-c IDENTIFY_SYSTEM")
-        s.expect(f"replication at port {at}: {words}", words in answer, answer)
+        assert words in answer, f"replication at port {at}: {words}"
     s.replay("site-17-terminate-session")
     for child in children:
-        s.expect("a session that is terminated has a client that fails", child.wait(10) != 0)
-    s.expect("the workers are free again", s.bed.sql(port, "select 1") == "1")
+        assert child.wait(10) != 0, "a session that is terminated has a client that fails"
+    assert s.bed.sql(port, "select 1") == "1", "the workers are free again"
     children = sleepers(s, 10, port + 1, PGAPPNAME="cm_agent")
     s.replay("site-13-eleventh-cm_agent")
     answer, _ = s.bed.shell(f"PGAPPNAME=cm_agent psql -X -h /tmp -p {port} postgres -c ''")
-    s.expect("by the ordinary port it is told otherwise", "FATAL:  Too many CMA connections "
-             "already, current/reserved: 10/10" in answer, answer)
+    assert "FATAL:  Too many CMA connections already, current/reserved: 10/10" in answer, \
+        "by the ordinary port it is told otherwise"
     wake(s, children)
     replication_needs_the_uuid(s)
 
@@ -481,37 +494,4 @@ def replication_needs_the_uuid(s):
     s.replay("uuid-03-tools-need-none-and-read-it")
     answer, _ = s.bed.shell(f"psql -X 'host=/tmp port={port} replication=true' "
                             "-c IDENTIFY_SYSTEM", PGOPTIONS="-c repl_uuid=word1")
-    s.expect("replication with the right repl_uuid", "systemid" in answer, answer)
-
-
-def main():
-    bed = beds.Bed(12)
-    ports = bed.ports
-
-    def scenario(prefix, at, story):
-        return Scenario(bed, {f"dn{i}": f"{prefix}{i}" for i in (1, 2, 3)},
-                        {15400: ports[at], 15420: ports[at + 1], 15440: ports[at + 2]}, story)
-
-    scenarios = [scenario("two", 0, story_of_failures), scenario("build", 2, story_of_builds),
-                 scenario("wait", 4, story_of_waiting), scenario("one", 6, story_of_one),
-                 scenario("site", 9, story_of_a_site)]
-    try:
-        for each in scenarios:
-            each.start()
-        for each in scenarios:
-            each.join()
-    finally:
-        if not os.environ.get("KEEP"):
-            bed.done()
-    passed = failed = 0
-    for each in scenarios:
-        for sentence, good, detail in each.results:
-            passed, failed = passed + good, failed + (not good)
-            if not good:
-                print(f"FAILED {sentence}\n    " + detail.replace("\n", "\n    "))
-    print(f"{passed} passed, {failed} failed")
-    return failed != 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    assert "systemid" in answer, "replication with the right repl_uuid"

@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the demo reads from others' texts: the README, crm_mon, the journal."""
 import os
-import sys
 import tempfile
 import unittest
 
+import pytest
+
 from tests.harness import crm, database, readme
 from tests.harness.journal import Follower
+
+pytestmark = pytest.mark.quick
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 
@@ -176,14 +179,3 @@ class Journal(unittest.TestCase):
 
     def test_a_journal_that_is_not_there_yet_is_empty(self):
         self.assertEqual(Follower("/nonexistent/journal").look().acknowledged, 0)
-
-
-def main():
-    suite = unittest.defaultTestLoader.loadTestsFromModule(sys.modules[__name__])
-    result = unittest.TextTestRunner(stream=sys.stdout, verbosity=0).run(suite)
-    failed = len(result.failures) + len(result.errors)
-    print(f"{result.testsRun - failed} passed, {failed} failed")
-    sys.exit(failed != 0)
-
-
-main()

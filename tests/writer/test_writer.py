@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The writer and its judge against a PostgreSQL that is made to misbehave.
 
@@ -10,10 +9,16 @@ import os
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
+
+import pytest
+
+from tests.harness import speed
+from tests.harness.one_host import wait_for
+
+pytestmark = pytest.mark.quick
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 WRITER = os.environ.get("WRITER", f"{TOP}/build/writer")
@@ -39,6 +44,9 @@ class Server:
         self.conninfo = f"host={self.top} port=5432 user=postgres dbname=postgres"
         as_postgres(f"{BINARIES[0]}/initdb", "-D", f"{self.top}/d", "-A", "trust",
                     "-U", "postgres", "-N")
+        self.start()
+
+    def start(self):
         self.ctl("start", "-o", f"-k {self.top} -c listen_addresses='' -F")
 
     def ctl(self, verb, *more):
@@ -47,8 +55,8 @@ class Server:
 
     def sql(self, *statements, timeout=DEADLINE_S):
         words = [word for text in statements for word in ("-c", text)]
-        return as_postgres("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", self.conninfo, *words,
-                           timeout=timeout)
+        return as_postgres(f"{BINARIES[0]}/psql", "-XAtq", "-v", "ON_ERROR_STOP=1", self.conninfo,
+                           *words, timeout=timeout)
 
     def pids(self, where):
         return [int(pid) for pid in self.sql(
@@ -57,15 +65,6 @@ class Server:
     def close(self):
         self.ctl("stop", "-m", "immediate")
         shutil.rmtree(self.top)
-
-
-def until(holds, what):
-    """Waits for a condition, with a deadline."""
-    deadline = time.monotonic() + DEADLINE_S
-    while not holds():
-        if time.monotonic() > deadline:
-            raise AssertionError(f"it never came true that {what}")
-        time.sleep(0.01)
 
 
 class Writer(unittest.TestCase):
@@ -91,7 +90,7 @@ class Writer(unittest.TestCase):
              "--journal", self.journal, *more])
         self.addCleanup(child.wait)
         self.addCleanup(child.kill)
-        until(lambda: self.count("ok") > 20, "rows are acknowledged")
+        wait_for("rows are acknowledged", lambda: self.count("ok") > 20)
         return child
 
     def end(self, child, by=signal.SIGTERM):
@@ -123,16 +122,19 @@ class Writer(unittest.TestCase):
         self.assertEqual((found["violations"], found["unknown"]), ([], 0))
         self.assertEqual({line.split()[1] for line in self.lines()[1:]}, {"1", "2", "3"})
 
+    @pytest.mark.speed
     def test_a_run_with_a_duration_ends_by_itself(self):
         done = self.run_writer("run", "--journal", self.journal, "--duration-s", "1")
         self.assertEqual(done.returncode, 0)
-        self.assertGreater(self.judge()["acknowledged"], 20)
+        acknowledged = self.judge()["acknowledged"]
+        self.assertGreater(acknowledged, 0)
+        speed.limit(1 / acknowledged, 1 / 20, "seconds for a row")
 
     def test_a_killed_writer_leaves_a_journal_and_no_session(self):
         child = self.begin()
         self.end(child, signal.SIGKILL)
-        until(lambda: not self.server.pids("application_name <> 'psql' and query ~ "
-                                           "'insert'"), "the session has gone too")
+        wait_for("the session has gone too",
+                 lambda: not self.server.pids("application_name <> 'psql' and query ~ 'insert'"))
         found = self.judge()
         self.assertEqual(found["violations"], [])
         self.assertLessEqual(found["unknown"], 1)
@@ -145,16 +147,16 @@ class Writer(unittest.TestCase):
                         "select pg_reload_conf()")
         for end in ("pg_cancel_backend", "pg_terminate_backend"):
             before = self.count("unknown")
-            until(lambda: self.server.pids("wait_event = 'SyncRep'"), "a commit waits")
+            wait_for("a commit waits", lambda: self.server.pids("wait_event = 'SyncRep'"))
             self.server.sql(f"select {end}(pid) from pg_stat_activity "
                             "where wait_event = 'SyncRep'")
-            until(lambda: self.count("unknown") > before,
-                  "the commit is of unknown outcome")
+            wait_for("the commit is of unknown outcome", lambda: self.count("unknown") > before)
         self.end(child, signal.SIGKILL)
         found = self.judge()
         self.assertEqual(found["violations"], [])
         self.assertGreaterEqual(found["unknown_there"], 2)
 
+    @pytest.mark.speed
     def test_a_server_that_hangs_costs_the_limit_and_is_asked_anew(self):
         child = self.begin("--limit-ms", "300")
         before = self.count("unknown")
@@ -165,21 +167,22 @@ class Writer(unittest.TestCase):
         self.server.sql("create sequence once",
                         "alter table gaussha_writer add constraint hang check (case when "
                         "nextval('once') > 1 then true else pg_sleep(600) is null end) not valid")
-        until(lambda: self.server.pids("wait_event = 'PgSleep'"), "a statement hangs")
-        until(lambda: self.count("unknown") > before, "the hung statement is given up")
+        wait_for("a statement hangs", lambda: self.server.pids("wait_event = 'PgSleep'"))
+        wait_for("the hung statement is given up", lambda: self.count("unknown") > before)
         acknowledged = self.count("ok")
-        until(lambda: self.count("ok") > acknowledged + 5, "a new session is served")
+        wait_for("a new session is served", lambda: self.count("ok") > acknowledged + 5)
         self.end(child)
         found = self.judge()
         self.assertEqual(found["violations"], [])
-        self.assertTrue(300 <= found["gap_ms"] < 2000, found["gap_ms"])
+        self.assertGreaterEqual(found["gap_ms"], 300)
+        speed.limit(found["gap_ms"], 2000, "the gap in ms")
 
     def test_a_statement_that_was_refused_has_failed_for_certain(self):
         child = self.begin()
         self.addCleanup(self.server.sql, "alter table gaussha_writer drop constraint odd")
         self.server.sql("alter table gaussha_writer add constraint odd "
                         "check (seq < 0) not valid")
-        until(lambda: self.count("failed") > 3, "statements are refused")
+        wait_for("statements are refused", lambda: self.count("failed") > 3)
         self.end(child)
         found = self.judge()
         self.assertEqual((found["violations"], found["unknown"]), ([], 0))
@@ -191,28 +194,33 @@ class Writer(unittest.TestCase):
         child = self.begin(conninfo=conninfo)
         self.server.sql("alter system set default_transaction_read_only = on",
                         "select pg_reload_conf()")
-        until(lambda: self.count("failed") > 4, "no host takes writes")
+        wait_for("no host takes writes", lambda: self.count("failed") > 4)
         self.server.sql("set default_transaction_read_only = off",
                         "alter system reset default_transaction_read_only",
                         "select pg_reload_conf()")
         acknowledged = self.count("ok")
-        until(lambda: self.count("ok") > acknowledged + 5, "one takes them again")
+        wait_for("one takes them again", lambda: self.count("ok") > acknowledged + 5)
         self.end(child)
         self.assertEqual(self.judge()["violations"], [])
 
+    @pytest.mark.speed
     def test_the_time_without_an_answer_is_that_of_the_fault(self):
         child = self.begin()
-        self.server.ctl("restart", "-m", "immediate")
+        self.server.ctl("stop", "-m", "immediate")
+        time.sleep(2)   # much longer than the gaps that a busy host causes
+        self.server.start()
         acknowledged = self.count("ok")
-        until(lambda: self.count("ok") > acknowledged + 5, "the server is back")
+        wait_for("the server is back", lambda: self.count("ok") > acknowledged + 5)
         back = time.monotonic_ns() // 1000000
-        until(lambda: self.count("ok") > acknowledged + 50, "some time passes")
+        wait_for("some time passes", lambda: self.count("ok") > acknowledged + 50)
         self.end(child)
         found = self.judge()
         self.assertEqual(found["violations"], [])
         self.assertGreater(found["gap_ms"], 20)
         self.assertLess(found["gap_end_ms"], back)
-        self.assertLess(self.judge("--since-ms", str(back))["gap_ms"], found["gap_ms"])
+        later = self.judge("--since-ms", str(back))
+        self.assertGreaterEqual(later["gap_end_ms"], back)
+        speed.limit(later["gap_ms"], found["gap_ms"], "the longest gap after the fault, in ms")
 
     def test_a_writer_at_work_is_judged_by_what_it_was_told_so_far(self):
         child = self.begin("--pause-ms", "0", "--sessions", "4")
@@ -239,14 +247,3 @@ class Writer(unittest.TestCase):
                 done = self.run_writer("judge", "--journal", self.journal)
                 self.assertEqual(done.returncode, 2)
                 self.assertIn(self.journal, done.stderr)
-
-
-def main():
-    suite = unittest.defaultTestLoader.loadTestsFromModule(sys.modules[__name__])
-    result = unittest.TextTestRunner(stream=sys.stdout, verbosity=0).run(suite)
-    failed = len(result.failures) + len(result.errors)
-    print(f"{result.testsRun - failed} passed, {failed} failed")
-    sys.exit(failed != 0)
-
-
-main()
