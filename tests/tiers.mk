@@ -77,13 +77,13 @@ bench-beside: lab-programs
 	$(Q)tests/compat/build optimized
 	$(Q)tests/bench/beside $(RUNS)
 
-# Everyday disturbances, each with a limit.
+# Everyday disturbances, each with a limit.  Here ONLY is one phrase.
 drills: lab-programs
-	$(Q)$(PYTEST) --speed tests/drills
+	$(Q)$(PYTEST) --speed -rfEP tests/drills --only="$$(printf %s "$(ONLY)" | tr -cs A-Za-z0-9 _)"
 
 # What heals in minutes; tests/heal/README.md.
 heal: lab-programs
-	$(Q)$(PYTEST) tests/heal
+	$(Q)$(PYTEST) -rfEP tests/heal
 
 # make platforms [ONLY="SYSTEM SUITE"]: on the programs of several systems, of
 # which those that the host has not are made in build/systems.  SYSTEM may also

@@ -146,6 +146,12 @@ def steps(lines, begin, end):
     return found
 
 
+def steps_since(lines, ago_ms, length_ms):
+    """The same for a silence that began so long ago."""
+    begin = datetime.datetime.now() - datetime.timedelta(milliseconds=ago_ms)
+    return steps(lines, begin, begin + datetime.timedelta(milliseconds=length_ms))
+
+
 def by_owner(found):
     """{whose: ms}, the longest first."""
     sums = {}

@@ -6,7 +6,9 @@ more than it was told in `detail`; heal() undoes what can be undone; nodes that
 are off are switched on by nemesis.py.  Neither waits for the cluster.  `fences`: whether the cluster may fence for it.
 """
 import contextlib
+import math
 import subprocess
+import time
 
 from tests.harness import database
 from tests.harness.stage import LabError
@@ -24,6 +26,7 @@ class Fault:
     lasts = True            # until it is healed
     ends_with_boot = True   # of its node
     dwell = (1.0, 12.0)     # seconds until it is healed
+    longest_s = math.inf    # then it is healed, whatever the plan says
 
     def __init__(self, lab, node, dice, primary=None):
         self.lab, self.node, self.dice, self.primary = lab, node, dice, primary
@@ -104,7 +107,19 @@ class KeeperKill(Process):
 
 
 class KeeperStop(Process):
+    """systemd kills and restarts a keeper that hangs.  The lab's systemctl only restarts
+    it, so this fault does the killing."""
     word, name, fences, first, second = "keeper stopped", "gausshad", False, "STOP", "CONT"
+    longest_s = 10          # WatchdogSec of gausshad.service
+
+    def __init__(self, *args):
+        super().__init__(*args)
+        self.deadline = time.monotonic() + self.longest_s
+
+    def heal(self):
+        if time.monotonic() >= self.deadline:
+            self.second = "KILL"
+        super().heal()
 
 
 class CorosyncKill(Process):

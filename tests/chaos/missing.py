@@ -116,18 +116,23 @@ def has_majority(at, faults, marks, names, needed):
         [name for name in names if power.get(name, True)], needed))
 
 
-def longest_with_majority_s(faults, marks, names, begin, end, needed=0):
+def longest_with_majority_s(faults, marks, names, begin, end, needed=0, steps=()):
     """The longest part of a silence in which a majority was up and connected: more than
-    half of the nodes, unless needed says how many."""
+    half of the nodes, unless needed says how many.  The clock stands still during these
+    foreign steps, unless a majority could do without the nodes that they hold up."""
     needed = needed or len(names) // 2 + 1
     # A node without data is rebuilt only from a primary.
     names = set(names) - {one.fault.node for one in faults if isinstance(one.fault, HalfBuilt)
                           and one.fault.has_struck and begin - REBUILD_US < one.begun < end}
     moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
+    moments += [at for step in steps for at in (step.begun, step.ended)]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     longest = length = 0
     for since, until in zip(cuts, cuts[1:]):
-        is_up = has_majority(since, faults, marks, names, needed)
-        length = length + until - since if is_up else 0
+        free = {name for name in names if not any(step.holds_up(name, since) for step in steps)}
+        if not has_majority(since, faults, marks, names, needed):
+            length = 0
+        elif has_majority(since, faults, marks, free, needed):
+            length += until - since
         longest = max(longest, length)
     return longest / 1e6

@@ -127,7 +127,7 @@ class Nemesis:
                     fences=kind.fences, lasts=kind.lasts)
         self.done.append(done)
         # From now: who waited for a keeper's word came later than planned.
-        fault.until = time.monotonic() + strike.until - strike.at
+        fault.until = time.monotonic() + min(strike.until - strike.at, kind.longest_s)
         try:
             fault.strike()
         except LabError as error:

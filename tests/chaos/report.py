@@ -14,7 +14,7 @@ STYLE = ("body{font:14px sans-serif;max-width:1300px;margin:1em auto}"
          "pre{background:#f6f6f6;padding:.7em;overflow:auto}"
          ".bad{color:#a00}text{font:11px sans-serif}")
 AROUND_US, AROUND_MOST = 3000000, 15
-# A majority that is up and connected serves within this time.
+# A majority that is up and connected serves within this time, plus foreign_steps.py.
 RECOVERY_S = 15
 
 
@@ -36,6 +36,7 @@ class Run:
     stood_still: float = 0.0    # seconds in which the host itself did not run us
     changes: list = ()  # of the nodes' states, by their logs: missing.py
     needed: int = 0     # nodes that are a majority; 0: more than half
+    steps: list = ()    # of Pacemaker and openGauss, by the logs: foreign_steps.py
 
     def violations(self):
         return [one for one in self.findings if not one.warning]
@@ -55,9 +56,19 @@ class Run:
         return missing.longest_with_majority_s(
             self.faults, self.marks, self.nodes, begin, end, self.needed)
 
+    def needless_s(self, begin, end):
+        """The same, without the steps of Pacemaker and openGauss that clients waited for."""
+        return missing.longest_with_majority_s(
+            self.faults, self.marks, self.nodes, begin, end, self.needed,
+            self.steps_in(begin, end))
+
+    def steps_in(self, begin, end):
+        """A step that outlasts a silence cannot have caused it."""
+        return [step for step in self.steps if begin < step.ended <= end]
+
     def needless_silences(self):
         return [(begin, end) for begin, end, _ in self.long_silences()
-                if self.with_majority_s(begin, end) > RECOVERY_S]
+                if self.needless_s(begin, end) > RECOVERY_S]
 
     def overlapping(self, fault):
         return any(other is not fault and other.begun <= (fault.healed or self.ended)
@@ -127,6 +138,11 @@ def text(run):
             f"{name} {seconds:.1f} s" for name, seconds in spent.items() if seconds >= 0.05),
             f"      a majority was up and connected for {run.with_majority_s(begin, end):.1f} s "
             "in one piece"]
+        steps = run.steps_in(begin, end)
+        lines += [f"      {run.seconds(step.begun):.1f} to {run.seconds(step.ended):.1f} s: "
+                  f"{step.name} {step.node}" for step in steps]
+        if steps:
+            lines.append(f"      without the waits for these: {run.needless_s(begin, end):.1f} s")
     lines += ["", *outage.print_table(outage.classes(run.outages(), run.overlapping))]
     return "\n".join(lines) + "\n"
 

@@ -4,12 +4,10 @@ import contextlib
 import os
 import random
 import shutil
-import signal
-import sys
 import time
 
-from tests.chaos import (check_address, check_effort, checker, ending, history, missing, rebuilds,
-                         report, schedule, survival)
+from tests.chaos import (check_address, check_effort, checker, ending, foreign_steps, history,
+                         missing, rebuilds, report, schedule, survival)
 from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
 from tests.chaos.faults import Links, Misjudged
 from tests.chaos.lookout import Lookout
@@ -17,8 +15,9 @@ from tests.chaos.nemesis import Nemesis
 from tests.chaos.region_arena import RegionArena
 from tests.chaos.verdict import Finding
 from tests.harness.button import Button
-from tests.harness.stage import FAILURES
+from tests.harness.stage import FAILURES, LabError
 
+RUN_S = 300         # of faults in a full run
 TWO_REGIONS = 6     # nodes
 TAIL = 65536
 CALM_US = 15 * 10 ** 6  # a fencing so long after a fault is nobody's
@@ -83,18 +82,17 @@ class Chaos:
         self.seed, self.duration, self.title, self.told = seed, duration, title, told
         self.directory = directory or f"{CHECKOUT}/build/chaos/seed-{seed}"
         self.plan = schedule.make(seed, duration, regions) if plan is None else plan
-        self.arena = (RegionArena if regions else Arena)(f"chaos-{seed}"[:32], nodes, **arena)
+        self.arena = (RegionArena if regions else Arena)(None, nodes, **arena)
         self.patience = patience
         self.findings, self.trouble = [], ""
         self.begun = self.struck = self.ended = 0
 
     def run(self):
         """The Run, reported and kept."""
-        # Who is told to end leaves no lab behind.
-        signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
         shutil.rmtree(self.directory, ignore_errors=True)
         os.makedirs(self.directory)
-        with self.arena:
+        with self.arena, contextlib.ExitStack() as at_the_end:
+            at_the_end.callback(self.keep_logs)
             self.arena.set_up()
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal))
@@ -119,7 +117,8 @@ class Chaos:
                 self.seed, self.arena.names, self.begun or ended, ended, self.struck, ops,
                 nemesis.done, lookout.marks, samples(ops), self.findings, self.trouble,
                 self.title, lookout.stood_still(),
-                missing.changes_of(logs, lookout.marks, *clock), self.arena.needed)
+                missing.changes_of(logs, lookout.marks, *clock), self.arena.needed,
+                foreign_steps.find(logs, *clock))
             self.keep(result)
         return result
 
@@ -152,7 +151,12 @@ class Chaos:
             with open(f"{self.directory}/{name}", "w", encoding="utf-8") as file:
                 file.write(content)
         shutil.copy(self.arena.journal, f"{self.directory}/history.txt")
-        self.arena.write_log(f"{self.directory}/nodes.log")
+
+    def keep_logs(self):
+        """Also after a failed set-up or an interruption."""
+        # A lab that did not come up has none.
+        with contextlib.suppress(LabError):
+            self.arena.write_log(f"{self.directory}/nodes.log")
         self.arena.copy_server_logs(self.directory)
 
 

@@ -1,29 +1,42 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Some fixed seeds of the chaos test."""
-import unittest
-
 import pytest
 
 from tests.chaos import report
-from tests.chaos.run import by_seed
+from tests.chaos.run import RUN_S, by_seed
+from tests.harness import speed
 
 pytestmark = pytest.mark.rotating
 
-FAULTS_S = 45
+SHORT_S = 45
+# The default of make chaos, and the seeds with long silences: doc/developers/figures.md.
+FULL_SEEDS = (1, 301, 302, 305, 306, 307)
 
 
-class Seeds(unittest.TestCase):
-    def play(self, seed):
-        result = by_seed(seed, FAULTS_S).run()
-        self.assertEqual(result.violations(), [], report.text(result))
-        self.assertEqual(result.trouble, "", report.text(result))
-        self.assertGreater(result.counts()["acknowledged writes"], 100)
-        return result
+def play(seed, duration, nodes=0):
+    chaos = by_seed(seed, duration, nodes)
+    result = chaos.run()
+    print(f"{report.text(result)}kept in {chaos.directory}")
+    assert (result.violations(), result.trouble) == ([], "")
+    assert result.counts()["acknowledged writes"] > 100
+    return result
 
-    def test_nothing_that_must_not_be_is_found_of_a_pair_with_fence_gaussha(self):
-        result = self.play(348)
-        self.assertEqual((len(result.nodes), result.title), (2, ", fence_gaussha"))
 
-    def test_nothing_that_must_not_be_is_found_of_three_nodes_with_power_fencing(self):
-        result = self.play(265)
-        self.assertEqual((len(result.nodes), result.title), (3, ""))
+def test_nothing_that_must_not_be_is_found_of_a_pair_with_fence_gaussha():
+    result = play(348, SHORT_S)
+    assert (len(result.nodes), result.title) == (2, ", fence_gaussha")
+
+
+def test_nothing_that_must_not_be_is_found_of_three_nodes_with_power_fencing():
+    result = play(265, SHORT_S)
+    assert (len(result.nodes), result.title) == (3, "")
+
+
+@pytest.mark.release
+@pytest.mark.speed
+@pytest.mark.parametrize("seed", FULL_SEEDS)
+def test_a_full_run_has_no_violation_and_no_needless_silence(seed):
+    result = play(seed, RUN_S, nodes=3)
+    for begin, end, _ in result.long_silences():
+        speed.limit(result.needless_s(begin, end), report.RECOVERY_S,
+                    f"needless part of the silence at {result.seconds(begin):.1f} s")

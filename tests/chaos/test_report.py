@@ -6,11 +6,13 @@ import tempfile
 import types
 import unittest
 import xml.etree.ElementTree as xml
+from unittest import mock
 
 import pytest
 
 from tests.chaos import faults, history, missing, nemesis, outage, report, run, schedule
 from tests.chaos.verdict import Finding
+from tests.harness.stage import CHECKOUT
 
 pytestmark = pytest.mark.quick
 
@@ -219,6 +221,19 @@ class Power(unittest.TestCase):
             self.assertEqual(len(signals), count)
             signals.clear()
             boots[:] = [7]
+
+    def test_a_stopped_keeper_is_killed_when_systemd_would_kill_it(self):
+        with open(f"{CHECKOUT}/packaging/systemd/gausshad.service", encoding="utf-8") as unit:
+            self.assertIn(f"WatchdogSec={faults.KeeperStop.longest_s}\n", list(unit))
+        for planned_s, stopped_s, signal in ((9, 9, "-CONT"), (17, 10, "-KILL")):
+            lab = mock.Mock(nodes=lambda: ["n1"], is_frozen=lambda node: False)
+            struck = nemesis.Nemesis(lab, [], None, lambda: ("n1", ""))
+            with mock.patch("time.monotonic", return_value=0) as clock:
+                struck.strike(schedule.Strike(0, "KeeperStop", "primary", planned_s), None)
+                self.assertEqual(struck.done[0].fault.until, stopped_s)
+                clock.return_value = stopped_s
+                struck.heal(struck.done[0])
+            self.assertIn(signal, lab.exec_.call_args.args)
 
 
 class Pages(unittest.TestCase):

@@ -26,6 +26,9 @@ GAUSSHA = ("gausshad", "gausshad-sql", "gausshad-cpg", "gausshad-links", "gaussh
            "gausshad-store", "gausshad-attrd")
 # Pacemaker may fence a node that has lost one of these, if it has a power switch.
 FATAL = ("corosync", "pacemaker-contr", "pacemaker-based")
+# Without a majority Pacemaker stops every server.  When the links return, these steps of
+# tests/bench/waterfall.py precede the promotion.  Each is excused for at most so many seconds.
+RESTART = (("waiting for a majority", 2), ("electing a coordinator", 2), ("starting a server", 3))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -36,10 +39,18 @@ class Drill:
     on: str     # "primary" or "standby"
     deed: typing.Callable
     effect: str
+    foreign_steps: tuple = ()   # (name, seconds at most)
 
     def limit_s(self, length_s):
         return {"none": GRACE_S, "failover": FAILOVER_S,
                 "outage": max(length_s + GRACE_S, FAILOVER_S)}[self.effect]
+
+    def excused_s(self, steps, length_s):
+        """How much of a silence's steps was spent on foreign ones after the disturbance."""
+        def spent_ms(name):
+            return sum(max(0, step.length_ms - max(0, length_s * 1000 - step.begin_ms))
+                       for step in steps if step.name == name)
+        return sum(min(spent_ms(name) / 1000, most_s) for name, most_s in self.foreign_steps)
 
 
 def typed(command, undo="", user=None):
@@ -160,9 +171,10 @@ def links():
         cut = struck(faults.Isolate, length_s)
         yield Drill(f"disconnected for {length_s} s", "primary", cut, "failover")
         yield Drill(f"disconnected for {length_s} s", "standby", cut, "none")
-        yield Drill(f"all nodes apart for {length_s} s", "primary", all_apart(length_s), "outage")
+        yield Drill(f"all nodes apart for {length_s} s", "primary", all_apart(length_s), "outage",
+                    RESTART)
     yield Drill("all apart for 10 s, the primary's node 10 s longer", "primary",
-                all_apart(10, 10), "outage")
+                all_apart(10, 10), "outage", RESTART)
 
 
 DRILLS = (*commands(), *kills(), *hosts(), *links())

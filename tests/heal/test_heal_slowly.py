@@ -1,14 +1,18 @@
-#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Healing that takes minutes; tests/heal/README.md.  usage: tests/heal/heal [WORDS]"""
+"""Healing that takes minutes; tests/heal/README.md."""
 import itertools
 import os
 import subprocess
 import time
 
+import pytest
+
 from tests.harness import database
-from tests.harness.healing import HALF_BUILT, Healing, now_ms
-from tests.harness.stage import LabError, VIP
+from tests.harness.healing import HALF_BUILT, Healing
+from tests.harness.stage import LabError, VIP, now_ms
+
+# A case has up to twelve recoveries.
+pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 BASE_MB = int(os.environ.get("HEAL_MB", "1024"))
 POINTS = int(os.environ.get("HEAL_POINTS", "10"))
@@ -214,7 +218,7 @@ class Orders(Healing):
         try:
             self.lab.power_on(node)
         except LabError:
-            self.stage.wait(lambda: not self.lab.is_on(node), 5, f"{node} was fenced on its way")
+            self.stage.wait(lambda: not self.lab.is_on(node), 30, f"{node} was fenced on its way")
 
     def is_back(self, node):
         """Then it is switched on again, as fencing by reboot does: the lab's
@@ -260,7 +264,6 @@ class Orders(Healing):
                     self.lab.power_off(node)
                 self.come_back(f"blackout, back {' '.join(order)}", order, begun)
 
-
     def test_the_whole_cluster_comes_back_whichever_pair_is_first(self):
         for pair in itertools.combinations(self.stage.names, 2):
             with self.subTest(pair=pair):
@@ -272,7 +275,3 @@ class Orders(Healing):
                 # All nodes were synchronous: two are enough for every commit.
                 self.stage.settled(f"blackout, {' '.join(pair)} first", begun, self.primary)
                 self.come_back(f"blackout, {' '.join(pair)} first", [last], begun)
-
-
-if __name__ == "__main__":
-    main()

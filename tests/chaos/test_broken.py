@@ -1,19 +1,17 @@
-#!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The test of the chaos test: products that are wrong on purpose are found out,
-and with the same faults the product itself is not.
-
-usage: tests/chaos/broken_test [NAME...]     (make chaos-broken builds first)
-"""
+and with the same faults the product itself is not.  make chaos-broken builds them."""
 import shutil
-import sys
-import time
 
+import pytest
+
+from tests.chaos import report
 from tests.chaos.arena import CHECKOUT
 from tests.chaos.run import Chaos
 from tests.chaos.schedule import Strike
 
-NEVER = float("inf")
+pytestmark = pytest.mark.release
+
 # The asynchronous standby falls behind; then the primary is gone, and the
 # synchronous one does not answer.
 LAGGARD = (3, (Strike(4, "ReplicationCut", "async0", 9), Strike(8, "PostmasterStop", "sync", 40),
@@ -33,10 +31,10 @@ LYING = (3, (Strike(5, "LyingFence", "primary", 25),))
 # What only a fence that fences can prevent; rows must be safe without.
 WITHOUT_A_FENCE = {"address twice", "stale read", "not linearizable"}
 TRIALS = {
-    "GRANT": ("whoever asks is promoted", LAGGARD),
-    "NAMES": ("the database waits for nobody, whatever the record says", DEAF),
-    "BARRIER": ("a rule is left for another without waiting", REPLACED),
-    "SILENCE": ("half of the nodes has the vote, whoever lives", PARTED),
+    "GRANT": LAGGARD,       # Every node that asks is promoted.
+    "NAMES": DEAF,          # The database waits for no standby, whatever the record says.
+    "BARRIER": REPLACED,    # A rule is replaced without waiting for the new standbys.
+    "SILENCE": PARTED,      # Half of the nodes get the vote although the others are alive.
 }
 DAEMON = {"SILENCE": "gaussha-quorumd"}     # of the others: gausshad
 ARENA = {"SILENCE": {"proven": True}}
@@ -54,44 +52,32 @@ def broken_root(name):
 
 
 def trial(name, is_broken):
-    """The violations found, printed; with a product that is whole, none may be."""
-    sentence, (nodes, plan) = TRIALS[name]
-    begun = time.monotonic()
-    title = f", {name if is_broken else 'whole'}"
-    result = Chaos(900 + list(TRIALS).index(name), 30, nodes, plan=plan, title=title, synchronous=1,
-                   patience=30 if is_broken else 150,
-                   directory=f"{CHECKOUT}/build/chaos/broken-{name}-{is_broken}",
-                   root=broken_root(name) if is_broken else None, **ARENA.get(name, {})).run()
-    kinds = sorted({one.kind for one in result.violations()})
-    good = KNOWN_BY.get(name, {"lost"}) & set(kinds) if is_broken else not kinds and not result.trouble
-    print(f"{'ok' if good else 'FAILED':6} {time.monotonic() - begun:5.0f} s  "
-          f"{sentence if is_broken else 'the product, with the same faults'}: "
-          f"{', '.join(kinds) or 'nothing found'} {result.trouble}", flush=True)
-    return bool(good)
+    nodes, plan = TRIALS[name]
+    return Chaos(900 + list(TRIALS).index(name), 30, nodes, plan=plan, synchronous=1,
+                 title=f", {name if is_broken else 'whole'}", patience=30 if is_broken else 150,
+                 directory=f"{CHECKOUT}/build/chaos/broken-{name}-{is_broken}",
+                 root=broken_root(name) if is_broken else None, **ARENA.get(name, {})).run()
 
 
-def lying():
-    """Nobody loses a row, and nobody acknowledges beside another, because a fence
-    lied."""
+def violated(result):
+    print(report.text(result))
+    return {one.kind for one in result.violations()}
+
+
+@pytest.mark.parametrize("name", TRIALS)
+def test_a_product_without_the_rule_is_found_out(name):
+    kinds = violated(trial(name, is_broken=True))
+    assert kinds & KNOWN_BY.get(name, {"lost"})
+
+
+@pytest.mark.parametrize("name", TRIALS)
+def test_the_whole_product_withstands_the_same_faults(name):
+    result = trial(name, is_broken=False)
+    assert (violated(result), result.trouble) == (set(), "")
+
+
+def test_a_lying_fence_causes_no_lost_row_and_no_second_writer():
     nodes, plan = LYING
     result = Chaos(910, 40, nodes, plan=plan, title=", a fence that lies", synchronous=1,
                    directory=f"{CHECKOUT}/build/chaos/lying").run()
-    kinds = {one.kind for one in result.violations()}
-    good = kinds <= WITHOUT_A_FENCE and not result.trouble
-    print(f"{'ok' if good else 'FAILED':6} {result.seconds(result.ended):5.0f} s  with a fence "
-          f"that lies: {', '.join(sorted(kinds)) or 'nothing found'} {result.trouble}", flush=True)
-    return good
-
-
-def main():
-    names = sys.argv[1:] or [*TRIALS, "LYING"]
-    outcomes = [trial(name, is_broken) for name in names if name in TRIALS
-                for is_broken in (True, False)]
-    if "LYING" in names:
-        outcomes.append(lying())
-    print(f"{sum(outcomes)} passed, {len(outcomes) - sum(outcomes)} failed")
-    sys.exit(not all(outcomes))
-
-
-if __name__ == "__main__":
-    main()
+    assert (violated(result) - WITHOUT_A_FENCE, result.trouble) == (set(), "")
