@@ -13,14 +13,14 @@ pytestmark = pytest.mark.rotating
 
 
 class Case(unittest.TestCase):
-    STAGE, NODES = Mixed, 3
+    STAGE, NODES, CHANGING = Mixed, 3, None
 
     def setUp(self):
         self.stage = self.STAGE(nodes=self.NODES)
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
         self.addCleanup(self.stage.drop_writer)
-        self.stage.set_up()
+        self.stage.set_up(self.CHANGING)
         self.stage.begin_writing()
 
     def judge(self, fault):
@@ -38,17 +38,18 @@ class Case(unittest.TestCase):
 
 @pytest.mark.smoke
 class OneUpgraded(Case):
+    CHANGING = ("n2",)
+
     def test_each_release_takes_over_from_the_other(self):
         stage = self.stage
-        node = stage.status().nodes_of("db", "Unpromoted")[0]
-        self.change(node, CURRENT)
-        stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
-        self.judge(stage.switchover(node))
-        stage.wait_whole()
-        stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
-        fault = stage.kill_primary()
-        self.judge(fault)
-        self.assertEqual(stage.versions[fault.new], FORMER)
+        self.change("n2", CURRENT)
+        for _ in range(2):
+            stage.wait_whole()
+            stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
+            stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
+            fault = stage.kill_primary() if stage.need_primary() == "n2" else stage.switchover("n2")
+            self.judge(fault)
+            self.assertNotEqual(stage.versions[fault.new], stage.versions[fault.old])
 
 
 class Faults(Case):

@@ -9,11 +9,12 @@ from tests.harness import database
 from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms, without
 
 # A node's /usr and /lib are the host's and read-only.  Here they become its own,
-# and without the policy that keeps a package from starting anything.
+# and without the policy that keeps a package from starting anything.  man-db is told
+# not to rebuild its index after each package, which can take minutes.
 OPEN_USR = """
 mkdir -p /run/usr && mount -t tmpfs tmpfs /run/usr && mkdir /run/usr/upper /run/usr/work
 mount -t overlay overlay -o lowerdir=/usr,upperdir=/run/usr/upper,workdir=/run/usr/work /usr
-rm -f /usr/sbin/policy-rc.d
+rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update
 """
 
 
@@ -67,10 +68,12 @@ class Mixed(Stage):
         database.everywhere(self.lab, self.names, "gs_guc set", "gs_guc", "set", "-D",
                             database.DATADIR, "-c", "synchronous_commit=on")
 
-    def set_up(self):
+    def set_up(self, changing=None):
+        """Only the changing nodes, by default all, can get another release."""
         super().set_up()
+        self.versions = dict.fromkeys(self.names, self.begun_with)
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(self.open, self.names))
+            list(pool.map(self.open, changing or self.names))
         self.wait_whole()
 
     def open(self, node):
