@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.bench import waterfall
+from tests.drills.catalog import DRILLS
 
 pytestmark = pytest.mark.quick
 
@@ -15,7 +16,8 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 # When clients had no answer, by the writer's journal.
 SILENCES = {"switchover": ("06:29:42.986", "06:29:46.917"),
             "kill": ("06:29:58.848", "06:30:03.145"),
-            "power-off": ("06:30:05.287", "06:30:11.165")}
+            "power-off": ("06:30:05.287", "06:30:11.165"),
+            "apart": ("02:15:59.068", "02:16:20.563")}
 
 
 def moment(text, day="2026-12-20"):
@@ -25,7 +27,8 @@ def moment(text, day="2026-12-20"):
 def steps(fault, is_kept=lambda line: True, before=()):
     with open(f"{HERE}/captures/{fault}.log", encoding="utf-8") as file:
         lines = [line.rstrip("\n") for line in file if is_kept(line)]
-    return waterfall.steps([*before, *lines], *map(moment, SILENCES[fault]))
+    day = "2026-12-28" if fault == "apart" else "2026-12-20"
+    return waterfall.steps([*before, *lines], *(moment(text, day) for text in SILENCES[fault]))
 
 
 def lengths(found):
@@ -102,3 +105,27 @@ class Waterfall(unittest.TestCase):
         self.assertEqual(sum(int(row[46:52]) for row in rows[1:]), 4297)
         self.assertEqual(last, "  in all: GaussHA 2585 ms, openGauss 1231 ms, "
                                "Pacemaker 356 ms, clients 125 ms")
+
+
+class Excuses(unittest.TestCase):
+    """All nodes were apart for 10 s, on a busy host."""
+    APART = next(drill for drill in DRILLS if drill.name == "all nodes apart for 10 s")
+    # After the links had returned.
+    MAJORITY_S, ELECTION_S = 0.996, 1.104
+
+    def test_the_restart_is_excused_but_a_slow_start_only_in_part(self):
+        found = steps("apart")
+        self.assertEqual(lengths(found)["starting a server"], 4072)
+        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.MAJORITY_S + self.ELECTION_S + 3)
+
+    def test_a_step_that_the_logs_do_not_show_is_not_excused(self):
+        found = steps("apart", lambda line: "db start (" not in line)
+        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.MAJORITY_S + self.ELECTION_S)
+
+    def test_the_promotion_is_not_excused(self):
+        self.assertEqual(self.APART.excused_s(steps("apart"), 18), 0)
+
+    def test_no_other_drill_has_an_excuse(self):
+        found = steps("apart")
+        self.assertEqual([drill.name for drill in DRILLS
+                          if drill.excused_s(found, 0) and "apart" not in drill.name], [])

@@ -49,14 +49,31 @@ def lost_results(seen):
 
 
 def lost_fencings(seen):
-    """The fencer got no reply from the peer that was to run the fence agent."""
-    begun = {}
+    """The membership changed after a request, and the fencer got no reply from its peer."""
+    begun, changed = {}, {}
     for at, node, words in seen:
-        if asked := re.search(r"Requesting that n\d+ perform '\w+' action targeting (n\d+)", words):
+        if not words.startswith("pacemaker-fenced"):
+            continue
+        if asked := re.search(r"Requesting peer fencing .* id=(\w+)", words):
             begun[node, asked[1]] = at
-        lost = re.search(r"Peer's '\w+' action targeting (n\d+) for client \S+ timed out", words)
-        if lost and (node, lost[1]) in begun:
-            yield Step(LOST_FENCING, lost[1], begun.pop((node, lost[1])), at)
+        elif re.search(r"Node \S+ state is now (lost|member)", words):
+            changed[node] = at
+        elif lost := re.search(r"targeting (n\d+) .*Fencing did not complete within a total "
+                               r"timeout.* id=(\w+)", words):
+            since = begun.pop((node, lost[2]), None)
+            if since is not None and changed.get(node, since) > since:
+                yield Step(LOST_FENCING, lost[1], since, at)
+
+
+def awaited(steps, begin, end):
+    """The steps that may have caused a silence.  A step that outlasts it has not, but of
+    several builds at once clients wait only for the first."""
+    ended = [step for step in steps if begin < step.ended <= end]
+    built = max((step.ended for step in ended if step.name == BUILD), default=None)
+    if built is None:
+        return ended
+    return ended + [dataclasses.replace(step, ended=built) for step in steps
+                    if step.name == BUILD and step.begun < built and step.ended > end]
 
 
 def find(lines, year, epoch_us):

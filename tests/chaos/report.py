@@ -3,7 +3,7 @@
 import dataclasses
 import html
 
-from tests.chaos import missing, outage
+from tests.chaos import foreign_steps, missing, outage
 from tests.chaos.verdict import shortest
 
 WIDTH, LEFT, ROW, GRAPH = 1180, 110, 16, 90
@@ -60,11 +60,7 @@ class Run:
         """The same, without the steps of Pacemaker and openGauss that clients waited for."""
         return missing.longest_with_majority_s(
             self.faults, self.marks, self.nodes, begin, end, self.needed,
-            self.steps_in(begin, end))
-
-    def steps_in(self, begin, end):
-        """A step that outlasts a silence cannot have caused it."""
-        return [step for step in self.steps if begin < step.ended <= end]
+            foreign_steps.awaited(self.steps, begin, end))
 
     def needless_silences(self):
         return [(begin, end) for begin, end, _ in self.long_silences()
@@ -138,7 +134,7 @@ def text(run):
             f"{name} {seconds:.1f} s" for name, seconds in spent.items() if seconds >= 0.05),
             f"      a majority was up and connected for {run.with_majority_s(begin, end):.1f} s "
             "in one piece"]
-        steps = run.steps_in(begin, end)
+        steps = foreign_steps.awaited(run.steps, begin, end)
         lines += [f"      {run.seconds(step.begun):.1f} to {run.seconds(step.ended):.1f} s: "
                   f"{step.name} {step.node}" for step in steps]
         if steps:

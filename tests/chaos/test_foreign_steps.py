@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Which waits are excused, by lines that were captured in the lab with Pacemaker 2.1.5.
+
+builds.log: both standbys were left half built.
+lost-result.log: n1's controller was stopped; the timeout and cluster-delay were 3 s each.
+lost-fencing.log: n1 lost its power while it fenced n3; stonith-timeout was 10 s.
+"""
+import datetime
+import pathlib
+
+import pytest
+
+from tests.chaos import foreign_steps, report
+from tests.chaos.foreign_steps import BUILD, LOST_FENCING, LOST_RESULT
+
+pytestmark = pytest.mark.quick
+
+SECOND = 10 ** 6
+EPOCH_US = round(datetime.datetime(2026, 12, 28, 2, 16).timestamp()) * SECOND
+
+
+def steps(capture, old="", new=""):
+    text = (pathlib.Path(__file__).parent / "captures" / f"{capture}.log").read_text("utf-8")
+    assert old in text
+    return foreign_steps.find(text.replace(old, new).splitlines(), 2026, EPOCH_US)
+
+
+def spans(found):
+    return [(step.name, step.node, step.begun / SECOND, step.ended / SECOND) for step in found]
+
+
+def silent_run(found, begin_s, end_s, off=()):
+    """A run of three nodes that consists of one silence."""
+    return report.Run(1, ["n1", "n2", "n3"], begin_s * SECOND, end_s * SECOND, 0, [], [],
+                      [(0, node, "power", False) for node in off], [], [], steps=found)
+
+
+def needless_s(*args, **more):
+    run = silent_run(*args, **more)
+    return round(run.needless_s(run.begun, run.ended), 1)
+
+
+def test_each_step_is_found_with_its_times():
+    assert spans(steps("builds")) == [(BUILD, "n1", 42.468, 53.188), (BUILD, "n2", 44.024, 57.838)]
+    assert spans(steps("lost-result")) == [(LOST_RESULT, "n1", 64.472, 70.472)]
+    assert spans(steps("lost-fencing")) == [(LOST_FENCING, "n3", 80.988, 92.996)]
+
+
+@pytest.mark.parametrize("capture, old, new", [
+    pytest.param("builds", "the database runs as process", "", id="unfinished build"),
+    pytest.param("lost-result", "action timeout plus cluster-delay",
+                 "ignoring because transition not in progress", id="result not awaited"),
+    pytest.param("lost-fencing", "Node n1 state is now lost", "", id="same membership"),
+    pytest.param("lost-fencing", "Fencing did not complete within a total timeout",
+                 "Fence agent did not complete", id="hung fence agent"),
+    pytest.param("lost-fencing", "id=e4b69ef3 state", "id=0 state", id="another request"),
+])
+def test_a_similar_wait_is_no_step(capture, old, new):
+    assert steps(capture, old, new) == []
+
+
+def test_of_a_repeated_build_only_the_last_try_is_a_step():
+    assert spans(steps("builds", "n2 opengauss", "n1 opengauss")) == [(BUILD, "n1", 44.024, 53.188)]
+
+
+def test_a_build_is_excused_only_while_no_other_standby_could_acknowledge():
+    both = steps("builds")
+    assert needless_s(both[:1], 39, 55) == 16
+    assert needless_s(both[:1], 39, 55, off=["n2"]) == 5.3
+    assert needless_s(both, 39, 55) == 6.8
+
+
+def test_a_step_that_outlasts_the_silence_excuses_nothing():
+    assert needless_s(steps("lost-fencing"), 70, 90) == 20
+    assert needless_s(steps("builds"), 30, 50) == 20
+
+
+def test_the_waits_before_and_after_a_step_add_up():
+    assert silent_run(steps("lost-fencing"), 75, 100).needless_silences() == []
+    assert silent_run(steps("lost-fencing"), 72, 101).needless_silences() == [
+        (72 * SECOND, 101 * SECOND)]
+
+
+def test_the_report_names_the_step_and_the_rest():
+    text = report.text(silent_run(steps("lost-result"), 60, 80))
+    assert f"4.5 to 10.5 s: {LOST_RESULT} n1\n      without the waits for these: 14.0 s" in text
