@@ -298,13 +298,15 @@ class Fencing(Leased):
         self.stage.wait_whole()
         self.assertTrue(self.log.of(self.primary, "a fencing has succeeded") or
                         self.log.of(self.standbys[1], "a fencing has succeeded"))
+        self.assertTrue(self.log.of(live, "no process of the database is left"))
         self.spared("fenced", begun)
         # Every node has it, also the one that was away.
         for node in self.stage.names:
             self.lab.wait_until(lambda node=node: self.fencings(node, live), 60,
                                 f"history has it on {node}")
             newest = self.fencings(node, live)[-1]
-            self.assertIn("databases have stopped", newest["proof"])
+            # A standby has a lease only for a while after its keeper's start.
+            self.assertRegex(newest["proof"], "databases have stopped|has no lease")
             self.assertEqual(newest["device"], "fence_gaussha")
             self.assertIn(newest["by"], (self.primary, self.standbys[1]))
 
@@ -332,6 +334,9 @@ class Fencing(Leased):
                                       lambda new: new != self.primary))
         self.assertNotEqual(self.lab.pid(self.primary), self.boots[self.primary])
         self.assertTrue(self.was_fenced(self.primary, begun))
+        # Its lease was still running, so only its own report could be the proof.
+        self.assertIn("databases have stopped",
+                      self.fencings(self.standbys[0], self.primary)[-1]["proof"])
         self.stage.wait_whole()
 
     def test_a_stop_that_fails_has_its_node_fenced(self):
@@ -344,7 +349,10 @@ class Fencing(Leased):
 
     @pytest.mark.release
     def test_a_node_of_which_only_the_controller_died_is_not_ended(self):
-        healthy, begun = self.standbys[0], now_ms()
+        """Only a node with a lease is spared, and not in Pacemaker's first ten seconds."""
+        healthy, begun = self.primary, now_ms()
+        self.stage.wait(lambda: self.lab.exec_(healthy, "pgrep", "--older", "12", "-x",
+                                               "pacemakerd").stdout, 60, "Pacemaker is old enough")
         pid = self.stage.postmaster(healthy)
         controller = self.controller(healthy)
         self.lab.exec_(healthy, "kill", "-KILL", controller, check=True)
