@@ -6,17 +6,32 @@ IN_PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell np
 
 ## Unit tests.
 
-UNIT   := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/unit/test_*.c))
-SUITES  = $(foreach r,$(ROOMS),$(call archive,$(r)))
-$(UNIT): $(BUILD)/tests/unit/%: $(BUILD)/tests/unit/%.o $(SUITES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $< -Wl,--start-group $(SUITES) -Wl,--end-group -o $@ -lxml2 -lpq -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+# A folder of tests/unit is one program.  Each file in mocked/ replaces functions
+# of the product, so it is a program of its own.
+UNIT_SOURCES := $(sort $(shell find tests/unit -name 'test_*.c'))
+UNIT_MOCKED  := $(filter tests/unit/mocked/%,$(UNIT_SOURCES))
+UNIT_FOLDERS := $(sort $(dir $(filter-out $(UNIT_MOCKED),$(UNIT_SOURCES))))
+UNIT         := $(UNIT_MOCKED:%.c=$(BUILD)/%) $(UNIT_FOLDERS:%=$(BUILD)/%cases)
+
+# Optimizing the cases would take longer than running them.
+$(BUILD)/tests/unit/%.o: ALL_CFLAGS += -O0 -g1 -Wp,-U_FORTIFY_SOURCE
+
+# A program depends on its folder, so that the cases of a deleted file go away.
+$(foreach folder,$(UNIT_FOLDERS),$(eval \
+    $(BUILD)/$(folder)cases: $(folder) $(call objects,$(folder:/=))))
+$(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
+$(UNIT): $(call objects,tests/unit) $(call archives,$(ROOMS))
+	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
+	    -lxml2 -lpq -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
 
 unit: $(UNIT)
+	@:
 
-# What a package runs when it is built, with UNITS=--unprivileged.  It needs only
-# what building needs.
-test: unit
-	$(Q)tests/units --self-contained $(UNITS) $(BUILD)
+# make test [ONLY=words]: tests/unit/README.md.  Package builds run it with
+# UNITS=--unprivileged.  It needs only what building needs.
+test:
+	$(Q)$(MAKE) $(IN_PARALLEL) unit
+	$(Q)tests/units --self-contained $(UNITS) --only '$(ONLY)' $(UNIT)
 
 ## Clients, simulators and stand-ins.
 
@@ -156,10 +171,14 @@ fuzzers: $(FUZZ)
 
 ## Everything that make check runs.
 
+# These have checks that cannot run with the address sanitizer.
+UNIT_UNSANITIZED = $(patsubst %,$(BUILD)/%cases,$(dir $(shell grep -l __SANITIZE_ADDRESS__ $(UNIT_SOURCES))))
+
 # The last release comes first, because its packaging uses only one core.
 check-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) WERROR=1 last-release all lab sanitized-programs \
-	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim keeper_double old-kernel later/gausshad)
+	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim keeper_double old-kernel later/gausshad) \
+	    $(UNIT_UNSANITIZED)
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip
 

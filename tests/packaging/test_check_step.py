@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """tests/units, which package builds run, on a host without a usable Python."""
-import glob
 import os
 import subprocess
 import tempfile
@@ -13,7 +12,7 @@ pytestmark = pytest.mark.quick
 HERE = os.path.dirname(os.path.realpath(__file__))
 CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
-NAMES = sorted(os.path.basename(path)[:-2] for path in glob.glob(f"{CHECKOUT}/tests/unit/test_*.c"))
+NAMES = [f"program{number}" for number in range(12)]
 PASSES = "echo 2 passed, 0 failed"
 WITHOUT_PYTHON = 'mount --bind /bin/false "$(realpath /usr/bin/python3)" && exec "$@"'
 
@@ -22,14 +21,14 @@ def run_units(*scripts, options=(), others=PASSES):
     """The first programs are these scripts."""
     with tempfile.TemporaryDirectory() as build:
         os.chmod(build, 0o755)
-        os.makedirs(f"{build}/tests/unit")
         for name, script in zip(NAMES, [*scripts, *[others] * len(NAMES)]):
-            with open(f"{build}/tests/unit/{name}", "w", encoding="ascii") as file:
+            with open(f"{build}/{name}", "w", encoding="ascii") as file:
                 file.write(f"#!/bin/sh\n{script}\n")
             os.chmod(file.name, 0o755)
         return subprocess.run(
             ["unshare", "--mount", "sh", "-c", WITHOUT_PYTHON, "-", f"{CHECKOUT}/tests/units",
-             *options, build], stdout=subprocess.PIPE, text=True, check=False)
+             *options, *(f"{build}/{name}" for name in NAMES)],
+            stdout=subprocess.PIPE, text=True, check=False)
 
 
 class CheckStep(unittest.TestCase):
@@ -39,14 +38,14 @@ class CheckStep(unittest.TestCase):
 
     def test_a_package_runs_nothing_as_root_and_nothing_that_needs_other_tools(self):
         done = run_units(options=("--self-contained", "--unprivileged"),
-                         others='case $0 in *_manpage | *_metadata) exit 1; esac; '
+                         others='[ "$1" = --self-contained ] && '
                          f'[ "$(id -u):$(id -G)" = 65534:65534 ] && {PASSES}')
         self.assertEqual(done.returncode, 0, done.stdout)
-        self.assertGreater(int(done.stdout.split()[0]), 2 * (len(NAMES) - 10))
+        self.assertEqual(int(done.stdout.split()[0]), 2 * len(NAMES))
 
     def test_every_kind_of_failure_counts(self):
         done = run_units("echo the cause; echo 2 passed, 3 failed; exit 1", f"{PASSES}; exit 1",
                          "kill -KILL $$", "echo 0 passed, 0 failed", "true")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("    the cause\n", done.stdout)
+        self.assertIn("the cause\n", done.stdout)
         self.assertEqual(done.stdout.splitlines()[-1], f"{2 * len(NAMES) - 6} passed, 7 failed")

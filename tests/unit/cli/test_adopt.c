@@ -46,7 +46,7 @@ static bool
 is_said(const char *words)
 {
 	for (unsigned i = 0; i < findings.n; i++)
-		if (strstr(findings.list[i].what.text, words) != NULL)
+		if (HAS_STR(findings.list[i].what.text, words))
 			return true;
 	return false;
 }
@@ -64,7 +64,7 @@ has_step(const char *command)
 				strcat(text, " ");
 			strcat(text, plan.steps[i].words[w]);
 		}
-		if (strcmp(text, command) == 0)
+		if (IS_STR(text, command))
 			return true;
 	}
 	return false;
@@ -82,9 +82,9 @@ static void
 a_primary_whose_standbys_stream_may_be_taken_over(void)
 {
 	begin();
-	CHECK(faults() == 0 && findings.n == 0);
+	CHECK(IS_EQ(faults(), 0) && IS_EQ(findings.n, 0));
 	make_plan("");
-	CHECK(plan.nfirst == 0 && plan.nsteps == 5);
+	CHECK(IS_EQ(plan.nfirst, 0) && IS_EQ(plan.nsteps, 5));
 	CHECK(has_step("pcs property set load-threshold=0%"));
 	CHECK(has_step("crm_attribute --name transition-delay --update 50ms"));
 	CHECK(has_step("crm_attribute --lifetime reboot --name master-db "
@@ -106,7 +106,7 @@ what_was_chosen_of_pacemaker_stays(void)
 	strcpy(facts.cluster.cib.transition_delay, "2s");
 	facts.cluster.cib.nstonith = 1;
 	make_plan("");
-	CHECK(plan.nsteps == 2);
+	CHECK_EQ(plan.nsteps, 2);
 	CHECK(!has_step("pcs property set load-threshold=0%"));
 }
 
@@ -115,17 +115,17 @@ what_would_have_writes_wait_stands_against_it(void)
 {
 	begin();
 	facts.nodes[2].streams = false;
-	CHECK(faults() == 1 && is_said("on 10.0.0.13 does not stream"));
+	CHECK(IS_EQ(faults(), 1) && is_said("on 10.0.0.13 does not stream"));
 	begin();
 	facts.nodes[1].has_keeper = false;
-	CHECK(faults() == 1 && is_said("does not run on db2"));
+	CHECK(IS_EQ(faults(), 1) && is_said("does not run on db2"));
 	begin();
 	facts.nodes[1].is_online = false;
-	CHECK(faults() == 1 && is_said("db2 is not online"));
+	CHECK(IS_EQ(faults(), 1) && is_said("db2 is not online"));
 	begin();
 	facts.state.role = ROLE_STANDBY;
 	strcpy(facts.state.upstream, "10.0.0.12");
-	CHECK(faults() == 1 && is_said("it runs as Standby"));
+	CHECK(IS_EQ(faults(), 1) && is_said("it runs as Standby"));
 	CHECK(is_said("10.0.0.12"));
 }
 
@@ -135,9 +135,8 @@ a_path_is_quoted_in_a_command(void)
 	begin();
 	strcpy(facts.instance.datadir, "/data/\033;id");
 	facts.nodes[2].streams = false;
-	CHECK(faults() == 1);
-	CHECK(strstr(findings.list[0].remedy,
-		  "query -D $'/data/\\033;id'   #") != NULL);
+	CHECK_EQ(faults(), 1);
+	CHECK_HAS(findings.list[0].remedy, "query -D $'/data/\\033;id'   #");
 }
 
 /* Its view of the standbys is empty then: that is not their fault. */
@@ -147,10 +146,10 @@ a_server_that_hides_its_standbys_stands_against_it(void)
 	begin();
 	facts.hides_standbys = true;
 	facts.nodes[1].streams = facts.nodes[2].streams = false;
-	CHECK(faults() == 1 && is_said("track_activities is off"));
-	CHECK(strcmp(findings.list[0].remedy,
-		  "su - omm -c 'gs_guc reload -D /data/dn1 -c "
-		  "track_activities=on'   # on every node") == 0);
+	CHECK(IS_EQ(faults(), 1) && is_said("track_activities is off"));
+	CHECK_STR(findings.list[0].remedy,
+	    "su - omm -c 'gs_guc reload -D /data/dn1 -c "
+	    "track_activities=on'   # on every node");
 }
 
 static void
@@ -159,8 +158,8 @@ another_manager_stands_against_it(void)
 	begin();
 	facts.managers[facts.nmanagers++] =
 	    (struct adopt_manager){ "Patroni", "patronictl pause" };
-	CHECK(faults() == 1 && is_said("Patroni manages it"));
-	CHECK(strcmp(findings.list[0].remedy, "patronictl pause") == 0);
+	CHECK(IS_EQ(faults(), 1) && is_said("Patroni manages it"));
+	CHECK_STR(findings.list[0].remedy, "patronictl pause");
 }
 
 static void
@@ -169,9 +168,9 @@ what_systemd_may_do_at_a_logout_is_named(void)
 	begin();
 	facts.instance.uid = 1001;
 	facts.removes_ipc = KNOWN_YES;
-	CHECK(faults() == 0 && is_said("RemoveIPC is yes"));
+	CHECK(IS_EQ(faults(), 0) && is_said("RemoveIPC is yes"));
 	facts.instance.uid = 998;
-	CHECK(faults() == 0 && !is_said("RemoveIPC"));
+	CHECK(IS_EQ(faults(), 0) && !is_said("RemoveIPC"));
 }
 
 static void
@@ -179,12 +178,12 @@ the_address_of_a_node_is_not_the_clients(void)
 {
 	begin();
 	wished = "10.0.0.100/24";
-	CHECK(faults() == 0);
+	CHECK_EQ(faults(), 0);
 	why_set(&facts.vip_objection, "in use");
-	CHECK(faults() == 1 && is_said("in use"));
+	CHECK(IS_EQ(faults(), 1) && is_said("in use"));
 	facts.vip_objection.text[0] = '\0';
 	wished = "10.0.0.300";
-	CHECK(faults() == 1 && is_said("10.0.0.300 is not an address"));
+	CHECK(IS_EQ(faults(), 1) && is_said("10.0.0.300 is not an address"));
 	wished = "";
 }
 
@@ -197,14 +196,14 @@ a_database_that_is_kept_is_not_taken_twice(void)
 	begin();
 	strcpy(cib->databases[cib->ndatabases].name, "pay");
 	strcpy(cib->databases[cib->ndatabases++].datadir, "/data/dn1");
-	CHECK(
-	    faults() == 1 && is_said("already manages this database, as pay"));
+	CHECK(IS_EQ(faults(), 1) &&
+	      is_said("already manages this database, as pay"));
 	/* With --apply, also after a failover. */
 	facts.state.role = ROLE_STANDBY;
 	decide_adopt_rest(&facts, &same, "all", &findings);
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 0);
 	decide_adopt_rest(&facts, &same, "owner", &findings);
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 	cib->databases[cib->ndatabases - 1].is_released = true;
 	decide_adopt_rest(&facts, &same, NULL, &findings);
 	CHECK(is_said("--undo was interrupted"));
@@ -215,10 +214,10 @@ without_a_cluster_the_first_commands_make_one(void)
 {
 	begin();
 	facts.has_cluster = facts.cluster.is_there = false;
-	CHECK(faults() == 1 && is_said("there is none yet"));
+	CHECK(IS_EQ(faults(), 1) && is_said("there is none yet"));
 	make_plan("");
-	CHECK(plan.nfirst == 4);
-	CHECK(strcmp(plan.steps[1].words[5], "addr=10.0.0.11") == 0);
+	CHECK_EQ(plan.nfirst, 4);
+	CHECK_STR(plan.steps[1].words[5], "addr=10.0.0.11");
 }
 
 static void
@@ -248,7 +247,7 @@ a_pair_goes_on_alone_and_other_nodes_stay_without(void)
 	facts.nnodes = 2;
 	facts.has_watchdog = false;
 	strcpy(facts.others[facts.nothers++], "arbiter");
-	CHECK(faults() == 0 && is_said("no watchdog"));
+	CHECK(IS_EQ(faults(), 0) && is_said("no watchdog"));
 	make_plan("");
 	CHECK(has_step("pcs constraint location db-clone avoids arbiter"));
 	CHECK(has_step(
@@ -295,13 +294,13 @@ a_way_in_without_a_password_gets_a_warning(void)
 {
 	begin();
 	facts.has_wide_socket = true;
-	CHECK(faults() == 0 && is_said("unix_socket_permissions admits"));
+	CHECK(IS_EQ(faults(), 0) && is_said("unix_socket_permissions admits"));
 	CHECK(!is_said("enable_thread_pool"));
 	facts.lacks_thread_pool = true;
-	CHECK(faults() == 0 && is_said("enable_thread_pool is off"));
+	CHECK(IS_EQ(faults(), 0) && is_said("enable_thread_pool is off"));
 }
 
-CHECK_MAIN(a_way_in_without_a_password_gets_a_warning,
+CHECK_CASES(a_way_in_without_a_password_gets_a_warning,
     a_primary_whose_standbys_stream_may_be_taken_over,
     what_was_chosen_of_pacemaker_stays, a_path_is_quoted_in_a_command,
     what_would_have_writes_wait_stands_against_it,

@@ -24,11 +24,13 @@ find_gausshome(const struct scratch *scratch, uid_t uid)
 			    "/bin/sh", "sh", "-c", "kill -STOP $$", NULL, env);
 		_exit(1);
 	}
-	CHECK(waitpid(pid, &status, WUNTRACED) == pid && WIFSTOPPED(status));
+	CHECK(
+	    IS_EQ(waitpid(pid, &status, WUNTRACED), pid) && WIFSTOPPED(status));
 	snprintf(text, sizeof(text), "%d\n%s\n", (int)pid, scratch->datadir);
 	scratch_file(scratch, "postmaster.pid", text);
-	CHECK(adopt_server_find(scratch->datadir, servers) == 1);
-	CHECK(kill(pid, SIGKILL) == 0 && waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(adopt_server_find(scratch->datadir, servers), 1);
+	CHECK(
+	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
 	return servers[0].gausshome;
 }
 
@@ -39,16 +41,15 @@ only_the_owners_process_names_gausshome(void)
 
 	unsetenv("GAUSSHOME");
 	scratch_file(&scratch, "gaussdb.state", "");
-	CHECK(strcmp(find_gausshome(&scratch, scratch.uid), "/opt/told") == 0);
+	CHECK_STR(find_gausshome(&scratch, scratch.uid), "/opt/told");
 	if (geteuid() == 0)
-		CHECK(
-		    strcmp(find_gausshome(&scratch, scratch.uid + 1), "") == 0);
+		CHECK_STR(find_gausshome(&scratch, scratch.uid + 1), "");
 	setenv("GAUSSHOME", "/opt/ours", 1);
-	CHECK(strcmp(find_gausshome(&scratch, scratch.uid), "/opt/told") == 0);
+	CHECK_STR(find_gausshome(&scratch, scratch.uid), "/opt/told");
 	if (geteuid() == 0)
-		CHECK(strcmp(find_gausshome(&scratch, scratch.uid + 1),
-			  "/opt/ours") == 0);
+		CHECK_STR(
+		    find_gausshome(&scratch, scratch.uid + 1), "/opt/ours");
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(only_the_owners_process_names_gausshome)
+CHECK_CASES(only_the_owners_process_names_gausshome)

@@ -30,7 +30,7 @@ is_named(const char *header, const char *name)
 {
 	const char *found = program_machine(header, HEADER_BYTES);
 
-	return found != NULL && strcmp(found, name) == 0;
+	return found != NULL && IS_STR(found, name);
 }
 
 static void
@@ -50,7 +50,7 @@ shell(const char *directory, const char *words)
 	char command[256];
 
 	snprintf(command, sizeof(command), "cd %s && %s", directory, words);
-	CHECK(system(command) == 0);
+	CHECK_EQ(system(command), 0);
 }
 
 static bool
@@ -67,16 +67,16 @@ is_accepted(const char *header, const char *layout, struct why *why)
 	snprintf(path, sizeof(path), "%s/bin/gs_initdb", directory);
 	program = fopen(path, "w");
 	CHECK(program != NULL &&
-	      fwrite(header, HEADER_BYTES, 1, program) == 1 &&
-	      fclose(program) == 0);
+	      IS_EQ(fwrite(header, HEADER_BYTES, 1, program), 1) &&
+	      IS_EQ(fclose(program), 0));
 	shell(directory, layout);
 	snprintf(path, sizeof(path), "%s/a", directory);
 	accepted = archive_check(path, "", directory, &archive, why);
 	if (accepted)
-		CHECK(lseek(archive.fd, 0, SEEK_CUR) == 0 &&
-		      close(archive.fd) == 0);
+		CHECK(IS_EQ(lseek(archive.fd, 0, SEEK_CUR), 0) &&
+		      IS_EQ(close(archive.fd), 0));
 	shell(directory, "rm -rf bin a Server.tar.bz2 openGauss-Lite.bin");
-	CHECK(rmdir(directory) == 0);
+	CHECK_EQ(rmdir(directory), 0);
 	return accepted;
 }
 
@@ -88,22 +88,21 @@ an_archive_for_another_processor_is_refused(void)
 	struct why why;
 
 	/* Only root can read the archive as another user. */
-	if (geteuid() != 0)
-		return;
-	CHECK(uname(&host) == 0);
+	check_need_root();
+	CHECK_EQ(uname(&host), 0);
 	for (size_t i = 0; i < sizeof(layouts) / sizeof(layouts[0]); i++) {
 		CHECK(is_accepted(SCRIPT, layouts[i], &why));
 		for (size_t j = 0; j < 2; j++) {
 			bool is_own = is_named(headers[j], host.machine);
 
-			CHECK(is_accepted(headers[j], layouts[i], &why) ==
-			      is_own);
-			CHECK(is_own ||
-			      (strstr(why.text, "has openGauss for") != NULL &&
-				  strstr(why.text, host.machine) != NULL));
+			CHECK_EQ(
+			    is_accepted(headers[j], layouts[i], &why), is_own);
+			CHECK(
+			    is_own || (HAS_STR(why.text, "has openGauss for") &&
+					  HAS_STR(why.text, host.machine)));
 		}
 	}
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     the_header_names_the_processor, an_archive_for_another_processor_is_refused)

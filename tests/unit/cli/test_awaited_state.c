@@ -47,7 +47,7 @@ a_primary_is_awaited_until_it_acknowledges_commits(void)
 	CHECK(is_reached(
 	    IMPORT_AWAIT_PRIMARY, "\"writable\":false", "\"writable\":true"));
 	awaited_state_read(IMPORT_AWAIT_PRIMARY, NULL, &state);
-	CHECK(!state.is_reached && state.missing.text[0] != '\0');
+	CHECK(!state.is_reached && IS_NE(state.missing.text[0], '\0'));
 }
 
 /* gaussha check would still report what is missing here. */
@@ -74,14 +74,14 @@ the_node_that_is_missing_is_named(void)
 	CHECK(lacks(IMPORT_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
 	    "\"building\":true,\"percent\":40,\"name\":\"n3\",\"has",
 	    "n3 is being copied from the primary, 40%"));
-	CHECK(state.percent == 40);
+	CHECK_EQ(state.percent, 40);
 	CHECK(lacks(IMPORT_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
 	    "\"building\":true,\"percent\":-1,\"name\":\"n3\",\"has",
 	    "n3 is being copied from the primary"));
 	CHECK(lacks(IMPORT_AWAIT_STANDBYS, n3,
 	    "\"name\":\"n3\",\"running\":false,",
 	    "the database does not run on n3 yet"));
-	CHECK(strcmp(state.stopped, "n3") == 0);
+	CHECK_STR(state.stopped, "n3");
 	CHECK(lacks(IMPORT_AWAIT_STANDBYS, n3,
 	    "\"name\":\"n3\",\"detail\":\"Version not matched\",",
 	    "n3 has another version of openGauss than the primary: install "
@@ -94,6 +94,6 @@ the_node_that_is_missing_is_named(void)
 	    "the keeper (gausshad) of n3 does not answer"));
 }
 
-CHECK_MAIN(a_primary_is_awaited_until_it_acknowledges_commits,
+CHECK_CASES(a_primary_is_awaited_until_it_acknowledges_commits,
     normal_standbys_are_not_enough_for_a_takeover,
     the_node_that_is_missing_is_named)

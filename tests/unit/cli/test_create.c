@@ -83,7 +83,7 @@ static bool
 is_said(const char *words)
 {
 	for (unsigned i = 0; i < findings.n; i++)
-		if (strstr(findings.list[i].what.text, words) != NULL)
+		if (HAS_STR(findings.list[i].what.text, words))
 			return true;
 	return false;
 }
@@ -92,7 +92,7 @@ static bool
 has_remedy(const char *words)
 {
 	for (unsigned i = 0; i < findings.n; i++)
-		if (strstr(findings.list[i].remedy, words) != NULL)
+		if (HAS_STR(findings.list[i].remedy, words))
 			return true;
 	return false;
 }
@@ -108,16 +108,16 @@ a_database_that_gets_trust_is_closed_to_other_local_users(void)
 		facts.adopt.is_new = is_new;
 		make_plan();
 		step = find("pcs resource create db ");
-		CHECK(step > 0);
+		CHECK_GT(step, 0);
 		CHECK(import_script_line(&plan.steps[step - 1], line));
-		CHECK(strstr(line, " local_access=owner ") != NULL);
+		CHECK_HAS(line, " local_access=owner ");
 		CHECK(plan.steps[find("gs_ctl start") - 1].needs_rules);
 	}
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_SERVES;
 	make_plan();
 	step = find("gs_guc reload -D /data/db -h");
-	CHECK(step > 0 && plan.steps[step - 1].needs_rules);
+	CHECK(IS_GT(step, 0) && plan.steps[step - 1].needs_rules);
 }
 
 static bool
@@ -127,7 +127,7 @@ is_planned(const char *words)
 
 	for (unsigned i = 0; i < plan.nsteps; i++)
 		if (import_script_line(&plan.steps[i], line) &&
-		    strstr(line, words) != NULL)
+		    HAS_STR(line, words))
 			return true;
 	return false;
 }
@@ -169,16 +169,16 @@ new_hosts_get_a_cluster_then_a_database_then_its_resources(void)
 	unsigned before = 0;
 
 	begin(3);
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
 	for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++) {
-		CHECK(find(order[i]) > before);
+		CHECK_GT(find(order[i]), before);
 		before = find(order[i]);
 	}
-	CHECK(find("gaussha quorum") == 0);
+	CHECK_EQ(find("gaussha quorum"), 0);
 	CHECK(import_script_line(
 	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
-	CHECK(strstr(line, " -c enable_thread_pool=on") != NULL);
+	CHECK_HAS(line, " -c enable_thread_pool=on");
 }
 
 static void
@@ -188,8 +188,8 @@ a_new_database_starts_after_all_nodes_have_the_rules(void)
 	facts.adopt.is_new = true;
 	make_plan();
 	CHECK(plan.steps[find("gs_ctl start") - 1].needs_rules);
-	CHECK(plan.rules.nnodes == 3 && plan.rules.port == 15400);
-	CHECK(strcmp(plan.rules.owner, "omm") == 0);
+	CHECK(IS_EQ(plan.rules.nnodes, 3) && IS_EQ(plan.rules.port, 15400));
+	CHECK_STR(plan.rules.owner, "omm");
 }
 
 static void
@@ -197,12 +197,12 @@ two_nodes_get_the_gateway_and_go_on_alone(void)
 {
 	begin(2);
 	make_plan();
-	CHECK(find("gaussha quorum enable --gateway 10.0.0.1") > 0);
-	CHECK(find("gaussha quorum") < find("pcs cluster sync corosync"));
-	CHECK(find("pcs cluster sync") < find("pcs cluster start"));
+	CHECK_GT(find("gaussha quorum enable --gateway 10.0.0.1"), 0);
+	CHECK_LT(find("gaussha quorum"), find("pcs cluster sync corosync"));
+	CHECK_LT(find("pcs cluster sync"), find("pcs cluster start"));
 	wishes.gateway = "10.0.0.9";
 	make_plan();
-	CHECK(find("gaussha quorum enable --gateway 10.0.0.9") > 0);
+	CHECK_GT(find("gaussha quorum enable --gateway 10.0.0.9"), 0);
 }
 
 static void
@@ -213,12 +213,12 @@ nine_nodes_fit(void)
 		strcpy(facts.nodes[i].addresses[1], "10.100.100.100");
 		facts.nodes[i].naddresses = 2;
 	}
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK(plan.nsteps < IMPORT_STEPS_MAX);
-	CHECK(plan.steps[find("pcs cluster setup") - 1].nwords <
-	      IMPORT_WORDS_MAX);
-	CHECK(find("pcs resource meta db-clone clone-max=") == plan.nsteps);
+	CHECK_LT(plan.nsteps, IMPORT_STEPS_MAX);
+	CHECK_LT(
+	    plan.steps[find("pcs cluster setup") - 1].nwords, IMPORT_WORDS_MAX);
+	CHECK_EQ(find("pcs resource meta db-clone clone-max="), plan.nsteps);
 }
 
 static void
@@ -232,11 +232,11 @@ what_is_done_is_not_done_again(void)
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
 	make_plan();
-	CHECK(find("pcs host") + find("pcs cluster s") + find("{ od") +
-		  find("gs_ctl") ==
-	      0);
-	CHECK(find("pcs cluster enable --all") == 1);
-	CHECK(find("pcs stonith") == 7);
+	CHECK_EQ(find("pcs host") + find("pcs cluster s") + find("{ od") +
+		     find("gs_ctl"),
+	    0);
+	CHECK_EQ(find("pcs cluster enable --all"), 1);
+	CHECK_EQ(find("pcs stonith"), 7);
 	/* It stopped after the database had become a resource. */
 	cib->nstonith = cib->ndatabases = 1;
 	strcpy(cib->load_threshold, "0%");
@@ -245,19 +245,20 @@ what_is_done_is_not_done_again(void)
 	strcpy(cib->databases[0].datadir, "/data/db");
 	strcpy(cib->databases[0].clone_max, "1");
 	make_plan();
-	CHECK(find("pcs resource create vip") == 2);
-	CHECK(find("pcs resource create db") == 0);
-	CHECK(find("pcs resource meta db-clone clone-max=") == plan.nsteps);
-	CHECK(find("crm_resource --cleanup --resource db") == plan.nsteps - 1);
-	CHECK(plan.steps[plan.nsteps - 3].await == IMPORT_AWAIT_PRIMARY);
+	CHECK_EQ(find("pcs resource create vip"), 2);
+	CHECK_EQ(find("pcs resource create db"), 0);
+	CHECK_EQ(find("pcs resource meta db-clone clone-max="), plan.nsteps);
+	CHECK_EQ(find("crm_resource --cleanup --resource db"), plan.nsteps - 1);
+	CHECK_EQ(plan.steps[plan.nsteps - 3].await, IMPORT_AWAIT_PRIMARY);
 	/* And after everything. */
 	cib->databases[0].clone_max[0] = '\0';
 	wishes.resources.vips = "";
 	make_plan();
-	CHECK(plan.nsteps == 0);
+	CHECK_EQ(plan.nsteps, 0);
 	facts.names_nodes = true;
 	make_plan();
-	CHECK(plan.nsteps == 1 && find("pcs cluster enable --all") == 1);
+	CHECK(IS_EQ(plan.nsteps, 1) &&
+	      IS_EQ(find("pcs cluster enable --all"), 1));
 }
 
 static void
@@ -271,25 +272,27 @@ an_interrupted_pair_gets_its_quorum_device_on_both_nodes(void)
 	strcpy(facts.device_gateway, "10.0.0.7");
 	strcpy(facts.device_relay, "off");
 	make_plan();
-	CHECK(find(enable) == 1 && find("pcs cluster sync corosync") == 2);
-	CHECK(find("pcs cluster enable --all") == 3 &&
-	      find("pcs cluster start --all") == 4);
+	CHECK(IS_EQ(find(enable), 1) &&
+	      IS_EQ(find("pcs cluster sync corosync"), 2));
+	CHECK(IS_EQ(find("pcs cluster enable --all"), 3) &&
+	      IS_EQ(find("pcs cluster start --all"), 4));
 	facts.is_online = facts.runs_corosync = true;
 	make_plan();
-	CHECK(find("gaussha quorum") == 0 &&
-	      find("pcs cluster enable --all") == 1);
+	CHECK(IS_EQ(find("gaussha quorum"), 0) &&
+	      IS_EQ(find("pcs cluster enable --all"), 1));
 	facts.enabled[UNIT_QUORUMD] = KNOWN_NO;
 	make_plan();
-	CHECK(find(enable) == 1 && find("pcs cluster reload corosync") == 3);
-	CHECK(find("pcs cluster start --all") == 5);
+	CHECK(IS_EQ(find(enable), 1) &&
+	      IS_EQ(find("pcs cluster reload corosync"), 3));
+	CHECK_EQ(find("pcs cluster start --all"), 5);
 	facts.enabled[UNIT_QUORUMD] = KNOWN_YES;
 	wishes.gateway = "10.0.0.9";
 	make_plan();
-	CHECK(find("gaussha quorum enable --gateway 10.0.0.9 ") == 1);
+	CHECK_EQ(find("gaussha quorum enable --gateway 10.0.0.9 "), 1);
 	/* The site has corosync's own device. */
 	facts.device_gateway[0] = '\0';
 	make_plan();
-	CHECK(find("gaussha quorum") == 0);
+	CHECK_EQ(find("gaussha quorum"), 0);
 }
 
 static void
@@ -306,13 +309,13 @@ an_interrupted_address_gets_only_the_missing_steps(void)
 	cib->bonds[1] =
 	    (struct cib_bond){ "vip", "db-clone", .is_order = true };
 	make_plan();
-	CHECK(find("pcs constraint colocation") == 0 &&
-	      find("pcs constraint order") > 0);
-	CHECK(find("pcs resource enable vip") > find("pcs constraint order"));
+	CHECK(IS_EQ(find("pcs constraint colocation"), 0) &&
+	      IS_GT(find("pcs constraint order"), 0));
+	CHECK_GT(find("pcs resource enable vip"), find("pcs constraint order"));
 	cib->nbonds = 2;
 	make_plan();
-	CHECK(
-	    find("pcs constraint") == 0 && find("pcs resource enable vip") > 0);
+	CHECK(IS_EQ(find("pcs constraint"), 0) &&
+	      IS_GT(find("pcs resource enable vip"), 0));
 }
 
 /* It stopped between gs_initdb and the first start, then before the resource.
@@ -324,22 +327,23 @@ what_a_former_try_has_made_gets_the_rest(void)
 	facts.adopt.is_new = true;
 	facts.data = CREATE_DATA_STOPPED;
 	make_plan();
-	CHECK(find("{ od") == 0);
-	CHECK(find("gs_guc set -D /data/db -c port=15400 ") > 0);
-	CHECK(
-	    find("gs_guc set -D /data/db -h 'host all all 10.0.0.100/24") > 0);
+	CHECK_EQ(find("{ od"), 0);
+	CHECK_GT(find("gs_guc set -D /data/db -c port=15400 "), 0);
+	CHECK_GT(
+	    find("gs_guc set -D /data/db -h 'host all all 10.0.0.100/24"), 0);
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
 	make_plan();
-	CHECK(find("gs_guc set") == 0);
-	CHECK(find("gs_guc reload -D /data/db -h 'host all all 10.0.0.100/24") >
-	      0);
+	CHECK_EQ(find("gs_guc set"), 0);
+	CHECK_GT(
+	    find("gs_guc reload -D /data/db -h 'host all all 10.0.0.100/24"),
+	    0);
 	/* An administrator's own database keeps its settings. */
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_STOPPED;
 	make_plan();
-	CHECK(find("gs_guc set -D /data/db -c port=") == 0);
-	CHECK(find("gs_guc set -D /data/db -h 'host all all") == 0);
+	CHECK_EQ(find("gs_guc set -D /data/db -c port="), 0);
+	CHECK_EQ(find("gs_guc set -D /data/db -h 'host all all"), 0);
 }
 
 static void
@@ -351,18 +355,18 @@ an_existing_database_is_not_opened_without_the_thread_pool(void)
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_STOPPED;
 	make_plan();
-	CHECK(find(pool) == 0);
+	CHECK_EQ(find(pool), 0);
 	facts.adopt.lacks_thread_pool = true;
 	make_plan();
-	CHECK(count_faults() == 0);
-	CHECK(find(pool) > 0 && find(pool) < find("gs_ctl start"));
+	CHECK_EQ(count_faults(), 0);
+	CHECK(IS_GT(find(pool), 0) && IS_LT(find(pool), find("gs_ctl start")));
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
-	CHECK(count_faults() == 1 && is_said("enable_thread_pool is off"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("enable_thread_pool is off"));
 	facts.adopt.lacks_thread_pool = false;
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	facts.adopt.has_wide_socket = true;
-	CHECK(count_faults() == 1 && is_said("unix_socket_permissions"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("unix_socket_permissions"));
 }
 
 static void
@@ -374,16 +378,16 @@ every_standby_gets_a_wal_sender(void)
 	make_plan();
 	CHECK(import_script_line(
 	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
-	CHECK(strstr(line, " -c max_wal_senders=16") != NULL);
+	CHECK_HAS(line, " -c max_wal_senders=16");
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_STOPPED;
 	facts.lacks_senders = true;
 	make_plan();
-	CHECK(find("gs_guc set -D /data/db -c max_wal_senders=16") > 0);
-	CHECK(count_faults() == 0);
+	CHECK_GT(find("gs_guc set -D /data/db -c max_wal_senders=16"), 0);
+	CHECK_EQ(count_faults(), 0);
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
-	CHECK(count_faults() == 1 && is_said("too low for 9 nodes"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("too low for 9 nodes"));
 }
 
 static void
@@ -393,11 +397,11 @@ a_database_that_serves_with_standbys_is_left_to_adopt(void)
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
 	facts.adopt.is_alone = false;
-	CHECK(count_faults() == 1 && is_said("gaussha adopt"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("gaussha adopt"));
 	/* After gaussha create itself. */
 	facts.adopt.cluster.cib.ndatabases = 1;
 	strcpy(facts.adopt.cluster.cib.databases[0].datadir, "/data/db");
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 }
 
 /* Any local user can run a process that looks like one. */
@@ -411,79 +415,83 @@ a_database_of_another_user_is_not_taken_unless_it_is_named(void)
 	};
 
 	begin(3);
-	CHECK(decide_server(servers, 2, "omm", &facts.stranger) == &servers[1]);
-	CHECK(count_faults() == 0);
+	CHECK(IS_PTR(
+	    decide_server(servers, 2, "omm", &facts.stranger), &servers[1]));
+	CHECK_EQ(count_faults(), 0);
 	CHECK(decide_server(servers, 3, "omm", &facts.stranger) == NULL);
 	CHECK(decide_server(servers, 0, "omm", &facts.stranger) == NULL);
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	CHECK(decide_server(servers, 1, "omm", &facts.stranger) == NULL);
-	CHECK(count_faults() == 1);
+	CHECK_EQ(count_faults(), 1);
 	CHECK(is_said("a database of ann serves in /home/ann/db"));
-	CHECK(
-	    strstr(findings.list[0].remedy, "--datadir /home/ann/db") != NULL);
+	CHECK_HAS(findings.list[0].remedy, "--datadir /home/ann/db");
 }
 
 static void
 what_stands_against_it_is_said_before(void)
 {
 	begin(1);
-	CHECK(count_faults() == 1 && is_said("one node is no cluster"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("one node is no cluster"));
 	begin(3);
 	facts.is_among_them = false;
-	CHECK(count_faults() == 1 && is_said("this node is n1"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("this node is n1"));
 	begin(3);
 	why_set(&facts.troubles[2], "n3: Name or service not known");
-	CHECK(count_faults() == 1 && is_said("n3: Name"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("n3: Name"));
 	begin(3);
 	strcpy(facts.nodes[2].name, "n1");
-	CHECK(count_faults() == 1 && is_said("n1 is named twice"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("n1 is named twice"));
 	begin(3);
 	facts.nodes[1].naddresses = 2;
-	CHECK(count_faults() == 1 && is_said("in each network"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("in each network"));
 	begin(3);
 	facts.lacks_pcsd[2] = true;
-	CHECK(count_faults() == 1 && is_said("pcsd of n3 does not answer"));
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("pcsd of n3 does not answer"));
 	begin(3);
 	strcpy(facts.nodes[2].addresses[0], facts.nodes[1].addresses[0]);
-	CHECK(
-	    count_faults() == 1 && is_said("n2 and n3 have the same address"));
+	CHECK(IS_EQ(count_faults(), 1) &&
+	      is_said("n2 and n3 have the same address"));
 	begin(3);
 	facts.has_cluster = facts.hides_resources = true;
-	CHECK(count_faults() == 1 && is_said("may have a database already"));
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("may have a database already"));
 	begin(3);
 	facts.is_confined = true;
-	CHECK(count_faults() == 1 && is_said("SELinux"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("SELinux"));
 	begin(3);
 	facts.taken_there[1] = 15402;
-	CHECK(count_faults() == 1 && is_said("listens on port 15402 of n2"));
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("listens on port 15402 of n2"));
 	begin(3);
 	facts.has_example = true;
-	CHECK(count_faults() == 1 && is_said("example cluster of Debian"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("example cluster of Debian"));
 	CHECK(has_remedy("gaussha prepare   # on every node"));
 	begin(2);
 	facts.gateway[0] = '\0';
-	CHECK(count_faults() == 1 && is_said("--gateway"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("--gateway"));
 	begin(3);
 	facts.has_programs = false;
-	CHECK(count_faults() == 1 && is_said("gs_initdb"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("gs_initdb"));
 	begin(3);
 	facts.data = CREATE_DATA_SERVES;
 	facts.is_local = true;
-	CHECK(count_faults() == 1 && is_said("without replconninfo"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("without replconninfo"));
 	facts.names_peers = true;
-	CHECK(count_faults() == 1 && is_said("listens on this node only"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("listens on this node only"));
 	facts.data = CREATE_DATA_STOPPED;
 	facts.names_peers = false;
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK(find("gs_guc set -D /data/db -c \"listen_addresses='*'\" -c "
-		   "\"application_name='n1'\" ") > 0);
+	CHECK_GT(find("gs_guc set -D /data/db -c \"listen_addresses='*'\" -c "
+		      "\"application_name='n1'\" "),
+	    0);
 	begin(3);
 	facts.taken_port = 15401;
-	CHECK(count_faults() == 1 && is_said("listens on port 15401"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("listens on port 15401"));
 	begin(3);
 	wishes.resources.vips = "10.0.0.0/24";
-	CHECK(count_faults() == 1 && is_said("the network itself"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("the network itself"));
 }
 
 static void
@@ -494,15 +502,15 @@ only_a_cluster_without_a_database_may_be_destroyed(void)
 	begin(3);
 	facts.has_cluster = facts.is_other_cluster = true;
 	cluster->is_there = true;
-	CHECK(count_faults() == 1 && is_said("cluster of other nodes"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("cluster of other nodes"));
 	CHECK(has_remedy("pcs cluster destroy"));
 	cluster->is_there = false;
-	CHECK(count_faults() == 1 && is_said("Pacemaker does not answer"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("Pacemaker does not answer"));
 	CHECK(has_remedy("pcs cluster start") && !has_remedy("destroy"));
 	cluster->is_there = true;
 	cluster->cib.ndatabases = 1;
 	strcpy(cluster->cib.databases[0].name, "db");
-	CHECK(count_faults() == 1 && is_said("with a database, db"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("with a database, db"));
 	CHECK(is_said("pcs cluster node add as in doc/replace-node.md"));
 	CHECK(has_remedy("gaussha check") && !has_remedy("destroy"));
 }
@@ -530,30 +538,34 @@ another_address_or_database_gets_a_name_of_its_own(void)
 	cib->bonds[1] =
 	    (struct cib_bond){ "vip", "db-clone", .is_order = false };
 	wishes.resources.vips = "10.0.0.99/24 10.0.0.100/24 10.0.0.101/24";
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK(find("pcs resource create vip2 ocf:gaussha:vip ip=10.0.0.100") ==
-	      1);
-	CHECK(
-	    find("pcs resource create vip3 ocf:gaussha:vip ip=10.0.0.101") > 1);
+	CHECK_EQ(
+	    find("pcs resource create vip2 ocf:gaussha:vip ip=10.0.0.100"), 1);
+	CHECK_GT(
+	    find("pcs resource create vip3 ocf:gaussha:vip ip=10.0.0.101"), 1);
 	strcpy(facts.adopt.instance.datadir, "/data/sales");
-	CHECK(count_faults() == 1 && is_said("name the new one with --db"));
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("name the new one with --db"));
 	wishes.resources.database = "sales";
-	CHECK(count_faults() == 1);
+	CHECK_EQ(count_faults(), 1);
 	CHECK(is_said("10.0.0.99/24 is the address of db-clone already"));
 	wishes.resources = (struct resource_wishes){ "sales", "10.0.0.100/24" };
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK(find("crm_attribute --lifetime reboot --name master-sales ") > 0);
-	CHECK(find("pcs resource create sales ocf:gaussha:opengauss "
-		   "datadir=/data/sales ") > 0);
-	CHECK(find("pcs resource create sales-vip ") > 0);
-	CHECK(find("pcs constraint colocation add sales-vip with Promoted "
-		   "sales-clone") > 0);
-	CHECK(find("pcs resource meta sales-clone clone-max=") == plan.nsteps);
-	CHECK(strcmp(plan.database, "sales") == 0);
+	CHECK_GT(
+	    find("crm_attribute --lifetime reboot --name master-sales "), 0);
+	CHECK_GT(find("pcs resource create sales ocf:gaussha:opengauss "
+		      "datadir=/data/sales "),
+	    0);
+	CHECK_GT(find("pcs resource create sales-vip "), 0);
+	CHECK_GT(find("pcs constraint colocation add sales-vip with Promoted "
+		      "sales-clone"),
+	    0);
+	CHECK_EQ(find("pcs resource meta sales-clone clone-max="), plan.nsteps);
+	CHECK_STR(plan.database, "sales");
 	wishes.resources.database = "../x";
-	CHECK(count_faults() == 1 && is_said("is no name for a resource"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("is no name for a resource"));
 }
 
 static void
@@ -562,11 +574,11 @@ the_resource_that_is_meant_is_found_by_its_name(void)
 	static struct cib cib = { .ndatabases = 1,
 		.databases = { { .name = "pay" }, { .name = "db" } } };
 
-	CHECK(decide_create_kept(&cib, "") == &cib.databases[0]);
+	CHECK(IS_PTR(decide_create_kept(&cib, ""), &cib.databases[0]));
 	CHECK(decide_create_kept(&cib, "db") == NULL);
 	cib.ndatabases = 2;
-	CHECK(decide_create_kept(&cib, "") == &cib.databases[1]);
-	CHECK(decide_create_kept(&cib, "pay") == &cib.databases[0]);
+	CHECK(IS_PTR(decide_create_kept(&cib, ""), &cib.databases[1]));
+	CHECK(IS_PTR(decide_create_kept(&cib, "pay"), &cib.databases[0]));
 }
 
 static bool
@@ -576,8 +588,8 @@ prints(bool applies, const char *words)
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
 	plan_text_print(&plan, &facts.adopt, applies, out);
-	CHECK(fclose(out) == 0);
-	return strstr(text, words) != NULL;
+	CHECK_EQ(fclose(out), 0);
+	return HAS_STR(text, words);
 }
 
 static void
@@ -643,24 +655,25 @@ pcsd_tells_the_name_and_the_clock_of_a_node(void)
 	hear_pcsd(DEBUGGED("10.0.0.11", "n1", "04:55:30")
 		DEBUGGED("10.0.0.12", "n2.example.org", "04:55:33")
 		    DEBUGGED("10.0.0.13", "N3", "04:55:29"));
-	CHECK(strcmp(facts.pcsd[1].hostname, "n2") == 0);
-	CHECK(facts.pcsd[1].ahead_s == 3 && facts.pcsd[2].ahead_s == -1);
-	CHECK(count_faults() == 0 && findings.n == 0);
+	CHECK_STR(facts.pcsd[1].hostname, "n2");
+	CHECK(IS_EQ(facts.pcsd[1].ahead_s, 3) &&
+	      IS_EQ(facts.pcsd[2].ahead_s, -1));
+	CHECK(IS_EQ(count_faults(), 0) && IS_EQ(findings.n, 0));
 	hear_pcsd(DEBUGGED("10.0.0.12", "n2", "05:55:30")
 		DEBUGGED("10.0.0.13", "n3", "04:54:30"));
-	CHECK(
-	    count_faults() == 2 && is_said("the clock of n2 is 3600 s ahead"));
+	CHECK(IS_EQ(count_faults(), 2) &&
+	      is_said("the clock of n2 is 3600 s ahead"));
 	CHECK(is_said("the clock of n3 is 60 s behind"));
 	hear_pcsd(DEBUGGED("10.0.0.11", "n1", "04:55:30") DEBUGGED("10.0.0.12",
 	    "n3", "04:55:30") DEBUGGED("10.0.0.13", "db3", "04:55:30"));
-	CHECK(count_faults() == 1 &&
+	CHECK(IS_EQ(count_faults(), 1) &&
 	      is_said("10.0.0.12 is the address of n3, not of n2"));
 	CHECK(is_said("the host at 10.0.0.13 is called db3, not n3"));
 	/* The verb "hostname" needs systemd 249. */
 	CHECK(has_remedy("hostnamectl set-hostname n3"));
 	/* In a cluster that exists nothing of it stands in the way. */
 	facts.has_cluster = true;
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 }
 
 static void
@@ -668,9 +681,9 @@ one_certificate_for_all_nodes_names_no_host(void)
 {
 	hear_pcsd(DEBUGGED("10.0.0.11", "n1", "04:55:30") DEBUGGED("10.0.0.12",
 	    "n1", "04:55:30") DEBUGGED("10.0.0.13", "n1", "04:55:30"));
-	CHECK(count_faults() == 0 && findings.n == 0);
+	CHECK(IS_EQ(count_faults(), 0) && IS_EQ(findings.n, 0));
 	hear_pcsd("  n1: Online\n");
-	CHECK(count_faults() == 0 && findings.n == 0);
+	CHECK(IS_EQ(count_faults(), 0) && IS_EQ(findings.n, 0));
 }
 
 static void
@@ -678,10 +691,10 @@ nodes_are_typed_with_or_without_addresses(void)
 {
 	struct cluster_node node;
 
-	CHECK(node_list_parse("n2", &node) && node.naddresses == 0);
+	CHECK(node_list_parse("n2", &node) && IS_EQ(node.naddresses, 0));
 	CHECK(node_list_parse("n2=10.0.0.12,10.1.0.12", &node));
-	CHECK(node.naddresses == 2 && strcmp(node.name, "n2") == 0);
-	CHECK(strcmp(node.addresses[1], "10.1.0.12") == 0);
+	CHECK(IS_EQ(node.naddresses, 2) && IS_STR(node.name, "n2"));
+	CHECK_STR(node.addresses[1], "10.1.0.12");
 	CHECK(!node_list_parse("n2=host", &node));
 	CHECK(!node_list_parse("=10.0.0.12", &node));
 	CHECK(!node_list_parse("n 2", &node));
@@ -698,7 +711,7 @@ the_default_route_has_the_gateway(void)
 				  "eth1\t0001630A\t00000000\t0001\n"
 				  "eth0\t00000000\t0100630A\t0003\n",
 	    gateway));
-	CHECK(strcmp(gateway, "10.99.0.1") == 0);
+	CHECK_STR(gateway, "10.99.0.1");
 	CHECK(!default_route_parse("Iface\tDestination\tGateway\n", gateway));
 	CHECK(!default_route_parse("", gateway));
 }
@@ -708,7 +721,7 @@ the_owners_name_is_quoted_for_the_shell(void)
 {
 	memset(&plan, 0, sizeof(plan));
 	import_step_initdb(&plan, "/data/db", "DOMAIN\\db user");
-	CHECK(strstr(plan.steps[0].words[0], " -U 'DOMAIN\\db user' ") != NULL);
+	CHECK_HAS(plan.steps[0].words[0], " -U 'DOMAIN\\db user' ");
 }
 
 static void
@@ -717,12 +730,14 @@ no_database_is_made_beside_that_of_another_node(void)
 	begin(3);
 	facts.peers[1].content = CONTENT_NONE;
 	facts.peers[2].content = CONTENT_UNPROVEN;
-	CHECK(count_faults() == 1 && is_said("n3 has a database in /data/db,"));
+	CHECK(IS_EQ(count_faults(), 1) &&
+	      is_said("n3 has a database in /data/db,"));
 	facts.data = CREATE_DATA_STOPPED;
-	CHECK(count_faults() == 0 && is_said("if it has later commits"));
+	CHECK(IS_EQ(count_faults(), 0) && is_said("if it has later commits"));
 	begin(3);
 	why_set(&facts.peers[1].silence, "no answer");
-	CHECK(count_faults() == 0 && is_said("could not be examined on n2"));
+	CHECK(
+	    IS_EQ(count_faults(), 0) && is_said("could not be examined on n2"));
 }
 
 /* An earlier attempt has made the resource, and its data is gone. */
@@ -741,16 +756,16 @@ the_database_is_made_again_only_if_no_node_has_it(void)
 	    (struct cib_bond){ "vip", "db-clone", .is_order = false };
 	facts.peers[1].content = CONTENT_NONE;
 	make_plan();
-	CHECK(find("gaussha adopt") + find("{ od") == 0);
+	CHECK_EQ(find("gaussha adopt") + find("{ od"), 0);
 	facts.peers[2].content = CONTENT_NONE;
-	CHECK(count_faults() == 0);
+	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK(find("gaussha adopt --undo --yes db") + 1 == find("{ od"));
-	CHECK(find("pcs resource create db") > 0 &&
-	      find("pcs constraint colocation") > 0);
+	CHECK_EQ(find("gaussha adopt --undo --yes db") + 1, find("{ od"));
+	CHECK(IS_GT(find("pcs resource create db"), 0) &&
+	      IS_GT(find("pcs constraint colocation"), 0));
 	/* It has served with standbys. */
 	cib->databases[0].clone_max[0] = '\0';
-	CHECK(count_faults() == 1 && is_said("no node has its data"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("no node has its data"));
 }
 
 static char top[] = "/tmp/gaussha-create-XXXXXX";
@@ -793,14 +808,14 @@ an_unfinished_directory_is_never_taken_for_a_database(void)
 
 	CHECK(mkdtemp(top) != NULL && shell(INITDB));
 	look_and_plan();
-	CHECK(!directory_look_has_data(datadir) && count_faults() == 0);
-	CHECK(plan.nsteps == 4 && !shell(plan.steps[2].words[0]));
+	CHECK(!directory_look_has_data(datadir) && IS_EQ(count_faults(), 0));
+	CHECK(IS_EQ(plan.nsteps, 4) && !shell(plan.steps[2].words[0]));
 	CHECK(shell(plan.steps[0].words[0]) && shell("rmdir db"));
 	CHECK(shell(INITDB MADE) && shell(plan.steps[2].words[0]));
 	CHECK(shell("mv db/gaussha.made/PG_VERSION db"));
 	look_and_plan();
-	CHECK(!directory_look_has_data(datadir) && count_faults() == 0);
-	CHECK(plan.nsteps == 1 && shell(plan.steps[0].words[0]));
+	CHECK(!directory_look_has_data(datadir) && IS_EQ(count_faults(), 0));
+	CHECK(IS_EQ(plan.nsteps, 1) && shell(plan.steps[0].words[0]));
 	CHECK(directory_look_has_data(datadir) && shell("test -e db/.hidden"));
 	/* The plan is typed by hand a second time. */
 	CHECK(shell("mv db kept"));
@@ -810,15 +825,16 @@ an_unfinished_directory_is_never_taken_for_a_database(void)
 
 	CHECK(shell("rm -r db && " INITDB " postmaster.opts"));
 	look_and_plan();
-	CHECK(count_faults() == 1 && is_said("a server may have run"));
+	CHECK(IS_EQ(count_faults(), 1) && is_said("a server may have run"));
 	CHECK(shell("rm -r db/* && touch db/notes"));
 	look_and_plan();
-	CHECK(count_faults() == 1 && is_said("other files, such as notes"));
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("other files, such as notes"));
 	CHECK(shell(
 	    "rm -r db && mkdir -p disk/data && ln -s disk/data db && echo /dev/sdz $PWD/disk/ xfs >fstab"));
 	look_and_plan();
-	CHECK(count_faults() == 1 && is_said("/disk is not mounted"));
-	CHECK(shell("rm -r db disk fstab") && rmdir(top) == 0);
+	CHECK(IS_EQ(count_faults(), 1) && is_said("/disk is not mounted"));
+	CHECK(shell("rm -r db disk fstab") && IS_EQ(rmdir(top), 0));
 }
 
 static void
@@ -833,9 +849,8 @@ pcsd_must_answer_for_every_file(void)
 	bool exist[2];
 	struct why why;
 
-	CHECK(pcsd_host_parse(hosts, "n2", &host) && host.port == 2224);
-	CHECK(strcmp(host.address, "fd00::2") == 0 &&
-	      strcmp(host.token, "a-1") == 0);
+	CHECK(pcsd_host_parse(hosts, "n2", &host) && IS_EQ(host.port, 2224));
+	CHECK(IS_STR(host.address, "fd00::2") && IS_STR(host.token, "a-1"));
 	CHECK(!pcsd_host_parse(hosts, "n3", &host) &&
 	      !pcsd_host_parse(hosts, "n4", &host));
 	CHECK(pcsd_files_parse(
@@ -863,16 +878,16 @@ clients_get_a_rule_or_the_administrator_a_warning(void)
 	make_plan();
 	CHECK(is_planned("host all all 10.0.0.100/24 sha256"));
 	CHECK(is_planned("host all all fd00::9/32 sha256"));
-	CHECK(count_faults() == 0 && !is_said("cannot log in"));
+	CHECK(IS_EQ(count_faults(), 0) && !is_said("cannot log in"));
 	for (size_t i = 0; i < sizeof(lonely) / sizeof(lonely[0]); i++) {
 		strcpy(facts.client_networks, lonely[i]);
-		CHECK(count_faults() == 0 && is_said("cannot log in"));
+		CHECK(IS_EQ(count_faults(), 0) && is_said("cannot log in"));
 	}
 	facts.adopt.is_new = false;
-	CHECK(count_faults() == 0 && !is_said("cannot log in"));
+	CHECK(IS_EQ(count_faults(), 0) && !is_said("cannot log in"));
 }
 
-CHECK_MAIN(clients_get_a_rule_or_the_administrator_a_warning,
+CHECK_CASES(clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,
     an_unfinished_directory_is_never_taken_for_a_database,

@@ -29,18 +29,18 @@ writes_go_to_the_primary_that_holds_the_lease(void)
 {
 	struct balancer_facts facts = primary;
 
-	CHECK(status("/primary", &primary) == 200);
-	CHECK(status("/", &primary) == 200);
-	CHECK(status("/read-write", &primary) == 200);
-	CHECK(status("/primary", &standby) == 503);
+	CHECK_EQ(status("/primary", &primary), 200);
+	CHECK_EQ(status("/", &primary), 200);
+	CHECK_EQ(status("/read-write", &primary), 200);
+	CHECK_EQ(status("/primary", &standby), 503);
 	facts.has_lease = false;
-	CHECK(status("/primary", &facts) == 503);
-	CHECK(status("/read-only", &facts) == 503);
+	CHECK_EQ(status("/primary", &facts), 503);
+	CHECK_EQ(status("/read-only", &facts), 503);
 	facts = primary;
 	facts.answers = false;
-	CHECK(status("/primary", &facts) == 503);
-	CHECK(status("/health", &facts) == 503);
-	CHECK(status("/liveness", &facts) == 200);
+	CHECK_EQ(status("/primary", &facts), 503);
+	CHECK_EQ(status("/health", &facts), 503);
+	CHECK_EQ(status("/liveness", &facts), 200);
 }
 
 static void
@@ -49,15 +49,15 @@ reads_go_to_standbys_that_are_near_enough(void)
 	struct balancer_facts facts = standby;
 	struct balancer_limits limits = { .has_lag = true, .lag = 4096 };
 
-	CHECK(status("/replica", &standby) == 200);
-	CHECK(status("/replica", &primary) == 503);
-	CHECK(decide_balancer("/replica", &limits, &standby) == 200);
+	CHECK_EQ(status("/replica", &standby), 200);
+	CHECK_EQ(status("/replica", &primary), 503);
+	CHECK_EQ(decide_balancer("/replica", &limits, &standby), 200);
 	limits.lag--;
-	CHECK(decide_balancer("/replica", &limits, &standby) == 503);
-	CHECK(decide_balancer("/read-only", &limits, &primary) == 200);
+	CHECK_EQ(decide_balancer("/replica", &limits, &standby), 503);
+	CHECK_EQ(decide_balancer("/read-only", &limits, &primary), 200);
 	facts.knows_lag = false;
-	CHECK(decide_balancer("/replica", &limits, &facts) == 503);
-	CHECK(status("/replica", &facts) == 200);
+	CHECK_EQ(decide_balancer("/replica", &limits, &facts), 503);
+	CHECK_EQ(status("/replica", &facts), 200);
 }
 
 static void
@@ -66,13 +66,13 @@ a_client_that_names_a_position_reads_what_it_wrote(void)
 	struct balancer_limits limits = { .lsn = { 0x3000148 } };
 	struct balancer_facts facts = standby;
 
-	CHECK(decide_balancer("/replica", &limits, &facts) == 503);
+	CHECK_EQ(decide_balancer("/replica", &limits, &facts), 503);
 	facts.replayed.bytes = 0x3000147;
-	CHECK(decide_balancer("/replica", &limits, &facts) == 503);
-	CHECK(decide_balancer("/read-only", &limits, &facts) == 503);
+	CHECK_EQ(decide_balancer("/replica", &limits, &facts), 503);
+	CHECK_EQ(decide_balancer("/read-only", &limits, &facts), 503);
 	facts.replayed.bytes++;
-	CHECK(decide_balancer("/replica", &limits, &facts) == 200);
-	CHECK(decide_balancer("/read-only", &limits, &primary) == 200);
+	CHECK_EQ(decide_balancer("/replica", &limits, &facts), 200);
+	CHECK_EQ(decide_balancer("/read-only", &limits, &primary), 200);
 }
 
 static void
@@ -81,10 +81,10 @@ no_reads_go_to_a_rebuilt_standby_before_it_is_consistent(void)
 	struct balancer_facts facts = standby;
 
 	facts.is_inconsistent = true;
-	CHECK(status("/replica", &facts) == 503);
-	CHECK(status("/read-only", &facts) == 503);
-	CHECK(status("/sync", &facts) == 503);
-	CHECK(status("/health", &facts) == 200);
+	CHECK_EQ(status("/replica", &facts), 503);
+	CHECK_EQ(status("/read-only", &facts), 503);
+	CHECK_EQ(status("/sync", &facts), 503);
+	CHECK_EQ(status("/health", &facts), 200);
 }
 
 static void
@@ -92,13 +92,13 @@ synchronous_standbys_can_be_asked_for(void)
 {
 	struct balancer_facts facts = standby;
 
-	CHECK(status("/sync", &standby) == 200);
-	CHECK(status("/async", &standby) == 503);
-	CHECK(status("/read-only-sync", &primary) == 200);
+	CHECK_EQ(status("/sync", &standby), 200);
+	CHECK_EQ(status("/async", &standby), 503);
+	CHECK_EQ(status("/read-only-sync", &primary), 200);
 	facts.is_synchronous = false;
-	CHECK(status("/sync", &facts) == 503);
-	CHECK(status("/async", &facts) == 200);
-	CHECK(status("/read-only-sync", &facts) == 503);
+	CHECK_EQ(status("/sync", &facts), 503);
+	CHECK_EQ(status("/async", &facts), 200);
+	CHECK_EQ(status("/read-only-sync", &facts), 503);
 }
 
 static void
@@ -106,13 +106,13 @@ without_a_keeper_nothing_is_promised(void)
 {
 	struct balancer_facts none = { 0 };
 
-	CHECK(status("/primary", &none) == 503);
-	CHECK(status("/replica", &none) == 503);
-	CHECK(status("/liveness", &none) == 503);
-	CHECK(status("/restart", &primary) == 404);
+	CHECK_EQ(status("/primary", &none), 503);
+	CHECK_EQ(status("/replica", &none), 503);
+	CHECK_EQ(status("/liveness", &none), 503);
+	CHECK_EQ(status("/restart", &primary), 404);
 }
 
-CHECK_MAIN(writes_go_to_the_primary_that_holds_the_lease,
+CHECK_CASES(writes_go_to_the_primary_that_holds_the_lease,
     reads_go_to_standbys_that_are_near_enough,
     a_client_that_names_a_position_reads_what_it_wrote,
     no_reads_go_to_a_rebuilt_standby_before_it_is_consistent,

@@ -103,7 +103,7 @@ where_all_is_well_nothing_is_wrong(void)
 {
 	all_is_well();
 	CHECK(finds(SEVERITY_OK, "vip", "follows the primary", ""));
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 }
 
 static bool
@@ -111,7 +111,7 @@ warns_with_peer(const char *host)
 {
 	strcpy(facts.databases[0].peers[1].host, host);
 	decide_check(&facts, &findings);
-	return findings_count(&findings, SEVERITY_WARNING) > 0;
+	return IS_GT(findings_count(&findings, SEVERITY_WARNING), 0);
 }
 
 /* openGauss looks for the client's address in the text of replconninfo. */
@@ -146,7 +146,7 @@ pages_that_openGauss_2_0_serves_to_everybody_are_told(void)
 	    "remote_read_mode=off"));
 	database->version[1] = 1;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_WARNING) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 0);
 }
 
 static void
@@ -179,7 +179,7 @@ a_missing_user_for_packets_is_a_fault(void)
 	    "systemd-sysusers"));
 	facts.host.programs[PROGRAM_KEEPER].is_there = false;
 	CHECK(finds(SEVERITY_FAULT, "programs", "gausshad", ""));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 }
 
 /* Nothing of it is a reason to install or to start anything. */
@@ -193,7 +193,7 @@ who_is_late_is_not_missing(void)
 	facts.databases[0].gs_ctl_is_late = true;
 	CHECK(finds(SEVERITY_WARNING, "programs", "pcs is installed, but", ""));
 	CHECK(finds(SEVERITY_WARNING, "db", "gs_ctl did not print", ""));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 0);
 	facts.corosync.runs = false;
 	facts.corosync.is_late = true;
 	facts.cluster.is_there = false;
@@ -201,8 +201,8 @@ who_is_late_is_not_missing(void)
 	CHECK(finds(SEVERITY_FAULT, "corosync", "timed out", ""));
 	CHECK(finds(SEVERITY_FAULT, "pacemaker", "timed out", ""));
 	for (unsigned i = 0; i < findings.n; i++)
-		CHECK(strstr(findings.list[i].remedy, "install") == NULL &&
-		      strstr(findings.list[i].remedy, "start") == NULL);
+		CHECK(!HAS_STR(findings.list[i].remedy, "install") &&
+		      !HAS_STR(findings.list[i].remedy, "start"));
 }
 
 static void
@@ -306,12 +306,12 @@ two_nodes_that_await_a_third_are_not_to_be_stopped(void)
 	strcpy(facts.keeper.not_exclusive, "two_node");
 	CHECK(finds(SEVERITY_FAULT, "corosync", "replconninfo names a third",
 	    "pcs cluster node add"));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 	/* With the gateway, two nodes are a complete cluster. */
 	facts.databases[0].npeers = 1;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "2 nodes and no quorum device",
 	    "gaussha quorum"));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 3);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 3);
 }
 
 static void
@@ -417,7 +417,7 @@ an_address_without_a_database_is_bound_to_nothing(void)
 	facts.cluster.cib.ndatabases = facts.cluster.cib.nbonds = 0;
 	CHECK(finds(SEVERITY_FAULT, "pacemaker", "there is no database",
 	    "gaussha adopt"));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 }
 
 static void
@@ -498,7 +498,7 @@ a_standby_that_is_built_needs_two_wal_senders(void)
 	all_is_well();
 	facts.databases[0].wal_senders = 3;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	facts.databases[0].wal_senders = 2;
 	CHECK(finds(
 	    SEVERITY_WARNING, "db", "2 standbys need 3", "max_wal_senders=16"));
@@ -514,10 +514,10 @@ says_to_add_a_node(const char *what)
 {
 	decide_check(&facts, &findings);
 	for (unsigned i = 0; i < findings.n; i++)
-		if (strstr(findings.list[i].what.text, what) != NULL)
-			return strstr(findings.list[i].remedy,
-				   "pcs cluster node add") ==
-			       findings.list[i].remedy;
+		if (HAS_STR(findings.list[i].what.text, what))
+			return IS_PTR(strstr(findings.list[i].remedy,
+					  "pcs cluster node add"),
+			    findings.list[i].remedy);
 	CHECK(false);
 	return false;
 }
@@ -601,13 +601,13 @@ an_address_is_listened_to_as_a_whole(void)
 	    "listen_addresses='*'"));
 	strcpy(database->listen_addresses, "localhost,10.0.0.10");
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_WARNING) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 0);
 	strcpy(vip->ip, "FD99::10");
 	strcpy(database->listen_addresses, "0.0.0.0");
 	CHECK(finds(SEVERITY_WARNING, "db", "does not listen", ""));
 	strcpy(database->listen_addresses, "fd99:0::10");
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_WARNING) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 0);
 }
 
 /* Before 5.1 a server with parallel recovery starts without it only. */
@@ -621,20 +621,20 @@ hot_standby_is_as_the_version_wants_it(void)
 	strcpy(database->hot_standby, "off");
 	CHECK(finds(SEVERITY_NOTE, "db", "clients can read from no standby",
 	    "gs_guc set -D /data -c hot_standby=on"));
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 0);
 	database->parse_workers = 4;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	database->version[0] = 5;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	strcpy(database->hot_standby, "on");
 	CHECK(finds(SEVERITY_FAULT, "db",
 	    "recovery_parse_workers is 4: this version does not start",
 	    "hot_standby=off"));
 	database->version[1] = 1;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 }
 
 /* It stops the next start of a Lite server, whose name may be openGauss. */
@@ -649,11 +649,11 @@ hot_standby_is_not_advised_where_it_could_stop_a_start(void)
 	database->parse_workers = 4;
 	database->version[0] = 6;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	database->version[0] = 0;
 	database->is_lite = true;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	strcpy(database->hot_standby, "on");
 	CHECK(finds(SEVERITY_FAULT, "db", "does not start with both",
 	    "hot_standby=off"));
@@ -669,7 +669,7 @@ a_server_that_hides_its_sessions_is_a_fault(void)
 	all_is_well();
 	strcpy(facts.databases[0].track_activities, "on");
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	strcpy(facts.databases[0].track_activities, "off");
 	CHECK(finds(SEVERITY_FAULT, "db", "track_activities is off",
 	    "gs_guc reload -D /data -c track_activities=on'"));
@@ -795,7 +795,7 @@ votes_that_were_written_by_hand_are_counted(void)
 	all_is_well();
 	facts.corosync.expected_votes = 3;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 0);
 	facts.corosync.expected_votes = 2;
 	CHECK(finds(SEVERITY_FAULT, "corosync",
 	    "expected_votes is 2, and the nodes have 3 votes: less than a",
@@ -819,7 +819,7 @@ what_corosync_would_refuse_is_told_before(void)
 	    "corosync -t"));
 	facts.corosync.is_known = false;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 }
 
 static void
@@ -908,7 +908,7 @@ what_the_owners_logout_would_destroy_is_told(void)
 	CHECK(finds(SEVERITY_WARNING, "host", "RemoveIPC is not set", ""));
 	facts.databases[0].uid = 26;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_WARNING) == 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 0);
 }
 
 static void
@@ -1047,7 +1047,7 @@ a_pcsd_that_every_host_reaches_is_named(void)
 	CHECK(finds(SEVERITY_NOTE, "host", "2224/tcp", ""));
 	facts.host.runs_firewalld = true;
 	decide_check(&facts, &findings);
-	CHECK(findings_count(&findings, SEVERITY_OK) == findings.n);
+	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 	facts.host.opens_service = facts.host.opens_pcsd_port = true;
 	CHECK(finds(SEVERITY_WARNING, "host", "2224/tcp", "gaussha prepare"));
 	CHECK(finds(
@@ -1058,7 +1058,7 @@ static bool
 finds_nothing(void)
 {
 	decide_check(&facts, &findings);
-	return findings_count(&findings, SEVERITY_OK) == findings.n;
+	return IS_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 }
 
 static void
@@ -1112,7 +1112,7 @@ a_pair_that_cannot_grow_gets_one_remedy(void)
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
 }
 
-CHECK_MAIN(a_grown_pair_must_not_keep_its_settings,
+CHECK_CASES(a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
     a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
     a_missing_user_for_packets_is_a_fault, where_all_is_well_nothing_is_wrong,

@@ -13,9 +13,10 @@ finds_one(enum severity severity, const char *subject, const char *remedy)
 {
 	findings.n = 0;
 	decide_check_refusal(&facts, &findings);
-	return findings.n == 1 && findings.list[0].severity == severity &&
-	       strcmp(findings.list[0].subject, subject) == 0 &&
-	       strcmp(findings.list[0].remedy, remedy) == 0;
+	return IS_EQ(findings.n, 1) &&
+	       IS_EQ(findings.list[0].severity, severity) &&
+	       IS_STR(findings.list[0].subject, subject) &&
+	       IS_STR(findings.list[0].remedy, remedy);
 }
 
 static void
@@ -25,7 +26,7 @@ without_a_hindrance_nothing_is_found(void)
 	facts.cluster.cib.ndatabases = 2;
 	findings.n = 0;
 	decide_check_refusal(&facts, &findings);
-	CHECK(findings.n == 0);
+	CHECK_EQ(findings.n, 0);
 }
 
 static void
@@ -49,5 +50,5 @@ a_slot_that_forbids_refusals_is_a_fault(void)
 	    "node"));
 }
 
-CHECK_MAIN(without_a_hindrance_nothing_is_found, a_paused_replay_is_a_warning,
+CHECK_CASES(without_a_hindrance_nothing_is_found, a_paused_replay_is_a_warning,
     a_slot_that_forbids_refusals_is_a_fault)

@@ -43,18 +43,19 @@ count(void)
 static bool
 finds(enum severity severity, const char *what, const char *remedy)
 {
-	return count() == 1 && findings.list[0].severity == severity &&
-	       strstr(findings.list[0].what.text, what) != NULL &&
-	       strstr(findings.list[0].remedy, remedy) != NULL;
+	return IS_EQ(count(), 1) &&
+	       IS_EQ(findings.list[0].severity, severity) &&
+	       HAS_STR(findings.list[0].what.text, what) &&
+	       HAS_STR(findings.list[0].remedy, remedy);
 }
 
 static void
 a_secured_link_or_none_is_no_finding(void)
 {
 	memset(&region, 0, sizeof(region));
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 	secure();
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 }
 
 static void
@@ -62,9 +63,9 @@ a_server_that_does_not_answer_is_not_compared(void)
 {
 	secure();
 	memset(far, 0, sizeof(*far));
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 	memset(&region.own, 0, sizeof(region.own));
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 	why_set(&far->denial, "no entry");
 	CHECK(finds(SEVERITY_WARNING, "no entry", "on 10.0.2.2"));
 }
@@ -79,7 +80,7 @@ the_mode_needs_a_word_and_a_version_that_has_it(void)
 	set_everywhere(CHECK_REGION_AUTH_MODE, "default");
 	CHECK(finds(SEVERITY_WARNING, "is not set", "repl_uuid"));
 	set_everywhere(CHECK_REGION_AUTH_MODE, "");
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 }
 
 static void
@@ -111,16 +112,16 @@ only_none_node_on_both_ends_keeps_a_setting(void)
 {
 	secure();
 	strcpy(far->values[CHECK_REGION_COPIED], "64GB");
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 	strcpy(far->values[CHECK_REGION_STRATEGY], "only_sync_node");
 	CHECK(finds(SEVERITY_WARNING,
 	    "shared_buffers is '1GB' here and '64GB' on 10.0.2.2",
 	    "none_node"));
 	set_everywhere(CHECK_REGION_STRATEGY, "none_node");
 	strcpy(region.own.values[CHECK_REGION_STRATEGY], "all_node");
-	CHECK(count() == 1);
+	CHECK_EQ(count(), 1);
 	set_everywhere(CHECK_REGION_COPIED, "1GB");
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 }
 
 static void
@@ -128,7 +129,7 @@ another_node_name_is_a_fault_with_tablespaces(void)
 {
 	secure();
 	region.tablespaces.has_tablespaces = true;
-	CHECK(count() == 0);
+	CHECK_EQ(count(), 0);
 	strcpy(far->values[CHECK_REGION_NODE_NAME], "dn2");
 	CHECK(finds(SEVERITY_FAULT,
 	    "pgxc_node_name is dn1 here and dn2 on 10.0.2.2", "rebuild"));
@@ -139,7 +140,7 @@ another_node_name_is_a_fault_with_tablespaces(void)
 	CHECK(finds(SEVERITY_FAULT, "cannot read it", "= 'dn0'"));
 }
 
-CHECK_MAIN(another_node_name_is_a_fault_with_tablespaces,
+CHECK_CASES(another_node_name_is_a_fault_with_tablespaces,
     a_secured_link_or_none_is_no_finding,
     a_server_that_does_not_answer_is_not_compared,
     the_mode_needs_a_word_and_a_version_that_has_it,

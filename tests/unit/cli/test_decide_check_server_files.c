@@ -14,9 +14,10 @@ finds(const struct check_server_files *files, enum severity severity,
 {
 	findings.n = 0;
 	decide_check_server_files(files, "db", "omm", "/data", &findings);
-	return findings.n == 1 && findings.list[0].severity == severity &&
-	       strstr(findings.list[0].what.text, what) != NULL &&
-	       strstr(findings.list[0].remedy, remedy) != NULL;
+	return IS_EQ(findings.n, 1) &&
+	       IS_EQ(findings.list[0].severity, severity) &&
+	       HAS_STR(findings.list[0].what.text, what) &&
+	       HAS_STR(findings.list[0].remedy, remedy);
 }
 
 static void
@@ -42,7 +43,7 @@ sound_files_are_no_finding(void)
 {
 	static const struct check_server_files files;
 
-	CHECK(!finds(&files, SEVERITY_OK, "", "") && findings.n == 0);
+	CHECK(!finds(&files, SEVERITY_OK, "", "") && IS_EQ(findings.n, 0));
 }
 
-CHECK_MAIN(each_of_them_is_found_with_its_remedy, sound_files_are_no_finding)
+CHECK_CASES(each_of_them_is_found_with_its_remedy, sound_files_are_no_finding)

@@ -25,8 +25,8 @@ beside(void)
 static bool
 is_refused(const struct restore_facts *facts, const char *words)
 {
-	return decide_restore(facts, &why) == RESTORE_REFUSED &&
-	       strstr(why.text, words) != NULL;
+	return IS_EQ(decide_restore(facts, &why), RESTORE_REFUSED) &&
+	       HAS_STR(why.text, words);
 }
 
 static void
@@ -34,7 +34,7 @@ a_cluster_that_could_not_finish_is_not_stopped(void)
 {
 	struct restore_facts facts = beside();
 
-	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
 	facts.is_cascade = true;
 	CHECK(is_refused(&facts, "another node"));
 	facts.is_lite = true;
@@ -73,7 +73,7 @@ in_place_needs_a_stopped_resource_but_no_renaming(void)
 	facts.is_started_here = false;
 	CHECK(is_refused(&facts, "the cluster uses /data/db"));
 	facts.is_started = false;
-	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
 }
 
 static void
@@ -82,13 +82,13 @@ an_interrupted_restore_continues_but_another_backup_begins_anew(void)
 	struct restore_facts facts = beside();
 
 	facts.is_marked = true;
-	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
 	facts.exists = false;
-	CHECK(decide_restore(&facts, &why) == RESTORE_CONTINUES);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_CONTINUES);
 	facts.exists = facts.is_in_place = true;
-	CHECK(decide_restore(&facts, &why) == RESTORE_CONTINUES);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_CONTINUES);
 	facts.is_started_here = facts.is_started = false;
-	CHECK(decide_restore(&facts, &why) == RESTORE_BEGINS);
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
 }
 
 static enum recovery_step
@@ -103,33 +103,34 @@ step(struct recovery_facts facts)
 static void
 data_is_recovered_until_it_is_shut_down_cleanly(void)
 {
-	CHECK(STEP(.has_conf = true, .state = CONTROL_SHUT_DOWN) ==
-	      RECOVERY_START);
-	CHECK(STEP(.has_label = true, .has_done = true,
-		  .state = CONTROL_IN_ARCHIVE_RECOVERY) == RECOVERY_START);
-	CHECK(STEP(.state = CONTROL_SHUT_DOWN_IN_RECOVERY) == RECOVERY_START);
-	CHECK(STEP(.has_done = true, .state = CONTROL_IN_PRODUCTION) ==
-	      RECOVERY_START);
-	CHECK(STEP(.has_done = true, .state = CONTROL_SHUT_DOWN) ==
-	      RECOVERY_DONE);
+	CHECK_EQ(
+	    STEP(.has_conf = true, .state = CONTROL_SHUT_DOWN), RECOVERY_START);
+	CHECK_EQ(STEP(.has_label = true, .has_done = true,
+		     .state = CONTROL_IN_ARCHIVE_RECOVERY),
+	    RECOVERY_START);
+	CHECK_EQ(STEP(.state = CONTROL_SHUT_DOWN_IN_RECOVERY), RECOVERY_START);
+	CHECK_EQ(STEP(.has_done = true, .state = CONTROL_IN_PRODUCTION),
+	    RECOVERY_START);
+	CHECK_EQ(
+	    STEP(.has_done = true, .state = CONTROL_SHUT_DOWN), RECOVERY_DONE);
 }
 
 static void
 only_a_server_of_the_command_is_awaited(void)
 {
-	CHECK(STEP(.is_running = true, .has_log = true) == RECOVERY_AWAIT);
-	CHECK(STEP(.is_running = true, .has_conf = true) == RECOVERY_REFUSED);
-	CHECK(strstr(why.text, "pg_xlog_replay_resume()") != NULL);
+	CHECK_EQ(STEP(.is_running = true, .has_log = true), RECOVERY_AWAIT);
+	CHECK_EQ(STEP(.is_running = true, .has_conf = true), RECOVERY_REFUSED);
+	CHECK_HAS(why.text, "pg_xlog_replay_resume()");
 }
 
 static void
 data_that_is_not_at_its_target_is_refused(void)
 {
-	CHECK(STEP(.has_done = true, .state = CONTROL_SHUT_DOWN_IN_RECOVERY) ==
-	      RECOVERY_REFUSED);
-	CHECK(STEP(.has_done = true, .state = CONTROL_IN_ARCHIVE_RECOVERY) ==
-	      RECOVERY_REFUSED);
-	CHECK(strstr(why.text, "would replay too much") != NULL);
+	CHECK_EQ(STEP(.has_done = true, .state = CONTROL_SHUT_DOWN_IN_RECOVERY),
+	    RECOVERY_REFUSED);
+	CHECK_EQ(STEP(.has_done = true, .state = CONTROL_IN_ARCHIVE_RECOVERY),
+	    RECOVERY_REFUSED);
+	CHECK_HAS(why.text, "would replay too much");
 }
 
 static void
@@ -161,19 +162,19 @@ miss(struct reach_facts facts)
 static void
 a_target_is_reached_only_in_its_own_history(void)
 {
-	CHECK(strstr(MISS(.has_target = true), "ended before") != NULL);
-	CHECK(MISS(STOPPED, .stop_s = 200)[0] == '\0');
-	CHECK(MISS(STOPPED, .stop_s = 199, .next_restore_s = 200)[0] == '\0');
-	CHECK(strstr(MISS(STOPPED, .stop_s = 200, .next_restore_s = 200),
-		  "an earlier restore") != NULL);
+	CHECK_HAS(MISS(.has_target = true), "ended before");
+	CHECK_EQ(MISS(STOPPED, .stop_s = 200)[0], '\0');
+	CHECK_EQ(MISS(STOPPED, .stop_s = 199, .next_restore_s = 200)[0], '\0');
+	CHECK_HAS(MISS(STOPPED, .stop_s = 200, .next_restore_s = 200),
+	    "an earlier restore");
 }
 
 static void
 without_a_target_the_archive_must_be_there_and_whole(void)
 {
-	CHECK(MISS(.nbeyond = 0)[0] == '\0');
-	CHECK(strstr(MISS(.is_archive_empty = true), "mounted") != NULL);
-	CHECK(strstr(MISS(.nbeyond = 2), "last 2 files") != NULL);
+	CHECK_EQ(MISS(.nbeyond = 0)[0], '\0');
+	CHECK_HAS(MISS(.is_archive_empty = true), "mounted");
+	CHECK_HAS(MISS(.nbeyond = 2), "last 2 files");
 }
 
 static void
@@ -187,13 +188,13 @@ force_never_overrides_a_later_primary(void)
 static void
 a_restore_is_later_than_all_before_it(void)
 {
-	CHECK(decide_restore_time(100, 0, 0) == 100);
-	CHECK(decide_restore_time(100, 100, 0) == 101);
-	CHECK(decide_restore_time(100, 0, 200) == 201);
-	CHECK(decide_restore_time(100, 150, 4294967295u) == 151);
+	CHECK_EQ(decide_restore_time(100, 0, 0), 100);
+	CHECK_EQ(decide_restore_time(100, 100, 0), 101);
+	CHECK_EQ(decide_restore_time(100, 0, 200), 201);
+	CHECK_EQ(decide_restore_time(100, 150, 4294967295u), 151);
 }
 
-CHECK_MAIN(a_cluster_that_could_not_finish_is_not_stopped,
+CHECK_CASES(a_cluster_that_could_not_finish_is_not_stopped,
     a_directory_that_cannot_replace_the_data_is_refused,
     in_place_needs_a_stopped_resource_but_no_renaming,
     an_interrupted_restore_continues_but_another_backup_begins_anew,

@@ -17,7 +17,7 @@ is_supported(const char *text)
 
 	CHECK(json_read_open(text, strlen(text), &document, &why));
 	is_so = drain_status_is_supported(document.root, &why);
-	CHECK(drain_status_count(document.root) == -1);
+	CHECK_EQ(drain_status_count(document.root), -1);
 	json_read_close(&document);
 	return is_so;
 }
@@ -28,11 +28,11 @@ the_oldest_keeper_is_named(void)
 	CHECK(!is_supported(
 	    "{\"nodes\":[{\"name\":\"n1\",\"presence\":\"heard\",\"version\":\"0.5.0\",\"can_drain\":true},"
 	    "{\"name\":\"n2\",\"presence\":\"heard\",\"version\":\"0.4.8\"}]}"));
-	CHECK(strstr(why.text, "the keeper of n2 is 0.4.8") != NULL);
+	CHECK_HAS(why.text, "the keeper of n2 is 0.4.8");
 	CHECK(!is_supported(
 	    "{\"nodes\":[{\"name\":\"n1\",\"presence\":\"heard\",\"version\":\"0.5.0\"},"
 	    "{\"name\":\"n2\",\"presence\":\"heard\",\"version\":\"0.1.0\"}]}"));
-	CHECK(strstr(why.text, "the keeper of n2 is 0.1.0") != NULL);
+	CHECK_HAS(why.text, "the keeper of n2 is 0.1.0");
 }
 
 static void
@@ -43,4 +43,4 @@ a_node_that_is_down_does_not_count(void)
 	    "{\"name\":\"n2\",\"presence\":\"gone\"}]}"));
 }
 
-CHECK_MAIN(the_oldest_keeper_is_named, a_node_that_is_down_does_not_count)
+CHECK_CASES(the_oldest_keeper_is_named, a_node_that_is_down_does_not_count)

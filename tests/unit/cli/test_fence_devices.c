@@ -35,11 +35,11 @@ the_lab_s_own_is_found_and_is_for_every_node(void)
 	struct why why;
 
 	CHECK(fence_devices_read(xml, strlen(xml), &devices, &why));
-	CHECK(devices.n == 1);
-	CHECK(strcmp(devices.device[0].agent, "fence_lab") == 0);
+	CHECK_EQ(devices.n, 1);
+	CHECK_STR(devices.device[0].agent, "fence_lab");
 	CHECK(fence_devices_input(&devices.device[0], "n2", input));
-	CHECK(strstr(input, "action=status\n") == input);
-	CHECK(strstr(input, "plug=n2\n") != NULL);
+	CHECK(IS_PTR(strstr(input, "action=status\n"), input));
+	CHECK_HAS(input, "plug=n2\n");
 }
 
 static void
@@ -48,8 +48,8 @@ an_agent_gets_its_own_parameters_and_always_the_harmless_action(void)
 	CHECK(read_device(PAIR("ip", "10.0.0.9") PAIR("action", "off") PAIR(
 	    "pcmk_host_list", "n1 n2") PAIR("password", "a=b &amp; c")));
 	CHECK(fence_devices_input(&devices.device[0], "n1", input));
-	CHECK(strcmp(input, "action=status\nnodename=n1\nplug=n1\nport=n1\n"
-			    "ip=10.0.0.9\npassword=a=b & c\n") == 0);
+	CHECK_STR(input, "action=status\nnodename=n1\nplug=n1\nport=n1\n"
+			 "ip=10.0.0.9\npassword=a=b & c\n");
 	CHECK(!fence_devices_input(&devices.device[0], "n3", input));
 	CHECK(!fence_devices_input(&devices.device[0], "n", input));
 }
@@ -60,13 +60,13 @@ a_map_says_what_the_device_calls_a_node(void)
 	CHECK(read_device(PAIR("pcmk_host_map", "n1:3;n11:4,5 n2=vm-2")
 		PAIR("pcmk_host_argument", "uuid")));
 	CHECK(fence_devices_input(&devices.device[0], "n11", input));
-	CHECK(strstr(input, "\nuuid=4,5\n") != NULL);
+	CHECK_HAS(input, "\nuuid=4,5\n");
 	CHECK(fence_devices_input(&devices.device[0], "n2", input));
-	CHECK(strstr(input, "\nuuid=vm-2\n") != NULL);
+	CHECK_HAS(input, "\nuuid=vm-2\n");
 	CHECK(read_device(PAIR("pcmk_host_list", "n1,n2")
 		PAIR("pcmk_host_argument", "none")));
 	CHECK(fence_devices_input(&devices.device[0], "n2", input));
-	CHECK(strcmp(input, "action=status\nnodename=n2\n") == 0);
+	CHECK_STR(input, "action=status\nnodename=n2\n");
 }
 
 /* Asked without its password, some boards lock the account. */
@@ -74,11 +74,11 @@ static void
 one_whose_password_is_kept_elsewhere_is_not_asked(void)
 {
 	CHECK(read_device(PAIR("ip", "10.0.0.9") PAIR("password", "lrm://")));
-	CHECK(devices.n == 0);
+	CHECK_EQ(devices.n, 0);
 	CHECK(!read_device("<"));
 }
 
-CHECK_MAIN(the_lab_s_own_is_found_and_is_for_every_node,
+CHECK_CASES(the_lab_s_own_is_found_and_is_for_every_node,
     an_agent_gets_its_own_parameters_and_always_the_harmless_action,
     a_map_says_what_the_device_calls_a_node,
     one_whose_password_is_kept_elsewhere_is_not_asked)

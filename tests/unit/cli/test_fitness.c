@@ -10,8 +10,9 @@ static struct findings findings;
 static bool
 is_said(enum severity severity, const char *words)
 {
-	return findings.n == 1 && findings.list[0].severity == severity &&
-	       strstr(findings.list[0].what.text, words) != NULL;
+	return IS_EQ(findings.n, 1) &&
+	       IS_EQ(findings.list[0].severity, severity) &&
+	       HAS_STR(findings.list[0].what.text, words);
 }
 
 static unsigned
@@ -32,10 +33,10 @@ judge(const char *pcs, const char *pacemaker)
 static void
 versions_are_compared_as_numbers(void)
 {
-	CHECK(judge("0.10.10", "2.1.0-8.el8") == 0);
-	CHECK(judge("0.11.2", "2.1.10") == 0);
-	CHECK(judge("0.12.0a1", "3.0.1") == 0);
-	CHECK(judge("1.0", "10.0") == 0);
+	CHECK_EQ(judge("0.10.10", "2.1.0-8.el8"), 0);
+	CHECK_EQ(judge("0.11.2", "2.1.10"), 0);
+	CHECK_EQ(judge("0.12.0a1", "3.0.1"), 0);
+	CHECK_EQ(judge("1.0", "10.0"), 0);
 	judge("0.10.8", "2.1.2");
 	CHECK(is_said(SEVERITY_FAULT, "pcs 0.10.8 "));
 	judge("0.9.169", "2.1.2");
@@ -72,10 +73,8 @@ every_missing_library_is_named_once(void)
 	    "\tlibaio.so.1 => not found\n");
 	CHECK(is_said(SEVERITY_FAULT,
 	    "/opt/og/bin/gs_ctl does not start, because openGauss needs libreadline.so.6, libaio.so.1: "));
-	CHECK(
-	    strcmp(findings.list[0].remedy,
-		"dnf install 'libreadline.so.6()(64bit)' 'libaio.so.1()(64bit)'") ==
-	    0);
+	CHECK_STR(findings.list[0].remedy,
+	    "dnf install 'libreadline.so.6()(64bit)' 'libaio.so.1()(64bit)'");
 	try("gs_ctl: /lib64/libc.so.6: version `GLIBC_2.34' not found (required by gs_ctl)\n");
 	CHECK(is_said(SEVERITY_FAULT, "libraries lack GLIBC_2.34: "));
 	try("gs_ctl: error while loading shared libraries: libpq.so.5: file too short\n"
@@ -115,7 +114,7 @@ a_node_that_stays_out_after_a_boot_gets_a_warning(void)
 		findings.n = 0;
 		facts.corosync.is_known = false;
 		decide_check_boot(&facts, &findings);
-		CHECK(findings.n == 0);
+		CHECK_EQ(findings.n, 0);
 		facts.corosync.is_known = true;
 		decide_check_boot(&facts, &findings);
 		CHECK(rows[i].said == NULL
@@ -124,6 +123,6 @@ a_node_that_stays_out_after_a_boot_gets_a_warning(void)
 	}
 }
 
-CHECK_MAIN(versions_are_compared_as_numbers,
+CHECK_CASES(versions_are_compared_as_numbers,
     every_missing_library_is_named_once,
     a_node_that_stays_out_after_a_boot_gets_a_warning)

@@ -27,22 +27,22 @@ static void
 a_sensible_section_has_nothing_said_of_it(void)
 {
 	read_two("10.0.0.1", "relay", "required");
-	CHECK(objection.text[0] == '\0' && hint.text[0] == '\0');
+	CHECK(IS_EQ(objection.text[0], '\0') && IS_EQ(hint.text[0], '\0'));
 }
 
 static void
 it_says_what_the_device_will_say(void)
 {
 	read_two("gw", "relay", "on");
-	CHECK(strstr(objection.text, "neither IPv4 nor IPv6") != NULL);
+	CHECK_HAS(objection.text, "neither IPv4 nor IPv6");
 	read_two("10.0.0.1 10.0.0.2", "needed", "1");
-	CHECK(strstr(objection.text, "more than half") != NULL);
+	CHECK_HAS(objection.text, "more than half");
 	read_two("10.0.0.1", "relay", "perhaps");
-	CHECK(strstr(objection.text, "relay") != NULL);
+	CHECK_HAS(objection.text, "relay");
 	read_two("10.0.0.1", "adress", "10.0.0.2");
-	CHECK(objection.text[0] == '\0');
-	CHECK(strstr(hint.text, "adress means nothing") != NULL);
+	CHECK_EQ(objection.text[0], '\0');
+	CHECK_HAS(hint.text, "adress means nothing");
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     a_sensible_section_has_nothing_said_of_it, it_says_what_the_device_will_say)

@@ -46,7 +46,7 @@ every_promotion_and_every_fencing_is_a_line(void)
 	(void)keeper_read(NULL);
 	if (strcmp(shown, expected) != 0)
 		printf("it shows:\n%s", shown);
-	CHECK(strcmp(shown, expected) == 0);
+	CHECK_STR(shown, expected);
 }
 
-CHECK_MAIN(every_promotion_and_every_fencing_is_a_line)
+CHECK_CASES(every_promotion_and_every_fencing_is_a_line)

@@ -78,7 +78,7 @@ control_characters_are_not_printed(void)
 {
 	CHECK(makes("[config]\ndb_port=26000\ndb_datadir=/a\033[2Jb\n" TWO));
 	CHECK(strchr(shown, '\033') == NULL);
-	CHECK(strstr(shown, " $'datadir=/a\\033[2Jb' ") != NULL);
+	CHECK_HAS(shown, " $'datadir=/a\\033[2Jb' ");
 }
 
 static void
@@ -96,9 +96,8 @@ a_pair_becomes_a_cluster_and_its_database(void)
 	    "monitor interval=4s role=Unpromoted op promote "
 	    "timeout=60s on-fail=demote meta "
 	    "migration-threshold=10 failure-timeout=180s promotable"));
-	CHECK(strstr(shown, "ocf:gaussha:vip") == NULL &&
-	      strstr(shown, "vip1") == NULL);
-	CHECK(plan.nfirst == 2);
+	CHECK(!HAS_STR(shown, "ocf:gaussha:vip") && !HAS_STR(shown, "vip1"));
+	CHECK_EQ(plan.nfirst, 2);
 }
 
 static void
@@ -120,7 +119,7 @@ a_zone_has_its_address_its_nodes_and_its_gateways(void)
 	/* Where the first primary is to be follows from it. */
 	CHECK(strstr(shown, "pcs node attribute host3") <
 	      strstr(shown, "pcs resource create db"));
-	CHECK(strstr(shown, " zones=zone1,zone2 op ") != NULL);
+	CHECK_HAS(shown, " zones=zone1,zone2 op ");
 	CHECK(has("#                 address: 10.0.0.254 10.0.0.25"));
 }
 
@@ -131,8 +130,7 @@ cascades_are_the_databases_to_know(void)
 			       "[zone1]\nhosts=host1,host2,host4\n"
 			       "cascades=host4\n"
 			       "[zone2]\nhosts=host3\ncascades=host3\n"));
-	CHECK(strstr(shown, " zones=zone1,zone2 cascades=host3,host4 op ") !=
-	      NULL);
+	CHECK_HAS(shown, " zones=zone1,zone2 cascades=host3,host4 op ");
 	CHECK(is_refused(CONFIG TWO "[zone1]\ncascades=host9\n",
 	    "line 9: cascades of [zone1]: there is no section [host9] with an ip"));
 }
@@ -178,11 +176,10 @@ a_cluster_that_is_there_has_named_its_nodes(void)
 	CHECK(has("pcs node attribute left zone=zone1"));
 	CHECK(has("pcs node attribute right zone=zone1"));
 	CHECK(has("pcs host auth left addr=10.0.0.1 right addr=10.0.0.2"));
-	CHECK(plan.obstacle.text[0] == '\0' && count_notes() == 0);
+	CHECK(IS_EQ(plan.obstacle.text[0], '\0') && IS_EQ(count_notes(), 0));
 	leave();
 	CHECK(makes(CONFIG TWO GATEWAY));
-	CHECK(strstr(plan.obstacle.text, "there is no cluster on this host") !=
-	      NULL);
+	CHECK_HAS(plan.obstacle.text, "there is no cluster on this host");
 }
 
 /* As pcs writes them where no addr= is given. */
@@ -191,12 +188,12 @@ a_cluster_may_name_its_links(void)
 {
 	stand_in("nodelist {\nnode {\nring0_addr: localhost\n}\n"
 		 "node {\nname: host2\nring0_addr: 10.9.0.2\n}\n}\n");
-	CHECK(here.naddresses == 2);
+	CHECK_EQ(here.naddresses, 2);
 	CHECK(makes(CONFIG TWO "[zone1]\nhosts=host2\n"));
 	CHECK(has("pcs node attribute host2 zone=zone1"));
 	CHECK(has(
 	    "# Note: [host1], 10.0.0.1, is not a node of the cluster on this host, which has localhost host2."));
-	CHECK(strncmp(plan.obstacle.text, "[host1], 10.0.0.1, is no", 24) == 0);
+	CHECK(IS_STRN(plan.obstacle.text, "[host1], 10.0.0.1, is no", 24));
 	leave();
 }
 
@@ -207,7 +204,7 @@ another_kind_of_database_is_not_taken_over(void)
 	CHECK(makes(CONFIG TWO));
 	here.unsupported.text[0] = '\0';
 	CHECK(has("# Note: enable_dcf = on."));
-	CHECK(strcmp(plan.obstacle.text, "enable_dcf = on") == 0);
+	CHECK_STR(plan.obstacle.text, "enable_dcf = on");
 }
 
 static void
@@ -218,7 +215,7 @@ a_guess_is_told_and_not_followed(void)
 	here.is_guess = false;
 	CHECK(has(
 	    "# Note: gausshome=/opt/og is a guess, since no openGauss was found on this host: run GAUSSHOME=DIRECTORY gaussha import FILE."));
-	CHECK(strstr(plan.obstacle.text, "is a guess") != NULL);
+	CHECK_HAS(plan.obstacle.text, "is a guess");
 }
 
 /* MogHA's node pings the list of its own zone. */
@@ -227,32 +224,30 @@ a_room_that_takes_half_of_the_gateways_with_it_is_told(void)
 {
 	CHECK(makes(CONFIG TWO "[zone1]\nhosts=host1\nping_list=10.0.0.254\n"
 			       "[zone2]\nhosts=host2\nping_list=10.0.1.254\n"));
-	CHECK(
-	    strstr(shown,
-		"if zone1 fails together with its gateways, 1 of 2 are left, and the other nodes stop too.") !=
-	    NULL);
+	CHECK_HAS(shown,
+	    "if zone1 fails together with its gateways, 1 of 2 are left, and the other nodes stop too.");
 	CHECK(makes(CONFIG TWO "[zone1]\nhosts=host1\nping_list=10.0.0.254\n"
 			       "[zone2]\nhosts=host2\nping_list=10.0.0.254\n"));
-	CHECK(count_notes() == 0);
+	CHECK_EQ(count_notes(), 0);
 	CHECK(makes(CONFIG TWO "[host3]\nip=10.0.0.3\n"
 			       "[zone1]\nhosts=host1\nping_list=10.0.0.254\n"
 			       "[zone2]\nhosts=host2,host3\n"));
-	CHECK(count_notes() == 0);
+	CHECK_EQ(count_notes(), 0);
 }
 
 static void
 what_two_rooms_or_no_gateway_mean_is_said(void)
 {
-	CHECK(makes(CONFIG TWO) && count_notes() == 1);
-	CHECK(strstr(shown, "# Note: 2 nodes and no ping_list: when half "));
+	CHECK(makes(CONFIG TWO) && IS_EQ(count_notes(), 1));
+	CHECK_HAS(shown, "# Note: 2 nodes and no ping_list: when half ");
 	CHECK(makes(CONFIG TWO "[zone1]\nhosts=host1,host2\n"
 			       "[zone2]\nhosts=host2\n"));
-	CHECK(strstr(
-	    shown, "# Note: line 11: host2 of [zone2] is already in [zone1]"));
+	CHECK_HAS(
+	    shown, "# Note: line 11: host2 of [zone2] is already in [zone1]");
 	CHECK(!makes(CONFIG TWO "[zone1]\nvip=10.0.0.2\n"));
-	CHECK(strstr(why.text, "vip of [zone1] is an own address of [host2]"));
+	CHECK_HAS(why.text, "vip of [zone1] is an own address of [host2]");
 	CHECK(!makes(CONFIG TWO "[zone1]\nvip=10.0.0.0/24\n"));
-	CHECK(strstr(why.text, "is the network itself: 10.0.0.0/24"));
+	CHECK_HAS(why.text, "is the network itself: 10.0.0.0/24");
 }
 
 static bool
@@ -264,8 +259,8 @@ is_called(const char *ha_name, const char *cluster)
 	    ha_name);
 	snprintf(
 	    words, sizeof(words), "\npcs cluster setup %s host1 ", cluster);
-	return makes(text) && strstr(shown, words) != NULL &&
-	       count_notes() == (strcmp(ha_name, cluster) != 0);
+	return makes(text) && HAS_STR(shown, words) &&
+	       IS_EQ(count_notes(), strcmp(ha_name, cluster) != 0);
 }
 
 /* Or the events of two clusters could not be told apart. */
@@ -294,13 +289,11 @@ every_setting_is_accounted_for(void)
 	CHECK(has("# [config] what_is_this = 1: unknown, not taken over"));
 	CHECK(has(
 	    "# Note: line 5: what_is_this of [config] is unknown and not taken over."));
-	CHECK(
-	    strstr(shown, "# [config] lite_mode = True: mode of the") != NULL);
-	CHECK(strstr(shown, " mode=lite op ") != NULL);
-	CHECK(strstr(shown, "sync_standbys") == NULL);
-	CHECK(strstr(shown, "secret") == NULL);
-	CHECK(
-	    strstr(shown, "# [meta] password = ...: to be written to") != NULL);
+	CHECK_HAS(shown, "# [config] lite_mode = True: mode of the");
+	CHECK_HAS(shown, " mode=lite op ");
+	CHECK_LACKS(shown, "sync_standbys");
+	CHECK_LACKS(shown, "secret");
+	CHECK_HAS(shown, "# [meta] password = ...: to be written to");
 }
 
 static void
@@ -309,16 +302,16 @@ the_metadatabase_is_named_without_its_password(void)
 	CHECK(makes(CONFIG "[meta]\nha_name=ha_1\nhost=10.0.0.9\nport=5432\n"
 			   "db=meta db\nuser=o'b\\x\npassword=secret\n"
 			   "connect_timeout=3\n" TWO));
-	CHECK(strstr(shown, "pcs cluster setup ha_1 host1 ") != NULL);
-	CHECK(strstr(shown, " 'metadatabase=host=10.0.0.9 port=5432 "
-			    "dbname='\\''meta db'\\'' "
-			    "user='\\''o\\'\\''b\\\\x'\\''' op ") != NULL);
-	CHECK(strstr(shown, "secret") == NULL);
-	CHECK(strstr(shown, "needs the tables gaussha_history and") != NULL);
+	CHECK_HAS(shown, "pcs cluster setup ha_1 host1 ");
+	CHECK_HAS(shown, " 'metadatabase=host=10.0.0.9 port=5432 "
+			 "dbname='\\''meta db'\\'' "
+			 "user='\\''o\\'\\''b\\\\x'\\''' op ");
+	CHECK_LACKS(shown, "secret");
+	CHECK_HAS(shown, "needs the tables gaussha_history and");
 	CHECK(has(
 	    "# [meta] ha_name = ha_1: the cluster's name, which identifies its events there"));
 	CHECK(makes(CONFIG "[meta]\nha_name=a b\nhost=\ndb=x\n" TWO));
-	CHECK(strstr(shown, " metadatabase=") == NULL);
+	CHECK_LACKS(shown, " metadatabase=");
 }
 
 static void
@@ -337,16 +330,14 @@ static void
 restarts_are_counted_as_before(void)
 {
 	CHECK(makes("[config]\ndb_datadir=/d\nrestart_strategy=5/2\n" TWO));
-	CHECK(strstr(shown, "migration-threshold=5 failure-timeout=120s") !=
-	      NULL);
-	CHECK(strstr(shown, "on_primary_failure") == NULL);
+	CHECK_HAS(shown, "migration-threshold=5 failure-timeout=120s");
+	CHECK_LACKS(shown, "on_primary_failure");
 	CHECK(makes("[config]\ndb_datadir=/d\nrestart_strategy=5/2\n"
 		    "primary_down_handle_method=restart\n" TWO));
-	CHECK(strstr(shown, "on_primary_failure=restart restart_limit=5 "
-			    "restart_window=120 op") != NULL);
+	CHECK_HAS(shown, "on_primary_failure=restart restart_limit=5 "
+			 "restart_window=120 op");
 	CHECK(makes("[config]\ndb_datadir=/d\nrestart_strategy=\n" TWO));
-	CHECK(strstr(shown, "migration-threshold=10 failure-timeout=180s") !=
-	      NULL);
+	CHECK_HAS(shown, "migration-threshold=10 failure-timeout=180s");
 }
 
 /* All that MogHA's own template has, and what is in the section of a zone. */
@@ -375,10 +366,9 @@ no_setting_of_mogha_is_unknown(void)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		for (const char *names = rows[i].names;
 		     items_take(&names, name);)
-			CHECK(strstr(import_mapping_of(rows[i].section, name),
-				  "unknown") == NULL);
-	CHECK(strcmp(import_mapping_of("config", "ip"),
-		  "unknown, not taken over") == 0);
+			CHECK_LACKS(import_mapping_of(rows[i].section, name),
+			    "unknown");
+	CHECK_STR(import_mapping_of("config", "ip"), "unknown, not taken over");
 }
 
 static void
@@ -386,12 +376,12 @@ detection_is_as_before(void)
 {
 	CHECK(makes("[config]\ndb_datadir=/d\ndouble_primary_timeout=10\n"
 		    "uce_error_detection=True\n" TWO));
-	CHECK(strstr(shown, " double_primary_timeout=") == NULL);
-	CHECK(strstr(shown, " uce_detection=") == NULL);
+	CHECK_LACKS(shown, " double_primary_timeout=");
+	CHECK_LACKS(shown, " uce_detection=");
 	CHECK(makes("[config]\ndb_datadir=/d\ndouble_primary_timeout=20\n"
 		    "uce_error_detection=False\n" TWO));
-	CHECK(strstr(shown, " double_primary_timeout=20 uce_detection=false "
-			    "op ") != NULL);
+	CHECK_HAS(shown, " double_primary_timeout=20 uce_detection=false "
+			 "op ");
 	for (size_t i = 0; i < 4; i++) {
 		static const char *const on[] = { "on", "TRUE", "Yes", "1" };
 		static const char *const off[] = { "OFF", "false", "no", "0" };
@@ -402,8 +392,7 @@ detection_is_as_before(void)
 		    "uce_error_detection=%s\n" TWO,
 		    on[i], off[i]);
 		CHECK(makes(text));
-		CHECK(strstr(shown, " mode=lite uce_detection=false op ") !=
-		      NULL);
+		CHECK_HAS(shown, " mode=lite uce_detection=false op ");
 	}
 	CHECK(is_refused(
 	    "[config]\ndb_datadir=/d\ndouble_primary_timeout=5m\n" TWO,
@@ -416,7 +405,7 @@ static void
 a_word_is_quoted_where_a_shell_would_take_it_for_more(void)
 {
 	CHECK(makes("[config]\ndb_datadir=/a b'c;$(d)\n" TWO));
-	CHECK(strstr(shown, "'datadir=/a b'\\''c;$(d)' gausshome") != NULL);
+	CHECK_HAS(shown, "'datadir=/a b'\\''c;$(d)' gausshome");
 }
 
 static void
@@ -496,7 +485,7 @@ a_section_that_is_not_used_may_have_any_values(void)
 	CHECK(makes(CONFIG TWO GATEWAY
 	    "[backup7]\nip=tape\n[config2]\ndb_port=x\n"
 	    "[host03]\nip=10.0.0.3\n[host4]\nip=\nheartbeat_ips=x\n"));
-	CHECK(count_notes() == 3);
+	CHECK_EQ(count_notes(), 3);
 	CHECK(has(
 	    "# Note: line 15: ip of [host03] is unknown and not taken over."));
 }
@@ -505,7 +494,7 @@ static void
 a_value_in_another_encoding_is_kept_and_noted(void)
 {
 	CHECK(makes("[config]\ndb_datadir=/\xca\xfd\n" TWO GATEWAY));
-	CHECK(strcmp(plan.steps[4].words[5], "datadir=/\xca\xfd") == 0);
+	CHECK_STR(plan.steps[4].words[5], "datadir=/\xca\xfd");
 	CHECK(has(
 	    "# Note: line 2: db_datadir of [config] is not in UTF-8, and its bytes are not converted: save the file as UTF-8."));
 }
@@ -530,11 +519,11 @@ the_largest_cluster_fits(void)
 		strcat(text, line);
 	}
 	CHECK(makes(text));
-	CHECK(strstr(shown, "host9 addr=fd99::9 addr=fd98::9 "
-			    "addr=fd97::9 " SETUP "\n") != NULL);
+	CHECK_HAS(shown, "host9 addr=fd99::9 addr=fd98::9 "
+			 "addr=fd97::9 " SETUP "\n");
 	CHECK(has("pcs constraint location vip3 avoids host1 host2 host3 "
 		  "host4 host5 host6"));
-	CHECK(plan.nsteps < IMPORT_STEPS_MAX);
+	CHECK_LT(plan.nsteps, IMPORT_STEPS_MAX);
 }
 
 static void
@@ -543,22 +532,21 @@ the_plan_says_how_to_keep_local_users_out(void)
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
 	import_script_print_rest(&plan, out);
-	CHECK(fclose(out) == 0);
-	CHECK(strstr(shown, "pcs resource update db local_access=owner\n") !=
-	      NULL);
+	CHECK_EQ(fclose(out), 0);
+	CHECK_HAS(shown, "pcs resource update db local_access=owner\n");
 }
 
 static void
 a_default_that_differs_from_MogHAs_is_noted(void)
 {
 	CHECK(makes(CONFIG TWO));
-	CHECK(strstr(shown, "# Note: lite_mode is not set") != NULL);
-	CHECK(strstr(shown, "# Note: primary_down_handle_method is") != NULL);
-	CHECK(strstr(shown, " mode=lite") == NULL);
-	CHECK(strstr(shown, "on_primary_failure=") == NULL);
+	CHECK_HAS(shown, "# Note: lite_mode is not set");
+	CHECK_HAS(shown, "# Note: primary_down_handle_method is");
+	CHECK_LACKS(shown, " mode=lite");
+	CHECK_LACKS(shown, "on_primary_failure=");
 	CHECK(makes(CONFIG
 	    "lite_mode=False\nprimary_down_handle_method=failover\n" TWO));
-	CHECK(strstr(shown, " is assumed ") == NULL);
+	CHECK_LACKS(shown, " is assumed ");
 }
 
 static bool
@@ -570,14 +558,14 @@ is_broadcast(const char *vip, const char *gateways)
 	    CONFIG TWO "[zone1]\nhosts=host1,host2\nvip=%s\nping_list=%s\n",
 	    vip, gateways);
 	CHECK(makes(text));
-	return strstr(shown, "a broadcast address") != NULL;
+	return HAS_STR(shown, "a broadcast address");
 }
 
 static void
 a_broadcast_address_is_no_gateway(void)
 {
 	CHECK(is_broadcast("10.0.0.100", "10.0.0.254,10.0.0.255"));
-	CHECK(strstr(shown, "line 11: 10.0.0.255 in ping_list") != NULL);
+	CHECK_HAS(shown, "line 11: 10.0.0.255 in ping_list");
 	CHECK(is_broadcast("", "255.255.255.255"));
 	CHECK(is_broadcast("10.0.0.100/25", "10.0.0.127"));
 	CHECK(!is_broadcast("10.0.0.100/25", "10.0.1.127"));
@@ -585,7 +573,7 @@ a_broadcast_address_is_no_gateway(void)
 	CHECK(!is_broadcast("10.0.0.100", "10.0.0.254,fd00::ff"));
 }
 
-CHECK_MAIN(a_default_that_differs_from_MogHAs_is_noted,
+CHECK_CASES(a_default_that_differs_from_MogHAs_is_noted,
     a_broadcast_address_is_no_gateway,
     the_plan_says_how_to_keep_local_users_out,
     control_characters_are_not_printed,

@@ -27,9 +27,10 @@ is_refused(void)
 	import_script_print_steps(&plan, 0, plan.nsteps, out);
 	fclose(out);
 	return !import_step_check(&plan, &why) &&
-	       strncmp(shown, "# Not printed: ", 15) == 0 &&
-	       strchr(shown, '\n')[1] == '\0' && !import_apply(&plan, &why) &&
-	       strncmp(why.text, "the commands would be too long", 30) == 0;
+	       IS_STRN(shown, "# Not printed: ", 15) &&
+	       IS_EQ(strchr(shown, '\n')[1], '\0') &&
+	       !import_apply(&plan, &why) &&
+	       IS_STRN(why.text, "the commands would be too long", 30);
 }
 
 static void
@@ -82,9 +83,9 @@ a_database_is_created_in_its_directory_or_not_at_all(void)
 		CHECK(import_step_check(&plan, &why));
 		nwhole++;
 	}
-	CHECK(nwhole > 128);
+	CHECK_GT(nwhole, 128);
 }
 
-CHECK_MAIN(a_word_that_is_too_long_is_refused, too_many_words_are_refused,
+CHECK_CASES(a_word_that_is_too_long_is_refused, too_many_words_are_refused,
     too_many_steps_are_refused,
     a_database_is_created_in_its_directory_or_not_at_all)

@@ -26,20 +26,21 @@ finds(const char *text, size_t limit, const char *expected, bool is_cut)
 	struct log_span found =
 	    log_span_find(text, strlen(text), span, NOW, limit);
 
-	return found.end - found.begin == strlen(expected) &&
-	       found.is_cut == is_cut &&
-	       memcmp(text + found.begin, expected, strlen(expected)) == 0;
+	return IS_EQ(found.end - found.begin, strlen(expected)) &&
+	       IS_EQ(found.is_cut, is_cut) &&
+	       IS_MEM(text + found.begin, expected, strlen(expected));
 }
 
 static void
 a_span_is_a_duration_or_two_times(void)
 {
-	CHECK(parse(NULL, NULL, NULL) && span.from == NOW - 86400 &&
-	      span.to == NOW);
-	CHECK(parse("2h", NULL, NULL) && span.from == NOW - 7200);
+	CHECK(parse(NULL, NULL, NULL) && IS_EQ(span.from, NOW - 86400) &&
+	      IS_EQ(span.to, NOW));
+	CHECK(parse("2h", NULL, NULL) && IS_EQ(span.from, NOW - 7200));
 	CHECK(parse(NULL, "2026-12-31 23:59", "00:01") &&
-	      span.from == NOW - 60 && span.to == NOW + 60);
-	CHECK(parse(NULL, "@5", "@6") && span.from == 5 && span.to == 6);
+	      IS_EQ(span.from, NOW - 60) && IS_EQ(span.to, NOW + 60));
+	CHECK(parse(NULL, "@5", "@6") && IS_EQ(span.from, 5) &&
+	      IS_EQ(span.to, 6));
 }
 
 static void
@@ -49,10 +50,9 @@ a_bad_span_is_refused(void)
 	      !parse("2hx", NULL, NULL));
 	CHECK(!parse("2h", "00:00", NULL));
 	CHECK(!parse(NULL, "2026-02-30", NULL) && !parse(NULL, "@", NULL));
-	CHECK(!parse(NULL, NULL, "n2") &&
-	      strstr(why.text, "--to takes a time") != NULL);
 	CHECK(
-	    !parse(NULL, "10:00", NULL) && strstr(why.text, "future") != NULL);
+	    !parse(NULL, NULL, "n2") && HAS_STR(why.text, "--to takes a time"));
+	CHECK(!parse(NULL, "10:00", NULL) && HAS_STR(why.text, "future"));
 }
 
 static void
@@ -76,6 +76,6 @@ the_limit_keeps_the_newest_whole_entries(void)
 	    "Dec 31 23:20:00 b\n", true));
 }
 
-CHECK_MAIN(a_span_is_a_duration_or_two_times, a_bad_span_is_refused,
+CHECK_CASES(a_span_is_a_duration_or_two_times, a_bad_span_is_refused,
     entries_of_the_span_are_found_across_the_new_year,
     the_limit_keeps_the_newest_whole_entries)

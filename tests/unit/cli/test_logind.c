@@ -15,43 +15,43 @@ says(const char *text)
 static void
 its_words_are_those_of_systemd(void)
 {
-	CHECK(says("[Login]\nRemoveIPC=no\n") == KNOWN_NO);
-	CHECK(
-	    says("\xef\xbb\xbf[Login]\r\n\tRemoveIPC = Off \r\n") == KNOWN_NO);
-	CHECK(says("[Login]\nRemoveIPC=TRUE") == KNOWN_YES);
-	CHECK(says("[Login]\nRemoveIPC=yes\nRemoveIPC=0\n") == KNOWN_NO);
+	CHECK_EQ(says("[Login]\nRemoveIPC=no\n"), KNOWN_NO);
+	CHECK_EQ(
+	    says("\xef\xbb\xbf[Login]\r\n\tRemoveIPC = Off \r\n"), KNOWN_NO);
+	CHECK_EQ(says("[Login]\nRemoveIPC=TRUE"), KNOWN_YES);
+	CHECK_EQ(says("[Login]\nRemoveIPC=yes\nRemoveIPC=0\n"), KNOWN_NO);
 }
 
 static void
 what_it_passes_over_says_nothing(void)
 {
-	CHECK(says("[Login]\n#RemoveIPC=no\n;RemoveIPC=no\n") == KNOWN_NOT);
-	CHECK(says("RemoveIPC=no\n") == KNOWN_NOT);
-	CHECK(says("[Other]\nRemoveIPC=no\n") == KNOWN_NOT);
-	CHECK(says("[Login]\nRemoveIPC=never\nRemoveIPCs=no\n") == KNOWN_NOT);
+	CHECK_EQ(says("[Login]\n#RemoveIPC=no\n;RemoveIPC=no\n"), KNOWN_NOT);
+	CHECK_EQ(says("RemoveIPC=no\n"), KNOWN_NOT);
+	CHECK_EQ(says("[Other]\nRemoveIPC=no\n"), KNOWN_NOT);
+	CHECK_EQ(says("[Login]\nRemoveIPC=never\nRemoveIPCs=no\n"), KNOWN_NOT);
 }
 
 /* As busctl prints the property. */
 static void
 logind_itself_says_what_is_in_force(void)
 {
-	CHECK(logind_property("b true\n") == KNOWN_YES);
-	CHECK(logind_property("b false\n") == KNOWN_NO);
-	CHECK(logind_property("") == KNOWN_NOT);
-	CHECK(logind_property("Failed to connect to bus") == KNOWN_NOT);
+	CHECK_EQ(logind_property("b true\n"), KNOWN_YES);
+	CHECK_EQ(logind_property("b false\n"), KNOWN_NO);
+	CHECK_EQ(logind_property(""), KNOWN_NOT);
+	CHECK_EQ(logind_property("Failed to connect to bus"), KNOWN_NOT);
 }
 
 static void
 without_logind_nothing_removes_semaphores(void)
 {
-	CHECK(logind_decide(KNOWN_NOT, false, KNOWN_NOT) == KNOWN_NO);
-	CHECK(logind_decide(KNOWN_NOT, false, KNOWN_YES) == KNOWN_NO);
-	CHECK(logind_decide(KNOWN_NOT, true, KNOWN_NOT) == KNOWN_NOT);
-	CHECK(logind_decide(KNOWN_NOT, true, KNOWN_YES) == KNOWN_YES);
-	CHECK(logind_decide(KNOWN_NO, true, KNOWN_YES) == KNOWN_NO);
-	CHECK(logind_decide(KNOWN_YES, true, KNOWN_NO) == KNOWN_YES);
+	CHECK_EQ(logind_decide(KNOWN_NOT, false, KNOWN_NOT), KNOWN_NO);
+	CHECK_EQ(logind_decide(KNOWN_NOT, false, KNOWN_YES), KNOWN_NO);
+	CHECK_EQ(logind_decide(KNOWN_NOT, true, KNOWN_NOT), KNOWN_NOT);
+	CHECK_EQ(logind_decide(KNOWN_NOT, true, KNOWN_YES), KNOWN_YES);
+	CHECK_EQ(logind_decide(KNOWN_NO, true, KNOWN_YES), KNOWN_NO);
+	CHECK_EQ(logind_decide(KNOWN_YES, true, KNOWN_NO), KNOWN_YES);
 }
 
-CHECK_MAIN(without_logind_nothing_removes_semaphores,
+CHECK_CASES(without_logind_nothing_removes_semaphores,
     logind_itself_says_what_is_in_force, its_words_are_those_of_systemd,
     what_it_passes_over_says_nothing)

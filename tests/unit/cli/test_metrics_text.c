@@ -44,15 +44,15 @@ a_database_and_its_nodes_are_measured(void)
 	CHECK(has("gaussha_node_synchronous{database=\"db\",node=\"n2\"} 1"));
 	CHECK(
 	    has("gaussha_node_could_take_over{database=\"db\",node=\"n3\"} 0"));
-	CHECK(strcmp(shown + strlen(shown) - 6, "# EOF\n") == 0);
+	CHECK_STR(shown + strlen(shown) - 6, "# EOF\n");
 }
 
 static void
 a_loss_is_measured_where_one_is_allowed(void)
 {
 	show(keeper_says);
-	CHECK(strstr(shown, "max_lag_bytes{") == NULL);
-	CHECK(strstr(shown, "unreported_seconds{") == NULL);
+	CHECK_LACKS(shown, "max_lag_bytes{");
+	CHECK_LACKS(shown, "unreported_seconds{");
 	show(keeper_spoilt(keeper_says, "\"promotion\":",
 	    "\"loss_limit\":{\"max_lag_bytes\":1000,\"would_lose\":true},"
 	    "\"last_loss\":{\"bytes\":70,\"unreported_ms\":9100},"
@@ -67,7 +67,7 @@ static void
 a_metadatabase_is_measured_where_there_is_one(void)
 {
 	show(keeper_says);
-	CHECK(strstr(shown, "metadatabase_backlog{") == NULL);
+	CHECK_LACKS(shown, "metadatabase_backlog{");
 	show(keeper_spoilt(keeper_says, "\"promotion\":",
 	    "\"metadatabase\":{\"reached\":false,\"backlog\":3,"
 	    "\"trouble\":\"x\"},\"promotion\":"));
@@ -77,14 +77,14 @@ a_metadatabase_is_measured_where_there_is_one(void)
 	show(keeper_spoilt(keeper_says, "\"promotion\":",
 	    "\"metadatabase\":{\"reached\":false,\"backlog\":3,"
 	    "\"trouble\":\"\"},\"promotion\":"));
-	CHECK(strstr(shown, "metadatabase_reached{") == NULL);
+	CHECK_LACKS(shown, "metadatabase_reached{");
 }
 
 static void
 gateways_are_counted_where_they_are_pinged(void)
 {
 	show(keeper_says);
-	CHECK(strstr(shown, "gateways{") == NULL);
+	CHECK_LACKS(shown, "gateways{");
 	show(keeper_spoilt(keeper_says, "\"zone\":\"\"",
 	    "\"zone\":\"\",\"gateway\":\"1 of 2\",\"leased\":true"));
 	CHECK(has("gaussha_node_gateways{database=\"db\",node=\"n2\"} 2"));
@@ -99,9 +99,9 @@ what_is_not_known_is_not_there(void)
 	show(keeper_spoilt(keeper_says, "\"id\":3,\"presence\":\"heard\"",
 	    "\"id\":3,\"presence\":\"away\""));
 	CHECK(has("gaussha_node_heard{database=\"db\",node=\"n3\"} 0"));
-	CHECK(strstr(shown, "lag_bytes{database=\"db\",node=\"n3\"}") == NULL);
-	CHECK(strstr(shown, "running{database=\"db\",node=\"n3\"}") == NULL);
-	CHECK(strstr(shown, "lag_bytes{database=\"db\",node=\"n1\"}") == NULL);
+	CHECK_LACKS(shown, "lag_bytes{database=\"db\",node=\"n3\"}");
+	CHECK_LACKS(shown, "running{database=\"db\",node=\"n3\"}");
+	CHECK_LACKS(shown, "lag_bytes{database=\"db\",node=\"n1\"}");
 }
 
 static void
@@ -112,7 +112,7 @@ labels_are_escaped(void)
 	CHECK(has("gaussha_view_active{database=\"d\\\"\\n\\\\b\"} 1"));
 }
 
-CHECK_MAIN(a_database_and_its_nodes_are_measured,
+CHECK_CASES(a_database_and_its_nodes_are_measured,
     a_loss_is_measured_where_one_is_allowed,
     a_metadatabase_is_measured_where_there_is_one,
     gateways_are_counted_where_they_are_pinged, what_is_not_known_is_not_there,

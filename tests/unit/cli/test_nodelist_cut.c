@@ -33,16 +33,16 @@ the_lost_are_cut_and_all_else_stays(void)
 	struct why why;
 
 	CHECK(nodelist_cut(conf, lost, 2, text, sizeof(text), &why));
-	CHECK(strcmp(text, "totem {\n"
-			   "    version: 2\n"
-			   "}\n"
-			   "nodelist {\n"
-			   "    # the first\n"
-			   "    node {\n"
-			   "        ring0_addr: 10.0.0.1\n"
-			   "        name: n1\n"
-			   "    }\n"
-			   "}\n") == 0);
+	CHECK_STR(text, "totem {\n"
+			"    version: 2\n"
+			"}\n"
+			"nodelist {\n"
+			"    # the first\n"
+			"    node {\n"
+			"        ring0_addr: 10.0.0.1\n"
+			"        name: n1\n"
+			"    }\n"
+			"}\n");
 }
 
 static void
@@ -53,10 +53,10 @@ who_is_not_listed_is_told(void)
 	struct why why;
 
 	CHECK(!nodelist_cut(conf, lost, 2, text, sizeof(text), &why));
-	CHECK(strstr(why.text, "by hand") != NULL);
+	CHECK_HAS(why.text, "by hand");
 	CHECK(!nodelist_cut(conf, lost, 1, text, 40, &why));
 	CHECK(!nodelist_cut("node {", lost, 1, text, sizeof(text), &why));
 	CHECK(!nodelist_cut("", lost, 1, text, sizeof(text), &why));
 }
 
-CHECK_MAIN(the_lost_are_cut_and_all_else_stays, who_is_not_listed_is_told)
+CHECK_CASES(the_lost_are_cut_and_all_else_stays, who_is_not_listed_is_told)

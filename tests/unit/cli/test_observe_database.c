@@ -33,23 +33,23 @@ static void
 the_version_is_that_of_openGauss_and_not_of_PostgreSQL(void)
 {
 	observe(ECHO("gs_ctl (openGauss 6.0.2 build 6285c0ef)"), FAILS, "");
-	CHECK(database.version[0] == 6);
+	CHECK_EQ(database.version[0], 6);
 	observe(ECHO("gs_ctl (openGauss) 9.2.4"),
 	    ECHO("gaussdb (openGauss 5.0.3 build 0)"), "");
-	CHECK(database.version[0] == 5);
-	CHECK(strstr(database.gs_ctl_version, "5.0.3") != NULL);
+	CHECK_EQ(database.version[0], 5);
+	CHECK_HAS(database.gs_ctl_version, "5.0.3");
 	observe(ECHO("gs_ctl (openGauss) 9.2.4"), FAILS, "");
-	CHECK(database.gs_ctl_runs && database.version[0] == 0);
-	CHECK(strcmp(database.gs_ctl_version, "gs_ctl") == 0);
+	CHECK(database.gs_ctl_runs && IS_EQ(database.version[0], 0));
+	CHECK_STR(database.gs_ctl_version, "gs_ctl");
 }
 
 static void
 a_new_node_needs_no_database_by_hand(void)
 {
 	observe(FAILS, FAILS, "/missing");
-	CHECK(strstr(database.unfit.text, "a new node copies") != NULL);
-	CHECK(strstr(database.unfit.text, "gs_initdb") == NULL);
+	CHECK_HAS(database.unfit.text, "a new node copies");
+	CHECK_LACKS(database.unfit.text, "gs_initdb");
 }
 
-CHECK_MAIN(the_version_is_that_of_openGauss_and_not_of_PostgreSQL,
+CHECK_CASES(the_version_is_that_of_openGauss_and_not_of_PostgreSQL,
     a_new_node_needs_no_database_by_hand)

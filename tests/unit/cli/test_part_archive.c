@@ -23,16 +23,16 @@ unpacks(const char *script, struct why *why)
 	    "cd %s && mkdir -p r/n2 && (cd r/n2 && echo text >log && %s) && "
 	    "tar -Sczf part r",
 	    top, script);
-	CHECK(system(text) == 0);
+	CHECK_EQ(system(text), 0);
 	snprintf(text, sizeof(text), "%s/part", top);
 	fd = open(text, O_RDONLY);
 	snprintf(text, sizeof(text), "%s/out", top);
 	is_unpacked = part_archive_unpack(fd, text, why);
 	close(fd);
 	strcat(text, "/log");
-	CHECK(is_unpacked == (access(text, F_OK) == 0));
+	CHECK_EQ(is_unpacked, access(text, F_OK) == 0);
 	snprintf(text, sizeof(text), "rm -r %s", top);
-	CHECK(system(text) == 0);
+	CHECK_EQ(system(text), 0);
 	return is_unpacked;
 }
 
@@ -53,7 +53,7 @@ links_and_special_files_are_refused(void)
 
 	for (size_t i = 0; i < sizeof(scripts) / sizeof(scripts[0]); i++) {
 		CHECK(!unpacks(scripts[i], &why));
-		CHECK(strstr(why.text, "other than plain files") != NULL);
+		CHECK_HAS(why.text, "other than plain files");
 	}
 }
 
@@ -63,8 +63,8 @@ the_sizes_are_added(void)
 	struct why why;
 
 	CHECK(!unpacks("truncate -s 600M one two", &why));
-	CHECK(strstr(why.text, "more than 1024 MB") != NULL);
+	CHECK_HAS(why.text, "more than 1024 MB");
 }
 
-CHECK_MAIN(files_and_directories_are_unpacked,
+CHECK_CASES(files_and_directories_are_unpacked,
     links_and_special_files_are_refused, the_sizes_are_added)

@@ -21,7 +21,8 @@ password_of(const char *bytes, size_t n)
 	struct why why;
 	int ends[2];
 
-	CHECK(pipe(ends) == 0 && write(ends[1], bytes, n) == (ssize_t)n);
+	CHECK(IS_EQ(pipe(ends), 0) &&
+	      IS_EQ(write(ends[1], bytes, n), (ssize_t)n));
 	if (!has_end)
 		close(ends[1]);
 	snprintf(path, sizeof(path), "/dev/fd/%d", ends[0]);
@@ -36,7 +37,7 @@ password_of(const char *bytes, size_t n)
 static bool
 gives(const char *bytes, size_t n, const char *password)
 {
-	return strcmp(password_of(bytes, n), password) == 0;
+	return IS_STR(password_of(bytes, n), password);
 }
 
 static void
@@ -68,5 +69,5 @@ half_a_password_is_refused(void)
 	CHECK(gives(BYTES("xy\0z\n"), ""));
 }
 
-CHECK_MAIN(the_first_line_is_the_password, the_encoding_is_no_part_of_it,
+CHECK_CASES(the_first_line_is_the_password, the_encoding_is_no_part_of_it,
     half_a_password_is_refused)

@@ -90,10 +90,10 @@ long_errors_are_cut(void)
 	memset(output + 7, 'x', sizeof(output) - 8);
 	output[sizeof(output) - 1] = '\0';
 	CHECK(pcs_cause_find(output, causes, sizeof(causes)));
-	CHECK(strlen(causes) == sizeof(causes) - 1);
+	CHECK_EQ(strlen(causes), sizeof(causes) - 1);
 }
 
-CHECK_MAIN(an_unreachable_node_is_named_with_its_remedy,
+CHECK_CASES(an_unreachable_node_is_named_with_its_remedy,
     all_errors_are_joined_without_their_summary,
     nodes_with_the_same_error_are_named_together,
     hosts_that_pcs_does_not_know_must_be_prepared,

@@ -45,7 +45,7 @@ has_step(const char *words)
 
 	for (unsigned i = 0; i < plan.nsteps; i++)
 		if (import_script_line(&plan.steps[i], line) &&
-		    strstr(line, words) != NULL)
+		    HAS_STR(line, words))
 			return true;
 	return false;
 }
@@ -62,10 +62,10 @@ a_server_that_is_ready_is_left_alone(void)
 {
 	begin();
 	decide();
-	CHECK(plan.nsteps == 0 && findings.n == 0);
+	CHECK(IS_EQ(plan.nsteps, 0) && IS_EQ(findings.n, 0));
 	wishes.path = "og.tar.bz2";
 	decide();
-	CHECK(plan.nsteps == 0);
+	CHECK_EQ(plan.nsteps, 0);
 }
 
 static void
@@ -74,32 +74,32 @@ only_what_is_missing_is_changed(void)
 	begin();
 	facts.pcsd.is_on = false;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("systemctl enable --now pcsd"));
+	CHECK(IS_EQ(plan.nsteps, 1) && has_step("systemctl enable --now pcsd"));
 	begin();
 	facts.is_open = false;
 	facts.has_service_rules = facts.has_order = true;
 	decide();
-	CHECK(plan.nsteps == 3 && has_step("--add-port=5415/udp"));
+	CHECK(IS_EQ(plan.nsteps, 3) && has_step("--add-port=5415/udp"));
 	facts.has_firewall = false;
 	decide();
-	CHECK(plan.nsteps == 0);
+	CHECK_EQ(plan.nsteps, 0);
 	begin();
 	facts.removes_ipc = KNOWN_YES;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("RemoveIPC=no"));
+	CHECK(IS_EQ(plan.nsteps, 1) && has_step("RemoveIPC=no"));
 	facts.removes_ipc = KNOWN_NOT;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("RemoveIPC=no"));
+	CHECK(IS_EQ(plan.nsteps, 1) && has_step("RemoveIPC=no"));
 	begin();
 	facts.has_example = true;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("pcs cluster destroy"));
+	CHECK(IS_EQ(plan.nsteps, 1) && has_step("pcs cluster destroy"));
 	begin();
 	facts.watchdog.survey.n = 0;
 	facts.has_directory = false;
 	facts.watchdog.can_load = true;
 	decide();
-	CHECK(plan.nsteps == 3 && has_step("modprobe softdog"));
+	CHECK(IS_EQ(plan.nsteps, 3) && has_step("modprobe softdog"));
 	CHECK(has_step("install -d -m 700 -o omm /var/lib/opengauss"));
 }
 
@@ -109,11 +109,11 @@ the_password_is_set_where_there_is_none_or_one_is_given(void)
 	begin();
 	facts.has_password = false;
 	decide();
-	CHECK(plan.nsteps == 1 && plan.steps[0].takes_password);
+	CHECK(IS_EQ(plan.nsteps, 1) && plan.steps[0].takes_password);
 	begin();
 	wishes.sets_password = true;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("chpasswd"));
+	CHECK(IS_EQ(plan.nsteps, 1) && has_step("chpasswd"));
 }
 
 static void
@@ -122,15 +122,15 @@ an_archive_is_installed_for_its_user(void)
 	begin();
 	facts.has_owner = facts.has_programs = facts.has_directory = false;
 	decide();
-	CHECK(plan.nsteps == 0 && findings.n == 1);
+	CHECK(IS_EQ(plan.nsteps, 0) && IS_EQ(findings.n, 1));
 	wishes.path = "/root/og 6.tar.bz2";
 	decide();
-	CHECK(findings.n == 0 && plan.nsteps == 6);
+	CHECK(IS_EQ(findings.n, 0) && IS_EQ(plan.nsteps, 6));
 	CHECK(has_step("useradd -m -s /bin/bash omm"));
 	CHECK(has_step("tar --bzip2 -xf - -C /opt/openGauss/.new"));
-	CHECK(strcmp(plan.steps[2].input, "/root/og 6.tar.bz2") == 0);
+	CHECK_STR(plan.steps[2].input, "/root/og 6.tar.bz2");
 	CHECK(has_step("export GAUSSHOME=/opt/openGauss"));
-	CHECK(strcmp(plan.steps[4].user, "omm") == 0);
+	CHECK_STR(plan.steps[4].user, "omm");
 	archive.unzip = "--gzip";
 	strcpy(archive.inner, "openGauss-Server-6.0.2.tar.bz2");
 	decide();
@@ -152,14 +152,14 @@ root_changes_nothing_below_a_directory_of_the_owner(void)
 	for (unsigned i = 0; i < plan.nsteps; i++) {
 		CHECK(import_script_line(&plan.steps[i], line));
 		if (plan.steps[i].user != NULL) {
-			CHECK(strcmp(plan.steps[i].user, "omm") == 0);
+			CHECK_STR(plan.steps[i].user, "omm");
 			nowners++;
 			continue;
 		}
-		CHECK(strstr(line, PREPARE_GAUSSHOME "/") == NULL);
-		CHECK(strstr(line, "chown -R") == NULL);
+		CHECK_LACKS(line, PREPARE_GAUSSHOME "/");
+		CHECK_LACKS(line, "chown -R");
 	}
-	CHECK(nowners == 3);
+	CHECK_EQ(nowners, 3);
 	CHECK(has_step("chown -h omm: /opt/openGauss"));
 }
 
@@ -171,13 +171,13 @@ an_installation_that_is_there_is_used(void)
 	wishes.path = "og.tar.bz2";
 	strcpy(facts.gausshome, "/opt/openGauss");
 	decide();
-	CHECK(findings.n == 0 && plan.nsteps == 1 && has_step("~/.profile"));
+	CHECK(IS_EQ(findings.n, 0) && IS_EQ(plan.nsteps, 1) &&
+	      has_step("~/.profile"));
 	strcpy(facts.gausshome, "/gauss/app");
 	wishes.path = "";
 	decide();
-	CHECK(plan.nsteps == 0 && findings.n == 1);
-	CHECK(strstr(findings.list[0].what.text, "openGauss in /gauss/app") !=
-	      NULL);
+	CHECK(IS_EQ(plan.nsteps, 0) && IS_EQ(findings.n, 1));
+	CHECK_HAS(findings.list[0].what.text, "openGauss in /gauss/app");
 }
 
 /* Files that root unpacks keep the numbers of their users, which may be others'
@@ -190,14 +190,15 @@ an_owner_by_chance_gets_no_database(void)
 	facts.is_owner_sure = facts.has_programs = facts.has_directory = false;
 	wishes.path = "og.tar.bz2";
 	decide();
-	CHECK(plan.nsteps == 0);
-	CHECK(findings_count(&findings, SEVERITY_FAULT) == 1);
-	CHECK(strcmp(findings.list[0].remedy,
-		  "install -d -m 700 -o ann /var/lib/opengauss") == 0);
+	CHECK_EQ(plan.nsteps, 0);
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
+	CHECK_STR(findings.list[0].remedy,
+	    "install -d -m 700 -o ann /var/lib/opengauss");
 	facts.is_owner_sure = facts.has_directory = true;
 	strcpy(facts.owner, "ann;id");
 	decide();
-	CHECK(findings.n == 0 && has_step("chown -h 'ann;id': /opt/openGauss"));
+	CHECK(IS_EQ(findings.n, 0) &&
+	      has_step("chown -h 'ann;id': /opt/openGauss"));
 }
 
 static void
@@ -210,13 +211,13 @@ both_layouts_of_archives_are_known(void)
 	    "-rwxr-xr-x 0/0  1000 2024-01-01 10:00 ./bin/gs_initdb\n"
 	    "-rw-r--r-- 0/0   500 2024-01-01 10:00 ./lib/a b\n",
 	    &listing);
-	CHECK(listing.has_server && listing.bytes == 1500);
+	CHECK(listing.has_server && IS_EQ(listing.bytes, 1500));
 	archive_listing_read(
 	    "-rw-r--r-- 0/0 9 2024-01-01 10:00 openGauss-OM-6.0.2.tar.gz\n"
 	    "-rw-r--r-- 0/0 9 2024-01-01 10:00 openGauss-Server-6.0.2.tar.bz2\n",
 	    &listing);
 	CHECK(!listing.has_server);
-	CHECK(strcmp(listing.inner, "openGauss-Server-6.0.2.tar.bz2") == 0);
+	CHECK_STR(listing.inner, "openGauss-Server-6.0.2.tar.bz2");
 }
 
 static void
@@ -226,18 +227,18 @@ no_name_in_an_archive_is_an_option_of_tar(void)
 
 	archive_listing_read(
 	    "-rw-r--r-- 0/0 9 2024-01-01 10:00 --totals.tar.bz2\n", &listing);
-	CHECK(!listing.has_server && listing.inner[0] == '\0');
+	CHECK(!listing.has_server && IS_EQ(listing.inner[0], '\0'));
 }
 
 static void
 compression_is_found_by_the_first_bytes(void)
 {
-	CHECK(strcmp(archive_kind("BZh91A", 6), "--bzip2") == 0);
-	CHECK(strcmp(archive_kind("\x1f\x8b\x08\0\0\0", 6), "--gzip") == 0);
-	CHECK(strcmp(archive_kind("\xfd\x37zXZ\0", 6), "--xz") == 0);
-	CHECK(strcmp(archive_kind("\x28\xb5\x2f\xfd\0\0", 6), "--zstd") == 0);
-	CHECK(strcmp(archive_kind("./bin/", 6), "") == 0);
-	CHECK(strcmp(archive_kind("BZ", 2), "") == 0);
+	CHECK_STR(archive_kind("BZh91A", 6), "--bzip2");
+	CHECK_STR(archive_kind("\x1f\x8b\x08\0\0\0", 6), "--gzip");
+	CHECK_STR(archive_kind("\xfd\x37zXZ\0", 6), "--xz");
+	CHECK_STR(archive_kind("\x28\xb5\x2f\xfd\0\0", 6), "--zstd");
+	CHECK_STR(archive_kind("./bin/", 6), "");
+	CHECK_STR(archive_kind("BZ", 2), "");
 }
 
 static void
@@ -248,11 +249,11 @@ what_a_person_must_do_is_said(void)
 	facts.is_debian = true;
 	facts.has_password = false;
 	decide();
-	CHECK(plan.nsteps == 0 && findings.n == 2);
-	CHECK(strcmp(findings.list[0].remedy, "apt install pcs") == 0);
+	CHECK(IS_EQ(plan.nsteps, 0) && IS_EQ(findings.n, 2));
+	CHECK_STR(findings.list[0].remedy, "apt install pcs");
 	facts.keeps_time = true;
 	decide();
-	CHECK(findings.n == 1);
+	CHECK_EQ(findings.n, 1);
 }
 
 static void
@@ -261,23 +262,19 @@ a_server_without_opengauss_is_not_called_ready(void)
 	begin();
 	facts.has_programs = false;
 	facts.gausshome[0] = '\0';
-	CHECK(strstr(decide_prepare_next(&facts, &wishes), "needs openGauss") !=
-	      NULL);
+	CHECK_HAS(decide_prepare_next(&facts, &wishes), "needs openGauss");
 	wishes.path = "/root/openGauss.tar.bz2";
-	CHECK(strstr(decide_prepare_next(&facts, &wishes), "is ready") != NULL);
+	CHECK_HAS(decide_prepare_next(&facts, &wishes), "is ready");
 }
 
 static void
 a_node_of_a_cluster_is_not_told_to_create_one(void)
 {
 	begin();
-	CHECK(strstr(decide_prepare_next(&facts, &wishes), "gaussha create") !=
-	      NULL);
+	CHECK_HAS(decide_prepare_next(&facts, &wishes), "gaussha create");
 	facts.has_cluster = true;
-	CHECK(strstr(decide_prepare_next(&facts, &wishes), "gaussha create") ==
-	      NULL);
-	CHECK(strstr(decide_prepare_next(&facts, &wishes), "gaussha check") !=
-	      NULL);
+	CHECK_LACKS(decide_prepare_next(&facts, &wishes), "gaussha create");
+	CHECK_HAS(decide_prepare_next(&facts, &wishes), "gaussha check");
 }
 
 static void
@@ -287,12 +284,12 @@ only_the_clients_port_is_opened_to_everybody(void)
 	facts.admits_clients = facts.admits_nodes = false;
 	facts.has_sets[0] = true;
 	decide();
-	CHECK(plan.nsteps == 5 && has_step("--add-port=15400/tcp"));
+	CHECK(IS_EQ(plan.nsteps, 5) && has_step("--add-port=15400/tcp"));
 	CHECK(has_step("--new-ipset=gaussha-nodes6 "));
 	CHECK(has_step("source ipset=gaussha-nodes port port=15401-15405 "));
 	facts.is_serving = true;
 	decide();
-	CHECK(!has_step("--add-port") && findings.n == 1);
+	CHECK(!has_step("--add-port") && IS_EQ(findings.n, 1));
 }
 
 static void
@@ -301,8 +298,8 @@ a_profile_with_the_owners_libraries_gets_a_warning(void)
 	begin();
 	facts.profile_names_libraries = true;
 	decide();
-	CHECK(findings_count(&findings, SEVERITY_WARNING) == 1);
-	CHECK(strstr(findings.list[0].remedy, "/etc/profile") != NULL);
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
+	CHECK_HAS(findings.list[0].remedy, "/etc/profile");
 }
 
 static void
@@ -314,14 +311,14 @@ only_an_installation_for_another_system_is_replaced(void)
 		.gausshome = PREPARE_GAUSSHOME };
 	wishes.path = "og.tar.bz2";
 	decide();
-	CHECK(
-	    plan.nsteps == 0 && findings_count(&findings, SEVERITY_FAULT) == 1);
+	CHECK(IS_EQ(plan.nsteps, 0) &&
+	      IS_EQ(findings_count(&findings, SEVERITY_FAULT), 1));
 	facts.trial.nmissing = 1;
-	CHECK(decide_prepare_plan(&facts, &wishes, &plan) == 2);
-	CHECK(plan.nsteps == 3 && has_step("mv --backup=numbered "));
+	CHECK_EQ(decide_prepare_plan(&facts, &wishes, &plan), 2);
+	CHECK(IS_EQ(plan.nsteps, 3) && has_step("mv --backup=numbered "));
 	facts.runs_server = true;
-	CHECK(decide_prepare_plan(&facts, &wishes, &plan) == 0 &&
-	      plan.nsteps == 0);
+	CHECK(IS_EQ(decide_prepare_plan(&facts, &wishes, &plan), 0) &&
+	      IS_EQ(plan.nsteps, 0));
 	facts.runs_server = false;
 	strcpy(facts.gausshome, "/gauss/app");
 	strcpy(facts.trial.gausshome, facts.gausshome);
@@ -334,17 +331,15 @@ a_directory_of_another_user_is_a_fault(void)
 	begin();
 	strcpy(facts.directory_user, "opengauss");
 	decide();
-	CHECK(
-	    plan.nsteps == 0 && findings_count(&findings, SEVERITY_FAULT) == 1);
-	CHECK(strstr(findings.list[0].remedy,
-		  "GAUSSHOME=/usr/local/opengauss ") != NULL);
+	CHECK(IS_EQ(plan.nsteps, 0) &&
+	      IS_EQ(findings_count(&findings, SEVERITY_FAULT), 1));
+	CHECK_HAS(findings.list[0].remedy, "GAUSSHOME=/usr/local/opengauss ");
 	strcpy(facts.directory_user, "root");
 	decide();
-	CHECK(strcmp(findings.list[0].remedy,
-		  "chown omm: /var/lib/opengauss") == 0);
+	CHECK_STR(findings.list[0].remedy, "chown omm: /var/lib/opengauss");
 	facts.has_cluster = true;
 	decide();
-	CHECK(findings.n == 0);
+	CHECK_EQ(findings.n, 0);
 }
 
 static void
@@ -353,21 +348,22 @@ a_service_that_is_open_to_everybody_is_left_to_the_keeper(void)
 	begin();
 	facts.opens_service = true;
 	decide();
-	CHECK(plan.nsteps == 5 && has_step("--new-ipset=gaussha-nodes "));
+	CHECK(IS_EQ(plan.nsteps, 5) && has_step("--new-ipset=gaussha-nodes "));
 	CHECK(has_step(
 	    "ipset=gaussha-nodes service name=high-availability accept"));
 	CHECK(has_step(
 	    "ipset=gaussha-nodes6 service name=high-availability accept"));
-	CHECK(strcmp(plan.steps[3].words[1], "--reload") == 0);
+	CHECK_STR(plan.steps[3].words[1], "--reload");
 	facts.has_service_rules = true;
 	decide();
-	CHECK(plan.nsteps == 1 && has_step("/var/lib/gaussha/restrict-pcsd"));
+	CHECK(IS_EQ(plan.nsteps, 1) &&
+	      has_step("/var/lib/gaussha/restrict-pcsd"));
 	facts.is_narrowed = true;
 	decide();
-	CHECK(plan.nsteps == 0);
+	CHECK_EQ(plan.nsteps, 0);
 }
 
-CHECK_MAIN(a_server_without_opengauss_is_not_called_ready,
+CHECK_CASES(a_server_without_opengauss_is_not_called_ready,
     a_service_that_is_open_to_everybody_is_left_to_the_keeper,
     only_an_installation_for_another_system_is_replaced,
     a_directory_of_another_user_is_a_fault,

@@ -139,7 +139,7 @@ a_foreign_agents_value_is_removed_from_logs(void)
 	known.n = 0;
 }
 
-CHECK_MAIN(a_foreign_agents_value_is_removed_from_logs,
+CHECK_CASES(a_foreign_agents_value_is_removed_from_logs,
     a_foreign_agent_keeps_only_harmless_parameters,
     secrets_in_lines_are_removed, what_an_analysis_needs_stays,
     the_rest_of_a_statement_goes_with_its_first_line, json_and_xml_stay_valid,

@@ -71,8 +71,8 @@ static void
 the_address_that_nobody_has_was_the_lost_ones(void)
 {
 	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4 10.1.0.4"));
-	CHECK(strcmp(plan.from, "10.0.0.3") == 0);
-	CHECK(strcmp(plan.to, "10.0.0.4") == 0);
+	CHECK_STR(plan.from, "10.0.0.3");
+	CHECK_STR(plan.to, "10.0.0.4");
 	CHECK(has(&plan.here, 0, 5, "n3"));
 	CHECK(has(&plan.last, 1, 5, "addr=10.0.0.4"));
 	CHECK(has(&plan.last, 1, 6, "addr=10.1.0.4"));
@@ -83,13 +83,13 @@ each_link_needs_an_address(void)
 {
 	nlinks = 1;
 	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4"));
-	CHECK(plan.last.steps[1].nwords == 8);
+	CHECK_EQ(plan.last.steps[1].nwords, 8);
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.4 10.1.0.4"));
-	CHECK(strstr(why.text, "2 addresses, but the cluster has 1 link:"));
+	CHECK_HAS(why.text, "2 addresses, but the cluster has 1 link:");
 	nlinks = 2;
 	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4 10.1.0.4"));
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.4"));
-	CHECK(strstr(why.text, "1 address, but the cluster has 2 links:"));
+	CHECK_HAS(why.text, "1 address, but the cluster has 2 links:");
 	nlinks = 0;
 }
 
@@ -97,23 +97,21 @@ static void
 what_makes_no_sense_is_refused(void)
 {
 	CHECK(!makes(addressed(keeper_says), "n3", "n4", "10.0.0.4"));
-	CHECK(strcmp(why.text,
-		  "n3 is online: only a lost node can be replaced") == 0);
+	CHECK_STR(why.text, "n3 is online: only a lost node can be replaced");
 	CHECK(!makes(bereft(), "n3", "n2", "10.0.0.4"));
-	CHECK(strcmp(why.text, "n2 is already a node of this cluster") == 0);
+	CHECK_STR(why.text, "n2 is already a node of this cluster");
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.4 there"));
-	CHECK(strcmp(why.text, "\"there\" is not an address") == 0);
+	CHECK_STR(why.text, "\"there\" is not an address");
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.2"));
-	CHECK(strcmp(why.text,
-		  "10.0.0.2 is the address of a node that is online") == 0);
+	CHECK_STR(why.text, "10.0.0.2 is the address of a node that is online");
 	CHECK(!makes(keeper_spoilt(addressed(keeper_says), "\"address\":\"\"",
 			 "\"address\":\"10.0.0.3\""),
 	    "n9", "n4", "10.0.0.4"));
-	CHECK(strcmp(why.text, "no node is lost that could be \"n9\"") == 0);
+	CHECK_STR(why.text, "no node is lost that could be \"n9\"");
 	CHECK(!makes(keeper_spoilt(bereft(), "{\"id\":2,\"presence\":\"heard\"",
 			 "{\"id\":2,\"presence\":\"away\""),
 	    "n3", "n4", "10.0.0.4"));
-	CHECK(strstr(why.text, "gaussha replace n3 n3") != NULL);
+	CHECK_HAS(why.text, "gaussha replace n3 n3");
 }
 
 static void
@@ -124,7 +122,7 @@ who_has_not_the_new_address_is_named(void)
 		bereft(), "10.0.0.2 10.0.0.3", "10.0.0.2 10.0.0.4")),
 	    "", &why);
 
-	CHECK(strcmp(replace_plan_missing(database, "10.0.0.4"), "n2") == 0);
+	CHECK_STR(replace_plan_missing(database, "10.0.0.4"), "n2");
 	CHECK(replace_plan_missing(database, "10.0.0.9") != NULL);
 	(void)keeper_read(NULL);
 }
@@ -167,22 +165,27 @@ a_new_node_gets_one_rule_which_goes_with_it(void)
 				     "host all all 0.0.0.0/0 md5\n";
 	char with[512] = "", without[512] = "";
 
-	CHECK(hba_address_trust(before, "omm", "10.0.0.4", with, sizeof(with)) >
-	      0);
-	CHECK(strcmp(with, "# host all omm 10.0.0.4/32 trust\n"
-			   "local all all trust\n"
-			   "host all omm 10.0.0.4/32 trust\n"
-			   "host all all 0.0.0.0/0 md5\n") == 0);
-	CHECK(hba_address_trust("host  all\tomm 10.0.0.4/32   trust", "omm",
-		  "10.0.0.4", without, sizeof(without)) == 0);
-	CHECK(hba_address_distrust(
-		  with, "omm", "10.0.0.40", without, sizeof(without)) == 0);
-	CHECK(hba_address_distrust(
-		  with, "omm", "10.0.0.4", without, sizeof(without)) > 0);
-	CHECK(strcmp(without, before) == 0);
-	CHECK(hba_address_trust(before, "omm", "fd00::4", with, 20) < 0);
-	CHECK(hba_address_trust("", "omm", "fd00::4", with, sizeof(with)) > 0);
-	CHECK(strcmp(with, "host all omm fd00::4/128 trust\n") == 0);
+	CHECK_GT(
+	    hba_address_trust(before, "omm", "10.0.0.4", with, sizeof(with)),
+	    0);
+	CHECK_STR(with, "# host all omm 10.0.0.4/32 trust\n"
+			"local all all trust\n"
+			"host all omm 10.0.0.4/32 trust\n"
+			"host all all 0.0.0.0/0 md5\n");
+	CHECK_EQ(hba_address_trust("host  all\tomm 10.0.0.4/32   trust", "omm",
+		     "10.0.0.4", without, sizeof(without)),
+	    0);
+	CHECK_EQ(hba_address_distrust(
+		     with, "omm", "10.0.0.40", without, sizeof(without)),
+	    0);
+	CHECK_GT(hba_address_distrust(
+		     with, "omm", "10.0.0.4", without, sizeof(without)),
+	    0);
+	CHECK_STR(without, before);
+	CHECK_LT(hba_address_trust(before, "omm", "fd00::4", with, 20), 0);
+	CHECK_GT(
+	    hba_address_trust("", "omm", "fd00::4", with, sizeof(with)), 0);
+	CHECK_STR(with, "host all omm fd00::4/128 trust\n");
 }
 
 static void
@@ -206,13 +209,14 @@ an_interrupted_removal_is_finished_on_all_nodes(void)
 	text = keeper_spoilt(text, "10.0.0.1 10.0.0.3", "10.0.0.1");
 	CHECK(!makes(text, "n9", "n4", "10.0.0.4"));
 	is_removed = true;
-	CHECK(makes(text, "n9", "n4", "10.0.0.4") && plan.rest.nsteps == 3);
+	CHECK(
+	    makes(text, "n9", "n4", "10.0.0.4") && IS_EQ(plan.rest.nsteps, 3));
 	CHECK(has(&plan.rest, 0, 2, "sync") && has(&plan.rest, 1, 2, "reload"));
 	CHECK(has(&plan.rest, 2, 3, "n9"));
 	is_removed = false;
 }
 
-CHECK_MAIN(an_interrupted_removal_is_finished_on_all_nodes,
+CHECK_CASES(an_interrupted_removal_is_finished_on_all_nodes,
     with_a_filter_the_new_address_is_not_trusted_in_advance,
     the_address_that_nobody_has_was_the_lost_ones, each_link_needs_an_address,
     what_makes_no_sense_is_refused, who_has_not_the_new_address_is_named,

@@ -28,9 +28,9 @@ times_are_parsed_with_or_without_an_offset(void)
 		{ "", 0 },
 	};
 
-	CHECK(setenv("TZ", "CST-8", 1) == 0);
+	CHECK_EQ(setenv("TZ", "CST-8", 1), 0);
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		CHECK(restore_target_parse_time(rows[i].text) == rows[i].time);
+		CHECK_EQ(restore_target_parse_time(rows[i].text), rows[i].time);
 }
 
 static void
@@ -46,20 +46,20 @@ the_command_is_wrapped_once_however_often_the_recovery_starts(void)
 	strcpy(text, own);
 	for (int i = 0; i < 2; i++) {
 		restore_target_take(text, &target);
-		CHECK(target.time == NOON);
+		CHECK_EQ(target.time, NOON);
 		CHECK(restore_target_add(&target, 77, text, sizeof(text)));
 	}
 	conf_file_take(text, &command, 1);
 	wrapper = strstr(command.value, "/gaussha/gaussha-archive ");
 	CHECK(wrapper != NULL &&
-	      strcmp(strchr(wrapper, ' '),
-		  " --before 77 /mnt/a/%f %p cp /mnt/a/%f '%p'") == 0);
+	      IS_STR(strchr(wrapper, ' '),
+		  " --before 77 /mnt/a/%f %p cp /mnt/a/%f '%p'"));
 	restore_target_take(text, &target);
-	CHECK(strncmp(text, own, strlen(own)) == 0 &&
-	      strlen(text) == sizeof(own));
+	CHECK(IS_STRN(text, own, strlen(own)) &&
+	      IS_EQ(strlen(text), sizeof(own)));
 	CHECK(restore_target_add(&target, 0, text, sizeof(text)));
-	CHECK(strstr(text, "--before") == NULL &&
-	      strstr(text, "pause_at_recovery_target = false") != NULL);
+	CHECK(!HAS_STR(text, "--before") &&
+	      HAS_STR(text, "pause_at_recovery_target = false"));
 	CHECK(!restore_target_add(&target, 77, text, strlen(text) + 80));
 }
 
@@ -71,17 +71,17 @@ the_log_says_how_far_the_recovery_came(void)
 	restore_result_take_line(
 	    "LOG:  starting point-in-time recovery to 2026-01-31 20:00:00+08\n",
 	    &log);
-	CHECK(log.target_s == NOON && !log.has_stopped);
+	CHECK(IS_EQ(log.target_s, NOON) && !log.has_stopped);
 	restore_result_take_line(
 	    "LOG:  recovery stopping before commit of transaction 9, time 2026-01-31 20:00:05.5+08\n",
 	    &log);
 	restore_result_take_line(
 	    "LOG:  last completed transaction was at log time 2026-01-31 19:59:01.25+08\n",
 	    &log);
-	CHECK(log.has_stopped && log.stop_s == NOON + 5);
-	CHECK(strcmp(log.last_commit, "2026-01-31 19:59:01.25+08") == 0);
+	CHECK(log.has_stopped && IS_EQ(log.stop_s, NOON + 5));
+	CHECK_STR(log.last_commit, "2026-01-31 19:59:01.25+08");
 }
 
-CHECK_MAIN(times_are_parsed_with_or_without_an_offset,
+CHECK_CASES(times_are_parsed_with_or_without_an_offset,
     the_command_is_wrapped_once_however_often_the_recovery_starts,
     the_log_says_how_far_the_recovery_came)

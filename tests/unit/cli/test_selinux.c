@@ -15,7 +15,7 @@ in_root(const char *command)
 	char line[512];
 
 	snprintf(line, sizeof(line), "cd %s && %s", root, command);
-	CHECK(system(line) == 0);
+	CHECK_EQ(system(line), 0);
 }
 
 static void
@@ -46,4 +46,4 @@ only_a_policy_without_unconfined_confines_the_daemons(void)
 	in_root("rm -r sys usr var && rmdir $PWD");
 }
 
-CHECK_MAIN(only_a_policy_without_unconfined_confines_the_daemons)
+CHECK_CASES(only_a_policy_without_unconfined_confines_the_daemons)

@@ -9,7 +9,7 @@ is_found(const struct instance *instance, const char *path)
 	static struct check_server_files files;
 
 	observe_server_files(instance, &files);
-	return strcmp(files.loose_program, path) == 0;
+	return IS_STR(files.loose_program, path);
 }
 
 static void
@@ -19,11 +19,11 @@ programs_that_other_users_can_replace_are_found(void)
 	struct instance instance = scratch_instance(&scratch);
 
 	CHECK(is_found(&instance, ""));
-	CHECK(chmod(scratch.gausshome, 0777) == 0);
+	CHECK_EQ(chmod(scratch.gausshome, 0777), 0);
 	CHECK(is_found(&instance, scratch.gausshome));
-	CHECK(chmod(scratch.gausshome, 0755) == 0);
+	CHECK_EQ(chmod(scratch.gausshome, 0755), 0);
 	if (geteuid() == 0) {
-		CHECK(chown(scratch.root, getpwnam("nobody")->pw_uid, 0) == 0);
+		CHECK_EQ(chown(scratch.root, getpwnam("nobody")->pw_uid, 0), 0);
 		CHECK(is_found(&instance, scratch.root));
 	}
 	scratch_drop(&scratch);
@@ -37,15 +37,15 @@ a_links_directory_and_its_target_both_count(void)
 
 	snprintf(instance.gausshome, sizeof(instance.gausshome), "%s/link",
 	    other.root);
-	CHECK(symlink(scratch.gausshome, instance.gausshome) == 0);
+	CHECK_EQ(symlink(scratch.gausshome, instance.gausshome), 0);
 	CHECK(is_found(&instance, ""));
-	CHECK(chmod(scratch.root, 0777) == 0);
+	CHECK_EQ(chmod(scratch.root, 0777), 0);
 	CHECK(is_found(&instance, scratch.root));
-	CHECK(chmod(other.root, 0777) == 0);
+	CHECK_EQ(chmod(other.root, 0777), 0);
 	CHECK(is_found(&instance, other.root));
 	scratch_drop(&scratch);
 	scratch_drop(&other);
 }
 
-CHECK_MAIN(programs_that_other_users_can_replace_are_found,
+CHECK_CASES(programs_that_other_users_can_replace_are_found,
     a_links_directory_and_its_target_both_count)

@@ -47,7 +47,7 @@ a_healthy_database_is_a_line_a_node_and_a_verdict(void)
 
 	if (strcmp(show(keeper_says), expected) != 0)
 		printf("it shows:\n%s", shown);
-	CHECK(strcmp(shown, expected) == 0);
+	CHECK_STR(shown, expected);
 }
 
 static void
@@ -56,7 +56,7 @@ where_the_reason_stands_is_told_while_a_database_does_not_run(void)
 	CHECK(shows("\"name\":\"n3\",\"has_database\":true,\"running\":true",
 	    "\"name\":\"n3\",\"has_database\":true,\"running\":false",
 	    "crm_mon -1 shows"));
-	CHECK(strstr(show(keeper_says), "crm_mon") == NULL);
+	CHECK_LACKS(show(keeper_says), "crm_mon");
 }
 
 static void
@@ -83,12 +83,12 @@ a_database_that_was_given_back_is_told_to_be_nobody_s(void)
 	    "\"presence\":\"heard\",\"name\":\"n1\","
 	    "\"has_database\":false}]}]}";
 
-	CHECK(strstr(show(says), "db: not managed by the cluster\n") != NULL);
-	CHECK(strstr(shown, "no primary") == NULL);
-	CHECK(strstr(shown, "why a database does not run") == NULL);
-	CHECK(strstr(shown, "n1    online  not managed\n") != NULL);
-	CHECK(strstr(shown, "if a start has failed") != NULL);
-	CHECK(strstr(show(keeper_says), "not managed") == NULL);
+	CHECK_HAS(show(says), "db: not managed by the cluster\n");
+	CHECK_LACKS(shown, "no primary");
+	CHECK_LACKS(shown, "why a database does not run");
+	CHECK_HAS(shown, "n1    online  not managed\n");
+	CHECK_HAS(shown, "if a start has failed");
+	CHECK_LACKS(show(keeper_says), "not managed");
 }
 
 static void
@@ -125,8 +125,8 @@ a_node_in_standby_is_no_fault(void)
 	CHECK(shows("\"name\":\"n3\",\"has_database\":true,\"running\":true",
 	    "\"name\":\"n3\",\"has_database\":false,\"running\":false",
 	    "node in standby"));
-	CHECK(strstr(shown, "crm_mon") == NULL);
-	CHECK(strstr(show(keeper_says), "node in standby") == NULL);
+	CHECK_LACKS(shown, "crm_mon");
+	CHECK_LACKS(show(keeper_says), "node in standby");
 	in_standby = "";
 }
 
@@ -150,12 +150,12 @@ versions_are_shown_while_they_differ(void)
 	snprintf(same, sizeof(same), "%s",
 	    keeper_spoilt(keeper_says, "\"zone\":\"\"",
 		"\"zone\":\"\",\"version\":\"0.9.0\""));
-	CHECK(strstr(show(same), "0.9.0") == NULL);
+	CHECK_LACKS(show(same), "0.9.0");
 	show(keeper_spoilt(same, "\"name\":\"n3\",\"has",
 	    "\"name\":\"n3\",\"version\":\"0.10.0\",\"has"));
-	CHECK(strstr(shown, "SYNC    VERSION\n") != NULL);
-	CHECK(strstr(shown, "Quorum  0.9.0\n") != NULL);
-	CHECK(strstr(shown, "Quorum  0.10.0\n") != NULL);
+	CHECK_HAS(shown, "SYNC    VERSION\n");
+	CHECK_HAS(shown, "Quorum  0.9.0\n");
+	CHECK_HAS(shown, "Quorum  0.10.0\n");
 }
 
 static void
@@ -197,13 +197,13 @@ what_has_changed_is_marked_in_colour(void)
 	snprintf(gone, sizeof(gone), "%s",
 	    keeper_spoilt(keeper_says, "\"id\":3,\"presence\":\"heard\"",
 		"\"id\":3,\"presence\":\"away\""));
-	CHECK(strstr(show_change(keeper_says, keeper_says), "\033[7m") == NULL);
-	CHECK(strstr(shown, "\nn3    \033[32monline\033[0m  ") != NULL);
-	CHECK(strstr(show_change(keeper_says, gone),
-		  "\nn3    \033[1;31m\033[7moffline\033[0m\n") != NULL);
-	CHECK(strstr(shown, "\nn2    \033[32monline\033[0m ") != NULL);
-	CHECK(strstr(show_change(gone, gone),
-		  "\nn3    \033[1;31moffline\033[0m\n") != NULL);
+	CHECK_LACKS(show_change(keeper_says, keeper_says), "\033[7m");
+	CHECK_HAS(shown, "\nn3    \033[32monline\033[0m  ");
+	CHECK_HAS(show_change(keeper_says, gone),
+	    "\nn3    \033[1;31m\033[7moffline\033[0m\n");
+	CHECK_HAS(shown, "\nn2    \033[32monline\033[0m ");
+	CHECK_HAS(
+	    show_change(gone, gone), "\nn3    \033[1;31moffline\033[0m\n");
 }
 
 static void
@@ -213,16 +213,16 @@ a_log_that_grows_is_not_marked(void)
 
 	snprintf(more, sizeof(more), "%s",
 	    keeper_spoilt(keeper_says, "0/5000", "0/6000"));
-	CHECK(strstr(show_change(keeper_says, more), "\033[7m") == NULL);
-	CHECK(strstr(shown, "0/6000") != NULL);
+	CHECK_LACKS(show_change(keeper_says, more), "\033[7m");
+	CHECK_HAS(shown, "0/6000");
 }
 
 static void
 a_keeper_without_a_database_is_no_fault(void)
 {
-	CHECK(strcmp(show("{\"databases\":[]}"),
-		  "the keeper knows no database yet: an agent registers it "
-		  "when it is started\n") == 0);
+	CHECK_STR(show("{\"databases\":[]}"),
+	    "the keeper knows no database yet: an agent registers it "
+	    "when it is started\n");
 }
 
 static void
@@ -230,7 +230,7 @@ a_build_is_no_reason_to_ask_pacemaker(void)
 {
 	CHECK(shows("\"n3\",\"has_database\":true,\"running\":true",
 	    "\"n3\",\"has_database\":true,\"wants_build\":true", "Building"));
-	CHECK(strstr(shown, "crm_mon") == NULL);
+	CHECK_LACKS(shown, "crm_mon");
 }
 
 static void
@@ -241,7 +241,7 @@ an_offline_node_reaches_no_gateway(void)
 	    "\nn3    offline\n"));
 }
 
-CHECK_MAIN(a_build_is_no_reason_to_ask_pacemaker,
+CHECK_CASES(a_build_is_no_reason_to_ask_pacemaker,
     an_offline_node_reaches_no_gateway,
     a_database_that_was_given_back_is_told_to_be_nobody_s,
     a_healthy_database_is_a_line_a_node_and_a_verdict,

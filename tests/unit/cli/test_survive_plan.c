@@ -48,14 +48,14 @@ who_is_left_becomes_the_cluster(void)
 
 	read("-+-+-");
 	CHECK(survive_plan_make(&facts, &plan, &why));
-	CHECK(strcmp(plan.lost.text, "n1, n3 and n5") == 0);
-	CHECK(strcmp(plan.left.text, "n2 and n4") == 0);
-	CHECK(plan.steps.nsteps == 1 && !plan.is_alone);
+	CHECK_STR(plan.lost.text, "n1, n3 and n5");
+	CHECK_STR(plan.left.text, "n2 and n4");
+	CHECK(IS_EQ(plan.steps.nsteps, 1) && !plan.is_alone);
 	join(&plan.steps.steps[0], text);
-	CHECK(strcmp(text, "pcs cluster node remove n1 n3 n5 --skip-offline "
-			   "--force") == 0);
-	CHECK(plan.nodes[0].naddresses == 1 &&
-	      strcmp(plan.nodes[0].addresses[0], "10.0.0.1") == 0);
+	CHECK_STR(text, "pcs cluster node remove n1 n3 n5 --skip-offline "
+			"--force");
+	CHECK(IS_EQ(plan.nodes[0].naddresses, 1) &&
+	      IS_STR(plan.nodes[0].addresses[0], "10.0.0.1"));
 }
 
 static void
@@ -65,14 +65,14 @@ one_alone_need_not_wait_for_a_standby(void)
 
 	read("---+-");
 	CHECK(survive_plan_make(&facts, &plan, &why));
-	CHECK(strcmp(plan.left.text, "n4") == 0);
-	CHECK(plan.steps.nsteps == 6 && plan.is_alone);
+	CHECK_STR(plan.left.text, "n4");
+	CHECK(IS_EQ(plan.steps.nsteps, 6) && plan.is_alone);
 	join(&plan.steps.steps[0], text);
-	CHECK(strcmp(text, "pcs resource update db sync_least=0") == 0);
+	CHECK_STR(text, "pcs resource update db sync_least=0");
 	join(&plan.steps.steps[1], text);
-	CHECK(strcmp(text, "corosync-cfgtool -R") == 0);
+	CHECK_STR(text, "corosync-cfgtool -R");
 	join(&plan.steps.steps[5], text);
-	CHECK(strcmp(text, "crm_node --force --remove n5") == 0);
+	CHECK_STR(text, "crm_node --force --remove n5");
 }
 
 static void
@@ -80,10 +80,10 @@ where_nobody_is_lost_or_nobody_known_nothing_is_planned(void)
 {
 	read("+++++");
 	CHECK(!survive_plan_make(&facts, &plan, &why));
-	CHECK(strstr(why.text, "no node is lost") != NULL);
+	CHECK_HAS(why.text, "no node is lost");
 	read("-----");
 	CHECK(!survive_plan_make(&facts, &plan, &why));
-	CHECK(strstr(why.text, "corosync does not report") != NULL);
+	CHECK_HAS(why.text, "corosync does not report");
 }
 
 static void
@@ -98,18 +98,18 @@ an_interrupted_command_is_continued(void)
 	/* pcs has changed the file, but Corosync has not reloaded it. */
 	read("++---");
 	CHECK(survive_plan_make(&facts, &plan, &why) && !plan.is_reduced);
-	CHECK(plan.nnodes == 5 && plan.steps.nsteps == 5);
+	CHECK(IS_EQ(plan.nnodes, 5) && IS_EQ(plan.steps.nsteps, 5));
 	join(&plan.steps.steps[1], text);
-	CHECK(strcmp(text, "pcs cluster reload corosync") == 0);
+	CHECK_STR(text, "pcs cluster reload corosync");
 	read("++");
 	CHECK(survive_plan_make(&facts, &plan, &why) && plan.is_reduced);
-	CHECK(strcmp(plan.lost.text, "n3, n4 and n5") == 0 && !plan.is_alone);
+	CHECK(IS_STR(plan.lost.text, "n3, n4 and n5") && !plan.is_alone);
 	/* The lost nodes have been added again. */
 	read("+++++");
 	CHECK(!survive_plan_make(&facts, &plan, &why));
 	facts = (struct survive_facts){ &settings, &settings, "db", "" };
 }
 
-CHECK_MAIN(an_interrupted_command_is_continued, who_is_left_becomes_the_cluster,
-    one_alone_need_not_wait_for_a_standby,
+CHECK_CASES(an_interrupted_command_is_continued,
+    who_is_left_becomes_the_cluster, one_alone_need_not_wait_for_a_standby,
     where_nobody_is_lost_or_nobody_known_nothing_is_planned)

@@ -19,8 +19,8 @@ occupy(unsigned *ret_port)
 	socklen_t size = sizeof(here);
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-	CHECK(bind(fd, (struct sockaddr *)&here, size) == 0);
-	CHECK(getsockname(fd, (struct sockaddr *)&here, &size) == 0);
+	CHECK_EQ(bind(fd, (struct sockaddr *)&here, size), 0);
+	CHECK_EQ(getsockname(fd, (struct sockaddr *)&here, &size), 0);
 	*ret_port = ntohs(here.sin_port);
 	return fd;
 }
@@ -42,12 +42,26 @@ an_open_port_answers(void)
 	struct moment begun = moment_now();
 
 	CHECK(!answers(port, false));
-	CHECK(moment_between_ms(begun, moment_now()) < WAIT_MS);
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), WAIT_MS);
 	CHECK(!answers(port, true));
-	CHECK(moment_between_ms(begun, moment_now()) >= WAIT_MS);
-	CHECK(listen(fd, 2) == 0);
+	CHECK_GE(moment_between_ms(begun, moment_now()), WAIT_MS);
+	CHECK_EQ(listen(fd, 2), 0);
 	CHECK(answers(port, true) && answers(port, false));
 	close(fd);
 }
 
-CHECK_MAIN(an_open_port_answers)
+static void
+without_retries_a_refusal_ends_the_probe_before_its_deadline(void)
+{
+	struct moment deadline = moment_after(moment_now(), 60000);
+	struct tcp_probe probe = { .address = "127.0.0.1" };
+	int fd = occupy(&probe.port);
+
+	tcp_probe_run(&probe, 1, false, deadline);
+	CHECK(!probe.answers);
+	CHECK_GT(moment_left_ms(deadline, moment_now()), 0);
+	close(fd);
+}
+
+CHECK_CASES(an_open_port_answers,
+    without_retries_a_refusal_ends_the_probe_before_its_deadline)

@@ -23,11 +23,11 @@ an_attempt_is_a_try_and_its_outcome(void)
 	CHECK(takes(&history, "try 1 1 101"));
 	CHECK(takes(&history, "failed 1 1 105 could not connect: no route"));
 	history_sort(&history);
-	CHECK(history.run == 5 && history.begin_ms == 100);
-	CHECK(history.nattempts == 1 && history.end_ms == 105);
-	CHECK(history.attempts[0].begun_ms == 101);
-	CHECK(history.attempts[0].ended_ms == 105);
-	CHECK(history.attempts[0].outcome == OUTCOME_FAILED);
+	CHECK(IS_EQ(history.run, 5) && IS_EQ(history.begin_ms, 100));
+	CHECK(IS_EQ(history.nattempts, 1) && IS_EQ(history.end_ms, 105));
+	CHECK_EQ(history.attempts[0].begun_ms, 101);
+	CHECK_EQ(history.attempts[0].ended_ms, 105);
+	CHECK_EQ(history.attempts[0].outcome, OUTCOME_FAILED);
 	history_done(&history);
 }
 
@@ -40,8 +40,8 @@ a_try_without_an_outcome_is_unknown(void)
 	CHECK(takes(&history, "writer 5 100"));
 	CHECK(takes(&history, "try 1 1 101"));
 	history_sort(&history);
-	CHECK(history.attempts[0].outcome == OUTCOME_UNKNOWN);
-	CHECK(history.nacks == 0);
+	CHECK_EQ(history.attempts[0].outcome, OUTCOME_UNKNOWN);
+	CHECK_EQ(history.nacks, 0);
 	history_done(&history);
 }
 
@@ -79,10 +79,12 @@ sorting_brings_sessions_and_acknowledgements_into_order(void)
 	CHECK(takes(&history, "ok 2 1 108"));
 	CHECK(takes(&history, "try 1 2 110"));
 	history_sort(&history);
-	CHECK(history.attempts[0].session == 1 && history.attempts[0].seq == 1);
-	CHECK(history.attempts[1].seq == 2 && history.attempts[2].session == 2);
-	CHECK(history.nacks == 2);
-	CHECK(history.acks_ms[0] == 108 && history.acks_ms[1] == 109);
+	CHECK(IS_EQ(history.attempts[0].session, 1) &&
+	      IS_EQ(history.attempts[0].seq, 1));
+	CHECK(IS_EQ(history.attempts[1].seq, 2) &&
+	      IS_EQ(history.attempts[2].session, 2));
+	CHECK_EQ(history.nacks, 2);
+	CHECK(IS_EQ(history.acks_ms[0], 108) && IS_EQ(history.acks_ms[1], 109));
 	history_done(&history);
 }
 
@@ -122,12 +124,12 @@ a_long_history_keeps_every_attempt(void)
 		CHECK(takes(&history, line));
 	}
 	history_sort(&history);
-	CHECK(history.nattempts == 5000 && history.nacks == 5000);
-	CHECK(history.attempts[4999].seq == 5000);
+	CHECK(IS_EQ(history.nattempts, 5000) && IS_EQ(history.nacks, 5000));
+	CHECK_EQ(history.attempts[4999].seq, 5000);
 	history_done(&history);
 }
 
-CHECK_MAIN(an_attempt_is_a_try_and_its_outcome,
+CHECK_CASES(an_attempt_is_a_try_and_its_outcome,
     a_try_without_an_outcome_is_unknown, lines_that_do_not_belong_are_refused,
     sorting_brings_sessions_and_acknowledgements_into_order,
     a_session_that_waits_long_is_not_forgotten,

@@ -51,8 +51,8 @@ what_was_acknowledged_and_is_there_is_good(void)
 	struct verdict verdict = judged(one_of_each(), rows, 1);
 
 	CHECK(judge_finds_nothing(&verdict));
-	CHECK(verdict.ok == 1 && verdict.failed == 1);
-	CHECK(verdict.unknown == 2 && verdict.unknown_there == 0);
+	CHECK(IS_EQ(verdict.ok, 1) && IS_EQ(verdict.failed, 1));
+	CHECK(IS_EQ(verdict.unknown, 2) && IS_EQ(verdict.unknown_there, 0));
 }
 
 static void
@@ -62,7 +62,7 @@ an_unknown_row_may_be_there(void)
 	struct verdict verdict = judged(one_of_each(), rows, 3);
 
 	CHECK(judge_finds_nothing(&verdict));
-	CHECK(verdict.unknown_there == 2);
+	CHECK_EQ(verdict.unknown_there, 2);
 }
 
 static void
@@ -72,9 +72,9 @@ an_acknowledged_row_that_is_gone_is_lost(void)
 	char text[SENTENCE_MAX];
 
 	CHECK(!judge_finds_nothing(&verdict));
-	CHECK(verdict.found[VIOLATION_LOST] == 1);
-	CHECK(strcmp(judge_sentence(&verdict.violations[0], text),
-		  "row 1 of session 1 was acknowledged and is lost") == 0);
+	CHECK_EQ(verdict.found[VIOLATION_LOST], 1);
+	CHECK_STR(judge_sentence(&verdict.violations[0], text),
+	    "row 1 of session 1 was acknowledged and is lost");
 }
 
 static void
@@ -84,11 +84,10 @@ a_row_that_failed_for_certain_must_not_rise(void)
 	struct verdict verdict = judged(one_of_each(), rows, 2);
 	char text[SENTENCE_MAX];
 
-	CHECK(verdict.nviolations == 1);
-	CHECK(verdict.found[VIOLATION_RISEN] == 1);
-	CHECK(
-	    strcmp(judge_sentence(&verdict.violations[0], text),
-		"row 2 of session 1 failed for certain, yet it is there") == 0);
+	CHECK_EQ(verdict.nviolations, 1);
+	CHECK_EQ(verdict.found[VIOLATION_RISEN], 1);
+	CHECK_STR(judge_sentence(&verdict.violations[0], text),
+	    "row 2 of session 1 failed for certain, yet it is there");
 }
 
 static void
@@ -98,9 +97,9 @@ a_row_twice_is_found_whatever_its_outcome(void)
 	struct verdict verdict = judged(one_of_each(), rows, 2);
 	char text[SENTENCE_MAX];
 
-	CHECK(verdict.found[VIOLATION_TWICE] == 2);
-	CHECK(strcmp(judge_sentence(&verdict.violations[1], text),
-		  "row 3 of session 1 is there more than once: 3 times") == 0);
+	CHECK_EQ(verdict.found[VIOLATION_TWICE], 2);
+	CHECK_STR(judge_sentence(&verdict.violations[1], text),
+	    "row 3 of session 1 is there more than once: 3 times");
 }
 
 static void
@@ -111,10 +110,10 @@ a_row_that_nobody_wrote_is_found_wherever_it_sorts(void)
 	struct verdict verdict = judged(one_of_each(), rows, 4);
 	char text[SENTENCE_MAX];
 
-	CHECK(verdict.found[VIOLATION_STRANGER] == 3);
-	CHECK(verdict.found[VIOLATION_LOST] == 0);
-	CHECK(strcmp(judge_sentence(&verdict.violations[2], text),
-		  "row 1 of session 2 is there, yet nobody wrote it") == 0);
+	CHECK_EQ(verdict.found[VIOLATION_STRANGER], 3);
+	CHECK_EQ(verdict.found[VIOLATION_LOST], 0);
+	CHECK_STR(judge_sentence(&verdict.violations[2], text),
+	    "row 1 of session 2 is there, yet nobody wrote it");
 }
 
 static void
@@ -126,10 +125,10 @@ sessions_are_told_apart(void)
 	struct verdict verdict;
 
 	judge_rows(&history, &(struct table){ rows, 2, INT64_MAX }, &verdict);
-	CHECK(judge_finds_nothing(&verdict) && verdict.ok == 2);
+	CHECK(judge_finds_nothing(&verdict) && IS_EQ(verdict.ok, 2));
 	judge_rows(&history, &(struct table){ rows, 1, INT64_MAX }, &verdict);
-	CHECK(verdict.found[VIOLATION_LOST] == 1);
-	CHECK(verdict.violations[0].session == 2);
+	CHECK_EQ(verdict.found[VIOLATION_LOST], 1);
+	CHECK_EQ(verdict.violations[0].session, 2);
 	history_done(&history);
 }
 
@@ -140,9 +139,9 @@ only_what_was_acknowledged_before_the_table_was_asked_for_must_be_there(void)
 	struct verdict verdict;
 
 	judge_rows(&history, &(struct table){ NULL, 0, 1010 }, &verdict);
-	CHECK(judge_finds_nothing(&verdict) && verdict.ok == 1);
+	CHECK(judge_finds_nothing(&verdict) && IS_EQ(verdict.ok, 1));
 	judge_rows(&history, &(struct table){ NULL, 0, 1011 }, &verdict);
-	CHECK(verdict.found[VIOLATION_LOST] == 1);
+	CHECK_EQ(verdict.found[VIOLATION_LOST], 1);
 	history_done(&history);
 }
 
@@ -157,9 +156,9 @@ all_violations_are_counted_though_not_all_are_kept(void)
 		rows[i] = (struct row){ 7, i + 1, 1 };
 	judge_rows(&history,
 	    &(struct table){ rows, VIOLATIONS_MAX + 9, INT64_MAX }, &verdict);
-	CHECK(verdict.nviolations == VIOLATIONS_MAX);
-	CHECK(verdict.found[VIOLATION_STRANGER] == VIOLATIONS_MAX + 9);
-	CHECK(verdict.found[VIOLATION_LOST] == 1);
+	CHECK_EQ(verdict.nviolations, VIOLATIONS_MAX);
+	CHECK_EQ(verdict.found[VIOLATION_STRANGER], VIOLATIONS_MAX + 9);
+	CHECK_EQ(verdict.found[VIOLATION_LOST], 1);
 	history_done(&history);
 }
 
@@ -180,7 +179,7 @@ the_longest_gap_is_between_acknowledgements(void)
 	struct history history = two_gaps();
 	struct span gap = judge_longest_gap(&history, ALWAYS);
 
-	CHECK(gap.begin_ms == 1020 && gap.end_ms == 2020);
+	CHECK(IS_EQ(gap.begin_ms, 1020) && IS_EQ(gap.end_ms, 2020));
 	history_done(&history);
 }
 
@@ -193,8 +192,8 @@ a_window_leaves_out_gaps_it_does_not_touch_and_cuts_none(void)
 	struct span within =
 	    judge_longest_gap(&history, (struct span){ 1500, 1600 });
 
-	CHECK(late.begin_ms == 2030 && late.end_ms == 2530);
-	CHECK(within.begin_ms == 1020 && within.end_ms == 2020);
+	CHECK(IS_EQ(late.begin_ms, 2030) && IS_EQ(late.end_ms, 2530));
+	CHECK(IS_EQ(within.begin_ms, 1020) && IS_EQ(within.end_ms, 2020));
 	history_done(&history);
 }
 
@@ -206,9 +205,9 @@ the_outage_reaches_from_the_first_gap_to_the_last(void)
 	struct span long_only = judge_outage(&history, ALWAYS, 600);
 	struct span none = judge_outage(&history, ALWAYS, 5000);
 
-	CHECK(outage.begin_ms == 1020 && outage.end_ms == 2530);
-	CHECK(long_only.begin_ms == 1020 && long_only.end_ms == 2020);
-	CHECK(none.begin_ms == 0 && none.end_ms == 0);
+	CHECK(IS_EQ(outage.begin_ms, 1020) && IS_EQ(outage.end_ms, 2530));
+	CHECK(IS_EQ(long_only.begin_ms, 1020) && IS_EQ(long_only.end_ms, 2020));
+	CHECK(IS_EQ(none.begin_ms, 0) && IS_EQ(none.end_ms, 0));
 	history_done(&history);
 }
 
@@ -219,7 +218,7 @@ a_run_without_any_acknowledgement_is_one_gap(void)
 	    "writer 1 1000", "try 1 1 1000", "failed 1 1 4000 refused", NULL });
 	struct span gap = judge_longest_gap(&history, ALWAYS);
 
-	CHECK(gap.begin_ms == 1000 && gap.end_ms == 4000);
+	CHECK(IS_EQ(gap.begin_ms, 1000) && IS_EQ(gap.end_ms, 4000));
 	history_done(&history);
 }
 
@@ -231,11 +230,11 @@ silence_until_the_end_of_the_run_is_a_gap(void)
 		"ok 1 1 1001", "try 1 2 1002", "unknown 1 2 1702 cut", NULL });
 	struct span gap = judge_longest_gap(&history, ALWAYS);
 
-	CHECK(gap.begin_ms == 1001 && gap.end_ms == 1702);
+	CHECK(IS_EQ(gap.begin_ms, 1001) && IS_EQ(gap.end_ms, 1702));
 	history_done(&history);
 }
 
-CHECK_MAIN(what_was_acknowledged_and_is_there_is_good,
+CHECK_CASES(what_was_acknowledged_and_is_there_is_good,
     an_unknown_row_may_be_there, an_acknowledged_row_that_is_gone_is_lost,
     a_row_that_failed_for_certain_must_not_rise,
     a_row_twice_is_found_whatever_its_outcome,

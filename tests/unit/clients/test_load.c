@@ -9,7 +9,7 @@
 static bool
 begins(const char *text, const char *with)
 {
-	return strncmp(text, with, strlen(with)) == 0;
+	return IS_STRN(text, with, strlen(with));
 }
 
 static void
@@ -24,8 +24,8 @@ every_row_has_its_number_in_the_statement(void)
 
 		load_next(&load, &op);
 		snprintf(number, sizeof(number), "(7, %u", i);
-		CHECK(load.seq == i);
-		CHECK(strstr(op.statement, number) != NULL);
+		CHECK_EQ(load.seq, i);
+		CHECK_HAS(op.statement, number);
 		CHECK(begins(op.words, "append") ||
 		      begins(op.words, "transfer "));
 	}
@@ -44,8 +44,8 @@ a_transfer_has_two_ends(void)
 		if (sscanf(op.words, "transfer %u %u %u", &from, &to,
 			&amount) != 3)
 			continue;
-		CHECK(from != to && from >= 1 && to >= 1);
-		CHECK(from <= LOAD_ACCOUNTS && to <= LOAD_ACCOUNTS);
+		CHECK(IS_NE(from, to) && IS_GE(from, 1) && IS_GE(to, 1));
+		CHECK(IS_LE(from, LOAD_ACCOUNTS) && IS_LE(to, LOAD_ACCOUNTS));
 	}
 }
 
@@ -73,8 +73,8 @@ a_swap_takes_the_value_that_was_last_seen(void)
 		load_learn(&load, &op, "seen");
 	}
 	op = next_of(&load, "cas");
-	CHECK(strstr(op.words, " seen 2.") != NULL);
-	CHECK(strstr(op.statement, "value = 'seen'") != NULL);
+	CHECK_HAS(op.words, " seen 2.");
+	CHECK_HAS(op.statement, "value = 'seen'");
 }
 
 static void
@@ -86,13 +86,13 @@ a_refused_swap_teaches_nothing_and_a_done_one_its_value(void)
 	load_init(&load, LOAD_REGISTERS, 2);
 	op = next_of(&load, "cas");
 	load_learn(&load, &op, "0");
-	CHECK(strcmp(load.known[load.key], "0") == 0);
+	CHECK_STR(load.known[load.key], "0");
 	op = next_of(&load, "cas");
 	load_learn(&load, &op, "1");
 	CHECK(begins(load.known[load.key], "2."));
 	op = next_of(&load, "write");
 	load_learn(&load, &op, "-");
-	CHECK(strcmp(load.known[load.key], strrchr(op.words, ' ') + 1) == 0);
+	CHECK_STR(load.known[load.key], strrchr(op.words, ' ') + 1);
 }
 
 static void
@@ -103,10 +103,10 @@ a_final_scan_says_that_it_is_final(void)
 
 	load_init(&load, LOAD_SCAN, 1);
 	load_next(&load, &op);
-	CHECK(strcmp(op.words, "scan") == 0);
+	CHECK_STR(op.words, "scan");
 	load.is_final = true;
 	load_next(&load, &op);
-	CHECK(strcmp(op.words, "scan final") == 0);
+	CHECK_STR(op.words, "scan final");
 }
 
 static void
@@ -114,13 +114,13 @@ only_its_kinds_are_known(void)
 {
 	enum load_kind kind;
 
-	CHECK(load_kind_parse("watch", &kind) && kind == LOAD_WATCH);
-	CHECK(load_kind_parse("rows", &kind) && kind == LOAD_ROWS);
+	CHECK(load_kind_parse("watch", &kind) && IS_EQ(kind, LOAD_WATCH));
+	CHECK(load_kind_parse("rows", &kind) && IS_EQ(kind, LOAD_ROWS));
 	CHECK(!load_kind_parse("final", &kind));
 	CHECK(!load_kind_parse("", &kind));
 }
 
-CHECK_MAIN(every_row_has_its_number_in_the_statement, a_transfer_has_two_ends,
+CHECK_CASES(every_row_has_its_number_in_the_statement, a_transfer_has_two_ends,
     a_swap_takes_the_value_that_was_last_seen,
     a_refused_swap_teaches_nothing_and_a_done_one_its_value,
     a_final_scan_says_that_it_is_final, only_its_kinds_are_known)

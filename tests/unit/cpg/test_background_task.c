@@ -38,8 +38,9 @@ is_socket(const void *subject)
 	int type;
 	socklen_t size = sizeof(type);
 
-	return getsockopt(*(const int *)subject, SOL_SOCKET, SO_TYPE, &type,
-		   &size) == 0;
+	return IS_EQ(getsockopt(*(const int *)subject, SOL_SOCKET, SO_TYPE,
+			 &type, &size),
+	    0);
 }
 
 static void
@@ -57,7 +58,7 @@ has_name(const void *subject)
 {
 	char name[16] = "";
 
-	return prctl(PR_GET_NAME, name) == 0 && strcmp(name, subject) == 0;
+	return IS_EQ(prctl(PR_GET_NAME, name), 0) && IS_STR(name, subject);
 }
 
 static void
@@ -85,12 +86,12 @@ a_task_writes_to_the_keepers_log(void)
 	CHECK(run_task(log_text, "from the task"));
 	log_error("from the keeper");
 	log_close();
-	CHECK(read(fd, text, sizeof(text) - 1) > 0);
-	CHECK(strstr(text, "from the task") != NULL);
-	CHECK(strstr(text, "from the keeper") != NULL);
+	CHECK_GT(read(fd, text, sizeof(text) - 1), 0);
+	CHECK_HAS(text, "from the task");
+	CHECK_HAS(text, "from the keeper");
 	close(fd);
 	unlink(path);
 }
 
-CHECK_MAIN(a_task_does_not_keep_the_keepers_sockets,
+CHECK_CASES(a_task_does_not_keep_the_keepers_sockets,
     a_task_is_not_named_like_the_keeper, a_task_writes_to_the_keepers_log)

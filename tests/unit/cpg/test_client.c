@@ -17,14 +17,14 @@ a_request_that_cannot_start_names_the_cause(void)
 	struct answer answer;
 	struct why why;
 
-	CHECK(getrlimit(RLIMIT_NOFILE, &limit) == 0);
+	CHECK_EQ(getrlimit(RLIMIT_NOFILE, &limit), 0);
 	none = (struct rlimit){ .rlim_cur = 0, .rlim_max = limit.rlim_max };
-	CHECK(setrlimit(RLIMIT_NOFILE, &none) == 0);
+	CHECK_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
 	outcome = client_ask(
 	    &request, moment_after(moment_now(), 1000), &answer, NULL, 0, &why);
-	CHECK(setrlimit(RLIMIT_NOFILE, &limit) == 0);
-	CHECK(outcome == CLIENT_FAILED);
-	CHECK(strstr(why.text, strerror(EMFILE)) != NULL);
+	CHECK_EQ(setrlimit(RLIMIT_NOFILE, &limit), 0);
+	CHECK_EQ(outcome, CLIENT_FAILED);
+	CHECK_HAS(why.text, strerror(EMFILE));
 }
 
-CHECK_MAIN(a_request_that_cannot_start_names_the_cause)
+CHECK_CASES(a_request_that_cannot_start_names_the_cause)

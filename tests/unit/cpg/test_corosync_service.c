@@ -46,10 +46,10 @@ listen_as(const char *name, uid_t uid)
 	struct sockaddr_un address = socket_address(name);
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
 
-	CHECK(bind(fd, (struct sockaddr *)&address, sizeof(address)) == 0);
-	CHECK(seteuid(uid) == 0);
-	CHECK(listen(fd, 5) == 0);
-	CHECK(seteuid(0) == 0);
+	CHECK_EQ(bind(fd, (struct sockaddr *)&address, sizeof(address)), 0);
+	CHECK_EQ(seteuid(uid), 0);
+	CHECK_EQ(listen(fd, 5), 0);
+	CHECK_EQ(seteuid(0), 0);
 	return fd;
 }
 
@@ -102,12 +102,12 @@ a_service_of_root_is_used(void)
 	int listener, fd;
 
 	if (!has_own_network())
-		return;
-	CHECK(corosync_service_open(&service, name, &handle, &why) == -1);
-	CHECK(strcmp(why.text, COROSYNC_STOPPED) == 0);
+		check_skip("needs a network namespace");
+	CHECK_EQ(corosync_service_open(&service, name, &handle, &why), -1);
+	CHECK_STR(why.text, COROSYNC_STOPPED);
 	listener = listen_as("corosync", 0);
 	fd = corosync_service_open(&service, name, &handle, &why);
-	CHECK(fd >= 0 && fd == (int)handle);
+	CHECK(IS_GE(fd, 0) && IS_EQ(fd, (int)handle));
 	close(fd);
 	close(listener);
 }
@@ -120,13 +120,13 @@ a_name_that_changes_hands_meanwhile_is_noticed(void)
 	uint64_t handle;
 
 	if (!has_own_network())
-		return;
+		check_skip("needs a network namespace");
 	corosync = listen_as("corosync", 0);
 	other = listen_as("other", OTHER_UID);
 	closed = 0;
-	CHECK(corosync_service_open(&service, name, &handle, &why) == -1);
-	CHECK(strstr(why.text, "of user 54321 has taken") != NULL);
-	CHECK(closed == 1);
+	CHECK_EQ(corosync_service_open(&service, name, &handle, &why), -1);
+	CHECK_HAS(why.text, "of user 54321 has taken");
+	CHECK_EQ(closed, 1);
 	close(corosync);
 	close(other);
 }
@@ -140,15 +140,15 @@ one_that_accepts_nothing_is_told_at_last(void)
 	int other;
 
 	if (!has_own_network())
-		return;
+		check_skip("needs a network namespace");
 	other = listen_as("corosync", OTHER_UID);
 	for (unsigned i = 0; i < 6; i++) {
-		CHECK(
-		    corosync_service_open(&service, name, &handle, &why) == -1);
-		CHECK(strstr(why.text, "of user 54321 has taken") != NULL);
+		CHECK_EQ(
+		    corosync_service_open(&service, name, &handle, &why), -1);
+		CHECK_HAS(why.text, "of user 54321 has taken");
 	}
-	CHECK(corosync_service_open(&service, name, &handle, &why) == -1);
-	CHECK(strstr(why.text, "accepts none") != NULL);
+	CHECK_EQ(corosync_service_open(&service, name, &handle, &why), -1);
+	CHECK_HAS(why.text, "accepts none");
 	close(other);
 }
 
@@ -160,7 +160,7 @@ is_refused(const void *connection, int listener, const char *name)
 
 	snprintf(end, sizeof(end),
 	    "of user 54321 has taken the name of its socket, %s", name);
-	matches = connection == NULL && strstr(why.text, end) != NULL &&
+	matches = connection == NULL && HAS_STR(why.text, end) &&
 		  heard_nothing(listener);
 	why_set(&why, "%s", "");
 	return matches;
@@ -173,7 +173,7 @@ nothing_is_sent_to_another_user(void)
 	int cpg, quorum, votequorum, cmap;
 
 	if (!has_own_network())
-		return;
+		check_skip("needs a network namespace");
 	cpg = listen_as("cpg", OTHER_UID);
 	quorum = listen_as("quorum", OTHER_UID);
 	votequorum = listen_as("votequorum", OTHER_UID);
@@ -218,20 +218,19 @@ nor_by_a_tool_of_the_cluster(void)
 		 * connects. */
 		tool = (struct run){ .argv = rows[i].argv,
 			.deadline = moment_after(moment_now(), 5000) };
-		CHECK(!run(&tool, &why) &&
-		      strstr(why.text, "does not run") != NULL);
+		CHECK(!run(&tool, &why) && HAS_STR(why.text, "does not run"));
 		other = listen_as(rows[i].socket, OTHER_UID);
 		tool = (struct run){ .argv = rows[i].argv,
 			.deadline = moment_after(moment_now(), 5000) };
 		CHECK(!run(&tool, &why) && heard_nothing(other));
 		snprintf(told, sizeof(told), "socket %s is another user's",
 		    rows[i].socket);
-		CHECK(strstr(why.text, told) != NULL);
+		CHECK_HAS(why.text, told);
 		close(other);
 	}
 }
 
-CHECK_MAIN(a_service_of_root_is_used,
+CHECK_CASES(a_service_of_root_is_used,
     a_name_that_changes_hands_meanwhile_is_noticed,
     one_that_accepts_nothing_is_told_at_last, nothing_is_sent_to_another_user,
     nor_by_a_tool_of_the_cluster)

@@ -17,7 +17,8 @@ begin(void)
 {
 	int ends[2];
 
-	CHECK(socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) == 0);
+	CHECK_EQ(
+	    socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends), 0);
 	worker = (struct corosync_worker){ .fd = ends[0] };
 	child = ends[1];
 }
@@ -50,9 +51,9 @@ one_that_hangs_holds_nobody(void)
 	begin();
 	for (int i = 0; i < 10000 && sent == GROUP_SENT; i++)
 		sent = corosync_worker_send(&worker, bytes, sizeof(bytes));
-	CHECK(sent == GROUP_LATER);
+	CHECK_EQ(sent, GROUP_LATER);
 	corosync_worker_ask(&worker);
-	CHECK(hear(&news, &nbytes) == WORKER_NOTHING);
+	CHECK_EQ(hear(&news, &nbytes), WORKER_NOTHING);
 	end();
 }
 
@@ -65,8 +66,8 @@ one_that_has_ended_is_gone(void)
 	begin();
 	close(child);
 	child = -1;
-	CHECK(hear(&news, &nbytes) == WORKER_GONE);
-	CHECK(corosync_worker_send(&worker, "x", 1) == GROUP_GONE);
+	CHECK_EQ(hear(&news, &nbytes), WORKER_GONE);
+	CHECK_EQ(corosync_worker_send(&worker, "x", 1), GROUP_GONE);
 	end();
 }
 
@@ -87,13 +88,13 @@ news_come_whole_with_the_largest_message(void)
 
 	begin();
 	memset(big, 5, sizeof(big));
-	CHECK(writev(child, parts, 2) > 0);
-	CHECK(corosync_worker_receive(&worker, &news, &bytes, &nbytes) ==
-	      WORKER_MESSAGE);
-	CHECK(news.kind == COROSYNC_WORKER_MESSAGE && news.node == 7);
-	CHECK(nbytes == sizeof(big) && memcmp(bytes, big, nbytes) == 0);
+	CHECK_GT(writev(child, parts, 2), 0);
+	CHECK_EQ(corosync_worker_receive(&worker, &news, &bytes, &nbytes),
+	    WORKER_MESSAGE);
+	CHECK(IS_EQ(news.kind, COROSYNC_WORKER_MESSAGE) && IS_EQ(news.node, 7));
+	CHECK(IS_EQ(nbytes, sizeof(big)) && IS_MEM(bytes, big, nbytes));
 	end();
 }
 
-CHECK_MAIN(one_that_hangs_holds_nobody, one_that_has_ended_is_gone,
+CHECK_CASES(one_that_hangs_holds_nobody, one_that_has_ended_is_gone,
     news_come_whole_with_the_largest_message)

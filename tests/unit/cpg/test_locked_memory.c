@@ -25,7 +25,7 @@ mapped_bytes(void)
 	unsigned long pages = 0;
 	FILE *file = fopen("/proc/self/statm", "r");
 
-	CHECK(file != NULL && fscanf(file, "%lu", &pages) == 1);
+	CHECK(file != NULL && IS_EQ(fscanf(file, "%lu", &pages), 1));
 	if (file != NULL)
 		fclose(file);
 	return (rlim_t)pages * (rlim_t)sysconf(_SC_PAGESIZE);
@@ -49,7 +49,7 @@ a_locked_stack_is_large_enough(void)
 	int status;
 
 	if (!HAS_OWN_MEMORY)
-		return;
+		check_skip("needs a build without sanitizers");
 	child = fork();
 	if (child == 0) {
 		struct rlimit limit;
@@ -68,11 +68,10 @@ a_locked_stack_is_large_enough(void)
 		use_stack();
 		_exit(0);
 	}
-	CHECK(waitpid(child, &status, 0) == child);
+	CHECK_EQ(waitpid(child, &status, 0), child);
 	if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_LIMIT_NOT_RAISED)
-		puts("not tested: RLIMIT_MEMLOCK cannot be raised");
-	else
-		CHECK(status == 0);
+		check_skip("RLIMIT_MEMLOCK cannot be raised");
+	CHECK_EQ(status, 0);
 }
 
-CHECK_MAIN(a_locked_stack_is_large_enough)
+CHECK_CASES(a_locked_stack_is_large_enough)

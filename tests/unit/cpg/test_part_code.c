@@ -15,7 +15,7 @@ arrives(void)
 	size_t n = part_code_put(buf, sizeof(buf), "db", &sent);
 	struct wire_packet packet;
 
-	return wire_open(buf, n, &packet) == WIRE_GOOD &&
+	return IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
 	       part_code_get(&packet, &got);
 }
 
@@ -27,8 +27,8 @@ the_largest_piece_fits_but_none_beyond_its_file(void)
 		.nbytes = PART_CODE_PIECE_MAX,
 		.size = 7 + PART_CODE_PIECE_MAX };
 	memset(sent.bytes, 0xfe, sizeof(sent.bytes));
-	CHECK(arrives() && got.offset == 7 &&
-	      memcmp(got.bytes, sent.bytes, sizeof(got.bytes)) == 0);
+	CHECK(arrives() && IS_EQ(got.offset, 7) &&
+	      IS_MEM(got.bytes, sent.bytes, sizeof(got.bytes)));
 	sent.size--;
 	CHECK(!arrives());
 }
@@ -40,9 +40,9 @@ a_request_has_its_span(void)
 		.id = 1,
 		.from_s = 2,
 		.to_s = UINT32_MAX };
-	CHECK(arrives() && got.id == 1 && got.from_s == 2 &&
-	      got.to_s == UINT32_MAX);
+	CHECK(arrives() && IS_EQ(got.id, 1) && IS_EQ(got.from_s, 2) &&
+	      IS_EQ(got.to_s, UINT32_MAX));
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     the_largest_piece_fits_but_none_beyond_its_file, a_request_has_its_span)

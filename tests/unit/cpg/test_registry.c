@@ -12,15 +12,12 @@
 #include "tests/unit/check.h"
 
 static char directory[] = "/tmp/gaussha-registry-XXXXXX";
-static bool made;
 static struct request_registration in, out;
 
 static void
 begin(void)
 {
-	if (!made)
-		CHECK(mkdtemp(directory) != NULL);
-	made = true;
+	CHECK(mkdtemp(directory) != NULL);
 	registry_init(directory);
 	memset(&in, 0, sizeof(in));
 	snprintf(in.node, sizeof(in.node), "n1");
@@ -31,10 +28,9 @@ begin(void)
 static void
 a_successor_finds_what_was_registered(void)
 {
-	begin();
 	registry_save("db", &in);
 	CHECK(registry_load("db", &out));
-	CHECK(out.port == 15400 && strcmp(out.datadir, "/data") == 0);
+	CHECK(IS_EQ(out.port, 15400) && IS_STR(out.datadir, "/data"));
 	CHECK(!registry_load("other", &out));
 	registry_forget("db");
 	CHECK(!registry_load("db", &out));
@@ -43,7 +39,6 @@ a_successor_finds_what_was_registered(void)
 static void
 a_revoked_entry_is_not_loaded(void)
 {
-	begin();
 	registry_revoke("db");
 	CHECK(!registry_is_revoked("db"));
 	registry_save("db", &in);
@@ -58,7 +53,6 @@ a_revoked_entry_is_not_loaded(void)
 static void
 a_later_registration_outdates_a_revocation(void)
 {
-	begin();
 	registry_save("db", &in);
 	registry_revoke("db");
 	registry_save("db", &in);
@@ -73,15 +67,14 @@ a_damaged_entry_is_none(void)
 	char path[128];
 	int fd;
 
-	begin();
 	registry_save("db", &in);
 	snprintf(path, sizeof(path), "%s/db.registered", directory);
 	fd = open(path, O_WRONLY);
-	CHECK(fd >= 0 && pwrite(fd, "9.9", 3, 0) == 3);
+	CHECK(IS_GE(fd, 0) && IS_EQ(pwrite(fd, "9.9", 3, 0), 3));
 	close(fd);
 	CHECK(!registry_load("db", &out));
 	registry_save("db", &in);
-	CHECK(truncate(path, 100) == 0);
+	CHECK_EQ(truncate(path, 100), 0);
 	CHECK(!registry_load("db", &out));
 	registry_forget("db");
 }
@@ -89,17 +82,24 @@ a_damaged_entry_is_none(void)
 static void
 without_a_directory_nothing_is_kept(void)
 {
-	char spare[128];
-
+	registry_save("db", &in);
+	registry_forget("db");
 	registry_init(NULL);
 	registry_save("db", &in);
 	CHECK(!registry_load("db", &out));
-	/* The room for the next one stays. */
-	snprintf(spare, sizeof(spare), "%s/db.registered.new", directory);
-	CHECK(unlink(spare) == 0);
-	CHECK(rmdir(directory) == 0);
 }
 
-CHECK_MAIN(a_successor_finds_what_was_registered, a_revoked_entry_is_not_loaded,
-    a_later_registration_outdates_a_revocation, a_damaged_entry_is_none,
-    without_a_directory_nothing_is_kept)
+static void
+remove_directory(void)
+{
+	char spare[128];
+
+	/* The room for the next one stays. */
+	snprintf(spare, sizeof(spare), "%s/db.registered.new", directory);
+	CHECK_EQ(unlink(spare), 0);
+	CHECK_EQ(rmdir(directory), 0);
+}
+
+CHECK_CASES_WITH(begin, remove_directory, a_successor_finds_what_was_registered,
+    a_revoked_entry_is_not_loaded, a_later_registration_outdates_a_revocation,
+    a_damaged_entry_is_none, without_a_directory_nothing_is_kept)

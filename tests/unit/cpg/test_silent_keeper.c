@@ -35,7 +35,7 @@ who_says_nothing_for_too_long_is_found(void)
 	for (int64_t ms = 0; ms <= SILENT_KEEPER_MUTE_MS; ms += 500) {
 		hear(1, ms);
 		hear(3, ms);
-		CHECK(mute_at(ms) == (ms < SILENT_KEEPER_MUTE_MS ? 0 : 2));
+		CHECK_EQ(mute_at(ms), ms < SILENT_KEEPER_MUTE_MS ? 0 : 2);
 	}
 }
 
@@ -43,11 +43,11 @@ static void
 who_was_stopped_itself_accuses_nobody(void)
 {
 	begin();
-	CHECK(mute_at(60000) == 0);
+	CHECK_EQ(mute_at(60000), 0);
 	hear(2, 60000);
-	CHECK(mute_at(60000) == 0);
+	CHECK_EQ(mute_at(60000), 0);
 	hear(1, 60000);
-	CHECK(mute_at(60000) == 3);
+	CHECK_EQ(mute_at(60000), 3);
 }
 
 static void
@@ -58,10 +58,10 @@ a_change_of_the_group_gives_everybody_time_again(void)
 	begin();
 	silent_keeper_regroup(&silent_keeper, &group, moment_after(t0, 60000));
 	hear(1, 60100);
-	CHECK(mute_at(60100) == 0);
+	CHECK_EQ(mute_at(60100), 0);
 	hear(3, 60100);
 	hear(1, 70000);
-	CHECK(mute_at(70000) == 2);
+	CHECK_EQ(mute_at(70000), 2);
 }
 
 static void
@@ -72,20 +72,20 @@ its_words_are_understood_and_no_others(void)
 	uint32_t node = 0;
 	size_t n = silent_keeper_put(buf, sizeof(buf), SILENT_KEEPER_MUTE, 7);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
-	CHECK(silent_keeper_get(&packet, &node) == SILENT_KEEPER_MUTE &&
-	      node == 7);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+	CHECK(IS_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_MUTE) &&
+	      IS_EQ(node, 7));
 	n = silent_keeper_put(buf, sizeof(buf), SILENT_KEEPER_HERE, 8);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
-	CHECK(silent_keeper_get(&packet, &node) == SILENT_KEEPER_HERE &&
-	      node == 8);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+	CHECK(IS_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_HERE) &&
+	      IS_EQ(node, 8));
 	packet.in.size--;
-	CHECK(silent_keeper_get(&packet, &node) == SILENT_KEEPER_NONSENSE);
+	CHECK_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_NONSENSE);
 	packet.kind = 16;
-	CHECK(silent_keeper_get(&packet, &node) == SILENT_KEEPER_NONE);
+	CHECK_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_NONE);
 }
 
-CHECK_MAIN(who_says_nothing_for_too_long_is_found,
+CHECK_CASES(who_says_nothing_for_too_long_is_found,
     who_was_stopped_itself_accuses_nobody,
     a_change_of_the_group_gives_everybody_time_again,
     its_words_are_understood_and_no_others)

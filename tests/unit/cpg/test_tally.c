@@ -22,8 +22,8 @@ three_nodes_need_two_votes(void)
 	struct tally_facts facts = { .quorum = 2 };
 
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 2 && tally.device_votes == 0);
-	CHECK(tally.not_exclusive == TALLY_OPTION_NONE);
+	CHECK(IS_EQ(tally.quorum, 2) && IS_EQ(tally.device_votes, 0));
+	CHECK_EQ(tally.not_exclusive, TALLY_OPTION_NONE);
 }
 
 static void
@@ -35,10 +35,10 @@ the_devices_vote_counts_while_it_is_cast(void)
 	};
 
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 2 && tally.device_votes == 0);
+	CHECK(IS_EQ(tally.quorum, 2) && IS_EQ(tally.device_votes, 0));
 	facts.is_cast = true;
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 2 && tally.device_votes == 1);
+	CHECK(IS_EQ(tally.quorum, 2) && IS_EQ(tally.device_votes, 1));
 }
 
 static void
@@ -48,12 +48,13 @@ what_lets_a_minority_act_does_not_let_a_keeper(void)
 	struct tally_facts facts = { .quorum = 1, .two_node = true };
 
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 2);
-	CHECK(strcmp(tally_option_text(tally.not_exclusive), "two_node") == 0);
+	CHECK_EQ(tally.quorum, 2);
+	CHECK_STR(tally_option_text(tally.not_exclusive), "two_node");
 	tally = nodes(5);
 	facts = (struct tally_facts){ .quorum = 2, .last_man_standing = true };
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 3 && tally.not_exclusive != TALLY_OPTION_NONE);
+	CHECK(IS_EQ(tally.quorum, 3) &&
+	      IS_NE(tally.not_exclusive, TALLY_OPTION_NONE));
 }
 
 static void
@@ -66,8 +67,8 @@ a_device_with_many_votes_is_not_counted(void)
 		.is_cast = true };
 
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 4 && tally.device_votes == 0);
-	CHECK(tally.not_exclusive != TALLY_OPTION_NONE);
+	CHECK(IS_EQ(tally.quorum, 4) && IS_EQ(tally.device_votes, 0));
+	CHECK_NE(tally.not_exclusive, TALLY_OPTION_NONE);
 }
 
 static void
@@ -77,7 +78,7 @@ more_than_a_majority_is_asked_for_where_corosync_asks(void)
 	struct tally_facts facts = { .quorum = 3 };
 
 	tally_count(&tally, &facts);
-	CHECK(tally.quorum == 3);
+	CHECK_EQ(tally.quorum, 3);
 }
 
 static void
@@ -97,7 +98,8 @@ a_list_is_another_when_a_node_or_its_votes_are(void)
 	CHECK(!tally_same_voters(&other, &five));
 }
 
-CHECK_MAIN(three_nodes_need_two_votes, the_devices_vote_counts_while_it_is_cast,
+CHECK_CASES(three_nodes_need_two_votes,
+    the_devices_vote_counts_while_it_is_cast,
     what_lets_a_minority_act_does_not_let_a_keeper,
     a_device_with_many_votes_is_not_counted,
     more_than_a_majority_is_asked_for_where_corosync_asks,

@@ -25,13 +25,13 @@ a_packet_is_read_as_it_was_written(void)
 	struct wire_packet packet;
 	char text[3];
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
-	CHECK(packet.kind == 7 && packet.version == WIRE_VERSION);
-	CHECK(strcmp(packet.database, "db") == 0);
-	CHECK(wire_get(&packet.in, 8) == 0x1122334455667788);
-	CHECK(wire_get_upto(&packet.in, 1, 200) == 200);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+	CHECK(IS_EQ(packet.kind, 7) && IS_EQ(packet.version, WIRE_VERSION));
+	CHECK_STR(packet.database, "db");
+	CHECK_EQ(wire_get(&packet.in, 8), 0x1122334455667788);
+	CHECK_EQ(wire_get_upto(&packet.in, 1, 200), 200);
 	wire_get_text(&packet.in, text, sizeof(text));
-	CHECK(strcmp(text, "n1") == 0);
+	CHECK_STR(text, "n1");
 	CHECK(wire_is_read(&packet.in));
 }
 
@@ -41,9 +41,10 @@ the_bytes_are_the_same_on_every_machine(void)
 	static const unsigned char head[] = { 'G', 'H', 'A', '1', 1, 0, 7, 0,
 		93, 0, 0, 0 };
 
-	CHECK(sample() == 93);
-	CHECK(memcmp(buf, head, sizeof(head)) == 0);
-	CHECK(buf[WIRE_HEADER] == 0x88 && buf[WIRE_HEADER + 7] == 0x11);
+	CHECK_EQ(sample(), 93);
+	CHECK(IS_MEM(buf, head, sizeof(head)));
+	CHECK(
+	    IS_EQ(buf[WIRE_HEADER], 0x88) && IS_EQ(buf[WIRE_HEADER + 7], 0x11));
 }
 
 static void
@@ -54,10 +55,10 @@ a_changed_bit_anywhere_is_seen(void)
 
 	for (size_t bit = 0; bit < 8 * n; bit++) {
 		buf[bit / 8] ^= (unsigned char)(1u << bit % 8);
-		CHECK(wire_open(buf, n, &packet) != WIRE_GOOD);
+		CHECK_NE(wire_open(buf, n, &packet), WIRE_GOOD);
 		buf[bit / 8] ^= (unsigned char)(1u << bit % 8);
 	}
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 }
 
 static void
@@ -67,7 +68,7 @@ a_cut_packet_is_garbage(void)
 	struct wire_packet packet;
 
 	for (size_t cut = 0; cut < n; cut++)
-		CHECK(wire_open(buf, cut, &packet) == WIRE_GARBAGE);
+		CHECK_EQ(wire_open(buf, cut, &packet), WIRE_GARBAGE);
 }
 
 static void
@@ -77,11 +78,11 @@ another_version_is_told_from_garbage_whatever_follows_it(void)
 
 	sample();
 	buf[4] = 9;
-	CHECK(wire_open(buf, 20, &packet) == WIRE_OTHER_VERSION);
-	CHECK(packet.version == 9);
+	CHECK_EQ(wire_open(buf, 20, &packet), WIRE_OTHER_VERSION);
+	CHECK_EQ(packet.version, 9);
 	buf[0] = 'X';
-	CHECK(wire_open(buf, 20, &packet) == WIRE_GARBAGE);
-	CHECK(packet.version == 0);
+	CHECK_EQ(wire_open(buf, 20, &packet), WIRE_GARBAGE);
+	CHECK_EQ(packet.version, 0);
 }
 
 static void
@@ -91,17 +92,17 @@ what_does_not_fit_makes_no_packet(void)
 
 	wire_put(&out, 1, 4);
 	wire_put(&out, 1, 1);
-	CHECK(wire_end(&out) == 0);
+	CHECK_EQ(wire_end(&out), 0);
 	out = wire_begin(buf, sizeof(buf), 1, "db");
 	wire_put(&out, 256, 1);
-	CHECK(wire_end(&out) == 0);
+	CHECK_EQ(wire_end(&out), 0);
 	out = wire_begin(buf, WIRE_HEADER - 1, 1, "db");
-	CHECK(wire_end(&out) == 0);
+	CHECK_EQ(wire_end(&out), 0);
 	out = wire_begin(buf, sizeof(buf), 1, "../etc/passwd");
-	CHECK(wire_end(&out) == 0);
+	CHECK_EQ(wire_end(&out), 0);
 	out = wire_begin(buf, WIRE_HEADER + 4, 1, "db");
 	wire_put_text(&out, "four letters and more");
-	CHECK(wire_end(&out) == 0);
+	CHECK_EQ(wire_end(&out), 0);
 }
 
 static void
@@ -110,10 +111,10 @@ reading_beyond_the_end_yields_zeros_and_says_so(void)
 	struct wire_in in = { (const unsigned char *)"\1\2", 2, 0, true };
 	char text[8] = "before";
 
-	CHECK(wire_get(&in, 4) == 0);
-	CHECK(!in.ok && wire_get(&in, 1) == 0 && !wire_is_read(&in));
+	CHECK_EQ(wire_get(&in, 4), 0);
+	CHECK(!in.ok && IS_EQ(wire_get(&in, 1), 0) && !wire_is_read(&in));
 	wire_get_text(&in, text, sizeof(text));
-	CHECK(text[0] == '\0');
+	CHECK_EQ(text[0], '\0');
 }
 
 static void
@@ -131,7 +132,7 @@ a_text_that_is_too_long_or_has_a_hole_is_refused(void)
 	CHECK(!in.ok);
 	in = (struct wire_in){ exact, sizeof(exact), 0, true };
 	wire_get_text(&in, text, sizeof(text));
-	CHECK(wire_is_read(&in) && strcmp(text, "abc") == 0);
+	CHECK(wire_is_read(&in) && IS_STR(text, "abc"));
 }
 
 static void
@@ -139,7 +140,7 @@ a_number_beyond_its_limit_is_refused(void)
 {
 	struct wire_in in = { (const unsigned char *)"\7", 1, 0, true };
 
-	CHECK(wire_get_upto(&in, 1, 6) == 0 && !in.ok);
+	CHECK(IS_EQ(wire_get_upto(&in, 1, 6), 0) && !in.ok);
 }
 
 static void
@@ -169,17 +170,17 @@ a_block_may_be_absent_or_longer_than_is_known(void)
 	wire_put(&out, 8, 4);
 	wire_end_block(&out, at);
 	wire_put(&out, 5, 1);
-	CHECK(wire_open(buf, wire_end(&out), &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, wire_end(&out), &packet), WIRE_GOOD);
 	CHECK(wire_get_block(&packet.in, &block));
-	CHECK(wire_get(&block, 4) == 9);
-	CHECK(wire_get(&packet.in, 1) == 5);
+	CHECK_EQ(wire_get(&block, 4), 9);
+	CHECK_EQ(wire_get(&packet.in, 1), 5);
 	CHECK(!wire_get_block(&packet.in, &block));
 	CHECK(wire_is_read(&packet.in));
 	/* What is not in it is nothing. */
-	CHECK(wire_get(&block, 4) == 8 && wire_get(&block, 4) == 0);
+	CHECK(IS_EQ(wire_get(&block, 4), 8) && IS_EQ(wire_get(&block, 4), 0));
 }
 
-CHECK_MAIN(a_packet_is_read_as_it_was_written,
+CHECK_CASES(a_packet_is_read_as_it_was_written,
     the_bytes_are_the_same_on_every_machine, a_changed_bit_anywhere_is_seen,
     a_cut_packet_is_garbage,
     another_version_is_told_from_garbage_whatever_follows_it,

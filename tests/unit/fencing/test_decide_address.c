@@ -35,9 +35,9 @@ what_nobody_has_is_free(void)
 {
 	struct address_facts facts = free_address();
 
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 	facts.nothers = 0;
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 }
 
 static void
@@ -46,13 +46,13 @@ without_a_view_or_a_lease_or_everybody_s_word_it_is_not_taken(void)
 	struct address_facts facts = free_address();
 
 	facts.is_active = false;
-	CHECK(decide(&facts) == ADDRESS_NO_VIEW);
+	CHECK_EQ(decide(&facts), ADDRESS_NO_VIEW);
 	facts = free_address();
 	facts.has_lease = false;
-	CHECK(decide(&facts) == ADDRESS_NO_LEASE);
+	CHECK_EQ(decide(&facts), ADDRESS_NO_LEASE);
 	facts = free_address();
 	facts.all_told = false;
-	CHECK(decide(&facts) == ADDRESS_NOT_TOLD);
+	CHECK_EQ(decide(&facts), ADDRESS_NOT_TOLD);
 }
 
 /* Its end forgets what the node holds. */
@@ -62,9 +62,9 @@ while_addresses_are_taken_away_here_none_is_taken(void)
 	struct address_facts facts = free_address();
 
 	facts.is_dropping = true;
-	CHECK(decide(&facts) == ADDRESS_DROPPING);
+	CHECK_EQ(decide(&facts), ADDRESS_DROPPING);
 	facts.has_lease = false;
-	CHECK(decide(&facts) == ADDRESS_NO_LEASE);
+	CHECK_EQ(decide(&facts), ADDRESS_NO_LEASE);
 }
 
 static void
@@ -73,7 +73,7 @@ a_node_that_was_fenced_takes_none(void)
 	struct address_facts facts = free_address();
 
 	facts.is_fenced = true;
-	CHECK(decide(&facts) == ADDRESS_FENCED_HERE);
+	CHECK_EQ(decide(&facts), ADDRESS_FENCED_HERE);
 }
 
 static void
@@ -83,10 +83,10 @@ a_member_that_says_it_has_it_is_waited_for_whatever_its_lease(void)
 	const struct address_other *other;
 
 	others[1].holds = true;
-	CHECK(decide_address(&facts, &other) == ADDRESS_ELSEWHERE);
-	CHECK(other == &others[1]);
+	CHECK_EQ(decide_address(&facts, &other), ADDRESS_ELSEWHERE);
+	CHECK(IS_PTR(other, &others[1]));
 	others[1].is_fenced = true;
-	CHECK(decide(&facts) == ADDRESS_ELSEWHERE);
+	CHECK_EQ(decide(&facts), ADDRESS_ELSEWHERE);
 }
 
 static void
@@ -95,7 +95,7 @@ a_member_with_a_lease_that_has_it_not_is_not_waited_for(void)
 	struct address_facts facts = free_address();
 
 	others[0].left_ms = 4000;
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 }
 
 static void
@@ -106,14 +106,14 @@ who_is_gone_may_have_it_while_it_may_have_a_lease(void)
 
 	others[0].is_member = false;
 	others[0].left_ms = 1;
-	CHECK(decide_address(&facts, &other) == ADDRESS_AWAITS_LEASE);
-	CHECK(other == &others[0]);
+	CHECK_EQ(decide_address(&facts, &other), ADDRESS_AWAITS_LEASE);
+	CHECK(IS_PTR(other, &others[0]));
 	others[0].left_ms = 0;
 	others[0].holds = true; /* said before it was gone */
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 	others[0].left_ms = 1;
 	others[0].is_fenced = true;
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 }
 
 static void
@@ -123,7 +123,7 @@ it_is_vacated_by_a_fencing_of_the_node_that_had_it(void)
 
 	others[0] =
 	    (struct address_other){ .name = "n2", .holds = true, .left_ms = 0 };
-	CHECK(decide(&facts) == ADDRESS_FREE);
+	CHECK_EQ(decide(&facts), ADDRESS_FREE);
 	CHECK(!decide_address_is_vacated(&facts));
 	others[0].is_fenced = true;
 	CHECK(decide_address_is_vacated(&facts));
@@ -159,10 +159,10 @@ every_verdict_has_a_sentence_that_names_the_node(void)
 		why.text[0] = '\0';
 		decide_address_why(
 		    (enum address_verdict)verdict, &others[0], &why);
-		CHECK(strlen(why.text) > 10);
+		CHECK_GT(strlen(why.text), 10);
 		if (verdict == ADDRESS_ELSEWHERE ||
 		    verdict == ADDRESS_AWAITS_LEASE)
-			CHECK(strstr(why.text, "n2") != NULL);
+			CHECK_HAS(why.text, "n2");
 	}
 }
 
@@ -190,9 +190,9 @@ it_is_never_free_while_another_can_have_it(void)
 					 ? others[i].holds
 					 : others[i].left_ms > 0;
 		}
-		CHECK((decide(&facts) == ADDRESS_FREE) ==
-		      (!facts.is_fenced && facts.is_active && facts.has_lease &&
-			  facts.all_told && !facts.is_dropping && !elsewhere));
+		CHECK_EQ(decide(&facts) == ADDRESS_FREE,
+		    !facts.is_fenced && facts.is_active && facts.has_lease &&
+			facts.all_told && !facts.is_dropping && !elsewhere);
 	}
 }
 
@@ -213,7 +213,7 @@ a_pause_keeps_only_the_address_of_its_database(void)
 	CHECK(!decide_address_stays("", all, 2));
 }
 
-CHECK_MAIN(a_pause_keeps_only_the_address_of_its_database,
+CHECK_CASES(a_pause_keeps_only_the_address_of_its_database,
     what_nobody_has_is_free,
     without_a_view_or_a_lease_or_everybody_s_word_it_is_not_taken,
     while_addresses_are_taken_away_here_none_is_taken,

@@ -44,13 +44,13 @@ a_leased_primary_is_fed_until_the_lease_would_end_before_the_reset(void)
 {
 	struct watchdog_facts facts = of_primary();
 
-	CHECK(decide_watchdog(&facts) == WATCHDOG_FEED);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_FEED);
 	facts.left_ms = 3000;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_FEED);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_FEED);
 	facts.left_ms = 2999;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STARVE);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STARVE);
 	facts.is_harmless = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_FEED);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_FEED);
 }
 
 static void
@@ -60,12 +60,12 @@ what_guards_nothing_is_stopped(void)
 
 	facts.is_needed = false;
 	facts.is_harmless = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STOP);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STOP);
 	facts = of_primary();
 	facts.is_wanted = false;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STOP);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STOP);
 	facts.is_unstoppable = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_FEED);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_FEED);
 }
 
 static void
@@ -75,7 +75,7 @@ a_database_that_is_not_seen_to_be_harmless_keeps_it_running(void)
 
 	facts.is_needed = false;
 	facts.left_ms = 0;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STARVE);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STARVE);
 }
 
 static void
@@ -86,21 +86,21 @@ it_is_opened_when_it_is_needed_and_tried_once_before(void)
 	facts.is_open = facts.is_tried = facts.is_needed = false;
 	facts.is_harmless = true;
 	facts.left_ms = 0;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_ARM);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_ARM);
 	facts.is_tried = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_REST);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_REST);
 	facts.is_needed = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_ARM);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_ARM);
 	facts.has_failed = true;
 	facts.tried_ms = 900;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_REST);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_REST);
 	facts.tried_ms = 1000;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_ARM);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_ARM);
 	facts.is_needed = false;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_REST);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_REST);
 	facts.limit_ms = 0;
 	facts.is_needed = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_REST);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_REST);
 }
 
 static void
@@ -111,17 +111,17 @@ an_unsuitable_device_is_stopped(void)
 	CHECK(decide_watchdog_is_armed(&facts));
 	facts.timeout_ms = 10000;
 	CHECK(!decide_watchdog_is_armed(&facts));
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STOP);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STOP);
 	facts.timeout_ms = 1000;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STOP);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STOP);
 	/* As after an upgrade: no lease yet, and the primary must live. */
 	facts = of_primary();
 	facts.is_distrusted = true;
 	facts.left_ms = 0;
 	CHECK(!decide_watchdog_is_armed(&facts));
-	CHECK(decide_watchdog(&facts) == WATCHDOG_STOP);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_STOP);
 	facts.is_unstoppable = true;
-	CHECK(decide_watchdog(&facts) == WATCHDOG_FEED);
+	CHECK_EQ(decide_watchdog(&facts), WATCHDOG_FEED);
 }
 
 static void
@@ -132,18 +132,18 @@ every_verdict_has_a_sentence(void)
 
 	for (enum watchdog_verdict v = WATCHDOG_REST; v <= WATCHDOG_STOP; v++) {
 		decide_watchdog_why(&facts, v, &why);
-		CHECK(why.text[0] != '\0' && strstr(why.text, "%s") == NULL);
+		CHECK(IS_NE(why.text[0], '\0') && !HAS_STR(why.text, "%s"));
 	}
 }
 
 static void
 the_timeout_follows_from_the_lease(void)
 {
-	CHECK(lease_time_watchdog_s(LEASE_MS) == 3);
-	CHECK(lease_time_watchdog_s(5400) == 4);
-	CHECK(lease_time_watchdog_s(42200) == 40);
-	CHECK(lease_time_watchdog_s(3399) == 0);
-	CHECK(lease_time_watchdog_s(0) == 0);
+	CHECK_EQ(lease_time_watchdog_s(LEASE_MS), 3);
+	CHECK_EQ(lease_time_watchdog_s(5400), 4);
+	CHECK_EQ(lease_time_watchdog_s(42200), 40);
+	CHECK_EQ(lease_time_watchdog_s(3399), 0);
+	CHECK_EQ(lease_time_watchdog_s(0), 0);
 }
 
 /* Worlds. */
@@ -543,8 +543,8 @@ no_world_goes_wrong(void)
 {
 	unsigned n;
 
-	CHECK(count_wrong(LIE_NONE, &n) == 0);
-	CHECK(n > 4000);
+	CHECK_EQ(count_wrong(LIE_NONE, &n), 0);
+	CHECK_GT(n, 4000);
 }
 
 static void
@@ -555,11 +555,11 @@ each_rule_that_is_switched_off_is_found_out(void)
 
 		if (wrong == 0)
 			printf("rule %d is not missed\n", (int)lie);
-		CHECK(wrong > 0);
+		CHECK_GT(wrong, 0);
 	}
 }
 
-CHECK_MAIN(a_leased_primary_is_fed_until_the_lease_would_end_before_the_reset,
+CHECK_CASES(a_leased_primary_is_fed_until_the_lease_would_end_before_the_reset,
     what_guards_nothing_is_stopped,
     a_database_that_is_not_seen_to_be_harmless_keeps_it_running,
     it_is_opened_when_it_is_needed_and_tried_once_before,

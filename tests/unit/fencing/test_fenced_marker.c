@@ -16,11 +16,6 @@ static char path[128];
 static void
 begin(const char *name)
 {
-	static bool made;
-
-	if (!made)
-		CHECK(mkdtemp(directory) != NULL);
-	made = true;
 	snprintf(path, sizeof(path), "%s/%s", directory, name);
 	fenced_marker_use(path);
 }
@@ -34,8 +29,8 @@ while_it_is_there_nothing_is_started_and_the_reason_is_told(void)
 	CHECK(!fenced_marker_forbids(&why));
 	CHECK(fenced_marker_set("another node had it fenced", &why));
 	CHECK(fenced_marker_forbids(&why));
-	CHECK(strstr(why.text, "was fenced") != NULL);
-	CHECK(strstr(why.text, "another node had it fenced") != NULL);
+	CHECK_HAS(why.text, "was fenced");
+	CHECK_HAS(why.text, "another node had it fenced");
 	CHECK(fenced_marker_forbids(NULL));
 	fenced_marker_remove();
 	CHECK(!fenced_marker_forbids(&why));
@@ -51,8 +46,8 @@ it_is_set_again_over_one_that_is_there(void)
 	CHECK(fenced_marker_set("a reason that is rather long", &why));
 	CHECK(fenced_marker_set("short", &why));
 	CHECK(fenced_marker_forbids(&why));
-	CHECK(strstr(why.text, "short") != NULL);
-	CHECK(strstr(why.text, "long") == NULL);
+	CHECK_HAS(why.text, "short");
+	CHECK_LACKS(why.text, "long");
 	fenced_marker_remove();
 }
 
@@ -65,7 +60,7 @@ one_without_a_word_in_it_still_forbids(void)
 
 	begin("fenced");
 	file = fopen(path, "w");
-	CHECK(file != NULL && fclose(file) == 0);
+	CHECK(file != NULL && IS_EQ(fclose(file), 0));
 	CHECK(fenced_marker_forbids(&why));
 	fenced_marker_remove();
 }
@@ -78,19 +73,31 @@ what_cannot_be_set_is_told_and_no_link_is_followed(void)
 
 	begin("nowhere/fenced");
 	CHECK(!fenced_marker_set("reason", &why));
-	CHECK(strstr(why.text, "nowhere") != NULL);
+	CHECK_HAS(why.text, "nowhere");
 	begin("link");
 	snprintf(target, sizeof(target), "%s/elsewhere", directory);
-	CHECK(symlink(target, path) == 0);
+	CHECK_EQ(symlink(target, path), 0);
 	CHECK(!fenced_marker_set("reason", &why));
-	CHECK(access(target, F_OK) != 0);
+	CHECK_NE(access(target, F_OK), 0);
 	CHECK(fenced_marker_forbids(&why));
-	CHECK(strstr(why.text, "may have been fenced") != NULL);
-	CHECK(unlink(path) == 0);
-	CHECK(rmdir(directory) == 0);
+	CHECK_HAS(why.text, "may have been fenced");
+	CHECK_EQ(unlink(path), 0);
 }
 
-CHECK_MAIN(while_it_is_there_nothing_is_started_and_the_reason_is_told,
+static void
+make_directory(void)
+{
+	CHECK(mkdtemp(directory) != NULL);
+}
+
+static void
+remove_directory(void)
+{
+	CHECK_EQ(rmdir(directory), 0);
+}
+
+CHECK_CASES_WITH(make_directory, remove_directory,
+    while_it_is_there_nothing_is_started_and_the_reason_is_told,
     it_is_set_again_over_one_that_is_there,
     one_without_a_word_in_it_still_forbids,
     what_cannot_be_set_is_told_and_no_link_is_followed)

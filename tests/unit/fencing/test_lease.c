@@ -162,7 +162,7 @@ who_gets_no_lease_is_answered_once_and_not_for_ever(void)
 			}
 		deliver();
 	}
-	CHECK(nrounds < 5);
+	CHECK_LT(nrounds, 5);
 	CHECK(!lease_is_held(&nodes[0], now));
 }
 
@@ -189,9 +189,9 @@ a_majority_s_echo_gives_a_lease_from_the_time_of_sending(void)
 	sent = now;
 	pass();
 	CHECK(lease_is_held(&nodes[0], now));
-	CHECK(nodes[0].end.ms == sent.ms + LEASE_MS);
-	CHECK(lease_ends(&nodes[0]).ms ==
-	      sent.ms + LEASE_MS - LEASE_TIME_MARGIN_MS);
+	CHECK_EQ(nodes[0].end.ms, sent.ms + LEASE_MS);
+	CHECK_EQ(lease_ends(&nodes[0]).ms,
+	    sent.ms + LEASE_MS - LEASE_TIME_MARGIN_MS);
 	pass_ms(60000);
 	CHECK(lease_is_held(&nodes[0], now));
 }
@@ -224,7 +224,7 @@ the_first_beat_after_a_silence_is_echoed_at_once(void)
 	pass_ms(600);
 	regroup();
 	pass();
-	CHECK(nodes[0].end.ms == now.ms - LEASE_BEAT_MS + LEASE_MS);
+	CHECK_EQ(nodes[0].end.ms, now.ms - LEASE_BEAT_MS + LEASE_MS);
 }
 
 static void
@@ -240,10 +240,10 @@ who_is_cut_off_loses_it_before_the_others_have_waited(void)
 	cut = now;
 	while (lease_is_held(&nodes[0], now) && now.ms < cut.ms + 60000)
 		pass();
-	CHECK(now.ms - cut.ms <= LEASE_MS - LEASE_TIME_MARGIN_MS + 200);
-	CHECK(lease_over(&nodes[1], 1).ms > nodes[0].end.ms);
-	CHECK(lease_over(&nodes[1], 1).ms <= cut.ms + LEASE_MS + 1000);
-	CHECK(lease_over(&nodes[1], 3).ms <= now.ms);
+	CHECK_LE(now.ms - cut.ms, LEASE_MS - LEASE_TIME_MARGIN_MS + 200);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, nodes[0].end.ms);
+	CHECK_LE(lease_over(&nodes[1], 1).ms, cut.ms + LEASE_MS + 1000);
+	CHECK_LE(lease_over(&nodes[1], 3).ms, now.ms);
 }
 
 static void
@@ -253,7 +253,7 @@ who_was_never_echoed_one_has_none_at_once(void)
 	pass_ms(LEASE_MS + 2000);
 	group_of[0] = 1;
 	regroup();
-	CHECK(lease_over(&nodes[1], 1).ms <= now.ms);
+	CHECK_LE(lease_over(&nodes[1], 1).ms, now.ms);
 }
 
 static void
@@ -270,9 +270,9 @@ a_keeper_that_was_just_started_makes_all_wait(void)
 	CHECK(!lease_all_reported(&nodes[1], group.nodes, group.nnodes));
 	pass();
 	CHECK(lease_all_reported(&nodes[1], group.nodes, group.nnodes));
-	CHECK(lease_over(&nodes[1], 1).ms > now.ms + LEASE_MS / 2);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, now.ms + LEASE_MS / 2);
 	pass_ms(LEASE_MS + 2000);
-	CHECK(lease_over(&nodes[1], 1).ms <= now.ms);
+	CHECK_LE(lease_over(&nodes[1], 1).ms, now.ms);
 }
 
 static void
@@ -286,11 +286,11 @@ what_another_has_echoed_is_waited_for_as_well(void)
 	lease_want(&nodes[0], true, now);
 	pass_ms(2000);
 	CHECK(lease_is_held(&nodes[0], now));
-	CHECK(lease_over(&nodes[2], 1).ms <= now.ms);
+	CHECK_LE(lease_over(&nodes[2], 1).ms, now.ms);
 	group_of[1] = 1;
 	regroup();
 	pass();
-	CHECK(lease_over(&nodes[2], 1).ms > nodes[0].end.ms);
+	CHECK_GT(lease_over(&nodes[2], 1).ms, nodes[0].end.ms);
 }
 
 /* The token is lost with the holder; echoes of its last beat wait until there
@@ -311,9 +311,9 @@ an_echo_that_was_delivered_late_is_not_waited_for_anew(void)
 	group_of[0] = 1;
 	regroup();
 	pass_ms(1000);
-	CHECK(lease_over(&nodes[1], 1).ms > nodes[0].end.ms);
-	CHECK(lease_over(&nodes[1], 1).ms <= cut.ms + LEASE_MS + 1000);
-	CHECK(lease_over(&nodes[2], 1).ms <= cut.ms + LEASE_MS + 1000);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, nodes[0].end.ms);
+	CHECK_LE(lease_over(&nodes[1], 1).ms, cut.ms + LEASE_MS + 1000);
+	CHECK_LE(lease_over(&nodes[2], 1).ms, cut.ms + LEASE_MS + 1000);
 }
 
 /* Who was told to wait for longer than a lease lasts now, tells that on. */
@@ -330,7 +330,7 @@ an_echo_does_not_hide_what_is_remembered(void)
 	regroup();
 	CHECK(lease_next(&nodes[1], now, &beat));
 	lease_on_beat(&nodes[2], 2, &beat, now);
-	CHECK(lease_over(&nodes[2], 1).ms == now.ms + 40000);
+	CHECK_EQ(lease_over(&nodes[2], 1).ms, now.ms + 40000);
 }
 
 /* The device casts its vote for both as soon as they meet. */
@@ -349,7 +349,7 @@ a_beat_of_a_lonely_time_is_worth_nothing_when_the_other_is_met(void)
 	CHECK(!lease_is_held(&nodes[0], now));
 	pass();
 	CHECK(lease_is_held(&nodes[0], now));
-	CHECK(lease_over(&nodes[1], 1).ms > nodes[0].end.ms);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, nodes[0].end.ms);
 }
 
 static void
@@ -360,7 +360,7 @@ a_clock_that_jumped_ends_it(void)
 	pass_ms(2000);
 	now = moment_after(now, 3600000);
 	CHECK(!lease_is_held(&nodes[0], now));
-	CHECK(lease_ends(&nodes[0]).ms < now.ms);
+	CHECK_LT(lease_ends(&nodes[0]).ms, now.ms);
 	pass();
 	CHECK(lease_is_held(&nodes[0], now));
 }
@@ -372,7 +372,7 @@ a_new_primary_s_keeper_has_a_moment_to_get_it(void)
 	group_of[0] = 1;
 	regroup();
 	lease_want(&nodes[0], true, now);
-	CHECK(lease_ends(&nodes[0]).ms == now.ms + 3000);
+	CHECK_EQ(lease_ends(&nodes[0]).ms, now.ms + 3000);
 }
 
 static void
@@ -425,9 +425,9 @@ what_is_left_of_a_lease_that_was_let_go_ends_nobody_who_begins_anew(void)
 	pass_ms(LEASE_MS - LEASE_TIME_MARGIN_MS);
 	lease_want(&nodes[0], true, now);
 	CHECK(!lease_is_held(&nodes[0], now));
-	CHECK(lease_ends(&nodes[0]).ms > now.ms + 1000);
+	CHECK_GT(lease_ends(&nodes[0]).ms, now.ms + 1000);
 	regroup();
-	CHECK(lease_ends(&nodes[0]).ms > now.ms + 1000);
+	CHECK_GT(lease_ends(&nodes[0]).ms, now.ms + 1000);
 	pass();
 	CHECK(lease_is_held(&nodes[0], now));
 }
@@ -459,15 +459,15 @@ a_returned_lease_is_not_waited_for(void)
 	CHECK(lease_is_held(&nodes[0], now));
 	lease_want(&nodes[0], false, now);
 	pass();
-	CHECK(lease_over(&nodes[1], 1).ms > now.ms);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, now.ms);
 	lease_return(&nodes[0]);
 	CHECK(!lease_is_held(&nodes[0], now));
 	pass();
 	group_of[0] = 1;
 	regroup();
 	pass();
-	CHECK(lease_over(&nodes[1], 1).ms <= now.ms);
-	CHECK(lease_over(&nodes[2], 1).ms <= now.ms);
+	CHECK_LE(lease_over(&nodes[1], 1).ms, now.ms);
+	CHECK_LE(lease_over(&nodes[2], 1).ms, now.ms);
 }
 
 static void
@@ -481,7 +481,7 @@ a_lease_that_follows_a_returned_one_is_waited_for(void)
 	lease_want(&nodes[0], true, now);
 	pass();
 	CHECK(lease_is_held(&nodes[0], now));
-	CHECK(lease_over(&nodes[1], 1).ms > nodes[0].end.ms);
+	CHECK_GT(lease_over(&nodes[1], 1).ms, nodes[0].end.ms);
 }
 
 /* The world. */
@@ -503,7 +503,8 @@ nobody_is_mistaken_for_dead(void)
 			continue;
 		for (unsigned k = 0; k < nnodes; k++)
 			if (k != i && nodes[k].end.ms > now.ms)
-				CHECK(lease_over(&nodes[i], k + 1).ms > now.ms);
+				CHECK_GT(
+				    lease_over(&nodes[i], k + 1).ms, now.ms);
 	}
 }
 
@@ -578,7 +579,7 @@ in_no_world_is_a_holder_taken_for_one_that_has_none(void)
 	}
 }
 
-CHECK_MAIN(who_gets_no_lease_is_answered_once_and_not_for_ever,
+CHECK_CASES(who_gets_no_lease_is_answered_once_and_not_for_ever,
     who_does_not_want_one_has_none_and_says_little,
     a_majority_s_echo_gives_a_lease_from_the_time_of_sending,
     the_dead_standby_of_three_costs_nothing_and_two_end_it,

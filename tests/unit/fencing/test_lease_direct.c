@@ -543,7 +543,7 @@ a_return_leaves_the_wait_of_a_direct_request(void)
 		holder->number + 5, LEASE_MS };
 	CHECK(lease_direct_hear(late, nodes[1].known, 1, &question, now));
 	lease_on_beat(late, 1, &beat, now);
-	CHECK(moment_left_ms(lease_over(late, 1), now) > LEASE_MS);
+	CHECK_GT(moment_left_ms(lease_over(late, 1), now), LEASE_MS);
 }
 
 /* A third corosync hangs and knows nothing of the ring that has begun. */
@@ -614,7 +614,7 @@ without_one_of_the_rules_one_is(void)
 	CHECK(is_found_without(RULE_DISCARD, 0));
 }
 
-CHECK_MAIN(it_is_renewed_for_as_long_as_the_ring_is_formed,
+CHECK_CASES(it_is_renewed_for_as_long_as_the_ring_is_formed,
     whom_the_next_group_does_not_have_gets_no_echo,
     while_the_group_answers_nobody_is_asked,
     a_return_leaves_the_wait_of_a_direct_request,

@@ -35,7 +35,7 @@ in_root(const char *script)
 	    "set -e; cd %s; W0=sys/class/watchdog/watchdog0; "
 	    "W1=sys/class/watchdog/watchdog1; mkdir -p dev proc; %s",
 	    root, script);
-	CHECK(system(command) == 0);
+	CHECK_EQ(system(command), 0);
 }
 
 /* Returns whether the tree is that of a virtual machine. */
@@ -58,8 +58,8 @@ look(const char *wanted, const char *script)
 static bool
 is(unsigned i, const char *path, const char *identity)
 {
-	return i < survey.n && strcmp(found[i].path, path) == 0 &&
-	       strcmp(found[i].identity, identity) == 0;
+	return IS_LT(i, survey.n) && IS_STR(found[i].path, path) &&
+	       IS_STR(found[i].identity, identity);
 }
 
 static void
@@ -68,25 +68,25 @@ each_device_is_listed_once_with_its_attributes(void)
 	look(WATCHDOG_DEFAULT, FIRST SOFTDOG NAMED
 	    "echo 0x0400 >$W0/options; echo 0x8180 >$W1/options; "
 	    "echo 5 >$W0/min_timeout; echo 1 >$W1/nowayout");
-	CHECK(survey.n == 2 && is(0, "/dev/watchdog", "iTCO_wdt") &&
+	CHECK(IS_EQ(survey.n, 2) && is(0, "/dev/watchdog", "iTCO_wdt") &&
 	      is(1, "/dev/watchdog1", WATCHDOG_SOFTDOG));
 	CHECK(found[0].is_alarm_only && found[0].lacks_magic_close &&
-	      found[0].least_s == 5 && !found[0].is_nowayout);
+	      IS_EQ(found[0].least_s, 5) && !found[0].is_nowayout);
 	CHECK(!found[1].is_alarm_only && !found[1].lacks_magic_close &&
 	      found[1].is_nowayout && !found[1].is_disarmed);
 	look(WATCHDOG_DEFAULT, "");
-	CHECK(survey.n == 0);
+	CHECK_EQ(survey.n, 0);
 }
 
 static void
 a_named_device_is_the_only_one_under_any_name(void)
 {
 	look("/dev/watchdog0", FIRST SOFTDOG NAMED);
-	CHECK(survey.n == 1 && is(0, "/dev/watchdog0", "iTCO_wdt"));
+	CHECK(IS_EQ(survey.n, 1) && is(0, "/dev/watchdog0", "iTCO_wdt"));
 	look("/dev/dog", FIRST SOFTDOG NAMED "ln -s watchdog1 dev/dog");
-	CHECK(survey.n == 1 && is(0, "/dev/dog", WATCHDOG_SOFTDOG));
+	CHECK(IS_EQ(survey.n, 1) && is(0, "/dev/dog", WATCHDOG_SOFTDOG));
 	look("/dev/watchdog2", FIRST SOFTDOG NAMED);
-	CHECK(survey.n == 0);
+	CHECK_EQ(survey.n, 0);
 }
 
 static void
@@ -106,19 +106,19 @@ static void
 a_file_is_not_taken_for_the_kernels_device(void)
 {
 	look(WATCHDOG_DEFAULT, "touch dev/watchdog; mkdir -p $W0 $W1; " NAMED);
-	CHECK(survey.n == 1 && is(0, "/dev/watchdog", ""));
+	CHECK(IS_EQ(survey.n, 1) && is(0, "/dev/watchdog", ""));
 }
 
 static void
 ipmi_is_known_by_its_module(void)
 {
 	look(WATCHDOG_DEFAULT, IPMI SOFTDOG);
-	CHECK(survey.n == 2 && is(0, "/dev/watchdog", WATCHDOG_IPMI));
+	CHECK(IS_EQ(survey.n, 2) && is(0, "/dev/watchdog", WATCHDOG_IPMI));
 	CHECK(!found[0].is_disarmed && !found[0].is_nowayout);
 	look(WATCHDOG_DEFAULT,
 	    IPMI "echo none >$P/action; "
 		 "echo 9 >$P/pretimeout; echo Y >$P/nowayout");
-	CHECK(found[0].is_disarmed && found[0].least_s == 10 &&
+	CHECK(found[0].is_disarmed && IS_EQ(found[0].least_s, 10) &&
 	      found[0].is_nowayout);
 	/* Loaded too late, it gets no device. */
 	look(
@@ -131,10 +131,10 @@ softdogs_options_are_in_the_kernels_log(void)
 {
 	look(WATCHDOG_DEFAULT, SOFTDOG
 	    "echo '6,7,8,-;softdog: initialized. soft_noboot=1 soft_margin=60 sec' >dev/kmsg");
-	CHECK(survey.n == 1 && found[0].is_disarmed);
+	CHECK(IS_EQ(survey.n, 1) && found[0].is_disarmed);
 	look(WATCHDOG_DEFAULT, SOFTDOG
 	    "echo '6,7,8,-;softdog: initialized. soft_noboot=0 soft_margin=60 sec' >dev/kmsg");
-	CHECK(survey.n == 1 && !found[0].is_disarmed);
+	CHECK(IS_EQ(survey.n, 1) && !found[0].is_disarmed);
 	CHECK(watchdog_survey_disarms_softdog("softdog.ko soft-noboot=\"1\""));
 	CHECK(!watchdog_survey_disarms_softdog("soft_noboot=1 soft_noboot=0"));
 	CHECK(watchdog_survey_disarms_softdog("soft_reboot_cmd=recovery"));
@@ -150,8 +150,8 @@ holders_are_found_under_either_name(void)
 	    "hold() { mkdir -p proc/$1/fd; echo $2 >proc/$1/comm; ln -s $3 proc/$1/fd/5; }; "
 	    "hold 1 systemd /dev/watchdog1; hold 7 gausshad /dev/watchdog1; "
 	    "hold 8 sbd /dev/watchdog0; hold 9 sh /dev/tty");
-	CHECK(strcmp(found[0].holder, "sbd") == 0 && !found[0].is_keepers);
-	CHECK(found[1].holder[0] == '\0' && found[1].is_keepers);
+	CHECK(IS_STR(found[0].holder, "sbd") && !found[0].is_keepers);
+	CHECK(IS_EQ(found[1].holder[0], '\0') && found[1].is_keepers);
 }
 
 static void
@@ -165,7 +165,7 @@ a_virtual_machine_is_known_by_processor_or_firmware(void)
 	    "D=sys/class/dmi/id; mkdir -p $D; echo KVM >$D/product_name"));
 }
 
-CHECK_MAIN(each_device_is_listed_once_with_its_attributes,
+CHECK_CASES(each_device_is_listed_once_with_its_attributes,
     a_named_device_is_the_only_one_under_any_name,
     without_attributes_the_driver_tells_the_identity,
     a_file_is_not_taken_for_the_kernels_device, ipmi_is_known_by_its_module,

@@ -85,13 +85,13 @@ the_timeout_allows_for_stages_and_rounding(void)
 	const struct watchdog_traits ib700 = { .identity = "IB700 WDT" };
 	const struct watchdog_traits usual = { .least_s = 4 };
 
-	CHECK(decide_watchdog_trust_timeout_s(&tco, 9) == 4);
-	CHECK(decide_watchdog_trust_reset_s(&tco, 4) == 8);
-	CHECK(decide_watchdog_trust_timeout_s(&tco, 3) == 3);
-	CHECK(decide_watchdog_trust_timeout_s(&ib700, 5) == 4);
-	CHECK(decide_watchdog_trust_timeout_s(&usual, 9) == 9);
-	CHECK(decide_watchdog_trust_timeout_s(&usual, 3) == 4);
-	CHECK(decide_watchdog_trust_timeout_s(&usual, 0) == 0);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&tco, 9), 4);
+	CHECK_EQ(decide_watchdog_trust_reset_s(&tco, 4), 8);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&tco, 3), 3);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&ib700, 5), 4);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&usual, 9), 9);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&usual, 3), 4);
+	CHECK_EQ(decide_watchdog_trust_timeout_s(&usual, 0), 0);
 }
 
 /* Otherwise the keeper would open a device only to reject it. */
@@ -108,8 +108,9 @@ a_trusted_device_stays_so_with_its_timeout(void)
 				continue;
 			device.timeout_s =
 			    decide_watchdog_trust_timeout_s(&device, limit_s);
-			CHECK(decide_watchdog_trust(&device, METAL, limit_s,
-				  NULL) == TRUST_GIVEN);
+			CHECK_EQ(decide_watchdog_trust(
+				     &device, METAL, limit_s, NULL),
+			    TRUST_GIVEN);
 		}
 }
 
@@ -127,7 +128,7 @@ is_order(const struct watchdog_survey *survey, unsigned goal_s,
 
 	for (unsigned i = 0; i < n; i++)
 		found[i] = (char)('0' + order[i]);
-	return strcmp(found, expected) == 0;
+	return IS_STR(found, expected);
 }
 
 static void
@@ -141,14 +142,14 @@ the_best_trusted_device_comes_first(void)
 		    { .path = "/dev/watchdog3", .identity = ESB },
 		} };
 
-	CHECK(is_order(&survey, 9, 9, "0321") && objections.text[0] == '\0');
+	CHECK(
+	    is_order(&survey, 9, 9, "0321") && IS_EQ(objections.text[0], '\0'));
 	CHECK(is_order(&survey, 3, 7, "3210"));
 	CHECK(is_order(&survey, 3, 3, "321"));
 	survey.is_virtual = true;
 	strcpy(survey.devices[3].holder, "systemd");
 	CHECK(is_order(&survey, 9, 9, "21"));
-	CHECK(strstr(objections.text, "never; the watchdog /dev/watchdog3") !=
-	      NULL);
+	CHECK_HAS(objections.text, "never; the watchdog /dev/watchdog3");
 }
 
 static void
@@ -157,11 +158,10 @@ without_a_device_the_objection_names_the_setting(void)
 	const struct watchdog_survey survey = { .wanted = "/dev/watchdog7" };
 
 	CHECK(is_order(&survey, 3, 3, ""));
-	CHECK(strcmp(objections.text, "there is no watchdog /dev/watchdog7") ==
-	      0);
+	CHECK_STR(objections.text, "there is no watchdog /dev/watchdog7");
 }
 
-CHECK_MAIN(each_device_gets_its_verdict,
+CHECK_CASES(each_device_gets_its_verdict,
     the_timeout_allows_for_stages_and_rounding,
     a_trusted_device_stays_so_with_its_timeout,
     the_best_trusted_device_comes_first,

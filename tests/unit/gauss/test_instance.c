@@ -34,11 +34,11 @@ an_instance_is_known_by_its_directory_alone(void)
 {
 	struct scratch scratch = scratch_make();
 
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
-	CHECK(strcmp(instance.datadir, scratch.datadir) == 0);
-	CHECK(instance.uid == scratch.uid && instance.port == 15400);
-	CHECK(strcmp(instance.socket_dir, "/tmp") == 0);
-	CHECK(strcmp(instance.application_name, "walreceiver") == 0);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
+	CHECK_STR(instance.datadir, scratch.datadir);
+	CHECK(IS_EQ(instance.uid, scratch.uid) && IS_EQ(instance.port, 15400));
+	CHECK_STR(instance.socket_dir, "/tmp");
+	CHECK_STR(instance.application_name, "walreceiver");
 	scratch_drop(&scratch);
 }
 
@@ -49,13 +49,14 @@ settings_are_taken_from_the_file_and_the_port_from_the_caller(void)
 
 	scratch_file(&scratch, "postgresql.conf",
 	    "unix_socket_directory = '/run/x'\napplication_name = 'node1'\n");
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
-	CHECK(instance.port == 5432);
-	CHECK(strcmp(instance.socket_dir, "/run/x") == 0);
-	CHECK(strcmp(instance.application_name, "node1") == 0);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 7000, 0,
-		  &instance, &why) == OCF_SUCCESS);
-	CHECK(instance.port == 7000);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
+	CHECK_EQ(instance.port, 5432);
+	CHECK_STR(instance.socket_dir, "/run/x");
+	CHECK_STR(instance.application_name, "node1");
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 7000, 0,
+		     &instance, &why),
+	    OCF_SUCCESS);
+	CHECK_EQ(instance.port, 7000);
 	scratch_drop(&scratch);
 }
 
@@ -67,9 +68,9 @@ a_pipe_in_the_installation_is_not_waited_for(void)
 
 	snprintf(path, sizeof(path), "%s/share/postgresql/postgres.bki",
 	    scratch.gausshome);
-	CHECK(unlink(path) == 0 && mkfifo(path, 0666) == 0);
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(mkfifo(path, 0666), 0));
 	alarm(5);
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	alarm(0);
 	scratch_drop(&scratch);
 }
@@ -81,10 +82,10 @@ a_link_to_the_directory_is_followed(void)
 	char link[128];
 
 	snprintf(link, sizeof(link), "%s/link", scratch.root);
-	CHECK(symlink(scratch.datadir, link) == 0);
-	CHECK(instance_open(link, scratch.gausshome, 0, 0, &instance, &why) ==
-	      OCF_SUCCESS);
-	CHECK(strcmp(instance.datadir, scratch.datadir) == 0);
+	CHECK_EQ(symlink(scratch.datadir, link), 0);
+	CHECK_EQ(instance_open(link, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
+	CHECK_STR(instance.datadir, scratch.datadir);
 	scratch_drop(&scratch);
 }
 
@@ -95,13 +96,13 @@ what_is_no_data_directory_is_not_installed_here(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/PG_VERSION", scratch.datadir);
-	CHECK(unlink(path) == 0);
-	CHECK(refused(&scratch, "no PG_VERSION") == OCF_ERR_INSTALLED);
+	CHECK_EQ(unlink(path), 0);
+	CHECK_EQ(refused(&scratch, "no PG_VERSION"), OCF_ERR_INSTALLED);
 	snprintf(
 	    scratch.datadir, sizeof(scratch.datadir), "%s/none", scratch.root);
-	CHECK(refused(&scratch, "No such file") == OCF_ERR_INSTALLED);
+	CHECK_EQ(refused(&scratch, "No such file"), OCF_ERR_INSTALLED);
 	strcpy(scratch.datadir, "data");
-	CHECK(refused(&scratch, "absolute") == OCF_ERR_CONFIGURED);
+	CHECK_EQ(refused(&scratch, "absolute"), OCF_ERR_CONFIGURED);
 	scratch_drop(&scratch);
 }
 
@@ -112,12 +113,12 @@ a_directory_that_a_build_has_cleared_is_one_still(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/PG_VERSION", scratch.datadir);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	scratch_file(&scratch, "gs_build.pid", "77");
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	CHECK(!instance_is_half_built(&instance));
 	scratch_file(&scratch, "build_completed.start", "");
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	CHECK(instance_is_half_built(&instance));
 	scratch_drop(&scratch);
 }
@@ -127,16 +128,16 @@ a_directory_that_the_server_would_not_start_in_is_refused(void)
 {
 	struct scratch scratch = scratch_make();
 
-	CHECK(chmod(scratch.datadir, 0750) == 0);
-	CHECK(refused(&scratch, "chmod 0700") == OCF_ERR_PERM);
-	CHECK(chmod(scratch.datadir, 0700) == 0);
+	CHECK_EQ(chmod(scratch.datadir, 0750), 0);
+	CHECK_EQ(refused(&scratch, "chmod 0700"), OCF_ERR_PERM);
+	CHECK_EQ(chmod(scratch.datadir, 0700), 0);
 	if (geteuid() == 0) {
-		CHECK(chown(scratch.datadir, 0, 0) == 0);
-		CHECK(refused(&scratch, "root") == OCF_ERR_PERM);
-		CHECK(chown(scratch.datadir, 54321, 54321) == 0);
-		CHECK(refused(&scratch, "no user here") == OCF_ERR_PERM);
-		CHECK(chown(scratch.datadir, 2, 2) == 0);
-		CHECK(refused(&scratch, "another user") == OCF_ERR_PERM);
+		CHECK_EQ(chown(scratch.datadir, 0, 0), 0);
+		CHECK_EQ(refused(&scratch, "root"), OCF_ERR_PERM);
+		CHECK_EQ(chown(scratch.datadir, 54321, 54321), 0);
+		CHECK_EQ(refused(&scratch, "no user here"), OCF_ERR_PERM);
+		CHECK_EQ(chown(scratch.datadir, 2, 2), 0);
+		CHECK_EQ(refused(&scratch, "another user"), OCF_ERR_PERM);
 	}
 	scratch_drop(&scratch);
 }
@@ -148,12 +149,12 @@ another_major_version_than_the_installation_s_is_refused(void)
 	char path[PATH_MAX];
 
 	scratch_file(&scratch, "PG_VERSION", "15\n");
-	CHECK(refused(&scratch, "version 15") == OCF_ERR_INSTALLED);
+	CHECK_EQ(refused(&scratch, "version 15"), OCF_ERR_INSTALLED);
 	/* What cannot be compared is the server's to refuse. */
 	snprintf(path, sizeof(path), "%s/share/postgresql/postgres.bki",
 	    scratch.gausshome);
-	CHECK(unlink(path) == 0);
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(unlink(path), 0);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	scratch_drop(&scratch);
 }
 
@@ -164,12 +165,12 @@ an_installation_without_gs_ctl_is_none(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/bin/gs_ctl", scratch.gausshome);
-	CHECK(chmod(path, 0644) == 0);
-	CHECK(refused(&scratch, "not a program") == OCF_ERR_INSTALLED);
-	CHECK(unlink(path) == 0);
-	CHECK(refused(&scratch, "gs_ctl") == OCF_ERR_INSTALLED);
+	CHECK_EQ(chmod(path, 0644), 0);
+	CHECK_EQ(refused(&scratch, "not a program"), OCF_ERR_INSTALLED);
+	CHECK_EQ(unlink(path), 0);
+	CHECK_EQ(refused(&scratch, "gs_ctl"), OCF_ERR_INSTALLED);
 	strcpy(scratch.gausshome, "opt");
-	CHECK(refused(&scratch, "absolute") == OCF_ERR_CONFIGURED);
+	CHECK_EQ(refused(&scratch, "absolute"), OCF_ERR_CONFIGURED);
 	scratch_drop(&scratch);
 }
 
@@ -184,7 +185,7 @@ a_port_that_is_none_is_refused(void)
 
 		snprintf(text, sizeof(text), "port = %s\n", ports[i]);
 		scratch_file(&scratch, "postgresql.conf", text);
-		CHECK(refused(&scratch, "no port") == OCF_ERR_INSTALLED);
+		CHECK_EQ(refused(&scratch, "no port"), OCF_ERR_INSTALLED);
 	}
 	scratch_drop(&scratch);
 }
@@ -199,17 +200,17 @@ programs_of_another_user_are_refused(void)
 
 	if (geteuid() != 0) {
 		scratch_drop(&scratch);
-		return;
+		check_skip("needs root");
 	}
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		snprintf(
 		    path, sizeof(path), "%s%s", scratch.gausshome, names[i]);
-		CHECK(chown(path, 2, 2) == 0);
-		CHECK(refused(&scratch, "user id 2 could run any program") ==
-		      OCF_ERR_PERM);
-		CHECK(chown(path, 0, 0) == 0);
-		CHECK(open_it(&scratch) == OCF_SUCCESS);
-		CHECK(chown(path, scratch.uid, scratch.gid) == 0);
+		CHECK_EQ(chown(path, 2, 2), 0);
+		CHECK_EQ(refused(&scratch, "user id 2 could run any program"),
+		    OCF_ERR_PERM);
+		CHECK_EQ(chown(path, 0, 0), 0);
+		CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
+		CHECK_EQ(chown(path, scratch.uid, scratch.gid), 0);
 	}
 	scratch_drop(&scratch);
 }
@@ -221,11 +222,13 @@ the_user_that_is_known_counts_and_not_the_directory_s(void)
 	struct scratch scratch = scratch_make();
 	uid_t other = scratch.uid == 2 ? 3 : 2;
 
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, scratch.uid,
-		  &instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 0,
+		     scratch.uid, &instance, &why),
+	    OCF_SUCCESS);
 	if (geteuid() == 0)
-		CHECK(instance_open(scratch.datadir, scratch.gausshome, 0,
-			  other, &instance, &why) != OCF_SUCCESS);
+		CHECK_NE(instance_open(scratch.datadir, scratch.gausshome, 0,
+			     other, &instance, &why),
+		    OCF_SUCCESS);
 	scratch_drop(&scratch);
 }
 
@@ -237,14 +240,14 @@ the_programs_of_openGauss_get_its_libraries_and_we_do_not(void)
 	char libraries[256];
 	int found = 0;
 
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	environment = instance_environment(&instance);
 	snprintf(libraries, sizeof(libraries), "LD_LIBRARY_PATH=%s/lib",
 	    scratch.gausshome);
 	for (; *environment != NULL; environment++)
 		found += strcmp(*environment, libraries) == 0 ||
 			 strcmp(*environment, "LANG=C") == 0;
-	CHECK(found == 2);
+	CHECK_EQ(found, 2);
 	scratch_drop(&scratch);
 }
 
@@ -256,7 +259,7 @@ signal_files_are_removed_and_others_are_not(void)
 		"term_file" };
 	struct scratch scratch = scratch_make();
 
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	CHECK(instance_remove_signal_files(&instance, &why));
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		scratch_file(&scratch, names[i], "");
@@ -300,7 +303,7 @@ what_only_a_start_needs_is_no_objection_to_what_runs(void)
 	scratch_file(&scratch, "postgresql.conf",
 	    "port = none\napplication_name = n1\n");
 	CHECK(runs_on(&scratch, "no port"));
-	CHECK(strcmp(instance.application_name, "n1") == 0);
+	CHECK_STR(instance.application_name, "n1");
 	scratch_file(&scratch, "postgresql.conf", "enable_dcf = on\n");
 	CHECK(runs_on(&scratch, "enable_dcf"));
 	scratch_file(&scratch, "postgresql.conf", "");
@@ -308,16 +311,17 @@ what_only_a_start_needs_is_no_objection_to_what_runs(void)
 	CHECK(runs_on(&scratch, "version 15"));
 	strcat(scratch.gausshome, "-gone");
 	CHECK(runs_on(&scratch, "gs_ctl"));
-	CHECK(chmod(scratch.datadir, 0750) == 0);
+	CHECK_EQ(chmod(scratch.datadir, 0750), 0);
 	CHECK(runs_on(&scratch, "chmod 0700"));
 	if (geteuid() == 0) {
-		CHECK(chown(scratch.datadir, 0, 0) == 0 &&
-		      chmod(scratch.datadir, 0755) == 0);
+		CHECK(IS_EQ(chown(scratch.datadir, 0, 0), 0) &&
+		      IS_EQ(chmod(scratch.datadir, 0755), 0));
 		CHECK(runs_on(&scratch, "belongs to root"));
 	}
 	occupied_end(server);
-	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0, 0,
-		  &instance, &why) == OCF_ERR_PERM);
+	CHECK_EQ(instance_open_leniently(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_ERR_PERM);
 	scratch_drop(&scratch);
 }
 
@@ -330,10 +334,12 @@ another_user_s_server_is_not_taken_for_the_known_one_s(void)
 	pid_t server = occupied_begin(&scratch, "15400\n/s", env);
 	uid_t other = scratch.uid == 2 ? 3 : 2;
 
-	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
-		  scratch.uid, &instance, &why) == OCF_SUCCESS);
-	CHECK(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
-		  other, &instance, &why) != OCF_SUCCESS);
+	CHECK_EQ(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
+		     scratch.uid, &instance, &why),
+	    OCF_SUCCESS);
+	CHECK_NE(instance_open_leniently(scratch.datadir, scratch.gausshome, 0,
+		     other, &instance, &why),
+	    OCF_SUCCESS);
 	occupied_end(server);
 	scratch_drop(&scratch);
 }
@@ -347,9 +353,9 @@ without_postgresql_conf_the_name_is_not_known(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/postgresql.conf", scratch.datadir);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	CHECK(runs_on(&scratch, "postgresql.conf"));
-	CHECK(instance.application_name[0] == '\0');
+	CHECK_EQ(instance.application_name[0], '\0');
 	occupied_end(server);
 	scratch_drop(&scratch);
 }
@@ -360,15 +366,16 @@ a_directory_is_closed_to_others(void)
 	struct scratch scratch = scratch_make();
 	struct stat st;
 
-	CHECK(open_it(&scratch) == OCF_SUCCESS);
+	CHECK_EQ(open_it(&scratch), OCF_SUCCESS);
 	CHECK(!instance_close_directory(&instance));
-	CHECK(chmod(scratch.datadir, 0755) == 0);
+	CHECK_EQ(chmod(scratch.datadir, 0755), 0);
 	CHECK(instance_close_directory(&instance));
-	CHECK(stat(scratch.datadir, &st) == 0 && (st.st_mode & 0777) == 0700);
+	CHECK(IS_EQ(stat(scratch.datadir, &st), 0) &&
+	      IS_EQ(st.st_mode & 0777, 0700));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(another_user_s_server_is_not_taken_for_the_known_one_s,
+CHECK_CASES(another_user_s_server_is_not_taken_for_the_known_one_s,
     what_only_a_start_needs_is_no_objection_to_what_runs,
     without_postgresql_conf_the_name_is_not_known,
     a_directory_is_closed_to_others,

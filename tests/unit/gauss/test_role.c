@@ -11,29 +11,29 @@ static void
 every_role_is_read_as_it_is_printed(void)
 {
 	for (int i = ROLE_UNKNOWN; i <= ROLE_PENDING; i++)
-		CHECK(role_parse(role_text((enum role)i)) == (enum role)i);
-	CHECK(role_parse("Cascade Standby") == ROLE_CASCADE_STANDBY);
+		CHECK_EQ(role_parse(role_text((enum role)i)), (enum role)i);
+	CHECK_EQ(role_parse("Cascade Standby"), ROLE_CASCADE_STANDBY);
 }
 
 static void
 every_state_and_detail_is_read_as_it_is_printed(void)
 {
 	for (int i = DB_STATE_UNKNOWN; i <= DB_STATE_COREDUMP; i++)
-		CHECK(db_state_parse(db_state_text((enum db_state)i)) ==
-		      (enum db_state)i);
+		CHECK_EQ(db_state_parse(db_state_text((enum db_state)i)),
+		    (enum db_state)i);
 	for (int i = DETAIL_UNKNOWN; i <= DETAIL_DCF_LOG_LOSS; i++)
-		CHECK(detail_parse(detail_text((enum detail)i)) ==
-		      (enum detail)i);
+		CHECK_EQ(
+		    detail_parse(detail_text((enum detail)i)), (enum detail)i);
 }
 
 static void
 a_word_nobody_knows_is_unknown(void)
 {
-	CHECK(role_parse("primary") == ROLE_UNKNOWN);
-	CHECK(role_parse("") == ROLE_UNKNOWN);
-	CHECK(role_parse(NULL) == ROLE_UNKNOWN);
-	CHECK(db_state_parse("Build completed") == DB_STATE_UNKNOWN);
-	CHECK(detail_parse(NULL) == DETAIL_UNKNOWN);
+	CHECK_EQ(role_parse("primary"), ROLE_UNKNOWN);
+	CHECK_EQ(role_parse(""), ROLE_UNKNOWN);
+	CHECK_EQ(role_parse(NULL), ROLE_UNKNOWN);
+	CHECK_EQ(db_state_parse("Build completed"), DB_STATE_UNKNOWN);
+	CHECK_EQ(detail_parse(NULL), DETAIL_UNKNOWN);
 }
 
 static void
@@ -47,7 +47,7 @@ a_lost_link_needs_no_build_and_lost_wal_does(void)
 	CHECK(detail_needs_build(DETAIL_SYSTEM_ID_NOT_MATCHED));
 }
 
-CHECK_MAIN(every_role_is_read_as_it_is_printed,
+CHECK_CASES(every_role_is_read_as_it_is_printed,
     every_state_and_detail_is_read_as_it_is_printed,
     a_word_nobody_knows_is_unknown,
     a_lost_link_needs_no_build_and_lost_wal_does)

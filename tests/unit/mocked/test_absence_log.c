@@ -32,17 +32,17 @@ another_reason_is_logged_but_not_a_flood_of_them(void)
 
 	absence_log_add(&absence, "lost", at(0));
 	absence_log_add(&absence, COROSYNC_STOPPED, at(1));
-	CHECK(nlogged == 1);
+	CHECK_EQ(nlogged, 1);
 	absence_log_add(&absence, "taken", at(2));
 	absence_log_add(&absence, "taken", at(3));
-	CHECK(nlogged == 2);
+	CHECK_EQ(nlogged, 2);
 	for (unsigned i = 0; i < 50; i++) {
 		snprintf(reason, sizeof(reason), "taken by %u", i);
 		absence_log_add(&absence, reason, at(4));
 	}
-	CHECK(nlogged == 3);
+	CHECK_EQ(nlogged, 3);
 	absence_log_add(&absence, "later", at(60));
-	CHECK(nlogged == 4);
+	CHECK_EQ(nlogged, 4);
 }
 
 static void
@@ -53,8 +53,8 @@ that_it_is_stopped_is_logged_if_nothing_was(void)
 	nlogged = 0;
 	absence_log_add(&absence, COROSYNC_STOPPED, at(0));
 	absence_log_add(&absence, COROSYNC_STOPPED, at(100));
-	CHECK(nlogged == 1);
+	CHECK_EQ(nlogged, 1);
 }
 
-CHECK_MAIN(another_reason_is_logged_but_not_a_flood_of_them,
+CHECK_CASES(another_reason_is_logged_but_not_a_flood_of_them,
     that_it_is_stopped_is_logged_if_nothing_was)

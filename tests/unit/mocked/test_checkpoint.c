@@ -94,9 +94,9 @@ a_segment_begins_after_the_long_checkpoint(void)
 	switched_at.bytes = 167 * MB;
 	sent.bytes = 176 * MB;
 	CHECK(take());
-	CHECK(strcmp(statements, "set statement_timeout = 0; checkpoint; "
-				 "select pg_switch_xlog(); ") == 0);
-	CHECK(nlooks == 2);
+	CHECK_STR(statements, "set statement_timeout = 0; checkpoint; "
+			      "select pg_switch_xlog(); ");
+	CHECK_EQ(nlooks, 2);
 }
 
 static void
@@ -105,18 +105,18 @@ clients_may_have_filled_the_segment_meanwhile(void)
 	position.bytes = 175 * MB;
 	switched_at.bytes = 177 * MB;
 	sent.bytes = 192 * MB;
-	CHECK(take() && nlooks == 2);
+	CHECK(take() && IS_EQ(nlooks, 2));
 	switched_at.bytes = sent.bytes = 176 * MB;
-	CHECK(take() && nlooks == 2);
+	CHECK(take() && IS_EQ(nlooks, 2));
 }
 
 static void
 a_segment_that_has_just_begun_stays(void)
 {
 	position.bytes = 161 * MB;
-	CHECK(take() && strstr(statements, "switch") == NULL && nlooks == 0);
+	CHECK(take() && !HAS_STR(statements, "switch") && IS_EQ(nlooks, 0));
 }
 
-CHECK_MAIN(a_segment_begins_after_the_long_checkpoint,
+CHECK_CASES(a_segment_begins_after_the_long_checkpoint,
     clients_may_have_filled_the_segment_meanwhile,
     a_segment_that_has_just_begun_stays)

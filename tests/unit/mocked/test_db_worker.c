@@ -90,7 +90,8 @@ await_another(pid_t former)
 		(void)poll(NULL, 0, 5);
 		(void)db_worker_receive(&bed.worker, moment_now());
 	}
-	CHECK(bed.worker.child.pid != 0 && bed.worker.child.pid != former);
+	CHECK(IS_NE(bed.worker.child.pid, 0) &&
+	      IS_NE(bed.worker.child.pid, former));
 }
 
 static void
@@ -102,16 +103,17 @@ answers_come_in_order_and_name_their_request(void)
 	set_up();
 	first = begin(DB_WORKER_RENEW, 2000);
 	second = begin(DB_WORKER_OBSERVE, 2000);
-	CHECK(first != 0 && second != 0 && first != second);
+	CHECK(IS_NE(first, 0) && IS_NE(second, 0) && IS_NE(first, second));
 	CHECK(db_worker_is_busy_with(&bed.worker, DB_WORKER_OBSERVE));
 	answer = end();
-	CHECK(answer != NULL && answer->id == first &&
-	      answer->operation == DB_WORKER_RENEW &&
-	      answer->outcome == DB_WORKER_DONE && answer->incarnation != 0);
+	CHECK(answer != NULL && IS_EQ(answer->id, first) &&
+	      IS_EQ(answer->operation, DB_WORKER_RENEW) &&
+	      IS_EQ(answer->outcome, DB_WORKER_DONE) &&
+	      IS_NE(answer->incarnation, 0));
 	answer = end();
-	CHECK(answer != NULL && answer->id == second &&
-	      answer->outcome == DB_WORKER_DONE && answer->seen.run == 0 &&
-	      answer->seen.incarnation != 0);
+	CHECK(answer != NULL && IS_EQ(answer->id, second) &&
+	      IS_EQ(answer->outcome, DB_WORKER_DONE) &&
+	      IS_EQ(answer->seen.run, 0) && IS_NE(answer->seen.incarnation, 0));
 	CHECK(!db_worker_is_busy_with(&bed.worker, DB_WORKER_OBSERVE));
 	CHECK(db_worker_receive(&bed.worker, moment_now()) == NULL);
 	tear_down();
@@ -128,10 +130,11 @@ where_no_server_is_a_deed_fails_with_a_sentence(void)
 	for (size_t i = 0; i < sizeof(deeds) / sizeof(deeds[0]); i++) {
 		const struct db_worker_answer *answer;
 
-		CHECK(begin(deeds[i], 2000) != 0);
+		CHECK_NE(begin(deeds[i], 2000), 0);
 		answer = end();
-		CHECK(answer != NULL && answer->outcome == DB_WORKER_FAILED &&
-		      strstr(answer->why.text, "nobody listens") != NULL);
+		CHECK(answer != NULL &&
+		      IS_EQ(answer->outcome, DB_WORKER_FAILED) &&
+		      HAS_STR(answer->why.text, "nobody listens"));
 	}
 	tear_down();
 }
@@ -142,14 +145,14 @@ no_more_is_sent_than_can_be_kept_in_mind(void)
 	set_up();
 	kill(bed.worker.child.pid, SIGSTOP);
 	for (int i = 0; i < DB_WORKER_PENDING_MAX; i++)
-		CHECK(begin(DB_WORKER_OBSERVE, 300) != 0);
-	CHECK(begin(DB_WORKER_OBSERVE, 300) == 0);
+		CHECK_NE(begin(DB_WORKER_OBSERVE, 300), 0);
+	CHECK_EQ(begin(DB_WORKER_OBSERVE, 300), 0);
 	for (int i = 0; i < DB_WORKER_PENDING_MAX; i++) {
 		const struct db_worker_answer *answer = end();
 
 		CHECK(answer != NULL &&
-		      answer->outcome == DB_WORKER_UNANSWERED &&
-		      answer->id == (uint32_t)i + 1);
+		      IS_EQ(answer->outcome, DB_WORKER_UNANSWERED) &&
+		      IS_EQ(answer->id, (uint32_t)i + 1));
 	}
 	tear_down();
 }
@@ -158,7 +161,7 @@ static void
 what_is_too_late_is_not_sent(void)
 {
 	set_up();
-	CHECK(begin(DB_WORKER_OBSERVE, 0) == 0);
+	CHECK_EQ(begin(DB_WORKER_OBSERVE, 0), 0);
 	CHECK(!db_worker_is_busy_with(&bed.worker, DB_WORKER_OBSERVE));
 	tear_down();
 }
@@ -173,16 +176,16 @@ a_child_that_hangs_is_replaced_soon_after_the_deadline(void)
 	set_up();
 	former = bed.worker.child.pid;
 	kill(former, SIGSTOP);
-	CHECK(begin(DB_WORKER_OBSERVE, 200) != 0);
+	CHECK_NE(begin(DB_WORKER_OBSERVE, 200), 0);
 	answer = end();
-	CHECK(answer != NULL && answer->outcome == DB_WORKER_UNANSWERED);
-	CHECK(moment_between_ms(begun, moment_now()) >= 200);
-	CHECK(moment_between_ms(begun, moment_now()) < 2000);
+	CHECK(answer != NULL && IS_EQ(answer->outcome, DB_WORKER_UNANSWERED));
+	CHECK_GE(moment_between_ms(begun, moment_now()), 200);
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), 2000);
 	await_another(former);
-	CHECK(kill(former, 0) != 0);
-	CHECK(begin(DB_WORKER_RENEW, 2000) != 0);
+	CHECK_NE(kill(former, 0), 0);
+	CHECK_NE(begin(DB_WORKER_RENEW, 2000), 0);
 	answer = end();
-	CHECK(answer != NULL && answer->outcome == DB_WORKER_DONE);
+	CHECK(answer != NULL && IS_EQ(answer->outcome, DB_WORKER_DONE));
 	tear_down();
 }
 
@@ -195,8 +198,8 @@ a_request_may_be_late_behind_a_longer_one(void)
 
 	set_up();
 	kill(bed.worker.child.pid, SIGSTOP);
-	CHECK(begin(DB_WORKER_RENEW, 5000) != 0);
-	CHECK(begin(DB_WORKER_OBSERVE, 100) != 0);
+	CHECK_NE(begin(DB_WORKER_RENEW, 5000), 0);
+	CHECK_NE(begin(DB_WORKER_OBSERVE, 100), 0);
 	until = moment_after(moment_now(), 600);
 	while (moment_left_ms(until, moment_now()) > 0) {
 		CHECK(db_worker_receive(&bed.worker, moment_now()) == NULL);
@@ -204,11 +207,11 @@ a_request_may_be_late_behind_a_longer_one(void)
 	}
 	kill(bed.worker.child.pid, SIGCONT);
 	answer = end();
-	CHECK(answer != NULL && answer->operation == DB_WORKER_RENEW &&
-	      answer->outcome == DB_WORKER_DONE);
+	CHECK(answer != NULL && IS_EQ(answer->operation, DB_WORKER_RENEW) &&
+	      IS_EQ(answer->outcome, DB_WORKER_DONE));
 	answer = end();
-	CHECK(answer != NULL && answer->operation == DB_WORKER_OBSERVE &&
-	      answer->outcome == DB_WORKER_FAILED);
+	CHECK(answer != NULL && IS_EQ(answer->operation, DB_WORKER_OBSERVE) &&
+	      IS_EQ(answer->outcome, DB_WORKER_FAILED));
 	tear_down();
 }
 
@@ -224,16 +227,17 @@ a_child_that_dies_is_noticed_at_once_and_its_descriptor_stays(void)
 	former = bed.worker.child.pid;
 	fd = db_worker_fd(&bed.worker);
 	kill(former, SIGSTOP);
-	CHECK(begin(DB_WORKER_OBSERVE, 4000) != 0);
+	/* end() gives up before this deadline could cause the answer. */
+	CHECK_NE(begin(DB_WORKER_OBSERVE, 10 * PATIENCE_MS), 0);
 	kill(former, SIGKILL);
 	begun = moment_now();
 	answer = end();
-	CHECK(answer != NULL && answer->outcome == DB_WORKER_UNANSWERED);
-	CHECK(moment_between_ms(begun, moment_now()) < 1000);
-	CHECK(begin(DB_WORKER_OBSERVE, 2000) == 0);
+	CHECK(answer != NULL && IS_EQ(answer->outcome, DB_WORKER_UNANSWERED));
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), 1000);
+	CHECK_EQ(begin(DB_WORKER_OBSERVE, 2000), 0);
 	await_another(former);
-	CHECK(db_worker_fd(&bed.worker) == fd);
-	CHECK(begin(DB_WORKER_OBSERVE, 2000) != 0 && end() != NULL);
+	CHECK_EQ(db_worker_fd(&bed.worker), fd);
+	CHECK(IS_NE(begin(DB_WORKER_OBSERVE, 2000), 0) && end() != NULL);
 	tear_down();
 }
 
@@ -246,13 +250,13 @@ children_that_die_again_and_again_come_back_more_slowly(void)
 	for (int i = 0; i < 4; i++) {
 		pid_t former = bed.worker.child.pid;
 
-		CHECK(bed.worker.pause_ms > pause_ms);
+		CHECK_GT(bed.worker.pause_ms, pause_ms);
 		pause_ms = bed.worker.pause_ms;
 		kill(former, SIGKILL);
 		await_another(former);
 	}
-	CHECK(begin(DB_WORKER_OBSERVE, 2000) != 0 && end() != NULL);
-	CHECK(bed.worker.pause_ms < pause_ms);
+	CHECK(IS_NE(begin(DB_WORKER_OBSERVE, 2000), 0) && end() != NULL);
+	CHECK_LT(bed.worker.pause_ms, pause_ms);
 	tear_down();
 }
 
@@ -267,7 +271,7 @@ a_killed_child_that_has_not_gone_yet_is_looked_for_again_when_it_is_due(void)
 	set_up();
 	former = bed.worker.child.pid;
 	kill(former, SIGSTOP);
-	CHECK(begin(DB_WORKER_OBSERVE, 50) != 0 && end() != NULL);
+	CHECK(IS_NE(begin(DB_WORKER_OBSERVE, 50), 0) && end() != NULL);
 	/* In the killed one's place, one that takes its time to die. */
 	while (bed.worker.child.dying != 0 &&
 	       waitpid(bed.worker.child.dying, NULL, WNOHANG) == 0)
@@ -286,8 +290,9 @@ a_killed_child_that_has_not_gone_yet_is_looked_for_again_when_it_is_due(void)
 			(void)db_worker_receive(&bed.worker, now);
 		(void)poll(NULL, 0, 5);
 	}
-	CHECK(bed.worker.child.pid != 0 && bed.worker.child.dying == 0);
-	CHECK(begin(DB_WORKER_OBSERVE, 2000) != 0 && end() != NULL);
+	CHECK(
+	    IS_NE(bed.worker.child.pid, 0) && IS_EQ(bed.worker.child.dying, 0));
+	CHECK(IS_NE(begin(DB_WORKER_OBSERVE, 2000), 0) && end() != NULL);
 	tear_down();
 }
 
@@ -299,10 +304,10 @@ nothing_is_left_when_it_is_stopped(void)
 	set_up();
 	pid = bed.worker.child.pid;
 	kill(pid, SIGSTOP);
-	CHECK(begin(DB_WORKER_OBSERVE, 4000) != 0);
+	CHECK_NE(begin(DB_WORKER_OBSERVE, 4000), 0);
 	db_worker_stop(&bed.worker);
-	CHECK(kill(pid, 0) != 0);
-	CHECK(waitpid(-1, NULL, WNOHANG) < 0);
+	CHECK_NE(kill(pid, 0), 0);
+	CHECK_LT(waitpid(-1, NULL, WNOHANG), 0);
 	CHECK(db_worker_receive(&bed.worker, moment_now()) == NULL);
 	CHECK(!db_worker_is_busy_with(&bed.worker, DB_WORKER_OBSERVE));
 	scratch_drop(&bed.scratch);
@@ -318,12 +323,12 @@ a_worker_stays_and_gets_the_port_of_the_next_start(void)
 	instance = bed.worker.instance;
 	instance.port = 25400;
 	CHECK(db_worker_keep(&bed.worker, &instance, "n1"));
-	CHECK(bed.worker.instance.port == 25400);
+	CHECK_EQ(bed.worker.instance.port, 25400);
 	CHECK(!db_worker_keep(&bed.worker, &instance, "n2"));
 	tear_down();
 }
 
-CHECK_MAIN(answers_come_in_order_and_name_their_request,
+CHECK_CASES(answers_come_in_order_and_name_their_request,
     where_no_server_is_a_deed_fails_with_a_sentence,
     no_more_is_sent_than_can_be_kept_in_mind, what_is_too_late_is_not_sent,
     a_child_that_hangs_is_replaced_soon_after_the_deadline,

@@ -74,17 +74,17 @@ session_memory(struct session *session)
 static void
 the_three_modes_are_known(void)
 {
-	CHECK(following_parse("polling_connection") == FOLLOWING_ANYBODY);
-	CHECK(following_parse("specify_connection") == FOLLOWING_ONE);
-	CHECK(following_parse("prohibit_connection") == FOLLOWING_NOBODY);
+	CHECK_EQ(following_parse("polling_connection"), FOLLOWING_ANYBODY);
+	CHECK_EQ(following_parse("specify_connection"), FOLLOWING_ONE);
+	CHECK_EQ(following_parse("prohibit_connection"), FOLLOWING_NOBODY);
 }
 
 static void
 another_word_says_nothing(void)
 {
-	CHECK(following_parse("prohibit") == FOLLOWING_UNKNOWN);
-	CHECK(following_parse("") == FOLLOWING_UNKNOWN);
-	CHECK(following_parse(NULL) == FOLLOWING_UNKNOWN);
+	CHECK_EQ(following_parse("prohibit"), FOLLOWING_UNKNOWN);
+	CHECK_EQ(following_parse(""), FOLLOWING_UNKNOWN);
+	CHECK_EQ(following_parse(NULL), FOLLOWING_UNKNOWN);
 }
 
 static bool
@@ -100,16 +100,16 @@ follows(unsigned needed)
 static void
 one_that_does_not_stream_is_woken_again(void)
 {
-	CHECK(follows(1) && nwakes == 1);
-	CHECK(follows(2) && nwakes == 2);
+	CHECK(follows(1) && IS_EQ(nwakes, 1));
+	CHECK(follows(2) && IS_EQ(nwakes, 2));
 }
 
 static void
 one_that_cannot_stream_is_left_alone(void)
 {
-	CHECK(follows(1000) && nwakes > 0 && nwakes < 10);
+	CHECK(follows(1000) && IS_GT(nwakes, 0) && IS_LT(nwakes, 10));
 }
 
-CHECK_MAIN(the_three_modes_are_known, another_word_says_nothing,
+CHECK_CASES(the_three_modes_are_known, another_word_says_nothing,
     one_that_does_not_stream_is_woken_again,
     one_that_cannot_stream_is_left_alone)

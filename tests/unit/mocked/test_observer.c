@@ -115,7 +115,7 @@ comes_true(bool (*what)(void), int64_t in_ms)
 static bool
 runs(void)
 {
-	return database->observer.pid != 0;
+	return IS_NE(database->observer.pid, 0);
 }
 
 static bool
@@ -146,7 +146,7 @@ start_server(const struct scratch *scratch)
 		_exit(1);
 	}
 	close(begun[1]);
-	CHECK(read(begun[0], &byte, 1) == 0);
+	CHECK_EQ(read(begun[0], &byte, 1), 0);
 	close(begun[0]);
 	snprintf(text, sizeof(text), "%d\n", (int)pid);
 	scratch_file(scratch, "postmaster.pid", text);
@@ -175,13 +175,13 @@ a_database_is_harmless_when_it_has_ended(void)
 	pid_t pid = start_server(&scratch);
 
 	observe(&scratch);
-	CHECK(comes_true(runs, 20000) && database->observer.pid == pid);
+	CHECK(comes_true(runs, 20000) && IS_EQ(database->observer.pid, pid));
 	CHECK(!is_harmless());
 	strcpy(database->observer.survey.pending, "max_connections");
 	kill(pid, SIGKILL);
 	waitpid(pid, NULL, 0);
 	CHECK(comes_true(is_harmless, 20000) && !runs());
-	CHECK(database->observer.survey.pending[0] == '\0');
+	CHECK_EQ(database->observer.survey.pending[0], '\0');
 	observer_stop(database);
 	scratch_drop(&scratch);
 }
@@ -211,11 +211,11 @@ one_that_has_shut_down_has_ended_though_its_process_remains(void)
 	observe(&scratch);
 	CHECK(comes_true(runs, 20000));
 	snprintf(path, sizeof(path), "%s/postmaster.pid", scratch.datadir);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	CHECK(!comes_true(is_harmless, 1500) && runs());
 	say_state(&scratch, "shut down");
 	CHECK(comes_true(is_harmless, 20000) && !runs());
-	CHECK(kill(pid, 0) == 0);
+	CHECK_EQ(kill(pid, 0), 0);
 	observer_stop(database);
 	kill(pid, SIGKILL);
 	waitpid(pid, NULL, 0);
@@ -266,7 +266,7 @@ end_a_primary(bool on_purpose)
 	waitpid(pid, NULL, 0);
 	CHECK(comes_true(is_gone, 20000) && database->observer.holds_back);
 	observer_stop(database);
-	CHECK(database->observer.holds_back == !on_purpose);
+	CHECK_EQ(database->observer.holds_back, !on_purpose);
 	scratch_drop(&scratch);
 }
 
@@ -313,34 +313,35 @@ another_watches(void)
 }
 
 static void
+a_kernel_without_pidfd_is_there(void)
+{
+	CHECK(old_kernel());
+	CHECK(IS_LT(syscall(SYS_pidfd_open, getpid(), 0), 0) &&
+	      IS_EQ(errno, ENOSYS));
+}
+
+static void
 the_death_of_who_watches_is_not_the_database_s(void)
 {
 	struct scratch scratch = scratch_make();
 	pid_t pid = start_server(&scratch);
 
+	a_kernel_without_pidfd_is_there();
 	observe(&scratch);
 	CHECK(comes_true(runs, 20000));
 	/* It needs a moment to take its end of the pipe. */
 	first_watcher = 0;
 	CHECK(comes_true(another_watches, 20000));
 	first_watcher = who_watches();
-	CHECK(first_watcher > 1);
+	CHECK_GT(first_watcher, 1);
 	if (first_watcher > 1)
 		kill(first_watcher, SIGKILL);
 	CHECK(comes_true(another_watches, 20000));
-	CHECK(database->observer.pid == pid && !is_harmless());
+	CHECK(IS_EQ(database->observer.pid, pid) && !is_harmless());
 	observer_stop(database);
 	kill(pid, SIGKILL);
 	waitpid(pid, NULL, 0);
 	scratch_drop(&scratch);
-}
-
-/* For good, so the others come before it. */
-static void
-a_kernel_without_pidfd_is_there(void)
-{
-	CHECK(old_kernel());
-	CHECK(syscall(SYS_pidfd_open, getpid(), 0) < 0 && errno == ENOSYS);
 }
 
 /* Mounts a file system over the directory whose server never answers. Returns
@@ -378,9 +379,8 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 	struct why why;
 
 	if (fd < 0) {
-		printf("no file system can be mounted here\n");
 		scratch_drop(&scratch);
-		return;
+		check_skip("needs to mount a file system");
 	}
 	alarm(20);
 	database_manager_init(&manager, "db", 0, &callbacks, NULL, NULL);
@@ -390,10 +390,10 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 	strcpy(registration->node, "n1");
 	database->is_registered = true;
 	CHECK(!observer_start(database, registration, begun, &why));
-	CHECK(strstr(why.text, "does not respond") != NULL);
+	CHECK_HAS(why.text, "does not respond");
 	CHECK(!observer_start(database, registration, begun, &why));
-	CHECK(moment_between_ms(begun, moment_now()) < 5000);
-	CHECK(umount2(scratch.datadir, MNT_DETACH) == 0);
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), 5000);
+	CHECK_EQ(umount2(scratch.datadir, MNT_DETACH), 0);
 	close(fd);
 	CHECK(comes_true(is_watched, 10000));
 	alarm(0);
@@ -402,16 +402,31 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 }
 
 static void
-the_loop_is_there(void)
+without_pidfd_an_ended_database_is_harmless(void)
+{
+	a_kernel_without_pidfd_is_there();
+	a_database_is_harmless_when_it_has_ended();
+}
+
+static void
+without_pidfd_an_unwatched_database_is_not_taken_for_ended(void)
+{
+	a_kernel_without_pidfd_is_there();
+	one_that_cannot_be_watched_is_not_taken_for_ended();
+}
+
+static void
+open_loop(void)
 {
 	CHECK(loop_open());
 }
 
-CHECK_MAIN(the_loop_is_there, a_disk_that_hangs_does_not_block_the_keeper,
+CHECK_CASES_WITH(open_loop, NULL, a_disk_that_hangs_does_not_block_the_keeper,
     a_database_is_harmless_when_it_has_ended,
     one_that_has_shut_down_has_ended_though_its_process_remains,
     a_primary_that_died_holds_back_after_a_stop_too,
     one_that_cannot_be_watched_is_not_taken_for_ended,
-    a_kernel_without_pidfd_is_there, a_database_is_harmless_when_it_has_ended,
-    one_that_cannot_be_watched_is_not_taken_for_ended,
+    a_kernel_without_pidfd_is_there,
+    without_pidfd_an_ended_database_is_harmless,
+    without_pidfd_an_unwatched_database_is_not_taken_for_ended,
     the_death_of_who_watches_is_not_the_database_s)

@@ -45,7 +45,7 @@ peer_socket_send(const struct peer_socket *socket, unsigned link,
 	unsigned place = to->bytes[3] - 1U;
 
 	world.npackets++;
-	CHECK((world.old & BIT(place)) == 0);
+	CHECK_EQ(world.old & BIT(place), 0);
 	if ((world.off & BIT(place)) == 0 &&
 	    nbytes + HEADER <= world.mtu[place] &&
 	    nbytes + HEADER <= world.passes[socket->port][place][link] &&
@@ -191,7 +191,7 @@ exclude_and_heal(
 	limit(node, ways, BOTH, mtu);
 	run(SETTLE);
 	CHECK(all_say(0, ""));
-	CHECK(world.ever_outside == BIT(node));
+	CHECK_EQ(world.ever_outside, BIT(node));
 }
 
 static void
@@ -235,7 +235,7 @@ a_fenced_node_is_named_and_boots_outside(void)
 		boot(2);
 		for (unsigned i = 0; i < 2 * SETTLE; i++) {
 			run(1);
-			CHECK(world.nodes[0].outside == BIT(2));
+			CHECK_EQ(world.nodes[0].outside, BIT(2));
 		}
 		world.mtu[2] = 1400;
 		run(SETTLE);
@@ -257,7 +257,7 @@ one_good_network_is_enough(void)
 		    "%u bytes are lost from and to n2 (10.0.1.2)", sizes[i]);
 		CHECK(all_say(0, text));
 	}
-	CHECK(world.ever_outside == 0);
+	CHECK_EQ(world.ever_outside, 0);
 	limit(1, FROM | TO, BIT(0), 0);
 	run(SETTLE);
 	CHECK(all_say(BIT(1), text));
@@ -270,10 +270,10 @@ one_narrow_network_does_not_hide_a_narrow_node(void)
 	for (unsigned i = 0; i < 5; i++)
 		limit(i, FROM, BIT(1), 1400);
 	run(100);
-	CHECK(world.ever_outside == 0);
+	CHECK_EQ(world.ever_outside, 0);
 	world.npackets = 0;
 	run(5);
-	CHECK(world.npackets <= 5 * 4 * LINKS * PATH_MTU_PROBES);
+	CHECK_LE(world.npackets, 5 * 4 * LINKS * PATH_MTU_PROBES);
 	limit(2, FROM | TO, BIT(0), 1400);
 	run(SETTLE);
 	CHECK(all_say(BIT(2), "without n3"));
@@ -286,7 +286,7 @@ no_node_is_blamed_if_all_are_narrow(void)
 	for (unsigned i = 0; i < 3; i++)
 		limit(i, FROM, BOTH, 1400);
 	run(SETTLE);
-	CHECK(all_say(0, "1400 bytes") && world.ever_outside == 0);
+	CHECK(all_say(0, "1400 bytes") && IS_EQ(world.ever_outside, 0));
 }
 
 static void
@@ -309,7 +309,7 @@ a_limit_that_was_always_there_is_only_named(void)
 	build(3, 1500);
 	limit(1, FROM | TO, BOTH, 1400);
 	run(100);
-	CHECK(all_say(0, "1400 bytes") && world.ever_outside == 0);
+	CHECK(all_say(0, "1400 bytes") && IS_EQ(world.ever_outside, 0));
 }
 
 static void
@@ -321,13 +321,13 @@ a_smaller_mtu_is_no_fault_unless_corosync_stalls(void)
 	world.retransmitting = 0;
 	world.mtu[0] = 1400;
 	run(100);
-	CHECK(all_say(0, "") && world.ever_outside == 0);
+	CHECK(all_say(0, "") && IS_EQ(world.ever_outside, 0));
 	world.retransmitting = BIT(2);
 	run(SETTLE);
 	CHECK(all_say(BIT(0), "1400 bytes are lost to n1"));
 	world.retransmitting = 0;
 	run(100 + SETTLE);
-	CHECK(all_say(0, "") && world.ever_outside == BIT(0));
+	CHECK(all_say(0, "") && IS_EQ(world.ever_outside, BIT(0)));
 	run(3000);
 	world.retransmitting = BIT(2);
 	run(SETTLE);
@@ -343,7 +343,7 @@ no_node_is_excluded_beside_an_older_release(void)
 	CHECK(all_say(0, ""));
 	limit(0, FROM | TO, BOTH, 1400);
 	run(100);
-	CHECK(all_say(0, "1400 bytes") && world.ever_outside == 0);
+	CHECK(all_say(0, "1400 bytes") && IS_EQ(world.ever_outside, 0));
 }
 
 static void
@@ -365,7 +365,7 @@ a_healthy_path_gets_one_probe_a_second(void)
 	begin(3, 1500);
 	world.npackets = 0;
 	run(1000 / LINK_WATCH_MS);
-	CHECK(world.npackets == 2 * 3 * 2 * LINKS);
+	CHECK_EQ(world.npackets, 2 * 3 * 2 * LINKS);
 }
 
 static bool
@@ -377,7 +377,7 @@ is_echoed(struct probe_message probe, uint8_t key_byte, size_t nbytes)
 	world.npackets = 0;
 	CHECK(probe_message_put(&probe, key, bytes));
 	(void)probes_take(&world.nodes[0], bytes, nbytes);
-	return world.npackets > 0;
+	return IS_GT(world.npackets, 0);
 }
 
 static void
@@ -398,7 +398,7 @@ only_a_whole_probe_for_this_keeper_is_echoed(void)
 		CHECK(!is_echoed(bad[i], 0, 1000));
 }
 
-CHECK_MAIN(only_the_narrow_node_is_excluded_until_it_heals,
+CHECK_CASES(only_the_narrow_node_is_excluded_until_it_heals,
     two_of_five_are_named, a_fenced_node_is_named_and_boots_outside,
     one_good_network_is_enough, one_narrow_network_does_not_hide_a_narrow_node,
     no_node_is_blamed_if_all_are_narrow,

@@ -30,7 +30,7 @@ loop_set(struct loop_timer *timer, int64_t in_ms, void (*come)(void *context),
 {
 	(void)timer;
 	(void)context;
-	CHECK(in_ms == 60000);
+	CHECK_EQ(in_ms, 60000);
 	minute_ends = come;
 }
 
@@ -45,19 +45,19 @@ a_flood_makes_two_lines_a_minute(void)
 {
 	for (unsigned i = 0; i < 1000; i++)
 		repeat_log_add(&repeats, "warning %u", i);
-	CHECK(nlogged == 1 && strcmp(logged, "warning 0") == 0);
+	CHECK(IS_EQ(nlogged, 1) && IS_STR(logged, "warning 0"));
 	minute_ends(&repeats);
-	CHECK(nlogged == 2);
-	CHECK(strcmp(logged,
-		  "999 more within a minute, the last one: warning 999") == 0);
+	CHECK_EQ(nlogged, 2);
+	CHECK_STR(
+	    logged, "999 more within a minute, the last one: warning 999");
 	repeat_log_add(&repeats, "another");
-	CHECK(nlogged == 2);
+	CHECK_EQ(nlogged, 2);
 	minute_ends(&repeats);
-	CHECK(nlogged == 3);
+	CHECK_EQ(nlogged, 3);
 	minute_ends(&repeats);
-	CHECK(nlogged == 3);
+	CHECK_EQ(nlogged, 3);
 	repeat_log_add(&repeats, "later");
-	CHECK(nlogged == 4 && strcmp(logged, "later") == 0);
+	CHECK(IS_EQ(nlogged, 4) && IS_STR(logged, "later"));
 }
 
-CHECK_MAIN(a_flood_makes_two_lines_a_minute)
+CHECK_CASES(a_flood_makes_two_lines_a_minute)

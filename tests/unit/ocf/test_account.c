@@ -18,9 +18,10 @@ a_user_is_as_the_c_library_has_it(void)
 	      account_find(by_name.uid, &by_uid));
 	if (entry == NULL)
 		return;
-	CHECK(by_name.uid == entry->pw_uid && by_name.gid == entry->pw_gid);
-	CHECK(strcmp(by_name.home, entry->pw_dir) == 0);
-	CHECK(strcmp(by_uid.name, "nobody") == 0);
+	CHECK(IS_EQ(by_name.uid, entry->pw_uid) &&
+	      IS_EQ(by_name.gid, entry->pw_gid));
+	CHECK_STR(by_name.home, entry->pw_dir);
+	CHECK_STR(by_uid.name, "nobody");
 }
 
 static void
@@ -43,10 +44,11 @@ the_groups_are_those_of_a_login(void)
 
 	CHECK(account_find_group("daemon", &gid));
 	account_find_groups("daemon", gid, &groups);
-	CHECK(getgrouplist("daemon", gid, gids, &ngids) > 0);
-	CHECK(groups.count == (unsigned)ngids && groups.gids[0] == gid);
-	CHECK(strcmp(groups.names[0], "daemon") == 0);
+	CHECK_GT(getgrouplist("daemon", gid, gids, &ngids), 0);
+	CHECK(
+	    IS_EQ(groups.count, (unsigned)ngids) && IS_EQ(groups.gids[0], gid));
+	CHECK_STR(groups.names[0], "daemon");
 }
 
-CHECK_MAIN(a_user_is_as_the_c_library_has_it,
+CHECK_CASES(a_user_is_as_the_c_library_has_it,
     nobody_is_found_who_does_not_exist, the_groups_are_those_of_a_login)

@@ -142,41 +142,41 @@ static void
 metadata_needs_neither_parameters_nor_environment(void)
 {
 	set_scene(NULL, NULL, NULL);
-	CHECK(call_agent("meta-data", NULL) == OCF_SUCCESS);
-	CHECK(strcmp(out, "<meta/>\n") == 0);
-	CHECK(err[0] == '\0');
+	CHECK_EQ(call_agent("meta-data", NULL), OCF_SUCCESS);
+	CHECK_STR(out, "<meta/>\n");
+	CHECK_EQ(err[0], '\0');
 }
 
 static void
 usage_names_every_action_once(void)
 {
 	set_scene(NULL, NULL, NULL);
-	CHECK(call_agent("usage", NULL) == OCF_SUCCESS);
-	CHECK(strcmp(out, "usage: sample usage|start|stop|monitor|promote|"
-			  "demote|meta-data|validate-all\n") == 0);
+	CHECK_EQ(call_agent("usage", NULL), OCF_SUCCESS);
+	CHECK_STR(out, "usage: sample usage|start|stop|monitor|promote|"
+		       "demote|meta-data|validate-all\n");
 }
 
 static void
 an_unknown_action_is_not_implemented(void)
 {
 	set_scene("x", NULL, NULL);
-	CHECK(call_agent("migrate_to", NULL) == OCF_ERR_UNIMPLEMENTED);
-	CHECK(strncmp(err, "usage: sample", 13) == 0);
-	CHECK(out[0] == '\0');
-	CHECK(call_agent(NULL, NULL) == OCF_ERR_UNIMPLEMENTED);
-	CHECK(call_agent("", NULL) == OCF_ERR_UNIMPLEMENTED);
+	CHECK_EQ(call_agent("migrate_to", NULL), OCF_ERR_UNIMPLEMENTED);
+	CHECK(IS_STRN(err, "usage: sample", 13));
+	CHECK_EQ(out[0], '\0');
+	CHECK_EQ(call_agent(NULL, NULL), OCF_ERR_UNIMPLEMENTED);
+	CHECK_EQ(call_agent("", NULL), OCF_ERR_UNIMPLEMENTED);
 }
 
 static void
 the_action_gets_its_parameters_and_further_words_are_ignored(void)
 {
 	set_scene("192.0.2.1", "5", NULL);
-	CHECK(call_agent("start", "more") == OCF_SUCCESS);
-	CHECK(seen.ncalls == 1);
-	CHECK(strcmp(seen.params.ip, "192.0.2.1") == 0);
-	CHECK(seen.params.tries == 5);
-	CHECK(strcmp(seen.call.action, "start") == 0);
-	CHECK(err[0] == '\0');
+	CHECK_EQ(call_agent("start", "more"), OCF_SUCCESS);
+	CHECK_EQ(seen.ncalls, 1);
+	CHECK_STR(seen.params.ip, "192.0.2.1");
+	CHECK_EQ(seen.params.tries, 5);
+	CHECK_STR(seen.call.action, "start");
+	CHECK_EQ(err[0], '\0');
 }
 
 static void
@@ -190,11 +190,11 @@ the_instance_loses_the_number_of_its_clone(void)
 		set_scene("x", NULL, NULL);
 		setenv("OCF_RESOURCE_INSTANCE", names[i][0], 1);
 		call_agent("start", NULL);
-		CHECK(strcmp(seen.instance, names[i][1]) == 0);
+		CHECK_STR(seen.instance, names[i][1]);
 	}
 	set_scene("x", NULL, NULL);
 	call_agent("start", NULL);
-	CHECK(strcmp(seen.instance, "sample") == 0);
+	CHECK_STR(seen.instance, "sample");
 }
 
 static int64_t
@@ -210,13 +210,13 @@ time_given(const char *timeout_ms)
 static void
 the_deadline_comes_before_pacemakers_own(void)
 {
-	CHECK(time_given("10000") == 9000);
-	CHECK(time_given("300000") == 298000);
-	CHECK(time_given("500") == 400);
-	CHECK(time_given("100") == 50);
-	CHECK(time_given(NULL) == 18000);
-	CHECK(time_given("soon") == 18000);
-	CHECK(time_given("-1") == 18000);
+	CHECK_EQ(time_given("10000"), 9000);
+	CHECK_EQ(time_given("300000"), 298000);
+	CHECK_EQ(time_given("500"), 400);
+	CHECK_EQ(time_given("100"), 50);
+	CHECK_EQ(time_given(NULL), 18000);
+	CHECK_EQ(time_given("soon"), 18000);
+	CHECK_EQ(time_given("-1"), 18000);
 }
 
 static void
@@ -242,10 +242,10 @@ the_check_level_is_handed_on(void)
 	set_scene("x", NULL, NULL);
 	setenv("OCF_CHECK_LEVEL", "10", 1);
 	call_agent("monitor", NULL);
-	CHECK(seen.call.check_level == 10);
+	CHECK_EQ(seen.call.check_level, 10);
 	set_scene("x", NULL, NULL);
 	call_agent("monitor", NULL);
-	CHECK(seen.call.check_level == 0);
+	CHECK_EQ(seen.call.check_level, 0);
 }
 
 static void
@@ -254,11 +254,11 @@ a_failure_is_told_with_its_sentence(void)
 	set_scene("x", NULL, NULL);
 	seen.answer = OCF_ERR_GENERIC;
 	seen.sentence = "it broke";
-	CHECK(call_agent("start", NULL) == OCF_ERR_GENERIC);
-	CHECK(strcmp(err, "ocf-exit-reason:it broke\n") == 0);
+	CHECK_EQ(call_agent("start", NULL), OCF_ERR_GENERIC);
+	CHECK_STR(err, "ocf-exit-reason:it broke\n");
 	seen.answer = OCF_DEGRADED;
-	CHECK(call_agent("monitor", NULL) == OCF_DEGRADED);
-	CHECK(strcmp(err, "ocf-exit-reason:it broke\n") == 0);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_DEGRADED);
+	CHECK_STR(err, "ocf-exit-reason:it broke\n");
 }
 
 static void
@@ -266,8 +266,8 @@ a_failure_without_a_sentence_is_told_in_general_words(void)
 {
 	set_scene("x", NULL, "10000");
 	seen.answer = OCF_NOT_RUNNING;
-	CHECK(call_agent("monitor", NULL) == OCF_NOT_RUNNING);
-	CHECK(strcmp(err, "ocf-exit-reason:monitor: not running\n") == 0);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_NOT_RUNNING);
+	CHECK_STR(err, "ocf-exit-reason:monitor: not running\n");
 }
 
 static void
@@ -276,45 +276,45 @@ what_is_as_expected_is_not_told(void)
 	set_scene("x", NULL, NULL);
 	seen.sentence = "nothing to tell";
 	seen.answer = OCF_NOT_RUNNING;
-	CHECK(call_agent("monitor", NULL) == OCF_NOT_RUNNING);
-	CHECK(err[0] == '\0');
+	CHECK_EQ(call_agent("monitor", NULL), OCF_NOT_RUNNING);
+	CHECK_EQ(err[0], '\0');
 	seen.answer = OCF_RUNNING_PROMOTED;
-	CHECK(call_agent("monitor", NULL) == OCF_RUNNING_PROMOTED);
-	CHECK(err[0] == '\0');
+	CHECK_EQ(call_agent("monitor", NULL), OCF_RUNNING_PROMOTED);
+	CHECK_EQ(err[0], '\0');
 }
 
 static void
 validation_is_answered_from_the_table_alone_and_silently(void)
 {
 	set_scene("x", "9", NULL);
-	CHECK(call_agent("validate-all", NULL) == OCF_SUCCESS);
-	CHECK(err[0] == '\0' && out[0] == '\0');
+	CHECK_EQ(call_agent("validate-all", NULL), OCF_SUCCESS);
+	CHECK(IS_EQ(err[0], '\0') && IS_EQ(out[0], '\0'));
 	set_scene("x", "10", NULL);
-	CHECK(call_agent("validate-all", NULL) == OCF_ERR_CONFIGURED);
-	CHECK(strcmp(err, "ocf-exit-reason:parameter tries: \"10\" is not "
-			  "between 1 and 9\n") == 0);
+	CHECK_EQ(call_agent("validate-all", NULL), OCF_ERR_CONFIGURED);
+	CHECK_STR(err, "ocf-exit-reason:parameter tries: \"10\" is not "
+		       "between 1 and 9\n");
 }
 
 static void
 a_missing_parameter_refuses_start_and_a_recurring_monitor(void)
 {
 	set_scene(NULL, NULL, "10000");
-	CHECK(call_agent("start", NULL) == OCF_ERR_CONFIGURED);
-	CHECK(strstr(err, "parameter ip is required") != NULL);
-	CHECK(call_agent("monitor", NULL) == OCF_ERR_CONFIGURED);
-	CHECK(call_agent("demote", NULL) == OCF_ERR_CONFIGURED);
-	CHECK(seen.ncalls == 0);
+	CHECK_EQ(call_agent("start", NULL), OCF_ERR_CONFIGURED);
+	CHECK_HAS(err, "parameter ip is required");
+	CHECK_EQ(call_agent("monitor", NULL), OCF_ERR_CONFIGURED);
+	CHECK_EQ(call_agent("demote", NULL), OCF_ERR_CONFIGURED);
+	CHECK_EQ(seen.ncalls, 0);
 }
 
 static void
 where_a_parameter_is_missing_nothing_is_to_be_stopped_or_found(void)
 {
 	set_scene(NULL, NULL, NULL);
-	CHECK(call_agent("stop", NULL) == OCF_SUCCESS);
-	CHECK(seen.ncalls == 0);
-	CHECK(call_agent("monitor", NULL) == OCF_NOT_RUNNING);
-	CHECK(seen.ncalls == 0);
-	CHECK(err[0] == '\0');
+	CHECK_EQ(call_agent("stop", NULL), OCF_SUCCESS);
+	CHECK_EQ(seen.ncalls, 0);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_NOT_RUNNING);
+	CHECK_EQ(seen.ncalls, 0);
+	CHECK_EQ(err[0], '\0');
 }
 
 static void
@@ -326,10 +326,10 @@ a_senseless_value_with_a_default_hides_nothing_that_runs(void)
 	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
 		set_scene("x", "many", words[i][1]);
 		seen.answer = OCF_SUCCESS;
-		CHECK(call_agent(words[i][0], NULL) == OCF_SUCCESS);
-		CHECK(seen.ncalls == 1);
-		CHECK(seen.params.tries == 3);
-		CHECK(err[0] == '\0');
+		CHECK_EQ(call_agent(words[i][0], NULL), OCF_SUCCESS);
+		CHECK_EQ(seen.ncalls, 1);
+		CHECK_EQ(seen.params.tries, 3);
+		CHECK_EQ(err[0], '\0');
 	}
 }
 
@@ -338,12 +338,12 @@ static void
 a_senseless_value_with_a_default_refuses_a_start_on_one_node_only(void)
 {
 	set_scene("x", "many", "0");
-	CHECK(call_agent("start", NULL) == OCF_ERR_ARGS);
-	CHECK(strcmp(err, "ocf-exit-reason:parameter tries: \"many\" is no "
-			  "whole number\n") == 0);
-	CHECK(seen.ncalls == 0);
+	CHECK_EQ(call_agent("start", NULL), OCF_ERR_ARGS);
+	CHECK_STR(err, "ocf-exit-reason:parameter tries: \"many\" is no "
+		       "whole number\n");
+	CHECK_EQ(seen.ncalls, 0);
 	set_scene(NULL, "many", "0");
-	CHECK(call_agent("start", NULL) == OCF_ERR_CONFIGURED);
+	CHECK_EQ(call_agent("start", NULL), OCF_ERR_CONFIGURED);
 }
 
 static void
@@ -355,20 +355,20 @@ a_senseless_value_is_shown_by_the_monitor(void)
 
 	set_scene("x", "many", "9000");
 	seen.answer = OCF_SUCCESS;
-	CHECK(call_agent("monitor", NULL) == OCF_DEGRADED);
-	CHECK(seen.ncalls == 1 && seen.params.tries == 3);
-	CHECK(strcmp(err, sentence) == 0);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_DEGRADED);
+	CHECK(IS_EQ(seen.ncalls, 1) && IS_EQ(seen.params.tries, 3));
+	CHECK_STR(err, sentence);
 	seen.answer = OCF_RUNNING_PROMOTED;
-	CHECK(call_agent("monitor", NULL) == OCF_DEGRADED_PROMOTED);
-	CHECK(strcmp(err, sentence) == 0);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_DEGRADED_PROMOTED);
+	CHECK_STR(err, sentence);
 	/* What is worse is told instead. */
 	seen.answer = OCF_NOT_RUNNING;
-	CHECK(call_agent("monitor", NULL) == OCF_NOT_RUNNING);
-	CHECK(strstr(err, "tries") == NULL);
+	CHECK_EQ(call_agent("monitor", NULL), OCF_NOT_RUNNING);
+	CHECK_LACKS(err, "tries");
 	(void)unlink("/run/gaussha/sample.degraded");
 }
 
-CHECK_MAIN(metadata_needs_neither_parameters_nor_environment,
+CHECK_CASES(metadata_needs_neither_parameters_nor_environment,
     usage_names_every_action_once, an_unknown_action_is_not_implemented,
     the_action_gets_its_parameters_and_further_words_are_ignored,
     the_instance_loses_the_number_of_its_clone,

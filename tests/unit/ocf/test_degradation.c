@@ -30,13 +30,13 @@ the_record_is_cleared_once_it_is_over_and_has_expired(void)
 		enum degradation_step step = degradation_decide(
 		    &degradation, rows[i].is_degraded, rows[i].now_s);
 
-		CHECK(step == rows[i].step);
+		CHECK_EQ(step, rows[i].step);
 		if (step == DEGRADATION_LOOK_UP) {
 			degradation.due_s = due_s;
 			due_s += 50;
 		}
 	}
-	CHECK(degradation.begun_s == 209);
+	CHECK_EQ(degradation.begun_s, 209);
 }
 
-CHECK_MAIN(the_record_is_cleared_once_it_is_over_and_has_expired)
+CHECK_CASES(the_record_is_cleared_once_it_is_over_and_has_expired)

@@ -29,9 +29,9 @@ the_time_is_read_as_every_version_prints_it(void)
 		"2026-11-25T02:11:22-01:00" };
 
 	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++)
-		CHECK(fence_history_newest(
-			  event("n1", "reboot", "success", times[i]), "n1") ==
-		      1795576282);
+		CHECK_EQ(fence_history_newest(
+			     event("n1", "reboot", "success", times[i]), "n1"),
+		    1795576282);
 }
 
 static void
@@ -53,18 +53,19 @@ every_success_is_listed_with_what_pacemaker_knows(void)
 	static struct fence_event events[FENCE_EVENTS_MAX];
 	const char *at = "2026-11-25 03:11:22Z";
 
-	CHECK(fence_history_list(
-		  event("n1", "reboot", "success", at), events) == 1);
-	CHECK(strcmp(events[0].target, "n1") == 0);
-	CHECK(strcmp(events[0].delegate, "n3") == 0);
-	CHECK(strcmp(events[0].client, "c.12") == 0);
-	CHECK(strcmp(events[0].origin, "n3") == 0);
-	CHECK(events[0].when_s == 1795576282);
+	CHECK_EQ(
+	    fence_history_list(event("n1", "reboot", "success", at), events),
+	    1);
+	CHECK_STR(events[0].target, "n1");
+	CHECK_STR(events[0].delegate, "n3");
+	CHECK_STR(events[0].client, "c.12");
+	CHECK_STR(events[0].origin, "n3");
+	CHECK_EQ(events[0].when_s, 1795576282);
 	CHECK(!fence_history_list(event("n1", "off", "failed", at), events));
 	CHECK(!fence_history_list(event("n1", "on", "success", at), events));
 	CHECK(!fence_history_list("", events));
 }
 
-CHECK_MAIN(the_time_is_read_as_every_version_prints_it,
+CHECK_CASES(the_time_is_read_as_every_version_prints_it,
     only_a_success_against_that_node_counts,
     every_success_is_listed_with_what_pacemaker_knows)

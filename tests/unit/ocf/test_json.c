@@ -21,9 +21,8 @@ commas_come_by_themselves(void)
 	json_close(&json, ']');
 	json_text(&json, "c", "d");
 	json_close(&json, '}');
-	CHECK(json.ok && json.n == strlen(text));
-	CHECK(
-	    strcmp(text, "{\"a\":-1,\"b\":[true,false,{}],\"c\":\"d\"}") == 0);
+	CHECK(json.ok && IS_EQ(json.n, strlen(text)));
+	CHECK_STR(text, "{\"a\":-1,\"b\":[true,false,{}],\"c\":\"d\"}");
 }
 
 static void
@@ -33,10 +32,10 @@ what_has_a_meaning_is_escaped(void)
 	struct json json = json_begin(text, sizeof(text));
 
 	json_text(&json, NULL, "a\"b\\c\nd");
-	CHECK(strcmp(text, "\"a\\\"b\\\\c\\u000ad\"") == 0);
+	CHECK_STR(text, "\"a\\\"b\\\\c\\u000ad\"");
 	json = json_begin(text, sizeof(text));
 	json_text(&json, NULL, "\x7f \xc2\x9b \xc3\x9b");
-	CHECK(strcmp(text, "\"\\u007f \\u009b \xc3\x9b\"") == 0);
+	CHECK_STR(text, "\"\\u007f \\u009b \xc3\x9b\"");
 }
 
 static void
@@ -49,7 +48,7 @@ what_does_not_fit_is_told(void)
 	CHECK(!json.ok);
 	json = json_begin(text, sizeof(text));
 	json_text(&json, NULL, "12345");
-	CHECK(json.ok && json.n == 7);
+	CHECK(json.ok && IS_EQ(json.n, 7));
 }
 
 static void
@@ -61,11 +60,11 @@ bytes_that_are_not_utf8_are_replaced(void)
 	/* GBK, an overlong form, a surrogate, too high, and cut off. */
 	json_text(&json, NULL,
 	    "\xca\xfd \xc0\xaf \xed\xa0\x80 \xf4\x90\x80\x80 \xe6\x95");
-	CHECK(strspn(text, "\"? ") == 19 && text[19] == '\0');
+	CHECK(IS_EQ(strspn(text, "\"? "), 19) && IS_EQ(text[19], '\0'));
 	json = json_begin(text, sizeof(text));
 	json_text(&json, NULL, "\xe6\x95\xb0\xf0\x9f\x98\x80");
-	CHECK(strcmp(text, "\"\xe6\x95\xb0\xf0\x9f\x98\x80\"") == 0);
+	CHECK_STR(text, "\"\xe6\x95\xb0\xf0\x9f\x98\x80\"");
 }
 
-CHECK_MAIN(bytes_that_are_not_utf8_are_replaced, commas_come_by_themselves,
+CHECK_CASES(bytes_that_are_not_utf8_are_replaced, commas_come_by_themselves,
     what_has_a_meaning_is_escaped, what_does_not_fit_is_told)

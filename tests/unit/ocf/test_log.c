@@ -86,30 +86,30 @@ static void
 an_exit_reason_is_one_line_whatever_it_held(void)
 {
 	listen_to(say_a_reason);
-	CHECK(strcmp(said, "ocf-exit-reason:two lines, 100 %d\n") == 0);
+	CHECK_STR(said, "ocf-exit-reason:two lines, 100 %d\n");
 }
 
 static void
 a_degraded_reason_reaches_pacemaker_in_the_same_form(void)
 {
 	listen_to(say_a_degraded_reason);
-	CHECK(strcmp(said, "ocf-exit-reason:the disk is nearly full\n") == 0);
+	CHECK_STR(said, "ocf-exit-reason:the disk is nearly full\n");
 }
 
 static void
 a_long_reason_is_cut_and_still_a_line(void)
 {
 	listen_to(say_a_long_reason);
-	CHECK(strlen(said) < 1100);
-	CHECK(said[strlen(said) - 1] == '\n');
-	CHECK(strchr(said, '\n') == said + strlen(said) - 1);
+	CHECK_LT(strlen(said), 1100);
+	CHECK_EQ(said[strlen(said) - 1], '\n');
+	CHECK(IS_PTR(strchr(said, '\n'), said + strlen(said) - 1));
 }
 
 static void
 stderr_is_silent_unless_debugging(void)
 {
 	listen_to(say_all_levels);
-	CHECK(said[0] == '\0');
+	CHECK_EQ(said[0], '\0');
 }
 
 static void
@@ -118,10 +118,10 @@ debugging_is_heard_on_stderr_line_by_line(void)
 	setenv("HA_debug", "1", 1);
 	listen_to(say_all_levels);
 	unsetenv("HA_debug");
-	CHECK(strstr(said, "error: e\n") != NULL);
-	CHECK(strstr(said, "warning: 2\n") != NULL);
-	CHECK(strstr(said, "info: a line and 100 %s\n") != NULL);
-	CHECK(strstr(said, "debug: d\n") != NULL);
+	CHECK_HAS(said, "error: e\n");
+	CHECK_HAS(said, "warning: 2\n");
+	CHECK_HAS(said, "info: a line and 100 %s\n");
+	CHECK_HAS(said, "debug: d\n");
 }
 
 static void
@@ -133,12 +133,11 @@ look_into_pacemakers_file(void)
 	setenv("PCMK_logfile", path, 1);
 	listen_to(say_all_levels);
 	unsetenv("PCMK_logfile");
-	CHECK(said[0] == '\0');
-	CHECK(pread(fd, text, sizeof(text) - 1, 0) > 0);
-	CHECK(strstr(text, " test[") != NULL);
-	CHECK(strstr(text, "]: error: e\n") != NULL ||
-	      strstr(text, "] error: e\n") != NULL);
-	CHECK(strstr(text, "debug: d") == NULL);
+	CHECK_EQ(said[0], '\0');
+	CHECK_GT(pread(fd, text, sizeof(text) - 1, 0), 0);
+	CHECK_HAS(text, " test[");
+	CHECK(HAS_STR(text, "]: error: e\n") || HAS_STR(text, "] error: e\n"));
+	CHECK_LACKS(text, "debug: d");
 	close(fd);
 	unlink(path);
 }
@@ -161,18 +160,18 @@ a_log_that_is_opened_at_need_has_its_first_line(void)
 	setenv("HA_debug", "1", 1);
 	listen_to(say_at_need);
 	unsetenv("HA_debug");
-	CHECK(strstr(said, "warning: a line\n") != NULL);
-	CHECK(strstr(said, "lost") == NULL);
+	CHECK_HAS(said, "warning: a line\n");
+	CHECK_LACKS(said, "lost");
 }
 
 static void
 nothing_breaks_when_the_log_is_not_open(void)
 {
 	listen_to(say_before_opening);
-	CHECK(said[0] == '\0');
+	CHECK_EQ(said[0], '\0');
 }
 
-CHECK_MAIN(an_exit_reason_is_one_line_whatever_it_held,
+CHECK_CASES(an_exit_reason_is_one_line_whatever_it_held,
     a_degraded_reason_reaches_pacemaker_in_the_same_form,
     a_long_reason_is_cut_and_still_a_line, stderr_is_silent_unless_debugging,
     debugging_is_heard_on_stderr_line_by_line,

@@ -33,14 +33,18 @@ print(const char *has_dc, const char *node_maintenance, const char *first,
 static void
 a_database_that_is_unmanaged_everywhere_is_in_maintenance(void)
 {
-	CHECK(maintenance_read(print("true", "false", "false", "false"), "db",
-		  "n1") == MAINTENANCE_ON);
-	CHECK(maintenance_read(print("true", "false", "true", "true"), "db",
-		  "n1") == MAINTENANCE_OFF);
-	CHECK(maintenance_read(print("true", "false", "true", "false"), "db",
-		  "n1") == MAINTENANCE_OFF);
-	CHECK(maintenance_read(print("true", "false", "false", "true"), "db",
-		  "n1") == MAINTENANCE_OFF);
+	CHECK_EQ(maintenance_read(
+		     print("true", "false", "false", "false"), "db", "n1"),
+	    MAINTENANCE_ON);
+	CHECK_EQ(maintenance_read(
+		     print("true", "false", "true", "true"), "db", "n1"),
+	    MAINTENANCE_OFF);
+	CHECK_EQ(maintenance_read(
+		     print("true", "false", "true", "false"), "db", "n1"),
+	    MAINTENANCE_OFF);
+	CHECK_EQ(maintenance_read(
+		     print("true", "false", "false", "true"), "db", "n1"),
+	    MAINTENANCE_OFF);
 }
 
 static void
@@ -48,21 +52,23 @@ the_maintenance_of_a_node_counts_where_the_primary_is(void)
 {
 	const char *xml = print("true", "true", "true", "true");
 
-	CHECK(maintenance_read(xml, "db", "n1") == MAINTENANCE_ON);
-	CHECK(maintenance_read(xml, "db", "n2") == MAINTENANCE_OFF);
-	CHECK(maintenance_read(xml, "db", "") == MAINTENANCE_OFF);
+	CHECK_EQ(maintenance_read(xml, "db", "n1"), MAINTENANCE_ON);
+	CHECK_EQ(maintenance_read(xml, "db", "n2"), MAINTENANCE_OFF);
+	CHECK_EQ(maintenance_read(xml, "db", ""), MAINTENANCE_OFF);
 }
 
 static void
 a_pacemaker_that_has_met_nobody_says_nothing(void)
 {
-	CHECK(maintenance_read(print("false", "false", "true", "true"), "db",
-		  "n1") == MAINTENANCE_UNKNOWN);
-	CHECK(maintenance_read("", "db", "n1") == MAINTENANCE_UNKNOWN);
-	CHECK(maintenance_read(print("true", "false", "true", "true"), "other",
-		  "n1") == MAINTENANCE_UNKNOWN);
+	CHECK_EQ(maintenance_read(
+		     print("false", "false", "true", "true"), "db", "n1"),
+	    MAINTENANCE_UNKNOWN);
+	CHECK_EQ(maintenance_read("", "db", "n1"), MAINTENANCE_UNKNOWN);
+	CHECK_EQ(maintenance_read(
+		     print("true", "false", "true", "true"), "other", "n1"),
+	    MAINTENANCE_UNKNOWN);
 }
 
-CHECK_MAIN(a_database_that_is_unmanaged_everywhere_is_in_maintenance,
+CHECK_CASES(a_database_that_is_unmanaged_everywhere_is_in_maintenance,
     the_maintenance_of_a_node_counts_where_the_primary_is,
     a_pacemaker_that_has_met_nobody_says_nothing)

@@ -56,7 +56,7 @@ roff_has_nothing_to_warn_of(void)
 
 	print(&sample_agent);
 	CHECK(is_typeset(&page));
-	CHECK(!strstr(page.output, "warning"));
+	CHECK_LACKS(page.output, "warning");
 }
 
 static void
@@ -112,7 +112,7 @@ a_long_line_is_broken_where_a_word_ends(void)
 	wordy.advice = advice;
 	print(&wordy);
 	CHECK(holds(text, "bytes\nten"));
-	CHECK(!strstr(text, "byte\n") && !strstr(text, "te\nn"));
+	CHECK(!HAS_STR(text, "byte\n") && !HAS_STR(text, "te\nn"));
 	memset(advice, 'x', 1500);
 	print(&wordy);
 	CHECK(holds(text, "xxx\nxxx"));
@@ -128,7 +128,8 @@ what_cannot_be_written_in_full_is_told(void)
 		fclose(full);
 }
 
-CHECK_MAIN(roff_has_nothing_to_warn_of, the_reader_sees_what_the_table_says,
+CHECK_CASES_WITH(check_need_tools, NULL, roff_has_nothing_to_warn_of,
+    the_reader_sees_what_the_table_says,
     every_parameter_and_action_has_its_place, paragraphs_stay_paragraphs,
     a_long_line_is_broken_where_a_word_ends,
     what_cannot_be_written_in_full_is_told)

@@ -156,7 +156,8 @@ what_cannot_be_written_in_full_is_told(void)
 		fclose(full);
 }
 
-CHECK_MAIN(it_is_valid_for_ocf_tester, it_is_valid_for_pcs,
+CHECK_CASES_WITH(check_need_tools, NULL, it_is_valid_for_ocf_tester,
+    it_is_valid_for_pcs,
     it_is_valid_for_resource_agents_but_for_what_that_does_not_know,
     the_schemas_would_find_a_mistake, it_says_which_version_is_whose,
     each_row_becomes_a_parameter, each_row_becomes_an_action,

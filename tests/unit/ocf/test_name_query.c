@@ -27,11 +27,17 @@ ask(const void *context, char *ret_text, size_t size)
 }
 
 static char key[64], text[64];
-static const struct name_query query = {
+static struct name_query query = {
 	.key = key,
 	.ask = ask,
-	.first_ms = FIRST_MS,
+	.first_ms = 10000,
 };
+
+static void
+choose_key(void)
+{
+	snprintf(key, sizeof(key), "test.%d", (int)getpid());
+}
 
 static void
 forget(void)
@@ -54,7 +60,7 @@ grow_old(void)
 	char path[128];
 
 	snprintf(path, sizeof(path), "/run/gaussha/%s", key);
-	CHECK(utime(path, &long_ago) == 0);
+	CHECK_EQ(utime(path, &long_ago), 0);
 }
 
 static bool
@@ -63,15 +69,14 @@ answers(const char *expected, int64_t in_ms)
 	struct moment begun = moment_now();
 	size_t n = name_query(&query, text, sizeof(text));
 
-	return n == strlen(expected) &&
-	       (n == 0 || strcmp(text, expected) == 0) &&
-	       moment_between_ms(begun, moment_now()) < in_ms;
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), in_ms);
+	return IS_EQ(n, strlen(expected)) &&
+	       (IS_EQ(n, 0) || IS_STR(text, expected));
 }
 
 static void
 a_service_that_answers_is_believed(void)
 {
-	snprintf(key, sizeof(key), "test.%d", (int)getpid());
 	says = "first";
 	takes_ms = 0;
 	CHECK(answers("first", AWAY_MS));
@@ -81,8 +86,8 @@ a_service_that_answers_is_believed(void)
 static void
 one_that_is_away_costs_a_moment_and_its_last_answer_counts(void)
 {
-	if (geteuid() != 0)
-		return;
+	check_need_root();
+	a_service_that_answers_is_believed();
 	says = "second";
 	takes_ms = AWAY_MS;
 	CHECK(answers("first", FIRST_MS));
@@ -98,13 +103,12 @@ one_that_is_away_costs_a_moment_and_its_last_answer_counts(void)
 static void
 without_a_former_answer_there_is_none_in_time(void)
 {
-	forget();
+	query.first_ms = FIRST_MS;
 	says = "late";
 	takes_ms = AWAY_MS;
 	CHECK(answers("", AWAY_MS / 2));
-	forget();
 }
 
-CHECK_MAIN(a_service_that_answers_is_believed,
+CHECK_CASES_WITH(choose_key, forget, a_service_that_answers_is_believed,
     one_that_is_away_costs_a_moment_and_its_last_answer_counts,
     without_a_former_answer_there_is_none_in_time)

@@ -23,10 +23,11 @@ listen_at(const char *name)
 
 	memcpy(address.sun_path, name, length);
 	address.sun_path[0] = '\0';
-	CHECK(bind(fd, (const struct sockaddr *)&address,
-		  (socklen_t)(offsetof(struct sockaddr_un, sun_path) +
-			      length)) == 0);
-	CHECK(setenv("NOTIFY_SOCKET", name, 1) == 0);
+	CHECK_EQ(
+	    bind(fd, (const struct sockaddr *)&address,
+		(socklen_t)(offsetof(struct sockaddr_un, sun_path) + length)),
+	    0);
+	CHECK_EQ(setenv("NOTIFY_SOCKET", name, 1), 0);
 	return fd;
 }
 
@@ -47,9 +48,9 @@ each_word_is_one_datagram(void)
 
 	notify_ready();
 	notify_stopping();
-	CHECK(strcmp(heard(fd), "READY=1") == 0);
-	CHECK(strcmp(heard(fd), "STOPPING=1") == 0);
-	CHECK(strcmp(heard(fd), "") == 0);
+	CHECK_STR(heard(fd), "READY=1");
+	CHECK_STR(heard(fd), "STOPPING=1");
+	CHECK_STR(heard(fd), "");
 	close(fd);
 }
 
@@ -61,14 +62,14 @@ that_the_loop_runs_is_told_once_a_second_and_only_where_it_is_asked_for(void)
 
 	unsetenv("WATCHDOG_USEC");
 	notify_alive(now);
-	CHECK(strcmp(heard(fd), "") == 0);
-	CHECK(setenv("WATCHDOG_USEC", "10000000", 1) == 0);
+	CHECK_STR(heard(fd), "");
+	CHECK_EQ(setenv("WATCHDOG_USEC", "10000000", 1), 0);
 	notify_alive(now);
 	notify_alive(moment_after(now, 999));
-	CHECK(strcmp(heard(fd), "WATCHDOG=1") == 0);
-	CHECK(strcmp(heard(fd), "") == 0);
+	CHECK_STR(heard(fd), "WATCHDOG=1");
+	CHECK_STR(heard(fd), "");
 	notify_alive(moment_after(now, 1000));
-	CHECK(strcmp(heard(fd), "WATCHDOG=1") == 0);
+	CHECK_STR(heard(fd), "WATCHDOG=1");
 	unsetenv("WATCHDOG_USEC");
 	close(fd);
 }
@@ -85,10 +86,10 @@ nobody_there_and_nonsense_harm_nobody(void)
 	for (int i = 0; i < 4; i++) {
 		const char *const paths[] = { "", "@", "relative", long_path };
 
-		CHECK(setenv("NOTIFY_SOCKET", paths[i], 1) == 0);
+		CHECK_EQ(setenv("NOTIFY_SOCKET", paths[i], 1), 0);
 		notify_stopping();
 	}
-	CHECK(setenv("NOTIFY_SOCKET", "/nonexistent/notify", 1) == 0);
+	CHECK_EQ(setenv("NOTIFY_SOCKET", "/nonexistent/notify", 1), 0);
 	notify_stopping();
 	unsetenv("NOTIFY_SOCKET");
 }
@@ -101,7 +102,7 @@ a_full_queue_is_not_waited_for(void)
 
 	for (int i = 0; i < 2000; i++)
 		notify_stopping();
-	CHECK(strcmp(heard(fd), "STOPPING=1") == 0);
+	CHECK_STR(heard(fd), "STOPPING=1");
 	close(fd);
 	unsetenv("NOTIFY_SOCKET");
 }
@@ -133,15 +134,16 @@ a_descriptor_is_given_into_keeping_and_taken_back(void)
 	int ends[2], got;
 	char byte = 0;
 
-	CHECK(pipe(ends) == 0);
+	CHECK_EQ(pipe(ends), 0);
 	CHECK(notify_keep(ends[1], "watchdog"));
 	got = heard_descriptor(fd);
-	CHECK(strcmp(heard_text, "FDSTORE=1\nFDNAME=watchdog") == 0);
-	CHECK(write(got, "x", 1) == 1 && read(ends[0], &byte, 1) == 1);
-	CHECK(byte == 'x');
+	CHECK_STR(heard_text, "FDSTORE=1\nFDNAME=watchdog");
+	CHECK(
+	    IS_EQ(write(got, "x", 1), 1) && IS_EQ(read(ends[0], &byte, 1), 1));
+	CHECK_EQ(byte, 'x');
 	notify_drop("watchdog");
-	CHECK(heard_descriptor(fd) == -1);
-	CHECK(strcmp(heard_text, "FDSTOREREMOVE=1\nFDNAME=watchdog") == 0);
+	CHECK_EQ(heard_descriptor(fd), -1);
+	CHECK_STR(heard_text, "FDSTOREREMOVE=1\nFDNAME=watchdog");
 	unsetenv("NOTIFY_SOCKET");
 	CHECK(!notify_keep(ends[1], "watchdog"));
 	close(got);
@@ -156,26 +158,27 @@ a_successor_finds_by_name_what_was_kept_for_it_alone(void)
 	char pid[16];
 
 	snprintf(pid, sizeof(pid), "%d", (int)getpid());
-	CHECK(notify_kept("watchdog") == -1);
+	CHECK_EQ(notify_kept("watchdog"), -1);
 	setenv("LISTEN_FDS", "2", 1);
 	setenv("LISTEN_FDNAMES", "other:watchdog", 1);
 	setenv("LISTEN_PID", "1", 1);
-	CHECK(notify_kept("watchdog") == -1);
+	CHECK_EQ(notify_kept("watchdog"), -1);
 	setenv("LISTEN_PID", pid, 1);
-	CHECK(dup2(STDOUT_FILENO, 3) == 3 && dup2(STDOUT_FILENO, 4) == 4);
-	CHECK(notify_kept("watchdog") == 4);
-	CHECK(fcntl(4, F_GETFD) == FD_CLOEXEC);
-	CHECK(notify_kept("other") == 3);
-	CHECK(notify_kept("watch") == -1);
+	CHECK(IS_EQ(dup2(STDOUT_FILENO, 3), 3) &&
+	      IS_EQ(dup2(STDOUT_FILENO, 4), 4));
+	CHECK_EQ(notify_kept("watchdog"), 4);
+	CHECK_EQ(fcntl(4, F_GETFD), FD_CLOEXEC);
+	CHECK_EQ(notify_kept("other"), 3);
+	CHECK_EQ(notify_kept("watch"), -1);
 	setenv("LISTEN_FDS", "1", 1);
-	CHECK(notify_kept("watchdog") == -1);
+	CHECK_EQ(notify_kept("watchdog"), -1);
 	close(3);
 	close(4);
-	CHECK(notify_kept("other") == -1);
+	CHECK_EQ(notify_kept("other"), -1);
 	unsetenv("LISTEN_PID");
 }
 
-CHECK_MAIN(each_word_is_one_datagram,
+CHECK_CASES(each_word_is_one_datagram,
     that_the_loop_runs_is_told_once_a_second_and_only_where_it_is_asked_for,
     nobody_there_and_nonsense_harm_nobody, a_full_queue_is_not_waited_for,
     a_descriptor_is_given_into_keeping_and_taken_back,

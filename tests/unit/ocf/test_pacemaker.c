@@ -85,9 +85,9 @@ an_agent_knows_its_nodes_name_without_asking(void)
 
 	set_scene("n7");
 	CHECK(pacemaker_node_name(name, later(), &why));
-	CHECK(strcmp(name, "n7") == 0);
+	CHECK_STR(name, "n7");
 	CHECK(pacemaker_is_there(later()));
-	CHECK(said()[0] == '\0');
+	CHECK_EQ(said()[0], '\0');
 }
 
 static void
@@ -98,8 +98,8 @@ elsewhere_crm_node_is_asked_for_the_name(void)
 	set_scene(NULL);
 	pretend("crm_node", "echo n3");
 	CHECK(pacemaker_node_name(name, later(), &why));
-	CHECK(strcmp(name, "n3") == 0);
-	CHECK(strcmp(said(), "crm_node --name\n") == 0);
+	CHECK_STR(name, "n3");
+	CHECK_STR(said(), "crm_node --name\n");
 }
 
 static void
@@ -114,9 +114,9 @@ inside_an_agent_all_nodes_are_asked_not_this_one_alone(void)
 				 "[ -n \"$OCF_RESKEY_CRM_meta_on_node\" ] ||\n"
 				 "echo 'name=\"a\" host=\"n2\" value=\"y z\"'");
 	CHECK(pacemaker_get_everywhere("a", found, &nfound, later()));
-	CHECK(nfound == 2);
-	CHECK(strcmp(found[1].node, "n2") == 0);
-	CHECK(strcmp(found[1].value, "y z") == 0);
+	CHECK_EQ(nfound, 2);
+	CHECK_STR(found[1].node, "n2");
+	CHECK_STR(found[1].value, "y z");
 }
 
 static void
@@ -129,7 +129,7 @@ outside_a_cluster_the_host_name_will_do(void)
 	set_scene(NULL);
 	pretend("crm_node", "echo 'Could not connect' >&2; exit 102");
 	CHECK(pacemaker_node_name(name, later(), &why));
-	CHECK(strcmp(name, host.nodename) == 0);
+	CHECK_STR(name, host.nodename);
 	CHECK(!pacemaker_is_there(later()));
 	pretend("crm_node", "echo 0; exit 106");
 	CHECK(pacemaker_is_there(later()));
@@ -144,8 +144,8 @@ a_cluster_that_does_not_answer_is_not_guessed_at(void)
 	pretend("crm_node", "exec sleep 100");
 	CHECK(
 	    !pacemaker_node_name(name, moment_after(moment_now(), 200), &why));
-	CHECK(strcmp(name, "before") == 0);
-	CHECK(strstr(why.text, "crm_node had not ended") != NULL);
+	CHECK_STR(name, "before");
+	CHECK_HAS(why.text, "crm_node had not ended");
 }
 
 static void
@@ -156,10 +156,10 @@ members_are_the_words_that_crm_node_prints(void)
 	set_scene(NULL);
 	pretend("crm_node", "echo 'n1 n2 n3 '");
 	CHECK(pacemaker_members(&members, later(), &why));
-	CHECK(members.n == 3);
-	CHECK(strcmp(members.name[0], "n1") == 0);
-	CHECK(strcmp(members.name[2], "n3") == 0);
-	CHECK(strcmp(said(), "crm_node --partition\n") == 0);
+	CHECK_EQ(members.n, 3);
+	CHECK_STR(members.name[0], "n1");
+	CHECK_STR(members.name[2], "n3");
+	CHECK_STR(said(), "crm_node --partition\n");
 }
 
 static void
@@ -174,10 +174,10 @@ members_stay_untouched_when_they_cannot_be_had(void)
 	CHECK(!pacemaker_members(&members, later(), &why));
 	pretend("crm_node", "exit 1");
 	CHECK(!pacemaker_members(&members, later(), &why));
-	CHECK(members.n == 99);
+	CHECK_EQ(members.n, 99);
 	pretend("crm_node", "seq 32");
 	CHECK(pacemaker_members(&members, later(), &why));
-	CHECK(members.n == 32);
+	CHECK_EQ(members.n, 32);
 }
 
 static void
@@ -188,13 +188,14 @@ attributes_are_set_all_at_the_same_time(void)
 	struct moment begun = moment_now();
 
 	set_scene("n1");
-	pretend("attrd_updater", "sleep 0.4");
+	/* Each call ends only when all three have begun. */
+	pretend("attrd_updater",
+	    "sleep 0.4; until [ $(wc -l <${0%/*}/said) = 3 ]; do sleep 0.1; done");
 	CHECK(pacemaker_set_attributes(attributes, 3, later(), &why));
-	CHECK(moment_between_ms(begun, moment_now()) < 3 * 400);
-	CHECK(strstr(said(), "attrd_updater --name=db-state --update=a b\n"));
-	CHECK(
-	    strstr(said(), "attrd_updater --name=master-db --update=-1000\n"));
-	CHECK(strstr(said(), "attrd_updater --name=db-lag --delete\n"));
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), 3 * 400);
+	CHECK_HAS(said(), "attrd_updater --name=db-state --update=a b\n");
+	CHECK_HAS(said(), "attrd_updater --name=master-db --update=-1000\n");
+	CHECK_HAS(said(), "attrd_updater --name=db-lag --delete\n");
 }
 
 static void
@@ -206,8 +207,7 @@ one_attribute_that_is_refused_is_told(void)
 	pretend("attrd_updater",
 	    "test \"$1\" = --name=a || { echo refused >&2; exit 68; }");
 	CHECK(!pacemaker_set_attributes(attributes, 2, later(), &why));
-	CHECK(strcmp(why.text, "attrd_updater ended with status 68: refused") ==
-	      0);
+	CHECK_STR(why.text, "attrd_updater ended with status 68: refused");
 	CHECK(pacemaker_set_attributes(attributes, 1, later(), &why));
 	CHECK(!pacemaker_set_attributes(attributes, 33, later(), &why));
 }
@@ -222,14 +222,14 @@ an_attribute_that_lasts_is_the_only_one_of_its_name(void)
 	    "echo '1 n1 member'; echo '2 n2 lost'; echo '3 n3 member'");
 	pretend("crm_attribute", "true");
 	CHECK(pacemaker_keep_attribute(&attribute, "n1", later(), &why));
-	CHECK(strstr(said(), "crm_node --list\n"));
-	CHECK(strstr(said(), "crm_attribute --type=nodes --node=n1 "
-			     "--name=master-db --update=800\n"));
-	CHECK(strstr(said(), "crm_attribute --type=nodes --node=n2 "
-			     "--name=master-db --delete\n"));
-	CHECK(strstr(said(), "crm_attribute --type=nodes --node=n3 "
-			     "--name=master-db --delete\n"));
-	CHECK(!strstr(said(), "--node=n1 --name=master-db --delete"));
+	CHECK_HAS(said(), "crm_node --list\n");
+	CHECK_HAS(said(), "crm_attribute --type=nodes --node=n1 "
+			  "--name=master-db --update=800\n");
+	CHECK_HAS(said(), "crm_attribute --type=nodes --node=n2 "
+			  "--name=master-db --delete\n");
+	CHECK_HAS(said(), "crm_attribute --type=nodes --node=n3 "
+			  "--name=master-db --delete\n");
+	CHECK_LACKS(said(), "--node=n1 --name=master-db --delete");
 }
 
 static void
@@ -240,8 +240,8 @@ an_attribute_that_lasts_no_more_is_deleted_here_alone(void)
 	set_scene("n1");
 	pretend("crm_attribute", "true");
 	CHECK(pacemaker_keep_attribute(&attribute, "n1", later(), &why));
-	CHECK(strcmp(said(), "crm_attribute --type=nodes --node=n1 "
-			     "--name=master-db --delete\n") == 0);
+	CHECK_STR(said(), "crm_attribute --type=nodes --node=n1 "
+			  "--name=master-db --delete\n");
 	pretend("crm_attribute", "exit 1");
 	CHECK(!pacemaker_keep_attribute(&attribute, "n1", later(), &why));
 }
@@ -255,9 +255,8 @@ an_attribute_is_read_from_what_attrd_updater_prints(void)
 	pretend("attrd_updater", "echo 'name=\"db-state\" host=\"n2\" "
 				 "value=\"running as it must\"'");
 	CHECK(pacemaker_get_attribute("n2", "db-state", value, later()));
-	CHECK(strcmp(value, "running as it must") == 0);
-	CHECK(strcmp(said(),
-		  "attrd_updater --query --name=db-state --node=n2\n") == 0);
+	CHECK_STR(value, "running as it must");
+	CHECK_STR(said(), "attrd_updater --query --name=db-state --node=n2\n");
 }
 
 static void
@@ -277,7 +276,7 @@ an_attribute_that_is_deleted_absent_or_garbled_has_no_value(void)
 		pretend("attrd_updater", outputs[i]);
 		CHECK(!pacemaker_get_attribute("n2", "x", value, later()));
 	}
-	CHECK(strcmp(value, "before") == 0);
+	CHECK_STR(value, "before");
 }
 
 static void
@@ -286,7 +285,7 @@ the_score_has_the_name_that_crm_attribute_uses(void)
 	char name[ATTRIBUTE_MAX];
 
 	pacemaker_score_attribute("db", name);
-	CHECK(strcmp(name, "master-db") == 0);
+	CHECK_STR(name, "master-db");
 }
 
 static void
@@ -295,11 +294,10 @@ a_failure_is_reported_of_this_node(void)
 	set_scene("n2");
 	pretend("crm_resource", "true");
 	CHECK(pacemaker_report_failure("db", later(), &why));
-	CHECK(strcmp(said(), "crm_resource --fail --resource=db --node=n2\n") ==
-	      0);
+	CHECK_STR(said(), "crm_resource --fail --resource=db --node=n2\n");
 	pretend("crm_resource", "exit 105");
 	CHECK(!pacemaker_report_failure("db", later(), &why));
-	CHECK(strcmp(why.text, "crm_resource ended with status 105") == 0);
+	CHECK_STR(why.text, "crm_resource ended with status 105");
 }
 
 static void
@@ -308,10 +306,10 @@ a_fencing_is_asked_for_and_what_is_answered_is_told(void)
 	set_scene("n1");
 	pretend("stonith_admin", "true");
 	CHECK(pacemaker_fence("n2", later(), &why));
-	CHECK(strcmp(said(), "stonith_admin --reboot=n2\n") == 0);
+	CHECK_STR(said(), "stonith_admin --reboot=n2\n");
 	pretend("stonith_admin", "echo 'No such device' >&2; exit 105");
 	CHECK(!pacemaker_fence("n2", later(), &why));
-	CHECK(strstr(why.text, "No such device"));
+	CHECK_HAS(why.text, "No such device");
 }
 
 static void
@@ -332,23 +330,22 @@ a_resource_is_refreshed_on_one_node(void)
 	set_scene("n1");
 	pretend("crm_resource", "exit 0");
 	CHECK(pacemaker_refresh_resource("db", "n1", later(), &why));
-	CHECK(
-	    strstr(said(), "crm_resource --refresh --resource=db --node=n1\n"));
+	CHECK_HAS(said(), "crm_resource --refresh --resource=db --node=n1\n");
 }
 
 /* Both ends of the scene are cases, since a case is all that check.h knows. */
 static void
-false_tools_are_first_in_path(void)
+put_false_tools_in_path(void)
 {
 	char path[4096];
 
 	CHECK(mkdtemp(folder) != NULL);
 	snprintf(path, sizeof(path), "%s:%s", folder, getenv("PATH"));
-	CHECK(setenv("PATH", path, 1) == 0);
+	CHECK_EQ(setenv("PATH", path, 1), 0);
 }
 
 static void
-false_tools_are_removed(void)
+remove_false_tools(void)
 {
 	static const char *const names[] = { "said", "crm_node",
 		"attrd_updater", "crm_resource", "crm_attribute",
@@ -359,7 +356,7 @@ false_tools_are_removed(void)
 		path_of(names[i], path);
 		unlink(path);
 	}
-	CHECK(rmdir(folder) == 0);
+	CHECK_EQ(rmdir(folder), 0);
 }
 
 static void
@@ -368,14 +365,14 @@ an_expired_failure_has_its_time_before_it_counts(void)
 	set_scene("n1");
 	pretend("attrd_updater", "exit 0");
 	CHECK(pacemaker_expire_failure("db", 1700000000, later(), &why));
-	CHECK(strcmp(said(), "attrd_updater --name=last-failure-db#monitor_1 "
-			     "--update=1700000000\n"
-			     "attrd_updater --name=fail-count-db#monitor_1 "
-			     "--update=1\n") == 0);
+	CHECK_STR(said(), "attrd_updater --name=last-failure-db#monitor_1 "
+			  "--update=1700000000\n"
+			  "attrd_updater --name=fail-count-db#monitor_1 "
+			  "--update=1\n");
 	set_scene("n1");
 	pretend("attrd_updater", "exit 1");
 	CHECK(!pacemaker_expire_failure("db", 1700000000, later(), &why));
-	CHECK(strstr(said(), "fail-count") == NULL);
+	CHECK_LACKS(said(), "fail-count");
 }
 
 static void
@@ -386,14 +383,14 @@ a_meta_attribute_is_one_word(void)
 	set_scene("n1");
 	pretend("crm_resource", "echo 60s");
 	CHECK(pacemaker_get_meta("db", "failure-timeout", value, later()));
-	CHECK(strcmp(value, "60s") == 0);
-	CHECK(strcmp(said(), "crm_resource --meta --resource=db "
-			     "--get-parameter=failure-timeout\n") == 0);
+	CHECK_STR(value, "60s");
+	CHECK_STR(said(), "crm_resource --meta --resource=db "
+			  "--get-parameter=failure-timeout\n");
 	pretend("crm_resource", "exit 105");
 	CHECK(!pacemaker_get_meta("db", "failure-timeout", value, later()));
 }
 
-CHECK_MAIN(false_tools_are_first_in_path,
+CHECK_CASES_WITH(put_false_tools_in_path, remove_false_tools,
     an_expired_failure_has_its_time_before_it_counts,
     a_meta_attribute_is_one_word, an_agent_knows_its_nodes_name_without_asking,
     elsewhere_crm_node_is_asked_for_the_name,
@@ -411,4 +408,4 @@ CHECK_MAIN(false_tools_are_first_in_path,
     the_score_has_the_name_that_crm_attribute_uses,
     a_fencing_is_asked_for_and_what_is_answered_is_told,
     a_controller_has_joined_when_it_says_so, a_failure_is_reported_of_this_node,
-    a_resource_is_refreshed_on_one_node, false_tools_are_removed)
+    a_resource_is_refreshed_on_one_node)

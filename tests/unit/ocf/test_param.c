@@ -65,7 +65,7 @@ tries_becomes(const char *value, unsigned expected)
 	struct values values = { .tries = 999 };
 
 	return read_with("tries", value, &values, NULL) &&
-	       values.tries == expected;
+	       IS_EQ(values.tries, expected);
 }
 
 static bool
@@ -74,7 +74,7 @@ wait_becomes(const char *value, unsigned expected)
 	struct values values = { .wait_s = 99999 };
 
 	return read_with("wait_s", value, &values, NULL) &&
-	       values.wait_s == expected;
+	       IS_EQ(values.wait_s, expected);
 }
 
 static bool
@@ -83,7 +83,7 @@ flag_becomes(const char *value, bool expected)
 	struct values values = { .flag = !expected };
 
 	return read_with("flag", value, &values, NULL) &&
-	       values.flag == expected;
+	       IS_EQ(values.flag, expected);
 }
 
 /* Refused, nothing written, and the sentence says what is given here. */
@@ -109,11 +109,11 @@ what_is_not_given_falls_back(void)
 	struct values values;
 
 	CHECK(read_with(NULL, NULL, &values, NULL));
-	CHECK(strcmp(values.path, "/data") == 0);
-	CHECK(strcmp(values.mode, "restart") == 0);
-	CHECK(strcmp(values.note, "") == 0);
-	CHECK(values.tries == 3);
-	CHECK(values.wait_s == 30);
+	CHECK_STR(values.path, "/data");
+	CHECK_STR(values.mode, "restart");
+	CHECK_STR(values.note, "");
+	CHECK_EQ(values.tries, 3);
+	CHECK_EQ(values.wait_s, 30);
 	CHECK(!values.flag);
 }
 
@@ -209,7 +209,7 @@ a_choice_is_one_whole_word_of_the_list(void)
 	struct values values = { .mode = NULL };
 
 	CHECK(read_with("mode", "failover", &values, NULL));
-	CHECK(strcmp(values.mode, "failover") == 0);
+	CHECK_STR(values.mode, "failover");
 	CHECK(refuses("mode", "fail",
 	    "parameter mode: \"fail\" is none of the choices: "
 	    "restart failover"));
@@ -234,9 +234,9 @@ an_unknown_type_and_a_missing_field_are_refused(void)
 
 	given_name = NULL;
 	CHECK(!param_read(&odd, 1, lookup, &values, sizeof(values), &why));
-	CHECK(strstr(why.text, "odd") != NULL);
+	CHECK_HAS(why.text, "odd");
 	CHECK(!param_read(&far, 1, lookup, &values, sizeof(values), &why));
-	CHECK(strcmp(why.text, "parameter far has no field") == 0);
+	CHECK_STR(why.text, "parameter far has no field");
 }
 
 static void
@@ -268,12 +268,11 @@ leniently_a_senseless_value_gives_way_to_the_fallback(void)
 	struct why why = { "left over" };
 
 	CHECK(read_what_fits("tries", "many", &values, &why));
-	CHECK(values.tries == 3);
-	CHECK(strcmp(why.text,
-		  "parameter tries: \"many\" is no whole number") == 0);
+	CHECK_EQ(values.tries, 3);
+	CHECK_STR(why.text, "parameter tries: \"many\" is no whole number");
 	CHECK(read_what_fits("tries", "4", &values, &why));
-	CHECK(values.tries == 4);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(values.tries, 4);
+	CHECK_EQ(why.text[0], '\0');
 }
 
 static void
@@ -284,8 +283,7 @@ leniently_a_required_value_is_still_required(void)
 
 	CHECK(!read_what_fits("path", NULL, &values, &why));
 	CHECK(!read_what_fits("path", "data", &values, &why));
-	CHECK(strcmp(why.text,
-		  "parameter path: \"data\" is no absolute path") == 0);
+	CHECK_STR(why.text, "parameter path: \"data\" is no absolute path");
 }
 
 static void
@@ -295,7 +293,7 @@ the_environment_is_looked_up_by_its_ocf_name(void)
 
 	setenv("OCF_RESKEY_datadir", "/data/dn1", 1);
 	unsetenv("OCF_RESKEY_other");
-	CHECK(strcmp(param_from_environment("datadir"), "/data/dn1") == 0);
+	CHECK_STR(param_from_environment("datadir"), "/data/dn1");
 	CHECK(param_from_environment("other") == NULL);
 	memset(name, 'n', sizeof(name) - 1);
 	name[sizeof(name) - 1] = '\0';
@@ -308,7 +306,7 @@ values_are_described(const struct param *row, const char *expected)
 	char text[256];
 
 	param_describe_values(row, text, sizeof(text));
-	return strcmp(text, expected) == 0;
+	return IS_STR(text, expected);
 }
 
 static void
@@ -324,7 +322,7 @@ what_a_row_allows_can_be_told(void)
 	    " A time from 0 to 7200 seconds, as in 30, 30s or 2min."));
 }
 
-CHECK_MAIN(what_is_not_given_falls_back, an_empty_value_counts_as_not_given,
+CHECK_CASES(what_is_not_given_falls_back, an_empty_value_counts_as_not_given,
     a_required_parameter_must_be_given, an_objection_ends_the_sentence,
     counts_are_whole_numbers_in_their_range,
     times_are_written_as_pacemaker_has_them,

@@ -19,8 +19,8 @@ another_accounts_programs_are_not_run(void)
 	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
 	CHECK(!program_home_is_safe(
 	    scratch.gausshome, "gs_ctl", scratch.uid + 1, &stranger));
-	CHECK(stranger.uid == scratch.uid);
-	CHECK(strcmp(stranger.path, scratch.gausshome) == 0);
+	CHECK_EQ(stranger.uid, scratch.uid);
+	CHECK_STR(stranger.path, scratch.gausshome);
 	scratch_drop(&scratch);
 }
 
@@ -31,11 +31,11 @@ an_archives_user_id_without_an_account_is_accepted(void)
 	struct program_home_stranger stranger;
 
 	if (geteuid() == 0)
-		CHECK(chown(scratch.gausshome, ARCHIVE_UID, (gid_t)-1) == 0);
+		CHECK_EQ(chown(scratch.gausshome, ARCHIVE_UID, (gid_t)-1), 0);
 	CHECK(program_home_is_safe(
 	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(another_accounts_programs_are_not_run,
+CHECK_CASES(another_accounts_programs_are_not_run,
     an_archives_user_id_without_an_account_is_accepted)

@@ -36,7 +36,7 @@ end(void)
 {
 	(void)unlink(path_of("f"));
 	(void)unlink(path_of("f.new"));
-	CHECK(rmdir(directory) == 0);
+	CHECK_EQ(rmdir(directory), 0);
 }
 
 static bool
@@ -47,8 +47,8 @@ holds(const char *text)
 	ssize_t n = read(fd, found, sizeof(found));
 
 	close(fd);
-	return n == (ssize_t)strlen(text) &&
-	       memcmp(found, text, (size_t)n) == 0;
+	return IS_EQ(n, (ssize_t)strlen(text)) &&
+	       IS_MEM(found, text, (size_t)n);
 }
 
 /* Shorter and longer than the one before. */
@@ -59,8 +59,9 @@ a_write_replaces_the_whole_file(void)
 
 	begin();
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		CHECK(reserved_file_write(
-			  directory, "f", texts[i], strlen(texts[i])) == 0);
+		CHECK_EQ(reserved_file_write(
+			     directory, "f", texts[i], strlen(texts[i])),
+		    0);
 		CHECK(holds(texts[i]));
 	}
 	end();
@@ -73,11 +74,12 @@ an_earlier_release_may_write_in_between(void)
 	char spare[128];
 
 	begin();
-	CHECK(reserved_file_write(directory, "f", "ours", 4) == 0);
+	CHECK_EQ(reserved_file_write(directory, "f", "ours", 4), 0);
 	snprintf(spare, sizeof(spare), "%s", path_of("f.new"));
-	CHECK(truncate(spare, 0) == 0 && rename(spare, path_of("f")) == 0);
+	CHECK(IS_EQ(truncate(spare, 0), 0) &&
+	      IS_EQ(rename(spare, path_of("f")), 0));
 	CHECK(holds(""));
-	CHECK(reserved_file_write(directory, "f", "ours again", 10) == 0);
+	CHECK_EQ(reserved_file_write(directory, "f", "ours again", 10), 0);
 	CHECK(holds("ours again"));
 	end();
 }
@@ -86,8 +88,8 @@ static void
 a_link_in_place_of_the_spare_is_not_followed(void)
 {
 	begin();
-	CHECK(symlink("/nonexistent/f", path_of("f.new")) == 0);
-	CHECK(reserved_file_write(directory, "f", "x", 1) == -ELOOP);
+	CHECK_EQ(symlink("/nonexistent/f", path_of("f.new")), 0);
+	CHECK_EQ(reserved_file_write(directory, "f", "x", 1), -ELOOP);
 	end();
 }
 
@@ -98,11 +100,11 @@ a_missing_directory_is_made_again(void)
 	mode_t before = umask(0277);
 
 	begin();
-	CHECK(rmdir(directory) == 0);
-	CHECK(reserved_file_write(directory, "f", "x", 1) == 0);
+	CHECK_EQ(rmdir(directory), 0);
+	CHECK_EQ(reserved_file_write(directory, "f", "x", 1), 0);
 	umask(before);
-	CHECK(stat(directory, &st) == 0 && (st.st_mode & 0777) == 0700);
-	CHECK(reserved_file_write("/nonexistent/x", "f", "x", 1) == -ENOENT);
+	CHECK(IS_EQ(stat(directory, &st), 0) && IS_EQ(st.st_mode & 0777, 0700));
+	CHECK_EQ(reserved_file_write("/nonexistent/x", "f", "x", 1), -ENOENT);
 	end();
 }
 
@@ -124,7 +126,7 @@ fill(void)
 
 	while (write(fd, zeros, sizeof(zeros)) > 0)
 		;
-	CHECK(errno == ENOSPC);
+	CHECK_EQ(errno, ENOSPC);
 	close(fd);
 }
 
@@ -136,26 +138,27 @@ a_full_disk_takes_every_further_write(void)
 	begin();
 	if (!mount_small()) {
 		end();
-		return;
+		check_skip("needs to mount a file system");
 	}
-	CHECK(reserved_file_write(directory, "f", "first", 5) == 0);
+	CHECK_EQ(reserved_file_write(directory, "f", "first", 5), 0);
 	reserved_file_prepare(directory, "later");
 	fill();
 	for (unsigned i = 0; i < 4; i++) {
 		memset(text, 'a' + (int)i, RESERVED_FILE_BYTES);
-		CHECK(reserved_file_write(
-			  directory, "f", text, RESERVED_FILE_BYTES) == 0);
+		CHECK_EQ(reserved_file_write(
+			     directory, "f", text, RESERVED_FILE_BYTES),
+		    0);
 		CHECK(holds(text));
-		CHECK(reserved_file_write(directory, "f", "short", 5) == 0);
+		CHECK_EQ(reserved_file_write(directory, "f", "short", 5), 0);
 		CHECK(holds("short"));
 	}
-	CHECK(reserved_file_write(directory, "later", "x", 1) == 0);
-	CHECK(reserved_file_write(directory, "other", "x", 1) == -ENOSPC);
-	CHECK(umount(directory) == 0);
+	CHECK_EQ(reserved_file_write(directory, "later", "x", 1), 0);
+	CHECK_EQ(reserved_file_write(directory, "other", "x", 1), -ENOSPC);
+	CHECK_EQ(umount(directory), 0);
 	end();
 }
 
-CHECK_MAIN(a_write_replaces_the_whole_file,
+CHECK_CASES(a_write_replaces_the_whole_file,
     an_earlier_release_may_write_in_between,
     a_link_in_place_of_the_spare_is_not_followed,
     a_missing_directory_is_made_again, a_full_disk_takes_every_further_write)

@@ -20,7 +20,7 @@
 static struct run child;
 static struct why why;
 
-#define SOON     200   /* ms: a deadline that is meant to pass */
+#define SOON     1000  /* ms: a deadline that passes after sh has started */
 #define LATE     20000 /* one that is not */
 #define PATIENCE 5000  /* for what must happen, on a busy machine */
 
@@ -54,8 +54,7 @@ is_dead(pid_t pid)
 	file = fopen(path, "r");
 	if (file == NULL)
 		return true;
-	dead = fgets(text, sizeof(text), file) == NULL ||
-	       strstr(text, ") Z ") != NULL;
+	dead = fgets(text, sizeof(text), file) == NULL || HAS_STR(text, ") Z ");
 	fclose(file);
 	return dead;
 }
@@ -74,12 +73,12 @@ static void
 success_is_an_exit_with_0(void)
 {
 	CHECK(run_script("echo out; echo err >&2", LATE));
-	CHECK(child.exit_status == 0);
-	CHECK(child.signal == 0);
+	CHECK_EQ(child.exit_status, 0);
+	CHECK_EQ(child.signal, 0);
 	CHECK(!child.timed_out);
-	CHECK(strcmp(child.output, "out\nerr\n") == 0);
-	CHECK(child.noutput == 8);
-	CHECK(why.text[0] == '\0');
+	CHECK_STR(child.output, "out\nerr\n");
+	CHECK_EQ(child.noutput, 8);
+	CHECK_EQ(why.text[0], '\0');
 }
 
 static void
@@ -87,20 +86,20 @@ a_failure_is_told_with_the_last_words(void)
 {
 	CHECK(
 	    !run_script("echo first; echo 'no such role'; echo; exit 3", LATE));
-	CHECK(child.exit_status == 3);
-	CHECK(strcmp(why.text, "sh ended with status 3: no such role") == 0);
+	CHECK_EQ(child.exit_status, 3);
+	CHECK_STR(why.text, "sh ended with status 3: no such role");
 	CHECK(!run_script("exit 4", LATE));
-	CHECK(strcmp(why.text, "sh ended with status 4") == 0);
+	CHECK_STR(why.text, "sh ended with status 4");
 }
 
 static void
 a_signal_is_told_by_its_name(void)
 {
 	CHECK(!run_script("kill -9 $$", LATE));
-	CHECK(child.exit_status == -1);
-	CHECK(child.signal == SIGKILL);
+	CHECK_EQ(child.exit_status, -1);
+	CHECK_EQ(child.signal, SIGKILL);
 	CHECK(!child.timed_out);
-	CHECK(strcmp(why.text, "sh was ended by signal 9 (Killed)") == 0);
+	CHECK_STR(why.text, "sh was ended by signal 9 (Killed)");
 }
 
 static void
@@ -111,24 +110,33 @@ a_missing_program_is_named(void)
 	child.argv = argv;
 	child.deadline = moment_after(moment_now(), LATE);
 	CHECK(!run(&child, &why));
-	CHECK(child.exit_status == -1);
-	CHECK(strcmp(why.text, "/nowhere/gs_ctl could not be started: "
-			       "No such file or directory") == 0);
+	CHECK_EQ(child.exit_status, -1);
+	CHECK_STR(why.text, "/nowhere/gs_ctl could not be started: "
+			    "No such file or directory");
 }
 
 static void
 at_the_deadline_the_child_is_ended(void)
 {
 	struct moment begun = moment_now();
+	char expected[128];
+	double seconds = 0;
 
 	CHECK(!run_script("echo waiting; exec sleep 100", SOON));
-	CHECK(since(begun) >= SOON);
-	CHECK(since(begun) < PATIENCE);
+	CHECK_GE(since(begun), SOON);
+	CHECK_SPEED(since(begun), PATIENCE);
 	CHECK(child.timed_out);
-	CHECK(child.exit_status == -1);
-	CHECK(child.signal == SIGTERM);
-	CHECK(strcmp(why.text, "sh had not ended after 0.2 s, its deadline, "
-			       "and was killed: waiting") == 0);
+	CHECK_EQ(child.exit_status, -1);
+	CHECK_EQ(child.signal, SIGTERM);
+	/* The time counts from the start of run(), which load may delay. */
+	CHECK_EQ(sscanf(why.text, "sh had not ended after %lf", &seconds), 1);
+	CHECK(IS_GT(seconds, 0) && IS_LE(seconds * 1000, SOON));
+	CHECK_SPEED(SOON - seconds * 1000, 50);
+	snprintf(expected, sizeof(expected),
+	    "sh had not ended after %.1f s, its deadline, and was killed: "
+	    "waiting",
+	    seconds);
+	CHECK_STR(why.text, expected);
 }
 
 static void
@@ -141,9 +149,9 @@ at_the_deadline_the_whole_group_is_killed(void)
 			  "sleep 100; sleep 100",
 	    SOON));
 	CHECK(child.timed_out);
-	CHECK(child.signal == SIGKILL);
+	CHECK_EQ(child.signal, SIGKILL);
 	grandchild = atoi(child.output);
-	CHECK(grandchild > 1);
+	CHECK_GT(grandchild, 1);
 	CHECK(dies_in_time(grandchild));
 }
 
@@ -156,7 +164,7 @@ a_grandchild_that_outlives_sigterm_is_killed_too(void)
 			  "sleep 100\" & wait",
 	    SOON));
 	grandchild = atoi(child.output);
-	CHECK(grandchild > 1);
+	CHECK_GT(grandchild, 1);
 	CHECK(dies_in_time(grandchild));
 }
 
@@ -167,9 +175,10 @@ what_a_starter_leaves_behind_lives_on(void)
 	pid_t left;
 
 	CHECK(run_script("sleep 100 & echo $!", LATE));
-	CHECK(since(begun) < PATIENCE);
+	CHECK_SPEED(since(begun), PATIENCE);
+	CHECK_GT(moment_left_ms(child.deadline, moment_now()), 0);
 	left = atoi(child.output);
-	CHECK(left > 1 && !is_dead(left));
+	CHECK(IS_GT(left, 1) && !is_dead(left));
 	if (left > 1)
 		kill(left, SIGKILL);
 }
@@ -178,9 +187,9 @@ static void
 output_is_kept_up_to_its_bound(void)
 {
 	CHECK(run_script("head -c 200000 /dev/zero | tr '\\0' x", LATE));
-	CHECK(child.noutput == RUN_OUTPUT_MAX - 1);
-	CHECK(strlen(child.output) == RUN_OUTPUT_MAX - 1);
-	CHECK(child.output[RUN_OUTPUT_MAX - 2] == 'x');
+	CHECK_EQ(child.noutput, RUN_OUTPUT_MAX - 1);
+	CHECK_EQ(strlen(child.output), RUN_OUTPUT_MAX - 1);
+	CHECK_EQ(child.output[RUN_OUTPUT_MAX - 2], 'x');
 }
 
 static void
@@ -193,11 +202,11 @@ what_is_longer_goes_where_there_is_room(void)
 	child.room_size = sizeof(room);
 	ok = run_script(
 	    "head -c 20000 /dev/zero | tr '\\0' x; echo; exit 3", LATE);
-	CHECK(!ok && child.noutput == 20001 && strlen(room) == 20001);
-	CHECK(strncmp(why.text, "sh ended with status 3: xxx", 27) == 0);
+	CHECK(!ok && IS_EQ(child.noutput, 20001) && IS_EQ(strlen(room), 20001));
+	CHECK(IS_STRN(why.text, "sh ended with status 3: xxx", 27));
 	ok = run_script("head -c 99999 /dev/zero | tr '\\0' x", LATE);
-	CHECK(ok && child.noutput == sizeof(room) - 1);
-	CHECK(strlen(room) == sizeof(room) - 1);
+	CHECK(ok && IS_EQ(child.noutput, sizeof(room) - 1));
+	CHECK_EQ(strlen(room), sizeof(room) - 1);
 	child.room = NULL;
 }
 
@@ -208,7 +217,7 @@ endless_talk_does_not_hold_the_deadline(void)
 
 	CHECK(!run_script("exec yes", SOON));
 	CHECK(child.timed_out);
-	CHECK(since(begun) < PATIENCE);
+	CHECK_SPEED(since(begun), PATIENCE);
 }
 
 static void
@@ -216,8 +225,8 @@ without_time_nothing_is_started(void)
 {
 	CHECK(!run_script("echo started", -1));
 	CHECK(child.timed_out);
-	CHECK(child.noutput == 0);
-	CHECK(strcmp(why.text, "no time was left to run sh") == 0);
+	CHECK_EQ(child.noutput, 0);
+	CHECK_STR(why.text, "no time was left to run sh");
 }
 
 static void
@@ -227,7 +236,7 @@ the_child_reads_nothing_and_inherits_nothing(void)
 
 	/* The last one is the folder itself, which ls has open. */
 	CHECK(run_script("cat; exec ls /proc/self/fd", LATE));
-	CHECK(strcmp(child.output, "0\n1\n2\n3\n") == 0);
+	CHECK_STR(child.output, "0\n1\n2\n3\n");
 	close(fd);
 }
 
@@ -243,11 +252,12 @@ the_child_begins_with_signals_as_new(void)
 	signal(SIGPIPE, SIG_IGN);
 	CHECK(
 	    run_script("exec grep -E '^Sig(Blk|Ign)' /proc/self/status", LATE));
-	CHECK(sscanf(child.output, "SigBlk:\t%llx\nSigIgn:\t%llx\n", &blocked,
-		  &ignored) == 2);
+	CHECK_EQ(sscanf(child.output, "SigBlk:\t%llx\nSigIgn:\t%llx\n",
+		     &blocked, &ignored),
+	    2);
 	/* 32 and 33 are the C library's own; make leaves them ignored. */
-	CHECK((blocked & 0x7fffffff) == 0);
-	CHECK((ignored & 0x7fffffff) == 0);
+	CHECK_EQ(blocked & 0x7fffffff, 0);
+	CHECK_EQ(ignored & 0x7fffffff, 0);
 	signal(SIGPIPE, SIG_DFL);
 	sigprocmask(SIG_SETMASK, &before, NULL);
 }
@@ -260,11 +270,11 @@ environment_and_directory_are_the_callers_choice(void)
 	child.env = env;
 	child.directory = "/usr";
 	CHECK(run_script("echo $ONLY $HOME; pwd", LATE));
-	CHECK(strcmp(child.output, "this\n/usr\n") == 0);
+	CHECK_STR(child.output, "this\n/usr\n");
 	child.directory = "/nowhere";
 	CHECK(!run_script("pwd", LATE));
-	CHECK(strcmp(why.text, "sh could not be started in /nowhere: "
-			       "No such file or directory") == 0);
+	CHECK_STR(why.text, "sh could not be started in /nowhere: "
+			    "No such file or directory");
 	child.env = NULL;
 	child.directory = NULL;
 }
@@ -285,11 +295,11 @@ the_user_is_changed_with_all_its_groups_or_not_at_all(void)
 	snprintf(expected, sizeof(expected), "%u %u %u\n", (unsigned)child.uid,
 	    (unsigned)child.gid, (unsigned)child.gid);
 	well = run_script("echo $(id -u) $(id -g) $(id -G)", LATE);
-	CHECK(well == (geteuid() == 0));
+	CHECK_EQ(well, geteuid() == 0);
 	if (well)
-		CHECK(strcmp(child.output, expected) == 0);
+		CHECK_STR(child.output, expected);
 	else
-		CHECK(strstr(why.text, "could not be started as user id"));
+		CHECK_HAS(why.text, "could not be started as user id");
 	child.uid = 0;
 	child.gid = 0;
 }
@@ -301,8 +311,8 @@ at_a_terminal(int (*test)(void))
 	int terminal = posix_openpt(O_RDWR | O_NOCTTY), status = -1;
 	pid_t pid;
 
-	CHECK(
-	    terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
+	CHECK(IS_GE(terminal, 0) && IS_EQ(grantpt(terminal), 0) &&
+	      IS_EQ(unlockpt(terminal), 0));
 	pid = fork();
 	if (pid == 0) {
 		/* The first terminal that a session opens becomes its own. */
@@ -310,7 +320,7 @@ at_a_terminal(int (*test)(void))
 			_exit(100);
 		_exit(test());
 	}
-	CHECK(waitpid(pid, &status, 0) == pid && WIFEXITED(status));
+	CHECK(IS_EQ(waitpid(pid, &status, 0), pid) && WIFEXITED(status));
 	close(terminal);
 	return WEXITSTATUS(status);
 }
@@ -327,12 +337,12 @@ another_users_program_gets_no_terminal(void)
 {
 	const struct passwd *nobody = getpwnam("nobody");
 
-	CHECK(at_a_terminal(child_has_the_terminal) == 1);
+	CHECK_EQ(at_a_terminal(child_has_the_terminal), 1);
 	if (nobody == NULL || geteuid() != 0)
 		return;
 	child.uid = nobody->pw_uid;
 	child.gid = nobody->pw_gid;
-	CHECK(at_a_terminal(child_has_the_terminal) == 0);
+	CHECK_EQ(at_a_terminal(child_has_the_terminal), 0);
 	child.uid = 0;
 	child.gid = 0;
 }
@@ -346,15 +356,15 @@ a_replaceable_program_has_no_more_priority_than_others(void)
 	static struct run theirs;
 
 	if (geteuid() != 0 || setpriority(PRIO_PROCESS, 0, -5) != 0)
-		return;
+		check_skip("needs to raise its priority");
 	theirs.argv = argv;
 	theirs.deadline = moment_after(moment_now(), LATE);
 	theirs.home = "/";
 	theirs.uid = 65534;
 	theirs.gid = 65534;
 	CHECK(run(&theirs, &why));
-	CHECK(strcmp(theirs.output, "0\n0\n") == 0);
-	CHECK(setpriority(PRIO_PROCESS, 0, 0) == 0);
+	CHECK_STR(theirs.output, "0\n0\n");
+	CHECK_EQ(setpriority(PRIO_PROCESS, 0, 0), 0);
 }
 
 /* As openGauss's installer extends the environment of all users. */
@@ -363,25 +373,25 @@ root_runs_nothing_from_directories_of_others(void)
 {
 	char theirs[] = "/tmp/run-test-XXXXXX", path[256], before[4096];
 
-	if (geteuid() != 0)
-		return;
-	CHECK(mkdtemp(theirs) != NULL && chmod(theirs, 0755) == 0 &&
-	      chown(theirs, 65534, 65534) == 0);
+	check_need_root();
+	CHECK(mkdtemp(theirs) != NULL && IS_EQ(chmod(theirs, 0755), 0) &&
+	      IS_EQ(chown(theirs, 65534, 65534), 0));
 	snprintf(before, sizeof(before), "%s", getenv("PATH"));
 	snprintf(path, sizeof(path), "%s:.:/usr/bin:/bin", theirs);
-	CHECK(setenv("PATH", path, 1) == 0 &&
-	      setenv("LD_LIBRARY_PATH", theirs, 1) == 0 &&
-	      setenv("PYTHONPATH", theirs, 1) == 0 &&
-	      setenv("PGHOSTADDR", "192.0.2.1", 1) == 0 &&
-	      setenv("KEPT", "yes", 1) == 0);
+	CHECK(IS_EQ(setenv("PATH", path, 1), 0) &&
+	      IS_EQ(setenv("LD_LIBRARY_PATH", theirs, 1), 0) &&
+	      IS_EQ(setenv("PYTHONPATH", theirs, 1), 0) &&
+	      IS_EQ(setenv("PGHOSTADDR", "192.0.2.1", 1), 0) &&
+	      IS_EQ(setenv("KEPT", "yes", 1), 0));
 	CHECK(run_script("echo $PATH$LD_LIBRARY_PATH$PYTHONPATH$PGHOSTADDR "
 			 "$KEPT",
 	    LATE));
-	CHECK(strcmp(child.output, "/usr/bin:/bin yes\n") == 0);
-	CHECK(setenv("PATH", before, 1) == 0 &&
-	      unsetenv("LD_LIBRARY_PATH") == 0 && unsetenv("PYTHONPATH") == 0 &&
-	      unsetenv("PGHOSTADDR") == 0 && unsetenv("KEPT") == 0);
-	CHECK(rmdir(theirs) == 0);
+	CHECK_STR(child.output, "/usr/bin:/bin yes\n");
+	CHECK(IS_EQ(setenv("PATH", before, 1), 0) &&
+	      IS_EQ(unsetenv("LD_LIBRARY_PATH"), 0) &&
+	      IS_EQ(unsetenv("PYTHONPATH"), 0) &&
+	      IS_EQ(unsetenv("PGHOSTADDR"), 0) && IS_EQ(unsetenv("KEPT"), 0));
+	CHECK_EQ(rmdir(theirs), 0);
 }
 
 static bool
@@ -390,7 +400,7 @@ names_others(const char *top, const char *name)
 	char path[128];
 
 	snprintf(path, sizeof(path), "/usr/lib:%s/%s", top, name);
-	CHECK(setenv("LISTED", path, 1) == 0);
+	CHECK_EQ(setenv("LISTED", path, 1), 0);
 	return clean_environment_names_others("LISTED");
 }
 
@@ -399,20 +409,19 @@ a_path_that_another_user_can_redirect_is_not_roots(void)
 {
 	char top[] = "/tmp/run-test-XXXXXX", script[512];
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	CHECK(mkdtemp(top) != NULL);
 	snprintf(script, sizeof(script),
 	    "cd %s && mkdir -p ours theirs/bin group && chmod 775 group && "
 	    "chown 65534 theirs && chgrp 65534 group && ln -s ours good && "
 	    "ln -s ../ours theirs/back && ln -s theirs/back chain",
 	    top);
-	CHECK(system(script) == 0);
+	CHECK_EQ(system(script), 0);
 	CHECK(!names_others(top, "ours") && !names_others(top, "good/"));
 	CHECK(names_others(top, "theirs/bin") && names_others(top, "group"));
 	CHECK(names_others(top, "chain"));
 	snprintf(script, sizeof(script), "rm -r %s", top);
-	CHECK(system(script) == 0 && unsetenv("LISTED") == 0);
+	CHECK(IS_EQ(system(script), 0) && IS_EQ(unsetenv("LISTED"), 0));
 }
 
 static void
@@ -425,41 +434,46 @@ variables_that_name_files_are_not_inherited(void)
 	const char *const argv[] = { "env", NULL };
 	static struct run env;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		CHECK(setenv(names[i], "/nowhere/theirs", 1) == 0);
+		CHECK_EQ(setenv(names[i], "/nowhere/theirs", 1), 0);
 	for (size_t i = 0; i < sizeof(kept) / sizeof(kept[0]); i++)
-		CHECK(setenv(kept[i], "kept", 1) == 0);
+		CHECK_EQ(setenv(kept[i], "kept", 1), 0);
 	env.argv = argv;
 	env.deadline = moment_after(moment_now(), LATE);
 	CHECK(run(&env, &why));
-	CHECK(strstr(env.output, "/nowhere/theirs") == NULL);
+	CHECK_LACKS(env.output, "/nowhere/theirs");
 	for (size_t i = 0; i < sizeof(kept) / sizeof(kept[0]); i++) {
 		char line[64];
 
 		snprintf(line, sizeof(line), "%s=kept\n", kept[i]);
-		CHECK(strstr(env.output, line) != NULL);
-		CHECK(unsetenv(kept[i]) == 0);
+		CHECK_HAS(env.output, line);
+		CHECK_EQ(unsetenv(kept[i]), 0);
 	}
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		CHECK(unsetenv(names[i]) == 0);
+		CHECK_EQ(unsetenv(names[i]), 0);
 }
 
 static void
 several_run_at_the_same_time(void)
 {
 	static struct run runs[4];
-	const char *const argv[] = { "sleep", "0.4", NULL };
+	/* Each ends only when all four have begun. */
+	const char *script =
+	    "echo >>$0; sleep 0.4; until [ $(wc -l <$0) = 4 ]; do sleep 0.1; done";
+	char path[] = "/tmp/test_run.XXXXXX";
+	const char *const argv[] = { "sh", "-c", script, path, NULL };
 	struct moment begun = moment_now();
 
+	CHECK_EQ(close(mkstemp(path)), 0);
 	for (int i = 0; i < 4; i++) {
 		runs[i].argv = argv;
 		runs[i].deadline = moment_after(begun, LATE);
 	}
 	CHECK(run_all(runs, 4, &why));
-	CHECK(since(begun) >= 400);
-	CHECK(since(begun) < 4 * 400);
+	CHECK_GE(since(begun), 400);
+	CHECK_SPEED(since(begun), 4 * 400);
+	CHECK_EQ(unlink(path), 0);
 }
 
 static void
@@ -476,8 +490,8 @@ of_several_the_first_that_failed_is_told(void)
 	for (int i = 0; i < 3; i++)
 		runs[i].deadline = moment_after(moment_now(), LATE);
 	CHECK(!run_all(runs, 3, &why));
-	CHECK(strcmp(why.text, "false ended with status 1") == 0);
-	CHECK(runs[0].exit_status == 0);
+	CHECK_STR(why.text, "false ended with status 1");
+	CHECK_EQ(runs[0].exit_status, 0);
 	CHECK(run_all(runs, 1, &why));
 	CHECK(run_all(runs, 0, &why));
 	CHECK(!run_all(runs, RUNS_MAX + 1, &why));
@@ -495,11 +509,11 @@ a_detached_child_has_a_session_and_a_file_of_its_own(void)
 	int fd = mkstemp(path), status = -1;
 	pid_t pid = -1;
 
-	CHECK(write(fd, "before\n", 7) == 7);
+	CHECK_EQ(write(fd, "before\n", 7), 7);
 	CHECK(run_detached(&detached, path, &pid, &why));
-	CHECK(waitpid(pid, &status, 0) == pid && status == 0);
-	CHECK(pread(fd, text, sizeof(text) - 1, 0) > 0);
-	CHECK(strcmp(text, "before\nmine\n") == 0);
+	CHECK(IS_EQ(waitpid(pid, &status, 0), pid) && IS_EQ(status, 0));
+	CHECK_GT(pread(fd, text, sizeof(text) - 1, 0), 0);
+	CHECK_STR(text, "before\nmine\n");
 	close(fd);
 	unlink(path);
 }
@@ -512,12 +526,12 @@ a_detached_child_that_cannot_start_is_told(void)
 	struct run detached = { .argv = missing };
 
 	CHECK(!run_detached(&detached, NULL, NULL, &why));
-	CHECK(strcmp(why.text, "/nowhere/x could not be started: "
-			       "No such file or directory") == 0);
+	CHECK_STR(why.text, "/nowhere/x could not be started: "
+			    "No such file or directory");
 	detached.argv = argv;
 	CHECK(!run_detached(&detached, "/nowhere/log", NULL, &why));
-	CHECK(strcmp(why.text, "true could not be started: no output for it: "
-			       "No such file or directory") == 0);
+	CHECK_STR(why.text, "true could not be started: no output for it: "
+			    "No such file or directory");
 }
 
 /* The pid of a sleep whose starter has ended; -1 when it could not start. */
@@ -550,7 +564,7 @@ a_detached_child_lives_on_or_dies_with_its_caller_as_told(void)
 {
 	pid_t lives = start_orphan(0), dies = start_orphan(SIGTERM);
 
-	CHECK(lives > 1 && dies > 1);
+	CHECK(IS_GT(lives, 1) && IS_GT(dies, 1));
 	if (lives <= 1 || dies <= 1)
 		return;
 	CHECK(dies_in_time(dies));
@@ -566,13 +580,13 @@ no_zombie_and_no_descriptor_is_left(void)
 	for (int i = 0; i < 5; i++)
 		run_script("true", LATE);
 	after = fcntl(fd, F_DUPFD_CLOEXEC, 0);
-	CHECK(after == fd + 1);
+	CHECK_EQ(after, fd + 1);
 	close(after);
 	close(fd);
-	CHECK(waitpid(-1, NULL, WNOHANG) == -1 && errno == ECHILD);
+	CHECK(IS_EQ(waitpid(-1, NULL, WNOHANG), -1) && IS_EQ(errno, ECHILD));
 }
 
-CHECK_MAIN(a_path_that_another_user_can_redirect_is_not_roots,
+CHECK_CASES(a_path_that_another_user_can_redirect_is_not_roots,
     success_is_an_exit_with_0, a_failure_is_told_with_the_last_words,
     a_signal_is_told_by_its_name, a_missing_program_is_named,
     at_the_deadline_the_child_is_ended,

@@ -29,7 +29,7 @@ a_shell_takes_each_word_as_it_is(void)
 		n = fread(said, 1, sizeof(said) - 1, shell);
 		said[n] = '\0';
 		pclose(shell);
-		CHECK(strcmp(said, words[i]) == 0);
+		CHECK_STR(said, words[i]);
 	}
 }
 
@@ -43,13 +43,13 @@ a_command_of_the_owner_is_easy_to_read(void)
 	char command[256];
 
 	CHECK(shell_words_as("omm", plain, command, sizeof(command)));
-	CHECK(strcmp(command, "su - omm -c 'gs_guc -c a=b'") == 0);
+	CHECK_STR(command, "su - omm -c 'gs_guc -c a=b'");
 	CHECK(shell_words_as("omm", quoted, command, sizeof(command)));
-	CHECK(strcmp(command, "su - omm -c \"gs_guc -h 'host all'\"") == 0);
+	CHECK_STR(command, "su - omm -c \"gs_guc -h 'host all'\"");
 	CHECK(shell_words_as("omm", both, command, sizeof(command)));
-	CHECK(strcmp(command, "su - omm -c \"gs_guc -c \\\"a='*'\\\"\"") == 0);
+	CHECK_STR(command, "su - omm -c \"gs_guc -c \\\"a='*'\\\"\"");
 	CHECK(shell_words_as("omm", evil, command, sizeof(command)));
-	CHECK(strcmp(command, "su - omm -c 'gs_guc '\\''$(id)'\\'''") == 0);
+	CHECK_STR(command, "su - omm -c 'gs_guc '\\''$(id)'\\'''");
 }
 
 static void
@@ -59,7 +59,7 @@ half_a_command_is_none(void)
 
 	CHECK(shell_words_quote("1234567", word, sizeof(word)));
 	CHECK(!shell_words_quote("12345678", word, sizeof(word)));
-	CHECK(word[0] == '\0');
+	CHECK_EQ(word[0], '\0');
 	CHECK(!shell_words_quote("a b c d", word, sizeof(word)));
 }
 
@@ -70,12 +70,12 @@ a_path_is_whole_or_left_out(void)
 		      word[SHELL_WORDS_PATH_MAX];
 
 	shell_words_path(path, word);
-	CHECK(strcmp(word, "'/a b'") == 0);
+	CHECK_STR(word, "'/a b'");
 	memset(path, 'a', sizeof(path) - 1);
 	path[sizeof(path) - 1] = '\0';
 	shell_words_path(path, word);
-	CHECK(strcmp(word, "DIRECTORY") == 0);
+	CHECK_STR(word, "DIRECTORY");
 }
 
-CHECK_MAIN(a_path_is_whole_or_left_out, a_shell_takes_each_word_as_it_is,
+CHECK_CASES(a_path_is_whole_or_left_out, a_shell_takes_each_word_as_it_is,
     a_command_of_the_owner_is_easy_to_read, half_a_command_is_none)

@@ -17,26 +17,24 @@ every_code_of_the_standard_has_words_of_its_own(void)
 
 	for (size_t i = 0; i < n; i++)
 		for (size_t j = i + 1; j < n; j++)
-			CHECK(strcmp(ocf_status_text(all[i]),
-				  ocf_status_text(all[j])) != 0);
+			CHECK(!IS_STR(
+			    ocf_status_text(all[i]), ocf_status_text(all[j])));
 }
 
 static void
 the_codes_are_those_of_the_standard(void)
 {
-	CHECK(strcmp(ocf_status_text((enum ocf_status)7), "not running") == 0);
-	CHECK(strcmp(ocf_status_text((enum ocf_status)8),
-		  "running as promoted") == 0);
-	CHECK(strcmp(ocf_status_text((enum ocf_status)191),
-		  "running as promoted, but degraded") == 0);
+	CHECK_STR(ocf_status_text((enum ocf_status)7), "not running");
+	CHECK_STR(ocf_status_text((enum ocf_status)8), "running as promoted");
+	CHECK_STR(ocf_status_text((enum ocf_status)191),
+	    "running as promoted, but degraded");
 }
 
 static void
 a_foreign_code_is_called_unknown(void)
 {
-	CHECK(strcmp(ocf_status_text((enum ocf_status)42), "unknown status") ==
-	      0);
+	CHECK_STR(ocf_status_text((enum ocf_status)42), "unknown status");
 }
 
-CHECK_MAIN(every_code_of_the_standard_has_words_of_its_own,
+CHECK_CASES(every_code_of_the_standard_has_words_of_its_own,
     the_codes_are_those_of_the_standard, a_foreign_code_is_called_unknown)

@@ -28,5 +28,5 @@ case_is_ignored_on_request(void)
 	CHECK(word_list_has_any_case("off on", "ON"));
 }
 
-CHECK_MAIN(every_word_is_found, only_one_whole_word_is_found,
+CHECK_CASES(every_word_is_found, only_one_whole_word_is_found,
     case_is_ignored_on_request)

@@ -27,11 +27,11 @@ words_on_stdin_are_read_and_unknown_ones_passed_over(void)
 {
 	CHECK(from_stdin("# comment\n\naction=off\nnodename=n3\nstrange=1\n"
 			 "plug=n1\nplug=n2\n  verbose=yes\n"));
-	CHECK(strcmp(options.action, "off") == 0);
-	CHECK(strcmp(options.plug, "n2") == 0);
-	CHECK(strcmp(options.nodename, "n3") == 0);
-	CHECK(strcmp(options.mode, "proof") == 0);
-	CHECK(strcmp(options.verbose, "1") == 0);
+	CHECK_STR(options.action, "off");
+	CHECK_STR(options.plug, "n2");
+	CHECK_STR(options.nodename, "n3");
+	CHECK_STR(options.mode, "proof");
+	CHECK_STR(options.verbose, "1");
 	CHECK(options_check(&options, &why));
 }
 
@@ -39,8 +39,8 @@ static void
 other_names_of_the_api_mean_the_same(void)
 {
 	CHECK(from_stdin("option=status\nport=n2\n"));
-	CHECK(strcmp(options.action, "status") == 0);
-	CHECK(strcmp(options.plug, "n2") == 0);
+	CHECK_STR(options.action, "status");
+	CHECK_STR(options.plug, "n2");
 }
 
 static void
@@ -51,11 +51,11 @@ the_command_line_says_the_same(void)
 
 	CHECK(options_read(8, argv, NULL, &options, &why));
 	CHECK(options_check(&options, &why));
-	CHECK(strcmp(options.action, "off") == 0);
-	CHECK(strcmp(options.plug, "n2") == 0);
-	CHECK(strcmp(options.mode, "gate") == 0);
-	CHECK(options_seconds(options.timeout) == 5);
-	CHECK(options.verbose[0] != '\0');
+	CHECK_STR(options.action, "off");
+	CHECK_STR(options.plug, "n2");
+	CHECK_STR(options.mode, "gate");
+	CHECK_EQ(options_seconds(options.timeout), 5);
+	CHECK_NE(options.verbose[0], '\0');
 }
 
 static void
@@ -64,10 +64,10 @@ a_wrong_option_is_named(void)
 	char *argv[] = { "f", "--plague", NULL };
 
 	CHECK(!options_read(2, argv, NULL, &options, &why));
-	CHECK(strstr(why.text, "--plague") != NULL);
+	CHECK_HAS(why.text, "--plague");
 	argv[1] = "--plug";
 	CHECK(!options_read(2, argv, NULL, &options, &why));
-	CHECK(strstr(why.text, "needs a value") != NULL);
+	CHECK_HAS(why.text, "needs a value");
 }
 
 static void
@@ -75,7 +75,7 @@ a_senseless_value_is_named(void)
 {
 	CHECK(from_stdin("action=destroy\n"));
 	CHECK(!options_check(&options, &why));
-	CHECK(strstr(why.text, "action=destroy") != NULL);
+	CHECK_HAS(why.text, "action=destroy");
 	CHECK(from_stdin("timeout=soon\n"));
 	CHECK(!options_check(&options, &why));
 	CHECK(from_stdin("timeout=60s\n"));
@@ -100,10 +100,10 @@ the_rest_of_a_long_line_is_no_option(void)
 
 	snprintf(text, sizeof(text), "x=%01021daction=off\n", 0);
 	CHECK(!from_stdin(text));
-	CHECK(strstr(why.text, "too long") != NULL);
+	CHECK_HAS(why.text, "too long");
 }
 
-CHECK_MAIN(the_rest_of_a_long_line_is_no_option,
+CHECK_CASES(the_rest_of_a_long_line_is_no_option,
     words_on_stdin_are_read_and_unknown_ones_passed_over,
     other_names_of_the_api_mean_the_same, the_command_line_says_the_same,
     a_wrong_option_is_named, a_senseless_value_is_named,

@@ -21,7 +21,7 @@ what_has_nothing_left_to_do_is_killed(void)
 {
 	struct drain drain = nothing_left_to_do();
 
-	CHECK(decide_end(&drain) == END_KILL);
+	CHECK_EQ(decide_end(&drain), END_KILL);
 }
 
 static void
@@ -30,9 +30,9 @@ clients_are_ended_first(void)
 	struct drain drain = nothing_left_to_do();
 
 	drain.nclients = 1;
-	CHECK(decide_end(&drain) == END_CLIENTS_FIRST);
+	CHECK_EQ(decide_end(&drain), END_CLIENTS_FIRST);
 	drain.senders[1].flushed.bytes--;
-	CHECK(decide_end(&drain) == END_CLIENTS_FIRST);
+	CHECK_EQ(decide_end(&drain), END_CLIENTS_FIRST);
 }
 
 static void
@@ -42,9 +42,9 @@ each_standby_is_waited_for(void)
 		struct drain drain = nothing_left_to_do();
 
 		drain.senders[i].flushed.bytes--;
-		CHECK(decide_end(&drain) == END_LATER);
+		CHECK_EQ(decide_end(&drain), END_LATER);
 		drain.senders[i].flushed.bytes = 0;
-		CHECK(decide_end(&drain) == END_LATER);
+		CHECK_EQ(decide_end(&drain), END_LATER);
 	}
 }
 
@@ -54,9 +54,9 @@ what_no_standby_has_is_shut_down(void)
 	struct drain drain = nothing_left_to_do();
 
 	drain.nsenders = 0;
-	CHECK(decide_end(&drain) == END_SHUT_DOWN);
+	CHECK_EQ(decide_end(&drain), END_SHUT_DOWN);
 	drain.nclients = 1;
-	CHECK(decide_end(&drain) == END_SHUT_DOWN);
+	CHECK_EQ(decide_end(&drain), END_SHUT_DOWN);
 }
 
 /* A page that was half written would stay so. */
@@ -66,7 +66,7 @@ what_repairs_no_pages_is_shut_down(void)
 	struct drain drain = nothing_left_to_do();
 
 	drain.repairs_pages = false;
-	CHECK(decide_end(&drain) == END_SHUT_DOWN);
+	CHECK_EQ(decide_end(&drain), END_SHUT_DOWN);
 }
 
 static void
@@ -75,9 +75,9 @@ a_log_of_unknown_end_is_shut_down(void)
 	struct drain drain = nothing_left_to_do();
 
 	drain.end.bytes = 0;
-	CHECK(decide_end(&drain) == END_SHUT_DOWN);
+	CHECK_EQ(decide_end(&drain), END_SHUT_DOWN);
 }
 
-CHECK_MAIN(what_has_nothing_left_to_do_is_killed, clients_are_ended_first,
+CHECK_CASES(what_has_nothing_left_to_do_is_killed, clients_are_ended_first,
     each_standby_is_waited_for, what_no_standby_has_is_shut_down,
     what_repairs_no_pages_is_shut_down, a_log_of_unknown_end_is_shut_down)

@@ -41,11 +41,11 @@ roles_are_told_as_pacemaker_calls_them(void)
 {
 	struct facts facts = running(ROLE_PRIMARY);
 
-	CHECK(status(&facts) == OCF_RUNNING_PROMOTED);
+	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
 	facts.server.role = ROLE_STANDBY;
-	CHECK(status(&facts) == OCF_SUCCESS && why.text[0] == '\0');
+	CHECK(IS_EQ(status(&facts), OCF_SUCCESS) && IS_EQ(why.text[0], '\0'));
 	facts.server.role = ROLE_CASCADE_STANDBY;
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 }
 
 static void
@@ -54,10 +54,10 @@ a_dead_instance_is_not_running_whatever_it_was(void)
 	struct facts facts = { .presence = PROCESS_ABSENT };
 
 	facts.memory.last_role = ROLE_PRIMARY;
-	CHECK(status(&facts) == OCF_NOT_RUNNING);
-	CHECK(decide_monitor(&facts, true, TRIES, &why).status ==
-	      OCF_NOT_RUNNING);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
+	CHECK_EQ(
+	    decide_monitor(&facts, true, TRIES, &why).status, OCF_NOT_RUNNING);
+	CHECK_EQ(why.text[0], '\0');
 }
 
 static void
@@ -65,8 +65,8 @@ a_process_left_behind_is_a_failure_that_a_stop_heals(void)
 {
 	struct facts facts = { .presence = PROCESS_STRAY, .pid = 4711 };
 
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
-	CHECK(strstr(why.text, "4711"));
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
+	CHECK_HAS(why.text, "4711");
 }
 
 static void
@@ -75,7 +75,7 @@ starting_is_running(void)
 	struct facts facts = silent(SESSION_STARTING);
 
 	facts.memory.slow = 99;
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 	CHECK(!decide_monitor(&facts, false, TRIES, &why).slow);
 }
 
@@ -84,12 +84,12 @@ no_answer_is_degraded_until_it_was_so_n_times(void)
 {
 	struct facts facts = silent(SESSION_NO_ANSWER);
 
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	CHECK(decide_monitor(&facts, false, TRIES, &why).slow);
 	facts.memory.slow = TRIES - 2;
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	facts.memory.slow = TRIES - 1;
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 }
 
 static void
@@ -98,9 +98,9 @@ a_silent_primary_is_degraded_and_failed_as_a_primary(void)
 	struct facts facts = silent(SESSION_NO_ANSWER);
 
 	facts.memory.last_role = ROLE_PRIMARY;
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	facts.memory.slow = TRIES - 1;
-	CHECK(status(&facts) == OCF_FAILED_PROMOTED);
+	CHECK_EQ(status(&facts), OCF_FAILED_PROMOTED);
 }
 
 static void
@@ -109,8 +109,8 @@ a_stopped_process_says_so(void)
 	struct facts facts = silent(SESSION_NO_ANSWER);
 
 	facts.stuck = true;
-	CHECK(status(&facts) == OCF_DEGRADED);
-	CHECK(strstr(why.text, "stopped"));
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
+	CHECK_HAS(why.text, "stopped");
 }
 
 static void
@@ -120,8 +120,8 @@ too_many_clients_is_never_a_failure(void)
 
 	facts.memory.slow = 99;
 	strcpy(facts.refusal, "sorry, too many clients already");
-	CHECK(status(&facts) == OCF_DEGRADED);
-	CHECK(strstr(why.text, "too many clients"));
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
+	CHECK_HAS(why.text, "too many clients");
 	CHECK(!decide_monitor(&facts, false, TRIES, &why).slow);
 }
 
@@ -132,9 +132,9 @@ a_lost_primary_is_no_fault_of_the_standby(void)
 
 	facts.server.db_state = DB_STATE_NEED_REPAIR;
 	facts.server.detail = DETAIL_CONNECTING;
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 	facts.server.detail = DETAIL_DISCONNECTED;
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 }
 
 static void
@@ -144,8 +144,8 @@ a_standby_that_must_be_built_is_degraded(void)
 
 	facts.server.db_state = DB_STATE_NEED_REPAIR;
 	facts.server.detail = DETAIL_WAL_SEGMENT_REMOVED;
-	CHECK(status(&facts) == OCF_DEGRADED);
-	CHECK(strstr(why.text, "WAL segment removed"));
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
+	CHECK_HAS(why.text, "WAL segment removed");
 }
 
 static void
@@ -154,15 +154,15 @@ what_ails_the_node_is_told_before_what_the_keeper_says(void)
 	struct facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.keeper_word, "commits wait");
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
-	CHECK(strcmp(why.text, "commits wait") == 0);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
+	CHECK_STR(why.text, "commits wait");
 	why_set(&facts.ailment, "the file system on /data is full");
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
-	CHECK(strcmp(why.text, "the file system on /data is full") == 0);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
+	CHECK_STR(why.text, "the file system on /data is full");
 	facts.server.role = ROLE_STANDBY;
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	facts.server.role = ROLE_NORMAL;
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 }
 
 static void
@@ -173,11 +173,11 @@ a_hung_standby_fails_after_so_many_times_and_a_full_one_never(void)
 	facts.stuck = true;
 	facts.memory.last_role = ROLE_STANDBY;
 	facts.memory.slow = TRIES - 1;
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	facts = silent(SESSION_DENIED);
 	facts.memory.last_role = ROLE_STANDBY;
 	facts.memory.slow = 99;
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 }
 
 static void
@@ -185,9 +185,9 @@ a_role_that_nobody_gave_is_a_failure(void)
 {
 	struct facts facts = running(ROLE_NORMAL);
 
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	facts.server.role = ROLE_PENDING;
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 }
 
 static void
@@ -196,13 +196,13 @@ a_rebuild_is_healthy_and_waiting_for_one_degraded(void)
 	struct facts facts = { .presence = PROCESS_ABSENT,
 		.build = BUILD_RUNNING };
 
-	CHECK(status(&facts) == OCF_SUCCESS);
-	CHECK(decide_monitor(&facts, true, TRIES, &why).status == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
+	CHECK_EQ(decide_monitor(&facts, true, TRIES, &why).status, OCF_SUCCESS);
 	facts.build = BUILD_FAILED;
 	facts.memory.rebuilding = true;
-	CHECK(status(&facts) == OCF_DEGRADED);
-	CHECK(decide_monitor(&facts, true, TRIES, &why).status ==
-	      OCF_NOT_RUNNING);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
+	CHECK_EQ(
+	    decide_monitor(&facts, true, TRIES, &why).status, OCF_NOT_RUNNING);
 }
 
 static void
@@ -213,11 +213,11 @@ a_death_that_was_told_is_not_told_again(void)
 		.around = { .death_is_told = true } };
 
 	facts.memory.last_role = ROLE_PRIMARY;
-	CHECK(status(&facts) == OCF_RUNNING_PROMOTED);
-	CHECK(decide_monitor(&facts, true, TRIES, &why).status ==
-	      OCF_NOT_RUNNING);
+	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
+	CHECK_EQ(
+	    decide_monitor(&facts, true, TRIES, &why).status, OCF_NOT_RUNNING);
 	facts.around.death_is_told = false;
-	CHECK(status(&facts) == OCF_NOT_RUNNING);
+	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 }
 
 static void
@@ -226,13 +226,13 @@ what_the_keeper_complains_of_degrades_what_runs_well(void)
 	struct facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.keeper_word, "commits wait: nobody streams");
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
-	CHECK(strcmp(why.text, "commits wait: nobody streams") == 0);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
+	CHECK_STR(why.text, "commits wait: nobody streams");
 	facts.server.role = ROLE_STANDBY;
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	facts = silent(SESSION_STARTING);
 	why_set(&facts.keeper_word, "no keeper runs");
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 }
 
 static void
@@ -241,16 +241,16 @@ what_the_keeper_complains_of_hides_nothing_worse(void)
 	struct facts facts = running(ROLE_NORMAL);
 
 	why_set(&facts.keeper_word, "no keeper runs");
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
-	CHECK(strstr(why.text, "Normal") != NULL);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
+	CHECK_HAS(why.text, "Normal");
 	facts = (struct facts){ .presence = PROCESS_ABSENT };
 	why_set(&facts.keeper_word, "no keeper runs");
-	CHECK(status(&facts) == OCF_NOT_RUNNING);
+	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 	facts = running(ROLE_STANDBY);
 	facts.server.detail = DETAIL_WAL_SEGMENT_REMOVED;
 	why_set(&facts.keeper_word, "no keeper runs");
-	CHECK(status(&facts) == OCF_DEGRADED);
-	CHECK(strstr(why.text, "must be rebuilt") != NULL);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
+	CHECK_HAS(why.text, "must be rebuilt");
 }
 
 static void
@@ -260,7 +260,7 @@ a_death_without_a_keeper_was_told_to_nobody(void)
 		.around = { .death_is_told = true } };
 
 	facts.memory.last_role = ROLE_PRIMARY;
-	CHECK(status(&facts) == OCF_NOT_RUNNING);
+	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 }
 
 /* And does not fail by it. */
@@ -276,7 +276,7 @@ a_standby_that_is_to_be_a_cascade_is_started_again_at_the_second_look(void)
 	CHECK(!decide_monitor_must_be_placed(&facts));
 	facts.memory.misplaced = 1;
 	CHECK(decide_monitor_must_be_placed(&facts));
-	CHECK(status(&facts) == OCF_SUCCESS && why.text[0] == '\0');
+	CHECK(IS_EQ(status(&facts), OCF_SUCCESS) && IS_EQ(why.text[0], '\0'));
 	facts.server.role = ROLE_CASCADE_STANDBY;
 	CHECK(!decide_monitor_must_be_placed(&facts));
 	facts.wanted = ROLE_STANDBY;
@@ -286,7 +286,7 @@ a_standby_that_is_to_be_a_cascade_is_started_again_at_the_second_look(void)
 	facts.wanted = ROLE_STANDBY;
 	facts.server.role = ROLE_PRIMARY;
 	CHECK(!decide_monitor_must_be_placed(&facts));
-	CHECK(status(&facts) == OCF_RUNNING_PROMOTED);
+	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
 }
 
 static void
@@ -295,14 +295,14 @@ what_could_not_be_started_again_runs_and_says_so(void)
 	struct facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.flaw, "chmod 0700 it");
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
-	CHECK(
-	    strcmp(why.text, "its next start would fail: chmod 0700 it") == 0);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
+	CHECK_STR(why.text, "its next start would fail: chmod 0700 it");
 	why_set(&facts.keeper_word, "commits wait");
-	CHECK(status(&facts) == OCF_DEGRADED_PROMOTED);
-	CHECK(strstr(why.text, "commits wait; its next start") == why.text);
+	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
+	CHECK(
+	    IS_PTR(strstr(why.text, "commits wait; its next start"), why.text));
 	facts.server.role = ROLE_STANDBY;
-	CHECK(status(&facts) == OCF_DEGRADED);
+	CHECK_EQ(status(&facts), OCF_DEGRADED);
 }
 
 static unsigned
@@ -314,7 +314,7 @@ tell(unsigned told, enum ocf_status status, const char *sentence,
 
 	why_set(&reason, "%s", sentence);
 	told = decide_monitor_tell(told, &health, &reason);
-	CHECK(health.status == expected);
+	CHECK_EQ(health.status, expected);
 	return told;
 }
 
@@ -324,19 +324,21 @@ another_reason_is_told_after_one_monitor_that_finds_it_well(void)
 	unsigned told =
 	    tell(0, OCF_DEGRADED, "does not answer (1 of 5)", OCF_DEGRADED);
 
-	CHECK(tell(told, OCF_DEGRADED, "does not answer (2 of 5)",
-		  OCF_DEGRADED) == told);
+	CHECK_EQ(
+	    tell(told, OCF_DEGRADED, "does not answer (2 of 5)", OCF_DEGRADED),
+	    told);
 	told = tell(told, OCF_DEGRADED, "commits wait", OCF_SUCCESS);
-	CHECK(told == 0);
+	CHECK_EQ(told, 0);
 	told = tell(told, OCF_DEGRADED, "commits wait", OCF_DEGRADED);
-	CHECK(told != 0);
-	CHECK(tell(told, OCF_SUCCESS, "", OCF_SUCCESS) == 0);
+	CHECK_NE(told, 0);
+	CHECK_EQ(tell(told, OCF_SUCCESS, "", OCF_SUCCESS), 0);
 	told = tell(
 	    0, OCF_DEGRADED_PROMOTED, "commits wait", OCF_DEGRADED_PROMOTED);
-	CHECK(tell(told, OCF_DEGRADED_PROMOTED, "the disk is full",
-		  OCF_RUNNING_PROMOTED) == 0);
+	CHECK_EQ(tell(told, OCF_DEGRADED_PROMOTED, "the disk is full",
+		     OCF_RUNNING_PROMOTED),
+	    0);
 	/* A failure is told at once. */
-	CHECK(tell(told, OCF_ERR_GENERIC, "gone", OCF_ERR_GENERIC) == 0);
+	CHECK_EQ(tell(told, OCF_ERR_GENERIC, "gone", OCF_ERR_GENERIC), 0);
 }
 
 static void
@@ -344,14 +346,14 @@ what_a_demotion_has_begun_to_start_is_a_standby(void)
 {
 	struct facts facts = { .presence = PROCESS_ABSENT, .starts = true };
 
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 	facts.presence = PROCESS_STRAY;
-	CHECK(status(&facts) == OCF_SUCCESS);
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
 	facts.starts = false;
-	CHECK(status(&facts) == OCF_ERR_GENERIC);
+	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 }
 
-CHECK_MAIN(what_could_not_be_started_again_runs_and_says_so,
+CHECK_CASES(what_could_not_be_started_again_runs_and_says_so,
     a_death_that_was_told_is_not_told_again,
     what_the_keeper_complains_of_degrades_what_runs_well,
     what_the_keeper_complains_of_hides_nothing_worse,

@@ -31,7 +31,7 @@ a_diverged_standby_is_rebuilt_from_the_one_primary(void)
 {
 	struct facts facts = diverged();
 
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 static void
@@ -40,7 +40,7 @@ a_lost_primary_is_no_reason_to_rebuild(void)
 	struct facts facts = diverged();
 
 	facts.server.detail = DETAIL_DISCONNECTED;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NOT_NEEDED);
 }
 
 static void
@@ -49,7 +49,7 @@ a_rebuild_is_never_begun_twice(void)
 	struct facts facts = diverged();
 
 	facts.build = BUILD_RUNNING;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNDER_WAY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_UNDER_WAY);
 }
 
 static void
@@ -57,7 +57,7 @@ a_rebuild_may_be_forbidden(void)
 {
 	struct facts facts = diverged();
 
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_FORBIDDEN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_NEVER), REBUILD_FORBIDDEN);
 }
 
 static void
@@ -66,12 +66,12 @@ without_a_primary_or_beside_two_nothing_begins(void)
 	struct facts facts = diverged();
 
 	facts.around.nprimaries = 2;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_TWO_PRIMARIES);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_TWO_PRIMARIES);
 	facts.around.nprimaries = 0;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_PRIMARY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_PRIMARY);
 	facts.around.nprimaries = 1;
 	facts.around.primary[0] = '\0';
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_PRIMARY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_PRIMARY);
 }
 
 static void
@@ -80,7 +80,7 @@ a_primary_of_an_older_term_is_no_source(void)
 	struct facts facts = diverged();
 
 	facts.server.term = 3;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_PRIMARY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_PRIMARY);
 }
 
 /* It was a primary where this cluster was not. */
@@ -91,12 +91,12 @@ one_of_a_term_that_nobody_granted_is_built_though_opengauss_says_nothing(void)
 
 	facts.server.term = 3;
 	facts.server.detail = DETAIL_DISCONNECTED;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NOT_NEEDED);
 	facts.around.is_foreign = true;
 	facts.around.content = CONTENT_OTHER_HISTORY;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
-	CHECK(decide_rebuild_loss(&facts) == REBUILD_LOSES_UNKNOWN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_KEPT);
+	CHECK_EQ(decide_rebuild_loss(&facts), REBUILD_LOSES_UNKNOWN);
 }
 
 static void
@@ -107,9 +107,9 @@ without_a_keeper_nothing_begins_and_it_says_so(void)
 
 	facts.kept = false;
 	why_set(&facts.keeper_word, "no keeper runs on this node");
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_KEEPER);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_KEEPER);
 	decide_rebuild_why(&facts, REBUILD_NO_KEEPER, &why);
-	CHECK(strstr(why.text, ": no keeper runs on this node") != NULL);
+	CHECK_HAS(why.text, ": no keeper runs on this node");
 }
 
 static void
@@ -120,9 +120,9 @@ what_the_record_counts_on_is_not_destroyed(void)
 
 	facts.around.may_build = false;
 	why_set(&facts.around.build_objection, "n1's rule counts on it");
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_COUNTED_ON);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_COUNTED_ON);
 	decide_rebuild_why(&facts, REBUILD_COUNTED_ON, &why);
-	CHECK(strstr(why.text, ": n1's rule counts on it") != NULL);
+	CHECK_HAS(why.text, ": n1's rule counts on it");
 }
 
 static void
@@ -133,11 +133,11 @@ without_room_for_the_primarys_data_nothing_begins(void)
 
 	facts.room.free_mb = 900;
 	facts.room.needed_mb = 1000;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_ROOM);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_ROOM);
 	decide_rebuild_why(&facts, REBUILD_NO_ROOM, &why);
-	CHECK(strstr(why.text, "900 MB are free, the primary has 1000 MB"));
+	CHECK_HAS(why.text, "900 MB are free, the primary has 1000 MB");
 	facts.room.free_mb = 1000;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 static struct facts
@@ -156,13 +156,13 @@ what_nobody_else_has_is_kept_where_that_is_wanted(void)
 	struct facts facts = with_more();
 	struct why why;
 
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_KEPT);
 	decide_rebuild_why(&facts, REBUILD_KEPT, &why);
-	CHECK(strstr(why.text, ": its log from 0/5000000 to 0/5000100"));
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_HAS(why.text, ": its log from 0/5000000 to 0/5000100");
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.around.fork_lsn = 0;
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
-	CHECK(decide_rebuild_loss(&facts) == REBUILD_LOSES_UNKNOWN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_KEPT);
+	CHECK_EQ(decide_rebuild_loss(&facts), REBUILD_LOSES_UNKNOWN);
 }
 
 static void
@@ -171,11 +171,11 @@ one_that_only_fell_behind_has_nothing_to_keep(void)
 	struct facts facts = with_more();
 
 	facts.around.fork_lsn = facts.server.lsn.bytes;
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_BEGIN);
 	facts = with_more();
 	facts.server.term = facts.around.primary_term;
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
-	CHECK(decide_rebuild_loss(&facts) == REBUILD_LOSES_NOTHING);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild_loss(&facts), REBUILD_LOSES_NOTHING);
 }
 
 static void
@@ -186,9 +186,9 @@ a_half_built_directory_is_built_again(void)
 	facts.presence = PROCESS_ABSENT;
 	facts.answers = false;
 	facts.half_built = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.memory.builds = REBUILDS_MAX;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_GIVEN_UP);
 }
 
 /* Chaos found it, seed 265: three builds in vain while links were cut. */
@@ -199,24 +199,24 @@ after_a_rest_it_is_built_again_and_each_rest_is_longer(void)
 
 	facts.memory.builds = REBUILDS_MAX;
 	facts.build_age_s = REBUILD_REST_S - 1;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_GIVEN_UP);
 	CHECK(!decide_rebuild_is_wanted(&facts, REBUILD_ALWAYS));
 	facts.build_age_s = REBUILD_REST_S;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	CHECK(decide_rebuild_is_wanted(&facts, REBUILD_ALWAYS));
 	facts.memory.builds++;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_GIVEN_UP);
 	facts.build_age_s = 2 * REBUILD_REST_S;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.build_age_s = 0;
 	facts.memory.built_term = (unsigned)facts.around.primary_term;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_GIVEN_UP);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_GIVEN_UP);
 	facts.around.primary_term++;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.around.primary_term--;
 	facts.memory.builds = 1000000000;
 	facts.build_age_s = 64 * REBUILD_REST_S;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 /* Chaos found it, seed 709: three builds in vain, and a human was asked for. */
@@ -230,18 +230,18 @@ what_cannot_be_written_is_not_rebuilt_in_vain(void)
 	facts.answers = false;
 	facts.half_built = true;
 	facts.disk.trouble = DISK_READ_ONLY;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_DISK);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_DISK);
 	decide_rebuild_why(&facts, REBUILD_NO_DISK, &why);
-	CHECK(strstr(why.text, "waits until its disk can be written") != NULL);
+	CHECK_HAS(why.text, "waits until its disk can be written");
 	CHECK(!decide_rebuild_is_wanted(&facts, REBUILD_ALWAYS));
 	facts.disk.trouble = DISK_FAILS;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_DISK);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_DISK);
 	facts.disk.trouble = DISK_HANGS;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_DISK);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_DISK);
 	facts.disk.trouble = DISK_FULL;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.disk.trouble = DISK_SOUND;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 static void
@@ -250,11 +250,11 @@ when_the_build_is_done_the_standby_is_started(void)
 	struct facts facts = { .presence = PROCESS_ABSENT,
 		.build = BUILD_DONE };
 
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NOT_NEEDED);
 	facts.memory.rebuilding = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_DONE);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_DONE);
 	facts.build = BUILD_FAILED;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_KEEPER);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_KEEPER);
 }
 
 static void
@@ -282,15 +282,15 @@ a_person_may_have_a_sound_standby_rebuilt(void)
 	struct facts facts = diverged();
 
 	facts.server.detail = DETAIL_NORMAL;
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_NOT_NEEDED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_NEVER), REBUILD_NOT_NEEDED);
 	facts.around.task = REQUEST_TASK_REBUILD;
 	facts.memory.builds = REBUILDS_MAX;
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_NEVER), REBUILD_BEGIN);
 	facts.around.may_build = false;
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_COUNTED_ON);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_NEVER), REBUILD_COUNTED_ON);
 	facts.around.may_build = true;
 	facts.server.role = ROLE_PRIMARY;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NOT_NEEDED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NOT_NEEDED);
 }
 
 static void
@@ -304,14 +304,14 @@ superseded_data_is_never_started_and_is_rebuilt_under_every_policy(void)
 	/* Left from a build before the restore. */
 	facts.build = BUILD_DONE;
 	facts.memory.rebuilding = true;
-	CHECK(decide_rebuild(&facts, REBUILD_NEVER) == REBUILD_KEEP_FIRST);
-	CHECK(
-	    decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_NEVER), REBUILD_KEEP_FIRST);
+	CHECK_EQ(
+	    decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_KEEP_FIRST);
 	CHECK(decide_rebuild_is_wanted(&facts, REBUILD_NEVER));
 	facts.around.may_build = false;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_COUNTED_ON);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_COUNTED_ON);
 	facts.around.nprimaries = 0;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_PRIMARY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_PRIMARY);
 }
 
 static void
@@ -339,17 +339,17 @@ another_database_is_never_overwritten_unasked(void)
 	facts.server.term = facts.around.primary_term;
 	facts.server.detail = DETAIL_SYSTEM_ID_NOT_MATCHED;
 	facts.memory.builds = 1;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_KEPT);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_KEPT);
 	facts.is_immovable = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_COPY);
 	decide_rebuild_why(&facts, REBUILD_NO_COPY, &why);
-	CHECK(strstr(why.text, "gaussha rebuild") != NULL);
-	CHECK(strstr(why.text, "another system identifier") != NULL);
+	CHECK_HAS(why.text, "gaussha rebuild");
+	CHECK_HAS(why.text, "another system identifier");
 	facts.around.task = REQUEST_TASK_REBUILD;
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_BEGIN);
 	facts.is_immovable = false;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 }
 
 static void
@@ -358,12 +358,12 @@ a_server_that_the_keeper_does_not_see_is_left_alone(void)
 	struct facts facts = diverged();
 
 	facts.around.sees_server = false;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_UNEXAMINED);
 	facts.is_immovable = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_UNEXAMINED);
 	/* The keeper of an earlier release sends neither. */
 	facts.around.content = CONTENT_UNSEEN;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_UNEXAMINED);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_UNEXAMINED);
 }
 
 static void
@@ -372,30 +372,30 @@ a_broken_build_is_repeated_without_a_copy(void)
 	struct facts facts = diverged();
 
 	facts.around.content = CONTENT_STRANGER;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 	facts.memory.builds = 1;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	facts.presence = PROCESS_ABSENT;
 	facts.answers = facts.around.sees_server = false;
 	facts.around.content = CONTENT_AFTER_LOSS;
 	facts.memory.rebuilding = true;
 	facts.memory.built_term = (unsigned)facts.around.primary_term;
 	facts.build = BUILD_FAILED;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 	/* An administrator has started its server since. */
 	facts.ran_alone = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 	facts.ran_alone = false;
 	/* It failed before it changed a file, and the primary is another. */
 	facts.around.primary_term++;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 	/* An administrator has put other data there. */
 	facts.is_replaced = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_DONE);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_DONE);
 	facts.half_built = true;
-	CHECK(decide_rebuild(&facts, REBUILD_UNLESS_LOST) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_UNLESS_LOST), REBUILD_BEGIN);
 	facts.has_guest = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 }
 
 static void
@@ -404,8 +404,8 @@ commits_of_a_server_that_ran_alone_are_kept(void)
 	struct facts facts = diverged();
 
 	facts.ran_alone = true;
-	CHECK(decide_rebuild_content(&facts) == CONTENT_OUTSIDE);
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild_content(&facts), CONTENT_OUTSIDE);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 }
 
 static void
@@ -428,9 +428,9 @@ data_that_waits_for_an_order_is_not_released_by_a_later_verdict(void)
 
 	facts.is_immovable = true;
 	facts.memory.held = CONTENT_AFTER_LOSS;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_COPY);
 	facts.memory.held = CONTENT_UNPROVEN; /* rebuild=keep was taken back */
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 static void
@@ -441,11 +441,11 @@ a_standby_that_streams_is_rebuilt_on_request_without_a_copy(void)
 	facts.around.content = CONTENT_UNSEEN;
 	facts.around.task = REQUEST_TASK_REBUILD;
 	facts.server.detail = DETAIL_DISCONNECTED;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_KEEP_FIRST);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_KEEP_FIRST);
 	facts.server.detail = DETAIL_NORMAL;
 	facts.server.db_state = DB_STATE_NORMAL;
 	facts.server.receiving = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
 static void
@@ -456,12 +456,12 @@ superseded_data_that_cannot_be_kept_waits_for_an_order(void)
 	facts.presence = PROCESS_ABSENT;
 	facts.answers = false;
 	facts.superseded = facts.is_immovable = true;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_NO_COPY);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_COPY);
 	facts.around.task = REQUEST_TASK_REBUILD;
-	CHECK(decide_rebuild(&facts, REBUILD_ALWAYS) == REBUILD_BEGIN);
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
-CHECK_MAIN(another_database_is_never_overwritten_unasked,
+CHECK_CASES(another_database_is_never_overwritten_unasked,
     a_server_that_the_keeper_does_not_see_is_left_alone,
     a_broken_build_is_repeated_without_a_copy,
     commits_of_a_server_that_ran_alone_are_kept,

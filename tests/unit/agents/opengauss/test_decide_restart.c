@@ -37,7 +37,7 @@ after_so_many_another_takes_over_until_the_window_is_over(void)
 	facts.now_s = 5000 + 180;
 	CHECK(decide_restart(&facts));
 	decide_restart_count(&facts);
-	CHECK(facts.restarts == 1 && facts.begun_s == 5180);
+	CHECK(IS_EQ(facts.restarts, 1) && IS_EQ(facts.begun_s, 5180));
 }
 
 static void
@@ -73,13 +73,13 @@ over_many_sequences_the_bound_holds(void)
 			if (!decide_restart(&facts))
 				continue;
 			decide_restart_count(&facts);
-			CHECK(facts.restarts <= facts.limit);
-			CHECK(facts.now_s - facts.begun_s < facts.window_s);
+			CHECK_LE(facts.restarts, facts.limit);
+			CHECK_LT(facts.now_s - facts.begun_s, facts.window_s);
 		}
 	}
 }
 
-CHECK_MAIN(a_primary_is_restarted_only_where_that_is_wanted,
+CHECK_CASES(a_primary_is_restarted_only_where_that_is_wanted,
     after_so_many_another_takes_over_until_the_window_is_over,
     a_limit_of_none_is_failover,
     a_clock_that_was_set_back_by_a_boot_begins_a_window,

@@ -25,7 +25,7 @@ a_disk_that_is_written_is_nothing_to_speak_of(void)
 {
 	struct facts facts = with(DISK_SOUND);
 
-	CHECK(!decide_sick(&facts, TRIES, &why) && why.text[0] == '\0');
+	CHECK(!decide_sick(&facts, TRIES, &why) && IS_EQ(why.text[0], '\0'));
 }
 
 static void
@@ -35,15 +35,14 @@ what_is_full_read_only_or_fails_is_sick_and_is_named(void)
 
 	facts.disk.free_mb = 3;
 	CHECK(decide_sick(&facts, TRIES, &why));
-	CHECK(strcmp(why.text,
-		  "the file system on /data is full, 3 MB are left") == 0);
+	CHECK_STR(why.text, "the file system on /data is full, 3 MB are left");
 	facts = with(DISK_READ_ONLY);
 	CHECK(decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "/data is read-only"));
+	CHECK_HAS(why.text, "/data is read-only");
 	facts = with(DISK_FAILS);
 	facts.disk.error = 5;
 	CHECK(decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "/data cannot be written (error 5)"));
+	CHECK_HAS(why.text, "/data cannot be written (error 5)");
 }
 
 static void
@@ -53,8 +52,8 @@ a_primary_with_a_full_disk_is_sick_only_after_so_many_times(void)
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK(!decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "/data is full"));
-	CHECK(decide_sick_times(&facts, 3) == 4);
+	CHECK_HAS(why.text, "/data is full");
+	CHECK_EQ(decide_sick_times(&facts, 3), 4);
 	facts.memory.hangs = TRIES - 1;
 	CHECK(decide_sick(&facts, TRIES, &why));
 	facts.memory.hangs = 0;
@@ -71,8 +70,8 @@ a_primary_stays_where_temporary_files_fill_the_disk(void)
 	facts.memory.hangs = 100;
 	facts.disk.temporary_mb = 900;
 	CHECK(!decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "temporary files of queries take 900 MB"));
-	CHECK(decide_sick_times(&facts, 100) == 0);
+	CHECK_HAS(why.text, "temporary files of queries take 900 MB");
+	CHECK_EQ(decide_sick_times(&facts, 100), 0);
 	facts.presence = PROCESS_ABSENT;
 	CHECK(!decide_sick(&facts, TRIES, &why));
 	facts.presence = PROCESS_RUNNING;
@@ -89,17 +88,17 @@ a_slow_disk_is_told_at_once_and_sick_only_after_so_many_times(void)
 	struct facts facts = with(DISK_HANGS);
 
 	CHECK(!decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "(1 of 5 times in a row)"));
+	CHECK_HAS(why.text, "(1 of 5 times in a row)");
 	facts.memory.hangs = TRIES - 2;
 	CHECK(!decide_sick(&facts, TRIES, &why));
 	facts.memory.hangs = TRIES - 1;
 	CHECK(decide_sick(&facts, TRIES, &why));
 	facts.disk.is_new = true;
 	CHECK(!decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "(1 of 5 times in a row)"));
-	CHECK(decide_sick_times(&facts, 4) == 1);
+	CHECK_HAS(why.text, "(1 of 5 times in a row)");
+	CHECK_EQ(decide_sick_times(&facts, 4), 1);
 	facts.disk.trouble = DISK_SOUND;
-	CHECK(decide_sick_times(&facts, 4) == 0);
+	CHECK_EQ(decide_sick_times(&facts, 4), 0);
 }
 
 static void
@@ -109,15 +108,14 @@ a_memory_error_is_sick_and_told(void)
 
 	strcpy(facts.memory_error, "UCE error at 7");
 	CHECK(decide_sick(&facts, TRIES, &why));
-	CHECK(strcmp(why.text, "the host has a memory error: UCE error at 7") ==
-	      0);
+	CHECK_STR(why.text, "the host has a memory error: UCE error at 7");
 	facts = with(DISK_FULL);
 	strcpy(facts.memory_error, "UCE error at 7");
 	CHECK(decide_sick(&facts, TRIES, &why));
-	CHECK(strstr(why.text, "is full"));
+	CHECK_HAS(why.text, "is full");
 }
 
-CHECK_MAIN(a_disk_that_is_written_is_nothing_to_speak_of,
+CHECK_CASES(a_disk_that_is_written_is_nothing_to_speak_of,
     what_is_full_read_only_or_fails_is_sick_and_is_named,
     a_primary_with_a_full_disk_is_sick_only_after_so_many_times,
     a_primary_stays_where_temporary_files_fill_the_disk,

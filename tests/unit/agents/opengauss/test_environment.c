@@ -56,5 +56,5 @@ a_file_that_is_named_comes_first(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_owner_s_shell_counts_where_it_is_for_this_installation,
+CHECK_CASES(the_owner_s_shell_counts_where_it_is_for_this_installation,
     a_file_that_is_named_comes_first)

@@ -56,7 +56,7 @@ serve(int listener, unsigned nbefore)
 			return NO_BYTE;
 		visit =
 		    count_sockets(getppid()) > nbefore ? BY_CALLER : BY_CHILD;
-		CHECK(write(fd, denial, sizeof(denial)) > 0);
+		CHECK_GT(write(fd, denial, sizeof(denial)), 0);
 		close(fd);
 	}
 	return visit;
@@ -72,9 +72,9 @@ begin(void)
 	char conf[256];
 
 	inet_pton(AF_INET, THERE, &address.sin_addr);
-	CHECK(bind(fd, (struct sockaddr *)&address, n) == 0 &&
-	      listen(fd, 9) == 0 &&
-	      getsockname(fd, (struct sockaddr *)&address, &n) == 0);
+	CHECK(IS_EQ(bind(fd, (struct sockaddr *)&address, n), 0) &&
+	      IS_EQ(listen(fd, 9), 0) &&
+	      IS_EQ(getsockname(fd, (struct sockaddr *)&address, &n), 0));
 	port = ntohs(address.sin_port);
 	server = fork();
 	if (server == 0)
@@ -97,7 +97,7 @@ end(void)
 {
 	int status = 0;
 
-	CHECK(waitpid(server, &status, 0) == server && WIFEXITED(status));
+	CHECK(IS_EQ(waitpid(server, &status, 0), server) && WIFEXITED(status));
 	scratch_drop(&scratch);
 	return (enum visit)WEXITSTATUS(status);
 }
@@ -115,8 +115,8 @@ the_size_of_the_primary_is_queried_by_a_child(void)
 
 	begin();
 	room_look(&observer, soon(), &facts);
-	CHECK(end() == BY_CHILD);
-	CHECK(facts.room.needed_mb == 0);
+	CHECK_EQ(end(), BY_CHILD);
+	CHECK_EQ(facts.room.needed_mb, 0);
 }
 
 static void
@@ -127,8 +127,8 @@ the_settings_of_the_other_region_are_queried_by_a_child(void)
 	begin();
 	observe_region(&observer.instance,
 	    "a=127.0.0.1,127.0.0.3 b=" THERE ",127.0.0.4", &region);
-	CHECK(end() == BY_CHILD);
-	CHECK(strstr(region.servers[0].denial.text, "no entry") != NULL);
+	CHECK_EQ(end(), BY_CHILD);
+	CHECK_HAS(region.servers[0].denial.text, "no entry");
 }
 
 static void
@@ -145,8 +145,8 @@ an_own_address_that_leads_elsewhere_gets_no_byte(void)
 	target.port = port;
 	CHECK(session_open_target(
 		  &observer.instance, &target, soon(), &refusal, &why) == NULL);
-	CHECK(end() == NO_BYTE);
-	CHECK(strcmp(why.text, THERE " is another host's address") == 0);
+	CHECK_EQ(end(), NO_BYTE);
+	CHECK_STR(why.text, THERE " is another host's address");
 }
 
 /* libpq reads a comma as the beginning of another host. */
@@ -158,10 +158,10 @@ a_socket_directory_that_names_a_host_gets_no_byte(void)
 	begin();
 	strcat(observer.instance.socket_dir, "," THERE);
 	CHECK(session_open(&observer.instance, soon(), &failure, NULL) == NULL);
-	CHECK(end() == NO_BYTE);
+	CHECK_EQ(end(), NO_BYTE);
 }
 
-CHECK_MAIN(the_size_of_the_primary_is_queried_by_a_child,
+CHECK_CASES(the_size_of_the_primary_is_queried_by_a_child,
     the_settings_of_the_other_region_are_queried_by_a_child,
     an_own_address_that_leads_elsewhere_gets_no_byte,
     a_socket_directory_that_names_a_host_gets_no_byte)

@@ -34,16 +34,16 @@ static void
 more_acknowledgements_than_standbys_are_refused(void)
 {
 	CHECK(!fits(1, 2, 1));
-	CHECK(strstr(why.text, "sync_acks=2") == why.text);
-	CHECK(strstr(why.text, "sync_standbys=1") != NULL);
+	CHECK(IS_PTR(strstr(why.text, "sync_acks=2"), why.text));
+	CHECK_HAS(why.text, "sync_standbys=1");
 }
 
 static void
 a_least_at_which_writes_would_not_stop_is_refused(void)
 {
 	CHECK(!fits(2, 1, 2));
-	CHECK(strstr(why.text, "sync_least=2") == why.text);
-	CHECK(strstr(why.text, "sync_acks=1") != NULL);
+	CHECK(IS_PTR(strstr(why.text, "sync_least=2"), why.text));
+	CHECK_HAS(why.text, "sync_acks=1");
 }
 
 static bool
@@ -65,17 +65,17 @@ a_metadatabase_is_named_without_its_password(void)
 	CHECK(takes_metadatabase("service=meta"));
 	CHECK(takes_metadatabase("postgresql://gaussha@m1,m2/ha"));
 	CHECK(!takes_metadatabase("host=meta password=secret"));
-	CHECK(strcmp(why.text,
-		  "metadatabase: password must not stand in it, where "
-		  "everybody reads it: name a passfile or a service") == 0);
+	CHECK_STR(why.text,
+	    "metadatabase: password must not stand in it, where "
+	    "everybody reads it: name a passfile or a service");
 	CHECK(!takes_metadatabase("postgresql://gaussha:secret@meta/ha"));
 	CHECK(!takes_metadatabase("host=meta sslpassword=secret"));
 	CHECK(!takes_metadatabase("meta"));
-	CHECK(strstr(why.text, "metadatabase: ") == why.text);
+	CHECK(IS_PTR(strstr(why.text, "metadatabase: "), why.text));
 	CHECK(!takes_metadatabase("hots=meta"));
 }
 
-CHECK_MAIN(numbers_that_fit_are_taken,
+CHECK_CASES(numbers_that_fit_are_taken,
     more_acknowledgements_than_standbys_are_refused,
     a_least_at_which_writes_would_not_stop_is_refused,
     a_metadatabase_is_named_without_its_password)

@@ -17,13 +17,13 @@ only_root_can_lock_the_files(void)
 
 	/* As an earlier release made it. */
 	fd = run_dir_take("test-run-dir", "probe", moment_now());
-	CHECK(fd >= 0 && fchmod(fd, 0644) == 0);
+	CHECK(IS_GE(fd, 0) && IS_EQ(fchmod(fd, 0644), 0));
 	close(fd);
 	fd = run_dir_take("test-run-dir", "probe", moment_now());
-	CHECK(fd >= 0 && fstat(fd, &stat) == 0);
-	CHECK((stat.st_mode & 0777) == 0600);
+	CHECK(IS_GE(fd, 0) && IS_EQ(fstat(fd, &stat), 0));
+	CHECK_EQ(stat.st_mode & 0777, 0600);
 	close(fd);
-	CHECK(unlink(FILE_PATH) == 0);
+	CHECK_EQ(unlink(FILE_PATH), 0);
 }
 
-CHECK_MAIN(only_root_can_lock_the_files)
+CHECK_CASES_WITH(check_need_root, NULL, only_root_can_lock_the_files)

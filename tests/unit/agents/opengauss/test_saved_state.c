@@ -39,15 +39,17 @@ what_is_written_is_read_again(void)
 
 	saved_state_format(&file, text, sizeof(text));
 	again = parsed(text);
-	CHECK(again.memory.slow == 3 && again.memory.builds == 2);
-	CHECK(again.memory.last_role == ROLE_PRIMARY);
+	CHECK(IS_EQ(again.memory.slow, 3) && IS_EQ(again.memory.builds, 2));
+	CHECK_EQ(again.memory.last_role, ROLE_PRIMARY);
 	CHECK(again.memory.rebuilding && again.memory.score_withdrawn);
-	CHECK(again.memory.keeper_late && again.memory.hangs == 4);
-	CHECK(again.memory.restarts == 7 && again.memory.misplaced == 6);
-	CHECK(again.memory.restarts_begun_s == 31536000);
-	CHECK(strcmp(again.memory.zone, "az1") == 0);
-	CHECK(again.memory.zone_read_s == 5);
-	CHECK(again.helper == 4711 && again.helper_begun == 123456789012ull);
+	CHECK(again.memory.keeper_late && IS_EQ(again.memory.hangs, 4));
+	CHECK(IS_EQ(again.memory.restarts, 7) &&
+	      IS_EQ(again.memory.misplaced, 6));
+	CHECK_EQ(again.memory.restarts_begun_s, 31536000);
+	CHECK_STR(again.memory.zone, "az1");
+	CHECK_EQ(again.memory.zone_read_s, 5);
+	CHECK(IS_EQ(again.helper, 4711) &&
+	      IS_EQ(again.helper_begun, 123456789012ull));
 }
 
 static void
@@ -59,10 +61,10 @@ nothing_is_remembered_of_nonsense(void)
 		   "helper x\nscore_withdrawn 2\nslow\n"
 		   "\n \nrole Emperor\n");
 
-	CHECK(file.memory.slow == 0 && file.memory.builds == 0);
-	CHECK(!file.memory.rebuilding && file.helper == 0);
+	CHECK(IS_EQ(file.memory.slow, 0) && IS_EQ(file.memory.builds, 0));
+	CHECK(!file.memory.rebuilding && IS_EQ(file.helper, 0));
 	CHECK(!file.memory.score_withdrawn);
-	CHECK(file.memory.last_role == ROLE_UNKNOWN);
+	CHECK_EQ(file.memory.last_role, ROLE_UNKNOWN);
 }
 
-CHECK_MAIN(what_is_written_is_read_again, nothing_is_remembered_of_nonsense)
+CHECK_CASES(what_is_written_is_read_again, nothing_is_remembered_of_nonsense)

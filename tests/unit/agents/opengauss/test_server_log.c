@@ -13,8 +13,8 @@ finds(const char *log, const char *words)
 
 	snprintf(text, sizeof(text), "%s", log);
 	if (!server_log_find_words(text, found, sizeof(found)))
-		return words[0] == '\0';
-	return strcmp(found, words) == 0;
+		return IS_EQ(words[0], '\0');
+	return IS_STR(found, words);
 }
 
 static void
@@ -61,7 +61,7 @@ long_words_are_cut(void)
 	memset(log + 7, 'x', 500);
 	strcpy(text, log);
 	CHECK(server_log_find_words(text, found, sizeof(found)));
-	CHECK(strlen(found) == sizeof(found) - 1);
+	CHECK_EQ(strlen(found), sizeof(found) - 1);
 }
 
 /* log_directory may be any directory. */
@@ -80,10 +80,11 @@ a_log_that_the_owner_may_not_read_is_not_read_for_him(void)
 	snprintf(text, sizeof(text), "%s/1.log", directory);
 	scratch_write(&scratch, text, "1 FATAL:  words\n");
 	CHECK(server_log_last_words(&instance, &since, found, sizeof(found)));
-	CHECK(strncmp(found, "words (see ", 11) == 0 &&
-	      strstr(found, text) == found + 11);
+	CHECK(IS_STRN(found, "words (see ", 11) &&
+	      IS_PTR(strstr(found, text), found + 11));
 	if (geteuid() == 0) {
-		CHECK(chown(text, 0, 0) == 0 && chmod(text, 0600) == 0);
+		CHECK(
+		    IS_EQ(chown(text, 0, 0), 0) && IS_EQ(chmod(text, 0600), 0));
 		CHECK(!server_log_last_words(
 		    &instance, &since, found, sizeof(found)));
 	}
@@ -102,7 +103,7 @@ the_file_behind_a_fatal_message_is_named(void)
 	    "bad \"b\""));
 }
 
-CHECK_MAIN(the_file_behind_a_fatal_message_is_named,
+CHECK_CASES(the_file_behind_a_fatal_message_is_named,
     a_log_that_the_owner_may_not_read_is_not_read_for_him,
     the_last_thing_that_ended_the_server_is_found,
     what_a_single_connection_was_told_is_not,

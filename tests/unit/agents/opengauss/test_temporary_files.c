@@ -21,10 +21,10 @@ fill(const char *name, unsigned mb)
 	int fd = open(name, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 
 	memset(page, 1, sizeof(page));
-	CHECK(fd >= 0);
+	CHECK_GE(fd, 0);
 	for (unsigned i = 0; i < mb; i++)
-		CHECK(write(fd, page, sizeof(page)) == MB);
-	CHECK(fsync(fd) == 0);
+		CHECK_EQ(write(fd, page, sizeof(page)), MB);
+	CHECK_EQ(fsync(fd), 0);
 	close(fd);
 }
 
@@ -36,22 +36,22 @@ only_files_of_queries_on_the_same_device_count(void)
 		"pg_tblspc/7/PG_n1/pgsql_tmp" };
 	struct stat st;
 
-	CHECK(mkdtemp(datadir) != NULL && chdir(datadir) == 0);
-	CHECK(stat(datadir, &st) == 0);
-	CHECK(temporary_files_mb(datadir, st.st_dev) == 0);
+	CHECK(mkdtemp(datadir) != NULL && IS_EQ(chdir(datadir), 0));
+	CHECK_EQ(stat(datadir, &st), 0);
+	CHECK_EQ(temporary_files_mb(datadir, st.st_dev), 0);
 	for (unsigned i = 0; i < 7; i++)
-		CHECK(mkdir(directories[i], 0700) == 0);
+		CHECK_EQ(mkdir(directories[i], 0700), 0);
 	fill("base/1/table", 4);
 	fill("base/pgsql_tmp/pgsql_tmp1.0", 2);
 	fill("pg_tblspc/7/PG_n1/pgsql_tmp/pgsql_tmp1.1", 3);
-	CHECK(temporary_files_mb(datadir, st.st_dev) == 5);
-	CHECK(temporary_files_mb(datadir, st.st_dev + 1) == 0);
+	CHECK_EQ(temporary_files_mb(datadir, st.st_dev), 5);
+	CHECK_EQ(temporary_files_mb(datadir, st.st_dev + 1), 0);
 	(void)unlink("base/1/table");
 	(void)unlink("base/pgsql_tmp/pgsql_tmp1.0");
 	(void)unlink("pg_tblspc/7/PG_n1/pgsql_tmp/pgsql_tmp1.1");
 	for (unsigned i = 7; i-- > 0;)
 		(void)rmdir(directories[i]);
-	CHECK(rmdir(datadir) == 0);
+	CHECK_EQ(rmdir(datadir), 0);
 }
 
-CHECK_MAIN(only_files_of_queries_on_the_same_device_count)
+CHECK_CASES(only_files_of_queries_on_the_same_device_count)

@@ -17,13 +17,13 @@ a_zone_has_the_number_of_its_place_and_a_city(void)
 	unsigned number = 9, city = 9;
 
 	CHECK(zones_find(ZONES, "az1", &number, &city));
-	CHECK(number == 1 && city == 1);
+	CHECK(IS_EQ(number, 1) && IS_EQ(city, 1));
 	CHECK(zones_find(ZONES, "az2", &number, &city));
-	CHECK(number == 2 && city == 1);
+	CHECK(IS_EQ(number, 2) && IS_EQ(city, 1));
 	CHECK(zones_find(ZONES, "az3", &number, &city));
-	CHECK(number == 3 && city == 3);
+	CHECK(IS_EQ(number, 3) && IS_EQ(city, 3));
 	CHECK(zones_find(ZONES, "az4", &number, &city));
-	CHECK(number == 4 && city == 0);
+	CHECK(IS_EQ(number, 4) && IS_EQ(city, 0));
 }
 
 static void
@@ -36,7 +36,7 @@ what_is_no_zone_has_no_place(void)
 	CHECK(!zones_find(ZONES, "north", &number, &city));
 	CHECK(!zones_find("", "az1", &number, &city));
 	CHECK(!zones_find(NULL, "az1", &number, &city));
-	CHECK(number == 9 && city == 9);
+	CHECK(IS_EQ(number, 9) && IS_EQ(city, 9));
 }
 
 static void
@@ -47,20 +47,19 @@ every_zone_that_is_to_hold_a_copy_is_a_wish(void)
 	memset(&of, 0, sizeof(of));
 	CHECK(zones_fit(ZONES, "az2=2/1, az3=1", &why));
 	zones_wish(ZONES, "az2=2/1, az3=1", &of);
-	CHECK(of.nwishes == 2);
-	CHECK(of.wishes[0].zone == 2 && of.wishes[0].wanted == 2);
-	CHECK(of.wishes[0].acks == 1 && of.wishes[0].least == 0);
-	CHECK(of.wishes[1].zone == 3 && of.wishes[1].wanted == 1);
-	CHECK(of.wishes[1].acks == 1);
+	CHECK_EQ(of.nwishes, 2);
+	CHECK(IS_EQ(of.wishes[0].zone, 2) && IS_EQ(of.wishes[0].wanted, 2));
+	CHECK(IS_EQ(of.wishes[0].acks, 1) && IS_EQ(of.wishes[0].least, 0));
+	CHECK(IS_EQ(of.wishes[1].zone, 3) && IS_EQ(of.wishes[1].wanted, 1));
+	CHECK_EQ(of.wishes[1].acks, 1);
 	zones_wish(ZONES, "", &of);
-	CHECK(of.nwishes == 0);
+	CHECK_EQ(of.nwishes, 0);
 }
 
 static bool
 refuses(const char *zones, const char *sync_zones, const char *words)
 {
-	return !zones_fit(zones, sync_zones, &why) &&
-	       strstr(why.text, words) != NULL;
+	return !zones_fit(zones, sync_zones, &why) && HAS_STR(why.text, words);
 }
 
 static void
@@ -96,7 +95,7 @@ a_cascade_is_a_whole_word_of_the_list(void)
 	CHECK(!zones_names(NULL, "n7") && !zones_names("n7", ""));
 }
 
-CHECK_MAIN(a_zone_has_the_number_of_its_place_and_a_city,
+CHECK_CASES(a_zone_has_the_number_of_its_place_and_a_city,
     what_is_no_zone_has_no_place, every_zone_that_is_to_hold_a_copy_is_a_wish,
     what_cannot_be_is_refused_with_its_word,
     a_cascade_is_a_whole_word_of_the_list)

@@ -30,8 +30,8 @@ a_probe_asks_for_the_address_in_nobodys_name(void)
 		1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 192, 0, 2, 100 };
 	uint8_t bytes[ARP_BYTES_MAX];
 
-	CHECK(arp_build_probe(&own, &vip, bytes) == sizeof(wanted));
-	CHECK(memcmp(bytes, wanted, sizeof(wanted)) == 0);
+	CHECK_EQ(arp_build_probe(&own, &vip, bytes), sizeof(wanted));
+	CHECK(IS_MEM(bytes, wanted, sizeof(wanted)));
 }
 
 static void
@@ -45,10 +45,10 @@ an_announcement_names_the_address_on_both_sides(void)
 		    arp_build_announcement(&own, &vip, as_reply, bytes);
 
 		CHECK(arp_parse(bytes, size, &arp));
-		CHECK(arp.is_request == !as_reply);
+		CHECK_EQ(arp.is_request, !as_reply);
 		CHECK(ip_equal(&arp.sender, &vip));
 		CHECK(ip_equal(&arp.target, &vip));
-		CHECK(memcmp(arp.sender_mac, own.mac, 6) == 0);
+		CHECK(IS_MEM(arp.sender_mac, own.mac, 6));
 	}
 }
 
@@ -61,7 +61,7 @@ an_answer_and_a_question_tell_where_the_address_is_and_are_not_gratuitous(void)
 
 	CHECK(arp_parse(bytes, size, &arp) && !arp.is_request);
 	CHECK(ip_equal(&arp.sender, &vip) && ip_equal(&arp.target, &host));
-	CHECK(memcmp(arp.sender_mac, own.mac, 6) == 0);
+	CHECK(IS_MEM(arp.sender_mac, own.mac, 6));
 	size = arp_build_question(&own, &vip, &host, bytes);
 	CHECK(arp_parse(bytes, size, &arp) && arp.is_request);
 	CHECK(ip_equal(&arp.sender, &vip) && ip_equal(&arp.target, &host));
@@ -142,8 +142,8 @@ hardware_addresses_of_infiniband_fit(void)
 	size_t size = arp_build_announcement(&ib, &vip, true, bytes);
 	struct arp arp;
 
-	CHECK(size == ARP_BYTES_MAX);
-	CHECK(arp_parse(bytes, size, &arp) && arp.nmac == 20);
+	CHECK_EQ(size, ARP_BYTES_MAX);
+	CHECK(arp_parse(bytes, size, &arp) && IS_EQ(arp.nmac, 20));
 	CHECK(contests(bytes, size));
 }
 
@@ -163,7 +163,7 @@ what_is_cut_or_of_another_kind_is_refused(void)
 	}
 }
 
-CHECK_MAIN(a_probe_asks_for_the_address_in_nobodys_name,
+CHECK_CASES(a_probe_asks_for_the_address_in_nobodys_name,
     an_announcement_names_the_address_on_both_sides,
     an_answer_and_a_question_tell_where_the_address_is_and_are_not_gratuitous,
     whoever_speaks_with_the_address_contests_it,

@@ -49,7 +49,7 @@ a_single_node_is_told_the_plain_reason(void)
 	CHECK(decide_elsewhere(&alone, 1, NOW));
 }
 
-CHECK_MAIN(a_node_that_has_not_failed_lately_may_have_it,
+CHECK_CASES(a_node_that_has_not_failed_lately_may_have_it,
     when_all_others_have_failed_it_stays,
     a_mark_from_the_future_is_not_believed,
     a_single_node_is_told_the_plain_reason)

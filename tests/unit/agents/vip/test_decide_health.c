@@ -33,9 +33,9 @@ is(const struct facts *facts, enum health_verdict verdict,
 	struct why why = { "" };
 
 	decide_health_tell(verdict, facts, &why);
-	return decide_health(facts) == verdict &&
-	       decide_health_status(verdict) == status &&
-	       strstr(why.text, word) != NULL;
+	return IS_EQ(decide_health(facts), verdict) &&
+	       IS_EQ(decide_health_status(verdict), status) &&
+	       HAS_STR(why.text, word);
 }
 
 static void
@@ -92,7 +92,7 @@ a_wrong_prefix_is_told_with_both_lengths(void)
 	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "25"));
 	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "of 24"));
 	facts.target.prefix = 25;
-	CHECK(decide_health(&facts) == HEALTH_GOOD);
+	CHECK_EQ(decide_health(&facts), HEALTH_GOOD);
 }
 
 static void
@@ -123,12 +123,12 @@ without_a_network_the_place_where_it_is_must_do(void)
 	struct facts facts = healthy();
 
 	facts.nnetworks = 0;
-	CHECK(decide_health(&facts) == HEALTH_GOOD);
+	CHECK_EQ(decide_health(&facts), HEALTH_GOOD);
 	facts.target.prefix = 25;
-	CHECK(decide_health(&facts) == HEALTH_WRONG_PREFIX);
+	CHECK_EQ(decide_health(&facts), HEALTH_WRONG_PREFIX);
 }
 
-CHECK_MAIN(an_address_in_its_place_is_good, an_absent_address_is_not_running,
+CHECK_CASES(an_address_in_its_place_is_good, an_absent_address_is_not_running,
     an_address_on_another_interface_is_named,
     an_address_that_is_here_twice_is_once_too_often,
     a_wrong_prefix_is_told_with_both_lengths,

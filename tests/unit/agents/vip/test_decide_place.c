@@ -48,8 +48,8 @@ is_at(const struct facts *facts, const char *nic, unsigned prefix)
 {
 	struct place place;
 
-	return decide_place(facts, &place) == PLACE_FOUND &&
-	       strcmp(place.link->name, nic) == 0 && place.prefix == prefix;
+	return IS_EQ(decide_place(facts, &place), PLACE_FOUND) &&
+	       IS_STR(place.link->name, nic) && IS_EQ(place.prefix, prefix);
 }
 
 static void
@@ -114,20 +114,20 @@ what_is_missing_is_told(void)
 	struct why why = { "" };
 
 	facts.nnetworks = 0;
-	CHECK(decide_place(&facts, &place) == PLACE_NO_NETWORK);
+	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_NETWORK);
 	CHECK(place.link == NULL);
 	decide_place_tell(PLACE_NO_NETWORK, &facts, &why);
-	CHECK(strstr(why.text, "192.0.2.100") != NULL);
+	CHECK_HAS(why.text, "192.0.2.100");
 	memcpy(facts.target.nic, "eth1", 5);
-	CHECK(decide_place(&facts, &place) == PLACE_NO_SUCH_NIC);
+	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_SUCH_NIC);
 	decide_place_tell(PLACE_NO_SUCH_NIC, &facts, &why);
-	CHECK(strstr(why.text, "no interface eth1") != NULL);
+	CHECK_HAS(why.text, "no interface eth1");
 	facts.nic = link_of(3, "eth1");
 	facts.nic_found = true;
-	CHECK(decide_place(&facts, &place) == PLACE_NO_PREFIX);
+	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_PREFIX);
 	CHECK(place.link == NULL);
 	decide_place_tell(PLACE_NO_PREFIX, &facts, &why);
-	CHECK(strstr(why.text, "set cidr_netmask") != NULL);
+	CHECK_HAS(why.text, "set cidr_netmask");
 }
 
 /* Two nodes that list the same networks in another order agree. */
@@ -149,14 +149,14 @@ the_order_of_the_networks_does_not_matter(void)
 		two.nnetworks = 4;
 		for (int i = 0; i < 4; i++)
 			two.networks[i] = one.networks[3 - i];
-		CHECK(decide_place(&one, &here) == PLACE_FOUND);
-		CHECK(decide_place(&two, &there) == PLACE_FOUND);
-		CHECK(here.link->index == there.link->index);
-		CHECK(here.prefix == there.prefix);
+		CHECK_EQ(decide_place(&one, &here), PLACE_FOUND);
+		CHECK_EQ(decide_place(&two, &there), PLACE_FOUND);
+		CHECK_EQ(here.link->index, there.link->index);
+		CHECK_EQ(here.prefix, there.prefix);
 	}
 }
 
-CHECK_MAIN(the_network_tells_interface_and_prefix,
+CHECK_CASES(the_network_tells_interface_and_prefix,
     what_the_user_says_comes_first,
     the_longest_prefix_goes_before_carrier_and_metric,
     carrier_goes_before_the_metric, the_lower_metric_decides_between_equals,

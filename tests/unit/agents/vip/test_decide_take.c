@@ -34,9 +34,9 @@ is(const struct facts *facts, enum take_verdict verdict, enum ocf_status status,
 	struct why why = { "" };
 
 	decide_take_tell(verdict, facts, &why);
-	return decide_take(facts) == verdict &&
-	       decide_take_status(verdict) == status &&
-	       strstr(why.text, word) != NULL;
+	return IS_EQ(decide_take(facts), verdict) &&
+	       IS_EQ(decide_take_status(verdict), status) &&
+	       HAS_STR(why.text, word);
 }
 
 static void
@@ -67,12 +67,12 @@ the_network_is_asked_first(void)
 	struct facts facts = ready();
 
 	facts.probe = PROBE_NOT_ASKED;
-	CHECK(decide_take(&facts) == TAKE_PROBE_FIRST);
+	CHECK_EQ(decide_take(&facts), TAKE_PROBE_FIRST);
 	facts.wants_probe = false;
-	CHECK(decide_take(&facts) == TAKE_NOW);
+	CHECK_EQ(decide_take(&facts), TAKE_NOW);
 	facts.wants_probe = true;
 	facts.networks[0].link.resolves = false;
-	CHECK(decide_take(&facts) == TAKE_NOW);
+	CHECK_EQ(decide_take(&facts), TAKE_NOW);
 }
 
 static void
@@ -132,7 +132,7 @@ a_label_must_fit_the_interface_that_was_found(void)
 	struct facts facts = ready();
 
 	strcpy(facts.target.iflabel, "0123456789");
-	CHECK(decide_take(&facts) == TAKE_NOW);
+	CHECK_EQ(decide_take(&facts), TAKE_NOW);
 	strcpy(facts.target.iflabel, "0123456789a");
 	CHECK(is(&facts, TAKE_LABEL_TOO_LONG, OCF_ERR_ARGS, "eth0:0123"));
 }
@@ -153,11 +153,11 @@ no_other_fact_overrides_the_probe(void)
 		facts.nnetworks = (unsigned)(random() % 4 != 0);
 		facts.probe =
 		    random() % 2 == 0 ? PROBE_NOT_ASKED : PROBE_ANSWERED;
-		CHECK(decide_take(&facts) != TAKE_NOW);
+		CHECK_NE(decide_take(&facts), TAKE_NOW);
 	}
 }
 
-CHECK_MAIN(a_member_that_does_not_let_go_is_named,
+CHECK_CASES(a_member_that_does_not_let_go_is_named,
     a_silent_network_lets_it_be_taken, the_network_is_asked_first,
     an_answer_refuses_it_naming_who_answered,
     what_is_held_well_is_not_asked_about, a_dead_link_is_a_soft_error,

@@ -21,10 +21,10 @@ addresses_are_read_and_written_in_both_families(void)
 	char buf[IP_TEXT_MAX];
 	struct ip four = ip("192.0.2.1"), six = ip("2001:DB8::1");
 
-	CHECK(four.family == AF_INET && ip_bits(&four) == 32);
-	CHECK(six.family == AF_INET6 && ip_bits(&six) == 128);
-	CHECK(strcmp(ip_text(&four, buf), "192.0.2.1") == 0);
-	CHECK(strcmp(ip_text(&six, buf), "2001:db8::1") == 0);
+	CHECK(IS_EQ(four.family, AF_INET) && IS_EQ(ip_bits(&four), 32));
+	CHECK(IS_EQ(six.family, AF_INET6) && IS_EQ(ip_bits(&six), 128));
+	CHECK_STR(ip_text(&four, buf), "192.0.2.1");
+	CHECK_STR(ip_text(&six, buf), "2001:db8::1");
 }
 
 static void
@@ -38,7 +38,7 @@ what_is_no_address_is_refused(void)
 		struct ip untouched = { .family = 77 };
 
 		CHECK(!ip_parse(wrong[i], &untouched));
-		CHECK(untouched.family == 77);
+		CHECK_EQ(untouched.family, 77);
 	}
 }
 
@@ -114,7 +114,7 @@ link_local_ipv6_is_known(void)
 	CHECK(!ip_is_link_local6(&not_local) && !ip_is_link_local6(&four));
 }
 
-CHECK_MAIN(addresses_are_read_and_written_in_both_families,
+CHECK_CASES(addresses_are_read_and_written_in_both_families,
     what_is_no_address_is_refused, a_network_holds_what_has_its_first_bits,
     bytes_of_another_length_than_the_family_has_are_refused,
     the_broadcast_address_has_all_host_bits_set,

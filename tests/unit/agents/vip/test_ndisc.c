@@ -43,10 +43,10 @@ a_probe_goes_to_the_group_of_the_address_from_nowhere(void)
 	size_t size = ndisc_build_probe(&vip, bytes, mac);
 	struct ndisc ndisc;
 
-	CHECK(size == 64);
-	CHECK(memcmp(mac, group, sizeof(group)) == 0);
-	CHECK(memcmp(bytes + 8, nowhere, 16) == 0);
-	CHECK(sum(bytes, size) == 0xffff);
+	CHECK_EQ(size, 64);
+	CHECK(IS_MEM(mac, group, sizeof(group)));
+	CHECK(IS_MEM(bytes + 8, nowhere, 16));
+	CHECK_EQ(sum(bytes, size), 0xffff);
 	CHECK(ndisc_parse(bytes, size, &ndisc) && ndisc.is_solicitation);
 	CHECK(ip_equal(&ndisc.target, &vip) && !ndisc.has_mac);
 }
@@ -59,16 +59,16 @@ an_announcement_overrides_what_neighbours_know(void)
 	size_t size = ndisc_build_announcement(&own, &vip, false, bytes, mac);
 	struct ndisc ndisc;
 
-	CHECK(size == NDISC_BYTES_MAX);
-	CHECK(memcmp(mac, all_nodes, sizeof(all_nodes)) == 0);
-	CHECK(sum(bytes, size) == 0xffff);
-	CHECK(bytes[44] == 0x20);
+	CHECK_EQ(size, NDISC_BYTES_MAX);
+	CHECK(IS_MEM(mac, all_nodes, sizeof(all_nodes)));
+	CHECK_EQ(sum(bytes, size), 0xffff);
+	CHECK_EQ(bytes[44], 0x20);
 	CHECK(ndisc_parse(bytes, size, &ndisc) && !ndisc.is_solicitation);
-	CHECK(ndisc.has_mac && memcmp(ndisc.mac, own.mac, 6) == 0);
+	CHECK(ndisc.has_mac && IS_MEM(ndisc.mac, own.mac, 6));
 	CHECK(ip_equal(&ndisc.source, &vip) && ip_equal(&ndisc.target, &vip));
 	ndisc_build_announcement(&own, &vip, true, bytes, mac);
-	CHECK(bytes[44] == 0xa0);
-	CHECK(sum(bytes, size) == 0xffff);
+	CHECK_EQ(bytes[44], 0xa0);
+	CHECK_EQ(sum(bytes, size), 0xffff);
 }
 
 static void
@@ -164,7 +164,7 @@ an_option_of_no_length_or_too_much_is_refused(void)
 	CHECK(!ndisc_parse(bytes, size, &ndisc));
 }
 
-CHECK_MAIN(a_probe_goes_to_the_group_of_the_address_from_nowhere,
+CHECK_CASES(a_probe_goes_to_the_group_of_the_address_from_nowhere,
     an_announcement_overrides_what_neighbours_know,
     holders_and_probers_contest_the_address,
     only_who_advertises_or_uses_the_address_claims_it,

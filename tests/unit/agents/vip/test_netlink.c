@@ -59,7 +59,7 @@ an_ipv4_address_is_read(void)
 	nlmsg_add(&request, IFA_ADDRESS, four, 4);
 	nlmsg_add(&request, IFA_LOCAL, four, 4);
 	CHECK(parse_address(&request, &address));
-	CHECK(address.index == 3 && address.prefix == 24);
+	CHECK(IS_EQ(address.index, 3) && IS_EQ(address.prefix, 24));
 	CHECK(ip_equal(&address.ip, &ip) && ip_equal(&address.network, &ip));
 	CHECK(address.secondary && !address.tentative && !address.dad_failed);
 }
@@ -90,7 +90,7 @@ the_state_of_an_ipv6_address_is_read_from_the_long_flags(void)
 	nlmsg_add(&request, IFA_FLAGS, &flags, sizeof(flags));
 	CHECK(parse_address(&request, &address));
 	CHECK(address.tentative && address.dad_failed && !address.secondary);
-	CHECK(address.ip.family == AF_INET6 && address.prefix == 64);
+	CHECK(IS_EQ(address.ip.family, AF_INET6) && IS_EQ(address.prefix, 64));
 }
 
 static void
@@ -132,9 +132,9 @@ an_interface_is_read(void)
 	const void *at = body(&request, &size);
 
 	CHECK(netlink_parse_link(at, size, &link));
-	CHECK(link.index == 3 && strcmp(link.name, "eth0") == 0);
+	CHECK(IS_EQ(link.index, 3) && IS_STR(link.name, "eth0"));
 	CHECK(link.up && link.running && link.resolves);
-	CHECK(link.nmac == 6 && memcmp(link.mac, mac, 6) == 0);
+	CHECK(IS_EQ(link.nmac, 6) && IS_MEM(link.mac, mac, 6));
 }
 
 static void
@@ -190,7 +190,8 @@ only_a_route_of_the_main_table_without_a_gateway_is_on_link(void)
 	struct netlink_route route;
 
 	CHECK(parse_route(&request, &route) && route.on_link);
-	CHECK(route.by_kernel && route.metric == 100 && route.prefix == 24);
+	CHECK(route.by_kernel && IS_EQ(route.metric, 100) &&
+	      IS_EQ(route.prefix, 24));
 	request = route_message(head, true);
 	CHECK(parse_route(&request, &route) && !route.on_link);
 	head.rtm_table = RT_TABLE_LOCAL;
@@ -228,14 +229,15 @@ a_neighbour_has_a_place_unless_it_did_not_answer(void)
 	struct netlink_neighbour neighbour;
 
 	CHECK(parse_neighbour(NUD_STALE, &neighbour));
-	CHECK(neighbour.index == 3 && neighbour.nmac == 6);
-	CHECK(memcmp(neighbour.ip.bytes, four, 4) == 0);
-	CHECK(memcmp(neighbour.mac, mac, 6) == 0);
-	CHECK(parse_neighbour(NUD_FAILED, &neighbour) && neighbour.nmac == 0);
+	CHECK(IS_EQ(neighbour.index, 3) && IS_EQ(neighbour.nmac, 6));
+	CHECK(IS_MEM(neighbour.ip.bytes, four, 4));
+	CHECK(IS_MEM(neighbour.mac, mac, 6));
+	CHECK(parse_neighbour(NUD_FAILED, &neighbour) &&
+	      IS_EQ(neighbour.nmac, 0));
 	CHECK(!netlink_parse_neighbour(mac, sizeof(mac), &neighbour));
 }
 
-CHECK_MAIN(an_ipv4_address_is_read, a_peers_network_is_the_peers,
+CHECK_CASES(an_ipv4_address_is_read, a_peers_network_is_the_peers,
     the_state_of_an_ipv6_address_is_read_from_the_long_flags,
     an_address_that_makes_no_sense_is_refused, an_interface_is_read,
     what_speaks_no_arp_resolves_nothing,

@@ -41,14 +41,14 @@ what_is_written_is_read_back(void)
 	uint32_t head, number;
 	char name[5];
 
-	CHECK(first(&request, request.size, &msg) && msg.type == TYPE);
+	CHECK(first(&request, request.size, &msg) && IS_EQ(msg.type, TYPE));
 	cursor = (struct nlmsg_cursor){ msg.body, msg.size };
-	CHECK(nlmsg_head(&cursor, &head, sizeof(head)) && head == 7);
-	CHECK(nlmsg_next_attr(&cursor, &attr) && attr.type == 1);
-	CHECK(nlmsg_u32(&attr, &number) && number == 42);
-	CHECK(nlmsg_next_attr(&cursor, &attr) && attr.type == 2);
-	CHECK(attr.size == 5 && nlmsg_string(&attr, name, sizeof(name)));
-	CHECK(strcmp(name, "eth0") == 0);
+	CHECK(nlmsg_head(&cursor, &head, sizeof(head)) && IS_EQ(head, 7));
+	CHECK(nlmsg_next_attr(&cursor, &attr) && IS_EQ(attr.type, 1));
+	CHECK(nlmsg_u32(&attr, &number) && IS_EQ(number, 42));
+	CHECK(nlmsg_next_attr(&cursor, &attr) && IS_EQ(attr.type, 2));
+	CHECK(IS_EQ(attr.size, 5) && nlmsg_string(&attr, name, sizeof(name)));
+	CHECK_STR(name, "eth0");
 	CHECK(!nlmsg_string(&attr, name, 4));
 	CHECK(!nlmsg_u32(&attr, &number));
 	CHECK(!nlmsg_next_attr(&cursor, &attr));
@@ -104,10 +104,10 @@ the_bits_beside_an_attributes_type_are_left_out(void)
 
 	memcpy(request.bytes + 22, &type, sizeof(type));
 	cursor = (struct nlmsg_cursor){ request.bytes + 20, request.size - 20 };
-	CHECK(nlmsg_next_attr(&cursor, &attr) && attr.type == 1);
+	CHECK(nlmsg_next_attr(&cursor, &attr) && IS_EQ(attr.type, 1));
 }
 
-CHECK_MAIN(what_is_written_is_read_back, a_message_that_is_cut_is_not_read,
+CHECK_CASES(what_is_written_is_read_back, a_message_that_is_cut_is_not_read,
     a_message_shorter_than_its_own_header_is_not_read,
     an_attribute_that_reaches_beyond_the_message_is_not_read,
     the_bits_beside_an_attributes_type_are_left_out)

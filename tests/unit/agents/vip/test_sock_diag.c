@@ -14,7 +14,7 @@ with_source(int family, const char *text)
 {
 	struct inet_diag_msg msg = { .idiag_family = (uint8_t)family };
 
-	CHECK(inet_pton(family, text, msg.id.idiag_src) == 1);
+	CHECK_EQ(inet_pton(family, text, msg.id.idiag_src), 1);
 	return msg;
 }
 
@@ -54,12 +54,12 @@ the_client_and_both_ports_are_read(void)
 	struct connection found;
 	char text[IP_TEXT_MAX];
 
-	CHECK(inet_pton(AF_INET, "192.0.2.9", msg.id.idiag_dst) == 1);
+	CHECK_EQ(inet_pton(AF_INET, "192.0.2.9", msg.id.idiag_dst), 1);
 	msg.id.idiag_sport = htons(5432);
 	msg.id.idiag_dport = htons(40000);
 	CHECK(sock_diag_parse(&msg, sizeof(msg), &found));
-	CHECK(strcmp(ip_text(&found.client, text), "192.0.2.9") == 0);
-	CHECK(found.own_port == 5432 && found.client_port == 40000);
+	CHECK_STR(ip_text(&found.client, text), "192.0.2.9");
+	CHECK(IS_EQ(found.own_port, 5432) && IS_EQ(found.client_port, 40000));
 }
 
 static void
@@ -73,7 +73,7 @@ what_is_cut_or_of_another_family_is_refused(void)
 	CHECK(!sock_diag_parse(&msg, sizeof(msg), &found));
 }
 
-CHECK_MAIN(the_local_end_is_read_in_both_families,
+CHECK_CASES(the_local_end_is_read_in_both_families,
     a_mapped_address_is_the_ipv4_address_it_stands_for,
     the_client_and_both_ports_are_read,
     what_is_cut_or_of_another_family_is_refused)

@@ -25,7 +25,7 @@ refused(const struct vip_params *params, const char *word)
 	struct why why = { "" };
 
 	return !target_from_params(params, &target, &why) &&
-	       strstr(why.text, word) != NULL;
+	       HAS_STR(why.text, word);
 }
 
 static unsigned
@@ -42,15 +42,15 @@ the_prefix_is_unset_unless_one_of_two_places_says_it(void)
 {
 	struct vip_params params = given("192.0.2.1");
 
-	CHECK(prefix_of(&params) == 0);
+	CHECK_EQ(prefix_of(&params), 0);
 	params.cidr_netmask = "24";
-	CHECK(prefix_of(&params) == 24);
+	CHECK_EQ(prefix_of(&params), 24);
 	params.cidr_netmask = "255.255.240.0";
-	CHECK(prefix_of(&params) == 20);
+	CHECK_EQ(prefix_of(&params), 20);
 	params = given("192.0.2.1/27");
-	CHECK(prefix_of(&params) == 27);
+	CHECK_EQ(prefix_of(&params), 27);
 	params.cidr_netmask = "27";
-	CHECK(prefix_of(&params) == 27);
+	CHECK_EQ(prefix_of(&params), 27);
 }
 
 static void
@@ -91,7 +91,7 @@ the_address_alone_is_had_from_parameters_that_contradict(void)
 
 	params.cidr_netmask = "24";
 	CHECK(target_from_ip(&params, &target, NULL));
-	CHECK(strcmp(target.text, "192.0.2.1") == 0 && target.prefix == 0);
+	CHECK(IS_STR(target.text, "192.0.2.1") && IS_EQ(target.prefix, 0));
 }
 
 static void
@@ -124,7 +124,7 @@ each_row_objects_to_what_cannot_be(void)
 	CHECK(target_object_to_label("fourteen-chars") != NULL);
 }
 
-CHECK_MAIN(the_prefix_is_unset_unless_one_of_two_places_says_it,
+CHECK_CASES(the_prefix_is_unset_unless_one_of_two_places_says_it,
     a_contradiction_is_refused,
     label_and_interface_fit_into_15_characters_together,
     the_address_alone_is_had_from_parameters_that_contradict,

@@ -62,8 +62,8 @@ answers(const struct ip *vip, const uint8_t *segment, size_t size,
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 
-	return tcp_reset_build(vip, segment, size, bytes) == nwanted &&
-	       memcmp(bytes, wanted, nwanted) == 0;
+	return IS_EQ(tcp_reset_build(vip, segment, size, bytes), nwanted) &&
+	       IS_MEM(bytes, wanted, nwanted);
 }
 
 static bool
@@ -71,7 +71,7 @@ is_silent(const struct ip *vip, const uint8_t *segment, size_t size)
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 
-	return tcp_reset_build(vip, segment, size, bytes) == 0;
+	return IS_EQ(tcp_reset_build(vip, segment, size, bytes), 0);
 }
 
 /* With one byte changed, and the IPv4 header's checksum right again. */
@@ -109,8 +109,8 @@ a_reset_is_never_answered(void)
 	CHECK(is_silent(&vip4, refused4, sizeof(refused4)));
 	CHECK(!is_silent_with(FLAGS4, 0x10));
 	for (unsigned flags = 0; flags < 256; flags++)
-		CHECK(is_silent_with(FLAGS4, (uint8_t)flags) ==
-		      ((flags & 0x04) != 0));
+		CHECK_EQ(is_silent_with(FLAGS4, (uint8_t)flags),
+		    (flags & 0x04) != 0);
 }
 
 static void
@@ -121,9 +121,9 @@ text_and_fin_count_where_nothing_was_acknowledged(void)
 
 	memcpy(bytes, data4, sizeof(bytes));
 	bytes[FLAGS4] = 0x01;
-	CHECK(tcp_reset_build(&vip4, bytes, sizeof(bytes), reset) == 40);
-	CHECK(memcmp(reset + 28, next, 4) == 0);
-	CHECK(reset[FLAGS4] == 0x14);
+	CHECK_EQ(tcp_reset_build(&vip4, bytes, sizeof(bytes), reset), 40);
+	CHECK(IS_MEM(reset + 28, next, 4));
+	CHECK_EQ(reset[FLAGS4], 0x14);
 }
 
 static void
@@ -210,20 +210,20 @@ what_provokes_an_answer_is_a_whole_segment_for_the_client(void)
 	uint8_t bytes[TCP_RESET_BYTES_MAX], reset[TCP_RESET_BYTES_MAX];
 	uint32_t pseudo = IPPROTO_TCP + 20;
 
-	CHECK(tcp_reset_provoke(&connection, bytes) == 40);
-	CHECK(memcmp(bytes + 12, refused4 + 12, 12) == 0);
-	CHECK(bytes[FLAGS4] == 0x12);
-	CHECK(checksum_end(checksum_add(0, bytes, 20)) == 0);
-	CHECK(checksum_end(checksum_add(pseudo, bytes + 12, 28)) == 0);
-	CHECK(tcp_reset_build(&connection.client, bytes, 40, reset) == 40);
+	CHECK_EQ(tcp_reset_provoke(&connection, bytes), 40);
+	CHECK(IS_MEM(bytes + 12, refused4 + 12, 12));
+	CHECK_EQ(bytes[FLAGS4], 0x12);
+	CHECK_EQ(checksum_end(checksum_add(0, bytes, 20)), 0);
+	CHECK_EQ(checksum_end(checksum_add(pseudo, bytes + 12, 28)), 0);
+	CHECK_EQ(tcp_reset_build(&connection.client, bytes, 40, reset), 40);
 	connection.own = vip6;
 	connection.client = (struct ip){ AF_INET6, { 0x20, [15] = 1 } };
-	CHECK(tcp_reset_provoke(&connection, bytes) == 60);
+	CHECK_EQ(tcp_reset_provoke(&connection, bytes), 60);
 	pseudo = IPPROTO_TCP + 20;
-	CHECK(checksum_end(checksum_add(pseudo, bytes + 8, 52)) == 0);
+	CHECK_EQ(checksum_end(checksum_add(pseudo, bytes + 8, 52)), 0);
 }
 
-CHECK_MAIN(a_connection_attempt_is_refused,
+CHECK_CASES(a_connection_attempt_is_refused,
     a_segment_of_a_connection_is_reset_where_it_expects_the_next_byte,
     a_reset_is_never_answered,
     text_and_fin_count_where_nothing_was_acknowledged,

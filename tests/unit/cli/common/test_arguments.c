@@ -57,13 +57,13 @@ static void
 a_value_follows_its_option_or_an_equals_sign(void)
 {
 	CHECK(parse("--to n2"));
-	CHECK(strcmp(arguments.to, "n2") == 0 && arguments.timeout_s == 60);
-	CHECK(strcmp(arguments.operand, "") == 0 && !arguments.json);
+	CHECK(IS_STR(arguments.to, "n2") && IS_EQ(arguments.timeout_s, 60));
+	CHECK(IS_STR(arguments.operand, "") && !arguments.json);
 	CHECK(parse("db --timeout=5 --json --to=n3"));
-	CHECK(strcmp(arguments.to, "n3") == 0 && arguments.timeout_s == 5);
-	CHECK(strcmp(arguments.operand, "db") == 0 && arguments.json);
+	CHECK(IS_STR(arguments.to, "n3") && IS_EQ(arguments.timeout_s, 5));
+	CHECK(IS_STR(arguments.operand, "db") && arguments.json);
 	CHECK(parse("--to n2 -- --strange"));
-	CHECK(strcmp(arguments.operand, "--strange") == 0);
+	CHECK_STR(arguments.operand, "--strange");
 }
 
 static void
@@ -92,7 +92,7 @@ what_is_needed_is_asked_for(void)
 
 	CHECK(is_refused("db", "move needs --to NODE"));
 	CHECK(!arguments_parse(&import, 0, NULL, &arguments, &why));
-	CHECK(strcmp(why.text, "import needs FILE") == 0);
+	CHECK_STR(why.text, "import needs FILE");
 }
 
 static void
@@ -104,8 +104,8 @@ the_usage_is_made_of_the_same_row(void)
 	setenv("LANGUAGE", "en", 1);
 	help_usage(out, &move);
 	fclose(out);
-	CHECK(strcmp(text, "usage: gaussha move [--json] --to NODE "
-			   "[--timeout SECONDS] [DATABASE]\n") == 0);
+	CHECK_STR(text, "usage: gaussha move [--json] --to NODE "
+			"[--timeout SECONDS] [DATABASE]\n");
 }
 
 static void
@@ -117,9 +117,9 @@ help_tells_every_option_of_the_command_and_no_other(void)
 	setenv("LANGUAGE", "en", 1);
 	help_one(out, &move);
 	fclose(out);
-	CHECK(strstr(text, "Moves it.") != NULL);
-	CHECK(strstr(text, "    --to      NODE     Makes this node") != NULL);
-	CHECK(strstr(text, "--watch") == NULL);
+	CHECK_HAS(text, "Moves it.");
+	CHECK_HAS(text, "    --to      NODE     Makes this node");
+	CHECK_LACKS(text, "--watch");
 }
 
 static void
@@ -128,18 +128,18 @@ a_command_keeps_its_own_options(void)
 	char *argv[] = { "--on", "any", "--", "ls", "--on", "x", "--", NULL };
 
 	CHECK(arguments_parse(&run, 7, argv, &arguments, &why));
-	CHECK(strcmp(arguments.on, "any") == 0);
-	CHECK(arguments.words == argv + 3 && arguments.words[4] == NULL);
+	CHECK_STR(arguments.on, "any");
+	CHECK(IS_PTR(arguments.words, argv + 3) && arguments.words[4] == NULL);
 	CHECK(!arguments_parse(&run, 3, argv, &arguments, &why));
-	CHECK(strcmp(why.text, "run needs -- COMMAND...") == 0);
+	CHECK_STR(why.text, "run needs -- COMMAND...");
 	argv[2] = "ls";
 	CHECK(!arguments_parse(&run, 3, argv, &arguments, &why));
-	CHECK(strcmp(why.text, "unexpected argument of run: \"ls\"") == 0);
+	CHECK_STR(why.text, "unexpected argument of run: \"ls\"");
 	argv[1] = "n2";
 	CHECK(!arguments_parse(&run, 2, argv, &arguments, &why));
 }
 
-CHECK_MAIN(a_command_keeps_its_own_options,
+CHECK_CASES(a_command_keeps_its_own_options,
     a_value_follows_its_option_or_an_equals_sign,
     what_makes_no_sense_is_refused_with_a_sentence, what_is_needed_is_asked_for,
     the_usage_is_made_of_the_same_row,

@@ -23,18 +23,19 @@ resources_of_ours_are_found(void)
 {
 	memset(&cib, 0, sizeof(cib));
 	CHECK(add(capture("cib-resources")));
-	CHECK(cib.nstonith == 1 && cib.ndatabases == 1 && cib.nvips == 1);
-	CHECK(strcmp(cib.databases[0].name, "db") == 0);
-	CHECK(strcmp(cib.databases[0].clone, "db-clone") == 0);
-	CHECK(strcmp(cib.databases[0].datadir, "/var/lib/opengauss/db") == 0);
-	CHECK(strcmp(cib.databases[0].gausshome, "/opt/openGauss") == 0);
+	CHECK(IS_EQ(cib.nstonith, 1) && IS_EQ(cib.ndatabases, 1) &&
+	      IS_EQ(cib.nvips, 1));
+	CHECK_STR(cib.databases[0].name, "db");
+	CHECK_STR(cib.databases[0].clone, "db-clone");
+	CHECK_STR(cib.databases[0].datadir, "/var/lib/opengauss/db");
+	CHECK_STR(cib.databases[0].gausshome, "/opt/openGauss");
 	CHECK(!cib.databases[0].is_soft && !cib.databases[0].may_stand_alone);
-	CHECK(strcmp(cib.databases[0].watchdog_device, "/dev/watchdog") == 0);
+	CHECK_STR(cib.databases[0].watchdog_device, "/dev/watchdog");
 	CHECK(cib.databases[0].is_promotable);
 	CHECK(cib.databases[0].monitors_promoted);
 	CHECK(cib.databases[0].monitors_unpromoted);
-	CHECK(strcmp(cib.vips[0].ip, "10.99.0.100") == 0);
-	CHECK(strcmp(cib.vips[0].whole, "vip") == 0);
+	CHECK_STR(cib.vips[0].ip, "10.99.0.100");
+	CHECK_STR(cib.vips[0].whole, "vip");
 }
 
 static void
@@ -42,14 +43,14 @@ constraints_are_bonds_or_leftovers(void)
 {
 	memset(&cib, 0, sizeof(cib));
 	CHECK(add(capture("cib-constraints")));
-	CHECK(cib.nbonds == 2 && cib.nleftovers == 1);
+	CHECK(IS_EQ(cib.nbonds, 2) && IS_EQ(cib.nleftovers, 1));
 	CHECK(!cib.bonds[0].is_order && cib.bonds[0].is_promoted);
 	CHECK(cib.bonds[1].is_order && cib.bonds[1].is_promoted);
 	CHECK(cib.bonds[0].is_mandatory && cib.bonds[1].is_mandatory);
-	CHECK(strcmp(cib.bonds[1].what, "vip") == 0);
-	CHECK(strcmp(cib.bonds[1].with, "db-clone") == 0);
-	CHECK(strcmp(cib.leftovers[0].what, "db-clone") == 0);
-	CHECK(strcmp(cib.leftovers[0].node, "n3") == 0);
+	CHECK_STR(cib.bonds[1].what, "vip");
+	CHECK_STR(cib.bonds[1].with, "db-clone");
+	CHECK_STR(cib.leftovers[0].what, "db-clone");
+	CHECK_STR(cib.leftovers[0].node, "n3");
 }
 
 /* As crm_resource of Pacemaker 2.1.5 wrote them. */
@@ -61,20 +62,20 @@ a_lifetime_has_a_node_and_an_end(void)
 
 	memset(&cib, 0, sizeof(cib));
 	CHECK(add(capture("cib-lifetimes")));
-	CHECK(cib.nleftovers == 4);
-	CHECK(strcmp(left[0].node, "n1") == 0);
-	CHECK(strcmp(left[0].end, "2026-12-22 21:36:56Z") == 0);
-	CHECK(left[0].end_s == first);
-	CHECK(strcmp(left[1].node, "n2") == 0 && left[1].end_s == 0);
-	CHECK(strcmp(left[2].node, "n3") == 0);
-	CHECK(left[2].end_s == first + 86400 - 4);
-	CHECK(left[3].end_s == first + 3600 - 4); /* +08:00 */
+	CHECK_EQ(cib.nleftovers, 4);
+	CHECK_STR(left[0].node, "n1");
+	CHECK_STR(left[0].end, "2026-12-22 21:36:56Z");
+	CHECK_EQ(left[0].end_s, first);
+	CHECK(IS_STR(left[1].node, "n2") && IS_EQ(left[1].end_s, 0));
+	CHECK_STR(left[2].node, "n3");
+	CHECK_EQ(left[2].end_s, first + 86400 - 4);
+	CHECK_EQ(left[3].end_s, first + 3600 - 4); /* +08:00 */
 	cib_leftover_drop_expired(&cib, first - 1);
-	CHECK(cib.nleftovers == 4);
+	CHECK_EQ(cib.nleftovers, 4);
 	cib_leftover_drop_expired(&cib, first);
-	CHECK(cib.nleftovers == 3 && strcmp(left[0].node, "n2") == 0);
+	CHECK(IS_EQ(cib.nleftovers, 3) && IS_STR(left[0].node, "n2"));
 	cib_leftover_drop_expired(&cib, first + 90000);
-	CHECK(cib.nleftovers == 1 && strcmp(left[0].node, "n2") == 0);
+	CHECK(IS_EQ(cib.nleftovers, 1) && IS_STR(left[0].node, "n2"));
 }
 
 static int64_t
@@ -88,21 +89,21 @@ end_of(const char *end)
 	    "</rsc_location></constraints>",
 	    end);
 	memset(&cib, 0, sizeof(cib));
-	CHECK(add(xml) && cib.nleftovers == 1);
-	CHECK(cib.leftovers[0].node[0] == '\0');
+	CHECK(add(xml) && IS_EQ(cib.nleftovers, 1));
+	CHECK_EQ(cib.leftovers[0].node[0], '\0');
 	return cib.leftovers[0].end_s;
 }
 
 static void
 the_end_of_a_lifetime_may_be_written_in_several_ways(void)
 {
-	CHECK(end_of("1970-01-02 00:00:10Z") == 86410);
-	CHECK(end_of("1970-01-02T00:00:10Z") == 86410);
-	CHECK(end_of("1970-01-02 00:00:10 -01:30") == 86410 + 5400);
-	CHECK(end_of("1970-01-02 00:00:10+01:30") == 86410 - 5400);
+	CHECK_EQ(end_of("1970-01-02 00:00:10Z"), 86410);
+	CHECK_EQ(end_of("1970-01-02T00:00:10Z"), 86410);
+	CHECK_EQ(end_of("1970-01-02 00:00:10 -01:30"), 86410 + 5400);
+	CHECK_EQ(end_of("1970-01-02 00:00:10+01:30"), 86410 - 5400);
 	/* Never taken for expired. */
-	CHECK(end_of("1970-W01-5") == 0);
-	CHECK(end_of("") == 0);
+	CHECK_EQ(end_of("1970-W01-5"), 0);
+	CHECK_EQ(end_of(""), 0);
 }
 
 static void
@@ -110,15 +111,15 @@ properties_are_read(void)
 {
 	memset(&cib, 0, sizeof(cib));
 	CHECK(add(capture("cib-crm_config")));
-	CHECK(strcmp(cib.stonith_enabled, "true") == 0);
-	CHECK(strcmp(cib.maintenance_mode, "") == 0);
+	CHECK_STR(cib.stonith_enabled, "true");
+	CHECK_STR(cib.maintenance_mode, "");
 	CHECK(!cib.has_new_name);
 	/* As Pacemaker 3.0.2 and later call it. */
 	CHECK(add("<crm_config><cluster_property_set>"
 		  "<nvpair name=\"stonith-enabled\" value=\"true\"/>"
 		  "<nvpair name=\"fencing-enabled\" value=\"false\"/>"
 		  "</cluster_property_set></crm_config>"));
-	CHECK(strcmp(cib.stonith_enabled, "false") == 0 && cib.has_new_name);
+	CHECK(IS_STR(cib.stonith_enabled, "false") && cib.has_new_name);
 }
 
 static void
@@ -142,18 +143,18 @@ older_words_and_groups_are_understood(void)
 		  "<nvpair id='e' name='local_access' value='vip'/>"
 		  "</instance_attributes></primitive></group></clone>"
 		  "</resources>"));
-	CHECK(cib.ndatabases == 2 && cib.nvips == 1);
+	CHECK(IS_EQ(cib.ndatabases, 2) && IS_EQ(cib.nvips, 1));
 	CHECK(cib.databases[0].is_promotable);
 	CHECK(cib.databases[0].monitors_promoted &&
 	      !cib.databases[0].monitors_unpromoted);
-	CHECK(strcmp(cib.vips[0].whole, "front") == 0);
-	CHECK(strcmp(cib.databases[1].clone, "c") == 0);
+	CHECK_STR(cib.vips[0].whole, "front");
+	CHECK_STR(cib.databases[1].clone, "c");
 	CHECK(!cib.databases[1].is_promotable);
-	CHECK(strcmp(cib.databases[1].uce_detection, "no") == 0);
-	CHECK(strcmp(cib.databases[0].local_access, "") == 0);
-	CHECK(strcmp(cib.databases[1].local_access, "vip") == 0);
+	CHECK_STR(cib.databases[1].uce_detection, "no");
+	CHECK_STR(cib.databases[0].local_access, "");
+	CHECK_STR(cib.databases[1].local_access, "vip");
 	CHECK(cib.databases[1].is_soft && cib.databases[1].may_stand_alone);
-	CHECK(strcmp(cib.databases[1].watchdog_device, "/dev/watchdog1") == 0);
+	CHECK_STR(cib.databases[1].watchdog_device, "/dev/watchdog1");
 	CHECK(add("<constraints><rsc_order id='o' first='ms' "
 		  "first-action='promote' then='front' kind='Optional'/>"
 		  "<rsc_colocation id='c' rsc='front' with-rsc='ms' "
@@ -172,7 +173,7 @@ many_resources_and_constraints_are_seen(void)
 		strcat(xml, "<rsc_colocation id='c' rsc='v' with-rsc='d'/>"
 			    "<rsc_order id='o' first='d' then='v'/>");
 	CHECK(add(strcat(xml, "</constraints>")));
-	CHECK(cib.nbonds == 80 && !cib.is_too_large);
+	CHECK(IS_EQ(cib.nbonds, 80) && !cib.is_too_large);
 }
 
 static void
@@ -185,8 +186,8 @@ more_than_there_is_room_for_is_passed_over_and_told(void)
 		strcat(xml, "<rsc_location id='cli-ban-a' rsc='a'/>"
 			    "<rsc_order id='o' first='a' then='b'/>");
 	CHECK(add(strcat(xml, "</constraints>")));
-	CHECK(cib.nbonds == CIB_BONDS_MAX);
-	CHECK(cib.nleftovers == CIB_THINGS_MAX && cib.is_too_large);
+	CHECK_EQ(cib.nbonds, CIB_BONDS_MAX);
+	CHECK(IS_EQ(cib.nleftovers, CIB_THINGS_MAX) && cib.is_too_large);
 }
 
 static void
@@ -195,11 +196,11 @@ what_is_no_xml_is_refused(void)
 	struct why why;
 
 	CHECK(!cib_add("<a", 2, &cib, &why));
-	CHECK(strcmp(why.text, "cibadmin printed invalid XML") == 0);
+	CHECK_STR(why.text, "cibadmin printed invalid XML");
 	CHECK(!cib_add("", 0, &cib, &why));
 }
 
-CHECK_MAIN(resources_of_ours_are_found, constraints_are_bonds_or_leftovers,
+CHECK_CASES(resources_of_ours_are_found, constraints_are_bonds_or_leftovers,
     a_lifetime_has_a_node_and_an_end,
     the_end_of_a_lifetime_may_be_written_in_several_ways, properties_are_read,
     older_words_and_groups_are_understood,

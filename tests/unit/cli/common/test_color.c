@@ -35,8 +35,8 @@ what_has_no_colour_is_printed_as_it_is(void)
 	fputs("b", out);
 	color_end(out, COLOR_NONE, true);
 	fclose(out);
-	CHECK(strcmp(text, "a\033[7mb\033[0m") == 0);
+	CHECK_STR(text, "a\033[7mb\033[0m");
 }
 
-CHECK_MAIN(a_terminal_is_in_colour_unless_somebody_minds, who_says_it_is_obeyed,
-    what_has_no_colour_is_printed_as_it_is)
+CHECK_CASES(a_terminal_is_in_colour_unless_somebody_minds,
+    who_says_it_is_obeyed, what_has_no_colour_is_printed_as_it_is)

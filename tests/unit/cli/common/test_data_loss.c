@@ -76,9 +76,9 @@ whose_commits_may_be_missing_is_named_in_plain_words(void)
 	struct why names;
 
 	CHECK(data_loss_owners(database(alone()), &names));
-	CHECK(strcmp(names.text, "n1") == 0);
+	CHECK_STR(names.text, "n1");
 	CHECK(!data_loss_owners(database(keeper_says), &names));
-	CHECK(names.text[0] == '\0');
+	CHECK_EQ(names.text[0], '\0');
 }
 
 static bool
@@ -123,7 +123,7 @@ a_primary_that_acknowledged_alone_is_named(void)
 	(void)keeper_read(NULL);
 }
 
-CHECK_MAIN(whose_commits_may_be_missing_is_named_in_plain_words,
+CHECK_CASES(whose_commits_may_be_missing_is_named_in_plain_words,
     whoever_may_be_promoted_needs_no_force, what_stands_against_it_is_told,
     force_is_no_matter_for_who_cannot_be_promoted,
     rules_and_longer_logs_are_listed,

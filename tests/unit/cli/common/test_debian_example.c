@@ -21,4 +21,4 @@ only_one_node_with_a_loopback_address_is_the_example(void)
 	CHECK(!debian_example_is("nodelist {"));
 }
 
-CHECK_MAIN(only_one_node_with_a_loopback_address_is_the_example)
+CHECK_CASES(only_one_node_with_a_loopback_address_is_the_example)

@@ -38,12 +38,12 @@ a_disk_is_named_before_it_is_full(void)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		decide(rows[i].used_percent, rows[i].is_read_only, 1);
-		CHECK(findings.n == rows[i].n);
+		CHECK_EQ(findings.n, rows[i].n);
 		if (findings.n == 0)
 			continue;
-		CHECK(findings.list[0].severity == rows[i].severity);
-		CHECK(strstr(findings.list[0].what.text, "/a") != NULL);
-		CHECK(findings.list[0].remedy[0] != '\0');
+		CHECK_EQ(findings.list[0].severity, rows[i].severity);
+		CHECK_HAS(findings.list[0].what.text, "/a");
+		CHECK_NE(findings.list[0].remedy[0], '\0');
 	}
 }
 
@@ -51,10 +51,10 @@ static void
 directories_of_one_disk_are_one_finding(void)
 {
 	decide(100, false, 1);
-	CHECK(findings.n == 1);
+	CHECK_EQ(findings.n, 1);
 	decide(100, false, 2);
-	CHECK(findings.n == 2);
+	CHECK_EQ(findings.n, 2);
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     a_disk_is_named_before_it_is_full, directories_of_one_disk_are_one_finding)

@@ -80,10 +80,10 @@ it_is_told_with_its_node_and_its_end(void)
 		struct why why;
 
 		decide_leftover_tell(&rows[i].leftover, &why);
-		CHECK(strcmp(why.text, rows[i].text) == 0);
+		CHECK_STR(why.text, rows[i].text);
 	}
 }
 
-CHECK_MAIN(a_move_elsewhere_or_a_ban_keeps_the_primary_from_staying,
+CHECK_CASES(a_move_elsewhere_or_a_ban_keeps_the_primary_from_staying,
     it_is_told_with_its_node_and_its_end, a_move_binds_the_primary_to_its_node,
     a_ban_forbids_its_node, another_resource_s_and_one_with_a_rule_do_not_count)

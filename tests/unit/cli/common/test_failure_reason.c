@@ -28,10 +28,10 @@ the_latest_reason_of_the_resource_counts(void)
 	CHECK(
 	    !failure_reason_parse(status, strlen(status), "d", "n2", &reason));
 	CHECK(!failure_reason_parse("<", 1, "db", "n2", &reason));
-	CHECK(strcmp(reason.text, "unchanged") == 0);
+	CHECK_STR(reason.text, "unchanged");
 	CHECK(
 	    failure_reason_parse(status, strlen(status), "db", "n2", &reason));
-	CHECK(strcmp(reason.text, "openGauss is not here") == 0);
+	CHECK_STR(reason.text, "openGauss is not here");
 }
 
-CHECK_MAIN(the_latest_reason_of_the_resource_counts)
+CHECK_CASES(the_latest_reason_of_the_resource_counts)

@@ -167,7 +167,7 @@ static void
 without_a_primary_there_is_nobody_to_hand_over(void)
 {
 	handover = handover_begin(database(stopped()), "n2");
-	CHECK(handover.from[0] == '\0' && handover.term == 7);
+	CHECK(IS_EQ(handover.from[0], '\0') && IS_EQ(handover.term, 7));
 	CHECK(says(stopped(), HANDOVER_NO_PRIMARY, ""));
 	CHECK(says(
 	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
@@ -182,7 +182,7 @@ awaits(const char *text, const char *words)
 
 	(void)handover_look(&handover, status, &why);
 	handover_awaited(&handover, status, &why);
-	return strstr(why.text, words) != NULL;
+	return HAS_STR(why.text, words);
 }
 
 static void
@@ -210,7 +210,7 @@ a_wait_is_printed_only_after_a_silence(void)
 	CHECK(!follow_is_silent(begun));
 }
 
-CHECK_MAIN(each_step_names_what_it_waits_for,
+CHECK_CASES(each_step_names_what_it_waits_for,
     a_wait_is_printed_only_after_a_silence, each_step_is_told_once,
     its_own_keeper_knows_earlier_that_it_is_writable,
     another_than_was_wished_is_a_failure, the_old_primary_again_is_a_failure,

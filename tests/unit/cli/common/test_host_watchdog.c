@@ -68,7 +68,7 @@ open_text(void)
 static bool
 has(const char *words)
 {
-	return strstr(text, words) != NULL;
+	return HAS_STR(text, words);
 }
 
 /* Returns the number of steps, and prints them into text. */
@@ -89,9 +89,9 @@ static bool
 found(enum severity severity, const char *words, const char *remedy)
 {
 	for (unsigned i = 0; i < findings.n; i++)
-		if (findings.list[i].severity == severity &&
-		    strstr(findings.list[i].what.text, words) != NULL &&
-		    strstr(findings.list[i].remedy, remedy) != NULL)
+		if (IS_EQ(findings.list[i].severity, severity) &&
+		    HAS_STR(findings.list[i].what.text, words) &&
+		    HAS_STR(findings.list[i].remedy, remedy))
 			return true;
 	return false;
 }
@@ -109,15 +109,15 @@ static void
 softdog_is_loaded_where_nothing_else_is_trusted(void)
 {
 	begin();
-	CHECK(prepare(false) == 2 && has("\nmodprobe softdog\n") &&
+	CHECK(IS_EQ(prepare(false), 2) && has("\nmodprobe softdog\n") &&
 	      has("echo softdog >/etc/modules-load.d/gaussha.conf"));
 	add(TCO);
-	CHECK(prepare(false) == 2 && has("unsuitable"));
+	CHECK(IS_EQ(prepare(false), 2) && has("unsuitable"));
 	host->can_load = false;
-	CHECK(prepare(false) == 0);
+	CHECK_EQ(prepare(false), 0);
 	begin();
 	add("i6300ESB timer");
-	CHECK(prepare(false) == 0);
+	CHECK_EQ(prepare(false), 0);
 }
 
 static void
@@ -125,13 +125,13 @@ a_loaded_softdog_is_made_to_last_once(void)
 {
 	begin();
 	add(WATCHDOG_SOFTDOG);
-	CHECK(prepare(true) == 1 && has("echo softdog >"));
+	CHECK(IS_EQ(prepare(true), 1) && has("echo softdog >"));
 	host->is_blacklisted = true;
-	CHECK(prepare(false) == 1 &&
+	CHECK(IS_EQ(prepare(false), 1) &&
 	      has("'install gaussha-softdog /sbin/modprobe softdog'") &&
 	      has("echo gaussha-softdog >/etc/modules-load.d/"));
 	host->lists_softdog = true;
-	CHECK(prepare(false) == 0);
+	CHECK_EQ(prepare(false), 0);
 }
 
 static void
@@ -139,10 +139,10 @@ an_early_softdog_takes_no_name_that_is_in_use(void)
 {
 	begin();
 	strcpy(add("i6300ESB timer")->holder, "sbd");
-	CHECK(prepare(false) == 1 && !has("modules-load.d"));
+	CHECK(IS_EQ(prepare(false), 1) && !has("modules-load.d"));
 	begin();
 	add(TCO);
-	CHECK(prepare(true) == 1 && !has("modules-load.d"));
+	CHECK(IS_EQ(prepare(true), 1) && !has("modules-load.d"));
 }
 
 static void
@@ -172,7 +172,7 @@ an_untrusted_watchdog_is_a_fault_until_softdog_is_there(void)
 	CHECK(checks(SEVERITY_FAULT, "late or never", "modprobe softdog"));
 	softdog = add(WATCHDOG_SOFTDOG);
 	CHECK(checks(SEVERITY_OK, "/dev/watchdog1 (Software Watchdog)", "") &&
-	      findings.n == 1);
+	      IS_EQ(findings.n, 1));
 	tco->is_keepers = true;
 	CHECK(checks(SEVERITY_FAULT, "relies on it", "restart gausshad"));
 	tco->is_keepers = false;
@@ -229,7 +229,7 @@ a_named_device_is_not_replaced(void)
 	CHECK(checks(SEVERITY_WARNING, "numbers can change", "device= "));
 	CHECK(found(SEVERITY_OK, "/dev/watchdog1", ""));
 	name_device("/dev/by-udev", softdog);
-	CHECK(checks(SEVERITY_OK, "/dev/by-udev", "") && findings.n == 1);
+	CHECK(checks(SEVERITY_OK, "/dev/by-udev", "") && IS_EQ(findings.n, 1));
 }
 
 static void
@@ -251,7 +251,7 @@ a_plan_that_needs_a_watchdog_says_when_there_is_none(void)
 	CHECK(has("is not promoted") && has("#     modprobe softdog\n"));
 	add(WATCHDOG_SOFTDOG);
 	print_lack();
-	CHECK(text[0] == '\0');
+	CHECK_EQ(text[0], '\0');
 }
 
 static void
@@ -270,7 +270,7 @@ other_nodes_without_a_watchdog_are_named(void)
 	CHECK(has("n2 has no watchdog") && !has("n1"));
 }
 
-CHECK_MAIN(softdog_is_loaded_where_nothing_else_is_trusted,
+CHECK_CASES(softdog_is_loaded_where_nothing_else_is_trusted,
     a_loaded_softdog_is_made_to_last_once,
     an_early_softdog_takes_no_name_that_is_in_use,
     a_server_is_told_its_watchdog_or_the_remedy,

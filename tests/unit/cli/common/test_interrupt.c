@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/common/interrupt.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -13,8 +14,6 @@
 #include "tests/unit/check.h"
 
 #define LONG_MS 60000
-
-static const char *program;
 
 /* A step as su runs it: its work is in another session, and ignores SIGTERM.
  * The worker has stdin open until it exits; its pid is sent there. */
@@ -36,10 +35,19 @@ be_step(bool waits)
 	       (waits && waitpid(worker, NULL, 0) < 0);
 }
 
+/* The step is this program again. glibc passes the arguments to constructors.
+ */
+static void __attribute__((constructor)) divert_step(int argc, char **argv)
+{
+	if (argc == 3 && strcmp(argv[1], "--be") == 0)
+		_exit(be_step(strcmp(argv[2], "step") == 0));
+}
+
 static void
 run_step(const char *kind, int fd, int ms)
 {
-	const char *const argv[] = { program, kind, NULL };
+	const char *const argv[] = { program_invocation_name, "--be", kind,
+		NULL };
 	static struct run step;
 
 	step = (struct run){ .argv = argv,
@@ -56,7 +64,7 @@ start(const char *kind, int ms, int *ret_fd, pid_t *ret_worker)
 	int fds[2];
 	pid_t command;
 
-	CHECK(socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0);
+	CHECK_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, fds), 0);
 	command = fork();
 	if (command == 0) {
 		dup2(fds[1], STDERR_FILENO);
@@ -71,8 +79,8 @@ start(const char *kind, int ms, int *ret_fd, pid_t *ret_worker)
 	}
 	close(fds[1]);
 	*ret_fd = fds[0];
-	CHECK(recv(fds[0], ret_worker, sizeof(pid_t), MSG_WAITALL) ==
-	      sizeof(pid_t));
+	CHECK_EQ(recv(fds[0], ret_worker, sizeof(pid_t), MSG_WAITALL),
+	    sizeof(pid_t));
 	return command;
 }
 
@@ -81,9 +89,9 @@ ends_by(pid_t command, int number)
 {
 	int status;
 
-	return kill(command, number) == 0 &&
-	       waitpid(command, &status, 0) == command && WIFSIGNALED(status) &&
-	       WTERMSIG(status) == number;
+	return IS_EQ(kill(command, number), 0) &&
+	       IS_EQ(waitpid(command, &status, 0), command) &&
+	       WIFSIGNALED(status) && IS_EQ(WTERMSIG(status), number);
 }
 
 /* Returns true if no process has the other end open. */
@@ -92,7 +100,7 @@ is_closed(int fd)
 {
 	struct pollfd end = { fd, 0, 0 };
 
-	return poll(&end, 1, 0) == 1 && (end.revents & POLLHUP) != 0;
+	return IS_EQ(poll(&end, 1, 0), 1) && IS_NE(end.revents & POLLHUP, 0);
 }
 
 static void
@@ -103,9 +111,9 @@ no_child_outlives_an_interrupted_command(void)
 	int fd;
 	pid_t command = start("step", LONG_MS, &fd, &worker);
 
-	CHECK(kill(command, SIGHUP) == 0 && ends_by(command, SIGINT));
-	CHECK(is_closed(fd) && read(fd, said, sizeof(said) - 1) > 0);
-	CHECK(strcmp(said, "\ngaussha: interrupted: go on\n") == 0);
+	CHECK(IS_EQ(kill(command, SIGHUP), 0) && ends_by(command, SIGINT));
+	CHECK(is_closed(fd) && IS_GT(read(fd, said, sizeof(said) - 1), 0));
+	CHECK_STR(said, "\ngaussha: interrupted: go on\n");
 	close(fd);
 }
 
@@ -117,7 +125,7 @@ no_child_outlives_the_deadline_of_its_step(void)
 	int fd;
 	pid_t command = start("step", 5000, &fd, &worker);
 
-	CHECK(read(fd, &end, 1) == 1 && ends_by(command, SIGKILL));
+	CHECK(IS_EQ(read(fd, &end, 1), 1) && ends_by(command, SIGKILL));
 	CHECK(is_closed(fd));
 	close(fd);
 }
@@ -130,21 +138,12 @@ a_daemon_of_a_finished_step_stays(void)
 	int fd;
 	pid_t command = start("daemon", LONG_MS, &fd, &worker);
 
-	CHECK(read(fd, &end, 1) == 1 && ends_by(command, SIGTERM));
-	CHECK(!is_closed(fd) && worker > 1 && kill(worker, SIGKILL) == 0);
+	CHECK(IS_EQ(read(fd, &end, 1), 1) && ends_by(command, SIGTERM));
+	CHECK(!is_closed(fd) && IS_GT(worker, 1) &&
+	      IS_EQ(kill(worker, SIGKILL), 0));
 	close(fd);
 }
 
-#define main run_cases
-int run_cases(void);
-CHECK_MAIN(no_child_outlives_an_interrupted_command,
+CHECK_CASES(no_child_outlives_an_interrupted_command,
     no_child_outlives_the_deadline_of_its_step,
     a_daemon_of_a_finished_step_stays)
-#undef main
-
-int
-main(int argc, char **argv)
-{
-	program = argv[0];
-	return argc > 1 ? be_step(strcmp(argv[1], "step") == 0) : run_cases();
-}

@@ -34,13 +34,13 @@ every_kind_is_found_by_its_name(void)
 
 	CHECK(reads(" { \"n\" : -12, \"t\":\"x\", \"f\":true, \"z\":null,"
 		    " \"l\":[1,[2],{}] } "));
-	CHECK(json_read_number(document.root, "n") == -12);
-	CHECK(strcmp(json_read_text(document.root, "t"), "x") == 0);
+	CHECK_EQ(json_read_number(document.root, "n"), -12);
+	CHECK_STR(json_read_text(document.root, "t"), "x");
 	CHECK(json_read_flag(document.root, "f"));
-	CHECK(json_read_member(document.root, "z")->kind == JSON_NULL);
+	CHECK_EQ(json_read_member(document.root, "z")->kind, JSON_NULL);
 	list = json_read_first(document.root, "l");
-	CHECK(list->number == 1 && list->next->first->number == 2);
-	CHECK(list->next->next->kind == JSON_OBJECT);
+	CHECK(IS_EQ(list->number, 1) && IS_EQ(list->next->first->number, 2));
+	CHECK_EQ(list->next->next->kind, JSON_OBJECT);
 	CHECK(list->next->next->next == NULL);
 }
 
@@ -49,8 +49,8 @@ what_is_not_there_is_harmless(void)
 {
 	CHECK(reads("{\"n\":1,\"e\":[]}"));
 	CHECK(json_read_member(document.root, "x") == NULL);
-	CHECK(json_read_number(NULL, "n") == 0);
-	CHECK(strcmp(json_read_text(document.root, "n"), "") == 0);
+	CHECK_EQ(json_read_number(NULL, "n"), 0);
+	CHECK_STR(json_read_text(document.root, "n"), "");
 	CHECK(json_read_first(document.root, "n") == NULL);
 	CHECK(json_read_first(document.root, "e") == NULL);
 	CHECK(!json_read_flag(document.root, "n"));
@@ -61,18 +61,17 @@ escapes_become_what_they_mean(void)
 {
 	CHECK(reads("\"a\\\"\\\\\\/\\b\\f\\n\\r\\t\\u0041\\u00e9\\u20ac"
 		    "\\ud83d\\ude00z\""));
-	CHECK(
-	    strcmp(document.root->text,
-		"a\"\\/\b\f\n\r\tA\xc3\xa9\xe2\x82\xac\xf0\x9f\x98\x80z") == 0);
+	CHECK_STR(document.root->text,
+	    "a\"\\/\b\f\n\r\tA\xc3\xa9\xe2\x82\xac\xf0\x9f\x98\x80z");
 }
 
 static void
 numbers_are_read_as_the_standard_says(void)
 {
-	CHECK(reads("0") && document.root->number == 0);
+	CHECK(reads("0") && IS_EQ(document.root->number, 0));
 	CHECK(reads("-0.5e+3"));
-	CHECK(
-	    reads("9223372036854775807") && document.root->number == INT64_MAX);
+	CHECK(reads("9223372036854775807") &&
+	      IS_EQ(document.root->number, INT64_MAX));
 	CHECK(is_refused("9223372036854775808",
 	    "not JSON: a number is too large at byte 19"));
 	CHECK(is_refused(
@@ -114,8 +113,7 @@ an_escape_that_means_nothing_is_refused(void)
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
 		CHECK(!reads(texts[i]));
-		CHECK(
-		    strstr(why.text, "an escape sequence is invalid") != NULL);
+		CHECK_HAS(why.text, "an escape sequence is invalid");
 	}
 }
 
@@ -148,12 +146,11 @@ what_our_own_writer_writes_is_read(void)
 	json_text(&json, "a\"", "b\\\n\x01\xc3\xa9");
 	json_close(&json, '}');
 	CHECK(reads(text));
-	CHECK(strcmp(json_read_text(document.root, "a\""),
-		  "b\\\n\x01\xc3\xa9") == 0);
+	CHECK_STR(json_read_text(document.root, "a\""), "b\\\n\x01\xc3\xa9");
 	json_read_close(&document);
 }
 
-CHECK_MAIN(every_kind_is_found_by_its_name, what_is_not_there_is_harmless,
+CHECK_CASES(every_kind_is_found_by_its_name, what_is_not_there_is_harmless,
     escapes_become_what_they_mean, numbers_are_read_as_the_standard_says,
     what_is_no_json_is_refused_with_the_place,
     an_escape_that_means_nothing_is_refused, depth_is_bounded,

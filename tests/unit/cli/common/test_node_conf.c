@@ -29,14 +29,12 @@ sections_have_names_and_values(void)
 			      "DB_Port = 26000\nlog_dir: /a=b\nallow_ips =\n"
 			      "[zone1]\nhosts=host1, host2",
 	    &conf, &why));
-	CHECK(conf.n == 4);
-	CHECK(
-	    strcmp(node_conf_value(&conf, "config", "db_port"), "26000") == 0);
-	CHECK(node_conf_find(&conf, "config", "db_port")->line == 6);
-	CHECK(strcmp(node_conf_value(&conf, "config", "log_dir"), "/a=b") == 0);
+	CHECK_EQ(conf.n, 4);
+	CHECK_STR(node_conf_value(&conf, "config", "db_port"), "26000");
+	CHECK_EQ(node_conf_find(&conf, "config", "db_port")->line, 6);
+	CHECK_STR(node_conf_value(&conf, "config", "log_dir"), "/a=b");
 	CHECK(node_conf_find(&conf, "config", "allow_ips") != NULL);
-	CHECK(strcmp(node_conf_value(&conf, "zone1", "hosts"),
-		  "host1, host2") == 0);
+	CHECK_STR(node_conf_value(&conf, "zone1", "hosts"), "host1, host2");
 	CHECK(node_conf_find(&conf, "zone1", "db_port") == NULL);
 }
 
@@ -114,6 +112,6 @@ too_many_settings_are_refused(void)
 	CHECK(is_refused(text, "line 130: there are too many settings"));
 }
 
-CHECK_MAIN(sections_have_names_and_values,
+CHECK_CASES(sections_have_names_and_values,
     what_makes_no_sense_is_refused_with_its_line, people_write_as_they_do,
     another_encoding_is_named_if_it_is_the_cause, too_many_settings_are_refused)

@@ -15,7 +15,7 @@ becomes(const char *bytes, size_t n, const char *wanted)
 	char text[64];
 
 	return plain_text_of(bytes, n, text, sizeof(text), &why) &&
-	       strcmp(text, wanted) == 0;
+	       IS_STR(text, wanted);
 }
 
 static void
@@ -59,7 +59,7 @@ what_does_not_fit_is_refused(void)
 
 	CHECK(plain_text_of("abc", 3, text, sizeof(text), &why));
 	CHECK(!plain_text_of("abcd", 4, text, sizeof(text), &why));
-	CHECK(strcmp(why.text, "it is too long") == 0);
+	CHECK_STR(why.text, "it is too long");
 }
 
 static void
@@ -70,6 +70,6 @@ utf8_is_known(void)
 	CHECK(!plain_text_is_utf8("\xe4\xb8"));
 }
 
-CHECK_MAIN(every_way_to_save_it_gives_the_same, every_line_ends_with_a_newline,
+CHECK_CASES(every_way_to_save_it_gives_the_same, every_line_ends_with_a_newline,
     other_bytes_stay_or_are_no_text, what_does_not_fit_is_refused,
     utf8_is_known)

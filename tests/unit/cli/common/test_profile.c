@@ -22,4 +22,4 @@ other_lines_are_an_administrators(void)
 	CHECK(!profile_names_libraries("export LD_LIBRARY_PATH=/opt/x/lib\n"));
 }
 
-CHECK_MAIN(the_installers_lines_are_found, other_lines_are_an_administrators)
+CHECK_CASES(the_installers_lines_are_found, other_lines_are_an_administrators)

@@ -16,7 +16,7 @@ static bool
 says(const char *output, const char *expected)
 {
 	return quorum_cause_find(output, words, sizeof(words)) &&
-	       strcmp(words, expected) == 0;
+	       IS_STR(words, expected);
 }
 
 static void
@@ -53,6 +53,6 @@ an_end_without_a_cause_is_none(void)
 	CHECK(!quorum_cause_find("\n\n", words, sizeof(words)));
 }
 
-CHECK_MAIN(the_cause_is_told_and_not_the_end,
+CHECK_CASES(the_cause_is_told_and_not_the_end,
     warnings_before_it_are_passed_over,
     what_is_no_line_of_its_log_counts_as_it_is, an_end_without_a_cause_is_none)

@@ -14,7 +14,7 @@ is(const char *name, const char *value)
 {
 	const char *found = settings_find(&settings, name);
 
-	return found != NULL && strcmp(found, value) == 0;
+	return found != NULL && IS_STR(found, value);
 }
 
 static void
@@ -25,9 +25,9 @@ what_cmapctl_prints_is_read(void)
 	CHECK(is("runtime.config.totem.consensus", "1200"));
 	CHECK(is("totem.interface.0.bindnetaddr", "10.99.0.11"));
 	CHECK(is("nodelist.node.2.name", "n3"));
-	CHECK(settings_number(&settings, "totem.token_coefficient", -1) == 0);
+	CHECK_EQ(settings_number(&settings, "totem.token_coefficient", -1), 0);
 	CHECK(settings_find(&settings, "quorum.device.model") == NULL);
-	CHECK(settings_count(&settings, "nodelist.node.") == 12);
+	CHECK_EQ(settings_count(&settings, "nodelist.node."), 12);
 }
 
 static void
@@ -63,8 +63,8 @@ its_file_has_the_same_names(void)
 	CHECK(is("totem.interface.0.linknumber", "0"));
 	CHECK(is("nodelist.node.1.ring0_addr", "fd00::2"));
 	CHECK(is("quorum.device.gateway.address", "10.0.0.254"));
-	CHECK(settings_number(&settings, "quorum.two_node", 0) == 1);
-	CHECK(settings_number(&settings, "quorum.device.model", 7) == 7);
+	CHECK_EQ(settings_number(&settings, "quorum.two_node", 0), 1);
+	CHECK_EQ(settings_number(&settings, "quorum.device.model", 7), 7);
 }
 
 static void
@@ -91,7 +91,7 @@ what_does_not_fit_is_passed_over(void)
 	snprintf(text, sizeof(text), "long: %0*d\nshort: 1\n",
 	    SETTINGS_VALUE_MAX, 1);
 	CHECK(settings_of_file(text, &settings));
-	CHECK(settings.n == 1 && is("short", "1"));
+	CHECK(IS_EQ(settings.n, 1) && is("short", "1"));
 }
 
 /* Link 0 can be removed, and so can every other. */
@@ -101,9 +101,9 @@ nodes_are_counted_whatever_is_said_of_them(void)
 	CHECK(settings_of_file("nodelist {\nnode {\nring1_addr: a\n}\n"
 			       "node {\nnodeid: 2\n}\n}\n",
 	    &settings));
-	CHECK(settings_nodes(&settings) == 2);
+	CHECK_EQ(settings_nodes(&settings), 2);
 	CHECK(settings_of_file("totem {\n}\n", &settings));
-	CHECK(settings_nodes(&settings) == 0);
+	CHECK_EQ(settings_nodes(&settings), 0);
 }
 
 static void
@@ -120,7 +120,7 @@ lines_are_taken_as_corosync_takes_them(void)
 	CHECK(!settings_of_file("quorum {\n: 1\n}\n", &settings));
 }
 
-CHECK_MAIN(what_cmapctl_prints_is_read, its_file_has_the_same_names,
+CHECK_CASES(what_cmapctl_prints_is_read, its_file_has_the_same_names,
     brackets_that_do_not_close_are_refused, the_last_of_two_counts,
     what_does_not_fit_is_passed_over,
     nodes_are_counted_whatever_is_said_of_them,

@@ -29,7 +29,7 @@ one_database_is_left_of_several(void)
 
 		snprintf(text, sizeof(text), "%s", cases[i].before);
 		CHECK(status_excerpt_make(text, cases[i].name));
-		CHECK(strcmp(text, cases[i].after) == 0);
+		CHECK_STR(text, cases[i].after);
 	}
 }
 
@@ -44,9 +44,9 @@ a_name_that_no_database_has_is_not_found(void)
 
 		snprintf(text, sizeof(text), "%s", texts[i]);
 		CHECK(!status_excerpt_make(text, "db3"));
-		CHECK(strcmp(text, texts[i]) == 0);
+		CHECK_STR(text, texts[i]);
 	}
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     one_database_is_left_of_several, a_name_that_no_database_has_is_not_found)

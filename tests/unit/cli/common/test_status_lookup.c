@@ -20,7 +20,7 @@ the_only_database_needs_no_name(void)
 	CHECK(find(keeper_says, "") != NULL);
 	CHECK(find(keeper_says, "db") != NULL);
 	CHECK(find(keeper_says, "dc") == NULL);
-	CHECK(strcmp(why.text, "the keeper knows no database \"dc\"") == 0);
+	CHECK_STR(why.text, "the keeper knows no database \"dc\"");
 }
 
 static void
@@ -30,13 +30,11 @@ of_several_one_must_be_named(void)
 	    "{\"databases\":[{\"name\":\"a\"},{\"name\":\"b\"}]}";
 
 	CHECK(find(two, "") == NULL);
-	CHECK(
-	    strcmp(why.text,
-		"there are several databases, for example a and b: name one") ==
-	    0);
-	CHECK(strcmp(json_read_text(find(two, "b"), "name"), "b") == 0);
+	CHECK_STR(why.text,
+	    "there are several databases, for example a and b: name one");
+	CHECK_STR(json_read_text(find(two, "b"), "name"), "b");
 	CHECK(find("{\"databases\":[]}", "") == NULL);
-	CHECK(strstr(why.text, "knows no database yet") != NULL);
+	CHECK_HAS(why.text, "knows no database yet");
 }
 
 static void
@@ -46,11 +44,11 @@ the_primary_and_its_standbys_are_found(void)
 	const struct json_value *primary = status_lookup_primary(database);
 	const struct json_value *n2 = status_lookup_node(database, "n2");
 
-	CHECK(primary == status_lookup_node(database, "n1"));
+	CHECK(IS_PTR(primary, status_lookup_node(database, "n1")));
 	CHECK(
 	    status_lookup_is_primary(primary) && !status_lookup_is_primary(n2));
-	CHECK(strcmp(json_read_text(status_lookup_standby(primary, n2), "sync"),
-		  "Quorum") == 0);
+	CHECK_STR(json_read_text(status_lookup_standby(primary, n2), "sync"),
+	    "Quorum");
 	CHECK(status_lookup_standby(primary, primary) == NULL);
 	CHECK(status_lookup_standby(NULL, NULL) == NULL);
 	CHECK(status_lookup_node(database, "n9") == NULL);
@@ -79,7 +77,7 @@ an_earlier_release_is_known_by_its_number(void)
 	CHECK(!status_lookup_is_older(node, "0.9.0"));
 	CHECK(!status_lookup_is_older(node, "0.8.1"));
 	CHECK(!status_lookup_is_older(NULL, "0.8.1"));
-	CHECK(strcmp(status_lookup_newest(find(keeper_says, "")), "") == 0);
+	CHECK_STR(status_lookup_newest(find(keeper_says, "")), "");
 	(void)keeper_read(NULL);
 }
 
@@ -98,7 +96,7 @@ only_a_keeper_that_is_about_to_report_is_awaited(void)
 	(void)keeper_read(NULL);
 }
 
-CHECK_MAIN(the_only_database_needs_no_name, of_several_one_must_be_named,
+CHECK_CASES(the_only_database_needs_no_name, of_several_one_must_be_named,
     the_primary_and_its_standbys_are_found, who_is_not_heard_is_no_primary,
     an_earlier_release_is_known_by_its_number,
     only_a_keeper_that_is_about_to_report_is_awaited)

@@ -74,7 +74,7 @@ nothing_steers_the_terminal(void)
 
 	table_say(out, "a\033[2Jb\nc\x7f\xc2\x9b");
 	fclose(out);
-	CHECK(strcmp(text, "a?[2Jb?c??\n") == 0);
+	CHECK_STR(text, "a?[2Jb?c??\n");
 }
 
 static void
@@ -84,13 +84,13 @@ more_than_fits_is_cut(void)
 	table_set(&table, 0, "before any row");
 	for (int i = 0; i < TABLE_ROWS_MAX + 5; i++)
 		table_row(&table);
-	CHECK(table.nrows == TABLE_ROWS_MAX);
+	CHECK_EQ(table.nrows, TABLE_ROWS_MAX);
 	table_set(&table, 0, "%*d", TABLE_CELL_MAX * 2, 1);
-	CHECK(strlen(table.cells[TABLE_ROWS_MAX - 1][0].text) ==
-	      TABLE_CELL_MAX - 1);
+	CHECK_EQ(strlen(table.cells[TABLE_ROWS_MAX - 1][0].text),
+	    TABLE_CELL_MAX - 1);
 	table_set(&table, 99, "nowhere");
 }
 
-CHECK_MAIN(columns_are_as_wide_as_what_is_in_them, an_empty_column_is_left_out,
+CHECK_CASES(columns_are_as_wide_as_what_is_in_them, an_empty_column_is_left_out,
     no_line_ends_with_a_blank, a_character_of_many_bytes_is_one_wide,
     nothing_steers_the_terminal, more_than_fits_is_cut)

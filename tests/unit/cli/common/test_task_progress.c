@@ -47,7 +47,7 @@ static void
 a_restart_is_told_step_by_step(void)
 {
 	progress = task_progress_begin(database(keeper_says), "n3", false);
-	CHECK(progress.nsynchronous == 2);
+	CHECK_EQ(progress.nsynchronous, 2);
 	CHECK(says(keeper_says, TASK_ASKED, ""));
 	CHECK(says(n3(keeper_spoilt(keeper_says, "{\"name\":\"n3\",\"sync\"",
 			  "{\"name\":\"gone\",\"sync\""),
@@ -132,6 +132,6 @@ the_last_standby_is_restarted_only_by_name(void)
 	CHECK(plans(one, "n3", "n3 will be restarted"));
 }
 
-CHECK_MAIN(a_restart_is_told_step_by_step, a_rebuild_ends_with_other_data,
+CHECK_CASES(a_restart_is_told_step_by_step, a_rebuild_ends_with_other_data,
     the_primary_is_restarted_last, what_would_keep_a_standby_down_is_refused,
     the_last_standby_is_restarted_only_by_name)

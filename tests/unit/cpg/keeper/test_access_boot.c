@@ -23,7 +23,7 @@ has_table(void)
 
 	nft = (struct run){ .argv = argv,
 		.deadline = moment_after(moment_now(), 5000) };
-	return run(&nft, &why) && strstr(nft.output, "15400") != NULL;
+	return run(&nft, &why) && HAS_STR(nft.output, "15400");
 }
 
 static void
@@ -39,7 +39,7 @@ the_stored_rules_are_set(void)
 	struct scratch scratch;
 
 	if (geteuid() != 0 || unshare(CLONE_NEWNET) != 0)
-		return;
+		check_skip("needs a network namespace");
 	scratch = scratch_make();
 	CHECK(access_boot_set(scratch.root, &why) && !has_table());
 	CHECK(store_write(scratch.root, ACCESS_FACTS_FILE, bytes,
@@ -48,4 +48,4 @@ the_stored_rules_are_set(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_stored_rules_are_set)
+CHECK_CASES(the_stored_rules_are_set)

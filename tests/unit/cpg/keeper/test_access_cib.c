@@ -106,20 +106,22 @@ the_values_mean_what_they_mean_to_the_agent(void)
 	struct access_cib cib;
 
 	access_cib_parse(DATADIR, &cib);
-	CHECK(cib.answer == ACCESS_CIB_FOUND && cib.access == LOCAL_ACCESS_ALL);
+	CHECK(IS_EQ(cib.answer, ACCESS_CIB_FOUND) &&
+	      IS_EQ(cib.access, LOCAL_ACCESS_ALL));
 	access_cib_parse(DATADIR "<nvpair value=\"vip\" name=\"local_access\"/>"
 				 "<nvpair name=\"replication_access\"/>" NVPAIR(
 				     "regions", "a=1 b=2"),
 	    &cib);
-	CHECK(cib.access == LOCAL_ACCESS_VIP &&
-	      cib.replication_access[0] == '\0');
-	CHECK(strcmp(cib.regions, "a=1 b=2") == 0);
+	CHECK(IS_EQ(cib.access, LOCAL_ACCESS_VIP) &&
+	      IS_EQ(cib.replication_access[0], '\0'));
+	CHECK_STR(cib.regions, "a=1 b=2");
 	access_cib_parse(DATADIR NVPAIR("local_access", "onwer"), &cib);
-	CHECK(cib.access == LOCAL_ACCESS_OWNER);
+	CHECK_EQ(cib.access, LOCAL_ACCESS_OWNER);
 	access_cib_parse(DATADIR NVPAIR("local_access", "owner")
 			     NVPAIR("release", "Yes"),
 	    &cib);
-	CHECK(cib.answer == ACCESS_CIB_FOUND && cib.access == LOCAL_ACCESS_ALL);
+	CHECK(IS_EQ(cib.answer, ACCESS_CIB_FOUND) &&
+	      IS_EQ(cib.access, LOCAL_ACCESS_ALL));
 }
 
 static void
@@ -134,11 +136,11 @@ a_doubtful_answer_is_none(void)
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
 		access_cib_parse(texts[i], &cib);
-		CHECK(cib.answer == ACCESS_CIB_UNKNOWN);
+		CHECK_EQ(cib.answer, ACCESS_CIB_UNKNOWN);
 	}
 }
 
-CHECK_MAIN(only_values_that_hold_on_all_nodes_are_read,
+CHECK_CASES(only_values_that_hold_on_all_nodes_are_read,
     the_values_mean_what_they_mean_to_the_agent, a_doubtful_answer_is_none,
     rules_end_with_the_resource_or_its_parameter,
     rules_stay_while_they_may_be_wanted,

@@ -57,9 +57,9 @@ what_was_written_is_read_again(void)
 
 	fill();
 	n = access_facts_put(buf, sizeof(buf), &facts);
-	CHECK(n > 0);
+	CHECK_GT(n, 0);
 	CHECK(access_facts_get(buf, n, &found));
-	CHECK(memcmp(&facts, &found, sizeof(facts)) == 0);
+	CHECK(IS_MEM(&facts, &found, sizeof(facts)));
 }
 
 static void
@@ -86,7 +86,7 @@ the_largest_cluster_fits(void)
 		facts.cluster.nodes[i].naddresses = CONFIG_ADDRESSES_MAX;
 		memset(facts.cluster.nodes[i].name, 'n', CONFIG_NAME_MAX - 1);
 	}
-	CHECK(access_facts_put(buf, sizeof(buf), &facts) > 0);
+	CHECK_GT(access_facts_put(buf, sizeof(buf), &facts), 0);
 }
 
 static void
@@ -114,15 +114,15 @@ a_damaged_file_is_set_aside(void)
 	n = access_facts_put(buf, sizeof(buf), &facts);
 	CHECK(store_write(directory, ACCESS_FACTS_FILE, buf, n, &why));
 	access_facts_load(directory, &found);
-	CHECK(memcmp(&facts, &found, sizeof(facts)) == 0);
+	CHECK(IS_MEM(&facts, &found, sizeof(facts)));
 	CHECK(store_write(directory, ACCESS_FACTS_FILE, buf, n - 1, &why));
 	access_facts_load(directory, &found);
-	CHECK(found.n == 0);
+	CHECK_EQ(found.n, 0);
 	snprintf(path, sizeof(path), "%s/local-access.broken", directory);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	snprintf(path, sizeof(path), "%s/local-access.new", directory);
-	CHECK(unlink(path) == 0);
-	CHECK(rmdir(directory) == 0);
+	CHECK_EQ(unlink(path), 0);
+	CHECK_EQ(rmdir(directory), 0);
 }
 
 /* Release 0.5.0 stored it as a node. */
@@ -139,12 +139,12 @@ the_other_region_of_an_older_file_is_kept(void)
 		    .addresses = { { AF_INET, { 10, 9, 0, 1 } } } };
 	CHECK(access_facts_get(
 	    buf, access_facts_put(buf, sizeof(buf), &facts), &found));
-	CHECK(
-	    found.cluster.nnodes == 2 && regions->mark == 0 && regions->n == 2);
-	CHECK(regions->addresses[0].bytes[1] == 0 &&
-	      regions->addresses[1].bytes[1] == 9);
+	CHECK(IS_EQ(found.cluster.nnodes, 2) && IS_EQ(regions->mark, 0) &&
+	      IS_EQ(regions->n, 2));
+	CHECK(IS_EQ(regions->addresses[0].bytes[1], 0) &&
+	      IS_EQ(regions->addresses[1].bytes[1], 9));
 }
 
-CHECK_MAIN(the_other_region_of_an_older_file_is_kept,
+CHECK_CASES(the_other_region_of_an_older_file_is_kept,
     what_was_written_is_read_again, the_largest_cluster_fits,
     a_damaged_or_cut_file_is_refused, a_damaged_file_is_set_aside)

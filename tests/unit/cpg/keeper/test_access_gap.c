@@ -61,12 +61,12 @@ a_removed_node_opens_nothing_but_another_network_is_admitted(void)
 	struct access_needs needs;
 
 	access_gap_needs(&routes, &cluster, &needs);
-	CHECK(needs.own.family == 0 && needs.npeers == 0);
+	CHECK(IS_EQ(needs.own.family, 0) && IS_EQ(needs.npeers, 0));
 	strcpy(routes.hosts, "10.1.0.1 10.1.0.2 db3");
 	access_gap_needs(&routes, &cluster, &needs);
-	CHECK(needs.own.family == AF_INET && needs.own.bytes[3] == 1);
-	CHECK(needs.npeers == 1 && needs.peers[0].bytes[3] == 2);
+	CHECK(IS_EQ(needs.own.family, AF_INET) && IS_EQ(needs.own.bytes[3], 1));
+	CHECK(IS_EQ(needs.npeers, 1) && IS_EQ(needs.peers[0].bytes[3], 2));
 }
 
-CHECK_MAIN(a_removed_node_opens_nothing_but_another_network_is_admitted,
+CHECK_CASES(a_removed_node_opens_nothing_but_another_network_is_admitted,
     the_nodes_of_corosync_are_closed, what_the_rules_do_not_reach_is_named)

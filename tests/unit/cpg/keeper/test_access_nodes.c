@@ -110,13 +110,13 @@ static void
 a_proof_outlives_a_keeper_but_not_a_change_of_regions(void)
 {
 	begin();
-	CHECK(proof() == ACCESS_PROOF_FULL);
+	CHECK_EQ(proof(), ACCESS_PROOF_FULL);
 	third->report.access.rules = 0;
-	CHECK(proof() == ACCESS_PROOF_FULL);
+	CHECK_EQ(proof(), ACCESS_PROOF_FULL);
 	third->is_member = false;
-	CHECK(proof() == ACCESS_PROOF_FULL);
+	CHECK_EQ(proof(), ACCESS_PROOF_FULL);
 	access_nodes_forget_proofs(&database.nodes);
-	CHECK(proof() == ACCESS_PROOF_UNKNOWN);
+	CHECK_EQ(proof(), ACCESS_PROOF_UNKNOWN);
 }
 
 static void
@@ -124,17 +124,17 @@ the_weakest_node_counts(void)
 {
 	begin();
 	third->report.access.regions = 0;
-	CHECK(proof() == ACCESS_PROOF_UNKNOWN);
+	CHECK_EQ(proof(), ACCESS_PROOF_UNKNOWN);
 	standby->report.access.rules = 1 + LOCAL_ACCESS_VIP;
-	CHECK(proof() == ACCESS_PROOF_WEAK);
+	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 	begin();
 	third->report.access = (struct access_state){ .trouble = "no nft" };
-	CHECK(proof() == ACCESS_PROOF_WEAK);
+	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 	third->report = (struct report){ .version = "0.4.8" };
-	CHECK(proof() == ACCESS_PROOF_WEAK);
+	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 }
 
-CHECK_MAIN(a_node_that_needs_no_replication_must_report_rules,
+CHECK_CASES(a_node_that_needs_no_replication_must_report_rules,
     a_node_that_may_replicate_is_not_refused,
     a_node_whose_filter_fails_is_refused_while_it_has_no_database,
     a_proof_outlives_a_keeper_but_not_a_change_of_regions,

@@ -26,20 +26,20 @@ static void
 a_listener_of_another_user_removes_no_rules(void)
 {
 	begin(15400, 25400);
-	CHECK(judge(0, false) == ACCESS_CLAIM_OWN);
-	CHECK(judge(0, true) == ACCESS_CLAIM_OWN);
+	CHECK_EQ(judge(0, false), ACCESS_CLAIM_OWN);
+	CHECK_EQ(judge(0, true), ACCESS_CLAIM_OWN);
 	/* It was there first. */
-	CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
-	CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
-	CHECK(judge(1, false) == ACCESS_CLAIM_OWN);
+	CHECK_EQ(judge(1, true), ACCESS_CLAIM_SHARED);
+	CHECK_EQ(judge(1, true), ACCESS_CLAIM_SHARED);
+	CHECK_EQ(judge(1, false), ACCESS_CLAIM_OWN);
 }
 
 static void
 a_privileged_port_stays_open(void)
 {
 	begin(443, 65535);
-	CHECK(judge(0, false) == ACCESS_CLAIM_NONE);
-	CHECK(judge(1, false) == ACCESS_CLAIM_NONE);
+	CHECK_EQ(judge(0, false), ACCESS_CLAIM_NONE);
+	CHECK_EQ(judge(1, false), ACCESS_CLAIM_NONE);
 }
 
 static void
@@ -47,18 +47,18 @@ a_database_keeps_its_port_when_another_one_names_it(void)
 {
 	for (unsigned port = 15398; port <= 15402; port++) {
 		begin(port, 15400);
-		CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
-		CHECK((judge(0, false) == ACCESS_CLAIM_NONE) ==
-		      (port > 15398 && port < 15402));
-		CHECK(judge(1, true) == ACCESS_CLAIM_SHARED);
+		CHECK_EQ(judge(1, true), ACCESS_CLAIM_SHARED);
+		CHECK_EQ(judge(0, false) == ACCESS_CLAIM_NONE,
+		    port > 15398 && port < 15402);
+		CHECK_EQ(judge(1, true), ACCESS_CLAIM_SHARED);
 	}
 	/* What one user can reach, he may name twice. */
 	begin(15400, 15400);
 	facts.databases[1].owner = 1001;
-	CHECK(judge(0, false) == ACCESS_CLAIM_OWN);
-	CHECK(judge(1, false) == ACCESS_CLAIM_OWN);
+	CHECK_EQ(judge(0, false), ACCESS_CLAIM_OWN);
+	CHECK_EQ(judge(1, false), ACCESS_CLAIM_OWN);
 }
 
-CHECK_MAIN(a_listener_of_another_user_removes_no_rules,
+CHECK_CASES(a_listener_of_another_user_removes_no_rules,
     a_privileged_port_stays_open,
     a_database_keeps_its_port_when_another_one_names_it)

@@ -50,51 +50,50 @@ static void
 other_users_do_not_connect_to_the_nodes(void)
 {
 	begin(LOCAL_ACCESS_OWNER);
-	CHECK(
-	    strcmp(from("add"),
-		"add table inet gaussha_access\n"
-		"delete table inet gaussha_access\n"
-		"table inet gaussha_access {\n"
-		"set own_ip {\ntype ipv4_addr\n"
-		"elements = { 10.0.0.1 }\n}\n"
-		"set others_ip {\ntype ipv4_addr\n"
-		"elements = { 10.0.0.2, 10.1.0.2 }\n}\n"
-		"set own_ip6 {\ntype ipv6_addr\n}\n"
-		"set others_ip6 {\ntype ipv6_addr\n"
-		"elements = { fd00::3 }\n}\n"
-		"chain users_0 {\n"
-		"meta skuid { 0, 1001 } return\n"
-		"meta skuid != 0 reject with tcp reset\n" SYN
-		"reject with tcp reset\n"
-		"tcp flags & psh == psh reject with tcp reset\n"
-		"}\n"
-		"chain output {\n"
-		"type filter hook output priority 0\n"
-		"tcp sport 15400-15401 meta skuid != { 0, 1001 } drop\n"
-		"oifname \"lo\" tcp dport 15400-15401 jump users_0\n"
-		"ip daddr @others_ip tcp dport 15400-15401 jump users_0\n"
-		"ip6 daddr @others_ip6 tcp dport 15400-15401 jump users_0\n"
-		"}\n"
-		"chain forward {\n"
-		"type filter hook forward priority 0\n"
-		"ip daddr @others_ip tcp dport 15400-15401 " ANY
-		"reject with tcp reset\n"
-		"ip6 daddr @others_ip6 tcp dport 15400-15401 " ANY
-		"reject with tcp reset\n"
-		"}\n"
-		"chain input {\n"
-		"type filter hook input priority 0\n"
-		"ip saddr @others_ip ip daddr != @own_ip "
-		"tcp dport 15400-15401 " ANY "reject with tcp reset\n"
-		"ip6 saddr @others_ip6 ip6 daddr != @own_ip6 "
-		"tcp dport 15400-15401 " ANY "reject with tcp reset\n"
-		"iifname != \"lo\" ip saddr != @others_ip ip saddr != @own_ip "
-		"tcp dport 15401 " SYN "reject with tcp reset\n"
-		"iifname != \"lo\" ip6 saddr != @others_ip6 "
-		"ip6 saddr != @own_ip6 tcp dport 15401 " SYN
-		"reject with tcp reset\n"
-		"}\n"
-		"}\n") == 0);
+	CHECK_STR(from("add"),
+	    "add table inet gaussha_access\n"
+	    "delete table inet gaussha_access\n"
+	    "table inet gaussha_access {\n"
+	    "set own_ip {\ntype ipv4_addr\n"
+	    "elements = { 10.0.0.1 }\n}\n"
+	    "set others_ip {\ntype ipv4_addr\n"
+	    "elements = { 10.0.0.2, 10.1.0.2 }\n}\n"
+	    "set own_ip6 {\ntype ipv6_addr\n}\n"
+	    "set others_ip6 {\ntype ipv6_addr\n"
+	    "elements = { fd00::3 }\n}\n"
+	    "chain users_0 {\n"
+	    "meta skuid { 0, 1001 } return\n"
+	    "meta skuid != 0 reject with tcp reset\n" SYN
+	    "reject with tcp reset\n"
+	    "tcp flags & psh == psh reject with tcp reset\n"
+	    "}\n"
+	    "chain output {\n"
+	    "type filter hook output priority 0\n"
+	    "tcp sport 15400-15401 meta skuid != { 0, 1001 } drop\n"
+	    "oifname \"lo\" tcp dport 15400-15401 jump users_0\n"
+	    "ip daddr @others_ip tcp dport 15400-15401 jump users_0\n"
+	    "ip6 daddr @others_ip6 tcp dport 15400-15401 jump users_0\n"
+	    "}\n"
+	    "chain forward {\n"
+	    "type filter hook forward priority 0\n"
+	    "ip daddr @others_ip tcp dport 15400-15401 " ANY
+	    "reject with tcp reset\n"
+	    "ip6 daddr @others_ip6 tcp dport 15400-15401 " ANY
+	    "reject with tcp reset\n"
+	    "}\n"
+	    "chain input {\n"
+	    "type filter hook input priority 0\n"
+	    "ip saddr @others_ip ip daddr != @own_ip "
+	    "tcp dport 15400-15401 " ANY "reject with tcp reset\n"
+	    "ip6 saddr @others_ip6 ip6 daddr != @own_ip6 "
+	    "tcp dport 15400-15401 " ANY "reject with tcp reset\n"
+	    "iifname != \"lo\" ip saddr != @others_ip ip saddr != @own_ip "
+	    "tcp dport 15401 " SYN "reject with tcp reset\n"
+	    "iifname != \"lo\" ip6 saddr != @others_ip6 "
+	    "ip6 saddr != @own_ip6 tcp dport 15401 " SYN
+	    "reject with tcp reset\n"
+	    "}\n"
+	    "}\n");
 }
 
 static void
@@ -287,7 +286,7 @@ a_recovery_has_rules_without_a_database(void)
 	    NULL);
 }
 
-CHECK_MAIN(the_other_region_is_admitted_only_at_the_addresses_of_regions,
+CHECK_CASES(the_other_region_is_admitted_only_at_the_addresses_of_regions,
     a_refused_node_is_refused_at_all_its_addresses,
     a_recovery_has_rules_without_a_database,
     the_owner_answers_no_stranger_at_a_port_that_stays_open,

@@ -41,11 +41,11 @@ a_flushed_table_is_noticed(void)
 {
 	nbytes = 0;
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "firewalld");
-	CHECK(access_watch_parse(bytes, nbytes) == ACCESS_CHANGE_NONE);
+	CHECK_EQ(access_watch_parse(bytes, nbytes), ACCESS_CHANGE_NONE);
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "gaussha_access");
 	add(NFT_MSG_NEWTABLE, NFPROTO_INET, "firewalld");
 	add(NFT_MSG_NEWGEN, NFPROTO_INET, "");
-	CHECK(access_watch_parse(bytes, nbytes) == ACCESS_CHANGE_DELETED);
+	CHECK_EQ(access_watch_parse(bytes, nbytes), ACCESS_CHANGE_DELETED);
 }
 
 static void
@@ -53,7 +53,7 @@ a_deleted_rule_is_noticed(void)
 {
 	nbytes = 0;
 	add(NFT_MSG_DELRULE, NFPROTO_INET, "gaussha_access");
-	CHECK(access_watch_parse(bytes, nbytes) == ACCESS_CHANGE_DELETED);
+	CHECK_EQ(access_watch_parse(bytes, nbytes), ACCESS_CHANGE_DELETED);
 }
 
 static void
@@ -64,7 +64,7 @@ a_replaced_table_is_there(void)
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "gaussha_access");
 	add(NFT_MSG_NEWTABLE, NFPROTO_INET, "gaussha_access");
 	add(NFT_MSG_NEWRULE, NFPROTO_INET, "gaussha_access");
-	CHECK(access_watch_parse(bytes, nbytes) == ACCESS_CHANGE_CREATED);
+	CHECK_EQ(access_watch_parse(bytes, nbytes), ACCESS_CHANGE_CREATED);
 }
 
 static void
@@ -74,7 +74,7 @@ other_tables_do_not_matter(void)
 	add(NFT_MSG_DELTABLE, NFPROTO_IPV4, "gaussha_access");
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "gaussha_access2");
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "gaussha_ring");
-	CHECK(access_watch_parse(bytes, nbytes) == ACCESS_CHANGE_NONE);
+	CHECK_EQ(access_watch_parse(bytes, nbytes), ACCESS_CHANGE_NONE);
 }
 
 static void
@@ -83,9 +83,9 @@ a_cut_message_is_ignored(void)
 	nbytes = 0;
 	add(NFT_MSG_DELTABLE, NFPROTO_INET, "gaussha_access");
 	for (size_t cut = 0; cut < 35; cut++)
-		CHECK(access_watch_parse(bytes, cut) == ACCESS_CHANGE_NONE);
+		CHECK_EQ(access_watch_parse(bytes, cut), ACCESS_CHANGE_NONE);
 }
 
-CHECK_MAIN(a_flushed_table_is_noticed, a_deleted_rule_is_noticed,
+CHECK_CASES(a_flushed_table_is_noticed, a_deleted_rule_is_noticed,
     a_replaced_table_is_there, other_tables_do_not_matter,
     a_cut_message_is_ignored)

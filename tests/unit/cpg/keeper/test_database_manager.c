@@ -44,7 +44,7 @@ static struct moment now;
 static bool
 send_packet(const void *bytes, size_t nbytes)
 {
-	CHECK(last < QUEUE && nbytes <= PACKET);
+	CHECK(IS_LT(last, QUEUE) && IS_LE(nbytes, PACKET));
 	if (last >= QUEUE || nbytes > PACKET)
 		return false;
 	queue[last].sender = acting + 1;
@@ -138,8 +138,8 @@ deliver(unsigned members)
 {
 	struct wire_packet packet;
 
-	CHECK(wire_open(queue[first].bytes, queue[first].n, &packet) ==
-	      WIRE_GOOD);
+	CHECK_EQ(
+	    wire_open(queue[first].bytes, queue[first].n, &packet), WIRE_GOOD);
 	for (acting = 0; acting < KEEPERS; acting++)
 		if (members >> acting & 1)
 			CHECK(database_manager_on_packet(keepers[acting],
@@ -257,9 +257,9 @@ three_keepers_have_a_view(void)
 	begin();
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		CHECK(view_is_active(&keepers[i]->view));
-		CHECK(view_record(&keepers[i]->view)->nmembers == 3);
+		CHECK_EQ(view_record(&keepers[i]->view)->nmembers, 3);
 	}
-	CHECK(nleft == 0);
+	CHECK_EQ(nleft, 0);
 }
 
 static void
@@ -268,7 +268,7 @@ two_of_three_go_on_and_one_does_not(void)
 	begin();
 	regroup(3, 2);
 	CHECK(view_is_active(&keepers[0]->view));
-	CHECK(view_record(&keepers[0]->view)->nmembers == 2);
+	CHECK_EQ(view_record(&keepers[0]->view)->nmembers, 2);
 	begin();
 	regroup(1, 2);
 	CHECK(!view_is_active(&keepers[0]->view));
@@ -285,8 +285,8 @@ everybody_has_the_same_reports(void)
 			    peers_find(&keepers[i]->peers, node, now);
 
 			CHECK(report != NULL);
-			CHECK(
-			    report != NULL && report->lsn.bytes == 999 + node);
+			CHECK(report != NULL &&
+			      IS_EQ(report->lsn.bytes, 999 + node));
 		}
 }
 
@@ -298,11 +298,11 @@ without_a_view_a_grant_waits_and_then_is_refused(void)
 	regroup(1, 2);
 	acting = 0;
 	promotion_run_ask(keepers[0], "test", 5000, now);
-	CHECK(state_of(0).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(0).kind, ANSWER_WAITING);
 	now = moment_after(now, 5000);
 	promotion_run_review(keepers[0], now);
-	CHECK(state_of(0).kind == ANSWER_REFUSED);
-	CHECK(strstr(state_of(0).why.text, "no majority") != NULL);
+	CHECK_EQ(state_of(0).kind, ANSWER_REFUSED);
+	CHECK_HAS(state_of(0).why.text, "no majority");
 }
 
 /* Without a database worker nobody can refuse, and that must not be taken for
@@ -315,13 +315,13 @@ who_does_not_refuse_is_not_promoted(void)
 	acting = 2;
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
-	CHECK(state_of(2).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	for (int i = 0; i < 5; i++)
 		tick_all(250);
-	CHECK(state_of(2).kind == ANSWER_REFUSED);
-	CHECK(strstr(state_of(2).why.text, "n3 may not be promoted") != NULL);
-	CHECK(keepers[2]->promotion_run->step == PROMOTION_IDLE);
-	CHECK(view_record(&keepers[0]->view)->term == 0);
+	CHECK_EQ(state_of(2).kind, ANSWER_REFUSED);
+	CHECK_HAS(state_of(2).why.text, "n3 may not be promoted");
+	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(view_record(&keepers[0]->view)->term, 0);
 }
 
 static void
@@ -345,14 +345,14 @@ the_latest_of_all_who_refuse_is_granted_the_first_term(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	pretend_refusals();
-	CHECK(state_of(2).kind == ANSWER_GRANTED);
-	CHECK(state_of(2).term == 2);
+	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
+	CHECK_EQ(state_of(2).term, 2);
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		const struct record *record = view_record(&keepers[i]->view);
 
-		CHECK(record->term == 2 && record->primary.node == 3);
-		CHECK(record->nrules == 1);
-		CHECK(record->rules[0].groups[0].nmembers == 2);
+		CHECK(IS_EQ(record->term, 2) && IS_EQ(record->primary.node, 3));
+		CHECK_EQ(record->nrules, 1);
+		CHECK_EQ(record->rules[0].groups[0].nmembers, 2);
 	}
 }
 
@@ -378,10 +378,10 @@ a_promotion_waits_for_a_pending_update_of_the_record(void)
 	settle(7);
 	keepers[2]->view.updating = true;
 	pretend_refusals();
-	CHECK(state_of(2).kind != ANSWER_REFUSED);
+	CHECK_NE(state_of(2).kind, ANSWER_REFUSED);
 	keepers[2]->view.updating = false;
 	tick_all(10);
-	CHECK(state_of(2).kind == ANSWER_GRANTED);
+	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
 }
 
 /* The old primary's keeper cannot say which data it has: it will come back. */
@@ -402,10 +402,10 @@ a_database_that_has_just_ended_counts_as_the_data_it_was(void)
 	for (unsigned i = 0; i < facts.nstandbys; i++)
 		if (facts.standbys[i].data.node == 3) {
 			nfound++;
-			CHECK(facts.standbys[i].data.incarnation.id == 102);
+			CHECK_EQ(facts.standbys[i].data.incarnation.id, 102);
 			CHECK(!facts.standbys[i].streaming);
 		}
-	CHECK(nfound == 1);
+	CHECK_EQ(nfound, 1);
 }
 
 static void
@@ -415,10 +415,10 @@ clients_wait_from_the_loss_of_the_primary_on(void)
 
 	begin();
 	all_see_standbys();
-	CHECK(promotion_cause_since(database, now).ms == now.ms);
+	CHECK_EQ(promotion_cause_since(database, now).ms, now.ms);
 	database->had_primary_at = moment_after(now, -3000);
 	promotion_run_ask(database, "test", 60000, now);
-	CHECK(database->promotion_run->lost_at.ms == now.ms - 3000);
+	CHECK_EQ(database->promotion_run->lost_at.ms, now.ms - 3000);
 }
 
 /* The primary that ended gave both the last of its log, one after the other. */
@@ -487,13 +487,13 @@ no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet(void)
 	keepers[2]->observer.seen.state.lsn.bytes = 5100;
 	tick_all(600);
 	score_facts_gather(keepers[1], now, &facts);
-	CHECK(facts.has_primary && facts.world.ncandidates == 2);
-	CHECK(standbys[0].position.lsn.bytes == 5000);
-	CHECK(standbys[1].position.lsn.bytes == 5000);
+	CHECK(facts.has_primary && IS_EQ(facts.world.ncandidates, 2));
+	CHECK_EQ(standbys[0].position.lsn.bytes, 5000);
+	CHECK_EQ(standbys[1].position.lsn.bytes, 5000);
 	keepers[2]->observer.seen.state.lsn.bytes = 4900;
 	tick_all(600);
 	score_facts_gather(keepers[1], now, &facts);
-	CHECK(standbys[1].position.lsn.bytes == 4900);
+	CHECK_EQ(standbys[1].position.lsn.bytes, 4900);
 }
 
 static void
@@ -503,15 +503,15 @@ a_primary_from_before_is_granted_the_first_term_in_its_place(void)
 	a_primary_from_before_serves();
 	tick_all(1000);
 	tick_all(250);
-	CHECK(keepers[0]->promotion_run->step == PROMOTION_REFUSING);
+	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_REFUSING);
 	pretend_refusals();
 	/* The standbys have got what it wrote since it was looked at. */
-	CHECK(state_of(0).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(0).kind, ANSWER_WAITING);
 	keepers[0]->observer.nseen += 2;
 	tick_all(20);
-	CHECK(state_of(0).kind == ANSWER_GRANTED);
-	CHECK(view_record(&keepers[1]->view)->primary.node == 1);
-	CHECK(view_record(&keepers[1]->view)->term == 2);
+	CHECK_EQ(state_of(0).kind, ANSWER_GRANTED);
+	CHECK_EQ(view_record(&keepers[1]->view)->primary.node, 1);
+	CHECK_EQ(view_record(&keepers[1]->view)->term, 2);
 }
 
 static void
@@ -522,16 +522,16 @@ a_primary_from_before_is_not_granted_what_another_may_have(void)
 	keepers[2]->observer.seen.state.role = ROLE_PRIMARY;
 	tick_all(1000);
 	tick_all(250);
-	CHECK(keepers[0]->promotion_run->step == PROMOTION_IDLE);
+	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_IDLE);
 	keepers[2]->observer.seen.state.role = ROLE_STANDBY;
 	keepers[2]->observer.seen.run = 0;
 	tick_all(1000);
 	tick_all(250);
-	CHECK(keepers[0]->promotion_run->step == PROMOTION_IDLE);
+	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_IDLE);
 	keepers[2]->observer.seen.run = 1;
 	tick_all(1000);
 	tick_all(250);
-	CHECK(keepers[0]->promotion_run->step == PROMOTION_REFUSING);
+	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_REFUSING);
 }
 
 static void
@@ -544,14 +544,14 @@ a_node_whose_watchdog_does_not_work_waits_until_it_does(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	/* Nobody is asked to refuse in vain. */
-	CHECK(keepers[0]->upstream->ncalls == 0);
-	CHECK(state_of(2).kind == ANSWER_WAITING);
-	CHECK(strcmp(state_of(2).why.text, "there is no watchdog") == 0);
+	CHECK_EQ(keepers[0]->upstream->ncalls, 0);
+	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
+	CHECK_STR(state_of(2).why.text, "there is no watchdog");
 	guarded = WATCHDOG_ARMED;
 	tick_all(250);
-	CHECK(keepers[0]->upstream->ncalls > 0);
+	CHECK_GT(keepers[0]->upstream->ncalls, 0);
 	pretend_refusals();
-	CHECK(state_of(2).kind == ANSWER_GRANTED);
+	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
 	guarded = WATCHDOG_SOFT;
 }
 
@@ -570,7 +570,7 @@ a_grant_waits_for_a_watchdog_that_failed_meanwhile(void)
 		keepers[i]->upstream->nheeded = keepers[i]->upstream->ncalls;
 	}
 	tick_all(250);
-	CHECK(state_of(2).kind != ANSWER_GRANTED);
+	CHECK_NE(state_of(2).kind, ANSWER_GRANTED);
 	guarded = WATCHDOG_SOFT;
 }
 
@@ -586,17 +586,17 @@ a_primary_whose_names_are_still_to_come_waits_while_nobody_can_say_more(void)
 	acting = 2;
 	promotion_run_review(keepers[2], now);
 	promotion_run_review(keepers[2], now);
-	CHECK(keepers[2]->promotion_run->step == PROMOTION_IDLE);
-	CHECK(state_of(2).kind == ANSWER_WAITING);
+	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	/* A look that the database did not answer says nothing against it. */
 	state->role = ROLE_UNKNOWN;
-	CHECK(state_of(2).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	state->role = ROLE_STANDBY;
-	CHECK(state_of(2).kind == ANSWER_REFUSED);
+	CHECK_EQ(state_of(2).kind, ANSWER_REFUSED);
 	state->role = ROLE_PRIMARY;
 	regroup(4, 2);
 	CHECK(view_record(&keepers[2]->view) == NULL);
-	CHECK(state_of(2).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 }
 
 /* It followed another meanwhile, and nobody has looked since. */
@@ -618,7 +618,7 @@ a_refusal_that_fails_is_not_answered_by_an_earlier_one(void)
 	upstream_on_answer(keepers[1], &failed, now);
 	settle(7);
 	report = peers_find(&keepers[2]->peers, 2, now);
-	CHECK(report != NULL && report->heeded.ncalls == 1);
+	CHECK(report != NULL && IS_EQ(report->heeded.ncalls, 1));
 	CHECK(report != NULL && !report->refusing);
 }
 
@@ -629,9 +629,9 @@ is_asked_to_refuse(int fd)
 {
 	struct db_worker_request request;
 
-	return recv(fd, &request, sizeof(request), MSG_DONTWAIT) ==
-		   (ssize_t)sizeof(request) &&
-	       request.operation == DB_WORKER_REFUSE;
+	return IS_EQ(recv(fd, &request, sizeof(request), MSG_DONTWAIT),
+		   (ssize_t)sizeof(request)) &&
+	       IS_EQ(request.operation, DB_WORKER_REFUSE);
 }
 
 /* What a keeper sends to its database worker arrives here. */
@@ -644,7 +644,7 @@ watch_worker(unsigned i)
 		close(ends[0]);
 		close(ends[1]);
 	}
-	CHECK(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends) == 0);
+	CHECK_EQ(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
 	keepers[i]->observer.has_worker = true;
 	keepers[i]->observer.worker.socket_fd = ends[0];
 	return ends[1];
@@ -722,7 +722,7 @@ a_survivor_without_a_stream_refuses_before_it_has_a_view(void)
 		keepers[0]->observer.looked_at = now;
 		upstream_review(keepers[0], now);
 		CHECK(!view_is_active(&keepers[0]->view));
-		CHECK(is_asked_to_refuse(worker) == !receives);
+		CHECK_EQ(is_asked_to_refuse(worker), !receives);
 	}
 	keepers[0]->observer.has_worker = false;
 }
@@ -745,10 +745,10 @@ a_standby_that_cannot_refuse_yet_is_waited_for(void)
 		keepers[i]->upstream->nheeded = keepers[i]->upstream->ncalls;
 	for (int i = 0; i < 8; i++)
 		tick_all(250);
-	CHECK(state_of(1).kind == ANSWER_WAITING);
+	CHECK_EQ(state_of(1).kind, ANSWER_WAITING);
 	keepers[0]->observer.seen.is_refusing = true;
 	tick_all(20);
-	CHECK(state_of(1).kind == ANSWER_GRANTED);
+	CHECK_EQ(state_of(1).kind, ANSWER_GRANTED);
 }
 
 static bool
@@ -773,7 +773,7 @@ a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 	regroup(7, 3);
 	see_standby(2, 1002);
 	settle(7);
-	CHECK(keepers[2]->promotion_run->step == PROMOTION_IDLE);
+	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
 	CHECK(has_grant(2) && !has_grant(1));
 	acting = 2;
 	promotion_run_give_up(keepers[2], now);
@@ -808,11 +808,11 @@ a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait(
 	acting = 2;
 	syncrep_review(keepers[2], now);
 	cluster_info_complaint(keepers[2], now, &why);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(why.text[0], '\0');
 	now = moment_after(now, 5000);
 	syncrep_review(keepers[2], now);
 	cluster_info_complaint(keepers[2], now, &why);
-	CHECK(strstr(why.text, "commits wait") != NULL);
+	CHECK_HAS(why.text, "commits wait");
 }
 
 /* The first two are known by these names, and stream to the third. */
@@ -865,20 +865,20 @@ a_commit_that_was_not_seen_to_wait_is_probed_again(void)
 	the_others_stream();
 	keepers[2]->observer.seen.sync_settings.gaps = 1;
 	look(now);
-	CHECK(syncrep->step == RULE_CHANGE_NAMING);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_NAMING);
 	CHECK(decide_sync_names_had_empty_rule(view_record(&keepers[2]->view)));
 	keepers[2]->observer.seen.sync_settings.gaps = 0;
 	look(moment_after(now, 500));
 	syncrep_on_answer(keepers[2], &named, now);
-	CHECK(syncrep->step == RULE_CHANGE_ENFORCING);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
 	look(moment_after(now, 500));
-	CHECK(syncrep->step == RULE_CHANGE_ENFORCING);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
 	look(moment_after(now, 10000));
-	CHECK(syncrep->step == RULE_CHANGE_NAMING);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_NAMING);
 	named.probe_waited = true;
 	syncrep_on_answer(keepers[2], &named, now);
 	look(moment_after(now, 500));
-	CHECK(syncrep->step == RULE_CHANGE_WAITING);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_WAITING);
 }
 
 static void
@@ -899,11 +899,11 @@ fail_probe(int worker, enum db_worker_outcome outcome)
 		.outcome = outcome,
 		.mark = { 1200 } };
 
-	CHECK(recv(worker, &request, sizeof(request), MSG_DONTWAIT) ==
-	      (ssize_t)sizeof(request));
-	CHECK(request.operation == DB_WORKER_NAME && request.from_nothing);
-	CHECK(
-	    moment_left_ms(request.deadline, now) == request.probe_ms * 5 / 2);
+	CHECK_EQ(recv(worker, &request, sizeof(request), MSG_DONTWAIT),
+	    (ssize_t)sizeof(request));
+	CHECK(IS_EQ(request.operation, DB_WORKER_NAME) && request.from_nothing);
+	CHECK_EQ(
+	    moment_left_ms(request.deadline, now), request.probe_ms * 5 / 2);
 	look_for(request.probe_ms);
 	memset(own->pending, 0, sizeof(own->pending));
 	syncrep_on_answer(keepers[2], &answer, now);
@@ -931,23 +931,23 @@ a_slow_host_gets_more_time_for_each_test_commit(void)
 	keepers[2]->observer.seen.sync_settings.gaps = 0;
 	worker = watch_worker(2);
 	look(moment_after(now, 500));
-	CHECK(fail_probe(worker, DB_WORKER_FAILED).probe_ms == 2000);
+	CHECK_EQ(fail_probe(worker, DB_WORKER_FAILED).probe_ms, 2000);
 	look(now);
-	CHECK(fail_probe(worker, DB_WORKER_UNANSWERED).probe_ms == 4000);
+	CHECK_EQ(fail_probe(worker, DB_WORKER_UNANSWERED).probe_ms, 4000);
 	look(now);
-	CHECK(fail_probe(worker, DB_WORKER_DONE).probe_ms == 8000);
+	CHECK_EQ(fail_probe(worker, DB_WORKER_DONE).probe_ms, 8000);
 	for (unsigned i = 0; i < 40; i++) {
 		/* Clients can write between two attempts. */
 		look_for(9500);
-		CHECK(syncrep->step == RULE_CHANGE_ENFORCING);
+		CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
 		look_for(500);
-		CHECK(fail_probe(worker, DB_WORKER_DONE).probe_ms == 16000);
+		CHECK_EQ(fail_probe(worker, DB_WORKER_DONE).probe_ms, 16000);
 	}
 	look_for(10000);
 	syncrep_on_answer(keepers[2], &waited, now);
 	look(moment_after(now, 500));
-	CHECK(syncrep->step == RULE_CHANGE_WAITING);
-	CHECK(syncrep->nprobes_failed == 0);
+	CHECK_EQ(syncrep->step, RULE_CHANGE_WAITING);
+	CHECK_EQ(syncrep->nprobes_failed, 0);
 }
 
 /* The server has but the name to tell its standbys by. */
@@ -978,12 +978,13 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 	CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
 	look(moment_after(now, 4));
 	CHECK(duplicate_name_of(keepers[2], 1, now) == NULL);
-	CHECK(strcmp(duplicate_name_of(keepers[2], 2, now), "192.0.2.9") == 0);
+	CHECK_STR(duplicate_name_of(keepers[2], 2, now), "192.0.2.9");
 	cluster_info_complaint(keepers[2], now, &why);
-	CHECK(strstr(why.text, "192.0.2.9 streams as \"dn1\"") != NULL);
+	CHECK_HAS(why.text, "192.0.2.9 streams as \"dn1\"");
 	syncrep_facts_of_force(keepers[2], now, &facts);
-	CHECK(facts.nsenders == 2 && facts.senders[0].incarnation.id == 100);
-	CHECK(facts.senders[1].incarnation.id == 0);
+	CHECK(IS_EQ(facts.nsenders, 2) &&
+	      IS_EQ(facts.senders[0].incarnation.id, 100));
+	CHECK_EQ(facts.senders[1].incarnation.id, 0);
 
 	keepers[1]->observer.seen.state.receiving = true;
 	look(moment_after(now, 100));
@@ -1024,9 +1025,9 @@ who_has_less_is_refused_with_the_name_of_who_has_more(void)
 	promotion_run_ask(keepers[0], "test", 60000, now);
 	settle(7);
 	pretend_refusals();
-	CHECK(state_of(0).kind == ANSWER_REFUSED);
-	CHECK(strstr(state_of(0).why.text, "n2 has newer data") != NULL ||
-	      strstr(state_of(0).why.text, "n3 has newer data") != NULL);
+	CHECK_EQ(state_of(0).kind, ANSWER_REFUSED);
+	CHECK(HAS_STR(state_of(0).why.text, "n2 has newer data") ||
+	      HAS_STR(state_of(0).why.text, "n3 has newer data"));
 }
 
 static void
@@ -1042,11 +1043,11 @@ of_two_who_ask_at_once_the_first_goes_on(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	pretend_refusals();
-	CHECK(state_of(1).kind == ANSWER_GRANTED);
-	CHECK(state_of(2).kind == ANSWER_REFUSED);
-	CHECK(strstr(state_of(2).why.text,
-		  "n2 requested its promotion first") != NULL ||
-	      strstr(state_of(2).why.text, "another node is to be") != NULL);
+	CHECK_EQ(state_of(1).kind, ANSWER_GRANTED);
+	CHECK_EQ(state_of(2).kind, ANSWER_REFUSED);
+	CHECK(
+	    HAS_STR(state_of(2).why.text, "n2 requested its promotion first") ||
+	    HAS_STR(state_of(2).why.text, "another node is to be"));
 }
 
 static void
@@ -1060,16 +1061,17 @@ a_later_candidate_takes_the_grant_of_one_who_hangs(void)
 	promotion_run_ask(keepers[1], "test", 60000, now);
 	settle(7);
 	pretend_refusals();
-	CHECK(state_of(1).kind == ANSWER_GRANTED);
+	CHECK_EQ(state_of(1).kind, ANSWER_GRANTED);
 	acting = 2;
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
-	CHECK(state_of(1).kind == ANSWER_WITHDRAWN);
+	CHECK_EQ(state_of(1).kind, ANSWER_WITHDRAWN);
 	pretend_refusals();
-	CHECK(state_of(2).kind == ANSWER_GRANTED && state_of(2).term == 3);
+	CHECK(IS_EQ(state_of(2).kind, ANSWER_GRANTED) &&
+	      IS_EQ(state_of(2).term, 3));
 	acting = 1;
 	promotion_run_give_up(keepers[1], now);
-	CHECK(state_of(1).kind == ANSWER_REFUSED);
+	CHECK_EQ(state_of(1).kind, ANSWER_REFUSED);
 }
 
 static void
@@ -1081,11 +1083,11 @@ a_grant_ends_with_its_deadline(void)
 	promotion_run_ask(keepers[2], "test", 2000, now);
 	settle(7);
 	pretend_refusals();
-	CHECK(state_of(2).kind == ANSWER_GRANTED);
+	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
 	now = moment_after(now, 2000);
 	acting = 2;
 	promotion_run_review(keepers[2], now);
-	CHECK(state_of(2).kind == ANSWER_WITHDRAWN);
+	CHECK_EQ(state_of(2).kind, ANSWER_WITHDRAWN);
 	CHECK(promotion_status_has_grant(keepers[2]));
 }
 
@@ -1097,9 +1099,9 @@ a_disk_that_hangs_counts_as_one_that_fails(void)
 	keepers[0]->view.is_writing = true;
 	managers[0].writing_since = now;
 	database_manager_tick(keepers[0], moment_after(now, 2000));
-	CHECK(nleft == 0);
+	CHECK_EQ(nleft, 0);
 	database_manager_tick(keepers[0], moment_after(now, 4000));
-	CHECK(nleft == 1 && keepers[0]->view.disk_fails);
+	CHECK(IS_EQ(nleft, 1) && keepers[0]->view.disk_fails);
 	/* The answer to the write that was given up says nothing. */
 	database_manager_on_written(
 	    keepers[0], keepers[0]->tag | DATABASE_TAG_LEDGER, true, now);
@@ -1123,9 +1125,9 @@ nobody_is_sent_where_there_is_no_metadatabase(void)
 	settle(7);
 	acting = 0;
 	database_manager_tick(keepers[0], moment_after(now, 120000));
-	CHECK(keepers[0]->metadatabase_export->fd == -1 &&
+	CHECK(IS_EQ(keepers[0]->metadatabase_export->fd, -1) &&
 	      !keepers[0]->metadatabase_export->was_tried);
-	CHECK(metadatabase_export_backlog(keepers[0]) == 0);
+	CHECK_EQ(metadatabase_export_backlog(keepers[0]), 0);
 }
 
 /* Corosync is away, so nobody is sent. */
@@ -1146,21 +1148,21 @@ the_newest_wait_for_a_metadatabase_that_is_away(void)
 		settle(7);
 		acting = 1;
 	}
-	CHECK(metadatabase_export_backlog(database) == HISTORY_MAX);
-	CHECK(database->history.entries[0].term == 7);
+	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX);
+	CHECK_EQ(database->history.entries[0].term, 7);
 	CHECK(history_mark(&database->history, 7, 0));
-	CHECK(metadatabase_export_backlog(database) == HISTORY_MAX - 1);
+	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	/* Who joins hears all of them again, and none is untold for that. */
 	acting = 1;
 	database_send_promotion(keepers[1], &keepers[1]->history.entries[0]);
 	settle(7);
-	CHECK(metadatabase_export_backlog(database) == HISTORY_MAX - 1);
+	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	acting = 0;
 	metadatabase_export_review(database, moment_after(now, 120000));
-	CHECK(database->metadatabase_export->fd == -1 &&
+	CHECK(IS_EQ(database->metadatabase_export->fd, -1) &&
 	      !database->metadatabase_export->was_tried);
 	/* The name of it is new here: what was marked was for another. */
-	CHECK(metadatabase_export_backlog(database) == HISTORY_MAX);
+	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX);
 	database->observer.has_worker = false;
 	database->is_registered = false;
 }
@@ -1175,7 +1177,7 @@ a_promotion_is_in_the_history_of_all(void)
 	database_send_promotion(keepers[1], &entry);
 	settle(7);
 	for (unsigned i = 0; i < KEEPERS; i++)
-		CHECK(keepers[i]->history.n == 1);
+		CHECK_EQ(keepers[i]->history.n, 1);
 }
 
 /* After whatever else there is to tell. */
@@ -1222,8 +1224,8 @@ a_standby_that_died_half_built_has_failed_when_no_agent_comes(void)
 	CHECK(tells_failure(0, 100));
 }
 
-CHECK_MAIN(three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
-    everybody_has_the_same_reports,
+CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
+    two_of_three_go_on_and_one_does_not, everybody_has_the_same_reports,
     without_a_view_a_grant_waits_and_then_is_refused,
     who_does_not_refuse_is_not_promoted,
     a_primary_whose_names_are_still_to_come_waits_while_nobody_can_say_more,

@@ -40,7 +40,7 @@ without_a_metadatabase_nobody_is_sent(void)
 	struct export_facts facts = with_news(start, 100000);
 
 	facts.is_wanted = false;
-	CHECK(decides(facts) == EXPORT_NOT_WANTED);
+	CHECK_EQ(decides(facts), EXPORT_NOT_WANTED);
 }
 
 static void
@@ -49,14 +49,14 @@ one_is_under_way_at_a_time(void)
 	struct export_facts facts = with_news(start, 100000);
 
 	facts.is_under_way = true;
-	CHECK(decides(facts) == EXPORT_LATER);
+	CHECK_EQ(decides(facts), EXPORT_LATER);
 }
 
 static void
 the_primary_tells_when_clients_have_been_served(void)
 {
-	CHECK(decides(with_news(tried(false, 0), 999)) == EXPORT_LATER);
-	CHECK(decides(with_news(tried(false, 0), 1000)) == EXPORT_TELL);
+	CHECK_EQ(decides(with_news(tried(false, 0), 999)), EXPORT_LATER);
+	CHECK_EQ(decides(with_news(tried(false, 0), 1000)), EXPORT_TELL);
 }
 
 static void
@@ -65,28 +65,28 @@ the_others_see_to_it_a_minute_later(void)
 	struct export_facts facts = with_news(tried(false, 0), 59999);
 
 	facts.is_primary = false;
-	CHECK(decides(facts) == EXPORT_LATER);
+	CHECK_EQ(decides(facts), EXPORT_LATER);
 	facts.since_news_ms = 60000;
-	CHECK(decides(facts) == EXPORT_TELL);
+	CHECK_EQ(decides(facts), EXPORT_TELL);
 }
 
 static void
 what_failed_is_tried_again_after_a_while(void)
 {
-	CHECK(decides(with_news(tried(true, 14999), 90000)) == EXPORT_LATER);
-	CHECK(decides(with_news(tried(true, 15000), 90000)) == EXPORT_TELL);
-	CHECK(decides(tried(true, 15000)) == EXPORT_LOOK);
+	CHECK_EQ(decides(with_news(tried(true, 14999), 90000)), EXPORT_LATER);
+	CHECK_EQ(decides(with_news(tried(true, 15000), 90000)), EXPORT_TELL);
+	CHECK_EQ(decides(tried(true, 15000)), EXPORT_LOOK);
 }
 
 static void
 with_nothing_to_tell_it_is_looked_at_now_and_then(void)
 {
-	CHECK(decides(start) == EXPORT_LOOK);
-	CHECK(decides(tried(false, 59999)) == EXPORT_LATER);
-	CHECK(decides(tried(false, 60000)) == EXPORT_LOOK);
+	CHECK_EQ(decides(start), EXPORT_LOOK);
+	CHECK_EQ(decides(tried(false, 59999)), EXPORT_LATER);
+	CHECK_EQ(decides(tried(false, 60000)), EXPORT_LOOK);
 }
 
-CHECK_MAIN(without_a_metadatabase_nobody_is_sent, one_is_under_way_at_a_time,
+CHECK_CASES(without_a_metadatabase_nobody_is_sent, one_is_under_way_at_a_time,
     the_primary_tells_when_clients_have_been_served,
     the_others_see_to_it_a_minute_later,
     what_failed_is_tried_again_after_a_while,

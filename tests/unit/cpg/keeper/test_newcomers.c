@@ -30,7 +30,7 @@ authenticate(int32_t fd, int32_t events, void *data)
 	socket_seen = newcomers_socket();
 	nserved += (events & POLLIN) != 0;
 	is_closed[i] = (events & POLLHUP) != 0;
-	CHECK(handlers->dispatch_del(fd) == 0);
+	CHECK_EQ(handlers->dispatch_del(fd), 0);
 	close(fd);
 	loop_end();
 	return 1;
@@ -44,12 +44,13 @@ accept_fake(int32_t fd, int32_t events, void *data)
 
 	(void)events;
 	(void)data;
-	CHECK(read(fd, &byte, 1) == 1);
-	CHECK(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0);
+	CHECK_EQ(read(fd, &byte, 1), 1);
+	CHECK_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), 0);
 	clients[naccepted] = ends[0];
 	servers[naccepted] = ends[1];
-	CHECK(handlers->dispatch_add(QB_LOOP_MED, ends[1], POLLIN,
-		  &servers[naccepted], authenticate) == 0);
+	CHECK_EQ(handlers->dispatch_add(QB_LOOP_MED, ends[1], POLLIN,
+		     &servers[naccepted], authenticate),
+	    0);
 	if (++naccepted == NCLIENTS)
 		loop_end();
 	return 0;
@@ -59,17 +60,18 @@ static void
 the_oldest_that_say_nothing_are_closed_for_others(void)
 {
 	CHECK(loop_open());
-	CHECK(pipe(listener) == 0);
+	CHECK_EQ(pipe(listener), 0);
 	handlers = newcomers_handlers();
-	CHECK(handlers->dispatch_add(
-		  QB_LOOP_MED, listener[0], POLLIN, NULL, accept_fake) == 0);
+	CHECK_EQ(handlers->dispatch_add(
+		     QB_LOOP_MED, listener[0], POLLIN, NULL, accept_fake),
+	    0);
 	for (int i = 0; i < NCLIENTS; i++)
-		CHECK(write(listener[1], "x", 1) == 1);
+		CHECK_EQ(write(listener[1], "x", 1), 1);
 	while (naccepted < NCLIENTS)
 		loop_run();
 	for (int i = 0; i < NCLIENTS; i++)
-		CHECK(is_closed[i] == (i < NCLIENTS - NEWCOMERS_MAX));
-	CHECK(nserved == 0);
+		CHECK_EQ(is_closed[i], i < NCLIENTS - NEWCOMERS_MAX);
+	CHECK_EQ(nserved, 0);
 }
 
 static void
@@ -77,13 +79,14 @@ one_that_speaks_is_known_by_its_socket(void)
 {
 	int last = NCLIENTS - 1;
 
-	CHECK(newcomers_socket() == -1);
-	CHECK(write(clients[last], "x", 1) == 1);
+	the_oldest_that_say_nothing_are_closed_for_others();
+	CHECK_EQ(newcomers_socket(), -1);
+	CHECK_EQ(write(clients[last], "x", 1), 1);
 	while (nserved == 0)
 		loop_run();
-	CHECK(nserved == 1 && socket_seen == servers[last]);
-	CHECK(newcomers_socket() == -1);
+	CHECK(IS_EQ(nserved, 1) && IS_EQ(socket_seen, servers[last]));
+	CHECK_EQ(newcomers_socket(), -1);
 }
 
-CHECK_MAIN(the_oldest_that_say_nothing_are_closed_for_others,
+CHECK_CASES(the_oldest_that_say_nothing_are_closed_for_others,
     one_that_speaks_is_known_by_its_socket)

@@ -58,16 +58,16 @@ it_is_asked_about_and_then_said(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	CHECK(!ask(2));
-	CHECK(answer.kind == ANSWER_DONE && answer.heard_ms == 60100);
-	CHECK(answer.alone_ms == 60100 - 3200);
-	CHECK(count_told() == 0);
+	CHECK(IS_EQ(answer.kind, ANSWER_DONE) && IS_EQ(answer.heard_ms, 60100));
+	CHECK_EQ(answer.alone_ms, 60100 - 3200);
+	CHECK_EQ(count_told(), 0);
 	request.flag = true;
 	request.occasion = answer.occasion;
 	CHECK(ask(2));
-	CHECK(count_told() == 1 && qdevice.off[0] == 2);
-	CHECK(qdevice.occasion.life == 77);
+	CHECK(IS_EQ(count_told(), 1) && IS_EQ(qdevice.off[0], 2));
+	CHECK_EQ(qdevice.occasion.life, 77);
 	/* Nothing new, the second time. */
-	CHECK(!ask(2) && answer.kind == ANSWER_DONE);
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_DONE));
 }
 
 static void
@@ -77,14 +77,14 @@ what_was_said_ends_with_its_situation(void)
 	request.flag = true;
 	request.occasion = qdevice_state.vote.occasion;
 	(void)ask(2);
-	CHECK(count_told() == 1);
+	CHECK_EQ(count_told(), 1);
 	qdevice_state.vote.occasion.turn++;
-	CHECK(count_told() == 0);
+	CHECK_EQ(count_told(), 0);
 	/* What was typed about the one is refused in the other. */
-	CHECK(!ask(2) && answer.kind == ANSWER_REFUSED);
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 	qdevice_state.vote.occasion.turn--;
 	qdevice_state.vote.occasion.ring.seq = 48;
-	CHECK(count_told() == 0 && !ask(2));
+	CHECK(IS_EQ(count_told(), 0) && !ask(2));
 }
 
 static void
@@ -96,11 +96,11 @@ every_objection_has_its_sentence(void)
 		CHECK(!ask(2));
 		if (off == QDEVICE_OFF_MAY_BE_SAID)
 			continue;
-		CHECK(answer.kind == ANSWER_REFUSED);
-		CHECK(strlen(answer.why.text) > 10);
+		CHECK_EQ(answer.kind, ANSWER_REFUSED);
+		CHECK_GT(strlen(answer.why.text), 10);
 	}
 	begin(QDEVICE_OFF_MAY_BE_SAID);
-	CHECK(!ask(3) && answer.kind == ANSWER_REFUSED);
+	CHECK(!ask(3) && IS_EQ(answer.kind, ANSWER_REFUSED));
 }
 
 static void
@@ -108,7 +108,7 @@ a_keeper_that_did_not_hear_it_cannot_say_since_when(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	qdevice_state.nodes[0].was_heard = false;
-	CHECK(!ask(2) && answer.kind == ANSWER_REFUSED);
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 }
 
 static void
@@ -116,10 +116,10 @@ a_device_that_is_silent_is_not_told(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	qdevice_state.told = at(50000);
-	CHECK(!ask(2) && answer.kind == ANSWER_REFUSED);
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 }
 
-CHECK_MAIN(it_is_asked_about_and_then_said,
+CHECK_CASES(it_is_asked_about_and_then_said,
     what_was_said_ends_with_its_situation, every_objection_has_its_sentence,
     a_keeper_that_did_not_hear_it_cannot_say_since_when,
     a_device_that_is_silent_is_not_told)

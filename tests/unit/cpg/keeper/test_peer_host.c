@@ -27,9 +27,9 @@ a_new_node_is_reached_where_the_database_is(void)
 	char host[PEER_HOST_MAX] = "";
 
 	CHECK(peer_host_find(&cluster, 3, "10.0.0.1", "10.0.0.2", host));
-	CHECK(strcmp(host, "10.0.0.3") == 0);
+	CHECK_STR(host, "10.0.0.3");
 	CHECK(peer_host_find(&cluster, 3, "10.1.0.1", "10.1.0.2", host));
-	CHECK(strcmp(host, "10.1.0.3") == 0);
+	CHECK_STR(host, "10.1.0.3");
 	CHECK(!peer_host_find(&cluster, 3, "10.9.0.1", "10.9.0.2", host));
 }
 
@@ -48,7 +48,8 @@ only_a_node_of_this_cluster_that_is_missing_is_found(void)
 	CHECK(!peer_host_is_member(&cluster, "10.1.0.20"));
 	CHECK(peer_host_is_listed("10.0.0.2 fd00::3", "fd00:0::3"));
 	CHECK(!peer_host_is_listed("10.0.0.20", "10.0.0.2"));
-	CHECK(peer_host_count("10.0.0.2 n3") == 2 && peer_host_count("") == 0);
+	CHECK(IS_EQ(peer_host_count("10.0.0.2 n3"), 2) &&
+	      IS_EQ(peer_host_count(""), 0));
 }
 
 static void
@@ -65,6 +66,6 @@ pcs_must_know_every_node_by_an_address(void)
 	CHECK(!peer_host_quotes_all(&cluster, "\""));
 }
 
-CHECK_MAIN(pcs_must_know_every_node_by_an_address,
+CHECK_CASES(pcs_must_know_every_node_by_an_address,
     a_new_node_is_reached_where_the_database_is,
     only_a_node_of_this_cluster_that_is_missing_is_found)

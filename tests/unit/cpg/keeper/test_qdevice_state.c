@@ -40,11 +40,13 @@ what_the_record_says_is_told(void)
 {
 	begin();
 	tell(&active, 200);
-	CHECK(told.view == 7 && told.nmembers == 2 && told.members[1] == 2);
+	CHECK(IS_EQ(told.view, 7) && IS_EQ(told.nmembers, 2) &&
+	      IS_EQ(told.members[1], 2));
 	CHECK(told.is_active && told.is_complete && told.has_primary);
-	CHECK(told.ring.seq == 40 && told.record_seq == 2);
-	CHECK(told.nechoes == 1 && told.echoes[0].node == 2);
-	CHECK(told.echoes[0].heard_ms == 100 && told.echoes[0].sent_ms == 0);
+	CHECK(IS_EQ(told.ring.seq, 40) && IS_EQ(told.record_seq, 2));
+	CHECK(IS_EQ(told.nechoes, 1) && IS_EQ(told.echoes[0].node, 2));
+	CHECK(IS_EQ(told.echoes[0].heard_ms, 100) &&
+	      IS_EQ(told.echoes[0].sent_ms, 0));
 }
 
 static void
@@ -55,9 +57,9 @@ echoes_age_from_when_the_view_ended_and_the_other_left(void)
 	/* In a ring without a view nothing is heard. */
 	qdevice_state_on_message(&qdevice_state, 2, &ended, at(3100));
 	tell(&ended, 5000);
-	CHECK(told.ring.seq == 44 && !told.is_active && told.is_complete);
-	CHECK(told.echoes[0].heard_ms == 4900);
-	CHECK(told.echoes[0].sent_ms == 2000);
+	CHECK(IS_EQ(told.ring.seq, 44) && !told.is_active && told.is_complete);
+	CHECK_EQ(told.echoes[0].heard_ms, 4900);
+	CHECK_EQ(told.echoes[0].sent_ms, 2000);
 }
 
 static void
@@ -68,8 +70,8 @@ a_new_keeper_vouches_for_nothing_but_its_own_start(void)
 	qdevice_state_on_group(&qdevice_state, &alone, at(20));
 	tell(&ended, 1000);
 	CHECK(!told.is_complete);
-	CHECK(told.echoes[0].heard_ms > 1000000);
-	CHECK(told.echoes[0].sent_ms <= 990);
+	CHECK_GT(told.echoes[0].heard_ms, 1000000);
+	CHECK_LE(told.echoes[0].sent_ms, 990);
 }
 
 static void
@@ -124,14 +126,14 @@ a_silent_device_reaches_nothing_that_is_known(void)
 	struct qdevice_vote vote = { .ngateways = 2, .nanswering = 1 };
 
 	qdevice_state_init(&qdevice_state, at(0));
-	CHECK(qdevice_state_reach(&qdevice_state, at(0)).ngateways == 0);
+	CHECK_EQ(qdevice_state_reach(&qdevice_state, at(0)).ngateways, 0);
 	(void)qdevice_state_on_vote(&qdevice_state, &vote, at(1000));
-	CHECK(qdevice_state_reach(&qdevice_state, at(3999)).ngateways == 2);
-	CHECK(qdevice_state_reach(&qdevice_state, at(3999)).nanswering == 1);
-	CHECK(qdevice_state_reach(&qdevice_state, at(4000)).ngateways == 0);
+	CHECK_EQ(qdevice_state_reach(&qdevice_state, at(3999)).ngateways, 2);
+	CHECK_EQ(qdevice_state_reach(&qdevice_state, at(3999)).nanswering, 1);
+	CHECK_EQ(qdevice_state_reach(&qdevice_state, at(4000)).ngateways, 0);
 }
 
-CHECK_MAIN(what_the_record_says_is_told,
+CHECK_CASES(what_the_record_says_is_told,
     echoes_age_from_when_the_view_ended_and_the_other_left,
     a_new_keeper_vouches_for_nothing_but_its_own_start,
     a_view_of_this_node_alone_is_always_complete,

@@ -38,5 +38,5 @@ a_node_without_records_goes_on(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     what_was_decided_without_the_others_is_void, a_node_without_records_goes_on)

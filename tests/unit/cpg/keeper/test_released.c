@@ -25,12 +25,10 @@ static const char *release;
 static void
 with_every_release(void (*check)(void))
 {
-	char pattern[512];
 	glob_t found;
 
-	snprintf(pattern, sizeof(pattern), "%.*s/../compat/[0-9]*",
-	    (int)(strrchr(__FILE__, '/') - __FILE__), __FILE__);
-	CHECK(glob(pattern, 0, NULL, &found) == 0 && found.gl_pathc >= 2);
+	CHECK(IS_EQ(glob("tests/compat/[0-9]*", 0, NULL, &found), 0) &&
+	      IS_GE(found.gl_pathc, 2));
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		release = found.gl_pathv[i];
 		check();
@@ -57,7 +55,7 @@ read_file(const char *from, const char *name)
 static bool
 is_since(const char *version)
 {
-	return strverscmp(strrchr(release, '/') + 1, version) >= 0;
+	return IS_GE(strverscmp(strrchr(release, '/') + 1, version), 0);
 }
 
 /* Its samples are the first ones of the list. */
@@ -68,7 +66,7 @@ count_samples(void)
 
 	while (n < SAMPLES_COUNT && read_file(release, samples[n].name) > 0)
 		n++;
-	CHECK(n >= (is_since("0.5.0") ? 46 : is_since("0.4.8") ? 26 : 19));
+	CHECK_GE(n, is_since("0.5.0") ? 46 : is_since("0.4.8") ? 26 : 19);
 	return n;
 }
 
@@ -103,8 +101,9 @@ the_samples_of_the_next_release_are_read_whole(void)
 	for (size_t i = 0; i < SAMPLES_COUNT; i++) {
 		size_t n = samples[i].write(bytes);
 
-		CHECK(n > 0 && samples[i].repeat(bytes, n, buf) == n &&
-		      memcmp(bytes, buf, n) == 0);
+		CHECK(IS_GT(n, 0) &&
+		      IS_EQ(samples[i].repeat(bytes, n, buf), n) &&
+		      IS_MEM(bytes, buf, n));
 	}
 }
 
@@ -136,8 +135,8 @@ grow_packet(const char *name, size_t n)
 static bool
 ends_with(const char *name, const char *end)
 {
-	return strlen(name) >= strlen(end) &&
-	       strcmp(name + strlen(name) - strlen(end), end) == 0;
+	return IS_GE(strlen(name), strlen(end)) &&
+	       IS_STR(name + strlen(name) - strlen(end), end);
 }
 
 /* Returns what a later release may append to a text, or NULL for a packet. */
@@ -202,18 +201,18 @@ check_registered(
 	snprintf(name, sizeof(name), "%s.registered", database);
 	registry_init(release);
 	CHECK(registry_load(database, &found));
-	CHECK(memcmp(&found, sample, sizeof(found)) == 0);
+	CHECK(IS_MEM(&found, sample, sizeof(found)));
 	CHECK(mkdtemp(fresh) != NULL);
 	registry_init(fresh);
 	registry_save(database, sample);
 	n = read_file(fresh, name);
 	memcpy(buf, bytes, n);
-	CHECK(n > 0 && read_file(release, name) == n);
-	CHECK(memcmp(buf, bytes, n) == 0);
+	CHECK(IS_GT(n, 0) && IS_EQ(read_file(release, name), n));
+	CHECK(IS_MEM(buf, bytes, n));
 	snprintf(path, sizeof(path), "%s/%s", fresh, name);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	snprintf(path, sizeof(path), "%s/%s.new", fresh, name);
-	CHECK(unlink(path) == 0 && rmdir(fresh) == 0);
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(fresh), 0));
 }
 
 static void
@@ -236,9 +235,9 @@ check_addresses(void)
 	uint32_t marks[ADDRESSES_MAX];
 
 	addresses_init(release);
-	CHECK(addresses_hashes(marks) == 2);
-	CHECK(marks[0] == addresses_hash("192.0.2.1"));
-	CHECK(marks[1] == addresses_hash("2001:db8::1"));
+	CHECK_EQ(addresses_hashes(marks), 2);
+	CHECK_EQ(marks[0], addresses_hash("192.0.2.1"));
+	CHECK_EQ(marks[1], addresses_hash("2001:db8::1"));
 	addresses_init(NULL);
 }
 
@@ -258,13 +257,13 @@ check_state(void)
 
 	bytes[n] = '\0';
 	saved_state_parse((char *)bytes, &file);
-	CHECK(memcmp(&file, &sample_memory, sizeof(file)) == 0);
+	CHECK(IS_MEM(&file, &sample_memory, sizeof(file)));
 	memory->slow = memory->builds = memory->hangs = memory->misplaced =
 	    memory->restarts = memory->restarts_begun_s = memory->launched_s =
 		memory->launched_before_s = memory->zone_read_s = 1000000000;
 	memset(memory->zone, 'z', sizeof(memory->zone) - 1);
 	largest.helper_begun = UINT64_MAX;
-	CHECK(saved_state_format(&largest, (char *)buf, sizeof(buf)) < 512);
+	CHECK_LT(saved_state_format(&largest, (char *)buf, sizeof(buf)), 512);
 }
 
 static void
@@ -282,9 +281,9 @@ check_restore_mark(void)
 	if (!is_since("0.5.0"))
 		return;
 	CHECK(restore_mark_parse(sample_text(bytes, n), &mark));
-	CHECK(mark.time_s == sample_restore_mark.time_s);
-	CHECK(mark.term == sample_restore_mark.term);
-	CHECK(strcmp(mark.origin, sample_restore_mark.origin) == 0);
+	CHECK_EQ(mark.time_s, sample_restore_mark.time_s);
+	CHECK_EQ(mark.term, sample_restore_mark.term);
+	CHECK_STR(mark.origin, sample_restore_mark.origin);
 }
 
 static void
@@ -346,11 +345,11 @@ programs_of_one_node_may_be_of_two_releases(void)
 	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
 		if (numbers[i].now != numbers[i].first)
 			printf("%s is %zu\n", numbers[i].name, numbers[i].now);
-		CHECK(numbers[i].now == numbers[i].first);
+		CHECK_EQ(numbers[i].now, numbers[i].first);
 	}
 }
 
-CHECK_MAIN(each_sample_is_read_whole_and_written_the_same,
+CHECK_CASES(each_sample_is_read_whole_and_written_the_same,
     the_samples_of_the_next_release_are_read_whole,
     what_a_later_release_adds_is_skipped,
     a_keeper_finds_what_the_one_before_it_had_registered,

@@ -110,12 +110,12 @@ a_database_that_nobody_registered_is_unknown(void)
 {
 	begin();
 	ask(REQUEST_GRANT_ASK, "db");
-	CHECK(answer.kind == ANSWER_REFUSED);
-	CHECK(strstr(answer.why.text, "no such database") != NULL);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
+	CHECK_HAS(answer.why.text, "no such database");
 	ask(REQUEST_STATUS, "db");
-	CHECK(answer.kind == ANSWER_REFUSED && answer.ntext == 0);
+	CHECK(IS_EQ(answer.kind, ANSWER_REFUSED) && IS_EQ(answer.ntext, 0));
 	ask((enum request_kind)99, "db");
-	CHECK(answer.kind == ANSWER_REFUSED);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 	CHECK(databases_at(0) == NULL);
 }
 
@@ -124,8 +124,8 @@ a_database_whose_directory_is_not_there_is_kept_and_told(void)
 {
 	begin();
 	ask(REQUEST_REGISTER, "db");
-	CHECK(answer.kind == ANSWER_REFUSED);
-	CHECK(strstr(answer.why.text, "/nonexistent") != NULL);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
+	CHECK_HAS(answer.why.text, "/nonexistent");
 	CHECK(databases_find("db") != NULL);
 }
 
@@ -134,7 +134,7 @@ a_name_that_is_none_is_not_registered(void)
 {
 	begin();
 	ask(REQUEST_REGISTER, "../x");
-	CHECK(answer.kind == ANSWER_REFUSED);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 	CHECK(databases_at(0) == NULL);
 }
 
@@ -149,11 +149,11 @@ more_databases_than_there_is_room_for_are_refused(void)
 		CHECK(databases_add(name, moment_now()) != NULL);
 	}
 	ask(REQUEST_REGISTER, "one-more");
-	CHECK(answer.kind == ANSWER_REFUSED);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 	ask(REQUEST_STATUS, "");
-	CHECK(answer.kind == ANSWER_DONE && answer.ntext > 0);
-	CHECK(memcmp(text, "{\"node\":", 8) == 0);
-	CHECK(text[answer.ntext - 1] == '}');
+	CHECK(IS_EQ(answer.kind, ANSWER_DONE) && IS_GT(answer.ntext, 0));
+	CHECK(IS_MEM(text, "{\"node\":", 8));
+	CHECK_EQ(text[answer.ntext - 1], '}');
 }
 
 static void
@@ -162,13 +162,13 @@ nothing_was_asked_means_no_grant(void)
 	begin();
 	ask(REQUEST_REGISTER, "db");
 	ask(REQUEST_GRANT_STATE, "db");
-	CHECK(answer.kind == ANSWER_NO_GRANT && answer.term == 0);
+	CHECK(IS_EQ(answer.kind, ANSWER_NO_GRANT) && IS_EQ(answer.term, 0));
 	ask(REQUEST_GRANT_ASK, "db");
-	CHECK(answer.kind == ANSWER_WAITING);
-	CHECK(strstr(answer.why.text, "no majority") != NULL);
+	CHECK_EQ(answer.kind, ANSWER_WAITING);
+	CHECK_HAS(answer.why.text, "no majority");
 	ask(REQUEST_GRANT_OVER, "db");
 	ask(REQUEST_PAUSE, "db");
-	CHECK(answer.kind == ANSWER_REFUSED);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 }
 
 /* The database is registered already. */
@@ -195,15 +195,16 @@ the_server_is_told_as_it_was_seen_just_now(void)
 	begin();
 	ask(REQUEST_REGISTER, "db");
 	ask(REQUEST_SERVER, "db");
-	CHECK(answer.kind == ANSWER_REFUSED && answer.ntext == 0);
+	CHECK(IS_EQ(answer.kind, ANSWER_REFUSED) && IS_EQ(answer.ntext, 0));
 	observer = see_standby();
 	ask(REQUEST_SERVER, "db");
-	CHECK(answer.kind == ANSWER_DONE && answer.ntext == sizeof(seen));
+	CHECK(IS_EQ(answer.kind, ANSWER_DONE) &&
+	      IS_EQ(answer.ntext, sizeof(seen)));
 	memcpy(&seen, text, sizeof(seen));
-	CHECK(seen.pid == 4711 && seen.state.role == ROLE_STANDBY);
+	CHECK(IS_EQ(seen.pid, 4711) && IS_EQ(seen.state.role, ROLE_STANDBY));
 	observer->looked_at = moment_after(moment_now(), -5000);
 	ask(REQUEST_SERVER, "db");
-	CHECK(answer.kind == ANSWER_REFUSED);
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 }
 
 static void
@@ -215,39 +216,39 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	begin();
 	ask(REQUEST_REGISTER, "db");
 	ask(REQUEST_CHECKPOINT, "");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	database = databases_find("db");
 	observer = see_standby();
 	observer->has_worker = true;
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	observer->seen.state.role = ROLE_PRIMARY;
 	strcpy(database->registration.sick, "its disk fails");
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	database->registration.sick[0] = '\0';
 	observer->looked_at = moment_after(moment_now(), -5000);
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	observer->looked_at = moment_now();
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	database->view.phase = VIEW_ACTIVE;
 	database->view.group.nnodes = 1;
 	database->view.verdict.quorate = true;
 	CHECK(view_is_active(&database->view));
 	ask(REQUEST_CHECKPOINT, "another");
-	CHECK(answer.kind == ANSWER_DONE);
-	CHECK(database->checkpoint_run->begun_at.ms == 0);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	CHECK_EQ(database->checkpoint_run->begun_at.ms, 0);
 	/* No loop runs here, so it ends at once. An update of the record does
 	 * not matter, for the first request or for a repeated one. */
 	database->view.updating = true;
 	CHECK(view_record(&database->view) == NULL);
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(database->checkpoint_run->begun_at.ms != 0);
-	CHECK(database->checkpoint_run->ended_at.ms != 0);
+	CHECK_NE(database->checkpoint_run->begun_at.ms, 0);
+	CHECK_NE(database->checkpoint_run->ended_at.ms, 0);
 	ask(REQUEST_CHECKPOINT, "db");
-	CHECK(answer.kind == ANSWER_DONE);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
 	observer->has_worker = false;
 }
 
@@ -258,13 +259,13 @@ requests_are_allowed_by_the_callers_group(void)
 
 	for (kind = 0; kind <= REQUEST_CHECKPOINT + 1; kind++) {
 		CHECK(server_allows(0, kind));
-		CHECK(server_allows(MEMBER, kind) ==
-		      (kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
-			  kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE));
+		CHECK_EQ(server_allows(MEMBER, kind),
+		    kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
+			kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE);
 	}
 }
 
-CHECK_MAIN(a_database_that_nobody_registered_is_unknown,
+CHECK_CASES(a_database_that_nobody_registered_is_unknown,
     a_database_whose_directory_is_not_there_is_kept_and_told,
     a_name_that_is_none_is_not_registered,
     more_databases_than_there_is_room_for_are_refused,

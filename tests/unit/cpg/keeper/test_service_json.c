@@ -54,14 +54,14 @@ shows(const char *words)
 		size_t n = message_code_put_report(
 		    buf, sizeof(buf), "db", &reports[i]);
 
-		CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+		CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 		CHECK(message_code_get_report(&packet, nodes[i], &report));
 		CHECK(peers_post(&peers, &report, now));
 	}
 	json_open(&json, NULL, '{');
 	service_json_print(&json, &peers, now);
 	json_close(&json, '}');
-	return strstr(text, words) != NULL;
+	return HAS_STR(text, words);
 }
 
 static void
@@ -120,6 +120,6 @@ a_client_port_is_a_fault_if_another_is_open(void)
 	CHECK(shows("\"fault\":true"));
 }
 
-CHECK_MAIN(an_older_primary_has_no_metric, a_wait_has_its_cause,
+CHECK_CASES(an_older_primary_has_no_metric, a_wait_has_its_cause,
     one_standby_without_a_stream_is_named,
     a_client_port_is_a_fault_if_another_is_open)

@@ -88,21 +88,35 @@ read_beside_idle(void)
 }
 
 static void
-members_of_the_group_read_the_status(void)
+start_server(void)
 {
 	CHECK(loop_open() && account_find_group(GROUP, &group));
 	/* As a keeper that was killed leaves a file. */
-	CHECK(symlink("/nowhere", STATUS_SOCKET_PATH) == 0);
+	CHECK_EQ(symlink("/nowhere", STATUS_SOCKET_PATH), 0);
 	status_server_start(GROUP, HEALTH_GROUP);
-	CHECK(serve(read_status, group) == 0);
-	CHECK(serve(read_status, group) == 0);
-	CHECK(serve(read_status, NOBODY) == EACCES);
+}
+
+static void
+stop_server(void)
+{
+	if (access(STATUS_SOCKET_PATH, F_OK) == 0)
+		status_server_stop();
+}
+
+static void
+members_of_the_group_read_the_status(void)
+{
+	start_server();
+	CHECK_EQ(serve(read_status, group), 0);
+	CHECK_EQ(serve(read_status, group), 0);
+	CHECK_EQ(serve(read_status, NOBODY), EACCES);
 }
 
 static void
 clients_that_do_not_read_hold_up_no_other(void)
 {
-	CHECK(serve(read_beside_idle, group) == 0);
+	start_server();
+	CHECK_EQ(serve(read_beside_idle, group), 0);
 }
 
 /* Reads while the queue of the common socket is full. The keeper does not empty
@@ -116,12 +130,14 @@ a_full_queue_does_not_hold_up_the_health_service(void)
 	int waiting = socket(AF_UNIX, SOCK_SEQPACKET, 0);
 	gid_t health;
 
+	start_server();
 	CHECK(account_find_group(HEALTH_GROUP, &health));
-	CHECK(unlink(STATUS_SOCKET_PATH) == 0 &&
-	      bind(full, to, sizeof(address)) == 0 && listen(full, 0) == 0 &&
-	      chmod(STATUS_SOCKET_PATH, 0666) == 0 &&
-	      connect(waiting, to, sizeof(address)) == 0);
-	CHECK(serve(read_status, health) == 0);
+	CHECK(IS_EQ(unlink(STATUS_SOCKET_PATH), 0) &&
+	      IS_EQ(bind(full, to, sizeof(address)), 0) &&
+	      IS_EQ(listen(full, 0), 0) &&
+	      IS_EQ(chmod(STATUS_SOCKET_PATH, 0666), 0) &&
+	      IS_EQ(connect(waiting, to, sizeof(address)), 0));
+	CHECK_EQ(serve(read_status, health), 0);
 	close(waiting);
 	close(full);
 }
@@ -132,24 +148,28 @@ a_deleted_file_is_created_again(void)
 	struct moment end = moment_after(moment_now(), WAIT_S * 1000);
 	struct stat found = { 0 };
 
-	CHECK(unlink(STATUS_SOCKET_PATH) == 0);
+	start_server();
+	CHECK_EQ(unlink(STATUS_SOCKET_PATH), 0);
 	while (stat(STATUS_SOCKET_PATH, &found) != 0 &&
 	       moment_left_ms(end, moment_now()) > 0)
 		(void)serve(getpid, NOBODY);
-	CHECK(found.st_gid == group && (found.st_mode & 0777) == 0660);
-	CHECK(serve(read_status, group) == 0);
+	CHECK(IS_EQ(found.st_gid, group) && IS_EQ(found.st_mode & 0777, 0660));
+	CHECK_EQ(serve(read_status, group), 0);
 	status_server_stop();
-	CHECK(stat(STATUS_SOCKET_PATH, &found) != 0 && errno == ENOENT);
+	CHECK(
+	    IS_NE(stat(STATUS_SOCKET_PATH, &found), 0) && IS_EQ(errno, ENOENT));
 }
 
 static void
 nothing_is_served_without_the_group(void)
 {
+	CHECK(loop_open());
 	status_server_start("no-such-group", "no-such-group");
-	CHECK(access(STATUS_SOCKET_PATH, F_OK) != 0);
+	CHECK_NE(access(STATUS_SOCKET_PATH, F_OK), 0);
 }
 
-CHECK_MAIN(members_of_the_group_read_the_status,
+CHECK_CASES_WITH(check_need_root, stop_server,
+    members_of_the_group_read_the_status,
     clients_that_do_not_read_hold_up_no_other,
     a_full_queue_does_not_hold_up_the_health_service,
     a_deleted_file_is_created_again, nothing_is_served_without_the_group)

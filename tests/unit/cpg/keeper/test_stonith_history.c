@@ -51,5 +51,5 @@ who_promotes_after_a_loss_reads_until_a_fencing_is_known(void)
 	CHECK(!stonith_history_is_due(&facts));
 }
 
-CHECK_MAIN(the_first_member_reads_soon_after_a_loss_and_now_and_then,
+CHECK_CASES(the_first_member_reads_soon_after_a_loss_and_now_and_then,
     who_promotes_after_a_loss_reads_until_a_fencing_is_known)

@@ -62,10 +62,10 @@ texts_are_ended(void)
 	CHECK(answer != NULL);
 	if (answer == NULL)
 		return;
-	CHECK(strlen(answer->why.text) == WHY_MAX - 1);
-	CHECK(strlen(answer->seen.senders[0].name) ==
-	      sizeof(answer->seen.senders[0].name) - 1);
-	CHECK(strlen(answer->survey.peers) == SURVEY_PEERS_MAX - 1);
+	CHECK_EQ(strlen(answer->why.text), WHY_MAX - 1);
+	CHECK_EQ(strlen(answer->seen.senders[0].name),
+	    sizeof(answer->seen.senders[0].name) - 1);
+	CHECK_EQ(strlen(answer->survey.peers), SURVEY_PEERS_MAX - 1);
 }
 
 static void
@@ -80,11 +80,11 @@ enumerators_of_another_release_read_as_unknown(void)
 	said.seen.following = FOLLOWING_NOBODY + 1;
 	said.seen.failure = SESSION_DENIED + 1;
 	answer = take();
-	CHECK(answer != NULL && answer->seen.state.role == ROLE_UNKNOWN &&
-	      answer->seen.state.db_state == DB_STATE_UNKNOWN &&
-	      answer->seen.state.detail == DETAIL_UNKNOWN &&
-	      answer->seen.following == FOLLOWING_UNKNOWN &&
-	      answer->seen.failure == SESSION_DENIED);
+	CHECK(answer != NULL && IS_EQ(answer->seen.state.role, ROLE_UNKNOWN) &&
+	      IS_EQ(answer->seen.state.db_state, DB_STATE_UNKNOWN) &&
+	      IS_EQ(answer->seen.state.detail, DETAIL_UNKNOWN) &&
+	      IS_EQ(answer->seen.following, FOLLOWING_UNKNOWN) &&
+	      IS_EQ(answer->seen.failure, SESSION_DENIED));
 }
 
 static void
@@ -96,8 +96,8 @@ a_share_above_all_leaves_the_report_readable(void)
 	said.survey.used_percent = 200;
 	said.percent = 300;
 	answer = take();
-	CHECK(answer != NULL && answer->survey.used_percent == 100 &&
-	      answer->percent == -1);
+	CHECK(answer != NULL && IS_EQ(answer->survey.used_percent, 100) &&
+	      IS_EQ(answer->percent, -1));
 	if (answer != NULL)
 		worker_answer_report(answer);
 }
@@ -123,19 +123,19 @@ counts_of_the_corosync_worker_are_within_their_arrays(void)
 
 	news.kind = COROSYNC_WORKER_TALLY;
 	news.tally.nvoters = RING_MEMBERS_MAX;
-	CHECK(worker_answer_of_corosync(&news, sizeof(news), &heard) ==
-	      WORKER_MESSAGE);
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	    WORKER_MESSAGE);
 	news.tally.nvoters++;
-	CHECK(worker_answer_of_corosync(&news, sizeof(news), &heard) ==
-	      WORKER_GONE);
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	    WORKER_GONE);
 	news.tally.nvoters = 0;
 	news.nmembers = RING_MEMBERS_MAX + 1;
-	CHECK(worker_answer_of_corosync(&news, sizeof(news), &heard) ==
-	      WORKER_GONE);
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	    WORKER_GONE);
 	news.nmembers = 0;
 	news.kind = COROSYNC_WORKER_NODES;
-	CHECK(worker_answer_of_corosync(&news, sizeof(news), &heard) ==
-	      WORKER_GONE);
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	    WORKER_GONE);
 }
 
 static void
@@ -144,11 +144,11 @@ counts_of_the_link_worker_are_within_their_arrays(void)
 	static struct link_news news, heard;
 
 	news.heard[1].words.nreplies = LEASE_NODES_MAX;
-	CHECK(worker_answer_of_links(&news, sizeof(news), &heard) ==
-	      WORKER_MESSAGE);
+	CHECK_EQ(worker_answer_of_links(&news, sizeof(news), &heard),
+	    WORKER_MESSAGE);
 	news.heard[1].words.nreplies++;
-	CHECK(
-	    worker_answer_of_links(&news, sizeof(news), &heard) == WORKER_GONE);
+	CHECK_EQ(
+	    worker_answer_of_links(&news, sizeof(news), &heard), WORKER_GONE);
 }
 
 /* The fuzzer, with bytes that are the same in every run. */
@@ -167,7 +167,7 @@ no_bytes_lead_out_of_the_answer(void)
 	}
 }
 
-CHECK_MAIN(a_count_beyond_its_array_is_refused,
+CHECK_CASES(a_count_beyond_its_array_is_refused,
     an_answer_to_another_request_is_refused, texts_are_ended,
     enumerators_of_another_release_read_as_unknown,
     a_share_above_all_leaves_the_report_readable,

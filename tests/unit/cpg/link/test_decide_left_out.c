@@ -114,10 +114,10 @@ never_do_both_go_on_and_seldom_does_none(void)
 					none += is_one && is_other;
 					all++;
 				}
-	CHECK(none * 20 < all);
+	CHECK_LT(none * 20, all);
 }
 
-CHECK_MAIN(who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
+CHECK_CASES(who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
     a_list_that_is_being_changed_does_no_harm,
     what_serves_ends_at_once_where_another_has_served_for_longer,
     a_word_that_may_be_old_ends_nothing,

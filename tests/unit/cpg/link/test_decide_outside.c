@@ -31,9 +31,9 @@ nobody_is_outside_where_all_hear_each_other(void)
 {
 	struct outside_facts facts = whole(3);
 
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 	facts.is_troubled = true;
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 }
 
 static void
@@ -51,9 +51,9 @@ the_primary_and_a_majority_stay(void)
 				facts.is_troubled = true;
 				cut(&facts, from, to);
 				outside = decide_outside(&facts);
-				CHECK(
-				    outside == BIT(from) || outside == BIT(to));
-				CHECK((outside & BIT(primary)) == 0);
+				CHECK(IS_EQ(outside, BIT(from)) ||
+				      IS_EQ(outside, BIT(to)));
+				CHECK_EQ(outside & BIT(primary), 0);
 			}
 }
 
@@ -68,11 +68,11 @@ of_two_standbys_the_one_that_could_acknowledge_stays(void)
 	cut(&facts, 1, 2);
 	for (unsigned unfit = 1; unfit < 3; unfit++) {
 		facts.unfit = BIT(unfit);
-		CHECK(decide_outside(&facts) == BIT(unfit));
+		CHECK_EQ(decide_outside(&facts), BIT(unfit));
 	}
 	/* The primary counts for more. */
 	facts.unfit = BIT(0);
-	CHECK((decide_outside(&facts) & BIT(0)) == 0);
+	CHECK_EQ(decide_outside(&facts) & BIT(0), 0);
 }
 
 static void
@@ -81,7 +81,7 @@ a_ring_that_holds_is_left_alone(void)
 	struct outside_facts facts = whole(9);
 
 	cut(&facts, 1, 5);
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 }
 
 static void
@@ -90,16 +90,16 @@ a_ring_that_is_about_to_break_is_not_waited_for(void)
 	struct outside_facts facts = whole(9);
 
 	cut(&facts, 3, 4);
-	CHECK(decide_outside(&facts) == BIT(3) ||
-	      decide_outside(&facts) == BIT(4));
+	CHECK(IS_EQ(decide_outside(&facts), BIT(3)) ||
+	      IS_EQ(decide_outside(&facts), BIT(4)));
 	facts = whole(9);
 	cut(&facts, 0, 8);
-	CHECK(decide_outside(&facts) != 0);
+	CHECK_NE(decide_outside(&facts), 0);
 	/* 3 is away: 2 and 4 are neighbours. */
 	facts = whole(9);
 	facts.alive &= ~BIT(3);
 	cut(&facts, 4, 2);
-	CHECK(decide_outside(&facts) != 0);
+	CHECK_NE(decide_outside(&facts), 0);
 }
 
 static void
@@ -109,9 +109,9 @@ who_is_outside_comes_back_when_it_and_all_others_hear_each_other(void)
 
 	facts.outside = BIT(2);
 	facts.hears[2] = BIT(1); /* 0: not known yet */
-	CHECK(decide_outside(&facts) == BIT(2));
+	CHECK_EQ(decide_outside(&facts), BIT(2));
 	facts.hears[2] |= BIT(0);
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 }
 
 static void
@@ -121,7 +121,7 @@ who_is_away_stays_outside(void)
 
 	facts.outside = BIT(2);
 	facts.alive = BIT(0) | BIT(1);
-	CHECK(decide_outside(&facts) == BIT(2));
+	CHECK_EQ(decide_outside(&facts), BIT(2));
 }
 
 static void
@@ -133,7 +133,7 @@ who_was_outside_is_taken_when_it_is_needed(void)
 	facts.outside = BIT(2);
 	facts.alive = BIT(1) | BIT(2);
 	facts.hears[2] = BIT(1);
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 }
 
 static void
@@ -143,7 +143,7 @@ without_a_majority_nobody_is_put_out(void)
 
 	facts.is_troubled = true;
 	cut(&facts, 0, 1);
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 	facts = whole(4);
 	facts.is_troubled = true;
 	/* Two and two. */
@@ -151,7 +151,7 @@ without_a_majority_nobody_is_put_out(void)
 	cut(&facts, 0, 3);
 	cut(&facts, 1, 2);
 	cut(&facts, 1, 3);
-	CHECK(decide_outside(&facts) == 0);
+	CHECK_EQ(decide_outside(&facts), 0);
 }
 
 static void
@@ -162,7 +162,7 @@ votes_count_and_not_nodes(void)
 	facts.is_troubled = true;
 	facts.votes[2] = 3;
 	cut(&facts, 0, 2);
-	CHECK(decide_outside(&facts) == BIT(0));
+	CHECK_EQ(decide_outside(&facts), BIT(0));
 }
 
 static bool
@@ -222,22 +222,22 @@ in_every_broken_network_a_ring_is_left_if_there_can_be_one(void)
 					cut(&facts, a, b);
 		inside = ALL(5) & ~decide_outside(&facts);
 		if (!has_group(&facts, 0)) {
-			CHECK(inside == ALL(5));
+			CHECK_EQ(inside, ALL(5));
 			continue;
 		}
-		CHECK(2 * count(inside) > 5);
+		CHECK_GT(2 * count(inside), 5);
 		CHECK(all_hear_each_other(&facts, inside));
-		CHECK((inside & 1) == (uint32_t)has_group(&facts, BIT(0)));
+		CHECK_EQ(inside & 1, (uint32_t)has_group(&facts, BIT(0)));
 		/* It stays so when it is looked at again, also in a calm
 		 * ring. */
 		facts.outside = ALL(5) & ~inside;
-		CHECK(decide_outside(&facts) == facts.outside);
+		CHECK_EQ(decide_outside(&facts), facts.outside);
 		facts.is_troubled = false;
-		CHECK(decide_outside(&facts) == facts.outside);
+		CHECK_EQ(decide_outside(&facts), facts.outside);
 	}
 }
 
-CHECK_MAIN(nobody_is_outside_where_all_hear_each_other,
+CHECK_CASES(nobody_is_outside_where_all_hear_each_other,
     the_primary_and_a_majority_stay,
     of_two_standbys_the_one_that_could_acknowledge_stays,
     a_ring_that_holds_is_left_alone,

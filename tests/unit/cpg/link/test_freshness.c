@@ -67,6 +67,6 @@ the_node_heard_longest_ago_is_forgotten(void)
 	CHECK(is_proven(2, 0, 0) && !is_proven(3, 0, 0));
 }
 
-CHECK_MAIN(only_a_reply_to_a_late_question_is_fresh,
+CHECK_CASES(only_a_reply_to_a_late_question_is_fresh,
     an_older_release_is_believed_until_its_node_has_replied,
     the_node_heard_longest_ago_is_forgotten)

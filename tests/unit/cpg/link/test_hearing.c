@@ -64,12 +64,12 @@ who_is_heard_for_a_while_is_heard(void)
 {
 	begin();
 	pass(NEEDED - 1);
-	CHECK(said(0, 0)->hears == 0);
+	CHECK_EQ(said(0, 0)->hears, 0);
 	pass(2);
 	for (unsigned i = 0; i < N; i++) {
-		CHECK(said(i, i)->hears == (7 & ~BIT(i)));
-		CHECK(said(i, i)->deaf == 0);
-		CHECK(hearing_alive(&nodes[i], now) == 7);
+		CHECK_EQ(said(i, i)->hears, 7 & ~BIT(i));
+		CHECK_EQ(said(i, i)->deaf, 0);
+		CHECK_EQ(hearing_alive(&nodes[i], now), 7);
 	}
 }
 
@@ -80,17 +80,17 @@ one_way_is_found_and_told_to_all(void)
 	pass(10);
 	is_lost[0][2] = true;
 	pass(NEEDED + 2);
-	CHECK(said(2, 2)->deaf == BIT(0));
-	CHECK(said(2, 2)->hears == BIT(1));
-	CHECK(said(0, 0)->deaf == 0);
+	CHECK_EQ(said(2, 2)->deaf, BIT(0));
+	CHECK_EQ(said(2, 2)->hears, BIT(1));
+	CHECK_EQ(said(0, 0)->deaf, 0);
 	for (unsigned i = 0; i < N; i++) {
-		CHECK(said(2, i)->deaf == BIT(0));
-		CHECK(hearing_alive(&nodes[i], now) == 7);
+		CHECK_EQ(said(2, i)->deaf, BIT(0));
+		CHECK_EQ(hearing_alive(&nodes[i], now), 7);
 	}
 	is_lost[0][2] = false;
 	pass(NEEDED + 2);
-	CHECK(said(2, 1)->deaf == 0);
-	CHECK(said(2, 1)->hears == (BIT(0) | BIT(1)));
+	CHECK_EQ(said(2, 1)->deaf, 0);
+	CHECK_EQ(said(2, 1)->hears, BIT(0) | BIT(1));
 }
 
 static void
@@ -100,9 +100,9 @@ who_is_dead_is_not_unheard(void)
 	pass(10);
 	is_lost[0][1] = is_lost[0][2] = true;
 	pass(10);
-	CHECK(said(1, 1)->deaf == 0);
-	CHECK(said(2, 2)->deaf == 0);
-	CHECK(hearing_alive(&nodes[1], now) == (BIT(1) | BIT(2)));
+	CHECK_EQ(said(1, 1)->deaf, 0);
+	CHECK_EQ(said(2, 2)->deaf, 0);
+	CHECK_EQ(hearing_alive(&nodes[1], now), BIT(1) | BIT(2));
 }
 
 static void
@@ -113,10 +113,10 @@ where_corosync_gets_through_nobody_is_deaf(void)
 	is_lost[0][2] = true;
 	linked = 7;
 	pass(10);
-	CHECK(said(2, 2)->deaf == 0);
+	CHECK_EQ(said(2, 2)->deaf, 0);
 	linked = 0;
 	pass(1);
-	CHECK(said(2, 2)->deaf == BIT(0));
+	CHECK_EQ(said(2, 2)->deaf, BIT(0));
 }
 
 /* Its first words were said before this node listened. */
@@ -130,11 +130,11 @@ a_new_life_is_heard_from_its_beginning(void)
 	hearing_begin(&nodes[2], N, 2, 99, now);
 	nodes[2].nodes[2].word.has_corosync = true;
 	pass(1);
-	CHECK(said(2, 2)->deaf == 0);
-	CHECK(said(2, 0)->life == 99);
+	CHECK_EQ(said(2, 2)->deaf, 0);
+	CHECK_EQ(said(2, 0)->life, 99);
 	pass(NEEDED + 1);
-	CHECK(said(2, 2)->deaf == BIT(0));
-	CHECK(said(2, 0)->deaf == BIT(0));
+	CHECK_EQ(said(2, 2)->deaf, BIT(0));
+	CHECK_EQ(said(2, 0)->deaf, BIT(0));
 }
 
 static void
@@ -145,10 +145,10 @@ an_earlier_life_is_not_believed_while_the_later_one_speaks(void)
 	begin();
 	pass(10);
 	hearing_take(&nodes[0], 1, &old, true, now);
-	CHECK(said(1, 0)->life == 11);
+	CHECK_EQ(said(1, 0)->life, 11);
 	now = moment_after(now, 10000);
 	hearing_take(&nodes[0], 1, &old, true, now);
-	CHECK(said(1, 0)->life == 1);
+	CHECK_EQ(said(1, 0)->life, 1);
 }
 
 static struct why
@@ -168,16 +168,16 @@ a_broken_link_is_told_in_words(void)
 {
 	begin();
 	pass(10);
-	CHECK(strcmp(tell(0).text, "") == 0);
+	CHECK_STR(tell(0).text, "");
 	is_lost[0][2] = true;
 	pass(10);
-	CHECK(strcmp(tell(0).text, "n3 does not hear n1") == 0);
-	CHECK(strcmp(tell(BIT(2)).text,
-		  "n3 does not hear n1: the cluster goes on without n3 until "
-		  "every node hears every other one") == 0);
+	CHECK_STR(tell(0).text, "n3 does not hear n1");
+	CHECK_STR(tell(BIT(2)).text,
+	    "n3 does not hear n1: the cluster goes on without n3 until "
+	    "every node hears every other one");
 	is_lost[2][0] = true;
 	pass(10);
-	CHECK(strcmp(tell(0).text, "n1 and n3 do not hear each other") == 0);
+	CHECK_STR(tell(0).text, "n1 and n3 do not hear each other");
 }
 
 static void
@@ -185,19 +185,19 @@ a_primary_beside_the_cluster_is_known_while_its_node_speaks(void)
 {
 	begin();
 	pass(2);
-	CHECK(hearing_beside(&nodes[1], now) == 0);
+	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
 	nodes[0].nodes[0].word.has_primary = true;
 	pass(1);
-	CHECK(hearing_beside(&nodes[1], now) == 0);
+	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
 	nodes[0].nodes[0].word.has_corosync = false;
 	pass(1);
-	CHECK(hearing_beside(&nodes[1], now) == BIT(0));
-	CHECK(hearing_beside(&nodes[0], now) == 0);
+	CHECK_EQ(hearing_beside(&nodes[1], now), BIT(0));
+	CHECK_EQ(hearing_beside(&nodes[0], now), 0);
 	now = moment_after(now, HEARING_ALIVE_MS);
-	CHECK(hearing_beside(&nodes[1], now) == 0);
+	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
 }
 
-CHECK_MAIN(who_is_heard_for_a_while_is_heard, one_way_is_found_and_told_to_all,
+CHECK_CASES(who_is_heard_for_a_while_is_heard, one_way_is_found_and_told_to_all,
     who_is_dead_is_not_unheard, where_corosync_gets_through_nobody_is_deaf,
     a_new_life_is_heard_from_its_beginning,
     an_earlier_life_is_not_believed_while_the_later_one_speaks,

@@ -20,7 +20,7 @@ is(const struct address *found, const char *text)
 {
 	struct address wanted = address(text);
 
-	return memcmp(found, &wanted, sizeof(wanted)) == 0;
+	return IS_MEM(found, &wanted, sizeof(wanted));
 }
 
 /* Corosync returns the second link of IPv4 and IPv6 with the first one's
@@ -58,9 +58,9 @@ a_name_has_the_family_that_corosync_would_take(void)
 	CHECK(link_address_resolve("::1", "ipv4-6", &found));
 	CHECK(is(&found, "::1"));
 	CHECK(link_address_resolve("localhost", "ipv4", &found));
-	CHECK(found.family == AF_INET);
+	CHECK_EQ(found.family, AF_INET);
 	CHECK(!link_address_resolve("::1", "ipv4", &found));
 }
 
-CHECK_MAIN(each_link_has_its_own_family, corosync_has_resolved_the_first_name,
+CHECK_CASES(each_link_has_its_own_family, corosync_has_resolved_the_first_name,
     a_name_has_the_family_that_corosync_would_take)

@@ -42,30 +42,31 @@ what_is_said_is_heard(void)
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
 	size_t n = link_message_put(&said, key, bytes);
 
-	CHECK(n > 0);
+	CHECK_GT(n, 0);
 	CHECK(link_message_get(bytes, n, key, &heard));
-	CHECK(heard.sender == 4242 && heard.served_s == 86400 &&
-	      heard.is_answer && heard.nnodes == CONFIG_NODES_MAX);
+	CHECK(IS_EQ(heard.sender, 4242) && IS_EQ(heard.served_s, 86400) &&
+	      heard.is_answer && IS_EQ(heard.nnodes, CONFIG_NODES_MAX));
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {
 		const struct hearing_word *a = &heard.words[i];
 		const struct hearing_word *b = &said.words[i];
 
-		CHECK(heard.nodes[i] == said.nodes[i]);
-		CHECK(a->life == b->life && a->number == b->number);
-		CHECK(a->has_corosync && a->has_primary == (i == 2) &&
-		      a->is_troubled == (i == 1) && a->is_unfit == (i == 3) &&
-		      a->tells_fitness == (i != 4));
-		CHECK(a->deaf == b->deaf && a->hears == b->hears &&
-		      a->outside == b->outside);
-		CHECK(heard.lease.replies[i].node == 4242 + i &&
-		      heard.lease.replies[i].life == 21 &&
-		      heard.lease.replies[i].number == 22 + i);
+		CHECK_EQ(heard.nodes[i], said.nodes[i]);
+		CHECK(IS_EQ(a->life, b->life) && IS_EQ(a->number, b->number));
+		CHECK(a->has_corosync && IS_EQ(a->has_primary, i == 2) &&
+		      IS_EQ(a->is_troubled, i == 1) &&
+		      IS_EQ(a->is_unfit, i == 3) &&
+		      IS_EQ(a->tells_fitness, i != 4));
+		CHECK(IS_EQ(a->deaf, b->deaf) && IS_EQ(a->hears, b->hears) &&
+		      IS_EQ(a->outside, b->outside));
+		CHECK(IS_EQ(heard.lease.replies[i].node, 4242 + i) &&
+		      IS_EQ(heard.lease.replies[i].life, 21) &&
+		      IS_EQ(heard.lease.replies[i].number, 22 + i));
 	}
-	CHECK(heard.lease.nreplies == CONFIG_NODES_MAX);
-	CHECK(heard.lease.question.group == 11 &&
-	      heard.lease.question.life == 12 &&
-	      heard.lease.question.number == 13 &&
-	      heard.lease.question.lease_ms == 4400);
+	CHECK_EQ(heard.lease.nreplies, CONFIG_NODES_MAX);
+	CHECK(IS_EQ(heard.lease.question.group, 11) &&
+	      IS_EQ(heard.lease.question.life, 12) &&
+	      IS_EQ(heard.lease.question.number, 13) &&
+	      IS_EQ(heard.lease.question.lease_ms, 4400));
 }
 
 static void
@@ -86,4 +87,4 @@ strangers_are_not_believed(void)
 	}
 }
 
-CHECK_MAIN(what_is_said_is_heard, strangers_are_not_believed)
+CHECK_CASES(what_is_said_is_heard, strangers_are_not_believed)

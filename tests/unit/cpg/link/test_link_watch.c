@@ -52,12 +52,13 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
 	int ends[2], status = 0;
 	pid_t pid;
 
-	CHECK(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends) == 0);
+	CHECK_EQ(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	begin(ends[0]);
 	for (uint32_t node = 1; node <= nupgraded; node++)
 		freshness_note(&watch.freshness, node, &question);
-	CHECK(send(ends[1], bytes, link_message_put(&word, watch.key, bytes),
-		  0) > 0);
+	CHECK_GT(
+	    send(ends[1], bytes, link_message_put(&word, watch.key, bytes), 0),
+	    0);
 	/* To write that it is left out it needs the process that is not there,
 	 * and ends. */
 	pid = fork();
@@ -65,10 +66,10 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
 		link_watch_hear(&watch, moment_now());
 		_exit(watch.left_out_by == 0 ? GOES_ON : 1);
 	}
-	CHECK(waitpid(pid, &status, 0) == pid);
+	CHECK_EQ(waitpid(pid, &status, 0), pid);
 	close(ends[0]);
 	close(ends[1]);
-	return WIFEXITED(status) && WEXITSTATUS(status) == GOES_ON;
+	return WIFEXITED(status) && IS_EQ(WEXITSTATUS(status), GOES_ON);
 }
 
 static void
@@ -101,8 +102,8 @@ open_socket(int *ret_fd)
 	socklen_t size = sizeof(at);
 
 	*ret_fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-	CHECK(bind(*ret_fd, (struct sockaddr *)&at, size) == 0);
-	CHECK(getsockname(*ret_fd, (struct sockaddr *)&at, &size) == 0);
+	CHECK_EQ(bind(*ret_fd, (struct sockaddr *)&at, size), 0);
+	CHECK_EQ(getsockname(*ret_fd, (struct sockaddr *)&at, &size), 0);
 	return ntohs(at.sin_port);
 }
 
@@ -144,20 +145,21 @@ a_silent_node_is_believed_only_if_it_replies(void)
 	watch.filtered = now;
 
 	/* It may have been recorded. */
-	CHECK(sendto(fd1, bytes, link_message_put(&word, watch.key, bytes), 0,
-		  (struct sockaddr *)&to, sizeof(to)) > 0);
+	CHECK_GT(sendto(fd1, bytes, link_message_put(&word, watch.key, bytes),
+		     0, (struct sockaddr *)&to, sizeof(to)),
+	    0);
 	link_watch_hear(&watch, now);
-	CHECK(heard->word.life == 9 && watch.left_out_by == 1);
+	CHECK(IS_EQ(heard->word.life, 9) && IS_EQ(watch.left_out_by, 1));
 	/* Node 1 runs, and replies to the question. */
 	link_watch_hear(&node1, now);
 	link_watch_hear(&watch, now);
-	CHECK(heard->word.life == 5 && watch.left_out_by == 0);
+	CHECK(IS_EQ(heard->word.life, 5) && IS_EQ(watch.left_out_by, 0));
 	/* Nobody replies to a reply. */
-	CHECK(recv(fd1, bytes, sizeof(bytes), MSG_DONTWAIT) < 0);
+	CHECK_LT(recv(fd1, bytes, sizeof(bytes), MSG_DONTWAIT), 0);
 	close(fd1);
 	close(fd3);
 }
 
-CHECK_MAIN(a_recorded_word_does_not_leave_this_node_out,
+CHECK_CASES(a_recorded_word_does_not_leave_this_node_out,
     a_message_without_numbers_is_not_believed_after_an_upgrade,
     a_silent_node_is_believed_only_if_it_replies)

@@ -45,10 +45,10 @@ the_watch_of_links_reads_a_bounded_number_at_once(void)
 		.socket = { .n = 1 } };
 	int ends[2], sent = flood(ends);
 
-	CHECK(sent > PACKETS_AT_ONCE);
+	CHECK_GT(sent, PACKETS_AT_ONCE);
 	watch.socket.links[0].fd = ends[0];
 	link_watch_hear(&watch, moment_now());
-	CHECK(drain(ends) == sent - PACKETS_AT_ONCE);
+	CHECK_EQ(drain(ends), sent - PACKETS_AT_ONCE);
 }
 
 static void
@@ -59,9 +59,9 @@ a_foreign_echo_is_read_alone(void)
 	uint16_t number;
 	int ends[2], sent = flood(ends);
 
-	CHECK(echo_receive(&echo, ends[0], &from, &number) == PACKET_FOREIGN);
-	CHECK(drain(ends) == sent - 1);
+	CHECK_EQ(echo_receive(&echo, ends[0], &from, &number), PACKET_FOREIGN);
+	CHECK_EQ(drain(ends), sent - 1);
 }
 
-CHECK_MAIN(the_watch_of_links_reads_a_bounded_number_at_once,
+CHECK_CASES(the_watch_of_links_reads_a_bounded_number_at_once,
     a_foreign_echo_is_read_alone)

@@ -29,7 +29,7 @@ only_the_node_s_own_addresses_are_listened_on(void)
 	static const char *const texts[] = { "127.0.0.1", "::1", "192.0.2.7" };
 	struct peer_socket peer_socket = open_for(texts, 3);
 
-	CHECK(peer_socket.n == 3);
+	CHECK_EQ(peer_socket.n, 3);
 	for (unsigned i = 0; i < peer_socket.n; i++) {
 		struct sockaddr_storage at = { 0 };
 		socklen_t length = sizeof(at);
@@ -38,14 +38,15 @@ only_the_node_s_own_addresses_are_listened_on(void)
 		if (peer_socket.links[i].family == AF_INET6 &&
 		    peer_socket.links[i].fd < 0)
 			continue; /* a host without IPv6 */
-		CHECK(getsockname(peer_socket.links[i].fd,
-			  (struct sockaddr *)&at, &length) == 0);
+		CHECK_EQ(getsockname(peer_socket.links[i].fd,
+			     (struct sockaddr *)&at, &length),
+		    0);
 		bound = address_of(&at);
 		CHECK(address_parse(texts[i], &wanted));
-		CHECK(memcmp(&bound, &wanted, sizeof(bound)) == 0);
+		CHECK(IS_MEM(&bound, &wanted, sizeof(bound)));
 	}
 	peer_socket_close(&peer_socket);
-	CHECK(peer_socket.n == 0);
+	CHECK_EQ(peer_socket.n, 0);
 }
 
 static void
@@ -68,11 +69,11 @@ the_mtu_is_known_only_for_the_family_of_a_link(void)
 	CHECK(address_parse("127.0.0.1", &self.addresses[0]));
 	CHECK(address_parse("::1", &other));
 	CHECK(peer_socket_open(&peer_socket, &self, 0, NULL));
-	CHECK(peer_socket_mtu(&peer_socket, 0, &self.addresses[0]) >= 1500);
-	CHECK(peer_socket_mtu(&peer_socket, 0, &other) == 0);
+	CHECK_GE(peer_socket_mtu(&peer_socket, 0, &self.addresses[0]), 1500);
+	CHECK_EQ(peer_socket_mtu(&peer_socket, 0, &other), 0);
 	peer_socket_close(&peer_socket);
 }
 
-CHECK_MAIN(the_mtu_is_known_only_for_the_family_of_a_link,
+CHECK_CASES(the_mtu_is_known_only_for_the_family_of_a_link,
     only_the_node_s_own_addresses_are_listened_on,
     a_node_without_an_address_cannot_listen)

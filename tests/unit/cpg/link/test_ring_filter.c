@@ -26,28 +26,28 @@ corosync_s_packets_alone_are_kept_off_both_ways(void)
 	add(&config, "10.0.0.1", "fd00::1");
 	add(&config, "10.0.0.2", "fd00::2");
 	CHECK(ring_filter_write(&config, ports, 2, text));
-	CHECK(strcmp(text,
-		  "add table inet gaussha_ring\n"
-		  "delete table inet gaussha_ring\n"
-		  "table inet gaussha_ring {\n"
-		  "chain input {\n"
-		  "type filter hook input priority 0\n"
-		  "ip saddr 10.0.0.2 meta l4proto { udp, sctp } th dport 5405 "
-		  "drop\n"
-		  "ip6 saddr fd00::2 meta l4proto { udp, sctp } th dport 5406 "
-		  "drop\n"
-		  "}\n"
-		  "chain output {\n"
-		  "type filter hook output priority 0\n"
-		  "ip daddr 10.0.0.2 meta l4proto { udp, sctp } th dport 5405 "
-		  "drop\n"
-		  "ip6 daddr fd00::2 meta l4proto { udp, sctp } th dport 5406 "
-		  "drop\n"
-		  "}\n"
-		  "}\n") == 0);
+	CHECK_STR(text,
+	    "add table inet gaussha_ring\n"
+	    "delete table inet gaussha_ring\n"
+	    "table inet gaussha_ring {\n"
+	    "chain input {\n"
+	    "type filter hook input priority 0\n"
+	    "ip saddr 10.0.0.2 meta l4proto { udp, sctp } th dport 5405 "
+	    "drop\n"
+	    "ip6 saddr fd00::2 meta l4proto { udp, sctp } th dport 5406 "
+	    "drop\n"
+	    "}\n"
+	    "chain output {\n"
+	    "type filter hook output priority 0\n"
+	    "ip daddr 10.0.0.2 meta l4proto { udp, sctp } th dport 5405 "
+	    "drop\n"
+	    "ip6 daddr fd00::2 meta l4proto { udp, sctp } th dport 5406 "
+	    "drop\n"
+	    "}\n"
+	    "}\n");
 	CHECK(ring_filter_write(&config, ports, 0, text));
-	CHECK(strcmp(text, "add table inet gaussha_ring\n"
-			   "delete table inet gaussha_ring\n") == 0);
+	CHECK_STR(text, "add table inet gaussha_ring\n"
+			"delete table inet gaussha_ring\n");
 }
 
 /* All nodes with all their addresses. */
@@ -69,5 +69,5 @@ the_largest_cluster_fits(void)
 	CHECK(ring_filter_write(&config, ports, UINT32_MAX >> 1, text));
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     corosync_s_packets_alone_are_kept_off_both_ways, the_largest_cluster_fits)

@@ -30,8 +30,8 @@ make_key(size_t nsecret, mode_t mode, struct why *why)
 	bool is_made;
 
 	derived_from = 0;
-	CHECK(write(fd, letters, nsecret) == (ssize_t)nsecret);
-	CHECK(fchmod(fd, mode) == 0);
+	CHECK_EQ(write(fd, letters, nsecret), (ssize_t)nsecret);
+	CHECK_EQ(fchmod(fd, mode), 0);
 	close(fd);
 	is_made = secret_make_key(path, derive, key, why);
 	unlink(path);
@@ -43,7 +43,7 @@ a_key_is_made_of_the_whole_secret(void)
 {
 	struct why why;
 
-	CHECK(make_key(256, 0400, &why) && derived_from == 256);
+	CHECK(make_key(256, 0400, &why) && IS_EQ(derived_from, 256));
 }
 
 static void
@@ -51,9 +51,9 @@ what_is_no_secret_gives_no_key(void)
 {
 	struct why why;
 
-	CHECK(!make_key(15, 0400, &why) && derived_from == 0);
-	CHECK(strstr(why.text, "too short") != NULL);
-	CHECK(!make_key(256, 0444, &why) && derived_from == 0);
+	CHECK(!make_key(15, 0400, &why) && IS_EQ(derived_from, 0));
+	CHECK_HAS(why.text, "too short");
+	CHECK(!make_key(256, 0444, &why) && IS_EQ(derived_from, 0));
 }
 
-CHECK_MAIN(a_key_is_made_of_the_whole_secret, what_is_no_secret_gives_no_key)
+CHECK_CASES(a_key_is_made_of_the_whole_secret, what_is_no_secret_gives_no_key)

@@ -39,10 +39,10 @@ static void
 a_failover_is_no_break(void)
 {
 	begin(3);
-	CHECK(service_time_read(&service, after(100)) == 100);
-	CHECK(service_time_read(&service, after(111)) == 0);
+	CHECK_EQ(service_time_read(&service, after(100)), 100);
+	CHECK_EQ(service_time_read(&service, after(111)), 0);
 	service_time_serves(&service, after(120));
-	CHECK(service_time_read(&service, after(125)) == 5);
+	CHECK_EQ(service_time_read(&service, after(125)), 5);
 }
 
 static void
@@ -50,17 +50,17 @@ a_majority_goes_on_and_what_is_left_of_the_rest_begins(void)
 {
 	begin(3);
 	list(1, 2, after(60));
-	CHECK(service_time_read(&service, after(61)) == 61);
+	CHECK_EQ(service_time_read(&service, after(61)), 61);
 	begin(3);
 	list(3, 3, after(60));
 	service_time_serves(&service, after(61));
-	CHECK(service_time_read(&service, after(63)) == 3);
+	CHECK_EQ(service_time_read(&service, after(63)), 3);
 	begin(4);
 	list(3, 4, after(60));
-	CHECK(service_time_read(&service, after(62)) == 2);
+	CHECK_EQ(service_time_read(&service, after(62)), 2);
 	/* Others that come later change nothing. */
 	list(3, 5, after(70));
-	CHECK(service_time_read(&service, after(72)) == 12);
+	CHECK_EQ(service_time_read(&service, after(72)), 12);
 }
 
 static void
@@ -68,15 +68,15 @@ a_keeper_that_was_started_anew_learns_it_from_the_others(void)
 {
 	begin(3);
 	service_time_learn(&service, 3600, after(50));
-	CHECK(service_time_read(&service, after(55)) == 3605);
+	CHECK_EQ(service_time_read(&service, after(55)), 3605);
 	service_time_learn(&service, 3604, after(55));
-	CHECK(service_time_read(&service, after(55)) == 3605);
+	CHECK_EQ(service_time_read(&service, after(55)), 3605);
 	/* Without a primary there is nothing that lasts. */
 	memset(&service, 0, sizeof(service));
 	service_time_learn(&service, 3600, after(50));
-	CHECK(service_time_read(&service, after(50)) == 0);
+	CHECK_EQ(service_time_read(&service, after(50)), 0);
 }
 
-CHECK_MAIN(a_failover_is_no_break,
+CHECK_CASES(a_failover_is_no_break,
     a_majority_goes_on_and_what_is_left_of_the_rest_begins,
     a_keeper_that_was_started_anew_learns_it_from_the_others)

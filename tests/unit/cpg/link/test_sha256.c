@@ -32,7 +32,7 @@ the_examples_of_fips_180_hold(void)
 
 	for (unsigned i = 0; i < 3; i++) {
 		CHECK(sha256(texts[i][0], strlen(texts[i][0]), digest));
-		CHECK(strcmp(hex(digest), texts[i][1]) == 0);
+		CHECK_STR(hex(digest), texts[i][1]);
 	}
 }
 
@@ -44,9 +44,8 @@ a_million_letters_are_hashed(void)
 
 	memset(letters, 'a', sizeof(letters));
 	CHECK(sha256(letters, sizeof(letters), digest));
-	CHECK(
-	    strcmp(hex(digest), "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a4972"
-				"00e046d39ccc7112cd0") == 0);
+	CHECK_STR(hex(digest), "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a4972"
+			       "00e046d39ccc7112cd0");
 }
 
 /* RFC 4231, cases 1 and 6: a key shorter and longer than a block. Not case 2,
@@ -58,16 +57,14 @@ the_examples_of_rfc_4231_hold(void)
 
 	memset(key, 0x0b, 20);
 	CHECK(sha256_hmac(key, 20, "Hi There", 8, code));
-	CHECK(
-	    strcmp(hex(code), "b0344c61d8db38535ca8afceaf0bf12b881dc200c9833da7"
-			      "26e9376c2e32cff7") == 0);
+	CHECK_STR(hex(code), "b0344c61d8db38535ca8afceaf0bf12b881dc200c9833da7"
+			     "26e9376c2e32cff7");
 	memset(key, 0xaa, sizeof(key));
 	CHECK(sha256_hmac(key, sizeof(key),
 	    "Test Using Larger Than Block-Size Key - Hash Key First", 54,
 	    code));
-	CHECK(
-	    strcmp(hex(code), "60e431591ee0b67f0d8a26aacbf5b77f8e0bc6213728c514"
-			      "0546040f0ee37f54") == 0);
+	CHECK_STR(hex(code), "60e431591ee0b67f0d8a26aacbf5b77f8e0bc6213728c514"
+			     "0546040f0ee37f54");
 }
 
 static void
@@ -80,5 +77,5 @@ digests_are_equal_or_not(void)
 	CHECK(!sha256_equal(a, b));
 }
 
-CHECK_MAIN(the_examples_of_fips_180_hold, a_million_letters_are_hashed,
+CHECK_CASES(the_examples_of_fips_180_hold, a_million_letters_are_hashed,
     the_examples_of_rfc_4231_hold, digests_are_equal_or_not)

@@ -16,7 +16,7 @@ a_question_that_is_on_its_way_is_no_older_in_a_new_ring(void)
 	quorumd.casting.is_asking = true;
 	quorumd.casting.asked = now;
 	casting_on_ring(&quorumd, (struct ring){ .seq = 8 }, NULL, 0, now);
-	CHECK(moment_between_ms(quorumd.casting.asked, now) == 0);
+	CHECK_EQ(moment_between_ms(quorumd.casting.asked, now), 0);
 }
 
 static void
@@ -27,8 +27,8 @@ in_a_new_ring_the_keeper_is_asked_at_once(void)
 	quorumd.casting.is_asking = false;
 	quorumd.casting.asked = now;
 	casting_on_ring(&quorumd, (struct ring){ .seq = 12 }, NULL, 0, now);
-	CHECK(moment_between_ms(quorumd.casting.asked, now) > 0);
+	CHECK_GT(moment_between_ms(quorumd.casting.asked, now), 0);
 }
 
-CHECK_MAIN(a_question_that_is_on_its_way_is_no_older_in_a_new_ring,
+CHECK_CASES(a_question_that_is_on_its_way_is_no_older_in_a_new_ring,
     in_a_new_ring_the_keeper_is_asked_at_once)

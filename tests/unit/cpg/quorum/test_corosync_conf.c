@@ -29,7 +29,7 @@ has(const char *path, const char *expected)
 	char value[128];
 
 	return corosync_conf_get(text, path, value, sizeof(value)) &&
-	       strcmp(value, expected) == 0;
+	       IS_STR(value, expected);
 }
 
 static void
@@ -60,7 +60,7 @@ the_nodelist_counts_the_votes_and_not_a_number_beside_it(void)
 	CHECK(!corosync_conf_get(text, "quorum.expected_votes", value, 64));
 	CHECK(!corosync_conf_enable(
 	    "quorum {\n    expected_votes: 2\n}\n", &device, text, &why));
-	CHECK(strstr(why.text, "nodelist") != NULL);
+	CHECK_HAS(why.text, "nodelist");
 }
 
 static void
@@ -78,9 +78,9 @@ static void
 all_else_stays_as_it_was(void)
 {
 	CHECK(corosync_conf_enable(pair, &device, text, &why));
-	CHECK(strncmp(text, pair, 60) == 0);
-	CHECK(strstr(text, "    # kept\n") != NULL);
-	CHECK(strstr(text, "logging {\n    to_syslog: yes\n}\n") != NULL);
+	CHECK(IS_STRN(text, pair, 60));
+	CHECK_HAS(text, "    # kept\n");
+	CHECK_HAS(text, "logging {\n    to_syslog: yes\n}\n");
 	CHECK(has("quorum.provider", "corosync_votequorum"));
 }
 
@@ -89,7 +89,7 @@ to_enable_twice_is_to_enable_once(void)
 {
 	CHECK(corosync_conf_enable(pair, &device, text, &why));
 	CHECK(corosync_conf_enable(text, &device, again, &why));
-	CHECK(strcmp(text, again) == 0);
+	CHECK_STR(text, again);
 }
 
 static void
@@ -97,9 +97,9 @@ the_device_is_removed_whole(void)
 {
 	CHECK(corosync_conf_enable(pair, &device, text, &why));
 	CHECK(corosync_conf_disable(text, again, &why));
-	CHECK(strstr(again, "device") == NULL);
-	CHECK(strstr(again, "wait_for_all") == NULL);
-	CHECK(strstr(again, "    # kept\n}\n") != NULL);
+	CHECK_LACKS(again, "device");
+	CHECK_LACKS(again, "wait_for_all");
+	CHECK_HAS(again, "    # kept\n}\n");
 	CHECK(!corosync_conf_disable(again, text, &why));
 }
 
@@ -113,7 +113,7 @@ refuses_both(const char *quorum, const char *node, const char *words)
 	    "nodelist {\nnode {\n%s\n}\n}\n",
 	    quorum, node);
 	return !corosync_conf_enable(before, &device, text, &why) &&
-	       strstr(why.text, words) != NULL;
+	       HAS_STR(why.text, words);
 }
 
 static bool
@@ -144,7 +144,7 @@ with_what_there_would_be_no_quorum_is_refused(void)
 	CHECK(!corosync_conf_enable("quorum {\n#provider: corosync_votequorum\n"
 				    "}\nnodelist {\nnode {\n}\n}\n",
 	    &device, text, &why));
-	CHECK(strstr(why.text, "no \"provider: corosync_votequorum\"") != NULL);
+	CHECK_HAS(why.text, "no \"provider: corosync_votequorum\"");
 	CHECK(refuses_node("quorum_votes: 2", "gives a node 2 votes"));
 	CHECK(refuses_node("quorum_votes: 0", "gives a node 0 votes"));
 	CHECK(!refuses_node("quorum_votes: 1", ""));
@@ -159,23 +159,23 @@ what_is_not_understood_is_not_touched(void)
 	CHECK(refuses("}\n}", "line 3"));
 	CHECK(refuses("nonsense", "line 2"));
 	CHECK(!corosync_conf_enable("totem {\n}\n", &device, text, &why));
-	CHECK(strstr(why.text, "no section quorum") != NULL);
+	CHECK_HAS(why.text, "no section quorum");
 	CHECK(!corosync_conf_enable(
 	    "quorum {\n}\nquorum {\n}\n", &device, text, &why));
-	CHECK(strstr(why.text, "2 sections quorum") != NULL);
+	CHECK_HAS(why.text, "2 sections quorum");
 	CHECK(!corosync_conf_enable(
 	    "\xef\xbb\xbftotem {\n}\n", &device, text, &why));
-	CHECK(strstr(why.text, "byte-order mark") != NULL);
+	CHECK_HAS(why.text, "byte-order mark");
 }
 
 static void
 nodes_are_counted(void)
 {
-	CHECK(corosync_conf_count_nodes(pair) == 2);
-	CHECK(corosync_conf_count_nodes("") == 0);
+	CHECK_EQ(corosync_conf_count_nodes(pair), 2);
+	CHECK_EQ(corosync_conf_count_nodes(""), 0);
 }
 
-CHECK_MAIN(the_device_is_written_and_two_node_removed,
+CHECK_CASES(the_device_is_written_and_two_node_removed,
     the_nodelist_counts_the_votes_and_not_a_number_beside_it,
     all_else_stays_as_it_was, of_an_odd_number_of_nodes_the_device_has_no_vote,
     to_enable_twice_is_to_enable_once, the_device_is_removed_whole,

@@ -71,5 +71,5 @@ it_does_not_wait_for_a_node_that_needs_no_yield(void)
 	CHECK(decide_exit(&facts, signalled, signalled));
 }
 
-CHECK_MAIN(it_stays_until_its_yield_is_accepted, the_wait_is_bounded,
+CHECK_CASES(it_stays_until_its_yield_is_accepted, the_wait_is_bounded,
     it_does_not_wait_for_a_node_that_needs_no_yield)

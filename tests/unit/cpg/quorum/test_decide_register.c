@@ -50,6 +50,6 @@ who_never_joins_is_not_waited_for(void)
 	CHECK(decide_register(&facts));
 }
 
-CHECK_MAIN(who_is_in_one_ring_with_all_registers,
+CHECK_CASES(who_is_in_one_ring_with_all_registers,
     nobody_registers_while_a_ring_is_being_formed,
     who_was_registered_is_at_once_again, who_never_joins_is_not_waited_for)

@@ -90,7 +90,8 @@ most_nodes_have_the_vote_whatever_else_is_known(void)
 	struct vote_verdict verdict = decide_vote(&state, &facts);
 
 	CHECK(verdict.cast && verdict.may_act);
-	CHECK(verdict.reason == VOTE_MOST_NODES && verdict.yields == 0);
+	CHECK(
+	    IS_EQ(verdict.reason, VOTE_MOST_NODES) && IS_EQ(verdict.yields, 0));
 }
 
 static void
@@ -112,7 +113,7 @@ a_survivor_has_the_vote_at_once_and_acts_when_the_lease_is_over(void)
 	struct vote_facts facts = alone(2200);
 	struct vote_verdict verdict = decide_vote(&state, &facts);
 
-	CHECK(verdict.cast && verdict.reason == VOTE_SILENCE);
+	CHECK(verdict.cast && IS_EQ(verdict.reason, VOTE_SILENCE));
 	CHECK(!verdict.may_act && !verdict.wait);
 	verdict = go_on(&state, &facts, LEASE);
 	CHECK(verdict.cast && !verdict.may_act);
@@ -127,13 +128,13 @@ without_continuity_there_is_no_vote(void)
 	struct vote_state state = begun();
 	struct vote_verdict verdict = ask(&fresh, alone(2200));
 
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_CONTINUITY);
-	CHECK(verdict.yields == 7 && !verdict.wait);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_CONTINUITY));
+	CHECK(IS_EQ(verdict.yields, 7) && !verdict.wait);
 	/* After the lease; and it does not come back. */
 	verdict = ask(&state, alone(LEASE));
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_CONTINUITY);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_CONTINUITY));
 	verdict = ask(&state, alone(100));
-	CHECK(!verdict.cast && verdict.yields == 7);
+	CHECK(!verdict.cast && IS_EQ(verdict.yields, 7));
 }
 
 static void
@@ -145,8 +146,8 @@ a_keeper_is_needed_for_half(void)
 
 	facts.standing = (struct vote_standing){ .is_known = false };
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_KEEPER);
-	CHECK(verdict.wait && verdict.yields == 0);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_KEEPER));
+	CHECK(verdict.wait && IS_EQ(verdict.yields, 0));
 	facts.now.ms += 500;
 	CHECK(!decide_vote(&state, &facts).wait);
 }
@@ -159,8 +160,8 @@ a_view_that_was_cut_short_is_no_ground(void)
 
 	facts.standing.view = 8;
 	facts.standing.is_complete = false;
-	CHECK(ask(&state, facts).reason == VOTE_VIEW_UNKNOWN);
-	CHECK(ask(&state, facts).yields == 8);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_VIEW_UNKNOWN);
+	CHECK_EQ(ask(&state, facts).yields, 8);
 }
 
 static void
@@ -177,7 +178,7 @@ a_gap_in_the_hold_ends_it_for_good(void)
 	CHECK(!verdict.cast && verdict.gave_up);
 	facts.has_gateway = true;
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_CONTINUITY);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_CONTINUITY));
 
 	/* Of its own running, too. */
 	state = begun();
@@ -203,7 +204,7 @@ who_is_back_during_the_hold_is_waited_for(void)
 	CHECK(!state.is_holding);
 	facts.yielded = 2;
 	verdict = decide_vote(&state, &facts);
-	CHECK(verdict.cast && verdict.reason == VOTE_YIELDED);
+	CHECK(verdict.cast && IS_EQ(verdict.reason, VOTE_YIELDED));
 	CHECK(!verdict.may_act);
 	facts.yielded = 0;
 	(void)decide_vote(&state, &facts);
@@ -224,13 +225,13 @@ where_life_is_seen_the_lower_side_yields_and_the_higher_waits(void)
 	facts.hears = 2;
 	facts.ranks[1] = (struct vote_rank){ 7, 1, false, 2 };
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_LIFE_SEEN);
-	CHECK(verdict.wait && !verdict.gave_up && verdict.yields == 0);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_LIFE_SEEN));
+	CHECK(verdict.wait && !verdict.gave_up && IS_EQ(verdict.yields, 0));
 	/* Its yield is enough, gateway or not, and signs of life no more. */
 	facts.yielded = 2;
 	facts.has_gateway = false;
 	verdict = decide_vote(&state, &facts);
-	CHECK(verdict.cast && verdict.reason == VOTE_YIELDED);
+	CHECK(verdict.cast && IS_EQ(verdict.reason, VOTE_YIELDED));
 	verdict = go_on(&state, &facts, LEASE + VOTE_GUARD_MS);
 	CHECK(verdict.may_act);
 
@@ -239,7 +240,7 @@ where_life_is_seen_the_lower_side_yields_and_the_higher_waits(void)
 	facts.hears = 2;
 	facts.ranks[1] = (struct vote_rank){ 8, 0, false, 2 };
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.gave_up && verdict.yields == 7);
+	CHECK(!verdict.cast && verdict.gave_up && IS_EQ(verdict.yields, 7));
 }
 
 static void
@@ -261,12 +262,12 @@ silence_says_too_little_where_the_relay_must_work_and_did_not(void)
 
 	facts.lacks_relay = true;
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_RELAY);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_RELAY));
 	CHECK(!verdict.wait);
 	/* A yield is an operation, whichever way it came. */
 	facts.yielded = 2;
 	verdict = decide_vote(&state, &facts);
-	CHECK(verdict.cast && verdict.reason == VOTE_YIELDED);
+	CHECK(verdict.cast && IS_EQ(verdict.reason, VOTE_YIELDED));
 	/* And who was the whole last view has nobody to listen for. */
 	state = (struct vote_state){ .is_holding = false };
 	facts = alone(2200);
@@ -274,7 +275,7 @@ silence_says_too_little_where_the_relay_must_work_and_did_not(void)
 	facts.standing.members = 1;
 	facts.standing.nmembers = 1;
 	verdict = decide_vote(&state, &facts);
-	CHECK(verdict.may_act && verdict.reason == VOTE_MOST_OF_VIEW);
+	CHECK(verdict.may_act && IS_EQ(verdict.reason, VOTE_MOST_OF_VIEW));
 }
 
 static void
@@ -290,12 +291,12 @@ a_half_that_acts_keeps_the_vote_until_it_meets_the_others(void)
 	facts.hears = 2;
 	verdict = decide_vote(&state, &facts);
 	CHECK(verdict.cast && verdict.may_act);
-	CHECK(verdict.reason == VOTE_LATCHED);
+	CHECK_EQ(verdict.reason, VOTE_LATCHED);
 	/* A sleep does not end it: nobody else can have acted. */
 	facts.now.ms += 60000;
 	CHECK(decide_vote(&state, &facts).cast);
 	facts.ring = 3;
-	CHECK(decide_vote(&state, &facts).reason == VOTE_MOST_NODES);
+	CHECK_EQ(decide_vote(&state, &facts).reason, VOTE_MOST_NODES);
 	facts.ring = 1;
 	CHECK(!decide_vote(&state, &facts).cast);
 }
@@ -317,7 +318,7 @@ begun_and_stopped(void)
 	struct vote_state state = begun();
 	struct vote_verdict verdict = ask(&state, stopped());
 
-	CHECK(!verdict.cast && verdict.yields == 7);
+	CHECK(!verdict.cast && IS_EQ(verdict.yields, 7));
 	return state;
 }
 
@@ -341,8 +342,8 @@ an_administrator_s_word_lets_the_survivor_go_on(void)
 
 	/* No lease of the other can last by then; all is silent for a moment.
 	 */
-	CHECK(verdict.cast && verdict.reason == VOTE_CONFIRMED_OFF);
-	CHECK(!verdict.may_act && verdict.yields == 0);
+	CHECK(verdict.cast && IS_EQ(verdict.reason, VOTE_CONFIRMED_OFF));
+	CHECK(!verdict.may_act && IS_EQ(verdict.yields, 0));
 	verdict = go_on(&state, &facts, 60250 + VOTE_GUARD_MS);
 	CHECK(verdict.cast && verdict.may_act);
 	/* Where one can, it is waited for. */
@@ -351,7 +352,7 @@ an_administrator_s_word_lets_the_survivor_go_on(void)
 	facts.now.ms = T0 + 2200;
 	verdict = decide_vote(&state, &facts);
 	CHECK(verdict.cast && !verdict.may_act);
-	CHECK(verdict.reason == VOTE_CONFIRMED_OFF);
+	CHECK_EQ(verdict.reason, VOTE_CONFIRMED_OFF);
 	verdict = go_on(&state, &facts, LEASE + VOTE_GUARD_MS);
 	CHECK(verdict.cast && verdict.may_act);
 }
@@ -385,7 +386,7 @@ a_sign_of_life_refutes_an_administrator_for_good(void)
 
 	facts.hears = 2;
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_LIFE_SEEN);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_LIFE_SEEN));
 	facts.hears = 0;
 	CHECK(!decide_vote(&state, &facts).cast);
 	/* It can be said again. */
@@ -399,11 +400,11 @@ whose_keeper_did_not_have_the_last_view_is_not_helped_by_a_word(void)
 	struct vote_state fresh = { .is_holding = false };
 	struct vote_facts facts = told(&fresh);
 
-	CHECK(ask(&fresh, facts).reason == VOTE_CONFIRMED_OFF);
+	CHECK_EQ(ask(&fresh, facts).reason, VOTE_CONFIRMED_OFF);
 	fresh = (struct vote_state){ .is_holding = false };
 	facts = told(&fresh);
 	facts.standing.is_complete = false;
-	CHECK(ask(&fresh, facts).reason == VOTE_VIEW_UNKNOWN);
+	CHECK_EQ(ask(&fresh, facts).reason, VOTE_VIEW_UNKNOWN);
 }
 
 static void
@@ -413,20 +414,20 @@ of_whom_it_may_be_said_that_it_is_off(void)
 	struct vote_facts facts = stopped();
 	struct vote_verdict verdict = decide_vote(&state, &facts);
 
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_MAY_BE_SAID);
-	CHECK(decide_off(&facts, &verdict, 0) == QDEVICE_OFF_IS_HERE);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_MAY_BE_SAID);
+	CHECK_EQ(decide_off(&facts, &verdict, 0), QDEVICE_OFF_IS_HERE);
 	facts.standing.is_complete = false;
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_NOT_SEEN);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NOT_SEEN);
 	facts.standing.is_complete = true;
 	facts.hears = 2;
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_LIVES);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_LIVES);
 	facts.hears = 0;
 	facts.standing.members = 1;
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_NOT_IN_VIEW);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NOT_IN_VIEW);
 	verdict.reason = VOTE_NO_KEEPER;
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_NO_HELP);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NO_HELP);
 	verdict.cast = true;
-	CHECK(decide_off(&facts, &verdict, 1) == QDEVICE_OFF_NOT_NEEDED);
+	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NOT_NEEDED);
 }
 
 static void
@@ -442,8 +443,8 @@ who_was_the_whole_last_view_needs_nobody(void)
 	facts.has_gateway = false;
 	facts.hears = 2;
 	verdict = decide_vote(&state, &facts);
-	CHECK(verdict.cast && verdict.may_act && verdict.yields == 0);
-	CHECK(verdict.reason == VOTE_MOST_OF_VIEW);
+	CHECK(verdict.cast && verdict.may_act && IS_EQ(verdict.yields, 0));
+	CHECK_EQ(verdict.reason, VOTE_MOST_OF_VIEW);
 }
 
 static void
@@ -456,8 +457,8 @@ who_lost_corosync_yields(void)
 	facts.has_corosync = false;
 	facts.standing.is_known = false;
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_COROSYNC);
-	CHECK(verdict.yields == 7);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_COROSYNC));
+	CHECK_EQ(verdict.yields, 7);
 }
 
 /* The keeper was first: its view was given up by a device that had no ring yet,
@@ -473,16 +474,16 @@ a_view_that_is_active_before_the_device_has_a_ring_is_not_given_up(void)
 	facts.standing.is_known = false;
 	facts.ring = 0;
 	verdict = decide_vote(&state, &facts);
-	CHECK(!verdict.cast && verdict.reason == VOTE_NO_COROSYNC);
-	CHECK(!verdict.gave_up && verdict.yields == 0);
+	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_COROSYNC));
+	CHECK(!verdict.gave_up && IS_EQ(verdict.yields, 0));
 	(void)ask(&state, whole());
-	CHECK(ask(&state, alone(2200)).reason == VOTE_SILENCE);
+	CHECK_EQ(ask(&state, alone(2200)).reason, VOTE_SILENCE);
 	/* One that has ended is waited for by who is left of it. */
 	state = (struct vote_state){ .is_holding = false };
 	facts.standing.is_active = false;
-	CHECK(decide_vote(&state, &facts).yields == 7);
+	CHECK_EQ(decide_vote(&state, &facts).yields, 7);
 	(void)ask(&state, whole());
-	CHECK(ask(&state, alone(2200)).reason == VOTE_NO_CONTINUITY);
+	CHECK_EQ(ask(&state, alone(2200)).reason, VOTE_NO_CONTINUITY);
 }
 
 /* Four nodes, of which this half is the first two. */
@@ -525,26 +526,26 @@ a_half_has_one_verdict_from_all_its_members(void)
 	struct vote_state state = begun_of_four();
 	struct vote_facts facts = half();
 
-	CHECK(ask(&state, facts).reason == VOTE_SILENCE);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_SILENCE);
 	state = begun_of_four();
 	facts.reports[1].is_there = false;
-	CHECK(ask(&state, facts).reason == VOTE_NOT_REPORTED);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_NOT_REPORTED);
 	state = begun_of_four();
 	facts = half();
 	facts.reports[1].hears = 4;
-	CHECK(ask(&state, facts).reason == VOTE_LIFE_SEEN);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_LIFE_SEEN);
 	state = begun_of_four();
 	facts = half();
 	facts.reports[1].is_continuous = false;
-	CHECK(ask(&state, facts).reason == VOTE_NO_CONTINUITY);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_NO_CONTINUITY);
 	/* One that reaches the gateway is enough. */
 	state = begun_of_four();
 	facts = half();
 	facts.has_gateway = false;
-	CHECK(ask(&state, facts).reason == VOTE_NO_GATEWAY);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_NO_GATEWAY);
 	state = begun_of_four();
 	facts.reports[1].has_gateway = true;
-	CHECK(ask(&state, facts).reason == VOTE_SILENCE);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_SILENCE);
 }
 
 static void
@@ -572,7 +573,7 @@ who_acts_first_is_waited_for_by_no_other_of_its_half(void)
 	facts.reports[1].is_due = true;
 	CHECK(decide_vote(&state, &facts).report.is_continuous);
 	CHECK(decide_vote(&state, &facts).report.is_continuous);
-	CHECK(state.latched == 3);
+	CHECK_EQ(state.latched, 3);
 	facts.now = moment_after(facts.now, 200);
 	CHECK(decide_vote(&state, &facts).report.is_continuous);
 	facts.ring_id.seq++;
@@ -590,12 +591,12 @@ the_share_in_the_last_view_counts(void)
 	facts.reports[1].view = 8;
 	facts.reports[1].members = 14;
 	facts.reports[1].nmembers = 3;
-	CHECK(ask(&state, facts).reason == VOTE_OTHERS_HAVE_MORE);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_OTHERS_HAVE_MORE);
 	state = begun_of_four();
 	facts.reports[1].members = 7;
-	CHECK(ask(&state, facts).reason == VOTE_MOST_OF_VIEW);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_MOST_OF_VIEW);
 	facts.ring = 1;
-	CHECK(ask(&state, facts).reason == VOTE_TOO_FEW);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_TOO_FEW);
 }
 
 static void
@@ -605,17 +606,17 @@ a_senseless_configuration_casts_for_no_half(void)
 	struct vote_facts facts = alone(2200);
 
 	facts.objection = "there is no gateway";
-	CHECK(ask(&state, facts).reason == VOTE_NOT_SENSIBLE);
+	CHECK_EQ(ask(&state, facts).reason, VOTE_NOT_SENSIBLE);
 }
 
 static void
 every_reason_has_its_sentence(void)
 {
 	for (int i = VOTE_MOST_NODES; i <= VOTE_LIFE_SEEN; i++)
-		CHECK(strlen(decide_vote_text((enum vote_reason)i)) > 10);
+		CHECK_GT(strlen(decide_vote_text((enum vote_reason)i)), 10);
 }
 
-CHECK_MAIN(most_nodes_have_the_vote_whatever_else_is_known,
+CHECK_CASES(most_nodes_have_the_vote_whatever_else_is_known,
     a_survivor_acts_at_once_when_the_other_was_fenced,
     a_survivor_has_the_vote_at_once_and_acts_when_the_lease_is_over,
     without_continuity_there_is_no_vote, a_keeper_is_needed_for_half,

@@ -52,8 +52,9 @@ nodes_become_places(void)
 {
 	begin();
 	fill(100);
-	CHECK(filled.nnodes == 2 && filled.self == 1 && filled.ring == 2);
-	CHECK(filled.standing.members == 3 && filled.standing.is_known);
+	CHECK(IS_EQ(filled.nnodes, 2) && IS_EQ(filled.self, 1) &&
+	      IS_EQ(filled.ring, 2));
+	CHECK(IS_EQ(filled.standing.members, 3) && filled.standing.is_known);
 	CHECK(filled.objection == NULL);
 }
 
@@ -62,13 +63,13 @@ echoes_are_taken_on_the_safe_side(void)
 {
 	begin();
 	fill(100);
-	CHECK(filled.standing.heard.ms == at(-1000).ms);
-	CHECK(filled.standing.sent.ms == at(20 - 500).ms);
+	CHECK_EQ(filled.standing.heard.ms, at(-1000).ms);
+	CHECK_EQ(filled.standing.sent.ms, at(20 - 500).ms);
 	/* Of whom nothing is said, anything may be so. */
 	facts.qdevice.nechoes = 0;
 	fill(100);
-	CHECK(filled.standing.heard.ms == at(100 - 6000).ms);
-	CHECK(filled.standing.sent.ms == at(100).ms);
+	CHECK_EQ(filled.standing.heard.ms, at(100 - 6000).ms);
+	CHECK_EQ(filled.standing.sent.ms, at(100).ms);
 }
 
 static void
@@ -95,12 +96,12 @@ what_an_administrator_said_counts_for_this_life(void)
 	facts.qdevice.noff = 1;
 	facts.qdevice.off[0] = 10;
 	fill(100);
-	CHECK(filled.off.nodes == 1 && filled.off.view == 7);
-	CHECK(filled.off.turn == 3);
+	CHECK(IS_EQ(filled.off.nodes, 1) && IS_EQ(filled.off.view, 7));
+	CHECK_EQ(filled.off.turn, 3);
 	CHECK(ring_equal(filled.off.ring, filled.ring_id));
 	facts.life = 6;
 	fill(100);
-	CHECK(filled.off.nodes == 0);
+	CHECK_EQ(filled.off.nodes, 0);
 }
 
 static void
@@ -134,7 +135,7 @@ a_member_is_there_when_it_spoke_of_this_ring(void)
 	peer->said.members.ids[0] = 20;
 	fill(100);
 	CHECK(filled.reports[0].is_there && filled.reports[0].has_gateway);
-	CHECK(filled.reports[0].members == 2);
+	CHECK_EQ(filled.reports[0].members, 2);
 	fill(PEER_LIVENESS_WORD_MS);
 	CHECK(!filled.reports[0].is_there);
 	peer->said.ring.seq = 40;
@@ -157,7 +158,7 @@ hears_a_forged_answer(const char *life)
 	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_ARP, at(0));
 	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_ECHO, at(0));
 	fill(100);
-	return filled.hears != 0;
+	return IS_NE(filled.hears, 0);
 }
 
 static void
@@ -167,7 +168,7 @@ a_forged_answer_is_no_life_where_only_signed_ones_count(void)
 	CHECK(!hears_a_forged_answer("signed"));
 	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_WORD, at(0));
 	fill(100);
-	CHECK(filled.hears == 1);
+	CHECK_EQ(filled.hears, 1);
 }
 
 static void
@@ -176,10 +177,10 @@ a_yield_counts_for_this_view_or_a_later_one(void)
 	begin();
 	facts.liveness.peers[0].yields = 6;
 	fill(100);
-	CHECK(filled.yielded == 0);
+	CHECK_EQ(filled.yielded, 0);
 	facts.liveness.peers[0].yields = 7;
 	fill(100);
-	CHECK(filled.yielded == 1);
+	CHECK_EQ(filled.yielded, 1);
 }
 
 static void
@@ -219,16 +220,16 @@ the_relays_state_has_a_word(void)
 	begin();
 	facts.members = 3;
 	facts.setting.relay = SETTING_RELAY_ON;
-	CHECK(facts_relay(&facts, at(0)) == QDEVICE_RELAY_NONE);
+	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_NONE);
 	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_RELAYED, at(0));
-	CHECK(facts_relay(&facts, at(0)) == QDEVICE_RELAY_ONE_WAY);
+	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_ONE_WAY);
 	facts.members = 2;
-	CHECK(facts_relay(&facts, at(0)) == QDEVICE_RELAY_NOT_TRIED);
+	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_NOT_TRIED);
 	facts.setting.relay = SETTING_RELAY_OFF;
-	CHECK(facts_relay(&facts, at(0)) == QDEVICE_RELAY_OFF);
+	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_OFF);
 }
 
-CHECK_MAIN(a_forged_answer_is_no_life_where_only_signed_ones_count,
+CHECK_CASES(a_forged_answer_is_no_life_where_only_signed_ones_count,
     nodes_become_places, echoes_are_taken_on_the_safe_side,
     they_are_fenced_when_each_missing_one_was, a_word_of_another_ring_is_none,
     what_an_administrator_said_counts_for_this_life,

@@ -83,15 +83,15 @@ an_answer_that_makes_the_difference_is_sought_at_once(void)
 	struct gateway gateway = { .answers = false };
 	uint16_t ping;
 
-	CHECK(gateway_due(&gateway, &rules, at(0)) == 0);
+	CHECK_EQ(gateway_due(&gateway, &rules, at(0)), 0);
 	ping = gateway_ask(&gateway, &rules, at(0));
-	CHECK(gateway_due(&gateway, &rules, at(100)) == 200);
+	CHECK_EQ(gateway_due(&gateway, &rules, at(100)), 200);
 	gateway_hear(&gateway, &rules, ping);
-	CHECK(gateway_due(&gateway, &rules, at(10)) == 40);
+	CHECK_EQ(gateway_due(&gateway, &rules, at(10)), 40);
 	ping = gateway_ask(&gateway, &rules, at(50));
 	gateway_hear(&gateway, &rules, ping);
 	CHECK(gateway.answers);
-	CHECK(gateway_due(&gateway, &rules, at(150)) == 200);
+	CHECK_EQ(gateway_due(&gateway, &rules, at(150)), 200);
 }
 
 static void
@@ -101,7 +101,8 @@ after_a_sleep_nothing_is_known(void)
 
 	pings(&gateway, 5, true);
 	gateway_forget(&gateway);
-	CHECK(!gateway.answers && gateway_due(&gateway, &rules, at(0)) == 0);
+	CHECK(
+	    !gateway.answers && IS_EQ(gateway_due(&gateway, &rules, at(0)), 0));
 }
 
 static void
@@ -109,11 +110,11 @@ two_nodes_that_have_enough_share_one(void)
 {
 	for (unsigned n = 1; n <= 8; n++)
 		for (unsigned wanted = 0; wanted <= n; wanted++)
-			CHECK(2 * gateway_needed(n, wanted) > n);
-	CHECK(gateway_needed(3, 0) == 2 && gateway_needed(3, 3) == 3);
+			CHECK_GT(2 * gateway_needed(n, wanted), n);
+	CHECK(IS_EQ(gateway_needed(3, 0), 2) && IS_EQ(gateway_needed(3, 3), 3));
 }
 
-CHECK_MAIN(it_answers_after_some_answers_in_a_row,
+CHECK_CASES(it_answers_after_some_answers_in_a_row,
     it_is_lost_after_some_misses_in_a_row, a_single_loss_changes_nothing,
     a_late_answer_is_none,
     an_answer_that_makes_the_difference_is_sought_at_once,

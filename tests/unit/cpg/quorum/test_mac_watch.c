@@ -25,20 +25,20 @@ static void
 another_host_that_answers_for_a_missing_node_is_named(void)
 {
 	watch = (struct mac_watch){ 0 };
-	CHECK(!hear(1, 7, false, 0) && find(2, 0) == CONFIG_NODES_MAX);
-	CHECK(!hear(1, 7, true, 100) && find(2, 100) == CONFIG_NODES_MAX);
-	CHECK(hear(1, 8, true, 200) && find(2, 200) == 1);
+	CHECK(!hear(1, 7, false, 0) && IS_EQ(find(2, 0), CONFIG_NODES_MAX));
+	CHECK(!hear(1, 7, true, 100) && IS_EQ(find(2, 100), CONFIG_NODES_MAX));
+	CHECK(hear(1, 8, true, 200) && IS_EQ(find(2, 200), 1));
 	CHECK(!hear(1, 8, true, 300) && hear(1, 9, true, 300));
-	CHECK(watch.nodes[1].foreign[5] == 9);
-	CHECK(find(1, 300) == CONFIG_NODES_MAX);
-	CHECK(find(2, 300 + MAC_WATCH_MS) == CONFIG_NODES_MAX);
+	CHECK_EQ(watch.nodes[1].foreign[5], 9);
+	CHECK_EQ(find(1, 300), CONFIG_NODES_MAX);
+	CHECK_EQ(find(2, 300 + MAC_WATCH_MS), CONFIG_NODES_MAX);
 }
 
 static void
 a_node_that_was_never_heard_may_have_any_address(void)
 {
 	watch = (struct mac_watch){ 0 };
-	CHECK(!hear(1, 8, true, 0) && find(2, 0) == CONFIG_NODES_MAX);
+	CHECK(!hear(1, 8, true, 0) && IS_EQ(find(2, 0), CONFIG_NODES_MAX));
 }
 
 static void
@@ -53,6 +53,6 @@ a_node_may_have_several_interfaces(void)
 	CHECK(hear(1, 1, true, 100));
 }
 
-CHECK_MAIN(another_host_that_answers_for_a_missing_node_is_named,
+CHECK_CASES(another_host_that_answers_for_a_missing_node_is_named,
     a_node_that_was_never_heard_may_have_any_address,
     a_node_may_have_several_interfaces)

@@ -84,17 +84,17 @@ a_yield_counts_while_its_sender_is_missing(void)
 	liveness = (struct peer_liveness){ .since = { 0 } };
 	said.yields = 7;
 	(void)peer_liveness_listen(&liveness, 1, &said, false, at(0));
-	CHECK(liveness.peers[1].yields == 0);
+	CHECK_EQ(liveness.peers[1].yields, 0);
 	said.counter = 2;
 	(void)peer_liveness_listen(&liveness, 1, &said, true, at(0));
-	CHECK(liveness.peers[1].yields == 7);
+	CHECK_EQ(liveness.peers[1].yields, 7);
 	/* What it gave up it does not take back by saying less. */
 	said.counter = 3;
 	said.yields = 0;
 	(void)peer_liveness_listen(&liveness, 1, &said, true, at(0));
-	CHECK(liveness.peers[1].yields == 7);
+	CHECK_EQ(liveness.peers[1].yields, 7);
 	peer_liveness_meet(&liveness, 1);
-	CHECK(liveness.peers[1].yields == 0);
+	CHECK_EQ(liveness.peers[1].yields, 0);
 }
 
 static void
@@ -144,7 +144,7 @@ a_relay_that_stopped_while_words_come_directly_works_no_more(void)
 	    at(PEER_LIVENESS_BEHIND_MS + PEER_LIVENESS_RELAY_MS - 1)));
 }
 
-CHECK_MAIN(who_was_not_listened_for_is_not_silent,
+CHECK_CASES(who_was_not_listened_for_is_not_silent,
     every_sign_is_one_of_life_for_a_while, a_forged_answer_is_no_signed_life,
     a_word_that_comes_again_is_no_life,
     a_yield_counts_while_its_sender_is_missing,

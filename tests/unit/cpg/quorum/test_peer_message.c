@@ -41,9 +41,9 @@ what_is_said_is_heard(void)
 
 	peer_message_key("a secret", 8, key);
 	n = peer_message_put(&said, key, bytes);
-	CHECK(n > 0);
+	CHECK_GT(n, 0);
 	CHECK(peer_message_get(bytes, n, key, &heard));
-	CHECK(memcmp(&said, &heard, sizeof(said)) == 0);
+	CHECK(IS_MEM(&said, &heard, sizeof(said)));
 }
 
 static void
@@ -126,7 +126,7 @@ a_recorded_word_does_not_end_the_life_that_goes_on(void)
 	CHECK(peer_message_is_new(&past, &word));
 }
 
-CHECK_MAIN(what_is_said_is_heard, what_was_changed_or_cut_is_not_believed,
+CHECK_CASES(what_is_said_is_heard, what_was_changed_or_cut_is_not_believed,
     another_key_is_not_believed, a_word_counts_once,
     what_was_heard_of_an_earlier_life_is_not_heard_again,
     a_recorded_word_does_not_end_the_life_that_goes_on)

@@ -32,13 +32,13 @@ the_packet_is_one_of_udp_in_ipv4(void)
 {
 	size_t n = relay_build(&path, "words", 5, packet, sizeof(packet));
 
-	CHECK(n == RELAY_HEADERS + 5);
-	CHECK(packet[0] == 0x45 && packet[9] == 17);
-	CHECK(packet[3] == n && packet[5] == 7);
-	CHECK(memcmp(packet + 12, path.from, 4) == 0);
-	CHECK(memcmp(packet + 16, path.to, 4) == 0);
-	CHECK(packet[20] << 8 == (5415 & 0xff00));
-	CHECK(memcmp(packet + 28, "words", 5) == 0);
+	CHECK_EQ(n, RELAY_HEADERS + 5);
+	CHECK(IS_EQ(packet[0], 0x45) && IS_EQ(packet[9], 17));
+	CHECK(IS_EQ(packet[3], n) && IS_EQ(packet[5], 7));
+	CHECK(IS_MEM(packet + 12, path.from, 4));
+	CHECK(IS_MEM(packet + 16, path.to, 4));
+	CHECK_EQ(packet[20] << 8, 5415 & 0xff00);
+	CHECK(IS_MEM(packet + 28, "words", 5));
 }
 
 /* A receiver adds up to all ones. */
@@ -48,15 +48,15 @@ its_checksums_are_right(void)
 	size_t n = relay_build(&path, "words", 5, packet, sizeof(packet));
 	uint32_t udp = add(packet + 12, 8) + 17 + 13 + add(packet + 20, n - 20);
 
-	CHECK(fold(add(packet, 20)) == 0xffff);
-	CHECK(fold(udp) == 0xffff);
+	CHECK_EQ(fold(add(packet, 20)), 0xffff);
+	CHECK_EQ(fold(udp), 0xffff);
 }
 
 static void
 what_does_not_fit_is_not_built(void)
 {
-	CHECK(relay_build(&path, "words", 5, packet, RELAY_HEADERS + 4) == 0);
+	CHECK_EQ(relay_build(&path, "words", 5, packet, RELAY_HEADERS + 4), 0);
 }
 
-CHECK_MAIN(the_packet_is_one_of_udp_in_ipv4, its_checksums_are_right,
+CHECK_CASES(the_packet_is_one_of_udp_in_ipv4, its_checksums_are_right,
     what_does_not_fit_is_not_built)

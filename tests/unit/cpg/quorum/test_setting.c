@@ -48,7 +48,7 @@ objects(const char *name, const char *value, const char *words)
 {
 	struct setting setting = read_with(name, value);
 
-	return strstr(setting.objection.text, words) != NULL;
+	return HAS_STR(setting.objection.text, words);
 }
 
 static void
@@ -56,14 +56,15 @@ a_pair_with_a_gateway_is_sensible(void)
 {
 	struct setting setting = read_with("address", "10.0.0.1 fd99::1");
 
-	CHECK(setting.objection.text[0] == '\0');
-	CHECK(setting.remark.text[0] == '\0');
-	CHECK(setting.ngateways == 2 && setting.needed == 2);
-	CHECK(setting.gateways[0].family == AF_INET);
-	CHECK(setting.gateways[1].family == AF_INET6);
-	CHECK(setting.rules.interval_ms == 300 && setting.port == 5415);
-	CHECK(setting.relay == SETTING_RELAY_ON);
-	CHECK(strcmp(setting.key_file, "/etc/corosync/authkey") == 0);
+	CHECK_EQ(setting.objection.text[0], '\0');
+	CHECK_EQ(setting.remark.text[0], '\0');
+	CHECK(IS_EQ(setting.ngateways, 2) && IS_EQ(setting.needed, 2));
+	CHECK_EQ(setting.gateways[0].family, AF_INET);
+	CHECK_EQ(setting.gateways[1].family, AF_INET6);
+	CHECK(
+	    IS_EQ(setting.rules.interval_ms, 300) && IS_EQ(setting.port, 5415));
+	CHECK_EQ(setting.relay, SETTING_RELAY_ON);
+	CHECK_STR(setting.key_file, "/etc/corosync/authkey");
 }
 
 static void
@@ -79,7 +80,8 @@ senseless_values_are_told_and_the_rest_stands(void)
 	CHECK(objects("relay", "maybe", "relay"));
 	CHECK(objects("needed", "2", "more than there are"));
 	setting = read_with("interval_ms", "0");
-	CHECK(setting.ngateways == 1 && setting.rules.interval_ms == 300);
+	CHECK(IS_EQ(setting.ngateways, 1) &&
+	      IS_EQ(setting.rules.interval_ms, 300));
 }
 
 static void
@@ -91,8 +93,8 @@ no_two_halves_can_have_enough_gateways(void)
 	add(&config, "address", "10.0.0.1 10.0.0.2 10.0.0.3 10.0.0.4");
 	add(&config, "needed", "2");
 	setting_read(&config, &setting);
-	CHECK(setting.needed == 3);
-	CHECK(strstr(setting.objection.text, "more than half") != NULL);
+	CHECK_EQ(setting.needed, 3);
+	CHECK_HAS(setting.objection.text, "more than half");
 }
 
 static void
@@ -105,15 +107,15 @@ what_lets_a_minority_act_is_refused(void)
 	snprintf(config.not_exclusive, sizeof(config.not_exclusive),
 	    "auto_tie_breaker");
 	setting_read(&config, &setting);
-	CHECK(strstr(setting.objection.text, "auto_tie_breaker") != NULL);
+	CHECK_HAS(setting.objection.text, "auto_tie_breaker");
 	config.not_exclusive[0] = '\0';
 	config.device_votes = 3;
 	setting_read(&config, &setting);
-	CHECK(strstr(setting.objection.text, "one vote") != NULL);
+	CHECK_HAS(setting.objection.text, "one vote");
 	config.device_votes = 1;
 	config.nodes[1].votes = 2;
 	setting_read(&config, &setting);
-	CHECK(strstr(setting.objection.text, "every node") != NULL);
+	CHECK_HAS(setting.objection.text, "every node");
 }
 
 static void
@@ -122,16 +124,16 @@ what_could_be_better_is_told(void)
 	struct config config = pair();
 	struct setting setting = read_with("adress", "10.0.0.1");
 
-	CHECK(strstr(setting.remark.text, "adress") != NULL);
-	CHECK(setting.objection.text[0] == '\0');
+	CHECK_HAS(setting.remark.text, "adress");
+	CHECK_EQ(setting.objection.text[0], '\0');
 	add(&config, "address", "10.0.0.1");
 	config.sync_timeout_ms = 30000;
 	setting_read(&config, &setting);
-	CHECK(strstr(setting.remark.text, "sync_timeout") != NULL);
+	CHECK_HAS(setting.remark.text, "sync_timeout");
 	config.sync_timeout_ms = 2000;
 	config.waits_for_all = true;
 	setting_read(&config, &setting);
-	CHECK(strstr(setting.remark.text, "wait_for_all") != NULL);
+	CHECK_HAS(setting.remark.text, "wait_for_all");
 }
 
 static void
@@ -140,15 +142,15 @@ a_relay_that_is_required_and_cannot_be_is_told(void)
 	struct config config = pair();
 	struct setting setting = read_with("relay", "required");
 
-	CHECK(setting.remark.text[0] == '\0');
+	CHECK_EQ(setting.remark.text[0], '\0');
 	add(&config, "relay", "required");
 	add(&config, "address", "fd99::1");
 	setting_read(&config, &setting);
-	CHECK(setting.objection.text[0] == '\0');
-	CHECK(strstr(setting.remark.text, "IPv6") != NULL);
+	CHECK_EQ(setting.objection.text[0], '\0');
+	CHECK_HAS(setting.remark.text, "IPv6");
 }
 
-CHECK_MAIN(a_pair_with_a_gateway_is_sensible,
+CHECK_CASES(a_pair_with_a_gateway_is_sensible,
     senseless_values_are_told_and_the_rest_stands,
     no_two_halves_can_have_enough_gateways, what_lets_a_minority_act_is_refused,
     what_could_be_better_is_told,

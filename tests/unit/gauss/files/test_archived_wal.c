@@ -21,7 +21,7 @@ add(const char *name, time_t time)
 
 	snprintf(path, sizeof(path), "%s/%s", scratch.datadir, name);
 	scratch_write(&scratch, path, "");
-	CHECK(utime(path, &times) == 0);
+	CHECK_EQ(utime(path, &times), 0);
 	archived_wal_done(&archive);
 	CHECK(archived_wal_read(&instance, scratch.datadir, &archive));
 }
@@ -67,14 +67,14 @@ the_newest_gap_is_found(void)
 	add("000000010000000100000000", 0);
 	add(WAL "0003.00000028.backup", 0);
 	archived_wal_find_gap(&archive, &gap);
-	CHECK(!archived_wal_is_empty(&archive) && gap.nmissing == 0);
+	CHECK(!archived_wal_is_empty(&archive) && IS_EQ(gap.nmissing, 0));
 	add(WAL "00F0", 0);
 	add("000000010000000100000003", 0);
 	add("000000010000000100000001.20260131T120000", 0);
 	archived_wal_find_gap(&archive, &gap);
-	CHECK(gap.nmissing == 2);
-	CHECK(strcmp(gap.first, "000000010000000100000001") == 0);
-	CHECK(strcmp(gap.next, "000000010000000100000003") == 0);
+	CHECK_EQ(gap.nmissing, 2);
+	CHECK_STR(gap.first, "000000010000000100000001");
+	CHECK_STR(gap.next, "000000010000000100000003");
 	finish();
 }
 
@@ -86,9 +86,9 @@ the_first_restore_after_a_time_is_found(void)
 	add(".gaussha-restored-300", 0);
 	add(".gaussha-restored-100", 0);
 	add(".gaussha-restored-200", 0);
-	CHECK(archived_wal_restore_after(&archive, 99) == 100);
-	CHECK(archived_wal_restore_after(&archive, 100) == 200);
-	CHECK(archived_wal_restore_after(&archive, 300) == 0);
+	CHECK_EQ(archived_wal_restore_after(&archive, 99), 100);
+	CHECK_EQ(archived_wal_restore_after(&archive, 100), 200);
+	CHECK_EQ(archived_wal_restore_after(&archive, 300), 0);
 	finish();
 }
 
@@ -101,11 +101,11 @@ only_files_of_the_same_history_count_as_beyond_the_end(void)
 	add(WAL "0002", 200);
 	add(WAL "0004", 100);
 	add(WAL "0005", 400);
-	CHECK(archived_wal_count_beyond(&archive, end, 300) == 0);
-	CHECK(archived_wal_count_beyond(&archive, end, 500) == 1);
+	CHECK_EQ(archived_wal_count_beyond(&archive, end, 300), 0);
+	CHECK_EQ(archived_wal_count_beyond(&archive, end, 500), 1);
 	finish();
 }
 
-CHECK_MAIN(the_directory_is_found_in_a_command, the_newest_gap_is_found,
+CHECK_CASES(the_directory_is_found_in_a_command, the_newest_gap_is_found,
     the_first_restore_after_a_time_is_found,
     only_files_of_the_same_history_count_as_beyond_the_end)

@@ -25,8 +25,9 @@ scratch_with(const char *conf)
 	struct scratch scratch = scratch_make();
 
 	scratch_file(&scratch, "postgresql.conf", conf);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
-		  &instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
+		     &instance, &why),
+	    OCF_SUCCESS);
 	return scratch;
 }
 
@@ -35,8 +36,8 @@ holds(const char *directory, const char *name, const char *expected)
 {
 	char text[4096];
 
-	return small_file_read(directory, name, text, sizeof(text)) >= 0 &&
-	       strcmp(text, expected) == 0;
+	return IS_GE(small_file_read(directory, name, text, sizeof(text)), 0) &&
+	       IS_STR(text, expected);
 }
 
 static struct stat
@@ -46,7 +47,7 @@ stat_of(const struct scratch *scratch, const char *name)
 	struct stat st = { 0 };
 
 	snprintf(path, sizeof(path), "%s/%s", scratch->datadir, name);
-	CHECK(lstat(path, &st) == 0);
+	CHECK_EQ(lstat(path, &st), 0);
 	return st;
 }
 
@@ -59,18 +60,19 @@ the_file_is_replaced_and_stays_whose_it_was(void)
 	struct stat before, after;
 
 	snprintf(path, sizeof(path), "%s/postgresql.conf", scratch.datadir);
-	CHECK(chmod(path, 0640) == 0);
+	CHECK_EQ(chmod(path, 0640), 0);
 	before = stat_of(&scratch, "postgresql.conf");
 	CHECK(conf_change(&instance, "a", "b", in_ms(1000), &why));
 	after = stat_of(&scratch, "postgresql.conf");
 	CHECK(holds(scratch.datadir, "postgresql.conf", expected));
 	CHECK(holds(scratch.datadir, "postgresql.conf.bak", expected));
-	CHECK(after.st_ino != before.st_ino);
-	CHECK(after.st_mode == before.st_mode);
-	CHECK(after.st_uid == before.st_uid && after.st_gid == before.st_gid);
+	CHECK_NE(after.st_ino, before.st_ino);
+	CHECK_EQ(after.st_mode, before.st_mode);
+	CHECK(IS_EQ(after.st_uid, before.st_uid) &&
+	      IS_EQ(after.st_gid, before.st_gid));
 	/* What it says already is not written again. */
 	CHECK(conf_change(&instance, "a", "b", in_ms(1000), &why));
-	CHECK(stat_of(&scratch, "postgresql.conf").st_ino == after.st_ino);
+	CHECK_EQ(stat_of(&scratch, "postgresql.conf").st_ino, after.st_ino);
 	scratch_drop(&scratch);
 }
 
@@ -83,16 +85,17 @@ a_link_stays_one(void)
 	snprintf(link, sizeof(link), "%s/postgresql.conf", scratch.datadir);
 	snprintf(elsewhere, sizeof(elsewhere), "%s/db.conf", scratch.gausshome);
 	CHECK(!conf_change_is_link(&instance));
-	CHECK(rename(link, elsewhere) == 0 && symlink(elsewhere, link) == 0);
+	CHECK(IS_EQ(rename(link, elsewhere), 0) &&
+	      IS_EQ(symlink(elsewhere, link), 0));
 	CHECK(conf_change_is_link(&instance));
 	CHECK(conf_change(&instance, "a", "b", in_ms(1000), &why));
 	CHECK(conf_change_is_link(&instance));
 	CHECK(holds(scratch.gausshome, "db.conf", "port = 15400\na = 'b'\n"));
 	/* Also where the owner may write the file and not its directory. */
-	CHECK(chmod(scratch.gausshome, 0555) == 0);
+	CHECK_EQ(chmod(scratch.gausshome, 0555), 0);
 	CHECK(conf_change(&instance, "a", "", in_ms(1000), &why));
 	CHECK(holds(scratch.gausshome, "db.conf", "port = 15400\na = ''\n"));
-	CHECK(chmod(scratch.gausshome, 0755) == 0);
+	CHECK_EQ(chmod(scratch.gausshome, 0755), 0);
 	scratch_drop(&scratch);
 }
 
@@ -110,7 +113,7 @@ lock_elsewhere(const struct scratch *scratch)
 	scratch_file(scratch, "postgresql.conf.lock", "");
 	snprintf(
 	    path, sizeof(path), "%s/postgresql.conf.lock", scratch->datadir);
-	CHECK(pipe(pipe_fds) == 0);
+	CHECK_EQ(pipe(pipe_fds), 0);
 	pid = fork();
 	if (pid == 0) {
 		int fd = open(path, O_RDWR);
@@ -120,7 +123,7 @@ lock_elsewhere(const struct scratch *scratch)
 			pause();
 		_exit(1);
 	}
-	CHECK(read(pipe_fds[0], &byte, 1) == 1);
+	CHECK_EQ(read(pipe_fds[0], &byte, 1), 1);
 	close(pipe_fds[0]);
 	close(pipe_fds[1]);
 	return pid;
@@ -133,12 +136,11 @@ another_writer_is_waited_for(void)
 	pid_t pid = lock_elsewhere(&scratch);
 
 	CHECK(!conf_change(&instance, "a", "b", in_ms(100), &why));
-	CHECK(
-	    strstr(why.text, "postgresql.conf.lock cannot be locked") != NULL);
+	CHECK_HAS(why.text, "postgresql.conf.lock cannot be locked");
 	CHECK(holds(scratch.datadir, "postgresql.conf", "port = 15400\n"));
 	kill(pid, SIGKILL);
 	CHECK(conf_change(&instance, "a", "b", in_ms(5000), &why));
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 	scratch_drop(&scratch);
 }
 
@@ -148,11 +150,11 @@ what_cannot_be_written_is_left_as_it_was(void)
 	struct scratch scratch = scratch_with("port = 15400\n");
 
 	CHECK(!conf_change(&instance, "a", "x\ny", in_ms(1000), &why));
-	CHECK(strstr(why.text, "a cannot be set to") != NULL);
+	CHECK_HAS(why.text, "a cannot be set to");
 	CHECK(holds(scratch.datadir, "postgresql.conf", "port = 15400\n"));
 	CHECK(!scratch_has(&scratch, "postgresql.conf.bak"));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_file_is_replaced_and_stays_whose_it_was, a_link_stays_one,
+CHECK_CASES(the_file_is_replaced_and_stays_whose_it_was, a_link_stays_one,
     another_writer_is_waited_for, what_cannot_be_written_is_left_as_it_was)

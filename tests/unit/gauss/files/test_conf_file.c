@@ -14,7 +14,7 @@ reads(const char *line, const char *name, const char *value)
 	char got_name[CONF_NAME_MAX], got_value[CONF_VALUE_MAX];
 
 	return conf_file_parse_line(line, got_name, got_value) &&
-	       strcmp(got_name, name) == 0 && strcmp(got_value, value) == 0;
+	       IS_STR(got_name, name) && IS_STR(got_value, value);
 }
 
 static int
@@ -91,7 +91,7 @@ is_accepted(const char *text, const char *sentence)
 	ok = conf_file_is_accepted(&instance, "x.conf", &why);
 	if (strstr(why.text, sentence) == NULL)
 		printf("%s\n", why.text);
-	CHECK(strstr(why.text, sentence) != NULL);
+	CHECK_HAS(why.text, sentence);
 	scratch_drop(&scratch);
 	return ok;
 }
@@ -140,9 +140,9 @@ of_two_settings_the_last_one_wins_without_regard_to_case(void)
 	scratch_file(&scratch, "x.conf",
 	    "port = 1\nApplication_Name = 'n1'\n#port = 2\nPORT 3\nport = '\n");
 	CHECK(conf_file_read(&instance, "x.conf", settings, 3, &why));
-	CHECK(strcmp(settings[0].value, "3") == 0);
-	CHECK(strcmp(settings[1].value, "n1") == 0);
-	CHECK(!settings[2].found && settings[2].value[0] == '\0');
+	CHECK_STR(settings[0].value, "3");
+	CHECK_STR(settings[1].value, "n1");
+	CHECK(!settings[2].found && IS_EQ(settings[2].value[0], '\0'));
 	scratch_drop(&scratch);
 }
 
@@ -156,14 +156,14 @@ a_fifo_in_place_of_the_file_hangs_nobody(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/fifo", scratch.datadir);
-	CHECK(mkfifo(path, 0666) == 0);
+	CHECK_EQ(mkfifo(path, 0666), 0);
 	CHECK(!conf_file_read(&instance, "fifo", &setting, 1, &why));
 	CHECK(!conf_file_read(&instance, "none", &setting, 1, &why));
-	CHECK(strstr(why.text, "No such file") != NULL);
+	CHECK_HAS(why.text, "No such file");
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_equals_sign_may_be_missing,
+CHECK_CASES(the_equals_sign_may_be_missing,
     quotes_and_comments_are_not_part_of_a_value,
     what_the_server_could_not_read_is_no_setting,
     values_without_quotes_are_words_and_numbers,

@@ -12,16 +12,17 @@ static char changed[8192];
 static int
 becomes(const char *text, const char *expected)
 {
-	return conf_text_set(text, "names", "none", changed, sizeof(changed)) ==
-		   (ssize_t)strlen(expected) &&
-	       strcmp(changed, expected) == 0;
+	return IS_EQ(conf_text_set(
+			 text, "names", "none", changed, sizeof(changed)),
+		   (ssize_t)strlen(expected)) &&
+	       IS_STR(changed, expected);
 }
 
 static int
 stays(const char *text)
 {
-	return conf_text_set(text, "names", "none", changed, sizeof(changed)) ==
-	       0;
+	return IS_EQ(
+	    conf_text_set(text, "names", "none", changed, sizeof(changed)), 0);
 }
 
 static void
@@ -71,17 +72,17 @@ a_value_is_quoted_or_refused(void)
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX],
 	    big[CONF_VALUE_MAX + 1];
 
-	CHECK(conf_text_set("", "a", "x'y\\z", changed, sizeof(changed)) > 0);
+	CHECK_GT(conf_text_set("", "a", "x'y\\z", changed, sizeof(changed)), 0);
 	CHECK(conf_file_parse_line(changed, name, value));
-	CHECK(strcmp(value, "x'y\\z") == 0);
-	CHECK(conf_text_set("", "a", "x\ny", changed, sizeof(changed)) == -1);
+	CHECK_STR(value, "x'y\\z");
+	CHECK_EQ(conf_text_set("", "a", "x\ny", changed, sizeof(changed)), -1);
 	memset(big, 'x', sizeof(big) - 1);
 	big[sizeof(big) - 1] = '\0';
-	CHECK(conf_text_set("", "a", big, changed, sizeof(changed)) == -1);
-	CHECK(conf_text_set("port = 1\n", "a", "b", changed, 16) == -1);
+	CHECK_EQ(conf_text_set("", "a", big, changed, sizeof(changed)), -1);
+	CHECK_EQ(conf_text_set("port = 1\n", "a", "b", changed, 16), -1);
 }
 
-CHECK_MAIN(the_value_is_changed_and_nothing_else,
+CHECK_CASES(the_value_is_changed_and_nothing_else,
     of_several_lines_the_last_counts, what_is_not_there_comes_to_the_end,
     what_comes_later_and_may_say_otherwise_does_not_win,
     a_value_is_quoted_or_refused)

@@ -139,11 +139,11 @@ a_directory_is_made_only_where_it_hides_no_data(void)
 		struct why why = { "" };
 
 		rows[i].change(&facts);
-		CHECK(decide_no_data(&facts) == rows[i].verdict);
+		CHECK_EQ(decide_no_data(&facts), rows[i].verdict);
 		decide_no_data_why(&facts, rows[i].verdict, &why);
-		CHECK(strstr(why.text, rows[i].words) != NULL);
-		CHECK((why.text[0] == '\0') == (rows[i].words[0] == '\0'));
+		CHECK_HAS(why.text, rows[i].words);
+		CHECK_EQ(why.text[0] == '\0', rows[i].words[0] == '\0');
 	}
 }
 
-CHECK_MAIN(a_directory_is_made_only_where_it_hides_no_data)
+CHECK_CASES(a_directory_is_made_only_where_it_hides_no_data)

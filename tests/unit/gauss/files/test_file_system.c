@@ -18,8 +18,8 @@ a_mount_point_is_found_from_below(void)
 	      file_system_find("/proc/1", &below));
 	CHECK(file_system_find("/proc", &top));
 	CHECK(file_system_find("/", &root));
-	CHECK(strcmp(below.mount, "/proc") == 0);
-	CHECK(strcmp(top.mount, "/proc") == 0 && strcmp(root.mount, "/") == 0);
+	CHECK_STR(below.mount, "/proc");
+	CHECK(IS_STR(top.mount, "/proc") && IS_STR(root.mount, "/"));
 	CHECK(file_system_is_same(&below, &top));
 	CHECK(!file_system_is_same(&top, &root));
 	CHECK(!file_system_find("/proc/no such directory", &top));
@@ -40,8 +40,8 @@ the_id_counts_or_the_device_where_there_is_none(void)
 	};
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		CHECK(file_system_is_same(&rows[i].a, &rows[i].b) ==
-		      rows[i].is_same);
+		CHECK_EQ(file_system_is_same(&rows[i].a, &rows[i].b),
+		    rows[i].is_same);
 }
 
 #define MOUNTS                                                                 \
@@ -60,7 +60,7 @@ finds(const char *text, const char *path, const char *mount)
 	scratch_write(&scratch, table, text);
 	CHECK(file_system_find_listed(table, path, found, sizeof(found)));
 	scratch_drop(&scratch);
-	return strcmp(found, mount) == 0;
+	return IS_STR(found, mount);
 }
 
 static void
@@ -100,9 +100,10 @@ a_mount_point_is_found_without_fdinfo(void)
 		_exit(!file_system_find("/proc/tty", &found) ||
 		      strcmp(found.mount, "/proc") != 0);
 	}
-	CHECK(waitpid(child, &status, 0) == child && status == 0);
+	CHECK(IS_EQ(waitpid(child, &status, 0), child) && IS_EQ(status, 0));
 }
 
-CHECK_MAIN(the_nearest_mount_point_above_is_named, nothing_is_found_in_nonsense,
-    a_mount_point_is_found_without_fdinfo, a_mount_point_is_found_from_below,
+CHECK_CASES(the_nearest_mount_point_above_is_named,
+    nothing_is_found_in_nonsense, a_mount_point_is_found_without_fdinfo,
+    a_mount_point_is_found_from_below,
     the_id_counts_or_the_device_where_there_is_none)

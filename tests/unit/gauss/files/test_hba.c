@@ -144,10 +144,10 @@ trust_for_others_than_the_nodes_is_found(void)
 	    "hostssl app omm all trust\n";
 	struct hba_stranger found[HBA_STRANGERS_MAX];
 
-	CHECK(
-	    hba_find_strangers(text, "omm", " 10.0.0.1 10.0.0.2", found) == 3);
-	CHECK(found[0].line == 7 && strcmp(found[0].from, "10.0.0.3/32") == 0);
-	CHECK(found[1].line == 8 && found[2].line == 9);
+	CHECK_EQ(
+	    hba_find_strangers(text, "omm", " 10.0.0.1 10.0.0.2", found), 3);
+	CHECK(IS_EQ(found[0].line, 7) && IS_STR(found[0].from, "10.0.0.3/32"));
+	CHECK(IS_EQ(found[1].line, 8) && IS_EQ(found[2].line, 9));
 }
 
 static void
@@ -159,21 +159,21 @@ a_line_that_hides_the_trust_is_found(void)
 				   "host all all all sha256\n"
 				   "host all omm 10.0.0.2/32 trust\n";
 
-	CHECK(hba_find_obstacle(text, "omm", "10.0.0.1") == 0);
-	CHECK(hba_find_obstacle(text, "omm", "10.0.0.2") == 3);
-	CHECK(hba_find_obstacle(text, "omm", "10.0.0.3") == 0);
+	CHECK_EQ(hba_find_obstacle(text, "omm", "10.0.0.1"), 0);
+	CHECK_EQ(hba_find_obstacle(text, "omm", "10.0.0.2"), 3);
+	CHECK_EQ(hba_find_obstacle(text, "omm", "10.0.0.3"), 0);
 }
 
 static void
 an_address_has_the_prefix_of_its_interface(void)
 {
-	CHECK(hba_local_prefix("127.1.2.3") == 8);
-	CHECK(hba_local_prefix("::1") == 0); /* has no neighbours */
-	CHECK(hba_local_prefix("255.0.0.1") == 0);
-	CHECK(hba_local_prefix("no address") == 0);
+	CHECK_EQ(hba_local_prefix("127.1.2.3"), 8);
+	CHECK_EQ(hba_local_prefix("::1"), 0); /* has no neighbours */
+	CHECK_EQ(hba_local_prefix("255.0.0.1"), 0);
+	CHECK_EQ(hba_local_prefix("no address"), 0);
 }
 
-CHECK_MAIN(an_address_has_the_prefix_of_its_interface,
+CHECK_CASES(an_address_has_the_prefix_of_its_interface,
     a_line_that_hides_the_trust_is_found,
     trust_for_others_than_the_nodes_is_found, a_line_for_the_address_lets_in,
     networks_and_masks_are_understood, the_networks_of_this_host_are_known,

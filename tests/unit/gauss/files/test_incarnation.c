@@ -29,12 +29,12 @@ what_was_renewed_is_read_by_its_node_alone(void)
 	struct why why = { "" };
 	uint64_t id = 0;
 
-	CHECK(incarnation_read(&instance, "n1") == 0);
+	CHECK_EQ(incarnation_read(&instance, "n1"), 0);
 	CHECK(incarnation_renew(&instance, "n1", &id, &why));
-	CHECK(id != 0 && incarnation_read(&instance, "n1") == id);
-	CHECK(incarnation_read(&instance, "n2") == 0);
-	CHECK(incarnation_read(&instance, "n") == 0);
-	CHECK(incarnation_read(&instance, "n11") == 0);
+	CHECK(IS_NE(id, 0) && IS_EQ(incarnation_read(&instance, "n1"), id));
+	CHECK_EQ(incarnation_read(&instance, "n2"), 0);
+	CHECK_EQ(incarnation_read(&instance, "n"), 0);
+	CHECK_EQ(incarnation_read(&instance, "n11"), 0);
 	scratch_drop(&scratch);
 }
 
@@ -48,7 +48,8 @@ every_renewal_is_another_number(void)
 
 	CHECK(incarnation_renew(&instance, "n1", &first, &why));
 	CHECK(incarnation_renew(&instance, "n1", &second, &why));
-	CHECK(first != second && incarnation_read(&instance, "n1") == second);
+	CHECK(IS_NE(first, second) &&
+	      IS_EQ(incarnation_read(&instance, "n1"), second));
 	CHECK(!scratch_has(&scratch, FILE_NAME ".new"));
 	scratch_drop(&scratch);
 }
@@ -65,8 +66,8 @@ the_file_is_the_owners(void)
 
 	CHECK(incarnation_renew(&instance, "n1", &id, &why));
 	snprintf(path, sizeof(path), "%s/" FILE_NAME, scratch.datadir);
-	CHECK(stat(path, &st) == 0 && st.st_uid == scratch.uid &&
-	      (st.st_mode & 0777) == 0600);
+	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, scratch.uid) &&
+	      IS_EQ(st.st_mode & 0777, 0600));
 	scratch_drop(&scratch);
 }
 
@@ -80,7 +81,7 @@ what_was_removed_is_gone_and_may_be_removed_again(void)
 
 	CHECK(incarnation_renew(&instance, "n1", &id, &why));
 	CHECK(incarnation_remove(&instance, &why));
-	CHECK(incarnation_read(&instance, "n1") == 0);
+	CHECK_EQ(incarnation_read(&instance, "n1"), 0);
 	CHECK(incarnation_remove(&instance, &why));
 	scratch_drop(&scratch);
 }
@@ -93,26 +94,26 @@ where_nothing_can_be_written_there_is_a_sentence(void)
 	uint64_t id = 42;
 
 	CHECK(!incarnation_renew(&instance, "n1", &id, &why));
-	CHECK(id == 42 && strstr(why.text, "/nonexistent") != NULL);
+	CHECK(IS_EQ(id, 42) && HAS_STR(why.text, "/nonexistent"));
 	CHECK(!incarnation_remove(&instance, NULL) ||
-	      incarnation_read(&instance, "n1") == 0);
+	      IS_EQ(incarnation_read(&instance, "n1"), 0));
 }
 
 static void
 only_what_was_written_here_counts(void)
 {
-	CHECK(incarnation_parse("0123456789abcdef n1\n", "n1") ==
-	      0x0123456789abcdef);
-	CHECK(incarnation_parse("0123456789abcdef n1", "n1") == 0);
-	CHECK(incarnation_parse("0123456789abcde n1\n", "n1") == 0);
-	CHECK(incarnation_parse("0123456789ABCDEF n1\n", "n1") == 0);
-	CHECK(incarnation_parse("-123456789abcdef n1\n", "n1") == 0);
-	CHECK(incarnation_parse("0x23456789abcdef n1\n", "n1") == 0);
-	CHECK(incarnation_parse("0123456789abcdef  n1\n", "n1") == 0);
-	CHECK(incarnation_parse("0123456789abcdef n1\nx", "n1") == 0);
-	CHECK(incarnation_parse("0123456789abcdef \n", "") == 0);
-	CHECK(incarnation_parse("0000000000000000 n1\n", "n1") == 0);
-	CHECK(incarnation_parse("", "n1") == 0);
+	CHECK_EQ(incarnation_parse("0123456789abcdef n1\n", "n1"),
+	    0x0123456789abcdef);
+	CHECK_EQ(incarnation_parse("0123456789abcdef n1", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0123456789abcde n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0123456789ABCDEF n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("-123456789abcdef n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0x23456789abcdef n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0123456789abcdef  n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0123456789abcdef n1\nx", "n1"), 0);
+	CHECK_EQ(incarnation_parse("0123456789abcdef \n", ""), 0);
+	CHECK_EQ(incarnation_parse("0000000000000000 n1\n", "n1"), 0);
+	CHECK_EQ(incarnation_parse("", "n1"), 0);
 }
 
 static void
@@ -129,14 +130,14 @@ data_that_is_put_into_an_unfinished_build_is_recognized(void)
 	CHECK(!incarnation_has_returned(&instance, "n1"));
 	scratch_write(&scratch, marker, "");
 	CHECK(!incarnation_has_returned(&instance, "n1"));
-	CHECK(utime(marker, &(struct utimbuf){ 1, 1 }) == 0);
+	CHECK_EQ(utime(marker, &(struct utimbuf){ 1, 1 }), 0);
 	CHECK(incarnation_has_returned(&instance, "n1"));
 	/* A build copies the file of its source. */
 	CHECK(!incarnation_has_returned(&instance, "n2"));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(data_that_is_put_into_an_unfinished_build_is_recognized,
+CHECK_CASES(data_that_is_put_into_an_unfinished_build_is_recognized,
     what_was_renewed_is_read_by_its_node_alone, every_renewal_is_another_number,
     the_file_is_the_owners, what_was_removed_is_gone_and_may_be_removed_again,
     where_nothing_can_be_written_there_is_a_sentence,

@@ -40,15 +40,16 @@ make_copy(void)
 
 	scratch = scratch_make();
 	copy = live = scratch_instance(&scratch);
-	CHECK(chown(scratch.root, scratch.uid, scratch.gid) == 0);
+	CHECK_EQ(chown(scratch.root, scratch.uid, scratch.gid), 0);
 	scratch_file(&scratch, "postgresql.conf", SETTINGS);
 	scratch_file(&scratch, "postmaster.pid", "1\n");
 	scratch_file(&scratch, "failover", "");
 	scratch_directory(&scratch, inside(&live, "pg_tblspc"), 0700);
 	scratch_directory(&scratch, inside(&live, "pg_location"), 0700);
 	scratch_directory(&scratch, inside(&live, "pg_location/a"), 0700);
-	CHECK(symlink(inside(&live, "pg_location/a"),
-		  inside(&live, "pg_tblspc/1")) == 0);
+	CHECK_EQ(symlink(inside(&live, "pg_location/a"),
+		     inside(&live, "pg_tblspc/1")),
+	    0);
 	kept_directory_name(live.datadir, 1, path);
 	CHECK(kept_directory_move(&live, path, &why));
 	snprintf(copy.datadir, PATH_MAX, "%.300s", path);
@@ -60,9 +61,10 @@ has_own_tablespace(const struct instance *instance)
 {
 	char target[PATH_MAX] = "";
 
-	return readlink(inside(instance, "pg_tblspc/1"), target,
-		   sizeof(target) - 1) > 0 &&
-	       strcmp(target, inside(instance, "pg_location/a")) == 0;
+	return IS_GT(readlink(inside(instance, "pg_tblspc/1"), target,
+			 sizeof(target) - 1),
+		   0) &&
+	       IS_STR(target, inside(instance, "pg_location/a"));
 }
 
 /* value: "" if it must not be set */
@@ -72,7 +74,7 @@ has(const char *name, const char *value)
 	struct conf_setting setting = { .name = name };
 
 	return conf_file_read(&copy, "postgresql.conf", &setting, 1, &why) &&
-	       strcmp(setting.value, value) == 0;
+	       IS_STR(setting.value, value);
 }
 
 static void
@@ -110,9 +112,9 @@ a_copy_that_is_moved_is_isolated_anew_or_released(void)
 	CHECK(has("unix_socket_directory", copy.datadir));
 	CHECK(kept_directory_move(&copy, live.datadir, &why));
 	CHECK(kept_copy_release(&live, &why) && has_own_tablespace(&live));
-	CHECK(
-	    owner_file_read(&live, "postgresql.conf", text, sizeof(text)) > 0);
-	CHECK(strcmp(text, SETTINGS) == 0);
+	CHECK_GT(
+	    owner_file_read(&live, "postgresql.conf", text, sizeof(text)), 0);
+	CHECK_STR(text, SETTINGS);
 	scratch_drop(&scratch);
 }
 
@@ -123,7 +125,7 @@ a_tablespace_elsewhere_is_not_taken_for_an_own_directory(void)
 	scratch_directory(&scratch, inside(&copy, "base"), 0700);
 	CHECK(kept_copy_isolate(&copy, &why));
 	CHECK(kept_directory_is_whole(&copy, &why));
-	CHECK(symlink("/ssd/base", inside(&copy, "pg_tblspc/2")) == 0);
+	CHECK_EQ(symlink("/ssd/base", inside(&copy, "pg_tblspc/2")), 0);
 	CHECK(kept_directory_relink(&copy, &why));
 	CHECK(!kept_directory_is_whole(&copy, &why));
 	scratch_drop(&scratch);
@@ -143,7 +145,7 @@ the_new_directory_gets_the_certificates(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_copy_shares_nothing_with_the_node,
+CHECK_CASES(a_copy_shares_nothing_with_the_node,
     a_copy_that_is_moved_is_isolated_anew_or_released,
     a_tablespace_elsewhere_is_not_taken_for_an_own_directory,
     the_new_directory_gets_the_certificates)

@@ -14,7 +14,7 @@ make_link(const struct scratch *scratch, const char *name, const char *target)
 
 	snprintf(path, sizeof(path), "%s/%s", scratch->datadir, name);
 	(void)unlink(path);
-	CHECK(symlink(target, path) == 0);
+	CHECK_EQ(symlink(target, path), 0);
 }
 
 static void
@@ -23,10 +23,10 @@ the_name_has_the_time_and_is_beside_the_directory(void)
 	char path[KEPT_DIRECTORY_MAX];
 
 	kept_directory_name("/data/db", 86399, path);
-	CHECK(strcmp(path, "/data/db.before-19700101-235959") == 0);
+	CHECK_STR(path, "/data/db.before-19700101-235959");
 	CHECK(kept_directory_is_copy(path) &&
 	      !kept_directory_is_copy("/data/db.before-upgrade"));
-	CHECK(kept_directory_origin_length(path) == strlen("/data/db"));
+	CHECK_EQ(kept_directory_origin_length(path), strlen("/data/db"));
 	CHECK(kept_directory_is_beside("/data/db", path));
 	CHECK(!kept_directory_is_beside("/data/db", "/data/db/new"));
 	CHECK(!kept_directory_is_beside("/data/db", "/disk/db"));
@@ -41,10 +41,10 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 
 	snprintf(path, sizeof(path), "%s/pg_tblspc", scratch.datadir);
 	scratch_directory(&scratch, path, 0700);
-	CHECK(chmod(scratch.root, 0555) == 0);
+	CHECK_EQ(chmod(scratch.root, 0555), 0);
 	CHECK(!kept_directory_can_move(&instance, &why));
-	CHECK(strstr(why.text, "may not change") != NULL);
-	CHECK(chmod(scratch.root, 0777) == 0);
+	CHECK_HAS(why.text, "may not change");
+	CHECK_EQ(chmod(scratch.root, 0777), 0);
 	CHECK(kept_directory_can_move(&instance, &why));
 	CHECK(!kept_directory_has_tablespaces(&instance));
 	make_link(&scratch, "pg_tblspc/16384", path);
@@ -52,12 +52,12 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 	CHECK(kept_directory_has_tablespaces(&instance));
 	make_link(&scratch, "pg_tblspc/16384", scratch.gausshome);
 	CHECK(!kept_directory_can_move(&instance, &why));
-	CHECK(strstr(why.text, "a tablespace") != NULL);
+	CHECK_HAS(why.text, "a tablespace");
 	make_link(&scratch, "pg_tblspc/16384", "/not/mounted");
 	CHECK(!kept_directory_can_move(&instance, &why));
 	make_link(&scratch, "pg_xlog", scratch.gausshome);
 	CHECK(!kept_directory_can_move(&instance, &why));
-	CHECK(strstr(why.text, "its WAL") != NULL);
+	CHECK_HAS(why.text, "its WAL");
 	scratch_drop(&scratch);
 }
 
@@ -68,17 +68,18 @@ a_directory_is_not_renamed_over_another(void)
 	struct instance instance = scratch_instance(&scratch);
 	char path[KEPT_DIRECTORY_MAX];
 
-	CHECK(chown(scratch.root, scratch.uid, scratch.gid) == 0);
+	CHECK_EQ(chown(scratch.root, scratch.uid, scratch.gid), 0);
 	CHECK(!kept_directory_move(&instance, scratch.gausshome, &why));
 	CHECK(scratch_has(&scratch, "PG_VERSION"));
 	kept_directory_name(instance.datadir, 1, path);
 	CHECK(kept_directory_move(&instance, path, &why));
-	CHECK(!scratch_has(&scratch, "PG_VERSION") && access(path, F_OK) == 0);
+	CHECK(!scratch_has(&scratch, "PG_VERSION") &&
+	      IS_EQ(access(path, F_OK), 0));
 	/* A restore that is repeated now must not be refused. */
 	CHECK(kept_directory_can_move(&instance, &why));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_name_has_the_time_and_is_beside_the_directory,
+CHECK_CASES(the_name_has_the_time_and_is_beside_the_directory,
     a_database_with_parts_elsewhere_cannot_be_kept,
     a_directory_is_not_renamed_over_another)

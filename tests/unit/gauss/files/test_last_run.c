@@ -24,18 +24,18 @@ what_is_written_is_read_again(void)
 	static char again[LAST_RUN_TEXT_MAX];
 
 	CHECK(last_run_parse(text, &last));
-	CHECK(strcmp(last.datadir, "/data/db") == 0);
-	CHECK(strcmp(last.directory, "/disk 2/db") == 0);
-	CHECK(last.uid == 1900 && last.gid == 1901);
-	CHECK(strcmp(last.version, "9.2") == 0);
-	CHECK(strcmp(last.file_system.mount, "/disk 2") == 0);
-	CHECK(last.file_system.id == UINT64_C(0x91fe9753b1cd18f0));
-	CHECK(strcmp(last.wal, "/wal/db") == 0);
+	CHECK_STR(last.datadir, "/data/db");
+	CHECK_STR(last.directory, "/disk 2/db");
+	CHECK(IS_EQ(last.uid, 1900) && IS_EQ(last.gid, 1901));
+	CHECK_STR(last.version, "9.2");
+	CHECK_STR(last.file_system.mount, "/disk 2");
+	CHECK_EQ(last.file_system.id, UINT64_C(0x91fe9753b1cd18f0));
+	CHECK_STR(last.wal, "/wal/db");
 	CHECK(!last.restores_hba);
-	CHECK(last_run_format(&last, again) == (int)strlen(text));
-	CHECK(strcmp(again, text) == 0);
+	CHECK_EQ(last_run_format(&last, again), (int)strlen(text));
+	CHECK_STR(again, text);
 	last.restores_hba = true;
-	CHECK(last_run_format(&last, again) > (int)strlen(text));
+	CHECK_GT(last_run_format(&last, again), (int)strlen(text));
 	CHECK(last_run_parse(again, &last) && last.restores_hba);
 }
 
@@ -72,7 +72,7 @@ a_path_with_a_line_end_is_not_written(void)
 		.directory = "/data" };
 	static char again[LAST_RUN_TEXT_MAX];
 
-	CHECK(last_run_format(&last, again) < 0);
+	CHECK_LT(last_run_format(&last, again), 0);
 }
 
 /* The agent tells the keeper where the data is; its owner can rename it. */
@@ -88,22 +88,23 @@ a_renamed_directory_keeps_its_user(void)
 	    mount("", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
 	    mount("tmpfs", "/var/lib", "tmpfs", 0, NULL) != 0 ||
 	    mkdir("/var/lib/gaussha", 0700) != 0)
-		return;
-	CHECK(last_run_owner("db", "/data/db") == 0);
-	CHECK(last_run_learn_owner(&instance, "db", "/data/db") == 0);
-	CHECK(last_run_owner("db", "/data/db") == 1900);
-	CHECK(last_run_uid("db", "/data/db2") == 0);
-	CHECK(last_run_owner("db", "/data/db2") == 1900);
-	CHECK(last_run_parse(text, &last) && last_run_write("db", &last) == 0);
-	CHECK(last_run_owner("db", "/data/db3") == 1900);
+		check_skip("needs to mount a file system");
+	CHECK_EQ(last_run_owner("db", "/data/db"), 0);
+	CHECK_EQ(last_run_learn_owner(&instance, "db", "/data/db"), 0);
+	CHECK_EQ(last_run_owner("db", "/data/db"), 1900);
+	CHECK_EQ(last_run_uid("db", "/data/db2"), 0);
+	CHECK_EQ(last_run_owner("db", "/data/db2"), 1900);
+	CHECK(last_run_parse(text, &last) &&
+	      IS_EQ(last_run_write("db", &last), 0));
+	CHECK_EQ(last_run_owner("db", "/data/db3"), 1900);
 	/* The directory was given to another user. */
 	instance.uid = 1950;
-	CHECK(last_run_learn_owner(&instance, "db", "/data/db") == 0);
-	CHECK(last_run_owner("db", "/data/db") == 1950);
-	CHECK(last_run_owner("db", "/data/db4") == 1950);
-	CHECK(last_run_owner("other", "/data/db") == 0);
+	CHECK_EQ(last_run_learn_owner(&instance, "db", "/data/db"), 0);
+	CHECK_EQ(last_run_owner("db", "/data/db"), 1950);
+	CHECK_EQ(last_run_owner("db", "/data/db4"), 1950);
+	CHECK_EQ(last_run_owner("other", "/data/db"), 0);
 }
 
-CHECK_MAIN(what_is_written_is_read_again, a_later_release_may_write_more,
+CHECK_CASES(what_is_written_is_read_again, a_later_release_may_write_more,
     half_of_it_is_nothing, a_path_with_a_line_end_is_not_written,
     a_renamed_directory_keeps_its_user)

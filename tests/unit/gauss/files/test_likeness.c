@@ -28,22 +28,24 @@ rules_are_equal_however_they_are_written(void)
 	uint32_t one =
 	    mark("local all all trust\nhost all app 10.1.0.0/16 md5\n");
 
-	CHECK(one != 0);
-	CHECK(mark("# ours\r\n\nlocal  all\tall trust\r\n"
-		   "host all app 10.1.0.0/16 md5 # them") == one);
-	CHECK(
-	    mark("host all app 10.1.0.0/16 md5\nlocal all all trust\n") != one);
-	CHECK(mark("local all all trust\nhost all app 10.1.0.0/16 trust\n") !=
-	      one);
+	CHECK_NE(one, 0);
+	CHECK_EQ(mark("# ours\r\n\nlocal  all\tall trust\r\n"
+		      "host all app 10.1.0.0/16 md5 # them"),
+	    one);
+	CHECK_NE(
+	    mark("host all app 10.1.0.0/16 md5\nlocal all all trust\n"), one);
+	CHECK_NE(
+	    mark("local all all trust\nhost all app 10.1.0.0/16 trust\n"), one);
 }
 
 /* Each node names the others. */
 static void
 the_nodes_own_rules_do_not_count(void)
 {
-	CHECK(mark("host all omm 10.99.0.12/32 trust\nlocal all all trust\n") ==
-	      mark("local all all trust\nhost all omm 10.99.0.11/32 trust\n"));
-	CHECK(mark("host all omm 10.99.0.120/32 trust\n") != mark(""));
+	CHECK_EQ(
+	    mark("host all omm 10.99.0.12/32 trust\nlocal all all trust\n"),
+	    mark("local all all trust\nhost all omm 10.99.0.11/32 trust\n"));
+	CHECK_NE(mark("host all omm 10.99.0.120/32 trust\n"), mark(""));
 }
 
 static bool
@@ -103,6 +105,6 @@ what_is_not_known_is_no_difference(void)
 	CHECK(says(&primary, &next, ""));
 }
 
-CHECK_MAIN(rules_are_equal_however_they_are_written,
+CHECK_CASES(rules_are_equal_however_they_are_written,
     the_nodes_own_rules_do_not_count, what_clients_would_miss_is_told,
     what_is_not_known_is_no_difference)

@@ -30,18 +30,18 @@ a_new_directory_is_not_sought_through_a_link_of_the_owner(void)
 
 	if (scratch.uid == 0) {
 		scratch_drop(&scratch);
-		return;
+		check_skip("needs an owner other than root");
 	}
 	snprintf(path, sizeof(path), "%s/new/data", scratch.root);
 	CHECK(begins(path, &scratch));
-	CHECK(strcmp(last.directory, path) == 0);
+	CHECK_STR(last.directory, path);
 	snprintf(target, sizeof(target), "%s/elsewhere", scratch.root);
 	snprintf(path, sizeof(path), "%s/link", scratch.root);
-	CHECK(symlink(target, path) == 0);
+	CHECK_EQ(symlink(target, path), 0);
 	CHECK(!begins(path, &scratch));
-	CHECK(strstr(why.text, "by a link in a directory") != NULL);
+	CHECK_HAS(why.text, "by a link in a directory");
 	/* Neither if the target exists, nor through a link above. */
-	CHECK(mkdir(target, 0700) == 0);
+	CHECK_EQ(mkdir(target, 0700), 0);
 	CHECK(!begins(path, &scratch));
 	strcat(path, "/data");
 	CHECK(!begins(path, &scratch));
@@ -57,17 +57,17 @@ nor_if_a_link_of_root_leads_to_that_link(void)
 	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
 	    mount("none", "/mnt", "tmpfs", 0, "mode=755") != 0)
-		return;
+		check_skip("needs to mount a file system");
 	scratch = scratch_make();
 	snprintf(path, sizeof(path), "%s/db", scratch.datadir);
-	CHECK(symlink(path, "/mnt/db") == 0);
+	CHECK_EQ(symlink(path, "/mnt/db"), 0);
 	CHECK(begins("/mnt/db", &scratch));
-	CHECK(strcmp(last.directory, path) == 0);
-	CHECK(symlink("/mnt/elsewhere", path) == 0);
+	CHECK_STR(last.directory, path);
+	CHECK_EQ(symlink("/mnt/elsewhere", path), 0);
 	CHECK(!begins("/mnt/db", &scratch));
-	CHECK(umount("/mnt") == 0);
+	CHECK_EQ(umount("/mnt"), 0);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(nor_if_a_link_of_root_leads_to_that_link,
+CHECK_CASES(nor_if_a_link_of_root_leads_to_that_link,
     a_new_directory_is_not_sought_through_a_link_of_the_owner)

@@ -18,7 +18,7 @@ the_installation_is_read_from_the_file(void)
 	CHECK(!opts_file_gausshome(&instance, home, sizeof(home)));
 	scratch_file(&scratch, "postmaster.opts", COMMAND "\n");
 	CHECK(opts_file_gausshome(&instance, home, sizeof(home)));
-	CHECK(strcmp(home, "/opt/openGauss") == 0);
+	CHECK_STR(home, "/opt/openGauss");
 	scratch_drop(&scratch);
 }
 
@@ -34,11 +34,11 @@ the_server_tells_its_installation(void)
 	    "/opt/a/longer/one/bin/gaussdb \"-D\"", home, sizeof(home)));
 	CHECK(!opts_file_parse_gausshome(
 	    "/og/bin/x \"/bin/gaussdb \"", home, sizeof(home)));
-	CHECK(strcmp(home, "untouched") == 0);
+	CHECK_STR(home, "untouched");
 	CHECK(opts_file_parse_gausshome(
 	    "/opt/o g/bin/gaussdb \"-D\" \"/d\"\n", home, sizeof(home)));
-	CHECK(strcmp(home, "/opt/o g") == 0);
+	CHECK_STR(home, "/opt/o g");
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     the_server_tells_its_installation, the_installation_is_read_from_the_file)

@@ -15,23 +15,23 @@ only_an_administrators_links_to_directories_leave_for_a_build(void)
 
 	scratch_file(&scratch, "own.crt", "");
 	snprintf(path, sizeof(path), "%s/server.crt", instance.datadir);
-	CHECK(symlink("own.crt", path) == 0);
+	CHECK_EQ(symlink("own.crt", path), 0);
 	snprintf(path, sizeof(path), "%s/pg_xlog", instance.datadir);
-	CHECK(symlink("..", path) == 0);
+	CHECK_EQ(symlink("..", path), 0);
 	snprintf(path, sizeof(path), "%s/archive", instance.datadir);
-	CHECK(symlink("..", path) == 0);
+	CHECK_EQ(symlink("..", path), 0);
 	CHECK(outer_links_park(&instance, &why));
 	CHECK(outer_links_park(&instance, &why));
 	CHECK(!scratch_has(&scratch, "archive"));
 	CHECK(scratch_has(&scratch, "pg_xlog") &&
 	      scratch_has(&scratch, "server.crt"));
-	CHECK(mkdir(path, 0700) == 0);
+	CHECK_EQ(mkdir(path, 0700), 0);
 	CHECK(!outer_links_return(&instance, &why));
-	CHECK(strstr(why.text, "the link archive cannot be moved") != NULL);
-	CHECK(rmdir(path) == 0 && outer_links_return(&instance, &why));
-	CHECK(readlink(path, target, sizeof(target) - 1) > 0);
-	CHECK(strcmp(target, "..") == 0);
+	CHECK_HAS(why.text, "the link archive cannot be moved");
+	CHECK(IS_EQ(rmdir(path), 0) && outer_links_return(&instance, &why));
+	CHECK_GT(readlink(path, target, sizeof(target) - 1), 0);
+	CHECK_STR(target, "..");
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(only_an_administrators_links_to_directories_leave_for_a_build)
+CHECK_CASES(only_an_administrators_links_to_directories_leave_for_a_build)

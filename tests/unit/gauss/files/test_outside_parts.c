@@ -29,7 +29,7 @@ at(const char *name)
 static bool
 exists(const char *name)
 {
-	return access(at(name), F_OK) == 0;
+	return IS_EQ(access(at(name), F_OK), 0);
 }
 
 static void
@@ -41,11 +41,11 @@ make_database(void)
 
 	scratch = scratch_make();
 	for (size_t i = 0; i < sizeof(directories) / sizeof(*directories); i++)
-		CHECK(mkdir(at(directories[i]), 0700) == 0);
-	CHECK(symlink(at("wal"), at("db/pg_xlog")) == 0);
-	CHECK(symlink(at("db/pg_location/a"), at("db/pg_tblspc/1")) == 0);
-	CHECK(symlink(at("empty"), at("db/pg_tblspc/2")) == 0);
-	CHECK(symlink(at("disk [2]"), at("db/pg_tblspc/3")) == 0);
+		CHECK_EQ(mkdir(at(directories[i]), 0700), 0);
+	CHECK_EQ(symlink(at("wal"), at("db/pg_xlog")), 0);
+	CHECK_EQ(symlink(at("db/pg_location/a"), at("db/pg_tblspc/1")), 0);
+	CHECK_EQ(symlink(at("empty"), at("db/pg_tblspc/2")), 0);
+	CHECK_EQ(symlink(at("disk [2]"), at("db/pg_tblspc/3")), 0);
 	strcpy(last.directory, at("db"));
 	outside_parts_learn(&last);
 }
@@ -60,9 +60,10 @@ the_parts_outside_are_stored(void)
 	snprintf(wanted, sizeof(wanted), "%s\t%s", at("empty"), at("disk [2]"));
 	strcpy(last.datadir, "/db");
 	strcpy(last.file_system.mount, "/");
-	CHECK(last_run_format(&last, text) > 0 && last_run_parse(text, &again));
-	CHECK(strcmp(again.wal, at("wal")) == 0);
-	CHECK(strcmp(again.tablespaces, wanted) == 0);
+	CHECK(IS_GT(last_run_format(&last, text), 0) &&
+	      last_run_parse(text, &again));
+	CHECK_STR(again.wal, at("wal"));
+	CHECK_STR(again.tablespaces, wanted);
 	scratch_drop(&scratch);
 }
 
@@ -83,13 +84,13 @@ static void
 a_part_that_cannot_be_renamed_is_named(void)
 {
 	make_database();
-	CHECK(mkdir(at("wal" KEPT), 0700) == 0);
-	CHECK(mkdir(at("wal" KEPT "/taken"), 0700) == 0);
+	CHECK_EQ(mkdir(at("wal" KEPT), 0700), 0);
+	CHECK_EQ(mkdir(at("wal" KEPT "/taken"), 0700), 0);
 	CHECK(!outside_parts_keep(&last, "dn", 1, &why));
-	CHECK(strstr(why.text, "/wal has files of the former data") != NULL);
+	CHECK_HAS(why.text, "/wal has files of the former data");
 	CHECK(exists("wal" SEGMENT));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_parts_outside_are_stored, only_own_parts_with_data_are_renamed,
+CHECK_CASES(the_parts_outside_are_stored, only_own_parts_with_data_are_renamed,
     a_part_that_cannot_be_renamed_is_named)

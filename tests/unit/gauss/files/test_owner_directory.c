@@ -26,16 +26,18 @@ is_owners(void)
 {
 	struct stat st;
 
-	return stat(path, &st) == 0 && st.st_uid == scratch.uid &&
-	       (st.st_mode & 07777) == 0700;
+	return IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, scratch.uid) &&
+	       IS_EQ(st.st_mode & 07777, 0700);
 }
 
 static void
 a_new_directory_belongs_to_the_owner(void)
 {
 	begin();
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
+	CHECK(
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
+	CHECK(
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
 	scratch_drop(&scratch);
 }
 
@@ -45,25 +47,24 @@ a_directory_of_root_that_the_owner_moved_there_stays_roots(void)
 	char file[PATH_MAX + 8];
 	struct stat st;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	begin();
 	snprintf(file, sizeof(file), "%s/backup", path);
-	CHECK(mkdir(path, 0755) == 0 && mkdir(file, 0700) == 0);
-	CHECK(owner_directory_make(&owner, path, path) == -EPERM);
-	CHECK(stat(path, &st) == 0 && st.st_uid == 0);
-	CHECK((st.st_mode & 07777) == 0755);
+	CHECK(IS_EQ(mkdir(path, 0755), 0) && IS_EQ(mkdir(file, 0700), 0));
+	CHECK_EQ(owner_directory_make(&owner, path, path), -EPERM);
+	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 0));
+	CHECK_EQ(st.st_mode & 07777, 0755);
 	scratch_drop(&scratch);
 }
 
 static void
 an_empty_directory_of_root_is_replaced(void)
 {
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	begin();
-	CHECK(mkdir(path, 0755) == 0);
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
+	CHECK_EQ(mkdir(path, 0755), 0);
+	CHECK(
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
 	scratch_drop(&scratch);
 }
 
@@ -72,12 +73,13 @@ the_root_of_a_new_file_system_is_given(void)
 {
 	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
-		return;
+		check_skip("needs to mount a file system");
 	begin();
-	CHECK(mkdir(path, 0755) == 0);
-	CHECK(mount("none", path, "tmpfs", 0, "mode=755") == 0);
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
-	CHECK(umount(path) == 0);
+	CHECK_EQ(mkdir(path, 0755), 0);
+	CHECK_EQ(mount("none", path, "tmpfs", 0, "mode=755"), 0);
+	CHECK(
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
+	CHECK_EQ(umount(path), 0);
 	scratch_drop(&scratch);
 }
 
@@ -90,18 +92,20 @@ in_a_directory_of_root_only_an_empty_one_is_given(void)
 	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
 	    mount("none", "/mnt", "tmpfs", 0, "mode=755") != 0)
-		return;
+		check_skip("needs to mount a file system");
 	begin();
 	strcpy(path, "/mnt/db");
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
-	CHECK(rmdir(path) == 0 && mkdir(path, 0755) == 0);
-	CHECK(owner_directory_make(&owner, path, path) == 0 && is_owners());
-	CHECK(chown(path, 0, 0) == 0);
-	snprintf(file, sizeof(file), "%s/backup", path);
-	CHECK(mkdir(file, 0700) == 0);
 	CHECK(
-	    owner_directory_make(&owner, path, path) == -EPERM && !is_owners());
-	CHECK(umount("/mnt") == 0);
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
+	CHECK(IS_EQ(rmdir(path), 0) && IS_EQ(mkdir(path, 0755), 0));
+	CHECK(
+	    IS_EQ(owner_directory_make(&owner, path, path), 0) && is_owners());
+	CHECK_EQ(chown(path, 0, 0), 0);
+	snprintf(file, sizeof(file), "%s/backup", path);
+	CHECK_EQ(mkdir(file, 0700), 0);
+	CHECK(IS_EQ(owner_directory_make(&owner, path, path), -EPERM) &&
+	      !is_owners());
+	CHECK_EQ(umount("/mnt"), 0);
 	scratch_drop(&scratch);
 }
 
@@ -119,16 +123,16 @@ a_mount_point_with_files_stays_roots(void)
 	struct stat st;
 
 	if (!has_own_mnt())
-		return;
+		check_skip("needs to mount a file system");
 	begin();
 	strcpy(path, "/mnt/shared");
-	CHECK(mkdir(path, 0755) == 0);
-	CHECK(mount("none", path, "tmpfs", 0, "mode=1777") == 0);
-	CHECK(mkdir("/mnt/shared/roots", 0700) == 0);
-	CHECK(owner_directory_make(&owner, path, path) == -EPERM);
-	CHECK(stat(path, &st) == 0 && st.st_uid == 0);
-	CHECK((st.st_mode & 07777) == 01777);
-	CHECK(umount2("/mnt", MNT_DETACH) == 0);
+	CHECK_EQ(mkdir(path, 0755), 0);
+	CHECK_EQ(mount("none", path, "tmpfs", 0, "mode=1777"), 0);
+	CHECK_EQ(mkdir("/mnt/shared/roots", 0700), 0);
+	CHECK_EQ(owner_directory_make(&owner, path, path), -EPERM);
+	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 0));
+	CHECK_EQ(st.st_mode & 07777, 01777);
+	CHECK_EQ(umount2("/mnt", MNT_DETACH), 0);
 	scratch_drop(&scratch);
 }
 
@@ -140,18 +144,19 @@ root_gives_nothing_behind_a_link_of_the_owner(void)
 	struct stat st;
 
 	if (!has_own_mnt())
-		return;
+		check_skip("needs to mount a file system");
 	begin();
-	CHECK(symlink(target, path) == 0 && symlink(path, "/mnt/db") == 0);
+	CHECK(IS_EQ(symlink(target, path), 0) &&
+	      IS_EQ(symlink(path, "/mnt/db"), 0));
 	for (int i = 0; i < 3; i++) {
-		CHECK(owner_directory_make(&owner, path, target) == -EPERM);
-		CHECK(
-		    owner_directory_make(&owner, "/mnt/db", target) == -EPERM);
+		CHECK_EQ(owner_directory_make(&owner, path, target), -EPERM);
+		CHECK_EQ(
+		    owner_directory_make(&owner, "/mnt/db", target), -EPERM);
 		CHECK(stat(target, &st) != 0 ? i == 0 : st.st_uid == 0);
 		CHECK(i == 0 ? mkdir(target, 0755) == 0
 			     : mount("none", target, "tmpfs", 0, "") == 0);
 	}
-	CHECK(umount2("/mnt", MNT_DETACH) == 0);
+	CHECK_EQ(umount2("/mnt", MNT_DETACH), 0);
 	scratch_drop(&scratch);
 }
 
@@ -159,18 +164,18 @@ static void
 links_of_root_are_followed(void)
 {
 	if (!has_own_mnt())
-		return;
+		check_skip("needs to mount a file system");
 	begin();
 	strcpy(path, "/mnt/disk/db");
-	CHECK(mkdir("/mnt/disk", 0755) == 0);
-	CHECK(symlink("../mnt/disk/db", "/mnt/db") == 0);
-	CHECK(
-	    owner_directory_make(&owner, "/mnt/db", path) == 0 && is_owners());
-	CHECK(umount("/mnt") == 0);
+	CHECK_EQ(mkdir("/mnt/disk", 0755), 0);
+	CHECK_EQ(symlink("../mnt/disk/db", "/mnt/db"), 0);
+	CHECK(IS_EQ(owner_directory_make(&owner, "/mnt/db", path), 0) &&
+	      is_owners());
+	CHECK_EQ(umount("/mnt"), 0);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_mount_point_with_files_stays_roots,
+CHECK_CASES(a_mount_point_with_files_stays_roots,
     root_gives_nothing_behind_a_link_of_the_owner, links_of_root_are_followed,
     a_new_directory_belongs_to_the_owner,
     a_directory_of_root_that_the_owner_moved_there_stays_roots,

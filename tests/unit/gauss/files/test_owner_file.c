@@ -35,10 +35,12 @@ links_make(mode_t mode)
 	snprintf(
 	    links.file, sizeof(links.file), "%.200s/standby", links.directory);
 	snprintf(link, sizeof(link), "%s/link", links.scratch.datadir);
-	CHECK(mkdir(links.directory, 0755) == 0);
+	CHECK_EQ(mkdir(links.directory, 0755), 0);
 	file = fopen(links.file, "w");
-	CHECK(file != NULL && fputs(SECRET, file) >= 0 && fclose(file) == 0);
-	CHECK(chmod(links.file, mode) == 0 && symlink(links.file, link) == 0);
+	CHECK(file != NULL && IS_GE(fputs(SECRET, file), 0) &&
+	      IS_EQ(fclose(file), 0));
+	CHECK(IS_EQ(chmod(links.file, mode), 0) &&
+	      IS_EQ(symlink(links.file, link), 0));
 	return links;
 }
 
@@ -49,24 +51,25 @@ what_the_owner_may_not_read_is_not_read_for_him(void)
 	static const mode_t modes[] = { 0600, 0640 };
 	gid_t roots = 0;
 
-	if (geteuid() != 0)
-		return;
-	CHECK(setgroups(1, &roots) == 0);
+	check_need_root();
+	CHECK_EQ(setgroups(1, &roots), 0);
 	for (size_t i = 0; i < 2; i++) {
 		struct links links = links_make(modes[i]);
 		struct why why = { "" };
 		char text[64] = "";
 
-		CHECK(owner_file_read(&links.instance, "link", text,
-			  sizeof(text)) == -EACCES);
+		CHECK_EQ(owner_file_read(
+			     &links.instance, "link", text, sizeof(text)),
+		    -EACCES);
 		CHECK(conf_file_is_accepted(&links.instance, "link", &why));
-		CHECK(strstr(why.text, SECRET) == NULL);
-		CHECK(chmod(links.file, 0644) == 0);
+		CHECK_LACKS(why.text, SECRET);
+		CHECK_EQ(chmod(links.file, 0644), 0);
 		CHECK(!conf_file_is_accepted(&links.instance, "link", &why));
-		CHECK(strstr(why.text, SECRET) != NULL);
+		CHECK_HAS(why.text, SECRET);
 		scratch_drop(&links.scratch);
 	}
-	CHECK(geteuid() == 0 && getegid() == 0 && getgroups(0, NULL) == 1);
+	CHECK(IS_EQ(geteuid(), 0) && IS_EQ(getegid(), 0) &&
+	      IS_EQ(getgroups(0, NULL), 1));
 }
 
 static void
@@ -77,10 +80,12 @@ what_the_owner_may_not_change_is_not_changed_for_him(void)
 
 	strcpy(links.instance.datadir, links.directory);
 	if (geteuid() == 0) {
-		CHECK(owner_file_remove(&links.instance, "standby") == -EACCES);
-		CHECK(owner_file_write(&links.instance, "x", "", 0) == -EACCES);
+		CHECK_EQ(
+		    owner_file_remove(&links.instance, "standby"), -EACCES);
+		CHECK_EQ(
+		    owner_file_write(&links.instance, "x", "", 0), -EACCES);
 		CHECK(!instance_remove_signal_files(&links.instance, &why));
-		CHECK(access(links.file, F_OK) == 0);
+		CHECK_EQ(access(links.file, F_OK), 0);
 	}
 	scratch_drop(&links.scratch);
 }
@@ -94,9 +99,10 @@ nothing_is_done_as_root(void)
 
 	strcpy(instance.datadir, links.directory);
 	if (geteuid() == 0) {
-		CHECK(owner_file_read(
-			  &instance, "standby", text, sizeof(text)) == -EPERM);
-		CHECK(owner_file_remove(&instance, "standby") == -EPERM);
+		CHECK_EQ(
+		    owner_file_read(&instance, "standby", text, sizeof(text)),
+		    -EPERM);
+		CHECK_EQ(owner_file_remove(&instance, "standby"), -EPERM);
 		CHECK(!owner_find(links.directory, &instance));
 	}
 	scratch_drop(&links.scratch);
@@ -111,12 +117,12 @@ within_another_take_nothing_changes(void)
 
 	CHECK(owner_euid_take(&instance, &guise));
 	CHECK(owner_file_exists(&instance, "PG_VERSION"));
-	CHECK(geteuid() == scratch.uid);
+	CHECK_EQ(geteuid(), scratch.uid);
 	owner_euid_drop(&guise);
-	CHECK(geteuid() == getuid());
+	CHECK_EQ(geteuid(), getuid());
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(what_the_owner_may_not_read_is_not_read_for_him,
+CHECK_CASES(what_the_owner_may_not_read_is_not_read_for_him,
     what_the_owner_may_not_change_is_not_changed_for_him,
     nothing_is_done_as_root, within_another_take_nothing_changes)

@@ -13,11 +13,11 @@ the_file_of_a_running_server_is_read(void)
 	CHECK(pid_file_parse("4433\n/data/dn2\n1795290349\n15420\n/tmp\n\n"
 			     " 15420001     32777\n",
 	    &file));
-	CHECK(file.pid == 4433);
-	CHECK(strcmp(file.datadir, "/data/dn2") == 0);
-	CHECK(file.begun_s == 1795290349);
-	CHECK(file.port == 15420);
-	CHECK(strcmp(file.socket_dir, "/tmp") == 0);
+	CHECK_EQ(file.pid, 4433);
+	CHECK_STR(file.datadir, "/data/dn2");
+	CHECK_EQ(file.begun_s, 1795290349);
+	CHECK_EQ(file.port, 15420);
+	CHECK_STR(file.socket_dir, "/tmp");
 }
 
 static void
@@ -26,9 +26,10 @@ a_file_cut_short_still_names_its_process(void)
 	struct pid_file file;
 
 	CHECK(pid_file_parse("4433", &file));
-	CHECK(file.pid == 4433 && file.port == 0 && file.datadir[0] == '\0');
+	CHECK(IS_EQ(file.pid, 4433) && IS_EQ(file.port, 0) &&
+	      IS_EQ(file.datadir[0], '\0'));
 	CHECK(pid_file_parse("1\n/data\n", &file));
-	CHECK(strcmp(file.datadir, "/data") == 0 && file.begun_s == 0);
+	CHECK(IS_STR(file.datadir, "/data") && IS_EQ(file.begun_s, 0));
 }
 
 static void
@@ -51,10 +52,10 @@ an_absent_file_is_no_process(void)
 
 	CHECK(!pid_file_read(&instance, &file));
 	scratch_file(&scratch, "postmaster.pid", "77\n");
-	CHECK(pid_file_read(&instance, &file) && file.pid == 77);
+	CHECK(pid_file_read(&instance, &file) && IS_EQ(file.pid, 77));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_file_of_a_running_server_is_read,
+CHECK_CASES(the_file_of_a_running_server_is_read,
     a_file_cut_short_still_names_its_process,
     an_empty_file_and_no_number_name_no_process, an_absent_file_is_no_process)

@@ -27,8 +27,9 @@ hosts_after(const struct scratch *scratch, const char *from, const char *to)
 	unsigned npeers = 0;
 	size_t n = 0;
 
-	CHECK(instance_open(scratch->datadir, scratch->gausshome, 15400, 0,
-		  &instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch->datadir, scratch->gausshome, 15400, 0,
+		     &instance, &why),
+	    OCF_SUCCESS);
 	CHECK(!readdress(
 	    &instance, from, to, moment_after(moment_now(), 1000), &why));
 	CHECK(replconninfo_read(&instance, peers, &npeers, &why));
@@ -48,8 +49,8 @@ a_new_node_is_added_once(void)
 	scratch_file(&scratch, "postgresql.conf",
 	    LINE("1", "10.0.0.2", " iscascade=true"));
 	for (unsigned i = 0; i < 2; i++)
-		CHECK(strcmp(hosts_after(&scratch, "", "10.0.0.3"),
-			  "10.0.0.2(cascade) 10.0.0.3 ") == 0);
+		CHECK_STR(hosts_after(&scratch, "", "10.0.0.3"),
+		    "10.0.0.2(cascade) 10.0.0.3 ");
 	scratch_drop(&scratch);
 }
 
@@ -62,11 +63,10 @@ a_removed_node_leaves_replconninfo1_in_use(void)
 	scratch_file(&scratch, "postgresql.conf",
 	    LINE("1", "10.0.0.2", "") LINE("2", "10.0.0.3", "")
 		LINE("3", "10.0.0.4", ""));
-	CHECK(strcmp(hosts_after(&scratch, "10.0.0.2", ""),
-		  "10.0.0.4 10.0.0.3 ") == 0);
-	CHECK(strcmp(hosts_after(&scratch, "10.0.0.3", ""), "10.0.0.4 ") == 0);
-	CHECK(strcmp(hosts_after(&scratch, "10.0.0.4", ""), "10.0.0.4 ") == 0);
-	CHECK(strcmp(hosts_after(&scratch, "10.0.0.9", ""), "10.0.0.4 ") == 0);
+	CHECK_STR(hosts_after(&scratch, "10.0.0.2", ""), "10.0.0.4 10.0.0.3 ");
+	CHECK_STR(hosts_after(&scratch, "10.0.0.3", ""), "10.0.0.4 ");
+	CHECK_STR(hosts_after(&scratch, "10.0.0.4", ""), "10.0.0.4 ");
+	CHECK_STR(hosts_after(&scratch, "10.0.0.9", ""), "10.0.0.4 ");
 	scratch_drop(&scratch);
 }
 
@@ -80,22 +80,22 @@ a_mark_is_appended_and_cut_off_and_not_copied(void)
 
 	scratch_file(&scratch, "pg_hba.conf", "local all all trust\n");
 	scratch_file(&scratch, "postgresql.conf", LINE("1", "10.0.0.2", ""));
-	CHECK(strcmp(hosts_after(&scratch, "", "10.0.0.2"), "10.0.0.2 ") == 0);
+	CHECK_STR(hosts_after(&scratch, "", "10.0.0.2"), "10.0.0.2 ");
 	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
 	strcpy(before, first.value);
 	(void)readdress_mark_cascade(
 	    &instance, "10.0.0.2", true, deadline, &why);
 	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
-	CHECK(strcmp(first.value + strlen(before),
-		  " iscascade=true iscrossregion=false") == 0);
-	CHECK(strcmp(hosts_after(&scratch, "", "10.0.0.3"),
-		  "10.0.0.2(cascade) 10.0.0.3 ") == 0);
+	CHECK_STR(first.value + strlen(before),
+	    " iscascade=true iscrossregion=false");
+	CHECK_STR(hosts_after(&scratch, "", "10.0.0.3"),
+	    "10.0.0.2(cascade) 10.0.0.3 ");
 	(void)readdress_mark_cascade(
 	    &instance, "10.0.0.2", false, deadline, &why);
 	CHECK(conf_file_read(&instance, "postgresql.conf", &first, 1, &why));
-	CHECK(strcmp(first.value, before) == 0);
+	CHECK_STR(first.value, before);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_mark_is_appended_and_cut_off_and_not_copied,
+CHECK_CASES(a_mark_is_appended_and_cut_off_and_not_copied,
     a_new_node_is_added_once, a_removed_node_leaves_replconninfo1_in_use)

@@ -41,8 +41,9 @@ the_flag_behind_the_prefix_counts(void)
 	char state[512];
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		CHECK(recovery_slot_is_one(state,
-			  state_of(rows[i].text, state)) == rows[i].is_one);
+		CHECK_EQ(
+		    recovery_slot_is_one(state, state_of(rows[i].text, state)),
+		    rows[i].is_one);
 	CHECK(!recovery_slot_is_one("", 0));
 }
 
@@ -83,8 +84,8 @@ the_slot_is_found_among_others(void)
 	CHECK(!recovery_slot_find(&instance, name));
 	write_state(&scratch, "from_obs", "NAS;/archive;1;0");
 	CHECK(recovery_slot_find(&instance, name));
-	CHECK(strcmp(name, "from_obs") == 0);
+	CHECK_STR(name, "from_obs");
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_flag_behind_the_prefix_counts, the_slot_is_found_among_others)
+CHECK_CASES(the_flag_behind_the_prefix_counts, the_slot_is_found_among_others)

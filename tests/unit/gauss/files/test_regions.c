@@ -18,8 +18,7 @@ is_refused(const char *text, const char *words)
 {
 	struct why why;
 
-	return !regions_parse(text, &regions, &why) &&
-	       strstr(why.text, words) != NULL;
+	return !regions_parse(text, &regions, &why) && HAS_STR(why.text, words);
 }
 
 static void
@@ -28,10 +27,10 @@ the_sides_are_ordered_by_name(void)
 	struct why why;
 
 	CHECK(regions_parse(BOTH, &regions, &why));
-	CHECK(strcmp(regions.sides[0].name, "north") == 0);
-	CHECK(regions_find(&regions, "10.0.1.2") == 0);
-	CHECK(regions_find(&regions, "fd00::2") == 1);
-	CHECK(regions_find(&regions, "10.0.1.11") == -1);
+	CHECK_STR(regions.sides[0].name, "north");
+	CHECK_EQ(regions_find(&regions, "10.0.1.2"), 0);
+	CHECK_EQ(regions_find(&regions, "fd00::2"), 1);
+	CHECK_EQ(regions_find(&regions, "10.0.1.11"), -1);
 }
 
 static void
@@ -57,14 +56,14 @@ the_packet_filter_gets_the_other_region_once(void)
 	static const struct config none;
 
 	access_region_add(BOTH, &cluster);
-	CHECK(cluster.nnodes == 1);
+	CHECK_EQ(cluster.nnodes, 1);
 	cluster.nodes[0].naddresses = peer_host_strangers(
 	    &none, "10.0.1.2", cluster.nodes[0].addresses, 1);
 	access_region_add("", &cluster);
-	CHECK(cluster.nnodes == 1);
+	CHECK_EQ(cluster.nnodes, 1);
 	access_region_add(BOTH, &cluster);
 	access_region_add(BOTH, &cluster);
-	CHECK(cluster.nnodes == 2);
+	CHECK_EQ(cluster.nnodes, 2);
 	CHECK(peer_host_is_member(&cluster, "fd00::2"));
 	CHECK(!peer_host_is_member(&cluster, "10.0.1.1"));
 }
@@ -79,18 +78,15 @@ one_host_of_the_other_region_is_counted(void)
 
 	CHECK(regions_parse(
 	    "north=10.0.1.1,10.0.1.2 south=10.0.2.1,10.0.2.2", &pair, NULL));
-	CHECK(strcmp(regions_counted_host(&pair, 0, peers, 1), "") == 0);
-	CHECK(
-	    strcmp(regions_counted_host(&pair, 0, peers, 3), "10.0.2.1") == 0);
-	CHECK(strcmp(regions_counted_host(&pair, 0, peers, 4), "") == 0);
+	CHECK_STR(regions_counted_host(&pair, 0, peers, 1), "");
+	CHECK_STR(regions_counted_host(&pair, 0, peers, 3), "10.0.2.1");
+	CHECK_STR(regions_counted_host(&pair, 0, peers, 4), "");
 	peers[1].cascade = peers[3].cascade = true;
-	CHECK(
-	    strcmp(regions_counted_host(&pair, 0, peers, 4), "10.0.2.2") == 0);
+	CHECK_STR(regions_counted_host(&pair, 0, peers, 4), "10.0.2.2");
 	peers[2].cascade = true;
-	CHECK(
-	    strcmp(regions_counted_host(&pair, 0, peers, 4), "10.0.2.1") == 0);
+	CHECK_STR(regions_counted_host(&pair, 0, peers, 4), "10.0.2.1");
 }
 
-CHECK_MAIN(one_host_of_the_other_region_is_counted,
+CHECK_CASES(one_host_of_the_other_region_is_counted,
     the_sides_are_ordered_by_name, a_wrong_value_says_what_is_wrong,
     the_packet_filter_gets_the_other_region_once)

@@ -18,9 +18,9 @@ the_canonical_value_names_both_ends(void)
 	struct why why = { "" };
 
 	CHECK(replconninfo_parse(CANONICAL, &peer, &why));
-	CHECK(strcmp(peer.host, "10.0.0.2") == 0 && peer.port == 15421);
-	CHECK(strcmp(peer.local_host, "10.0.0.1") == 0);
-	CHECK(peer.local_port == 15401 && !peer.cascade);
+	CHECK(IS_STR(peer.host, "10.0.0.2") && IS_EQ(peer.port, 15421));
+	CHECK_STR(peer.local_host, "10.0.0.1");
+	CHECK(IS_EQ(peer.local_port, 15401) && !peer.cascade);
 	CHECK(!peer.has_more_channels);
 }
 
@@ -34,8 +34,8 @@ blanks_order_and_a_second_channel_do_not_matter(void)
 	    " remoteport = 2  remotehost=fe80::1%eth0 localport= 1 "
 	    "localhost=::1 iscascade=true , localhost=x",
 	    &peer, &why));
-	CHECK(strcmp(peer.host, "fe80::1%eth0") == 0 && peer.port == 2);
-	CHECK(strcmp(peer.local_host, "::1") == 0 && peer.cascade);
+	CHECK(IS_STR(peer.host, "fe80::1%eth0") && IS_EQ(peer.port, 2));
+	CHECK(IS_STR(peer.local_host, "::1") && peer.cascade);
 	CHECK(peer.has_more_channels);
 }
 
@@ -54,7 +54,7 @@ what_names_no_peer_is_refused_with_a_sentence(void)
 		struct why why = { "" };
 
 		CHECK(!replconninfo_parse(values[i], &peer, &why));
-		CHECK(why.text[0] != '\0');
+		CHECK_NE(why.text[0], '\0');
 	}
 }
 
@@ -67,14 +67,14 @@ all_peers_of_the_file_are_found_in_order(void)
 	struct why why = { "" };
 	unsigned n = 42;
 
-	CHECK(replconninfo_read(&instance, peers, &n, &why) && n == 0);
+	CHECK(replconninfo_read(&instance, peers, &n, &why) && IS_EQ(n, 0));
 	scratch_file(&scratch, "postgresql.conf",
 	    "replconninfo3 = 'localhost=a localport=1 remotehost=c "
 	    "remoteport=3'\nreplconninfo1 = '" CANONICAL "'\n"
 	    "replconninfo2 = ''\n");
-	CHECK(replconninfo_read(&instance, peers, &n, &why) && n == 2);
-	CHECK(strcmp(peers[0].host, "10.0.0.2") == 0);
-	CHECK(strcmp(peers[1].host, "c") == 0);
+	CHECK(replconninfo_read(&instance, peers, &n, &why) && IS_EQ(n, 2));
+	CHECK_STR(peers[0].host, "10.0.0.2");
+	CHECK_STR(peers[1].host, "c");
 	scratch_drop(&scratch);
 }
 
@@ -89,8 +89,8 @@ a_bad_one_is_named(void)
 
 	scratch_file(
 	    &scratch, "postgresql.conf", "replconninfo7 = 'localhost=a'\n");
-	CHECK(!replconninfo_read(&instance, peers, &n, &why) && n == 42);
-	CHECK(strstr(why.text, "replconninfo7") != NULL);
+	CHECK(!replconninfo_read(&instance, peers, &n, &why) && IS_EQ(n, 42));
+	CHECK_HAS(why.text, "replconninfo7");
 	scratch_drop(&scratch);
 }
 
@@ -142,13 +142,13 @@ a_localport_that_no_keeper_filters_is_found(void)
 		    "%s = 'localhost=a localport=%u remotehost=b remoteport=1'\n",
 		    rows[i].name, rows[i].local_port);
 		scratch_file(&scratch, "postgresql.conf", text);
-		CHECK(replconninfo_find_open_port(&instance) ==
-		      rows[i].open_port);
+		CHECK_EQ(
+		    replconninfo_find_open_port(&instance), rows[i].open_port);
 	}
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(what_is_no_host_is_refused, the_canonical_value_names_both_ends,
+CHECK_CASES(what_is_no_host_is_refused, the_canonical_value_names_both_ends,
     blanks_order_and_a_second_channel_do_not_matter,
     what_names_no_peer_is_refused_with_a_sentence,
     all_peers_of_the_file_are_found_in_order, a_bad_one_is_named,

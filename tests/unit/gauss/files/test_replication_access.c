@@ -28,5 +28,5 @@ only_all_or_no_value_leaves_the_port_open(void)
 	CHECK(replication_access_is_closed("nods", false));
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     only_addresses_follow_the_nodes, only_all_or_no_value_leaves_the_port_open)

@@ -24,7 +24,7 @@ change(const char *commands)
 	snprintf(text, sizeof(text),
 	    "set -e; umask 077; cd %s; %s\nchown -hR --from=0 %u ../*",
 	    scratch.datadir, commands, (unsigned)scratch.uid);
-	CHECK(system(text) == 0);
+	CHECK_EQ(system(text), 0);
 }
 
 static void
@@ -151,12 +151,12 @@ a_failover_keeps_the_stamp_and_a_setting_changes_it(void)
 	before = examine();
 	change(SET("# why") SET("synchronous_standby_names='n2'"));
 	after = examine();
-	CHECK(after.stamp == before.stamp &&
-	      after.exact_stamp != before.exact_stamp);
+	CHECK(IS_EQ(after.stamp, before.stamp) &&
+	      IS_NE(after.exact_stamp, before.exact_stamp));
 	change("echo x=1 >b");
-	CHECK(examine().stamp != before.stamp);
+	CHECK_NE(examine().stamp, before.stamp);
 	change("rm b");
-	CHECK(examine().stamp != before.stamp);
+	CHECK_NE(examine().stamp, before.stamp);
 	scratch_drop(&scratch);
 }
 
@@ -166,14 +166,14 @@ a_defect_is_stored_and_a_damaged_file_is_harmless(void)
 	struct defect_file file = { .worst = { DEFECT_TLS, "no key" } };
 
 	begin();
-	CHECK(defect_file_write(scratch.datadir, "db", &file) == 0);
+	CHECK_EQ(defect_file_write(scratch.datadir, "db", &file), 0);
 	change("echo a later release >>db.defect");
 	defect_file_read(scratch.datadir, "db", &file);
 	CHECK(is(&file.worst, DEFECT_TLS, "no key"));
 	change("printf %2000s >db.defect");
 	defect_file_read(scratch.datadir, "db", &file);
 	CHECK(is(&file.worst, DEFECT_UNKNOWN, "") &&
-	      strlen(file.worst.cause) < DEFECT_CAUSE_MAX);
+	      IS_LT(strlen(file.worst.cause), DEFECT_CAUSE_MAX));
 	change("echo short >db.defect");
 	defect_file_read(scratch.datadir, "db", &file);
 	CHECK(is(&file.worst, DEFECT_NONE, ""));
@@ -191,7 +191,7 @@ only_a_primary_that_fails_its_clients_hands_over(void)
 	CHECK(!decide_defect_hands_over(DEFECT_START, 99000, true));
 }
 
-CHECK_MAIN(each_missing_thing_is_named, a_disk_that_is_not_mounted_is_named,
+CHECK_CASES(each_missing_thing_is_named, a_disk_that_is_not_mounted_is_named,
     a_failover_keeps_the_stamp_and_a_setting_changes_it,
     a_defect_is_stored_and_a_damaged_file_is_harmless,
     only_a_primary_that_fails_its_clients_hands_over)

@@ -11,8 +11,8 @@ static void
 a_mark_has_time_term_and_origin(void)
 {
 	CHECK(restore_mark_parse("1800000000 7 n2:/data/my db\n", &mark));
-	CHECK(mark.time_s == 1800000000 && mark.term == 7);
-	CHECK(strcmp(mark.origin, "n2:/data/my db") == 0);
+	CHECK(IS_EQ(mark.time_s, 1800000000) && IS_EQ(mark.term, 7));
+	CHECK_STR(mark.origin, "n2:/data/my db");
 }
 
 static void
@@ -24,8 +24,9 @@ any_other_text_is_no_restore(void)
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
 		mark.time_s = 1;
-		CHECK(!restore_mark_parse(texts[i], &mark) && mark.time_s == 0);
+		CHECK(!restore_mark_parse(texts[i], &mark) &&
+		      IS_EQ(mark.time_s, 0));
 	}
 }
 
-CHECK_MAIN(a_mark_has_time_term_and_origin, any_other_text_is_no_restore)
+CHECK_CASES(a_mark_has_time_term_and_origin, any_other_text_is_no_restore)

@@ -63,8 +63,9 @@ a_lower_value_is_known_as_such(void)
 	begin();
 	CHECK(pends(
 	    "max_locks_per_transaction = 64\n", "max_locks_per_transaction"));
-	CHECK(running_settings_find(&settings, "max_locks_per_transaction")
-		  ->change == SETTING_IS_LOWERED);
+	CHECK_EQ(running_settings_find(&settings, "max_locks_per_transaction")
+		     ->change,
+	    SETTING_IS_LOWERED);
 	CHECK(running_settings_find(&settings, "work_mem") == NULL);
 }
 
@@ -77,9 +78,9 @@ names_are_whole_or_left_out(void)
 	CHECK(pends("max_connections = 1\nshared_buffers = 1\n",
 	    "max_connections, shared_buffers"));
 	running_settings_pending(&settings, names, sizeof(names));
-	CHECK(strcmp(names, "max_connections") == 0);
+	CHECK_STR(names, "max_connections");
 }
 
-CHECK_MAIN(what_the_file_has_otherwise_waits_for_a_restart,
+CHECK_CASES(what_the_file_has_otherwise_waits_for_a_restart,
     the_last_line_of_a_name_counts, a_lower_value_is_known_as_such,
     names_are_whole_or_left_out)

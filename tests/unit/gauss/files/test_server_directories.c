@@ -24,8 +24,9 @@ scratch_with(const char *setting, const char *name)
 	snprintf(text, sizeof(text), "port = 15400\n%s = '%s/%s'\n", setting,
 	    scratch.root, name);
 	scratch_file(&scratch, "postgresql.conf", text);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
 	return scratch;
 }
 
@@ -36,9 +37,10 @@ is_made(const struct scratch *scratch, const char *name)
 	struct stat st;
 
 	snprintf(path, sizeof(path), "%s/%s", scratch->root, name);
-	return lstat(path, &st) == 0 && S_ISDIR(st.st_mode) &&
-	       st.st_uid == scratch->uid && st.st_gid == scratch->gid &&
-	       (st.st_mode & 07777) == 0700;
+	return IS_EQ(lstat(path, &st), 0) && S_ISDIR(st.st_mode) &&
+	       IS_EQ(st.st_uid, scratch->uid) &&
+	       IS_EQ(st.st_gid, scratch->gid) &&
+	       IS_EQ(st.st_mode & 07777, 0700);
 }
 
 static void
@@ -46,12 +48,12 @@ what_is_missing_below_the_owner_s_directory_is_created(void)
 {
 	struct scratch scratch = scratch_with("log_directory", "home/a/b");
 
-	CHECK(server_directories_missing(&instance, missing) == 1);
-	CHECK(strcmp(missing[0].setting, "log_directory") == 0);
+	CHECK_EQ(server_directories_missing(&instance, missing), 1);
+	CHECK_STR(missing[0].setting, "log_directory");
 	CHECK(
 	    server_directories_make(&instance, "unit-test", &missing[0], &why));
 	CHECK(is_made(&scratch, "home/a") && is_made(&scratch, "home/a/b"));
-	CHECK(server_directories_missing(&instance, missing) == 0);
+	CHECK_EQ(server_directories_missing(&instance, missing), 0);
 	scratch_drop(&scratch);
 }
 
@@ -62,11 +64,11 @@ root_creates_nothing_where_another_user_can_change_the_path(void)
 	struct scratch scratch = scratch_with("audit_directory", "run/x");
 
 	if (geteuid() == 0) {
-		CHECK(server_directories_missing(&instance, missing) == 1);
+		CHECK_EQ(server_directories_missing(&instance, missing), 1);
 		CHECK(!server_directories_make(
 		    &instance, "unit-test", &missing[0], &why));
-		CHECK(strstr(why.text, "/run, which audit_directory") == NULL);
-		CHECK(strstr(why.text, "audit_directory names") != NULL);
+		CHECK_LACKS(why.text, "/run, which audit_directory");
+		CHECK_HAS(why.text, "audit_directory names");
 		CHECK(!is_made(&scratch, "run"));
 	}
 	scratch_drop(&scratch);
@@ -80,11 +82,11 @@ the_owner_s_link_does_not_lead_root_anywhere(void)
 
 	if (geteuid() == 0) {
 		snprintf(link, sizeof(link), "%s/link", scratch.gausshome);
-		CHECK(symlink("/run", link) == 0);
-		CHECK(server_directories_missing(&instance, missing) == 1);
+		CHECK_EQ(symlink("/run", link), 0);
+		CHECK_EQ(server_directories_missing(&instance, missing), 1);
 		CHECK(!server_directories_make(
 		    &instance, "unit-test", &missing[0], &why));
-		CHECK(access("/run/x", F_OK) != 0);
+		CHECK_NE(access("/run/x", F_OK), 0);
 	}
 	scratch_drop(&scratch);
 }
@@ -95,17 +97,16 @@ below_root_s_directory_it_is_given_to_the_owner_and_never_twice(void)
 	static const char path[] = "/run/gaussha-unit-test";
 	struct stat st;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	/* /var/run is root's link. */
-	CHECK(roots_directory_make("/var/run/gaussha-unit-test", 1, 1) == 0);
-	CHECK(stat(path, &st) == 0 && st.st_uid == 1 && st.st_gid == 1 &&
-	      (st.st_mode & 07777) == 0700);
-	CHECK(roots_directory_make(path, 2, 2) == -EEXIST);
-	CHECK(stat(path, &st) == 0 && st.st_uid == 1);
-	CHECK(roots_directory_make("/run/gaussha-unit-test/below", 1, 1) ==
-	      -EPERM);
-	CHECK(rmdir(path) == 0);
+	CHECK_EQ(roots_directory_make("/var/run/gaussha-unit-test", 1, 1), 0);
+	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 1) &&
+	      IS_EQ(st.st_gid, 1) && IS_EQ(st.st_mode & 07777, 0700));
+	CHECK_EQ(roots_directory_make(path, 2, 2), -EEXIST);
+	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 1));
+	CHECK_EQ(
+	    roots_directory_make("/run/gaussha-unit-test/below", 1, 1), -EPERM);
+	CHECK_EQ(rmdir(path), 0);
 }
 
 /* /run and its like have directories that systemd, sudo and others trust. */
@@ -115,8 +116,7 @@ root_creates_nothing_that_the_owner_has_never_had(void)
 	static const char *const paths[] = { "/run/gaussha-unit-test",
 		"/run/gaussha-unit-test/below", "/etc/gaussha-unit-test" };
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
 		struct scratch scratch = scratch_with("log_directory", "x");
 
@@ -124,9 +124,9 @@ root_creates_nothing_that_the_owner_has_never_had(void)
 		strcpy(missing[0].path, paths[i]);
 		CHECK(!server_directories_make(
 		    &instance, "unit-test", &missing[0], &why));
-		CHECK(strstr(why.text, "create it for ") != NULL);
-		CHECK(access("/run/gaussha-unit-test", F_OK) != 0);
-		CHECK(access("/etc/gaussha-unit-test", F_OK) != 0);
+		CHECK_HAS(why.text, "create it for ");
+		CHECK_NE(access("/run/gaussha-unit-test", F_OK), 0);
+		CHECK_NE(access("/etc/gaussha-unit-test", F_OK), 0);
 		scratch_drop(&scratch);
 	}
 }
@@ -149,7 +149,7 @@ only_a_whole_line_with_the_same_user_and_path_lists_a_directory(void)
 	CHECK(!granted_directory_is_listed("", 1900, "/run/db"));
 }
 
-CHECK_MAIN(what_is_missing_below_the_owner_s_directory_is_created,
+CHECK_CASES(what_is_missing_below_the_owner_s_directory_is_created,
     root_creates_nothing_where_another_user_can_change_the_path,
     the_owner_s_link_does_not_lead_root_anywhere,
     below_root_s_directory_it_is_given_to_the_owner_and_never_twice,

@@ -18,10 +18,10 @@ what_is_written_takes_the_place_of_what_was_there(void)
 	struct scratch scratch = scratch_make();
 	char buf[16];
 
-	CHECK(small_file_write(scratch.datadir, "f", "first", 5) == 0);
-	CHECK(small_file_write(scratch.datadir, "f", "2nd", 3) == 0);
-	CHECK(small_file_read(scratch.datadir, "f", buf, sizeof(buf)) == 3);
-	CHECK(strcmp(buf, "2nd") == 0);
+	CHECK_EQ(small_file_write(scratch.datadir, "f", "first", 5), 0);
+	CHECK_EQ(small_file_write(scratch.datadir, "f", "2nd", 3), 0);
+	CHECK_EQ(small_file_read(scratch.datadir, "f", buf, sizeof(buf)), 3);
+	CHECK_STR(buf, "2nd");
 	CHECK(!scratch_has(&scratch, "f.new"));
 	scratch_drop(&scratch);
 }
@@ -35,9 +35,10 @@ what_a_former_try_left_is_no_obstacle_and_no_trap(void)
 	snprintf(trap, sizeof(trap), "%s/f.new", scratch.datadir);
 	snprintf(other, sizeof(other), "%s/other", scratch.datadir);
 	scratch_file(&scratch, "other", "precious");
-	CHECK(symlink(other, trap) == 0);
-	CHECK(small_file_write(scratch.datadir, "f", "text", 4) == 0);
-	CHECK(small_file_read(scratch.datadir, "other", buf, sizeof(buf)) == 8);
+	CHECK_EQ(symlink(other, trap), 0);
+	CHECK_EQ(small_file_write(scratch.datadir, "f", "text", 4), 0);
+	CHECK_EQ(
+	    small_file_read(scratch.datadir, "other", buf, sizeof(buf)), 8);
 	scratch_drop(&scratch);
 }
 
@@ -51,9 +52,9 @@ a_file_that_cannot_be_written_stays_as_it_was(void)
 	snprintf(path, sizeof(path), "%s/f.new", scratch.datadir);
 	scratch_file(&scratch, "f", "old");
 	scratch_directory(&scratch, path, 0700);
-	CHECK(small_file_write(scratch.datadir, "f", "new", 3) < 0);
-	CHECK(small_file_read(scratch.datadir, "f", path, sizeof(path)) == 3);
-	CHECK(strcmp(path, "old") == 0);
+	CHECK_LT(small_file_write(scratch.datadir, "f", "new", 3), 0);
+	CHECK_EQ(small_file_read(scratch.datadir, "f", path, sizeof(path)), 3);
+	CHECK_STR(path, "old");
 	scratch_drop(&scratch);
 }
 
@@ -62,11 +63,11 @@ failures_are_told_by_their_number(void)
 {
 	struct scratch scratch = scratch_make();
 
-	CHECK(small_file_write("/nonexistent", "f", "x", 1) == -ENOENT);
-	CHECK(small_file_remove("/nonexistent", "f") == -ENOENT);
-	CHECK(small_file_remove(scratch.datadir, "absent") == -ENOENT);
+	CHECK_EQ(small_file_write("/nonexistent", "f", "x", 1), -ENOENT);
+	CHECK_EQ(small_file_remove("/nonexistent", "f"), -ENOENT);
+	CHECK_EQ(small_file_remove(scratch.datadir, "absent"), -ENOENT);
 	scratch_file(&scratch, "present", "x");
-	CHECK(small_file_remove(scratch.datadir, "present") == 0);
+	CHECK_EQ(small_file_remove(scratch.datadir, "present"), 0);
 	CHECK(!scratch_has(&scratch, "present"));
 	scratch_drop(&scratch);
 }
@@ -103,7 +104,7 @@ read_leased(bool releases, char *buf, size_t size)
 
 	snprintf(path, sizeof(path), "%s/f", scratch.datadir);
 	scratch_file(&scratch, "f", "text");
-	CHECK(pipe(ready) == 0);
+	CHECK_EQ(pipe(ready), 0);
 	holder = fork();
 	if (holder == 0) {
 		/* Ends the test if the reader waits for the lease. */
@@ -112,10 +113,10 @@ read_leased(bool releases, char *buf, size_t size)
 		hold_lease(path, releases, ready[1]);
 	}
 	close(ready[1]);
-	CHECK(holder > 0 && read(ready[0], &byte, 1) == 1);
+	CHECK(IS_GT(holder, 0) && IS_EQ(read(ready[0], &byte, 1), 1));
 	n = small_file_read(scratch.datadir, "f", buf, size);
 	kill(holder, SIGKILL);
-	CHECK(waitpid(holder, NULL, 0) == holder);
+	CHECK_EQ(waitpid(holder, NULL, 0), holder);
 	close(ready[0]);
 	scratch_drop(&scratch);
 	return n;
@@ -127,8 +128,8 @@ a_lease_that_is_kept_makes_the_file_unreadable(void)
 	struct moment begun = moment_now();
 	char buf[16];
 
-	CHECK(read_leased(false, buf, sizeof(buf)) == -EWOULDBLOCK);
-	CHECK(moment_between_ms(begun, moment_now()) < 4000);
+	CHECK_EQ(read_leased(false, buf, sizeof(buf)), -EWOULDBLOCK);
+	CHECK_SPEED(moment_between_ms(begun, moment_now()), 4000);
 }
 
 static void
@@ -136,8 +137,8 @@ a_lease_that_is_released_does_not_prevent_reading(void)
 {
 	char buf[16];
 
-	CHECK(read_leased(true, buf, sizeof(buf)) == 4);
-	CHECK(strcmp(buf, "text") == 0);
+	CHECK_EQ(read_leased(true, buf, sizeof(buf)), 4);
+	CHECK_STR(buf, "text");
 }
 
 /* Opening a device can start it, a watchdog's timer for example. */
@@ -149,16 +150,17 @@ what_is_no_regular_file_is_not_opened(void)
 	int watch = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
 
 	snprintf(path, sizeof(path), "%s/f", scratch.datadir);
-	CHECK(mkfifo(path, 0600) == 0);
-	CHECK(watch >= 0 && inotify_add_watch(watch, path, IN_OPEN) >= 0);
-	CHECK(
-	    small_file_read(scratch.datadir, "f", buf, sizeof(buf)) == -EINVAL);
-	CHECK(read(watch, buf, sizeof(buf)) < 0 && errno == EAGAIN);
+	CHECK_EQ(mkfifo(path, 0600), 0);
+	CHECK(IS_GE(watch, 0) &&
+	      IS_GE(inotify_add_watch(watch, path, IN_OPEN), 0));
+	CHECK_EQ(
+	    small_file_read(scratch.datadir, "f", buf, sizeof(buf)), -EINVAL);
+	CHECK(IS_LT(read(watch, buf, sizeof(buf)), 0) && IS_EQ(errno, EAGAIN));
 	close(watch);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(what_is_no_regular_file_is_not_opened,
+CHECK_CASES(what_is_no_regular_file_is_not_opened,
     what_is_written_takes_the_place_of_what_was_there,
     what_a_former_try_left_is_no_obstacle_and_no_trap,
     a_file_that_cannot_be_written_stays_as_it_was,

@@ -39,13 +39,12 @@ the_primary_s_settings_become_those_of_another_node(void)
 	struct why why;
 
 	CHECK(standby_settings_make(conf, &third, text, sizeof(text), &why));
-	CHECK(strstr(text, "port = 15400\n") == text);
-	CHECK(strstr(text, "max_connections = 300") != NULL);
-	CHECK(
-	    strstr(text, "listen_addresses = 'localhost,10.0.0.3'\n") != NULL);
-	CHECK(strstr(text, "local_bind_address = '10.0.0.3'\n") != NULL);
-	CHECK(strstr(text, "application_name = 'n3'\n") != NULL);
-	CHECK(strstr(text, "dn_6001") == NULL);
+	CHECK(IS_PTR(strstr(text, "port = 15400\n"), text));
+	CHECK_HAS(text, "max_connections = 300");
+	CHECK_HAS(text, "listen_addresses = 'localhost,10.0.0.3'\n");
+	CHECK_HAS(text, "local_bind_address = '10.0.0.3'\n");
+	CHECK_HAS(text, "application_name = 'n3'\n");
+	CHECK_LACKS(text, "dn_6001");
 }
 
 static void
@@ -56,16 +55,14 @@ the_other_nodes_are_seen_from_the_new_one(void)
 
 	CHECK(standby_settings_make(conf, &third, text, sizeof(text), &why));
 	/* Its own ports are those that the primary has of it. */
-	CHECK(strstr(text,
-		  "replconninfo1 = 'localhost=10.0.0.3 localport=16401 "
-		  "localheartbeatport=16405 localservice=16404 "
-		  "remotehost=10.0.0.2 remoteport=16401 "
-		  "remoteheartbeatport=16405 remoteservice=16404'\n") != NULL);
-	CHECK(strstr(text,
-		  "replconninfo2 = 'localhost=10.0.0.3 localport=16401 "
-		  "localheartbeatport=16405 localservice=16404 "
-		  "remotehost=10.0.0.1 remoteport=15401 "
-		  "remoteheartbeatport=15405 remoteservice=15404'\n") != NULL);
+	CHECK_HAS(text, "replconninfo1 = 'localhost=10.0.0.3 localport=16401 "
+			"localheartbeatport=16405 localservice=16404 "
+			"remotehost=10.0.0.2 remoteport=16401 "
+			"remoteheartbeatport=16405 remoteservice=16404'\n");
+	CHECK_HAS(text, "replconninfo2 = 'localhost=10.0.0.3 localport=16401 "
+			"localheartbeatport=16405 localservice=16404 "
+			"remotehost=10.0.0.1 remoteport=15401 "
+			"remoteheartbeatport=15405 remoteservice=15404'\n");
 }
 
 static void
@@ -79,9 +76,9 @@ a_node_that_the_primary_does_not_name_gets_none(void)
 
 	CHECK(
 	    !standby_settings_make(conf, &stranger, text, sizeof(text), &why));
-	CHECK(strstr(why.text, "no replconninfo") != NULL);
+	CHECK_HAS(why.text, "no replconninfo");
 	CHECK(!standby_settings_make(conf, &third, text, 200, &why));
-	CHECK(strstr(why.text, "too long") != NULL);
+	CHECK_HAS(why.text, "too long");
 }
 
 static void
@@ -94,10 +91,10 @@ the_new_node_trusts_its_own_address_once(void)
 
 	CHECK(standby_settings_make_hba(
 	    conf, other, "omm", &third, text, sizeof(text)));
-	CHECK(strcmp(text, wanted) == 0);
+	CHECK_STR(text, wanted);
 	CHECK(standby_settings_make_hba(
 	    conf, wanted, "omm", &third, text, sizeof(text)));
-	CHECK(strcmp(text, wanted) == 0);
+	CHECK_STR(text, wanted);
 	CHECK(!standby_settings_make_hba(conf, other, "omm", &third, text, 40));
 }
 
@@ -120,13 +117,13 @@ no_value_of_the_primary_becomes_syntax(void)
 	CHECK(make_with("listen_addresses = 'it''s,a\\\\b,10.0.0.1'", text,
 	    sizeof(text), &why));
 	conf_file_take(text, &listen, 1);
-	CHECK(strcmp(listen.value, "it's,a\\b,10.0.0.3") == 0);
+	CHECK_STR(listen.value, "it's,a\\b,10.0.0.3");
 	CHECK(make_with("replconninfo3 = '" ENDS("10.0.0.1", "a''b") "'", text,
 	    sizeof(text), &why));
-	CHECK(strstr(text, "remotehost=a''b ") != NULL);
+	CHECK_HAS(text, "remotehost=a''b ");
 	CHECK(!make_with(
 	    "local_bind_address = 'a\\nfsync=off'", text, sizeof(text), &why));
-	CHECK(strstr(why.text, "local_bind_address") != NULL);
+	CHECK_HAS(why.text, "local_bind_address");
 }
 
 static struct primary_files sent, received;
@@ -167,10 +164,10 @@ files_of_every_size_arrive_whole(void)
 	for (size_t i = 0; i < n * n; i++) {
 		fill(sent.conf, sizes[i / n], 'a');
 		fill(sent.hba, sizes[i % n], 'A');
-		CHECK(transfer() > 0);
+		CHECK_GT(transfer(), 0);
 	}
 	fill(sent.hba, CONF_FILE_HBA_MAX - 1, 'A');
-	CHECK(transfer() > 0);
+	CHECK_GT(transfer(), 0);
 }
 
 static void
@@ -178,7 +175,7 @@ small_files_travel_as_in_earlier_releases(void)
 {
 	fill(sent.conf, PRIMARY_SETTINGS_CONF_MAX - 1, 'a');
 	fill(sent.hba, PRIMARY_SETTINGS_HBA_MAX - 1, 'A');
-	CHECK(transfer() == 1 && message.piece.kind == PIECE_NONE);
+	CHECK(IS_EQ(transfer(), 1) && IS_EQ(message.piece.kind, PIECE_NONE));
 }
 
 static void
@@ -189,7 +186,7 @@ files_that_change_on_the_way_are_not_mixed(void)
 	primary_settings_cut(&sent, 0, &message);
 	CHECK(!primary_settings_collect(&received, &message));
 	sent.conf[0] = 'z';
-	CHECK(transfer() > 0);
+	CHECK_GT(transfer(), 0);
 }
 
 static void
@@ -199,16 +196,16 @@ a_file_above_the_limit_is_refused_by_its_name(void)
 
 	CHECK(mkdtemp(datadir) != NULL);
 	snprintf(path, sizeof(path), "%s/pg_hba.conf", datadir);
-	CHECK(mknod(path, S_IFREG | 0600, 0) == 0);
-	CHECK(truncate(path, CONF_FILE_HBA_MAX - 1) == 0);
+	CHECK_EQ(mknod(path, S_IFREG | 0600, 0), 0);
+	CHECK_EQ(truncate(path, CONF_FILE_HBA_MAX - 1), 0);
 	CHECK(!primary_settings_read("no-such", datadir, "", 0, &message));
-	CHECK(truncate(path, CONF_FILE_HBA_MAX) == 0);
+	CHECK_EQ(truncate(path, CONF_FILE_HBA_MAX), 0);
 	CHECK(primary_settings_read("no-such", datadir, "", 0, &message));
-	CHECK(message.piece.kind == PIECE_REFUSED && message.owner[0] != '\0');
-	CHECK(
-	    strcmp(message.piece.text,
-		"the primary's pg_hba.conf exceeds the limit of 1024 kB") == 0);
-	CHECK(unlink(path) == 0 && rmdir(datadir) == 0);
+	CHECK(IS_EQ(message.piece.kind, PIECE_REFUSED) &&
+	      IS_NE(message.owner[0], '\0'));
+	CHECK_STR(message.piece.text,
+	    "the primary's pg_hba.conf exceeds the limit of 1024 kB");
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(datadir), 0));
 }
 
 static void
@@ -218,7 +215,7 @@ comments_are_not_sent(void)
 
 	CHECK(primary_settings_strip(
 	    "# a\n\n  # b\na = 1 # c\n\t\nb = 2", text, sizeof(text)));
-	CHECK(strcmp(text, "a = 1 # c\nb = 2\n") == 0);
+	CHECK_STR(text, "a = 1 # c\nb = 2\n");
 	CHECK(!primary_settings_strip("a = 1\nb = 2\n", text, 8));
 }
 
@@ -237,14 +234,14 @@ the_release_of_the_primary_is_sent_with_its_settings(void)
 	CHECK(file != NULL);
 	fputs("openGauss-Server-6.0.2\n92.920\n", file);
 	fclose(file);
-	CHECK(chmod(home, 0755) == 0);
+	CHECK_EQ(chmod(home, 0755), 0);
 	CHECK(release_name_read(home, 65534, 65534, name));
-	CHECK(strcmp(name, "6.0.2") == 0);
-	CHECK(truncate(path, 9) == 0);
+	CHECK_STR(name, "6.0.2");
+	CHECK_EQ(truncate(path, 9), 0);
 	CHECK(!release_name_read(home, 65534, 65534, name));
-	CHECK(unlink(path) == 0 && rmdir(home) == 0);
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(home), 0));
 	CHECK(primary_settings_release("# release 5.0.3\na = 1\n", name));
-	CHECK(strcmp(name, "5.0.3") == 0);
+	CHECK_STR(name, "5.0.3");
 	CHECK(!primary_settings_release("a = 1\n", name));
 }
 
@@ -261,7 +258,7 @@ a_file_system_that_should_be_mounted_is_found(void)
 	    file);
 	fclose(file);
 	CHECK(unmounted_find(fstab, "/nowhere/data/db", mount));
-	CHECK(strcmp(mount, "/nowhere/data") == 0);
+	CHECK_STR(mount, "/nowhere/data");
 	CHECK(unmounted_find(fstab, "/nowhere/data", mount));
 	CHECK(!unmounted_find(fstab, "/nowhere/data2", mount));
 	CHECK(!unmounted_find(fstab, "/proc/db", mount));
@@ -269,7 +266,7 @@ a_file_system_that_should_be_mounted_is_found(void)
 	unlink(fstab);
 }
 
-CHECK_MAIN(the_primary_s_settings_become_those_of_another_node,
+CHECK_CASES(the_primary_s_settings_become_those_of_another_node,
     the_other_nodes_are_seen_from_the_new_one,
     a_node_that_the_primary_does_not_name_gets_none, comments_are_not_sent,
     the_new_node_trusts_its_own_address_once,

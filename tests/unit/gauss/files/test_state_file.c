@@ -16,12 +16,12 @@ a_standby_that_must_be_rebuilt_says_why(void)
 	struct state_file state;
 
 	CHECK(state_file_parse(standby, sizeof(standby), &state));
-	CHECK(state.role == ROLE_STANDBY);
-	CHECK(state.db_state == DB_STATE_NEED_REPAIR);
-	CHECK(state.detail == DETAIL_WAL_SEGMENT_REMOVED);
-	CHECK(state.connections == 1);
-	CHECK(state.lsn.bytes == 0x5002420 && state.term == 1);
-	CHECK(!state.building && state.percent == -1);
+	CHECK_EQ(state.role, ROLE_STANDBY);
+	CHECK_EQ(state.db_state, DB_STATE_NEED_REPAIR);
+	CHECK_EQ(state.detail, DETAIL_WAL_SEGMENT_REMOVED);
+	CHECK_EQ(state.connections, 1);
+	CHECK(IS_EQ(state.lsn.bytes, 0x5002420) && IS_EQ(state.term, 1));
+	CHECK(!state.building && IS_EQ(state.percent, -1));
 }
 
 static void
@@ -34,10 +34,10 @@ a_build_says_how_far_it_is(void)
 	bytes[8] = 7;
 	bytes[56] = 45;
 	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
-	CHECK(state.building && state.percent == 45);
+	CHECK(state.building && IS_EQ(state.percent, 45));
 	bytes[56] = 101;
 	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
-	CHECK(state.percent == -1);
+	CHECK_EQ(state.percent, -1);
 }
 
 static void
@@ -57,8 +57,9 @@ a_short_or_senseless_file_says_nothing(void)
 	bytes[8] = 1;
 	bytes[64] = 200;
 	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
-	CHECK(state.role == ROLE_PRIMARY && state.detail == DETAIL_UNKNOWN);
+	CHECK(IS_EQ(state.role, ROLE_PRIMARY) &&
+	      IS_EQ(state.detail, DETAIL_UNKNOWN));
 }
 
-CHECK_MAIN(a_standby_that_must_be_rebuilt_says_why, a_build_says_how_far_it_is,
+CHECK_CASES(a_standby_that_must_be_rebuilt_says_why, a_build_says_how_far_it_is,
     a_short_or_senseless_file_says_nothing)

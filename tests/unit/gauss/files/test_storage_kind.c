@@ -14,7 +14,7 @@ is_refused(const struct scratch *scratch, const char *conf, const char *words)
 
 	scratch_file(scratch, "postgresql.conf", conf);
 	return !storage_kind_is_supported(&instance, &why) &&
-	       strstr(why.text, words) != NULL;
+	       HAS_STR(why.text, words);
 }
 
 static void
@@ -45,5 +45,5 @@ streaming_replication_is_supported(void)
 	CHECK(storage_kind_is_supported(&instance, &why));
 }
 
-CHECK_MAIN(what_chooses_its_own_primary_is_refused_by_name,
+CHECK_CASES(what_chooses_its_own_primary_is_refused_by_name,
     streaming_replication_is_supported)

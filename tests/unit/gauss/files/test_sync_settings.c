@@ -14,26 +14,26 @@ gaps(const char *available, const char *level, const char *stream,
 	struct sync_settings settings = { .gaps = 0x55 };
 
 	CHECK(sync_settings_read(columns, &settings));
-	CHECK(strcmp(settings.names, "ANY 1 (n2)") == 0);
+	CHECK_STR(settings.names, "ANY 1 (n2)");
 	return settings.gaps;
 }
 
 static void
 a_server_that_waits_for_its_standbys_has_no_gap(void)
 {
-	CHECK(gaps("off", "on", "on", "16") == 0);
-	CHECK(gaps("off", "remote_apply", "on", "1") == 0);
+	CHECK_EQ(gaps("off", "on", "on", "16"), 0);
+	CHECK_EQ(gaps("off", "remote_apply", "on", "1"), 0);
 }
 
 static void
 each_setting_by_which_it_acknowledges_alone_is_a_gap(void)
 {
-	CHECK(gaps("on", "on", "on", "16") == SYNC_SETTINGS_MOST_AVAILABLE);
-	CHECK(gaps("off", "on", "off", "16") == SYNC_SETTINGS_NO_STREAM);
-	CHECK(gaps("off", "on", "on", "0") == SYNC_SETTINGS_NO_SENDERS);
-	CHECK(gaps("on", "off", "off", "0") ==
-	      (SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_COMMIT_LEVEL |
-		  SYNC_SETTINGS_NO_STREAM | SYNC_SETTINGS_NO_SENDERS));
+	CHECK_EQ(gaps("on", "on", "on", "16"), SYNC_SETTINGS_MOST_AVAILABLE);
+	CHECK_EQ(gaps("off", "on", "off", "16"), SYNC_SETTINGS_NO_STREAM);
+	CHECK_EQ(gaps("off", "on", "on", "0"), SYNC_SETTINGS_NO_SENDERS);
+	CHECK_EQ(gaps("on", "off", "off", "0"),
+	    SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_COMMIT_LEVEL |
+		SYNC_SETTINGS_NO_STREAM | SYNC_SETTINGS_NO_SENDERS);
 }
 
 static void
@@ -43,15 +43,15 @@ what_a_standby_has_in_memory_only_is_not_enough(void)
 		"remote_write", "something new" };
 
 	for (size_t i = 0; i < sizeof(levels) / sizeof(levels[0]); i++)
-		CHECK(gaps("off", levels[i], "on", "16") ==
-		      SYNC_SETTINGS_COMMIT_LEVEL);
+		CHECK_EQ(gaps("off", levels[i], "on", "16"),
+		    SYNC_SETTINGS_COMMIT_LEVEL);
 }
 
 static void
 a_word_that_is_not_known_is_a_gap(void)
 {
-	CHECK(gaps("maybe", "on", "", "16") ==
-	      (SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_NO_STREAM));
+	CHECK_EQ(gaps("maybe", "on", "", "16"),
+	    SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_NO_STREAM);
 }
 
 static void
@@ -88,16 +88,15 @@ gaps_are_told_in_one_sentence(void)
 {
 	char text[128], little[16];
 
-	CHECK(strcmp(sync_settings_text(0, text, sizeof(text)), "") == 0);
-	CHECK(strcmp(sync_settings_text(
-			 SYNC_SETTINGS_COMMIT_LEVEL | SYNC_SETTINGS_NO_SENDERS,
-			 text, sizeof(text)),
-		  "synchronous_commit is below on and max_wal_senders is 0") ==
-	      0);
-	CHECK(strlen(sync_settings_text(~0U, little, sizeof(little))) == 15);
+	CHECK_STR(sync_settings_text(0, text, sizeof(text)), "");
+	CHECK_STR(sync_settings_text(
+		      SYNC_SETTINGS_COMMIT_LEVEL | SYNC_SETTINGS_NO_SENDERS,
+		      text, sizeof(text)),
+	    "synchronous_commit is below on and max_wal_senders is 0");
+	CHECK_EQ(strlen(sync_settings_text(~0U, little, sizeof(little))), 15);
 }
 
-CHECK_MAIN(a_server_that_waits_for_its_standbys_has_no_gap,
+CHECK_CASES(a_server_that_waits_for_its_standbys_has_no_gap,
     each_setting_by_which_it_acknowledges_alone_is_a_gap,
     what_a_standby_has_in_memory_only_is_not_enough,
     a_word_that_is_not_known_is_a_gap, an_answer_without_a_value_is_none,

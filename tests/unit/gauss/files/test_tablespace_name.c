@@ -20,7 +20,7 @@ make(const char *name)
 	char path[2 * PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/%s", scratch.datadir, name);
-	CHECK(mkdir(path, 0700) == 0);
+	CHECK_EQ(mkdir(path, 0700), 0);
 }
 
 static bool
@@ -29,8 +29,8 @@ finds(const char *name, bool has_tablespaces, const char *other)
 	struct tablespace_name found =
 	    tablespace_name_look(scratch.datadir, name);
 
-	return found.has_tablespaces == has_tablespaces &&
-	       strcmp(found.other, other) == 0;
+	return IS_EQ(found.has_tablespaces, has_tablespaces) &&
+	       IS_STR(found.other, other);
 }
 
 static void
@@ -65,5 +65,5 @@ a_name_is_one_printable_word(void)
 	CHECK(!tablespace_name_is_valid("a\nb"));
 }
 
-CHECK_MAIN(files_are_misplaced_if_only_another_name_has_them,
+CHECK_CASES(files_are_misplaced_if_only_another_name_has_them,
     a_name_is_one_printable_word)

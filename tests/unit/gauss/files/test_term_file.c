@@ -21,10 +21,11 @@ a_term_is_four_bytes_as_gs_ctl_writes_them(void)
 
 	strcpy(instance.datadir, scratch.datadir);
 	CHECK(term_file_write(&instance, 0x01020304, &why));
-	CHECK(small_file_read(
-		  scratch.datadir, "term_file", bytes, sizeof(bytes)) == 4);
+	CHECK_EQ(
+	    small_file_read(scratch.datadir, "term_file", bytes, sizeof(bytes)),
+	    4);
 	memcpy(&term, bytes, sizeof(term));
-	CHECK(term == 0x01020304);
+	CHECK_EQ(term, 0x01020304);
 	scratch_drop(&scratch);
 }
 
@@ -37,7 +38,7 @@ a_term_that_four_bytes_do_not_hold_is_refused(void)
 
 	strcpy(instance.datadir, scratch.datadir);
 	CHECK(!term_file_write(&instance, 0x100000001, &why));
-	CHECK(strstr(why.text, "4294967297") != NULL);
+	CHECK_HAS(why.text, "4294967297");
 	CHECK(!scratch_has(&scratch, "term_file"));
 	scratch_drop(&scratch);
 }
@@ -52,19 +53,19 @@ a_primary_that_tells_no_term_has_that_of_the_file(void)
 
 	strcpy(instance.datadir, scratch.datadir);
 	term_file_complete(&instance, &state);
-	CHECK(state.term == 0);
+	CHECK_EQ(state.term, 0);
 	CHECK(term_file_write(&instance, 7, &why));
 	term_file_complete(&instance, &state);
-	CHECK(state.term == 7);
+	CHECK_EQ(state.term, 7);
 	state.term = 3;
 	term_file_complete(&instance, &state);
-	CHECK(state.term == 3);
+	CHECK_EQ(state.term, 3);
 	state = (struct server_state){ .role = ROLE_STANDBY };
 	term_file_complete(&instance, &state);
-	CHECK(state.term == 0);
+	CHECK_EQ(state.term, 0);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_term_is_four_bytes_as_gs_ctl_writes_them,
+CHECK_CASES(a_term_is_four_bytes_as_gs_ctl_writes_them,
     a_term_that_four_bytes_do_not_hold_is_refused,
     a_primary_that_tells_no_term_has_that_of_the_file)

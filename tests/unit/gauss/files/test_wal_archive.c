@@ -32,7 +32,8 @@ the_first_file_that_waits_says_how_far_the_archive_is(void)
 	scratch_file(&scratch, STATUS "02.done", "");
 	CHECK(wal_archive_observe(
 	    &instance, (struct lsn){ FILE_AT(5) + 100 }, &archive));
-	CHECK(archive.from.bytes == FILE_AT(5) && archive.nwaiting == 0);
+	CHECK(IS_EQ(archive.from.bytes, FILE_AT(5)) &&
+	      IS_EQ(archive.nwaiting, 0));
 	scratch_file(&scratch, STATUS "04.ready", "");
 	scratch_file(&scratch, STATUS "03.ready", "");
 	scratch_file(&scratch, STATUS "01.backup.ready", "");
@@ -40,7 +41,8 @@ the_first_file_that_waits_says_how_far_the_archive_is(void)
 	    &scratch, "pg_xlog/archive_status/00000002.history.ready", "");
 	CHECK(wal_archive_observe(
 	    &instance, (struct lsn){ FILE_AT(5) + 100 }, &archive));
-	CHECK(archive.from.bytes == FILE_AT(3) && archive.nwaiting == 2);
+	CHECK(IS_EQ(archive.from.bytes, FILE_AT(3)) &&
+	      IS_EQ(archive.nwaiting, 2));
 	scratch_drop(&scratch);
 	CHECK(!wal_archive_observe(&instance, (struct lsn){ 1 }, &archive));
 }
@@ -74,7 +76,7 @@ complete_files_behind_the_archives_end_are_marked_again(void)
 	scratch_drop(&scratch);
 	CHECK(!wal_archive_resume(
 	    &instance, (struct lsn){ 1 }, (struct lsn){ 2 }, &why));
-	CHECK(strstr(why.text, "archive_status") != NULL);
+	CHECK_HAS(why.text, "archive_status");
 }
 
 static void
@@ -87,8 +89,9 @@ write_wal(const struct scratch *scratch, uint64_t number, uint64_t content)
 	snprintf(path, sizeof(path), "%s/pg_xlog/%s", scratch->datadir,
 	    wal_archive_name((struct lsn){ FILE_AT(number) }, name));
 	file = fopen(path, "w");
-	CHECK(file != NULL && fwrite(header, sizeof(header), 1, file) == 1 &&
-	      fclose(file) == 0);
+	CHECK(file != NULL &&
+	      IS_EQ(fwrite(header, sizeof(header), 1, file), 1) &&
+	      IS_EQ(fclose(file), 0));
 }
 
 static void
@@ -100,18 +103,18 @@ the_oldest_wal_is_not_behind_a_missing_or_recycled_file(void)
 
 	write_wal(&scratch, 253, 253);
 	write_wal(&scratch, 254, 254);
-	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(258));
+	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(258));
 	write_wal(&scratch, 257, 257);
 	write_wal(&scratch, 256, 256);
 	CHECK(scratch_has(&scratch, "pg_xlog/000000010000000100000000"));
-	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(256));
+	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(256));
 	write_wal(&scratch, 255, 7);
-	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(256));
+	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(256));
 	write_wal(&scratch, 255, 255);
-	CHECK(wal_archive_oldest(&instance, end).bytes == FILE_AT(253));
+	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(253));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
+CHECK_CASES(the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
     the_first_file_that_waits_says_how_far_the_archive_is,
     complete_files_behind_the_archives_end_are_marked_again)

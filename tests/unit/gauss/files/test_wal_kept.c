@@ -19,8 +19,8 @@ the_files_are_counted(void)
 	scratch_file(&scratch, "pg_xlog/000000010000000000000002.backup", "");
 	scratch_file(&scratch, "pg_xlog/00000002.history", "");
 	wal_kept_observe(&instance, &kept);
-	CHECK(kept.mb == 32 && kept.free_mb > 0);
+	CHECK(IS_EQ(kept.mb, 32) && IS_GT(kept.free_mb, 0));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_files_are_counted)
+CHECK_CASES(the_files_are_counted)

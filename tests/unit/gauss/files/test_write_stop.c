@@ -19,8 +19,9 @@ scratch_with(const char *conf)
 	struct scratch scratch = scratch_make();
 
 	scratch_file(&scratch, "postgresql.conf", conf);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
-		  &instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
+		     &instance, &why),
+	    OCF_SUCCESS);
 	return scratch;
 }
 
@@ -31,7 +32,7 @@ has(const char *value)
 
 	return conf_file_read(
 		   &instance, "postgresql.conf", &setting, 1, &why) &&
-	       strcmp(setting.value, value) == 0;
+	       IS_STR(setting.value, value);
 }
 
 static void
@@ -75,6 +76,6 @@ only_the_last_assignment_can_be_a_mark(void)
 	    WRITE_STOP_SETTING " = 'oN'\n" WRITE_STOP_SETTING " = ON\n"));
 }
 
-CHECK_MAIN(the_mark_stays_until_the_end_is_confirmed,
+CHECK_CASES(the_mark_stays_until_the_end_is_confirmed,
     a_setting_from_before_or_meanwhile_stays,
     only_the_last_assignment_can_be_a_mark)

@@ -57,9 +57,9 @@ the_verdicts_of_a_real_server_are_understood(void)
 		struct defect defect;
 
 		CHECK(try_output(text + strcspn(text, "\n"), &defect));
-		CHECK(defect.kind == rows[i].kind);
-		CHECK(strstr(defect.cause, rows[i].place) != NULL &&
-		      strstr(defect.cause, rows[i].cause) != NULL);
+		CHECK_EQ(defect.kind, rows[i].kind);
+		CHECK(HAS_STR(defect.cause, rows[i].place) &&
+		      HAS_STR(defect.cause, rows[i].cause));
 	}
 }
 
@@ -71,10 +71,10 @@ a_missing_library_is_a_defect_and_silence_is_no_verdict(void)
 	CHECK(try_output(
 	    "/a/bin/gaussdb: error while loading shared libraries: libx.so\n",
 	    &defect));
-	CHECK(strcmp(defect.cause,
-		  "error while loading shared libraries: libx.so") == 0);
+	CHECK_STR(
+	    defect.cause, "error while loading shared libraries: libx.so");
 	CHECK(!try_output("0 LOG:  something\n", &defect) &&
-	      defect.kind == DEFECT_NONE);
+	      IS_EQ(defect.kind, DEFECT_NONE));
 }
 
 static void
@@ -86,9 +86,9 @@ an_earlier_mention_of_the_directory_hides_no_error(void)
 	    "LOG:  skipping " CONF_TRIAL_NOWHERE "/a\n"
 	    "LOG:  syntax error in file\nFATAL:  it contains errors\n",
 	    &defect));
-	CHECK(defect.kind == DEFECT_SETTINGS);
+	CHECK_EQ(defect.kind, DEFECT_SETTINGS);
 }
 
-CHECK_MAIN(an_earlier_mention_of_the_directory_hides_no_error,
+CHECK_CASES(an_earlier_mention_of_the_directory_hides_no_error,
     the_verdicts_of_a_real_server_are_understood,
     a_missing_library_is_a_defect_and_silence_is_no_verdict)

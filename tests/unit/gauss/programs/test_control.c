@@ -14,11 +14,11 @@ a_primary_is_in_production(void)
 
 	CHECK(control_parse(
 	    capture("pg_controldata-01-running-primary"), &control));
-	CHECK(control.state == CONTROL_IN_PRODUCTION);
-	CHECK(control.checkpoint.bytes == 0x50000A8);
-	CHECK(control.minimum_recovery.bytes == 0);
-	CHECK(control.system_identifier == 215046882207056990u);
-	CHECK(control.locks == 256);
+	CHECK_EQ(control.state, CONTROL_IN_PRODUCTION);
+	CHECK_EQ(control.checkpoint.bytes, 0x50000A8);
+	CHECK_EQ(control.minimum_recovery.bytes, 0);
+	CHECK_EQ(control.system_identifier, 215046882207056990u);
+	CHECK_EQ(control.locks, 256);
 }
 
 static void
@@ -28,8 +28,8 @@ a_standby_that_was_stopped_is_shut_down_in_recovery(void)
 
 	CHECK(control_parse(
 	    capture("pg_controldata-03-standby-stopped-fast"), &control));
-	CHECK(control.state == CONTROL_SHUT_DOWN_IN_RECOVERY);
-	CHECK(control.minimum_recovery.bytes != 0);
+	CHECK_EQ(control.state, CONTROL_SHUT_DOWN_IN_RECOVERY);
+	CHECK_NE(control.minimum_recovery.bytes, 0);
 }
 
 static void
@@ -63,7 +63,7 @@ every_state_has_a_word(void)
 		    "0/1\nDatabase system identifier: 1",
 		    control_state_text((enum control_state)i));
 		CHECK(control_parse(text, &control));
-		CHECK(control.state == (enum control_state)i);
+		CHECK_EQ(control.state, (enum control_state)i);
 	}
 }
 
@@ -84,19 +84,20 @@ the_program_is_run_as_the_owner(void)
 	    "echo 'Database system identifier: 17'\n",
 	    (unsigned)scratch.uid, scratch.datadir);
 	scratch_program(&scratch, "pg_controldata", script);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
 	CHECK(control_read(
 	    &instance, moment_after(moment_now(), 5000), &control, &why));
-	CHECK(control.system_identifier == 17);
+	CHECK_EQ(control.system_identifier, 17);
 	scratch_program(&scratch, "pg_controldata", "#!/bin/sh\necho no\n");
 	CHECK(!control_read(
 	    &instance, moment_after(moment_now(), 5000), &control, &why));
-	CHECK(strstr(why.text, scratch.datadir) != NULL);
+	CHECK_HAS(why.text, scratch.datadir);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_primary_is_in_production,
+CHECK_CASES(a_primary_is_in_production,
     a_standby_that_was_stopped_is_shut_down_in_recovery,
     without_all_that_counts_nothing_is_told, every_state_has_a_word,
     the_program_is_run_as_the_owner)

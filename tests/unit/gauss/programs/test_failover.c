@@ -18,8 +18,9 @@ scratch_with(const char *gs_ctl)
 	struct scratch scratch = scratch_make();
 
 	scratch_program(&scratch, "gs_ctl", gs_ctl);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
 	return scratch;
 }
 
@@ -48,7 +49,7 @@ where_no_server_can_be_told_gs_ctl_is_asked(void)
 		(void)poll(NULL, 0, 10);
 	CHECK(scratch_has(&scratch, "call"));
 	CHECK(!failover_insist(&failover, &why));
-	CHECK(strstr(why.text, "server is not running") != NULL);
+	CHECK_HAS(why.text, "server is not running");
 	failover_end(&failover);
 	CHECK(!scratch_has(&scratch, "failover"));
 	drop(&scratch);
@@ -60,11 +61,12 @@ no_term_is_none(void)
 	struct scratch scratch = scratch_with("#!/bin/sh\n: > \"$3/call\"\n");
 
 	CHECK(!failover_begin(&instance, 0, soon(), &failover, &why));
-	CHECK(strstr(why.text, "0 is no term") != NULL);
+	CHECK_HAS(why.text, "0 is no term");
 	failover_end(&failover);
 	CHECK(!scratch_has(&scratch, "call"));
 	CHECK(!scratch_has(&scratch, "term_file"));
 	drop(&scratch);
 }
 
-CHECK_MAIN(where_no_server_can_be_told_gs_ctl_is_asked, no_term_is_none)
+CHECK_CASES_WITH(check_need_root, NULL,
+    where_no_server_can_be_told_gs_ctl_is_asked, no_term_is_none)

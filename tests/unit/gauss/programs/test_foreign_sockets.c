@@ -24,8 +24,8 @@ scratch_with_sockets(void)
 	instance = (struct instance){ .uid = scratch.uid, .port = 5432 };
 	snprintf(instance.socket_dir, sizeof(instance.socket_dir), "%s/tmp",
 	    scratch.root);
-	CHECK(mkdir(instance.socket_dir, 0700) == 0);
-	CHECK(chmod(instance.socket_dir, 01777) == 0);
+	CHECK_EQ(mkdir(instance.socket_dir, 0700), 0);
+	CHECK_EQ(chmod(instance.socket_dir, 01777), 0);
 	return scratch;
 }
 
@@ -37,8 +37,8 @@ put(const char *name, uid_t uid)
 
 	snprintf(path, sizeof(path), "%s/%s", instance.socket_dir, name);
 	file = fopen(path, "w");
-	CHECK(file != NULL && fclose(file) == 0);
-	CHECK(chmod(path, 0600) == 0 && chown(path, uid, uid) == 0);
+	CHECK(file != NULL && IS_EQ(fclose(file), 0));
+	CHECK(IS_EQ(chmod(path, 0600), 0) && IS_EQ(chown(path, uid, uid), 0));
 }
 
 static bool
@@ -47,7 +47,7 @@ exists(const char *name)
 	char path[PATH_MAX + 32];
 
 	snprintf(path, sizeof(path), "%s/%s", instance.socket_dir, name);
-	return access(path, F_OK) == 0;
+	return IS_EQ(access(path, F_OK), 0);
 }
 
 static void
@@ -55,15 +55,14 @@ only_files_of_others_at_the_servers_ports_go(void)
 {
 	struct scratch scratch;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	scratch = scratch_with_sockets();
 	put(".s.PGSQL.5432.lock", OTHER_UID);
 	put(".s.PGSQL.5433", OTHER_UID);
 	put(".s.PGSQL.5433.lock", scratch.uid);
 	put(".s.PGSQL.5434", OTHER_UID);
-	CHECK(foreign_sockets_remove(&instance, &why) == 2);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
+	CHECK_EQ(why.text[0], '\0');
 	CHECK(!exists(".s.PGSQL.5432.lock") && !exists(".s.PGSQL.5433"));
 	CHECK(exists(".s.PGSQL.5433.lock") && exists(".s.PGSQL.5434"));
 	scratch_drop(&scratch);
@@ -75,17 +74,16 @@ a_directory_in_the_place_of_a_lock_file_goes_too(void)
 	struct scratch scratch;
 	char path[PATH_MAX + 32];
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	scratch = scratch_with_sockets();
 	for (unsigned port = 5432; port <= 5433; port++) {
 		snprintf(path, sizeof(path), "%s/.s.PGSQL.%u.lock",
 		    instance.socket_dir, port);
-		CHECK(mkdir(path, 0700) == 0 &&
-		      chown(path, OTHER_UID, OTHER_UID) == 0);
+		CHECK(IS_EQ(mkdir(path, 0700), 0) &&
+		      IS_EQ(chown(path, OTHER_UID, OTHER_UID), 0));
 	}
 	put(".s.PGSQL.5433.lock/entry", OTHER_UID);
-	CHECK(foreign_sockets_remove(&instance, &why) == 2);
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
 	CHECK(!exists(".s.PGSQL.5432.lock") && !exists(".s.PGSQL.5433.lock"));
 	scratch_drop(&scratch);
 }
@@ -97,23 +95,22 @@ a_socket_that_is_served_stays_and_its_user_is_named(void)
 	int fd = socket(AF_UNIX, SOCK_STREAM, 0);
 	struct scratch scratch;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	scratch = scratch_with_sockets();
 	snprintf(local.sun_path, sizeof(local.sun_path), "%.80s/.s.PGSQL.5432",
 	    instance.socket_dir);
-	CHECK(bind(fd, (struct sockaddr *)&local, sizeof(local)) == 0 &&
-	      listen(fd, 1) == 0);
-	CHECK(chown(local.sun_path, OTHER_UID, OTHER_UID) == 0);
+	CHECK(IS_EQ(bind(fd, (struct sockaddr *)&local, sizeof(local)), 0) &&
+	      IS_EQ(listen(fd, 1), 0));
+	CHECK_EQ(chown(local.sun_path, OTHER_UID, OTHER_UID), 0);
 	put(".s.PGSQL.5432.lock", OTHER_UID);
-	CHECK(foreign_sockets_remove(&instance, &why) == 0);
-	CHECK(strstr(why.text, "user id 54321 has a server at") != NULL);
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
+	CHECK_HAS(why.text, "user id 54321 has a server at");
 	CHECK(exists(".s.PGSQL.5432") && exists(".s.PGSQL.5432.lock"));
 	/* The directory may be written in another way than by that server. */
 	strcat(instance.socket_dir, "/.");
-	CHECK(foreign_sockets_remove(&instance, &why) == 0);
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
 	close(fd);
-	CHECK(foreign_sockets_remove(&instance, &why) == 2);
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
 	scratch_drop(&scratch);
 }
 
@@ -127,8 +124,7 @@ a_server_that_is_starting_keeps_its_lock_file(void)
 	FILE *file;
 	pid_t pid;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	scratch = scratch_with_sockets();
 	pid = fork();
 	if (pid == 0) {
@@ -143,12 +139,13 @@ a_server_that_is_starting_keeps_its_lock_file(void)
 	    path, sizeof(path), "%s/.s.PGSQL.5432.lock", instance.socket_dir);
 	put(".s.PGSQL.5432.lock", OTHER_UID);
 	file = fopen(path, "r+");
-	CHECK(file != NULL && fprintf(file, "%d\n", (int)pid) > 0 &&
-	      fclose(file) == 0);
-	CHECK(foreign_sockets_remove(&instance, &why) == 0);
+	CHECK(file != NULL && IS_GT(fprintf(file, "%d\n", (int)pid), 0) &&
+	      IS_EQ(fclose(file), 0));
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
 	CHECK(exists(".s.PGSQL.5432.lock"));
-	CHECK(kill(pid, SIGKILL) == 0 && waitpid(pid, NULL, 0) == pid);
-	CHECK(foreign_sockets_remove(&instance, &why) == 1);
+	CHECK(
+	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 1);
 	scratch_drop(&scratch);
 }
 
@@ -158,17 +155,16 @@ no_file_goes_in_a_directory_that_is_not_open_to_everybody(void)
 {
 	struct scratch scratch;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	scratch = scratch_with_sockets();
 	put(".s.PGSQL.5432", OTHER_UID);
-	CHECK(chmod(instance.socket_dir, 0755) == 0);
-	CHECK(foreign_sockets_remove(&instance, &why) == 0);
+	CHECK_EQ(chmod(instance.socket_dir, 0755), 0);
+	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
 	CHECK(exists(".s.PGSQL.5432"));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(only_files_of_others_at_the_servers_ports_go,
+CHECK_CASES(only_files_of_others_at_the_servers_ports_go,
     a_directory_in_the_place_of_a_lock_file_goes_too,
     a_socket_that_is_served_stays_and_its_user_is_named,
     a_server_that_is_starting_keeps_its_lock_file,

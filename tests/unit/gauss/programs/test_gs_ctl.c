@@ -33,8 +33,9 @@ scratch_with(const char *program, const char *script)
 	struct scratch scratch = scratch_make();
 
 	scratch_program(&scratch, program, script);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
 	return scratch;
 }
 
@@ -94,7 +95,7 @@ a_start_is_always_as_a_standby(void)
 	CHECK(
 	    gs_ctl_begin_start(&instance, ROLE_PRIMARY, in_s(9), &child, &why));
 	await_end();
-	CHECK(child.exit_status == 0);
+	CHECK_EQ(child.exit_status, 0);
 	snprintf(words, sizeof(words), "start -D %s -M standby -t 9",
 	    scratch.datadir);
 	CHECK(was_called(&scratch, words));
@@ -129,16 +130,16 @@ what_it_said_last_is_told(void)
 	CHECK(
 	    gs_ctl_begin_start(&instance, ROLE_STANDBY, in_s(5), &child, &why));
 	await_end();
-	CHECK(child.exit_status == 3);
+	CHECK_EQ(child.exit_status, 3);
 	gs_ctl_last_words(&child, &why);
-	CHECK(strcmp(why.text, "port 5 is in use") == 0);
+	CHECK_STR(why.text, "port 5 is in use");
 	/* The next one's words are its own. */
 	scratch_program(&scratch, "gs_ctl", "#!/bin/sh\nexit 0\n");
 	CHECK(
 	    gs_ctl_begin_start(&instance, ROLE_STANDBY, in_s(5), &child, &why));
 	await_end();
 	gs_ctl_last_words(&child, &why);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(why.text[0], '\0');
 	gs_ctl_end(&child);
 	drop(&scratch);
 }
@@ -153,9 +154,11 @@ its_output_takes_no_space_in_run(void)
 	CHECK(
 	    gs_ctl_begin_start(&instance, ROLE_STANDBY, in_s(5), &child, &why));
 	await_end();
-	CHECK(stat(child.output_path, &output) == 0 && output.st_size == 2);
-	CHECK(stat("/run", &run) == 0 && output.st_dev != run.st_dev);
-	CHECK(stat("/run/gaussha", &ours) == 0 && output.st_dev != ours.st_dev);
+	CHECK(IS_EQ(stat(child.output_path, &output), 0) &&
+	      IS_EQ(output.st_size, 2));
+	CHECK(IS_EQ(stat("/run", &run), 0) && IS_NE(output.st_dev, run.st_dev));
+	CHECK(IS_EQ(stat("/run/gaussha", &ours), 0) &&
+	      IS_NE(output.st_dev, ours.st_dev));
 	drop(&scratch);
 }
 
@@ -199,7 +202,7 @@ a_failover_dies_with_its_caller(void)
 		(void)unlink(child.output_path);
 		_exit(check_failures != before);
 	}
-	CHECK(waitpid(caller, &status, 0) == caller && status == 0);
+	CHECK(IS_EQ(waitpid(caller, &status, 0), caller) && IS_EQ(status, 0));
 	(void)poll(NULL, 0, 100);
 	CHECK(instance_remove_signal_files(&instance, &why));
 	(void)poll(NULL, 0, 100);
@@ -226,7 +229,7 @@ a_program_that_cannot_be_run_is_told_at_once(void)
 
 	CHECK(!gs_ctl_begin_start(
 	    &instance, ROLE_STANDBY, in_s(5), &child, &why));
-	CHECK(strstr(why.text, "gs_ctl") != NULL);
+	CHECK_HAS(why.text, "gs_ctl");
 	drop(&scratch);
 }
 
@@ -238,10 +241,10 @@ a_build_is_followed_by_its_files(void)
 	char words[512];
 	int percent;
 
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_NONE);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_NONE);
 	CHECK(!gs_ctl_begin_build(&instance, "fulll", "", &child, &why));
 	scratch_file(&scratch, "gs_build.pid", "0");
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_DONE);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_DONE);
 	CHECK(gs_ctl_begin_build(&instance, "full", "", &child, &why));
 	await_file(&scratch, "gs_build.pid");
 	snprintf(words, sizeof(words),
@@ -251,12 +254,12 @@ a_build_is_followed_by_its_files(void)
 				       BUILD_RUNNING;
 	     i++)
 		(void)poll(NULL, 0, 10);
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_RUNNING);
-	CHECK(percent == -1);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_RUNNING);
+	CHECK_EQ(percent, -1);
 	CHECK(!gs_ctl_begin_build(&instance, "full", "", &child, &why));
-	CHECK(strstr(why.text, "already") != NULL);
+	CHECK_HAS(why.text, "already");
 	gs_ctl_end(&child);
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_FAILED);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_FAILED);
 	drop(&scratch);
 }
 
@@ -269,14 +272,14 @@ a_number_that_is_no_gs_ctl_builds_nothing(void)
 
 	snprintf(text, sizeof(text), "%d", (int)getpid());
 	scratch_file(&scratch, "gs_build.pid", text);
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_FAILED);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_FAILED);
 	scratch_file(&scratch, "gs_build.pid", "0");
 	scratch_file(&scratch, "build_completed.start", "");
-	CHECK(gs_ctl_build_progress(&instance, &percent) == BUILD_FAILED);
+	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_FAILED);
 	drop(&scratch);
 }
 
-CHECK_MAIN(a_start_is_always_as_a_standby,
+CHECK_CASES_WITH(check_need_root, NULL, a_start_is_always_as_a_standby,
     a_server_without_a_collector_has_its_log_on_the_disk,
     what_it_said_last_is_told, its_output_takes_no_space_in_run,
     a_failover_ends_with_its_file, a_failover_dies_with_its_caller,

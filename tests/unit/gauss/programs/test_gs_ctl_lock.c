@@ -19,11 +19,11 @@ the_holder_is_read_from_the_kernel_s_table(void)
 	    "2: POSIX  ADVISORY  WRITE 4712 08:01:77 0 EOF\n"
 	    "2: -> POSIX  ADVISORY  WRITE 4713 08:01:78 0 EOF\n";
 
-	CHECK(gs_ctl_lock_holder(locks, 1234) == 4711);
-	CHECK(gs_ctl_lock_holder(locks, 77) == 4712);
-	CHECK(gs_ctl_lock_holder(locks, 78) == 0);
-	CHECK(gs_ctl_lock_holder(locks, 12) == 0);
-	CHECK(gs_ctl_lock_holder("", 12) == 0);
+	CHECK_EQ(gs_ctl_lock_holder(locks, 1234), 4711);
+	CHECK_EQ(gs_ctl_lock_holder(locks, 77), 4712);
+	CHECK_EQ(gs_ctl_lock_holder(locks, 78), 0);
+	CHECK_EQ(gs_ctl_lock_holder(locks, 12), 0);
+	CHECK_EQ(gs_ctl_lock_holder("", 12), 0);
 }
 
 /* Holds the lock as "gs_ctl VERB" does, until *ret_fd is closed. */
@@ -51,7 +51,7 @@ hold(const struct scratch *scratch, const char *verb, uid_t uid, int *ret_fd)
 	close(input[0]);
 	*ret_fd = input[1];
 	close(begun[1]);
-	CHECK(read(begun[0], &byte, 1) == 0);
+	CHECK_EQ(read(begun[0], &byte, 1), 0);
 	close(begun[0]);
 	return pid;
 }
@@ -62,15 +62,16 @@ only_one_that_starts_the_server_is_found(void)
 	struct scratch scratch = scratch_make();
 	struct instance instance;
 
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  NULL) == OCF_SUCCESS);
-	CHECK(gs_ctl_lock_starter(&instance) == 0);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, NULL),
+	    OCF_SUCCESS);
+	CHECK_EQ(gs_ctl_lock_starter(&instance), 0);
 	for (int i = 0; i < 2; i++) {
 		int fd;
 		pid_t pid = hold(
 		    &scratch, i == 0 ? "restart" : "build", scratch.uid, &fd);
 
-		CHECK(gs_ctl_lock_starter(&instance) == (i == 0 ? pid : 0));
+		CHECK_EQ(gs_ctl_lock_starter(&instance), i == 0 ? pid : 0);
 		close(fd);
 		waitpid(pid, NULL, 0);
 	}
@@ -86,10 +87,11 @@ a_process_of_another_user_is_no_starter(void)
 	int fd;
 
 	if (geteuid() == 0) {
-		CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0,
-			  &instance, NULL) == OCF_SUCCESS);
+		CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 0, 0,
+			     &instance, NULL),
+		    OCF_SUCCESS);
 		pid = hold(&scratch, "start", scratch.uid + 1, &fd);
-		CHECK(gs_ctl_lock_starter(&instance) == 0);
+		CHECK_EQ(gs_ctl_lock_starter(&instance), 0);
 		close(fd);
 		waitpid(pid, NULL, 0);
 	}
@@ -106,18 +108,19 @@ many_locks_do_not_hide_the_starter(void)
 	int fd, many = fileno(tmpfile());
 	pid_t pid;
 
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  NULL) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, NULL),
+	    OCF_SUCCESS);
 	pid = hold(&scratch, "start", scratch.uid, &fd);
 	for (lock.l_start = 0; lock.l_start < 16000; lock.l_start += 2)
-		CHECK(fcntl(many, F_SETLK, &lock) == 0);
-	CHECK(gs_ctl_lock_starter(&instance) == pid);
+		CHECK_EQ(fcntl(many, F_SETLK, &lock), 0);
+	CHECK_EQ(gs_ctl_lock_starter(&instance), pid);
 	close(many);
 	close(fd);
 	waitpid(pid, NULL, 0);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_holder_is_read_from_the_kernel_s_table,
+CHECK_CASES(the_holder_is_read_from_the_kernel_s_table,
     only_one_that_starts_the_server_is_found,
     a_process_of_another_user_is_no_starter, many_locks_do_not_hide_the_starter)

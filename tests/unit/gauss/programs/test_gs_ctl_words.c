@@ -106,10 +106,10 @@ a_long_sentence_is_cut(void)
 	char words[8];
 
 	gs_ctl_words_last("it does not end", words, sizeof(words));
-	CHECK(strcmp(words, "it does") == 0);
+	CHECK_STR(words, "it does");
 }
 
-CHECK_MAIN(a_lock_that_another_holds_is_told,
+CHECK_CASES(a_lock_that_another_holds_is_told,
     a_reason_counts_more_than_the_outcome_after_it,
     without_a_reason_the_outcome_is_told,
     the_server_s_own_last_words_are_the_reason,

@@ -49,15 +49,15 @@ an_installation_whose_disk_is_away_is_given_up_soon(void)
 
 	if (fd >= 0) {
 		alarm(20);
-		CHECK(check(&instance, &why) == OCF_ERR_GENERIC);
-		CHECK(strstr(why.text, "does not answer") != NULL);
-		CHECK(moment_between_ms(begun, moment_now()) < 10000);
+		CHECK_EQ(check(&instance, &why), OCF_ERR_GENERIC);
+		CHECK_HAS(why.text, "does not answer");
+		CHECK_SPEED(moment_between_ms(begun, moment_now()), 10000);
 		alarm(0);
-		CHECK(umount2(scratch.gausshome, MNT_DETACH) == 0);
+		CHECK_EQ(umount2(scratch.gausshome, MNT_DETACH), 0);
 		close(fd);
 	}
-	CHECK(check(&instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(check(&instance, &why), OCF_SUCCESS);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(an_installation_whose_disk_is_away_is_given_up_soon)
+CHECK_CASES(an_installation_whose_disk_is_away_is_given_up_soon)

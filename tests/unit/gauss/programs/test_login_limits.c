@@ -23,13 +23,13 @@ static void
 the_row_that_names_the_user_most_closely_counts(void)
 {
 	parse("omm soft nofile 3\n@dbgrp - nofile 2\n* - nofile 1\n");
-	CHECK(limits.soft[LOGIN_NOFILE].number == 3);
-	CHECK(limits.hard[LOGIN_NOFILE].number == 2);
+	CHECK_EQ(limits.soft[LOGIN_NOFILE].number, 3);
+	CHECK_EQ(limits.hard[LOGIN_NOFILE].number, 2);
 	parse("* hard nproc 1\n@100:200 hard nproc 2\n1000: hard nproc 3\n");
-	CHECK(limits.hard[LOGIN_NPROC].number == 3);
-	CHECK(limits.soft[LOGIN_NPROC].rank == 0);
+	CHECK_EQ(limits.hard[LOGIN_NPROC].number, 3);
+	CHECK_EQ(limits.soft[LOGIN_NPROC].rank, 0);
 	parse("* - nofile 1\n* - nofile 2\n");
-	CHECK(limits.soft[LOGIN_NOFILE].number == 2);
+	CHECK_EQ(limits.soft[LOGIN_NOFILE].number, 2);
 }
 
 static void
@@ -37,9 +37,9 @@ sizes_are_in_kilobytes_and_may_be_unlimited(void)
 {
 	parse("*\tsoft\tstack\t3072 # as advised\n* - memlock unlimited\n"
 	      "omm - core -1\n");
-	CHECK(limits.soft[LOGIN_STACK].number == 3072 * 1024);
-	CHECK(limits.hard[LOGIN_MEMLOCK].number == LOGIN_UNLIMITED);
-	CHECK(limits.soft[LOGIN_CORE].number == LOGIN_UNLIMITED);
+	CHECK_EQ(limits.soft[LOGIN_STACK].number, 3072 * 1024);
+	CHECK_EQ(limits.hard[LOGIN_MEMLOCK].number, LOGIN_UNLIMITED);
+	CHECK_EQ(limits.soft[LOGIN_CORE].number, LOGIN_UNLIMITED);
 }
 
 static void
@@ -48,10 +48,10 @@ rows_of_others_and_what_is_none_are_passed_over(void)
 	parse("# * - nofile 1\n  #omm - nofile 1\nommm - nofile 1\n"
 	      "@wheel - nofile 1\n* - nofile many\n* - nofile\n"
 	      "%dbgrp - nofile 1\n: - nofile 1\n1:2 - nofile 1\n");
-	CHECK(limits.soft[LOGIN_NOFILE].rank == 0);
-	CHECK(limits.hard[LOGIN_NOFILE].rank == 0);
+	CHECK_EQ(limits.soft[LOGIN_NOFILE].rank, 0);
+	CHECK_EQ(limits.hard[LOGIN_NOFILE].rank, 0);
 }
 
-CHECK_MAIN(the_row_that_names_the_user_most_closely_counts,
+CHECK_CASES(the_row_that_names_the_user_most_closely_counts,
     sizes_are_in_kilobytes_and_may_be_unlimited,
     rows_of_others_and_what_is_none_are_passed_over)

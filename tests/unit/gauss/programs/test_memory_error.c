@@ -11,8 +11,8 @@ finds(const char *record, const char *words)
 	char found[128] = "";
 
 	if (!memory_error_in_record(record, 100, found, sizeof(found)))
-		return words == NULL && found[0] == '\0';
-	return words != NULL && strcmp(found, words) == 0;
+		return words == NULL && IS_EQ(found[0], '\0');
+	return words != NULL && IS_STR(found, words);
 }
 
 #define FAILURE "Memory failure: 0x1a2b: recovery action for dirty LRU page: "
@@ -61,7 +61,7 @@ long_words_are_cut(void)
 
 	CHECK(memory_error_in_record("3,1204,100000001,-;" FAILURE "Failed\n",
 	    100, found, sizeof(found)));
-	CHECK(strcmp(found, "recovery action") == 0);
+	CHECK_STR(found, "recovery action");
 }
 
 /* As openGauss 3.0 to 7.0 begin it. */
@@ -79,8 +79,8 @@ ended(const char *heading, const char *signal, const char *words)
 	    "si_signo = 7 (SIGBUS), si_code = 4,si_addr = 0x1\n",
 	    heading, signal);
 	if (!memory_error_ended(report, found, sizeof(found)))
-		return words == NULL && found[0] == '\0';
-	return words != NULL && strcmp(found, words) == 0;
+		return words == NULL && IS_EQ(found[0], '\0');
+	return words != NULL && IS_STR(found, words);
 }
 
 static void
@@ -102,7 +102,7 @@ a_server_that_failed_memory_ended_is_known_by_its_report(void)
 	CHECK(ended(now, "si_signo = 6 (SIGABRT), si_code = -6", NULL));
 }
 
-CHECK_MAIN(a_server_that_failed_memory_ended_is_known_by_its_report,
+CHECK_CASES(a_server_that_failed_memory_ended_is_known_by_its_report,
     an_error_that_the_kernel_reports_is_believed,
     one_before_the_server_s_time_is_over,
     what_a_program_writes_into_the_kernel_s_log_is_not_its_word,

@@ -35,7 +35,7 @@ start(const char *user)
 	char byte;
 
 	CHECK(user == NULL || account_find_named(user, &account));
-	CHECK(pipe(ready) == 0);
+	CHECK_EQ(pipe(ready), 0);
 	pid = fork();
 	if (pid == 0) {
 		if (prctl(PR_SET_NAME, LONG) != 0 || setuid(account.uid) != 0 ||
@@ -44,7 +44,7 @@ start(const char *user)
 		pause();
 	}
 	close(ready[1]);
-	CHECK(read(ready[0], &byte, 1) == 1);
+	CHECK_EQ(read(ready[0], &byte, 1), 1);
 	close(ready[0]);
 	return pid;
 }
@@ -55,18 +55,17 @@ one_is_found_by_its_name_however_long_and_is_not_when_it_has_ended(void)
 	double started_s = 0;
 	pid_t pid;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	CHECK(!named_process_runs(LONG, NULL));
 	pid = start(NULL);
-	CHECK(named_process_daemon(LONG, NULL, &started_s) == pid);
-	CHECK(started_s > boot_s() - 60 && started_s <= boot_s());
+	CHECK_EQ(named_process_daemon(LONG, NULL, &started_s), pid);
+	CHECK(IS_GT(started_s, boot_s() - 60) && IS_LE(started_s, boot_s()));
 	CHECK(!named_process_runs("gaussha-a", NULL));
-	CHECK(kill(pid, SIGKILL) == 0);
+	CHECK_EQ(kill(pid, SIGKILL), 0);
 	/* A zombie does not run. */
-	CHECK(waitid(P_PID, (id_t)pid, NULL, WEXITED | WNOWAIT) == 0);
+	CHECK_EQ(waitid(P_PID, (id_t)pid, NULL, WEXITED | WNOWAIT), 0);
 	CHECK(!named_process_runs(LONG, NULL));
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 }
 
 static void
@@ -74,13 +73,13 @@ a_process_of_another_user_does_not_count(void)
 {
 	pid_t pid;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	pid = start("nobody");
 	CHECK(!named_process_runs(LONG, NULL));
 	CHECK(!named_process_runs(LONG, "daemon"));
 	CHECK(named_process_runs(LONG, "nobody"));
-	CHECK(kill(pid, SIGKILL) == 0 && waitpid(pid, NULL, 0) == pid);
+	CHECK(
+	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
 }
 
 /* Returns when the program runs: then the descriptor is closed. */
@@ -91,14 +90,14 @@ start_program(const char *path)
 	pid_t pid;
 	char byte;
 
-	CHECK(pipe2(running, O_CLOEXEC) == 0);
+	CHECK_EQ(pipe2(running, O_CLOEXEC), 0);
 	pid = fork();
 	if (pid == 0) {
 		execl(path, path, "60", (char *)NULL);
 		_exit(1);
 	}
 	close(running[1]);
-	CHECK(read(running[0], &byte, 1) == 0);
+	CHECK_EQ(read(running[0], &byte, 1), 0);
 	close(running[0]);
 	return pid;
 }
@@ -110,19 +109,19 @@ nor_does_a_set_user_id_program(void)
 	char directory[] = "/tmp/gaussha-test-XXXXXX", path[64], copy[96];
 	pid_t pid;
 
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	CHECK(mkdtemp(directory) != NULL);
 	snprintf(path, sizeof(path), "%s/" LONG, directory);
 	snprintf(copy, sizeof(copy), "cp /bin/sleep %s", path);
-	CHECK(system(copy) == 0);
+	CHECK_EQ(system(copy), 0);
 	pid = start_program(path);
 	CHECK(named_process_runs(LONG, NULL));
-	CHECK(chmod(path, 04755) == 0);
+	CHECK_EQ(chmod(path, 04755), 0);
 	CHECK(!named_process_runs(LONG, NULL));
-	CHECK(kill(pid, SIGKILL) == 0 && waitpid(pid, NULL, 0) == pid);
-	CHECK(unlink(path) == 0 && rmdir(directory) == 0);
+	CHECK(
+	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(directory), 0));
 }
 
-CHECK_MAIN(one_is_found_by_its_name_however_long_and_is_not_when_it_has_ended,
+CHECK_CASES(one_is_found_by_its_name_however_long_and_is_not_when_it_has_ended,
     a_process_of_another_user_does_not_count, nor_does_a_set_user_id_program)

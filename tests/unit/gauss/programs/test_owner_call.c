@@ -48,12 +48,13 @@ the_child_is_the_owner_for_good(void)
 	CHECK(owner_call(
 	    &instance, find_rights, &fd, deadline, &rights, sizeof(rights)));
 	for (int i = 0; i < 3; i++)
-		CHECK(rights.uids[i] == scratch.uid &&
-		      (geteuid() != 0 || rights.gids[i] == scratch.gid));
+		CHECK(IS_EQ(rights.uids[i], scratch.uid) &&
+		      (IS_NE(geteuid(), 0) ||
+			  IS_EQ(rights.gids[i], scratch.gid)));
 	CHECK(!rights.has_descriptor);
 	instance.uid = 0;
-	CHECK(geteuid() != 0 || !owner_call(&instance, find_rights, &fd,
-				    deadline, &rights, sizeof(rights)));
+	CHECK(IS_NE(geteuid(), 0) || !owner_call(&instance, find_rights, &fd,
+					 deadline, &rights, sizeof(rights)));
 	close(fd);
 	scratch_drop(&scratch);
 }
@@ -67,8 +68,8 @@ a_child_that_hangs_gives_no_result(void)
 
 	CHECK(!owner_call(
 	    &instance, hang, NULL, moment_now(), &number, sizeof(number)));
-	CHECK(number == 0);
+	CHECK_EQ(number, 0);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(the_child_is_the_owner_for_good, a_child_that_hangs_gives_no_result)
+CHECK_CASES(the_child_is_the_owner_for_good, a_child_that_hangs_gives_no_result)

@@ -13,9 +13,9 @@ listen_at(int fd, int family)
 	struct sockaddr_storage address = { .ss_family = (sa_family_t)family };
 	socklen_t n = sizeof(address);
 
-	CHECK(bind(fd, (struct sockaddr *)&address, n) == 0 &&
-	      listen(fd, 1) == 0 &&
-	      getsockname(fd, (struct sockaddr *)&address, &n) == 0);
+	CHECK(IS_EQ(bind(fd, (struct sockaddr *)&address, n), 0) &&
+	      IS_EQ(listen(fd, 1), 0) &&
+	      IS_EQ(getsockname(fd, (struct sockaddr *)&address, &n), 0));
 	/* The port is at the same place in both families. */
 	return ntohs(((struct sockaddr_in *)&address)->sin_port);
 }
@@ -39,4 +39,4 @@ the_users_of_listeners_are_told_apart(void)
 	}
 }
 
-CHECK_MAIN(the_users_of_listeners_are_told_apart)
+CHECK_CASES(the_users_of_listeners_are_told_apart)

@@ -156,13 +156,14 @@ spawn_contained(const struct scratch *scratch, bool hides_data)
 	int ours = open("/proc/self/ns/mnt", O_RDONLY | O_CLOEXEC);
 	pid_t pid;
 
-	CHECK(ours >= 0 && unshare(CLONE_NEWNS) == 0 &&
-	      mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0);
+	CHECK(IS_GE(ours, 0) && IS_EQ(unshare(CLONE_NEWNS), 0) &&
+	      IS_EQ(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0));
 	if (hides_data)
-		CHECK(mount("none", scratch->datadir, "tmpfs", 0,
-			  "mode=0777") == 0);
+		CHECK_EQ(
+		    mount("none", scratch->datadir, "tmpfs", 0, "mode=0777"),
+		    0);
 	pid = spawn(scratch, scratch->datadir, sleeper);
-	CHECK(setns(ours, CLONE_NEWNS) == 0);
+	CHECK_EQ(setns(ours, CLONE_NEWNS), 0);
 	close(ours);
 	return pid;
 }
@@ -176,11 +177,11 @@ a_container_s_process_counts_only_if_it_has_this_directory(void)
 
 	if (geteuid() == 0) {
 		pid = spawn_contained(&scratch, true);
-		CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+		CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 		reap(pid);
 		pid = spawn_contained(&scratch, false);
-		CHECK(process_find(&instance, &found) == PROCESS_STRAY &&
-		      found == pid);
+		CHECK(IS_EQ(process_find(&instance, &found), PROCESS_STRAY) &&
+		      IS_EQ(found, pid));
 		reap(pid);
 	}
 	scratch_drop(&scratch);
@@ -193,11 +194,11 @@ nothing_in_the_directory_is_proof_of_absence(void)
 	struct instance instance = instance_of(&scratch);
 	pid_t found = 42;
 
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
-	CHECK(found == 0);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
+	CHECK_EQ(found, 0);
 	/* Alive, but elsewhere: the number was given away again. */
 	tell_pid(&scratch, getpid());
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	scratch_drop(&scratch);
 }
 
@@ -209,10 +210,10 @@ the_process_of_the_pid_file_is_the_server(void)
 	pid_t pid = spawn(&scratch, scratch.datadir, sleeper), found;
 
 	tell_pid(&scratch, pid);
-	CHECK(process_find(&instance, &found) == PROCESS_RUNNING);
-	CHECK(found == pid);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_RUNNING);
+	CHECK_EQ(found, pid);
 	instance.uid++;
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -224,11 +225,11 @@ a_process_that_no_pid_file_names_is_a_stray(void)
 	struct instance instance = instance_of(&scratch);
 	pid_t pid = spawn(&scratch, scratch.datadir, sleeper), found;
 
-	CHECK(process_find(&instance, &found) == PROCESS_STRAY);
-	CHECK(found == pid);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_STRAY);
+	CHECK_EQ(found, pid);
 	reap(pid);
 	pid = spawn(&scratch, "/", sleeper);
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -243,8 +244,8 @@ a_zombie_runs_no_more(void)
 
 	tell_pid(&scratch, pid);
 	kill(pid, SIGKILL);
-	CHECK(waitid(P_PID, (id_t)pid, &info, WEXITED | WNOWAIT) == 0);
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(waitid(P_PID, (id_t)pid, &info, WEXITED | WNOWAIT), 0);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -290,10 +291,10 @@ a_server_whose_first_thread_is_gone_runs_still(void)
 	await_zombie(pid);
 	tell_pid(&scratch, pid);
 	CHECK(process_is_stuck(pid));
-	CHECK(process_find(&instance, &found) == PROCESS_RUNNING);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_RUNNING);
 	CHECK(process_kill_all(
 	    &instance, moment_after(moment_now(), 5000), &why));
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -308,14 +309,14 @@ a_stopped_process_is_stuck_and_its_end_is_seen(void)
 
 	CHECK(!process_is_stuck(pid));
 	kill(pid, SIGSTOP);
-	CHECK(waitpid(pid, &status, WUNTRACED) == pid);
+	CHECK_EQ(waitpid(pid, &status, WUNTRACED), pid);
 	CHECK(process_is_stuck(pid));
-	CHECK(fd.fd >= 0 && poll(&fd, 1, 0) == 0);
+	CHECK(IS_GE(fd.fd, 0) && IS_EQ(poll(&fd, 1, 0), 0));
 	kill(pid, SIGKILL);
-	CHECK(poll(&fd, 1, 5000) == 1);
+	CHECK_EQ(poll(&fd, 1, 5000), 1);
 	close(fd.fd);
 	reap(pid);
-	CHECK(process_watch(pid) < 0 && errno == ESRCH);
+	CHECK(IS_LT(process_watch(pid), 0) && IS_EQ(errno, ESRCH));
 	scratch_drop(&scratch);
 }
 
@@ -328,8 +329,8 @@ when_a_process_began_is_known_to_a_tick(void)
 	pid_t pid = spawn(&scratch, scratch.datadir, sleeper);
 
 	CHECK(proc_stat_read(pid, &stat));
-	CHECK(moment_between_ms(before, stat.began) > -20);
-	CHECK(moment_between_ms(stat.began, moment_now()) >= 0);
+	CHECK_GT(moment_between_ms(before, stat.began), -20);
+	CHECK_GE(moment_between_ms(stat.began, moment_now()), 0);
 	kill(pid, SIGKILL);
 	reap(pid);
 	CHECK(!proc_stat_read(pid, &stat));
@@ -350,11 +351,11 @@ all_processes_are_killed_and_it_is_proven(void)
 		pids[i] = spawn(&scratch, scratch.datadir, stubborn_sleeper);
 	CHECK(process_kill_all(
 	    &instance, moment_after(moment_now(), 10000), &why));
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	for (int i = 0; i < 70; i++)
-		CHECK(waitpid(pids[i], &status, WNOHANG) == pids[i] &&
-		      WTERMSIG(status) == SIGKILL);
-	CHECK(waitpid(outside, &status, WNOHANG) == 0);
+		CHECK(IS_EQ(waitpid(pids[i], &status, WNOHANG), pids[i]) &&
+		      IS_EQ(WTERMSIG(status), SIGKILL));
+	CHECK_EQ(waitpid(outside, &status, WNOHANG), 0);
 	reap(outside);
 	scratch_drop(&scratch);
 }
@@ -369,16 +370,16 @@ an_administrator_s_shell_is_no_server(void)
 	pid_t found;
 	int status;
 
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	CHECK(process_kill_all(
 	    &instance, moment_after(moment_now(), 1000), &why));
-	CHECK(waitpid(pid, &status, WNOHANG) == 0);
+	CHECK_EQ(waitpid(pid, &status, WNOHANG), 0);
 	/* But a server that was started there by hand is one. */
 	tell_pid(&scratch, pid);
-	CHECK(process_find(&instance, &found) == PROCESS_RUNNING);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_RUNNING);
 	CHECK(process_kill_all(
 	    &instance, moment_after(moment_now(), 5000), &why));
-	CHECK(process_find(&instance, &found) == PROCESS_ABSENT);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -399,13 +400,13 @@ a_server_on_a_terminal_is_known_by_its_program(void)
 		program = names[i];
 		snprintf(command, sizeof(command), "cp /bin/sleep %s/%s",
 		    scratch.datadir, program);
-		CHECK(system(command) == 0);
+		CHECK_EQ(system(command), 0);
 		pid = spawn(&scratch, scratch.datadir, program_on_a_terminal);
 		for (int look = 0; look < 400 && found == 0; look++) {
 			(void)process_find(&instance, &found);
 			nanosleep(&moment, NULL);
 		}
-		CHECK(found == pid);
+		CHECK_EQ(found, pid);
 		reap(pid);
 		scratch_drop(&scratch);
 	}
@@ -422,7 +423,7 @@ with_no_time_left_a_survivor_is_named(void)
 
 	snprintf(number, sizeof(number), "%d", (int)pid);
 	CHECK(!process_kill_all(&instance, moment_now(), &why));
-	CHECK(strstr(why.text, number) != NULL);
+	CHECK_HAS(why.text, number);
 	reap(pid);
 	scratch_drop(&scratch);
 }
@@ -436,9 +437,10 @@ a_signal_reaches_who_is_watched(void)
 	int status;
 
 	CHECK(process_signal(fd.fd, pid, SIGTERM));
-	CHECK(poll(&fd, 1, 5000) == 1);
+	CHECK_EQ(poll(&fd, 1, 5000), 1);
 	/* Its number is still taken, and it is no longer there. */
-	CHECK(waitpid(pid, &status, 0) == pid && WTERMSIG(status) == SIGTERM);
+	CHECK(IS_EQ(waitpid(pid, &status, 0), pid) &&
+	      IS_EQ(WTERMSIG(status), SIGTERM));
 	CHECK(!process_signal(fd.fd, pid, SIGTERM));
 	close(fd.fd);
 	scratch_drop(&scratch);
@@ -451,11 +453,11 @@ a_watch_holds_nobody_s_output(void)
 	int output[2], fd;
 	char byte;
 
-	CHECK(pipe(output) == 0);
+	CHECK_EQ(pipe(output), 0);
 	fd = process_watch(getpid());
-	CHECK(fd >= 0);
+	CHECK_GE(fd, 0);
 	close(output[1]);
-	CHECK(read(output[0], &byte, 1) == 0);
+	CHECK_EQ(read(output[0], &byte, 1), 0);
 	close(output[0]);
 	close(fd);
 }
@@ -493,8 +495,7 @@ a_number_that_is_another_s_is_not_the_process(void)
 	int status = -1;
 	pid_t pid;
 
-	if (geteuid() != 0)
-		return; /* the namespace is root's to make */
+	check_need_root();
 	pid = fork();
 	if (pid == 0) {
 		if (unshare(CLONE_NEWPID | CLONE_NEWNS) != 0)
@@ -505,29 +506,26 @@ a_number_that_is_another_s_is_not_the_process(void)
 		waitpid(pid, &status, 0);
 		_exit(WEXITSTATUS(status));
 	}
-	CHECK(waitpid(pid, &status, 0) == pid && status == 0);
+	CHECK(IS_EQ(waitpid(pid, &status, 0), pid) && IS_EQ(status, 0));
 }
 
-/* Last, since it is for good. */
 static void
 all_is_the_same_on_a_kernel_without_pidfd(void)
 {
-	int former = check_failures;
-
 	CHECK(old_kernel());
-	CHECK(syscall(SYS_pidfd_open, getpid(), 0) < 0 && errno == ENOSYS);
+	CHECK(IS_LT(syscall(SYS_pidfd_open, getpid(), 0), 0) &&
+	      IS_EQ(errno, ENOSYS));
 	a_server_whose_first_thread_is_gone_runs_still();
 	a_stopped_process_is_stuck_and_its_end_is_seen();
 	all_processes_are_killed_and_it_is_proven();
 	with_no_time_left_a_survivor_is_named();
 	a_signal_reaches_who_is_watched();
 	a_watch_holds_nobody_s_output();
-	a_number_that_is_another_s_is_not_the_process();
-	if (check_failures != former)
-		printf("(on a kernel without pidfd)\n");
+	if (geteuid() == 0)
+		a_number_that_is_another_s_is_not_the_process();
 }
 
-CHECK_MAIN(a_container_s_process_counts_only_if_it_has_this_directory,
+CHECK_CASES(a_container_s_process_counts_only_if_it_has_this_directory,
     nothing_in_the_directory_is_proof_of_absence,
     the_process_of_the_pid_file_is_the_server,
     a_process_that_no_pid_file_names_is_a_stray, a_zombie_runs_no_more,

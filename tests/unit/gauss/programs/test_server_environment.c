@@ -52,11 +52,11 @@ what_the_installer_wrote_is_found(void)
 	struct scratch scratch = scratch_make();
 
 	CHECK(read_it(&scratch, bashrc));
-	CHECK(strcmp(gausshome, "/opt/huawei/install/app") == 0);
+	CHECK_STR(gausshome, "/opt/huawei/install/app");
 	CHECK(has("GAUSSLOG", "/var/log/omm/omm"));
 	CHECK(has("PGHOST", "/opt/huawei/tmp"));
 	CHECK(has("GS_CLUSTER_NAME", "dbCluster"));
-	CHECK(strstr(environment.text, "PATH=") == NULL);
+	CHECK_LACKS(environment.text, "PATH=");
 	scratch_drop(&scratch);
 	CHECK(!server_environment_read(
 	    "/nonexistent", "/", &environment, gausshome, sizeof(gausshome)));
@@ -103,7 +103,7 @@ what_takes_a_shell_to_know_is_not_guessed(void)
 	    "export PGHOST=$(mktemp -d)\nexport GAUSSLOG=$BASE/log\n"
 	    "export TZ='open\nKRBHOSTNAME=`hostname`\n"
 	    "export GS_CLUSTER_NAME=a\nunset GS_CLUSTER_NAME\n"));
-	CHECK(environment.text[0] == '\0');
+	CHECK_EQ(environment.text[0], '\0');
 	scratch_drop(&scratch);
 }
 
@@ -117,16 +117,16 @@ what_a_server_was_started_with_is_seen(void)
 	char value[8];
 
 	CHECK(server_environment_of(server, &environment));
-	CHECK(strcmp(environment.text, "GAUSSLOG=/l\n") == 0);
+	CHECK_STR(environment.text, "GAUSSLOG=/l\n");
 	CHECK(server_environment_get(server, "PATH", value, sizeof(value)));
-	CHECK(strcmp(value, "/bin") == 0);
+	CHECK_STR(value, "/bin");
 	CHECK(!server_environment_get(server, "PGPORT", value, sizeof(value)));
 	occupied_end(server);
 	CHECK(!server_environment_of(server, &environment));
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_file_that_sources_itself_in_every_line_ends_soon,
+CHECK_CASES(a_file_that_sources_itself_in_every_line_ends_soon,
     what_the_installer_wrote_is_found, a_file_that_is_sourced_counts_as_well,
     what_takes_a_shell_to_know_is_not_guessed,
     what_a_server_was_started_with_is_seen)

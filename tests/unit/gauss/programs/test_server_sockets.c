@@ -21,8 +21,9 @@ scratch_with_instance(void)
 	struct scratch scratch = scratch_make();
 	struct why why;
 
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 0, 0, &instance,
-		  &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
+	    OCF_SUCCESS);
 	snprintf(instance.socket_dir, sizeof(instance.socket_dir), "%s",
 	    scratch.datadir);
 	return scratch;
@@ -48,14 +49,15 @@ begin_server(const struct scratch *scratch)
 	char text[2 * PATH_MAX];
 	pid_t pid;
 
-	CHECK(bind(tcp_fd, (struct sockaddr *)&tcp, n) == 0 &&
-	      listen(tcp_fd, 1) == 0 &&
-	      getsockname(tcp_fd, (struct sockaddr *)&tcp, &n) == 0);
+	CHECK(IS_EQ(bind(tcp_fd, (struct sockaddr *)&tcp, n), 0) &&
+	      IS_EQ(listen(tcp_fd, 1), 0) &&
+	      IS_EQ(getsockname(tcp_fd, (struct sockaddr *)&tcp, &n), 0));
 	instance.port = ntohs(tcp.sin_port);
 	name_socket(&local);
-	CHECK(bind(unix_fd, (struct sockaddr *)&local, sizeof(local)) == 0 &&
-	      chown(local.sun_path, scratch->uid, scratch->gid) == 0 &&
-	      listen(unix_fd, 1) == 0);
+	CHECK(
+	    IS_EQ(bind(unix_fd, (struct sockaddr *)&local, sizeof(local)), 0) &&
+	    IS_EQ(chown(local.sun_path, scratch->uid, scratch->gid), 0) &&
+	    IS_EQ(listen(unix_fd, 1), 0));
 	pid = fork();
 	if (pid == 0) {
 		if (chdir(scratch->datadir) != 0 || setgid(scratch->gid) != 0 ||
@@ -85,13 +87,14 @@ a_socket_without_its_file_is_lost_as_long_as_the_server_runs(void)
 
 	name_socket(&local);
 	CHECK(!server_sockets_are_lost(&instance, &sockets));
-	CHECK(unlink(local.sun_path) == 0);
+	CHECK_EQ(unlink(local.sun_path), 0);
 	CHECK(server_sockets_are_lost(&instance, &sockets));
-	CHECK(strcmp(sockets.path, local.sun_path) == 0);
-	CHECK(sockets.ntcp == 1 && sockets.tcp[0].port == instance.port);
-	CHECK(strcmp(sockets.tcp[0].host, "127.0.0.1") == 0);
+	CHECK_STR(sockets.path, local.sun_path);
+	CHECK(IS_EQ(sockets.ntcp, 1) &&
+	      IS_EQ(sockets.tcp[0].port, instance.port));
+	CHECK_STR(sockets.tcp[0].host, "127.0.0.1");
 	kill(pid, SIGKILL);
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 	CHECK(!server_sockets_are_lost(&instance, &sockets));
 	scratch_drop(&scratch);
 }
@@ -106,9 +109,9 @@ a_socket_that_the_server_does_not_listen_at_is_not_lost(void)
 	snprintf(instance.socket_dir, sizeof(instance.socket_dir), "/nowhere");
 	CHECK(!server_sockets_are_lost(&instance, &sockets));
 	kill(pid, SIGKILL);
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_socket_without_its_file_is_lost_as_long_as_the_server_runs,
+CHECK_CASES(a_socket_without_its_file_is_lost_as_long_as_the_server_runs,
     a_socket_that_the_server_does_not_listen_at_is_not_lost)

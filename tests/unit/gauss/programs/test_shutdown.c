@@ -46,14 +46,14 @@ a_real_primary_has_sent_all_before_its_end(void)
 		if (names == NULL || strstr(line, "(ended)") != NULL)
 			continue;
 		if (count_busy(names + strlen(" ms  ")) > 0) {
-			CHECK(has_sender && nidle == 0);
+			CHECK(has_sender && IS_EQ(nidle, 0));
 			nbusy++;
 		} else {
 			CHECK(!has_sender);
 			nidle++;
 		}
 	}
-	CHECK(nbusy > 5 && nidle > 2);
+	CHECK(IS_GT(nbusy, 5) && IS_GT(nidle, 2));
 	free(text);
 }
 
@@ -105,8 +105,9 @@ only_data_that_was_shut_down_is_saved(void)
 	char name[16], heartbeat[] = "heartbeat", sender[] = "WalSender";
 
 	scratch = scratch_make();
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
-		  &instance, NULL) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
+		     &instance, NULL),
+	    OCF_SUCCESS);
 	(void)prctl(PR_GET_NAME, name);
 	(void)prctl(PR_SET_NAME, "gaussdb");
 	say_state("shut down");
@@ -135,8 +136,9 @@ a_server_without_a_pid_file_whose_data_was_shut_down_is_over(void)
 	char text[32];
 
 	scratch = scratch_make();
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
-		  &instance, NULL) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
+		     &instance, NULL),
+	    OCF_SUCCESS);
 	say_state("in production");
 	CHECK(!is_over());
 	say_state("shutting down");
@@ -185,7 +187,7 @@ waits_for(char *name)
 	(void)pthread_barrier_wait(&named);
 	(void)pthread_join(thread, NULL);
 	(void)pthread_barrier_destroy(&named);
-	return nwaits > 4;
+	return IS_GT(nwaits, 4);
 }
 
 static void
@@ -197,7 +199,7 @@ a_shutdown_begins_between_the_rounds_of_snapshots(void)
 	CHECK(!waits_for(writer));
 }
 
-CHECK_MAIN(a_shutdown_begins_between_the_rounds_of_snapshots,
+CHECK_CASES(a_shutdown_begins_between_the_rounds_of_snapshots,
     a_real_primary_has_sent_all_before_its_end,
     only_data_that_was_shut_down_is_saved,
     a_server_without_a_pid_file_whose_data_was_shut_down_is_over)

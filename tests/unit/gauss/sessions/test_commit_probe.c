@@ -23,5 +23,5 @@ who_waits_for_anything_else_is_no_proof(void)
 	CHECK(!commit_probe_is_waiting(NULL, NULL));
 }
 
-CHECK_MAIN(who_waits_for_standbys_says_so_in_one_of_two_ways,
+CHECK_CASES(who_waits_for_standbys_says_so_in_one_of_two_ways,
     who_waits_for_anything_else_is_no_proof)

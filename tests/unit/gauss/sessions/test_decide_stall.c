@@ -56,7 +56,7 @@ replay_that_advances_or_is_complete_costs_no_query(void)
 		CHECK(!is_blocked_within(500, REPLAY_CONFLICTS, true));
 	state.replayed_all = true;
 	CHECK(!is_blocked_within(60000, REPLAY_CONFLICTS, true));
-	CHECK(nqueries == 0);
+	CHECK_EQ(nqueries, 0);
 }
 
 static void
@@ -112,17 +112,17 @@ readers_are_ended_singly_and_then_together(void)
 {
 	begin();
 	for (int64_t began = 1; began <= 4; began++) {
-		CHECK(remedy_after(500, began) == STALL_END_VICTIM);
-		CHECK(stall.victim.began_us == began);
-		CHECK(remedy_after(1000, began) == STALL_DISCONNECT);
-		CHECK(remedy_after(30, began + 1) == STALL_WAIT);
+		CHECK_EQ(remedy_after(500, began), STALL_END_VICTIM);
+		CHECK_EQ(stall.victim.began_us, began);
+		CHECK_EQ(remedy_after(1000, began), STALL_DISCONNECT);
+		CHECK_EQ(remedy_after(30, began + 1), STALL_WAIT);
 	}
-	CHECK(remedy_after(500, 5) == STALL_END_ALL);
-	CHECK(remedy_after(30, 6) == STALL_END_ALL);
-	CHECK(remedy_after(60000, 7) == STALL_END_VICTIM);
+	CHECK_EQ(remedy_after(500, 5), STALL_END_ALL);
+	CHECK_EQ(remedy_after(30, 6), STALL_END_ALL);
+	CHECK_EQ(remedy_after(60000, 7), STALL_END_VICTIM);
 }
 
-CHECK_MAIN(replay_that_advances_or_is_complete_costs_no_query,
+CHECK_CASES(replay_that_advances_or_is_complete_costs_no_query,
     a_known_conflict_gets_no_second_grace, slow_replay_is_no_fault_of_readers,
     an_incomplete_last_record_ends_no_reader,
     sleep_before_complete_records_is_a_buffer_pin,

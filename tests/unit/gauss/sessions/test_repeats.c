@@ -15,14 +15,14 @@ what_is_asked_again_is_known(void)
 
 	CHECK(repeats_find(&repeats, sql) == NULL);
 	first = repeats_find(&repeats, sql);
-	CHECK(first != NULL && strcmp(first->sql, "select 1") == 0);
+	CHECK(first != NULL && IS_STR(first->sql, "select 1"));
 	/* The same place in memory, and another text. */
 	strcpy(sql, "select 2");
 	CHECK(repeats_find(&repeats, sql) == NULL);
 	second = repeats_find(&repeats, sql);
-	CHECK(second != NULL && second != first);
+	CHECK(second != NULL && !IS_PTR(second, first));
 	repeats_name(&repeats, second, name, sizeof(name));
-	CHECK(strcmp(name, "gaussha_1") == 0);
+	CHECK_STR(name, "gaussha_1");
 	repeats_free(&repeats);
 }
 
@@ -59,6 +59,6 @@ statements_that_never_come_again_keep_no_other_out(void)
 	repeats_free(&repeats);
 }
 
-CHECK_MAIN(what_is_asked_again_is_known,
+CHECK_CASES(what_is_asked_again_is_known,
     what_no_server_prepares_is_asked_as_it_is,
     statements_that_never_come_again_keep_no_other_out)

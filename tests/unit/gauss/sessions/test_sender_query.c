@@ -14,12 +14,12 @@ a_standby_is_seen_as_its_primary_sees_it(void)
 	struct sender sender;
 
 	CHECK(sender_query_read(row, &sender));
-	CHECK(strcmp(sender.name, "node1") == 0);
-	CHECK(strcmp(sender.address, "10.0.0.2") == 0);
-	CHECK(strcmp(sender.state, "Streaming") == 0);
-	CHECK(strcmp(sender.sync_state, "Quorum") == 0);
-	CHECK(sender.sent.bytes == 3 && sender.flushed.bytes == 2);
-	CHECK(sender.replayed.bytes == 1);
+	CHECK_STR(sender.name, "node1");
+	CHECK_STR(sender.address, "10.0.0.2");
+	CHECK_STR(sender.state, "Streaming");
+	CHECK_STR(sender.sync_state, "Quorum");
+	CHECK(IS_EQ(sender.sent.bytes, 3) && IS_EQ(sender.flushed.bytes, 2));
+	CHECK_EQ(sender.replayed.bytes, 1);
 }
 
 static void
@@ -30,8 +30,8 @@ what_is_not_told_is_not_known(void)
 	struct sender sender;
 
 	CHECK(sender_query_read(row, &sender));
-	CHECK(sender.address[0] == '\0' && sender.state[0] == '\0');
-	CHECK(sender.flushed.bytes == 0);
+	CHECK(IS_EQ(sender.address[0], '\0') && IS_EQ(sender.state[0], '\0'));
+	CHECK_EQ(sender.flushed.bytes, 0);
 }
 
 static void
@@ -46,6 +46,6 @@ a_build_and_a_stream_without_a_name_are_no_standbys(void)
 	CHECK(!sender_query_read(row, &sender));
 }
 
-CHECK_MAIN(a_standby_is_seen_as_its_primary_sees_it,
+CHECK_CASES(a_standby_is_seen_as_its_primary_sees_it,
     what_is_not_told_is_not_known,
     a_build_and_a_stream_without_a_name_are_no_standbys)

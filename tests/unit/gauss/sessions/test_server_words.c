@@ -10,15 +10,16 @@
 static void
 a_server_that_will_soon_answer_is_starting(void)
 {
-	CHECK(server_words_failure(
-		  SOCKET "FATAL:  57P03: the database system is starting up\n"
-			 "LOCATION:  ProcessStartupPacket, postmaster.c:2\n") ==
-	      SESSION_STARTING);
-	CHECK(server_words_failure(
-		  "FATAL:  57P03: the database system is in recovery mode") ==
-	      SESSION_STARTING);
-	CHECK(server_words_failure("FATAL:  57P03: \xe6\x95\xb0\xe6\x8d\xae") ==
-	      SESSION_STARTING);
+	CHECK_EQ(server_words_failure(SOCKET
+		     "FATAL:  57P03: the database system is starting up\n"
+		     "LOCATION:  ProcessStartupPacket, postmaster.c:2\n"),
+	    SESSION_STARTING);
+	CHECK_EQ(server_words_failure(
+		     "FATAL:  57P03: the database system is in recovery mode"),
+	    SESSION_STARTING);
+	CHECK_EQ(
+	    server_words_failure("FATAL:  57P03: \xe6\x95\xb0\xe6\x8d\xae"),
+	    SESSION_STARTING);
 }
 
 #define FATAL_IN_CHINESE "\u81f4\u547d\u9519\u8bef:  "
@@ -26,11 +27,12 @@ a_server_that_will_soon_answer_is_starting(void)
 static void
 the_code_is_found_behind_a_translated_severity(void)
 {
-	CHECK(server_words_failure(SOCKET FATAL_IN_CHINESE
-		  "57P03: \u6570\u636e\u5e93\u6b63\u5728\u542f\u52a8\n") ==
-	      SESSION_STARTING);
-	CHECK(server_words_failure(SOCKET FATAL_IN_CHINESE
-		  "57P01: \u7ec8\u6b62\u8fde\u63a5\n") == SESSION_STOPPING);
+	CHECK_EQ(server_words_failure(SOCKET FATAL_IN_CHINESE
+		     "57P03: \u6570\u636e\u5e93\u6b63\u5728\u542f\u52a8\n"),
+	    SESSION_STARTING);
+	CHECK_EQ(server_words_failure(SOCKET FATAL_IN_CHINESE
+		     "57P01: \u7ec8\u6b62\u8fde\u63a5\n"),
+	    SESSION_STOPPING);
 	CHECK(server_words_want_password(
 	    SOCKET FATAL_IN_CHINESE "28000: \u62d2\u7edd\n"));
 	/* Neither a severity nor a number is a code. */
@@ -42,50 +44,55 @@ the_code_is_found_behind_a_translated_severity(void)
 static void
 a_server_on_its_way_out_is_stopping(void)
 {
-	CHECK(server_words_failure(
-		  "FATAL:  57P03: the database system is shutting down") ==
-	      SESSION_STOPPING);
-	CHECK(server_words_failure(
-		  "FATAL:  57P01: terminating connection due "
-		  "to administrator command\nserver closed "
-		  "the connection unexpectedly\n") == SESSION_STOPPING);
-	CHECK(server_words_failure(
-		  "server closed the connection "
-		  "unexpectedly\n\tThis probably means the "
-		  "server terminated abnormally") == SESSION_STOPPING);
+	CHECK_EQ(server_words_failure(
+		     "FATAL:  57P03: the database system is shutting down"),
+	    SESSION_STOPPING);
+	CHECK_EQ(
+	    server_words_failure("FATAL:  57P01: terminating connection due "
+				 "to administrator command\nserver closed "
+				 "the connection unexpectedly\n"),
+	    SESSION_STOPPING);
+	CHECK_EQ(server_words_failure("server closed the connection "
+				      "unexpectedly\n\tThis probably means the "
+				      "server terminated abnormally"),
+	    SESSION_STOPPING);
 }
 
 static void
 what_will_not_pass_by_waiting_is_a_denial(void)
 {
-	CHECK(server_words_failure(
-		  "FATAL:  57P03: can not accept connection if hot standby "
-		  "off") == SESSION_DENIED);
-	CHECK(
-	    server_words_failure(
-		"FATAL:  57P03: can not accept connection in pending mode.") ==
+	CHECK_EQ(server_words_failure(
+		     "FATAL:  57P03: can not accept connection if hot standby "
+		     "off"),
 	    SESSION_DENIED);
-	CHECK(server_words_failure(
-		  "FATAL:  53300: sorry, too many clients already") ==
-	      SESSION_DENIED);
-	CHECK(
+	CHECK_EQ(
+	    server_words_failure(
+		"FATAL:  57P03: can not accept connection in pending mode."),
+	    SESSION_DENIED);
+	CHECK_EQ(server_words_failure(
+		     "FATAL:  53300: sorry, too many clients already"),
+	    SESSION_DENIED);
+	CHECK_EQ(
 	    server_words_failure("none of the server's SASL authentication "
-				 "mechanisms are supported") == SESSION_DENIED);
+				 "mechanisms are supported"),
+	    SESSION_DENIED);
 }
 
 static void
 nobody_there_and_nobody_who_accepts_are_two_things(void)
 {
-	CHECK(
+	CHECK_EQ(
 	    server_words_failure(SOCKET "Connection refused\n\tIs the server "
-					"running locally?") == SESSION_REFUSED);
-	CHECK(server_words_failure(SOCKET "No such file or directory\n") ==
-	      SESSION_REFUSED);
-	CHECK(server_words_failure(
-		  "could not send startup packet: Transport endpoint is not "
-		  "connected\n") == SESSION_NO_ANSWER);
-	CHECK(server_words_failure(SOCKET "Connection timed out") ==
-	      SESSION_NO_ANSWER);
+					"running locally?"),
+	    SESSION_REFUSED);
+	CHECK_EQ(server_words_failure(SOCKET "No such file or directory\n"),
+	    SESSION_REFUSED);
+	CHECK_EQ(server_words_failure(
+		     "could not send startup packet: Transport endpoint is not "
+		     "connected\n"),
+	    SESSION_NO_ANSWER);
+	CHECK_EQ(server_words_failure(SOCKET "Connection timed out"),
+	    SESSION_NO_ANSWER);
 }
 
 static int
@@ -121,7 +128,7 @@ a_long_sentence_is_cut(void)
 	char text[8];
 
 	server_words_sentence("FATAL:  XX000: 0123456789", text, sizeof(text));
-	CHECK(strcmp(text, "0123456") == 0);
+	CHECK_STR(text, "0123456");
 }
 
 static void
@@ -130,11 +137,11 @@ a_standby_is_named_by_what_is_in_the_brackets(void)
 	char name[64];
 
 	CHECK(server_words_standby("WalSender to Standby[node1]", name));
-	CHECK(strcmp(name, "node1") == 0);
+	CHECK_STR(name, "node1");
 	CHECK(server_words_standby("WalSender to Standby[a[1]]", name));
-	CHECK(strcmp(name, "a[1]") == 0);
+	CHECK_STR(name, "a[1]");
 	CHECK(server_words_standby("node2", name));
-	CHECK(strcmp(name, "node2") == 0);
+	CHECK_STR(name, "node2");
 }
 
 static void
@@ -156,16 +163,16 @@ the_upstream_is_the_far_end_of_the_channel(void)
 	char address[64];
 
 	server_words_upstream("127.0.0.1:44157<--10.0.0.1:15401", address);
-	CHECK(strcmp(address, "10.0.0.1") == 0);
+	CHECK_STR(address, "10.0.0.1");
 	server_words_upstream("::1:44157<--fe80::2:15401", address);
-	CHECK(strcmp(address, "fe80::2") == 0);
+	CHECK_STR(address, "fe80::2");
 	server_words_upstream("10.0.0.1:1-->10.0.0.2:2", address);
-	CHECK(strcmp(address, "") == 0);
+	CHECK_STR(address, "");
 	server_words_upstream("", address);
-	CHECK(strcmp(address, "") == 0);
+	CHECK_STR(address, "");
 }
 
-CHECK_MAIN(a_server_that_will_soon_answer_is_starting,
+CHECK_CASES(a_server_that_will_soon_answer_is_starting,
     the_code_is_found_behind_a_translated_severity,
     a_server_on_its_way_out_is_stopping,
     what_will_not_pass_by_waiting_is_a_denial,

@@ -23,11 +23,11 @@ listen_at(const struct scratch *scratch, unsigned port)
 
 	snprintf(address.sun_path, sizeof(address.sun_path), "%s/.s.PGSQL.%u",
 	    scratch->root, port);
-	CHECK(bind(fd, (struct sockaddr *)&address, sizeof(address)) == 0);
+	CHECK_EQ(bind(fd, (struct sockaddr *)&address, sizeof(address)), 0);
 	/* As the owner's: who listens is the one who calls listen(). */
-	CHECK(chmod(address.sun_path, 0777) == 0 &&
-	      seteuid(listener_uid) == 0 && listen(fd, 9) == 0 &&
-	      seteuid(getuid()) == 0);
+	CHECK(IS_EQ(chmod(address.sun_path, 0777), 0) &&
+	      IS_EQ(seteuid(listener_uid), 0) && IS_EQ(listen(fd, 9), 0) &&
+	      IS_EQ(seteuid(getuid()), 0));
 	return fd;
 }
 
@@ -54,11 +54,12 @@ scratch_with_state(int state)
 	bytes[8] = (char)state;
 	snprintf(path, sizeof(path), "%s/gaussdb.state", scratch.datadir);
 	file = fopen(path, "w");
-	CHECK(file != NULL && fwrite(bytes, sizeof(bytes), 1, file) == 1);
+	CHECK(file != NULL && IS_EQ(fwrite(bytes, sizeof(bytes), 1, file), 1));
 	if (file != NULL)
 		fclose(file);
-	CHECK(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
-		  &instance, &why) == OCF_SUCCESS);
+	CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 15400, 0,
+		     &instance, &why),
+	    OCF_SUCCESS);
 	snprintf(instance.socket_dir, sizeof(instance.socket_dir), "%s",
 	    scratch.root);
 	listener_uid = scratch.uid;
@@ -84,7 +85,7 @@ failure_when_cut(int state, unsigned port)
 	enum session_failure failure = failure_of_a_try();
 
 	kill(pid, SIGKILL);
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 	scratch_drop(&scratch);
 	return failure;
 }
@@ -92,26 +93,25 @@ failure_when_cut(int state, unsigned port)
 static void
 a_server_that_cuts_connections_may_only_be_starting(void)
 {
-	CHECK(failure_when_cut(3, 15401) == SESSION_STARTING);
-	CHECK(failure_when_cut(3, 15400) == SESSION_STARTING);
-	CHECK(failure_when_cut(1, 15401) == SESSION_STOPPING);
+	CHECK_EQ(failure_when_cut(3, 15401), SESSION_STARTING);
+	CHECK_EQ(failure_when_cut(3, 15400), SESSION_STARTING);
+	CHECK_EQ(failure_when_cut(1, 15401), SESSION_STOPPING);
 }
 
 /* Any user may listen in /tmp while the server does not. */
 static void
 a_stranger_at_a_socket_is_not_asked(void)
 {
-	if (geteuid() != 0)
-		return;
+	check_need_root();
 	for (unsigned port = 15400; port <= 15401; port++) {
 		struct scratch scratch = scratch_with_state(1);
 		pid_t pid;
 
 		listener_uid = 0;
 		pid = cut_at(&scratch, port);
-		CHECK(failure_of_a_try() == SESSION_REFUSED);
+		CHECK_EQ(failure_of_a_try(), SESSION_REFUSED);
 		kill(pid, SIGKILL);
-		CHECK(waitpid(pid, NULL, 0) == pid);
+		CHECK_EQ(waitpid(pid, NULL, 0), pid);
 		scratch_drop(&scratch);
 	}
 }
@@ -120,7 +120,7 @@ a_stranger_at_a_socket_is_not_asked(void)
 static void
 the_caller_s_variables_do_not_count(void)
 {
-	CHECK(setenv("PGHOSTADDR", "127.0.0.1", 1) == 0);
+	CHECK_EQ(setenv("PGHOSTADDR", "127.0.0.1", 1), 0);
 	a_server_that_cuts_connections_may_only_be_starting();
 	CHECK(getenv("PGHOSTADDR") == NULL);
 }
@@ -130,7 +130,7 @@ where_nobody_listens_its_file_says_nothing(void)
 {
 	struct scratch scratch = scratch_with_state(3);
 
-	CHECK(failure_of_a_try() == SESSION_REFUSED);
+	CHECK_EQ(failure_of_a_try(), SESSION_REFUSED);
 	scratch_drop(&scratch);
 }
 
@@ -170,15 +170,15 @@ a_reply_that_is_too_long_is_not_read(void)
 #ifndef __SANITIZE_ADDRESS__
 	CHECK(session != NULL &&
 	      !session_tell(session, deadline, "select 1", &why));
-	CHECK(moment_left_ms(deadline, moment_now()) > 0);
+	CHECK_GT(moment_left_ms(deadline, moment_now()), 0);
 #endif
 	session_close(session);
 	kill(pid, SIGKILL);
-	CHECK(waitpid(pid, NULL, 0) == pid);
+	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 	scratch_drop(&scratch);
 }
 
-CHECK_MAIN(a_reply_that_is_too_long_is_not_read,
+CHECK_CASES(a_reply_that_is_too_long_is_not_read,
     a_server_that_cuts_connections_may_only_be_starting,
     a_stranger_at_a_socket_is_not_asked, the_caller_s_variables_do_not_count,
     where_nobody_listens_its_file_says_nothing)

@@ -21,7 +21,7 @@ is_at(struct lsn lsn, const char *text)
 {
 	char buf[LSN_TEXT_MAX];
 
-	return strcmp(lsn_text(lsn, buf), text) == 0;
+	return IS_STR(lsn_text(lsn, buf), text);
 }
 
 static void
@@ -32,11 +32,11 @@ a_primary_is_where_it_writes(void)
 		"7", "0/5001EA0", "0/6000000", NULL, NULL, NULL };
 	struct server_state state = read_row(row);
 
-	CHECK(state.role == ROLE_PRIMARY);
-	CHECK(state.db_state == DB_STATE_NORMAL);
-	CHECK(state.connections == 2 && state.term == 7);
+	CHECK_EQ(state.role, ROLE_PRIMARY);
+	CHECK_EQ(state.db_state, DB_STATE_NORMAL);
+	CHECK(IS_EQ(state.connections, 2) && IS_EQ(state.term, 7));
 	CHECK(is_at(state.lsn, "0/6000000"));
-	CHECK(!state.receiving && state.upstream[0] == '\0');
+	CHECK(!state.receiving && IS_EQ(state.upstream[0], '\0'));
 }
 
 static void
@@ -47,7 +47,7 @@ a_standby_that_streams_is_where_it_has_flushed(void)
 		"10.0.0.2:41390<--10.0.0.1:15401", "false" };
 	struct server_state state = read_row(row);
 
-	CHECK(state.receiving && strcmp(state.upstream, "10.0.0.1") == 0);
+	CHECK(state.receiving && IS_STR(state.upstream, "10.0.0.1"));
 	CHECK(is_at(state.lsn, "0/6000000"));
 	CHECK(!state.replayed_all);
 }
@@ -69,7 +69,7 @@ without_a_stream_the_server_s_word_makes_the_position_final(void)
 	struct server_state state = read_row(row);
 
 	CHECK(!state.receiving && state.replayed_all);
-	CHECK(state.detail == DETAIL_DISCONNECTED);
+	CHECK_EQ(state.detail, DETAIL_DISCONNECTED);
 	CHECK(is_at(state.lsn, "0/5001EA0"));
 	row[9] = "false";
 	CHECK(!read_row(row).replayed_all);
@@ -83,21 +83,21 @@ nothing_said_is_nothing_known(void)
 	static const char *const row[STATE_QUERY_COLUMNS] = { NULL };
 	struct server_state state = read_row(row);
 
-	CHECK(state.role == ROLE_UNKNOWN && state.term == 0);
-	CHECK(state.lsn.bytes == 0 && state.connections == 0);
+	CHECK(IS_EQ(state.role, ROLE_UNKNOWN) && IS_EQ(state.term, 0));
+	CHECK(IS_EQ(state.lsn.bytes, 0) && IS_EQ(state.connections, 0));
 	CHECK(!state.receiving && !state.replayed_all);
 }
 
 static void
 a_server_may_be_asked_without_its_redo(void)
 {
-	CHECK(strstr(state_query_sql(true), "read_disable_conn_file") != NULL);
-	CHECK(strstr(state_query_sql(false), "read_disable_conn_file") == NULL);
+	CHECK_HAS(state_query_sql(true), "read_disable_conn_file");
+	CHECK_LACKS(state_query_sql(false), "read_disable_conn_file");
 	/* Absent from 5.0 and 5.1. */
-	CHECK(strstr(state_query_sql(true), "gs_get_recv_locations") == NULL);
+	CHECK_LACKS(state_query_sql(true), "gs_get_recv_locations");
 }
 
-CHECK_MAIN(a_primary_is_where_it_writes,
+CHECK_CASES(a_primary_is_where_it_writes,
     a_standby_that_streams_is_where_it_has_flushed,
     a_standby_that_has_replayed_what_it_flushed_has_replayed_all,
     without_a_stream_the_server_s_word_makes_the_position_final,

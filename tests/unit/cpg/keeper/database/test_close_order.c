@@ -14,7 +14,7 @@ passes(const struct close_order *order, struct close_order *ret_order)
 	size_t n = close_order_put(buf, sizeof(buf), "db", order);
 	struct wire_packet packet;
 
-	return wire_open(buf, n, &packet) == WIRE_GOOD &&
+	return IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
 	       close_order_get(&packet, ret_order);
 }
 
@@ -28,8 +28,8 @@ an_order_can_only_close(void)
 	struct close_order got = { 0 };
 
 	CHECK(passes(&order, &got));
-	CHECK(got.node == 3 && got.access == LOCAL_ACCESS_VIP &&
-	      got.port == 65000 && strcmp(got.owner, "omm") == 0);
+	CHECK(IS_EQ(got.node, 3) && IS_EQ(got.access, LOCAL_ACCESS_VIP) &&
+	      IS_EQ(got.port, 65000) && IS_STR(got.owner, "omm"));
 	order.access = LOCAL_ACCESS_ALL;
 	CHECK(!passes(&order, &got));
 }
@@ -44,11 +44,11 @@ the_parameters_are_optional(void)
 	memset(order.replication_access, 'a',
 	    sizeof(order.replication_access) - 1);
 	CHECK(passes(&order, &got));
-	CHECK(!got.has_parameters && got.regions[0] == '\0');
+	CHECK(!got.has_parameters && IS_EQ(got.regions[0], '\0'));
 	order.has_parameters = true;
 	CHECK(passes(&order, &got) && got.has_parameters);
-	CHECK(strcmp(got.regions, order.regions) == 0);
-	CHECK(strcmp(got.replication_access, order.replication_access) == 0);
+	CHECK_STR(got.regions, order.regions);
+	CHECK_STR(got.replication_access, order.replication_access);
 }
 
 static void
@@ -70,5 +70,5 @@ a_node_must_report_rules_that_are_strict_enough(void)
 	CHECK(!close_order_is_met(&peer, LOCAL_ACCESS_VIP));
 }
 
-CHECK_MAIN(the_parameters_are_optional, an_order_can_only_close,
+CHECK_CASES(the_parameters_are_optional, an_order_can_only_close,
     a_node_must_report_rules_that_are_strict_enough)

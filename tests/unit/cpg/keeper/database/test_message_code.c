@@ -65,14 +65,14 @@ sample(enum message_kind kind)
 static bool
 same_message(const struct message *a, const struct message *b)
 {
-	return a->kind == b->kind && a->sender == b->sender &&
-	       ring_equal(a->ring, b->ring) && a->attempt == b->attempt &&
-	       a->view == b->view && a->seq == b->seq &&
-	       a->greeting.promise == b->greeting.promise &&
-	       a->greeting.counts == b->greeting.counts &&
-	       a->greeting.blank == b->greeting.blank &&
-	       a->greeting.view == b->greeting.view &&
-	       a->greeting.seq == b->greeting.seq &&
+	return IS_EQ(a->kind, b->kind) && IS_EQ(a->sender, b->sender) &&
+	       ring_equal(a->ring, b->ring) && IS_EQ(a->attempt, b->attempt) &&
+	       IS_EQ(a->view, b->view) && IS_EQ(a->seq, b->seq) &&
+	       IS_EQ(a->greeting.promise, b->greeting.promise) &&
+	       IS_EQ(a->greeting.counts, b->greeting.counts) &&
+	       IS_EQ(a->greeting.blank, b->greeting.blank) &&
+	       IS_EQ(a->greeting.view, b->greeting.view) &&
+	       IS_EQ(a->greeting.seq, b->greeting.seq) &&
 	       electors_equal(&a->greeting.electors, &b->greeting.electors) &&
 	       record_equal(&a->record, &b->record);
 }
@@ -80,8 +80,8 @@ same_message(const struct message *a, const struct message *b)
 static bool
 has_electors(enum message_kind kind)
 {
-	return kind == MESSAGE_GREETING || kind == MESSAGE_PROMISE ||
-	       kind == MESSAGE_UPDATE;
+	return IS_EQ(kind, MESSAGE_GREETING) || IS_EQ(kind, MESSAGE_PROMISE) ||
+	       IS_EQ(kind, MESSAGE_UPDATE);
 }
 
 static void
@@ -113,10 +113,11 @@ every_message_of_a_view_arrives_as_it_was_sent(void)
 		if (i % 2 == 1)
 			name_electors(&sent);
 		n = message_code_put_message(buf, sizeof(buf), "db", &sent);
-		CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+		CHECK(IS_GT(n, 0) &&
+		      IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 		/* Who knows no electors must not take part. */
-		CHECK((packet.kind > MESSAGE_STORED) ==
-		      (i % 2 == 1 && has_electors(sent.kind)));
+		CHECK_EQ(packet.kind > MESSAGE_STORED,
+		    i % 2 == 1 && has_electors(sent.kind));
 		CHECK(message_code_get_message(&packet, 5, &got));
 		CHECK(same_message(&sent, &got));
 	}
@@ -191,10 +192,10 @@ a_report_arrives_as_it_was_sent(void)
 		sent.senders[i].replayed.bytes = i / 2;
 	}
 	n = message_code_put_report(buf, sizeof(buf), "db", &sent);
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	memset(&got, 0, sizeof(got));
 	CHECK(message_code_get_report(&packet, 2, &got));
-	CHECK(memcmp(&sent, &got, sizeof(sent)) == 0);
+	CHECK(IS_MEM(&sent, &got, sizeof(sent)));
 }
 
 static void
@@ -211,13 +212,13 @@ a_value_of_a_later_release_reads_as_unknown(void)
 	sent.detail = UINT8_MAX;
 	sent.term = 12;
 	n = message_code_put_report(buf, sizeof(buf), "db", &sent);
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(message_code_get_report(&packet, 2, &got));
-	CHECK(got.watchdog == WATCHDOG_UNKNOWN);
-	CHECK(got.role == ROLE_UNKNOWN);
-	CHECK(got.db_state == DB_STATE_UNKNOWN);
-	CHECK(got.detail == DETAIL_UNKNOWN);
-	CHECK(got.term == 12);
+	CHECK_EQ(got.watchdog, WATCHDOG_UNKNOWN);
+	CHECK_EQ(got.role, ROLE_UNKNOWN);
+	CHECK_EQ(got.db_state, DB_STATE_UNKNOWN);
+	CHECK_EQ(got.detail, DETAIL_UNKNOWN);
+	CHECK_EQ(got.term, 12);
 }
 
 static void
@@ -236,14 +237,15 @@ a_call_and_a_promotion_arrive_as_they_were_sent(void)
 	size_t n = message_code_put_call(
 	    buf, sizeof(buf), "db", MESSAGE_CODE_OVER, &call);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
-	CHECK(packet.kind == MESSAGE_CODE_OVER);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+	CHECK_EQ(packet.kind, MESSAGE_CODE_OVER);
 	CHECK(message_code_get_call(&packet, &got_call));
-	CHECK(got_call.serial == 5 && got_call.view == 6 && got_call.term == 7);
+	CHECK(IS_EQ(got_call.serial, 5) && IS_EQ(got_call.view, 6) &&
+	      IS_EQ(got_call.term, 7));
 	n = message_code_put_promotion(buf, sizeof(buf), "db", &entry);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(message_code_get_promotion(&packet, &got));
-	CHECK(memcmp(&got, &entry, sizeof(got)) == 0);
+	CHECK(IS_MEM(&got, &entry, sizeof(got)));
 }
 
 static void
@@ -255,12 +257,12 @@ a_packet_is_not_read_as_another_kind(void)
 	struct wire_packet packet;
 	size_t n = message_code_put_message(buf, sizeof(buf), "db", &message);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(!message_code_get_report(&packet, 1, &report));
 	CHECK(!message_code_get_call(&packet, &call));
 	n = message_code_put_call(
 	    buf, sizeof(buf), "db", MESSAGE_CODE_REFUSE, &call);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(!message_code_get_message(&packet, 1, &message));
 }
 
@@ -273,29 +275,31 @@ an_unsound_rule_is_not_let_in(void)
 
 	message.record.rules[3].groups[1].k = 0;
 	n = message_code_put_message(buf, sizeof(buf), "db", &message);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(!message_code_get_message(&packet, 1, &message));
 }
 
 static void
 a_task_and_who_wants_another_primary_arrive(void)
 {
-	struct switchover_message wish = { 2, true, 30000,
+	/* Static, so that the padding is zero too. */
+	static struct switchover_message wish = { 2, true, 30000,
 		"gaussha switchover, by root from 10.0.0.5" },
-				  got_wish = { 0 };
-	struct task_message task = { 2, REQUEST_TASK_REBUILD, 3, 120000 },
-			    got_task = { 0 };
+					 got_wish = { 0 };
+	static struct task_message task = { 2, REQUEST_TASK_REBUILD, 3,
+		120000 },
+				   got_task = { 0 };
 	struct wire_packet packet;
 	size_t n = message_code_put_switchover(buf, sizeof(buf), "db", &wish);
 
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(message_code_get_switchover(&packet, &got_wish));
-	CHECK(memcmp(&wish, &got_wish, sizeof(wish)) == 0);
+	CHECK(IS_MEM(&wish, &got_wish, sizeof(wish)));
 	CHECK(!message_code_get_task(&packet, &got_task));
 	n = message_code_put_task(buf, sizeof(buf), "db", &task);
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(message_code_get_task(&packet, &got_task));
-	CHECK(memcmp(&task, &got_task, sizeof(task)) == 0);
+	CHECK(IS_MEM(&task, &got_task, sizeof(task)));
 }
 
 static void
@@ -311,9 +315,9 @@ the_primary_s_settings_arrive(void)
 	memset(settings.conf, 'c', sizeof(settings.conf) - 1);
 	memset(settings.hba, 'h', sizeof(settings.hba) - 1);
 	n = settings_code_put(buf, sizeof(buf), "db", &settings);
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(settings_code_get(&packet, &got));
-	CHECK(memcmp(&settings, &got, sizeof(settings)) == 0);
+	CHECK(IS_MEM(&settings, &got, sizeof(settings)));
 }
 
 static void
@@ -327,12 +331,12 @@ a_piece_of_large_settings_arrives(void)
 
 	memset(settings.piece.text, 't', sizeof(settings.piece.text) - 1);
 	n = settings_code_put(buf, sizeof(buf), "db", &settings);
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(settings_code_get(&packet, &got));
-	CHECK(memcmp(&settings, &got, sizeof(settings)) == 0);
+	CHECK(IS_MEM(&settings, &got, sizeof(settings)));
 }
 
-CHECK_MAIN(a_piece_of_large_settings_arrives,
+CHECK_CASES(a_piece_of_large_settings_arrives,
     every_message_of_a_view_arrives_as_it_was_sent,
     a_report_arrives_as_it_was_sent,
     a_value_of_a_later_release_reads_as_unknown,

@@ -31,9 +31,9 @@ static void
 slots_are_by_ascending_node(void)
 {
 	begin();
-	CHECK(peers.npeers == 3);
+	CHECK_EQ(peers.npeers, 3);
 	for (unsigned i = 0; i < 3; i++)
-		CHECK(peers.peer[i].node == i + 1);
+		CHECK_EQ(peers.peer[i].node, i + 1);
 }
 
 static void
@@ -45,8 +45,9 @@ an_old_report_stops_counting(void)
 	CHECK(
 	    peers_find(&peers, 2, moment_after(t0, REPORT_OLD_MS - 1)) != NULL);
 	CHECK(peers_find(&peers, 2, moment_after(t0, REPORT_OLD_MS)) == NULL);
-	CHECK(peers_presence(peers_get(&peers, 2),
-		  moment_after(t0, REPORT_OLD_MS)) == PEERS_OLD);
+	CHECK_EQ(peers_presence(
+		     peers_get(&peers, 2), moment_after(t0, REPORT_OLD_MS)),
+	    PEERS_OLD);
 }
 
 static void
@@ -58,7 +59,7 @@ a_report_from_before_a_change_of_the_group_does_not_count(void)
 	CHECK(post(2, "n2", t0) && post(1, "n1", t0));
 	peers_regroup(&peers, nodes, 2);
 	CHECK(peers_find(&peers, 2, t0) == NULL);
-	CHECK(peers_presence(peers_get(&peers, 2), t0) == PEERS_WAITING);
+	CHECK_EQ(peers_presence(peers_get(&peers, 2), t0), PEERS_WAITING);
 	CHECK(post(2, "n2", t0));
 	CHECK(peers_find(&peers, 2, t0) != NULL);
 }
@@ -71,8 +72,8 @@ who_left_is_shown_and_not_counted(void)
 	begin();
 	CHECK(post(1, "n1", t0));
 	peers_regroup(&peers, nodes, 2);
-	CHECK(peers_presence(peers_get(&peers, 1), t0) == PEERS_AWAY);
-	CHECK(strcmp(peers_name(&peers, 1), "n1") == 0);
+	CHECK_EQ(peers_presence(peers_get(&peers, 1), t0), PEERS_AWAY);
+	CHECK_STR(peers_name(&peers, 1), "n1");
 	CHECK(!post(1, "n1", t0));
 }
 
@@ -88,7 +89,7 @@ static void
 a_node_without_a_report_has_a_number_for_a_name(void)
 {
 	begin();
-	CHECK(strcmp(peers_name(&peers, 3), "node 3") == 0);
+	CHECK_STR(peers_name(&peers, 3), "node 3");
 }
 
 static void
@@ -103,10 +104,10 @@ a_full_board_gives_up_those_who_left(void)
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		nodes[i] = 2 * i + 2;
 	peers_regroup(&peers, nodes, PARTITION_NODES_MAX);
-	CHECK(peers.npeers == PARTITION_NODES_MAX);
+	CHECK_EQ(peers.npeers, PARTITION_NODES_MAX);
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		CHECK(
-		    peers.peer[i].node == 2 * i + 2 && peers.peer[i].is_member);
+		CHECK(IS_EQ(peers.peer[i].node, 2 * i + 2) &&
+		      peers.peer[i].is_member);
 }
 
 static void
@@ -128,7 +129,7 @@ more_is_said_when_all_have_said_that_they_take_it(void)
 	CHECK(!peers_take_more(&peers));
 }
 
-CHECK_MAIN(slots_are_by_ascending_node, an_old_report_stops_counting,
+CHECK_CASES(slots_are_by_ascending_node, an_old_report_stops_counting,
     a_report_from_before_a_change_of_the_group_does_not_count,
     who_left_is_shown_and_not_counted, a_stranger_cannot_post,
     a_node_without_a_report_has_a_number_for_a_name,

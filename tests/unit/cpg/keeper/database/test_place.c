@@ -16,12 +16,12 @@ distance(unsigned zone, unsigned city)
 static void
 the_same_zone_is_nearer_than_the_same_city_and_that_than_another(void)
 {
-	CHECK(distance(2, 1) == 0);
-	CHECK(distance(2, 1) < distance(1, 1));
-	CHECK(distance(1, 1) < distance(3, 1));
-	CHECK(distance(3, 1) < distance(4, 2));
-	CHECK(distance(9, 1) < distance(1, 2));
-	CHECK(distance(200, 200) < PLACE_FARNESS_MAX);
+	CHECK_EQ(distance(2, 1), 0);
+	CHECK_LT(distance(2, 1), distance(1, 1));
+	CHECK_LT(distance(1, 1), distance(3, 1));
+	CHECK_LT(distance(3, 1), distance(4, 2));
+	CHECK_LT(distance(9, 1), distance(1, 2));
+	CHECK_LT(distance(200, 200), PLACE_FARNESS_MAX);
 }
 
 static void
@@ -29,8 +29,8 @@ without_zones_nobody_is_far(void)
 {
 	struct place nowhere = { 0, 0 };
 
-	CHECK(distance(0, 0) == 0);
-	CHECK(place_distance(&nowhere, &home) == 0);
+	CHECK_EQ(distance(0, 0), 0);
+	CHECK_EQ(place_distance(&nowhere, &home), 0);
 }
 
 static void
@@ -44,5 +44,5 @@ only_another_city_that_is_known_is_remote(void)
 	CHECK(!place_is_remote(&unknown, &other));
 }
 
-CHECK_MAIN(the_same_zone_is_nearer_than_the_same_city_and_that_than_another,
+CHECK_CASES(the_same_zone_is_nearer_than_the_same_city_and_that_than_another,
     without_zones_nobody_is_far, only_another_city_that_is_known_is_remote)

@@ -24,9 +24,9 @@ a_standby_that_keeps_up_needs_no_time(void)
 	progress = (struct replay_progress){ 0 };
 	note(0, 100 * MB, 100 * MB);
 	note(1000, 101 * MB, 101 * MB);
-	CHECK(replay_progress_left_ms(&progress) == 0);
+	CHECK_EQ(replay_progress_left_ms(&progress), 0);
 	/* The speed of a quiet primary is not that of the replay. */
-	CHECK(progress.speed == 0);
+	CHECK_EQ(progress.speed, 0);
 }
 
 static void
@@ -34,13 +34,13 @@ the_time_for_a_backlog_comes_from_the_measured_speed(void)
 {
 	progress = (struct replay_progress){ 0 };
 	note(0, 200 * MB, 100 * MB);
-	CHECK(replay_progress_left_ms(&progress) == REPLAY_PROGRESS_UNKNOWN);
+	CHECK_EQ(replay_progress_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
 	note(1000, 200 * MB, 120 * MB);
-	CHECK(replay_progress_left_ms(&progress) == 4000);
+	CHECK_EQ(replay_progress_left_ms(&progress), 4000);
 	note(1100, 200 * MB, 121 * MB);
-	CHECK(progress.replayed.bytes == 120 * MB);
+	CHECK_EQ(progress.replayed.bytes, 120 * MB);
 	note(2000, 200 * MB, 140 * MB);
-	CHECK(replay_progress_left_ms(&progress) == 3000);
+	CHECK_EQ(replay_progress_left_ms(&progress), 3000);
 }
 
 static void
@@ -49,7 +49,7 @@ a_replay_that_stands_still_has_no_end(void)
 	progress = (struct replay_progress){ 0 };
 	note(0, 200 * MB, 100 * MB);
 	note(1000, 200 * MB, 100 * MB);
-	CHECK(replay_progress_left_ms(&progress) == REPLAY_PROGRESS_UNKNOWN);
+	CHECK_EQ(replay_progress_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
 }
 
 /* A rebuild begins at an earlier position. */
@@ -59,10 +59,10 @@ a_position_that_goes_back_is_no_speed(void)
 	progress = (struct replay_progress){ 0 };
 	note(0, 200 * MB, 100 * MB);
 	note(1000, 200 * MB, 50 * MB);
-	CHECK(progress.speed == 0 && progress.backlog == 150 * MB);
+	CHECK(IS_EQ(progress.speed, 0) && IS_EQ(progress.backlog, 150 * MB));
 }
 
-CHECK_MAIN(a_standby_that_keeps_up_needs_no_time,
+CHECK_CASES(a_standby_that_keeps_up_needs_no_time,
     the_time_for_a_backlog_comes_from_the_measured_speed,
     a_replay_that_stands_still_has_no_end,
     a_position_that_goes_back_is_no_speed)

@@ -17,7 +17,7 @@ count(const void *bytes, size_t nbytes)
 	struct wire_packet packet;
 	struct address_conflict_message message;
 
-	CHECK(wire_open(bytes, nbytes, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(bytes, nbytes, &packet), WIRE_GOOD);
 	CHECK(address_conflict_code_get(&packet, &message));
 	nquestions += message.is_question;
 	return true;
@@ -33,7 +33,7 @@ says_that_it_has(uint32_t node, const char *address, struct moment now)
 
 	snprintf(message.address, sizeof(message.address), "%s", address);
 	n = address_conflict_code_put(buf, sizeof(buf), &message);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(address_conflict_on_packet(node, &packet, now));
 }
 
@@ -55,19 +55,19 @@ a_question_about_another_address_forgets_no_answer(void)
 	struct moment now = { 100000 };
 
 	address_conflict_init(count);
-	CHECK(ask("10.99.0.100", now) == ANSWER_DONE);
-	CHECK(ask("10.99.0.101", now) == ANSWER_DONE);
-	CHECK(nquestions == 2);
+	CHECK_EQ(ask("10.99.0.100", now), ANSWER_DONE);
+	CHECK_EQ(ask("10.99.0.101", now), ANSWER_DONE);
+	CHECK_EQ(nquestions, 2);
 	says_that_it_has(2, "10.99.0.100", now);
 	says_that_it_has(3, "10.99.0.101", now);
 	for (int i = 0; i < 3; i++) {
 		now.ms += 200;
-		CHECK(ask("10.99.0.100", now) == ANSWER_WAITING);
-		CHECK(ask("10.99.0.101", now) == ANSWER_WAITING);
+		CHECK_EQ(ask("10.99.0.100", now), ANSWER_WAITING);
+		CHECK_EQ(ask("10.99.0.101", now), ANSWER_WAITING);
 	}
-	CHECK(nquestions == 8);
+	CHECK_EQ(nquestions, 8);
 	now.ms += 1000;
-	CHECK(ask("10.99.0.100", now) == ANSWER_DONE);
+	CHECK_EQ(ask("10.99.0.100", now), ANSWER_DONE);
 }
 
 static void
@@ -77,8 +77,8 @@ what_nobody_asked_about_is_not_remembered(void)
 
 	address_conflict_init(count);
 	says_that_it_has(2, "10.99.0.100", now);
-	CHECK(ask("10.99.0.100", now) == ANSWER_DONE);
+	CHECK_EQ(ask("10.99.0.100", now), ANSWER_DONE);
 }
 
-CHECK_MAIN(a_question_about_another_address_forgets_no_answer,
+CHECK_CASES(a_question_about_another_address_forgets_no_answer,
     what_nobody_asked_about_is_not_remembered)

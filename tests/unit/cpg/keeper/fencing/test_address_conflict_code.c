@@ -15,10 +15,10 @@ comes_through(const struct address_conflict_message *message)
 	struct wire_packet packet;
 	size_t n = address_conflict_code_put(buf, sizeof(buf), message);
 
-	return n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD &&
+	return IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
 	       address_conflict_code_get(&packet, &read) &&
-	       read.is_question == message->is_question &&
-	       strcmp(read.address, message->address) == 0;
+	       IS_EQ(read.is_question, message->is_question) &&
+	       IS_STR(read.address, message->address);
 }
 
 static void
@@ -37,11 +37,11 @@ what_is_about_no_address_makes_no_sense(void)
 	struct wire_packet packet;
 	size_t n = address_conflict_code_put(buf, sizeof(buf), &message);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(!address_conflict_code_get(&packet, &read));
 	packet.kind++;
 	CHECK(!address_conflict_code_get(&packet, &read));
 }
 
-CHECK_MAIN(a_question_and_an_answer_come_through,
+CHECK_CASES(a_question_and_an_answer_come_through,
     what_is_about_no_address_makes_no_sense)

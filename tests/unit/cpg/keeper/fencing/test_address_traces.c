@@ -53,5 +53,5 @@ the_oldest_of_many_is_forgotten(void)
 	CHECK(address_traces_has("198.51.100.0", now));
 }
 
-CHECK_MAIN(an_address_that_nobody_had_has_left_no_trace,
+CHECK_CASES(an_address_that_nobody_had_has_left_no_trace,
     a_trace_lasts_for_some_seconds, the_oldest_of_many_is_forgotten)

@@ -16,11 +16,6 @@ static struct moment now = { 1000000 };
 static void
 begin(void)
 {
-	static bool made;
-
-	if (!made)
-		CHECK(mkdtemp(directory) != NULL);
-	made = true;
 	addresses_init(directory);
 	now = moment_after(now, 100000);
 }
@@ -43,14 +38,14 @@ what_is_held_has_a_mark_until_it_is_left(void)
 	CHECK(addresses_hold("192.0.2.1", now));
 	CHECK(addresses_hold("192.0.2.1", now));
 	CHECK(addresses_hold("2001:db8::1", now));
-	CHECK(addresses_hashes(marks) == 2);
-	CHECK(marks[0] == addresses_hash("192.0.2.1"));
-	CHECK(marks[1] == addresses_hash("2001:db8::1"));
-	CHECK(marks[0] != marks[1]);
+	CHECK_EQ(addresses_hashes(marks), 2);
+	CHECK_EQ(marks[0], addresses_hash("192.0.2.1"));
+	CHECK_EQ(marks[1], addresses_hash("2001:db8::1"));
+	CHECK_NE(marks[0], marks[1]);
 	addresses_leave("192.0.2.1");
 	addresses_leave("192.0.2.1");
 	addresses_leave("");
-	CHECK(count() == 1);
+	CHECK_EQ(count(), 1);
 	addresses_leave("2001:db8::1");
 	CHECK(!addresses_any());
 }
@@ -82,7 +77,7 @@ a_successor_finds_what_was_held(void)
 	CHECK(addresses_hold("192.0.2.2", now));
 	addresses_leave("192.0.2.1");
 	addresses_init(directory);
-	CHECK(count() == 1);
+	CHECK_EQ(count(), 1);
 	addresses_leave("192.0.2.2");
 	addresses_init(directory);
 	CHECK(!addresses_any());
@@ -113,14 +108,14 @@ a_successor_knows_the_database_of_each(void)
 	CHECK(addresses_hold("192.0.2.2", now));
 	addresses_init(directory);
 	addresses_drop("a test", stays);
-	CHECK(strcmp(asked, "<shop><>") == 0);
-	CHECK(!addresses_are_dropped() && count() == 2);
+	CHECK_STR(asked, "<shop><>");
+	CHECK(!addresses_are_dropped() && IS_EQ(count(), 2));
 	addresses_leave("192.0.2.1");
 	addresses_leave("192.0.2.2");
 	snprintf(path, sizeof(path), "%s/address-databases", directory);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 	snprintf(path, sizeof(path), "%s/address-databases.new", directory);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(unlink(path), 0);
 }
 
 /* A start that was promised one has a while to add it. */
@@ -131,9 +126,9 @@ what_is_on_no_interface_any_more_is_forgotten_after_a_while(void)
 	CHECK(addresses_hold("192.0.2.1", now));
 	CHECK(addresses_hold("127.0.0.1", now));
 	addresses_review(moment_after(now, 19000));
-	CHECK(count() == 2);
+	CHECK_EQ(count(), 2);
 	addresses_review(moment_after(now, 25000));
-	CHECK(count() == 1);
+	CHECK_EQ(count(), 1);
 	addresses_leave("127.0.0.1");
 	CHECK(!addresses_any());
 }
@@ -143,16 +138,16 @@ without_a_directory_nothing_is_kept(void)
 {
 	char path[64];
 
+	what_is_held_has_a_mark_until_it_is_left();
 	addresses_init(NULL);
 	CHECK(addresses_hold("192.0.2.1", now));
 	CHECK(addresses_any());
 	addresses_init(directory);
 	CHECK(!addresses_any());
 	snprintf(path, sizeof(path), "%s/addresses", directory);
-	CHECK(unlink(path) == 0);
+	CHECK_EQ(access(path, F_OK), 0);
 	snprintf(path, sizeof(path), "%s/addresses.new", directory);
-	CHECK(unlink(path) == 0);
-	CHECK(rmdir(directory) == 0);
+	CHECK_EQ(access(path, F_OK), 0);
 }
 
 /* Else whoever types a host's own address as a client's takes it away. */
@@ -164,9 +159,27 @@ what_the_host_had_before_the_keeper_is_no_stray(void)
 	CHECK(!addresses_strays("203.0.113.7"));
 }
 
-CHECK_MAIN(what_is_held_has_a_mark_until_it_is_left,
-    none_and_one_too_many_are_refused, a_successor_finds_what_was_held,
-    a_successor_knows_the_database_of_each,
+static void
+make_directory(void)
+{
+	CHECK(mkdtemp(directory) != NULL);
+}
+
+static void
+remove_directory(void)
+{
+	char path[64];
+
+	snprintf(path, sizeof(path), "%s/addresses", directory);
+	(void)unlink(path);
+	snprintf(path, sizeof(path), "%s/addresses.new", directory);
+	(void)unlink(path);
+	CHECK_EQ(rmdir(directory), 0);
+}
+
+CHECK_CASES_WITH(make_directory, remove_directory,
+    what_is_held_has_a_mark_until_it_is_left, none_and_one_too_many_are_refused,
+    a_successor_finds_what_was_held, a_successor_knows_the_database_of_each,
     what_is_on_no_interface_any_more_is_forgotten_after_a_while,
     without_a_directory_nothing_is_kept,
     what_the_host_had_before_the_keeper_is_no_stray)

@@ -33,15 +33,15 @@ static void
 pacemakers_maintenance_pauses_promotions_and_its_end_allows_them(void)
 {
 	facts = quiet;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.seen = MAINTENANCE_ON;
-	CHECK(decide() == MAINTENANCE_ORDERS);
+	CHECK_EQ(decide(), MAINTENANCE_ORDERS);
 	facts.is_ordered = true;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.seen = MAINTENANCE_UNKNOWN;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.seen = MAINTENANCE_OFF;
-	CHECK(decide() == MAINTENANCE_WITHDRAWS);
+	CHECK_EQ(decide(), MAINTENANCE_WITHDRAWS);
 }
 
 static void
@@ -50,8 +50,8 @@ without_a_recorded_primary_there_is_nothing_to_pause(void)
 	facts = quiet;
 	facts.seen = MAINTENANCE_ON;
 	facts.primary = MAINTENANCE_PRIMARY_NONE;
-	CHECK(decide() == MAINTENANCE_NOTHING);
-	CHECK(strcmp(why(), "") == 0);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
+	CHECK_STR(why(), "");
 }
 
 static void
@@ -60,9 +60,9 @@ the_first_member_acts_and_the_others_after_a_while(void)
 	facts = quiet;
 	facts.seen = MAINTENANCE_ON;
 	facts.nbefore = 1;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.differs_ms = MAINTENANCE_TURN_MS;
-	CHECK(decide() == MAINTENANCE_ORDERS);
+	CHECK_EQ(decide(), MAINTENANCE_ORDERS);
 }
 
 static void
@@ -70,20 +70,20 @@ promotions_are_allowed_when_the_primary_has_a_lease_or_is_gone(void)
 {
 	facts = quiet;
 	facts.next = PAUSE_ENDS;
-	CHECK(decide() == MAINTENANCE_ADVANCES);
+	CHECK_EQ(decide(), MAINTENANCE_ADVANCES);
 	facts.primary = MAINTENANCE_PRIMARY_UNSURE;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.primary = MAINTENANCE_PRIMARY_AWAY;
-	CHECK(decide() == MAINTENANCE_NOTHING);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.away_ms = MAINTENANCE_GONE_MS;
-	CHECK(decide() == MAINTENANCE_ADVANCES);
+	CHECK_EQ(decide(), MAINTENANCE_ADVANCES);
 	facts.primary = MAINTENANCE_PRIMARY_BESIDE;
-	CHECK(decide() == MAINTENANCE_NOTHING);
-	CHECK(strcmp(why(), "promotions stay paused, because n1 serves without "
-			    "the cluster: type pcs cluster start n1") == 0);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
+	CHECK_STR(why(), "promotions stay paused, because n1 serves without "
+			 "the cluster: type pcs cluster start n1");
 	/* The other steps wait for nobody. */
 	facts.next = PAUSE_FREES;
-	CHECK(decide() == MAINTENANCE_ADVANCES);
+	CHECK_EQ(decide(), MAINTENANCE_ADVANCES);
 }
 
 static void
@@ -92,23 +92,21 @@ a_stop_is_warned_of_until_the_keepers_have_agreed(void)
 	facts = quiet;
 	facts.seen = MAINTENANCE_ON;
 	facts.is_active = false;
-	CHECK(decide() == MAINTENANCE_NOTHING);
-	CHECK(strcmp(why(), "") == 0);
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
+	CHECK_STR(why(), "");
 	facts.differs_ms = 5000;
-	CHECK(
-	    strcmp(why(),
-		"Pacemaker is in maintenance, but the keepers have not agreed "
-		"on a pause: if the cluster is stopped on n1, its database is stopped") ==
-	    0);
+	CHECK_STR(why(),
+	    "Pacemaker is in maintenance, but the keepers have not agreed "
+	    "on a pause: if the cluster is stopped on n1, its database is stopped");
 	facts.is_ordered = true;
 	facts.next = PAUSE_FREES;
-	CHECK(strcmp(why(), "") == 0);
+	CHECK_STR(why(), "");
 	facts.next = PAUSE_STAYS;
-	CHECK(strcmp(why(), "Pacemaker is in maintenance: the database runs on "
-			    "if the cluster is stopped") == 0);
+	CHECK_STR(why(), "Pacemaker is in maintenance: the database runs on "
+			 "if the cluster is stopped");
 }
 
-CHECK_MAIN(pacemakers_maintenance_pauses_promotions_and_its_end_allows_them,
+CHECK_CASES(pacemakers_maintenance_pauses_promotions_and_its_end_allows_them,
     without_a_recorded_primary_there_is_nothing_to_pause,
     the_first_member_acts_and_the_others_after_a_while,
     promotions_are_allowed_when_the_primary_has_a_lease_or_is_gone,

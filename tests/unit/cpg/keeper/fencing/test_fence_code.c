@@ -21,7 +21,7 @@ passes(const struct fence_message *message, struct fence_message *ret_message)
 	struct wire_packet packet;
 	size_t n = fence_code_put(buf, sizeof(buf), message);
 
-	return n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD &&
+	return IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
 	       fence_code_get(&packet, ret_message);
 }
 
@@ -31,15 +31,15 @@ an_order_and_every_word_come_out_as_they_went_in(void)
 	struct fence_message out;
 
 	CHECK(passes(&an_order, &out));
-	CHECK(out.is_order && out.target == an_order.target &&
-	      out.is_insistent && out.action == FENCE_OFF &&
-	      out.word == FENCE_SAYS_NOTHING);
+	CHECK(out.is_order && IS_EQ(out.target, an_order.target) &&
+	      out.is_insistent && IS_EQ(out.action, FENCE_OFF) &&
+	      IS_EQ(out.word, FENCE_SAYS_NOTHING));
 	for (int word = FENCE_SAYS_NOTHING; word <= FENCE_SAYS_HARMLESS;
 	     word++) {
 		struct fence_message in = { .word = (enum fence_word)word };
 
 		CHECK(passes(&in, &out));
-		CHECK(!out.is_order && out.word == in.word);
+		CHECK(!out.is_order && IS_EQ(out.word, in.word));
 	}
 }
 
@@ -51,13 +51,13 @@ what_is_cut_or_of_another_kind_is_none(void)
 	struct fence_message out = { .target = 9 };
 	size_t n = fence_code_put(buf, sizeof(buf), &an_order);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	packet.in.size--;
 	CHECK(!fence_code_get(&packet, &out));
 	packet.in.size++;
 	packet.kind = LEASE_CODE_KIND;
 	CHECK(!fence_code_get(&packet, &out));
-	CHECK(out.target == 9);
+	CHECK_EQ(out.target, 9);
 }
 
 /* A word or a fate that a later version may have. */
@@ -80,10 +80,10 @@ what_nobody_knows_is_no_order(void)
 			wire_put(&packet_out, action, 1);
 			wire_put(&packet_out, word, 1);
 			n = wire_end(&packet_out);
-			CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
-			CHECK(fence_code_get(&packet, &out) ==
-			      (action <= FENCE_ISOLATE &&
-				  word <= FENCE_SAYS_HARMLESS));
+			CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+			CHECK_EQ(fence_code_get(&packet, &out),
+			    action <= FENCE_ISOLATE &&
+				word <= FENCE_SAYS_HARMLESS);
 		}
 }
 
@@ -92,9 +92,9 @@ without_room_nothing_is_put(void)
 {
 	unsigned char buf[WIRE_HEADER + 4];
 
-	CHECK(fence_code_put(buf, sizeof(buf), &an_order) == 0);
+	CHECK_EQ(fence_code_put(buf, sizeof(buf), &an_order), 0);
 }
 
-CHECK_MAIN(an_order_and_every_word_come_out_as_they_went_in,
+CHECK_CASES(an_order_and_every_word_come_out_as_they_went_in,
     what_is_cut_or_of_another_kind_is_none, what_nobody_knows_is_no_order,
     without_room_nothing_is_put)

@@ -25,12 +25,14 @@ a_beat_comes_out_as_it_went_in(void)
 	struct lease_beat beat;
 	size_t n = lease_code_put(buf, sizeof(buf), &full);
 
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(lease_code_get(&packet, &beat));
-	CHECK(beat.life == full.life && beat.number == 77 && beat.is_urgent);
-	CHECK(beat.lease_ms == 5000 && beat.blind_ms == 1200);
-	CHECK(beat.nechoes == 2 && beat.echoes[0].number == 6 &&
-	      beat.echoes[1].node == 3 && beat.echoes[1].left_ms == 4000);
+	CHECK(IS_EQ(beat.life, full.life) && IS_EQ(beat.number, 77) &&
+	      beat.is_urgent);
+	CHECK(IS_EQ(beat.lease_ms, 5000) && IS_EQ(beat.blind_ms, 1200));
+	CHECK(IS_EQ(beat.nechoes, 2) && IS_EQ(beat.echoes[0].number, 6) &&
+	      IS_EQ(beat.echoes[1].node, 3) &&
+	      IS_EQ(beat.echoes[1].left_ms, 4000));
 }
 
 static void
@@ -41,7 +43,7 @@ the_largest_fits(void)
 
 	beat.nechoes = LEASE_ECHOES_MAX;
 	beat.nhashes = LEASE_HASHES_MAX;
-	CHECK(lease_code_put(buf, sizeof(buf), &beat) > 0);
+	CHECK_GT(lease_code_put(buf, sizeof(buf), &beat), 0);
 }
 
 static void
@@ -52,7 +54,7 @@ what_is_cut_or_of_another_kind_is_none(void)
 	struct lease_beat beat;
 	size_t n = lease_code_put(buf, sizeof(buf), &full);
 
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	packet.in.size--;
 	CHECK(!lease_code_get(&packet, &beat));
 	packet.in.size++;
@@ -60,5 +62,5 @@ what_is_cut_or_of_another_kind_is_none(void)
 	CHECK(!lease_code_get(&packet, &beat));
 }
 
-CHECK_MAIN(a_beat_comes_out_as_it_went_in, the_largest_fits,
+CHECK_CASES(a_beat_comes_out_as_it_went_in, the_largest_fits,
     what_is_cut_or_of_another_kind_is_none)

@@ -84,13 +84,13 @@ continuous_changes_count_for_twenty_seconds(void)
 
 	for (int64_t ms = 1000; ms < 30000; ms += 1000) {
 		agent_reload_on_change(&changes, (struct moment){ ms });
-		CHECK(may_follow(&changes, ms) == (ms < 21000));
+		CHECK_EQ(may_follow(&changes, ms), ms < 21000);
 	}
 	agent_reload_on_change(&changes, (struct moment){ 31000 });
 	CHECK(may_follow(&changes, 31000));
 }
 
-CHECK_MAIN(a_reload_may_follow_for_two_seconds_after_a_change,
+CHECK_CASES(a_reload_may_follow_for_two_seconds_after_a_change,
     continuous_changes_count_for_twenty_seconds,
     without_a_reload_there_is_nothing_to_learn,
     from_a_reload_to_the_monitor_after_it_and_a_moment_longer,

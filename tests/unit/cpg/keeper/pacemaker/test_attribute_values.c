@@ -47,13 +47,13 @@ a_standby_shows_its_score_state_term_and_lag(void)
 {
 	struct attribute_source source = standby();
 
-	CHECK(strcmp(shown(&source, ATTR_SCORE), "200") == 0);
-	CHECK(strcmp(shown(&source, ATTR_STATE), "Standby Normal") == 0);
-	CHECK(strcmp(shown(&source, ATTR_TERM), "7") == 0);
-	CHECK(strcmp(shown(&source, ATTR_LSN), "0/5000100") == 0);
-	CHECK(strcmp(shown(&source, ATTR_LAG), "128") == 0);
-	CHECK(strcmp(shown(&source, ATTR_PROMOTION), "") == 0);
-	CHECK(strcmp(shown(&source, ATTR_RECORD), "") == 0);
+	CHECK_STR(shown(&source, ATTR_SCORE), "200");
+	CHECK_STR(shown(&source, ATTR_STATE), "Standby Normal");
+	CHECK_STR(shown(&source, ATTR_TERM), "7");
+	CHECK_STR(shown(&source, ATTR_LSN), "0/5000100");
+	CHECK_STR(shown(&source, ATTR_LAG), "128");
+	CHECK_STR(shown(&source, ATTR_PROMOTION), "");
+	CHECK_STR(shown(&source, ATTR_RECORD), "");
 }
 
 static void
@@ -63,9 +63,9 @@ what_stands_against_a_promotion_is_shown_in_a_sentence(void)
 
 	score.score = SCORE_NONE;
 	why_set(&score.why, "n2 may not be promoted: n3 has newer data");
-	CHECK(strcmp(shown(&source, ATTR_SCORE), "-INFINITY") == 0);
-	CHECK(strcmp(shown(&source, ATTR_PROMOTION),
-		  "n2 may not be promoted: n3 has newer data") == 0);
+	CHECK_STR(shown(&source, ATTR_SCORE), "-INFINITY");
+	CHECK_STR(shown(&source, ATTR_PROMOTION),
+	    "n2 may not be promoted: n3 has newer data");
 }
 
 static void
@@ -74,12 +74,12 @@ a_primary_has_a_lasting_score_under_the_name_of_the_other(void)
 	struct attribute_source source = standby();
 	char one[ATTRIBUTE_MAX], other[ATTRIBUTE_MAX];
 
-	CHECK(strcmp(shown(&source, ATTR_KEPT), "") == 0);
+	CHECK_STR(shown(&source, ATTR_KEPT), "");
 	source.is_kept = true;
-	CHECK(strcmp(shown(&source, ATTR_KEPT), "800") == 0);
+	CHECK_STR(shown(&source, ATTR_KEPT), "800");
 	attribute_values_name("db", ATTR_SCORE, one);
 	attribute_values_name("db", ATTR_KEPT, other);
-	CHECK(strcmp(one, other) == 0);
+	CHECK_STR(one, other);
 }
 
 static void
@@ -94,10 +94,9 @@ a_primary_shows_its_standbys(void)
 	strcpy(own.senders[0].sync_state, "Quorum");
 	strcpy(own.senders[1].name, "n3");
 	strcpy(own.senders[1].sync_state, "Async");
-	CHECK(strcmp(shown(&source, ATTR_SYNC), "n2=Quorum n3=Async") == 0);
-	CHECK(strcmp(shown(&source, ATTR_LAG), "") == 0);
-	CHECK(strcmp(shown(&source, ATTR_RECORD), "term 7 of n1, ANY 1 (n2)") ==
-	      0);
+	CHECK_STR(shown(&source, ATTR_SYNC), "n2=Quorum n3=Async");
+	CHECK_STR(shown(&source, ATTR_LAG), "");
+	CHECK_STR(shown(&source, ATTR_RECORD), "term 7 of n1, ANY 1 (n2)");
 }
 
 static void
@@ -106,15 +105,15 @@ a_standby_that_is_waited_for_says_so(void)
 	struct attribute_source source = standby();
 
 	strcpy(own.application_name, "n2");
-	CHECK(strcmp(shown(&source, ATTR_SYNC), "") == 0);
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
 	primary.nsenders = 1;
 	strcpy(primary.senders[0].name, "n2");
 	strcpy(primary.senders[0].sync_state, "Async");
-	CHECK(strcmp(shown(&source, ATTR_SYNC), "") == 0);
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
 	strcpy(primary.senders[0].sync_state, "Quorum");
-	CHECK(strcmp(shown(&source, ATTR_SYNC), "yes") == 0);
+	CHECK_STR(shown(&source, ATTR_SYNC), "yes");
 	source.primary = NULL;
-	CHECK(strcmp(shown(&source, ATTR_SYNC), "") == 0);
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
 }
 
 static void
@@ -124,8 +123,8 @@ a_broken_stream_is_one_state_however_often_it_is_tried(void)
 
 	own.db_state = DB_STATE_NEED_REPAIR;
 	own.detail = DETAIL_CONNECTING;
-	CHECK(strcmp(shown(&source, ATTR_STATE),
-		  "Standby Need repair (Disconnected)") == 0);
+	CHECK_STR(
+	    shown(&source, ATTR_STATE), "Standby Need repair (Disconnected)");
 }
 
 static void
@@ -135,10 +134,10 @@ a_build_shows_how_far_it_is(void)
 
 	own.running = own.answered = false;
 	own.building = true;
-	CHECK(strcmp(shown(&source, ATTR_STATE), "building") == 0);
+	CHECK_STR(shown(&source, ATTR_STATE), "building");
 	own.percent = 45;
-	CHECK(strcmp(shown(&source, ATTR_STATE), "building 45%") == 0);
-	CHECK(strcmp(shown(&source, ATTR_LSN), "") == 0);
+	CHECK_STR(shown(&source, ATTR_STATE), "building 45%");
+	CHECK_STR(shown(&source, ATTR_LSN), "");
 }
 
 static void
@@ -148,11 +147,11 @@ what_is_stopped_or_not_kept_here_shows_nothing(void)
 
 	own.running = own.answered = false;
 	score.score = SCORE_NONE;
-	CHECK(strcmp(shown(&source, ATTR_STATE), "") == 0);
+	CHECK_STR(shown(&source, ATTR_STATE), "");
 	source = standby();
 	source.is_registered = false;
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
-		CHECK(strcmp(shown(&source, (enum attribute_kind)i), "") == 0);
+		CHECK_STR(shown(&source, (enum attribute_kind)i), "");
 }
 
 static void
@@ -166,10 +165,10 @@ more_standbys_than_an_attribute_holds_are_cut(void)
 		memset(own.senders[i].name, 'n', REPORT_NAME_MAX - 1);
 		strcpy(own.senders[i].sync_state, "Quorum");
 	}
-	CHECK(strlen(shown(&source, ATTR_SYNC)) == ATTRIBUTE_MAX - 1);
+	CHECK_EQ(strlen(shown(&source, ATTR_SYNC)), ATTRIBUTE_MAX - 1);
 }
 
-CHECK_MAIN(a_standby_shows_its_score_state_term_and_lag,
+CHECK_CASES(a_standby_shows_its_score_state_term_and_lag,
     what_stands_against_a_promotion_is_shown_in_a_sentence,
     a_primary_has_a_lasting_score_under_the_name_of_the_other,
     a_primary_shows_its_standbys, a_standby_that_is_waited_for_says_so,

@@ -149,7 +149,7 @@ a_changed_configuration_delays_only_what_can_wait(void)
 	CHECK(decide_attribute_update(&facts));
 }
 
-CHECK_MAIN(a_changed_configuration_delays_only_what_can_wait,
+CHECK_CASES(a_changed_configuration_delays_only_what_can_wait,
     a_score_is_told_at_once_where_it_is_chosen_by,
     a_new_primary_that_is_outbid_is_told_at_once,
     while_another_is_promoted_no_score_is_told,

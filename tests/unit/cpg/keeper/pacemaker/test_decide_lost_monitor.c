@@ -56,9 +56,9 @@ a_standby_s_lost_monitor_is_started_again_and_a_primary_s_is_reported(void)
 
 		if (verdict != rows[i].verdict)
 			printf("%s\n", rows[i].what);
-		CHECK(verdict == rows[i].verdict);
+		CHECK_EQ(verdict, rows[i].verdict);
 	}
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     a_standby_s_lost_monitor_is_started_again_and_a_primary_s_is_reported)

@@ -65,5 +65,5 @@ it_is_searched_for_at_once_after_a_probe_and_from_time_to_time(void)
 	CHECK(decide_probe_record_look(3600000, 10000));
 }
 
-CHECK_MAIN(only_the_record_of_a_probe_that_found_a_running_database_is_removed,
+CHECK_CASES(only_the_record_of_a_probe_that_found_a_running_database_is_removed,
     it_is_searched_for_at_once_after_a_probe_and_from_time_to_time)

@@ -107,11 +107,11 @@ of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary(void)
 	struct score_facts facts = healthy();
 
 	facts.distance = 12;
-	CHECK(told(&facts) == SCORE_READY - 12);
+	CHECK_EQ(told(&facts), SCORE_READY - 12);
 	facts = orphaned();
 	facts.distance = 12;
-	CHECK(told(&facts) == SCORE_READY - 12);
-	CHECK(told(&facts) > SCORE_NEXT);
+	CHECK_EQ(told(&facts), SCORE_READY - 12);
+	CHECK_GT(told(&facts), SCORE_NEXT);
 }
 
 static void
@@ -122,9 +122,9 @@ who_is_nearer_comes_first_even_if_a_farther_one_is_ahead(void)
 	/* Async, with more than the one of the rule has: none of it counts. */
 	record.rules[0].groups[0].nmembers = 1;
 	facts.world.candidates[1].position.lsn.bytes = 200;
-	CHECK(told(&facts) == SCORE_NEXT);
+	CHECK_EQ(told(&facts), SCORE_NEXT);
 	facts.others_distance[1] = 12;
-	CHECK(told(&facts) == SCORE_READY);
+	CHECK_EQ(told(&facts), SCORE_READY);
 }
 
 static void
@@ -459,10 +459,10 @@ a_score_is_what_a_promotion_would_be_answered(void)
 		facts.is_failover_overdue = rand() % 2 == 0;
 		verdict = decide_score(&facts, name);
 		if (verdict.score != SCORE_NONE)
-			CHECK(decide_promotion(&facts.world).objection ==
-			      PROMOTION_SAFE);
+			CHECK_EQ(decide_promotion(&facts.world).objection,
+			    PROMOTION_SAFE);
 		else
-			CHECK(verdict.why.text[0] != '\0');
+			CHECK_NE(verdict.why.text[0], '\0');
 	}
 }
 
@@ -479,18 +479,19 @@ a_primary_alone_has_the_lasting_score(void)
 {
 	struct score_facts facts = healthy();
 
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 	facts.is_primary = true;
-	CHECK(kept(&facts) == SCORE_KEPT_HERE);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_HERE);
 	facts.stands_down = true;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 	facts.stands_down = false;
 	facts.is_superseded = true;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 	facts.is_superseded = false;
 	facts.is_sick = true;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
-	CHECK(SCORE_KEPT > SCORE_READY && SCORE_KEPT < SCORE_PRIMARY);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK(
+	    IS_GT(SCORE_KEPT, SCORE_READY) && IS_LT(SCORE_KEPT, SCORE_PRIMARY));
 }
 
 static void
@@ -500,9 +501,9 @@ a_primary_of_long_ago_loses_it_before_anybody_has_a_view(void)
 
 	facts.world.record = NULL;
 	CHECK(stays(&facts));
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 	facts.runs = false;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 }
 
 static void
@@ -511,24 +512,24 @@ the_lasting_score_is_left_alone_where_nothing_can_be_said(void)
 	struct score_facts facts = healthy();
 
 	facts.has_grant = true;
-	CHECK(kept(&facts) == SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
 	facts = healthy();
 	facts.is_looked_for = false;
-	CHECK(kept(&facts) == SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
 	facts = healthy();
 	facts.answers = false;
 	facts.was_primary = true;
-	CHECK(kept(&facts) == SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
 	facts.was_primary = false;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 	facts.has_answered = false;
-	CHECK(kept(&facts) == SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
 	facts = healthy();
 	facts.runs = false;
 	facts.is_reviving = true;
-	CHECK(kept(&facts) == SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
 	facts.is_reviving = false;
-	CHECK(kept(&facts) == SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
 }
 
 static void
@@ -543,7 +544,8 @@ who_is_kept_for_the_last_has_the_least_score_of_the_sound(void)
 	CHECK(is(&facts, SCORE_LAST, ""));
 	facts.is_wanted = true;
 	CHECK(is(&facts, SCORE_WANTED, ""));
-	CHECK(SCORE_SICK < SCORE_LAST && SCORE_LAST < SCORE_LAGGING);
+	CHECK(
+	    IS_LT(SCORE_SICK, SCORE_LAST) && IS_LT(SCORE_LAST, SCORE_LAGGING));
 }
 
 static void
@@ -606,7 +608,7 @@ a_defective_primary_yields_only_to_a_fitter_node(void)
 	CHECK(is(&facts, SCORE_PRIMARY, ""));
 }
 
-CHECK_MAIN(a_defective_primary_yields_only_to_a_fitter_node,
+CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
     a_defect_counts_only_beside_a_fitter_candidate,
     a_standby_that_follows_is_ready,
     of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary,

@@ -48,6 +48,6 @@ after_two_minutes_the_failure_stays_visible(void)
 	CHECK(retries(1000, 4000, 119999) && !retries(1000, 4000, 120000));
 }
 
-CHECK_MAIN(a_failover_and_a_reload_are_not_disturbed,
+CHECK_CASES(a_failover_and_a_reload_are_not_disturbed,
     a_start_is_repeated_after_a_pause_while_clients_wait,
     a_slow_start_is_not_repeated, after_two_minutes_the_failure_stays_visible)

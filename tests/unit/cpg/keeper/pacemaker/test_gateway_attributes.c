@@ -39,11 +39,12 @@ both_attributes_are_set_once_they_are_settled(void)
 	vote = (struct qdevice_vote){ .nanswering = 1,
 		.relay = QDEVICE_RELAY_WORKS };
 	CHECK(!next(100));
-	CHECK(next(101) && message.nattributes == 2 && !message.is_failure);
-	CHECK(strcmp(message.attributes[0].name, "gaussha-gateway") == 0);
-	CHECK(strcmp(message.attributes[0].value, "1") == 0);
-	CHECK(strcmp(message.attributes[1].name, "gaussha-relay") == 0);
-	CHECK(strcmp(message.attributes[1].value, "works") == 0);
+	CHECK(
+	    next(101) && IS_EQ(message.nattributes, 2) && !message.is_failure);
+	CHECK_STR(message.attributes[0].name, "gaussha-gateway");
+	CHECK_STR(message.attributes[0].value, "1");
+	CHECK_STR(message.attributes[1].name, "gaussha-relay");
+	CHECK_STR(message.attributes[1].value, "works");
 	answer(&done, 101);
 	CHECK(!next(102));
 }
@@ -51,11 +52,12 @@ both_attributes_are_set_once_they_are_settled(void)
 static void
 a_change_is_told_and_a_failure_repeated(void)
 {
+	both_attributes_are_set_once_they_are_settled();
 	vote.nanswering = 0;
 	vote.relay = QDEVICE_RELAY_NONE;
 	CHECK(!next(103) && next(104));
-	CHECK(strcmp(message.attributes[0].value, "0") == 0);
-	CHECK(strcmp(message.attributes[1].value, "does not relay") == 0);
+	CHECK_STR(message.attributes[0].value, "0");
+	CHECK_STR(message.attributes[1].value, "does not relay");
 	answer(&refused, 104);
 	CHECK(!next(105) && next(109));
 	answer(&done, 109);
@@ -65,11 +67,12 @@ a_change_is_told_and_a_failure_repeated(void)
 static void
 a_pacemaker_that_was_restarted_gets_them_again(void)
 {
+	a_change_is_told_and_a_failure_repeated();
 	CHECK(!next(138) && next(139));
 	answer(&done, 139);
 }
 
-CHECK_MAIN(an_older_device_sets_its_attributes_itself,
+CHECK_CASES(an_older_device_sets_its_attributes_itself,
     both_attributes_are_set_once_they_are_settled,
     a_change_is_told_and_a_failure_repeated,
     a_pacemaker_that_was_restarted_gets_them_again)

@@ -12,14 +12,14 @@ a_controller_s_list_is_read_with_nodes_that_have_no_state(void)
 {
 	known_nodes_parse(
 	    "1 n1 member\n3 n3 lost\n0 n4 \n2 n2 member\n", &known);
-	CHECK(known.n == 4);
+	CHECK_EQ(known.n, 4);
 	CHECK(known_nodes_at(&known, 3)->is_lost);
-	CHECK(strcmp(known_nodes_at(&known, 3)->name, "n3") == 0);
+	CHECK_STR(known_nodes_at(&known, 3)->name, "n3");
 	CHECK(!known_nodes_find(&known, "n4")->is_lost);
 	CHECK(!known_nodes_find(&known, "n2")->is_lost);
 	CHECK(known_nodes_find(&known, "n") == NULL);
 	known_nodes_parse("", &known);
-	CHECK(known.n == 0);
+	CHECK_EQ(known.n, 0);
 }
 
 static bool
@@ -50,6 +50,6 @@ the_controller_is_asked_until_it_knows_no_removed_node(void)
 	CHECK(!decide_removed_node_look(true, 5000, 30000));
 }
 
-CHECK_MAIN(a_controller_s_list_is_read_with_nodes_that_have_no_state,
+CHECK_CASES(a_controller_s_list_is_read_with_nodes_that_have_no_state,
     only_a_node_that_was_removed_or_replaced_is_forgotten,
     the_controller_is_asked_until_it_knows_no_removed_node)

@@ -9,35 +9,37 @@
 static void
 only_a_primary_stops_writes_and_only_on_request(void)
 {
-	CHECK(
-	    DECIDE(.is_primary = true, .is_wanted = true) == DRAIN_WRITES_STOP);
-	CHECK(DECIDE(.is_wanted = true) == DRAIN_NOTHING);
-	CHECK(
-	    DECIDE(.is_primary = true, .is_switching = true) == DRAIN_NOTHING);
+	CHECK_EQ(
+	    DECIDE(.is_primary = true, .is_wanted = true), DRAIN_WRITES_STOP);
+	CHECK_EQ(DECIDE(.is_wanted = true), DRAIN_NOTHING);
+	CHECK_EQ(
+	    DECIDE(.is_primary = true, .is_switching = true), DRAIN_NOTHING);
 }
 
 static void
 it_lasts_through_its_switchover_but_not_into_another_term(void)
 {
-	CHECK(DECIDE(.is_primary = true, .drained_term = 5,
-		  .is_switching = true) == DRAIN_WRITES_STOP);
-	CHECK(DECIDE(.is_primary = true, .drained_term = 5) ==
-	      DRAIN_WRITES_RESUME);
-	CHECK(DECIDE(.is_primary = true, .drained_term = 4,
-		  .is_switching = true) == DRAIN_WRITES_RESUME);
-	CHECK(DECIDE(.drained_term = 5, .is_switching = true) ==
-	      DRAIN_WRITES_RESUME);
+	CHECK_EQ(
+	    DECIDE(.is_primary = true, .drained_term = 5, .is_switching = true),
+	    DRAIN_WRITES_STOP);
+	CHECK_EQ(
+	    DECIDE(.is_primary = true, .drained_term = 5), DRAIN_WRITES_RESUME);
+	CHECK_EQ(
+	    DECIDE(.is_primary = true, .drained_term = 4, .is_switching = true),
+	    DRAIN_WRITES_RESUME);
+	CHECK_EQ(DECIDE(.drained_term = 5, .is_switching = true),
+	    DRAIN_WRITES_RESUME);
 }
 
 static void
 a_mark_without_a_reason_is_removed_on_every_node(void)
 {
-	CHECK(DECIDE(.is_primary = true, .may_be_marked = true) ==
-	      DRAIN_WRITES_RESUME);
-	CHECK(DECIDE(.is_wanted = true, .may_be_marked = true) ==
-	      DRAIN_WRITES_RESUME);
+	CHECK_EQ(DECIDE(.is_primary = true, .may_be_marked = true),
+	    DRAIN_WRITES_RESUME);
+	CHECK_EQ(DECIDE(.is_wanted = true, .may_be_marked = true),
+	    DRAIN_WRITES_RESUME);
 }
 
-CHECK_MAIN(only_a_primary_stops_writes_and_only_on_request,
+CHECK_CASES(only_a_primary_stops_writes_and_only_on_request,
     it_lasts_through_its_switchover_but_not_into_another_term,
     a_mark_without_a_reason_is_removed_on_every_node)

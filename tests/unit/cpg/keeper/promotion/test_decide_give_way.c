@@ -10,7 +10,7 @@ static struct moment now = { 1 };
 static uint32_t
 after(struct give_way_facts facts, int64_t ms)
 {
-	CHECK(decide_give_way(&state, &facts, now) == 0);
+	CHECK_EQ(decide_give_way(&state, &facts, now), 0);
 	now = moment_after(now, ms);
 	return decide_give_way(&state, &facts, now);
 }
@@ -19,32 +19,38 @@ static void
 each_node_is_a_reason_once(void)
 {
 	state = (struct give_way){ 0 };
-	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } },
-		  GIVE_WAY_MS - 1) == 0);
-	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } }, 1) == 3);
-	CHECK(after((struct give_way_facts){ 2, false, 1, { 3 } },
-		  GIVE_WAY_MS) == 0);
-	CHECK(after((struct give_way_facts){ 2, false, 2, { 2, 3 } },
-		  GIVE_WAY_MS) == 2);
+	CHECK_EQ(after((struct give_way_facts){ 1, false, 1, { 3 } },
+		     GIVE_WAY_MS - 1),
+	    0);
+	CHECK_EQ(after((struct give_way_facts){ 1, false, 1, { 3 } }, 1), 3);
+	CHECK_EQ(
+	    after((struct give_way_facts){ 2, false, 1, { 3 } }, GIVE_WAY_MS),
+	    0);
+	CHECK_EQ(after((struct give_way_facts){ 2, false, 2, { 2, 3 } },
+		     GIVE_WAY_MS),
+	    2);
 }
 
 static void
 a_rebuild_is_not_interrupted(void)
 {
 	state = (struct give_way){ 0 };
-	CHECK(after((struct give_way_facts){ 1, true, 1, { 3 } },
-		  GIVE_WAY_MS) == 0);
+	CHECK_EQ(
+	    after((struct give_way_facts){ 1, true, 1, { 3 } }, GIVE_WAY_MS),
+	    0);
 }
 
 static void
 each_promotion_gets_the_whole_time(void)
 {
 	state = (struct give_way){ 0 };
-	CHECK(after((struct give_way_facts){ 1, false, 1, { 3 } },
-		  GIVE_WAY_MS - 1) == 0);
-	CHECK(after((struct give_way_facts){ 2, false, 1, { 3 } },
-		  GIVE_WAY_MS - 1) == 0);
+	CHECK_EQ(after((struct give_way_facts){ 1, false, 1, { 3 } },
+		     GIVE_WAY_MS - 1),
+	    0);
+	CHECK_EQ(after((struct give_way_facts){ 2, false, 1, { 3 } },
+		     GIVE_WAY_MS - 1),
+	    0);
 }
 
-CHECK_MAIN(each_node_is_a_reason_once, a_rebuild_is_not_interrupted,
+CHECK_CASES(each_node_is_a_reason_once, a_rebuild_is_not_interrupted,
     each_promotion_gets_the_whole_time)

@@ -88,27 +88,27 @@ static void
 weaker_evidence_takes_longer(void)
 {
 	begin(true);
-	CHECK(delay(NULL) == HANDOVER_PROBED_MS);
+	CHECK_EQ(delay(NULL), HANDOVER_PROBED_MS);
 	begin(false);
-	CHECK(delay(NULL) == HANDOVER_UNPROBED_MS);
+	CHECK_EQ(delay(NULL), HANDOVER_UNPROBED_MS);
 	begin(false);
-	CHECK(delay(flap) >= HANDOVER_UNPROBED_MS);
+	CHECK_GE(delay(flap), HANDOVER_UNPROBED_MS);
 	begin(false);
 	facts.standbys[0].streams = facts.standbys[0].replayed_all = true;
-	CHECK(delay(NULL) == HANDOVER_STARVED_MS);
+	CHECK_EQ(delay(NULL), HANDOVER_STARVED_MS);
 }
 
 static void
 slow_standbys_are_not_the_fault_of_the_primary(void)
 {
 	begin(true);
-	CHECK(delay(catch_up) == NEVER);
+	CHECK_EQ(delay(catch_up), NEVER);
 	begin(false);
 	facts.standbys[0].streams = true;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(false);
 	facts.standbys[0].wants_wal = false;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 }
 
 static void
@@ -116,20 +116,20 @@ the_successor_needs_enough_standbys(void)
 {
 	begin(true);
 	facts.standbys[1].is_healthy = false;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	facts.world.ncandidates = 1;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	facts.nneeded = 2;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	facts.standbys[0].reaches[1] = facts.standbys[1].reaches[0] = false;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	facts.standbys[0].reaches[1] = true;
-	CHECK(delay(NULL) == HANDOVER_PROBED_MS);
+	CHECK_EQ(delay(NULL), HANDOVER_PROBED_MS);
 	facts.world.candidates[0].position.lsn.bytes++;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 }
 
 static void
@@ -137,13 +137,13 @@ the_successor_needs_a_grant(void)
 {
 	begin(true);
 	record.paused = true;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	record.rules[0].ngroups = 0;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	add_rule(4, 1, 2);
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 }
 
 static void
@@ -151,13 +151,13 @@ the_role_does_not_circle(void)
 {
 	begin(false);
 	facts.primary.position.term++;
-	CHECK(delay(NULL) == NEVER);
+	CHECK_EQ(delay(NULL), NEVER);
 	begin(true);
 	facts.has_tried = true;
-	CHECK(delay(NULL) == HANDOVER_AGAIN_MS);
+	CHECK_EQ(delay(NULL), HANDOVER_AGAIN_MS);
 }
 
-CHECK_MAIN(weaker_evidence_takes_longer,
+CHECK_CASES(weaker_evidence_takes_longer,
     slow_standbys_are_not_the_fault_of_the_primary,
     the_successor_needs_enough_standbys, the_successor_needs_a_grant,
     the_role_does_not_circle)

@@ -300,10 +300,10 @@ whoever_is_named_would_be_granted(void)
 			       PROMOTION_SAFE;
 		}
 		facts.world.node = verdict.node;
-		CHECK(may == (verdict.outlook == OUTLOOK_TAKES_OVER));
+		CHECK_EQ(may, verdict.outlook == OUTLOOK_TAKES_OVER);
 		if (may)
-			CHECK(decide_promotion(&facts.world).objection ==
-			      PROMOTION_SAFE);
+			CHECK_EQ(decide_promotion(&facts.world).objection,
+			    PROMOTION_SAFE);
 	}
 }
 
@@ -393,7 +393,7 @@ a_missing_quorum_device_matters_if_its_vote_is_needed(void)
 	    "n2 would take over if the database of n1 died, but nobody if its node died: the quorum device (gaussha-quorumd) does not run on n2"));
 }
 
-CHECK_MAIN(a_missing_quorum_device_matters_if_its_vote_is_needed,
+CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     no_takeover_is_promised_by_a_node_that_could_not_serve,
     a_failed_refusal_counts_as_it_does_for_the_grant,
     the_answer_to_an_agent_overrules_the_simulation,

@@ -131,7 +131,7 @@ clients_are_not_moved_to_a_worse_node(void)
 	CHECK(decide_switchover(&facts, name, NULL));
 }
 
-CHECK_MAIN(clients_are_not_moved_to_a_worse_node,
+CHECK_CASES(clients_are_not_moved_to_a_worse_node,
     a_standby_that_follows_closely_may, each_obstacle_is_named,
     what_the_promotion_would_be_refused_for_is_said_before,
     force_asks_no_rule_but_a_view_and_a_sound_database)

@@ -102,8 +102,8 @@ is(enum loss_verdict limit, int64_t ms)
 {
 	struct promotion_verdict verdict = ask(ms);
 
-	return verdict.limit == limit &&
-	       verdict.objection == (limit == LOSS_ALLOWED
+	return IS_EQ(verdict.limit, limit) &&
+	       IS_EQ(verdict.objection, limit == LOSS_ALLOWED
 					    ? PROMOTION_SAFE
 					    : PROMOTION_OWNER_ONLY);
 }
@@ -137,7 +137,7 @@ a_standby_at_the_limit_takes_over_and_states_the_loss(void)
 	CHECK(says(3600000,
 	    "n2 may be promoted, with a loss that max_lag_bytes allows: 1000 bytes of WAL up to the primary's last report, and at most 10.0 s of commits after it"));
 	standby.lsn.bytes = 6000;
-	CHECK(ask(10000).loss.bytes == 0 && is(LOSS_ALLOWED, 10000));
+	CHECK(IS_EQ(ask(10000).loss.bytes, 0) && is(LOSS_ALLOWED, 10000));
 }
 
 static void
@@ -168,8 +168,8 @@ the_lease_must_have_ended(void)
 	CHECK(is(LOSS_NOT_ENDED, 2999 + WAIT_MS));
 	lease_over = at(12000);
 	CHECK(is(LOSS_NOT_ENDED, 11999));
-	CHECK(
-	    is(LOSS_ALLOWED, 12000) && ask(12000).loss.unreported_ms == 12000);
+	CHECK(is(LOSS_ALLOWED, 12000) &&
+	      IS_EQ(ask(12000).loss.unreported_ms, 12000));
 	loss_watch_on_view(&watch, &record, LOSS_VIEW_NONE, at(12000));
 	CHECK(is(LOSS_NOT_ENDED, 60000));
 }
@@ -184,8 +184,8 @@ without_a_lent_vote_the_known_lease_counts(void)
 	CHECK(is(LOSS_ALLOWED, 400 + WAIT_MS));
 	/* A new ring does not prevent the takeover, but a long absence does. */
 	exclude_primary(9000);
-	CHECK(
-	    is(LOSS_ALLOWED, 10000) && ask(10000).loss.unreported_ms == 10000);
+	CHECK(is(LOSS_ALLOWED, 10000) &&
+	      IS_EQ(ask(10000).loss.unreported_ms, 10000));
 	exclude_primary(30000);
 	CHECK(is(LOSS_TOO_OLD, 60000));
 }
@@ -282,7 +282,7 @@ other_rules_still_count(void)
 	CHECK(is(LOSS_ALLOWED, 10000));
 	other.groups[0].members[0].node = 3;
 	CHECK(record_add_rule(&record, &other));
-	CHECK(ask(10000).objection == PROMOTION_TOO_FEW);
+	CHECK_EQ(ask(10000).objection, PROMOTION_TOO_FEW);
 	record.rules[1] = (struct rule){ .owner = { 3, { 30 } } };
 	CHECK(is(LOSS_UNKNOWN, 10000));
 }
@@ -298,9 +298,9 @@ a_report_carries_the_limit_and_the_age(void)
 	begin();
 	primary.has_more = true;
 	n = message_code_put_report(buf, sizeof(buf), "db", &primary);
-	CHECK(wire_open(buf, n, &packet) == WIRE_GOOD &&
+	CHECK(IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
 	      message_code_get_report(&packet, 1, &got));
-	CHECK(got.max_lag_bytes == 1000 && got.lsn_age_ms == 400);
+	CHECK(IS_EQ(got.max_lag_bytes, 1000) && IS_EQ(got.lsn_age_ms, 400));
 }
 
 static void
@@ -310,20 +310,19 @@ the_history_keeps_the_loss(void)
 	char cause[HISTORY_CAUSE_MAX];
 
 	loss_cause_write(&loss, cause);
-	CHECK(
-	    strcmp(cause,
-		"max_lag_bytes: lost 4294967295 bytes of reported WAL, and at most 10.1 s of later commits") ==
-	    0);
+	CHECK_STR(cause,
+	    "max_lag_bytes: lost 4294967295 bytes of reported WAL, and at most 10.1 s of later commits");
 	loss = (struct loss){ 0 };
 	CHECK(loss_cause_read(cause, &loss));
-	CHECK(loss.bytes == UINT32_MAX && loss.unreported_ms == 10100);
+	CHECK(
+	    IS_EQ(loss.bytes, UINT32_MAX) && IS_EQ(loss.unreported_ms, 10100));
 	CHECK(!loss_cause_read("n1 was not in the cluster", &loss));
 	CHECK(!loss_cause_read(
 	    "max_lag_bytes: lost -1 bytes of reported WAL, and at most 1.0 s of later commits",
 	    &loss));
 }
 
-CHECK_MAIN(a_standby_at_the_limit_takes_over_and_states_the_loss,
+CHECK_CASES(a_standby_at_the_limit_takes_over_and_states_the_loss,
     one_byte_more_is_too_much, the_default_allows_no_loss,
     the_lease_must_have_ended, without_a_lent_vote_the_known_lease_counts,
     a_primary_that_continued_unseen_is_not_replaced,

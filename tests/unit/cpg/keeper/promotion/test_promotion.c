@@ -25,13 +25,13 @@ a_promotion_goes_its_way_in_order(void)
 {
 	enum promotion_step step = PROMOTION_IDLE;
 
-	CHECK(go(&step, PROMOTION_ASKED) == PROMOTION_REFUSE);
-	CHECK(go(&step, PROMOTION_MAY) == PROMOTION_RECORD);
-	CHECK(go(&step, PROMOTION_RECORDED) == PROMOTION_LEASE);
-	CHECK(go(&step, PROMOTION_LEASED) == PROMOTION_PROMOTE);
-	CHECK(go(&step, PROMOTION_IS_PRIMARY) == PROMOTION_VERIFY);
-	CHECK(go(&step, PROMOTION_NEWEST) == PROMOTION_HAND_ON);
-	CHECK(step == PROMOTION_IDLE);
+	CHECK_EQ(go(&step, PROMOTION_ASKED), PROMOTION_REFUSE);
+	CHECK_EQ(go(&step, PROMOTION_MAY), PROMOTION_RECORD);
+	CHECK_EQ(go(&step, PROMOTION_RECORDED), PROMOTION_LEASE);
+	CHECK_EQ(go(&step, PROMOTION_LEASED), PROMOTION_PROMOTE);
+	CHECK_EQ(go(&step, PROMOTION_IS_PRIMARY), PROMOTION_VERIFY);
+	CHECK_EQ(go(&step, PROMOTION_NEWEST), PROMOTION_HAND_ON);
+	CHECK_EQ(step, PROMOTION_IDLE);
 }
 
 /* Until the database is told, a cut or a stop just ends it; then it is undone.
@@ -44,13 +44,13 @@ a_stop_leaves_no_grant_behind(void)
 		enum promotion_effect effect = go(&step, PROMOTION_STOPPED);
 
 		if (s < PROMOTION_PROMOTING) {
-			CHECK(step == PROMOTION_IDLE);
+			CHECK_EQ(step, PROMOTION_IDLE);
 			continue;
 		}
-		CHECK(effect == PROMOTION_WITHDRAW);
-		CHECK(step == PROMOTION_WITHDRAWING);
+		CHECK_EQ(effect, PROMOTION_WITHDRAW);
+		CHECK_EQ(step, PROMOTION_WITHDRAWING);
 		go(&step, PROMOTION_WITHDRAWN);
-		CHECK(step == PROMOTION_IDLE);
+		CHECK_EQ(step, PROMOTION_IDLE);
 	}
 }
 
@@ -60,8 +60,8 @@ without_a_view_no_database_is_promoted(void)
 	for (int s = PROMOTION_REFUSING; s <= PROMOTION_LEASING; s++) {
 		enum promotion_step step = (enum promotion_step)s;
 
-		CHECK(go(&step, PROMOTION_CUT) == PROMOTION_NOTHING);
-		CHECK(step == PROMOTION_IDLE);
+		CHECK_EQ(go(&step, PROMOTION_CUT), PROMOTION_NOTHING);
+		CHECK_EQ(step, PROMOTION_IDLE);
 	}
 }
 
@@ -76,12 +76,11 @@ the_database_is_told_only_after_the_record(void)
 
 			if (row == NULL)
 				continue;
-			CHECK(strlen(row->why) > 10);
-			CHECK(
-			    (row->effect == PROMOTION_PROMOTE) ==
-			    (s == PROMOTION_LEASING && on == PROMOTION_LEASED));
-			CHECK((row->effect == PROMOTION_LEASE) ==
-			      (on == PROMOTION_RECORDED));
+			CHECK_GT(strlen(row->why), 10);
+			CHECK_EQ(row->effect == PROMOTION_PROMOTE,
+			    s == PROMOTION_LEASING && on == PROMOTION_LEASED);
+			CHECK_EQ(row->effect == PROMOTION_LEASE,
+			    on == PROMOTION_RECORDED);
 		}
 }
 
@@ -105,10 +104,10 @@ a_rule_change_goes_its_way_in_order(void)
 		const struct rule_change_row *row =
 		    rule_change_find(step, way[i].on);
 
-		CHECK(row != NULL && row->effect == way[i].effect);
+		CHECK(row != NULL && IS_EQ(row->effect, way[i].effect));
 		step = row == NULL ? step : row->to;
 	}
-	CHECK(step == RULE_CHANGE_IDLE);
+	CHECK_EQ(step, RULE_CHANGE_IDLE);
 }
 
 static void
@@ -117,8 +116,8 @@ a_commit_that_was_not_seen_to_wait_is_tried_again(void)
 	const struct rule_change_row *row =
 	    rule_change_find(RULE_CHANGE_ENFORCING, RULE_CHANGE_UNPROVEN);
 
-	CHECK(row != NULL && row->to == RULE_CHANGE_NAMING &&
-	      row->effect == RULE_CHANGE_SET_NAMES);
+	CHECK(row != NULL && IS_EQ(row->to, RULE_CHANGE_NAMING) &&
+	      IS_EQ(row->effect, RULE_CHANGE_SET_NAMES));
 }
 
 /* The record alone tells where it was; so it may end anywhere. */
@@ -130,11 +129,11 @@ a_rule_change_may_be_cut_short_anywhere(void)
 		const struct rule_change_row *row =
 		    rule_change_find((enum rule_change_step)s, RULE_CHANGE_CUT);
 
-		CHECK(row != NULL && row->to == RULE_CHANGE_IDLE &&
-		      row->effect == RULE_CHANGE_NOTHING);
+		CHECK(row != NULL && IS_EQ(row->to, RULE_CHANGE_IDLE) &&
+		      IS_EQ(row->effect, RULE_CHANGE_NOTHING));
 	}
-	CHECK(rule_change_find(RULE_CHANGE_IDLE, RULE_CHANGE_FOUND)->effect ==
-	      RULE_CHANGE_SET_NAMES);
+	CHECK_EQ(rule_change_find(RULE_CHANGE_IDLE, RULE_CHANGE_FOUND)->effect,
+	    RULE_CHANGE_SET_NAMES);
 }
 
 static bool
@@ -143,8 +142,8 @@ does(int step, enum rule_change_event on, enum rule_change_effect effect)
 	const struct rule_change_row *row =
 	    rule_change_find((enum rule_change_step)step, on);
 
-	return row != NULL && row->to == RULE_CHANGE_RECORDING_BOTH &&
-	       row->effect == effect;
+	return row != NULL && IS_EQ(row->to, RULE_CHANGE_RECORDING_BOTH) &&
+	       IS_EQ(row->effect, effect);
 }
 
 static void
@@ -154,10 +153,11 @@ what_is_waited_for_in_vain_is_not_waited_for_for_ever(void)
 		bool waits =
 		    s == RULE_CHANGE_ENFORCING || s == RULE_CHANGE_WAITING;
 
-		CHECK(does(s, RULE_CHANGE_DEADLOCKED,
-			  RULE_CHANGE_RECORD_OWNER_ONLY) == waits);
-		CHECK(does(s, RULE_CHANGE_WANTED, RULE_CHANGE_RECORD_BOTH) ==
-		      (waits || s == RULE_CHANGE_IDLE));
+		CHECK_EQ(does(s, RULE_CHANGE_DEADLOCKED,
+			     RULE_CHANGE_RECORD_OWNER_ONLY),
+		    waits);
+		CHECK_EQ(does(s, RULE_CHANGE_WANTED, RULE_CHANGE_RECORD_BOTH),
+		    waits || s == RULE_CHANGE_IDLE);
 	}
 }
 
@@ -171,12 +171,12 @@ old_rules_go_only_past_the_barrier(void)
 				(enum rule_change_event)on);
 
 			if (row != NULL)
-				CHECK((row->effect == RULE_CHANGE_RECORD_NEW) ==
-				      (on == RULE_CHANGE_PASSED));
+				CHECK_EQ(row->effect == RULE_CHANGE_RECORD_NEW,
+				    on == RULE_CHANGE_PASSED);
 		}
 }
 
-CHECK_MAIN(a_promotion_goes_its_way_in_order, a_stop_leaves_no_grant_behind,
+CHECK_CASES(a_promotion_goes_its_way_in_order, a_stop_leaves_no_grant_behind,
     without_a_view_no_database_is_promoted,
     the_database_is_told_only_after_the_record,
     a_rule_change_goes_its_way_in_order,

@@ -29,8 +29,8 @@ who_was_chosen_is_wanted_for_as_long_as_the_old_primary_takes_to_stop(void)
 	for (int s = 0; s < 110; s++)
 		CHECK(is_wanted_after(s));
 	CHECK(!is_wanted_after(125));
-	CHECK(switchover.node == 0);
+	CHECK_EQ(switchover.node, 0);
 }
 
-CHECK_MAIN(
+CHECK_CASES(
     who_was_chosen_is_wanted_for_as_long_as_the_old_primary_takes_to_stop)

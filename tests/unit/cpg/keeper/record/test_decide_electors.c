@@ -21,9 +21,10 @@ settle(uint32_t listed, uint32_t electors, uint32_t here)
 		uint32_t next = decide_electors(&facts);
 		uint32_t change = next ^ facts.electors;
 
-		CHECK((change & (change - 1)) == 0);
-		CHECK(change == 0 || 2 * __builtin_popcount(next & here) >
-					 __builtin_popcount(next));
+		CHECK_EQ(change & (change - 1), 0);
+		CHECK(IS_EQ(change, 0) ||
+		      IS_GT(2 * __builtin_popcount(next & here),
+			  __builtin_popcount(next)));
 		if (change == 0)
 			return next;
 		facts.electors = next;
@@ -35,8 +36,8 @@ settle(uint32_t listed, uint32_t electors, uint32_t here)
 static bool
 has_majority(uint32_t electors, uint32_t here)
 {
-	return 2 * __builtin_popcount(electors & here) >
-	       __builtin_popcount(electors);
+	return IS_GT(2 * __builtin_popcount(electors & here),
+	    __builtin_popcount(electors));
 }
 
 static void
@@ -49,9 +50,10 @@ of_nine_two_may_be_left(void)
 		CHECK(has_majority(electors, here));
 		electors = settle(ALL_NINE, electors, here);
 	}
-	CHECK(__builtin_popcount(here) == 2 && has_majority(electors, here));
-	CHECK(__builtin_popcount(electors) == 3);
-	CHECK(settle(ALL_NINE, electors, ALL_NINE) == ALL_NINE);
+	CHECK(
+	    IS_EQ(__builtin_popcount(here), 2) && has_majority(electors, here));
+	CHECK_EQ(__builtin_popcount(electors), 3);
+	CHECK_EQ(settle(ALL_NINE, electors, ALL_NINE), ALL_NINE);
 }
 
 /* Any order of losses and returns, as long as there is a majority each time. */
@@ -69,24 +71,24 @@ an_odd_number_is_aimed_at(void)
 			continue;
 		here = next;
 		electors = settle(0x1f, electors, here);
-		CHECK(__builtin_popcount(electors) % 2 == 1);
-		CHECK(__builtin_popcount(electors) <=
-		      __builtin_popcount(here) + 1);
+		CHECK_EQ(__builtin_popcount(electors) % 2, 1);
+		CHECK_LE(
+		    __builtin_popcount(electors), __builtin_popcount(here) + 1);
 	}
 }
 
 static void
 three_stay_three(void)
 {
-	CHECK(settle(7, 7, 3) == 7);
-	CHECK(settle(7, 7, 7) == 7);
+	CHECK_EQ(settle(7, 7, 3), 7);
+	CHECK_EQ(settle(7, 7, 7), 7);
 }
 
 static void
 of_four_three_are_counted_when_one_is_lost(void)
 {
-	CHECK(settle(0xf, 0xf, 0x7) == 0x7);
-	CHECK(settle(0xf, 0x7, 0xf) == 0xf);
+	CHECK_EQ(settle(0xf, 0xf, 0x7), 0x7);
+	CHECK_EQ(settle(0xf, 0x7, 0xf), 0xf);
 }
 
 static void
@@ -96,10 +98,10 @@ who_came_or_went_just_now_changes_nothing(void)
 		.listed = 0x1f, .electors = 0x1f, .here = 0x7, .stays = 0x7
 	};
 
-	CHECK(decide_electors(&facts) == 0x1f);
+	CHECK_EQ(decide_electors(&facts), 0x1f);
 	facts.electors = 0x7;
 	facts.here = 0x1f;
-	CHECK(decide_electors(&facts) == 0x7);
+	CHECK_EQ(decide_electors(&facts), 0x7);
 }
 
 static struct partition_verdict
@@ -125,11 +127,12 @@ their_votes_alone_count(void)
 	struct electors nobody = { 0, false, { 0 } };
 	struct partition_verdict verdict = verdict_of(5, 3);
 
-	CHECK(!electors_weigh(&nobody, &verdict) && verdict.quorum == 3);
-	CHECK(!electors_weigh(&gone, &verdict) && verdict.quorum == 3);
-	CHECK(electors_weigh(&electors, &verdict) && verdict.quorum == 2);
-	CHECK(verdict.voters[2].votes == 1 && verdict.voters[3].votes == 0);
-	CHECK(verdict.device_votes == 0);
+	CHECK(!electors_weigh(&nobody, &verdict) && IS_EQ(verdict.quorum, 3));
+	CHECK(!electors_weigh(&gone, &verdict) && IS_EQ(verdict.quorum, 3));
+	CHECK(electors_weigh(&electors, &verdict) && IS_EQ(verdict.quorum, 2));
+	CHECK(IS_EQ(verdict.voters[2].votes, 1) &&
+	      IS_EQ(verdict.voters[3].votes, 0));
+	CHECK_EQ(verdict.device_votes, 0);
 }
 
 static void
@@ -138,8 +141,9 @@ with_a_quorum_device_corosync_s_votes_count_again(void)
 	struct electors whole = { 4, true, { 1, 2, 3, 4 } };
 	struct partition_verdict verdict = verdict_of(4, 2);
 
-	CHECK(!electors_weigh(&whole, &verdict) && verdict.device_votes == 1);
-	CHECK(decide_electors_expected(&whole, &verdict) == 0);
+	CHECK(!electors_weigh(&whole, &verdict) &&
+	      IS_EQ(verdict.device_votes, 1));
+	CHECK_EQ(decide_electors_expected(&whole, &verdict), 0);
 }
 
 /* An administrator has taken n3 out of corosync.conf. */
@@ -149,7 +153,7 @@ who_is_not_listed_counts_no_more(void)
 	struct electors electors = { 3, false, { 1, 2, 3 } };
 	struct partition_verdict verdict = verdict_of(2, 2);
 
-	CHECK(electors_weigh(&electors, &verdict) && verdict.quorum == 2);
+	CHECK(electors_weigh(&electors, &verdict) && IS_EQ(verdict.quorum, 2));
 }
 
 static void
@@ -176,16 +180,16 @@ corosync_expects_no_more_than_there_are(void)
 	struct electors nobody = { 0, false, { 0 } };
 	struct partition_verdict verdict = verdict_of(5, 2);
 
-	CHECK(decide_electors_expected(&electors, &verdict) == 3);
-	CHECK(decide_electors_expected(&nobody, &verdict) == 0);
+	CHECK_EQ(decide_electors_expected(&electors, &verdict), 3);
+	CHECK_EQ(decide_electors_expected(&nobody, &verdict), 0);
 	verdict.expected = 3;
-	CHECK(decide_electors_expected(&electors, &verdict) == 0);
+	CHECK_EQ(decide_electors_expected(&electors, &verdict), 0);
 	verdict = verdict_of(5, 4);
-	CHECK(decide_electors_expected(&electors, &verdict) == 4);
+	CHECK_EQ(decide_electors_expected(&electors, &verdict), 4);
 }
 
-CHECK_MAIN(of_nine_two_may_be_left, an_odd_number_is_aimed_at, three_stay_three,
-    of_four_three_are_counted_when_one_is_lost,
+CHECK_CASES(of_nine_two_may_be_left, an_odd_number_is_aimed_at,
+    three_stay_three, of_four_three_are_counted_when_one_is_lost,
     who_came_or_went_just_now_changes_nothing, their_votes_alone_count,
     with_a_quorum_device_corosync_s_votes_count_again,
     who_is_not_listed_counts_no_more,

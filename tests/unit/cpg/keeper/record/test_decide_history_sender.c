@@ -42,7 +42,7 @@ who_is_alone_tells_nobody(void)
 	CHECK(!decide_history_sender(1, &all, &none));
 }
 
-CHECK_MAIN(the_first_of_those_who_stayed_tells,
+CHECK_CASES(the_first_of_those_who_stayed_tells,
     a_newcomer_is_told_though_it_is_the_first_of_the_group,
     who_comes_tells_too_and_so_does_each_of_those_who_start_together,
     who_is_alone_tells_nobody)

@@ -37,9 +37,9 @@ they_stand_by_time_and_each_once(void)
 	CHECK(add(10, "n3", "n1"));
 	CHECK(!add(20, "n2", "n1"));
 	CHECK(add(20, "n2", "n3"));
-	CHECK(list.n == 3 && list.entries[0].when_s == 10);
-	CHECK(strcmp(list.entries[1].by, "n1") == 0);
-	CHECK(strcmp(list.entries[2].by, "n3") == 0);
+	CHECK(IS_EQ(list.n, 3) && IS_EQ(list.entries[0].when_s, 10));
+	CHECK_STR(list.entries[1].by, "n1");
+	CHECK_STR(list.entries[2].by, "n3");
 }
 
 static void
@@ -50,8 +50,9 @@ the_oldest_goes(void)
 		CHECK(add(100 + i, "n2", "n1"));
 	CHECK(!add(50, "n2", "n1"));
 	CHECK(add(500, "n2", "n1"));
-	CHECK(list.n == FENCINGS_MAX && list.entries[0].when_s == 101);
-	CHECK(list.entries[FENCINGS_MAX - 1].when_s == 500);
+	CHECK(
+	    IS_EQ(list.n, FENCINGS_MAX) && IS_EQ(list.entries[0].when_s, 101));
+	CHECK_EQ(list.entries[FENCINGS_MAX - 1].when_s, 500);
 }
 
 static void
@@ -62,9 +63,9 @@ one_comes_out_of_a_packet_as_it_went_in(void)
 	struct wire_packet packet;
 	size_t n = fencings_put_packet(buf, sizeof(buf), &in);
 
-	CHECK(n > 0 && wire_open(buf, n, &packet) == WIRE_GOOD);
+	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(fencings_get_packet(&packet, &out));
-	CHECK(memcmp(&in, &out, sizeof(in)) == 0);
+	CHECK(IS_MEM(&in, &out, sizeof(in)));
 	packet.in.size--;
 	CHECK(!fencings_get_packet(&packet, &out));
 	packet.in.size++;
@@ -84,15 +85,15 @@ the_longest_fits_into_its_packet_and_all_into_the_file(void)
 	memset(entry.by, 'b', sizeof(entry.by) - 1);
 	memset(entry.device, 'c', sizeof(entry.device) - 1);
 	memset(entry.proof, 'd', sizeof(entry.proof) - 1);
-	CHECK(fencings_put_packet(buf, 1024, &entry) > 0);
+	CHECK_GT(fencings_put_packet(buf, 1024, &entry), 0);
 	memset(&list, 0, sizeof(list));
 	for (int i = 0; i < FENCINGS_MAX; i++) {
 		entry.when_s = i;
 		CHECK(fencings_add(&list, &entry));
 	}
 	n = store_put_fencings(buf, sizeof(buf), &list);
-	CHECK(n > 0 && store_get_fencings(buf, n, &again));
-	CHECK(memcmp(&list, &again, sizeof(list)) == 0);
+	CHECK(IS_GT(n, 0) && store_get_fencings(buf, n, &again));
+	CHECK(IS_MEM(&list, &again, sizeof(list)));
 	buf[n / 2] ^= 1;
 	CHECK(!store_get_fencings(buf, n, &again));
 }
@@ -133,7 +134,7 @@ pacemaker_tells_of_two_within_seconds(void)
 	CHECK(!fencings_lately(&known, "n2", 2000, 1001500));
 }
 
-CHECK_MAIN(pacemaker_tells_of_two_within_seconds,
+CHECK_CASES(pacemaker_tells_of_two_within_seconds,
     they_stand_by_time_and_each_once, the_oldest_goes,
     one_comes_out_of_a_packet_as_it_went_in,
     the_longest_fits_into_its_packet_and_all_into_the_file,

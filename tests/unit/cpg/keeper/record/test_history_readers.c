@@ -28,10 +28,8 @@ two_standbys_amend_one_entry(void)
 	CHECK(history_name_readers(&other, "n3", &reader, 3));
 	CHECK(history_amend(&history, &other));
 	CHECK(!history_amend(&history, &plain));
-	CHECK(
-	    strcmp(history.entries[0].cause,
-		"n1 died; n2 ended session 140000000000001 (bi, gs_dump); n3 ended session 140000000000001 (bi, gs_dump) +2") ==
-	    0);
+	CHECK_STR(history.entries[0].cause,
+	    "n1 died; n2 ended session 140000000000001 (bi, gs_dump); n3 ended session 140000000000001 (bi, gs_dump) +2");
 }
 
 static void
@@ -43,9 +41,9 @@ a_long_cause_stays_whole(void)
 	loss_cause_write(&loss, entry.cause);
 	CHECK(history_name_readers(&entry, "n2", &reader, 1));
 	CHECK(!history_name_readers(&entry, "n3", &reader, 1));
-	CHECK(strcmp(strchr(entry.cause, ';'),
-		  "; n2 ended session 140000000000001") == 0);
-	CHECK(loss_cause_read(entry.cause, &read) && read.bytes == 1000);
+	CHECK_STR(
+	    strchr(entry.cause, ';'), "; n2 ended session 140000000000001");
+	CHECK(loss_cause_read(entry.cause, &read) && IS_EQ(read.bytes, 1000));
 }
 
-CHECK_MAIN(two_standbys_amend_one_entry, a_long_cause_stays_whole)
+CHECK_CASES(two_standbys_amend_one_entry, a_long_cause_stays_whole)

@@ -28,18 +28,18 @@ static void
 a_pause_comes_and_goes_by_a_step_between(void)
 {
 	begin();
-	CHECK(pause_next(&record) == PAUSE_STAYS);
+	CHECK_EQ(pause_next(&record), PAUSE_STAYS);
 	pause_order(&record, PAUSE_BY_PERSON, true);
 	CHECK(record.paused && !pause_frees_leases(&record));
-	CHECK(pause_next(&record) == PAUSE_FREES);
+	CHECK_EQ(pause_next(&record), PAUSE_FREES);
 	pause_advance(&record);
 	CHECK(record.paused && pause_frees_leases(&record));
-	CHECK(pause_next(&record) == PAUSE_STAYS);
+	CHECK_EQ(pause_next(&record), PAUSE_STAYS);
 	pause_order(&record, PAUSE_BY_PERSON, false);
 	CHECK(record.paused && !pause_frees_leases(&record));
-	CHECK(pause_next(&record) == PAUSE_ENDS);
+	CHECK_EQ(pause_next(&record), PAUSE_ENDS);
 	pause_advance(&record);
-	CHECK(!record.paused && record.marks == 0);
+	CHECK(!record.paused && IS_EQ(record.marks, 0));
 }
 
 static void
@@ -67,9 +67,9 @@ a_pause_of_an_earlier_release_is_a_persons(void)
 	pause_order(&record, PAUSE_BY_MAINTENANCE, true);
 	record.paused = false;
 	CHECK(!pause_is_ordered(&record, PAUSE_BY_MAINTENANCE));
-	CHECK(pause_next(&record) == PAUSE_TIDIES);
+	CHECK_EQ(pause_next(&record), PAUSE_TIDIES);
 	pause_advance(&record);
-	CHECK(record.marks == 0);
+	CHECK_EQ(record.marks, 0);
 }
 
 /* The world. */
@@ -262,12 +262,12 @@ whatever_is_cut_short_nobody_promotes_beside_a_primary_without_lease(void)
 {
 	has_step_between = true;
 	CHECK(!finds_loss());
-	CHECK(nqueue > 1000);
+	CHECK_GT(nqueue, 1000);
 	has_step_between = false;
 	CHECK(finds_loss());
 }
 
-CHECK_MAIN(a_pause_comes_and_goes_by_a_step_between,
+CHECK_CASES(a_pause_comes_and_goes_by_a_step_between,
     the_end_of_maintenance_leaves_a_persons_pause_as_it_is,
     a_pause_of_an_earlier_release_is_a_persons,
     whatever_is_cut_short_nobody_promotes_beside_a_primary_without_lease)

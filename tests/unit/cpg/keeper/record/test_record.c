@@ -25,8 +25,8 @@ members_are_kept_in_order_and_only_once(void)
 	CHECK(rule_group_add(&group, (struct member){ 3, { 30 } }));
 	CHECK(rule_group_add(&group, (struct member){ 1, { 10 } }));
 	CHECK(!rule_group_add(&group, (struct member){ 3, { 31 } }));
-	CHECK(group.nmembers == 2 && group.members[0].node == 1);
-	CHECK(rule_group_find(&group, 3)->incarnation.id == 30);
+	CHECK(IS_EQ(group.nmembers, 2) && IS_EQ(group.members[0].node, 1));
+	CHECK_EQ(rule_group_find(&group, 3)->incarnation.id, 30);
 	CHECK(rule_group_find(&group, 2) == NULL);
 }
 
@@ -35,9 +35,9 @@ the_overlap_is_what_any_k_must_meet(void)
 {
 	struct rule_group group = { .k = 2, .nmembers = 3 };
 
-	CHECK(rule_group_overlap(&group) == 2);
+	CHECK_EQ(rule_group_overlap(&group), 2);
 	group.k = 3;
-	CHECK(rule_group_overlap(&group) == 1);
+	CHECK_EQ(rule_group_overlap(&group), 1);
 }
 
 static void
@@ -78,7 +78,7 @@ a_rule_that_comes_again_moves_to_the_end(void)
 	CHECK(record_add_rule(&record, &a));
 	CHECK(record_add_rule(&record, &b));
 	CHECK(record_add_rule(&record, &a));
-	CHECK(record.nrules == 2);
+	CHECK_EQ(record.nrules, 2);
 	CHECK(rule_equal(record_last_rule(&record), &a));
 	CHECK(rule_equal(&record.rules[0], &b));
 }
@@ -108,13 +108,13 @@ a_grant_adds_its_rule_and_exceeds_every_term(void)
 	struct record record = { .term = 4 };
 	struct rule a = one_of(1, 2, 3), b = one_of(2, 1, 3);
 
-	CHECK(record_grant(&record, &a, 0) && record.term == 5);
-	CHECK(record_grant(&record, &b, 9) && record.term == 10);
-	CHECK(record.nrules == 2);
+	CHECK(record_grant(&record, &a, 0) && IS_EQ(record.term, 5));
+	CHECK(record_grant(&record, &b, 9) && IS_EQ(record.term, 10));
+	CHECK_EQ(record.nrules, 2);
 	CHECK(record_is_primary(&record, &b.owner));
 	CHECK(!record_is_primary(&record, &a.owner));
 	record_keep_last_rule(&record);
-	CHECK(record.nrules == 1 && rule_equal(&record.rules[0], &b));
+	CHECK(IS_EQ(record.nrules, 1) && rule_equal(&record.rules[0], &b));
 	record.term = UINT64_MAX;
 	CHECK(!record_grant(&record, &a, 0));
 }
@@ -127,14 +127,14 @@ the_rules_of_others_go_for_one_that_asks_nobody(void)
 		    c = one_of(2, 3, 3);
 
 	record_rest_on_owner(&record);
-	CHECK(record.nrules == 0);
+	CHECK_EQ(record.nrules, 0);
 	record_grant(&record, &a, 0);
 	record_grant(&record, &b, 0);
 	record_add_rule(&record, &c);
 	record_rest_on_owner(&record);
-	CHECK(record.nrules == 3 && record.term == 2);
+	CHECK(IS_EQ(record.nrules, 3) && IS_EQ(record.term, 2));
 	CHECK(rule_same_data(&record.rules[0].owner, &b.owner));
-	CHECK(record.rules[0].ngroups == 0);
+	CHECK_EQ(record.rules[0].ngroups, 0);
 	CHECK(rule_equal(&record.rules[1], &b));
 	CHECK(rule_equal(record_last_rule(&record), &c));
 	before = record;
@@ -149,14 +149,14 @@ a_full_record_comes_to_rest_on_its_owner_alone(void)
 	struct rule a = one_of(1, 2, 3), b = one_of(2, 1, 3);
 
 	record_rest_on_owner_alone(&record);
-	CHECK(record.nrules == 0);
+	CHECK_EQ(record.nrules, 0);
 	record_grant(&record, &a, 0);
 	record_grant(&record, &b, 0);
 	record_rest_on_owner_alone(&record);
-	CHECK(record.nrules == 1 && record.term == 2);
-	CHECK(record_last_rule(&record)->ngroups == 0);
+	CHECK(IS_EQ(record.nrules, 1) && IS_EQ(record.term, 2));
+	CHECK_EQ(record_last_rule(&record)->ngroups, 0);
 	CHECK(rule_same_data(&record.rules[0].owner, &b.owner));
-	CHECK(record_add_rule(&record, &b) && record.nrules == 2);
+	CHECK(record_add_rule(&record, &b) && IS_EQ(record.nrules, 2));
 }
 
 static void
@@ -164,14 +164,14 @@ the_view_counts_more_than_the_update(void)
 {
 	struct record a = { .view = 2, .seq = 9 }, b = { .view = 3 };
 
-	CHECK(record_cmp(&a, &b) < 0);
+	CHECK_LT(record_cmp(&a, &b), 0);
 	b.view = 2;
-	CHECK(record_cmp(&a, &b) > 0);
+	CHECK_GT(record_cmp(&a, &b), 0);
 	b.seq = 9;
-	CHECK(record_cmp(&a, &b) == 0);
+	CHECK_EQ(record_cmp(&a, &b), 0);
 }
 
-CHECK_MAIN(members_are_kept_in_order_and_only_once,
+CHECK_CASES(members_are_kept_in_order_and_only_once,
     the_overlap_is_what_any_k_must_meet, unknown_data_equals_nothing,
     a_rule_that_makes_no_sense_is_refused,
     a_rule_that_comes_again_moves_to_the_end, a_full_record_forgets_nothing,

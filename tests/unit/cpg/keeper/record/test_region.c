@@ -17,9 +17,10 @@ static const struct member heir = { 7, { 99 } };
 static bool
 is_offer(const struct region *region)
 {
-	return region->stance == offer.stance && region->turn == offer.turn &&
-	       region->offer_term == offer.offer_term &&
-	       region->offer_lsn.bytes == offer.offer_lsn.bytes;
+	return IS_EQ(region->stance, offer.stance) &&
+	       IS_EQ(region->turn, offer.turn) &&
+	       IS_EQ(region->offer_term, offer.offer_term) &&
+	       IS_EQ(region->offer_lsn.bytes, offer.offer_lsn.bytes);
 }
 
 static void
@@ -31,14 +32,14 @@ the_state_survives_the_format_of_earlier_releases(void)
 	struct wire_packet packet;
 	struct region found;
 
-	CHECK(region_of(&record).stance == REGION_LEADS);
+	CHECK_EQ(region_of(&record).stance, REGION_LEADS);
 	region_follow(&record, &offer);
 	record_code_put(&out, &record);
-	CHECK(wire_open(buf, wire_end(&out), &packet) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, wire_end(&out), &packet), WIRE_GOOD);
 	record_code_get(&packet.in, &stored);
 	CHECK(wire_is_read(&packet.in));
 	found = region_of(&stored);
-	CHECK(is_offer(&found) && found.leader == offer.leader);
+	CHECK(is_offer(&found) && IS_EQ(found.leader, offer.leader));
 }
 
 static void
@@ -53,13 +54,13 @@ a_keeper_that_knows_no_regions_promotes_no_node(void)
 		.refusing = true,
 		.position = { 200004, { UINT64_C(1) << 41 } } };
 	region_follow(&record, &offer);
-	CHECK(decide_promotion(&facts).objection == PROMOTION_OWNER_ONLY);
+	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_OWNER_ONLY);
 	region_lead(&record, 6, &heir);
-	CHECK(record.term == UINT64_C(6) * REGION_TERMS);
-	CHECK(decide_promotion(&facts).objection == PROMOTION_SAFE);
+	CHECK_EQ(record.term, UINT64_C(6) * REGION_TERMS);
+	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
 	/* Only the heir is known to have the other region's commits. */
 	facts.node = facts.candidates[0].data.node = 8;
-	CHECK(decide_promotion(&facts).objection == PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
 }
 
 static void
@@ -74,18 +75,19 @@ a_notice_is_read_as_it_was_written(void)
 
 	region_notice_put(&notice, text);
 	CHECK(region_notice_get(text, &read));
-	CHECK(is_offer(&read.region) && read.names[1] == UINT32_MAX);
+	CHECK(is_offer(&read.region) && IS_EQ(read.names[1], UINT32_MAX));
 	CHECK(read.is_paused && !read.is_leaving && !read.is_taking_over);
 	CHECK(read.is_unconfirmed);
-	CHECK(read.position.term == 5 && read.position.lsn.bytes == 6);
-	CHECK(strcmp(read.head, "unnamed") == 0 && read.head_host[0] == '\0');
+	CHECK(
+	    IS_EQ(read.position.term, 5) && IS_EQ(read.position.lsn.bytes, 6));
+	CHECK(IS_STR(read.head, "unnamed") && IS_EQ(read.head_host[0], '\0'));
 	CHECK(region_notice_get(
 	    "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 later words", &read));
 	CHECK(!region_notice_get("1 a 0 0 0 0 0 0 2 1 . . 0 0 0 1", &read));
 	CHECK(!region_notice_get("1 a 4 0 0 0 0 0 2 1 . . 0 0 0 0", &read));
 	CHECK(!region_notice_get("1 a 0 -1 0 0 0 0 2 1 . . 0 0 0 0", &read));
 	CHECK(!region_notice_get("2 a 0 0 0 0 0 0 2 1 . . 0 0 0 0", &read));
-	CHECK(region_notice_hash("DN_1") == region_notice_hash("dn_1"));
+	CHECK_EQ(region_notice_hash("DN_1"), region_notice_hash("dn_1"));
 }
 
 static void
@@ -94,19 +96,21 @@ the_lag_never_claims_a_commit_that_has_not_arrived(void)
 	static struct region_lag lag;
 	struct moment now = { 1000000 };
 
-	CHECK(region_lag_ms(&lag, now) == -1 && region_lag_bytes(&lag) == -1);
+	CHECK(IS_EQ(region_lag_ms(&lag, now), -1) &&
+	      IS_EQ(region_lag_bytes(&lag), -1));
 	for (unsigned second = 1; second <= 1000; second++)
 		region_lag_on_primary(&lag,
 		    &(struct position){ 1, { second * UINT64_C(10) } },
 		    (struct moment){ second * INT64_C(1000) });
 	region_lag_on_leader(&lag, &(struct position){ 1, { 9950 } });
-	CHECK(region_lag_ms(&lag, now) >= 5000 &&
-	      region_lag_ms(&lag, now) <= 8000);
-	CHECK(region_lag_bytes(&lag) == 50);
+	CHECK(IS_GE(region_lag_ms(&lag, now), 5000) &&
+	      IS_LE(region_lag_ms(&lag, now), 8000));
+	CHECK_EQ(region_lag_bytes(&lag), 50);
 	region_lag_on_leader(&lag, &(struct position){ 1, { 9000 } });
-	CHECK(region_lag_ms(&lag, now) == -1);
+	CHECK_EQ(region_lag_ms(&lag, now), -1);
 	region_lag_on_leader(&lag, &(struct position){ 1, { 10000 } });
-	CHECK(region_lag_ms(&lag, now) == 0 && region_lag_bytes(&lag) == 0);
+	CHECK(IS_EQ(region_lag_ms(&lag, now), 0) &&
+	      IS_EQ(region_lag_bytes(&lag), 0));
 }
 
 static void
@@ -118,12 +122,12 @@ the_leader_has_the_most_wal_unless_it_is_the_last_choice(void)
 		{ 4, true, false, { 2, { 99 } } },
 		{ 5, false, false, { 2, { 70 } } } };
 
-	CHECK(decide_region_leader(nodes, 5, 0) == 3);
-	CHECK(decide_region_leader(nodes, 5, 4) == 3);
-	CHECK(decide_region_leader(nodes, 5, 2) == 3);
-	CHECK(decide_region_leader(nodes, 5, 5) == 5);
-	CHECK(decide_region_leader(nodes, 1, 0) == 1);
-	CHECK(decide_region_leader(nodes, 0, 1) == 0);
+	CHECK_EQ(decide_region_leader(nodes, 5, 0), 3);
+	CHECK_EQ(decide_region_leader(nodes, 5, 4), 3);
+	CHECK_EQ(decide_region_leader(nodes, 5, 2), 3);
+	CHECK_EQ(decide_region_leader(nodes, 5, 5), 5);
+	CHECK_EQ(decide_region_leader(nodes, 1, 0), 1);
+	CHECK_EQ(decide_region_leader(nodes, 0, 1), 0);
 }
 
 static void
@@ -141,12 +145,14 @@ every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
 			.head = end };
 		struct region offered = decide_region_offer(&facts, &end);
 
-		CHECK(offered.turn > turn && decide_region_has_inherited(term,
-						 offered.turn, offered.turn));
+		CHECK(IS_GT(offered.turn, turn) &&
+		      decide_region_has_inherited(
+			  term, offered.turn, offered.turn));
 		CHECK(!decide_region_has_inherited(term,
 		    decide_region_forced_turn(&facts, term), offered.turn));
 		facts.other_is_paused = true;
-		CHECK(decide_region_offer(&facts, &end).stance == REGION_LEADS);
+		CHECK_EQ(
+		    decide_region_offer(&facts, &end).stance, REGION_LEADS);
 	}
 }
 
@@ -178,22 +184,22 @@ after_two_takeovers_the_region_that_serves_goes_on(void)
 		.other_is_unconfirmed = true };
 
 	CHECK(!decide_region_confirms(&north) && !decide_region_renews(&north));
-	CHECK(strstr(decide_region_takeover(&north), "follow here") != NULL);
-	CHECK(decide_region_next(&south).stance == REGION_LEADS);
+	CHECK_HAS(decide_region_takeover(&north), "follow here");
+	CHECK_EQ(decide_region_next(&south).stance, REGION_LEADS);
 	CHECK(decide_region_follow(&south) != NULL);
 	CHECK(decide_region_renews(&south));
 	north.other.turn = decide_region_forced_turn(&south, 300001);
-	CHECK(decide_region_next(&north).stance == REGION_HELD);
+	CHECK_EQ(decide_region_next(&north).stance, REGION_HELD);
 	CHECK(decide_region_follow(&north) == NULL);
 	/* A failover continues, but a long outage needs an administrator. */
 	south.has_primary = false;
-	CHECK(decide_region_next(&south).stance == REGION_LEADS);
+	CHECK_EQ(decide_region_next(&south).stance, REGION_LEADS);
 	CHECK(!decide_region_doubts(&south) && !decide_region_renews(&south));
 	south.is_stalled = true;
 	CHECK(decide_region_doubts(&south));
 	/* If both serve, the higher turn stays. */
 	south.has_primary = south.has_head = true;
-	CHECK(decide_region_next(&south).stance == REGION_HELD);
+	CHECK_EQ(decide_region_next(&south).stance, REGION_HELD);
 	CHECK(!decide_region_renews(&south));
 }
 
@@ -234,18 +240,18 @@ a_turn_far_ahead_changes_nothing(void)
 		facts.other.turn = turns[i];
 		facts.own.stance = REGION_LEADS;
 		facts.other.stance = REGION_LEADS;
-		CHECK(decide_region_next(&facts).stance == REGION_LEADS);
+		CHECK_EQ(decide_region_next(&facts).stance, REGION_LEADS);
 		CHECK(!decide_region_confirms(&facts));
 		facts.own.stance = REGION_FOLLOWS;
-		CHECK(decide_region_next(&facts).turn == 8);
+		CHECK_EQ(decide_region_next(&facts).turn, 8);
 		facts.other.stance = REGION_FOLLOWS;
-		CHECK(decide_region_gate(&facts) == REGION_GATE_CLOSED);
+		CHECK_EQ(decide_region_gate(&facts), REGION_GATE_CLOSED);
 		CHECK(decide_region_takeover(&facts) == NULL);
-		CHECK(decide_region_forced_turn(&facts, 0) == 12);
+		CHECK_EQ(decide_region_forced_turn(&facts, 0), 12);
 	}
 	facts.own.stance = REGION_LEADS;
 	facts.other.turn = 8 + 100;
-	CHECK(decide_region_next(&facts).stance == REGION_HELD);
+	CHECK_EQ(decide_region_next(&facts).stance, REGION_HELD);
 }
 
 /* A new cluster replaces a region that was lost after many turns. */
@@ -276,7 +282,7 @@ own_commits_of_the_other_regions_turn_are_from_a_separation(void)
 	CHECK(!decide_region_has_led(&own, 2));
 }
 
-CHECK_MAIN(own_commits_of_the_other_regions_turn_are_from_a_separation,
+CHECK_CASES(own_commits_of_the_other_regions_turn_are_from_a_separation,
     the_state_survives_the_format_of_earlier_releases,
     a_keeper_that_knows_no_regions_promotes_no_node,
     a_notice_is_read_as_it_was_written,

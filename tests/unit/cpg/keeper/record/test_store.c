@@ -32,7 +32,7 @@ end(void)
 		snprintf(path, sizeof(path), "%s/%s", directory, names[i]);
 		(void)unlink(path);
 	}
-	CHECK(rmdir(directory) == 0);
+	CHECK_EQ(rmdir(directory), 0);
 }
 
 static struct ledger
@@ -60,7 +60,7 @@ write_sample(const char *file)
 	struct ledger ledger = sample();
 	size_t n = store_put_ledger(buf, sizeof(buf), "db", &ledger);
 
-	return n > 0 && store_write(directory, file, buf, n, NULL);
+	return IS_GT(n, 0) && store_write(directory, file, buf, n, NULL);
 }
 
 static void
@@ -70,10 +70,10 @@ a_ledger_is_read_as_it_was_written(void)
 	struct why why;
 
 	begin();
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_NONE);
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_NONE);
 	CHECK(write_sample("db.record"));
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_FOUND);
-	CHECK(read.promise == 5 && read.counts);
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
+	CHECK(IS_EQ(read.promise, 5) && read.counts);
 	CHECK(record_equal(&read.record, &written.record));
 	end();
 }
@@ -90,12 +90,12 @@ a_damaged_file_is_put_aside_and_told(void)
 	CHECK(write_sample("db.record"));
 	snprintf(path, sizeof(path), "%s/db.record", directory);
 	file = fopen(path, "r+");
-	CHECK(file != NULL && fseek(file, 90, SEEK_SET) == 0);
-	CHECK(fputc('x', file) == 'x' && fclose(file) == 0);
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_BROKEN);
-	CHECK(strstr(why.text, "db.record is damaged") != NULL);
-	CHECK(read.promise == 42);
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_NONE);
+	CHECK(file != NULL && IS_EQ(fseek(file, 90, SEEK_SET), 0));
+	CHECK(IS_EQ(fputc('x', file), 'x') && IS_EQ(fclose(file), 0));
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_BROKEN);
+	CHECK_HAS(why.text, "db.record is damaged");
+	CHECK_EQ(read.promise, 42);
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_NONE);
 	end();
 }
 
@@ -108,11 +108,11 @@ electors_are_kept_in_a_file_of_another_kind(void)
 	struct wire_packet plain, named;
 	size_t n = store_put_ledger(buf, sizeof(buf), "db", &written);
 
-	CHECK(wire_open(buf, n, &plain) == WIRE_GOOD);
+	CHECK_EQ(wire_open(buf, n, &plain), WIRE_GOOD);
 	written.record.electors = (struct electors){ 3, false, { 1, 2, 3 } };
 	n = store_put_ledger(buf, sizeof(buf), "db", &written);
-	CHECK(wire_open(buf, n, &named) == WIRE_GOOD);
-	CHECK(named.kind != plain.kind);
+	CHECK_EQ(wire_open(buf, n, &named), WIRE_GOOD);
+	CHECK_NE(named.kind, plain.kind);
 	CHECK(store_get_ledger(buf, n, "db", &read));
 	CHECK(record_equal(&written.record, &read.record));
 }
@@ -125,11 +125,11 @@ another_databases_file_is_no_ledger_of_this_one(void)
 
 	begin();
 	CHECK(write_sample("other.record"));
-	CHECK(
-	    store_read_ledger(directory, "other", &read, &why) == STORE_BROKEN);
+	CHECK_EQ(
+	    store_read_ledger(directory, "other", &read, &why), STORE_BROKEN);
 	snprintf(
 	    why.text, sizeof(why.text), "%s/other.record.broken", directory);
-	CHECK(unlink(why.text) == 0);
+	CHECK_EQ(unlink(why.text), 0);
 	end();
 }
 
@@ -142,8 +142,8 @@ a_write_that_fails_leaves_the_file_before_it(void)
 	begin();
 	CHECK(write_sample("db.record"));
 	CHECK(!store_write("/nonexistent/x", "db.record", "x", 1, &why));
-	CHECK(strstr(why.text, "/nonexistent/x") != NULL);
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_FOUND);
+	CHECK_HAS(why.text, "/nonexistent/x");
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
 	end();
 }
 
@@ -153,11 +153,11 @@ record_files_are_found_by_their_names(void)
 	char names[4][WIRE_NAME_MAX];
 
 	begin();
-	CHECK(store_list(directory, names, 4) == 0);
+	CHECK_EQ(store_list(directory, names, 4), 0);
 	CHECK(write_sample("db.record") && write_sample("db.history"));
-	CHECK(store_list(directory, names, 4) == 1);
-	CHECK(strcmp(names[0], "db") == 0);
-	CHECK(store_list("/nonexistent/x", names, 4) == 0);
+	CHECK_EQ(store_list(directory, names, 4), 1);
+	CHECK_STR(names[0], "db");
+	CHECK_EQ(store_list("/nonexistent/x", names, 4), 0);
 	end();
 }
 
@@ -172,7 +172,7 @@ a_history_keeps_the_newest_by_term(void)
 	for (uint64_t term = 40; term > 0; term--) {
 		struct promotion_entry entry = { .term = term, .to = "n1" };
 
-		CHECK(history_add(&history, &entry) == (term > 8));
+		CHECK_EQ(history_add(&history, &entry), term > 8);
 		CHECK(!history_add(&history, &entry));
 	}
 	for (uint64_t term = 41; term <= 50; term++) {
@@ -180,12 +180,12 @@ a_history_keeps_the_newest_by_term(void)
 
 		CHECK(history_add(&history, &entry));
 	}
-	CHECK(history.n == HISTORY_MAX);
+	CHECK_EQ(history.n, HISTORY_MAX);
 	for (unsigned i = 0; i < HISTORY_MAX; i++)
-		CHECK(history.entries[i].term == i + 19);
+		CHECK_EQ(history.entries[i].term, i + 19);
 	n = store_put_history(buf, sizeof(buf), "db", &history);
-	CHECK(n > 0 && store_get_history(buf, n, "db", &read));
-	CHECK(memcmp(&history, &read, sizeof(read)) == 0);
+	CHECK(IS_GT(n, 0) && store_get_history(buf, n, "db", &read));
+	CHECK(IS_MEM(&history, &read, sizeof(read)));
 }
 
 static void
@@ -212,13 +212,14 @@ what_was_told_is_remembered(void)
 	/* Of another life of the database, and none at all. */
 	CHECK(!history_mark(&history, 2, 103) && !history_mark(&history, 9, 1));
 	n = store_put_exported(buf, sizeof(buf), "db", &history);
-	CHECK(n > 0 && store_write(directory, "db.told", buf, n, &why));
-	CHECK(store_read_exported(directory, "db", &read, &why) == STORE_FOUND);
-	CHECK(history_count_unexported(&read) == 1 &&
+	CHECK(IS_GT(n, 0) && store_write(directory, "db.told", buf, n, &why));
+	CHECK_EQ(
+	    store_read_exported(directory, "db", &read, &why), STORE_FOUND);
+	CHECK(IS_EQ(history_count_unexported(&read), 1) &&
 	      !read.entries[1].is_exported);
 	CHECK(!history_export_to(&read, "host=a"));
 	CHECK(history_export_to(&read, "host=b"));
-	CHECK(history_count_unexported(&read) == 3);
+	CHECK_EQ(history_count_unexported(&read), 3);
 	CHECK(!store_get_exported(buf, n - 1, "db", &read));
 	CHECK(!store_get_exported(buf, n, "other", &read));
 	end();
@@ -234,14 +235,14 @@ a_damaged_file_of_marks_marks_nothing(void)
 	begin();
 	memset(&history, 0, sizeof(history));
 	CHECK(history_add(&history, &entry));
-	CHECK(
-	    store_read_exported(directory, "db", &history, &why) == STORE_NONE);
+	CHECK_EQ(
+	    store_read_exported(directory, "db", &history, &why), STORE_NONE);
 	CHECK(store_write(directory, "db.told", "x", 1, &why));
-	CHECK(store_read_exported(directory, "db", &history, &why) ==
-	      STORE_BROKEN);
-	CHECK(history_count_unexported(&history) == 1);
-	CHECK(
-	    store_read_exported(directory, "db", &history, &why) == STORE_NONE);
+	CHECK_EQ(
+	    store_read_exported(directory, "db", &history, &why), STORE_BROKEN);
+	CHECK_EQ(history_count_unexported(&history), 1);
+	CHECK_EQ(
+	    store_read_exported(directory, "db", &history, &why), STORE_NONE);
 	end();
 }
 
@@ -250,8 +251,9 @@ hear(struct store_worker *store_worker, struct store_worker_answer *ret_answer)
 {
 	struct pollfd fd = { .fd = store_worker->fd, .events = POLLIN };
 
-	return poll(&fd, 1, 10000) == 1 &&
-	       store_worker_receive(store_worker, ret_answer) == WORKER_MESSAGE;
+	return IS_EQ(poll(&fd, 1, 10000), 1) &&
+	       IS_EQ(store_worker_receive(store_worker, ret_answer),
+		   WORKER_MESSAGE);
 }
 
 static void
@@ -275,14 +277,15 @@ a_scribe_writes_in_order_and_answers_each(void)
 		    store_worker_write(&store_worker, i, "db.record", buf, n));
 	}
 	for (uint32_t i = 1; i <= 8; i++)
-		CHECK(hear(&store_worker, &answer) && answer.tag == i &&
+		CHECK(hear(&store_worker, &answer) && IS_EQ(answer.tag, i) &&
 		      answer.ok);
-	CHECK(store_worker_receive(&store_worker, &answer) == WORKER_NOTHING);
-	CHECK(store_read_ledger(directory, "db", &read, &why) == STORE_FOUND);
-	CHECK(read.promise == 8);
+	CHECK_EQ(store_worker_receive(&store_worker, &answer), WORKER_NOTHING);
+	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(read.promise, 8);
 	CHECK(store_worker_write(&store_worker, 9, "no/such.record", buf, 1));
-	CHECK(hear(&store_worker, &answer) && answer.tag == 9 && !answer.ok);
-	CHECK(strstr(answer.why.text, "no/such.record") != NULL);
+	CHECK(
+	    hear(&store_worker, &answer) && IS_EQ(answer.tag, 9) && !answer.ok);
+	CHECK_HAS(answer.why.text, "no/such.record");
 	store_worker_stop(&store_worker);
 	CHECK(!store_worker_write(&store_worker, 1, "db.record", buf, 1));
 	end();
@@ -299,7 +302,7 @@ a_second_scribe_waits_until_the_first_is_gone(void)
 	    &first, directory, moment_after(moment_now(), 10000), &why));
 	CHECK(!store_worker_start(
 	    &second, directory, moment_after(moment_now(), 50), &why));
-	CHECK(strstr(why.text, "another keeper") != NULL);
+	CHECK_HAS(why.text, "another keeper");
 	store_worker_stop(&first);
 	CHECK(store_worker_start(
 	    &second, directory, moment_after(moment_now(), 10000), &why));
@@ -307,7 +310,7 @@ a_second_scribe_waits_until_the_first_is_gone(void)
 	end();
 }
 
-CHECK_MAIN(a_ledger_is_read_as_it_was_written,
+CHECK_CASES(a_ledger_is_read_as_it_was_written,
     a_damaged_file_is_put_aside_and_told,
     electors_are_kept_in_a_file_of_another_kind,
     another_databases_file_is_no_ledger_of_this_one,

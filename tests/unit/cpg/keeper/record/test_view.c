@@ -130,7 +130,7 @@ the_first_view_needs_everybody(void)
 	form(2, 3);
 	CHECK(!view_is_active(&nodes[0]));
 	CHECK(view_record(&nodes[0]) == NULL);
-	CHECK(strstr(view_why_no_record(&nodes[0]), "no majority") != NULL);
+	CHECK_HAS(view_why_no_record(&nodes[0]), "no majority");
 }
 
 static void
@@ -142,10 +142,11 @@ an_update_is_done_when_every_disk_has_it(void)
 	group = nodes[0].group;
 	request(1, 42);
 	deliver_all(&group);
-	CHECK(holder(0) == 42 && holder(1) == 42 && holder(2) == 42);
+	CHECK(IS_EQ(holder(0), 42) && IS_EQ(holder(1), 42) &&
+	      IS_EQ(holder(2), 42));
 	CHECK(was_told(1, VIEW_UPDATE_DONE));
 	CHECK(was_told(0, VIEW_CHANGED) && !was_told(0, VIEW_UPDATE_DONE));
-	CHECK(view_record(&nodes[1])->seq == 1);
+	CHECK_EQ(view_record(&nodes[1])->seq, 1);
 }
 
 static void
@@ -158,7 +159,7 @@ nothing_is_decided_upon_while_an_update_is_under_way(void)
 	view_on_message(&nodes[1], &queue[0], &effects);
 	CHECK(view_is_active(&nodes[1]));
 	CHECK(view_record(&nodes[1]) == NULL);
-	CHECK(strstr(view_why_no_record(&nodes[1]), "try again") != NULL);
+	CHECK_HAS(view_why_no_record(&nodes[1]), "try again");
 	CHECK(view_last_record(&nodes[1]) != NULL);
 }
 
@@ -182,7 +183,8 @@ of_two_updates_the_first_in_order_wins(void)
 	request(0, 10);
 	request(1, 11);
 	deliver_all(&group);
-	CHECK(holder(0) == 10 && holder(1) == 10 && holder(2) == 10);
+	CHECK(IS_EQ(holder(0), 10) && IS_EQ(holder(1), 10) &&
+	      IS_EQ(holder(2), 10));
 }
 
 static void
@@ -194,11 +196,11 @@ an_update_cut_short_is_adopted_from_one_disk(void)
 	request(0, 42);
 	view_on_message(&nodes[1], &queue[0], &effects);
 	carry_out(1, &effects);
-	CHECK(holder(1) == 42 && holder(0) == 0);
+	CHECK(IS_EQ(holder(1), 42) && IS_EQ(holder(0), 0));
 	nqueue = 0;
 	form(2, 7);
 	CHECK(was_told(0, VIEW_BEGINS));
-	CHECK(holder(0) == 42 && holder(2) == 42);
+	CHECK(IS_EQ(holder(0), 42) && IS_EQ(holder(2), 42));
 }
 
 static void
@@ -224,7 +226,7 @@ a_fresh_node_is_no_witness_until_it_was_in_a_view(void)
 	form(2, 6);
 	CHECK(!view_is_active(&nodes[1]));
 	form(3, 7);
-	CHECK(view_is_active(&nodes[2]) && holder(2) == 7);
+	CHECK(view_is_active(&nodes[2]) && IS_EQ(holder(2), 7));
 	CHECK(nodes[2].ledger.counts);
 	form(4, 6);
 	CHECK(view_is_active(&nodes[1]));
@@ -241,10 +243,10 @@ a_verdict_of_another_ring_does_not_count(void)
 	verdict.ring.seq = 9;
 	view_on_verdict(&nodes[0], &verdict, &effects);
 	CHECK(!view_is_active(&nodes[0]));
-	CHECK(effects.n == 1 && effects.effects[0] == VIEW_ENDS);
+	CHECK(IS_EQ(effects.n, 1) && IS_EQ(effects.effects[0], VIEW_ENDS));
 	verdict.ring.seq = 1;
 	view_on_verdict(&nodes[0], &verdict, &effects);
-	CHECK(effects.n == 1 && effects.effects[0] == VIEW_BEGINS);
+	CHECK(IS_EQ(effects.n, 1) && IS_EQ(effects.effects[0], VIEW_BEGINS));
 }
 
 static void
@@ -274,7 +276,7 @@ a_node_whose_disk_fails_takes_part_and_is_no_witness(void)
 	request(0, 43);
 	deliver_all(&nodes[0].group);
 	CHECK(was_told(0, VIEW_UPDATE_DONE));
-	CHECK(view_is_active(&nodes[2]) && holder(2) == 43);
+	CHECK(view_is_active(&nodes[2]) && IS_EQ(holder(2), 43));
 	form(3, 6);
 	CHECK(!view_is_active(&nodes[1]) && !view_is_active(&nodes[2]));
 	disk_works[2] = true;
@@ -282,9 +284,9 @@ a_node_whose_disk_fails_takes_part_and_is_no_witness(void)
 	carry_out(2, &effects);
 	CHECK(was_told(2, VIEW_LEAVE));
 	form(4, 6);
-	CHECK(view_is_active(&nodes[1]) && holder(1) == 43);
+	CHECK(view_is_active(&nodes[1]) && IS_EQ(holder(1), 43));
 	view_retry_disk(&nodes[2], &effects);
-	CHECK(effects.n == 0);
+	CHECK_EQ(effects.n, 0);
 }
 
 static void
@@ -298,7 +300,8 @@ a_request_from_an_old_copy_is_refused_at_once(void)
 	request(1, 42);
 	deliver_all(&nodes[0].group);
 	view_request(&nodes[0], &old, &effects);
-	CHECK(effects.n == 1 && effects.effects[0] == VIEW_UPDATE_REFUSED);
+	CHECK(IS_EQ(effects.n, 1) &&
+	      IS_EQ(effects.effects[0], VIEW_UPDATE_REFUSED));
 }
 
 /* One node of a pair must not use the vote that the pair has together. */
@@ -323,7 +326,7 @@ the_device_counts_only_with_every_keeper_of_its_ring(void)
 	CHECK(!decide_view_quorate(&group, greetings, &verdict));
 }
 
-CHECK_MAIN(the_first_view_needs_everybody,
+CHECK_CASES(the_first_view_needs_everybody,
     an_update_is_done_when_every_disk_has_it,
     nothing_is_decided_upon_while_an_update_is_under_way,
     of_two_updates_the_first_in_order_wins,

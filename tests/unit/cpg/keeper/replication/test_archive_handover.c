@@ -24,9 +24,9 @@ static void
 a_standby_that_has_heard_no_primary_archives_all_that_it_has(void)
 {
 	handover = (struct archive_handover){ 0 };
-	CHECK(STANDBY(9, .data = 1) == WAL_ARCHIVE_UNKNOWN);
-	CHECK(LEARN(.is_primary = true, .own = { FILE_AT(9) }) ==
-	      WAL_ARCHIVE_UNKNOWN);
+	CHECK_EQ(STANDBY(9, .data = 1), WAL_ARCHIVE_UNKNOWN);
+	CHECK_EQ(LEARN(.is_primary = true, .own = { FILE_AT(9) }),
+	    WAL_ARCHIVE_UNKNOWN);
 	CHECK(handover.is_due);
 }
 
@@ -34,18 +34,18 @@ static void
 the_heard_position_holds_for_the_same_data(void)
 {
 	handover = (struct archive_handover){ 0 };
-	CHECK(STANDBY(9, .data = 1, HEARS(6)) == FILE_AT(6));
-	CHECK(STANDBY(9, .data = 1) == FILE_AT(6));
-	CHECK(LEARN(.data = 0) == FILE_AT(6));
-	CHECK(STANDBY(9, .data = 2) == WAL_ARCHIVE_UNKNOWN);
+	CHECK_EQ(STANDBY(9, .data = 1, HEARS(6)), FILE_AT(6));
+	CHECK_EQ(STANDBY(9, .data = 1), FILE_AT(6));
+	CHECK_EQ(LEARN(.data = 0), FILE_AT(6));
+	CHECK_EQ(STANDBY(9, .data = 2), WAL_ARCHIVE_UNKNOWN);
 }
 
 static void
 files_that_the_standby_lacks_do_not_count_as_archived(void)
 {
 	handover = (struct archive_handover){ 0 };
-	CHECK(STANDBY(5, HEARS(9)) == FILE_AT(5));
-	CHECK(STANDBY(12, .data = 0) == FILE_AT(5));
+	CHECK_EQ(STANDBY(5, HEARS(9)), FILE_AT(5));
+	CHECK_EQ(STANDBY(12, .data = 0), FILE_AT(5));
 }
 
 static void
@@ -54,10 +54,10 @@ a_primary_that_is_restarted_continues_where_it_was(void)
 	handover = (struct archive_handover){ 0 };
 	(void)LEARN(.is_primary = true, .own = { FILE_AT(7) });
 	CHECK(!handover.is_due);
-	CHECK(STANDBY(9, .data = 0) == FILE_AT(7) && handover.is_due);
+	CHECK(IS_EQ(STANDBY(9, .data = 0), FILE_AT(7)) && handover.is_due);
 }
 
-CHECK_MAIN(a_standby_that_has_heard_no_primary_archives_all_that_it_has,
+CHECK_CASES(a_standby_that_has_heard_no_primary_archives_all_that_it_has,
     the_heard_position_holds_for_the_same_data,
     files_that_the_standby_lacks_do_not_count_as_archived,
     a_primary_that_is_restarted_continues_where_it_was)

@@ -44,8 +44,7 @@ refused(const struct build_facts *facts, const char *words)
 {
 	struct why why = { "" };
 
-	return !decide_build(facts, name, &why) &&
-	       strstr(why.text, words) != NULL;
+	return !decide_build(facts, name, &why) && HAS_STR(why.text, words);
 }
 
 static void
@@ -155,7 +154,7 @@ nothing_is_built_without_a_view_or_a_primary(void)
 	CHECK(refused(&facts, "no majority"));
 }
 
-CHECK_MAIN(from_the_owner_of_the_only_rule_nothing_is_lost,
+CHECK_CASES(from_the_owner_of_the_only_rule_nothing_is_lost,
     a_member_of_an_old_rule_waits,
     a_member_of_the_new_primary_s_rule_alone_is_built_beside_old_rules,
     an_earlier_rule_of_a_primary_that_is_none_allows_nothing,

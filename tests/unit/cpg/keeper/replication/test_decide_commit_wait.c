@@ -38,12 +38,13 @@ static void
 idle_time_does_not_count(void)
 {
 	begin("ANY 1 (n2,n3)");
-	CHECK(after(60000) == WAIT_NONE);
+	CHECK_EQ(after(60000), WAIT_NONE);
 	seen.state.lsn.bytes++;
-	CHECK(after(COMMIT_WAIT_MS - 1) == WAIT_NONE);
-	CHECK(after(1) == WAIT_FLUSH && state.waited_ms == COMMIT_WAIT_MS);
+	CHECK_EQ(after(COMMIT_WAIT_MS - 1), WAIT_NONE);
+	CHECK(IS_EQ(after(1), WAIT_FLUSH) &&
+	      IS_EQ(state.waited_ms, COMMIT_WAIT_MS));
 	seen.senders[1].flushed = seen.state.lsn;
-	CHECK(after(0) == WAIT_NONE);
+	CHECK_EQ(after(0), WAIT_NONE);
 }
 
 static void
@@ -53,7 +54,7 @@ standbys_under_load_are_always_a_little_behind(void)
 	for (int i = 0; i < 20; i++) {
 		seen.senders[0].flushed = seen.state.lsn;
 		seen.state.lsn.bytes += 1000;
-		CHECK(after(500) == WAIT_NONE);
+		CHECK_EQ(after(500), WAIT_NONE);
 	}
 }
 
@@ -63,9 +64,9 @@ a_stream_that_returns_without_wal_does_not_end_the_wait(void)
 	begin("ANY 1 (n2,n3)");
 	seen.state.lsn.bytes++;
 	seen.nsenders = 0;
-	CHECK(after(5000) == WAIT_TOO_FEW);
+	CHECK_EQ(after(5000), WAIT_TOO_FEW);
 	seen.nsenders = 2;
-	CHECK(after(1000) == WAIT_FLUSH && state.waited_ms == 6000);
+	CHECK(IS_EQ(after(1000), WAIT_FLUSH) && IS_EQ(state.waited_ms, 6000));
 }
 
 static void
@@ -83,7 +84,7 @@ the_names_decide_who_counts(void)
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		begin(cases[i].names);
 		strcpy(seen.senders[1].state, "Catchup");
-		CHECK(after(COMMIT_WAIT_MS) == cases[i].cause);
+		CHECK_EQ(after(COMMIT_WAIT_MS), cases[i].cause);
 	}
 }
 
@@ -92,7 +93,7 @@ a_primary_that_commits_alone_does_not_wait(void)
 {
 	begin("n4");
 	seen.sync_settings.gaps = SYNC_SETTINGS_MOST_AVAILABLE;
-	CHECK(after(60000) == WAIT_NONE);
+	CHECK_EQ(after(60000), WAIT_NONE);
 }
 
 static void
@@ -100,13 +101,13 @@ replay_counts_only_with_remote_apply(void)
 {
 	begin("n2");
 	seen.senders[0].replayed.bytes--;
-	CHECK(after(60000) == WAIT_NONE);
+	CHECK_EQ(after(60000), WAIT_NONE);
 	seen.sync_settings.awaits_replay = 1;
-	CHECK(after(COMMIT_WAIT_REPLAY_MS - 1) == WAIT_NONE);
-	CHECK(after(1) == WAIT_REPLAY);
+	CHECK_EQ(after(COMMIT_WAIT_REPLAY_MS - 1), WAIT_NONE);
+	CHECK_EQ(after(1), WAIT_REPLAY);
 }
 
-CHECK_MAIN(idle_time_does_not_count,
+CHECK_CASES(idle_time_does_not_count,
     standbys_under_load_are_always_a_little_behind,
     a_stream_that_returns_without_wal_does_not_end_the_wait,
     the_names_decide_who_counts, a_primary_that_commits_alone_does_not_wait,

@@ -79,7 +79,7 @@ a_slow_one_may_be_read(void)
 	for (unsigned i = 1; i < 9; i++) {
 		standby.facts.written.bytes = 500 + i * MUCH;
 		receive(&standby, 500 + i, 500);
-		CHECK(look(&standby, 1000) == CONSISTENCY_SOUND);
+		CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
 	}
 }
 
@@ -88,17 +88,17 @@ a_rebuilt_one_must_replay_what_was_written_by_the_end_of_the_copy(void)
 {
 	struct standby standby = begin();
 
-	CHECK(build(&standby) == CONSISTENCY_REBUILT);
+	CHECK_EQ(build(&standby), CONSISTENCY_REBUILT);
 	/* Said before the end of the copy, perhaps. */
-	CHECK(look(&standby, 1500) == CONSISTENCY_REBUILT);
+	CHECK_EQ(look(&standby, 1500), CONSISTENCY_REBUILT);
 	standby.facts.written.bytes = 600;
-	CHECK(look(&standby, 500) == CONSISTENCY_REBUILT);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
 	/* The primary goes on; that need not be waited for. */
 	standby.facts.written.bytes = 900;
 	receive(&standby, 700, 599);
-	CHECK(look(&standby, 500) == CONSISTENCY_REBUILT);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
 	receive(&standby, 700, 600);
-	CHECK(look(&standby, 500) == CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -111,7 +111,7 @@ another_build_begins_anew(void)
 	look(&standby, 2000);
 	build(&standby);
 	receive(&standby, 700, 700);
-	CHECK(look(&standby, 500) == CONSISTENCY_REBUILT);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
 }
 
 static void
@@ -121,7 +121,7 @@ a_primary_is_consistent(void)
 
 	build(&standby);
 	standby.facts.is_primary = true;
-	CHECK(look(&standby, 500) == CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -129,11 +129,11 @@ one_without_a_stream_must_catch_up(void)
 {
 	struct standby standby = begin();
 
-	CHECK(cut(&standby, 500 + MUCH) == CONSISTENCY_CUT_OFF);
+	CHECK_EQ(cut(&standby, 500 + MUCH), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 600);
-	CHECK(look(&standby, 2000) == CONSISTENCY_CUT_OFF);
+	CHECK_EQ(look(&standby, 2000), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK(look(&standby, 500) == CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -142,11 +142,11 @@ a_primary_that_died_must_follow_another_first(void)
 	struct standby standby = begin();
 
 	standby.facts.has_died = true;
-	CHECK(cut(&standby, 0) == CONSISTENCY_CUT_OFF);
-	CHECK(cut(&standby, 500) == CONSISTENCY_CUT_OFF);
+	CHECK_EQ(cut(&standby, 0), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(cut(&standby, 500), CONSISTENCY_CUT_OFF);
 	standby.facts.has_died = false;
-	CHECK(look(&standby, 1000) == CONSISTENCY_CUT_OFF);
-	CHECK(look(&standby, 1000) == CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 1000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
 }
 
 static void
@@ -157,12 +157,12 @@ one_on_which_nothing_arrives_must_catch_up(void)
 	look(&standby, 1000);
 	standby.facts.written.bytes = 500 + MUCH;
 	/* Written a moment ago: it may be under way. */
-	CHECK(look(&standby, 1000) == CONSISTENCY_SOUND);
-	CHECK(look(&standby, 500) == CONSISTENCY_SOUND);
-	CHECK(look(&standby, 500) == CONSISTENCY_CUT_OFF);
+	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 500), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK(look(&standby, 1000) == CONSISTENCY_CUT_OFF);
-	CHECK(look(&standby, 1000) == CONSISTENCY_SOUND);
+	CHECK_EQ(look(&standby, 1000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
 }
 
 static void
@@ -174,7 +174,7 @@ a_second_cut_asks_for_more(void)
 	look(&standby, 2000);
 	cut(&standby, 500 + 2 * MUCH);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK(look(&standby, 2000) == CONSISTENCY_CUT_OFF);
+	CHECK_EQ(look(&standby, 2000), CONSISTENCY_CUT_OFF);
 }
 
 static void
@@ -182,15 +182,15 @@ without_a_stream_for_a_moment_it_may_be_read(void)
 {
 	struct standby standby = begin();
 
-	CHECK(cut(&standby, 500 + CONSISTENCY_LACK_MAX) == CONSISTENCY_SOUND);
+	CHECK_EQ(cut(&standby, 500 + CONSISTENCY_LACK_MAX), CONSISTENCY_SOUND);
 	/* No primary is heard. */
-	CHECK(cut(&standby, 0) == CONSISTENCY_SOUND);
+	CHECK_EQ(cut(&standby, 0), CONSISTENCY_SOUND);
 	/* The server has not answered yet. */
 	receive(&standby, 0, 0);
-	CHECK(cut(&standby, 9 * MUCH) == CONSISTENCY_SOUND);
+	CHECK_EQ(cut(&standby, 9 * MUCH), CONSISTENCY_SOUND);
 }
 
-CHECK_MAIN(a_slow_one_may_be_read,
+CHECK_CASES(a_slow_one_may_be_read,
     a_rebuilt_one_must_replay_what_was_written_by_the_end_of_the_copy,
     another_build_begins_anew, a_primary_is_consistent,
     one_without_a_stream_must_catch_up,

@@ -62,13 +62,13 @@ after_a_failover_the_rest_was_never_acknowledged(void)
 {
 	struct content_facts facts = after_failover();
 
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts.end.bytes = FORK;
-	CHECK(content(&facts) == CONTENT_CONTAINED);
+	CHECK_EQ(content(&facts), CONTENT_CONTAINED);
 	facts = old_primary("gaussha switchover, by root");
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts = old_primary("gaussha restart, by root");
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 }
 
 static void
@@ -77,18 +77,19 @@ a_region_that_follows_remembers_its_own_promotions(void)
 	struct content_facts facts = after_failover();
 
 	facts.primary = NULL;
-	CHECK(decide_content_of_follower(&facts).content ==
-	      CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(
+	    decide_content_of_follower(&facts).content, CONTENT_UNACKNOWLEDGED);
 	facts = old_primary("gaussha promote --force, by root");
 	facts.primary = NULL;
-	CHECK(decide_content_of_follower(&facts).content == CONTENT_AFTER_LOSS);
+	CHECK_EQ(
+	    decide_content_of_follower(&facts).content, CONTENT_AFTER_LOSS);
 	mark.lsn.bytes = FORK + 1;
-	CHECK(
-	    decide_content_of_follower(&facts).content == CONTENT_ACKNOWLEDGED);
+	CHECK_EQ(
+	    decide_content_of_follower(&facts).content, CONTENT_ACKNOWLEDGED);
 	/* A copy of the other region's data, whose term is as low. */
 	mark.lsn.bytes = 0;
-	CHECK(decide_content_of_follower(&facts).content ==
-	      CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(
+	    decide_content_of_follower(&facts).content, CONTENT_UNACKNOWLEDGED);
 }
 
 static void
@@ -96,16 +97,16 @@ the_other_region_learns_of_the_last_promotion_that_may_have_lost(void)
 {
 	struct content_facts facts = after_failover();
 
-	CHECK(decide_content_last_loss(&history).term == 2);
+	CHECK_EQ(decide_content_last_loss(&history).term, 2);
 	facts = old_primary(HISTORY_BY_HAND "; n1 was not in the cluster");
-	CHECK(content(&facts) == CONTENT_AFTER_LOSS);
+	CHECK_EQ(content(&facts), CONTENT_AFTER_LOSS);
 	promote(4, "n2", "n3", FORK, "gaussha switchover, by root");
 	history.entries[1].when_s = 1700000000;
-	CHECK(decide_content_last_loss(&history).term == 3);
-	CHECK(decide_content_last_loss(&history).id == 1700000000);
+	CHECK_EQ(decide_content_last_loss(&history).term, 3);
+	CHECK_EQ(decide_content_last_loss(&history).id, 1700000000);
 	facts = after_failover();
 	facts.primary_ran_alone = true;
-	CHECK(content(&facts) == CONTENT_UNPROVEN);
+	CHECK_EQ(content(&facts), CONTENT_UNPROVEN);
 }
 
 static void
@@ -115,7 +116,7 @@ a_standby_that_lags_behind_is_contained(void)
 
 	facts.term = 3;
 	mark = (struct watermark){ DATA, 3, "n2", .lsn = { FORK + 50 } };
-	CHECK(content(&facts) == CONTENT_CONTAINED);
+	CHECK_EQ(content(&facts), CONTENT_CONTAINED);
 }
 
 static void
@@ -126,13 +127,13 @@ the_watermark_refutes_a_promotion_that_believed_a_snapshot(void)
 
 	mark.lsn.bytes = FORK + 1;
 	verdict = decide_content(&facts);
-	CHECK(verdict.content == CONTENT_ACKNOWLEDGED);
-	CHECK(verdict.lost_by_term == 3 && !verdict.lost.was_allowed);
-	CHECK(verdict.lost.from.bytes == FORK);
-	CHECK(verdict.lost.to.bytes == FORK + 1);
+	CHECK_EQ(verdict.content, CONTENT_ACKNOWLEDGED);
+	CHECK(IS_EQ(verdict.lost_by_term, 3) && !verdict.lost.was_allowed);
+	CHECK_EQ(verdict.lost.from.bytes, FORK);
+	CHECK_EQ(verdict.lost.to.bytes, FORK + 1);
 	/* The data has received the next term since. */
 	facts.term = 3;
-	CHECK(content(&facts) == CONTENT_CONTAINED);
+	CHECK_EQ(content(&facts), CONTENT_CONTAINED);
 }
 
 static void
@@ -143,7 +144,7 @@ a_later_promotion_can_lose_the_commits_too(void)
 	promote(4, "n2", "n3", FORK - 1, "n2 was not in the cluster");
 	facts.primary = "n3";
 	facts.primary_term = 4;
-	CHECK(decide_content(&facts).lost_by_term == 4);
+	CHECK_EQ(decide_content(&facts).lost_by_term, 4);
 }
 
 static void
@@ -162,7 +163,7 @@ a_promotion_that_allowed_a_loss_proves_nothing(void)
 		struct content_facts facts = old_primary(causes[i]);
 
 		facts.end.bytes = FORK;
-		CHECK(content(&facts) == CONTENT_AFTER_LOSS);
+		CHECK_EQ(content(&facts), CONTENT_AFTER_LOSS);
 		mark.lsn.bytes = FORK + 1;
 		CHECK(decide_content(&facts).lost.was_allowed);
 		(void)history_name_loss(&history.entries[1], "n1", mark.lsn);
@@ -176,16 +177,16 @@ a_term_that_was_granted_twice_is_another_history(void)
 	struct content_facts facts = after_failover();
 
 	facts.term = mark.term = 3;
-	CHECK(content(&facts) == CONTENT_ACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_ACKNOWLEDGED);
 	facts.term = mark.term = 4;
-	CHECK(content(&facts) == CONTENT_ACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_ACKNOWLEDGED);
 	mark.lsn.bytes = 0;
-	CHECK(content(&facts) == CONTENT_OTHER_HISTORY);
+	CHECK_EQ(content(&facts), CONTENT_OTHER_HISTORY);
 	facts = after_failover();
 	strcpy(history.entries[1].from, "n3");
-	CHECK(content(&facts) == CONTENT_OTHER_HISTORY);
+	CHECK_EQ(content(&facts), CONTENT_OTHER_HISTORY);
 	strcpy(history.entries[1].from, "node 1");
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 }
 
 static void
@@ -194,16 +195,16 @@ data_of_unknown_descent_is_unproven(void)
 	struct content_facts facts = after_failover();
 
 	facts.incarnation++;
-	CHECK(content(&facts) == CONTENT_STRANGER);
+	CHECK_EQ(content(&facts), CONTENT_STRANGER);
 	facts.is_inherited = true;
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts.term = 1;
-	CHECK(content(&facts) == CONTENT_UNPROVEN);
+	CHECK_EQ(content(&facts), CONTENT_UNPROVEN);
 	facts.is_other_database = true;
-	CHECK(content(&facts) == CONTENT_OTHER_DATABASE);
+	CHECK_EQ(content(&facts), CONTENT_OTHER_DATABASE);
 	facts = after_failover();
 	mark.wrote_alone = true;
-	CHECK(content(&facts) == CONTENT_OUTSIDE);
+	CHECK_EQ(content(&facts), CONTENT_OUTSIDE);
 }
 
 static void
@@ -213,9 +214,9 @@ a_history_that_has_forgotten_the_next_promotion_proves_nothing(void)
 
 	while (facts.primary_term < HISTORY_MAX + 2)
 		promote(++facts.primary_term, "n2", "n2", 8000, "it died");
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	promote(++facts.primary_term, "n2", "n2", 8000, "it died");
-	CHECK(content(&facts) == CONTENT_UNPROVEN);
+	CHECK_EQ(content(&facts), CONTENT_UNPROVEN);
 }
 
 static void
@@ -223,13 +224,13 @@ the_verdict_waits_for_the_primary_and_its_entry(void)
 {
 	struct content_facts facts = old_primary(NULL);
 
-	CHECK(content(&facts) == CONTENT_UNSEEN);
+	CHECK_EQ(content(&facts), CONTENT_UNSEEN);
 	facts.is_history_late = true;
-	CHECK(content(&facts) == CONTENT_UNPROVEN);
+	CHECK_EQ(content(&facts), CONTENT_UNPROVEN);
 	facts.awaits_barrier = true;
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts.primary = NULL;
-	CHECK(content(&facts) == CONTENT_UNSEEN);
+	CHECK_EQ(content(&facts), CONTENT_UNSEEN);
 }
 
 /* Its commits wait for this very rebuild. */
@@ -239,9 +240,9 @@ a_primary_that_was_restarted_in_place_needs_no_entry(void)
 	struct content_facts facts = old_primary(NULL);
 
 	facts.primary = "n1";
-	CHECK(content(&facts) == CONTENT_UNACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts.primary_end.bytes = FORK - 1;
-	CHECK(content(&facts) == CONTENT_ACKNOWLEDGED);
+	CHECK_EQ(content(&facts), CONTENT_ACKNOWLEDGED);
 }
 
 static void
@@ -255,11 +256,9 @@ a_loss_is_added_to_the_history_once_and_keeps_other_data(void)
 	CHECK(history_amend(&history, &entry));
 	CHECK(!history_amend(&history, &entry));
 	CHECK(!history_amend(&history, &before));
-	CHECK(
-	    strcmp(history.entries[1].cause,
-		"acknowledged commits were lost (n3 had 0/2000); n1 was not in the cluster") ==
-	    0);
-	CHECK(content(&facts) == CONTENT_AFTER_LOSS);
+	CHECK_STR(history.entries[1].cause,
+	    "acknowledged commits were lost (n3 had 0/2000); n1 was not in the cluster");
+	CHECK_EQ(content(&facts), CONTENT_AFTER_LOSS);
 }
 
 static void
@@ -275,15 +274,15 @@ the_watermark_is_what_k_members_have_replayed(void)
 	};
 	struct lsn end = { 1000 };
 
-	CHECK(decide_watermark(&rule, end, senders, 3).bytes == 500);
-	CHECK(decide_watermark(&rule, (struct lsn){ 400 }, senders, 3).bytes ==
-	      400);
+	CHECK_EQ(decide_watermark(&rule, end, senders, 3).bytes, 500);
+	CHECK_EQ(decide_watermark(&rule, (struct lsn){ 400 }, senders, 3).bytes,
+	    400);
 	rule.groups[0].k = 2;
-	CHECK(decide_watermark(&rule, end, senders, 3).bytes == 300);
+	CHECK_EQ(decide_watermark(&rule, end, senders, 3).bytes, 300);
 	senders[0].incarnation.id++;
-	CHECK(decide_watermark(&rule, end, senders, 3).bytes == 0);
+	CHECK_EQ(decide_watermark(&rule, end, senders, 3).bytes, 0);
 	rule.ngroups = 0;
-	CHECK(decide_watermark(&rule, end, senders, 0).bytes == 1000);
+	CHECK_EQ(decide_watermark(&rule, end, senders, 0).bytes, 1000);
 }
 
 static void
@@ -296,16 +295,17 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	struct watermark got;
 
 	CHECK(store_get_watermark(buf, n, "db", &got));
-	CHECK(got.incarnation == DATA && got.term == 2 && got.wrote_alone);
-	CHECK(strcmp(got.primary, "n1") == 0 && got.lsn.bytes == FORK);
-	CHECK(got.lost.from.bytes == 10 && got.lost.to.bytes == 20 &&
+	CHECK(IS_EQ(got.incarnation, DATA) && IS_EQ(got.term, 2) &&
+	      got.wrote_alone);
+	CHECK(IS_STR(got.primary, "n1") && IS_EQ(got.lsn.bytes, FORK));
+	CHECK(IS_EQ(got.lost.from.bytes, 10) && IS_EQ(got.lost.to.bytes, 20) &&
 	      got.lost.was_allowed);
-	CHECK(got.other_loss_id == 99);
+	CHECK_EQ(got.other_loss_id, 99);
 	CHECK(!store_get_watermark(buf, n, "other", &got));
 	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
 }
 
-CHECK_MAIN(the_other_region_learns_of_the_last_promotion_that_may_have_lost,
+CHECK_CASES(the_other_region_learns_of_the_last_promotion_that_may_have_lost,
     a_region_that_follows_remembers_its_own_promotions,
     after_a_failover_the_rest_was_never_acknowledged,
     a_standby_that_lags_behind_is_contained,

@@ -45,7 +45,7 @@ meaning(const char *names, bool has_gap)
 static unsigned
 needed(const struct rule *rule)
 {
-	CHECK(rule->ngroups == 1 && rule_names(rule, 2));
+	CHECK(IS_EQ(rule->ngroups, 1) && rule_names(rule, 2));
 	return rule_group_overlap(&rule->groups[0]);
 }
 
@@ -54,11 +54,11 @@ one_of_the_standby_is_a_rule_of_it_alone(void)
 {
 	struct rule rule = meaning("ANY 1 (n2)", false);
 
-	CHECK(rule.ngroups == 1 && rule.groups[0].k == 1);
-	CHECK(rule.groups[0].nmembers == 1 && rule_names(&rule, 2));
-	CHECK(why.text[0] == '\0');
+	CHECK(IS_EQ(rule.ngroups, 1) && IS_EQ(rule.groups[0].k, 1));
+	CHECK(IS_EQ(rule.groups[0].nmembers, 1) && rule_names(&rule, 2));
+	CHECK_EQ(why.text[0], '\0');
 	rule = meaning("N2", false);
-	CHECK(rule.ngroups == 1 && rule_names(&rule, 2));
+	CHECK(IS_EQ(rule.ngroups, 1) && rule_names(&rule, 2));
 }
 
 static void
@@ -66,9 +66,9 @@ the_primary_itself_is_not_counted(void)
 {
 	struct rule rule = meaning("FIRST 1 (n1,n2)", false);
 
-	CHECK(rule.groups[0].nmembers == 1 && rule.groups[0].k == 1);
+	CHECK(IS_EQ(rule.groups[0].nmembers, 1) && IS_EQ(rule.groups[0].k, 1));
 	rule = meaning("ANY 2 (n1,n2)", false);
-	CHECK(rule.groups[0].nmembers == 1 && rule.groups[0].k == 1);
+	CHECK(IS_EQ(rule.groups[0].nmembers, 1) && IS_EQ(rule.groups[0].k, 1));
 }
 
 static void
@@ -76,18 +76,22 @@ a_name_that_no_keeper_knows_is_one_that_is_never_heard(void)
 {
 	struct rule rule = meaning("ANY 1 (n2,dn3)", false);
 
-	CHECK(rule.groups[0].nmembers == 2 && rule.groups[0].k == 1);
-	CHECK(rule_group_overlap(&rule.groups[0]) == 2);
+	CHECK(IS_EQ(rule.groups[0].nmembers, 2) && IS_EQ(rule.groups[0].k, 1));
+	CHECK_EQ(rule_group_overlap(&rule.groups[0]), 2);
 }
 
 static void
 names_that_promise_nothing_make_a_rule_that_asks_nobody(void)
 {
-	CHECK(meaning("", false).ngroups == 0 && why.text[0] != '\0');
-	CHECK(meaning("*", false).ngroups == 0 && why.text[0] != '\0');
-	CHECK(meaning("n1", false).ngroups == 0 && why.text[0] != '\0');
-	CHECK(meaning("ANY 1 (", false).ngroups == 0 && why.text[0] != '\0');
-	CHECK(meaning("ANY 1 (n2)", true).ngroups == 0 && why.text[0] != '\0');
+	CHECK(IS_EQ(meaning("", false).ngroups, 0) && IS_NE(why.text[0], '\0'));
+	CHECK(
+	    IS_EQ(meaning("*", false).ngroups, 0) && IS_NE(why.text[0], '\0'));
+	CHECK(
+	    IS_EQ(meaning("n1", false).ngroups, 0) && IS_NE(why.text[0], '\0'));
+	CHECK(IS_EQ(meaning("ANY 1 (", false).ngroups, 0) &&
+	      IS_NE(why.text[0], '\0'));
+	CHECK(IS_EQ(meaning("ANY 1 (n2)", true).ngroups, 0) &&
+	      IS_NE(why.text[0], '\0'));
 }
 
 static void
@@ -95,8 +99,9 @@ groups_stay_groups(void)
 {
 	struct rule rule = meaning("ANY 1 (n2), ANY 1 (x,y)", false);
 
-	CHECK(rule.ngroups == 2 && rule.groups[1].nmembers == 2);
-	CHECK(rule.groups[1].members[0].node != rule.groups[1].members[1].node);
+	CHECK(IS_EQ(rule.ngroups, 2) && IS_EQ(rule.groups[1].nmembers, 2));
+	CHECK_NE(
+	    rule.groups[1].members[0].node, rule.groups[1].members[1].node);
 }
 
 static void
@@ -107,7 +112,7 @@ a_second_stream_of_the_same_name_may_have_acknowledged_in_its_stead(void)
 
 	facts.senders[facts.nsenders++] = (struct lite_sender){ "N2", "" };
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 2 && why.text[0] != '\0');
+	CHECK(IS_EQ(needed(&rule), 2) && IS_NE(why.text[0], '\0'));
 }
 
 static void
@@ -118,19 +123,17 @@ a_stream_of_its_name_from_elsewhere_is_another_standby(void)
 
 	facts.senders[0].address = "10.0.0.3";
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 2);
-	CHECK(
-	    strcmp(why.text,
-		"another standby, at 10.0.0.3, uses the application_name n2 as well: change one of them") ==
-	    0);
+	CHECK_EQ(needed(&rule), 2);
+	CHECK_STR(why.text,
+	    "another standby, at 10.0.0.3, uses the application_name n2 as well: change one of them");
 	/* Where one of both is not known, the name has to do. */
 	facts.senders[0].address = "";
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 1 && why.text[0] == '\0');
+	CHECK(IS_EQ(needed(&rule), 1) && IS_EQ(why.text[0], '\0'));
 	facts.senders[0].address = "10.0.0.3";
 	facts.standbys[0].address = "";
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 1 && why.text[0] == '\0');
+	CHECK(IS_EQ(needed(&rule), 1) && IS_EQ(why.text[0], '\0'));
 }
 
 static void
@@ -139,14 +142,14 @@ a_standby_with_the_primarys_own_name_is_counted(void)
 	struct lite_facts facts = facts_of("ANY 1 (n1,n2)");
 	struct rule rule = decide(&facts);
 
-	CHECK(needed(&rule) == 1);
+	CHECK_EQ(needed(&rule), 1);
 	facts.senders[facts.nsenders++] =
 	    (struct lite_sender){ "n1", "10.0.0.3" };
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 2 && why.text[0] != '\0');
+	CHECK(IS_EQ(needed(&rule), 2) && IS_NE(why.text[0], '\0'));
 	facts.names = "n1";
 	rule = decide(&facts);
-	CHECK(rule.ngroups == 1 && !rule_names(&rule, 2));
+	CHECK(IS_EQ(rule.ngroups, 1) && !rule_names(&rule, 2));
 }
 
 static void
@@ -158,7 +161,7 @@ of_two_databases_with_one_name_neither_can_answer_alone(void)
 	facts.standbys[facts.nstandbys++] =
 	    (struct lite_standby){ "n2", { 3, { 30 } }, "10.0.0.3" };
 	rule = decide(&facts);
-	CHECK(needed(&rule) == 2);
+	CHECK_EQ(needed(&rule), 2);
 }
 
 /* Whoever has no place in a rule is not left out of it. */
@@ -168,12 +171,12 @@ more_bearers_than_a_rule_has_room_for_ask_nobody(void)
 	struct lite_facts facts = facts_of("ANY 1 (n2,a,b,c,d,e,f,g,h)");
 	struct rule rule = decide(&facts);
 
-	CHECK(needed(&rule) == 9);
+	CHECK_EQ(needed(&rule), 9);
 	facts.senders[0].address = "10.0.0.3";
-	CHECK(decide(&facts).ngroups == 0 && why.text[0] != '\0');
+	CHECK(IS_EQ(decide(&facts).ngroups, 0) && IS_NE(why.text[0], '\0'));
 }
 
-CHECK_MAIN(one_of_the_standby_is_a_rule_of_it_alone,
+CHECK_CASES(one_of_the_standby_is_a_rule_of_it_alone,
     a_second_stream_of_the_same_name_may_have_acknowledged_in_its_stead,
     a_stream_of_its_name_from_elsewhere_is_another_standby,
     a_standby_with_the_primarys_own_name_is_counted,

@@ -14,28 +14,28 @@ decide(unsigned used, unsigned at, bool is_read_only, bool is_ours)
 static void
 it_begins_at_the_threshold_and_ends_with_room(void)
 {
-	CHECK(decide(84, 85, false, false) == READ_ONLY_STAYS);
-	CHECK(decide(85, 85, false, false) == READ_ONLY_BEGINS);
-	CHECK(decide(99, 85, true, true) == READ_ONLY_STAYS);
-	CHECK(decide(81, 85, true, true) == READ_ONLY_STAYS);
-	CHECK(decide(80, 85, true, true) == READ_ONLY_ENDS);
+	CHECK_EQ(decide(84, 85, false, false), READ_ONLY_STAYS);
+	CHECK_EQ(decide(85, 85, false, false), READ_ONLY_BEGINS);
+	CHECK_EQ(decide(99, 85, true, true), READ_ONLY_STAYS);
+	CHECK_EQ(decide(81, 85, true, true), READ_ONLY_STAYS);
+	CHECK_EQ(decide(80, 85, true, true), READ_ONLY_ENDS);
 }
 
 /* A standby has the setting from the primary that it follows. */
 static void
 a_promoted_standby_takes_writes_whoever_stopped_them(void)
 {
-	CHECK(decide(40, 85, true, false) == READ_ONLY_ENDS);
+	CHECK_EQ(decide(40, 85, true, false), READ_ONLY_ENDS);
 }
 
 static void
 without_the_parameter_only_what_this_keeper_did_is_undone(void)
 {
-	CHECK(decide(99, 0, false, false) == READ_ONLY_STAYS);
-	CHECK(decide(40, 0, true, false) == READ_ONLY_STAYS);
-	CHECK(decide(99, 0, true, true) == READ_ONLY_ENDS);
+	CHECK_EQ(decide(99, 0, false, false), READ_ONLY_STAYS);
+	CHECK_EQ(decide(40, 0, true, false), READ_ONLY_STAYS);
+	CHECK_EQ(decide(99, 0, true, true), READ_ONLY_ENDS);
 }
 
-CHECK_MAIN(it_begins_at_the_threshold_and_ends_with_room,
+CHECK_CASES(it_begins_at_the_threshold_and_ends_with_room,
     a_promoted_standby_takes_writes_whoever_stopped_them,
     without_the_parameter_only_what_this_keeper_did_is_undone)

@@ -63,7 +63,7 @@ nothing_is_missing_when_the_standby_follows_and_its_name_is_asked(void)
 {
 	struct rearm_facts facts = all_is_well();
 
-	CHECK(decide_rearm(&facts, &why) && why.text[0] == '\0');
+	CHECK(decide_rearm(&facts, &why) && IS_EQ(why.text[0], '\0'));
 }
 
 static void
@@ -192,7 +192,7 @@ a_statement_that_waits_for_nobody_is_waited_for(void)
 	CHECK(decide_rearm_settled(&facts, &why));
 }
 
-CHECK_MAIN(nothing_is_missing_when_the_standby_follows_and_its_name_is_asked,
+CHECK_CASES(nothing_is_missing_when_the_standby_follows_and_its_name_is_asked,
     the_standby_is_switched_on_then_built_by_hand_then_streams,
     whoever_is_heard_is_looked_at_not_who_was_there_once,
     names_that_ask_nobody_are_to_be_set,

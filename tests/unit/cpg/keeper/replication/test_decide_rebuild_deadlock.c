@@ -69,8 +69,8 @@ who_must_be_rebuilt_and_is_all_there_is_ends_the_waiting(void)
 
 	CHECK(!may_build(1));
 	CHECK(decide_rebuild_deadlock(&facts, name, &why));
-	CHECK(strcmp(why.text, "n1 must be rebuilt before commits return: "
-			       "until then n2 alone has all data") == 0);
+	CHECK_STR(why.text, "n1 must be rebuilt before commits return: "
+			    "until then n2 alone has all data");
 
 	record_rest_on_owner(&record);
 	CHECK(may_build(1));
@@ -133,7 +133,7 @@ unknown_data_may_be_any(void)
 	CHECK(decide_rebuild_deadlock(&facts, name, &why));
 }
 
-CHECK_MAIN(who_must_be_rebuilt_and_is_all_there_is_ends_the_waiting,
+CHECK_CASES(who_must_be_rebuilt_and_is_all_there_is_ends_the_waiting,
     two_rules_that_count_on_each_other_s_data_are_no_deadlock,
     a_moment_without_standbys_ends_nothing, who_may_be_rebuilt_needs_no_relief,
     unknown_data_may_be_any)

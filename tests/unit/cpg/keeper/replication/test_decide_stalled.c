@@ -41,6 +41,6 @@ the_time_begins_again_after_an_interruption(void)
 	CHECK(!restarts((struct stalled_facts){ true, 8, 9 }, STALLED_MS - 1));
 }
 
-CHECK_MAIN(a_standby_is_restarted_once_for_each_term,
+CHECK_CASES(a_standby_is_restarted_once_for_each_term,
     any_other_standby_is_left_alone,
     the_time_begins_again_after_an_interruption)

@@ -119,7 +119,7 @@ a_server_that_would_not_start_again_is_not_stopped(void)
 	CHECK(!decide_standby_task(&facts, NULL));
 }
 
-CHECK_MAIN(a_server_that_would_not_start_again_is_not_stopped,
+CHECK_CASES(a_server_that_would_not_start_again_is_not_stopped,
     a_standby_is_restarted_and_rebuilt,
     what_cannot_be_is_refused_with_its_reason,
     commits_must_not_rest_on_what_is_rebuilt, a_source_must_stream)

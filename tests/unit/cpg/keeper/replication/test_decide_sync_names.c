@@ -39,17 +39,17 @@ only_the_primary_of_the_newest_grant_has_names(void)
 		.own_term = 7 };
 
 	record_rules(&rule, &rule);
-	CHECK(decide_sync_names(&facts) == SYNC_NAMES_RULE);
+	CHECK_EQ(decide_sync_names(&facts), SYNC_NAMES_RULE);
 	facts.own_term = 6;
-	CHECK(decide_sync_names(&facts) == SYNC_NAMES_CLOSED);
+	CHECK_EQ(decide_sync_names(&facts), SYNC_NAMES_CLOSED);
 	facts.own_term = 7;
 	facts.is_primary = false;
-	CHECK(decide_sync_names(&facts) == SYNC_NAMES_CLOSED);
+	CHECK_EQ(decide_sync_names(&facts), SYNC_NAMES_CLOSED);
 	facts.is_primary = true;
 	facts.data.incarnation.id = 11;
-	CHECK(decide_sync_names(&facts) == SYNC_NAMES_CLOSED);
+	CHECK_EQ(decide_sync_names(&facts), SYNC_NAMES_CLOSED);
 	facts.record = NULL;
-	CHECK(decide_sync_names(&facts) == SYNC_NAMES_STAY);
+	CHECK_EQ(decide_sync_names(&facts), SYNC_NAMES_STAY);
 }
 
 static void
@@ -85,10 +85,10 @@ who_waited_for_nobody_must_be_seen_to_wait(void)
 	CHECK(!decide_sync_names_in_force(&record, &facts));
 	facts.old_session = INT64_C(140000000000000);
 	decide_sync_names_delay(&record, &facts, &why);
-	CHECK(strstr(why.text, "pg_terminate_backend(140000000000000)"));
+	CHECK_HAS(why.text, "pg_terminate_backend(140000000000000)");
 	facts.is_statement_old = false;
 	decide_sync_names_delay(&record, &facts, &why);
-	CHECK(why.text[0] == '\0');
+	CHECK_EQ(why.text[0], '\0');
 	facts.probe_waited = false;
 	CHECK(!decide_sync_names_in_force(&record, &facts));
 	record_rules(&new, &old);
@@ -138,7 +138,7 @@ the_barrier_needs_k_of_the_same_data(void)
 	CHECK(!decide_sync_names_barrier(&rule, (struct lsn){ 0 }, senders, 0));
 }
 
-CHECK_MAIN(only_the_primary_of_the_newest_grant_has_names,
+CHECK_CASES(only_the_primary_of_the_newest_grant_has_names,
     every_sender_of_both_lists_must_have_obeyed,
     who_waited_for_nobody_must_be_seen_to_wait,
     what_only_a_probe_can_tell_is_probed_again,

@@ -61,11 +61,10 @@ near_standbys_are_taken_in_and_then_all_is_well(void)
 	struct why why;
 
 	CHECK(decide(&facts, &why));
-	CHECK(
-	    strcmp(why.text,
-		"n2 is now synchronous: it streams and is close behind") == 0);
-	CHECK(present.ngroups == 1 && present.groups[0].k == 1 &&
-	      present.groups[0].nmembers == 2);
+	CHECK_STR(
+	    why.text, "n2 is now synchronous: it streams and is close behind");
+	CHECK(IS_EQ(present.ngroups, 1) && IS_EQ(present.groups[0].k, 1) &&
+	      IS_EQ(present.groups[0].nmembers, 2));
 	CHECK(!decide(&facts, &why));
 }
 
@@ -78,9 +77,8 @@ a_standby_that_does_not_stream_is_dropped(void)
 	decide(&facts, &why);
 	facts.standbys[1].streaming = false;
 	CHECK(decide(&facts, &why));
-	CHECK(strcmp(why.text,
-		  "n3 is no longer synchronous: it does not stream") == 0);
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 2));
+	CHECK_STR(why.text, "n3 is no longer synchronous: it does not stream");
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 2));
 }
 
 static void
@@ -109,11 +107,10 @@ below_the_least_writes_rather_stop(void)
 	decide(&facts, &why);
 	facts.standbys[0].streaming = facts.standbys[1].streaming = false;
 	CHECK(!decide(&facts, &why));
-	CHECK(strcmp(why.text,
-		  "too few standbys stream: writes wait for more") == 0);
+	CHECK_STR(why.text, "too few standbys stream: writes wait for more");
 	facts.wishes[0].least = 0;
 	CHECK(decide(&facts, &why));
-	CHECK(present.ngroups == 0);
+	CHECK_EQ(present.ngroups, 0);
 }
 
 static void
@@ -123,12 +120,12 @@ fewer_than_wanted_acknowledge_down_to_the_least(void)
 	struct why why;
 
 	facts.wishes[0].acks = 2;
-	CHECK(decide(&facts, &why) && present.groups[0].k == 2);
+	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	facts.standbys[0].in_view = false;
-	CHECK(decide(&facts, &why) && present.groups[0].k == 1);
+	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 1));
 	facts.wishes[0].least = 2;
 	facts.standbys[0].in_view = true;
-	CHECK(decide(&facts, &why) && present.groups[0].k == 2);
+	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	facts.standbys[0].in_view = false;
 	CHECK(!decide(&facts, &why));
 }
@@ -143,10 +140,8 @@ alone_nobody_is_dropped(void)
 	facts.may_drop = false;
 	facts.standbys[0].streaming = false;
 	CHECK(!decide(&facts, &why));
-	CHECK(
-	    strcmp(why.text,
-		"this node is alone and may not continue alone yet: writes wait") ==
-	    0);
+	CHECK_STR(why.text,
+	    "this node is alone and may not continue alone yet: writes wait");
 }
 
 static void
@@ -158,7 +153,7 @@ no_cascade_no_build_no_unknown_data(void)
 	facts.standbys[0].excluded = true;
 	facts.standbys[1].building = true;
 	facts.wishes[0].least = 0;
-	CHECK(decide(&facts, &why) && present.ngroups == 0);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 0));
 	facts.standbys[1].building = false;
 	facts.standbys[1].data.incarnation.id = 0;
 	CHECK(!decide(&facts, &why));
@@ -173,7 +168,7 @@ data_built_anew_is_another_member(void)
 	decide(&facts, &why);
 	facts.standbys[1].data.incarnation.id = 33;
 	CHECK(decide(&facts, &why));
-	CHECK(rule_group_find(&present.groups[0], 3)->incarnation.id == 33);
+	CHECK_EQ(rule_group_find(&present.groups[0], 3)->incarnation.id, 33);
 }
 
 static void
@@ -189,13 +184,13 @@ every_zone_that_counts_holds_a_copy(void)
 	facts.nstandbys = 4;
 	facts.standbys[2] = good(4, 2);
 	facts.standbys[3] = good(5, 2);
-	CHECK(decide(&facts, &why) && present.ngroups == 2);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 2));
 	CHECK(rule_group_find(&present.groups[1], 5) != NULL &&
 	      rule_group_find(&present.groups[0], 5) == NULL);
 	facts.standbys[2].streaming = facts.standbys[3].streaming = false;
 	CHECK(!decide(&facts, &why));
 	facts.wishes[1].least = 0;
-	CHECK(decide(&facts, &why) && present.ngroups == 1);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 1));
 }
 
 static void
@@ -212,11 +207,11 @@ a_zone_that_is_lost_is_done_without_down_to_the_least_of_all(void)
 	    (struct sync_wish){ .zone = 2, .wanted = 1, .acks = 1 };
 	facts.nstandbys = 3;
 	facts.standbys[2] = good(4, 2);
-	CHECK(decide(&facts, &why) && present.ngroups == 2);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 2));
 	facts.standbys[2].streaming = false;
-	CHECK(decide(&facts, &why) && present.ngroups == 1);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 1));
 	facts.standbys[0].streaming = facts.standbys[1].streaming = false;
-	CHECK(!decide(&facts, &why) && present.ngroups == 1);
+	CHECK(!decide(&facts, &why) && IS_EQ(present.ngroups, 1));
 }
 
 static void
@@ -228,8 +223,9 @@ a_new_primary_that_hears_no_zone_waits_for_whoever_comes(void)
 	facts.least = 1;
 	facts.wishes[0] =
 	    (struct sync_wish){ .zone = 3, .wanted = 1, .acks = 1 };
-	CHECK(decide(&facts, &why) && present.ngroups == 1);
-	CHECK(present.groups[0].k == 1 && present.groups[0].nmembers == 1);
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 1));
+	CHECK(IS_EQ(present.groups[0].k, 1) &&
+	      IS_EQ(present.groups[0].nmembers, 1));
 }
 
 static void
@@ -240,7 +236,8 @@ a_new_primary_waits_for_those_who_are_away(void)
 
 	facts.standbys[0].streaming = facts.standbys[1].streaming = false;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].k == 1 && present.groups[0].nmembers == 1);
+	CHECK(IS_EQ(present.groups[0].k, 1) &&
+	      IS_EQ(present.groups[0].nmembers, 1));
 }
 
 /* What is built anew is other data: a rule that names the old is never met. */
@@ -253,15 +250,15 @@ a_new_primary_waits_for_those_who_must_be_rebuilt_last_of_all(void)
 	facts.standbys[0].streaming = facts.standbys[1].streaming = false;
 	facts.standbys[0].building = true;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 3));
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 3));
 	facts.present = NULL;
 	facts.standbys[1].building = true;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 2));
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 2));
 	facts.present = NULL;
 	facts.wishes[0].least = facts.wishes[0].acks = 2;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 2);
+	CHECK_EQ(present.groups[0].nmembers, 2);
 }
 
 static void
@@ -272,14 +269,14 @@ who_replays_late_is_waited_for_only_where_writes_would_stop(void)
 
 	facts.standbys[0].delayed = true;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 3));
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 3));
 	facts.standbys[1].streaming = false;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 2));
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 2));
 	CHECK(!decide(&facts, &why));
 	facts.standbys[1].streaming = true;
 	CHECK(decide(&facts, &why));
-	CHECK(present.groups[0].nmembers == 1 && rule_names(&present, 3));
+	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 3));
 }
 
 static void
@@ -291,17 +288,16 @@ a_defective_standby_counts_only_where_a_disk_would_be_lost(void)
 	decide(&facts, &why);
 	facts.standbys[0].defective = true;
 	CHECK(decide(&facts, &why) && !rule_names(&present, 2));
-	CHECK(strcmp(why.text,
-		  "n2 is no longer synchronous: it could not serve") == 0);
+	CHECK_STR(why.text, "n2 is no longer synchronous: it could not serve");
 	facts.wishes[0].acks = 2;
-	CHECK(decide(&facts, &why) && present.groups[0].k == 2);
+	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	/* A pair, which may also commit alone. */
 	facts.nstandbys = 1;
 	facts.wishes[0] = (struct sync_wish){ .wanted = 1, .acks = 1 };
 	CHECK(decide(&facts, &why) && rule_names(&present, 2));
 }
 
-CHECK_MAIN(a_defective_standby_counts_only_where_a_disk_would_be_lost,
+CHECK_CASES(a_defective_standby_counts_only_where_a_disk_would_be_lost,
     near_standbys_are_taken_in_and_then_all_is_well,
     a_standby_that_does_not_stream_is_dropped,
     a_standby_that_lags_is_kept_but_not_taken_in,

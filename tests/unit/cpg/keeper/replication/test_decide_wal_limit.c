@@ -26,18 +26,20 @@ limit(uint32_t free_mb, uint32_t limit_kb)
 static void
 the_limit_follows_the_free_space(void)
 {
-	CHECK(limit(9000, INT32_MAX) == OURS(5000));
-	CHECK(limit(8500, OURS(5000)) == 0 && limit(10000, OURS(5000)) == 0);
-	CHECK(limit(3000, OURS(5000)) == OURS(2000));
-	CHECK(limit(9000, OURS(2000)) == OURS(5000));
-	CHECK(limit(UINT32_MAX, INT32_MAX) == 0);
+	CHECK_EQ(limit(9000, INT32_MAX), OURS(5000));
+	CHECK(IS_EQ(limit(8500, OURS(5000)), 0) &&
+	      IS_EQ(limit(10000, OURS(5000)), 0));
+	CHECK_EQ(limit(3000, OURS(5000)), OURS(2000));
+	CHECK_EQ(limit(9000, OURS(2000)), OURS(5000));
+	CHECK_EQ(limit(UINT32_MAX, INT32_MAX), 0);
 }
 
 static void
 an_administrators_value_stays_while_it_fits(void)
 {
-	CHECK(limit(9000, 1024 * 1024) == 0 && limit(9000, 8192 * 1024) == 0);
-	CHECK(limit(7000, 8192 * 1024) == OURS(4000));
+	CHECK(IS_EQ(limit(9000, 1024 * 1024), 0) &&
+	      IS_EQ(limit(9000, 8192 * 1024), 0));
+	CHECK_EQ(limit(7000, 8192 * 1024), OURS(4000));
 }
 
 static void
@@ -47,11 +49,11 @@ nothing_is_changed_without_the_parameter_or_without_facts(void)
 
 	facts.percent = 0;
 	facts.oldest.mb = UINT32_MAX;
-	CHECK(decide_wal_limit_kb(&facts) == 0 &&
+	CHECK(IS_EQ(decide_wal_limit_kb(&facts), 0) &&
 	      !decide_wal_limit_drops(&facts));
 	facts.percent = 50;
 	facts.wal.mb = 0;
-	CHECK(decide_wal_limit_kb(&facts) == 0 &&
+	CHECK(IS_EQ(decide_wal_limit_kb(&facts), 0) &&
 	      !decide_wal_limit_drops(&facts));
 }
 
@@ -86,8 +88,8 @@ rows_of_slots_are_sorted_by_kind(void)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		slots_add(&slots, (struct lsn){ 0x10000000 }, rows[i]);
-	CHECK(strcmp(slots.unused, "dn3 new") == 0 && slots.nlogical == 1);
-	CHECK(strcmp(slots.oldest.name, "dn3") == 0 && slots.oldest.mb == 224);
+	CHECK(IS_STR(slots.unused, "dn3 new") && IS_EQ(slots.nlogical, 1));
+	CHECK(IS_STR(slots.oldest.name, "dn3") && IS_EQ(slots.oldest.mb, 224));
 	CHECK(slots_is_unused(&slots, "new") && !slots_is_unused(&slots, "dn"));
 }
 
@@ -97,15 +99,15 @@ a_smaller_disk_of_the_other_region_lowers_the_limit(void)
 	struct wal_limit_facts facts = with(9000, INT32_MAX);
 
 	facts.other_room_mb = 20000;
-	CHECK(decide_wal_limit_kb(&facts) == OURS(5000));
+	CHECK_EQ(decide_wal_limit_kb(&facts), OURS(5000));
 	facts.other_room_mb = 3000;
-	CHECK(decide_wal_limit_kb(&facts) == OURS(1500));
+	CHECK_EQ(decide_wal_limit_kb(&facts), OURS(1500));
 	/* The limit does not grow with the WAL that is kept here. */
 	facts.wal.mb = 2500;
-	CHECK(decide_wal_limit_kb(&facts) == OURS(1500));
+	CHECK_EQ(decide_wal_limit_kb(&facts), OURS(1500));
 }
 
-CHECK_MAIN(a_smaller_disk_of_the_other_region_lowers_the_limit,
+CHECK_CASES(a_smaller_disk_of_the_other_region_lowers_the_limit,
     the_limit_follows_the_free_space,
     an_administrators_value_stays_while_it_fits,
     nothing_is_changed_without_the_parameter_or_without_facts,

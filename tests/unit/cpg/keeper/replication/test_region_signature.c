@@ -15,6 +15,12 @@
 
 static uint8_t key[SHA256_BYTES];
 
+static void
+make_key(void)
+{
+	CHECK(region_signature_key(SECRET, 16, key));
+}
+
 static enum region_signature
 check(const char *text)
 {
@@ -28,32 +34,29 @@ a_signature_covers_every_byte_the_address_and_the_port(void)
 	char text[WHY_MAX] = WORDS;
 	uint8_t other[SHA256_BYTES];
 
-	CHECK(region_signature_key(SECRET, 16, key));
 	CHECK(region_signature_key("1" SECRET, 17, other));
-	CHECK(check(text) == REGION_SIGNATURE_NONE);
+	CHECK_EQ(check(text), REGION_SIGNATURE_NONE);
 	CHECK(region_signature_add(text, key, HOST, PORT));
-	CHECK(
-	    strcmp(text, WORDS
-		" hmac:"
-		"8b156cf69c7b85215e9fc188869283fa6e24578a0ed2120a38a7cf4752345d5e") ==
-	    0);
-	CHECK(check(text) == REGION_SIGNATURE_VALID);
-	CHECK(region_signature_check(text, other, HOST, PORT) ==
-	      REGION_SIGNATURE_WRONG);
-	CHECK(region_signature_check(text, NULL, HOST, PORT) ==
-	      REGION_SIGNATURE_WRONG);
-	CHECK(region_signature_check(text, key, "10.0.2.11", PORT) ==
-	      REGION_SIGNATURE_WRONG);
-	CHECK(region_signature_check(text, key, HOST, PORT + 100) ==
-	      REGION_SIGNATURE_WRONG);
+	CHECK_STR(text, WORDS
+	    " hmac:"
+	    "8b156cf69c7b85215e9fc188869283fa6e24578a0ed2120a38a7cf4752345d5e");
+	CHECK_EQ(check(text), REGION_SIGNATURE_VALID);
+	CHECK_EQ(region_signature_check(text, other, HOST, PORT),
+	    REGION_SIGNATURE_WRONG);
+	CHECK_EQ(region_signature_check(text, NULL, HOST, PORT),
+	    REGION_SIGNATURE_WRONG);
+	CHECK_EQ(region_signature_check(text, key, "10.0.2.11", PORT),
+	    REGION_SIGNATURE_WRONG);
+	CHECK_EQ(region_signature_check(text, key, HOST, PORT + 100),
+	    REGION_SIGNATURE_WRONG);
 	for (size_t i = strlen(text); i-- > 0;) {
 		text[i] ^= 1;
-		CHECK(check(text) != REGION_SIGNATURE_VALID);
+		CHECK_NE(check(text), REGION_SIGNATURE_VALID);
 		text[i] ^= 1;
 	}
 	for (size_t i = strlen(text); i-- > 0;) {
 		text[i] = '\0';
-		CHECK(check(text) != REGION_SIGNATURE_VALID);
+		CHECK_NE(check(text), REGION_SIGNATURE_VALID);
 	}
 }
 
@@ -83,10 +86,11 @@ the_longest_notice_has_room_for_its_signature(void)
 	region_notice_put(&notice, text);
 	CHECK(region_signature_add(text, key, HOST, PORT));
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
-	CHECK(read.filter == ACCESS_PROOF_WEAK && !read.all_verify);
-	CHECK(read.room_mb == UINT32_MAX && read.loss_term == INT32_MAX);
-	CHECK(read.loss_id == UINT32_MAX);
-	CHECK(read.answers.numbers[6] == INT64_MAX - 6);
+	CHECK(IS_EQ(read.filter, ACCESS_PROOF_WEAK) && !read.all_verify);
+	CHECK(IS_EQ(read.room_mb, UINT32_MAX) &&
+	      IS_EQ(read.loss_term, INT32_MAX));
+	CHECK_EQ(read.loss_id, UINT32_MAX);
+	CHECK_EQ(read.answers.numbers[6], INT64_MAX - 6);
 	CHECK(!region_signature_add(text, key, HOST, PORT));
 }
 
@@ -99,11 +103,12 @@ damaged_words_of_format_2_leave_a_notice_of_format_1(void)
 	CHECK(region_notice_get(WORDS " later", &read) && read.all_verify);
 	CHECK(region_notice_get(
 		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 2 77", &read) &&
-	      !read.has_format_2 && !read.all_verify && read.answers.n == 0);
+	      !read.has_format_2 && !read.all_verify &&
+	      IS_EQ(read.answers.n, 0));
 	region_notice_get_answers("5 6 7 ", 2, &answers);
-	CHECK(answers.n == 2 && answers.numbers[1] == 6);
+	CHECK(IS_EQ(answers.n, 2) && IS_EQ(answers.numbers[1], 6));
 	region_notice_get_answers("5 x 7 ", 3, &answers);
-	CHECK(answers.n == 1);
+	CHECK_EQ(answers.n, 1);
 }
 
 static bool
@@ -130,10 +135,10 @@ only_a_recent_question_proves_a_notice(void)
 	    &questions, (struct moment){ 2000 }));
 	region_signature_ask(&questions, UINT64_MAX, (struct moment){ 2000 });
 	second = questions.numbers[0];
-	CHECK(second <= INT64_MAX);
+	CHECK_LE(second, INT64_MAX);
 	CHECK(!answers(&questions, 0, 2100) && !answers(&questions, 9, 2100));
 	CHECK(answers(&questions, first, 2100));
-	CHECK(questions.answered.ms == 1000);
+	CHECK_EQ(questions.answered.ms, 1000);
 	CHECK(answers(&questions, second, 2200));
 	/* An older notice must not follow a newer one. */
 	CHECK(!answers(&questions, first, 2300));
@@ -152,8 +157,8 @@ load(const char *content, mode_t mode, bool sets_mark)
 	(void)unlink(path);
 	if (content != NULL) {
 		scratch_write(&scratch, path, content);
-		CHECK(chown(path, geteuid(), getegid()) == 0 &&
-		      chmod(path, mode) == 0);
+		CHECK(IS_EQ(chown(path, geteuid(), getegid()), 0) &&
+		      IS_EQ(chmod(path, mode), 0));
 	}
 	region_key_load(path, "db", sets_mark, &found);
 	return found;
@@ -162,9 +167,9 @@ load(const char *content, mode_t mode, bool sets_mark)
 static bool
 is_unfit(struct region_key found, const char *words)
 {
-	return found.state == REGION_KEY_UNFIT &&
-	       strstr(found.flaw.text, path) != NULL &&
-	       strstr(found.flaw.text, words) != NULL;
+	return IS_EQ(found.state, REGION_KEY_UNFIT) &&
+	       HAS_STR(found.flaw.text, path) &&
+	       HAS_STR(found.flaw.text, words);
 }
 
 static void
@@ -181,21 +186,22 @@ a_key_file_is_used_only_if_it_is_a_secret(void)
 	struct region_key found;
 
 	begin();
-	CHECK(load(NULL, 0, false).state == REGION_KEY_MISSING);
+	CHECK_EQ(load(NULL, 0, false).state, REGION_KEY_MISSING);
 	CHECK(is_unfit(load(SECRET, 0604, false), "open to other users"));
 	CHECK(is_unfit(load(SECRET, 0420, false), "open to other users"));
 	CHECK(is_unfit(load("short           \n", 0400, false), "16 to 4096"));
 	found = load("\xef\xbb\xbf" SECRET "\r\n", 0400, false);
-	CHECK(found.state == REGION_KEY_GOOD && found.flaw.text[0] == '\0');
-	CHECK(memcmp(found.bytes, key, sizeof(key)) == 0);
+	CHECK(IS_EQ(found.state, REGION_KEY_GOOD) &&
+	      IS_EQ(found.flaw.text[0], '\0'));
+	CHECK(IS_MEM(found.bytes, key, sizeof(key)));
 	if (chown(path, geteuid() + 1, getegid()) == 0) {
 		region_key_load(path, "db", false, &found);
 		CHECK(is_unfit(found, "does not belong to root"));
 	}
-	CHECK(unlink(path) == 0 && mkfifo(path, 0400) == 0);
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(mkfifo(path, 0400), 0));
 	region_key_load(path, "db", false, &found);
 	CHECK(is_unfit(found, "not a regular file"));
-	CHECK(unlink(path) == 0 && symlink(path, path) == 0);
+	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(symlink(path, path), 0));
 	region_key_load(path, "db", false, &found);
 	CHECK(is_unfit(found, "cannot be read"));
 	scratch_drop(&scratch);
@@ -215,7 +221,7 @@ the_mark_outlives_the_key(void)
 	CHECK(!found.is_marked);
 	region_key_start("/nonexistent/gaussha");
 	found = load(SECRET, 0400, true);
-	CHECK(found.is_marked && strstr(found.flaw.text, "cannot be written"));
+	CHECK(found.is_marked && HAS_STR(found.flaw.text, "cannot be written"));
 	scratch_drop(&scratch);
 }
 
@@ -262,7 +268,8 @@ new_addresses_are_trusted_only_between_two_filters(void)
 	CHECK(decide_region_trust_admits(&facts) == NULL);
 }
 
-CHECK_MAIN(a_signature_covers_every_byte_the_address_and_the_port,
+CHECK_CASES_WITH(make_key, NULL,
+    a_signature_covers_every_byte_the_address_and_the_port,
     the_longest_notice_has_room_for_its_signature,
     damaged_words_of_format_2_leave_a_notice_of_format_1,
     only_a_recent_question_proves_a_notice,

@@ -53,15 +53,15 @@ a_rule_is_written_as_the_server_reads_it(void)
 
 	begin();
 	CHECK(rule_text(&rule, &peers, names, NULL));
-	CHECK(strcmp(names, "ANY 1 (dn_2,dn_3)") == 0);
+	CHECK_STR(names, "ANY 1 (dn_2,dn_3)");
 	rule.ngroups = 2;
 	rule.groups[1] = rule.groups[0];
 	rule.groups[1].k = 2;
 	CHECK(rule_text(&rule, &peers, names, NULL));
-	CHECK(strcmp(names, "ANY 1 (dn_2,dn_3),ANY 2 (dn_2,dn_3)") == 0);
+	CHECK_STR(names, "ANY 1 (dn_2,dn_3),ANY 2 (dn_2,dn_3)");
 	rule.ngroups = 0;
 	CHECK(rule_text(&rule, &peers, names, NULL));
-	CHECK(names[0] == '\0');
+	CHECK_EQ(names[0], '\0');
 }
 
 static void
@@ -73,11 +73,11 @@ a_name_that_is_no_plain_word_is_quoted(void)
 	post(2, "dn-2");
 	post(3, "Any");
 	CHECK(rule_text(&rule, &peers, names, NULL));
-	CHECK(strcmp(names, "ANY 1 (\"dn-2\",\"Any\")") == 0);
+	CHECK_STR(names, "ANY 1 (\"dn-2\",\"Any\")");
 	post(2, "any");
 	post(3, "3rd");
 	CHECK(rule_text(&rule, &peers, names, NULL));
-	CHECK(strcmp(names, "ANY 1 (\"any\",\"3rd\")") == 0);
+	CHECK_STR(names, "ANY 1 (\"any\",\"3rd\")");
 	post(2, "a\"b");
 	CHECK(!rule_text(&rule, &peers, names, NULL));
 }
@@ -90,10 +90,10 @@ a_name_that_is_unknown_or_shared_makes_no_text(void)
 
 	begin();
 	CHECK(!rule_text(&rule, &peers, names, &why));
-	CHECK(strstr(why.text, "node 4 is not known") != NULL);
+	CHECK_HAS(why.text, "node 4 is not known");
 	post(4, "DN_1");
 	CHECK(!rule_text(&rule, &peers, names, &why));
-	CHECK(strstr(why.text, "DN_1 too") != NULL);
+	CHECK_HAS(why.text, "DN_1 too");
 }
 
 static void
@@ -107,10 +107,10 @@ only_a_server_that_acknowledges_nothing_gets_a_placeholder(void)
 	    "ANY 1 (dn_3,dn_4)", &rule, &peers, names, NULL));
 	CHECK(rule_text_instead_of(
 	    DB_WORKER_NAMES_CLOSED, &rule, &peers, names, NULL));
-	CHECK(strcmp(names, partial) == 0);
+	CHECK_STR(names, partial);
 	post(4, "dn_4");
 	CHECK(rule_text_instead_of(partial, &rule, &peers, names, NULL));
-	CHECK(strcmp(names, "ANY 1 (dn_3,dn_4)") == 0);
+	CHECK_STR(names, "ANY 1 (dn_3,dn_4)");
 }
 
 static void
@@ -134,10 +134,10 @@ names_that_are_too_long_are_refused(void)
 	rule.ngroups = 2;
 	rule.groups[1] = rule.groups[0];
 	CHECK(!rule_text(&rule, &peers, names, &why));
-	CHECK(strstr(why.text, "too long") != NULL);
+	CHECK_HAS(why.text, "too long");
 }
 
-CHECK_MAIN(a_rule_is_written_as_the_server_reads_it,
+CHECK_CASES(a_rule_is_written_as_the_server_reads_it,
     a_name_that_is_no_plain_word_is_quoted,
     a_name_that_is_unknown_or_shared_makes_no_text,
     only_a_server_that_acknowledges_nothing_gets_a_placeholder,

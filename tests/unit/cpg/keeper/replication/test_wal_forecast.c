@@ -71,7 +71,7 @@ write_for(unsigned seconds)
 static bool
 warns(const char *text)
 {
-	return strcmp(forecast.warning.text, text) == 0;
+	return IS_STR(forecast.warning.text, text);
 }
 
 static void
@@ -81,13 +81,13 @@ much_wal_for_an_absent_standby_is_a_warning(void)
 
 	begin();
 	write_for(10);
-	CHECK(warns("") && forecast.full_in_s == -1);
+	CHECK(warns("") && IS_EQ(forecast.full_in_s, -1));
 	peers_regroup(&peers, left, 2);
 	write_for(10);
-	CHECK(warns("") && forecast.full_in_s == 5120);
+	CHECK(warns("") && IS_EQ(forecast.full_in_s, 5120));
 	write_for(180);
-	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[1], now) == 0);
-	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[2], now) == 4000);
+	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[1], now), 0);
+	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[2], now), 4000);
 	CHECK(warns(
 	    "n1 keeps 4000 MB of WAL, because n3 does not stream; at this rate its disk would be full in 86 min, but beyond 50 GB n3 is given up and must be rebuilt"));
 	cluster.nvoters = 2;
@@ -102,7 +102,7 @@ a_stopped_server_keeps_its_last_position(void)
 	reports[2].lsn.bytes = 0;
 	reports[2].receiving = false;
 	write_for(10);
-	CHECK(wal_forecast_kept_mb(&peers, &peers.peer[2], now) == 200);
+	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[2], now), 200);
 }
 
 static void
@@ -113,7 +113,7 @@ much_wal_for_a_slot_is_a_warning(void)
 	hear_all();
 	CHECK(warns(
 	    "n1 keeps 12 GB of WAL for the logical replication slot feed"));
-	CHECK(strstr(forecast.remedy.text, "slot('feed')") != NULL);
+	CHECK_HAS(forecast.remedy.text, "slot('feed')");
 }
 
 static void
@@ -128,13 +128,13 @@ only_slots_of_nodes_that_left_are_found(void)
 	CHECK(former_names_find_slot(&names, &slots) == NULL);
 	cluster.nvoters = 2;
 	hear_all();
-	CHECK(strcmp(former_names_find_slot(&names, &slots), "dn3") == 0);
+	CHECK_STR(former_names_find_slot(&names, &slots), "dn3");
 	cluster.nvoters = 3;
 	hear_all();
 	CHECK(former_names_find_slot(&names, &slots) == NULL);
 	strcpy(reports[1].application_name, "dn4");
 	hear_all();
-	CHECK(strcmp(former_names_find_slot(&names, &slots), "dn2") == 0);
+	CHECK_STR(former_names_find_slot(&names, &slots), "dn2");
 }
 
 static void
@@ -144,20 +144,20 @@ a_logical_slot_that_a_failover_would_lose_is_a_warning(void)
 
 	begin();
 	slot_loss_find(&peers, now, &warning, &remedy);
-	CHECK(warning.text[0] == '\0');
+	CHECK_EQ(warning.text[0], '\0');
 	reports[0].survey.slots.nlogical = reports[1].survey.slots.nlogical = 1;
 	hear_all();
 	slot_loss_find(&peers, now, &warning, &remedy);
-	CHECK(strstr(warning.text, "enable_slot_log is off on n1") != NULL);
+	CHECK_HAS(warning.text, "enable_slot_log is off on n1");
 	for (unsigned i = 0; i < 3; i++)
 		reports[i].survey.slots.are_logged = true;
 	hear_all();
 	slot_loss_find(&peers, now, &warning, &remedy);
-	CHECK(strstr(warning.text, "n3 lacks a logical") != NULL);
+	CHECK_HAS(warning.text, "n3 lacks a logical");
 	reports[2].survey.slots.nlogical = 1;
 	hear_all();
 	slot_loss_find(&peers, now, &warning, &remedy);
-	CHECK(warning.text[0] == '\0');
+	CHECK_EQ(warning.text[0], '\0');
 }
 
 static bool
@@ -180,7 +180,7 @@ only_a_slot_that_is_named_like_a_node_may_be_dropped(void)
 	CHECK(!is_dropped("dn_", false) && !is_dropped("dn_6001_nas", false));
 }
 
-CHECK_MAIN(only_a_slot_that_is_named_like_a_node_may_be_dropped,
+CHECK_CASES(only_a_slot_that_is_named_like_a_node_may_be_dropped,
     much_wal_for_an_absent_standby_is_a_warning,
     a_stopped_server_keeps_its_last_position, much_wal_for_a_slot_is_a_warning,
     only_slots_of_nodes_that_left_are_found,
