@@ -127,7 +127,8 @@ examination_allows_start(
 {
 	struct defect defect;
 
-	/* A server whose disk hangs cannot write to the wrong one. */
+	/* A timeout allows the start. This check prevents writes below an empty
+	 * mount point, and a disk that hangs is still mounted. */
 	(void)requirements_examine_volumes(
 	    &observer->instance, share(deadline, FILES_MS), &defect);
 	if (defect.kind != DEFECT_NONE)

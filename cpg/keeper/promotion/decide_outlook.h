@@ -6,9 +6,9 @@
  * gone, and every other node that is online has cut its stream from the
  * primary. The result is only displayed; no grant depends on it.
  *
- * Without a primary the failure is real. A standby whose refusal has failed
- * then counts as it does for the grant, and an answer that a keeper is giving
- * to its agent overrules the simulation.
+ * Without a primary the failure is real. A standby that has failed to cut its
+ * stream then counts as it does for the grant, and an answer that a keeper is
+ * giving to its agent overrules the simulation.
  */
 #ifndef KEEPER_PROMOTION_DECIDE_OUTLOOK_H
 #define KEEPER_PROMOTION_DECIDE_OUTLOOK_H

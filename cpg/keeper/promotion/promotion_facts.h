@@ -35,8 +35,8 @@ bool promotion_facts_are_fresh(struct database *database);
 void promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *ret_facts);
 
-/* Adds the standbys whose refusal has failed. The texts point into their
- * reports. */
+/* Adds the standbys that have failed to cut their stream from the old primary.
+ * The texts point into their reports. */
 void promotion_facts_add_laggards(const struct database *database,
     struct moment now, struct promotion_facts *facts);
 
