@@ -31,26 +31,6 @@ directory_look_has_data(const char *datadir)
 	       find(datadir, CREATE_FINISHED) != 0;
 }
 
-/* Resolves the links in the part of the path that exists. */
-static void
-resolve(const char *path, char ret_path[PATH_MAX])
-{
-	char head[PATH_MAX], real[PATH_MAX] = "";
-	char *slash;
-
-	snprintf(head, sizeof(head), "%s", path);
-	while (realpath(head, real) == NULL) {
-		real[0] = '\0';
-		slash = strrchr(head, '/');
-		if (slash == NULL)
-			break;
-		*slash = '\0';
-	}
-	if (snprintf(ret_path, PATH_MAX, "%s%s", real, path + strlen(head)) >=
-	    PATH_MAX)
-		ret_path[0] = '\0';
-}
-
 static void
 find_stray(const char *datadir, char ret_name[NAME_MAX + 1])
 {
@@ -86,7 +66,7 @@ directory_look_here(const char *datadir, const char *owner, const char *fstab,
 	char real[PATH_MAX];
 
 	memset(ret_directory, 0, sizeof(*ret_directory));
-	resolve(datadir, real);
+	unmounted_resolve(datadir, real, sizeof(real));
 	(void)unmounted_find(fstab, real, ret_directory->unmounted);
 	ret_directory->is_finished = find(datadir, CREATE_FINISHED) == 0;
 	if (ret_directory->is_finished)

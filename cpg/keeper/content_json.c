@@ -2,14 +2,10 @@
 #include "cpg/keeper/content_json.h"
 
 #include "cpg/keeper/database/peers.h"
+#include "cpg/keeper/warning_json.h"
 #include "gauss/decide_overwrite.h"
 #include "ocf/json.h"
 #include "ocf/why.h"
-
-struct warning {
-	struct why sentence, remedy;
-	bool is_fault;
-};
 
 static void
 describe_loss(const struct report *report, struct warning *ret_warning)
@@ -63,16 +59,6 @@ print_all(struct json *json, const struct peers *peers, struct moment now,
 }
 
 static void
-print_warning(struct json *json, const struct warning *warning)
-{
-	json_open(json, NULL, '{');
-	json_text(json, "sentence", warning->sentence.text);
-	json_text(json, "remedy", warning->remedy.text);
-	json_flag(json, "fault", warning->is_fault);
-	json_close(json, '}');
-}
-
-static void
 print_remark(struct json *json, const struct warning *warning)
 {
 	struct why why;
@@ -88,7 +74,7 @@ content_json_print(
 {
 	json_open(json, "content", '{');
 	json_open(json, "warnings", '[');
-	print_all(json, peers, now, print_warning);
+	print_all(json, peers, now, warning_json_print);
 	json_close(json, ']');
 	json_close(json, '}');
 }

@@ -2,13 +2,9 @@
 #include "cpg/keeper/service_json.h"
 
 #include "cpg/keeper/database/port_results.h"
+#include "cpg/keeper/warning_json.h"
 #include "ocf/json.h"
 #include "ocf/why.h"
-
-struct warning {
-	struct why sentence, remedy;
-	bool is_fault;
-};
 
 /* Lists the nodes that have found this state. Returns false if there are none.
  */
@@ -199,16 +195,6 @@ describe_wait(const struct peers *peers, const struct report *primary,
 }
 
 static void
-print_warning(struct json *json, const struct warning *warning)
-{
-	json_open(json, NULL, '{');
-	json_text(json, "sentence", warning->sentence.text);
-	json_text(json, "remedy", warning->remedy.text);
-	json_flag(json, "fault", warning->is_fault);
-	json_close(json, '}');
-}
-
-static void
 print_remark(struct json *json, const struct warning *warning)
 {
 	json_text(json, NULL, warning->sentence.text);
@@ -245,8 +231,8 @@ service_json_print(
 	json_number(json, "ports_unreachable", count_unreachable(peers, now));
 	json_open(json, "warnings", '[');
 	if (waits)
-		print_warning(json, &wait);
-	print_ports(json, peers, now, print_warning);
+		warning_json_print(json, &wait);
+	print_ports(json, peers, now, warning_json_print);
 	json_close(json, ']');
 	json_close(json, '}');
 }

@@ -3,6 +3,7 @@
 
 #include <mntent.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "gauss/files/file_system.h"
@@ -23,6 +24,25 @@ is_mounted(const char *mount)
 
 	return file_system_find(mount, &found) &&
 	       strcmp(found.mount, mount) == 0;
+}
+
+void
+unmounted_resolve(const char *path, char *ret_path, size_t size)
+{
+	char head[PATH_MAX], real[PATH_MAX] = "";
+	char *slash;
+
+	snprintf(head, sizeof(head), "%s", path);
+	while (realpath(head, real) == NULL) {
+		real[0] = '\0';
+		slash = strrchr(head, '/');
+		if (slash == NULL)
+			break;
+		*slash = '\0';
+	}
+	if ((size_t)snprintf(
+		ret_path, size, "%s%s", real, path + strlen(head)) >= size)
+		ret_path[0] = '\0';
 }
 
 bool

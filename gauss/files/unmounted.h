@@ -8,8 +8,13 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stddef.h>
 
 #define UNMOUNTED_FSTAB "/etc/fstab"
+
+/* Resolves the symbolic links in the part of the path that exists. The result
+ * is empty if it does not fit. */
+void unmounted_resolve(const char *path, char *ret_path, size_t size);
 
 /* directory must be without symbolic links, and need not exist. Returns false
  * if all file systems above it are mounted. */

@@ -88,31 +88,13 @@ volumes_each(const char *datadir,
 	each_link(datadir, "pg_tblspc/", visit, context);
 }
 
-/* Resolves the links in that part of path which exists. */
-static void
-resolve(const char *path, char ret_real[2 * PATH_MAX])
-{
-	char head[PATH_MAX], real[PATH_MAX];
-	char *slash;
-
-	snprintf(head, sizeof(head), "%s", path);
-	while (realpath(head, real) == NULL) {
-		real[0] = '\0';
-		slash = strrchr(head, '/');
-		if (slash == NULL)
-			break;
-		*slash = '\0';
-	}
-	snprintf(ret_real, 2 * PATH_MAX, "%s%s", real, path + strlen(head));
-}
-
 bool
 volumes_find_unmounted(const char *datadir, const char *fstab, const char *path,
     char ret_mount[PATH_MAX])
 {
 	char real[2 * PATH_MAX], own[PATH_MAX];
 
-	resolve(path, real);
+	unmounted_resolve(path, real, sizeof(real));
 	return unmounted_find(fstab, real, ret_mount) &&
 	       !(unmounted_find(fstab, datadir, own) &&
 		   strcmp(own, ret_mount) == 0);
