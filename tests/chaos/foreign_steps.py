@@ -29,7 +29,8 @@ class Step:
 
 
 def builds(seen):
-    """From the start of gs_ctl build until the server runs on the new data."""
+    """From the start of gs_ctl build until the keeper reports its end.  The wait for the
+    monitor that then starts the server is GaussHA's.  That report may lag behind the start."""
     begun = {}
     for at, node, words in seen:
         if re.match(r"opengauss\(.*The standby is rebuilt from the primary", words):
@@ -38,6 +39,9 @@ def builds(seen):
             begun.pop(node, None)
         elif node in begun and "the database runs as process" in words:
             yield Step(BUILD, node, begun.pop(node), at)
+        elif done := re.search(r"Setting db-state\[(n\d+)\]: building \d+% -> \(unset\)", words):
+            if done[1] in begun:
+                yield Step(BUILD, done[1], begun.pop(done[1]), at)
 
 
 def lost_results(seen):

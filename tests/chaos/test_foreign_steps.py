@@ -7,6 +7,7 @@ lost-fencing.log: n1 lost its power while it fenced n3; stonith-timeout was 10 s
 """
 import datetime
 import pathlib
+import re
 
 import pytest
 
@@ -21,8 +22,8 @@ EPOCH_US = round(datetime.datetime(2026, 12, 28, 2, 16).timestamp()) * SECOND
 
 def steps(capture, old="", new=""):
     text = (pathlib.Path(__file__).parent / "captures" / f"{capture}.log").read_text("utf-8")
-    assert old in text
-    return foreign_steps.find(text.replace(old, new).splitlines(), 2026, EPOCH_US)
+    assert re.search(old, text)
+    return foreign_steps.find(re.sub(old, new, text).splitlines(), 2026, EPOCH_US)
 
 
 def spans(found):
@@ -41,13 +42,13 @@ def needless_s(*args, **more):
 
 
 def test_each_step_is_found_with_its_times():
-    assert spans(steps("builds")) == [(BUILD, "n1", 42.468, 53.188), (BUILD, "n2", 44.024, 57.838)]
+    assert spans(steps("builds")) == [(BUILD, "n1", 42.468, 52.812), (BUILD, "n2", 44.024, 54.736)]
     assert spans(steps("lost-result")) == [(LOST_RESULT, "n1", 64.472, 70.472)]
     assert spans(steps("lost-fencing")) == [(LOST_FENCING, "n3", 80.988, 92.996)]
 
 
 @pytest.mark.parametrize("capture, old, new", [
-    pytest.param("builds", "the database runs as process", "", id="unfinished build"),
+    pytest.param("builds", "unset|runs as process", "", id="unfinished build"),
     pytest.param("lost-result", "action timeout plus cluster-delay",
                  "ignoring because transition not in progress", id="result not awaited"),
     pytest.param("lost-fencing", "Node n1 state is now lost", "", id="same membership"),
@@ -59,15 +60,20 @@ def test_a_similar_wait_is_no_step(capture, old, new):
     assert steps(capture, old, new) == []
 
 
+def test_a_build_has_ended_at_the_latest_when_the_server_runs():
+    assert spans(steps("builds", "db-state", ""))[0] == (BUILD, "n1", 42.468, 53.188)
+
+
 def test_of_a_repeated_build_only_the_last_try_is_a_step():
-    assert spans(steps("builds", "n2 opengauss", "n1 opengauss")) == [(BUILD, "n1", 44.024, 53.188)]
+    assert spans(steps("builds", "n2 opengauss", "n1 opengauss")) == [(BUILD, "n1", 44.024, 52.812)]
 
 
 def test_a_build_is_excused_only_while_no_other_standby_could_acknowledge():
     both = steps("builds")
     assert needless_s(both[:1], 39, 55) == 16
-    assert needless_s(both[:1], 39, 55, off=["n2"]) == 5.3
-    assert needless_s(both, 39, 55) == 6.8
+    assert needless_s(both[:1], 39, 55, off=["n2"]) == 5.7
+    assert needless_s(both, 39, 55) == 7.2
+    assert needless_s(both, 39, 54) == 6.2
 
 
 def test_a_step_that_outlasts_the_silence_excuses_nothing():
