@@ -92,6 +92,7 @@ class OneCascade(Bed):
         self.lab.wait_until(lambda: self.attribute(CASCADE, "state") == word, 40,
                             f"{CASCADE} is {word}", 0.25)
 
+    @pytest.mark.release
     @pytest.mark.speed
     def test_a_change_of_parameters_leaves_the_primary_its_role_and_its_address(self):
         # The primary is a standby to Pacemaker while the transition lasts that brings
@@ -113,6 +114,7 @@ class OneCascade(Bed):
         self.assertLess(self.begun("promote") - promoted, 2)
         speed.limit(self.assert_nothing_lost(fault)["gap_ms"], 3000, "clients' wait in ms")
 
+    @pytest.mark.release
     def test_taken_off_the_list_it_is_a_standby_that_may_be_promoted(self):
         self.stage.update_database("cascades=")
         self.stage.cascades = set()

@@ -82,6 +82,7 @@ class Settings(Defects):
                         f"{self.first} has a low score")
 
 
+@pytest.mark.release
 class Tablespace(Defects):
 
     @classmethod
@@ -156,6 +157,7 @@ class WithTls(Stage):
                             "-c", "ssl=on")
 
 
+@pytest.mark.release
 class Certificate(Defects):
     STAGE = WithTls
 
@@ -186,6 +188,7 @@ class Certificate(Defects):
                        "-c", "select 1", check=True)
 
 
+@pytest.mark.release
 class Device(Defects):
     NODES, STAGE = 2, PairStage
 

@@ -149,6 +149,7 @@ class HistoryKept(Kept):
         self.restore(0, "second", stdin=f"{self.primary}\n")
         self.assertEqual(self.rows("tried"), ["early", "late"])
 
+    @pytest.mark.release
     def test_a_restore_without_its_archive_is_refused_and_one_between_its_renames_goes_on(self):
         self.addCleanup(self.delete_copies)
         self.sql("create table renamed as select 'before'::text as what")
@@ -193,6 +194,7 @@ class HistoryKept(Kept):
         self.addCleanup(self.own, self.primary, f"mv {ARCHIVE}.away {ARCHIVE}/{max(waiting)}")
         self.assertIn(f"it lacks {max(waiting)}", check())
 
+    @pytest.mark.release
     def test_a_copy_that_was_only_renamed_gets_its_own_tablespace(self):
         """So 0.5.0 or a power cut leaves it.  Only openGauss has RELATIVE LOCATION."""
         self.addCleanup(self.delete_copies)

@@ -48,6 +48,7 @@ class Deleted(NoData):
         self.stage.wait_whole()
         self.assertNotEqual(self.stage.need_primary(), self.primary)
 
+    @pytest.mark.release
     def test_large_settings_reach_a_new_node_and_larger_ones_are_refused(self):
         node, hba = self.standbys[0], f"{DATADIR}/pg_hba.conf"
         rules = "".join(f"host accounts_{n:04} reporting_user_{n:04} 172.20.{n // 250}.{n % 250}/32"
@@ -69,6 +70,7 @@ class Deleted(NoData):
         self.assertIn(rules, self.on(node, f"cat {hba}"))
 
 
+@pytest.mark.release
 class Replaced(NoData):
     """Has its own lab, because the data directory stays a mount point."""
 

@@ -122,6 +122,7 @@ class Readers(Kept):
             self.await_blocked(node, session)
         self.survives(self.stage.switchover(self.busy), *(f"{node} ended session" for node in holders))
 
+    @pytest.mark.release
     def test_a_cursor_pins_a_buffer(self):
         """Its snapshot is too young to conflict."""
         self.write("alter table sales set (autovacuum_enabled = off)",
@@ -138,6 +139,7 @@ class Readers(Kept):
         self.await_blocked(self.busy, deaf)
         self.survives(self.stage.kill_primary(), f"{self.busy} ended session {deaf}")
 
+    @pytest.mark.release
     def test_readers_reconnect_at_once(self):
         self.lab.exec_(self.busy, "touch", GO_ON, check=True)
         for _ in range(6):
@@ -150,6 +152,7 @@ class Readers(Kept):
         self.await_blocked(self.busy)
         self.survives(self.stage.kill_primary(), "(omm, eager) +")
 
+    @pytest.mark.release
     def test_temporary_files_are_in_a_dropped_tablespace(self):
         place = "/var/lib/opengauss/scratch"
         for node in self.stage.names:
@@ -162,6 +165,7 @@ class Readers(Kept):
         self.await_blocked(self.busy, sorter)
         self.survives(self.stage.kill_primary(), f"{self.busy} ended session {sorter}")
 
+    @pytest.mark.release
     def test_a_client_of_a_dropped_database_does_not_read(self):
         """The stand-in ends such a session by itself."""
         self.write("create database shop")

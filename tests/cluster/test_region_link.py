@@ -105,13 +105,8 @@ class Link(RegionCase):
     def edit_hba(self, node, script):
         self.shell(node, f"sed -i '{script}' {HBA}; gs_ctl reload -D {database.DATADIR}")
 
-    def rename(self, node, name):
-        """As the remedy says."""
-        self.set(node, f"application_name='{name}'", "set")
-        self.lab.exec_(node, "sh", "-c", "pcs node standby --wait && pcs node unstandby",
-                       timeout=300, check=True)
-        self.settle(self.first)
 
+class Secured(Link):
     def send_row(self):
         mark = f"mark{now_ms()}"
         database.sql(self.lab, self.primary, f"create table {mark} (a text)",
@@ -160,16 +155,6 @@ class Link(RegionCase):
         self.doCleanups()
         self.await_no_finding()
 
-    def test_an_application_name_of_the_other_region_is_found(self):
-        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
-        name = database.instance(self.primary)
-        self.addCleanup(self.rename, node, database.instance(node))
-        self.rename(node, name)
-        self.await_finding(self.leader, f"{node} has the application_name {name}, and so")
-        self.await_finding(self.primary, f"{self.primary} has the application_name {name}, and so")
-        self.doCleanups()
-        self.await_no_finding()
-
     def test_a_rejecting_line_is_found_in_both_regions(self):
         host = address(self.leader)
         self.addCleanup(self.edit_hba, self.primary, "/reject$/d")
@@ -178,6 +163,45 @@ class Link(RegionCase):
                            ".* moved line 1 of pg_hba.conf")
         self.await_finding(self.leader, f"a node of the region {self.first} does not admit this "
                            f"one: .*pg_hba.conf.* # on {address(self.primary)}")
+        self.doCleanups()
+        self.await_no_finding()
+
+    def reconfigure(self, node, auth_mode, *settings):
+        """Sets repl_auth_mode on all nodes, and restarts one node with the settings."""
+        for each in self.stage.names:
+            self.set(each, f"repl_auth_mode={auth_mode}")
+        for setting in settings:
+            self.set(node, setting, "set")
+        self.lab.exec_(node, "gaussha", "restart", "--node", node, timeout=300, check=True)
+
+    def test_an_unsecured_link_and_a_setting_that_would_be_overwritten_are_found(self):
+        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
+        self.reconfigure(node, "default", "ssl=off", "sync_config_strategy=all_node")
+        self.await_finding(node, "warning: repl_auth_mode=uuid .* is not set.* => in postgresql")
+        self.await_finding(node, f"note: ssl is off: this node sends WAL to {self.first} unenc")
+        for each in (node, self.primary):
+            self.await_finding(each, "warning: cstore_buffers is .*'32MB'.* => "
+                               ".*sync_config_strategy=none_node")
+        self.reconfigure(node, "uuid", "ssl=on", "sync_config_strategy=none_node")
+        self.await_no_finding()
+
+
+@pytest.mark.release
+class Findings(Link):
+    def rename(self, node, name):
+        """As the remedy says."""
+        self.set(node, f"application_name='{name}'", "set")
+        self.lab.exec_(node, "sh", "-c", "pcs node standby --wait && pcs node unstandby",
+                       timeout=300, check=True)
+        self.settle(self.first)
+
+    def test_an_application_name_of_the_other_region_is_found(self):
+        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
+        name = database.instance(self.primary)
+        self.addCleanup(self.rename, node, database.instance(node))
+        self.rename(node, name)
+        self.await_finding(self.leader, f"{node} has the application_name {name}, and so")
+        self.await_finding(self.primary, f"{self.primary} has the application_name {name}, and so")
         self.doCleanups()
         self.await_no_finding()
 
@@ -207,23 +231,4 @@ class Link(RegionCase):
             self.assertIn(int(found[1]), range(64, 200))
         self.lab.heal()
         self.settle(self.first)
-        self.await_no_finding()
-
-    def reconfigure(self, node, auth_mode, *settings):
-        """Sets repl_auth_mode on all nodes, and restarts one node with the settings."""
-        for each in self.stage.names:
-            self.set(each, f"repl_auth_mode={auth_mode}")
-        for setting in settings:
-            self.set(node, setting, "set")
-        self.lab.exec_(node, "gaussha", "restart", "--node", node, timeout=300, check=True)
-
-    def test_an_unsecured_link_and_a_setting_that_would_be_overwritten_are_found(self):
-        node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
-        self.reconfigure(node, "default", "ssl=off", "sync_config_strategy=all_node")
-        self.await_finding(node, "warning: repl_auth_mode=uuid .* is not set.* => in postgresql")
-        self.await_finding(node, f"note: ssl is off: this node sends WAL to {self.first} unenc")
-        for each in (node, self.primary):
-            self.await_finding(each, "warning: cstore_buffers is .*'32MB'.* => "
-                               ".*sync_config_strategy=none_node")
-        self.reconfigure(node, "uuid", "ssl=on", "sync_config_strategy=none_node")
         self.await_no_finding()

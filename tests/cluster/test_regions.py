@@ -249,6 +249,7 @@ class Attached(TwoRegions):
             self.lab.exec_(self.head(self.second), "gaussha", "resume", check=True)
 
 
+@pytest.mark.release
 class Switch(TwoRegions):
     def switch(self):
         begun = now_ms()
@@ -281,27 +282,6 @@ class Switch(TwoRegions):
         self.assertIn("the switch was given up", " ".join(command.communicate()[1].split()))
         self.assert_nothing_lost("no switch", begun)
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
-
-    def test_with_the_link_cut_a_failover_does_not_wait_and_nothing_else_is_promoted(self):
-        self.stage.cut()
-        self.stage.wait(lambda: not self.stage.region(self.first)["other_answers"], 20,
-                        "the other region is missed")
-        self.assert_refused(self.first, ["region", "switch"], "does not answer")
-        self.assertIn("the other region does not answer", self.said(self.first, "check"))
-        old, begun = self.head(self.first), now_ms()
-        self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
-        self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")
-        self.assert_nothing_lost("failover", begun)
-        self.assertEqual(self.stage.writers(), [self.head(self.first)])
-        self.lab.heal()
-        self.settle(self.first)
-        self.assert_row_arrives()
-
-    def test_separated_both_clusters_write_until_one_follows_again(self):
-        self.separate_and_introduce()
-        self.stage.command(self.second, "follow")
-        self.settle(self.first)
-        self.assert_row_arrives()
 
 
 @pytest.mark.release
@@ -383,6 +363,9 @@ class Takeover(TwoRegions):
             self.lab.heal()
             self.assertIn(old, self.come_back(lost))
 
+
+@pytest.mark.release
+class DifficultTakeover(TwoRegions):
     @pytest.mark.speed
     def test_a_region_that_was_declared_lost_but_runs_stops_when_it_hears_the_other(self):
         lost, heir, old = self.first, self.second, self.head(self.first)
@@ -394,17 +377,6 @@ class Takeover(TwoRegions):
                         self.stage.writers() == [self.head(heir)], 30, f"only {heir} writes")
         self.assertIn(old, self.come_back(lost))
 
-    def test_after_a_power_cut_of_both_the_same_region_leads(self):
-        begun = now_ms()
-        for region in VIPS:
-            self.stage.off(region)
-        self.stage.boot(*VIPS)
-        self.settle(self.first)
-        self.assert_nothing_lost("power cut", begun)
-
-
-@pytest.mark.release
-class DifficultTakeover(TwoRegions):
     def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
         lost, heir, leader = self.first, self.second, self.head(self.second)
         mark = self.assert_row_arrives()
@@ -435,54 +407,6 @@ class DifficultTakeover(TwoRegions):
         self.lab.exec_(leader, "gaussha", "rebuild", leader, timeout=180, check=True)
         self.lab.exec_(leader, "chmod", "700", parent, check=True)
         self.settle(heir)
-
-    @pytest.mark.speed
-    def test_booted_alone_the_leading_region_waits_for_a_takeover(self):
-        begun = now_ms()
-        for region in VIPS:
-            self.stage.off(region)
-        self.stage.boot(self.first)
-        self.stage.wait(lambda: len(self.stage.roles(self.first)) > 1 and
-                        "may have taken over" in self.said(self.first, "status"), 60,
-                        "it says why it waits")
-        self.assertEqual(self.stage.writers(), [])
-        self.assertIn("has all of its own commits", self.take_over(self.first))
-        self.assert_nothing_lost("boot alone", begun)
-        self.stage.boot(self.second)
-        self.settle(self.first)
-
-    def boot_and_take_over(self, region):
-        self.stage.boot(region)
-        self.stage.wait(lambda: len(self.stage.roles(region)) > 1, 60,
-                        f"the servers of {region} answer")
-        self.stage.command(region, "takeover")
-        self.stage.wait(lambda: self.stage.is_protected(region), 60, f"{region} could fail over")
-
-    def test_after_two_takeovers_the_region_that_serves_goes_on_and_the_other_keeps_a_copy(self):
-        earlier, later = self.first, self.second
-        self.assert_row_arrives()
-        for region in VIPS:
-            self.stage.off(region)
-        self.boot_and_take_over(earlier)
-        turn = self.stage.region(earlier)["turn"]
-        self.stage.off(earlier)
-        self.boot_and_take_over(later)
-        self.assertLess(self.stage.region(later)["turn"], turn)
-        primary, mark = self.head(later), str(now_ms())
-        process = self.stage.postmaster(primary)
-        database.sql(self.lab, primary, f"insert into mark values ({mark})")
-        self.stage.boot(earlier)
-
-        def has_given_way():
-            self.assertEqual(self.stage.writers(earlier), [])
-            return self.stage.region(earlier).get("stance") == "replaced"
-        self.stage.wait(has_given_way, 60, f"{earlier} knows that it was replaced")
-        self.assert_refused(earlier, ["region", "takeover", "--yes"], "region follow here")
-        self.assert_refused(later, ["region", "follow", "--yes"], "only this region leads")
-        self.assertEqual(sorted(self.come_back(earlier)), self.stage.nodes[earlier])
-        self.assertEqual(self.stage.writers(), [primary])
-        self.assertEqual(self.stage.postmaster(primary), process)
-        self.assertEqual(self.last_mark(self.head(earlier)), mark)
 
 
 @pytest.mark.release
@@ -578,3 +502,86 @@ class ThreeAndThree(TwoRegions):
         self.settle(self.second)
         self.assert_row_arrives()
         self.assert_has_copy(away)
+
+
+@pytest.mark.release
+class Separation(TwoRegions):
+    def test_with_the_link_cut_a_failover_does_not_wait_and_nothing_else_is_promoted(self):
+        self.stage.cut()
+        self.stage.wait(lambda: not self.stage.region(self.first)["other_answers"], 20,
+                        "the other region is missed")
+        self.assert_refused(self.first, ["region", "switch"], "does not answer")
+        self.assertIn("the other region does not answer", self.said(self.first, "check"))
+        old, begun = self.head(self.first), now_ms()
+        self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
+        self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")
+        self.assert_nothing_lost("failover", begun)
+        self.assertEqual(self.stage.writers(), [self.head(self.first)])
+        self.lab.heal()
+        self.settle(self.first)
+        self.assert_row_arrives()
+
+    def test_separated_both_clusters_write_until_one_follows_again(self):
+        self.separate_and_introduce()
+        self.stage.command(self.second, "follow")
+        self.settle(self.first)
+        self.assert_row_arrives()
+
+
+@pytest.mark.release
+class PowerCut(TwoRegions):
+    def test_after_a_power_cut_of_both_the_same_region_leads(self):
+        begun = now_ms()
+        for region in VIPS:
+            self.stage.off(region)
+        self.stage.boot(*VIPS)
+        self.settle(self.first)
+        self.assert_nothing_lost("power cut", begun)
+
+    @pytest.mark.speed
+    def test_booted_alone_the_leading_region_waits_for_a_takeover(self):
+        begun = now_ms()
+        for region in VIPS:
+            self.stage.off(region)
+        self.stage.boot(self.first)
+        self.stage.wait(lambda: len(self.stage.roles(self.first)) > 1 and
+                        "may have taken over" in self.said(self.first, "status"), 60,
+                        "it says why it waits")
+        self.assertEqual(self.stage.writers(), [])
+        self.assertIn("has all of its own commits", self.take_over(self.first))
+        self.assert_nothing_lost("boot alone", begun)
+        self.stage.boot(self.second)
+        self.settle(self.first)
+
+    def boot_and_take_over(self, region):
+        self.stage.boot(region)
+        self.stage.wait(lambda: len(self.stage.roles(region)) > 1, 60,
+                        f"the servers of {region} answer")
+        self.stage.command(region, "takeover")
+        self.stage.wait(lambda: self.stage.is_protected(region), 60, f"{region} could fail over")
+
+    def test_after_two_takeovers_the_region_that_serves_goes_on_and_the_other_keeps_a_copy(self):
+        earlier, later = self.first, self.second
+        self.assert_row_arrives()
+        for region in VIPS:
+            self.stage.off(region)
+        self.boot_and_take_over(earlier)
+        turn = self.stage.region(earlier)["turn"]
+        self.stage.off(earlier)
+        self.boot_and_take_over(later)
+        self.assertLess(self.stage.region(later)["turn"], turn)
+        primary, mark = self.head(later), str(now_ms())
+        process = self.stage.postmaster(primary)
+        database.sql(self.lab, primary, f"insert into mark values ({mark})")
+        self.stage.boot(earlier)
+
+        def has_given_way():
+            self.assertEqual(self.stage.writers(earlier), [])
+            return self.stage.region(earlier).get("stance") == "replaced"
+        self.stage.wait(has_given_way, 60, f"{earlier} knows that it was replaced")
+        self.assert_refused(earlier, ["region", "takeover", "--yes"], "region follow here")
+        self.assert_refused(later, ["region", "follow", "--yes"], "only this region leads")
+        self.assertEqual(sorted(self.come_back(earlier)), self.stage.nodes[earlier])
+        self.assertEqual(self.stage.writers(), [primary])
+        self.assertEqual(self.stage.postmaster(primary), process)
+        self.assertEqual(self.last_mark(self.head(earlier)), mark)

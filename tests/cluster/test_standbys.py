@@ -169,6 +169,7 @@ class Candidates(Standbys):
         for _ in range(count):
             database.sql(self.lab, node, "select pg_switch_xlog()")
 
+    @pytest.mark.release
     def test_the_archive_has_no_gap_after_a_failover(self):
         """The old primary could not archive its last files; each node has an archive."""
         for node in self.stage.names:
@@ -202,6 +203,7 @@ class Maintenance(Standbys):
                 self.lab, node, "gs_guc", "set", "-D", database.DATADIR, "-c",
                 f"max_locks_per_transaction={number}")})
 
+    @pytest.mark.release
     def test_fewer_locks_come_first_to_the_primary(self):
         """No standby starts with fewer than its primary has."""
         self.set_locks(300)

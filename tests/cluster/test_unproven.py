@@ -104,6 +104,7 @@ class Proof(Unproven):
         self.stage.wait(lambda: f"{self.standby} has former data" in self.said(self.primary, "status"), 60,
                         "status names the copy")
 
+    @pytest.mark.release
     def test_data_that_cannot_be_kept_waits_for_the_command_that_status_names(self):
         node, command = self.standby, f"gaussha rebuild {self.standby}"
         self.give_another_database(node, "on-a-mount-point")
@@ -116,6 +117,7 @@ class Proof(Unproven):
         self.assertIn(f"{node} is rebuilt", self.said(self.primary, "rebuild", node, "--timeout", str(BUILT_S - 10)))
         self.assertNotIn(command, self.said(self.primary, "status"))
 
+    @pytest.mark.release
     def test_a_requested_rebuild_waits_until_another_standby_has_the_commits(self):
         node, slow = self.standbys(self.primary)
         self.lab.exec_(slow, "nft", "add table inet slow; add chain inet slow i { type filter hook input priority -10; }; "
@@ -131,6 +133,7 @@ class Proof(Unproven):
         self.stage.wait(lambda: not self.stage.is_whole(), 90, "the rebuild begins")
         self.stage.wait_whole(BUILT_S)
 
+    @pytest.mark.release
     def test_a_full_build_spares_what_a_link_leads_to(self):
         node = self.standby
         self.as_owner(node, "sh", "-ec", f"mkdir {PARENT}/shared; echo spared >{PARENT}/shared/file; "

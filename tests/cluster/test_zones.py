@@ -78,6 +78,7 @@ class ThreeZones(Bed):
         self.assertIn(fault.new, ("n3", "n4"))
         self.assert_nothing_lost(fault)
 
+    @pytest.mark.release
     def test_a_zone_that_is_lost_as_a_whole_is_followed_by_the_other_of_its_city(self):
         begun = now_ms()
         for node in ("n1", "n2"):
