@@ -42,18 +42,19 @@
 #define TOLD_MS      3000
 #define SENTENCE_MAX 400
 
+/* What an instance says just now. */
+struct peer_liveness {
+	bool runs, answers;
+	struct server_state state;
+};
+
 struct node {
 	struct request_registration of;
 	bool is_registered, is_stood_down, was_primary;
 	struct moment died_at;  /* 0: it has not */
 	enum answer_kind grant; /* 0: none */
 	uint64_t term;
-};
-
-/* What an instance says just now. */
-struct peer_liveness {
-	bool runs, answers;
-	struct server_state state;
+	struct peer_liveness seen; /* by the last look_around() */
 };
 
 static const char *directory;
@@ -139,6 +140,7 @@ look_around(struct answer_surroundings *around)
 
 		if (nodes[i].is_registered)
 			liveness = see(&nodes[i]);
+		nodes[i].seen = liveness;
 		if (!liveness.answers || liveness.state.role != ROLE_PRIMARY)
 			continue;
 		around->nprimaries++;
@@ -158,7 +160,7 @@ look_around(struct answer_surroundings *around)
 static bool
 is_death_told(struct node *node)
 {
-	struct peer_liveness liveness = see(node);
+	struct peer_liveness liveness = node->seen;
 
 	if (liveness.runs) {
 		node->died_at = (struct moment){ 0 };
@@ -177,7 +179,7 @@ is_death_told(struct node *node)
 static bool
 is_replicated(struct node *node)
 {
-	struct peer_liveness liveness = see(node);
+	struct peer_liveness liveness = node->seen;
 
 	return is_primary(&liveness) ||
 	       (liveness.answers && liveness.state.receiving &&

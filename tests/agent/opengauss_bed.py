@@ -14,7 +14,6 @@ import signal
 import subprocess
 import tempfile
 import time
-from concurrent.futures import ThreadPoolExecutor
 
 from tests.double.bed import (
     AS_OWNER, BASE_PORT, ENVIRONMENT, HOME, OWNER, PSQL, copy_template, install, print_logs)
@@ -369,9 +368,8 @@ def expect_another(node, code, *words):
 def cluster(bed, count=3):
     """n1 is the primary, the others stream."""
     nodes = bed.make_nodes(count)
-    with ThreadPoolExecutor() as pool:
-        for answer in pool.map(lambda node: node.agent("start"), nodes):
-            expect(answer, OK)
+    for node in nodes:
+        expect(node.agent("start"), OK)
     expect(nodes[0].agent("promote"), OK)
     for node in nodes[1:]:
         node.await_streaming()

@@ -260,6 +260,7 @@ def test_a_stop_ends_no_process_behind_a_link_before_the_first_start(bed):
             shutil.rmtree(elsewhere)
 
 
+@pytest.mark.rotating
 def test_a_stop_ends_no_process_of_others_where_the_files_were_too_large_to_remember(bed):
     _, n2 = cluster(bed, 2)
     with open(n2.datadir + "/pg_hba.conf", "a", encoding="utf-8") as file:
@@ -270,6 +271,7 @@ def test_a_stop_ends_no_process_of_others_where_the_files_were_too_large_to_reme
     spare_processes(bed, n2, another_server(bed), "no PG_VERSION")
 
 
+@pytest.mark.rotating
 def test_a_stop_ends_no_process_where_the_parameter_datadir_is_wrong(bed):
     node, = bed.make_nodes(1)
     shutil.rmtree(node.datadir)

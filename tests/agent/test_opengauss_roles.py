@@ -4,6 +4,7 @@ import contextlib
 import glob
 import os
 import signal
+import subprocess
 
 import pytest
 
@@ -11,7 +12,7 @@ from tests.agent.opengauss_bed import (
     BUILD, CLOSED, DEGRADED_PROMOTED, ERROR, FAILED_PROMOTED, NOT_RUNNING, OK, PROMOTED, cluster,
     edit, expect, names, pair_with, sleepers, sleeping)
 from tests.harness import speed
-from tests.harness.one_host import read, wait_for
+from tests.harness.one_host import CHECKOUT, read, wait_for
 
 pytestmark = pytest.mark.quick
 
@@ -86,6 +87,7 @@ def demoted(n1, n2):
     n1.sql("create table t as select generate_series(1,1000) i")
     before = len(log_of(n1))
     expect(n1.agent("demote"), OK)
+    n1.bed.launcher = ()
     wait_for("n1 is a standby", lambda: n1.monitor().code == OK)
     expect(n2.agent("promote"), OK)
     assert n2.sql("select count(*) from t") == "1000"
@@ -94,8 +96,14 @@ def demoted(n1, n2):
     return log_of(n1)[before:]
 
 
-def test_a_primary_whose_standbys_have_all_is_not_shut_down(bed):
+@pytest.mark.speed
+def test_a_primary_whose_standbys_have_all_is_not_shut_down(bed, pytestconfig):
     n1, n2, _ = cluster(bed)
+    # The agent tries it for 250 ms, which is enough only on a quiet host.
+    if not pytestconfig.getoption("speed"):
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", "/tmp/slow.so",
+                        f"{CHECKOUT}/tests/agent/slow_deadlines.c"], check=True)
+        bed.launcher = ("env", "LD_PRELOAD=/tmp/slow.so")
     children = sleepers(n1, 3, n1.port)
     wait_for("there are clients", lambda: sleeping(n1) == 3)
     log = demoted(n1, n2)
