@@ -110,20 +110,22 @@ class Waterfall(unittest.TestCase):
 class Excuses(unittest.TestCase):
     """All nodes were apart for 10 s, on a busy host."""
     APART = next(drill for drill in DRILLS if drill.name == "all nodes apart for 10 s")
-    # After the links had returned.
-    MAJORITY_S, ELECTION_S = 0.996, 1.104
+    # After the links had returned: the ring, the election, and the most for decisions.
+    CLUSTER_S = 0.996 + 1.104 + 1
 
     def test_the_restart_is_excused_but_a_slow_start_only_in_part(self):
         found = steps("apart")
         self.assertEqual(lengths(found)["starting a server"], 4072)
-        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.MAJORITY_S + self.ELECTION_S + 3)
+        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.CLUSTER_S + 3)
 
     def test_a_step_that_the_logs_do_not_show_is_not_excused(self):
         found = steps("apart", lambda line: "db start (" not in line)
-        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.MAJORITY_S + self.ELECTION_S)
+        self.assertAlmostEqual(self.APART.excused_s(found, 10), self.CLUSTER_S)
 
     def test_the_promotion_is_not_excused(self):
-        self.assertEqual(self.APART.excused_s(steps("apart"), 18), 0)
+        promotion = [step for step in steps("apart") if 18420 <= step.begin_ms < 20400]
+        self.assertIn("promoting the database", lengths(promotion))
+        self.assertEqual(self.APART.excused_s(promotion, 10), 0)
 
     def test_no_other_drill_has_an_excuse(self):
         found = steps("apart")

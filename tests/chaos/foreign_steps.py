@@ -2,7 +2,7 @@
 """Finds in the nodes' logs the long steps of Pacemaker and openGauss that GaussHA cannot
 shorten.  Pure.
 
-A step needs the line that proves how it ended.  An agent that hangs or fails, and a
+A step needs the line that proves how it ended.  An action that times out or fails, and a
 build that has to be repeated, end with other lines and are not found.
 """
 import dataclasses
@@ -11,6 +11,7 @@ import re
 from tests.chaos import logtime
 
 BUILD = "gs_ctl build runs on"
+START = "the server starts on"
 LOST_RESULT = "Pacemaker waits for a lost result from"
 LOST_FENCING = "Pacemaker waits for a lost request to fence"
 
@@ -22,26 +23,42 @@ class Step:
     node: str
     begun: int
     ended: int
+    # Pacemaker begins no transition for any node while it waits for an action.
+    holds_up_all: bool = True
 
     def holds_up(self, node, at):
-        """While Pacemaker waits, it begins no transition for any node."""
-        return self.begun <= at < self.ended and (self.name != BUILD or node == self.node)
+        return self.begun <= at < self.ended and (self.holds_up_all or node == self.node)
 
 
 def builds(seen):
     """From the start of gs_ctl build until the keeper reports its end.  The wait for the
     monitor that then starts the server is GaussHA's.  That report may lag behind the start."""
-    begun = {}
+    begun, needed = {}, set()
     for at, node, words in seen:
-        if re.match(r"opengauss\(.*The standby is rebuilt from the primary", words):
+        done = re.search(r"Setting db-state\[(n\d+)\]: building \d+% -> \(unset\)", words)
+        node = done[1] if done else node
+        if only := re.match(r"gausshad.* (n\d+) must be rebuilt before commits return", words):
+            needed.add(only[1])
+        elif re.match(r"opengauss\(.*The standby is rebuilt from the primary", words):
             begun[node] = at
         elif re.search(r"the keeper \(version|executing - rsc:db action:start", words):
             begun.pop(node, None)
-        elif node in begun and "the database runs as process" in words:
-            yield Step(BUILD, node, begun.pop(node), at)
-        elif done := re.search(r"Setting db-state\[(n\d+)\]: building \d+% -> \(unset\)", words):
-            if done[1] in begun:
-                yield Step(BUILD, done[1], begun.pop(done[1]), at)
+            needed.discard(node)
+        elif node in begun and (done or "the database runs as process" in words):
+            yield Step(BUILD, node, begun.pop(node), at, holds_up_all=node in needed)
+            needed.discard(node)
+
+
+def starts(seen):
+    """A start action that launched a server and succeeded.  It includes the crash recovery."""
+    begun, launched = {}, {}
+    for at, node, words in seen:
+        if "executing - rsc:db action:start" in words:
+            begun[node], launched[node] = at, False
+        elif "the database runs as process" in words:
+            launched[node] = True
+        elif node in begun and launched[node] and re.search(r" db start \(call .* status 0 ", words):
+            yield Step(START, node, begun.pop(node), at)
 
 
 def lost_results(seen):
@@ -83,5 +100,5 @@ def awaited(steps, begin, end):
 def find(lines, year, epoch_us):
     """The steps in order, on the clock that was 0 at epoch_us."""
     seen = list(logtime.timed(lines, year, epoch_us))
-    return sorted([*builds(seen), *lost_results(seen), *lost_fencings(seen)],
+    return sorted([*builds(seen), *starts(seen), *lost_results(seen), *lost_fencings(seen)],
                   key=lambda step: step.begun)

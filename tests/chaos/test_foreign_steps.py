@@ -2,6 +2,7 @@
 """Which waits are excused, by lines that were captured in the lab with Pacemaker 2.1.5.
 
 builds.log: both standbys were left half built.
+restart.log: seed 302; n3 is promoted again and waits for n2's build, while n1 boots.
 lost-result.log: n1's controller was stopped; the timeout and cluster-delay were 3 s each.
 lost-fencing.log: n1 lost its power while it fenced n3; stonith-timeout was 10 s.
 """
@@ -12,7 +13,7 @@ import re
 import pytest
 
 from tests.chaos import foreign_steps, report
-from tests.chaos.foreign_steps import BUILD, LOST_FENCING, LOST_RESULT
+from tests.chaos.foreign_steps import BUILD, LOST_FENCING, LOST_RESULT, START
 
 pytestmark = pytest.mark.quick
 
@@ -74,6 +75,18 @@ def test_a_build_is_excused_only_while_no_other_standby_could_acknowledge():
     assert needless_s(both[:1], 39, 55, off=["n2"]) == 5.7
     assert needless_s(both, 39, 55) == 7.2
     assert needless_s(both, 39, 54) == 6.2
+
+
+def test_a_build_is_excused_if_the_primary_has_logged_that_commits_need_it():
+    assert needless_s(steps("restart"), 1200, 1217) == 5.7
+    assert needless_s(steps("restart", "n2 must be rebuilt", "n1 must be rebuilt"), 1200, 1217) == 17
+
+
+def test_only_a_successful_start_of_a_server_is_a_step():
+    assert spans(steps("restart"))[:2] == [(START, "n3", 1196.016, 1197.028),
+                                           (START, "n2", 1196.08, 1197.592)]
+    for old, new in (("status 0", "status 1"), ("runs as process", "")):
+        assert [step.name for step in steps("restart", old, new)] == [BUILD]
 
 
 def test_a_step_that_outlasts_the_silence_excuses_nothing():

@@ -28,7 +28,8 @@ GAUSSHA = ("gausshad", "gausshad-sql", "gausshad-cpg", "gausshad-links", "gaussh
 FATAL = ("corosync", "pacemaker-contr", "pacemaker-based")
 # Without a majority Pacemaker stops every server.  When the links return, these steps of
 # tests/bench/waterfall.py precede the promotion.  Each is excused for at most so many seconds.
-RESTART = (("waiting for a majority", 2), ("electing a coordinator", 2), ("starting a server", 3))
+RESTART = (("waiting for a majority", 2), ("electing a coordinator", 2), ("deciding what to do", 1),
+           ("starting a server", 3))
 
 
 @dataclasses.dataclass(frozen=True)
