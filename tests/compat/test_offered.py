@@ -9,7 +9,7 @@ import unittest
 import pytest
 
 from tests.compat.offered import offered
-from tests.harness.one_host import own_host
+from tests.harness.one_host import namespaces
 
 pytestmark = pytest.mark.quick
 
@@ -21,7 +21,7 @@ class Offered(unittest.TestCase):
     maxDiff = None
 
     def test_every_release_s_offer_holds(self):
-        self.enterContext(own_host())
+        self.enterContext(namespaces("net"))    # The exit codes are those without a keeper.
         lists = sorted(glob.glob(f"{HERE}/*/offered.txt"))
         self.assertTrue(lists)
         for path in lists:

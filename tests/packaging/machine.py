@@ -66,6 +66,8 @@ def furnish(upper, system, name):
     tree = nodefiles.Tree(upper, system)
     for path in ("/etc/systemd/system", "/var/lib/corosync", "/var/lib/pacemaker/cib"):
         tree.directory(path, hide=True)
+    # Otherwise dpkg spends most of its time on the index of the manual pages.
+    tree.directory("/var/lib/man-db", hide=True)
     tree.file("/etc/hostname", f"{name}\n")
     # The host's kernel is not to get one.
     tree.file("/etc/modprobe.d/softdog.conf", "install softdog /bin/true\n")
@@ -135,7 +137,7 @@ class Machine:
                 raise AssertionError(f"after {timeout} s it is not so that {what}")
             time.sleep(0.05)
 
-    def run(self, *command, timeout=60):
+    def run(self, *command, timeout=180):
         """A finished command: its status and what it said, in one text."""
         return subprocess.run(
             ["nsenter", "--target", self.pid, "--mount", "--pid", "--uts", "--ipc", "--net",
@@ -143,7 +145,7 @@ class Machine:
              "LC_ALL=C.UTF-8", *command], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT, text=True, check=False, timeout=timeout)
 
-    def do(self, *command, timeout=60):
+    def do(self, *command, timeout=180):
         done = self.run(*command, timeout=timeout)
         if done.returncode != 0:
             raise AssertionError(f"{' '.join(command)}: status {done.returncode}:\n{done.stdout}")

@@ -9,7 +9,7 @@ import unittest
 
 import pytest
 
-from tests.packaging.packages import AS_NOBODY, CHECKOUT, needs, output, read, run
+from tests.packaging.packages import AS_NOBODY, CHECKOUT, needs, output, run
 from tests.packaging.repositories import Host, make_repository, write_program
 
 pytestmark = pytest.mark.quick
@@ -43,6 +43,7 @@ class Case(unittest.TestCase):
         self.top = self.enterContext(tempfile.TemporaryDirectory())
 
 
+@pytest.mark.rotating
 class WithDnf(Case):
     @classmethod
     def setUpClass(cls):
@@ -125,7 +126,8 @@ class WithApt(Case):
         self.assertRegex(done.stdout, r'^deps: there is no set "dmeo".*\n$')
 
     def test_every_set_that_the_makefile_names_exists(self):
-        names = set(re.findall(r": deps-([a-z]+)", read(f"{CHECKOUT}/Makefile")))
+        makefiles = output("sh", "-c", "cat Makefile tests/*.mk", cwd=CHECKOUT)
+        names = set(re.findall(r": deps-([a-z]+)", makefiles))
         self.assertLessEqual({"lab", "check"}, names)
         for name in names:
             self.assertIn("gcc", output(DEPS, "--list", name).split())

@@ -383,7 +383,8 @@ class LabPackage(ManualPages, Debian, Case):
 class Sources(unittest.TestCase):
     def test_both_ask_for_every_library_that_is_linked(self):
         """What builds here also builds where nothing else is installed."""
-        linked = set(re.findall(r" -l([a-z0-9_]+)", read(f"{CHECKOUT}/Makefile"))) - {"dl"}
+        makefiles = read(f"{CHECKOUT}/Makefile") + read(f"{CHECKOUT}/tests/tests.mk")
+        linked = set(re.findall(r" -l([a-z0-9_]+)", makefiles)) - {"dl"}
         spec = read(f"{CHECKOUT}/packaging/gaussha.spec")
         control = read(f"{CHECKOUT}/packaging/debian/control")
         self.assertIn("cfg", linked)
