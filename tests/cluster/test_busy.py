@@ -93,6 +93,7 @@ class Busy(Kept):
         self.stage.wait_whole()
         self.assert_nothing_lost(fault)
 
+    @pytest.mark.release
     def test_every_session_taken(self):
         said, end = self.crowd(1000, "")
         self.assertRegex(said, r"(?i)^1\d\d opened: .*(too many clients|slots are reserved)")

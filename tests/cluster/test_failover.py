@@ -36,6 +36,7 @@ class FiveNodes(Bed):
         rule = self.rule(self.primary)
         return rule is not None and rule[0] == 1 and len(rule[1]) == 1
 
+    @pytest.mark.release
     def test_the_most_advanced_takes_over_not_the_one_with_the_highest_preference(self):
         laggard = next(node for node in self.standbys(self.primary)
                        if node != self.synchronous)
@@ -259,6 +260,7 @@ class Keepers(Bed):
                     return
 
 
+@pytest.mark.release
 class TwoDatabases(unittest.TestCase):
     def test_two_databases_of_one_node_fail_over_to_different_nodes(self):
         stage = Stage()

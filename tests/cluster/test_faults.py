@@ -125,7 +125,6 @@ class Faults(Kept):
         speed.limit(judged["silence_s"], 5, "clients' wait")
 
     @pytest.mark.speed
-    @pytest.mark.smoke
     def test_a_node_without_power_is_fenced_and_another_takes_over_without_losing_a_row(self):
         fault = self.stage.power_off()
         judged = self.assert_clean(fault, {fault.old})
@@ -398,6 +397,7 @@ class Faults(Kept):
         return database.by_node(
             database.sql(self.stage.lab, primary, "show synchronous_standby_names"))
 
+    @pytest.mark.release
     def test_a_server_that_streams_under_the_name_of_a_standby_is_not_counted(self):
         """A copy of a standby that does not reach the primary, on another node: the
         server has but the name to tell them apart."""

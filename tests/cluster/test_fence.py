@@ -146,6 +146,7 @@ class Fencing(Leased):
         self.assert_replaced("not heard", lambda: self.lab.cut(self.primary, one_way=True))
 
     @pytest.mark.speed
+    @pytest.mark.release
     def test_a_primary_without_corosync_ends_itself_and_is_fenced_by_proof(self):
         self.assert_replaced("corosync", lambda: self.lab.exec_(
             self.primary, "pkill", "-KILL", "-x", "corosync", check=True))

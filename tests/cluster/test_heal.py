@@ -68,6 +68,7 @@ class Restart(Case):
         self.assert_healed(fault)
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.release
     def test_commits_that_nobody_was_told_of_are_not_shown_until_the_standbys_have_them(self):
         self.forget_restarts()
         primary = self.primary
@@ -222,6 +223,7 @@ class Sick(Case):
         self.assert_healed(fault, 180)
         self.assert_nobody_was_fenced()
 
+    @pytest.mark.release
     def test_a_memory_error_of_the_host_has_a_primary_hand_over_and_is_over_then(self):
         begun = now_ms()
         record = (f"3,1,{int(time.clock_gettime(time.CLOCK_MONOTONIC) * 1e6)},-;Memory failure: "

@@ -24,6 +24,7 @@ class Three(narrow.Narrow):
         self.heal()
         self.assert_primary_stayed()
 
+    @pytest.mark.release
     def test_one_narrow_network_of_two_is_only_named(self):
         node = self.standbys[0]
         self.lab.narrow(1499, "all", node, net="interconnect", one_way=True)

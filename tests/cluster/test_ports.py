@@ -150,6 +150,7 @@ class Three(Filtered):
         self.gaussha("resume")
         self.assert_hands_over("cannot reach the replication port")
 
+    @pytest.mark.release
     def test_stopped_standbys_are_named(self):
         standbys = self.standbys(self.primary)
         self.lab.exec_(self.primary, "pcs", "node", "standby", *standbys, check=True)

@@ -174,6 +174,7 @@ class Device(unittest.TestCase):
                    "/etc/corosync/corosync.conf && corosync-cfgtool -R")
 
 
+@pytest.mark.release
 class Required(unittest.TestCase):
     """relay: required, for who does not trust two that reach the gateway to hear
     each other."""

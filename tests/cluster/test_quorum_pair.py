@@ -29,6 +29,7 @@ wait
 """
 
 
+@pytest.mark.release
 class Vouched(unittest.TestCase):
     """Without gateway a survivor stops; an administrator can say that the other
     is off."""
@@ -202,6 +203,7 @@ class Boot(unittest.TestCase):
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 
 
+@pytest.mark.release
 class Halves(unittest.TestCase):
     """Four nodes: the client and the address of the service are everybody's."""
 

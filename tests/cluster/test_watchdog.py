@@ -248,6 +248,7 @@ class Watchdogs(Leased):
         self.stage.wait_whole()
         self.assert_reset()
 
+    @pytest.mark.release
     def test_a_node_whose_watchdog_is_anothers_is_not_promoted_and_says_why(self):
         standby = self.standbys[0]
         self.keepers.stop(standby)
