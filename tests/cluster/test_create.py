@@ -210,6 +210,7 @@ class Create(unittest.TestCase):
     def test_nine_new_hosts_acknowledge_a_write(self):
         self.install(9)
 
+    @pytest.mark.release
     def test_two_hosts_and_the_gateway_after_what_stood_against_it(self):
         """Nothing is done before everything is well, and what failed is gone on with."""
         self.bare(2)

@@ -275,10 +275,6 @@ class CtrlC(Commands, unittest.TestCase):
     def test_restart(self):
         super().test_restart()
 
-    @pytest.mark.rotating
-    def test_restore(self):
-        super().test_restore()
-
 
 class Failure(Commands, unittest.TestCase):
     WAY = FAILURE
