@@ -203,6 +203,13 @@ class Boot(unittest.TestCase):
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
 
 
+class FourStage(PairStage):
+    """All three standbys are synchronous; by default only two would be."""
+
+    def taught(self, name):
+        return pairs.with_parameters(super().taught(name), "sync_standbys=3")
+
+
 @pytest.mark.release
 class Halves(unittest.TestCase):
     """Four nodes: the client and the address of the service are everybody's."""
@@ -236,7 +243,7 @@ class Halves(unittest.TestCase):
         return stage.settled("halves", begun, old), watch
 
     def test_of_four_nodes_cut_into_halves_one_half_serves_and_no_row_is_lost(self):
-        with PairStage(nodes=4) as stage:
+        with FourStage(nodes=4) as stage:
             self.addCleanup(stage.drop_writer)
             fault, watch = self.fault(stage)
             judged = stage.judge(fault)
