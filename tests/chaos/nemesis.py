@@ -9,6 +9,7 @@ from tests.chaos.arena import now_us
 from tests.chaos.faults import Links
 from tests.chaos.history import NEVER
 from tests.chaos.schedule import AIM_S, BY_NAME
+from tests.harness import database
 from tests.harness.stage import LabError
 
 LOOK_S = 0.002
@@ -97,7 +98,7 @@ class Nemesis:
         return self.seen()[0]
 
     def synchronous(self):
-        return re.findall(r"\bn\d+\b", self.seen()[1])
+        return re.findall(r"\bn\d+\b", database.by_node(self.seen()[1]))
 
     def target(self, role, there):
         nodes = [node for node in self.lab.nodes()

@@ -123,6 +123,11 @@ class Plans(unittest.TestCase):
 
 
 class Aims(unittest.TestCase):
+    def test_the_synchronous_standby_is_known_by_its_application_name(self):
+        lab = mock.Mock(nodes=lambda: ["n1", "n2", "n3"], is_frozen=lambda node: False)
+        aiming = nemesis.Nemesis(lab, [], mock.Mock(choice=list), lambda: ("n2", "ANY 1 (dn_6001)"))
+        self.assertEqual([aiming.target(role, None) for role in ("sync", "async0")], [["n1"], ["n3"]])
+
     def test_who_said_it_is_found_whether_keeper_or_agent_and_no_earlier_word_counts(self):
         with tempfile.TemporaryDirectory() as state:
             def say(node, name, line):
