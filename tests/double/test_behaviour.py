@@ -324,3 +324,21 @@ def test_a_lower_term(t):
     assert t.state("c").startswith("Standby|Need repair"), \
         ("a standby of a higher term does not follow", t.state("c"))
     assert not t.state("c").endswith("removed"), ("but could", t.state("c"))
+
+
+def test_wal_that_has_diverged_before_a_segment_switch(t):
+    """Both end at the same position, with the same padding."""
+    assert t.same_lsn("a", "c"), t.state("c")
+    t.ctl("c", "stop")
+    t.start("c", "primary")
+    for node in "ac":
+        t.sql(node, f"set synchronous_commit = local; create table only_{node}(i int)")
+        # As at the end of a build; pg_switch_xlog() would add a checkpoint.
+        assert "/" in t.sql(node, "select pg_switch_wal()")
+    t.ctl("c", "stop -m immediate")
+    t.start("c", "standby")
+    assert t.bed.await_state(t.ports["c"], "Standby|Need repair|WAL segment removed"), t.state("c")
+    assert t.same_lsn("a", "b"), t.state("b")
+    t.ctl("b", "stop")
+    t.start("b", "standby")
+    assert t.streams("b"), ("the other standby has not diverged", t.state("b"))

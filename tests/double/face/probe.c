@@ -42,6 +42,10 @@ probe_start_of(XLogRecPtr end)
 {
 	XLogRecPtr segment = end - 1 - offset_in_segment(end - 1);
 
+	/* After a segment switch the last stretch is only padding, which is the
+	 * same in WAL that has diverged. */
+	if (offset_in_segment(end) == 0)
+		return segment;
 	return end - segment > STRETCH ? end - STRETCH : segment;
 }
 
@@ -49,26 +53,30 @@ bool
 probe_crc(XLogRecPtr start, XLogRecPtr end, uint32 *ret_crc)
 {
 	char path[MAXPGPATH], buf[STRETCH];
-	size_t size = (size_t)(end - start);
 	XLogSegNo segment;
 	pg_crc32c crc;
-	bool whole;
+	bool whole = true;
 	int fd;
 
-	if (end <= start || size > STRETCH)
+	if (end <= start)
 		return false;
 	segment = start / (uint64)wal_segment_size;
 	XLogFilePath(path, 1, segment, (uint64)wal_segment_size);
 	fd = open(path, O_RDONLY);
 	if (fd < 0)
 		return false;
-	whole = pread(fd, buf, size, (off_t)offset_in_segment(start)) ==
-		(ssize_t)size;
+	INIT_CRC32C(crc);
+	for (XLogRecPtr at = start; whole && at < end; at += STRETCH) {
+		size_t size = (size_t)Min(end - at, STRETCH);
+		off_t offset = (off_t)(offset_in_segment(start) + at - start);
+
+		whole = pread(fd, buf, size, offset) == (ssize_t)size;
+		if (whole)
+			COMP_CRC32C(crc, buf, size);
+	}
 	close(fd);
 	if (!whole)
 		return false;
-	INIT_CRC32C(crc);
-	COMP_CRC32C(crc, buf, size);
 	FIN_CRC32C(crc);
 	*ret_crc = crc;
 	return true;
