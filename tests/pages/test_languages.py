@@ -2,11 +2,13 @@
 """tests/lint/languages.py finds each way in which a Chinese page can differ."""
 import os
 import subprocess
+import sys
 import tempfile
 import unittest
 
 import pytest
 
+from tests.lab.cluster import CHECKOUT
 from tests.lint import languages
 
 pytestmark = pytest.mark.quick
@@ -97,7 +99,8 @@ class Differences(unittest.TestCase):
                 os.makedirs(os.path.dirname(f"{top}/{name}"), exist_ok=True)
                 with open(f"{top}/{name}", "w", encoding="utf-8") as file:
                     file.write("# A\n")
-            done = subprocess.run([languages.__file__], cwd=top, stdout=subprocess.PIPE,
+            done = subprocess.run([sys.executable, languages.__file__], cwd=top,
+                                  env={**os.environ, "PYTHONPATH": CHECKOUT}, stdout=subprocess.PIPE,
                                   text=True, check=False)
         self.assertEqual(done.returncode, 1)
         self.assertEqual([line.partition(" has no page in the other language")[0]
