@@ -37,12 +37,12 @@ class Grow(unittest.TestCase):
     def add(self, stage, left, new):
         """A new machine has no record, and is started when somebody comes to it."""
         stage.lab.power_on(new)
-        stage.lab.exec_(new, "pcs", "cluster", "destroy", check=True, timeout=60)
+        stage.lab.exec_(new, "pcs", "cluster", "destroy", check=True, timeout=pcsd.COMMAND_S)
         stage.lab.exec_(new, "sh", "-c", "rm -rf /var/lib/gaussha/*", check=True)
         begun, server = now_ms(), stage.postmaster(left)
         pcsd.add(stage.lab, left, new, "--enable", check=True)
         stage.wait_answer(now_ms() + ABSENT_MS, 60)
-        stage.lab.exec_(new, "pcs", "cluster", "start", check=True, timeout=60)
+        stage.lab.exec_(new, "pcs", "cluster", "start", check=True, timeout=pcsd.COMMAND_S)
         stage.wait_whole()
         self.assertEqual(stage.need_primary(), left)
         self.assertEqual(stage.postmaster(left), server)
@@ -54,7 +54,7 @@ class Grow(unittest.TestCase):
         def remove(stage, left, lost):
             stage.wait(lambda: not stage.status().unclean, 30, "it was fenced")
             stage.lab.exec_(left, "pcs", "cluster", "node", "remove", lost, "--skip-offline",
-                            "--force", check=True, timeout=120)
+                            "--force", check=True, timeout=pcsd.COMMAND_S)
         self.replace(PairStage(nodes=2), remove)
 
     @pytest.mark.release
@@ -62,6 +62,6 @@ class Grow(unittest.TestCase):
         def survive(stage, left, _):
             def is_said():
                 return stage.lab.exec_(left, "gaussha", "survive", "--yes",
-                                       timeout=120).returncode == 0
+                                       timeout=pcsd.COMMAND_S).returncode == 0
             stage.wait(is_said, 60, "gaussha survive has it go on alone")
         self.replace(WithoutDevice(nodes=2), survive)

@@ -81,7 +81,7 @@ class Join(Kept):
         hba = f"{DATADIR}/pg_hba.conf"
         self.lab.exec_(self.away, "mount", "--bind", hba, hba, check=True)
         self.lab.exec_(self.primary, "pcs", "cluster", "node", "remove", self.new,
-                       timeout=120, check=True)
+                       timeout=pcsd.COMMAND_S, check=True)
         self.lab.wait_until(lambda: f"cannot change {hba}" in self.lab.exec_(
             self.away, "cat", "/var/log/messages").stdout, CHANGED_S, "the removal fails", 0.25)
         self.lab.exec_(self.away, "umount", hba, check=True)
@@ -119,12 +119,14 @@ class Join(Kept):
         self.lab.wait_until(lambda: address(self.new) in self.lab.exec_(
             self.away, "cat", "/var/lib/gaussha/node-addresses").stdout, CHANGED_S,
             "the keeper has stored the addresses")
-        self.lab.exec_(self.primary, "pcs", "cluster", "stop", self.away, timeout=120, check=True)
+        self.lab.exec_(self.primary, "pcs", "cluster", "stop", self.away,
+                       timeout=pcsd.COMMAND_S, check=True)
         self.lab.exec_(self.away, "systemctl", "stop", "gausshad", check=True)
         self.lab.exec_(self.primary, "pcs", "cluster", "node", "remove", self.new, "--force",
-                       timeout=120, check=True)
+                       timeout=pcsd.COMMAND_S, check=True)
         self.assertEqual(self.names(self.away, self.new), (True, True))
-        self.lab.exec_(self.primary, "pcs", "cluster", "start", self.away, timeout=120, check=True)
+        self.lab.exec_(self.primary, "pcs", "cluster", "start", self.away,
+                       timeout=pcsd.COMMAND_S, check=True)
         self.wait_names(others, self.new, False)
         self.wait_admitted(others, others)
         self.assertEqual(self.names(self.away, self.primary), (True, True))
@@ -133,7 +135,8 @@ class Join(Kept):
     def revoke(self, nodes):
         """As gaussha replace prints it."""
         def on(node, line):
-            return self.lab.exec_(node, "sh", "-c", line, timeout=180, check=True).stdout
+            return self.lab.exec_(node, "sh", "-c", line, timeout=pcsd.COMMAND_S,
+                                  check=True).stdout
         key = on(self.away, "sha256sum /etc/corosync/authkey")
         hosts = " ".join(f"{node} addr={address(node)}" for node in nodes)
         for node in nodes:

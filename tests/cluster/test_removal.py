@@ -25,7 +25,7 @@ class Removal(Bed):
 
     def type_(self, node, block):
         """Types the page's commands; returns what they say."""
-        done = [self.lab.exec_(node, *argv, check=True, timeout=120)
+        done = [self.lab.exec_(node, *argv, check=True, timeout=pcsd.COMMAND_S)
                 for argv in taught(block)]
         return "".join(one.stdout + one.stderr for one in done)
 
