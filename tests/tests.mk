@@ -13,8 +13,10 @@ UNIT_MOCKED  := $(filter tests/unit/mocked/%,$(UNIT_SOURCES))
 UNIT_FOLDERS := $(sort $(dir $(filter-out $(UNIT_MOCKED),$(UNIT_SOURCES))))
 UNIT         := $(UNIT_MOCKED:%.c=$(BUILD)/%) $(UNIT_FOLDERS:%=$(BUILD)/%cases)
 
-# Optimizing the cases would take longer than running them.
+# Optimizing the cases would take longer than running them, except for the
+# searches in fencing/.
 $(BUILD)/tests/unit/%.o: ALL_CFLAGS += -O0 -g1 -Wp,-U_FORTIFY_SOURCE
+$(BUILD)/tests/unit/fencing/%.o: ALL_CFLAGS += -O2
 
 # A program depends on its folder, so that the cases of a deleted file go away.
 $(foreach folder,$(UNIT_FOLDERS),$(eval \

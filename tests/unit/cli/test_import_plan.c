@@ -531,6 +531,7 @@ the_plan_says_how_to_keep_local_users_out(void)
 {
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
+	CHECK(makes(CONFIG TWO GATEWAY));
 	import_script_print_rest(&plan, out);
 	CHECK_EQ(fclose(out), 0);
 	CHECK_HAS(shown, "pcs resource update db local_access=owner\n");

@@ -475,9 +475,10 @@ run(struct world w, enum lie lie)
 	return is_right(&w);
 }
 
-/* How many of all worlds go wrong; *ret_n: of how many. */
-static unsigned
-count_wrong(enum lie lie, unsigned *ret_n)
+/* Stops at the first world that goes wrong. *ret_n: the worlds that have run.
+ */
+static bool
+any_goes_wrong(enum lie lie, unsigned *ret_n)
 {
 	static const struct {
 		int min_ms, max_ms, busy_until;
@@ -499,8 +500,8 @@ count_wrong(enum lie lie, unsigned *ret_n)
 	static const int events[] = { 2100, 10000 };
 	static const int kills[] = { KILLED_MS, 9000 };
 	static const int lates[] = { 100, 800 };
-	unsigned wrong = 0, n = 0;
 
+	*ret_n = 0;
 #define EACH(i, list)                                                          \
 	for (size_t i = 0; i < sizeof(list) / sizeof((list)[0]); i++)
 	EACH(d, devices)
@@ -530,12 +531,12 @@ count_wrong(enum lie lie, unsigned *ret_n)
 
 		if (w.hang_ms > 0 && w.away_ms > 0)
 			continue;
-		n++;
-		wrong += !run(w, lie);
+		++*ret_n;
+		if (!run(w, lie))
+			return true;
 	}
 #undef EACH
-	*ret_n = n;
-	return wrong;
+	return false;
 }
 
 static void
@@ -543,7 +544,7 @@ no_world_goes_wrong(void)
 {
 	unsigned n;
 
-	CHECK_EQ(count_wrong(LIE_NONE, &n), 0);
+	CHECK(!any_goes_wrong(LIE_NONE, &n));
 	CHECK_GT(n, 4000);
 }
 
@@ -551,11 +552,12 @@ static void
 each_rule_that_is_switched_off_is_found_out(void)
 {
 	for (enum lie lie = LIE_NONE + 1; lie < LIE_COUNT; lie++) {
-		unsigned n, wrong = count_wrong(lie, &n);
+		unsigned n;
+		bool is_found = any_goes_wrong(lie, &n);
 
-		if (wrong == 0)
+		if (!is_found)
 			printf("rule %d is not missed\n", (int)lie);
-		CHECK_GT(wrong, 0);
+		CHECK(is_found);
 	}
 }
 

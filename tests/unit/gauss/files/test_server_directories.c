@@ -63,14 +63,16 @@ root_creates_nothing_where_another_user_can_change_the_path(void)
 {
 	struct scratch scratch = scratch_with("audit_directory", "run/x");
 
-	if (geteuid() == 0) {
-		CHECK_EQ(server_directories_missing(&instance, missing), 1);
-		CHECK(!server_directories_make(
-		    &instance, "unit-test", &missing[0], &why));
-		CHECK_LACKS(why.text, "/run, which audit_directory");
-		CHECK_HAS(why.text, "audit_directory names");
-		CHECK(!is_made(&scratch, "run"));
+	if (geteuid() != 0) {
+		scratch_drop(&scratch);
+		check_skip("needs root");
 	}
+	CHECK_EQ(server_directories_missing(&instance, missing), 1);
+	CHECK(!server_directories_make(
+	    &instance, "unit-test", &missing[0], &why));
+	CHECK_LACKS(why.text, "/run, which audit_directory");
+	CHECK_HAS(why.text, "audit_directory names");
+	CHECK(!is_made(&scratch, "run"));
 	scratch_drop(&scratch);
 }
 
@@ -80,14 +82,16 @@ the_owner_s_link_does_not_lead_root_anywhere(void)
 	struct scratch scratch = scratch_with("log_directory", "home/link/x");
 	char link[PATH_MAX];
 
-	if (geteuid() == 0) {
-		snprintf(link, sizeof(link), "%s/link", scratch.gausshome);
-		CHECK_EQ(symlink("/run", link), 0);
-		CHECK_EQ(server_directories_missing(&instance, missing), 1);
-		CHECK(!server_directories_make(
-		    &instance, "unit-test", &missing[0], &why));
-		CHECK_NE(access("/run/x", F_OK), 0);
+	if (geteuid() != 0) {
+		scratch_drop(&scratch);
+		check_skip("needs root");
 	}
+	snprintf(link, sizeof(link), "%s/link", scratch.gausshome);
+	CHECK_EQ(symlink("/run", link), 0);
+	CHECK_EQ(server_directories_missing(&instance, missing), 1);
+	CHECK(!server_directories_make(
+	    &instance, "unit-test", &missing[0], &why));
+	CHECK_NE(access("/run/x", F_OK), 0);
 	scratch_drop(&scratch);
 }
 

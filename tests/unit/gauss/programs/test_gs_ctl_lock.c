@@ -86,15 +86,17 @@ a_process_of_another_user_is_no_starter(void)
 	pid_t pid;
 	int fd;
 
-	if (geteuid() == 0) {
-		CHECK_EQ(instance_open(scratch.datadir, scratch.gausshome, 0, 0,
-			     &instance, NULL),
-		    OCF_SUCCESS);
-		pid = hold(&scratch, "start", scratch.uid + 1, &fd);
-		CHECK_EQ(gs_ctl_lock_starter(&instance), 0);
-		close(fd);
-		waitpid(pid, NULL, 0);
+	if (geteuid() != 0) {
+		scratch_drop(&scratch);
+		check_skip("needs root");
 	}
+	CHECK_EQ(instance_open(
+		     scratch.datadir, scratch.gausshome, 0, 0, &instance, NULL),
+	    OCF_SUCCESS);
+	pid = hold(&scratch, "start", scratch.uid + 1, &fd);
+	CHECK_EQ(gs_ctl_lock_starter(&instance), 0);
+	close(fd);
+	waitpid(pid, NULL, 0);
 	scratch_drop(&scratch);
 }
 

@@ -175,15 +175,17 @@ a_container_s_process_counts_only_if_it_has_this_directory(void)
 	struct instance instance = instance_of(&scratch);
 	pid_t pid, found;
 
-	if (geteuid() == 0) {
-		pid = spawn_contained(&scratch, true);
-		CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
-		reap(pid);
-		pid = spawn_contained(&scratch, false);
-		CHECK(IS_EQ(process_find(&instance, &found), PROCESS_STRAY) &&
-		      IS_EQ(found, pid));
-		reap(pid);
+	if (geteuid() != 0) {
+		scratch_drop(&scratch);
+		check_skip("needs root");
 	}
+	pid = spawn_contained(&scratch, true);
+	CHECK_EQ(process_find(&instance, &found), PROCESS_ABSENT);
+	reap(pid);
+	pid = spawn_contained(&scratch, false);
+	CHECK(IS_EQ(process_find(&instance, &found), PROCESS_STRAY) &&
+	      IS_EQ(found, pid));
+	reap(pid);
 	scratch_drop(&scratch);
 }
 
