@@ -33,6 +33,7 @@ enum {
 static struct check_file *files, **last_file = &files;
 static bool lists, is_verbose, is_self_contained;
 static unsigned counts[OUTCOMES];
+static size_t allocated_before;
 
 void
 check_add(struct check_file *file)
@@ -41,11 +42,29 @@ check_add(struct check_file *file)
 	last_file = &file->next;
 }
 
-/* Not _exit(), because the sanitizer looks for leaks in an exit handler. */
+static size_t
+allocated(void)
+{
+#ifdef __SANITIZE_ADDRESS__
+	extern size_t __sanitizer_get_current_allocated_bytes(void);
+
+	return __sanitizer_get_current_allocated_bytes();
+#else
+	return 0;
+#endif
+}
+
+/* The sanitizer searches for leaks in an exit handler, which takes longer than
+ * most cases. A case that has freed all its memory needs no search. */
 static _Noreturn void
 end_case(enum outcome outcome)
 {
-	exit(EXIT_BASE + (check_failures != 0 ? FAILED : (int)outcome));
+	int status = EXIT_BASE + (check_failures != 0 ? FAILED : (int)outcome);
+
+	fflush(stdout);
+	if (allocated_before != 0 && allocated() == allocated_before)
+		_exit(status);
+	exit(status);
 }
 
 void
@@ -90,6 +109,7 @@ be_case(const struct check_file *file, unsigned i, FILE *output)
 		err(2, "cannot start a case");
 	fclose(output);
 	mount_own_run();
+	allocated_before = allocated();
 	if (file->set_up != NULL)
 		file->set_up();
 	if (check_failures != 0)
