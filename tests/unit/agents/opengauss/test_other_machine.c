@@ -4,6 +4,7 @@
  * listener on 127.0.0.2 plays that machine.
  */
 #include <arpa/inet.h>
+#include <dlfcn.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -71,6 +72,8 @@ begin(void)
 	socklen_t n = sizeof(address);
 	char conf[256];
 
+	/* Otherwise loading it counts against the second that a query has. */
+	CHECK(dlopen("libpq.so.5", RTLD_NOW) != NULL);
 	inet_pton(AF_INET, THERE, &address.sin_addr);
 	CHECK(IS_EQ(bind(fd, (struct sockaddr *)&address, n), 0) &&
 	      IS_EQ(listen(fd, 9), 0) &&
