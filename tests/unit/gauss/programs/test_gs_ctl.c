@@ -3,6 +3,7 @@
 
 #include <poll.h>
 #include <signal.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
@@ -193,8 +194,10 @@ a_failover_dies_with_its_caller(void)
 {
 	struct scratch scratch = scratch_with("gs_ctl", FAILOVER);
 	int status, before = check_failures;
-	pid_t caller = fork();
+	pid_t caller;
 
+	CHECK_EQ(prctl(PR_SET_CHILD_SUBREAPER, 1UL), 0);
+	caller = fork();
 	if (caller == 0) {
 		if (!gs_ctl_begin_failover(&instance, 7, in_s(9), &child, &why))
 			_exit(1);
@@ -203,9 +206,10 @@ a_failover_dies_with_its_caller(void)
 		_exit(check_failures != before);
 	}
 	CHECK(IS_EQ(waitpid(caller, &status, 0), caller) && IS_EQ(status, 0));
-	(void)poll(NULL, 0, 100);
+	/* If gs_ctl survives, the case fails at its deadline. */
+	while (wait(NULL) > 0)
+		continue;
 	CHECK(instance_remove_signal_files(&instance, &why));
-	(void)poll(NULL, 0, 100);
 	CHECK(!scratch_has(&scratch, "failover"));
 	drop(&scratch);
 }
