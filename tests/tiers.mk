@@ -7,6 +7,13 @@ WORKERS ?= 3
 PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
+# $(call in_two_passes,options): the cases that can share the host, then those
+# that need it alone.  Cases that have passed according to JOURNAL are left out.
+in_two_passes = $(TOGETHER) $(1) --resume -m 'not real and not alone'; together=$$?; \
+    [ $$together -le 1 ] || exit $$together; \
+    $(PYTEST) $(1) --resume -m 'not real and alone'; alone=$$?; \
+    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$alone = 00 ]
+
 check: deps-check
 	@echo "check: building, which takes some minutes the first time"
 	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
@@ -22,9 +29,13 @@ fuzz: deps-fuzz
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)FOR=$(FOR) $(PYTEST) tests/fuzz
 
-# The suites that make check leaves out; with SHARE=n a third of them.
+# The rotating cases; with SHARE=n a third of them.  ONLY also selects among the
+# other cases of the lab's suites.
+MORE = $(if $(ONLY),--ignore=tests/vm --ignore=tests/chaos/test_broken.py --tier=smoke --tier=release) --tier=rotating
+more: JOURNAL ?= $(BUILD)/more.tsv
 more: more-programs
-	$(Q)$(TOGETHER) --tier=rotating $(if $(SHARE),--share=$(SHARE))
+	$(Q)rm -f $(BUILD)/more.tsv
+	$(Q)$(call in_two_passes,$(if $(SHARE),--tier=rotating --share=$(SHARE),$(MORE)))
 more-programs: deps-check
 	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) released
@@ -34,10 +45,7 @@ check-all: JOURNAL ?= $(BUILD)/check-all/$(SOURCES_SUM).tsv
 SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
 check-all: more-programs vm-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers $(BROKEN) $(BUILD)/broken/SILENCE
-	$(Q)$(TOGETHER) --resume -m 'not real and not alone'; together=$$?; \
-	    [ $$together -le 1 ] || exit $$together; \
-	    $(PYTEST) --resume -m 'not real and alone'; alone=$$?; \
-	    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$alone = 00 ]
+	$(Q)$(call in_two_passes,)
 
 # make real GAUSSHOME=DIR: the lab's tests on a real openGauss.
 real:

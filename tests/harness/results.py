@@ -60,12 +60,14 @@ def main():
     if len(sys.argv) != 3 or sys.argv[1] not in ("sum", "durations"):
         sys.exit(__doc__)
     results = read(pathlib.Path(sys.argv[2]))
+    if not results:
+        sys.exit("No case has run.  If you selected cases by name, check the words.")
     if sys.argv[1] == "durations":
         write_durations(results)
         return
     failed = [f"FAILED {case}" for case, result in results.items() if result.outcome == "failed"]
     print(*failed, closing_line(results.values()), sep="\n")
-    sys.exit(bool(failed) or not results)
+    sys.exit(bool(failed))
 
 
 if __name__ == "__main__":
