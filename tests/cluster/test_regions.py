@@ -131,6 +131,8 @@ class Attached(TwoRegions):
     def test_the_follower_kept_its_own_data_and_shows_both_regions(self):
         self.assertEqual(sorted(dict(KEPT.findall(self.attached))), self.stage.nodes["south"])
         self.assert_row_arrives()
+        self.stage.wait(lambda: not any(map(self.stage.warnings, self.stage.names)), 60,
+                        "no node has a warning that another case caused")
         primary, leader = self.head(self.first), self.head(self.second)
         for region in VIPS:
             status = self.said(region, "status")
