@@ -23,11 +23,14 @@ NOT_STARTED = "subdaemon until cluster returns"
 SCORE = "//transient_attributes//nvpair[@name='master-db']"
 # A score that was forgotten is there again within that, on a host that has time.
 AGAIN_S = 10
+# A node that was spared is fenced if Pacemaker requests it again within this time.
+INSIST_S = 60
 ROUNDS = int(os.environ.get("ROUNDS", "2"))
 
 
 class Daemons(Kept):
     STAGE = Proven
+    next_controller_crash = 0   # the earliest time at which it is spared again
 
     def setUp(self):
         self.stage.wait_whole()
@@ -54,6 +57,8 @@ class Daemons(Kept):
 
     def crash(self, node, name):
         """Kills it; returns when another one is there and the score is told again."""
+        if name in (CONTROLLER, CIB_MANAGER):
+            time.sleep(max(0, Daemons.next_controller_crash - time.monotonic()))
         pid = self.lab.exec_(node, "pgrep", "-x", name, check=True).stdout.strip()
         begun = now_ms()
         self.lab.exec_(node, "kill", "-KILL", pid, check=True)
@@ -65,6 +70,9 @@ class Daemons(Kept):
     def spared(self, name, begun):
         """Nobody was moved, restarted or fenced.  Judged."""
         time.sleep(5)   # what Pacemaker thought of it has been carried out
+        if name in (CONTROLLER, CIB_MANAGER):
+            self.stage.wait(lambda: not self.stage.is_fencing(self.standby), 90, "no fencing is pending")
+            Daemons.next_controller_crash = time.monotonic() + INSIST_S
         fault = self.stage.settled(name, begun, self.primary, lambda new: new == self.primary)
         judged = self.stage.judge(fault)
         self.assertEqual(judged["violations"], [])
@@ -100,7 +108,7 @@ class Daemons(Kept):
             # The others forget it as soon as they see that it is gone.
             time.sleep(2)
             self.wait_told_again(self.primary)
-            self.spared("controller", begun)
+            self.spared(CONTROLLER, begun)
 
     @pytest.mark.speed
     @pytest.mark.release

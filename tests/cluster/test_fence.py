@@ -360,6 +360,7 @@ class Fencing(Leased):
         self.lab.wait_until(lambda: self.controller(healthy) not in ("", controller), 60,
                             "pacemakerd has started another one")
         self.stage.wait_whole()
+        self.stage.wait(lambda: not self.stage.is_fencing(self.standbys[0]), 90, "no fencing is pending")
         self.assertEqual(self.lab.pid(healthy), self.boots[healthy], "it was fenced")
         self.assertEqual(self.stage.postmaster(healthy), pid)
         self.spared("controller", begun)

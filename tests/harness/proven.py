@@ -16,6 +16,11 @@ class Proven(Stage):
                        check=True)
         super().create_resources(told)
 
+    def is_fencing(self, node):
+        """Whether Pacemaker on this node knows of a pending fencing."""
+        return 'status="pending"' in self.lab.exec_(
+            node, "stonith_admin", "--history=*", "--verbose", "--output-as=xml", check=True).stdout
+
 
 class Guarded(Proven):
     """A keeper that hangs costs its node."""
