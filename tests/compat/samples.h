@@ -3,9 +3,10 @@
  * samples.h - one sample of every message that a release sends to other nodes
  * and of every file that it leaves on disk, always with the same values.
  *
- * write.c, built with a release, writes its samples; tests/unit/cpg/keeper/test_released.c
- * checks that every later build reads them whole and writes the same bytes.  A
- * release has no sample of what came after it: new samples go to the end.
+ * write.c, built with a release, writes its samples;
+ * tests/unit/cpg/keeper/test_released.c checks that every later build reads
+ * them whole and writes the same bytes.  A release has no sample of what came
+ * after it: new samples go to the end.
  */
 #ifndef TESTS_SAMPLES_H
 #define TESTS_SAMPLES_H
