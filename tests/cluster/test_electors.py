@@ -23,7 +23,8 @@ class OneAfterTheOther(Bed):
     def wait_all_count(self):
         """Four electors need three votes as well, so the quorum alone does not show it."""
         primary = self.stage.need_primary()
-        self.stage.wait(lambda: len(self.view(primary)["electors"]) == 5, COUNTED_S, "all five count")
+        self.stage.wait(lambda: len(self.view(primary).get("electors", ())) == 5, COUNTED_S,
+                        "all five count")
         self.wait_needed(3)
 
     def view(self, node):
