@@ -140,6 +140,7 @@ class Create(unittest.TestCase):
         return self.lab.exec_(node, "gaussha", "check", timeout=CREATE_S).stdout
 
     @pytest.mark.speed
+    @pytest.mark.release
     def test_three_new_hosts_become_a_cluster_whose_commits_are_on_two_disks(self):
         self.bare(3)
         planned = self.create("n1", "n2", "n3", "--vip", f"{VIP}/24")
@@ -289,6 +290,7 @@ class Create(unittest.TestCase):
         self.lab.wait_until(lambda: not firewalld.reaches(self.lab, "client", node, PCSD_PORT),
                             CLOSED_S, f"the client does not reach pcsd of {node}", 0.5)
 
+    @pytest.mark.release
     def test_a_repeated_command_leaves_nodes_that_boot_and_close_pcsd(self):
         """Without a database, which takes long: gs_initdb may not write."""
         self.bare(2, firewall=True)

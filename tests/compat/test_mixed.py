@@ -123,6 +123,7 @@ class PairStage(Mixed):
         return pairs.with_parameters(super().taught(name), "sync_least=0")
 
 
+@pytest.mark.release
 class Pair(Case):
     STAGE, NODES = PairStage, 2
 
