@@ -6,10 +6,9 @@ import subprocess
 import tempfile
 import unittest
 
+from tests import CHECKOUT
 from tests.harness import keepers
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 KEEPER = f"{CHECKOUT}/{os.environ.get('BUILD', 'build')}/keeper_double"
 

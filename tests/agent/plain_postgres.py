@@ -8,7 +8,8 @@ import socket
 import subprocess
 import tempfile
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from tests import CHECKOUT
+
 BIN = "/usr/lib/postgresql/15/bin"
 OWNER = pwd.getpwnam("postgres")
 AS_OWNER = ("setpriv", f"--reuid={OWNER.pw_uid}", f"--regid={OWNER.pw_gid}", "--clear-groups",
@@ -16,7 +17,7 @@ AS_OWNER = ("setpriv", f"--reuid={OWNER.pw_uid}", f"--regid={OWNER.pw_gid}", "--
 
 
 def documented_table():
-    with open(f"{ROOT}/doc/metadatabase.md", encoding="utf-8") as file:
+    with open(f"{CHECKOUT}/doc/metadatabase.md", encoding="utf-8") as file:
         return re.search(r"(?ms)^```sql\n(.*?)^```", file.read()).group(1)
 
 

@@ -10,10 +10,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 ALERT = f"{CHECKOUT}/packaging/alerts/gaussha-alert"
 # Notes its arguments, which ps shows, and does its work.

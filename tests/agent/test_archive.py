@@ -8,10 +8,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 COMMAND = f"{CHECKOUT}/packaging/archive/gaussha-archive"
 NAME = "000000010000000000000003"

@@ -10,10 +10,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 WARNING = "# Warning: without --local-access, every local user of a node can log in"

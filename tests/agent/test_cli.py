@@ -12,10 +12,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 

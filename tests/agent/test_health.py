@@ -11,12 +11,11 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness import speed
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 IDLE = 1000

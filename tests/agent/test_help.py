@@ -9,12 +9,11 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.lint import quotes
 
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 COLUMNS = 80

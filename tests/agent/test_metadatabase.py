@@ -14,14 +14,14 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.agent.plain_postgres import OWNER, Postgres, documented_table, free_port
 from tests.harness import speed
 
 pytestmark = pytest.mark.quick
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
-BUILD = os.path.join(ROOT, os.environ.get("BUILD", "build"))
+BUILD = os.path.join(CHECKOUT, os.environ.get("BUILD", "build"))
 SECRET = "not to be seen"
 
 
@@ -33,8 +33,8 @@ class Courier(unittest.TestCase):
         cls.postgres.start()
         cls.directory = cls.postgres.directory
         cls.driver = f"{cls.directory}/export_driver"
-        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", f"-I{ROOT}",
-                        f"{ROOT}/tests/agent/export_driver.c", "-o", cls.driver], check=True)
+        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", f"-I{CHECKOUT}",
+                        f"{CHECKOUT}/tests/agent/export_driver.c", "-o", cls.driver], check=True)
         # Where the owner may enter.
         cls.courier = shutil.copy(f"{BUILD}/gausshad-courier", cls.directory)
         cls.passfile = f"{cls.directory}/meta.pass"

@@ -11,10 +11,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 CLI = os.path.join(CHECKOUT, os.environ.get("CLI", "build/gaussha"))
 ENABLE = "gaussha quorum enable --gateway 192.0.2.254"

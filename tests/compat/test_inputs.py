@@ -16,12 +16,12 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.compat import inputs
 
 pytestmark = pytest.mark.rotating
 
 HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 with open(f"{HERE}/releases", encoding="utf-8") as listed:
     RELEASES = [line.split()[0] for line in listed if not line.startswith("#")]

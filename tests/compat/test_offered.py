@@ -8,13 +8,13 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.compat.offered import offered
 from tests.harness.one_host import namespaces
 
 pytestmark = pytest.mark.quick
 
 HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 
 class Offered(unittest.TestCase):

@@ -4,8 +4,8 @@ import json
 import os
 import subprocess
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
+from tests import CHECKOUT
+
 BUILT = f"{CHECKOUT}/build/cluster"
 KEEPER = "/usr/sbin/gausshad"
 TOOLS = {

@@ -11,7 +11,8 @@ import tempfile
 import threading
 import time
 
-CHECKOUT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
+from tests import CHECKOUT
+
 CLONE_FS = 0x200
 NAMESPACES = {"mnt": 0x20000, "ipc": 0x8000000, "net": 0x40000000}
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000

@@ -2,7 +2,7 @@
 """Programs of this tree that judge by their exit status."""
 import subprocess
 
-from tests.lab.cluster import CHECKOUT
+from tests import CHECKOUT
 
 
 def succeeds(*command):

@@ -5,11 +5,10 @@ A fenced block behind the line `<!-- demo: NAME -->` holds them, one a line; a
 line that ends with a backslash goes on in the next, as in a shell.  With the line
 `<!-- demo: NAME in PATH -->` the block is in that page of the checkout instead.
 """
-import os
 import re
 import shlex
 
-CHECKOUT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
+from tests import CHECKOUT
 
 
 class ReadmeError(Exception):

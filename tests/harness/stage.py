@@ -19,12 +19,11 @@ import shutil
 import subprocess
 import time
 
+from tests import CHECKOUT
 from tests.harness import crm, database, readme
 from tests.harness.journal import Follower
 from tests.lab.cluster import Lab, LabError, VIP
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 WRITER = f"{CHECKOUT}/build/writer"
 # What a step can end with when the cluster does not do what it should.

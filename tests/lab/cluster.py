@@ -22,6 +22,7 @@ import signal
 import subprocess
 import time
 
+from tests import CHECKOUT
 from tests.lab import disk, logs, nodefiles
 from tests.lab.links import Links
 from tests.lab.nodefiles import (CLIENT, DATA_DIRECTORY, GATEWAY, INSTALLATION, VIP, address,
@@ -33,7 +34,6 @@ __all__ = ["CLIENT", "DATA_DIRECTORY", "GATEWAY", "INSTALLATION", "VIP", "Lab", 
            "address", "address6"]
 
 HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 BUILT = f"{CHECKOUT}/build/lab"
 LAST_WORDS = 9
 NODES_MIN, NODES_MAX = 2, 9

@@ -8,8 +8,9 @@ import shutil
 import stat
 import subprocess
 
+from tests import CHECKOUT
+
 HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 BUILD_S = 1800
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 # The programs, data and headers of a package are directly below one of these.

@@ -7,10 +7,10 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 NAMES = [f"program{number}" for number in range(12)]
 PASSES = "echo 2 passed, 0 failed"

@@ -1,17 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The alerts and the dashboard of doc/monitoring name metrics that there are."""
 import json
-import os
 import re
 import subprocess
 import unittest
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 PLACE = f"{CHECKOUT}/doc/monitoring"
 

@@ -13,14 +13,13 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness import speed
 from tests.packaging.machine import Machine
 
 pytestmark = pytest.mark.rotating
 
-HERE = os.path.dirname(os.path.realpath(__file__))
 
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 KEEPER, QUORUM = "gausshad.service", "gaussha-quorumd.service"
 # As Pacemaker does it: corosync first.
 GIVES_UP = "/run/systemd/system/pacemaker.service.d"

@@ -5,13 +5,13 @@ seen.
 
 The nodes are as a new host is: no corosync.conf, no CIB, no key, nothing runs.
 """
-import os
 import re
 import time
 import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness import crm, database, new_hosts
 from tests.lab.cluster import Lab, LabError, address
 from tests.pages import page
@@ -19,8 +19,6 @@ from tests.pages.substitutions import Substitutions
 
 pytestmark = pytest.mark.release
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 COMMAND_S, SEEN_S, LOOK_S = 400, 90, 0.5
 # What gives the database another primary.

@@ -12,12 +12,11 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.packaging.machine import Machine
 
 pytestmark = pytest.mark.release
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 ADDRESSES = {"n1": "10.99.0.11", "n2": "10.99.0.12", "n3": "10.99.0.13"}
 GATEWAY = "10.99.0.1"

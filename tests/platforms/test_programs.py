@@ -1,18 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a system has: the product's programs find their libraries there, and its pcs
 takes the commands of the pages."""
-import os
 import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness import readme
 from tests.lab.cluster import Lab
 
 pytestmark = pytest.mark.release
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-CHECKOUT = os.path.dirname(os.path.dirname(HERE))
 
 VERSIONS = (("corosync", "-v"), ("pacemakerd", "--version"), ("pcs", "--version"))
 INSTALLED = f"{CHECKOUT}/tests/packaging/files.txt"
