@@ -55,8 +55,9 @@ class Surroundings(Kept):
                              "rm -f /dev/shm/fill")
 
     def test_a_full_run(self):
-        self.break_and_watch("! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null",
-                             "rm -f /run/fill")
+        # By default the node's /run may take half of the host's memory.
+        self.break_and_watch("mount -o remount,size=64m /run; "
+                             "! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null", "rm -f /run/fill")
 
     @pytest.mark.release
     def test_a_full_tmp(self):
