@@ -7,6 +7,7 @@ import pytest
 
 from tests.harness import speed
 from tests.harness.kept import Kept
+from tests.harness.log_tail import LogTail
 from tests.harness.stage import Fault, now_ms
 
 pytestmark = pytest.mark.rotating
@@ -19,7 +20,7 @@ LIBPQ = "$(readlink -f $(ldconfig -p | awk '/libpq.so.5 /{print $NF; exit}'))"
 @pytest.mark.speed
 class Surroundings(Kept):
 
-    def break_and_watch(self, spoil, mend):
+    def break_and_watch(self, spoil, mend, must_end=lambda: False):
         """The same process serves all the time, its clients wait for nothing, and the
         node is whole again afterwards."""
         stage = self.stage
@@ -34,7 +35,7 @@ class Surroundings(Kept):
             done = on_primary(spoil)
             self.assertEqual(done.returncode, 0, done.stderr)
             end = time.monotonic() + WATCHED_S
-            while time.monotonic() < end:
+            while time.monotonic() < end and not must_end():
                 self.assertEqual(stage.postmaster(primary), process)
                 stage.wait_answer(now_ms(), 60)
                 time.sleep(1)   # the pace of looking, no condition
@@ -51,8 +52,12 @@ class Surroundings(Kept):
         self.break_and_watch(f"mount --bind /dev/null {program}", f"umount {program}")
 
     def test_a_full_dev_shm(self):
+        """Pacemaker probes its daemons every 6 s, and kills one after five failed probes.
+        That can get the node fenced, so the space is freed after the fourth."""
+        log = LogTail(self.lab)
         self.break_and_watch("! dd if=/dev/zero of=/dev/shm/fill bs=1M 2>/dev/null",
-                             "rm -f /dev/shm/fill")
+                             "rm -f /dev/shm/fill",
+                             lambda: log.anywhere("is unresponsive to ipc after 4 tries"))
 
     def test_a_full_run(self):
         # By default the node's /run may take half of the host's memory.
