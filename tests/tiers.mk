@@ -3,7 +3,8 @@
 # cases say which target runs them.  ONLY=words selects cases by name, and
 # JOURNAL=file records their results.
 
-WORKERS ?= 3
+# Two cores carry two labs.  Most cases of make check need none.
+WORKERS ?= $(if $(filter check,$@),3,2)
 PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
