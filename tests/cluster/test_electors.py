@@ -21,10 +21,11 @@ class OneAfterTheOther(Bed):
         self.wait_all_count()
 
     def wait_all_count(self):
-        """Four electors need three votes as well, so the quorum alone does not show it."""
+        """Four electors need three votes as well, so the quorum alone does not show it.
+        Until a node has been lost, all count and the status lists none."""
         primary = self.stage.need_primary()
-        self.stage.wait(lambda: len(self.view(primary).get("electors", ())) == 5, COUNTED_S,
-                        "all five count")
+        self.stage.wait(lambda: len(self.view(primary).get("electors", self.stage.names)) == 5,
+                        COUNTED_S, "all five count")
         self.wait_needed(3)
 
     def view(self, node):
