@@ -90,6 +90,7 @@ def test_an_interrupted_run_cleans_up_and_is_continued(run, tmp_path):
     options = ("--journal=journal", "--resume")
     assert run(source, *options)[:2] == (2, "1 passed, 0 failed, 2 skipped")
     assert run(source, *options)[:2] == (0, "2 passed, 0 failed")
+    assert run(source, *options)[:2] == (0, "0 passed, 0 failed")
     assert results.closing_line(results.read(tmp_path / "journal").values()) == "3 passed, 0 failed"
 
 
