@@ -7,10 +7,11 @@ import subprocess
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
 HERE = pathlib.Path(__file__).resolve().parent
-CHECKOUT = HERE.parent.parent
 TEXTS = {str(path.relative_to(HERE)): path.read_text(encoding="utf-8")
          for path in sorted(HERE.rglob("test_*.c"))}
 
@@ -25,7 +26,7 @@ def cases_of(source):
 @functools.cache
 def run_file(build, source):
     """Returns {case: (outcome, output)}. A sanitized program starts slowly, so it runs a whole file."""
-    path = CHECKOUT / build / "tests" / "unit" / source
+    path = pathlib.Path(CHECKOUT, build, "tests/unit", source)
     program = path.with_suffix("") if path.parent.name == "mocked" else path.with_name("cases")
     done = subprocess.run([program, "--verbose", f"{source}:"], cwd=CHECKOUT, check=False,
                           stdin=subprocess.DEVNULL, capture_output=True)
