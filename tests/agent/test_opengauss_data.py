@@ -53,7 +53,7 @@ def test_data_that_a_rule_counts_on_is_not_rebuilt(bed):
     expect(n2.agent("start"), OK)
     expect(n2.monitor(), DEGRADED, "not allowed yet: the rule of n1 counts on n2")
     bed.keeper.end()
-    n2.monitor()  # a reason that changes is told by the next one
+    n2.monitor()  # only the next monitor reports a changed exit reason
     expect(n2.monitor(), DEGRADED, "no keeper")
     assert untouched(n2) == before and not n2.processes()
 

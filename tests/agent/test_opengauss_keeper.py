@@ -15,7 +15,7 @@ from tests.harness.one_host import read, wait_for
 
 pytestmark = pytest.mark.quick
 
-# What the keeper is told, and what it says.
+# The agent's requests to the keeper, and the replies.
 
 def test_who_ends_an_instance_tells_the_keeper_first(bed):
     n1, n2 = cluster(bed, 2)
@@ -29,7 +29,7 @@ def test_who_ends_an_instance_tells_the_keeper_first(bed):
 def test_a_stop_right_after_a_demotion_leaves_no_server_behind(bed):
     n1, _ = cluster(bed, 2)
     for _ in range(4):
-        # It hands the start on, and nobody waits for that.
+        # The demote restarts the server in the background and does not wait.
         expect(n1.agent("demote"), OK)
         expect(n1.agent("stop"), OK)
         until = time.monotonic() + 0.5

@@ -108,7 +108,7 @@ def test_a_primary_whose_standbys_have_all_is_not_shut_down(bed, pytestconfig):
     wait_for("there are clients", lambda: sleeping(n1) == 3)
     log = demoted(n1, n2)
     assert "shutdown request" not in log and "was interrupted" in log, log
-    # They are told what a shutdown tells them.
+    # The sessions get the same error as at a shutdown.
     assert log.count("terminating connection due to administrator command") == 3, log
     for child in children:
         child.wait(10)

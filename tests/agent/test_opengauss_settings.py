@@ -95,7 +95,7 @@ def test_a_primary_that_admits_nobody_by_tcp_either_is_degraded_and_can_be_stopp
         expect(n1.monitor(), DEGRADED_PROMOTED, "is missing, and pg_hba.conf does not admit",
                "switch over, or", "and then restart")
     assert n1.postmaster() == pid
-    # A process that is stopped is not one that refuses.
+    # After SIGSTOP the server is reported as silent, not as refusing connections.
     n1.kill(signal.SIGSTOP)
     expect_another(n1, DEGRADED_PROMOTED, "does not answer")
     n1.kill(signal.SIGCONT)
@@ -285,7 +285,7 @@ def test_a_full_run_directory_keeps_nobody_from_being_promoted_or_demoted(bed):
 
 def test_a_server_is_started_with_the_environment_of_its_owner(bed):
     node, _ = bed.make_nodes(2)
-    # As somebody has it who starts the server by hand.
+    # The environment of an administrator who starts the server by hand.
     own = {"PGHOST=/tmp", f"GAUSSLOG={bed.top}"}
     done = subprocess.run(
         [*AS_OWNER, HOME + "/bin/gs_ctl", "start", "-D", node.datadir, "-M", "standby"], cwd="/",

@@ -207,7 +207,7 @@ for thread in threads:
     eager.end()
 
 
-# ---- clients who come while the address is nowhere ----
+# ---- clients that connect while no node has the address ----
 
 KNOCK = """
 import socket, sys, time

@@ -8,7 +8,7 @@ from tests.harness.stage import LabError, now_ms
 
 pytestmark = pytest.mark.rotating
 
-COUNTED_S = 60      # who is lost for five seconds is counted no more
+COUNTED_S = 60      # a deadline; a lost node stops counting after five seconds
 
 
 class OneAfterTheOther(Bed):

@@ -245,7 +245,7 @@ class Stage:
     def begin_writing(self, host=VIP):
         """Starts the writer on the client host; returns when it is answered."""
         conninfo = database.conninfo(host)
-        # A file of its own: a follower of one that is truncated would lose its place.
+        # A new file each time, because truncating one would invalidate the reader's offset.
         self.journals += 1
         path = f"{self.lab.state}/journal.{self.journals}"
         self.lab.exec_("client", WRITER, "prepare", "--conninfo", conninfo, check=True)
