@@ -321,7 +321,7 @@ take_operand(const struct subcommand *subcommand, const char *word,
 /* Checks that required options and operands are present.  An operand in
  * brackets is optional. */
 static bool
-is_complete(const struct subcommand *subcommand, unsigned given,
+is_complete(const struct subcommand *subcommand, uint64_t given,
     const struct arguments *arguments, struct why *why)
 {
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
@@ -370,7 +370,7 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 		.archive = "",
 		.sha256 = "",
 	};
-	unsigned given = 0;
+	uint64_t given = 0;
 	bool options_ended = false;
 
 	for (int i = 0; i < argc;) {

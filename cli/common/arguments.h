@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct subcommand;
 struct why;
@@ -54,7 +55,8 @@ enum option {
 
 #define ARGUMENTS_VIP_MAX 512
 
-#define ACCEPTS(option) (1u << (option))
+#define ACCEPTS(option) (UINT64_C(1) << (option))
+_Static_assert(OPTIONS_COUNT <= 64, "each option needs a bit of a uint64_t");
 
 struct arguments {
 	const char *operand; /* "" if not given, like all texts below */

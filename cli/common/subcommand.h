@@ -7,6 +7,7 @@
 #define CLI_COMMON_SUBCOMMAND_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 struct arguments;
 
@@ -24,8 +25,8 @@ enum purpose {
 struct subcommand {
 	const char *name;
 	const char *operand; /* "DATABASE", in brackets if it is optional */
-	unsigned accepts;    /* options, as bits of ACCEPTS() */
-	unsigned needs;      /* the required options */
+	uint64_t accepts;    /* options, as bits of ACCEPTS() */
+	uint64_t needs;      /* the required options */
 	const char *brief;
 	/* Returns the exit status: 0, 1 after printing an error, or
 	 * STATUS_USAGE. */

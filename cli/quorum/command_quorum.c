@@ -249,7 +249,7 @@ refuse(const char *format, ...)
  * options. */
 static const struct verb {
 	const char *name;
-	unsigned accepts, needs;
+	uint64_t accepts, needs;
 	int (*run)(const struct arguments *arguments);
 } verbs[] = {
 	{ "enable", ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_RELAY),
@@ -260,10 +260,10 @@ static const struct verb {
 	    ACCEPTS(OPTION_OFF), quorum_confirm },
 };
 
-static unsigned
+static uint64_t
 given(const struct arguments *arguments)
 {
-	unsigned options = 0;
+	uint64_t options = 0;
 
 	if (arguments->gateway[0] != '\0')
 		options |= ACCEPTS(OPTION_GATEWAY);
@@ -279,7 +279,7 @@ given(const struct arguments *arguments)
 static int
 run_verb(const struct verb *verb, const struct arguments *arguments)
 {
-	unsigned options = given(arguments);
+	uint64_t options = given(arguments);
 
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_text *text =
