@@ -26,6 +26,8 @@ from tests.lab.cluster import Lab, LabError, VIP
 
 
 WRITER = f"{CHECKOUT}/build/writer"
+# With the writer's pause after a failure, these options start an attempt every 50 ms.
+QUICK_RETRIES = ("--tcp-limit-ms", "30")
 # What a step can end with when the cluster does not do what it should.
 FAILURES = (LabError, crm.CrmError, readme.ReadmeError, subprocess.TimeoutExpired)
 FAILOVER_S, REJOIN_S, SETTLE_S = 60, 90, 30
@@ -242,7 +244,7 @@ class Stage:
 
     # The client.
 
-    def begin_writing(self, host=VIP):
+    def begin_writing(self, host=VIP, options=()):
         """Starts the writer on the client host; returns when it is answered."""
         conninfo = database.conninfo(host)
         # A new file each time, because truncating one would invalidate the reader's offset.
@@ -250,7 +252,7 @@ class Stage:
         path = f"{self.lab.state}/journal.{self.journals}"
         self.lab.exec_("client", WRITER, "prepare", "--conninfo", conninfo, check=True)
         self.writer = self.lab.popen("client", WRITER, "run", "--conninfo", conninfo,
-                                     "--journal", path)
+                                     "--journal", path, *options)
         self.followed = Follower(path)
         self.wait_answer(now_ms(), 20)
 

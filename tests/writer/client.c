@@ -78,6 +78,11 @@ shake_hands(struct client *client, int64_t deadline_ms)
 {
 	PostgresPollingStatusType next = PGRES_POLLING_WRITING;
 
+	if (client->tcp_limit_ms > 0 &&
+	    !wait_for(client, POLLOUT, clock_now_ms() + client->tcp_limit_ms)) {
+		say(client, "the host does not answer");
+		return false;
+	}
 	while (next == PGRES_POLLING_READING || next == PGRES_POLLING_WRITING) {
 		short events = next == PGRES_POLLING_READING ? POLLIN : POLLOUT;
 

@@ -19,7 +19,8 @@ struct client {
 	const struct hosts *hosts;
 	unsigned at; /* the host in use, or to be tried next */
 	struct pg_conn *conn;
-	bool warned; /* the server warned during this statement */
+	int64_t tcp_limit_ms; /* for TCP's handshake; 0: only the deadline */
+	bool warned;          /* the server warned during this statement */
 	char said[256];
 };
 

@@ -90,6 +90,7 @@ write_rows(struct session *session)
 	bool good = true;
 
 	client_init(&client, &session->options->hosts);
+	client.tcp_limit_ms = session->options->tcp_limit_ms;
 	while (
 	    good && !stopping && (duration_s == 0 || clock_now_ms() < end_ms))
 		good = attempt_once(session, &client, ++seq);

@@ -16,6 +16,8 @@ static const struct {
 } numbers[] = {
 	{ "--pause-ms", offsetof(struct options, pause_ms), 5, 0, 60000 },
 	{ "--limit-ms", offsetof(struct options, limit_ms), 700, 1, 600000 },
+	{ "--tcp-limit-ms", offsetof(struct options, tcp_limit_ms), 0, 0,
+	    600000 },
 	{ "--sessions", offsetof(struct options, sessions), 1, 1,
 	    SESSIONS_MAX },
 	{ "--duration-s", offsetof(struct options, duration_s), 0, 0, 86400 },

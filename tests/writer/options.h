@@ -13,10 +13,11 @@
 struct options {
 	struct hosts hosts;
 	const char *conninfo, *journal;
-	int64_t pause_ms;   /* after an acknowledged row */
-	int64_t limit_ms;   /* for a connection, and for a statement */
-	int64_t sessions;   /* 1..SESSIONS_MAX */
-	int64_t duration_s; /* 0: until SIGTERM */
+	int64_t pause_ms;     /* after an acknowledged row */
+	int64_t limit_ms;     /* for a connection, and for a statement */
+	int64_t tcp_limit_ms; /* for TCP's handshake; 0: limit_ms */
+	int64_t sessions;     /* 1..SESSIONS_MAX */
+	int64_t duration_s;   /* 0: until SIGTERM */
 	int64_t since_ms, until_ms;
 	bool json;
 };

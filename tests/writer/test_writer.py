@@ -8,6 +8,7 @@ import json
 import os
 import shutil
 import signal
+import socket
 import subprocess
 import tempfile
 import time
@@ -121,6 +122,15 @@ class Writer(unittest.TestCase):
         self.assertEqual(found["acknowledged"], self.count("ok"))
         self.assertEqual((found["violations"], found["unknown"]), ([], 0))
         self.assertEqual({line.split()[1] for line in self.lines()[1:]}, {"1", "2", "3"})
+
+    def test_a_host_that_does_not_answer_is_tried_again_before_the_limit(self):
+        # The kernel drops requests for a connection while the backlog is full.
+        with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, \
+                socket.create_connection(silent.getsockname()):
+            self.run_writer("run", "--journal", self.journal, "--duration-s", "1",
+                            "--limit-ms", "600000", "--tcp-limit-ms", "30",
+                            conninfo=f"host=127.0.0.1 port={silent.getsockname()[1]}")
+        self.assertIn("the host does not answer", self.lines()[-1])
 
     @pytest.mark.speed
     def test_a_run_with_a_duration_ends_by_itself(self):
