@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The cluster that the README installs: by gaussha create, with watchdogs and no power switch."""
+from unittest import mock
+
+from tests.harness import database, new_hosts
+from tests.harness.new_hosts import SECRET_FILE
+from tests.harness.stage import Stage
+from tests.lab.cluster import VIP
+
+CREATE_S = 900
+
+
+class Created(Stage):
+    """Use it in a with statement, in which database.sql() finds its sockets."""
+
+    watchdog = True
+
+    def __enter__(self):
+        self.sockets = mock.patch.object(database, "SOCKETS", "/tmp")
+        self.sockets.start()
+        return self
+
+    def __exit__(self, *_):
+        self.sockets.stop()
+        super().__exit__()
+
+    def gaussha(self, node, *arguments):
+        self.lab.exec_(node, "gaussha", *arguments, "--password-file", SECRET_FILE,
+                       timeout=CREATE_S, check=True)
+
+    def set_up(self):
+        new_hosts.start(self.lab, self.count)
+        for node in self.names:
+            self.gaussha(node, "prepare")
+        self.gaussha("n1", "create", *self.names, "--vip", f"{VIP}/24", "--apply", "--yes")
+        for change in (("-c", "password_encryption_type=1"),
+                       ("-h", f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")):
+            database.everywhere(self.lab, self.names, "gs_guc", "gs_guc", "reload", "-D",
+                                database.DATADIR, *change)
+        database.make_client_database(self.lab, self.need_primary())
+        self.wait_whole()
