@@ -364,6 +364,15 @@ connection_members(void)
 	return &us.members;
 }
 
+bool
+connection_is_in_ring(uint32_t node)
+{
+	for (unsigned i = 0; i < us.verdict.nvoters; i++)
+		if (us.verdict.voters[i].node == node)
+			return us.verdict.voters[i].in_ring;
+	return false;
+}
+
 uint32_t
 connection_nodeid(void)
 {

@@ -52,6 +52,10 @@ void connection_expect(unsigned nvotes);
 /* Returns all members of the group, including excluded ones. */
 const struct partition_group *connection_members(void);
 
+/* Returns true if the node's corosync is in this ring, even without a keeper.
+ */
+bool connection_is_in_ring(uint32_t node);
+
 /* Returns this node's id; 0 until corosync was reached for the first time. */
 uint32_t connection_nodeid(void);
 

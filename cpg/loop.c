@@ -9,7 +9,7 @@
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 
-#define WATCHES_MAX 64
+#define WATCHES_MAX 80
 
 struct watch {
 	int fd; /* -1: free */

@@ -40,9 +40,13 @@ on_message(void *context, uint32_t nodeid, const void *bytes, size_t nbytes)
 	struct wire_packet packet;
 
 	/* The sender serves any node; the receiver accepts only the sender. */
-	if (nodeid != own &&
-	    (own == transfer->sender || nodeid == transfer->sender) &&
-	    wire_open(bytes, nbytes, &packet) == WIRE_GOOD)
+	if (nodeid == own ||
+	    (own != transfer->sender && nodeid != transfer->sender) ||
+	    wire_open(bytes, nbytes, &packet) != WIRE_GOOD)
+		return;
+	if (transfer->input != NULL && packet.kind == PART_CODE_PIECE)
+		transfer->has_input = part_code_get(&packet, transfer->input);
+	else
 		transfer->has_message =
 		    part_code_get(&packet, &transfer->message);
 }
@@ -57,6 +61,8 @@ part_transfer_open(
 
 	snprintf(name, sizeof(name), "gaussha-report-%u-%u", id, node);
 	transfer->sender = node;
+	transfer->has_peer = transfer->had_peer = false;
+	transfer->has_message = transfer->has_input = false;
 	transfer->group = group_open(name, &listener, transfer, why);
 	return transfer->group != NULL;
 }
@@ -80,8 +86,7 @@ dispatch(
 	if (!group_dispatch(transfer->group, why))
 		return false;
 	if (transfer->had_peer && !transfer->has_peer)
-		why_set(why,
-		    "the connection to it was lost, or another report has begun");
+		why_set(why, "the connection to it was lost");
 	else if (transfer->is_cancelled != NULL && transfer->is_cancelled())
 		why_set(why, "interrupted");
 	else if (moment_left_ms(deadline, moment_now()) == 0)
@@ -115,6 +120,34 @@ send_message(struct part_transfer *transfer, const struct part_message *message,
 	if (sent != GROUP_SENT)
 		why_set(why, "the connection to corosync was lost");
 	return sent == GROUP_SENT;
+}
+
+bool
+part_transfer_send_input(struct part_transfer *transfer, const char *text,
+    struct moment deadline, struct why *why)
+{
+	struct part_message input = { .kind = PART_CODE_PIECE };
+	size_t n = strlen(text);
+
+	if (n > sizeof(input.bytes)) {
+		why_set(why, "the input has more than %zu bytes",
+		    sizeof(input.bytes));
+		return false;
+	}
+	input.size = input.nbytes = (uint32_t)n;
+	memcpy(input.bytes, text, input.nbytes);
+	return send_message(transfer, &input, deadline, why);
+}
+
+bool
+part_transfer_await_input(
+    struct part_transfer *transfer, struct moment deadline)
+{
+	struct why why;
+
+	while (!transfer->has_input && dispatch(transfer, deadline, &why))
+		continue;
+	return transfer->has_input;
 }
 
 static bool

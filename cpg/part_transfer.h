@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * part_transfer.h - sends one node's part of gaussha report to another node,
- * through a process group of Corosync that only the two processes join.
+ * part_transfer.h - sends one node's part of gaussha report, or the result of
+ * a remote command, to another node, through a process group of Corosync that
+ * only the two processes join.
  *
  * The receiver requests one small piece at a time, so Corosync never has a
  * queue of them. All functions block, so the keeper's own process must not use
@@ -24,19 +25,27 @@
 struct part_transfer {
 	struct group *group;        /* NULL: not open */
 	bool (*is_cancelled)(void); /* optional, set by the caller */
+	struct part_message *input; /* optional, set by the sender */
 	uint32_t sender;
 	bool has_peer, had_peer;
-	bool has_message;
+	bool has_message, has_input;
 	struct part_message message;
 };
 
-/* id identifies the run of gaussha report; node is the sending node. */
+/* id identifies the report or the call; node is the sending node. */
 bool part_transfer_open(struct part_transfer *transfer, uint32_t id,
     uint32_t node, struct why *why);
 void part_transfer_close(struct part_transfer *transfer);
 
 /* Returns false if the other process has not joined by the deadline. */
 bool part_transfer_await_peer(
+    struct part_transfer *transfer, struct moment deadline);
+
+/* Before it fetches, the receiver may send a text of at most one piece.  The
+ * sender gets it in *transfer->input. */
+bool part_transfer_send_input(struct part_transfer *transfer, const char *text,
+    struct moment deadline, struct why *why);
+bool part_transfer_await_input(
     struct part_transfer *transfer, struct moment deadline);
 
 /* Writes the other node's file to fd. */

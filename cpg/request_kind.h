@@ -115,6 +115,10 @@ enum request_kind {
 	 * seconds since 1970. */
 	REQUEST_PARTS,
 	REQUEST_REGION, /* request_region.h */
+	/* Starts a command on another node: remote_command.h.  action: the id;
+	 * cause: "NODE COMMAND" as numbers.  One byte follows the answer: enum
+	 * remote_state. */
+	REQUEST_REMOTE,
 };
 
 enum answer_kind {

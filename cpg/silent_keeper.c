@@ -9,9 +9,6 @@
  * itself, because it sends them twice a second. */
 #define SELF_MS 1500
 
-/* Packet kinds of the whole group; message_code.h has those of a database. */
-#define KIND_MUTE 32
-#define KIND_HERE 33
 void
 silent_keeper_regroup(struct silent_keeper *silent_keeper,
     const struct partition_group *group, struct moment now)
@@ -63,7 +60,8 @@ silent_keeper_put(unsigned char *buf, size_t size, enum silent_keeper_word word,
     uint32_t node)
 {
 	struct wire_out out = wire_begin(buf, size,
-	    word == SILENT_KEEPER_MUTE ? KIND_MUTE : KIND_HERE,
+	    word == SILENT_KEEPER_MUTE ? SILENT_KEEPER_KIND_MUTE
+				       : SILENT_KEEPER_KIND_HERE,
 	    WIRE_NO_DATABASE);
 
 	wire_put(&out, node, 4);
@@ -76,11 +74,12 @@ silent_keeper_get(const struct wire_packet *packet, uint32_t *ret_node)
 	struct wire_in in = packet->in;
 	uint32_t node = (uint32_t)wire_get(&in, 4);
 
-	if (packet->kind != KIND_MUTE && packet->kind != KIND_HERE)
+	if (packet->kind != SILENT_KEEPER_KIND_MUTE &&
+	    packet->kind != SILENT_KEEPER_KIND_HERE)
 		return SILENT_KEEPER_NONE;
 	if (!wire_is_read(&in))
 		return SILENT_KEEPER_NONSENSE;
 	*ret_node = node;
-	return packet->kind == KIND_MUTE ? SILENT_KEEPER_MUTE
-					 : SILENT_KEEPER_HERE;
+	return packet->kind == SILENT_KEEPER_KIND_MUTE ? SILENT_KEEPER_MUTE
+						       : SILENT_KEEPER_HERE;
 }

@@ -55,4 +55,8 @@ size_t silent_keeper_put(unsigned char *buf, size_t size,
 enum silent_keeper_word silent_keeper_get(
     const struct wire_packet *packet, uint32_t *ret_node);
 
+/* Packet kinds of the whole group; message_code.h has those of a database. */
+#define SILENT_KEEPER_KIND_MUTE 32
+#define SILENT_KEEPER_KIND_HERE 33
+
 #endif

@@ -14,25 +14,25 @@
 #include "cli/report/report_peers.h"
 
 static void
-summarize(FILE *out, const struct report_peers *peers, struct time_span span)
+summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 {
 	char from[TIME_SPAN_TEXT_MAX], to[TIME_SPAN_TEXT_MAX], line[1024];
 	bool is_complete = true;
 
 	fprintf(out, "Logs from %s to %s\nNodes: %s",
 	    time_span_text(span.from, from), time_span_text(span.to, to),
-	    peers->self);
+	    peers->self.name);
 	for (unsigned i = 0; i < peers->n; i++)
-		if (peers->peers[i].missing.text[0] == '\0')
-			fprintf(out, " %s", peers->peers[i].name);
+		if (peers->others[i].why.text[0] == '\0')
+			fprintf(out, " %s", peers->others[i].name);
 	fputc('\n', out);
 	for (unsigned i = 0; i < peers->n; i++) {
-		const struct report_peer *peer = &peers->peers[i];
+		const struct remote_node *peer = &peers->others[i];
 
-		if (peer->missing.text[0] == '\0')
+		if (peer->why.text[0] == '\0')
 			continue;
 		snprintf(line, sizeof(line), "Missing: %s: %s", peer->name,
-		    peer->missing.text);
+		    peer->why.text);
 		table_say(out, line);
 		is_complete = false;
 	}
@@ -44,7 +44,7 @@ summarize(FILE *out, const struct report_peers *peers, struct time_span span)
 }
 
 static bool
-write_summary(const char *directory, const struct report_peers *peers,
+write_summary(const char *directory, const struct remote_nodes *peers,
     struct time_span span, struct why *why)
 {
 	char path[PATH_MAX];
@@ -61,18 +61,18 @@ write_summary(const char *directory, const struct report_peers *peers,
 }
 
 static bool
-make(const struct report_file *file, struct report_peers *peers,
+make(const struct report_file *file, struct remote_nodes *peers,
     struct time_span span, bool is_local, struct why *why)
 {
 	static struct settings corosync;
 	char own[PATH_MAX];
 
 	(void)settings_read(&corosync);
-	report_peers_list(&corosync, peers);
+	remote_list(&corosync, peers);
 	if (is_local)
 		peers->n = 0;
 	report_peers_ask(peers, span);
-	snprintf(own, sizeof(own), "%s/%s", file->content, peers->self);
+	snprintf(own, sizeof(own), "%s/%s", file->content, peers->self.name);
 	if (!report_node_collect(own, span, &corosync, why))
 		return false;
 	report_peers_fetch(peers, file->content);
@@ -87,7 +87,7 @@ make(const struct report_file *file, struct report_peers *peers,
 int
 command_report(const struct arguments *arguments)
 {
-	static struct report_peers peers;
+	static struct remote_nodes peers;
 	static struct report_file file;
 	struct time_span span;
 	struct why why;

@@ -6,36 +6,14 @@
 #ifndef CLI_REPORT_REPORT_PEERS_H
 #define CLI_REPORT_REPORT_PEERS_H
 
-#include <stdint.h>
-
-#include "cli/common/settings.h"
+#include "cli/common/remote.h"
 #include "cli/report/time_span.h"
-#include "cpg/part_transfer.h"
-
-#define REPORT_PEERS_NAME_MAX 65
-
-struct report_peer {
-	char name[REPORT_PEERS_NAME_MAX]; /* can be used as a file's name */
-	uint32_t node;
-	struct why missing; /* the reason, or "" */
-	struct part_transfer transfer;
-};
-
-struct report_peers {
-	char self[REPORT_PEERS_NAME_MAX];
-	unsigned n;
-	struct report_peer peers[SETTINGS_NODES_MAX];
-	struct moment asked_at;
-};
-
-/* Lists the nodes of corosync.conf, and finds this one among them. */
-void report_peers_list(
-    const struct settings *corosync, struct report_peers *ret_peers);
 
 /* Makes the other nodes begin to collect. */
-void report_peers_ask(struct report_peers *peers, struct time_span span);
+void report_peers_ask(struct remote_nodes *peers, struct time_span span);
 
-/* Unpacks each part into a new directory with the node's name. */
-void report_peers_fetch(struct report_peers *peers, const char *directory);
+/* Unpacks each part into a new directory with the node's name.  If a part is
+ * missing, the node's why has the reason. */
+void report_peers_fetch(struct remote_nodes *peers, const char *directory);
 
 #endif

@@ -29,6 +29,7 @@
 #include "cpg/keeper/qdevice_state.h"
 #include "cpg/keeper/readmission.h"
 #include "cpg/keeper/record/store_worker.h"
+#include "cpg/keeper/remote_runner.h"
 #include "cpg/keeper/unregister.h"
 #include "cpg/loop.h"
 #include "cpg/registry.h"
@@ -171,6 +172,7 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 	    fence_on_packet(sender, packet, now) ||
 	    address_conflict_on_packet(sender, packet, now) ||
 	    part_sender_on_packet(sender, packet) ||
+	    remote_runner_on_packet(sender, packet) ||
 	    fencing_history_on_packet(packet))
 		return;
 	switch (silent_keeper_get(packet, &node)) {
@@ -450,6 +452,7 @@ daemon_stop(void)
 	node_lease_done();
 	links_stop();
 	part_sender_stop();
+	remote_runner_stop();
 	connection_stop();
 	databases_done();
 	pacemaker_messages_stop();

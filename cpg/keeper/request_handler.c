@@ -19,6 +19,7 @@
 #include "cpg/keeper/promotion/region_run.h"
 #include "cpg/keeper/promotion/switchover_request.h"
 #include "cpg/keeper/record/pause.h"
+#include "cpg/keeper/remote_runner.h"
 #include "cpg/keeper/replication/lite.h"
 #include "cpg/keeper/replication/new_peer.h"
 #include "cpg/keeper/replication/own_data.h"
@@ -318,6 +319,7 @@ reply_about(struct database *database, const struct request *request,
 		reply_about_region(database, request, answer, now);
 		break;
 	case REQUEST_PARTS:
+	case REQUEST_REMOTE:
 	case REQUEST_SERVER:
 	case REQUEST_SETTINGS:
 	case REQUEST_CLOSE:
@@ -484,6 +486,9 @@ reply_about_nodes(const struct request *request, struct answer *answer,
 		return true;
 	case REQUEST_PARTS:
 		part_sender_request(request, answer);
+		return true;
+	case REQUEST_REMOTE:
+		remote_runner_request(request, answer, text);
 		return true;
 	case REQUEST_FENCE_LIST:
 		answer->ntext = (uint32_t)fence_list(text, ANSWER_TEXT_MAX);

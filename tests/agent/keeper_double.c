@@ -395,6 +395,7 @@ answer_to(const struct request *request, struct answer *answer,
 	case REQUEST_CLOSE:
 	case REQUEST_DRAIN:
 	case REQUEST_PARTS:
+	case REQUEST_REMOTE:
 	case REQUEST_REGION:
 	case REQUEST_CHECKPOINT:
 		answer->kind = ANSWER_REFUSED;

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * remote_runner.h - runs a command of remote_command.h for gaussha on another
+ * node.  Each call has a child process of its own, so calls are independent.
+ */
+#ifndef KEEPER_REMOTE_RUNNER_H
+#define KEEPER_REMOTE_RUNNER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct answer;
+struct request;
+struct wire_packet;
+
+/* Handles REQUEST_REMOTE: passes it to the keeper of the other node. */
+void remote_runner_request(
+    const struct request *request, struct answer *answer, char *text);
+
+/* Returns false for a packet of another kind. */
+bool remote_runner_on_packet(uint32_t sender, const struct wire_packet *packet);
+
+void remote_runner_stop(void);
+
+#endif

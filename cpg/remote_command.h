@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * remote_command.h - the gaussha commands that root may have run on another
+ * node, and the packet that starts one.  Since 0.6.0.
+ *
+ * Only the number of a command is sent.  Its arguments are fixed; anything else
+ * that it needs comes from standard input, which it must validate.
+ * cli/common/remote.h is the client, cpg/keeper/remote_runner.h the server.
+ */
+#ifndef CPG_REMOTE_COMMAND_H
+#define CPG_REMOTE_COMMAND_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct why;
+struct wire_packet;
+
+/* These numbers are sent between releases, so only append. */
+enum remote_command {
+	REMOTE_COMMAND_CHECK,
+};
+
+/* Time for the keeper's child to join the transfer, on a busy host. */
+#define REMOTE_COMMAND_JOIN_MS 10000
+
+enum remote_state {
+	REMOTE_FAILED, /* for any other reason */
+	REMOTE_RUNNING,
+	REMOTE_DONE,
+	REMOTE_OFFLINE,   /* the node is no member of Corosync's ring */
+	REMOTE_NO_KEEPER, /* it is a member, but its keeper does not run */
+	REMOTE_TOO_OLD,   /* its keeper is of a release before 0.6.0 */
+	REMOTE_NOT_SENT,  /* this node's keeper or Corosync could not send it */
+};
+
+struct remote_call {
+	uint32_t id; /* of the transfer: part_transfer.h */
+	uint32_t node, command;
+};
+
+/* Returns the size of the packet, or 0 if it does not fit. */
+size_t remote_command_put(
+    unsigned char *buf, size_t size, const struct remote_call *call);
+
+/* Returns false if the packet is invalid or of another kind. */
+bool remote_command_get(
+    const struct wire_packet *packet, struct remote_call *ret_call);
+
+int64_t remote_command_timeout_ms(enum remote_command command);
+
+/* Runs the command on this node.  Returns the descriptor of a file with one
+ * byte for the exit status, followed by stdout and stderr.  Returns -1 if the
+ * command is unknown, or did not exit by itself. */
+int remote_command_run(
+    uint32_t command, const void *input, size_t ninput, struct why *why);
+
+#endif
