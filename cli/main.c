@@ -10,6 +10,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/help.h"
@@ -307,6 +308,7 @@ main(int argc, char **argv)
 	int status;
 
 	clean_environment_restart(argv);
+	progress_init();
 	interrupt_catch();
 	status = run_command(argc, argv);
 	if (fflush(stdout) == 0 && ferror(stdout) == 0)

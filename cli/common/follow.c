@@ -6,6 +6,7 @@
 
 #include "cli/common/handover.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "ocf/why.h"
@@ -49,6 +50,14 @@ follow_is_silent(struct moment begun)
 	       silent_ms >= waited_ms / 4;
 }
 
+void
+follow_show_awaited(struct moment begun, const struct why *awaited, int percent)
+{
+	progress_update(awaited->text, percent);
+	if (!progress_is_live() && follow_is_silent(begun))
+		follow_print_progress(begun, awaited);
+}
+
 /* Returns false if the keeper does not answer, which may be temporary. */
 static bool
 poll_handover(struct handover *handover, const char *database,
@@ -63,9 +72,9 @@ poll_handover(struct handover *handover, const char *database,
 	if (found != NULL && handover_look(handover, found, why)) {
 		if (handover->step != HANDOVER_FAILED)
 			follow_print_progress(begun, why);
-	} else if (found != NULL && follow_is_silent(begun)) {
+	} else if (found != NULL) {
 		handover_awaited(handover, found, why);
-		follow_print_progress(begun, why);
+		follow_show_awaited(begun, why, 0);
 	}
 	json_read_close(&document);
 	return found != NULL;
@@ -79,13 +88,16 @@ follow_handover(struct handover *handover, enum handover_step target,
 	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
 	bool is_answered;
 
+	progress_begin("waiting for the keeper (gausshad) to answer");
 	do {
 		is_answered = poll_handover(handover, database, begun, why);
-		if (handover->step == HANDOVER_FAILED)
-			return false;
-		if (handover->step >= target)
-			return true;
-	} while (follow_wait(deadline));
+	} while (handover->step != HANDOVER_FAILED && handover->step < target &&
+		 follow_wait(deadline));
+	progress_end();
+	if (handover->step == HANDOVER_FAILED)
+		return false;
+	if (handover->step >= target)
+		return true;
 	if (is_answered)
 		why_set(why,
 		    "not done after %u s, but still in progress: see gaussha status",

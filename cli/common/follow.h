@@ -24,6 +24,11 @@ void follow_print_progress(struct moment begun, const struct why *why);
  * print what it waits for. */
 bool follow_is_silent(struct moment begun);
 
+/* Call it at every poll, between progress_begin() and progress_end().  Updates
+ * the terminal's line, or prints *awaited if nothing was printed for long. */
+void follow_show_awaited(
+    struct moment begun, const struct why *awaited, int percent);
+
 /*
  * Waits until the handover has reached the step target: HANDOVER_NAMED or
  * HANDOVER_DONE. Returns false and sets *why if it fails or times out.

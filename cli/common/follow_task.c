@@ -6,6 +6,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "ocf/moment.h"
@@ -15,21 +16,25 @@ static bool
 poll_task(struct task_progress *progress, const char *database,
     struct moment begun, bool *ret_is_refused, struct why *why)
 {
+	const struct json_value *node;
 	struct choice choice;
 
 	if (!choice_make(database, &choice, why))
 		return false;
+	node = status_lookup_node(choice.database, progress->node);
 	if (task_progress_look(progress, choice.database, why)) {
 		follow_print_progress(begun, why);
-	} else if (follow_is_silent(begun)) {
+	} else {
 		task_progress_awaited(progress, why);
-		follow_print_progress(begun, why);
+		follow_show_awaited(begun, why,
+		    json_read_flag(node, "building")
+			? (int)json_read_number(node, "percent")
+			: 0);
 	}
 	/* The agent may find a new defect only when it is about to begin. */
-	*ret_is_refused =
-	    progress->step == TASK_ASKED && !progress->is_rebuild &&
-	    !status_lookup_would_start(
-		status_lookup_node(choice.database, progress->node), why);
+	*ret_is_refused = progress->step == TASK_ASKED &&
+			  !progress->is_rebuild &&
+			  !status_lookup_would_start(node, why);
 	choice_drop(&choice);
 	return true;
 }
@@ -42,12 +47,15 @@ follow_task_progress(struct task_progress *progress, const char *database,
 	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
 	bool is_answered, is_refused = false;
 
+	progress_begin("waiting for the keeper (gausshad) to answer");
 	do {
 		is_answered =
 		    poll_task(progress, database, begun, &is_refused, why);
-		if (progress->step == TASK_DONE)
-			return true;
-	} while (!is_refused && follow_wait(deadline));
+	} while (progress->step != TASK_DONE && !is_refused &&
+		 follow_wait(deadline));
+	progress_end();
+	if (progress->step == TASK_DONE)
+		return true;
 	if (!is_answered || is_refused)
 		return false;
 	if (progress->step == TASK_ASKED)

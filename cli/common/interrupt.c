@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/common/progress.h"
 #include "ocf/descendants.h"
 
 /* su itself waits two seconds after SIGTERM. */
@@ -30,6 +31,7 @@ end_command(void)
 {
 	const char *advice = present_advice;
 
+	progress_abort();
 	descendants_end(command, GRACE_MS);
 	if (advice == NULL)
 		return;

@@ -7,6 +7,7 @@
 
 #include "cli/common/failure_reason.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/progress.h"
 #include "cli/common/table.h"
 #include "cli/plan/awaited_state.h"
 #include "ocf/moment.h"
@@ -60,18 +61,23 @@ await_database(const char *name, enum import_await what, struct why *why)
 
 	if (what == IMPORT_AWAIT_NOTHING)
 		return true;
+	progress_begin_logged("waiting for the database");
 	for (look(name, what, &now); !now.is_reached; look(name, what, &now)) {
 		if (now.percent > percent)
 			until = moment_after(moment_now(), ms);
 		percent = now.percent;
 		if (moment_left_ms(until, moment_now()) == 0) {
 			*why = now.missing;
-			return false;
+			break;
 		}
-		if (strcmp(told.text, now.missing.text) != 0)
+		progress_update(now.missing.text, now.percent);
+		/* A stored reason may be too long for the terminal's line. */
+		if (strcmp(told.text, now.missing.text) != 0 &&
+		    (!progress_is_live() || now.stopped[0] != '\0'))
 			print_progress(now.missing.text);
 		told = now.missing;
 		(void)poll(NULL, 0, LOOK_MS);
 	}
-	return true;
+	progress_end();
+	return now.is_reached;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/common/inquiry.h"
+#include "cli/common/progress.h"
 #include "cli/common/table.h"
 #include "cli/plan/await_database.h"
 #include "cli/plan/import_plan.h"
@@ -55,18 +56,34 @@ await_rules(const struct import_plan *plan, struct why *why)
 {
 	static struct request request;
 	struct moment until = moment_after(moment_now(), RULES_MS);
+	bool is_set;
 
 	if (!inquiry_make(REQUEST_CLOSE, plan->database, &request, why))
 		return false;
 	request.registration.port = plan->rules.port;
 	request.registration.ndatabases = plan->rules.nnodes;
 	snprintf(request.cause, sizeof(request.cause), "%s", plan->rules.owner);
-	while (!inquiry_tell(&request, why)) {
-		if (moment_left_ms(until, moment_now()) == 0)
-			return false;
+	progress_begin_logged("waiting for the packet filters of all nodes");
+	while (!(is_set = inquiry_tell(&request, why)) &&
+	       moment_left_ms(until, moment_now()) > 0)
 		(void)poll(NULL, 0, LOOK_MS);
-	}
-	return true;
+	progress_end();
+	return is_set;
+}
+
+/* Names only the beginning of the command, which has no secret. */
+static void
+begin_wait(const struct import_step *step)
+{
+	if (step->awaited != NULL)
+		progress_begin_logged("waiting for %s", step->awaited);
+	else if (step->is_shell)
+		progress_begin_logged("waiting for the commands of this step");
+	else if (step->nwords < 3)
+		progress_begin_logged("waiting for %s", step->words[0]);
+	else
+		progress_begin_logged("waiting for %s %s %s", step->words[0],
+		    step->words[1], step->words[2]);
 }
 
 static bool
@@ -96,7 +113,9 @@ run_step(const struct import_plan *plan, const struct import_step *step,
 		tool.input_fd = step->input_fd;
 	tool.deadline = moment_after(moment_now(), STEP_MS);
 	tool.ends_descendants = true;
+	begin_wait(step);
 	done = run(&tool, why);
+	progress_end();
 	if (!done)
 		explain(step, &tool, why);
 	tool.argv = NULL;

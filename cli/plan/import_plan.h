@@ -38,6 +38,8 @@ struct import_step {
 	const char *input;
 	int input_fd;
 	bool needs_rules; /* waits for all packet filters */
+	/* Follows "waiting for" while the command runs; NULL for its name. */
+	const char *awaited;
 	enum import_await await;
 	unsigned nwords;
 	char words[IMPORT_WORDS_MAX][IMPORT_WORD_MAX];

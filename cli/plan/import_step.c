@@ -115,6 +115,8 @@ import_step_initdb(
 		     "' >>%s/postgresql.conf",
 	    quoted, user, quoted);
 	import_step_last(plan)->is_shell = true;
+	import_step_last(plan)->awaited =
+	    "gs_initdb, which can take two minutes";
 }
 
 bool

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/common/summary.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/common/caller.h"
+#include "cli/common/table.h"
+
+void
+summary_add(struct summary *summary, const char *label, const char *format, ...)
+{
+	va_list ap;
+
+	if (summary->nlines == SUMMARY_LINES)
+		return;
+	summary->lines[summary->nlines].label = label;
+	va_start(ap, format);
+	vsnprintf(summary->lines[summary->nlines++].text, WHY_MAX, format, ap);
+	va_end(ap);
+}
+
+bool
+summary_confirm(
+    const struct summary *summary, const char *question, const char *word)
+{
+	size_t width = 0;
+
+	for (unsigned i = 0; i < summary->nlines; i++)
+		if (strlen(summary->lines[i].label) > width)
+			width = strlen(summary->lines[i].label);
+	(void)fflush(stdout);
+	fputc('\n', stderr);
+	for (unsigned i = 0; i < summary->nlines; i++) {
+		const char *label = summary->lines[i].label;
+
+		fprintf(stderr, "  %s:%*s", label,
+		    (int)(width - strlen(label) + 1), "");
+		table_say(stderr, summary->lines[i].text);
+	}
+	fputc('\n', stderr);
+	return caller_confirms(question, word);
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * summary.h - the five lines above a question, which say what the user agrees
+ * to.  The usual labels are Action, Nodes, Clients, Data and Undo.
+ */
+#ifndef CLI_COMMON_SUMMARY_H
+#define CLI_COMMON_SUMMARY_H
+
+#include <stdbool.h>
+
+#include "ocf/why.h"
+
+#define SUMMARY_LINES 5
+
+/* Starts as { 0 }. */
+struct summary {
+	unsigned nlines;
+	struct {
+		const char *label;
+		char text[WHY_MAX];
+	} lines[SUMMARY_LINES];
+};
+
+/* The label must stay valid.  A text of 65 characters fits on the line.  Lines
+ * after the fifth are dropped. */
+void summary_add(struct summary *summary, const char *label, const char *format,
+    ...) __attribute__((format(printf, 3, 4)));
+
+/* Prints the summary on stderr, and then asks as caller_confirms() does. */
+bool summary_confirm(
+    const struct summary *summary, const char *question, const char *word);
+
+#endif
