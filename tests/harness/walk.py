@@ -23,6 +23,8 @@ SLOW_S, LOOK_S, BURST_S = 1.5, 0.005, 0.02
 ATTEMPT_S, END_S, ATTEMPTS_MAX = 600, 20, 200
 # Times, percentages, terms and process ids differ between attempts.
 VARYING = re.compile(r"^ *\d+\.\d s |\d+ ?%|term \d+|\d{4,}|\d\d:\d\d:\d\d")
+# A long step prints its duration, and would never end if each such line were a step.
+DURATION = re.compile(rb"(?m)^#   \d+:\d\d .*\n")
 # They are started in order to stay.
 SERVERS = re.compile(r"(?!.* --(single|boot))(\S*/)?(gaussdb|postgres|puma)\b|.*(/pcsd|/systemctl )")
 
@@ -88,6 +90,7 @@ class Attempt:
         while not self.is_over and select.select([self.entered.stdout], [], [], wait_s)[0]:
             part = os.read(self.entered.stdout.fileno(), 65536)
             self.is_over, text, wait_s = not part, text + part, BURST_S
+        text = DURATION.sub(b"", text)
         if text:
             self.burst = text.decode(errors="replace")
             self.out += self.burst
