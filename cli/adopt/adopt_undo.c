@@ -5,11 +5,12 @@
 #include <string.h>
 
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
+#include "cli/common/summary.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
 #include "cli/plan/import_apply.h"
@@ -140,9 +141,11 @@ can_release(const struct cib_database *database, struct why *why)
 }
 
 static bool
-is_confirmed(const struct import_plan *plan, const struct arguments *arguments,
-    struct why *why)
+is_confirmed(const struct import_plan *plan, const char *name,
+    const struct arguments *arguments, struct why *why)
 {
+	struct summary summary = { 0 };
+
 	fputs(
 	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
 	    "# of a node, and only your firewall protects the replication port.\n"
@@ -150,8 +153,16 @@ is_confirmed(const struct import_plan *plan, const struct arguments *arguments,
 	    stdout);
 	import_script_print_steps(plan, 0, plan->nsteps, stdout);
 	(void)fflush(stdout);
+	summary_add(&summary, "Action", "the cluster stops managing %s", name);
+	summary_add(&summary, "Nodes",
+	    "no failover, and the cluster does not start it after a boot");
+	summary_add(&summary, "Clients",
+	    "stay connected; a virtual IP no longer follows the primary");
+	summary_add(&summary, "Data",
+	    "is unchanged, but the packet filter no longer protects it");
+	summary_add(&summary, "Undo", "gaussha adopt --apply");
 	if (arguments->yes ||
-	    caller_confirms("Run these commands? Type yes:", "yes"))
+	    summary_confirm(&summary, "Run these commands? Type yes:", "yes"))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -163,15 +174,18 @@ release_record(const char *name, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), RELEASE_MS);
 	static struct request request;
+	bool ok;
 
 	if (is_unknown(name))
 		return true;
 	if (!inquiry_make(REQUEST_RELEASE, name, &request, why))
 		return false;
-	while (!inquiry_tell(&request, why))
-		if (!follow_wait(until))
-			return false;
-	return true;
+	progress_begin("waiting for all nodes to release %s", name);
+	do
+		ok = inquiry_tell(&request, why);
+	while (!ok && follow_wait(until));
+	progress_end();
+	return ok;
 }
 
 static bool
@@ -263,7 +277,7 @@ undo(const struct cib *cib, const struct cib_database *database,
 	if (!is_unknown(database->name) && !can_release(database, why))
 		return false;
 	make_plan(cib, database, &plan);
-	if (!is_confirmed(&plan, arguments, why))
+	if (!is_confirmed(&plan, database->name, arguments, why))
 		return false;
 	if (!import_apply(&plan, why) || !release_record(database->name, why)) {
 		why_prefix(why, INTERRUPT_REPEAT);
@@ -282,7 +296,7 @@ adopt_undo(const struct arguments *arguments)
 	char deleted[CIB_NAME_MAX];
 	struct why why;
 
-	interrupt_advise(INTERRUPT_REPEAT);
+	interrupt_advise(INTERRUPT_RESUME);
 	observe_cluster(&cluster);
 	if (!cluster.is_there) {
 		why_prefix(&cluster.why, "Pacemaker does not answer");

@@ -10,11 +10,13 @@
 #include "cli/adopt/decide_adopt.h"
 #include "cli/check/findings_text.h"
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
 #include "cli/common/inquiry.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/items.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/plan/import_apply.h"
@@ -109,8 +111,10 @@ await_takeover(const char *name, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), TAKEOVER_MS);
 
+	progress_begin_logged("waiting for the primary to acknowledge commits");
 	while (!is_taken_over(name, why)) {
 		if (moment_left_ms(until, moment_now()) == 0) {
+			progress_end();
 			why_prefix(why,
 			    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
 			    name);
@@ -118,17 +122,37 @@ await_takeover(const char *name, struct why *why)
 		}
 		(void)poll(NULL, 0, POLL_MS);
 	}
+	progress_end();
 	return true;
 }
 
 static bool
-carry_out(const struct import_plan *plan, bool skip_question, struct why *why)
+is_confirmed(const struct adopt_facts *facts, const char *vips, struct why *why)
 {
-	if (!skip_question &&
-	    !caller_confirms("Run these commands? Type yes:", "yes")) {
-		why_set(why, "not confirmed: nothing was done");
-		return false;
-	}
+	struct summary summary = { 0 };
+	char nodes[WHY_MAX] = "";
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		items_append(nodes, sizeof(nodes), facts->nodes[i].name);
+	summary_add(&summary, "Action", "the cluster takes over %s",
+	    facts->instance.datadir);
+	summary_add(&summary, "Nodes",
+	    "%s; a lost node is rebooted with all its programs", nodes);
+	summary_add(&summary, "Address", "%s, port %u",
+	    vips[0] != '\0' ? vips : "no virtual IP is added",
+	    facts->instance.port);
+	summary_add(&summary, "Clients",
+	    "the database keeps serving; writes wait for a moment");
+	summary_add(&summary, "Undo", "gaussha adopt --undo");
+	why_set(why, "not confirmed: nothing was done");
+	return summary_confirm(
+	    &summary, "Run these commands? Type yes:", "yes");
+}
+
+static bool
+carry_out(const struct import_plan *plan, struct why *why)
+{
+	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
 	if (!import_apply(plan, why)) {
 		why_prefix(why, UNFINISHED);
 		return false;
@@ -153,12 +177,17 @@ adopt(const struct arguments *arguments)
 		.vips = arguments->vip };
 	const struct cib_database *kept;
 	unsigned nfaults;
+	bool is_found;
 	struct why why;
 
-	if (!adopt_server_choose(arguments->operand, &server, &why) ||
-	    !adopt_observe(&server, &facts, &why))
+	progress_begin("examining the database and the cluster");
+	is_found = adopt_server_choose(arguments->operand, &server, &why) &&
+		   adopt_observe(&server, &facts, &why);
+	if (is_found)
+		adopt_observe_vips(wishes.vips, &facts);
+	progress_end();
+	if (!is_found)
 		return tell_failure(&why);
-	adopt_observe_vips(wishes.vips, &facts);
 	kept = arguments->apply ? decide_resources_find(&facts) : NULL;
 	if (kept != NULL)
 		decide_adopt_rest(
@@ -189,7 +218,9 @@ adopt(const struct arguments *arguments)
 		    nfaults);
 	if (nfaults > 0)
 		return arguments->apply ? tell_failure(&why) : 1;
-	if (!arguments->apply || carry_out(&plan, arguments->yes, &why))
+	if (!arguments->apply ||
+	    ((arguments->yes || is_confirmed(&facts, wishes.vips, &why)) &&
+		carry_out(&plan, &why)))
 		return 0;
 	return tell_failure(&why);
 }
@@ -210,6 +241,6 @@ command_adopt(const struct arguments *arguments)
 		return tell_failure(&why);
 	}
 	if (arguments->apply)
-		interrupt_advise(UNFINISHED);
+		interrupt_advise(INTERRUPT_UNCHANGED);
 	return arguments->undo ? adopt_undo(arguments) : adopt(arguments);
 }

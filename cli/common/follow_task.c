@@ -16,20 +16,23 @@ static bool
 poll_task(struct task_progress *progress, const char *database,
     struct moment begun, bool *ret_is_refused, struct why *why)
 {
+	const enum task_step before = progress->step;
 	const struct json_value *node;
 	struct choice choice;
 
 	if (!choice_make(database, &choice, why))
 		return false;
 	node = status_lookup_node(choice.database, progress->node);
-	if (task_progress_look(progress, choice.database, why)) {
+	/* On a terminal the bar replaces the lines with percentages. */
+	if (task_progress_look(progress, choice.database, why) &&
+	    (progress->step != before || !progress_is_live())) {
 		follow_print_progress(begun, why);
 	} else {
 		task_progress_awaited(progress, why);
-		follow_show_awaited(begun, why,
-		    json_read_flag(node, "building")
-			? (int)json_read_number(node, "percent")
-			: 0);
+		if (json_read_flag(node, "building"))
+			why_set(why, "waiting for %s to copy the data",
+			    progress->node);
+		follow_show_awaited(begun, why, status_lookup_percent(node));
 	}
 	/* The agent may find a new defect only when it is about to begin. */
 	*ret_is_refused = progress->step == TASK_ASKED &&

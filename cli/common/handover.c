@@ -139,11 +139,12 @@ describe_step(const struct handover *handover, const char *name, int64_t term,
 		why_set(why, "%s is no longer the primary", handover->from);
 		break;
 	case HANDOVER_GRANTED:
-		why_set(why, "term %" PRId64 " is granted to %s", term, name);
+		why_set(
+		    why, "%s is being promoted (term %" PRId64 ")", name, term);
 		break;
 	case HANDOVER_PRIMARY:
 		why_set(why,
-		    "%s is the primary, its list of synchronous standbys is not in force yet",
+		    "%s is the primary, and is setting up synchronous replication",
 		    name);
 		break;
 	case HANDOVER_NAMED:

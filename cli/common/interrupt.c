@@ -4,6 +4,7 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <string.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include "cli/common/progress.h"
@@ -15,6 +16,7 @@
 static const int signals[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
 
 static const char *_Atomic present_advice;
+static const struct termios *_Atomic terminal_mode;
 static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
 
@@ -30,8 +32,11 @@ static void
 end_command(void)
 {
 	const char *advice = present_advice;
+	const struct termios *mode = terminal_mode;
 
 	progress_abort();
+	if (mode != NULL)
+		(void)tcsetattr(STDIN_FILENO, TCSANOW, mode);
 	descendants_end(command, GRACE_MS);
 	if (advice == NULL)
 		return;
@@ -71,4 +76,10 @@ void
 interrupt_advise(const char *advice)
 {
 	present_advice = advice;
+}
+
+void
+interrupt_restore_terminal(const struct termios *mode)
+{
+	terminal_mode = mode;
 }

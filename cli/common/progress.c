@@ -41,8 +41,8 @@ static atomic_bool is_aborted, is_drawn;
 /* The lock protects these variables and the terminal's last line. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct wait waits[WAITS_MAX];
-static unsigned nwaits; /* may exceed WAITS_MAX */
-static bool is_mid_line;
+static unsigned nwaits;   /* may exceed WAITS_MAX */
+static int unfinished_fd; /* has printed a part of a line; 0: none */
 static char drawn[TEXT_MAX];
 
 static size_t
@@ -115,7 +115,7 @@ draw(const struct wait *wait)
 	pid_t foreground = tcgetpgrp(STDERR_FILENO);
 	char text[TEXT_MAX], line[TEXT_MAX + sizeof(ERASE)];
 
-	if (is_mid_line || (foreground > 0 && foreground != getpgrp()) ||
+	if (unfinished_fd != 0 || (foreground > 0 && foreground != getpgrp()) ||
 	    moment_between_ms(waits[0].begun, moment_now()) < LIVE_MS)
 		return;
 	format_wait(wait, text);
@@ -197,7 +197,7 @@ write_stream(void *cookie, const char *bytes, size_t size)
 	if (size == 0 || !lock_display())
 		return (ssize_t)write_all(*fd, bytes, size);
 	erase();
-	is_mid_line = bytes[size - 1] != '\n';
+	unfinished_fd = bytes[size - 1] == '\n' ? 0 : *fd;
 	size = write_all(*fd, bytes, size);
 	pthread_mutex_unlock(&lock);
 	return (ssize_t)size;
@@ -248,14 +248,16 @@ begin(bool is_logged, const char *format, va_list ap)
 	vsnprintf(text, sizeof(text), format, ap);
 	set_text(&wait, text);
 	wait.next_log = moment_after(wait.begun, LOGGED_MS);
-	(void)fflush(stdout);
+	if (is_watched || is_logged)
+		(void)fflush(stdout);
 	if (!lock_display())
 		return;
 	if (nwaits < WAITS_MAX)
 		waits[nwaits] = wait;
 	nwaits++;
 	/* The terminal's echo has ended the line of a question. */
-	is_mid_line = false;
+	if (unfinished_fd == STDERR_FILENO)
+		unfinished_fd = 0;
 	pthread_mutex_unlock(&lock);
 	if (is_watched || is_logged)
 		start_thread();
@@ -305,6 +307,12 @@ progress_end(void)
 		nwaits--;
 	erase();
 	pthread_mutex_unlock(&lock);
+}
+
+bool
+progress_is_waiting(void)
+{
+	return nwaits > 0;
 }
 
 bool

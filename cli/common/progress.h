@@ -31,6 +31,9 @@ void progress_update(const char *text, int percent);
 
 void progress_end(void);
 
+/* Returns true between the beginning and the end of any wait. */
+bool progress_is_waiting(void);
+
 /* Returns true if waits are shown in a line that is redrawn.  The caller then
  * need not print intermediate states. */
 bool progress_is_live(void);

@@ -149,6 +149,15 @@ status_lookup_answers(const struct json_value *node)
 	       !json_read_flag(node, "building");
 }
 
+int
+status_lookup_percent(const struct json_value *node)
+{
+	int64_t percent = json_read_number(node, "percent");
+
+	return json_read_flag(node, "building") && percent > 0 ? (int)percent
+							       : 0;
+}
+
 bool
 status_lookup_lsn(const struct json_value *node, struct lsn *ret_lsn)
 {

@@ -73,6 +73,9 @@ bool status_lookup_is_synchronous(
 /* Returns true if the node's database answers and is not being rebuilt. */
 bool status_lookup_answers(const struct json_value *node);
 
+/* Returns the percentage of the node's present rebuild, or 0. */
+int status_lookup_percent(const struct json_value *node);
+
 /* Gets the position at which the node's WAL ends.  Returns false if it is
  * unknown. */
 bool status_lookup_lsn(const struct json_value *node, struct lsn *ret_lsn);

@@ -4,8 +4,23 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "cli/common/progress.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
+
+/* A wait that the caller has begun says more than the program's name. */
+static bool
+run_visibly(struct run *tool, struct why *why)
+{
+	bool ok;
+
+	if (progress_is_waiting())
+		return run(tool, why);
+	progress_begin("waiting for %s", tool->argv[0]);
+	ok = run(tool, why);
+	progress_end();
+	return ok;
+}
 
 bool
 tool_run_into(const char *const argv[], struct moment deadline,
@@ -16,7 +31,7 @@ tool_run_into(const char *const argv[], struct moment deadline,
 	run_it->deadline = deadline;
 	run_it->room = ret_text;
 	run_it->room_size = size;
-	if (!run(run_it, why))
+	if (!run_visibly(run_it, why))
 		return false;
 	if (run_it->noutput <
 	    (ret_text != NULL ? size : sizeof(run_it->output)) - 1)

@@ -11,6 +11,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "gauss/files/kept_copy.h"
@@ -71,10 +72,14 @@ run_gs_ctl(const struct instance *copy, const char *argv[], struct why *why)
 {
 	char program[OWNER_RUN_PROGRAM_MAX];
 	static struct run tool;
+	bool ok;
 
 	owner_run_prepare(
 	    copy, argv, moment_after(moment_now(), GS_CTL_MS), program, &tool);
-	return run(&tool, why);
+	progress_begin("waiting for the copy's server to %s", argv[1]);
+	ok = run(&tool, why);
+	progress_end();
+	return ok;
 }
 
 static bool
@@ -160,7 +165,7 @@ command_copy(const struct arguments *arguments)
 		return STATUS_USAGE;
 	}
 	interrupt_advise(
-	    "type the same command again; gaussha copy close stops the server");
+	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");
 	if (!find_copy(arguments->second, &copy, &why) ||
 	    !(opens ? open_copy(&copy, &why) : close_copy(&copy, &why)))
 		return tell_failure(&why);

@@ -2,11 +2,14 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "cli/adopt/decide_resources.h"
 #include "cli/check/findings_text.h"
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/items.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/tell.h"
 #include "cli/create/create_observe.h"
 #include "cli/create/decide_create.h"
@@ -38,8 +41,10 @@ authorise(const char *database, struct create_facts *facts,
 	plan->nfirst = 1;
 	if (!done)
 		return false;
+	progress_begin("examining the other nodes");
 	pcsd_status_look(facts);
 	directory_look_there(database, facts);
+	progress_end();
 	findings.n = 0;
 	decide_create_peers(facts, &findings);
 	decide_directory_peers(facts, &findings);
@@ -48,6 +53,32 @@ authorise(const char *database, struct create_facts *facts,
 		return true;
 	why_set(why, "no cluster was set up: the above must be solved first");
 	return false;
+}
+
+static bool
+is_confirmed(const struct create_facts *facts)
+{
+	const struct instance *instance = &facts->adopt.instance;
+	struct summary summary = { 0 };
+	char nodes[WHY_MAX] = "";
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		items_append(nodes, sizeof(nodes), facts->nodes[i].name);
+	summary_add(&summary, "Nodes", "%s", nodes);
+	summary_add(&summary, "Address", "%s",
+	    facts->client_networks[0] != '\0' ? facts->client_networks
+					      : "no virtual IP is added");
+	summary_add(&summary, "Port", "%u", instance->port);
+	summary_add(&summary, "Directory", "%s (%s database)",
+	    instance->datadir,
+	    facts->data == CREATE_DATA_NONE ? "a new" : "the existing");
+	summary_add(&summary, "Lost node",
+	    "is rebooted with all its programs%s",
+	    decide_resources_is_soft(&facts->adopt)
+		? ", unless it hangs (lease=soft)"
+		: "; a standby takes over");
+	return summary_confirm(
+	    &summary, "Run these commands? Type yes:", "yes");
 }
 
 static bool
@@ -63,7 +94,7 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 		plan_text_warn(plan, &facts->adopt, stdout);
 	else if (plan->nsteps > 0) {
 		plan_text_print(plan, &facts->adopt, true, stdout);
-		if (!caller_confirms("Run these commands? Type yes:", "yes")) {
+		if (!is_confirmed(facts)) {
 			why_set(why, "not confirmed: nothing was done");
 			return false;
 		}
@@ -73,11 +104,11 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 		 arguments->password_file, PASSWORD_EXISTING, password, why) ||
 		!password_supply(plan, "", password, why)))
 		return false;
-	interrupt_advise(INTERRUPT_REPEAT);
+	interrupt_advise(INTERRUPT_RESUME);
 	if (!authorise(arguments->database, facts, plan, why) ||
 	    !import_apply(plan, why)) {
 		puts("# Solve what follows, and type the same command again: "
-		     "it goes on here.");
+		     "it continues at this step.");
 		(void)fflush(stdout);
 		return false;
 	}
@@ -107,10 +138,14 @@ command_create(const struct arguments *arguments)
 	struct why why;
 
 	if (geteuid() != 0) {
-		why_set(&why, "create makes a cluster: it is for root");
+		why_set(&why, "create makes a cluster: run it as root");
 		return tell_failure(&why);
 	}
+	if (arguments->apply)
+		interrupt_advise(INTERRUPT_UNCHANGED);
+	progress_begin("examining the nodes and openGauss");
 	create_observe(arguments, &facts);
+	progress_end();
 	decide_create(&facts, &wishes, &findings);
 	nfaults = findings_count(&findings, SEVERITY_FAULT);
 	findings_text_print(&findings, stdout);

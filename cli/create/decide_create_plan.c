@@ -113,9 +113,12 @@ plan_cluster(const struct create_facts *facts,
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
 		begin(plan, "Every node starts the cluster at boot",
 		    "pcs cluster enable --all");
-	if (!facts->is_online || changes_device)
+	if (!facts->is_online || changes_device) {
 		begin(plan, "Start the cluster",
 		    "pcs cluster start --all --wait=60");
+		import_step_last(plan)->awaited =
+		    "all nodes to join, which can take a minute";
+	}
 }
 
 static void
@@ -244,6 +247,8 @@ plan_start(const struct create_facts *facts, struct import_plan *plan)
 {
 	begin_own(facts, plan, "Start it as the primary", "gs_ctl start -D");
 	import_step_add(plan, "-M primary");
+	import_step_last(plan)->awaited =
+	    "openGauss to start, which can take a minute";
 	if (facts->adopt.is_alone)
 		need_filter(facts, plan);
 }

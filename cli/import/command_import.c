@@ -7,9 +7,10 @@
 
 #include "cli/adopt/adopt_server.h"
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/plain_text.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
 #include "cli/observe/observe_watchdogs.h"
@@ -127,8 +128,11 @@ warn_of_watchdog(void)
 
 /* Prints the plan and asks for confirmation. */
 static bool
-is_confirmed(const struct import_plan *plan, struct why *why)
+is_confirmed(const struct import_plan *plan, const struct node_conf *conf,
+    struct why *why)
 {
+	struct summary summary = { 0 };
+
 	char question[128];
 
 	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
@@ -138,7 +142,16 @@ is_confirmed(const struct import_plan *plan, struct why *why)
 	snprintf(question, sizeof(question),
 	    "Run these %u commands in this cluster? Type yes:",
 	    plan->nsteps - plan->nfirst);
-	if (caller_confirms(question, "yes"))
+	summary_add(&summary, "Action",
+	    "the cluster starts and manages the database; MogHA must be off");
+	summary_add(
+	    &summary, "Nodes", "a lost node is rebooted with all its programs");
+	summary_add(&summary, "Clients",
+	    "can write once the cluster has promoted a node");
+	summary_add(&summary, "Data", "%s",
+	    node_conf_value(conf, "config", "db_datadir"));
+	summary_add(&summary, "Undo", "gaussha adopt --undo");
+	if (summary_confirm(&summary, question, "yes"))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -205,12 +218,15 @@ command_import(const struct arguments *arguments)
 		return tell_failure(&why);
 	}
 	import_script_print_notes(&plan, stdout);
-	if (local_access_choose(arguments, true, &plan, &why) &&
-	    (arguments->yes || is_confirmed(&plan, &why)) &&
-	    import_apply(&plan, &why)) {
-		import_script_print_rest(&plan, stdout);
-		warn_of_watchdog();
-		return 0;
-	}
-	return tell_failure(&why);
+	interrupt_advise(INTERRUPT_UNCHANGED);
+	if (!local_access_choose(arguments, true, &plan, &why) ||
+	    (!arguments->yes && !is_confirmed(&plan, &conf, &why)))
+		return tell_failure(&why);
+	interrupt_advise(
+	    "the completed steps remain in effect; gaussha import without --apply lists all steps, so that you can run the others");
+	if (!import_apply(&plan, &why))
+		return tell_failure(&why);
+	import_script_print_rest(&plan, stdout);
+	warn_of_watchdog();
+	return 0;
 }

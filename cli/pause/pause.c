@@ -6,6 +6,8 @@
 #include "cli/common/choice.h"
 #include "cli/common/decide_leftover.h"
 #include "cli/common/follow.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
@@ -47,11 +49,16 @@ static bool
 set(const struct choice *choice, bool paused, struct why *why)
 {
 	static struct request request;
+	bool ok;
 
 	if (!choice_request(choice, REQUEST_PAUSE, "", &request, why))
 		return false;
 	request.flag = paused;
-	return follow_pause(&request, paused ? PAUSE_S : RESUME_S, why);
+	interrupt_advise("gaussha status shows whether promotions are paused");
+	progress_begin("waiting for all keepers to store the change");
+	ok = follow_pause(&request, paused ? PAUSE_S : RESUME_S, why);
+	progress_end();
+	return ok;
 }
 
 int

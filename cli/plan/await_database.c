@@ -33,10 +33,12 @@ look(const char *name, enum import_await what, struct awaited_state *ret_state)
 	database = json_read_first(document.root, "databases");
 	awaited_state_read(what, database, ret_state);
 	if (ret_state->stopped[0] != '\0' &&
-	    failure_reason_find(name, ret_state->stopped, &reason))
+	    failure_reason_find(name, ret_state->stopped, &reason)) {
+		ret_state->needs_repair = true;
 		why_set(&ret_state->missing,
 		    "the database does not run on %s: %.400s",
 		    ret_state->stopped, reason.text);
+	}
 	json_read_close(&document);
 }
 
@@ -70,10 +72,16 @@ await_database(const char *name, enum import_await what, struct why *why)
 			*why = now.missing;
 			break;
 		}
+		/* The keeper's reason sounds like a fault, but is normal here.
+		 */
+		if (now.is_settling)
+			why_set(&now.missing,
+			    "waiting until a standby is ready to take over");
 		progress_update(now.missing.text, now.percent);
-		/* A stored reason may be too long for the terminal's line. */
+		/* The reason for a repair may be too long for the terminal's
+		 * line. */
 		if (strcmp(told.text, now.missing.text) != 0 &&
-		    (!progress_is_live() || now.stopped[0] != '\0'))
+		    (!progress_is_live() || now.needs_repair))
 			print_progress(now.missing.text);
 		told = now.missing;
 		(void)poll(NULL, 0, LOOK_MS);

@@ -53,12 +53,13 @@ is_node_healthy(const struct json_value *node, struct awaited_state *state)
 		why_set(why, "the database does not run on %s yet", name);
 		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
 	} else if (detail_parse(json_read_text(node, "detail")) ==
-		   DETAIL_VERSION_NOT_MATCHED)
+		   DETAIL_VERSION_NOT_MATCHED) {
+		state->needs_repair = true;
 		why_set(why,
 		    "%s has another version of openGauss than the primary: install the same one there",
 		    name);
-	else if (!json_read_flag(node, "answered") ||
-		 strcmp(json_read_text(node, "db_state"), "Normal") != 0)
+	} else if (!json_read_flag(node, "answered") ||
+		   strcmp(json_read_text(node, "db_state"), "Normal") != 0)
 		why_set(why, "the database on %s does not answer as Normal yet",
 		    name);
 	else if (!status_lookup_is_primary(node) &&
@@ -108,8 +109,9 @@ awaited_state_read(enum import_await what, const struct json_value *database,
 		why_set(why, "the keeper does not know the database yet");
 	else if (what == IMPORT_AWAIT_PRIMARY)
 		ret_state->is_reached = is_writable(database, why);
-	else
+	else if (are_nodes_healthy(database, ret_state)) {
 		ret_state->is_reached =
-		    are_nodes_healthy(database, ret_state) &&
-		    (what == IMPORT_AWAIT_STANDBYS || is_safe(database, why));
+		    what == IMPORT_AWAIT_STANDBYS || is_safe(database, why);
+		ret_state->is_settling = !ret_state->is_reached;
+	}
 }

@@ -17,7 +17,10 @@ struct awaited_state {
 	/* A node whose database does not run, or "".  Pacemaker may have stored
 	 * the reason. */
 	char stopped[64];
-	int percent; /* of the copy that is under way, or 0 */
+	/* All nodes are healthy, and only a takeover is not possible yet. */
+	bool is_settling;
+	bool needs_repair; /* waiting may not help */
+	int percent;       /* of the copy that is under way, or 0 */
 };
 
 /* database: an element of the list "databases" in the keeper's status, or NULL

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cli/common/file_writer.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/plain_text.h"
 #include "cli/common/table.h"
 #include "cli/plan/import_plan.h"
@@ -38,6 +39,7 @@ ask(const char *question, char ret_password[PASSWORD_MAX], struct why *why)
 	bool is_terminal = tcgetattr(STDIN_FILENO, &before) == 0, done;
 
 	if (is_terminal) {
+		interrupt_restore_terminal(&before);
 		silent = before;
 		silent.c_lflag &= ~(tcflag_t)ECHO;
 		(void)tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
@@ -47,6 +49,7 @@ ask(const char *question, char ret_password[PASSWORD_MAX], struct why *why)
 	done = read_line(ret_password, why);
 	if (is_terminal)
 		(void)tcsetattr(STDIN_FILENO, TCSAFLUSH, &before);
+	interrupt_restore_terminal(NULL);
 	fputc('\n', stderr);
 	return done;
 }

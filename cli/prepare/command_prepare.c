@@ -8,6 +8,7 @@
 #include "cli/common/arguments.h"
 #include "cli/common/file_writer.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -39,9 +40,13 @@ open_archive(const struct arguments *arguments, const char *owner,
 {
 	struct account account;
 	struct why how;
+	bool is_usable;
 
-	if (!archive_check(arguments->archive, arguments->sha256,
-		PREPARE_GAUSSHOME, ret_archive, why))
+	progress_begin("reading the archive");
+	is_usable = archive_check(arguments->archive, arguments->sha256,
+	    PREPARE_GAUSSHOME, ret_archive, why);
+	progress_end();
+	if (!is_usable)
 		return false;
 	if (!account_find_named(owner, &account))
 		account.uid = 0;
@@ -77,8 +82,12 @@ try_unpacked(
 	static struct findings findings;
 	static struct run tool;
 	struct trial_start trial;
+	bool starts;
 
-	if (trial_start_run(facts->owner, PREPARE_UNPACKED, &trial))
+	progress_begin("checking that openGauss's programs start");
+	starts = trial_start_run(facts->owner, PREPARE_UNPACKED, &trial);
+	progress_end();
+	if (starts)
 		return true;
 	(void)tool_run(remove, &tool, why);
 	decide_fitness_start(&trial, facts->is_debian, &findings);
@@ -124,7 +133,7 @@ command_prepare(const struct arguments *arguments)
 	struct why why;
 
 	if (geteuid() != 0) {
-		why_set(&why, "prepare sets up this server: it is for root");
+		why_set(&why, "prepare sets up this server: run it as root");
 		return tell_failure(&why);
 	}
 	if (arguments->sha256[0] != '\0' && arguments->archive[0] == '\0') {
@@ -132,8 +141,10 @@ command_prepare(const struct arguments *arguments)
 		(void)tell_failure(&why);
 		return STATUS_USAGE;
 	}
-	interrupt_advise(INTERRUPT_REPEAT);
+	interrupt_advise(INTERRUPT_RESUME);
+	progress_begin("examining this server");
 	prepare_observe(arguments->port, &facts);
+	progress_end();
 	if (!has_versions(&facts, &why) ||
 	    (arguments->password_file[0] != '\0' &&
 		!password_read(
@@ -157,6 +168,10 @@ command_prepare(const struct arguments *arguments)
 	findings_text_print(&findings, stdout);
 	if (findings_count(&findings, SEVERITY_FAULT) > 0)
 		return 1;
+	if (facts.has_password && !facts.has_cluster && password[0] == '\0' &&
+	    isatty(STDOUT_FILENO))
+		puts(
+		    "hacluster keeps its password, which must be the same on all nodes: \"passwd hacluster\" changes it.");
 	puts(decide_prepare_next(&facts, &wishes));
 	return 0;
 }

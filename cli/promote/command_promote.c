@@ -3,10 +3,11 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/ask_promotion.h"
-#include "cli/common/caller.h"
 #include "cli/common/choice.h"
 #include "cli/common/data_loss.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "ocf/why.h"
@@ -17,6 +18,8 @@ is_confirmed(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
 {
 	const char *node = arguments->force;
+	const char *loss = "no acknowledged commit is lost";
+	struct summary summary = { 0 };
 	char question[256];
 
 	switch (data_loss_judge(choice->database, node, why)) {
@@ -26,6 +29,7 @@ is_confirmed(const struct arguments *arguments, const struct choice *choice,
 		table_say(stdout, why->text);
 		break;
 	case DATA_LOSS_POSSIBLE:
+		loss = "acknowledged commits may be lost";
 		printf("Acknowledged commits may be lost if %s is promoted:\n",
 		    node);
 		table_say(stdout, why->text);
@@ -37,7 +41,16 @@ is_confirmed(const struct arguments *arguments, const struct choice *choice,
 		return true;
 	snprintf(question, sizeof(question),
 	    "Promote %s of %s? Type the name of the node:", node, choice->name);
-	if (caller_confirms(question, node))
+	summary_add(&summary, "Action", "make %s the primary of %s by force",
+	    node, choice->name);
+	summary_add(&summary, "Nodes",
+	    "the others follow %s, and are rebuilt if their data differs",
+	    node);
+	summary_add(&summary, "Clients",
+	    "can connect again; writes may wait for a standby");
+	summary_add(&summary, "Data", "%s", loss);
+	summary_add(&summary, "Undo", "none");
+	if (summary_confirm(&summary, question, node))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -52,9 +65,12 @@ command_promote(const struct arguments *arguments)
 
 	if (!choice_make(arguments->operand, &choice, &why))
 		return tell_failure(&why);
-	ok = is_confirmed(arguments, &choice, &why) &&
-	     ask_promotion(&choice, REQUEST_FORCE, arguments->force,
-		 "promote --force", arguments->timeout_s, &why);
+	interrupt_advise(INTERRUPT_UNCHANGED);
+	ok = is_confirmed(arguments, &choice, &why);
+	interrupt_advise(
+	    "a promotion that has begun continues: see gaussha status");
+	ok = ok && ask_promotion(&choice, REQUEST_FORCE, arguments->force,
+		       "promote --force", arguments->timeout_s, &why);
 	choice_drop(&choice);
 	return ok ? 0 : tell_failure(&why);
 }

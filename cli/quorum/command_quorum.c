@@ -7,6 +7,8 @@
 #include "cli/common/arguments.h"
 #include "cli/common/decide_sbd.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/quorum_file.h"
 #include "cli/common/sbd.h"
 #include "cli/common/subcommand.h"
@@ -95,12 +97,16 @@ wait_until_retired(struct why *why)
 	if (!named_process_runs("corosync", NULL) ||
 	    !named_process_runs(SERVICE, PRIVILEGE_USER))
 		return true;
+	progress_begin("waiting for Corosync to drop the quorum device");
 	while (moment_left_ms(until, moment_now()) > 0) {
 		(void)run_tool(ask, NULL);
-		if (strstr(tool.output, "Qdevice \n") == NULL)
+		if (strstr(tool.output, "Qdevice \n") == NULL) {
+			progress_end();
 			return true;
+		}
 		(void)nanosleep(&pause, NULL);
 	}
+	progress_end();
 	why_set(why, "corosync still has the quorum device after %d s",
 	    RETIRE_MS / 1000);
 	return false;
@@ -292,6 +298,9 @@ run_verb(const struct verb *verb, const struct arguments *arguments)
 			return refuse("quorum %s needs %s %s", verb->name,
 			    text->name, text->value);
 	}
+	if (verb->run == enable || verb->run == disable)
+		interrupt_advise(
+		    "corosync.conf may have changed; " INTERRUPT_REPEAT);
 	return verb->run(arguments);
 }
 

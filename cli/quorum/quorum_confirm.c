@@ -7,6 +7,9 @@
 #include "cli/common/arguments.h"
 #include "cli/common/caller.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cpg/client.h"
@@ -75,6 +78,7 @@ static bool
 is_confirmed(const struct arguments *arguments, const struct answer *answer,
     struct why *why)
 {
+	struct summary summary = { 0 };
 	char alone[32], question[256];
 
 	if (arguments->yes)
@@ -83,7 +87,16 @@ is_confirmed(const struct arguments *arguments, const struct answer *answer,
 	snprintf(question, sizeof(question),
 	    "%s has been off since before %s? Type the name of the node:",
 	    arguments->off, alone);
-	if (caller_confirms(question, arguments->off))
+	summary_add(&summary, "Action", "this node continues without %s",
+	    arguments->off);
+	summary_add(&summary, "Nodes", "%s must have been off since before %s",
+	    arguments->off, alone);
+	summary_add(&summary, "Clients",
+	    "may reach two primaries if %s still runs", arguments->off);
+	summary_add(&summary, "Data",
+	    "if %s ran longer, its last commits are lost", arguments->off);
+	summary_add(&summary, "Undo", "none");
+	if (summary_confirm(&summary, question, arguments->off))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -116,12 +129,15 @@ await_active(struct why *why)
 {
 	const struct timespec pause = { 0, PAUSE_MS * 1000000 };
 	struct moment until = moment_after(moment_now(), ACTIVE_MS);
+	bool ok;
 
-	while (moment_left_ms(until, moment_now()) > 0) {
-		if (is_active(why))
-			return true;
+	progress_begin("waiting for the quorum");
+	while (
+	    !(ok = is_active(why)) && moment_left_ms(until, moment_now()) > 0)
 		(void)nanosleep(&pause, NULL);
-	}
+	progress_end();
+	if (ok)
+		return true;
 	why_set(why,
 	    "this node still waits after %d s: if several nodes remain, run this on each of them for each missing node; the log of gaussha-quorumd shows what is missing",
 	    ACTIVE_MS / 1000);
@@ -137,8 +153,12 @@ quorum_confirm(const struct arguments *arguments)
 	if (!request_off(arguments->off, NULL, &answer, &why))
 		return tell_failure(&why);
 	print_conditions(arguments->off, &answer);
-	if (!is_confirmed(arguments, &answer, &why) ||
-	    !request_off(arguments->off, &answer.occasion, &answer, &why) ||
+	interrupt_advise(INTERRUPT_UNCHANGED);
+	if (!is_confirmed(arguments, &answer, &why))
+		return tell_failure(&why);
+	interrupt_advise(
+	    "the confirmation may be in effect: see gaussha status");
+	if (!request_off(arguments->off, &answer.occasion, &answer, &why) ||
 	    !await_active(&why))
 		return tell_failure(&why);
 	printf("This node continues without %s.\n", arguments->off);

@@ -4,6 +4,8 @@
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "ocf/why.h"
@@ -22,8 +24,12 @@ command_rearm(const struct arguments *arguments)
 
 	if (!choice_make(arguments->operand, &choice, &why))
 		return tell_failure(&why);
+	interrupt_advise(
+	    "gaussha status shows whether the next failover is allowed");
+	progress_begin("waiting for the keepers to allow the next failover");
 	ok = choice_request(&choice, REQUEST_REARM, "", &request, &why) &&
 	     follow_rearm(&request, STORED_S, &why);
+	progress_end();
 	if (ok)
 		printf(
 		    "%s is armed: its standby takes over once, if its primary is lost\n",

@@ -6,6 +6,7 @@
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
 #include "cli/common/follow_task.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -76,6 +77,8 @@ command_rebuild(const struct arguments *arguments)
 {
 	struct why why;
 
+	interrupt_advise(
+	    "a rebuild that has begun continues: gaussha status shows its progress");
 	switch (take_disk(arguments, &why)) {
 	case NEW_DISK_TAKEN:
 		table_say(stdout,

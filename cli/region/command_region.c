@@ -9,8 +9,10 @@
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/region_text.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/common/tool.h"
@@ -42,21 +44,23 @@ ask(const struct choice *choice, enum request_region action, bool only_asks,
 	request.action = action;
 	request.flag = only_asks;
 	caller_cause("region takeover", request.cause, sizeof(request.cause));
+	progress_begin("waiting for the keepers to accept the request");
 	do
 		ok = inquiry_tell(&request, why);
 	while (!ok && follow_wait(until));
+	progress_end();
 	return ok;
 }
 
 static bool
-is_confirmed(const struct arguments *arguments, const char *question,
-    const char *name, struct why *why)
+is_confirmed(const struct arguments *arguments, const struct summary *summary,
+    const char *question, const char *name, struct why *why)
 {
 	char line[256];
 
 	(void)fflush(stdout);
 	snprintf(line, sizeof(line), "%s Type its name, %s:", question, name);
-	if (arguments->yes || caller_confirms(line, name))
+	if (arguments->yes || summary_confirm(summary, line, name))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -118,6 +122,7 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	const char *other = json_read_text(
 	    json_read_member(region_of(choice), "other"), "name");
 	struct choice present;
+	struct summary summary = { 0 };
 
 	if (!ask(choice, REQUEST_REGION_TAKEOVER, true, why))
 		return was_taking_over(choice) &&
@@ -131,8 +136,18 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	table_say_format(stdout,
 	    "If %s still runs, both regions accept writes until they reach each other.",
 	    other);
-	return is_confirmed(
-		   arguments, "Is the other region lost?", other, why) &&
+	summary_add(
+	    &summary, "Action", "this region takes over from %s", other);
+	summary_add(&summary, "Nodes",
+	    "if %s still runs, both regions accept writes", other);
+	summary_add(&summary, "Clients", "must connect to this region");
+	summary_add(&summary, "Data",
+	    "commits that have not reached this region are lost");
+	summary_add(&summary, "Undo",
+	    "gaussha region follow in %s, then gaussha region switch here",
+	    other);
+	return is_confirmed(arguments, &summary, "Is the other region lost?",
+		   other, why) &&
 	       (ask(choice, REQUEST_REGION_TAKEOVER, false, why) ||
 		   was_taking_over(choice)) &&
 	       region_await_primary(choice->name, arguments->timeout_s, why);
@@ -177,16 +192,24 @@ follow(const struct arguments *arguments, const struct choice *choice,
 {
 	const char *name = json_read_text(region_of(choice), "name");
 	unsigned begun_s = (unsigned)time(NULL) - SKEW_S;
+	const char *other = json_read_text(
+	    json_read_member(region_of(choice), "other"), "name");
+	struct summary summary = { 0 };
 
 	if (!ask(choice, REQUEST_REGION_FOLLOW, true, why))
 		return false;
 	table_say_format(stdout,
 	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
-	    name,
-	    json_read_text(
-		json_read_member(region_of(choice), "other"), "name"));
-	return is_confirmed(
-		   arguments, "Replace the data of this region?", name, why) &&
+	    name, other);
+	summary_add(&summary, "Action", "%s follows %s", name, other);
+	summary_add(&summary, "Nodes", "all nodes of %s become standbys", name);
+	summary_add(&summary, "Clients", "must connect to %s to write", other);
+	summary_add(&summary, "Data",
+	    "is replaced; rows that only %s has stay in a kept copy", name);
+	summary_add(
+	    &summary, "Undo", "none; gaussha copy open reads a kept copy");
+	return is_confirmed(arguments, &summary,
+		   "Replace the data of this region?", name, why) &&
 	       record_return(choice, why) && forget_restore(choice, why) &&
 	       region_await_following(
 		   choice->name, arguments->timeout_s, begun_s, why);

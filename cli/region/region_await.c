@@ -6,6 +6,7 @@
 
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "gauss/files/kept_directory.h"
@@ -20,8 +21,19 @@ enum step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 typedef enum step look(const struct json_value *database,
     const struct json_value *region, struct why *why);
 
+static int
+copied_percent(const struct json_value *database)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && !(status_lookup_is_heard(node) &&
+				   json_read_flag(node, "building")))
+		node = node->next;
+	return status_lookup_percent(node);
+}
+
 static bool
-await(const char *name, look *find, unsigned timeout_s, struct why *why)
+poll_steps(const char *name, look *find, unsigned timeout_s, struct why *why)
 {
 	struct moment begun = moment_now(), since = begun;
 	struct why told = { "" };
@@ -33,6 +45,10 @@ await(const char *name, look *find, unsigned timeout_s, struct why *why)
 			continue;
 		step = find(choice.database,
 		    json_read_member(choice.database, "region"), why);
+		if (step != STEP_FAILED)
+			progress_update(why->text,
+			    step == STEP_WORKS ? copied_percent(choice.database)
+					       : 0);
 		choice_drop(&choice);
 		if (step == STEP_FAILED &&
 		    moment_between_ms(begun, moment_now()) >= BEGINS_MS)
@@ -48,6 +64,17 @@ await(const char *name, look *find, unsigned timeout_s, struct why *why)
 	why_prefix(
 	    why, "not finished after %u s, see gaussha status", timeout_s);
 	return false;
+}
+
+static bool
+await(const char *name, look *find, unsigned timeout_s, struct why *why)
+{
+	bool ok;
+
+	progress_begin_logged("waiting for the keepers to begin");
+	ok = poll_steps(name, find, timeout_s, why);
+	progress_end();
+	return ok;
 }
 
 static enum step

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/common/arguments.h"
+#include "cli/common/progress.h"
 #include "cli/common/settings.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
@@ -75,11 +76,13 @@ make(const struct report_file *file, struct remote_nodes *peers,
 	snprintf(own, sizeof(own), "%s/%s", file->content, peers->self.name);
 	if (!report_node_collect(own, span, &corosync, why))
 		return false;
+	progress_update("waiting for the logs of the other nodes", 0);
 	report_peers_fetch(peers, file->content);
 	if (report_part_is_interrupted()) {
 		why_set(why, "interrupted: no report was written");
 		return false;
 	}
+	progress_update("writing the archive", 0);
 	return write_summary(file->content, peers, span, why) &&
 	       report_file_write(file, why);
 }
@@ -106,7 +109,9 @@ command_report(const struct arguments *arguments)
 	report_part_catch_signals();
 	if (!report_file_open(arguments->output, &file, &why))
 		return tell_failure(&why);
+	progress_begin("collecting this node's logs");
 	ok = make(&file, &peers, span, arguments->local, &why);
+	progress_end();
 	report_file_close(&file);
 	if (!ok)
 		return tell_failure(&why);

@@ -8,6 +8,7 @@
 #include "cli/common/follow.h"
 #include "cli/common/follow_task.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
@@ -91,7 +92,10 @@ restart_primary(const struct arguments *arguments, const char *database,
 	struct choice choice;
 	bool ok;
 
-	if (!await_successor(database, arguments->to, &choice, why))
+	progress_begin("waiting until a standby is ready to take over");
+	ok = await_successor(database, arguments->to, &choice, why);
+	progress_end();
+	if (!ok)
 		return false;
 	progress = task_progress_begin(choice.database, primary, false);
 	ok = switch_over(
@@ -151,8 +155,11 @@ command_restart(const struct arguments *arguments)
 		interrupt_advise(
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
 	surveys_await(arguments->operand);
-	if (!await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
-		&choice, &why))
+	progress_begin("waiting until all nodes are ready");
+	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
+	    &choice, &why);
+	progress_end();
+	if (!ok)
 		return tell_failure(&why);
 	ok = restart_all(arguments, &choice, &why);
 	choice_drop(&choice);

@@ -12,9 +12,10 @@
 #include <unistd.h>
 
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/common/tool.h"
@@ -73,9 +74,14 @@ stop_everywhere(const struct restore *restore, struct why *why)
 {
 	const char *const argv[] = { "pcs", "resource", "disable",
 		clone_of(restore), STOP_WAIT, NULL };
+	bool ok;
 
 	printf("Stopping %s on all nodes\n", restore->resource.name);
-	return step(argv, why);
+	progress_begin_logged(
+	    "waiting for all nodes to write their data and stop");
+	ok = step(argv, why);
+	progress_end();
+	return ok;
 }
 
 /* Pacemaker does not retry a start that has failed with the former data. A
@@ -154,7 +160,8 @@ replace_data(
 {
 	static struct restore stopped;
 
-	interrupt_advise(INTERRUPT_REPEAT);
+	interrupt_advise(
+	    "the database may be stopped on all nodes; " INTERRUPT_REPEAT);
 	/* The term is final only after the stop. */
 	if (!stop_everywhere(restore, why) ||
 	    !may_still_begin(arguments, &stopped, why) ||
@@ -187,16 +194,34 @@ print_plan(const struct restore *restore)
 	(void)fflush(stdout);
 }
 
+/* last_commit: its time, or "" if it is not known. */
 static bool
-is_confirmed(const struct restore *restore, struct why *why)
+is_confirmed(const struct restore *restore, const char *last_commit,
+    bool is_short, struct why *why)
 {
+	struct summary summary = { 0 };
+
 	char question[NODE_NAME_MAX + 128];
 
 	print_plan(restore);
 	snprintf(question, sizeof(question),
 	    "Restore %s on all nodes? Type the name of this node, %s:",
 	    restore->resource.name, restore->node);
-	if (caller_confirms(question, restore->node))
+	summary_add(&summary, "Action", "replace %s with %s",
+	    restore->resource.name, restore->restored.datadir);
+	summary_add(&summary, "Nodes",
+	    "%s becomes the primary, and the others copy its data",
+	    restore->node);
+	summary_add(&summary, "Clients",
+	    "are disconnected; writes may wait until a standby has its copy");
+	summary_add(&summary, "Data", "%sall commits after %s are lost",
+	    is_short ? "the target was missed; " : "",
+	    last_commit[0] != '\0' ? last_commit : "those in that directory");
+	summary_add(&summary, "Undo",
+	    "restore the copy DATADIR.before-TIME, %s",
+	    restore->facts.is_in_place ? "if another node can keep one"
+				       : "which this node keeps");
+	if (summary_confirm(&summary, question, restore->node))
 		return true;
 	why_set(why, "not confirmed: nothing was done to the cluster");
 	return false;
@@ -209,11 +234,13 @@ is_accepted(const struct arguments *arguments, const struct restore *restore,
     bool was_asked, struct why *why)
 {
 	static struct restore_result result;
+	bool is_short;
 
 	if (!restore_result_observe(restore, &result, why))
 		return false;
 	restore_result_print(&result);
-	if (!decide_restore_reached(&result.facts, why)) {
+	is_short = !decide_restore_reached(&result.facts, why);
+	if (is_short) {
 		const struct why missed = *why;
 
 		if (arguments->yes) {
@@ -228,7 +255,7 @@ is_accepted(const struct arguments *arguments, const struct restore *restore,
 	if (arguments->yes)
 		print_plan(restore);
 	return arguments->yes || (was_asked && !result.facts.has_conf) ||
-	       is_confirmed(restore, why);
+	       is_confirmed(restore, result.log.last_commit, is_short, why);
 }
 
 static bool
@@ -254,7 +281,7 @@ recover(
 		table_say_format(stdout,
 		    "%s is no backup: its own data will be recovered.",
 		    restore->restored.datadir);
-		if (!is_confirmed(restore, why))
+		if (!is_confirmed(restore, "", false, why))
 			return false;
 	}
 	if (!restore_recovery_run(restore, why))
@@ -296,7 +323,7 @@ command_restore(const struct arguments *arguments)
 		why_set(&why, "restore changes the cluster: run it as root");
 		return tell_failure(&why);
 	}
-	interrupt_advise(INTERRUPT_REPEAT);
+	interrupt_advise(INTERRUPT_RESUME);
 	if (!lock(&why) ||
 	    !restore_observe(
 		arguments->database, arguments->operand, &restore, &why) ||
@@ -307,6 +334,8 @@ command_restore(const struct arguments *arguments)
 		why_prefix(&why, "not finished; run the command again");
 		return tell_failure(&why);
 	}
+	interrupt_advise(
+	    "the database is restored, and the standbys continue to copy it: see gaussha status");
 	if (!restore_follow_rebuilds(&restore, arguments->timeout_s, &why))
 		return tell_failure(&why);
 	printf("%s is restored. Make a new base backup now.\n",

@@ -8,6 +8,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/failure_reason.h"
 #include "cli/common/follow.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "cli/restore/restore_observe.h"
@@ -58,12 +59,14 @@ restore_follow_promotion(
 	struct why reason;
 	bool ok = false;
 
+	progress_begin_logged("waiting for the restored database to start");
 	do {
 		if (!choice_make(restore->resource.name, &choice, why))
 			continue;
 		ok = promote(restore, &choice, timeout_s, why);
 		choice_drop(&choice);
 	} while (!ok && follow_wait(until));
+	progress_end();
 	if (!ok &&
 	    failure_reason_find(restore->resource.name, restore->node, &reason))
 		why_set(why, "the restored database does not run: %.400s",
@@ -108,7 +111,7 @@ enum progress {
 /* Nodes on which Pacemaker has not started the database are not waited for. */
 static enum progress
 find_progress(const struct restore *restore, const struct json_value *database,
-    struct why *ret_why)
+    int *ret_percent, struct why *ret_why)
 {
 	const struct json_value *record = json_read_member(database, "record");
 	const char *primary =
@@ -127,6 +130,7 @@ find_progress(const struct restore *restore, const struct json_value *database,
 			continue;
 		if (json_read_flag(node, "building")) {
 			why_set(ret_why, "%s is being rebuilt", name);
+			*ret_percent = status_lookup_percent(node);
 			return PROGRESS_BUILDS;
 		}
 		if (!json_read_flag(node, "wants_build") ||
@@ -197,10 +201,15 @@ restore_follow_rebuilds(
 	struct why told = { "" };
 	struct choice choice;
 
+	progress_begin_logged("waiting for the standbys");
 	do {
+		int percent = 0;
+
 		if (!choice_make(restore->resource.name, &choice, why))
 			continue;
-		progress = find_progress(restore, choice.database, why);
+		progress =
+		    find_progress(restore, choice.database, &percent, why);
+		progress_update(why->text, percent);
 		choice_drop(&choice);
 		if (progress == PROGRESS_BUILDS)
 			until = after_s(timeout_s);
@@ -209,6 +218,7 @@ restore_follow_rebuilds(
 			follow_print_progress(begun, why);
 		told = *why;
 	} while (progress < PROGRESS_HELD && follow_wait(until));
+	progress_end();
 	print_all_kept(restore);
 	if (progress == PROGRESS_HELD)
 		why_prefix(why, "the database is restored");

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/common/progress.h"
 #include "cli/restore/restore_filter.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
@@ -351,9 +352,11 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 		    PORT, PORT + 1);
 		return false;
 	}
+	progress_begin_logged("waiting for the backup to replay its WAL");
 	ok = restore_filter_set(PORT, instance->uid, why) &&
 	     (step != RECOVERY_START || start(restore, why)) &&
 	     await_end(instance, why);
+	progress_end();
 
 	if (!runs(instance))
 		restore_filter_clear();

@@ -8,8 +8,10 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/run/decide_run.h"
 #include "cpg/partition.h"
@@ -45,8 +47,18 @@ node_of(const struct json_value *node)
 	};
 }
 
-/* Returns 1 if the command is to run here, 0 if on another node, and -1 with
- * *why if that is not known. */
+static const char *
+name_of(const struct json_value *database, int64_t id, char buf[32])
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && json_read_number(node, "id") != id)
+		node = node->next;
+	return status_lookup_name(node, buf);
+}
+
+/* Returns 1 if the command is to run here.  Otherwise sets *why, and returns 0
+ * if it runs on another node, or -1 if that is not known. */
 static int
 runs_here(const struct choice *choice, enum run_role role, struct why *why)
 {
@@ -55,6 +67,7 @@ runs_here(const struct choice *choice, enum run_role role, struct why *why)
 	    json_read_first(choice->database, "nodes");
 	size_t n = 0;
 	int64_t id;
+	char buf[32];
 
 	if (!json_read_flag(
 		json_read_member(choice->database, "view"), "active")) {
@@ -72,6 +85,9 @@ runs_here(const struct choice *choice, enum run_role role, struct why *why)
 		why_set(why, "%s has no standby that streams", choice->name);
 		return -1;
 	}
+	why_set(why,
+	    "the command was not run here: %s is the node that runs it",
+	    name_of(choice->database, id, buf));
 	return id == json_read_number(choice->document.root, "node");
 }
 
@@ -98,10 +114,16 @@ int
 command_run(const struct arguments *arguments)
 {
 	struct why why;
-	int place = await_place(arguments, &why);
+	int place;
 
+	progress_begin("waiting for a node with the role %s", arguments->on);
+	place = await_place(arguments, &why);
+	progress_end();
 	if (place < 0)
 		return tell_failure(&why);
+	/* cron would mail any output. */
+	if (place == 0 && isatty(STDERR_FILENO))
+		table_say_format(stderr, "gaussha: %s", why.text);
 	if (place == 0)
 		return 0;
 	execvp(arguments->words[0], arguments->words);

@@ -5,14 +5,15 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/ask_promotion.h"
-#include "cli/common/caller.h"
 #include "cli/common/choice.h"
 #include "cli/common/data_loss.h"
 #include "cli/common/follow.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/quorum_file.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/common/tool.h"
@@ -112,8 +113,13 @@ are_off(const struct survive_plan *plan, struct why *why)
 {
 	const char *lost[SETTINGS_NODES_MAX];
 	unsigned nlost = list_lost(plan, lost);
+	bool is_on;
 
-	return !power_is_on(lost, nlost, why);
+	progress_begin(
+	    "asking the fence devices whether the lost nodes are off");
+	is_on = power_is_on(lost, nlost, why);
+	progress_end();
+	return !is_on;
 }
 
 static bool
@@ -123,14 +129,16 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	const struct json_value *self =
 	    json_read_first(choice->database, "nodes");
 	char question[WHY_MAX + 64];
+	struct summary summary = { 0 };
 	struct why owners;
+	bool may_lose = data_loss_owners(choice->database, &owners);
 	char buf[32];
 
 	while (self != NULL && !status_lookup_is_heard(self))
 		self = self->next;
 	printf("Lost: %s. The cluster continues with %s alone.\n",
 	    plan->lost.text, plan->left.text);
-	if (data_loss_owners(choice->database, &owners))
+	if (may_lose)
 		printf("It may lack the last commits that %s acknowledged:\n",
 		    owners.text);
 	else
@@ -148,7 +156,18 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	snprintf(question, sizeof(question),
 	    "Are these nodes off permanently: %.400s? Type yes:",
 	    plan->lost.text);
-	if (caller_confirms(question, "yes"))
+	summary_add(
+	    &summary, "Action", "remove %s from the cluster", plan->lost.text);
+	summary_add(&summary, "Nodes", "the cluster continues with %s",
+	    plan->left.text);
+	summary_add(&summary, "Clients",
+	    "may reach two primaries if a removed node still runs");
+	summary_add(&summary, "Data", "%s",
+	    may_lose ? "acknowledged commits may be lost"
+		     : "no acknowledged commit should be lost");
+	summary_add(
+	    &summary, "Undo", "none; a node that returns must be added again");
+	if (summary_confirm(&summary, question, "yes"))
 		return true;
 	why_set(why, "not confirmed: nothing was done");
 	return false;
@@ -190,12 +209,14 @@ static bool
 forget_lost(const struct survive_plan *plan, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), FORGET_MS);
+	bool ok = true;
 
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here &&
-		    !known_nodes_forget(plan->nodes[i].name, until, why))
-			return false;
-	return true;
+	progress_begin_logged("waiting for Pacemaker to forget the lost nodes");
+	for (unsigned i = 0; ok && i < plan->nnodes; i++)
+		ok = plan->nodes[i].is_here ||
+		     known_nodes_forget(plan->nodes[i].name, until, why);
+	progress_end();
+	return ok;
 }
 
 enum stage { STAGE_WAITS, STAGE_SERVES, STAGE_NEEDS_FORCE };
@@ -241,6 +262,7 @@ await_primary(const struct arguments *arguments,
 
 	printf("The database starts ...\n");
 	(void)fflush(stdout);
+	progress_begin_logged("waiting for a primary");
 	while (stage == STAGE_WAITS && follow_wait(until)) {
 		if (!choice_make(arguments->operand, &choice, why))
 			continue;
@@ -251,6 +273,7 @@ await_primary(const struct arguments *arguments,
 			    "survive", arguments->timeout_s, why);
 		choice_drop(&choice);
 	}
+	progress_end();
 	if (stage != STAGE_WAITS)
 		return ok;
 	why_set(why,
@@ -297,7 +320,7 @@ static bool
 carry_out(const struct arguments *arguments, struct survive_plan *plan,
     struct why *why)
 {
-	interrupt_advise(UNFINISHED);
+	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
 	if (!survive_note_write(plan, why))
 		return false;
 	if (!(plan->is_alone ? reduce_to_one(plan, why)
@@ -331,7 +354,7 @@ survive(const struct arguments *arguments, const struct choice *choice,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or pcs cluster node remove");
 		return false;
 	}
-	interrupt_advise("this attempt has changed nothing");
+	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, choice, why) ||
 	    !carry_out(arguments, &plan, why))

@@ -3,6 +3,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
@@ -70,6 +71,7 @@ carry_out(const struct choice *choice, const struct arguments *arguments,
 		return dry_run(choice, arguments->to, why);
 	if (arguments->wait_s > 0)
 		return drained_switchover_run(choice, arguments, why);
+	interrupt_advise(SWITCH_OVER_CONTINUES);
 	return switch_over(
 	    choice, arguments->to, "switchover", arguments->timeout_s, why);
 }
@@ -81,6 +83,7 @@ command_switchover(const struct arguments *arguments)
 	struct why why;
 	bool ok;
 
+	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (arguments->dry_run && makes_sense(arguments))
 		surveys_await(arguments->operand);
 	if (!switch_over_choose(

@@ -7,6 +7,8 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/switchover/drain_status.h"
 #include "cli/switchover/switch_over.h"
@@ -121,6 +123,8 @@ switch_now(
 	struct choice now;
 	bool ok = false;
 
+	interrupt_advise(
+	    SWITCH_OVER_CONTINUES "; otherwise writes return in about 10 s");
 	stop_writes(wait, LAST_MS);
 	if (!switch_over_choose(wait->choice->name, arguments->to, &now, why))
 		return false;
@@ -146,8 +150,13 @@ drained_switchover_run(const struct choice *choice,
 	if (switch_over_next(choice, arguments->to, why) == NULL)
 		return false;
 	wait.begun = wait.seen_at = moment_now();
-	ok = await_transactions(&wait, arguments->wait_s, why) &&
-	     switch_now(&wait, arguments, why);
+	interrupt_advise(
+	    "there is no switchover, and the primary accepts writes again in about 2 s");
+	progress_begin("waiting up to %u s for the running transactions",
+	    arguments->wait_s);
+	ok = await_transactions(&wait, arguments->wait_s, why);
+	progress_end();
+	ok = ok && switch_now(&wait, arguments, why);
 	stop_writes(&wait, 0);
 	return ok;
 }

@@ -7,6 +7,7 @@
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
+#include "cli/common/progress.h"
 #include "cli/common/status_lookup.h"
 #include "cli/common/table.h"
 #include "ocf/why.h"
@@ -82,9 +83,10 @@ surveys_await(const char *database)
 	bool waits, is_announced = false;
 	struct why why;
 
+	progress_begin("waiting for the settings of all nodes");
 	do {
 		if (!choice_make(database, &choice, &why))
-			return;
+			break;
 		waits = false;
 		for (const struct json_value *node =
 			 json_read_first(choice.database, "nodes");
@@ -101,4 +103,5 @@ surveys_await(const char *database)
 			is_announced = true;
 		}
 	} while (waits && follow_wait(until));
+	progress_end();
 }

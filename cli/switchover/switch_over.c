@@ -7,6 +7,7 @@
 #include "cli/common/ask_promotion.h"
 #include "cli/common/choice.h"
 #include "cli/common/decide_leftover.h"
+#include "cli/common/progress.h"
 #include "cli/common/region_text.h"
 #include "cli/common/status_lookup.h"
 #include "cli/observe/observe_check.h"
@@ -38,15 +39,19 @@ switch_over_choose(const char *database, const char *to,
     struct choice *ret_choice, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), RETRY_MS);
+	bool ok;
 
-	while (choice_make(database, ret_choice, why)) {
+	progress_begin(
+	    "waiting for a primary and a standby that has caught up");
+	while ((ok = choice_make(database, ret_choice, why))) {
 		if (is_ready(ret_choice->database, to) ||
 		    moment_left_ms(deadline, moment_now()) == 0)
-			return true;
+			break;
 		choice_drop(ret_choice);
 		(void)poll(NULL, 0, INTERVAL_MS);
 	}
-	return false;
+	progress_end();
+	return ok;
 }
 
 bool

@@ -12,6 +12,10 @@ struct choice;
 struct json_value;
 struct why;
 
+/* For interrupt_advise(). */
+#define SWITCH_OVER_CONTINUES                                                  \
+	"a switchover that has begun continues: see gaussha status"
+
 /* to: the new primary, or "" for the best standby. what: the command for the
  * history.  Returns false and sets *why on failure. */
 bool switch_over(const struct choice *choice, const char *to, const char *what,

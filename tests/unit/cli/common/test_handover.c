@@ -89,10 +89,9 @@ each_step_is_told_once(void)
 	    stopped(), HANDOVER_NO_PRIMARY, "n1 is no longer the primary"));
 	CHECK(says(stopped(), HANDOVER_NO_PRIMARY, ""));
 	CHECK(says(granted(stopped(), "2", "n2"), HANDOVER_GRANTED,
-	    "term 8 is granted to n2"));
+	    "n2 is being promoted (term 8)"));
 	CHECK(says(promoted(), HANDOVER_PRIMARY,
-	    "n2 is the primary, its list of synchronous standbys is not in "
-	    "force yet"));
+	    "n2 is the primary, and is setting up synchronous replication"));
 	CHECK(says(promoted(), HANDOVER_PRIMARY, ""));
 	CHECK(says(settled(), HANDOVER_NAMED,
 	    "n2 is the primary, commits wait until its standbys are back"));
@@ -158,7 +157,7 @@ a_success_that_others_hear_of_later_is_not_given_up(void)
 	    keeper_spoilt(keeper_says, "\"view\":", "\"wish\":{},\"view\":"),
 	    HANDOVER_ASKED, ""));
 	CHECK(says(granted(stopped(), "2", "n2"), HANDOVER_GRANTED,
-	    "term 8 is granted to n2"));
+	    "n2 is being promoted (term 8)"));
 	CHECK(says(
 	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
 }
