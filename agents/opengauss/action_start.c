@@ -168,6 +168,7 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		return OCF_ERR_ARGS;
 	if (fenced_marker_forbids(why))
 		return OCF_ERR_GENERIC;
+	launch_switch_programs(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		status = renew(&observer, status, params, call->instance,

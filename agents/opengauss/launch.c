@@ -26,6 +26,7 @@
 #include "gauss/files/server_directories.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/sync_settings.h"
+#include "gauss/files/upgrade_store.h"
 #include "gauss/programs/foreign_sockets.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/sessions/session.h"
@@ -374,12 +375,45 @@ launch_is_over(const struct observer *observer)
 	saved_state_close(&file);
 }
 
+void
+launch_switch_programs(
+    const struct opengauss_params *params, const char *resource)
+{
+	struct upgrade_state upgrade = upgrade_state_parse(params->upgrade);
+	struct observer observer;
+	const struct instance *instance = &observer.instance;
+	struct why why;
+	int percent;
+	pid_t pid;
+
+	if (upgrade.phase == UPGRADE_NONE ||
+	    !observe_open_remains(&observer, params, resource) ||
+	    process_find(instance, &pid) != PROCESS_ABSENT ||
+	    gs_ctl_build_progress(instance, &percent) == BUILD_RUNNING)
+		return;
+	if (!upgrade_store_switch(instance, upgrade, &why))
+		log_warning("%s", why.text);
+}
+
+/* The node may have been off while the upgrade entered this phase. */
+static bool
+follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
+    struct moment deadline, struct why *why)
+{
+	return upgrade.phase == UPGRADE_NONE ||
+	       (upgrade_store_switch(instance, upgrade, why) &&
+		   conf_change(instance, "upgrade_mode",
+		       upgrade_state_mode(upgrade), deadline, why));
+}
+
 bool
 launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment before = moment_after(deadline, -MARGIN_MS);
 	enum role role = node_zone_start_role(observer, before);
+	struct upgrade_state upgrade =
+	    upgrade_state_parse(observer->params->upgrade);
 	struct gs_ctl_child child;
 	struct why missing;
 	struct timespec begun;
@@ -387,6 +421,7 @@ launch(struct observer *observer, enum launch_until until,
 
 	if (!open_anew(observer, why) ||
 	    !examination_allows_start(observer, before, why) ||
+	    !follow_upgrade(&observer->instance, upgrade, before, why) ||
 	    !prepare(observer, before, why))
 		return false;
 	remember_start(observer, role);
@@ -395,7 +430,9 @@ launch(struct observer *observer, enum launch_until until,
 	allowance_take(&observer->instance);
 	/* File timestamps use this clock, and are compared with it. */
 	(void)clock_gettime(CLOCK_REALTIME_COARSE, &begun);
-	if (!gs_ctl_begin_start(&observer->instance, role, before, &child, why))
+	if (!gs_ctl_begin_start(&observer->instance, role,
+		upgrade_state_keeps_old_formats(upgrade) ? upgrade.from : 0,
+		before, &child, why))
 		return false;
 	if (until == LAUNCH_HANDED) {
 		remember_gs_ctl(observer, &child);

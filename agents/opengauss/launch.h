@@ -10,6 +10,7 @@
 #include "ocf/moment.h"
 
 struct observer;
+struct opengauss_params;
 struct why;
 
 enum launch_until {
@@ -35,5 +36,11 @@ bool launch(struct observer *observer, enum launch_until until,
 /* Call this when a server started with LAUNCH_HANDED runs: ends gs_ctl, which
  * still holds its lock. */
 void launch_is_over(const struct observer *observer);
+
+/* During an upgrade, installs the programs of its phase unless a server or a
+ * build runs. launch() does so too, but after a power cut in that step the
+ * instance cannot even be opened. */
+void launch_switch_programs(
+    const struct opengauss_params *params, const char *resource);
 
 #endif

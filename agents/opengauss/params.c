@@ -470,6 +470,17 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    .advice = "\"gaussha restore\" sets this; do not change it.  Data "
 		      "from before that restore is not started, but rebuilt.",
 	},
+	{
+	    FIELD(upgrade),
+	    .type = PARAM_TEXT,
+	    .fallback = "",
+	    .reloadable = true,
+	    .brief = "State of an upgrade of openGauss",
+	    .advice =
+		"\"gaussha upgrade\" sets and removes this; do not change "
+		"it.  It has the numbers of the old and the new release, and "
+		"the phase, which decides with which programs a server starts.",
+	},
 };
 
 bool

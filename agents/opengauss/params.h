@@ -47,9 +47,10 @@ struct opengauss_params {
 	const char *replication_access;
 	const char *regions; /* gauss/files/regions.h; "": none */
 	unsigned restored;   /* gauss/files/restore_mark.h; 0: never */
+	const char *upgrade; /* gauss/upgrade_state.h; "": none */
 };
 
-#define OPENGAUSS_NPARAMS 35
+#define OPENGAUSS_NPARAMS 36
 
 extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
 

@@ -304,7 +304,9 @@ adopt_undo(const struct arguments *arguments)
 	}
 	database = choose(&cluster.cib, arguments->operand, &why);
 	if (database != NULL)
-		return undo(&cluster.cib, database, arguments, &why)
+		return !cib_has_open_upgrade(
+			   &cluster.cib, database->name, &why) &&
+			       undo(&cluster.cib, database, arguments, &why)
 			   ? 0
 			   : tell_failure(&why);
 	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||

@@ -7,6 +7,7 @@
 
 #include "cli/common/cib_leftover.h"
 #include "cli/common/xml.h"
+#include "ocf/why.h"
 
 /* Counts one more entry, or sets is_too_large if the array is full. */
 static bool
@@ -79,6 +80,7 @@ static void
 note_lease(
     const xmlNode *primitive, const char *set, struct cib_database *database)
 {
+	char upgrade[UPGRADE_STATE_MAX];
 	char value[16] = "";
 
 	database->is_soft =
@@ -99,6 +101,8 @@ note_lease(
 	    strcmp(value, "true") == 0;
 	if (xml_find_pair(primitive, set, "restored", value, sizeof(value)))
 		database->restored_s = (unsigned)strtoul(value, NULL, 10);
+	if (xml_find_pair(primitive, set, "upgrade", upgrade, sizeof(upgrade)))
+		database->upgrade = upgrade_state_parse(upgrade);
 	(void)xml_find_pair(primitive, set, "local_access",
 	    database->local_access, sizeof(database->local_access));
 	(void)xml_find_pair(primitive, set, "replication_access",
@@ -292,4 +296,22 @@ cib_add(const char *xml, size_t n, struct cib *cib, struct why *why)
 	add_section(xmlDocGetRootElement(document), cib);
 	xmlFreeDoc(document);
 	return true;
+}
+
+bool
+cib_has_open_upgrade(
+    const struct cib *cib, const char *database, struct why *why)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++) {
+		const struct cib_database *one = &cib->databases[i];
+
+		if (!upgrade_state_is_open(one->upgrade) ||
+		    (database[0] != '\0' && strcmp(database, one->name) != 0))
+			continue;
+		why_set(why,
+		    "an upgrade of openGauss is open for %s: end it first, with gaussha upgrade --commit or --undo",
+		    one->name);
+		return true;
+	}
+	return false;
 }

@@ -13,6 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "gauss/upgrade_state.h"
+
 /* Without this delay, Pacemaker may sleep for a second after a node is lost,
  * because its own updates of the CIB are not done. pcs refuses milliseconds. */
 #define CIB_SET_TRANSITION_DELAY                                               \
@@ -48,6 +50,7 @@ struct cib_database {
 	/* Node names, as given in the parameters of these names. */
 	char never_sync[256], never_promoted[256], promoted_last[256];
 	char cascades[256];
+	struct upgrade_state upgrade;
 };
 
 struct cib_vip {
@@ -97,5 +100,10 @@ struct cib {
  * false and sets *why if the text is not XML.
  */
 bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
+
+/* Returns true and sets *why if an upgrade of openGauss is neither committed
+ * nor undone. database: "" for any. */
+bool cib_has_open_upgrade(
+    const struct cib *cib, const char *database, struct why *why);
 
 #endif

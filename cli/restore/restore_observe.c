@@ -55,7 +55,7 @@ find_resource(const char *name, struct restore *restore, struct why *why)
 		if (strcmp(cluster.cib.databases[i].name, name) != 0)
 			continue;
 		restore->resource = cluster.cib.databases[i];
-		return true;
+		return !cib_has_open_upgrade(&cluster.cib, name, why);
 	}
 	why_set(
 	    why, "Pacemaker does not run here, or has no resource %.64s", name);

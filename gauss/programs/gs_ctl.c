@@ -153,9 +153,10 @@ begin(const struct instance *instance, struct command *command,
 
 bool
 gs_ctl_begin_start(const struct instance *instance, enum role role,
-    struct moment deadline, struct gs_ctl_child *ret_child, struct why *why)
+    unsigned old_release, struct moment deadline,
+    struct gs_ctl_child *ret_child, struct why *why)
 {
-	char log[STDERR_LOG_PATH_MAX];
+	char log[STDERR_LOG_PATH_MAX], options[16];
 	struct command command;
 
 	begin_command(&command, instance, "start");
@@ -164,6 +165,11 @@ gs_ctl_begin_start(const struct instance *instance, enum role role,
 	 * has granted the promotion. */
 	add(&command,
 	    role == ROLE_CASCADE_STANDBY ? "cascade_standby" : "standby");
+	if (old_release != 0) {
+		snprintf(options, sizeof(options), "-u %u", old_release);
+		add(&command, "-o");
+		add(&command, options);
+	}
 	/* Without -l the server inherits gs_ctl's output, so messages from
 	 * before it opens its own log end up in our file. A server without a
 	 * log collector would write to that file, which is in memory, as long

@@ -265,7 +265,7 @@ probe_start(struct probe *probe)
 {
 	struct gs_ctl_child child;
 
-	return gs_ctl_begin_start(&probe->instance, ROLE_STANDBY,
+	return gs_ctl_begin_start(&probe->instance, ROLE_STANDBY, 0,
 		   probe->deadline, &child, &probe->why) &&
 	       await_role(probe, ROLE_STANDBY, &child);
 }

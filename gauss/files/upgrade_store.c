@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/upgrade_store.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/owner_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner_euid.h"
+#include "ocf/why.h"
+
+enum { HOME, NEW, OLD, DIRECTORIES };
+
+const char *
+upgrade_store_path(
+    const struct instance *instance, const char *name, char ret_path[PATH_MAX])
+{
+	if (snprintf(ret_path, PATH_MAX, "%s/%s", instance->gausshome, name) >=
+	    PATH_MAX)
+		ret_path[0] = '\0';
+	return ret_path;
+}
+
+unsigned
+upgrade_store_number(const struct instance *instance, const char *directory)
+{
+	char name[NAME_MAX], path[PATH_MAX], text[1024];
+	const char *end;
+
+	snprintf(name, sizeof(name), "%s/version.cfg", directory);
+	if (owner_file_read(instance, upgrade_store_path(instance, name, path),
+		text, sizeof(text)) < 0)
+		return 0;
+	end = strchr(text, '\n');
+	return end == NULL ? 0 : upgrade_state_parse_number(end + 1);
+}
+
+/* A part that only one release has is missing in the other, which is no error.
+ */
+static bool
+move_part(const char *name, int from, int to)
+{
+	return renameat(from, name, to, name) == 0 || errno == ENOENT;
+}
+
+/* The part in GAUSSHOME is of the new release exactly if new/ lacks it. */
+static bool
+switch_part(const char *name, const int fds[DIRECTORIES], bool to_new)
+{
+	struct stat st;
+	bool is_new = fstatat(fds[NEW], name, &st, AT_SYMLINK_NOFOLLOW) != 0;
+
+	if (is_new && errno != ENOENT)
+		return false;
+	if (to_new)
+		return is_new || (move_part(name, fds[HOME], fds[OLD]) &&
+				     move_part(name, fds[NEW], fds[HOME]));
+	return (!is_new || move_part(name, fds[HOME], fds[NEW])) &&
+	       move_part(name, fds[OLD], fds[HOME]);
+}
+
+/* Returns 0 or an errno. */
+static int
+switch_parts(const struct instance *instance, bool to_new)
+{
+	static const char *const names[DIRECTORIES] = { ".",
+		UPGRADE_STORE "/new", UPGRADE_STORE "/old" };
+	char path[PATH_MAX];
+	DIR *parts =
+	    opendir(upgrade_store_path(instance, UPGRADE_STORE "/parts", path));
+	const struct dirent *part;
+	int fds[DIRECTORIES], error = 0;
+
+	if (parts == NULL)
+		return errno;
+	for (unsigned i = 0; i < DIRECTORIES; i++) {
+		fds[i] = open(upgrade_store_path(instance, names[i], path),
+		    O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+		if (fds[i] < 0)
+			error = errno;
+	}
+	while (error == 0 && (part = readdir(parts)) != NULL)
+		if (part->d_name[0] != '.' &&
+		    !switch_part(part->d_name, fds, to_new))
+			error = errno;
+	for (unsigned i = 0; i < DIRECTORIES; i++)
+		if (fds[i] >= 0)
+			close(fds[i]);
+	closedir(parts);
+	return error;
+}
+
+/* Needs no fsync, which would delay a failover: every start repeats the switch
+ * until the upgrade has ended, and its last step syncs. */
+bool
+upgrade_store_switch(const struct instance *instance,
+    struct upgrade_state state, struct why *why)
+{
+	bool to_new = upgrade_state_needs_new_programs(state);
+	struct owner_euid guise;
+	unsigned installed;
+	int error = 0;
+
+	if (state.phase == UPGRADE_INVALID) {
+		why_set(why,
+		    "the parameter upgrade is invalid, so it is unknown which programs to start: restore its value");
+		return false;
+	}
+	if (!owner_euid_take(instance, &guise)) {
+		why_set(why, "cannot become the database's owner: %s",
+		    strerror(errno));
+		return false;
+	}
+	if (upgrade_store_number(instance, UPGRADE_STORE) == state.to)
+		error = switch_parts(instance, to_new);
+	installed = upgrade_store_number(instance, ".");
+	owner_euid_drop(&guise);
+	if (error != 0) {
+		why_set(why,
+		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
+		    ": %s",
+		    instance->gausshome, strerror(error));
+		return false;
+	}
+	/* Only programs from the store are sure to have a version.cfg. */
+	if ((installed == state.to) == to_new ||
+	    (installed == 0 && !upgrade_state_keeps_old_formats(state)))
+		return true;
+	why_set(why, "%s lacks the programs with the number %u: %s",
+	    instance->gausshome, to_new ? state.to : state.from,
+	    to_new ? "run gaussha upgrade --archive FILE on this node"
+		   : "install the old release there");
+	return false;
+}
