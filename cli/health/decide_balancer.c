@@ -62,22 +62,17 @@ static const struct {
 	const char *path;
 	bool (*holds)(const struct balancer_facts *facts);
 } questions[] = {
-	{ "/", serves_writes },
-	{ "/primary", serves_writes },
-	{ "/master", serves_writes },
-	{ "/leader", serves_writes },
-	{ "/read-write", serves_writes },
-	{ "/replica", serves_reads },
-	{ "/read-only", serves_either },
-	{ "/sync", is_synchronous },
+	{ "/", serves_writes }, { "/primary", serves_writes },
+	{ "/master", serves_writes }, { "/leader", serves_writes },
+	{ "/read-write", serves_writes }, { "/replica", serves_reads },
+	{ "/read-only", serves_either }, { "/sync", is_synchronous },
 	{ "/synchronous", is_synchronous },
 	{ "/read-only-sync", is_synchronous_or_primary },
-	{ "/async", is_asynchronous },
-	{ "/asynchronous", is_asynchronous },
-	{ "/standby-leader", is_standby_leader },
-	{ "/health", runs },
-	{ "/readiness", serves_either },
-	{ "/liveness", has_keeper },
+	{ "/async", is_asynchronous }, { "/asynchronous", is_asynchronous },
+	{ "/standby-leader", is_standby_leader }, { "/health", runs },
+	{ "/readiness", serves_either }, { "/liveness", has_keeper },
+	{ "/patroni", has_keeper },
+	{ "/cluster", runs }, /* only asked if there are no nodes to list */
 };
 
 static bool

@@ -131,6 +131,61 @@ respond_json(FILE *out, int status, const struct http_request *request,
 	respond(out, status, "application/json", text, request);
 }
 
+static const char *
+member_role(const struct balancer_facts *facts)
+{
+	if (facts->is_primary && facts->has_lease)
+		return "leader";
+	if (facts->is_leader)
+		return "standby_leader";
+	return facts->is_synchronous ? "sync_standby" : "replica";
+}
+
+/* The last report of a silent node is out of date. */
+static void
+add_member(struct json *json, const struct json_value *database,
+    const struct json_value *node)
+{
+	struct balancer_facts facts = { 0 };
+	const char *state = "unknown";
+	char name[32];
+
+	if (status_lookup_is_heard(node)) {
+		find_facts(database, node, &facts);
+		state = !facts.answers                      ? "stopped"
+			: json_read_flag(node, "receiving") ? "streaming"
+							    : "running";
+	}
+	json_open(json, NULL, '{');
+	json_text(json, "name", status_lookup_name(node, name));
+	json_text(json, "role", member_role(&facts));
+	json_text(json, "state", state);
+	if (facts.knows_lag)
+		json_number(json, "lag", (int64_t)facts.lag);
+	json_close(json, '}');
+}
+
+/* Lists the nodes in Patroni's terms.  Leaves out their addresses, because the
+ * port has no password. */
+static void
+respond_cluster(FILE *out, const struct http_request *request,
+    const struct json_value *database)
+{
+	char text[8192];
+	struct json json = json_begin(text, sizeof(text) - 1);
+
+	json_open(&json, NULL, '{');
+	json_text(&json, "scope", json_read_text(database, "name"));
+	json_open(&json, "members", '[');
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next)
+		add_member(&json, database, node);
+	json_close(&json, ']');
+	json_close(&json, '}');
+	text[json.ok ? json.n : 0] = '\0';
+	respond(out, BALANCER_YES, "application/json", text, request);
+}
+
 /* Returns NULL if there is no memory. */
 static char *
 render_metrics(const struct health_status *status)
@@ -175,6 +230,10 @@ respond_state(FILE *out, const struct health_status *status,
 	if (facts.keeper_answers)
 		database =
 		    status_lookup_database(&status->document, name, &why);
+	if (database != NULL && strcmp(request->path, "/cluster") == 0) {
+		respond_cluster(out, request, database);
+		return;
+	}
 	if (database != NULL) {
 		node = own_node(&status->document, database);
 		find_facts(database, node, &facts);
