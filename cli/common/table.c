@@ -116,39 +116,57 @@ put_in_color(FILE *out, const char *text, enum color color, bool is_changed)
 /* Writes padding only when more text follows, so that no line ends with
  * blanks. */
 static void
-print_row(
-    const struct table_cell cells[], const size_t widths[], size_t n, FILE *out)
+print_row(const struct table_cell cells[], const struct table_layout *layout,
+    size_t n, FILE *out)
 {
-	size_t padding = 0;
+	size_t start = 0, printed = 0;
 
 	for (size_t i = 0; i < n; i++) {
-		if (widths[i] == 0)
+		size_t column =
+		    i == n - 1 ? layout->last : i + (i >= layout->last);
+		const struct table_cell *cell = &cells[column];
+
+		if (layout->widths[column] == 0)
 			continue;
-		if (cells[i].text[0] != '\0') {
+		if (cell->text[0] != '\0') {
+			size_t padding =
+			    start > printed ? start - printed : printed > 0;
+
 			fprintf(out, "%*s", (int)padding, "");
-			put_in_color(out, cells[i].text, cells[i].color,
-			    cells[i].is_changed);
-			padding = 0;
+			put_in_color(
+			    out, cell->text, cell->color, cell->is_changed);
+			printed += padding + width_of(cell->text);
 		}
-		padding += widths[i] - width_of(cells[i].text) + 2;
+		start += layout->widths[column] + 2;
 	}
 	fputc('\n', out);
 }
 
 void
-table_print(const struct table *table, FILE *out)
+table_print_steady(
+    const struct table *table, struct table_layout *layout, FILE *out)
 {
-	size_t widths[TABLE_COLUMNS_MAX];
 	struct table_cell heads[TABLE_COLUMNS_MAX] = { 0 };
 
 	for (size_t i = 0; i < table->ncolumns; i++) {
-		widths[i] = column_width(table, i);
+		if (layout->widths[i] == 0)
+			layout->widths[i] = column_width(table, i);
+		if (layout->widths[i] < layout->reserved[i])
+			layout->widths[i] = layout->reserved[i];
 		snprintf(heads[i].text, sizeof(heads[i].text), "%s",
 		    table->heads[i]);
 	}
-	print_row(heads, widths, table->ncolumns, out);
+	print_row(heads, layout, table->ncolumns, out);
 	for (size_t row = 0; row < table->nrows; row++)
-		print_row(table->cells[row], widths, table->ncolumns, out);
+		print_row(table->cells[row], layout, table->ncolumns, out);
+}
+
+void
+table_print(const struct table *table, FILE *out)
+{
+	struct table_layout layout = { .last = table->ncolumns - 1 };
+
+	table_print_steady(table, &layout, out);
 }
 
 void

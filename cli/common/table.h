@@ -51,6 +51,20 @@ void table_mark_changes(
 
 void table_print(const struct table *table, FILE *out);
 
+/* Keeps the columns of a table in place when it is printed repeatedly. */
+struct table_layout {
+	/* Room for later texts; such a column is shown even while it is empty.
+	 */
+	size_t reserved[TABLE_COLUMNS_MAX];
+	size_t last; /* this column is moved to the right end */
+	size_t
+	    widths[TABLE_COLUMNS_MAX]; /* 0 until the column is first shown */
+};
+
+/* A text that is wider than its column shifts only the rest of its own row. */
+void table_print_steady(
+    const struct table *table, struct table_layout *layout, FILE *out);
+
 /* Print one line, without control characters. */
 void table_say(FILE *out, const char *sentence);
 void table_say_format(FILE *out, const char *format, ...)

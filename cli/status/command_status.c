@@ -22,6 +22,7 @@
 
 #define WATCH_MS  1000
 #define ANSWER_MS 2000
+#define CIB_MS    30000
 
 static bool
 show_json(const char *database, struct why *why)
@@ -51,27 +52,68 @@ has_stopped_database(const struct json_document *document)
 	return false;
 }
 
+/* Returns Pacemaker's configuration, or NULL if it has never answered.  It is
+ * read again after CIB_MS. */
+static const struct cib *
+read_cib(void)
+{
+	static struct check_cluster known, fresh;
+	static struct moment until;
+
+	if (moment_left_ms(until, moment_now()) == 0) {
+		observe_cluster_by(
+		    moment_after(moment_now(), ANSWER_MS), &fresh);
+		if (fresh.is_there)
+			known = fresh;
+		until = moment_after(moment_now(), CIB_MS);
+	}
+	return known.is_there ? &known.cib : NULL;
+}
+
+/* Begins an update of --watch.  A terminal is cleared and gets a clock. */
+static void
+begin_update(bool is_terminal)
+{
+	time_t now = time(NULL);
+	struct tm parts;
+	char text[32];
+
+	if (is_terminal && localtime_r(&now, &parts) != NULL &&
+	    strftime(text, sizeof(text), "%F %T", &parts) > 0)
+		printf("\033[H\033[J%s", text);
+	fputc('\n', stdout);
+}
+
 /* Prints the status, with changes since *before marked, and replaces *before
  * with it. */
 static bool
 show_table(const struct arguments *arguments, struct json_document *before,
-    struct why *why)
+    struct table_layout *layout, struct why *why)
 {
+	const bool is_terminal = isatty(STDOUT_FILENO) == 1;
 	char in_standby[STANDBY_NODES_MAX] = "";
+	const struct status_options options = {
+		.in_standby = in_standby,
+		.in_color = color_is_wanted(arguments->color, is_terminal,
+		    getenv("NO_COLOR"), getenv("TERM")),
+		.before = before->root == NULL ? NULL : before,
+		.is_terminal = is_terminal,
+		.cib = is_terminal ? read_cib() : NULL,
+		.layout = is_terminal ? layout : NULL,
+	};
 	struct json_document document;
+	bool ok = inquiry_document(
+	    REQUEST_STATUS, arguments->operand, &document, why);
 
-	if (!inquiry_document(
-		REQUEST_STATUS, arguments->operand, &document, why))
-		return false;
-	if (has_stopped_database(&document))
+	if (ok && has_stopped_database(&document))
 		standby_nodes_find(
 		    moment_after(moment_now(), ANSWER_MS), in_standby);
-	if (color_is_wanted(arguments->color, isatty(STDOUT_FILENO) == 1,
-		getenv("NO_COLOR"), getenv("TERM")))
-		status_table_print_in_color(&document,
-		    before->root == NULL ? NULL : before, in_standby, stdout);
-	else
-		status_table_print(&document, in_standby, stdout);
+	/* Only now, so that the screen is not empty during a slow answer. */
+	if (arguments->watch)
+		begin_update(is_terminal);
+	if (!ok)
+		return false;
+	status_table_print(&document, &options, stdout);
 	disks_print(stdout);
 	json_read_close(before);
 	*before = document;
@@ -80,22 +122,10 @@ show_table(const struct arguments *arguments, struct json_document *before,
 
 static bool
 show(const struct arguments *arguments, struct json_document *before,
-    struct why *why)
+    struct table_layout *layout, struct why *why)
 {
 	return arguments->json ? show_json(arguments->operand, why)
-			       : show_table(arguments, before, why);
-}
-
-/* Clears the terminal.  JSON stays one line for each update. */
-static void
-clear(const struct arguments *arguments)
-{
-	if (arguments->json)
-		return;
-	if (isatty(STDOUT_FILENO))
-		fputs("\033[H\033[J", stdout);
-	else
-		fputc('\n', stdout);
+			       : show_table(arguments, before, layout, why);
 }
 
 /* Prints the status again and again, even after an error, since a keeper that
@@ -106,11 +136,11 @@ watch(const struct arguments *arguments)
 	const struct timespec pause = { WATCH_MS / 1000,
 		WATCH_MS % 1000 * 1000000L };
 	struct json_document before = { 0 };
+	struct table_layout layout = status_table_layout();
 	struct why why;
 
 	for (;;) {
-		clear(arguments);
-		if (!show(arguments, &before, &why))
+		if (!show(arguments, &before, &layout, &why))
 			(void)tell_failure(&why);
 		if (fflush(stdout) != 0)
 			return 1;
@@ -134,13 +164,11 @@ print_leftover(const struct cib_leftover *leftover, FILE *out)
 static void
 print_leftovers(const struct json_document *document, FILE *out)
 {
-	static struct check_cluster cluster;
-	const struct cib *cib = &cluster.cib;
+	const struct cib *cib = read_cib();
 	const struct json_value *database =
 	    json_read_first(document->root, "databases");
 
-	observe_cluster_by(moment_after(moment_now(), ANSWER_MS), &cluster);
-	if (!cluster.is_there)
+	if (cib == NULL)
 		return;
 	for (; database != NULL; database = database->next)
 		for (unsigned i = 0; i < cib->nleftovers; i++)
@@ -157,7 +185,7 @@ command_status(const struct arguments *arguments)
 
 	if (arguments->watch)
 		return watch(arguments);
-	if (!show(arguments, &shown, &why))
+	if (!show(arguments, &shown, NULL, &why))
 		return tell_failure(&why);
 	if (!arguments->json) {
 		(void)fflush(stdout);

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli/common/cib.h"
 #include "cli/common/items.h"
 #include "cli/common/region_text.h"
 #include "cli/common/status_lookup.h"
@@ -43,11 +44,22 @@ static const char *const heads[] = {
 	[COLUMN_VERSION] = "VERSION",
 };
 
+/* STATE is last, because its length varies most. */
+struct table_layout
+status_table_layout(void)
+{
+	return (struct table_layout){ .last = COLUMN_STATE, .reserved = {
+[COLUMN_ROLE] = strlen("Primary"), [COLUMN_TERM] = strlen("TERM"), [COLUMN_LSN] = strlen("0/5000148"), [COLUMN_LAG] = strlen("9999 B"), [COLUMN_SYNC] = strlen("Quorum"), [COLUMN_LEASE] = strlen("held (watchdog)"), }, };
+}
+
 /* Writes "Need repair (Disconnected)": the state, and its reason if there is
  * one. */
 static void
-put_server_state(struct table *table, const struct json_value *node)
+put_server_state(
+    struct table *table, const struct json_value *node, bool is_terminal)
 {
+	const char *refusal =
+	    is_terminal ? ", waits for a new primary" : ", cut off by GaussHA";
 	const char *state = json_read_text(node, "db_state");
 	const char *detail = json_read_text(node, "detail");
 	int64_t percent = json_read_number(node, "percent");
@@ -63,8 +75,7 @@ put_server_state(struct table *table, const struct json_value *node)
 		table_set(table, COLUMN_STATE, "%s%s%s%s%s", state,
 		    is_bare ? "" : " (", is_bare ? "" : detail,
 		    is_bare ? "" : ")",
-		    json_read_flag(node, "refusing") ? ", cut off by GaussHA"
-						     : "");
+		    json_read_flag(node, "refusing") ? refusal : "");
 }
 
 /* Returns true if the server was stopped for a rebuild, which may not have
@@ -90,7 +101,7 @@ put_build(struct table *table, const struct json_value *node)
 }
 
 static void
-put_state(struct table *table, const struct json_value *node)
+put_state(struct table *table, const struct json_value *node, bool is_terminal)
 {
 	if (!json_read_flag(node, "has_database"))
 		table_set(table, COLUMN_STATE, "no database");
@@ -101,7 +112,7 @@ put_state(struct table *table, const struct json_value *node)
 	else if (!json_read_flag(node, "answered"))
 		table_set(table, COLUMN_STATE, "does not answer");
 	else
-		put_server_state(table, node);
+		put_server_state(table, node, is_terminal);
 }
 
 /* Writes how many bytes of WAL the primary has and this node lacks. */
@@ -142,7 +153,6 @@ put_database(struct table *table, const struct json_value *primary,
 {
 	int64_t term = json_read_number(node, "term");
 
-	put_state(table, node);
 	if (!json_read_flag(node, "answered"))
 		return;
 	table_set(table, COLUMN_ROLE, "%s", json_read_text(node, "role"));
@@ -211,7 +221,7 @@ is_unmanaged(const struct json_value *database)
 
 static void
 put_nodes(struct table *table, const struct json_value *database,
-    const char *in_standby, bool in_color)
+    const struct status_options *options)
 {
 	const struct json_value *primary = status_lookup_primary(database);
 	bool is_mixed = status_lookup_is_mixed(database);
@@ -220,14 +230,16 @@ put_nodes(struct table *table, const struct json_value *database,
 	for (const struct json_value *node = json_read_first(database, "nodes");
 	     node != NULL; node = node->next) {
 		put_node(table, primary, node);
-		if (is_in_standby(node, in_standby))
+		if (is_in_standby(node, options->in_standby))
 			table_set(table, COLUMN_STATE, "node in standby");
 		else if (status_lookup_is_heard(node) && is_unmanaged(database))
 			table_set(table, COLUMN_STATE, "not managed");
+		else if (status_lookup_is_heard(node))
+			put_state(table, node, options->is_terminal);
 		if (is_mixed)
 			table_set(table, COLUMN_VERSION, "%s",
 			    json_read_text(node, "version"));
-		if (in_color)
+		if (options->in_color)
 			color_node(table, node);
 	}
 }
@@ -236,11 +248,11 @@ put_nodes(struct table *table, const struct json_value *database,
  * the time. */
 static void
 mark_changes(struct table *table, const struct json_value *before,
-    const char *in_standby)
+    const struct status_options *options)
 {
 	static struct table table_before;
 
-	put_nodes(&table_before, before, in_standby, false);
+	put_nodes(&table_before, before, options);
 	for (size_t column = 0; column < COLUMNS_COUNT; column++)
 		if (column != COLUMN_LSN && column != COLUMN_LAG)
 			table_mark_changes(table, column, &table_before);
@@ -284,6 +296,73 @@ outlook_of(const struct json_value *database)
 {
 	return json_read_text(
 	    json_read_member(database, "outlook"), "sentence");
+}
+
+/* The keeper uses this condition only while the device works, so it is no cause
+ * for doubt. */
+static void
+write_outlook(const struct json_value *database, bool is_terminal,
+    struct why *ret_outlook)
+{
+	static const char condition[] = "if the quorum device votes for it";
+	const char *sentence = outlook_of(database);
+	const char *found = strstr(sentence, condition);
+
+	if (is_terminal && found != NULL)
+		why_set(ret_outlook, "%.*swith the quorum device's vote%s",
+		    (int)(found - sentence), sentence,
+		    found + strlen(condition));
+	else
+		why_set(ret_outlook, "%s", sentence);
+}
+
+static bool
+follows_primary(
+    const struct cib *cib, const struct cib_vip *vip, const char *name)
+{
+	const char *clone = name;
+
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, name) == 0)
+			clone = cib->databases[i].clone;
+	for (unsigned i = 0; i < cib->nbonds; i++) {
+		const struct cib_bond *bond = &cib->bonds[i];
+
+		if (!bond->is_order && bond->is_promoted &&
+		    bond->is_mandatory &&
+		    (strcmp(bond->what, vip->name) == 0 ||
+			strcmp(bond->what, vip->whole) == 0) &&
+		    (strcmp(bond->with, name) == 0 ||
+			strcmp(bond->with, clone) == 0))
+			return true;
+	}
+	return false;
+}
+
+/* Prints "virtual IP 10.0.0.100, port 15400", or the part that is known. */
+static void
+print_address(
+    const struct json_value *database, const struct cib *cib, FILE *out)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+	int64_t port =
+	    json_read_number(status_lookup_primary(database), "port");
+	char vips[WHY_MAX] = "";
+
+	for (; port == 0 && node != NULL; node = node->next)
+		port = json_read_number(node, "port");
+	for (unsigned i = 0; cib != NULL && i < cib->nvips; i++)
+		if (!cib->vips[i].is_disabled &&
+		    follows_primary(
+			cib, &cib->vips[i], json_read_text(database, "name")))
+			items_append(vips, sizeof(vips), cib->vips[i].ip);
+	if (vips[0] != '\0' && port != 0)
+		table_say_format(
+		    out, "virtual IP %s, port %" PRId64, vips, port);
+	else if (vips[0] != '\0')
+		table_say_format(out, "virtual IP %s", vips);
+	else if (port != 0)
+		table_say_format(out, "port %" PRId64, port);
 }
 
 static void
@@ -365,21 +444,28 @@ print_regions(const struct json_value *region, FILE *out)
 /* before: the same database in the previous status, or NULL. */
 static void
 print_database(const struct json_value *database,
-    const struct json_value *before, const char *in_standby, bool in_color,
+    const struct json_value *before, const struct status_options *options,
     FILE *out)
 {
+	const bool in_color = options->in_color;
 	static struct table table;
 	char head[512], head_before[512];
+	struct why outlook;
 
 	write_head(database, head, sizeof(head));
 	write_head(before, head_before, sizeof(head_before));
 	table_say_in_color(out, head,
 	    in_color ? status_color_head(database) : COLOR_NONE,
 	    before != NULL && strcmp(head, head_before) != 0);
-	put_nodes(&table, database, in_standby, in_color);
+	if (options->is_terminal)
+		print_address(database, options->cib, out);
+	put_nodes(&table, database, options);
 	if (before != NULL)
-		mark_changes(&table, before, in_standby);
-	table_print(&table, out);
+		mark_changes(&table, before, options);
+	if (options->layout != NULL)
+		table_print_steady(&table, options->layout, out);
+	else
+		table_print(&table, out);
 	if (is_unmanaged(database)) {
 		table_say(out,
 		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why");
@@ -387,21 +473,23 @@ print_database(const struct json_value *database,
 		return;
 	}
 	print_regions(json_read_member(database, "region"), out);
-	print_crm_mon_hint(database, in_standby, out);
+	print_crm_mon_hint(database, options->in_standby, out);
 	print_remarks(database, out);
 	print_survive_hint(database, out);
-	table_say_in_color(out, outlook_of(database),
+	write_outlook(database, options->is_terminal, &outlook);
+	table_say_in_color(out, outlook.text,
 	    in_color ? status_color_outlook(database) : COLOR_NONE,
 	    before != NULL &&
 		strcmp(outlook_of(database), outlook_of(before)) != 0);
 	print_metadatabase(json_read_member(database, "metadatabase"), out);
 }
 
-static void
-print_all(const struct json_document *document,
-    const struct json_document *before, const char *in_standby, bool in_color,
-    FILE *out)
+void
+status_table_print(const struct json_document *document,
+    const struct status_options *options, FILE *out)
 {
+	const struct json_document *before =
+	    options->in_color ? options->before : NULL;
 	const struct json_value *database =
 	    json_read_first(document->root, "databases");
 	struct why why;
@@ -415,22 +503,8 @@ print_all(const struct json_document *document,
 			? NULL
 			: status_lookup_database(
 			      before, json_read_text(database, "name"), &why),
-		    in_standby, in_color, out);
+		    options, out);
 		if (database->next != NULL)
 			fputc('\n', out);
 	}
-}
-
-void
-status_table_print(
-    const struct json_document *document, const char *in_standby, FILE *out)
-{
-	print_all(document, NULL, in_standby, false, out);
-}
-
-void
-status_table_print_in_color(const struct json_document *document,
-    const struct json_document *before, const char *in_standby, FILE *out)
-{
-	print_all(document, before, in_standby, true, out);
 }

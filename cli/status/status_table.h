@@ -10,14 +10,28 @@
 
 #include "cli/common/json_read.h"
 
-/* in_standby: names of nodes, separated by blanks, on which Pacemaker runs
- * nothing. */
-void status_table_print(
-    const struct json_document *document, const char *in_standby, FILE *out);
+struct cib;
+struct table_layout;
 
-/* For a terminal.  Marks what differs from the previous status, before, which
- * may be NULL. */
-void status_table_print_in_color(const struct json_document *document,
-    const struct json_document *before, const char *in_standby, FILE *out);
+struct status_options {
+	/* Names of nodes, separated by blanks, on which Pacemaker runs nothing.
+	 */
+	const char *in_standby;
+	bool in_color;
+	/* With colours, differences from this status are marked.  May be NULL.
+	 */
+	const struct json_document *before;
+	/* Adds the address, and uses plainer words.  Other output must not
+	 * change, because scripts read it. */
+	bool is_terminal;
+	const struct cib *cib;       /* has the virtual IPs; may be NULL */
+	struct table_layout *layout; /* NULL: the columns fit their texts */
+};
+
+/* Returns a layout with room for the states of a failover. */
+struct table_layout status_table_layout(void);
+
+void status_table_print(const struct json_document *document,
+    const struct status_options *options, FILE *out);
 
 #endif

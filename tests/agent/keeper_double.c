@@ -14,6 +14,8 @@
  *   forbid_build        nobody may be rebuilt
  *   permit_next         forbid_build ends after the next registration
  *   blind               the keeper does not see the servers
+ * While the file "status" exists, it is the answer to gaussha status, and all
+ * other requests succeed without any effect.
  * It writes "NODE WORD" for each request to the file "asked" there; a
  * registration after which all is to be told again is "register-anew".
  */
@@ -338,7 +340,11 @@ answer_to(const struct request *request, struct answer *answer,
 {
 	struct node *node = node_of(request);
 
-	(void)text;
+	if (small_file_read(directory, "status", text, ANSWER_TEXT_MAX) >= 0) {
+		answer->kind = ANSWER_DONE;
+		answer->ntext = (uint32_t)strlen(text);
+		return;
+	}
 	/* What an agent did not get is no act of it. */
 	if (request->kind != REQUEST_SERVER &&
 	    request->kind != REQUEST_CHECKPOINT)

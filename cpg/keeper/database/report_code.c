@@ -130,7 +130,7 @@ static const struct field last_fields[] = {
 	{ NULL, POSITION(lost.to), .is_optional = true },
 	{ NULL, FLAG(lost.was_allowed), .is_optional = true },
 	{ NULL, FLAG(ran_alone), .is_optional = true },
-	{ NULL, NUMBER(service.client_port, 2), .is_optional = true },
+	{ "port", NUMBER(service.client_port, 2), .is_optional = true },
 	{ NULL, NUMBER(service.ports[PORT_CLIENTS], 4), .is_optional = true },
 	{ NULL, NUMBER(service.ports[PORT_REPLICATION], 4),
 	    .is_optional = true },

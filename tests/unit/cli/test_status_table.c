@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/common/cib.h"
 #include "cli/common/items.h"
 #include "cli/common/standby_nodes.h"
 #include "tests/unit/check.h"
@@ -11,13 +12,15 @@
 
 static char shown[4096];
 static const char *in_standby = "";
+static struct status_options options;
 
 static const char *
 show(const char *text)
 {
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
-	status_table_print(keeper_read(text), in_standby, out);
+	options.in_standby = in_standby;
+	status_table_print(keeper_read(text), &options, out);
 	fclose(out);
 	(void)keeper_read(NULL);
 	return shown;
@@ -182,7 +185,10 @@ show_change(const char *text_before, const char *text)
 	struct why why;
 
 	CHECK(json_read_open(text_before, strlen(text_before), &before, &why));
-	status_table_print_in_color(keeper_read(text), &before, "", out);
+	status_table_print(keeper_read(text),
+	    &(struct status_options){
+		.in_standby = "", .in_color = true, .before = &before },
+	    out);
 	fclose(out);
 	(void)keeper_read(NULL);
 	json_read_close(&before);
@@ -241,8 +247,33 @@ an_offline_node_reaches_no_gateway(void)
 	    "\nn3    offline\n"));
 }
 
-CHECK_CASES(a_build_is_no_reason_to_ask_pacemaker,
-    an_offline_node_reaches_no_gateway,
+static void
+a_terminal_gets_the_addresses_that_follow_the_primary(void)
+{
+	static const struct cib cib = { .ndatabases = 1,
+		.databases = { { .name = "db", .clone = "db-clone" } },
+		.nvips = 5,
+		.vips = { { "a", "a", "10.0.0.100", false },
+		    { "b", "group", "fd00::1", false },
+		    { "off", "group", "10.0.0.101", true },
+		    { "reads", "reads", "10.0.0.102", false },
+		    { "other", "other", "10.0.0.103", false } },
+		.nbonds = 4,
+		.bonds = { { "a", "db-clone", false, true, true },
+		    { "group", "db-clone", false, true, true },
+		    { "reads", "db-clone", false, false, true },
+		    { "other", "db2-clone", false, true, true } } };
+
+	options = (struct status_options){ .is_terminal = true, .cib = &cib };
+	CHECK_HAS(show(keeper_says), "\nvirtual IP 10.0.0.100 fd00::1\n");
+	CHECK(shows("\"zone\"", "\"port\":5432,\"zone\"",
+	    "\nvirtual IP 10.0.0.100 fd00::1, port 5432\n"));
+	options.cib = NULL;
+	CHECK_HAS(show(keeper_says), "term 7\nNODE");
+}
+
+CHECK_CASES(a_terminal_gets_the_addresses_that_follow_the_primary,
+    a_build_is_no_reason_to_ask_pacemaker, an_offline_node_reaches_no_gateway,
     a_database_that_was_given_back_is_told_to_be_nobody_s,
     a_healthy_database_is_a_line_a_node_and_a_verdict,
     where_the_reason_stands_is_told_while_a_database_does_not_run,
