@@ -33,7 +33,7 @@ MOUNTING = ("InaccessiblePaths", "ReadOnlyPaths", "ReadWritePaths")
 # A program of the type bin_t runs as unconfined_service_t, and a shell as initrc_t.  Both
 # are unconfined, but only the first may be entered with NoNewPrivileges=, which a filter
 # of system calls implies.
-BIN_T = ("@BINDIR@/", "@SBINDIR@/")
+BIN_T = ("@BINDIR@/", "@SBINDIR@/", "/usr/bin/mkdir")
 SHELL = "/bin/sh"
 COMMANDS = ("ExecStart", "ExecStartPre", "ExecStartPost", "ExecReload", "ExecStop", "ExecStopPost")
 NO_NEW_PRIVILEGES = (
