@@ -80,9 +80,10 @@ static const struct {
 	    "失败后重新执行即可继续。" },
 	{ "Brings a running primary and its standbys under the cluster without stopping\n"
 	  "them. Run it as root on the primary's node. It prints its plan, and --apply\n"
-	  "carries it out.",
+	  "carries it out. --undo also releases a database that gaussha create has made.",
 	    "在不停库的情况下纳管运行中的主机和备机。请以 root 用户在主机所在节点执行。\n"
-	    "命令先显示计划，加 --apply 后执行。" },
+	    "命令先显示计划，加 --apply 后执行。\n"
+	    "--undo 同样适用于 gaussha create 创建的数据库。" },
 	{ "Reads MogHA's node.conf, and prints what becomes of each setting and the\n"
 	  "commands that make the cluster. Read its notes first. For a database that is\n"
 	  "running, use gaussha adopt.",
@@ -96,8 +97,10 @@ static const struct {
 	    "enable，增删节点后须重新执行。confirm 用于确认失联节点已关机；\n"
 	    "如果该节点实际未关机，两个节点可能同时提供服务。" },
 	{ "Shows the role, state and lag of every node. The sentence below the table\n"
-	  "says what would happen if the primary failed now.",
-	    "显示各节点的角色、状态和复制延迟。表格下方说明主机此刻故障的后果。" },
+	  "says what would happen if the primary failed now. The terms are explained in\n"
+	  "/usr/share/doc/gaussha/glossary.md.",
+	    "显示各节点的角色、状态和复制延迟。表格下方说明主机此刻故障的后果。\n"
+	    "术语见 /usr/share/doc/gaussha/glossary.zh.md。" },
 	{ "Examines this server, the cluster and the database's settings, and prints\n"
 	  "remedies. It changes nothing. Run it as root on every node. The exit status\n"
 	  "is 1 if it finds a fault.",

@@ -45,7 +45,7 @@ static const struct subcommand subcommands[] = {
 	    0, "take over a running database", command_adopt, PURPOSE_SET_UP,
 	    "Brings a running primary and its standbys under the cluster without stopping\n"
 	    "them. Run it as root on the primary's node. It prints its plan, and --apply\n"
-	    "carries it out.",
+	    "carries it out. --undo also releases a database that gaussha create has made.",
 	    "gaussha adopt --vip 10.0.0.100/24 --apply" },
 	{ "import", "NODE.CONF",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
@@ -72,7 +72,8 @@ static const struct subcommand subcommands[] = {
 	    0, "show every node, and what would happen if the primary died now",
 	    command_status, PURPOSE_LOOK,
 	    "Shows the role, state and lag of every node. The sentence below the table\n"
-	    "says what would happen if the primary failed now.",
+	    "says what would happen if the primary failed now. The terms are explained in\n"
+	    "/usr/share/doc/gaussha/glossary.md.",
 	    "gaussha status --watch" },
 	{ "check", NULL, ACCEPTS(OPTION_JSON), 0,
 	    "find faults of this host and its cluster, with remedies",
