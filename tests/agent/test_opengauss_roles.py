@@ -37,7 +37,7 @@ def test_an_instance_starts_as_a_standby_and_twice_is_as_good(bed):
     assert node.role() == "Standby"
     expect(node.monitor(), OK)
     expect(node.probe(), OK)
-    # What is new to Pacemaker is told anew.
+    # A start or a probe asks the keeper to send its attributes to Pacemaker again.
     anew = "register-anew"
     asked = bed.keeper.asked(node)
     assert asked == [anew, anew, anew, "register", anew], asked

@@ -115,7 +115,7 @@ class Fencing(Case):
             stage.power_on(target)
 
 
-class PairStage(Mixed):
+class MixedPair(Mixed):
     """sync_least=0: a node that is alone, and may act, goes on alone."""
     more = {"quorum": pairs.device()}
 
@@ -125,7 +125,7 @@ class PairStage(Mixed):
 
 @pytest.mark.release
 class Pair(Case):
-    STAGE, NODES = PairStage, 2
+    STAGE, NODES = MixedPair, 2
 
     @pytest.mark.speed
     def test_either_half_of_a_pair_goes_on_alone(self):

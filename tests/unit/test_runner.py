@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The runner and the checks of the unit tests report every kind of failure."""
 import os
-import pathlib
 import subprocess
 
 import pytest
 
+from tests import CHECKOUT
+
 pytestmark = pytest.mark.quick
 
-CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
 FAILING = {
     "numbers": ("CHECK_EQ(~0ull, ~0ull - 1);", "18446744073709551615 == 18446744073709551614"),
     "texts": (r'CHECK_STR("a\n", "a");', r'false: "a\n" equals "a"'),
@@ -38,7 +38,7 @@ def units(tmp_path_factory):
                     "tests/unit/runner.c", "-xc", "-"], input="\n".join(lines), text=True, cwd=CHECKOUT, check=True)
 
     def run(words, *options, speed=""):
-        done = subprocess.run([CHECKOUT / "tests/units", *options, "--only", words, program], text=True,
+        done = subprocess.run([f"{CHECKOUT}/tests/units", *options, "--only", words, program], text=True,
                               capture_output=True, env={**os.environ, "SPEED": speed}, check=False)
         return done.returncode, done.stdout + done.stderr
     return run

@@ -10,12 +10,12 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness.one_host import namespaces
 from tests.vm import delivery, image, network
 from tests.vm.guest import Guest, GuestError, Host
 
-CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
-BUILD = CHECKOUT / "build"
+BUILD = pathlib.Path(CHECKOUT, "build")
 DIRECTORY = BUILD / "vm"
 PREPARE = f"gaussha prepare --archive {delivery.ARCHIVE} --password-file password"
 

@@ -16,13 +16,13 @@ import unittest
 
 import pytest
 
+from tests import CHECKOUT
 from tests.harness import speed
 from tests.harness.one_host import wait_for
 
 pytestmark = pytest.mark.quick
 
-TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
-WRITER = os.environ.get("WRITER", f"{TOP}/build/writer")
+WRITER = os.environ.get("WRITER", f"{CHECKOUT}/build/writer")
 BINARIES = sorted(glob.glob("/usr/lib/postgresql/*/bin"))[-1:]
 DEADLINE_S = 20
 
