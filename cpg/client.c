@@ -243,9 +243,7 @@ judge(const struct talk *talk, struct why *why)
 		return CLIENT_NO_KEEPER;
 	}
 	why_set(why, talk->error == EACCES || talk->error == EPERM
-			 ? "only root and members of haclient may ask the "
-			   "keeper (gausshad); members of gaussha-status may "
-			   "read its status, since release 0.5.0"
+			 ? CLIENT_DENIED
 			 : "no keeper (gausshad) runs on this node");
 	return CLIENT_NO_KEEPER;
 }

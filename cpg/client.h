@@ -15,6 +15,10 @@
 #include "cpg/request.h"
 #include "ocf/moment.h"
 
+/* The reason for CLIENT_NO_KEEPER if this user may not connect. */
+#define CLIENT_DENIED                                                          \
+	"only root and members of haclient may ask the keeper (gausshad): run this as root"
+
 enum client_outcome {
 	CLIENT_ANSWERED,
 	CLIENT_NO_KEEPER, /* none runs here, or the user has no rights */

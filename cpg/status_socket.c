@@ -28,6 +28,20 @@ receive(int fd, const struct sockaddr_un *address, char *text, size_t size)
 	return n > 0 ? n : 0;
 }
 
+static ssize_t
+read_socket(const struct sockaddr_un *address, char *text, size_t size)
+{
+	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
+	ssize_t n;
+
+	if (fd < 0)
+		return -errno;
+	n = receive(fd, address, text, size);
+	close(fd);
+	text[n > 0 ? n : 0] = '\0';
+	return n;
+}
+
 ssize_t
 status_socket_read(char *text, size_t size)
 {
@@ -35,15 +49,16 @@ status_socket_read(char *text, size_t size)
 		STATUS_SOCKET_HEALTH_PATH };
 	static const struct sockaddr_un common = { AF_UNIX,
 		STATUS_SOCKET_PATH };
-	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
-	ssize_t n;
+	ssize_t n = read_socket(&health, text, size);
 
-	if (fd < 0)
-		return -errno;
-	n = receive(fd, &health, text, size);
-	if (n < 0)
-		n = receive(fd, &common, text, size);
-	close(fd);
-	text[n > 0 ? n : 0] = '\0';
-	return n;
+	return n >= 0 ? n : read_socket(&common, text, size);
+}
+
+ssize_t
+status_socket_read_history(char *text, size_t size)
+{
+	static const struct sockaddr_un history = { AF_UNIX,
+		STATUS_SOCKET_HISTORY_PATH };
+
+	return read_socket(&history, text, size);
 }

@@ -14,14 +14,19 @@
 
 #include "ocf/own_directory.h"
 
+#define STATUS_SOCKET_GROUP "gaussha-status"
+
 /* Its mode admits root and members of the group gaussha-status. */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
 /* The same for the group gaussha-balancer, which only the health service has:
  * other readers cannot fill its queue. */
 #define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
+/* Sends the history instead, to the group gaussha-status.  Since 0.6.0. */
+#define STATUS_SOCKET_HISTORY_PATH OWN_DIRECTORY_RUN "/history.socket"
 
 /* Returns the length of the text, without the terminating NUL; 0 if the keeper
  * did not answer within five seconds; -errno if connect() was refused. */
 ssize_t status_socket_read(char *text, size_t size);
+ssize_t status_socket_read_history(char *text, size_t size);
 
 #endif

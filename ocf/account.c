@@ -195,6 +195,14 @@ has_member(const struct group *entry, const char *user)
 	return false;
 }
 
+bool
+account_is_member(const char *user, const char *group)
+{
+	const struct group *entry = getgrnam(group);
+
+	return entry != NULL && has_member(entry, user);
+}
+
 static void
 add_local_groups(const struct membership *of, struct account_groups *groups)
 {

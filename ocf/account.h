@@ -34,6 +34,10 @@ bool account_find(uid_t uid, struct account *ret_account);
 bool account_find_named(const char *name, struct account *ret_account);
 bool account_find_group(const char *name, gid_t *ret_gid);
 
+/* Returns true if the group lists the user.  Not for daemons and agents: it
+ * waits for the name service without a limit. */
+bool account_is_member(const char *user, const char *group);
+
 /* Finds all groups of the user; gid is the first. */
 void account_find_groups(
     const char *user, gid_t gid, struct account_groups *ret_groups);

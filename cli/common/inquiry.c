@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/common/inquiry.h"
 
+#include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/common/status_excerpt.h"
 #include "cpg/client.h"
 #include "cpg/status_socket.h"
+#include "ocf/account.h"
 #include "ocf/why.h"
 
 #define ANSWER_MS 5000
@@ -54,38 +56,60 @@ inquiry_tell(const struct request *request, struct why *why)
 	return false;
 }
 
-/* Returns false if this user is not in gaussha-status, or if the keeper has no
- * such socket: before 0.5.0 it had none. */
+/* n is the length of the text from a socket of status_socket.h. */
 static bool
-read_status(const char *database, bool *ret_ok, struct why *why)
+select_database(ssize_t n, const char *database, struct why *why)
 {
-	ssize_t n = status_socket_read(text, sizeof(text));
-
-	if (n < 0)
-		return false;
-	*ret_ok = false;
 	if (n == 0)
 		why_set(why, "the keeper (gausshad) did not answer in time");
 	else if (database[0] != '\0' && !status_excerpt_make(text, database))
 		why_set(why, "the keeper knows no database of this name");
 	else
-		*ret_ok = true;
-	return true;
+		return true;
+	return false;
 }
 
+static void
+explain_denial(struct why *why)
+{
+	struct account user;
+
+	if (!account_find(geteuid(), &user))
+		return;
+	if (account_is_member(user.name, STATUS_SOCKET_GROUP))
+		why_set(why,
+		    "this session does not have the group " STATUS_SOCKET_GROUP
+		    " yet: log in again as %s",
+		    user.name);
+	else
+		why_set(why,
+		    "%s may not read the cluster's state: run \"gpasswd -a %s " STATUS_SOCKET_GROUP
+		    "\" as root, then log in again",
+		    user.name, user.name);
+}
+
+/* Members of haclient send a request, as root does.  Keepers before 0.5.0 have
+ * no socket for the status, and those before 0.6.0 none for the history. */
 bool
 inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why)
 {
 	static struct request request;
-	bool ok;
+	ssize_t n = -ENOENT;
 
 	*ret_text = text;
-	if (kind == REQUEST_STATUS && geteuid() != 0 &&
-	    read_status(database, &ok, why))
-		return ok;
-	return inquiry_make(kind, database, &request, why) &&
-	       inquiry_tell(&request, why);
+	if (geteuid() != 0 && kind == REQUEST_STATUS)
+		n = status_socket_read(text, sizeof(text));
+	else if (geteuid() != 0 && kind == REQUEST_HISTORY)
+		n = status_socket_read_history(text, sizeof(text));
+	if (n >= 0)
+		return select_database(n, database, why);
+	if (inquiry_make(kind, database, &request, why) &&
+	    inquiry_tell(&request, why))
+		return true;
+	if (n == -EACCES && strcmp(why->text, CLIENT_DENIED) == 0)
+		explain_denial(why);
+	return false;
 }
 
 bool

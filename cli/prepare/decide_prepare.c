@@ -8,6 +8,7 @@
 #include "cli/common/profile.h"
 #include "cli/plan/import_step.h"
 #include "cli/prepare/decide_softdog.h"
+#include "cpg/status_socket.h"
 #include "gauss/instance.h"
 #include "ocf/firewalld_sets.h"
 
@@ -190,6 +191,16 @@ plan_profile(const struct prepare_facts *facts, struct import_plan *plan)
 	    ">>\"$(ls ~/.bash_profile 2>/dev/null || echo ~/.profile)\"");
 }
 
+static void
+plan_status_group(const struct prepare_facts *facts, struct import_plan *plan)
+{
+	begin(plan,
+	    "From its next login, the database's owner may run gaussha status, history and metrics",
+	    "gpasswd -a");
+	import_step_word(plan, "%s", facts->owner);
+	import_step_word(plan, STATUS_SOCKET_GROUP);
+}
+
 bool
 decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 {
@@ -227,6 +238,8 @@ plan_database(const struct prepare_facts *facts,
 	if (has_owner && !facts->has_programs &&
 	    (installs || strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0))
 		plan_profile(facts, plan);
+	if (has_owner && facts->lacks_status_group)
+		plan_status_group(facts, plan);
 	if (facts->has_directory || !has_owner)
 		return nunpacking;
 	begin(plan, "The directory above the data", "install -d -m 700 -o");

@@ -47,6 +47,8 @@ struct prepare_facts {
 	bool is_owner_sure;
 	bool has_owner;    /* the user exists */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
+	/* The group gaussha-status exists, and the owner is not in it. */
+	bool lacks_status_group;
 	/* Where openGauss is installed, whether or not the owner's login shell
 	 * finds it; "" if it is not found. */
 	char gausshome[IMPORT_GAUSSHOME_MAX];

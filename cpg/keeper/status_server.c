@@ -27,13 +27,16 @@ struct listener {
 	struct sockaddr_un address;
 	int fd;
 	gid_t readers;
-	bool has_failed;
+	bool sends_history, has_failed;
 	struct loop_timer timer;
 };
 
 static struct listener listeners[] = {
 	{ .address = { AF_UNIX, STATUS_SOCKET_PATH }, .fd = -1 },
 	{ .address = { AF_UNIX, STATUS_SOCKET_HEALTH_PATH }, .fd = -1 },
+	{ .address = { AF_UNIX, STATUS_SOCKET_HISTORY_PATH },
+	    .fd = -1,
+	    .sends_history = true },
 };
 
 /* Only root can write to the directory, so the path leads to the file that
@@ -83,7 +86,10 @@ answer(void *context)
 {
 	static char text[ANSWER_TEXT_MAX];
 	struct listener *listener = context;
-	size_t n = status_json_print("", moment_now(), text, sizeof(text));
+	size_t n =
+	    listener->sends_history
+		? status_json_print_history("", text, sizeof(text))
+		: status_json_print("", moment_now(), text, sizeof(text));
 
 	for (int i = 0; i < CLIENTS_MAX; i++) {
 		int fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC);
@@ -113,8 +119,11 @@ attend(void *context)
 void
 status_server_start(const char *group, const char *health_group)
 {
-	if (account_find_group(group, &listeners[0].readers))
+	if (account_find_group(group, &listeners[0].readers)) {
+		listeners[2].readers = listeners[0].readers;
 		attend(&listeners[0]);
+		attend(&listeners[2]);
+	}
 	if (account_find_group(health_group, &listeners[1].readers))
 		attend(&listeners[1]);
 }

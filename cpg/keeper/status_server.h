@@ -10,7 +10,7 @@
 #ifndef KEEPER_STATUS_SERVER_H
 #define KEEPER_STATUS_SERVER_H
 
-/* Opens a socket for each of the groups that exists. */
+/* Opens the sockets of each of the groups that exists. */
 void status_server_start(const char *group, const char *health_group);
 void status_server_stop(void);
 

@@ -167,6 +167,7 @@ class Prepare(unittest.TestCase):
         done = self.prepare("n1", *words, "--password-file", "/root/secret")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("\nuseradd -m -s /bin/bash omm\n", done.stdout)
+        self.assertIn("gaussha-status", self.on("n1", "id omm"))
         self.assert_installed("n1")
         self.assert_nothing_is_left("n1", *words)
         self.assert_nothing_is_left("n1")

@@ -104,6 +104,23 @@ only_what_is_missing_is_changed(void)
 }
 
 static void
+only_a_known_owner_becomes_a_reader_of_the_status(void)
+{
+	begin();
+	facts.lacks_status_group = true;
+	decide();
+	CHECK(
+	    IS_EQ(plan.nsteps, 1) && has_step("gpasswd -a omm gaussha-status"));
+	facts.is_owner_sure = false;
+	decide();
+	CHECK_EQ(plan.nsteps, 0);
+	facts.is_owner_sure = true;
+	facts.has_owner = false;
+	decide();
+	CHECK_EQ(plan.nsteps, 0);
+}
+
+static void
 the_password_is_set_where_there_is_none_or_one_is_given(void)
 {
 	begin();
@@ -371,6 +388,7 @@ CHECK_CASES(a_server_without_opengauss_is_not_called_ready,
     only_the_clients_port_is_opened_to_everybody,
     a_node_of_a_cluster_is_not_told_to_create_one,
     a_server_that_is_ready_is_left_alone, only_what_is_missing_is_changed,
+    only_a_known_owner_becomes_a_reader_of_the_status,
     the_password_is_set_where_there_is_none_or_one_is_given,
     an_archive_is_installed_for_its_user, an_installation_that_is_there_is_used,
     an_owner_by_chance_gets_no_database,
