@@ -42,8 +42,8 @@ static const struct {
 	    "多数节点永久丢失后，由剩余节点继续提供服务" },
 	{ "run a command, such as a backup, on one node of a role",
 	    "在指定角色的一个节点上执行命令，例如备份" },
-	{ "find faults of this host and its cluster, with remedies",
-	    "检查本服务器及其集群，给出问题和处理方法" },
+	{ "find faults on all nodes of the cluster, with remedies",
+	    "检查集群的所有节点，给出问题和处理方法" },
 	{ "collect logs and configuration of all nodes into one file",
 	    "将所有节点的日志和配置收集到一个文件中" },
 	{ "make this server ready for a cluster",
@@ -101,11 +101,11 @@ static const struct {
 	  "/usr/share/doc/gaussha/glossary.md.",
 	    "显示各节点的角色、状态和复制延迟。表格下方说明主机此刻故障的后果。\n"
 	    "术语见 /usr/share/doc/gaussha/glossary.zh.md。" },
-	{ "Examines this server, the cluster and the database's settings, and prints\n"
-	  "remedies. It changes nothing. Run it as root on every node. The exit status\n"
+	{ "Examines all nodes, the cluster and the database's settings, and prints\n"
+	  "remedies. It changes nothing. Run it as root on any node. The exit status\n"
 	  "is 1 if it finds a fault.",
-	    "检查本服务器、集群和数据库参数，并给出处理方法，不做任何修改。\n"
-	    "请以 root 用户在每个节点上执行。发现故障时退出码为 1。" },
+	    "检查所有节点、集群和数据库参数，并给出处理方法，不做任何修改。\n"
+	    "请以 root 用户在任一节点上执行。发现故障时退出码为 1。" },
 	{ "Shows the recent promotions with their cause and duration, and the recent\n"
 	  "fencings.",
 	    "显示最近的升主记录及其原因和耗时，以及最近的隔离记录。" },
@@ -234,7 +234,9 @@ static const struct {
 	{ "Takes logs from a time such as \"2026-12-25 18:30\".",
 	    "指定日志的起始时间，例如 \"2026-12-25 18:30\"。" },
 	{ "Takes logs up to this time.", "指定日志的结束时间。" },
-	{ "Collects from this node only.", "仅收集本节点。" },
+	{ "Covers this node only.", "仅针对本节点。" },
+	{ "Exits with 1 on a warning too, for monitoring.",
+	    "存在警告时退出码也为 1，供监控使用。" },
 	{ "Limits which users of the nodes can connect.",
 	    "限制节点上哪些本地用户可以连接数据库。" },
 };

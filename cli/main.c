@@ -75,11 +75,13 @@ static const struct subcommand subcommands[] = {
 	    "says what would happen if the primary failed now. The terms are explained in\n"
 	    "/usr/share/doc/gaussha/glossary.md.",
 	    "gaussha status --watch" },
-	{ "check", NULL, ACCEPTS(OPTION_JSON), 0,
-	    "find faults of this host and its cluster, with remedies",
+	{ "check", NULL,
+	    ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_COLOR) |
+		ACCEPTS(OPTION_LOCAL) | ACCEPTS(OPTION_STRICT),
+	    0, "find faults on all nodes of the cluster, with remedies",
 	    command_check, PURPOSE_LOOK,
-	    "Examines this server, the cluster and the database's settings, and prints\n"
-	    "remedies. It changes nothing. Run it as root on every node. The exit status\n"
+	    "Examines all nodes, the cluster and the database's settings, and prints\n"
+	    "remedies. It changes nothing. Run it as root on any node. The exit status\n"
 	    "is 1 if it finds a fault.",
 	    "gaussha check" },
 	{ "history", "[DATABASE]", ACCEPTS(OPTION_JSON), 0,

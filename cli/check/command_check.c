@@ -1,76 +1,111 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
+#include "cli/check/check_result.h"
 #include "cli/check/decide_check.h"
 #include "cli/check/findings_text.h"
 #include "cli/common/arguments.h"
+#include "cli/common/color.h"
 #include "cli/common/disks.h"
+#include "cli/common/progress.h"
+#include "cli/common/remote.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
-#include "ocf/json.h"
 
-#define JSON_MAX (FINDINGS_MAX * 2 * sizeof(struct finding))
-
+/* A connection to a Corosync that hangs would block, so none is tried unless it
+ * has just answered. */
 static void
-observe(struct check_facts *facts)
+start_other_nodes(const struct check_corosync *corosync, bool is_local,
+    struct remote_nodes *nodes)
 {
+	static struct settings settings;
+
+	(void)settings_read(&settings);
+	if (corosync->runs)
+		remote_list(&settings, nodes);
+	else
+		remote_list_offline(&settings, nodes);
+	if (is_local || corosync->nnodes < 2)
+		nodes->n = 0;
+	for (unsigned i = 0; i < nodes->n; i++) {
+		struct remote_node *node = &nodes->others[i];
+
+		if (!corosync->runs) {
+			node->state = REMOTE_NOT_SENT;
+			why_set(&node->why,
+			    "corosync does not answer on this node");
+			continue;
+		}
+		progress_begin("waiting for the keeper of %s", node->name);
+		remote_start(node, REMOTE_COMMAND_CHECK, "");
+		progress_end();
+	}
+}
+
+/* Shows what has passed as soon as its facts are known.  The problems need all
+ * facts, so decide_check() finally evaluates everything again. */
+static void
+check_this_node(struct check_facts *facts, struct findings_display *display,
+    struct findings *findings)
+{
+	progress_update("checking this server", 0);
 	observe_host(&facts->host);
-	observe_corosync(&facts->corosync);
+	decide_check_programs(facts, findings);
+	findings_text_print_passed(display, findings);
+
+	progress_update("checking Pacemaker", 0);
 	observe_gateway(&facts->gateway);
 	observe_cluster(&facts->cluster);
 	observe_vips(&facts->cluster);
+	decide_check_corosync(facts, findings);
+	decide_check_cluster(facts, findings);
+	findings_text_print_passed(display, findings);
+
+	progress_update("checking the keeper and the database", 0);
 	observe_keeper(&facts->keeper);
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
 		observe_database(&facts->cluster.cib.databases[i],
 		    &facts->corosync, &facts->databases[i]);
 	observe_watchdogs(facts);
+	decide_check(facts, findings);
+	disks_check(findings);
+	findings_text_print_passed(display, findings);
 }
 
+/* The other nodes work while this one is checked. */
 static void
-print(const struct findings *findings)
+check_nodes(bool is_local, struct findings_display *display,
+    struct check_result *ret_result)
 {
-	unsigned nfaults = findings_count(findings, SEVERITY_FAULT);
-	unsigned nwarnings = findings_count(findings, SEVERITY_WARNING);
+	static struct check_facts facts;
+	static struct findings own;
+	static struct remote_nodes nodes;
 
-	findings_text_print(findings, stdout);
-	printf("%u fault%s, %u warning%s\n", nfaults, nfaults == 1 ? "" : "s",
-	    nwarnings, nwarnings == 1 ? "" : "s");
-}
-
-static void
-print_json(const struct findings *findings)
-{
-	static char text[JSON_MAX];
-	struct json json = json_begin(text, sizeof(text));
-
-	json_open(&json, NULL, '{');
-	json_number(&json, "faults", findings_count(findings, SEVERITY_FAULT));
-	json_number(
-	    &json, "warnings", findings_count(findings, SEVERITY_WARNING));
-	json_open(&json, "findings", '[');
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
-
-		json_open(&json, NULL, '{');
-		json_text(
-		    &json, "severity", findings_severity(finding->severity));
-		json_text(&json, "subject", finding->subject);
-		json_text(&json, "sentence", finding->what.text);
-		json_text(&json, "remedy", finding->remedy);
-		json_close(&json, '}');
+	progress_begin("checking Corosync");
+	observe_corosync(&facts.corosync);
+	start_other_nodes(&facts.corosync, is_local, &nodes);
+	check_this_node(&facts, display, &own);
+	progress_end();
+	check_result_init(ret_result, nodes.self.name, &own);
+	for (unsigned i = 0; i < nodes.n; i++) {
+		progress_begin(
+		    "waiting for the check of %s", nodes.others[i].name);
+		(void)remote_finish(&nodes.others[i]);
+		progress_end();
+		check_result_add(ret_result, &nodes.others[i]);
 	}
-	json_close(&json, ']');
-	json_close(&json, '}');
-	puts(text);
+	check_result_finish(ret_result);
 }
 
 int
 command_check(const struct arguments *arguments)
 {
-	static struct check_facts facts;
-	static struct findings findings;
+	static struct findings_display display;
+	static struct check_result result;
+	unsigned nfailed;
 	struct why why;
 
 	if (geteuid() != 0) {
@@ -78,9 +113,17 @@ command_check(const struct arguments *arguments)
 		    "check reads the database's files and queries the keeper: run it as root");
 		return tell_failure(&why);
 	}
-	observe(&facts);
-	decide_check(&facts, &findings);
-	disks_check(&findings);
-	(arguments->json ? print_json : print)(&findings);
-	return findings_count(&findings, SEVERITY_FAULT) == 0 ? 0 : 1;
+	display.out = stdout;
+	display.is_terminal = !arguments->json && isatty(STDOUT_FILENO) == 1;
+	display.has_color = color_is_wanted(arguments->color,
+	    display.is_terminal, getenv("NO_COLOR"), getenv("TERM"));
+	check_nodes(arguments->local, &display, &result);
+	if (arguments->json)
+		puts(check_result_json(&result));
+	else
+		findings_text_print_result(&display, &result);
+	nfailed = findings_count(&result.findings, SEVERITY_FAULT);
+	if (arguments->strict)
+		nfailed += findings_count(&result.findings, SEVERITY_WARNING);
+	return nfailed == 0 ? 0 : 1;
 }

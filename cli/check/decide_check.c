@@ -14,8 +14,9 @@ installer(const struct check_facts *facts)
 	return facts->host.is_debian ? "apt" : "dnf";
 }
 
-static void
-check_programs(const struct check_facts *facts, struct findings *findings)
+void
+decide_check_programs(
+    const struct check_facts *facts, struct findings *findings)
 {
 	static const struct {
 		const char *name, *package, *debian;
@@ -131,6 +132,17 @@ check_clock(const struct check_host *host, struct findings *findings)
 	    "%s", remedy);
 }
 
+/* Without a keeper the service fails too, and that has its own finding. */
+static void
+check_metrics(const struct check_facts *facts, struct findings *findings)
+{
+	if (facts->host.metrics_timer_fails && facts->keeper.answers)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
+		    "journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist");
+}
+
 static void
 check_host(const struct check_facts *facts, struct findings *findings)
 {
@@ -141,6 +153,7 @@ check_host(const struct check_facts *facts, struct findings *findings)
 	check_packet_user(&facts->host, findings);
 	check_pcsd(facts, findings);
 	check_clock(&facts->host, findings);
+	check_metrics(facts, findings);
 	/* With databases configured, decide_check_watchdog() covers this. */
 	if (facts->cluster.cib.ndatabases == 0)
 		decide_check_watchdog_of_host(
@@ -203,8 +216,7 @@ check_offline(const struct check_facts *facts, struct findings *findings)
 		if (node->id != 0 && !is_online(&facts->keeper, node->id))
 			findings_type(
 			    findings_add(findings, SEVERITY_WARNING, "keeper",
-				"%s is offline, or its keeper does not respond",
-				node->name),
+				DECIDE_CHECK_OFFLINE, node->name),
 			    "on %s: pcs cluster start; systemctl status gausshad",
 			    node->name);
 	}
@@ -352,7 +364,7 @@ void
 decide_check(const struct check_facts *facts, struct findings *ret_findings)
 {
 	ret_findings->n = 0;
-	check_programs(facts, ret_findings);
+	decide_check_programs(facts, ret_findings);
 	check_host(facts, ret_findings);
 	decide_check_boot(facts, ret_findings);
 	decide_check_corosync(facts, ret_findings);

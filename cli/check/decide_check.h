@@ -11,11 +11,17 @@
 #include "cli/common/findings.h"
 #include "cli/observe/check_facts.h"
 
+#define DECIDE_CHECK_OFFLINE "%s is offline, or its keeper does not respond"
+
 /* Findings are in the order in which a cluster is set up. */
 void decide_check(
     const struct check_facts *facts, struct findings *ret_findings);
 
-/* Parts of decide_check(), each in the file of its name. */
+/* The first part of decide_check(), which needs only the facts of the host. */
+void decide_check_programs(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Other parts, each in the file of its name. */
 void decide_check_boot(
     const struct check_facts *facts, struct findings *findings);
 void decide_check_corosync(

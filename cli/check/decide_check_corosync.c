@@ -57,9 +57,10 @@ check_timings(const struct check_corosync *corosync, struct findings *findings)
 	bool is_slow = wait_ms > SLOW_WAIT_S * 1000L;
 	struct finding *finding = findings_add(findings,
 	    is_slow ? SEVERITY_WARNING : SEVERITY_OK, subject,
-	    "a silent primary is fenced %ld s after its last message: token %ld ms, twice consensus %ld ms, sync_timeout %ld ms, 1 s reserve, rounded up, and 1 s delay",
-	    wait_ms / 1000, corosync->token_ms, corosync->consensus_ms,
-	    has_device(corosync) ? corosync->sync_timeout_ms : 0);
+	    "a silent primary is fenced %ld s after its last message%s",
+	    wait_ms / 1000,
+	    is_slow ? ": the timeouts in corosync.conf make a failover slow"
+		    : "");
 
 	if (is_slow)
 		findings_type(finding,

@@ -58,14 +58,10 @@ check_device(const struct cib_database *of, const struct host_watchdog *host,
 	    device, decide_watchdog_trust_timeout_s(device, host->goal_s));
 
 	findings_add(findings, SEVERITY_OK, of->name,
-	    "the watchdog %s%s%s%s resets this node when its keeper is silent for %u s: the lease of %.1f s less %s, in %s",
+	    "the watchdog %s%s%s%s resets this node when its keeper is silent for %u s, before the lease of %.1f s ends",
 	    device->path, device->identity[0] == '\0' ? "" : " (",
 	    device->identity, device->identity[0] == '\0' ? "" : ")", reset_s,
-	    (double)lease_ms / 1000,
-	    host->goal_s < host->limit_s ? "the time to detect the reset"
-					 : "1.4 s for late renewals",
-	    reset_s == host->goal_s ? "whole seconds"
-				    : "the steps that the device allows");
+	    (double)lease_ms / 1000);
 	if (device->is_nowayout)
 		findings_add(findings, SEVERITY_NOTE, of->name,
 		    "the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",

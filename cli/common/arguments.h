@@ -46,6 +46,7 @@ enum option {
 	OPTION_BEGIN,
 	OPTION_END,
 	OPTION_LOCAL,
+	OPTION_STRICT,
 	OPTION_LOCAL_ACCESS,
 	OPTIONS_COUNT,
 };
@@ -86,7 +87,7 @@ struct arguments {
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
 	const char *since, *begin, *end; /* time_span.h; NULL if not given */
-	bool local;
+	bool local, strict;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */
 };

@@ -56,11 +56,11 @@ read_node(const struct settings *corosync, unsigned i, struct remote_node *node)
 		snprintf(node->name, sizeof(node->name), "node%u", node->id);
 }
 
-void
-remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
+static void
+list_nodes(const struct settings *corosync, uint32_t own_id,
+    struct remote_nodes *ret_nodes)
 {
 	struct remote_node *self = &ret_nodes->self;
-	uint32_t own_id = find_own_id();
 	struct utsname host = { 0 };
 
 	(void)uname(&host);
@@ -79,6 +79,19 @@ remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
 		else
 			ret_nodes->n++;
 	}
+}
+
+void
+remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
+{
+	list_nodes(corosync, find_own_id(), ret_nodes);
+}
+
+void
+remote_list_offline(
+    const struct settings *corosync, struct remote_nodes *ret_nodes)
+{
+	list_nodes(corosync, 0, ret_nodes);
 }
 
 struct remote_node *

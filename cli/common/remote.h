@@ -46,6 +46,10 @@ struct remote_nodes {
 void remote_list(
     const struct settings *corosync, struct remote_nodes *ret_nodes);
 
+/* The same without a connection to Corosync, by this host's name. */
+void remote_list_offline(
+    const struct settings *corosync, struct remote_nodes *ret_nodes);
+
 /* Returns the node of this name, which may be this one, or NULL. */
 struct remote_node *remote_find(struct remote_nodes *nodes, const char *name);
 

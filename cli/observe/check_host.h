@@ -47,6 +47,7 @@ struct check_host {
 	bool profile_names_libraries; /* /etc/profile, see profile.h */
 	char oom_policy[16];          /* of pacemaker.service, "" if unknown */
 	enum known clock_is_synchronised;
+	bool metrics_timer_fails;
 	bool runs_chrony, lacks_packet_user; /* PRIVILEGE_USER */
 };
 

@@ -106,6 +106,22 @@ read_firewall(struct check_host *host)
 	host->opens_pcsd_port = tool_run(port, &tool, &why);
 }
 
+/* The service remains failed after its timer was stopped. */
+static bool
+metrics_timer_fails(void)
+{
+	static const char *const service[] = { "systemctl", "is-failed",
+		"gaussha-metrics.service", NULL };
+	static const char *const timer[] = { "systemctl", "is-active",
+		"gaussha-metrics.timer", NULL };
+	static struct run tool;
+	struct why why;
+
+	return tool_run(service, &tool, &why) &&
+	       strcmp(tool.output, "failed\n") == 0 &&
+	       tool_run(timer, &tool, &why);
+}
+
 /* The kernel reports whether a time service synchronises its clock. */
 static enum known
 read_clock(void)
@@ -139,6 +155,7 @@ observe_host(struct check_host *ret_host)
 	ret_host->removes_ipc = logind_removes_ipc();
 	read_oom_policy(ret_host);
 	read_firewall(ret_host);
+	ret_host->metrics_timer_fails = metrics_timer_fails();
 	ret_host->clock_is_synchronised = read_clock();
 	ret_host->runs_chrony = named_process_runs(
 	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");

@@ -184,5 +184,5 @@ import_script_print(
 	    out);
 	import_script_print_steps(plan, plan->nfirst, plan->nsteps, out);
 	import_script_print_rest(plan, out);
-	fputs("\n# Finally, on every node:\ngaussha check\n", out);
+	fputs("\n# Finally, on one node:\ngaussha check\n", out);
 }

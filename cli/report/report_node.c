@@ -46,7 +46,7 @@ static const struct tool {
 	{ "corosync.txt", REDACT_LINES, { "corosync-quorumtool", "-s" } },
 	{ "corosync.txt", REDACT_LINES, { "corosync-cfgtool", "-s" } },
 	{ "crm_mon.txt", REDACT_LINES, { "crm_mon", "-1Arf" } },
-	{ "check.txt", REDACT_LINES, { REPORT_PART_SELF, "check" } },
+	{ "check.txt", REDACT_LINES, { REPORT_PART_SELF, "check", "--local" } },
 	{ "host.txt", REDACT_LINES, { "df", "-lh" } },
 };
 

@@ -318,6 +318,16 @@ class Check(unittest.TestCase):
         self.assertEqual([(severity, remedy) for severity, _, remedy in found], [("warning", "")])
         self.assertIn("pcs is installed, but", found[0][1])
 
+    def test_a_terminal_gets_colours_and_the_faults_last(self):
+        done = subprocess.run(["script", "-qec", f"{CLI} check 2>/dev/null", "/dev/null"],
+                              env=dict(os.environ, TERM="xterm", NO_COLOR=""), text=True,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=60,
+                              check=False)
+        order = ["ok", "warning", "fault"]
+        found = re.findall(r"(?m)^\033\[[\d;]+m(ok|warning|fault) ", done.stdout)
+        self.assertEqual((found[0], found[-1], done.returncode), ("ok", "fault", 1))
+        self.assertEqual(found, sorted(found, key=order.index))
+
     def test_without_a_cluster_each_finding_is_a_sentence_of_ours(self):
         done = gaussha("check")
         self.assertEqual((done.returncode, done.stderr), (1, ""))

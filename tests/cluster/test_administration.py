@@ -106,7 +106,7 @@ class Administration(unittest.TestCase):
         self.assertIn("not confirmed: nothing was done", refused.stderr)
 
     def findings(self, node):
-        found = json.loads(self.gaussha(node, "check", "--json").stdout)["findings"]
+        found = json.loads(self.gaussha(node, "check", "--local", "--json").stdout)["findings"]
         return [f"{one['subject']}: {one['sentence']}" for one in found
                 if one["severity"] in ("fault", "warning") and one["subject"] != "host"]
 

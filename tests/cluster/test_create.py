@@ -137,7 +137,7 @@ class Create(unittest.TestCase):
         self.assertNotIn(f"{VIP} is no longer on", "".join(self.lab.logs()))
 
     def checked(self, node):
-        return self.lab.exec_(node, "gaussha", "check", timeout=CREATE_S).stdout
+        return self.lab.exec_(node, "gaussha", "check", "--local", timeout=CREATE_S).stdout
 
     @pytest.mark.speed
     @pytest.mark.release

@@ -55,7 +55,7 @@ class Settings(Defects):
         servers = [self.stage.postmaster(node) for node in (self.first, self.last)]
         self.edit_everywhere(f"$a{TYPO} = 1000")
         try:
-            self.assert_refused(self.primary, "check", TYPO)
+            self.assert_refused(self.primary, "check --local", TYPO)
             self.await_status("nobody could take over")
             self.await_status(f"{self.primary} cannot reload its settings")
             self.assertRegex(self.outlook(self.last), rf'{TYPO}" in file "\S+" line \d+')
@@ -77,7 +77,7 @@ class Settings(Defects):
         self.addCleanup(self.shell, self.first, f"sed -i /sha265/d {DATADIR}/pg_hba.conf")
         self.await_status(f"{self.first} would not start again: {DATADIR}/pg_hba.conf: line 1")
         self.await_status(f"{self.last} would take over")
-        self.assert_refused(self.primary, "check", "pg_hba.conf: line 1")
+        self.assert_refused(self.primary, "check --local", "pg_hba.conf: line 1")
         self.stage.wait(lambda: self.lab.attribute(self.first, "master-db") == "15", 60,
                         f"{self.first} has a low score")
 
@@ -168,7 +168,7 @@ class Certificate(Defects):
         self.await_status(f"{self.first} could not serve clients with TLS")
         self.stage.wait_whole()
         self.await_status(f"{self.last} would take over")
-        self.assert_refused(self.first, "check", "server.crt: No such file")
+        self.assert_refused(self.first, "check --local", "server.crt: No such file")
         self.assert_refused(self.primary, f"switchover --to {self.first}", "server.crt")
         self.stage.wait(lambda: self.rule(self.primary) == (1, [self.last]), 60,
                         f"{self.last} has every commit")
@@ -198,6 +198,6 @@ class Device(Defects):
         for node in self.stage.names:
             self.assertIn("but nobody if its node died: the quorum device (gaussha-quorumd) "
                           f"does not run on {self.first}", self.outlook(node))
-            self.assert_refused(node, "check", "its quorum device")
+            self.assert_refused(node, "check --local", "its quorum device")
         self.shell(self.first, "systemctl start gaussha-quorumd", None)
         self.await_status("nothing would be lost")

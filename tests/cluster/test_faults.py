@@ -328,7 +328,7 @@ class Faults(Kept):
                    f"the address is tried again on {primary}")
         self.assertEqual(stage.status().nodes_of("db", "Promoted"), [primary])
         stage.wait(lambda: "failed to start and is on no node"
-                   in lab.exec_("n1", "gaussha", "check").stdout, 60,
+                   in lab.exec_("n1", "gaussha", "check", "--local").stdout, 60,
                    "gaussha check says that the address is on no node")
         mend()
         stage.wait_answer(now_ms(), 30)
@@ -370,7 +370,7 @@ class Faults(Kept):
         stage.wait(is_told_of, 60, "the missing file is shown")
         # More monitors than may go without an answer.
         time.sleep(20)
-        told = stage.lab.exec_(primary, "gaussha", "check").stdout
+        told = stage.lab.exec_(primary, "gaussha", "check", "--local").stdout
         self.assertIn("is missing while the server listens there", told)
         fault = stage.settled("sockets", begun, primary, lambda new: new == primary)
         self.assertEqual(stage.postmaster(primary), pid)

@@ -73,7 +73,8 @@ class FilterScope(unittest.TestCase):
 
     def wait_fault(self, node, without_rules):
         fault = f"fault +db +local_access=owner has no full effect on {without_rules}"
-        self.wait(lambda: re.search(fault, self.lab.exec_(node, "gaussha", "check").stdout),
+        self.wait(lambda: re.search(
+            fault, self.lab.exec_(node, "gaussha", "check", "--local").stdout),
                   f"gaussha check reports that {without_rules} has no rules")
 
     @contextlib.contextmanager

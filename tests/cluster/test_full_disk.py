@@ -36,7 +36,7 @@ class FullDisk(Kept):
         self.standbys = [node for node in self.stage.names if node != self.primary]
 
     def says(self, node, command):
-        return self.lab.exec_(node, "gaussha", command).stdout
+        return self.lab.exec_(node, "gaussha", *command.split()).stdout
 
     def await_answer(self, limit_s):
         begun = now_ms()
@@ -58,7 +58,8 @@ class FullDisk(Kept):
         self.stage.wait(lambda: not self.is_witness(self.primary), 60,
                         "the record cannot be written")
         self.keepers.wait_for_view(*self.stage.names, timeout=60)
-        self.assertIn(f"the disk of {RECORDS} is read-only", self.says(self.primary, "check"))
+        self.assertIn(f"the disk of {RECORDS} is read-only",
+                      self.says(self.primary, "check --local"))
         self.lab.exec_(self.primary, "umount", RECORDS, check=True)
         self.stage.wait(lambda: self.is_witness(self.primary), 60, "the record is written again")
         self.assertEqual(self.stage.need_primary(), self.primary)
@@ -67,7 +68,7 @@ class FullDisk(Kept):
     def step_a_standby_with_a_full_disk_holds_up_no_failover(self):
         full, other = self.standbys
         self.lab.exec_(full, "sh", "-c", f"cat /dev/zero >{DISK}/log")
-        for command in ("check", "status"):
+        for command in ("check --local", "status"):
             self.assertIn(f"the disk of {RECORDS} is 100 % full", self.says(full, command))
         self.assertNotIn("gaussha survive", self.says(full, "status"))
         self.lab.power_off(self.primary)

@@ -323,7 +323,8 @@ class Namesake(Case):
     """A standby has the primary's application_name."""
 
     def findings(self):
-        said = json.loads(self.lab.exec_(self.primary, "gaussha", "check", "--json").stdout)
+        said = json.loads(
+            self.lab.exec_(self.primary, "gaussha", "check", "--local", "--json").stdout)
         return [one for one in said["findings"] if "same application_name" in one["sentence"]]
 
     def rename(self, node, change, restart):

@@ -188,7 +188,8 @@ class HistoryKept(Kept):
         self.stage.wait(lambda: waiting <= self.archived(self.primary), 90, "they are archived")
 
         def check():
-            return " ".join(self.lab.exec_(self.primary, "gaussha", "check").stdout.split())
+            return " ".join(
+                self.lab.exec_(self.primary, "gaussha", "check", "--local").stdout.split())
         self.assertNotIn("has a gap", check())
         self.own(self.primary, f"mv {ARCHIVE}/{max(waiting)} {ARCHIVE}.away")
         self.addCleanup(self.own, self.primary, f"mv {ARCHIVE}.away {ARCHIVE}/{max(waiting)}")

@@ -50,7 +50,8 @@ class Commands(InterruptedCase):
         self.assertEqual(self.sql(primary, "show port"), str(database.PORT))
         self.assertIn(f"{VIP}/24", self.on(primary, f"cat {DATADIR}/pg_hba.conf"))
         self.assertNotRegex(self.on("n1", f"ls {DATADIR}"), r"gaussha\.(new|made)")
-        self.assertIn("\n0 faults", self.lab.exec_("n1", "gaussha", "check", timeout=LONG_S).stdout)
+        self.assertIn("\n0 faults",
+                      self.lab.exec_("n1", "gaussha", "check", "--local", timeout=LONG_S).stdout)
 
     def starts(self):
         return {self.sql(node, "select pg_postmaster_start_time()") for node in self.stage.names}

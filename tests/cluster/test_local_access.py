@@ -334,7 +334,7 @@ class LocalAccess(Case):
                             "gaussha check is content")
 
     def check(self, node):
-        return self.lab.exec_(node, "gaussha", "check").stdout
+        return self.lab.exec_(node, "gaussha", "check", "--local").stdout
 
     def test_a_standby_is_rebuilt_through_the_filter(self):
         self.choose("owner")

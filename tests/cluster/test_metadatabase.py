@@ -84,7 +84,7 @@ class Metadatabase(Bed):
 
     def warned(self, node):
         return [one["sentence"] for one in json.loads(
-            self.gaussha(node, "check", "--json"))["findings"]
+            self.gaussha(node, "check", "--local", "--json"))["findings"]
             if one["severity"] == "warning" and "metadatabase" in one["sentence"]]
 
     def serves_during_export(self, node):

@@ -58,7 +58,7 @@ class Deleted(NoData):
             self.primary, "cat /var/lib/gaussha/db.pg_hba.conf"), 30, "the rules are stored", 0.25)
         self.on(self.primary, f"yes '# padding' | head -n 110000 >>{hba}")
         self.assertIn("pg_hba.conf exceeds GaussHA's limit of 1024 kB",
-                      self.on(self.primary, "gaussha check", False))
+                      self.on(self.primary, "gaussha check --local", False))
         self.on("n1", f"pcs node standby {node} --wait=60")
         self.delete(node, "cd /var/lib/gaussha && rm -f db.last-run db.owner db.*.conf")
         self.on("n1", f"pcs node unstandby {node}")
@@ -83,7 +83,7 @@ class Replaced(NoData):
         self.on("n1", "pcs resource cleanup db")
         self.wait_failure("gaussha rebuild")
         self.assertEqual(self.on(node, f"ls {DATADIR}"), "")
-        self.assertIn("gaussha rebuild", self.on(node, "gaussha check", False))
+        self.assertIn("gaussha rebuild", self.on(node, "gaussha check --local", False))
         self.on(node, f"gaussha rebuild {node}")
         self.stage.wait_whole()
         self.assertIn("PG_VERSION", self.on(node, f"ls {DATADIR}"))

@@ -51,7 +51,7 @@ class Filtered(Bed):
 
     def assert_fault(self, words):
         self.stage.wait(lambda: re.search(words, self.gaussha("status")), 60, f"status says: {words}")
-        self.assertRegex(self.gaussha("check"), f"(?m)^fault.*{words}")
+        self.assertRegex(self.gaussha("check", "--local"), f"(?m)^fault.*{words}")
 
     def assert_hands_over(self, cause):
         begun_ms = now_ms()

@@ -32,7 +32,7 @@ class RealRegions(RegionCase):
         return database.sql(self.lab, node, *statements, timeout=120)
 
     def check(self, node):
-        return " ".join(self.lab.exec_(node, "gaussha", "check").stdout.split())
+        return " ".join(self.lab.exec_(node, "gaussha", "check", "--local").stdout.split())
 
     def primary(self):
         return self.stage.region(self.stage.leading())["head"]

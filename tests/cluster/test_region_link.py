@@ -76,7 +76,7 @@ class Link(RegionCase):
 
     @classmethod
     def findings(cls, node):
-        said = json.loads(cls.lab.exec_(node, "gaussha", "check", "--json").stdout)
+        said = json.loads(cls.lab.exec_(node, "gaussha", "check", "--local", "--json").stdout)
         return [f"{one['severity']}: {one['sentence']} => {one['remedy']}"
                 for one in said["findings"]
                 if re.search(ABOUT_THE_LINK, one["sentence"])

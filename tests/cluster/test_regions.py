@@ -122,7 +122,7 @@ class TwoRegions(RegionCase):
         self.stage.wait(lambda: len(self.stage.writers()) == 2, 60, "both clusters write")
         self.lab.heal()
         self.stage.introduce()
-        self.assertIn("both regions lead", self.said(self.first, "check"))
+        self.assertIn("both regions lead", self.said(self.first, "check", "--local"))
         self.stage.never(lambda: len(self.stage.writers()) != 2, 3, "a primary was stopped")
         return leader
 
@@ -142,7 +142,8 @@ class Attached(TwoRegions):
             metrics = self.said(region, "metrics")
             self.assertIn(f'region_leads{{database="db"}} {int(region == self.first)}', metrics)
             self.assertRegex(metrics, r'region_lag_seconds{database="db"} \d')
-            self.assertNotRegex(self.said(region, "check"), "region|packet filter has no")
+            self.assertNotRegex(self.said(region, "check", "--local"),
+                                "region|packet filter has no")
         self.stage.wait(lambda: [leader] == [
             node for node in self.stage.names if self.health(node, "/standby-leader") == "200"],
             20, "only the leader is the standby leader")
@@ -173,7 +174,8 @@ class Attached(TwoRegions):
         def status():
             return " ".join(self.lab.exec_(node, "gaussha", "status").stdout.split())
         self.stage.wait(lambda: sentence in status(), 30, f"the status of {node} has: {sentence}")
-        found = json.loads(self.lab.exec_(node, "gaussha", "check", "--json").stdout)["findings"]
+        found = json.loads(
+            self.lab.exec_(node, "gaussha", "check", "--local", "--json").stdout)["findings"]
         # The warning that the other region is silent may quote the sentence as its cause.
         self.assertEqual([one["severity"] for one in found
                           if sentence in one["sentence"]].count("fault"), 1, found)
@@ -513,7 +515,7 @@ class Separation(TwoRegions):
         self.stage.wait(lambda: not self.stage.region(self.first)["other_answers"], 20,
                         "the other region is missed")
         self.assert_refused(self.first, ["region", "switch"], "does not answer")
-        self.assertIn("the other region does not answer", self.said(self.first, "check"))
+        self.assertIn("the other region does not answer", self.said(self.first, "check", "--local"))
         old, begun = self.head(self.first), now_ms()
         self.lab.exec_(old, "kill", "-KILL", self.stage.postmaster(old), check=True)
         self.stage.wait(lambda: self.head(self.first) not in ("", old), 30, "a new primary")

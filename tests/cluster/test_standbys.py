@@ -139,7 +139,7 @@ class Candidates(Standbys):
         told = f"replay is paused on {paused}"
         self.wait("status says so", lambda: told in self.said("status").splitlines()[-1])
         self.assertIn("pg_xlog_replay_resume()", self.said("status").splitlines()[-1])
-        self.assertIn(told, self.gaussha("check").stdout)
+        self.assertIn(told, self.gaussha("check", "--local").stdout)
         self.assertRegex(self.said("metrics"),
                          rf'gaussha_node_replay_paused{{[^}}]*node="{paused}"}} 1\n')
         self.wait("it comes last", lambda: self.lab.attribute(paused, "master-db") == "20")

@@ -96,7 +96,7 @@ class Survive(Kept):
         refused = self.survive(lost[0], "--yes")
         out = f"taken out of the cluster, which goes on with {left}"
         self.assertIn(out, refused.stderr)
-        self.assertIn(out, self.lab.exec_(lost[0], "gaussha", "check").stdout)
+        self.assertIn(out, self.lab.exec_(lost[0], "gaussha", "check", "--local").stdout)
         listed = self.lab.exec_(left, "gaussha", "status", "--json", check=True).stdout
         self.assertEqual([node["name"] for node in json.loads(listed)["databases"][0]["nodes"]],
                          [left])

@@ -44,7 +44,8 @@ class Unproven(Healing):
         return self.lab.exec_(node, "grep", "-rqF", text, directory, timeout=BUILT_S).returncode == 0
 
     def faults(self, node):
-        found = json.loads(self.lab.exec_(node, "gaussha", "check", "--json").stdout)["findings"]
+        found = json.loads(
+            self.lab.exec_(node, "gaussha", "check", "--local", "--json").stdout)["findings"]
         return " ".join(json.dumps(one) for one in found if one["severity"] == "fault")
 
     def as_owner(self, node, *command):

@@ -60,7 +60,7 @@ class Wal(WalBed):
         told = (rf"{self.primary} keeps \d+ MB of WAL, because {absent} does not stream; at this "
                 rf"rate its disk would be full in \d+ (min|h), but beyond \d+ MB {absent} is given")
         self.wait("status says so", lambda: re.search(told, self.said("status")))
-        self.assertRegex(self.said("check"), told)
+        self.assertRegex(self.said("check", "--local"), told)
         metrics = self.said("metrics")
         kept = re.search(rf'gaussha_node_wal_kept_bytes{{.*"{absent}"}} (\d+)', metrics)
         self.assertGreaterEqual(int(kept[1]) >> 20, limit // 4)
@@ -77,10 +77,12 @@ class Wal(WalBed):
 
     def test_a_logical_slot_is_never_dropped_and_its_dangers_are_named(self):
         limit = self.set_least_limit()
-        self.assertIn("wal_level is logical, but enable_slot_log is off", self.said("check"))
+        self.assertIn("wal_level is logical, but enable_slot_log is off",
+                      self.said("check", "--local"))
         self.make_logical_slot("idle")
         self.wait("check warns of the setting",
-                  lambda: "a failover can lose the logical replication slots" in self.said("check"))
+                  lambda: "a failover can lose the logical replication slots"
+                  in self.said("check", "--local"))
         self.reload("enable_slot_log=on")
         self.addCleanup(self.reload, "enable_slot_log=off")
         self.wait("status says that the slot was made too early",
@@ -89,7 +91,7 @@ class Wal(WalBed):
         told = r"keeps (\d+) MB of WAL for the logical replication slot idle"
         self.wait("status names the slot", lambda: int(
             (re.search(told, self.said("status")) or (0, 0))[1]) > limit)
-        self.assertIn("pg_drop_replication_slot('idle')", self.said("check"))
+        self.assertIn("pg_drop_replication_slot('idle')", self.said("check", "--local"))
         survey = self.node(self.primary)["survey"]
         self.wait("the keeper has looked again",
                   lambda: self.node(self.primary)["survey"] != survey)

@@ -89,7 +89,7 @@ class Watchdogs(Leased):
 
     def checked(self, node):
         """What `gaussha check` says there, without its line breaks."""
-        return " ".join(self.lab.exec_(node, "gaussha", "check").stdout.split())
+        return " ".join(self.lab.exec_(node, "gaussha", "check", "--local").stdout.split())
 
     def judge(self, name, begun, wanted=lambda new: True):
         fault = self.stage.settled(name, begun, self.primary, wanted)
@@ -271,5 +271,5 @@ class Watchdogs(Leased):
         self.lab.wait_until(lambda: self.lab.attribute(standby, "db-promotion") == "",
                             20, f"{standby} may be promoted")
         self.assertRegex(self.checked(standby), r"ok +db +the watchdog /dev/watchdog resets this "
-                         r"node when its keeper is silent for 3 s: the lease of 4\.4 s")
+                         r"node when its keeper is silent for 3 s, before the lease of 4\.4 s")
         self.assert_reset()

@@ -74,6 +74,20 @@ class Faults(Case):
                              if stage.versions[node] != version), version)
 
 
+@pytest.mark.release
+class Check(Case):
+    CHANGING = ("n1", "n2")
+
+    def test_a_node_of_the_former_release_is_named_and_not_disturbed(self):
+        for node in self.CHANGING:
+            self.stage.install(node, CURRENT)
+        self.stage.wait_whole()
+        said = self.lab.exec_("n1", "gaussha", "check", timeout=300).stdout
+        self.assertIn("checked: n1, n2\n", said)
+        self.assertIn(f"n3 was not checked: it runs GaussHA {FORMER}", said)
+        self.assertNotIn("unreadable message", "".join(self.lab.logs(["n3"])))
+
+
 class Earlier(Mixed):
     def __init__(self, nodes):
         super().__init__(nodes=nodes, version="0.4.8")

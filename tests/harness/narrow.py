@@ -54,7 +54,7 @@ class Narrow(Kept):
                         "no packets are lost")
 
     def output(self, node, command):
-        return " ".join(self.lab.exec_(node, "gaussha", command).stdout.split())
+        return " ".join(self.lab.exec_(node, "gaussha", *command.split()).stdout.split())
 
     def has_logged(self, node, text):
         return sum(text in line for line in self.lab.logs([node]))
@@ -62,7 +62,7 @@ class Narrow(Kept):
     def wait_named(self, node, text):
         """By status, check and the log of that node."""
         self.stage.wait(lambda: text in self.output(node, "status"), WAIT_S, f"status says '{text}'")
-        self.assertIn(text, self.output(node, "check"))
+        self.assertIn(text, self.output(node, "check --local"))
         self.assertTrue(self.has_logged(node, text))
 
     def send_long_message(self, node):

@@ -357,7 +357,6 @@ class Units(unittest.TestCase):
             except AssertionError as error:
                 raise AssertionError(f"{error}:\n{what_is()}") from error
 
-        self.machine.do("mkdir", "-p", place)
         self.assertNotEqual(self.machine.run("systemctl", "is-enabled", TIMER).stdout, "enabled\n")
         self.machine.do("systemctl", "enable", "--now", TIMER)
         wait_said(1)

@@ -106,6 +106,15 @@ where_all_is_well_nothing_is_wrong(void)
 	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
 }
 
+static void
+a_failing_metrics_timer_is_a_warning(void)
+{
+	all_is_well();
+	facts.host.metrics_timer_fails = true;
+	CHECK(finds(SEVERITY_WARNING, "host", "gaussha-metrics.timer failed",
+	    "journalctl"));
+}
+
 static bool
 warns_with_peer(const char *host)
 {
@@ -210,8 +219,7 @@ the_time_of_a_lease_is_told_with_its_sum(void)
 {
 	all_is_well();
 	CHECK(finds(SEVERITY_OK, "corosync",
-	    "a silent primary is fenced 6 s after its last message: token 1000 ms, twice consensus 1200 ms, sync_timeout 0 ms",
-	    ""));
+	    "a silent primary is fenced 6 s after its last message", ""));
 	strcpy(facts.corosync.device, "gateway");
 	facts.corosync.device_votes = 1;
 	facts.corosync.sync_timeout_ms = 1000;
@@ -231,8 +239,7 @@ a_watchdog_is_told_with_its_time_and_what_is_wrong_with_it(void)
 
 	all_is_well();
 	CHECK(finds(SEVERITY_OK, "db",
-	    "/dev/watchdog resets this node when its keeper is silent for 3 "
-	    "s: the lease of 4.4 s",
+	    "/dev/watchdog resets this node when its keeper is silent for 3 s, before the lease of 4.4 s",
 	    ""));
 	facts.watchdog.survey.devices[0].is_nowayout = true;
 	CHECK(finds(SEVERITY_NOTE, "db", "nowayout", ""));
@@ -1116,7 +1123,7 @@ CHECK_CASES(a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
     a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
     a_missing_user_for_packets_is_a_fault, where_all_is_well_nothing_is_wrong,
-    what_is_missing_is_to_be_installed,
+    a_failing_metrics_timer_is_a_warning, what_is_missing_is_to_be_installed,
     a_host_whose_address_is_part_of_a_nodes_is_named,
     pages_that_openGauss_2_0_serves_to_everybody_are_told,
     who_is_late_is_not_missing, the_time_of_a_lease_is_told_with_its_sum,

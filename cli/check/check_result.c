@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/check_result.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/check/decide_check.h"
+#include "cli/common/json_read.h"
+#include "ocf/json.h"
+
+#define NAMES_MAX   ((size_t)CHECK_RESULT_NODES_MAX * (REMOTE_NAME_MAX + 3))
+#define JSON_MAX    (FINDINGS_MAX * (2 * sizeof(struct finding) + NAMES_MAX))
+#define NODE_BIT(i) (UINT64_C(1) << (i))
+
+/* Skips a duration or a size, such as " 12 s". */
+static const char *
+skip_measurement(const char *text)
+{
+	static const char *const units[] = { " s", " min", " h", " kB", " MB",
+		" GB" };
+	const char *end;
+
+	if (text[0] != ' ' || !isdigit((unsigned char)text[1]))
+		return text;
+	end = text + 1 + strspn(text + 1, "0123456789.");
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
+		size_t n = strlen(units[i]);
+
+		if (strncmp(end, units[i], n) == 0 &&
+		    !isalnum((unsigned char)end[n]))
+			return end + n;
+	}
+	return text;
+}
+
+/* The nodes observe a problem at slightly different times, so its durations and
+ * sizes may differ. */
+static bool
+is_same_problem(const char *a, const char *b)
+{
+	for (;; a++, b++) {
+		a = skip_measurement(a);
+		b = skip_measurement(b);
+		if (*a != *b || *a == '\0')
+			return *a == *b;
+	}
+}
+
+bool
+check_result_is_same(const struct finding *a, const struct finding *b)
+{
+	if (a->severity != b->severity || strcmp(a->subject, b->subject) != 0 ||
+	    strcmp(a->remedy, b->remedy) != 0)
+		return false;
+	return a->severity == SEVERITY_OK
+		   ? strcmp(a->what.text, b->what.text) == 0
+		   : is_same_problem(a->what.text, b->what.text);
+}
+
+/* In a full list the finding replaces a less severe one, so that the exit
+ * status stays right. */
+static void
+append(struct check_result *result, const struct finding *finding,
+    uint64_t reporters)
+{
+	struct findings *all = &result->findings;
+	unsigned i = 0;
+
+	if (all->n < FINDINGS_MAX)
+		i = all->n++;
+	else
+		while (i < all->n && all->list[i].severity >= finding->severity)
+			i++;
+	if (i == FINDINGS_MAX)
+		return;
+	all->list[i] = *finding;
+	result->reporters[i] = reporters;
+}
+
+static void
+merge(struct check_result *result, const struct finding *finding,
+    uint64_t reporter)
+{
+	for (unsigned i = 0; i < result->findings.n; i++)
+		if ((result->reporters[i] & reporter) == 0 &&
+		    check_result_is_same(&result->findings.list[i], finding)) {
+			result->reporters[i] |= reporter;
+			return;
+		}
+	append(result, finding, reporter);
+}
+
+void
+check_result_init(
+    struct check_result *result, const char *node, const struct findings *own)
+{
+	memset(result->nodes, 0, sizeof(result->nodes));
+	snprintf(
+	    result->nodes[0].name, sizeof(result->nodes[0].name), "%s", node);
+	result->nnodes = 1;
+	result->checked = NODE_BIT(0);
+	result->findings.n = 0;
+	for (unsigned i = 0; i < own->n; i++)
+		append(result, &own->list[i], NODE_BIT(0));
+}
+
+/* A severity of a later release counts as a warning. */
+static struct finding
+parse_finding(const struct json_value *value)
+{
+	struct finding finding = { .severity = SEVERITY_WARNING };
+
+	for (enum severity s = SEVERITY_OK; s <= SEVERITY_FAULT; s++)
+		if (strcmp(json_read_text(value, "severity"),
+			findings_severity(s)) == 0)
+			finding.severity = s;
+	snprintf(finding.subject, sizeof(finding.subject), "%s",
+	    json_read_text(value, "subject"));
+	why_set(&finding.what, "%s", json_read_text(value, "sentence"));
+	snprintf(finding.remedy, sizeof(finding.remedy), "%s",
+	    json_read_text(value, "remedy"));
+	return finding;
+}
+
+/* The JSON is one line, among those that were written to stderr. */
+static bool
+merge_output(struct check_result *result, const char *output, uint64_t reporter)
+{
+	const char *line = strstr(output, "{\"faults\":");
+	const struct json_value *first;
+	struct json_document document;
+	struct why why;
+	bool has_findings;
+
+	if (line == NULL ||
+	    !json_read_open(line, strcspn(line, "\n"), &document, &why))
+		return false;
+	first = json_read_first(document.root, "findings");
+	has_findings = first != NULL;
+	for (const struct json_value *at = first; at != NULL; at = at->next) {
+		struct finding finding = parse_finding(at);
+
+		merge(result, &finding, reporter);
+	}
+	json_read_close(&document);
+	return has_findings;
+}
+
+static bool
+has_offline_warning(const struct findings *findings, const char *node)
+{
+	struct why wanted;
+
+	why_set(&wanted, DECIDE_CHECK_OFFLINE, node);
+	for (unsigned i = 0; i < findings->n; i++)
+		if (strcmp(findings->list[i].what.text, wanted.text) == 0)
+			return true;
+	return false;
+}
+
+/* A missing node gets one warning, not two.  Releases may stay mixed, so an
+ * older one gets none. */
+static void
+add_unchecked(struct check_result *result, const struct remote_node *node,
+    const struct why *why)
+{
+	struct finding finding = { .severity = SEVERITY_WARNING,
+		.subject = "nodes" };
+
+	if (node->state == REMOTE_TOO_OLD ||
+	    has_offline_warning(&result->findings, node->name))
+		finding.severity = SEVERITY_NOTE;
+	why_set(
+	    &finding.what, "%s was not checked: %.400s", node->name, why->text);
+	if (node->state != REMOTE_OFFLINE)
+		findings_type(&finding, "gaussha check   # on %s", node->name);
+	append(result, &finding, 0);
+}
+
+void
+check_result_add(struct check_result *result, const struct remote_node *node)
+{
+	uint64_t reporter = NODE_BIT(result->nnodes);
+	struct check_result_node *entry = &result->nodes[result->nnodes++];
+
+	strcpy(entry->name, node->name);
+	if (node->state != REMOTE_DONE) {
+		entry->unchecked = node->why;
+	} else if (!merge_output(result, node->output, reporter)) {
+		why_set(&entry->unchecked,
+		    "its check exited with status %d and no readable result",
+		    node->exit_status);
+	} else {
+		result->checked |= reporter;
+		return;
+	}
+	add_unchecked(result, node, &entry->unchecked);
+}
+
+const char *
+check_result_names(const struct check_result *result, uint64_t set)
+{
+	static char names[NAMES_MAX];
+	size_t n = 0;
+
+	names[0] = '\0';
+	for (unsigned i = 0; i < result->nnodes; i++)
+		if ((set & NODE_BIT(i)) != 0)
+			n += (size_t)snprintf(names + n, sizeof(names) - n,
+			    "%s%s", n == 0 ? "" : ", ", result->nodes[i].name);
+	return names;
+}
+
+void
+check_result_finish(struct check_result *result)
+{
+	struct finding finding = { .severity = SEVERITY_OK,
+		.subject = "nodes" };
+
+	why_set(&finding.what, "checked: %s",
+	    check_result_names(result, result->checked));
+	if (result->nnodes > 1)
+		append(result, &finding, 0);
+}
+
+static void
+write_finding(struct json *json, const struct check_result *result, unsigned i)
+{
+	const struct finding *finding = &result->findings.list[i];
+
+	json_open(json, NULL, '{');
+	json_text(json, "severity", findings_severity(finding->severity));
+	json_text(json, "subject", finding->subject);
+	json_text(json, "sentence", finding->what.text);
+	json_text(json, "remedy", finding->remedy);
+	json_open(json, "nodes", '[');
+	for (unsigned node = 0; node < result->nnodes; node++)
+		if ((result->reporters[i] & NODE_BIT(node)) != 0)
+			json_text(json, NULL, result->nodes[node].name);
+	json_close(json, ']');
+	json_close(json, '}');
+}
+
+static void
+write_node(struct json *json, const struct check_result *result, unsigned i)
+{
+	json_open(json, NULL, '{');
+	json_text(json, "name", result->nodes[i].name);
+	json_flag(json, "checked", (result->checked & NODE_BIT(i)) != 0);
+	json_text(json, "why", result->nodes[i].unchecked.text);
+	json_close(json, '}');
+}
+
+const char *
+check_result_json(const struct check_result *result)
+{
+	static char text[JSON_MAX];
+	const struct findings *findings = &result->findings;
+	struct json json = json_begin(text, sizeof(text));
+
+	json_open(&json, NULL, '{');
+	json_number(&json, "faults", findings_count(findings, SEVERITY_FAULT));
+	json_number(
+	    &json, "warnings", findings_count(findings, SEVERITY_WARNING));
+	json_open(&json, "findings", '[');
+	for (unsigned i = 0; i < findings->n; i++)
+		write_finding(&json, result, i);
+	json_close(&json, ']');
+	json_open(&json, "nodes", '[');
+	for (unsigned i = 0; i < result->nnodes; i++)
+		write_node(&json, result, i);
+	json_close(&json, ']');
+	json_close(&json, '}');
+	return text;
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_result.h - the findings of all nodes in one list, in which a finding
+ * that several nodes report appears once.  Pure.
+ */
+#ifndef CLI_CHECK_CHECK_RESULT_H
+#define CLI_CHECK_CHECK_RESULT_H
+
+#include "cli/common/findings.h"
+#include "cli/common/remote.h"
+
+#define CHECK_RESULT_NODES_MAX (SETTINGS_NODES_MAX + 1)
+
+struct check_result {
+	unsigned nnodes; /* the first is this node */
+	struct check_result_node {
+		char name[REMOTE_NAME_MAX];
+		struct why unchecked; /* the reason, or "" */
+	} nodes[CHECK_RESULT_NODES_MAX];
+	/* Sets of nodes, in which bit i stands for nodes[i]. */
+	uint64_t checked;
+	/* For each finding; empty for one about the check itself. */
+	uint64_t reporters[FINDINGS_MAX];
+	struct findings findings;
+};
+
+/* Starts with the findings of this node, which keep their order. */
+void check_result_init(
+    struct check_result *result, const char *node, const struct findings *own);
+
+/* Adds the result of REMOTE_COMMAND_CHECK, or the reason why there is none. */
+void check_result_add(
+    struct check_result *result, const struct remote_node *node);
+
+/* Adds a finding that lists the checked nodes, if there are several nodes. */
+void check_result_finish(struct check_result *result);
+
+/* Returns the names of a set, as "n1, n2"; valid until the next call. */
+const char *check_result_names(const struct check_result *result, uint64_t set);
+
+/* Returns the output of --json; valid until the next call. */
+const char *check_result_json(const struct check_result *result);
+
+/* Returns true if two findings describe the same thing. */
+bool check_result_is_same(const struct finding *a, const struct finding *b);
+
+#endif
