@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tolerance.h - derives all timers from the tolerance T: the number of seconds
+ * for which a node or the network may stall without a failover, a fencing or a
+ * reset.
+ *
+ * T is stored as Corosync's token and consensus, with token_coefficient 0. So
+ * pcs keeps it, a reload changes it, and it cannot contradict these timers.
+ * Their sum is T + 410 ms, which no default and no round values give. A cluster
+ * with any other timers has no tolerance.
+ *
+ * To change T in either direction, write all timers to corosync.conf on every
+ * node and reload Corosync, while all nodes are online. The keepers adapt their
+ * leases and watchdogs. Until the last has done so, the lower T is tolerated.
+ *
+ * Pure.
+ */
+#ifndef FENCING_TOLERANCE_H
+#define FENCING_TOLERANCE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define TOLERANCE_MIN_S 2
+#define TOLERANCE_MAX_S 120
+
+/* The values for corosync.conf. */
+struct tolerance_timers {
+	uint32_t token_ms, consensus_ms;
+	uint32_t retransmits; /* token_retransmits_before_loss_const */
+	uint32_t ping_interval_ms, ping_timeout_ms, pong_count; /* each link */
+	uint32_t device_timeout_ms, sync_timeout_ms;
+};
+
+struct tolerance_timers tolerance_timers(unsigned tolerance_s);
+
+/* Returns the T of Corosync's effective timers, or 0 if they have none. */
+unsigned tolerance_of(uint32_t token_ms, uint32_t consensus_ms);
+
+/* Returns the silence after which a process that reports twice a second counts
+ * as hung: usual_ms, or more if T requires it. */
+int64_t tolerance_silence_ms(unsigned tolerance_s, int64_t usual_ms);
+
+/* What the lease depends on in Corosync's configuration. */
+struct tolerance_cluster {
+	uint32_t token_ms, consensus_ms;
+	uint32_t sync_timeout_ms; /* 0: there is no quorum device */
+	bool has_device_vote;     /* the device is configured with a vote */
+	bool is_gateway_pair;     /* two nodes and GaussHA's device */
+};
+
+struct lease_times {
+	unsigned tolerance_s; /* 0: none */
+	int64_t lease_ms;     /* T_lease: from a beat to the latest reset */
+	int64_t kill_ms;      /* databases are killed this long before that */
+	int64_t wait_ms;      /* T_wait: from a beat until the others act */
+	/* The longest T_wait of any release with this configuration. */
+	int64_t blind_ms;
+	/* A pair's lease without evidence from the quorum device; 0: the
+	 * cluster has no such limit. */
+	int64_t pair_ms;
+	/* The watchdog's wanted and longest timeout; 0: none fits. */
+	unsigned reset_s, limit_s;
+};
+
+/* With a tolerance, the kill_ms of a short lease or a pair's limit, and the
+ * time that the others wait beyond each. */
+#define TOLERANCE_KILL_MS       500
+#define TOLERANCE_GUARD_MS      200
+#define TOLERANCE_PAIR_GUARD_MS 600
+
+/* Returns the times of any cluster, with or without a tolerance. */
+struct lease_times tolerance_lease(const struct tolerance_cluster *cluster);
+
+#endif
