@@ -34,10 +34,12 @@ summary_confirm(
 	fputc('\n', stderr);
 	for (unsigned i = 0; i < summary->nlines; i++) {
 		const char *label = summary->lines[i].label;
+		const char *text = summary->lines[i].text;
 
 		fprintf(stderr, "  %s:%*s", label,
 		    (int)(width - strlen(label) + 1), "");
-		table_say(stderr, summary->lines[i].text);
+		/* A list of items.h begins with a blank. */
+		table_say(stderr, text + strspn(text, " "));
 	}
 	fputc('\n', stderr);
 	return caller_confirms(question, word);

@@ -77,6 +77,9 @@ await_database(const char *name, enum import_await what, struct why *why)
 		if (now.is_settling)
 			why_set(&now.missing,
 			    "waiting until a standby is ready to take over");
+		/* The bar has the percentage that follows the comma. */
+		if (now.percent > 0 && progress_is_live())
+			now.missing.text[strcspn(now.missing.text, ",")] = '\0';
 		progress_update(now.missing.text, now.percent);
 		/* The reason for a repair may be too long for the terminal's
 		 * line. */

@@ -358,9 +358,9 @@ print_address(
 			items_append(vips, sizeof(vips), cib->vips[i].ip);
 	if (vips[0] != '\0' && port != 0)
 		table_say_format(
-		    out, "virtual IP %s, port %" PRId64, vips, port);
+		    out, "virtual IP%s, port %" PRId64, vips, port);
 	else if (vips[0] != '\0')
-		table_say_format(out, "virtual IP %s", vips);
+		table_say_format(out, "virtual IP%s", vips);
 	else if (port != 0)
 		table_say_format(out, "port %" PRId64, port);
 }
