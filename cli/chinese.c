@@ -40,6 +40,7 @@ static const struct {
 	    "启动或停止保留副本中的数据库，以读取其数据" },
 	{ "continue with the remaining nodes when most are permanently lost",
 	    "多数节点永久丢失后，由剩余节点继续提供服务" },
+	{ "take openGauss to a later release", "将 openGauss 升级到更高版本" },
 	{ "run a command, such as a backup, on one node of a role",
 	    "在指定角色的一个节点上执行命令，例如备份" },
 	{ "find faults on all nodes of the cluster, with remedies",
@@ -140,6 +141,12 @@ static const struct {
 	  "prints its plan.",
 	    "将故障节点 OLD 移出集群，并给出增加服务器 NEW 的命令。\n"
 	    "请以 root 用户在剩余节点上执行。不加 --apply 时只显示计划。" },
+	{ "Upgrades openGauss and its catalog, one node after another. As root, run it\n"
+	  "with --archive on every node, then with --apply on one of them, and finally\n"
+	  "with --commit or --undo. Without an option it checks and prints its plan.",
+	    "逐个节点升级 openGauss 及其系统表。请以 root 用户先在每个节点上带 --archive\n"
+	    "执行，再在任一节点上带 --apply 执行，最后用 --commit 提交或用 --undo 回退。\n"
+	    "不带选项时只做检查并显示计划。" },
 	{ "Runs a command if this node is the one chosen for the role, and otherwise\n"
 	  "exits with 0. So the same timer on all nodes makes one backup. The role any\n"
 	  "means a standby, or the primary if no standby streams.",
@@ -209,6 +216,11 @@ static const struct {
 	    "取消纳管，数据库继续运行。" },
 	{ "Prints what would happen, and changes nothing.",
 	    "仅显示将要执行的操作，不实际执行。" },
+	{ "Makes the upgrade final.", "提交升级，此后无法回退。" },
+	{ "Goes back to the old release, until the commit.",
+	    "回退到原版本，仅限提交之前。" },
+	{ "Upgrades only the catalog, from this release.",
+	    "仅升级系统表，从该版本号开始。" },
 	{ "Restarts only this node.", "仅重启该节点。" },
 	{ "Copies from this standby instead of the primary.",
 	    "从该备机复制数据，而不是从主机复制。" },

@@ -14,6 +14,7 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/help.h"
+#include "cli/upgrade/upgrade_node.h"
 #include "ocf/clean_environment.h"
 #include "ocf/why.h"
 
@@ -146,6 +147,17 @@ static const struct subcommand subcommands[] = {
 	    "the server NEW. Run it as root on a remaining node. Without --apply it only\n"
 	    "prints its plan.",
 	    "gaussha replace n3 n4 --addr 10.0.0.14 --apply" },
+	{ "upgrade", "[DATABASE]",
+	    ACCEPTS(OPTION_ARCHIVE) | ACCEPTS(OPTION_SHA256) |
+		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_COMMIT) |
+		ACCEPTS(OPTION_ROLL_BACK) | ACCEPTS(OPTION_CATALOG) |
+		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT),
+	    0, "take openGauss to a later release", command_upgrade,
+	    PURPOSE_OPERATE,
+	    "Upgrades openGauss and its catalog, one node after another. As root, run it\n"
+	    "with --archive on every node, then with --apply on one of them, and finally\n"
+	    "with --commit or --undo. Without an option it checks and prints its plan.",
+	    "gaussha upgrade --archive openGauss-All.tar.gz" },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),
@@ -295,6 +307,8 @@ run_command(int argc, char **argv)
 		printf("gaussha %s\n", GAUSSHA_VERSION);
 		return 0;
 	}
+	if (argc == 2 && strcmp(argv[1], "upgrade-node") == 0)
+		return upgrade_node_serve();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

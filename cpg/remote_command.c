@@ -20,6 +20,10 @@ static const struct {
 } commands[] = {
 	[REMOTE_COMMAND_CHECK] = { { "gaussha", "check", "--local", "--json" },
 	    120000 },
+	[REMOTE_COMMAND_UPGRADE_REPORT] = { { "gaussha", "upgrade-node" },
+	    30000 },
+	[REMOTE_COMMAND_UPGRADE_TASK] = { { "gaussha", "upgrade-node" },
+	    14400000 },
 };
 
 /* The call is appended to the packet by which a keeper shows that it responds.

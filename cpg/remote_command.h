@@ -20,6 +20,8 @@ struct wire_packet;
 /* These numbers are sent between releases, so only append. */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
+	REMOTE_COMMAND_UPGRADE_REPORT,
+	REMOTE_COMMAND_UPGRADE_TASK,
 };
 
 /* Time for the keeper's child to join the transfer, on a busy host. */

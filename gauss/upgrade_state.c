@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "ocf/why.h"
+
 #define APPLY  "gaussha upgrade --apply"
 #define COMMIT "gaussha upgrade --commit"
 #define UNDO   "gaussha upgrade --undo"
@@ -105,4 +107,24 @@ const char *
 upgrade_state_command(struct upgrade_state state)
 {
 	return phases[state.phase].command;
+}
+
+void
+upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
+{
+	const char *progress = "is not complete";
+
+	if (state.phase == UPGRADE_APPLIED)
+		progress =
+		    "is applied, and can be undone until it is committed";
+	else if (state.phase == UPGRADE_COMMITTED)
+		progress = "is committed, but not closed on all nodes";
+	else if (strcmp(phases[state.phase].command, UNDO) == 0)
+		progress = "is being undone";
+	if (state.phase == UPGRADE_INVALID)
+		why_set(ret_why,
+		    "the parameter upgrade is invalid, so no server can start");
+	else
+		why_set(ret_why, "the upgrade of openGauss from %u to %u %s",
+		    state.from, state.to, progress);
 }

@@ -14,6 +14,8 @@
 
 #define UPGRADE_STATE_MAX 32
 
+struct why;
+
 enum upgrade_phase {
 	UPGRADE_NONE,
 	UPGRADE_PREPARING,  /* the first scripts run, with the old programs */
@@ -57,5 +59,8 @@ const char *upgrade_state_mode(struct upgrade_state state);
 
 /* Returns the command that continues from this phase. */
 const char *upgrade_state_command(struct upgrade_state state);
+
+/* For any phase but UPGRADE_NONE. */
+void upgrade_state_describe(struct upgrade_state state, struct why *ret_why);
 
 #endif

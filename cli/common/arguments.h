@@ -40,6 +40,9 @@ enum option {
 	OPTION_PORT,
 	OPTION_ARCHIVE,
 	OPTION_SHA256,
+	OPTION_COMMIT,
+	OPTION_ROLL_BACK,
+	OPTION_CATALOG,
 	OPTION_ON,
 	OPTION_WAIT,
 	OPTION_SINCE,
@@ -68,7 +71,7 @@ struct arguments {
 	/* The words after "--" of a subcommand that takes a command; ends with
 	 * NULL. */
 	char *const *words;
-	bool json, watch, yes, apply, undo, dry_run;
+	bool json, watch, yes, apply, commit, undo, dry_run;
 	const char *to, *force; /* names of nodes */
 	const char *on;         /* "primary", "standby" or "any" */
 	const char *gateway;    /* addresses */
@@ -78,7 +81,7 @@ struct arguments {
 	const char *off;    /* name of a node */
 	/* addresses, separated by blanks */
 	char vip[ARGUMENTS_VIP_MAX];
-	const char *node, *from; /* names of nodes */
+	const char *node, *from; /* names of nodes; from also of a release */
 	const char *database;
 	const char *addr;                              /* addresses */
 	const char *password_file, *datadir, *archive; /* paths */

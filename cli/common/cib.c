@@ -315,3 +315,13 @@ cib_has_open_upgrade(
 	}
 	return false;
 }
+
+const struct cib_database *
+cib_find_database(const struct cib *cib, const char *name, struct why *why)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, name) == 0)
+			return &cib->databases[i];
+	why_set(why, "Pacemaker has no resource %.64s", name);
+	return NULL;
+}

@@ -106,4 +106,8 @@ bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
 bool cib_has_open_upgrade(
     const struct cib *cib, const char *database, struct why *why);
 
+/* Returns NULL and sets *why if there is no resource of this name. */
+const struct cib_database *cib_find_database(
+    const struct cib *cib, const char *name, struct why *why);
+
 #endif

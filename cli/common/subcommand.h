@@ -48,6 +48,7 @@ int command_region(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);
 int command_replace(const struct arguments *arguments);
+int command_upgrade(const struct arguments *arguments);
 int command_pause(const struct arguments *arguments);
 int command_resume(const struct arguments *arguments);
 int command_rearm(const struct arguments *arguments);

@@ -114,15 +114,16 @@ find_room(const char *directory, uint64_t *ret_bytes)
 	return true;
 }
 
-static bool
-fits(const char *directory, uint64_t bytes, struct why *why)
+bool
+archive_fits(const char *directory, uint64_t bytes, struct why *why)
 {
 	uint64_t needed = bytes / MB + SPARE_MB, room;
 
 	if (!find_room(directory, &room) || room / MB >= needed)
 		return true;
 	why_set(why,
-	    "openGauss needs %" PRIu64 " MB in %s, but %" PRIu64 " MB are free",
+	    "openGauss needs %" PRIu64 " MB in %s, but %" PRIu64
+	    " MB are free: make room there",
 	    needed, directory, room / MB);
 	return false;
 }
@@ -133,6 +134,7 @@ find_server(int fd, const char *path, struct archive *archive,
 {
 	if (!look(fd, path, archive, ret_listing, why))
 		return false;
+	archive->has_scripts = ret_listing->has_scripts;
 	if (!ret_listing->has_server && ret_listing->inner[0] != '\0') {
 		strcpy(archive->inner, ret_listing->inner);
 		archive->inner_is_gzip = ret_listing->inner_is_gzip;
@@ -236,7 +238,7 @@ archive_check(const char *path, const char *sha256, const char *directory,
 		       find_server(fd, path, ret_archive, &listing, why) &&
 		       is_for_this_host(path,
 			   find_machine(fd, ret_archive, &listing), why) &&
-		       fits(directory, listing.bytes, why) &&
+		       archive_fits(directory, listing.bytes, why) &&
 		       lseek(fd, 0, SEEK_SET) == 0;
 	}
 	if (fine)

@@ -17,6 +17,7 @@ struct archive {
 	/* The archive in it that has the server, or "". */
 	char inner[ARCHIVE_MEMBER_MAX];
 	bool inner_is_gzip; /* otherwise bzip2 */
+	bool has_scripts;   /* those for an upgrade of the catalog */
 };
 
 /*
@@ -27,5 +28,9 @@ struct archive {
  */
 bool archive_check(const char *path, const char *sha256, const char *directory,
     struct archive *ret_archive, struct why *why);
+
+/* Returns false and sets *why if the disk with this directory lacks room for so
+ * many bytes. */
+bool archive_fits(const char *directory, uint64_t bytes, struct why *why);
 
 #endif

@@ -40,6 +40,8 @@ add_member(const char *name, struct archive_listing *listing)
 		listing->has_server = true;
 		listing->has_dot = path != name;
 	}
+	listing->has_scripts |= strcmp(name, ARCHIVE_SCRIPTS) == 0 ||
+				ends_with(name, "/" ARCHIVE_SCRIPTS);
 	/* tar would take a name that begins with "-" for an option. */
 	if (listing->inner[0] != '\0' || name[0] == '-' ||
 	    (!ends_with(name, INNER_END) && !is_lite(name)))

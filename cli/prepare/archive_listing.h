@@ -11,10 +11,12 @@
 
 #define ARCHIVE_MEMBER_MAX 256
 #define ARCHIVE_PROGRAM    "bin/gs_initdb"
+#define ARCHIVE_SCRIPTS    "upgrade_sql.tar.gz"
 
 struct archive_listing {
-	bool has_server; /* ARCHIVE_PROGRAM, at the top */
-	bool has_dot;    /* its name begins with "./" */
+	bool has_server;  /* ARCHIVE_PROGRAM, at the top */
+	bool has_dot;     /* its name begins with "./" */
+	bool has_scripts; /* ARCHIVE_SCRIPTS, in any directory */
 	/* The archive of the server in an archive of all components or of Lite,
 	 * or "". */
 	char inner[ARCHIVE_MEMBER_MAX];

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restart/command_restart.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -144,24 +146,31 @@ restart_all(const struct arguments *arguments, const struct choice *choice,
 	       restart_primary(arguments, choice->name, plan.primary, why);
 }
 
+bool
+command_restart_run(const struct arguments *arguments, struct why *why)
+{
+	struct choice choice;
+	bool ok;
+
+	surveys_await(arguments->operand);
+	progress_begin("waiting until all nodes are ready");
+	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
+	    &choice, why);
+	progress_end();
+	if (!ok)
+		return false;
+	ok = restart_all(arguments, &choice, why);
+	choice_drop(&choice);
+	return ok;
+}
+
 int
 command_restart(const struct arguments *arguments)
 {
-	struct choice choice;
 	struct why why;
-	bool ok;
 
 	if (!arguments->dry_run)
 		interrupt_advise(
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
-	surveys_await(arguments->operand);
-	progress_begin("waiting until all nodes are ready");
-	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
-	    &choice, &why);
-	progress_end();
-	if (!ok)
-		return tell_failure(&why);
-	ok = restart_all(arguments, &choice, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	return command_restart_run(arguments, &why) ? 0 : tell_failure(&why);
 }

@@ -30,7 +30,7 @@ agents/vip                ocf/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/
 agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
 cli/common                gauss/ fencing/decide_watchdog_trust.h cpg/ cpg/quorum/
 cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/
-cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/
+cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/ cli/upgrade/
 cli/copy                  gauss/
 cli/create                gauss/ cli/adopt/ cli/check/ cli/observe/ cli/plan/
 cli/health                gauss/ cli/metrics/
@@ -48,9 +48,10 @@ cli/report                gauss/ cpg/ cpg/quorum/
 cli/restart               cli/switchover/
 cli/restore               gauss/ cpg/link/ring_filter.h cli/observe/
 cli/run                   cpg/
-cli/status                gauss/ cli/observe/
+cli/status                gauss/ cli/observe/ cli/upgrade/
 cli/survive               gauss/ cpg/quorum/ cli/plan/
 cli/switchover            cli/observe/
+cli/upgrade               gauss/ cli/observe/ cli/prepare/ cli/restart/ cli/switchover/
 packaging                 ocf/ agents/
 '
 only_in='

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_restart.h - gaussha restart, as a step of another command.
+ */
+#ifndef CLI_RESTART_COMMAND_RESTART_H
+#define CLI_RESTART_COMMAND_RESTART_H
+
+#include <stdbool.h>
+
+struct arguments;
+struct why;
+
+/* Prints its progress, but leaves a failure to the caller. */
+bool command_restart_run(const struct arguments *arguments, struct why *why);
+
+#endif

@@ -1,0 +1,432 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/upgrade/decide_upgrade.h"
+
+#include <string.h>
+
+/* Earlier releases need steps beyond the catalog scripts. */
+#define RELEASE_5_0_0 92848
+
+unsigned
+decide_upgrade_programs(const struct upgrade_report *report)
+{
+	return report->installed != 0 ? report->installed : report->working;
+}
+
+bool
+decide_upgrade_may_unpack(struct upgrade_state state,
+    const struct upgrade_report *report, struct why *why)
+{
+	if (state.phase != UPGRADE_NONE && report->staged != 0)
+		why_set(why,
+		    "an upgrade has begun with the archive of %s: end it first, with %s",
+		    report->staged_release, upgrade_state_command(state));
+	else if (state.phase == UPGRADE_NONE &&
+		 decide_upgrade_programs(report) == 0)
+		why_set(why,
+		    "the installed release is unknown, because it has no version.cfg and its server does not answer: start the database on this node first");
+	else
+		return true;
+	return false;
+}
+
+bool
+decide_upgrade_accepts(struct upgrade_state state,
+    const struct upgrade_report *report, struct why *why)
+{
+	if (report->staged == 0)
+		why_set(why,
+		    "the archive has no version.cfg with the number of its release: use one that openGauss has published");
+	else if (state.phase != UPGRADE_NONE && report->staged != state.to)
+		why_set(why,
+		    "the archive has the number %u, but the upgrade in progress leads to %u: use the same archive as on the other nodes",
+		    report->staged, state.to);
+	else if (report->staged < decide_upgrade_programs(report))
+		why_set(why,
+		    "the archive has %s (%u), but %s (%u) is installed, and openGauss cannot be downgraded: use a later release",
+		    report->staged_release, report->staged, report->release,
+		    decide_upgrade_programs(report));
+	else
+		return true;
+	return false;
+}
+
+static bool
+is_supported(const struct upgrade_facts *facts, struct why *why)
+{
+	if (facts->is_lite)
+		why_set(why,
+		    "an upgrade changes a setting of openGauss, which mode=lite forbids: set mode=full first");
+	else if (facts->has_regions)
+		why_set(why,
+		    "a database in two regions cannot be upgraded: remove the second region first, and add it again afterwards");
+	else if (facts->shares_programs)
+		why_set(why,
+		    "another database uses the same programs: first give each database its own copy, with the parameter gausshome");
+	else
+		return true;
+	return false;
+}
+
+static bool
+fits_phase(const struct upgrade_facts *facts,
+    const struct upgrade_request *request, struct why *why)
+{
+	enum upgrade_phase phase = facts->state.phase;
+	enum upgrade_goal goal = request->goal;
+
+	if (phase == UPGRADE_NONE)
+		return goal != GOAL_APPLY || is_supported(facts, why);
+	if (phase == UPGRADE_INVALID)
+		why_set(why,
+		    "the resource's parameter upgrade was changed by hand, and is invalid: restore the value that Pacemaker's log shows");
+	else if (request->catalog != 0 && request->catalog != facts->state.from)
+		why_set(why,
+		    "the upgrade in progress has begun from %u: leave out --from",
+		    facts->state.from);
+	else if (goal == GOAL_UNDO && phase == UPGRADE_COMMITTED)
+		why_set(why,
+		    "the upgrade is committed, and cannot be undone: finish it with gaussha upgrade --commit");
+	else if (goal != GOAL_UNDO &&
+		 (phase == UPGRADE_REVERTING || phase == UPGRADE_UNDONE))
+		why_set(why,
+		    "the upgrade is being undone: finish that first, with gaussha upgrade --undo");
+	else if (goal == GOAL_COMMIT && phase != UPGRADE_APPLIED &&
+		 phase != UPGRADE_COMMITTED)
+		why_set(why,
+		    "the upgrade is not complete: run gaussha upgrade --apply first");
+	else
+		return true;
+	return false;
+}
+
+/* A reload with upgrade_mode=0 commits the upgrade in that server. */
+static bool
+has_old_formats(const struct upgrade_facts *facts, struct why *why)
+{
+	if (!upgrade_state_keeps_old_formats(facts->state))
+		return true;
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (facts->nodes[i].report.working > facts->state.from) {
+			why_set(why,
+			    "the server on %s uses the new formats already, as after setting upgrade_mode or starting it by hand, so the old programs may not read the data: run gaussha upgrade --apply, then --commit",
+			    facts->nodes[i].name);
+			return false;
+		}
+	return true;
+}
+
+static bool
+is_allowed(const struct upgrade_facts *facts,
+    const struct upgrade_request *request, struct why *why)
+{
+	if (facts->busy_node != NULL)
+		why_set(why,
+		    "another gaussha upgrade runs on %s: wait for its end",
+		    facts->busy_node);
+	else if (facts->is_in_maintenance)
+		why_set(why,
+		    "Pacemaker is in maintenance mode: run pcs property set maintenance-mode=false first");
+	else
+		return fits_phase(facts, request, why) &&
+		       (request->goal != GOAL_UNDO ||
+			   has_old_formats(facts, why));
+	return false;
+}
+
+/* A commit or undo must be possible without a lost node, because that cannot be
+ * replaced before. Its agent catches up if it returns. */
+static bool
+is_ready(const struct upgrade_facts *facts,
+    const struct upgrade_request *request, struct why *why)
+{
+	bool needs_all = request->goal == GOAL_APPLY;
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct upgrade_node *node = &facts->nodes[i];
+		bool is_silent = node->silence.text[0] != '\0';
+		bool runs = node->is_streaming || node == facts->primary;
+
+		if (runs ? node->report.working != 0
+			 : !needs_all && (is_silent || request->has_waited))
+			continue;
+		if (is_silent)
+			why_set(why, "the upgrade needs %s, but %s", node->name,
+			    node->silence.text);
+		else
+			why_set(
+			    why, "the database on %s is not ready", node->name);
+		return false;
+	}
+	if (facts->primary == NULL)
+		why_set(why, "there is no primary");
+	else if (facts->unrest.text[0] != '\0' &&
+		 (needs_all || !request->has_waited))
+		*why = facts->unrest;
+	else
+		return true;
+	return false;
+}
+
+static bool
+have_archives(
+    const struct upgrade_facts *facts, unsigned number, struct why *why)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct upgrade_node *node = &facts->nodes[i];
+
+		if (node->report.staged == 0)
+			why_set(why,
+			    "%s lacks the new release: run gaussha upgrade --archive FILE there",
+			    node->name);
+		else if (number != 0 && node->report.staged != number)
+			why_set(why,
+			    "%s has the archive of %s (%u) instead of %u: run gaussha upgrade --archive with the same file on every node",
+			    node->name, node->report.staged_release,
+			    node->report.staged, number);
+		else
+			continue;
+		return false;
+	}
+	return true;
+}
+
+static bool
+run_one_release(const struct upgrade_facts *facts, struct why *why)
+{
+	unsigned number = facts->primary->report.working;
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct upgrade_node *node = &facts->nodes[i];
+
+		if (strcmp(node->report.mode, "0") != 0)
+			why_set(why,
+			    "upgrade_mode is %s on %s: finish the upgrade that another tool has begun",
+			    node->report.mode, node->name);
+		else if (node->report.working != number ||
+			 decide_upgrade_programs(&node->report) != number)
+			why_set(why,
+			    "%s has the programs %u and runs %u, but the primary runs %u: install one release on all nodes, and run gaussha restart",
+			    node->name, decide_upgrade_programs(&node->report),
+			    node->report.working, number);
+		else
+			continue;
+		return false;
+	}
+	return true;
+}
+
+static struct upgrade_step
+open_upgrade(
+    const struct upgrade_facts *facts, unsigned catalog, struct why *why)
+{
+	const struct upgrade_report *report = &facts->primary->report;
+	struct upgrade_step step = { .action = ACTION_REFUSE,
+		.next = {
+		    report->working, report->staged, UPGRADE_PREPARING } };
+
+	if (!run_one_release(facts, why) ||
+	    !have_archives(facts, report->staged, why) ||
+	    !decide_upgrade_accepts(facts->state, report, why))
+		return step;
+	if (catalog != 0)
+		step.next = (struct upgrade_state){ catalog, report->staged,
+			UPGRADE_REPAIRING };
+	if (catalog != 0 && report->staged != report->working)
+		why_set(why,
+		    "--from brings the catalog up to the installed %s: run gaussha upgrade --archive with that release on every node",
+		    report->release);
+	else if (catalog >= report->working)
+		why_set(why,
+		    "--from takes the number of an earlier release than the installed %u: see line 2 of the former programs' version.cfg",
+		    report->working);
+	else if (step.next.from == step.next.to)
+		why_set(why,
+		    "the archive has the installed release, %s: use a later one, or --from if only the catalog is old",
+		    report->release);
+	else if (step.next.from < RELEASE_5_0_0)
+		why_set(why,
+		    "%u is a release before 5.0: upgrade it to 5.0 with openGauss's own tools first",
+		    step.next.from);
+	else
+		step.action = ACTION_BEGIN;
+	return step;
+}
+
+/* A repeated commit or undo succeeds. Only an undo leaves the archive. */
+static struct upgrade_step
+end_without_upgrade(
+    const struct upgrade_facts *facts, enum upgrade_goal goal, struct why *why)
+{
+	const struct upgrade_report *report = &facts->primary->report;
+	bool is_staged = report->staged > report->working;
+	struct upgrade_step step = { .action = ACTION_REFUSE };
+
+	if (goal == GOAL_COMMIT && is_staged) {
+		why_set(why,
+		    "no upgrade has begun: run gaussha upgrade --apply first");
+	} else if (goal == GOAL_UNDO && !is_staged) {
+		why_set(why,
+		    "no upgrade is open, and a committed one cannot be undone");
+	} else {
+		why_set(why,
+		    "No upgrade is open, and the database runs openGauss %s.",
+		    report->release);
+		step.action = ACTION_DONE;
+	}
+	return step;
+}
+
+static struct upgrade_step
+make_step(const struct upgrade_facts *facts, enum upgrade_action action,
+    enum upgrade_phase next)
+{
+	return (struct upgrade_step){ action, facts->primary,
+		{ facts->state.from, facts->state.to, next } };
+}
+
+static bool
+needs_mode(struct upgrade_state state, const struct upgrade_report *report)
+{
+	return strcmp(report->mode, upgrade_state_mode(state)) != 0;
+}
+
+static bool
+needs_restart(struct upgrade_state state, const struct upgrade_report *report)
+{
+	if (!upgrade_state_needs_new_programs(state))
+		return report->installed == state.to;
+	return (upgrade_state_keeps_old_formats(state)
+		       ? report->installed
+		       : report->working) != state.to;
+}
+
+static const struct upgrade_node *
+find_standby(const struct upgrade_facts *facts,
+    bool (*needs)(struct upgrade_state, const struct upgrade_report *))
+{
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct upgrade_node *node = &facts->nodes[i];
+
+		if (node != facts->primary && node->report.working != 0 &&
+		    needs(facts->state, &node->report))
+			return node;
+	}
+	return NULL;
+}
+
+/* Returns false if all servers run as the phase requires. The primary gets the
+ * mode first, because it copies its settings to the standbys. It restarts last,
+ * so that there is only one switchover. */
+static bool
+align_nodes(const struct upgrade_facts *facts, struct upgrade_step *step,
+    struct why *why)
+{
+	const struct upgrade_node *primary = facts->primary;
+
+	step->action = ACTION_SET_MODE;
+	step->node = needs_mode(facts->state, &primary->report)
+			 ? primary
+			 : find_standby(facts, needs_mode);
+	if (step->node != NULL)
+		return true;
+	step->action = ACTION_RESTART;
+	step->node = find_standby(facts, needs_restart);
+	if (step->node != NULL)
+		return true;
+	step->node = primary;
+	if (facts->no_successor.text[0] != '\0') {
+		step->action = ACTION_WAIT;
+		why_set(why,
+		    "%s must restart, which without a switchover needs pcs resource restart: %s",
+		    primary->name, facts->no_successor.text);
+	}
+	return needs_restart(facts->state, &primary->report);
+}
+
+static enum upgrade_action
+close_upgrade(const struct upgrade_facts *facts, struct why *why)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (facts->nodes[i].report.working == 0) {
+			why_set(why,
+			    "The upgrade is %s, and %s follows at its next start. When that node is back or removed, run %s again to tidy up.",
+			    facts->state.phase == UPGRADE_UNDONE ? "undone"
+								 : "committed",
+			    facts->nodes[i].name,
+			    upgrade_state_command(facts->state));
+			return ACTION_DONE;
+		}
+	return ACTION_FINISH;
+}
+
+static struct upgrade_step
+leave_phase(
+    const struct upgrade_facts *facts, enum upgrade_goal goal, struct why *why)
+{
+	switch (facts->state.phase) {
+	case UPGRADE_PREPARING:
+		return make_step(facts, ACTION_RUN_SCRIPTS, UPGRADE_SWITCHING);
+	case UPGRADE_SWITCHING:
+		return make_step(facts, ACTION_ADVANCE, UPGRADE_COMPLETING);
+	case UPGRADE_COMPLETING:
+		return goal == GOAL_UNDO
+			   ? make_step(facts, ACTION_BEGIN, UPGRADE_UNDOING)
+			   : make_step(
+				 facts, ACTION_RUN_SCRIPTS, UPGRADE_APPLIED);
+	case UPGRADE_APPLIED:
+		if (goal != GOAL_APPLY)
+			return make_step(facts, ACTION_BEGIN,
+			    goal == GOAL_UNDO ? UPGRADE_UNDOING
+					      : UPGRADE_COMMITTED);
+		why_set(why,
+		    "All nodes run openGauss %s. Test your applications, then run gaussha upgrade --commit, or --undo to go back.",
+		    facts->primary->report.release);
+		return make_step(facts, ACTION_DONE, UPGRADE_APPLIED);
+	case UPGRADE_UNDOING:
+		return goal == GOAL_UNDO
+			   ? make_step(
+				 facts, ACTION_RUN_SCRIPTS, UPGRADE_REVERTING)
+			   : make_step(facts, ACTION_BEGIN, UPGRADE_COMPLETING);
+	case UPGRADE_REVERTING:
+		return make_step(facts, ACTION_RUN_SCRIPTS, UPGRADE_UNDONE);
+	case UPGRADE_REPAIRING:
+		return make_step(facts,
+		    goal == GOAL_UNDO ? ACTION_ADVANCE : ACTION_RUN_SCRIPTS,
+		    UPGRADE_COMMITTED);
+	case UPGRADE_COMMITTED:
+	case UPGRADE_UNDONE:
+	case UPGRADE_NONE:
+	case UPGRADE_INVALID:
+		break;
+	}
+	return make_step(facts, close_upgrade(facts, why), UPGRADE_NONE);
+}
+
+struct upgrade_step
+decide_upgrade(const struct upgrade_facts *facts,
+    const struct upgrade_request *request, struct why *why)
+{
+	enum upgrade_phase phase = facts->state.phase;
+	enum upgrade_goal goal = request->goal;
+	struct upgrade_step step = { .action = ACTION_REFUSE,
+		.next = facts->state };
+
+	if (!is_allowed(facts, request, why))
+		return step;
+	/* This needs no running server, because the new programs may be the
+	 * reason why none runs. */
+	if (goal == GOAL_UNDO &&
+	    (phase == UPGRADE_PREPARING || phase == UPGRADE_SWITCHING))
+		return make_step(facts, ACTION_BEGIN, UPGRADE_REVERTING);
+	if (!is_ready(facts, request, why))
+		return make_step(facts, ACTION_WAIT, phase);
+	if (phase == UPGRADE_NONE)
+		return goal == GOAL_APPLY
+			   ? open_upgrade(facts, request->catalog, why)
+			   : end_without_upgrade(facts, goal, why);
+	if (goal == GOAL_APPLY && upgrade_state_is_open(facts->state) &&
+	    !have_archives(facts, facts->state.to, why))
+		return step;
+	return align_nodes(facts, &step, why) ? step
+					      : leave_phase(facts, goal, why);
+}

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/upgrade/upgrade_catalog.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/prepare/archive.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/upgrade_store.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_run.h"
+#include "gauss/sessions/session.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+#define ANSWER_MS  30000
+#define SCRIPTS_MS 3600000
+#define LOCK_TRIES 3
+/* Space for the new catalog and its WAL. */
+#define DATABASE_BYTES    ((uint64_t)32 * 1024 * 1024)
+#define DATABASE_NAME_MAX 64
+
+#define DEPENDENTS "objects of users: "
+
+/* The sets of scripts, in the order in which they run. */
+enum {
+	ROLLBACK = 1,
+	UPGRADE = 2,
+	ROLLBACK_POST = 4,
+	UPGRADE_POST = 8,
+};
+
+/* A phase that changes the catalog first rolls an interrupted attempt back. A
+ * repair has no way back, so it changes each database at once. */
+static const unsigned transactions[UPGRADE_INVALID + 1][2] = {
+	[UPGRADE_PREPARING] = { ROLLBACK, UPGRADE },
+	[UPGRADE_COMPLETING] = { ROLLBACK_POST, UPGRADE_POST },
+	[UPGRADE_APPLIED] = { ROLLBACK_POST },
+	[UPGRADE_UNDOING] = { ROLLBACK_POST },
+	[UPGRADE_REVERTING] = { ROLLBACK },
+	[UPGRADE_REPAIRING] = { ROLLBACK | UPGRADE | ROLLBACK_POST |
+				UPGRADE_POST },
+};
+
+/* The database's own settings must not apply. Clients queue behind a script
+ * that waits for a lock, so it gives up early. */
+static const char prologue[] = "SET search_path = pg_catalog;\n"
+			       "SET client_min_messages = error;\n"
+			       "SET lc_messages = 'C';\n"
+			       "SET statement_timeout = 0;\n"
+			       "SET lockwait_timeout = 5000;\n"
+			       "SET synchronous_commit = on;\n";
+
+/* The scripts drop with CASCADE, which takes users' views and even columns with
+ * it. Such objects are locked exclusively, so a transaction lists the users'
+ * objects first, and fails if it has locked one in the end. */
+static const char list_user_objects[] =
+    "SELECT set_config('gaussha.objects', concat('0', chr(1),"
+    " string_agg(concat(id, ' ', nspname, '.', title), chr(1))), true) IS NULL"
+    " FROM (SELECT oid AS id, relname AS title, relnamespace AS nsp FROM pg_class"
+    " UNION ALL SELECT oid, proname, pronamespace FROM pg_proc) o"
+    " JOIN pg_namespace n ON n.oid = nsp"
+    " WHERE id >= 16384 AND (nsp >= 16384 OR nspname = 'public')"
+    " AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE objid = id AND deptype = 'e');\n";
+
+static const char guard_user_objects[] =
+    "SET search_path = pg_catalog;\n"
+    "DO $$DECLARE hit text; BEGIN"
+    " SELECT string_agg(substr(o, strpos(o, ' ') + 1), ', ') INTO hit"
+    " FROM unnest(string_to_array(current_setting('gaussha.objects'), chr(1))) o"
+    " WHERE split_part(o, ' ', 1) IN (SELECT coalesce(relation, objid)::text"
+    " FROM pg_locks WHERE pid = pg_backend_pid() AND mode = 'AccessExclusiveLock'"
+    " AND coalesce(relation, objid) >= 16384);"
+    " IF hit IS NOT NULL THEN RAISE EXCEPTION '" DEPENDENTS "%', hit; END IF;"
+    " END$$;\n";
+
+struct database {
+	unsigned long rank; /* 0 before the first, and after the last */
+	char name[DATABASE_NAME_MAX];
+	bool allows_connections;
+};
+
+static struct run gsql;
+
+static bool
+read_database(void *context, const char *const columns[])
+{
+	struct database *database = context;
+
+	if (columns[0] == NULL || columns[1] == NULL || columns[2] == NULL)
+		return false;
+	database->rank = strtoul(columns[0], NULL, 10);
+	database->allows_connections = columns[2][0] == 't';
+	return snprintf(database->name, DATABASE_NAME_MAX, "%s", columns[1]) <
+	       DATABASE_NAME_MAX;
+}
+
+/* postgres is first, because its scripts change the shared catalogs. The others
+ * follow by age, so that one that is created meanwhile is not missed. */
+static bool
+next_database(
+    const struct instance *instance, struct database *database, struct why *why)
+{
+	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	enum session_failure failure;
+	struct session *session =
+	    session_open(instance, deadline, &failure, why);
+	char sql[256];
+	bool ok;
+
+	snprintf(sql, sizeof(sql),
+	    "select * from (select case datname when 'postgres' then 1"
+	    " else oid::int8 + 1 end as n, datname, datallowconn"
+	    " from pg_database) d where n > %lu order by 1 limit 1",
+	    database->rank);
+	database->rank = 0;
+	ok = session != NULL && session_ask(session, deadline, sql, 3,
+				    read_database, database, why);
+	session_close(session);
+	return ok;
+}
+
+static bool
+has_missed_lock(void)
+{
+	return strstr(gsql.output, "Lock wait timeout") != NULL ||
+	       strstr(gsql.output, "deadlock detected") != NULL;
+}
+
+/* gsql's last line seldom is the error. */
+static void
+explain_failure(const struct database *database, struct why *why)
+{
+	char *line, *rest = gsql.output;
+	const char *objects;
+
+	do
+		line = strsep(&rest, "\n");
+	while (line != NULL && strstr(line, "ERROR:") == NULL &&
+	       strstr(line, "FATAL:") == NULL);
+	objects = line == NULL ? NULL : strstr(line, DEPENDENTS);
+	if (objects != NULL)
+		why_set(why,
+		    "openGauss's scripts would drop all or part of %.200s: save and remove what depends on the changed system types, views or functions",
+		    objects + strlen(DEPENDENTS));
+	else if (line != NULL)
+		why_set(why, "%.330s", line);
+	why_prefix(why, "in the database %s", database->name);
+}
+
+/* The name is quoted in a connection string, because gsql would take a name
+ * with "=" for one. The scripts choose their statements by the session's
+ * number, so a repair passes the catalog's. */
+static void
+format_conninfo(
+    const struct database *database, struct upgrade_state state, char *ret_text)
+{
+	ret_text = stpcpy(ret_text, "dbname='");
+	for (const char *c = database->name; *c != '\0'; c++) {
+		if (*c == '\'' || *c == '\\')
+			*ret_text++ = '\\';
+		*ret_text++ = *c;
+	}
+	ret_text = stpcpy(ret_text, "'");
+	if (state.phase == UPGRADE_REPAIRING)
+		sprintf(ret_text, " backend_version=%u", state.from);
+}
+
+static FILE *
+begin_input(struct why *why)
+{
+	int fd = memfd_create("gaussha-upgrade", MFD_CLOEXEC);
+	FILE *input = fd < 0 ? NULL : fdopen(fd, "w");
+
+	if (input != NULL) {
+		fputs(prologue, input);
+		return input;
+	}
+	why_set(why, "cannot create a file in memory: %s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return NULL;
+}
+
+/* Closes the input. The result is in gsql.output. */
+static bool
+run_gsql(const struct instance *instance, const struct database *database,
+    struct upgrade_state state, FILE *input, struct why *why)
+{
+	char program[OWNER_RUN_PROGRAM_MAX], port[8],
+	    conninfo[3 * DATABASE_NAME_MAX];
+	const char *argv[] = { "gsql", "-X", "-Atq", "-v", "ON_ERROR_STOP=on",
+		"-h", instance->socket_dir, "-p", port, "-d", conninfo, NULL };
+	bool ok = false, may_try = fflush(input) == 0 && ferror(input) == 0;
+
+	snprintf(port, sizeof(port), "%u", instance->port);
+	format_conninfo(database, state, conninfo);
+	owner_run_prepare(instance, argv,
+	    moment_after(moment_now(), SCRIPTS_MS), program, &gsql);
+	gsql.directory = instance->gausshome;
+	gsql.input_fd = fileno(input);
+	why_set(why, "there is no memory for the scripts");
+	for (unsigned i = 0; may_try && i < LOCK_TRIES; i++) {
+		ok = lseek(gsql.input_fd, 0, SEEK_SET) == 0 && run(&gsql, why);
+		may_try = !ok && has_missed_lock();
+	}
+	(void)fclose(input);
+	if (may_try)
+		why_set(why,
+		    "another session in the database %s holds a lock on the catalog: end long transactions and dumps",
+		    database->name);
+	else if (!ok)
+		explain_failure(database, why);
+	return ok;
+}
+
+/* A script belongs to the upgrade if its number is above the old release's, up
+ * to the new one's. One that cannot be examined is included, so that gsql
+ * reports it. */
+static void
+include_scripts(const struct instance *instance,
+    const struct database *database, struct upgrade_state state, unsigned set,
+    FILE *input)
+{
+	bool is_rollback = set == ROLLBACK || set == ROLLBACK_POST;
+	const char *verb = is_rollback ? "rollback" : "upgrade";
+	const char *scope =
+	    strcmp(database->name, "postgres") == 0 ? "maindb" : "otherdb";
+	char name[NAME_MAX], path[PATH_MAX];
+	struct stat st;
+
+	for (unsigned i = 0; i < state.to - state.from; i++) {
+		unsigned number =
+		    is_rollback ? state.to - i : state.from + 1 + i;
+
+		snprintf(name, sizeof(name),
+		    UPGRADE_STORE
+		    "/upgrade_sql/%s_catalog_%s/%s%s_catalog_%s_%u_%03u.sql",
+		    verb, scope, verb, set >= ROLLBACK_POST ? "-post" : "",
+		    scope, number / 1000, number % 1000);
+		if (owner_file_stat(instance,
+			upgrade_store_path(instance, name, path),
+			&st) != -ENOENT)
+			fprintf(input, "\\i %s\n", name);
+	}
+}
+
+static bool
+run_transaction(const struct instance *instance,
+    const struct database *database, struct upgrade_state state, unsigned sets,
+    struct why *why)
+{
+	FILE *input = begin_input(why);
+
+	if (input == NULL)
+		return false;
+	fputs(
+	    "\\o /dev/null\nSTART TRANSACTION ISOLATION LEVEL READ COMMITTED READ WRITE;\n",
+	    input);
+	fputs(list_user_objects, input);
+	fputs("SET IsInplaceUpgrade = on;\n", input);
+	for (unsigned set = ROLLBACK; set <= UPGRADE_POST; set *= 2)
+		if ((sets & set) != 0) {
+			fputs("SET search_path = pg_catalog;\n", input);
+			include_scripts(instance, database, state, set, input);
+		}
+	fputs(guard_user_objects, input);
+	fputs(state.phase == UPGRADE_APPLIED ? "ROLLBACK;\n" : "COMMIT;\n",
+	    input);
+	return run_gsql(instance, database, state, input, why);
+}
+
+static bool
+run_in_all_databases(const struct instance *instance,
+    struct upgrade_state state, unsigned sets, struct why *why)
+{
+	struct database database = { 0 };
+
+	while (next_database(instance, &database, why)) {
+		if (database.rank == 0)
+			return true;
+		if (!run_transaction(instance, &database, state, sets, why))
+			break;
+	}
+	return false;
+}
+
+bool
+upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
+    struct why *why)
+{
+	const unsigned *sets = transactions[state.phase];
+	char path[PATH_MAX];
+
+	if (upgrade_store_number(instance, UPGRADE_STORE) != state.to ||
+	    !owner_file_exists(
+		instance, upgrade_store_path(
+			      instance, UPGRADE_STORE "/upgrade_sql", path))) {
+		why_set(why,
+		    "the catalog scripts are missing: run gaussha upgrade --archive FILE there, or switch over to another node");
+		return false;
+	}
+	return run_in_all_databases(instance, state, sets[0], why) &&
+	       (sets[1] == 0 ||
+		   run_in_all_databases(instance, state, sets[1], why));
+}
+
+static bool
+has_library(
+    const struct instance *instance, const char *home, const char *library)
+{
+	char name[PATH_MAX], path[PATH_MAX];
+
+	snprintf(name, sizeof(name), "%s/lib/postgresql/%.255s%s", home,
+	    library, strstr(library, ".so") != NULL ? "" : ".so");
+	return owner_file_exists(
+	    instance, upgrade_store_path(instance, name, path));
+}
+
+/* Some libraries in the catalog are part of the server, and have no file. */
+static bool
+verify_libraries(const struct instance *instance,
+    const struct database *database, struct upgrade_state state,
+    struct why *why)
+{
+	FILE *input = begin_input(why);
+	char *rest = gsql.output;
+	const char *library;
+
+	if (input == NULL)
+		return false;
+	fputs(
+	    "SELECT DISTINCT substr(probin, 9) FROM pg_proc WHERE probin LIKE '$libdir/%';\n",
+	    input);
+	if (!run_gsql(instance, database, state, input, why))
+		return false;
+	while (state.phase == UPGRADE_PREPARING &&
+	       (library = strsep(&rest, "\n")) != NULL)
+		if (has_library(instance, ".", library) &&
+		    !has_library(instance, UPGRADE_STORE "/new", library)) {
+			why_set(why,
+			    "the database %s uses the library %.64s, which the new release lacks: install a build for that release in %s/" UPGRADE_STORE
+			    "/new/lib/postgresql",
+			    database->name, library, instance->gausshome);
+			return false;
+		}
+	return true;
+}
+
+bool
+upgrade_catalog_verify(const struct instance *instance,
+    struct upgrade_state state, struct why *why)
+{
+	struct database database = { 0 };
+
+	for (unsigned n = 0; next_database(instance, &database, why); n++) {
+		if (database.rank == 0)
+			return archive_fits(
+			    instance->datadir, n * DATABASE_BYTES, why);
+		if (database.allows_connections &&
+		    !verify_libraries(instance, &database, state, why))
+			break;
+	}
+	return false;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * upgrade_catalog.h - runs openGauss's catalog scripts on the primary, with
+ * gsql, as one transaction for each database and set of scripts.
+ */
+#ifndef CLI_UPGRADE_UPGRADE_CATALOG_H
+#define CLI_UPGRADE_UPGRADE_CATALOG_H
+
+#include <stdbool.h>
+
+#include "gauss/upgrade_state.h"
+
+struct instance;
+struct why;
+
+/* Checks that the disk has room for the scripts, that gsql can connect, and
+ * that the new programs have the libraries of all functions. */
+bool upgrade_catalog_verify(const struct instance *instance,
+    struct upgrade_state state, struct why *why);
+
+/* Runs the scripts of the phase, which may be repeated. Fails if they would
+ * drop a user's object. In UPGRADE_APPLIED this is a trial of the undo, which
+ * changes nothing. */
+bool upgrade_catalog_run(const struct instance *instance,
+    struct upgrade_state state, struct why *why);
+
+#endif

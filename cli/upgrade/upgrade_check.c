@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/upgrade/upgrade_check.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/common/cib.h"
+#include "cli/common/findings.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/upgrade_store.h"
+#include "gauss/instance.h"
+#include "gauss/sessions/session.h"
+
+#define ANSWER_MS  5000
+#define BKI_MAX    (4 * 1024 * 1024)
+#define OBJECT_MAX 64
+/* A name and the character after it, for sscanf(). */
+#define NAME "%63[A-Za-z0-9_]%c"
+
+void
+upgrade_check_list_objects(char *bki, FILE *out)
+{
+	char name[OBJECT_MAX], end;
+	bool has_named_rows = false;
+	const char *line;
+
+	while ((line = strsep(&bki, "\n")) != NULL) {
+		if (sscanf(line, "create " NAME, name, &end) == 2)
+			has_named_rows = strcmp(name, "pg_type") == 0 ||
+					 strcmp(name, "pg_collation") == 0 ||
+					 strcmp(name, "pg_am") == 0;
+		else if (sscanf(line, "declare index " NAME, name, &end) != 2 &&
+			 sscanf(line, "declare unique index " NAME, name,
+			     &end) != 2 &&
+			 (!has_named_rows ||
+			     sscanf(line, "insert OID = %*[0-9] ( " NAME, name,
+				 &end) != 2))
+			continue;
+		if (end == ' ')
+			fprintf(out, "%s ", name);
+	}
+}
+
+/* Returns a query for the missing objects, which the caller frees, or NULL. */
+static char *
+make_query(const struct instance *instance)
+{
+	char path[PATH_MAX], *sql = NULL, *bki = malloc(BKI_MAX);
+	FILE *out = NULL;
+	size_t size;
+
+	if (bki != NULL && owner_file_read(instance,
+			       upgrade_store_path(instance,
+				   "share/postgresql/postgres.bki", path),
+			       bki, BKI_MAX) > 0)
+		out = open_memstream(&sql, &size);
+	if (out != NULL) {
+		fputs("select unnest(string_to_array('", out);
+		upgrade_check_list_objects(bki, out);
+		fputs(
+		    "pg_class', ' ')) except select relname::text from pg_class"
+		    " except select typname::text from pg_type"
+		    " except select collname::text from pg_collation"
+		    " except select amname::text from pg_am order by 1 limit 3",
+		    out);
+		(void)fclose(out);
+	}
+	free(bki);
+	return sql;
+}
+
+static bool
+add_missing(void *context, const char *const columns[])
+{
+	struct why *missing = context;
+	const struct why before = *missing;
+
+	if (columns[0] != NULL)
+		why_set(missing, "%s%s%.63s", before.text,
+		    before.text[0] == '\0' ? "" : ", ", columns[0]);
+	return columns[0] != NULL;
+}
+
+/* Other checks report a database that does not answer. */
+static void
+find_missing(const struct cib_database *resource, struct why *missing)
+{
+	static struct instance instance;
+	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct session *session = NULL;
+	enum session_failure failure;
+	struct why why;
+	char *sql = NULL;
+
+	if (instance_open_leniently(resource->datadir, resource->gausshome, 0,
+		last_run_uid(resource->name, resource->datadir), &instance,
+		&why) == OCF_SUCCESS &&
+	    why.text[0] == '\0')
+		sql = make_query(&instance);
+	if (sql != NULL)
+		session = session_open(&instance, deadline, &failure, &why);
+	if (session != NULL)
+		(void)session_ask(
+		    session, deadline, sql, 1, add_missing, missing, &why);
+	session_close(session);
+	free(sql);
+}
+
+static void
+check_database(const struct cib_database *resource, struct findings *findings)
+{
+	struct why what = { "" };
+
+	if (resource->upgrade.phase != UPGRADE_NONE) {
+		upgrade_state_describe(resource->upgrade, &what);
+		findings_type(findings_add(findings,
+				  resource->upgrade.phase == UPGRADE_INVALID
+				      ? SEVERITY_FAULT
+				      : SEVERITY_WARNING,
+				  resource->name, "%s", what.text),
+		    "%s %s", upgrade_state_command(resource->upgrade),
+		    resource->name);
+		return;
+	}
+	find_missing(resource, &what);
+	if (what.text[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, resource->name,
+			"the catalog is older than the programs, and lacks objects such as %s: openGauss was replaced without its upgrade scripts",
+			what.text),
+		    "gaussha upgrade %s --from NUMBER   # line 2 of the former version.cfg; see upgrade-opengauss.md",
+		    resource->name);
+}
+
+void
+upgrade_check(const struct cib *cib, struct findings *findings)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		check_database(&cib->databases[i], findings);
+}

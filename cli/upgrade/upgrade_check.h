@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * upgrade_check.h - the findings of gaussha check about upgrades of openGauss:
+ * one that has not ended, and a catalog that is older than its programs.
+ *
+ * The catalog stores no release. So it is compared with postgres.bki, from
+ * which the installed gs_initdb would create one.
+ */
+#ifndef CLI_UPGRADE_UPGRADE_CHECK_H
+#define CLI_UPGRADE_UPGRADE_CHECK_H
+
+#include <stdio.h>
+
+struct cib;
+struct findings;
+
+void upgrade_check(const struct cib *cib, struct findings *findings);
+
+/* Prints the names of the tables, indexes, types, collations and access methods
+ * in the text of a postgres.bki, each followed by a blank. They have only
+ * letters, digits and underscores. Modifies the text. */
+void upgrade_check_list_objects(char *bki, FILE *out);
+
+#endif

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/upgrade/upgrade_cluster.h"
+
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/common/choice.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "cli/observe/observe_check.h"
+#include "cli/restart/restart_plan.h"
+#include "cli/switchover/switch_over.h"
+#include "cli/upgrade/upgrade_node.h"
+#include "gauss/files/setting_value.h"
+
+#define INPUT_MAX (16 + CIB_NAME_MAX + UPGRADE_STATE_MAX)
+
+static bool
+is_same_directory(const char *one, const char *other)
+{
+	struct stat a, b;
+
+	return strcmp(one, other) == 0 ||
+	       (stat(one, &a) == 0 && stat(other, &b) == 0 &&
+		   a.st_dev == b.st_dev && a.st_ino == b.st_ino);
+}
+
+static bool
+observe_resource(
+    const char *name, struct upgrade_cluster *cluster, struct why *why)
+{
+	static struct check_cluster pacemaker;
+	struct upgrade_facts *facts = &cluster->facts;
+	const struct cib *cib = &pacemaker.cib;
+	const struct cib_database *resource;
+
+	observe_cluster(&pacemaker);
+	*why = pacemaker.why;
+	resource =
+	    pacemaker.is_there ? cib_find_database(cib, name, why) : NULL;
+	if (resource == NULL)
+		return false;
+	cluster->resource = *resource;
+	facts->state = resource->upgrade;
+	facts->is_lite = resource->is_lite;
+	facts->has_regions = resource->regions[0] != '\0';
+	facts->is_in_maintenance = setting_value_is_on(cib->maintenance_mode);
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		facts->shares_programs |=
+		    &cib->databases[i] != resource &&
+		    is_same_directory(
+			cib->databases[i].gausshome, resource->gausshome);
+	return true;
+}
+
+static bool
+await_success(struct remote_node *remote, struct why *why)
+{
+	if (!remote_finish(remote))
+		*why = remote->why;
+	else if (remote->exit_status != 0)
+		why_set(why, "%.*s", (int)strcspn(remote->output, "\n"),
+		    remote->output);
+	else
+		return true;
+	return false;
+}
+
+static void
+read_report(const struct json_value *root, struct upgrade_report *report)
+{
+	report->installed = (unsigned)json_read_number(root, "installed");
+	report->staged = (unsigned)json_read_number(root, "staged");
+	report->working = (unsigned)json_read_number(root, "working");
+	snprintf(report->mode, sizeof(report->mode), "%s",
+	    json_read_text(root, "mode"));
+	snprintf(report->release, RELEASE_NAME_MAX, "%s",
+	    json_read_text(root, "release"));
+	snprintf(report->staged_release, RELEASE_NAME_MAX, "%s",
+	    json_read_text(root, "staged_release"));
+}
+
+/* A server may stream although its node's keeper does not run. */
+static void
+add_node(struct remote_node *remote, const struct json_value *database,
+    struct upgrade_facts *facts)
+{
+	const struct json_value *status =
+	    status_lookup_node(database, remote->name);
+	const struct json_value *primary = status_lookup_primary(database);
+	struct upgrade_node node = { .name = remote->name };
+	struct json_document reply;
+	bool only_votes = false;
+
+	if (await_success(remote, &node.silence) &&
+	    json_read_open(remote->output, strlen(remote->output), &reply,
+		&node.silence)) {
+		read_report(reply.root, &node.report);
+		only_votes = !json_read_flag(reply.root, "has_run") &&
+			     !json_read_flag(status, "has_database");
+		if (!remote->is_self && json_read_flag(reply.root, "busy"))
+			facts->busy_node = remote->name;
+		json_read_close(&reply);
+	}
+	if (only_votes)
+		return;
+	node.is_streaming =
+	    status_lookup_is_heard(status)
+		? json_read_flag(status, "receiving")
+		: status_lookup_standby(primary, status) != NULL;
+	if (primary != NULL && status == primary)
+		facts->primary = &facts->nodes[facts->nnodes];
+	facts->nodes[facts->nnodes++] = node;
+}
+
+static void
+observe_nodes(const struct choice *choice, struct upgrade_cluster *cluster)
+{
+	static struct settings corosync;
+	struct remote_nodes *nodes = &cluster->nodes;
+	struct upgrade_facts *facts = &cluster->facts;
+	char input[INPUT_MAX];
+
+	(void)settings_read(&corosync);
+	remote_list(&corosync, nodes);
+	snprintf(input, sizeof(input), UPGRADE_TASK_REPORT " %s",
+	    cluster->resource.name);
+	for (unsigned i = 0; i < nodes->n; i++)
+		remote_start(
+		    &nodes->others[i], REMOTE_COMMAND_UPGRADE_REPORT, input);
+	remote_start(&nodes->self, REMOTE_COMMAND_UPGRADE_REPORT, input);
+	add_node(&nodes->self, choice->database, facts);
+	for (unsigned i = 0; i < nodes->n; i++)
+		add_node(&nodes->others[i], choice->database, facts);
+	(void)restart_plan_must_wait(choice->database, &facts->unrest);
+	if (switch_over_next(choice, "", &facts->no_successor) != NULL)
+		facts->no_successor.text[0] = '\0';
+}
+
+bool
+upgrade_cluster_observe(
+    const char *database, struct upgrade_cluster *cluster, struct why *why)
+{
+	struct choice choice;
+	bool ok;
+
+	memset(&cluster->facts, 0, sizeof(cluster->facts));
+	if (!choice_make(database, &choice, why))
+		return false;
+	ok = observe_resource(choice.name, cluster, why);
+	if (ok)
+		observe_nodes(&choice, cluster);
+	choice_drop(&choice);
+	return ok;
+}
+
+bool
+upgrade_cluster_run(struct upgrade_cluster *cluster,
+    const struct upgrade_node *node, const char *task,
+    struct upgrade_state state, struct why *why)
+{
+	char input[INPUT_MAX], text[UPGRADE_STATE_MAX];
+
+	upgrade_state_format(state, text);
+	snprintf(input, sizeof(input), "%s %s %s", task, cluster->resource.name,
+	    text);
+	for (unsigned i = 0; i < cluster->facts.nnodes; i++) {
+		const struct upgrade_node *one = &cluster->facts.nodes[i];
+		struct remote_node *remote =
+		    remote_find(&cluster->nodes, one->name);
+
+		if (node != NULL ? one != node : one->report.working == 0)
+			continue;
+		remote_start(remote, REMOTE_COMMAND_UPGRADE_TASK, input);
+		if (!await_success(remote, why)) {
+			why_prefix(why, "%s", one->name);
+			return false;
+		}
+	}
+	return true;
+}
+
+void
+upgrade_cluster_print(const struct upgrade_cluster *cluster, FILE *out)
+{
+	for (unsigned i = 0; i < cluster->facts.nnodes; i++) {
+		const struct upgrade_node *node = &cluster->facts.nodes[i];
+		const struct upgrade_report *report = &node->report;
+
+		if (report->working != 0)
+			table_say_format(out, "openGauss on %s: %s (%u)",
+			    node->name, report->release,
+			    decide_upgrade_programs(report));
+		else
+			table_say_format(
+			    out, "openGauss on %s: no answer", node->name);
+	}
+}
+
+void
+upgrade_cluster_print_status(
+    const struct cib *cib, const char *database, FILE *out)
+{
+	static struct upgrade_cluster cluster;
+	const struct cib_database *resource =
+	    cib_find_database(cib, database, NULL);
+	struct why why;
+
+	if (resource == NULL || resource->upgrade.phase == UPGRADE_NONE)
+		return;
+	upgrade_state_describe(resource->upgrade, &why);
+	table_say_format(out, "%s: %s: run %s", database, why.text,
+	    upgrade_state_command(resource->upgrade));
+	(void)fflush(out);
+	if (geteuid() == 0 && upgrade_cluster_observe(database, &cluster, &why))
+		upgrade_cluster_print(&cluster, out);
+}
