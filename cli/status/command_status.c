@@ -18,6 +18,7 @@
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
 #include "cli/status/status_table.h"
+#include "cli/upgrade/upgrade_cluster.h"
 #include "ocf/why.h"
 
 #define WATCH_MS  1000
@@ -177,6 +178,18 @@ print_leftovers(const struct json_document *document, FILE *out)
 				print_leftover(&cib->leftovers[i], out);
 }
 
+static void
+print_upgrades(const struct json_document *document, FILE *out)
+{
+	const struct cib *cib = read_cib();
+	const struct json_value *database =
+	    json_read_first(document->root, "databases");
+
+	for (; cib != NULL && database != NULL; database = database->next)
+		upgrade_cluster_print_status(
+		    cib, json_read_text(database, "name"), out);
+}
+
 int
 command_status(const struct arguments *arguments)
 {
@@ -190,6 +203,7 @@ command_status(const struct arguments *arguments)
 	if (!arguments->json) {
 		(void)fflush(stdout);
 		print_leftovers(&shown, stdout);
+		print_upgrades(&shown, stdout);
 	}
 	json_read_close(&shown);
 	return 0;

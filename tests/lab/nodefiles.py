@@ -291,7 +291,7 @@ def give_installation(top, gausshome):
     """Its owner on the host has another id than omm, and the agent runs no programs
     of strangers.  What is here hides, or is merged with, what the host has."""
     os.chown(f"{top}/installation", OMM_ID, OMM_ID)
-    for part in ("bin", "lib"):
+    for part in ("bin", "etc", "include", "jre", "lib", "share", "simpleInstall"):
         if gausshome and os.path.isdir(f"{gausshome}/{part}"):
             os.mkdir(f"{top}/installation/{part}", 0o755)
             os.chown(f"{top}/installation/{part}", OMM_ID, OMM_ID)
@@ -385,8 +385,10 @@ def node_plan(state, name, installation, disk=None, system=""):
         plan += mount("overlay", "overlay", f"/{part}", "-",
                       lower(part, state, layers) + upper(f"{top}/{part}"))
     if installation:
+        # An upgrade renames its directories, which needs redirect_dir.
         plan += mount("overlay", "overlay", INSTALLATION, "-",
-                      f"lowerdir={host}{installation}" + upper(f"{top}/installation"))
+                      f"redirect_dir=on,lowerdir={host}{installation}"
+                      + upper(f"{top}/installation"))
     if disk:
         plan += mount("ext4", host + disk, DATA_DIRECTORY)
     plan += mount("-", "-", "/", "remount,bind,ro")

@@ -23,6 +23,7 @@
 
 #include "board.h"
 #include "settings.h"
+#include "upgrade.h"
 
 #define NEXT(name) ((__typeof__(&name))dlsym(RTLD_NEXT, #name))
 
@@ -36,7 +37,7 @@ forget_preload(void)
 	unsetenv("LD_PRELOAD");
 }
 
-/* The postmaster's options, with -M among them. */
+/* The postmaster's options, with -M and -u among them. */
 int
 getopt(int argc, char *const argv[], const char *options)
 {
@@ -48,9 +49,13 @@ getopt(int argc, char *const argv[], const char *options)
 		defined = true;
 		settings_define();
 	}
-	snprintf(with_mode, sizeof(with_mode), "%sM:", options);
-	while ((option = NEXT(getopt)(argc, argv, with_mode)) == 'M')
-		settings_take_role(optarg);
+	snprintf(with_mode, sizeof(with_mode), "%sM:u:", options);
+	while ((option = NEXT(getopt)(argc, argv, with_mode)) == 'M' ||
+	       option == 'u')
+		if (option == 'M')
+			settings_take_role(optarg);
+		else
+			upgrade_set_working_number(optarg);
 	return option;
 }
 

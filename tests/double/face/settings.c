@@ -13,6 +13,7 @@
 #include "interpose.h"
 #include "probe.h"
 #include "sync_config.h"
+#include "upgrade.h"
 
 bool settings_most_available_sync;
 bool settings_stream_replication;
@@ -177,6 +178,7 @@ settings_define(void)
 	/* PGC_POSTMASTER variables are refused outside the preload phase. */
 	process_shared_preload_libraries_in_progress = true;
 	define_tables();
+	upgrade_define_settings();
 	let_archive_mode_change();
 	for (int i = 0; i < PEERS_MAX; i++) {
 		snprintf(name[i], sizeof(name[i]), "replconninfo%d", i + 1);

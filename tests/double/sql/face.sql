@@ -25,6 +25,9 @@ CREATE FUNCTION pg_catalog.version() RETURNS text LANGUAGE sql STABLE AS $$
 SELECT '(openGauss 6.0.2 build 6285c0ef) compiled at 2026-11-21 19:16:26 commit 0 last mr 8059  on x86_64-unknown-linux-gnu, compiled by g++ (Debian 12.2.0-14+deb12u1) 12.2.0, 64-bit'::text
 $$;
 
+CREATE FUNCTION pg_catalog.working_version_num() RETURNS int4
+LANGUAGE c STABLE AS 'gaussface', 'face_working_version_num';
+
 -- Sessions have numbers of eight bytes.
 
 CREATE FUNCTION pg_catalog.pg_terminate_backend(int8) RETURNS bool

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha upgrade between two releases of the stand-in, while a client writes."""
+import unittest
+
+import pytest
+
+from tests.harness import database, releases
+from tests.harness.created import Created
+from tests.harness.releases import ARCHIVE, NEW, NEW_TABLE, NEW_TYPE, OLD
+from tests.harness.stage import Stage
+from tests.harness.story import run_steps
+from tests.harness.upgrading import STORE, Upgrading
+from tests.lab.cluster import INSTALLATION
+
+pytestmark = pytest.mark.release
+
+KEY = f"{INSTALLATION}/bin/server.key.cipher"
+ODD_NAME = "it's a=b \\ 库"
+
+
+class Pair(Upgrading, unittest.TestCase):
+    def test_a_pair_is_upgraded_from_an_archive_of_lite(self):
+        self.begin(self.enterContext(Created(nodes=2)))
+        self.unpack(releases.make(f"{self.lab.state}/later", layout=releases.LITE))
+        self.switch_once("--apply")
+        self.assert_servers(OLD, 2, True)
+        self.upgrade("--commit")
+        self.assert_servers(NEW, 0, True)
+        self.assert_no_loss()
+
+
+class ThreeNodes(Upgrading, unittest.TestCase):
+    def test_an_upgrade_is_refused_undone_interrupted_and_committed(self):
+        self.begin(self.enterContext(Stage()))
+        run_steps(self)
+
+    def archive(self, **options):
+        return releases.make(f"{self.lab.state}/archive", **options)
+
+    def own(self, node, line):
+        return self.lab.exec_(node, "sh", "-ec", line, user=database.OWNER, check=True).stdout
+
+    def step_bad_archives_leave_nothing(self):
+        before = self.own("n1", f"ls -A {INSTALLATION}")
+        for reason, options in (("has no upgrade scripts", {"layout": releases.SERVER}),
+                                ("cannot be downgraded", {"release": "6.0.1", "number": 92964})):
+            releases.deliver(self.lab, self.archive(**options), ["n1"])
+            self.assert_refused(reason, "--archive", ARCHIVE)
+        self.assertEqual(self.own("n1", f"ls -A {INSTALLATION}"), before)
+
+    def step_a_full_disk_is_refused(self):
+        self.assertIn("MB are free: make room", self.run_on(
+            "n1", "unshare", "--mount", "sh", "-ec",
+            f"mkdir /run/small; mount -t tmpfs -o size=60m,mode=755,uid={database.OWNER} small "
+            f"/run/small; cp -a {INSTALLATION}/bin /run/small; "
+            f"mount --bind /run/small {INSTALLATION}; gaussha upgrade --archive {ARCHIVE}",
+            status=1))
+
+    def step_every_node_needs_the_archive(self):
+        self.later = self.archive()
+        self.unpack(self.later, ["n1", "n2"])
+        self.assert_refused("n3 lacks the new release", "--apply")
+        self.unpack(self.later, ["n3"])
+        self.assert_refused("no upgrade has begun", "--commit")
+        self.assertIn("from openGauss 6.0.2 to 6.0.3", self.upgrade())
+        self.assertIn("not confirmed", self.run_on("n1", "gaussha", "upgrade", "--apply", status=1))
+        self.assert_servers(OLD, 0, False)
+
+    def step_all_databases_are_upgraded_with_one_switchover(self):
+        self.own("n2", f"echo secret >{KEY}")
+        self.execute(f'create database "{ODD_NAME}"')
+        self.switch_once("--apply")
+        self.assert_servers(OLD, 2, True)
+        self.execute(f'alter database "{ODD_NAME}" rename to odd',
+                     "create database fresh template template0")
+        self.assertEqual([self.execute("table later_2", name=name)
+                          for name in ("postgres", "odd", "fresh")],
+                         ["maindb", "otherdb", "otherdb"])
+        self.assertEqual(self.own("n2", f"cat {KEY}"), "secret\n")
+
+    def step_the_open_upgrade_is_shown_and_excludes_other_commands(self):
+        status = self.run_on("n2", "gaussha", "status")
+        self.assertIn("can be undone until it is committed", status)
+        self.assertIn(f"openGauss on n3: 6.0.3 ({NEW})", status)
+        self.assert_refused("an upgrade has begun", "--archive", ARCHIVE)
+        for words in ("restore /var/lib/opengauss/restored", "adopt --undo",
+                      "add n4=10.99.0.14", "remove n3"):
+            self.assertIn("an upgrade of openGauss is open",
+                          self.run_on("n1", "gaussha", *words.split(), status=1))
+
+    def step_an_undo_drops_no_column(self):
+        self.execute(f"create table early as select 'kept'::{NEW_TYPE}", name="odd")
+        self.assert_refused("would drop all or part of public.early", "--undo")
+        self.assertEqual(self.execute("table early", name="odd"), "kept")
+        self.assert_servers(OLD, 2, True)
+        self.execute("drop table early", name="odd")
+
+    def step_the_undo_restores_programs_and_catalog(self):
+        self.switch_once("--undo")
+        self.assert_servers(OLD, 0, False)
+
+    def step_a_power_cut_with_mixed_programs_is_survived(self):
+        self.apply_with_power_cut(" is restarted")
+        self.assert_refused("the upgrade is not complete", "--commit")
+        self.upgrade("--apply", node="n3")
+        self.assert_servers(OLD, 2, True)
+
+    def step_a_node_that_misses_the_commit_follows(self):
+        primary = self.stage.standby_off().new
+        off, = (node for node in self.stage.names if not self.lab.is_on(node))
+        self.assertIn(f"{off} follows at its next start", self.upgrade("--commit", node=primary))
+        self.boot_node(off)
+        self.assert_servers(NEW, 0, True)
+        self.assert_refused("cannot be undone", "--undo")
+        self.upgrade("--commit")
+        self.own(off, f"test ! -e {STORE}; test -x {INSTALLATION}/programs-{OLD}/bin/gaussdb")
+        self.assertNotIn("upgrade", self.findings())
+
+    def step_an_old_catalog_is_found_and_repaired(self):
+        for name in self.execute("select datname from pg_database where datallowconn").split():
+            self.execute(f"drop table {NEW_TABLE} cascade", f"drop domain {NEW_TYPE}", name=name)
+        self.assertIn("the catalog is older than the programs", self.findings())
+        self.unpack(self.later)
+        self.assert_refused("the archive has the installed release", "--apply")
+        self.upgrade("--from", "92.974", "--apply")
+        self.assert_servers(NEW, 0, True)
+        self.assertNotIn("upgrade", self.findings())
+
+    def step_no_row_is_lost(self):
+        self.assert_no_loss()

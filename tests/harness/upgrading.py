@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The steps of gaussha upgrade while a client writes, for the stand-in and for real releases."""
+import json
+
+from tests.harness import database, releases
+from tests.harness.stage import Fault, now_ms
+from tests.lab.cluster import INSTALLATION, LabError
+
+LONG_S, UPGRADE_S = 300, 1800
+UPGRADE = ("gaussha", "upgrade", "--yes", "--timeout", str(LONG_S))
+STORE = f"{INSTALLATION}/gaussha-upgrade"
+
+
+class Upgrading:
+    """Mix it into a TestCase that has a stage."""
+    NEW_TABLE, NEW_TYPE = releases.NEW_TABLE, releases.NEW_TYPE
+
+    def begin(self, stage):
+        self.stage, self.lab = stage, stage.lab
+        stage.set_up()
+        self.addCleanup(stage.drop_writer)
+        stage.begin_writing()
+        self.begun_ms = now_ms()
+
+    def run_on(self, node, *words, status=0):
+        done = self.lab.exec_(node, *words, timeout=UPGRADE_S)
+        said = done.stdout + done.stderr
+        print(f"{node}: {' '.join(words)}\n{said}", flush=True)
+        self.assertEqual(done.returncode, status, said)
+        return said
+
+    def upgrade(self, *options, node="n1"):
+        return self.run_on(node, *UPGRADE, *options)
+
+    def assert_refused(self, reason, *options):
+        self.assertIn(reason, self.run_on("n1", *UPGRADE, *options, status=1))
+
+    def unpack(self, path, nodes=None):
+        releases.deliver(self.lab, path, nodes or self.stage.names)
+        for node in nodes or self.stage.names:
+            self.upgrade("--archive", releases.ARCHIVE, node=node)
+
+    def execute(self, *statements, name="postgres"):
+        return database.sql(self.lab, self.stage.need_primary(), *statements, database=name,
+                            timeout=LONG_S)
+
+    def findings(self):
+        return self.lab.exec_(self.stage.need_primary(), "gaussha", "check", timeout=LONG_S).stdout
+
+    def assert_servers(self, working, mode, has_new_catalog):
+        """working is the number of the release whose formats they write."""
+        query = ("select working_version_num(), current_setting('upgrade_mode'), "
+                 f"(select count(*) from pg_class where relname = '{self.NEW_TABLE}'), "
+                 f"(select count(*) from pg_type where typname = '{self.NEW_TYPE}')")
+        wanted = f"{working}|{mode}|{has_new_catalog:d}|{has_new_catalog:d}"
+
+        def all_agree():
+            try:
+                return all(database.sql(self.lab, node, query, database=name) == wanted
+                           for node in self.stage.names for name in ("postgres", "template1"))
+            except LabError:
+                return False    # replay has ended the query
+        self.stage.wait_whole(LONG_S)
+        self.assertEqual(self.execute(query), wanted)
+        self.stage.wait(all_agree, LONG_S, f"all nodes answer {wanted}")
+
+    def assert_no_loss(self):
+        self.stage.wait_answer(now_ms(), LONG_S)
+        self.stage.end_writing()
+        found = self.stage.judge(Fault("upgrade", self.begun_ms, now_ms(), "", ""))
+        print(f"{self.stage.acknowledged()} rows, longest wait {found['silence_s']} s", flush=True)
+        self.assertEqual(found["violations"], [])
+
+    def term(self):
+        said = self.lab.exec_("n1", "gaussha", "status", "--json", check=True).stdout
+        return json.loads(said)["databases"][0]["record"]["term"]
+
+    def switch_once(self, option):
+        term = self.term()
+        self.upgrade(option)
+        self.assertEqual(self.term(), term + 1)
+        self.stage.wait_answer(now_ms(), LONG_S)
+
+    def boot_node(self, node):
+        """A fencing that was still pending may switch it off again."""
+        def is_back():
+            self.lab.power_on(node)
+            return self.stage.is_whole()
+        self.stage.wait(is_back, LONG_S, f"{node} streams again")
+
+    def apply_with_power_cut(self, line, is_due=lambda: True):
+        """Cuts the primary's power after this line of output.  The command runs on the node
+        that is the primary at first, and ends with the cut."""
+        with self.lab.popen(self.stage.need_primary(), *UPGRADE, "--apply") as child:
+            try:
+                if not any(line in printed for printed in child.stdout):
+                    self.fail(f"the command has ended early: {child.stderr.read()}")
+                self.stage.wait(is_due, LONG_S, "the power cut is due")
+                fault = self.stage.power_off()
+                self.assertNotEqual(child.wait(LONG_S), 0)
+            finally:
+                child.kill()
+        self.boot_node(fault.old)
