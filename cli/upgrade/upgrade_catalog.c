@@ -29,9 +29,9 @@
 
 /* The sets of scripts, in the order in which they run. */
 enum {
-	ROLLBACK = 1,
-	UPGRADE = 2,
-	ROLLBACK_POST = 4,
+	ROLLBACK_POST = 1,
+	ROLLBACK = 2,
+	UPGRADE = 4,
 	UPGRADE_POST = 8,
 };
 
@@ -228,6 +228,7 @@ include_scripts(const struct instance *instance,
     FILE *input)
 {
 	bool is_rollback = set == ROLLBACK || set == ROLLBACK_POST;
+	bool is_post = set == ROLLBACK_POST || set == UPGRADE_POST;
 	const char *verb = is_rollback ? "rollback" : "upgrade";
 	const char *scope =
 	    strcmp(database->name, "postgres") == 0 ? "maindb" : "otherdb";
@@ -241,8 +242,8 @@ include_scripts(const struct instance *instance,
 		snprintf(name, sizeof(name),
 		    UPGRADE_STORE
 		    "/upgrade_sql/%s_catalog_%s/%s%s_catalog_%s_%u_%03u.sql",
-		    verb, scope, verb, set >= ROLLBACK_POST ? "-post" : "",
-		    scope, number / 1000, number % 1000);
+		    verb, scope, verb, is_post ? "-post" : "", scope,
+		    number / 1000, number % 1000);
 		if (owner_file_stat(instance,
 			upgrade_store_path(instance, name, path),
 			&st) != -ENOENT)
@@ -264,7 +265,7 @@ run_transaction(const struct instance *instance,
 	    input);
 	fputs(list_user_objects, input);
 	fputs("SET IsInplaceUpgrade = on;\n", input);
-	for (unsigned set = ROLLBACK; set <= UPGRADE_POST; set *= 2)
+	for (unsigned set = ROLLBACK_POST; set <= UPGRADE_POST; set *= 2)
 		if ((sets & set) != 0) {
 			fputs("SET search_path = pg_catalog;\n", input);
 			include_scripts(instance, database, state, set, input);

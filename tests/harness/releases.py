@@ -16,7 +16,7 @@ ALL, LITE, SERVER = "All", "Lite", "Server"
 # What the scripts before and after the exchange of the programs create.
 NEW_TABLE, NEW_TYPE = "pg_later", "later"
 
-BKI = f"""# PostgreSQL 15
+BKI = f"""# PostgreSQL 9.2
 create {NEW_TABLE} 9001
 create pg_type 1247 bootstrap
 insert OID = 9002 ( {NEW_TYPE} 11 10 )
