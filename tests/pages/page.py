@@ -2,7 +2,8 @@
 """What a page of doc/ has its reader type, and says he will see.
 
 A fenced block with the info string "sh WHERE [USER]" holds commands, one a line;
-a line that ends with a backslash goes on in the next.  WHERE is a node,
+a line that ends with a backslash goes on in the next, and one that ends with <<'END'
+goes on until END.  WHERE is a node, "client",
 "all", "others" (all but n1), or "primary": the one that crm_mon shows as Promoted
 just then.  With "pair:" in front, the block is for a cluster of two nodes only.
 A block "text" behind it is what the block's last command shows: each of its lines
@@ -50,15 +51,26 @@ def heading_above(text, number):
     return above[-1] if above else ""
 
 
+def commands_of(lines):
+    """The commands of a block.  A here-document belongs to its command, unchanged."""
+    rest = iter("\n".join(lines).replace("\\\n", " ").splitlines())
+    for line in filter(str.strip, rest):
+        command = line.strip() if "'" in line or '"' in line else " ".join(line.split())
+        if command.endswith("<<'END'"):
+            while not command.endswith("\nEND"):
+                if (more := next(rest, None)) is None:
+                    raise PageError(f"the here-document of '{line}' has no end")
+                command += "\n" + more
+        yield command
+
+
 def blocks(text):
     """The blocks that are typed, in order."""
     found = []
     for line, info, lines in fences(text):
         words = info.split()
         if words[:1] == ["sh"] and len(words) in (2, 3):
-            joined = "\n".join(lines).replace("\\\n", " ").splitlines()
-            commands = [" ".join(one.split()) if one.count("'") + one.count('"') == 0
-                        else one.strip() for one in joined if one.strip()]
+            commands = list(commands_of(lines))
             if not commands:
                 raise PageError(f"the block of line {line} is empty")
             found.append(Block(words[1].removeprefix("pair:"),

@@ -18,6 +18,10 @@ ROWS = (
      "what the removal does; tests/packaging removes the package"),
     (r"^mv /opt/openGauss\S* /opt/openGauss\S*$", "",
      "the lab has one version of openGauss, and its directory is a mount point"),
+    (r"/mnt/(archive|backup)\b", r"/run/lab/\1",
+     "this is the only directory that the lab's nodes share"),
+    (r"systemctl show --value --property MainPID gausshad", "pgrep -ox gausshad",
+     "the lab's systemctl has no show"),
     (r"^read -rsp .* APP_PASSWORD$", "",
      "nobody is there to type a password"),
     (r"\$APP_PASSWORD\b", PASSWORD,
@@ -47,7 +51,7 @@ ROWS_OF_DOUBLE = (
      "the same"),
     (r'^gs_guc reload -D (\S+) -h "(host \S+ \S+ \S+)"$', r"sed -i '\\|^\2 |d' \1/pg_hba.conf",
      "the double's gs_guc does not comment out a rule that has no method"),
-    (r"\bgsql (.* )-W (\S+)", r"PGPASSWORD=\2 gsql \1",
+    (r"\bgsql (.* )-W (\S+)", r"env PGPASSWORD=\2 gsql \1",
      "the double's gsql is psql, whose -W has no password behind it"),
 )
 

@@ -60,6 +60,13 @@ class Commands(unittest.TestCase):
         block, = page.blocks("```sh n1\necho 'a  b'\n```\n")
         self.assertEqual((block.user, block.commands), ("root", ["echo 'a  b'"]))
 
+    def test_a_here_document_is_one_command(self):
+        document = "cat <<'END'\n  a  b\n\nEND"
+        block, = page.blocks(f"```sh n1\n{document}\nc\n```\n")
+        self.assertEqual(block.commands, [document, "c"])
+        with self.assertRaises(page.PageError):
+            page.blocks("```sh n1\ncat <<'END'\na\n```\n")
+
     def test_a_page_that_makes_no_sense_is_refused(self):
         for text in ("", "```sh n1\n```\n", "```sh n1\na\n", "```text\na\n```\n",
                      "```sh n1\na\n```\n```text\nb\n```\n```text\nc\n```\n"):

@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A pair from its installation to the removal of GaussHA, by the pages' commands."""
+import unittest
+
+import pytest
+
+from tests.harness import database
+from tests.harness.story import run_steps
+from tests.lab.cluster import Lab, address
+from tests.pages.reader import COMMAND_S, LOOK_S, PREPARE, SEEN_S, Reader
+
+ACCEPTANCE, ADDRESSES = "acceptance.md", "change-addresses.md"
+RESTORE = f"gaussha restore {database.DATADIR}.restored"
+
+
+class Pair(unittest.TestCase):
+    def setUp(self):
+        self.lab = Lab()
+        self.addCleanup(self.lab.down)
+        self.reader = Reader(self.lab)
+        self.reader.bare(2)
+
+    def output(self, node, command, user="root"):
+        done = self.reader.type_(node, user, command)
+        self.assertEqual(done.returncode, 0, f"{node}: {command}: {done.stdout}{done.stderr}")
+        return done.stdout.strip()
+
+    def sql(self, node, statement):
+        return self.output(node, f'gsql -p 15400 -d app -Atc "{statement}"', database.OWNER)
+
+    def step_install(self):
+        self.reader.values["create n1 n2 n3"] = "create n1 n2"
+        self.reader.follow_page("install.md", PREPARE, "2. Create the cluster", "4. Use it")
+
+
+@pytest.mark.release
+class Acceptance(Pair):
+    def test_a_pair_passes_the_acceptance_test_and_is_moved_and_uninstalled(self):
+        run_steps(self)
+
+    def wait_for_writes(self):
+        def count():
+            return int(self.output("client", "wc -l <acknowledged"))
+        # One row may have been acknowledged before the fault.
+        wanted = count() + 2
+        self.lab.wait_until(lambda: count() >= wanted, SEEN_S, "the client writes", LOOK_S)
+
+    def recover(self):
+        """A node of the lab stays off after a reset, so this switches it on."""
+        def is_whole():
+            for node in self.reader.names:
+                if not self.lab.is_on(node):
+                    self.lab.power_on(node)
+            status = self.output(self.survivor, "gaussha status || true")
+            return status.count(" Normal ") == 2 and "nothing would be lost" in status
+        self.lab.wait_until(is_whole, COMMAND_S, "both nodes are back", LOOK_S)
+        self.wait_for_writes()
+        self.reader.follow_page(ACCEPTANCE, "Check after each fault")
+
+    def choose_victim(self, is_primary=True):
+        primary = self.reader.primary()
+        standby, = set(self.reader.names) - {primary}
+        self.survivor = standby if is_primary else primary
+        return primary if is_primary else standby
+
+    def outlive(self):
+        self.wait_for_writes()
+        self.lab.heal()
+        self.recover()
+        self.assertEqual(self.reader.primary(), self.survivor)
+
+    def step_start_a_client(self):
+        self.reader.follow_page(ACCEPTANCE, "Start a client")
+        self.wait_for_writes()
+
+    def step_switch_over_and_kill(self):
+        for heading in ("1. Switch over", "2. Kill the database"):
+            self.choose_victim()
+            self.reader.follow_page(ACCEPTANCE, heading)
+            self.outlive()
+
+    def step_cut_the_power_of_each_role(self):
+        for is_primary in (True, False):
+            self.lab.power_off(self.choose_victim(is_primary))
+            self.outlive()
+
+    def step_disconnect_the_primary(self):
+        self.lab.unplug(self.choose_victim())
+        self.outlive()
+
+    def step_freeze_the_keeper(self):
+        victim = self.choose_victim()
+        self.reader.follow_page(ACCEPTANCE, "6. Freeze the keeper")
+        self.lab.wait_until(lambda: not self.lab.is_on(victim), SEEN_S, f"{victim} is reset")
+        self.outlive()
+
+    def step_cut_the_power_of_all(self):
+        for node in self.reader.names:
+            self.lab.power_off(node)
+        self.recover()
+
+    def step_see_that_a_lost_row_would_be_noticed(self):
+        self.output("client", 'sh sql.sh "delete from acceptance'
+                    ' where n = $(head -n 1 acknowledged | cut -d " " -f 1)"')
+        verdict = self.output("client", "sh verify.sh")
+        print(verdict)
+        self.assertIn("lost: 1 of", verdict)
+        self.assertIn("writes waited", verdict)
+        self.reader.follow_page(ACCEPTANCE, "Finish")
+
+    def step_move_to_another_network(self):
+        self.reader.follow_page(ADDRESSES, "1. Stop the cluster")
+        self.lab.exec_("gateway", *"ip address add 10.98.0.1/24 dev eth0".split(), check=True)
+        for node in self.reader.names:
+            new = address(node).replace("10.99.", "10.98.")
+            self.output(node, f"ip -4 address flush dev eth0 && ip address add {new}/24 dev eth0"
+                        " && ip route replace default via 10.98.0.1")
+        self.reader.follow_page(ADDRESSES, "3. Change the files", "4. Start the cluster")
+
+    def step_change_the_virtual_ip_and_switch_over(self):
+        self.reader.follow_page(ADDRESSES, "Change the virtual IP")
+        self.reader.follow_page(ACCEPTANCE, "1. Switch over")
+        self.reader.see_whole(2)
+        self.output("client", "sed -i s/10.99.0.100/10.98.0.200/ sql.sh"
+                    " && sh sql.sh 'create table moved (n int)'")
+
+    def step_uninstall(self):
+        primary = self.reader.primary()
+        self.reader.follow_page("uninstall.md")
+        self.sql(primary, "insert into app.moved values (1)")
+        self.assertEqual(self.sql(primary, "select count(*) from pg_stat_get_wal_senders()"), "1")
+        for node in self.reader.names:
+            self.assertNotRegex(self.output(node, "ps -eo comm"), "gaussha|pcsd|corosync|pacemaker")
+            self.assertNotRegex(self.output(node, "ls /etc/corosync /var/lib/pcsd /var/lib"),
+                                "authkey|known-hosts|pcs_users|gaussha")
+
+
+@pytest.mark.real
+class Backups(Pair):
+    """The stand-in has no gs_probackup."""
+
+    def test_a_pair_is_backed_up_and_restored(self):
+        run_steps(self)
+
+    def step_back_up(self):
+        self.reader.follow_page("backups.md")
+
+    def step_lose_a_table(self):
+        primary = self.reader.primary()
+        self.sql(primary, "create table app.orders as select generate_series(1, 100) n")
+        self.reader.values["2026-01-31 12:00:00+08"] = self.sql(primary, "select now()")
+        self.sql(primary, "drop table app.orders")
+        self.reader.follow_page("restore.md", "1. Unpack a backup")
+
+    def step_check_the_rows(self):
+        self.reader.values[RESTORE] = f"echo no | {RESTORE} 2>&1 | grep 'not confirmed'"
+        self.reader.follow_page("restore.md", "2. Recover it and check the rows")
+
+    def step_restore(self):
+        self.reader.values[RESTORE] = f"echo n1 | {RESTORE}"
+        self.reader.follow_page("restore.md", "3. Replace the data of all nodes")
+        self.assertEqual(self.sql("n1", "select count(*) from app.orders"), "100")
