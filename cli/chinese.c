@@ -28,6 +28,8 @@ static const struct {
 	{ "restart openGauss, one node after another",
 	    "逐个节点重启 openGauss" },
 	{ "copy a standby's data anew", "重建备机：重新复制其数据" },
+	{ "add a node to the cluster", "向集群增加节点" },
+	{ "remove a node from the cluster", "从集群删除节点" },
 	{ "replace a lost node with a new machine",
 	    "用新服务器替换已丢失的节点" },
 	{ "promote a node by force: commits may be lost",
@@ -136,17 +138,28 @@ static const struct {
 	  "overwritten.",
 	    "重新复制备机的全部数据。如果原数据可能含有主机没有的事务，\n"
 	    "会先重命名保留；无法重命名时将被覆盖。" },
-	{ "Removes the lost node OLD from the cluster, and prints the commands that add\n"
-	  "the server NEW. Run it as root on a remaining node. Without --apply it only\n"
-	  "prints its plan.",
-	    "将故障节点 OLD 移出集群，并给出增加服务器 NEW 的命令。\n"
-	    "请以 root 用户在剩余节点上执行。不加 --apply 时只显示计划。" },
 	{ "Upgrades openGauss and its catalog, one node after another. As root, run it\n"
 	  "with --archive on every node, then with --apply on one of them, and finally\n"
 	  "with --commit or --undo. Without an option it checks and prints its plan.",
 	    "逐个节点升级 openGauss 及其系统表。请以 root 用户先在每个节点上带 --archive\n"
 	    "执行，再在任一节点上带 --apply 执行，最后用 --commit 提交或用 --undo 回退。\n"
 	    "不带选项时只做检查并显示计划。" },
+	{ "Adds a server on which gaussha prepare has run, and waits until it can take\n"
+	  "over. Run it as root on a node of the cluster. NODE is a name, or\n"
+	  "NAME=ADDRESS. Without --apply it only prints its plan.",
+	    "增加一台已执行 gaussha prepare 的服务器，并等待其具备接管能力。\n"
+	    "请以 root 用户在集群节点上执行。NODE 为节点名或 NAME=ADDRESS。\n"
+	    "不加 --apply 时只显示计划。" },
+	{ "Removes a standby's node, whether it runs or is off, and keeps its files.\n"
+	  "Run it as root on a node that stays. Without --apply it only prints its plan.",
+	    "删除备机所在的节点（运行中或已关机均可），其文件保留。\n"
+	    "请以 root 用户在保留的节点上执行。不加 --apply 时只显示计划。" },
+	{ "Removes the lost node OLD, and adds the prepared server NEW. Run it as root on\n"
+	  "a remaining node. Without --apply it only prints its plan. With --yes or\n"
+	  "without a terminal, it adds NEW only if --password-file is given.",
+	    "删除故障节点 OLD，并增加已准备好的服务器 NEW。\n"
+	    "请以 root 用户在剩余节点上执行。不加 --apply 时只显示计划。\n"
+	    "使用 --yes 或没有终端时，须指定 --password-file 才会增加 NEW。" },
 	{ "Runs a command if this node is the one chosen for the role, and otherwise\n"
 	  "exits with 0. So the same timer on all nodes makes one backup. The role any\n"
 	  "means a standby, or the primary if no standby streams.",
@@ -226,7 +239,7 @@ static const struct {
 	    "从该备机复制数据，而不是从主机复制。" },
 	{ "Names the database's resource, if there are several.",
 	    "有多个数据库时，指定其资源名。" },
-	{ "Lists NEW's addresses in quotes, the database's first.",
+	{ "Lists the new node's addresses, the database's first.",
 	    "指定新服务器的各个地址，加引号，数据库地址在前。" },
 	{ "Reads the password of hacluster from this file.",
 	    "从该文件读取 hacluster 用户的密码。" },

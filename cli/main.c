@@ -138,14 +138,31 @@ static const struct subcommand subcommands[] = {
 	    "the primary lacks is renamed first; if that is impossible, it is\n"
 	    "overwritten.",
 	    "gaussha rebuild n3 --from n2" },
+	{ "add", "NODE",
+	    ACCEPTS(OPTION_ADDR) | ACCEPTS(OPTION_GATEWAY) |
+		ACCEPTS(OPTION_PASSWORD_FILE) | ACCEPTS(OPTION_APPLY) |
+		ACCEPTS(OPTION_YES),
+	    0, "add a node to the cluster", command_add, PURPOSE_OPERATE,
+	    "Adds a server on which gaussha prepare has run, and waits until it can take\n"
+	    "over. Run it as root on a node of the cluster. NODE is a name, or\n"
+	    "NAME=ADDRESS. Without --apply it only prints its plan.",
+	    "gaussha add n3=10.0.0.13 --apply" },
+	{ "remove", "NODE",
+	    ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_APPLY) |
+		ACCEPTS(OPTION_YES),
+	    0, "remove a node from the cluster", command_remove,
+	    PURPOSE_OPERATE,
+	    "Removes a standby's node, whether it runs or is off, and keeps its files.\n"
+	    "Run it as root on a node that stays. Without --apply it only prints its plan.",
+	    "gaussha remove n3 --apply" },
 	{ "replace", "OLD NEW",
 	    ACCEPTS(OPTION_ADDR) | ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_DATABASE),
+		ACCEPTS(OPTION_DATABASE) | ACCEPTS(OPTION_PASSWORD_FILE),
 	    ACCEPTS(OPTION_ADDR), "replace a lost node with a new machine",
 	    command_replace, PURPOSE_OPERATE,
-	    "Removes the lost node OLD from the cluster, and prints the commands that add\n"
-	    "the server NEW. Run it as root on a remaining node. Without --apply it only\n"
-	    "prints its plan.",
+	    "Removes the lost node OLD, and adds the prepared server NEW. Run it as root on\n"
+	    "a remaining node. Without --apply it only prints its plan. With --yes or\n"
+	    "without a terminal, it adds NEW only if --password-file is given.",
 	    "gaussha replace n3 n4 --addr 10.0.0.14 --apply" },
 	{ "upgrade", "[DATABASE]",
 	    ACCEPTS(OPTION_ARCHIVE) | ACCEPTS(OPTION_SHA256) |

@@ -162,7 +162,7 @@ static const struct row {
 				  "Names the database's resource, if there are several." },
 	    "the name of a database", FIELD(database) },
 	[OPTION_ADDR] = { { "--addr", "ADDRESS",
-			      "Lists NEW's addresses in quotes, the database's first." },
+			      "Lists the new node's addresses, the database's first." },
 	    "an address, or several", FIELD(addr) },
 	[OPTION_PASSWORD_FILE] = { { "--password-file", "FILE",
 				       "Reads the password of hacluster from this file." },

@@ -133,6 +133,33 @@ note_preferences(
 	    database->promoted_last, sizeof(database->promoted_last));
 }
 
+static struct cib_count
+read_count(const xmlNode *primitive, const char *set, const char *name)
+{
+	char value[16] = "";
+
+	(void)xml_find_pair(primitive, set, name, value, sizeof(value));
+	return (struct cib_count){ value[0] != '\0',
+		(unsigned)strtoul(value, NULL, 10) };
+}
+
+static void
+note_replication(
+    const xmlNode *primitive, const char *set, struct cib_database *database)
+{
+	char value[16] = "";
+
+	database->sync_standbys = read_count(primitive, set, "sync_standbys");
+	database->sync_acks = read_count(primitive, set, "sync_acks");
+	database->sync_least = read_count(primitive, set, "sync_least");
+	database->has_sync_zones =
+	    xml_find_pair(primitive, set, "sync_zones", value, sizeof(value)) &&
+	    value[0] != '\0';
+	database->never_rebuilds =
+	    xml_find_pair(primitive, set, "rebuild", value, sizeof(value)) &&
+	    strcmp(value, "never") == 0;
+}
+
 static void
 add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 {
@@ -151,6 +178,7 @@ add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 		strcpy(database->gausshome, "/opt/openGauss");
 	note_lease(primitive, set, database);
 	note_preferences(primitive, set, database);
+	note_replication(primitive, set, database);
 	note_operations(primitive, database);
 	if (parents.clone == NULL)
 		return;

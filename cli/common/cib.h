@@ -27,6 +27,12 @@ struct why;
 #define CIB_THINGS_MAX 64
 #define CIB_BONDS_MAX  256
 
+/* A numeric parameter. */
+struct cib_count {
+	bool is_set;
+	unsigned value; /* 0 if it is not set */
+};
+
 struct cib_database {
 	char name[CIB_NAME_MAX];
 	char clone[CIB_NAME_MAX]; /* "" if not cloned */
@@ -51,6 +57,9 @@ struct cib_database {
 	char never_sync[256], never_promoted[256], promoted_last[256];
 	char cascades[256];
 	struct upgrade_state upgrade;
+	struct cib_count sync_standbys, sync_acks, sync_least;
+	bool has_sync_zones;
+	bool never_rebuilds; /* rebuild=never */
 };
 
 struct cib_vip {

@@ -47,6 +47,8 @@ int command_copy(const struct arguments *arguments);
 int command_region(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);
+int command_add(const struct arguments *arguments);
+int command_remove(const struct arguments *arguments);
 int command_replace(const struct arguments *arguments);
 int command_upgrade(const struct arguments *arguments);
 int command_pause(const struct arguments *arguments);

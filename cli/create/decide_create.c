@@ -131,7 +131,7 @@ check_other_cluster(
 	if (other->cib.ndatabases > 0)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"this node already belongs to a cluster with a database, %s: to add a node to it, use pcs cluster node add as in doc/replace-node.md",
+			"this node already belongs to a cluster with a database, %s: to add a node to it, use gaussha add",
 			other->cib.databases[0].name),
 		    "gaussha check   # says whether all is well");
 	else if (!other->is_there)

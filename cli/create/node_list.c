@@ -39,8 +39,8 @@ is_loopback(const char *address)
 	return strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0;
 }
 
-static void
-resolve(struct cluster_node *node, struct why *ret_trouble)
+void
+node_list_resolve(struct cluster_node *node, struct why *ret_trouble)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found = NULL;
@@ -153,7 +153,7 @@ node_list_read(const struct arguments *arguments, struct create_facts *facts)
 			    "NAME=ADDRESS,ADDRESS",
 			    arguments->operands[i]);
 		else if (node->naddresses == 0)
-			resolve(node, &facts->troubles[i]);
+			node_list_resolve(node, &facts->troubles[i]);
 	}
 	put_own_first(facts);
 	if (facts->is_among_them && facts->nnodes > 1 &&

@@ -16,4 +16,8 @@ void node_list_read(
 /* Parses a single operand.  Returns false if it is invalid.  Pure. */
 bool node_list_parse(const char *word, struct cluster_node *ret_node);
 
+/* Finds the address of the node's name, other than a loopback address.  Sets
+ * *ret_trouble if the name is unknown. */
+void node_list_resolve(struct cluster_node *node, struct why *ret_trouble);
+
 #endif

@@ -68,6 +68,20 @@ trial_start_parse(const char *output, struct trial_start *trial)
 			    at + strlen(VERSION), UNFOUND, trial->version);
 }
 
+/* "gaussdb (openGauss-lite 5.0.3 build ...", but not "gs_ctl
+ * (openGauss) 9.2.4". */
+unsigned
+trial_start_release(const char *output)
+{
+	const char *product = strstr(output, "(openGauss");
+	unsigned major, minor, patch;
+
+	if (product == NULL ||
+	    sscanf(product, "%*[^ )] %3u.%3u.%3u", &major, &minor, &patch) != 3)
+		return 0;
+	return (major * 1000 + minor) * 1000 + patch;
+}
+
 /* The loader names only the first library that is missing, so ldd follows a
  * failure. */
 static void
@@ -125,8 +139,12 @@ trial_start_run(
 		write_script(gausshome, programs[i], script, sizeof(script));
 		tool = (struct run){ .argv = argv,
 			.deadline = moment_after(moment_now(), START_MS) };
-		if (run(&tool, NULL))
+		if (run(&tool, NULL)) {
+			if (ret_trial->release == 0)
+				ret_trial->release =
+				    trial_start_release(tool.output);
 			continue;
+		}
 		trial_start_parse(tool.output, ret_trial);
 		if (ret_trial->program != NULL)
 			continue;

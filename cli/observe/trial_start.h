@@ -13,7 +13,11 @@
 #define TRIAL_LIBRARIES_MAX 6
 #define TRIAL_LIBRARY_MAX   40
 
-/* All zero if the programs start. */
+/* The arguments that print a release with "%u.%u.%u". */
+#define TRIAL_RELEASE_PARTS(release)                                           \
+	(release) / 1000000, (release) / 1000 % 1000, (release) % 1000
+
+/* All zero but the release if the programs start. */
 struct trial_start {
 	const char *program; /* the first that does not start, or NULL */
 	char gausshome[256]; /* its installation; "" for the login shell's */
@@ -23,6 +27,7 @@ struct trial_start {
 	/* A version that a library is too old for, as "GLIBC_2.34", or "". */
 	char version[TRIAL_LIBRARY_MAX];
 	struct why why;
+	unsigned release; /* 5000003 for openGauss 5.0.3; 0 if unknown */
 };
 
 /*
@@ -36,5 +41,8 @@ bool trial_start_run(
 
 /* Adds the libraries that the loader and ldd report in this output.  Pure. */
 void trial_start_parse(const char *output, struct trial_start *trial);
+
+/* Returns the release in the output of --version, or 0.  Pure. */
+unsigned trial_start_release(const char *output);
 
 #endif

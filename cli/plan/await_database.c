@@ -20,7 +20,8 @@
 #define LOOK_MS     500
 
 static void
-look(const char *name, enum import_await what, struct awaited_state *ret_state)
+look(const char *name, await_reader *reader, const void *context,
+    struct awaited_state *ret_state)
 {
 	struct json_document document;
 	const struct json_value *database;
@@ -31,7 +32,7 @@ look(const char *name, enum import_await what, struct awaited_state *ret_state)
 		REQUEST_STATUS, name, &document, &ret_state->missing))
 		return;
 	database = json_read_first(document.root, "databases");
-	awaited_state_read(what, database, ret_state);
+	reader(context, database, ret_state);
 	if (ret_state->stopped[0] != '\0' &&
 	    failure_reason_find(name, ret_state->stopped, &reason)) {
 		ret_state->needs_repair = true;
@@ -53,18 +54,17 @@ print_progress(const char *text)
 }
 
 bool
-await_database(const char *name, enum import_await what, struct why *why)
+await_database_until(const char *name, await_reader *reader,
+    const void *context, int64_t ms, struct why *why)
 {
-	int64_t ms = what == IMPORT_AWAIT_PRIMARY ? PRIMARY_MS : STANDBYS_MS;
 	struct moment until = moment_after(moment_now(), ms);
 	struct awaited_state now;
 	struct why told = { "" };
 	int percent = 0;
 
-	if (what == IMPORT_AWAIT_NOTHING)
-		return true;
 	progress_begin_logged("waiting for the database");
-	for (look(name, what, &now); !now.is_reached; look(name, what, &now)) {
+	for (look(name, reader, context, &now); !now.is_reached;
+	     look(name, reader, context, &now)) {
 		if (now.percent > percent)
 			until = moment_after(moment_now(), ms);
 		percent = now.percent;
@@ -91,4 +91,21 @@ await_database(const char *name, enum import_await what, struct why *why)
 	}
 	progress_end();
 	return now.is_reached;
+}
+
+static void
+read_state(const void *context, const struct json_value *database,
+    struct awaited_state *ret_state)
+{
+	awaited_state_read(
+	    *(const enum import_await *)context, database, ret_state);
+}
+
+bool
+await_database(const char *name, enum import_await what, struct why *why)
+{
+	return what == IMPORT_AWAIT_NOTHING ||
+	       await_database_until(name, read_state, &what,
+		   what == IMPORT_AWAIT_PRIMARY ? PRIMARY_MS : STANDBYS_MS,
+		   why);
 }

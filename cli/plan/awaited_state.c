@@ -35,10 +35,9 @@ explain_copy(const struct json_value *node, const char *name,
 	    name, percent);
 }
 
-/* Returns true if the node's database is the primary, or a standby that
- * receives from its primary. */
-static bool
-is_node_healthy(const struct json_value *node, struct awaited_state *state)
+bool
+awaited_state_is_healthy(
+    const struct json_value *node, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
 	char buf[32];
@@ -76,15 +75,16 @@ are_nodes_healthy(
 {
 	const struct json_value *node = json_read_first(database, "nodes");
 
-	while (node != NULL && is_node_healthy(node, state))
+	while (node != NULL && awaited_state_is_healthy(node, state))
 		node = node->next;
 	return node == NULL;
 }
 
-/* Returns true if gaussha check would not warn about the next failure. */
-static bool
-is_safe(const struct json_value *database, struct why *why)
+bool
+awaited_state_is_safe(
+    const struct json_value *database, struct awaited_state *state)
 {
+	struct why *why = &state->missing;
 	const struct json_value *outlook =
 	    json_read_member(database, "outlook");
 
@@ -95,6 +95,7 @@ is_safe(const struct json_value *database, struct why *why)
 		    json_read_text(outlook, "sentence"));
 	else
 		return true;
+	state->is_settling = true;
 	return false;
 }
 
@@ -109,9 +110,9 @@ awaited_state_read(enum import_await what, const struct json_value *database,
 		why_set(why, "the keeper does not know the database yet");
 	else if (what == IMPORT_AWAIT_PRIMARY)
 		ret_state->is_reached = is_writable(database, why);
-	else if (are_nodes_healthy(database, ret_state)) {
+	else
 		ret_state->is_reached =
-		    what == IMPORT_AWAIT_STANDBYS || is_safe(database, why);
-		ret_state->is_settling = !ret_state->is_reached;
-	}
+		    are_nodes_healthy(database, ret_state) &&
+		    (what == IMPORT_AWAIT_STANDBYS ||
+			awaited_state_is_safe(database, ret_state));
 }

@@ -28,4 +28,13 @@ struct awaited_state {
 void awaited_state_read(enum import_await what,
     const struct json_value *database, struct awaited_state *ret_state);
 
+/* Returns true if the node's database is the primary, or a standby that
+ * receives from its primary. */
+bool awaited_state_is_healthy(
+    const struct json_value *node, struct awaited_state *state);
+
+/* Returns true if gaussha check would not warn about the next failure. */
+bool awaited_state_is_safe(
+    const struct json_value *database, struct awaited_state *state);
+
 #endif

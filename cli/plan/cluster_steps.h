@@ -25,6 +25,13 @@ void cluster_steps_authorise(const struct cluster_node *nodes, unsigned nnodes,
 void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, struct import_plan *plan);
 
+/* Adds the step by which a node joins the cluster, now and at boot. */
+void cluster_steps_add(
+    const struct cluster_node *node, struct import_plan *plan);
+
+void cluster_steps_remove(
+    const char *node, bool is_off, struct import_plan *plan);
+
 /* Adds the steps that make all remaining nodes use this node's corosync.conf.
  * "pcs cluster node remove" cannot be repeated once it has changed that file.
  */

@@ -19,6 +19,7 @@
 #include "cli/prepare/archive.h"
 #include "cli/prepare/decide_prepare.h"
 #include "cli/prepare/prepare_observe.h"
+#include "cli/prepare/server_marks.h"
 #include "ocf/run.h"
 
 static bool
@@ -161,6 +162,8 @@ command_prepare(const struct arguments *arguments)
 	if (!supply_password(&plan, password, &why) ||
 	    !apply(&facts, arguments->archive, &plan, nunpacking, &why))
 		return tell_failure(&why);
+	server_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
+	    facts.release);
 	decide_prepare(&facts, &wishes, &findings);
 	/* Again, because only a device proves that softdog was loaded. */
 	observe_watchdogs_of_host(&facts.watchdog);

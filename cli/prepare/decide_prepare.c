@@ -402,5 +402,5 @@ decide_prepare_next(
 		return "This server still needs openGauss: install it, then run \"gaussha prepare\" again.";
 	return facts->has_cluster
 		   ? "This server is ready, and belongs to a cluster: \"gaussha check\" says whether all is well."
-		   : "This server is ready: \"gaussha create\", on one of them, makes the cluster.";
+		   : "This server is ready: \"gaussha create\", on one of them, makes the cluster. To join an existing one, run \"gaussha add\" on one of its nodes.";
 }

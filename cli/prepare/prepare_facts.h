@@ -57,6 +57,7 @@ struct prepare_facts {
 	/* The user who has that directory, if the owner can keep no data in it;
 	 * otherwise "". */
 	char directory_user[ACCOUNT_NAME_MAX];
+	unsigned release;         /* of the installation, as in trial_start.h */
 	struct trial_start trial; /* of the openGauss that is installed */
 	bool runs_server;         /* the owner has a gaussdb process */
 };

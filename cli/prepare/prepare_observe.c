@@ -227,9 +227,11 @@ static void
 try_programs(
     const char *gausshome, bool is_in_path, struct prepare_facts *facts)
 {
-	if ((gausshome[0] == '\0' ||
-		trial_start_run(facts->owner, gausshome, &facts->trial)) &&
-	    is_in_path)
+	bool starts = gausshome[0] == '\0' ||
+		      trial_start_run(facts->owner, gausshome, &facts->trial);
+
+	facts->release = facts->trial.release;
+	if (starts && is_in_path)
 		(void)trial_start_run(facts->owner, "", &facts->trial);
 }
 

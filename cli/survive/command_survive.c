@@ -351,7 +351,7 @@ survive(const struct arguments *arguments, const struct choice *choice,
 	    json_read_flag(
 		json_read_member(choice->database, "view"), "active")) {
 		why_set(why,
-		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or pcs cluster node remove");
+		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
 		return false;
 	}
 	interrupt_advise(INTERRUPT_UNCHANGED);

@@ -454,3 +454,27 @@ corosync_conf_disable(
 	}
 	return rewrite(text, NULL, ret_text, why);
 }
+
+bool
+corosync_conf_set_votes(const char *text, unsigned votes,
+    char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	struct writer writer = { .text = ret_text, .fits = true };
+	struct reader reader = begin(text);
+	struct line line;
+
+	if (!is_understood(text, why))
+		return false;
+	ret_text[0] = '\0';
+	for (; next_line(&reader, &line); follow(&reader, &line)) {
+		if (line.kind != LINE_SETS ||
+		    !is_at(&reader, &line, "quorum.device.votes"))
+			put(&writer, line.text, line.length);
+		if (line.kind == LINE_SETS &&
+		    is_at(&reader, &line, "quorum.device.model"))
+			print(&writer, "        votes: %u\n", votes);
+	}
+	if (!writer.fits)
+		why_set(why, "corosync.conf becomes too long");
+	return writer.fits;
+}

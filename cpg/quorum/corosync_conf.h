@@ -43,4 +43,9 @@ bool corosync_conf_enable(const char *text,
 bool corosync_conf_disable(
     const char *text, char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
+/* Sets the votes of the device, if there is one, and keeps its other options.
+ */
+bool corosync_conf_set_votes(const char *text, unsigned votes,
+    char ret_text[COROSYNC_CONF_MAX], struct why *why);
+
 #endif

@@ -133,7 +133,7 @@ class Join(Kept):
         self.revoke(others)
 
     def revoke(self, nodes):
-        """As gaussha replace prints it."""
+        """As doc/replace-node.md describes it."""
         def on(node, line):
             return self.lab.exec_(node, "sh", "-c", line, timeout=pcsd.COMMAND_S,
                                   check=True).stdout

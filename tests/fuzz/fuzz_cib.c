@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/nodes/nodes_status.h"
 #include "ocf/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -13,8 +14,10 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct cib cib;
+	static struct nodes_pacemaker pacemaker;
 	struct why why;
 
+	(void)nodes_status_parse((const char *)data, size, &pacemaker, &why);
 	memset(&cib, 0, sizeof(cib));
 	(void)cib_add((const char *)data, size, &cib, &why);
 	if (cib.ndatabases > CIB_THINGS_MAX || cib.nbonds > CIB_THINGS_MAX ||

@@ -27,6 +27,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	(void)corosync_conf_get(text, "quorum.device.model", value, 16);
 	(void)corosync_conf_count_nodes(text);
 	(void)corosync_conf_disable(text, with, &why);
+	(void)corosync_conf_set_votes(text, 1, with, &why);
 	if (!corosync_conf_enable(text, &device, with, &why))
 		return 0;
 	if (!corosync_conf_enable(with, &device, again, &why) ||

@@ -10,6 +10,15 @@ from tests.lab.cluster import VIP
 CREATE_S = 900
 
 
+def admit_client(stage):
+    """Lets the stage's writer use a database that gaussha create has made."""
+    for change in (("-c", "password_encryption_type=1"),
+                   ("-h", f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")):
+        database.everywhere(stage.lab, stage.names, "gs_guc", "gs_guc", "reload", "-D",
+                            database.DATADIR, *change)
+    database.make_client_database(stage.lab, stage.need_primary())
+
+
 class Created(Stage):
     """Use it in a with statement, in which database.sql() finds its sockets."""
 
@@ -33,9 +42,5 @@ class Created(Stage):
         for node in self.names:
             self.gaussha(node, "prepare")
         self.gaussha("n1", "create", *self.names, "--vip", f"{VIP}/24", "--apply", "--yes")
-        for change in (("-c", "password_encryption_type=1"),
-                       ("-h", f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")):
-            database.everywhere(self.lab, self.names, "gs_guc", "gs_guc", "reload", "-D",
-                                database.DATADIR, *change)
-        database.make_client_database(self.lab, self.need_primary())
+        admit_client(self)
         self.wait_whole()

@@ -36,14 +36,14 @@ cli/create                gauss/ cli/adopt/ cli/check/ cli/observe/ cli/plan/
 cli/health                gauss/ cli/metrics/
 cli/import                gauss/ cli/adopt/ cli/observe/ cli/plan/
 cli/metrics               gauss/
+cli/nodes                 gauss/ cpg/quorum/ cli/create/ cli/observe/ cli/plan/ cli/prepare/
 cli/observe               gauss/ fencing/ cpg/ cpg/link/ cpg/quorum/ cli/plan/
 cli/pause                 cli/observe/
 cli/plan                  gauss/ cpg/quorum/
-cli/prepare               gauss/ cli/check/ cli/observe/ cli/plan/
+cli/prepare               gauss/ cli/check/ cli/create/pcsd_files.h cli/observe/ cli/plan/
 cli/quorum                gauss/ cpg/ cpg/quorum/
 cli/rebuild               gauss/
 cli/region                gauss/
-cli/replace               gauss/ cli/plan/
 cli/report                gauss/ cpg/ cpg/quorum/
 cli/restart               cli/switchover/
 cli/restore               gauss/ cpg/link/ring_filter.h cli/observe/

@@ -511,7 +511,7 @@ only_a_cluster_without_a_database_may_be_destroyed(void)
 	cluster->cib.ndatabases = 1;
 	strcpy(cluster->cib.databases[0].name, "db");
 	CHECK(IS_EQ(count_faults(), 1) && is_said("with a database, db"));
-	CHECK(is_said("pcs cluster node add as in doc/replace-node.md"));
+	CHECK(is_said("to add a node to it, use gaussha add"));
 	CHECK(has_remedy("gaussha check") && !has_remedy("destroy"));
 }
 

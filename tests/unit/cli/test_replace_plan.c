@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/replace/replace_plan.h"
+#include "cli/nodes/replace_plan.h"
 
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/replace/replace_plan.h"
+#include "cli/nodes/replace_plan.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -194,10 +194,7 @@ replace_plan_make(const struct json_value *database,
 	else if (!find_lost_address(
 		     database, wish, ret_plan->to, ret_plan->from, why))
 		return false;
-	import_step_begin(
-	    &ret_plan->here, "pcs --request-timeout=20 cluster node remove");
-	import_step_word(&ret_plan->here, "%s", wish->old);
-	import_step_add(&ret_plan->here, "--skip-offline --force");
+	cluster_steps_remove(wish->old, true, &ret_plan->here);
 	plan_last(wish, &ret_plan->last);
 	cluster_steps_spread(&ret_plan->rest);
 	cluster_steps_forget(wish->old, &ret_plan->rest);

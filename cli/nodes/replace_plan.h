@@ -3,8 +3,8 @@
  * replace_plan.h - plans the commands that replace a lost node with a new
  * machine.  Pure.
  */
-#ifndef CLI_REPLACE_REPLACE_PLAN_H
-#define CLI_REPLACE_REPLACE_PLAN_H
+#ifndef CLI_NODES_REPLACE_PLAN_H
+#define CLI_NODES_REPLACE_PLAN_H
 
 #include <stdbool.h>
 

@@ -4,24 +4,26 @@
 #include <unistd.h>
 
 #include "cli/common/arguments.h"
-#include "cli/common/caller.h"
 #include "cli/common/choice.h"
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
 #include "cli/common/settings.h"
+#include "cli/common/status_lookup.h"
 #include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
 #include "cli/common/tell.h"
-#include "cli/common/tool.h"
+#include "cli/nodes/nodes_apply.h"
+#include "cli/nodes/nodes_change.h"
+#include "cli/nodes/replace_plan.h"
+#include "cli/observe/observe_check.h"
 #include "cli/plan/import_apply.h"
 #include "cli/plan/import_script.h"
-#include "cli/plan/pcsd_host.h"
-#include "cli/replace/replace_plan.h"
-#include "ocf/known_nodes.h"
+#include "cli/plan/password.h"
 #include "ocf/why.h"
 
 #define CHANGED_MS 30000
-#define FORGET_MS  40000
 
 /* The new node would get the id that some nodes still have for the old one,
  * which breaks the cluster. */
@@ -42,20 +44,6 @@ is_unlisted(const char *node)
 	static struct settings file;
 
 	return settings_read(&file) && !settings_lists(&file, node);
-}
-
-/* Tells a node that has been removed from a mistyped name. */
-static bool
-was_node(const char *node)
-{
-	struct known_nodes known;
-	struct pcsd_host host;
-	struct why why;
-
-	return pcsd_host_read(node, &host) ||
-	       (known_nodes_read(
-		    &known, moment_after(moment_now(), TOOL_MS), &why) &&
-		   known_nodes_find(&known, node) != NULL);
 }
 
 static void
@@ -84,18 +72,12 @@ print_rest(const struct replace_plan *plan, const struct replace_wish *wish)
 	    "\n# On %s, with GaussHA installed, as root.  Without openGauss: --archive FILE\ngaussha prepare\n\n# Then here, as root:\n",
 	    wish->new);
 	print(&plan->last);
-	printf("# %s copies the database from the primary.\n", wish->new);
-	fputs(
-	    "\n# The old machine's disk has credentials that are equal to root on all nodes.\n"
-	    "# Unless it is wiped, revoke them. On every node:\n"
-	    "#     passwd hacluster; pcs pcsd deauth\n"
-	    "# Then on one node, with all nodes:\n"
-	    "#     pcs host auth NODE addr=ADDRESS... -u hacluster\n"
-	    "# Change Corosync's key, which interrupts the database:\n"
-	    "#     pcs cluster stop --all; pcs cluster authkey corosync\n"
-	    "#     systemctl stop gausshad gaussha-quorumd   # on every node\n"
-	    "#     pcs cluster start --all\n",
-	    stdout);
+	printf(
+	    "# %s copies the database from the primary.\n"
+	    "# Instead of the two pcs commands, this one checks %s first and waits for it:\n"
+	    "#     gaussha add %s --addr \"%s\" --apply\n\n",
+	    wish->new, wish->new, wish->new, wish->addresses);
+	nodes_change_warn_of_keys();
 }
 
 static bool
@@ -123,13 +105,17 @@ change_peers(const struct choice *choice, const struct replace_plan *plan,
     struct why *why)
 {
 	static struct request request;
+	bool is_changed;
 
 	if (!choice_request(
 		choice, REQUEST_NEW_PEER, plan->from, &request, why))
 		return false;
 	snprintf(request.address, sizeof(request.address), "%s", plan->to);
-	return inquiry_tell(&request, why) &&
-	       await_changed(choice->name, plan->to, why);
+	progress_begin("waiting for the nodes to configure %s", plan->to);
+	is_changed = inquiry_tell(&request, why) &&
+		     await_changed(choice->name, plan->to, why);
+	progress_end();
+	return is_changed;
 }
 
 /* On a busy host pcs can time out after it has changed corosync.conf.  That
@@ -146,13 +132,38 @@ remove_node(const char *node, const struct replace_plan *plan, struct why *why)
 	return import_apply(&plan->rest, why);
 }
 
+/* Scripts for earlier releases add the new node themselves, which would fail if
+ * it had joined.  They cannot have --password-file. */
+static bool
+adds_node(const struct arguments *arguments)
+{
+	return arguments->password_file[0] != '\0' ||
+	       (!arguments->yes && isatty(STDIN_FILENO));
+}
+
+static bool
+confirm(const struct arguments *arguments)
+{
+	struct summary summary = { 0 };
+
+	summary_add(&summary, "Action",
+	    "remove the lost node %s from the cluster", arguments->operand);
+	summary_add(&summary, "Nodes", "%s %s", arguments->second,
+	    adds_node(arguments) ? "is added next, after a second question"
+				 : "must then be added with gaussha add");
+	summary_add(&summary, "Clients", "stay connected");
+	summary_add(&summary, "Data", "the remaining nodes keep all of theirs");
+	summary_add(&summary, "Undo",
+	    "none; the old server can only be added as a new one");
+	return summary_confirm(
+	    &summary, "Is the old machine off permanently? Type yes:", "yes");
+}
+
 static bool
 apply(const struct arguments *arguments, const struct choice *choice,
     const struct replace_plan *plan, struct why *why)
 {
-	if (!arguments->yes &&
-	    !caller_confirms(
-		"Is the old machine off permanently? Type yes:", "yes")) {
+	if (!arguments->yes && !confirm(arguments)) {
 		why_set(why, "not confirmed: nothing was done");
 		return false;
 	}
@@ -160,11 +171,56 @@ apply(const struct arguments *arguments, const struct choice *choice,
 	 */
 	if ((plan->is_filtered || change_peers(choice, plan, why)) &&
 	    remove_node(arguments->operand, plan, why) &&
-	    known_nodes_forget(
-		arguments->operand, moment_after(moment_now(), FORGET_MS), why))
+	    nodes_apply_forget(arguments->operand, why))
 		return true;
 	why_prefix(why, UNFINISHED);
 	return false;
+}
+
+static enum nodes_result
+add_node(
+    const struct arguments *arguments, const char *password, struct why *why)
+{
+	struct nodes_request request = { .gateway = "",
+		.joins = true,
+		.is_replacement = true,
+		.summarise = command_add_summarise };
+
+	if (!nodes_change_parse(
+		arguments->second, arguments->addr, &request.node, why))
+		return NODES_REFUSED;
+	return nodes_change(arguments, &request, password, why);
+}
+
+/* Returns true if an earlier attempt has come as far as adding the new node. */
+static bool
+is_new_listed(const struct choice *choice, const struct replace_wish *wish)
+{
+	if (strcmp(wish->old, wish->new) == 0)
+		return status_lookup_is_heard(
+		    status_lookup_node(choice->database, wish->new));
+	return wish->is_removed && !is_unlisted(wish->new);
+}
+
+/* At a terminal the new server need not be ready yet. */
+static bool
+finish(const struct arguments *arguments, const struct replace_plan *plan,
+    const struct replace_wish *wish, const char *password, struct why *why)
+{
+	enum nodes_result result;
+
+	printf("\n# %s is removed.\n", wish->old);
+	(void)fflush(stdout);
+	interrupt_advise(INTERRUPT_REPEAT);
+	result = add_node(arguments, password, why);
+	if (result != NODES_REFUSED)
+		return result == NODES_DONE;
+	why_prefix(why, "%s is not added yet", wish->new);
+	if (arguments->password_file[0] != '\0')
+		return false;
+	printf("# %s.\n", why->text);
+	print_rest(plan, wish);
+	return true;
 }
 
 static bool
@@ -175,11 +231,22 @@ replace(const struct arguments *arguments, const struct choice *choice,
 	const struct replace_wish wish = { arguments->operand,
 		arguments->second, arguments->addr, count_links(),
 		is_unlisted(arguments->operand) };
+	char password[PASSWORD_MAX] = "";
+	static struct check_cluster cluster;
 
-	if (wish.is_removed && !was_node(wish.old)) {
+	observe_cluster(&cluster);
+	if (cib_has_open_upgrade(&cluster.cib, "", why))
+		return false;
+	if (wish.is_removed && !nodes_observe_was_listed(wish.old)) {
 		why_set(why, "no node is lost that could be \"%s\"", wish.old);
 		return false;
 	}
+	if (arguments->apply && arguments->password_file[0] != '\0' &&
+	    !password_read(
+		arguments->password_file, PASSWORD_EXISTING, password, why))
+		return false;
+	if (adds_node(arguments) && is_new_listed(choice, &wish))
+		return add_node(arguments, password, why) == NODES_DONE;
 	if (!replace_plan_make(choice->database, &wish, &plan, why))
 		return false;
 	if (arguments->apply)
@@ -188,7 +255,13 @@ replace(const struct arguments *arguments, const struct choice *choice,
 	(void)fflush(stdout);
 	if (arguments->apply && !apply(arguments, choice, &plan, why))
 		return false;
+	if (arguments->apply && adds_node(arguments))
+		return finish(arguments, &plan, &wish, password, why);
 	print_rest(&plan, &wish);
+	if (adds_node(arguments))
+		printf(
+		    "# With --apply, this command also adds %s if it is prepared.\n",
+		    wish.new);
 	return true;
 }
 
@@ -203,7 +276,8 @@ command_replace(const struct arguments *arguments)
 		why_set(&why, "replace changes the cluster: run it as root");
 		return tell_failure(&why);
 	}
-	if (!choice_make(arguments->database, &choice, &why))
+	if ((arguments->apply && !nodes_apply_lock(&why)) ||
+	    !choice_make(arguments->database, &choice, &why))
 		return tell_failure(&why);
 	ok = replace(arguments, &choice, &why);
 	choice_drop(&choice);

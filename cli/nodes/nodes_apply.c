@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/nodes/nodes_apply.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "cli/common/progress.h"
+#include "cli/common/quorum_file.h"
+#include "cli/nodes/nodes_observe.h"
+#include "cli/plan/await_database.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/import_script.h"
+#include "cpg/quorum/decide_device_votes.h"
+#include "ocf/known_nodes.h"
+#include "ocf/run.h"
+
+#define LOCK_FILE "/run/gaussha-nodes.lock"
+#define FORGET_MS 40000
+#define DEVICE_MS 60000
+#define COPY_MS   300000 /* without progress */
+/* Failed actions expire after a minute. */
+#define SETTLE_MS 150000
+#define POLL_MS   1000
+
+bool
+nodes_apply_lock(struct why *why)
+{
+	int fd = open(LOCK_FILE, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+	if (fd < 0) {
+		why_set(
+		    why, LOCK_FILE " cannot be opened: %s", strerror(errno));
+		return false;
+	}
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	why_set(why,
+	    "another gaussha add, remove or replace is running on this node: wait until it ends");
+	close(fd);
+	return false;
+}
+
+bool
+nodes_apply_forget(const char *node, struct why *why)
+{
+	bool is_done;
+
+	progress_begin_logged("waiting for Pacemaker to forget %s", node);
+	is_done = known_nodes_forget(
+	    node, moment_after(moment_now(), FORGET_MS), why);
+	progress_end();
+	return is_done;
+}
+
+static bool
+set_votes(unsigned votes, struct why *why)
+{
+	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+
+	return quorum_file_read(before, why) &&
+	       corosync_conf_set_votes(before, votes, after, why) &&
+	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));
+}
+
+/* If pcs has failed before it changed the list of nodes, the file must not keep
+ * the votes for another size.  A single node keeps the vote of its pair. */
+static void
+restore_votes(void)
+{
+	static struct settings corosync;
+	struct why why;
+
+	if (settings_read(&corosync) && settings_nodes(&corosync) > 1)
+		(void)set_votes(
+		    decide_device_votes(settings_nodes(&corosync)), &why);
+}
+
+static bool
+poll_failures(struct why *why)
+{
+	static const char *const argv[] = { "crm_resource", "--wait", NULL };
+	struct moment until = moment_after(moment_now(), SETTLE_MS);
+	static struct nodes_pacemaker pacemaker;
+	static struct run tool;
+
+	do {
+		if (!nodes_observe_pacemaker(&pacemaker, why))
+			return false;
+		if (pacemaker.failure.text[0] == '\0') {
+			tool = (struct run){ .argv = argv,
+				.deadline =
+				    moment_after(moment_now(), SETTLE_MS) };
+			return run(&tool, why);
+		}
+		why_set(why, "waiting for the failed action %.300s to expire",
+		    pacemaker.failure.text);
+		progress_update(why->text, 0);
+		(void)poll(NULL, 0, POLL_MS);
+	} while (moment_left_ms(until, moment_now()) > 0);
+	why_set(why,
+	    "Pacemaker still has the failed action %.300s: remove its cause, and run pcs resource cleanup",
+	    pacemaker.failure.text);
+	return false;
+}
+
+static bool
+await_no_failure(struct why *why)
+{
+	bool is_done;
+
+	progress_begin_logged("waiting for Pacemaker to become idle");
+	is_done = poll_failures(why);
+	progress_end();
+	return is_done;
+}
+
+static bool
+await_keepers(
+    const struct nodes_facts *facts, enum nodes_action action, struct why *why)
+{
+	for (unsigned i = 0; i < facts->ndatabases; i++) {
+		const struct nodes_database *database = &facts->databases[i];
+		const struct nodes_goal goal = { action, facts->node.name,
+			decide_nodes_plan_is_synchronous(facts, database) };
+
+		if (!await_database_until(database->resource.name,
+			nodes_status_awaited, &goal,
+			action == NODES_AWAIT_DEVICE ? DEVICE_MS : COPY_MS,
+			why))
+			return false;
+	}
+	return true;
+}
+
+static bool
+run_command(struct import_plan *script, unsigned i, struct why *why)
+{
+	unsigned nsteps = script->nsteps;
+	bool is_done;
+
+	script->nfirst = i;
+	script->nsteps = i + 1;
+	is_done = import_apply(script, why);
+	script->nsteps = nsteps;
+	return is_done;
+}
+
+static bool
+run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
+    struct why *why)
+{
+	const struct import_step *step = &plan->script.steps[i];
+	enum nodes_action action = plan->actions[i];
+
+	if (action == NODES_RUN)
+		return run_command(&plan->script, i, why);
+	if (action == NODES_FORGET)
+		return run_command(&plan->script, i, why) &&
+		       nodes_apply_forget(step->words[step->nwords - 1], why);
+	import_script_print_steps(&plan->script, i, i + 1, stdout);
+	(void)fflush(stdout);
+	if (action == NODES_SET_VOTES)
+		return set_votes(plan->votes, why);
+	if (action == NODES_AWAIT_NO_FAILURE)
+		return await_no_failure(why);
+	return await_keepers(facts, action, why);
+}
+
+bool
+nodes_apply(const struct nodes_facts *facts, struct nodes_plan *plan,
+    unsigned nsteps, struct why *why)
+{
+	for (unsigned i = 0; i < nsteps; i++) {
+		if (run_step(facts, plan, i, why))
+			continue;
+		if (i > 0 && plan->actions[i - 1] == NODES_SET_VOTES)
+			restore_votes();
+		return false;
+	}
+	return true;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * nodes_apply.h - carries out a plan of decide_nodes.h.
+ */
+#ifndef CLI_NODES_NODES_APPLY_H
+#define CLI_NODES_NODES_APPLY_H
+
+#include "cli/nodes/decide_nodes.h"
+
+/* Excludes other commands that add or remove a node here, until the program
+ * exits. */
+bool nodes_apply_lock(struct why *why);
+
+/* Runs the first nsteps steps.  Returns false and sets *why if one fails. */
+bool nodes_apply(const struct nodes_facts *facts, struct nodes_plan *plan,
+    unsigned nsteps, struct why *why);
+
+/* Removes a node from the memory of Pacemaker's controllers. */
+bool nodes_apply_forget(const char *node, struct why *why);
+
+#endif

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/nodes/nodes_change.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/progress.h"
+#include "cli/common/summary.h"
+#include "cli/common/tell.h"
+#include "cli/create/node_list.h"
+#include "cli/nodes/nodes_apply.h"
+#include "cli/plan/import_script.h"
+#include "cli/plan/import_step.h"
+#include "cli/plan/password.h"
+
+#define UNFINISHED "the cluster may tolerate no failure now; " INTERRUPT_REPEAT
+
+static struct nodes_facts facts;
+static struct nodes_plan plan;
+
+bool
+nodes_change_parse(const char *operand, const char *addresses,
+    struct cluster_node *ret_node, struct why *why)
+{
+	char word[1024];
+	int n = snprintf(word, sizeof(word), "%s%s%s", operand,
+	    addresses[0] == '\0' ? "" : "=", addresses);
+
+	if ((size_t)n < sizeof(word) && word[0] != '-' &&
+	    node_list_parse(word, ret_node))
+		return true;
+	why_set(why,
+	    "\"%.100s\" is not a node: type NAME, or NAME=ADDRESS with an IP address",
+	    word);
+	return false;
+}
+
+static bool
+make_plan(const struct nodes_request *request, struct why *why)
+{
+	bool is_observed;
+
+	progress_begin("waiting for the state of the nodes");
+	is_observed = nodes_observe(request, &facts, why);
+	progress_end();
+	if (!is_observed ||
+	    !(request->joins ? decide_nodes_may_add(&facts, why)
+			     : decide_nodes_may_remove(&facts, why)))
+		return false;
+	if (request->joins)
+		decide_nodes_plan_add(&facts, &plan);
+	else
+		decide_nodes_plan_remove(&facts, &plan);
+	return import_step_check(&plan.script, why);
+}
+
+static void
+print_plan(void)
+{
+	import_script_print_steps(&plan.script, 0, plan.script.nsteps, stdout);
+	import_script_print_notes(&plan.script, stdout);
+	(void)fflush(stdout);
+}
+
+static bool
+confirm(const struct nodes_request *request, struct why *why)
+{
+	struct summary summary = { 0 };
+
+	print_plan();
+	request->summarise(&facts, &plan, &summary);
+	why_set(why, "not confirmed: %s was not %s", facts.node.name,
+	    request->joins ? "added" : "removed");
+	return summary_confirm(
+	    &summary, "Run these commands? Type yes:", "yes");
+}
+
+/* Runs the plan's first step, without which pcsd describes nothing. */
+static bool
+authorise(const struct arguments *arguments, const char *known, struct why *why)
+{
+	char password[PASSWORD_MAX];
+
+	snprintf(password, sizeof(password), "%s", known);
+	plan.script.is_printed = !arguments->yes;
+	return (known[0] != '\0' || password_read(arguments->password_file,
+					PASSWORD_EXISTING, password, why)) &&
+	       password_supply(&plan.script, "", password, why) &&
+	       nodes_apply(&facts, &plan, 1, why);
+}
+
+/* Plans again after any wait, because the primary may have moved meanwhile. */
+static bool
+prepare(const struct arguments *arguments, const struct nodes_request *request,
+    const char *password, struct why *why)
+{
+	bool needs_password = password_is_needed(&plan.script);
+
+	if (!arguments->yes && !confirm(request, why))
+		return false;
+	interrupt_advise(INTERRUPT_REPEAT);
+	if ((needs_password && !authorise(arguments, password, why)) ||
+	    ((needs_password || !arguments->yes) && !make_plan(request, why)))
+		return false;
+	if (password_is_needed(&plan.script)) {
+		why_set(why,
+		    "pcsd of %s does not accept this node: pcs pcsd status %s says why",
+		    facts.node.name, facts.node.name);
+		return false;
+	}
+	if (needs_password || arguments->yes)
+		import_script_print_notes(&plan.script, stdout);
+	plan.script.is_printed = !arguments->yes;
+	return true;
+}
+
+void
+nodes_change_warn_of_keys(void)
+{
+	puts(
+	    "# The removed server's disk has credentials that are equal to root on all nodes.\n"
+	    "# Wipe it, or revoke them as in doc/replace-node.md.");
+}
+
+enum nodes_result
+nodes_change(const struct arguments *arguments,
+    const struct nodes_request *request, const char *password, struct why *why)
+{
+	if (!make_plan(request, why))
+		return NODES_REFUSED;
+	if (plan.script.nsteps == 0) {
+		printf(
+		    "%s is already a node of this cluster, and nothing is left to be done.\n",
+		    facts.node.name);
+		return NODES_DONE;
+	}
+	if (!arguments->apply) {
+		print_plan();
+		puts(
+		    "# Nothing was changed. To run these commands, repeat this one with --apply.");
+		return NODES_DONE;
+	}
+	if (!prepare(arguments, request, password, why))
+		return NODES_REFUSED;
+	interrupt_advise(UNFINISHED);
+	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why)) {
+		puts(
+		    "# Solve what follows, and type the same command again: it goes on here.");
+		if (request->joins && facts.nothers > 1)
+			printf(
+			    "# To go back instead: gaussha remove %s --apply\n",
+			    facts.node.name);
+		(void)fflush(stdout);
+		return NODES_FAILED;
+	}
+	if (!request->joins || request->is_replacement)
+		nodes_change_warn_of_keys();
+	printf("%s %s. The cluster has %u nodes.\n", facts.node.name,
+	    request->joins ? "has joined and can take over" : "is removed",
+	    facts.nothers + request->joins);
+	return NODES_DONE;
+}
+
+int
+nodes_change_run(
+    const struct arguments *arguments, struct nodes_request *request)
+{
+	struct why why;
+
+	request->gateway = arguments->gateway;
+	if (geteuid() != 0) {
+		why_set(&why, "%s changes the cluster: run it as root",
+		    request->joins ? "add" : "remove");
+		return tell_failure(&why);
+	}
+	if (!nodes_change_parse(
+		arguments->operand, arguments->addr, &request->node, &why) ||
+	    (arguments->apply && !nodes_apply_lock(&why)) ||
+	    nodes_change(arguments, request, "", &why) != NODES_DONE)
+		return tell_failure(&why);
+	return 0;
+}

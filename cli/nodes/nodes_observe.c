@@ -1,0 +1,406 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/nodes/nodes_observe.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/common/choice.h"
+#include "cli/common/items.h"
+#include "cli/common/quorum_file.h"
+#include "cli/common/remote.h"
+#include "cli/common/server_settings.h"
+#include "cli/common/tool.h"
+#include "cli/create/decide_create.h"
+#include "cli/create/default_route.h"
+#include "cli/create/node_list.h"
+#include "cli/create/pcsd_files.h"
+#include "cli/create/pcsd_status.h"
+#include "cli/create/tcp_probe.h"
+#include "cli/observe/boot_units.h"
+#include "cli/observe/observe_check.h"
+#include "cli/plan/import_here.h"
+#include "cli/plan/pcsd_host.h"
+#include "cli/prepare/server_marks.h"
+#include "ocf/known_nodes.h"
+#include "ocf/run.h"
+
+#define PCSD_PORT  2224
+#define PCSD_MS    3000
+#define STATUS_MAX (4 * 1024 * 1024)
+#define AGENT      "/usr/lib/ocf/resource.d/gaussha/opengauss"
+#define KEY_FILE   "/etc/corosync/authkey"
+
+bool
+nodes_observe_pacemaker(struct nodes_pacemaker *ret_pacemaker, struct why *why)
+{
+	/* Pacemaker before 2.0.3 has only the second option. */
+	static const char *const options[] = { "--output-as=xml", "--as-xml" };
+	static char text[STATUS_MAX];
+	static struct run tool;
+
+	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
+		const char *const argv[] = { "crm_mon", "-1", options[i],
+			NULL };
+
+		if (tool_run_into(argv, moment_after(moment_now(), TOOL_MS),
+			&tool, text, sizeof(text), why))
+			return nodes_status_parse(
+			    text, tool.noutput, ret_pacemaker, why);
+	}
+	return false;
+}
+
+static void
+read_controller(struct known_nodes *ret_known)
+{
+	struct why why;
+
+	if (!known_nodes_read(
+		ret_known, moment_after(moment_now(), TOOL_MS), &why))
+		ret_known->n = 0;
+}
+
+bool
+nodes_observe_was_listed(const char *node)
+{
+	struct known_nodes known;
+	struct pcsd_host host;
+
+	if (pcsd_host_read(node, &host))
+		return true;
+	read_controller(&known);
+	return known_nodes_find(&known, node) != NULL;
+}
+
+/* The list is printed, so it must not begin with a blank. */
+static void
+append_name(char list[NODES_LIST_MAX], const char *name)
+{
+	if (list[0] == '\0')
+		snprintf(list, NODES_LIST_MAX, "%s", name);
+	else
+		items_append(list, NODES_LIST_MAX, name);
+}
+
+static void
+add_listed(const struct remote_node *node,
+    const struct nodes_pacemaker *pacemaker, struct nodes_facts *facts)
+{
+	if (items_same(node->name, facts->node.name)) {
+		/* Pacemaker and pcs need the letter case of corosync.conf. */
+		strcpy(facts->node.name, node->name);
+		facts->is_listed = true;
+		facts->is_self = node->is_self;
+		facts->is_online = items_have(pacemaker->online, node->name);
+		facts->is_unclean = items_have(pacemaker->unclean, node->name);
+		return;
+	}
+	facts->nothers++;
+	append_name(facts->others, node->name);
+	if (!items_have(pacemaker->online, node->name))
+		append_name(facts->offline, node->name);
+}
+
+static bool
+observe_members(
+    const struct settings *corosync, struct nodes_facts *facts, struct why *why)
+{
+	static struct nodes_pacemaker pacemaker;
+	static struct remote_nodes listed;
+	const char *names = pacemaker.known;
+	char name[NODE_CONF_NAME_MAX];
+	struct known_nodes known;
+
+	if (!nodes_observe_pacemaker(&pacemaker, why))
+		return false;
+	remote_list(corosync, &listed);
+	add_listed(&listed.self, &pacemaker, facts);
+	for (unsigned i = 0; i < listed.n; i++)
+		add_listed(&listed.others[i], &pacemaker, facts);
+	read_controller(&known);
+	for (unsigned i = 0; i < known.n; i++)
+		if (known.nodes[i].id != 0)
+			items_append(pacemaker.known, NODES_LIST_MAX,
+			    known.nodes[i].name);
+	while (items_take(&names, name))
+		if (!settings_lists(corosync, name) &&
+		    !items_have(pacemaker.online, name) &&
+		    !items_have(facts->stale, name))
+			items_append(facts->stale, NODES_LIST_MAX, name);
+	facts->was_listed = items_have(facts->stale, facts->node.name) ||
+			    nodes_observe_was_listed(facts->node.name);
+	facts->nlinks = settings_links(corosync);
+	return true;
+}
+
+/* A node without typed addresses gets the first from corosync.conf, or from its
+ * name. */
+static bool
+observe_addresses(
+    const struct cib *cib, struct nodes_facts *facts, struct why *why)
+{
+	static struct import_here here;
+	struct cluster_node *node = &facts->node;
+
+	memset(&here, 0, sizeof(here));
+	import_here_cluster(&here);
+	for (unsigned i = 0; i < here.naddresses && node->naddresses == 0; i++)
+		if (strcmp(here.addresses[i].node, node->name) == 0 &&
+		    items_is_ip(here.addresses[i].address))
+			strcpy(node->addresses[node->naddresses++],
+			    here.addresses[i].address);
+	why_set(why, "%s has only a loopback address here: type %s=ADDRESS",
+	    node->name, node->name);
+	if (node->naddresses == 0)
+		node_list_resolve(node, why);
+	for (unsigned a = 0; a < node->naddresses; a++) {
+		const char *user = import_here_node(&here, node->addresses[a]);
+
+		facts->has_other_address |=
+		    user == NULL || strcmp(user, node->name) != 0;
+		for (unsigned i = 0; i < cib->nvips; i++)
+			if (items_same(cib->vips[i].ip, node->addresses[a]))
+				user = cib->vips[i].name;
+		if (user != NULL)
+			why_set(&facts->address_user, "%s is the address of %s",
+			    node->addresses[a], user);
+	}
+	return node->naddresses > 0;
+}
+
+static void
+try_new_device(struct nodes_facts *facts)
+{
+	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+	const struct corosync_conf_device device = { .address = facts->gateway,
+		.relay = "on" };
+	const char *gateways = facts->gateway;
+	char address[NODE_CONF_NAME_MAX];
+	struct why why;
+
+	if (!quorum_file_read(before, &why) ||
+	    !corosync_conf_enable(before, &device, after, &why))
+		facts->device_obstacle = why;
+	while (items_take(&gateways, address))
+		if (!items_is_ip(address))
+			why_set(&facts->device_obstacle,
+			    "\"%s\" is not an IP address", address);
+}
+
+static void
+observe_device(const struct settings *corosync, const char *gateway,
+    struct nodes_facts *facts)
+{
+	const char *model = settings_find(corosync, "quorum.device.model");
+	enum known enabled[UNITS_COUNT] = { KNOWN_NOT };
+
+	boot_units_look(enabled);
+	facts->starts_at_boot = enabled[UNIT_COROSYNC] != KNOWN_NO;
+	if (model != NULL) {
+		facts->device = strcmp(model, "gateway") == 0
+				    ? NODES_DEVICE_GATEWAY
+				    : NODES_DEVICE_FOREIGN;
+		facts->votes = (unsigned)settings_number(
+		    corosync, "quorum.device.votes", -1);
+		return;
+	}
+	snprintf(facts->gateway, sizeof(facts->gateway), "%s", gateway);
+	if (gateway[0] != '\0' || default_route_find(facts->gateway))
+		try_new_device(facts);
+}
+
+static void
+observe_databases(const struct cib *cib, struct nodes_facts *facts)
+{
+	facts->ndatabases = cib->ndatabases;
+	(void)cib_has_open_upgrade(cib, "", &facts->upgrade);
+	facts->has_power_fencing = cib->nstonith > 1;
+	for (unsigned i = 0; i < cib->ndatabases; i++) {
+		struct nodes_database *database = &facts->databases[i];
+		struct choice choice;
+		struct why why;
+		bool is_known =
+		    choice_make(cib->databases[i].name, &choice, &why);
+
+		database->resource = cib->databases[i];
+		nodes_status_read(
+		    is_known ? choice.database : NULL, facts, database);
+		if (is_known)
+			choice_drop(&choice);
+	}
+}
+
+/* A token of the same name may be that of a server with another address. */
+static bool
+probe_server(struct nodes_facts *facts)
+{
+	const struct cluster_node *node = &facts->node;
+	struct pcsd_host host;
+	bool has_token =
+	    pcsd_host_read(node->name, &host) &&
+	    (facts->is_listed || items_same(host.address, node->addresses[0]));
+	struct tcp_probe probe = { node->addresses[0],
+		has_token ? host.port : PCSD_PORT, false };
+
+	tcp_probe_run(&probe, 1, true, moment_after(moment_now(), PCSD_MS));
+	facts->server.answers = probe.answers;
+	return has_token && probe.answers;
+}
+
+/* Applies the checks of gaussha create to the last node. */
+static void
+check_last_host(struct create_facts *hosts, struct why *ret_fault)
+{
+	static struct findings findings;
+
+	findings.n = 0;
+	decide_create_peers(hosts, &findings);
+	for (unsigned i = 0; i < findings.n; i++) {
+		const struct finding *finding = &findings.list[i];
+
+		if (finding->severity == SEVERITY_FAULT)
+			why_set(ret_fault, "%.300s%s%.150s", finding->what.text,
+			    finding->remedy[0] == '\0' ? "" : "; run ",
+			    finding->remedy);
+	}
+}
+
+static void
+observe_pcsd(bool with_node, struct nodes_facts *facts)
+{
+	static struct create_facts hosts;
+	const char *others = facts->others;
+	char name[NODE_CONF_NAME_MAX];
+
+	memset(&hosts, 0, sizeof(hosts));
+	while (hosts.nnodes < OPERANDS_MAX - 1 && items_take(&others, name))
+		snprintf(hosts.nodes[hosts.nnodes++].name, SETTINGS_VALUE_MAX,
+		    "%.64s", name);
+	if (with_node) {
+		hosts.nodes[hosts.nnodes++] = facts->node;
+		pcsd_status_look(&hosts);
+		facts->server.is_authorised = hosts.is_authorised;
+		/* The nodes may share a certificate, and with it a name. */
+		hosts.pcsd[hosts.nnodes - 1].hostname[0] = '\0';
+		check_last_host(&hosts, &facts->server.fault);
+		hosts.nnodes--;
+	}
+	if (!hosts.is_authorised)
+		pcsd_status_look(&hosts);
+	facts->reaches_others = hosts.is_authorised;
+}
+
+/* Without tablespaces and WAL, so a copy needs at least this much. */
+static uint32_t
+measure_mb(const char *datadir)
+{
+	static struct run tool;
+	char base[CIB_PATH_MAX + 8];
+	const char *const argv[] = { "du", "-smx", "--", base, NULL };
+	struct why why;
+
+	snprintf(base, sizeof(base), "%s/base", datadir);
+	return tool_run(argv, &tool, &why)
+		   ? (uint32_t)strtoul(tool.output, NULL, 10)
+		   : 0;
+}
+
+static void
+observe_local_instance(struct nodes_database *database)
+{
+	const struct cib_database *resource = &database->resource;
+	static struct instance instance;
+	struct server_settings settings;
+	struct trial_start trial;
+	struct why flaw;
+
+	if (instance_open_leniently(resource->datadir, resource->gausshome, 0,
+		0, &instance, &flaw) != OCF_SUCCESS)
+		return;
+	if (server_settings_read(&instance, &settings))
+		database->wal_senders = settings.wal_senders;
+	database->size_mb = measure_mb(resource->datadir);
+	if (database->its_release != 0 &&
+	    trial_start_run(instance.owner, resource->gausshome, &trial))
+		database->release = trial.release;
+}
+
+static bool
+examine_server(struct nodes_facts *facts, struct nodes_database *database)
+{
+	const struct cib_database *resource = &database->resource;
+	char program[CIB_PATH_MAX + 16], data[CIB_PATH_MAX + 16];
+	const char *const paths[] = { AGENT, QUORUM_FILE, KEY_FILE, program,
+		data, NULL };
+	struct nodes_server *server = &facts->server;
+	struct server_marks marks;
+	struct why why;
+	bool exist[5];
+
+	snprintf(
+	    program, sizeof(program), "%s/bin/gs_ctl", resource->gausshome);
+	snprintf(data, sizeof(data), "%s/PG_VERSION", resource->datadir);
+	if (!pcsd_files_exist(facts->node.name, paths, exist, &why)) {
+		server->silence = why;
+		return false;
+	}
+	server->has_gaussha = exist[0];
+	server->has_cluster = exist[1];
+	server->has_key = exist[2];
+	database->has_programs = exist[3];
+	database->has_data = exist[4];
+	if (facts->is_listed)
+		return true;
+	marks = server_marks_read(
+	    facts->node.name, resource->gausshome, resource->datadir);
+	database->its_release = marks.release;
+	database->free_mb = marks.free_mb;
+	return true;
+}
+
+static void
+observe_new_server(struct nodes_facts *facts)
+{
+	struct nodes_server *server = &facts->server;
+
+	server->is_examined = server->is_authorised;
+	for (unsigned i = 0; i < facts->ndatabases; i++) {
+		server->is_examined =
+		    server->is_examined &&
+		    examine_server(facts, &facts->databases[i]);
+		if (!facts->is_listed)
+			observe_local_instance(&facts->databases[i]);
+	}
+}
+
+bool
+nodes_observe(const struct nodes_request *request,
+    struct nodes_facts *ret_facts, struct why *why)
+{
+	static struct check_cluster cluster;
+	static struct settings corosync;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	ret_facts->node = request->node;
+	ret_facts->is_replacement = request->is_replacement;
+	observe_cluster(&cluster);
+	if (!settings_read(&corosync) || !cluster.is_there ||
+	    cluster.cib.ndatabases == 0) {
+		why_set(why,
+		    "no cluster with a database runs here: type the command on a running node of the cluster");
+		return false;
+	}
+	if (!observe_members(&corosync, ret_facts, why) ||
+	    (request->joins &&
+		!observe_addresses(&cluster.cib, ret_facts, why)))
+		return false;
+	observe_device(&corosync, request->gateway, ret_facts);
+	observe_pcsd(
+	    request->joins ? probe_server(ret_facts) : ret_facts->is_online,
+	    ret_facts);
+	observe_databases(&cluster.cib, ret_facts);
+	if (request->joins && !ret_facts->is_online)
+		observe_new_server(ret_facts);
+	return true;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * nodes_observe.h - fills in struct nodes_facts without changing anything.
+ */
+#ifndef CLI_NODES_NODES_OBSERVE_H
+#define CLI_NODES_NODES_OBSERVE_H
+
+#include "cli/nodes/nodes_status.h"
+
+struct summary;
+
+typedef void nodes_summariser(const struct nodes_facts *facts,
+    const struct nodes_plan *plan, struct summary *summary);
+
+struct nodes_request {
+	struct cluster_node node; /* with the addresses that were typed */
+	const char *gateway;      /* "" for that of the default route */
+	bool joins, is_replacement;
+	nodes_summariser *summarise; /* for the question */
+};
+
+/* Returns false and sets *why if this node has no running cluster, or a new
+ * node's address is unknown. */
+bool nodes_observe(const struct nodes_request *request,
+    struct nodes_facts *ret_facts, struct why *why);
+
+bool nodes_observe_pacemaker(
+    struct nodes_pacemaker *ret_pacemaker, struct why *why);
+
+/* Returns true if pcs or Pacemaker remembers the node, which tells one that was
+ * removed from a mistyped name. */
+bool nodes_observe_was_listed(const char *node);
+
+#endif

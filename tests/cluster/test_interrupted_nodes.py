@@ -1,0 +1,182 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha add, remove and replace while a client writes: undisturbed, with bad input, and
+interrupted at every step (walk.py).  Each case begins and ends with the pair n1, n2."""
+import contextlib
+import re
+import unittest
+
+import pytest
+
+from tests.harness import created, database
+from tests.harness.interrupted import CREATE, LONG_S, PREPARE, InterruptedCase
+from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
+from tests.harness.stage import Fault, now_ms
+from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT
+from tests.lab.cluster import INSTALLATION, VIP, address
+
+pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
+
+APPLY = ("--apply", "--yes")
+PASSWORD = ("--password-file", SECRET_FILE)
+OF_A_PAIR = {"sync_standbys=1", "sync_least=0"}
+
+
+class Nodes(InterruptedCase, unittest.TestCase):
+    def setUp(self):
+        super().setUp()
+        if self.has_cluster:
+            return
+        self.start_hosts(prepared=("n1", "n2"))
+        self.expect("n1", "n2")
+        self.lab.exec_("n1", *(word for word in CREATE if word != "n3"), timeout=2 * LONG_S,
+                       check=True)
+        self.share_cluster()
+        created.admit_client(self.stage)
+
+    def expect(self, *nodes):
+        self.stage.names, self.stage.count = list(nodes), len(nodes)
+
+    def gaussha(self, *words, node="n1", status=0, answer=None):
+        done = self.lab.exec_(node, "gaussha", *words, timeout=2 * LONG_S, stdin=answer)
+        said = done.stdout + done.stderr
+        print(f"$ gaussha {' '.join(words)}\n{said}", flush=True)
+        self.assertEqual(done.returncode, status, said)
+        return said
+
+    def prepare(self, node):
+        self.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
+
+    def assert_refused(self, sentence, *words, node="n1"):
+        before = self.on(node, f"cat {COROSYNC_CONF}")
+        self.assertIn(sentence, self.gaussha(*words, *APPLY, node=node, status=1))
+        self.assertEqual(self.on(node, f"cat {COROSYNC_CONF}"), before)
+
+    def assert_cluster(self, *nodes):
+        """It has these nodes, with the votes and the settings for their number."""
+        self.expect(*nodes)
+        votes = 1 - len(nodes) % 2
+        for node in nodes:
+            text = self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
+                           "crm_node --list; cibadmin --query -o nodes; corosync-quorumtool -s")
+            self.assertEqual(set(re.findall(r"\bn\d\b", text)), set(nodes), text)
+            self.assertRegex(text, rf"(?m)^\s+votes: {votes}$")
+            self.assertRegex(text, rf"Total votes: +{len(nodes) + votes}\n"
+                             rf"Quorum: +{len(nodes) // 2 + 1} ")
+            self.on(node, "systemctl is-enabled corosync-qdevice; systemctl is-enabled pacemaker")
+        self.assertEqual(set(re.findall(r"sync_\w+=\d", self.on("n1", "pcs resource config db"))),
+                         OF_A_PAIR if len(nodes) == 2 else set())
+        self.assert_whole()
+
+    @contextlib.contextmanager
+    def writing(self):
+        """No row is lost, and without a power cut the same server stays the primary."""
+        primary = self.stage.need_primary()
+        server, begun = self.stage.postmaster(primary), now_ms()
+        self.addCleanup(self.stage.drop_writer)
+        self.stage.begin_writing()
+        yield
+        self.stage.wait_answer(now_ms(), LONG_S)
+        fault = Fault("resized", begun, now_ms(), primary, self.stage.need_primary())
+        self.stage.end_writing()
+        judged = self.stage.judge(fault)
+        print(judged, flush=True)
+        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+        if self.WAY != POWER_CUT:
+            self.assertEqual((fault.new, self.stage.postmaster(primary)), (primary, server))
+
+    @contextlib.contextmanager
+    def mounted(self, node, source, target):
+        self.on(node, f"mount {source} {target}")
+        yield
+        self.on(node, f"umount {target}")
+
+    def test_bad_input_changes_nothing(self):
+        self.assert_refused("only one node would be left", "remove", "n2")
+        self.assert_refused("n7 is not a node", "remove", "n7")
+        self.assert_refused("is the address of vip", "add", f"n4={VIP}")
+        self.assert_refused("with another address", "add", f"N2={address('n4')}")
+        self.assertIn("already a node", self.gaussha("add", "n2", *APPLY))
+        self.on("n4", "systemctl stop pcsd")
+        self.assert_refused("n4 is off or not prepared", "add", "n4")
+        self.on("n4", "printf '#!/bin/sh\\necho \"(openGauss 3.0.5 build 1)\"\\n' >/opt/older; "
+                "chmod 755 /opt/older")
+        with self.mounted("n4", "--bind /opt/older", f"{INSTALLATION}/bin/gs_initdb"):
+            self.prepare("n4")
+            self.assert_refused("n4 has openGauss 3.0.5, but", "add", "n4", *PASSWORD)
+        with self.mounted("n4", f"-t tmpfs -o size=2m,mode=700,uid=$(id -u {database.OWNER}) small",
+                          "/var/lib/opengauss"):
+            self.prepare("n4")
+            self.assert_refused("n4 has 2 MB free", "add", "n4")
+
+    def test_a_pair_grows_to_three_and_shrinks(self):
+        self.prepare("n3")
+        with self.writing():
+            self.gaussha("add", "n3", *PASSWORD, "--apply", answer="yes\n")
+            self.assertRegex(self.gaussha("status"), "n3 .* Quorum ")
+            self.assert_cluster("n1", "n2", "n3")
+            self.assert_refused("is the primary", "remove", self.stage.need_primary(), node="n3")
+            self.assert_refused("is this node", "remove", "n3", node="n3")
+            self.gaussha("remove", "n3", "--apply", answer="yes\n")
+            self.assert_cluster("n1", "n2")
+
+    def test_a_fourth_node_is_lost_and_three_without_a_device_become_a_pair(self):
+        with self.writing():
+            for node in ("n3", "n4"):
+                self.prepare(node)
+                self.gaussha("add", node, *PASSWORD, *APPLY)
+            self.assert_cluster("n1", "n2", "n3", "n4")
+            self.on("n4", "pcs cluster disable")
+            self.lab.power_off("n4")
+            self.wait(lambda: "OFFLINE: [ n4 ]" in self.on("n1", "crm_mon -1"), "n4 is fenced")
+            self.assert_refused("must be online", "remove", "n3")
+            self.gaussha("remove", "n4", *APPLY)
+            self.assert_cluster("n1", "n2", "n3")
+            self.lab.power_on("n4")
+            self.on("n4", "pcs cluster destroy")
+            for node in self.stage.names:
+                self.gaussha("quorum", "disable", node=node)
+            self.gaussha("remove", "n3", *APPLY)
+            self.assert_cluster("n1", "n2")
+
+    def walk_with(self, node, *words):
+        """The command is typed on the pair's standby."""
+        def wait_cluster():
+            self.wait(lambda: self.stage.served() and not self.stage.status().unclean and re.search(
+                f"(?s)primary n.*{here} +online +\\w+ +Normal",
+                self.lab.exec_(here, "gaussha", "status").stdout), "a primary serves")
+        here = "n1" if self.stage.need_primary() == "n2" else "n2"
+        self.expect("n1", "n2")
+        print(self.walk(here, "gaussha", *words, *APPLY, ready=wait_cluster, ways_back={
+            "type pcs cluster destroy there": lambda: self.on(node, "pcs cluster destroy")}))
+
+    def walk_add(self):
+        self.prepare("n3")
+        self.walk_with("n3", "add", "n3", *PASSWORD)
+        self.assert_cluster("n1", "n2", "n3")
+
+    def walk_replace(self):
+        """n3 is stopped, because pcs waits long for a node that is off."""
+        self.prepare("n4")
+        self.on("n3", "pcs cluster stop --force")
+        self.walk_with("n4", "replace", "n3", "n4", "--addr", address("n4"), *PASSWORD)
+        self.assert_cluster("n1", "n2", "n4")
+
+    def walk_remove(self):
+        self.walk_with("n4", "remove", "n4")
+        self.assert_cluster("n1", "n2")
+
+    def walk_all(self, way):
+        self.WAY = way
+        with self.writing():
+            self.walk_add()
+            self.walk_replace()
+            self.walk_remove()
+
+    def test_ctrl_c(self):
+        self.walk_all(CTRL_C)
+
+    def test_failure(self):
+        self.walk_all(FAILURE)
+
+    def test_power_cut(self):
+        self.walk_all(POWER_CUT)
