@@ -16,6 +16,7 @@
 #include "ocf/log.h"
 
 #define ALIVE_EVERY_MS 1000
+#define UNIT_STALL_MS  2000
 #define KEPT_FROM      3 /* systemd passes descriptors from this number on */
 
 /* Reads the address from NOTIFY_SOCKET; '@' is the zero byte of an abstract
@@ -105,6 +106,23 @@ notify_alive(struct moment now)
 	/* If this fails, the next call retries. */
 	if (tell("WATCHDOG=1"))
 		next = moment_after(now, ALIVE_EVERY_MS);
+}
+
+void
+notify_tolerate(int64_t stall_ms)
+{
+	static int64_t sent_ms;
+	const char *of_unit = getenv("WATCHDOG_USEC");
+	int64_t more_ms =
+	    stall_ms > UNIT_STALL_MS ? stall_ms - UNIT_STALL_MS : 0;
+	char state[48];
+
+	if (of_unit == NULL || more_ms == sent_ms)
+		return;
+	snprintf(state, sizeof(state), "WATCHDOG_USEC=%llu",
+	    strtoull(of_unit, NULL, 10) + (unsigned long long)more_ms * 1000);
+	if (tell(state))
+		sent_ms = more_ms;
 }
 
 bool

@@ -29,6 +29,10 @@ void notify_failed(void);
  * message per second. */
 void notify_alive(struct moment now);
 
+/* Extends the unit's WatchdogSec, which allows for a stall of 2 s, so that a
+ * stall of this length does not end the daemon. It may be called often. */
+void notify_tolerate(int64_t stall_ms);
+
 /*
  * Stores a descriptor in systemd for the next process of this daemon, under a
  * name; needs FileDescriptorStoreMax= in the unit. This process keeps its own

@@ -70,6 +70,12 @@ that_the_loop_runs_is_told_once_a_second_and_only_where_it_is_asked_for(void)
 	CHECK_STR(heard(fd), "");
 	notify_alive(moment_after(now, 1000));
 	CHECK_STR(heard(fd), "WATCHDOG=1");
+	notify_tolerate(2000);
+	notify_tolerate(30000);
+	notify_tolerate(30000);
+	notify_tolerate(1000);
+	CHECK_STR(heard(fd), "WATCHDOG_USEC=38000000");
+	CHECK_STR(heard(fd), "WATCHDOG_USEC=10000000");
 	unsetenv("WATCHDOG_USEC");
 	close(fd);
 }
