@@ -3,6 +3,7 @@
 
 #include <limits.h>
 #include <stdio.h>
+#include <time.h>
 
 #include "cpg/bad_packet_log.h"
 #include "cpg/connection.h"
@@ -30,6 +31,7 @@
 #include "cpg/keeper/readmission.h"
 #include "cpg/keeper/record/store_worker.h"
 #include "cpg/keeper/remote_runner.h"
+#include "cpg/keeper/stalls.h"
 #include "cpg/keeper/unregister.h"
 #include "cpg/loop.h"
 #include "cpg/registry.h"
@@ -95,6 +97,7 @@ on_group(void *context, const struct partition_group *group)
 	struct moment now = moment_now();
 
 	(void)context;
+	stalls_on_group(now);
 	silent_keeper_regroup(&silent_keeper, group, now);
 	qdevice_state_on_group(&qdevice_state, connection_members(), now);
 	fence_on_group(connection_nodeid(), group);
@@ -215,6 +218,7 @@ on_message(void *context, uint32_t sender, const void *bytes, size_t nbytes)
 	enum wire_fault fault = wire_open(bytes, nbytes, &packet);
 
 	(void)context;
+	stalls_on_message(now);
 	bad_packet_log_about(sender, fault, packet.version, now);
 	switch (fault) {
 	case WIRE_GOOD:
@@ -335,7 +339,8 @@ store_worker_ready(void *context)
 			fencing_history_on_written(answer.ok);
 		else if (answer.tag == ACCESS_FILTER_TAG)
 			access_filter_on_written(answer.ok);
-		else if (answer.tag != PEER_ENTRIES_TAG)
+		else if (answer.tag != PEER_ENTRIES_TAG &&
+			 answer.tag != STALLS_TAG)
 			databases_on_written(
 			    answer.tag, answer.ok, moment_now());
 	}
@@ -356,6 +361,7 @@ handle_tick(void *context)
 	struct moment now = moment_now();
 
 	(void)context;
+	stalls_on_tick(tick_ms, databases_at(0) != NULL, now, time(NULL));
 	unregister_review(now);
 	databases_tick(now);
 	node_lease_review(now);
@@ -421,6 +427,7 @@ daemon_start(const char *into, struct why *why)
 		return false;
 	}
 	access_filter_start(directory, write_file, moment_now());
+	stalls_start(directory, write_file);
 	peer_entries_start(directory, write_file);
 	if (!pacemaker_messages_start(&qdevice_state, why))
 		return false;

@@ -20,6 +20,7 @@
 #include "cpg/keeper/record/pause.h"
 #include "cpg/keeper/remarks.h"
 #include "cpg/keeper/service_json.h"
+#include "cpg/keeper/stalls.h"
 #include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 
@@ -320,6 +321,8 @@ status_json_print(
 	json_text(&json, "version", GAUSSHA_VERSION);
 	foreign_answer_why(now, &why);
 	json_text(&json, "foreign_answer", why.text);
+	json_number(&json, "longest_stall_ms", stalls_longest().ms);
+	json_number(&json, "longest_stall_when", stalls_longest().when_s);
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(i)) != NULL; i++)
 		if (is_meant(database, one))

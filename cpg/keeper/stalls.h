@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * stalls.h - measures the longest stall that this node has seen, from which
+ * gaussha check advises a tolerance.
+ *
+ * A stall is a late tick of this keeper, or a gap between the group's messages.
+ * A stall of any node or of the network stops Corosync's ring, and so causes
+ * such a gap. A gap next to a change of the group does not count, because it
+ * cannot be distinguished from a failure.
+ */
+#ifndef KEEPER_STALLS_H
+#define KEEPER_STALLS_H
+
+#include "cpg/keeper/access_filter.h"
+#include "ocf/moment.h"
+
+/* Identifies the results of writes of the file. They are not repeated. */
+#define STALLS_TAG (ACCESS_FILTER_TAG + 2)
+
+struct stall {
+	int64_t ms;     /* 0 if none was seen */
+	int64_t when_s; /* its end, in seconds since 1970 */
+};
+
+/* Reads what the previous keeper has measured. */
+void stalls_start(const char *directory, access_filter_write *write);
+
+void stalls_on_group(struct moment now);
+void stalls_on_message(struct moment now);
+
+/* interval_ms is the planned time since the previous tick. Messages can be
+ * expected only while there is a database. */
+void stalls_on_tick(int64_t interval_ms, bool expects_messages,
+    struct moment now, int64_t now_s);
+
+/* A stall is forgotten after 30 days. */
+struct stall stalls_longest(void);
+
+#endif
