@@ -12,6 +12,7 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/relaunch.h"
+#include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "cpg/await_checkpoint.h"
 #include "gauss/programs/process.h"
@@ -121,6 +122,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	struct facts facts;
 	enum ocf_status status;
 
+	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS) {
 		/* Pacemaker may demote after a failed start, and crm_mon shows

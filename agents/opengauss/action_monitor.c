@@ -264,6 +264,7 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 	struct observer observer;
 	enum ocf_status status;
 
+	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		return monitor_remains(&observer, status, params, call);

@@ -9,6 +9,7 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/rebuild.h"
+#include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/superseded.h"
@@ -169,6 +170,7 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	if (fenced_marker_forbids(why))
 		return OCF_ERR_GENERIC;
 	launch_switch_programs(params, call->instance);
+	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		status = renew(&observer, status, params, call->instance,

@@ -42,7 +42,7 @@ action_stop(const void *params, const struct call *call, struct why *why)
 			return OCF_SUCCESS;
 		}
 	}
-	if (observer.params->release) {
+	if (release_is_requested(&observer)) {
 		release_do(&observer, call->deadline);
 		return OCF_SUCCESS;
 	}

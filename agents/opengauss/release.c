@@ -18,6 +18,7 @@
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
 #include "ocf/log.h"
+#include "ocf/own_directory.h"
 #include "ocf/why.h"
 
 /* Where the original settings are stored. Not in the data directory, because a
@@ -47,6 +48,38 @@ struct former {
  * Pacemaker may repeat a stop. */
 #define BEFORE   "settings-before"
 #define RESTORED "settings-restored"
+
+/* This file exists while the resource has release=true. */
+#define MARKER "%.90s.release"
+
+void
+release_store_param(const struct opengauss_params *params, const char *resource)
+{
+	char file[128];
+	int error;
+
+	snprintf(file, sizeof(file), MARKER, resource);
+	if (!params->release) {
+		(void)small_file_remove(OWN_DIRECTORY_RUN, file);
+		return;
+	}
+	(void)own_directory_make(OWN_DIRECTORY_RUN);
+	error = small_file_write(OWN_DIRECTORY_RUN, file, "", 0);
+	if (error != 0)
+		log_warning("Cannot write %s/%s: %s", OWN_DIRECTORY_RUN, file,
+		    strerror(-error));
+}
+
+bool
+release_is_requested(const struct observer *observer)
+{
+	char path[256];
+	struct stat stat;
+
+	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" MARKER,
+	    observer->resource);
+	return observer->params->release || lstat(path, &stat) == 0;
+}
 
 static void
 name_file(

@@ -6,9 +6,23 @@
 #ifndef OPENGAUSS_RELEASE_H
 #define OPENGAUSS_RELEASE_H
 
+#include <stdbool.h>
+
 #include "ocf/moment.h"
 
 struct observer;
+struct opengauss_params;
+
+/*
+ * Stores the parameter release for the stop action. Pacemaker passes a stop the
+ * parameters of the last start or reload, and does not reload an instance whose
+ * last action was a demote. Only its monitor gets the new value.
+ */
+void release_store_param(
+    const struct opengauss_params *params, const char *resource);
+
+/* Returns true if a stop must leave the server running. */
+bool release_is_requested(const struct observer *observer);
 
 /*
  * Stores the values in postgresql.conf of the settings that the keeper changes.

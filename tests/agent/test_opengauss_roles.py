@@ -223,6 +223,18 @@ def test_a_database_that_is_given_back_outlives_a_restart_by_pacemaker(bed):
     assert n1.sql("select local_role from pg_stat_get_stream_replications()") == "Primary"
 
 
+def test_a_database_is_given_back_although_only_its_monitor_got_the_parameter(bed):
+    """Pacemaker does not reload a former primary, and stops it with its old parameters."""
+    _, standby = cluster(bed, 2)
+    pid = standby.postmaster()
+    expect(standby.monitor(release="true"), OK)
+    expect(standby.agent("stop"), OK)
+    assert (standby.postmaster(), standby.role()) == (pid, "Standby")
+    expect(standby.monitor(), OK)
+    expect(standby.agent("stop"), OK)
+    expect(standby.monitor(), NOT_RUNNING)
+
+
 def test_a_setting_with_a_quote_is_given_back_as_it_was(bed):
     n1, _ = bed.make_nodes(2)
     before = "synchronous_standby_names = 'ANY 1 (\"o''neill\")'"
