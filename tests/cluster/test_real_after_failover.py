@@ -38,6 +38,9 @@ class AfterFailover(WalBed):
         return self.lab.exec_(node, "bash", "-lc", command, user=database.OWNER,
                               timeout=BUILT_S, check=True).stdout
 
+    def apply(self, command):
+        self.lab.exec_(self.primary, "sh", "-c", f"{command} --yes", timeout=BUILT_S, check=True)
+
     def faults(self):
         """Yields after each, while the former primary may still be away."""
         for fault in (self.stage.kill_primary, self.stage.power_off, self.stage.switchover):
@@ -61,8 +64,7 @@ class Subscriber(AfterFailover):
         return {int(n) for n in re.findall(r'"public.feed".*?"columns_val":\["(\d+)"', changes)}
 
     def test_a_subscriber_misses_no_row(self):
-        for node in self.stage.names:
-            self.as_owner(node, *taught("enable_slot_log"))
+        self.apply(*taught("enable_slot_log"))
         self.wait("all have it", lambda: all(
             self.node(node).get("slot_log") for node in self.stage.names))
         self.sql("create table feed (n int primary key)")
@@ -95,9 +97,9 @@ class Backup(AfterFailover):
         self.sql("create table kept (n int primary key)")
         for node in self.stage.names:
             self.as_owner(node, f"mkdir {here(ARCHIVE)}")
-            for command in (*taught("archive_"), *taught("gs_probackup init"),
-                            *taught("gs_probackup add-instance")):
+            for command in (*taught("gs_probackup init"), *taught("gs_probackup add-instance")):
                 self.as_owner(node, command)
+        self.apply(*taught("archive_"))
         self.add_rows("kept")
         for node in self.stage.names:
             self.lab.exec_(node, "sh", "-c", *taught("gaussha run"), timeout=BUILT_S, check=True)

@@ -19,6 +19,7 @@ class Pair(unittest.TestCase):
         self.addCleanup(self.lab.down)
         self.reader = Reader(self.lab)
         self.reader.bare(2)
+        self.survivor = None    # the node that the present fault spares
 
     def output(self, node, command, user="root"):
         done = self.reader.type_(node, user, command)
@@ -127,8 +128,8 @@ class Acceptance(Pair):
     def step_uninstall(self):
         primary = self.reader.primary()
         self.reader.follow_page("uninstall.md")
-        self.sql(primary, "insert into app.moved values (1)")
         self.assertEqual(self.sql(primary, "select count(*) from pg_stat_get_wal_senders()"), "1")
+        self.sql(primary, "insert into app.moved values (1)")
         for node in self.reader.names:
             self.assertNotRegex(self.output(node, "ps -eo comm"), "gaussha|pcsd|corosync|pacemaker")
             self.assertNotRegex(self.output(node, "ls /etc/corosync /var/lib/pcsd /var/lib"),

@@ -60,17 +60,19 @@ class QuickStarts(unittest.TestCase):
         self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
         self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
 
-    def test_a_setting_is_changed_and_a_node_upgraded_replaced_and_removed(self):
+    def test_a_setting_is_changed_and_a_node_upgraded_replaced_removed_and_added(self):
         reader = self.new_reader(4, used=3)
         reader.install_by_hand()
         reader.follow_sections("settings.md")
         reader.follow_sections("upgrade.md")
         reader.see_whole(3)
         reader.lose("n3")
-        reader.follow_page("replace-node.md", "Replace a lost node", "Add a node")
+        reader.follow_page("replace-node.md", "Replace a lost node")
         reader.see_whole(3)
         reader.follow_page("replace-node.md", "Remove a node")
         reader.see_whole(2)
+        reader.follow_page("replace-node.md", "Add a node")
+        reader.see_whole(3)
 
     @pytest.mark.quick
     def test_every_substitution_is_of_a_command_that_a_page_has(self):
