@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "cli/common/json_read.h"
-#include "cli/common/tool.h"
 #include "cli/plan/pcsd_host.h"
 #include "ocf/json.h"
 #include "ocf/run.h"
@@ -109,7 +108,7 @@ pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
 	}
 	curl = (struct run){ .argv = argv,
 		.input_fd = fd,
-		.deadline = moment_after(moment_now(), TOOL_MS) };
+		.deadline = moment_after(moment_now(), PCSD_HOST_REPLY_MS) };
 	is_answered = run(&curl, why);
 	close(fd);
 	return is_answered &&

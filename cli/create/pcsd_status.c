@@ -8,6 +8,7 @@
 
 #include "cli/common/items.h"
 #include "cli/common/tool.h"
+#include "cli/plan/pcsd_host.h"
 #include "ocf/run.h"
 
 #define OUTPUT_MAX 131072
@@ -98,19 +99,27 @@ pcsd_status_look(struct create_facts *facts)
 		"status" };
 	static char output[OUTPUT_MAX];
 	static struct run tool;
+	int64_t begun = time(NULL), ended;
 	struct why why;
 
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		argv[4 + i] = facts->nodes[i].name;
 	/* pcs fails if a node is offline, but still prints the status of all
 	 * nodes. */
-	(void)tool_run_into(argv, moment_after(moment_now(), TOOL_MS), &tool,
-	    output, sizeof(output), &why);
+	(void)tool_run_into(argv,
+	    moment_after(moment_now(), PCSD_HOST_REPLY_MS), &tool, output,
+	    sizeof(output), &why);
 	facts->is_authorised = true;
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->is_authorised &=
 		    says_online(output, facts->nodes[i].name);
-	pcsd_status_parse(output, (int64_t)time(NULL), facts);
+	ended = time(NULL);
+	pcsd_status_parse(output, ended, facts);
+	/* A reply may be as old as the command. */
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (facts->pcsd[i].ahead_s < 0 &&
+		    facts->pcsd[i].ahead_s >= begun - ended)
+			facts->pcsd[i].ahead_s = 0;
 	/* The output has the keys by which pcsd identifies this node. */
 	explicit_bzero(output, sizeof(output));
 }

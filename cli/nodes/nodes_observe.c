@@ -395,6 +395,11 @@ nodes_observe(const struct nodes_request *request,
 	    (request->joins &&
 		!observe_addresses(&cluster.cib, ret_facts, why)))
 		return false;
+	/* No change begins while another node is off, and pcs would wait for
+	 * it. */
+	if (ret_facts->offline[0] != '\0' &&
+	    request->joins != ret_facts->is_listed)
+		return true;
 	observe_device(&corosync, request->gateway, ret_facts);
 	observe_pcsd(
 	    request->joins ? probe_server(ret_facts) : ret_facts->is_online,

@@ -8,6 +8,9 @@
 
 #include <stdbool.h>
 
+/* As long as pcs waits: on a busy host pcsd is slow. */
+#define PCSD_HOST_REPLY_MS 60000
+
 struct pcsd_host {
 	char address[256];
 	unsigned port;
