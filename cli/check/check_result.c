@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/check/decide_check.h"
@@ -198,18 +199,28 @@ check_result_add(struct check_result *result, const struct remote_node *node)
 	add_unchecked(result, node, &entry->unchecked);
 }
 
+static int
+compare_names(const void *a, const void *b)
+{
+	return strverscmp(*(const char *const *)a, *(const char *const *)b);
+}
+
 const char *
 check_result_names(const struct check_result *result, uint64_t set)
 {
-	static char names[NAMES_MAX];
-	size_t n = 0;
+	static char text[NAMES_MAX];
+	const char *names[CHECK_RESULT_NODES_MAX] = { 0 };
+	size_t nnames = 0, n = 0;
 
-	names[0] = '\0';
 	for (unsigned i = 0; i < result->nnodes; i++)
 		if ((set & NODE_BIT(i)) != 0)
-			n += (size_t)snprintf(names + n, sizeof(names) - n,
-			    "%s%s", n == 0 ? "" : ", ", result->nodes[i].name);
-	return names;
+			names[nnames++] = result->nodes[i].name;
+	qsort(names, nnames, sizeof(names[0]), compare_names);
+	text[0] = '\0';
+	for (size_t i = 0; i < nnames; i++)
+		n += (size_t)snprintf(text + n, sizeof(text) - n, "%s%s",
+		    i == 0 ? "" : ", ", names[i]);
+	return text;
 }
 
 void

@@ -35,19 +35,24 @@ find_version(struct check_database *database)
 }
 
 /* Runs the program like the resource agent: as the owner, in openGauss's
- * environment. Keeps only the first line of the output. */
+ * environment. Keeps only the first line of the output, without the time of
+ * compilation. */
 static bool
 ask_version(const struct instance *instance, const char *program,
     struct run *tool, struct why *why)
 {
 	char path[OWNER_RUN_PROGRAM_MAX];
 	const char *argv[] = { program, "--version", NULL };
+	char *details;
 	bool runs;
 
 	owner_run_prepare(
 	    instance, argv, moment_after(moment_now(), GS_CTL_MS), path, tool);
 	runs = run(tool, why);
 	tool->output[strcspn(tool->output, "\n")] = '\0';
+	details = strstr(tool->output, " compiled at ");
+	if (details != NULL)
+		*details = '\0';
 	return runs;
 }
 
