@@ -14,8 +14,6 @@
 
 #include "ocf/own_directory.h"
 
-#define STATUS_SOCKET_GROUP "gaussha-status"
-
 /* Its mode admits root and members of the group gaussha-status. */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
 /* The same for the group gaussha-balancer, which only the health service has:

@@ -16,6 +16,9 @@
 #define ACCOUNT_NAME_MAX   64
 #define ACCOUNT_GROUPS_MAX 1024
 
+/* Its members may read the keeper's status and history. */
+#define ACCOUNT_STATUS_GROUP "gaussha-status"
+
 struct account {
 	char name[ACCOUNT_NAME_MAX];
 	char home[PATH_MAX];

@@ -76,14 +76,14 @@ explain_denial(struct why *why)
 
 	if (!account_find(geteuid(), &user))
 		return;
-	if (account_is_member(user.name, STATUS_SOCKET_GROUP))
+	if (account_is_member(user.name, ACCOUNT_STATUS_GROUP))
 		why_set(why,
-		    "this session does not have the group " STATUS_SOCKET_GROUP
+		    "this session does not have the group " ACCOUNT_STATUS_GROUP
 		    " yet: log in again as %s",
 		    user.name);
 	else
 		why_set(why,
-		    "%s may not read the cluster's state: run \"gpasswd -a %s " STATUS_SOCKET_GROUP
+		    "%s may not read the cluster's state: run \"gpasswd -a %s " ACCOUNT_STATUS_GROUP
 		    "\" as root, then log in again",
 		    user.name, user.name);
 }

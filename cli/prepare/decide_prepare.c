@@ -8,7 +8,6 @@
 #include "cli/common/profile.h"
 #include "cli/plan/import_step.h"
 #include "cli/prepare/decide_softdog.h"
-#include "cpg/status_socket.h"
 #include "gauss/instance.h"
 #include "ocf/firewalld_sets.h"
 
@@ -198,7 +197,7 @@ plan_status_group(const struct prepare_facts *facts, struct import_plan *plan)
 	    "From its next login, the database's owner may run gaussha status, history and metrics",
 	    "gpasswd -a");
 	import_step_word(plan, "%s", facts->owner);
-	import_step_word(plan, STATUS_SOCKET_GROUP);
+	import_step_word(plan, ACCOUNT_STATUS_GROUP);
 }
 
 bool

@@ -19,7 +19,6 @@
 #include "cli/observe/observe_watchdogs.h"
 #include "cli/plan/import_here.h"
 #include "cli/prepare/decide_prepare.h"
-#include "cpg/status_socket.h"
 #include "gauss/instance.h"
 #include "gauss/programs/named_process.h"
 #include "gauss/programs/port_user.h"
@@ -269,8 +268,8 @@ look_at_owner(const struct import_here *here, struct prepare_facts *facts)
 
 	usual_owner(here->gausshome, facts->owner);
 	facts->lacks_status_group =
-	    account_find_group(STATUS_SOCKET_GROUP, &readers) &&
-	    !account_is_member(facts->owner, STATUS_SOCKET_GROUP);
+	    account_find_group(ACCOUNT_STATUS_GROUP, &readers) &&
+	    !account_is_member(facts->owner, ACCOUNT_STATUS_GROUP);
 	facts->has_owner = account_find_named(facts->owner, &account);
 	facts->has_programs = facts->has_owner && succeeds(find);
 	if (has_initdb(here->gausshome))

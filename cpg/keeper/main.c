@@ -15,7 +15,7 @@
 #include "cpg/keeper/status_server.h"
 #include "cpg/locked_memory.h"
 #include "cpg/loop.h"
-#include "cpg/status_socket.h"
+#include "ocf/account.h"
 #include "ocf/log.h"
 #include "ocf/notify.h"
 #include "ocf/own_directory.h"
@@ -53,7 +53,7 @@ keep(void)
 		(void)daemon_stop();
 		return fail(&why);
 	}
-	status_server_start(STATUS_SOCKET_GROUP, "gaussha-balancer");
+	status_server_start(ACCOUNT_STATUS_GROUP, "gaussha-balancer");
 	/* A keeper that waits for swapped memory could not renew its lease in
 	 * time. */
 	if (!locked_memory_begin())

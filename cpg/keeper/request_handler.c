@@ -257,6 +257,16 @@ release(struct database *database, struct answer *answer, struct moment now)
 }
 
 static void
+stand_down(struct database *database, bool is_cancelled, struct moment now)
+{
+	if (is_cancelled)
+		observer_stay(database);
+	else
+		observer_stand_down(database, now);
+	database_manager_publish(database, now);
+}
+
+static void
 reply_about(struct database *database, const struct request *request,
     struct answer *answer, struct moment now)
 {
@@ -284,11 +294,7 @@ reply_about(struct database *database, const struct request *request,
 		hold(database, request->flag, answer);
 		break;
 	case REQUEST_STAND_DOWN:
-		if (request->flag)
-			observer_stay(database);
-		else
-			observer_stand_down(database, now);
-		database_manager_publish(database, now);
+		stand_down(database, request->flag, now);
 		break;
 	case REQUEST_SWITCHOVER:
 	case REQUEST_FORCE:
