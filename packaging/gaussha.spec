@@ -191,6 +191,9 @@ fi
 - gaussha prepare tries openGauss's programs and the watchdog, and asks for
   the password twice. Run it once on existing nodes, so that firewalld admits
   only the nodes to pcsd.
+- gaussha check covers all nodes, so a fault on any of them makes it exit
+  with 1. --local checks one node, and --strict also counts warnings.
+- After gaussha prepare, omm may run gaussha status, history and metrics.
 - gaussha check finds an untrusted watchdog, and a node that would not start
   the cluster at boot.
 - The packet filter covers every node and the other region, also while the
