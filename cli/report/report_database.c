@@ -2,6 +2,7 @@
 #include "cli/report/report_database.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -142,12 +143,16 @@ report_database_add(
 {
 	struct moment deadline = moment_after(moment_now(), DATABASE_MS);
 	pid_t pid = fork();
+	int status = 0;
 
 	if (pid == 0) {
+		int null_fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
+
 		/* A child that hangs must not keep the caller's pipes open. */
-		if (freopen("/dev/null", "w", stdout) != NULL &&
-		    freopen("/dev/null", "w", stderr) != NULL)
-			add(part, database);
+		if (null_fd < 0 || dup2(null_fd, STDOUT_FILENO) < 0 ||
+		    dup2(null_fd, STDERR_FILENO) < 0)
+			_exit(1);
+		add(part, database);
 		_exit(0);
 	}
 	if (pid < 0) {
@@ -155,7 +160,7 @@ report_database_add(
 		    part, "%s: %s", database->name, strerror(errno));
 		return;
 	}
-	while (waitpid(pid, NULL, WNOHANG) == 0) {
+	while (waitpid(pid, &status, WNOHANG) == 0) {
 		if (report_part_is_over(part) ||
 		    moment_left_ms(deadline, moment_now()) == 0) {
 			(void)kill(pid, SIGKILL);
@@ -166,4 +171,8 @@ report_database_add(
 		}
 		(void)poll(NULL, 0, LOOK_MS);
 	}
+	if (status != 0)
+		report_part_note(part,
+		    "%s: the process that reads its files failed",
+		    database->name);
 }
