@@ -25,6 +25,10 @@ static const struct {
 	    "显示历次升主的时间、原主机、新主机和原因" },
 	{ "make another node the primary; nothing is lost",
 	    "主备切换：使另一个节点成为主机，不丢失数据" },
+	{ "change settings of openGauss on all nodes",
+	    "在所有节点上修改 openGauss 参数" },
+	{ "add or remove a rule of pg_hba.conf on all nodes",
+	    "在所有节点上增加或删除 pg_hba.conf 规则" },
 	{ "restart openGauss, one node after another",
 	    "逐个节点重启 openGauss" },
 	{ "copy a standby's data anew", "重建备机：重新复制其数据" },
@@ -130,6 +134,18 @@ static const struct {
 	  "lost, but clients must reconnect. Without --to, the best standby is chosen.",
 	    "将备机升为主机，原主机降为备机。已提交的事务不会丢失，客户端需要重新连接。\n"
 	    "不指定 --to 时自动选择最合适的备机。" },
+	{ "Changes settings in postgresql.conf on all nodes, also on one that is off and\n"
+	  "returns, and says whether a restart is needed. Run it as root on any node.\n"
+	  "Without --apply it only checks the values and prints its plan.",
+	    "在所有节点上修改 postgresql.conf 中的参数，并提示是否需要重启。\n"
+	    "离线节点恢复后自动应用。以 root 用户在任一节点上执行。\n"
+	    "不加 --apply 时仅校验取值并显示计划。" },
+	{ "Adds or removes a rule of pg_hba.conf on all nodes, also on one that is off\n"
+	  "and returns. A new rule goes before any rule that would hide it. Run it as\n"
+	  "root on any node. Without --apply it only checks the rule and prints its plan.",
+	    "在所有节点上增加或删除 pg_hba.conf 规则，离线节点恢复后自动应用。\n"
+	    "新规则排在会遮蔽它的规则之前。以 root 用户在任一节点上执行。\n"
+	    "不加 --apply 时仅校验规则并显示计划。" },
 	{ "Restarts openGauss so that changed settings take effect: first the standbys,\n"
 	  "one by one, then the primary by a switchover.",
 	    "重启 openGauss 使参数生效：先逐个重启备机，再通过主备切换重启主机。" },

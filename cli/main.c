@@ -14,6 +14,7 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/help.h"
+#include "cli/settings/settings_part.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "ocf/clean_environment.h"
 #include "ocf/why.h"
@@ -130,6 +131,24 @@ static const struct subcommand subcommands[] = {
 	    "Restarts openGauss so that changed settings take effect: first the standbys,\n"
 	    "one by one, then the primary by a switchover.",
 	    "gaussha restart --node n3" },
+	{ "set", "NAME=VALUE...",
+	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "change settings of openGauss on all nodes", command_set,
+	    PURPOSE_OPERATE,
+	    "Changes settings in postgresql.conf on all nodes, also on one that is off and\n"
+	    "returns, and says whether a restart is needed. Run it as root on any node.\n"
+	    "Without --apply it only checks the values and prints its plan.",
+	    "gaussha set work_mem=64MB max_connections=1000 --apply" },
+	{ "hba", "add|remove RULE...",
+	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "add or remove a rule of pg_hba.conf on all nodes", command_hba,
+	    PURPOSE_OPERATE,
+	    "Adds or removes a rule of pg_hba.conf on all nodes, also on one that is off\n"
+	    "and returns. A new rule goes before any rule that would hide it. Run it as\n"
+	    "root on any node. Without --apply it only checks the rule and prints its plan.",
+	    "gaussha hba add 'host all app 10.0.5.0/24 sha256' --apply" },
 	{ "rebuild", "NODE",
 	    ACCEPTS(OPTION_FROM) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),
@@ -326,6 +345,8 @@ run_command(int argc, char **argv)
 	}
 	if (argc == 2 && strcmp(argv[1], "upgrade-node") == 0)
 		return upgrade_node_serve();
+	if (strcmp(argv[1], "settings-part") == 0)
+		return settings_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

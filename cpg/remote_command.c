@@ -24,6 +24,9 @@ static const struct {
 	    30000 },
 	[REMOTE_COMMAND_UPGRADE_TASK] = { { "gaussha", "upgrade-node" },
 	    14400000 },
+	[REMOTE_COMMAND_SETTINGS] = { { "gaussha", "settings-part" }, 120000 },
+	[REMOTE_COMMAND_SETTINGS_LIST] = { { "gaussha", "settings-part" },
+	    8000 },
 };
 
 /* The call is appended to the packet by which a keeper shows that it responds.

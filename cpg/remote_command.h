@@ -22,6 +22,8 @@ enum remote_command {
 	REMOTE_COMMAND_CHECK,
 	REMOTE_COMMAND_UPGRADE_REPORT,
 	REMOTE_COMMAND_UPGRADE_TASK,
+	REMOTE_COMMAND_SETTINGS,
+	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
 };
 
 /* Time for the keeper's child to join the transfer, on a busy host. */

@@ -96,6 +96,7 @@ note_settings(const struct instance *instance,
 	if (owner_file_read(instance, "postgresql.conf", text, sizeof(text)) >=
 	    0) {
 		survey->has_write_stop = write_stop_is_marked(text);
+		survey->conf_mark = likeness_mark_of_conf(text);
 		running_settings_compare(settings, text);
 	}
 	running_settings_pending(

@@ -58,6 +58,8 @@ struct survey {
 	unsigned other_local_port;
 	bool has_write_stop; /* write_stop.h; not in reports */
 	bool has_kept_copy;  /* kept_directory.h */
+	/* likeness_mark_of_conf(); it fills the padding of earlier releases. */
+	uint16_t conf_mark;
 };
 
 /* ret_fullest is disk_usage.mount. It is no member of the survey, whose size

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "ocf/fence_history.h"
+#include "ocf/fnv1a.h"
 #include "ocf/known_nodes.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
@@ -334,6 +335,15 @@ void
 pacemaker_score_attribute(const char *resource, char ret_name[ATTRIBUTE_MAX])
 {
 	snprintf(ret_name, ATTRIBUTE_MAX, "master-%s", resource);
+}
+
+/* An id cannot have all characters of a node's name, so it has a hash. */
+void
+pacemaker_change_prefix(
+    const char *resource, const char *node, char ret_prefix[ATTRIBUTE_MAX])
+{
+	snprintf(ret_prefix, ATTRIBUTE_MAX, "%s-change-%08x-", resource,
+	    fnv1a(node));
 }
 
 void

@@ -103,6 +103,11 @@ void pacemaker_score_attribute(
 void pacemaker_failed_attribute(
     const char *resource, char ret_name[ATTRIBUTE_MAX]);
 
+/* Returns how the ids of the attributes begin in which gaussha set and gaussha
+ * hba queue changes for a node. */
+void pacemaker_change_prefix(
+    const char *resource, const char *node, char ret_prefix[ATTRIBUTE_MAX]);
+
 /*
  * Reports a failure of the resource on this node, as a failed monitor would.
  * Pacemaker treats it as unpromoted and records a failed action. For a dead

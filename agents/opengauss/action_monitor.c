@@ -13,6 +13,7 @@
 #include "agents/opengauss/node_zone.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
+#include "agents/opengauss/queued_changes.h"
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/release.h"
@@ -235,6 +236,8 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	act(observer, call, &facts, &health, why);
+	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND)
+		queued_changes_start(observer->resource, call->deadline);
 	look = (struct saved_state_look){ health.slow,
 		decide_monitor_is_misplaced(&facts), facts.memory.told };
 	if (!call->probe)

@@ -16,6 +16,7 @@
 #include "agents/opengauss/node_zone.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
+#include "agents/opengauss/queued_changes.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/server_log.h"
@@ -419,6 +420,9 @@ launch(struct observer *observer, enum launch_until until,
 	struct timespec begun;
 	bool up;
 
+	/* Clients wait for a demote, so it leaves this to the next monitor. */
+	if (until != LAUNCH_HANDED)
+		queued_changes_apply(observer->resource, before);
 	if (!open_anew(observer, why) ||
 	    !examination_allows_start(observer, before, why) ||
 	    !follow_upgrade(&observer->instance, upgrade, before, why) ||

@@ -309,9 +309,13 @@ take_operand(const struct subcommand *subcommand, const char *word,
     struct arguments *arguments, struct why *why)
 {
 	if (takes_many_operands(subcommand) &&
-	    arguments->noperands < OPERANDS_MAX) {
+	    arguments->noperands < (strstr(subcommand->operand, "NODE") != NULL
+					   ? OPERANDS_MAX
+					   : OPERANDS_OTHER_MAX)) {
 		arguments->operands[arguments->noperands++] = word;
 		arguments->operand = arguments->operands[0];
+		if (arguments->noperands == 2)
+			arguments->second = word;
 		return true;
 	}
 	if (has_two_operands(subcommand) && arguments->operand[0] != '\0' &&

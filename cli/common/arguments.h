@@ -56,6 +56,8 @@ enum option {
 
 /* The largest number of operands: one for each node of a cluster. */
 #define OPERANDS_MAX 9
+/* The same for operands that are not nodes, such as settings. */
+#define OPERANDS_OTHER_MAX 64
 
 #define ARGUMENTS_VIP_MAX 512
 
@@ -67,7 +69,7 @@ struct arguments {
 	const char *second;  /* the second operand */
 	/* All operands of a subcommand that takes "NODE...". */
 	unsigned noperands;
-	const char *operands[OPERANDS_MAX];
+	const char *operands[OPERANDS_OTHER_MAX];
 	/* The words after "--" of a subcommand that takes a command; ends with
 	 * NULL. */
 	char *const *words;

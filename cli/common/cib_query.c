@@ -29,6 +29,6 @@ cib_query(const char *section, struct moment deadline,
 	/* Without a daemon the tool is not even started: ocf/tool_sockets.h. */
 	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
 		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
-		why_set(why, "it does not run here");
+		why_set(why, CIB_QUERY_STOPPED);
 	return ok;
 }

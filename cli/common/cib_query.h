@@ -12,6 +12,9 @@
 
 struct why;
 
+/* The reason of a failure if Pacemaker is stopped. */
+#define CIB_QUERY_STOPPED "it does not run here"
+
 struct cib_answer {
 	const char *text; /* valid until the next query */
 	size_t size;

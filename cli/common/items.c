@@ -89,3 +89,11 @@ items_is_ip(const char *text)
 
 	return bytes_of(text, bytes) > 0;
 }
+
+void
+items_join(char *list, size_t size, const char *item)
+{
+	size_t n = strlen(list);
+
+	snprintf(list + n, size - n, "%s%s", n > 0 ? ", " : "", item);
+}

@@ -26,6 +26,9 @@ bool items_have(const char *list, const char *wanted);
 /* Appends a blank and the item, or nothing if they do not fit. */
 void items_append(char *list, size_t size, const char *item);
 
+/* Appends the item to a list for a sentence, such as "n1, n2". */
+void items_join(char *list, size_t size, const char *item);
+
 /* Returns true for an IPv4 or IPv6 address. */
 bool items_is_ip(const char *text);
 

@@ -45,6 +45,8 @@ int command_survive(const struct arguments *arguments);
 int command_restore(const struct arguments *arguments);
 int command_copy(const struct arguments *arguments);
 int command_region(const struct arguments *arguments);
+int command_set(const struct arguments *arguments);
+int command_hba(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);
 int command_add(const struct arguments *arguments);

@@ -17,6 +17,7 @@
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
+#include "cli/settings/differences.h"
 #include "cli/status/status_table.h"
 #include "cli/upgrade/upgrade_cluster.h"
 #include "ocf/why.h"
@@ -101,6 +102,7 @@ show_table(const struct arguments *arguments, struct json_document *before,
 		.is_terminal = is_terminal,
 		.cib = is_terminal ? read_cib() : NULL,
 		.layout = is_terminal ? layout : NULL,
+		.find_differences = differences_find,
 	};
 	struct json_document document;
 	bool ok = inquiry_document(

@@ -443,9 +443,9 @@ print_regions(const struct json_value *region, FILE *out)
 
 /* before: the same database in the previous status, or NULL. */
 static void
-print_database(const struct json_value *database,
-    const struct json_value *before, const struct status_options *options,
-    FILE *out)
+print_database(const struct json_document *document,
+    const struct json_value *database, const struct json_value *before,
+    const struct status_options *options, FILE *out)
 {
 	const bool in_color = options->in_color;
 	static struct table table;
@@ -475,6 +475,8 @@ print_database(const struct json_value *database,
 	print_regions(json_read_member(database, "region"), out);
 	print_crm_mon_hint(database, options->in_standby, out);
 	print_remarks(database, out);
+	if (options->find_differences != NULL)
+		fputs(options->find_differences(document, database), out);
 	print_survive_hint(database, out);
 	write_outlook(database, options->is_terminal, &outlook);
 	table_say_in_color(out, outlook.text,
@@ -498,7 +500,7 @@ status_table_print(const struct json_document *document,
 		table_say(out,
 		    "the keeper knows no database yet: an agent registers it when it is started");
 	for (; database != NULL; database = database->next) {
-		print_database(database,
+		print_database(document, database,
 		    before == NULL
 			? NULL
 			: status_lookup_database(

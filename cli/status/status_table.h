@@ -26,6 +26,9 @@ struct status_options {
 	bool is_terminal;
 	const struct cib *cib;       /* has the virtual IPs; may be NULL */
 	struct table_layout *layout; /* NULL: the columns fit their texts */
+	/* Returns further lines about a database; may be NULL. */
+	const char *(*find_differences)(const struct json_document *document,
+	    const struct json_value *database);
 };
 
 /* Returns a layout with room for the states of a failover. */

@@ -8,6 +8,7 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
+#include "cli/settings/differences.h"
 #include "cli/switchover/drain_status.h"
 #include "cli/switchover/drained_switchover.h"
 #include "cli/switchover/surveys.h"
@@ -23,6 +24,7 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 	const struct json_value *primary =
 	    status_lookup_primary(choice->database);
 	const char *differences = json_read_text(next, "unlike_primary");
+	const char *remedies;
 	char line[768];
 
 	if (next == NULL)
@@ -31,6 +33,10 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 	    "%s would take over from %s, and nothing would be lost",
 	    json_read_text(next, "name"), json_read_text(primary, "name"));
 	table_say(stdout, line);
+	remedies = differences_find(&choice->document, choice->database);
+	if (differences[0] == '\0' &&
+	    differences_concern(json_read_text(next, "name")))
+		differences = "other settings";
 	if (differences[0] == '\0')
 		snprintf(line, sizeof(line), "%s does not differ from %s",
 		    json_read_text(next, "name"),
@@ -40,6 +46,7 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 		    json_read_text(next, "name"),
 		    json_read_text(primary, "name"), differences);
 	table_say(stdout, line);
+	fputs(remedies, stdout);
 	return true;
 }
 

@@ -22,6 +22,10 @@ print_unlike(struct json *json, const struct report *report,
 		(void)decide_likeness(
 		    &report->survey.likeness, &primary->survey.likeness, &why);
 	json_text(json, "unlike_primary", why.text);
+	if (report->running && report->survey.conf_mark != 0)
+		json_number(json, "configuration_hash",
+		    (int64_t)report->survey.conf_mark << 32 |
+			report->survey.likeness.hba);
 }
 
 static void

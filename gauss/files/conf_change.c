@@ -20,9 +20,8 @@
 #include "gauss/programs/server_signal.h"
 #include "ocf/why.h"
 
-#define CONF      "postgresql.conf"
-#define CONF_BAK  CONF ".bak"
-#define CONF_LOCK CONF ".lock"
+#define CONF     "postgresql.conf"
+#define CONF_BAK CONF ".bak"
 
 /* Interval between attempts to lock. openGauss's programs hold the lock only
  * while they write a few files. */
@@ -42,14 +41,14 @@ struct conf {
 /* Takes an fcntl() lock, because openGauss's programs lock the file that
  * way. */
 static bool
-lock(const struct instance *instance, struct moment deadline, int *ret_fd,
-    struct why *why)
+lock(const struct instance *instance, const char *file, struct moment deadline,
+    int *ret_fd, struct why *why)
 {
 	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
-	char path[PATH_MAX + sizeof(CONF_LOCK)];
+	char path[PATH_MAX + NAME_MAX];
 	int fd;
 
-	snprintf(path, sizeof(path), "%s/" CONF_LOCK, instance->datadir);
+	snprintf(path, sizeof(path), "%s/%s.lock", instance->datadir, file);
 	fd = open(
 	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
 	while (fd >= 0 && fcntl(fd, F_SETLK, &whole) != 0) {
@@ -112,41 +111,44 @@ read_conf(const struct instance *instance, const char *name, const char *value,
  * symbolic link: the owner may be allowed to write the file, but not to replace
  * it in its directory. */
 static int
-overwrite(const struct conf *conf)
+overwrite(const char *path, const char *text, ssize_t size)
 {
-	int fd = small_file_open(conf->path, O_WRONLY | O_NOFOLLOW);
+	int fd = small_file_open(path, O_WRONLY | O_NOFOLLOW);
 	int error = 0;
 
 	if (fd < 0)
 		return fd;
-	if (pwrite(fd, conf->changed, (size_t)conf->size, 0) != conf->size ||
-	    ftruncate(fd, conf->size) != 0 || fsync(fd) != 0)
+	if (pwrite(fd, text, (size_t)size, 0) != size ||
+	    ftruncate(fd, size) != 0 || fsync(fd) != 0)
 		error = errno == 0 ? -EIO : -errno;
 	close(fd);
 	return error;
 }
 
 static int
-replace(const struct instance *instance, struct conf *conf)
+replace(const struct instance *instance, const char *file, char *path,
+    const char *text)
 {
-	char *name = strrchr(conf->path, '/');
+	char *name = strrchr(path, '/');
 	struct stat like;
-	int error;
+	ssize_t size = (ssize_t)strlen(text);
+	int error = 0;
 
-	if (stat(conf->path, &like) != 0)
+	if (stat(path, &like) != 0)
 		return -errno;
 	/* The server restores postgresql.conf from this copy if it is
 	 * missing. */
-	error = small_file_write_like(instance->datadir, CONF_BAK,
-	    conf->changed, (size_t)conf->size, &like);
+	if (strcmp(file, CONF) == 0)
+		error = small_file_write_like(
+		    instance->datadir, CONF_BAK, text, (size_t)size, &like);
 	if (error != 0)
 		return error;
 	*name = '\0';
-	error = small_file_write_like(
-	    conf->path, name + 1, conf->changed, (size_t)conf->size, &like);
+	error =
+	    small_file_write_like(path, name + 1, text, (size_t)size, &like);
 	*name = '/';
 	return error == -EACCES || error == -EPERM || error == -EROFS
-		   ? overwrite(conf)
+		   ? overwrite(path, text, size)
 		   : error;
 }
 
@@ -162,7 +164,7 @@ change(const struct instance *instance, const char *name, const char *from,
 		return false;
 	if (conf.size == 0)
 		return true;
-	if (!lock(instance, deadline, &fd, why))
+	if (!lock(instance, CONF, deadline, &fd, why))
 		return false;
 	/* The previous holder of the lock may have changed the file: read it
 	 * again. */
@@ -171,7 +173,7 @@ change(const struct instance *instance, const char *name, const char *from,
 		return false;
 	}
 	if (conf.size > 0)
-		error = replace(instance, &conf);
+		error = replace(instance, CONF, conf.path, conf.changed);
 	close(fd);
 	if (error != 0)
 		why_set(
@@ -202,6 +204,45 @@ conf_change(const struct instance *instance, const char *name,
     const char *value, struct moment deadline, struct why *why)
 {
 	return conf_change_from(instance, name, NULL, value, deadline, why);
+}
+
+static int
+exchange(const struct instance *instance, const char *file, const char *from,
+    const char *to)
+{
+	char link[PATH_MAX + NAME_MAX], path[PATH_MAX];
+	size_t size = strlen(from) + 2;
+	char *present = malloc(size);
+	bool is_same;
+
+	if (present == NULL)
+		return -ENOMEM;
+	is_same =
+	    small_file_read(instance->datadir, file, present, size) >= 0 &&
+	    strcmp(present, from) == 0;
+	free(present);
+	if (!is_same)
+		return -EAGAIN;
+	snprintf(link, sizeof(link), "%s/%s", instance->datadir, file);
+	return realpath(link, path) == NULL ? -errno
+					    : replace(instance, file, path, to);
+}
+
+int
+conf_change_file(const struct instance *instance, const char *file,
+    const char *from, const char *to, struct moment deadline)
+{
+	struct owner_euid guise;
+	int fd, error = -ENOLCK;
+
+	if (!owner_euid_take(instance, &guise))
+		return -errno;
+	if (lock(instance, file, deadline, &fd, NULL)) {
+		error = exchange(instance, file, from, to);
+		close(fd);
+	}
+	owner_euid_drop(&guise);
+	return error;
 }
 
 bool

@@ -34,6 +34,11 @@ bool conf_change_from(const struct instance *instance, const char *name,
     const char *from, const char *value, struct moment deadline,
     struct why *why);
 
+/* Replaces the whole text of "postgresql.conf" or "pg_hba.conf". Returns 0 or
+ * -errno: -EAGAIN if the file's text is no longer `from`. */
+int conf_change_file(const struct instance *instance, const char *file,
+    const char *from, const char *to, struct moment deadline);
+
 /* Makes the running server reload its settings. The server skips the reload if
  * the file is locked, so check the result. */
 bool conf_change_tell(const struct instance *instance, struct why *why);

@@ -229,6 +229,9 @@ struct line {
 	struct word from;         /* the address column; "" for a local line */
 	struct address net, mask; /* empty unless it is an IP address */
 	char method[WORD_MAX];
+	bool forbids_tls;
+	/* Where these columns begin in the text. */
+	const char *databases, *users, *method_at;
 };
 
 /* Returns an error message, or "" if the server would accept the address. */
@@ -298,19 +301,23 @@ parse_rest(const char **at, const char *type, const char *user,
 	if (strcmp(type, "local") != 0 && strcmp(type, "host") != 0 &&
 	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
 		return "it begins with neither local nor host";
-	if (!take_field(at, "postgres", &databases) ||
-	    !take_field(at, user, &users))
+	line->databases = *at;
+	(void)take_field(at, "postgres", &databases);
+	line->users = *at;
+	if (!take_field(at, user, &users))
 		return "it has no database, or no user";
 	if (strcmp(type, "local") != 0) {
 		error = parse_address(at, host, line, &is_from_there);
 		if (error[0] != '\0')
 			return error;
 	}
+	line->method_at = *at + strspn(*at, " \t,");
 	if (!take_field(at, "", &method) || method.nwords > 1 ||
 	    !is_method(method.first.text))
 		return "openGauss has no such method";
 	line->is_for_user = users.has_all || users.has_wanted;
 	line->needs_tls = strcmp(type, "hostssl") == 0;
+	line->forbids_tls = strcmp(type, "hostnossl") == 0;
 	line->is_for_them = is_from_there && !line->needs_tls &&
 			    (databases.has_all || databases.has_wanted) &&
 			    line->is_for_user;
@@ -477,4 +484,98 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 	}
 	why_set(why, "it has no rules");
 	return has_rules;
+}
+
+static bool
+parse_rule(const char *text, struct line *ret_line)
+{
+	return parse_line(&text, "", "", ret_line)[0] == '\0' &&
+	       ret_line->method[0] != '\0';
+}
+
+const char *
+hba_method(const char *rule, struct why *why)
+{
+	struct line line;
+	const char *error = parse_line(&rule, "", "", &line);
+
+	if (error[0] == '\0' && line.method[0] == '\0')
+		error = "it is empty";
+	if (error[0] == '\0')
+		error = find_conflict(&line, true);
+	why_set(why, "%s", error);
+	return error[0] == '\0' ? line.method_at : NULL;
+}
+
+/* The keyword "all" does not include replication connections. */
+static bool
+column_includes(const char *column, const struct word *word)
+{
+	struct field field;
+
+	(void)take_field(&column, word->text, &field);
+	if (is_keyword(word, "all"))
+		return field.has_all;
+	return field.has_wanted ||
+	       (field.has_all && !is_keyword(word, "replication"));
+}
+
+/* Counts the words of inner that outer includes, or those that it does not. */
+static unsigned
+count_words(const char *outer, const char *inner, bool is_included)
+{
+	struct word word = { .has_more = true };
+	unsigned n = 0;
+
+	while (word.has_more && take_word(&inner, &word))
+		n += column_includes(outer, &word) == is_included;
+	return n;
+}
+
+static bool
+columns_overlap(const char *a, const char *b)
+{
+	return count_words(a, b, true) + count_words(b, a, true) > 0;
+}
+
+static bool
+type_covers(const struct line *outer, const struct line *inner)
+{
+	return (outer->from.text[0] == '\0') == (inner->from.text[0] == '\0') &&
+	       (!outer->needs_tls || inner->needs_tls) &&
+	       (!outer->forbids_tls || inner->forbids_tls);
+}
+
+static bool
+address_covers(const struct line *outer, const struct line *inner)
+{
+	if (outer->net.nbytes == 0)
+		return is_keyword(&outer->from, "all") ||
+		       strcasecmp(outer->from.text, inner->from.text) == 0;
+	return count_bits(&outer->mask) <= count_bits(&inner->mask) &&
+	       is_within(&inner->net, &outer->net, &outer->mask);
+}
+
+bool
+hba_covers(const char *outer, const char *inner)
+{
+	struct line a, b;
+
+	return parse_rule(outer, &a) && parse_rule(inner, &b) &&
+	       type_covers(&a, &b) && address_covers(&a, &b) &&
+	       count_words(a.databases, b.databases, false) == 0 &&
+	       count_words(a.users, b.users, false) == 0;
+}
+
+bool
+hba_overlaps(const char *one, const char *other)
+{
+	struct line a, b;
+
+	return parse_rule(one, &a) && parse_rule(other, &b) &&
+	       (type_covers(&a, &b) || type_covers(&b, &a)) &&
+	       (a.net.nbytes == 0 || b.net.nbytes == 0 ||
+		   address_covers(&a, &b) || address_covers(&b, &a)) &&
+	       columns_overlap(a.databases, b.databases) &&
+	       columns_overlap(a.users, b.users);
 }

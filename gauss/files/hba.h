@@ -49,4 +49,14 @@ bool hba_is_accepted(const char *text, struct why *why);
  * not start with it. has_tls is the setting ssl. */
 bool hba_allows_start(const char *text, bool has_tls, struct why *why);
 
+/* Returns the rule's text from its method on. Returns NULL and sets *why if the
+ * rule is invalid. */
+const char *hba_method(const char *rule, struct why *why);
+
+/* Returns true if the rule outer matches every connection that inner does. */
+bool hba_covers(const char *outer, const char *inner);
+
+/* Returns true if a connection may match both rules. */
+bool hba_overlaps(const char *one, const char *other);
+
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/likeness.h"
 
+#include <ctype.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -12,8 +14,11 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "ocf/fnv1a.h"
+#include "ocf/word_list.h"
 
 #define BLANKS " \t\r"
+/* More than openGauss has. */
+#define NAMES_MAX 2048
 
 static const char *const settings[LIKENESS_SETTINGS] = {
 	"max_connections",
@@ -108,6 +113,71 @@ likeness_look_at_hba(const struct instance *instance,
 	if (owner_file_read(instance, "pg_hba.conf", text, sizeof(text)) < 0)
 		return 0;
 	return likeness_mark_of_hba(text, peers, npeers);
+}
+
+bool
+likeness_is_per_node(const char *name)
+{
+	static const char *const patterns[] = { "port", "*_port",
+		"listen_addresses", "local_bind_address", "application_name",
+		"pgxc_node_name", "available_zone", "*replconninfo*",
+		"repl_uuid", "repl_auth_mode", "recovery_min_apply_delay",
+		"*cluster_run_mode", "*_directory", "unix_socket_*",
+		"config_file", "hba_file", "ident_file", "external_pid_file",
+		"xlog_*file_path", "include", "include_*", "dcf_*", "ss_*" };
+
+	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++)
+		if (fnmatch(patterns[i], name, 0) == 0)
+			return true;
+	return false;
+}
+
+bool
+likeness_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
+    char ret_value[CONF_VALUE_MAX])
+{
+	/* GaussHA changes these, and not on all nodes at the same time. */
+	static const char managed[] =
+	    "synchronous_standby_names most_available_sync synchronous_commit "
+	    "enable_stream_replication max_size_for_xlog_prune upgrade_mode "
+	    "default_transaction_read_only";
+
+	while (**text != '\0') {
+		bool is_setting =
+		    conf_file_parse_line(*text, ret_name, ret_value);
+
+		*text += strcspn(*text, "\n");
+		*text += **text == '\n';
+		if (!is_setting)
+			continue;
+		for (char *at = ret_name; *at != '\0'; at++)
+			*at = (char)tolower((unsigned char)*at);
+		if (!likeness_is_per_node(ret_name) &&
+		    !word_list_has(managed, ret_name))
+			return true;
+	}
+	return false;
+}
+
+uint16_t
+likeness_mark_of_conf(const char *text)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	uint32_t names[NAMES_MAX], values[NAMES_MAX], sum = 0;
+	unsigned n = 0;
+
+	while (n < NAMES_MAX && likeness_next_setting(&text, name, value)) {
+		unsigned i = 0;
+
+		names[n] = fnv1a(name);
+		while (names[i] != names[n])
+			i++;
+		values[i] = fnv1a_add(names[i], value, strlen(value) + 1);
+		n += i == n;
+	}
+	for (unsigned i = 0; i < n; i++)
+		sum += values[i];
+	return (uint16_t)(1 + sum % UINT16_MAX);
 }
 
 /* Reads the number after a name in a file of /proc; returns UINT32_MAX for

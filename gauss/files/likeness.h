@@ -12,6 +12,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "gauss/files/conf_file.h"
 #include "gauss/files/replconninfo.h"
 
 struct instance;
@@ -41,6 +42,18 @@ uint32_t likeness_mark_of_hba(
  * read. */
 uint32_t likeness_look_at_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers);
+
+/* Returns true for a setting, in lower case, that describes one node: its
+ * addresses, paths and place in the replication. Pure. */
+bool likeness_is_per_node(const char *name);
+
+/* Advances *text, from postgresql.conf, past the next assignment that should be
+ * equal on all nodes. The name is in lower case. Pure. */
+bool likeness_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
+    char ret_value[CONF_VALUE_MAX]);
+
+/* Returns a hash of those settings that ignores their order, never 0. Pure. */
+uint16_t likeness_mark_of_conf(const char *text);
 
 /* Fills in the server's limit of open files and the host's memory; leaves the
  * other members unchanged. */

@@ -352,6 +352,18 @@ examine_volumes(const struct instance *instance, const void *argument,
 }
 
 static void
+override(struct examination *exam, const char *assignments)
+{
+	for (size_t i = 0; i < NSETTINGS; i++) {
+		struct conf_setting setting = { .name = settings[i].name };
+
+		conf_file_take(assignments, &setting, 1);
+		if (setting.found)
+			strcpy(exam->values[i], setting.value);
+	}
+}
+
+static void
 examine_all(const struct instance *instance, const void *argument,
     struct moment deadline, void *ret_result)
 {
@@ -363,6 +375,7 @@ examine_all(const struct instance *instance, const void *argument,
 		strcpy(exam.values[i], settings[i].fallback);
 	result->stamp = result->exact_stamp = stamp_programs(instance);
 	conf_walk(instance, read_line, &exam);
+	override(&exam, argument);
 	examine_volumes(instance, argument, deadline, &result->start);
 	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
 		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);
@@ -376,7 +389,16 @@ bool
 requirements_examine(const struct instance *instance, struct moment deadline,
     struct requirements *ret_requirements)
 {
-	bool is_known = owner_call(instance, examine_all, NULL, deadline,
+	return requirements_examine_with(
+	    instance, "", deadline, ret_requirements);
+}
+
+bool
+requirements_examine_with(const struct instance *instance,
+    const char *assignments, struct moment deadline,
+    struct requirements *ret_requirements)
+{
+	bool is_known = owner_call(instance, examine_all, assignments, deadline,
 	    ret_requirements, sizeof(*ret_requirements));
 
 	decide_defect_sanitize(&ret_requirements->start);

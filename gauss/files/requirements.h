@@ -32,6 +32,11 @@ struct requirements {
 bool requirements_examine(const struct instance *instance,
     struct moment deadline, struct requirements *ret_requirements);
 
+/* The same as if postgresql.conf ended with these lines. */
+bool requirements_examine_with(const struct instance *instance,
+    const char *assignments, struct moment deadline,
+    struct requirements *ret_requirements);
+
 /* The same for volumes_examine() alone. */
 bool requirements_examine_volumes(const struct instance *instance,
     struct moment deadline, struct defect *ret_defect);

@@ -124,12 +124,12 @@ add_line(const struct instance *instance, struct defect *defect)
 }
 
 bool
-conf_trial_run(const struct instance *instance, struct moment deadline,
-    struct defect *ret_defect)
+conf_trial_run_file(const struct instance *instance, const char *name,
+    struct moment deadline, struct defect *ret_defect)
 {
 	static const char nowhere[] = "--data_directory=" CONF_TRIAL_NOWHERE;
 	static struct run trial;
-	char file[PATH_MAX + 32], program[OWNER_RUN_PROGRAM_MAX];
+	char file[PATH_MAX + NAME_MAX], program[OWNER_RUN_PROGRAM_MAX];
 	/* The server still checks the file's values of overridden settings. */
 	const char *argv[] = { "gaussdb", file, nowhere, "-D", "/", "-M",
 		"standby", "--log_destination=stderr", "--lc_messages=C",
@@ -137,11 +137,19 @@ conf_trial_run(const struct instance *instance, struct moment deadline,
 		"--log_line_prefix=", NULL };
 
 	*ret_defect = (struct defect){ DEFECT_NONE, "" };
-	snprintf(file, sizeof(file), "--config_file=%s/postgresql.conf",
-	    instance->datadir);
+	snprintf(
+	    file, sizeof(file), "--config_file=%s/%s", instance->datadir, name);
 	owner_run_prepare(instance, argv, deadline, program, &trial);
 	(void)run(&trial, NULL);
-	if (trial.timed_out || !conf_trial_parse(trial.output, ret_defect))
+	return !trial.timed_out && conf_trial_parse(trial.output, ret_defect);
+}
+
+bool
+conf_trial_run(const struct instance *instance, struct moment deadline,
+    struct defect *ret_defect)
+{
+	if (!conf_trial_run_file(
+		instance, "postgresql.conf", deadline, ret_defect))
 		return false;
 	if (ret_defect->kind == DEFECT_START)
 		add_line(instance, ret_defect);

@@ -24,6 +24,10 @@ struct instance;
 bool conf_trial_run(const struct instance *instance, struct moment deadline,
     struct defect *ret_defect);
 
+/* The same for another file of the data directory; the cause names no line. */
+bool conf_trial_run_file(const struct instance *instance, const char *name,
+    struct moment deadline, struct defect *ret_defect);
+
 /* Finds the verdict in the program's output, which it modifies. Returns false
  * if there is none. Pure. */
 bool conf_trial_parse(char *output, struct defect *ret_defect);

@@ -28,6 +28,7 @@ cpg/quorum                ocf/ gauss/ fencing/ cpg/ cpg/link/
 agents/opengauss          ocf/ gauss/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/registry.h cpg/request.h cpg/seen_server.h
 agents/vip                ocf/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h
 agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
+cli                       cli/settings/settings_part.h cli/upgrade/upgrade_node.h
 cli/common                gauss/ fencing/decide_watchdog_trust.h cpg/ cpg/quorum/
 cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/
 cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/ cli/upgrade/
@@ -48,9 +49,10 @@ cli/report                gauss/ cpg/ cpg/quorum/
 cli/restart               cli/switchover/
 cli/restore               gauss/ cpg/link/ring_filter.h cli/observe/
 cli/run                   cpg/
-cli/status                gauss/ cli/observe/ cli/upgrade/
+cli/settings              gauss/ cli/plan/
+cli/status                gauss/ cli/observe/ cli/upgrade/ cli/settings/differences.h
 cli/survive               gauss/ cpg/quorum/ cli/plan/
-cli/switchover            cli/observe/
+cli/switchover            cli/observe/ cli/settings/differences.h
 cli/upgrade               gauss/ cli/observe/ cli/prepare/ cli/restart/ cli/switchover/
 packaging                 ocf/ agents/
 '

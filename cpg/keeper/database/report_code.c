@@ -149,6 +149,7 @@ static const struct field last_fields[] = {
 	{ NULL, TEXT(defect.cause), .is_optional = true },
 	{ NULL, TEXT(fullest), .is_optional = true },
 	{ NULL, FLAG(survey.has_kept_copy), .is_optional = true },
+	{ NULL, NUMBER(survey.conf_mark, 2), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

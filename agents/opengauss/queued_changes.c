@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/queued_changes.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "agents/opengauss/run_dir.h"
+#include "gauss/files/small_file.h"
+#include "ocf/log.h"
+#include "ocf/pacemaker.h"
+#include "ocf/run.h"
+#include "ocf/why.h"
+
+/* The nodes come before the resources, which may be large. */
+#define CIB_HEAD_MAX (1024 * 1024)
+#define SHARE        30 /* percentage of the time left */
+
+/* Returns false if nothing is queued, or if an earlier run still has the lock,
+ * which it inherits with its input. Otherwise the caller closes the input. */
+static bool
+prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
+{
+	static const char *const argv[] = { "gaussha", "settings-part", NULL };
+	static char cib[CIB_HEAD_MAX];
+	char node[NODE_NAME_MAX], prefix[ATTRIBUTE_MAX];
+	int fd;
+
+	if (small_file_read_head(
+		"/var/lib/pacemaker/cib", "cib.xml", cib, sizeof(cib)) < 0 ||
+	    strstr(cib, "-change-") == NULL ||
+	    !pacemaker_node_name(node, deadline, NULL))
+		return false;
+	pacemaker_change_prefix(resource, node, prefix);
+	if (strstr(cib, prefix) == NULL)
+		return false;
+	fd = run_dir_take(resource, "change-request", moment_now());
+	if (fd < 0)
+		return false;
+	*ret_run = (struct run){ .argv = argv,
+		.input_fd = fd,
+		.deadline = moment_share(deadline, moment_now(), SHARE) };
+	if (ftruncate(fd, 0) == 0 &&
+	    dprintf(fd, "apply %s %s\n", resource, node) > 0 &&
+	    lseek(fd, 0, SEEK_SET) == 0)
+		return true;
+	close(fd);
+	return false;
+}
+
+void
+queued_changes_apply(const char *resource, struct moment deadline)
+{
+	struct run tool;
+	struct why why;
+
+	if (!prepare_run(resource, deadline, &tool))
+		return;
+	if (!run(&tool, &why))
+		log_warning(
+		    "The database starts without the queued changes of its settings: %s",
+		    why.text);
+	close(tool.input_fd);
+}
+
+void
+queued_changes_start(const char *resource, struct moment deadline)
+{
+	struct run tool;
+	struct why why;
+
+	if (!prepare_run(resource, deadline, &tool))
+		return;
+	if (!run_detached(&tool, NULL, NULL, &why))
+		log_warning(
+		    "The queued changes of the settings are not applied: %s",
+		    why.text);
+	close(tool.input_fd);
+}

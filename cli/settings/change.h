@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * change.h - what one gaussha set or gaussha hba changes: several settings, or
+ * one rule.  Pure.
+ *
+ * As text, a change is one line that needs no quoting in XML.  Each item is
+ * "set|add|remove PREVIOUS POSITION TEXT;", with %XX for special bytes.
+ */
+#ifndef CLI_SETTINGS_CHANGE_H
+#define CLI_SETTINGS_CHANGE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/files/conf_file.h"
+
+#define CHANGE_ITEMS_MAX 64
+#define CHANGE_TEXT_MAX  12288
+/* For a value in the quotes of postgresql.conf. */
+#define CHANGE_OPERAND_MAX (CONF_NAME_MAX + 2 * CONF_VALUE_MAX + 4)
+
+enum change_kind { CHANGE_SET, CHANGE_ADD, CHANGE_REMOVE };
+
+struct change_item {
+	char name[CONF_NAME_MAX];   /* in lower case; "" for a rule */
+	char value[CONF_VALUE_MAX]; /* or the rule */
+	uint32_t previous; /* a hash of the value or rule that it replaces */
+	uint32_t position; /* hba_edit_position(), or 0 */
+};
+
+struct change {
+	enum change_kind kind;
+	unsigned n;
+	struct change_item items[CHANGE_ITEMS_MAX];
+};
+
+/* Adds "NAME=VALUE" or a rule, according to the change's kind.  Returns false
+ * and sets *why if its syntax is invalid. */
+bool change_add(struct change *change, const char *operand, struct why *why);
+
+/* Writes the operand that change_add() would turn into this item. */
+void change_operand(
+    const struct change_item *item, char ret_operand[CHANGE_OPERAND_MAX]);
+
+/* Returns false if the text does not fit. */
+bool change_format(const struct change *change, char ret_text[CHANGE_TEXT_MAX]);
+
+bool change_parse(const char *text, struct change *ret_change, struct why *why);
+
+/* Returns "postgresql.conf" or "pg_hba.conf". */
+const char *change_file(const struct change *change);
+
+#endif

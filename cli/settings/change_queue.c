@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/settings/change_queue.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "cli/common/cib_query.h"
+#include "cli/common/tool.h"
+#include "cli/common/xml.h"
+#include "cli/plan/import_step.h"
+#include "ocf/run.h"
+
+static xmlDoc *document;
+
+bool
+change_queue_read(struct why *why)
+{
+	struct cib_answer answer;
+
+	xmlFreeDoc(document);
+	document = cib_query("nodes", moment_after(moment_now(), TOOL_MS),
+		       &answer, why)
+		       ? xml_read(answer.text, answer.size, why)
+		       : NULL;
+	if (document == NULL)
+		why_prefix(why, "cannot ask Pacemaker");
+	return document != NULL;
+}
+
+static const xmlNode *
+find_node(const char *attribute, const char *value)
+{
+	const xmlNode *node = xmlDocGetRootElement(document)->children;
+
+	while (node != NULL &&
+	       !(xml_is(node, "node") && xml_has(node, attribute, value)))
+		node = node->next;
+	return node;
+}
+
+bool
+change_queue_node_name(uint32_t id, char ret_name[NODE_NAME_MAX])
+{
+	const xmlNode *node;
+	char text[16];
+
+	snprintf(text, sizeof(text), "%u", id);
+	node = find_node("id", text);
+	if (node != NULL)
+		xml_copy(node, "uname", ret_name, NODE_NAME_MAX);
+	return node != NULL;
+}
+
+/* Pacemaker appends new attributes, so their order depends on no clock. */
+bool
+change_queue_get(const char *database, const char *node, unsigned i,
+    struct queued_change *ret_change)
+{
+	const xmlNode *entry = find_node("uname", node);
+	char prefix[ATTRIBUTE_MAX];
+
+	if (entry == NULL)
+		return false;
+	pacemaker_change_prefix(database, node, prefix);
+	for (const xmlNode *set = entry->children; set != NULL; set = set->next)
+		for (const xmlNode *pair = set->children; pair != NULL;
+		     pair = pair->next) {
+			if (!xml_is(pair, "nvpair"))
+				continue;
+			xml_copy(
+			    pair, "id", ret_change->id, sizeof(ret_change->id));
+			if (strncmp(ret_change->id, prefix, strlen(prefix)) !=
+				0 ||
+			    i-- > 0)
+				continue;
+			ret_change->queued_s =
+			    strtoll(ret_change->id + strlen(prefix), NULL, 10);
+			xml_copy(pair, "value", ret_change->text,
+			    sizeof(ret_change->text));
+			return true;
+		}
+	return false;
+}
+
+bool
+change_queue_delete(const struct queued_change *change, struct why *why)
+{
+	static struct run tool;
+	char xml[sizeof(change->id) + 32];
+	const char *const argv[] = { "cibadmin", "--delete", "--scope", "nodes",
+		"--xml-text", xml, NULL };
+
+	snprintf(xml, sizeof(xml), "<nvpair id=\"%s\"/>", change->id);
+	return tool_run(argv, &tool, why);
+}
+
+void
+change_queue_begin_step(struct import_plan *plan)
+{
+	struct import_step *step;
+
+	import_step_begin(plan, "cibadmin --modify --scope nodes --xml-pipe");
+	step = import_step_last(plan);
+	step->why =
+	    "Queue the change for all nodes, in Pacemaker's configuration";
+	step->input = "change.xml";
+	step->input_fd = memfd_create(step->input, MFD_CLOEXEC);
+	plan->is_cut |= dprintf(step->input_fd, "<nodes>") < 0;
+}
+
+/* The set has the id that crm_attribute and pcs would give it. */
+void
+change_queue_add(
+    struct import_plan *plan, uint32_t node, const struct change *change)
+{
+	char text[CHANGE_TEXT_MAX], name[NODE_NAME_MAX], prefix[ATTRIBUTE_MAX],
+	    serial[48];
+
+	if (!change_queue_node_name(node, name) ||
+	    !change_format(change, text)) {
+		plan->is_cut = true;
+		return;
+	}
+	pacemaker_change_prefix(plan->database, name, prefix);
+	snprintf(serial, sizeof(serial), "%lld-%d", (long long)time(NULL),
+	    (int)getpid());
+	plan->is_cut |=
+	    dprintf(import_step_last(plan)->input_fd,
+		"<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
+		"<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"
+		"</instance_attributes></node>",
+		node, node, prefix, serial, plan->database, serial, text) < 0;
+}
+
+void
+change_queue_end_step(struct import_plan *plan)
+{
+	int fd = import_step_last(plan)->input_fd;
+
+	plan->is_cut |=
+	    dprintf(fd, "</nodes>\n") < 0 || lseek(fd, 0, SEEK_SET) != 0;
+}

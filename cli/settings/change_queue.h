@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * change_queue.h - the changes that each node has yet to apply.
+ *
+ * They are permanent node attributes in Pacemaker's configuration, so they
+ * reach a node that is off, vanish with a node that is removed, and affect no
+ * resource. A node deletes a change when it has applied it, so nothing remains
+ * that could revert a later edit.  A new node needs none: it copies the
+ * primary's files.
+ */
+#ifndef CLI_SETTINGS_CHANGE_QUEUE_H
+#define CLI_SETTINGS_CHANGE_QUEUE_H
+
+#include <time.h>
+
+#include "cli/settings/change.h"
+#include "ocf/pacemaker.h"
+
+struct import_plan;
+
+struct queued_change {
+	char id[2 * ATTRIBUTE_MAX];
+	time_t queued_s;
+	char text[CHANGE_TEXT_MAX];
+};
+
+/* Reads Pacemaker's nodes for the next two functions. */
+bool change_queue_read(struct why *why);
+
+/* Finds Pacemaker's name of a node.  Returns false if it has never joined. */
+bool change_queue_node_name(uint32_t id, char ret_name[NODE_NAME_MAX]);
+
+/* Gets the node's i-th oldest change.  Returns false if there are fewer. */
+bool change_queue_get(const char *database, const char *node, unsigned i,
+    struct queued_change *ret_change);
+
+bool change_queue_delete(const struct queued_change *change, struct why *why);
+
+/* These three add a step to the plan that queues a change for several nodes
+ * atomically.  The plan is marked as cut if they fail. */
+void change_queue_begin_step(struct import_plan *plan);
+void change_queue_add(
+    struct import_plan *plan, uint32_t node, const struct change *change);
+void change_queue_end_step(struct import_plan *plan);
+
+#endif

@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/settings/differences.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/common/cib.h"
+#include "cli/common/items.h"
+#include "cli/common/remote.h"
+#include "cli/common/status_lookup.h"
+#include "cli/common/table.h"
+#include "cli/settings/decide_change.h"
+#include "cli/settings/settings_part.h"
+#include "ocf/fnv1a.h"
+#include "ocf/shell_words.h"
+
+#define COMPARED_MAX 16
+#define LINES_MAX    10
+#define LIST_MAX     1024
+
+struct comparison {
+	const struct node_files *nodes;
+	unsigned n, nlines;
+	unsigned differing; /* a bit for each node */
+	const char *database;
+	FILE *out;
+};
+
+/* The last result for a database. */
+struct result {
+	uint32_t hash; /* of the nodes' names and hashes */
+	char *lines;
+	char nodes[LIST_MAX];
+};
+
+static struct result results[CIB_THINGS_MAX], *last_result = results;
+
+static void
+list_nodes(
+    const struct node_files nodes[], unsigned bits, char ret_list[LIST_MAX])
+{
+	ret_list[0] = '\0';
+	for (unsigned i = 0; bits >> i != 0; i++)
+		if ((bits >> i & 1) != 0)
+			items_join(ret_list, LIST_MAX, nodes[i].name);
+}
+
+static void
+print_difference(struct comparison *comparison, const char *sentence,
+    const char *command, const char *operand)
+{
+	char word[4 * CHANGE_OPERAND_MAX], line[5 * CHANGE_OPERAND_MAX];
+
+	if (comparison->nlines++ >= LINES_MAX)
+		return;
+	(void)shell_words_quote(operand, word, sizeof(word));
+	snprintf(line, sizeof(line),
+	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
+	    word, comparison->database[0] == '\0' ? "" : " --db ",
+	    comparison->database);
+	table_say(comparison->out, line);
+}
+
+static bool
+find_value(const struct node_files *node, const char *name,
+    char ret_value[CONF_VALUE_MAX])
+{
+	return settings_part_find(node->list, "setting", name, ret_value) ||
+	       settings_part_find(node->list, "default", name, ret_value);
+}
+
+/* Proposes the primary's value, if there is one that gaussha set accepts. */
+static void
+compare_setting(struct comparison *comparison, const char *name)
+{
+	char primary[CONF_VALUE_MAX], value[CONF_VALUE_MAX],
+	    operand[CHANGE_OPERAND_MAX], others[LIST_MAX] = "";
+	bool is_usable = find_value(comparison->nodes, name, primary);
+	struct change_item item;
+	struct why text;
+
+	strcpy(item.name, name);
+	strcpy(item.value, primary);
+	is_usable &= decide_change_setting(&item, NULL);
+	for (unsigned i = 1; i < comparison->n; i++) {
+		(void)find_value(&comparison->nodes[i], name, value);
+		if (strcmp(value, primary) == 0)
+			continue;
+		why_set(
+		    &text, "'%.100s' on %s", value, comparison->nodes[i].name);
+		items_join(others, sizeof(others), text.text);
+		comparison->differing |= 1u << i;
+		if (!is_usable)
+			strcpy(item.value, value);
+	}
+	if (others[0] == '\0')
+		return;
+	why_set(&text, "%s is '%.100s' on %s, but %s", name, primary,
+	    comparison->nodes[0].name, others);
+	change_operand(&item, operand);
+	print_difference(comparison, text.text, "set", operand);
+}
+
+/* Compares the settings that this node is the first to have. */
+static void
+compare_settings(struct comparison *comparison, unsigned node)
+{
+	const char *at = comparison->nodes[node].list;
+	char name[CONF_NAME_MAX];
+
+	while (at != NULL) {
+		bool is_new = sscanf(at, "setting:%63s", name) == 1;
+
+		at = strchr(at, '\n');
+		at = at == NULL || at[1] == '\t' ? NULL : at + 1;
+		for (unsigned i = 0; is_new && i < node; i++)
+			is_new = !settings_part_find(
+			    comparison->nodes[i].list, "setting", name, NULL);
+		if (is_new && !settings_part_find(at, "setting", name, NULL))
+			compare_setting(comparison, name);
+	}
+}
+
+/* The rules end the list, each after a tab. */
+static const char *
+rules_of(const struct node_files *node)
+{
+	const char *first = strstr(node->list, "\n\t");
+
+	return first == NULL ? "\n" : first;
+}
+
+/* Returns a bit for each node that has the rule. */
+static unsigned
+find_holders(const struct comparison *comparison, const char *rule)
+{
+	char line[HBA_EDIT_RULE_MAX + 4];
+	unsigned bits = 0;
+
+	snprintf(line, sizeof(line), "\n\t%s\n", rule);
+	for (unsigned i = 0; i < comparison->n; i++)
+		if (strstr(comparison->nodes[i].list, line) != NULL)
+			bits |= 1u << i;
+	return bits;
+}
+
+/* Compares the rules that this node is the first to have.  A standby's rule
+ * needs no removal if one of the primary's will replace it. */
+static void
+compare_rules(struct comparison *comparison, unsigned node)
+{
+	const struct node_files *nodes = comparison->nodes;
+	char rule[HBA_EDIT_RULE_MAX], found[HBA_EDIT_RULE_MAX], names[LIST_MAX];
+	unsigned all = (1u << comparison->n) - 1;
+	struct why text;
+
+	for (const char *at = rules_of(&nodes[node]) + 1;
+	     hba_edit_next(&at, rule);) {
+		unsigned holders = find_holders(comparison, rule);
+		unsigned differing = node == 0 ? all & ~holders : holders;
+
+		if (differing == 0 || (holders & ((1u << node) - 1)) != 0 ||
+		    (node > 0 && comparison->nlines < LINES_MAX &&
+			hba_edit_find(rules_of(nodes), rule, found)))
+			continue;
+		comparison->differing |= differing;
+		list_nodes(nodes, differing, names);
+		why_set(&text,
+		    "pg_hba.conf has a rule on %s that is missing on %s",
+		    node == 0 ? nodes[0].name : names,
+		    node == 0 ? names : nodes[0].name);
+		print_difference(comparison, text.text,
+		    node == 0 ? "hba add" : "hba remove", rule);
+	}
+}
+
+/* Adding a rule again moves it to its position on the primary. */
+static void
+compare_order(struct comparison *comparison, unsigned node)
+{
+	const struct node_files *nodes = comparison->nodes;
+	const char *primary = rules_of(nodes),
+		   *standby = rules_of(&nodes[node]);
+	char wanted[HBA_EDIT_RULE_MAX], present[HBA_EDIT_RULE_MAX];
+	struct why text;
+
+	while (*primary != '\0' || *standby != '\0') {
+		(void)hba_edit_next(&primary, wanted);
+		(void)hba_edit_next(&standby, present);
+		if (strcmp(wanted, present) == 0)
+			continue;
+		comparison->differing |= 1u << node;
+		why_set(&text,
+		    "pg_hba.conf has its rules in another order on %s than on %s",
+		    nodes[node].name, nodes[0].name);
+		print_difference(comparison, text.text, "hba add",
+		    wanted[0] != '\0' ? wanted : present);
+		return;
+	}
+}
+
+unsigned
+differences_print(const struct node_files nodes[], unsigned n,
+    const char *database, FILE *out)
+{
+	struct comparison comparison = {
+		.nodes = nodes, .n = n, .database = database, .out = out
+	};
+
+	for (unsigned i = 0; i < n; i++)
+		compare_rules(&comparison, i);
+	for (unsigned i = 1; i < n; i++)
+		if ((comparison.differing >> i & 1) == 0)
+			compare_order(&comparison, i);
+	for (unsigned i = 0; i < n; i++)
+		compare_settings(&comparison, i);
+	if (comparison.nlines > LINES_MAX)
+		fprintf(out,
+		    "further differences, shown when these are gone: %u\n",
+		    comparison.nlines - LINES_MAX);
+	return comparison.differing;
+}
+
+/* Lists the primary, and then the nodes whose hash differs from its own. */
+static unsigned
+select_nodes(const struct json_value *database,
+    struct node_files ret_nodes[COMPARED_MAX], uint32_t *ret_hash)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	int64_t wanted = json_read_number(primary, "configuration_hash");
+	unsigned n = 1;
+
+	ret_nodes[0].name = json_read_text(primary, "name");
+	*ret_hash = fnv1a(ret_nodes[0].name);
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL && n < COMPARED_MAX; node = node->next) {
+		int64_t hash =
+		    status_lookup_is_heard(node) && status_lookup_answers(node)
+			? json_read_number(node, "configuration_hash")
+			: 0;
+
+		*ret_hash =
+		    fnv1a_add(*ret_hash, (const char *)&hash, sizeof(hash));
+		if (status_lookup_answers(primary) && wanted != 0 &&
+		    hash != 0 && hash != wanted)
+			ret_nodes[n++].name = json_read_text(node, "name");
+	}
+	return n;
+}
+
+static bool
+fetch_lists(const char *database, struct node_files nodes[], unsigned n)
+{
+	static struct remote_nodes cluster;
+	static struct settings corosync;
+	static char request[128];
+	struct remote_node *asked[COMPARED_MAX];
+	bool ok = true;
+
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &cluster);
+	snprintf(request, sizeof(request), "list %s -\n", database);
+	for (unsigned i = 0; i < n; i++) {
+		asked[i] = remote_find(&cluster, nodes[i].name);
+		if (asked[i] == NULL)
+			return false;
+	}
+	for (unsigned i = 0; i < n; i++)
+		remote_start(asked[i], REMOTE_COMMAND_SETTINGS_LIST, request);
+	for (unsigned i = 0; i < n; i++) {
+		ok &= remote_finish(asked[i]) && asked[i]->exit_status == 0;
+		nodes[i].list = asked[i]->output;
+	}
+	return ok;
+}
+
+const char *
+differences_find(
+    const struct json_document *status, const struct json_value *database)
+{
+	const struct json_value *first =
+	    json_read_first(status->root, "databases");
+	const char *name = json_read_text(database, "name");
+	struct result *result = last_result =
+	    &results[fnv1a(name) % CIB_THINGS_MAX];
+	struct node_files nodes[COMPARED_MAX];
+	uint32_t hash;
+	unsigned n = select_nodes(database, nodes, &hash);
+	size_t size;
+	FILE *out;
+
+	if (result->lines != NULL && result->hash == hash)
+		return result->lines;
+	free(result->lines);
+	*result = (struct result){ .hash = hash };
+	out = n > 1 ? open_memstream(&result->lines, &size) : NULL;
+	if (out == NULL)
+		return "";
+	if (geteuid() == 0 && fetch_lists(name, nodes, n)) {
+		list_nodes(nodes,
+		    differences_print(
+			nodes, n, first->next != NULL ? name : "", out),
+		    result->nodes);
+	} else {
+		list_nodes(nodes, (1u << n) - 2, result->nodes);
+		table_say_format(out,
+		    "postgresql.conf or pg_hba.conf on %s is not as on %s: run gaussha status %s to see the difference",
+		    result->nodes, nodes[0].name,
+		    geteuid() == 0 ? "again" : "as root");
+	}
+	return fclose(out) == 0 ? result->lines : "";
+}
+
+bool
+differences_concern(const char *node)
+{
+	return items_have(last_result->nodes, node);
+}

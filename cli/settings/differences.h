@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * differences.h - names the settings and rules in which standbys differ from
+ * the primary, and the commands that make them equal.
+ *
+ * The keepers exchange only hashes.  The files are fetched when those differ.
+ */
+#ifndef CLI_SETTINGS_DIFFERENCES_H
+#define CLI_SETTINGS_DIFFERENCES_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+struct json_document;
+struct json_value;
+
+struct node_files {
+	const char *name;
+	const char *list; /* the output of "list": settings_part.h */
+};
+
+/* Prints a line for each difference from nodes[0].  The commands name the
+ * database unless it is "".  Returns a bit for each node that differs. */
+unsigned differences_print(const struct node_files nodes[], unsigned n,
+    const char *database, FILE *out);
+
+/* Returns those lines for a database of this status, or "".  They are valid
+ * until the next call, and are fetched again only when a hash changes. */
+const char *differences_find(
+    const struct json_document *status, const struct json_value *database);
+
+/* Returns true if the last call of differences_find() has named this node. */
+bool differences_concern(const char *node);
+
+#endif

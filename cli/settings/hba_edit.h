@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * hba_edit.h - adds and removes a rule in the text of pg_hba.conf.  Pure.
+ *
+ * The first matching rule decides.  So a new rule goes before the first rule
+ * that matches all of its connections, and otherwise to the end.
+ */
+#ifndef CLI_SETTINGS_HBA_EDIT_H
+#define CLI_SETTINGS_HBA_EDIT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "gauss/files/replconninfo.h"
+
+#define HBA_EDIT_RULE_MAX 1024
+
+struct hba_nodes {
+	unsigned n;
+	struct peer_address peers[PEERS_MAX];
+};
+
+/* Copies the next line, without its comment and with single blanks, and
+ * advances *text.  Returns false at the end of the text. */
+bool hba_edit_next(const char **text, char ret_rule[HBA_EDIT_RULE_MAX]);
+
+/* Returns true for a rule that all nodes should have: one that names no node.
+ */
+bool hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes);
+
+/* Finds the first rule for the same connections, or "".  The given rule needs
+ * no method. */
+bool hba_edit_find(
+    const char *text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
+
+/* Returns the rule's position as a hash of the shared rule before it, or 0 if
+ * it is missing or not shared. */
+uint32_t hba_edit_position(
+    const char *text, const char *rule, const struct hba_nodes *nodes);
+
+/* Adds the rule in place of any others for the same connections.  position is
+ * 0, or the rule's position on another node.  ret_text needs room for the text,
+ * the rule and two line ends. */
+void hba_edit_add(const char *text, const char *rule, uint32_t position,
+    const struct hba_nodes *nodes, char *ret_text);
+
+/* Removes the rules for the same connections; if the given rule has a method,
+ * only those with this method. */
+void hba_edit_remove(const char *text, const char *rule, char *ret_text);
+
+/* Finds an earlier rule with another method that takes some of this rule's
+ * connections, and is not merely an exception to it. */
+bool hba_edit_find_rival(
+    const char *text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
+
+/* Returns true if the user can log in at the unix socket without a password. */
+bool hba_edit_admits_locally(const char *text, const char *user);
+
+bool hba_edit_uses_method(const char *text, const char *method);
+
+#endif

@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha set and gaussha hba while a client writes.  archive_command stands for the settings
+that openGauss does not copy to its standbys."""
+import re
+
+import pytest
+
+from tests.harness import database
+from tests.harness.kept import Bed
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.release
+
+WAIT_S = 120
+CONF, HBA = f"{database.DATADIR}/postgresql.conf", f"{database.DATADIR}/pg_hba.conf"
+
+
+class Set(Bed):
+    def setUp(self):
+        self.stage.wait_whole()
+        self.primary = self.stage.need_primary()
+        self.here, self.other = self.standbys(self.primary)
+
+    def gaussha(self, *words, status=0):
+        done = self.lab.exec_(self.here, "gaussha", *words, timeout=2 * WAIT_S)
+        print("gaussha", *words, f"\n{done.stdout}{done.stderr}", flush=True)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def change(self, *words, status=0):
+        return self.gaussha(*words, "--apply", "--yes", status=status)
+
+    def on(self, node, line):
+        return self.lab.exec_(node, "sh", "-ec", line, timeout=WAIT_S, check=True).stdout
+
+    def everywhere(self, line):
+        return [self.on(node, line) for node in self.left()]
+
+    def set_by_hand(self, node, command):
+        self.lab.exec_(node, "env", *database.ENVIRONMENT, "gs_guc", "set", "-D", database.DATADIR,
+                       "-c", f"archive_command='{command}'", user=database.OWNER, check=True,
+                       timeout=WAIT_S)
+
+    def wait_value(self, name, value):
+        self.stage.wait(lambda: all(database.sql(self.lab, node, f"show {name}") == value
+                                    for node in self.left()), WAIT_S, f"{name} is {value}")
+
+    def queue(self):
+        return re.findall(r'name="db-change-', self.on(self.here, "cibadmin -Q -o nodes"))
+
+    def wait_status(self, *texts):
+        def has_all():
+            said = self.on(self.here, "gaussha status")
+            print(said)
+            return all(text in said for text in texts)
+        self.stage.wait(has_all, WAIT_S, f"status says {texts}")
+
+    def test_all_nodes_change_and_nothing_restarts(self):
+        servers = [self.stage.postmaster(node) for node in self.left()]
+        self.assertIn("Nothing was changed", self.gaussha("set", "work_mem=13MB"))
+        self.assertNotIn("13MB", self.on(self.primary, f"cat {CONF}"))
+        prefix = "%m <it's> \"%u\"; &#"
+        self.assertIn("No restart is needed",
+                      self.change("set", "Work_Mem=13MB", f"log_line_prefix={prefix}"))
+        self.wait_value("work_mem", "13MB")
+        self.wait_value("log_line_prefix", prefix)
+        before, rule = self.everywhere(f"cat {HBA}"), "host all app fd00:5::/64 sha256"
+        self.change("hba", "add", *rule.split())
+        self.assertEqual(self.everywhere(f"grep -c '{rule}' {HBA}"), ["1\n"] * 3)
+        self.change("hba", "remove", "host all app fd00:5::/64")
+        self.assertEqual(self.everywhere(f"cat {HBA}"), before)
+        self.assertEqual(self.queue(), [])
+        self.assertEqual([self.stage.postmaster(node) for node in self.left()], servers)
+
+    def test_a_rejected_change_changes_nothing(self):
+        before = self.everywhere(f"cat {HBA}")
+        for setting, reason in (("work_mem=much", "invalid value"),
+                                ("wrok_mem=1MB", "unrecognized"),
+                                ("shared_buffers=7000GB", "memory"),
+                                ("max_locks_per_transaction=10", "no standby would start"),
+                                ("port=1", "gs_guc")):
+            self.assertIn(reason, self.change("set", "temp_buffers=17MB", setting, status=1))
+        self.assertIn("unix socket", self.change("hba", "add", "local all all reject", status=1))
+        self.assertIn("a rebuild needs", self.change(
+            "hba", "add", f"host all omm {address(self.other)}/32 reject", status=1))
+        self.assertIn("no running node has", self.change("hba", "remove", "local a b", status=1))
+        self.assertNotIn("17MB", "".join(self.everywhere(f"cat {CONF}")))
+        self.assertEqual(self.everywhere(f"cat {HBA}"), before)
+        self.assertEqual(self.queue(), [])
+
+    def test_status_names_the_commands_that_make_nodes_equal(self):
+        rule = "host all forgotten 10.6.0.0/16 sha256"
+        self.on(self.primary, f"sed -i '1i {rule}' {HBA}")
+        self.set_by_hand(self.other, "true 1")
+        self.wait_status(f"missing on {self.here}, {self.other}: run gaussha hba add '{rule}'",
+                         f"'true 1' on {self.other}")
+        commands = re.findall(r"run (gaussha .* --apply)", self.gaussha("switchover", "--dry-run"))
+        self.assertEqual(len(commands), 2)
+        for command in commands:
+            self.on(self.here, f"{command} --yes")
+        said = self.gaussha("switchover", "--dry-run", "--to", self.other)
+        self.assertNotIn("--apply", said)
+        self.assertNotIn("pg_hba.conf", said)
+
+    def test_a_node_that_is_off_gets_the_changes_before_it_starts(self):
+        rule = "host all late 10.7.0.0/16 sha256"
+        self.lab.power_off(self.other)
+        self.stage.wait(lambda: self.other not in self.lab.online(self.here)
+                        and not self.stage.status().unclean, WAIT_S, "the node is missed")
+        self.assertIn(f"Queued for {self.other}", self.change("set", "archive_command=true 2"))
+        self.assertIn("A restart is needed for max_files_per_process:",
+                      self.change("set", "archive_command=true 3", "max_files_per_process=987"))
+        self.change("hba", "add", rule)
+        self.assertEqual(len(self.queue()), 3)
+        self.stage.power_on(self.other)
+        self.stage.wait_whole()
+        self.stage.wait(lambda: not self.queue(), WAIT_S, "the queue is empty")
+        self.assertEqual(database.sql(self.lab, self.other, "show max_files_per_process"), "987")
+        self.assertIn("'true 3'", self.on(self.other, f"grep ^archive_command {CONF} | tail -1"))
+        self.assertIn(rule, self.on(self.other, f"cat {HBA}"))
+
+    def test_a_later_edit_outlasts_a_queued_change(self):
+        self.on(self.other, "pcs cluster stop")
+        self.change("set", "archive_command=true 4", "work_mem=14MB")
+        self.set_by_hand(self.other, "true 5")
+        self.on(self.other, "pcs cluster start")
+        self.stage.wait_whole()
+        self.stage.wait(lambda: not self.queue(), WAIT_S, "the queue is empty")
+        self.wait_status(f"'true 4' on {self.primary}, but 'true 5' on {self.other}")
+        self.wait_value("work_mem", "14MB")
+        self.change("set", "archive_command=true 4")
