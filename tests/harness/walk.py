@@ -27,6 +27,9 @@ VARYING = re.compile(r"^ *\d+\.\d s |\d+ ?%|term \d+|\d{4,}|\d\d:\d\d:\d\d")
 DURATION = re.compile(rb"(?m)^#   \d+:\d\d .*\n")
 # They are started in order to stay.
 SERVERS = re.compile(r"(?!.* --(single|boot))(\S*/)?(gaussdb|postgres|puma)\b|.*(/pcsd|/systemctl )")
+# They change nothing, so a Ctrl-C or a power cut during one is like that at the step before.
+OBSERVERS = re.compile(r"cibadmin --query|crm_mon |crm_node --list|systemctl is-|pcsd status"
+                       r"|^curl |^du |--version")
 
 Process = collections.namedtuple("Process", "pid parent state begun")
 
@@ -173,6 +176,8 @@ class Walk:
                     if found[0] == "child" and self.take([found]) and self.fail(attempt, child):
                         self.note(found)
                         killed, must_fail = found, must_fail or is_announced
+                elif OBSERVERS.search(found[2]):
+                    continue
                 elif self.take([found]) and not (found[0] == "child" and is_announced):
                     step = found
             if step and self.way != FAILURE and self.interrupt(attempt):
