@@ -161,7 +161,7 @@ decide_check_corosync_prefer_node(
 		return;
 	memcpy(other, finding->remedy, sizeof(other));
 	findings_type(finding,
-	    "pcs cluster node add NODE addr=ADDRESS --start --enable   # if no node is to be added: %s",
+	    "gaussha add NODE=ADDRESS --apply   # if no node is to be added: %s",
 	    other);
 }
 

@@ -9,6 +9,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "cli/common/interrupt.h"
 #include "cli/common/progress.h"
 #include "cli/common/quorum_file.h"
 #include "cli/nodes/nodes_observe.h"
@@ -157,6 +158,10 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 	const struct import_step *step = &plan->script.steps[i];
 	enum nodes_action action = plan->actions[i];
 
+	interrupt_advise(
+	    action == NODES_RUN && !step->takes_password
+		? "the cluster may tolerate no failure now; " INTERRUPT_REPEAT
+		: INTERRUPT_REPEAT);
 	if (action == NODES_RUN)
 		return run_command(&plan->script, i, why);
 	if (action == NODES_FORGET)

@@ -16,8 +16,6 @@
 #include "cli/plan/import_step.h"
 #include "cli/plan/password.h"
 
-#define UNFINISHED "the cluster may tolerate no failure now; " INTERRUPT_REPEAT
-
 static struct nodes_facts facts;
 static struct nodes_plan plan;
 
@@ -145,7 +143,6 @@ nodes_change(const struct arguments *arguments,
 	}
 	if (!prepare(arguments, request, password, why))
 		return NODES_REFUSED;
-	interrupt_advise(UNFINISHED);
 	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why)) {
 		puts(
 		    "# Solve what follows, and type the same command again: it goes on here.");

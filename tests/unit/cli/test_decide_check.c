@@ -312,7 +312,7 @@ two_nodes_that_await_a_third_are_not_to_be_stopped(void)
 	facts.corosync.two_node = true;
 	strcpy(facts.keeper.not_exclusive, "two_node");
 	CHECK(finds(SEVERITY_FAULT, "corosync", "replconninfo names a third",
-	    "pcs cluster node add"));
+	    "gaussha add"));
 	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 	/* With the gateway, two nodes are a complete cluster. */
 	facts.databases[0].npeers = 1;
@@ -522,8 +522,8 @@ says_to_add_a_node(const char *what)
 	decide_check(&facts, &findings);
 	for (unsigned i = 0; i < findings.n; i++)
 		if (HAS_STR(findings.list[i].what.text, what))
-			return IS_PTR(strstr(findings.list[i].remedy,
-					  "pcs cluster node add"),
+			return IS_PTR(
+			    strstr(findings.list[i].remedy, "gaussha add"),
 			    findings.list[i].remedy);
 	CHECK(false);
 	return false;
