@@ -14,6 +14,7 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
+#include "cli/upgrade/upgrade_check.h"
 
 /* A connection to a Corosync that hangs would block, so none is tried unless it
  * has just answered. */
@@ -72,6 +73,7 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	observe_watchdogs(facts);
 	decide_check(facts, findings);
 	disks_check(findings);
+	upgrade_check(&facts->cluster.cib, findings);
 	findings_text_print_passed(display, findings);
 }
 
