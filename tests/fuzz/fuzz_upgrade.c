@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/upgrade/upgrade_check.h"
+
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/upgrade_state.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void
+fuzz_state(const char *text)
+{
+	struct upgrade_state state = upgrade_state_parse(text);
+	char again[UPGRADE_STATE_MAX];
+
+	upgrade_state_format(state, again);
+	if ((state.phase != UPGRADE_INVALID && strcmp(again, text) != 0) ||
+	    upgrade_state_parse_number(text) > 99999)
+		abort();
+}
+
+/* The names become part of an SQL literal. */
+static void
+fuzz_bki(char *text)
+{
+	char *names = NULL;
+	size_t size;
+	FILE *out = open_memstream(&names, &size);
+
+	if (out == NULL)
+		return;
+	upgrade_check_list_objects(text, out);
+	if (fclose(out) == 0 && strpbrk(names, "'\\\n") != NULL)
+		abort();
+	free(names);
+}
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	char *text = strndup((const char *)data, size);
+
+	if (text == NULL)
+		return 0;
+	fuzz_state(text);
+	fuzz_bki(text);
+	free(text);
+	return 0;
+}
