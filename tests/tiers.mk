@@ -54,6 +54,7 @@ real:
 	    { echo "real: GAUSSHOME must name a real openGauss, with bin/gaussdb; '$(GAUSSHOME)' does not" >&2; exit 2; }
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
+	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/test_real_upgrade.py) \
 	    tests/demo tests/pages tests/cluster tests/chaos
 
 lab-programs: deps-lab

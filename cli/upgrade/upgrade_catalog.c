@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/prepare/archive.h"
+#include "cli/upgrade/upgrade_scripts.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
@@ -26,26 +26,6 @@
 #define DATABASE_NAME_MAX 64
 
 #define DEPENDENTS "objects of users: "
-
-/* The sets of scripts, in the order in which they run. */
-enum {
-	ROLLBACK_POST = 1,
-	ROLLBACK = 2,
-	UPGRADE = 4,
-	UPGRADE_POST = 8,
-};
-
-/* A phase that changes the catalog first rolls an interrupted attempt back. A
- * repair has no way back, so it changes each database at once. */
-static const unsigned transactions[UPGRADE_INVALID + 1][2] = {
-	[UPGRADE_PREPARING] = { ROLLBACK, UPGRADE },
-	[UPGRADE_COMPLETING] = { ROLLBACK_POST, UPGRADE_POST },
-	[UPGRADE_APPLIED] = { ROLLBACK_POST },
-	[UPGRADE_UNDOING] = { ROLLBACK_POST },
-	[UPGRADE_REVERTING] = { ROLLBACK },
-	[UPGRADE_REPAIRING] = { ROLLBACK | UPGRADE | ROLLBACK_POST |
-				UPGRADE_POST },
-};
 
 /* The database's own settings must not apply. Clients queue behind a script
  * that waits for a lock, so it gives up early. */
@@ -69,7 +49,6 @@ static const char list_user_objects[] =
     " AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE objid = id AND deptype = 'e');\n";
 
 static const char guard_user_objects[] =
-    "SET search_path = pg_catalog;\n"
     "DO $$DECLARE hit text; BEGIN"
     " SELECT string_agg(substr(o, strpos(o, ' ') + 1), ', ') INTO hit"
     " FROM unnest(string_to_array(current_setting('gaussha.objects'), chr(1))) o"
@@ -219,41 +198,9 @@ run_gsql(const struct instance *instance, const struct database *database,
 	return ok;
 }
 
-/* A script belongs to the upgrade if its number is above the old release's, up
- * to the new one's. One that cannot be examined is included, so that gsql
- * reports it. */
-static void
-include_scripts(const struct instance *instance,
-    const struct database *database, struct upgrade_state state, unsigned set,
-    FILE *input)
-{
-	bool is_rollback = set == ROLLBACK || set == ROLLBACK_POST;
-	bool is_post = set == ROLLBACK_POST || set == UPGRADE_POST;
-	const char *verb = is_rollback ? "rollback" : "upgrade";
-	const char *scope =
-	    strcmp(database->name, "postgres") == 0 ? "maindb" : "otherdb";
-	char name[NAME_MAX], path[PATH_MAX];
-	struct stat st;
-
-	for (unsigned i = 0; i < state.to - state.from; i++) {
-		unsigned number =
-		    is_rollback ? state.to - i : state.from + 1 + i;
-
-		snprintf(name, sizeof(name),
-		    UPGRADE_STORE
-		    "/upgrade_sql/%s_catalog_%s/%s%s_catalog_%s_%u_%03u.sql",
-		    verb, scope, verb, is_post ? "-post" : "", scope,
-		    number / 1000, number % 1000);
-		if (owner_file_stat(instance,
-			upgrade_store_path(instance, name, path),
-			&st) != -ENOENT)
-			fprintf(input, "\\i %s\n", name);
-	}
-}
-
 static bool
 run_transaction(const struct instance *instance,
-    const struct database *database, struct upgrade_state state, unsigned sets,
+    const struct database *database, struct upgrade_state state,
     struct why *why)
 {
 	FILE *input = begin_input(why);
@@ -265,37 +212,19 @@ run_transaction(const struct instance *instance,
 	    input);
 	fputs(list_user_objects, input);
 	fputs("SET IsInplaceUpgrade = on;\n", input);
-	for (unsigned set = ROLLBACK_POST; set <= UPGRADE_POST; set *= 2)
-		if ((sets & set) != 0) {
-			fputs("SET search_path = pg_catalog;\n", input);
-			include_scripts(instance, database, state, set, input);
-		}
+	upgrade_scripts_include(
+	    instance, state, strcmp(database->name, "postgres") == 0, input);
 	fputs(guard_user_objects, input);
 	fputs(state.phase == UPGRADE_APPLIED ? "ROLLBACK;\n" : "COMMIT;\n",
 	    input);
 	return run_gsql(instance, database, state, input, why);
 }
 
-static bool
-run_in_all_databases(const struct instance *instance,
-    struct upgrade_state state, unsigned sets, struct why *why)
-{
-	struct database database = { 0 };
-
-	while (next_database(instance, &database, why)) {
-		if (database.rank == 0)
-			return true;
-		if (!run_transaction(instance, &database, state, sets, why))
-			break;
-	}
-	return false;
-}
-
 bool
 upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
     struct why *why)
 {
-	const unsigned *sets = transactions[state.phase];
+	struct database database = { 0 };
 	char path[PATH_MAX];
 
 	if (upgrade_store_number(instance, UPGRADE_STORE) != state.to ||
@@ -306,9 +235,13 @@ upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
 		    "the catalog scripts are missing: run gaussha upgrade --archive FILE there, or switch over to another node");
 		return false;
 	}
-	return run_in_all_databases(instance, state, sets[0], why) &&
-	       (sets[1] == 0 ||
-		   run_in_all_databases(instance, state, sets[1], why));
+	while (next_database(instance, &database, why)) {
+		if (database.rank == 0)
+			return true;
+		if (!run_transaction(instance, &database, state, why))
+			break;
+	}
+	return false;
 }
 
 static bool

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * upgrade_catalog.h - runs openGauss's catalog scripts on the primary, with
- * gsql, as one transaction for each database and set of scripts.
+ * gsql, as one transaction for each database.
  */
 #ifndef CLI_UPGRADE_UPGRADE_CATALOG_H
 #define CLI_UPGRADE_UPGRADE_CATALOG_H

@@ -25,7 +25,7 @@ NEEDS_NEW = f"SELECT 1 / (current_setting('gaussface.programs') = '{NEW}')::int;
 SCRIPTS = (
     ("upgrade", OLD, "SELECT 'the old release has this already'::int;"),
     ("upgrade", OLD + 1, f"CREATE TABLE pg_catalog.{NEW_TABLE} AS SELECT 'SCOPE' AS scope;"),
-    ("rollback", OLD + 1, f"DROP TABLE IF EXISTS {NEW_TABLE};"),
+    ("rollback", OLD + 1, f"DROP TABLE IF EXISTS {NEW_TABLE} CASCADE;"),
     ("upgrade-post", OLD + 2, f"{NEEDS_NEW}CREATE VIEW later_1 AS TABLE {NEW_TABLE};"),
     ("rollback-post", OLD + 2, f"{NEEDS_NEW}DROP VIEW IF EXISTS later_1;"),
     ("upgrade-post", NEW,
