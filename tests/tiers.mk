@@ -55,6 +55,7 @@ real:
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
 	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/test_real_upgrade.py) \
+	    --ignore=tests/cluster/test_upgrade_opengauss.py --ignore=tests/cluster/test_interrupted_upgrade.py \
 	    tests/demo tests/pages tests/cluster tests/chaos
 
 lab-programs: deps-lab

@@ -21,26 +21,32 @@ summary_add(struct summary *summary, const char *label, const char *format, ...)
 	va_end(ap);
 }
 
-bool
-summary_confirm(
-    const struct summary *summary, const char *question, const char *word)
+void
+summary_print(const struct summary *summary, FILE *out)
 {
 	size_t width = 0;
 
 	for (unsigned i = 0; i < summary->nlines; i++)
 		if (strlen(summary->lines[i].label) > width)
 			width = strlen(summary->lines[i].label);
-	(void)fflush(stdout);
-	fputc('\n', stderr);
+	fputc('\n', out);
 	for (unsigned i = 0; i < summary->nlines; i++) {
 		const char *label = summary->lines[i].label;
 		const char *text = summary->lines[i].text;
 
-		fprintf(stderr, "  %s:%*s", label,
+		fprintf(out, "  %s:%*s", label,
 		    (int)(width - strlen(label) + 1), "");
 		/* A list of items.h begins with a blank. */
-		table_say(stderr, text + strspn(text, " "));
+		table_say(out, text + strspn(text, " "));
 	}
-	fputc('\n', stderr);
+	fputc('\n', out);
+}
+
+bool
+summary_confirm(
+    const struct summary *summary, const char *question, const char *word)
+{
+	(void)fflush(stdout);
+	summary_print(summary, stderr);
 	return caller_confirms(question, word);
 }

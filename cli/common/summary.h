@@ -7,6 +7,7 @@
 #define CLI_COMMON_SUMMARY_H
 
 #include <stdbool.h>
+#include <stdio.h>
 
 #include "ocf/why.h"
 
@@ -25,6 +26,8 @@ struct summary {
  * after the fifth are dropped. */
 void summary_add(struct summary *summary, const char *label, const char *format,
     ...) __attribute__((format(printf, 3, 4)));
+
+void summary_print(const struct summary *summary, FILE *out);
 
 /* Prints the summary on stderr, and then asks as caller_confirms() does. */
 bool summary_confirm(

@@ -355,9 +355,7 @@ print_plan(const struct arguments *arguments, struct upgrade_request request,
 	    !verify_step(arguments, step.next, why))
 		return false;
 	summarize(step.next, &summary);
-	for (unsigned i = 0; i < summary.nlines; i++)
-		table_say_format(stdout, "  %-8s %s", summary.lines[i].label,
-		    summary.lines[i].text);
+	summary_print(&summary, stdout);
 	puts("Nothing was changed. Add --apply to upgrade.");
 	return true;
 }

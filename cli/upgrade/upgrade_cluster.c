@@ -121,6 +121,7 @@ observe_nodes(const struct choice *choice, struct upgrade_cluster *cluster)
 	struct remote_nodes *nodes = &cluster->nodes;
 	struct upgrade_facts *facts = &cluster->facts;
 	char input[INPUT_MAX];
+	unsigned n = 0;
 
 	(void)settings_read(&corosync);
 	remote_list(&corosync, nodes);
@@ -130,9 +131,11 @@ observe_nodes(const struct choice *choice, struct upgrade_cluster *cluster)
 		remote_start(
 		    &nodes->others[i], REMOTE_COMMAND_UPGRADE_REPORT, input);
 	remote_start(&nodes->self, REMOTE_COMMAND_UPGRADE_REPORT, input);
+	while (n < nodes->n && nodes->others[n].id < nodes->self.id)
+		add_node(&nodes->others[n++], choice->database, facts);
 	add_node(&nodes->self, choice->database, facts);
-	for (unsigned i = 0; i < nodes->n; i++)
-		add_node(&nodes->others[i], choice->database, facts);
+	while (n < nodes->n)
+		add_node(&nodes->others[n++], choice->database, facts);
 	(void)restart_plan_must_wait(choice->database, &facts->unrest);
 	if (switch_over_next(choice, "", &facts->no_successor) != NULL)
 		facts->no_successor.text[0] = '\0';

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha upgrade between real releases, in a cluster of gaussha create, while a client writes.
 
-GAUSSHOME is an installation of 5.0.3, and UPGRADE_ARCHIVE the archive of all components of 6.0.2."""
+GAUSSHOME is an installation of 5.0.3, and UPGRADE_ARCHIVE an archive of 6.0.2 with its scripts."""
 import os
 import unittest
 

@@ -11,20 +11,25 @@ from tests.harness.stage import Stage
 from tests.harness.story import run_steps
 from tests.harness.upgrading import STORE, Upgrading
 from tests.lab.cluster import INSTALLATION
+from tests.pages.reader import Reader
+from tests.pages.substitutions import Substitutions
 
 pytestmark = pytest.mark.release
 
+PAGE = "upgrade-opengauss.md"
 KEY = f"{INSTALLATION}/bin/server.key.cipher"
 ODD_NAME = "it's a=b \\ 库"
 
 
 class Pair(Upgrading, unittest.TestCase):
-    def test_a_pair_is_upgraded_from_an_archive_of_lite(self):
+    def test_the_page_upgrades_a_pair_from_an_archive_of_lite(self):
         self.begin(self.enterContext(Created(nodes=2)))
-        self.unpack(releases.make(f"{self.lab.state}/later", layout=releases.LITE))
-        self.switch_once("--apply")
+        releases.deliver(self.lab, releases.make(f"{self.lab.state}/later", layout=releases.LITE))
+        reader = Reader(self.lab)
+        reader.names, reader.substitutions = self.stage.names, Substitutions()
+        reader.follow_page(PAGE, "1. Unpack the new release", "2. Upgrade")
         self.assert_servers(OLD, 2, True)
-        self.upgrade("--commit")
+        reader.follow_page(PAGE, "3. Commit")
         self.assert_servers(NEW, 0, True)
         self.assert_no_loss()
 

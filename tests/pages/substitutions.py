@@ -43,6 +43,8 @@ ROWS = (
     (r"^(gaussha (add|replace) .* --apply)$",
      rf"echo {PASSWORD} | \1 --yes --password-file /dev/stdin",
      "there is no terminal"),
+    (r"^(gaussha upgrade --(apply|commit|undo))$", r"echo yes | \1",
+     "nobody is there to confirm"),
     (r"^(gaussha (set|hba) .* --apply)$", r"echo yes | \1",
      "nobody is there to confirm"),
     (r"^(pcs host auth .* -u hacluster)$", rf"\1 -p {PASSWORD}",

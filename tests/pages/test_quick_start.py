@@ -20,7 +20,7 @@ pytestmark = pytest.mark.release
 # The pages whose commands are typed here.
 PAGES = ("install.md", BY_HAND, "install-existing.md", "switchover.md", "settings.md",
          "maintenance.md", "upgrade.md", "replace-node.md", "acceptance.md", "backups.md",
-         "restore.md", "change-addresses.md", "uninstall.md")
+         "restore.md", "change-addresses.md", "uninstall.md", "upgrade-opengauss.md")
 
 
 class QuickStarts(unittest.TestCase):
