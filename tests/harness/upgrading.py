@@ -68,7 +68,7 @@ class Upgrading:
         self.stage.wait_answer(now_ms(), LONG_S)
         self.stage.end_writing()
         found = self.stage.judge(Fault("upgrade", self.begun_ms, now_ms(), "", ""))
-        print(f"{self.stage.acknowledged()} rows, longest wait {found['silence_s']} s", flush=True)
+        print(f"{self.stage.acknowledged()} rows, longest wait {found['gap_ms']} ms", flush=True)
         self.assertEqual(found["violations"], [])
 
     def term(self):
