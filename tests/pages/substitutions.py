@@ -56,8 +56,6 @@ ROWS_OF_DOUBLE = (
      "the clients are PostgreSQL's, which do not know openGauss's digest"),
     (r"(\bhost all app \S+) sha256\b", r"\1 md5",
      "the same"),
-    (r'^gs_guc reload -D (\S+) -h "(host \S+ \S+ \S+)"$', r"sed -i '\\|^\2 |d' \1/pg_hba.conf",
-     "the double's gs_guc does not comment out a rule that has no method"),
     (r"\bgsql (.* )-W (\S+)", r"env PGPASSWORD=\2 gsql \1",
      "the double's gsql is psql, whose -W has no password behind it"),
 )
