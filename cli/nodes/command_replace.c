@@ -75,8 +75,8 @@ print_rest(const struct replace_plan *plan, const struct replace_wish *wish)
 	printf(
 	    "# %s copies the database from the primary.\n"
 	    "# Instead of the two pcs commands, this one checks %s first and waits for it:\n"
-	    "#     gaussha add %s --addr \"%s\" --apply\n\n",
-	    wish->new, wish->new, wish->new, wish->addresses);
+	    "#     gaussha replace %s %s --addr \"%s\" --apply --password-file FILE\n\n",
+	    wish->new, wish->new, wish->old, wish->new, wish->addresses);
 	nodes_change_warn_of_keys();
 }
 
@@ -150,7 +150,7 @@ confirm(const struct arguments *arguments)
 	    "remove the lost node %s from the cluster", arguments->operand);
 	summary_add(&summary, "Nodes", "%s %s", arguments->second,
 	    adds_node(arguments) ? "is added next, after a second question"
-				 : "must then be added with gaussha add");
+				 : "must be added afterwards");
 	summary_add(&summary, "Clients", "stay connected");
 	summary_add(&summary, "Data", "the remaining nodes keep all of theirs");
 	summary_add(&summary, "Undo",
@@ -202,6 +202,21 @@ is_new_listed(const struct choice *choice, const struct replace_wish *wish)
 	return wish->is_removed && !is_unlisted(wish->new);
 }
 
+/* The server is examined only after the removal, because pcs host auth needs
+ * all nodes. */
+static bool
+is_prepared(const struct arguments *arguments, struct why *why)
+{
+	struct cluster_node node;
+
+	if (!nodes_change_parse(arguments->second, arguments->addr, &node, why))
+		return false;
+	why_set(why,
+	    "%s is off or not prepared: run gaussha prepare there, or omit --password-file to remove only %s",
+	    node.name, arguments->operand);
+	return nodes_observe_answers(&node);
+}
+
 /* At a terminal the new server need not be ready yet. */
 static bool
 finish(const struct arguments *arguments, const struct replace_plan *plan,
@@ -247,7 +262,8 @@ replace(const struct arguments *arguments, const struct choice *choice,
 		return false;
 	if (adds_node(arguments) && is_new_listed(choice, &wish))
 		return add_node(arguments, password, why) == NODES_DONE;
-	if (!replace_plan_make(choice->database, &wish, &plan, why))
+	if (!replace_plan_make(choice->database, &wish, &plan, why) ||
+	    (password[0] != '\0' && !is_prepared(arguments, why)))
 		return false;
 	if (arguments->apply)
 		interrupt_advise(UNFINISHED);

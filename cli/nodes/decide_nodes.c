@@ -274,6 +274,10 @@ check_commits(const struct nodes_facts *facts,
 		why_set(why,
 		    "%s may have the only copy of some commits: %.300s", name,
 		    database->own_commits.text);
+	else if (database->ncopies < 2)
+		why_set(why,
+		    "without %s only one node would have %s: add another node first, or use gaussha replace if it is lost",
+		    name, resource->name);
 	else if (resource->sync_least.value > database->nstandbys)
 		why_set(why,
 		    "writes would wait for ever, because %s has sync_least=%u: run pcs resource update %s sync_least=%u first",

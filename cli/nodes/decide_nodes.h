@@ -26,7 +26,10 @@ struct nodes_plan {
 	struct import_plan script;
 	enum nodes_action actions[IMPORT_STEPS_MAX]; /* one for each step */
 	unsigned votes;                              /* for NODES_SET_VOTES */
-	bool allows_lone_primary;                    /* it sets sync_least=0 */
+	/* After so many steps the plan must be made again, because the primary
+	 * may have moved to the node meanwhile. */
+	unsigned npreparing;
+	bool allows_lone_primary; /* it sets sync_least=0 */
 };
 
 /* These return false and set *why to the first obstacle and its remedy. */

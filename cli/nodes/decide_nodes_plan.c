@@ -110,7 +110,7 @@ static bool
 outgrows_pair(
     const struct nodes_facts *facts, const struct nodes_database *database)
 {
-	return facts->nothers == 2 && !facts->is_replacement &&
+	return database->ncopies == 2 && !facts->is_replacement &&
 	       !database->resource.is_lite && database->nstandbys == 1 &&
 	       database->may_be_synchronous;
 }
@@ -138,7 +138,7 @@ plan_settings_of_three(const struct nodes_facts *facts,
 	const struct cib_database *resource = &database->resource;
 
 	if (!outgrows_pair(facts, database)) {
-		if (facts->nothers >= 2 && resource->may_stand_alone)
+		if (database->ncopies >= 2 && resource->may_stand_alone)
 			import_step_note(&plan->script,
 			    "%s keeps sync_least=0, so its primary may acknowledge commits alone",
 			    resource->name);
@@ -157,14 +157,25 @@ plan_settings_of_three(const struct nodes_facts *facts,
 
 /* Sets the values of gaussha create where the administrator has set none. */
 static void
-plan_settings_of_pair(
-    const struct cib_database *resource, struct nodes_plan *plan)
+plan_settings_of_pair(const struct nodes_facts *facts,
+    const struct nodes_database *database, struct nodes_plan *plan)
 {
+	const struct cib_database *resource = &database->resource;
 	bool sets_standbys =
 	    !resource->sync_standbys.is_set && resource->sync_acks.value <= 1;
 
-	if (resource->is_lite)
+	/* With clone-max=2 it has been a pair before. */
+	if (resource->is_lite || database->ncopies != 2 ||
+	    database->clone_max == 2)
 		return;
+	/* A node that never joined is no reason to weaken a pair. */
+	if (!facts->is_listed && !facts->is_leaving) {
+		if (!resource->sync_least.is_set)
+			import_step_note(&plan->script,
+			    "writes wait while one of the two nodes is down, unless you run pcs resource update %s sync_least=0",
+			    resource->name);
+		return;
+	}
 	if (resource->sync_least.value > 0)
 		import_step_note(&plan->script,
 		    "%s keeps your sync_least=%u, so writes wait while one of the two nodes is down",
@@ -295,6 +306,7 @@ decide_nodes_plan_remove(
 	init(ret_plan, facts->nothers);
 	if (is_early)
 		plan_device(facts, ret_plan);
+	ret_plan->npreparing = ret_plan->script.nsteps;
 	if (has_wrong_votes(facts, ret_plan) ||
 	    (is_early && facts->device == NODES_DEVICE_NONE))
 		plan_votes(ret_plan);
@@ -310,8 +322,8 @@ decide_nodes_plan_remove(
 	plan_forget(facts->node.name, ret_plan);
 	if (is_pair && !is_early)
 		plan_device(facts, ret_plan);
-	for (unsigned i = 0; i < facts->ndatabases && is_pair; i++)
-		plan_settings_of_pair(&facts->databases[i].resource, ret_plan);
+	for (unsigned i = 0; i < facts->ndatabases; i++)
+		plan_settings_of_pair(facts, &facts->databases[i], ret_plan);
 	add_action(
 	    ret_plan, NODES_AWAIT_LEFT, "Wait until a standby can take over");
 }

@@ -62,8 +62,12 @@ static bool
 set_votes(unsigned votes, struct why *why)
 {
 	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+	static bool is_locked;
 
-	return quorum_file_read(before, why) &&
+	/* No plan runs gaussha quorum enable after this, which needs the lock.
+	 */
+	is_locked = is_locked || quorum_file_lock(why);
+	return is_locked && quorum_file_read(before, why) &&
 	       corosync_conf_set_votes(before, votes, after, why) &&
 	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));
 }

@@ -15,6 +15,7 @@
 #include "cli/plan/import_script.h"
 #include "cli/plan/import_step.h"
 #include "cli/plan/password.h"
+#include "gauss/files/small_file.h"
 
 static struct nodes_facts facts;
 static struct nodes_plan plan;
@@ -111,7 +112,37 @@ prepare(const struct arguments *arguments, const struct nodes_request *request,
 	}
 	if (needs_password || arguments->yes)
 		import_script_print_notes(&plan.script, stdout);
-	plan.script.is_printed = !arguments->yes;
+	return true;
+}
+
+static bool
+note_removal(struct why *why)
+{
+	int error = small_file_write(NODES_NOTE_DIRECTORY, NODES_NOTE,
+	    facts.node.name, strlen(facts.node.name));
+
+	if (error != 0)
+		why_set(why,
+		    NODES_NOTE_DIRECTORY "/" NODES_NOTE
+					 " cannot be written: %s",
+		    strerror(-error));
+	return error == 0;
+}
+
+static bool
+apply(const struct nodes_request *request, bool is_printed, struct why *why)
+{
+	plan.script.is_printed = is_printed;
+	if (plan.npreparing > 0 &&
+	    (!nodes_apply(&facts, &plan, plan.npreparing, why) ||
+		!make_plan(request, why)))
+		return false;
+	if (!request->joins && facts.is_listed && !note_removal(why))
+		return false;
+	plan.script.is_printed = is_printed;
+	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why))
+		return false;
+	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
 	return true;
 }
 
@@ -143,7 +174,7 @@ nodes_change(const struct arguments *arguments,
 	}
 	if (!prepare(arguments, request, password, why))
 		return NODES_REFUSED;
-	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why)) {
+	if (!apply(request, !arguments->yes, why)) {
 		puts(
 		    "# Solve what follows, and type the same command again: it goes on here.");
 		if (request->joins && facts.nothers > 1)

@@ -22,6 +22,8 @@
 #include "cli/plan/import_here.h"
 #include "cli/plan/pcsd_host.h"
 #include "cli/prepare/server_marks.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/small_file.h"
 #include "ocf/known_nodes.h"
 #include "ocf/run.h"
 
@@ -130,6 +132,9 @@ observe_members(
 			items_append(facts->stale, NODES_LIST_MAX, name);
 	facts->was_listed = items_have(facts->stale, facts->node.name) ||
 			    nodes_observe_was_listed(facts->node.name);
+	facts->is_leaving = small_file_read(NODES_NOTE_DIRECTORY, NODES_NOTE,
+				name, sizeof(name)) > 0 &&
+			    items_same(name, facts->node.name);
 	facts->nlinks = settings_links(corosync);
 	return true;
 }
@@ -231,21 +236,30 @@ observe_databases(const struct cib *cib, struct nodes_facts *facts)
 	}
 }
 
-/* A token of the same name may be that of a server with another address. */
+bool
+nodes_observe_answers(const struct cluster_node *node)
+{
+	struct pcsd_host host;
+	struct tcp_probe probe = { node->addresses[0],
+		pcsd_host_read(node->name, &host) ? host.port : PCSD_PORT,
+		false };
+
+	tcp_probe_run(&probe, 1, true, moment_after(moment_now(), PCSD_MS));
+	return probe.answers;
+}
+
+/* Returns true if pcs may be authorised.  A token of the same name may be that
+ * of a server with another address. */
 static bool
 probe_server(struct nodes_facts *facts)
 {
 	const struct cluster_node *node = &facts->node;
 	struct pcsd_host host;
-	bool has_token =
-	    pcsd_host_read(node->name, &host) &&
-	    (facts->is_listed || items_same(host.address, node->addresses[0]));
-	struct tcp_probe probe = { node->addresses[0],
-		has_token ? host.port : PCSD_PORT, false };
 
-	tcp_probe_run(&probe, 1, true, moment_after(moment_now(), PCSD_MS));
-	facts->server.answers = probe.answers;
-	return has_token && probe.answers;
+	facts->server.answers = nodes_observe_answers(node);
+	return facts->server.answers && pcsd_host_read(node->name, &host) &&
+	       (facts->is_listed ||
+		   items_same(host.address, node->addresses[0]));
 }
 
 /* Applies the checks of gaussha create to the last node. */
@@ -297,13 +311,19 @@ measure_mb(const char *datadir)
 {
 	static struct run tool;
 	char base[CIB_PATH_MAX + 8];
-	const char *const argv[] = { "du", "-smx", "--", base, NULL };
+	const char *const argv[] = { "du", "-sm", "--", base, NULL };
+	const char *sum;
 	struct why why;
 
 	snprintf(base, sizeof(base), "%s/base", datadir);
-	return tool_run(argv, &tool, &why)
-		   ? (uint32_t)strtoul(tool.output, NULL, 10)
-		   : 0;
+	/* du fails if a file vanishes meanwhile, but still prints the sum. */
+	(void)tool_run(argv, &tool, &why);
+	sum = strrchr(tool.output, '\t');
+	if (sum == NULL)
+		return 0;
+	while (sum > tool.output && sum[-1] != '\n')
+		sum--;
+	return (uint32_t)strtoul(sum, NULL, 10);
 }
 
 static void
@@ -316,7 +336,8 @@ observe_local_instance(struct nodes_database *database)
 	struct why flaw;
 
 	if (instance_open_leniently(resource->datadir, resource->gausshome, 0,
-		0, &instance, &flaw) != OCF_SUCCESS)
+		last_run_uid(resource->name, resource->datadir), &instance,
+		&flaw) != OCF_SUCCESS)
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;

@@ -7,6 +7,10 @@
 
 #include "cli/nodes/nodes_status.h"
 
+/* This file names the node of an unfinished gaussha remove. */
+#define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
+#define NODES_NOTE           "unfinished-remove"
+
 struct summary;
 
 typedef void nodes_summariser(const struct nodes_facts *facts,
@@ -30,5 +34,8 @@ bool nodes_observe_pacemaker(
 /* Returns true if pcs or Pacemaker remembers the node, which tells one that was
  * removed from a mistyped name. */
 bool nodes_observe_was_listed(const char *node);
+
+/* Returns true if the node's pcsd accepts connections. */
+bool nodes_observe_answers(const struct cluster_node *node);
 
 #endif

@@ -82,8 +82,8 @@ streams(const struct json_value *status, const char *name,
 	if (awaited_state_is_healthy(node, state))
 		return true;
 	/* Pacemaker has the agent's reason for not copying the database. */
-	if (json_read_flag(node, "wants_build") &&
-	    !json_read_flag(node, "building"))
+	if (json_read_flag(node, "wants_build") ||
+	    (json_read_flag(node, "building") && state->percent == 0))
 		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
 	return false;
 }

@@ -103,10 +103,13 @@ class Nodes(InterruptedCase, unittest.TestCase):
         with self.mounted("n4", "--bind /opt/older", f"{INSTALLATION}/bin/gs_initdb"):
             self.prepare("n4")
             self.assert_refused("n4 has openGauss 3.0.5, but", "add", "n4", *PASSWORD)
+
+    def test_a_small_disk_is_refused(self):
         with self.mounted("n4", f"-t tmpfs -o size=2m,mode=700,uid=$(id -u {database.OWNER}) small",
                           "/var/lib/opengauss"):
             self.prepare("n4")
-            self.assert_refused("n4 has 2 MB free", "add", "n4")
+            self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}")
+            self.assertIn("n4 has 2 MB free", self.gaussha("add", "n4", status=1))
 
     def test_a_pair_grows_to_three_and_shrinks(self):
         self.prepare("n3")

@@ -207,6 +207,11 @@ a_pair_gets_the_settings_that_the_administrator_has_left_open(void)
 	CHECK_STR(removal(), "votes 1; " REMOVE FORGET "wait; ");
 	set_up_joined(3);
 	CHECK_STR(removal(), "votes 0; " REMOVE FORGET "wait; ");
+	db->ncopies = 2;
+	db->clone_max = 3;
+	CHECK_HAS(removal(), "sync_least=0");
+	db->clone_max = 2;
+	CHECK_LACKS(removal(), "sync_least");
 }
 
 static void
@@ -215,9 +220,12 @@ a_pair_gets_its_device_as_early_as_pcs_allows(void)
 	set_up_joined(2);
 	facts.device = NODES_DEVICE_NONE;
 	CHECK_HAS(removal(), DEVICE "votes 1; " REMOVE);
+	CHECK_EQ(plan.actions[plan.npreparing], NODES_SET_VOTES);
 	facts.is_online = false;
 	CHECK_HAS(removal(), "--skip-offline --force; " SYNC FORGET DEVICE);
 	facts.is_listed = false;
+	CHECK_LACKS(removal(), "sync_least");
+	facts.is_leaving = true;
 	CHECK_STR(removal(),
 	    SYNC FORGET DEVICE UPDATE "sync_standbys=1 sync_least=0; wait; ");
 	facts.gateway[0] = '\0';
@@ -232,6 +240,8 @@ a_node_that_is_needed_is_not_removed(void)
 	CHECK_HAS(removal(), "too few standbys");
 	db->resource.sync_least = (struct cib_count){ true, 2 };
 	CHECK_HAS(removal(), "sync_least=1 first");
+	db->ncopies = 1;
+	CHECK_HAS(removal(), "only one node would have db");
 	db->primary[0] = '\0';
 	CHECK_HAS(removal(), "only copy");
 	strcpy(db->primary, "n3");
