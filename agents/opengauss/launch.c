@@ -403,8 +403,7 @@ follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
 {
 	return upgrade.phase == UPGRADE_NONE ||
 	       (upgrade_store_switch(instance, upgrade, why) &&
-		   conf_change(instance, "upgrade_mode",
-		       upgrade_state_mode(upgrade), deadline, why));
+		   upgrade_store_set_mode(instance, upgrade, deadline, why));
 }
 
 bool

@@ -8,6 +8,7 @@
 #include "cli/common/follow.h"
 #include "cli/common/inquiry.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/lock_file.h"
 #include "cli/common/progress.h"
 #include "cli/common/settings.h"
 #include "cli/common/status_lookup.h"
@@ -292,7 +293,7 @@ command_replace(const struct arguments *arguments)
 		why_set(&why, "replace changes the cluster: run it as root");
 		return tell_failure(&why);
 	}
-	if ((arguments->apply && !nodes_apply_lock(&why)) ||
+	if ((arguments->apply && !lock_file_try_nodes(&why)) ||
 	    !choice_make(arguments->database, &choice, &why))
 		return tell_failure(&why);
 	ok = replace(arguments, &choice, &why);

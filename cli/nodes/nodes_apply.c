@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/nodes/nodes_apply.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include "cli/common/interrupt.h"
+#include "cli/common/pacemaker_idle.h"
 #include "cli/common/progress.h"
 #include "cli/common/quorum_file.h"
 #include "cli/nodes/nodes_observe.h"
@@ -18,33 +15,11 @@
 #include "cli/plan/import_script.h"
 #include "cpg/quorum/decide_device_votes.h"
 #include "ocf/known_nodes.h"
-#include "ocf/run.h"
 
-#define LOCK_FILE "/run/gaussha-nodes.lock"
 #define FORGET_MS 40000
 #define DEVICE_MS 60000
 #define COPY_MS   300000 /* without progress */
-/* Failed actions expire after a minute. */
 #define SETTLE_MS 150000
-#define POLL_MS   1000
-
-bool
-nodes_apply_lock(struct why *why)
-{
-	int fd = open(LOCK_FILE, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-
-	if (fd < 0) {
-		why_set(
-		    why, LOCK_FILE " cannot be opened: %s", strerror(errno));
-		return false;
-	}
-	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
-		return true;
-	why_set(why,
-	    "another gaussha add, remove or replace is running on this node: wait until it ends");
-	close(fd);
-	return false;
-}
 
 bool
 nodes_apply_forget(const char *node, struct why *why)
@@ -83,45 +58,6 @@ restore_votes(void)
 	if (settings_read(&corosync) && settings_nodes(&corosync) > 1)
 		(void)set_votes(
 		    decide_device_votes(settings_nodes(&corosync)), &why);
-}
-
-static bool
-poll_failures(struct why *why)
-{
-	static const char *const argv[] = { "crm_resource", "--wait", NULL };
-	struct moment until = moment_after(moment_now(), SETTLE_MS);
-	static struct nodes_pacemaker pacemaker;
-	static struct run tool;
-
-	do {
-		if (!nodes_observe_pacemaker(&pacemaker, why))
-			return false;
-		if (pacemaker.failure.text[0] == '\0') {
-			tool = (struct run){ .argv = argv,
-				.deadline =
-				    moment_after(moment_now(), SETTLE_MS) };
-			return run(&tool, why);
-		}
-		why_set(why, "waiting for the failed action %.300s to expire",
-		    pacemaker.failure.text);
-		progress_update(why->text, 0);
-		(void)poll(NULL, 0, POLL_MS);
-	} while (moment_left_ms(until, moment_now()) > 0);
-	why_set(why,
-	    "Pacemaker still has the failed action %.300s: remove its cause, and run pcs resource cleanup",
-	    pacemaker.failure.text);
-	return false;
-}
-
-static bool
-await_no_failure(struct why *why)
-{
-	bool is_done;
-
-	progress_begin_logged("waiting for Pacemaker to become idle");
-	is_done = poll_failures(why);
-	progress_end();
-	return is_done;
 }
 
 static bool
@@ -176,7 +112,8 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 	if (action == NODES_SET_VOTES)
 		return set_votes(plan->votes, why);
 	if (action == NODES_AWAIT_NO_FAILURE)
-		return await_no_failure(why);
+		return pacemaker_idle_await_no_failure("", why) &&
+		       pacemaker_idle_await(SETTLE_MS, why);
 	return await_keepers(facts, action, why);
 }
 

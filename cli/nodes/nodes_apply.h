@@ -7,10 +7,6 @@
 
 #include "cli/nodes/decide_nodes.h"
 
-/* Excludes other commands that add or remove a node here, until the program
- * exits. */
-bool nodes_apply_lock(struct why *why);
-
 /* Runs the first nsteps steps.  Returns false and sets *why if one fails. */
 bool nodes_apply(const struct nodes_facts *facts, struct nodes_plan *plan,
     unsigned nsteps, struct why *why);

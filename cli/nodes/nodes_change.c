@@ -7,6 +7,7 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/lock_file.h"
 #include "cli/common/progress.h"
 #include "cli/common/summary.h"
 #include "cli/common/tell.h"
@@ -206,7 +207,7 @@ nodes_change_run(
 	}
 	if (!nodes_change_parse(
 		arguments->operand, arguments->addr, &request->node, &why) ||
-	    (arguments->apply && !nodes_apply_lock(&why)) ||
+	    (arguments->apply && !lock_file_try_nodes(&why)) ||
 	    nodes_change(arguments, request, "", &why) != NODES_DONE)
 		return tell_failure(&why);
 	return 0;

@@ -7,6 +7,8 @@
 
 #include "cli/common/choice.h"
 #include "cli/common/items.h"
+#include "cli/common/local_database.h"
+#include "cli/common/pacemaker_idle.h"
 #include "cli/common/quorum_file.h"
 #include "cli/common/remote.h"
 #include "cli/common/server_settings.h"
@@ -22,35 +24,22 @@
 #include "cli/plan/import_here.h"
 #include "cli/plan/pcsd_host.h"
 #include "cli/prepare/server_marks.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/small_file.h"
 #include "ocf/known_nodes.h"
 #include "ocf/run.h"
 
-#define PCSD_PORT  2224
-#define PCSD_MS    3000
-#define STATUS_MAX (4 * 1024 * 1024)
-#define AGENT      "/usr/lib/ocf/resource.d/gaussha/opengauss"
-#define KEY_FILE   "/etc/corosync/authkey"
+#define PCSD_PORT 2224
+#define PCSD_MS   3000
+#define AGENT     "/usr/lib/ocf/resource.d/gaussha/opengauss"
+#define KEY_FILE  "/etc/corosync/authkey"
 
-bool
-nodes_observe_pacemaker(struct nodes_pacemaker *ret_pacemaker, struct why *why)
+static bool
+read_pacemaker(struct nodes_pacemaker *ret_pacemaker, struct why *why)
 {
-	/* Pacemaker before 2.0.3 has only the second option. */
-	static const char *const options[] = { "--output-as=xml", "--as-xml" };
-	static char text[STATUS_MAX];
-	static struct run tool;
+	const char *xml = pacemaker_idle_read_status(why);
 
-	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
-		const char *const argv[] = { "crm_mon", "-1", options[i],
-			NULL };
-
-		if (tool_run_into(argv, moment_after(moment_now(), TOOL_MS),
-			&tool, text, sizeof(text), why))
-			return nodes_status_parse(
-			    text, tool.noutput, ret_pacemaker, why);
-	}
-	return false;
+	return xml != NULL &&
+	       nodes_status_parse(xml, strlen(xml), ret_pacemaker, why);
 }
 
 static void
@@ -114,7 +103,7 @@ observe_members(
 	char name[NODE_CONF_NAME_MAX];
 	struct known_nodes known;
 
-	if (!nodes_observe_pacemaker(&pacemaker, why))
+	if (!read_pacemaker(&pacemaker, why))
 		return false;
 	remote_list(corosync, &listed);
 	add_listed(&listed.self, &pacemaker, facts);
@@ -335,9 +324,7 @@ observe_local_instance(struct nodes_database *database)
 	struct trial_start trial;
 	struct why flaw;
 
-	if (instance_open_leniently(resource->datadir, resource->gausshome, 0,
-		last_run_uid(resource->name, resource->datadir), &instance,
-		&flaw) != OCF_SUCCESS)
+	if (!local_database_open(resource, &instance, &flaw))
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;

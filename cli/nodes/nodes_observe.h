@@ -28,9 +28,6 @@ struct nodes_request {
 bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 
-bool nodes_observe_pacemaker(
-    struct nodes_pacemaker *ret_pacemaker, struct why *why);
-
 /* Returns true if pcs or Pacemaker remembers the node, which tells one that was
  * removed from a mistyped name. */
 bool nodes_observe_was_listed(const char *node);

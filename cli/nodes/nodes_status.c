@@ -12,13 +12,8 @@
 static void
 parse_element(const xmlNode *element, struct nodes_pacemaker *pacemaker)
 {
-	char name[SETTINGS_VALUE_MAX], action[128];
+	char name[SETTINGS_VALUE_MAX];
 
-	if (xml_is(element, "failure") && pacemaker->failure.text[0] == '\0') {
-		xml_copy(element, "op_key", action, sizeof(action));
-		xml_copy(element, "node", name, sizeof(name));
-		why_set(&pacemaker->failure, "%s on %s", action, name);
-	}
 	if (!xml_is(element, "node") || !xml_has(element, "type", "member"))
 		return;
 	xml_copy(element, "name", name, sizeof(name));
@@ -42,7 +37,7 @@ nodes_status_parse(const char *xml, size_t n,
 	root = xmlDocGetRootElement(document);
 	for (const xmlNode *list = root == NULL ? NULL : root->children;
 	     list != NULL; list = list->next)
-		if (xml_is(list, "nodes") || xml_is(list, "failures"))
+		if (xml_is(list, "nodes"))
 			for (const xmlNode *at = list->children; at != NULL;
 			     at = at->next)
 				parse_element(at, ret_pacemaker);

@@ -12,7 +12,6 @@
 struct nodes_pacemaker {
 	char known[NODES_LIST_MAX], online[NODES_LIST_MAX];
 	char unclean[NODES_LIST_MAX];
-	struct why failure; /* the first failed action, or "" */
 };
 
 /* Parses the XML of crm_mon. */

@@ -4,15 +4,14 @@
  * "restored" is set, the other nodes' data is valid, and the cluster can be
  * started with it. From then on, only the restored data is started.
  */
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "cli/common/arguments.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/lock_file.h"
 #include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/summary.h"
@@ -26,30 +25,11 @@
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/owner_file.h"
-#include "ocf/own_directory.h"
 #include "ocf/run.h"
 
-#define LOCK_DIR "/run/gaussha"
 /* A shutdown writes all dirty pages. */
 #define STOP_WAIT "--wait=1800"
 #define STEP_MS   1860000
-
-/* The lock is held until the process exits. */
-static bool
-lock(struct why *why)
-{
-	int fd;
-
-	(void)own_directory_make(LOCK_DIR);
-	fd = open(LOCK_DIR "/restore.lock",
-	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
-		return true;
-	why_set(why, "%s",
-	    fd < 0 ? LOCK_DIR "/restore.lock cannot be created"
-		   : "another gaussha restore runs on this node");
-	return false;
-}
 
 static bool
 step(const char *const argv[], struct why *why)
@@ -324,7 +304,7 @@ command_restore(const struct arguments *arguments)
 		return tell_failure(&why);
 	}
 	interrupt_advise(INTERRUPT_RESUME);
-	if (!lock(&why) ||
+	if (!lock_file_try("restore.lock", "restore", &why) ||
 	    !restore_observe(
 		arguments->database, arguments->operand, &restore, &why) ||
 	    !begin(arguments, &restore, &why))

@@ -5,13 +5,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <syslog.h>
 #include <unistd.h>
 
 #include "cli/common/cib.h"
 #include "cli/common/cib_query.h"
+#include "cli/common/local_database.h"
+#include "cli/common/lock_file.h"
 #include "cli/common/tool.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/local_change.h"
@@ -90,27 +91,22 @@ read_request(struct part *part, struct why *why)
 static bool
 lock_queue(const char *database, struct why *why)
 {
-	char path[PATH_MAX];
-	int fd;
+	char name[CIB_NAME_MAX + 16];
 
-	snprintf(
-	    path, sizeof(path), OWN_DIRECTORY_RUN "/%s.change-lock", database);
-	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	why_set(why, "cannot lock %.300s", path);
-	return fd >= 0 && flock(fd, LOCK_EX) == 0;
+	snprintf(name, sizeof(name), "%s.change-lock", database);
+	return lock_file_wait(name, why);
 }
 
 static enum presence
 open_instance(const struct cib_database *of, struct instance *ret_instance)
 {
 	static struct last_run last;
-	uid_t uid = last_run_uid(of->name, of->datadir);
 	struct why flaw;
 	int percent;
 
-	if (instance_open_leniently(of->datadir, of->gausshome, 0, uid,
-		ret_instance, &flaw) != OCF_SUCCESS)
-		return uid == 0 ? PRESENCE_NEVER : PRESENCE_LATER;
+	if (!local_database_open(of, ret_instance, &flaw))
+		return local_database_has_run(of) ? PRESENCE_LATER
+						  : PRESENCE_NEVER;
 	if (instance_is_half_built(ret_instance) ||
 	    gs_ctl_build_progress(ret_instance, &percent) == BUILD_RUNNING ||
 	    (last_run_read(of->name, of->datadir, &last) && last.restores_hba))
@@ -124,20 +120,14 @@ observe(struct part *part, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *database;
-	struct cib_answer answer;
 
 	part->presence = PRESENCE_LATER;
-	if (!cib_query(
-		"resources", moment_after(moment_now(), TOOL_MS), &answer, why))
+	database = local_database_find(part->database, &cib, why);
+	if (database == NULL)
 		return strcmp(why->text, CIB_QUERY_STOPPED) == 0;
-	if (!cib_add(answer.text, answer.size, &cib, why))
-		return false;
-	database = cib_find_database(&cib, part->database, why);
 	/* A value would have to suit two releases, and only one is tried. */
-	if (database == NULL ||
-	    (strcmp(part->verb, "try") == 0 &&
-		part->change.kind == CHANGE_SET &&
-		cib_has_open_upgrade(&cib, part->database, why)))
+	if (strcmp(part->verb, "try") == 0 && part->change.kind == CHANGE_SET &&
+	    cib_has_open_upgrade(&cib, part->database, why))
 		return false;
 	part->presence = open_instance(database, &part->local.instance);
 	if (part->presence == PRESENCE_READY)

@@ -6,6 +6,8 @@
 
 #include "cli/common/arguments.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/lock_file.h"
+#include "cli/common/pacemaker_idle.h"
 #include "cli/common/progress.h"
 #include "cli/common/subcommand.h"
 #include "cli/common/summary.h"
@@ -41,13 +43,22 @@ is_plan_only(const struct arguments *arguments)
 static void
 await_pacemaker(void)
 {
-	static const char *const argv[] = { "crm_resource", "--wait", NULL };
-	static struct run tool;
+	(void)pacemaker_idle_await(SETTLE_MS, NULL);
+}
 
-	progress_begin_logged("waiting for Pacemaker");
-	(void)tool_run_into(
-	    argv, moment_after(moment_now(), SETTLE_MS), &tool, NULL, 0, NULL);
-	progress_end();
+/* A lasting failure prevents only the beginning, because an open upgrade must
+ * be able to end. A standby that fails to start must not delay the undo. */
+static bool
+await_no_failure(struct why *why)
+{
+	const struct upgrade_facts *facts = &cluster.facts;
+
+	if (facts->state.phase == UPGRADE_NONE)
+		return pacemaker_idle_await_no_failure("", why);
+	if (facts->primary != NULL)
+		(void)pacemaker_idle_await_no_failure(
+		    facts->primary->name, why);
+	return true;
 }
 
 /* The state is read again, because the last step or the question may have taken
@@ -66,6 +77,8 @@ enter_state(struct upgrade_state next, struct why *why)
 
 	strcpy(name, cluster.resource.name);
 	upgrade_state_format(next, value);
+	if (!await_no_failure(why))
+		return false;
 	await_pacemaker();
 	if (!upgrade_cluster_observe(name, &cluster, why))
 		return false;
@@ -152,8 +165,8 @@ summarize(struct upgrade_state next, struct summary *summary)
 		    "take %s back to its former openGauss (%u)", name,
 		    next.from);
 	summary_add(summary, "Nodes", "restart one by one, the primary last");
-	summary_add(summary, "Clients",
-	    "reconnect once, and may wait for the scripts' locks");
+	summary_add(
+	    summary, "Clients", "%s", decide_upgrade_interruption(facts));
 	summary_add(summary, "Data",
 	    "the catalog changes, and all rows are kept; make a backup first");
 	summary_add(summary, "Undo", "%s",
@@ -327,10 +340,15 @@ reach_goal(const struct arguments *arguments, struct upgrade_request request,
 				    "not finished; remove the cause and run the command again");
 			return false;
 		}
-		/* A repair ends as a commit does, also if --undo abandons it.
-		 */
-		if (step.next.phase == UPGRADE_COMMITTED)
+		/* A repair ends as a commit does, also if it is abandoned. */
+		if (request.goal == GOAL_UNDO &&
+		    step.next.phase == UPGRADE_COMMITTED) {
+			printf(
+			    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"
+			    "To finish it later, unpack the archive again and run gaussha upgrade --from %u --apply.\n",
+			    step.next.from);
 			request.goal = GOAL_COMMIT;
+		}
 		last = step;
 	}
 	return true;
@@ -407,12 +425,12 @@ command_upgrade(const struct arguments *arguments)
 	}
 	interrupt_advise(INTERRUPT_REPEAT);
 	if (arguments->archive[0] != '\0')
-		ok = upgrade_node_lock(&why) &&
+		ok = lock_file_try_nodes(&why) &&
 		     upgrade_node_stage(arguments, &why);
 	else if (is_plan_only(arguments))
 		ok = print_plan(arguments, request, &why);
 	else
-		ok = upgrade_node_lock(&why) &&
+		ok = lock_file_try_nodes(&why) &&
 		     reach_goal(arguments, request, &why);
 	(void)fflush(stdout);
 	return ok ? 0 : tell_failure(&why);

@@ -106,9 +106,10 @@ has_old_formats(const struct upgrade_facts *facts, struct why *why)
 	if (!upgrade_state_keeps_old_formats(facts->state))
 		return true;
 	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (facts->nodes[i].report.working > facts->state.from) {
+		if (facts->nodes[i].report.working > facts->state.from ||
+		    facts->nodes[i].report.had_new_formats) {
 			why_set(why,
-			    "the server on %s uses the new formats already, as after setting upgrade_mode or starting it by hand, so the old programs may not read the data: run gaussha upgrade --apply, then --commit",
+			    "the server on %s has used the new formats already, as after setting upgrade_mode or starting it by hand, so the old programs may not read the data: run gaussha upgrade --apply, then --commit",
 			    facts->nodes[i].name);
 			return false;
 		}
@@ -121,7 +122,7 @@ is_allowed(const struct upgrade_facts *facts,
 {
 	if (facts->busy_node != NULL)
 		why_set(why,
-		    "another gaussha upgrade runs on %s: wait for its end",
+		    "another gaussha add, remove, replace or upgrade runs on %s: wait until it ends",
 		    facts->busy_node);
 	else if (facts->is_in_maintenance)
 		why_set(why,
@@ -429,4 +430,18 @@ decide_upgrade(const struct upgrade_facts *facts,
 		return step;
 	return align_nodes(facts, &step, why) ? step
 					      : leave_phase(facts, goal, why);
+}
+
+const char *
+decide_upgrade_interruption(const struct upgrade_facts *facts)
+{
+	unsigned nrunning = 0;
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		nrunning += facts->nodes[i].report.working != 0;
+	if (facts->no_successor.text[0] != '\0')
+		return "OUTAGE if the primary must restart: no standby can take over";
+	if (nrunning < facts->nnodes)
+		return "reconnect once; with a node down, WRITES MAY STOP during each restart";
+	return "reconnect once, and may wait for the scripts' locks";
 }

@@ -23,6 +23,7 @@ struct upgrade_report {
 	unsigned working;   /* the formats that the running server writes */
 	char mode[8];       /* its setting upgrade_mode */
 	char release[RELEASE_NAME_MAX], staged_release[RELEASE_NAME_MAX];
+	bool had_new_formats; /* an earlier server has left that mode */
 };
 
 struct upgrade_node {
@@ -35,7 +36,7 @@ struct upgrade_node {
 struct upgrade_facts {
 	struct upgrade_state state;
 	bool is_lite, has_regions, shares_programs, is_in_maintenance;
-	const char *busy_node; /* runs another gaussha upgrade, or NULL */
+	const char *busy_node; /* runs another such command, or NULL */
 	struct why unrest;     /* a restart or switchover in progress, or "" */
 	struct why no_successor; /* why no standby could take over, or "" */
 	const struct upgrade_node *primary; /* NULL if there is none */
@@ -81,5 +82,8 @@ bool decide_upgrade_accepts(struct upgrade_state state,
 
 /* Returns the number of the node's programs. */
 unsigned decide_upgrade_programs(const struct upgrade_report *report);
+
+/* Returns what the restarts of all nodes mean for clients. */
+const char *decide_upgrade_interruption(const struct upgrade_facts *facts);
 
 #endif

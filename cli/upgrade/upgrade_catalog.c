@@ -74,7 +74,7 @@ read_database(void *context, const char *const columns[])
 	if (columns[0] == NULL || columns[1] == NULL || columns[2] == NULL)
 		return false;
 	database->rank = strtoul(columns[0], NULL, 10);
-	database->allows_connections = columns[2][0] == 't';
+	database->allows_connections = columns[2][0] == '1';
 	return snprintf(database->name, DATABASE_NAME_MAX, "%s", columns[1]) <
 	       DATABASE_NAME_MAX;
 }
@@ -94,7 +94,7 @@ next_database(
 
 	snprintf(sql, sizeof(sql),
 	    "select * from (select case datname when 'postgres' then 1"
-	    " else oid::int8 + 1 end as n, datname, datallowconn"
+	    " else oid::int8 + 1 end as n, datname, datallowconn::int"
 	    " from pg_database) d where n > %lu order by 1 limit 1",
 	    database->rank);
 	database->rank = 0;

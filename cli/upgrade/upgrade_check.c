@@ -4,9 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
 #include "cli/common/findings.h"
-#include "gauss/files/last_run.h"
+#include "cli/common/local_database.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
@@ -93,10 +92,7 @@ find_missing(const struct cib_database *resource, struct why *missing)
 	struct why why;
 	char *sql = NULL;
 
-	if (instance_open_leniently(resource->datadir, resource->gausshome, 0,
-		last_run_uid(resource->name, resource->datadir), &instance,
-		&why) == OCF_SUCCESS &&
-	    why.text[0] == '\0')
+	if (local_database_open(resource, &instance, &why))
 		sql = make_query(&instance);
 	if (sql != NULL)
 		session = session_open(&instance, deadline, &failure, &why);

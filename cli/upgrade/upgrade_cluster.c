@@ -73,6 +73,7 @@ read_report(const struct json_value *root, struct upgrade_report *report)
 	report->installed = (unsigned)json_read_number(root, "installed");
 	report->staged = (unsigned)json_read_number(root, "staged");
 	report->working = (unsigned)json_read_number(root, "working");
+	report->had_new_formats = json_read_flag(root, "had_new_formats");
 	snprintf(report->mode, sizeof(report->mode), "%s",
 	    json_read_text(root, "mode"));
 	snprintf(report->release, RELEASE_NAME_MAX, "%s",

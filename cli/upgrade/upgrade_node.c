@@ -1,82 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/upgrade/upgrade_node.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/common/arguments.h"
 #include "cli/common/choice.h"
-#include "cli/common/cib.h"
-#include "cli/common/cib_query.h"
 #include "cli/common/follow.h"
+#include "cli/common/local_database.h"
+#include "cli/common/lock_file.h"
 #include "cli/common/progress.h"
 #include "cli/common/table.h"
-#include "cli/common/tool.h"
 #include "cli/upgrade/upgrade_catalog.h"
 #include "cli/upgrade/upgrade_programs.h"
 #include "gauss/files/conf_change.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
 #include "ocf/json.h"
-#include "ocf/own_directory.h"
 
-#define COMMAND_LOCK OWN_DIRECTORY_RUN "/upgrade.lock"
-#define TASK_LOCK    OWN_DIRECTORY_RUN "/upgrade-task.lock"
-#define ANSWER_MS    5000
-#define RELOAD_MS    30000
+#define ANSWER_MS 5000
+#define RELOAD_MS 30000
 
-/* operation: that of fcntl(). Returns false if another process has the lock, or
- * on failure. The file stays open, which keeps the lock. */
-static bool
-lock_file(const char *path, int operation, struct why *why)
-{
-	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
-	int fd;
-
-	(void)own_directory_make(OWN_DIRECTORY_RUN);
-	fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-	if (fd < 0) {
-		why_set(why, "cannot create %s: %s", path, strerror(errno));
-		return false;
-	}
-	why_set(
-	    why, "another gaussha upgrade runs on this node: wait for its end");
-	return fcntl(fd, operation, &whole) == 0 &&
-	       (operation != F_GETLK || whole.l_type == F_UNLCK);
-}
-
-bool
-upgrade_node_lock(struct why *why)
-{
-	return lock_file(COMMAND_LOCK, F_SETLK, why);
-}
-
-static const struct cib_database *
-read_resource(const char *name, struct why *why)
-{
-	static struct cib cib;
-	struct cib_answer answer;
-
-	if (!cib_query("resources", moment_after(moment_now(), TOOL_MS),
-		&answer, why) ||
-	    !cib_add(answer.text, answer.size, &cib, why))
-		return NULL;
-	return cib_find_database(&cib, name, why);
-}
-
-static bool
-open_instance(const struct cib_database *resource,
-    struct instance *ret_instance, struct why *why)
-{
-	return instance_open_leniently(resource->datadir, resource->gausshome,
-		   0, last_run_uid(resource->name, resource->datadir),
-		   ret_instance, why) == OCF_SUCCESS;
-}
+static struct cib cib;
 
 /* version() begins with "(openGauss 6.0.2 build". */
 static bool
@@ -111,6 +57,7 @@ observe_instance(
 	(void)release_name_read(instance->gausshome, instance->uid,
 	    instance->gid, ret_report->release);
 	upgrade_programs_read_staged(instance, UPGRADE_STORE, ret_report);
+	ret_report->had_new_formats = upgrade_store_has_new_formats(instance);
 	session = session_open(instance, deadline, &failure, &why);
 	if (session != NULL)
 		(void)session_ask(session, deadline,
@@ -128,15 +75,15 @@ print_report(const struct cib_database *resource)
 	struct json json = json_begin(text, sizeof(text));
 	struct why why;
 
-	if (open_instance(resource, &instance, &why))
+	if (local_database_open(resource, &instance, &why))
 		observe_instance(&instance, &report);
 	json_open(&json, NULL, '{');
-	json_flag(&json, "has_run",
-	    last_run_uid(resource->name, resource->datadir) != 0);
-	json_flag(&json, "busy", !lock_file(COMMAND_LOCK, F_GETLK, NULL));
+	json_flag(&json, "has_run", local_database_has_run(resource));
+	json_flag(&json, "busy", lock_file_are_nodes_locked());
 	json_number(&json, "installed", report.installed);
 	json_number(&json, "staged", report.staged);
 	json_number(&json, "working", report.working);
+	json_flag(&json, "had_new_formats", report.had_new_formats);
 	json_text(&json, "mode", report.mode);
 	json_text(&json, "release", report.release);
 	json_text(&json, "staged_release", report.staged_release);
@@ -162,12 +109,14 @@ verify_node(
 /* Repeats the change, because the server may skip a reload, and the primary may
  * overwrite the file. */
 static bool
-set_mode(const struct instance *instance, const char *mode, struct why *why)
+set_mode(const struct instance *instance, struct upgrade_state state,
+    struct why *why)
 {
+	const char *mode = upgrade_state_mode(state);
 	struct moment deadline = moment_after(moment_now(), RELOAD_MS);
 	struct upgrade_report report;
 
-	while (conf_change(instance, "upgrade_mode", mode, deadline, why) &&
+	while (upgrade_store_set_mode(instance, state, deadline, why) &&
 	       conf_change_tell(instance, why)) {
 		why_set(why,
 		    "the server does not apply upgrade_mode=%s: see gaussha check",
@@ -187,7 +136,7 @@ run_task(const char *task, const struct cib_database *resource,
 {
 	static struct instance instance;
 
-	if (!open_instance(resource, &instance, why))
+	if (!local_database_open(resource, &instance, why))
 		return false;
 	if (strcmp(task, UPGRADE_TASK_VERIFY) == 0)
 		return verify_node(&instance, state, why);
@@ -197,7 +146,7 @@ run_task(const char *task, const struct cib_database *resource,
 		return false;
 	}
 	if (strcmp(task, UPGRADE_TASK_MODE) == 0)
-		return set_mode(&instance, upgrade_state_mode(state), why);
+		return set_mode(&instance, state, why);
 	if (strcmp(task, UPGRADE_TASK_SCRIPTS) == 0)
 		return upgrade_catalog_run(&instance, state, why);
 	why_set(why, "its GaussHA has no task \"%s\"", task);
@@ -216,9 +165,9 @@ serve_request(struct why *why)
 
 	why_set(why, "the request is invalid");
 	if (n != (is_report ? 2 : 3) || state.phase == UPGRADE_INVALID ||
-	    (!is_report && !lock_file(TASK_LOCK, F_SETLKW, why)))
+	    (!is_report && !lock_file_wait("upgrade-task.lock", why)))
 		return false;
-	resource = read_resource(name, why);
+	resource = local_database_find(name, &cib, why);
 	if (resource == NULL)
 		return false;
 	if (!is_report)
@@ -249,9 +198,9 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 
 	if (!choice_make(arguments->operand, &choice, why))
 		return false;
-	resource = read_resource(choice.name, why);
+	resource = local_database_find(choice.name, &cib, why);
 	choice_drop(&choice);
-	if (resource == NULL || !open_instance(resource, &instance, why))
+	if (resource == NULL || !local_database_open(resource, &instance, why))
 		return false;
 	observe_instance(&instance, &report);
 	table_say_format(

@@ -20,10 +20,6 @@
 struct arguments;
 struct why;
 
-/* Excludes another gaussha upgrade until the process exits. Other nodes see the
- * lock in the report. */
-bool upgrade_node_lock(struct why *why);
-
 /* Carries out --archive. */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 

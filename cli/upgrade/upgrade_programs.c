@@ -82,17 +82,20 @@ static const char check_parts[] = REFUSE
  * out, because they were built for the old server. Certificates and dolphin's
  * update scripts replace those of the archive, as with gs_upgradectl. Each file
  * is renamed when it is complete.
+ *
+ * $1 is "new", or "old" to copy back what the site has added or changed since.
  */
 static const char copy_site_files[] =
-    "new=" UPGRADE_STORE "/new\n"
+    "to=" UPGRADE_STORE "/$1 list=" UPGRADE_STORE "/copied since=\n"
+    "if [ $1 = new ]; then touch $list; else since=\"-cnewer $list\"; fi\n"
     "for top in bin etc share lib/libsimsearch lib/postgresql/java"
     " lib/postgresql/pg_plugin lib/postgresql/proc_srclib; do\n"
-    "[ -d $top ] && [ -d $new/${top%%/*} ] || continue\n"
-    "find -H $top -type f -o -type l | while IFS= read -r file; do\n"
+    "[ -d $top ] && [ -d $to/${top%%/*} ] || continue\n"
+    "find -H $top \\( -type f -o -type l \\) $since | while IFS= read -r file; do\n"
     "case $file in share/sslcert/* | */dolphin--*--*.sql) ;;\n"
-    "*) [ ! -e \"$new/$file\" ] || grep -sqxF \"$file\" $new.copied || continue; esac\n"
-    "printf '%s\\n' \"$file\" >>$new.copied; mkdir -p \"$new/${file%/*}\"\n"
-    "cp -afT \"$file\" $new.part; mv -fT $new.part \"$new/$file\"\n"
+    "*) [ ! -e \"$to/$file\" ] || grep -sqxF \"$file\" $list.new $list.old || continue; esac\n"
+    "printf '%s\\n' \"$file\" >>$list.$1; mkdir -p \"$to/${file%/*}\"\n"
+    "cp -afT \"$file\" $to.part; mv -fT $to.part \"$to/$file\"\n"
     "done; done; sync -f .";
 
 /* $1: the old release's number. Backups from before the upgrade need its
@@ -110,6 +113,8 @@ struct script_input {
 };
 
 static const struct script_input no_input;
+static const struct script_input into_new = { .arguments = { "new" } };
+static const struct script_input into_old = { .arguments = { "old" } };
 
 static bool
 run_script(const struct instance *instance, const char *script,
@@ -223,7 +228,7 @@ upgrade_programs_stage(const struct instance *instance,
 	/* A node that gets the archive late has missed the copy at the
 	 * beginning. */
 	return ok && (state.phase == UPGRADE_NONE ||
-			 run_script(instance, copy_site_files, &no_input, why));
+			 run_script(instance, copy_site_files, &into_new, why));
 }
 
 /* Without a verdict the upgrade goes on, because a standby restarts first. */
@@ -263,8 +268,8 @@ upgrade_programs_prepare(
 		return false;
 	}
 	return run_script(instance, check_parts, &input, why) &&
-	       (!to_new ||
-		   run_script(instance, copy_site_files, &no_input, why)) &&
+	       run_script(instance, copy_site_files,
+		   to_new ? &into_new : &into_old, why) &&
 	       accept_settings(instance, to_new, why);
 }
 

@@ -25,7 +25,7 @@ bool upgrade_programs_stage(const struct instance *instance,
     struct upgrade_report *report, struct why *why);
 
 /* Checks that the other release's programs can be moved into GAUSSHOME, and
- * accept postgresql.conf. The new ones first get the site's keys and other
+ * accept postgresql.conf. They first get the site's keys and other
  * files. */
 bool upgrade_programs_prepare(
     const struct instance *instance, bool to_new, struct why *why);

@@ -9,10 +9,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/owner_file.h"
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "ocf/why.h"
+
+#define NEW_FORMATS "new-formats"
 
 enum { HOME, NEW, OLD, DIRECTORIES };
 
@@ -136,4 +141,44 @@ upgrade_store_switch(const struct instance *instance,
 	    to_new ? "run gaussha upgrade --archive FILE on this node"
 		   : "install the old release there");
 	return false;
+}
+
+/* A failure must not prevent the start of the server. */
+static void
+note_new_formats(const struct instance *instance)
+{
+	struct owner_euid guise;
+	char path[PATH_MAX];
+
+	if (!owner_euid_take(instance, &guise))
+		return;
+	(void)small_file_write(
+	    upgrade_store_path(instance, UPGRADE_STORE, path), NEW_FORMATS,
+	    "\n", 1);
+	owner_euid_drop(&guise);
+}
+
+bool
+upgrade_store_set_mode(const struct instance *instance,
+    struct upgrade_state state, struct moment deadline, struct why *why)
+{
+	struct conf_setting mode = { .name = "upgrade_mode" };
+
+	if (!conf_file_read(instance, "postgresql.conf", &mode, 1, why))
+		return false;
+	if (upgrade_state_keeps_old_formats(state) &&
+	    strcmp(mode.value, "0") == 0 &&
+	    upgrade_store_number(instance, ".") == state.to)
+		note_new_formats(instance);
+	return conf_change(
+	    instance, mode.name, upgrade_state_mode(state), deadline, why);
+}
+
+bool
+upgrade_store_has_new_formats(const struct instance *instance)
+{
+	char path[PATH_MAX];
+
+	return owner_file_exists(instance,
+	    upgrade_store_path(instance, UPGRADE_STORE "/" NEW_FORMATS, path));
 }

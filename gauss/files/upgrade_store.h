@@ -7,6 +7,8 @@
  *   upgrade_sql/  its catalog scripts
  *   parts/        an empty file for each of its top entries: bin, lib, ...
  *   new/, old/    those entries of each release that are not in GAUSSHOME
+ *   copied*       when and which files of the site were copied between them
+ *   new-formats   exists if a server has left the upgrade mode too early
  *
  * GAUSSHOME itself is never renamed, because it may be a link or a mount point,
  * or contain the data. So the owner's rights suffice, and only they are used.
@@ -18,6 +20,7 @@
 #include <stdbool.h>
 
 #include "gauss/upgrade_state.h"
+#include "ocf/moment.h"
 
 #define UPGRADE_STORE "gaussha-upgrade"
 
@@ -39,5 +42,13 @@ unsigned upgrade_store_number(
  * server must not start. */
 bool upgrade_store_switch(const struct instance *instance,
     struct upgrade_state state, struct why *why);
+
+/* Writes the phase's upgrade_mode into postgresql.conf. A 0 that was set there
+ * by hand has let the new programs write their formats, so this is noted first.
+ */
+bool upgrade_store_set_mode(const struct instance *instance,
+    struct upgrade_state state, struct moment deadline, struct why *why);
+
+bool upgrade_store_has_new_formats(const struct instance *instance);
 
 #endif

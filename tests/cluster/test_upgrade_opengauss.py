@@ -101,7 +101,9 @@ class ThreeNodes(Upgrading, unittest.TestCase):
         self.execute("drop table early", name="odd")
 
     def step_the_undo_restores_programs_and_catalog(self):
+        self.own("n2", f"echo renewed >{KEY}")
         self.switch_once("--undo")
+        self.assertEqual(self.own("n2", f"cat {KEY}"), "renewed\n")
         self.assert_servers(OLD, 0, False)
 
     def step_a_power_cut_with_mixed_programs_is_survived(self):

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
+#include "cli/common/pacemaker_idle.h"
 #include "cli/common/status_lookup.h"
 #include "cli/nodes/nodes_status.h"
 #include "cli/observe/trial_start.h"
@@ -315,7 +316,10 @@ crm_mon_names_the_cluster_nodes_and_a_failure(void)
 	CHECK_STR(seen.known, " n1 n2");
 	CHECK_STR(seen.online, " n1");
 	CHECK_STR(seen.unclean, " n2");
-	CHECK_STR(seen.failure.text, "db_start_0 on n2");
+	CHECK(pacemaker_idle_parse_failure(xml, "", &why, NULL));
+	CHECK_STR(why.text, "db_start_0 on n2");
+	CHECK(pacemaker_idle_parse_failure(xml, "n1", &why, NULL));
+	CHECK_STR(why.text, "");
 }
 
 static void

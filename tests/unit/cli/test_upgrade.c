@@ -25,7 +25,8 @@ set_up(void)
 	for (unsigned i = 0; i < 3; i++)
 		facts.nodes[i] = (struct upgrade_node){ .name = names[i],
 			.is_streaming = true,
-			.report = { OLD, NEW, OLD, "0", "5.0.3", "6.0.2" } };
+			.report = {
+			    OLD, NEW, OLD, "0", "5.0.3", "6.0.2", false } };
 }
 
 /* Does to a node what the agent and the server would. */
@@ -135,6 +136,7 @@ a_lost_node_stops_the_upgrade_but_not_the_undo(void)
 	lose_n3();
 	CHECK_STR(run_to(GOAL_APPLY), "W");
 	CHECK_HAS(why.text, "needs n3, but it is off");
+	CHECK_HAS(decide_upgrade_interruption(&facts), "WRITES MAY STOP");
 	CHECK_STR(run_to(GOAL_UNDO), "BR2SM1M2D");
 	CHECK_EQ(facts.state.phase, UPGRADE_UNDONE);
 	facts.nnodes = 2;
@@ -157,6 +159,7 @@ the_primary_does_not_restart_without_a_successor(void)
 {
 	why_set(&facts.no_successor, "n2 is behind");
 	CHECK_STR(run_to(GOAL_APPLY), "BM1M2M3SR2R3W");
+	CHECK_HAS(decide_upgrade_interruption(&facts), "OUTAGE");
 }
 
 static void
@@ -164,7 +167,10 @@ new_formats_prevent_the_undo(void)
 {
 	(void)run_to(GOAL_APPLY);
 	n3->report.working = NEW;
-	CHECK_HAS(run_to(GOAL_UNDO), "n3 uses the new formats");
+	CHECK_HAS(run_to(GOAL_UNDO), "n3 has used the new formats");
+	n3->report.working = OLD;
+	n3->report.had_new_formats = true;
+	CHECK_HAS(run_to(GOAL_UNDO), "n3 has used the new formats");
 }
 
 static void

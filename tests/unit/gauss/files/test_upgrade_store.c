@@ -105,7 +105,22 @@ an_invalid_parameter_starts_nothing(void)
 	CHECK_HAS(switch_to("9286:92974:applied"), "invalid");
 }
 
-CHECK_CASES_WITH(set_up, tear_down, each_phase_gets_its_programs,
+static void
+a_mode_that_was_ended_by_hand_is_remembered(void)
+{
+	const struct upgrade_state state = { 92862, 92974, UPGRADE_APPLIED };
+	struct moment deadline = moment_after(moment_now(), 60000);
+
+	CHECK(upgrade_store_switch(&instance, state, &why));
+	CHECK(upgrade_store_set_mode(&instance, state, deadline, &why));
+	CHECK(!upgrade_store_has_new_formats(&instance));
+	scratch_file(&scratch, "postgresql.conf", "upgrade_mode = 0\n");
+	CHECK(upgrade_store_set_mode(&instance, state, deadline, &why));
+	CHECK(upgrade_store_has_new_formats(&instance));
+}
+
+CHECK_CASES_WITH(set_up, tear_down, a_mode_that_was_ended_by_hand_is_remembered,
+    each_phase_gets_its_programs,
     a_power_cut_between_two_renames_is_mended_in_both_directions,
     a_node_without_the_release_does_not_start,
     an_invalid_parameter_starts_nothing)
