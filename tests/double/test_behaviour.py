@@ -342,3 +342,16 @@ def test_wal_that_has_diverged_before_a_segment_switch(t):
     t.ctl("b", "stop")
     t.start("b", "standby")
     assert t.streams("b"), ("the other standby has not diverged", t.state("b"))
+
+
+def test_the_end_of_the_upgrade_mode_raises_the_working_number(t):
+    def set_mode(mode):
+        t.bed.ok(f"gs_guc reload -D {t.bed.path('a')} -c upgrade_mode={mode}")
+        assert t.bed.wait(lambda: t.sql("a", "show upgrade_mode") == mode)
+    t.ctl("a", "stop")
+    t.ctl("a", "start -M primary -o '-u 92862'")
+    assert "while not performing upgrade" in t.sql("a", "set IsInplaceUpgrade = on")
+    set_mode("2")
+    assert t.sql("a", "select working_version_num()") == "92862"
+    set_mode("0")
+    assert t.sql("a", "select working_version_num()") == "92974"
