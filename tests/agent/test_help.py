@@ -91,7 +91,7 @@ class Guidance(unittest.TestCase):
                                  [f"Did you mean: gaussha {meant}"], words)
 
     def test_another_word_gets_all_commands(self):
-        for word in ("", "add", "stop", "frobnicate", "状态", "s" * 5000):
+        for word in ("", "xyz", "stop", "frobnicate", "状态", "s" * 5000):
             self.assertIn(b"\n    status ", gaussha(word), word)
 
 
