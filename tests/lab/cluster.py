@@ -168,6 +168,8 @@ class Lab(Links):
         names = [f"n{i}" for i in range(1, settings["nodes"] + 1)]
         write(f"{self.state}/hosts", nodefiles.hosts(names))
         os.chmod(f"{self.state}/hosts", 0o644)
+        write(f"{self.state}/cpuinfo", nodefiles.cpuinfo())
+        os.chmod(f"{self.state}/cpuinfo", 0o644)
         write(f"{self.state}/secret", os.urandom(4096))
         nodefiles.copy_layer(f"{HERE}/node", f"{self.state}/layers/lab")
         if root:

@@ -356,6 +356,20 @@ def machine_plan(state, settings):
             + write_settings(NETWORK_SETTINGS + settings))
 
 
+def cpuinfo():
+    """The host's processors, without the flag of a virtual machine."""
+    with open("/proc/cpuinfo", encoding="utf-8") as file:
+        return file.read().replace(" hypervisor", "")
+
+
+def hardware_plan():
+    """A node counts as hardware, whether or not the host is a virtual machine."""
+    plan = mount("-", f"{STAGE}/cpuinfo", "/proc/cpuinfo", "bind")
+    if os.path.isdir("/sys/class/dmi"):
+        plan += mount("tmpfs", "tmpfs", "/sys/class/dmi", "ro")
+    return plan
+
+
 def node_plan(state, name, installation, disk=None, system=""):
     """The plan of a node.
 
@@ -380,6 +394,7 @@ def node_plan(state, name, installation, disk=None, system=""):
         plan += mount("-", f"/proc/sys/{part}", f"/proc/sys/{part}", "bind")
         plan += mount("-", "-", f"/proc/sys/{part}", "remount,bind,ro")
     plan += mount("sysfs", "sysfs", "/sys", "ro,nosuid,nodev,noexec")
+    plan += hardware_plan()
     plan += mount("overlay", "overlay", "/usr", "ro", lower("usr", state, layers))
     for part in OVERLAID:
         plan += mount("overlay", "overlay", f"/{part}", "-",
