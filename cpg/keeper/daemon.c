@@ -97,7 +97,7 @@ on_group(void *context, const struct partition_group *group)
 	struct moment now = moment_now();
 
 	(void)context;
-	stalls_on_group(now);
+	stalls_on_group(group->nnodes, now);
 	silent_keeper_regroup(&silent_keeper, group, now);
 	qdevice_state_on_group(&qdevice_state, connection_members(), now);
 	fence_on_group(connection_nodeid(), group);

@@ -21,8 +21,9 @@
 static struct {
 	access_filter_write *write;
 	struct stall longest;
+	unsigned nmembers;
 	struct moment ticked, regrouped, received; /* 0 if unknown */
-	int64_t gap_ms; /* it counts unless the group changes */
+	int64_t gap_ms; /* it counts unless the members change */
 	struct moment gap_end;
 } meter;
 
@@ -59,11 +60,20 @@ record(const char *subject, int64_t ms, int64_t now_s)
 	(void)meter.write(STALLS_TAG, STALL_FILE, text, strlen(text));
 }
 
-void
-stalls_on_group(struct moment now)
+static void
+discard_gap(struct moment now)
 {
 	meter.regrouped = now;
 	meter.gap_ms = 0;
+}
+
+/* After a stall that outlasts the token, the same members form a new ring. */
+void
+stalls_on_group(unsigned nmembers, struct moment now)
+{
+	if (nmembers != meter.nmembers)
+		discard_gap(now);
+	meter.nmembers = nmembers;
 }
 
 void
@@ -91,7 +101,7 @@ stalls_on_tick(int64_t interval_ms, bool expects_messages, struct moment now,
 		    moment_between_ms(meter.ticked, now) - interval_ms, now_s);
 	meter.ticked = now;
 	if (!expects_messages)
-		stalls_on_group(now);
+		discard_gap(now);
 	if (moment_between_ms(meter.gap_end, meter.received) >= STEADY_MS) {
 		record("a node or the network", meter.gap_ms, now_s);
 		meter.gap_ms = 0;

@@ -5,7 +5,7 @@
  *
  * A stall is a late tick of this keeper, or a gap between the group's messages.
  * A stall of any node or of the network stops Corosync's ring, and so causes
- * such a gap. A gap next to a change of the group does not count, because it
+ * such a gap. A gap next to a change of the members does not count, because it
  * cannot be distinguished from a failure.
  */
 #ifndef KEEPER_STALLS_H
@@ -25,7 +25,7 @@ struct stall {
 /* Reads what the previous keeper has measured. */
 void stalls_start(const char *directory, access_filter_write *write);
 
-void stalls_on_group(struct moment now);
+void stalls_on_group(unsigned nmembers, struct moment now);
 void stalls_on_message(struct moment now);
 
 /* interval_ms is the planned time since the previous tick. Messages can be
