@@ -68,6 +68,8 @@ static const struct {
 	    "在本节点的 corosync.conf 中将网关配置为仲裁设备（第三票）" },
 	{ "allow no promotion until gaussha resume",
 	    "禁止升主，直到执行 gaussha resume" },
+	{ "show or set how long a node may stall without a failover",
+	    "查看或设置节点停顿多久不触发故障切换" },
 	{ "allow promotions again", "重新允许升主" },
 	{ "mode=lite: allow the next failover",
 	    "mode=lite：允许下一次故障切换" },
@@ -186,6 +188,12 @@ static const struct {
 	  "resume. Pacemaker still starts and stops databases.",
 	    "禁止升主，即使主机故障也不例外，直到执行 gaussha resume。\n"
 	    "Pacemaker 仍会启停数据库。" },
+	{ "Shows or sets how long a node or the network may stall without a failover or\n"
+	  "a reboot, from 2 to 120 seconds. A failover after a power cut waits as long.\n"
+	  "Run it as root on any node. Without --apply it only prints its plan.",
+	    "查看或设置节点或网络停顿多久不触发故障切换或重启，取值为 2 到 120 秒。\n"
+	    "断电后的故障切换也需等待同样的时间。以 root 用户在任一节点上执行。\n"
+	    "不加 --apply 时仅显示计划。" },
 	{ "Allows promotions again after gaussha pause.",
 	    "在执行 gaussha pause 之后重新允许升主。" },
 	{ "Allows the next failover of a database with mode=lite, which fails over only\n"
@@ -278,6 +286,8 @@ static const struct {
 	{ "Covers this node only.", "仅针对本节点。" },
 	{ "Exits with 1 on a warning too, for monitoring.",
 	    "存在警告时退出码也为 1，供监控使用。" },
+	{ "Tolerates stalls this long; by default 2, in a VM 5.",
+	    "容忍的停顿时间；默认 2 秒，虚拟机中为 5 秒。" },
 	{ "Limits which users of the nodes can connect.",
 	    "限制节点上哪些本地用户可以连接数据库。" },
 };

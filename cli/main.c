@@ -15,6 +15,7 @@
 #include "cli/common/tell.h"
 #include "cli/help.h"
 #include "cli/settings/settings_part.h"
+#include "cli/tolerate/tolerate_part.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "ocf/clean_environment.h"
 #include "ocf/why.h"
@@ -33,7 +34,8 @@ static const struct subcommand subcommands[] = {
 	    ACCEPTS(OPTION_VIP) | ACCEPTS(OPTION_DATABASE) |
 		ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_DATADIR) |
 		ACCEPTS(OPTION_PORT) | ACCEPTS(OPTION_PASSWORD_FILE) |
-		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES),
+		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_TOLERATE),
 	    0, "make a cluster of these nodes, with its database",
 	    command_create, PURPOSE_SET_UP,
 	    "Makes a cluster of these nodes, with a database and its virtual IP. Run it\n"
@@ -43,7 +45,7 @@ static const struct subcommand subcommands[] = {
 	{ "adopt", "[DATADIR]",
 	    ACCEPTS(OPTION_VIP) | ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_UNDO) |
 		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DATABASE) |
-		ACCEPTS(OPTION_LOCAL_ACCESS),
+		ACCEPTS(OPTION_LOCAL_ACCESS) | ACCEPTS(OPTION_TOLERATE),
 	    0, "take over a running database", command_adopt, PURPOSE_SET_UP,
 	    "Brings a running primary and its standbys under the cluster without stopping\n"
 	    "them. Run it as root on the primary's node. It prints its plan, and --apply\n"
@@ -204,6 +206,13 @@ static const struct subcommand subcommands[] = {
 	    "exits with 0. So the same timer on all nodes makes one backup. The role any\n"
 	    "means a standby, or the primary if no standby streams.",
 	    "gaussha run --on standby -- /usr/local/bin/backup" },
+	{ "tolerate", "[SECONDS]", ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES),
+	    0, "show or set how long a node may stall without a failover",
+	    command_tolerate, PURPOSE_OPERATE,
+	    "Shows or sets how long a node or the network may stall without a failover or\n"
+	    "a reboot, from 2 to 120 seconds. A failover after a power cut waits as long.\n"
+	    "Run it as root on any node. Without --apply it only prints its plan.",
+	    "gaussha tolerate 30 --apply" },
 	{ "pause", "[DATABASE]", 0, 0,
 	    "allow no promotion until gaussha resume", command_pause,
 	    PURPOSE_OPERATE,
@@ -347,6 +356,8 @@ run_command(int argc, char **argv)
 		return upgrade_node_serve();
 	if (strcmp(argv[1], "settings-part") == 0)
 		return settings_part_main();
+	if (strcmp(argv[1], "tolerate-part") == 0)
+		return tolerate_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

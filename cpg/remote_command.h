@@ -24,6 +24,7 @@ enum remote_command {
 	REMOTE_COMMAND_UPGRADE_TASK,
 	REMOTE_COMMAND_SETTINGS,
 	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
+	REMOTE_COMMAND_TOLERATE,
 };
 
 /* Time for the keeper's child to join the transfer, on a busy host. */

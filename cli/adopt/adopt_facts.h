@@ -10,6 +10,7 @@
 #include <stdbool.h>
 
 #include "cli/observe/check_facts.h"
+#include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_here.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
@@ -57,6 +58,7 @@ struct adopt_facts {
 	unsigned nothers;
 	char others[SETTINGS_NODES_MAX][64];
 	struct check_cluster cluster;
+	struct cluster_tolerance tolerance;
 	struct check_keeper keeper;
 	bool has_watchdog; /* here, at least once softdog is loaded */
 	struct host_watchdog_verdict watchdog;

@@ -9,11 +9,14 @@
 #include "cli/adopt/adopt_server.h"
 #include "cli/common/items.h"
 #include "cli/common/server_settings.h"
+#include "cli/common/tolerance_settings.h"
 #include "cli/common/tool.h"
 #include "cli/observe/logind.h"
 #include "cli/observe/observe_check.h"
+#include "cli/observe/observe_timeouts.h"
 #include "cli/observe/observe_watchdogs.h"
 #include "cli/plan/vip_address.h"
+#include "fencing/watchdog_survey.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/owner_file.h"
@@ -314,4 +317,46 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	    observe_watchdogs_suffice(&ret_facts->watchdog);
 	ret_facts->removes_ipc = logind_removes_ipc();
 	return true;
+}
+
+/* A higher tolerance than the lowest admits slower devices. */
+static void
+review_watchdog(struct adopt_facts *facts)
+{
+	struct host_watchdog host;
+
+	observe_watchdogs_of_host(&host);
+	observe_watchdogs_assume(
+	    &host, cluster_steps_tolerance_s(&facts->tolerance));
+	decide_host_watchdog(&host, &facts->watchdog);
+	facts->has_watchdog = facts->watchdog.kind != HOST_WATCHDOG_NONE;
+}
+
+void
+adopt_observe_tolerance(
+    unsigned option_s, bool has_cluster, struct adopt_facts *facts)
+{
+	struct cluster_tolerance *tolerance = &facts->tolerance;
+	static struct settings corosync;
+	static struct check_corosync running;
+	static struct timeouts timeouts;
+	struct why why;
+
+	*tolerance = (struct cluster_tolerance){ .option_s = option_s,
+		.has_cluster = has_cluster,
+		.is_virtual = watchdog_survey_is_virtual("") };
+	if (!has_cluster && !facts->has_watchdog)
+		review_watchdog(facts);
+	if (has_cluster && settings_read(&corosync))
+		tolerance->present_s = tolerance_settings_seconds(&corosync);
+	if (tolerance->present_s == 0)
+		return;
+	if (option_s != 0)
+		observe_corosync(&running);
+	tolerance->is_incomplete =
+	    (option_s != 0 && running.complete_s != option_s) ||
+	    (facts->cluster.is_there &&
+		observe_timeouts(&facts->cluster.cib, &timeouts, &why) &&
+		decide_timeouts_find_short(&timeouts, tolerance->present_s) !=
+		    NULL);
 }

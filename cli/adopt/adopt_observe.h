@@ -30,4 +30,8 @@ void adopt_observe_vips(const char *vips, struct adopt_facts *facts);
  */
 bool adopt_observe_has_keeper(const char *cpgtool, const char *address);
 
+/* Fills in facts->tolerance.  The cluster and the watchdog must be known. */
+void adopt_observe_tolerance(
+    unsigned option_s, bool has_cluster, struct adopt_facts *facts);
+
 #endif

@@ -188,6 +188,8 @@ adopt(const struct arguments *arguments)
 	progress_end();
 	if (!is_found)
 		return tell_failure(&why);
+	adopt_observe_tolerance(
+	    arguments->tolerance_s, facts.has_cluster, &facts);
 	kept = arguments->apply ? decide_resources_find(&facts) : NULL;
 	if (kept != NULL)
 		decide_adopt_rest(
@@ -238,6 +240,10 @@ command_adopt(const struct arguments *arguments)
 	if (arguments->undo && arguments->local_access != NULL) {
 		why_set(&why,
 		    "--undo removes the packet filter, and takes no --local-access");
+		return tell_failure(&why);
+	}
+	if (arguments->undo && arguments->tolerance_s != 0) {
+		why_set(&why, "--undo takes no --tolerate");
 		return tell_failure(&why);
 	}
 	if (arguments->apply)

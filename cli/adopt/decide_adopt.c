@@ -238,7 +238,7 @@ decide_adopt_rest(const struct adopt_facts *facts,
 static void
 plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
 {
-	struct cluster_node nodes[ADOPT_NODES_MAX];
+	struct cluster_node nodes[ADOPT_NODES_MAX] = { 0 };
 
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		nodes[i].naddresses = 1;
@@ -247,7 +247,9 @@ plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
 		    "%s", facts->nodes[i].address);
 	}
 	cluster_steps_authorise(nodes, facts->nnodes, plan);
-	cluster_steps_set_up("gaussha", nodes, facts->nnodes, plan);
+	cluster_steps_set_up("gaussha", nodes, facts->nnodes,
+	    cluster_steps_tolerance_s(&facts->tolerance),
+	    cluster_steps_origin(&facts->tolerance), plan);
 	import_step_begin(plan, "pcs cluster start --all --wait");
 	import_step_begin(plan, "pcs cluster enable --all");
 	plan->nfirst = plan->nsteps;

@@ -328,12 +328,28 @@ plan_standbys(const struct adopt_facts *facts, const struct cib_database *kept,
 	import_step_last(plan)->await = IMPORT_AWAIT_STANDBYS;
 }
 
+/* New resources have the default timeouts.  A cluster without a tolerance keeps
+ * its timers, unless the option gives it one. */
+static void
+plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
+    struct import_plan *plan)
+{
+	unsigned seconds = cluster_steps_tolerance_s(tolerance);
+	bool changes =
+	    tolerance->has_cluster && seconds != tolerance->present_s;
+
+	if (changes || tolerance->is_incomplete ||
+	    (adds_resources && !decide_timeouts_defaults_suffice(seconds)))
+		cluster_steps_tolerate(seconds, plan);
+}
+
 void
 decide_resources(const struct adopt_facts *facts,
     const struct resource_wishes *wishes, struct import_plan *plan)
 {
 	const struct cib_database *kept = decide_resources_find(facts);
 	const char *name = name_of(facts, wishes);
+	unsigned nbefore = plan->nsteps;
 	char clone[CLONE_MAX];
 
 	snprintf(plan->database, sizeof(plan->database), "%s", name);
@@ -346,4 +362,5 @@ decide_resources(const struct adopt_facts *facts,
 	plan_others(facts, clone, plan);
 	plan_vips(facts, wishes, clone, plan);
 	plan_standbys(facts, kept, clone, plan);
+	plan_tolerance(&facts->tolerance, plan->nsteps > nbefore, plan);
 }

@@ -14,6 +14,7 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/tell.h"
 #include "cli/observe/observe_check.h"
+#include "cli/observe/observe_timeouts.h"
 #include "cli/upgrade/upgrade_check.h"
 
 /* A connection to a Corosync that hangs would block, so none is tried unless it
@@ -71,6 +72,10 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 		observe_database(&facts->cluster.cib.databases[i],
 		    &facts->corosync, &facts->databases[i]);
 	observe_watchdogs(facts);
+	if (facts->cluster.is_there &&
+	    check_corosync_times(&facts->corosync).tolerance_s != 0)
+		(void)observe_timeouts(
+		    &facts->cluster.cib, &facts->timeouts, &facts->cluster.why);
 	decide_check(facts, findings);
 	disks_check(findings);
 	upgrade_check(&facts->cluster.cib, findings);

@@ -40,6 +40,8 @@ void decide_check_corosync_prefer_node(
  * the remedy. finding may be NULL. */
 void decide_check_corosync_prefer_votes(
     const struct check_facts *facts, struct finding *finding);
+void decide_check_tolerance(
+    const struct check_facts *facts, struct findings *findings);
 void decide_check_cluster(
     const struct check_facts *facts, struct findings *findings);
 /* Returns the duration of the keepers' lease, which follows from corosync's

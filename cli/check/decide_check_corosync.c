@@ -5,11 +5,9 @@
 
 #include "cli/common/decide_sbd.h"
 #include "cpg/quorum/decide_device_votes.h"
-#include "fencing/lease_time.h"
 
 static const char subject[] = "corosync";
 
-#define SLOW_WAIT_S      12
 #define SYNC_TIMEOUT_MAX 3000
 
 /* Corosync should tolerate at least this many consecutive losses of the token,
@@ -29,42 +27,10 @@ has_gateway(const struct check_corosync *corosync)
 	return strcmp(corosync->device, "gateway") == 0;
 }
 
-/* Adds sync_timeout only if there is a quorum device: it is how long corosync
- * waits for the device. */
 int64_t
 decide_check_corosync_lease_ms(const struct check_corosync *corosync)
 {
-	if (!corosync->is_known)
-		return 0;
-	return lease_time_ms((uint32_t)corosync->token_ms,
-	    (uint32_t)corosync->consensus_ms,
-	    has_device(corosync) ? (uint32_t)corosync->sync_timeout_ms : 0);
-}
-
-/* Rounds up to whole seconds, as the finding prints them. */
-static long
-wait_ms_of(const struct check_corosync *corosync)
-{
-	int64_t lease_ms = decide_check_corosync_lease_ms(corosync);
-
-	return (long)(lease_time_wait_ms(lease_ms) + 999) / 1000 * 1000;
-}
-
-static void
-check_timings(const struct check_corosync *corosync, struct findings *findings)
-{
-	long wait_ms = wait_ms_of(corosync);
-	bool is_slow = wait_ms > SLOW_WAIT_S * 1000L;
-	struct finding *finding = findings_add(findings,
-	    is_slow ? SEVERITY_WARNING : SEVERITY_OK, subject,
-	    "a silent primary is fenced %ld s after its last message%s",
-	    wait_ms / 1000,
-	    is_slow ? ": the timeouts in corosync.conf make a failover slow"
-		    : "");
-
-	if (is_slow)
-		findings_type(finding,
-		    "pcs cluster config update totem token=1000 token_coefficient=0 consensus=1200");
+	return corosync->is_known ? check_corosync_times(corosync).lease_ms : 0;
 }
 
 /* Reports an expected_votes that is too low, for example because it is older
@@ -452,7 +418,7 @@ decide_check_corosync(
 		    "pcs cluster start");
 	check_names(corosync, findings);
 	check_mistaken(corosync, findings);
-	check_timings(corosync, findings);
+	decide_check_tolerance(facts, findings);
 	check_quorum(facts, findings);
 	check_loss(corosync, findings);
 	check_links(corosync, findings);

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "cli/check/decide_check.h"
-#include "fencing/lease_time.h"
 
 static bool
 is_usable(const struct host_watchdog_verdict *verdict)
@@ -66,6 +65,25 @@ check_device(const struct cib_database *of, const struct host_watchdog *host,
 		findings_add(findings, SEVERITY_NOTE, of->name,
 		    "the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",
 		    reset_s);
+}
+
+/* Some devices count in steps of 2 s, and so lose the second of reserve. */
+static void
+check_reserve(const struct cib_database *of, const struct host_watchdog *host,
+    const struct watchdog_traits *device, unsigned tolerance_s,
+    struct findings *findings)
+{
+	unsigned reset_s = decide_watchdog_trust_reset_s(
+	    device, decide_watchdog_trust_timeout_s(device, host->goal_s));
+
+	if (tolerance_s != 0 && reset_s <= tolerance_s)
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, of->name,
+			"the watchdog %s can reset this node just before a stall has lasted %u s, because it needs an odd tolerance",
+			device->path, tolerance_s),
+		    "gaussha tolerate %u --apply",
+		    tolerance_s < TOLERANCE_MAX_S ? tolerance_s + 1
+						  : tolerance_s - 1);
 }
 
 /* Finds a keeper of an earlier release, which takes any device. */
@@ -139,12 +157,13 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 	decide_host_watchdog(&host, &verdict);
 	if (of->is_soft)
 		check_soft(of, findings);
-	else if (lease_ms != 0 && lease_time_watchdog_s(lease_ms) == 0)
+	else if (lease_ms != 0 &&
+		 check_corosync_times(&facts->corosync).limit_s == 0)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, of->name,
 			"a lease of %.1f s is too short for a watchdog: no node is promoted",
 			(double)lease_ms / 1000),
-		    "pcs cluster config update totem token=1000 token_coefficient=0 consensus=1200");
+		    "gaussha tolerate 2 --apply");
 	else if (watchdog->objection.text[0] != '\0')
 		type_remedy(findings_add(findings, SEVERITY_FAULT, of->name,
 				"%s: this node is not promoted",
@@ -162,6 +181,9 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 		if (lease_ms != 0)
 			check_device(
 			    of, &host, &verdict.device, lease_ms, findings);
+		check_reserve(of, &host, &verdict.device,
+		    check_corosync_times(&facts->corosync).tolerance_s,
+		    findings);
 		check_boot(of, &facts->watchdog, &verdict, &any, findings);
 	}
 }

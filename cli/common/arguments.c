@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/common/subcommand.h"
+#include "cli/common/tolerance_settings.h"
 #include "gauss/files/conf_file.h"
 #include "ocf/why.h"
 
@@ -39,6 +40,12 @@ static bool
 take_wait(struct arguments *arguments, const char *value)
 {
 	return parse_seconds(value, &arguments->wait_s);
+}
+
+static bool
+parse_tolerance(struct arguments *arguments, const char *value)
+{
+	return tolerance_settings_parse(value, &arguments->tolerance_s);
 }
 
 static bool
@@ -209,6 +216,9 @@ static const struct row {
 	[OPTION_LOCAL_ACCESS] = { { "--local-access", "owner|vip|all",
 				      "Limits which users of the nodes can connect." },
 	    "owner, vip or all", .take = take_local_access },
+	[OPTION_TOLERATE] = { { "--tolerate", "SECONDS",
+				  "Tolerates stalls this long; by default 2, in a VM 5." },
+	    TOLERANCE_RANGE, .take = parse_tolerance },
 };
 
 const struct option_text *

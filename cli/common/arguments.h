@@ -51,6 +51,7 @@ enum option {
 	OPTION_LOCAL,
 	OPTION_STRICT,
 	OPTION_LOCAL_ACCESS,
+	OPTION_TOLERATE,
 	OPTIONS_COUNT,
 };
 
@@ -88,7 +89,8 @@ struct arguments {
 	const char *addr;                              /* addresses */
 	const char *password_file, *datadir, *archive; /* paths */
 	unsigned port;                                 /* of a new database */
-	const char *sha256; /* of the archive, in hexadecimal */
+	const char *sha256;   /* of the archive, in hexadecimal */
+	unsigned tolerance_s; /* 0 if not given */
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
 	const char *since, *begin, *end; /* time_span.h; NULL if not given */

@@ -59,7 +59,7 @@ bool
 lock_file_try_nodes(struct why *why)
 {
 	return lock_file_try(
-	    NODES_LOCK, "add, remove, replace or upgrade", why);
+	    NODES_LOCK, "add, remove, replace, tolerate or upgrade", why);
 }
 
 bool

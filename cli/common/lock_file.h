@@ -17,7 +17,7 @@ bool lock_file_try(const char *name, const char *commands, struct why *why);
 /* Waits for the lock. */
 bool lock_file_wait(const char *name, struct why *why);
 
-/* The lock of the commands that change the nodes or their programs. */
+/* The lock of the commands that change the nodes, their timers or programs. */
 bool lock_file_try_nodes(struct why *why);
 bool lock_file_are_nodes_locked(void);
 

@@ -40,6 +40,7 @@ struct subcommand {
 int command_status(const struct arguments *arguments);
 int command_history(const struct arguments *arguments);
 int command_switchover(const struct arguments *arguments);
+int command_tolerate(const struct arguments *arguments);
 int command_promote(const struct arguments *arguments);
 int command_survive(const struct arguments *arguments);
 int command_restore(const struct arguments *arguments);

@@ -489,6 +489,8 @@ create_observe(
 	    adopt_managers_find(ret_facts->owner, ret_facts->adopt.managers);
 	ret_facts->adopt.has_watchdog =
 	    observe_watchdogs_suffice(&ret_facts->adopt.watchdog);
+	adopt_observe_tolerance(
+	    arguments->tolerance_s, ret_facts->has_cluster, &ret_facts->adopt);
 	ret_facts->adopt.removes_ipc = logind_removes_ipc();
 	ret_facts->is_confined = selinux_confines_daemons("");
 }

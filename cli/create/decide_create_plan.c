@@ -27,11 +27,10 @@ plan_nodes(const struct create_facts *facts, struct import_plan *plan)
 		    "pcs may configure all nodes; it asks for the password of "
 		    "hacluster";
 	}
-	if (facts->has_cluster)
-		return;
-	cluster_steps_set_up("gaussha", facts->nodes, facts->nnodes, plan);
-	import_step_last(plan)->why =
-	    "The cluster, with settings that detect a lost node after 2 s";
+	if (!facts->has_cluster)
+		cluster_steps_set_up("gaussha", facts->nodes, facts->nnodes,
+		    cluster_steps_tolerance_s(&facts->adopt.tolerance),
+		    cluster_steps_origin(&facts->adopt.tolerance), plan);
 }
 
 /* Returns true if gaussha create has not yet given this cluster a database with
@@ -69,6 +68,22 @@ choose_gateway(const struct create_facts *facts, const char *wish)
 	return facts->is_online && facts->enabled[UNIT_QUORUMD] != KNOWN_NO
 		   ? NULL
 		   : facts->device_gateway;
+}
+
+/* An earlier attempt may have failed for its low tolerance, and gaussha
+ * tolerate needs a cluster that works. */
+static void
+plan_first_timers(const struct create_facts *facts, struct import_plan *plan)
+{
+	const struct cluster_tolerance *tolerance = &facts->adopt.tolerance;
+
+	if (tolerance->present_s == 0 ||
+	    facts->adopt.cluster.cib.ndatabases > 0 ||
+	    tolerance->option_s <= tolerance->present_s)
+		return;
+	begin(plan, "Corosync's timers for the new tolerance",
+	    "pcs cluster config update");
+	cluster_steps_totem(tolerance->option_s, plan);
 }
 
 /* Returns true if it has added steps. */
@@ -109,6 +124,7 @@ plan_cluster(const struct create_facts *facts,
 	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
 		begin(plan, "An interrupted setup has not reached every node",
 		    "pcs cluster sync corosync");
+	plan_first_timers(facts, plan);
 	changes_device = plan_device(facts, wishes->gateway, plan);
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
 		begin(plan, "Every node starts the cluster at boot",

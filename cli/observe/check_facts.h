@@ -7,14 +7,17 @@
 #define CLI_OBSERVE_CHECK_FACTS_H
 
 #include <stdbool.h>
+#include <string.h>
 
 #include "cli/common/cib.h"
 #include "cli/common/decide_host_watchdog.h"
+#include "cli/common/decide_timeouts.h"
 #include "cli/common/settings.h"
 #include "cli/observe/check_host.h"
 #include "cli/observe/check_keeper.h"
 #include "cli/observe/check_region.h"
 #include "cli/observe/check_server_files.h"
+#include "fencing/tolerance.h"
 #include "gauss/files/archived_wal.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
@@ -38,6 +41,11 @@ struct check_corosync {
 	long expected_votes; /* 0 if not configured */
 	struct why refusal;  /* error of "corosync -t", or "" */
 	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
+	/* The tolerance of corosync.conf; 0 if it has none. */
+	unsigned file_tolerance_s;
+	/* tolerance_settings_complete_s(), in effect and of the file */
+	unsigned complete_s, file_complete_s;
+	long device_timeout_ms;
 	/* of a knet link, 0 if unknown */
 	long ping_interval_ms, ping_timeout_ms;
 	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
@@ -50,6 +58,24 @@ struct check_corosync {
 	/* The device's address and relay; "" if not configured. */
 	char gateways[SETTINGS_VALUE_MAX], relay[16];
 };
+
+/* Returns the tolerance, and the keepers' times, for these settings. */
+static inline struct lease_times
+check_corosync_times(const struct check_corosync *corosync)
+{
+	bool has_device = corosync->device[0] != '\0';
+	const struct tolerance_cluster cluster = {
+		.token_ms = (uint32_t)corosync->token_ms,
+		.consensus_ms = (uint32_t)corosync->consensus_ms,
+		.sync_timeout_ms =
+		    has_device ? (uint32_t)corosync->sync_timeout_ms : 0,
+		.has_device_vote = has_device && corosync->device_votes != 0,
+		.is_gateway_pair = corosync->nnodes == 2 &&
+				   strcmp(corosync->device, "gateway") == 0,
+	};
+
+	return tolerance_lease(&cluster);
+}
 
 /* The gateway as seen by this node's quorum device. */
 struct check_gateway {
@@ -130,6 +156,7 @@ struct check_facts {
 	struct check_gateway gateway;
 	struct check_cluster cluster;
 	struct check_keeper keeper;
+	struct timeouts timeouts; /* only read if there is a tolerance */
 	struct check_database databases[CIB_THINGS_MAX];
 };
 

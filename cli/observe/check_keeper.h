@@ -57,6 +57,9 @@ struct check_keeper {
 	/* The database with the longest replay at a failover, and its time. */
 	char slow_replay[64];
 	long replay_ms;
+	/* The longest stall that the keeper has seen, or 0, and its time. */
+	long stall_ms;
+	char stall_time[24];
 	struct why taken_out;    /* set if the cluster has removed this node */
 	struct why lost_packets; /* set if a link loses long packets */
 };

@@ -9,6 +9,7 @@
 #include "cli/common/quorum_cause.h"
 #include "cli/common/sbd.h"
 #include "cli/common/settings.h"
+#include "cli/common/tolerance_settings.h"
 #include "cli/common/tool.h"
 #include "cli/observe/gateway_words.h"
 #include "cli/observe/observe_check.h"
@@ -16,8 +17,7 @@
 #include "ocf/known_nodes.h"
 #include "ocf/run.h"
 
-#define TOKEN_MS        3000 /* corosync's defaults */
-#define COEFFICIENT_MS  650
+#define DEVICE_MS       10000 /* corosync's defaults */
 #define SYNC_TIMEOUT_MS 30000
 #define GATEWAY         "quorum.device.gateway."
 #define COROSYNC_CONF   "/etc/corosync/corosync.conf"
@@ -149,23 +149,19 @@ list_addresses(const struct settings *settings, struct check_corosync *corosync)
 		}
 }
 
-/* While corosync does not run, computes the timeouts from the file as corosync
- * would. */
 static void
 fill_timings(const struct settings *settings, struct check_corosync *corosync)
 {
-	long coefficient = settings_number(
-	    settings, "totem.token_coefficient", COEFFICIENT_MS);
-	long more = corosync->nnodes > 2 ? (long)corosync->nnodes - 2 : 0;
-	long token = settings_number(settings, "totem.token", TOKEN_MS) +
-		     coefficient * more;
+	static struct settings file;
+	const struct settings *stored = settings_read(&file) ? &file : settings;
 
-	corosync->token_ms =
-	    settings_number(settings, "runtime.config.totem.token", token);
-	corosync->consensus_ms =
-	    settings_number(settings, "runtime.config.totem.consensus",
-		settings_number(
-		    settings, "totem.consensus", corosync->token_ms * 6 / 5));
+	corosync->token_ms = tolerance_settings_token_ms(settings);
+	corosync->consensus_ms = tolerance_settings_consensus_ms(settings);
+	corosync->complete_s = tolerance_settings_complete_s(settings);
+	corosync->file_tolerance_s = tolerance_settings_seconds(stored);
+	corosync->file_complete_s = tolerance_settings_complete_s(stored);
+	corosync->device_timeout_ms =
+	    settings_number(settings, "quorum.device.timeout", DEVICE_MS);
 	corosync->sync_timeout_ms = settings_number(
 	    settings, "quorum.device.sync_timeout", SYNC_TIMEOUT_MS);
 }

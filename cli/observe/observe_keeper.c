@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include "cli/common/inquiry.h"
 #include "cli/common/items.h"
@@ -245,6 +246,18 @@ note_nodes(const struct json_value *database, struct check_keeper *keeper)
 			    json_read_text(node, "name"));
 }
 
+static void
+find_stall(const struct json_value *status, struct check_keeper *keeper)
+{
+	time_t when = json_read_number(status, "longest_stall_when");
+	struct tm parts;
+
+	keeper->stall_ms = (long)json_read_number(status, "longest_stall_ms");
+	if (localtime_r(&when, &parts) != NULL)
+		(void)strftime(keeper->stall_time, sizeof(keeper->stall_time),
+		    "%F %R", &parts);
+}
+
 void
 observe_keeper(struct check_keeper *ret_keeper)
 {
@@ -266,6 +279,7 @@ observe_keeper(struct check_keeper *ret_keeper)
 	    !json_read_flag(json_read_member(database, "view"), "active");
 	why_set(&ret_keeper->lost_packets, "%s",
 	    json_read_text(json_read_member(database, "view"), "lost_packets"));
+	find_stall(document.root, ret_keeper);
 	find_export_error(database, ret_keeper);
 	find_releases(database, ret_keeper);
 	note_nodes(database, ret_keeper);

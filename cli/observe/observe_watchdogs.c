@@ -10,13 +10,8 @@
 #include "cli/common/status_lookup.h"
 #include "cli/common/tool.h"
 #include "cli/observe/observe_check.h"
-#include "fencing/lease_time.h"
 #include "fencing/watchdog_survey.h"
 #include "ocf/run.h"
-
-/* The timings of IMPORT_STEP_CLUSTER. */
-#define USUAL_TOKEN_MS     1000
-#define USUAL_CONSENSUS_MS 1200
 
 /* Returns modprobe's output, or NULL if it fails. With each of the options that
  * are used here it loads nothing. */
@@ -103,22 +98,27 @@ look_at_modules(struct host_watchdog *host)
 }
 
 static void
-set_limits(struct host_watchdog *host, long token_ms, long consensus_ms,
-    long sync_timeout_ms)
+set_limits(struct host_watchdog *host, struct lease_times times)
 {
-	host->goal_s = lease_time_reset_s((uint32_t)token_ms,
-	    (uint32_t)consensus_ms, (uint32_t)sync_timeout_ms);
-	host->limit_s = lease_time_watchdog_s(lease_time_ms((uint32_t)token_ms,
-	    (uint32_t)consensus_ms, (uint32_t)sync_timeout_ms));
+	host->goal_s = times.reset_s;
+	host->limit_s = times.limit_s;
+}
+
+void
+observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s)
+{
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+	const struct tolerance_cluster cluster = { .token_ms = timers.token_ms,
+		.consensus_ms = timers.consensus_ms };
+
+	set_limits(host, tolerance_lease(&cluster));
 }
 
 static void
 take_limits(struct host_watchdog *host, const struct check_corosync *corosync)
 {
 	if (corosync->is_known)
-		set_limits(host, corosync->token_ms, corosync->consensus_ms,
-		    corosync->device[0] != '\0' ? corosync->sync_timeout_ms
-						: 0);
+		set_limits(host, check_corosync_times(corosync));
 }
 
 static void
@@ -134,7 +134,7 @@ look(struct host_watchdog *ret_host)
 	memset(ret_host, 0, sizeof(*ret_host));
 	survey(WATCHDOG_DEFAULT, watchdog_survey_is_virtual(""),
 	    &ret_host->survey);
-	set_limits(ret_host, USUAL_TOKEN_MS, USUAL_CONSENSUS_MS, 0);
+	observe_watchdogs_assume(ret_host, TOLERANCE_MIN_S);
 	look_at_modules(ret_host);
 }
 

@@ -15,4 +15,7 @@ void observe_watchdogs_of_host(struct host_watchdog *ret_host);
 /* The same, with the verdict. Returns true if lease=watchdog will work here. */
 bool observe_watchdogs_suffice(struct host_watchdog_verdict *ret_verdict);
 
+/* Sets the limits that the devices must meet with this tolerance. */
+void observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s);
+
 #endif

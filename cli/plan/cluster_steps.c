@@ -1,7 +1,77 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/plan/cluster_steps.h"
 
+#include <stdio.h>
+
 #include "cli/plan/import_step.h"
+#include "fencing/tolerance.h"
+
+#define HARDWARE_TOLERANCE_S 2
+#define VIRTUAL_TOLERANCE_S  5
+
+unsigned
+cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance)
+{
+	if (tolerance->option_s != 0)
+		return tolerance->option_s;
+	if (tolerance->has_cluster)
+		return tolerance->present_s;
+	return tolerance->is_virtual ? VIRTUAL_TOLERANCE_S
+				     : HARDWARE_TOLERANCE_S;
+}
+
+const char *
+cluster_steps_origin(const struct cluster_tolerance *tolerance)
+{
+	if (tolerance->option_s != 0)
+		return "as --tolerate says";
+	return tolerance->is_virtual
+		   ? "the default in a virtual machine (--tolerate)"
+		   : "the default on hardware (--tolerate)";
+}
+
+void
+cluster_steps_totem(unsigned tolerance_s, struct import_plan *plan)
+{
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+
+	import_step_word(plan, "totem");
+	import_step_word(plan, "token=%u", timers.token_ms);
+	import_step_word(plan, "token_coefficient=0");
+	import_step_word(
+	    plan, "token_retransmits_before_loss_const=%u", timers.retransmits);
+	import_step_word(plan, "consensus=%u", timers.consensus_ms);
+}
+
+void
+cluster_steps_tolerate(unsigned tolerance_s, struct import_plan *plan)
+{
+	if (plan->nsteps > 0 &&
+	    import_step_last(plan)->await == IMPORT_AWAIT_NOTHING)
+		import_step_last(plan)->await = IMPORT_AWAIT_PRIMARY;
+	import_step_begin(plan, "gaussha tolerate");
+	import_step_word(plan, "%u", tolerance_s);
+	import_step_add(plan, "--apply --yes");
+	import_step_last(plan)->why =
+	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance";
+}
+
+/* pcs gives the options to the links in their order. */
+static void
+add_links(unsigned nlinks, unsigned tolerance_s, struct import_plan *plan)
+{
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+
+	import_step_add(plan, "transport knet link_mode=active");
+	for (unsigned i = 0; i < nlinks; i++) {
+		import_step_word(plan, "link");
+		import_step_word(
+		    plan, "ping_interval=%u", timers.ping_interval_ms);
+		import_step_word(
+		    plan, "ping_timeout=%u", timers.ping_timeout_ms);
+		import_step_word(plan, "pong_count=%u", timers.pong_count);
+	}
+}
 
 void
 cluster_steps_authorise(
@@ -16,7 +86,8 @@ cluster_steps_authorise(
 
 void
 cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
-    unsigned nnodes, struct import_plan *plan)
+    unsigned nnodes, unsigned tolerance_s, const char *origin,
+    struct import_plan *plan)
 {
 	import_step_begin(plan, "pcs cluster setup");
 	import_step_word(plan, "%s", cluster);
@@ -26,7 +97,12 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
 			import_step_word(
 			    plan, "addr=%s", nodes[i].addresses[a]);
 	}
-	import_step_add(plan, IMPORT_STEP_CLUSTER);
+	add_links(nodes[0].naddresses, tolerance_s, plan);
+	cluster_steps_totem(tolerance_s, plan);
+	plan->tolerance_s = tolerance_s;
+	snprintf(plan->cluster_comment, sizeof(plan->cluster_comment),
+	    "The cluster tolerates stalls of %u s, %s", tolerance_s, origin);
+	import_step_last(plan)->why = plan->cluster_comment;
 }
 
 void

@@ -17,13 +17,35 @@ struct cluster_node {
 	char addresses[CLUSTER_LINKS_MAX][64]; /* one in each network */
 };
 
+/* What create and adopt know about the tolerance.  A number is 0 if there is
+ * none. */
+struct cluster_tolerance {
+	unsigned option_s;  /* --tolerate */
+	unsigned present_s; /* of an existing cluster */
+	bool has_cluster, is_virtual;
+	bool is_incomplete; /* some timeout does not fit present_s */
+};
+
+/* Returns the option, the cluster's value, or the default for a new cluster. */
+unsigned cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance);
+
+/* Returns where a new cluster's tolerance comes from, as a sentence's end. */
+const char *cluster_steps_origin(const struct cluster_tolerance *tolerance);
+
+/* Adds "totem" and its timers to the last step. */
+void cluster_steps_totem(unsigned tolerance_s, struct import_plan *plan);
+
+/* Adds gaussha tolerate, which needs a database that serves. */
+void cluster_steps_tolerate(unsigned tolerance_s, struct import_plan *plan);
+
 /* Adds "pcs host auth". */
 void cluster_steps_authorise(const struct cluster_node *nodes, unsigned nnodes,
     struct import_plan *plan);
 
-/* Adds "pcs cluster setup" with the recommended settings. */
+/* Adds "pcs cluster setup" with the settings for this tolerance. */
 void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
-    unsigned nnodes, struct import_plan *plan);
+    unsigned nnodes, unsigned tolerance_s, const char *origin,
+    struct import_plan *plan);
 
 /* Adds the step by which a node joins the cluster, now and at boot. */
 void cluster_steps_add(

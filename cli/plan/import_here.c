@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cli/common/items.h"
+#include "cli/common/tolerance_settings.h"
 #include "gauss/files/opts_file.h"
 #include "gauss/files/storage_kind.h"
 #include "gauss/instance.h"
@@ -101,6 +102,7 @@ import_here_add_nodes(const struct settings *corosync, struct import_here *here)
 		}
 	}
 	here->has_cluster = here->naddresses > 0;
+	here->tolerance_s = tolerance_settings_seconds(corosync);
 }
 
 void

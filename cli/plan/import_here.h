@@ -25,6 +25,7 @@ struct import_here {
 	/* why GaussHA cannot manage the database, or "" */
 	struct why unsupported;
 	bool has_cluster;
+	unsigned tolerance_s; /* of that cluster; 0 if it has none */
 	unsigned naddresses;
 	struct import_address addresses[IMPORT_ADDRESSES_MAX];
 };

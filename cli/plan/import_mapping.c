@@ -9,9 +9,11 @@
 #include "cli/common/items.h"
 #include "cli/common/plain_text.h"
 #include "cli/plan/vip_address.h"
+#include "fencing/tolerance.h"
 #include "gauss/files/conf_file.h"
 #include "ocf/why.h"
 
+#define LOST_S             10 /* MogHA's default */
 #define DOUBLE_PRIMARY_MAX 3600
 #define MINUTES_MAX        1440 /* the limit of restart_window, a day */
 
@@ -40,6 +42,20 @@ import_mapping_restarts(
 		return false;
 	*ret_seconds = minutes * 60;
 	return true;
+}
+
+unsigned
+import_mapping_tolerance_s(const struct node_conf *conf)
+{
+	const char *text =
+	    node_conf_value(conf, "config", "primary_lost_timeout");
+	unsigned long seconds = strtoul(text, NULL, 10);
+
+	if (text[0] < '0' || text[0] > '9')
+		return LOST_S;
+	if (seconds < TOLERANCE_MIN_S)
+		return TOLERANCE_MIN_S;
+	return seconds > TOLERANCE_MAX_S ? TOLERANCE_MAX_S : (unsigned)seconds;
 }
 
 static bool
@@ -117,9 +133,9 @@ static const struct {
 	{ "config", "heartbeat_interval",
 	    "not needed: corosync sees a lost node by its token, and the keeper sees a dead process at once" },
 	{ "config", "primary_lost_timeout",
-	    "replaced by corosync's token and consensus, here 1.0 and 1.2 s" },
+	    "the cluster's tolerance: gaussha tolerate" },
 	{ "config", "primary_lonely_timeout",
-	    "replaced by the lease, which follows from corosync's timings: gaussha check prints it" },
+	    "replaced by the lease, which follows from the tolerance" },
 	{ "config", "double_primary_timeout",
 	    "double_primary_timeout of the resource db, unless it is 10, the default of both; two primaries cannot both acknowledge" },
 	{ "config", "taskset",

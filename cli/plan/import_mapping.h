@@ -32,4 +32,8 @@ bool import_mapping_is_off(const char *value);
 bool import_mapping_restarts(
     const char *text, unsigned *ret_times, unsigned *ret_seconds);
 
+/* Returns the valid tolerance that is nearest to primary_lost_timeout.  No
+ * value is refused, because earlier releases accepted all. */
+unsigned import_mapping_tolerance_s(const struct node_conf *conf);
+
 #endif

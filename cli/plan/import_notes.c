@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/plan/import_notes.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/common/items.h"
 #include "cli/common/plain_text.h"
+#include "cli/common/tolerance_settings.h"
 #include "cli/plan/import_check.h"
 #include "cli/plan/import_here.h"
 #include "cli/plan/import_meta.h"
@@ -171,6 +173,21 @@ note_defaults(const struct plan_of *of)
 }
 
 static void
+note_timeout(const struct plan_of *of, const char *name, const char *reason)
+{
+	const struct node_conf_entry *entry =
+	    node_conf_find(of->conf, "config", name);
+	char tolerance[16];
+
+	snprintf(tolerance, sizeof(tolerance), "%u", of->plan->tolerance_s);
+	if (entry != NULL && entry->value[0] != '\0' &&
+	    strcmp(entry->value, tolerance) != 0)
+		import_step_note(of->plan,
+		    "line %u: %s becomes %s s, because %s", entry->line, name,
+		    tolerance, reason);
+}
+
+static void
 note_cluster(const struct plan_of *of)
 {
 	const struct node_conf_entry *name =
@@ -215,4 +232,8 @@ import_notes(const struct plan_of *of)
 	note_cluster(of);
 	note_settings(of);
 	note_defaults(of);
+	note_timeout(
+	    of, "primary_lost_timeout", "the tolerance is in " TOLERANCE_RANGE);
+	note_timeout(of, "primary_lonely_timeout",
+	    "one tolerance replaces it and primary_lost_timeout");
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/common/cib.h"
+#include "cli/common/decide_timeouts.h"
 #include "cli/common/items.h"
 #include "cli/plan/cluster_steps.h"
 #include "cli/plan/import_check.h"
@@ -16,6 +17,7 @@
 #include "cli/plan/import_step.h"
 #include "cli/plan/resource_steps.h"
 #include "cpg/quorum/decide_device_votes.h"
+#include "fencing/tolerance.h"
 
 /* The most links of a node in addition to the first.  With more, the command
  * for nine nodes would not fit. */
@@ -71,7 +73,7 @@ describe_node(
 static void
 plan_cluster(const struct plan_of *of)
 {
-	struct cluster_node nodes[IMPORT_HOSTS_MAX];
+	struct cluster_node nodes[IMPORT_HOSTS_MAX] = { 0 };
 	unsigned least = LINKS_MAX + 1;
 	char name[IMPORT_CLUSTER_MAX];
 
@@ -84,7 +86,12 @@ plan_cluster(const struct plan_of *of)
 		nodes[i].naddresses = least;
 	import_meta_cluster(of->conf, name);
 	cluster_steps_authorise(nodes, of->nhosts, of->plan);
-	cluster_steps_set_up(name, nodes, of->nhosts, of->plan);
+	cluster_steps_set_up(name, nodes, of->nhosts,
+	    import_mapping_tolerance_s(of->conf),
+	    config(of, "primary_lost_timeout")[0] != '\0'
+		? "for primary_lost_timeout"
+		: "MogHA's default of primary_lost_timeout",
+	    of->plan);
 	of->plan->nfirst = of->plan->nsteps;
 }
 
@@ -92,6 +99,8 @@ plan_cluster(const struct plan_of *of)
 static void
 plan_quorum(const struct plan_of *of)
 {
+	struct tolerance_timers timers =
+	    tolerance_timers(of->plan->tolerance_s);
 	char *gateways = of->plan->gateways, item[NODE_CONF_NAME_MAX];
 
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
@@ -105,9 +114,11 @@ plan_quorum(const struct plan_of *of)
 		    "quorum {\n    provider: corosync_votequorum\n"
 		    "    wait_for_all: 0\n    device {\n"
 		    "        model: gateway\n        votes: %u\n"
-		    "        sync_timeout: 2000\n        gateway {\n"
+		    "        timeout: %u\n"
+		    "        sync_timeout: %u\n        gateway {\n"
 		    "            address:%s\n        }\n    }\n}\n",
-		    decide_device_votes(of->nhosts), gateways);
+		    decide_device_votes(of->nhosts), timers.device_timeout_ms,
+		    timers.sync_timeout_ms, gateways);
 }
 
 /* Plans the node attributes with the zones.  They determine where the first
@@ -263,6 +274,20 @@ plan_vip(const struct plan_of *of, unsigned number)
 	resource_steps_enable(of->plan, name);
 }
 
+/* An existing cluster keeps its tolerance, or its timers if it has none. */
+static void
+plan_timeouts(const struct plan_of *of)
+{
+	struct import_plan *plan = of->plan;
+	unsigned seconds =
+	    of->here->has_cluster ? of->here->tolerance_s : plan->tolerance_s;
+
+	strcpy(plan->database, "db");
+	plan->keeps_other_timers = seconds != plan->tolerance_s;
+	if (!decide_timeouts_defaults_suffice(seconds))
+		cluster_steps_tolerate(seconds, plan);
+}
+
 bool
 import_plan_make(const struct node_conf *conf, const struct import_here *here,
     struct import_plan *ret_plan, struct why *why)
@@ -280,6 +305,7 @@ import_plan_make(const struct node_conf *conf, const struct import_here *here,
 	plan_database(&of);
 	for (unsigned number = 1; number <= IMPORT_ZONES_MAX; number++)
 		plan_vip(&of, number);
+	plan_timeouts(&of);
 	import_notes(&of);
 	return import_step_check(ret_plan, why);
 }

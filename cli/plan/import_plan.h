@@ -12,7 +12,7 @@
 
 struct import_here;
 
-#define IMPORT_WORDS_MAX 64
+#define IMPORT_WORDS_MAX 80
 #define IMPORT_WORD_MAX  512
 #define IMPORT_STEPS_MAX 48
 /* One for each setting, two for each host, and a few for the whole file. */
@@ -73,6 +73,9 @@ struct import_plan {
 	char gateways[3 * NODE_CONF_VALUE_MAX +
 		      1]; /* the quorum device's, or "" */
 	bool has_metadatabase;
+	unsigned tolerance_s;    /* of the cluster that the plan sets up */
+	bool keeps_other_timers; /* those of an existing cluster */
+	char cluster_comment[192];
 	const char *local_access; /* local_access.h; NULL: not chosen */
 	unsigned nnotes;
 	struct why notes[IMPORT_NOTES_MAX]; /* see import_notes.h */

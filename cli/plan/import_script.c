@@ -129,6 +129,11 @@ import_script_print_rest(const struct import_plan *plan, FILE *out)
 		print_word(plan->gateways + strspn(plan->gateways, " "), out);
 		fputc('\n', out);
 	}
+	if (plan->keeps_other_timers)
+		fprintf(out,
+		    "# The cluster keeps its timers. To wait as long as MogHA did, once the database serves:\n"
+		    "#     gaussha tolerate %u --apply\n",
+		    plan->tolerance_s);
 	if (plan->has_metadatabase)
 		fputs(
 		    "# The metadatabase needs the tables gaussha_history and gaussha_fencings,\n# doc/metadatabase.md, and its password in .pgpass of the data directory's owner,\n"

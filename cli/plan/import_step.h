@@ -16,15 +16,6 @@
 	"op monitor interval=3s role=Promoted "                                \
 	"op monitor interval=4s role=Unpromoted " IMPORT_STEP_PROMOTE
 
-/* Options of "pcs cluster setup".  They detect a lost node quickly, but
- * tolerate a network that loses a third of its packets without forming a new
- * membership. */
-#define IMPORT_STEP_CLUSTER                                                    \
-	"transport knet link_mode=active "                                     \
-	"link ping_interval=200 ping_timeout=800 pong_count=1 "                \
-	"totem token=1000 token_coefficient=0 "                                \
-	"token_retransmits_before_loss_const=10 consensus=1200"
-
 /* Starts a new step. words are separated by blanks. */
 void import_step_begin(struct import_plan *plan, const char *words);
 

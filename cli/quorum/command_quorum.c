@@ -14,11 +14,13 @@
 #include "cli/common/subcommand.h"
 #include "cli/common/table.h"
 #include "cli/common/tell.h"
+#include "cli/common/tolerance_settings.h"
 #include "cli/common/tool.h"
 #include "cli/quorum/quorum_confirm.h"
 #include "cli/quorum/quorum_unit.h"
+#include "cpg/link/address.h"
+#include "cpg/link/config.h"
 #include "cpg/privilege.h"
-#include "cpg/quorum/setting.h"
 #include "gauss/programs/named_process.h"
 #include "ocf/run.h"
 #include "ocf/why.h"
@@ -120,6 +122,26 @@ print_next_steps(const char *what)
 	    "The previous corosync.conf is saved as %s.\n", QUORUM_FILE_BACKUP);
 }
 
+/* Without a tolerance the device has Corosync's default timeout. */
+static bool
+add_device(const char *gateway, const char *relay, struct why *why)
+{
+	struct corosync_conf_device device = { gateway, relay, TIMEOUT_MS,
+		SYNC_MS };
+	static struct settings settings;
+	unsigned tolerance_s = settings_of_file(before, &settings)
+				   ? tolerance_settings_seconds(&settings)
+				   : 0;
+
+	if (tolerance_s != 0) {
+		struct tolerance_timers timers = tolerance_timers(tolerance_s);
+
+		device.timeout_ms = timers.device_timeout_ms;
+		device.sync_timeout_ms = timers.sync_timeout_ms;
+	}
+	return corosync_conf_enable(before, &device, after, why);
+}
+
 static int
 enable(const struct arguments *arguments)
 {
@@ -129,15 +151,13 @@ enable(const struct arguments *arguments)
 		NULL };
 	const char *relay =
 	    arguments->relay[0] != '\0' ? arguments->relay : "on";
-	struct corosync_conf_device device = { arguments->gateway, relay,
-		TIMEOUT_MS, SYNC_MS };
 	char typed[600];
 	struct why why;
 	unsigned nnodes;
 
 	if (!can_enable(arguments, &why) || !quorum_file_lock(&why) ||
 	    !quorum_file_read(before, &why) ||
-	    !corosync_conf_enable(before, &device, after, &why))
+	    !add_device(arguments->gateway, relay, &why))
 		return tell_failure(&why);
 	if (strcmp(before, after) != 0 && !quorum_file_replace(after, &why))
 		return tell_failure(&why);

@@ -448,6 +448,7 @@ print_database(const struct json_document *document,
     const struct status_options *options, FILE *out)
 {
 	const bool in_color = options->in_color;
+	int64_t tolerance_s = json_read_number(document->root, "tolerance_s");
 	static struct table table;
 	char head[512], head_before[512];
 	struct why outlook;
@@ -472,6 +473,10 @@ print_database(const struct json_document *document,
 		print_remarks(database, out);
 		return;
 	}
+	if (tolerance_s != 0)
+		table_say_format(out,
+		    "the cluster tolerates stalls of %" PRId64 " s",
+		    tolerance_s);
 	print_regions(json_read_member(database, "region"), out);
 	print_crm_mon_hint(database, options->in_standby, out);
 	print_remarks(database, out);

@@ -122,7 +122,7 @@ is_allowed(const struct upgrade_facts *facts,
 {
 	if (facts->busy_node != NULL)
 		why_set(why,
-		    "another gaussha add, remove, replace or upgrade runs on %s: wait until it ends",
+		    "another gaussha add, remove, replace, tolerate or upgrade runs on %s: wait until it ends",
 		    facts->busy_node);
 	else if (facts->is_in_maintenance)
 		why_set(why,

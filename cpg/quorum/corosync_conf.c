@@ -7,11 +7,14 @@
 
 #include "cpg/link/config.h"
 #include "cpg/quorum/decide_device_votes.h"
+#include "fencing/tolerance.h"
 #include "ocf/why.h"
+#include "ocf/word_list.h"
 
 #define BLANKS    " \t\r"
 #define PATH_SIZE 256
 #define DEPTH_MAX 8
+#define LINKS_MAX 8
 
 enum line_kind { LINE_OTHER, LINE_OPENS, LINE_CLOSES, LINE_SETS, LINE_ODD };
 
@@ -473,6 +476,131 @@ corosync_conf_set_votes(const char *text, unsigned votes,
 		if (line.kind == LINE_SETS &&
 		    is_at(&reader, &line, "quorum.device.model"))
 			print(&writer, "        votes: %u\n", votes);
+	}
+	if (!writer.fits)
+		why_set(why, "corosync.conf becomes too long");
+	return writer.fits;
+}
+
+/* Corosync derives token_retransmit and hold from the token unless they are
+ * set, and a value for another token could break the ring. */
+static bool
+is_timer(const struct reader *reader, const struct line *line, bool has_device)
+{
+	char key[PATH_SIZE + 64];
+
+	if (line->kind != LINE_SETS || line->nword >= 64)
+		return false;
+	snprintf(key, sizeof(key), "%s%.*s", reader->path, (int)line->nword,
+	    line->word);
+	if (word_list_has(
+		"quorum.device.timeout quorum.device.sync_timeout", key))
+		return has_device;
+	return word_list_has(
+	    "totem.token totem.token_coefficient totem.consensus totem.hold "
+	    "totem.token_retransmit totem.token_retransmits_before_loss_const "
+	    "totem.interface.knet_ping_interval "
+	    "totem.interface.knet_ping_timeout totem.interface.knet_pong_count",
+	    key);
+}
+
+/* Returns a bit for each link of the nodes that has no section. */
+static unsigned
+find_bare_links(const char *text)
+{
+	struct reader reader = begin(text);
+	unsigned used = 0, described = 0, link = 0;
+	struct line line;
+
+	for (; next_line(&reader, &line); follow(&reader, &line)) {
+		if (line.kind == LINE_CLOSES &&
+		    strcmp(reader.path, "totem.interface.") == 0) {
+			described |= 1u << link;
+			link = 0;
+		}
+		if (line.kind != LINE_SETS)
+			continue;
+		if (is_at(&reader, &line, "totem.interface.linknumber") ||
+		    is_at(&reader, &line, "totem.interface.ringnumber"))
+			link = (unsigned)(line.value[0] - '0') % LINKS_MAX;
+		if (strcmp(reader.path, "nodelist.node.") == 0 &&
+		    strncmp(line.word, "ring", 4) == 0)
+			used |= 1u
+				<< (unsigned)(line.word[4] - '0') % LINKS_MAX;
+	}
+	return used & ~described;
+}
+
+static void
+put_link_timers(struct writer *writer, const struct tolerance_timers *timers)
+{
+	print(writer,
+	    "        knet_ping_interval: %u\n"
+	    "        knet_ping_timeout: %u\n"
+	    "        knet_pong_count: %u\n",
+	    timers->ping_interval_ms, timers->ping_timeout_ms,
+	    timers->pong_count);
+}
+
+static void
+put_totem_timers(struct writer *writer, const struct tolerance_timers *timers,
+    unsigned bare_links)
+{
+	for (unsigned link = 0; link < LINKS_MAX; link++) {
+		if ((bare_links & 1u << link) == 0)
+			continue;
+		print(
+		    writer, "    interface {\n        linknumber: %u\n", link);
+		put_link_timers(writer, timers);
+		print(writer, "    }\n");
+	}
+	print(writer,
+	    "    token: %u\n"
+	    "    token_coefficient: 0\n"
+	    "    token_retransmits_before_loss_const: %u\n"
+	    "    consensus: %u\n",
+	    timers->token_ms, timers->retransmits, timers->consensus_ms);
+}
+
+bool
+corosync_conf_set_timers(const char *text,
+    const struct tolerance_timers *timers, char ret_text[COROSYNC_CONF_MAX],
+    struct why *why)
+{
+	struct writer writer = { .text = ret_text, .fits = true };
+	struct reader reader = begin(text);
+	char model[64] = "", transport[64] = "knet";
+	bool has_device, is_knet;
+	struct line line;
+
+	if (!is_understood(text, why))
+		return false;
+	if (count_sections(text, "totem") != 1) {
+		why_set(
+		    why, "corosync.conf must have exactly one section totem");
+		return false;
+	}
+	(void)corosync_conf_get(
+	    text, "quorum.device.model", model, sizeof(model));
+	(void)corosync_conf_get(
+	    text, "totem.transport", transport, sizeof(transport));
+	has_device = strcmp(model, CONFIG_MODEL) == 0;
+	is_knet = strcmp(transport, "knet") == 0;
+	for (; next_line(&reader, &line); follow(&reader, &line)) {
+		const char *closed =
+		    line.kind == LINE_CLOSES ? reader.path : "";
+
+		if (strcmp(closed, "totem.") == 0)
+			put_totem_timers(&writer, timers,
+			    is_knet ? find_bare_links(text) : 0);
+		if (strcmp(closed, "totem.interface.") == 0 && is_knet)
+			put_link_timers(&writer, timers);
+		if (strcmp(closed, "quorum.device.") == 0 && has_device)
+			print(&writer,
+			    "        timeout: %u\n        sync_timeout: %u\n",
+			    timers->device_timeout_ms, timers->sync_timeout_ms);
+		if (!is_timer(&reader, &line, has_device))
+			put(&writer, line.text, line.length);
 	}
 	if (!writer.fits)
 		why_set(why, "corosync.conf becomes too long");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * corosync_conf.h - reads corosync.conf as a text, and adds GaussHA's quorum
- * device to it or removes it. Pure.
+ * corosync_conf.h - reads corosync.conf as a text, sets its timers, and adds
+ * GaussHA's quorum device to it or removes it. Pure.
  *
  * All other text remains unchanged, including comments and white space.
  */
@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct tolerance_timers;
 struct why;
 
 #define COROSYNC_CONF_MAX 65536
@@ -37,6 +38,11 @@ unsigned corosync_conf_count_nodes(const char *text);
  */
 bool corosync_conf_enable(const char *text,
     const struct corosync_conf_device *device, char ret_text[COROSYNC_CONF_MAX],
+    struct why *why);
+
+/* Sets the timers of totem, of every link, and of GaussHA's device. */
+bool corosync_conf_set_timers(const char *text,
+    const struct tolerance_timers *timers, char ret_text[COROSYNC_CONF_MAX],
     struct why *why);
 
 /* Removes the device. */

@@ -247,7 +247,7 @@ class Create(unittest.TestCase):
         self.assertIn("Qdevice", self.on("n2", "gaussha quorum status"))
         again = self.create("n1", "n2", "--vip", f"{VIP}/24")
         self.assertIn("Nothing is left to be done", again.stdout)
-        # For slow hosts, as on the install page.
+        # A token that is set by hand replaces the tolerance.
         self.on("n1", "pcs cluster config update totem token=2000 consensus=2400")
         for node in self.lab.nodes():
             self.lab.wait_until(lambda node=node: "the lease of 9.8 s" in self.checked(node),

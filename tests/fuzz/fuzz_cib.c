@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/nodes/nodes_status.h"
+#include "cli/observe/observe_timeouts.h"
 #include "ocf/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -15,8 +16,11 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct cib cib;
 	static struct nodes_pacemaker pacemaker;
+	static struct timeouts timeouts;
 	struct why why;
 
+	timeouts.n = 0;
+	(void)observe_timeouts_parse((const char *)data, size, &timeouts, &why);
 	(void)nodes_status_parse((const char *)data, size, &pacemaker, &why);
 	memset(&cib, 0, sizeof(cib));
 	(void)cib_add((const char *)data, size, &cib, &why);

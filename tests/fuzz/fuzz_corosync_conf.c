@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fencing/tolerance.h"
 #include "ocf/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -17,6 +18,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		10000, 2000 };
 	static char text[4096], with[COROSYNC_CONF_MAX],
 	    again[COROSYNC_CONF_MAX];
+	struct tolerance_timers timers = tolerance_timers(30);
 	char value[16];
 	struct why why;
 
@@ -25,6 +27,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, data, size);
 	text[size] = '\0';
 	(void)corosync_conf_get(text, "quorum.device.model", value, 16);
+	if (corosync_conf_set_timers(text, &timers, with, &why) &&
+	    !corosync_conf_set_timers(with, &timers, again, &why))
+		abort();
 	(void)corosync_conf_count_nodes(text);
 	(void)corosync_conf_disable(text, with, &why);
 	(void)corosync_conf_set_votes(text, 1, with, &why);

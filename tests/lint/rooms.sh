@@ -28,9 +28,9 @@ cpg/quorum                ocf/ gauss/ fencing/ cpg/ cpg/link/
 agents/opengauss          ocf/ gauss/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/registry.h cpg/request.h cpg/seen_server.h
 agents/vip                ocf/ fencing/ cpg/await_checkpoint.h cpg/client.h cpg/request.h
 agents/fence_gaussha      ocf/ cpg/client.h cpg/request.h
-cli                       cli/settings/settings_part.h cli/upgrade/upgrade_node.h
-cli/common                gauss/ fencing/decide_watchdog_trust.h cpg/ cpg/quorum/
-cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/
+cli                       cli/settings/settings_part.h cli/upgrade/upgrade_node.h cli/tolerate/tolerate_part.h
+cli/common                gauss/ fencing/decide_watchdog_trust.h cpg/ cpg/quorum/ fencing/tolerance.h
+cli/adopt                 gauss/ cli/check/ cli/observe/ cli/plan/ fencing/watchdog_survey.h
 cli/check                 gauss/ fencing/ cpg/quorum/ cli/observe/ cli/plan/ cli/upgrade/
 cli/copy                  gauss/
 cli/create                gauss/ cli/adopt/ cli/check/ cli/observe/ cli/plan/
@@ -40,9 +40,9 @@ cli/metrics               gauss/
 cli/nodes                 gauss/ cpg/quorum/ cli/create/ cli/observe/ cli/plan/ cli/prepare/
 cli/observe               gauss/ fencing/ cpg/ cpg/link/ cpg/quorum/ cli/plan/
 cli/pause                 cli/observe/
-cli/plan                  gauss/ cpg/quorum/
+cli/plan                  gauss/ cpg/quorum/ fencing/tolerance.h
 cli/prepare               gauss/ cli/check/ cli/create/pcsd_files.h cli/observe/ cli/plan/
-cli/quorum                gauss/ cpg/ cpg/quorum/
+cli/quorum                gauss/ cpg/ cpg/link/
 cli/rebuild               gauss/
 cli/region                gauss/
 cli/report                gauss/ cpg/ cpg/quorum/
@@ -53,6 +53,7 @@ cli/settings              gauss/ cli/plan/
 cli/status                gauss/ cli/observe/ cli/upgrade/ cli/settings/differences.h
 cli/survive               gauss/ cpg/quorum/ cli/plan/
 cli/switchover            cli/observe/ cli/settings/differences.h
+cli/tolerate              cli/observe/ cli/plan/
 cli/upgrade               gauss/ cli/observe/ cli/prepare/ cli/restart/ cli/switchover/
 packaging                 ocf/ agents/
 '

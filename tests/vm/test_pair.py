@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two guests, installed as the README says, and faults while a client writes."""
+import contextlib
 import re
+import signal
 import socket
 import time
 
@@ -11,7 +13,9 @@ from tests.vm.bed import BUILD, DIRECTORY, Case, need_prepared
 
 pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
 
-CREATE = f"gaussha create n1 n2 --vip {network.VIP}/24 --apply --yes --password-file password"
+TOLERANCE_S = 5
+CREATE = (f"gaussha create n1 n2 --vip {network.VIP}/24 --tolerate {TOLERANCE_S} "
+          "--apply --yes --password-file password")
 CAN_TAKE_OVER = r"would take over( if the quorum device votes for it)?, nothing would be lost"
 # From doc/install.md: the rule for the client, and its user and database.
 ADMIT_CLIENT = ("gs_guc reload -D /var/lib/opengauss/db -c password_encryption_type=1",
@@ -76,6 +80,7 @@ class Pair(Case):
             self.assert_clean_boot(guest)
             self.bed.install(guest)
             self.assertTrue(gateway_reaches_pcsd(guest))
+        self.assertIn("stalls of 5 s, the default in a virtual machine", self.both()[0].run("gaussha create n1 n2"))
         self.assertNotIn("lease=soft", self.run_create(self.both()[0]))
         for guest in self.both():
             # A running cluster does not need pcsd, whose start takes half of an emulated boot.
@@ -145,20 +150,44 @@ class Pair(Case):
         for guest in self.both():
             self.assertEqual(len(guest.resets) - self.resets[guest], int(guest in reset), f"resets of {guest.name}")
 
-    def assert_undisturbed_by(self, *commands):
+    @contextlib.contextmanager
+    def undisturbed(self):
         primary, term = self.primary, self.term
         server = "head -n 1 /var/lib/opengauss/db/postmaster.pid"
         process = primary.run(server)
-        for guest in (self.standby, primary):
-            for command in commands:
-                guest.run(command)
-            self.client.wait_served()
-        # A failover that the commands caused would begin only when the lease has ended.
-        end = time.monotonic() + 10 * self.host.slow
+        yield
+        # A failover would begin only when the lease has ended.
+        end = time.monotonic() + 3 * TOLERANCE_S * self.host.slow
         while time.monotonic() < end:
             self.client.wait_served()
         self.assert_recovers(primary)
         self.assertEqual((self.term, primary.run(server)), (term, process))
+
+    def assert_undisturbed_by(self, *commands):
+        with self.undisturbed():
+            for guest in (self.standby, self.primary):
+                for command in commands:
+                    guest.run(command)
+                self.client.wait_served()
+
+    def assert_survives_stalls(self, guest):
+        """Alternates a pause, which stops the guest's clock too, with a stopped QEMU, after
+        which that clock jumps as on an overloaded host."""
+        ways = [(guest.monitor, "stop", "cont"), (guest.qemu.send_signal, signal.SIGSTOP, signal.SIGCONT)]
+        with self.undisturbed():
+            for send, stop, resume in ways * 5:
+                end = time.monotonic() + 0.9 * TOLERANCE_S * self.host.slow
+                send(stop)
+                try:
+                    time.sleep(max(0, end - time.monotonic()))
+                finally:
+                    send(resume)
+                self.client.wait_served()
+                self.wait_redundant()
+        self.assertRegex(guest.run("gaussha check"), r"(?s)stalled for.*gaussha tolerate \d+")
+        # The paused guest's clock is behind, and the next cases compare the times of fencings.
+        other, = set(self.both()) - {guest}
+        guest.run(f"date --set @{other.run('date +%s.%N').strip()}")
 
     def cut_power(self, *guests):
         """Leaves two files on each disk, by which power_on() proves that unsynced writes were lost."""
@@ -192,6 +221,14 @@ class Pair(Case):
     def test_NetworkManager_is_restarted(self):
         self.begin()
         self.assert_undisturbed_by("systemctl restart NetworkManager && nm-online --wait-for-startup --quiet")
+
+    def test_ten_stalls_of_the_primary(self):
+        self.begin()
+        self.assert_survives_stalls(self.primary)
+
+    def test_ten_stalls_of_the_standby(self):
+        self.begin()
+        self.assert_survives_stalls(self.standby)
 
     def test_power_cut_of_the_primary(self):
         self.begin()

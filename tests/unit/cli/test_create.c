@@ -887,6 +887,33 @@ clients_get_a_rule_or_the_administrator_a_warning(void)
 	CHECK(IS_EQ(count_faults(), 0) && !is_said("cannot log in"));
 }
 
+static void
+the_tolerance_is_the_option_the_clusters_or_the_default(void)
+{
+	struct cluster_tolerance *tolerance = &facts.adopt.tolerance;
+
+	begin(3);
+	make_plan();
+	CHECK_HAS(plan.cluster_comment, "2 s, the default on hardware");
+	CHECK_EQ(find("gaussha tolerate"), 0);
+	tolerance->is_virtual = true;
+	make_plan();
+	CHECK_HAS(
+	    plan.cluster_comment, "5 s, the default in a virtual machine");
+	CHECK_EQ(find("gaussha tolerate 5 --apply --yes"), plan.nsteps);
+	facts.has_cluster = tolerance->has_cluster = true;
+	make_plan();
+	CHECK_EQ(find("gaussha tolerate") + find("pcs cluster config"), 0);
+	tolerance->present_s = 10;
+	make_plan();
+	CHECK_EQ(find("gaussha tolerate 10 "), plan.nsteps);
+	tolerance->option_s = 30;
+	make_plan();
+	CHECK_EQ(find("gaussha tolerate 30 "), plan.nsteps);
+	CHECK_NE(find("pcs cluster config update totem token="), 0);
+	CHECK_LT(find("pcs cluster config"), find("pcs cluster start"));
+}
+
 CHECK_CASES(clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,
@@ -913,4 +940,5 @@ CHECK_CASES(clients_get_a_rule_or_the_administrator_a_warning,
     pcsd_tells_the_name_and_the_clock_of_a_node,
     one_certificate_for_all_nodes_names_no_host,
     nodes_are_typed_with_or_without_addresses,
-    the_default_route_has_the_gateway, the_owners_name_is_quoted_for_the_shell)
+    the_default_route_has_the_gateway, the_owners_name_is_quoted_for_the_shell,
+    the_tolerance_is_the_option_the_clusters_or_the_default)

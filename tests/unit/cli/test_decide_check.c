@@ -227,8 +227,7 @@ the_time_of_a_lease_is_told_with_its_sum(void)
 	CHECK(finds(SEVERITY_OK, "corosync", "is fenced 7 s after", ""));
 	facts.corosync.token_ms = 3000;
 	facts.corosync.consensus_ms = 3600;
-	CHECK(finds(SEVERITY_WARNING, "corosync", "is fenced 14 s after",
-	    "totem token=1000"));
+	CHECK(finds(SEVERITY_OK, "corosync", "is fenced 14 s after", ""));
 }
 
 static void
@@ -261,7 +260,7 @@ a_watchdog_is_told_with_its_time_and_what_is_wrong_with_it(void)
 	facts.corosync.token_ms = 500;
 	facts.corosync.consensus_ms = 600;
 	CHECK(finds(SEVERITY_FAULT, "db", "too short for a watchdog",
-	    "totem token=1000"));
+	    "gaussha tolerate 2"));
 }
 
 static void
@@ -1119,6 +1118,34 @@ a_pair_that_cannot_grow_gets_one_remedy(void)
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
 }
 
+static void
+a_tolerance_must_be_consistent_and_is_advised_from_stalls(void)
+{
+	struct tolerance_timers timers = tolerance_timers(30);
+
+	all_is_well();
+	facts.keeper.stall_ms = 1700;
+	CHECK(finds(SEVERITY_NOTE, "corosync", "stalled for 1.7 s",
+	    "gaussha tolerate 4 "));
+	facts.corosync.file_tolerance_s = 30;
+	CHECK(finds(SEVERITY_WARNING, "corosync", "other timers",
+	    "gaussha tolerate 30 "));
+	facts.corosync.token_ms = timers.token_ms;
+	facts.corosync.consensus_ms = timers.consensus_ms;
+	CHECK(finds(SEVERITY_OK, "corosync", "tolerates stalls of 30 s", ""));
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 0);
+	for (unsigned i = 0; i < findings.n; i++)
+		CHECK_LACKS(findings.list[i].what.text, "stalled");
+	facts.watchdog.goal_s = facts.watchdog.limit_s = 31;
+	strcpy(facts.watchdog.survey.devices[0].identity, "iTCO_wdt");
+	CHECK(finds(SEVERITY_NOTE, "db", "odd tolerance", "tolerate 31 "));
+	facts.timeouts.list[facts.timeouts.n++] =
+	    (struct timeout){ TIMEOUT_WAL_SENDER, "db", "wal_sender_timeout",
+		    6000 };
+	CHECK(finds(SEVERITY_WARNING, "corosync",
+	    "wal_sender_timeout of db is too short", "gaussha tolerate 30 "));
+}
+
 CHECK_CASES(a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
     a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
@@ -1169,4 +1196,5 @@ CHECK_CASES(a_grown_pair_must_not_keep_its_settings,
     a_parameter_that_names_nobody_is_told,
     nodes_without_the_rules_of_local_access_are_named,
     what_the_filter_and_the_agent_do_not_prevent_is_reported,
-    an_offline_node_is_named, hosts_that_replication_access_admits_are_named)
+    an_offline_node_is_named, hosts_that_replication_access_admits_are_named,
+    a_tolerance_must_be_consistent_and_is_advised_from_stalls)

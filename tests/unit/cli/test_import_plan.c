@@ -13,10 +13,11 @@
 #include "tests/unit/check.h"
 
 /* Of every cluster, behind its nodes. */
-#define SETUP                                                                  \
-	"transport knet link_mode=active link ping_interval=200 "              \
-	"ping_timeout=800 pong_count=1 totem token=1000 token_coefficient=0 "  \
-	"token_retransmits_before_loss_const=10 consensus=1200"
+#define LINK "link ping_interval=200 ping_timeout=8800 pong_count=1 "
+#define SETUP(links)                                                           \
+	"transport knet link_mode=active " links                               \
+	"totem token=3000 token_coefficient=0 "                                \
+	"token_retransmits_before_loss_const=10 consensus=7410"
 
 static struct node_conf conf;
 static struct import_plan plan;
@@ -87,7 +88,7 @@ a_pair_becomes_a_cluster_and_its_database(void)
 	CHECK(makes(CONFIG TWO));
 	CHECK(has("pcs host auth host1 addr=10.0.0.1 host2 addr=10.0.0.2"));
 	CHECK(has("pcs cluster setup gaussha host1 addr=10.0.0.1 host2 "
-		  "addr=10.0.0.2 " SETUP));
+		  "addr=10.0.0.2 " SETUP(LINK)));
 	CHECK(has(
 	    "pcs resource create db ocf:gaussha:opengauss "
 	    "datadir=/mogdb/data/db1 gausshome=/opt/og replication_access=nodes port=26000 "
@@ -143,7 +144,7 @@ links_are_as_many_as_every_host_has(void)
 			   "[host2]\nip=10.0.0.2\nheartbeat_ips=10.1.0.2\n"));
 	CHECK(has("pcs cluster setup gaussha host1 addr=10.0.0.1 "
 		  "addr=10.1.0.1 host2 addr=10.0.0.2 "
-		  "addr=10.1.0.2 " SETUP));
+		  "addr=10.1.0.2 " SETUP(LINK LINK)));
 }
 
 /* The cluster of this host is that of this corosync.conf. */
@@ -520,7 +521,7 @@ the_largest_cluster_fits(void)
 	}
 	CHECK(makes(text));
 	CHECK_HAS(shown, "host9 addr=fd99::9 addr=fd98::9 "
-			 "addr=fd97::9 " SETUP "\n");
+			 "addr=fd97::9 " SETUP(LINK LINK LINK) "\n");
 	CHECK(has("pcs constraint location vip3 avoids host1 host2 host3 "
 		  "host4 host5 host6"));
 	CHECK_LT(plan.nsteps, IMPORT_STEPS_MAX);
@@ -574,6 +575,25 @@ a_broadcast_address_is_no_gateway(void)
 	CHECK(!is_broadcast("10.0.0.100", "10.0.0.254,fd00::ff"));
 }
 
+static void
+the_tolerance_is_the_timeout_of_mogha(void)
+{
+	CHECK(makes(CONFIG TWO GATEWAY));
+	CHECK_HAS(shown, "stalls of 10 s, MogHA's default");
+	CHECK(makes(
+	    CONFIG "primary_lost_timeout=60\nprimary_lonely_timeout=10\n" TWO
+		GATEWAY));
+	CHECK_HAS(shown, "\ngaussha tolerate 60 --apply --yes\n");
+	CHECK_HAS(shown, "line 5: primary_lonely_timeout becomes 60 s");
+	CHECK_LACKS(shown, "primary_lost_timeout becomes");
+	CHECK(makes(CONFIG "primary_lost_timeout=1\n" TWO GATEWAY));
+	CHECK_HAS(shown, "primary_lost_timeout becomes 2 s");
+	CHECK(makes(CONFIG "primary_lost_timeout=99999999999\n" TWO GATEWAY));
+	CHECK_HAS(shown, "primary_lost_timeout becomes 120 s");
+	CHECK(makes(CONFIG "primary_lost_timeout=soon\n" TWO GATEWAY));
+	CHECK_HAS(shown, "primary_lost_timeout becomes 10 s");
+}
+
 CHECK_CASES(a_default_that_differs_from_MogHAs_is_noted,
     a_broadcast_address_is_no_gateway,
     the_plan_says_how_to_keep_local_users_out,
@@ -598,4 +618,4 @@ CHECK_CASES(a_default_that_differs_from_MogHAs_is_noted,
     a_file_that_cannot_be_followed_is_refused,
     a_value_of_which_nothing_can_be_made_is_refused,
     a_host_or_zone_for_which_there_is_no_place_is_refused,
-    the_largest_cluster_fits)
+    the_largest_cluster_fits, the_tolerance_is_the_timeout_of_mogha)

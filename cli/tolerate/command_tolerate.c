@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * gaussha tolerate.  Corosync's timers change last, on all nodes by one reload.
+ * So a higher tolerance finds the other timeouts raised, and a repeated command
+ * still knows which of them the old tolerance had set.  Between the steps the
+ * lower of the two tolerances holds.
+ */
+#include <poll.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "cli/common/arguments.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/items.h"
+#include "cli/common/lock_file.h"
+#include "cli/common/progress.h"
+#include "cli/common/subcommand.h"
+#include "cli/common/summary.h"
+#include "cli/common/table.h"
+#include "cli/common/tell.h"
+#include "cli/common/tolerance_settings.h"
+#include "cli/observe/observe_check.h"
+#include "cli/observe/observe_timeouts.h"
+#include "cli/plan/import_apply.h"
+#include "cli/plan/import_step.h"
+#include "cli/tolerate/decide_tolerate.h"
+
+#define ADAPT_MS 60000
+#define POLL_MS  500
+
+struct change {
+	unsigned old_s, new_s; /* old_s is 0 if the cluster has no tolerance */
+	bool changes_corosync;
+	struct check_corosync corosync;
+	struct timeouts timeouts;
+	struct tolerate_nodes nodes;
+};
+
+static void
+run_parts(struct change *change, const char *verb)
+{
+	struct tolerate_nodes *nodes = &change->nodes;
+	static char request[32];
+
+	snprintf(request, sizeof(request), "%s %u\n", verb, change->new_s);
+	for (unsigned i = 0; i < nodes->n; i++)
+		remote_start(
+		    nodes->list[i].remote, REMOTE_COMMAND_TOLERATE, request);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		struct tolerate_node *node = &nodes->list[i];
+
+		if (!remote_finish(node->remote) ||
+		    !tolerate_part_parse(node->remote->output, &node->state))
+			node->state = (struct tolerate_state){ 0 };
+	}
+}
+
+static bool
+observe(struct change *change, struct why *why)
+{
+	struct tolerate_nodes *nodes = &change->nodes;
+	static struct check_cluster cluster;
+	static struct remote_nodes remotes;
+	static struct settings corosync;
+
+	observe_cluster(&cluster);
+	why_set(why,
+	    "the cluster does not run on this node: run pcs cluster start --all");
+	if (!change->corosync.runs || !cluster.is_there ||
+	    !observe_timeouts(&cluster.cib, &change->timeouts, why))
+		return false;
+	why_set(why, "corosync.conf cannot be read: corosync -t says why");
+	if (!settings_read(&corosync))
+		return false;
+	remote_list(&corosync, &remotes);
+	nodes->list[nodes->n++].remote = &remotes.self;
+	for (unsigned i = 0; i < remotes.n; i++)
+		nodes->list[nodes->n++].remote = &remotes.others[i];
+	run_parts(change, "try");
+	change->changes_corosync =
+	    decide_tolerate_find_pending(nodes, change->new_s) != NULL;
+	return decide_tolerate_replies(nodes, change->changes_corosync, why);
+}
+
+static unsigned
+goal_of(const struct change *change, unsigned i)
+{
+	return decide_timeouts_goal_s(
+	    &change->timeouts.list[i], change->old_s, change->new_s);
+}
+
+static bool
+has_work(const struct change *change)
+{
+	for (unsigned i = 0; i < change->timeouts.n; i++)
+		if (goal_of(change, i) != 0)
+			return true;
+	return change->changes_corosync;
+}
+
+static void
+print_present(const struct change *change)
+{
+	if (change->old_s != 0)
+		printf(
+		    "The cluster tolerates stalls of %u s.\n", change->old_s);
+	else
+		printf(
+		    "No tolerance is set: Corosync's token is %ld ms, and its consensus %ld ms.\n",
+		    change->corosync.token_ms, change->corosync.consensus_ms);
+}
+
+static void
+print_omissions(const struct change *change)
+{
+	for (unsigned i = 0; i < change->nodes.n; i++)
+		if (change->nodes.list[i].remote->state != REMOTE_DONE)
+			printf(
+			    "%s does not answer, so its timers were not examined.\n",
+			    change->nodes.list[i].remote->name);
+	if (change->timeouts.elsewhere[0] != '\0')
+		table_say_format(stdout,
+		    "This node lacks the files of %s: for its replication timeouts, repeat the command on a node that has them.",
+		    change->timeouts.elsewhere);
+}
+
+static void
+print_plan(const struct change *change)
+{
+	struct tolerance_timers timers = tolerance_timers(change->new_s);
+
+	printf(
+	    "For a tolerance of %u s, these timeouts change:\n", change->new_s);
+	for (unsigned i = 0; i < change->timeouts.n; i++) {
+		const struct timeout *timeout = &change->timeouts.list[i];
+
+		if (goal_of(change, i) != 0)
+			table_say_format(stdout, "  %s: %s from %g s to %u s",
+			    timeout->resource, timeout->name,
+			    (double)timeout->ms / 1000, goal_of(change, i));
+	}
+	if (change->changes_corosync)
+		printf(
+		    "  corosync.conf: token to %u ms, consensus to %u ms\n"
+		    "  the links, the quorum device, the lease and the watchdog follow these two\n",
+		    timers.token_ms, timers.consensus_ms);
+	(void)fflush(stdout);
+}
+
+static bool
+confirm(const struct change *change)
+{
+	struct summary summary = { 0 };
+	char nodes[WHY_MAX] = "";
+
+	for (unsigned i = 0; i < change->nodes.n; i++)
+		items_append(
+		    nodes, sizeof(nodes), change->nodes.list[i].remote->name);
+	summary_add(&summary, "Action",
+	    "a node that stalls for more than %u s will be rebooted",
+	    change->new_s);
+	summary_add(&summary, "Nodes", "%s", nodes);
+	summary_add(
+	    &summary, "Clients", "stay connected; no database restarts");
+	summary_add(&summary, "Failover",
+	    "after a power cut, writes wait for %u s and a few more",
+	    change->new_s);
+	if (change->old_s != 0)
+		summary_add(&summary, "Undo", "gaussha tolerate %u --apply",
+		    change->old_s);
+	else
+		summary_add(&summary, "Undo",
+		    "pcs cluster config update totem token=%ld consensus=%ld",
+		    change->corosync.token_ms, change->corosync.consensus_ms);
+	return summary_confirm(&summary, "Make this change? Type yes:", "yes");
+}
+
+/* Each command is a plan of its own, because there may be hundreds. */
+static struct import_plan *
+begin_plan(void)
+{
+	static struct import_plan plan;
+
+	plan.is_resumable = true;
+	plan.nsteps = 0;
+	return &plan;
+}
+
+static bool
+change_timeouts(const struct change *change, struct why *why)
+{
+	for (unsigned i = 0; i < change->timeouts.n; i++) {
+		struct import_plan *plan = begin_plan();
+
+		if (goal_of(change, i) == 0)
+			continue;
+		decide_tolerate_step(
+		    &change->timeouts.list[i], goal_of(change, i), plan);
+		/* One command changes both settings of a database. */
+		if (change->timeouts.list[i].kind == TIMEOUT_WAL_SENDER &&
+		    goal_of(change, i + 1) != 0) {
+			i++;
+			import_step_word(plan, "%s=%us",
+			    change->timeouts.list[i].name, goal_of(change, i));
+		}
+		if (!import_apply(plan, why))
+			return false;
+	}
+	return true;
+}
+
+static bool
+poll_nodes(struct change *change, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), ADAPT_MS);
+	const char *pending;
+
+	do {
+		(void)poll(NULL, 0, POLL_MS);
+		run_parts(change, "show");
+		if (!decide_tolerate_replies(&change->nodes, true, why))
+			return false;
+		pending =
+		    decide_tolerate_find_pending(&change->nodes, change->new_s);
+		if (pending == NULL)
+			return true;
+	} while (moment_left_ms(until, moment_now()) > 0);
+	why_set(why, "%s does not use the new timers: see Corosync's log there",
+	    pending);
+	return false;
+}
+
+static bool
+change_corosync(struct change *change, struct why *why)
+{
+	struct import_plan *plan = begin_plan();
+	bool is_done;
+
+	puts("# Write the timers to corosync.conf on every node");
+	(void)fflush(stdout);
+	progress_begin_logged("waiting for all nodes to use the new timers");
+	run_parts(change, "write");
+	import_step_begin(plan, "corosync-cfgtool -R");
+	is_done = decide_tolerate_replies(&change->nodes, true, why) &&
+		  import_apply(plan, why) && poll_nodes(change, why);
+	progress_end();
+	return is_done;
+}
+
+static bool
+apply(struct change *change, struct why *why)
+{
+	interrupt_advise(INTERRUPT_RESUME);
+	if (!change_timeouts(change, why) ||
+	    (change->changes_corosync && !change_corosync(change, why))) {
+		why_prefix(why, INTERRUPT_RESUME);
+		return false;
+	}
+	printf("The cluster now tolerates stalls of %u s.\n", change->new_s);
+	return true;
+}
+
+static bool
+tolerate(
+    const struct arguments *arguments, struct change *change, struct why *why)
+{
+	bool is_possible;
+
+	progress_begin("examining the nodes");
+	is_possible = observe(change, why);
+	progress_end();
+	if (!is_possible) {
+		why_prefix(why, "nothing was changed");
+		return false;
+	}
+	print_present(change);
+	print_omissions(change);
+	if (!has_work(change)) {
+		puts("Nothing is left to be done.");
+		return true;
+	}
+	print_plan(change);
+	if (!arguments->apply) {
+		puts(
+		    "Nothing was changed. To make the change, repeat the command with --apply.");
+		return true;
+	}
+	if (!lock_file_try_nodes(why))
+		return false;
+	why_set(why, "not confirmed: nothing was done");
+	return (arguments->yes || confirm(change)) && apply(change, why);
+}
+
+static void
+show(const struct change *change)
+{
+	static struct check_keeper keeper;
+
+	print_present(change);
+	observe_keeper(&keeper);
+	if (keeper.stall_ms > 0)
+		printf(
+		    "The longest stall that this node has seen lasted %.1f s, at %s.\n",
+		    (double)keeper.stall_ms / 1000, keeper.stall_time);
+}
+
+int
+command_tolerate(const struct arguments *arguments)
+{
+	bool is_query = arguments->operand[0] == '\0' && !arguments->apply;
+	static struct change change;
+	struct why why;
+
+	if (!is_query &&
+	    !tolerance_settings_parse(arguments->operand, &change.new_s)) {
+		why_set(&why,
+		    "tolerate takes " TOLERANCE_RANGE ", not \"%.100s\"",
+		    arguments->operand);
+		(void)tell_failure(&why);
+		return STATUS_USAGE;
+	}
+	why_set(&why, "this command changes all nodes: run it as root");
+	if (!is_query && geteuid() != 0)
+		return tell_failure(&why);
+	if (arguments->apply)
+		interrupt_advise(INTERRUPT_UNCHANGED);
+	observe_corosync(&change.corosync);
+	why_set(&why,
+	    "this node has no cluster, or its corosync.conf cannot be read: for a new cluster, use gaussha create --tolerate");
+	if (!change.corosync.is_known)
+		return tell_failure(&why);
+	change.old_s = check_corosync_times(&change.corosync).tolerance_s;
+	if (is_query)
+		show(&change);
+	else if (!tolerate(arguments, &change, &why))
+		return tell_failure(&why);
+	return 0;
+}
