@@ -3,10 +3,11 @@
 
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/release.h"
 #include "ocf/log.h"
 
-/* Sends the new values to the keeper. Reloadable parameters are not written to
- * any file. */
+/* Sends the new values to the keeper. They are not written to the files of
+ * the database. */
 enum ocf_status
 action_reload_agent(
     const void *params, const struct call *call, struct why *why)
@@ -15,6 +16,7 @@ action_reload_agent(
 	struct facts facts;
 	enum ocf_status status;
 
+	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		return status;

@@ -235,6 +235,14 @@ def test_a_database_is_given_back_although_only_its_monitor_got_the_parameter(be
     expect(standby.monitor(), NOT_RUNNING)
 
 
+def test_a_release_that_is_withdrawn_does_not_prevent_the_next_stop(bed):
+    _, standby = cluster(bed, 2)
+    expect(standby.monitor(release="true"), OK)
+    expect(standby.agent("reload-agent"), OK)
+    expect(standby.agent("stop"), OK)
+    expect(standby.monitor(), NOT_RUNNING)
+
+
 def test_a_setting_with_a_quote_is_given_back_as_it_was(bed):
     n1, _ = bed.make_nodes(2)
     before = "synchronous_standby_names = 'ANY 1 (\"o''neill\")'"
