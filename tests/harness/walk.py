@@ -69,7 +69,8 @@ class Attempt:
     def __init__(self, lab, node, words):
         self.procs = f"{lab.cgroup}/{node}/cgroup.procs"
         self.known = {}
-        self.entered = lab.popen(node, *words, text=False)
+        # A test that a shell has started in the background inherits an ignored SIGINT.
+        self.entered = lab.popen(node, "env", "--default-signal=INT", *words, text=False)
         self.out, self.counts, self.burst = "", collections.Counter(), ""
         self.is_over = False
         self.children_since = {}
