@@ -419,6 +419,12 @@ class Reporting(Standbys):
             head -c 300000 /dev/urandom | base64 | sed "s/^/$(date '+%F %T') /" >>large.log
             echo 'last line' >>large.log; chown {database.OWNER} large.log""", check=True)
 
+    def test_report_on_a_terminal_has_the_files_of_the_database(self):
+        path = "/root/typed.tar.gz"
+        self.lab.exec_("n1", "script", "-qec", f"TERM=xterm gaussha report --local --output {path}",
+                       "/dev/null", timeout=120, check=True)
+        self.assertIn("db-postgresql.conf", self.lab.exec_("n1", "tar", "-tf", path).stdout)
+
     def test_report_has_all_nodes_and_no_secret(self):
         self.plant_secrets()
         out, files = self.report("n1", "--since", "1h")
