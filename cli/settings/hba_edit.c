@@ -159,13 +159,13 @@ hba_edit_remove(const char *text, const char *rule, char *ret_text)
 }
 
 bool
-hba_edit_find_rival(
-    const char *text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX])
+hba_edit_next_rival(
+    const char **text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX])
 {
 	const char *method = hba_method(rule, NULL);
 
 	/* Remote clients cannot use the rules that trust nodes and loopback. */
-	while (method != NULL && hba_edit_next(&text, ret_found) &&
+	while (method != NULL && hba_edit_next(text, ret_found) &&
 	       !is_for_same_connections(ret_found, rule))
 		if (hba_overlaps(ret_found, rule) &&
 		    !hba_covers(rule, ret_found) &&

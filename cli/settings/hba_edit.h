@@ -49,10 +49,10 @@ void hba_edit_add(const char *text, const char *rule, uint32_t position,
  * only those with this method. */
 void hba_edit_remove(const char *text, const char *rule, char *ret_text);
 
-/* Finds an earlier rule with another method that takes some of this rule's
- * connections, and is not merely an exception to it. */
-bool hba_edit_find_rival(
-    const char *text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
+/* Advances *text past an earlier rule with another method that takes some of
+ * this rule's connections, and is not merely an exception to it. */
+bool hba_edit_next_rival(
+    const char **text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
 
 /* Returns true if the user can log in at the unix socket without a password. */
 bool hba_edit_admits_locally(const char *text, const char *user);

@@ -231,7 +231,7 @@ static enum local_verdict
 try_settings(const struct local_change *local, const struct change *change,
     struct why *why)
 {
-	struct requirements with, without;
+	struct requirements with = { 0 }, without;
 	const char *cause = with.start.cause;
 
 	if (!examine_settings(&local->instance, local->after, &with, why))

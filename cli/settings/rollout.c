@@ -265,7 +265,7 @@ print_plan(void)
 {
 	const struct change *change = &rollout.change;
 	const char *rule = change->items[0].value;
-	char rival[CONF_VALUE_MAX];
+	char rivals[CONF_VALUE_MAX];
 
 	for (unsigned i = 0; i < change->n; i++) {
 		const struct change_item *item = &change->items[i];
@@ -286,10 +286,10 @@ print_plan(void)
 		for (unsigned k = 0; k < rollout.n; k++)
 			print_present(&rollout.targets[k], item);
 	}
-	if (any_has_replied("rival", "", rival))
+	if (any_has_replied("rivals", "", rivals))
 		table_say_format(stdout,
-		    "Warning: '%s' comes earlier, and decides the connections that match both rules.",
-		    rival);
+		    "Warning: the new rule does not apply to connections that match an earlier one: %s",
+		    rivals);
 	if (change->kind == CHANGE_ADD && strncmp(rule, "host", 4) == 0 &&
 	    hba_edit_uses_method(rule, "trust"))
 		puts(

@@ -11,6 +11,7 @@
 
 #include "cli/common/cib.h"
 #include "cli/common/cib_query.h"
+#include "cli/common/items.h"
 #include "cli/common/local_database.h"
 #include "cli/common/lock_file.h"
 #include "cli/common/tool.h"
@@ -271,8 +272,8 @@ describe_setting(
 static void
 describe_change(const struct local_change *local, const struct change *change)
 {
-	char text[CONF_VALUE_MAX];
-	const char *rule = change->items[0].value;
+	char text[CONF_VALUE_MAX], rivals[CONF_VALUE_MAX] = "";
+	const char *rule = change->items[0].value, *rules = local->after;
 
 	if (strcmp(local->before, local->after) != 0)
 		print_line("changes", "", "");
@@ -285,8 +286,10 @@ describe_change(const struct local_change *local, const struct change *change)
 		return;
 	printf("position %u\n",
 	    hba_edit_position(local->after, rule, &local->nodes));
-	if (hba_edit_find_rival(local->after, rule, text))
-		print_line("rival", "", text);
+	while (hba_edit_next_rival(&rules, rule, text))
+		items_join(rivals, sizeof(rivals), text);
+	if (rivals[0] != '\0')
+		print_line("rivals", "", rivals);
 }
 
 static bool

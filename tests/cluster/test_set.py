@@ -2,11 +2,14 @@
 """gaussha set and gaussha hba while a client writes.  archive_command stands for the settings
 that openGauss does not copy to its standbys."""
 import re
+import unittest
 
 import pytest
 
 from tests.harness import database
+from tests.harness.interrupted import LONG_S, PREPARE, InterruptedCase
 from tests.harness.kept import Bed
+from tests.harness.new_hosts import SECRET_FILE
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.release
@@ -37,9 +40,8 @@ class Set(Bed):
         return [self.on(node, line) for node in self.left()]
 
     def set_by_hand(self, node, command):
-        self.lab.exec_(node, "env", *database.ENVIRONMENT, "gs_guc", "set", "-D", database.DATADIR,
-                       "-c", f"archive_command='{command}'", user=database.OWNER, check=True,
-                       timeout=WAIT_S)
+        self.on(node, f"sed -i '/^#*archive_command/d' {CONF}; "
+                f"echo \"archive_command = '{command}'\" >>{CONF}")
 
     def wait_value(self, name, value):
         self.stage.wait(lambda: all(database.sql(self.lab, node, f"show {name}") == value
@@ -51,7 +53,6 @@ class Set(Bed):
     def wait_status(self, *texts):
         def has_all():
             said = self.on(self.here, "gaussha status")
-            print(said)
             return all(text in said for text in texts)
         self.stage.wait(has_all, WAIT_S, f"status says {texts}")
 
@@ -129,3 +130,19 @@ class Set(Bed):
         self.wait_status(f"'true 4' on {self.primary}, but 'true 5' on {self.other}")
         self.wait_value("work_mem", "14MB")
         self.change("set", "archive_command=true 4")
+
+
+class LaterNodes(InterruptedCase, unittest.TestCase):
+    def test_a_rebuilt_node_and_a_new_one_have_the_changes(self):
+        self.need_cluster()
+        rule = "host all app 10.8.0.0/16 sha256"
+        self.on("n1", "gaussha set archive_command='true 6' --apply --yes; "
+                f"gaussha hba add {rule} --apply --yes")
+        standby = next(node for node in self.stage.names if node != self.stage.need_primary())
+        self.on("n1", f"gaussha rebuild {standby} --timeout {LONG_S}")
+        self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
+        self.on("n1", f"gaussha add n4 --password-file {SECRET_FILE} --apply --yes")
+        for node in (standby, "n4"):
+            self.assertIn("'true 6'", self.on(node, f"grep ^archive_command {CONF}"))
+            self.assertIn(rule, self.on(node, f"cat {HBA}"))
+        self.assertNotIn("--apply", self.on("n1", "gaussha switchover --dry-run"))

@@ -209,11 +209,13 @@ static void
 an_earlier_rule_for_some_connections_is_named(void)
 {
 	static const char rule[] = "host all bob 10.0.0.0/8 reject";
+	const char *rules = added(HBA, rule, 0);
 	char rival[HBA_EDIT_RULE_MAX];
 
-	CHECK(hba_edit_find_rival(added(HBA, rule, 0), rule, rival));
+	CHECK(hba_edit_next_rival(&rules, rule, rival));
 	CHECK(IS_STR(rival, "host all all 10.0.0.100/24 sha256"));
-	CHECK(!hba_edit_find_rival(added(HBA, APP, 0), APP, rival));
+	rules = added(HBA, APP, 0);
+	CHECK(!hba_edit_next_rival(&rules, APP, rival));
 }
 
 static void
