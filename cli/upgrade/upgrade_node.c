@@ -54,8 +54,7 @@ observe_instance(
 	*ret_report =
 	    (struct upgrade_report){ .installed =
 					 upgrade_store_number(instance, ".") };
-	(void)release_name_read(instance->gausshome, instance->uid,
-	    instance->gid, ret_report->release);
+	(void)upgrade_programs_read_release(instance, ".", ret_report->release);
 	upgrade_programs_read_staged(instance, UPGRADE_STORE, ret_report);
 	ret_report->had_new_formats = upgrade_store_has_new_formats(instance);
 	session = session_open(instance, deadline, &failure, &why);

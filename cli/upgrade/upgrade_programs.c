@@ -147,15 +147,28 @@ run_script(const struct instance *instance, const char *script,
 	return false;
 }
 
+bool
+upgrade_programs_read_release(const struct instance *instance,
+    const char *directory, char ret_name[RELEASE_NAME_MAX])
+{
+	static const char product[] = "openGauss-";
+	char path[PATH_MAX], name[RELEASE_NAME_MAX];
+	size_t n = strlen(product);
+
+	if (!release_name_read(upgrade_store_path(instance, directory, path),
+		instance->uid, instance->gid, name))
+		return false;
+	strcpy(ret_name, strncmp(name, product, n) == 0 ? name + n : name);
+	return true;
+}
+
 void
 upgrade_programs_read_staged(const struct instance *instance,
     const char *directory, struct upgrade_report *report)
 {
-	char path[PATH_MAX];
-
 	report->staged = upgrade_store_number(instance, directory);
-	if (!release_name_read(upgrade_store_path(instance, directory, path),
-		instance->uid, instance->gid, report->staged_release))
+	if (!upgrade_programs_read_release(
+		instance, directory, report->staged_release))
 		snprintf(report->staged_release, RELEASE_NAME_MAX, "%u",
 		    report->staged);
 }

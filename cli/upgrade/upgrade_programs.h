@@ -14,6 +14,11 @@
 struct arguments;
 struct instance;
 
+/* Reads "6.0.2" or "Lite-6.0.2" from version.cfg in this directory below
+ * GAUSSHOME. */
+bool upgrade_programs_read_release(const struct instance *instance,
+    const char *directory, char ret_name[RELEASE_NAME_MAX]);
+
 /* Reads the release of the store in this directory below GAUSSHOME. */
 void upgrade_programs_read_staged(const struct instance *instance,
     const char *directory, struct upgrade_report *report);
