@@ -5,21 +5,25 @@ import unittest
 import pytest
 
 from tests.harness import releases
-from tests.harness.interrupted import InterruptedCase
 from tests.harness.releases import NEW, OLD
+from tests.harness.stage import Stage
 from tests.harness.upgrading import UPGRADE, Upgrading
-from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT
+from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
 
 pytestmark = [pytest.mark.release, pytest.mark.timeout(7200)]
 
 
-class Upgrade(InterruptedCase, Upgrading):
+class Upgrade(Upgrading):
+    WAY = None
+
     def walk_upgrade(self, *options):
-        self.walk("n1", *UPGRADE, *options, ready=self.assert_whole)
-        self.assert_whole()
+        Walk(self.lab, "n1", self.WAY, lambda: self.boot_node("n1")).run(*UPGRADE, *options)
 
     def test_upgrade(self):
-        self.need_cluster()
+        self.stage = self.enterContext(Stage())
+        self.lab = self.stage.lab
+        self.stage.set_up()
+        self.execute("create table kept as select 'a row'::text")
         later = releases.make(f"{self.lab.state}/later")
         self.unpack(later, ["n2", "n3"])
         releases.deliver(self.lab, later, ["n1"])
@@ -31,6 +35,8 @@ class Upgrade(InterruptedCase, Upgrading):
         self.upgrade("--apply")
         self.walk_upgrade("--commit")
         self.assert_servers(NEW, 0, True)
+        self.assertEqual(self.execute("table kept"), "a row")
+        self.assertEqual(self.lab.crashes(), [])
 
 
 class CtrlC(Upgrade, unittest.TestCase):

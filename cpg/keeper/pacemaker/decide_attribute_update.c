@@ -20,6 +20,7 @@ decide_attribute_update(const struct attribute_update_facts *facts)
 {
 	return facts->since_change_ms >= ATTRIBUTE_SETTLED_MS &&
 	       !is_failover(facts) && !facts->is_relearning &&
+	       !facts->awaits_demote &&
 	       !(facts->has_primary && facts->reload_may_follow);
 }
 

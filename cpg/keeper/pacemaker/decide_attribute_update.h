@@ -30,6 +30,11 @@ struct attribute_update_facts {
 	bool is_relearning;
 	/* The configuration has just changed, so a reload-agent may follow. */
 	bool reload_may_follow;
+	/* A switchover has begun, and the old primary still runs. After a
+	 * reload-agent, only its monitor tells Pacemaker that it is the
+	 * primary. That monitor is cancelled first, so a transition that is
+	 * aborted then would skip the demote. */
+	bool awaits_demote;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
 	/* This node's server is the only primary, but the record names another

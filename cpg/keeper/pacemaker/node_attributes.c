@@ -11,6 +11,7 @@
 #include "cpg/keeper/pacemaker/decide_attribute_update.h"
 #include "cpg/keeper/pacemaker/score_facts.h"
 #include "cpg/keeper/promotion/restart_in_place.h"
+#include "cpg/keeper/promotion/switchover.h"
 #include "cpg/keeper/replication/rule_text.h"
 #include "cpg/pacemaker_worker.h"
 #include "ocf/log.h"
@@ -279,6 +280,9 @@ attribute_update_facts(const struct database *database, struct moment now)
 		 * standby. */
 		.is_relearning = primary != NULL && primary->relearning,
 		.reload_may_follow = cib_watch_reload_may_follow(now),
+		.awaits_demote = primary != NULL &&
+				 database->switchover->node != 0 &&
+				 database->switchover->node != primary->node,
 		.another_has_grant = another_has_grant(database, now),
 		.has_promoted_itself = has_promoted_itself(database, now),
 	};

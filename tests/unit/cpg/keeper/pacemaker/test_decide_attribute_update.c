@@ -149,7 +149,19 @@ a_changed_configuration_delays_only_what_can_wait(void)
 	CHECK(decide_attribute_update(&facts));
 }
 
-CHECK_CASES(a_changed_configuration_delays_only_what_can_wait,
+static void
+a_switchover_is_not_disturbed_before_its_demote(void)
+{
+	struct attribute_update_facts facts = calm;
+
+	facts.awaits_demote = true;
+	CHECK(!decide_attribute_update(&facts));
+	CHECK(decide_attribute_update_score(&facts, SCORE_WANTED, SCORE_READY));
+	CHECK(decide_attribute_update_score(&facts, SCORE_NONE, SCORE_WANTED));
+}
+
+CHECK_CASES(a_switchover_is_not_disturbed_before_its_demote,
+    a_changed_configuration_delays_only_what_can_wait,
     a_score_is_told_at_once_where_it_is_chosen_by,
     a_new_primary_that_is_outbid_is_told_at_once,
     while_another_is_promoted_no_score_is_told,
