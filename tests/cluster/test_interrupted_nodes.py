@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""gaussha add, remove and replace while a client writes: undisturbed, with bad input, and
+"""gaussha add, remove and replace: while a client writes, with bad input, and
 interrupted at every step (walk.py).  Each case begins and ends with the pair n1, n2."""
 import contextlib
 import re
@@ -69,7 +69,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
 
     @contextlib.contextmanager
     def writing(self):
-        """No row is lost, and without a power cut the same server stays the primary."""
+        """No row is lost, and the same server stays the primary."""
         primary = self.stage.need_primary()
         server, begun = self.stage.postmaster(primary), now_ms()
         self.addCleanup(self.stage.drop_writer)
@@ -81,8 +81,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
         judged = self.stage.judge(fault)
         print(judged, flush=True)
         self.assertEqual((judged["lost"], judged["violations"]), (0, []))
-        if self.WAY != POWER_CUT:
-            self.assertEqual((fault.new, self.stage.postmaster(primary)), (primary, server))
+        self.assertEqual((fault.new, self.stage.postmaster(primary)), (primary, server))
 
     @contextlib.contextmanager
     def mounted(self, node, source, target):
@@ -147,10 +146,15 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean and re.search(
                 f"(?s)primary n.*{here} +online +\\w+ +Normal",
                 self.lab.exec_(here, "gaussha", "status").stdout), "a primary serves")
-        here = "n1" if self.stage.need_primary() == "n2" else "n2"
+        primary = self.stage.need_primary()
+        here, server = "n1" if primary == "n2" else "n2", self.stage.postmaster(primary)
         self.expect("n1", "n2")
         print(self.walk(here, "gaussha", *words, *APPLY, ready=wait_cluster, ways_back={
             "type pcs cluster destroy there": lambda: self.on(node, "pcs cluster destroy")}))
+        # Without the standby, the primary may be one of three listed nodes.
+        if self.WAY != POWER_CUT:
+            self.assertEqual((self.stage.need_primary(), self.stage.postmaster(primary)),
+                             (primary, server))
 
     def walk_add(self):
         self.prepare("n3")
@@ -170,10 +174,9 @@ class Nodes(InterruptedCase, unittest.TestCase):
 
     def walk_all(self, way):
         self.WAY = way
-        with self.writing():
-            self.walk_add()
-            self.walk_replace()
-            self.walk_remove()
+        self.walk_add()
+        self.walk_replace()
+        self.walk_remove()
 
     def test_ctrl_c(self):
         self.walk_all(CTRL_C)
