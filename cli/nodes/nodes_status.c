@@ -222,7 +222,10 @@ nodes_status_read(const struct json_value *status, struct nodes_facts *facts,
 	struct nodes_goal goal = { NODES_AWAIT_JOINED, name, false };
 	struct awaited_state state;
 
-	if (json_read_flag(view, "active"))
+	/* A cluster's first view needs all listed nodes, so it is inactive
+	 * while a new one has not started.  That node must remain removable. */
+	if (json_read_flag(view, "active") ||
+	    (facts->is_listed && node == NULL))
 		snprintf(database->primary, sizeof(database->primary), "%s",
 		    json_read_text(status_lookup_primary(status), "name"));
 	database->is_paused =

@@ -300,6 +300,23 @@ the_keepers_know_of_commits_that_only_the_node_may_have(void)
 }
 
 static void
+without_a_view_only_a_node_that_never_started_is_removed(void)
+{
+	const char *text =
+	    keeper_spoilt(keeper_says, "\"active\":true", "\"active\":false");
+	struct why why;
+
+	set_up_joined(2);
+	memset(db, 0, sizeof(*db));
+	strcpy(facts.node.name, "n4");
+	nodes_status_read(
+	    status_lookup_database(keeper_read(text), "", &why), &facts, db);
+	CHECK_HAS(removal(), "node remove n4");
+	read_status("\"active\":true", "\"active\":false");
+	CHECK_HAS(removal(), "only copy");
+}
+
+static void
 crm_mon_names_the_cluster_nodes_and_a_failure(void)
 {
 	static const char xml[] =
@@ -356,6 +373,7 @@ CHECK_CASES(a_third_node_ends_only_the_settings_of_create,
     a_node_that_is_needed_is_not_removed,
     a_node_is_ready_when_it_is_synchronous_and_has_a_watchdog,
     the_keepers_know_of_commits_that_only_the_node_may_have,
+    without_a_view_only_a_node_that_never_started_is_removed,
     crm_mon_names_the_cluster_nodes_and_a_failure,
     the_votes_change_without_the_other_options,
     a_release_is_not_the_version_of_postgresql)
