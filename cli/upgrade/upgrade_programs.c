@@ -87,7 +87,7 @@ static const char check_parts[] = REFUSE
  */
 static const char copy_site_files[] =
     "to=" UPGRADE_STORE "/$1 list=" UPGRADE_STORE "/copied since=\n"
-    "if [ $1 = new ]; then touch $list; else since=\"-cnewer $list\"; fi\n"
+    "[ $1 = new ] || since=\"-cnewer $list\"\n"
     "for top in bin etc share lib/libsimsearch lib/postgresql/java"
     " lib/postgresql/pg_plugin lib/postgresql/proc_srclib; do\n"
     "[ -d $top ] && [ -d $to/${top%%/*} ] || continue\n"
@@ -96,7 +96,7 @@ static const char copy_site_files[] =
     "*) [ ! -e \"$to/$file\" ] || grep -sqxF \"$file\" $list.new $list.old || continue; esac\n"
     "printf '%s\\n' \"$file\" >>$list.$1; mkdir -p \"$to/${file%/*}\"\n"
     "cp -afT \"$file\" $to.part; mv -fT $to.part \"$to/$file\"\n"
-    "done; done; sync -f .";
+    "done; done; [ $1 = old ] || touch $list; sync -f .";
 
 /* $1: the old release's number. Backups from before the upgrade need its
  * programs. */
