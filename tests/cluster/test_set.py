@@ -56,6 +56,7 @@ class Set(Bed):
             return all(text in said for text in texts)
         self.stage.wait(has_all, WAIT_S, f"status says {texts}")
 
+    @pytest.mark.rotating
     def test_all_nodes_change_and_nothing_restarts(self):
         servers = [self.stage.postmaster(node) for node in self.left()]
         self.assertIn("Nothing was changed", self.gaussha("set", "work_mem=13MB"))
@@ -73,6 +74,7 @@ class Set(Bed):
         self.assertEqual(self.queue(), [])
         self.assertEqual([self.stage.postmaster(node) for node in self.left()], servers)
 
+    @pytest.mark.rotating
     def test_a_rejected_change_changes_nothing(self):
         before = self.everywhere(f"cat {HBA}")
         for setting, reason in (("work_mem=much", "invalid value"),
@@ -89,6 +91,7 @@ class Set(Bed):
         self.assertEqual(self.everywhere(f"cat {HBA}"), before)
         self.assertEqual(self.queue(), [])
 
+    @pytest.mark.rotating
     def test_status_names_the_commands_that_make_nodes_equal(self):
         rule = "host all forgotten 10.6.0.0/16 sha256"
         self.on(self.primary, f"sed -i '1i {rule}' {HBA}")
