@@ -188,8 +188,8 @@ tell_verdict(void)
 
 	if (heard_last.ring.seq == 0)
 		return;
-	us.listener->lease(us.context, us.tally.lease_ms, us.tally.reset_s,
-	    us.tally.device_votes, heard_last.ring);
+	us.listener->lease(us.context, &us.tally.times, us.tally.device_votes,
+	    heard_last.ring);
 	/* The device may vote before the partition may act on the vote
 	 * (cpg/qdevice.h). */
 	tally_judge(&us.tally, &heard_last,
@@ -287,18 +287,19 @@ worker_ready(void *context)
 static void
 listen(void *context)
 {
-	int64_t silent_ms;
+	int64_t silent_ms, limit_ms;
 
 	worker_ready(context);
 	if (us.worker.fd < 0)
 		return;
 	silent_ms = moment_between_ms(us.heard_at, moment_now());
-	if (silent_ms >= (us.is_there ? SILENT_MS : JOIN_MS)) {
+	limit_ms = tolerance_silence_ms(connection_tolerance_s(), SILENT_MS);
+	if (silent_ms >= (us.is_there ? limit_ms : JOIN_MS)) {
 		broke("corosync does not answer");
 		close_all(RETRY_MS);
 		return;
 	}
-	if (silent_ms >= SILENT_MS)
+	if (silent_ms >= limit_ms)
 		absence_log_add(
 		    &us.absence, "corosync does not answer", moment_now());
 	loop_set(&us.listen, LISTEN_MS, listen, NULL);
@@ -371,6 +372,12 @@ connection_is_in_ring(uint32_t node)
 		if (us.verdict.voters[i].node == node)
 			return us.verdict.voters[i].in_ring;
 	return false;
+}
+
+unsigned
+connection_tolerance_s(void)
+{
+	return us.tally.times.tolerance_s;
 }
 
 uint32_t

@@ -14,6 +14,7 @@
 #include <stddef.h>
 
 #include "cpg/partition.h"
+#include "fencing/tolerance.h"
 
 #define CONNECTION_GROUP "gaussha"
 
@@ -33,7 +34,7 @@ struct connection_listener {
 	bool (*may_act)(void *context, struct ring ring);
 	/* Reports T_lease and the watchdog's timeout, which depend on
 	 * corosync's settings. */
-	void (*lease)(void *context, int64_t lease_ms, unsigned reset_s,
+	void (*lease)(void *context, const struct lease_times *times,
 	    unsigned cast_votes, struct ring ring);
 };
 
@@ -41,6 +42,9 @@ struct connection_listener {
 void connection_start(
     const struct connection_listener *listener, void *context);
 void connection_stop(void);
+
+/* Returns the tolerance that corosync had last, or 0 if it has none. */
+unsigned connection_tolerance_s(void);
 
 /* Must be called when the result of may_act() has changed. Reports the new
  * verdict before it returns. */

@@ -17,6 +17,7 @@
 #include "cpg/qdevice.h"
 #include "cpg/request_kind.h"
 #include "cpg/request_region.h"
+#include "fencing/lease_pair.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/conninfo.h"
@@ -99,8 +100,11 @@ struct request {
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
 	/* REGISTER: the interval, if from a recurring monitor; else 0. */
 	uint16_t monitor_s;
-	struct qdevice_vote vote;         /* STANDING */
-	struct qdevice_occasion occasion; /* OFF */
+	struct qdevice_vote vote; /* STANDING */
+	union {
+		struct qdevice_occasion occasion; /* OFF */
+		struct lease_evidence evidence;   /* STANDING */
+	};
 };
 
 #define ANSWER_TEXT_MAX 98304

@@ -38,8 +38,8 @@ is_silent(const struct silent_keeper *silent_keeper, unsigned i, int64_t for_ms,
 }
 
 uint32_t
-silent_keeper_find_mute(
-    const struct silent_keeper *silent_keeper, uint32_t self, struct moment now)
+silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
+    uint32_t self, int64_t mute_ms, struct moment now)
 {
 	uint32_t mute = 0;
 
@@ -47,8 +47,7 @@ silent_keeper_find_mute(
 		if (silent_keeper->nodes[i].node == self) {
 			if (is_silent(silent_keeper, i, SELF_MS, now))
 				return 0;
-		} else if (is_silent(
-			       silent_keeper, i, SILENT_KEEPER_MUTE_MS, now)) {
+		} else if (is_silent(silent_keeper, i, mute_ms, now)) {
 			mute = silent_keeper->nodes[i].node;
 		}
 	}

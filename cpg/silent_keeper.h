@@ -37,11 +37,11 @@ void silent_keeper_heard(
     struct silent_keeper *silent_keeper, uint32_t node, struct moment now);
 
 /*
- * Returns a member that has been silent for too long, or 0. A keeper that has
+ * Returns a member that has been silent for mute_ms, or 0. A keeper that has
  * not received its own messages lately was paused itself, and gets 0.
  */
 uint32_t silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
-    uint32_t self, struct moment now);
+    uint32_t self, int64_t mute_ms, struct moment now);
 
 enum silent_keeper_word {
 	SILENT_KEEPER_NONE, /* the packet has another purpose */

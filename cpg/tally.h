@@ -17,6 +17,7 @@
 
 #include "cpg/membership.h"
 #include "cpg/partition.h"
+#include "fencing/tolerance.h"
 
 /* An option of votequorum that lets less than a majority act. */
 enum tally_option {
@@ -45,8 +46,7 @@ struct tally {
 	/* The device is GaussHA's own. Its vote counts only when it has told
 	 * the keeper that the partition may act on it. */
 	bool is_gateway;
-	int64_t lease_ms; /* T_lease, from corosync's settings: lease_time.h */
-	unsigned reset_s; /* the watchdog's timeout, likewise */
+	struct lease_times times; /* from corosync's settings */
 	/* The option, if any, by which less than a majority could act. It makes
 	 * device_votes 0. */
 	enum tally_option not_exclusive;

@@ -9,7 +9,6 @@
 
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
-#include "fencing/lease_time.h"
 #include "ocf/why.h"
 
 struct votes {
@@ -56,6 +55,9 @@ open_map(struct votes *votes, struct why *why)
 	error = cmap_track_add(
 	    votes->cmap, "nodelist.", changes, list_changed, votes, &track);
 	if (error == CS_OK)
+		error = cmap_track_add(votes->cmap, "runtime.config.totem.",
+		    changes, list_changed, votes, &track);
+	if (error == CS_OK)
 		return true;
 	(void)cmap_finalize(votes->cmap);
 	return refused(why, "configuration map", error);
@@ -99,22 +101,21 @@ votes_open(uint32_t nodeid, struct why *why)
  * own, and calculates T_lease. Values that are not configured get corosync's
  * own defaults. */
 static void
-read_device(struct votes *votes, struct tally *tally)
+read_device(struct votes *votes, bool has_vote, struct tally *tally)
 {
+	struct tolerance_cluster cluster = { .has_device_vote = has_vote };
 	char model[16];
-	uint32_t token = corosync_map_number(
-	    votes->cmap, 3000, "runtime.config.totem.token");
-	uint32_t consensus = corosync_map_number(
-	    votes->cmap, 3600, "runtime.config.totem.consensus");
-	uint32_t sync_ms = 0;
 
+	corosync_map_timers(
+	    votes->cmap, &cluster.token_ms, &cluster.consensus_ms);
 	if (corosync_map_text(
 		votes->cmap, model, sizeof(model), "quorum.device.model"))
-		sync_ms = corosync_map_number(
+		cluster.sync_timeout_ms = corosync_map_number(
 		    votes->cmap, 30000, "quorum.device.sync_timeout");
 	tally->is_gateway = strcmp(model, "gateway") == 0;
-	tally->lease_ms = lease_time_ms(token, consensus, sync_ms);
-	tally->reset_s = lease_time_reset_s(token, consensus, sync_ms);
+	cluster.is_gateway_pair = tally->is_gateway && tally->nvoters == 2;
+	tally->has_device = has_vote;
+	tally->times = tolerance_lease(&cluster);
 }
 
 /* Reads the configured nodes and their votes. */
@@ -159,13 +160,13 @@ votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
 	with_list |= !votes->is_listed;
 	if (with_list && !read_voters(votes, &votes->tally, why))
 		return false;
-	if (with_list)
-		read_device(votes, &votes->tally);
+	facts.has_device = info.qdevice_votes > 0;
+	if (with_list || facts.has_device != votes->tally.has_device)
+		read_device(votes, facts.has_device, &votes->tally);
 	votes->is_listed = true;
 	facts.quorum = info.quorum;
 	facts.expected = info.highest_expected;
 	facts.present = info.total_votes;
-	facts.has_device = info.qdevice_votes > 0;
 	facts.device_votes = info.qdevice_votes;
 	facts.is_cast = (info.flags & casts) == casts;
 	facts.two_node = info.flags & VOTEQUORUM_INFO_TWONODE;

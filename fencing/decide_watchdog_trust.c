@@ -187,15 +187,20 @@ enum rank {
 	RANK_HARDWARE, /* it also resets a hung kernel */
 	RANK_SOFTDOG,
 	RANK_NOWAYOUT, /* once opened, it cannot be exchanged for another */
+	RANK_EARLY,    /* it may reset the node during a tolerated stall */
 	RANK_LATE,     /* within the lease, but after the preferred time */
 	RANKS,
 };
 
 static enum rank
-rank_of(const struct watchdog_traits *device, unsigned goal_s)
+rank_of(
+    const struct watchdog_traits *device, unsigned goal_s, unsigned tolerance_s)
 {
 	if (goal_s > 0 && soonest_reset_s(device) > goal_s)
 		return RANK_LATE;
+	if (tolerance_s > 0 &&
+	    decide_watchdog_trust_timeout_s(device, goal_s) <= tolerance_s)
+		return RANK_EARLY;
 	if (strcmp(device->path, WATCHDOG_DEFAULT) == 0)
 		return RANK_DEFAULT;
 	if (strcmp(device->identity, WATCHDOG_SOFTDOG) == 0)
@@ -219,7 +224,8 @@ decide_watchdog_trust_order(const struct watchdog_survey *survey,
 			    &survey->devices[i];
 			struct why why;
 
-			if (rank_of(device, goal_s) != rank)
+			if (rank_of(device, goal_s, survey->tolerance_s) !=
+			    rank)
 				continue;
 			if (decide_watchdog_trust(device, survey->is_virtual,
 				limit_s, &why) == TRUST_GIVEN)

@@ -40,6 +40,7 @@ struct watchdog_traits {
 
 /* The devices for which a value of watchdog_device stands. */
 struct watchdog_survey {
+	unsigned tolerance_s;           /* set by the caller; 0: none */
 	char wanted[WATCHDOG_PATH_MAX]; /* that value */
 	bool is_virtual;                /* the node is a virtual machine */
 	unsigned n;

@@ -3,12 +3,16 @@
 
 #include <string.h>
 
+#include "fencing/lease_pair.h"
 #include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
 
 /* After a start of the keeper, a running primary has this long to get its first
  * lease. */
 #define GRACE_MS 3000
+/* If the previous keeper's last renewal was older, the node may be isolated,
+ * and the grace period would outlast the others' wait. */
+#define ISOLATED_MS 700
 
 void
 lease_init(struct lease *lease, uint64_t life, struct moment now)
@@ -18,10 +22,41 @@ lease_init(struct lease *lease, uint64_t life, struct moment now)
 	lease->started = now;
 }
 
-void
-lease_set_time(struct lease *lease, int64_t lease_ms)
+struct lease_handover
+lease_hand_over(const struct lease *lease, bool is_exit, struct moment now)
 {
-	lease->lease_ms = lease_ms;
+	struct lease_handover handover = { .wait_ms = lease->promised_ms };
+
+	if (is_exit && lease->times.tolerance_s != 0 &&
+	    lease_is_held(lease, now)) {
+		handover.ends = lease_ends(lease);
+		handover.late_ms =
+		    lease->times.lease_ms - moment_left_ms(lease->end, now);
+	}
+	return handover;
+}
+
+void
+lease_inherit(struct lease *lease, const struct lease_handover *handover)
+{
+	lease->inherited = *handover;
+	lease->promised_ms = handover->wait_ms;
+	lease->promised_until = moment_after(lease->started, handover->wait_ms);
+}
+
+void
+lease_set_times(struct lease *lease, const struct lease_times *times)
+{
+	/* Assume that the previous keeper has promised all that this
+	 * configuration allows. */
+	if (lease->times.lease_ms == 0) {
+		lease->pair.limit_ms = times->pair_ms;
+		if (times->blind_ms > lease->inherited.wait_ms)
+			lease->inherited.wait_ms = times->blind_ms;
+	}
+	lease->is_news |= times->pair_ms != lease->times.pair_ms;
+	lease->times = *times;
+	lease_pair_offer(lease);
 }
 
 struct lease_peer *
@@ -88,6 +123,18 @@ lease_oldest(const struct lease *lease)
 	return oldest < lease->former ? lease->former : oldest;
 }
 
+/* The end may move back, so that a lease from before a lower tolerance does not
+ * outlast the memory of a node that reboots. */
+void
+lease_grant(struct lease *lease, uint64_t number)
+{
+	if (number < lease->granted)
+		return;
+	lease->granted = number;
+	lease->inherited.ends = (struct moment){ 0 };
+	lease->end = lease->until[number % LEASE_SENT_MAX];
+}
+
 /*
  * Renews the lease from the newest beat that enough nodes have acknowledged.
  * Starts from the newest beat that corosync has delivered back to this node,
@@ -112,8 +159,9 @@ count_echoes(struct lease *lease)
 		if (sent.ms < lease->wanted_at.ms)
 			return;
 		lease->renewed = sent;
-		lease->end = moment_later(
-		    lease->end, moment_after(sent, lease->lease_ms));
+		lease_grant(lease, number);
+		if (!lease->votes.is_tentative)
+			lease_pair_cover(lease, sent);
 		return;
 	}
 }
@@ -147,6 +195,8 @@ lease_want(struct lease *lease, bool is_wanted, struct moment now)
 		lease->wanted_at = now;
 		lease->end = (struct moment){ 0 };
 	}
+	if (!is_wanted)
+		lease->inherited.ends = (struct moment){ 0 };
 	lease->is_wanted = is_wanted;
 }
 
@@ -185,8 +235,7 @@ left_of(struct moment until, struct moment now)
 static struct moment
 blind_period_end(const struct lease *lease)
 {
-	return moment_after(
-	    lease->started, lease_time_wait_ms(lease->lease_ms));
+	return moment_after(lease->started, lease->inherited.wait_ms);
 }
 
 static void
@@ -219,8 +268,8 @@ put_echo(struct lease *lease, struct lease_peer *peer, struct moment now,
 static void
 put_own(struct lease *lease, struct moment now, struct lease_beat *beat)
 {
-	uint32_t left_ms =
-	    left_of(moment_after(lease->end, LEASE_TIME_MARGIN_MS), now);
+	int64_t guard_ms = lease->times.wait_ms - lease->times.lease_ms;
+	uint32_t left_ms = left_of(moment_after(lease->end, guard_ms), now);
 
 	if (lease->is_returning)
 		put(beat, (struct lease_echo){
@@ -237,7 +286,7 @@ static bool
 is_late(const struct lease *lease, struct moment now)
 {
 	return moment_left_ms(lease->end, now) <
-	       lease->lease_ms - LEASE_LATE_MS;
+	       lease->times.lease_ms - LEASE_LATE_MS;
 }
 
 /*
@@ -251,7 +300,7 @@ asks(const struct lease *lease, struct moment now)
 {
 	struct moment sent = lease->sent[lease->number % LEASE_SENT_MAX];
 
-	if (!lease->is_wanted || lease->lease_ms == 0)
+	if (!lease->is_wanted || lease->times.lease_ms == 0)
 		return false;
 	return lease->number == lease->former ||
 	       sent.ms < lease->wanted_at.ms ||
@@ -274,7 +323,10 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 	if (!is_question && ret_beat->nechoes == 0 && !lease->is_news)
 		return false;
 	ret_beat->life = lease->life;
-	ret_beat->lease_ms = (uint32_t)lease->lease_ms;
+	if (lease->times.wait_ms != 0)
+		ret_beat->lease_ms =
+		    (uint32_t)(lease->times.wait_ms - LEASE_TIME_MARGIN_MS);
+	lease_pair_put(lease, ret_beat);
 	ret_beat->blind_ms = left_of(blind_period_end(lease), now);
 	ret_beat->nhashes = lease->nhashes;
 	memcpy(ret_beat->hashes, lease->hashes, sizeof(lease->hashes));
@@ -283,14 +335,22 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 		return true;
 	lease->number++;
 	lease->sent[lease->number % LEASE_SENT_MAX] = now;
+	lease->until[lease->number % LEASE_SENT_MAX] =
+	    moment_after(now, lease->times.lease_ms);
+	lease->asked_ms = ret_beat->lease_ms;
 	ret_beat->number = lease->number;
 	ret_beat->is_urgent = !lease_is_held(lease, now) || is_late(lease, now);
 	return true;
 }
 
+/* With a tolerance, a lease has no time for an echo that waits for the next
+ * beat. */
 bool
 lease_hurries(const struct lease *lease)
 {
+	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
+		if (lease->peers[i].is_due && lease->times.tolerance_s != 0)
+			return true;
 	return lease->is_news;
 }
 
@@ -299,9 +359,13 @@ hear_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 {
 	struct lease_peer *peer = peer_of(lease, sender);
 
-	if (echo->life == lease->life && peer != NULL &&
-	    echo->number <= lease->number && echo->number > peer->echoed)
-		peer->echoed = echo->number;
+	if (echo->life != lease->life || peer == NULL ||
+	    echo->number > lease->number || echo->number <= peer->echoed)
+		return;
+	peer->echoed = echo->number;
+	if (echo->number > lease_oldest(lease))
+		lease_pair_cover(
+		    lease, lease->sent[echo->number % LEASE_SENT_MAX]);
 }
 
 /* Returns true if this node has received the acknowledged beat itself. Then the
@@ -329,7 +393,7 @@ hear_echoes(struct lease *lease, uint32_t sender, const struct lease_beat *beat,
 			continue;
 		if (echo->node == lease->self)
 			hear_echo(lease, sender, echo);
-		else if (!has_heard(lease, echo))
+		else if (echo->node != 0 && !has_heard(lease, echo))
 			wait_for(lease, echo->node,
 			    moment_after(now, echo->left_ms));
 	}
@@ -355,13 +419,18 @@ void
 lease_promise(struct lease *lease, struct lease_peer *peer, uint64_t number,
     uint32_t lease_ms, struct moment now)
 {
-	int64_t longer_ms =
-	    lease_ms > lease->lease_ms ? lease_ms : lease->lease_ms;
+	int64_t wait_ms = lease_time_wait_ms(lease_ms);
 
+	if (wait_ms < lease->times.wait_ms)
+		wait_ms = lease->times.wait_ms;
 	peer->number = number;
 	peer->is_due = true;
-	peer->over = moment_later(
-	    peer->over, moment_after(now, lease_time_wait_ms(longer_ms)));
+	peer->over = moment_later(peer->over, moment_after(now, wait_ms));
+	if (wait_ms >= moment_left_ms(lease->promised_until, now)) {
+		lease->promised_ms = wait_ms;
+		lease->promised_until = moment_after(now, wait_ms);
+	}
+	lease_pair_promise(lease, peer, now);
 }
 
 static void
@@ -392,6 +461,7 @@ lease_on_beat(struct lease *lease, uint32_t sender,
 		    beat->number <= lease->number)
 			peer->echoed = beat->number;
 	} else {
+		lease_pair_on_beat(lease, peer, beat, now);
 		hear_echoes(lease, sender, beat, now);
 		adopt_blind_period(lease, beat, now);
 		hear_question(lease, peer, beat, now);
@@ -399,19 +469,38 @@ lease_on_beat(struct lease *lease, uint32_t sender,
 	count_echoes(lease);
 }
 
+static struct moment
+kill_time(const struct lease *lease)
+{
+	return lease_pair_limit(lease,
+	    moment_after(lease->end, -lease->times.kill_ms), TOLERANCE_KILL_MS);
+}
+
 /* Only a new lease has a grace period, not an expired one. */
 struct moment
 lease_ends(const struct lease *lease)
 {
-	if (lease->end.ms > lease->wanted_at.ms)
-		return moment_after(lease->end, -(int64_t)LEASE_TIME_MARGIN_MS);
-	return moment_after(lease->wanted_at, GRACE_MS);
+	if (lease->end.ms > lease->wanted_at.ms &&
+	    (lease->pair.limit_ms == 0 ||
+		lease->pair.covered.ms >= lease->wanted_at.ms))
+		return kill_time(lease);
+	if (lease->inherited.ends.ms != 0 &&
+	    lease->inherited.late_ms > ISOLATED_MS)
+		return lease->inherited.ends;
+	return moment_later(
+	    moment_after(lease->wanted_at, GRACE_MS), lease->inherited.ends);
+}
+
+struct moment
+lease_expires(const struct lease *lease)
+{
+	return lease_pair_limit(lease, lease->end, 0);
 }
 
 bool
 lease_is_held(const struct lease *lease, struct moment now)
 {
-	return moment_left_ms(lease->end, now) > LEASE_TIME_MARGIN_MS;
+	return moment_left_ms(kill_time(lease), now) > 0;
 }
 
 struct moment

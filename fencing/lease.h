@@ -8,7 +8,7 @@
  * acknowledged a beat, the lease lasts from its sending for the time T_lease,
  * whatever is delivered later.
  *
- * A node that has acknowledged a beat waits T_lease plus one second before it
+ * A node that has acknowledged a beat waits T_wait, a little longer, before it
  * assumes that the holder has no lease. Echoes sent by other members count as
  * well, and also echoes that they remember from earlier groups, because any two
  * majorities have a member in common. Only an echo of a beat that this node has
@@ -25,6 +25,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "fencing/tolerance.h"
 #include "ocf/moment.h"
 
 #define LEASE_NODES_MAX  16 /* the same as in partition.h */
@@ -37,6 +38,7 @@
 struct lease_votes {
 	unsigned quorum;       /* votes needed; 0: unknown */
 	unsigned device_votes; /* the quorum device's present votes */
+	bool is_tentative;     /* this partition may not act on them yet */
 	unsigned nvoters;
 	struct {
 		uint32_t node;
@@ -56,7 +58,7 @@ struct lease_echo {
 struct lease_beat {
 	uint64_t life;     /* a random number for each start of the sender */
 	uint64_t number;   /* to be acknowledged; 0: no lease requested */
-	uint32_t lease_ms; /* T_lease as configured at the sender */
+	uint32_t lease_ms; /* the sender's T_wait, less a second */
 	/* The sender was started recently and does not know which beats it has
 	 * acknowledged before. For this long, any node may have a lease. */
 	uint32_t blind_ms;
@@ -72,6 +74,7 @@ struct lease_peer {
 	uint64_t echoed;       /* our newest beat that it acknowledged */
 	uint64_t direct;       /* the same by direct messages: lease_direct.h */
 	uint64_t life, number; /* its newest beat */
+	uint32_t lease_ms;     /* from its newest beat */
 	bool is_due;           /* that beat was not acknowledged yet */
 	bool has_told;         /* it has reported its waits in this group */
 	unsigned nhashes;
@@ -80,11 +83,33 @@ struct lease_peer {
 	struct moment direct_over; /* over, as of its last direct request */
 };
 
+/* The limits that the nodes of a pair have agreed on: lease_pair.h. A limit of
+ * 0 is none. */
+struct lease_pair {
+	bool has_device, has_peer; /* each of them knows about limits */
+	int64_t offered_ms;        /* this node's limit, as it announces it */
+	int64_t limit_ms;      /* the same, as the other node may rely on it */
+	int64_t peer_ms;       /* the other node's limit */
+	struct moment covered; /* this node's limit counts from here */
+	struct moment over; /* the other's has passed, counted from its beats */
+};
+
+/* What a keeper leaves to the next one on its node. */
+struct lease_handover {
+	int64_t wait_ms;    /* the longest T_wait that it may still owe */
+	struct moment ends; /* lease_ends() at its exit; 0: unknown */
+	int64_t late_ms;    /* the age of the last renewal at its exit */
+};
+
 struct lease {
 	uint32_t self;
 	uint64_t life;
-	int64_t lease_ms; /* 0: not connected to corosync yet */
+	struct lease_times times; /* zeros: not connected to corosync yet */
 	struct moment started;
+	struct lease_handover inherited;
+	/* The longest T_wait that this node has promised, and its end. */
+	int64_t promised_ms;
+	struct moment promised_until;
 	struct lease_votes votes; /* present votes */
 	bool is_wanted;
 	struct moment wanted_at;
@@ -93,18 +118,29 @@ struct lease {
 	uint64_t returned; /* last beat of a returned lease: lease_return.h */
 	bool is_returning; /* the next beat reports that */
 	struct moment sent[LEASE_SENT_MAX];
-	struct moment end;     /* 0: never had one */
+	struct moment
+	    until[LEASE_SENT_MAX]; /* the end that each beat asks for */
+	uint32_t asked_ms;         /* lease_ms in the last beat */
+	uint64_t granted;          /* the beat that has set end */
+	struct moment end;         /* 0: never had one */
 	struct moment renewed; /* sending time of the last acknowledged beat */
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
 	bool is_news; /* the group has changed: report all waits */
 	struct lease_peer peers[LEASE_NODES_MAX];
+	struct lease_pair pair;
 };
 
 void lease_init(struct lease *lease, uint64_t life, struct moment now);
 
-/* Sets T_lease for later beats, when corosync's timeouts change. */
-void lease_set_time(struct lease *lease, int64_t lease_ms);
+struct lease_handover lease_hand_over(
+    const struct lease *lease, bool is_exit, struct moment now);
+
+/* Must follow lease_init() if a keeper has run since the node's boot. */
+void lease_inherit(struct lease *lease, const struct lease_handover *handover);
+
+/* Sets the times for later beats, when corosync's timeouts change. */
+void lease_set_times(struct lease *lease, const struct lease_times *times);
 
 /* The quorum device's votes must be for the group's ring. */
 void lease_on_votes(struct lease *lease, const struct lease_votes *votes);
@@ -139,6 +175,9 @@ bool lease_is_held(const struct lease *lease, struct moment now);
 /* When everything that needs the lease must be stopped, unless it is renewed
  * before. */
 struct moment lease_ends(const struct lease *lease);
+
+/* When the watchdog must have reset the node; 0: it never had a lease. */
+struct moment lease_expires(const struct lease *lease);
 
 /* When that node's lease has certainly expired; possibly in the past. */
 struct moment lease_over(const struct lease *lease, uint32_t node);

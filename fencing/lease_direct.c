@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "fencing/lease_pair.h"
 #include "fencing/lease_parts.h"
 
 bool
@@ -31,7 +32,7 @@ lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
 	    moment_between_ms(lease->renewed, now) < LEASE_LATE_MS)
 		return false;
 	*ret_question = (struct lease_question){ group, lease->life,
-		lease->number, (uint32_t)lease->lease_ms };
+		lease->number, lease->asked_ms };
 	return true;
 }
 
@@ -87,13 +88,10 @@ lease_direct_count(struct lease *lease, uint32_t sender,
 	if (lease->votes.quorum == 0 || !lease_is_held(lease, now))
 		return;
 	for (uint64_t number = reply->number; number > oldest; number--) {
-		struct moment end = moment_after(
-		    lease->sent[number % LEASE_SENT_MAX], lease->lease_ms);
-
 		if (votes_for(lease, number) < lease->votes.quorum)
 			continue;
-		if (end.ms > lease->end.ms)
-			lease->end = end;
+		lease_grant(lease, number);
+		lease_pair_cover(lease, lease->sent[number % LEASE_SENT_MAX]);
 		return;
 	}
 }

@@ -2,7 +2,7 @@
 /*
  * lease_time.h - how long does a node's lease last after its last renewal?
  *
- * No other code computes these times.
+ * These are the times of a cluster without a tolerance: see tolerance.h.
  */
 #ifndef FENCING_LEASE_TIME_H
 #define FENCING_LEASE_TIME_H

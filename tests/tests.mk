@@ -75,7 +75,7 @@ SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c
          $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
          $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
          cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c cpg/keeper/replication/decide_region.c \
-         cpg/keeper/pacemaker/decide_score.c cpg/keeper/promotion/decide_loss.c
+         cpg/keeper/pacemaker/decide_score.c cpg/keeper/promotion/decide_loss.c fencing/tolerance.c fencing/lease_time.c
 $(BUILD)/scale: $(SCALE)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) -o $@
@@ -108,6 +108,11 @@ $(BUILD)/losssim: $(LOSSSIM) $(call archives,$(KEEPER) $(BASE))
 REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
 $(BUILD)/regionsim: $(REGIONSIM) $(call archives,$(KEEPER) $(BASE))
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
+
+# Leases, watchdogs and votes in virtual time.
+LEASESIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/leasesim/*.c))
+$(BUILD)/leasesim: $(LEASESIM) $(call archives,cpg/quorum $(KEEPER) $(BASE))
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lcrypto
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard cpg/quorum/decide_*.c) ocf/moment.c
@@ -179,7 +184,7 @@ UNIT_UNSANITIZED = $(patsubst %,$(BUILD)/%cases,$(dir $(shell grep -l __SANITIZE
 # The last release comes first, because its packaging uses only one core.
 check-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) WERROR=1 last-release all lab sanitized-programs \
-	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim keeper_double old-kernel later/gausshad) \
+	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim leasesim keeper_double old-kernel later/gausshad) \
 	    $(UNIT_UNSANITIZED)
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip

@@ -11,7 +11,7 @@
 #include "ocf/why.h"
 
 #define ASK_MS   2000 /* a keeper normally answers within 2 ms */
-#define AGAIN_MS 100
+#define AGAIN_MS 20
 
 static char text[ANSWER_TEXT_MAX];
 

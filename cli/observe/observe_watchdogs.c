@@ -100,6 +100,7 @@ look_at_modules(struct host_watchdog *host)
 static void
 set_limits(struct host_watchdog *host, struct lease_times times)
 {
+	host->survey.tolerance_s = times.tolerance_s;
 	host->goal_s = times.reset_s;
 	host->limit_s = times.limit_s;
 }

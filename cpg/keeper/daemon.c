@@ -238,7 +238,10 @@ static void
 watch_attendance(struct moment now)
 {
 	uint32_t mute =
-	    silent_keeper_find_mute(&silent_keeper, connection_nodeid(), now);
+	    silent_keeper_find_mute(&silent_keeper, connection_nodeid(),
+		tolerance_silence_ms(
+		    connection_tolerance_s(), SILENT_KEEPER_MUTE_MS),
+		now);
 
 	/* Keepers without a database have nothing to send, so their silence is
 	 * normal. */
@@ -274,13 +277,12 @@ may_act(void *context, struct ring ring)
 }
 
 static void
-on_lease(void *context, int64_t lease_ms, unsigned reset_s, unsigned cast_votes,
+on_lease(void *context, const struct lease_times *times, unsigned cast_votes,
     struct ring ring)
 {
 	(void)context;
-	qdevice_state.lease_ms = lease_ms;
-	node_watchdog_set_timeout(reset_s);
-	node_lease_set_time(lease_ms);
+	node_lease_set_times(times);
+	qdevice_state_on_lease(&qdevice_state, node_lease_lease());
 	node_lease_on_device(cast_votes, ring);
 }
 
@@ -301,10 +303,14 @@ daemon_stand(const struct request *request, struct qdevice *ret_standing)
 
 	if (qdevice_state_on_vote(&qdevice_state, &request->vote, now))
 		connection_review();
+	node_lease_on_evidence(&request->evidence, now);
+	qdevice_state_on_lease(&qdevice_state, node_lease_lease());
 	foreign_answer_note(request->cause, now);
 	databases_view(&view);
 	qdevice_state_tell(
 	    &qdevice_state, connection_nodeid(), &view, now, ret_standing);
+	qdevice_state_apply_limits(&qdevice_state, node_lease_lease(),
+	    &request->evidence, now, ret_standing);
 	fencing_history_tell_device(ret_standing);
 	off_confirmation_tell(&qdevice_state, ret_standing);
 }
@@ -378,6 +384,7 @@ handle_tick(void *context)
 	firewalld_nodes_review(now);
 	peer_entries_review(now);
 	pacemaker_messages_send();
+	notify_tolerate((int64_t)connection_tolerance_s() * 1000);
 	notify_alive(now);
 	plan_tick(INT64_MAX);
 }
@@ -390,6 +397,7 @@ static const struct links_callbacks links_callbacks = {
 static const struct node_lease_callbacks node_lease_callbacks = {
 	.send = connection_send,
 	.say = links_send_lease,
+	.has_reached = links_have_reached,
 	.is_fenced = fence_is_target,
 };
 
@@ -443,7 +451,7 @@ daemon_start(const char *into, struct why *why)
 	pacemaker_watch_init(pacemaker_messages_repeat);
 	maintenance_init(links_serves_beside, moment_now());
 	links_start(directory, &links_callbacks);
-	node_lease_init(&node_lease_callbacks, moment_now());
+	node_lease_init(OWN_DIRECTORY_RUN, &node_lease_callbacks, moment_now());
 	connection_start(&listener, NULL);
 	handle_tick(NULL);
 	return true;

@@ -168,6 +168,15 @@ links_serves_beside(uint32_t node)
 }
 
 bool
+links_have_reached(uint32_t node)
+{
+	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
+		if (news.heard[i].mutual == node)
+			return true;
+	return false;
+}
+
+bool
 links_are_left_out(void)
 {
 	return news.is_left_out;

@@ -46,4 +46,7 @@ bool links_are_left_out(void);
  * once (decide_left_out.h). */
 bool links_are_outserved(void);
 
+/* True if direct messages have ever passed to and from that node. */
+bool links_have_reached(uint32_t node);
+
 #endif

@@ -76,10 +76,6 @@ say(const struct qdevice_occasion *occasion, uint32_t node)
 /*
  * Tells the administrator how long ago the node was last heard, and how long
  * ago it can have begun to act alone.
- *
- * A node acts alone no earlier than a lease and a second after its last echo.
- * Its last message may have arrived late, by the time that corosync takes to
- * form another ring, so half a lease is subtracted for safety.
  */
 static bool
 tell_times(const struct qdevice_state *qdevice_state, uint32_t node,
@@ -91,8 +87,7 @@ tell_times(const struct qdevice_state *qdevice_state, uint32_t node,
 		if (one->node != node || !one->was_heard)
 			continue;
 		answer->heard_ms = moment_between_ms(one->heard, now);
-		answer->alone_ms =
-		    answer->heard_ms - qdevice_state->lease_ms / 2;
+		answer->alone_ms = answer->heard_ms - qdevice_state->alone_ms;
 		return true;
 	}
 	return false;

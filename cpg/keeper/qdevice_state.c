@@ -3,10 +3,15 @@
 
 #include <string.h>
 
+#include "fencing/lease.h"
+
 /* Age of the last message from a node that was never heard. Longer than any
  * lease. */
 #define NEVER_MS  INT64_C(86400000)
 #define SILENT_MS 3000 /* the device sends several votes a second */
+/* A node that was frozen has read its old messages after this time. */
+#define QUEUED_MS 500
+#define GAP_MS    800 /* a keeper reports twice a second */
 
 void
 qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now)
@@ -51,6 +56,36 @@ qdevice_state_on_group(struct qdevice_state *qdevice_state,
 	    group->nnodes > 0 ? group->ring : (struct ring){ .seq = 0 };
 }
 
+/*
+ * A node acts alone no earlier than a lease and a second after its last echo.
+ * Its last message may have arrived late, by the time that corosync takes to
+ * form another ring, so only half a lease counts. The same goes for a limit.
+ */
+void
+qdevice_state_on_lease(
+    struct qdevice_state *qdevice_state, const struct lease *lease)
+{
+	int64_t limit_ms = lease->pair.limit_ms;
+
+	qdevice_state->self = lease->self;
+	qdevice_state->lease_ms = lease->times.lease_ms;
+	qdevice_state->limit_ms = limit_ms;
+	qdevice_state->alone_ms =
+	    (limit_ms != 0 ? limit_ms : lease->times.lease_ms) / 2;
+}
+
+/* A message after a gap may have waited while this node was frozen. It counts
+ * only if more follow. */
+static void
+cover(struct qdevice_state *qdevice_state, struct moment now)
+{
+	if (moment_between_ms(qdevice_state->received, now) > GAP_MS)
+		qdevice_state->resumed = now;
+	qdevice_state->received = now;
+	if (moment_between_ms(qdevice_state->resumed, now) >= QUEUED_MS)
+		qdevice_state->covered = now;
+}
+
 void
 qdevice_state_on_message(struct qdevice_state *qdevice_state, uint32_t sender,
     const struct view_summary *view, struct moment now)
@@ -64,6 +99,8 @@ qdevice_state_on_message(struct qdevice_state *qdevice_state, uint32_t sender,
 		return;
 	node->was_heard = true;
 	node->heard = now;
+	if (sender != qdevice_state->self)
+		cover(qdevice_state, now);
 }
 
 bool
@@ -156,4 +193,63 @@ qdevice_state_tell(const struct qdevice_state *qdevice_state, uint32_t self,
 	ret_standing->record_view = record->view;
 	ret_standing->record_seq = record->seq;
 	ret_standing->has_primary = record->primary.node == self;
+}
+
+/* The device ends the continuity when heard_ms reaches lease_ms. Makes that
+ * happen in left_ms at the latest. */
+static void
+end_continuity(
+    const struct qdevice *standing, int64_t left_ms, struct qdevice_echo *echo)
+{
+	if (echo->heard_ms < standing->lease_ms - left_ms)
+		echo->heard_ms = standing->lease_ms - left_ms;
+}
+
+/* While the nodes' leases differ, the longest counts for the wait. Returns the
+ * shortest, which counts for the continuity. */
+static int64_t
+compare_leases(const struct lease *lease, struct qdevice *standing)
+{
+	int64_t shortest_ms = standing->lease_ms;
+
+	for (unsigned i = 0; i < LEASE_NODES_MAX; i++) {
+		const struct lease_peer *peer = &lease->peers[i];
+		bool is_member = false;
+
+		for (unsigned k = 0; k < standing->nmembers; k++)
+			is_member |= standing->members[k] == peer->node;
+		if (!is_member || peer->lease_ms == 0)
+			continue;
+		if (peer->lease_ms < shortest_ms)
+			shortest_ms = peer->lease_ms;
+		if (peer->lease_ms > standing->lease_ms)
+			standing->lease_ms = peer->lease_ms;
+	}
+	return shortest_ms;
+}
+
+void
+qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
+    const struct lease *lease, const struct lease_evidence *evidence,
+    struct moment now, struct qdevice *standing)
+{
+	int64_t limit_ms = lease->pair.limit_ms, shortest_ms, left_ms;
+
+	if (lease->times.tolerance_s == 0 && limit_ms == 0)
+		return;
+	shortest_ms = compare_leases(lease, standing);
+	lease_pair_extend(limit_ms, evidence, now, &qdevice_state->covered);
+	left_ms = moment_left_ms(
+	    moment_after(qdevice_state->covered, limit_ms - TOLERANCE_KILL_MS),
+	    now);
+	for (unsigned i = 0; i < standing->nechoes; i++) {
+		struct qdevice_echo *echo = &standing->echoes[i];
+
+		if (lease_pair_is_over(lease, evidence) &&
+		    echo->heard_ms >= lease->pair.peer_ms)
+			standing->fenced |= (uint16_t)(1u << i);
+		end_continuity(standing, shortest_ms - echo->heard_ms, echo);
+		if (limit_ms != 0)
+			end_continuity(standing, left_ms, echo);
+	}
 }

@@ -16,6 +16,7 @@
 #include "cpg/keeper/record/decide_view.h"
 #include "cpg/keeper/record/view.h"
 #include "cpg/qdevice.h"
+#include "fencing/lease_pair.h"
 #include "ocf/moment.h"
 
 /* The last contact with another node. */
@@ -31,6 +32,15 @@ struct qdevice_state {
 	struct moment begun;
 	struct ring ring;
 	int64_t lease_ms;
+	/* In a pair: this node's limit (fencing/lease_pair.h), and the time
+	 * from which it counts for the continuity. */
+	int64_t limit_ms;
+	struct moment covered;
+	/* The other node's last message, and its first after a gap. */
+	struct moment received, resumed;
+	uint32_t self;
+	/* How soon after its last message another node can act alone. */
+	int64_t alone_ms;
 	unsigned nnodes;
 	struct qdevice_state_node nodes[PARTITION_NODES_MAX];
 	uint64_t complete; /* the last view that this process saw active */
@@ -41,6 +51,10 @@ struct qdevice_state {
 void qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now);
 void qdevice_state_on_group(struct qdevice_state *qdevice_state,
     const struct partition_group *group, struct moment now);
+
+/* Copies the times of the lease. */
+void qdevice_state_on_lease(
+    struct qdevice_state *qdevice_state, const struct lease *lease);
 
 /* Must be called for each message of a keeper, with the present view. */
 void qdevice_state_on_message(struct qdevice_state *qdevice_state,
@@ -72,5 +86,11 @@ bool qdevice_state_is_holding(
 void qdevice_state_tell(const struct qdevice_state *qdevice_state,
     uint32_t self, const struct view_summary *view, struct moment now,
     struct qdevice *ret_standing);
+
+/* Corrects the result of qdevice_state_tell() for the limits of a pair, and for
+ * nodes with another tolerance. */
+void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
+    const struct lease *lease, const struct lease_evidence *evidence,
+    struct moment now, struct qdevice *standing);
 
 #endif

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cpg/connection.h"
 #include "cpg/keeper/foreign_answer.h"
 #include "cpg/keeper/history/fencing_history.h"
 #include "cpg/keeper/links.h"
@@ -319,6 +320,7 @@ status_json_print(
 	json_open(&json, NULL, '{');
 	json_number(&json, "node", first == NULL ? 0 : first->self);
 	json_text(&json, "version", GAUSSHA_VERSION);
+	json_number(&json, "tolerance_s", connection_tolerance_s());
 	foreign_answer_why(now, &why);
 	json_text(&json, "foreign_answer", why.text);
 	json_number(&json, "longest_stall_ms", stalls_longest().ms);

@@ -11,6 +11,7 @@
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
 #include "cpg/link/link_address.h"
+#include "fencing/tolerance.h"
 #include "ocf/why.h"
 
 #define SECTION      "quorum.device." CONFIG_MODEL "."
@@ -256,6 +257,7 @@ cmap_config_read(
     struct cmap_config *cmap, struct config *ret_config, struct why *why)
 {
 	char model[CONFIG_VALUE_MAX];
+	uint32_t token_ms, consensus_ms;
 
 	memset(ret_config, 0, sizeof(*ret_config));
 	(void)corosync_map_text(
@@ -274,6 +276,8 @@ cmap_config_read(
 	    cmap->cmap, TIMEOUT_MS, "quorum.device.timeout");
 	ret_config->sync_timeout_ms = corosync_map_number(
 	    cmap->cmap, SYNC_MS, "quorum.device.sync_timeout");
+	corosync_map_timers(cmap->cmap, &token_ms, &consensus_ms);
+	ret_config->tolerance_s = tolerance_of(token_ms, consensus_ms);
 	(void)corosync_map_text(cmap->cmap, ret_config->key_file,
 	    sizeof(ret_config->key_file), "totem.keyfile");
 	return true;

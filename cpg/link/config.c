@@ -52,6 +52,7 @@ config_equal(const struct config *a, const struct config *b)
 	       a->waits_for_all == b->waits_for_all &&
 	       a->timeout_ms == b->timeout_ms &&
 	       a->sync_timeout_ms == b->sync_timeout_ms &&
+	       a->tolerance_s == b->tolerance_s &&
 	       strcmp(a->key_file, b->key_file) == 0;
 }
 

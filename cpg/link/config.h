@@ -46,6 +46,7 @@ struct config {
 	char not_exclusive[CONFIG_NAME_MAX];
 	bool waits_for_all;
 	unsigned timeout_ms, sync_timeout_ms; /* of the quorum device */
+	unsigned tolerance_s;                 /* fencing/tolerance.h; 0: none */
 	char key_file[CONFIG_VALUE_MAX];      /* "": corosync's default */
 };
 

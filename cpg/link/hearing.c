@@ -69,6 +69,10 @@ hearing_take(struct hearing *hearing, unsigned place,
 			node->direct = 0;
 			node->run = 0;
 		}
+		/* No node has received the messages of a stall. */
+		if (moment_between_ms(node->at, now) >= HEARING_ALIVE_MS &&
+		    hearing->forgives_stalls)
+			node->first = word->number;
 		node->word = *word;
 		node->at = now;
 	}

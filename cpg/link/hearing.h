@@ -63,6 +63,7 @@ struct hearing_node {
 };
 
 struct hearing {
+	bool forgives_stalls; /* the cluster has a tolerance */
 	unsigned nnodes, self;
 	struct hearing_node nodes[CONFIG_NODES_MAX];
 };

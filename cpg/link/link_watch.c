@@ -78,6 +78,7 @@ open_up(struct link_watch *watch, struct moment now)
 			   LINK_WATCH_PORT, &watch->trouble);
 	hearing_begin(
 	    &watch->hearing, config->nnodes, self, new_life_number(), now);
+	watch->hearing.forgives_stalls = config->tolerance_s != 0;
 	memset(&watch->probes, 0, sizeof(watch->probes));
 	watch->begun = now;
 	watch->has_adopted = false;
@@ -161,22 +162,40 @@ write_word(struct link_watch *watch, const struct link_message *answers,
 }
 
 static void
-speak(struct link_watch *watch, struct moment now)
+send_to_all(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n;
+	size_t n = write_word(watch, NULL, now, bytes);
 
-	watch->hearing.nodes[watch->hearing.self].word.number++;
-	if (freshness_is_due(&watch->freshness, now))
-		freshness_ask(&watch->freshness, new_question_number(), now);
-	n = write_word(watch, NULL, now, bytes);
 	for (unsigned i = 0; n > 0 && i < watch->hearing.nnodes; i++)
 		for (unsigned j = 0; i != watch->hearing.self &&
 				     j < config->nodes[i].naddresses;
 		     j++)
 			peer_socket_send(&watch->socket, j,
 			    &config->nodes[i].addresses[j], bytes, n);
+}
+
+static void
+speak(struct link_watch *watch, struct moment now)
+{
+	watch->hearing.nodes[watch->hearing.self].word.number++;
+	if (freshness_is_due(&watch->freshness, now))
+		freshness_ask(&watch->freshness, new_question_number(), now);
+	send_to_all(watch, now);
+}
+
+/* The message keeps its number, because the numbers measure how long a link has
+ * been broken. */
+void
+link_watch_on_order(
+    struct link_watch *watch, const struct link_order *order, struct moment now)
+{
+	bool is_new = !lease_direct_equal(&order->lease, &watch->order.lease);
+
+	watch->order = *order;
+	if (is_new && watch->is_open && watch->corosync.config.tolerance_s != 0)
+		send_to_all(watch, now);
 }
 
 /* Deciding. */
@@ -430,7 +449,9 @@ note_lease(struct link_watch *watch, const struct link_message *message)
 
 	if (place >= CONFIG_NODES_MAX || place == watch->hearing.self)
 		return;
-	memset(heard, 0, sizeof(*heard));
+	memset(&heard->words, 0, sizeof(heard->words));
+	if ((message->words[place].hears & BIT(watch->hearing.self)) != 0)
+		heard->mutual = message->sender;
 	heard->node = message->sender;
 	heard->words.question = message->lease.question;
 	for (unsigned i = 0; i < message->lease.nreplies; i++)

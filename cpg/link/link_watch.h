@@ -34,6 +34,8 @@ struct link_order {
 
 /* The last lease request of another node, and its replies to this node. */
 struct link_heard {
+	/* node, once it has reported that it hears this one; else 0. */
+	uint32_t mutual;
 	uint32_t node; /* 0: none received */
 	struct lease_words words;
 };
@@ -92,5 +94,10 @@ void link_watch_text(
 /* Describes only the paths that lose long packets; "" if there are none. */
 void link_watch_narrow_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why);
+
+/* Sets the keeper's order. With a tolerance, a request or a reply for a lease
+ * is sent at once. */
+void link_watch_on_order(struct link_watch *watch,
+    const struct link_order *order, struct moment now);
 
 #endif

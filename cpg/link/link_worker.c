@@ -25,7 +25,7 @@ take_order(int fd)
 	ssize_t n = recv(fd, &order, sizeof(order), MSG_DONTWAIT);
 
 	if (n == (ssize_t)sizeof(order))
-		watch.order = order;
+		link_watch_on_order(&watch, &order, moment_now());
 	return n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR));
 }
 
@@ -33,7 +33,8 @@ static bool
 has_heard_more(const struct link_news *news, const struct link_news *told)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (!lease_direct_equal(
+		if (news->heard[i].mutual != told->heard[i].mutual ||
+		    !lease_direct_equal(
 			&news->heard[i].words, &told->heard[i].words))
 			return true;
 	return false;

@@ -153,7 +153,7 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 
 /* Sends the vote to the keeper and requests its state: regularly, and at once
  * if the vote has changed or the keeper's last answer was about another
- * ring. */
+ * ring, or while the survivor of a pair waits for the other's limit. */
 static void
 inquire(struct quorumd *quorumd, struct moment now)
 {
@@ -173,13 +173,15 @@ inquire(struct quorumd *quorumd, struct moment now)
 	is_urgent = vote.may_act != casting->vote.may_act ||
 		    vote.has_gateway != casting->vote.has_gateway ||
 		    !ring_equal(vote.ring, casting->vote.ring) ||
-		    !ring_equal(facts->qdevice.ring, facts->ring);
+		    !ring_equal(facts->qdevice.ring, facts->ring) ||
+		    (casting->verdict.reason == VOTE_SILENCE &&
+			casting->pair.evidence.at.ms != 0);
 
 	if (casting->is_asking ||
 	    since_ms < (is_urgent ? INQUIRE_MIN : INQUIRE_MS))
 		return;
 	question = (struct keeper_worker_question){ vote,
-		probing_foreign(quorumd, now) };
+		probing_foreign(quorumd, now), casting->pair.evidence };
 	if (!keeper_worker_ask(&quorumd->keeper_worker, &question))
 		return;
 	casting->is_asking = true;
@@ -237,6 +239,8 @@ casting_review(struct quorumd *quorumd, struct moment now)
 	facts_fill(&quorumd->facts, now, &facts);
 	if (facts.self == VOTE_NODES_MAX)
 		return false;
+	pair_evidence_update(
+	    &casting->pair, &quorumd->facts, quorumd->probing.gateways, now);
 	verdict = decide_vote(&casting->state, &facts);
 	if (is_news(casting, &verdict) && !verdict.wait) {
 		tell(quorumd, &facts, &verdict);
@@ -257,6 +261,8 @@ casting_on_ring(struct quorumd *quorumd, struct ring ring,
 {
 	struct facts *facts = &quorumd->facts;
 
+	if (!ring_equal(facts->ring, ring))
+		facts->former_ring = facts->ring;
 	facts->ring = ring;
 	facts->ring_since = now;
 	facts->members = facts_set(&facts->config, members, nmembers);

@@ -9,6 +9,11 @@
  * this, the keeper is considered dead. */
 #define STANDING_MS 2500
 
+#define HUNG_MS 3000
+/* Beyond a tolerance: more than the device worker's beat, but so little that
+ * this node yields while the other half's Corosync still waits for its vote. */
+#define HUNG_BEYOND_MS 700
+
 /* Sets of nodes refer to places in the configuration. */
 _Static_assert(VOTE_NODES_MAX == CONFIG_NODES_MAX, "one bound for both");
 
@@ -150,18 +155,29 @@ fill_report(const struct facts *facts, const struct peer_liveness_peer *peer,
 	report->rank = said->rank;
 }
 
+static bool
+lives(const struct facts *facts, unsigned place, struct moment now)
+{
+	return facts->setting.only_signed
+		   ? peer_liveness_speaks(&facts->liveness, place, now)
+		   : peer_liveness_lives(&facts->liveness, place, now);
+}
+
 static void
 fill_missing(const struct facts *facts, unsigned place, struct moment now,
     struct vote_facts *ret)
 {
 	const struct peer_liveness_peer *peer = &facts->liveness.peers[place];
 
-	if (facts->setting.only_signed
-		? peer_liveness_speaks(&facts->liveness, place, now)
-		: peer_liveness_lives(&facts->liveness, place, now))
+	if (lives(facts, place, now))
 		ret->hears |= BIT(place);
 	if (peer->yields != 0 && peer->yields >= facts->qdevice.view)
 		ret->yielded |= BIT(place);
+	/* Do not yield to a node that is still in the former ring: its Corosync
+	 * may hang, and then it yields too. */
+	if (facts->config.tolerance_s != 0 &&
+	    ring_equal(peer->said.ring, facts->former_ring))
+		return;
 	if (peer->has_said &&
 	    moment_between_ms(peer->said_at, now) < PEER_LIVENESS_WORD_MS)
 		ret->ranks[place] = peer->said.rank;
@@ -258,7 +274,7 @@ facts_word(const struct facts *facts, const struct vote_verdict *verdict,
     struct moment now, struct peer_message *ret_word)
 {
 	const struct vote_report *report = &verdict->report;
-	uint32_t relayed = 0;
+	uint32_t relayed = 0, hears = report->hears;
 
 	memset(ret_word, 0, sizeof(*ret_word));
 	ret_word->sender = facts->config.self;
@@ -276,12 +292,26 @@ facts_word(const struct facts *facts, const struct vote_verdict *verdict,
 	ret_word->nmembers = report->nmembers;
 	ret_word->yields = verdict->yields;
 	ret_word->rank = report->rank;
-	list(&facts->config, report->hears, &ret_word->hears);
+	/* pair_evidence.h needs the members of the ring too. The vote ignores
+	 * them. */
+	for (unsigned i = 0; i < count_nodes(facts); i++)
+		if (facts->config.tolerance_s != 0 && is_here(facts, i) &&
+		    lives(facts, i, now))
+			hears |= BIT(i);
+	list(&facts->config, hears, &ret_word->hears);
 	list(&facts->config, report->yielded, &ret_word->yielded);
 	for (unsigned i = 0; i < count_nodes(facts); i++)
 		if (peer_liveness_hears_relay(&facts->liveness, i, now))
 			relayed |= BIT(i);
 	list(&facts->config, relayed, &ret_word->relayed);
+}
+
+int64_t
+facts_hung_ms(const struct facts *facts)
+{
+	int64_t tolerance_ms = (int64_t)facts->config.tolerance_s * 1000;
+
+	return tolerance_ms == 0 ? HUNG_MS : tolerance_ms + HUNG_BEYOND_MS;
 }
 
 enum qdevice_relay

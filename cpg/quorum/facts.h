@@ -18,6 +18,7 @@ struct facts {
 	struct setting setting;
 	bool has_corosync;
 	struct ring ring; /* seq 0: none */
+	struct ring former_ring;
 	uint32_t members; /* of the ring, as a set of places in config */
 	struct moment ring_since;
 	bool has_standing; /* the keeper has answered */
@@ -39,6 +40,9 @@ void facts_fill(
 /* Fills in everything but life, counter and way, which the caller sets. */
 void facts_word(const struct facts *facts, const struct vote_verdict *verdict,
     struct moment now, struct peer_message *ret_word);
+
+/* Returns the silence after which Corosync counts as hung. */
+int64_t facts_hung_ms(const struct facts *facts);
 
 enum qdevice_relay facts_relay(const struct facts *facts, struct moment now);
 

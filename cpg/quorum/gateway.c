@@ -23,6 +23,9 @@ gateway_due(const struct gateway *gateway, const struct gateway_rules *rules,
 static void
 count(struct gateway *gateway, bool answered, unsigned tries)
 {
+	gateway->last = answered ? gateway->asked : (struct moment){ 0 };
+	if (!answered || gateway->first.ms == 0)
+		gateway->first = gateway->last;
 	if (answered == gateway->answers) {
 		gateway->run = 0;
 		return;
@@ -64,6 +67,7 @@ gateway_forget(struct gateway *gateway)
 	gateway->run = 0;
 	gateway->is_open = false;
 	gateway->is_asked = false;
+	gateway->first = gateway->last = (struct moment){ 0 };
 }
 
 unsigned

@@ -24,6 +24,9 @@ struct gateway {
 	bool is_open;  /* the last ping has no reply yet */
 	bool is_asked; /* a ping was sent */
 	struct moment asked;
+	/* When the first and the last ping of the present series without a loss
+	 * were sent; 0: the last one was lost. */
+	struct moment first, last;
 };
 
 struct gateway_rules {

@@ -43,6 +43,7 @@ keeper_worker_attend(int fd)
 		untrusted_read_flag(&question.vote.may_act);
 		untrusted_read_flag(&question.vote.has_gateway);
 		request.vote = question.vote;
+		request.evidence = question.evidence;
 		put_foreign(
 		    &question.foreign, request.cause, sizeof(request.cause));
 		request.kind = REQUEST_STANDING;

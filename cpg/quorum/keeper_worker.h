@@ -11,6 +11,7 @@
 
 #include "cpg/qdevice.h"
 #include "cpg/worker.h"
+#include "fencing/lease_pair.h"
 #include "ocf/moment.h"
 #include "ocf/why.h"
 
@@ -35,6 +36,7 @@ void keeper_worker_leave(struct keeper_worker *worker);
 struct keeper_worker_question {
 	struct qdevice_vote vote;
 	struct qdevice_foreign foreign;
+	struct lease_evidence evidence;
 };
 
 /* Sends the vote and requests the keeper's state, one request at a time.

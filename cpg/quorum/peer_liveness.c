@@ -15,6 +15,12 @@ is_within(struct moment then, struct moment now, int64_t window_ms)
 	return moment_between_ms(then, now) < window_ms;
 }
 
+static int64_t
+relay_ms(const struct peer_liveness *liveness)
+{
+	return PEER_LIVENESS_RELAY_MS + liveness->tolerance_ms;
+}
+
 void
 peer_liveness_hear(struct peer_liveness *liveness, unsigned place,
     enum peer_liveness_sign sign, struct moment now)
@@ -83,7 +89,7 @@ peer_liveness_receives_messages(
 	const struct peer_liveness_peer *peer = &liveness->peers[place];
 
 	return peer->has_said &&
-	       is_within(peer->said_at, now, PEER_LIVENESS_RELAY_MS);
+	       is_within(peer->said_at, now, relay_ms(liveness));
 }
 
 bool
@@ -115,8 +121,8 @@ peer_liveness_hears_relay(
 	const struct peer_liveness_peer *peer = &liveness->peers[place];
 
 	return peer->was_heard[PEER_LIVENESS_RELAYED] && !is_behind(peer) &&
-	       is_within(peer->heard[PEER_LIVENESS_RELAYED], now,
-		   PEER_LIVENESS_RELAY_MS);
+	       is_within(
+		   peer->heard[PEER_LIVENESS_RELAYED], now, relay_ms(liveness));
 }
 
 bool
@@ -126,7 +132,7 @@ peer_liveness_is_relayed(const struct peer_liveness *liveness, unsigned place,
 	const struct peer_liveness_peer *peer = &liveness->peers[place];
 
 	if (!peer->has_said ||
-	    !is_within(peer->said_at, now, PEER_LIVENESS_RELAY_MS))
+	    !is_within(peer->said_at, now, relay_ms(liveness)))
 		return false;
 	for (unsigned i = 0; i < peer->said.relayed.n; i++)
 		if (peer->said.relayed.ids[i] == self)

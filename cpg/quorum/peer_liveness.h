@@ -45,7 +45,8 @@ struct peer_liveness_peer {
 };
 
 struct peer_liveness {
-	struct moment since; /* start of the observation */
+	struct moment since;  /* start of the observation */
+	int64_t tolerance_ms; /* is added to PEER_LIVENESS_RELAY_MS */
 	/* By place in the configuration. */
 	struct peer_liveness_peer peers[VOTE_NODES_MAX];
 };

@@ -14,6 +14,7 @@
 #include "cpg/quorum/facts.h"
 #include "cpg/quorum/keeper_worker.h"
 #include "cpg/quorum/mac_watch.h"
+#include "cpg/quorum/pair_evidence.h"
 #include "cpg/repeat_log.h"
 
 /* Pings and messages. */
@@ -39,6 +40,7 @@ struct probing {
 struct casting {
 	struct vote_state state;
 	struct vote_verdict verdict;
+	struct pair_evidence pair;
 	bool is_told; /* the verdict for this ring was logged */
 	uint64_t told_view;
 	struct ring answered;

@@ -13,7 +13,6 @@
 
 #define TICK_MS    50
 #define SLEPT_MS   500  /* a longer gap between two ticks is a pause */
-#define SILENT_MS  3000 /* a silent device worker hangs */
 #define INQUIRY_MS 3000 /* a silent keeper worker hangs */
 
 static struct quorumd quorumd = { .device_worker = { .fd = -1 },
@@ -107,6 +106,8 @@ configure(const struct config *config, const struct device_worker_key *key)
 		    sizeof(quorumd.probing.mac_watch));
 	}
 	quorumd.facts.config = *config;
+	quorumd.facts.liveness.tolerance_ms =
+	    (int64_t)config->tolerance_s * 1000;
 	setting_read(config, &quorumd.facts.setting);
 	tell_setting(config, &quorumd.facts.setting);
 	quorumd.has_config = config->has_device;
@@ -252,7 +253,8 @@ watch_helpers(struct moment now)
 	if (quorumd.device_worker.fd < 0)
 		begin_device_worker(now);
 	else if (quorumd.device_worker.fd >= 0 && !quorumd.is_joining &&
-		 moment_between_ms(quorumd.beat, now) > SILENT_MS)
+		 moment_between_ms(quorumd.beat, now) >
+		     facts_hung_ms(&quorumd.facts))
 		lose_device_worker("corosync does not answer", now);
 	if (quorumd.casting.is_asking &&
 	    moment_between_ms(quorumd.casting.asked, now) > INQUIRY_MS)
@@ -276,6 +278,7 @@ on_tick(void *context)
 			quorumd.casting.asked = now;
 	}
 	last_tick = now;
+	notify_tolerate(quorumd.facts.liveness.tolerance_ms);
 	notify_alive(now);
 	if (quorumd.has_config)
 		probing_tick(&quorumd, now);

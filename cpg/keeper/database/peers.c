@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "cpg/keeper/record/region.h"
+#include "fencing/tolerance.h"
 #include "gauss/sessions/session.h"
 
 /* A standby that keeps up may lag by so much between two reports. */
@@ -123,6 +124,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 		peer->moved = now;
 	peer->report = *report;
 	peer->heard = now;
+	peer->tolerance_s = peers->tolerance_s;
 	peer->has_report = true;
 	peer->is_current = true;
 	wal_rate_note(&peer->rate, report->lsn, now);
@@ -137,7 +139,8 @@ peers_presence(const struct peer *peer, struct moment now)
 		return PEERS_AWAY;
 	if (!peer->is_current)
 		return PEERS_WAITING;
-	return moment_between_ms(peer->heard, now) >= REPORT_OLD_MS
+	return moment_between_ms(peer->heard, now) >=
+		       tolerance_silence_ms(peer->tolerance_s, REPORT_OLD_MS)
 		   ? PEERS_OLD
 		   : PEERS_HEARD;
 }

@@ -22,7 +22,7 @@ struct sender;
 
 enum peers_presence {
 	PEERS_HEARD,   /* its report is current */
-	PEERS_OLD,     /* no report for REPORT_OLD_MS */
+	PEERS_OLD,     /* no report for REPORT_OLD_MS or the tolerance */
 	PEERS_WAITING, /* a member without a report since the group changed */
 	PEERS_AWAY,    /* it has reported, and is no member now */
 };
@@ -33,6 +33,7 @@ struct peer {
 	bool has_report; /* ever */
 	bool is_current; /* received since the group changed */
 	struct moment heard;
+	unsigned tolerance_s; /* at that time */
 	/* When it first reported its present WAL position. */
 	struct moment moved;
 	struct report report;
@@ -41,7 +42,8 @@ struct peer {
 };
 
 struct peers {
-	unsigned npeers; /* by ascending node */
+	unsigned tolerance_s; /* fencing/tolerance.h */
+	unsigned npeers;      /* by ascending node */
 	struct peer peer[PARTITION_NODES_MAX];
 };
 

@@ -15,8 +15,9 @@
 #include "cpg/registry.h"
 #include "fencing/decide_address.h"
 #include "fencing/lease_return.h"
-#include "fencing/lease_time.h"
+#include "gauss/files/small_file.h"
 #include "ocf/log.h"
+#include "ocf/reserved_file.h"
 
 /*
  * A keeper requests a lease for this long after its start, whatever its
@@ -24,9 +25,14 @@
  */
 #define UNKNOWING_MS 15000
 
+#define HANDOVER_FILE "lease"
+
 static struct {
 	const struct node_lease_callbacks *callbacks;
+	const char *directory;
 	struct lease lease;
+	struct lease_times times; /* as configured */
+	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
 	struct lease_words words; /* messages sent directly to each node */
 	/* The lease depends on direct messages, which was logged. */
 	bool is_direct;
@@ -45,6 +51,42 @@ static struct {
 } us;
 
 static void
+store_handover(bool is_exit)
+{
+	struct lease_handover handover =
+	    lease_hand_over(&us.lease, is_exit, moment_now());
+
+	us.stored_ms = handover.wait_ms;
+	if (reserved_file_write(
+		us.directory, HANDOVER_FILE, &handover, sizeof(handover)) != 0)
+		log_warning(
+		    "cannot store how long leases last: a restarted keeper will go by corosync.conf");
+}
+
+/* Must precede an echo, so that a restarted keeper waits long enough. */
+static void
+store_promise(void)
+{
+	if (us.lease.promised_ms != us.stored_ms)
+		store_handover(false);
+}
+
+static void
+load_handover(void)
+{
+	struct lease_handover handover;
+	char bytes[sizeof(handover) + 1];
+
+	if (small_file_read_head(us.directory, HANDOVER_FILE, bytes,
+		sizeof(bytes)) != (ssize_t)sizeof(handover))
+		return;
+	memcpy(&handover, bytes, sizeof(handover));
+	lease_inherit(&us.lease, &handover);
+	/* This keeper may return the lease, so the next must not inherit it. */
+	store_handover(false);
+}
+
+static void
 say(struct moment now)
 {
 	unsigned char buf[LEASE_CODE_MAX];
@@ -53,9 +95,27 @@ say(struct moment now)
 
 	if (us.group.nnodes == 0 || !lease_next(&us.lease, now, &beat))
 		return;
+	store_promise();
 	n = lease_code_put(buf, sizeof(buf), &beat);
 	if (n > 0)
 		(void)us.callbacks->send(buf, n);
+}
+
+static bool
+may_act_on_device(void)
+{
+	return us.verdict.device_votes != 0 &&
+	       ring_equal(us.verdict.ring, us.group.ring);
+}
+
+static bool
+acts_alone(void)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < us.verdict.nvoters; i++)
+		n += us.verdict.voters[i].in_ring;
+	return n == 1 && may_act_on_device();
 }
 
 /*
@@ -78,6 +138,7 @@ count_votes(void)
 	}
 	if (!is_weighed && ring_equal(us.group.ring, us.device_ring))
 		votes.device_votes = us.device_votes;
+	votes.is_tentative = votes.device_votes != 0 && !may_act_on_device();
 	lease_on_votes(&us.lease, &votes);
 }
 
@@ -122,7 +183,7 @@ tell_change(struct moment now)
 	if (is_held)
 		log_info(
 		    "this node has the lease, which lasts %.1f s after each renewal by a majority",
-		    (double)us.lease.lease_ms / 1000);
+		    (double)us.lease.times.lease_ms / 1000);
 	else if (us.lease.is_wanted && us.lease.end.ms == 0)
 		log_info(
 		    "this node had given up its lease, and asks for it again");
@@ -130,7 +191,8 @@ tell_change(struct moment now)
 		log_warning(
 		    "this node has lost its lease: no majority has renewed it for %.1f s",
 		    (double)moment_between_ms(
-			moment_after(us.lease.end, -us.lease.lease_ms), now) /
+			moment_after(us.lease.end, -us.lease.times.lease_ms),
+			now) /
 			1000);
 	else
 		log_info("this node gave up its lease: nothing here needs it");
@@ -207,6 +269,31 @@ watch_edges(struct moment now)
 		loop_unset(&us.edge);
 }
 
+/* A short lease relies on direct messages, which a firewall may block. Without
+ * them it must outlast a change of the ring. */
+static void
+choose_times(void)
+{
+	struct lease_times times = us.times;
+	bool has_reached_all = true;
+
+	for (unsigned i = 0; i < us.group.nnodes; i++)
+		if (us.group.nodes[i] != us.lease.self)
+			has_reached_all &=
+			    us.callbacks->has_reached(us.group.nodes[i]);
+	if (!has_reached_all) {
+		times.lease_ms += times.blind_ms - times.wait_ms;
+		times.wait_ms = times.blind_ms;
+	}
+	if (times.lease_ms != us.lease.times.lease_ms)
+		log_info("a lease lasts %.1f s, %s",
+		    (double)times.lease_ms / 1000,
+		    times.lease_ms == us.times.lease_ms
+			? "as corosync is configured"
+			: "until all nodes have answered direct messages");
+	lease_set_times(&us.lease, &times);
+}
+
 void
 node_lease_review(struct moment now)
 {
@@ -214,7 +301,10 @@ node_lease_review(struct moment now)
 	uint32_t hashes[ADDRESSES_MAX];
 	unsigned nhashes;
 
+	choose_times();
 	count_votes();
+	if (acts_alone())
+		lease_pair_release(&us.lease);
 	addresses_review(now);
 	nhashes = addresses_hashes(hashes);
 	lease_set_hashes(&us.lease, hashes, nhashes);
@@ -225,7 +315,8 @@ node_lease_review(struct moment now)
 		say(now);
 	tell_change(now);
 	end_without_lease(now);
-	node_watchdog_review(now);
+	/* A feed counts from the present, and the steps above take time. */
+	node_watchdog_review(moment_now());
 	watch_edges(now);
 }
 
@@ -256,8 +347,9 @@ static void
 tell_direct(struct moment now)
 {
 	int64_t late_ms = moment_between_ms(us.lease.renewed, now);
-	bool is_direct = lease_is_held(&us.lease, now) &&
-			 late_ms > us.lease.lease_ms - LEASE_TIME_MARGIN_MS;
+	bool is_direct =
+	    lease_is_held(&us.lease, now) &&
+	    late_ms > us.lease.times.lease_ms - us.lease.times.kill_ms;
 
 	if (is_direct && !us.is_direct)
 		log_warning(
@@ -275,6 +367,7 @@ set_reply(uint32_t node, const struct lease_question *question)
 		i++;
 	if (i == LEASE_NODES_MAX)
 		return;
+	store_promise();
 	if (i == us.words.nreplies)
 		us.words.nreplies++;
 	us.words.replies[i] =
@@ -320,7 +413,8 @@ on_beat_timer(void *context)
 }
 
 void
-node_lease_init(const struct node_lease_callbacks *callbacks, struct moment now)
+node_lease_init(const char *directory,
+    const struct node_lease_callbacks *callbacks, struct moment now)
 {
 	uint64_t life = 0;
 
@@ -330,25 +424,37 @@ node_lease_init(const struct node_lease_callbacks *callbacks, struct moment now)
 		life = (uint64_t)now.ms;
 	memset(&us, 0, sizeof(us));
 	us.callbacks = callbacks;
+	us.directory = directory;
 	lease_init(&us.lease, life, now);
+	load_handover();
 	on_beat_timer(NULL);
 }
 
 void
 node_lease_done(void)
 {
+	store_handover(true);
 	loop_unset(&us.beat);
 	loop_unset(&us.edge);
 }
 
 void
-node_lease_set_time(int64_t lease_ms)
+node_lease_set_times(const struct lease_times *times)
 {
-	if (lease_ms == us.lease.lease_ms)
-		return;
-	log_info("a lease lasts %.1f s, as corosync is configured",
-	    (double)lease_ms / 1000);
-	lease_set_time(&us.lease, lease_ms);
+	if (times->tolerance_s != 0 &&
+	    times->tolerance_s != us.lease.times.tolerance_s)
+		log_info("a stall of less than %u s is tolerated",
+		    times->tolerance_s);
+	us.times = *times;
+	choose_times();
+}
+
+void
+node_lease_on_evidence(const struct lease_evidence *evidence, struct moment now)
+{
+	lease_pair_on_evidence(&us.lease, evidence, now);
+	if (us.lease.pair.limit_ms != 0)
+		node_lease_review(now);
 }
 
 void

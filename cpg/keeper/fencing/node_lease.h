@@ -4,7 +4,7 @@
  * when the lease ends.
  *
  * A node has one lease for all its databases. It requests the lease while a
- * database is primary or is about to be. One second before the lease ends, the
+ * database is primary or is about to be. Shortly before the lease ends, the
  * keeper kills these databases without depending on any other process, because
  * other nodes wait for the end of the lease before they promote.
  */
@@ -15,6 +15,7 @@
 
 #include "cpg/partition.h"
 #include "fencing/lease_direct.h"
+#include "fencing/lease_pair.h"
 
 struct wire_packet;
 
@@ -22,21 +23,26 @@ struct node_lease_callbacks {
 	bool (*send)(const void *bytes, size_t nbytes);
 	/* Sends a message directly to each other node, repeatedly. */
 	void (*say)(const struct lease_words *words);
+	/* True if such messages are known to work with that node. */
+	bool (*has_reached)(uint32_t node);
 	/* True if this node was fenced, so it needs no lease. */
 	bool (*is_fenced)(void);
 };
 
-void node_lease_init(
+/* directory has what the previous keeper has left. */
+void node_lease_init(const char *directory,
     const struct node_lease_callbacks *callbacks, struct moment now);
 void node_lease_done(void);
 
 /* Sets how long a lease lasts, which depends on corosync's configuration. */
-void node_lease_set_time(int64_t lease_ms);
+void node_lease_set_times(const struct lease_times *times);
 
 void node_lease_on_group(
     uint32_t self, const struct partition_group *group, struct moment now);
 /* Sets the votes that the quorum device casts in that ring. */
 void node_lease_on_device(unsigned votes, struct ring ring);
+void node_lease_on_evidence(
+    const struct lease_evidence *evidence, struct moment now);
 void node_lease_on_verdict(const struct partition_verdict *verdict);
 
 /* Returns false for other kinds of packets. */

@@ -10,7 +10,6 @@
 #include "cpg/keeper/record/pause.h"
 #include "fencing/decide_watchdog.h"
 #include "fencing/lease.h"
-#include "fencing/lease_time.h"
 #include "fencing/watchdog.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/small_file.h"
@@ -29,8 +28,7 @@ static struct {
 	const char *directory;
 	const struct lease *lease;
 	struct watchdog device;
-	bool is_virtual;   /* the node is a virtual machine */
-	unsigned wanted_s; /* the time until the reset; 0: not known yet */
+	bool is_virtual; /* the node is a virtual machine */
 	struct moment started;
 	bool is_inherited; /* the previous keeper had armed it */
 	/* The device is running but closed. The keeper tries to open it again
@@ -170,9 +168,8 @@ gather(struct moment now)
 	const char *path = device_of_node();
 	struct watchdog_facts facts = {
 		.path = device->fd >= 0 ? device->traits.path : path,
-		.left_ms = moment_left_ms(lease->end, now),
-		.limit_ms =
-		    (int64_t)lease_time_watchdog_s(lease->lease_ms) * 1000,
+		.left_ms = moment_left_ms(lease_expires(lease), now),
+		.limit_ms = (int64_t)lease->times.limit_s * 1000,
 		.is_tried = us.is_tried && strcmp(us.tried, path) == 0,
 		.tried_ms = moment_between_ms(us.tried_at, now),
 		.is_open = device->fd >= 0,
@@ -191,7 +188,13 @@ gather(struct moment now)
 	}
 	/* The lease time is unknown before corosync is connected. Until then,
 	 * keep the previous keeper's timeout. */
-	if (facts.limit_ms == 0 && lease->lease_ms == 0 && facts.is_open)
+	if (facts.limit_ms == 0 && lease->times.lease_ms == 0 && facts.is_open)
+		facts.limit_ms = facts.timeout_ms;
+	/* A lower tolerance must wait for a renewal too, because setting the
+	 * timeout feeds the device. */
+	if (lease->times.tolerance_s != 0 && facts.is_open &&
+	    !facts.is_harmless && facts.left_ms < facts.limit_ms &&
+	    facts.timeout_ms > facts.limit_ms)
 		facts.limit_ms = facts.timeout_ms;
 	return facts;
 }
@@ -214,12 +217,6 @@ fail(const struct why *why, struct moment now)
 	note_try(now);
 }
 
-void
-node_watchdog_set_timeout(unsigned timeout_s)
-{
-	us.wanted_s = timeout_s;
-}
-
 static void
 stop(void)
 {
@@ -239,10 +236,10 @@ set_timeout(unsigned limit_s)
 {
 	const struct watchdog_traits *traits = &us.device.traits;
 
-	watchdog_set(
-	    &us.device, decide_watchdog_trust_timeout_s(traits, us.wanted_s));
+	watchdog_set(&us.device,
+	    decide_watchdog_trust_timeout_s(traits, us.lease->times.reset_s));
 	/* A device that refuses the wanted timeout may accept a longer one. */
-	if (reset_s() > limit_s && us.wanted_s < limit_s)
+	if (reset_s() > limit_s && us.lease->times.reset_s < limit_s)
 		watchdog_set(&us.device,
 		    decide_watchdog_trust_timeout_s(traits, limit_s));
 }
@@ -279,8 +276,9 @@ arm(const struct watchdog_facts *facts, struct moment now)
 
 	note_try(now);
 	watchdog_survey("", facts->path, us.is_virtual, &survey);
+	survey.tolerance_s = us.lease->times.tolerance_s;
 	n = decide_watchdog_trust_order(
-	    &survey, us.wanted_s, limit_s, order, &objections);
+	    &survey, us.lease->times.reset_s, limit_s, order, &objections);
 	for (unsigned i = 0; i < n && us.device.fd < 0; i++) {
 		if (!try_device(&survey.devices[order[i]], limit_s, &why)) {
 			decide_watchdog_trust_append(&objections, why.text);
@@ -324,12 +322,24 @@ is_last(const struct watchdog_facts *facts)
 static void
 lengthen(const struct watchdog_facts *facts)
 {
-	unsigned timeout_s =
-	    decide_watchdog_trust_timeout_s(&us.device.traits, us.wanted_s);
+	unsigned timeout_s = decide_watchdog_trust_timeout_s(
+	    &us.device.traits, us.lease->times.reset_s);
 
 	if (timeout_s > us.device.set_s &&
 	    (facts->is_harmless || facts->left_ms >= facts->limit_ms))
 		watchdog_set(&us.device, timeout_s);
+}
+
+/* Follows a lower tolerance. Otherwise the device would be stopped as too slow,
+ * and the node would be unguarded until it is armed again. */
+static void
+shorten(struct moment now)
+{
+	const struct lease_times *times = &us.lease->times;
+
+	if (us.device.fd >= 0 && !us.has_failed && times->tolerance_s != 0 &&
+	    (int64_t)reset_s() * 1000 > gather(now).limit_ms)
+		set_timeout(times->limit_s);
 }
 
 /* A device that cannot be stopped cannot be exchanged either. If it has become
@@ -446,6 +456,7 @@ node_watchdog_review(struct moment now)
 	reopen(now);
 	if (us.is_to_reopen)
 		return;
+	shorten(now);
 	verdict = carry_out(now);
 	if (verdict == WATCHDOG_STOP)
 		verdict = carry_out(now);
@@ -528,13 +539,13 @@ static bool
 find_objection(const struct database *database, struct why *ret_why)
 {
 	const char *path = device_of_node();
-	int64_t lease_ms = us.lease->lease_ms;
+	int64_t lease_ms = us.lease->times.lease_ms;
 
 	if (strcmp(path, database->registration.watchdog) != 0)
 		why_set(ret_why,
 		    "watchdog_device is %s, and another database on this node has %s: a node has one",
 		    database->registration.watchdog, path);
-	else if (lease_ms != 0 && lease_time_watchdog_s(lease_ms) == 0)
+	else if (lease_ms != 0 && us.lease->times.limit_s == 0)
 		why_set(ret_why,
 		    "a lease of %.1f s, as corosync is configured, is too short for a watchdog",
 		    (double)lease_ms / 1000);

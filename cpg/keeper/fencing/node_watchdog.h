@@ -24,9 +24,6 @@ struct why;
 void node_watchdog_init(
     const char *directory, const struct lease *lease, struct moment now);
 
-/* Sets the wanted time until the reset: lease_time_reset_s(). */
-void node_watchdog_set_timeout(unsigned timeout_s);
-
 /* The keeper exits. Stops the device unless a database still needs it. */
 void node_watchdog_done(struct moment now);
 

@@ -18,6 +18,7 @@
 #include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/keeper/replication/stalled_standby.h"
 #include "cpg/wire.h"
+#include "fencing/tolerance.h"
 #include "gauss/files/primary_settings.h"
 #include "ocf/log.h"
 
@@ -27,6 +28,12 @@
 /* After the loss of a primary, the standbys' positions are observed often for
  * this long. */
 #define ORPHANED_MS 5000
+
+static int64_t
+write_late_ms(const struct database *database)
+{
+	return tolerance_silence_ms(database->peers.tolerance_s, WRITE_LATE_MS);
+}
 
 void
 database_manager_done(struct database *database)
@@ -139,7 +146,7 @@ abandon_write(struct database *database, struct moment now)
 	struct view_effects effects;
 
 	log_error("%s: the disk has not taken the record for %.1f s",
-	    database->name, WRITE_LATE_MS / 1000.0);
+	    database->name, (double)write_late_ms(database) / 1000);
 	database->manager->nabandoned++;
 	view_on_written(&database->view, false, &effects);
 	view_effects_carry_out(database, &effects, now);
@@ -151,7 +158,7 @@ review_disk(struct database *database, struct moment now)
 	int64_t ms = moment_between_ms(database->manager->writing_since, now);
 	struct view_effects effects;
 
-	if (database->view.is_writing && ms >= WRITE_LATE_MS)
+	if (database->view.is_writing && ms >= write_late_ms(database))
 		abandon_write(database, now);
 	if (!database->view.disk_fails || ms < DISK_AGAIN_MS)
 		return;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cpg/connection.h"
 #include "cpg/keeper/record/decide_electors.h"
 #include "cpg/keeper/record/store.h"
 #include "cpg/keeper/replication/region_key.h"
@@ -268,6 +269,8 @@ void
 databases_tick(struct moment now)
 {
 	for (unsigned i = 0; i < all.n; i++) {
+		all.managers[i].database.peers.tolerance_s =
+		    connection_tolerance_s();
 		database_manager_tick(&all.managers[i].database, now);
 		monitor_watch_review(&all.managers[i].database, now);
 		probe_record_review(&all.managers[i].database, now);

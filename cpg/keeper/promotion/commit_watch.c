@@ -93,8 +93,10 @@ review_handover(struct database *database, struct moment now)
 	struct commit_watch *watch = database->commit_watch;
 	bool was_decided = watch->hands_over;
 
-	if (watch->wait.cause != WAIT_TOO_FEW &&
-	    watch->wait.cause != WAIT_FLUSH) {
+	if ((watch->wait.cause != WAIT_TOO_FEW &&
+		watch->wait.cause != WAIT_FLUSH) ||
+	    watch->wait.waited_ms <
+		(int64_t)database->peers.tolerance_s * 1000) {
 		watch->handover = (struct handover){ 0 };
 		watch->hands_over = false;
 		return;

@@ -2,6 +2,7 @@
 #include "cpg/keeper/promotion/gateway_reach.h"
 
 #include "cpg/keeper/database/database.h"
+#include "fencing/tolerance.h"
 #include "ocf/log.h"
 
 /* Returns a running standby that reaches more gateways, or NULL. */
@@ -46,5 +47,7 @@ gateway_reach_hands_over(const struct database *database, struct moment now)
 	struct moment since = database->out_of_reach_since;
 
 	return after_s != 0 && since.ms != 0 &&
-	       moment_between_ms(since, now) >= (int64_t)after_s * 1000;
+	       moment_between_ms(since, now) >=
+		   tolerance_silence_ms(
+		       database->peers.tolerance_s, (int64_t)after_s * 1000);
 }

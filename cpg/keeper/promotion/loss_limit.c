@@ -6,7 +6,6 @@
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/promotion/loss_watch.h"
 #include "fencing/lease.h"
-#include "fencing/lease_time.h"
 
 void
 loss_limit_report(
@@ -52,7 +51,7 @@ loss_limit_facts(const struct database *database, struct moment now,
 	loss_watch_on_view(&watch, view_last_record(&database->view),
 	    state_of(&database->view), now);
 	lease = database->callbacks->lease();
-	loss_watch_facts(&watch, lease_time_wait_ms(lease->lease_ms),
+	loss_watch_facts(&watch, lease->times.wait_ms,
 	    lease_over(lease, watch.last.owner.node), now, ret_facts);
 	if (!lease_all_reported(lease, group->nodes, group->nnodes))
 		ret_facts->is_ended = false;
@@ -73,6 +72,5 @@ loss_limit_bytes(const struct database *database, struct moment now)
 int64_t
 loss_limit_most_ms(const struct database *database)
 {
-	return loss_watch_most_ms(
-	    lease_time_wait_ms(database->callbacks->lease()->lease_ms));
+	return loss_watch_most_ms(database->callbacks->lease()->times.wait_ms);
 }

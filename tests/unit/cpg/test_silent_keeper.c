@@ -25,7 +25,7 @@ static uint32_t
 mute_at(int64_t at_ms)
 {
 	return silent_keeper_find_mute(
-	    &silent_keeper, 1, moment_after(t0, at_ms));
+	    &silent_keeper, 1, SILENT_KEEPER_MUTE_MS, moment_after(t0, at_ms));
 }
 
 static void

@@ -17,6 +17,10 @@
 #define NODES    4
 #define QUEUE    256
 
+static const struct lease_times times = { .lease_ms = LEASE_MS,
+	.kill_ms = 1000,
+	.wait_ms = LEASE_MS + 1000,
+	.blind_ms = LEASE_MS + 1000 };
 static struct lease nodes[NODES];
 static struct moment now;
 static unsigned nnodes, ndevice; /* in a pair: who has the device's vote */
@@ -82,7 +86,7 @@ begin(unsigned n)
 		group_of[i] = 0;
 		is_frozen[i] = false;
 		lease_init(&nodes[i], ++lives, now);
-		lease_set_time(&nodes[i], LEASE_MS);
+		lease_set_times(&nodes[i], &times);
 	}
 	regroup();
 }
@@ -264,7 +268,7 @@ a_keeper_that_was_just_started_makes_all_wait(void)
 	begin(3);
 	pass_ms(20000);
 	lease_init(&nodes[2], ++lives, now);
-	lease_set_time(&nodes[2], LEASE_MS);
+	lease_set_times(&nodes[2], &times);
 	regroup();
 	group = view_of(1);
 	CHECK(!lease_all_reported(&nodes[1], group.nodes, group.nnodes));
@@ -539,7 +543,7 @@ shake(void)
 		if (is_frozen[i])
 			break;
 		lease_init(&nodes[i], ++lives, now);
-		lease_set_time(&nodes[i], LEASE_MS);
+		lease_set_times(&nodes[i], &times);
 		break;
 	case 4:
 		lease_want(&nodes[i], !nodes[i].is_wanted, now);

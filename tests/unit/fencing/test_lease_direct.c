@@ -64,6 +64,10 @@ struct letter {
 	struct lease_reply reply;
 };
 
+static const struct lease_times times = { .lease_ms = LEASE_MS,
+	.kill_ms = 1000,
+	.wait_ms = LEASE_MS + 1000,
+	.blind_ms = LEASE_MS + 1000 };
 static struct node nodes[NODES];
 static struct letter letters[LETTERS];
 static unsigned nnodes, ndevice, majority;
@@ -331,7 +335,7 @@ static void
 start_keeper(unsigned i)
 {
 	lease_init(&nodes[i].lease, ++lives, now);
-	lease_set_time(&nodes[i].lease, LEASE_MS);
+	lease_set_times(&nodes[i].lease, &times);
 	nodes[i].known = 0;
 	nodes[i].members = nodes[i].greeted = 0;
 }

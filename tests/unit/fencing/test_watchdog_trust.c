@@ -161,8 +161,22 @@ without_a_device_the_objection_names_the_setting(void)
 	CHECK_STR(objections.text, "there is no watchdog /dev/watchdog7");
 }
 
-CHECK_CASES(each_device_gets_its_verdict,
-    the_timeout_allows_for_stages_and_rounding,
+static void
+softdog_precedes_a_device_that_may_reset_within_the_tolerance(void)
+{
+	struct watchdog_survey survey = { .n = 2,
+		.devices = {
+		    { .path = WATCHDOG_DEFAULT, .identity = "iTCO_wdt" },
+		    { .path = "/dev/watchdog1",
+			.identity = WATCHDOG_SOFTDOG } } };
+
+	CHECK(is_order(&survey, 30, 30, "01"));
+	survey.tolerance_s = 29;
+	CHECK(is_order(&survey, 30, 30, "10"));
+}
+
+CHECK_CASES(softdog_precedes_a_device_that_may_reset_within_the_tolerance,
+    each_device_gets_its_verdict, the_timeout_allows_for_stages_and_rounding,
     a_trusted_device_stays_so_with_its_timeout,
     the_best_trusted_device_comes_first,
     without_a_device_the_objection_names_the_setting)

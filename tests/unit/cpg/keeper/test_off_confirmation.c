@@ -23,7 +23,7 @@ begin(enum qdevice_off off)
 {
 	memset(&qdevice_state, 0, sizeof(qdevice_state));
 	memset(&request, 0, sizeof(request));
-	qdevice_state.lease_ms = 6400;
+	qdevice_state.alone_ms = 3200;
 	qdevice_state.nnodes = 1;
 	qdevice_state.nodes[0] =
 	    (struct qdevice_state_node){ 2, false, true, at(0), at(2000) };

@@ -1,0 +1,200 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Clusters with a tolerance, watchdogs and fence_gaussha: a shorter stall changes nothing,
+and after a longer one the old primary is gone before another node has the address."""
+import json
+import time
+
+import pytest
+
+from tests.harness import pairs, speed
+from tests.harness.leased import Leased
+from tests.harness.mixed import CURRENT, Mixed
+from tests.harness.proven import Guarded
+from tests.harness.stage import now_ms
+
+pytestmark = pytest.mark.release
+
+TOLERANCE_S, RAISED_S = 2, 5
+# From fencing/tolerance.c.
+TIMERS = {2: {"token": 1000, "consensus": 1410, "knet_ping_timeout": 800},
+          5: {"token": 2400, "consensus": 3010, "knet_ping_timeout": 3800}}
+
+
+class Tolerant(Guarded):
+    def options(self):
+        return {"totem": {"consensus": TIMERS[TOLERANCE_S]["consensus"]}, "watchdog": True,
+                "quorum": pairs.device() if self.count == 2 else "",
+                "properties": {"stonith-enabled": "true"}}
+
+    def start_lab(self):
+        self.lab.down()
+        self.lab.up(self.count, wait=False, **self.options())
+
+    def taught(self, name):
+        commands = super().taught(name)
+        return pairs.with_parameters(commands, "sync_least=0") if self.count == 2 else commands
+
+
+class TolerantMixed(Mixed, Tolerant):
+    fence = False
+
+    def __init__(self, nodes):
+        super().__init__(nodes=nodes, version="0.5.0")
+        self.more = self.options()
+
+
+class Faults(Leased):
+    def setUp(self):
+        super().setUp()
+        self.begun = now_ms()
+
+    def tearDown(self):
+        self.lab.heal()
+        for node in self.stage.names:
+            if self.lab.is_on(node) and self.lab.is_frozen(node):
+                self.lab.thaw(node)
+            self.lab.power_on(node)
+
+    def judge(self, name, is_expected):
+        """Returns the clients' longest wait."""
+        fault = self.stage.settled(name, self.begun, self.primary, is_expected)
+        silence_s = self.assert_nothing_lost(fault)["gap_ms"] / 1000
+        print(f"{self.NODES} nodes, {name}: clients waited {silence_s:.1f} s")
+        return silence_s
+
+    def assert_replaced(self, name):
+        self.wait_before_takeover(lambda: not self.lives(), "the old primary is dead")
+        return self.judge(name, lambda new: new != self.primary)
+
+    def assert_survives(self, name):
+        self.assert_lives_for(TOLERANCE_S + 3)
+        silence_s = self.judge(name, lambda new: new == self.primary)
+        self.assertTrue(self.lives())
+        return silence_s
+
+
+class Three(Faults):
+    STAGE = Tolerant
+    FAILOVER_S = TOLERANCE_S + 4
+
+    def stall(self, node, seconds, times):
+        """In turn as a hung machine, a paused one, and a network that drops everything."""
+        for i in range(times):
+            if i % 3 == 2:
+                self.lab.set_paused(node, True)
+            else:
+                self.lab.freeze(node, silent=i % 3 == 1)
+            time.sleep(seconds)
+            if i % 3 == 2:
+                self.lab.set_paused(node, False)
+            else:
+                self.lab.thaw(node)
+            self.assert_lives_for(1.5)
+            self.keepers.wait_for_view(*self.stage.names)
+
+    def assert_unmoved(self, name):
+        silence_s = self.assert_survives(name)
+        for words in ("will be fenced", "lost its lease", "the others go on without it"):
+            self.assertEqual(self.log.anywhere(words), [])
+        return silence_s
+
+    def tolerate(self, seconds):
+        """Node by node, which is harder than one reload for all."""
+        script = ";".join(f"s/ {key}: .*/ {key}: {value}/" for key, value in TIMERS[seconds].items())
+        for node in self.stage.names:
+            self.lab.exec_(node, "sed", "-i", script, "/etc/corosync/corosync.conf", check=True)
+            self.lab.exec_(node, "corosync-cfgtool", "-R", check=True)
+            self.stage.wait(lambda node=node: json.loads(self.lab.exec_(
+                node, "gaussha", "status", "--json").stdout)["tolerance_s"] == seconds,
+                30, f"{node} tolerates {seconds} s")
+        self.assert_lives_for(3)
+
+    @pytest.mark.speed
+    def test_stalls_below_the_tolerance_move_nothing(self):
+        for node in self.primary, self.standbys[0]:
+            self.stall(node, 0.9 * TOLERANCE_S, 10)
+        speed.limit(self.assert_unmoved("stalls"), 2 * TOLERANCE_S, "clients' wait")
+
+    def test_a_raised_tolerance_covers_longer_stalls_and_can_be_lowered(self):
+        self.tolerate(RAISED_S)
+        try:
+            for node in self.primary, self.standbys[0]:
+                self.stall(node, 0.9 * RAISED_S, 3)
+        finally:
+            self.tolerate(TOLERANCE_S)
+        self.assert_unmoved("longer stalls")
+
+    def test_a_keeper_that_restarts_moves_nothing(self):
+        self.keepers.signal(self.primary, "KILL")
+        self.assert_lives_for(TOLERANCE_S + 3)
+        self.lab.exec_(self.primary, "systemctl", "restart", "gausshad", check=True)
+        self.assert_unmoved("keeper restarted")
+
+    @pytest.mark.speed
+    def test_a_primary_without_power_is_replaced(self):
+        self.lab.power_off(self.primary)
+        speed.limit(self.assert_replaced("primary off"), self.FAILOVER_S, "clients' wait")
+
+    def test_an_isolated_primary_is_replaced(self):
+        self.lab.cut(self.primary)
+        self.assert_replaced("primary isolated")
+        self.lab.power_off(self.primary)
+
+    def test_a_primary_whose_keeper_hangs_is_reset_and_replaced(self):
+        self.keepers.signal(self.primary, "STOP")
+        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
+        self.judge("keeper hangs", lambda new: new != self.primary)
+
+    def test_a_primary_whose_host_hangs_is_reset_and_replaced(self):
+        self.lab.freeze(self.primary)
+        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
+        self.judge("host hangs", lambda new: new != self.primary)
+
+    def test_a_primary_whose_corosync_hangs_is_replaced(self):
+        self.lab.exec_(self.primary, "pkill", "-STOP", "-x", "corosync", check=True)
+        self.wait_before_takeover(lambda: not self.lives(), "the old primary is dead")
+        self.stage.wait_answer(now_ms(), 60)
+        self.lab.power_off(self.primary)
+        self.judge("Corosync hangs", lambda new: new != self.primary)
+
+    @pytest.mark.speed
+    def test_the_primary_survives_a_standby_without_power(self):
+        self.lab.power_off(self.standbys[0])
+        speed.limit(self.assert_survives("standby off"), self.FAILOVER_S, "clients' wait")
+
+    def test_the_primary_survives_an_isolated_standby(self):
+        self.lab.cut(self.standbys[0])
+        self.assert_survives("standby isolated")
+        self.lab.power_off(self.standbys[0])
+
+
+class Pair(Three):
+    NODES = 2
+    FAILOVER_S = TOLERANCE_S + 5
+
+
+class ThreeBesideAnOldRelease(Faults):
+    STAGE = TolerantMixed
+
+    def test_the_longer_lease_of_an_old_primary_is_honoured(self):
+        for node in self.standbys:
+            self.stage.install(node, CURRENT)
+            self.stage.wait_one_view()
+        # Until then the restarted keepers would wait for any node.
+        self.assert_lives_for(8)
+        self.begun = now_ms()
+        self.lab.cut(self.primary)
+        # T_wait of 0.5.0, less a beat.
+        self.assertGreater(self.assert_replaced("old primary isolated"), 5.5)
+
+
+class PairBesideAnOldRelease(Faults):
+    NODES, STAGE = 2, TolerantMixed
+
+    def test_an_upgraded_primary_survives_its_old_standby_and_waits_for_its_lease(self):
+        self.stage.install(self.primary, CURRENT)
+        self.stage.wait_one_view()
+        self.assert_lives_for(8)
+        self.begun = now_ms()
+        self.lab.power_off(self.standbys[0])
+        self.assertGreater(self.assert_survives("old standby off"), 7.8)
