@@ -30,6 +30,8 @@ struct resolved {
 struct cmap_config {
 	cmap_handle_t cmap;
 	corosync_cfg_handle_t cfg;
+	unsigned ntracked; /* prefixes whose changes corosync reports */
+	bool has_changed;
 	unsigned nresolved;
 	struct resolved resolved[RESOLVED_MAX];
 };
@@ -281,6 +283,43 @@ cmap_config_read(
 	(void)corosync_map_text(cmap->cmap, ret_config->key_file,
 	    sizeof(ret_config->key_file), "totem.keyfile");
 	return true;
+}
+
+static void
+on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
+    const char *key, struct cmap_notify_value now,
+    struct cmap_notify_value before, void *context)
+{
+	struct cmap_config *cmap = context;
+
+	(void)handle;
+	(void)track;
+	(void)event;
+	(void)key;
+	(void)now;
+	(void)before;
+	cmap->has_changed = true;
+}
+
+bool
+cmap_config_has_changed(struct cmap_config *cmap)
+{
+	static const char *const prefixes[] = { "nodelist.", "quorum.",
+		"totem.", "runtime.config." };
+	const unsigned n = sizeof(prefixes) / sizeof(prefixes[0]);
+	const int32_t changes = CMAP_TRACK_ADD | CMAP_TRACK_DELETE |
+				CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX;
+	cmap_track_handle_t track;
+	cs_error_t error;
+
+	cmap->has_changed = cmap->ntracked < n;
+	while (cmap->ntracked < n &&
+	       cmap_track_add(cmap->cmap, prefixes[cmap->ntracked], changes,
+		   on_change, cmap, &track) == CS_OK)
+		cmap->ntracked++;
+	error = cmap_dispatch(cmap->cmap, CS_DISPATCH_ALL);
+	return cmap->has_changed ||
+	       (error != CS_OK && error != CS_ERR_TRY_AGAIN);
 }
 
 bool

@@ -19,6 +19,10 @@ void cmap_config_close(struct cmap_config *cmap);
 bool cmap_config_read(
     struct cmap_config *cmap, struct config *ret_config, struct why *why);
 
+/* Returns true if the configuration may have changed since the last call. Only
+ * the first call waits for corosync. */
+bool cmap_config_has_changed(struct cmap_config *cmap);
+
 /* Connects, reads and disconnects. */
 bool cmap_config_read_once(struct config *ret_config, struct why *why);
 

@@ -161,6 +161,16 @@ device_dispatch(struct device *device, struct why *why)
 }
 
 bool
+device_ping(struct device *device, uint32_t node, struct why *why)
+{
+	struct votequorum_info info;
+	cs_error_t error = votequorum_getinfo(device->handle, node, &info);
+
+	return error == CS_OK || error == CS_ERR_TRY_AGAIN ||
+	       refused(why, "query", error);
+}
+
+bool
 device_vote(struct device *device, struct ring ring, bool cast, struct why *why)
 {
 	votequorum_ring_id_t id = { .nodeid = ring.node, .seq = ring.seq };

@@ -40,6 +40,9 @@ int device_fd(const struct device *device);
 /* Returns false if corosync has ended. */
 bool device_dispatch(struct device *device, struct why *why);
 
+/* Returns when corosync has answered, also while it waits for a vote. */
+bool device_ping(struct device *device, uint32_t node, struct why *why);
+
 /* Votes for this ring. Also returns true if corosync has already formed another
  * one: on_ring() is called for that next. */
 bool device_vote(

@@ -111,6 +111,12 @@ follow_config(struct why *why)
 	static struct config config;
 	bool is_new;
 
+	/* While corosync waits for the vote it answers only votequorum's
+	 * requests, so a needless read could block the vote until the timeout.
+	 */
+	if (!cmap_config_has_changed(us.cmap) && us.device != NULL &&
+	    us.news.key.is_there)
+		return device_ping(us.device, us.news.config.self, why);
 	if (!cmap_config_read(us.cmap, &config, why))
 		return false;
 	is_new = !us.was_told || !config_equal(&config, &us.news.config);
