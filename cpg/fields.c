@@ -21,6 +21,7 @@ read_number(const struct field *field, const void *of)
 	const char *from = place_of(field, of);
 	uint64_t wide;
 	uint32_t number;
+	uint16_t narrow;
 
 	if (field->size == sizeof(wide)) {
 		memcpy(&wide, from, sizeof(wide));
@@ -30,6 +31,10 @@ read_number(const struct field *field, const void *of)
 		memcpy(&number, from, sizeof(number));
 		return number;
 	}
+	if (field->size == sizeof(narrow)) {
+		memcpy(&narrow, from, sizeof(narrow));
+		return narrow;
+	}
 	return (unsigned char)*from;
 }
 
@@ -38,11 +43,14 @@ write_number(const struct field *field, void *of, uint64_t value)
 {
 	char *to = (char *)of + field->offset;
 	uint32_t number = (uint32_t)value;
+	uint16_t narrow = (uint16_t)value;
 
 	if (field->size == sizeof(value))
 		memcpy(to, &value, sizeof(value));
 	else if (field->size == sizeof(number))
 		memcpy(to, &number, sizeof(number));
+	else if (field->size == sizeof(narrow))
+		memcpy(to, &narrow, sizeof(narrow));
 	else
 		*to = (char)value;
 }
