@@ -32,6 +32,8 @@ begin(void)
 		.knows_modules = true,
 		.can_load = true,
 	};
+	facts.corosync.token_ms = 1000;
+	facts.corosync.consensus_ms = 1200;
 	strcpy(database->name, "db");
 	strcpy(database->watchdog_device, WATCHDOG_DEFAULT);
 }
