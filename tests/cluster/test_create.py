@@ -187,8 +187,7 @@ class Create(unittest.TestCase):
         return time.monotonic() - self.begun
 
     def install(self, count):
-        """The commands of the install page and no others. Prints the times for
-        doc/developers/figures.md."""
+        """The commands of the install page and no others. Prints how long they take."""
         self.bare(count)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             making = pool.submit(self.make, *self.lab.nodes())
