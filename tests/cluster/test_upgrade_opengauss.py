@@ -88,8 +88,7 @@ class ThreeNodes(Upgrading, unittest.TestCase):
         self.assertIn("can be undone until it is committed", status)
         self.assertIn(f"openGauss on n3: 6.0.3 ({NEW})", status)
         self.assert_refused("an upgrade has begun", "--archive", ARCHIVE)
-        for words in ("restore /var/lib/opengauss/restored", "adopt --undo",
-                      "add n4=10.99.0.14", "remove n3"):
+        for words in ("restore /var/lib/opengauss/restored", "adopt --undo", "remove n3"):
             self.assertIn("an upgrade of openGauss is open",
                           self.run_on("n1", "gaussha", *words.split(), status=1))
 
