@@ -5,7 +5,7 @@ import getopt
 import os
 import sys
 
-from face import say, put
+from face import HOME, say, put
 
 # Who takes pg_ctl.lock, and what the status is when another has it.
 LOCKED_OUT = {"start": 0, "restart": 0, "failover": 1, "switchover": 1, "build": 1}
@@ -50,6 +50,15 @@ class Options:
         return os.path.join(self.datadir, name)
 
 
+def release():
+    """The archive of another release has a version.cfg."""
+    try:
+        with open(os.path.join(HOME, "version.cfg"), encoding="ascii") as file:
+            return file.readline().strip().rpartition("-")[2]
+    except FileNotFoundError:
+        return "6.0.2"
+
+
 def take_lock(options):
     """The descriptor, or -1 where another gs_ctl has it."""
     fd = os.open(options.path("pg_ctl.lock"), os.O_RDWR | os.O_CREAT, 0o600)
@@ -84,7 +93,7 @@ def main(arguments):
         put(f"gs_ctl: {error}\nTry \"gs_ctl --help\" for more information.")
         return 1
     if ("--version", "") in pairs:
-        put("gs_ctl (openGauss 6.0.2 build 6285c0ef) compiled at 2026-11-21 19:16:26 "
+        put(f"gs_ctl (openGauss {release()} build 6285c0ef) compiled at 2026-11-21 19:16:26 "
             "commit 0 last mr 8059 ")
         return 0
     verb = words[0] if words else ""
