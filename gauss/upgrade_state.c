@@ -116,7 +116,7 @@ upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
 
 	if (state.phase == UPGRADE_APPLIED)
 		progress =
-		    "is applied, and can be undone until it is committed";
+		    "is applied; --undo goes back until you make it final";
 	else if (state.phase == UPGRADE_COMMITTED)
 		progress = "is committed, but not closed on all nodes";
 	else if (strcmp(phases[state.phase].command, UNDO) == 0)

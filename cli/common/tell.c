@@ -9,6 +9,8 @@
 int
 tell_failure(const struct why *why)
 {
+	/* Both streams may lead to one file. */
+	(void)fflush(stdout);
 	fputs("gaussha: ", stderr);
 	table_say(stderr, why->text);
 	return 1;

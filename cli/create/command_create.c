@@ -119,7 +119,7 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 		    "the database serves, but a standby could not take over yet; \"gaussha status\" shows when it can");
 		return false;
 	}
-	puts("The database serves, and a standby can take over. On every node, "
+	puts("The database serves, and a standby can take over. "
 	     "\"gaussha check\" says whether all is well.");
 	return true;
 }

@@ -165,6 +165,9 @@ command_prepare(const struct arguments *arguments)
 	server_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
 	    facts.release);
 	decide_prepare(&facts, &wishes, &findings);
+	if (arguments->archive[0] != '\0' && nunpacking == 0)
+		findings_add(&findings, SEVERITY_NOTE, "database",
+		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
 	/* Again, because only a device proves that softdog was loaded. */
 	observe_watchdogs_of_host(&facts.watchdog);
 	decide_check_watchdog_of_host(&facts.watchdog, "watchdog", &findings);

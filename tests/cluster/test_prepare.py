@@ -170,6 +170,7 @@ class Prepare(unittest.TestCase):
         self.assertIn("gaussha-status", self.on("n1", "id omm"))
         self.assert_installed("n1")
         self.assert_nothing_is_left("n1", *words)
+        self.assertIn("the archive was not used", self.prepare("n1", *words).stdout)
         self.assert_nothing_is_left("n1")
 
     def test_only_a_fit_host_is_ready(self):

@@ -85,7 +85,7 @@ class ThreeNodes(Upgrading, unittest.TestCase):
 
     def step_the_open_upgrade_is_shown_and_excludes_other_commands(self):
         status = self.run_on("n2", "gaussha", "status")
-        self.assertIn("can be undone until it is committed", status)
+        self.assertIn("--undo goes back until you make it final", status)
         self.assertIn(f"openGauss on n3: 6.0.3 ({NEW})", status)
         self.assert_refused("an upgrade has begun", "--archive", ARCHIVE)
         for words in ("restore /var/lib/opengauss/restored", "adopt --undo", "remove n3"):
