@@ -48,8 +48,15 @@ static const char *const heads[] = {
 struct table_layout
 status_table_layout(void)
 {
-	return (struct table_layout){ .last = COLUMN_STATE, .reserved = {
-[COLUMN_ROLE] = strlen("Primary"), [COLUMN_TERM] = strlen("TERM"), [COLUMN_LSN] = strlen("0/5000148"), [COLUMN_LAG] = strlen("9999 B"), [COLUMN_SYNC] = strlen("Quorum"), [COLUMN_LEASE] = strlen("held (watchdog)"), }, };
+	struct table_layout layout = { .last = COLUMN_STATE };
+
+	layout.reserved[COLUMN_ROLE] = strlen("Primary");
+	layout.reserved[COLUMN_TERM] = strlen("TERM");
+	layout.reserved[COLUMN_LSN] = strlen("0/5000148");
+	layout.reserved[COLUMN_LAG] = strlen("9999 B");
+	layout.reserved[COLUMN_SYNC] = strlen("Quorum");
+	layout.reserved[COLUMN_LEASE] = strlen("held (watchdog)");
+	return layout;
 }
 
 /* Writes "Need repair (Disconnected)": the state, and its reason if there is
