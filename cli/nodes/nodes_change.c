@@ -177,7 +177,7 @@ nodes_change(const struct arguments *arguments,
 		return NODES_REFUSED;
 	if (!apply(request, !arguments->yes, why)) {
 		puts(
-		    "# Solve what follows, and type the same command again: it goes on here.");
+		    "# Solve the problem below, and type the same command again to continue.");
 		if (request->joins && facts.nothers > 1)
 			printf(
 			    "# To go back instead: gaussha remove %s --apply\n",
