@@ -124,7 +124,7 @@ parse_finding(const struct json_value *value)
 	return finding;
 }
 
-/* The JSON is one line, among those that were written to stderr. */
+/* The output has one line of JSON, and may also have lines from stderr. */
 static bool
 merge_output(struct check_result *result, const char *output, uint64_t reporter)
 {

@@ -10,8 +10,8 @@
 
 struct why;
 
-/* Fails if another process has the lock. commands: those that use it, for the
- * message. */
+/* Fails if another process has the lock. The error message then names the
+ * given commands as its possible holders. */
 bool lock_file_try(const char *name, const char *commands, struct why *why);
 
 /* Waits for the lock. */

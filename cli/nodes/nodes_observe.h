@@ -28,8 +28,8 @@ struct nodes_request {
 bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 
-/* Returns true if pcs or Pacemaker remembers the node, which tells one that was
- * removed from a mistyped name. */
+/* Returns true if pcs or Pacemaker remembers the node. This distinguishes a
+ * removed node from a mistyped name. */
 bool nodes_observe_was_listed(const char *node);
 
 /* Returns true if the node's pcsd accepts connections. */

@@ -24,7 +24,7 @@ void nodes_status_read(const struct json_value *status,
     struct nodes_facts *facts, struct nodes_database *database);
 
 struct nodes_goal {
-	enum nodes_action action; /* one that waits for the keepers */
+	enum nodes_action action; /* the state to wait for */
 	const char *node;
 	bool is_synchronous;
 };

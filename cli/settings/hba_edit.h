@@ -25,8 +25,7 @@ struct hba_nodes {
  * advances *text.  Returns false at the end of the text. */
 bool hba_edit_next(const char **text, char ret_rule[HBA_EDIT_RULE_MAX]);
 
-/* Returns true for a rule that all nodes should have: one that names no node.
- */
+/* Returns true if the rule names no node, so all nodes should have it. */
 bool hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes);
 
 /* Finds the first rule for the same connections, or "".  The given rule needs
