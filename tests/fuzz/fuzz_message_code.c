@@ -23,9 +23,10 @@ seal(unsigned kind, const uint8_t *data, size_t size)
 	return wire_end(&out);
 }
 
-/* A block may be of any release's length: what was understood of it is. */
+/* A later release may send a longer block, so its bytes cannot be compared.
+ * The known fields must survive another round. */
 static void
-write_more_again(const struct report *report)
+write_report_again(const struct report *report)
 {
 	static unsigned char once[65536];
 	struct wire_packet packet;
@@ -33,10 +34,37 @@ write_more_again(const struct report *report)
 	size_t n = message_code_put_report(once, sizeof(once), "db", report);
 
 	if (n == 0 || wire_open(once, n, &packet) != WIRE_GOOD ||
-	    !message_code_get_report(&packet, 1, &same) || !same.has_more ||
+	    !message_code_get_report(&packet, 1, &same) ||
+	    same.has_more != report->has_more ||
 	    message_code_put_report(again, sizeof(again), "db", &same) != n ||
 	    memcmp(once, again, n) != 0)
 		abort();
+}
+
+/* The same for the block of an order. */
+static void
+write_parameters_again(const struct close_order *order)
+{
+	static unsigned char once[65536];
+	struct wire_packet packet;
+	struct close_order same;
+	size_t n = close_order_put(once, sizeof(once), "db", order);
+
+	if (n == 0 || wire_open(once, n, &packet) != WIRE_GOOD ||
+	    !close_order_get(&packet, &same) || !same.has_parameters ||
+	    strcmp(same.replication_access, order->replication_access) != 0 ||
+	    strcmp(same.regions, order->regions) != 0)
+		abort();
+}
+
+/* A value of a later release is read as "unknown", and its byte is lost. */
+static bool
+has_unknown_value(const struct report *report)
+{
+	return report->percent < 0 || report->watchdog == WATCHDOG_UNKNOWN ||
+	       report->role == ROLE_UNKNOWN ||
+	       report->db_state == DB_STATE_UNKNOWN ||
+	       report->detail == DETAIL_UNKNOWN;
 }
 
 static size_t
@@ -51,10 +79,10 @@ write_again(const struct wire_packet *packet)
 	if (message_code_get_message(packet, 1, &message))
 		return message_code_put_message(
 		    again, sizeof(again), "db", &message);
-	if (message_code_get_report(packet, 1, &report) &&
-	    report.percent >= 0) {
-		if (report.has_more)
-			write_more_again(&report);
+	if (message_code_get_report(packet, 1, &report)) {
+		write_report_again(&report);
+		if (has_unknown_value(&report))
+			return 0;
 		report.has_more = false;
 		return message_code_put_report(
 		    again, sizeof(again), "db", &report);
@@ -65,8 +93,12 @@ write_again(const struct wire_packet *packet)
 	if (message_code_get_promotion(packet, &entry))
 		return message_code_put_promotion(
 		    again, sizeof(again), "db", &entry);
-	if (close_order_get(packet, &order))
+	if (close_order_get(packet, &order)) {
+		if (order.has_parameters)
+			write_parameters_again(&order);
+		order.has_parameters = false;
 		return close_order_put(again, sizeof(again), "db", &order);
+	}
 	return 0;
 }
 
