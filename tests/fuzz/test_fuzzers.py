@@ -3,6 +3,7 @@
 seed, without the corpus of earlier runs.  A failing input is kept in build-fuzz/found/."""
 import os
 import pathlib
+import subprocess
 
 import pytest
 
@@ -23,8 +24,17 @@ def options(name):
     return [corpus, f"-max_total_time={int(seconds)}", "-timeout=5"]
 
 
+@pytest.fixture(scope="module")
+def fixed_addresses():
+    """A command's prefix.  libFuzzer puts compared pointers into its inputs, so a seed repeats
+    a run only with the same addresses.  Some containers forbid that."""
+    prefix = ["env", "-i", "-C", BUILT, "PATH=/usr/bin:/bin", "setarch", "--addr-no-randomize"]
+    is_allowed = subprocess.run([*prefix, "true"], check=False).returncode == 0
+    return prefix if is_allowed else ["env", "-C", BUILT]
+
+
 @pytest.mark.parametrize("name", FUZZERS)
-def test_no_input_breaks_the_parser(name):
+def test_no_input_breaks_the_parser(name, fixed_addresses):
     os.makedirs(f"{BUILT}/found", exist_ok=True)
-    succeeds(f"{BUILT}/{name}", *options(name), "-rss_limit_mb=1024",
-             f"-artifact_prefix={BUILT}/found/{name}-")
+    succeeds(*fixed_addresses, f"./{name}", *options(name), "-rss_limit_mb=1024",
+             f"-artifact_prefix=found/{name}-")
