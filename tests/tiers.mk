@@ -75,8 +75,9 @@ chaos-broken: lab-programs
 	$(Q)$(PYTEST) tests/chaos/test_broken.py
 
 # make bench: the table of clients' waits, then the limits on time of all tests.
-# With ONLY=name or RUNS=n, only the table.
+# With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE and BESIDE.
 bench: lab-programs
+	$(if $(BESIDE),$(Q)tests/compat/build optimized)
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
 bench-limits: more-programs

@@ -2,6 +2,7 @@
 """The cluster that the README installs: by gaussha create, with watchdogs and no power switch."""
 from unittest import mock
 
+from tests import CHECKOUT
 from tests.harness import database, new_hosts
 from tests.harness.new_hosts import SECRET_FILE
 from tests.harness.stage import Stage
@@ -24,6 +25,11 @@ class Created(Stage):
 
     watchdog = True
 
+    def __init__(self, name=None, nodes=3, release=None):
+        """release: an earlier one, which tests/compat/build has made."""
+        super().__init__(name, nodes)
+        self.root = release and f"{CHECKOUT}/build/released/{release}/root"
+
     def __enter__(self):
         self.sockets = mock.patch.object(database, "SOCKETS", "/tmp")
         self.sockets.start()
@@ -38,9 +44,14 @@ class Created(Stage):
                        timeout=CREATE_S, check=True)
 
     def set_up(self):
-        new_hosts.start(self.lab, self.count)
+        new_hosts.start(self.lab, self.count, self.root)
         for node in self.names:
             self.gaussha(node, "prepare")
         self.gaussha("n1", "create", *self.names, "--vip", f"{VIP}/24", "--apply", "--yes")
+        new_hosts.rest_idle_token(self.lab, self.names)
         admit_client(self)
         self.wait_whole()
+
+    def tolerate(self, seconds):
+        self.lab.exec_("n1", "gaussha", "tolerate", seconds, "--apply", "--yes", timeout=CREATE_S,
+                       check=True)

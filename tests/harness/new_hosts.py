@@ -10,19 +10,27 @@ CLUSTER_FILES = (COROSYNC_CONF, "/etc/corosync/authkey", "/etc/pacemaker/authkey
                  "/var/lib/pacemaker/cib/cib.xml")
 
 
-def start_bare(lab, count):
+def start_bare(lab, count, root=None):
     """The package's files are there, but its scripts have not run."""
     lab.down()
-    lab.up(count, cluster=False, keeper=False, watchdog=True)
+    lab.up(count, cluster=False, keeper=False, watchdog=True, root=root)
     for node in lab.nodes():
         lab.exec_(node, "rm", "-f", *CLUSTER_FILES, check=True)
 
 
-def start(lab, count):
-    start_bare(lab, count)
+def start(lab, count, root=None):
+    start_bare(lab, count, root)
     for node in lab.nodes():
         lab.exec_(node, "sh", "-ec",
                   f"systemctl preset gausshad; echo 'secret of pcs' >{SECRET_FILE}", check=True)
+
+
+def rest_idle_token(lab, nodes):
+    """Gives a cluster of gaussha create the seqno_unchanged_const of lab/nodefiles.py."""
+    for node in nodes:
+        lab.exec_(node, "sed", "-i", r"/^totem {/a\    seqno_unchanged_const: 3", COROSYNC_CONF,
+                  check=True)
+    lab.exec_(nodes[0], "corosync-cfgtool", "-R", check=True)
 
 
 def use_default_sockets(case):

@@ -363,6 +363,19 @@ class Stage:
         self.wait(lambda: standby not in self.status().online, FAILOVER_S, f"{standby} is missed")
         return self.settled("standby-off", begun_ms, old, lambda new: new == old)
 
+    def stall(self, role, length_s):
+        """No process runs on a node with this role for so long.  The primary must stay."""
+        old = self.need_primary()
+        node, pid = self.status().nodes_of("db", role)[0], self.postmaster(old)
+        begun_ms = now_ms()
+        self.lab.freeze(node)
+        time.sleep(length_s)
+        self.lab.thaw(node)
+        fault = self.settled("stall", begun_ms, old, lambda new: new == old)
+        if not self.lab.is_on(node) or self.postmaster(old) != pid:
+            raise LabError(f"the stall of {node} has ended a node or the primary")
+        return fault
+
     def isolate(self):
         """The primary's node is cut off from all others, which fence it."""
         old = self.need_primary()
