@@ -164,7 +164,7 @@ is_confirmed(const struct import_plan *plan, const char *name,
 	if (arguments->yes ||
 	    summary_confirm(&summary, "Run these commands? Type yes:", "yes"))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return false;
 }
 

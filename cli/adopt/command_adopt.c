@@ -144,7 +144,7 @@ is_confirmed(const struct adopt_facts *facts, const char *vips, struct why *why)
 	summary_add(&summary, "Clients",
 	    "the database keeps serving; writes wait for a moment");
 	summary_add(&summary, "Undo", "gaussha adopt --undo");
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return summary_confirm(
 	    &summary, "Run these commands? Type yes:", "yes");
 }

@@ -97,6 +97,8 @@ follow_task(const char *database, const char *node, enum request_task task,
 	request.action = task;
 	if (!inquiry_tell(&request, why))
 		return false;
-	table_say(stdout, why->text);
+	/* A restart has printed its plan already. */
+	if (task != REQUEST_TASK_RESTART)
+		table_say(stdout, why->text);
 	return follow_task_progress(&progress, choice.name, timeout_s, why);
 }

@@ -13,6 +13,10 @@
 
 #define SUMMARY_LINES 5
 
+/* The failure of a command whose question was declined or not answered. */
+#define SUMMARY_YES_HINT "; a script confirms with --yes"
+#define SUMMARY_DECLINED "not confirmed: nothing was done" SUMMARY_YES_HINT
+
 /* Starts as { 0 }. */
 struct summary {
 	unsigned nlines;

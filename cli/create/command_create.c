@@ -95,7 +95,7 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 	else if (plan->nsteps > 0) {
 		plan_text_print(plan, &facts->adopt, true, stdout);
 		if (!is_confirmed(facts)) {
-			why_set(why, "not confirmed: nothing was done");
+			why_set(why, SUMMARY_DECLINED);
 			return false;
 		}
 	}

@@ -153,7 +153,7 @@ is_confirmed(const struct import_plan *plan, const struct node_conf *conf,
 	summary_add(&summary, "Undo", "gaussha adopt --undo");
 	if (summary_confirm(&summary, question, "yes"))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return false;
 }
 

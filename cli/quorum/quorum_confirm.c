@@ -98,7 +98,7 @@ is_confirmed(const struct arguments *arguments, const struct answer *answer,
 	summary_add(&summary, "Undo", "none");
 	if (summary_confirm(&summary, question, arguments->off))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return false;
 }
 

@@ -62,7 +62,7 @@ is_confirmed(const struct arguments *arguments, const struct summary *summary,
 	snprintf(line, sizeof(line), "%s Type its name, %s:", question, name);
 	if (arguments->yes || summary_confirm(summary, line, name))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return false;
 }
 

@@ -87,8 +87,8 @@ await_successor(const char *database, const char *to, struct choice *ret_choice,
 /* Restarts the primary by a switchover, after which the old primary starts
  * again as a standby. */
 static bool
-restart_primary(const struct arguments *arguments, const char *database,
-    const char *primary, struct why *why)
+restart_primary(const struct arguments *arguments, const char *command,
+    const char *database, const char *primary, struct why *why)
 {
 	struct task_progress progress;
 	struct choice choice;
@@ -101,7 +101,7 @@ restart_primary(const struct arguments *arguments, const char *database,
 		return false;
 	progress = task_progress_begin(choice.database, primary, false);
 	ok = switch_over(
-	    &choice, arguments->to, "restart", arguments->timeout_s, why);
+	    &choice, arguments->to, command, arguments->timeout_s, why);
 	choice_drop(&choice);
 	return ok && follow_task_progress(
 			 &progress, database, arguments->timeout_s, why);
@@ -124,8 +124,8 @@ can_switch(const struct arguments *arguments, const struct choice *choice,
 }
 
 static bool
-restart_all(const struct arguments *arguments, const struct choice *choice,
-    struct why *why)
+restart_all(const struct arguments *arguments, const char *command,
+    const struct choice *choice, struct why *why)
 {
 	struct restart_plan plan;
 
@@ -142,12 +142,13 @@ restart_all(const struct arguments *arguments, const struct choice *choice,
 		if (!follow_task(choice->name, plan.standbys[i],
 			REQUEST_TASK_RESTART, "", arguments->timeout_s, why))
 			return false;
-	return plan.primary[0] == '\0' ||
-	       restart_primary(arguments, choice->name, plan.primary, why);
+	return plan.primary[0] == '\0' || restart_primary(arguments, command,
+					      choice->name, plan.primary, why);
 }
 
 bool
-command_restart_run(const struct arguments *arguments, struct why *why)
+command_restart_run(
+    const struct arguments *arguments, const char *command, struct why *why)
 {
 	struct choice choice;
 	bool ok;
@@ -159,7 +160,7 @@ command_restart_run(const struct arguments *arguments, struct why *why)
 	progress_end();
 	if (!ok)
 		return false;
-	ok = restart_all(arguments, &choice, why);
+	ok = restart_all(arguments, command, &choice, why);
 	choice_drop(&choice);
 	return ok;
 }
@@ -172,5 +173,7 @@ command_restart(const struct arguments *arguments)
 	if (!arguments->dry_run)
 		interrupt_advise(
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
-	return command_restart_run(arguments, &why) ? 0 : tell_failure(&why);
+	return command_restart_run(arguments, "restart", &why)
+		   ? 0
+		   : tell_failure(&why);
 }

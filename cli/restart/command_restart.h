@@ -10,7 +10,10 @@
 struct arguments;
 struct why;
 
-/* Prints its progress, but leaves a failure to the caller. */
-bool command_restart_run(const struct arguments *arguments, struct why *why);
+/* Prints its progress, but leaves a failure to the caller.  The history names
+ * the command as the cause of the switchover; decide_content.c must know that
+ * it loses no commit. */
+bool command_restart_run(
+    const struct arguments *arguments, const char *command, struct why *why);
 
 #endif

@@ -203,7 +203,8 @@ is_confirmed(const struct restore *restore, const char *last_commit,
 				       : "which this node keeps");
 	if (summary_confirm(&summary, question, restore->node))
 		return true;
-	why_set(why, "not confirmed: nothing was done to the cluster");
+	why_set(why,
+	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
 	return false;
 }
 

@@ -170,3 +170,24 @@ decide_change_rule(const struct change *change,
 	return !hba_edit_admits_locally(before, owner) ||
 	       hba_edit_admits_locally(after, owner);
 }
+
+void
+decide_change_explain_unit(
+    const char *cause, const char *name, const char *unit, struct why *remedy)
+{
+	char quoted[CONF_NAME_MAX + 16];
+
+	snprintf(quoted, sizeof(quoted), "parameter \"%s\"", name);
+	if (unit[0] == '\0' || strstr(cause, quoted) == NULL)
+		return;
+	if (strstr(cause, "outside the valid range") != NULL)
+		why_set(remedy,
+		    "choose a value in that range, which is in units of %s",
+		    unit);
+	else
+		why_set(remedy,
+		    "write a whole number with %s, in this letter case; a bare number is in units of %s",
+		    strchr(unit, 'B') != NULL ? "kB, MB or GB"
+					      : "ms, s, min, h or d",
+		    unit);
+}

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * decide_change.h - refuses changes that openGauss would accept, but that would
- * harm the cluster.  Pure.  Each function returns false and sets *why to
- * refuse.
+ * harm the cluster.  Pure.  Each check returns false and sets *why to refuse.
  */
 #ifndef CLI_SETTINGS_DECIDE_CHANGE_H
 #define CLI_SETTINGS_DECIDE_CHANGE_H
@@ -30,5 +29,10 @@ bool decide_change_limits(const struct change *change,
 bool decide_change_rule(const struct change *change,
     const struct change_facts *facts, const char *before, const char *after,
     struct why *why);
+
+/* Explains the units if cause, the server's error, is about the value of this
+ * setting.  unit: as in pg_settings.  Otherwise leaves *remedy as it is. */
+void decide_change_explain_unit(
+    const char *cause, const char *name, const char *unit, struct why *remedy);
 
 #endif

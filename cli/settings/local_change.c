@@ -227,6 +227,24 @@ length_without_file(const char *cause)
 	return (int)(end == NULL ? strlen(cause) : (size_t)(end - cause));
 }
 
+static void
+explain_rejection(const struct local_change *local, const struct change *change,
+    const char *cause, struct why *why)
+{
+	struct why remedy = { "correct the name or the value" };
+
+	for (unsigned i = 0; i < change->n; i++) {
+		const struct server_setting *setting =
+		    local_change_setting(local, change->items[i].name);
+
+		if (setting != NULL)
+			decide_change_explain_unit(
+			    cause, setting->name, setting->unit, &remedy);
+	}
+	why_set(why, "openGauss would not start with this (%.*s): %s",
+	    length_without_file(cause), cause, remedy.text);
+}
+
 static enum local_verdict
 try_settings(const struct local_change *local, const struct change *change,
     struct why *why)
@@ -248,9 +266,7 @@ try_settings(const struct local_change *local, const struct change *change,
 		return LOCAL_BROKEN;
 	}
 	if (with.start.kind != DEFECT_NONE)
-		why_set(why,
-		    "openGauss would not start with this (%.*s): correct the name or the value",
-		    length_without_file(cause), cause);
+		explain_rejection(local, change, cause, why);
 	else if (with.tls.kind != DEFECT_NONE &&
 		 without.tls.kind == DEFECT_NONE)
 		why_set(why, "%s: install the files on every node first",

@@ -418,7 +418,7 @@ rollout_run(const struct arguments *arguments, const struct change *change)
 		    "Nothing was changed. To make the change, repeat the command with --apply.");
 		return 0;
 	}
-	why_set(&why, "not confirmed: nothing was done");
+	why_set(&why, SUMMARY_DECLINED);
 	if (!arguments->yes && !confirm())
 		return tell_failure(&why);
 	if (apply(&why))

@@ -169,7 +169,7 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	    &summary, "Undo", "none; a node that returns must be added again");
 	if (summary_confirm(&summary, question, "yes"))
 		return true;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return false;
 }
 

@@ -163,8 +163,8 @@ confirm(const struct change *change)
 	summary_add(
 	    &summary, "Clients", "stay connected; no database restarts");
 	summary_add(&summary, "Failover",
-	    "after a power cut, writes wait for %u s and a few more",
-	    change->new_s);
+	    "after a power cut, writes wait for about %u s",
+	    decide_tolerate_failover_s(change->new_s, change->nodes.n));
 	if (change->old_s != 0)
 		summary_add(&summary, "Undo", "gaussha tolerate %u --apply",
 		    change->old_s);
@@ -287,7 +287,7 @@ tolerate(
 	}
 	if (!lock_file_try_nodes(why))
 		return false;
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	return (arguments->yes || confirm(change)) && apply(change, why);
 }
 

@@ -156,3 +156,11 @@ decide_tolerate_step(
 		break;
 	}
 }
+
+unsigned
+decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
+{
+	if (nnodes == 2)
+		return tolerance_s + 4;
+	return (nnodes % 2 == 0 ? 2 * tolerance_s : tolerance_s) + 3;
+}

@@ -117,7 +117,7 @@ restart_node(const struct arguments *arguments, const struct upgrade_node *node,
 
 	restart.node = node != NULL ? node->name : "";
 	restart.dry_run = node == NULL;
-	return command_restart_run(&restart, why);
+	return command_restart_run(&restart, "upgrade", why);
 }
 
 static void
@@ -201,7 +201,7 @@ begin_change(const struct arguments *arguments, struct upgrade_step step,
 	summarize(step.next, &summary);
 	if (!arguments->yes &&
 	    !summary_confirm(&summary, "Continue? Type yes:", "yes")) {
-		why_set(why, "not confirmed: nothing was changed");
+		why_set(why, SUMMARY_DECLINED);
 		return false;
 	}
 	if (state.phase == UPGRADE_APPLIED &&

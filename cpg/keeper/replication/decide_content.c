@@ -21,6 +21,7 @@ allowed_a_loss(const struct promotion_entry *entry)
 	if (begins(cause, "gaussha "))
 		return !begins(cause, "gaussha switchover") &&
 		       !begins(cause, "gaussha restart") &&
+		       !begins(cause, "gaussha upgrade") &&
 		       !begins(cause, "gaussha region switch");
 	return begins(cause, "somebody forced it") ||
 	       begins(cause, HISTORY_LAG);

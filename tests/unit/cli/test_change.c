@@ -262,7 +262,30 @@ differences_are_named_with_their_commands(void)
 	    NULL);
 }
 
-CHECK_CASES(values_arrive_as_they_were_meant, malformed_settings_are_refused,
+static void
+a_rejected_value_gets_the_units_of_its_setting(void)
+{
+	static const char invalid[] =
+	    "invalid value for parameter \"work_mem\": \"32mb\"";
+	struct why remedy = { "" };
+
+	decide_change_explain_unit(invalid, "mem", "kB", &remedy);
+	decide_change_explain_unit(invalid, "work_mem", "", &remedy);
+	CHECK_STR(remedy.text, "");
+	decide_change_explain_unit(invalid, "work_mem", "kB", &remedy);
+	CHECK(strstr(remedy.text, "kB, MB or GB") != NULL);
+	decide_change_explain_unit(
+	    "invalid value for parameter \"session_timeout\": \"5m\"",
+	    "session_timeout", "s", &remedy);
+	CHECK(strstr(remedy.text, "s, min, h") != NULL);
+	decide_change_explain_unit(
+	    "1 is outside the valid range for parameter \"shared_buffers\" (16 .. 1073741823)",
+	    "shared_buffers", "8kB", &remedy);
+	CHECK(strstr(remedy.text, "range, which is in units of 8kB") != NULL);
+}
+
+CHECK_CASES(a_rejected_value_gets_the_units_of_its_setting,
+    values_arrive_as_they_were_meant, malformed_settings_are_refused,
     settings_of_gaussha_and_of_one_node_are_refused,
     values_that_stop_a_standby_are_refused,
     rules_that_the_server_may_reject_are_refused,

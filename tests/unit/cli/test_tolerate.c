@@ -153,7 +153,17 @@ a_node_must_keep_a_watchdog(void)
 	CHECK_HAS(why.text, "SBD");
 }
 
-CHECK_CASES(only_whole_seconds_in_range_are_parsed,
+static void
+four_six_or_eight_nodes_wait_for_twice_the_tolerance(void)
+{
+	CHECK_EQ(decide_tolerate_failover_s(30, 2), 34);
+	CHECK_EQ(decide_tolerate_failover_s(30, 3), 33);
+	CHECK_EQ(decide_tolerate_failover_s(30, 4), 63);
+	CHECK_EQ(decide_tolerate_failover_s(30, 9), 33);
+}
+
+CHECK_CASES(four_six_or_eight_nodes_wait_for_twice_the_tolerance,
+    only_whole_seconds_in_range_are_parsed,
     all_timers_are_written_and_the_rest_is_kept,
     timeouts_are_read_with_their_units_and_defaults,
     only_a_timeout_that_was_raised_is_lowered,

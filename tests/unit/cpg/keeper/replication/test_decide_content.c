@@ -69,6 +69,8 @@ after_a_failover_the_rest_was_never_acknowledged(void)
 	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 	facts = old_primary("gaussha restart, by root");
 	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
+	facts = old_primary("gaussha upgrade, by root");
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
 }
 
 static void
