@@ -346,7 +346,9 @@ follows_primary(
 	return false;
 }
 
-/* Prints "virtual IP 10.0.0.100, port 15400", or the part that is known. */
+/* Prints "virtual IP 10.0.0.100, port 15400", or the part that is known.
+ * Without the CIB, the addresses are those that the keeper has last read from
+ * it. */
 static void
 print_address(
     const struct json_value *database, const struct cib *cib, FILE *out)
@@ -354,10 +356,13 @@ print_address(
 	const struct json_value *node = json_read_first(database, "nodes");
 	int64_t port =
 	    json_read_number(status_lookup_primary(database), "port");
+	const struct json_value *ip = json_read_first(database, "virtual_ips");
 	char vips[WHY_MAX] = "";
 
 	for (; port == 0 && node != NULL; node = node->next)
 		port = json_read_number(node, "port");
+	for (; cib == NULL && ip != NULL; ip = ip->next)
+		items_append(vips, sizeof(vips), ip->text);
 	for (unsigned i = 0; cib != NULL && i < cib->nvips; i++)
 		if (!cib->vips[i].is_disabled &&
 		    follows_primary(

@@ -33,6 +33,7 @@
 #include "cpg/keeper/remote_runner.h"
 #include "cpg/keeper/stalls.h"
 #include "cpg/keeper/unregister.h"
+#include "cpg/keeper/virtual_ips.h"
 #include "cpg/loop.h"
 #include "cpg/registry.h"
 #include "cpg/silent_keeper.h"
@@ -383,6 +384,7 @@ handle_tick(void *context)
 	access_filter_review(now);
 	firewalld_nodes_review(now);
 	peer_entries_review(now);
+	virtual_ips_review(now);
 	pacemaker_messages_send();
 	notify_tolerate((int64_t)connection_tolerance_s() * 1000);
 	notify_alive(now);

@@ -22,6 +22,7 @@
 #include "cpg/keeper/remarks.h"
 #include "cpg/keeper/service_json.h"
 #include "cpg/keeper/stalls.h"
+#include "cpg/keeper/virtual_ips.h"
 #include "cpg/keeper/wal_json.h"
 #include "ocf/json.h"
 
@@ -222,6 +223,19 @@ print_switchover(
 	json_close(json, '}');
 }
 
+static void
+print_virtual_ips(struct json *json, const struct database *database)
+{
+	const struct virtual_ips *ips = virtual_ips_get(database->name);
+
+	if (ips == NULL)
+		return;
+	json_open(json, "virtual_ips", '[');
+	for (unsigned i = 0; i < ips->n; i++)
+		json_text(json, NULL, ips->addresses[i]);
+	json_close(json, ']');
+}
+
 /* Added only if a metadatabase is configured. */
 static void
 print_metadatabase(struct json *json, const struct database *database)
@@ -282,6 +296,7 @@ print_database(
 	print_outlook(json, database, &outlook, &wal, now);
 	loss_status_print(json, database, &outlook, now);
 	print_monitor(json, database, now);
+	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
 	wal_json_print(json, &wal);
 	content_json_print(json, &database->peers, now);

@@ -96,6 +96,7 @@ class Keeper:
         new = self.directory / "status.new"
         new.write_text(json.dumps({"node": 1, "databases": [{
             "name": "db", "view": {"active": True}, "nodes": list(self.nodes.values()),
+            "virtual_ips": ["10.99.0.100", "fd00::100"],
             "record": {"term": 7, "primary": {"id": 1, "name": "n1"}},
             "outlook": {"safe": True, "node": "n2", "sentence": OUTLOOK}}]}))
         new.rename(self.directory / "status")
@@ -186,14 +187,14 @@ def test_a_forced_promotion_is_summarised(keeper):
     with Terminal(CLI, "promote", "--force", "n2") as terminal:
         terminal.expect(SUMMARY + "Promote n2 of db")
         terminal.type("yes\n")
-        terminal.expect("not confirmed: nothing was done")
+        terminal.expect("not confirmed: nothing was done; .*--yes")
 
 
-def test_only_a_terminal_gets_the_port_and_plainer_words(keeper):
+def test_only_a_terminal_gets_the_address_and_plainer_words(keeper):
     keeper.change(n2={"refusing": True})
     with Terminal(CLI, "status") as terminal:
         screen = terminal.finish()[1]
-    assert "term 7\nport 15400\nNODE" in screen
+    assert "term 7\nvirtual IP 10.99.0.100 fd00::100, port 15400\nNODE" in screen
     assert "Normal, waits for a new primary" in screen
     assert "n2 would take over with the quorum device's vote, nothing would be lost" in screen
     lines = in_script("status").splitlines()

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/keeper/virtual_ips.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cpg/background_task.h"
+#include "cpg/keeper/database/database.h"
+#include "cpg/keeper/manager/databases.h"
+#include "cpg/keeper/pacemaker/cib_watch.h"
+#include "ocf/run.h"
+
+#define CHANGED_MS 5000 /* least time between queries */
+#define FAILED_MS  15000
+#define AGAIN_MS   300000 /* in case a change was missed */
+#define TOOL_MS    10000
+/* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */
+#define STATUS_NO_SUCH 105
+
+struct entry {
+	char database[WIRE_NAME_MAX];
+	struct virtual_ips ips;
+};
+
+static struct {
+	struct entry entries[DATABASES_MAX];
+	struct entry *shared; /* the reader's result */
+	struct background_task reader;
+	struct moment queried_at;
+	unsigned changes; /* cib_watch_count() at that time */
+} us;
+
+/* A constraint may name the address or its group, and the database or its
+ * clone. */
+void
+virtual_ips_path(const char *database, char ret_path[VIRTUAL_IPS_PATH_MAX])
+{
+	snprintf(ret_path, VIRTUAL_IPS_PATH_MAX,
+	    "/cib/configuration/resources//primitive[@provider='gaussha' and @type='vip']"
+	    "[not(meta_attributes/nvpair[@name='target-role' and @value='Stopped'])]"
+	    "[ancestor-or-self::*/@id=/cib/configuration/constraints/rsc_colocation"
+	    "[@score='INFINITY' or @score='+INFINITY']"
+	    "[@with-rsc-role='Promoted' or @with-rsc-role='Master']"
+	    "[@with-rsc=/cib/configuration/resources//primitive[@id='%s']/ancestor-or-self::*/@id]"
+	    "/@rsc]/instance_attributes/nvpair[@name='ip']",
+	    database);
+}
+
+void
+virtual_ips_parse(const char *text, struct virtual_ips *ret_ips)
+{
+	static const char key[] = " value=\"";
+	struct in6_addr bytes;
+
+	ret_ips->n = 0;
+	while (ret_ips->n < VIRTUAL_IPS_MAX &&
+	       (text = strstr(text, key)) != NULL) {
+		char *address = ret_ips->addresses[ret_ips->n];
+		size_t n;
+
+		text += strlen(key);
+		n = strcspn(text, "\"/");
+		if (text[n] == '\0' || n >= INET6_ADDRSTRLEN)
+			continue;
+		memcpy(address, text, n);
+		address[n] = '\0';
+		if (inet_pton(AF_INET, address, &bytes) == 1 ||
+		    inet_pton(AF_INET6, address, &bytes) == 1)
+			ret_ips->n++;
+	}
+}
+
+const struct virtual_ips *
+virtual_ips_get(const char *database)
+{
+	for (unsigned i = 0; i < DATABASES_MAX; i++)
+		if (strcmp(us.entries[i].database, database) == 0)
+			return &us.entries[i].ips;
+	return NULL;
+}
+
+/* Runs in a child process. */
+static bool
+query_all(const void *subject)
+{
+	char path[VIRTUAL_IPS_PATH_MAX];
+	const char *const argv[] = { "cibadmin", "--query", "--xpath", path,
+		NULL };
+	const struct database *database;
+
+	(void)subject;
+	memset(us.shared, 0, sizeof(us.entries));
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+		struct run query = { .argv = argv,
+			.deadline = moment_after(moment_now(), TOOL_MS) };
+
+		snprintf(
+		    us.shared[i].database, WIRE_NAME_MAX, "%s", database->name);
+		virtual_ips_path(database->name, path);
+		if (run(&query, NULL))
+			virtual_ips_parse(query.output, &us.shared[i].ips);
+		else if (query.exit_status != STATUS_NO_SUCH)
+			return false;
+	}
+	return true;
+}
+
+static void
+on_queried(void *context)
+{
+	(void)context;
+	if (us.reader.is_done)
+		memcpy(us.entries, us.shared, sizeof(us.entries));
+}
+
+static int64_t
+interval_ms(void)
+{
+	const struct database *database;
+
+	if (us.changes != cib_watch_count())
+		return CHANGED_MS;
+	if (!us.reader.is_done)
+		return FAILED_MS;
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+		if (virtual_ips_get(database->name) == NULL)
+			return CHANGED_MS;
+	return AGAIN_MS;
+}
+
+void
+virtual_ips_review(struct moment now)
+{
+	if (databases_at(0) == NULL || databases_are_promoting() ||
+	    background_task_is_under_way(&us.reader) ||
+	    moment_between_ms(us.queried_at, now) < interval_ms())
+		return;
+	us.shared = background_task_share(us.shared, sizeof(us.entries));
+	if (us.shared == NULL)
+		return;
+	us.queried_at = now;
+	us.changes = cib_watch_count();
+	us.reader.may_be_left = true;
+	background_task_begin(&us.reader, query_all, NULL, on_queried, NULL);
+}

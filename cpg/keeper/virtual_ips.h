@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * virtual_ips.h - the addresses that Pacemaker keeps with each database's
+ * primary. The status lists them for users who may not read the CIB; no
+ * decision depends on them.
+ */
+#ifndef KEEPER_VIRTUAL_IPS_H
+#define KEEPER_VIRTUAL_IPS_H
+
+#include <netinet/in.h>
+
+#include "cpg/wire.h"
+#include "ocf/moment.h"
+
+#define VIRTUAL_IPS_MAX      8
+#define VIRTUAL_IPS_PATH_MAX (WIRE_NAME_MAX + 768)
+
+struct virtual_ips {
+	unsigned n;
+	char addresses[VIRTUAL_IPS_MAX][INET6_ADDRSTRLEN];
+};
+
+/* Writes the XPath expression that finds the parameter ip of each enabled
+ * address of the database. Pure. */
+void virtual_ips_path(
+    const char *database, char ret_path[VIRTUAL_IPS_PATH_MAX]);
+
+/* Parses the nvpair elements that cibadmin prints for it, and skips values that
+ * are not addresses. Pure. */
+void virtual_ips_parse(const char *text, struct virtual_ips *ret_ips);
+
+/* Returns NULL until Pacemaker has answered for this database. */
+const struct virtual_ips *virtual_ips_get(const char *database);
+
+/* Queries Pacemaker in a child process if its configuration has changed. */
+void virtual_ips_review(struct moment now);
+
+#endif
