@@ -7,6 +7,7 @@
 
 #include "cpg/keeper/database/database.h"
 #include "cpg/keeper/replication/syncrep.h"
+#include "fencing/tolerance.h"
 #include "gauss/sessions/sender_query.h"
 #include "ocf/log.h"
 
@@ -90,15 +91,36 @@ note(struct duplicate_names *duplicate_names, uint32_t node,
 	    sender->address);
 }
 
+/* While any node stalls, Corosync delivers no reports. With a tolerance the
+ * last one stays current, but it says nothing about WAL that was flushed since.
+ */
 static bool
 differs(const struct database *database, const struct peer *peer,
     const struct sender *sender, struct moment now)
 {
 	return peer->node != database->self &&
 	       peers_presence(peer, now) == PEERS_HEARD &&
+	       moment_between_ms(peer->heard, now) < REPORT_OLD_MS &&
 	       duplicate_name_is_contradicted(
 		   &peer->report, due(&database->syncrep->duplicate_names,
 				      peer->node, sender));
+}
+
+/* A tolerated stall of this node does not count, because the first reports that
+ * it reads afterwards are old. */
+static void
+skip_stall(struct duplicate_names *duplicate_names, unsigned tolerance_s,
+    struct moment now)
+{
+	int64_t gap_ms = moment_between_ms(duplicate_names->watched, now);
+
+	duplicate_names->watched = now;
+	if (gap_ms < REPORT_OLD_MS ||
+	    gap_ms >= tolerance_silence_ms(tolerance_s, REPORT_OLD_MS))
+		return;
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		duplicate_names->contrary[i].since =
+		    moment_after(duplicate_names->contrary[i].since, gap_ms);
 }
 
 void
@@ -108,6 +130,7 @@ duplicate_name_watch(struct database *database, struct moment now)
 	struct duplicate_names *duplicate_names =
 	    &database->syncrep->duplicate_names;
 
+	skip_stall(duplicate_names, peers->tolerance_s, now);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 		const struct sender *sender = find_stream(database, peer);

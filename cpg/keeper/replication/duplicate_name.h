@@ -28,6 +28,7 @@ struct database;
 struct report;
 
 struct duplicate_names {
+	struct moment watched; /* the last comparison */
 	struct {
 		uint32_t node; /* 0: free */
 		struct moment since;
