@@ -12,6 +12,9 @@
 #define INQUIRE_MS 300
 /* in ms, between two requests to the keeper, even urgent ones */
 #define INQUIRE_MIN 20
+/* The longest time between two votes. After a reload has raised the device's
+ * timeout, corosync applies the former one until the next vote. */
+#define REPEAT_MAX_MS 1250
 
 static void
 name_nodes(
@@ -137,6 +140,8 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 
 	if (facts->ring.seq == 0 || casting->verdict.wait)
 		return;
+	if (again_ms > REPEAT_MAX_MS)
+		again_ms = REPEAT_MAX_MS;
 	if (!is_new && casting->cast == casting->verdict.cast &&
 	    moment_between_ms(casting->polled, now) < again_ms)
 		return;
