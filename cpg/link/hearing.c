@@ -7,6 +7,8 @@
  * silence a lower one is accepted as well, because the node's clock may have
  * been set back. */
 #define FORGET_MS 5000
+/* A node sends this many messages in HEARING_ALIVE_MS. */
+#define STALL_MESSAGES 5
 
 #define BIT(i) (UINT32_C(1) << (i))
 
@@ -44,6 +46,17 @@ is_later(const struct hearing_node *node, const struct hearing_word *word,
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
+/* Messages that no node has forwarded either were lost in a stall, not on one
+ * link. If this node's socket has overflowed, only their numbers show the gap.
+ */
+static bool
+follows_stall(const struct hearing_node *node, const struct hearing_word *word,
+    struct moment now)
+{
+	return moment_between_ms(node->at, now) >= HEARING_ALIVE_MS ||
+	       word->number > node->word.number + STALL_MESSAGES;
+}
+
 static void
 hear(struct hearing_node *node, uint64_t number)
 {
@@ -69,9 +82,7 @@ hearing_take(struct hearing *hearing, unsigned place,
 			node->direct = 0;
 			node->run = 0;
 		}
-		/* No node has received the messages of a stall. */
-		if (moment_between_ms(node->at, now) >= HEARING_ALIVE_MS &&
-		    hearing->forgives_stalls)
+		if (hearing->forgives_stalls && follows_stall(node, word, now))
 			node->first = word->number;
 		node->word = *word;
 		node->at = now;

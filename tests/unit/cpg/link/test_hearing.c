@@ -212,10 +212,26 @@ a_stall_is_no_broken_link_if_a_forwarded_message_ends_it(void)
 	CHECK_EQ(said(2, 2)->deaf, BIT(0));
 }
 
+/* A thawed node reads the oldest messages, and then at once a recent one. */
+static void
+an_overflow_of_the_socket_during_a_stall_is_no_broken_link(void)
+{
+	begin();
+	nodes[2].forgives_stalls = true;
+	pass(10);
+	nodes[0].nodes[0].word.number += 100;
+	is_lost[0][2] = true;
+	pass(1);
+	CHECK_EQ(said(2, 2)->deaf, 0);
+	pass(NEEDED);
+	CHECK_EQ(said(2, 2)->deaf, BIT(0));
+}
+
 CHECK_CASES(a_stall_is_no_broken_link_if_a_forwarded_message_ends_it,
     who_is_heard_for_a_while_is_heard, one_way_is_found_and_told_to_all,
     who_is_dead_is_not_unheard, where_corosync_gets_through_nobody_is_deaf,
     a_new_life_is_heard_from_its_beginning,
     an_earlier_life_is_not_believed_while_the_later_one_speaks,
     a_primary_beside_the_cluster_is_known_while_its_node_speaks,
-    a_broken_link_is_told_in_words)
+    a_broken_link_is_told_in_words,
+    an_overflow_of_the_socket_during_a_stall_is_no_broken_link)
