@@ -30,6 +30,15 @@ may_feed(const struct watchdog_facts *facts, int64_t timeout_ms)
 	return facts->is_harmless || timeout_ms <= facts->left_ms;
 }
 
+int64_t
+decide_watchdog_limit_ms(const struct watchdog_facts *facts)
+{
+	if (facts->is_open && facts->timeout_ms > facts->limit_ms &&
+	    !may_feed(facts, facts->limit_ms))
+		return facts->timeout_ms;
+	return facts->limit_ms;
+}
+
 bool
 decide_watchdog_may_serve(const struct watchdog_facts *facts)
 {

@@ -62,6 +62,11 @@ bool decide_watchdog_is_armed(const struct watchdog_facts *facts);
  */
 bool decide_watchdog_may_serve(const struct watchdog_facts *facts);
 
+/* Returns the limit_ms that applies after the tolerance was lowered. Setting a
+ * timeout feeds the device, so the old one stays until the lease allows that.
+ */
+int64_t decide_watchdog_limit_ms(const struct watchdog_facts *facts);
+
 /* Explains the verdict in a sentence. */
 void decide_watchdog_why(const struct watchdog_facts *facts,
     enum watchdog_verdict verdict, struct why *ret_why);

@@ -202,13 +202,13 @@ run_watchdog(struct node *node, bool is_needed)
 		.is_harmless = !node->writes || omits(OMIT_STARVING),
 		.left_ms = moment_left_ms(lease_expires(lease), world.now),
 		.limit_ms = (int64_t)lease->times.limit_s * 1000,
+		.timeout_ms = node->watchdog_ms,
 		.is_open = node->resets.ms != 0 };
 	int64_t wanted_ms = (int64_t)lease->times.reset_s * 1000;
 	enum watchdog_verdict verdict;
 
-	if (facts.is_open && node->writes && facts.left_ms < facts.limit_ms &&
-	    node->watchdog_ms > facts.limit_ms)
-		facts.limit_ms = node->watchdog_ms;
+	if (!omits(OMIT_OLD_TIMEOUT))
+		facts.limit_ms = decide_watchdog_limit_ms(&facts);
 	if (facts.is_open && node->watchdog_ms > facts.limit_ms)
 		node->resets = moment_after(world.now, wanted_ms);
 	if (!facts.is_open || node->watchdog_ms > facts.limit_ms ||

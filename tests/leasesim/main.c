@@ -118,6 +118,10 @@ static const struct story {
 	  { { HANG_COROSYNC, 1, 0 } }, OMIT_FORMER_RING, 0 },
 	{ "an isolated primary cannot be killed", "23", REPLACED, {
 	  { BLOCK_KILL, 1, 0 }, { ISOLATE, 1, 0 } }, OMIT_STARVING, 0 },
+	{ "an isolated primary that cannot be killed lowers T", "3", REPLACED, {
+	  { RAISE, 1, 1000 }, { BLOCK_KILL, 1, 0 },
+	  { ISOLATE, 1, (HIGH_S + 2) * 1000 }, { LOWER, 1, 0 } },
+	  OMIT_OLD_TIMEOUT, 0 },
 	{ "a primary of 0.5.0 is isolated", "23", REPLACED, {
 	  { DOWNGRADE, 1, SETTLE }, { ISOLATE, 1, 0 } }, OMIT_SENDERS_WAIT, 0 },
 	{ "an isolated primary raises T", "3", REPLACED, {

@@ -25,6 +25,7 @@ enum omission {
 	OMIT_BEATS_LENGTH, /* a beat renews only for the time that it names */
 	OMIT_HANDOVER,     /* a restarted keeper knows its longest promise */
 	OMIT_STARVING,     /* the watchdog is fed only within the lease */
+	OMIT_OLD_TIMEOUT,  /* so a lower T must not set its timeout either */
 	OMIT_DIRECT,       /* renewal outside the ring */
 	OMIT_LIMIT,        /* a pair's limit ends the lease */
 	OMIT_CONTINUITY,   /* it also ends the continuity */

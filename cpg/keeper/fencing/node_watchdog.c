@@ -190,12 +190,8 @@ gather(struct moment now)
 	 * keep the previous keeper's timeout. */
 	if (facts.limit_ms == 0 && lease->times.lease_ms == 0 && facts.is_open)
 		facts.limit_ms = facts.timeout_ms;
-	/* A lower tolerance must wait for a renewal too, because setting the
-	 * timeout feeds the device. */
-	if (lease->times.tolerance_s != 0 && facts.is_open &&
-	    !facts.is_harmless && facts.left_ms < facts.limit_ms &&
-	    facts.timeout_ms > facts.limit_ms)
-		facts.limit_ms = facts.timeout_ms;
+	if (lease->times.tolerance_s != 0)
+		facts.limit_ms = decide_watchdog_limit_ms(&facts);
 	return facts;
 }
 
