@@ -15,7 +15,7 @@ command_add_summarise(const struct nodes_facts *facts,
 	    facts->node.addresses[0]);
 	summary_add(summary, "Nodes", "%s %s afterwards", facts->others, name);
 	summary_add(summary, "Clients",
-	    "stay connected; the copy puts load on the primary");
+	    "stay connected; commits may pause, and the copy loads the primary");
 	summary_add(
 	    summary, "Data", "%s copies the database from the primary", name);
 	if (facts->nothers > 1)

@@ -25,6 +25,7 @@
 #include "ocf/why.h"
 
 #define CHANGED_MS 30000
+#define FENCED_MS  60000
 
 /* The new node would get the id that some nodes still have for the old one,
  * which breaks the cluster. */
@@ -142,6 +143,26 @@ adds_node(const struct arguments *arguments)
 	       (!arguments->yes && isatty(STDIN_FILENO));
 }
 
+/* A script may run just after the loss, so --apply waits for the fencing. */
+static bool
+check_lost(const struct arguments *arguments, struct nodes_facts *ret_facts,
+    struct why *why)
+{
+	struct moment until = moment_after(moment_now(), FENCED_MS);
+	struct nodes_request request = { .is_replacement = true };
+	bool is_observed;
+
+	snprintf(request.node.name, sizeof(request.node.name), "%s",
+	    arguments->operand);
+	progress_begin("waiting until %s is fenced", request.node.name);
+	do
+		is_observed = nodes_observe(&request, ret_facts, why);
+	while (is_observed && ret_facts->is_unclean && arguments->apply &&
+	       follow_wait(until));
+	progress_end();
+	return is_observed && decide_nodes_may_replace(ret_facts, why);
+}
+
 static bool
 confirm(const struct arguments *arguments)
 {
@@ -164,10 +185,13 @@ static bool
 apply(const struct arguments *arguments, const struct choice *choice,
     const struct replace_plan *plan, struct why *why)
 {
-	if (!arguments->yes && !confirm(arguments)) {
-		why_set(why, "not confirmed: nothing was done");
+	static struct nodes_facts facts;
+
+	why_set(why, "not confirmed: nothing was done");
+	/* The node may have returned while the question was open. */
+	if (!arguments->yes &&
+	    (!confirm(arguments) || !check_lost(arguments, &facts, why)))
 		return false;
-	}
 	/* Changes the databases first, while the keepers know the old address.
 	 */
 	if ((plan->is_filtered || change_peers(choice, plan, why)) &&
@@ -249,6 +273,7 @@ replace(const struct arguments *arguments, const struct choice *choice,
 		is_unlisted(arguments->operand) };
 	char password[PASSWORD_MAX] = "";
 	static struct check_cluster cluster;
+	static struct nodes_facts facts;
 
 	observe_cluster(&cluster);
 	if (cib_has_open_upgrade(&cluster.cib, "", why))
@@ -264,11 +289,17 @@ replace(const struct arguments *arguments, const struct choice *choice,
 	if (adds_node(arguments) && is_new_listed(choice, &wish))
 		return add_node(arguments, password, why) == NODES_DONE;
 	if (!replace_plan_make(choice->database, &wish, &plan, why) ||
-	    (password[0] != '\0' && !is_prepared(arguments, why)))
+	    !check_lost(arguments, &facts, why) ||
+	    (password[0] != '\0' && (!decide_nodes_may_add_next(&facts, why) ||
+					!is_prepared(arguments, why))))
 		return false;
 	if (arguments->apply)
 		interrupt_advise(UNFINISHED);
 	print_here(&plan, &wish);
+	if (facts.offline[0] != '\0')
+		printf(
+		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
+		    facts.offline);
 	(void)fflush(stdout);
 	if (arguments->apply && !apply(arguments, choice, &plan, why))
 		return false;

@@ -4,8 +4,14 @@
 #include <string.h>
 
 #include "cli/common/arguments.h"
+#include "cli/common/items.h"
 #include "cli/common/server_settings.h"
 #include "cli/observe/trial_start.h"
+
+#define NOT_FENCED                                                             \
+	"%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE"
+#define NO_PRIMARY                                                             \
+	"%s has no working primary, so %s may have the only copy of some commits: gaussha status says what is missing"
 
 static bool
 check_upgrade(const struct nodes_facts *facts, struct why *why)
@@ -242,9 +248,7 @@ check_leaving_node(const struct nodes_facts *facts, struct why *why)
 		    "all other nodes must be online: start %.150s, or remove all lost nodes at once with pcs cluster node remove NODE... --skip-offline --force",
 		    facts->offline);
 	else if (facts->is_listed && facts->is_unclean)
-		why_set(why,
-		    "%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE",
-		    name);
+		why_set(why, NOT_FENCED, name);
 	else if (facts->is_online && !facts->server.is_authorised)
 		why_set(why,
 		    "pcs cannot stop %s: start pcsd there, and run pcs host auth %s -u hacluster",
@@ -267,9 +271,7 @@ check_commits(const struct nodes_facts *facts,
 		    "%s is the primary: run gaussha switchover %s first", name,
 		    resource->name);
 	else if (database->primary[0] == '\0' || database->is_promoting)
-		why_set(why,
-		    "%s has no working primary, so %s may have the only copy of some commits: gaussha status says what is missing",
-		    resource->name, name);
+		why_set(why, NO_PRIMARY, resource->name, name);
 	else if (database->own_commits.text[0] != '\0')
 		why_set(why,
 		    "%s may have the only copy of some commits: %.300s", name,
@@ -306,6 +308,52 @@ decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 	for (unsigned i = 0; i < facts->ndatabases && facts->is_listed; i++)
 		if (!check_commits(facts, &facts->databases[i], why) ||
 		    !check_primary(&facts->databases[i], why))
+			return false;
+	return true;
+}
+
+/*
+ * Unlike a removal, a replacement may leave too few standbys, and the record
+ * may have rules of an earlier primary.  The present one has all that those
+ * promise, and may need the new standby to drop them.
+ */
+bool
+decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
+{
+	const char *name = facts->node.name;
+
+	if (facts->is_online) {
+		why_set(why, "%s is online: only a lost node can be replaced",
+		    name);
+		return false;
+	}
+	if (facts->is_unclean) {
+		why_set(why, NOT_FENCED, name);
+		return false;
+	}
+	for (unsigned i = 0; i < facts->ndatabases && facts->is_listed; i++) {
+		const struct nodes_database *database = &facts->databases[i];
+
+		if (!items_have(facts->others, database->primary)) {
+			why_set(why, NO_PRIMARY, database->resource.name, name);
+			return false;
+		}
+	}
+	return true;
+}
+
+bool
+decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
+{
+	if (facts->offline[0] != '\0') {
+		why_set(why,
+		    "a node can only be added while all others are online: start %.300s, or omit --password-file to remove only %s",
+		    facts->offline, facts->node.name);
+		return false;
+	}
+	for (unsigned i = 0; i < facts->ndatabases; i++)
+		if (!check_primary(&facts->databases[i], why) ||
+		    !check_resource(&facts->databases[i], why))
 			return false;
 	return true;
 }

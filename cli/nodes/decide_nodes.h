@@ -36,6 +36,12 @@ struct nodes_plan {
 bool decide_nodes_may_add(const struct nodes_facts *facts, struct why *why);
 bool decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why);
 
+/* The same for the two halves of gaussha replace, before either has begun.  The
+ * facts are those of the lost node. */
+bool decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why);
+bool decide_nodes_may_add_next(
+    const struct nodes_facts *facts, struct why *why);
+
 /* The plan is empty if the node has joined and nothing is left to do. */
 void decide_nodes_plan_add(
     const struct nodes_facts *facts, struct nodes_plan *ret_plan);

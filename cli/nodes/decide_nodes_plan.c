@@ -151,8 +151,12 @@ plan_settings_of_three(const struct nodes_facts *facts,
 	    plan);
 	if (resource->wants_one_standby)
 		import_step_add(&plan->script, "sync_standbys=");
-	if (resource->may_stand_alone)
-		import_step_add(&plan->script, "sync_least=");
+	if (!resource->may_stand_alone)
+		return;
+	import_step_add(&plan->script, "sync_least=");
+	import_step_note(&plan->script,
+	    "with three nodes, writes to %s wait while both standbys are down",
+	    resource->name);
 }
 
 /* Sets the values of gaussha create where the administrator has set none. */
@@ -227,6 +231,15 @@ note_new_node(const struct nodes_facts *facts, struct import_plan *script)
 	}
 }
 
+/* Corosync counts three nodes meanwhile, of which only two run. */
+static void
+note_third_node(const struct nodes_facts *facts, struct import_plan *script)
+{
+	import_step_note(script,
+	    "while %s %s, for about 20 s, the database stops if another node fails",
+	    facts->node.name, facts->is_online ? "leaves" : "starts");
+}
+
 static void
 plan_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
@@ -281,6 +294,8 @@ decide_nodes_plan_add(
 		plan_rest_of_join(facts, ret_plan);
 	else
 		plan_join(facts, ret_plan);
+	if (facts->nothers == 2 && !facts->is_online)
+		note_third_node(facts, script);
 	for (unsigned i = 0; i < facts->ndatabases; i++)
 		is_ready &= facts->databases[i].is_ready;
 	if (!is_ready)
@@ -304,8 +319,10 @@ decide_nodes_plan_remove(
 	bool is_early = is_pair && facts->is_listed && facts->is_online;
 
 	init(ret_plan, facts->nothers);
-	if (is_early)
+	if (is_early) {
 		plan_device(facts, ret_plan);
+		note_third_node(facts, &ret_plan->script);
+	}
 	ret_plan->npreparing = ret_plan->script.nsteps;
 	if (has_wrong_votes(facts, ret_plan) ||
 	    (is_early && facts->device == NODES_DEVICE_NONE))

@@ -403,6 +403,10 @@ nodes_observe(const struct nodes_request *request,
 	    (request->joins &&
 		!observe_addresses(&cluster.cib, ret_facts, why)))
 		return false;
+	if (request->is_replacement && !request->joins) {
+		observe_databases(&cluster.cib, ret_facts);
+		return true;
+	}
 	/* No change begins while another node is off, and pcs would wait for
 	 * it. */
 	if (ret_facts->offline[0] != '\0' &&

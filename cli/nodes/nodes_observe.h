@@ -24,7 +24,8 @@ struct nodes_request {
 };
 
 /* Returns false and sets *why if this node has no running cluster, or a new
- * node's address is unknown. */
+ * node's address is unknown.  For a node that is to be replaced, it observes
+ * only the members and the databases. */
 bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 

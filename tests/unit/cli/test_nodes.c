@@ -103,6 +103,8 @@ a_third_node_ends_only_the_settings_of_create(void)
 	db->resource.wants_one_standby = db->resource.may_stand_alone = true;
 	CHECK_STR(addition(), "votes 0; " ADD "wait; " UPDATE
 			      "sync_standbys= sync_least=; wait; ");
+	CHECK_HAS(plan.script.notes[1].text, "stops if another node fails");
+	CHECK_HAS(plan.script.notes[2].text, "writes to db wait");
 	db->resource.may_stand_alone = false;
 	CHECK_HAS(addition(), UPDATE "sync_standbys=; ");
 	facts.is_replacement = true;
@@ -259,6 +261,36 @@ a_node_that_is_needed_is_not_removed(void)
 	CHECK_HAS(removal(), "is not a node");
 }
 
+static const char *
+replacement(void)
+{
+	static struct why why;
+
+	return decide_nodes_may_replace(&facts, &why) &&
+		       decide_nodes_may_add_next(&facts, &why)
+		   ? ""
+		   : why.text;
+}
+
+static void
+a_node_is_replaced_when_it_is_fenced_and_all_have_a_primary(void)
+{
+	set_up(1);
+	facts.is_listed = db->is_promoting = true;
+	db->resource.sync_least = (struct cib_count){ true, 1 };
+	CHECK_STR(replacement(), "");
+	db->is_paused = true;
+	CHECK_HAS(replacement(), "gaussha resume");
+	strcpy(facts.offline, "n2");
+	CHECK_HAS(replacement(), "start n2, or omit --password-file");
+	facts.ndatabases = 2;
+	CHECK_HAS(replacement(), "only copy");
+	facts.is_unclean = true;
+	CHECK_HAS(replacement(), "not fenced");
+	facts.is_online = true;
+	CHECK_HAS(replacement(), "is online");
+}
+
 /* Reads a healthy status with one change. */
 static void
 read_status(const char *from, const char *to)
@@ -371,6 +403,7 @@ CHECK_CASES(a_third_node_ends_only_the_settings_of_create,
     a_pair_gets_the_settings_that_the_administrator_has_left_open,
     a_pair_gets_its_device_as_early_as_pcs_allows,
     a_node_that_is_needed_is_not_removed,
+    a_node_is_replaced_when_it_is_fenced_and_all_have_a_primary,
     a_node_is_ready_when_it_is_synchronous_and_has_a_watchdog,
     the_keepers_know_of_commits_that_only_the_node_may_have,
     without_a_view_only_a_node_that_never_started_is_removed,
