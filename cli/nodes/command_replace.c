@@ -187,7 +187,7 @@ apply(const struct arguments *arguments, const struct choice *choice,
 {
 	static struct nodes_facts facts;
 
-	why_set(why, "not confirmed: nothing was done");
+	why_set(why, SUMMARY_DECLINED);
 	/* The node may have returned while the question was open. */
 	if (!arguments->yes &&
 	    (!confirm(arguments) || !check_lost(arguments, &facts, why)))

@@ -72,8 +72,8 @@ confirm(const struct nodes_request *request, struct why *why)
 
 	print_plan();
 	request->summarise(&facts, &plan, &summary);
-	why_set(why, "not confirmed: %s was not %s", facts.node.name,
-	    request->joins ? "added" : "removed");
+	why_set(why, "not confirmed: %s was not %s" SUMMARY_YES_HINT,
+	    facts.node.name, request->joins ? "added" : "removed");
 	return summary_confirm(
 	    &summary, "Run these commands? Type yes:", "yes");
 }

@@ -102,6 +102,7 @@ observe_members(
 	const char *names = pacemaker.known;
 	char name[NODE_CONF_NAME_MAX];
 	struct known_nodes known;
+	struct pcsd_host host;
 
 	if (!read_pacemaker(&pacemaker, why))
 		return false;
@@ -119,8 +120,10 @@ observe_members(
 		    !items_have(pacemaker.online, name) &&
 		    !items_have(facts->stale, name))
 			items_append(facts->stale, NODES_LIST_MAX, name);
-	facts->was_listed = items_have(facts->stale, facts->node.name) ||
-			    nodes_observe_was_listed(facts->node.name);
+	facts->was_listed =
+	    items_have(facts->stale, facts->node.name) ||
+	    known_nodes_find(&known, facts->node.name) != NULL ||
+	    pcsd_host_read(facts->node.name, &host);
 	facts->is_leaving = small_file_read(NODES_NOTE_DIRECTORY, NODES_NOTE,
 				name, sizeof(name)) > 0 &&
 			    items_same(name, facts->node.name);
