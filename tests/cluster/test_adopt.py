@@ -120,7 +120,8 @@ class Adopt(unittest.TestCase):
         try:
             done = self.adopt("n1", "--apply", "--yes")
         finally:
-            self.lab.exec_("n1", "sed", "-i", "$d", conf, check=True)
+            # The standbys may have received the line, and would not receive its deletion.
+            self.lab.exec_("n1", "sed", "-i", "$s/off/on/", conf, check=True)
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, r"(?m)^fault +database +track_activities is off: ")
 

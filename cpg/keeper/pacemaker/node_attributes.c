@@ -332,6 +332,12 @@ is_due(const struct node_attributes *attributes, enum attribute_kind which,
 
 	if (which == ATTR_SCORE && !attributes->is_judged)
 		return false;
+	/* The score of an unregistered database is deleted only once. gaussha
+	 * adopt may have set it since, and Pacemaker would demote the primary
+	 * without it. */
+	if (which == ATTR_SCORE && !differs &&
+	    attributes->seen.value[which][0] == '\0')
+		return false;
 	if (which == ATTR_KEPT && attributes->kept == SCORE_KEPT_AS_IT_IS)
 		return false;
 	if (attributes->is_all_due && is_settled)

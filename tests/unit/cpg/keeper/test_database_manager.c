@@ -1199,6 +1199,34 @@ tells_failure(unsigned i, int64_t after_ms)
 	return is_told;
 }
 
+static unsigned
+count_scores_sent(struct database *database, unsigned seconds)
+{
+	static const struct pacemaker_worker_answer answer = { .ok = true };
+	struct pacemaker_worker_message message;
+	unsigned n = 0;
+
+	while (seconds-- > 0) {
+		now = moment_after(now, 1000);
+		node_attributes_review(database, &database->own, now);
+		if (!node_attributes_next(database, now, &message))
+			continue;
+		n += database->node_attributes->is_sent[ATTR_SCORE];
+		node_attributes_on_answer(database, &answer, now);
+	}
+	return n;
+}
+
+static void
+the_score_of_a_released_database_is_deleted_only_once(void)
+{
+	begin();
+	all_see_standbys();
+	CHECK(count_scores_sent(keepers[0], 200) >= 3);
+	keepers[0]->is_registered = false;
+	CHECK_EQ(count_scores_sent(keepers[0], 200), 1);
+}
+
 /* Pacemaker may lose a monitor, which would have it built. */
 static void
 a_standby_that_died_half_built_has_failed_when_no_agent_comes(void)
@@ -1258,4 +1286,5 @@ CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
     a_promotion_is_in_the_history_of_all,
     nobody_is_sent_where_there_is_no_metadatabase,
     the_newest_wait_for_a_metadatabase_that_is_away,
-    a_standby_that_died_half_built_has_failed_when_no_agent_comes)
+    a_standby_that_died_half_built_has_failed_when_no_agent_comes,
+    the_score_of_a_released_database_is_deleted_only_once)
