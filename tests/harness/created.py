@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The cluster that the README installs: by gaussha create, with watchdogs and no power switch."""
+import time
 from unittest import mock
 
 from tests import CHECKOUT
@@ -29,6 +30,7 @@ class Created(Stage):
         """release: an earlier one, which tests/compat/build has made."""
         super().__init__(name, nodes)
         self.root = release and f"{CHECKOUT}/build/released/{release}/root"
+        self.booted_at = time.monotonic()
 
     def __enter__(self):
         self.sockets = mock.patch.object(database, "SOCKETS", "/tmp")
@@ -51,6 +53,10 @@ class Created(Stage):
         new_hosts.rest_idle_token(self.lab, self.names)
         admit_client(self)
         self.wait_whole()
+
+    def power_on(self, node):
+        self.booted_at = time.monotonic()
+        return super().power_on(node)
 
     def tolerate(self, seconds):
         self.lab.exec_("n1", "gaussha", "tolerate", seconds, "--apply", "--yes", timeout=CREATE_S,
