@@ -38,12 +38,26 @@ decide_attribute_update_is_outbid(enum score score, int told)
 	return score == SCORE_PRIMARY && told < SCORE_READY;
 }
 
+/* Pacemaker has chosen this node, and the score that it has keeps that choice.
+ */
+static bool
+confirms_choice(
+    const struct attribute_update_facts *facts, enum score score, int told)
+{
+	return score == SCORE_PRIMARY && told >= SCORE_READY &&
+	       facts->had_grant &&
+	       facts->since_grant_ms < ATTRIBUTE_FAILOVER_MS &&
+	       !facts->has_promoted_itself && !facts->awaits_demote;
+}
+
 bool
 decide_attribute_update_score(
     const struct attribute_update_facts *facts, enum score score, int told)
 {
 	if (facts->is_relearning && score != SCORE_NONE)
 		return false;
+	if (confirms_choice(facts, score, told))
+		return facts->since_grant_ms >= ATTRIBUTE_ADDRESS_MS;
 	if (score == SCORE_WANTED || told >= SCORE_PRIMARY ||
 	    decide_attribute_update_is_outbid(score, told))
 		return true;

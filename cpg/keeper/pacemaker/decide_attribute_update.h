@@ -20,6 +20,9 @@
 #define ATTRIBUTE_SETTLED_MS 1500
 /* Longer than a complete failover in a cluster of nine nodes. */
 #define ATTRIBUTE_FAILOVER_MS 10000
+/* Pacemaker starts a new primary's address within this time after the end of
+ * its grant. */
+#define ATTRIBUTE_ADDRESS_MS 750
 
 struct attribute_update_facts {
 	int64_t since_change_ms;
@@ -37,6 +40,8 @@ struct attribute_update_facts {
 	bool awaits_demote;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
+	bool had_grant;         /* this node, since the keeper started */
+	int64_t since_grant_ms; /* since it last had one */
 	/* This node's server is the only primary, but the record names another
 	 * node, as after gs_ctl switchover. */
 	bool has_promoted_itself;
@@ -49,9 +54,9 @@ bool decide_attribute_update(const struct attribute_update_facts *facts);
  *
  * True if Pacemaker needs it to choose a node: the primary loses its score,
  * there is no primary, or an administrator has requested or made a switchover.
- * The score of a primary that Pacemaker has promoted can wait. Otherwise its
- * address is delayed, as by any other change during the promotion: updates of
- * seven standbys cost half a second.
+ * The score of a node that Pacemaker promotes waits for its address. Any change
+ * before that aborts the transition, which costs transition-delay and a new
+ * calculation: 0.1 s, and half a second for the updates of seven standbys.
  */
 bool decide_attribute_update_score(
     const struct attribute_update_facts *facts, enum score score, int told);

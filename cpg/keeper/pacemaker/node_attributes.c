@@ -230,6 +230,8 @@ node_attributes_review(
 	attributes->seen = values;
 	if (peers_primary(&database->peers, now) != NULL)
 		attributes->primary_at = now;
+	if (database->grant != DATABASE_GRANT_NONE)
+		attributes->grant_at = now;
 	if (moment_between_ms(attributes->all_at, now) >= ALL_MS)
 		attributes->is_all_due = true;
 }
@@ -284,6 +286,8 @@ attribute_update_facts(const struct database *database, struct moment now)
 				 database->switchover->node != 0 &&
 				 database->switchover->node != primary->node,
 		.another_has_grant = another_has_grant(database, now),
+		.had_grant = attributes->grant_at.ms != 0,
+		.since_grant_ms = moment_between_ms(attributes->grant_at, now),
 		.has_promoted_itself = has_promoted_itself(database, now),
 	};
 }

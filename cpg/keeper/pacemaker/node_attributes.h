@@ -42,6 +42,7 @@ struct node_attributes {
 	enum score_kept kept; /* should this node have the permanent score? */
 	struct moment changed_at, positions_at, all_at, failed_at, died_at;
 	struct moment primary_at; /* when a primary was last online; 0: never */
+	struct moment grant_at; /* when this node last had a grant; 0: never */
 };
 
 void node_attributes_init(struct database *database);

@@ -160,7 +160,32 @@ a_switchover_is_not_disturbed_before_its_demote(void)
 	CHECK(decide_attribute_update_score(&facts, SCORE_NONE, SCORE_WANTED));
 }
 
-CHECK_CASES(a_switchover_is_not_disturbed_before_its_demote,
+static void
+the_score_of_a_promoted_node_waits_for_its_address(void)
+{
+	struct attribute_update_facts facts = calm;
+
+	facts.has_primary = false;
+	facts.had_grant = true;
+	CHECK(
+	    !decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
+	CHECK(decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_NEXT));
+	CHECK(decide_attribute_update_score(&facts, SCORE_NONE, SCORE_READY));
+	facts.has_primary = true;
+	facts.since_grant_ms = ATTRIBUTE_ADDRESS_MS - 1;
+	CHECK(!decide_attribute_update_score(
+	    &facts, SCORE_PRIMARY, SCORE_WANTED));
+	facts.awaits_demote = true;
+	CHECK(
+	    decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_WANTED));
+	facts.awaits_demote = false;
+	facts.since_grant_ms = ATTRIBUTE_ADDRESS_MS;
+	CHECK(
+	    decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
+}
+
+CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
+    a_switchover_is_not_disturbed_before_its_demote,
     a_changed_configuration_delays_only_what_can_wait,
     a_score_is_told_at_once_where_it_is_chosen_by,
     a_new_primary_that_is_outbid_is_told_at_once,
