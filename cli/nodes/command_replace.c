@@ -126,6 +126,8 @@ static bool
 remove_node(const char *node, const struct replace_plan *plan, struct why *why)
 {
 	if (!is_unlisted(node)) {
+		if (!nodes_apply_begin_removal(node, true, why))
+			return false;
 		if (import_apply(&plan->here, why))
 			return true;
 		if (!is_unlisted(node))

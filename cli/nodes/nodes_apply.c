@@ -9,17 +9,65 @@
 #include "cli/common/pacemaker_idle.h"
 #include "cli/common/progress.h"
 #include "cli/common/quorum_file.h"
+#include "cli/common/tool.h"
 #include "cli/nodes/nodes_observe.h"
 #include "cli/plan/await_database.h"
 #include "cli/plan/import_apply.h"
 #include "cli/plan/import_script.h"
+#include "cli/plan/pcsd_host.h"
 #include "cpg/quorum/decide_device_votes.h"
+#include "gauss/files/small_file.h"
 #include "ocf/known_nodes.h"
+#include "ocf/run.h"
 
 #define FORGET_MS 40000
 #define DEVICE_MS 60000
 #define COPY_MS   300000 /* without progress */
 #define SETTLE_MS 150000
+
+static bool
+note_removal(const char *node, struct why *why)
+{
+	int error = small_file_write(
+	    NODES_NOTE_DIRECTORY, NODES_NOTE, node, strlen(node));
+
+	if (error != 0)
+		why_set(why,
+		    NODES_NOTE_DIRECTORY "/" NODES_NOTE
+					 " cannot be written: %s",
+		    strerror(-error));
+	return error == 0;
+}
+
+/* pcs fails because it cannot send the change to that node, but makes it. */
+static bool
+drop_token(const char *node, struct why *why)
+{
+	const char *const argv[] = { "pcs", "host", "deauth", node, NULL };
+	static struct run tool;
+	struct pcsd_host host;
+	char output[1024];
+
+	printf("# Another server has the address of %s\npcs host deauth %s\n",
+	    node, node);
+	(void)fflush(stdout);
+	progress_begin_logged("waiting for pcs host deauth");
+	(void)tool_run_into(argv,
+	    moment_after(moment_now(), PCSD_HOST_REPLY_MS), &tool, output,
+	    sizeof(output), why);
+	progress_end();
+	why_set(why, "pcs still has its token for %s: run pcs host deauth %s",
+	    node, node);
+	return !pcsd_host_read(node, &host);
+}
+
+bool
+nodes_apply_begin_removal(const char *node, bool is_lost, struct why *why)
+{
+	return note_removal(node, why) &&
+	       (!is_lost || !nodes_observe_rejects_token(node) ||
+		   drop_token(node, why));
+}
 
 bool
 nodes_apply_forget(const char *node, struct why *why)

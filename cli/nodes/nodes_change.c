@@ -117,20 +117,6 @@ prepare(const struct arguments *arguments, const struct nodes_request *request,
 }
 
 static bool
-note_removal(struct why *why)
-{
-	int error = small_file_write(NODES_NOTE_DIRECTORY, NODES_NOTE,
-	    facts.node.name, strlen(facts.node.name));
-
-	if (error != 0)
-		why_set(why,
-		    NODES_NOTE_DIRECTORY "/" NODES_NOTE
-					 " cannot be written: %s",
-		    strerror(-error));
-	return error == 0;
-}
-
-static bool
 apply(const struct nodes_request *request, bool is_printed, struct why *why)
 {
 	plan.script.is_printed = is_printed;
@@ -138,7 +124,8 @@ apply(const struct nodes_request *request, bool is_printed, struct why *why)
 	    (!nodes_apply(&facts, &plan, plan.npreparing, why) ||
 		!make_plan(request, why)))
 		return false;
-	if (!request->joins && facts.is_listed && !note_removal(why))
+	if (!request->joins && facts.is_listed &&
+	    !nodes_apply_begin_removal(facts.node.name, !facts.is_online, why))
 		return false;
 	plan.script.is_printed = is_printed;
 	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why))

@@ -57,7 +57,7 @@ struct nodes_facts {
 	struct cluster_node node;
 	bool is_listed;  /* in this node's corosync.conf */
 	bool was_listed; /* Pacemaker or pcs remembers it */
-	bool is_leaving; /* gaussha remove has begun here */
+	bool is_leaving; /* its removal has begun here */
 	bool is_self, is_online, is_unclean;
 	bool has_other_address; /* in corosync.conf than the typed one */
 	struct why

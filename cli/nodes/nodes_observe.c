@@ -52,13 +52,23 @@ read_controller(struct known_nodes *ret_known)
 		ret_known->n = 0;
 }
 
+static bool
+is_leaving(const char *node)
+{
+	char name[NODE_CONF_NAME_MAX];
+
+	return small_file_read(
+		   NODES_NOTE_DIRECTORY, NODES_NOTE, name, sizeof(name)) > 0 &&
+	       items_same(name, node);
+}
+
 bool
 nodes_observe_was_listed(const char *node)
 {
 	struct known_nodes known;
 	struct pcsd_host host;
 
-	if (pcsd_host_read(node, &host))
+	if (is_leaving(node) || pcsd_host_read(node, &host))
 		return true;
 	read_controller(&known);
 	return known_nodes_find(&known, node) != NULL;
@@ -120,13 +130,11 @@ observe_members(
 		    !items_have(pacemaker.online, name) &&
 		    !items_have(facts->stale, name))
 			items_append(facts->stale, NODES_LIST_MAX, name);
+	facts->is_leaving = is_leaving(facts->node.name);
 	facts->was_listed =
-	    items_have(facts->stale, facts->node.name) ||
+	    facts->is_leaving || items_have(facts->stale, facts->node.name) ||
 	    known_nodes_find(&known, facts->node.name) != NULL ||
 	    pcsd_host_read(facts->node.name, &host);
-	facts->is_leaving = small_file_read(NODES_NOTE_DIRECTORY, NODES_NOTE,
-				name, sizeof(name)) > 0 &&
-			    items_same(name, facts->node.name);
 	facts->nlinks = settings_links(corosync);
 	return true;
 }
@@ -238,6 +246,33 @@ nodes_observe_answers(const struct cluster_node *node)
 
 	tcp_probe_run(&probe, 1, true, moment_after(moment_now(), PCSD_MS));
 	return probe.answers;
+}
+
+bool
+nodes_observe_rejects_token(const char *node)
+{
+	const char *const argv[] = { "pcs", "--request-timeout=20", "pcsd",
+		"status", node, NULL };
+	static struct run tool;
+	struct pcsd_host host;
+	struct tcp_probe probe;
+	char output[1024] = "";
+	struct why why;
+
+	if (!pcsd_host_read(node, &host))
+		return false;
+	/* pcs would wait long for a server that is off. */
+	if (items_is_ip(host.address)) {
+		probe = (struct tcp_probe){ host.address, host.port, false };
+		tcp_probe_run(
+		    &probe, 1, true, moment_after(moment_now(), PCSD_MS));
+		if (!probe.answers)
+			return false;
+	}
+	(void)tool_run_into(argv,
+	    moment_after(moment_now(), PCSD_HOST_REPLY_MS), &tool, output,
+	    sizeof(output), &why);
+	return strstr(output, "Unable to authenticate") != NULL;
 }
 
 /* Returns true if pcs may be authorised.  A token of the same name may be that

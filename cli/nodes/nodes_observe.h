@@ -7,7 +7,7 @@
 
 #include "cli/nodes/nodes_status.h"
 
-/* This file names the node of an unfinished gaussha remove. */
+/* This file names the node of an unfinished gaussha remove or replace. */
 #define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
 #define NODES_NOTE           "unfinished-remove"
 
@@ -29,11 +29,14 @@ struct nodes_request {
 bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 
-/* Returns true if pcs or Pacemaker remembers the node. This distinguishes a
- * removed node from a mistyped name. */
+/* Returns true if pcs, Pacemaker or NODES_NOTE remembers the node. This
+ * distinguishes a removed node from a mistyped name. */
 bool nodes_observe_was_listed(const char *node);
 
 /* Returns true if the node's pcsd accepts connections. */
 bool nodes_observe_answers(const struct cluster_node *node);
+
+/* Returns true if the server at the node's address rejects the token of pcs. */
+bool nodes_observe_rejects_token(const char *node);
 
 #endif
