@@ -7,7 +7,7 @@ import unittest
 
 import pytest
 
-from tests.harness import created, database
+from tests.harness import created, database, new_hosts
 from tests.harness.interrupted import CREATE, LONG_S, PREPARE, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.stage import Fault, now_ms
@@ -22,14 +22,17 @@ OF_A_PAIR = {"sync_standbys=1", "sync_least=0"}
 
 
 class Nodes(InterruptedCase, unittest.TestCase):
+    HOSTS = 9
+
     def setUp(self):
         super().setUp()
         if self.has_cluster:
             return
-        self.start_hosts(prepared=("n1", "n2"))
+        self.start_hosts(prepared=("n1", "n2"), count=self.HOSTS)
         self.expect("n1", "n2")
         self.lab.exec_("n1", *(word for word in CREATE if word != "n3"), timeout=2 * LONG_S,
                        check=True)
+        new_hosts.rest_idle_token(self.lab, self.stage.names)
         self.share_cluster()
         created.admit_client(self.stage)
 
@@ -45,6 +48,24 @@ class Nodes(InterruptedCase, unittest.TestCase):
 
     def prepare(self, node):
         self.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
+
+    def switch_off(self, node):
+        self.on(node, "pcs cluster disable")
+        self.lab.power_off(node)
+
+    def reinstall(self, node):
+        """The node becomes a prepared server without data."""
+        self.lab.power_on(node)
+        self.on(node, "pcs cluster destroy; pcs pcsd deauth; systemctl stop gausshad; "
+                f"rm -rf {database.DATADIR} /var/lib/gaussha/*")
+        self.prepare(node)
+
+    def wait_lost(self, node, here):
+        def is_lost():
+            said = self.lab.exec_(here, "gaussha", "status").stdout
+            return (re.search(r"(?m)^n\d +online +Primary", said)
+                    and not re.search(f"(?m)^{node} +online", said))
+        self.wait(is_lost, f"there is a primary without {node}")
 
     def assert_refused(self, sentence, *words, node="n1"):
         before = self.on(node, f"cat {COROSYNC_CONF}")
@@ -91,7 +112,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
 
     def test_bad_input_changes_nothing(self):
         self.assert_refused("only one node would be left", "remove", "n2")
-        self.assert_refused("n7 is not a node", "remove", "n7")
+        self.assert_refused("n10 is not a node", "remove", "n10")
         self.assert_refused("is the address of vip", "add", f"n4={VIP}")
         self.assert_refused("with another address", "add", f"N2={address('n4')}")
         self.assertIn("already a node", self.gaussha("add", "n2", *APPLY))
@@ -127,18 +148,62 @@ class Nodes(InterruptedCase, unittest.TestCase):
                 self.prepare(node)
                 self.gaussha("add", node, *PASSWORD, *APPLY)
             self.assert_cluster("n1", "n2", "n3", "n4")
-            self.on("n4", "pcs cluster disable")
-            self.lab.power_off("n4")
+            self.switch_off("n4")
             self.wait(lambda: "OFFLINE: [ n4 ]" in self.on("n1", "crm_mon -1"), "n4 is fenced")
             self.assert_refused("must be online", "remove", "n3")
             self.gaussha("remove", "n4", *APPLY)
             self.assert_cluster("n1", "n2", "n3")
-            self.lab.power_on("n4")
-            self.on("n4", "pcs cluster destroy")
+            self.reinstall("n4")
             for node in self.stage.names:
                 self.gaussha("quorum", "disable", node=node)
             self.gaussha("remove", "n3", *APPLY)
             self.assert_cluster("n1", "n2")
+
+    def test_a_pair_grows_to_nine_and_shrinks(self):
+        nodes = [f"n{number}" for number in range(1, self.HOSTS + 1)]
+        with self.writing():
+            for count, node in enumerate(nodes[2:], 3):
+                self.prepare(node)
+                self.gaussha("add", node, *PASSWORD, *APPLY)
+                self.assert_cluster(*nodes[:count])
+            while len(nodes) > 2:
+                self.gaussha("remove", nodes.pop(), *APPLY)
+                self.assert_cluster(*nodes)
+
+    def lose_primary(self):
+        """Returns the pair's lost node and the other one."""
+        lost = self.stage.need_primary()
+        here = "n1" if lost == "n2" else "n2"
+        self.switch_off(lost)
+        self.wait_lost(lost, here)
+        return lost, here
+
+    def test_the_primary_of_a_pair_is_replaced(self):
+        self.assert_refused("is online", "replace", "n2", "n2", "--addr", address("n2"))
+        lost, here = self.lose_primary()
+        replace = ("replace", lost, lost, "--addr", address(lost), *PASSWORD)
+        self.assert_refused("is off or not prepared", *replace, node=here)
+        self.reinstall(lost)
+        self.gaussha(*replace, *APPLY, node=here)
+        self.assert_cluster("n1", "n2")
+
+    def test_a_pair_whose_writes_wait_for_a_standby_gets_a_new_one(self):
+        self.on("n1", "pcs resource update db sync_least=1 --wait")
+        lost, here = self.lose_primary()
+        self.reinstall(lost)
+        self.gaussha("replace", lost, lost, "--addr", address(lost), *PASSWORD, *APPLY, node=here)
+        self.assertIn("sync_least=1", self.on(here, "pcs resource config db"))
+        self.on(here, "pcs resource update db sync_least=0 --wait")
+        self.assert_cluster("n1", "n2")
+
+    def test_a_script_for_an_earlier_release_adds_the_replacement_itself(self):
+        lost, here = self.lose_primary()
+        self.gaussha("replace", lost, lost, "--addr", address(lost), *APPLY, node=here)
+        self.reinstall(lost)
+        self.on(here, f"pcs host auth {lost} addr={address(lost)} -u hacluster <{SECRET_FILE}; "
+                f"pcs cluster node add {lost} addr={address(lost)} --start --enable")
+        self.assert_whole()
+        self.assert_cluster("n1", "n2")
 
     def walk_with(self, node, *words):
         """The command is typed on the pair's standby."""
@@ -167,16 +232,17 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.on("n3", "pcs cluster stop --force")
         self.walk_with("n4", "replace", "n3", "n4", "--addr", address("n4"), *PASSWORD)
         self.assert_cluster("n1", "n2", "n4")
+        self.on("n3", "pcs cluster destroy")
 
-    def walk_remove(self):
-        self.walk_with("n4", "remove", "n4")
+    def walk_remove(self, node):
+        self.walk_with(node, "remove", node)
         self.assert_cluster("n1", "n2")
 
     def walk_all(self, way):
         self.WAY = way
         self.walk_add()
         self.walk_replace()
-        self.walk_remove()
+        self.walk_remove("n4")
 
     def test_ctrl_c(self):
         self.walk_all(CTRL_C)

@@ -26,10 +26,10 @@ class InterruptedCase:
         new_hosts.use_default_sockets(self)
 
     @classmethod
-    def start_hosts(cls, prepared=("n1", "n2", "n3")):
+    def start_hosts(cls, prepared=("n1", "n2", "n3"), count=4):
         cls.stage, cls.has_cluster, cls.lost = Stage(), False, []
         cls.lab = cls.stage.lab
-        new_hosts.start(cls.lab, 4)
+        new_hosts.start(cls.lab, count)
         for node in prepared:
             cls.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
 
