@@ -24,7 +24,7 @@ plan_nodes(const struct create_facts *facts, struct import_plan *plan)
 		import_step_add(plan, "-u hacluster");
 		import_step_last(plan)->takes_password = true;
 		import_step_last(plan)->why =
-		    "pcs may configure all nodes; it asks for the password of "
+		    "pcs may configure all nodes; it needs the password of "
 		    "hacluster";
 	}
 	if (!facts->has_cluster)

@@ -288,7 +288,7 @@ decide_nodes_plan_add(
 		import_step_add(script, "-u hacluster");
 		import_step_last(script)->takes_password = true;
 		import_step_last(script)->why =
-		    "pcs may configure the new server, which is then examined; it asks for the password of hacluster";
+		    "pcs may configure the new server, which is then examined; it needs the password of hacluster";
 	}
 	if (facts->is_listed)
 		plan_rest_of_join(facts, ret_plan);

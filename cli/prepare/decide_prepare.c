@@ -274,7 +274,8 @@ decide_prepare_plan(const struct prepare_facts *facts,
 		begin(ret_plan,
 		    "Remove the example cluster of Debian's package, which has no other node",
 		    "pcs cluster destroy");
-	plan_service(&facts->pcsd, "pcs reaches this node", ret_plan);
+	plan_service(&facts->pcsd,
+	    "Start pcsd, by which the nodes configure each other", ret_plan);
 	nunpacking = plan_database(facts, wishes, ret_plan);
 	decide_softdog(&facts->watchdog, facts->has_cluster, ret_plan);
 	return nunpacking;

@@ -197,8 +197,8 @@ is_confirmed(const struct restore *restore, const char *last_commit,
 	summary_add(&summary, "Data", "%sall commits after %s are lost",
 	    is_short ? "the target was missed; " : "",
 	    last_commit[0] != '\0' ? last_commit : "those in that directory");
-	summary_add(&summary, "Undo",
-	    "restore the copy DATADIR.before-TIME, %s",
+	summary_add(&summary, "Undo", "restore the copy %s.before-TIME, %s",
+	    restore->present.datadir,
 	    restore->facts.is_in_place ? "if another node can keep one"
 				       : "which this node keeps");
 	if (summary_confirm(&summary, question, restore->node))

@@ -50,7 +50,7 @@ try_tolerance(unsigned seconds, struct why *why)
 	struct host_watchdog limits;
 
 	why_set(why,
-	    "another gaussha command is changing the cluster: wait until it ends");
+	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
 	if (lock_file_are_nodes_locked())
 		return false;
 	observe_cluster(&facts.cluster);

@@ -101,7 +101,7 @@ run_task(const char *title, const struct upgrade_node *node, const char *task,
 
 	printf("%s on %s\n", title, where);
 	(void)fflush(stdout);
-	progress_begin_logged("waiting for %s", where);
+	progress_begin_logged("waiting for this step on %s", where);
 	ok = upgrade_cluster_run(&cluster, node, task, state, why);
 	progress_end();
 	return ok;
@@ -141,8 +141,8 @@ summarize(struct upgrade_state next, struct summary *summary)
 	if (next.phase == UPGRADE_REPAIRING ||
 	    next.phase == UPGRADE_COMPLETING) {
 		summary_add(summary, "Action",
-		    "upgrade the catalog of %s from %u to %u", name, next.from,
-		    next.to);
+		    "upgrade the catalog of %s from its version number %u to %u",
+		    name, next.from, next.to);
 		summary_add(summary, "Nodes",
 		    "the scripts run on the primary, and no node restarts");
 		summary_add(
@@ -228,7 +228,7 @@ finish_upgrade(struct upgrade_state next, struct why *why)
 		    report.release, cluster.resource.gausshome);
 	else
 		table_say_format(stdout,
-		    "The upgrade is closed, and all nodes run openGauss %s. Run gaussha check, and make a new base backup.",
+		    "The upgrade is final, and all nodes run openGauss %s. Run gaussha check, and make a new base backup.",
 		    report.release);
 	return true;
 }

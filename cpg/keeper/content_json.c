@@ -91,7 +91,7 @@ content_json_print_remarks(
 		    report->lost.to.bytes != 0)
 			continue;
 		why_set(&why,
-		    "%s has former data in DATADIR.before-TIME: gaussha copy open reads it; delete it when you no longer need it",
+		    "%s has former data beside its data directory, with \".before-\" and a time in the name: gaussha copy open reads it; delete it when you no longer need it",
 		    report->name);
 		json_text(json, NULL, why.text);
 	}
