@@ -209,7 +209,7 @@ plan_rules(const struct create_facts *facts, const char *command,
 		if (i == 0 && facts->data == CREATE_DATA_SERVES)
 			need_filter(facts, plan);
 	}
-	why = "Clients in the network of their address log in with a password";
+	why = "Clients in the network of the virtual IP log in with a password";
 	while (facts->adopt.is_new && items_take(&vips, vip)) {
 		if (strchr(vip, '/') == NULL)
 			continue;

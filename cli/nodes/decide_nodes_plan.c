@@ -236,7 +236,7 @@ static void
 note_third_node(const struct nodes_facts *facts, struct import_plan *script)
 {
 	import_step_note(script,
-	    "while %s %s, for about 20 s, the database stops if another node fails",
+	    "while %s %s, for 20 s or more, the database stops if another node fails",
 	    facts->node.name, facts->is_online ? "leaves" : "starts");
 }
 

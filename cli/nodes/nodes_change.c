@@ -139,7 +139,7 @@ nodes_change_warn_of_keys(void)
 {
 	puts(
 	    "# The removed server's disk has credentials that are equal to root on all nodes.\n"
-	    "# Wipe it, or revoke them as in doc/replace-node.md.");
+	    "# Wipe it, or revoke them as in /usr/share/doc/gaussha/replace-node.md.");
 }
 
 enum nodes_result

@@ -338,7 +338,7 @@ align_nodes(const struct upgrade_facts *facts, struct upgrade_step *step,
 	if (facts->no_successor.text[0] != '\0') {
 		step->action = ACTION_WAIT;
 		why_set(why,
-		    "%s must restart, which without a switchover needs pcs resource restart: %s",
+		    "no standby can take over yet, which the restart of %s needs: %.300s; pcs resource restart does it with an outage",
 		    primary->name, facts->no_successor.text);
 	}
 	return needs_restart(facts->state, &primary->report);
