@@ -10,7 +10,7 @@ import pytest
 
 from tests.harness import database
 from tests.harness.healing import Healing, now_ms
-from tests.harness.stage import Fault, LabError
+from tests.harness.stage import Fault, LabError, Stage
 
 pytestmark = pytest.mark.rotating
 
@@ -70,7 +70,17 @@ class Unproven(Healing):
         self.assertTrue(self.has(node, copy, row), f"{copy} on {node} lacks {row}")
 
 
+class LongLease(Stage):
+    """With a node off, the primary's lease must outlast a restart of the only other keeper."""
+
+    def start_lab(self):
+        self.lab.down()
+        self.lab.up(self.count, token=2500, fence=True, wait=False)
+
+
 class Proof(Unproven):
+    STAGE = LongLease
+
     def test_an_old_primary_is_rebuilt_without_a_copy_after_a_failover(self):
         old = self.primary
         database.sql(self.lab, old, "create table untold (a int)")
