@@ -95,7 +95,7 @@ class FilterScope(unittest.TestCase):
         try:
             yield
         finally:
-            self.on(node, "umount $(which nft) && systemctl restart gausshad")
+            self.on(node, "umount -l $(which nft) && systemctl restart gausshad")
 
     def boot(self, node):
         """Does what a boot does to the filter, up to the keeper's start."""

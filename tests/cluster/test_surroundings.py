@@ -49,7 +49,7 @@ class Surroundings(Kept):
 
     def hide(self, program):
         """A program that cannot be run any more."""
-        self.break_and_watch(f"mount --bind /dev/null {program}", f"umount {program}")
+        self.break_and_watch(f"mount --bind /dev/null {program}", f"umount -l {program}")
 
     def test_a_full_dev_shm(self):
         """Pacemaker probes its daemons every 6 s, and kills one after five failed probes.
@@ -68,12 +68,12 @@ class Surroundings(Kept):
     def test_a_full_tmp(self):
         self.break_and_watch(
             "mount -t tmpfs -o size=1m tmpfs /mnt; ! cat /dev/zero >/mnt/fill 2>/dev/null; "
-            "mount --bind /mnt /tmp", "umount /tmp; umount /mnt")
+            "mount --bind /mnt /tmp", "umount -l /tmp /mnt")
 
     @pytest.mark.release
     def test_a_read_only_var_log(self):
         self.break_and_watch("mount --bind /var/log /var/log; mount -o remount,bind,ro /var/log",
-                             "umount /var/log")
+                             "umount -l /var/log")
 
     @pytest.mark.release
     def test_a_missing_syslog(self):
