@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Read top to bottom: settings, rooms, programs, tests, install.  tests/tests.mk
+# Read top to bottom: settings, archives, programs, install.  tests/tests.mk
 # builds the programs of the tests, and tests/tiers.mk runs them.
 
 # Searching the built-in rules takes most of the time of a make that has little to do.
@@ -42,9 +42,10 @@ DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
             -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-hand"' \
             -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-courier"' \
             -DVIP_PROGRAM='"$(OCFDIR)/gaussha/vip"'
-ALL_CFLAGS = -std=gnu11 -pthread $(DEFINES) -I. \
+# With a section for each function, a program contains only what it calls.
+ALL_CFLAGS = -std=gnu11 -pthread -ffunction-sections -fdata-sections $(DEFINES) -I. \
              -MMD -MP $(WARNINGS) $(CPPFLAGS) $(CFLAGS) $(SANITIZE)
-ALL_LDFLAGS = -pthread $(LDFLAGS) $(if $(SAN),$(SANITIZE),-pie -Wl$(comma)-z$(comma)relro$(comma)-z$(comma)now) -Wl,--as-needed
+ALL_LDFLAGS = -pthread $(LDFLAGS) $(if $(SAN),$(SANITIZE),-pie -Wl$(comma)-z$(comma)relro$(comma)-z$(comma)now) -Wl,--as-needed,--gc-sections
 
 # What is installed.  A new program is one word here, one line of each kind in
 # tests/packaging/files.txt, and what its kind asks for:
@@ -76,24 +77,22 @@ FAULTS   := $(sort $(wildcard doc/faults/*.md))
 all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)) \
      $(AGENTS:%=$(BUILD)/man/ocf_gaussha_%.7)
 
-## Rooms: a folder is a room, and all its sources but main.c are one archive.
+## Archives.
 
-# From the top down: who includes and links whom, doc/developers/architecture.md.
-KEEPER := cpg/keeper $(addprefix cpg/keeper/,fencing manager history pacemaker promotion replication database) \
-          cpg/metadatabase cpg/keeper/record
-BASE   := cpg/link cpg fencing gauss ocf
-ROOMS  := cli agents/opengauss agents/vip agents/fence_gaussha cpg/quorum $(KEEPER) cpg/db_worker $(BASE) \
-          tests/writer tests/chaos/client
-archive  = $(BUILD)/$(subst /,-,$(1)).a
-archives = $(foreach r,$(1),$(call archive,$(r)))
-# The subfolders of cli/ and gauss/ belong to their folder's archive.
-sources = $(filter-out %/main.c,$(wildcard $(1)/*.c $(if $(filter cli gauss,$(1)),$(1)/*/*.c)))
-objects = $(patsubst %.c,$(BUILD)/%.o,$(call sources,$(1)))
-define room
-$(call archive,$(1)): $(call objects,$(1))
-	$(Q)rm -f $$@ && ar rcs $$@ $$^
+# All sources in and below one of these folders, except main.c, are one archive.
+# A folder uses only those after it: doc/developers/architecture.md.
+BASE    := qdevice keeper cpg fencing gauss ocf lib
+FOLDERS := cli $(addprefix agents/,$(AGENTS) $(FENCES)) $(BASE)
+archives = $(foreach folder,$(1),$(BUILD)/$(subst /,-,$(folder)).a)
+sources  = $(sort $(filter-out %/main.c,$(wildcard $(1:=/*.c) $(1:=/*/*.c))))
+objects  = $(patsubst %.c,$(BUILD)/%.o,$(1))
+# An archive depends on its folders, so that a deleted source leaves it.
+define archive
+$(call archives,$(1)): $(call objects,$(call sources,$(1))) $(sort $(dir $(call sources,$(1))))
+	$(Q)rm -f $$@ && ar rcs $$@ $$(filter %.o,$$^)
 endef
-$(foreach r,$(ROOMS),$(eval $(call room,$(r))))
+$(foreach folder,$(FOLDERS),$(eval $(call archive,$(folder))))
+SHARED := $(call archives,$(BASE))
 
 $(BUILD)/%.o: %.c VERSION
 	@mkdir -p $(@D)
@@ -101,11 +100,13 @@ $(BUILD)/%.o: %.c VERSION
 
 ## Programs.
 
+LINK = $(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
+
 # An agent's meta-data and manual page are made from its own table when it is
 # built: a monitor does not pay for libxml2.
 define agent
-$(BUILD)/generate-$(1): $(BUILD)/generate-$(1).o $(call archives,agents/$(1) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $$^ -o $$@ -lxml2 -ldl -lqb
+$(BUILD)/generate-$(1): $(BUILD)/generate-$(1).o $(call archives,agents/$(1)) $(SHARED)
+	$$(LINK) -lxml2 -ldl -lqb
 $(BUILD)/generate-$(1).o: packaging/generate.c
 	@mkdir -p $$(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) $$(LIBRARIES) -DAGENT=$(1)_agent -c $$< -o $$@
@@ -116,33 +117,31 @@ $(BUILD)/$(1)_metadata.o: $(BUILD)/$(1)_metadata.c
 $(BUILD)/man/ocf_gaussha_$(1).7: $(BUILD)/generate-$(1)
 	@mkdir -p $$(@D)
 	$(Q)$$< man >$$@.new && mv $$@.new $$@
-$(BUILD)/$(1): $(BUILD)/agents/$(1)/main.o $(BUILD)/$(1)_metadata.o $(call archives,agents/$(1) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $$^ -o $$@ -ldl -lqb
+$(BUILD)/$(1): $(BUILD)/agents/$(1)/main.o $(BUILD)/$(1)_metadata.o $(call archives,agents/$(1)) $(SHARED)
+	$$(LINK) -ldl -lqb
 endef
 $(foreach a,$(AGENTS),$(eval $(call agent,$(a))))
 
-# The keeper, and the program by which it touches a database: libpq and what it
-# drags in are in that one only.  It is loaded when it is called (gauss/sessions/libpq.h);
-# that it is named here has the packages depend on it.
-LIBPQ := -ldl -Wl,--no-as-needed -lpq
-$(BUILD)/gausshad: $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-$(BUILD)/gausshad-hand: $(BUILD)/cpg/db_worker/main.o $(call archives,cpg/db_worker $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ $(LIBPQ) -lqb
+# What a daemon links.
+DAEMON_LIBS := -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+$(BUILD)/gausshad: $(BUILD)/keeper/main.o $(SHARED)
+	$(LINK) $(DAEMON_LIBS)
+$(BUILD)/gaussha-quorumd: $(BUILD)/qdevice/main.o $(SHARED)
+	$(LINK) $(DAEMON_LIBS)
 
-# The program by which the keeper tells the metadatabase.
-$(BUILD)/gausshad-courier: $(BUILD)/cpg/metadatabase/main.o $(call archives,cpg/metadatabase cpg/keeper/record $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ $(LIBPQ) -lqb
+# The keeper leaves SQL to these two, so that libpq stays out of it.  They load
+# libpq at its first call; naming it here makes the packages depend on it.
+HELPER_LIBS := -ldl -Wl,--no-as-needed -lpq -lqb
+$(BUILD)/gausshad-hand: $(BUILD)/keeper/sql/main.o $(SHARED)
+	$(LINK) $(HELPER_LIBS)
+$(BUILD)/gausshad-courier: $(BUILD)/keeper/history/main.o $(SHARED)
+	$(LINK) $(HELPER_LIBS)
 
-$(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb
+$(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)
+	$(LINK) -ldl -lqb
 
-$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli cpg/quorum $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lxml2 -ldl -lqb -lcpg -lcorosync_common
-
-# The quorum device.
-$(BUILD)/gaussha-quorumd: $(BUILD)/cpg/quorum/main.o $(call archives,cpg/quorum $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED)
+	$(LINK) -lxml2 -ldl -lqb -lcpg -lcorosync_common
 
 include tests/tests.mk
 include tests/tiers.mk

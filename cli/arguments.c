@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/arguments.h"
+#include "cli/arguments.h"
 
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/subcommand.h"
-#include "cli/common/tolerance_settings.h"
+#include "cli/subcommand.h"
+#include "cli/tolerance_settings.h"
 #include "gauss/files/conf_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define TIMEOUT_S     60
 #define PORT          15400

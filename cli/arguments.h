@@ -3,8 +3,8 @@
  * arguments.h - parses what follows a subcommand's name: options, from one
  * table for all subcommands, and up to two operands.
  */
-#ifndef CLI_COMMON_ARGUMENTS_H
-#define CLI_COMMON_ARGUMENTS_H
+#ifndef CLI_ARGUMENTS_H
+#define CLI_ARGUMENTS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/caller.h"
+#include "cli/caller.h"
 
 #include <pwd.h>
 #include <stdio.h>

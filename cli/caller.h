@@ -3,8 +3,8 @@
  * caller.h - the user of gaussha: name and host for the history, and
  * interactive confirmation.
  */
-#ifndef CLI_COMMON_CALLER_H
-#define CLI_COMMON_CALLER_H
+#ifndef CLI_CALLER_H
+#define CLI_CALLER_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -227,7 +227,7 @@ static const struct {
 	    "在恢复或重建时保留的数据目录中启动或停止数据库（端口 25400），\n"
 	    "以便读取其中的数据。请以数据库属主用户执行。" },
 
-	/* Options, from cli/common/arguments.c. */
+	/* Options, from cli/arguments.c. */
 	{ "Prints JSON, for programs.", "以 JSON 格式输出，供程序读取。" },
 	{ "Refreshes the output every second.", "每秒刷新一次。" },
 	{ "Uses colours; by default only on a terminal.",

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/choice.h"
+#include "cli/choice.h"
 
 #include <stdio.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/status_lookup.h"
-#include "ocf/why.h"
+#include "cli/inquiry.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 bool
 choice_make(const char *name, struct choice *ret_choice, struct why *why)

@@ -3,13 +3,13 @@
  * choice.h - the database that a command applies to, with the keeper's status
  * of it.
  */
-#ifndef CLI_COMMON_CHOICE_H
-#define CLI_COMMON_CHOICE_H
+#ifndef CLI_CHOICE_H
+#define CLI_CHOICE_H
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
-#include "cpg/request.h"
+#include "cli/json_read.h"
+#include "keeper/api/request.h"
 
 struct why;
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/cib_leftover.h"
-#include "cli/common/xml.h"
-#include "ocf/why.h"
+#include "cli/check/cib_leftover.h"
+#include "cli/xml.h"
+#include "lib/why.h"
 
 /* Counts one more entry, or sets is_too_large if the array is full. */
 static bool

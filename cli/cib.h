@@ -6,8 +6,8 @@
  * Only resources of GaussHA's own agents are listed.  Templates and references
  * (id-ref) are not resolved.
  */
-#ifndef CLI_COMMON_CIB_H
-#define CLI_COMMON_CIB_H
+#ifndef CLI_CIB_H
+#define CLI_CIB_H
 
 #include <stdbool.h>
 #include <stddef.h>

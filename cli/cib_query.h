@@ -2,13 +2,13 @@
 /*
  * cib_query.h - reads a section of Pacemaker's configuration with cibadmin.
  */
-#ifndef CLI_COMMON_CIB_QUERY_H
-#define CLI_COMMON_CIB_QUERY_H
+#ifndef CLI_CIB_QUERY_H
+#define CLI_CIB_QUERY_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct why;
 

@@ -2,8 +2,8 @@
 /*
  * color.h - colours for terminals.
  */
-#ifndef CLI_COMMON_COLOR_H
-#define CLI_COMMON_COLOR_H
+#ifndef CLI_COLOR_H
+#define CLI_COLOR_H
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/failure_reason.h"
+#include "cli/failure_reason.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/cib_query.h"
-#include "cli/common/xml.h"
-#include "ocf/why.h"
+#include "cli/cib_query.h"
+#include "cli/xml.h"
+#include "lib/why.h"
 
 #define QUERY_MS 5000
 

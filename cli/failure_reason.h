@@ -2,8 +2,8 @@
 /*
  * failure_reason.h - finds out why a resource has failed on a node.
  */
-#ifndef CLI_COMMON_FAILURE_REASON_H
-#define CLI_COMMON_FAILURE_REASON_H
+#ifndef CLI_FAILURE_REASON_H
+#define CLI_FAILURE_REASON_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/follow.h"
+#include "cli/follow.h"
 
 #include <stdio.h>
 #include <time.h>
 
-#include "cli/common/handover.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
-#include "ocf/why.h"
+#include "cli/admin/handover.h"
+#include "cli/inquiry.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
+#include "lib/why.h"
 
 #define POLL_MS           100
 #define POLLS_PER_REQUEST 5

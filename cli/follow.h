@@ -3,13 +3,13 @@
  * follow.h - after a request to the keeper, polls its status and prints each
  * step until the request is done.
  */
-#ifndef CLI_COMMON_FOLLOW_H
-#define CLI_COMMON_FOLLOW_H
+#ifndef CLI_FOLLOW_H
+#define CLI_FOLLOW_H
 
 #include <stdbool.h>
 
-#include "cli/common/handover.h"
-#include "ocf/moment.h"
+#include "cli/admin/handover.h"
+#include "lib/moment.h"
 
 struct request;
 struct why;

@@ -6,9 +6,9 @@
 #include <strings.h>
 #include <sys/param.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/subcommand.h"
+#include "cli/arguments.h"
 #include "cli/language.h"
+#include "cli/subcommand.h"
 
 #define WORD_MAX 24
 /* A word that needs so many corrections is no typo. */

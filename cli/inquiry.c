@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/inquiry.h"
+#include "cli/inquiry.h"
 
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/status_excerpt.h"
-#include "cpg/client.h"
-#include "cpg/status_socket.h"
-#include "ocf/account.h"
-#include "ocf/why.h"
+#include "cli/status_excerpt.h"
+#include "keeper/api/client.h"
+#include "keeper/api/status_socket.h"
+#include "lib/account.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 5000
 

@@ -5,13 +5,13 @@
  * Each function returns false and sets *why if no keeper runs, or if it refuses
  * or does not answer in time.
  */
-#ifndef CLI_COMMON_INQUIRY_H
-#define CLI_COMMON_INQUIRY_H
+#ifndef CLI_INQUIRY_H
+#define CLI_INQUIRY_H
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
-#include "cpg/request.h"
+#include "cli/json_read.h"
+#include "keeper/api/request.h"
 
 struct why;
 

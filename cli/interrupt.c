@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/interrupt.h"
+#include "cli/interrupt.h"
 
 #include <signal.h>
 #include <stdatomic.h>
@@ -7,8 +7,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "cli/common/progress.h"
-#include "ocf/descendants.h"
+#include "cli/progress.h"
+#include "lib/descendants.h"
 
 /* su itself waits two seconds after SIGTERM. */
 #define GRACE_MS 3000

@@ -4,8 +4,8 @@
  * terminal: it ends its child processes, says how to continue, and exits by
  * that signal.  It undoes nothing, because a power cut would not either.
  */
-#ifndef CLI_COMMON_INTERRUPT_H
-#define CLI_COMMON_INTERRUPT_H
+#ifndef CLI_INTERRUPT_H
+#define CLI_INTERRUPT_H
 
 /* The advice of a command that has no way back. */
 #define INTERRUPT_REPEAT "type the same command again to finish it"

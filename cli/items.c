@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/items.h"
+#include "cli/items.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cli/common/plain_text.h"
+#include "cli/setup/plain_text.h"
 
 /* Returns the length of the separators at this position, or of the item. */
 static size_t

@@ -4,13 +4,13 @@
  * MogHA's node.conf.  Items are compared as IP addresses, or as names without
  * regard to case.
  */
-#ifndef CLI_COMMON_ITEMS_H
-#define CLI_COMMON_ITEMS_H
+#ifndef CLI_ITEMS_H
+#define CLI_ITEMS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "cli/common/node_conf.h"
+#include "cli/setup/node_conf.h"
 
 /* Copies the next item and advances *list past it.  Returns false at the end of
  * the list, or if the item is too long. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct reader {
 	struct json_document *document;

@@ -6,8 +6,8 @@
  * Lookups of missing members return defaults, because keepers of other releases
  * may send more or fewer members.
  */
-#ifndef CLI_COMMON_JSON_READ_H
-#define CLI_COMMON_JSON_READ_H
+#ifndef CLI_JSON_READ_H
+#define CLI_JSON_READ_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/local_database.h"
+#include "cli/local_database.h"
 
-#include "cli/common/cib_query.h"
-#include "cli/common/tool.h"
+#include "cli/cib_query.h"
+#include "cli/tool.h"
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
 

@@ -3,10 +3,10 @@
  * local_database.h - finds a database's resource, and its instance on this
  * node.
  */
-#ifndef CLI_COMMON_LOCAL_DATABASE_H
-#define CLI_COMMON_LOCAL_DATABASE_H
+#ifndef CLI_LOCAL_DATABASE_H
+#define CLI_LOCAL_DATABASE_H
 
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 
 struct instance;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/lock_file.h"
+#include "cli/lock_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -8,8 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/own_directory.h"
-#include "ocf/why.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
 
 #define NODES_LOCK "nodes.lock"
 

@@ -3,8 +3,8 @@
  * lock_file.h - excludes other commands on this node, by files in /run/gaussha.
  * A lock lasts until the process exits.
  */
-#ifndef CLI_COMMON_LOCK_FILE_H
-#define CLI_COMMON_LOCK_FILE_H
+#ifndef CLI_LOCK_FILE_H
+#define CLI_LOCK_FILE_H
 
 #include <stdbool.h>
 

@@ -8,17 +8,17 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
+#include "cli/admin/tolerate_part.h"
+#include "cli/arguments.h"
 #include "cli/help.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
 #include "cli/settings/settings_part.h"
-#include "cli/tolerate/tolerate_part.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
 #include "cli/upgrade/upgrade_node.h"
-#include "ocf/clean_environment.h"
-#include "ocf/why.h"
+#include "lib/clean_environment.h"
+#include "lib/why.h"
 
 static const struct subcommand subcommands[] = {
 	{ "prepare", NULL,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/output_directory.h"
+#include "cli/output_directory.h"
 
 #include <errno.h>
 #include <fcntl.h>

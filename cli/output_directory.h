@@ -7,8 +7,8 @@
  * link to a directory of the system.  A link is followed only in a directory
  * where nobody but root and the caller can create one.
  */
-#ifndef CLI_COMMON_OUTPUT_DIRECTORY_H
-#define CLI_COMMON_OUTPUT_DIRECTORY_H
+#ifndef CLI_OUTPUT_DIRECTORY_H
+#define CLI_OUTPUT_DIRECTORY_H
 
 /* Returns a descriptor for openat(), or -1 and errno: ELOOP for a link that is
  * not followed. */

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/pacemaker_idle.h"
+#include "cli/pacemaker_idle.h"
 
 #include <poll.h>
 #include <string.h>
 
-#include "cli/common/progress.h"
-#include "cli/common/tool.h"
-#include "cli/common/xml.h"
+#include "cli/progress.h"
+#include "cli/tool.h"
+#include "cli/xml.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
 
 /* Failed actions expire after a minute. */
 #define EXPIRED_MS 150000

@@ -4,8 +4,8 @@
  * a transition, or with a failed action, Pacemaker may answer a change by
  * moving the virtual IP or the primary.
  */
-#ifndef CLI_COMMON_PACEMAKER_IDLE_H
-#define CLI_COMMON_PACEMAKER_IDLE_H
+#ifndef CLI_PACEMAKER_IDLE_H
+#define CLI_PACEMAKER_IDLE_H
 
 #include <stdbool.h>
 #include <stdint.h>

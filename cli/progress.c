@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/progress.h"
+#include "cli/progress.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -13,9 +13,9 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "ocf/control_char.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/control_char.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define TICK_MS   200
 #define LIVE_MS   1000 /* a shorter wait would only flicker */

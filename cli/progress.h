@@ -6,8 +6,8 @@
  * wait ends.  A thread draws it, so the caller may block, and may print to
  * stdout and stderr as usual.  Waits may be nested; the innermost one is shown.
  */
-#ifndef CLI_COMMON_PROGRESS_H
-#define CLI_COMMON_PROGRESS_H
+#ifndef CLI_PROGRESS_H
+#define CLI_PROGRESS_H
 
 #include <stdbool.h>
 

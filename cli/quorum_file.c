@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/quorum_file.h"
+#include "cli/quorum_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -10,9 +10,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/quorum_cause.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/check/quorum_cause.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define DIRECTORY "/etc/corosync"
 #define NEW_FILE  QUORUM_FILE ".gaussha-new"

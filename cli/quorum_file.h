@@ -3,12 +3,12 @@
  * quorum_file.h - reads corosync.conf and replaces it, keeping a copy of the
  * previous version.
  */
-#ifndef CLI_COMMON_QUORUM_FILE_H
-#define CLI_COMMON_QUORUM_FILE_H
+#ifndef CLI_QUORUM_FILE_H
+#define CLI_QUORUM_FILE_H
 
 #include <stdbool.h>
 
-#include "cpg/quorum/corosync_conf.h"
+#include "cpg/corosync_conf.h"
 
 struct why;
 

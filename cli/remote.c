@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/remote.h"
+#include "cli/remote.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -10,9 +10,9 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "cpg/client.h"
 #include "cpg/group.h"
-#include "cpg/wire.h"
+#include "keeper/api/client.h"
+#include "lib/wire.h"
 
 #define ANSWER_MS 5000
 /* For the transfer of the output, after the command's own timeout. */

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * remote.h - runs a command of cpg/remote_command.h on nodes of the cluster,
- * through their keepers and Corosync.  Only root may.
+ * remote.h - runs a command of keeper/api/remote_command.h on nodes of the
+ * cluster, through their keepers and Corosync.  Only root may.
  *
  * The command runs as root, with the keeper's environment and in its control
  * group.  It continues if the caller exits, and gets SIGTERM if that keeper
  * stops.  Calls do not exclude each other.  To run a command on several nodes
  * in parallel, start it on all of them before finishing the first.
  */
-#ifndef CLI_COMMON_REMOTE_H
-#define CLI_COMMON_REMOTE_H
+#ifndef CLI_REMOTE_H
+#define CLI_REMOTE_H
 
-#include "cli/common/settings.h"
-#include "cpg/part_transfer.h"
-#include "cpg/remote_command.h"
+#include "cli/settings.h"
+#include "keeper/api/part_transfer.h"
+#include "keeper/api/remote_command.h"
 
 #define REMOTE_NAME_MAX  65
 #define REMOTE_INPUT_MAX PART_CODE_PIECE_MAX

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/quorum/corosync_conf.h"
+#include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
 
 #define DEPTH_MAX 8

@@ -4,8 +4,8 @@
  * and "1000".  They come from corosync.conf, or from the output of
  * corosync-cmapctl while corosync runs.
  */
-#ifndef CLI_COMMON_SETTINGS_H
-#define CLI_COMMON_SETTINGS_H
+#ifndef CLI_SETTINGS_H
+#define CLI_SETTINGS_H
 
 #include <stdbool.h>
 #include <stddef.h>

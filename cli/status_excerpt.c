@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/status_excerpt.h"
+#include "cli/status_excerpt.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/request.h"
+#include "keeper/api/request.h"
 
 /* The keeper's JSON has no blanks between its values. */
 #define LIST "\"databases\":["

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* status_excerpt.h - selects a database in the text of the keeper's status.
  * Pure. */
-#ifndef CLI_COMMON_STATUS_EXCERPT_H
-#define CLI_COMMON_STATUS_EXCERPT_H
+#ifndef CLI_STATUS_EXCERPT_H
+#define CLI_STATUS_EXCERPT_H
 
 #include <stdbool.h>
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/status_lookup.h"
+#include "cli/status_lookup.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "gauss/lsn.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static const struct json_value *
 find_database(const struct json_value *first, const char *name)

@@ -6,12 +6,12 @@
  *
  * The result for a missing value is NULL, or the default of json_read.h.
  */
-#ifndef CLI_COMMON_STATUS_LOOKUP_H
-#define CLI_COMMON_STATUS_LOOKUP_H
+#ifndef CLI_STATUS_LOOKUP_H
+#define CLI_STATUS_LOOKUP_H
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct lsn;
 struct why;

@@ -3,8 +3,8 @@
  * subcommand.h - an entry in the table of subcommands: its name, arguments,
  * description and function.
  */
-#ifndef CLI_COMMON_SUBCOMMAND_H
-#define CLI_COMMON_SUBCOMMAND_H
+#ifndef CLI_SUBCOMMAND_H
+#define CLI_SUBCOMMAND_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/summary.h"
+#include "cli/summary.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/caller.h"
-#include "cli/common/table.h"
+#include "cli/caller.h"
+#include "cli/table.h"
 
 void
 summary_add(struct summary *summary, const char *label, const char *format, ...)

@@ -3,13 +3,13 @@
  * summary.h - the five lines above a question, which say what the user agrees
  * to.  The usual labels are Action, Nodes, Clients, Data and Undo.
  */
-#ifndef CLI_COMMON_SUMMARY_H
-#define CLI_COMMON_SUMMARY_H
+#ifndef CLI_SUMMARY_H
+#define CLI_SUMMARY_H
 
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define SUMMARY_LINES 5
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/table.h"
+#include "cli/table.h"
 
 #include <stdarg.h>
 #include <string.h>
 
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
 
 void
 table_begin(struct table *table, const char *const heads[], size_t n)

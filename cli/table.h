@@ -5,14 +5,14 @@
  * Columns without any text are omitted.  Control characters are printed as "?",
  * because some text comes from other nodes.
  */
-#ifndef CLI_COMMON_TABLE_H
-#define CLI_COMMON_TABLE_H
+#ifndef CLI_TABLE_H
+#define CLI_TABLE_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
-#include "cli/common/color.h"
+#include "cli/color.h"
 
 #define TABLE_COLUMNS_MAX 16
 #define TABLE_ROWS_MAX    64

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/tell.h"
+#include "cli/tell.h"
 
 #include <stdio.h>
 
-#include "cli/common/table.h"
-#include "ocf/why.h"
+#include "cli/table.h"
+#include "lib/why.h"
 
 int
 tell_failure(const struct why *why)

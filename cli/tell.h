@@ -2,8 +2,8 @@
 /*
  * tell.h - prints an error message.
  */
-#ifndef CLI_COMMON_TELL_H
-#define CLI_COMMON_TELL_H
+#ifndef CLI_TELL_H
+#define CLI_TELL_H
 
 struct why;
 

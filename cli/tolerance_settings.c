@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/tolerance_settings.h"
+#include "cli/tolerance_settings.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,10 +3,10 @@
  * tolerance_settings.h - finds the tolerance (fencing/tolerance.h) in
  * Corosync's settings.
  */
-#ifndef CLI_COMMON_TOLERANCE_SETTINGS_H
-#define CLI_COMMON_TOLERANCE_SETTINGS_H
+#ifndef CLI_TOLERANCE_SETTINGS_H
+#define CLI_TOLERANCE_SETTINGS_H
 
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 #include "fencing/tolerance.h"
 
 #define TOLERANCE_RANGE "whole seconds from 2 to 120"

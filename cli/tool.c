@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/tool.h"
+#include "cli/tool.h"
 
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/common/progress.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/progress.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 /* A wait that the caller has begun says more than the program's name. */
 static bool

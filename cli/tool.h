@@ -2,13 +2,13 @@
 /*
  * tool.h - runs programs of the cluster and captures their output.
  */
-#ifndef CLI_COMMON_TOOL_H
-#define CLI_COMMON_TOOL_H
+#ifndef CLI_TOOL_H
+#define CLI_TOOL_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* The timeout of tool_run().  On a busy host a large program starts slowly. */
 #define TOOL_MS 15000

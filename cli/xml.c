@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/xml.h"
+#include "cli/xml.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include <libxml/parser.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 xmlDoc *
 xml_read(const char *text, size_t n, struct why *why)

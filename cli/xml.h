@@ -2,8 +2,8 @@
 /*
  * xml.h - reads elements and attributes of Pacemaker's configuration.
  */
-#ifndef CLI_COMMON_XML_H
-#define CLI_COMMON_XML_H
+#ifndef CLI_XML_H
+#define CLI_XML_H
 
 #include <stdbool.h>
 #include <stddef.h>

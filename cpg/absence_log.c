@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define MINUTE_MS 60000
 #define LINES_MAX 3 /* a minute */

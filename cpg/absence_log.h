@@ -6,8 +6,8 @@
 #ifndef CPG_ABSENCE_LOG_H
 #define CPG_ABSENCE_LOG_H
 
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 /* Zeroed while there is a connection. */
 struct absence_log {

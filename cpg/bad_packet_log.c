@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/bad_packet_log.h"
 
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define PAUSE_MS           60000
 #define BAD_PACKET_LOG_MAX 32

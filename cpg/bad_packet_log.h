@@ -7,8 +7,8 @@
 #ifndef CPG_BAD_PACKET_LOG_H
 #define CPG_BAD_PACKET_LOG_H
 
-#include "cpg/wire.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
+#include "lib/wire.h"
 
 void bad_packet_log_about(uint32_t sender, enum wire_fault fault,
     unsigned version, struct moment now);

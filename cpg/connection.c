@@ -7,9 +7,9 @@
 
 #include "cpg/absence_log.h"
 #include "cpg/corosync_worker.h"
-#include "cpg/loop.h"
-#include "ocf/log.h"
-#include "ocf/moment.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
 
 #define RETRY_MS      500 /* between two attempts to join */
 #define SEND_AGAIN_MS 5   /* while the corosync worker is busy */
@@ -191,7 +191,7 @@ tell_verdict(void)
 	us.listener->lease(us.context, &us.tally.times, us.tally.device_votes,
 	    heard_last.ring);
 	/* The device may vote before the partition may act on the vote
-	 * (cpg/qdevice.h). */
+	 * (keeper/api/qdevice.h). */
 	tally_judge(&us.tally, &heard_last,
 	    !us.tally.is_gateway ||
 		us.listener->may_act(us.context, heard_last.ring),

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/corosync_conf.h"
+#include "cpg/corosync_conf.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "cpg/decide_device_votes.h"
 #include "cpg/link/config.h"
-#include "cpg/quorum/decide_device_votes.h"
 #include "fencing/tolerance.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 #define BLANKS    " \t\r"
 #define PATH_SIZE 256

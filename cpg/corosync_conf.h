@@ -5,8 +5,8 @@
  *
  * All other text remains unchanged, including comments and white space.
  */
-#ifndef QUORUM_COROSYNC_CONF_H
-#define QUORUM_COROSYNC_CONF_H
+#ifndef CPG_COROSYNC_CONF_H
+#define CPG_COROSYNC_CONF_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static cs_error_t
 connect_map(cmap_handle_t *ret_handle, void *map)

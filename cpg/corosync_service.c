@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "ocf/socket_holder.h"
-#include "ocf/why.h"
+#include "lib/socket_holder.h"
+#include "lib/why.h"
 
 static bool
 is_corosync(const struct corosync_service *service,

@@ -9,9 +9,9 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-#include "cpg/untrusted.h"
 #include "cpg/votes.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
+#include "lib/untrusted.h"
 
 /* Retry interval while Corosync changes its membership. */
 #define SEND_AGAIN_MS 5

@@ -17,8 +17,8 @@
 #include "cpg/group.h"
 #include "cpg/membership.h"
 #include "cpg/tally.h"
-#include "cpg/worker.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 
 /* The worker sends news at least so often, in ms, even if nothing has
  * changed. */

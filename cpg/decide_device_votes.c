@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/decide_device_votes.h"
+#include "cpg/decide_device_votes.h"
 
 unsigned
 decide_device_votes(unsigned nnodes)

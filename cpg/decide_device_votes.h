@@ -6,8 +6,8 @@
  * An odd number of nodes can form a majority without the device. If the device
  * had a vote there, its failure would count like that of a node.
  */
-#ifndef QUORUM_DECIDE_DEVICE_VOTES_H
-#define QUORUM_DECIDE_DEVICE_VOTES_H
+#ifndef CPG_DECIDE_DEVICE_VOTES_H
+#define CPG_DECIDE_DEVICE_VOTES_H
 
 unsigned decide_device_votes(unsigned nnodes);
 

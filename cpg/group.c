@@ -8,7 +8,7 @@
 #include <corosync/cpg.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct group {
 	cpg_handle_t handle;

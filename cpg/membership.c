@@ -6,7 +6,7 @@
 #include <corosync/quorum.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct membership {
 	quorum_handle_t handle;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 #include "ocf/known_nodes.h"
 
 uint32_t

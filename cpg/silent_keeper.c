@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 /* A keeper that has not received its own reports for this long was paused
  * itself, because it sends them twice a second. */

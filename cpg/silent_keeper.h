@@ -15,7 +15,7 @@
 #include <stddef.h>
 
 #include "cpg/partition.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct wire_packet;
 

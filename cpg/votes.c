@@ -9,7 +9,7 @@
 
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct votes {
 	uint32_t nodeid;

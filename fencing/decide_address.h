@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct address_other {
 	const char *name;

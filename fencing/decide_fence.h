@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* If a member does not reply within this time, only its lease counts. */
 #define FENCE_ANSWER_MS 3000

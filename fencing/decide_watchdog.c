@@ -2,7 +2,7 @@
 #include "fencing/decide_watchdog.h"
 
 #include "fencing/lease_time.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define SHORTEST_MS (LEASE_TIME_WATCHDOG_LEAST_S * 1000)
 

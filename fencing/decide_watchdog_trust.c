@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "fencing/lease_time.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* A device in the table below may also reset at its timeout, and a restart of
  * the keeper must fit into that. */

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/own_directory.h"
-#include "ocf/why.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
 
 static const char *path = FENCED_MARKER_PATH;
 

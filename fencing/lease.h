@@ -26,7 +26,7 @@
 #include <stdint.h>
 
 #include "fencing/tolerance.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define LEASE_NODES_MAX  16 /* the same as in partition.h */
 #define LEASE_BEAT_MS    200

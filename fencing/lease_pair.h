@@ -24,13 +24,13 @@
 #ifndef FENCING_LEASE_PAIR_H
 #define FENCING_LEASE_PAIR_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct lease;
 struct lease_beat;
 struct lease_peer;
 
-/* From this node's quorum device: cpg/quorum/pair_evidence.h. */
+/* From this node's quorum device: qdevice/pair_evidence.h. */
 struct lease_evidence {
 	struct moment at;      /* 0: the device gathers none */
 	struct moment quiet;   /* this node was quiet from then until at */

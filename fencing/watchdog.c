@@ -9,7 +9,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The driver stops the watchdog at close if the last byte was "V". Any other
  * byte feeds it. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* A tablespace that is being dropped lacks its directory for a moment. */
 #define MISSING_MS 10000

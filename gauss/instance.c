@@ -18,8 +18,8 @@
 #include "gauss/programs/installation.h"
 #include "gauss/programs/occupant.h"
 #include "gauss/programs/process.h"
-#include "ocf/account.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/why.h"
 
 #define PORT_DEFAULT       5432
 #define SOCKET_DIR_DEFAULT "/tmp"

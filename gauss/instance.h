@@ -13,7 +13,7 @@
 #include <sys/types.h>
 
 #include "gauss/programs/server_environment.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 #include "ocf/status.h"
 
 struct why;

@@ -8,7 +8,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner_groups.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 
 /* Root's supplementary groups, saved while the owner's are in effect. */
 static struct {

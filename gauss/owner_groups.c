@@ -2,7 +2,7 @@
 #include "gauss/owner_groups.h"
 
 #include "gauss/instance.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 
 const struct account_groups *
 owner_groups(const struct instance *instance)

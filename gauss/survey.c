@@ -17,7 +17,7 @@
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/replay_pause.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 take_setting(void *context, const char *const columns[])

@@ -15,7 +15,7 @@
 #include "gauss/files/wal_archive.h"
 #include "gauss/files/wal_kept.h"
 #include "gauss/sessions/slots.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define SURVEY_PENDING_MAX 96
 #define SURVEY_PEERS_MAX   256

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum token {
 	TOKEN_END,

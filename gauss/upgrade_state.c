@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define APPLY  "gaussha upgrade --apply"
 #define COMMIT "gaussha upgrade --commit"

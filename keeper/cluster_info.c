@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/cluster_info.h"
+#include "keeper/cluster_info.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/node_attributes.h"
-#include "cpg/keeper/peer_entries.h"
-#include "cpg/keeper/promotion/double_primary.h"
-#include "cpg/keeper/remarks.h"
-#include "cpg/keeper/replication/decide_build.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/own_data.h"
-#include "cpg/keeper/replication/region_upstream.h"
-#include "cpg/keeper/replication/standby_task.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "cpg/keeper/replication/upstream.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/promotion/double_primary.h"
+#include "keeper/region/region_upstream.h"
+#include "keeper/replication/decide_build.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/own_data.h"
+#include "keeper/replication/peer_entries.h"
+#include "keeper/replication/standby_task.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "keeper/replication/upstream.h"
+#include "keeper/status/remarks.h"
+#include "lib/why.h"
 
 #define SHORT_MS 3000
 

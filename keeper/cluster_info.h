@@ -6,8 +6,8 @@
 #ifndef KEEPER_CLUSTER_INFO_H
 #define KEEPER_CLUSTER_INFO_H
 
-#include "cpg/request.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
 
 struct database;
 

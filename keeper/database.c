@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
 
 #include <stdio.h>
 
-#include "cpg/keeper/database/settings_code.h"
+#include "keeper/replication/settings_code.h"
 
 struct member
 database_data(const struct database *database)

@@ -8,19 +8,19 @@
  * only declared here, so that no folder includes a higher one.
  * database_manager.h owns them.
  */
-#ifndef KEEPER_DATABASE_DATABASE_H
-#define KEEPER_DATABASE_DATABASE_H
+#ifndef KEEPER_DATABASE_H
+#define KEEPER_DATABASE_H
 
-#include "cpg/keeper/database/close_order.h"
-#include "cpg/keeper/database/database_callbacks.h"
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/observer.h"
-#include "cpg/keeper/database/own_defect.h"
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/record/history.h"
-#include "cpg/keeper/record/view.h"
-#include "cpg/request.h"
-#include "cpg/wire.h"
+#include "keeper/api/request.h"
+#include "keeper/database_callbacks.h"
+#include "keeper/firewall/close_order.h"
+#include "keeper/message_code.h"
+#include "keeper/observer.h"
+#include "keeper/own_defect.h"
+#include "keeper/peers.h"
+#include "keeper/record/history.h"
+#include "keeper/record/view.h"
+#include "lib/wire.h"
 
 /* The progress of this node's promotion. */
 enum database_grant {

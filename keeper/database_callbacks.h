@@ -3,16 +3,16 @@
  * database_callbacks.h - what a database needs from the daemon, and the tags of
  * its files.
  */
-#ifndef KEEPER_DATABASE_DATABASE_CALLBACKS_H
-#define KEEPER_DATABASE_DATABASE_CALLBACKS_H
+#ifndef KEEPER_DATABASE_CALLBACKS_H
+#define KEEPER_DATABASE_CALLBACKS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/keeper/database/decide_gateway_reach.h"
-#include "cpg/keeper/database/report.h"
-#include "ocf/moment.h"
+#include "keeper/promotion/decide_gateway_reach.h"
+#include "keeper/report.h"
+#include "lib/moment.h"
 
 struct database;
 struct lease;

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/database_manager.h"
+#include "keeper/database_manager.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/settings_code.h"
-#include "cpg/keeper/database/survey_wish.h"
-#include "cpg/keeper/manager/own_report.h"
-#include "cpg/keeper/manager/view_effects.h"
-#include "cpg/keeper/promotion/gateway_reach.h"
-#include "cpg/keeper/promotion/loss_limit.h"
-#include "cpg/keeper/promotion/region_run.h"
-#include "cpg/keeper/record/decide_history_sender.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/new_peer.h"
-#include "cpg/keeper/replication/region_link.h"
-#include "cpg/keeper/replication/settings_exchange.h"
-#include "cpg/keeper/replication/stalled_standby.h"
-#include "cpg/wire.h"
 #include "fencing/tolerance.h"
 #include "gauss/files/primary_settings.h"
-#include "ocf/log.h"
+#include "keeper/own_report.h"
+#include "keeper/promotion/gateway_reach.h"
+#include "keeper/promotion/loss_limit.h"
+#include "keeper/record/decide_history_sender.h"
+#include "keeper/record/store.h"
+#include "keeper/region/region_link.h"
+#include "keeper/region/region_run.h"
+#include "keeper/replication/new_peer.h"
+#include "keeper/replication/settings_code.h"
+#include "keeper/replication/settings_exchange.h"
+#include "keeper/replication/stalled_standby.h"
+#include "keeper/survey_wish.h"
+#include "keeper/view_effects.h"
+#include "lib/log.h"
+#include "lib/wire.h"
 
 #define REPORT_MS     500  /* between reports without changes */
 #define WRITE_LATE_MS 3000 /* a write that takes longer counts as failed */

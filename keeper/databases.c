@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/databases.h"
+#include "keeper/databases.h"
 
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/record/decide_electors.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/region_key.h"
-#include "cpg/wire.h"
-#include "ocf/log.h"
+#include "keeper/record/decide_electors.h"
+#include "keeper/record/store.h"
+#include "keeper/region/region_key.h"
+#include "lib/log.h"
+#include "lib/wire.h"
 
 static struct {
 	const struct database_callbacks *callbacks;

@@ -6,10 +6,10 @@
  * A keeper stores the record of a database even if that database never ran on
  * its node, because every voting node is a witness.
  */
-#ifndef KEEPER_MANAGER_DATABASES_H
-#define KEEPER_MANAGER_DATABASES_H
+#ifndef KEEPER_DATABASES_H
+#define KEEPER_DATABASES_H
 
-#include "cpg/keeper/manager/database_manager.h"
+#include "keeper/database_manager.h"
 
 #define DATABASES_MAX 8
 

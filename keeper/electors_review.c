@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/electors_review.h"
+#include "keeper/electors_review.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/record/decide_electors.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/record/decide_electors.h"
+#include "lib/log.h"
 
 /* A lost node is removed soon, so that a majority remains if another one fails.
  * A node that returns is added later. */

@@ -3,11 +3,11 @@
  * electors_review.h - updates the electors in the record when nodes are lost
  * for long or return: see decide_electors.h.
  */
-#ifndef KEEPER_MANAGER_ELECTORS_REVIEW_H
-#define KEEPER_MANAGER_ELECTORS_REVIEW_H
+#ifndef KEEPER_ELECTORS_REVIEW_H
+#define KEEPER_ELECTORS_REVIEW_H
 
 #include "cpg/partition.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

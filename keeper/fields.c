@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/fields.h"
+#include "keeper/fields.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
 #include "gauss/lsn.h"
-#include "ocf/json.h"
+#include "lib/json.h"
+#include "lib/wire.h"
 
 #define PERCENT_UNKNOWN UINT8_MAX /* in a packet */
 

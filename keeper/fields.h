@@ -6,8 +6,8 @@
  * The order of a table is the order in the packet. So new members go to the end
  * of the last table of a packet (wire.h says what earlier releases ignore).
  */
-#ifndef CPG_FIELDS_H
-#define CPG_FIELDS_H
+#ifndef KEEPER_FIELDS_H
+#define KEEPER_FIELDS_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/foreign_answer.h"
+#include "keeper/foreign_answer.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #include "cpg/connection.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define SILENT_MS 3000 /* then the last report is outdated */
 

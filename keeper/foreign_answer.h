@@ -6,7 +6,7 @@
 #ifndef KEEPER_FOREIGN_ANSWER_H
 #define KEEPER_FOREIGN_ANSWER_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/instance_opening.h"
+#include "keeper/instance_opening.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -10,11 +10,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/request.h"
 #include "gauss/instance.h"
-#include "ocf/inherited.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/api/request.h"
+#include "lib/inherited.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 1000
 #define ANSWER_FD 3

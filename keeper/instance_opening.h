@@ -3,8 +3,8 @@
  * instance_opening.h - opens an instance in a child process, because the disk
  * of its data directory may hang, and the keeper must not block.
  */
-#ifndef KEEPER_DATABASE_INSTANCE_OPENING_H
-#define KEEPER_DATABASE_INSTANCE_OPENING_H
+#ifndef KEEPER_INSTANCE_OPENING_H
+#define KEEPER_INSTANCE_OPENING_H
 
 #include <stdbool.h>
 #include <sys/types.h>

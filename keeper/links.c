@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/links.h"
+#include "keeper/links.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/manager/databases.h"
 #include "cpg/link/left_out.h"
 #include "cpg/link/link_worker.h"
 #include "cpg/link/ring_filter.h"
-#include "cpg/loop.h"
-#include "ocf/log.h"
+#include "keeper/databases.h"
+#include "keeper/report.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 static struct link_worker worker = { .fd = -1 };
 static struct link_order order; /* as last sent to the process */

@@ -8,18 +8,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/access_boot.h"
-#include "cpg/keeper/daemon.h"
-#include "cpg/keeper/request_handler.h"
-#include "cpg/keeper/server.h"
-#include "cpg/keeper/status_server.h"
-#include "cpg/locked_memory.h"
-#include "cpg/loop.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
-#include "ocf/notify.h"
-#include "ocf/own_directory.h"
-#include "ocf/why.h"
+#include "keeper/daemon.h"
+#include "keeper/firewall/access_boot.h"
+#include "keeper/request_handler.h"
+#include "keeper/server.h"
+#include "keeper/status/status_server.h"
+#include "lib/account.h"
+#include "lib/locked_memory.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/notify.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
 
 #define USAGE "usage: gausshad [--help | --version | --local-access]\n"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/message_code.h"
+#include "keeper/message_code.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/report_code.h"
-#include "cpg/keeper/record/record_code.h"
-#include "cpg/wire.h"
+#include "keeper/record/record_code.h"
+#include "keeper/report_code.h"
+#include "lib/wire.h"
 
 static void
 put_flag(struct wire_out *out, bool flag)

@@ -5,14 +5,14 @@
  * A packet does not contain its sender: Corosync provides it, so it cannot be
  * forged.
  */
-#ifndef KEEPER_DATABASE_MESSAGE_CODE_H
-#define KEEPER_DATABASE_MESSAGE_CODE_H
+#ifndef KEEPER_MESSAGE_CODE_H
+#define KEEPER_MESSAGE_CODE_H
 
 #include <stddef.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/record/history.h"
-#include "cpg/keeper/record/view.h"
+#include "keeper/record/history.h"
+#include "keeper/record/view.h"
+#include "keeper/report.h"
 
 /* A switchover that a person requested. */
 struct switchover_message {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/newcomers.h"
+#include "keeper/newcomers.h"
 
 #include <poll.h>
 #include <stdbool.h>
@@ -9,7 +9,7 @@
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 
-#include "cpg/loop.h"
+#include "lib/loop.h"
 
 /* A descriptor that libqb has watched, and libqb's callback for it. */
 struct watched {

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/observer.h"
+#include "keeper/observer.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/survey_wish.h"
-#include "cpg/loop.h"
 #include "gauss/files/last_run.h"
 #include "gauss/programs/proc_stat.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/survey_wish.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 #define LOOK_MS        1500 /* deadline of one observation */
 #define LOOK_BUSY_MS   20   /* interval while an operation is in progress */

@@ -6,12 +6,12 @@
  *
  * Collects facts and passes answers on; decides nothing.
  */
-#ifndef KEEPER_DATABASE_OBSERVER_H
-#define KEEPER_DATABASE_OBSERVER_H
+#ifndef KEEPER_OBSERVER_H
+#define KEEPER_OBSERVER_H
 
-#include "cpg/keeper/database/db_worker.h"
-#include "cpg/keeper/database/instance_opening.h"
-#include "cpg/request.h"
+#include "keeper/api/request.h"
+#include "keeper/instance_opening.h"
+#include "keeper/sql/db_worker.h"
 
 struct database;
 

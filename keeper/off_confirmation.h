@@ -10,8 +10,8 @@
 #ifndef KEEPER_OFF_CONFIRMATION_H
 #define KEEPER_OFF_CONFIRMATION_H
 
-#include "cpg/keeper/qdevice_state.h"
-#include "cpg/request.h"
+#include "keeper/api/request.h"
+#include "keeper/qdevice_state.h"
 
 /* Handles REQUEST_OFF about that node. Returns true if the administrator has
  * just confirmed that it is off, so that the history needs an entry. */

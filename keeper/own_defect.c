@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/own_defect.h"
+#include "keeper/own_defect.h"
 
-#include "cpg/keeper/database/database.h"
 #include "gauss/files/defect_file.h"
-#include "ocf/log.h"
-#include "ocf/own_directory.h"
+#include "keeper/database.h"
+#include "lib/log.h"
+#include "lib/own_directory.h"
 
 /* A start may fail before the agent can register the database. */
 #define READ_MS 2000

@@ -3,11 +3,11 @@
  * own_defect.h - why this node could not serve: the result of the agent's
  * examination, or a quorum device that does not run.
  */
-#ifndef KEEPER_DATABASE_OWN_DEFECT_H
-#define KEEPER_DATABASE_OWN_DEFECT_H
+#ifndef KEEPER_OWN_DEFECT_H
+#define KEEPER_OWN_DEFECT_H
 
 #include "gauss/decide_defect.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,27 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/own_report.h"
+#include "keeper/own_report.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/agent_reload.h"
-#include "cpg/keeper/pacemaker/node_attributes.h"
-#include "cpg/keeper/promotion/commit_watch.h"
-#include "cpg/keeper/promotion/drain_run.h"
-#include "cpg/keeper/promotion/incumbent.h"
-#include "cpg/keeper/promotion/loss_limit.h"
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/promotion/restart_in_place.h"
-#include "cpg/keeper/replication/archive_handover.h"
-#include "cpg/keeper/replication/blocking_readers.h"
-#include "cpg/keeper/replication/consistency.h"
-#include "cpg/keeper/replication/own_data.h"
-#include "cpg/keeper/replication/port_watch.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/standby_task.h"
-#include "cpg/keeper/replication/upstream.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/agent_reload.h"
+#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/promotion/commit_watch.h"
+#include "keeper/promotion/drain_run.h"
+#include "keeper/promotion/incumbent.h"
+#include "keeper/promotion/loss_limit.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/promotion/restart_in_place.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/archive_handover.h"
+#include "keeper/replication/blocking_readers.h"
+#include "keeper/replication/consistency.h"
+#include "keeper/replication/own_data.h"
+#include "keeper/replication/port_watch.h"
+#include "keeper/replication/standby_task.h"
+#include "keeper/replication/upstream.h"
 
 static void
 report_senders(const struct db_worker_observation *seen, struct report *report)

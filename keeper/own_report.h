@@ -3,8 +3,8 @@
  * own_report.h - builds the report about this node's database for the other
  * keepers.
  */
-#ifndef KEEPER_MANAGER_OWN_REPORT_H
-#define KEEPER_MANAGER_OWN_REPORT_H
+#ifndef KEEPER_OWN_REPORT_H
+#define KEEPER_OWN_REPORT_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/part_sender.h"
+#include "keeper/part_sender.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -7,14 +7,14 @@
 #include <unistd.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/loop.h"
-#include "cpg/part_transfer.h"
-#include "cpg/wire.h"
-#include "cpg/worker.h"
-#include "ocf/log.h"
-#include "ocf/run.h"
-#include "ocf/scheduling.h"
+#include "keeper/api/part_transfer.h"
+#include "keeper/databases.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/run.h"
+#include "lib/scheduling.h"
+#include "lib/wire.h"
+#include "lib/worker.h"
 
 #define PART_PATH "/run/gaussha/report.tar.gz"
 #define JOIN_MS   5000

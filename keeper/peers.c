@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/peers.h"
+#include "keeper/peers.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/record/region.h"
 #include "fencing/tolerance.h"
 #include "gauss/sessions/session.h"
+#include "keeper/record/region.h"
 
 /* A standby that keeps up may lag by so much between two reports. */
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)

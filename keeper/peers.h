@@ -7,14 +7,14 @@
  * from before the last change of the group, because the sender may be gone, or
  * may have been gone in between. Such reports are kept for display.
  */
-#ifndef KEEPER_DATABASE_PEERS_H
-#define KEEPER_DATABASE_PEERS_H
+#ifndef KEEPER_PEERS_H
+#define KEEPER_PEERS_H
 
-#include "cpg/keeper/database/replay_progress.h"
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/database/wal_rate.h"
-#include "cpg/keeper/record/record.h"
-#include "ocf/moment.h"
+#include "keeper/record/record.h"
+#include "keeper/replication/replay_progress.h"
+#include "keeper/replication/wal_rate.h"
+#include "keeper/report.h"
+#include "lib/moment.h"
 
 struct sender;
 

@@ -5,8 +5,8 @@
  * Zones are ordered by preference. Nodes without a zone count as being in the
  * same place.
  */
-#ifndef KEEPER_DATABASE_PLACE_H
-#define KEEPER_DATABASE_PLACE_H
+#ifndef KEEPER_PLACE_H
+#define KEEPER_PLACE_H
 
 #include <stdbool.h>
 

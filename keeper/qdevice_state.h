@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qdevice_state.h - the keeper's side of cpg/qdevice.h: collects what the
- * quorum device needs to know about this node, and keeps the device's last
+ * qdevice_state.h - the keeper's side of keeper/api/qdevice.h: collects what
+ * the quorum device needs to know about this node, and keeps the device's last
  * vote.
  *
  * The device needs to know when nodes last acknowledged each other's leases.
@@ -12,12 +12,12 @@
 #ifndef KEEPER_QDEVICE_STATE_H
 #define KEEPER_QDEVICE_STATE_H
 
-#include "cpg/keeper/database/decide_gateway_reach.h"
-#include "cpg/keeper/record/decide_view.h"
-#include "cpg/keeper/record/view.h"
-#include "cpg/qdevice.h"
 #include "fencing/lease_pair.h"
-#include "ocf/moment.h"
+#include "keeper/api/qdevice.h"
+#include "keeper/promotion/decide_gateway_reach.h"
+#include "keeper/record/decide_view.h"
+#include "keeper/record/view.h"
+#include "lib/moment.h"
 
 /* The last contact with another node. */
 struct qdevice_state_node {

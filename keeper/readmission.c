@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/readmission.h"
+#include "keeper/readmission.h"
 
 #include <string.h>
 
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/record/store.h"
 #include "cpg/link/left_out.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/databases.h"
+#include "keeper/record/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 static bool
 forget(const char *directory, const char *database)

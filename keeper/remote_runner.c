@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/remote_runner.h"
+#include "keeper/remote_runner.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/loop.h"
-#include "cpg/part_transfer.h"
-#include "cpg/remote_command.h"
-#include "cpg/worker.h"
-#include "ocf/log.h"
-#include "ocf/scheduling.h"
+#include "keeper/api/part_transfer.h"
+#include "keeper/api/remote_command.h"
+#include "keeper/databases.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/scheduling.h"
+#include "lib/worker.h"
 
 /* One for each other node of the largest cluster, and a few more. */
 #define CHILDREN_MAX 12

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/report.h"
+#include "keeper/report.h"
 
-#include "cpg/preference.h"
+#include "keeper/api/preference.h"
 
 bool
 report_is_primary(const struct report *report)

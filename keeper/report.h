@@ -5,22 +5,22 @@
  *
  * A plain value. It contains observations, no decisions.
  */
-#ifndef KEEPER_DATABASE_REPORT_H
-#define KEEPER_DATABASE_REPORT_H
+#ifndef KEEPER_REPORT_H
+#define KEEPER_REPORT_H
 
-#include "cpg/keeper/database/access_proof.h"
-#include "cpg/keeper/database/decide_gateway_reach.h"
-#include "cpg/keeper/database/holdup.h"
-#include "cpg/keeper/database/place.h"
-#include "cpg/keeper/database/service_state.h"
-#include "cpg/keeper/record/rule.h"
-#include "cpg/keeper/record/watermark.h"
 #include "gauss/db_state.h"
 #include "gauss/decide_defect.h"
 #include "gauss/detail.h"
 #include "gauss/lsn.h"
 #include "gauss/role.h"
 #include "gauss/survey.h"
+#include "keeper/firewall/access_proof.h"
+#include "keeper/place.h"
+#include "keeper/promotion/decide_gateway_reach.h"
+#include "keeper/promotion/holdup.h"
+#include "keeper/record/rule.h"
+#include "keeper/record/watermark.h"
+#include "keeper/service_state.h"
 
 #define REPORT_NAME_MAX    64
 #define REPORT_SENDERS_MAX 16

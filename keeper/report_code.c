@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/report_code.h"
+#include "keeper/report_code.h"
 
-#include "cpg/fields.h"
-#include "cpg/keeper/database/report.h"
-#include "cpg/preference.h"
-#include "cpg/request_kind.h"
-#include "cpg/wire.h"
-#include "ocf/json.h"
+#include "keeper/api/preference.h"
+#include "keeper/api/request_kind.h"
+#include "keeper/fields.h"
+#include "keeper/report.h"
+#include "lib/json.h"
+#include "lib/wire.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 

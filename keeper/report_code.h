@@ -3,8 +3,8 @@
  * report_code.h - reports in packets and in JSON. The tables in report_code.c
  * name each field once.
  */
-#ifndef KEEPER_DATABASE_REPORT_CODE_H
-#define KEEPER_DATABASE_REPORT_CODE_H
+#ifndef KEEPER_REPORT_CODE_H
+#define KEEPER_REPORT_CODE_H
 
 #include <stdbool.h>
 

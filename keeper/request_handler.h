@@ -3,7 +3,7 @@
 #ifndef KEEPER_REQUEST_HANDLER_H
 #define KEEPER_REQUEST_HANDLER_H
 
-#include "cpg/request.h"
+#include "keeper/api/request.h"
 
 /* The argument of server_start(). */
 void request_handler_to(const struct request *request,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/server.h"
+#include "keeper/server.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -12,14 +12,14 @@
 
 #include <qb/qbipcs.h>
 
-#include "cpg/keeper/newcomers.h"
-#include "cpg/keeper_socket.h"
-#include "cpg/repeat_log.h"
-#include "cpg/untrusted.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
-#include "ocf/socket_holder.h"
-#include "ocf/why.h"
+#include "keeper/api/keeper_socket.h"
+#include "keeper/newcomers.h"
+#include "lib/account.h"
+#include "lib/log.h"
+#include "lib/repeat_log.h"
+#include "lib/socket_holder.h"
+#include "lib/untrusted.h"
+#include "lib/why.h"
 
 #define MEMBERS "haclient"
 

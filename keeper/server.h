@@ -12,7 +12,7 @@
 
 #include <sys/types.h>
 
-#include "cpg/request.h"
+#include "keeper/api/request.h"
 
 struct why;
 

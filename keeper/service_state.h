@@ -3,8 +3,8 @@
  * service_state.h - the part of a report that says what clients get: whether
  * commits wait, and which ports of the other nodes accept connections.
  */
-#ifndef KEEPER_DATABASE_SERVICE_STATE_H
-#define KEEPER_DATABASE_SERVICE_STATE_H
+#ifndef KEEPER_SERVICE_STATE_H
+#define KEEPER_SERVICE_STATE_H
 
 #include <stdbool.h>
 #include <stdint.h>

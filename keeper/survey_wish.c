@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/survey_wish.h"
+#include "keeper/survey_wish.h"
 
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
 
 #define WISH_MS 1000
 

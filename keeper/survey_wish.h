@@ -3,10 +3,10 @@
  * survey_wish.h - requests surveys (gauss/survey.h) by all keepers at once, for
  * commands that need the present files and settings of all nodes.
  */
-#ifndef KEEPER_DATABASE_SURVEY_WISH_H
-#define KEEPER_DATABASE_SURVEY_WISH_H
+#ifndef KEEPER_SURVEY_WISH_H
+#define KEEPER_SURVEY_WISH_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct observer;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/unregister.h"
+#include "keeper/unregister.h"
 
-#include "cpg/keeper/access_filter.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/registry.h"
-#include "ocf/log.h"
+#include "keeper/api/registry.h"
+#include "keeper/databases.h"
+#include "keeper/firewall/access_filter.h"
+#include "lib/log.h"
 
 void
 unregister_database(struct database *database,

@@ -6,7 +6,7 @@
 #ifndef KEEPER_UNREGISTER_H
 #define KEEPER_UNREGISTER_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct request_registration;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/view_effects.h"
+#include "keeper/view_effects.h"
 
-#include "cpg/keeper/manager/database_manager.h"
-#include "cpg/keeper/record/store.h"
-#include "ocf/log.h"
+#include "keeper/database_manager.h"
+#include "keeper/record/store.h"
+#include "lib/log.h"
 
 static void
 send_message(struct database *database, const struct message *message)

@@ -4,11 +4,11 @@
  * messages, and leaving the group. Passes the results to the parts of the
  * database.
  */
-#ifndef KEEPER_MANAGER_VIEW_EFFECTS_H
-#define KEEPER_MANAGER_VIEW_EFFECTS_H
+#ifndef KEEPER_VIEW_EFFECTS_H
+#define KEEPER_VIEW_EFFECTS_H
 
-#include "cpg/keeper/database/database_callbacks.h"
-#include "ocf/moment.h"
+#include "keeper/database_callbacks.h"
+#include "lib/moment.h"
 
 struct view_effects;
 

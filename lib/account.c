@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #include <grp.h>
 #include <pwd.h>
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/name_query.h"
+#include "lib/name_query.h"
 
 enum {
 	/* How long to wait for the first reply about a user. It is the only

@@ -6,8 +6,8 @@
  * Code that runs during a failover must not call getpwuid(), initgroups() and
  * the like: even for a local user's groups they query the directory service.
  */
-#ifndef OCF_ACCOUNT_H
-#define OCF_ACCOUNT_H
+#ifndef LIB_ACCOUNT_H
+#define LIB_ACCOUNT_H
 
 #include <limits.h>
 #include <stdbool.h>

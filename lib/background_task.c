@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/background_task.h"
+#include "lib/background_task.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -9,9 +9,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/loop.h"
-#include "ocf/inherited.h"
-#include "ocf/log.h"
+#include "lib/inherited.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 /* In the child: the pipe whose closing tells the keeper that the task ended. */
 #define END_FD 3

@@ -3,8 +3,8 @@
  * background_task.h - runs a slow operation in a child process, because the
  * keeper's event loop renews leases and must never block.
  */
-#ifndef CPG_BACKGROUND_TASK_H
-#define CPG_BACKGROUND_TASK_H
+#ifndef LIB_BACKGROUND_TASK_H
+#define LIB_BACKGROUND_TASK_H
 
 #include <stdbool.h>
 #include <stddef.h>

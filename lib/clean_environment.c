@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/clean_environment.h"
+#include "lib/clean_environment.h"
 
 #include <limits.h>
 #include <stdbool.h>

@@ -6,8 +6,8 @@
  * PATH, LD_LIBRARY_PATH and PYTHONPATH.  The owner could replace programs,
  * libraries and modules there, which root would then run.
  */
-#ifndef OCF_CLEAN_ENVIRONMENT_H
-#define OCF_CLEAN_ENVIRONMENT_H
+#ifndef LIB_CLEAN_ENVIRONMENT_H
+#define LIB_CLEAN_ENVIRONMENT_H
 
 #include <stdbool.h>
 

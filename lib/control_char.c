@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
 
 size_t
 control_char(const char *at)

@@ -3,8 +3,8 @@
  * control_char.h - finds characters that a terminal would interpret: those of
  * ASCII, and U+0080 to U+009F in UTF-8.
  */
-#ifndef OCF_CONTROL_CHAR_H
-#define OCF_CONTROL_CHAR_H
+#ifndef LIB_CONTROL_CHAR_H
+#define LIB_CONTROL_CHAR_H
 
 #include <stddef.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/descendants.h"
+#include "lib/descendants.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -11,7 +11,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define FAMILY_MAX 1024
 #define KILLED_MS  1000

@@ -5,8 +5,8 @@
  * A signal to a child's process group is not enough: su starts its command in a
  * new session, and passes SIGTERM to the shell only.
  */
-#ifndef OCF_DESCENDANTS_H
-#define OCF_DESCENDANTS_H
+#ifndef LIB_DESCENDANTS_H
+#define LIB_DESCENDANTS_H
 
 #include <sys/types.h>
 

@@ -9,10 +9,10 @@
  * and creates FIREWALLD_ORDER_FILE.  When the keeper has filled the sets, it
  * removes the service from the default zone, and then that file.
  */
-#ifndef OCF_FIREWALLD_SETS_H
-#define OCF_FIREWALLD_SETS_H
+#ifndef LIB_FIREWALLD_SETS_H
+#define LIB_FIREWALLD_SETS_H
 
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 #define FIREWALLD_SET_IPV4 "gaussha-nodes"
 #define FIREWALLD_SET_IPV6 "gaussha-nodes6"

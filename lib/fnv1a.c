@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 
 #include <string.h>
 

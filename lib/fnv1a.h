@@ -2,8 +2,8 @@
 /*
  * fnv1a.h - the FNV-1a hash, for texts that were not made to collide.
  */
-#ifndef OCF_FNV1A_H
-#define OCF_FNV1A_H
+#ifndef LIB_FNV1A_H
+#define LIB_FNV1A_H
 
 #include <stddef.h>
 #include <stdint.h>

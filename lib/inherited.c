@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/inherited.h"
+#include "lib/inherited.h"
 
 #include <dirent.h>
 #include <signal.h>

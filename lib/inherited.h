@@ -4,8 +4,8 @@
  *
  * For use between fork and exec, or in a child without exec.
  */
-#ifndef OCF_INHERITED_H
-#define OCF_INHERITED_H
+#ifndef LIB_INHERITED_H
+#define LIB_INHERITED_H
 
 /* Restores the default for all signals, and unblocks them. */
 void inherited_signals_reset(void);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/json.h"
+#include "lib/json.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
 
 struct json
 json_begin(char *text, size_t size)

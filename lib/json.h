@@ -5,8 +5,8 @@
  * Pass NULL as the name of a list element. If the text does not fit, ok becomes
  * false.
  */
-#ifndef OCF_JSON_H
-#define OCF_JSON_H
+#ifndef LIB_JSON_H
+#define LIB_JSON_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -2,8 +2,8 @@
 /*
  * locked_memory.h - keeps a daemon's memory from being swapped out.
  */
-#ifndef CPG_LOCKED_MEMORY_H
-#define CPG_LOCKED_MEMORY_H
+#ifndef LIB_LOCKED_MEMORY_H
+#define LIB_LOCKED_MEMORY_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #include <stdarg.h>
 #include <stdbool.h>
@@ -10,7 +10,7 @@
 
 #include <qb/qblog.h>
 
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
 
 #define LINE_MAX_BYTES 1024
 

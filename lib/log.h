@@ -7,8 +7,8 @@
  * same names with PCMK_). Only actions, daemons and main() log. If stderr is a
  * terminal, or HA_debug is set, messages also go to stderr.
  */
-#ifndef OCF_LOG_H
-#define OCF_LOG_H
+#ifndef LIB_LOG_H
+#define LIB_LOG_H
 
 /* Call this once, at the begin of main(), but after forking into the
  * background. program is the prefix of each line and must remain valid. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/loop.h"
+#include "lib/loop.h"
 
 #include <poll.h>
 #include <signal.h>

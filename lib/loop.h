@@ -6,8 +6,8 @@
  * A process has one loop. A callback may add and remove any watch or timer,
  * including its own.
  */
-#ifndef CPG_LOOP_H
-#define CPG_LOOP_H
+#ifndef LIB_LOOP_H
+#define LIB_LOOP_H
 
 #include <stdbool.h>
 #include <stdint.h>

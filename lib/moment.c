@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #include <time.h>
 

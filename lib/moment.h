@@ -6,8 +6,8 @@
  * with a duration. Pure functions take `now` as an argument; only actions,
  * observers and event loops call moment_now().
  */
-#ifndef OCF_MOMENT_H
-#define OCF_MOMENT_H
+#ifndef LIB_MOMENT_H
+#define LIB_MOMENT_H
 
 #include <stdbool.h>
 #include <stdint.h>

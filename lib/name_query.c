@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/name_query.h"
+#include "lib/name_query.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,8 +17,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "ocf/inherited.h"
-#include "ocf/moment.h"
+#include "lib/inherited.h"
+#include "lib/moment.h"
 
 #define DIRECTORY "/run/gaussha"
 

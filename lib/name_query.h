@@ -7,8 +7,8 @@
  * timed out. Therefore a child process calls them. It caches the result in
  * /run/gaussha for later queries, which may run while the service is down.
  */
-#ifndef OCF_NAME_QUERY_H
-#define OCF_NAME_QUERY_H
+#ifndef LIB_NAME_QUERY_H
+#define LIB_NAME_QUERY_H
 
 #include <stddef.h>
 #include <sys/types.h>

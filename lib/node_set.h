@@ -3,8 +3,8 @@
  * node_set.h - a set of nodes as a bit mask. The caller defines which bit is
  * which node.
  */
-#ifndef CPG_NODE_SET_H
-#define CPG_NODE_SET_H
+#ifndef LIB_NODE_SET_H
+#define LIB_NODE_SET_H
 
 #include <stdint.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/notify.h"
+#include "lib/notify.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define ALIVE_EVERY_MS 1000
 #define UNIT_STALL_MS  2000

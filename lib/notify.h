@@ -6,12 +6,12 @@
  * Without NOTIFY_SOCKET, which systemd sets, all calls do nothing and succeed.
  * No call waits for systemd.
  */
-#ifndef OCF_NOTIFY_H
-#define OCF_NOTIFY_H
+#ifndef LIB_NOTIFY_H
+#define LIB_NOTIFY_H
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Reports that the daemon is ready, so that units ordered after it may start.
  * Logs an error if the message cannot be sent. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 #include <errno.h>
 #include <fcntl.h>

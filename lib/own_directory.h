@@ -3,8 +3,8 @@
  * own_directory.h - creates GaussHA's own directories. A missing one is created
  * again, with a fixed mode that does not depend on the caller's umask.
  */
-#ifndef OCF_OWN_DIRECTORY_H
-#define OCF_OWN_DIRECTORY_H
+#ifndef LIB_OWN_DIRECTORY_H
+#define LIB_OWN_DIRECTORY_H
 
 #define OWN_DIRECTORY_RUN   "/run/gaussha" /* emptied by a reboot */
 #define OWN_DIRECTORY_STATE "/var/lib/gaussha"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/privilege.h"
+#include "lib/privilege.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -9,9 +9,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "ocf/account.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 void
 privilege_find_user(struct privilege_user *ret_user)

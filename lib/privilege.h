@@ -3,8 +3,8 @@
  * privilege.h - gives up root's rights. Processes that read packets from the
  * network run as the user gaussha, which the packages create.
  */
-#ifndef CPG_PRIVILEGE_H
-#define CPG_PRIVILEGE_H
+#ifndef LIB_PRIVILEGE_H
+#define LIB_PRIVILEGE_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -3,8 +3,8 @@
  * program_home.h - checks which users can modify the programs of an
  * installation.
  */
-#ifndef OCF_PROGRAM_HOME_H
-#define OCF_PROGRAM_HOME_H
+#ifndef LIB_PROGRAM_HOME_H
+#define LIB_PROGRAM_HOME_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/repeat_log.h"
+#include "lib/repeat_log.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define PAUSE_MS 60000
 

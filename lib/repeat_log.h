@@ -4,12 +4,12 @@
  * lines a minute, the first warning, and the number of the others with the last
  * one.
  */
-#ifndef CPG_REPEAT_LOG_H
-#define CPG_REPEAT_LOG_H
+#ifndef LIB_REPEAT_LOG_H
+#define LIB_REPEAT_LOG_H
 
 #include <stdbool.h>
 
-#include "cpg/loop.h"
+#include "lib/loop.h"
 
 /* For warnings of one kind. Must be zeroed before the first use. */
 struct repeat_log {

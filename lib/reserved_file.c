@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/reserved_file.h"
+#include "lib/reserved_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 static bool
 write_at(int fd, const char *bytes, size_t size, off_t at)

@@ -10,8 +10,8 @@
  * A file must have only one writer at a time, and no reader during two
  * consecutive writes.
  */
-#ifndef OCF_RESERVED_FILE_H
-#define OCF_RESERVED_FILE_H
+#ifndef LIB_RESERVED_FILE_H
+#define LIB_RESERVED_FILE_H
 
 #include <stddef.h>
 

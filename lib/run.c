@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/run.h"
+#include "lib/run.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -11,10 +11,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "ocf/descendants.h"
-#include "ocf/spawn.h"
-#include "ocf/tool_sockets.h"
-#include "ocf/why.h"
+#include "lib/descendants.h"
+#include "lib/spawn.h"
+#include "lib/tool_sockets.h"
+#include "lib/why.h"
 
 /* Missing in headers older than Linux 5.3; the number is the same on all
  * architectures. */

@@ -8,14 +8,14 @@
  * limit; the rest is discarded. The child inherits no descriptors and no signal
  * settings. Its input is /dev/null or input_fd.
  */
-#ifndef OCF_RUN_H
-#define OCF_RUN_H
+#ifndef LIB_RUN_H
+#define LIB_RUN_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/scheduling.h"
+#include "lib/scheduling.h"
 
 #include <stdio.h>
 #include <sys/resource.h>

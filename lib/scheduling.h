@@ -3,8 +3,8 @@
  * scheduling.h - gives up what a daemon of high priority has, for programs that
  * another user could replace.
  */
-#ifndef OCF_SCHEDULING_H
-#define OCF_SCHEDULING_H
+#ifndef LIB_SCHEDULING_H
+#define LIB_SCHEDULING_H
 
 /* Ends the protection from the kernel's OOM killer. Needs the rights of root,
  * or a process that has not changed its user. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/sha256.h"
+#include "lib/sha256.h"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>

@@ -4,8 +4,8 @@
  * validated module on a host in FIPS mode. Each function returns false if
  * OpenSSL reports an error.
  */
-#ifndef LINK_SHA256_H
-#define LINK_SHA256_H
+#ifndef LIB_SHA256_H
+#define LIB_SHA256_H
 
 #include <stdbool.h>
 #include <stddef.h>

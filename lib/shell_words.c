@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/shell_words.h"
+#include "lib/shell_words.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
 
 /* A string to which text is appended. */
 struct text {

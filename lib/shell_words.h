@@ -6,8 +6,8 @@
  * Control characters are written as escape sequences of bash, $'\033', because
  * a terminal would interpret them.
  */
-#ifndef OCF_SHELL_WORDS_H
-#define OCF_SHELL_WORDS_H
+#ifndef LIB_SHELL_WORDS_H
+#define LIB_SHELL_WORDS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/socket_holder.h"
+#include "lib/socket_holder.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -6,8 +6,8 @@
  * daemon is stopped, and libqb opens files that the process at the other end
  * names. So clients check that process before they connect.
  */
-#ifndef OCF_SOCKET_HOLDER_H
-#define OCF_SOCKET_HOLDER_H
+#ifndef LIB_SOCKET_HOLDER_H
+#define LIB_SOCKET_HOLDER_H
 
 #include <stdbool.h>
 #include <sys/types.h>

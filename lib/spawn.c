@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/spawn.h"
+#include "lib/spawn.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -11,13 +11,13 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "ocf/account.h"
-#include "ocf/clean_environment.h"
-#include "ocf/inherited.h"
-#include "ocf/program_home.h"
-#include "ocf/run.h"
-#include "ocf/scheduling.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/clean_environment.h"
+#include "lib/inherited.h"
+#include "lib/program_home.h"
+#include "lib/run.h"
+#include "lib/scheduling.h"
+#include "lib/why.h"
 
 /* The shell's status for "command not found"; not evaluated. */
 #define FAILED_TO_START 127

@@ -5,8 +5,8 @@
  * If the child fails before exec, it writes the reason into a pipe, which a
  * successful exec closes. Only for run.c.
  */
-#ifndef OCF_SPAWN_H
-#define OCF_SPAWN_H
+#ifndef LIB_SPAWN_H
+#define LIB_SPAWN_H
 
 #include <stdbool.h>
 #include <sys/types.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/tool_sockets.h"
+#include "lib/tool_sockets.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -9,9 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/account.h"
-#include "ocf/socket_holder.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/socket_holder.h"
+#include "lib/why.h"
 
 #define SOCKETS_MAX 6
 

@@ -3,8 +3,8 @@
  * tool_sockets.h - the sockets to which the tools of Corosync and Pacemaker
  * connect. See socket_holder.h for why their owners are checked.
  */
-#ifndef OCF_TOOL_SOCKETS_H
-#define OCF_TOOL_SOCKETS_H
+#ifndef LIB_TOOL_SOCKETS_H
+#define LIB_TOOL_SOCKETS_H
 
 #include <stdbool.h>
 

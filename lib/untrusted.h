@@ -5,8 +5,8 @@
  * machines. If it is compromised, its answers must not make the keeper access
  * invalid memory.
  */
-#ifndef CPG_UNTRUSTED_H
-#define CPG_UNTRUSTED_H
+#ifndef LIB_UNTRUSTED_H
+#define LIB_UNTRUSTED_H
 
 #include <stdbool.h>
 #include <string.h>

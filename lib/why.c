@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -5,8 +5,8 @@
  * Library code does not log. It fills in a struct why of the caller, and the
  * action reports it once, to the log and as the OCF exit reason.
  */
-#ifndef OCF_WHY_H
-#define OCF_WHY_H
+#ifndef LIB_WHY_H
+#define LIB_WHY_H
 
 #define WHY_MAX 512
 

@@ -17,8 +17,8 @@
  * after a downgrade. Data that older releases must not ignore needs a new kind
  * or version.
  */
-#ifndef CPG_WIRE_H
-#define CPG_WIRE_H
+#ifndef LIB_WIRE_H
+#define LIB_WIRE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/word_list.h"
+#include "lib/word_list.h"
 
 #include <string.h>
 #include <strings.h>

@@ -3,8 +3,8 @@
  * word_list.h - searches a list of words that are separated by spaces, such as
  * "restart failover". No list contains "". Pure.
  */
-#ifndef OCF_WORD_LIST_H
-#define OCF_WORD_LIST_H
+#ifndef LIB_WORD_LIST_H
+#define LIB_WORD_LIST_H
 
 #include <stdbool.h>
 

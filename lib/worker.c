@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/worker.h"
+#include "lib/worker.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -9,8 +9,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "ocf/inherited.h"
-#include "ocf/why.h"
+#include "lib/inherited.h"
+#include "lib/why.h"
 
 pid_t
 worker_fork(void (*live)(int fd), int *ret_fd)

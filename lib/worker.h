@@ -3,8 +3,8 @@
  * worker.h - a child process that may block, and the socket to it. Messages are
  * whole structs, one size for each direction.
  */
-#ifndef CPG_WORKER_H
-#define CPG_WORKER_H
+#ifndef LIB_WORKER_H
+#define LIB_WORKER_H
 
 #include <stdbool.h>
 #include <stddef.h>

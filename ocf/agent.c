@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lib/log.h"
 #include "ocf/degradation.h"
-#include "ocf/log.h"
 #include "ocf/param.h"
 
 enum {

@@ -12,9 +12,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 #include "ocf/status.h"
-#include "ocf/why.h"
 
 struct param;
 

@@ -10,11 +10,11 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "ocf/log.h"
-#include "ocf/own_directory.h"
+#include "lib/log.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "ocf/param.h"
-#include "ocf/why.h"
 
 #define TEXT_MAX 64
 

@@ -16,7 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Data that one monitor stores for the next, in seconds since 1970. */
 struct degradation {

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define AGAIN_MS 100
 

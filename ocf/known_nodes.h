@@ -18,7 +18,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "ocf/pacemaker.h"
 
 struct why;

@@ -7,11 +7,11 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "lib/fnv1a.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "ocf/fence_history.h"
-#include "ocf/fnv1a.h"
 #include "ocf/known_nodes.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
 
 #define OPTION_MAX 600 /* "--update=" and a value */
 #define BLANKS     " \t\r\n"

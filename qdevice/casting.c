@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/casting.h"
+#include "qdevice/casting.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/quorum/decide_off.h"
-#include "cpg/quorum/decide_tie.h"
-#include "cpg/quorum/probing.h"
-#include "ocf/log.h"
+#include "lib/log.h"
+#include "qdevice/decide_off.h"
+#include "qdevice/decide_tie.h"
+#include "qdevice/probing.h"
 
 #define INQUIRE_MS 300
 /* in ms, between two requests to the keeper, even urgent ones */

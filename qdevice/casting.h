@@ -3,10 +3,10 @@
  * casting.h - calls decide_vote() and passes its verdict to corosync, the
  * keeper and the log.
  */
-#ifndef QUORUM_CASTING_H
-#define QUORUM_CASTING_H
+#ifndef QDEVICE_CASTING_H
+#define QDEVICE_CASTING_H
 
-#include "cpg/quorum/quorumd.h"
+#include "qdevice/quorumd.h"
 
 /* Decides about the vote again, and sends it if necessary. Returns true if the
  * other nodes must be informed at once. */

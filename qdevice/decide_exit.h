@@ -6,10 +6,10 @@
  * node's yield only once it has its new ring. If the device has exited by then,
  * that half gets no vote while this host answers pings, and its primary stops.
  */
-#ifndef QUORUM_DECIDE_EXIT_H
-#define QUORUM_DECIDE_EXIT_H
+#ifndef QDEVICE_DECIDE_EXIT_H
+#define QDEVICE_DECIDE_EXIT_H
 
-#include "cpg/quorum/facts.h"
+#include "qdevice/facts.h"
 
 /* Time to notice that corosync has ended. */
 #define EXIT_NOTICE_MS 500

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/decide_off.h"
+#include "qdevice/decide_off.h"
 
 /* Returns true if this partition would get the vote if it were proven that the
  * missing nodes do not act. */

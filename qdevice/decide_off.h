@@ -4,11 +4,11 @@
  * node is off. That is allowed only if it can help and nothing contradicts it.
  * Pure.
  */
-#ifndef QUORUM_DECIDE_OFF_H
-#define QUORUM_DECIDE_OFF_H
+#ifndef QDEVICE_DECIDE_OFF_H
+#define QDEVICE_DECIDE_OFF_H
 
-#include "cpg/qdevice.h"
-#include "cpg/quorum/decide_vote.h"
+#include "keeper/api/qdevice.h"
+#include "qdevice/decide_vote.h"
 
 /* verdict is the result of decide_vote() for the same facts. */
 enum qdevice_off decide_off(const struct vote_facts *facts,

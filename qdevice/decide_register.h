@@ -9,8 +9,8 @@
  * NULL"). So a node that has just started waits until it is in one ring with
  * all nodes that it reaches.
  */
-#ifndef QUORUM_DECIDE_REGISTER_H
-#define QUORUM_DECIDE_REGISTER_H
+#ifndef QDEVICE_DECIDE_REGISTER_H
+#define QDEVICE_DECIDE_REGISTER_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/decide_tie.h"
+#include "qdevice/decide_tie.h"
 
-#include "cpg/node_set.h"
+#include "lib/node_set.h"
 
 uint32_t
 decide_tie_missing(const struct vote_facts *facts)

@@ -6,10 +6,10 @@
  * decide_vote.c combines them. Without any one of them, two halves may act, or
  * a healthy half stops. The simulator in tests/votesim shows how.
  */
-#ifndef QUORUM_DECIDE_TIE_H
-#define QUORUM_DECIDE_TIE_H
+#ifndef QDEVICE_DECIDE_TIE_H
+#define QDEVICE_DECIDE_TIE_H
 
-#include "cpg/quorum/decide_vote.h"
+#include "qdevice/decide_vote.h"
 
 uint32_t decide_tie_missing(const struct vote_facts *facts);
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/decide_vote.h"
+#include "qdevice/decide_vote.h"
 
 #include <string.h>
 
-#include "cpg/node_set.h"
-#include "cpg/quorum/decide_tie.h"
+#include "lib/node_set.h"
+#include "qdevice/decide_tie.h"
 
 /* The facts, with this node's own report added to those of the others. */
 struct weighing {

@@ -27,12 +27,12 @@
  * Pure: the time is in the facts, and everything that must be remembered is in
  * the state.
  */
-#ifndef QUORUM_DECIDE_VOTE_H
-#define QUORUM_DECIDE_VOTE_H
+#ifndef QDEVICE_DECIDE_VOTE_H
+#define QDEVICE_DECIDE_VOTE_H
 
 #include <stddef.h>
 
-#include "cpg/quorum/vote.h"
+#include "qdevice/vote.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/device.h"
+#include "qdevice/device.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include <corosync/votequorum.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct device {
 	votequorum_handle_t handle;

@@ -8,8 +8,8 @@
  * registration: corosync 3.1 replies when its ring has formed, and crashes if
  * the client is gone by then.
  */
-#ifndef QUORUM_DEVICE_H
-#define QUORUM_DEVICE_H
+#ifndef QDEVICE_DEVICE_H
+#define QDEVICE_DEVICE_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/device_worker.h"
+#include "qdevice/device_worker.h"
 
 #include <poll.h>
 #include <string.h>
@@ -8,13 +8,13 @@
 
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/secret.h"
-#include "cpg/quorum/device.h"
-#include "cpg/quorum/peer_message.h"
-#include "cpg/quorum/registering.h"
-#include "cpg/quorum/setting.h"
-#include "cpg/untrusted.h"
-#include "cpg/worker.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
+#include "lib/untrusted.h"
+#include "lib/worker.h"
+#include "qdevice/device.h"
+#include "qdevice/peer_message.h"
+#include "qdevice/registering.h"
+#include "qdevice/setting.h"
 
 struct order {
 	struct ring ring;

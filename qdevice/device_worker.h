@@ -5,17 +5,17 @@
  * daemon that receives nothing from it for a while considers corosync dead, and
  * starts another worker.
  */
-#ifndef QUORUM_DEVICE_WORKER_H
-#define QUORUM_DEVICE_WORKER_H
+#ifndef QDEVICE_DEVICE_WORKER_H
+#define QDEVICE_DEVICE_WORKER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "cpg/link/sha256.h"
 #include "cpg/ring.h"
-#include "cpg/worker.h"
-#include "ocf/why.h"
+#include "lib/sha256.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 
 /* Interval at which the worker reports that it runs, and reads the
  * configuration. */

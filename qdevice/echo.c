@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/echo.h"
+#include "qdevice/echo.h"
 
 #include <errno.h>
 #include <linux/icmp.h>
@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* ICMP and ICMPv6 have the same layout. */
 struct message {

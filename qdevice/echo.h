@@ -3,8 +3,8 @@
  * echo.h - sends pings over IPv4 and IPv6 and receives the replies. The only
  * file that uses raw sockets.
  */
-#ifndef QUORUM_ECHO_H
-#define QUORUM_ECHO_H
+#ifndef QDEVICE_ECHO_H
+#define QDEVICE_ECHO_H
 
 #include <stdbool.h>
 #include <stdint.h>

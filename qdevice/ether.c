@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/ether.h"
+#include "qdevice/ether.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* An ARP message for IPv4 over Ethernet. */
 struct message {

@@ -7,8 +7,8 @@
  * The service network contains both a gateway and an address of this node that
  * corosync uses.
  */
-#ifndef QUORUM_ETHER_H
-#define QUORUM_ETHER_H
+#ifndef QDEVICE_ETHER_H
+#define QDEVICE_ETHER_H
 
 #include <stdbool.h>
 #include <stddef.h>

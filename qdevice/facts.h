@@ -3,13 +3,13 @@
  * facts.h - converts the daemon's observations into the input of decide_vote(),
  * and the verdict into the message to the other nodes. Pure.
  */
-#ifndef QUORUM_FACTS_H
-#define QUORUM_FACTS_H
+#ifndef QDEVICE_FACTS_H
+#define QDEVICE_FACTS_H
 
-#include "cpg/qdevice.h"
-#include "cpg/quorum/decide_vote.h"
-#include "cpg/quorum/peer_liveness.h"
-#include "cpg/quorum/setting.h"
+#include "keeper/api/qdevice.h"
+#include "qdevice/decide_vote.h"
+#include "qdevice/peer_liveness.h"
+#include "qdevice/setting.h"
 
 /* All observations, grouped by their source. */
 struct facts {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/gateway.h"
+#include "qdevice/gateway.h"
 
 #define QUICK_MS 50
 

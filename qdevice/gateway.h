@@ -7,13 +7,13 @@
  * Pure: a ping is just a number here. The caller sends it and reports the
  * reply.
  */
-#ifndef QUORUM_GATEWAY_H
-#define QUORUM_GATEWAY_H
+#ifndef QDEVICE_GATEWAY_H
+#define QDEVICE_GATEWAY_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Must be zeroed before the first use. A gateway counts as dead until it has
  * answered tries_up times in a row. */

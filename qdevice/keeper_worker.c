@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/keeper_worker.h"
+#include "qdevice/keeper_worker.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/client.h"
-#include "cpg/untrusted.h"
-#include "cpg/worker.h"
+#include "keeper/api/client.h"
+#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 #define ASK_MS 1000
 

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * keeper_worker.h - the child process that queries the keeper of this node
- * (cpg/qdevice.h), so that a keeper that hangs does not block the quorum
+ * (keeper/api/qdevice.h), so that a keeper that hangs does not block the quorum
  * device.
  */
-#ifndef QUORUM_KEEPER_WORKER_H
-#define QUORUM_KEEPER_WORKER_H
+#ifndef QDEVICE_KEEPER_WORKER_H
+#define QDEVICE_KEEPER_WORKER_H
 
 #include <stdbool.h>
 
-#include "cpg/qdevice.h"
-#include "cpg/worker.h"
 #include "fencing/lease_pair.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/api/qdevice.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 
 struct keeper_worker {
 	int fd; /* -1: not running */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/mac_watch.h"
+#include "qdevice/mac_watch.h"
 
 #include <string.h>
 

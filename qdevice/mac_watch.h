@@ -4,14 +4,14 @@
  * node. These answers count as signs of life, so they prevent the remaining
  * half from getting the vote. Pure.
  */
-#ifndef QUORUM_MAC_WATCH_H
-#define QUORUM_MAC_WATCH_H
+#ifndef QDEVICE_MAC_WATCH_H
+#define QDEVICE_MAC_WATCH_H
 
 #include <stdbool.h>
 
 #include "cpg/link/config.h"
-#include "cpg/qdevice.h"
-#include "ocf/moment.h"
+#include "keeper/api/qdevice.h"
+#include "lib/moment.h"
 
 /* How long an answer is remembered. */
 #define MAC_WATCH_MS 10000

@@ -9,14 +9,14 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "cpg/locked_memory.h"
-#include "cpg/loop.h"
-#include "cpg/privilege.h"
-#include "cpg/quorum/service.h"
-#include "cpg/quorum/worker_starter.h"
-#include "ocf/log.h"
-#include "ocf/notify.h"
-#include "ocf/why.h"
+#include "lib/locked_memory.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/notify.h"
+#include "lib/privilege.h"
+#include "lib/why.h"
+#include "qdevice/service.h"
+#include "qdevice/worker_starter.h"
 
 #define NICE (-15) /* the same as in the systemd unit */
 

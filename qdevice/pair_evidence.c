@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/pair_evidence.h"
+#include "qdevice/pair_evidence.h"
 
 #define PAUSE_MS 500
 /* A node that reaches the gateway for this long has sent a message meanwhile.

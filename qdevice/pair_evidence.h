@@ -11,11 +11,11 @@
  *
  * Pure.
  */
-#ifndef QUORUM_PAIR_EVIDENCE_H
-#define QUORUM_PAIR_EVIDENCE_H
+#ifndef QDEVICE_PAIR_EVIDENCE_H
+#define QDEVICE_PAIR_EVIDENCE_H
 
-#include "cpg/quorum/facts.h"
 #include "fencing/lease_pair.h"
+#include "qdevice/facts.h"
 
 /* Starts as zeros. */
 struct pair_evidence {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/params.h"
+#include "qdevice/params.h"
 
 #include <stddef.h>
 

@@ -3,8 +3,8 @@
  * params.h - the options of the quorum device in corosync.conf, section quorum
  * { device { gateway { ... } } }.
  */
-#ifndef QUORUM_PARAMS_H
-#define QUORUM_PARAMS_H
+#ifndef QDEVICE_PARAMS_H
+#define QDEVICE_PARAMS_H
 
 #include <stdbool.h>
 

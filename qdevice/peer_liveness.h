@@ -5,11 +5,11 @@
  * Silence proves nothing if this process did not listen. So after its start, or
  * after a pause, all nodes count as alive until it has listened for a while.
  */
-#ifndef QUORUM_PEER_LIVENESS_H
-#define QUORUM_PEER_LIVENESS_H
+#ifndef QDEVICE_PEER_LIVENESS_H
+#define QDEVICE_PEER_LIVENESS_H
 
 #include "cpg/link/config.h"
-#include "cpg/quorum/peer_message.h"
+#include "qdevice/peer_message.h"
 
 /* A node without a sign of life for this long is silent. Several messages and
  * pings are sent in that time. */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/peer_message.h"
+#include "qdevice/peer_message.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 #define MAGIC   UINT32_C(0x57514847) /* "GHQW" */
 #define VERSION 1

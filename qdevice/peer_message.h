@@ -6,16 +6,16 @@
  * Each run of a sender, its life, has a random number and counts its messages,
  * so that repeated and outdated messages can be rejected. Pure.
  */
-#ifndef QUORUM_PEER_MESSAGE_H
-#define QUORUM_PEER_MESSAGE_H
+#ifndef QDEVICE_PEER_MESSAGE_H
+#define QDEVICE_PEER_MESSAGE_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/link/sha256.h"
-#include "cpg/quorum/vote.h"
 #include "cpg/ring.h"
+#include "lib/sha256.h"
+#include "qdevice/vote.h"
 
 #define PEER_MESSAGE_BYTES_MAX 1024
 #define PEER_MESSAGE_LIVES_MAX 8

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/probing.h"
+#include "qdevice/probing.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/random.h>
 
-#include "cpg/loop.h"
-#include "cpg/quorum/peer_message.h"
-#include "cpg/quorum/relay.h"
-#include "ocf/log.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "qdevice/peer_message.h"
+#include "qdevice/relay.h"
 
 #define REOPEN_MS     2000
 #define PING_MS       300 /* between pings to the other nodes */

@@ -3,10 +3,10 @@
  * probing.h - continuously pings the gateways and the other nodes, and
  * exchanges messages with the other quorum devices.
  */
-#ifndef QUORUM_PROBING_H
-#define QUORUM_PROBING_H
+#ifndef QDEVICE_PROBING_H
+#define QDEVICE_PROBING_H
 
-#include "cpg/quorum/quorumd.h"
+#include "qdevice/quorumd.h"
 
 /* heard() is called after packets that may change the vote. */
 bool probing_init(

@@ -3,19 +3,19 @@
  * quorumd.h - the state of the running quorum device. The parts (probing,
  * casting) share it, and each changes only its own.
  */
-#ifndef QUORUM_QUORUMD_H
-#define QUORUM_QUORUMD_H
+#ifndef QDEVICE_QUORUMD_H
+#define QDEVICE_QUORUMD_H
 
 #include "cpg/absence_log.h"
 #include "cpg/link/peer_socket.h"
-#include "cpg/quorum/device_worker.h"
-#include "cpg/quorum/echo.h"
-#include "cpg/quorum/ether.h"
-#include "cpg/quorum/facts.h"
-#include "cpg/quorum/keeper_worker.h"
-#include "cpg/quorum/mac_watch.h"
-#include "cpg/quorum/pair_evidence.h"
-#include "cpg/repeat_log.h"
+#include "lib/repeat_log.h"
+#include "qdevice/device_worker.h"
+#include "qdevice/echo.h"
+#include "qdevice/ether.h"
+#include "qdevice/facts.h"
+#include "qdevice/keeper_worker.h"
+#include "qdevice/mac_watch.h"
+#include "qdevice/pair_evidence.h"
 
 /* Pings and messages. */
 struct probing {

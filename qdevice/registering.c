@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/registering.h"
+#include "qdevice/registering.h"
 
 #include <string.h>
 
 #include "cpg/link/ring_state.h"
-#include "cpg/quorum/decide_register.h"
-#include "cpg/quorum/device.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "qdevice/decide_register.h"
+#include "qdevice/device.h"
 
 static bool
 begin(struct registering *registering, uint32_t self, struct moment now,

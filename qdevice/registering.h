@@ -3,14 +3,14 @@
  * registering.h - watches corosync's ring until the quorum device may be
  * registered (decide_register.h). Blocks while corosync does not answer.
  */
-#ifndef QUORUM_REGISTERING_H
-#define QUORUM_REGISTERING_H
+#ifndef QDEVICE_REGISTERING_H
+#define QDEVICE_REGISTERING_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct ring_state_source;
 struct why;

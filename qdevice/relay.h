@@ -4,8 +4,8 @@
  * sent to the gateway's hardware address, although the node is in the same
  * network, so that the gateway routes it back into that network. Pure.
  */
-#ifndef QUORUM_RELAY_H
-#define QUORUM_RELAY_H
+#ifndef QDEVICE_RELAY_H
+#define QDEVICE_RELAY_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/service.h"
+#include "qdevice/service.h"
 
 #include <string.h>
 
-#include "cpg/loop.h"
-#include "cpg/quorum/casting.h"
-#include "cpg/quorum/decide_exit.h"
-#include "cpg/quorum/probing.h"
-#include "cpg/quorum/worker_starter.h"
-#include "ocf/log.h"
-#include "ocf/notify.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/notify.h"
+#include "qdevice/casting.h"
+#include "qdevice/decide_exit.h"
+#include "qdevice/probing.h"
+#include "qdevice/worker_starter.h"
 
 #define TICK_MS    50
 #define SLEPT_MS   500  /* a longer gap between two ticks is a pause */

@@ -2,8 +2,8 @@
 /*
  * service.h - connects the parts of the quorum device, and runs its timers.
  */
-#ifndef QUORUM_SERVICE_H
-#define QUORUM_SERVICE_H
+#ifndef QDEVICE_SERVICE_H
+#define QDEVICE_SERVICE_H
 
 #include <stdbool.h>
 

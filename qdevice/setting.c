@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/setting.h"
+#include "qdevice/setting.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "cpg/link/secret.h"
-#include "cpg/quorum/params.h"
+#include "qdevice/params.h"
 
 #define BLANKS        " \t,"
 #define SYNC_LEAST_MS 1000

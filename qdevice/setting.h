@@ -3,14 +3,14 @@
  * setting.h - the parsed configuration of the quorum device, and its errors.
  * Pure.
  */
-#ifndef QUORUM_SETTING_H
-#define QUORUM_SETTING_H
+#ifndef QDEVICE_SETTING_H
+#define QDEVICE_SETTING_H
 
 #include <stddef.h>
 
 #include "cpg/link/config.h"
-#include "cpg/quorum/gateway.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "qdevice/gateway.h"
 
 #define SETTING_GATEWAYS_MAX 8
 

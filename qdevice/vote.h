@@ -7,16 +7,16 @@
  * nodes are configured, but not in the ring.
  *
  * A view is a group of keepers that decide together, with a number that grows
- * from one view to the next (cpg/keeper/record/view.h).
+ * from one view to the next (keeper/record/view.h).
  */
-#ifndef QUORUM_VOTE_H
-#define QUORUM_VOTE_H
+#ifndef QDEVICE_VOTE_H
+#define QDEVICE_VOTE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "cpg/ring.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Only the simulator in tests/votesim is built with a smaller bound. */
 #ifndef VOTE_NODES_MAX
@@ -31,7 +31,8 @@ struct vote_rank {
 	uint32_t node; /* 0: unknown, lower than all others */
 };
 
-/* The state of this node's keeper (cpg/qdevice.h), with nodes as sets. */
+/* The state of this node's keeper (keeper/api/qdevice.h), with nodes as sets.
+ */
 struct vote_standing {
 	bool is_known; /* the keeper answered, about the present ring */
 	uint64_t view; /* the last installed view; 0: none */

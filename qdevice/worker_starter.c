@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/worker_starter.h"
+#include "qdevice/worker_starter.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -9,11 +9,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/privilege.h"
-#include "cpg/quorum/device_worker.h"
-#include "cpg/quorum/keeper_worker.h"
-#include "cpg/worker.h"
-#include "ocf/why.h"
+#include "lib/privilege.h"
+#include "lib/why.h"
+#include "lib/worker.h"
+#include "qdevice/device_worker.h"
+#include "qdevice/keeper_worker.h"
 
 /* How long the daemon waits for a new worker. A fork takes a millisecond;
  * systemd kills a daemon that hangs for 5 s. */

@@ -6,8 +6,8 @@
  * before the daemon drops root's rights. It starts the workers that talk to the
  * two, and passes the daemon a socket to each.
  */
-#ifndef QUORUM_WORKER_STARTER_H
-#define QUORUM_WORKER_STARTER_H
+#ifndef QDEVICE_WORKER_STARTER_H
+#define QDEVICE_WORKER_STARTER_H
 
 #include <stdbool.h>
 

@@ -4,6 +4,9 @@
 # For a make that runs on all cores, unless the caller has chosen a number of jobs.
 IN_PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
 
+CLIENTS := tests/chaos/client tests/writer
+$(foreach folder,$(CLIENTS),$(eval $(call archive,$(folder))))
+
 ## Unit tests.
 
 # A folder of tests/unit is one program.  Each file in mocked/ replaces functions
@@ -20,11 +23,11 @@ $(BUILD)/tests/unit/fencing/%.o: ALL_CFLAGS += -O2
 
 # A program depends on its folder, so that the cases of a deleted file go away.
 $(foreach folder,$(UNIT_FOLDERS),$(eval \
-    $(BUILD)/$(folder)cases: $(folder) $(call objects,$(folder:/=))))
+    $(BUILD)/$(folder)cases: $(folder) $(call objects,$(wildcard $(folder)*.c))))
 $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
-$(UNIT): $(call objects,tests/unit) $(call archives,$(ROOMS))
+$(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
-	    -lxml2 -lpq -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+	    -lxml2 -lpq $(DAEMON_LIBS)
 
 unit: $(UNIT)
 	@:
@@ -38,31 +41,31 @@ test:
 ## Clients, simulators and stand-ins.
 
 # The client that writes, and the judge of what it wrote.
-$(BUILD)/writer: $(BUILD)/tests/writer/main.o $(call archive,tests/writer)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lpq
+$(BUILD)/writer: $(BUILD)/tests/writer/main.o $(call archives,tests/writer)
+	$(LINK) -lpq
 
 # A client of the chaos test, and keepers and a quorum device that it must find out.
-$(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archive,tests/chaos/client) $(call archive,tests/writer)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lpq
+$(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archives,$(CLIENTS))
+	$(LINK) -lpq
 BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
-$(BROKEN): $(BUILD)/broken/%: tests/chaos/broken.c tests/chaos/broken.flags $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
+$(BROKEN): $(BUILD)/broken/%: tests/chaos/broken.c tests/chaos/broken.flags $(BUILD)/keeper/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter-out %.flags,$^) -o $@ -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-$(BUILD)/broken/SILENCE: tests/chaos/broken_vote.c $(BUILD)/cpg/quorum/main.o $(call archives,cpg/quorum $(BASE))
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter-out %.flags,$^) -o $@ $(DAEMON_LIBS)
+$(BUILD)/broken/SILENCE: tests/chaos/broken_vote.c $(BUILD)/qdevice/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $^ -o $@ -ldl -lqb -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $^ -o $@ $(DAEMON_LIBS)
 
 # A keeper of a later release, for a cluster of today's.
-$(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/cpg/keeper/main.o $(call archives,$(KEEPER) $(BASE))
+$(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/keeper/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $^ -o $@ -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $^ -o $@ $(DAEMON_LIBS)
 
 # The simulator of small worlds links the keeper's own decisions and record,
 # compiled with small bounds; the seams leave one rule out at a time.
-SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c ocf/why.c \
-       $(addprefix cpg/keeper/record/,record.c rule.c view.c decide_view.c electors.c) \
-       $(addprefix cpg/keeper/promotion/,promotion.c decide_promotion.c decide_loss.c) \
-       $(addprefix cpg/keeper/replication/,rule_change.c decide_build.c decide_refusal.c decide_region.c decide_sync_names.c)
+SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c lib/why.c \
+       keeper/record/record.c keeper/record/rule.c keeper/record/view.c keeper/record/decide_view.c keeper/record/electors.c \
+       keeper/promotion/promotion.c keeper/promotion/decide_promotion.c keeper/promotion/decide_loss.c \
+       keeper/replication/rule_change.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c keeper/region/decide_region.c keeper/replication/decide_sync_names.c
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
@@ -70,12 +73,12 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
 	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/sim/seams.flags $^ -o $@
 
 # What the same parts cost with 32 nodes: build/scale, a table.
-SCALE := tests/bench/scale.c cpg/wire.c cpg/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
-         gauss/detail.c gauss/sessions/sender_query.c gauss/sessions/server_words.c ocf/why.c ocf/moment.c ocf/json.c ocf/control_char.c \
-         $(addprefix cpg/keeper/record/,history.c record.c record_code.c rule.c view.c decide_view.c electors.c) \
-         $(addprefix cpg/keeper/database/,peers.c replay_progress.c wal_rate.c message_code.c report_code.c report.c decide_gateway_reach.c) \
-         cpg/keeper/promotion/decide_promotion.c cpg/keeper/replication/decide_refusal.c cpg/keeper/replication/decide_region.c \
-         cpg/keeper/pacemaker/decide_score.c cpg/keeper/promotion/decide_loss.c fencing/tolerance.c fencing/lease_time.c
+SCALE := tests/bench/scale.c lib/wire.c keeper/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
+         gauss/detail.c gauss/sessions/sender_query.c gauss/sessions/server_words.c lib/why.c lib/moment.c lib/json.c lib/control_char.c \
+         keeper/record/history.c keeper/record/record.c keeper/record/record_code.c keeper/record/rule.c keeper/record/view.c keeper/record/decide_view.c keeper/record/electors.c \
+         keeper/peers.c keeper/replication/replay_progress.c keeper/replication/wal_rate.c keeper/message_code.c keeper/report_code.c keeper/report.c keeper/promotion/decide_gateway_reach.c \
+         keeper/promotion/decide_promotion.c keeper/replication/decide_refusal.c keeper/region/decide_region.c \
+         keeper/pacemaker/decide_score.c keeper/promotion/decide_loss.c fencing/tolerance.c fencing/lease_time.c
 $(BUILD)/scale: $(SCALE)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) -o $@
@@ -91,8 +94,8 @@ dashboard-plot: deps-lab
 	$(Q)tests/bench/plot_dashboard doc/monitoring/dashboard.json <$(BUILD)/failover.tsv >doc/monitoring/dashboard.svg
 
 # Five keepers that change of whom a majority is counted.
-ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c ocf/why.c \
-              $(addprefix cpg/keeper/record/,decide_view.c electors.c record.c rule.c view.c)
+ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c lib/why.c \
+              keeper/record/decide_view.c keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c
 $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@
@@ -101,21 +104,21 @@ $(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/se
 
 # A primary that commits alone, and a standby that may replace it by max_lag_bytes.
 LOSSSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/losssim/*.c))
-$(BUILD)/losssim: $(LOSSSIM) $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
+$(BUILD)/losssim: $(LOSSSIM) $(SHARED)
+	$(LINK)
 
 # Two regions, their link, and people who type commands in both.
 REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
-$(BUILD)/regionsim: $(REGIONSIM) $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
+$(BUILD)/regionsim: $(REGIONSIM) $(SHARED)
+	$(LINK)
 
 # Leases, watchdogs and votes in virtual time.
 LEASESIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/leasesim/*.c))
-$(BUILD)/leasesim: $(LEASESIM) $(call archives,cpg/quorum $(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lcrypto
+$(BUILD)/leasesim: $(LEASESIM) $(SHARED)
+	$(LINK) -lcrypto
 
 # The same for the quorum device's votes.
-VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard cpg/quorum/decide_*.c) ocf/moment.c
+VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c
 $(BUILD)/votes/%.o: %.c tests/votesim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/votesim/bounds.flags -c $< -o $@
@@ -128,8 +131,8 @@ $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) $< -o $@
 
 # Stands in for the keeper where an agent is tried without corosync.
-$(BUILD)/keeper_double: $(BUILD)/tests/agent/keeper_double.o $(call archives,$(KEEPER) $(BASE))
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -ldl -lqb
+$(BUILD)/keeper_double: $(BUILD)/tests/agent/keeper_double.o $(SHARED)
+	$(LINK) -ldl -lqb
 
 # The database of the tests, an openGauss face over PostgreSQL.
 $(BUILD)/double/installed: $(shell find tests/double -type f ! -name '*.md' ! -path '*/captures/*' ! -name 'test_*' 2>/dev/null)
@@ -153,9 +156,9 @@ last-release:
 
 ## For the virtual machines.
 
-$(BUILD)/vm/starve: $(BUILD)/tests/vm/starve.o $(call archives,fencing gauss ocf)
+$(BUILD)/vm/starve: $(BUILD)/tests/vm/starve.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@ -lqb
+	$(LINK) -lqb
 $(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -D_GNU_SOURCE $(WARNINGS) -O2 -shared -fPIC $< -o $@ -ldl
@@ -165,7 +168,7 @@ $(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
 FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. -MMD -MP -Werror=int-conversion -Werror=incompatible-pointer-types \
               -fsanitize=fuzzer-no-link,address,undefined
-FUZZED := $(patsubst %.c,build-fuzz/%.o,$(filter-out tests/% agents/opengauss/%,$(foreach r,$(ROOMS),$(call sources,$(r)))))
+FUZZED := $(patsubst %.c,build-fuzz/%.o,$(call sources,$(filter-out agents/opengauss,$(FOLDERS))))
 build-fuzz/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
@@ -173,7 +176,7 @@ build-fuzz/all.a: $(FUZZED)
 	$(Q)rm -f $@ && ar rcs $@ $^
 build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $(filter-out %.h,$^) -o $@ \
-	    -lxml2 -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
+	    -lxml2 $(DAEMON_LIBS)
 fuzzers: $(FUZZ)
 
 ## Everything that make check runs.

@@ -9,8 +9,8 @@
 #include "agents/fence_gaussha/metadata_text.h"
 #include "agents/fence_gaussha/options.h"
 #include "agents/fence_gaussha/task.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 static enum task_status
 print_metadata(const struct options *options, struct why *why)

@@ -14,9 +14,9 @@
 #include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
-#include "cpg/await_checkpoint.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "keeper/api/await_checkpoint.h"
+#include "lib/log.h"
 
 #define SAVED_STATE_MS 1000
 /* Percentage of the time left that may be spent waiting for a checkpoint. */

@@ -20,7 +20,7 @@
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/lone_run.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* Maximum time from the start of a server's process until it listens. */
 #define LISTENS_MS 2000

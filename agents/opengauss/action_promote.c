@@ -12,7 +12,7 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/files/write_stop.h"
 #include "gauss/programs/failover.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* Interval between checks of the instance and requests to the keeper. */
 #define LOOK_MS 30

@@ -4,7 +4,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* Sends the new values to the keeper. They are not written to the files of
  * the database. */

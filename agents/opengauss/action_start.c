@@ -18,7 +18,7 @@
 #include "gauss/files/lone_run.h"
 #include "gauss/files/restore_mark.h"
 #include "gauss/programs/gs_ctl_lock.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define SAVED_STATE_MS 1000
 

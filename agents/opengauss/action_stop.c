@@ -8,7 +8,7 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/lone_run.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define SAVED_STATE_MS 1000
 

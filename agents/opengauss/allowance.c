@@ -12,8 +12,8 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/login_limits.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
+#include "lib/account.h"
+#include "lib/log.h"
 
 #define FILES_WANTED 1000000
 

@@ -17,7 +17,7 @@
 #include "gauss/programs/memory_error.h"
 #include "gauss/programs/proc_stat.h"
 #include "gauss/programs/server_environment.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define REPORTS "ffic_log"
 #define PREFIX  "ffic_gaussdb-"

@@ -2,8 +2,8 @@
 #include "agents/opengauss/decide_monitor.h"
 
 #include "agents/opengauss/facts.h"
-#include "ocf/fnv1a.h"
-#include "ocf/why.h"
+#include "lib/fnv1a.h"
+#include "lib/why.h"
 
 static bool
 was_primary(const struct facts *facts)
@@ -29,7 +29,7 @@ is_being_built(const struct facts *facts)
 
 /* A rebuild that runs counts as healthy, because gaussha status shows it.
  * Pacemaker would clear a degraded result at the next change of parameters, and
- * might then restart the address (cpg/keeper/pacemaker/agent_reload.h). */
+ * might then restart the address (keeper/pacemaker/agent_reload.h). */
 static struct health
 built(const struct facts *facts, struct why *why)
 {

@@ -2,7 +2,7 @@
 #include "agents/opengauss/decide_rebuild.h"
 
 #include "agents/opengauss/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Room for the WAL of a new copy, which the primary's size does not include. */
 #define WAL_ROOM_MB 512

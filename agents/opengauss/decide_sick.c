@@ -2,7 +2,7 @@
 #include "agents/opengauss/decide_sick.h"
 
 #include "agents/opengauss/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Free space with which a disk is not full: four files of WAL. */
 #define ROOM_MB 64

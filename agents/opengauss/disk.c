@@ -23,7 +23,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/files/volumes.h"
 #include "gauss/programs/owner_setuid.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define PAGE_BYTES 8192
 /* A disk with less free space is full: the server stops if it cannot create its

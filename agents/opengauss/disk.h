@@ -5,7 +5,7 @@
 #ifndef OPENGAUSS_DISK_H
 #define OPENGAUSS_DISK_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct disk_facts;
 struct observer;

@@ -11,7 +11,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/server_environment.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* Where the server's environment is stored. The directory survives a reboot. */
 #define DIRECTORY "/var/lib/gaussha"

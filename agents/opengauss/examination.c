@@ -10,7 +10,7 @@
 #include "gauss/files/defect_file.h"
 #include "gauss/files/requirements.h"
 #include "gauss/programs/conf_trial.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define FILES_MS 2000
 #define TRIAL_MS 5000

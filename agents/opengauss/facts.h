@@ -12,13 +12,13 @@
 #include <limits.h>
 #include <stdbool.h>
 
-#include "cpg/request.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/role.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "keeper/api/request.h"
+#include "lib/why.h"
 
 /* Data that one action leaves for the next on the same node (saved_state.h). */
 struct memory {

@@ -11,12 +11,12 @@
 
 #include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/params.h"
-#include "cpg/client.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/primary_settings.h"
 #include "gauss/files/standby_settings.h"
-#include "ocf/log.h"
+#include "keeper/api/client.h"
+#include "lib/log.h"
 #include "ocf/pacemaker.h"
 
 /* How long to wait for a primary. Pacemaker waits for this start before it

@@ -14,7 +14,7 @@
 #include "gauss/programs/gs_ctl_lock.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define SAVED_STATE_MS 1000
 #define BEGUN_LOOK_MS  10

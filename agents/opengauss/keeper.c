@@ -13,12 +13,12 @@
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
-#include "cpg/registry.h"
-#include "cpg/seen_server.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/replconninfo.h"
-#include "ocf/log.h"
-#include "ocf/own_directory.h"
+#include "keeper/api/registry.h"
+#include "keeper/api/seen_server.h"
+#include "lib/log.h"
+#include "lib/own_directory.h"
 #include "ocf/pacemaker.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */

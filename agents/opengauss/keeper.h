@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-#include "cpg/client.h"
+#include "keeper/api/client.h"
 
 struct facts;
 struct observer;

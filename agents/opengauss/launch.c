@@ -31,8 +31,8 @@
 #include "gauss/programs/foreign_sockets.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/sessions/session.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 /* Interval between checks of a starting instance. */
 #define LOOK_MS 10

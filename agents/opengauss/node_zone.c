@@ -9,9 +9,9 @@
 #include "agents/opengauss/region_place.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
-#include "cpg/request.h"
+#include "keeper/api/request.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 #define ATTRIBUTE "zone"
 #define FRESH_S   60

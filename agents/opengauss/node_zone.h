@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "gauss/role.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct observer;
 struct request_registration;

@@ -18,8 +18,8 @@
 #include "gauss/owner_find.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
-#include "ocf/fnv1a.h"
-#include "ocf/why.h"
+#include "lib/fnv1a.h"
+#include "lib/why.h"
 
 /* The range of observe_data_id(): the saved state has only small numbers. */
 #define DATA_IDS 999983

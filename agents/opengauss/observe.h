@@ -10,7 +10,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "gauss/instance.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "ocf/status.h"
 
 struct opengauss_params;

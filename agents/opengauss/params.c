@@ -10,7 +10,7 @@
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/conninfo.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define FIELD(field)                                                           \
 	.name = #field, .offset = offsetof(struct opengauss_params, field)

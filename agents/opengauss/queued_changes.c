@@ -7,10 +7,10 @@
 
 #include "agents/opengauss/run_dir.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
+#include "lib/log.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
 
 /* The nodes come before the resources, which may be large. */
 #define CIB_HEAD_MAX (1024 * 1024)

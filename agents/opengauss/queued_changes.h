@@ -10,7 +10,7 @@
 #ifndef AGENTS_OPENGAUSS_QUEUED_CHANGES_H
 #define AGENTS_OPENGAUSS_QUEUED_CHANGES_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* For a server that is about to start: waits for the result. */
 void queued_changes_apply(const char *resource, struct moment deadline);

@@ -18,7 +18,7 @@
 #include "gauss/files/new_directory.h"
 #include "gauss/files/outer_links.h"
 #include "gauss/programs/gs_ctl.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 #include "ocf/pacemaker.h"
 
 #define SAVED_STATE_MS 1000

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 #include "agents/opengauss/decide_rebuild.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct facts;
 struct observer;

@@ -12,7 +12,7 @@
 #include "gauss/files/tablespace_name.h"
 #include "gauss/programs/owner_call.h"
 #include "gauss/sessions/session.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* A node that is off must not use up the time; a slow one gets more later. */
 static const int64_t patience_ms[] = { 700, 3000 };

@@ -10,7 +10,7 @@
 #ifndef OPENGAUSS_REGION_NAME_H
 #define OPENGAUSS_REGION_NAME_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct observer;
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "agents/opengauss/observe.h"
-#include "cpg/client.h"
+#include "keeper/api/client.h"
 
 #define KEEPER_MS 1000
 

@@ -8,9 +8,9 @@
 
 #include <stdbool.h>
 
-#include "cpg/request.h"
 #include "gauss/role.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
 
 struct observer;
 

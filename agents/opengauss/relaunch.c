@@ -4,7 +4,7 @@
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 /* Percentage of the time reserved for the start after the stop. */
 #define START_SHARE 40

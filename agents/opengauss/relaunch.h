@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "agents/opengauss/launch.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct observer;
 struct why;

@@ -17,9 +17,9 @@
 #include "gauss/files/sync_settings.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "ocf/log.h"
-#include "ocf/own_directory.h"
-#include "ocf/why.h"
+#include "lib/log.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
 
 /* Where the original settings are stored. Not in the data directory, because a
  * build clears that. */

@@ -11,8 +11,8 @@
 #include "gauss/files/no_data.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 void
 renew_prepare(const struct observer *observer, const struct facts *facts)

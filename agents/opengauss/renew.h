@@ -6,7 +6,7 @@
 #ifndef OPENGAUSS_RENEW_H
 #define OPENGAUSS_RENEW_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "ocf/status.h"
 
 struct facts;

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 /* Interval between attempts to lock. Locks are held for milliseconds, and there
  * is no event for their release. */

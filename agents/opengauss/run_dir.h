@@ -5,8 +5,8 @@
 #ifndef OPENGAUSS_RUN_DIR_H
 #define OPENGAUSS_RUN_DIR_H
 
-#include "ocf/moment.h"
-#include "ocf/own_directory.h"
+#include "lib/moment.h"
+#include "lib/own_directory.h"
 
 #define RUN_DIR OWN_DIRECTORY_RUN
 

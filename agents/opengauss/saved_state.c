@@ -12,7 +12,7 @@
 #include "agents/opengauss/decide_sick.h"
 #include "agents/opengauss/run_dir.h"
 #include "gauss/programs/proc_stat.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define TEXT_MAX       1024
 #define SAVED_STATE_MS 200

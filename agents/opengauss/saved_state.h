@@ -16,7 +16,7 @@
 #include <sys/types.h>
 
 #include "agents/opengauss/facts.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct saved_state_file {
 	int fd; /* -1: nothing can be stored */

@@ -14,7 +14,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/sessions/server_words.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Only this much of the end of a file is read. */
 #define TAIL_MAX     16384

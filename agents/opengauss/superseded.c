@@ -16,9 +16,9 @@
 #include "gauss/files/new_directory.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "lib/log.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 static bool
 has_room(

@@ -4,9 +4,9 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "gauss/files/last_run.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 bool
 user_find(const struct opengauss_params *params, const char *resource,

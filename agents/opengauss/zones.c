@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/request.h"
-#include "ocf/why.h"
+#include "keeper/api/request.h"
+#include "lib/why.h"
 
 #define BLANKS     " \t\n,"
 #define NUMBER_MAX 8 /* maximum number of standbys */

@@ -21,8 +21,8 @@
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
 #include "fencing/fenced_marker.h"
+#include "lib/log.h"
 #include "ocf/agent.h"
-#include "ocf/log.h"
 #include "ocf/pacemaker.h"
 
 /* Pause between two rounds of probes while another machine has the address. */

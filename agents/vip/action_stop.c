@@ -18,8 +18,8 @@
 #include "agents/vip/params.h"
 #include "agents/vip/sock_diag.h"
 #include "agents/vip/target.h"
+#include "lib/log.h"
 #include "ocf/agent.h"
-#include "ocf/log.h"
 
 enum {
 	TURN_MS = 300,         /* an announcement takes much less */

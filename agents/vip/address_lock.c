@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "agents/vip/ip.h"
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 #define AGAIN_MS 2
 

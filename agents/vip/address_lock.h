@@ -11,7 +11,7 @@
 #ifndef VIP_ADDRESS_LOCK_H
 #define VIP_ADDRESS_LOCK_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct ip;
 

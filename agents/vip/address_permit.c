@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/await_checkpoint.h"
-#include "cpg/client.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/api/await_checkpoint.h"
+#include "keeper/api/client.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define ASK_MS     2000 /* a keeper normally answers within 2 ms */
 #define AGAIN_MS   20

@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "ocf/pacemaker.h"
 
 struct why;

@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /*
  * Called in the background process, which inherits its parent's lock on the

@@ -14,7 +14,7 @@
 #include "agents/vip/netlink.h"
 #include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define TURN_MS  100
 #define SPARE_MS 1000

@@ -9,8 +9,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "ocf/inherited.h"
-#include "ocf/why.h"
+#include "lib/inherited.h"
+#include "lib/why.h"
 
 #define FIRST 3 /* after stdin, stdout and stderr */
 

@@ -15,8 +15,8 @@
 #include "agents/vip/nudge.h"
 #include "agents/vip/observe.h"
 #include "agents/vip/tcp_reset.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 enum {
 	LIFE_MS = 3000,

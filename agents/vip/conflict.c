@@ -13,7 +13,7 @@
 #include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"
 #include "agents/vip/params.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The hardware address in the answer. */
 struct answer {

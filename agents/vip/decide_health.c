@@ -5,7 +5,7 @@
 
 #include "agents/vip/decide_place.h"
 #include "agents/vip/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /*
  * Returns the interface and prefix where the address should be. If the host has

@@ -4,7 +4,7 @@
 #include <stddef.h>
 
 #include "agents/vip/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 is_better(const struct network *a, const struct network *b)

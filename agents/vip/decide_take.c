@@ -6,7 +6,7 @@
 #include "agents/vip/decide_health.h"
 #include "agents/vip/decide_place.h"
 #include "agents/vip/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 label_is_too_long(const struct target *target, const struct link *link)

@@ -8,8 +8,8 @@
 #include <time.h>
 
 #include "agents/vip/decide_elsewhere.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 #define TELL_MS 3000
 

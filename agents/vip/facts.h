@@ -12,8 +12,8 @@
 #include <stdint.h>
 
 #include "agents/vip/target.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 #define MAC_MAX      20 /* in bytes: InfiniBand has 20, Ethernet 6 */
 #define HOLDERS_MAX  8

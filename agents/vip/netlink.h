@@ -14,7 +14,7 @@
 
 #include "agents/vip/facts.h"
 #include "agents/vip/ip.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct nlmsg_socket;
 struct why;

@@ -11,7 +11,7 @@
 #ifndef VIP_NUDGE_H
 #define VIP_NUDGE_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct ip;
 

@@ -10,7 +10,7 @@
 #include "agents/vip/ndisc.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/nlmsg.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static void
 note_holder(struct facts *facts, const struct netlink_address *address)

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "agents/vip/ip.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Has room for InfiniBand's hardware addresses, which do not fit into
  * sockaddr_ll. */

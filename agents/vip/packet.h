@@ -12,7 +12,7 @@
 #include <sys/types.h>
 
 #include "agents/vip/facts.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct why;
 

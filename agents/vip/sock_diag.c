@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 
 #include "agents/vip/nlmsg.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* All states of connections with a peer that can still be reset. */
 #define STATES                                                                 \

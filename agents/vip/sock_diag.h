@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "agents/vip/ip.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct why;
 

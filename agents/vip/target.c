@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 
 #include "agents/vip/params.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Returns 1 to 128, or 0 if the text is not such a number. */
 static unsigned

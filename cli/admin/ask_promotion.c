@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/ask_promotion.h"
+#include "cli/admin/ask_promotion.h"
 
 #include <stdio.h>
 
-#include "cli/common/caller.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/handover.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/table.h"
-#include "ocf/why.h"
+#include "cli/admin/handover.h"
+#include "cli/caller.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/table.h"
+#include "lib/why.h"
 
 bool
 ask_promotion(const struct choice *choice, enum request_kind kind,

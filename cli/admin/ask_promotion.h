@@ -3,12 +3,12 @@
  * ask_promotion.h - requests the promotion of another node and waits until that
  * node is the primary.
  */
-#ifndef CLI_COMMON_ASK_PROMOTION_H
-#define CLI_COMMON_ASK_PROMOTION_H
+#ifndef CLI_ADMIN_ASK_PROMOTION_H
+#define CLI_ADMIN_ASK_PROMOTION_H
 
 #include <stdbool.h>
 
-#include "cpg/request.h"
+#include "keeper/api/request.h"
 
 struct choice;
 struct why;

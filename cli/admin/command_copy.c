@@ -9,11 +9,11 @@
 #include <string.h>
 #include <sys/un.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
+#include "cli/arguments.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/kept_settings.h"
@@ -22,8 +22,8 @@
 #include "gauss/programs/owner_run.h"
 #include "gauss/programs/port_user.h"
 #include "gauss/programs/process.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define LOG     "gaussha-copy.log"
 #define NO_USER ((uid_t)-1)

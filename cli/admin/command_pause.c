@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/arguments.h"
-#include "cli/common/subcommand.h"
-#include "cli/pause/pause.h"
+#include "cli/admin/pause.h"
+#include "cli/arguments.h"
+#include "cli/subcommand.h"
 
 int
 command_pause(const struct arguments *arguments)

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/ask_promotion.h"
-#include "cli/common/choice.h"
-#include "cli/common/data_loss.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "ocf/why.h"
+#include "cli/admin/ask_promotion.h"
+#include "cli/admin/data_loss.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/interrupt.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 /* Prints which commits may be lost and asks for confirmation. */
 static bool

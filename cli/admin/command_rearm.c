@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
-#include "ocf/why.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 /* How long to repeat the request.  The keepers refuse it until new
  * synchronous_standby_names have taken effect, which takes some seconds. */

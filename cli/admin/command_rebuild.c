@@ -3,18 +3,18 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow_task.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/common/tool.h"
+#include "cli/admin/follow_task.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/interrupt.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "cli/tool.h"
 #include "gauss/files/no_data.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
 
 #define NAME_MS 3000
 

@@ -3,21 +3,21 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/caller.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/region_text.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/common/tool.h"
-#include "cli/region/region_await.h"
-#include "ocf/run.h"
+#include "cli/admin/region_await.h"
+#include "cli/arguments.h"
+#include "cli/caller.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/status/region_text.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "cli/tool.h"
+#include "lib/run.h"
 
 /* A refusal may rest on a notice of a region that has just been lost, or on a
  * leader that is being replaced. */

@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/restart/command_restart.h"
+#include "cli/admin/command_restart.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/follow_task.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/restart/restart_plan.h"
-#include "cli/switchover/surveys.h"
-#include "cli/switchover/switch_over.h"
-#include "ocf/why.h"
+#include "cli/admin/follow_task.h"
+#include "cli/admin/restart_plan.h"
+#include "cli/admin/surveys.h"
+#include "cli/admin/switch_over.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 #define SUCCESSOR_MS 15000
 #define QUIET_MS     30000

@@ -2,8 +2,8 @@
 /*
  * command_restart.h - gaussha restart, as a step of another command.
  */
-#ifndef CLI_RESTART_COMMAND_RESTART_H
-#define CLI_RESTART_COMMAND_RESTART_H
+#ifndef CLI_ADMIN_COMMAND_RESTART_H
+#define CLI_ADMIN_COMMAND_RESTART_H
 
 #include <stdbool.h>
 

@@ -6,17 +6,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/run/decide_run.h"
+#include "cli/admin/decide_run.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
 #include "cpg/partition.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define LOOK_MS 500
 

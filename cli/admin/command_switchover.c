@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
+#include "cli/admin/drain_status.h"
+#include "cli/admin/drained_switchover.h"
+#include "cli/admin/surveys.h"
+#include "cli/admin/switch_over.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/interrupt.h"
 #include "cli/settings/differences.h"
-#include "cli/switchover/drain_status.h"
-#include "cli/switchover/drained_switchover.h"
-#include "cli/switchover/surveys.h"
-#include "cli/switchover/switch_over.h"
-#include "ocf/why.h"
+#include "cli/status_lookup.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 /* Prints which node would take over, and how its settings differ from the
  * primary's. */

@@ -9,21 +9,21 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/items.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/common/tolerance_settings.h"
-#include "cli/observe/observe_check.h"
-#include "cli/observe/observe_timeouts.h"
-#include "cli/plan/import_apply.h"
-#include "cli/plan/import_step.h"
-#include "cli/tolerate/decide_tolerate.h"
+#include "cli/admin/decide_tolerate.h"
+#include "cli/arguments.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/observe_timeouts.h"
+#include "cli/interrupt.h"
+#include "cli/items.h"
+#include "cli/lock_file.h"
+#include "cli/progress.h"
+#include "cli/setup/import_apply.h"
+#include "cli/setup/import_step.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "cli/tolerance_settings.h"
 
 #define ADAPT_MS 60000
 #define POLL_MS  500

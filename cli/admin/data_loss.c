@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/data_loss.h"
+#include "cli/admin/data_loss.h"
 
 #include <inttypes.h>
 #include <stdbool.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "gauss/lsn.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum data_loss
 data_loss_judge(

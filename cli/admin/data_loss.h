@@ -3,12 +3,12 @@
  * data_loss.h - finds the commits that a forced promotion could lose, to print
  * them before asking for confirmation.  Pure.
  */
-#ifndef CLI_COMMON_DATA_LOSS_H
-#define CLI_COMMON_DATA_LOSS_H
+#ifndef CLI_ADMIN_DATA_LOSS_H
+#define CLI_ADMIN_DATA_LOSS_H
 
 #include <stdio.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct why;
 

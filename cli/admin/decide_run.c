@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/run/decide_run.h"
+#include "cli/admin/decide_run.h"
 
 static bool
 is_better(const struct run_node *node, const struct run_node *best)

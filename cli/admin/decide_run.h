@@ -3,8 +3,8 @@
  * decide_run.h - decides which node runs the command of `gaussha run`. All
  * nodes decide the same, because only lasting properties of a node count.
  */
-#ifndef CLI_RUN_DECIDE_RUN_H
-#define CLI_RUN_DECIDE_RUN_H
+#ifndef CLI_ADMIN_DECIDE_RUN_H
+#define CLI_ADMIN_DECIDE_RUN_H
 
 #include <stdbool.h>
 #include <stddef.h>

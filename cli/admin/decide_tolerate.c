@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/tolerate/decide_tolerate.h"
+#include "cli/admin/decide_tolerate.h"
 
 #include <string.h>
 
-#include "cli/plan/import_step.h"
+#include "cli/setup/import_step.h"
 
 /* A node that has no watchdog now loses nothing.  A keeper changes to another
  * device if it must, unless the present one cannot be stopped. */

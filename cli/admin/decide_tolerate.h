@@ -2,13 +2,13 @@
 /*
  * decide_tolerate.h - whether the tolerance may change, and by which commands.
  */
-#ifndef CLI_TOLERATE_DECIDE_TOLERATE_H
-#define CLI_TOLERATE_DECIDE_TOLERATE_H
+#ifndef CLI_ADMIN_DECIDE_TOLERATE_H
+#define CLI_ADMIN_DECIDE_TOLERATE_H
 
-#include "cli/common/remote.h"
-#include "cli/observe/check_facts.h"
-#include "cli/plan/import_plan.h"
-#include "cli/tolerate/tolerate_part.h"
+#include "cli/admin/tolerate_part.h"
+#include "cli/check/check_facts.h"
+#include "cli/remote.h"
+#include "cli/setup/import_plan.h"
 
 struct tolerate_nodes {
 	unsigned n;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/switchover/drain_status.h"
+#include "cli/admin/drain_status.h"
 
-#include "cli/common/status_lookup.h"
-#include "ocf/why.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 /* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper
  * is the one to name. */

@@ -3,8 +3,8 @@
  * drain_status.h - reads from the keeper's status how far the wait for running
  * transactions is. Pure.
  */
-#ifndef CLI_SWITCHOVER_DRAIN_STATUS_H
-#define CLI_SWITCHOVER_DRAIN_STATUS_H
+#ifndef CLI_ADMIN_DRAIN_STATUS_H
+#define CLI_ADMIN_DRAIN_STATUS_H
 
 #include <stdbool.h>
 #include <stdint.h>

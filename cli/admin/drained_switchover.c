@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/switchover/drained_switchover.h"
+#include "cli/admin/drained_switchover.h"
 
 #include <inttypes.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/switchover/drain_status.h"
-#include "cli/switchover/switch_over.h"
-#include "ocf/why.h"
+#include "cli/admin/drain_status.h"
+#include "cli/admin/switch_over.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 /* How long a request stops writes: while it is repeated, and the last one,
  * which must last until the keepers have accepted the switchover. */

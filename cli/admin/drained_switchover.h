@@ -3,8 +3,8 @@
  * drained_switchover.h - gaussha switchover --wait: stops new writes, waits for
  * running transactions, and then switches over.
  */
-#ifndef CLI_SWITCHOVER_DRAINED_SWITCHOVER_H
-#define CLI_SWITCHOVER_DRAINED_SWITCHOVER_H
+#ifndef CLI_ADMIN_DRAINED_SWITCHOVER_H
+#define CLI_ADMIN_DRAINED_SWITCHOVER_H
 
 #include <stdbool.h>
 

@@ -6,8 +6,8 @@
  *
  * The agents are run directly, since Pacemaker has no command for this query.
  */
-#ifndef CLI_SURVIVE_FENCE_DEVICES_H
-#define CLI_SURVIVE_FENCE_DEVICES_H
+#ifndef CLI_ADMIN_FENCE_DEVICES_H
+#define CLI_ADMIN_FENCE_DEVICES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/follow_task.h"
+#include "cli/admin/follow_task.h"
 
 #include <stdio.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 static bool
 poll_task(struct task_progress *progress, const char *database,

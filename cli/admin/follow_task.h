@@ -3,13 +3,13 @@
  * follow_task.h - requests the restart or rebuild of a standby, and prints its
  * progress.
  */
-#ifndef CLI_COMMON_FOLLOW_TASK_H
-#define CLI_COMMON_FOLLOW_TASK_H
+#ifndef CLI_ADMIN_FOLLOW_TASK_H
+#define CLI_ADMIN_FOLLOW_TASK_H
 
 #include <stdbool.h>
 
-#include "cli/common/task_progress.h"
-#include "cpg/request_kind.h"
+#include "cli/admin/task_progress.h"
+#include "keeper/api/request_kind.h"
 
 struct why;
 

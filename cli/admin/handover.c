@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/handover.h"
+#include "cli/admin/handover.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
-#include "ocf/why.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 struct handover
 handover_begin(const struct json_value *database, const char *to)

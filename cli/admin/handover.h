@@ -3,13 +3,13 @@
  * handover.h - tracks a requested promotion in the keeper's status, and
  * describes each step once.  Pure.
  */
-#ifndef CLI_COMMON_HANDOVER_H
-#define CLI_COMMON_HANDOVER_H
+#ifndef CLI_ADMIN_HANDOVER_H
+#define CLI_ADMIN_HANDOVER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct why;
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/survive/nodelist_cut.h"
+#include "cli/admin/nodelist_cut.h"
 
 #include <string.h>
 
-#include "cpg/quorum/corosync_conf.h"
-#include "ocf/why.h"
+#include "cpg/corosync_conf.h"
+#include "lib/why.h"
 
 #define BLANKS    " \t\r"
 #define BLOCK_MAX 4096

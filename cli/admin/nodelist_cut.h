@@ -3,8 +3,8 @@
  * nodelist_cut.h - removes nodes from the text of corosync.conf, and leaves
  * everything else unchanged.  Pure.
  */
-#ifndef CLI_SURVIVE_NODELIST_CUT_H
-#define CLI_SURVIVE_NODELIST_CUT_H
+#ifndef CLI_ADMIN_NODELIST_CUT_H
+#define CLI_ADMIN_NODELIST_CUT_H
 
 #include <stdbool.h>
 #include <stddef.h>

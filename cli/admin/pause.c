@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/pause/pause.h"
+#include "cli/admin/pause.h"
 
 #include <stdio.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/decide_leftover.h"
-#include "cli/common/follow.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/tell.h"
-#include "cli/observe/observe_check.h"
-#include "ocf/why.h"
+#include "cli/check/decide_leftover.h"
+#include "cli/check/observe_check.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 #define PAUSE_S 5
 /* How long to wait until promotions are allowed again.  Longer than for a

@@ -3,8 +3,8 @@
  * pause.h - pauses promotions or allows them again, for gaussha pause and
  * gaussha resume.
  */
-#ifndef CLI_PAUSE_PAUSE_H
-#define CLI_PAUSE_PAUSE_H
+#ifndef CLI_ADMIN_PAUSE_H
+#define CLI_ADMIN_PAUSE_H
 
 #include <stdbool.h>
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/survive/power.h"
+#include "cli/admin/power.h"
 
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/common/cib_query.h"
-#include "cli/survive/fence_devices.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/admin/fence_devices.h"
+#include "cli/cib_query.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 /* How long to wait for a fence device: management boards need some seconds to
  * answer. */

@@ -3,8 +3,8 @@
  * power.h - checks with the fence devices whether nodes that an administrator
  * considers lost still have power.
  */
-#ifndef CLI_SURVIVE_POWER_H
-#define CLI_SURVIVE_POWER_H
+#ifndef CLI_ADMIN_POWER_H
+#define CLI_ADMIN_POWER_H
 
 #include <stdbool.h>
 

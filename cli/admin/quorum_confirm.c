@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/quorum/quorum_confirm.h"
+#include "cli/admin/quorum_confirm.h"
 
 #include <stdio.h>
 #include <time.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/caller.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cpg/client.h"
-#include "ocf/why.h"
+#include "cli/arguments.h"
+#include "cli/caller.h"
+#include "cli/inquiry.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "keeper/api/client.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 5000
 /* How long to wait until the keepers can decide again: gaussha-quorumd polls

@@ -3,8 +3,8 @@
  * quorum_confirm.h - lets an administrator confirm that a missing node is off,
  * so that this node can continue without an arbitrator.
  */
-#ifndef CLI_QUORUM_QUORUM_CONFIRM_H
-#define CLI_QUORUM_QUORUM_CONFIRM_H
+#ifndef CLI_ADMIN_QUORUM_CONFIRM_H
+#define CLI_ADMIN_QUORUM_CONFIRM_H
 
 struct arguments;
 

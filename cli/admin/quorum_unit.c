@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/quorum/quorum_unit.h"
+#include "cli/admin/quorum_unit.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/common/tool.h"
+#include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define DIRECTORY "/etc/systemd/system"
 /* Where the package installs its placeholder, unless corosync's own service

@@ -13,8 +13,8 @@
  * add" starts before gaussha quorum enable was run on it. corosync's own
  * service takes precedence over that one.
  */
-#ifndef CLI_QUORUM_QUORUM_UNIT_H
-#define CLI_QUORUM_QUORUM_UNIT_H
+#ifndef CLI_ADMIN_QUORUM_UNIT_H
+#define CLI_ADMIN_QUORUM_UNIT_H
 
 #include <stdbool.h>
 

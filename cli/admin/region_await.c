@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/region/region_await.h"
+#include "cli/admin/region_await.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "gauss/files/kept_directory.h"
 #include "ocf/pacemaker.h"
 

@@ -2,8 +2,8 @@
 /*
  * region_await.h - waits until a command of gaussha region has taken effect.
  */
-#ifndef CLI_REGION_REGION_AWAIT_H
-#define CLI_REGION_REGION_AWAIT_H
+#ifndef CLI_ADMIN_REGION_AWAIT_H
+#define CLI_ADMIN_REGION_AWAIT_H
 
 #include <stdbool.h>
 

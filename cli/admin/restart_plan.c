@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/restart/restart_plan.h"
+#include "cli/admin/restart_plan.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/region_text.h"
-#include "cli/common/status_lookup.h"
-#include "ocf/why.h"
+#include "cli/items.h"
+#include "cli/status/region_text.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 static bool
 is_selected(const struct json_value *node, const char *only)

@@ -4,12 +4,12 @@
  * without an interruption of service: first standbys that commits do not wait
  * for, then the synchronous ones, and last the primary, by a switchover.  Pure.
  */
-#ifndef CLI_RESTART_RESTART_PLAN_H
-#define CLI_RESTART_RESTART_PLAN_H
+#ifndef CLI_ADMIN_RESTART_PLAN_H
+#define CLI_ADMIN_RESTART_PLAN_H
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct why;
 

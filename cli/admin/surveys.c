@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/switchover/surveys.h"
+#include "cli/admin/surveys.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
-#include "ocf/why.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
+#include "lib/why.h"
 
 #define TIMEOUT_MS  20000
 #define ANNOUNCE_MS 1500

@@ -3,8 +3,8 @@
  * surveys.h - waits until the keepers have read changed configuration files,
  * which they do every few seconds.
  */
-#ifndef CLI_SWITCHOVER_SURVEYS_H
-#define CLI_SWITCHOVER_SURVEYS_H
+#ifndef CLI_ADMIN_SURVEYS_H
+#define CLI_ADMIN_SURVEYS_H
 
 /* Returns once every running instance has reported the settings that are in its
  * files at present, or after a timeout. */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/survive/survive_note.h"
+#include "cli/admin/survive_note.h"
 
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/survive/survive_plan.h"
+#include "cli/admin/survive_plan.h"
+#include "cli/items.h"
 #include "gauss/files/small_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define DIRECTORY "/var/lib/gaussha"
 #define NAME      "unfinished-survive"

@@ -3,12 +3,12 @@
  * survive_note.h - the lost nodes of a gaussha survive that has not finished.
  * Once Corosync has forgotten them, nothing else shows that steps are left.
  */
-#ifndef CLI_SURVIVE_SURVIVE_NOTE_H
-#define CLI_SURVIVE_SURVIVE_NOTE_H
+#ifndef CLI_ADMIN_SURVIVE_NOTE_H
+#define CLI_ADMIN_SURVIVE_NOTE_H
 
 #include <stdbool.h>
 
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 
 struct survive_plan;
 struct why;

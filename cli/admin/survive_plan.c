@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/survive/survive_plan.h"
+#include "cli/admin/survive_plan.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_step.h"
-#include "ocf/why.h"
+#include "cli/items.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/import_step.h"
+#include "lib/why.h"
 
 /* Returns a setting of the node in corosync's nodelist, or "" if it is not set.
  */

@@ -3,13 +3,13 @@
  * survive_plan.h - determines which nodes are lost, and plans the commands that
  * reduce the cluster to the remaining ones.  Pure.
  */
-#ifndef CLI_SURVIVE_SURVIVE_PLAN_H
-#define CLI_SURVIVE_SURVIVE_PLAN_H
+#ifndef CLI_ADMIN_SURVIVE_PLAN_H
+#define CLI_ADMIN_SURVIVE_PLAN_H
 
 #include <stdbool.h>
 
-#include "cli/common/settings.h"
-#include "cli/plan/import_plan.h"
+#include "cli/settings.h"
+#include "cli/setup/import_plan.h"
 
 struct why;
 

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/switchover/switch_over.h"
+#include "cli/admin/switch_over.h"
 
 #include <poll.h>
 #include <stddef.h>
 
-#include "cli/common/ask_promotion.h"
-#include "cli/common/choice.h"
-#include "cli/common/decide_leftover.h"
-#include "cli/common/progress.h"
-#include "cli/common/region_text.h"
-#include "cli/common/status_lookup.h"
-#include "cli/observe/observe_check.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "cli/admin/ask_promotion.h"
+#include "cli/check/decide_leftover.h"
+#include "cli/check/observe_check.h"
+#include "cli/choice.h"
+#include "cli/progress.h"
+#include "cli/status/region_text.h"
+#include "cli/status_lookup.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 /* How long to retry, and the interval. */
 #define RETRY_MS    5000

@@ -3,8 +3,8 @@
  * switch_over.h - requests a switchover, and waits until the new primary
  * acknowledges commits.
  */
-#ifndef CLI_SWITCHOVER_SWITCH_OVER_H
-#define CLI_SWITCHOVER_SWITCH_OVER_H
+#ifndef CLI_ADMIN_SWITCH_OVER_H
+#define CLI_ADMIN_SWITCH_OVER_H
 
 #include <stdbool.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/task_progress.h"
+#include "cli/admin/task_progress.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
-#include "ocf/why.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 #define REPORT_PERCENT 10
 

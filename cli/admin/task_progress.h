@@ -3,13 +3,13 @@
  * task_progress.h - tracks the restart or rebuild of a standby in the keeper's
  * status, and describes each step once.  Pure.
  */
-#ifndef CLI_COMMON_TASK_PROGRESS_H
-#define CLI_COMMON_TASK_PROGRESS_H
+#ifndef CLI_ADMIN_TASK_PROGRESS_H
+#define CLI_ADMIN_TASK_PROGRESS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct why;
 

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/tolerate/tolerate_part.h"
+#include "cli/admin/tolerate_part.h"
 
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/items.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/quorum_file.h"
-#include "cli/common/tolerance_settings.h"
-#include "cli/observe/observe_check.h"
-#include "cli/observe/observe_watchdogs.h"
-#include "cli/tolerate/decide_tolerate.h"
+#include "cli/admin/decide_tolerate.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/observe_watchdogs.h"
+#include "cli/inquiry.h"
+#include "cli/items.h"
+#include "cli/lock_file.h"
+#include "cli/quorum_file.h"
+#include "cli/tolerance_settings.h"
 
 #define LOCK_MS 15000
 #define POLL_MS 100

@@ -12,8 +12,8 @@
  * It prints the numbers of struct tolerate_state from before any change, or a
  * reason and exits with 1.
  */
-#ifndef CLI_TOLERATE_TOLERATE_PART_H
-#define CLI_TOLERATE_TOLERATE_PART_H
+#ifndef CLI_ADMIN_TOLERATE_PART_H
+#define CLI_ADMIN_TOLERATE_PART_H
 
 #include <stdbool.h>
 

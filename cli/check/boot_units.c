@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/boot_units.h"
+#include "cli/check/boot_units.h"
 
 #include <string.h>
 
-#include "cli/common/tool.h"
-#include "ocf/run.h"
+#include "cli/tool.h"
+#include "lib/run.h"
 
 static const char *const queries[UNITS_COUNT][4] = {
 	[UNIT_COROSYNC] = { "systemctl", "is-enabled", "corosync.service" },

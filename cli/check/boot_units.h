@@ -2,10 +2,10 @@
 /*
  * boot_units.h - which of the cluster's services systemd starts at boot.
  */
-#ifndef CLI_OBSERVE_BOOT_UNITS_H
-#define CLI_OBSERVE_BOOT_UNITS_H
+#ifndef CLI_CHECK_BOOT_UNITS_H
+#define CLI_CHECK_BOOT_UNITS_H
 
-#include "cli/observe/check_host.h"
+#include "cli/check/check_host.h"
 
 /* Leaves a unit KNOWN_NOT if systemctl fails, or if the unit can be neither
  * enabled nor disabled. */

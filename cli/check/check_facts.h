@@ -3,25 +3,25 @@
  * check_facts.h - all facts that gaussha check evaluates: the host, the cluster
  * and its databases.  The observe_*.c files fill them in.
  */
-#ifndef CLI_OBSERVE_CHECK_FACTS_H
-#define CLI_OBSERVE_CHECK_FACTS_H
+#ifndef CLI_CHECK_CHECK_FACTS_H
+#define CLI_CHECK_CHECK_FACTS_H
 
 #include <stdbool.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/decide_host_watchdog.h"
-#include "cli/common/decide_timeouts.h"
-#include "cli/common/settings.h"
-#include "cli/observe/check_host.h"
-#include "cli/observe/check_keeper.h"
-#include "cli/observe/check_region.h"
-#include "cli/observe/check_server_files.h"
+#include "cli/check/check_host.h"
+#include "cli/check/check_keeper.h"
+#include "cli/check/check_region.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/decide_host_watchdog.h"
+#include "cli/check/decide_timeouts.h"
+#include "cli/cib.h"
+#include "cli/settings.h"
 #include "fencing/tolerance.h"
 #include "gauss/files/archived_wal.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct check_corosync {
 	bool is_known; /* from the daemon or from corosync.conf */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* check_host.h - facts for gaussha check about this host and its programs. */
-#ifndef CLI_OBSERVE_CHECK_HOST_H
-#define CLI_OBSERVE_CHECK_HOST_H
+#ifndef CLI_CHECK_CHECK_HOST_H
+#define CLI_CHECK_CHECK_HOST_H
 
 #include <stdbool.h>
 

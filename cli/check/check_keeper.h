@@ -3,12 +3,12 @@
  * check_keeper.h - facts for gaussha check from the local keeper's status:
  * about itself, the other keepers and their databases.
  */
-#ifndef CLI_OBSERVE_CHECK_KEEPER_H
-#define CLI_OBSERVE_CHECK_KEEPER_H
+#ifndef CLI_CHECK_CHECK_KEEPER_H
+#define CLI_CHECK_CHECK_KEEPER_H
 
 #include <stdbool.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct check_keeper {
 	bool answers;

@@ -3,14 +3,14 @@
  * check_region.h - facts for gaussha check about the link to the other region:
  * the settings in force on this node's server and on each of that region's.
  */
-#ifndef CLI_OBSERVE_CHECK_REGION_H
-#define CLI_OBSERVE_CHECK_REGION_H
+#ifndef CLI_CHECK_CHECK_REGION_H
+#define CLI_CHECK_CHECK_REGION_H
 
 #include <stdbool.h>
 
 #include "gauss/files/regions.h"
 #include "gauss/files/tablespace_name.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum check_region_setting {
 	CHECK_REGION_AUTH_MODE, /* "" before openGauss 5.0 */

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "cli/check/decide_check.h"
-#include "cli/common/json_read.h"
-#include "ocf/json.h"
+#include "cli/json_read.h"
+#include "lib/json.h"
 
 #define NAMES_MAX   ((size_t)CHECK_RESULT_NODES_MAX * (REMOTE_NAME_MAX + 3))
 #define JSON_MAX    (FINDINGS_MAX * (2 * sizeof(struct finding) + NAMES_MAX))

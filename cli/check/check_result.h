@@ -6,8 +6,8 @@
 #ifndef CLI_CHECK_CHECK_RESULT_H
 #define CLI_CHECK_CHECK_RESULT_H
 
-#include "cli/common/findings.h"
-#include "cli/common/remote.h"
+#include "cli/check/findings.h"
+#include "cli/remote.h"
 
 #define CHECK_RESULT_NODES_MAX (SETTINGS_NODES_MAX + 1)
 

@@ -4,8 +4,8 @@
  * data directory: its programs, its Unix socket, its log, and their
  * directories.
  */
-#ifndef CLI_OBSERVE_CHECK_SERVER_FILES_H
-#define CLI_OBSERVE_CHECK_SERVER_FILES_H
+#ifndef CLI_CHECK_CHECK_SERVER_FILES_H
+#define CLI_CHECK_CHECK_SERVER_FILES_H
 
 #include <stdbool.h>
 

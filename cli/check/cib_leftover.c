@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/cib_leftover.h"
+#include "cli/check/cib_leftover.h"
 
 #include <stdio.h>
 #include <string.h>

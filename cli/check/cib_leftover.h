@@ -3,14 +3,14 @@
  * cib_leftover.h - reads the constraints that "pcs resource move", "pcs
  * resource ban" and crm_resource create, with and without a lifetime.
  */
-#ifndef CLI_COMMON_CIB_LEFTOVER_H
-#define CLI_COMMON_CIB_LEFTOVER_H
+#ifndef CLI_CHECK_CIB_LEFTOVER_H
+#define CLI_CHECK_CIB_LEFTOVER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/xml.h"
+#include "cli/cib.h"
+#include "cli/xml.h"
 
 /* Returns false if this rsc_location was written by an administrator. */
 bool cib_leftover_read(

@@ -3,18 +3,18 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "cli/arguments.h"
 #include "cli/check/check_result.h"
 #include "cli/check/decide_check.h"
+#include "cli/check/disks.h"
 #include "cli/check/findings_text.h"
-#include "cli/common/arguments.h"
-#include "cli/common/color.h"
-#include "cli/common/disks.h"
-#include "cli/common/progress.h"
-#include "cli/common/remote.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
-#include "cli/observe/observe_check.h"
-#include "cli/observe/observe_timeouts.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/observe_timeouts.h"
+#include "cli/color.h"
+#include "cli/progress.h"
+#include "cli/remote.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
 #include "cli/upgrade/upgrade_check.h"
 
 /* A connection to a Corosync that hangs would block, so none is tried unless it

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/check/decide_ipc.h"
-#include "cli/common/profile.h"
+#include "cli/check/profile.h"
 
 static const char *
 installer(const struct check_facts *facts)

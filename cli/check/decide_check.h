@@ -8,8 +8,8 @@
 
 #include <stdint.h>
 
-#include "cli/common/findings.h"
-#include "cli/observe/check_facts.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/findings.h"
 
 #define DECIDE_CHECK_OFFLINE "%s is offline, or its keeper does not respond"
 

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/common/decide_leftover.h"
-#include "cli/plan/import_step.h"
-#include "ocf/word_list.h"
+#include "cli/check/decide_leftover.h"
+#include "cli/setup/import_step.h"
+#include "lib/word_list.h"
 
 static const char subject[] = "pacemaker";
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "cli/common/decide_sbd.h"
-#include "cpg/quorum/decide_device_votes.h"
+#include "cli/check/decide_sbd.h"
+#include "cpg/decide_device_votes.h"
 
 static const char subject[] = "corosync";
 

@@ -6,12 +6,12 @@
 #include <strings.h>
 
 #include "cli/check/decide_lookalike.h"
-#include "cli/common/items.h"
-#include "cli/common/server_settings.h"
+#include "cli/check/server_settings.h"
+#include "cli/items.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/files/setting_value.h"
-#include "ocf/shell_words.h"
-#include "ocf/word_list.h"
+#include "lib/shell_words.h"
+#include "lib/word_list.h"
 
 /* The database under examination. */
 struct looked_at {

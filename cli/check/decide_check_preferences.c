@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/common/items.h"
+#include "cli/items.h"
 
 /* Returns true if wanted is in the list.  The comparison is case-sensitive, as
  * in the resource agent (zones_names()). */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/common/findings.h"
-#include "cli/observe/check_region.h"
+#include "cli/check/check_region.h"
+#include "cli/check/findings.h"
 #include "gauss/files/setting_value.h"
 
 #define EVERYWHERE "on every node of both clusters"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/findings.h"
-#include "cli/common/server_settings.h"
-#include "cli/observe/check_server_files.h"
-#include "ocf/why.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/findings.h"
+#include "cli/check/server_settings.h"
+#include "lib/why.h"
 
 static void
 check_defect(const struct defect *defect, const char *database,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/decide_disks.h"
+#include "cli/check/decide_disks.h"
 
-#include "cli/common/findings.h"
+#include "cli/check/findings.h"
 
 #define NEARLY_FULL_PERCENT 95
 

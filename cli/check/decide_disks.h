@@ -3,8 +3,8 @@
  * decide_disks.h - reports full, nearly full and read-only disks that hold
  * files of the cluster software, each with a remedy.  Pure.
  */
-#ifndef CLI_COMMON_DECIDE_DISKS_H
-#define CLI_COMMON_DECIDE_DISKS_H
+#ifndef CLI_CHECK_DECIDE_DISKS_H
+#define CLI_CHECK_DECIDE_DISKS_H
 
 #include <stdbool.h>
 #include <stdint.h>

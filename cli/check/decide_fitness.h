@@ -8,9 +8,9 @@
 
 #include <stdbool.h>
 
-#include "cli/common/findings.h"
-#include "cli/observe/check_host.h"
-#include "cli/observe/trial_start.h"
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
+#include "cli/check/trial_start.h"
 
 /* The names of the server's archive differ between openGauss's releases. */
 #define FITNESS_ARCHIVE_REMEDY                                                 \

@@ -6,13 +6,13 @@
  * The keeper's unit loads softdog whenever it starts. So a server has a
  * watchdog after a boot if modprobe can load that module.
  */
-#ifndef CLI_COMMON_DECIDE_HOST_WATCHDOG_H
-#define CLI_COMMON_DECIDE_HOST_WATCHDOG_H
+#ifndef CLI_CHECK_DECIDE_HOST_WATCHDOG_H
+#define CLI_CHECK_DECIDE_HOST_WATCHDOG_H
 
 #include <stdbool.h>
 
 #include "fencing/decide_watchdog_trust.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The name under which modules-load.d loads a blacklisted softdog. */
 #define HOST_WATCHDOG_ALIAS "gaussha-softdog"

@@ -6,8 +6,8 @@
 #ifndef CLI_CHECK_DECIDE_IPC_H
 #define CLI_CHECK_DECIDE_IPC_H
 
-#include "cli/common/findings.h"
-#include "cli/observe/check_facts.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/findings.h"
 
 /* removes: the value of RemoveIPC in logind.conf, which does not affect system
  * users.  Returns NULL if the database is safe. */

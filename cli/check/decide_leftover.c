@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/decide_leftover.h"
+#include "cli/check/decide_leftover.h"
 
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
-#include "ocf/why.h"
+#include "cli/cib.h"
+#include "lib/why.h"
 
 bool
 decide_leftover_is_of(const struct cib *cib,

@@ -3,8 +3,8 @@
  * decide_leftover.h - would a constraint that "pcs resource move" or "ban" has
  * left prevent a switchover to the requested node?
  */
-#ifndef CLI_COMMON_DECIDE_LEFTOVER_H
-#define CLI_COMMON_DECIDE_LEFTOVER_H
+#ifndef CLI_CHECK_DECIDE_LEFTOVER_H
+#define CLI_CHECK_DECIDE_LEFTOVER_H
 
 #include <stdbool.h>
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
+#include "cli/items.h"
 
 #define DIGITS "0123456789abcdefABCDEF"
 

@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "cli/observe/check_facts.h"
+#include "cli/check/check_facts.h"
 
 /* Finds an address in the network of the nodes that is no node's, but part of
  * one.  Returns false if there is none.  Pure. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/findings.h"
-#include "cli/common/profile.h"
+#include "cli/check/findings.h"
+#include "cli/check/profile.h"
 
 void
 decide_profile(struct findings *findings)

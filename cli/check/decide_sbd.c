@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/decide_sbd.h"
+#include "cli/check/decide_sbd.h"
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 bool
 decide_sbd_allows(unsigned watchdog_s, long sync_timeout_ms, struct why *why)

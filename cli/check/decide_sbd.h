@@ -4,8 +4,8 @@
  * node has no quorum while corosync waits for the device, and SBD must not
  * reset the node during that time.  Pure.
  */
-#ifndef CLI_COMMON_DECIDE_SBD_H
-#define CLI_COMMON_DECIDE_SBD_H
+#ifndef CLI_CHECK_DECIDE_SBD_H
+#define CLI_CHECK_DECIDE_SBD_H
 
 #include <stdbool.h>
 

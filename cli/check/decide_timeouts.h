@@ -3,13 +3,13 @@
  * decide_timeouts.h - which timeouts of Pacemaker and openGauss must change
  * with the tolerance, so that none of them expires during a tolerated stall.
  */
-#ifndef CLI_COMMON_DECIDE_TIMEOUTS_H
-#define CLI_COMMON_DECIDE_TIMEOUTS_H
+#ifndef CLI_CHECK_DECIDE_TIMEOUTS_H
+#define CLI_CHECK_DECIDE_TIMEOUTS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 
 #define TIMEOUTS_MAX (CIB_THINGS_MAX * 16)
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/findings.h"
-#include "cli/common/server_settings.h"
+#include "cli/check/findings.h"
+#include "cli/check/server_settings.h"
 
 struct finding *
 decide_unix_socket(const char *subject, const char *owner, const char *datadir,

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/disks.h"
+#include "cli/check/disks.h"
 
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
-#include "cli/common/decide_disks.h"
-#include "cli/common/findings.h"
-#include "cli/common/table.h"
-#include "ocf/own_directory.h"
+#include "cli/check/decide_disks.h"
+#include "cli/check/findings.h"
+#include "cli/table.h"
+#include "lib/own_directory.h"
 
 static const char *const paths[DISKS_COUNT] = { OWN_DIRECTORY_STATE,
 	"/var/lib/pacemaker", "/var/lib/corosync" };

@@ -3,8 +3,8 @@
  * disks.h - the disks that hold the persistent files of GaussHA, Pacemaker and
  * Corosync.
  */
-#ifndef CLI_COMMON_DISKS_H
-#define CLI_COMMON_DISKS_H
+#ifndef CLI_CHECK_DISKS_H
+#define CLI_CHECK_DISKS_H
 
 #include <stdio.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/findings.h"
+#include "cli/check/findings.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/shell_words.h"
+#include "lib/shell_words.h"
 
 struct finding *
 findings_add(struct findings *findings, enum severity severity,

@@ -2,10 +2,10 @@
 /*
  * findings.h - the results of a check: severity, description and remedy.
  */
-#ifndef CLI_COMMON_FINDINGS_H
-#define CLI_COMMON_FINDINGS_H
+#ifndef CLI_CHECK_FINDINGS_H
+#define CLI_CHECK_FINDINGS_H
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum severity {
 	SEVERITY_OK,

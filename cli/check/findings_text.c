@@ -2,7 +2,7 @@
 #include "cli/check/findings_text.h"
 
 #include "cli/check/check_result.h"
-#include "cli/common/table.h"
+#include "cli/table.h"
 
 static const enum color colors[] = {
 	[SEVERITY_OK] = COLOR_GOOD,

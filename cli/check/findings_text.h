@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "cli/common/findings.h"
+#include "cli/check/findings.h"
 
 struct check_result;
 

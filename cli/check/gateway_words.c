@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/gateway_words.h"
+#include "cli/check/gateway_words.h"
 
-#include "cpg/quorum/setting.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "qdevice/setting.h"
 
 void
 gateway_words(

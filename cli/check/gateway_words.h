@@ -3,8 +3,8 @@
  * gateway_words.h - what gaussha-quorumd will log about its section of
  * corosync.conf.  Pure.
  */
-#ifndef CLI_OBSERVE_GATEWAY_WORDS_H
-#define CLI_OBSERVE_GATEWAY_WORDS_H
+#ifndef CLI_CHECK_GATEWAY_WORDS_H
+#define CLI_CHECK_GATEWAY_WORDS_H
 
 struct config;
 struct why;

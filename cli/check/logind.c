@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/logind.h"
+#include "cli/check/logind.h"
 
 #include <glob.h>
 #include <stdio.h>
@@ -8,12 +8,12 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "cli/common/tool.h"
+#include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/named_process.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/run.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 #define DROP_INS_MAX 64
 #define BLANKS       " \t\r\n"

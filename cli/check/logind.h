@@ -4,10 +4,10 @@
  * systemd-logind and, if it does not answer, reads logind.conf and its drop-ins
  * as systemd does.
  */
-#ifndef CLI_OBSERVE_LOGIND_H
-#define CLI_OBSERVE_LOGIND_H
+#ifndef CLI_CHECK_LOGIND_H
+#define CLI_CHECK_LOGIND_H
 
-#include "cli/observe/check_facts.h"
+#include "cli/check/check_facts.h"
 
 /* Sets *removes if the text contains a valid RemoveIPC, and otherwise leaves it
  * unchanged. */

@@ -4,11 +4,11 @@
  * and leave unknown what they cannot determine.  Each is in the file of its
  * name.
  */
-#ifndef CLI_OBSERVE_OBSERVE_CHECK_H
-#define CLI_OBSERVE_OBSERVE_CHECK_H
+#ifndef CLI_CHECK_OBSERVE_CHECK_H
+#define CLI_CHECK_OBSERVE_CHECK_H
 
-#include "cli/observe/check_facts.h"
-#include "ocf/moment.h"
+#include "cli/check/check_facts.h"
+#include "lib/moment.h"
 
 void observe_host(struct check_host *ret_host);
 /* The part of observe_host() that runs the programs, in parallel. */

@@ -2,10 +2,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/common/cib_leftover.h"
-#include "cli/common/cib_query.h"
-#include "cli/common/tool.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/cib_leftover.h"
+#include "cli/check/observe_check.h"
+#include "cli/cib_query.h"
+#include "cli/tool.h"
 
 static bool
 add_section(

@@ -5,17 +5,17 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "cli/common/items.h"
-#include "cli/common/quorum_cause.h"
-#include "cli/common/sbd.h"
-#include "cli/common/settings.h"
-#include "cli/common/tolerance_settings.h"
-#include "cli/common/tool.h"
-#include "cli/observe/gateway_words.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/gateway_words.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/quorum_cause.h"
+#include "cli/check/sbd.h"
+#include "cli/items.h"
+#include "cli/settings.h"
+#include "cli/tolerance_settings.h"
+#include "cli/tool.h"
 #include "cpg/link/config.h"
+#include "lib/run.h"
 #include "ocf/known_nodes.h"
-#include "ocf/run.h"
 
 #define DEVICE_MS       10000 /* corosync's defaults */
 #define SYNC_TIMEOUT_MS 30000

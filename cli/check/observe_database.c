@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/items.h"
 #include "cpg/link/address.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
@@ -13,7 +13,7 @@
 #include "gauss/files/recovery_slot.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_run.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 #define GS_CTL_MS 10000
 

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
 #include "ocf/pacemaker.h"
 
 #define ANSWER_MS 15000

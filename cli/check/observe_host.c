@@ -5,18 +5,18 @@
 #include <sys/timex.h>
 #include <unistd.h>
 
-#include "cli/common/profile.h"
-#include "cli/common/tool.h"
-#include "cli/observe/boot_units.h"
-#include "cli/observe/logind.h"
-#include "cli/observe/observe_check.h"
-#include "cpg/privilege.h"
+#include "cli/check/boot_units.h"
+#include "cli/check/logind.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/profile.h"
+#include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/named_process.h"
-#include "ocf/account.h"
-#include "ocf/firewalld_sets.h"
+#include "lib/account.h"
+#include "lib/firewalld_sets.h"
+#include "lib/privilege.h"
+#include "lib/run.h"
 #include "ocf/pacemaker.h"
-#include "ocf/run.h"
 
 #define NAME_MS 5000
 

@@ -4,12 +4,12 @@
 #include <strings.h>
 #include <time.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/items.h"
-#include "cli/common/region_text.h"
-#include "cli/common/standby_nodes.h"
-#include "cli/common/status_lookup.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/standby_nodes.h"
+#include "cli/inquiry.h"
+#include "cli/items.h"
+#include "cli/status/region_text.h"
+#include "cli/status_lookup.h"
 #include "gauss/decide_defect.h"
 
 #define STANDBY_MS 5000 /* for Pacemaker's answer */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 5000
 

@@ -2,13 +2,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/observe/check_region.h"
-#include "cpg/untrusted.h"
+#include "cli/check/check_region.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_call.h"
 #include "gauss/sessions/session.h"
-#include "ocf/control_char.h"
+#include "lib/control_char.h"
+#include "lib/untrusted.h"
 
 #define ANSWER_MS 2000
 /* After so many servers have timed out, the region counts as absent. */

@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/status_lookup.h"
 
 void
 observe_replay(const struct json_value *database, struct check_keeper *keeper)

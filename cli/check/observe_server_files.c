@@ -4,8 +4,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/common/server_settings.h"
-#include "cli/observe/check_server_files.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/server_settings.h"
 #include "gauss/files/requirements.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/files/stderr_log.h"
@@ -13,7 +13,7 @@
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define EXAMINE_MS 10000
 
@@ -21,7 +21,7 @@ _Static_assert(
     CHECK_MISSING_MAX == SERVER_DIRECTORIES_MAX, "there is room for all");
 
 /* A sticky directory such as /tmp protects the names in it. Unlike
- * ocf/program_home.h this may ask a directory service. */
+ * lib/program_home.h this may ask a directory service. */
 static bool
 is_loose(const char *path, uid_t owner, bool is_parent)
 {

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/observe_timeouts.h"
+#include "cli/check/observe_timeouts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/cib_query.h"
-#include "cli/common/items.h"
-#include "cli/common/local_database.h"
-#include "cli/common/tool.h"
-#include "cli/common/xml.h"
+#include "cli/cib_query.h"
+#include "cli/items.h"
+#include "cli/local_database.h"
+#include "cli/tool.h"
+#include "cli/xml.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define VALUE_MAX 32
 

@@ -3,10 +3,10 @@
  * observe_timeouts.h - reads the timeouts that depend on the tolerance, from
  * Pacemaker's configuration and from this node's postgresql.conf files.
  */
-#ifndef CLI_OBSERVE_OBSERVE_TIMEOUTS_H
-#define CLI_OBSERVE_OBSERVE_TIMEOUTS_H
+#ifndef CLI_CHECK_OBSERVE_TIMEOUTS_H
+#define CLI_CHECK_OBSERVE_TIMEOUTS_H
 
-#include "cli/common/decide_timeouts.h"
+#include "cli/check/decide_timeouts.h"
 
 /* Returns false and sets *why if Pacemaker does not answer. */
 bool observe_timeouts(

@@ -2,11 +2,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/tool.h"
-#include "cli/observe/observe_check.h"
-#include "cli/plan/import_here.h"
+#include "cli/check/observe_check.h"
+#include "cli/setup/import_here.h"
+#include "cli/tool.h"
+#include "lib/run.h"
 #include "ocf/pacemaker.h"
-#include "ocf/run.h"
 
 #define ATTRIBUTE_MS 3000
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "cli/common/status_lookup.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/status_lookup.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/setting_value.h"
 #include "gauss/programs/owner_call.h"

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/observe_watchdogs.h"
+#include "cli/check/observe_watchdogs.h"
 
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/tool.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/inquiry.h"
+#include "cli/status_lookup.h"
+#include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 /* Returns modprobe's output, or NULL if it fails. With each of the options that
  * are used here it loads nothing. */

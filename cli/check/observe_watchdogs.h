@@ -3,10 +3,10 @@
  * observe_watchdogs.h - examines this server's watchdogs and their modules. No
  * device is opened, and no module is loaded.
  */
-#ifndef CLI_OBSERVE_OBSERVE_WATCHDOGS_H
-#define CLI_OBSERVE_OBSERVE_WATCHDOGS_H
+#ifndef CLI_CHECK_OBSERVE_WATCHDOGS_H
+#define CLI_CHECK_OBSERVE_WATCHDOGS_H
 
-#include "cli/common/decide_host_watchdog.h"
+#include "cli/check/decide_host_watchdog.h"
 
 /* For a server that is being set up. The limits are those of a cluster that
  * gaussha create makes, unless only the existing cluster's allow a device. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/profile.h"
+#include "cli/check/profile.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "ocf/clean_environment.h"
+#include "lib/clean_environment.h"
 
 static bool
 names_libraries(const char *line)

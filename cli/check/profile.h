@@ -3,8 +3,8 @@
  * profile.h - recognises what openGauss's installer (gs_preinstall) writes into
  * a shell's profile.
  */
-#ifndef CLI_COMMON_PROFILE_H
-#define CLI_COMMON_PROFILE_H
+#ifndef CLI_CHECK_PROFILE_H
+#define CLI_CHECK_PROFILE_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/quorum_cause.h"
+#include "cli/check/quorum_cause.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,8 +3,8 @@
  * quorum_cause.h - finds the reason in corosync's output when it refuses its
  * configuration.  Pure.
  */
-#ifndef CLI_COMMON_QUORUM_CAUSE_H
-#define CLI_COMMON_QUORUM_CAUSE_H
+#ifndef CLI_CHECK_QUORUM_CAUSE_H
+#define CLI_CHECK_QUORUM_CAUSE_H
 
 #include <stdbool.h>
 #include <stddef.h>

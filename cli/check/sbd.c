@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/sbd.h"
+#include "cli/check/sbd.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,8 +2,8 @@
 /*
  * sbd.h - reads the configuration of this host's SBD.
  */
-#ifndef CLI_COMMON_SBD_H
-#define CLI_COMMON_SBD_H
+#ifndef CLI_CHECK_SBD_H
+#define CLI_CHECK_SBD_H
 
 /* Returns SBD_WATCHDOG_TIMEOUT in seconds, or 0 if SBD does not run. */
 unsigned sbd_watchdog_s(void);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/server_settings.h"
+#include "cli/check/server_settings.h"
 
 #include <stdlib.h>
 #include <string.h>

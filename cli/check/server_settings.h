@@ -3,8 +3,8 @@
  * server_settings.h - the settings of postgresql.conf that create, adopt and
  * check have in common.
  */
-#ifndef CLI_COMMON_SERVER_SETTINGS_H
-#define CLI_COMMON_SERVER_SETTINGS_H
+#ifndef CLI_CHECK_SERVER_SETTINGS_H
+#define CLI_CHECK_SERVER_SETTINGS_H
 
 #include <stdbool.h>
 

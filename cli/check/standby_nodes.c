@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/standby_nodes.h"
+#include "cli/check/standby_nodes.h"
 
-#include "cli/common/cib_query.h"
-#include "cli/common/items.h"
-#include "cli/common/xml.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "cli/cib_query.h"
+#include "cli/items.h"
+#include "cli/xml.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 /* Accepts what Pacemaker takes for true. */
 static bool

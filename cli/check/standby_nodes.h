@@ -3,13 +3,13 @@
  * standby_nodes.h - finds the nodes that "pcs node standby" keeps free of
  * resources.
  */
-#ifndef CLI_COMMON_STANDBY_NODES_H
-#define CLI_COMMON_STANDBY_NODES_H
+#ifndef CLI_CHECK_STANDBY_NODES_H
+#define CLI_CHECK_STANDBY_NODES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define STANDBY_NODES_MAX 2048
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/trial_start.h"
+#include "cli/check/trial_start.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/run.h"
-#include "ocf/shell_words.h"
+#include "lib/run.h"
+#include "lib/shell_words.h"
 
 /* gaussdb loads hundreds of megabytes of libraries, perhaps from a cold disk.
  */

@@ -3,12 +3,12 @@
  * trial_start.h - finds out whether openGauss's programs start on this host.
  * An archive that was built for another system lacks libraries here.
  */
-#ifndef CLI_OBSERVE_TRIAL_START_H
-#define CLI_OBSERVE_TRIAL_START_H
+#ifndef CLI_CHECK_TRIAL_START_H
+#define CLI_CHECK_TRIAL_START_H
 
 #include <stdbool.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define TRIAL_LIBRARIES_MAX 6
 #define TRIAL_LIBRARY_MAX   40

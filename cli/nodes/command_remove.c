@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
 #include "cli/nodes/nodes_change.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
 
 static void
 summarise(const struct nodes_facts *facts, const struct nodes_plan *plan,

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/items.h"
-#include "cli/common/server_settings.h"
-#include "cli/observe/trial_start.h"
+#include "cli/arguments.h"
+#include "cli/check/server_settings.h"
+#include "cli/check/trial_start.h"
+#include "cli/items.h"
 
 #define NOT_FENCED                                                             \
 	"%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE"

@@ -8,7 +8,7 @@
 #define CLI_NODES_DECIDE_NODES_H
 
 #include "cli/nodes/nodes_facts.h"
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 enum nodes_action {
 	NODES_RUN, /* the step is a command; all others are printed as comments

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/common/items.h"
+#include "cli/items.h"
 #include "cli/nodes/decide_nodes.h"
-#include "cli/plan/import_step.h"
-#include "cpg/quorum/decide_device_votes.h"
+#include "cli/setup/import_step.h"
+#include "cpg/decide_device_votes.h"
 
 /* The default of the parameter sync_standbys. */
 #define USUAL_SYNC_STANDBYS 2

@@ -5,20 +5,20 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/interrupt.h"
-#include "cli/common/pacemaker_idle.h"
-#include "cli/common/progress.h"
-#include "cli/common/quorum_file.h"
-#include "cli/common/tool.h"
+#include "cli/interrupt.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/plan/await_database.h"
-#include "cli/plan/import_apply.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/pcsd_host.h"
-#include "cpg/quorum/decide_device_votes.h"
+#include "cli/pacemaker_idle.h"
+#include "cli/progress.h"
+#include "cli/quorum_file.h"
+#include "cli/setup/await_database.h"
+#include "cli/setup/import_apply.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/pcsd_host.h"
+#include "cli/tool.h"
+#include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"
+#include "lib/run.h"
 #include "ocf/known_nodes.h"
-#include "ocf/run.h"
 
 #define FORGET_MS 40000
 #define DEVICE_MS 60000

@@ -5,17 +5,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/progress.h"
-#include "cli/common/summary.h"
-#include "cli/common/tell.h"
-#include "cli/create/node_list.h"
+#include "cli/arguments.h"
+#include "cli/interrupt.h"
+#include "cli/lock_file.h"
 #include "cli/nodes/nodes_apply.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/password.h"
+#include "cli/progress.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/node_list.h"
+#include "cli/setup/password.h"
+#include "cli/summary.h"
+#include "cli/tell.h"
 #include "gauss/files/small_file.h"
 
 static struct nodes_facts facts;

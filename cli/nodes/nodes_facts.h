@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/common/cib.h"
-#include "cli/plan/cluster_steps.h"
-#include "ocf/why.h"
+#include "cli/cib.h"
+#include "cli/setup/cluster_steps.h"
+#include "lib/why.h"
 
 #define NODES_LIST_MAX 2048 /* names, separated by blanks */
 

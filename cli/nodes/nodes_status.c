@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/xml.h"
+#include "cli/items.h"
+#include "cli/status_lookup.h"
+#include "cli/xml.h"
 
 static void
 parse_element(const xmlNode *element, struct nodes_pacemaker *pacemaker)

@@ -7,7 +7,7 @@
 #define CLI_NODES_NODES_STATUS_H
 
 #include "cli/nodes/decide_nodes.h"
-#include "cli/plan/awaited_state.h"
+#include "cli/setup/awaited_state.h"
 
 struct nodes_pacemaker {
 	char known[NODES_LIST_MAX], online[NODES_LIST_MAX];

@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/status_lookup.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_step.h"
-#include "ocf/why.h"
+#include "cli/items.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/import_step.h"
+#include "cli/status_lookup.h"
+#include "lib/why.h"
 
 static bool
 is_member(const struct json_value *node)

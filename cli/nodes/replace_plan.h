@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
-#include "cli/plan/import_plan.h"
+#include "cli/json_read.h"
+#include "cli/setup/import_plan.h"
 
 struct why;
 

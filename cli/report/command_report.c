@@ -3,16 +3,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/progress.h"
-#include "cli/common/settings.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
+#include "cli/arguments.h"
+#include "cli/progress.h"
 #include "cli/report/report_file.h"
 #include "cli/report/report_node.h"
 #include "cli/report/report_part.h"
 #include "cli/report/report_peers.h"
+#include "cli/settings.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
 
 static void
 summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)

@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/tool.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/tool.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define LISTING_MAX (256 * 1024)
 

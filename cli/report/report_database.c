@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 #include "cli/report/report_logs.h"
 #include "cli/report/report_part.h"
 #include "gauss/files/conf_file.h"
@@ -19,8 +19,8 @@
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_run.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define DATABASE_MS 30000
 #define LOOK_MS     20

@@ -12,10 +12,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cli/common/output_directory.h"
-#include "cli/common/tool.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/output_directory.h"
+#include "cli/tool.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define ROOM_BYTES (UINT64_C(256) * 1024 * 1024)
 #define PACK_MS    60000

@@ -12,13 +12,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/tool.h"
 #include "cli/report/log_span.h"
 #include "cli/report/report_part.h"
+#include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner_euid.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define FILES_MAX 256
 /* Only so much of a file is searched, because it is read into memory. */

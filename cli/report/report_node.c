@@ -9,15 +9,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/settings.h"
+#include "cli/cib.h"
 #include "cli/report/report_database.h"
 #include "cli/report/report_logs.h"
 #include "cli/report/report_part.h"
-#include "cpg/part_transfer.h"
+#include "cli/settings.h"
 #include "gauss/files/small_file.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "keeper/api/part_transfer.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 

@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 /* gaussha check runs several programs, and the host may be overloaded. */
 #define RUN_MS 30000

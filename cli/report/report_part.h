@@ -13,7 +13,7 @@
 
 #include "cli/report/redact.h"
 #include "cli/report/time_span.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* The path by which a report runs other commands of gaussha. */
 #define REPORT_PART_SELF "/proc/self/exe"

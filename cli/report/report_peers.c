@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/inquiry.h"
+#include "cli/inquiry.h"
 #include "cli/report/part_archive.h"
 #include "cli/report/report_part.h"
 

@@ -6,7 +6,7 @@
 #ifndef CLI_REPORT_REPORT_PEERS_H
 #define CLI_REPORT_REPORT_PEERS_H
 
-#include "cli/common/remote.h"
+#include "cli/remote.h"
 #include "cli/report/time_span.h"
 
 /* Makes the other nodes begin to collect. */

@@ -9,23 +9,23 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/common/tool.h"
+#include "cli/arguments.h"
+#include "cli/interrupt.h"
+#include "cli/lock_file.h"
+#include "cli/progress.h"
 #include "cli/restore/restore_follow.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/owner_file.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 /* A shutdown writes all dirty pages. */
 #define STOP_WAIT "--wait=1800"

@@ -4,7 +4,7 @@
 #include <stddef.h>
 
 #include "gauss/decide_overwrite.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static const char *
 cluster_objection(const struct restore_facts *facts)

@@ -6,7 +6,7 @@
 
 #include "cpg/link/ring_filter.h"
 #include "gauss/files/recovery_note.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define NFT_MS 20000
 #define TABLE  "table inet gaussha_restore"

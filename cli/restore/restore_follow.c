@@ -4,14 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/ask_promotion.h"
-#include "cli/common/choice.h"
-#include "cli/common/failure_reason.h"
-#include "cli/common/follow.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/admin/ask_promotion.h"
+#include "cli/choice.h"
+#include "cli/failure_reason.h"
+#include "cli/follow.h"
+#include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "gauss/files/kept_directory.h"
 
 #define ATTRIBUTE_MS 5000

@@ -6,11 +6,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/region_text.h"
-#include "cli/common/status_lookup.h"
-#include "cli/observe/observe_check.h"
+#include "cli/check/observe_check.h"
+#include "cli/choice.h"
 #include "cli/restore/restore_result.h"
+#include "cli/status/region_text.h"
+#include "cli/status_lookup.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/owner_file.h"

@@ -8,12 +8,12 @@
 
 #include <stdbool.h>
 
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 #include "cli/restore/decide_restore.h"
 #include "gauss/files/restore_mark.h"
 #include "gauss/instance.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 struct restore {
 	struct cib_database resource;

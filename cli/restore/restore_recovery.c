@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/progress.h"
+#include "cli/progress.h"
 #include "cli/restore/restore_filter.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
@@ -26,8 +26,8 @@
 #include "gauss/programs/port_user.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"

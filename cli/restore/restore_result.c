@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/table.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/table.h"
 #include "gauss/files/archived_wal.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"

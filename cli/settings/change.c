@@ -9,8 +9,8 @@
 #include "cli/settings/hba_edit.h"
 #include "gauss/files/conf_text.h"
 #include "gauss/files/hba.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 /* openGauss's tools handle lines of at most 1024 bytes. */
 #define LINE_BYTES_MAX 1000

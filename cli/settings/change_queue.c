@@ -7,11 +7,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/common/cib_query.h"
-#include "cli/common/tool.h"
-#include "cli/common/xml.h"
-#include "cli/plan/import_step.h"
-#include "ocf/run.h"
+#include "cli/cib_query.h"
+#include "cli/setup/import_step.h"
+#include "cli/tool.h"
+#include "cli/xml.h"
+#include "lib/run.h"
 
 static xmlDoc *document;
 

@@ -2,12 +2,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
+#include "cli/arguments.h"
 #include "cli/settings/change.h"
 #include "cli/settings/rollout.h"
-#include "ocf/why.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 /* The rule may be one operand, or one for each column. */
 static bool

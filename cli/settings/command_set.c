@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/arguments.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
+#include "cli/arguments.h"
 #include "cli/settings/decide_change.h"
 #include "cli/settings/rollout.h"
-#include "ocf/why.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 int
 command_set(const struct arguments *arguments)

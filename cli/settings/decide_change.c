@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/server_settings.h"
+#include "cli/check/server_settings.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/likeness.h"
 #include "gauss/files/setting_value.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 /* An entry of the lock table needs at least this much shared memory. */
 #define LOCK_BYTES 270

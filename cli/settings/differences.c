@@ -5,15 +5,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/items.h"
-#include "cli/common/remote.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/cib.h"
+#include "cli/items.h"
+#include "cli/remote.h"
 #include "cli/settings/decide_change.h"
 #include "cli/settings/settings_part.h"
-#include "ocf/fnv1a.h"
-#include "ocf/shell_words.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
+#include "lib/fnv1a.h"
+#include "lib/shell_words.h"
 
 #define COMPARED_MAX 16
 #define LINES_MAX    10

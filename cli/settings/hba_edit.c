@@ -6,7 +6,7 @@
 
 #include "gauss/files/hba.h"
 #include "gauss/files/likeness.h"
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 
 #define POSITION_FIRST 1
 

@@ -19,7 +19,7 @@
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* It is in the data directory, where relative includes are found. */
 #define TRIAL_FILE "gaussha.trial.conf"

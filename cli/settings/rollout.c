@@ -6,22 +6,22 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/items.h"
-#include "cli/common/progress.h"
-#include "cli/common/remote.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/plan/import_apply.h"
-#include "cli/plan/import_plan.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/interrupt.h"
+#include "cli/items.h"
+#include "cli/progress.h"
+#include "cli/remote.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/hba_edit.h"
 #include "cli/settings/settings_part.h"
-#include "ocf/fnv1a.h"
+#include "cli/setup/import_apply.h"
+#include "cli/setup/import_plan.h"
+#include "cli/status_lookup.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "lib/fnv1a.h"
 
 #define NAMES_MAX 4096
 

@@ -9,23 +9,23 @@
 #include <syslog.h>
 #include <unistd.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/cib_query.h"
-#include "cli/common/items.h"
-#include "cli/common/local_database.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/tool.h"
+#include "cli/cib.h"
+#include "cli/cib_query.h"
+#include "cli/items.h"
+#include "cli/local_database.h"
+#include "cli/lock_file.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/local_change.h"
+#include "cli/tool.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/likeness.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/setting_value.h"
 #include "gauss/programs/gs_ctl.h"
-#include "ocf/fnv1a.h"
-#include "ocf/own_directory.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/fnv1a.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 /* Ends a run in the background that hangs, or waits for one that does. */
 #define LIFETIME_S 300

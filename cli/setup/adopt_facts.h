@@ -4,14 +4,14 @@
  * cluster manages yet, and the cluster that is to manage it. adopt_observe.c
  * fills it in.
  */
-#ifndef CLI_ADOPT_ADOPT_FACTS_H
-#define CLI_ADOPT_ADOPT_FACTS_H
+#ifndef CLI_SETUP_ADOPT_FACTS_H
+#define CLI_SETUP_ADOPT_FACTS_H
 
 #include <stdbool.h>
 
-#include "cli/observe/check_facts.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_here.h"
+#include "cli/check/check_facts.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/import_here.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"

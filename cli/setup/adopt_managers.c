@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/adopt_managers.h"
+#include "cli/setup/adopt_managers.h"
 
 #include <string.h>
 

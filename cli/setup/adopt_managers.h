@@ -3,10 +3,10 @@
  * adopt_managers.h - finds other tools that start, stop or promote the local
  * database.  Two managers of one database would work against each other.
  */
-#ifndef CLI_ADOPT_ADOPT_MANAGERS_H
-#define CLI_ADOPT_ADOPT_MANAGERS_H
+#ifndef CLI_SETUP_ADOPT_MANAGERS_H
+#define CLI_SETUP_ADOPT_MANAGERS_H
 
-#include "cli/adopt/adopt_facts.h"
+#include "cli/setup/adopt_facts.h"
 
 /* Looks for running processes, then in the owner's crontab.  Returns the number
  * of managers found. */

@@ -1,27 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/adopt_observe.h"
+#include "cli/setup/adopt_observe.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/adopt/adopt_managers.h"
-#include "cli/adopt/adopt_server.h"
-#include "cli/common/items.h"
-#include "cli/common/server_settings.h"
-#include "cli/common/tolerance_settings.h"
-#include "cli/common/tool.h"
-#include "cli/observe/logind.h"
-#include "cli/observe/observe_check.h"
-#include "cli/observe/observe_timeouts.h"
-#include "cli/observe/observe_watchdogs.h"
-#include "cli/plan/vip_address.h"
+#include "cli/check/logind.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/observe_timeouts.h"
+#include "cli/check/observe_watchdogs.h"
+#include "cli/check/server_settings.h"
+#include "cli/items.h"
+#include "cli/setup/adopt_managers.h"
+#include "cli/setup/adopt_server.h"
+#include "cli/setup/vip_address.h"
+#include "cli/tolerance_settings.h"
+#include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/owner_file.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 5000
 #define GROUP     "gaussha"

@@ -2,12 +2,12 @@
 /*
  * adopt_observe.h - fills in struct adopt_facts without changing anything.
  */
-#ifndef CLI_ADOPT_ADOPT_OBSERVE_H
-#define CLI_ADOPT_ADOPT_OBSERVE_H
+#ifndef CLI_SETUP_ADOPT_OBSERVE_H
+#define CLI_SETUP_ADOPT_OBSERVE_H
 
 #include <stdbool.h>
 
-#include "cli/adopt/adopt_facts.h"
+#include "cli/setup/adopt_facts.h"
 
 struct adopt_server;
 struct why;

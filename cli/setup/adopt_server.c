@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/adopt_server.h"
+#include "cli/setup/adopt_server.h"
 
 #include <dirent.h>
 #include <stdio.h>
@@ -7,16 +7,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/adopt/decide_server.h"
-#include "cli/common/usual_owner.h"
-#include "cli/plan/import_here.h"
+#include "cli/setup/decide_server.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/usual_owner.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/pid_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_find.h"
 #include "gauss/programs/process.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define ENVIRONMENT_MAX 65536
 

@@ -3,14 +3,14 @@
  * adopt_server.h - finds the openGauss servers that run on this host by their
  * processes, without any configuration.
  */
-#ifndef CLI_ADOPT_ADOPT_SERVER_H
-#define CLI_ADOPT_ADOPT_SERVER_H
+#ifndef CLI_SETUP_ADOPT_SERVER_H
+#define CLI_SETUP_ADOPT_SERVER_H
 
 #include <limits.h>
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define ADOPT_SERVERS_MAX 8
 

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/adopt_undo.h"
+#include "cli/setup/adopt_undo.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/follow.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/progress.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/summary.h"
-#include "cli/common/tell.h"
-#include "cli/observe/observe_check.h"
-#include "cli/plan/import_apply.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/import_step.h"
+#include "cli/arguments.h"
+#include "cli/check/observe_check.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/setup/import_apply.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/import_step.h"
+#include "cli/status_lookup.h"
+#include "cli/summary.h"
+#include "cli/tell.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 

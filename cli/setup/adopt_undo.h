@@ -3,8 +3,8 @@
  * adopt_undo.h - gaussha adopt --undo: takes a running database out of the
  * cluster's control.
  */
-#ifndef CLI_ADOPT_ADOPT_UNDO_H
-#define CLI_ADOPT_ADOPT_UNDO_H
+#ifndef CLI_SETUP_ADOPT_UNDO_H
+#define CLI_SETUP_ADOPT_UNDO_H
 
 struct arguments;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/archive.h"
+#include "cli/setup/archive.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,12 +13,12 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "cli/prepare/archive_kind.h"
-#include "cli/prepare/program_machine.h"
+#include "cli/setup/archive_kind.h"
+#include "cli/setup/program_machine.h"
 #include "gauss/files/small_file.h"
-#include "ocf/account.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define READ_MS     300000
 #define LISTING_MAX (8 * 1024 * 1024)

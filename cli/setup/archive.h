@@ -2,12 +2,12 @@
 /*
  * archive.h - checks an archive of openGauss before it is unpacked.
  */
-#ifndef PREPARE_ARCHIVE_H
-#define PREPARE_ARCHIVE_H
+#ifndef CLI_SETUP_ARCHIVE_H
+#define CLI_SETUP_ARCHIVE_H
 
 #include <stdbool.h>
 
-#include "cli/prepare/archive_listing.h"
+#include "cli/setup/archive_listing.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/archive_kind.h"
+#include "cli/setup/archive_kind.h"
 
 #include <string.h>
 

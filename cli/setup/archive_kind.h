@@ -3,8 +3,8 @@
  * archive_kind.h - finds how an archive is compressed.  tar itself does so only
  * for a file that it opens, not for its standard input.  Pure.
  */
-#ifndef PREPARE_ARCHIVE_KIND_H
-#define PREPARE_ARCHIVE_KIND_H
+#ifndef CLI_SETUP_ARCHIVE_KIND_H
+#define CLI_SETUP_ARCHIVE_KIND_H
 
 #include <stddef.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/archive_listing.h"
+#include "cli/setup/archive_listing.h"
 
 #include <inttypes.h>
 #include <stdio.h>

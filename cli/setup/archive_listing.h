@@ -3,8 +3,8 @@
  * archive_listing.h - reads the output of "tar -tv" for an archive of
  * openGauss. Pure.
  */
-#ifndef PREPARE_ARCHIVE_LISTING_H
-#define PREPARE_ARCHIVE_LISTING_H
+#ifndef CLI_SETUP_ARCHIVE_LISTING_H
+#define CLI_SETUP_ARCHIVE_LISTING_H
 
 #include <stdbool.h>
 #include <stdint.h>

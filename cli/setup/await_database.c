@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/await_database.h"
+#include "cli/setup/await_database.h"
 
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/failure_reason.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/progress.h"
-#include "cli/common/table.h"
-#include "cli/plan/awaited_state.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "cli/failure_reason.h"
+#include "cli/inquiry.h"
+#include "cli/progress.h"
+#include "cli/setup/awaited_state.h"
+#include "cli/table.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define PRIMARY_MS 60000
 /* How long to wait for the standbys since the last progress of a copy.  A copy

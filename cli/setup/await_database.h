@@ -3,13 +3,13 @@
  * await_database.h - waits for a state of the database, and prints what is
  * still missing whenever that changes.
  */
-#ifndef CLI_PLAN_AWAIT_DATABASE_H
-#define CLI_PLAN_AWAIT_DATABASE_H
+#ifndef CLI_SETUP_AWAIT_DATABASE_H
+#define CLI_SETUP_AWAIT_DATABASE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 struct awaited_state;
 struct json_value;

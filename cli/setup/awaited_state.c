@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/awaited_state.h"
+#include "cli/setup/awaited_state.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
+#include "cli/status_lookup.h"
 #include "gauss/detail.h"
 
 static bool

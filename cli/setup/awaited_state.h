@@ -3,13 +3,13 @@
  * awaited_state.h - finds out from the keeper's status whether the database has
  * reached the state for which a plan waits.  Pure.
  */
-#ifndef CLI_PLAN_AWAITED_STATE_H
-#define CLI_PLAN_AWAITED_STATE_H
+#ifndef CLI_SETUP_AWAITED_STATE_H
+#define CLI_SETUP_AWAITED_STATE_H
 
 #include <stdbool.h>
 
-#include "cli/common/json_read.h"
-#include "cli/plan/import_plan.h"
+#include "cli/json_read.h"
+#include "cli/setup/import_plan.h"
 
 struct awaited_state {
 	bool is_reached;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/cluster_steps.h"
+#include "cli/setup/cluster_steps.h"
 
 #include <stdio.h>
 
-#include "cli/plan/import_step.h"
+#include "cli/setup/import_step.h"
 #include "fencing/tolerance.h"
 
 #define HARDWARE_TOLERANCE_S 2

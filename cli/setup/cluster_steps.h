@@ -3,11 +3,11 @@
  * cluster_steps.h - the steps that make a cluster of nodes, the same for
  * gaussha create, adopt and import.  Pure.
  */
-#ifndef CLI_PLAN_CLUSTER_STEPS_H
-#define CLI_PLAN_CLUSTER_STEPS_H
+#ifndef CLI_SETUP_CLUSTER_STEPS_H
+#define CLI_SETUP_CLUSTER_STEPS_H
 
-#include "cli/common/settings.h"
-#include "cli/plan/import_plan.h"
+#include "cli/settings.h"
+#include "cli/setup/import_plan.h"
 
 #define CLUSTER_LINKS_MAX 4
 

@@ -3,17 +3,17 @@
  * create_facts.h - what already exists of the cluster and the database that
  * gaussha create is to set up. create_observe.c fills it in.
  */
-#ifndef CREATE_CREATE_FACTS_H
-#define CREATE_CREATE_FACTS_H
+#ifndef CLI_SETUP_CREATE_FACTS_H
+#define CLI_SETUP_CREATE_FACTS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/adopt/adopt_facts.h"
-#include "cli/adopt/adopt_server.h"
-#include "cli/common/arguments.h"
-#include "cli/observe/trial_start.h"
-#include "cli/plan/cluster_steps.h"
+#include "cli/arguments.h"
+#include "cli/check/trial_start.h"
+#include "cli/setup/adopt_facts.h"
+#include "cli/setup/adopt_server.h"
+#include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"
 
 enum create_data {

@@ -2,10 +2,10 @@
 /*
  * create_observe.h - fills in struct create_facts without changing anything.
  */
-#ifndef CREATE_CREATE_OBSERVE_H
-#define CREATE_CREATE_OBSERVE_H
+#ifndef CLI_SETUP_CREATE_OBSERVE_H
+#define CLI_SETUP_CREATE_OBSERVE_H
 
-#include "cli/create/create_facts.h"
+#include "cli/setup/create_facts.h"
 
 struct arguments;
 

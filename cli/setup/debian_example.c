@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/debian_example.h"
+#include "cli/setup/debian_example.h"
 
 #include <string.h>
 
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 #include "gauss/files/small_file.h"
 
 #define CONF_MAX 65536

@@ -4,8 +4,8 @@
  * configures as an example.  It consists of this host alone, but pcs mistakes
  * it for a real one: "pcs host auth" then stores no hosts.
  */
-#ifndef CLI_COMMON_DEBIAN_EXAMPLE_H
-#define CLI_COMMON_DEBIAN_EXAMPLE_H
+#ifndef CLI_SETUP_DEBIAN_EXAMPLE_H
+#define CLI_SETUP_DEBIAN_EXAMPLE_H
 
 #include <stdbool.h>
 

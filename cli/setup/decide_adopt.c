@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/decide_adopt.h"
+#include "cli/setup/decide_adopt.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/decide_ipc.h"
-#include "cli/common/server_settings.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_step.h"
+#include "cli/check/server_settings.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/import_step.h"
 #include "gauss/role.h"
-#include "ocf/shell_words.h"
+#include "lib/shell_words.h"
 
 static const char database[] = "database";
 static const char cluster[] = "cluster";

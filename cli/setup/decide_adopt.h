@@ -3,10 +3,10 @@
  * decide_adopt.h - can the cluster take over this running database, and with
  * which commands?  Pure.
  */
-#ifndef CLI_ADOPT_DECIDE_ADOPT_H
-#define CLI_ADOPT_DECIDE_ADOPT_H
+#ifndef CLI_SETUP_DECIDE_ADOPT_H
+#define CLI_SETUP_DECIDE_ADOPT_H
 
-#include "cli/adopt/decide_resources.h"
+#include "cli/setup/decide_resources.h"
 
 /* A finding of SEVERITY_FAULT prevents the takeover; a warning does not. */
 void decide_adopt(const struct adopt_facts *facts,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/decide_create.h"
+#include "cli/setup/decide_create.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -7,11 +7,11 @@
 #include <strings.h>
 
 #include "cli/check/decide_fitness.h"
-#include "cli/common/items.h"
-#include "cli/common/server_settings.h"
-#include "cli/create/decide_directory.h"
-#include "cli/plan/vip_address.h"
-#include "ocf/shell_words.h"
+#include "cli/check/server_settings.h"
+#include "cli/items.h"
+#include "cli/setup/decide_directory.h"
+#include "cli/setup/vip_address.h"
+#include "lib/shell_words.h"
 
 /* More than the time that pcs needs to ask all nodes. */
 #define CLOCKS_APART_S 30

@@ -3,11 +3,11 @@
  * decide_create.h - can a new cluster with a database be created, and by which
  * steps.  Pure.
  */
-#ifndef CREATE_DECIDE_CREATE_H
-#define CREATE_DECIDE_CREATE_H
+#ifndef CLI_SETUP_DECIDE_CREATE_H
+#define CLI_SETUP_DECIDE_CREATE_H
 
-#include "cli/adopt/decide_resources.h"
-#include "cli/create/create_facts.h"
+#include "cli/setup/create_facts.h"
+#include "cli/setup/decide_resources.h"
 
 struct create_wishes {
 	struct resource_wishes resources;

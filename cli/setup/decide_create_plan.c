@@ -2,12 +2,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/server_settings.h"
-#include "cli/create/decide_create.h"
-#include "cli/create/decide_directory.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_step.h"
+#include "cli/check/server_settings.h"
+#include "cli/items.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/decide_create.h"
+#include "cli/setup/decide_directory.h"
+#include "cli/setup/import_step.h"
 
 static void
 begin(struct import_plan *plan, const char *why, const char *words)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/decide_directory.h"
+#include "cli/setup/decide_directory.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/adopt/decide_resources.h"
-#include "cli/plan/import_step.h"
-#include "ocf/shell_words.h"
+#include "cli/setup/decide_resources.h"
+#include "cli/setup/import_step.h"
+#include "lib/shell_words.h"
 
 static const char database[] = "database";
 

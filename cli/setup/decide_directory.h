@@ -3,12 +3,12 @@
  * decide_directory.h - may gaussha create make a database in this directory,
  * and by which steps.  Pure.
  */
-#ifndef CREATE_DECIDE_DIRECTORY_H
-#define CREATE_DECIDE_DIRECTORY_H
+#ifndef CLI_SETUP_DECIDE_DIRECTORY_H
+#define CLI_SETUP_DECIDE_DIRECTORY_H
 
-#include "cli/common/findings.h"
-#include "cli/create/create_facts.h"
-#include "cli/plan/import_plan.h"
+#include "cli/check/findings.h"
+#include "cli/setup/create_facts.h"
+#include "cli/setup/import_plan.h"
 
 void decide_directory(
     const struct create_facts *facts, struct findings *findings);

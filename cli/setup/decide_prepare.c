@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/decide_prepare.h"
+#include "cli/setup/decide_prepare.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/decide_fitness.h"
-#include "cli/common/profile.h"
-#include "cli/plan/import_step.h"
-#include "cli/prepare/decide_softdog.h"
+#include "cli/check/profile.h"
+#include "cli/setup/decide_softdog.h"
+#include "cli/setup/import_step.h"
 #include "gauss/instance.h"
-#include "ocf/firewalld_sets.h"
+#include "lib/firewalld_sets.h"
 
 static void
 begin(struct import_plan *plan, const char *why, const char *words)

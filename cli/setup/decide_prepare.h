@@ -3,14 +3,14 @@
  * decide_prepare.h - plans the steps that prepare this server for a cluster,
  * and finds what the administrator has to do.  Pure.
  */
-#ifndef PREPARE_DECIDE_PREPARE_H
-#define PREPARE_DECIDE_PREPARE_H
+#ifndef CLI_SETUP_DECIDE_PREPARE_H
+#define CLI_SETUP_DECIDE_PREPARE_H
 
-#include "cli/common/findings.h"
-#include "cli/common/usual_owner.h"
-#include "cli/plan/import_plan.h"
-#include "cli/prepare/archive.h"
-#include "cli/prepare/prepare_facts.h"
+#include "cli/check/findings.h"
+#include "cli/setup/archive.h"
+#include "cli/setup/import_plan.h"
+#include "cli/setup/prepare_facts.h"
+#include "cli/setup/usual_owner.h"
 
 /* The directory that will contain the data in "db", and that of openGauss's
  * programs. */
@@ -29,7 +29,7 @@ struct prepare_wishes {
 #define PREPARE_RULE_MAX 128
 
 /* Writes firewalld's rich rule that opens the replication ports to a set of
- * ocf/firewalld_sets.h. */
+ * lib/firewalld_sets.h. */
 void decide_prepare_rule(
     const char *set, unsigned port, char ret_rule[PREPARE_RULE_MAX]);
 

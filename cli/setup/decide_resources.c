@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/decide_resources.h"
+#include "cli/setup/decide_resources.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/resource_steps.h"
-#include "cli/plan/vip_address.h"
+#include "cli/items.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/resource_steps.h"
+#include "cli/setup/vip_address.h"
 
 #define CLONE_MAX (CIB_NAME_MAX + 8)
 

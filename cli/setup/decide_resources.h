@@ -3,12 +3,12 @@
  * decide_resources.h - which resources does the database still need, and may it
  * have these names and addresses?  Pure.
  */
-#ifndef CLI_ADOPT_DECIDE_RESOURCES_H
-#define CLI_ADOPT_DECIDE_RESOURCES_H
+#ifndef CLI_SETUP_DECIDE_RESOURCES_H
+#define CLI_SETUP_DECIDE_RESOURCES_H
 
-#include "cli/adopt/adopt_facts.h"
-#include "cli/common/findings.h"
-#include "cli/plan/import_plan.h"
+#include "cli/check/findings.h"
+#include "cli/setup/adopt_facts.h"
+#include "cli/setup/import_plan.h"
 
 #define RESOURCES_DATABASE "db" /* the usual name */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/decide_server.h"
+#include "cli/setup/decide_server.h"
 
 #include <string.h>
 

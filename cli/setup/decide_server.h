@@ -3,10 +3,10 @@
  * decide_server.h - which of the databases that serve here is meant if no
  * directory is named?  Pure.
  */
-#ifndef CLI_ADOPT_DECIDE_SERVER_H
-#define CLI_ADOPT_DECIDE_SERVER_H
+#ifndef CLI_SETUP_DECIDE_SERVER_H
+#define CLI_SETUP_DECIDE_SERVER_H
 
-#include "cli/adopt/adopt_server.h"
+#include "cli/setup/adopt_server.h"
 
 /*
  * Chooses the one that belongs to this owner.  Any local user can run a process

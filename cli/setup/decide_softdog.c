@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/decide_softdog.h"
+#include "cli/setup/decide_softdog.h"
 
 #include <string.h>
 
-#include "cli/common/decide_host_watchdog.h"
-#include "cli/plan/import_step.h"
+#include "cli/check/decide_host_watchdog.h"
+#include "cli/setup/import_step.h"
 
 #define LIST(module)                                                           \
 	"mkdir -p /etc/modules-load.d && echo " module                         \

@@ -3,8 +3,8 @@
  * decide_softdog.h - the steps of gaussha prepare that provide the kernel's
  * software watchdog, now and after a boot, if the server has no better one.
  */
-#ifndef PREPARE_DECIDE_SOFTDOG_H
-#define PREPARE_DECIDE_SOFTDOG_H
+#ifndef CLI_SETUP_DECIDE_SOFTDOG_H
+#define CLI_SETUP_DECIDE_SOFTDOG_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/default_route.h"
+#include "cli/setup/default_route.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

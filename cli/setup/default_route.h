@@ -2,8 +2,8 @@
 /*
  * default_route.h - finds the gateway of this host's default route.
  */
-#ifndef CREATE_DEFAULT_ROUTE_H
-#define CREATE_DEFAULT_ROUTE_H
+#ifndef CLI_SETUP_DEFAULT_ROUTE_H
+#define CLI_SETUP_DEFAULT_ROUTE_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/directory_look.h"
+#include "cli/setup/directory_look.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/adopt/decide_resources.h"
-#include "cli/common/choice.h"
-#include "cli/create/pcsd_files.h"
+#include "cli/choice.h"
+#include "cli/setup/decide_resources.h"
+#include "cli/setup/pcsd_files.h"
 #include "gauss/files/unmounted.h"
 #include "gauss/programs/named_process.h"
 

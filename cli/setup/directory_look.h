@@ -3,12 +3,12 @@
  * directory_look.h - examines the data directory on every node, before gaussha
  * create plans a database in it.
  */
-#ifndef CREATE_DIRECTORY_LOOK_H
-#define CREATE_DIRECTORY_LOOK_H
+#ifndef CLI_SETUP_DIRECTORY_LOOK_H
+#define CLI_SETUP_DIRECTORY_LOOK_H
 
 #include <stdbool.h>
 
-#include "cli/create/create_facts.h"
+#include "cli/setup/create_facts.h"
 
 /* Returns true if the directory has a database, and all of its files are in
  * place. */

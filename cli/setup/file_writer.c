@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/file_writer.h"
+#include "cli/setup/file_writer.h"
 
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 has_writer(const char *path, uid_t trusted, struct why *ret_how)

@@ -3,8 +3,8 @@
  * file_writer.h - finds out whether another user can change a file that root is
  * about to rely on.
  */
-#ifndef CLI_COMMON_FILE_WRITER_H
-#define CLI_COMMON_FILE_WRITER_H
+#ifndef CLI_SETUP_FILE_WRITER_H
+#define CLI_SETUP_FILE_WRITER_H
 
 #include <stdbool.h>
 #include <sys/types.h>

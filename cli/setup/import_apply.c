@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_apply.h"
+#include "cli/setup/import_apply.h"
 
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/progress.h"
-#include "cli/common/table.h"
-#include "cli/plan/await_database.h"
-#include "cli/plan/import_plan.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/pcs_cause.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/inquiry.h"
+#include "cli/progress.h"
+#include "cli/setup/await_database.h"
+#include "cli/setup/import_plan.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/pcs_cause.h"
+#include "cli/table.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 /* Timeout of a command: pcs itself waits for up to a minute, and gs_initdb
  * takes one. */

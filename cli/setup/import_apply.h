@@ -2,8 +2,8 @@
 /*
  * import_apply.h - runs the commands of a plan.
  */
-#ifndef CLI_PLAN_IMPORT_APPLY_H
-#define CLI_PLAN_IMPORT_APPLY_H
+#ifndef CLI_SETUP_IMPORT_APPLY_H
+#define CLI_SETUP_IMPORT_APPLY_H
 
 #include <stdbool.h>
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_check.h"
+#include "cli/setup/import_check.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/plan/import_here.h"
-#include "cli/plan/import_meta.h"
+#include "cli/items.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/import_meta.h"
 
 const char import_check_zones[IMPORT_ZONES_MAX][8] = { "zone1", "zone2",
 	"zone3" };

@@ -3,14 +3,14 @@
  * import_check.h - checks that a node.conf describes a possible cluster, and
  * finds its nodes.  Pure.
  */
-#ifndef CLI_PLAN_IMPORT_CHECK_H
-#define CLI_PLAN_IMPORT_CHECK_H
+#ifndef CLI_SETUP_IMPORT_CHECK_H
+#define CLI_SETUP_IMPORT_CHECK_H
 
 #include <stdbool.h>
 
-#include "cli/common/settings.h"
-#include "cli/plan/import_mapping.h"
-#include "cli/plan/import_plan.h"
+#include "cli/settings.h"
+#include "cli/setup/import_mapping.h"
+#include "cli/setup/import_plan.h"
 
 /* A node.conf that is being converted into a plan. */
 struct plan_of {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_here.h"
+#include "cli/setup/import_here.h"
 
 #include <netdb.h>
 #include <stdio.h>
@@ -8,8 +8,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/common/items.h"
-#include "cli/common/tolerance_settings.h"
+#include "cli/items.h"
+#include "cli/tolerance_settings.h"
 #include "gauss/files/opts_file.h"
 #include "gauss/files/storage_kind.h"
 #include "gauss/instance.h"

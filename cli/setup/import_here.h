@@ -3,13 +3,13 @@
  * import_here.h - facts about this host that another tool's configuration
  * lacks: where openGauss is installed, and the names of the cluster's nodes.
  */
-#ifndef CLI_PLAN_IMPORT_HERE_H
-#define CLI_PLAN_IMPORT_HERE_H
+#ifndef CLI_SETUP_IMPORT_HERE_H
+#define CLI_SETUP_IMPORT_HERE_H
 
 #include <stdbool.h>
 
-#include "cli/common/settings.h"
-#include "ocf/why.h"
+#include "cli/settings.h"
+#include "lib/why.h"
 
 #define IMPORT_GAUSSHOME_MAX 256
 #define IMPORT_ADDRESSES_MAX (SETTINGS_NODES_MAX * SETTINGS_LINKS_MAX)

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_mapping.h"
+#include "cli/setup/import_mapping.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cli/common/items.h"
-#include "cli/common/plain_text.h"
-#include "cli/plan/vip_address.h"
+#include "cli/items.h"
+#include "cli/setup/plain_text.h"
+#include "cli/setup/vip_address.h"
 #include "fencing/tolerance.h"
 #include "gauss/files/conf_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define LOST_S             10 /* MogHA's default */
 #define DOUBLE_PRIMARY_MAX 3600

@@ -3,8 +3,8 @@
  * import_mapping.h - the settings of MogHA: their valid values, and what
  * replaces them.  Pure.
  */
-#ifndef CLI_PLAN_IMPORT_MAPPING_H
-#define CLI_PLAN_IMPORT_MAPPING_H
+#ifndef CLI_SETUP_IMPORT_MAPPING_H
+#define CLI_SETUP_IMPORT_MAPPING_H
 
 #include <stdbool.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_meta.h"
+#include "cli/setup/import_meta.h"
 
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 
 #define CLUSTER "gaussha"
 

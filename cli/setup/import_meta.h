@@ -3,12 +3,12 @@
  * import_meta.h - converts MogHA's section [meta]: the metadatabase and the
  * name of the cluster.  Pure.
  */
-#ifndef CLI_PLAN_IMPORT_META_H
-#define CLI_PLAN_IMPORT_META_H
+#ifndef CLI_SETUP_IMPORT_META_H
+#define CLI_SETUP_IMPORT_META_H
 
 #include <stdbool.h>
 
-#include "cli/common/node_conf.h"
+#include "cli/setup/node_conf.h"
 #include "gauss/sessions/conninfo.h"
 
 #define IMPORT_CLUSTER_MAX 33 /* including the NUL */

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_notes.h"
+#include "cli/setup/import_notes.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/plain_text.h"
-#include "cli/common/tolerance_settings.h"
-#include "cli/plan/import_check.h"
-#include "cli/plan/import_here.h"
-#include "cli/plan/import_meta.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/vip_address.h"
+#include "cli/items.h"
+#include "cli/setup/import_check.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/import_meta.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/plain_text.h"
+#include "cli/setup/vip_address.h"
+#include "cli/tolerance_settings.h"
 
 /* --apply fails with the first obstacle, since others may follow from it. */
 static void

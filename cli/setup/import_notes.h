@@ -4,8 +4,8 @@
  * for a node.conf: what was guessed, left out, or has another meaning here.
  * Pure.
  */
-#ifndef CLI_PLAN_IMPORT_NOTES_H
-#define CLI_PLAN_IMPORT_NOTES_H
+#ifndef CLI_SETUP_IMPORT_NOTES_H
+#define CLI_SETUP_IMPORT_NOTES_H
 
 struct plan_of;
 

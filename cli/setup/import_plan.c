@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/decide_timeouts.h"
-#include "cli/common/items.h"
-#include "cli/plan/cluster_steps.h"
-#include "cli/plan/import_check.h"
-#include "cli/plan/import_here.h"
-#include "cli/plan/import_mapping.h"
-#include "cli/plan/import_meta.h"
-#include "cli/plan/import_notes.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/resource_steps.h"
-#include "cpg/quorum/decide_device_votes.h"
+#include "cli/check/decide_timeouts.h"
+#include "cli/cib.h"
+#include "cli/items.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/import_check.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/import_mapping.h"
+#include "cli/setup/import_meta.h"
+#include "cli/setup/import_notes.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/resource_steps.h"
+#include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
 
 /* The most links of a node in addition to the first.  With more, the command

@@ -2,13 +2,13 @@
 /*
  * import_plan.h - a list of commands, and how a node.conf becomes one.  Pure.
  */
-#ifndef CLI_PLAN_IMPORT_PLAN_H
-#define CLI_PLAN_IMPORT_PLAN_H
+#ifndef CLI_SETUP_IMPORT_PLAN_H
+#define CLI_SETUP_IMPORT_PLAN_H
 
 #include <stdbool.h>
 
-#include "cli/common/node_conf.h"
-#include "ocf/why.h"
+#include "cli/setup/node_conf.h"
+#include "lib/why.h"
 
 struct import_here;
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_script.h"
+#include "cli/setup/import_script.h"
 
 #include <string.h>
 
-#include "cli/common/table.h"
-#include "cli/plan/import_mapping.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/local_access.h"
-#include "ocf/shell_words.h"
+#include "cli/setup/import_mapping.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/local_access.h"
+#include "cli/table.h"
+#include "lib/shell_words.h"
 
 bool
 import_script_line(

@@ -3,12 +3,12 @@
  * import_script.h - prints a plan as a shell script, with explanations as
  * comments.
  */
-#ifndef CLI_PLAN_IMPORT_SCRIPT_H
-#define CLI_PLAN_IMPORT_SCRIPT_H
+#ifndef CLI_SETUP_IMPORT_SCRIPT_H
+#define CLI_SETUP_IMPORT_SCRIPT_H
 
 #include <stdio.h>
 
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 /* Writes the step as a shell command.  Returns false if it does not fit. */
 bool import_script_line(

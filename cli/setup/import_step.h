@@ -3,12 +3,12 @@
  * import_step.h - adds commands and notes to a plan.  If something does not
  * fit, the plan is marked as cut, and import_step_check() refuses it.
  */
-#ifndef CLI_PLAN_IMPORT_STEP_H
-#define CLI_PLAN_IMPORT_STEP_H
+#ifndef CLI_SETUP_IMPORT_STEP_H
+#define CLI_SETUP_IMPORT_STEP_H
 
 #include <stddef.h>
 
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 /* Operations of the database resource, the same in every plan. */
 #define IMPORT_STEP_PROMOTE "op promote timeout=60s on-fail=demote"

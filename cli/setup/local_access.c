@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/local_access.h"
+#include "cli/setup/local_access.h"
 
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/plan/import_step.h"
+#include "cli/arguments.h"
+#include "cli/setup/import_step.h"
 
 static const struct {
 	const char *value, *meaning;

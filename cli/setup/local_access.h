@@ -6,8 +6,8 @@
  * These commands cannot choose by themselves: the packet filter would end the
  * sessions of an application that runs on a node.
  */
-#ifndef CLI_PLAN_LOCAL_ACCESS_H
-#define CLI_PLAN_LOCAL_ACCESS_H
+#ifndef CLI_SETUP_LOCAL_ACCESS_H
+#define CLI_SETUP_LOCAL_ACCESS_H
 
 #include <stdbool.h>
 #include <stdio.h>

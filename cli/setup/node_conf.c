@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/node_conf.h"
+#include "cli/setup/node_conf.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/plain_text.h"
-#include "ocf/why.h"
+#include "cli/setup/plain_text.h"
+#include "lib/why.h"
 
 /* A part of a line. */
 struct span {

@@ -9,8 +9,8 @@
  * characters count as their equivalents in ASCII (plain_text.h), and quotes
  * around a value are removed.
  */
-#ifndef CLI_COMMON_NODE_CONF_H
-#define CLI_COMMON_NODE_CONF_H
+#ifndef CLI_SETUP_NODE_CONF_H
+#define CLI_SETUP_NODE_CONF_H
 
 #include <stdbool.h>
 

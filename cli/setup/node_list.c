@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/node_list.h"
+#include "cli/setup/node_list.h"
 
 #include <netdb.h>
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/common/items.h"
+#include "cli/items.h"
 #include "gauss/files/readdress.h"
 
 #define ANY_PORT "9"

@@ -3,10 +3,10 @@
  * node_list.h - parses the nodes on the command line: "n2", which must be
  * resolvable, or "n2=10.0.0.12,10.1.0.12".
  */
-#ifndef CREATE_NODE_LIST_H
-#define CREATE_NODE_LIST_H
+#ifndef CLI_SETUP_NODE_LIST_H
+#define CLI_SETUP_NODE_LIST_H
 
-#include "cli/create/create_facts.h"
+#include "cli/setup/create_facts.h"
 
 /* Parses the nodes in the arguments, or takes those of the existing cluster,
  * and moves the local node to the first place. */

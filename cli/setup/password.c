@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/password.h"
+#include "cli/setup/password.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -9,12 +9,12 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "cli/common/file_writer.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/plain_text.h"
-#include "cli/common/table.h"
-#include "cli/plan/import_plan.h"
-#include "ocf/why.h"
+#include "cli/interrupt.h"
+#include "cli/setup/file_writer.h"
+#include "cli/setup/import_plan.h"
+#include "cli/setup/plain_text.h"
+#include "cli/table.h"
+#include "lib/why.h"
 
 #define ATTEMPTS 3
 

@@ -3,8 +3,8 @@
  * password.h - reads the password of hacluster, the user with which pcsd
  * authenticates the nodes.  It is equal to root on all nodes.
  */
-#ifndef CLI_PLAN_PASSWORD_H
-#define CLI_PLAN_PASSWORD_H
+#ifndef CLI_SETUP_PASSWORD_H
+#define CLI_SETUP_PASSWORD_H
 
 #include <stdbool.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/pcs_cause.h"
+#include "cli/setup/pcs_cause.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/items.h"
+#include "cli/items.h"
 
 #define PROMPT    "Password: "
 #define MARK      "Error: "

@@ -3,8 +3,8 @@
  * pcs_cause.h - finds the errors in the output of pcs, whose last line often
  * belongs to a node without one.  Pure.
  */
-#ifndef CLI_PLAN_PCS_CAUSE_H
-#define CLI_PLAN_PCS_CAUSE_H
+#ifndef CLI_SETUP_PCS_CAUSE_H
+#define CLI_SETUP_PCS_CAUSE_H
 
 #include <stdbool.h>
 #include <stddef.h>

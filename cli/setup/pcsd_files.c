@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/pcsd_files.h"
+#include "cli/setup/pcsd_files.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -7,11 +7,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/common/json_read.h"
-#include "cli/plan/pcsd_host.h"
-#include "ocf/json.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "cli/json_read.h"
+#include "cli/setup/pcsd_host.h"
+#include "lib/json.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define FIELD "device_list="
 

@@ -6,8 +6,8 @@
  * check_sbd, by which pcs looks for SBD's disks, reports whether paths exist
  * and changes nothing.  No command of pcs sends it alone, so curl does.
  */
-#ifndef CREATE_PCSD_FILES_H
-#define CREATE_PCSD_FILES_H
+#ifndef CLI_SETUP_PCSD_FILES_H
+#define CLI_SETUP_PCSD_FILES_H
 
 #include <stdbool.h>
 

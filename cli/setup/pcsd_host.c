@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/pcsd_host.h"
+#include "cli/setup/pcsd_host.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 #include "gauss/files/small_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define FILE_MAX (256 * 1024)
 #define LETTERS  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"

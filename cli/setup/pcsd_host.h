@@ -3,8 +3,8 @@
  * pcsd_host.h - what "pcs host auth" has stored about a node.  pcs keeps it
  * when it removes the node from the cluster.
  */
-#ifndef CLI_PLAN_PCSD_HOST_H
-#define CLI_PLAN_PCSD_HOST_H
+#ifndef CLI_SETUP_PCSD_HOST_H
+#define CLI_SETUP_PCSD_HOST_H
 
 #include <stdbool.h>
 

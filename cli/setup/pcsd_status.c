@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/pcsd_status.h"
+#include "cli/setup/pcsd_status.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 #include <time.h>
 
-#include "cli/common/items.h"
-#include "cli/common/tool.h"
-#include "cli/plan/pcsd_host.h"
-#include "ocf/run.h"
+#include "cli/items.h"
+#include "cli/setup/pcsd_host.h"
+#include "cli/tool.h"
+#include "lib/run.h"
 
 #define OUTPUT_MAX 131072
 

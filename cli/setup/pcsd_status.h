@@ -3,12 +3,12 @@
  * pcsd_status.h - finds out by pcsd what the other nodes are like.  pcsd
  * answers only after "pcs host auth".
  */
-#ifndef CREATE_PCSD_STATUS_H
-#define CREATE_PCSD_STATUS_H
+#ifndef CLI_SETUP_PCSD_STATUS_H
+#define CLI_SETUP_PCSD_STATUS_H
 
 #include <stdint.h>
 
-#include "cli/create/create_facts.h"
+#include "cli/setup/create_facts.h"
 
 /* Sets is_authorised and pcsd. */
 void pcsd_status_look(struct create_facts *facts);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/plain_text.h"
+#include "cli/setup/plain_text.h"
 
 #include <stdint.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct writer {
 	char *text;

@@ -3,8 +3,8 @@
  * plain_text.h - converts a text file to UTF-8 with "\n" at the end of
  * each line, and recognises full-width characters.  Pure.
  */
-#ifndef CLI_COMMON_PLAIN_TEXT_H
-#define CLI_COMMON_PLAIN_TEXT_H
+#ifndef CLI_SETUP_PLAIN_TEXT_H
+#define CLI_SETUP_PLAIN_TEXT_H
 
 #include <stdbool.h>
 #include <stddef.h>

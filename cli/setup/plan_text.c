@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/plan_text.h"
+#include "cli/setup/plan_text.h"
 
-#include "cli/adopt/decide_resources.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/watchdog_notice.h"
+#include "cli/setup/decide_resources.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/watchdog_notice.h"
 
 static void
 warn_of_cluster(const struct import_plan *plan, bool is_soft, FILE *out)

@@ -2,12 +2,12 @@
 /*
  * plan_text.h - prints what gaussha create does, or would do.
  */
-#ifndef CREATE_PLAN_TEXT_H
-#define CREATE_PLAN_TEXT_H
+#ifndef CLI_SETUP_PLAN_TEXT_H
+#define CLI_SETUP_PLAN_TEXT_H
 
 #include <stdio.h>
 
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 struct adopt_facts;
 

@@ -3,15 +3,15 @@
  * prepare_facts.h - how far this server is prepared for a cluster.
  * prepare_observe.c fills it in.
  */
-#ifndef PREPARE_PREPARE_FACTS_H
-#define PREPARE_PREPARE_FACTS_H
+#ifndef CLI_SETUP_PREPARE_FACTS_H
+#define CLI_SETUP_PREPARE_FACTS_H
 
 #include <stdbool.h>
 
-#include "cli/observe/check_facts.h"
-#include "cli/observe/trial_start.h"
-#include "cli/plan/import_here.h"
-#include "ocf/account.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/trial_start.h"
+#include "cli/setup/import_here.h"
+#include "lib/account.h"
 
 struct prepare_service {
 	const char *name; /* NULL if it is not installed */
@@ -25,12 +25,12 @@ struct prepare_facts {
 	bool keeps_time; /* another time service runs */
 	bool has_firewall;
 	bool is_open; /* the cluster's ports, to all who need them */
-	/* See ocf/firewalld_sets.h. */
+	/* See lib/firewalld_sets.h. */
 	bool opens_service; /* to everybody */
 	bool has_service_rules, has_order;
 	bool admits_clients; /* the database's port is open to everybody */
 	bool admits_nodes;   /* the replication ports are open to the nodes */
-	bool has_sets[2];    /* of ocf/firewalld_sets.h: IPv4, IPv6 */
+	bool has_sets[2];    /* of lib/firewalld_sets.h: IPv4, IPv6 */
 	bool lacks_reload; /* admits_nodes holds only for the permanent rules */
 	bool is_serving;   /* a server listens at the database's port */
 	bool is_narrowed;  /* the site has its own rules for these ports */

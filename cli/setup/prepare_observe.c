@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/prepare_observe.h"
+#include "cli/setup/prepare_observe.h"
 
 #include <ctype.h>
 #include <dlfcn.h>
@@ -10,22 +10,22 @@
 #include <unistd.h>
 
 #include "cli/check/decide_fitness.h"
-#include "cli/common/debian_example.h"
-#include "cli/common/profile.h"
-#include "cli/common/tool.h"
-#include "cli/common/usual_owner.h"
-#include "cli/observe/logind.h"
-#include "cli/observe/observe_check.h"
-#include "cli/observe/observe_watchdogs.h"
-#include "cli/plan/import_here.h"
-#include "cli/prepare/decide_prepare.h"
+#include "cli/check/logind.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/observe_watchdogs.h"
+#include "cli/check/profile.h"
+#include "cli/setup/debian_example.h"
+#include "cli/setup/decide_prepare.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/usual_owner.h"
+#include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/programs/named_process.h"
 #include "gauss/programs/port_user.h"
-#include "ocf/account.h"
-#include "ocf/firewalld_sets.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/firewalld_sets.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define ZONES_MAX (1024 * 1024)
 

@@ -2,10 +2,10 @@
 /*
  * prepare_observe.h - fills in struct prepare_facts without changing anything.
  */
-#ifndef PREPARE_PREPARE_OBSERVE_H
-#define PREPARE_PREPARE_OBSERVE_H
+#ifndef CLI_SETUP_PREPARE_OBSERVE_H
+#define CLI_SETUP_PREPARE_OBSERVE_H
 
-#include "cli/prepare/prepare_facts.h"
+#include "cli/setup/prepare_facts.h"
 
 /* port: that of the database. */
 void prepare_observe(unsigned port, struct prepare_facts *ret_facts);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/program_machine.h"
+#include "cli/setup/program_machine.h"
 
 #include <elf.h>
 #include <string.h>

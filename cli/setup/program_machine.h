@@ -2,8 +2,8 @@
 /*
  * program_machine.h - finds the processor that a program was built for. Pure.
  */
-#ifndef PREPARE_PROGRAM_MACHINE_H
-#define PREPARE_PROGRAM_MACHINE_H
+#ifndef CLI_SETUP_PROGRAM_MACHINE_H
+#define CLI_SETUP_PROGRAM_MACHINE_H
 
 #include <stddef.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/resource_steps.h"
+#include "cli/setup/resource_steps.h"
 
 #include <string.h>
 
-#include "cli/plan/import_step.h"
+#include "cli/setup/import_step.h"
 
 void
 resource_steps_database(struct import_plan *plan, const char *name,

@@ -3,10 +3,10 @@
  * resource_steps.h - the steps that create a database's resources, the same for
  * gaussha create, adopt and import.  Pure.
  */
-#ifndef CLI_PLAN_RESOURCE_STEPS_H
-#define CLI_PLAN_RESOURCE_STEPS_H
+#ifndef CLI_SETUP_RESOURCE_STEPS_H
+#define CLI_SETUP_RESOURCE_STEPS_H
 
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 /* Begins the step that creates the database.  The caller adds further
  * parameters, then IMPORT_STEP_OPERATIONS and meta attributes. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/selinux.h"
+#include "cli/setup/selinux.h"
 
 #include <limits.h>
 #include <stdio.h>

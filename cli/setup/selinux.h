@@ -2,8 +2,8 @@
 /*
  * selinux.h - examines the policy of SELinux.
  */
-#ifndef CREATE_SELINUX_H
-#define CREATE_SELINUX_H
+#ifndef CLI_SETUP_SELINUX_H
+#define CLI_SETUP_SELINUX_H
 
 #include <stdbool.h>
 

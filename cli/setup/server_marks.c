@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/server_marks.h"
+#include "cli/setup/server_marks.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -9,10 +9,10 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "cli/common/usual_owner.h"
-#include "cli/create/pcsd_files.h"
+#include "cli/setup/pcsd_files.h"
+#include "cli/setup/usual_owner.h"
 #include "gauss/files/likeness.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define PARENT        "/var/lib/gaussha"
 #define DIRECTORY     PARENT "/prepared"

@@ -7,8 +7,8 @@
  * about a file but whether it exists (pcsd_files.h).  So a number is stored as
  * one empty file for each bit that is set.  0 means unknown.
  */
-#ifndef CLI_PREPARE_SERVER_MARKS_H
-#define CLI_PREPARE_SERVER_MARKS_H
+#ifndef CLI_SETUP_SERVER_MARKS_H
+#define CLI_SETUP_SERVER_MARKS_H
 
 #include <stdint.h>
 

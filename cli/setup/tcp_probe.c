@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/create/tcp_probe.h"
+#include "cli/setup/tcp_probe.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

@@ -2,12 +2,12 @@
 /*
  * tcp_probe.h - finds out which ports of the nodes accept connections.
  */
-#ifndef CREATE_TCP_PROBE_H
-#define CREATE_TCP_PROBE_H
+#ifndef CLI_SETUP_TCP_PROBE_H
+#define CLI_SETUP_TCP_PROBE_H
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define TCP_PROBES_MAX 64
 

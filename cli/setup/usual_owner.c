@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/usual_owner.h"
+#include "cli/setup/usual_owner.h"
 
 #include <stdio.h>
 #include <string.h>

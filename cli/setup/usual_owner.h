@@ -5,10 +5,10 @@
  * programs and there is no omm, as after the installation of a distribution's
  * package, it is the owner of USUAL_DIRECTORY.
  */
-#ifndef CLI_COMMON_USUAL_OWNER_H
-#define CLI_COMMON_USUAL_OWNER_H
+#ifndef CLI_SETUP_USUAL_OWNER_H
+#define CLI_SETUP_USUAL_OWNER_H
 
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define USUAL_OWNER "omm"
 /* Contains the data directories. */

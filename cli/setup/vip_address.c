@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/vip_address.h"
+#include "cli/setup/vip_address.h"
 
 #include <arpa/inet.h>
 #include <stdint.h>

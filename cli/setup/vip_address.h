@@ -2,8 +2,8 @@
 /*
  * vip_address.h - validates a virtual address such as "10.0.0.100/24".  Pure.
  */
-#ifndef CLI_PLAN_VIP_ADDRESS_H
-#define CLI_PLAN_VIP_ADDRESS_H
+#ifndef CLI_SETUP_VIP_ADDRESS_H
+#define CLI_SETUP_VIP_ADDRESS_H
 
 #include <stdbool.h>
 

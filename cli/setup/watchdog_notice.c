@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/watchdog_notice.h"
+#include "cli/setup/watchdog_notice.h"
 
 #include <string.h>
 
-#include "cli/common/decide_host_watchdog.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/check/decide_host_watchdog.h"
+#include "cli/inquiry.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 
 static void
 print_cause(const struct host_watchdog_verdict *verdict, FILE *out)

@@ -3,8 +3,8 @@
  * watchdog_notice.h - tells the administrator what a missing watchdog means for
  * a plan.  The lines are comments of the plan's script.
  */
-#ifndef CLI_PLAN_WATCHDOG_NOTICE_H
-#define CLI_PLAN_WATCHDOG_NOTICE_H
+#ifndef CLI_SETUP_WATCHDOG_NOTICE_H
+#define CLI_SETUP_WATCHDOG_NOTICE_H
 
 #include <stdio.h>
 

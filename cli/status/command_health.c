@@ -6,14 +6,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
-#include "cli/health/health_answer.h"
-#include "cli/health/health_server.h"
-#include "cli/health/http_request.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "cli/arguments.h"
+#include "cli/status/health_answer.h"
+#include "cli/status/health_server.h"
+#include "cli/status/http_request.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 /* Returns false if the request is too long, or incomplete after the timeout. */
 static bool

@@ -3,12 +3,12 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
-#include "cli/history/history_table.h"
-#include "ocf/why.h"
+#include "cli/arguments.h"
+#include "cli/inquiry.h"
+#include "cli/status/history_table.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 int
 command_history(const struct arguments *arguments)

@@ -7,13 +7,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/output_directory.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/tell.h"
-#include "cli/metrics/metrics_text.h"
-#include "ocf/why.h"
+#include "cli/arguments.h"
+#include "cli/inquiry.h"
+#include "cli/output_directory.h"
+#include "cli/status/metrics_text.h"
+#include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
 
 /* The output file.  It is written under a temporary name in the same directory
  * and then renamed, so that a collector never reads an incomplete file. */

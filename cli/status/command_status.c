@@ -5,22 +5,22 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/color.h"
-#include "cli/common/decide_leftover.h"
-#include "cli/common/disks.h"
-#include "cli/common/inquiry.h"
-#include "cli/common/json_read.h"
-#include "cli/common/standby_nodes.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/observe/observe_check.h"
+#include "cli/arguments.h"
+#include "cli/check/decide_leftover.h"
+#include "cli/check/disks.h"
+#include "cli/check/observe_check.h"
+#include "cli/check/standby_nodes.h"
+#include "cli/color.h"
+#include "cli/inquiry.h"
+#include "cli/json_read.h"
 #include "cli/settings/differences.h"
 #include "cli/status/status_table.h"
+#include "cli/status_lookup.h"
+#include "cli/subcommand.h"
+#include "cli/table.h"
+#include "cli/tell.h"
 #include "cli/upgrade/upgrade_cluster.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define WATCH_MS  1000
 #define ANSWER_MS 2000

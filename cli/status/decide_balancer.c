@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/health/decide_balancer.h"
+#include "cli/status/decide_balancer.h"
 
 #include <string.h>
 

@@ -4,8 +4,8 @@
  * and status codes are those of Patroni's REST API, so that configurations made
  * for Patroni keep working.
  */
-#ifndef CLI_HEALTH_DECIDE_BALANCER_H
-#define CLI_HEALTH_DECIDE_BALANCER_H
+#ifndef CLI_STATUS_DECIDE_BALANCER_H
+#define CLI_STATUS_DECIDE_BALANCER_H
 
 #include <stdbool.h>
 #include <stdint.h>

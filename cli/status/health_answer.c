@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/health/health_answer.h"
+#include "cli/status/health_answer.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/inquiry.h"
-#include "cli/common/status_lookup.h"
-#include "cli/health/decide_balancer.h"
-#include "cli/health/http_request.h"
-#include "cli/metrics/metrics_text.h"
-#include "ocf/json.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "cli/inquiry.h"
+#include "cli/status/decide_balancer.h"
+#include "cli/status/http_request.h"
+#include "cli/status/metrics_text.h"
+#include "cli/status_lookup.h"
+#include "lib/json.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define AGE_MAX_MS 100
 

@@ -2,8 +2,8 @@
 /*
  * health_answer.h - the HTTP response to a load balancer's request.
  */
-#ifndef CLI_HEALTH_HEALTH_ANSWER_H
-#define CLI_HEALTH_HEALTH_ANSWER_H
+#ifndef CLI_STATUS_HEALTH_ANSWER_H
+#define CLI_STATUS_HEALTH_ANSWER_H
 
 #include <stddef.h>
 

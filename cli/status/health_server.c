@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/health/health_server.h"
+#include "cli/status/health_server.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -12,9 +12,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/health/health_answer.h"
-#include "cli/health/http_request.h"
-#include "ocf/moment.h"
+#include "cli/status/health_answer.h"
+#include "cli/status/http_request.h"
+#include "lib/moment.h"
 
 #define SOCKETS_FROM    3 /* where systemd starts, see sd_listen_fds(3) */
 #define SOCKETS_MAX     16

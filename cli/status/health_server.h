@@ -7,8 +7,8 @@
  * waits for the keeper's status it does nothing else, because it cannot answer
  * without it.
  */
-#ifndef CLI_HEALTH_HEALTH_SERVER_H
-#define CLI_HEALTH_HEALTH_SERVER_H
+#ifndef CLI_STATUS_HEALTH_SERVER_H
+#define CLI_STATUS_HEALTH_SERVER_H
 
 #define HEALTH_SERVER_REQUEST_MS 1000 /* until a request is complete */
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/history/history_table.h"
+#include "cli/status/history_table.h"
 
 #include <inttypes.h>
 #include <time.h>
 
-#include "cli/common/table.h"
+#include "cli/table.h"
 
 enum column {
 	COLUMN_WHEN,

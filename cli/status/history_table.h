@@ -3,12 +3,12 @@
  * history_table.h - prints the keeper's history of promotions and fencings as
  * tables, in the local time zone.
  */
-#ifndef CLI_HISTORY_HISTORY_TABLE_H
-#define CLI_HISTORY_HISTORY_TABLE_H
+#ifndef CLI_STATUS_HISTORY_TABLE_H
+#define CLI_STATUS_HISTORY_TABLE_H
 
 #include <stdio.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 void history_table_print(const struct json_document *document, FILE *out);
 

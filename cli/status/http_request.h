@@ -3,13 +3,13 @@
  * http_request.h - parses the request line that a load balancer sends: method,
  * path and query.  Pure.
  */
-#ifndef CLI_HEALTH_HTTP_REQUEST_H
-#define CLI_HEALTH_HTTP_REQUEST_H
+#ifndef CLI_STATUS_HTTP_REQUEST_H
+#define CLI_STATUS_HTTP_REQUEST_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "cli/health/decide_balancer.h"
+#include "cli/status/decide_balancer.h"
 
 #define HTTP_REQUEST_MAX 8192 /* including headers */
 

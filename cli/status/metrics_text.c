@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/metrics/metrics_text.h"
+#include "cli/status/metrics_text.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/common/disks.h"
-#include "cli/common/status_lookup.h"
+#include "cli/check/disks.h"
+#include "cli/status_lookup.h"
 #include "gauss/lsn.h"
 
 /* What a metric is measured of: a database, or one of its nodes. */

@@ -6,12 +6,12 @@
  *
  * Unknown values are omitted, so that an alert can react to their absence.
  */
-#ifndef CLI_METRICS_METRICS_TEXT_H
-#define CLI_METRICS_METRICS_TEXT_H
+#ifndef CLI_STATUS_METRICS_TEXT_H
+#define CLI_STATUS_METRICS_TEXT_H
 
 #include <stdio.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 /* Prints the only metric that is known if the keeper does not answer: that it
  * does not. */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/region_text.h"
+#include "cli/status/region_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/json_read.h"
-#include "ocf/why.h"
+#include "cli/json_read.h"
+#include "lib/why.h"
 
 #define TIME_MAX 40
 

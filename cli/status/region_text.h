@@ -2,13 +2,13 @@
 /*
  * region_text.h - describes the two regions of the keeper's status. Pure.
  */
-#ifndef CLI_COMMON_REGION_TEXT_H
-#define CLI_COMMON_REGION_TEXT_H
+#ifndef CLI_STATUS_REGION_TEXT_H
+#define CLI_STATUS_REGION_TEXT_H
 
 #include <stdbool.h>
 #include <time.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct json_value;
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/status_lookup.h"
+#include "cli/status_lookup.h"
 
 enum color
 status_color_keeper(const struct json_value *node)

@@ -6,7 +6,7 @@
 #ifndef CLI_STATUS_STATUS_COLOR_H
 #define CLI_STATUS_STATUS_COLOR_H
 
-#include "cli/common/color.h"
+#include "cli/color.h"
 
 struct json_value;
 

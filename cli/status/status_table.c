@@ -4,14 +4,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/items.h"
-#include "cli/common/region_text.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
+#include "cli/cib.h"
+#include "cli/items.h"
+#include "cli/status/region_text.h"
 #include "cli/status/status_color.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "gauss/lsn.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum column {
 	COLUMN_NODE,

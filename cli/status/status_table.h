@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 struct cib;
 struct table_layout;

@@ -4,22 +4,22 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/interrupt.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/pacemaker_idle.h"
-#include "cli/common/progress.h"
-#include "cli/common/subcommand.h"
-#include "cli/common/summary.h"
-#include "cli/common/table.h"
-#include "cli/common/tell.h"
-#include "cli/common/tool.h"
-#include "cli/restart/command_restart.h"
+#include "cli/admin/command_restart.h"
+#include "cli/arguments.h"
+#include "cli/interrupt.h"
+#include "cli/lock_file.h"
+#include "cli/pacemaker_idle.h"
+#include "cli/progress.h"
+#include "cli/subcommand.h"
+#include "cli/summary.h"
+#include "cli/table.h"
+#include "cli/tell.h"
+#include "cli/tool.h"
 #include "cli/upgrade/upgrade_cluster.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "cli/upgrade/upgrade_programs.h"
 #include "gauss/files/upgrade_store.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 #define POLL_MS 1000
 /* Before an upgrade, a node that is not ready is refused after this time. */

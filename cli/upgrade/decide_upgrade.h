@@ -9,10 +9,10 @@
 
 #include <stdbool.h>
 
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 #include "gauss/files/release_name.h"
 #include "gauss/upgrade_state.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 enum upgrade_goal { GOAL_APPLY, GOAL_COMMIT, GOAL_UNDO };
 

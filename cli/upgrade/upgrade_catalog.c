@@ -8,15 +8,15 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/prepare/archive.h"
+#include "cli/setup/archive.h"
 #include "cli/upgrade/upgrade_scripts.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_run.h"
 #include "gauss/sessions/session.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define ANSWER_MS  30000
 #define SCRIPTS_MS 3600000

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/findings.h"
-#include "cli/common/local_database.h"
+#include "cli/check/findings.h"
+#include "cli/local_database.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"

@@ -5,12 +5,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/common/choice.h"
-#include "cli/common/status_lookup.h"
-#include "cli/common/table.h"
-#include "cli/observe/observe_check.h"
-#include "cli/restart/restart_plan.h"
-#include "cli/switchover/switch_over.h"
+#include "cli/admin/restart_plan.h"
+#include "cli/admin/switch_over.h"
+#include "cli/check/observe_check.h"
+#include "cli/choice.h"
+#include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/files/setting_value.h"
 

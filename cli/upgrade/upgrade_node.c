@@ -4,20 +4,20 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/arguments.h"
-#include "cli/common/choice.h"
-#include "cli/common/follow.h"
-#include "cli/common/local_database.h"
-#include "cli/common/lock_file.h"
-#include "cli/common/progress.h"
-#include "cli/common/table.h"
+#include "cli/arguments.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/local_database.h"
+#include "cli/lock_file.h"
+#include "cli/progress.h"
+#include "cli/table.h"
 #include "cli/upgrade/upgrade_catalog.h"
 #include "cli/upgrade/upgrade_programs.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
-#include "ocf/json.h"
+#include "lib/json.h"
 
 #define ANSWER_MS 5000
 #define RELOAD_MS 30000

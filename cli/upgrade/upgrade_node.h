@@ -23,8 +23,8 @@ struct why;
 /* Carries out --archive. */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 
-/* Carries out "gaussha upgrade-node", which only cpg/remote_command.h runs.
- * Returns the exit status. */
+/* Carries out "gaussha upgrade-node", which only keeper/api/remote_command.h
+ * runs. Returns the exit status. */
 int upgrade_node_serve(void);
 
 #endif

@@ -5,15 +5,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/common/arguments.h"
-#include "cli/observe/trial_start.h"
-#include "cli/prepare/archive.h"
+#include "cli/arguments.h"
+#include "cli/check/trial_start.h"
+#include "cli/setup/archive.h"
 #include "gauss/decide_defect.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
 #include "gauss/programs/conf_trial.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 #define SCRIPT_MS 1800000
 #define TRIAL_MS  60000

@@ -12,7 +12,7 @@
 #include "cpg/corosync_service.h"
 #include "cpg/link/link_address.h"
 #include "fencing/tolerance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define SECTION      "quorum.device." CONFIG_MODEL "."
 #define TIMEOUT_MS   10000 /* corosync's own defaults */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/link/decide_outside.h"
 
-#include "cpg/node_set.h"
+#include "lib/node_set.h"
 
 #define BIT(i) (UINT32_C(1) << (i))
 

@@ -18,7 +18,7 @@
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* A node without a new status for this long counts as absent. */
 #define HEARING_ALIVE_MS 1000

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "ocf/reserved_file.h"
-#include "ocf/why.h"
+#include "lib/reserved_file.h"
+#include "lib/why.h"
 
 #define NAME     "left-out"
 #define TEXT_MAX 64

@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define OPEN_MS 1000 /* between two attempts to connect */
 #define READ_MS 2000 /* between two reads of the configuration */

@@ -9,7 +9,7 @@
 
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_state.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* A plain value, which can be passed between processes. */
 struct link_report {

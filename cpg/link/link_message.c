@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 #define MAGIC   UINT32_C(0x4c4b4847) /* "GHKL" */
 #define VERSION 1

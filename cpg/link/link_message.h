@@ -13,8 +13,8 @@
 
 #include "cpg/link/freshness.h"
 #include "cpg/link/hearing.h"
-#include "cpg/link/sha256.h"
 #include "fencing/lease_direct.h"
+#include "lib/sha256.h"
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 

@@ -11,9 +11,9 @@
 #include "cpg/link/link_message.h"
 #include "cpg/link/ring_filter.h"
 #include "cpg/link/secret.h"
-#include "cpg/privilege.h"
-#include "cpg/untrusted.h"
-#include "cpg/worker.h"
+#include "lib/privilege.h"
+#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 enum kind { ASK_COROSYNC, READ_KEY, KEEP_OFF, LEAVE_OUT };
 

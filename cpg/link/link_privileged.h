@@ -17,8 +17,8 @@
 #include <sys/types.h>
 
 #include "cpg/link/link_corosync.h"
-#include "cpg/link/sha256.h"
-#include "ocf/why.h"
+#include "lib/sha256.h"
+#include "lib/why.h"
 
 struct link_privileged {
 	int fd;

@@ -6,7 +6,7 @@
 #define LINK_LINK_TEXT_H
 
 #include "cpg/link/hearing.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Describes the broken links between living nodes, the paths that lose long
  * packets, and the nodes that are kept outside. The text is empty if there are

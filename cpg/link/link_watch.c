@@ -9,7 +9,7 @@
 #include "cpg/link/link_text.h"
 #include "cpg/link/narrow_text.h"
 #include "cpg/link/outside_facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define ASK_MS           2000  /* between queries if all links work */
 #define STRANGER_MS      2000  /* an older list of nodes may be outdated */

@@ -13,7 +13,7 @@
 #include "cpg/link/peer_socket.h"
 #include "cpg/link/probes.h"
 #include "cpg/link/service_time.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* UDP. firewalld opens this port for corosync, which does not use it with
  * knet. */

@@ -8,7 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 
-#include "cpg/untrusted.h"
+#include "lib/untrusted.h"
 
 static struct link_watch watch;
 

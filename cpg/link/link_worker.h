@@ -10,9 +10,9 @@
 #include <stdbool.h>
 
 #include "cpg/link/link_watch.h"
-#include "cpg/privilege.h"
-#include "cpg/worker.h"
-#include "ocf/why.h"
+#include "lib/privilege.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 
 struct link_worker {
 	int fd; /* -1: not running */

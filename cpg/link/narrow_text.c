@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/node_set.h"
+#include "lib/node_set.h"
 
 #define ADDRESSES_MAX 128
 

@@ -6,7 +6,7 @@
 #define LINK_NARROW_TEXT_H
 
 #include "cpg/link/hearing.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Describes the narrow paths between these nodes. The text is empty if there
  * are none. Returns the nodes that it names. */

@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static socklen_t
 fill(const struct address *address, uint16_t port, struct sockaddr_storage *at)

@@ -2,7 +2,7 @@
 #include "cpg/link/probe_message.h"
 
 #include "cpg/link/config.h"
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 #define MAGIC        UINT32_C(0x504b4847) /* "GHKP" */
 #define SIGNED_BYTES (PROBE_MESSAGE_BYTES - SHA256_BYTES)

@@ -8,7 +8,7 @@
 #ifndef LINK_PROBE_MESSAGE_H
 #define LINK_PROBE_MESSAGE_H
 
-#include "cpg/link/sha256.h"
+#include "lib/sha256.h"
 
 #define PROBE_MESSAGE_BYTES (28 + SHA256_BYTES) /* without padding */
 

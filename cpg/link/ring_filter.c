@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <sys/socket.h>
 
-#include "ocf/run.h"
+#include "lib/run.h"
 
 #define NFT_MS 1000
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cpg/corosync_map.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define TOKEN_MS   3000 /* corosync's own defaults */
 #define FIRST_PORT 5405

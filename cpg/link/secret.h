@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/link/sha256.h"
+#include "lib/sha256.h"
 
 #define SECRET_FILE "/etc/corosync/authkey"
 

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct service_time {
 	/* When the first primary of this period was seen, and when the last. */

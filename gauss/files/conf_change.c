@@ -18,7 +18,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/server_signal.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define CONF     "postgresql.conf"
 #define CONF_BAK CONF ".bak"

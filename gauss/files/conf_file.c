@@ -13,7 +13,7 @@
 #include "gauss/files/conf_line.h"
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define NO_START ", and openGauss does not start with it"
 

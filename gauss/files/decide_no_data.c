@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The order matters: first the cases in which data could be hidden, then mere
  * obstacles. */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "ocf/reserved_file.h"
+#include "lib/reserved_file.h"
 
 static bool
 name_file(const char *resource, char ret_name[NAME_MAX])

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define DISK_USAGE_MOUNT_MAX 96
 

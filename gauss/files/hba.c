@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define WORD_MAX        256
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"

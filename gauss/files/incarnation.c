@@ -10,7 +10,7 @@
 
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define FILE_NAME "gaussha.incarnation"
 

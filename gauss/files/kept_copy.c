@@ -13,7 +13,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/process.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define CONF "postgresql.conf"
 /* The socket is in the copy, which only its owner can enter. */

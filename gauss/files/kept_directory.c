@@ -14,7 +14,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define COPY_SUFFIX                                                            \
 	".before-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]"

@@ -13,8 +13,8 @@
 #include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "ocf/fnv1a.h"
-#include "ocf/word_list.h"
+#include "lib/fnv1a.h"
+#include "lib/word_list.h"
 
 #define BLANKS " \t\r"
 /* More than openGauss has. */

@@ -17,7 +17,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/gs_ctl.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define FILE_NAME  "gaussha.alone"
 #define ASYNC_NAME "gaussha.async"

@@ -18,7 +18,7 @@
 #include "gauss/files/tablespace_name.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define MODE   0700
 #define MARKER "build_completed.start"

@@ -14,8 +14,8 @@
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
 #include "gauss/programs/moved_server.h"
-#include "ocf/account.h"
-#include "ocf/why.h"
+#include "lib/account.h"
+#include "lib/why.h"
 
 /* Files that openGauss or GaussHA creates in a data directory. */
 static const char *const own_names[] = { "asp_data", "base",

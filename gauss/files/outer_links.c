@@ -12,7 +12,7 @@
 #include "gauss/files/no_data.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define LOGS   "pg_log"
 #define PARKED LOGS "/gaussha-links"

@@ -13,8 +13,8 @@
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/kept_directory.h"
 #include "gauss/files/last_run.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define SEPARATOR '\t'
 

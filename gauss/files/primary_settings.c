@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "gauss/files/last_run.h"
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 
 #define BLANKS  " \t\r"
 #define RELEASE "# release "

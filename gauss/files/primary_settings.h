@@ -15,7 +15,7 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/release_name.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define PRIMARY_SETTINGS_CONF_MAX  8192
 #define PRIMARY_SETTINGS_HBA_MAX   6144

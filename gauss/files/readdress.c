@@ -14,7 +14,7 @@
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define HBA     "pg_hba.conf"
 #define REMOTE  "remotehost="

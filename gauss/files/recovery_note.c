@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 #define FILE_NAME "recovery"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define LETTERS                                                                \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"

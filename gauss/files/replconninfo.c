@@ -8,7 +8,7 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct pair {
 	char key[32];

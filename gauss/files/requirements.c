@@ -22,8 +22,8 @@
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_call.h"
-#include "ocf/fnv1a.h"
-#include "ocf/why.h"
+#include "lib/fnv1a.h"
+#include "lib/why.h"
 
 #define FULL_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 64)
 #define PAGE_BYTES    8192

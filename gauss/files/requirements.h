@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "gauss/decide_defect.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 

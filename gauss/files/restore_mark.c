@@ -9,7 +9,7 @@
 
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define FILE_NAME  "gaussha.restored"
 #define TEXT_MAX   (RESTORE_MARK_ORIGIN_MAX + 64)

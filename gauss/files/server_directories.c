@@ -11,7 +11,7 @@
 #include "gauss/files/granted_directory.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Adds a configured directory to the list. A relative path is relative to the
  * data directory. */

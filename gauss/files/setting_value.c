@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "ocf/word_list.h"
+#include "lib/word_list.h"
 
 /* Sizes in bytes, times in milliseconds; only the ratio of two units is
  * used. */

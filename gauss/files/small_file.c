@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* How long another process may take to release its lease on a file. The kernel
  * would wait for /proc/sys/fs/lease-break-time, 45 s. */

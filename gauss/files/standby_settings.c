@@ -10,7 +10,7 @@
 #include "gauss/files/conf_text.h"
 #include "gauss/files/hba_address.h"
 #include "gauss/files/replconninfo.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define PEER "replconninfo"
 

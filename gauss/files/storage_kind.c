@@ -6,7 +6,7 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/setting_value.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static const struct {
 	const char *setting;

@@ -10,8 +10,8 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
-#include "ocf/word_list.h"
+#include "lib/why.h"
+#include "lib/word_list.h"
 
 /* Time for the server to reload its settings and pass them to its sessions. */
 #define RELOADED_MS 100

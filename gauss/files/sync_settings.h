@@ -14,7 +14,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define SYNC_SETTINGS_NAMES_MAX 1025 /* ALTER SYSTEM accepts 1024 bytes */
 

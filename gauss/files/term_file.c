@@ -7,7 +7,7 @@
 #include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 bool
 term_file_write(const struct instance *instance, uint64_t term, struct why *why)

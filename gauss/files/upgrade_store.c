@@ -15,7 +15,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define NEW_FORMATS "new-formats"
 

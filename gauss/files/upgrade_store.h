@@ -20,7 +20,7 @@
 #include <stdbool.h>
 
 #include "gauss/upgrade_state.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define UPGRADE_STORE "gaussha-upgrade"
 

@@ -11,7 +11,7 @@
 
 #include "gauss/decide_defect.h"
 #include "gauss/files/unmounted.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Links with other names are the administrator's, as to backups. */
 static const char *const parts[] = { "pg_xlog", "base", "global", "pg_clog",

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define NAME_DIGITS 24
 #define STATUS      "pg_xlog/archive_status"

@@ -10,8 +10,8 @@
 #include "gauss/files/conf_walk.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_run.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 

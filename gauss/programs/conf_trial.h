@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define CONF_TRIAL_NOWHERE "/proc/fs"
 

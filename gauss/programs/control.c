@@ -11,8 +11,8 @@
 
 #include "gauss/instance.h"
 #include "gauss/programs/owner_run.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 const char *
 control_state_text(enum control_state state)

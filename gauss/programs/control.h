@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct why;

@@ -13,7 +13,7 @@
 #include "gauss/owner_euid.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_signal.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* How long the server may take to begin its promotion: normally milliseconds,
  * on a busy host a few hundred. */

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "gauss/programs/gs_ctl.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct failover {
 	const struct instance *instance;

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The server listens at its port and at the next one, for replication. */
 #define NPORTS 2

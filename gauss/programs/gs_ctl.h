@@ -20,7 +20,7 @@
 #include <sys/types.h>
 
 #include "gauss/role.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct why;

@@ -15,9 +15,9 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_setuid.h"
-#include "ocf/moment.h"
-#include "ocf/program_home.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/program_home.h"
+#include "lib/why.h"
 
 #define ANSWER_MS 1000
 

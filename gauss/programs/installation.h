@@ -8,7 +8,7 @@
 
 #include <sys/types.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "ocf/status.h"
 
 struct instance;

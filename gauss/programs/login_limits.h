@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define LOGIN_GROUPS_MAX 32
 #define LOGIN_UNLIMITED  UINT64_MAX

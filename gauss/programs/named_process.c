@@ -9,7 +9,7 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_stat.h"
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #define LETTERS_MAX 15
 #define STATUS_MAX  1024 /* the users are at its beginning */

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "ocf/run.h"
+#include "lib/run.h"
 
 void
 owner_run_prepare(const struct instance *instance, const char *argv[],

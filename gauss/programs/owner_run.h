@@ -7,7 +7,7 @@
 
 #include <limits.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct run;

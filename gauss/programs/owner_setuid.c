@@ -13,9 +13,9 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner_groups.h"
-#include "ocf/account.h"
-#include "ocf/inherited.h"
-#include "ocf/scheduling.h"
+#include "lib/account.h"
+#include "lib/inherited.h"
+#include "lib/scheduling.h"
 
 /* Closes all descriptors except the socket and stderr, to which a sanitizer or
  * the C library may write. */

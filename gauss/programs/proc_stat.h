@@ -9,7 +9,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct proc_stat {
 	char name[32]; /* truncated to 15 bytes by the kernel */

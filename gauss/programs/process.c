@@ -18,7 +18,7 @@
 #include "gauss/programs/proc_stat.h"
 #include "gauss/programs/process_place.h"
 #include "gauss/programs/vigil.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* These calls exist since Linux 5.3; a build host may have older headers. */
 #ifndef SYS_pidfd_send_signal

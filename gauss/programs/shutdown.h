@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 

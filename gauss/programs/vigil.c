@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "gauss/programs/proc_stat.h"
-#include "ocf/inherited.h"
+#include "lib/inherited.h"
 
 #define LOOK_MS 10
 

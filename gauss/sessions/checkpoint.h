@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct why;

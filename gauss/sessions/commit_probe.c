@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define BETWEEN_MARKS_MS 100
 

@@ -15,7 +15,7 @@
 #include <stdbool.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct session;

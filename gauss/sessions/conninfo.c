@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "gauss/sessions/libpq.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Returns the keyword of a secret that is set, or NULL. libpq marks secrets by
  * dispchar "*", which means: display as a password. */

@@ -11,7 +11,7 @@
 #include "gauss/lsn.h"
 #include "gauss/sessions/notice.h"
 #include "gauss/sessions/session.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /*
  * Sessions of clients. The server's own threads have no client port, and

@@ -8,7 +8,7 @@
 
 #include "gauss/sessions/recovery_end.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* A local address on which no server listens. */
 #define NOWHERE      "127.0.0.9"

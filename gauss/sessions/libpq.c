@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/log.h"
+#include "lib/log.h"
 
 #define NAME "libpq.so.5"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session_memory.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define PREFIX "select 'gaussha-region "
 #define READ                                                                   \

@@ -15,7 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* The application_name of a reader, before its question. */
 #define NOTICE_READER "gs_clean-"

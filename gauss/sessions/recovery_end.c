@@ -10,7 +10,7 @@
 #include "gauss/sessions/replay_watch.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_memory.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /*
  * When its stream has ended, recovery searches its local files for more WAL

@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct session;
 

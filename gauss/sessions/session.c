@@ -18,7 +18,7 @@
 #include "gauss/sessions/session_conninfo.h"
 #include "gauss/sessions/session_memory.h"
 #include "gauss/sessions/session_target.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /*
  * With statement_timeout the server cancels statements that the client has

@@ -21,7 +21,7 @@
 #include "gauss/detail.h"
 #include "gauss/lsn.h"
 #include "gauss/role.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct instance;
 struct peer_address;

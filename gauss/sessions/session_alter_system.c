@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 bool
 session_alter_system(struct session *session, struct moment deadline,

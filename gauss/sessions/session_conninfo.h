@@ -6,7 +6,7 @@
 #ifndef GAUSS_SESSIONS_SESSION_CONNINFO_H
 #define GAUSS_SESSIONS_SESSION_CONNINFO_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct session;
 struct why;

@@ -8,8 +8,8 @@
 #include "gauss/instance.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session_target.h"
-#include "ocf/shell_words.h"
-#include "ocf/why.h"
+#include "lib/shell_words.h"
+#include "lib/why.h"
 
 /*
  * Two application names that openGauss treats specially: it admits them even if

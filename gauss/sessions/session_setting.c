@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct value {
 	char *text;

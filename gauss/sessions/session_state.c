@@ -4,7 +4,7 @@
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_memory.h"
 #include "gauss/sessions/state_query.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define TRIES 3
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* The characters that openGauss allows in a slot's name. */
 #define NAME_CHARACTERS                                                        \

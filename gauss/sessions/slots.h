@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define SLOTS_NAME_MAX 64
 #define SLOTS_COLUMNS  4

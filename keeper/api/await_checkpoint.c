@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/await_checkpoint.h"
+#include "keeper/api/await_checkpoint.h"
 
 #include <poll.h>
 #include <stdio.h>
 
-#include "cpg/client.h"
-#include "ocf/log.h"
+#include "keeper/api/client.h"
+#include "lib/log.h"
 
 #define ASK_MS   200
 #define AGAIN_MS 50

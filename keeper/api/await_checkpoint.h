@@ -4,10 +4,10 @@
  * serves. Agents call this before they stop it or remove the virtual address,
  * so that clients wait for less time.
  */
-#ifndef CPG_AWAIT_CHECKPOINT_H
-#define CPG_AWAIT_CHECKPOINT_H
+#ifndef KEEPER_API_AWAIT_CHECKPOINT_H
+#define KEEPER_API_AWAIT_CHECKPOINT_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* database "" means all databases of this node. Returns at once if none of them
  * is primary, and at the latest at the deadline; the stop then writes the

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/client.h"
+#include "keeper/api/client.h"
 
 #include <errno.h>
 #include <malloc.h>
@@ -13,8 +13,8 @@
 
 #include <qb/qbipcc.h>
 
-#include "cpg/keeper_socket.h"
-#include "ocf/socket_holder.h"
+#include "keeper/api/keeper_socket.h"
+#include "lib/socket_holder.h"
 
 struct frame {
 	struct qb_ipc_request_header header;

@@ -7,13 +7,13 @@
  * thread does the talking, and the next call first waits for it. A process
  * instead would cost a millisecond for each of the requests of a failover.
  */
-#ifndef CPG_CLIENT_H
-#define CPG_CLIENT_H
+#ifndef KEEPER_API_CLIENT_H
+#define KEEPER_API_CLIENT_H
 
 #include <stddef.h>
 
-#include "cpg/request.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
 
 /* The reason for CLIENT_NO_KEEPER if this user may not connect. */
 #define CLIENT_DENIED                                                          \

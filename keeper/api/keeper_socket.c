@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper_socket.h"
+#include "keeper/api/keeper_socket.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 
 #include "gauss/files/small_file.h"
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 #define FILE_NAME "keeper.socket"
 

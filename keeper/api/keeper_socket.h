@@ -7,8 +7,8 @@
  * keeper listens under a second one, random, which it writes to a file in a
  * directory of root.
  */
-#ifndef CPG_KEEPER_SOCKET_H
-#define CPG_KEEPER_SOCKET_H
+#ifndef KEEPER_API_KEEPER_SOCKET_H
+#define KEEPER_API_KEEPER_SOCKET_H
 
 #include <stdbool.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/part_code.h"
+#include "keeper/api/part_code.h"
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 size_t
 part_code_put(unsigned char *buf, size_t size, const char *database,

@@ -3,14 +3,14 @@
  * part_code.h - the packets by which gaussha report gets the other nodes'
  * parts. Since 0.5.0.
  */
-#ifndef CPG_PART_CODE_H
-#define CPG_PART_CODE_H
+#ifndef KEEPER_API_PART_CODE_H
+#define KEEPER_API_PART_CODE_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct wire_packet;
 

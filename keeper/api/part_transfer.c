@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/part_transfer.h"
+#include "keeper/api/part_transfer.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cpg/group.h"
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 #define LOOK_MS 100
 /* Between pieces: at most 5 MB/s, which leaves Corosync time for the keepers.

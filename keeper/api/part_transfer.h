@@ -8,14 +8,14 @@
  * queue of them. All functions block, so the keeper's own process must not use
  * them.
  */
-#ifndef CPG_PART_TRANSFER_H
-#define CPG_PART_TRANSFER_H
+#ifndef KEEPER_API_PART_TRANSFER_H
+#define KEEPER_API_PART_TRANSFER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/part_code.h"
-#include "ocf/moment.h"
+#include "keeper/api/part_code.h"
+#include "lib/moment.h"
 
 /* Time for a node to collect its part, and for the whole report. */
 #define PART_TRANSFER_COLLECT_MS 120000

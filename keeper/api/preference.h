@@ -2,8 +2,8 @@
 /*
  * preference.h - an administrator's settings for the database on one node.
  */
-#ifndef CPG_PREFERENCE_H
-#define CPG_PREFERENCE_H
+#ifndef KEEPER_API_PREFERENCE_H
+#define KEEPER_API_PREFERENCE_H
 
 enum preference {
 	PREFERENCE_NEVER_SYNC = 1 << 0,

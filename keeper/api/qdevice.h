@@ -8,8 +8,8 @@
  * answer, and the keeper acts on such a vote only when the device permits it.
  * All values have a fixed size.
  */
-#ifndef CPG_QDEVICE_H
-#define CPG_QDEVICE_H
+#ifndef KEEPER_API_QDEVICE_H
+#define KEEPER_API_QDEVICE_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/registry.h"
+#include "keeper/api/registry.h"
 
 #include <limits.h>
 #include <stddef.h>
@@ -8,11 +8,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/request.h"
-#include "cpg/wire.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
-#include "ocf/reserved_file.h"
+#include "keeper/api/request.h"
+#include "lib/log.h"
+#include "lib/reserved_file.h"
+#include "lib/wire.h"
 
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)
 

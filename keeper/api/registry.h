@@ -7,8 +7,8 @@
  * is emptied at boot. Another release can read the files if its REQUEST_VERSION
  * is the same.
  */
-#ifndef CPG_REGISTRY_H
-#define CPG_REGISTRY_H
+#ifndef KEEPER_API_REGISTRY_H
+#define KEEPER_API_REGISTRY_H
 
 #include <stdbool.h>
 

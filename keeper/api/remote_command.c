@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/remote_command.h"
+#include "keeper/api/remote_command.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include "cpg/silent_keeper.h"
-#include "cpg/wire.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 
 #define OUTPUT_MAX ((size_t)4 * 1024 * 1024)
 

@@ -5,10 +5,10 @@
  *
  * Only the number of a command is sent.  Its arguments are fixed; anything else
  * that it needs comes from standard input, which it must validate.
- * cli/common/remote.h is the client, cpg/keeper/remote_runner.h the server.
+ * cli/remote.h is the client, keeper/remote_runner.h the server.
  */
-#ifndef CPG_REMOTE_COMMAND_H
-#define CPG_REMOTE_COMMAND_H
+#ifndef KEEPER_API_REMOTE_COMMAND_H
+#define KEEPER_API_REMOTE_COMMAND_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -7,21 +7,21 @@
  * padding in an earlier release, whose programs send 0 there. No request
  * blocks: a client repeats it until the state is final.
  */
-#ifndef CPG_REQUEST_H
-#define CPG_REQUEST_H
+#ifndef KEEPER_API_REQUEST_H
+#define KEEPER_API_REQUEST_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/preference.h"
-#include "cpg/qdevice.h"
-#include "cpg/request_kind.h"
-#include "cpg/request_region.h"
 #include "fencing/lease_pair.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/conninfo.h"
-#include "ocf/why.h"
+#include "keeper/api/preference.h"
+#include "keeper/api/qdevice.h"
+#include "keeper/api/request_kind.h"
+#include "keeper/api/request_region.h"
+#include "lib/why.h"
 
 #define REQUEST_VERSION      11
 #define REQUEST_NAME_MAX     64

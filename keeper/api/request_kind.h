@@ -3,8 +3,8 @@
  * request_kind.h - the kinds of requests to a keeper and of its answers; their
  * contents are in request.h.
  */
-#ifndef CPG_REQUEST_KIND_H
-#define CPG_REQUEST_KIND_H
+#ifndef KEEPER_API_REQUEST_KIND_H
+#define KEEPER_API_REQUEST_KIND_H
 
 enum request_kind {
 	/* An agent registers its database. Sent again by every monitor, because

@@ -3,8 +3,8 @@
  * request_region.h - the actions of REQUEST_REGION. With request->flag, a
  * takeover or a return is only checked.
  */
-#ifndef CPG_REQUEST_REGION_H
-#define CPG_REQUEST_REGION_H
+#ifndef KEEPER_API_REQUEST_REGION_H
+#define KEEPER_API_REQUEST_REGION_H
 
 enum request_region {
 	/* For the agent: around, and the source of a build as the sentence. */

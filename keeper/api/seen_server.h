@@ -6,8 +6,8 @@
  * A client that only needs this state need not connect to the database or load
  * libpq, which was half of the cost of a monitor action.
  */
-#ifndef CPG_SEEN_SERVER_H
-#define CPG_SEEN_SERVER_H
+#ifndef KEEPER_API_SEEN_SERVER_H
+#define KEEPER_API_SEEN_SERVER_H
 
 #include <stdint.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/status_socket.h"
+#include "keeper/api/status_socket.h"
 
 #include <errno.h>
 #include <sys/socket.h>

@@ -6,13 +6,13 @@
  * The keeper sends the status of all databases, as JSON and in one message, to
  * each client that connects. It reads nothing from the client.
  */
-#ifndef CPG_STATUS_SOCKET_H
-#define CPG_STATUS_SOCKET_H
+#ifndef KEEPER_API_STATUS_SOCKET_H
+#define KEEPER_API_STATUS_SOCKET_H
 
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "ocf/own_directory.h"
+#include "lib/own_directory.h"
 
 /* Its mode admits root and members of the group gaussha-status. */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_boot.h"
+#include "keeper/firewall/access_boot.h"
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/access_rules.h"
 #include "cpg/link/ring_filter.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/access_rules.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 /* A host that boots is busy, and each attempt lasts a second at most. */
 #define TRY_MS 20000

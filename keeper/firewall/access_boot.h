@@ -3,8 +3,8 @@
  * access_boot.h - sets the stored rules of local_access at boot, before the
  * node has a network. The keeper starts much later.
  */
-#ifndef KEEPER_ACCESS_BOOT_H
-#define KEEPER_ACCESS_BOOT_H
+#ifndef KEEPER_FIREWALL_ACCESS_BOOT_H
+#define KEEPER_FIREWALL_ACCESS_BOOT_H
 
 #include <stdbool.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_cib.h"
+#include "keeper/firewall/access_cib.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/run.h"
-#include "ocf/word_list.h"
+#include "lib/run.h"
+#include "lib/word_list.h"
 
 /* Pacemaker deletes dc-uuid when it starts, and sets it when the node has
  * joined the others: until then the configuration may be an old one. */

@@ -3,16 +3,16 @@
  * access_cib.h - reads the parameters of a database's packet filter from
  * Pacemaker's configuration. Used while no agent runs that could report them.
  */
-#ifndef KEEPER_ACCESS_CIB_H
-#define KEEPER_ACCESS_CIB_H
+#ifndef KEEPER_FIREWALL_ACCESS_CIB_H
+#define KEEPER_FIREWALL_ACCESS_CIB_H
 
 #include <stdbool.h>
 
-#include "cpg/preference.h"
-#include "cpg/wire.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "ocf/moment.h"
+#include "keeper/api/preference.h"
+#include "lib/moment.h"
+#include "lib/wire.h"
 
 #define ACCESS_CIB_PATH_MAX (WIRE_NAME_MAX + 768)
 

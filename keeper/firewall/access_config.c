@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_config.h"
+#include "keeper/firewall/access_config.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/cib_watch.h"
+#include "keeper/databases.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "lib/background_task.h"
 
 #define AGAIN_MS   60000
 #define UNKNOWN_MS 10000 /* after a question without an answer */

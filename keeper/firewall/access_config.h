@@ -3,10 +3,10 @@
  * access_config.h - keeps the answers of access_cib.h up to date, for the
  * databases that no agent and no other keeper describes.
  */
-#ifndef KEEPER_ACCESS_CONFIG_H
-#define KEEPER_ACCESS_CONFIG_H
+#ifndef KEEPER_FIREWALL_ACCESS_CONFIG_H
+#define KEEPER_FIREWALL_ACCESS_CONFIG_H
 
-#include "cpg/keeper/access_cib.h"
+#include "keeper/firewall/access_cib.h"
 
 /* Returns the last answer. It is forgotten unless this is called between any
  * two reviews, so it is newer than the database's last registration. */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_facts.h"
+#include "keeper/firewall/access_facts.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/record/store.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/record/region.h"
+#include "keeper/record/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define KIND     80 /* used in this file only */
 #define PORT_MAX 65535

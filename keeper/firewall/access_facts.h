@@ -3,21 +3,21 @@
  * access_facts.h - everything that the rules of access_rules.h depend on, and
  * the file that keeps it while no agent runs a database on this node.
  */
-#ifndef KEEPER_ACCESS_FACTS_H
-#define KEEPER_ACCESS_FACTS_H
+#ifndef KEEPER_FIREWALL_ACCESS_FACTS_H
+#define KEEPER_FIREWALL_ACCESS_FACTS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/manager/databases.h"
 #include "cpg/link/config.h"
-#include "cpg/preference.h"
-#include "cpg/wire.h"
 #include "gauss/files/recovery_note.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
+#include "keeper/api/preference.h"
+#include "keeper/databases.h"
+#include "keeper/report.h"
+#include "lib/wire.h"
 
 #define ACCESS_FACTS_FILE "local-access"
 

@@ -1,28 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_filter.h"
+#include "keeper/firewall/access_filter.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/access_config.h"
-#include "cpg/keeper/access_hold.h"
-#include "cpg/keeper/access_nodes.h"
-#include "cpg/keeper/access_orders.h"
-#include "cpg/keeper/access_plan.h"
-#include "cpg/keeper/access_port.h"
-#include "cpg/keeper/access_region.h"
-#include "cpg/keeper/access_rules.h"
-#include "cpg/keeper/access_watch.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/record/store.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_filter.h"
 #include "cpg/nodelist_hash.h"
 #include "gauss/programs/port_user.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/databases.h"
+#include "keeper/firewall/access_config.h"
+#include "keeper/firewall/access_hold.h"
+#include "keeper/firewall/access_nodes.h"
+#include "keeper/firewall/access_orders.h"
+#include "keeper/firewall/access_plan.h"
+#include "keeper/firewall/access_port.h"
+#include "keeper/firewall/access_region.h"
+#include "keeper/firewall/access_rules.h"
+#include "keeper/firewall/access_watch.h"
+#include "keeper/record/store.h"
+#include "lib/account.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
 
 #define AGAIN_MS  60000
 #define FAILED_MS 10000 /* after an attempt that failed */

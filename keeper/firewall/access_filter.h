@@ -8,14 +8,14 @@
  * after a boot. They are removed when an agent requests that, or when
  * Pacemaker's configuration does not need them.
  */
-#ifndef KEEPER_ACCESS_FILTER_H
-#define KEEPER_ACCESS_FILTER_H
+#ifndef KEEPER_FIREWALL_ACCESS_FILTER_H
+#define KEEPER_FIREWALL_ACCESS_FILTER_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct request_registration;
 

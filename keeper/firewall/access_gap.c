@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_gap.h"
+#include "keeper/firewall/access_gap.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/peer_host.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/replication/peer_host.h"
 
 void
 access_gap_find(const struct access_routes *routes,

@@ -3,8 +3,8 @@
  * access_gap.h - finds what the rules of access_rules.h do not close, because
  * the nodes' databases connect to each other in another way. Pure.
  */
-#ifndef KEEPER_ACCESS_GAP_H
-#define KEEPER_ACCESS_GAP_H
+#ifndef KEEPER_FIREWALL_ACCESS_GAP_H
+#define KEEPER_FIREWALL_ACCESS_GAP_H
 
 #include <stdbool.h>
 #include <stddef.h>

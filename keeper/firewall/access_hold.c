@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_hold.h"
+#include "keeper/firewall/access_hold.h"
 
 #include <dlfcn.h>
 #include <poll.h>
@@ -10,9 +10,9 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/access_rules.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/access_rules.h"
+#include "lib/background_task.h"
 
 #define LIBRARY "libnftables.so.1"
 #define SET_MS  3000

@@ -8,8 +8,8 @@
  * stays until the keeper ends. Before Linux 5.12, and with an old libnftables,
  * there is no copy.
  */
-#ifndef KEEPER_ACCESS_HOLD_H
-#define KEEPER_ACCESS_HOLD_H
+#ifndef KEEPER_FIREWALL_ACCESS_HOLD_H
+#define KEEPER_FIREWALL_ACCESS_HOLD_H
 
 #include <stdbool.h>
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_nodes.h"
+#include "keeper/firewall/access_nodes.h"
 
 #include <string.h>
 
-#include "cpg/keeper/access_region.h"
-#include "cpg/keeper/database/close_order.h"
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/peer_host.h"
+#include "keeper/firewall/access_region.h"
+#include "keeper/firewall/close_order.h"
+#include "keeper/peers.h"
+#include "keeper/replication/peer_host.h"
 
 static const struct access_node *
 find(const struct access_nodes *nodes, uint32_t id)

@@ -7,10 +7,10 @@
  * node that may have to replicate is never refused: a primary would wait for
  * its standby. gaussha check reports such a node if it has no rules.
  */
-#ifndef KEEPER_ACCESS_NODES_H
-#define KEEPER_ACCESS_NODES_H
+#ifndef KEEPER_FIREWALL_ACCESS_NODES_H
+#define KEEPER_FIREWALL_ACCESS_NODES_H
 
-#include "cpg/keeper/access_facts.h"
+#include "keeper/firewall/access_facts.h"
 
 struct access_neighbours {
 	const struct config *cluster;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_orders.h"
+#include "keeper/firewall/access_orders.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/manager/databases.h"
+#include "keeper/database.h"
+#include "keeper/databases.h"
 
 /* One node sends, because the parameters of two may differ for a moment. */
 static bool

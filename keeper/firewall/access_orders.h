@@ -3,10 +3,10 @@
  * access_orders.h - sends a close_order to every node that does not run the
  * database, and repeats it. Only the nodes that run it know its port and owner.
  */
-#ifndef KEEPER_ACCESS_ORDERS_H
-#define KEEPER_ACCESS_ORDERS_H
+#ifndef KEEPER_FIREWALL_ACCESS_ORDERS_H
+#define KEEPER_FIREWALL_ACCESS_ORDERS_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define ACCESS_ORDERS_AGAIN_MS 1000
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_plan.h"
+#include "keeper/firewall/access_plan.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/access_config.h"
-#include "cpg/keeper/access_nodes.h"
-#include "cpg/keeper/access_orders.h"
-#include "cpg/keeper/access_region.h"
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
+#include "keeper/firewall/access_config.h"
+#include "keeper/firewall/access_nodes.h"
+#include "keeper/firewall/access_orders.h"
+#include "keeper/firewall/access_region.h"
 
 /* How long an order takes precedence over Pacemaker's configuration. */
 #define ORDER_MS (4 * ACCESS_ORDERS_AGAIN_MS)

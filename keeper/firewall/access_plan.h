@@ -6,11 +6,11 @@
  * on this node, another keeper's order, Pacemaker's configuration, and the last
  * rules.
  */
-#ifndef KEEPER_ACCESS_PLAN_H
-#define KEEPER_ACCESS_PLAN_H
+#ifndef KEEPER_FIREWALL_ACCESS_PLAN_H
+#define KEEPER_FIREWALL_ACCESS_PLAN_H
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/access_gap.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/access_gap.h"
 
 /* What is known of a database from its server on this node. */
 struct access_server {

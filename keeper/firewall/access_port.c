@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_port.h"
+#include "keeper/firewall/access_port.h"
 
-#include "cpg/keeper/access_facts.h"
+#include "keeper/firewall/access_facts.h"
 
 #define PORT_LEAST 1024
 #define PORT_MOST  65534 /* the next one is the replication port */

@@ -2,8 +2,8 @@
 /*
  * access_port.h - decides how far a database's ports may be closed. Pure.
  */
-#ifndef KEEPER_ACCESS_PORT_H
-#define KEEPER_ACCESS_PORT_H
+#ifndef KEEPER_FIREWALL_ACCESS_PORT_H
+#define KEEPER_FIREWALL_ACCESS_PORT_H
 
 #include <stdbool.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/access_proof.h"
+#include "keeper/firewall/access_proof.h"
 
-#include "cpg/keeper/database/database.h"
-#include "ocf/fnv1a.h"
+#include "keeper/database.h"
+#include "lib/fnv1a.h"
 
 uint32_t
 access_proof_mark(const char *regions)

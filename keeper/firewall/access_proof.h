@@ -3,8 +3,8 @@
  * access_proof.h - what a node reports about its packet filter, and whether
  * that is enough for another region to trust the node's address. Pure.
  */
-#ifndef KEEPER_DATABASE_ACCESS_PROOF_H
-#define KEEPER_DATABASE_ACCESS_PROOF_H
+#ifndef KEEPER_FIREWALL_ACCESS_PROOF_H
+#define KEEPER_FIREWALL_ACCESS_PROOF_H
 
 #include <stdint.h>
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_region.h"
+#include "keeper/firewall/access_region.h"
 
 #include <string.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/peer_host.h"
-#include "cpg/keeper/record/region.h"
 #include "gauss/files/regions.h"
-#include "ocf/why.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/record/region.h"
+#include "keeper/replication/peer_host.h"
+#include "lib/why.h"
 
 void
 access_region_take(const char *text, struct access_regions *regions)

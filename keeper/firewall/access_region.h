@@ -3,8 +3,8 @@
  * access_region.h - gives the packet filter the addresses of the parameter
  * regions, whose nodes trust each other like those of one cluster. Pure.
  */
-#ifndef KEEPER_ACCESS_REGION_H
-#define KEEPER_ACCESS_REGION_H
+#ifndef KEEPER_FIREWALL_ACCESS_REGION_H
+#define KEEPER_FIREWALL_ACCESS_REGION_H
 
 #include "cpg/link/config.h"
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_rules.h"
+#include "keeper/firewall/access_rules.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/access_nodes.h"
-#include "cpg/keeper/peer_host.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/access_nodes.h"
+#include "keeper/replication/peer_host.h"
 
 #define SYN "tcp flags & (syn | ack) == syn"
 /* Matches every packet but a reset. Otherwise an idle connection, opened before

@@ -12,8 +12,8 @@
  * than the nodes of Corosync and of regions, and another user's service at the
  * database's port stays reachable from other machines.
  */
-#ifndef KEEPER_ACCESS_RULES_H
-#define KEEPER_ACCESS_RULES_H
+#ifndef KEEPER_FIREWALL_ACCESS_RULES_H
+#define KEEPER_FIREWALL_ACCESS_RULES_H
 
 #include <stdbool.h>
 #include <stddef.h>

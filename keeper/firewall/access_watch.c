@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_watch.h"
+#include "keeper/firewall/access_watch.h"
 
 #include <errno.h>
 #include <linux/netfilter.h>
@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/keeper/access_rules.h"
+#include "keeper/firewall/access_rules.h"
 
 #define MESSAGES_AT_ONCE 256
 #define HEAD             sizeof(struct nlattr)

@@ -5,8 +5,8 @@
  *
  * The kernel reports each change of nftables by netlink.
  */
-#ifndef KEEPER_ACCESS_WATCH_H
-#define KEEPER_ACCESS_WATCH_H
+#ifndef KEEPER_FIREWALL_ACCESS_WATCH_H
+#define KEEPER_FIREWALL_ACCESS_WATCH_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/close_order.h"
+#include "keeper/firewall/close_order.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/peers.h"
-#include "cpg/wire.h"
+#include "keeper/message_code.h"
+#include "keeper/peers.h"
+#include "lib/wire.h"
 
 size_t
 close_order_put(unsigned char *buf, size_t size, const char *database,

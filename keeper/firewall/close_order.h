@@ -4,17 +4,17 @@
  * while it does not run the database. A database trusts a node's address only
  * after that node has reported its rules. Pure.
  */
-#ifndef KEEPER_DATABASE_CLOSE_ORDER_H
-#define KEEPER_DATABASE_CLOSE_ORDER_H
+#ifndef KEEPER_FIREWALL_CLOSE_ORDER_H
+#define KEEPER_FIREWALL_CLOSE_ORDER_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/preference.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "ocf/account.h"
+#include "keeper/api/preference.h"
+#include "lib/account.h"
 
 struct peer;
 struct report;

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/firewalld_nodes.h"
+#include "keeper/firewall/firewalld_nodes.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/peer_host.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/nodelist_hash.h"
 #include "gauss/files/small_file.h"
-#include "ocf/firewalld_sets.h"
-#include "ocf/log.h"
-#include "ocf/run.h"
-#include "ocf/scheduling.h"
-#include "ocf/why.h"
+#include "keeper/replication/peer_host.h"
+#include "lib/background_task.h"
+#include "lib/firewalld_sets.h"
+#include "lib/log.h"
+#include "lib/run.h"
+#include "lib/scheduling.h"
+#include "lib/why.h"
 
 #define AGAIN_MS   60000 /* a new link does not change nodelist_hash() */
 #define SOON_MS    1000

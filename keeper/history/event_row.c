@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/metadatabase/event_row.h"
+#include "keeper/history/event_row.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "cpg/metadatabase/export_request.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "keeper/history/export_request.h"
+#include "lib/why.h"
 
 #define SQL_MAX     4096
 #define LITERAL_MAX 320 /* the longest text, each byte of it doubled */

@@ -4,12 +4,12 @@
  * PostgreSQL and openGauss both accept. doc/metadatabase.md describes the
  * tables.
  */
-#ifndef METADATABASE_EVENT_ROW_H
-#define METADATABASE_EVENT_ROW_H
+#ifndef KEEPER_HISTORY_EVENT_ROW_H
+#define KEEPER_HISTORY_EVENT_ROW_H
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct export_request;
 struct fencing;

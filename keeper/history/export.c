@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/metadatabase/export.h"
+#include "keeper/history/export.h"
 
-#include "cpg/metadatabase/event_row.h"
-#include "cpg/metadatabase/export_request.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_conninfo.h"
+#include "keeper/history/event_row.h"
+#include "keeper/history/export_request.h"
 
 static bool
 tell(struct session *session, const struct export_request *request,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* export.h - carries out the export worker's only request. */
-#ifndef METADATABASE_EXPORT_H
-#define METADATABASE_EXPORT_H
+#ifndef KEEPER_HISTORY_EXPORT_H
+#define KEEPER_HISTORY_EXPORT_H
 
 #include <stdbool.h>
 

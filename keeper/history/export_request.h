@@ -7,19 +7,19 @@
  * gets one request. It answers for each promotion that is in the metadatabase,
  * and at last once for everything, fencings included.
  */
-#ifndef METADATABASE_EXPORT_REQUEST_H
-#define METADATABASE_EXPORT_REQUEST_H
+#ifndef KEEPER_HISTORY_EXPORT_REQUEST_H
+#define KEEPER_HISTORY_EXPORT_REQUEST_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/keeper/record/history.h"
-#include "cpg/wire.h"
-#include "cpg/worker_exec.h"
 #include "gauss/sessions/conninfo.h"
-#include "ocf/why.h"
+#include "keeper/record/fencings.h"
+#include "keeper/record/history.h"
+#include "keeper/sql/worker_exec.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 
 #define EXPORT_REQUEST_MS          15000 /* the export worker's time limit */
 #define EXPORT_REQUEST_CLUSTER_MAX 128

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/history/fencing_history.h"
+#include "keeper/history/fencing_history.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/record/decide_history_sender.h"
-#include "cpg/keeper/record/decide_view.h"
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/qdevice.h"
+#include "keeper/api/qdevice.h"
+#include "keeper/record/decide_history_sender.h"
+#include "keeper/record/decide_view.h"
+#include "keeper/record/fencings.h"
+#include "keeper/record/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
 #include "ocf/fence_history.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
 
 static struct {
 	const struct fencing_history_callbacks *callbacks;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gausshad-courier - writes the history that it receives from the keeper
- * (cpg/metadatabase/export_request.h) to the metadatabase, and ends. Not for
+ * (keeper/history/export_request.h) to the metadatabase, and ends. Not for
  * use by hand. */
 #include <errno.h>
 #include <stdio.h>
@@ -10,10 +10,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/metadatabase/export.h"
-#include "cpg/metadatabase/export_request.h"
-#include "cpg/worker_exec.h"
 #include "gauss/programs/owner_setuid.h"
+#include "keeper/history/export.h"
+#include "keeper/history/export_request.h"
+#include "keeper/sql/worker_exec.h"
 
 /* Terminates all strings in the request. */
 static void

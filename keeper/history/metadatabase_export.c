@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/history/metadatabase_export.h"
+#include "keeper/history/metadatabase_export.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -10,15 +10,15 @@
 #include <unistd.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/history/decide_export.h"
-#include "cpg/keeper/history/fencing_history.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/loop.h"
-#include "cpg/metadatabase/export_request.h"
-#include "cpg/untrusted.h"
-#include "cpg/worker_exec.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/history/decide_export.h"
+#include "keeper/history/export_request.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/record/store.h"
+#include "keeper/sql/worker_exec.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/untrusted.h"
 
 /* The child is killed this long after its own time limit. */
 #define GRACE_MS 5000

@@ -14,9 +14,9 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "cpg/worker_exec.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/sql/worker_exec.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct promotion_entry;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/history/stonith_history.h"
+#include "keeper/history/stonith_history.h"
 
 #include <stddef.h>
 #include <string.h>
 #include <time.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/history/fencing_history.h"
-#include "cpg/keeper/record/decide_view.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/record/decide_view.h"
+#include "lib/background_task.h"
 #include "ocf/fence_history.h"
 #include "ocf/pacemaker.h"
 

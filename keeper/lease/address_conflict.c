@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_conflict.h"
+#include "keeper/lease/address_conflict.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/fencing/address_conflict_code.h"
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/keeper/fencing/node_lease.h"
-#include "cpg/request.h"
+#include "keeper/api/request.h"
+#include "keeper/lease/address_conflict_code.h"
+#include "keeper/lease/addresses.h"
+#include "keeper/lease/node_lease.h"
 
 #define ASK_MS 200 /* between two queries to the other nodes */
 /* How long a reply counts. Longer than a query takes, but shorter than the

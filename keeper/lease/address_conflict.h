@@ -10,14 +10,14 @@
  * foreign machine or on a node without a working keeper, and there is no node
  * to fence.
  */
-#ifndef KEEPER_FENCING_ADDRESS_CONFLICT_H
-#define KEEPER_FENCING_ADDRESS_CONFLICT_H
+#ifndef KEEPER_LEASE_ADDRESS_CONFLICT_H
+#define KEEPER_LEASE_ADDRESS_CONFLICT_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct answer;
 struct request;

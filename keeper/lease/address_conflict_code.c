@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_conflict_code.h"
+#include "keeper/lease/address_conflict_code.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 size_t
 address_conflict_code_put(unsigned char *buf, size_t size,

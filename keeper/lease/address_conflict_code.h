@@ -2,13 +2,13 @@
 /*
  * address_conflict_code.h - encodes the messages about address conflicts.
  */
-#ifndef KEEPER_FENCING_ADDRESS_CONFLICT_CODE_H
-#define KEEPER_FENCING_ADDRESS_CONFLICT_CODE_H
+#ifndef KEEPER_LEASE_ADDRESS_CONFLICT_CODE_H
+#define KEEPER_LEASE_ADDRESS_CONFLICT_CODE_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "cpg/keeper/fencing/addresses.h"
+#include "keeper/lease/addresses.h"
 
 struct wire_packet;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_traces.h"
+#include "keeper/lease/address_traces.h"
 
-#include "cpg/keeper/fencing/addresses.h"
+#include "keeper/lease/addresses.h"
 
 #define TRACES_MAX 32
 #define LASTS_MS   10000

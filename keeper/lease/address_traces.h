@@ -6,13 +6,13 @@
  * If a node had an address until recently, no foreign machine is using it, and
  * a conflict check is unnecessary.
  */
-#ifndef KEEPER_ADDRESS_TRACES_H
-#define KEEPER_ADDRESS_TRACES_H
+#ifndef KEEPER_LEASE_ADDRESS_TRACES_H
+#define KEEPER_LEASE_ADDRESS_TRACES_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Records the hashes (addresses_hash()) of a node's present addresses. */
 void address_traces_note(

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/addresses.h"
+#include "keeper/lease/addresses.h"
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -7,13 +7,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
 #include "gauss/files/small_file.h"
-#include "ocf/fnv1a.h"
-#include "ocf/log.h"
-#include "ocf/reserved_file.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/background_task.h"
+#include "lib/fnv1a.h"
+#include "lib/log.h"
+#include "lib/reserved_file.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define FILE_NAME "addresses"
 /* Lines of an address and its database. Earlier releases read only the other

@@ -5,13 +5,13 @@
  * The vip agent asks the keeper before it adds an address, and reports its
  * removal. The list is stored in a file for the next keeper process.
  */
-#ifndef KEEPER_FENCING_ADDRESSES_H
-#define KEEPER_FENCING_ADDRESSES_H
+#ifndef KEEPER_LEASE_ADDRESSES_H
+#define KEEPER_LEASE_ADDRESSES_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define ADDRESSES_MAX 8
 #define ADDRESS_MAX   64 /* as text, with the terminating NUL */

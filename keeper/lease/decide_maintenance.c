@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/decide_maintenance.h"
+#include "keeper/lease/decide_maintenance.h"
 
 /* If the record differs from Pacemaker's mode for longer, the administrator is
  * informed. */

@@ -9,15 +9,15 @@
  * promotions again when the primary has a lease, or when its node is gone.
  * record/pause.h describes the steps.
  */
-#ifndef KEEPER_FENCING_DECIDE_MAINTENANCE_H
-#define KEEPER_FENCING_DECIDE_MAINTENANCE_H
+#ifndef KEEPER_LEASE_DECIDE_MAINTENANCE_H
+#define KEEPER_LEASE_DECIDE_MAINTENANCE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/record/pause.h"
+#include "keeper/record/pause.h"
+#include "lib/why.h"
 #include "ocf/maintenance.h"
-#include "ocf/why.h"
 
 /* A node is gone if there was no sign of it for this long. */
 #define MAINTENANCE_GONE_MS 10000

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/fence.h"
+#include "keeper/lease/fence.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -7,18 +7,18 @@
 #include <unistd.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/fencing/address_traces.h"
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/keeper/fencing/fence_code.h"
-#include "cpg/keeper/fencing/node_health.h"
-#include "cpg/keeper/fencing/node_lease.h"
-#include "cpg/keeper/fencing/node_watchdog.h"
-#include "cpg/keeper/history/fencing_history.h"
-#include "cpg/keeper/history/stonith_history.h"
-#include "cpg/keeper/manager/databases.h"
 #include "fencing/decide_address.h"
 #include "fencing/fenced_marker.h"
-#include "ocf/log.h"
+#include "keeper/databases.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/history/stonith_history.h"
+#include "keeper/lease/address_traces.h"
+#include "keeper/lease/addresses.h"
+#include "keeper/lease/fence_code.h"
+#include "keeper/lease/node_health.h"
+#include "keeper/lease/node_lease.h"
+#include "keeper/lease/node_watchdog.h"
+#include "lib/log.h"
 
 #define FORGET_MS 5000  /* a later request starts a new fencing */
 #define INSIST_MS 60000 /* a repeat after a refusal is insistent */

@@ -6,14 +6,14 @@
  * The fenced node first writes a marker file, then kills all databases,
  * replies, and finally reboots, powers off or stays isolated.
  */
-#ifndef KEEPER_FENCING_FENCE_H
-#define KEEPER_FENCING_FENCE_H
+#ifndef KEEPER_LEASE_FENCE_H
+#define KEEPER_LEASE_FENCE_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct answer;
 struct request;

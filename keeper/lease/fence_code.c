@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/fence_code.h"
+#include "keeper/lease/fence_code.h"
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 size_t
 fence_code_put(

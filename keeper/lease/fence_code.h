@@ -2,8 +2,8 @@
 /*
  * fence_code.h - encodes the messages about fencings.
  */
-#ifndef KEEPER_FENCING_FENCE_CODE_H
-#define KEEPER_FENCING_FENCE_CODE_H
+#ifndef KEEPER_LEASE_FENCE_CODE_H
+#define KEEPER_LEASE_FENCE_CODE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/lease_code.h"
+#include "keeper/lease/lease_code.h"
 
-#include "cpg/wire.h"
 #include "fencing/lease.h"
+#include "lib/wire.h"
 
 size_t
 lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)

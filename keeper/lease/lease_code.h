@@ -3,8 +3,8 @@
  * lease_code.h - encodes a node's lease request. A node sends one for all its
  * databases.
  */
-#ifndef KEEPER_FENCING_LEASE_CODE_H
-#define KEEPER_FENCING_LEASE_CODE_H
+#ifndef KEEPER_LEASE_LEASE_CODE_H
+#define KEEPER_LEASE_LEASE_CODE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/leased_database.h"
+#include "keeper/lease/leased_database.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/record/pause.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/record/pause.h"
+#include "lib/log.h"
 
 #define KILL_MS 5000 /* then the failure is logged and the kill is repeated */
 

@@ -3,12 +3,12 @@
  * leased_database.h - a database that may run as primary only while this node
  * has the lease.
  */
-#ifndef KEEPER_MANAGER_LEASED_DATABASE_H
-#define KEEPER_MANAGER_LEASED_DATABASE_H
+#ifndef KEEPER_LEASE_LEASED_DATABASE_H
+#define KEEPER_LEASE_LEASED_DATABASE_H
 
 #include <stdbool.h>
 
-#include "cpg/background_task.h"
+#include "lib/background_task.h"
 
 struct database;
 

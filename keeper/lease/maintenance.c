@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/maintenance.h"
+#include "keeper/lease/maintenance.h"
 
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/fencing/decide_maintenance.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/cib_watch.h"
-#include "ocf/log.h"
+#include "keeper/databases.h"
+#include "keeper/lease/decide_maintenance.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
 #include "ocf/pacemaker.h"
 
 #define TOOL_MS  5000

@@ -7,13 +7,13 @@
  * rules. Pacemaker is queried when its configuration has changed, and regularly
  * during a pause for maintenance.
  */
-#ifndef KEEPER_FENCING_MAINTENANCE_H
-#define KEEPER_FENCING_MAINTENANCE_H
+#ifndef KEEPER_LEASE_MAINTENANCE_H
+#define KEEPER_LEASE_MAINTENANCE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct why;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/node_health.h"
+#include "keeper/lease/node_health.h"
 
-#include "cpg/keeper/fencing/node_lease.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/pacemaker_watch.h"
 #include "gauss/programs/named_process.h"
+#include "keeper/databases.h"
+#include "keeper/lease/node_lease.h"
+#include "keeper/pacemaker/pacemaker_watch.h"
 
 #define PACEMAKERD "pacemakerd"
 #define CONTROLLER "pacemaker-controld"

@@ -5,12 +5,12 @@
  * Pacemaker fences a node even if only its controller has crashed, which
  * pacemakerd restarts within a second.
  */
-#ifndef KEEPER_FENCING_NODE_HEALTH_H
-#define KEEPER_FENCING_NODE_HEALTH_H
+#ifndef KEEPER_LEASE_NODE_HEALTH_H
+#define KEEPER_LEASE_NODE_HEALTH_H
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /*
  * True if the lease is held and all running databases have answered recently.

@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/node_lease.h"
+#include "keeper/lease/node_lease.h"
 
 #include <string.h>
 #include <sys/random.h>
 #include <time.h>
 
-#include "cpg/keeper/fencing/address_traces.h"
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/keeper/fencing/lease_code.h"
-#include "cpg/keeper/fencing/node_watchdog.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/record/pause.h"
-#include "cpg/loop.h"
-#include "cpg/registry.h"
 #include "fencing/decide_address.h"
 #include "fencing/lease_return.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
-#include "ocf/reserved_file.h"
+#include "keeper/api/registry.h"
+#include "keeper/databases.h"
+#include "keeper/lease/address_traces.h"
+#include "keeper/lease/addresses.h"
+#include "keeper/lease/lease_code.h"
+#include "keeper/lease/node_watchdog.h"
+#include "keeper/record/pause.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/reserved_file.h"
 
 /*
  * A keeper requests a lease for this long after its start, whatever its

@@ -8,8 +8,8 @@
  * keeper kills these databases without depending on any other process, because
  * other nodes wait for the end of the lease before they promote.
  */
-#ifndef KEEPER_FENCING_NODE_LEASE_H
-#define KEEPER_FENCING_NODE_LEASE_H
+#ifndef KEEPER_LEASE_NODE_LEASE_H
+#define KEEPER_LEASE_NODE_LEASE_H
 
 #include <stddef.h>
 

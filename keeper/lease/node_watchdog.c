@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/node_watchdog.h"
+#include "keeper/lease/node_watchdog.h"
 
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/record/pause.h"
 #include "fencing/decide_watchdog.h"
 #include "fencing/lease.h"
 #include "fencing/watchdog.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
-#include "ocf/notify.h"
-#include "ocf/reserved_file.h"
+#include "keeper/databases.h"
+#include "keeper/lease/addresses.h"
+#include "keeper/record/pause.h"
+#include "lib/log.h"
+#include "lib/notify.h"
+#include "lib/reserved_file.h"
 
 /* Name of the file and of systemd's file descriptor. */
 #define NAME       "watchdog"

@@ -9,11 +9,11 @@
  * systemd keeps the file descriptor for the next process. Without systemd, that
  * process opens the device again.
  */
-#ifndef KEEPER_FENCING_NODE_WATCHDOG_H
-#define KEEPER_FENCING_NODE_WATCHDOG_H
+#ifndef KEEPER_LEASE_NODE_WATCHDOG_H
+#define KEEPER_LEASE_NODE_WATCHDOG_H
 
-#include "cpg/keeper/database/report.h"
-#include "ocf/moment.h"
+#include "keeper/report.h"
+#include "lib/moment.h"
 
 struct database;
 struct lease;

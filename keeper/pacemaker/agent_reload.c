@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/agent_reload.h"
+#include "keeper/pacemaker/agent_reload.h"
 
 /* If no monitor has started by then, Pacemaker will not start one soon. */
 #define LIMIT_MS 10000

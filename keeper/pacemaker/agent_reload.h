@@ -20,7 +20,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct agent_reload {
 	struct moment reloaded_at; /* 0: never */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/attribute_values.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/report.h"
 
 static void
 set(struct attribute_values *values, enum attribute_kind which,

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/cib_watch.h"
+#include "keeper/pacemaker/cib_watch.h"
 
 #include <stddef.h>
 #include <string.h>
 #include <sys/inotify.h>
 #include <unistd.h>
 
-#include "cpg/keeper/pacemaker/agent_reload.h"
-#include "cpg/loop.h"
+#include "keeper/pacemaker/agent_reload.h"
+#include "lib/loop.h"
 
 #define DIRECTORY "/var/lib/pacemaker/cib"
 #define FILE_NAME "cib.xml"

@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* The event loop calls changed(). Returns false if the directory does not exist
  * or cannot be watched. Does nothing if the watch exists. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/decide_attribute_update.h"
+#include "keeper/pacemaker/decide_attribute_update.h"
 
 static bool
 was_lost_lately(const struct attribute_update_facts *facts)

@@ -14,7 +14,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/decide_score.h"
 
 /* A value is sent when it has been stable for this long. */
 #define ATTRIBUTE_SETTLED_MS 1500

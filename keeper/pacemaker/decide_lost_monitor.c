@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/decide_lost_monitor.h"
+#include "keeper/pacemaker/decide_lost_monitor.h"
 
 /* Returns the time without a monitor after which it counts as lost. One may be
  * skipped while Pacemaker is busy. */

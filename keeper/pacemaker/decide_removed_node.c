@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/decide_removed_node.h"
+#include "keeper/pacemaker/decide_removed_node.h"
 
 #define SOON_MS     1000
 #define CHANGING_MS 30000

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/decide_score.h"
 
 #include "gauss/survey.h"
 

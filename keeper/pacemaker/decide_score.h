@@ -13,9 +13,9 @@
 #ifndef KEEPER_PACEMAKER_DECIDE_SCORE_H
 #define KEEPER_PACEMAKER_DECIDE_SCORE_H
 
-#include "cpg/keeper/database/decide_gateway_reach.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "ocf/why.h"
+#include "keeper/promotion/decide_gateway_reach.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "lib/why.h"
 
 struct survey;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/decide_start_retry.h"
+#include "keeper/pacemaker/decide_start_retry.h"
 
 bool
 decide_start_retry(const struct start_retry_facts *facts)

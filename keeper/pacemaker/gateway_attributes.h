@@ -6,14 +6,14 @@
  * gaussha-gateway is the number of gateways that answer, for use in location
  * rules. gaussha-relay shows whether they relay messages between the nodes.
  */
-#ifndef KEEPER_GATEWAY_ATTRIBUTES_H
-#define KEEPER_GATEWAY_ATTRIBUTES_H
+#ifndef KEEPER_PACEMAKER_GATEWAY_ATTRIBUTES_H
+#define KEEPER_PACEMAKER_GATEWAY_ATTRIBUTES_H
 
 #include <stdbool.h>
 
-#include "cpg/pacemaker_worker.h"
-#include "cpg/qdevice.h"
-#include "ocf/moment.h"
+#include "keeper/api/qdevice.h"
+#include "keeper/pacemaker/pacemaker_worker.h"
+#include "lib/moment.h"
 
 /* Returns false if Pacemaker has both values already. */
 bool gateway_attributes_next(const struct qdevice_vote *vote, struct moment now,

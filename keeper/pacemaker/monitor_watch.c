@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/monitor_watch.h"
+#include "keeper/pacemaker/monitor_watch.h"
 
 #include <inttypes.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/decide_lost_monitor.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/decide_lost_monitor.h"
+#include "keeper/region/region_state.h"
+#include "lib/log.h"
 #include "ocf/maintenance.h"
 #include "ocf/pacemaker.h"
 

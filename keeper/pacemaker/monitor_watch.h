@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/background_task.h"
-#include "ocf/moment.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
 
 struct database;
 struct why;

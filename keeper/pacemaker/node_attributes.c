@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/node_attributes.h"
+#include "keeper/pacemaker/node_attributes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/attribute_values.h"
-#include "cpg/keeper/pacemaker/cib_watch.h"
-#include "cpg/keeper/pacemaker/decide_attribute_update.h"
-#include "cpg/keeper/pacemaker/score_facts.h"
-#include "cpg/keeper/promotion/restart_in_place.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "cpg/keeper/replication/rule_text.h"
-#include "cpg/pacemaker_worker.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "keeper/pacemaker/decide_attribute_update.h"
+#include "keeper/pacemaker/pacemaker_worker.h"
+#include "keeper/pacemaker/score_facts.h"
+#include "keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/replication/rule_text.h"
+#include "lib/log.h"
 
 #define POSITIONS_MS 15000
 /* Interval for sending all attributes again, because a restarted Pacemaker may

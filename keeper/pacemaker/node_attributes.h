@@ -12,9 +12,9 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/pacemaker/attribute_values.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
-#include "ocf/moment.h"
+#include "keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "lib/moment.h"
 
 struct database;
 struct report;

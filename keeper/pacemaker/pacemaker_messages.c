@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker_messages.h"
+#include "keeper/pacemaker/pacemaker_messages.h"
 
 #include <stddef.h>
 
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/gateway_attributes.h"
-#include "cpg/keeper/pacemaker/node_attributes.h"
-#include "cpg/keeper/qdevice_state.h"
-#include "cpg/loop.h"
-#include "cpg/pacemaker_worker.h"
-#include "ocf/log.h"
+#include "keeper/databases.h"
+#include "keeper/pacemaker/gateway_attributes.h"
+#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/pacemaker/pacemaker_worker.h"
+#include "keeper/qdevice_state.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 static struct pacemaker_worker worker = { .fd = -1 };
 static const struct qdevice_state *device;

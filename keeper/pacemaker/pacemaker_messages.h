@@ -4,8 +4,8 @@
  * database, and the attributes of this node's quorum device, one message at a
  * time.
  */
-#ifndef KEEPER_PACEMAKER_MESSAGES_H
-#define KEEPER_PACEMAKER_MESSAGES_H
+#ifndef KEEPER_PACEMAKER_PACEMAKER_MESSAGES_H
+#define KEEPER_PACEMAKER_PACEMAKER_MESSAGES_H
 
 #include <stdbool.h>
 

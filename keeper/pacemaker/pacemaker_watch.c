@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/pacemaker_watch.h"
+#include "keeper/pacemaker/pacemaker_watch.h"
 
 #include <stddef.h>
 #include <sys/types.h>
 #include <unistd.h>
 
-#include "cpg/loop.h"
 #include "gauss/programs/named_process.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 #define LOOK_MS  1000
 #define NWATCHED (sizeof(watched) / sizeof(watched[0]))

@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Pacemaker's daemons run as this user, or as root. */
 #define PACEMAKER_USER "hacluster"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/pacemaker_worker.h"
+#include "keeper/pacemaker/pacemaker_worker.h"
 
 #include <errno.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/untrusted.h"
+#include "lib/untrusted.h"
 
 /* Time limit for one message. It is long enough for one of Pacemaker's daemons
  * to be restarted. */

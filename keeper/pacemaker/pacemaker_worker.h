@@ -6,15 +6,15 @@
  * Send one message at a time, and the next one after the answer. The tools have
  * deadlines, so the worker cannot hang.
  */
-#ifndef CPG_PACEMAKER_WORKER_H
-#define CPG_PACEMAKER_WORKER_H
+#ifndef KEEPER_PACEMAKER_PACEMAKER_WORKER_H
+#define KEEPER_PACEMAKER_PACEMAKER_WORKER_H
 
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "cpg/worker.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 #define PACEMAKER_WORKER_ATTRIBUTES_MAX 12
 

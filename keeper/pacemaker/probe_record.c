@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/probe_record.h"
+#include "keeper/pacemaker/probe_record.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/agent_reload.h"
-#include "cpg/keeper/pacemaker/decide_probe_record.h"
-#include "ocf/log.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/agent_reload.h"
+#include "keeper/pacemaker/decide_probe_record.h"
+#include "lib/log.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define TOOLS_MS 20000
 

@@ -7,8 +7,8 @@
 #ifndef KEEPER_PACEMAKER_PROBE_RECORD_H
 #define KEEPER_PACEMAKER_PROBE_RECORD_H
 
-#include "cpg/background_task.h"
-#include "ocf/moment.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/removed_nodes.h"
+#include "keeper/pacemaker/removed_nodes.h"
 
 #include <arpa/inet.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
 #include "cpg/connection.h"
-#include "cpg/keeper/pacemaker/decide_removed_node.h"
 #include "cpg/nodelist_hash.h"
+#include "keeper/pacemaker/decide_removed_node.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "ocf/known_nodes.h"
-#include "ocf/log.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
 
 #define TOOLS_MS 20000
 /* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */

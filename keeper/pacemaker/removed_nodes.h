@@ -7,7 +7,7 @@
 #ifndef KEEPER_PACEMAKER_REMOVED_NODES_H
 #define KEEPER_PACEMAKER_REMOVED_NODES_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Must be called often. */
 void removed_nodes_review(struct moment now);

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/score_facts.h"
+#include "keeper/pacemaker/score_facts.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/primary_place.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
-#include "cpg/keeper/promotion/commit_watch.h"
-#include "cpg/keeper/promotion/double_primary.h"
-#include "cpg/keeper/promotion/failover_facts.h"
-#include "cpg/keeper/promotion/gateway_reach.h"
-#include "cpg/keeper/promotion/loss_limit.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/promotion/region_run.h"
-#include "cpg/keeper/promotion/restart_in_place.h"
-#include "cpg/keeper/promotion/switchover.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/promotion/commit_watch.h"
+#include "keeper/promotion/double_primary.h"
+#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/gateway_reach.h"
+#include "keeper/promotion/loss_limit.h"
+#include "keeper/promotion/primary_place.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/region/region_run.h"
 
 /* After the loss of a primary, scores do not change for this long. By then each
  * keeper has observed its database again. */

@@ -5,7 +5,7 @@
 #ifndef KEEPER_PACEMAKER_SCORE_FACTS_H
 #define KEEPER_PACEMAKER_SCORE_FACTS_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct score_facts;

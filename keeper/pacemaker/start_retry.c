@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/start_retry.h"
+#include "keeper/pacemaker/start_retry.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/pacemaker/cib_watch.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
-#include "cpg/keeper/pacemaker/decide_start_retry.h"
-#include "cpg/keeper/pacemaker/score_facts.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/decide_start_retry.h"
+#include "keeper/pacemaker/score_facts.h"
+#include "keeper/region/region_state.h"
+#include "lib/log.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "ocf/why.h"
 
 #define TOOLS_MS 20000
 

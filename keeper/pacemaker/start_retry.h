@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/background_task.h"
-#include "ocf/moment.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
 
 struct database;
 struct request;

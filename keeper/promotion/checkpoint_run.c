@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/manager/checkpoint_run.h"
+#include "keeper/promotion/checkpoint_run.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/commit_watch.h"
-#include "cpg/keeper/replication/region_state.h"
 #include "gauss/sessions/checkpoint.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/promotion/commit_watch.h"
+#include "keeper/region/region_state.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define LONGEST_MS 600000
 /* No new checkpoint is written within this time, because little is left to

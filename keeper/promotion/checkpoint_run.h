@@ -6,14 +6,14 @@
  * while clients wait. A checkpoint does most of that while the primary still
  * serves.
  */
-#ifndef KEEPER_MANAGER_CHECKPOINT_RUN_H
-#define KEEPER_MANAGER_CHECKPOINT_RUN_H
+#ifndef KEEPER_PROMOTION_CHECKPOINT_RUN_H
+#define KEEPER_PROMOTION_CHECKPOINT_RUN_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/background_task.h"
-#include "ocf/moment.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/commit_watch.h"
+#include "keeper/promotion/commit_watch.h"
 
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/port_results.h"
-#include "cpg/keeper/promotion/failover_facts.h"
 #include "gauss/sessions/sender_query.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/failover_facts.h"
+#include "keeper/replication/port_results.h"
+#include "lib/log.h"
 
 static bool
 has_stream(

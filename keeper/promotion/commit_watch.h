@@ -6,8 +6,8 @@
 #ifndef KEEPER_PROMOTION_COMMIT_WATCH_H
 #define KEEPER_PROMOTION_COMMIT_WATCH_H
 
-#include "cpg/keeper/promotion/decide_handover.h"
-#include "cpg/keeper/replication/decide_commit_wait.h"
+#include "keeper/promotion/decide_handover.h"
+#include "keeper/replication/decide_commit_wait.h"
 
 struct database;
 

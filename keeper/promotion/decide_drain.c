@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_drain.h"
+#include "keeper/promotion/decide_drain.h"
 
 /*
  * Writes stay stopped only for a reason that expires by itself: a request that

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/decide_gateway_reach.h"
+#include "keeper/promotion/decide_gateway_reach.h"
 
 bool
 decide_gateway_reach_is_less(

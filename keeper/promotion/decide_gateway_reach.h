@@ -6,8 +6,8 @@
  * of nodes: a node that clients cannot reach is a bad primary. Reaches are only
  * compared, so a gateway that is down for all nodes changes nothing.
  */
-#ifndef KEEPER_DATABASE_DECIDE_GATEWAY_REACH_H
-#define KEEPER_DATABASE_DECIDE_GATEWAY_REACH_H
+#ifndef KEEPER_PROMOTION_DECIDE_GATEWAY_REACH_H
+#define KEEPER_PROMOTION_DECIDE_GATEWAY_REACH_H
 
 #include <stdbool.h>
 

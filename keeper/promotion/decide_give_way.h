@@ -17,7 +17,7 @@
 #include <stdint.h>
 
 #include "cpg/partition.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* By then Pacemaker on a booted node has joined the cluster. */
 #define GIVE_WAY_MS 8000

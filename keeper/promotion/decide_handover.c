@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_handover.h"
+#include "keeper/promotion/decide_handover.h"
 
 /* Returns true if the standby's WAL has grown. */
 static bool

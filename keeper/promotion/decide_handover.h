@@ -9,8 +9,8 @@
 #ifndef KEEPER_PROMOTION_DECIDE_HANDOVER_H
 #define KEEPER_PROMOTION_DECIDE_HANDOVER_H
 
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "ocf/moment.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "lib/moment.h"
 
 /* How long the conditions must hold without a break: if probes of the primary's
  * port fail, if only the streams fail, if they stay open but bring nothing, and

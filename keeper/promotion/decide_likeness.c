@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_likeness.h"
+#include "keeper/promotion/decide_likeness.h"
 
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 
 #include "gauss/files/likeness.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Smaller differences in memory or free disk space are normal between machines
  * of the same kind. */

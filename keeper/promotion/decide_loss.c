@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_loss.h"
+#include "keeper/promotion/decide_loss.h"
 
 #include <inttypes.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Positions can be subtracted only within one history of WAL. */
 static bool

@@ -10,7 +10,7 @@
 #ifndef KEEPER_PROMOTION_DECIDE_LOSS_H
 #define KEEPER_PROMOTION_DECIDE_LOSS_H
 
-#include "cpg/keeper/replication/candidate.h"
+#include "keeper/replication/candidate.h"
 
 struct why;
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_outlook.h"
+#include "keeper/promotion/decide_outlook.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define LONG_REPLAY_MS    2000
 #define LONG_REPLAY_BYTES (UINT64_C(64) << 20)

@@ -13,8 +13,8 @@
 #ifndef KEEPER_PROMOTION_DECIDE_OUTLOOK_H
 #define KEEPER_PROMOTION_DECIDE_OUTLOOK_H
 
-#include "cpg/keeper/database/holdup.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/holdup.h"
 
 struct outlook_facts {
 	/*

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/decide_promotion.h"
 
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_refusal.h"
+#include "lib/why.h"
 
 int
 decide_promotion_compare(const struct position *a, const struct position *b)

@@ -13,10 +13,10 @@
 
 #include <stddef.h>
 
-#include "cpg/keeper/promotion/decide_loss.h"
-#include "cpg/keeper/record/record.h"
-#include "cpg/keeper/replication/candidate.h"
-#include "cpg/keeper/replication/decide_region.h"
+#include "keeper/promotion/decide_loss.h"
+#include "keeper/record/record.h"
+#include "keeper/region/decide_region.h"
+#include "keeper/replication/candidate.h"
 
 struct why;
 

@@ -10,8 +10,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/promotion/decide_promotion.h"
 #include "gauss/decide_defect.h"
+#include "keeper/promotion/decide_promotion.h"
 
 struct switchover_facts {
 	/* The promotion of that node as it will be judged after a clean stop of

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/double_primary.h"
+#include "keeper/promotion/double_primary.h"
 
 #include <signal.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/promotion_status.h"
 #include "gauss/programs/process.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/promotion_status.h"
+#include "lib/log.h"
 
 /* The older primary is stopped only after this time, because a running primary
  * gets a new grant when another node's grant fails. */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/drain_run.h"
+#include "keeper/promotion/drain_run.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_drain.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_drain.h"
+#include "keeper/promotion/switchover.h"
+#include "lib/log.h"
 
 #define WANTED_MAX_MS  10000
 #define SET_MS         3000

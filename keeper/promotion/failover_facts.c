@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/failover_facts.h"
+#include "keeper/promotion/failover_facts.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/port_results.h"
-#include "cpg/keeper/database/primary_place.h"
-#include "cpg/keeper/promotion/decide_outlook.h"
-#include "cpg/keeper/promotion/decide_switchover.h"
-#include "cpg/keeper/promotion/double_primary.h"
-#include "cpg/keeper/promotion/promotion_facts.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/promotion/region_grant.h"
-#include "cpg/keeper/promotion/restart_in_place.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "cpg/keeper/record/decide_view.h"
-#include "cpg/keeper/replication/lite.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_outlook.h"
+#include "keeper/promotion/decide_switchover.h"
+#include "keeper/promotion/double_primary.h"
+#include "keeper/promotion/primary_place.h"
+#include "keeper/promotion/promotion_facts.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/record/decide_view.h"
+#include "keeper/region/region_grant.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/port_results.h"
 
 /*
  * A standby that follows closely gets the primary's position. Otherwise the

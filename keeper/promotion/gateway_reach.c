@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/gateway_reach.h"
+#include "keeper/promotion/gateway_reach.h"
 
-#include "cpg/keeper/database/database.h"
 #include "fencing/tolerance.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "lib/log.h"
 
 /* Returns a running standby that reaches more gateways, or NULL. */
 static const struct report *

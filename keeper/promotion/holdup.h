@@ -3,8 +3,8 @@
  * holdup.h - the part of a report that explains what delays a promotion. Each
  * text is "" while all is well.
  */
-#ifndef KEEPER_DATABASE_HOLDUP_H
-#define KEEPER_DATABASE_HOLDUP_H
+#ifndef KEEPER_PROMOTION_HOLDUP_H
+#define KEEPER_PROMOTION_HOLDUP_H
 
 struct holdup {
 	char reader[176]; /* the session that blocks the standby's replay */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/incumbent.h"
+#include "keeper/promotion/incumbent.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/promotion_run.h"
 #include "gauss/sessions/sender_query.h"
+#include "keeper/database.h"
+#include "keeper/promotion/promotion_run.h"
 
 #define GRANT_MS 10000
 /* Retry soon, because commits wait for the grant. */

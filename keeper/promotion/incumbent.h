@@ -14,7 +14,7 @@
 
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

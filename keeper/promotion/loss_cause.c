@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/loss_cause.h"
+#include "keeper/promotion/loss_cause.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -8,8 +8,8 @@
 #ifndef KEEPER_PROMOTION_LOSS_CAUSE_H
 #define KEEPER_PROMOTION_LOSS_CAUSE_H
 
-#include "cpg/keeper/promotion/decide_loss.h"
-#include "cpg/keeper/record/history.h"
+#include "keeper/promotion/decide_loss.h"
+#include "keeper/record/history.h"
 
 /* The time is rounded up to a tenth of a second. */
 void loss_cause_write(

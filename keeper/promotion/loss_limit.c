@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/loss_limit.h"
+#include "keeper/promotion/loss_limit.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/loss_watch.h"
 #include "fencing/lease.h"
+#include "keeper/database.h"
+#include "keeper/promotion/loss_watch.h"
 
 void
 loss_limit_report(

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct loss_facts;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/loss_watch.h"
+#include "keeper/promotion/loss_watch.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/peers.h"
 #include "fencing/lease_time.h"
+#include "keeper/peers.h"
 
 static void
 forget(struct loss_watch *watch)

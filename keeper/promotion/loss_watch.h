@@ -8,8 +8,8 @@
 #ifndef KEEPER_PROMOTION_LOSS_WATCH_H
 #define KEEPER_PROMOTION_LOSS_WATCH_H
 
-#include "cpg/keeper/promotion/decide_loss.h"
-#include "ocf/moment.h"
+#include "keeper/promotion/decide_loss.h"
+#include "lib/moment.h"
 
 struct record;
 struct report;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/primary_place.h"
+#include "keeper/promotion/primary_place.h"
 
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
 
 struct place
 primary_place_find(const struct database *database)

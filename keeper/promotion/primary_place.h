@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* primary_place.h - the place near which the primary should be. */
-#ifndef KEEPER_DATABASE_PRIMARY_PLACE_H
-#define KEEPER_DATABASE_PRIMARY_PLACE_H
+#ifndef KEEPER_PROMOTION_PRIMARY_PLACE_H
+#define KEEPER_PROMOTION_PRIMARY_PLACE_H
 
-#include "cpg/keeper/database/place.h"
+#include "keeper/place.h"
 
 struct database;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/promotion.h"
+#include "keeper/promotion/promotion.h"
 
 #include <stddef.h>
 

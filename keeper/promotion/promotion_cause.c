@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/promotion_cause.h"
+#include "keeper/promotion/promotion_cause.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/loss_cause.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/replication/decide_content.h"
+#include "keeper/database.h"
+#include "keeper/promotion/loss_cause.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/record/region.h"
+#include "keeper/replication/decide_content.h"
 
 void
 promotion_cause_find(const struct database *database, const char *asked,

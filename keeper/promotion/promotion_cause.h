@@ -5,8 +5,8 @@
 #ifndef KEEPER_PROMOTION_PROMOTION_CAUSE_H
 #define KEEPER_PROMOTION_PROMOTION_CAUSE_H
 
-#include "cpg/keeper/record/history.h"
-#include "ocf/moment.h"
+#include "keeper/record/history.h"
+#include "lib/moment.h"
 
 struct database;
 

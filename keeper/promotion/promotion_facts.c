@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/promotion_facts.h"
+#include "keeper/promotion/promotion_facts.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/primary_place.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/loss_limit.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/promotion/region_grant.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "cpg/keeper/replication/lite.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/loss_limit.h"
+#include "keeper/promotion/primary_place.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/region/region_grant.h"
+#include "keeper/replication/decide_refusal.h"
+#include "keeper/replication/lite.h"
 
 /* True if this member has processed our request to refuse the old primary, and
  * has reported since. */

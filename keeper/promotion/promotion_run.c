@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/promotion_run.h"
+#include "keeper/promotion/promotion_run.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/promotion_cause.h"
-#include "cpg/keeper/promotion/promotion_facts.h"
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/promotion/region_grant.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/first_rule.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/own_data.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/promotion_cause.h"
+#include "keeper/promotion/promotion_facts.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/region/region_grant.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/first_rule.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/own_data.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "lib/log.h"
 
 #define ANSWERS_MS   1000  /* how long a candidate waits for all members */
 #define IMPROVES_MS  10000 /* how long to wait for further refusals */

@@ -8,13 +8,13 @@
 #ifndef KEEPER_PROMOTION_PROMOTION_RUN_H
 #define KEEPER_PROMOTION_PROMOTION_RUN_H
 
-#include "cpg/keeper/promotion/decide_give_way.h"
-#include "cpg/keeper/promotion/decide_loss.h"
-#include "cpg/keeper/promotion/promotion.h"
-#include "cpg/keeper/record/history.h"
-#include "cpg/keeper/record/view.h"
-#include "cpg/request.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "keeper/promotion/decide_give_way.h"
+#include "keeper/promotion/decide_loss.h"
+#include "keeper/promotion/promotion.h"
+#include "keeper/record/history.h"
+#include "keeper/record/view.h"
+#include "lib/moment.h"
 
 struct database;
 struct message_call;

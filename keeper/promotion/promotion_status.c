@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/replication/decide_sync_names.h"
 
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep_facts.h"
 
 /* An ordinary request is granted sooner. */
 #define USUAL_MS 1000

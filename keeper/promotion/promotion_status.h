@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/promotion.h"
+#include "keeper/database.h"
+#include "keeper/promotion/promotion.h"
 
 struct answer;
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/restart_in_place.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/promotion_run.h"
+#include "lib/log.h"
 
 /* How long to wait until the other nodes have removed their scores. Enough to
  * update Pacemaker's attributes on all nodes; clients wait meanwhile. */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/switchover.h"
+#include "keeper/promotion/switchover.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "lib/log.h"
 
 #define FOR_MAX_MS 600000
 /* Minimum time left while the old primary is stopping. */

@@ -12,9 +12,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/record/history.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/record/history.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct switchover_message;

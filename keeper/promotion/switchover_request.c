@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/switchover_request.h"
+#include "keeper/promotion/switchover_request.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_switchover.h"
-#include "cpg/keeper/promotion/failover_facts.h"
-#include "cpg/keeper/promotion/switchover.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_switchover.h"
+#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/switchover.h"
 
 static bool
 may(const struct database *database, uint32_t node, bool is_named,

@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct request;

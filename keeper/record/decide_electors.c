@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/decide_electors.h"
+#include "keeper/record/decide_electors.h"
 
-#include "cpg/node_set.h"
+#include "lib/node_set.h"
 
 static uint32_t
 first_of(uint32_t nodes)

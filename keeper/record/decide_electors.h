@@ -12,7 +12,7 @@
 #ifndef KEEPER_RECORD_DECIDE_ELECTORS_H
 #define KEEPER_RECORD_DECIDE_ELECTORS_H
 
-#include "cpg/keeper/record/electors.h"
+#include "keeper/record/electors.h"
 
 struct electors_facts {
 	uint32_t listed;

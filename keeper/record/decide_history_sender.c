@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/decide_history_sender.h"
+#include "keeper/record/decide_history_sender.h"
 
-#include "cpg/keeper/record/decide_view.h"
+#include "keeper/record/decide_view.h"
 
 bool
 decide_history_sender(uint32_t self, const struct partition_group *before,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/decide_view.h"
+#include "keeper/record/decide_view.h"
 
 bool
 decide_view_same_ring(const struct ring *a, const struct ring *b)

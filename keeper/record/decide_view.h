@@ -8,8 +8,8 @@
 #ifndef KEEPER_RECORD_DECIDE_VIEW_H
 #define KEEPER_RECORD_DECIDE_VIEW_H
 
-#include "cpg/keeper/record/record.h"
 #include "cpg/partition.h"
+#include "keeper/record/record.h"
 
 /* What a keeper reports about its stored data when a group forms. */
 struct greeting {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/electors.h"
+#include "keeper/record/electors.h"
 
 #include <string.h>
 

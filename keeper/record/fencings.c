@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/fencings.h"
+#include "keeper/record/fencings.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 static bool
 is_same(const struct fencing *a, const struct fencing *b)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/history.h"
+#include "keeper/record/history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/wire.h"
 #include "gauss/sessions/readers.h"
+#include "lib/wire.h"
 
 /* The number of entries with a lower term. */
 static unsigned

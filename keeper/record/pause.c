@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/pause.h"
+#include "keeper/record/pause.h"
 
-#include "cpg/keeper/record/record.h"
+#include "keeper/record/record.h"
 
 #define LEASES_COUNT UINT32_C(4)
 

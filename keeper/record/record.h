@@ -9,8 +9,8 @@
 #ifndef KEEPER_RECORD_RECORD_H
 #define KEEPER_RECORD_RECORD_H
 
-#include "cpg/keeper/record/electors.h"
-#include "cpg/keeper/record/rule.h"
+#include "keeper/record/electors.h"
+#include "keeper/record/rule.h"
 
 /* Only the simulator in tests/sim uses a smaller value. */
 #ifndef RECORD_RULES_MAX

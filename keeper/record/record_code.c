@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/record_code.h"
+#include "keeper/record/record_code.h"
 
 #include <string.h>
 
-#include "cpg/keeper/record/record.h"
-#include "cpg/wire.h"
+#include "keeper/record/record.h"
+#include "lib/wire.h"
 
 /* Flags in a byte that releases from 0.1.0 on read. */
 #define PAUSED 1u

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/region.h"
+#include "keeper/record/region.h"
 
 #include <string.h>
 

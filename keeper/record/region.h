@@ -14,8 +14,8 @@
 #ifndef KEEPER_RECORD_REGION_H
 #define KEEPER_RECORD_REGION_H
 
-#include "cpg/keeper/record/record.h"
 #include "gauss/lsn.h"
+#include "keeper/record/record.h"
 
 #define REGION_TERMS 100000 /* of one turn */
 /* openGauss stores a term in 31 bits. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/rule.h"
+#include "keeper/record/rule.h"
 
 #include <stddef.h>
 #include <string.h>

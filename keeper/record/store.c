@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/store.h"
+#include "keeper/record/store.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -9,9 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/keeper/record/record_code.h"
-#include "ocf/reserved_file.h"
-#include "ocf/why.h"
+#include "keeper/record/record_code.h"
+#include "lib/reserved_file.h"
+#include "lib/why.h"
 
 #define RECORD_SUFFIX    ".record"
 #define HISTORY_SUFFIX   ".history"

@@ -16,11 +16,11 @@
 
 #include <stddef.h>
 
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/keeper/record/history.h"
-#include "cpg/keeper/record/record.h"
-#include "cpg/keeper/record/watermark.h"
-#include "cpg/wire.h"
+#include "keeper/record/fencings.h"
+#include "keeper/record/history.h"
+#include "keeper/record/record.h"
+#include "keeper/record/watermark.h"
+#include "lib/wire.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/store_worker.h"
+#include "keeper/record/store_worker.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -11,8 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "ocf/log.h"
-#include "ocf/own_directory.h"
+#include "lib/log.h"
+#include "lib/own_directory.h"
 
 /* Enough for a record and a history of each database at the same time. */
 #define QUEUE_BYTES (32 * (int)sizeof(struct job))

@@ -14,10 +14,10 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "cpg/keeper/record/store.h"
-#include "cpg/worker.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/record/store.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+#include "lib/worker.h"
 
 struct store_worker {
 	int fd; /* -1: not running */

@@ -20,7 +20,7 @@
 #ifndef KEEPER_RECORD_VIEW_H
 #define KEEPER_RECORD_VIEW_H
 
-#include "cpg/keeper/record/decide_view.h"
+#include "keeper/record/decide_view.h"
 
 enum message_kind {
 	MESSAGE_GREETING = 1,

@@ -13,7 +13,7 @@
 #ifndef KEEPER_RECORD_WATERMARK_H
 #define KEEPER_RECORD_WATERMARK_H
 
-#include "cpg/keeper/record/history.h"
+#include "keeper/record/history.h"
 
 /* Acknowledged WAL that this node had and the primary lacks. */
 struct lost_wal {

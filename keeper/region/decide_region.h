@@ -7,11 +7,11 @@
  * and changes only its own. build/regionsim finds the fault when a rule is left
  * out.
  */
-#ifndef KEEPER_REPLICATION_DECIDE_REGION_H
-#define KEEPER_REPLICATION_DECIDE_REGION_H
+#ifndef KEEPER_REGION_DECIDE_REGION_H
+#define KEEPER_REGION_DECIDE_REGION_H
 
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/replication/candidate.h"
+#include "keeper/record/region.h"
+#include "keeper/replication/candidate.h"
 
 struct region_facts {
 	unsigned side; /* 0 or 1: it leads in even turns, or in odd ones */

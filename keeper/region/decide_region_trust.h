@@ -3,12 +3,12 @@
  * decide_region_trust.h - must the other region's notices be signed, and may
  * this node's database trust the other region's addresses?
  */
-#ifndef KEEPER_REPLICATION_DECIDE_REGION_TRUST_H
-#define KEEPER_REPLICATION_DECIDE_REGION_TRUST_H
+#ifndef KEEPER_REGION_DECIDE_REGION_TRUST_H
+#define KEEPER_REGION_DECIDE_REGION_TRUST_H
 
 #include <stdbool.h>
 
-#include "cpg/keeper/database/access_proof.h"
+#include "keeper/firewall/access_proof.h"
 
 struct region_signing_facts {
 	bool is_marked;      /* this node has stored the requirement */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/region_grant.h"
+#include "keeper/region/region_grant.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/region_state.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
 
 void
 region_grant_facts(const struct database *database, struct moment now,

@@ -2,11 +2,11 @@
 /*
  * region_grant.h - the regions' part in a promotion: its facts, and its record.
  */
-#ifndef KEEPER_PROMOTION_REGION_GRANT_H
-#define KEEPER_PROMOTION_REGION_GRANT_H
+#ifndef KEEPER_REGION_REGION_GRANT_H
+#define KEEPER_REGION_REGION_GRANT_H
 
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "ocf/moment.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "lib/moment.h"
 
 struct database;
 

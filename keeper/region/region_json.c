@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/region_json.h"
+#include "keeper/region/region_json.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/json.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "lib/json.h"
 
 #define LAG_WARNING_MS 60000
 #define WAL_WARNING_MB 64

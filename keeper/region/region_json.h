@@ -2,12 +2,12 @@
 /*
  * region_json.h - the two regions in the keeper's status.
  */
-#ifndef KEEPER_REGION_JSON_H
-#define KEEPER_REGION_JSON_H
+#ifndef KEEPER_REGION_REGION_JSON_H
+#define KEEPER_REGION_REGION_JSON_H
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct json;

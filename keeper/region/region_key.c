@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_key.h"
+#include "keeper/region/region_key.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -10,11 +10,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/replication/region_signature.h"
-#include "cpg/wire.h"
 #include "gauss/files/small_file.h"
-#include "ocf/log.h"
+#include "keeper/region/region_signature.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/wire.h"
 
 #define AGAIN_MS 5000
 /* FIPS mode refuses a key of less than 112 bits. */

@@ -4,12 +4,12 @@
  * file that marks signatures as required. A child process reads both every few
  * seconds, so that a new key needs no restart.
  */
-#ifndef KEEPER_REPLICATION_REGION_KEY_H
-#define KEEPER_REPLICATION_REGION_KEY_H
+#ifndef KEEPER_REGION_REGION_KEY_H
+#define KEEPER_REGION_REGION_KEY_H
 
-#include "cpg/link/sha256.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/sha256.h"
+#include "lib/why.h"
 
 #define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
 /* The mark is DATABASE.signed in the keeper's directory. */

@@ -3,11 +3,11 @@
  * region_lag.h - how far the following region is behind, from the primary's
  * positions over time. It needs no common clock. Pure.
  */
-#ifndef KEEPER_REPLICATION_REGION_LAG_H
-#define KEEPER_REPLICATION_REGION_LAG_H
+#ifndef KEEPER_REGION_REGION_LAG_H
+#define KEEPER_REGION_REGION_LAG_H
 
-#include "cpg/keeper/replication/candidate.h"
-#include "ocf/moment.h"
+#include "keeper/replication/candidate.h"
+#include "lib/moment.h"
 
 #define REGION_LAG_SAMPLES 64
 

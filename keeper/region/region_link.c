@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_link.h"
+#include "keeper/region/region_link.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_content.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/wal_limit.h"
-#include "cpg/loop.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/decide_content.h"
+#include "keeper/replication/wal_limit.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 #define READ_MS     1500
 #define POST_MS     1000

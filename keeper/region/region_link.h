@@ -6,10 +6,10 @@
  * It posts this region's notice on this node's server, and reads the other
  * one's from one server there: from the head, if that answers.
  */
-#ifndef KEEPER_REPLICATION_REGION_LINK_H
-#define KEEPER_REPLICATION_REGION_LINK_H
+#ifndef KEEPER_REGION_REGION_LINK_H
+#define KEEPER_REGION_REGION_LINK_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

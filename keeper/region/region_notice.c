@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_notice.h"
+#include "keeper/region/region_notice.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "ocf/fnv1a.h"
+#include "lib/fnv1a.h"
 
 #define FORMAT      1
 #define NEXT_FORMAT 2

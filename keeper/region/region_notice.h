@@ -6,15 +6,15 @@
  * Format 2 is a notice of format 1 with further words, which release 0.5.0
  * ignores. A signature may follow them (region_signature.h).
  */
-#ifndef KEEPER_REPLICATION_REGION_NOTICE_H
-#define KEEPER_REPLICATION_REGION_NOTICE_H
+#ifndef KEEPER_REGION_REGION_NOTICE_H
+#define KEEPER_REGION_REGION_NOTICE_H
 
-#include "cpg/keeper/database/access_proof.h"
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/replication/candidate.h"
 #include "gauss/files/regions.h"
-#include "ocf/why.h"
+#include "keeper/firewall/access_proof.h"
+#include "keeper/record/region.h"
+#include "keeper/replication/candidate.h"
+#include "keeper/report.h"
+#include "lib/why.h"
 
 /* Each region has at least two nodes. */
 #define REGION_ANSWERS_MAX (REGIONS_HOSTS_MAX - 2)

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/region_run.h"
+#include "keeper/region/region_run.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/failover_facts.h"
-#include "cpg/keeper/promotion/promotion_run.h"
-#include "cpg/keeper/promotion/switchover.h"
-#include "cpg/keeper/promotion/switchover_request.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/switchover.h"
+#include "keeper/promotion/switchover_request.h"
+#include "keeper/region/region_state.h"
+#include "lib/log.h"
 
 #define LEADER_MS 2000 /* then a leader that does not work is replaced */
 /* The same while its node is online: a server starts some seconds after its

@@ -9,11 +9,11 @@
  * records that the other region may lead, instead of promoting itself. Until
  * then the switch can fail, and this region promotes a node again.
  */
-#ifndef KEEPER_PROMOTION_REGION_RUN_H
-#define KEEPER_PROMOTION_REGION_RUN_H
+#ifndef KEEPER_REGION_REGION_RUN_H
+#define KEEPER_REGION_REGION_RUN_H
 
-#include "cpg/request.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -9,12 +9,12 @@
  * random number, the question, that its reader has chosen within the last
  * seconds. No two clocks are compared.
  */
-#ifndef KEEPER_REPLICATION_REGION_SIGNATURE_H
-#define KEEPER_REPLICATION_REGION_SIGNATURE_H
+#ifndef KEEPER_REGION_REGION_SIGNATURE_H
+#define KEEPER_REGION_REGION_SIGNATURE_H
 
-#include "cpg/keeper/replication/region_notice.h"
-#include "cpg/link/sha256.h"
-#include "ocf/moment.h"
+#include "keeper/region/region_notice.h"
+#include "lib/moment.h"
+#include "lib/sha256.h"
 
 #define REGION_QUESTIONS 12
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_state.h"
+#include "keeper/region/region_state.h"
 
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
 
 /* A notice is read twice a second, and a node that is off delays that. */
 #define HEARD_MS 4000

@@ -3,13 +3,13 @@
  * region_state.h - a keeper's knowledge about the two regions, and what follows
  * from it for its node. Without the parameter regions, nothing follows.
  */
-#ifndef KEEPER_REPLICATION_REGION_STATE_H
-#define KEEPER_REPLICATION_REGION_STATE_H
+#ifndef KEEPER_REGION_REGION_STATE_H
+#define KEEPER_REGION_REGION_STATE_H
 
-#include "cpg/keeper/database/db_worker.h"
-#include "cpg/keeper/replication/decide_region.h"
-#include "cpg/keeper/replication/region_lag.h"
-#include "cpg/keeper/replication/region_trust.h"
+#include "keeper/region/decide_region.h"
+#include "keeper/region/region_lag.h"
+#include "keeper/region/region_trust.h"
+#include "keeper/sql/db_worker.h"
 
 struct database;
 

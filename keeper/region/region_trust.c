@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_trust.h"
+#include "keeper/region/region_trust.h"
 
 #include <string.h>
 #include <sys/random.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/region_state.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
 
 static const uint8_t *
 key_of(const struct region_trust *trust)

@@ -3,12 +3,12 @@
  * region_trust.h - signs this keeper's notices and judges those of the other
  * region, and gathers the facts for decide_region_trust.h.
  */
-#ifndef KEEPER_REPLICATION_REGION_TRUST_H
-#define KEEPER_REPLICATION_REGION_TRUST_H
+#ifndef KEEPER_REGION_REGION_TRUST_H
+#define KEEPER_REGION_REGION_TRUST_H
 
-#include "cpg/keeper/replication/decide_region_trust.h"
-#include "cpg/keeper/replication/region_key.h"
-#include "cpg/keeper/replication/region_signature.h"
+#include "keeper/region/decide_region_trust.h"
+#include "keeper/region/region_key.h"
+#include "keeper/region/region_signature.h"
 
 struct database;
 

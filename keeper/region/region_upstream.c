@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_upstream.h"
+#include "keeper/region/region_upstream.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/own_data.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/own_data.h"
+#include "lib/log.h"
 
 #define REQUEST_MS 2000
 

@@ -7,12 +7,12 @@
  * right role that it finds. So the keeper names the upstream, except for the
  * leader, which finds the other region's primary by itself.
  */
-#ifndef KEEPER_REPLICATION_REGION_UPSTREAM_H
-#define KEEPER_REPLICATION_REGION_UPSTREAM_H
+#ifndef KEEPER_REGION_REGION_UPSTREAM_H
+#define KEEPER_REGION_REGION_UPSTREAM_H
 
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "cpg/request.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "keeper/replication/decide_refusal.h"
+#include "lib/moment.h"
 
 struct database;
 

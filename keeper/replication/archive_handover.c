@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/archive_handover.h"
+#include "keeper/replication/archive_handover.h"
 
-#include "cpg/keeper/database/database.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "lib/log.h"
 
 #define MARK_MS  5000
 #define AGAIN_MS 5000

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct db_worker_answer;

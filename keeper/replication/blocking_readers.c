@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/blocking_readers.h"
+#include "keeper/replication/blocking_readers.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/upstream.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/upstream.h"
+#include "lib/log.h"
 
 /* If two standbys amend an entry at once, the second must send it again. */
 #define AGAIN_MS 200

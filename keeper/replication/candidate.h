@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/record/rule.h"
 #include "gauss/decide_defect.h"
 #include "gauss/lsn.h"
+#include "keeper/record/rule.h"
 
 /* End of a database's WAL. A higher term is later than any byte position of a
  * lower term. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/consistency.h"
+#include "keeper/replication/consistency.h"
 
 #include <strings.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "lib/log.h"
 
 /* The local server reports a final replay position only when all WAL is
  * replayed. Until then, the primary may know a later one. */

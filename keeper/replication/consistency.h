@@ -6,8 +6,8 @@
 #ifndef KEEPER_REPLICATION_CONSISTENCY_H
 #define KEEPER_REPLICATION_CONSISTENCY_H
 
-#include "cpg/keeper/replication/decide_consistency.h"
-#include "ocf/moment.h"
+#include "keeper/replication/decide_consistency.h"
+#include "lib/moment.h"
 
 struct database;
 

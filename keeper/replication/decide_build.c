@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_build.h"
+#include "keeper/replication/decide_build.h"
 
 #include <stddef.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* If the incarnation is unknown, any data of the same node may match. */
 static bool

@@ -17,8 +17,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/record/record.h"
-#include "cpg/keeper/replication/decide_refusal.h"
+#include "keeper/record/record.h"
+#include "keeper/replication/decide_refusal.h"
 
 struct why;
 

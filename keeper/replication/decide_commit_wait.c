@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_commit_wait.h"
+#include "keeper/replication/decide_commit_wait.h"
 
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/db_worker/db_worker_request.h"
 #include "gauss/sync_names.h"
+#include "keeper/sql/db_worker_request.h"
 
 /* A group without members stands for "*". */
 static bool

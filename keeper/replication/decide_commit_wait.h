@@ -9,9 +9,9 @@
 #ifndef KEEPER_REPLICATION_DECIDE_COMMIT_WAIT_H
 #define KEEPER_REPLICATION_DECIDE_COMMIT_WAIT_H
 
-#include "cpg/keeper/database/service_state.h"
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "keeper/service_state.h"
+#include "lib/moment.h"
 
 struct db_worker_observation;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_consistency.h"
+#include "keeper/replication/decide_consistency.h"
 
 /* A report may be this old when it arrives. */
 #define REPORT_AGE_MS 1500

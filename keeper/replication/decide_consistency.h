@@ -15,7 +15,7 @@
 #include <stdbool.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* A standby that lacks no more than this stays readable, because all standbys
  * lose their stream briefly when the primary changes. */

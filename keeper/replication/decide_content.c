@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_content.h"
+#include "keeper/replication/decide_content.h"
 
 #include <string.h>
 

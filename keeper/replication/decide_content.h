@@ -11,8 +11,8 @@
 #ifndef KEEPER_REPLICATION_DECIDE_CONTENT_H
 #define KEEPER_REPLICATION_DECIDE_CONTENT_H
 
-#include "cpg/keeper/record/watermark.h"
 #include "gauss/decide_overwrite.h"
+#include "keeper/record/watermark.h"
 
 struct content_facts {
 	/* The data. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_lite_rule.h"
+#include "keeper/replication/decide_lite_rule.h"
 
 #include <string.h>
 #include <strings.h>
 
 #include "gauss/sync_names.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Node ids for names that match no known database, and for a second server with
  * a known name. */

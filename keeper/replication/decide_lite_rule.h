@@ -17,7 +17,7 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/record/rule.h"
+#include "keeper/record/rule.h"
 
 #define LITE_SENDERS_MAX 16
 

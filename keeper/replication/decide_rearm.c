@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_rearm.h"
+#include "keeper/replication/decide_rearm.h"
 
 #include <stddef.h>
 #include <stdio.h>
 
-#include "ocf/shell_words.h"
-#include "ocf/why.h"
+#include "lib/shell_words.h"
+#include "lib/why.h"
 
 /* Returns a standby that is online if there is one, otherwise any known one. */
 static const struct rearm_standby *

@@ -10,8 +10,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/record/record.h"
 #include "gauss/detail.h"
+#include "keeper/record/record.h"
 
 struct why;
 

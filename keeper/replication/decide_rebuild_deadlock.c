@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/decide_rebuild_deadlock.h"
 
 #include <stddef.h>
 
-#include "cpg/keeper/replication/decide_build.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_build.h"
+#include "lib/why.h"
 
 /*
  * By this time a standby that only lost its stream is back. A node that is

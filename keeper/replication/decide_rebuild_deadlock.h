@@ -20,7 +20,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/record/record.h"
+#include "keeper/record/record.h"
 
 struct why;
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_refusal.h"
+#include "keeper/replication/decide_refusal.h"
 
 #include <stddef.h>
 
-#include "cpg/keeper/replication/candidate.h"
+#include "keeper/replication/candidate.h"
 
 bool
 decide_refusal_is_witness(const struct candidate *candidate)

@@ -11,7 +11,7 @@
 #ifndef KEEPER_REPLICATION_DECIDE_REFUSAL_H
 #define KEEPER_REPLICATION_DECIDE_REFUSAL_H
 
-#include "cpg/keeper/record/record.h"
+#include "keeper/record/record.h"
 
 struct candidate;
 

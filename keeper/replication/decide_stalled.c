@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_stalled.h"
+#include "keeper/replication/decide_stalled.h"
 
 bool
 decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,

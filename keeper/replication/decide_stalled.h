@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define STALLED_MS 30000
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_standby_task.h"
+#include "keeper/replication/decide_standby_task.h"
 
 #include <stddef.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static const char *
 objection(const struct standby_task_facts *facts)

@@ -9,8 +9,8 @@
 
 #include <stdbool.h>
 
-#include "cpg/request_kind.h"
 #include "gauss/decide_defect.h"
+#include "keeper/api/request_kind.h"
 
 struct why;
 

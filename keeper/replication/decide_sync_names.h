@@ -6,8 +6,8 @@
 #ifndef KEEPER_REPLICATION_DECIDE_SYNC_NAMES_H
 #define KEEPER_REPLICATION_DECIDE_SYNC_NAMES_H
 
-#include "cpg/keeper/record/record.h"
 #include "gauss/lsn.h"
+#include "keeper/record/record.h"
 
 struct why;
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_sync_set.h"
+#include "keeper/replication/decide_sync_set.h"
 
 #include <stddef.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 is_of_zone(const struct sync_standby *standby, const struct sync_wish *wish)

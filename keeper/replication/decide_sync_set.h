@@ -6,7 +6,7 @@
 #ifndef KEEPER_REPLICATION_DECIDE_SYNC_SET_H
 #define KEEPER_REPLICATION_DECIDE_SYNC_SET_H
 
-#include "cpg/keeper/record/record.h"
+#include "keeper/record/record.h"
 
 struct why;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_wal_limit.h"
+#include "keeper/replication/decide_wal_limit.h"
 
 /* openGauss keeps this much anyway, by the default of wal_keep_segments. */
 #define LEAST_MB 256

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_watermark.h"
+#include "keeper/replication/decide_watermark.h"
 
 static bool
 has_replayed(const struct member *member, struct lsn position,

@@ -6,7 +6,7 @@
 #ifndef KEEPER_REPLICATION_DECIDE_WATERMARK_H
 #define KEEPER_REPLICATION_DECIDE_WATERMARK_H
 
-#include "cpg/keeper/replication/decide_sync_names.h"
+#include "keeper/replication/decide_sync_names.h"
 
 /*
  * end is the end of the primary's WAL. Returns 0 if too few members of the rule

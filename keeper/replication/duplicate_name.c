@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/duplicate_name.h"
+#include "keeper/replication/duplicate_name.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/syncrep.h"
 #include "fencing/tolerance.h"
 #include "gauss/sessions/sender_query.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/syncrep.h"
+#include "lib/log.h"
 
 /* Observing a busy server takes seconds, and so does the end of a dead
  * connection. A standby must not be excluded for that. */

@@ -20,9 +20,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/record/record.h"
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "keeper/record/record.h"
+#include "lib/moment.h"
 
 struct database;
 struct report;

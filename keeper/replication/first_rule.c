@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/first_rule.h"
+#include "keeper/replication/first_rule.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_sync_set.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
+#include "keeper/database.h"
+#include "keeper/replication/decide_sync_set.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep_facts.h"
 
 bool
 first_rule_make(struct database *database, struct moment now,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/former_names.h"
+#include "keeper/replication/former_names.h"
 
 #include <stdio.h>
 #include <string.h>

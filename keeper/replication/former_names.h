@@ -7,8 +7,8 @@
 #ifndef KEEPER_REPLICATION_FORMER_NAMES_H
 #define KEEPER_REPLICATION_FORMER_NAMES_H
 
-#include "cpg/keeper/database/peers.h"
 #include "gauss/decide_overwrite.h"
+#include "keeper/peers.h"
 
 #define FORMER_NAMES_MAX (2 * PARTITION_NODES_MAX)
 

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/lite.h"
+#include "keeper/replication/lite.h"
 
 #include <arpa/inet.h>
 #include <string.h>
 #include <time.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_lite_rule.h"
-#include "cpg/keeper/replication/decide_rearm.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/decide_lite_rule.h"
+#include "keeper/replication/decide_rearm.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "lib/log.h"
 
 #define AGAIN_MS 500
 /* After this time all walsenders and sessions use a setting that was changed

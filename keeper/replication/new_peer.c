@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/new_peer.h"
+#include "keeper/replication/new_peer.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
 #include "gauss/files/readdress.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define CHANGE_MS 5000
 

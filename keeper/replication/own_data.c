@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/own_data.h"
+#include "keeper/replication/own_data.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/decide_watermark.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/record/store.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/decide_watermark.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "lib/log.h"
 
 /* Pause between two writes. It leaves the disk to the record. */
 #define WRITE_MS 1000

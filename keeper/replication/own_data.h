@@ -7,8 +7,8 @@
 #ifndef KEEPER_REPLICATION_OWN_DATA_H
 #define KEEPER_REPLICATION_OWN_DATA_H
 
-#include "cpg/keeper/replication/decide_content.h"
-#include "ocf/moment.h"
+#include "keeper/replication/decide_content.h"
+#include "lib/moment.h"
 
 struct answer_surroundings;
 struct database;

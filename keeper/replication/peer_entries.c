@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/peer_entries.h"
+#include "keeper/replication/peer_entries.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/manager/database_manager.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/peer_host.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/settings_exchange.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/nodelist_hash.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/database_manager.h"
+#include "keeper/databases.h"
+#include "keeper/record/store.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/peer_host.h"
+#include "keeper/replication/settings_exchange.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 /* Corosync reloads its configuration node by node: read it when it has been
  * unchanged for this long. */

@@ -7,11 +7,11 @@
  * alone, and so is a database in lite mode. A node is added only after it has
  * reported the rules of local_access.
  */
-#ifndef KEEPER_PEER_ENTRIES_H
-#define KEEPER_PEER_ENTRIES_H
+#ifndef KEEPER_REPLICATION_PEER_ENTRIES_H
+#define KEEPER_REPLICATION_PEER_ENTRIES_H
 
-#include "cpg/keeper/access_filter.h"
-#include "ocf/moment.h"
+#include "keeper/firewall/access_filter.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/peer_host.h"
+#include "keeper/replication/peer_host.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
 /*
  * peer_host.h - finds the addresses of nodes that replconninfo lacks. Pure.
  */
-#ifndef KEEPER_PEER_HOST_H
-#define KEEPER_PEER_HOST_H
+#ifndef KEEPER_REPLICATION_PEER_HOST_H
+#define KEEPER_REPLICATION_PEER_HOST_H
 
 #include <stdbool.h>
 

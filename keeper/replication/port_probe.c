@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/port_probe.h"
+#include "keeper/replication/port_probe.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

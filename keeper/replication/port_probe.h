@@ -9,8 +9,8 @@
 #ifndef KEEPER_REPLICATION_PORT_PROBE_H
 #define KEEPER_REPLICATION_PORT_PROBE_H
 
-#include "cpg/keeper/database/service_state.h"
-#include "ocf/moment.h"
+#include "keeper/service_state.h"
+#include "lib/moment.h"
 
 /* Long enough for one retransmitted SYN. */
 #define PORT_PROBE_MS 2000

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/port_results.h"
+#include "keeper/replication/port_results.h"
 
 #include <stddef.h>
 

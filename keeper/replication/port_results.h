@@ -5,10 +5,10 @@
  * Pure. A report has two bits for each member of the group, by ascending node.
  * That is unambiguous, because only reports of the present group are current.
  */
-#ifndef KEEPER_DATABASE_PORT_RESULTS_H
-#define KEEPER_DATABASE_PORT_RESULTS_H
+#ifndef KEEPER_REPLICATION_PORT_RESULTS_H
+#define KEEPER_REPLICATION_PORT_RESULTS_H
 
-#include "cpg/keeper/database/peers.h"
+#include "keeper/peers.h"
 
 /* Returns the bits of service_state.ports for this state of the node's port. */
 uint32_t port_results_bits(

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/port_watch.h"
+#include "keeper/replication/port_watch.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/port_results.h"
+#include "keeper/database.h"
+#include "keeper/replication/port_results.h"
 
 #define INTERVAL_MS 5000
 /* A failed probe is repeated sooner, so many times in a row. */

@@ -9,9 +9,9 @@
 #ifndef KEEPER_REPLICATION_PORT_WATCH_H
 #define KEEPER_REPLICATION_PORT_WATCH_H
 
-#include "cpg/keeper/replication/port_probe.h"
-#include "cpg/loop.h"
 #include "cpg/partition.h"
+#include "keeper/replication/port_probe.h"
+#include "lib/loop.h"
 
 struct database;
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/read_only.h"
+#include "keeper/replication/read_only.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_read_only.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/decide_read_only.h"
+#include "lib/log.h"
 
 #define SET_MS 5000
 /* Interval between attempts, so that the next survey can show the change. */

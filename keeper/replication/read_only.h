@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -3,13 +3,13 @@
  * replay_progress.h - estimates how long a standby needs to replay the WAL that
  * it has received. A promotion has to wait for that. Pure.
  */
-#ifndef KEEPER_DATABASE_REPLAY_PROGRESS_H
-#define KEEPER_DATABASE_REPLAY_PROGRESS_H
+#ifndef KEEPER_REPLICATION_REPLAY_PROGRESS_H
+#define KEEPER_REPLICATION_REPLAY_PROGRESS_H
 
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 #define REPLAY_PROGRESS_UNKNOWN (-1)
 

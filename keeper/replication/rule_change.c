@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/rule_change.h"
+#include "keeper/replication/rule_change.h"
 
 #include <stddef.h>
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/rule_text.h"
+#include "keeper/replication/rule_text.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "ocf/why.h"
+#include "keeper/peers.h"
+#include "lib/why.h"
 
 /* openGauss compares names case-insensitively. */
 static bool

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cpg/db_worker/db_worker_request.h"
+#include "keeper/sql/db_worker_request.h"
 
 struct peers;
 struct rule;

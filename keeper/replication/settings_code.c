@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/settings_code.h"
+#include "keeper/replication/settings_code.h"
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/wire.h"
 #include "gauss/files/primary_settings.h"
+#include "keeper/message_code.h"
+#include "lib/wire.h"
 
 static void
 put_piece(struct wire_out *out, const struct settings_piece *piece)

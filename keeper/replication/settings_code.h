@@ -3,8 +3,8 @@
  * settings_code.h - the packet with the settings of the primary, for a node
  * without data.
  */
-#ifndef KEEPER_DATABASE_SETTINGS_CODE_H
-#define KEEPER_DATABASE_SETTINGS_CODE_H
+#ifndef KEEPER_REPLICATION_SETTINGS_CODE_H
+#define KEEPER_REPLICATION_SETTINGS_CODE_H
 
 #include <stdbool.h>
 #include <stddef.h>

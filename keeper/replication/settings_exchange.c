@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/settings_exchange.h"
+#include "keeper/replication/settings_exchange.h"
 
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/database/database.h"
 #include "gauss/files/primary_settings.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
 
 /* Settings are ignored if they were requested or received longer ago, because
  * they may have changed. */

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct primary_settings;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/slot_loss.h"
+#include "keeper/replication/slot_loss.h"
 
 #include <stddef.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "ocf/why.h"
+#include "keeper/peers.h"
+#include "lib/why.h"
 
 void
 slot_loss_find(const struct peers *peers, struct moment now,

@@ -7,7 +7,7 @@
 #ifndef KEEPER_REPLICATION_SLOT_LOSS_H
 #define KEEPER_REPLICATION_SLOT_LOSS_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct peers;
 struct why;

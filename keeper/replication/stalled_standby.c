@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/stalled_standby.h"
+#include "keeper/replication/stalled_standby.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_stalled.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/standby_task.h"
-#include "cpg/keeper/replication/upstream.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/decide_stalled.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/standby_task.h"
+#include "keeper/replication/upstream.h"
+#include "lib/log.h"
 
 void
 stalled_standby_review(struct database *database, struct moment now)

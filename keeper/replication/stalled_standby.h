@@ -6,7 +6,7 @@
 #ifndef KEEPER_REPLICATION_STALLED_STANDBY_H
 #define KEEPER_REPLICATION_STALLED_STANDBY_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/standby_task.h"
+#include "keeper/replication/standby_task.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_standby_task.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/decide_standby_task.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 /* The agent starts the task at a monitor, every few seconds, and the
  * synchronous standbys may have to change first. */

@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/request_kind.h"
-#include "ocf/moment.h"
+#include "keeper/api/request_kind.h"
+#include "lib/moment.h"
 
 struct answer_surroundings;
 struct database;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/sync_settings_repair.h"
+#include "keeper/replication/sync_settings_repair.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/syncrep.h"
+#include "lib/log.h"
 
 #define CLOSE_MS 5000
 /* Some settings need a restart of the server, so frequent attempts would not

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/syncrep.h"
+#include "keeper/replication/syncrep.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_rebuild_deadlock.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/decide_sync_set.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/rule_text.h"
-#include "cpg/keeper/replication/sync_settings_repair.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/decide_sync_set.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/rule_text.h"
+#include "keeper/replication/sync_settings_repair.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "lib/log.h"
 
 #define NAME_MS  5000
 #define AGAIN_MS 500 /* between attempts */

@@ -11,14 +11,14 @@
 
 #include <stdint.h>
 
-#include "cpg/keeper/record/view.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/duplicate_name.h"
-#include "cpg/keeper/replication/rule_change.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/record/view.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/duplicate_name.h"
+#include "keeper/replication/rule_change.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct db_worker_answer;

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/syncrep_facts.h"
+#include "keeper/replication/syncrep_facts.h"
 
 #include <string.h>
 #include <strings.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/replication/decide_rebuild_deadlock.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/decide_sync_set.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/syncrep.h"
 #include "gauss/sessions/sender_query.h"
+#include "keeper/database.h"
+#include "keeper/record/region.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/decide_sync_set.h"
+#include "keeper/replication/syncrep.h"
 
 /* A standby stays synchronous during a short interruption. */
 #define STREAM_GRACE_MS 2000

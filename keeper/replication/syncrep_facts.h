@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "ocf/moment.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "lib/moment.h"
 
 struct peers;
 struct peer;

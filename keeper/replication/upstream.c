@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/upstream.h"
+#include "keeper/replication/upstream.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/lite.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "cpg/keeper/replication/region_upstream.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "keeper/region/region_upstream.h"
+#include "keeper/replication/lite.h"
+#include "lib/log.h"
 
 #define REFUSE_MS 1000 /* then the candidate has stopped waiting */
 /* After a power loss of the primary, the standby's server is blocked by the

@@ -12,9 +12,9 @@
 #ifndef KEEPER_REPLICATION_UPSTREAM_H
 #define KEEPER_REPLICATION_UPSTREAM_H
 
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_refusal.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct db_worker_answer;

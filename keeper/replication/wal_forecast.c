@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/wal_forecast.h"
+#include "keeper/replication/wal_forecast.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/replication/former_names.h"
+#include "keeper/peers.h"
+#include "keeper/replication/former_names.h"
 
 /* Less than this, and less than a quarter of the limit, is no reason for a
  * warning. */

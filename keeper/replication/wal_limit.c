@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/wal_limit.h"
+#include "keeper/replication/wal_limit.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/decide_wal_limit.h"
-#include "cpg/keeper/replication/region_state.h"
-#include "ocf/log.h"
+#include "keeper/database.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/decide_wal_limit.h"
+#include "lib/log.h"
 
 #define SET_MS 5000
 /* Interval between attempts, so that the next survey can show the change. */

@@ -9,8 +9,8 @@
 
 #include <stdint.h>
 
-#include "cpg/keeper/replication/former_names.h"
-#include "ocf/moment.h"
+#include "keeper/replication/former_names.h"
+#include "lib/moment.h"
 
 struct database;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/wal_rate.h"
+#include "keeper/replication/wal_rate.h"
 
 #define HALF_MS  300000
 #define LEAST_MS 5000

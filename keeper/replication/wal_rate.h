@@ -3,13 +3,13 @@
  * wal_rate.h - measures how fast a node's WAL has grown in the last five to ten
  * minutes. Pure.
  */
-#ifndef KEEPER_DATABASE_WAL_RATE_H
-#define KEEPER_DATABASE_WAL_RATE_H
+#ifndef KEEPER_REPLICATION_WAL_RATE_H
+#define KEEPER_REPLICATION_WAL_RATE_H
 
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct wal_rate {
 	struct wal_sample {

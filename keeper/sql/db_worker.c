@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/db_worker.h"
+#include "keeper/sql/db_worker.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -11,12 +11,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/db_worker/db_worker_main.h"
-#include "cpg/keeper/database/db_worker_check.h"
-#include "cpg/keeper/database/db_worker_exec.h"
-#include "cpg/worker_exec.h"
 #include "gauss/programs/process.h"
-#include "ocf/why.h"
+#include "keeper/sql/db_worker_check.h"
+#include "keeper/sql/db_worker_exec.h"
+#include "keeper/sql/db_worker_main.h"
+#include "keeper/sql/worker_exec.h"
+#include "lib/why.h"
 
 /* A child is killed if it has not answered by this time after the deadline of a
  * request. An answer sent at the deadline is then still received. */

@@ -12,15 +12,15 @@
  *
  * For one thread; allocates nothing.
  */
-#ifndef KEEPER_DATABASE_DB_WORKER_H
-#define KEEPER_DATABASE_DB_WORKER_H
+#ifndef KEEPER_SQL_DB_WORKER_H
+#define KEEPER_SQL_DB_WORKER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "cpg/db_worker/db_worker_request.h"
 #include "gauss/instance.h"
+#include "keeper/sql/db_worker_request.h"
 
 #define DB_WORKER_PENDING_MAX 8
 

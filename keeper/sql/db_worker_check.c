@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/db_worker_check.h"
+#include "keeper/sql/db_worker_check.h"
 
 #include <string.h>
 
-#include "cpg/db_worker/db_worker_request.h"
-#include "cpg/untrusted.h"
+#include "keeper/sql/db_worker_request.h"
+#include "lib/untrusted.h"
 
 static void
 check_state(struct server_state *state)

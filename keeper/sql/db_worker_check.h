@@ -4,8 +4,8 @@
  * runs as root and must not trust them, because the worker runs as the
  * database's owner. Pure.
  */
-#ifndef KEEPER_DATABASE_DB_WORKER_CHECK_H
-#define KEEPER_DATABASE_DB_WORKER_CHECK_H
+#ifndef KEEPER_SQL_DB_WORKER_CHECK_H
+#define KEEPER_SQL_DB_WORKER_CHECK_H
 
 #include <stdbool.h>
 #include <stddef.h>

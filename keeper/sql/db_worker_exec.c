@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/db_worker_exec.h"
+#include "keeper/sql/db_worker_exec.h"
 
-#include "cpg/worker_exec.h"
+#include "keeper/sql/worker_exec.h"
 
 void
 db_worker_exec(int socket_fd)

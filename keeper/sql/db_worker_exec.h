@@ -2,8 +2,8 @@
 /*
  * db_worker_exec.h - starts the program of the database worker (worker_exec.h).
  */
-#ifndef KEEPER_DATABASE_DB_WORKER_EXEC_H
-#define KEEPER_DATABASE_DB_WORKER_EXEC_H
+#ifndef KEEPER_SQL_DB_WORKER_EXEC_H
+#define KEEPER_SQL_DB_WORKER_EXEC_H
 
 /* Starts the program in a new child process; an argument of
  * worker_exec_start(). Tests replace this function by one that starts no

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/db_worker_main.h"
+#include "keeper/sql/db_worker_main.h"
 
 #include <errno.h>
 #include <string.h>
@@ -7,11 +7,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/db_worker/db_worker_request.h"
-#include "cpg/db_worker/operation.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_setuid.h"
-#include "ocf/why.h"
+#include "keeper/sql/db_worker_request.h"
+#include "keeper/sql/operation.h"
+#include "lib/why.h"
 
 static operation *
 find(enum db_worker_operation kind)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* db_worker_main.h - the start of the database worker. */
-#ifndef DB_WORKER_DB_WORKER_MAIN_H
-#define DB_WORKER_DB_WORKER_MAIN_H
+#ifndef KEEPER_SQL_DB_WORKER_MAIN_H
+#define KEEPER_SQL_DB_WORKER_MAIN_H
 
-#include "cpg/db_worker/db_worker_request.h"
+#include "keeper/sql/db_worker_request.h"
 
 /* The first message to a database worker. */
 struct db_worker_exec {

@@ -3,21 +3,21 @@
  * db_worker_request.h - the keeper's requests to its database worker, and the
  * answers: plain values of fixed size. The programs' releases may differ.
  */
-#ifndef DB_WORKER_DB_WORKER_REQUEST_H
-#define DB_WORKER_DB_WORKER_REQUEST_H
+#ifndef KEEPER_SQL_DB_WORKER_REQUEST_H
+#define KEEPER_SQL_DB_WORKER_REQUEST_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "cpg/worker_exec.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/sessions/following.h"
 #include "gauss/sessions/readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/survey.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/sql/worker_exec.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define DB_WORKER_NAMES_MAX 1025 /* ALTER SYSTEM takes 1024 bytes */
 #define DB_WORKER_HOST_MAX  64

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gausshad-hand - talks to one database for the keeper that started it
- * (cpg/keeper/database/db_worker.h). Not for use by hand. */
+ * (keeper/sql/db_worker.h). Not for use by hand. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 
-#include "cpg/db_worker/db_worker_main.h"
-#include "cpg/worker_exec.h"
+#include "keeper/sql/db_worker_main.h"
+#include "keeper/sql/worker_exec.h"
 
 int
 main(int argc, char **argv)

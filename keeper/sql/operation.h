@@ -5,11 +5,11 @@
  * An operation returns true and fills the answer; on failure the answer has the
  * reason. It returns by the request's deadline.
  */
-#ifndef DB_WORKER_OPERATION_H
-#define DB_WORKER_OPERATION_H
+#ifndef KEEPER_SQL_OPERATION_H
+#define KEEPER_SQL_OPERATION_H
 
-#include "cpg/db_worker/db_worker_request.h"
 #include "gauss/sessions/replay_watch.h"
+#include "keeper/sql/db_worker_request.h"
 
 struct instance;
 

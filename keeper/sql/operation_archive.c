@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <string.h>
 
 #include "gauss/files/wal_archive.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 resume(struct operation_context *context,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <poll.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/sessions/commit_probe.h"
 #include "gauss/sessions/statement.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define NAMES "synchronous_standby_names"
 

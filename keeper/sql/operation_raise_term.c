@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <inttypes.h>
 
 #include "gauss/files/term_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 /* Writes the term to a file, and then requests the primary's position, because
  * the primary reads the file at that moment. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <poll.h>
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/files/write_stop.h"
 #include "gauss/sessions/statement.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define SETTING WRITE_STOP_SETTING
 /* Time for the server to read its settings and to inform its sessions. */

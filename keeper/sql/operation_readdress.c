@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include <string.h>
 
 #include "gauss/files/readdress.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 are_hosts(const char *from, const char *to)

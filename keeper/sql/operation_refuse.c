@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/db_worker/operation.h"
+#include "keeper/sql/operation.h"
 
 #include "gauss/sessions/recovery_end.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static bool
 is_standby(

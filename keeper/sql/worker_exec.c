@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/worker_exec.h"
+#include "keeper/sql/worker_exec.h"
 
 #include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/worker.h"
-#include "ocf/inherited.h"
+#include "lib/inherited.h"
+#include "lib/worker.h"
 
 int
 worker_exec_start(struct worker_exec *worker, void (*become)(int socket_fd),

@@ -3,8 +3,8 @@
  * worker_exec.h - starts a child that runs another program, so that the
  * libraries it needs are not loaded into the keeper and cannot crash it.
  */
-#ifndef CPG_WORKER_EXEC_H
-#define CPG_WORKER_EXEC_H
+#ifndef KEEPER_SQL_WORKER_EXEC_H
+#define KEEPER_SQL_WORKER_EXEC_H
 
 #include <stdbool.h>
 #include <stddef.h>

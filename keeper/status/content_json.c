@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/content_json.h"
+#include "keeper/status/content_json.h"
 
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/warning_json.h"
 #include "gauss/decide_overwrite.h"
-#include "ocf/json.h"
-#include "ocf/why.h"
+#include "keeper/peers.h"
+#include "keeper/status/warning_json.h"
+#include "lib/json.h"
+#include "lib/why.h"
 
 static void
 describe_loss(const struct report *report, struct warning *ret_warning)

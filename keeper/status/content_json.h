@@ -3,10 +3,10 @@
  * content_json.h - reports in the status which nodes have commits that the
  * primary lacks, and which wait for an administrator before their rebuild.
  */
-#ifndef KEEPER_CONTENT_JSON_H
-#define KEEPER_CONTENT_JSON_H
+#ifndef KEEPER_STATUS_CONTENT_JSON_H
+#define KEEPER_STATUS_CONTENT_JSON_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct json;
 struct peers;

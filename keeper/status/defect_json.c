@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/defect_json.h"
+#include "keeper/status/defect_json.h"
 
 #include <stdio.h>
 
-#include "cpg/keeper/database/report.h"
-#include "ocf/json.h"
-#include "ocf/why.h"
+#include "keeper/report.h"
+#include "lib/json.h"
+#include "lib/why.h"
 
 void
 defect_json_print(struct json *json, const struct report *report)

@@ -2,8 +2,8 @@
 /*
  * defect_json.h - shows in the status why nodes could not serve.
  */
-#ifndef KEEPER_DEFECT_JSON_H
-#define KEEPER_DEFECT_JSON_H
+#ifndef KEEPER_STATUS_DEFECT_JSON_H
+#define KEEPER_STATUS_DEFECT_JSON_H
 
 struct json;
 struct report;

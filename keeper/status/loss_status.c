@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/loss_status.h"
+#include "keeper/status/loss_status.h"
 
 #include <inttypes.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/promotion/decide_outlook.h"
-#include "cpg/keeper/promotion/loss_cause.h"
-#include "cpg/keeper/promotion/loss_limit.h"
-#include "ocf/json.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_outlook.h"
+#include "keeper/promotion/loss_cause.h"
+#include "keeper/promotion/loss_limit.h"
+#include "lib/json.h"
 
 /* Returns the facts for predicting a failover that may lose up to
  * max_lag_bytes, valid until the next call. A running primary is assumed to be

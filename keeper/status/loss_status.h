@@ -6,10 +6,10 @@
  * Prints nothing unless the parameter is set or the history has such a
  * takeover.
  */
-#ifndef KEEPER_LOSS_STATUS_H
-#define KEEPER_LOSS_STATUS_H
+#ifndef KEEPER_STATUS_LOSS_STATUS_H
+#define KEEPER_STATUS_LOSS_STATUS_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct json;

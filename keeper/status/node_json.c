@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/node_json.h"
+#include "keeper/status/node_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/database/report_code.h"
-#include "cpg/keeper/defect_json.h"
-#include "cpg/keeper/promotion/decide_likeness.h"
-#include "cpg/keeper/promotion/decide_outlook.h"
-#include "cpg/keeper/replication/wal_forecast.h"
-#include "ocf/json.h"
+#include "keeper/database.h"
+#include "keeper/promotion/decide_likeness.h"
+#include "keeper/promotion/decide_outlook.h"
+#include "keeper/replication/wal_forecast.h"
+#include "keeper/report_code.h"
+#include "keeper/status/defect_json.h"
+#include "lib/json.h"
 
 static void
 print_unlike(struct json *json, const struct report *report,

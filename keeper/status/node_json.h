@@ -3,10 +3,10 @@
  * node_json.h - the JSON object of one node in `gaussha status`: the last
  * report of its keeper, and the reason why it could not be promoted.
  */
-#ifndef KEEPER_NODE_JSON_H
-#define KEEPER_NODE_JSON_H
+#ifndef KEEPER_STATUS_NODE_JSON_H
+#define KEEPER_STATUS_NODE_JSON_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct json;

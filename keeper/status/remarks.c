@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/remarks.h"
+#include "keeper/status/remarks.h"
 
-#include "cpg/keeper/content_json.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/defect_json.h"
-#include "cpg/keeper/fencing/maintenance.h"
-#include "cpg/keeper/links.h"
-#include "cpg/keeper/loss_status.h"
-#include "cpg/keeper/pacemaker/monitor_watch.h"
-#include "cpg/keeper/promotion/decide_likeness.h"
-#include "cpg/keeper/replication/syncrep.h"
-#include "cpg/keeper/service_json.h"
-#include "cpg/keeper/wal_json.h"
-#include "ocf/json.h"
-#include "ocf/why.h"
+#include "keeper/database.h"
+#include "keeper/lease/maintenance.h"
+#include "keeper/links.h"
+#include "keeper/pacemaker/monitor_watch.h"
+#include "keeper/promotion/decide_likeness.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/status/content_json.h"
+#include "keeper/status/defect_json.h"
+#include "keeper/status/loss_status.h"
+#include "keeper/status/service_json.h"
+#include "keeper/status/wal_json.h"
+#include "lib/json.h"
+#include "lib/why.h"
 
 /* A busy archive_command can be late for a while. */
 #define ARCHIVE_LATE_S 300

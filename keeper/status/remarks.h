@@ -4,12 +4,12 @@
  * Examples: the disk is almost full, a setting needs a restart, the next
  * primary has other settings than the present one.
  */
-#ifndef KEEPER_REMARKS_H
-#define KEEPER_REMARKS_H
+#ifndef KEEPER_STATUS_REMARKS_H
+#define KEEPER_STATUS_REMARKS_H
 
 #include <stdint.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct database;
 struct json;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/service_json.h"
+#include "keeper/status/service_json.h"
 
-#include "cpg/keeper/database/port_results.h"
-#include "cpg/keeper/warning_json.h"
-#include "ocf/json.h"
-#include "ocf/why.h"
+#include "keeper/replication/port_results.h"
+#include "keeper/status/warning_json.h"
+#include "lib/json.h"
+#include "lib/why.h"
 
 /* Lists the nodes that have found this state. Returns false if there are none.
  */

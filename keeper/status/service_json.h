@@ -3,10 +3,10 @@
  * service_json.h - the part of the status about waiting writes, and about ports
  * that other nodes cannot reach. Pure.
  */
-#ifndef KEEPER_SERVICE_JSON_H
-#define KEEPER_SERVICE_JSON_H
+#ifndef KEEPER_STATUS_SERVICE_JSON_H
+#define KEEPER_STATUS_SERVICE_JSON_H
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 struct json;
 struct peers;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/stalls.h"
+#include "keeper/status/stalls.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/record/store.h"
-#include "ocf/log.h"
-#include "ocf/why.h"
+#include "keeper/record/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
 
 #define STALL_FILE "longest-stall"
 #define KEPT_S     (30 * 86400)

@@ -8,11 +8,11 @@
  * such a gap. A gap next to a change of the members does not count, because it
  * cannot be distinguished from a failure.
  */
-#ifndef KEEPER_STALLS_H
-#define KEEPER_STALLS_H
+#ifndef KEEPER_STATUS_STALLS_H
+#define KEEPER_STATUS_STALLS_H
 
-#include "cpg/keeper/access_filter.h"
-#include "ocf/moment.h"
+#include "keeper/firewall/access_filter.h"
+#include "lib/moment.h"
 
 /* Identifies the results of writes of the file. They are not repeated. */
 #define STALLS_TAG (ACCESS_FILTER_TAG + 2)

@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/status_json.h"
-#include "cpg/fields.h"
-#include "cpg/keeper/content_json.h"
-#include "cpg/keeper/region_json.h"
+#include "keeper/status/status_json.h"
+#include "keeper/fields.h"
+#include "keeper/region/region_json.h"
+#include "keeper/status/content_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/keeper/foreign_answer.h"
-#include "cpg/keeper/history/fencing_history.h"
-#include "cpg/keeper/links.h"
-#include "cpg/keeper/loss_status.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/node_json.h"
-#include "cpg/keeper/promotion/decide_outlook.h"
-#include "cpg/keeper/promotion/failover_facts.h"
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/keeper/record/pause.h"
-#include "cpg/keeper/remarks.h"
-#include "cpg/keeper/service_json.h"
-#include "cpg/keeper/stalls.h"
-#include "cpg/keeper/virtual_ips.h"
-#include "cpg/keeper/wal_json.h"
-#include "ocf/json.h"
+#include "keeper/databases.h"
+#include "keeper/foreign_answer.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/links.h"
+#include "keeper/promotion/decide_outlook.h"
+#include "keeper/promotion/failover_facts.h"
+#include "keeper/record/fencings.h"
+#include "keeper/record/pause.h"
+#include "keeper/status/loss_status.h"
+#include "keeper/status/node_json.h"
+#include "keeper/status/remarks.h"
+#include "keeper/status/service_json.h"
+#include "keeper/status/stalls.h"
+#include "keeper/status/virtual_ips.h"
+#include "keeper/status/wal_json.h"
+#include "lib/json.h"
 
 static void
 print_member(struct json *json, const char *name, const struct peers *peers,

@@ -10,12 +10,12 @@
  *
  * doc/man/gaussha.1 documents the names, which must not change.
  */
-#ifndef KEEPER_STATUS_JSON_H
-#define KEEPER_STATUS_JSON_H
+#ifndef KEEPER_STATUS_STATUS_JSON_H
+#define KEEPER_STATUS_STATUS_JSON_H
 
 #include <stddef.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 /* Returns the length without the terminating NUL. database "" selects all
  * databases. If the text does not fit, it is { "error": "..." }. */

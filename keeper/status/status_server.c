@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/status_server.h"
+#include "keeper/status/status_server.h"
 
 #include <errno.h>
 #include <stdbool.h>
@@ -9,12 +9,12 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "cpg/keeper/status_json.h"
-#include "cpg/loop.h"
-#include "cpg/request.h"
-#include "cpg/status_socket.h"
-#include "ocf/account.h"
-#include "ocf/log.h"
+#include "keeper/api/request.h"
+#include "keeper/api/status_socket.h"
+#include "keeper/status/status_json.h"
+#include "lib/account.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 /* So many clients are answered at once; the next ones wait for PAUSE_MS. So
  * clients that connect without end cannot keep the keeper busy. */

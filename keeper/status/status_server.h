@@ -7,8 +7,8 @@
  * shorten files that the keeper opens by path and maps. Here a client sends
  * nothing, and the keeper waits for none.
  */
-#ifndef KEEPER_STATUS_SERVER_H
-#define KEEPER_STATUS_SERVER_H
+#ifndef KEEPER_STATUS_STATUS_SERVER_H
+#define KEEPER_STATUS_STATUS_SERVER_H
 
 /* Opens the sockets of each of the groups that exists. */
 void status_server_start(const char *group, const char *health_group);

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/virtual_ips.h"
+#include "keeper/status/virtual_ips.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/background_task.h"
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/cib_watch.h"
-#include "ocf/run.h"
+#include "keeper/database.h"
+#include "keeper/databases.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "lib/background_task.h"
+#include "lib/run.h"
 
 #define CHANGED_MS 5000 /* least time between queries */
 #define FAILED_MS  15000

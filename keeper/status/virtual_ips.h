@@ -4,13 +4,13 @@
  * primary. The status lists them for users who may not read the CIB; no
  * decision depends on them.
  */
-#ifndef KEEPER_VIRTUAL_IPS_H
-#define KEEPER_VIRTUAL_IPS_H
+#ifndef KEEPER_STATUS_VIRTUAL_IPS_H
+#define KEEPER_STATUS_VIRTUAL_IPS_H
 
 #include <netinet/in.h>
 
-#include "cpg/wire.h"
-#include "ocf/moment.h"
+#include "lib/moment.h"
+#include "lib/wire.h"
 
 #define VIRTUAL_IPS_MAX      8
 #define VIRTUAL_IPS_PATH_MAX (WIRE_NAME_MAX + 768)

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/wal_json.h"
+#include "keeper/status/wal_json.h"
 
-#include "cpg/keeper/database/database.h"
-#include "cpg/keeper/replication/slot_loss.h"
-#include "cpg/keeper/replication/wal_limit.h"
-#include "ocf/json.h"
+#include "keeper/database.h"
+#include "keeper/replication/slot_loss.h"
+#include "keeper/replication/wal_limit.h"
+#include "lib/json.h"
 
 void
 wal_json_find_warnings(const struct database *database, struct moment now,

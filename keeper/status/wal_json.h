@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* wal_json.h - the part of the status about kept WAL and logical slots. */
-#ifndef KEEPER_WAL_JSON_H
-#define KEEPER_WAL_JSON_H
+#ifndef KEEPER_STATUS_WAL_JSON_H
+#define KEEPER_STATUS_WAL_JSON_H
 
-#include "cpg/keeper/replication/wal_forecast.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/replication/wal_forecast.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
 struct json;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/warning_json.h"
+#include "keeper/status/warning_json.h"
 
-#include "ocf/json.h"
+#include "lib/json.h"
 
 void
 warning_json_print(struct json *json, const struct warning *warning)

@@ -2,12 +2,12 @@
 /*
  * warning_json.h - a warning in the status, with its remedy.
  */
-#ifndef KEEPER_WARNING_JSON_H
-#define KEEPER_WARNING_JSON_H
+#ifndef KEEPER_STATUS_WARNING_JSON_H
+#define KEEPER_STATUS_WARNING_JSON_H
 
 #include <stdbool.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct json;
 

@@ -15,8 +15,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/metadatabase/export_request.h"
-#include "cpg/worker_exec.h"
+#include "keeper/history/export_request.h"
+#include "keeper/sql/worker_exec.h"
 
 static struct export_request request;
 

@@ -22,7 +22,7 @@
 #include "gauss/sessions/following.h"
 #include "gauss/sessions/recovery_end.h"
 #include "gauss/sessions/session.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 struct probe {
 	struct instance instance;

@@ -26,16 +26,16 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/keeper/server.h"
-#include "cpg/loop.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "ocf/log.h"
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "keeper/server.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
 #define NODES_MAX 9
 #define ANSWER_MS 300

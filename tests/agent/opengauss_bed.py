@@ -72,7 +72,7 @@ def compile_driver(name, archives):
     extra = ["-fsanitize=address,undefined"] if BUILD.endswith("-san") else []
     subprocess.run(
         ["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", *extra, f"-I{CHECKOUT}",
-         "-I/usr/include/postgresql", f"{CHECKOUT}/tests/agent/{name}.c",
+         "-I/usr/include/postgresql", "-Wl,--gc-sections", f"{CHECKOUT}/tests/agent/{name}.c",
          *(f"{BUILD}/{archive}.a" for archive in archives), "-lpq", "-lqb", "-o", f"/tmp/{name}"],
         check=True)
     with open(f"/tmp/{name}", "rb") as file:

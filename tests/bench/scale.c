@@ -13,11 +13,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
-#include "cpg/keeper/record/view.h"
-#include "cpg/wire.h"
+#include "keeper/message_code.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/peers.h"
+#include "keeper/record/view.h"
+#include "lib/wire.h"
 
 #define NDATABASES 50
 #define NREPORTS   2000

@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "cpg/group.h"
-#include "cpg/wire.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 
 static void
 on_members(void *context, const uint32_t *nodeids, unsigned n)

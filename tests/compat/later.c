@@ -7,9 +7,9 @@
  */
 #include <stdio.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/manager/own_report.h"
-#include "cpg/wire.h"
+#include "keeper/own_report.h"
+#include "keeper/report.h"
+#include "lib/wire.h"
 
 #define LATER "99.0.0"
 

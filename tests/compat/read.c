@@ -11,40 +11,25 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/quorum/corosync_conf.h"
-#include "gauss/instance.h"
-#include "ocf/why.h"
-#if RELEASE >= 500
-#include "cli/adopt/adopt_managers.h"
-#include "cli/common/profile.h"
-#include "cli/common/sbd.h"
-#include "cli/common/settings.h"
-#include "cli/observe/logind.h"
-#include "cli/plan/password.h"
+#if RELEASE > 500
+#include "cli/check/logind.h"
+#include "cli/check/profile.h"
+#include "cli/check/sbd.h"
+#include "cli/settings.h"
+#include "cli/setup/adopt_managers.h"
+#include "cli/setup/password.h"
+#include "cpg/corosync_conf.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/unmounted.h"
+#include "gauss/instance.h"
 #include "gauss/programs/login_limits.h"
 #include "gauss/programs/server_environment.h"
-#if RELEASE > 500
-#include "gauss/files/hba.h"
-#else
-#include "cli/common/hba.h"
-#endif
+#include "lib/why.h"
 #define DATA(instance) (instance)
 #else
-#include "cli/hba.h"
-#include "cli/sbd.h"
-#include "cli/settings.h"
-#include "gauss/conf_file.h"
-#include "gauss/replconninfo.h"
-#define DATA(instance) (instance)->datadir
-#if RELEASE >= 408
-#include "cli/adopt_managers.h"
-#include "cli/logind.h"
-#include "gauss/login_limits.h"
-#include "gauss/server_environment.h"
-#endif
+#include "released_readers.h"
 #endif
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))

@@ -4,7 +4,7 @@
  * and of every file that it leaves on disk, always with the same values.
  *
  * write.c, built with a release, writes its samples;
- * tests/unit/cpg/keeper/test_released.c checks that every later build reads
+ * tests/unit/keeper/test_released.c checks that every later build reads
  * them whole and writes the same bytes.  A release has no sample of what came
  * after it: new samples go to the end.
  */
@@ -14,19 +14,19 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/fencing/address_conflict_code.h"
-#include "cpg/keeper/fencing/fence_code.h"
-#include "cpg/keeper/fencing/lease_code.h"
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/keeper/record/pause.h"
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/record/store.h"
 #include "cpg/link/link_message.h"
 #include "cpg/link/probe_message.h"
-#include "cpg/quorum/peer_message.h"
-#include "cpg/request.h"
 #include "fencing/lease.h"
+#include "keeper/api/request.h"
+#include "keeper/lease/address_conflict_code.h"
+#include "keeper/lease/fence_code.h"
+#include "keeper/lease/lease_code.h"
+#include "keeper/message_code.h"
+#include "keeper/record/fencings.h"
+#include "keeper/record/pause.h"
+#include "keeper/record/region.h"
+#include "keeper/record/store.h"
+#include "qdevice/peer_message.h"
 #include "tests/compat/samples_nodes.h"
 #include "tests/compat/samples_texts.h"
 

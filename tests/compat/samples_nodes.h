@@ -8,13 +8,13 @@
 
 #include <sys/socket.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/database/close_order.h"
-#include "cpg/keeper/database/settings_code.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/part_code.h"
 #include "cpg/silent_keeper.h"
 #include "gauss/files/primary_settings.h"
+#include "keeper/api/part_code.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/close_order.h"
+#include "keeper/record/store.h"
+#include "keeper/replication/settings_code.h"
 
 static size_t
 write_close(unsigned char *buf)

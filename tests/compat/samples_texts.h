@@ -11,12 +11,12 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
-#include "cpg/keeper/promotion/loss_cause.h"
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/region_signature.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/restore_mark.h"
 #include "gauss/files/write_stop.h"
+#include "keeper/promotion/loss_cause.h"
+#include "keeper/record/store.h"
+#include "keeper/region/region_signature.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */
 static char *

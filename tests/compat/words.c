@@ -9,12 +9,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/json_read.h"
-#include "cli/metrics/metrics_text.h"
-#include "cpg/keeper/history/fencing_history.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/pacemaker/attribute_values.h"
-#include "cpg/keeper/status_json.h"
+#include "cli/json_read.h"
+#include "cli/status/metrics_text.h"
+#include "keeper/databases.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/pacemaker/attribute_values.h"
+#include "keeper/status/status_json.h"
 
 static bool
 send_packet(const void *bytes, size_t nbytes)

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/registry.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "keeper/api/registry.h"
+#include "keeper/lease/addresses.h"
 #include "tests/compat/samples.h"
 
 #define NOBODY 65534

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/record/view.h"
+#include "keeper/record/view.h"
 
 #define NODES   5
 #define STEPS   400

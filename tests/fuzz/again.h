@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 static inline void
 again_must_be(const unsigned char *read, size_t nread,

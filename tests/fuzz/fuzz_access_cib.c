@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_cib.h"
+#include "keeper/firewall/access_cib.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/observe/trial_start.h"
-#include "cli/prepare/archive_kind.h"
-#include "cli/prepare/archive_listing.h"
-#include "cli/prepare/program_machine.h"
+#include "cli/check/trial_start.h"
+#include "cli/setup/archive_kind.h"
+#include "cli/setup/archive_listing.h"
+#include "cli/setup/program_machine.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

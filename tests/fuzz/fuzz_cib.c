@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/check/observe_timeouts.h"
 #include "cli/nodes/nodes_status.h"
-#include "cli/observe/observe_timeouts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/corosync_conf.h"
+#include "cpg/corosync_conf.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "fencing/tolerance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

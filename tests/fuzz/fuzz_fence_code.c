@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/fencing/address_conflict_code.h"
-#include "cpg/keeper/fencing/fence_code.h"
-#include "cpg/keeper/record/fencings.h"
-#include "cpg/wire.h"
+#include "keeper/lease/address_conflict_code.h"
+#include "keeper/lease/fence_code.h"
+#include "keeper/record/fencings.h"
+#include "lib/wire.h"
 #include "tests/fuzz/again.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

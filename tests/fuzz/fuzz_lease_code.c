@@ -2,9 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/fencing/lease_code.h"
-#include "cpg/wire.h"
 #include "fencing/lease.h"
+#include "keeper/lease/lease_code.h"
+#include "lib/wire.h"
 #include "tests/fuzz/again.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

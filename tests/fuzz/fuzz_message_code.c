@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/message_code.h"
+#include "keeper/message_code.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/database/close_order.h"
-#include "cpg/wire.h"
+#include "keeper/firewall/close_order.h"
+#include "lib/wire.h"
 #include "tests/fuzz/again.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/node_conf.h"
+#include "cli/setup/node_conf.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "cli/common/plain_text.h"
-#include "cli/plan/import_here.h"
-#include "cli/plan/import_plan.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/local_access.h"
-#include "ocf/why.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/import_plan.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/local_access.h"
+#include "cli/setup/plain_text.h"
+#include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/part_code.h"
+#include "keeper/api/part_code.h"
 
 #include <stdlib.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

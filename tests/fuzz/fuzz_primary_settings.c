@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/settings_code.h"
-#include "cpg/wire.h"
+#include "keeper/message_code.h"
+#include "keeper/replication/settings_code.h"
+#include "lib/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

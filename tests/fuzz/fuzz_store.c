@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/store.h"
+#include "keeper/record/store.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/wire.h"
+#include "lib/wire.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -15,10 +15,10 @@
 #include <unistd.h>
 
 #include "cpg/corosync_worker.h"
-#include "cpg/keeper/database/db_worker.h"
-#include "cpg/keeper/database/message_code.h"
 #include "cpg/link/link_worker.h"
-#include "cpg/wire.h"
+#include "keeper/message_code.h"
+#include "keeper/sql/db_worker.h"
+#include "lib/wire.h"
 
 #define WORKER_ANSWER_ID 1
 

@@ -8,22 +8,18 @@ from tests import CHECKOUT
 
 BUILT = f"{CHECKOUT}/build/cluster"
 KEEPER = "/usr/sbin/gausshad"
-TOOLS = {
-    "ask": ("cpg/client.c", "cpg/keeper_socket.c", "ocf/socket_holder.c", "gauss/files/small_file.c",
-            "ocf/own_directory.c", "ocf/why.c", "ocf/moment.c", "-lqb"),
-    "shout": ("cpg/group.c", "cpg/corosync_service.c", "ocf/socket_holder.c", "cpg/wire.c",
-              "ocf/why.c", "-lcpg", "-lcorosync_common"),
-}
+TOOLS = {"ask": ("-lqb",), "shout": ("-lcpg", "-lcorosync_common")}
+ARCHIVES = [f"build/{folder}.a" for folder in ("keeper", "cpg", "gauss", "ocf", "lib")]
 
 
 def build():
-    """The tools that speak to keepers, from the product's own sources.  Renamed
+    """The tools that speak to keepers, from the product's own archives.  Renamed
     into place, since another suite may be reading the older ones."""
     os.makedirs(BUILT, exist_ok=True)
     for tool, needs in TOOLS.items():
         new = f"{BUILT}/{tool}.{os.getpid()}"
-        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-I.",
-                        f"tests/cluster/{tool}.c", *needs, "-o", new],
+        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-I.", "-Wl,--gc-sections",
+                        f"tests/cluster/{tool}.c", *ARCHIVES, *needs, "-o", new],
                        cwd=CHECKOUT, check=True)
         os.replace(new, f"{BUILT}/{tool}")
 

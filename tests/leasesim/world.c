@@ -3,8 +3,8 @@
 
 #include <assert.h>
 
-#include "cpg/node_set.h"
 #include "cpg/silent_keeper.h"
+#include "lib/node_set.h"
 
 #define RELINK_MS 260 /* knet's next ping, and a join message */
 #define HOLD_MS   70  /* the token was seen this long before a fault */

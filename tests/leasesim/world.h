@@ -10,9 +10,9 @@
 #ifndef LEASESIM_WORLD_H
 #define LEASESIM_WORLD_H
 
-#include "cpg/keeper/qdevice_state.h"
-#include "cpg/quorum/pair_evidence.h"
 #include "fencing/lease_direct.h"
+#include "keeper/qdevice_state.h"
+#include "qdevice/pair_evidence.h"
 
 #define NODES_MAX 5
 #define STEP_MS   20 /* also the delay of every message */

@@ -20,7 +20,7 @@ trap 'rm -r "$work"' EXIT
 
 too_new=$(
 	git grep -lE '^#include <(corosync|libpq|qb|sys/syscall)' -- \
-		ocf gauss cpg agents fencing cli packaging |
+		lib ocf gauss fencing cpg qdevice keeper agents cli packaging |
 	grep '\.c$' |
 	xargs -P2 -n8 cc -fsyntax-only -std=gnu11 -D_GNU_SOURCE -DGAUSSHA_VERSION='""' \
 		-I. $flags -include "$work/oldest.h" 2>&1 |

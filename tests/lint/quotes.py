@@ -15,7 +15,7 @@ import re
 import subprocess
 import sys
 
-ROOMS = ("ocf", "gauss", "cpg", "agents", "fencing", "cli")
+FOLDERS = ("lib", "ocf", "gauss", "cpg", "qdevice", "keeper", "agents", "fencing", "cli")
 STRING = re.compile(r'"(?:[^"\\\n]|\\.)*"(?:\s*"(?:[^"\\\n]|\\.)*")*')
 PIECE = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
 CONVERSION = re.compile(r"%[-+ #0]*(?:\d+|\*)?(?:\.(?:\d+|\*))?(?:hh|h|ll|l|z|j|t)?[a-zA-Z]")
@@ -82,7 +82,7 @@ def missing(name, text, known):
 
 
 def main():
-    known = {sentence for name in listed("*.c", "*.h") if name.startswith(ROOMS)
+    known = {sentence for name in listed("*.c", "*.h") if name.startswith(FOLDERS)
              for sentence in sentences(read(name))}
     pages = listed("README.md", "doc/*.md", "packaging/*.md", "tests/*.md")
     wrong = [line for name in pages for line in missing(name, read(name), known)]

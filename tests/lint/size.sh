@@ -1,11 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Functions over 80 lines, sources over 700, headers over 200: names them.
+# Functions over 80 lines and sources over 900: names them.
 set -u
 
-rooms='ocf gauss cpg agents fencing cli packaging tests/writer tests/lab tests/double'
+folders='lib ocf gauss fencing cpg qdevice keeper agents cli packaging tests/writer tests/lab tests/double'
 sources() {
-	find $rooms -name "$1" 2>/dev/null
+	find $folders -name "$1" 2>/dev/null
 }
 
 too_long=$(
@@ -19,10 +19,7 @@ too_long=$(
 			print $2 ":" first ": " $1 " is " last - first + 1 " lines"
 	}'
 	for file in $(sources '*.c'); do
-		awk 'END { if (NR > 700) print FILENAME ": " NR " lines" }' "$file"
-	done
-	for file in $(sources '*.h'); do
-		awk 'END { if (NR > 200) print FILENAME ": " NR " lines" }' "$file"
+		awk 'END { if (NR > 900) print FILENAME ": " NR " lines" }' "$file"
 	done
 )
 [ -z "$too_long" ] || { echo "$too_long"; exit 1; }

@@ -9,12 +9,12 @@ from tests.harness.programs import CHECKOUT, succeeds
 pytestmark = pytest.mark.quick
 
 RULES = {
-    "folders include only what they may": "rooms.sh",
-    "no files call each other in a circle": "circles.sh build",
-    "decisions are pure": "pure.sh build",
+    "folders include only what they may": "structure.py includes",
+    "a foreign library is used in few files": "structure.py libraries",
+    "decisions are pure": "structure.py purity",
     "nothing is too new for the oldest systems": "oldest.sh build",
     "functions and files are short": "size.sh",
-    "exported names start with their file's name": "names.sh build",
+    "exported names start with their subject": "structure.py names",
     "the maps name only what exists": "map.sh",
     "pages quote and link to what there is": "quotes.py",
     "every user page has a matching Chinese page": "languages.py",

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/loss_watch.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/loss_watch.h"
+#include "keeper/report.h"
 
 /* Times are in steps. Each step has one commit of the primary at most. */
 #define STEP_MS  500

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cpg/keeper/replication/decide_refusal.h"
+#include "keeper/replication/decide_refusal.h"
 
 struct rule;
 struct world;

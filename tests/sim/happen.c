@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cpg/keeper/replication/decide_build.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_build.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "lib/why.h"
 #include "tests/sim/events.h"
 #include "tests/sim/grant.h"
 #include "tests/sim/seams.h"

@@ -3,13 +3,13 @@
 
 #include <stddef.h>
 
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/promotion.h"
-#include "cpg/keeper/record/decide_view.h"
-#include "cpg/keeper/replication/decide_build.h"
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "cpg/keeper/replication/decide_sync_names.h"
-#include "cpg/keeper/replication/rule_change.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/promotion.h"
+#include "keeper/record/decide_view.h"
+#include "keeper/replication/decide_build.h"
+#include "keeper/replication/decide_refusal.h"
+#include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/rule_change.h"
 
 enum seam seam_left_out;
 

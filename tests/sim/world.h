@@ -12,9 +12,9 @@
 #ifndef SIM_WORLD_H
 #define SIM_WORLD_H
 
-#include "cpg/keeper/promotion/promotion.h"
-#include "cpg/keeper/record/view.h"
-#include "cpg/keeper/replication/rule_change.h"
+#include "keeper/promotion/promotion.h"
+#include "keeper/record/view.h"
+#include "keeper/replication/rule_change.h"
 
 #define SIM_NODES   3
 #define SIM_LOG     4  /* commits a database's log can hold */

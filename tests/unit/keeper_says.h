@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/json_read.h"
-#include "ocf/why.h"
+#include "cli/json_read.h"
+#include "lib/why.h"
 
 #define SAYS_NODE(id, name, role, lsn, objection, more)                        \
 	"{\"id\":" id ",\"presence\":\"heard\",\"name\":\"" name "\","         \

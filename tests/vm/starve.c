@@ -9,7 +9,7 @@
 
 #include "fencing/watchdog.h"
 #include "fencing/watchdog_survey.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 
 #define TIMEOUT_S   3
 #define FEEDS_PER_S 10

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/votesim/seams.h"
 
-#include "cpg/node_set.h"
-#include "cpg/quorum/decide_tie.h"
+#include "lib/node_set.h"
+#include "qdevice/decide_tie.h"
 
 enum seam seam_left_out;
 

@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/quorum/decide_off.h"
+#include "qdevice/decide_off.h"
 
 #define NODES_MAX  VOTE_NODES_MAX
 #define TICK_MS    2000

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/arguments.h"
+#include "cli/arguments.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/subcommand.h"
 #include "cli/help.h"
-#include "ocf/why.h"
+#include "cli/subcommand.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static const struct subcommand move = {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/cib.h"
+#include "cli/cib.h"
 
 #include <string.h>
 
-#include "cli/common/cib_leftover.h"
-#include "ocf/why.h"
+#include "cli/check/cib_leftover.h"
+#include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/color.h"
+#include "cli/color.h"
 
 #include <string.h>
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/json_read.h"
+#include "cli/json_read.h"
 
 #include <string.h>
 
-#include "ocf/json.h"
-#include "ocf/why.h"
+#include "lib/json.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct json_document document;

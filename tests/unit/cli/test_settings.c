@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/settings.h"
+#include "cli/settings.h"
 
 #include <stdio.h>
 #include <string.h>

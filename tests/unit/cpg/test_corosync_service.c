@@ -12,10 +12,10 @@
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_state.h"
 #include "cpg/membership.h"
-#include "cpg/quorum/device.h"
 #include "cpg/votes.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/run.h"
+#include "lib/why.h"
+#include "qdevice/device.h"
 #include "tests/unit/check.h"
 
 #define OTHER_UID 54321

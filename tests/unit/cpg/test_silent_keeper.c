@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/silent_keeper.h"
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static struct silent_keeper silent_keeper;

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "fencing/lease_time.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define STEP_MS   100

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define TCO     "iTCO_wdt"

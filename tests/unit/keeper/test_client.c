@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/client.h"
+#include "keeper/api/client.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/resource.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static void

@@ -3,23 +3,23 @@
  * Three keepers in one process: what one sends, all hear, in one order; what
  * one writes is on its disk at once.
  */
-#include "cpg/keeper/manager/database_manager.h"
+#include "keeper/database_manager.h"
 
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/keeper/cluster_info.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
-#include "cpg/keeper/pacemaker/node_attributes.h"
-#include "cpg/keeper/pacemaker/score_facts.h"
-#include "cpg/keeper/promotion/promotion_cause.h"
-#include "cpg/keeper/promotion/promotion_status.h"
-#include "cpg/keeper/replication/decide_sync_set.h"
-#include "cpg/keeper/replication/syncrep_facts.h"
-#include "cpg/pacemaker_worker.h"
-#include "cpg/wire.h"
-#include "ocf/why.h"
+#include "keeper/cluster_info.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/pacemaker/pacemaker_worker.h"
+#include "keeper/pacemaker/score_facts.h"
+#include "keeper/promotion/promotion_cause.h"
+#include "keeper/promotion/promotion_status.h"
+#include "keeper/replication/decide_sync_set.h"
+#include "keeper/replication/syncrep_facts.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 #define KEEPERS 3

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/message_code.h"
+#include "keeper/message_code.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/settings_code.h"
-#include "cpg/preference.h"
-#include "cpg/request_kind.h"
-#include "cpg/wire.h"
 #include "gauss/files/primary_settings.h"
+#include "keeper/api/preference.h"
+#include "keeper/api/request_kind.h"
+#include "keeper/replication/settings_code.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[MESSAGE_CODE_MAX];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Stands in for libqb: what it does with a connection is in the fakes. */
-#include "cpg/keeper/newcomers.h"
+#include "keeper/newcomers.h"
 
 #include <poll.h>
 #include <stdbool.h>
@@ -11,7 +11,7 @@
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 
-#include "cpg/loop.h"
+#include "lib/loop.h"
 #include "tests/unit/check.h"
 
 #define NCLIENTS (NEWCOMERS_MAX + 3)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/off_confirmation.h"
+#include "keeper/off_confirmation.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/part_code.h"
+#include "keeper/api/part_code.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static struct part_message sent, got;

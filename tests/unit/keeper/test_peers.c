@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/peers.h"
+#include "keeper/peers.h"
 
 #include <string.h>
 

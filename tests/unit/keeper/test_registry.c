@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/registry.h"
+#include "keeper/api/registry.h"
 
 #include <fcntl.h>
 #include <stdbool.h>
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/request.h"
+#include "keeper/api/request.h"
 #include "tests/unit/check.h"
 
 static char directory[] = "/tmp/gaussha-registry-XXXXXX";

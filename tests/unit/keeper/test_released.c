@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "cpg/db_worker/db_worker_main.h"
-#include "cpg/keeper/database/db_worker_exec.h"
-#include "cpg/keeper/fencing/addresses.h"
-#include "cpg/metadatabase/export_request.h"
-#include "cpg/registry.h"
-#include "cpg/seen_server.h"
+#include "keeper/api/registry.h"
+#include "keeper/api/seen_server.h"
+#include "keeper/history/export_request.h"
+#include "keeper/lease/addresses.h"
+#include "keeper/sql/db_worker_exec.h"
+#include "keeper/sql/db_worker_main.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/check.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/remote_command.h"
+#include "keeper/api/remote_command.h"
 
 #include "cpg/silent_keeper.h"
-#include "cpg/wire.h"
-#include "ocf/why.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[128];

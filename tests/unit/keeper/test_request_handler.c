@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/request_handler.h"
+#include "keeper/request_handler.h"
 
 #include <string.h>
 
-#include "cpg/keeper/manager/checkpoint_run.h"
-#include "cpg/keeper/manager/databases.h"
-#include "cpg/keeper/server.h"
-#include "cpg/seen_server.h"
+#include "keeper/api/seen_server.h"
+#include "keeper/databases.h"
+#include "keeper/promotion/checkpoint_run.h"
+#include "keeper/server.h"
 #include "tests/unit/check.h"
 
 #define MEMBER 1000 /* a user who is in haclient */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/service_json.h"
+#include "keeper/status/service_json.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/port_results.h"
-#include "cpg/wire.h"
-#include "ocf/json.h"
+#include "keeper/message_code.h"
+#include "keeper/replication/port_results.h"
+#include "lib/json.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static const uint32_t nodes[] = { 1, 7, 4000 };

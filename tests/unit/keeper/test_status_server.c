@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The clients are processes of other users, so only root can run this. */
-#include "cpg/keeper/status_server.h"
+#include "keeper/status/status_server.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -11,11 +11,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/loop.h"
-#include "cpg/request.h"
-#include "cpg/status_socket.h"
-#include "ocf/account.h"
-#include "ocf/moment.h"
+#include "keeper/api/request.h"
+#include "keeper/api/status_socket.h"
+#include "lib/account.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
 #include "tests/unit/check.h"
 
 #define GROUP        "daemon"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/virtual_ips.h"
+#include "keeper/status/virtual_ips.h"
 
 #include <libxml/parser.h>
 #include <libxml/xpath.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/account.h"
+#include "lib/account.h"
 
 #include <grp.h>
 #include <pwd.h>

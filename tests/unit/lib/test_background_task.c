@@ -7,9 +7,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/background_task.h"
-#include "cpg/loop.h"
-#include "ocf/log.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/loop.h"
 
 static void
 end_loop(void *context)

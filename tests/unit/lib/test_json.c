@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/json.h"
+#include "lib/json.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/unit/check.h"
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 
 static const struct moment early = { 1000 }, late = { 1500 };
 

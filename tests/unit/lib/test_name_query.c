@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/name_query.h"
+#include "lib/name_query.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include <unistd.h>
 #include <utime.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "tests/unit/check.h"
 
 #define AWAY_MS  3000

@@ -9,7 +9,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "ocf/notify.h"
+#include "lib/notify.h"
 
 static char heard_text[64];
 

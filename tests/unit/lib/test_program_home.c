@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/program_home.h"
+#include "lib/program_home.h"
 
 #include <unistd.h>
 

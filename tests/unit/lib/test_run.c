@@ -13,9 +13,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "ocf/clean_environment.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "lib/clean_environment.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 static struct run child;
 static struct why why;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/shell_words.h"
+#include "lib/shell_words.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 
 static void
 a_sentence_replaces_the_one_before(void)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cpg/corosync_service.h"
-#include "ocf/log.h"
+#include "lib/log.h"
 #include "tests/unit/check.h"
 
 static unsigned nlogged;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A keeper's look at a database that runs, and at its end. */
-#include "cpg/keeper/database/observer.h"
+#include "keeper/observer.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -16,9 +16,9 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
-#include "cpg/keeper/manager/database_manager.h"
-#include "cpg/loop.h"
-#include "ocf/why.h"
+#include "keeper/database_manager.h"
+#include "lib/loop.h"
+#include "lib/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"
 #include "tests/unit/db_worker_here.h"

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lib/run.h"
 #include "ocf/manpage.h"
-#include "ocf/run.h"
 #include "tests/unit/sample_agent.h"
 
 static char text[16384];

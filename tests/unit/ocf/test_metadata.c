@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lib/run.h"
 #include "ocf/metadata.h"
-#include "ocf/run.h"
 #include "tests/unit/sample_agent.h"
 
 #define LINT "cd /usr/share/resource-agents && exec xmllint --noout "

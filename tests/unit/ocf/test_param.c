@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lib/why.h"
 #include "ocf/param.h"
-#include "ocf/why.h"
 
 struct values {
 	const char *path;

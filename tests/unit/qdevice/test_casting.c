@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/casting.h"
+#include "qdevice/casting.h"
 
 #include <sys/socket.h>
 

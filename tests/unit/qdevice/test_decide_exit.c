@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/decide_exit.h"
+#include "qdevice/decide_exit.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/facts.h"
+#include "qdevice/facts.h"
 
 #include <string.h>
 

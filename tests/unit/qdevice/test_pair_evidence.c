@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What tests/leasesim lacks: several gateways, ARP, and other settings. */
-#include "cpg/quorum/pair_evidence.h"
+#include "qdevice/pair_evidence.h"
 
 #include <string.h>
 

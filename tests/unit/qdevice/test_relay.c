@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/relay.h"
+#include "qdevice/relay.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/quorum/setting.h"
+#include "qdevice/setting.h"
 
 #include <stdio.h>
 #include <string.h>

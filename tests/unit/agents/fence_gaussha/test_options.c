@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct options options;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define TRIES 3

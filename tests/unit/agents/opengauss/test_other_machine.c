@@ -12,7 +12,7 @@
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/room.h"
-#include "cli/observe/check_region.h"
+#include "cli/check/check_region.h"
 #include "gauss/sessions/session_target.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct why why;

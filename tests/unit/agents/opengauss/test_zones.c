@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "cpg/request.h"
-#include "ocf/why.h"
+#include "keeper/api/request.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define ZONES "az1@north az2@north az3@south az4"

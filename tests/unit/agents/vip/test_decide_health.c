@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agents/vip/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 /* The address is where it should be; each case spoils one thing. */

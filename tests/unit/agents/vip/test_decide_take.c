@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agents/vip/facts.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 /* A host that may take the address; each case spoils one thing. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agents/vip/params.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct vip_params

@@ -7,7 +7,7 @@
 #include "cli/settings/decide_change.h"
 #include "cli/settings/differences.h"
 #include "gauss/files/likeness.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define LOCAL   "local all all trust\n"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/switchover/drain_status.h"
+#include "cli/admin/drain_status.h"
 
 #include <string.h>
 
-#include "cli/common/json_read.h"
-#include "ocf/why.h"
+#include "cli/json_read.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct why why;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/survive/fence_devices.h"
+#include "cli/admin/fence_devices.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 

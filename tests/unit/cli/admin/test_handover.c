@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/handover.h"
+#include "cli/admin/handover.h"
 
 #include <stdio.h>
 
-#include "cli/common/follow.h"
-#include "cli/common/status_lookup.h"
+#include "cli/follow.h"
+#include "cli/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/common/pacemaker_idle.h"
-#include "cli/common/status_lookup.h"
+#include "cli/check/trial_start.h"
 #include "cli/nodes/nodes_status.h"
-#include "cli/observe/trial_start.h"
-#include "cli/plan/import_script.h"
-#include "cpg/quorum/corosync_conf.h"
+#include "cli/pacemaker_idle.h"
+#include "cli/setup/import_script.h"
+#include "cli/status_lookup.h"
+#include "cpg/corosync_conf.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "cli/common/status_lookup.h"
+#include "cli/status_lookup.h"
 #include "gauss/files/hba_address.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/task_progress.h"
+#include "cli/admin/task_progress.h"
 
 #include <stdio.h>
 
-#include "cli/common/status_lookup.h"
-#include "cli/restart/restart_plan.h"
+#include "cli/admin/restart_plan.h"
+#include "cli/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/tolerance_settings.h"
-#include "cli/observe/observe_timeouts.h"
-#include "cli/tolerate/decide_tolerate.h"
-#include "cpg/quorum/corosync_conf.h"
+#include "cli/admin/decide_tolerate.h"
+#include "cli/check/observe_timeouts.h"
+#include "cli/tolerance_settings.h"
+#include "cpg/corosync_conf.h"
 #include "tests/unit/check.h"
 
 #define NODE "node {\nring0_addr: a\nring1_addr: b\n}\n"

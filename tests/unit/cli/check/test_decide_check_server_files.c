@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/check_server_files.h"
+#include "cli/check/check_server_files.h"
 
 #include <string.h>
 
-#include "cli/common/findings.h"
+#include "cli/check/findings.h"
 #include "tests/unit/check.h"
 
 static struct findings findings;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/decide_disks.h"
+#include "cli/check/decide_disks.h"
 
 #include <string.h>
 
-#include "cli/common/findings.h"
+#include "cli/check/findings.h"
 #include "tests/unit/check.h"
 
 static struct findings findings;

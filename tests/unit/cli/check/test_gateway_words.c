@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/gateway_words.h"
+#include "cli/check/gateway_words.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/link/config.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct why objection, hint;

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What gaussha prepare, check and import make of a server's watchdogs. */
-#include "cli/common/decide_host_watchdog.h"
+#include "cli/check/decide_host_watchdog.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/decide_check.h"
-#include "cli/common/json_read.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/watchdog_notice.h"
-#include "cli/prepare/decide_softdog.h"
+#include "cli/json_read.h"
+#include "cli/setup/decide_softdog.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/watchdog_notice.h"
 #include "tests/unit/check.h"
 
 #define TCO "iTCO_wdt"

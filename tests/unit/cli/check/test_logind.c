@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/logind.h"
+#include "cli/check/logind.h"
 
 #include "tests/unit/check.h"
 

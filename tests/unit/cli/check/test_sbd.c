@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/decide_sbd.h"
-#include "cli/common/sbd.h"
+#include "cli/check/decide_sbd.h"
+#include "cli/check/sbd.h"
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/observe/check_server_files.h"
+#include "cli/check/check_server_files.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

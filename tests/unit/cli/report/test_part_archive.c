@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 /* Packs a log and what the script adds. Returns true if the log was

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/adopt/adopt_managers.h"
-#include "cli/adopt/adopt_observe.h"
-#include "cli/adopt/decide_adopt.h"
+#include "cli/setup/adopt_managers.h"
+#include "cli/setup/adopt_observe.h"
+#include "cli/setup/decide_adopt.h"
 #include "tests/unit/check.h"
 
 static struct adopt_facts facts;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/adopt/adopt_server.h"
+#include "cli/setup/adopt_server.h"
 
 #include <signal.h>
 #include <sys/wait.h>

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/prepare/archive.h"
+#include "cli/setup/archive.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "cli/prepare/program_machine.h"
-#include "ocf/why.h"
+#include "cli/setup/program_machine.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define HEADER_BYTES 20

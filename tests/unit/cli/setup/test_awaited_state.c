@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/awaited_state.h"
+#include "cli/setup/awaited_state.h"
 
 #include <stdio.h>
 

@@ -3,19 +3,19 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/adopt/decide_server.h"
-#include "cli/create/decide_create.h"
-#include "cli/create/decide_directory.h"
-#include "cli/create/default_route.h"
-#include "cli/create/directory_look.h"
-#include "cli/create/node_list.h"
-#include "cli/create/pcsd_files.h"
-#include "cli/create/pcsd_status.h"
-#include "cli/create/plan_text.h"
-#include "cli/plan/import_script.h"
-#include "cli/plan/import_step.h"
-#include "cli/plan/pcsd_host.h"
-#include "ocf/run.h"
+#include "cli/setup/decide_create.h"
+#include "cli/setup/decide_directory.h"
+#include "cli/setup/decide_server.h"
+#include "cli/setup/default_route.h"
+#include "cli/setup/directory_look.h"
+#include "cli/setup/import_script.h"
+#include "cli/setup/import_step.h"
+#include "cli/setup/node_list.h"
+#include "cli/setup/pcsd_files.h"
+#include "cli/setup/pcsd_host.h"
+#include "cli/setup/pcsd_status.h"
+#include "cli/setup/plan_text.h"
+#include "lib/run.h"
 #include "tests/unit/check.h"
 
 static struct create_facts facts;

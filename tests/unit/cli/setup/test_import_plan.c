@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_plan.h"
+#include "cli/setup/import_plan.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/common/items.h"
-#include "cli/common/settings.h"
-#include "cli/plan/import_here.h"
-#include "cli/plan/import_mapping.h"
-#include "cli/plan/import_script.h"
-#include "ocf/why.h"
+#include "cli/items.h"
+#include "cli/settings.h"
+#include "cli/setup/import_here.h"
+#include "cli/setup/import_mapping.h"
+#include "cli/setup/import_script.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 /* Of every cluster, behind its nodes. */

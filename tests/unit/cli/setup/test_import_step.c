@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/import_step.h"
+#include "cli/setup/import_step.h"
 
 #include <string.h>
 
-#include "cli/plan/import_apply.h"
-#include "cli/plan/import_script.h"
+#include "cli/setup/import_apply.h"
+#include "cli/setup/import_script.h"
 #include "tests/unit/check.h"
 
 static struct import_plan plan;

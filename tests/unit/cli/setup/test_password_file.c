@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/plan/password.h"
+#include "cli/setup/password.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define BYTES(text) text, sizeof(text) - 1

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/common/plain_text.h"
+#include "cli/setup/plain_text.h"
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define BYTES(text) text, sizeof(text) - 1

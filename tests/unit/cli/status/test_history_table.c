@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/history/history_table.h"
+#include "cli/status/history_table.h"
 
 #include <stdio.h>
 #include <stdlib.h>

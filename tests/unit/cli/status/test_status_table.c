@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/common/cib.h"
-#include "cli/common/items.h"
-#include "cli/common/standby_nodes.h"
+#include "cli/check/standby_nodes.h"
+#include "cli/cib.h"
+#include "cli/items.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/promotion/decide_likeness.h"
-#include "ocf/why.h"
+#include "keeper/promotion/decide_likeness.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static const struct peer_address peers[] = {

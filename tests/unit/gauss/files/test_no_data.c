@@ -5,7 +5,7 @@
 #include <sys/mount.h>
 
 #include "gauss/files/last_run.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -2,7 +2,7 @@
 #include "gauss/files/outside_parts.h"
 
 #include "gauss/files/last_run.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

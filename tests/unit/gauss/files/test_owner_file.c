@@ -9,7 +9,7 @@
 #include "gauss/owner_euid.h"
 #include "gauss/owner_find.h"
 #include "gauss/programs/installation.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -4,7 +4,7 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

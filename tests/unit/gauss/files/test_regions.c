@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "cpg/keeper/access_region.h"
-#include "cpg/keeper/peer_host.h"
 #include "gauss/files/replconninfo.h"
-#include "ocf/why.h"
+#include "keeper/firewall/access_region.h"
+#include "keeper/replication/peer_host.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define BOTH "south=10.0.2.1,fd00::2 north=10.0.1.1,10.0.1.2"

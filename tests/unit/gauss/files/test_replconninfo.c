@@ -2,7 +2,7 @@
 #include "gauss/files/replconninfo.h"
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

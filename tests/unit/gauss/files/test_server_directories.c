@@ -6,7 +6,7 @@
 #include "gauss/files/granted_directory.h"
 #include "gauss/files/roots_directory.h"
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -8,7 +8,7 @@
 #include <sys/inotify.h>
 #include <sys/wait.h>
 
-#include "ocf/moment.h"
+#include "lib/moment.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

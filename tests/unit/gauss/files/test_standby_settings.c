@@ -10,7 +10,7 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/primary_settings.h"
 #include "gauss/files/unmounted.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 #define ENDS(local, remote)                                                    \

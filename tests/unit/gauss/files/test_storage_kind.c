@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/storage_kind.h"
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -2,7 +2,7 @@
 #include "gauss/files/upgrade_store.h"
 
 #include "gauss/files/small_file.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -2,7 +2,7 @@
 #include "gauss/programs/control.h"
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -4,7 +4,7 @@
 #include <poll.h>
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

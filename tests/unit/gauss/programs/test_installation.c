@@ -5,8 +5,8 @@
 #include <sched.h>
 #include <sys/mount.h>
 
-#include "ocf/moment.h"
-#include "ocf/why.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

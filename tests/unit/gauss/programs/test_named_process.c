@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "ocf/account.h"
+#include "lib/account.h"
 #include "tests/unit/check.h"
 
 /* 17 letters, of which the kernel keeps 15. */

@@ -14,7 +14,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/programs/proc_stat.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

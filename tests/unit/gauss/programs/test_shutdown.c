@@ -7,7 +7,7 @@
 #include <sys/prctl.h>
 
 #include "gauss/instance.h"
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

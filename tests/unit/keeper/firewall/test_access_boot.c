@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_boot.h"
+#include "keeper/firewall/access_boot.h"
 
 #include <sched.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/record/store.h"
-#include "ocf/run.h"
-#include "ocf/why.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/record/store.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

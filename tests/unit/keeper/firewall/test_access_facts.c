@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_facts.h"
+#include "keeper/firewall/access_facts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,9 +7,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/keeper/record/region.h"
-#include "cpg/keeper/record/store.h"
-#include "ocf/why.h"
+#include "keeper/record/region.h"
+#include "keeper/record/store.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts, found;

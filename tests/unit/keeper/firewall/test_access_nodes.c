@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_nodes.h"
+#include "keeper/firewall/access_nodes.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "cpg/keeper/access_region.h"
-#include "cpg/keeper/database/peers.h"
+#include "keeper/firewall/access_region.h"
+#include "keeper/peers.h"
 #include "tests/unit/check.h"
 
 #define REGIONS "a=10.0.0.1,10.0.0.2 b=10.9.0.1,10.9.0.2"

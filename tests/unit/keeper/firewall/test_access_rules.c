@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/access_rules.h"
+#include "keeper/firewall/access_rules.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "cpg/keeper/access_facts.h"
-#include "cpg/keeper/access_region.h"
+#include "keeper/firewall/access_facts.h"
+#include "keeper/firewall/access_region.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts;

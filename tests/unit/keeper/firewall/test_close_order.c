@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/close_order.h"
+#include "keeper/firewall/close_order.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "cpg/wire.h"
+#include "keeper/peers.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static bool

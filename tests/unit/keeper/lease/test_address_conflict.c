@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_conflict.h"
+#include "keeper/lease/address_conflict.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/fencing/address_conflict_code.h"
-#include "cpg/request.h"
-#include "cpg/wire.h"
+#include "keeper/api/request.h"
+#include "keeper/lease/address_conflict_code.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static unsigned nquestions;

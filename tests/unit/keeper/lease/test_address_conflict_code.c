@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_conflict_code.h"
+#include "keeper/lease/address_conflict_code.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[256];

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/address_traces.h"
+#include "keeper/lease/address_traces.h"
 
 #include <stdio.h>
 
-#include "cpg/keeper/fencing/addresses.h"
+#include "keeper/lease/addresses.h"
 #include "tests/unit/check.h"
 
 static struct moment now = { 1000000 };

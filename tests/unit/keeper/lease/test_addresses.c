@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* 127.0.0.1 is on this host, and the addresses for documentation are not. */
-#include "cpg/keeper/fencing/addresses.h"
+#include "keeper/lease/addresses.h"
 
 #include <stdbool.h>
 #include <stdio.h>

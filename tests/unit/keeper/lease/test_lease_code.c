@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/lease_code.h"
+#include "keeper/lease/lease_code.h"
 
 #include <string.h>
 
-#include "cpg/wire.h"
 #include "fencing/lease.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static const struct lease_beat full = {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/fencing/node_lease.h"
+#include "keeper/lease/node_lease.h"
 
-#include "cpg/keeper/fencing/node_watchdog.h"
+#include "keeper/lease/node_watchdog.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

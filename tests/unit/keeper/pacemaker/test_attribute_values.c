@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/attribute_values.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/pacemaker/decide_score.h"
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/report.h"
 #include "tests/unit/check.h"
 
 static struct report own, primary;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/pacemaker/gateway_attributes.h"
+#include "keeper/pacemaker/gateway_attributes.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cpg/keeper/pacemaker/decide_removed_node.h"
+#include "keeper/pacemaker/decide_removed_node.h"
 #include "ocf/known_nodes.h"
 #include "tests/unit/check.h"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/decide_promotion.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/keeper/replication/decide_refusal.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_refusal.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static const char *

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/decide_switchover.h"
+#include "keeper/promotion/decide_switchover.h"
 
 #include <string.h>
 
-#include "ocf/why.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static const char *

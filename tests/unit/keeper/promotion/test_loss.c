@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/loss_watch.h"
+#include "keeper/promotion/loss_watch.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/message_code.h"
-#include "cpg/keeper/database/report.h"
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/promotion/loss_cause.h"
-#include "cpg/wire.h"
-#include "ocf/why.h"
+#include "keeper/message_code.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/loss_cause.h"
+#include "keeper/report.h"
+#include "lib/why.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 #define WAIT_MS 7000

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The tables of promotion.c and rule_change.c, walked. */
-#include "cpg/keeper/promotion/promotion.h"
+#include "keeper/promotion/promotion.h"
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 
-#include "cpg/keeper/replication/rule_change.h"
+#include "keeper/replication/rule_change.h"
 #include "tests/unit/check.h"
 
 static enum promotion_effect

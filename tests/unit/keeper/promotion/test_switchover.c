@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/promotion/switchover.h"
+#include "keeper/promotion/switchover.h"
 
-#include "cpg/keeper/database/database.h"
+#include "keeper/database.h"
 #include "tests/unit/check.h"
 
 static struct switchover switchover;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/decide_history_sender.h"
+#include "keeper/record/decide_history_sender.h"
 
-#include "cpg/keeper/record/decide_view.h"
+#include "keeper/record/decide_view.h"
 #include "tests/unit/check.h"
 
 static const struct partition_group none = { .nnodes = 0 };

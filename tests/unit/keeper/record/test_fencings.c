@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/fencings.h"
+#include "keeper/record/fencings.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/record/store.h"
+#include "keeper/record/store.h"
 #include "tests/unit/check.h"
 
 static struct fencings list;

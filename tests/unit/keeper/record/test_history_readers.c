@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/history.h"
+#include "keeper/record/history.h"
 
 #include <string.h>
 
-#include "cpg/keeper/promotion/loss_cause.h"
 #include "gauss/sessions/readers.h"
+#include "keeper/promotion/loss_cause.h"
 #include "tests/unit/check.h"
 
 static const struct reader reader = {

@@ -4,11 +4,11 @@
  * primary, updates are cut short anywhere, and views change.  A majority
  * without the primary's node may promote only if the primary's leases count.
  */
-#include "cpg/keeper/record/pause.h"
+#include "keeper/record/pause.h"
 
 #include <string.h>
 
-#include "cpg/keeper/record/record.h"
+#include "keeper/record/record.h"
 #include "tests/unit/check.h"
 
 #define N      3

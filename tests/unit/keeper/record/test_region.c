@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/record/region.h"
+#include "keeper/record/region.h"
 
 #include <string.h>
 
-#include "cpg/keeper/promotion/decide_promotion.h"
-#include "cpg/keeper/record/record_code.h"
-#include "cpg/keeper/replication/region_lag.h"
-#include "cpg/keeper/replication/region_notice.h"
-#include "cpg/wire.h"
+#include "keeper/promotion/decide_promotion.h"
+#include "keeper/record/record_code.h"
+#include "keeper/region/region_lag.h"
+#include "keeper/region/region_notice.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static const struct region offer = { REGION_FOLLOWS, 3, 7, 200004,

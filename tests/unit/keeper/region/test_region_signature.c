@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/region_signature.h"
+#include "keeper/region/region_signature.h"
 
 #include <string.h>
 
-#include "cpg/keeper/replication/decide_region_trust.h"
-#include "cpg/keeper/replication/region_key.h"
+#include "keeper/region/decide_region_trust.h"
+#include "keeper/region/region_key.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

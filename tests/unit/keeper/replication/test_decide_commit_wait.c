@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_commit_wait.h"
+#include "keeper/replication/decide_commit_wait.h"
 
 #include <string.h>
 
-#include "cpg/db_worker/db_worker_request.h"
+#include "keeper/sql/db_worker_request.h"
 #include "tests/unit/check.h"
 
 static struct db_worker_observation seen;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_content.h"
+#include "keeper/replication/decide_content.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/keeper/record/store.h"
-#include "cpg/keeper/replication/decide_watermark.h"
+#include "keeper/record/store.h"
+#include "keeper/replication/decide_watermark.h"
 #include "tests/unit/check.h"
 
 #define DATA 77

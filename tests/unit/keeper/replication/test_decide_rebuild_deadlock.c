@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/decide_rebuild_deadlock.h"
 
 #include <string.h>
 
-#include "cpg/keeper/replication/decide_build.h"
-#include "ocf/why.h"
+#include "keeper/replication/decide_build.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static const char *

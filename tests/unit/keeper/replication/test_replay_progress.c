@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/database/replay_progress.h"
+#include "keeper/replication/replay_progress.h"
 
-#include "cpg/keeper/database/report.h"
+#include "keeper/report.h"
 #include "tests/unit/check.h"
 
 #define MB (UINT64_C(1) << 20)

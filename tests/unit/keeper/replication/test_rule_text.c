@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/rule_text.h"
+#include "keeper/replication/rule_text.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "ocf/why.h"
+#include "keeper/peers.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct peers peers;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/keeper/replication/wal_forecast.h"
+#include "keeper/replication/wal_forecast.h"
 
 #include <string.h>
 
-#include "cpg/keeper/database/peers.h"
-#include "cpg/keeper/replication/former_names.h"
-#include "cpg/keeper/replication/slot_loss.h"
 #include "cpg/partition.h"
+#include "keeper/peers.h"
+#include "keeper/replication/former_names.h"
+#include "keeper/replication/slot_loss.h"
 #include "tests/unit/check.h"
 
 #define MB (UINT64_C(1) << 20)

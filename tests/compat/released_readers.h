@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * released_readers.h - where the releases up to 0.5.0 declare what read.c
+ * calls.
+ */
+#ifndef TESTS_COMPAT_RELEASED_READERS_H
+#define TESTS_COMPAT_RELEASED_READERS_H
+
+#include "cpg/quorum/corosync_conf.h"
+#include "gauss/instance.h"
+#include "ocf/why.h"
+#if RELEASE >= 500
+#include "cli/adopt/adopt_managers.h"
+#include "cli/common/hba.h"
+#include "cli/common/profile.h"
+#include "cli/common/sbd.h"
+#include "cli/common/settings.h"
+#include "cli/observe/logind.h"
+#include "cli/plan/password.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/unmounted.h"
+#include "gauss/programs/login_limits.h"
+#include "gauss/programs/server_environment.h"
+#define DATA(instance) (instance)
+#else
+#include "cli/hba.h"
+#include "cli/sbd.h"
+#include "cli/settings.h"
+#include "gauss/conf_file.h"
+#include "gauss/replconninfo.h"
+#define DATA(instance) (instance)->datadir
+#if RELEASE >= 408
+#include "cli/adopt_managers.h"
+#include "cli/logind.h"
+#include "gauss/login_limits.h"
+#include "gauss/server_environment.h"
+#endif
+#endif
+
+#endif

@@ -1,0 +1,141 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Checks the rules of the tree that doc/developers/architecture.md states.
+usage: structure.py includes | libraries | purity | names
+Run it in the checkout.  The last two read the objects in build/."""
+import collections
+import pathlib
+import re
+import subprocess
+import sys
+
+# A file may include from its own row's folder and from those on its right.
+BASE = "lib/ ocf/ gauss/ fencing/"
+MAY_INCLUDE = {
+    "lib/": "",
+    "ocf/": "lib/",
+    "gauss/": "lib/ ocf/",
+    "fencing/": "lib/",
+    "cpg/": BASE,
+    "keeper/api/": f"{BASE} cpg/",
+    "qdevice/": f"{BASE} cpg/ keeper/api/",
+    "keeper/record/": "lib/ gauss/ cpg/",
+    "keeper/": f"{BASE} cpg/",
+    "agents/opengauss/": f"{BASE} keeper/api/",
+    "agents/vip/": f"{BASE} keeper/api/",
+    "agents/fence_gaussha/": f"{BASE} keeper/api/",
+    "cli/": f"{BASE} cpg/ keeper/api/ qdevice/",
+}
+
+# The only files that may include a foreign header.
+LIBRARY_USERS = {
+    "libpq-fe.h": "gauss/sessions/libpq.h",
+    "libxml/": "ocf/metadata.c cli/xml.c cli/xml.h",
+    "qb/qblog.h": "lib/log.c",
+    "corosync/cpg.h": "cpg/group.c",
+    "corosync/votequorum.h": "cpg/votes.c qdevice/device.c",
+    "corosync/cmap.h": "cpg/corosync_map.h",
+    "corosync/cfg.h": "cpg/link/cmap_config.c",
+    "corosync/quorum.h": "cpg/membership.c",
+    "linux/rtnetlink.h": "agents/vip/netlink.c",
+    "linux/inet_diag.h": "agents/vip/sock_diag.c",
+    "linux/if_packet.h": "agents/vip/packet.c qdevice/ether.c",
+    "linux/filter.h": "agents/vip/packet.c",
+    "linux/watchdog.h": "fencing/watchdog.c",
+    "openssl/": "lib/sha256.c",
+}
+
+# What a decision may use of the C library and the compiler.
+PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+|v?snprintf|sscanf|qsort"
+                  r"|atoi|fnmatch|popcount[sd]i2"
+                  r"|inet_(pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
+                  r"|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
+
+
+def sources(pattern):
+    return sorted({str(path) for folder in MAY_INCLUDE for path in pathlib.Path(folder).rglob(pattern)})
+
+
+def included(opening):
+    """Yields (source, header) for each include that begins with " or with <."""
+    for source in sources("*.[ch]"):
+        text = pathlib.Path(source).read_text(encoding="utf-8")
+        for header in re.findall(rf'^#include {opening}([^">]*)', text, re.MULTILINE):
+            yield source, header
+
+
+def read_objects(*command):
+    """Yields (source, the command's output for its object)."""
+    for source in sources("*.c"):
+        yield source, subprocess.check_output([*command, f"build/{source[:-1]}o"], text=True)
+
+
+def check_includes():
+    for source, header in included('"'):
+        folder = next(folder for folder in MAY_INCLUDE if source.startswith(folder))
+        if not header.startswith((folder, *MAY_INCLUDE[folder].split())):
+            yield f"{source}: {folder} may not include {header}"
+
+
+def check_libraries():
+    for source, header in included("<"):
+        for library, users in LIBRARY_USERS.items():
+            if header.startswith(library) and source not in users.split():
+                yield f"{source}: only {users} may include <{header}>"
+
+
+def read_references():
+    """Each function and variable has a section of its own.  Returns the section
+    of each (source, symbol), with None for the source of an exported symbol, and
+    the symbols to which each section refers."""
+    sections, references = {}, collections.defaultdict(set)
+    for source, dump in read_objects("objdump", "-tr"):
+        for scope, section, symbol in re.findall(r"^\w+ ([lg]).{6} (\.\S+)\t.* (\S+)$", dump, re.MULTILINE):
+            sections[source, symbol] = source, section
+            if scope == "g":
+                sections[None, symbol] = source, section
+        for section, rows in re.findall(r"RECORDS FOR \[(\S+)\]:\n.*\n((?:.+\n)*)", dump):
+            references[source, section].update(re.findall(r" R_\w+ +([\w.]+)", rows))
+    return sections, references
+
+
+def check_purity():
+    """A decision reaches no system call, clock, log or variable, by whatever calls."""
+    sections, references = read_references()
+    decisions = {symbol: section for (source, symbol), section in sections.items()
+                 if source is None and (symbol.startswith("decide_") or "/decide_" in section[0])}
+    if not decisions:
+        yield "no decision was found"
+    paths = {section: symbol for symbol, section in decisions.items()}
+    queue = list(paths)
+    for section in queue:
+        for symbol in sorted(references[section]):
+            target = sections.get((section[0], symbol)) or sections.get((None, symbol))
+            path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
+            if target is None:
+                if not PURE.fullmatch(symbol):
+                    yield f"{section[0]}: an impure call: {path}"
+            elif not target[1].startswith((".text", ".rodata", ".data.rel.ro")):
+                yield f"{section[0]}: a variable: {path}"
+            elif target not in paths:
+                paths[target] = path
+                queue.append(target)
+
+
+def check_names():
+    """An exported function begins with decide_, or with a word of its file's or folder's name."""
+    for source, symbols in read_objects("nm", "-g", "--defined-only"):
+        path = pathlib.Path(source)
+        subjects = {word.rstrip("s") for word in f"decide_{path.parent.name}_{path.stem}".split("_")}
+        for name in re.findall(r" T (\w+)", symbols):
+            if name.partition("_")[0].rstrip("s") not in subjects:
+                yield f"{source}: {name}() is not named after its subject"
+
+
+CHECKS = {"includes": check_includes, "libraries": check_libraries,
+          "purity": check_purity, "names": check_names}
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:
+        sys.exit(__doc__)
+    sys.exit("\n".join(CHECKS[sys.argv[1]]()) or 0)
