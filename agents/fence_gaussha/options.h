@@ -65,4 +65,11 @@ bool options_check(const struct options *options, struct why *why);
 /* The option must have passed options_check(). */
 long options_seconds(const char *value);
 
+/* The meta-data and the usage are printed from options_rows. */
+
+/* The output is valid for metadata.rng of the fence-agents project. */
+void metadata_text_print(FILE *out);
+
+void metadata_text_usage(FILE *out);
+
 #endif

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * actions.h - the actions of the agent, one file each.
+ * actions.h - the agent's actions and their table. A long action has a file
+ * action_<name>.c.
  *
  * params is a struct opengauss_params. *why is set for every status except
  * success, running-promoted and an expected not-running.
  */
-#ifndef OPENGAUSS_ACTIONS_H
-#define OPENGAUSS_ACTIONS_H
+#ifndef AGENTS_OPENGAUSS_ACTIONS_H
+#define AGENTS_OPENGAUSS_ACTIONS_H
 
 #include "ocf/agent.h"
 
@@ -32,10 +33,9 @@ enum ocf_status action_promote(
 enum ocf_status action_demote(
     const void *params, const struct call *call, struct why *why);
 
-enum ocf_status action_reload_agent(
-    const void *params, const struct call *call, struct why *why);
-
 enum ocf_status action_validate_all(
     const void *params, const struct call *call, struct why *why);
+
+extern const struct agent opengauss_agent;
 
 #endif

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * environment.h - starts the server with the same environment variables as its
- * owner would.
+ * environment.h - gives the server the same environment variables and resource
+ * limits as its owner would.
  */
-#ifndef OPENGAUSS_ENVIRONMENT_H
-#define OPENGAUSS_ENVIRONMENT_H
+#ifndef AGENTS_OPENGAUSS_ENVIRONMENT_H
+#define AGENTS_OPENGAUSS_ENVIRONMENT_H
 
 #include <sys/types.h>
 
+struct instance;
 struct observer;
 
 /*
@@ -19,5 +20,23 @@ void environment_find(struct observer *observer);
 
 /* Stores the environment of the running server, for when no file has it. */
 void environment_remember(const struct observer *observer, pid_t server);
+
+/*
+ * The server needs resource limits of its own.
+ *
+ * Otherwise it would inherit Pacemaker's limits from systemd: 1024 open files,
+ * for a single process that has all sessions and all files of a database.
+ */
+
+/*
+ * Changes the limits of this process; its children inherit them. They become
+ * those of a login of the database's owner by limits.conf: open files,
+ * processes and locked memory if that is more than at present, stack and core
+ * size in any case. At least 1000000 open files are allowed, as openGauss's
+ * installation guide requires, or the kernel's maximum. The protection from the
+ * OOM killer is removed, because it is meant for the cluster's own small
+ * processes.
+ */
+void allowance_take(const struct instance *instance);
 
 #endif

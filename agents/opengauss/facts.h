@@ -2,9 +2,9 @@
 /*
  * facts.h - all facts on which an action's decisions are based.
  *
- * observe.c and keeper.c fill them in, and the pure functions in decide_*.c use
- * them. Plain data without pointers, so that a test can write them as an
- * initializer.
+ * observe.c, faults.c and keeper.c fill them in, and the pure decide_*()
+ * functions use them. Plain data without pointers, so that a test can write
+ * them as an initializer.
  */
 #ifndef OPENGAUSS_FACTS_H
 #define OPENGAUSS_FACTS_H

@@ -4,17 +4,97 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <unistd.h>
 
-#include "agents/opengauss/await_drained.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/programs/gs_ctl_lock.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"
+#include "gauss/sessions/decide_sent.h"
+#include "gauss/sessions/drain.h"
+#include "gauss/sessions/session.h"
 #include "lib/log.h"
+#include "lib/moment.h"
+
+enum end
+decide_end(const struct drain *drain)
+{
+	if (drain->nsenders == 0 || drain->end.bytes == 0 ||
+	    !drain->repairs_pages)
+		return END_SHUT_DOWN;
+	if (drain->nclients > 0)
+		return END_CLIENTS_FIRST;
+	return decide_sent(drain->senders, drain->nsenders, drain->end)
+		   ? END_KILL
+		   : END_LATER;
+}
+
+/*
+ * Draining disconnects a primary's clients and waits until its standbys have
+ * all of its WAL.
+ */
+
+/* After this time the server is shut down instead, which takes little more than
+ * twice as long. */
+#define DRAIN_MS      250
+#define DRAIN_POLL_MS 3
+/*
+ * How long the server's state is valid after it was read. In this time no
+ * client can log in and commit without waiting for a standby. All other commits
+ * are safe whenever the server is killed.
+ */
+#define FRESH_MS 10
+
+static enum end
+check_drain(struct session *session, struct moment until)
+{
+	struct drain drain;
+	enum end end;
+
+	if (!drain_look(session, until, &drain, NULL))
+		return END_SHUT_DOWN;
+	end = decide_end(&drain);
+	if (end == END_KILL &&
+	    moment_between_ms(drain.seen, moment_now()) > FRESH_MS)
+		return END_LATER;
+	return end;
+}
+
+static bool
+drain(struct session *session, struct moment until)
+{
+	while (moment_left_ms(until, moment_now()) > 0) {
+		enum end end = check_drain(session, until);
+
+		if (end == END_KILL || end == END_SHUT_DOWN)
+			return end == END_KILL;
+		if (end == END_CLIENTS_FIRST &&
+		    !drain_end_clients(session, until, NULL))
+			return false;
+		(void)poll(NULL, 0, DRAIN_POLL_MS);
+	}
+	return false;
+}
+
+/* Returns true if the server can be killed now without data loss. After false
+ * it must be shut down; its clients may have been disconnected already. */
+static bool
+await_drained(const struct instance *instance, struct moment deadline)
+{
+	struct moment until =
+	    moment_earlier(deadline, moment_after(moment_now(), DRAIN_MS));
+	enum session_failure failure;
+	struct session *session = session_open(instance, until, &failure, NULL);
+	bool is_drained = session != NULL && drain(session, until);
+
+	session_close(session);
+	return is_drained;
+}
 
 #define SAVED_STATE_MS 1000
 #define BEGUN_LOOK_MS  10

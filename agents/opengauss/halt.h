@@ -2,20 +2,39 @@
 /*
  * halt.h - stops the instance, with increasingly forceful signals.
  */
-#ifndef OPENGAUSS_HALT_H
-#define OPENGAUSS_HALT_H
+#ifndef AGENTS_OPENGAUSS_HALT_H
+#define AGENTS_OPENGAUSS_HALT_H
 
 #include <stdbool.h>
 
 #include "lib/moment.h"
 
+struct drain;
 struct observer;
 struct why;
+
+/*
+ * decide_end() decides how to stop a primary when another node takes over.
+ *
+ * A shutdown takes openGauss more than half a second, during which no client is
+ * served. It only writes data that the standbys do not need. Once no client can
+ * commit and every standby has all WAL, the primary can be killed without data
+ * loss.
+ */
+
+enum end {
+	END_SHUT_DOWN,
+	END_KILL,
+	END_CLIENTS_FIRST, /* disconnect the clients and check again */
+	END_LATER,         /* check again: WAL is still being sent */
+};
+
+enum end decide_end(const struct drain *drain);
 
 enum halt_until {
 	HALT_ENDED, /* wait until it has exited by itself, if possible */
 	/* Kill it as soon as the standbys have all of its WAL
-	 * (await_drained.h), or as it has written and sent everything
+	 * (see decide_end()), or as it has written and sent everything
 	 * (shutdown.h), so that clients need not wait for its exit. For an
 	 * instance that is restarted immediately. */
 	HALT_SAVED,

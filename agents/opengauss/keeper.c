@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agents/opengauss/decide_restart.h"
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/node_zone.h"
 #include "agents/opengauss/observe.h"
@@ -15,6 +14,7 @@
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/replconninfo.h"
+#include "keeper/api/client.h"
 #include "keeper/api/registry.h"
 #include "keeper/api/seen_server.h"
 #include "lib/log.h"
@@ -441,4 +441,45 @@ keeper_grant(const struct observer *observer, enum request_kind kind,
 	return ask(observer, &request,
 	    moment_earlier(until, moment_after(now, KEEPER_MS)), ret_answer,
 	    why);
+}
+
+#define REGION_MS 1000
+
+static bool
+ask_region(const struct observer *observer, struct moment deadline,
+    struct answer *ret_answer)
+{
+	struct request request = { .kind = REQUEST_REGION,
+		.action = REQUEST_REGION_PLACE };
+	struct why why;
+
+	snprintf(request.database, sizeof(request.database), "%s",
+	    observer->resource);
+	return client_ask(&request,
+		   moment_earlier(
+		       deadline, moment_after(moment_now(), REGION_MS)),
+		   ret_answer, NULL, 0, &why) == CLIENT_ANSWERED &&
+	       ret_answer->kind == ANSWER_DONE;
+}
+
+enum role
+region_place_role(const struct observer *observer, struct moment deadline)
+{
+	struct answer answer;
+
+	return ask_region(observer, deadline, &answer)
+		   ? (enum role)answer.around.role
+		   : ROLE_UNKNOWN;
+}
+
+bool
+region_place_source(const struct observer *observer, struct moment deadline,
+    struct why *ret_source)
+{
+	struct answer answer;
+
+	if (!ask_region(observer, deadline, &answer))
+		return false;
+	*ret_source = answer.why;
+	return ret_source->text[0] != '\0';
 }

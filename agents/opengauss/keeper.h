@@ -6,12 +6,15 @@
  * hung keeper does not block an action. If the keeper does not reply, the agent
  * assumes the safe case.
  */
-#ifndef OPENGAUSS_KEEPER_H
-#define OPENGAUSS_KEEPER_H
+#ifndef AGENTS_OPENGAUSS_KEEPER_H
+#define AGENTS_OPENGAUSS_KEEPER_H
 
 #include <stdbool.h>
 
+#include "gauss/role.h"
 #include "keeper/api/client.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
 
 struct facts;
 struct observer;
@@ -70,5 +73,18 @@ void keeper_unregister(const struct observer *observer, struct moment deadline);
 enum client_outcome keeper_grant(const struct observer *observer,
     enum request_kind kind, struct moment until, struct answer *ret_answer,
     struct why *why);
+
+/*
+ * If there are two regions, the keeper decides this node's role and the source
+ * of its builds.
+ */
+
+/* Returns ROLE_UNKNOWN if the keeper does not know it. */
+enum role region_place_role(
+    const struct observer *observer, struct moment deadline);
+
+/* Returns false if there is no source. */
+bool region_place_source(const struct observer *observer,
+    struct moment deadline, struct why *ret_source);
 
 #endif

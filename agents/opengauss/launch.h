@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * launch.h - starts the instance as a standby or cascade standby.
+ * launch.h - starts or restarts the instance as a standby or cascade standby.
  */
-#ifndef OPENGAUSS_LAUNCH_H
-#define OPENGAUSS_LAUNCH_H
+#ifndef AGENTS_OPENGAUSS_LAUNCH_H
+#define AGENTS_OPENGAUSS_LAUNCH_H
 
 #include <stdbool.h>
 
@@ -42,5 +42,10 @@ void launch_is_over(const struct observer *observer);
  * instance cannot even be opened. */
 void launch_switch_programs(
     const struct opengauss_params *params, const char *resource);
+
+/* Stops the instance if it runs, and starts it. Call keeper_stand_down() first.
+ */
+bool relaunch(struct observer *observer, enum launch_until until,
+    struct moment deadline, struct why *why);
 
 #endif

@@ -9,7 +9,6 @@
 
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
-#include "agents/opengauss/user.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/files/owner_file.h"
@@ -18,8 +17,44 @@
 #include "gauss/owner_find.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
+#include "lib/account.h"
 #include "lib/fnv1a.h"
+#include "lib/log.h"
 #include "lib/why.h"
+
+/* *ret_uid is 0 if the directory's owner is to be used. Returns false and sets
+ * *why if the parameter is not an existing user, or is root. */
+static bool
+user_find(const struct opengauss_params *params, const char *resource,
+    uid_t *ret_uid, struct why *why)
+{
+	struct account account;
+
+	if (params->user[0] == '\0') {
+		*ret_uid = last_run_uid(resource, params->datadir);
+		return true;
+	}
+	if (!account_find_named(params->user, &account) || account.uid == 0) {
+		why_set(why,
+		    "user=%.64s is no ordinary user of this node, as openGauss "
+		    "needs one",
+		    params->user);
+		return false;
+	}
+	*ret_uid = account.uid;
+	return true;
+}
+
+void
+user_remember(const struct observer *observer)
+{
+	const struct instance *instance = &observer->instance;
+
+	if (last_run_learn_owner(
+		instance, observer->resource, observer->params->datadir) != 0)
+		log_warning("That %s runs the database is not remembered",
+		    instance->owner);
+}
 
 /* The range of observe_data_id(): the saved state has only small numbers. */
 #define DATA_IDS 999983

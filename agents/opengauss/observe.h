@@ -1,21 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * observe.h - collects facts about the process, the files and the database.
- * Changes nothing.
+ * observe.h - collects facts about the database's user, process, files and
+ * state. Changes nothing in the instance.
  */
-#ifndef OPENGAUSS_OBSERVE_H
-#define OPENGAUSS_OBSERVE_H
+#ifndef AGENTS_OPENGAUSS_OBSERVE_H
+#define AGENTS_OPENGAUSS_OBSERVE_H
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 #include "agents/opengauss/facts.h"
 #include "gauss/instance.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
 
+struct observer;
 struct opengauss_params;
 struct session;
 struct why;
+
+/*
+ * The user that runs the database is the parameter user, or else the user of
+ * the last good run. Only if the database has never run here, it is the owner
+ * of the data directory: later that owner could replace the directory by a link
+ * to another user's database.
+ */
+
+/* Stores the user for the keeper, after the parameter has changed. */
+void user_remember(const struct observer *observer);
 
 /* The observed instance; the session is reused by later calls. */
 struct observer {

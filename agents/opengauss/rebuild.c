@@ -1,25 +1,487 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/rebuild.h"
 
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <time.h>
 
+#include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/facts.h"
+#include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
-#include "agents/opengauss/region_name.h"
 #include "agents/opengauss/region_place.h"
-#include "agents/opengauss/room.h"
 #include "agents/opengauss/saved_state.h"
-#include "agents/opengauss/superseded.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/kept_directory.h"
+#include "gauss/files/last_run.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/files/outer_links.h"
+#include "gauss/files/outside_parts.h"
+#include "gauss/files/owner_file.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/tablespace_name.h"
+#include "gauss/files/unmounted.h"
+#include "gauss/files/volumes.h"
+#include "gauss/owner_euid.h"
 #include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/owner_call.h"
+#include "gauss/programs/process.h"
+#include "gauss/sessions/session.h"
 #include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 #include "ocf/pacemaker.h"
+
+#define PEER_MS     1000
+#define DEVICES_MAX 64
+#define BYTES_MB    (UINT64_C(1024) * 1024)
+
+/* What a copy of the primary needs. */
+struct needs {
+	unsigned is_primary, mb;
+	char tablespaces[PATH_MAX];
+};
+
+/* Returns true if no build has copied data into the directory yet, so that the
+ * disk's free space is all that a build can use. */
+static bool
+room_is_new(const struct observer *observer)
+{
+	return !owner_file_exists(&observer->instance, "base");
+}
+
+static bool
+take_size(void *context, const char *const columns[])
+{
+	unsigned *mb = context;
+
+	if (columns[0] == NULL)
+		return false;
+	*mb = (unsigned)strtoul(columns[0], NULL, 10);
+	return true;
+}
+
+static bool
+take_location(void *last, const char *const columns[])
+{
+	if (columns[0] != NULL)
+		outside_parts_add_tablespace(last, columns[0]);
+	return true;
+}
+
+/* Leaves the result 0 if the peer is not a primary or does not reply. The size
+ * is asked last, because it may take too long. */
+static void
+ask_needs(const struct instance *instance, const void *peer,
+    struct moment deadline, void *ret_needs)
+{
+	static struct last_run last;
+	struct needs *needs = ret_needs;
+	enum session_failure failure;
+	struct server_state state;
+	struct session *session =
+	    session_open_peer(instance, peer, deadline, &failure, NULL);
+
+	strcpy(last.directory, instance->datadir);
+	if (session != NULL && session_state(session, deadline, &state, NULL) &&
+	    state.role == ROLE_PRIMARY &&
+	    session_ask(session, deadline,
+		"select pg_tablespace_location(oid) from pg_tablespace", 1,
+		take_location, &last, NULL)) {
+		needs->is_primary = true;
+		strcpy(needs->tablespaces, last.tablespaces);
+		(void)session_ask(session, deadline,
+		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
+		    "from pg_database",
+		    1, take_size, &needs->mb, NULL);
+	}
+	session_close(session);
+}
+
+static unsigned
+free_mb(const struct statvfs *fs)
+{
+	return (unsigned)((uint64_t)fs->f_bavail * fs->f_frsize / BYTES_MB);
+}
+
+/* Returns the free space of the tablespaces' file systems, other than the data
+ * directory's. The primary's size includes its tablespaces. */
+static unsigned
+free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
+{
+	char list[PATH_MAX], *rest = strcpy(list, tablespaces);
+	dev_t counted[DEVICES_MAX];
+	unsigned n = 0, mb = 0;
+	struct statvfs fs;
+	struct stat st;
+
+	for (const char *path = instance->datadir;
+	     path != NULL && n < DEVICES_MAX; path = strsep(&rest, "\t")) {
+		bool is_new = stat(path, &st) == 0 && statvfs(path, &fs) == 0;
+
+		for (unsigned i = 0; i < n && is_new; i++)
+			is_new = counted[i] != st.st_dev;
+		if (is_new && n > 0)
+			mb += free_mb(&fs);
+		if (is_new)
+			counted[n++] = st.st_dev;
+	}
+	return mb;
+}
+
+void
+room_look(const struct observer *observer, struct moment deadline,
+    struct facts *facts)
+{
+	const struct instance *instance = &observer->instance;
+	struct peer_address peers[PEERS_MAX];
+	unsigned npeers = 0;
+	static struct needs needs;
+	struct statvfs fs;
+
+	if (statvfs(instance->datadir, &fs) != 0 ||
+	    !replconninfo_read(instance, peers, &npeers, NULL))
+		return;
+	memset(&needs, 0, sizeof(needs));
+	for (unsigned i = 0; i < npeers && !needs.is_primary; i++)
+		(void)owner_call(instance, ask_needs, &peers[i],
+		    moment_earlier(
+			deadline, moment_after(moment_now(), PEER_MS)),
+		    &needs, sizeof(needs));
+	facts->room.needed_mb = needs.mb;
+	snprintf(facts->room.tablespaces, sizeof(facts->room.tablespaces),
+	    "%.*s", PATH_MAX - 1, needs.tablespaces);
+	facts->room.free_mb =
+	    free_mb(&fs) + free_elsewhere_mb(instance, facts->room.tablespaces);
+}
+
+struct search {
+	const char *datadir;
+	struct why *why;
+	bool is_unmounted;
+};
+
+static void
+check_mount(const char *path, struct search *search)
+{
+	char mount[PATH_MAX];
+
+	if (!volumes_find_unmounted(
+		search->datadir, UNMOUNTED_FSTAB, path, mount))
+		return;
+	search->is_unmounted = true;
+	why_set(search->why, "the build waits until %s is mounted, for %s",
+	    mount, path);
+}
+
+static void
+check_volume(const struct volume *volume, void *search)
+{
+	check_mount(volume->path, search);
+}
+
+/* Returns false and sets *why if a build would copy WAL or a tablespace to a
+ * place whose disk is not mounted. */
+static bool
+room_is_mounted(
+    const struct observer *observer, const struct facts *facts, struct why *why)
+{
+	struct search search = { observer->instance.datadir, why, false };
+	char list[PATH_MAX], *rest = strcpy(list, facts->room.tablespaces);
+	struct owner_euid guise;
+	const char *path;
+
+	if (!owner_euid_take(&observer->instance, &guise))
+		return true;
+	volumes_each(search.datadir, check_volume, &search);
+	while ((path = strsep(&rest, "\t")) != NULL)
+		check_mount(path, &search);
+	owner_euid_drop(&guise);
+	return !search.is_unmounted;
+}
+
+/* Renames what this node has in those tablespaces, because the build would
+ * delete it. Returns false and sets *why if that is impossible. */
+static bool
+room_clear(
+    const struct observer *observer, const struct facts *facts, struct why *why)
+{
+	static struct last_run parts;
+
+	strcpy(parts.tablespaces, facts->room.tablespaces);
+	return new_directory_keep_parts(
+	    observer->resource, &observer->instance, &parts, why);
+}
+
+static bool
+has_room(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	struct facts facts = { 0 };
+
+	room_look(observer, deadline, &facts);
+	if (decide_rebuild_fits_beside(&facts))
+		return true;
+	why_set(why, "%u MB are free, the primary has %u MB",
+	    facts.room.free_mb, facts.room.needed_mb);
+	return false;
+}
+
+/* Sets the node attribute from which "gaussha restore" reports. */
+static void
+publish(const struct observer *observer, const char *prefix, const char *path,
+    struct moment deadline)
+{
+	char name[ATTRIBUTE_MAX], value[KEPT_DIRECTORY_MAX + 8];
+	const struct attribute attribute = { name, value };
+
+	snprintf(
+	    name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE, observer->resource);
+	snprintf(value, sizeof(value), "%s%s", prefix, path);
+	(void)pacemaker_set_attributes(&attribute, 1, deadline, NULL);
+}
+
+/* Returns true if the data directory can be renamed and a new one made. */
+static bool
+can_keep(const struct observer *observer, struct moment deadline,
+    struct last_run *ret_last, struct why *why)
+{
+	why_set(why, "no copy of this node's settings is stored");
+	return last_run_read(
+		   observer->resource, observer->params->datadir, ret_last) &&
+	       kept_directory_can_move(&observer->instance, why) &&
+	       has_room(observer, deadline, why);
+}
+
+static void
+isolate_copies(const struct instance *instance)
+{
+	struct why why;
+
+	if (!kept_copy_isolate_all(instance, &why))
+		log_warning("A kept copy is not isolated yet: %s", why.text);
+}
+
+/* Call this after the rename to path. */
+static bool
+renew_directory(const struct observer *observer, const char *path,
+    struct last_run *last, struct moment deadline, struct why *why)
+{
+	log_warning("The data is kept in %s", path);
+	isolate_copies(&observer->instance);
+	publish(observer, "", path, deadline);
+	why_set(why, "%s", "");
+	if (!new_directory_make(observer->resource, last, why))
+		return false;
+	if (!kept_copy_return_keys(&observer->instance, path))
+		log_warning("The files for TLS cannot be copied from %s", path);
+	return true;
+}
+
+/* For data from before the last restore, which is never started. Renames the
+ * data directory and creates a new one. Returns false and sets *why if either
+ * is impossible. */
+static bool
+superseded_keep(
+    const struct observer *observer, struct moment deadline, struct why *why)
+{
+	static struct last_run last;
+	const struct instance *instance = &observer->instance;
+	char path[KEPT_DIRECTORY_MAX];
+
+	kept_directory_name(
+	    instance->datadir, observer->params->restored, path);
+	if (owner_file_exists(instance, path)) {
+		if (instance_is_half_built(instance))
+			return true;
+		/* An administrator has put other data here since. */
+		kept_directory_name(
+		    instance->datadir, (unsigned)time(NULL), path);
+	}
+	if (can_keep(observer, deadline, &last, why) &&
+	    kept_directory_move(instance, path, why))
+		return renew_directory(observer, path, &last, deadline, why);
+	publish(observer, KEPT_DIRECTORY_NOT, path, deadline);
+	why_prefix(why, "no copy can be kept");
+	return false;
+}
+
+/* The same for any other data; stops the server first. */
+static bool
+superseded_stop_and_keep(
+    struct observer *observer, struct moment deadline, struct why *why)
+{
+	static struct last_run last;
+	const struct instance *instance = &observer->instance;
+	char path[KEPT_DIRECTORY_MAX];
+
+	if (!can_keep(observer, deadline, &last, why)) {
+		publish(observer, KEPT_DIRECTORY_NOT, why->text, deadline);
+		why_prefix(why, "no copy can be kept");
+		return false;
+	}
+	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
+	keeper_stand_down(observer, deadline);
+	return halt(observer, HALT_ENDED, deadline, why) &&
+	       kept_directory_move(instance, path, why) &&
+	       renew_directory(observer, path, &last, deadline, why);
+}
+
+bool
+superseded_review_copies(const struct instance *instance)
+{
+	struct why why;
+
+	isolate_copies(instance);
+	if (!kept_copy_is_isolated(instance) || process_runs_server(instance))
+		return false;
+	if (!kept_copy_release(instance, &why)) {
+		log_warning("%s", why.text);
+		return false;
+	}
+	log_info("%s was a kept copy, and has its former settings again",
+	    instance->datadir);
+	return true;
+}
+
+/*
+ * A node gets the pgxc_node_name of the server from which it is about to be
+ * built.
+ *
+ * Two regions are installed separately, often with different names. A server
+ * finds the copied tablespaces only under its source's name
+ * (gauss/files/tablespace_name.h).
+ */
+
+enum region_name {
+	REGION_NAME_FITS, /* also without the parameter regions */
+	/* It fits now, but the present tablespaces have another name. */
+	REGION_NAME_NEEDS_FULL_BUILD,
+	REGION_NAME_UNKNOWN, /* the reason was logged */
+};
+
+/* A node that is off must not use up the time; a slow one gets more later. */
+static const int64_t patience_ms[] = { 700, 3000 };
+
+struct question {
+	struct peer_address peer;
+	bool needs_primary;
+};
+
+static bool
+parse_name(void *name, const char *const columns[])
+{
+	return columns[0] != NULL && snprintf(name, TABLESPACE_NAME_MAX, "%s",
+					 columns[0]) < TABLESPACE_NAME_MAX;
+}
+
+static void
+query_name_in_child(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_name)
+{
+	const struct question *question = argument;
+	enum session_failure failure;
+	struct server_state state;
+	struct session *session = session_open_peer(
+	    instance, &question->peer, deadline, &failure, NULL);
+
+	if (session != NULL && session_state(session, deadline, &state, NULL) &&
+	    (state.role == ROLE_PRIMARY || !question->needs_primary))
+		(void)session_ask(session, deadline,
+		    "select current_setting('" TABLESPACE_NAME_SETTING "')", 1,
+		    parse_name, ret_name, NULL);
+	session_close(session);
+}
+
+static bool
+is_source(const struct peer_address *peer, const char *source)
+{
+	char words[sizeof(peer->host) + 16];
+
+	snprintf(words, sizeof(words), "remotehost=%s ", peer->host);
+	return source[0] == '\0' || strstr(source, words) != NULL;
+}
+
+static bool
+query_source_name(const struct instance *instance, const char *source,
+    struct moment deadline, char ret_name[TABLESPACE_NAME_MAX])
+{
+	struct peer_address peers[PEERS_MAX];
+	unsigned npeers = 0;
+
+	if (!replconninfo_read(instance, peers, &npeers, NULL))
+		return false;
+	for (unsigned i = 0; i < 2 * npeers; i++) {
+		struct question question = { peers[i % npeers],
+			source[0] == '\0' };
+
+		if (!is_source(&question.peer, source) ||
+		    !owner_call(instance, query_name_in_child, &question,
+			moment_earlier(deadline, moment_after(moment_now(),
+						     patience_ms[i / npeers])),
+			ret_name, TABLESPACE_NAME_MAX))
+			continue;
+		ret_name[TABLESPACE_NAME_MAX - 1] = '\0';
+		if (tablespace_name_is_valid(ret_name))
+			return true;
+	}
+	return false;
+}
+
+static bool
+set_node_name(const struct instance *instance, const char *name,
+    struct moment deadline, struct why *why)
+{
+	struct conf_setting own = { .name = TABLESPACE_NAME_SETTING };
+
+	if (!conf_file_read(instance, "postgresql.conf", &own, 1, why))
+		return false;
+	if (strcmp(own.value, name) == 0)
+		return true;
+	if (!conf_change(instance, own.name, name, deadline, why))
+		return false;
+	log_info(
+	    "%s becomes %s, as on the source of the rebuild", own.name, name);
+	return true;
+}
+
+/* source: "remotehost=... remoteport=...", or "" for the primary. Call this
+ * after a copy of the data was kept, which needs its own name. */
+static enum region_name
+region_name_take(
+    const struct observer *observer, const char *source, struct moment deadline)
+{
+	const struct instance *instance = &observer->instance;
+	int64_t left_ms = moment_left_ms(deadline, moment_now());
+	struct why why = { "that server does not answer" };
+	char name[TABLESPACE_NAME_MAX];
+
+	if (observer->params->regions[0] == '\0')
+		return REGION_NAME_FITS;
+	if (!query_source_name(
+		instance, source, moment_after(deadline, -left_ms / 3), name) ||
+	    !set_node_name(instance, name, deadline, &why)) {
+		log_warning(
+		    "The standby cannot take the pgxc_node_name of the source of its rebuild: %s",
+		    why.text);
+		return REGION_NAME_UNKNOWN;
+	}
+	return tablespace_name_look(instance->datadir, name).other[0] == '\0'
+		   ? REGION_NAME_FITS
+		   : REGION_NAME_NEEDS_FULL_BUILD;
+}
 
 #define SAVED_STATE_MS 1000
 

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * rebuild.h - carries out the verdict of decide_rebuild().
+ * rebuild.h - carries out the verdict of decide_rebuild(): checks the disk
+ * space, saves the old data as a kept copy (gauss/files/kept_copy.h) if
+ * necessary, and runs the build.
  */
-#ifndef OPENGAUSS_REBUILD_H
-#define OPENGAUSS_REBUILD_H
+#ifndef AGENTS_OPENGAUSS_REBUILD_H
+#define AGENTS_OPENGAUSS_REBUILD_H
 
 #include <stdbool.h>
 
@@ -11,8 +13,19 @@
 #include "lib/moment.h"
 
 struct facts;
+struct instance;
 struct observer;
 struct why;
+
+/* Queries the primary for the size of its data and its tablespaces; 0 and none
+ * if it does not reply in time. */
+void room_look(const struct observer *observer, struct moment deadline,
+    struct facts *facts);
+
+/* Call this before a start. Isolates the copies beside the data directory.
+ * Returns true if that directory was a copy itself, and its settings have
+ * changed. */
+bool superseded_review_copies(const struct instance *instance);
 
 /*
  * Begins a build, or starts the server after one. Needs the keeper's reply in

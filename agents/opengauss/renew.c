@@ -1,18 +1,244 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/renew.h"
 
+#include <errno.h>
+#include <ifaddrs.h>
+#include <netdb.h>
+#include <poll.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/facts.h"
-#include "agents/opengauss/first_settings.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
+#include "gauss/files/last_run.h"
 #include "gauss/files/new_directory.h"
 #include "gauss/files/no_data.h"
+#include "gauss/files/primary_settings.h"
 #include "gauss/files/server_directories.h"
+#include "gauss/files/standby_settings.h"
 #include "gauss/programs/process.h"
+#include "keeper/api/client.h"
 #include "lib/log.h"
+#include "lib/moment.h"
 #include "lib/why.h"
+#include "ocf/pacemaker.h"
+
+/*
+ * A node on which the database has never run stores the primary's settings as
+ * if they were from an earlier run here, so that renew() can create a data
+ * directory.
+ */
+
+/* How long to wait for a primary. Pacemaker waits for this start before it
+ * promotes another instance. */
+#define WAIT_MS 10000
+/* How long to wait until the primary's replconninfo names this node, which its
+ * keeper adds. */
+#define NAMED_MS 20000
+#define ASK_MS   2000
+#define LOOK_MS  250
+#define PIECE_MS 20 /* between requests, once the primary has answered */
+
+/* Requests one message from the keeper; returns false if no primary provides it
+ * in time. */
+static bool
+ask(const char *resource, uint32_t offset, struct moment until,
+    struct primary_settings *ret_settings, bool *ret_is_kept)
+{
+	struct request request = { .kind = REQUEST_SETTINGS, .action = offset };
+	static struct {
+		struct primary_settings settings;
+		char end;
+	} text;
+	struct answer answer;
+	struct why why;
+
+	snprintf(request.database, sizeof(request.database), "%s", resource);
+	for (;;) {
+		*ret_is_kept =
+		    client_ask(&request, moment_after(moment_now(), ASK_MS),
+			&answer, (char *)&text, sizeof(text),
+			&why) == CLIENT_ANSWERED;
+		if (*ret_is_kept && answer.kind == ANSWER_DONE &&
+		    answer.ntext >= offsetof(struct primary_settings, piece)) {
+			memset(ret_settings, 0, sizeof(*ret_settings));
+			memcpy(ret_settings, &text.settings, answer.ntext);
+			return true;
+		}
+		if (!*ret_is_kept || moment_left_ms(until, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, offset == 0 ? LOOK_MS : PIECE_MS);
+	}
+}
+
+/* Returns false if the files do not arrive in time. Sets *why only if a primary
+ * has answered. */
+static bool
+receive_files(const char *resource, struct moment deadline,
+    struct primary_files *ret_files, bool *ret_is_kept, struct why *why)
+{
+	static struct primary_settings settings;
+
+	ret_files->nreceived = 0;
+	while (ask(resource, ret_files->nreceived,
+	    moment_earlier(deadline, moment_after(moment_now(), WAIT_MS)),
+	    &settings, ret_is_kept)) {
+		if (settings.piece.kind == PIECE_REFUSED) {
+			why_set(why, "%.200s", settings.piece.text);
+			return false;
+		}
+		if (primary_settings_collect(ret_files, &settings))
+			return true;
+		why_set(why, "the primary's settings did not arrive in time");
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			break;
+	}
+	return false;
+}
+
+static void
+find_addresses(struct standby_node *node)
+{
+	struct ifaddrs *found = NULL;
+
+	if (getifaddrs(&found) != 0)
+		return;
+	for (const struct ifaddrs *at = found;
+	     at != NULL && node->naddresses < STANDBY_SETTINGS_ADDRESSES_MAX;
+	     at = at->ifa_next) {
+		int family = at->ifa_addr == NULL ? 0 : at->ifa_addr->sa_family;
+		socklen_t size = family == AF_INET
+				     ? sizeof(struct sockaddr_in)
+				     : sizeof(struct sockaddr_in6);
+		char *address = node->addresses[node->naddresses];
+
+		if ((family == AF_INET || family == AF_INET6) &&
+		    getnameinfo(at->ifa_addr, size, address,
+			sizeof(node->addresses[0]), NULL, 0,
+			NI_NUMERICHOST) == 0)
+			node->naddresses++;
+	}
+	freeifaddrs(found);
+}
+
+/* Returns false if the primary's openGauss is of another release. A standby
+ * with older programs might fail only when it replays what they do not know. */
+static bool
+check_release(const struct opengauss_params *params,
+    const struct primary_files *settings, struct why *why)
+{
+	char here[RELEASE_NAME_MAX], there[RELEASE_NAME_MAX];
+	struct account owner;
+
+	if (!account_find_named(settings->owner, &owner) ||
+	    !primary_settings_release(settings->conf, there) ||
+	    !release_name_read(params->gausshome, owner.uid, owner.gid, here) ||
+	    strcmp(here, there) == 0)
+		return true;
+	/* Pacemaker keeps 128 characters of the sentence. */
+	why_set(why, "install release %s, as on the primary: here is %s", there,
+	    here);
+	return false;
+}
+
+static bool
+remember(const struct opengauss_params *params, const char *resource,
+    const struct primary_files *settings, const char *conf, struct why *why)
+{
+	static struct last_run last;
+	static char hba[CONF_FILE_HBA_MAX];
+	struct standby_node node = { .name = "" };
+	int error;
+
+	if (params->user[0] != '\0' &&
+	    strcmp(params->user, settings->owner) != 0) {
+		why_set(why, "the primary runs as %s, not as user=%.64s",
+		    settings->owner, params->user);
+		return false;
+	}
+	if (!check_release(params, settings, why) ||
+	    !no_data_begin(params->datadir, settings->owner, &last, why))
+		return false;
+	memcpy(last.version, settings->version, sizeof(last.version));
+	find_addresses(&node);
+	error = standby_settings_make_hba(settings->conf, settings->hba,
+		    settings->owner, &node, hba, sizeof(hba))
+		    ? 0
+		    : -EFBIG;
+	if (error == 0)
+		error =
+		    last_run_replace_file(resource, "postgresql.conf", conf);
+	if (error == 0)
+		error = last_run_replace_file(resource, "pg_hba.conf", hba);
+	/* Written last, because it implies that the copies exist. */
+	if (error == 0)
+		error = last_run_write(resource, &last);
+	if (error != 0)
+		why_set(why, "the settings of the primary are not written: %s",
+		    strerror(-error));
+	return error == 0;
+}
+
+/* Returns false and sets *why if the primary provides no settings in time;
+ * *why is unchanged if there is no primary. */
+static bool
+take_conf(const char *resource, struct moment deadline,
+    struct primary_files *ret_settings, char ret_conf[CONF_FILE_MAX],
+    bool *ret_is_kept, struct why *why)
+{
+	char name[NODE_NAME_MAX] = "";
+	struct moment until =
+	    moment_earlier(deadline, moment_after(moment_now(), NAMED_MS));
+	struct standby_node node = { .name = name };
+
+	(void)pacemaker_node_name(name, deadline, NULL);
+	find_addresses(&node);
+	while (
+	    receive_files(resource, deadline, ret_settings, ret_is_kept, why)) {
+		if (standby_settings_make(ret_settings->conf, &node, ret_conf,
+			CONF_FILE_MAX, why))
+			return true;
+		if (moment_left_ms(until, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, LOOK_MS);
+	}
+	return false;
+}
+
+/*
+ * Returns false if no settings are available. *why then has what the
+ * administrator must do, or is unchanged. *ret_may_come is set if a later start
+ * may find a primary.
+ */
+static bool
+first_settings_take(const struct opengauss_params *params, const char *resource,
+    struct moment deadline, bool *ret_may_come, struct why *why)
+{
+	static struct primary_files settings;
+	static char conf[CONF_FILE_MAX];
+	struct why flaw = { "" };
+
+	*ret_may_come = false;
+	if (params_rebuild_policy(params) == REBUILD_NEVER)
+		return false;
+	if (take_conf(
+		resource, deadline, &settings, conf, ret_may_come, &flaw) &&
+	    remember(params, resource, &settings, conf, &flaw)) {
+		log_info("The database has never run here: the settings of the "
+			 "primary are taken over");
+		return true;
+	}
+	if (flaw.text[0] != '\0')
+		why_set(why, "%.150s has no database, and none is made: %.300s",
+		    params->datadir, flaw.text);
+	return false;
+}
 
 void
 renew_prepare(const struct observer *observer, const struct facts *facts)

@@ -3,8 +3,8 @@
  * renew.h - creates a new data directory if the database has lost its own. It
  * counts as half built, so a rebuild follows.
  */
-#ifndef OPENGAUSS_RENEW_H
-#define OPENGAUSS_RENEW_H
+#ifndef AGENTS_OPENGAUSS_RENEW_H
+#define AGENTS_OPENGAUSS_RENEW_H
 
 #include "lib/moment.h"
 #include "ocf/status.h"

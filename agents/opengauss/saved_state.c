@@ -1,18 +1,69 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/saved_state.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#include "agents/opengauss/decide_sick.h"
-#include "agents/opengauss/run_dir.h"
+#include "agents/opengauss/faults.h"
 #include "gauss/programs/proc_stat.h"
 #include "lib/log.h"
+#include "lib/own_directory.h"
+
+/* Interval between attempts to lock. Locks are held for milliseconds, and there
+ * is no event for their release. */
+#define TRY_AGAIN_MS 2
+
+/*
+ * Only root may open these files: a lock that another user holds would make the
+ * disk look hung.  Earlier releases could create them readable for all users.
+ */
+static int
+open_file(const char *resource, const char *suffix)
+{
+	char path[PATH_MAX];
+	int fd;
+
+	if (resource[0] == '\0' || strchr(resource, '/') != NULL ||
+	    snprintf(path, sizeof(path), RUN_DIR "/%s.%s", resource, suffix) >=
+		(int)sizeof(path)) {
+		errno = EINVAL;
+		return -1;
+	}
+	if (own_directory_make(RUN_DIR) != 0)
+		return -1;
+	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd >= 0)
+		(void)fchmod(fd, 0600);
+	return fd;
+}
+
+int
+run_dir_take(const char *resource, const char *suffix, struct moment deadline)
+{
+	int fd = open_file(resource, suffix);
+
+	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (errno == EWOULDBLOCK &&
+		    moment_left_ms(deadline, moment_now()) > 0) {
+			(void)poll(NULL, 0, TRY_AGAIN_MS);
+			continue;
+		}
+		close(fd);
+		errno = EWOULDBLOCK;
+		return -1;
+	}
+	return fd;
+}
 
 #define TEXT_MAX       1024
 #define SAVED_STATE_MS 200
@@ -262,4 +313,29 @@ saved_state_end_helper(struct saved_state_file *file)
 	if (fd.fd >= 0)
 		close(fd.fd);
 	file->helper = 0;
+}
+
+static bool
+is_window_over(const struct restart_facts *facts)
+{
+	return facts->restarts == 0 || facts->now_s < facts->begun_s ||
+	       facts->now_s - facts->begun_s >= facts->window_s;
+}
+
+bool
+decide_restart(const struct restart_facts *facts)
+{
+	unsigned restarts = is_window_over(facts) ? 0 : facts->restarts;
+
+	return facts->is_wanted && restarts < facts->limit;
+}
+
+void
+decide_restart_count(struct restart_facts *facts)
+{
+	if (is_window_over(facts)) {
+		facts->begun_s = facts->now_s;
+		facts->restarts = 0;
+	}
+	facts->restarts++;
 }

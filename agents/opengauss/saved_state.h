@@ -8,8 +8,8 @@
  * different intervals in parallel. Missing or corrupt content counts as no
  * data, which only makes actions slower.
  */
-#ifndef OPENGAUSS_SAVED_STATE_H
-#define OPENGAUSS_SAVED_STATE_H
+#ifndef AGENTS_OPENGAUSS_SAVED_STATE_H
+#define AGENTS_OPENGAUSS_SAVED_STATE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -17,6 +17,20 @@
 
 #include "agents/opengauss/facts.h"
 #include "lib/moment.h"
+#include "lib/own_directory.h"
+
+/* Each resource has its own set of files below /run. */
+
+#define RUN_DIR OWN_DIRECTORY_RUN
+
+/*
+ * Opens RUN_DIR/<resource>.<suffix> for reading and writing, creates it if
+ * needed, and locks it until the process closes the descriptor or exits.
+ * Returns -1 and sets errno on failure, EWOULDBLOCK if another process still
+ * has the lock at the deadline.
+ */
+int run_dir_take(
+    const char *resource, const char *suffix, struct moment deadline);
 
 struct saved_state_file {
 	int fd; /* -1: nothing can be stored */
@@ -63,5 +77,27 @@ int saved_state_format(
 void saved_state_keep_helper(struct saved_state_file *file, pid_t pid);
 bool saved_state_helper_runs(const struct saved_state_file *file);
 void saved_state_end_helper(struct saved_state_file *file);
+
+/*
+ * decide_restart() decides whether a primary that dies is promoted again on its
+ * node.
+ *
+ * The number of restarts is limited within a time window that begins with the
+ * first of them. The counter is stored below /run: a reboot resets it, a
+ * restart of the keeper or of Pacemaker does not.
+ */
+
+struct restart_facts {
+	bool is_wanted; /* on_primary_failure=restart */
+	unsigned limit, window_s;
+	unsigned now_s; /* seconds since boot */
+	/* restarts in the present window, and its begin */
+	unsigned restarts, begun_s;
+};
+
+bool decide_restart(const struct restart_facts *facts);
+
+/* Counts a restart that begins now. */
+void decide_restart_count(struct restart_facts *facts);
 
 #endif

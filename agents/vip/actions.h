@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * actions.h - the agent's actions; each is in a file action_<name>.c.
+ * actions.h - the agent's actions and their table. A long action has a file
+ * action_<name>.c.
  *
- * They carry out the verdicts of decide_*.c. params is a struct vip_params.
+ * They carry out the verdicts of decide_address.h. params is a struct
+ * vip_params.
  */
-#ifndef VIP_ACTIONS_H
-#define VIP_ACTIONS_H
+#ifndef AGENTS_VIP_ACTIONS_H
+#define AGENTS_VIP_ACTIONS_H
 
 #include "ocf/status.h"
 
+struct agent;
 struct call;
 struct why;
 
@@ -20,5 +23,7 @@ enum ocf_status action_monitor(
     const void *params, const struct call *call, struct why *why);
 enum ocf_status action_validate_all(
     const void *params, const struct call *call, struct why *why);
+
+extern const struct agent vip_agent;
 
 #endif

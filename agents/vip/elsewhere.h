@@ -1,15 +1,35 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * elsewhere.h - chooses the exit code of a failed start: see
- * decide_elsewhere.h. Each node stores the time of its last failed start in the
- * node attribute RESOURCE-failed.
+ * elsewhere.h - chooses the exit code of a failed start, by whether another
+ * node can have the address. Each node stores the time of its last failed start
+ * in the node attribute RESOURCE-failed.
  */
-#ifndef VIP_ELSEWHERE_H
-#define VIP_ELSEWHERE_H
+#ifndef AGENTS_VIP_ELSEWHERE_H
+#define AGENTS_VIP_ELSEWHERE_H
+
+#include <stdbool.h>
+#include <stdint.h>
 
 #include "ocf/agent.h"
 
 struct why;
+
+/*
+ * If start fails, Pacemaker moves the address, and the primary with it. If no
+ * node can have the address, this would stop a healthy primary repeatedly, for
+ * nothing.
+ */
+
+/* A failed start on a node counts for this time. */
+#define ELSEWHERE_S 600
+
+struct elsewhere_node {
+	bool is_self;
+	int64_t failed_s; /* time of its last failed start; 0: none known */
+};
+
+bool decide_elsewhere(
+    const struct elsewhere_node *nodes, unsigned nnodes, int64_t now_s);
 
 /* Returns status, or OCF_ERR_CONFIGURED if no other node can have the address,
  * so that Pacemaker does not move the primary. */

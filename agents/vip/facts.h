@@ -2,7 +2,7 @@
 /*
  * facts.h - the data on which an action decides.
  *
- * observe.c and conflict.c fill it in, and decide_*.c read it. It has no
+ * observe.c fills it in, and decide_address.c reads it. It has no
  * pointers, so that tests can use initializers.
  */
 #ifndef VIP_FACTS_H

@@ -113,3 +113,21 @@ ip_is_link_local6(const struct ip *ip)
 	return ip->family == AF_INET6 && ip->bytes[0] == 0xfe &&
 	       (ip->bytes[1] & 0xc0) == 0x80;
 }
+
+uint32_t
+checksum_add(uint32_t sum, const uint8_t *bytes, size_t size)
+{
+	for (size_t i = 0; i + 1 < size; i += 2)
+		sum += (uint32_t)bytes[i] << 8 | bytes[i + 1];
+	if (size % 2 != 0)
+		sum += (uint32_t)bytes[size - 1] << 8;
+	return sum;
+}
+
+uint16_t
+checksum_end(uint32_t sum)
+{
+	while (sum >> 16 != 0)
+		sum = (sum & 0xffff) + (sum >> 16);
+	return (uint16_t)~sum;
+}

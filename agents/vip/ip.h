@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ip.h - one IPv4 or IPv6 address, and the networks it is in.  Pure.
+ * ip.h - IPv4 and IPv6 addresses, their networks, and the Internet checksum.
+ * Pure.
  */
-#ifndef VIP_IP_H
-#define VIP_IP_H
+#ifndef AGENTS_VIP_IP_H
+#define AGENTS_VIP_IP_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -44,5 +45,18 @@ struct ip ip_broadcast(const struct ip *ip, unsigned prefix);
 /* True if a host can have the address and others can connect to it. */
 bool ip_is_usable(const struct ip *ip);
 bool ip_is_link_local6(const struct ip *ip);
+
+/*
+ * The checksum is the one's complement sum of IP, TCP and ICMPv6 (RFC 1071).
+ * Pure.
+ */
+
+/* Adds bytes to sum, which starts with 0. Only the last part may have an odd
+ * length. */
+uint32_t checksum_add(uint32_t sum, const uint8_t *bytes, size_t size);
+
+/* Returns the checksum in host byte order. For data that includes a correct
+ * checksum, the result is 0. */
+uint16_t checksum_end(uint32_t sum);
 
 #endif

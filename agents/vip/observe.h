@@ -1,21 +1,34 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * observe.h - reads where the address is on this host, and where it could be.
+ * observe.h - collects the facts: where the address is on this host, where it
+ * could be, and whether another machine has it.
  */
-#ifndef VIP_OBSERVE_H
-#define VIP_OBSERVE_H
+#ifndef AGENTS_VIP_OBSERVE_H
+#define AGENTS_VIP_OBSERVE_H
 
 #include <stdbool.h>
 
 #include "lib/moment.h"
 
 struct facts;
+struct link;
 struct target;
+struct vip_params;
 struct why;
 
 /* Sets all fields of *ret_facts except for the probe. Does not change anything.
  * Returns false with the reason if the kernel does not answer in time. */
 bool observe_host(const struct target *target, struct moment deadline,
     struct facts *ret_facts, struct why *why);
+
+/* Another machine with the address is found by ARP or neighbour discovery. */
+
+/*
+ * Probes on the interface as configured, until the first answer, and sets the
+ * probe's fields in *facts. Returns false with the reason if probes cannot be
+ * sent or the deadline is too early. The result is unknown then.
+ */
+bool conflict_ask(struct facts *facts, const struct link *link,
+    const struct vip_params *params, struct moment deadline, struct why *why);
 
 #endif

@@ -1,13 +1,139 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/ndisc.h"
+#include "agents/vip/arp_ndisc.h"
 
 #include <arpa/inet.h>
+#include <linux/if_ether.h>
 #include <netinet/icmp6.h>
 #include <netinet/ip6.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "agents/vip/checksum.h"
+
+enum { OP_REQUEST = 1, OP_REPLY = 2 };
+
+struct head {
+	uint16_t hardware, protocol;
+	uint8_t nmac, nip;
+	uint16_t operation;
+};
+
+static const struct ip unspecified4 = { .family = AF_INET };
+
+static uint8_t *
+put(uint8_t *at, const void *bytes, size_t size)
+{
+	memcpy(at, bytes, size);
+	return at + size;
+}
+
+static size_t
+build(const struct link *link, uint16_t operation, const struct ip *sender,
+    const uint8_t *target_mac, const struct ip *target, uint8_t *bytes)
+{
+	struct head head = {
+		.hardware = htons((uint16_t)link->hardware),
+		.protocol = htons(ETH_P_IP),
+		.nmac = (uint8_t)link->nmac,
+		.nip = 4,
+		.operation = htons(operation),
+	};
+	uint8_t *at = put(bytes, &head, sizeof(head));
+
+	at = put(at, link->mac, link->nmac);
+	at = put(at, sender->bytes, 4);
+	at = put(at, target_mac, link->nmac);
+	at = put(at, target->bytes, 4);
+	return (size_t)(at - bytes);
+}
+
+size_t
+arp_build_probe(const struct link *link, const struct ip *ip,
+    uint8_t ret_bytes[ARP_BYTES_MAX])
+{
+	static const uint8_t unknown[MAC_MAX];
+
+	return build(link, OP_REQUEST, &unspecified4, unknown, ip, ret_bytes);
+}
+
+size_t
+arp_build_announcement(const struct link *link, const struct ip *ip,
+    bool as_reply, uint8_t ret_bytes[ARP_BYTES_MAX])
+{
+	static const uint8_t unknown[MAC_MAX];
+
+	/* Linux recognizes a gratuitous reply only if it is addressed to the
+	 * sender itself. */
+	if (as_reply)
+		return build(link, OP_REPLY, ip, link->mac, ip, ret_bytes);
+	return build(link, OP_REQUEST, ip, unknown, ip, ret_bytes);
+}
+
+size_t
+arp_build_answer(const struct link *link, const struct ip *ip,
+    const uint8_t *to_mac, const struct ip *to,
+    uint8_t ret_bytes[ARP_BYTES_MAX])
+{
+	return build(link, OP_REPLY, ip, to_mac, to, ret_bytes);
+}
+
+size_t
+arp_build_question(const struct link *link, const struct ip *ip,
+    const struct ip *wanted, uint8_t ret_bytes[ARP_BYTES_MAX])
+{
+	static const uint8_t unknown[MAC_MAX];
+
+	return build(link, OP_REQUEST, ip, unknown, wanted, ret_bytes);
+}
+
+bool
+arp_parse(const uint8_t *bytes, size_t size, struct arp *ret_arp)
+{
+	struct arp arp = { 0 };
+	struct head head;
+	const uint8_t *at = bytes + sizeof(head);
+	uint16_t operation;
+
+	if (size < sizeof(head))
+		return false;
+	memcpy(&head, bytes, sizeof(head));
+	operation = ntohs(head.operation);
+	if (ntohs(head.protocol) != ETH_P_IP || head.nip != 4 ||
+	    head.nmac == 0 || head.nmac > MAC_MAX ||
+	    (operation != OP_REQUEST && operation != OP_REPLY) ||
+	    size < sizeof(head) + 2 * ((size_t)head.nmac + 4))
+		return false;
+	arp.is_request = operation == OP_REQUEST;
+	arp.nmac = head.nmac;
+	memcpy(arp.sender_mac, at, head.nmac);
+	ip_from_bytes(AF_INET, at + head.nmac, 4, &arp.sender);
+	ip_from_bytes(AF_INET, at + head.nmac + 4 + head.nmac, 4, &arp.target);
+	*ret_arp = arp;
+	return true;
+}
+
+static bool
+is_own(const struct arp *arp, const struct link *own)
+{
+	return arp->nmac == own->nmac &&
+	       memcmp(arp->sender_mac, own->mac, own->nmac) == 0;
+}
+
+bool
+arp_claims(const struct arp *arp, const struct link *own, const struct ip *ip)
+{
+	return !is_own(arp, own) && ip_equal(&arp->sender, ip);
+}
+
+bool
+arp_contests(const struct arp *arp, const struct link *own, const struct ip *ip)
+{
+	if (arp_claims(arp, own, ip))
+		return true;
+	return !is_own(arp, own) && arp->is_request &&
+	       ip_equal(&arp->sender, &unspecified4) &&
+	       ip_equal(&arp->target, ip);
+}
 
 #define HOPS 255 /* proves that the packet did not pass a router */
 
@@ -33,7 +159,7 @@ checksum(const struct message *message, const uint8_t *bytes, size_t size)
 }
 
 static void
-begin(struct message *message, uint8_t type, const struct ip *target,
+begin_message(struct message *message, uint8_t type, const struct ip *target,
     const uint8_t destination[16], size_t size)
 {
 	memset(message, 0, sizeof(*message));
@@ -48,7 +174,7 @@ begin(struct message *message, uint8_t type, const struct ip *target,
 
 /* size includes an option that is already in bytes. */
 static void
-finish(struct message *message, uint8_t *bytes, size_t size)
+finish_message(struct message *message, uint8_t *bytes, size_t size)
 {
 	memcpy(bytes, message, sizeof(*message));
 	message->icmp6.icmp6_cksum = checksum(message, bytes, size);
@@ -71,8 +197,9 @@ ndisc_build_probe(const struct ip *ip, uint8_t ret_bytes[NDISC_BYTES_MAX],
 	struct message message;
 
 	memcpy(group + 13, ip->bytes + 13, 3);
-	begin(&message, ND_NEIGHBOR_SOLICIT, ip, group, sizeof(message));
-	finish(&message, ret_bytes, sizeof(message));
+	begin_message(
+	    &message, ND_NEIGHBOR_SOLICIT, ip, group, sizeof(message));
+	finish_message(&message, ret_bytes, sizeof(message));
 	group_mac(group, ret_group_mac);
 	return sizeof(message);
 }
@@ -86,12 +213,12 @@ advertise(const struct link *link, const struct ip *ip, bool is_router,
 	struct message message;
 
 	memcpy(option + 2, link->mac, NDISC_MAC);
-	begin(&message, ND_NEIGHBOR_ADVERT, ip, to, size);
+	begin_message(&message, ND_NEIGHBOR_ADVERT, ip, to, size);
 	memcpy(&message.ip6.ip6_src, ip->bytes, 16);
 	message.icmp6.icmp6_dataun.icmp6_un_data32[0] =
 	    ND_NA_FLAG_OVERRIDE | (is_router ? ND_NA_FLAG_ROUTER : 0);
 	memcpy(bytes + sizeof(message), option, sizeof(option));
-	finish(&message, bytes, size);
+	finish_message(&message, bytes, size);
 	return size;
 }
 
@@ -166,13 +293,14 @@ bool
 ndisc_contests(const struct ndisc *ndisc, const struct link *own,
     const uint8_t from[NDISC_MAC], const struct ip *ip)
 {
-	static const struct ip nobody = { .family = AF_INET6 };
+	static const struct ip unspecified6 = { .family = AF_INET6 };
 
 	if (!ip_equal(&ndisc->target, ip) ||
 	    memcmp(from, own->mac, NDISC_MAC) == 0)
 		return false;
 	/* A solicitation with a source address only looks for the holder. */
-	return !ndisc->is_solicitation || ip_equal(&ndisc->source, &nobody);
+	return !ndisc->is_solicitation ||
+	       ip_equal(&ndisc->source, &unspecified6);
 }
 
 bool

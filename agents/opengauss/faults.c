@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/disk.h"
+#include "agents/opengauss/faults.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
@@ -13,23 +15,59 @@
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/params.h"
 #include "agents/opengauss/run_dir.h"
-#include "agents/opengauss/temporary_files.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/volumes.h"
+#include "gauss/owner_euid.h"
+#include "gauss/programs/memory_error.h"
 #include "gauss/programs/owner_setuid.h"
+#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/server_environment.h"
 #include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+#define BLOCK_BYTES 512 /* of st_blocks, on any file system */
+#define BYTES_MB    (UINT64_C(1024) * 1024)
+
+static uint64_t
+sum(const char *pattern, dev_t device)
+{
+	glob_t found = { 0 };
+	uint64_t bytes = 0;
+	struct stat st;
+
+	if (glob(pattern, GLOB_NOSORT, NULL, &found) == 0)
+		for (size_t i = 0; i < found.gl_pathc; i++)
+			if (lstat(found.gl_pathv[i], &st) == 0 &&
+			    S_ISREG(st.st_mode) && st.st_dev == device)
+				bytes += (uint64_t)st.st_blocks * BLOCK_BYTES;
+	globfree(&found);
+	return bytes;
+}
+
+/* The patterns are relative, because datadir may contain a "*". */
+unsigned
+temporary_files_mb(const char *datadir, dev_t device)
+{
+	if (chdir(datadir) != 0)
+		return 0;
+	return (unsigned)((sum("base/pgsql_tmp/*", device) +
+			      sum("pg_tblspc/*/*/pgsql_tmp/*", device)) /
+			  BYTES_MB);
+}
 
 #define PAGE_BYTES 8192
 /* A disk with less free space is full: the server stops if it cannot create its
  * next WAL file, which has 16 MB. */
 #define LEAST_MB 16
-#define BYTES_MB (UINT64_C(1024) * 1024)
 #define HANGS_MS 2000
 /* How long to wait for a simultaneous check, for example by an
  * administrator. */
@@ -304,4 +342,212 @@ disk_look(const struct observer *observer, struct moment deadline,
 	    pwrite(lock, ret_disk->mount, sizeof(ret_disk->mount), 0) < 0)
 		log_debug("The file system that hangs is not remembered");
 	close(lock);
+}
+
+#define REPORTS "ffic_log"
+#define PREFIX  "ffic_gaussdb-"
+/* How much of a crash report is read. The cause of the crash is in the first
+ * lines; long memory maps follow. */
+#define HEAD_MAX 4096
+
+static bool
+read_head(int directory, const char *name, char text[HEAD_MAX])
+{
+	int fd = openat(
+	    directory, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	ssize_t n = fd < 0 ? -1 : read(fd, text, HEAD_MAX - 1);
+
+	if (fd >= 0)
+		close(fd);
+	text[n > 0 ? n : 0] = '\0';
+	return n > 0;
+}
+
+static int64_t
+in_ms(const struct timespec *time)
+{
+	return (int64_t)time->tv_sec * 1000 + time->tv_nsec / 1000000;
+}
+
+/*
+ * Returns true if the report was written after the given second since boot. A
+ * report from that very second does not count, because it may be about the
+ * previous server; nor does one from before the boot.
+ */
+static bool
+is_since(const struct stat *st, unsigned since_s)
+{
+	struct timespec now;
+	int64_t age_ms;
+
+	(void)clock_gettime(CLOCK_REALTIME, &now);
+	age_ms = in_ms(&now) - in_ms(&st->st_mtim);
+	return S_ISREG(st->st_mode) &&
+	       moment_now().ms - age_ms >= ((int64_t)since_s + 1) * 1000;
+}
+
+static bool
+look_into(const struct instance *instance, const char *parent, unsigned since_s,
+    char *ret_words, size_t size)
+{
+	char path[PATH_MAX + sizeof(REPORTS) + 1], text[HEAD_MAX];
+	const struct dirent *entry;
+	struct owner_euid guise;
+	bool found = false;
+	struct stat st;
+	DIR *directory;
+
+	if (!owner_euid_take(instance, &guise))
+		return false;
+	snprintf(path, sizeof(path), "%s/" REPORTS, parent);
+	directory = opendir(path);
+	while (
+	    directory != NULL && !found && (entry = readdir(directory)) != NULL)
+		found =
+		    strncmp(entry->d_name, PREFIX, sizeof(PREFIX) - 1) == 0 &&
+		    fstatat(dirfd(directory), entry->d_name, &st,
+			AT_SYMLINK_NOFOLLOW) == 0 &&
+		    is_since(&st, since_s) &&
+		    read_head(dirfd(directory), entry->d_name, text) &&
+		    memory_error_ended(text, ret_words, size);
+	if (directory != NULL)
+		closedir(directory);
+	owner_euid_drop(&guise);
+	return found;
+}
+
+/* Returns the start time of the server in seconds since boot; earlier memory
+ * errors did not affect it. */
+static unsigned
+runs_since_s(const struct facts *facts)
+{
+	struct proc_stat stat;
+
+	/* This agent did not start the server: use the start time of its
+	 * process. */
+	if (facts->memory.launched_s == 0 &&
+	    facts->presence == PROCESS_RUNNING &&
+	    proc_stat_read(facts->pid, &stat))
+		return (unsigned)(stat.began.ms / 1000);
+	return facts->memory.launched_s;
+}
+
+void
+crash_look(const struct observer *observer, struct facts *facts)
+{
+	const struct instance *instance = &observer->instance;
+	char *words = facts->memory_error, home[PATH_MAX];
+	unsigned since_s = facts->memory.launched_before_s;
+	size_t size = sizeof(facts->memory_error);
+
+	if (!observer->params->uce_detection ||
+	    memory_error_find(runs_since_s(facts), words, size) ||
+	    look_into(instance, instance->datadir, since_s, words, size))
+		return;
+	/* GAUSSLOG is in the environment of a running server, or in the one
+	 * prepared for the next start. */
+	if ((facts->presence == PROCESS_RUNNING &&
+		server_environment_get(
+		    facts->pid, "GAUSSLOG", home, sizeof(home))) ||
+	    server_environment_value(
+		&instance->environment, "GAUSSLOG", home, sizeof(home)))
+		(void)look_into(instance, home, since_s, words, size);
+}
+
+/* Free space with which a disk is not full: four files of WAL. */
+#define ROOM_MB 64
+
+/* Returns true if the host has a memory error. A restart does not help: more
+ * memory may fail, and the lost page may have had data. */
+static bool
+memory_fails(const struct facts *facts, struct why *ret_why)
+{
+	if (facts->memory_error[0] == '\0')
+		return false;
+	why_set(
+	    ret_why, "the host has a memory error: %s", facts->memory_error);
+	return true;
+}
+
+/* Returns true if the disk has room again when the running queries end. */
+static bool
+is_full_of_temporary_files(const struct disk_facts *disk)
+{
+	return disk->trouble == DISK_FULL &&
+	       disk->free_mb + disk->temporary_mb >= ROOM_MB;
+}
+
+static bool
+runs_as_primary(const struct facts *facts)
+{
+	enum role role =
+	    facts->answers ? facts->server.role : facts->memory.last_role;
+
+	return facts->presence == PROCESS_RUNNING && role == ROLE_PRIMARY;
+}
+
+unsigned
+decide_sick_times(const struct facts *facts, unsigned before)
+{
+	const struct disk_facts *disk = &facts->disk;
+
+	if ((disk->trouble != DISK_HANGS && disk->trouble != DISK_FULL) ||
+	    is_full_of_temporary_files(disk))
+		return 0;
+	return disk->is_new ? 1 : before + 1;
+}
+
+/* Returns true if another node must be used because this disk is full. A
+ * running primary is replaced only after several monitors. A standby counts
+ * immediately, because it must not be promoted, and so does a dead primary,
+ * which would die again without room for WAL. But if only temporary files fill
+ * the disk, a server that is down can start, because it deletes them. */
+static bool
+is_too_full(const struct facts *facts, unsigned times, unsigned tries,
+    struct why *ret_why)
+{
+	const struct disk_facts *disk = &facts->disk;
+	bool is_temporary = is_full_of_temporary_files(disk);
+
+	why_set(ret_why, "the file system on %s is full, %u MB are left",
+	    disk->mount, disk->free_mb);
+	if (is_temporary)
+		why_set(ret_why,
+		    "the file system on %s is full, %u MB are left: temporary "
+		    "files of queries take %u MB, set temp_file_limit",
+		    disk->mount, disk->free_mb, disk->temporary_mb);
+	if (runs_as_primary(facts))
+		return times >= tries;
+	return !is_temporary || facts->presence == PROCESS_RUNNING;
+}
+
+bool
+decide_sick(const struct facts *facts, unsigned tries, struct why *ret_why)
+{
+	const struct disk_facts *disk = &facts->disk;
+	unsigned times = decide_sick_times(facts, facts->memory.hangs);
+
+	why_set(ret_why, "%s", "");
+	switch (disk->trouble) {
+	case DISK_SOUND:
+		return memory_fails(facts, ret_why);
+	case DISK_FULL:
+		return is_too_full(facts, times, tries, ret_why);
+	case DISK_READ_ONLY:
+		why_set(
+		    ret_why, "the file system on %s is read-only", disk->mount);
+		return true;
+	case DISK_FAILS:
+		why_set(ret_why,
+		    "the file system on %s cannot be written (error %d)",
+		    disk->mount, disk->error);
+		return true;
+	case DISK_HANGS:
+		why_set(ret_why,
+		    "a write to the file system on %s hangs (%u of %u "
+		    "times in a row)",
+		    disk->mount, times, tries);
+		return times >= tries;
+	}
+	return false;
 }

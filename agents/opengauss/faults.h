@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * faults.h - detects faults of the node that a restart does not repair: a full,
+ * failing or hung disk, and memory errors.
+ */
+#ifndef AGENTS_OPENGAUSS_FAULTS_H
+#define AGENTS_OPENGAUSS_FAULTS_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "lib/moment.h"
+
+struct disk_facts;
+struct facts;
+struct observer;
+struct why;
+
+/*
+ * The temporary files of running queries may fill a disk.
+ *
+ * openGauss deletes a temporary file when its query ends, and all of them when
+ * it starts.
+ */
+
+/* Returns the space on this device in MB.  Changes the working directory to
+ * datadir. */
+unsigned temporary_files_mb(const char *datadir, dev_t device);
+
+/* The file systems of an instance must be writable. */
+
+/*
+ * Writes and syncs a page as the owner, in an unnamed file on each file system
+ * that has data (gauss/files/volumes.h). A child process does this, because a
+ * disk may hang forever. It gets a share of the time until the deadline; after
+ * that it is left alone, and no second check is started while it runs.
+ */
+void disk_look(const struct observer *observer, struct moment deadline,
+    struct disk_facts *ret_disk);
+
+/* A memory error of the host may have affected the server. */
+
+/*
+ * Sets facts->memory_error if uce_detection is on. An error in the kernel's log
+ * counts until the next start of the server, because the new process uses other
+ * pages. A crash report counts until the second start after the crash, because
+ * the first one follows immediately, before an administrator can examine the
+ * host.
+ */
+void crash_look(const struct observer *observer, struct facts *facts);
+
+/*
+ * decide_sick() judges the faults that were found.
+ *
+ * Any such fault makes the instance degraded at once. The node is sick, and a
+ * primary on it hands over to a healthy node, if a file system is read-only or
+ * has errors, or if for `tries` consecutive monitors it is full or a single
+ * write has not finished: a slow disk is busy, not dead.
+ *
+ * If temporary files fill the disk, the primary does not hand over: the server
+ * ends such a query itself, and the same query would fill the next node's disk.
+ */
+
+/* Returns the number of consecutive monitors that found the disk full or a
+ * write unfinished, including this one. before is the number without it. */
+unsigned decide_sick_times(const struct facts *facts, unsigned before);
+
+/* Returns true if the node is sick. *ret_why is the fault, with the mount
+ * point, or "". */
+bool decide_sick(
+    const struct facts *facts, unsigned tries, struct why *ret_why);
+
+#endif

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/vip/actions.h"
+
+#include "agents/vip/conflict.h"
+#include "agents/vip/decide_health.h"
+#include "agents/vip/decide_place.h"
+#include "agents/vip/decide_take.h"
+#include "agents/vip/facts.h"
+#include "agents/vip/observe.h"
+#include "agents/vip/params.h"
+#include "agents/vip/target.h"
+#include "ocf/agent.h"
+
+/* A probe reports the actual state, so contradictory parameters must not
+ * prevent it from finding the address. */
+enum ocf_status
+action_monitor(const void *params, const struct call *call, struct why *why)
+{
+	enum health_verdict verdict;
+	struct target target;
+	struct facts facts;
+
+	if (!target_from_params(params, &target, why) &&
+	    !(call->probe && target_from_ip(params, &target, why)))
+		return OCF_ERR_CONFIGURED;
+	if (!observe_host(&target, call->deadline, &facts, why))
+		return OCF_ERR_GENERIC;
+	verdict = decide_health(&facts);
+	decide_health_tell(verdict, &facts, why);
+	return decide_health_status(verdict);
+}
+
+#define LEVEL_HOST    10 /* below this level, the host must not be checked */
+#define LEVEL_NETWORK 20 /* also probe the network */
+
+/* Decides whether this host could take the address, and probes the network if
+ * requested. If that fails, no conflict is known. */
+static enum take_verdict
+judge(struct facts *facts, const struct vip_params *params,
+    const struct link *link, const struct call *call, struct why *why)
+{
+	facts->wants_probe =
+	    call->check_level >= LEVEL_NETWORK && params->probe_tries > 0;
+	if (decide_take(facts) == TAKE_PROBE_FIRST &&
+	    !conflict_ask(facts, link, params, call->deadline, why)) {
+		why->text[0] = '\0';
+		return TAKE_PROBE_FIRST;
+	}
+	return decide_take(facts);
+}
+
+/* Reports what start would report, except for conditions that may change until
+ * then. */
+enum ocf_status
+action_validate_all(
+    const void *params, const struct call *call, struct why *why)
+{
+	enum place_verdict verdict;
+	enum take_verdict take;
+	struct target target;
+	struct facts facts;
+	struct place place;
+
+	if (!target_from_params(params, &target, why))
+		return OCF_ERR_CONFIGURED;
+	if (call->check_level < LEVEL_HOST)
+		return OCF_SUCCESS;
+	if (!observe_host(&target, call->deadline, &facts, why))
+		return OCF_ERR_GENERIC;
+	verdict = decide_place(&facts, &place);
+	decide_place_tell(verdict, &facts, why);
+	if (verdict != PLACE_FOUND)
+		return OCF_ERR_ARGS;
+	take = judge(&facts, params, place.link, call, why);
+	if (take != TAKE_LABEL_TOO_LONG && take != TAKE_CONFLICT)
+		return OCF_SUCCESS;
+	decide_take_tell(take, &facts, why);
+	return decide_take_status(take);
+}
+
+static const struct agent_action actions[] = {
+	{ .name = "start", .timeout_s = 20, .run = action_start },
+	{ .name = "stop", .timeout_s = 20, .run = action_stop },
+	{ .name = "monitor",
+	    .timeout_s = 20,
+	    .interval_s = 10,
+	    .run = action_monitor },
+	/* Only checks the parameters, because reloadable ones are not used
+	 * before the next start. */
+	{ .name = "reload-agent", .timeout_s = 20, .run = action_validate_all },
+	{ .name = "validate-all", .timeout_s = 20, .run = action_validate_all },
+	{ .name = "meta-data", .timeout_s = 5 },
+};
+
+const struct agent vip_agent = {
+	.name = "vip",
+	.version = GAUSSHA_VERSION,
+	.brief = "Virtual IPv4 or IPv6 address of a database service",
+	.advice =
+	    "Puts an address on the node where a service runs, and removes it "
+	    "when the service leaves.\n\nBefore it takes the address it asks "
+	    "the network whether another machine has it. If one answers, it "
+	    "refuses and names that machine's hardware address. It announces "
+	    "the address by gratuitous ARP or neighbour advertisements; the "
+	    "first one goes out before start returns.\n\nWhen the address "
+	    "leaves, clients' connections are reset, so that they connect "
+	    "again at once instead of waiting for answers that never come. "
+	    "Clients that connect before the next node has announced the "
+	    "address are refused, for three seconds at most.\n\nThe interface "
+	    "and the prefix length are those of the connected network that the "
+	    "address belongs to. An interface that is down or has no carrier "
+	    "is a failure: nobody could reach the address there.",
+	.params = vip_params,
+	.nparams = VIP_NPARAMS,
+	.params_size = sizeof(struct vip_params),
+	.actions = actions,
+	.nactions = sizeof(actions) / sizeof(actions[0]),
+};

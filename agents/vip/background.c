@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/vip/background.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "agents/vip/ip.h"
+#include "lib/inherited.h"
+#include "lib/own_directory.h"
+#include "lib/why.h"
+
+#define FIRST 3 /* after stdin, stdout and stderr */
+
+/* Moves the descriptors to the numbers from FIRST on, and closes all others. */
+static void
+keep_only(int *const keep[], unsigned nkeep)
+{
+	int end = FIRST + (int)nkeep;
+
+	/* Copy them to higher numbers first, so that none is overwritten. */
+	for (unsigned i = 0; i < nkeep; i++) {
+		*keep[i] = fcntl(*keep[i], F_DUPFD_CLOEXEC, end);
+		if (*keep[i] < 0)
+			_exit(1);
+	}
+	for (unsigned i = 0; i < nkeep; i++) {
+		*keep[i] = dup3(*keep[i], FIRST + (int)i, O_CLOEXEC);
+		if (*keep[i] < 0)
+			_exit(1);
+	}
+	inherited_close_from(end);
+	for (int fd = 0; fd < FIRST; fd++)
+		close(fd);
+	if (open("/dev/null", O_RDWR) != 0 || dup(0) < 0 || dup(0) < 0)
+		_exit(1);
+}
+
+pid_t
+child_start(const char *name, unsigned life_s, int *const keep[],
+    unsigned nkeep, struct why *why)
+{
+	pid_t pid;
+
+	if (nkeep > CHILD_KEEP_MAX)
+		abort();
+	pid = fork();
+	if (pid < 0)
+		why_set(why, "cannot start a process: %s", strerror(errno));
+	if (pid != 0)
+		return pid; /* init reaps the child */
+	prctl(PR_SET_NAME, name);
+	setsid();
+	keep_only(keep, nkeep);
+	if (chdir("/") != 0)
+		_exit(1);
+	inherited_signals_reset();
+	alarm(life_s);
+	return 0;
+}
+
+#define AGAIN_MS 2
+
+static int
+open_file(const struct ip *ip)
+{
+	char text[IP_TEXT_MAX],
+	    path[sizeof(OWN_DIRECTORY_RUN) + 8 + IP_TEXT_MAX];
+
+	(void)own_directory_make(OWN_DIRECTORY_RUN);
+	snprintf(
+	    path, sizeof(path), OWN_DIRECTORY_RUN "/vip-%s", ip_text(ip, text));
+	return open(
+	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+}
+
+/* flock() has no timeout, so poll. */
+static enum address_lock
+lock(int fd, struct moment until)
+{
+	while (flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (errno != EWOULDBLOCK && errno != EINTR)
+			return ADDRESS_LOCK_IMPOSSIBLE;
+		if (moment_left_ms(until, moment_now()) == 0)
+			return ADDRESS_LOCK_BUSY;
+		(void)poll(NULL, 0, AGAIN_MS);
+	}
+	return ADDRESS_LOCK_OURS;
+}
+
+enum address_lock
+address_lock_begin(const struct ip *ip, struct moment until, int *ret_fd)
+{
+	*ret_fd = open_file(ip);
+	return *ret_fd < 0 ? ADDRESS_LOCK_IMPOSSIBLE : lock(*ret_fd, until);
+}
+
+void
+address_lock_end(int fd)
+{
+	if (fd >= 0)
+		close(fd);
+}
+
+/* These system calls need Linux 5.3; the headers may be older. */
+#ifndef SYS_pidfd_send_signal
+#define SYS_pidfd_send_signal 424
+#endif
+#ifndef SYS_pidfd_open
+#define SYS_pidfd_open 434
+#endif
+
+#define KILL_POLL_MS 1
+
+/* UNKNOWN: a process in another pid namespace. */
+enum { NO_PROCESS = 0, UNKNOWN = -1 };
+
+static pid_t
+find_holder(int fd)
+{
+	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+
+	if (fcntl(fd, F_GETLK, &lock) != 0 || lock.l_type == F_UNLCK)
+		return NO_PROCESS;
+	return lock.l_pid > 0 ? lock.l_pid : UNKNOWN;
+}
+
+/* Opens the pidfd before the last check, so that the signal cannot hit a new
+ * process with the same pid. */
+static void
+kill_holder(int fd, pid_t pid)
+{
+	int pidfd = (int)syscall(SYS_pidfd_open, pid, 0);
+	bool unknown = pidfd < 0 && errno == ENOSYS;
+
+	if (find_holder(fd) != pid)
+		unknown = false;
+	else if (pidfd >= 0)
+		(void)syscall(SYS_pidfd_send_signal, pidfd, SIGKILL, NULL, 0);
+	if (unknown)
+		(void)kill(pid, SIGKILL);
+	if (pidfd >= 0)
+		close(pidfd);
+}
+
+bool
+address_process_relieve(int turn_fd, struct moment until)
+{
+	for (;;) {
+		pid_t pid = find_holder(turn_fd);
+
+		if (pid == NO_PROCESS)
+			return true;
+		if (pid != UNKNOWN)
+			kill_holder(turn_fd, pid);
+		if (moment_left_ms(until, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, KILL_POLL_MS);
+	}
+}
+
+bool
+address_process_stand(int turn_fd, struct moment until)
+{
+	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+
+	if (!address_process_relieve(turn_fd, until) ||
+	    fcntl(turn_fd, F_SETLK, &lock) != 0)
+		return false;
+	/* The parent shares this open file, so its lock is released as well. */
+	return flock(turn_fd, LOCK_UN) == 0;
+}

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * background.h - processes that outlive an action, and the locks that
+ * coordinate them with later actions.
+ */
+#ifndef AGENTS_VIP_BACKGROUND_H
+#define AGENTS_VIP_BACKGROUND_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "lib/moment.h"
+
+struct ip;
+struct why;
+
+/*
+ * A background process continues after the agent's action has ended.
+ *
+ * Pacemaker must not wait for it. Pacemaker reads the agent's stdout and stderr
+ * until all processes have closed them, so the child closes both.
+ */
+
+#define CHILD_KEEP_MAX 20
+
+/*
+ * Like fork(). The child has its own session and name. It keeps only the file
+ * descriptors in keep[], which gets their new numbers. SIGALRM ends it after
+ * life_s.
+ */
+pid_t child_start(const char *name, unsigned life_s, int *const keep[],
+    unsigned nkeep, struct why *why);
+
+/*
+ * Each address has a lock, held while it is announced or removed.
+ *
+ * An announcement first checks that the address is still on this host. If it
+ * were removed between the check and the announcement, neighbours would send
+ * packets to the wrong host. The lock also covers the start and the end of a
+ * client reset (client_reset.h).
+ */
+
+enum address_lock {
+	ADDRESS_LOCK_OURS,
+	ADDRESS_LOCK_BUSY,       /* another process held it until `until` */
+	ADDRESS_LOCK_IMPOSSIBLE, /* no lock file can be created */
+};
+
+/* ret_fd is for address_lock_end(). The lock is advisory: a caller that does
+ * not get it may continue if a longer wait would be worse. */
+enum address_lock address_lock_begin(
+    const struct ip *ip, struct moment until, int *ret_fd);
+void address_lock_end(int fd);
+
+/*
+ * One background process can register for an address.
+ *
+ * The next action must be able to find and kill it. So the process holds a
+ * POSIX lock on the address's lock file. The kernel reports
+ * the pid of the lock's holder, and releases the lock when the process exits.
+ */
+
+/*
+ * Called in the background process, which inherits its parent's lock on the
+ * address. Kills a previous background process, takes the POSIX lock, and
+ * releases the parent's lock. Returns false if it fails. The process must keep
+ * turn_fd, and must not open the lock file again, because closing it would
+ * release the lock.
+ */
+bool address_process_stand(int turn_fd, struct moment until);
+
+/* Kills the background process. The caller must hold the address's lock.
+ * Returns false if the process still exists at `until`. */
+bool address_process_relieve(int turn_fd, struct moment until);
+
+#endif

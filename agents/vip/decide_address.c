@@ -1,0 +1,420 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/vip/decide_address.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "agents/vip/facts.h"
+#include "lib/why.h"
+
+static bool
+is_better(const struct network *a, const struct network *b)
+{
+	if (a->prefix != b->prefix)
+		return a->prefix > b->prefix;
+	if (a->link.running != b->link.running)
+		return a->link.running;
+	if (a->metric != b->metric)
+		return a->metric < b->metric;
+	return a->link.index < b->link.index; /* any fixed order */
+}
+
+/* Returns the best network, on interface `index` only, unless that is 0. */
+static const struct network *
+best_network(const struct facts *facts, int index)
+{
+	const struct network *best = NULL;
+
+	for (unsigned i = 0; i < facts->nnetworks; i++) {
+		const struct network *network = &facts->networks[i];
+
+		if (index != 0 && network->link.index != index)
+			continue;
+		if (best == NULL || is_better(network, best))
+			best = network;
+	}
+	return best;
+}
+
+enum place_verdict
+decide_place(const struct facts *facts, struct place *ret_place)
+{
+	bool nic_given = facts->target.nic[0] != '\0';
+	const struct network *network;
+
+	*ret_place = (struct place){ .prefix = facts->target.prefix };
+	if (nic_given && !facts->nic_found)
+		return PLACE_NO_SUCH_NIC;
+	network = best_network(facts, nic_given ? facts->nic.index : 0);
+	if (!nic_given && network == NULL)
+		return PLACE_NO_NETWORK;
+	if (network == NULL && facts->target.prefix == 0)
+		return PLACE_NO_PREFIX;
+	if (facts->target.prefix == 0)
+		ret_place->prefix = network->prefix;
+	ret_place->link = nic_given ? &facts->nic : &network->link;
+	return PLACE_FOUND;
+}
+
+void
+decide_place_tell(
+    enum place_verdict verdict, const struct facts *facts, struct why *ret_why)
+{
+	const struct target *target = &facts->target;
+
+	switch (verdict) {
+	case PLACE_FOUND:
+		why_set(ret_why, "%s has its place on this host", target->text);
+		return;
+	case PLACE_NO_SUCH_NIC:
+		why_set(ret_why, "there is no interface %s on this host",
+		    target->nic);
+		return;
+	case PLACE_NO_NETWORK:
+		why_set(ret_why,
+		    "no interface of this host has a network that holds %s: set nic and cidr_netmask",
+		    target->text);
+		return;
+	case PLACE_NO_PREFIX:
+		why_set(ret_why,
+		    "no network on %s holds %s, so its prefix length is not known: set cidr_netmask",
+		    target->nic, target->text);
+		return;
+	}
+}
+
+/*
+ * Returns the interface and prefix where the address should be. If the host has
+ * lost the address's network, accepts the present place, because clients may
+ * still reach it there.
+ */
+static struct place
+expected(const struct facts *facts)
+{
+	struct place place;
+
+	if (decide_place(facts, &place) != PLACE_FOUND && facts->nholders > 0 &&
+	    facts->target.nic[0] == '\0')
+		place.link = &facts->holders[0].link;
+	return place;
+}
+
+static const struct holder *
+absent(const struct facts *facts, const struct place *place)
+{
+	static const struct holder nobody;
+
+	(void)place;
+	return facts->nholders == 0 ? &nobody : NULL;
+}
+
+static const struct holder *
+elsewhere(const struct facts *facts, const struct place *place)
+{
+	for (unsigned i = 0; i < facts->nholders; i++)
+		if (place->link == NULL ||
+		    facts->holders[i].link.index != place->link->index)
+			return &facts->holders[i];
+	return NULL;
+}
+
+static const struct holder *
+wrong_prefix(const struct facts *facts, const struct place *place)
+{
+	for (unsigned i = 0; i < facts->nholders; i++)
+		if (place->prefix != 0 &&
+		    facts->holders[i].prefix != place->prefix)
+			return &facts->holders[i];
+	return NULL;
+}
+
+static const struct holder *
+link_down(const struct facts *facts, const struct place *place)
+{
+	(void)place;
+	return facts->holders[0].link.up ? NULL : &facts->holders[0];
+}
+
+static const struct holder *
+no_carrier(const struct facts *facts, const struct place *place)
+{
+	(void)place;
+	return facts->holders[0].link.running ? NULL : &facts->holders[0];
+}
+
+static const struct holder *
+dad_failed(const struct facts *facts, const struct place *place)
+{
+	(void)place;
+	return facts->holders[0].dad_failed ? &facts->holders[0] : NULL;
+}
+
+static const struct holder *
+tentative(const struct facts *facts, const struct place *place)
+{
+	(void)place;
+	return facts->holders[0].tentative ? &facts->holders[0] : NULL;
+}
+
+/* The order matters: functions after `absent` need at least one holder. */
+static const struct {
+	const struct holder *(*culprit)(
+	    const struct facts *facts, const struct place *place);
+	enum health_verdict verdict;
+} objections[] = {
+	{ absent, HEALTH_ABSENT },
+	{ elsewhere, HEALTH_ELSEWHERE },
+	{ wrong_prefix, HEALTH_WRONG_PREFIX },
+	{ link_down, HEALTH_LINK_DOWN },
+	{ no_carrier, HEALTH_NO_CARRIER },
+	{ dad_failed, HEALTH_DAD_FAILED },
+	{ tentative, HEALTH_TENTATIVE },
+};
+
+static const size_t nobjections = sizeof(objections) / sizeof(objections[0]);
+
+enum health_verdict
+decide_health(const struct facts *facts)
+{
+	struct place place = expected(facts);
+
+	for (size_t i = 0; i < nobjections; i++)
+		if (objections[i].culprit(facts, &place) != NULL)
+			return objections[i].verdict;
+	return HEALTH_GOOD;
+}
+
+enum ocf_status
+decide_health_status(enum health_verdict verdict)
+{
+	switch (verdict) {
+	case HEALTH_GOOD:
+		return OCF_SUCCESS;
+	case HEALTH_ABSENT:
+		return OCF_NOT_RUNNING;
+	case HEALTH_ELSEWHERE:
+	case HEALTH_WRONG_PREFIX:
+	case HEALTH_LINK_DOWN:
+	case HEALTH_NO_CARRIER:
+	case HEALTH_DAD_FAILED:
+	case HEALTH_TENTATIVE:
+		return OCF_ERR_GENERIC;
+	}
+	return OCF_ERR_GENERIC;
+}
+
+static const struct holder *
+culprit_of(enum health_verdict verdict, const struct facts *facts,
+    const struct place *place)
+{
+	static const struct holder nobody;
+	const struct holder *culprit = NULL;
+
+	for (size_t i = 0; i < nobjections; i++)
+		if (objections[i].verdict == verdict)
+			culprit = objections[i].culprit(facts, place);
+	return culprit == NULL ? &nobody : culprit;
+}
+
+static void
+tell_elsewhere(const char *address, const char *is_on,
+    const struct facts *facts, const struct place *place, struct why *ret_why)
+{
+	if (place->link == NULL)
+		why_set(ret_why, "%s is on %s, and there is no interface %s",
+		    address, is_on, facts->target.nic);
+	else
+		why_set(ret_why, "%s is on %s, but belongs on %s", address,
+		    is_on, place->link->name);
+}
+
+void
+decide_health_tell(
+    enum health_verdict verdict, const struct facts *facts, struct why *ret_why)
+{
+	struct place place = expected(facts);
+	const struct holder *culprit = culprit_of(verdict, facts, &place);
+	const char *address = facts->target.text, *nic = culprit->link.name;
+
+	switch (verdict) {
+	case HEALTH_GOOD:
+		why_set(ret_why, "%s/%u is on %s", address,
+		    facts->holders[0].prefix, facts->holders[0].link.name);
+		return;
+	case HEALTH_ABSENT:
+		why_set(ret_why, "%s is on no interface of this host", address);
+		return;
+	case HEALTH_ELSEWHERE:
+		tell_elsewhere(address, nic, facts, &place, ret_why);
+		return;
+	case HEALTH_WRONG_PREFIX:
+		why_set(ret_why,
+		    "%s is on %s with prefix length %u instead of %u", address,
+		    nic, culprit->prefix, place.prefix);
+		return;
+	case HEALTH_LINK_DOWN:
+		why_set(ret_why, "%s is on %s, which is down", address, nic);
+		return;
+	case HEALTH_NO_CARRIER:
+		why_set(
+		    ret_why, "%s is on %s, which has no carrier", address, nic);
+		return;
+	case HEALTH_DAD_FAILED:
+		why_set(ret_why,
+		    "%s on %s is not usable: the kernel found that another machine has it",
+		    address, nic);
+		return;
+	case HEALTH_TENTATIVE:
+		why_set(ret_why,
+		    "%s on %s is not usable yet: the kernel is still checking whether another machine has it",
+		    address, nic);
+		return;
+	}
+}
+
+static bool
+label_is_too_long(const struct target *target, const struct link *link)
+{
+	return target->iflabel[0] != '\0' &&
+	       strlen(link->name) + 1 + strlen(target->iflabel) >= NIC_NAME_MAX;
+}
+
+/* The address may be added only if the probes get no answer. */
+static enum take_verdict
+judge_probe(const struct facts *facts, const struct link *link)
+{
+	if (!facts->wants_probe || !link->resolves)
+		return TAKE_NOW;
+	switch (facts->probe) {
+	case PROBE_NOT_ASKED:
+		return TAKE_PROBE_FIRST;
+	case PROBE_ANSWERED:
+		return TAKE_CONFLICT;
+	case PROBE_SILENT:
+		return TAKE_NOW;
+	}
+	return TAKE_CONFLICT;
+}
+
+static enum take_verdict
+judge_link(const struct facts *facts, const struct link *link)
+{
+	if (label_is_too_long(&facts->target, link))
+		return TAKE_LABEL_TOO_LONG;
+	if (!link->up)
+		return TAKE_LINK_DOWN;
+	if (!link->running)
+		return TAKE_NO_CARRIER;
+	return judge_probe(facts, link);
+}
+
+enum take_verdict
+decide_take(const struct facts *facts)
+{
+	struct place place;
+
+	if (facts->nholders > 0)
+		return decide_health(facts) == HEALTH_GOOD ? TAKE_ALREADY_HELD
+							   : TAKE_HELD_WRONGLY;
+	switch (decide_place(facts, &place)) {
+	case PLACE_NO_SUCH_NIC:
+		return TAKE_NO_SUCH_NIC;
+	case PLACE_NO_NETWORK:
+		return TAKE_NO_NETWORK;
+	case PLACE_NO_PREFIX:
+		return TAKE_NO_PREFIX;
+	case PLACE_FOUND:
+		break;
+	}
+	return judge_link(facts, place.link);
+}
+
+/*
+ * A problem that an administrator must solve on this host is a hard error, so
+ * that Pacemaker moves the address at once. A problem that may be temporary is
+ * a soft error.
+ */
+enum ocf_status
+decide_take_status(enum take_verdict verdict)
+{
+	switch (verdict) {
+	case TAKE_ALREADY_HELD:
+	case TAKE_PROBE_FIRST:
+	case TAKE_NOW:
+		return OCF_SUCCESS;
+	case TAKE_NO_SUCH_NIC:
+	case TAKE_NO_NETWORK:
+	case TAKE_NO_PREFIX:
+	case TAKE_LABEL_TOO_LONG:
+		return OCF_ERR_ARGS;
+	case TAKE_HELD_WRONGLY:
+	case TAKE_LINK_DOWN:
+	case TAKE_NO_CARRIER:
+	case TAKE_CONFLICT:
+		return OCF_ERR_GENERIC;
+	}
+	return OCF_ERR_GENERIC;
+}
+
+static void
+tell_conflict(const struct facts *facts, const char *nic, struct why *ret_why)
+{
+	if (facts->prober_nic[0] != '\0')
+		why_set(ret_why,
+		    "%s is in use: %s answers for it on %s, and that is this host's own interface %s",
+		    facts->target.text, facts->prober_mac, nic,
+		    facts->prober_nic);
+	else if (facts->prober_node[0] != '\0')
+		why_set(ret_why,
+		    "%s is in use: %s has it, should not, and does not give it up; %s",
+		    facts->target.text, facts->prober_node,
+		    facts->fencing.text);
+	else
+		why_set(ret_why,
+		    "%s is in use by another machine: %s answers for it on %s",
+		    facts->target.text, facts->prober_mac, nic);
+}
+
+void
+decide_take_tell(
+    enum take_verdict verdict, const struct facts *facts, struct why *ret_why)
+{
+	const char *address = facts->target.text;
+	struct place place;
+	enum place_verdict where = decide_place(facts, &place);
+	const char *nic = place.link == NULL ? "" : place.link->name;
+
+	switch (verdict) {
+	case TAKE_ALREADY_HELD:
+	case TAKE_HELD_WRONGLY:
+		decide_health_tell(decide_health(facts), facts, ret_why);
+		return;
+	case TAKE_NO_SUCH_NIC:
+	case TAKE_NO_NETWORK:
+	case TAKE_NO_PREFIX:
+		decide_place_tell(where, facts, ret_why);
+		return;
+	case TAKE_LABEL_TOO_LONG:
+		why_set(ret_why, "the label %s:%s has more than 15 characters",
+		    nic, facts->target.iflabel);
+		return;
+	case TAKE_LINK_DOWN:
+		why_set(
+		    ret_why, "%s cannot be taken: %s is down", address, nic);
+		return;
+	case TAKE_NO_CARRIER:
+		why_set(ret_why, "%s cannot be taken: %s has no carrier",
+		    address, nic);
+		return;
+	case TAKE_PROBE_FIRST:
+		why_set(
+		    ret_why, "whether %s is in use is not known yet", address);
+		return;
+	case TAKE_CONFLICT:
+		tell_conflict(facts, nic, ret_why);
+		return;
+	case TAKE_NOW:
+		why_set(ret_why, "%s may be taken on %s", address, nic);
+		return;
+	}
+}
