@@ -5,6 +5,7 @@
 #include <malloc.h>
 #include <poll.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
@@ -14,6 +15,7 @@
 #include <qb/qbipcc.h>
 
 #include "keeper/api/keeper_socket.h"
+#include "lib/log.h"
 #include "lib/socket_holder.h"
 
 struct frame {
@@ -280,4 +282,34 @@ client_ask(const struct request *request, struct moment deadline,
 		outcome = hear(talk, ret_answer, text, size, why);
 	end(talk);
 	return outcome;
+}
+
+#define ASK_MS   200
+#define AGAIN_MS 50
+
+static bool
+is_under_way(const char *database, struct moment deadline)
+{
+	struct request request = { .kind = REQUEST_CHECKPOINT };
+	struct answer answer;
+	struct why why;
+
+	snprintf(request.database, sizeof(request.database), "%.63s", database);
+	return client_ask(&request,
+		   moment_earlier(deadline, moment_after(moment_now(), ASK_MS)),
+		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&
+	       answer.kind == ANSWER_WAITING;
+}
+
+void
+await_checkpoint(const char *database, struct moment deadline)
+{
+	while (is_under_way(database, deadline)) {
+		if (moment_left_ms(deadline, moment_now()) == 0) {
+			log_warning("The stop will take long: the checkpoint "
+				    "before it has not ended in time");
+			return;
+		}
+		(void)poll(NULL, 0, AGAIN_MS);
+	}
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * keeper_socket.h - the names of the keeper's socket.
+ * keeper_socket.h - the names of the keeper's socket for requests, and its
+ * read-only status sockets.
  *
  * Any local user can bind the usual name while no keeper runs, so clients check
  * which user's process listens (socket_holder.h). If that name is taken, the
@@ -11,6 +12,10 @@
 #define KEEPER_API_KEEPER_SOCKET_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+#include "lib/own_directory.h"
 
 #define KEEPER_SOCKET_USUAL    "gaussha"
 #define KEEPER_SOCKET_NAME_MAX 48
@@ -24,5 +29,26 @@ int keeper_socket_choose_second(char name[KEEPER_SOCKET_NAME_MAX]);
 int keeper_socket_write_second(const char *name);
 
 void keeper_socket_remove_second(void);
+
+/*
+ * The status sockets provide the keeper's status without the rights that
+ * requests of client.h need.
+ *
+ * The keeper sends the status of all databases, as JSON and in one message, to
+ * each client that connects. It reads nothing from the client.
+ */
+
+/* Its mode admits root and members of the group gaussha-status. */
+#define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
+/* The same for the group gaussha-balancer, which only the health service has:
+ * other readers cannot fill its queue. */
+#define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
+/* Sends the history instead, to the group gaussha-status.  Since 0.6.0. */
+#define STATUS_SOCKET_HISTORY_PATH OWN_DIRECTORY_RUN "/history.socket"
+
+/* Returns the length of the text, without the terminating NUL; 0 if the keeper
+ * did not answer within five seconds; -errno if connect() was refused. */
+ssize_t status_socket_read(char *text, size_t size);
+ssize_t status_socket_read_history(char *text, size_t size);
 
 #endif

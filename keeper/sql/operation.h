@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * operation.h - the operations of a database worker, one in each file.
+ * operation.h - the operations of a database worker, and their shared session.
  *
  * An operation returns true and fills the answer; on failure the answer has the
  * reason. It returns by the request's deadline.

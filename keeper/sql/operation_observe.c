@@ -1,12 +1,41 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/sql/operation.h"
-
+/*
+ * operation_observe.c - operations that find and observe the server, and renew
+ * the incarnation that identifies its data.
+ */
 #include <string.h>
 
 #include "gauss/files/incarnation.h"
 #include "gauss/files/state_file.h"
 #include "gauss/instance.h"
+#include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/shutdown.h"
 #include "gauss/sessions/statement.h"
+#include "keeper/sql/operation.h"
+
+bool
+operation_find(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	const struct instance *instance = context->instance;
+	pid_t watched = (pid_t)request->since;
+	enum build_progress progress;
+
+	if (process_find(instance, &answer->pid) != PROCESS_RUNNING)
+		answer->pid = watched != 0 &&
+				      process_is_of(instance, watched) &&
+				      !shutdown_is_over(
+					  instance, watched, request->deadline)
+				  ? watched
+				  : 0;
+	progress = gs_ctl_build_progress(instance, &answer->percent);
+	answer->is_building =
+	    progress == BUILD_RUNNING || instance_is_half_built(instance);
+	if (progress != BUILD_RUNNING)
+		answer->percent = -1;
+	return true;
+}
 
 /* Reads which server the standby follows. The result is FOLLOWING_UNKNOWN if
  * replconninfo1 has a form that the server's function cannot parse. */
@@ -100,4 +129,13 @@ operation_observe(struct operation_context *context,
 	}
 	seen->incarnation = incarnation_read(context->instance, context->node);
 	return true;
+}
+
+bool
+operation_renew(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	(void)request;
+	return incarnation_renew(context->instance, context->node,
+	    &answer->incarnation, &answer->why);
 }

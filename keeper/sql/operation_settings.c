@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/sql/operation.h"
-
+/*
+ * operation_settings.c - operations that change the server's settings:
+ * synchronous replication, read-only mode and the peers' addresses.
+ */
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "gauss/files/conf_change.h"
+#include "gauss/files/readdress.h"
+#include "gauss/files/write_stop.h"
 #include "gauss/sessions/commit_probe.h"
 #include "gauss/sessions/statement.h"
+#include "keeper/sql/operation.h"
 #include "lib/why.h"
 
 #define NAMES "synchronous_standby_names"
@@ -46,7 +51,7 @@ await_shown(struct operation_context *context, const char *names,
 /* Sets synchronous_standby_names. ALTER SYSTEM is faster, but would replace a
  * symbolic link by a file. */
 static bool
-set(struct operation_context *context, const char *names,
+set_names(struct operation_context *context, const char *names,
     struct moment deadline, struct why *why)
 {
 	const struct instance *instance = context->instance;
@@ -73,7 +78,7 @@ close_and_probe(struct operation_context *context,
 	    moment_earlier(moment_after(moment_now(), probe_ms),
 		moment_after(deadline, -probe_ms / 5));
 
-	return set(context, SYNC_SETTINGS_NAMES_CLOSED, deadline,
+	return set_names(context, SYNC_SETTINGS_NAMES_CLOSED, deadline,
 		   &answer->why) &&
 	       commit_probe_probe(context->instance, context->session,
 		   probe_end, &answer->probe_waited, &answer->why);
@@ -157,9 +162,160 @@ operation_name(struct operation_context *context,
 	/* Set them also if the probe failed: the closed names must not stay. */
 	if (!done && !reconnect(context, deadline))
 		return false;
-	if (!set(context, request->names, deadline, done ? why : NULL) || !done)
+	if (!set_names(context, request->names, deadline, done ? why : NULL) ||
+	    !done)
 		return false;
 	remember_names(context, request->names);
 	return !is_primary || !(request->prove || request->from_nothing) ||
 	       prove(context, deadline, answer);
+}
+
+/*
+ * Reads the settings before it repairs them, because the keeper's observation
+ * may be half a second old.
+ */
+bool
+operation_repair(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct moment deadline = request->deadline;
+	enum session_failure failure;
+	struct sync_settings settings;
+
+	return operation_connect(context, deadline, &failure, &answer->why) &&
+	       sync_settings_observe(context->instance, context->session,
+		   deadline, &settings, &answer->why) &&
+	       sync_settings_close(context->instance, context->session,
+		   deadline, settings.gaps, &answer->why);
+}
+
+#define READ_ONLY WRITE_STOP_SETTING
+/* Time for the server to read its settings and to inform its sessions. */
+#define RELOADED_MS 100
+
+static bool
+is_set(struct operation_context *context, struct moment deadline,
+    const char *value, struct why *why)
+{
+	char shown[16];
+
+	return session_setting(context->session, deadline, READ_ONLY, shown,
+		   sizeof(shown), why) &&
+	       strcmp(shown, value) == 0;
+}
+
+/* Reloads until the server shows the value, because a server that cannot lock
+ * its settings at that moment ignores a reload. */
+static bool
+reload(struct operation_context *context, struct moment deadline,
+    const char *value, struct why *why)
+{
+	do {
+		if (!conf_change_tell(context->instance, why))
+			return false;
+		(void)poll(NULL, 0, RELOADED_MS);
+		if (is_set(context, deadline, value, why))
+			return true;
+	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
+	why_set(why, READ_ONLY " could not be set to %s", value);
+	return false;
+}
+
+static bool
+set_read_only(struct operation_context *context, struct moment deadline,
+    const char *value, struct why *why)
+{
+	enum session_failure failure;
+
+	return operation_connect(context, deadline, &failure, why) &&
+	       conf_change(
+		   context->instance, READ_ONLY, value, deadline, why) &&
+	       reload(context, deadline, value, why);
+}
+
+bool
+operation_read_only_begin(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	return set_read_only(context, request->deadline, "on", &answer->why);
+}
+
+bool
+operation_read_only_end(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	return set_read_only(context, request->deadline, "off", &answer->why);
+}
+
+/* request->since is that of the previous answer, or 0. A server that is already
+ * read-only keeps its setting. */
+bool
+operation_read_only_drain(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct moment deadline = request->deadline;
+	struct why *why = &answer->why;
+	enum session_failure failure;
+	char shown[16];
+
+	if (!operation_connect(context, deadline, &failure, why) ||
+	    !session_setting(context->session, deadline, READ_ONLY, shown,
+		sizeof(shown), why))
+		return false;
+	if (strcmp(shown, "on") == 0)
+		answer->since = request->since;
+	else if (!write_stop_begin(context->instance, deadline, why) ||
+		 !reload(context, deadline, "on", why))
+		return false;
+	if (answer->since == 0 &&
+	    !statement_clock(context->session, deadline, &answer->since, why))
+		return false;
+	return statement_count_transactions(context->session, deadline,
+	    answer->since, &answer->ntransactions, why);
+}
+
+bool
+operation_read_only_end_drain(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct moment deadline = request->deadline;
+	struct why *why = &answer->why;
+	enum session_failure failure;
+	bool is_ending;
+
+	if (!write_stop_end(context->instance, deadline, &is_ending, why))
+		return false;
+	return !is_ending ||
+	       (operation_connect(context, deadline, &failure, why) &&
+		   reload(context, deadline, "off", why) &&
+		   write_stop_unmark(context->instance, deadline, why));
+}
+
+static bool
+are_hosts(const char *from, const char *to)
+{
+	return (from[0] != '\0' || to[0] != '\0') &&
+	       (from[0] == '\0' || readdress_is_host(from)) &&
+	       (to[0] == '\0' || readdress_is_host(to));
+}
+
+/* Changes a node's address in the settings (readdress.h). request->names has
+ * the old and the new one, separated by a blank; one of them may be empty. */
+bool
+operation_readdress(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	char hosts[DB_WORKER_NAMES_MAX];
+	char *to;
+
+	memcpy(hosts, request->names, sizeof(hosts));
+	to = strchr(hosts, ' ');
+	if (to != NULL)
+		*to++ = '\0';
+	if (to != NULL && are_hosts(hosts, to))
+		return readdress(context->instance, hosts, to,
+		    request->deadline, &answer->why);
+	why_set(
+	    &answer->why, "these are no two addresses: %.128s", request->names);
+	return false;
 }

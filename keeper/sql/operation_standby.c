@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * operation_standby.c - operations that change which server a standby follows.
+ */
+#include <poll.h>
+
+#include "gauss/programs/failover.h"
+#include "gauss/sessions/recovery_end.h"
+#include "keeper/sql/operation.h"
+#include "lib/why.h"
+
+static bool
+is_standby(
+    struct operation_context *context, struct moment deadline, struct why *why)
+{
+	enum session_failure failure;
+	struct server_state state;
+
+	if (!operation_connect(context, deadline, &failure, why) ||
+	    !session_state(context->session, deadline, &state, why))
+		return false;
+	if (operation_is_standby(state.role))
+		return true;
+	why_set(why, "the database runs as %s, which follows nobody",
+	    role_text(state.role));
+	return false;
+}
+
+/* Returns true if the standby was proven to refuse its primary and still does.
+ * The proof lasts until the server is told to follow, or ends. */
+static bool
+refuses_already(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	return context->refused_run != 0 &&
+	       context->refused_run == context->run &&
+	       operation_observe(context, request, answer) &&
+	       answer->seen.is_refusing;
+}
+
+/* Reads the position only after the refusal was proven, because it is final
+ * only then. */
+bool
+operation_refuse(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	struct recovery_pause pause = { .may_end = request->prove };
+	struct why *why = &answer->why;
+	bool refuses;
+
+	if (!is_standby(context, request->deadline, why))
+		return false;
+	if (refuses_already(context, request, answer))
+		return true;
+	pause.readers = operation_readers(context);
+	refuses = following_refuse_all(context->session, request->deadline,
+	    (struct moment){ request->since }, &pause, why);
+	answer->has_resumed = pause.has_ended;
+	if (!refuses)
+		return false;
+	context->refused_run = context->run;
+	(void)operation_observe(context, request, answer);
+	if (answer->seen.is_refusing)
+		return true;
+	if (why->text[0] == '\0')
+		why_set(why, "the database prohibits connections, and yet "
+			     "does not say so");
+	return false;
+}
+
+#define LOOK_MS    20
+#define RESERVE_MS 500
+
+/* A standby connects only after it has replayed all WAL that it has. A grant
+ * may not have needed its refusal, while the new primary's commits need its
+ * stream. */
+static void
+unblock(struct operation_context *context, struct moment deadline)
+{
+	struct replay_watch *watch = operation_readers(context);
+	struct server_state state;
+
+	while (watch->suspects.n > 0 &&
+	       moment_left_ms(deadline, moment_now()) > RESERVE_MS &&
+	       session_state(context->session, deadline, &state, NULL) &&
+	       !state.receiving) {
+		if (replay_watch_review(
+			watch, context->session, deadline, &state, true))
+			recovery_end_wake(context->session, deadline);
+		(void)poll(NULL, 0, LOOK_MS);
+	}
+}
+
+bool
+operation_follow(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	enum session_failure failure;
+
+	context->refused_run = 0;
+	if (!operation_connect(
+		context, request->deadline, &failure, &answer->why) ||
+	    !following_one(context->session, request->deadline, request->host,
+		request->port, &answer->why))
+		return false;
+	if (request->prove)
+		unblock(context, request->deadline);
+	return true;
+}
+
+bool
+operation_release(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	enum session_failure failure;
+
+	context->refused_run = 0;
+	return operation_connect(
+		   context, request->deadline, &failure, &answer->why) &&
+	       following_anybody(
+		   context->session, request->deadline, &answer->why);
+}
+
+/* Reads the role first, because the request would promote any other standby. */
+bool
+operation_lift_cascade(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	enum session_failure failure;
+	struct server_state state;
+
+	if (!operation_connect(
+		context, request->deadline, &failure, &answer->why) ||
+	    !operation_state(context, request->deadline, &state, &answer->why))
+		return false;
+	if (state.role != ROLE_CASCADE_STANDBY ||
+	    failover_lift_cascade(context->instance))
+		return true;
+	why_set(
+	    &answer->why, "cannot make the cascade standby an ordinary one");
+	return false;
+}
