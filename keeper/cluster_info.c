@@ -25,7 +25,7 @@
  * that term, the name stays empty, because it is not known which is the right
  * one. */
 static void
-look_for_primaries(const struct database *database, struct moment now,
+find_primaries(const struct database *database, struct moment now,
     struct answer_surroundings *around)
 {
 	const struct peers *peers = &database->peers;
@@ -78,7 +78,7 @@ cluster_info_fill(const struct database *database, struct moment now,
 	};
 
 	memset(ret_around, 0, sizeof(*ret_around));
-	look_for_primaries(database, now, ret_around);
+	find_primaries(database, now, ret_around);
 	ret_around->death_is_told =
 	    node_attributes_is_death_reported(database, now);
 	ret_around->fork_lsn =
@@ -144,7 +144,7 @@ complain_of_stranger(
 }
 
 static void
-complain(
+find_complaint(
     const struct database *database, struct moment now, struct why *ret_why)
 {
 	const struct rule_group *group;
@@ -186,7 +186,7 @@ void
 cluster_info_complaint(
     const struct database *database, struct moment now, struct why *ret_why)
 {
-	complain(database, now, ret_why);
+	find_complaint(database, now, ret_why);
 	if (ret_why->text[0] == '\0')
 		remarks_of_disk(database, ret_why);
 }

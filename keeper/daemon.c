@@ -61,7 +61,7 @@ write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
 }
 
 static void
-leave(const char *reason)
+leave_group(const char *reason)
 {
 	connection_leave(reason, LEAVE_MS);
 }
@@ -80,7 +80,7 @@ reach_of_node(struct moment now)
 static const struct database_callbacks callbacks = {
 	.send = connection_send,
 	.write = write_file,
-	.leave = leave,
+	.leave = leave_group,
 	.news = pacemaker_messages_send,
 	.is_leased = node_lease_is_held,
 	.lease = node_lease_lease,
@@ -139,10 +139,10 @@ expect_votes(void)
 }
 
 static void
-say(enum silent_keeper_word word, uint32_t node)
+send_liveness(enum silent_keeper_word kind, uint32_t node)
 {
 	unsigned char buf[128];
-	size_t n = silent_keeper_put(buf, sizeof(buf), word, node);
+	size_t n = silent_keeper_put(buf, sizeof(buf), kind, node);
 
 	if (n > 0)
 		(void)connection_send(buf, n);
@@ -158,7 +158,7 @@ exclude_silent_keeper(uint32_t node)
 	    node);
 	connection_exclude(node, true);
 	if (node == connection_nodeid())
-		say(SILENT_KEEPER_HERE, node);
+		send_liveness(SILENT_KEEPER_HERE, node);
 }
 
 static void
@@ -236,7 +236,7 @@ on_message(void *context, uint32_t sender, const void *bytes, size_t nbytes)
 }
 
 static void
-watch_attendance(struct moment now)
+check_silent_keepers(struct moment now)
 {
 	uint32_t mute =
 	    silent_keeper_find_mute(&silent_keeper, connection_nodeid(),
@@ -249,7 +249,7 @@ watch_attendance(struct moment now)
 	if (mute == 0 || databases_at(0) == NULL)
 		return;
 	silent_keeper_heard(&silent_keeper, mute, now);
-	say(SILENT_KEEPER_MUTE, mute);
+	send_liveness(SILENT_KEEPER_MUTE, mute);
 }
 
 static bool
@@ -263,7 +263,7 @@ static void
 on_left_out(void)
 {
 	if (links_are_left_out())
-		leave("the cluster goes on without this node");
+		leave_group("the cluster goes on without this node");
 	else if (readmission_forget(directory))
 		loop_end();
 	if (links_are_outserved())
@@ -297,7 +297,7 @@ static const struct connection_listener listener = {
 };
 
 void
-daemon_stand(const struct request *request, struct qdevice *ret_standing)
+daemon_stand(const struct request *request, struct qdevice *ret_status)
 {
 	struct moment now = moment_now();
 	struct view_summary view;
@@ -309,11 +309,11 @@ daemon_stand(const struct request *request, struct qdevice *ret_standing)
 	foreign_answer_note(request->cause, now);
 	databases_view(&view);
 	qdevice_state_tell(
-	    &qdevice_state, connection_nodeid(), &view, now, ret_standing);
+	    &qdevice_state, connection_nodeid(), &view, now, ret_status);
 	qdevice_state_apply_limits(&qdevice_state, node_lease_lease(),
-	    &request->evidence, now, ret_standing);
-	fencing_history_tell_device(ret_standing);
-	off_confirmation_tell(&qdevice_state, ret_standing);
+	    &request->evidence, now, ret_status);
+	fencing_history_tell_device(ret_status);
+	off_confirmation_tell(&qdevice_state, ret_status);
 }
 
 void
@@ -336,10 +336,10 @@ static void
 store_worker_ready(void *context)
 {
 	struct store_worker_answer answer;
-	enum worker_heard heard;
+	enum worker_heard received;
 
 	(void)context;
-	while ((heard = store_worker_receive(&store_worker, &answer)) ==
+	while ((received = store_worker_receive(&store_worker, &answer)) ==
 	       WORKER_MESSAGE) {
 		store_worker_log(&answer);
 		if (answer.tag == FENCING_HISTORY_TAG)
@@ -351,7 +351,7 @@ store_worker_ready(void *context)
 			databases_on_written(
 			    answer.tag, answer.ok, moment_now());
 	}
-	if (heard == WORKER_NOTHING)
+	if (received == WORKER_NOTHING)
 		return;
 	/* A pending write may or may not be on the disk. Exit, so that the next
 	 * keeper reads the files again. */
@@ -374,7 +374,7 @@ handle_tick(void *context)
 	node_lease_review(now);
 	fence_review(now);
 	maintenance_review(now);
-	watch_attendance(now);
+	check_silent_keepers(now);
 	expect_votes();
 	pacemaker_watch_review(now);
 	removed_nodes_review(now);

@@ -19,7 +19,7 @@ bool daemon_start(const char *directory, struct why *why);
 
 /* Handles REQUEST_STANDING: takes the quorum device's vote, and replies with
  * the state of this node. */
-void daemon_stand(const struct request *request, struct qdevice *ret_standing);
+void daemon_stand(const struct request *request, struct qdevice *ret_status);
 
 /* Handles REQUEST_OFF: an administrator confirms that a missing node is off, or
  * asks whether that is possible. */

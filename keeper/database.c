@@ -40,11 +40,11 @@ database_send_promotion(
 
 bool
 database_send_switchover(
-    struct database *database, const struct switchover_message *wish)
+    struct database *database, const struct switchover_message *switchover)
 {
 	unsigned char buf[256];
-	size_t n =
-	    message_code_put_switchover(buf, sizeof(buf), database->name, wish);
+	size_t n = message_code_put_switchover(
+	    buf, sizeof(buf), database->name, switchover);
 
 	return n > 0 && database->callbacks->send(buf, n);
 }

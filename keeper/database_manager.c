@@ -153,7 +153,7 @@ abandon_write(struct database *database, struct moment now)
 }
 
 static void
-review_disk(struct database *database, struct moment now)
+check_disk(struct database *database, struct moment now)
 {
 	int64_t ms = moment_between_ms(database->manager->writing_since, now);
 	struct view_effects effects;
@@ -179,7 +179,7 @@ on_message(
 /* When the primary is lost, observes the server at once, because the choice of
  * the successor depends on the standbys' present positions. */
 static void
-look_for_primary(struct database *database, struct moment now)
+track_primary(struct database *database, struct moment now)
 {
 	bool had = database->has_primary;
 
@@ -200,19 +200,19 @@ on_report(
     struct database *database, const struct report *report, struct moment now)
 {
 	const struct peer *peer = peers_get(&database->peers, report->node);
-	unsigned wish = peer == NULL ? 0 : peer->report.survey_wish;
+	unsigned last_request = peer == NULL ? 0 : peer->report.survey_wish;
 
 	if (!peers_post(&database->peers, report, now))
 		return;
 	loss_watch_on_report(database->loss_watch, report, now);
 	loss_limit_review(database, now);
 	if (report->node != database->self && report->survey_wish != 0 &&
-	    report->survey_wish != wish)
+	    report->survey_wish != last_request)
 		survey_wish_carry_out(database);
 	promotion_run_review(database, now);
 	if (report->node != database->self)
 		upstream_review(database, now);
-	look_for_primary(database, now);
+	track_primary(database, now);
 	database_manager_publish(database, now);
 }
 
@@ -250,13 +250,13 @@ on_promotion(struct database *database, const struct promotion_entry *entry,
 }
 
 static void
-on_switchover(struct database *database, const struct switchover_message *wish,
-    struct moment now)
+on_switchover(struct database *database,
+    const struct switchover_message *switchover, struct moment now)
 {
-	if (wish->node == REGION_NODE)
-		region_run_on_switch(database, wish->for_ms, now);
+	if (switchover->node == REGION_NODE)
+		region_run_on_switch(database, switchover->for_ms, now);
 	else
-		switchover_on_message(database, wish, now);
+		switchover_on_message(database, switchover, now);
 	database_manager_publish(database, now);
 }
 
@@ -280,7 +280,7 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 	struct report report;
 	struct message_call call;
 	struct promotion_entry entry;
-	struct switchover_message wish;
+	struct switchover_message switchover;
 	struct task_message task;
 	struct new_peer_message peer;
 	struct close_order order;
@@ -293,8 +293,8 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 		on_call(database, sender, packet->kind, &call, now);
 	else if (message_code_get_promotion(packet, &entry))
 		on_promotion(database, &entry, now);
-	else if (message_code_get_switchover(packet, &wish))
-		on_switchover(database, &wish, now);
+	else if (message_code_get_switchover(packet, &switchover))
+		on_switchover(database, &switchover, now);
 	else if (message_code_get_task(packet, &task))
 		standby_task_on_message(database, &task, now);
 	else if (message_code_get_peer(packet, &peer))
@@ -309,7 +309,7 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 }
 
 static void
-report(struct database *database, struct moment now)
+send_report(struct database *database, struct moment now)
 {
 	static unsigned char buf[MESSAGE_CODE_MAX];
 	static struct report report;
@@ -352,7 +352,7 @@ on_death(struct database *database, struct moment now)
 	syncrep_on_cut(database, now);
 	promotion_run_on_down(database, now);
 	upstream_review(database, now);
-	report(database, now);
+	send_report(database, now);
 }
 
 /* Reports the failure of a primary to Pacemaker at once. */
@@ -365,7 +365,7 @@ on_observation(struct database *database, struct moment now)
 	syncrep_review(database, now);
 	upstream_review(database, now);
 	commit_watch_review(database, now);
-	report(database, now);
+	send_report(database, now);
 }
 
 static void
@@ -412,7 +412,7 @@ database_manager_is_busy(const struct database *database)
 void
 database_manager_tick(struct database *database, struct moment now)
 {
-	review_disk(database, now);
+	check_disk(database, now);
 	own_defect_review(database, now);
 	observer_tick(database, now);
 	consistency_review(database, now);
@@ -437,7 +437,7 @@ database_manager_tick(struct database *database, struct moment now)
 	    !database_manager_is_busy(database), now);
 	gateway_reach_review(database, now);
 	port_watch_review(database, now);
-	look_for_primary(database, now);
+	track_primary(database, now);
 	if (view_is_active(&database->view))
 		database->active_at = now;
 	write_history(database);
@@ -494,7 +494,7 @@ database_manager_init(struct database_manager *manager, const char *name,
 	link_parts(manager);
 	manager->callbacks = *callbacks;
 	manager->callbacks.request = view_effects_request;
-	manager->callbacks.report = report;
+	manager->callbacks.report = send_report;
 	manager->callbacks.writable = promotion_run_on_writable;
 	database->callbacks = &manager->callbacks;
 	database->observer_callbacks = &observer_callbacks;

@@ -21,7 +21,8 @@ static struct {
 } all;
 
 static struct database *
-add(const char *name, const struct ledger *found, const struct history *history)
+add_database(
+    const char *name, const struct ledger *found, const struct history *history)
 {
 	struct database *database;
 
@@ -53,14 +54,14 @@ load_watermark(
 }
 
 static void
-load(const char *directory, const char *name)
+load_database(const char *directory, const char *name)
 {
-	static struct ledger ledger;
+	static struct ledger stored;
 	static struct history history;
 	struct database *database;
 	struct why why;
 	enum store_found found =
-	    store_read_ledger(directory, name, &ledger, &why);
+	    store_read_ledger(directory, name, &stored, &why);
 
 	if (found == STORE_BROKEN)
 		log_error(
@@ -72,7 +73,8 @@ load(const char *directory, const char *name)
 	if (store_read_exported(directory, name, &history, &why) ==
 	    STORE_BROKEN)
 		log_warning("%s", why.text);
-	database = add(name, found == STORE_FOUND ? &ledger : NULL, &history);
+	database =
+	    add_database(name, found == STORE_FOUND ? &stored : NULL, &history);
 	if (database != NULL)
 		load_watermark(database, directory, found == STORE_FOUND);
 }
@@ -88,7 +90,7 @@ databases_init(
 	all.callbacks = callbacks;
 	region_key_start(directory);
 	for (unsigned i = 0; i < n; i++)
-		load(directory, names[i]);
+		load_database(directory, names[i]);
 }
 
 void
@@ -227,7 +229,7 @@ databases_add(const char *name, struct moment now)
 
 	if (database != NULL || !wire_is_name(name))
 		return database;
-	database = add(name, NULL, NULL);
+	database = add_database(name, NULL, NULL);
 	if (database == NULL)
 		return NULL;
 	own_data_load(database, NULL, false);

@@ -18,7 +18,7 @@
 /* True if the node's keeper is a witness in this view. A keeper that joined
  * without a record becomes one in the next view. */
 static bool
-counts(const struct view *view, uint32_t node)
+is_witness(const struct view *view, uint32_t node)
 {
 	struct greeting greeting;
 
@@ -28,7 +28,7 @@ counts(const struct view *view, uint32_t node)
 }
 
 static void
-attend(
+update_attendance(
     struct attendance *attendance, const struct view *view, struct moment now)
 {
 	struct attendance before = *attendance;
@@ -50,7 +50,7 @@ attend(
 }
 
 static void
-gather(const struct attendance *attendance, const struct view *view,
+gather_facts(const struct attendance *attendance, const struct view *view,
     struct moment now, struct electors_facts *ret_facts)
 {
 	const struct electors *electors = &view_record(view)->electors;
@@ -64,7 +64,7 @@ gather(const struct attendance *attendance, const struct view *view,
 		if (electors_are_open(electors) ||
 		    electors_have(electors, attendance->nodes[i].node))
 			ret_facts->electors |= BIT(i);
-		if (counts(view, attendance->nodes[i].node))
+		if (is_witness(view, attendance->nodes[i].node))
 			ret_facts->here |= BIT(i);
 		if (attendance->nodes[i].is_here && for_ms >= BACK_MS)
 			ret_facts->stays |= BIT(i);
@@ -83,7 +83,7 @@ gather(const struct attendance *attendance, const struct view *view,
  * returns, and would prevent a view.
  */
 static bool
-may_begin(const struct database *database)
+may_use_electors(const struct database *database)
 {
 	const struct partition_verdict *verdict = &database->view.verdict;
 
@@ -99,7 +99,7 @@ may_begin(const struct database *database)
 }
 
 static void
-tell(const struct database *database, const struct electors *electors)
+log_electors(const struct database *database, const struct electors *electors)
 {
 	char names[WHY_MAX] = "";
 	size_t n = 0;
@@ -136,12 +136,13 @@ electors_review(struct database *database, struct attendance *attendance,
 	uint32_t electors;
 	bool is_whole;
 
-	attend(attendance, &database->view, now);
+	update_attendance(attendance, &database->view, now);
 	if (record == NULL || !may_change ||
 	    database->view.group.nodes[0] != database->self ||
-	    (electors_are_open(&record->electors) && !may_begin(database)))
+	    (electors_are_open(&record->electors) &&
+		!may_use_electors(database)))
 		return;
-	gather(attendance, &database->view, now, &facts);
+	gather_facts(attendance, &database->view, now, &facts);
 	if (database->view.verdict.has_device)
 		facts.lost = 0;
 	electors = decide_electors(&facts);
@@ -158,6 +159,6 @@ electors_review(struct database *database, struct attendance *attendance,
 		if ((electors & BIT(i)) != 0)
 			next.electors.nodes[next.electors.n++] =
 			    attendance->nodes[i].node;
-	tell(database, &next.electors);
+	log_electors(database, &next.electors);
 	database_request(database, DATABASE_ELECTORS, &next);
 }

@@ -10,7 +10,7 @@
 #define PERCENT_UNKNOWN UINT8_MAX /* in a packet */
 
 static const char *
-place_of(const struct field *field, const void *of)
+member_of(const struct field *field, const void *of)
 {
 	return (const char *)of + field->offset;
 }
@@ -18,7 +18,7 @@ place_of(const struct field *field, const void *of)
 static uint64_t
 read_number(const struct field *field, const void *of)
 {
-	const char *from = place_of(field, of);
+	const char *from = member_of(field, of);
 	uint64_t wide;
 	uint32_t number;
 	uint16_t narrow;
@@ -61,7 +61,7 @@ put_field(struct wire_out *out, const struct field *field, const void *of)
 	uint64_t value;
 
 	if (field->kind == FIELD_TEXT) {
-		wire_put_text(out, place_of(field, of));
+		wire_put_text(out, member_of(field, of));
 		return;
 	}
 	value = read_number(field, of);
@@ -72,13 +72,13 @@ put_field(struct wire_out *out, const struct field *field, const void *of)
 
 void
 fields_put(
-    struct wire_out *out, const struct field *fields, size_t n, const void *of)
+    struct wire_out *out, const struct field *table, size_t n, const void *of)
 {
-	while (n > 0 && fields[n - 1].is_optional &&
-	       read_number(&fields[n - 1], of) == 0)
+	while (n > 0 && table[n - 1].is_optional &&
+	       read_number(&table[n - 1], of) == 0)
 		n--;
 	for (size_t i = 0; i < n; i++)
-		put_field(out, &fields[i], of);
+		put_field(out, &table[i], of);
 }
 
 static uint64_t
@@ -97,15 +97,14 @@ get_number(struct wire_in *in, const struct field *field)
 }
 
 void
-fields_get(struct wire_in *in, const struct field *fields, size_t n, void *of)
+fields_get(struct wire_in *in, const struct field *table, size_t n, void *of)
 {
 	for (size_t i = 0; i < n; i++)
-		if (fields[i].kind == FIELD_TEXT)
+		if (table[i].kind == FIELD_TEXT)
 			wire_get_text(
-			    in, (char *)of + fields[i].offset, fields[i].size);
+			    in, (char *)of + table[i].offset, table[i].size);
 		else
-			write_number(
-			    &fields[i], of, get_number(in, &fields[i]));
+			write_number(&table[i], of, get_number(in, &table[i]));
 }
 
 void
@@ -135,7 +134,7 @@ print_field(struct json *json, const struct field *field, const void *of)
 		json_text(json, field->json, field->text((unsigned)value));
 		break;
 	case FIELD_TEXT:
-		json_text(json, field->json, place_of(field, of));
+		json_text(json, field->json, member_of(field, of));
 		break;
 	case FIELD_POSITION:
 		fields_json_position(json, field->json, (struct lsn){ value });
@@ -145,9 +144,9 @@ print_field(struct json *json, const struct field *field, const void *of)
 
 void
 fields_print(
-    struct json *json, const struct field *fields, size_t n, const void *of)
+    struct json *json, const struct field *table, size_t n, const void *of)
 {
 	for (size_t i = 0; i < n; i++)
-		if (fields[i].json != NULL)
-			print_field(json, &fields[i], of);
+		if (table[i].json != NULL)
+			print_field(json, &table[i], of);
 }

@@ -51,20 +51,20 @@ struct field {
 	.kind = FIELD_NUMBER, .nbytes = n, FIELD_AT(type, member)
 #define FIELD_IS_PERCENT(type, member)                                         \
 	.kind = FIELD_PERCENT, .nbytes = 1, .max = 100, FIELD_AT(type, member)
-#define FIELD_IS_WORD(type, member, last, other, words)                        \
+#define FIELD_IS_WORD(type, member, last, other, to_text)                      \
 	.kind = FIELD_WORD, .nbytes = 1, .max = last, .unknown = other,        \
-	.text = words, FIELD_AT(type, member)
+	.text = to_text, FIELD_AT(type, member)
 #define FIELD_IS_TEXT(type, member) .kind = FIELD_TEXT, FIELD_AT(type, member)
 #define FIELD_IS_POSITION(type, member)                                        \
 	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
 
 /* of points to the struct that the table describes. */
 void fields_put(
-    struct wire_out *out, const struct field *fields, size_t n, const void *of);
+    struct wire_out *out, const struct field *table, size_t n, const void *of);
 void fields_get(
-    struct wire_in *in, const struct field *fields, size_t n, void *ret_of);
+    struct wire_in *in, const struct field *table, size_t n, void *ret_of);
 void fields_print(
-    struct json *json, const struct field *fields, size_t n, const void *of);
+    struct json *json, const struct field *table, size_t n, const void *of);
 
 /* Adds a WAL position, or "" if it is unknown. */
 void fields_json_position(struct json *json, const char *name, struct lsn lsn);

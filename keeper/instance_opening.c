@@ -16,7 +16,7 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-#define ANSWER_MS 1000
+#define OPEN_MS   1000
 #define ANSWER_FD 3
 
 struct opened {
@@ -29,8 +29,8 @@ static struct opened opened;
 
 /* Runs in the child, which may hang for long: it keeps no descriptor of the
  * keeper, such as that of the watchdog. */
-static void __attribute__((noreturn))
-answer(const struct request_registration *registration, uid_t uid, int fd)
+static void __attribute__((noreturn)) open_and_reply(
+    const struct request_registration *registration, uid_t uid, int fd)
 {
 	const char *bytes = (const char *)&opened;
 	size_t left = sizeof(opened);
@@ -56,7 +56,7 @@ answer(const struct request_registration *registration, uid_t uid, int fd)
 
 /* Returns false if the child has not sent everything at the deadline. */
 static bool
-receive(int fd, struct moment until)
+receive_opened(int fd, struct moment until)
 {
 	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
 	size_t length = 0;
@@ -79,7 +79,7 @@ receive(int fd, struct moment until)
 }
 
 static bool
-is_late(struct instance_opening *opening)
+is_child_late(struct instance_opening *opening)
 {
 	if (opening->late != 0 && waitpid(opening->late, NULL, WNOHANG) != 0)
 		opening->late = 0;
@@ -87,10 +87,10 @@ is_late(struct instance_opening *opening)
 }
 
 static bool
-ask(struct instance_opening *opening,
+open_in_child(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid)
 {
-	struct moment until = moment_after(moment_now(), ANSWER_MS);
+	struct moment until = moment_after(moment_now(), OPEN_MS);
 	int ends[2];
 	bool is_answered;
 	pid_t pid;
@@ -99,9 +99,9 @@ ask(struct instance_opening *opening,
 		return false;
 	pid = fork();
 	if (pid == 0)
-		answer(registration, uid, ends[1]);
+		open_and_reply(registration, uid, ends[1]);
 	close(ends[1]);
-	is_answered = pid > 0 && receive(ends[0], until);
+	is_answered = pid > 0 && receive_opened(ends[0], until);
 	close(ends[0]);
 	if (is_answered)
 		(void)waitpid(pid, NULL, 0);
@@ -115,7 +115,8 @@ instance_opening_run(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid,
     struct instance *ret_instance, struct why *ret_flaw)
 {
-	if (is_late(opening) || !ask(opening, registration, uid)) {
+	if (is_child_late(opening) ||
+	    !open_in_child(opening, registration, uid)) {
 		why_set(ret_flaw, "the disk of %.400s does not respond",
 		    registration->datadir);
 		return OCF_ERR_GENERIC;
@@ -129,5 +130,5 @@ instance_opening_run(struct instance_opening *opening,
 bool
 instance_opening_may_repeat(struct instance_opening *opening)
 {
-	return opening->late != 0 && !is_late(opening);
+	return opening->late != 0 && !is_child_late(opening);
 }

@@ -13,49 +13,50 @@
 
 static struct link_worker worker = { .fd = -1 };
 static struct link_order order; /* as last sent to the process */
-static struct link_news news;
+static struct link_news status;
 static const char *directory;
 static struct privilege_user user;
 static const struct links_callbacks *callbacks;
-static struct lease_words words;
+static struct lease_words heartbeat;
 
 static void
-take(const struct link_news *next)
+on_link_status(const struct link_news *next)
 {
-	struct link_news before = news;
-	bool is_new = strcmp(next->why.text, news.why.text) != 0;
+	struct link_news before = status;
+	bool is_new = strcmp(next->why.text, status.why.text) != 0;
 
 	if (is_new && next->why.text[0] != '\0')
 		log_warning("%s", next->why.text);
 	else if (is_new)
 		log_info("every node hears every other one again");
-	news = *next;
-	if (news.is_left_out != before.is_left_out)
+	status = *next;
+	if (status.is_left_out != before.is_left_out)
 		callbacks->changed();
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
 		if (!lease_direct_equal(
-			&news.heard[i].words, &before.heard[i].words))
+			&status.heard[i].words, &before.heard[i].words))
 			callbacks->heard(
-			    news.heard[i].node, &news.heard[i].words);
+			    status.heard[i].node, &status.heard[i].words);
 }
 
 static void
 worker_ready(void *context)
 {
-	enum worker_heard heard;
+	enum worker_heard received;
 	struct link_news next;
 
 	(void)context;
-	while ((heard = link_worker_receive(&worker, &next)) == WORKER_MESSAGE)
-		take(&next);
-	if (heard == WORKER_NOTHING)
+	while (
+	    (received = link_worker_receive(&worker, &next)) == WORKER_MESSAGE)
+		on_link_status(&next);
+	if (received == WORKER_NOTHING)
 		return;
 	loop_unwatch(worker.fd);
 	link_worker_stop(&worker);
 }
 
 static void
-fill(struct link_order *ret_order)
+fill_order(struct link_order *ret_order)
 {
 	const struct electors *electors = databases_electors();
 	const struct database *database;
@@ -76,11 +77,11 @@ fill(struct link_order *ret_order)
 	     i++)
 		ret_order->electors[ret_order->nelectors++] =
 		    electors->nodes[i];
-	ret_order->lease = words;
+	ret_order->lease = heartbeat;
 }
 
 static void
-begin(void)
+start_link_worker(void)
 {
 	struct why why;
 
@@ -97,10 +98,10 @@ links_start(const char *where, const struct links_callbacks *to)
 	callbacks = to;
 	/* As stored by the previous keeper. The process will report whether it
 	 * is still true. */
-	news.is_left_out = left_out_exists(directory);
+	status.is_left_out = left_out_exists(directory);
 	left_out_prepare(directory);
 	privilege_find_user(&user);
-	begin();
+	start_link_worker();
 }
 
 void
@@ -112,12 +113,12 @@ links_stop(void)
 	link_worker_stop(&worker);
 	/* A node that was left out keeps its packet filter, so that it forms no
 	 * ring with other such nodes. */
-	if (!news.is_left_out)
+	if (!status.is_left_out)
 		ring_filter_clear();
 }
 
 static bool
-is_same(const struct link_order *a, const struct link_order *b)
+is_same_order(const struct link_order *a, const struct link_order *b)
 {
 	return a->has_primary == b->has_primary && a->is_unfit == b->is_unfit &&
 	       a->nelectors == b->nelectors &&
@@ -131,9 +132,9 @@ links_review(void)
 	struct link_order next;
 
 	if (worker.fd < 0)
-		begin();
-	fill(&next);
-	if (is_same(&next, &order))
+		start_link_worker();
+	fill_order(&next);
+	if (is_same_order(&next, &order))
 		return;
 	order = next;
 	link_worker_tell(&worker, &order);
@@ -142,28 +143,28 @@ links_review(void)
 void
 links_send_lease(const struct lease_words *next)
 {
-	words = *next;
+	heartbeat = *next;
 	links_review();
 }
 
 const char *
 links_trouble(void)
 {
-	return news.why.text;
+	return status.why.text;
 }
 
 const char *
 links_narrow(void)
 {
-	return news.narrow.text;
+	return status.narrow.text;
 }
 
 bool
 links_serves_beside(uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (news.heard[i].node == node)
-			return (news.beside >> i & 1) != 0;
+		if (status.heard[i].node == node)
+			return (status.beside >> i & 1) != 0;
 	return false;
 }
 
@@ -171,7 +172,7 @@ bool
 links_have_reached(uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (news.heard[i].mutual == node)
+		if (status.heard[i].mutual == node)
 			return true;
 	return false;
 }
@@ -179,11 +180,11 @@ links_have_reached(uint32_t node)
 bool
 links_are_left_out(void)
 {
-	return news.is_left_out;
+	return status.is_left_out;
 }
 
 bool
 links_are_outserved(void)
 {
-	return news.is_outserved;
+	return status.is_outserved;
 }

@@ -18,7 +18,7 @@ struct links_callbacks {
 	/* The cluster has removed this node, or includes it again. */
 	void (*changed)(void);
 	/* That node has sent a message about leases directly to this one. */
-	void (*heard)(uint32_t node, const struct lease_words *words);
+	void (*heard)(uint32_t node, const struct lease_words *heartbeat);
 };
 
 void links_start(
@@ -27,7 +27,7 @@ void links_stop(void);
 
 /* Sends this message about leases directly to each other node, repeatedly,
  * until the next call. */
-void links_send_lease(const struct lease_words *words);
+void links_send_lease(const struct lease_words *heartbeat);
 
 /* Passes changes of this node's state to the process, and starts a new process
  * if it has ended. */

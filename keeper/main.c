@@ -24,7 +24,7 @@
 #define USAGE "usage: gausshad [--help | --version | --local-access]\n"
 
 static void
-ended(void *context)
+on_signal(void *context)
 {
 	(void)context;
 	log_info("the keeper ends, as it was told to");
@@ -32,7 +32,7 @@ ended(void *context)
 }
 
 static int
-fail(const struct why *why)
+fail_start(const struct why *why)
 {
 	log_error("the keeper cannot start: %s", why->text);
 	fprintf(stderr, "gausshad: %s\n", why->text);
@@ -41,17 +41,17 @@ fail(const struct why *why)
 }
 
 static int
-keep(void)
+run_keeper(void)
 {
 	struct why why = { "no event loop" };
 
-	if (!loop_open() || !loop_on_signals(ended, NULL))
-		return fail(&why);
+	if (!loop_open() || !loop_on_signals(on_signal, NULL))
+		return fail_start(&why);
 	if (!daemon_start(OWN_DIRECTORY_STATE, &why))
-		return fail(&why);
+		return fail_start(&why);
 	if (!server_start(request_handler_to, &why)) {
 		(void)daemon_stop();
-		return fail(&why);
+		return fail_start(&why);
 	}
 	status_server_start(ACCOUNT_STATUS_GROUP, "gaussha-balancer");
 	/* A keeper that waits for swapped memory could not renew its lease in
@@ -101,7 +101,7 @@ main(int argc, char **argv)
 		return EXIT_FAILURE;
 	}
 	log_open("gausshad");
-	status = sets_access ? set_local_access() : keep();
+	status = sets_access ? set_local_access() : run_keeper();
 	log_close();
 	return status;
 }

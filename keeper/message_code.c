@@ -193,18 +193,18 @@ message_code_get_promotion(
 
 size_t
 message_code_put_switchover(unsigned char *buf, size_t size,
-    const char *database, const struct switchover_message *wish)
+    const char *database, const struct switchover_message *switchover)
 {
 	struct wire_out out =
 	    wire_begin(buf, size, MESSAGE_CODE_WISH, database);
 
-	wire_put(&out, wish->node, 4);
-	put_flag(&out, wish->is_forced);
-	wire_put(&out, wish->for_ms, 4);
-	if (wish->cause[0] != '\0') {
+	wire_put(&out, switchover->node, 4);
+	put_flag(&out, switchover->is_forced);
+	wire_put(&out, switchover->for_ms, 4);
+	if (switchover->cause[0] != '\0') {
 		size_t block = wire_begin_block(&out);
 
-		wire_put_text(&out, wish->cause);
+		wire_put_text(&out, switchover->cause);
 		wire_end_block(&out, block);
 	}
 	return wire_end(&out);
@@ -212,18 +212,20 @@ message_code_put_switchover(unsigned char *buf, size_t size,
 
 bool
 message_code_get_switchover(
-    const struct wire_packet *packet, struct switchover_message *ret_wish)
+    const struct wire_packet *packet, struct switchover_message *ret_switchover)
 {
 	struct wire_in in = packet->in, block;
-	struct switchover_message wish = { .node = (uint32_t)wire_get(&in, 4) };
+	struct switchover_message switchover = { .node = (uint32_t)wire_get(
+						     &in, 4) };
 
-	wish.is_forced = get_flag(&in);
-	wish.for_ms = (uint32_t)wire_get(&in, 4);
+	switchover.is_forced = get_flag(&in);
+	switchover.for_ms = (uint32_t)wire_get(&in, 4);
 	if (packet->kind != MESSAGE_CODE_WISH || !wire_is_read(&in))
 		return false;
 	if (wire_get_block(&in, &block))
-		wire_get_text(&block, wish.cause, sizeof(wish.cause));
-	*ret_wish = wish;
+		wire_get_text(
+		    &block, switchover.cause, sizeof(switchover.cause));
+	*ret_switchover = switchover;
 	return true;
 }
 

@@ -79,7 +79,7 @@ size_t message_code_put_call(unsigned char *buf, size_t size,
 size_t message_code_put_promotion(unsigned char *buf, size_t size,
     const char *database, const struct promotion_entry *entry);
 size_t message_code_put_switchover(unsigned char *buf, size_t size,
-    const char *database, const struct switchover_message *wish);
+    const char *database, const struct switchover_message *switchover);
 
 size_t message_code_put_task(unsigned char *buf, size_t size,
     const char *database, const struct task_message *task);
@@ -96,8 +96,8 @@ bool message_code_get_call(
     const struct wire_packet *packet, struct message_call *ret_call);
 bool message_code_get_promotion(
     const struct wire_packet *packet, struct promotion_entry *ret_entry);
-bool message_code_get_switchover(
-    const struct wire_packet *packet, struct switchover_message *ret_wish);
+bool message_code_get_switchover(const struct wire_packet *packet,
+    struct switchover_message *ret_switchover);
 bool message_code_get_task(
     const struct wire_packet *packet, struct task_message *ret_task);
 bool message_code_get_peer(

@@ -45,7 +45,7 @@ accept_one(int32_t fd, int32_t events, void *data)
 /* The client has sent its first bytes, or has hung up. libqb then calls
  * dispatch_del(), which frees the entry. */
 static int32_t
-hear(int32_t fd, int32_t events, void *data)
+on_first_bytes(int32_t fd, int32_t events, void *data)
 {
 	struct watched *newcomer = data;
 	int32_t result;
@@ -59,7 +59,7 @@ hear(int32_t fd, int32_t events, void *data)
 }
 
 static struct watched *
-find_place(void)
+find_slot(void)
 {
 	struct watched *oldest = &newcomers[0];
 
@@ -80,7 +80,7 @@ dispatch_add(enum qb_loop_priority priority, int32_t fd, int32_t events,
     void *data, qb_ipcs_dispatch_fn_t ready)
 {
 	struct watched watched = { data, ready, fd, ++last_number };
-	struct watched *place;
+	struct watched *slot;
 	int32_t error;
 
 	if (listener.ready == NULL) {
@@ -91,11 +91,11 @@ dispatch_add(enum qb_loop_priority priority, int32_t fd, int32_t events,
 	if (!is_accepting)
 		return loop_ipc_handlers()->dispatch_add(
 		    priority, fd, events, data, ready);
-	place = find_place();
+	slot = find_slot();
 	error = loop_ipc_handlers()->dispatch_add(
-	    priority, fd, events, place, hear);
+	    priority, fd, events, slot, on_first_bytes);
 	if (error == 0)
-		*place = watched;
+		*slot = watched;
 	return error;
 }
 

@@ -13,11 +13,11 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 
-#define LOOK_MS        1500 /* deadline of one observation */
-#define LOOK_BUSY_MS   20   /* interval while an operation is in progress */
-#define RENEW_AGAIN_MS 5000
-#define SURVEY_MS      5000
-#define TICK_MS        10 /* precision of proc_stat.began */
+#define OBSERVE_MS      1500 /* deadline of one observation */
+#define OBSERVE_BUSY_MS 20   /* interval while an operation is in progress */
+#define RENEW_AGAIN_MS  5000
+#define SURVEY_MS       5000
+#define TICK_MS         10 /* precision of proc_stat.began */
 
 void
 observer_init(struct database *database)
@@ -117,7 +117,7 @@ resume_watching(struct database *database)
 
 /* Reports the death at once, and discards all observations of this life. */
 static void
-take_end(struct database *database, struct moment now)
+handle_exit(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
 
@@ -149,7 +149,7 @@ postmaster_ended(void *context)
 	struct database *database = context;
 
 	if (!resume_watching(database))
-		take_end(database, moment_now());
+		handle_exit(database, moment_now());
 }
 
 /* A postmaster that does not answer may have shut down: its process can remain
@@ -176,7 +176,7 @@ ask_for_postmaster(struct database *database, struct moment now)
 	if (!must_be_found(database) ||
 	    db_worker_is_busy_with(&observer->worker, DB_WORKER_FIND))
 		return;
-	request.deadline = moment_after(now, LOOK_MS);
+	request.deadline = moment_after(now, OBSERVE_MS);
 	(void)db_worker_send(&observer->worker, &request, now);
 }
 
@@ -215,7 +215,7 @@ is_newer_than_stand_down(pid_t pid, struct moment stood_down_at)
 }
 
 static void
-take_found(struct database *database, const struct db_worker_answer *answer,
+handle_found(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
 	struct observer *observer = &database->observer;
@@ -226,7 +226,7 @@ take_found(struct database *database, const struct db_worker_answer *answer,
 		log_info("%s: the database has shut down, only its process "
 			 "remains",
 		    database->name);
-		take_end(database, now);
+		handle_exit(database, now);
 	}
 	observer->is_building = answer->is_building;
 	observer->percent = answer->percent;
@@ -250,7 +250,7 @@ take_found(struct database *database, const struct db_worker_answer *answer,
 
 /* Gives new data an incarnation, so that rules can refer to it. */
 static void
-name_data(struct database *database, struct moment now)
+assign_incarnation(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
 	struct db_worker_request request = { .operation = DB_WORKER_RENEW };
@@ -261,7 +261,7 @@ name_data(struct database *database, struct moment now)
 	    moment_between_ms(observer->renewed_at, now) < RENEW_AGAIN_MS)
 		return;
 	observer->renewed_at = now;
-	(void)observer_ask(database, &request, LOOK_MS, now);
+	(void)observer_ask(database, &request, OBSERVE_MS, now);
 }
 
 static void
@@ -285,8 +285,8 @@ remember_role(struct database *database)
 }
 
 static void
-take_look(struct database *database, const struct db_worker_observation *seen,
-    struct moment now)
+store_observation(struct database *database,
+    const struct db_worker_observation *seen, struct moment now)
 {
 	struct observer *observer = &database->observer;
 	bool restarted = observer->is_seen && observer->seen.run != 0 &&
@@ -298,11 +298,11 @@ take_look(struct database *database, const struct db_worker_observation *seen,
 	observer->is_seen = true;
 	observer->nseen++;
 	remember_role(database);
-	name_data(database, now);
+	assign_incarnation(database, now);
 }
 
 static void
-take_survey(struct observer *observer, const struct db_worker_answer *answer)
+store_survey(struct observer *observer, const struct db_worker_answer *answer)
 {
 	uint8_t number = (uint8_t)(observer->survey.number + 1);
 
@@ -315,7 +315,7 @@ take_survey(struct observer *observer, const struct db_worker_answer *answer)
 }
 
 static void
-take_denial(struct observer *observer, const struct db_worker_answer *answer)
+store_denial(struct observer *observer, const struct db_worker_answer *answer)
 {
 	observer->denial.text[0] = '\0';
 	if (answer->outcome == DB_WORKER_DONE && answer->seen.run == 0 &&
@@ -324,7 +324,7 @@ take_denial(struct observer *observer, const struct db_worker_answer *answer)
 }
 
 static void
-take_answer(struct database *database, const struct db_worker_answer *answer,
+handle_answer(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
 	if (answer->outcome != DB_WORKER_UNANSWERED)
@@ -332,22 +332,22 @@ take_answer(struct database *database, const struct db_worker_answer *answer,
 	switch (answer->operation) {
 	case DB_WORKER_FIND:
 		if (answer->outcome == DB_WORKER_DONE)
-			take_found(database, answer, now);
+			handle_found(database, answer, now);
 		break;
 	case DB_WORKER_OBSERVE:
 		if (answer->survey.is_made && database->observer.pid != 0)
-			take_survey(&database->observer, answer);
-		take_denial(&database->observer, answer);
+			store_survey(&database->observer, answer);
+		store_denial(&database->observer, answer);
 		database->observer.looked_at = database->observer.began_at;
 		database->observer.old_session = answer->since;
 		if (answer->outcome == DB_WORKER_DONE)
-			take_look(database, &answer->seen, now);
+			store_observation(database, &answer->seen, now);
 		else
 			database->observer.is_seen = false;
 		break;
 	case DB_WORKER_REFUSE:
 		if (answer->outcome == DB_WORKER_DONE)
-			take_look(database, &answer->seen, now);
+			store_observation(database, &answer->seen, now);
 		database->observer_callbacks->acted(database, answer, now);
 		break;
 	case DB_WORKER_NAME:
@@ -401,7 +401,7 @@ db_worker_ready(void *context)
 
 	while ((answer = db_worker_receive(&database->observer.worker, now)) !=
 	       NULL) {
-		take_answer(database, answer, now);
+		handle_answer(database, answer, now);
 		any = true;
 	}
 	if (any)
@@ -475,7 +475,7 @@ start_late(struct database *database, struct moment now)
 
 /* Sends no second observation while one is in progress. */
 static void
-look(struct database *database, struct moment now)
+request_observation(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
 	const struct observer_callbacks *callbacks =
@@ -483,7 +483,7 @@ look(struct database *database, struct moment now)
 	/* A server that is shutting down logs each session that it refuses. */
 	bool is_busy =
 	    callbacks->is_busy(database) && !observer->is_standing_down;
-	int64_t interval = is_busy ? LOOK_BUSY_MS : OBSERVER_INTERVAL_MS;
+	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;
 	struct db_worker_request request = { .operation = DB_WORKER_OBSERVE,
 		.since = callbacks->since(database),
 		.survey = !is_busy && moment_between_ms(observer->surveyed_at,
@@ -497,7 +497,7 @@ look(struct database *database, struct moment now)
 	observer->began_at = now;
 	if (request.survey)
 		survey_wish_on_survey(observer, now);
-	(void)observer_ask(database, &request, LOOK_MS, now);
+	(void)observer_ask(database, &request, OBSERVE_MS, now);
 }
 
 void
@@ -511,5 +511,5 @@ observer_tick(struct database *database, struct moment now)
 	ask_for_postmaster(database, now);
 	if (moment_left_ms(db_worker_due(&observer->worker, now), now) == 0)
 		db_worker_ready(database);
-	look(database, now);
+	request_observation(database, now);
 }

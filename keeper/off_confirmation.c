@@ -7,10 +7,10 @@ static struct {
 	struct qdevice_occasion occasion;
 	unsigned n;
 	uint32_t nodes[QDEVICE_NODES_MAX];
-} said;
+} confirmed;
 
 static const char *
-objection_text(enum qdevice_off off)
+refusal_text(enum qdevice_off off)
 {
 	switch (off) {
 	case QDEVICE_OFF_UNKNOWN:
@@ -55,21 +55,21 @@ refuse(struct answer *answer, const char *sentence)
 static bool
 is_confirmed_off(uint32_t node)
 {
-	for (unsigned i = 0; i < said.n; i++)
-		if (said.nodes[i] == node)
+	for (unsigned i = 0; i < confirmed.n; i++)
+		if (confirmed.nodes[i] == node)
 			return true;
 	return false;
 }
 
 static bool
-say(const struct qdevice_occasion *occasion, uint32_t node)
+confirm_off(const struct qdevice_occasion *occasion, uint32_t node)
 {
-	if (!qdevice_same_occasion(&said.occasion, occasion))
-		said.n = 0;
-	said.occasion = *occasion;
-	if (is_confirmed_off(node) || said.n == QDEVICE_NODES_MAX)
+	if (!qdevice_same_occasion(&confirmed.occasion, occasion))
+		confirmed.n = 0;
+	confirmed.occasion = *occasion;
+	if (is_confirmed_off(node) || confirmed.n == QDEVICE_NODES_MAX)
 		return false;
-	said.nodes[said.n++] = node;
+	confirmed.nodes[confirmed.n++] = node;
 	return true;
 }
 
@@ -78,7 +78,7 @@ say(const struct qdevice_occasion *occasion, uint32_t node)
  * ago it can have begun to act alone.
  */
 static bool
-tell_times(const struct qdevice_state *qdevice_state, uint32_t node,
+fill_times(const struct qdevice_state *qdevice_state, uint32_t node,
     struct moment now, struct answer *answer)
 {
 	for (unsigned i = 0; i < qdevice_state->nnodes; i++) {
@@ -107,10 +107,10 @@ off_confirmation_ask(const struct request *request, uint32_t node,
 		return false;
 	}
 	if (off != QDEVICE_OFF_MAY_BE_SAID) {
-		refuse(ret_answer, objection_text(off));
+		refuse(ret_answer, refusal_text(off));
 		return false;
 	}
-	if (!tell_times(qdevice_state, node, now, ret_answer)) {
+	if (!fill_times(qdevice_state, node, now, ret_answer)) {
 		refuse(ret_answer, "this node's keeper was started since, and "
 				   "cannot know when it was last heard");
 		return false;
@@ -123,17 +123,18 @@ off_confirmation_ask(const struct request *request, uint32_t node,
 		    "the situation has changed since you were asked");
 		return false;
 	}
-	return say(&vote->occasion, node);
+	return confirm_off(&vote->occasion, node);
 }
 
 void
 off_confirmation_tell(
-    const struct qdevice_state *qdevice_state, struct qdevice *ret_standing)
+    const struct qdevice_state *qdevice_state, struct qdevice *ret_status)
 {
-	if (said.n == 0 || !qdevice_same_occasion(
-			       &said.occasion, &qdevice_state->vote.occasion))
+	if (confirmed.n == 0 || !qdevice_same_occasion(&confirmed.occasion,
+				    &qdevice_state->vote.occasion))
 		return;
-	ret_standing->occasion = said.occasion;
-	ret_standing->noff = said.n;
-	memcpy(ret_standing->off, said.nodes, said.n * sizeof(said.nodes[0]));
+	ret_status->occasion = confirmed.occasion;
+	ret_status->noff = confirmed.n;
+	memcpy(ret_status->off, confirmed.nodes,
+	    confirmed.n * sizeof(confirmed.nodes[0]));
 }

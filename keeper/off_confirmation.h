@@ -21,6 +21,6 @@ bool off_confirmation_ask(const struct request *request, uint32_t node,
 
 /* Adds the confirmed nodes to the reply to the quorum device. */
 void off_confirmation_tell(
-    const struct qdevice_state *qdevice_state, struct qdevice *ret_standing);
+    const struct qdevice_state *qdevice_state, struct qdevice *ret_status);
 
 #endif

@@ -23,7 +23,7 @@ lacks_device(struct database *database, struct moment now)
 }
 
 static void
-log_change(const struct database *database, const struct defect *defect)
+log_defect(const struct database *database, const struct defect *defect)
 {
 	struct why why;
 
@@ -50,7 +50,7 @@ own_defect_read(struct database *database, struct moment now)
 		decide_defect_add(&file.worst, DEFECT_DEVICE,
 		    "its quorum device (gaussha-quorumd) does not run");
 	if (file.worst.kind != own->defect.kind) {
-		log_change(database, &file.worst);
+		log_defect(database, &file.worst);
 		own->since = now;
 		own->had_it_as_standby = false;
 	}

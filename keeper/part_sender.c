@@ -21,9 +21,9 @@
 /* For tar, after the collection. */
 #define PACK_MS 60000
 
-static struct part_message order;
-static int child_fd = -1;
-static pid_t child;
+static struct part_message part_order;
+static int collector_fd = -1;
+static pid_t collector_pid;
 
 /* The packet has a database's name, because a keeper before 0.5.0 would create
  * a record for WIRE_NO_DATABASE. */
@@ -52,7 +52,7 @@ part_sender_request(const struct request *request, struct answer *answer)
 
 /* Returns the descriptor of the file, or -1. */
 static int
-collect(struct why *why)
+collect_part(struct why *why)
 {
 	static struct run tool;
 	char from[32], to[32];
@@ -60,8 +60,8 @@ collect(struct why *why)
 		"--output", PART_PATH, NULL };
 	int fd;
 
-	snprintf(from, sizeof(from), "--from=@%u", order.from_s);
-	snprintf(to, sizeof(to), "--to=@%u", order.to_s);
+	snprintf(from, sizeof(from), "--from=@%u", part_order.from_s);
+	snprintf(to, sizeof(to), "--to=@%u", part_order.to_s);
 	tool.argv = argv;
 	tool.deadline =
 	    moment_after(moment_now(), PART_TRANSFER_COLLECT_MS + PACK_MS);
@@ -75,7 +75,7 @@ collect(struct why *why)
 }
 
 static void
-attend(int keeper_fd)
+serve_part(int keeper_fd)
 {
 	static struct part_transfer transfer;
 	struct moment begun = moment_now();
@@ -84,9 +84,9 @@ attend(int keeper_fd)
 	(void)keeper_fd;
 	scheduling_end_priority();
 	if (part_transfer_open(
-		&transfer, order.id, connection_nodeid(), &why) &&
+		&transfer, part_order.id, connection_nodeid(), &why) &&
 	    part_transfer_await_peer(&transfer, moment_after(begun, JOIN_MS)))
-		part_transfer_serve(&transfer, collect(&why), &why,
+		part_transfer_serve(&transfer, collect_part(&why), &why,
 		    moment_after(begun, PART_TRANSFER_ALL_MS));
 	part_transfer_close(&transfer);
 	_exit(0);
@@ -95,13 +95,13 @@ attend(int keeper_fd)
 void
 part_sender_stop(void)
 {
-	if (child_fd >= 0)
-		loop_unwatch(child_fd);
-	worker_stop(&child_fd, &child);
+	if (collector_fd >= 0)
+		loop_unwatch(collector_fd);
+	worker_stop(&collector_fd, &collector_pid);
 }
 
 static void
-child_ended(void *context)
+collector_ended(void *context)
 {
 	(void)context;
 	part_sender_stop();
@@ -112,16 +112,18 @@ part_sender_on_packet(uint32_t sender, const struct wire_packet *packet)
 {
 	struct why why;
 
-	if (packet->kind != PART_CODE_COLLECT || !part_code_get(packet, &order))
+	if (packet->kind != PART_CODE_COLLECT ||
+	    !part_code_get(packet, &part_order))
 		return false;
 	if (sender == connection_nodeid())
 		return true;
 	log_info("collecting logs for gaussha report on %s",
 	    connection_name_of(sender));
 	part_sender_stop();
-	if (!worker_start("gausshad-report", attend, &child_fd, &child, &why))
+	if (!worker_start("gausshad-report", serve_part, &collector_fd,
+		&collector_pid, &why))
 		log_warning("%s", why.text);
-	else if (!loop_watch(child_fd, child_ended, NULL))
-		worker_stop(&child_fd, &child);
+	else if (!loop_watch(collector_fd, collector_ended, NULL))
+		worker_stop(&collector_fd, &collector_pid);
 	return true;
 }

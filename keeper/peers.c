@@ -19,7 +19,7 @@ peers_init(struct peers *peers)
 }
 
 static struct peer *
-find(struct peers *peers, uint32_t node)
+find_peer(struct peers *peers, uint32_t node)
 {
 	for (unsigned i = 0; i < peers->npeers; i++)
 		if (peers->peer[i].node == node)
@@ -29,7 +29,7 @@ find(struct peers *peers, uint32_t node)
 
 /* Reuses the place of a node that left if no other is free. */
 static bool
-make_room(struct peers *peers)
+free_slot(struct peers *peers)
 {
 	if (peers->npeers < PARTITION_NODES_MAX)
 		return true;
@@ -44,11 +44,11 @@ make_room(struct peers *peers)
 }
 
 static struct peer *
-add(struct peers *peers, uint32_t node)
+add_peer(struct peers *peers, uint32_t node)
 {
 	unsigned at;
 
-	if (!make_room(peers))
+	if (!free_slot(peers))
 		return NULL;
 	at = peers->npeers++;
 	for (; at > 0 && peers->peer[at - 1].node > node; at--)
@@ -59,12 +59,12 @@ add(struct peers *peers, uint32_t node)
 }
 
 static void
-join(struct peers *peers, uint32_t node)
+add_member(struct peers *peers, uint32_t node)
 {
-	struct peer *peer = find(peers, node);
+	struct peer *peer = find_peer(peers, node);
 
 	if (peer == NULL)
-		peer = add(peers, node);
+		peer = add_peer(peers, node);
 	if (peer != NULL)
 		peer->is_member = true;
 }
@@ -78,10 +78,10 @@ peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 	}
 	/* First the remaining members, so that none of them loses its place. */
 	for (unsigned i = 0; i < n; i++)
-		if (find(peers, nodes[i]) != NULL)
-			join(peers, nodes[i]);
+		if (find_peer(peers, nodes[i]) != NULL)
+			add_member(peers, nodes[i]);
 	for (unsigned i = 0; i < n; i++)
-		join(peers, nodes[i]);
+		add_member(peers, nodes[i]);
 }
 
 /* Returns the index of the node whose database has this name, or npeers. */
@@ -115,7 +115,7 @@ note_standbys(
 bool
 peers_post(struct peers *peers, const struct report *report, struct moment now)
 {
-	struct peer *peer = find(peers, report->node);
+	struct peer *peer = find_peer(peers, report->node);
 
 	if (peer == NULL || !peer->is_member)
 		return false;

@@ -7,18 +7,21 @@
 #define ORDER_MAX 9
 
 unsigned
-place_distance(const struct place *home, const struct place *place)
+place_distance(const struct place *home, const struct place *location)
 {
-	unsigned order = place->zone < ORDER_MAX ? place->zone : ORDER_MAX;
+	unsigned order =
+	    location->zone < ORDER_MAX ? location->zone : ORDER_MAX;
 
-	if (home->zone == 0 || place->zone == 0 || home->zone == place->zone)
+	if (home->zone == 0 || location->zone == 0 ||
+	    home->zone == location->zone)
 		return 0;
 	return OTHER_ZONE + order +
-	       (place_is_remote(home, place) ? OTHER_CITY : 0);
+	       (place_is_remote(home, location) ? OTHER_CITY : 0);
 }
 
 bool
-place_is_remote(const struct place *home, const struct place *place)
+place_is_remote(const struct place *home, const struct place *location)
 {
-	return home->city != 0 && place->city != 0 && home->city != place->city;
+	return home->city != 0 && location->city != 0 &&
+	       home->city != location->city;
 }

@@ -18,9 +18,9 @@ struct place {
 /* Deduction from the promotion score: it grows with the distance from home, is
  * 0 in the same zone, and always below PLACE_FARNESS_MAX. */
 #define PLACE_FARNESS_MAX 64
-unsigned place_distance(const struct place *home, const struct place *place);
+unsigned place_distance(const struct place *home, const struct place *location);
 
 /* Returns true if both cities are known and differ. */
-bool place_is_remote(const struct place *home, const struct place *place);
+bool place_is_remote(const struct place *home, const struct place *location);
 
 #endif

@@ -23,7 +23,7 @@ qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now)
 /* Returns the node's entry, and creates it if necessary. Returns NULL if there
  * is no room; the device then learns nothing about that node. */
 static struct qdevice_state_node *
-find(struct qdevice_state *qdevice_state, uint32_t node)
+find_node(struct qdevice_state *qdevice_state, uint32_t node)
 {
 	for (unsigned i = 0; i < qdevice_state->nnodes; i++)
 		if (qdevice_state->nodes[i].node == node)
@@ -47,7 +47,7 @@ qdevice_state_on_group(struct qdevice_state *qdevice_state,
 	}
 	for (unsigned i = 0; i < group->nnodes; i++) {
 		struct qdevice_state_node *node =
-		    find(qdevice_state, group->nodes[i]);
+		    find_node(qdevice_state, group->nodes[i]);
 
 		if (node != NULL)
 			node->is_here = true;
@@ -77,7 +77,7 @@ qdevice_state_on_lease(
 /* A message after a gap may have waited while this node was frozen. It counts
  * only if more follow. */
 static void
-cover(struct qdevice_state *qdevice_state, struct moment now)
+extend_cover(struct qdevice_state *qdevice_state, struct moment now)
 {
 	if (moment_between_ms(qdevice_state->received, now) > GAP_MS)
 		qdevice_state->resumed = now;
@@ -90,7 +90,7 @@ void
 qdevice_state_on_message(struct qdevice_state *qdevice_state, uint32_t sender,
     const struct view_summary *view, struct moment now)
 {
-	struct qdevice_state_node *node = find(qdevice_state, sender);
+	struct qdevice_state_node *node = find_node(qdevice_state, sender);
 
 	if (view->record == NULL || !view->is_active)
 		return;
@@ -100,7 +100,7 @@ qdevice_state_on_message(struct qdevice_state *qdevice_state, uint32_t sender,
 	node->was_heard = true;
 	node->heard = now;
 	if (sender != qdevice_state->self)
-		cover(qdevice_state, now);
+		extend_cover(qdevice_state, now);
 }
 
 bool
@@ -155,7 +155,7 @@ qdevice_state_is_holding(
 }
 
 static void
-tell_echo(const struct qdevice_state_node *node, struct moment now,
+add_echo(const struct qdevice_state_node *node, struct moment now,
     struct qdevice *qdevice)
 {
 	struct qdevice_echo *echo = &qdevice->echoes[qdevice->nechoes++];
@@ -169,61 +169,61 @@ tell_echo(const struct qdevice_state_node *node, struct moment now,
 void
 qdevice_state_tell(const struct qdevice_state *qdevice_state, uint32_t self,
     const struct view_summary *view, struct moment now,
-    struct qdevice *ret_standing)
+    struct qdevice *ret_status)
 {
 	const struct record *record = view->record;
 
-	memset(ret_standing, 0, sizeof(*ret_standing));
-	ret_standing->ring = qdevice_state->ring;
-	ret_standing->lease_ms = qdevice_state->lease_ms;
+	memset(ret_status, 0, sizeof(*ret_status));
+	ret_status->ring = qdevice_state->ring;
+	ret_status->lease_ms = qdevice_state->lease_ms;
 	for (unsigned i = 0; i < qdevice_state->nnodes; i++)
 		if (qdevice_state->nodes[i].node != self)
-			tell_echo(&qdevice_state->nodes[i], now, ret_standing);
+			add_echo(&qdevice_state->nodes[i], now, ret_status);
 	if (record == NULL)
 		return;
-	ret_standing->view = record->view;
+	ret_status->view = record->view;
 	for (unsigned i = 0; i < record->nmembers; i++)
-		ret_standing->members[ret_standing->nmembers++] =
+		ret_status->members[ret_status->nmembers++] =
 		    record->members[i];
-	ret_standing->is_active = view->is_active;
-	ret_standing->is_complete =
+	ret_status->is_active = view->is_active;
+	ret_status->is_complete =
 	    view->is_common && record->view != 0 &&
 	    (view->is_active || qdevice_state->complete == record->view ||
 		(record->nmembers == 1 && record->members[0] == self));
-	ret_standing->record_view = record->view;
-	ret_standing->record_seq = record->seq;
-	ret_standing->has_primary = record->primary.node == self;
+	ret_status->record_view = record->view;
+	ret_status->record_seq = record->seq;
+	ret_status->has_primary = record->primary.node == self;
 }
 
 /* The device ends the continuity when heard_ms reaches lease_ms. Makes that
  * happen in left_ms at the latest. */
 static void
 end_continuity(
-    const struct qdevice *standing, int64_t left_ms, struct qdevice_echo *echo)
+    const struct qdevice *status, int64_t left_ms, struct qdevice_echo *echo)
 {
-	if (echo->heard_ms < standing->lease_ms - left_ms)
-		echo->heard_ms = standing->lease_ms - left_ms;
+	if (echo->heard_ms < status->lease_ms - left_ms)
+		echo->heard_ms = status->lease_ms - left_ms;
 }
 
 /* While the nodes' leases differ, the longest counts for the wait. Returns the
  * shortest, which counts for the continuity. */
 static int64_t
-compare_leases(const struct lease *lease, struct qdevice *standing)
+compare_leases(const struct lease *lease, struct qdevice *status)
 {
-	int64_t shortest_ms = standing->lease_ms;
+	int64_t shortest_ms = status->lease_ms;
 
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++) {
 		const struct lease_peer *peer = &lease->peers[i];
 		bool is_member = false;
 
-		for (unsigned k = 0; k < standing->nmembers; k++)
-			is_member |= standing->members[k] == peer->node;
+		for (unsigned k = 0; k < status->nmembers; k++)
+			is_member |= status->members[k] == peer->node;
 		if (!is_member || peer->lease_ms == 0)
 			continue;
 		if (peer->lease_ms < shortest_ms)
 			shortest_ms = peer->lease_ms;
-		if (peer->lease_ms > standing->lease_ms)
-			standing->lease_ms = peer->lease_ms;
+		if (peer->lease_ms > status->lease_ms)
+			status->lease_ms = peer->lease_ms;
 	}
 	return shortest_ms;
 }
@@ -231,25 +231,25 @@ compare_leases(const struct lease *lease, struct qdevice *standing)
 void
 qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
     const struct lease *lease, const struct lease_evidence *evidence,
-    struct moment now, struct qdevice *standing)
+    struct moment now, struct qdevice *status)
 {
 	int64_t limit_ms = lease->pair.limit_ms, shortest_ms, left_ms;
 
 	if (lease->times.tolerance_s == 0 && limit_ms == 0)
 		return;
-	shortest_ms = compare_leases(lease, standing);
+	shortest_ms = compare_leases(lease, status);
 	lease_pair_extend(limit_ms, evidence, now, &qdevice_state->covered);
 	left_ms = moment_left_ms(
 	    moment_after(qdevice_state->covered, limit_ms - TOLERANCE_KILL_MS),
 	    now);
-	for (unsigned i = 0; i < standing->nechoes; i++) {
-		struct qdevice_echo *echo = &standing->echoes[i];
+	for (unsigned i = 0; i < status->nechoes; i++) {
+		struct qdevice_echo *echo = &status->echoes[i];
 
 		if (lease_pair_is_over(lease, evidence) &&
 		    echo->heard_ms >= lease->pair.peer_ms)
-			standing->fenced |= (uint16_t)(1u << i);
-		end_continuity(standing, shortest_ms - echo->heard_ms, echo);
+			status->fenced |= (uint16_t)(1u << i);
+		end_continuity(status, shortest_ms - echo->heard_ms, echo);
 		if (limit_ms != 0)
-			end_continuity(standing, left_ms, echo);
+			end_continuity(status, left_ms, echo);
 	}
 }

@@ -85,12 +85,12 @@ bool qdevice_state_is_holding(
 
 void qdevice_state_tell(const struct qdevice_state *qdevice_state,
     uint32_t self, const struct view_summary *view, struct moment now,
-    struct qdevice *ret_standing);
+    struct qdevice *ret_status);
 
 /* Corrects the result of qdevice_state_tell() for the limits of a pair, and for
  * nodes with another tolerance. */
 void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
     const struct lease *lease, const struct lease_evidence *evidence,
-    struct moment now, struct qdevice *standing);
+    struct moment now, struct qdevice *status);
 
 #endif

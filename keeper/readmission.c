@@ -11,7 +11,7 @@
 #include "lib/why.h"
 
 static bool
-forget(const char *directory, const char *database)
+remove_record(const char *directory, const char *database)
 {
 	char name[STORE_NAME_MAX];
 	int error;
@@ -39,7 +39,7 @@ readmission_forget(const char *directory)
 	struct why why;
 
 	for (unsigned i = 0; i < n; i++)
-		done &= forget(directory, names[i]);
+		done &= remove_record(directory, names[i]);
 	if (done && !left_out_save(directory, 0, 0, &why))
 		log_error("%s", why.text);
 	return n > 0;

@@ -157,20 +157,20 @@ static const struct field last_fields[] = {
 #define SETTINGS_LEAST 10
 
 static void
-put_settings(struct wire_out *out, const struct likeness *likeness)
+put_settings(struct wire_out *out, const struct likeness *fingerprint)
 {
 	unsigned n = LIKENESS_SETTINGS;
 
-	while (n > SETTINGS_LEAST && likeness->settings[n - 1] == 0)
+	while (n > SETTINGS_LEAST && fingerprint->settings[n - 1] == 0)
 		n--;
 	wire_put(out, n, 1);
 	for (unsigned i = 0; i < n; i++)
-		wire_put(out, likeness->settings[i], 4);
+		wire_put(out, fingerprint->settings[i], 4);
 }
 
 /* A later release may send more settings than this one knows. */
 static void
-get_settings(struct wire_in *in, struct likeness *likeness)
+get_settings(struct wire_in *in, struct likeness *fingerprint)
 {
 	unsigned n = wire_get_upto(in, 1, 255);
 
@@ -178,7 +178,7 @@ get_settings(struct wire_in *in, struct likeness *likeness)
 		uint32_t mark = (uint32_t)wire_get(in, 4);
 
 		if (i < LIKENESS_SETTINGS)
-			likeness->settings[i] = mark;
+			fingerprint->settings[i] = mark;
 	}
 }
 

@@ -52,7 +52,7 @@ refuse(struct answer *answer, const char *sentence)
 /* Returns true if the database is new or has changed. Each monitor registers it
  * again, and that is not logged. */
 static bool
-is_new(const struct database *database,
+is_new_registration(const struct database *database,
     const struct request_registration *registration)
 {
 	return !database->is_registered ||
@@ -65,10 +65,10 @@ is_new(const struct database *database,
 }
 
 static void
-register_it(struct database *database, const struct request *request,
+register_database(struct database *database, const struct request *request,
     struct answer *answer, struct moment now)
 {
-	bool is_same = !is_new(database, &request->registration);
+	bool is_same = !is_new_registration(database, &request->registration);
 	bool is_elsewhere = strcmp(database->registration.metadatabase,
 				request->registration.metadatabase) != 0;
 	bool is_guarded_anew = strcmp(database->registration.watchdog,
@@ -144,7 +144,7 @@ ask_for_grant(struct database *database, const struct request *request,
 /* Reports a promotion as finished only when Pacemaker has the primary's new
  * score. Otherwise Pacemaker could prefer a standby and demote the primary. */
 static void
-tell_promotion(
+reply_with_promotion(
     struct database *database, struct answer *answer, struct moment now)
 {
 	const struct promotion_run *run = database->promotion_run;
@@ -194,7 +194,7 @@ reply_about_region(struct database *database, const struct request *request,
 /* Starts or ends an administrator's pause of promotions. It is complete when
  * every member has stored the update; the client reads that from the status. */
 static void
-hold(struct database *database, bool paused, struct answer *answer)
+set_pause(struct database *database, bool paused, struct answer *answer)
 {
 	static struct record next;
 	const struct record *record = view_record(&database->view);
@@ -228,7 +228,8 @@ find_managing_node(const struct database *database, struct moment now)
  * first one: it needs all databases, and selects the one with the latest WAL.
  */
 static void
-release(struct database *database, struct answer *answer, struct moment now)
+release_database(
+    struct database *database, struct answer *answer, struct moment now)
 {
 	static struct record next;
 	const struct record *record = view_record(&database->view);
@@ -272,7 +273,7 @@ reply_about(struct database *database, const struct request *request,
 {
 	switch ((enum request_kind)request->kind) {
 	case REQUEST_REGISTER:
-		register_it(database, request, answer, now);
+		register_database(database, request, answer, now);
 		break;
 	case REQUEST_UNREGISTER:
 		unregister_database(database, &request->registration, now);
@@ -285,13 +286,13 @@ reply_about(struct database *database, const struct request *request,
 		ask_for_grant(database, request, answer, now);
 		break;
 	case REQUEST_GRANT_STATE:
-		tell_promotion(database, answer, now);
+		reply_with_promotion(database, answer, now);
 		break;
 	case REQUEST_GRANT_OVER:
 		promotion_run_give_up(database, now);
 		break;
 	case REQUEST_PAUSE:
-		hold(database, request->flag, answer);
+		set_pause(database, request->flag, answer);
 		break;
 	case REQUEST_STAND_DOWN:
 		stand_down(database, request->flag, now);
@@ -305,7 +306,7 @@ reply_about(struct database *database, const struct request *request,
 			answer->kind = ANSWER_REFUSED;
 		break;
 	case REQUEST_RELEASE:
-		release(database, answer, now);
+		release_database(database, answer, now);
 		break;
 	case REQUEST_TASK:
 		if (!standby_task_request(database, request, now, &answer->why))

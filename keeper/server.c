@@ -118,7 +118,7 @@ refuse(struct answer *answer, const char *sentence)
 /* Returns false if the request is from another version. Terminates all texts,
  * so that later code need not check them. */
 static bool
-is_sound(struct frame *frame, size_t size)
+validate_frame(struct frame *frame, size_t size)
 {
 	struct request *request = &frame->request;
 	struct request_registration *of = &request->registration;
@@ -145,7 +145,7 @@ is_sound(struct frame *frame, size_t size)
 
 /* The data is in memory that the client can still write to. */
 static int32_t
-process(qb_ipcs_connection_t *connection, void *data, size_t size)
+process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 {
 	static struct frame frame;
 	struct iovec piece = { .iov_base = &reply };
@@ -156,7 +156,7 @@ process(qb_ipcs_connection_t *connection, void *data, size_t size)
 	memset(&reply.header, 0, sizeof(reply.header));
 	memset(&reply.answer, 0, sizeof(reply.answer));
 	reply.answer.version = REQUEST_VERSION;
-	if (!is_sound(&frame, size))
+	if (!validate_frame(&frame, size))
 		refuse(&reply.answer, "the keeper is of another version");
 	else if (!server_allows(client_of(connection), frame.request.kind))
 		refuse(&reply.answer, "only root may ask that");
@@ -172,7 +172,7 @@ process(qb_ipcs_connection_t *connection, void *data, size_t size)
 }
 
 static int32_t
-closed(qb_ipcs_connection_t *connection)
+on_closed(qb_ipcs_connection_t *connection)
 {
 	(void)connection;
 	return 0;
@@ -197,8 +197,8 @@ listen_as(const char *name)
 	static struct qb_ipcs_service_handlers handlers = {
 		.connection_accept = accept_client,
 		.connection_created = do_nothing,
-		.msg_process = process,
-		.connection_closed = closed,
+		.msg_process = process_request,
+		.connection_closed = on_closed,
 		.connection_destroyed = free_client,
 	};
 	int32_t error;

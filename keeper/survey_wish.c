@@ -3,7 +3,7 @@
 
 #include "keeper/database.h"
 
-#define WISH_MS 1000
+#define SURVEY_REQUEST_MS 1000
 
 static void
 survey_now(struct observer *observer)
@@ -32,7 +32,7 @@ survey_wish_tell(struct database *database, struct moment now)
 	struct observer *observer = &database->observer;
 
 	if (observer->wished_at.ms != 0 &&
-	    moment_between_ms(observer->wished_at, now) < WISH_MS)
+	    moment_between_ms(observer->wished_at, now) < SURVEY_REQUEST_MS)
 		return;
 	observer->wished_at = now;
 	observer->survey_wish = observer->survey_wish % 255 + 1;

@@ -19,7 +19,7 @@ send_message(struct database *database, const struct message *message)
 }
 
 static void
-write_ledger(struct database *database, struct moment now)
+write_stored_state(struct database *database, struct moment now)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct view_effects effects;
@@ -43,7 +43,7 @@ write_ledger(struct database *database, struct moment now)
 /* Reports the result of an update only to the part that requested it, and all
  * other effects to both: promotion_run.h and syncrep.h. */
 static void
-tell_parts(
+dispatch_effect(
     struct database *database, enum view_effect effect, struct moment now)
 {
 	bool is_update = effect == VIEW_UPDATE_DONE ||
@@ -93,7 +93,7 @@ notify_parts(struct database *database, struct moment now)
 	database->manager->is_telling = true;
 	for (unsigned i = 0; i < database->manager->ntold; i++) {
 		log_effect(database, database->manager->told[i]);
-		tell_parts(database, database->manager->told[i], now);
+		dispatch_effect(database, database->manager->told[i], now);
 	}
 	database->manager->ntold = 0;
 	database->manager->is_telling = false;
@@ -106,7 +106,7 @@ view_effects_carry_out(struct database *database,
 	for (unsigned i = 0; i < effects->n; i++)
 		switch (effects->effects[i]) {
 		case VIEW_WRITE:
-			write_ledger(database, now);
+			write_stored_state(database, now);
 			break;
 		case VIEW_SEND:
 			send_message(database, &effects->message);

@@ -57,7 +57,7 @@ read_all(const void *subject)
 }
 
 static void
-was_read(void *context)
+on_cib_read(void *context)
 {
 	(void)context;
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
@@ -98,5 +98,5 @@ access_config_review(struct moment now)
 	us.asked_at = now;
 	us.changes = cib_watch_count();
 	us.reader.may_be_left = true;
-	background_task_begin(&us.reader, read_all, NULL, was_read, NULL);
+	background_task_begin(&us.reader, read_all, NULL, on_cib_read, NULL);
 }

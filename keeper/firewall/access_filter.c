@@ -136,7 +136,7 @@ write_rules(const void *subject)
 
 /* Stores the facts for the next keeper if they have changed. */
 static void
-store(void)
+store_facts(void)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	size_t n = access_facts_put(buf, sizeof(buf), &us.plan.facts);
@@ -156,7 +156,7 @@ access_filter_on_written(bool ok)
 }
 
 static void
-written(void *context)
+on_rules_written(void *context)
 {
 	(void)context;
 	access_hold_on_set();
@@ -172,7 +172,7 @@ written(void *context)
 	memcpy(&us.plan.facts, &us.outcome->facts, sizeof(us.plan.facts));
 	us.is_clean = !access_facts_need_rules(&us.plan.facts);
 	us.is_missing = false;
-	store();
+	store_facts();
 }
 
 bool
@@ -184,13 +184,13 @@ access_filter_is_wanted(const struct request_registration *registration)
 
 /* Describes the rules after the last attempt to write them. */
 static void
-describe(const struct database *database, struct access_state *ret_state)
+describe_rules(const struct database *database, struct access_state *ret_state)
 {
-	unsigned place = access_plan_find(&us.plan.facts, database->name);
-	const struct access_database *facts = &us.plan.facts.databases[place];
+	unsigned index = access_plan_find(&us.plan.facts, database->name);
+	const struct access_database *facts = &us.plan.facts.databases[index];
 	struct access_state state = { .rules = 1 + LOCAL_ACCESS_ALL };
 
-	if (place == us.plan.facts.n) {
+	if (index == us.plan.facts.n) {
 		if (!database->is_registered)
 			state.rules = 0;
 		else if (access_filter_is_wanted(&database->registration))
@@ -218,21 +218,21 @@ describe(const struct database *database, struct access_state *ret_state)
 }
 
 static void
-publish(void)
+publish_state(void)
 {
 	struct database *database;
 	struct access_state state;
 
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
-		unsigned place =
+		unsigned index =
 		    access_plan_find(&us.plan.facts, database->name);
 
 		database->others_access =
-		    place < us.plan.facts.n
+		    index < us.plan.facts.n
 			? access_nodes_proof(
-			      &us.plan.facts.databases[place].nodes)
+			      &us.plan.facts.databases[index].nodes)
 			: ACCESS_PROOF_UNKNOWN;
-		describe(database, &state);
+		describe_rules(database, &state);
 		if (state.trouble[0] != '\0' &&
 		    strcmp(state.trouble, database->access.trouble) != 0)
 			log_warning(
@@ -288,7 +288,7 @@ access_filter_review(struct moment now)
 	access_plan_make(&us.plan.facts, us.is_over, now, &next);
 	access_config_review(now);
 	if (!is_due(&next, now)) {
-		publish();
+		publish_state();
 		return;
 	}
 	us.outcome = background_task_share(us.outcome, sizeof(*us.outcome));
@@ -303,7 +303,8 @@ access_filter_review(struct moment now)
 	if (access_facts_need_rules(&next.facts))
 		access_hold_start();
 	us.writer.may_be_left = true;
-	background_task_begin(&us.writer, write_rules, NULL, written, NULL);
+	background_task_begin(
+	    &us.writer, write_rules, NULL, on_rules_written, NULL);
 }
 
 void

@@ -16,7 +16,7 @@
 
 #define LIBRARY "libnftables.so.1"
 #define SET_MS  3000
-#define LOOK_MS 5
+#define POLL_MS 5
 
 enum state { STATE_NEW, STATE_ASKED, STATE_HOLDS, STATE_ENDS };
 
@@ -38,10 +38,10 @@ static struct {
 	struct page *page;
 	pid_t keeper;
 	bool has_lost;
-} us;
+} holder;
 
 static bool
-find(void *library, const char *name, void *ret_function)
+find_symbol(void *library, const char *name, void *ret_function)
 {
 	void *symbol = dlsym(library, name);
 
@@ -58,9 +58,10 @@ open_library(struct nftables *ret_nftables)
 	void *(*make)(uint32_t flags);
 	int (*buffer_error)(void *context);
 
-	if (library == NULL || !find(library, "nft_ctx_new", &make) ||
-	    !find(library, "nft_ctx_buffer_error", &buffer_error) ||
-	    !find(library, "nft_run_cmd_from_buffer", &ret_nftables->run))
+	if (library == NULL || !find_symbol(library, "nft_ctx_new", &make) ||
+	    !find_symbol(library, "nft_ctx_buffer_error", &buffer_error) ||
+	    !find_symbol(
+		library, "nft_run_cmd_from_buffer", &ret_nftables->run))
 		return false;
 	ret_nftables->context = make(0);
 	return ret_nftables->context != NULL &&
@@ -68,47 +69,48 @@ open_library(struct nftables *ret_nftables)
 }
 
 static bool
-hold(const void *subject)
+hold_table(const void *subject)
 {
 	struct nftables nftables = { 0 };
 
 	(void)subject;
 	(void)prctl(PR_SET_NAME, "gausshad-rules");
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == us.keeper &&
-	    open_library(&nftables))
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 &&
+	    getppid() == holder.keeper && open_library(&nftables))
 		for (;;) {
-			if (sem_wait(&us.page->asked) != 0)
+			if (sem_wait(&holder.page->asked) != 0)
 				continue;
-			if (nftables.run(nftables.context, us.page->text) !=
+			if (nftables.run(nftables.context, holder.page->text) !=
 				0 ||
-			    us.page->is_last)
+			    holder.page->is_last)
 				break;
-			atomic_store(&us.page->state, STATE_HOLDS);
+			atomic_store(&holder.page->state, STATE_HOLDS);
 		}
-	atomic_store(&us.page->state, STATE_ENDS);
+	atomic_store(&holder.page->state, STATE_ENDS);
 	return true;
 }
 
 static void
-ended(void *context)
+holder_ended(void *context)
 {
 	(void)context;
-	us.has_lost |=
-	    atomic_exchange(&us.page->state, STATE_ENDS) == STATE_HOLDS;
+	holder.has_lost |=
+	    atomic_exchange(&holder.page->state, STATE_ENDS) == STATE_HOLDS;
 }
 
 void
 access_hold_start(void)
 {
-	if (background_task_is_under_way(&us.child))
+	if (background_task_is_under_way(&holder.child))
 		return;
-	us.page = background_task_share(us.page, sizeof(*us.page));
-	if (us.page == NULL || sem_init(&us.page->asked, 1, 0) != 0)
+	holder.page = background_task_share(holder.page, sizeof(*holder.page));
+	if (holder.page == NULL || sem_init(&holder.page->asked, 1, 0) != 0)
 		return;
-	atomic_store(&us.page->state, STATE_NEW);
-	us.keeper = getpid();
-	us.child.may_be_left = true;
-	background_task_begin(&us.child, hold, NULL, ended, NULL);
+	atomic_store(&holder.page->state, STATE_NEW);
+	holder.keeper = getpid();
+	holder.child.may_be_left = true;
+	background_task_begin(
+	    &holder.child, hold_table, NULL, holder_ended, NULL);
 }
 
 void
@@ -116,38 +118,38 @@ access_hold_set(const struct access_facts *facts)
 {
 	struct moment until = moment_after(moment_now(), SET_MS);
 
-	if (!background_task_is_under_way(&us.child))
+	if (!background_task_is_under_way(&holder.child))
 		return;
-	if (atomic_exchange(&us.page->state, STATE_ASKED) == STATE_ENDS ||
-	    !access_rules_write_held(facts, us.page->text))
+	if (atomic_exchange(&holder.page->state, STATE_ASKED) == STATE_ENDS ||
+	    !access_rules_write_held(facts, holder.page->text))
 		return;
-	us.page->is_last = !access_facts_need_rules(facts);
-	(void)sem_post(&us.page->asked);
-	while (atomic_load(&us.page->state) == STATE_ASKED &&
+	holder.page->is_last = !access_facts_need_rules(facts);
+	(void)sem_post(&holder.page->asked);
+	while (atomic_load(&holder.page->state) == STATE_ASKED &&
 	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 }
 
 bool
 access_hold_is_in_force(void)
 {
-	return background_task_is_under_way(&us.child) &&
-	       atomic_load(&us.page->state) == STATE_HOLDS;
+	return background_task_is_under_way(&holder.child) &&
+	       atomic_load(&holder.page->state) == STATE_HOLDS;
 }
 
 void
 access_hold_on_set(void)
 {
-	if (background_task_is_under_way(&us.child) &&
+	if (background_task_is_under_way(&holder.child) &&
 	    !access_hold_is_in_force())
-		(void)kill(us.child.pid, SIGKILL);
+		(void)kill(holder.child.pid, SIGKILL);
 }
 
 bool
 access_hold_has_lost(void)
 {
-	bool result = us.has_lost;
+	bool result = holder.has_lost;
 
-	us.has_lost = false;
+	holder.has_lost = false;
 	return result;
 }

@@ -9,7 +9,7 @@
 #include "keeper/replication/peer_host.h"
 
 static const struct access_node *
-find(const struct access_nodes *nodes, uint32_t id)
+find_node(const struct access_nodes *nodes, uint32_t id)
 {
 	for (unsigned i = 0; i < nodes->n; i++)
 		if (nodes->nodes[i].id == id)
@@ -20,7 +20,7 @@ find(const struct access_nodes *nodes, uint32_t id)
 bool
 access_nodes_refuse(const struct access_nodes *nodes, uint32_t id)
 {
-	const struct access_node *node = find(nodes, id);
+	const struct access_node *node = find_node(nodes, id);
 
 	return node != NULL ? node->is_refused : nodes->refuses_others;
 }
@@ -66,7 +66,7 @@ static enum access_proof
 find_proof(const struct access_database *database, uint32_t id,
     const struct report *report)
 {
-	const struct access_node *former = find(&database->nodes, id);
+	const struct access_node *former = find_node(&database->nodes, id);
 	enum access_proof proof =
 	    report == NULL
 		? ACCESS_PROOF_UNKNOWN

@@ -38,7 +38,7 @@ access_plan_is_wanted(unsigned local_access, const char *replication_access)
 }
 
 static void
-take_parameters(struct access_database *facts, const char *replication_access,
+apply_parameters(struct access_database *facts, const char *replication_access,
     const char *regions)
 {
 	uint32_t mark = facts->regions.mark;
@@ -88,7 +88,7 @@ note_server(const struct database *database, struct access_server *server)
  * it had no rules. They return false if it needs none. */
 
 static bool
-take_registration(
+apply_registration(
     const struct database *database, struct access_database *facts)
 {
 	const struct request_registration *of = &database->registration;
@@ -97,7 +97,7 @@ take_registration(
 	if (!access_plan_is_wanted(of->local_access, of->replication_access))
 		return false;
 	facts->access = (enum local_access)of->local_access;
-	take_parameters(facts, of->replication_access, of->regions);
+	apply_parameters(facts, of->replication_access, of->regions);
 	if (!database->observer.has_worker)
 		return facts->port != 0;
 	if (facts->port != instance->port)
@@ -110,7 +110,7 @@ take_registration(
 
 /* Only root may connect if the owner has no account here. */
 static bool
-take_order(const struct close_order *order, struct access_database *facts)
+apply_order(const struct close_order *order, struct access_database *facts)
 {
 	if (facts->port != order->port) {
 		facts->claim = ACCESS_CLAIM_NONE;
@@ -122,7 +122,7 @@ take_order(const struct close_order *order, struct access_database *facts)
 	snprintf(
 	    facts->owner_name, sizeof(facts->owner_name), "%s", order->owner);
 	if (order->has_parameters)
-		take_parameters(
+		apply_parameters(
 		    facts, order->replication_access, order->regions);
 	else if (order->node == 0)
 		facts->replication_access[0] = '\0';
@@ -131,7 +131,7 @@ take_order(const struct close_order *order, struct access_database *facts)
 }
 
 static bool
-take_configuration(const struct last_run *run, struct access_database *facts)
+apply_configuration(const struct last_run *run, struct access_database *facts)
 {
 	const struct access_cib *cib;
 	bool had_rules = facts->port != 0;
@@ -147,7 +147,7 @@ take_configuration(const struct last_run *run, struct access_database *facts)
 		facts->owner = run->owner;
 	}
 	facts->access = cib->access;
-	take_parameters(facts, cib->replication_access, cib->regions);
+	apply_parameters(facts, cib->replication_access, cib->regions);
 	return access_plan_is_wanted(cib->access, cib->replication_access);
 }
 
@@ -160,9 +160,9 @@ is_ordered(const struct database *database, struct moment now)
 
 static void
 judge_nodes(
-    const struct database *database, struct access_plan *plan, unsigned place)
+    const struct database *database, struct access_plan *plan, unsigned index)
 {
-	const struct access_server *server = &plan->servers[place];
+	const struct access_server *server = &plan->servers[index];
 	const struct access_neighbours neighbours = {
 		.cluster = &plan->facts.cluster,
 		.peers = &database->peers,
@@ -172,7 +172,7 @@ judge_nodes(
 		    database->is_registered && database->registration.full,
 	};
 
-	access_nodes_judge(&neighbours, &plan->facts.databases[place]);
+	access_nodes_judge(&neighbours, &plan->facts.databases[index]);
 }
 
 /* Adds a database that the keeper knows. former: its last facts, or NULL. */
@@ -193,11 +193,11 @@ add_known(const struct database *database, struct last_run *run,
 		*run = (struct last_run){ observer->worker.instance.port,
 			observer->worker.instance.uid };
 	if (database->is_registered)
-		is_wanted = take_registration(database, &facts);
+		is_wanted = apply_registration(database, &facts);
 	else if (is_ordered(database, now))
-		is_wanted = take_order(&database->order, &facts);
+		is_wanted = apply_order(&database->order, &facts);
 	else
-		is_wanted = take_configuration(run, &facts);
+		is_wanted = apply_configuration(run, &facts);
 	if (!is_wanted)
 		return;
 	memcpy(&plan->facts.databases[plan->facts.n], &facts, sizeof(facts));
@@ -231,27 +231,27 @@ access_plan_make(const struct access_facts *last,
 	static const struct last_run never;
 	struct access_facts *next = &ret_plan->facts;
 	const struct database *database;
-	bool is_kept[DATABASES_MAX + 1] = { false };
+	bool remains[DATABASES_MAX + 1] = { false };
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	memcpy(&next->cluster, &last->cluster, sizeof(next->cluster));
 	next->recovery = recovery_note_read();
 	for (unsigned i = 0; i < last->n; i++)
-		is_kept[i] = !is_over[i] &&
+		remains[i] = !is_over[i] &&
 			     !is_superseded(last, &last->databases[i], now);
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
-		unsigned place = access_plan_find(last, database->name);
+		unsigned index = access_plan_find(last, database->name);
 
 		add_known(database, &last_runs[i],
-		    is_kept[place] ? &last->databases[place] : NULL, now,
+		    remains[index] ? &last->databases[index] : NULL, now,
 		    ret_plan);
-		is_kept[place] = false;
+		remains[index] = false;
 	}
 	for (unsigned i = 0; i < last->n && next->n < DATABASES_MAX; i++) {
 		struct access_database facts;
 
 		memcpy(&facts, &last->databases[i], sizeof(facts));
-		if (is_kept[i] && take_configuration(&never, &facts))
+		if (remains[i] && apply_configuration(&never, &facts))
 			memcpy(
 			    &next->databases[next->n++], &facts, sizeof(facts));
 	}

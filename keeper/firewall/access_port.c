@@ -23,9 +23,9 @@ has_rival(const struct access_facts *facts, const struct access_database *own)
 }
 
 void
-access_port_judge(struct access_facts *facts, unsigned place, bool is_shared)
+access_port_judge(struct access_facts *facts, unsigned index, bool is_shared)
 {
-	struct access_database *database = &facts->databases[place];
+	struct access_database *database = &facts->databases[index];
 
 	if (database->claim != ACCESS_CLAIM_OWN &&
 	    database->port >= PORT_LEAST && database->port <= PORT_MOST &&

@@ -13,6 +13,6 @@ struct access_facts;
  * no user can remove rules. is_shared: another user listens at one of its two
  * ports. */
 void access_port_judge(
-    struct access_facts *facts, unsigned place, bool is_shared);
+    struct access_facts *facts, unsigned index, bool is_shared);
 
 #endif

@@ -13,7 +13,7 @@ access_proof_mark(const char *regions)
 }
 
 static enum access_proof
-judge(const struct access_state *state, uint32_t mark)
+proof_of_state(const struct access_state *state, uint32_t mark)
 {
 	if (state->rules == 1 + LOCAL_ACCESS_OWNER)
 		return state->regions == mark ? ACCESS_PROOF_FULL
@@ -26,8 +26,9 @@ judge(const struct access_state *state, uint32_t mark)
 enum access_proof
 access_proof_of_report(const struct report *report, uint32_t mark)
 {
-	return close_order_is_understood(report) ? judge(&report->access, mark)
-						 : ACCESS_PROOF_WEAK;
+	return close_order_is_understood(report)
+		   ? proof_of_state(&report->access, mark)
+		   : ACCESS_PROOF_WEAK;
 }
 
 enum access_proof
@@ -39,7 +40,8 @@ access_proof_of_node(const struct database *database)
 		return ACCESS_PROOF_UNKNOWN;
 	if (of->local_access != LOCAL_ACCESS_OWNER)
 		return ACCESS_PROOF_WEAK;
-	return judge(&database->access, access_proof_mark(of->regions));
+	return proof_of_state(
+	    &database->access, access_proof_mark(of->regions));
 }
 
 enum access_proof

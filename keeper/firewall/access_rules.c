@@ -102,9 +102,9 @@ refuses_nodes(const struct access_database *database)
 /* Writes the sets of one database: regions has all addresses of that parameter,
  * remote those that Corosync lacks, and refused those of access_nodes.h. */
 static void
-add_database_sets(FILE *out, const struct access_facts *facts, unsigned place)
+add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 {
-	const struct access_database *database = &facts->databases[place];
+	const struct access_database *database = &facts->databases[index];
 	const struct config *cluster = &facts->cluster;
 	struct addresses regions = { 0 }, remote = { 0 }, refused = { 0 };
 	const struct {
@@ -128,7 +128,7 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned place)
 		    access_nodes_refuse(&database->nodes, cluster->nodes[i].id))
 			append_node(&refused, &cluster->nodes[i]);
 	for (unsigned k = 0; k < sizeof(sets) / sizeof(sets[0]); k++) {
-		snprintf(name, sizeof(name), "%s_%u", sets[k].name, place);
+		snprintf(name, sizeof(name), "%s_%u", sets[k].name, index);
 		for (unsigned p = 0; sets[k].is_used && p < NPROTOCOLS; p++)
 			add_set(out, name, p, sets[k].addresses);
 	}

@@ -22,7 +22,7 @@ _Static_assert((int)NFTA_CHAIN_TABLE == (int)TABLE_NAME &&
 		   (int)NFTA_RULE_TABLE == (int)TABLE_NAME,
     "nf_tables.h");
 
-static int fd = -1;
+static int netlink_fd = -1;
 /* Of the messages read so far, because one call may not read all of them. */
 static bool has_lost;
 
@@ -97,16 +97,16 @@ access_watch_start(void)
 	const struct sockaddr_nl any = { .nl_family = AF_NETLINK };
 	const int group = NFNLGRP_NFTABLES;
 
-	fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK,
+	netlink_fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK,
 	    NETLINK_NETFILTER);
-	if (fd < 0)
+	if (netlink_fd < 0)
 		return;
-	if (bind(fd, (const struct sockaddr *)&any, sizeof(any)) == 0 &&
-	    setsockopt(fd, SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group,
+	if (bind(netlink_fd, (const struct sockaddr *)&any, sizeof(any)) == 0 &&
+	    setsockopt(netlink_fd, SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group,
 		sizeof(group)) == 0)
 		return;
-	close(fd);
-	fd = -1;
+	close(netlink_fd);
+	netlink_fd = -1;
 }
 
 /* Returns false if there is no further message. */
@@ -115,7 +115,7 @@ read_next(bool *ret_overflowed)
 {
 	static char bytes[65536]
 	    __attribute__((aligned(__alignof__(struct nlmsghdr))));
-	ssize_t n = recv(fd, bytes, sizeof(bytes), 0);
+	ssize_t n = recv(netlink_fd, bytes, sizeof(bytes), 0);
 
 	if (n < 0) {
 		*ret_overflowed |= errno == ENOBUFS;
@@ -140,7 +140,7 @@ access_watch_has_lost(void)
 	static bool has_overflowed; /* so messages are missing */
 	bool result;
 
-	for (unsigned i = 0; fd >= 0 && read_next(&has_overflowed); i++)
+	for (unsigned i = 0; netlink_fd >= 0 && read_next(&has_overflowed); i++)
 		if (i == MESSAGES_AT_ONCE)
 			return false;
 	result = has_lost || has_overflowed;

@@ -57,8 +57,8 @@ static struct {
 	bool has_failed, was_left_open;
 } us;
 
-/* The functions up to update() run in a child process. So does the test
- * whether the sets exist, because the disk of /etc may hang. */
+/* The functions up to update_firewalld() run in a child process. So does the
+ * test whether the sets exist, because the disk of /etc may hang. */
 
 static bool
 zone_command(bool is_permanent, const char *option)
@@ -74,7 +74,7 @@ zone_command(bool is_permanent, const char *option)
 
 /* Returns the output as one line, or NULL. */
 static const char *
-command(const struct set *set, bool is_permanent, const char *option)
+ipset_command(const struct set *set, bool is_permanent, const char *option)
 {
 	const char *const argv[] = { "firewall-cmd", set->option, option,
 		is_permanent ? "--permanent" : NULL, NULL };
@@ -91,7 +91,7 @@ command(const struct set *set, bool is_permanent, const char *option)
 
 /* verb is "add" or "remove". Skips an address that entries has. */
 static bool
-change(const struct set *set, bool is_permanent, const char *verb,
+change_entry(const struct set *set, bool is_permanent, const char *verb,
     const struct address *address, const char *entries)
 {
 	char host[INET6_ADDRSTRLEN], option[INET6_ADDRSTRLEN + 32];
@@ -102,16 +102,16 @@ change(const struct set *set, bool is_permanent, const char *verb,
 	    peer_host_is_listed(entries, host))
 		return true;
 	snprintf(option, sizeof(option), "--%s-entry=%s", verb, host);
-	return command(set, is_permanent, option) != NULL;
+	return ipset_command(set, is_permanent, option) != NULL;
 }
 
 /* Removes nothing while a node's name cannot be resolved, because its address
  * would count as a stranger's. */
 static bool
-fill(const struct set *set, bool is_permanent, const struct config *cluster)
+fill_set(const struct set *set, bool is_permanent, const struct config *cluster)
 {
 	static char entries[RUN_OUTPUT_MAX];
-	const char *output = command(set, is_permanent, "--get-entries");
+	const char *output = ipset_command(set, is_permanent, "--get-entries");
 	struct address former[ENTRIES_MAX];
 	unsigned nformer;
 
@@ -125,12 +125,12 @@ fill(const struct set *set, bool is_permanent, const struct config *cluster)
 		if (node->naddresses == 0)
 			nformer = 0;
 		for (unsigned j = 0; j < node->naddresses; j++)
-			if (!change(set, is_permanent, "add",
+			if (!change_entry(set, is_permanent, "add",
 				&node->addresses[j], entries))
 				return false;
 	}
 	for (unsigned i = 0; i < nformer; i++)
-		if (!change(set, is_permanent, "remove", &former[i], ""))
+		if (!change_entry(set, is_permanent, "remove", &former[i], ""))
 			return false;
 	return true;
 }
@@ -164,8 +164,8 @@ fill_sets(void)
 		if (memcmp(filled, cluster.nodes, sizeof(cluster.nodes)) == 0)
 			continue;
 		memset(filled, 0, sizeof(cluster.nodes));
-		if (!fill(&sets[i], true, &cluster) ||
-		    !fill(&sets[i], false, &cluster))
+		if (!fill_set(&sets[i], true, &cluster) ||
+		    !fill_set(&sets[i], false, &cluster))
 			return false;
 		memcpy(filled, cluster.nodes, sizeof(cluster.nodes));
 	}
@@ -211,7 +211,7 @@ close_service(void)
 }
 
 static bool
-update(const void *subject)
+update_firewalld(const void *subject)
 {
 	(void)subject;
 	/* At the keeper's priority, firewall-cmd would delay Pacemaker's start
@@ -227,7 +227,7 @@ update(const void *subject)
 }
 
 static void
-ended(void *context)
+on_updated(void *context)
 {
 	(void)context;
 	if (!us.writer.is_done && !us.has_failed)
@@ -265,5 +265,6 @@ firewalld_nodes_review(struct moment now)
 		return;
 	us.tried_at = now;
 	us.writer.may_be_left = true;
-	background_task_begin(&us.writer, update, NULL, ended, NULL);
+	background_task_begin(
+	    &us.writer, update_firewalld, NULL, on_updated, NULL);
 }

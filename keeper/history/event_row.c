@@ -18,7 +18,7 @@
 #define UNIQUE_VIOLATION "23505"
 
 static bool
-take_nothing(void *context, const char *const columns[])
+ignore_row(void *context, const char *const columns[])
 {
 	(void)context;
 	(void)columns;
@@ -31,7 +31,7 @@ event_row_look(struct session *session, struct moment deadline, struct why *why)
 	return session_ask(session, deadline,
 	    "SELECT (SELECT count(*) FROM gaussha_history WHERE term < 0) + "
 	    "(SELECT count(*) FROM gaussha_fencings WHERE node = '')",
-	    1, take_nothing, NULL, why);
+	    1, ignore_row, NULL, why);
 }
 
 /* Writes NULL for "", since openGauss stores '' as NULL. */
@@ -110,7 +110,7 @@ print_insert(const struct literals *of, const struct promotion_entry *entry,
 
 /* Runs the statement. Also succeeds if another node has inserted the row. */
 static bool
-insert(struct session *session, const char *sql, struct moment deadline,
+insert_row(struct session *session, const char *sql, struct moment deadline,
     struct why *why)
 {
 	return session_tell(session, deadline, sql, why) ||
@@ -131,7 +131,7 @@ event_row_make(struct session *session, const struct export_request *request,
 		    entry->term);
 		return false;
 	}
-	return insert(session, sql, deadline, why);
+	return insert_row(session, sql, deadline, why);
 }
 
 struct fencing_literals {
@@ -186,5 +186,5 @@ event_row_make_fencing(struct session *session,
 		    why, "the fencing of %.63s makes no row", entry->target);
 		return false;
 	}
-	return insert(session, sql, deadline, why);
+	return insert_row(session, sql, deadline, why);
 }

@@ -7,9 +7,10 @@
 #include "keeper/history/export_request.h"
 
 static bool
-tell(struct session *session, const struct export_request *request,
+write_events(struct session *session, const struct export_request *request,
     struct moment deadline,
-    bool (*say)(const struct export_request_answer *answer), struct why *why)
+    bool (*send_answer)(const struct export_request_answer *answer),
+    struct why *why)
 {
 	if (!event_row_look(session, deadline, why))
 		return false;
@@ -23,7 +24,7 @@ tell(struct session *session, const struct export_request *request,
 
 		if (!event_row_make(session, request, entry, deadline, why))
 			return false;
-		if (!say(&answer)) {
+		if (!send_answer(&answer)) {
 			why_set(why, "the keeper has gone");
 			return false;
 		}
@@ -37,12 +38,14 @@ tell(struct session *session, const struct export_request *request,
 
 bool
 export_make(const struct export_request *request,
-    bool (*say)(const struct export_request_answer *answer), struct why *why)
+    bool (*send_answer)(const struct export_request_answer *answer),
+    struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), EXPORT_REQUEST_MS);
 	struct session *session =
 	    session_open_conninfo(request->conninfo, deadline, why);
-	bool ok = session != NULL && tell(session, request, deadline, say, why);
+	bool ok = session != NULL &&
+		  write_events(session, request, deadline, send_answer, why);
 
 	session_close(session);
 	return ok;

@@ -9,9 +9,10 @@ struct export_request;
 struct export_request_answer;
 struct why;
 
-/* Writes all events and calls say() for each. Returns false with the reason at
- * the first failure; another process retries the rest. */
+/* Writes all events and calls send_answer() for each. Returns false with the
+ * reason at the first failure; another process retries the rest. */
 bool export_make(const struct export_request *request,
-    bool (*say)(const struct export_request_answer *answer), struct why *why);
+    bool (*send_answer)(const struct export_request_answer *answer),
+    struct why *why);
 
 #endif

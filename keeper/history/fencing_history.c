@@ -20,7 +20,7 @@ static struct {
 	struct partition_group group;
 	struct fencings fencings;
 	unsigned nknown;
-	struct moment news_at;
+	struct moment event_at;
 	bool is_new;     /* newer than the file */
 	bool is_written; /* a write is pending */
 } us;
@@ -55,7 +55,7 @@ write_file(void)
 }
 
 static void
-send_one(const struct fencing *entry)
+send_fencing(const struct fencing *entry)
 {
 	unsigned char buf[1024];
 	size_t n = fencings_put_packet(buf, sizeof(buf), entry);
@@ -65,12 +65,12 @@ send_one(const struct fencing *entry)
 }
 
 static bool
-add(const struct fencing *entry)
+add_fencing(const struct fencing *entry)
 {
 	if (!fencings_add(&us.fencings, entry))
 		return false;
 	us.nknown++;
-	us.news_at = moment_now();
+	us.event_at = moment_now();
 	us.is_new = true;
 	write_file();
 	return true;
@@ -86,8 +86,8 @@ fencing_history_tell(
 	snprintf(entry.by, sizeof(entry.by), "%s", by);
 	snprintf(entry.device, sizeof(entry.device), "%s", device);
 	snprintf(entry.proof, sizeof(entry.proof), "%s", proof);
-	if (add(&entry))
-		send_one(&entry);
+	if (add_fencing(&entry))
+		send_fencing(&entry);
 }
 
 void
@@ -105,22 +105,22 @@ fencing_history_add_event(const struct fence_event *event)
 	    event->origin);
 	/* Do not log an entry that is too old for the list, because Pacemaker
 	 * reports it each time. */
-	if (!add(&entry))
+	if (!add_fencing(&entry))
 		return;
 	log_info("%s was fenced: %s", entry.target, entry.proof);
-	send_one(&entry);
+	send_fencing(&entry);
 }
 
 void
 fencing_history_on_group(uint32_t self, const struct partition_group *group)
 {
-	bool is_teller = decide_history_sender(self, &us.group, group);
+	bool is_sender = decide_history_sender(self, &us.group, group);
 
 	us.group = *group;
-	if (!is_teller)
+	if (!is_sender)
 		return;
 	for (unsigned i = 0; i < us.fencings.n; i++)
-		send_one(&us.fencings.entries[i]);
+		send_fencing(&us.fencings.entries[i]);
 }
 
 bool
@@ -130,7 +130,7 @@ fencing_history_on_packet(const struct wire_packet *packet)
 
 	if (!fencings_get_packet(packet, &entry))
 		return false;
-	(void)add(&entry);
+	(void)add_fencing(&entry);
 	return true;
 }
 
@@ -143,17 +143,17 @@ fencing_history_on_written(bool ok)
 }
 
 void
-fencing_history_tell_device(struct qdevice *standing)
+fencing_history_tell_device(struct qdevice *status)
 {
 	struct timespec now;
 
 	(void)clock_gettime(CLOCK_REALTIME, &now);
-	for (unsigned i = 0; i < standing->nechoes; i++)
+	for (unsigned i = 0; i < status->nechoes; i++)
 		if (fencings_lately(&us.fencings,
-			connection_name_of(standing->echoes[i].node),
-			standing->echoes[i].sent_ms,
+			connection_name_of(status->echoes[i].node),
+			status->echoes[i].sent_ms,
 			now.tv_sec * 1000 + now.tv_nsec / 1000000))
-			standing->fenced |= (uint16_t)(1u << i);
+			status->fenced |= (uint16_t)(1u << i);
 }
 
 const struct fencings *
@@ -171,5 +171,5 @@ fencing_history_nknown(void)
 struct moment
 fencing_history_news_at(void)
 {
-	return us.news_at;
+	return us.event_at;
 }

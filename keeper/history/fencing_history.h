@@ -49,7 +49,7 @@ void fencing_history_on_written(bool ok);
 struct qdevice;
 
 /* Reports to the quorum device which of the missing nodes were fenced. */
-void fencing_history_tell_device(struct qdevice *standing);
+void fencing_history_tell_device(struct qdevice *status);
 
 const struct fencings *fencing_history_fencings(void);
 

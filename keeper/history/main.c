@@ -41,20 +41,20 @@ end_texts(struct export_request *request)
 }
 
 static bool
-say(const struct export_request_answer *answer)
+send_answer(const struct export_request_answer *answer)
 {
 	return send(WORKER_EXEC_FD, answer, sizeof(*answer), MSG_NOSIGNAL) ==
 	       (ssize_t)sizeof(*answer);
 }
 
 static void
-carry_out(struct export_request *request)
+run_export(struct export_request *request)
 {
 	struct export_request_answer answer = { .word = EXPORT_REQUEST_DONE };
 
-	if (!export_make(request, say, &answer.why))
+	if (!export_make(request, send_answer, &answer.why))
 		answer.word = EXPORT_REQUEST_FAILED;
-	(void)say(&answer);
+	(void)send_answer(&answer);
 }
 
 int
@@ -78,6 +78,6 @@ main(int argc, char **argv)
 	end_texts(&request);
 	memcpy(&instance, &request.instance, sizeof(request.instance));
 	owner_setuid_begin(&instance, WORKER_EXEC_FD, request.parent);
-	carry_out(&request);
+	run_export(&request);
 	return EXIT_SUCCESS;
 }

@@ -47,7 +47,7 @@ metadatabase_export_backlog(const struct database *database)
 }
 
 static void
-write_told(struct database *database)
+write_exported(struct database *database)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct metadatabase_export *export = database->metadatabase_export;
@@ -71,7 +71,7 @@ metadatabase_export_on_written(struct database *database, bool ok)
 {
 	database->metadatabase_export->is_exported_written = false;
 	if (ok)
-		write_told(database);
+		write_exported(database);
 	else
 		database->metadatabase_export->is_exported_new = true;
 }
@@ -126,7 +126,7 @@ drop_child(struct database *database)
 
 /* Logs a problem once when it occurs and once when it is solved. */
 static void
-end_with(struct database *database, const char *trouble, struct moment now)
+finish_export(struct database *database, const char *trouble, struct moment now)
 {
 	struct metadatabase_export *export = database->metadatabase_export;
 	const char *before = export->trouble.text;
@@ -144,7 +144,7 @@ end_with(struct database *database, const char *trouble, struct moment now)
 }
 
 static void
-take_answer(struct database *database,
+handle_answer(struct database *database,
     const struct export_request_answer *answer, struct moment now)
 {
 	struct metadatabase_export *export = database->metadatabase_export;
@@ -156,18 +156,18 @@ take_answer(struct database *database,
 		return;
 	case EXPORT_REQUEST_DONE:
 		export->nfencings_told = export->nfencings_sent;
-		end_with(database, "", now);
+		finish_export(database, "", now);
 		break;
 	case EXPORT_REQUEST_FAILED:
-		end_with(database, answer->why.text, now);
+		finish_export(database, answer->why.text, now);
 		break;
 	}
-	write_told(database);
+	write_exported(database);
 }
 
 /* Returns false when no more data is available from this request. */
 static bool
-receive(struct database *database, struct moment now)
+receive_answer(struct database *database, struct moment now)
 {
 	static struct export_request_answer answer;
 	struct metadatabase_export *export = database->metadatabase_export;
@@ -177,13 +177,13 @@ receive(struct database *database, struct moment now)
 		return false;
 	if (n != (ssize_t)sizeof(answer) ||
 	    answer.word > EXPORT_REQUEST_FAILED) {
-		end_with(database,
+		finish_export(database,
 		    "the export process exited without an answer", now);
-		write_told(database);
+		write_exported(database);
 		return false;
 	}
 	UNTRUSTED_END_TEXT(answer.why.text);
-	take_answer(database, &answer, now);
+	handle_answer(database, &answer, now);
 	return export->fd >= 0;
 }
 
@@ -193,7 +193,8 @@ metadatabase_export_ready(void *context)
 	struct database *database = context;
 	struct moment now = moment_now();
 
-	while (database->metadatabase_export->fd >= 0 && receive(database, now))
+	while (database->metadatabase_export->fd >= 0 &&
+	       receive_answer(database, now))
 		continue;
 }
 
@@ -213,7 +214,7 @@ add_events(struct database *database, struct export_request *request)
 }
 
 static const struct export_request *
-request_of(struct database *database, const char *cluster, bool is_look)
+request_of(struct database *database, const char *cluster, bool is_probe)
 {
 	static struct export_request request;
 
@@ -230,13 +231,13 @@ request_of(struct database *database, const char *cluster, bool is_look)
 	    database->registration.node);
 	database->metadatabase_export->nfencings_sent =
 	    database->metadatabase_export->nfencings_told;
-	if (!is_look)
+	if (!is_probe)
 		add_events(database, &request);
 	return &request;
 }
 
 static void
-begin(struct database *database, bool is_look, struct moment now)
+start_export(struct database *database, bool is_probe, struct moment now)
 {
 	struct metadatabase_export *export = database->metadatabase_export;
 	char cluster[EXPORT_REQUEST_CLUSTER_MAX];
@@ -246,16 +247,16 @@ begin(struct database *database, bool is_look, struct moment now)
 		return;
 	export->deadline = moment_after(now, EXPORT_REQUEST_MS + GRACE_MS);
 	export->fd = worker_exec_start(&export->child, become_exporter,
-	    request_of(database, cluster, is_look),
+	    request_of(database, cluster, is_probe),
 	    sizeof(struct export_request));
 	if (export->fd < 0 ||
 	    !loop_watch(export->fd, metadatabase_export_ready, database))
-		end_with(database, "cannot start the export process", now);
+		finish_export(database, "cannot start the export process", now);
 }
 
 /* Time since the newest event of either kind that was not exported. */
 static int64_t
-since_news_ms(const struct metadatabase_export *export, struct moment now)
+since_event_ms(const struct metadatabase_export *export, struct moment now)
 {
 	int64_t promotion_ms = moment_between_ms(export->news_at, now);
 	int64_t fencing_ms = moment_between_ms(fencing_history_news_at(), now);
@@ -267,7 +268,7 @@ since_news_ms(const struct metadatabase_export *export, struct moment now)
 }
 
 static enum export_verdict
-weigh(const struct database *database, struct moment now)
+choose_action(const struct database *database, struct moment now)
 {
 	const struct metadatabase_export *export =
 	    database->metadatabase_export;
@@ -277,7 +278,7 @@ weigh(const struct database *database, struct moment now)
 		.is_primary = observer_sees_primary(database),
 		.nuntold = history_count_unexported(&database->history) +
 			   fencing_history_nknown() - export->nfencings_told,
-		.since_news_ms = since_news_ms(export, now),
+		.since_news_ms = since_event_ms(export, now),
 		.was_tried = export->was_tried,
 		.has_failed = export->trouble.text[0] != '\0',
 		.since_end_ms = moment_between_ms(export->ended_at, now),
@@ -293,18 +294,19 @@ metadatabase_export_review(struct database *database, struct moment now)
 
 	(void)worker_exec_is_reaped(&export->child);
 	if (export->fd >= 0 && moment_left_ms(export->deadline, now) == 0)
-		end_with(database, "the export process does not respond", now);
+		finish_export(
+		    database, "the export process does not respond", now);
 	check_target(database);
-	write_told(database);
-	switch (weigh(database, now)) {
+	write_exported(database);
+	switch (choose_action(database, now)) {
 	case EXPORT_NOT_WANTED:
 	case EXPORT_LATER:
 		break;
 	case EXPORT_LOOK:
-		begin(database, true, now);
+		start_export(database, true, now);
 		break;
 	case EXPORT_TELL:
-		begin(database, false, now);
+		start_export(database, false, now);
 		break;
 	}
 }

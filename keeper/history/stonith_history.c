@@ -37,7 +37,7 @@ static struct {
 	unsigned npromoting; /* reads during a promotion since the loss */
 	struct moment lost, read;
 	int64_t lost_s; /* when the node was lost, by the wall clock */
-} us;
+} stonith;
 
 bool
 stonith_history_is_due(const struct stonith_history_facts *facts)
@@ -55,32 +55,32 @@ void
 stonith_history_on_group(
     uint32_t self, const struct partition_group *group, struct moment now)
 {
-	us.is_first = group->nnodes > 0 && group->nodes[0] == self;
-	if (group->nnodes < us.nmembers) {
-		us.lost = now;
-		us.npromoting = 0;
-		us.lost_s = (int64_t)time(NULL);
+	stonith.is_first = group->nnodes > 0 && group->nodes[0] == self;
+	if (group->nnodes < stonith.nmembers) {
+		stonith.lost = now;
+		stonith.npromoting = 0;
+		stonith.lost_s = (int64_t)time(NULL);
 	}
-	us.nmembers = group->nnodes;
+	stonith.nmembers = group->nnodes;
 }
 
 static bool
 read_history(const void *subject)
 {
 	(void)subject;
-	return pacemaker_fencings(
-	    us.page->events, &us.page->n, moment_after(moment_now(), TOOL_MS));
+	return pacemaker_fencings(stonith.page->events, &stonith.page->n,
+	    moment_after(moment_now(), TOOL_MS));
 }
 
 static void
-was_read(void *context)
+on_history_read(void *context)
 {
 	(void)context;
-	if (!us.reader.is_done)
+	if (!stonith.reader.is_done)
 		return;
-	us.last = *us.page;
-	for (unsigned i = 0; i < us.last.n; i++)
-		fencing_history_add_event(&us.last.events[i]);
+	stonith.last = *stonith.page;
+	for (unsigned i = 0; i < stonith.last.n; i++)
+		fencing_history_add_event(&stonith.last.events[i]);
 }
 
 int64_t
@@ -88,18 +88,18 @@ stonith_history_newest_s(const char *node)
 {
 	int64_t newest = 0;
 
-	for (unsigned i = 0; i < us.last.n; i++)
-		if (strcmp(us.last.events[i].target, node) == 0 &&
-		    us.last.events[i].when_s > newest)
-			newest = us.last.events[i].when_s;
+	for (unsigned i = 0; i < stonith.last.n; i++)
+		if (strcmp(stonith.last.events[i].target, node) == 0 &&
+		    stonith.last.events[i].when_s > newest)
+			newest = stonith.last.events[i].when_s;
 	return newest;
 }
 
 static bool
 knows_fencing(void)
 {
-	for (unsigned i = 0; i < us.last.n; i++)
-		if (us.last.events[i].when_s >= us.lost_s)
+	for (unsigned i = 0; i < stonith.last.n; i++)
+		if (stonith.last.events[i].when_s >= stonith.lost_s)
 			return true;
 	return false;
 }
@@ -107,27 +107,30 @@ knows_fencing(void)
 static bool
 has_page(void)
 {
-	us.page = background_task_share(us.page, sizeof(*us.page));
-	return us.page != NULL;
+	stonith.page =
+	    background_task_share(stonith.page, sizeof(*stonith.page));
+	return stonith.page != NULL;
 }
 
 void
 stonith_history_review(bool is_awaited, bool is_promoting, struct moment now)
 {
-	struct stonith_history_facts facts = { .is_first = us.is_first,
+	struct stonith_history_facts facts = { .is_first = stonith.is_first,
 		.is_awaited = is_awaited,
 		.is_promoting = is_promoting,
 		.is_known = knows_fencing(),
-		.npromoting = us.npromoting,
-		.lost_ms = us.lost.ms == 0 ? FRESH_MS
-					   : moment_between_ms(us.lost, now),
-		.read_ms = moment_between_ms(us.read, now) };
+		.npromoting = stonith.npromoting,
+		.lost_ms = stonith.lost.ms == 0
+			       ? FRESH_MS
+			       : moment_between_ms(stonith.lost, now),
+		.read_ms = moment_between_ms(stonith.read, now) };
 
 	if (!stonith_history_is_due(&facts) ||
-	    background_task_is_under_way(&us.reader) || !has_page())
+	    background_task_is_under_way(&stonith.reader) || !has_page())
 		return;
-	us.read = now;
-	us.npromoting += is_promoting;
-	us.page->n = 0;
-	background_task_begin(&us.reader, read_history, NULL, was_read, NULL);
+	stonith.read = now;
+	stonith.npromoting += is_promoting;
+	stonith.page->n = 0;
+	background_task_begin(
+	    &stonith.reader, read_history, NULL, on_history_read, NULL);
 }

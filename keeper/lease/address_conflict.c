@@ -18,7 +18,7 @@
 /* An address that an agent on this node wants, and the node that has it. */
 struct claim {
 	char address[ADDRESS_MAX];
-	struct moment asked, heard;
+	struct moment asked, answered;
 	uint32_t node;
 };
 
@@ -35,7 +35,7 @@ address_conflict_init(bool (*send)(const void *bytes, size_t nbytes))
 }
 
 static struct claim *
-find(const char *address)
+find_claim(const char *address)
 {
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
 		if (strcmp(us.claims[i].address, address) == 0)
@@ -48,7 +48,7 @@ find(const char *address)
 static struct claim *
 claim_of(const char *address)
 {
-	struct claim *claim = find(address);
+	struct claim *claim = find_claim(address);
 
 	if (claim != NULL)
 		return claim;
@@ -62,7 +62,7 @@ claim_of(const char *address)
 }
 
 static void
-say(bool is_question, const char *address)
+send_message(bool is_question, const char *address)
 {
 	struct address_conflict_message message = { .is_question =
 							is_question };
@@ -79,13 +79,13 @@ say(bool is_question, const char *address)
  * the address. Ignores other senders than the node to which the address was
  * assigned, as its lease requests show. */
 static void
-hear_question(uint32_t sender, const char *address)
+on_question(uint32_t sender, const char *address)
 {
 	if (!lease_has_hash(
 		node_lease_lease(), sender, addresses_hash(address)) ||
 	    !addresses_strays(address))
 		return;
-	say(false, address);
+	send_message(false, address);
 	addresses_expel(address);
 }
 
@@ -101,10 +101,10 @@ address_conflict_on_packet(
 	if (sender == connection_nodeid())
 		return true;
 	if (message.is_question) {
-		hear_question(sender, message.address);
-	} else if ((claim = find(message.address)) != NULL) {
+		on_question(sender, message.address);
+	} else if ((claim = find_claim(message.address)) != NULL) {
 		claim->node = sender;
-		claim->heard = now;
+		claim->answered = now;
 	}
 	return true;
 }
@@ -117,10 +117,10 @@ address_conflict_ask(
 
 	if (moment_between_ms(claim->asked, now) >= ASK_MS) {
 		claim->asked = now;
-		say(true, claim->address);
+		send_message(true, claim->address);
 	}
 	if (claim->node == 0 ||
-	    moment_between_ms(claim->heard, now) >= FRESH_MS)
+	    moment_between_ms(claim->answered, now) >= FRESH_MS)
 		return;
 	answer->kind = ANSWER_WAITING;
 	snprintf(answer->around.primary, sizeof(answer->around.primary), "%s",

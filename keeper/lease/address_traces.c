@@ -4,7 +4,7 @@
 #include "keeper/lease/addresses.h"
 
 #define TRACES_MAX 32
-#define LASTS_MS   10000
+#define TRACE_MS   10000
 
 static struct trace {
 	uint32_t hash;
@@ -13,7 +13,7 @@ static struct trace {
 
 /* Returns the entry for this address, or the oldest one. */
 static struct trace *
-place_for(uint32_t hash)
+trace_slot(uint32_t hash)
 {
 	struct trace *oldest = &traces[0];
 
@@ -30,7 +30,7 @@ void
 address_traces_note(const uint32_t *hashes, unsigned nhashes, struct moment now)
 {
 	for (unsigned i = 0; i < nhashes; i++)
-		*place_for(hashes[i]) = (struct trace){ hashes[i], now };
+		*trace_slot(hashes[i]) = (struct trace){ hashes[i], now };
 }
 
 bool
@@ -41,6 +41,6 @@ address_traces_has(const char *address, struct moment now)
 	for (unsigned i = 0; i < TRACES_MAX; i++)
 		if (traces[i].seen.ms != 0 && traces[i].hash == hash)
 			return moment_between_ms(traces[i].seen, now) <
-			       LASTS_MS;
+			       TRACE_MS;
 	return false;
 }

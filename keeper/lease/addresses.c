@@ -22,7 +22,7 @@
 #define DATABASE_MAX   64
 #define DROP_MS        5000
 #define PROMISE_MS     20000 /* how long an agent may take to add it */
-#define LOOK_MS        1000
+#define CHECK_MS       1000
 
 struct held {
 	char address[ADDRESS_MAX]; /* "": unused entry */
@@ -34,14 +34,14 @@ struct held {
 static struct {
 	const char *directory;
 	struct held held[ADDRESSES_MAX];
-	struct moment looked;
+	struct moment checked_at;
 	struct background_task dropper, expeller;
 	/* The host's addresses when the keeper started. */
 	struct ifaddrs *former;
 } us;
 
 static void
-save(void)
+save_addresses(void)
 {
 	char text[ADDRESSES_MAX * ADDRESS_MAX] = "";
 	size_t n = 0;
@@ -74,7 +74,7 @@ save_databases(void)
 }
 
 static struct held *
-find(const char *address)
+find_held(const char *address)
 {
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
 		if (strcmp(us.held[i].address, address) == 0)
@@ -95,7 +95,7 @@ load_databases(void)
 	     line = strtok_r(NULL, "\n", &rest)) {
 		struct held *held =
 		    sscanf(line, "%63s %63s", address, database) == 2
-			? find(address)
+			? find_held(address)
 			: NULL;
 
 		if (held != NULL)
@@ -130,26 +130,26 @@ addresses_init(const char *directory)
 bool
 addresses_hold(const char *address, struct moment now)
 {
-	struct held *held = find(address);
+	struct held *held = find_held(address);
 
 	if (address[0] == '\0')
 		return false;
 	if (held == NULL)
-		held = find("");
+		held = find_held("");
 	if (held == NULL)
 		return false;
 	held->since = now;
 	if (held->address[0] != '\0')
 		return true;
 	snprintf(held->address, sizeof(held->address), "%.63s", address);
-	save();
+	save_addresses();
 	return true;
 }
 
 void
 addresses_assign(const char *address, const char *database)
 {
-	struct held *held = address[0] == '\0' ? NULL : find(address);
+	struct held *held = address[0] == '\0' ? NULL : find_held(address);
 
 	if (held == NULL || strcmp(held->database, database) == 0)
 		return;
@@ -160,13 +160,13 @@ addresses_assign(const char *address, const char *database)
 void
 addresses_leave(const char *address)
 {
-	struct held *held = address[0] == '\0' ? NULL : find(address);
+	struct held *held = address[0] == '\0' ? NULL : find_held(address);
 
 	if (held == NULL)
 		return;
 	addresses_assign(address, "");
 	memset(held, 0, sizeof(*held));
-	save();
+	save_addresses();
 }
 
 static bool
@@ -203,10 +203,11 @@ addresses_review(struct moment now)
 {
 	struct ifaddrs *all;
 
-	if (!addresses_any() || moment_between_ms(us.looked, now) < LOOK_MS ||
+	if (!addresses_any() ||
+	    moment_between_ms(us.checked_at, now) < CHECK_MS ||
 	    getifaddrs(&all) != 0)
 		return;
-	us.looked = now;
+	us.checked_at = now;
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
 		struct held *held = &us.held[i];
 
@@ -226,7 +227,7 @@ addresses_strays(const char *address)
 	struct ifaddrs *all;
 	bool is_here;
 
-	if (address[0] == '\0' || find(address) != NULL ||
+	if (address[0] == '\0' || find_held(address) != NULL ||
 	    getifaddrs(&all) != 0)
 		return false;
 	/* If an administrator configures a host's own address by mistake, it
@@ -301,7 +302,7 @@ drop_all(const void *subject)
 }
 
 static void
-dropped(void *context)
+on_dropped(void *context)
 {
 	(void)context;
 	if (!us.dropper.is_done)
@@ -329,7 +330,7 @@ addresses_drop(const char *reason, bool (*may_stay)(const char *database))
 	if (!any)
 		return;
 	log_error("the clients' addresses are removed: %s", reason);
-	background_task_begin(&us.dropper, drop_all, us.held, dropped, NULL);
+	background_task_begin(&us.dropper, drop_all, us.held, on_dropped, NULL);
 }
 
 bool

@@ -30,8 +30,8 @@ struct round {
 	uint32_t node; /* 0: unused entry */
 	struct moment begun, asked, ordered, refused;
 	bool is_insistent;
-	enum fence_word word;
-	bool is_told; /* the proof was logged */
+	enum fence_word reply;
+	bool is_logged; /* the proof was logged */
 };
 
 static struct {
@@ -43,7 +43,7 @@ static struct {
 	/* The state if this node is being fenced. */
 	bool is_target, is_harmless;
 	enum fence_action action;
-	struct moment answered, said;
+	struct moment answered, sent_at;
 } us;
 
 void
@@ -76,7 +76,7 @@ fence_is_target(void)
 }
 
 static void
-say(const struct fence_message *message)
+send_message(const struct fence_message *message)
 {
 	unsigned char buf[128];
 	size_t n = fence_code_put(buf, sizeof(buf), message);
@@ -88,16 +88,16 @@ say(const struct fence_message *message)
 /* Functions of the node that is fenced. */
 
 static void
-answer_with(enum fence_word word, struct moment now)
+answer_with(enum fence_word reply, struct moment now)
 {
-	struct fence_message message = { .word = word };
+	struct fence_message message = { .word = reply };
 
-	us.said = now;
-	say(&message);
+	us.sent_at = now;
+	send_message(&message);
 }
 
 static void
-obey(enum fence_action action, struct moment now)
+fence_self(enum fence_action action, struct moment now)
 {
 	struct why why;
 	struct database *database;
@@ -120,14 +120,14 @@ obey(enum fence_action action, struct moment now)
 }
 
 static void
-on_order(const struct fence_message *order, struct moment now)
+on_order(const struct fence_message *message, struct moment now)
 {
-	if (!us.is_target && !order->is_insistent && node_health_is_good(now) &&
-	    node_health_controller_crashed()) {
+	if (!us.is_target && !message->is_insistent &&
+	    node_health_is_good(now) && node_health_controller_crashed()) {
 		answer_with(FENCE_SAYS_WELL, now);
 		return;
 	}
-	obey(order->action, now);
+	fence_self(message->action, now);
 }
 
 static bool
@@ -190,7 +190,7 @@ fence_review(struct moment now)
 	}
 	if (moment_between_ms(us.answered, now) >= ANSWER_MS)
 		do_action();
-	if (moment_between_ms(us.said, now) >= ORDER_MS) {
+	if (moment_between_ms(us.sent_at, now) >= ORDER_MS) {
 		answer_with(FENCE_SAYS_HARMLESS, now);
 		end_isolation();
 	}
@@ -208,12 +208,12 @@ find_round(uint32_t node)
 }
 
 static void
-on_reply(uint32_t sender, enum fence_word word)
+on_reply(uint32_t sender, enum fence_word reply)
 {
 	struct round *round = find_round(sender);
 
 	if (round != NULL)
-		round->word = word;
+		round->reply = reply;
 }
 
 bool
@@ -271,7 +271,7 @@ unarmed_ms(struct moment now)
 }
 
 static void
-fill(const struct round *round, const char *target, struct moment now,
+gather_facts(const struct round *round, const char *target, struct moment now,
     struct fence_facts *facts)
 {
 	*facts = (struct fence_facts){
@@ -286,7 +286,7 @@ fill(const struct round *round, const char *target, struct moment now,
 		.is_alone = us.group.nnodes == 1 && us.verdict.nvoters > 1,
 		.unarmed_ms = unarmed_ms(now),
 		.is_member = is_member(round->node),
-		.word = round->word,
+		.word = round->reply,
 		.asked_ms = moment_between_ms(round->begun, now),
 		.left_ms = moment_left_ms(
 		    lease_over(node_lease_lease(), round->node), now),
@@ -318,7 +318,7 @@ round_of(uint32_t node, struct moment now)
 }
 
 static void
-order(struct round *round, uint32_t action, struct moment now)
+send_order(struct round *round, uint32_t action, struct moment now)
 {
 	struct fence_message message = { .is_order = true,
 		.target = round->node,
@@ -326,16 +326,16 @@ order(struct round *round, uint32_t action, struct moment now)
 		.action = action <= FENCE_ISOLATE ? (enum fence_action)action
 						  : FENCE_REBOOT };
 
-	if (!is_member(round->node) || round->word == FENCE_SAYS_HARMLESS ||
+	if (!is_member(round->node) || round->reply == FENCE_SAYS_HARMLESS ||
 	    moment_between_ms(round->ordered, now) < ORDER_MS)
 		return;
 	round->ordered = now;
-	say(&message);
+	send_message(&message);
 }
 
 static void
-conclude(struct round *round, enum fence_verdict verdict, struct moment now,
-    struct answer *answer)
+answer_verdict(struct round *round, enum fence_verdict verdict,
+    struct moment now, struct answer *answer)
 {
 	answer->kind = ANSWER_WAITING;
 	if (decide_fence_is_refusal(verdict)) {
@@ -348,14 +348,14 @@ conclude(struct round *round, enum fence_verdict verdict, struct moment now,
 
 /* Logs the proof and adds it to the history. */
 static void
-tell_proof(struct round *round, const char *target, const struct why *proof)
+record_proof(struct round *round, const char *target, const struct why *proof)
 {
-	if (!round->is_told) {
+	if (!round->is_logged) {
 		log_warning("a fencing has succeeded: %s", proof->text);
 		fencing_history_tell(target, connection_name_of(us.self),
 		    "fence_gaussha", proof->text);
 	}
-	round->is_told = true;
+	round->is_logged = true;
 }
 
 /* Returns the time of the node's last fencing, as the agent or the keeper
@@ -448,10 +448,10 @@ check_may_fence(
 	struct fence_facts facts;
 	enum fence_verdict verdict;
 
-	fill(&nothing, request->node, now, &facts);
+	gather_facts(&nothing, request->node, now, &facts);
 	verdict = decide_fence_gate(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
-	conclude(&nothing, verdict, now, answer);
+	answer_verdict(&nothing, verdict, now, answer);
 	if (answer->kind == ANSWER_DONE)
 		why_set(&answer->why, "this node may have %s fenced",
 		    request->node);
@@ -471,14 +471,14 @@ fence_ask(
 		return;
 	}
 	round = round_of(node, now);
-	fill(round, request->node, now, &facts);
+	gather_facts(round, request->node, now, &facts);
 	if (decide_fence_gate(&facts) == FENCE_NO_LEASE)
-		order(round, request->action, now);
+		send_order(round, request->action, now);
 	verdict = decide_fence(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
-	conclude(round, verdict, now, answer);
+	answer_verdict(round, verdict, now, answer);
 	if (answer->kind == ANSWER_DONE)
-		tell_proof(round, request->node, &answer->why);
+		record_proof(round, request->node, &answer->why);
 }
 
 size_t

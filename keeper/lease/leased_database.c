@@ -72,7 +72,7 @@ kill_instance(const void *subject)
 /* Logs the result of a kill. The observer detects the end of the postmaster;
  * this function is about the other processes. */
 static void
-ended(void *context)
+on_killed(void *context)
 {
 	struct database *database = context;
 
@@ -115,6 +115,6 @@ leased_database_end(struct database *database)
 {
 	if (database->observer.has_worker)
 		background_task_begin(&database->leased_database->killer,
-		    kill_instance, &database->observer.worker.instance, ended,
-		    database);
+		    kill_instance, &database->observer.worker.instance,
+		    on_killed, database);
 }

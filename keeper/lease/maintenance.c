@@ -28,7 +28,7 @@ static struct {
 	/* When Pacemaker and the record last agreed. */
 	struct moment agreed[DATABASES_MAX];
 	/* The last sign of the recorded primary's node. */
-	struct moment heard[DATABASES_MAX];
+	struct moment alive_at[DATABASES_MAX];
 } us;
 
 static const char *
@@ -56,7 +56,7 @@ read_pacemaker(const void *subject)
 
 /* If the child failed, the old result stays and Pacemaker is queried again. */
 static void
-was_read(void *context)
+on_mode_read(void *context)
 {
 	(void)context;
 	for (unsigned i = 0; us.reader.is_done && i < DATABASES_MAX; i++)
@@ -92,7 +92,7 @@ has_page(void)
 }
 
 static void
-look(struct moment now)
+poll_pacemaker(struct moment now)
 {
 	int64_t since_ms = moment_between_ms(us.read, now);
 
@@ -108,7 +108,8 @@ look(struct moment now)
 	us.read = now;
 	us.reader.may_be_left = true;
 	memset(us.page, 0, sizeof(*us.page));
-	background_task_begin(&us.reader, read_pacemaker, NULL, was_read, NULL);
+	background_task_begin(
+	    &us.reader, read_pacemaker, NULL, on_mode_read, NULL);
 }
 
 static enum maintenance_primary
@@ -142,7 +143,7 @@ count_before(const struct database *database)
 }
 
 static struct maintenance_facts
-gather(unsigned i, const struct database *database, struct moment now)
+gather_facts(unsigned i, const struct database *database, struct moment now)
 {
 	const struct record *record = view_last_record(&database->view);
 
@@ -153,14 +154,14 @@ gather(unsigned i, const struct database *database, struct moment now)
 		.next = pause_next(record),
 		.primary = find_primary(database, now),
 		.node = name_of_primary(database),
-		.away_ms = moment_between_ms(us.heard[i], now),
+		.away_ms = moment_between_ms(us.alive_at[i], now),
 		.differs_ms = moment_between_ms(us.agreed[i], now),
 		.nbefore = count_before(database),
 	};
 }
 
 static void
-carry_out(struct database *database, enum maintenance_verdict verdict)
+update_pause(struct database *database, enum maintenance_verdict verdict)
 {
 	static struct record next;
 
@@ -186,16 +187,16 @@ maintenance_review(struct moment now)
 {
 	struct database *database;
 
-	look(now);
+	poll_pacemaker(now);
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
-		struct maintenance_facts facts = gather(i, database, now);
+		struct maintenance_facts facts = gather_facts(i, database, now);
 
 		if (!decide_maintenance_differs(&facts))
 			us.agreed[i] = now;
 		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
-			us.heard[i] = now;
-		facts = gather(i, database, now);
-		carry_out(database, decide_maintenance(&facts));
+			us.alive_at[i] = now;
+		facts = gather_facts(i, database, now);
+		update_pause(database, decide_maintenance(&facts));
 	}
 }
 
@@ -208,7 +209,7 @@ maintenance_why(
 
 	while (databases_at(i) != database)
 		i++;
-	facts = gather(i, database, now);
+	facts = gather_facts(i, database, now);
 	decide_maintenance_why(&facts, ret_why);
 }
 
@@ -219,7 +220,7 @@ maintenance_init(bool (*serves_beside)(uint32_t node), struct moment now)
 	us.serves_beside = serves_beside;
 	us.is_due = true;
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		us.agreed[i] = us.heard[i] = now;
+		us.agreed[i] = us.alive_at[i] = now;
 }
 
 void

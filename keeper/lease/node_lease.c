@@ -31,9 +31,9 @@ static struct {
 	const struct node_lease_callbacks *callbacks;
 	const char *directory;
 	struct lease lease;
-	struct lease_times times; /* as configured */
-	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
-	struct lease_words words; /* messages sent directly to each node */
+	struct lease_times times;     /* as configured */
+	int64_t stored_ms;            /* the T_wait in HANDOVER_FILE */
+	struct lease_words heartbeat; /* messages sent directly to each node */
 	/* The lease depends on direct messages, which was logged. */
 	bool is_direct;
 	struct partition_group group;
@@ -87,7 +87,7 @@ load_handover(void)
 }
 
 static void
-say(struct moment now)
+send_beat(struct moment now)
 {
 	unsigned char buf[LEASE_CODE_MAX];
 	struct lease_beat beat;
@@ -173,7 +173,7 @@ may_return(void)
 }
 
 static void
-tell_change(struct moment now)
+log_change(struct moment now)
 {
 	bool is_held = lease_is_held(&us.lease, now);
 
@@ -312,8 +312,8 @@ node_lease_review(struct moment now)
 	if (may_return())
 		lease_return(&us.lease);
 	if (lease_hurries(&us.lease) || (us.lease.is_wanted && !was_wanted))
-		say(now);
-	tell_change(now);
+		send_beat(now);
+	log_change(now);
 	end_without_lease(now);
 	/* A feed counts from the present, and the steps above take time. */
 	node_watchdog_review(moment_now());
@@ -329,22 +329,22 @@ mark_of(struct ring ring)
 }
 
 static void
-ask_each(struct moment now)
+request_directly(struct moment now)
 {
 	struct lease_question question = { .number = 0 };
 
 	if (us.group.nnodes > 0)
 		(void)lease_direct_ask(
 		    &us.lease, mark_of(us.group.ring), now, &question);
-	if (question.number == us.words.question.number)
+	if (question.number == us.heartbeat.question.number)
 		return;
-	us.words.question = question;
-	us.callbacks->say(&us.words);
+	us.heartbeat.question = question;
+	us.callbacks->say(&us.heartbeat);
 }
 
 /* Logs once that this node has its lease only because of direct messages. */
 static void
-tell_direct(struct moment now)
+log_direct(struct moment now)
 {
 	int64_t late_ms = moment_between_ms(us.lease.renewed, now);
 	bool is_direct =
@@ -363,39 +363,41 @@ set_reply(uint32_t node, const struct lease_question *question)
 {
 	unsigned i = 0;
 
-	while (i < us.words.nreplies && us.words.replies[i].node != node)
+	while (
+	    i < us.heartbeat.nreplies && us.heartbeat.replies[i].node != node)
 		i++;
 	if (i == LEASE_NODES_MAX)
 		return;
 	store_promise();
-	if (i == us.words.nreplies)
-		us.words.nreplies++;
-	us.words.replies[i] =
+	if (i == us.heartbeat.nreplies)
+		us.heartbeat.nreplies++;
+	us.heartbeat.replies[i] =
 	    (struct lease_reply){ node, question->life, question->number };
-	us.callbacks->say(&us.words);
+	us.callbacks->say(&us.heartbeat);
 }
 
 static void
 forget_replies(void)
 {
-	if (us.words.nreplies == 0)
+	if (us.heartbeat.nreplies == 0)
 		return;
-	us.words.nreplies = 0;
-	memset(us.words.replies, 0, sizeof(us.words.replies));
-	us.callbacks->say(&us.words);
+	us.heartbeat.nreplies = 0;
+	memset(us.heartbeat.replies, 0, sizeof(us.heartbeat.replies));
+	us.callbacks->say(&us.heartbeat);
 }
 
 void
-node_lease_on_direct(uint32_t node, const struct lease_words *words)
+node_lease_on_direct(uint32_t node, const struct lease_words *heartbeat)
 {
 	struct moment now = moment_now();
 
-	if (words->question.number != 0 && us.group.nnodes > 0 &&
-	    lease_direct_hear(
-		&us.lease, mark_of(us.group.ring), node, &words->question, now))
-		set_reply(node, &words->question);
-	for (unsigned i = 0; i < words->nreplies; i++)
-		lease_direct_count(&us.lease, node, &words->replies[i], now);
+	if (heartbeat->question.number != 0 && us.group.nnodes > 0 &&
+	    lease_direct_hear(&us.lease, mark_of(us.group.ring), node,
+		&heartbeat->question, now))
+		set_reply(node, &heartbeat->question);
+	for (unsigned i = 0; i < heartbeat->nreplies; i++)
+		lease_direct_count(
+		    &us.lease, node, &heartbeat->replies[i], now);
 	node_lease_review(now);
 }
 
@@ -405,9 +407,9 @@ on_beat_timer(void *context)
 	struct moment now = moment_now();
 
 	(void)context;
-	say(now);
-	ask_each(now);
-	tell_direct(now);
+	send_beat(now);
+	request_directly(now);
+	log_direct(now);
 	node_lease_review(now);
 	loop_set(&us.beat, LEASE_BEAT_MS, on_beat_timer, NULL);
 }
@@ -416,16 +418,16 @@ void
 node_lease_init(const char *directory,
     const struct node_lease_callbacks *callbacks, struct moment now)
 {
-	uint64_t life = 0;
+	uint64_t epoch = 0;
 
 	/* Without entropy, the clock is good enough to identify this keeper
 	 * process. */
-	if (getrandom(&life, sizeof(life), GRND_NONBLOCK) != sizeof(life))
-		life = (uint64_t)now.ms;
+	if (getrandom(&epoch, sizeof(epoch), GRND_NONBLOCK) != sizeof(epoch))
+		epoch = (uint64_t)now.ms;
 	memset(&us, 0, sizeof(us));
 	us.callbacks = callbacks;
 	us.directory = directory;
-	lease_init(&us.lease, life, now);
+	lease_init(&us.lease, epoch, now);
 	load_handover();
 	on_beat_timer(NULL);
 }

@@ -22,7 +22,7 @@ struct wire_packet;
 struct node_lease_callbacks {
 	bool (*send)(const void *bytes, size_t nbytes);
 	/* Sends a message directly to each other node, repeatedly. */
-	void (*say)(const struct lease_words *words);
+	void (*say)(const struct lease_words *heartbeat);
 	/* True if such messages are known to work with that node. */
 	bool (*has_reached)(uint32_t node);
 	/* True if this node was fenced, so it needs no lease. */
@@ -50,7 +50,7 @@ bool node_lease_on_packet(
     uint32_t sender, const struct wire_packet *packet, struct moment now);
 
 /* Handles a message that has arrived directly, not through corosync. */
-void node_lease_on_direct(uint32_t node, const struct lease_words *words);
+void node_lease_on_direct(uint32_t node, const struct lease_words *heartbeat);
 
 /* Sends urgent requests, and kills databases without a lease. Must be called
  * after each change. */

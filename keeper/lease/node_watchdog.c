@@ -38,7 +38,7 @@ static struct {
 	struct moment tried_at, fed_at;
 	bool is_tried, has_failed;
 	char tried[WATCHDOG_PATH_MAX]; /* watchdog_device at that time */
-	struct why objection;          /* why the last attempt failed */
+	struct why failure;            /* why the last attempt failed */
 	enum watchdog_verdict verdict;
 } us = { .device = { .fd = -1 } };
 
@@ -69,7 +69,7 @@ remove_path(void)
 
 /* Returns true if the database is configured with lease=watchdog. */
 static bool
-wants(const struct database *database)
+wants_watchdog(const struct database *database)
 {
 	return database->is_registered &&
 	       database->registration.watchdog[0] != '\0';
@@ -80,7 +80,7 @@ wants(const struct database *database)
 static bool
 is_guarded(const struct database *database)
 {
-	return wants(database) &&
+	return wants_watchdog(database) &&
 	       !pause_frees_leases(view_last_record(&database->view));
 }
 
@@ -92,7 +92,7 @@ device_of_node(void)
 	const struct database *database;
 
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		if (wants(database))
+		if (wants_watchdog(database))
 			return database->registration.watchdog;
 	return "";
 }
@@ -116,7 +116,7 @@ waits_for_databases(struct moment now)
 }
 
 static void
-look_at_databases(struct watchdog_facts *facts)
+gather_databases(struct watchdog_facts *facts)
 {
 	const struct database *database;
 
@@ -179,7 +179,7 @@ gather(struct moment now)
 	};
 
 	facts.has_failed = us.has_failed && facts.is_tried;
-	look_at_databases(&facts);
+	gather_databases(&facts);
 	if (facts.is_open && waits_for_databases(now)) {
 		facts.is_wanted = facts.is_needed = true;
 		facts.is_harmless = false;
@@ -206,10 +206,10 @@ note_try(struct moment now)
 static void
 fail(const struct why *why, struct moment now)
 {
-	if (!us.has_failed || strcmp(why->text, us.objection.text) != 0)
+	if (!us.has_failed || strcmp(why->text, us.failure.text) != 0)
 		log_error("%s", why->text);
 	us.has_failed = true;
-	us.objection = *why;
+	us.failure = *why;
 	note_try(now);
 }
 
@@ -546,7 +546,7 @@ find_objection(const struct database *database, struct why *ret_why)
 		    "a lease of %.1f s, as corosync is configured, is too short for a watchdog",
 		    (double)lease_ms / 1000);
 	else if (us.has_failed && strcmp(us.tried, path) == 0)
-		*ret_why = us.objection;
+		*ret_why = us.failure;
 	else
 		return false;
 	return true;
@@ -556,7 +556,7 @@ enum watchdog_state
 node_watchdog_state(const struct database *database, struct why *ret_why)
 {
 	why_set(ret_why, "%s", "");
-	if (!wants(database))
+	if (!wants_watchdog(database))
 		return WATCHDOG_SOFT;
 	if (find_objection(database, ret_why))
 		return WATCHDOG_MISSING;
@@ -578,7 +578,7 @@ node_watchdog_needs_lease(void)
 {
 	struct watchdog_facts facts = { .is_open = us.device.fd >= 0 };
 
-	look_at_databases(&facts);
+	gather_databases(&facts);
 	return facts.is_open && facts.is_wanted && !facts.is_harmless;
 }
 

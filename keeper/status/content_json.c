@@ -30,7 +30,7 @@ describe_loss(const struct report *report, struct warning *ret_warning)
 }
 
 static void
-describe_wait(const struct report *report, struct warning *ret_warning)
+describe_held_rebuild(const struct report *report, struct warning *ret_warning)
 {
 	why_set(&ret_warning->sentence, "%s is not rebuilt: its data %s",
 	    report->name, decide_overwrite_text((enum content)report->held));
@@ -41,7 +41,8 @@ describe_wait(const struct report *report, struct warning *ret_warning)
 }
 
 static void
-print_all(struct json *json, const struct peers *peers, struct moment now,
+print_content_warnings(struct json *json, const struct peers *peers,
+    struct moment now,
     void (*print)(struct json *json, const struct warning *warning))
 {
 	struct warning warning;
@@ -52,14 +53,14 @@ print_all(struct json *json, const struct peers *peers, struct moment now,
 			print(json, &warning);
 		}
 		if (report->held != CONTENT_UNSEEN) {
-			describe_wait(report, &warning);
+			describe_held_rebuild(report, &warning);
 			print(json, &warning);
 		}
 	}
 }
 
 static void
-print_remark(struct json *json, const struct warning *warning)
+print_remark_with_remedy(struct json *json, const struct warning *warning)
 {
 	struct why why;
 
@@ -74,7 +75,7 @@ content_json_print(
 {
 	json_open(json, "content", '{');
 	json_open(json, "warnings", '[');
-	print_all(json, peers, now, warning_json_print);
+	print_content_warnings(json, peers, now, warning_json_print);
 	json_close(json, ']');
 	json_close(json, '}');
 }
@@ -85,7 +86,7 @@ content_json_print_remarks(
 {
 	struct why why;
 
-	print_all(json, peers, now, print_remark);
+	print_content_warnings(json, peers, now, print_remark_with_remedy);
 	PEERS_EACH_HEARD (report, peers, now) {
 		if (!report->running || !report->survey.has_kept_copy ||
 		    report->lost.to.bytes != 0)

@@ -29,13 +29,13 @@ print_unlike(struct json *json, const struct report *report,
 }
 
 static void
-print_objection(struct json *json, const struct database *database,
-    const struct outlook_facts *outlook, uint32_t node)
+print_veto(struct json *json, const struct database *database,
+    const struct outlook_facts *forecast, uint32_t node)
 {
 	struct why why;
 
 	decide_outlook_objection(
-	    outlook, node, peers_names(&database->peers), &why);
+	    forecast, node, peers_names(&database->peers), &why);
 	json_text(json, "objection", why.text);
 }
 
@@ -54,7 +54,7 @@ print_reach(struct json *json, const struct reach *reach)
 
 void
 node_json_print(struct json *json, const struct database *database,
-    const struct outlook_facts *outlook, const struct peer *peer,
+    const struct outlook_facts *forecast, const struct peer *peer,
     struct moment now)
 {
 	struct report report = peer->report;
@@ -81,6 +81,6 @@ node_json_print(struct json *json, const struct database *database,
 		print_unlike(
 		    json, &report, peers_primary(&database->peers, now));
 	}
-	print_objection(json, database, outlook, peer->node);
+	print_veto(json, database, forecast, peer->node);
 	json_close(json, '}');
 }

@@ -14,7 +14,7 @@ struct outlook_facts;
 struct peer;
 
 void node_json_print(struct json *json, const struct database *database,
-    const struct outlook_facts *outlook, const struct peer *peer,
+    const struct outlook_facts *forecast, const struct peer *peer,
     struct moment now);
 
 #endif

@@ -9,8 +9,8 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-#define STALL_FILE "longest-stall"
-#define KEPT_S     (30 * 86400)
+#define STALL_FILE  "longest-stall"
+#define RETENTION_S (30 * 86400)
 /* Keepers report twice a second, so a shorter gap proves nothing. */
 #define SHORTEST_MS 1000
 /* After a longer time the machine was suspended, which no tolerance covers. */
@@ -47,7 +47,7 @@ stalls_start(const char *directory, access_filter_write *write)
 }
 
 static void
-record(const char *subject, int64_t ms, int64_t now_s)
+record_stall(const char *subject, int64_t ms, int64_t now_s)
 {
 	char text[48];
 
@@ -93,17 +93,17 @@ void
 stalls_on_tick(int64_t interval_ms, bool expects_messages, struct moment now,
     int64_t now_s)
 {
-	if (now_s - meter.longest.when_s > KEPT_S ||
-	    meter.longest.when_s - now_s > KEPT_S)
+	if (now_s - meter.longest.when_s > RETENTION_S ||
+	    meter.longest.when_s - now_s > RETENTION_S)
 		meter.longest = (struct stall){ 0 };
 	if (meter.ticked.ms != 0)
-		record("this keeper",
+		record_stall("this keeper",
 		    moment_between_ms(meter.ticked, now) - interval_ms, now_s);
 	meter.ticked = now;
 	if (!expects_messages)
 		discard_gap(now);
 	if (moment_between_ms(meter.gap_end, meter.received) >= STEADY_MS) {
-		record("a node or the network", meter.gap_ms, now_s);
+		record_stall("a node or the network", meter.gap_ms, now_s);
 		meter.gap_ms = 0;
 	}
 }

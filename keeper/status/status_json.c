@@ -181,7 +181,7 @@ print_monitor(
 }
 
 static void
-print_outlook(struct json *json, const struct database *database,
+print_forecast(struct json *json, const struct database *database,
     const struct outlook_facts *facts, const struct wal_warnings *wal,
     struct moment now)
 {
@@ -265,14 +265,14 @@ is_of_cluster(
 
 static void
 print_nodes(struct json *json, const struct database *database,
-    const struct outlook_facts *outlook, struct moment now)
+    const struct outlook_facts *forecast, struct moment now)
 {
 	json_open(json, "nodes", '[');
 	for (unsigned i = 0; i < database->peers.npeers; i++) {
 		const struct peer *peer = &database->peers.peer[i];
 
 		if (is_of_cluster(database, peer, now))
-			node_json_print(json, database, outlook, peer, now);
+			node_json_print(json, database, forecast, peer, now);
 	}
 	json_close(json, ']');
 }
@@ -281,10 +281,10 @@ static void
 print_database(
     struct json *json, const struct database *database, struct moment now)
 {
-	static struct outlook_facts outlook;
+	static struct outlook_facts forecast;
 	struct wal_warnings wal;
 
-	failover_facts_of_outlook(database, now, &outlook);
+	failover_facts_of_outlook(database, now, &forecast);
 	wal_json_find_warnings(database, now, &wal);
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);
@@ -293,8 +293,8 @@ print_database(
 	print_record(json, database);
 	print_machines(json, database);
 	print_switchover(json, database, now);
-	print_outlook(json, database, &outlook, &wal, now);
-	loss_status_print(json, database, &outlook, now);
+	print_forecast(json, database, &forecast, &wal, now);
+	loss_status_print(json, database, &forecast, now);
 	print_monitor(json, database, now);
 	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
@@ -302,18 +302,18 @@ print_database(
 	content_json_print(json, &database->peers, now);
 	service_json_print(json, &database->peers, now);
 	region_json_print(json, database, now);
-	print_nodes(json, database, &outlook, now);
+	print_nodes(json, database, &forecast, now);
 	json_close(json, '}');
 }
 
 static bool
-is_meant(const char *wanted, const struct database *database)
+is_selected(const char *wanted, const struct database *database)
 {
 	return wanted[0] == '\0' || strcmp(wanted, database->name) == 0;
 }
 
 static size_t
-end(struct json *json)
+finish_json(struct json *json)
 {
 	if (json->ok)
 		return json->n;
@@ -342,11 +342,11 @@ status_json_print(
 	json_number(&json, "longest_stall_when", stalls_longest().when_s);
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(i)) != NULL; i++)
-		if (is_meant(database, one))
+		if (is_selected(database, one))
 			print_database(&json, one, now);
 	json_close(&json, ']');
 	json_close(&json, '}');
-	return end(&json);
+	return finish_json(&json);
 }
 
 static void
@@ -385,7 +385,7 @@ status_json_print_history(const char *database, char *text, size_t size)
 	json_open(&json, NULL, '{');
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(i)) != NULL; i++) {
-		if (!is_meant(database, one))
+		if (!is_selected(database, one))
 			continue;
 		json_open(&json, NULL, '{');
 		json_text(&json, "name", one->name);
@@ -401,5 +401,5 @@ status_json_print_history(const char *database, char *text, size_t size)
 		print_fencing(&json, &fencing_history_fencings()->entries[i]);
 	json_close(&json, ']');
 	json_close(&json, '}');
-	return end(&json);
+	return finish_json(&json);
 }

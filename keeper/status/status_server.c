@@ -21,7 +21,7 @@
 #define CLIENTS_MAX 128
 #define PAUSE_MS    20
 /* How often the keeper checks whether the socket's file still exists. */
-#define REVIEW_MS 1000
+#define CHECK_MS 1000
 
 struct listener {
 	struct sockaddr_un address;
@@ -79,10 +79,10 @@ open_listener(struct listener *listener)
 	close_listener(listener);
 }
 
-static void attend(void *context);
+static void watch_listener(void *context);
 
 static void
-answer(void *context)
+answer_clients(void *context)
 {
 	static char text[ANSWER_TEXT_MAX];
 	struct listener *listener = context;
@@ -100,11 +100,11 @@ answer(void *context)
 		close(fd);
 	}
 	loop_unwatch(listener->fd);
-	loop_set(&listener->timer, PAUSE_MS, attend, listener);
+	loop_set(&listener->timer, PAUSE_MS, watch_listener, listener);
 }
 
 static void
-attend(void *context)
+watch_listener(void *context)
 {
 	struct listener *listener = context;
 
@@ -112,8 +112,8 @@ attend(void *context)
 	if (listener->fd < 0 || access(listener->address.sun_path, F_OK) != 0)
 		open_listener(listener);
 	if (listener->fd >= 0)
-		(void)loop_watch(listener->fd, answer, listener);
-	loop_set(&listener->timer, REVIEW_MS, attend, listener);
+		(void)loop_watch(listener->fd, answer_clients, listener);
+	loop_set(&listener->timer, CHECK_MS, watch_listener, listener);
 }
 
 void
@@ -121,11 +121,11 @@ status_server_start(const char *group, const char *health_group)
 {
 	if (account_find_group(group, &listeners[0].readers)) {
 		listeners[2].readers = listeners[0].readers;
-		attend(&listeners[0]);
-		attend(&listeners[2]);
+		watch_listener(&listeners[0]);
+		watch_listener(&listeners[2]);
 	}
 	if (account_find_group(health_group, &listeners[1].readers))
-		attend(&listeners[1]);
+		watch_listener(&listeners[1]);
 }
 
 void

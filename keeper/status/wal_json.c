@@ -17,7 +17,7 @@ wal_json_find_warnings(const struct database *database, struct moment now,
 }
 
 static void
-print_warning(
+print_wal_warning(
     struct json *json, const struct why *what, const struct why *remedy)
 {
 	if (what->text[0] == '\0')
@@ -36,8 +36,9 @@ wal_json_print(struct json *json, const struct wal_warnings *found)
 	if (found->forecast.full_in_s >= 0)
 		json_number(json, "full_in_s", found->forecast.full_in_s);
 	json_open(json, "warnings", '[');
-	print_warning(json, &found->forecast.warning, &found->forecast.remedy);
-	print_warning(json, &found->loss, &found->loss_remedy);
+	print_wal_warning(
+	    json, &found->forecast.warning, &found->forecast.remedy);
+	print_wal_warning(json, &found->loss, &found->loss_remedy);
 	json_close(json, ']');
 	json_close(json, '}');
 }
