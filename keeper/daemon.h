@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * daemon.h - connects the parts of the keeper: corosync, the store worker, the
- * databases, and the timer that reviews them.
+ * databases, and the timer for their ticks.
  */
 #ifndef KEEPER_DAEMON_H
 #define KEEPER_DAEMON_H

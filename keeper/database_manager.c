@@ -6,6 +6,7 @@
 
 #include "fencing/tolerance.h"
 #include "gauss/files/primary_settings.h"
+#include "keeper/observer.h"
 #include "keeper/own_report.h"
 #include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/loss_limit.h"
@@ -17,10 +18,159 @@
 #include "keeper/replication/settings_code.h"
 #include "keeper/replication/settings_exchange.h"
 #include "keeper/replication/stalled_standby.h"
-#include "keeper/survey_wish.h"
-#include "keeper/view_effects.h"
 #include "lib/log.h"
 #include "lib/wire.h"
+
+static void apply_effects(struct database *database,
+    const struct view_effects *effects, struct moment now);
+
+static void
+send_message(struct database *database, const struct message *message)
+{
+	static unsigned char buf[MESSAGE_CODE_MAX];
+	size_t n =
+	    message_code_put_message(buf, sizeof(buf), database->name, message);
+
+	if (n == 0)
+		database->callbacks->leave("a message is too large");
+	else
+		(void)database->callbacks->send(buf, n);
+}
+
+static void
+write_stored_state(struct database *database, struct moment now)
+{
+	static unsigned char buf[STORE_BYTES_MAX];
+	struct view_effects effects;
+	char file[STORE_NAME_MAX];
+	size_t n = store_put_ledger(
+	    buf, sizeof(buf), database->name, &database->view.writing);
+
+	store_record_file(database->name, file);
+	database->manager->writing_since = now;
+	if (n > 0 && database->manager->nabandoned == 0 &&
+	    database->callbacks->write(
+		database->tag | DATABASE_TAG_LEDGER, file, buf, n))
+		return;
+	if (database->manager->nabandoned == 0)
+		log_error("%s: the record cannot be given to the disk",
+		    database->name);
+	view_on_written(&database->view, false, &effects);
+	apply_effects(database, &effects, now);
+}
+
+/* Reports the result of an update only to the part that requested it, and all
+ * other effects to both: promotion_run.h and syncrep.h. */
+static void
+dispatch_effect(
+    struct database *database, enum view_effect effect, struct moment now)
+{
+	bool is_update = effect == VIEW_UPDATE_DONE ||
+			 effect == VIEW_UPDATE_REFUSED ||
+			 effect == VIEW_UPDATE_UNKNOWN;
+	enum database_requester requester = database->manager->requester;
+
+	if (is_update)
+		database->manager->requester = DATABASE_NOBODY;
+	if (!is_update || requester == DATABASE_PROMOTION)
+		promotion_run_on_effect(database, effect, now);
+	if (!is_update || requester == DATABASE_SYNCREP)
+		syncrep_on_effect(database, effect, now);
+}
+
+static void
+log_effect(const struct database *database, enum view_effect effect)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	if (effect == VIEW_BEGINS)
+		log_info("%s: view %llu of %u keepers is active",
+		    database->name, (unsigned long long)record->view,
+		    record->nmembers);
+	else if (effect == VIEW_ENDS)
+		log_info(
+		    "%s: view %llu has ended: nothing is decided until the next",
+		    database->name, (unsigned long long)record->view);
+}
+
+/* The parts may request another update, which has its own effects. So they are
+ * notified after all present effects were carried out, one after the other. */
+static void
+queue_effect(struct database *database, enum view_effect effect)
+{
+	if (database->manager->ntold < DATABASE_MANAGER_TOLD_MAX)
+		database->manager->told[database->manager->ntold++] = effect;
+	else
+		log_error("%s: too many effects at once", database->name);
+}
+
+static void
+notify_parts(struct database *database, struct moment now)
+{
+	if (database->manager->is_telling)
+		return;
+	database->manager->is_telling = true;
+	for (unsigned i = 0; i < database->manager->ntold; i++) {
+		log_effect(database, database->manager->told[i]);
+		dispatch_effect(database, database->manager->told[i], now);
+	}
+	database->manager->ntold = 0;
+	database->manager->is_telling = false;
+}
+
+/* Carries out the effects of the view: writes, messages, and leaving the group.
+ * Passes the results to the parts of the database. */
+static void
+apply_effects(struct database *database, const struct view_effects *effects,
+    struct moment now)
+{
+	for (unsigned i = 0; i < effects->n; i++)
+		switch (effects->effects[i]) {
+		case VIEW_WRITE:
+			write_stored_state(database, now);
+			break;
+		case VIEW_SEND:
+			send_message(database, &effects->message);
+			break;
+		case VIEW_LEAVE:
+			database->callbacks->leave(
+			    database->view.disk_fails
+				? "the record cannot be written here"
+				: "the record can be written here again");
+			break;
+		case VIEW_BEGINS:
+		case VIEW_ENDS:
+		case VIEW_CHANGED:
+		case VIEW_UPDATE_DONE:
+		case VIEW_UPDATE_REFUSED:
+		case VIEW_UPDATE_UNKNOWN:
+			queue_effect(database, effects->effects[i]);
+			break;
+		}
+	notify_parts(database, now);
+}
+
+/* Implements database_request(). */
+static void
+request_update(struct database *database, enum database_requester requester,
+    const struct record *next)
+{
+	struct view_effects effects;
+	struct moment now = moment_now();
+
+	/* Only one request can be pending. */
+	if (database->manager->requester != DATABASE_NOBODY) {
+		if (requester == DATABASE_PROMOTION)
+			promotion_run_on_effect(
+			    database, VIEW_UPDATE_REFUSED, now);
+		else if (requester == DATABASE_SYNCREP)
+			syncrep_on_effect(database, VIEW_UPDATE_REFUSED, now);
+		return;
+	}
+	database->manager->requester = requester;
+	view_request(&database->view, next, &effects);
+	apply_effects(database, &effects, now);
+}
 
 #define REPORT_MS     500  /* between reports without changes */
 #define WRITE_LATE_MS 3000 /* a write that takes longer counts as failed */
@@ -85,7 +235,7 @@ database_manager_on_group(struct database *database, uint32_t self,
 	database->view.self = self;
 	peers_regroup(&database->peers, group->nodes, group->nnodes);
 	view_on_group(&database->view, group, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 	if (group->nnodes == 0)
 		return;
 	if (is_sender)
@@ -104,7 +254,7 @@ database_manager_on_verdict(struct database *database,
 
 	database->not_exclusive = not_exclusive;
 	view_on_verdict(&database->view, verdict, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 }
 
 void
@@ -132,7 +282,7 @@ database_manager_on_written(
 		return;
 	}
 	view_on_written(&database->view, ok, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 }
 
 /*
@@ -149,7 +299,7 @@ abandon_write(struct database *database, struct moment now)
 	    database->name, (double)write_late_ms(database) / 1000);
 	database->manager->nabandoned++;
 	view_on_written(&database->view, false, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 }
 
 static void
@@ -163,7 +313,7 @@ check_disk(struct database *database, struct moment now)
 	if (!database->view.disk_fails || ms < DISK_AGAIN_MS)
 		return;
 	view_retry_disk(&database->view, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 }
 
 static void
@@ -173,7 +323,7 @@ on_message(
 	struct view_effects effects;
 
 	view_on_message(&database->view, message, &effects);
-	view_effects_carry_out(database, &effects, now);
+	apply_effects(database, &effects, now);
 }
 
 /* When the primary is lost, observes the server at once, because the choice of
@@ -493,7 +643,7 @@ database_manager_init(struct database_manager *manager, const char *name,
 	memset(manager, 0, sizeof(*manager));
 	link_parts(manager);
 	manager->callbacks = *callbacks;
-	manager->callbacks.request = view_effects_request;
+	manager->callbacks.request = request_update;
 	manager->callbacks.report = send_report;
 	manager->callbacks.writable = promotion_run_on_writable;
 	database->callbacks = &manager->callbacks;

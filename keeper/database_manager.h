@@ -39,6 +39,7 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/upstream.h"
 #include "keeper/replication/wal_limit.h"
+#include "lib/moment.h"
 
 #define DATABASE_MANAGER_TOLD_MAX 16
 

@@ -4,10 +4,15 @@
 #include <string.h>
 
 #include "cpg/connection.h"
+#include "cpg/link/left_out.h"
+#include "gauss/files/small_file.h"
+#include "keeper/api/registry.h"
+#include "keeper/firewall/access_filter.h"
 #include "keeper/record/decide_electors.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_key.h"
 #include "lib/log.h"
+#include "lib/why.h"
 #include "lib/wire.h"
 
 static struct {
@@ -305,4 +310,80 @@ databases_are_promoting(void)
 		if (database_manager_is_promoting(&all.managers[i].database))
 			return true;
 	return false;
+}
+
+void
+unregister_database(struct database *database,
+    const struct request_registration *registration, struct moment now)
+{
+	observer_stop(database);
+	database->is_registered = false;
+	if (!access_filter_is_wanted(registration))
+		access_filter_remove(database->name);
+	registry_forget(database->name);
+	node_attributes_forget_failure(database);
+	promotion_run_on_down(database, now);
+	syncrep_on_cut(database, now);
+	database_report(database, now);
+	database_manager_publish(database, now);
+}
+
+void
+unregister_if_revoked(struct database *database, struct moment now)
+{
+	if (!registry_is_revoked(database->name))
+		return;
+	database->was_revoked = true;
+	if (!database->is_registered) {
+		registry_forget(database->name);
+		return;
+	}
+	log_info(
+	    "%s: an agent has stopped or released the database while the keeper did not answer",
+	    database->name);
+	unregister_database(database, &database->registration, now);
+}
+
+void
+unregister_review(struct moment now)
+{
+	struct database *database;
+
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+		unregister_if_revoked(database, now);
+}
+
+static bool
+remove_record(const char *directory, const char *database)
+{
+	char name[STORE_NAME_MAX];
+	int error;
+
+	store_record_file(database, name);
+	error = small_file_remove(directory, name);
+	if (error != 0)
+		log_error("%s/%s cannot be removed: %s", directory, name,
+		    strerror(-error));
+	else
+		log_warning("%s: the cluster went on without this node, so the "
+			    "record here is void",
+		    database);
+	return error == 0;
+}
+
+/* Deletes the mark that this node was left out only after all records, so that
+ * a failed removal is repeated. */
+bool
+readmission_forget(const char *directory)
+{
+	char names[DATABASES_MAX][WIRE_NAME_MAX];
+	unsigned n = store_list(directory, names, DATABASES_MAX);
+	bool done = true;
+	struct why why;
+
+	for (unsigned i = 0; i < n; i++)
+		done &= remove_record(directory, names[i]);
+	if (done && !left_out_save(directory, 0, 0, &why))
+		log_error("%s", why.text);
+	return n > 0;
 }

@@ -9,7 +9,15 @@
 #ifndef KEEPER_DATABASES_H
 #define KEEPER_DATABASES_H
 
+#include <stdbool.h>
+
 #include "keeper/database_manager.h"
+#include "lib/moment.h"
+
+struct database;
+struct electors;
+struct request_registration;
+struct view_summary;
 
 #define DATABASES_MAX 8
 
@@ -20,7 +28,6 @@ void databases_done(void);
 
 /* Returns the state that all databases have in common, based on the first one
  * by name. */
-struct view_summary;
 void databases_view(struct view_summary *ret_view);
 
 /*
@@ -28,7 +35,6 @@ void databases_view(struct view_summary *ret_view);
  * updated one after the other, so the largest set counts. NULL if any record
  * uses corosync's own votes.
  */
-struct electors;
 const struct electors *databases_electors(void);
 
 /* Replaces the votes in verdict by those of the electors. Returns false without
@@ -68,5 +74,32 @@ struct database *databases_add(const char *name, struct moment now);
 
 /* Returns NULL if i is too high. */
 struct database *databases_at(unsigned i);
+
+/*
+ * A database is unregistered when an agent has stopped or released it.
+ */
+
+/* registration says whether the stopped database still needs filter rules. */
+void unregister_database(struct database *database,
+    const struct request_registration *registration, struct moment now);
+
+/* Does the same if the agent could not reach the keeper (registry.h). Must
+ * precede each request about the database. */
+void unregister_if_revoked(struct database *database, struct moment now);
+
+/* Calls unregister_if_revoked() for all databases. Must be called often. */
+void unregister_review(struct moment now);
+
+/*
+ * This node's records are removed when the cluster includes it again after
+ * having continued without it.
+ *
+ * The records of the nodes that served meanwhile are the valid ones. If an
+ * administrator let this node act alone, its own records may look newer.
+ */
+
+/* Returns true if there were any records. Then the keeper must end, and start
+ * again without them. */
+bool readmission_forget(const char *directory);
 
 #endif

@@ -1,17 +1,188 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/observer.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "gauss/files/last_run.h"
+#include "gauss/instance.h"
 #include "gauss/programs/proc_stat.h"
 #include "gauss/programs/process.h"
+#include "keeper/api/request.h"
 #include "keeper/database.h"
-#include "keeper/survey_wish.h"
+#include "lib/inherited.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+#define OPEN_MS   1000
+#define ANSWER_FD 3
+
+struct opened {
+	enum ocf_status status;
+	struct instance instance;
+	struct why flaw;
+};
+
+static struct opened opened;
+
+/* Runs in the child, which may hang for long: it keeps no descriptor of the
+ * keeper, such as that of the watchdog. */
+static void __attribute__((noreturn)) open_and_reply(
+    const struct request_registration *registration, uid_t uid, int fd)
+{
+	const char *bytes = (const char *)&opened;
+	size_t left = sizeof(opened);
+	ssize_t n = 1;
+
+	inherited_signals_reset();
+	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	(void)prctl(PR_SET_NAME, "gausshad-task");
+	if (dup2(fd, ANSWER_FD) < 0)
+		_exit(1);
+	inherited_close_from(ANSWER_FD + 1);
+	memset(&opened, 0, sizeof(opened));
+	opened.status = instance_open_registered(registration->datadir,
+	    registration->gausshome, registration->port, uid, &opened.instance,
+	    &opened.flaw);
+	while (left > 0 && n > 0) {
+		n = write(ANSWER_FD, bytes, left);
+		bytes += n > 0 ? n : 0;
+		left -= n > 0 ? (size_t)n : 0;
+	}
+	_exit(0);
+}
+
+/* Returns false if the child has not sent everything at the deadline. */
+static bool
+receive_opened(int fd, struct moment until)
+{
+	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
+	size_t length = 0;
+	ssize_t n;
+
+	while (length < sizeof(opened)) {
+		int ms = (int)moment_left_ms(until, moment_now());
+
+		n = poll(&poll_fd, 1, ms);
+		if (n > 0)
+			n = read(fd, (char *)&opened + length,
+			    sizeof(opened) - length);
+		else if (n < 0 && errno == EINTR)
+			continue;
+		if (n <= 0)
+			return false;
+		length += (size_t)n;
+	}
+	return true;
+}
+
+static bool
+is_child_late(struct instance_opening *opening)
+{
+	if (opening->late != 0 && waitpid(opening->late, NULL, WNOHANG) != 0)
+		opening->late = 0;
+	return opening->late != 0;
+}
+
+static bool
+open_in_child(struct instance_opening *opening,
+    const struct request_registration *registration, uid_t uid)
+{
+	struct moment until = moment_after(moment_now(), OPEN_MS);
+	int ends[2];
+	bool is_answered;
+	pid_t pid;
+
+	if (pipe2(ends, O_CLOEXEC) != 0)
+		return false;
+	pid = fork();
+	if (pid == 0)
+		open_and_reply(registration, uid, ends[1]);
+	close(ends[1]);
+	is_answered = pid > 0 && receive_opened(ends[0], until);
+	close(ends[0]);
+	if (is_answered)
+		(void)waitpid(pid, NULL, 0);
+	else if (pid > 0)
+		opening->late = pid;
+	return is_answered;
+}
+
+/*
+ * As instance_open_registered(), but returns after a second at the latest, with
+ * OCF_ERR_GENERIC if the disk does not respond. As long as it does not, further
+ * calls fail immediately.
+ */
+static enum ocf_status
+open_instance(struct instance_opening *opening,
+    const struct request_registration *registration, uid_t uid,
+    struct instance *ret_instance, struct why *ret_flaw)
+{
+	if (is_child_late(opening) ||
+	    !open_in_child(opening, registration, uid)) {
+		why_set(ret_flaw, "the disk of %.400s does not respond",
+		    registration->datadir);
+		return OCF_ERR_GENERIC;
+	}
+	*ret_flaw = opened.flaw;
+	if (opened.status == OCF_SUCCESS)
+		*ret_instance = opened.instance;
+	return opened.status;
+}
+
+/* Returns true once after a call has failed because of the disk, when the disk
+ * responds again. */
+static bool
+may_open_again(struct instance_opening *opening)
+{
+	return opening->late != 0 && !is_child_late(opening);
+}
+
+#define SURVEY_REQUEST_MS 1000
+
+static void
+survey_now(struct observer *observer)
+{
+	observer->surveyed_at = observer->asked_at = (struct moment){ 0 };
+}
+
+void
+survey_wish_carry_out(struct database *database)
+{
+	database->observer.nwished = 2;
+	survey_now(&database->observer);
+}
+
+/* Must be called when a survey begins. */
+static void
+note_survey_start(struct observer *observer, struct moment now)
+{
+	observer->surveyed_at = now;
+	if (observer->nwished > 0 && --observer->nwished > 0)
+		survey_now(observer);
+}
+
+void
+survey_wish_tell(struct database *database, struct moment now)
+{
+	struct observer *observer = &database->observer;
+
+	if (observer->wished_at.ms != 0 &&
+	    moment_between_ms(observer->wished_at, now) < SURVEY_REQUEST_MS)
+		return;
+	observer->wished_at = now;
+	observer->survey_wish = observer->survey_wish % 255 + 1;
+	survey_wish_carry_out(database);
+}
 
 #define OBSERVE_MS      1500 /* deadline of one observation */
 #define OBSERVE_BUSY_MS 20   /* interval while an operation is in progress */
@@ -115,7 +286,8 @@ resume_watching(struct database *database)
 	return watch_postmaster(database, observer->pid);
 }
 
-/* Reports the death at once, and discards all observations of this life. */
+/* Reports the death at once, and discards all observations of this postmaster.
+ */
 static void
 handle_exit(struct database *database, struct moment now)
 {
@@ -390,7 +562,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		log_warning("%s: %s", database->name, answer->why.text);
 }
 
-/* Passes on all answers, then has everything that depends on them reviewed. */
+/* Passes on all answers, then has everything that depends on them updated. */
 static void
 db_worker_ready(void *context)
 {
@@ -416,7 +588,7 @@ observer_start(struct database *database,
 	struct observer *observer = &database->observer;
 	struct instance instance;
 
-	if (instance_opening_run(&observer->opening, registration,
+	if (open_instance(&observer->opening, registration,
 		last_run_owner(database->name, registration->datadir),
 		&instance, why) != OCF_SUCCESS)
 		return false;
@@ -467,7 +639,7 @@ start_late(struct database *database, struct moment now)
 {
 	struct why why;
 
-	if (instance_opening_may_repeat(&database->observer.opening) &&
+	if (may_open_again(&database->observer.opening) &&
 	    database->is_registered &&
 	    !observer_start(database, &database->registration, now, &why))
 		log_warning("%s: %s", database->name, why.text);
@@ -496,7 +668,7 @@ request_observation(struct database *database, struct moment now)
 	observer->asked_at = now;
 	observer->began_at = now;
 	if (request.survey)
-		survey_wish_on_survey(observer, now);
+		note_survey_start(observer, now);
 	(void)observer_ask(database, &request, OBSERVE_MS, now);
 }
 

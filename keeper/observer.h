@@ -9,11 +9,37 @@
 #ifndef KEEPER_OBSERVER_H
 #define KEEPER_OBSERVER_H
 
+#include <stdbool.h>
+#include <sys/types.h>
+
 #include "keeper/api/request.h"
-#include "keeper/instance_opening.h"
 #include "keeper/sql/db_worker.h"
+#include "lib/moment.h"
+#include "ocf/status.h"
 
 struct database;
+struct observer;
+struct request_registration;
+struct why;
+
+/* An instance is opened in a child process, because the disk of its data
+ * directory may hang, and the keeper must not block. */
+struct instance_opening {
+	pid_t late; /* a child that has not returned in time; 0: none */
+};
+
+/*
+ * Surveys (gauss/survey.h) can be requested from all keepers at once, for
+ * commands that need the present files and settings of all nodes.
+ */
+
+/* Makes two surveys on this node: the caller cannot know whether the first had
+ * begun before the request. */
+void survey_wish_carry_out(struct database *database);
+
+/* Requests surveys on all nodes, with this keeper's next report. Has no effect
+ * within a second after the last request. */
+void survey_wish_tell(struct database *database, struct moment now);
 
 #define OBSERVER_INTERVAL_MS 500
 
@@ -37,7 +63,7 @@ struct observer {
 	char fullest[DISK_USAGE_MOUNT_MAX];
 	int64_t surveyed_run; /* seen.run of that survey */
 	unsigned nwished;     /* surveys to make at once */
-	unsigned survey_wish; /* number of the last request: survey_wish.h */
+	unsigned survey_wish; /* number of the last request for surveys */
 	struct moment wished_at;
 	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */
 

@@ -27,7 +27,7 @@ find_peer(struct peers *peers, uint32_t node)
 	return NULL;
 }
 
-/* Reuses the place of a node that left if no other is free. */
+/* Reuses the slot of a node that left if no other is free. */
 static bool
 free_slot(struct peers *peers)
 {
@@ -76,7 +76,7 @@ peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 		peers->peer[i].is_member = false;
 		peers->peer[i].is_current = false;
 	}
-	/* First the remaining members, so that none of them loses its place. */
+	/* First the remaining members, so that none of them loses its slot. */
 	for (unsigned i = 0; i < n; i++)
 		if (find_peer(peers, nodes[i]) != NULL)
 			add_member(peers, nodes[i]);

@@ -14,10 +14,13 @@
 
 #include "fencing/lease_pair.h"
 #include "keeper/api/qdevice.h"
+#include "keeper/api/request.h"
 #include "keeper/promotion/decide_gateway_reach.h"
 #include "keeper/record/decide_view.h"
 #include "keeper/record/view.h"
 #include "lib/moment.h"
+
+struct why;
 
 /* The last contact with another node. */
 struct qdevice_state_node {
@@ -92,5 +95,36 @@ void qdevice_state_tell(const struct qdevice_state *qdevice_state,
 void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
     const struct lease *lease, const struct lease_evidence *evidence,
     struct moment now, struct qdevice *status);
+
+/*
+ * An administrator can confirm that missing nodes are off, and were off before
+ * they could act alone.
+ *
+ * The keeper passes the confirmation to the quorum device, which decides. It is
+ * void in any other situation than the one in which it was given (struct
+ * qdevice_occasion).
+ */
+
+/* Handles REQUEST_OFF about that node. Returns true if the administrator has
+ * just confirmed that it is off, so that the history needs an entry. */
+bool off_confirmation_ask(const struct request *request, uint32_t node,
+    const struct qdevice_state *qdevice_state, struct moment now,
+    struct answer *ret_answer);
+
+/* Adds the confirmed nodes to the reply to the quorum device. */
+void off_confirmation_tell(
+    const struct qdevice_state *qdevice_state, struct qdevice *ret_status);
+
+/*
+ * The keeper stores the quorum device's report that another host answers ARP
+ * requests for a missing node.
+ */
+
+/* Stores the report: the node's id and the host's hardware address, or "" if
+ * there is no such host. */
+void foreign_answer_note(const char *text, struct moment now);
+
+/* Sets ret_why to a sentence about that host, or to "" if there is none. */
+void foreign_answer_why(struct moment now, struct why *ret_why);
 
 #endif

@@ -1,12 +1,207 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/report_code.h"
 
+#include <string.h>
+
+#include "gauss/lsn.h"
 #include "keeper/api/preference.h"
 #include "keeper/api/request_kind.h"
-#include "keeper/fields.h"
 #include "keeper/report.h"
 #include "lib/json.h"
 #include "lib/wire.h"
+
+/*
+ * A table of fields describes the members of a struct once: how each is encoded
+ * in a packet, and its name in JSON.
+ *
+ * The order of a table is the order in the packet. So new members go to the end
+ * of the last table of a packet (wire.h says what earlier releases ignore).
+ */
+
+enum field_kind {
+	FIELD_FLAG,     /* bool */
+	FIELD_NUMBER,   /* an integer of any size */
+	FIELD_PERCENT,  /* int, -1 for unknown */
+	FIELD_ENUM,     /* an enumerator, in JSON its text */
+	FIELD_TEXT,     /* an array of char */
+	FIELD_POSITION, /* struct lsn */
+};
+
+struct field {
+	const char *json; /* NULL: not in JSON, or not by this table */
+	enum field_kind kind;
+	uint16_t offset, size; /* in the struct */
+	uint8_t nbytes;        /* of a number in a packet */
+	uint8_t max;           /* highest valid value; 0: any */
+	/* Replaces an enumerator above max, which a later release has added, so
+	 * that the rest of its packet still counts. */
+	uint8_t unknown;
+	/* Left out at the end of a packet if 0, so that earlier releases get
+	 * the packet that they know. */
+	uint8_t is_optional;
+	const char *(*text)(unsigned value); /* of a FIELD_ENUM */
+};
+
+/* These macros set offset and size; FIELD_IS_* also sets the encoding. */
+#define FIELD_AT(type, member)                                                 \
+	.offset = offsetof(type, member), .size = sizeof(((type *)0)->member)
+#define FIELD_IS_FLAG(type, member)                                            \
+	.kind = FIELD_FLAG, .nbytes = 1, .max = 1, FIELD_AT(type, member)
+#define FIELD_IS_NUMBER(type, member, n)                                       \
+	.kind = FIELD_NUMBER, .nbytes = n, FIELD_AT(type, member)
+#define FIELD_IS_PERCENT(type, member)                                         \
+	.kind = FIELD_PERCENT, .nbytes = 1, .max = 100, FIELD_AT(type, member)
+#define FIELD_IS_ENUM(type, member, last, other, to_text)                      \
+	.kind = FIELD_ENUM, .nbytes = 1, .max = last, .unknown = other,        \
+	.text = to_text, FIELD_AT(type, member)
+#define FIELD_IS_TEXT(type, member) .kind = FIELD_TEXT, FIELD_AT(type, member)
+#define FIELD_IS_POSITION(type, member)                                        \
+	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
+
+#define PERCENT_UNKNOWN UINT8_MAX /* in a packet */
+
+static const char *
+member_of(const struct field *field, const void *of)
+{
+	return (const char *)of + field->offset;
+}
+
+static uint64_t
+read_number(const struct field *field, const void *of)
+{
+	const char *from = member_of(field, of);
+	uint64_t wide;
+	uint32_t number;
+	uint16_t narrow;
+
+	if (field->size == sizeof(wide)) {
+		memcpy(&wide, from, sizeof(wide));
+		return wide;
+	}
+	if (field->size == sizeof(number)) {
+		memcpy(&number, from, sizeof(number));
+		return number;
+	}
+	if (field->size == sizeof(narrow)) {
+		memcpy(&narrow, from, sizeof(narrow));
+		return narrow;
+	}
+	return (unsigned char)*from;
+}
+
+static void
+write_number(const struct field *field, void *of, uint64_t value)
+{
+	char *to = (char *)of + field->offset;
+	uint32_t number = (uint32_t)value;
+	uint16_t narrow = (uint16_t)value;
+
+	if (field->size == sizeof(value))
+		memcpy(to, &value, sizeof(value));
+	else if (field->size == sizeof(number))
+		memcpy(to, &number, sizeof(number));
+	else if (field->size == sizeof(narrow))
+		memcpy(to, &narrow, sizeof(narrow));
+	else
+		*to = (char)value;
+}
+
+static void
+put_field(struct wire_out *out, const struct field *field, const void *of)
+{
+	uint64_t value;
+
+	if (field->kind == FIELD_TEXT) {
+		wire_put_text(out, member_of(field, of));
+		return;
+	}
+	value = read_number(field, of);
+	if (field->kind == FIELD_PERCENT && value > field->max)
+		value = PERCENT_UNKNOWN;
+	wire_put(out, value, field->nbytes);
+}
+
+/* of points to the struct that the table describes. */
+static void
+fields_put(
+    struct wire_out *out, const struct field *table, size_t n, const void *of)
+{
+	while (n > 0 && table[n - 1].is_optional &&
+	       read_number(&table[n - 1], of) == 0)
+		n--;
+	for (size_t i = 0; i < n; i++)
+		put_field(out, &table[i], of);
+}
+
+static uint64_t
+get_number(struct wire_in *in, const struct field *field)
+{
+	uint64_t value = wire_get(in, field->nbytes);
+
+	if (field->max == 0 || value <= field->max)
+		return value;
+	if (field->kind == FIELD_ENUM)
+		return field->unknown;
+	if (field->kind == FIELD_PERCENT)
+		return UINT64_MAX;
+	in->ok = false;
+	return 0;
+}
+
+static void
+fields_get(struct wire_in *in, const struct field *table, size_t n, void *of)
+{
+	for (size_t i = 0; i < n; i++)
+		if (table[i].kind == FIELD_TEXT)
+			wire_get_text(
+			    in, (char *)of + table[i].offset, table[i].size);
+		else
+			write_number(&table[i], of, get_number(in, &table[i]));
+}
+
+void
+fields_json_position(struct json *json, const char *name, struct lsn lsn)
+{
+	char text[LSN_TEXT_MAX];
+
+	json_text(json, name, lsn.bytes == 0 ? "" : lsn_text(lsn, text));
+}
+
+static void
+print_field(struct json *json, const struct field *field, const void *of)
+{
+	uint64_t value = field->kind == FIELD_TEXT ? 0 : read_number(field, of);
+
+	switch (field->kind) {
+	case FIELD_FLAG:
+		json_flag(json, field->json, value != 0);
+		break;
+	case FIELD_NUMBER:
+		json_number(json, field->json, (int64_t)value);
+		break;
+	case FIELD_PERCENT:
+		json_number(json, field->json, (int32_t)value);
+		break;
+	case FIELD_ENUM:
+		json_text(json, field->json, field->text((unsigned)value));
+		break;
+	case FIELD_TEXT:
+		json_text(json, field->json, member_of(field, of));
+		break;
+	case FIELD_POSITION:
+		fields_json_position(json, field->json, (struct lsn){ value });
+		break;
+	}
+}
+
+static void
+fields_print(
+    struct json *json, const struct field *table, size_t n, const void *of)
+{
+	for (size_t i = 0; i < n; i++)
+		if (table[i].json != NULL)
+			print_field(json, &table[i], of);
+}
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
@@ -14,8 +209,8 @@
 #define NUMBER(member, n) FIELD_IS_NUMBER(struct report, member, n)
 #define TEXT(member)      FIELD_IS_TEXT(struct report, member)
 #define POSITION(member)  FIELD_IS_POSITION(struct report, member)
-#define WORD(member, last, unknown, text)                                      \
-	FIELD_IS_WORD(struct report, member, last, unknown, text)
+#define ENUM(member, last, unknown, text)                                      \
+	FIELD_IS_ENUM(struct report, member, last, unknown, text)
 
 static const struct field fields[] = {
 	{ NULL, NUMBER(counter, 8) },
@@ -36,14 +231,14 @@ static const struct field fields[] = {
 	{ NULL, NUMBER(reach.ngateways, 1) },
 	{ NULL, NUMBER(reach.nanswering, 1) },
 	{ "leased", FLAG(leased) },
-	{ "guard", WORD(watchdog, WATCHDOG_MISSING, WATCHDOG_UNKNOWN,
+	{ "guard", ENUM(watchdog, WATCHDOG_MISSING, WATCHDOG_UNKNOWN,
 		       report_watchdog_text) },
 	{ "answered", FLAG(answered) },
-	{ "role", WORD(role, ROLE_PENDING, ROLE_UNKNOWN, role_text) },
-	{ "db_state", WORD(db_state, DB_STATE_COREDUMP, DB_STATE_UNKNOWN,
+	{ "role", ENUM(role, ROLE_PENDING, ROLE_UNKNOWN, role_text) },
+	{ "db_state", ENUM(db_state, DB_STATE_COREDUMP, DB_STATE_UNKNOWN,
 			  db_state_text) },
 	{ "detail",
-	    WORD(detail, DETAIL_DCF_LOG_LOSS, DETAIL_UNKNOWN, detail_text) },
+	    ENUM(detail, DETAIL_DCF_LOG_LOSS, DETAIL_UNKNOWN, detail_text) },
 	{ "term", NUMBER(term, 8) },
 	{ "lsn", POSITION(lsn) },
 	{ "receiving", FLAG(receiving) },
@@ -102,7 +297,7 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(survey.archive.nwaiting, 4), .is_optional = true },
 	{ NULL, NUMBER(survey.archive.late_s, 4), .is_optional = true },
 	{ "local_access",
-	    WORD(access.rules, 1 + LOCAL_ACCESS_OWNER, 0, report_access_text),
+	    ENUM(access.rules, 1 + LOCAL_ACCESS_OWNER, 0, report_access_text),
 	    .is_optional = true }, /* since 0.5.0 */
 	{ "local_access_trouble", TEXT(access.trouble),
 	    .is_optional = true }, /* since 0.5.0 */
@@ -143,7 +338,7 @@ static const struct field last_fields[] = {
 	{ NULL, TEXT(holdup.refusal), .is_optional = true },
 	{ NULL, TEXT(holdup.request), .is_optional = true },
 	{ NULL,
-	    WORD(defect.kind, DEFECT_UNKNOWN, DEFECT_UNKNOWN,
+	    ENUM(defect.kind, DEFECT_UNKNOWN, DEFECT_UNKNOWN,
 		decide_defect_text),
 	    .is_optional = true },
 	{ NULL, TEXT(defect.cause), .is_optional = true },

@@ -7,11 +7,18 @@
 #define KEEPER_REPORT_CODE_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "gauss/lsn.h"
 
 struct json;
 struct report;
 struct wire_in;
 struct wire_out;
+
+/* Adds a WAL position, or "" if it is unknown. */
+void fields_json_position(struct json *json, const char *name, struct lsn lsn);
 
 void report_code_put(struct wire_out *out, const struct report *report);
 

@@ -41,8 +41,17 @@ void access_cib_values_path(
 /* Parses the nvpair elements that cibadmin prints for it. Pure. */
 void access_cib_parse(const char *text, struct access_cib *ret_cib);
 
-/* Asks Pacemaker, and blocks. */
-void access_cib_read(
-    const char *database, struct moment deadline, struct access_cib *ret_cib);
+/*
+ * The answers are cached for the databases that no agent and no other keeper
+ * describes.
+ */
+
+/* Returns the last answer. It is forgotten unless this is called between any
+ * two ticks, so it is newer than the database's last registration. */
+const struct access_cib *access_config_get(const char *database);
+
+/* Must be called often; does not block. Asks Pacemaker when its configuration
+ * has changed, and once a minute. */
+void access_config_review(struct moment now);
 
 #endif

@@ -14,10 +14,16 @@
 #include "gauss/files/recovery_note.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
+#include "gauss/survey.h"
 #include "keeper/api/preference.h"
 #include "keeper/databases.h"
 #include "keeper/report.h"
 #include "lib/wire.h"
+
+struct access_facts;
+struct access_needs;
+struct access_regions;
+struct config;
 
 #define ACCESS_FACTS_FILE "local-access"
 
@@ -54,7 +60,7 @@ struct access_regions {
 	struct address addresses[ACCESS_REGIONS_MAX];
 };
 
-/* What is known of the other nodes' filters: access_nodes.h. */
+/* What is known of the other nodes' filters: access_nodes_judge(). */
 struct access_nodes {
 	bool refuses_others; /* nodes that are missing here */
 	unsigned n;
@@ -71,7 +77,7 @@ struct access_database {
 	uid_t owner;
 	unsigned port;           /* the next one is its replication port */
 	enum access_claim claim; /* to these two ports */
-	/* Why the rules do not close everything, or "": access_gap.h. */
+	/* Why the rules do not close everything, or "": access_gap_find(). */
 	char gap[ACCESS_TROUBLE_MAX];
 	struct access_needs needs;
 	char replication_access[REPLICATION_ACCESS_MAX];
@@ -105,5 +111,85 @@ bool access_facts_get(
 /* Reads the file in directory. Without a valid one, returns no databases, and
  * logs if the file is damaged. */
 void access_facts_load(const char *directory, struct access_facts *ret_facts);
+
+/*
+ * The remaining functions derive single facts, and are pure.
+ */
+
+/* Updates the claim of the database at this index. A claim never falls, so that
+ * no user can remove rules. is_shared: another user listens at one of its two
+ * ports. */
+void access_port_judge(
+    struct access_facts *facts, unsigned index, bool is_shared);
+
+/*
+ * The packet filter gets the addresses of the parameter regions, whose nodes
+ * trust each other like those of one cluster.
+ */
+
+/* Takes the addresses of the parameter. An invalid value changes nothing, so
+ * that a typing error opens nothing. */
+void access_region_take(const char *text, struct access_regions *regions);
+
+/* Adds one node with the addresses of the region in which the cluster has no
+ * node. regions: the parameter. */
+void access_region_add(const char *regions, struct config *cluster);
+
+/*
+ * A gap is what the rules of access_rules.h do not close, because the nodes'
+ * databases connect to each other in another way.
+ */
+
+/* What the database's replconninfo has. */
+struct access_routes {
+	char hosts[SURVEY_PEERS_MAX + 64]; /* this node's, then the others' */
+	bool has_more_channels;
+	unsigned local_port; /* as survey.other_local_port */
+	unsigned other_port; /* a node's replication port, if it is not the one
+				after this database's port; 0: there is none */
+};
+
+/* Sets ret_gap to a sentence, or to "" if the rules close everything. cluster
+ * has Corosync's addresses. */
+void access_gap_find(const struct access_routes *routes,
+    const struct config *cluster, char *ret_gap, size_t size);
+
+/* Finds the addresses that the rules must admit, although Corosync lacks them.
+ * A remote one is needed only while a node has no entry with its Corosync
+ * address: otherwise it is not a node's, or is a removed node's. */
+void access_gap_needs(const struct access_routes *routes,
+    const struct config *cluster, struct access_needs *ret_needs);
+
+/*
+ * The functions below decide which other nodes may connect to the database's
+ * ports.
+ *
+ * openGauss trusts a node's address, so the node must filter its users. But a
+ * node that may have to replicate is never refused: a primary would wait for
+ * its standby. gaussha check reports such a node if it has no rules.
+ */
+
+struct access_neighbours {
+	const struct config *cluster;
+	const struct peers *peers;
+	/* The hosts of this node's replconninfo; NULL if they are not known. */
+	const char *hosts;
+	const char *regions; /* the parameter, if hosts are known */
+	/* The keepers choose the synchronous standbys, so no commit waits for a
+	 * server that no agent has registered. */
+	bool is_full;
+};
+
+/* Updates database->nodes. */
+void access_nodes_judge(const struct access_neighbours *neighbours,
+    struct access_database *database);
+
+bool access_nodes_refuse(const struct access_nodes *nodes, uint32_t id);
+
+/* Returns the weakest proof. */
+enum access_proof access_nodes_proof(const struct access_nodes *nodes);
+
+/* Must be called when the parameter regions has changed. */
+void access_nodes_forget_proofs(struct access_nodes *nodes);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * access_filter.h - keeps the rules of access_rules.h in this node's packet
- * filter, for each database of the cluster that needs them (access_plan.h).
+ * filter, for each database of the cluster that needs them.
  *
  * A database that does not run here has rules too, because it may run on other
  * nodes. The facts behind them are stored, so that the rules are there again

@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "keeper/firewall/access_facts.h"
-#include "keeper/firewall/access_nodes.h"
 #include "keeper/replication/peer_host.h"
 
 #define SYN "tcp flags & (syn | ack) == syn"
@@ -100,7 +99,8 @@ refuses_nodes(const struct access_database *database)
 }
 
 /* Writes the sets of one database: regions has all addresses of that parameter,
- * remote those that Corosync lacks, and refused those of access_nodes.h. */
+ * remote those that Corosync lacks, and refused those of access_nodes_refuse().
+ */
 static void
 add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 {

@@ -30,7 +30,7 @@ struct access_facts;
 bool access_rules_write(
     const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
 
-/* The same for the table of access_hold.h. */
+/* The same for the table of access_hold_set(). */
 bool access_rules_write_held(
     const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
 

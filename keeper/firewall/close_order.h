@@ -2,7 +2,7 @@
 /*
  * close_order.h - the packet that makes a node set the rules of local_access
  * while it does not run the database. A database trusts a node's address only
- * after that node has reported its rules. Pure.
+ * after that node has reported its rules.
  */
 #ifndef KEEPER_FIREWALL_CLOSE_ORDER_H
 #define KEEPER_FIREWALL_CLOSE_ORDER_H
@@ -15,6 +15,7 @@
 #include "gauss/files/replication_access.h"
 #include "keeper/api/preference.h"
 #include "lib/account.h"
+#include "lib/moment.h"
 
 struct peer;
 struct report;
@@ -50,5 +51,15 @@ bool close_order_is_understood(const struct report *report);
 /* Returns false if the node lacks the rules for this value of local_access, and
  * could have them. */
 bool close_order_is_met(const struct peer *peer, enum local_access access);
+
+/*
+ * The keeper sends a close_order to every node that does not run the database,
+ * and repeats it. Only the nodes that run it know its port and owner.
+ */
+
+#define ACCESS_ORDERS_AGAIN_MS 1000
+
+/* Must be called often. */
+void access_orders_review(struct moment now);
 
 #endif

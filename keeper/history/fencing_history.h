@@ -14,6 +14,7 @@
 
 struct fencings;
 struct partition_group;
+struct qdevice;
 struct wire_packet;
 
 /* Identifies the results of writes of this list. Above the tags of all
@@ -34,19 +35,11 @@ void fencing_history_init(
 void fencing_history_tell(
     const char *target, const char *by, const char *device, const char *proof);
 
-/*
- * Adds a fencing by any device that Pacemaker has reported, unless it is known.
- */
-struct fence_event;
-void fencing_history_add_event(const struct fence_event *event);
-
 void fencing_history_on_group(
     uint32_t self, const struct partition_group *group);
 /* Returns false for other kinds of packets. */
 bool fencing_history_on_packet(const struct wire_packet *packet);
 void fencing_history_on_written(bool ok);
-
-struct qdevice;
 
 /* Reports to the quorum device which of the missing nodes were fenced. */
 void fencing_history_tell_device(struct qdevice *status);
@@ -57,5 +50,40 @@ const struct fencings *fencing_history_fencings(void);
  * file, and the time of the newest one; 0: before the keeper started. */
 unsigned fencing_history_nknown(void);
 struct moment fencing_history_news_at(void);
+
+/*
+ * The keeper reads Pacemaker's fencing history, to add fencings by other
+ * devices than fence_gaussha to the list.
+ *
+ * Pacemaker loses its history when the whole cluster stops. The first member of
+ * the group reads it and sends new entries to the others. A node that promotes
+ * a database after a loss also reads it, because the next step, the start of
+ * the clients' address, needs the same proof.
+ */
+
+void stonith_history_on_group(
+    uint32_t self, const struct partition_group *group, struct moment now);
+
+/*
+ * Must be called often. is_awaited: this partition can continue as soon as a
+ * fencing has succeeded. is_promoting: a database is being promoted on this
+ * node.
+ */
+void stonith_history_review(
+    bool is_awaited, bool is_promoting, struct moment now);
+
+/* Returns the wall clock time of the node's last known fencing, or 0. */
+int64_t stonith_history_newest_s(const char *node);
+
+/* Pure. Reads often after the loss of a member, otherwise rarely. */
+struct stonith_history_facts {
+	bool is_first; /* first member of the group */
+	bool is_awaited, is_promoting;
+	bool is_known;       /* a fencing after the loss was found */
+	unsigned npromoting; /* reads during a promotion since the loss */
+	int64_t lost_ms;     /* since a member was lost */
+	int64_t read_ms;     /* since the last read */
+};
+bool stonith_history_is_due(const struct stonith_history_facts *facts);
 
 #endif

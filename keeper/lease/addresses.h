@@ -54,4 +54,17 @@ void addresses_drop(const char *reason, bool (*may_stay)(const char *database));
 /* True while addresses are being removed. No address may be added meanwhile. */
 bool addresses_are_dropped(void);
 
+/*
+ * The keeper remembers which addresses the cluster's nodes had a moment ago.
+ *
+ * If a node had an address until recently, no foreign machine is using it, and
+ * a conflict check is unnecessary.
+ */
+
+/* Records the hashes (addresses_hash()) of a node's present addresses. */
+void address_traces_note(
+    const uint32_t *hashes, unsigned nhashes, struct moment now);
+
+bool address_traces_has(const char *address, struct moment now);
+
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/lease/fence.h"
 
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/reboot.h>
@@ -9,16 +10,116 @@
 #include "cpg/connection.h"
 #include "fencing/decide_address.h"
 #include "fencing/fenced_marker.h"
+#include "gauss/programs/named_process.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
-#include "keeper/history/stonith_history.h"
-#include "keeper/lease/address_traces.h"
 #include "keeper/lease/addresses.h"
-#include "keeper/lease/fence_code.h"
-#include "keeper/lease/node_health.h"
 #include "keeper/lease/node_lease.h"
 #include "keeper/lease/node_watchdog.h"
+#include "keeper/pacemaker/pacemaker_watch.h"
 #include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/wire.h"
+
+size_t
+fence_code_put(
+    unsigned char *buf, size_t size, const struct fence_message *message)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, FENCE_CODE_KIND, WIRE_NO_DATABASE);
+
+	wire_put(&out, message->is_order, 1);
+	wire_put(&out, message->target, 4);
+	wire_put(&out, message->is_insistent, 1);
+	wire_put(&out, message->action, 1);
+	wire_put(&out, message->word, 1);
+	return wire_end(&out);
+}
+
+bool
+fence_code_get(
+    const struct wire_packet *packet, struct fence_message *ret_message)
+{
+	struct wire_in in = packet->in;
+	struct fence_message message = { 0 };
+
+	if (packet->kind != FENCE_CODE_KIND)
+		return false;
+	message.is_order = wire_get_upto(&in, 1, 1) != 0;
+	message.target = (uint32_t)wire_get(&in, 4);
+	message.is_insistent = wire_get_upto(&in, 1, 1) != 0;
+	message.action =
+	    (enum fence_action)wire_get_upto(&in, 1, FENCE_ISOLATE);
+	message.word =
+	    (enum fence_word)wire_get_upto(&in, 1, FENCE_SAYS_HARMLESS);
+	if (!wire_is_read(&in))
+		return false;
+	*ret_message = message;
+	return true;
+}
+
+/*
+ * This node may be healthy although Pacemaker wants to fence it.
+ *
+ * Pacemaker fences a node even if only its controller has crashed, which
+ * pacemakerd restarts within a second.
+ */
+
+#define PACEMAKERD "pacemakerd"
+#define CONTROLLER "pacemaker-controld"
+#define LATELY_S   30
+/* Only a controller that started this long after pacemakerd was restarted. On a
+ * node that has just joined, both have just started. */
+#define LONG_AFTER_S 10
+
+static bool
+is_well(const struct database *database)
+{
+	const struct observer *observer = &database->observer;
+
+	/* Sparing the node of a dead primary would only delay the failover. */
+	if (observer->pid == 0)
+		return !observer->has_died;
+	return observer->is_seen && observer->seen.run != 0;
+}
+
+/*
+ * True if the lease is held and all running databases have answered recently.
+ */
+static bool
+node_health_is_good(struct moment now)
+{
+	struct database *database;
+
+	if (!node_lease_is_held(now))
+		return false;
+	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+		if (!is_well(database))
+			return false;
+	return true;
+}
+
+/* True if the controller is not running, or was restarted recently, long after
+ * Pacemaker started. */
+static bool
+node_health_controller_crashed(void)
+{
+	double controller_s, pacemaker_s;
+
+	if (named_process_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
+		return false;
+	if (named_process_daemon(CONTROLLER, PACEMAKER_USER, &controller_s) ==
+	    0)
+		return true;
+	return (double)moment_now().ms / 1000 - controller_s < LATELY_S &&
+	       controller_s - pacemaker_s > LONG_AFTER_S;
+}
+
+static bool
+node_health_pacemaker_runs(void)
+{
+	return named_process_daemon(PACEMAKERD, NULL, NULL) != 0;
+}
 
 #define FORGET_MS 5000  /* a later request starts a new fencing */
 #define INSIST_MS 60000 /* a repeat after a refusal is insistent */

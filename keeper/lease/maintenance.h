@@ -3,9 +3,8 @@
  * maintenance.h - keeps the record's pause in line with Pacemaker's maintenance
  * mode.
  *
- * Also carries out the steps of all other pauses. decide_maintenance.h has the
- * rules. Pacemaker is queried when its configuration has changed, and regularly
- * during a pause for maintenance.
+ * Also carries out the steps of all other pauses. Pacemaker is queried when its
+ * configuration has changed, and regularly during a pause for maintenance.
  */
 #ifndef KEEPER_LEASE_MAINTENANCE_H
 #define KEEPER_LEASE_MAINTENANCE_H
@@ -13,10 +12,68 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "keeper/record/pause.h"
 #include "lib/moment.h"
+#include "lib/why.h"
+#include "ocf/maintenance.h"
 
 struct database;
 struct why;
+
+/*
+ * Promotions are paused while Pacemaker is in maintenance mode.
+ *
+ * In maintenance mode, an administrator may stop Pacemaker and Corosync on the
+ * primary's node, and the database keeps running without a lease. This is safe
+ * only if all other keepers have agreed to promote no node. They allow
+ * promotions again when the primary has a lease, or when its node is gone.
+ * record/pause.h describes the steps.
+ */
+
+/* A node is gone if there was no sign of it for this long. */
+#define MAINTENANCE_GONE_MS 10000
+/* The first member of the group acts at once, each further one after this
+ * additional delay, in case Pacemaker is stopped on the first. */
+#define MAINTENANCE_TURN_MS 2000
+
+enum maintenance_primary {
+	MAINTENANCE_PRIMARY_NONE,   /* the record names no primary */
+	MAINTENANCE_PRIMARY_SAFE,   /* online with a lease, or stopped */
+	MAINTENANCE_PRIMARY_UNSURE, /* online, but without a lease so far */
+	/* Running while the cluster is stopped on its node. */
+	MAINTENANCE_PRIMARY_BESIDE,
+	MAINTENANCE_PRIMARY_AWAY, /* no sign of it */
+};
+
+struct maintenance_facts {
+	enum maintenance seen; /* Pacemaker's present mode */
+	bool is_active;  /* the view is active, so the record can be changed */
+	bool is_ordered; /* the record has a pause for maintenance */
+	enum pause_next next;
+	enum maintenance_primary primary;
+	const char *node;   /* the recorded primary's name */
+	int64_t away_ms;    /* since the last sign of the primary's node */
+	int64_t differs_ms; /* since Pacemaker and the record differ */
+	unsigned nbefore;   /* members with a lower node id */
+};
+
+enum maintenance_verdict {
+	MAINTENANCE_NOTHING,
+	MAINTENANCE_ORDERS,    /* start the pause with pause_order() */
+	MAINTENANCE_WITHDRAWS, /* end that pause */
+	MAINTENANCE_ADVANCES,  /* continue with pause_advance() */
+};
+
+/* True if the record does not match Pacemaker's mode. */
+bool decide_maintenance_differs(const struct maintenance_facts *facts);
+
+enum maintenance_verdict decide_maintenance(
+    const struct maintenance_facts *facts);
+
+/* Sets ret_why to what an administrator should know before or after stopping
+ * the cluster's services, or to "". */
+void decide_maintenance_why(
+    const struct maintenance_facts *facts, struct why *ret_why);
 
 /* serves_beside() returns whether a node reports a primary without corosync. */
 void maintenance_init(bool (*serves_beside)(uint32_t node), struct moment now);

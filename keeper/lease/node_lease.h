@@ -11,13 +11,31 @@
 #ifndef KEEPER_LEASE_NODE_LEASE_H
 #define KEEPER_LEASE_NODE_LEASE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "cpg/partition.h"
 #include "fencing/lease_direct.h"
 #include "fencing/lease_pair.h"
 
+struct lease_beat;
 struct wire_packet;
+
+/*
+ * A node sends one lease request for all its databases.
+ */
+
+/* The next packet kind after those of silent_keeper.h. */
+#define LEASE_CODE_KIND 34
+#define LEASE_CODE_MAX  1024
+
+/* Returns 0 if it does not fit. */
+size_t lease_code_put(
+    unsigned char *buf, size_t size, const struct lease_beat *beat);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool lease_code_get(
+    const struct wire_packet *packet, struct lease_beat *ret_beat);
 
 struct node_lease_callbacks {
 	bool (*send)(const void *bytes, size_t nbytes);

@@ -161,7 +161,7 @@ is_allowed(const char *setting)
 }
 
 static struct watchdog_facts
-gather(struct moment now)
+gather_facts(struct moment now)
 {
 	const struct lease *lease = us.lease;
 	const struct watchdog *device = &us.device;
@@ -204,7 +204,7 @@ note_try(struct moment now)
 }
 
 static void
-fail(const struct why *why, struct moment now)
+note_failure(const struct why *why, struct moment now)
 {
 	if (!us.has_failed || strcmp(why->text, us.failure.text) != 0)
 		log_error("%s", why->text);
@@ -214,7 +214,7 @@ fail(const struct why *why, struct moment now)
 }
 
 static void
-stop(void)
+stop_device(void)
 {
 	struct why why;
 
@@ -256,40 +256,40 @@ try_device(
 	/* IPMI's timer starts only with the first feed. */
 	if (is_trusted(limit_s, why) && watchdog_feed(&us.device, why))
 		return true;
-	stop();
+	stop_device();
 	return false;
 }
 
 /* Arms the best device that works. The choice is made each time, because
  * devices and their users come and go. */
 static void
-arm(const struct watchdog_facts *facts, struct moment now)
+arm_device(const struct watchdog_facts *facts, struct moment now)
 {
 	unsigned limit_s = (unsigned)(facts->limit_ms / 1000);
 	unsigned order[WATCHDOG_DEVICES_MAX], n;
 	struct watchdog_survey survey;
-	struct why objections, why;
+	struct why problems, why;
 
 	note_try(now);
 	watchdog_survey("", facts->path, us.is_virtual, &survey);
 	survey.tolerance_s = us.lease->times.tolerance_s;
 	n = decide_watchdog_trust_order(
-	    &survey, us.lease->times.reset_s, limit_s, order, &objections);
+	    &survey, us.lease->times.reset_s, limit_s, order, &problems);
 	for (unsigned i = 0; i < n && us.device.fd < 0; i++) {
 		if (!try_device(&survey.devices[order[i]], limit_s, &why)) {
-			decide_watchdog_trust_append(&objections, why.text);
+			decide_watchdog_trust_append(&problems, why.text);
 			continue;
 		}
 		us.has_failed = false;
-		if (objections.text[0] != '\0')
-			log_info("%s", objections.text);
+		if (problems.text[0] != '\0')
+			log_info("%s", problems.text);
 		log_info(
 		    "the watchdog %s (%s) runs: it resets this node when its keeper is silent for %u s",
 		    us.device.traits.path, us.device.traits.identity,
 		    reset_s());
 		return;
 	}
-	fail(&objections, now);
+	note_failure(&problems, now);
 }
 
 static void
@@ -316,7 +316,7 @@ is_last(const struct watchdog_facts *facts)
 
 /* Uses a longer timeout if leases have become longer. */
 static void
-lengthen(const struct watchdog_facts *facts)
+lengthen_timeout(const struct watchdog_facts *facts)
 {
 	unsigned timeout_s = decide_watchdog_trust_timeout_s(
 	    &us.device.traits, us.lease->times.reset_s);
@@ -329,12 +329,12 @@ lengthen(const struct watchdog_facts *facts)
 /* Follows a lower tolerance. Otherwise the device would be stopped as too slow,
  * and the node would be unguarded until it is armed again. */
 static void
-shorten(struct moment now)
+shorten_timeout(struct moment now)
 {
 	const struct lease_times *times = &us.lease->times;
 
 	if (us.device.fd >= 0 && !us.has_failed && times->tolerance_s != 0 &&
-	    (int64_t)reset_s() * 1000 > gather(now).limit_ms)
+	    (int64_t)reset_s() * 1000 > gather_facts(now).limit_ms)
 		set_timeout(times->limit_s);
 }
 
@@ -354,11 +354,11 @@ refit(const struct watchdog_facts *facts, struct moment now)
 		return;
 	decide_watchdog_trust_append(&why,
 	    "it cannot be stopped (nowayout), so another device is used only after a reboot");
-	fail(&why, now);
+	note_failure(&why, now);
 }
 
 static void
-feed(const struct watchdog_facts *facts, struct moment now)
+feed_device(const struct watchdog_facts *facts, struct moment now)
 {
 	struct why why;
 
@@ -366,17 +366,17 @@ feed(const struct watchdog_facts *facts, struct moment now)
 		return;
 	us.fed_at = now;
 	refit(facts, now);
-	lengthen(facts);
+	lengthen_timeout(facts);
 	if (watchdog_feed(&us.device, &why))
 		return;
 	watchdog_leave(&us.device);
 	notify_drop(NAME);
-	fail(&why, now);
+	note_failure(&why, now);
 	begin_to_reopen(now);
 }
 
 static void
-tell(const struct watchdog_facts *facts, enum watchdog_verdict verdict)
+log_verdict(const struct watchdog_facts *facts, enum watchdog_verdict verdict)
 {
 	struct why why;
 
@@ -393,7 +393,7 @@ tell(const struct watchdog_facts *facts, enum watchdog_verdict verdict)
 /* Opens a watchdog again that runs but was closed. Databases are still guarded
  * by it. */
 static void
-reopen(struct moment now)
+reopen_device(struct moment now)
 {
 	char path[WATCHDOG_PATH_MAX];
 	struct watchdog_traits traits;
@@ -415,27 +415,27 @@ reopen(struct moment now)
 }
 
 static enum watchdog_verdict
-carry_out(struct moment now)
+apply_verdict(struct moment now)
 {
-	struct watchdog_facts facts = gather(now);
+	struct watchdog_facts facts = gather_facts(now);
 	enum watchdog_verdict verdict = decide_watchdog(&facts);
 
-	tell(&facts, verdict);
+	log_verdict(&facts, verdict);
 	switch (verdict) {
 	case WATCHDOG_REST:
 	case WATCHDOG_STARVE:
 		break;
 	case WATCHDOG_ARM:
-		arm(&facts, now);
+		arm_device(&facts, now);
 		break;
 	case WATCHDOG_FEED:
-		feed(&facts, now);
+		feed_device(&facts, now);
 		break;
 	case WATCHDOG_STOP:
 		/* Test the replacement of an unsuitable device. */
 		if (!decide_watchdog_is_armed(&facts))
 			us.is_tried = false;
-		stop();
+		stop_device();
 		break;
 	}
 	return verdict;
@@ -449,21 +449,21 @@ node_watchdog_review(struct moment now)
 {
 	enum watchdog_verdict verdict;
 
-	reopen(now);
+	reopen_device(now);
 	if (us.is_to_reopen)
 		return;
-	shorten(now);
-	verdict = carry_out(now);
+	shorten_timeout(now);
+	verdict = apply_verdict(now);
 	if (verdict == WATCHDOG_STOP)
-		verdict = carry_out(now);
+		verdict = apply_verdict(now);
 	if (verdict == WATCHDOG_ARM)
-		(void)carry_out(now);
+		(void)apply_verdict(now);
 }
 
 int64_t
 node_watchdog_last_feed_ms(struct moment now)
 {
-	struct watchdog_facts facts = gather(now);
+	struct watchdog_facts facts = gather_facts(now);
 	int64_t left_ms = last_feed_ms(&facts) - EDGE_MS / 2;
 
 	return facts.is_open && left_ms > 0 ? left_ms : 0;
@@ -476,7 +476,7 @@ node_watchdog_init(
 	char path[WATCHDOG_PATH_MAX];
 	int fd = notify_kept(NAME);
 	struct watchdog_traits traits = { .path = "?" };
-	bool has_word;
+	bool has_path;
 	struct why why;
 
 	memset(&us, 0, sizeof(us));
@@ -485,10 +485,10 @@ node_watchdog_init(
 	us.lease = lease;
 	us.started = now;
 	us.is_virtual = watchdog_survey_is_virtual("");
-	has_word = load_path(path);
-	if (has_word)
+	has_path = load_path(path);
+	if (has_path)
 		(void)watchdog_survey_device("", path, &traits);
-	us.is_inherited = has_word || fd >= 0;
+	us.is_inherited = has_path || fd >= 0;
 	if (fd >= 0 && watchdog_adopt(&us.device, fd, &traits, &why)) {
 		note_try(now);
 		log_info("the watchdog %s was handed over by the former keeper",
@@ -496,7 +496,7 @@ node_watchdog_init(
 	} else {
 		if (fd >= 0)
 			notify_drop(NAME);
-		if (has_word)
+		if (has_path)
 			begin_to_reopen(now);
 	}
 }
@@ -504,18 +504,18 @@ node_watchdog_init(
 void
 node_watchdog_done(struct moment now)
 {
-	struct watchdog_facts facts = gather(now);
+	struct watchdog_facts facts = gather_facts(now);
 
 	if (!facts.is_open)
 		return;
 	if (!facts.is_wanted || facts.is_harmless)
-		stop();
+		stop_device();
 	if (us.device.fd < 0)
 		return;
 	/* Feed it once more, because the next keeper needs time to start. */
 	us.fed_at = (struct moment){ 0 };
 	if (decide_watchdog(&facts) == WATCHDOG_FEED)
-		feed(&facts, now);
+		feed_device(&facts, now);
 	if (us.device.fd >= 0)
 		log_warning(
 		    "the keeper exits while the watchdog %s is running: the node is reset unless a keeper starts within %u s",
@@ -525,14 +525,14 @@ node_watchdog_done(struct moment now)
 static bool
 is_armed(struct moment now)
 {
-	struct watchdog_facts facts = gather(now);
+	struct watchdog_facts facts = gather_facts(now);
 
 	return facts.is_wanted && decide_watchdog_is_armed(&facts);
 }
 
 /* Returns false if no problem is known. */
 static bool
-find_objection(const struct database *database, struct why *ret_why)
+find_problem(const struct database *database, struct why *ret_why)
 {
 	const char *path = device_of_node();
 	int64_t lease_ms = us.lease->times.lease_ms;
@@ -558,7 +558,7 @@ node_watchdog_state(const struct database *database, struct why *ret_why)
 	why_set(ret_why, "%s", "");
 	if (!wants_watchdog(database))
 		return WATCHDOG_SOFT;
-	if (find_objection(database, ret_why))
+	if (find_problem(database, ret_why))
 		return WATCHDOG_MISSING;
 	return is_armed(moment_now()) ? WATCHDOG_ARMED : WATCHDOG_RESTS;
 }
@@ -568,7 +568,7 @@ node_watchdog_state(const struct database *database, struct why *ret_why)
 bool
 node_watchdog_may_serve(struct moment now)
 {
-	struct watchdog_facts facts = gather(now);
+	struct watchdog_facts facts = gather_facts(now);
 
 	return us.has_failed || decide_watchdog_may_serve(&facts);
 }

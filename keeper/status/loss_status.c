@@ -31,7 +31,7 @@ with_loss(const struct database *database, const struct outlook_facts *without,
 		    &peers_get(&database->peers, candidate->data.node)->report;
 
 		candidate->max_lag_bytes = report->max_lag_bytes;
-		/* The outlook ignores a small lag, but here it is lost. */
+		/* The forecast ignores a small lag, but here it is lost. */
 		if (report_has_position(report))
 			candidate->position =
 			    (struct position){ report->term, report->lsn };

@@ -18,11 +18,11 @@ struct promotion_entry;
 struct why;
 
 /* Adds the members loss_limit and last_loss to a database. facts are those of
- * the outlook without a loss. */
+ * the forecast without a loss. */
 void loss_status_print(struct json *json, const struct database *database,
     const struct outlook_facts *facts, struct moment now);
 
-/* Replaces the outlook's sentence if only max_lag_bytes can allow a
+/* Replaces the forecast's sentence if only max_lag_bytes can allow a
  * takeover. */
 void loss_status_outlook(const struct database *database,
     const struct outlook_facts *facts, struct moment now, struct why *why);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/electors_review.h"
+#include "keeper/electors_update.h"
 
 #include <stdio.h>
 #include <string.h>
