@@ -46,7 +46,7 @@ enum export_request_word {
 
 struct export_request_answer {
 	enum export_request_word word;
-	uint64_t term; /* TOLD: of the event */
+	uint64_t term; /* of the event that was written */
 	int64_t when_s;
 	struct why why; /* FAILED: the reason */
 };
