@@ -48,7 +48,7 @@ action_of(const struct options *options)
 }
 
 static bool
-ask(const struct request *request, struct moment deadline,
+ask_keeper(const struct request *request, struct moment deadline,
     struct answer *answer, struct why *why)
 {
 	struct moment until =
@@ -63,14 +63,14 @@ ask(const struct request *request, struct moment deadline,
 
 /* Logs each reason for waiting once, for --verbose. */
 static void
-tell(const struct options *options, const struct why *why)
+print_wait_reason(const struct options *options, const struct why *why)
 {
-	static char told[32];
+	static char printed[32];
 
 	if (options->verbose[0] == '\0' ||
-	    strncmp(told, why->text, sizeof(told) - 1) == 0)
+	    strncmp(printed, why->text, sizeof(printed) - 1) == 0)
 		return;
-	snprintf(told, sizeof(told), "%.31s", why->text);
+	snprintf(printed, sizeof(printed), "%.31s", why->text);
 	fprintf(stderr, "%s\n", why->text);
 }
 
@@ -101,10 +101,10 @@ task_fence(const struct options *options, struct why *why)
 	    moment_now(), options_seconds(options->timeout) * 1000);
 	/* The keeper may be restarting, so errors are retried, too. */
 	while (moment_left_ms(deadline, moment_now()) > 0) {
-		if (ask(&request, deadline, &answer, why) &&
+		if (ask_keeper(&request, deadline, &answer, why) &&
 		    answer.kind != ANSWER_WAITING)
 			break;
-		tell(options, why);
+		print_wait_reason(options, why);
 		(void)poll(NULL, 0, AGAIN_MS);
 	}
 	if (answer.kind == ANSWER_DONE) {
@@ -121,7 +121,8 @@ read_list(struct why *why)
 	struct request request = { .kind = REQUEST_FENCE_LIST };
 	struct answer answer;
 
-	return ask(&request, moment_after(moment_now(), ASK_MS), &answer, why);
+	return ask_keeper(
+	    &request, moment_after(moment_now(), ASK_MS), &answer, why);
 }
 
 /* Checks whether the keeper of this node replies. */
@@ -224,7 +225,7 @@ monitor(const struct options *options, struct why *why)
 }
 
 static enum task_status
-list(const struct options *options, struct why *why)
+list_nodes(const struct options *options, struct why *why)
 {
 	return task_list(options, 0, why);
 }
@@ -244,7 +245,7 @@ static const struct {
 	{ "on", do_nothing },
 	{ "status", task_status },
 	{ "monitor", monitor },
-	{ "list", list },
+	{ "list", list_nodes },
 	{ "list-status", list_status },
 	{ "metadata", print_metadata },
 	{ "manpage", print_metadata },
@@ -252,7 +253,7 @@ static const struct {
 };
 
 static enum task_status
-act(const struct options *options, struct why *why)
+run_action(const struct options *options, struct why *why)
 {
 	for (size_t i = 0; i < sizeof(actions) / sizeof(actions[0]); i++)
 		if (strcmp(actions[i].name, options->action) == 0)
@@ -261,7 +262,7 @@ act(const struct options *options, struct why *why)
 }
 
 static enum task_status
-run(int argc, char **argv, struct why *why)
+run_agent(int argc, char **argv, struct why *why)
 {
 	static struct options options;
 
@@ -276,7 +277,7 @@ run(int argc, char **argv, struct why *why)
 		printf("fence_gaussha %s\n", GAUSSHA_VERSION);
 		return TASK_DONE;
 	}
-	return act(&options, why);
+	return run_action(&options, why);
 }
 
 int
@@ -286,7 +287,7 @@ main(int argc, char **argv)
 	enum task_status status;
 
 	log_open("fence_gaussha");
-	status = run(argc, argv, &why);
+	status = run_agent(argc, argv, &why);
 	/*
 	 * Fails if the output is incomplete. This does not concern fencing,
 	 * which prints nothing here.

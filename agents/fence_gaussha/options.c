@@ -118,8 +118,8 @@ const struct option_row options_rows[OPTIONS_COUNT] = {
 };
 
 static bool
-set(struct options *options, const struct option_row *row, const char *value,
-    struct why *why)
+set_option(struct options *options, const struct option_row *row,
+    const char *value, struct why *why)
 {
 	char *field = (char *)options + row->offset;
 
@@ -156,7 +156,7 @@ truth_of(const char *value)
 }
 
 static bool
-take_line(struct options *options, char *line, struct why *why)
+parse_line(struct options *options, char *line, struct why *why)
 {
 	const struct option_row *row;
 	char *start = line, *end = line + strlen(line), *equals;
@@ -171,7 +171,7 @@ take_line(struct options *options, char *line, struct why *why)
 	row = find_name(start, (size_t)(equals - start));
 	if (row == NULL)
 		return true;
-	return set(options, row,
+	return set_option(options, row,
 	    row->kind == OPTION_FLAG ? truth_of(equals + 1) : equals + 1, why);
 }
 
@@ -186,37 +186,37 @@ read_lines(struct options *options, FILE *in, struct why *why)
 			why_set(why, "a line of the input is too long");
 			return false;
 		}
-		if (!take_line(options, line, why))
+		if (!parse_line(options, line, why))
 			return false;
 	}
 	return true;
 }
 
 static const struct option_row *
-find_flag(const char *word, const char **ret_value)
+find_flag(const char *arg, const char **ret_value)
 {
 	for (size_t i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_row *row = &options_rows[i];
 		size_t n = strlen(row->flag);
 
 		*ret_value = NULL;
-		if (word[0] == '-' && word[1] == row->letter) {
-			if (word[2] != '\0')
-				*ret_value = word + 2;
+		if (arg[0] == '-' && arg[1] == row->letter) {
+			if (arg[2] != '\0')
+				*ret_value = arg + 2;
 			return row;
 		}
-		if (strncmp(word, row->flag, n) != 0)
+		if (strncmp(arg, row->flag, n) != 0)
 			continue;
-		if (word[n] == '=')
-			*ret_value = word + n + 1;
-		if (word[n] == '=' || word[n] == '\0')
+		if (arg[n] == '=')
+			*ret_value = arg + n + 1;
+		if (arg[n] == '=' || arg[n] == '\0')
 			return row;
 	}
 	return NULL;
 }
 
 static bool
-read_words(struct options *options, int argc, char **argv, struct why *why)
+parse_args(struct options *options, int argc, char **argv, struct why *why)
 {
 	for (int i = 1; i < argc; i++) {
 		const char *value;
@@ -234,7 +234,7 @@ read_words(struct options *options, int argc, char **argv, struct why *why)
 			why_set(why, "%s needs a value", row->flag);
 			return false;
 		}
-		if (!set(options, row, value, why))
+		if (!set_option(options, row, value, why))
 			return false;
 	}
 	return true;
@@ -247,9 +247,9 @@ options_read(
 	memset(ret, 0, sizeof(*ret));
 	for (size_t i = 0; i < OPTIONS_COUNT; i++)
 		if (options_rows[i].fallback != NULL)
-			(void)set(ret, &options_rows[i],
+			(void)set_option(ret, &options_rows[i],
 			    options_rows[i].fallback, why);
-	return argc > 1 ? read_words(ret, argc, argv, why)
+	return argc > 1 ? parse_args(ret, argc, argv, why)
 			: read_lines(ret, in, why);
 }
 

@@ -77,7 +77,7 @@ report_failed_start(struct observer *observer, const struct call *call,
 /* Checks why the primary died: after a memory error or with a full disk it must
  * not be promoted here again. */
 static void
-look_for_the_cause(const struct observer *observer, const struct call *call,
+diagnose_crash(const struct observer *observer, const struct call *call,
     struct facts *facts)
 {
 	if (facts->presence == PROCESS_RUNNING)
@@ -94,7 +94,7 @@ look_for_the_cause(const struct observer *observer, const struct call *call,
 /* Writes most dirty buffers before the stop. Clients that do not use the
  * virtual address are still served meanwhile. */
 static void
-write_before(const struct observer *observer, const struct call *call)
+checkpoint_before_stop(const struct observer *observer, const struct call *call)
 {
 	pid_t pid;
 
@@ -135,7 +135,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 		observe_close(&observer);
 		return OCF_SUCCESS;
 	}
-	write_before(&observer, call);
+	checkpoint_before_stop(&observer, call);
 	/* Withdraw the promotion score first: `pcs resource move` removes its
 	 * constraint as soon as the role has moved, and the former primary's
 	 * score must not attract the role back. This also withdraws an unused
@@ -161,7 +161,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 			     : OCF_ERR_GENERIC;
 		facts.answers = false;
 		facts.memory.last_role = ROLE_STANDBY;
-		look_for_the_cause(&observer, call, &facts);
+		diagnose_crash(&observer, call, &facts);
 	}
 	if (status == OCF_SUCCESS)
 		keeper_register(

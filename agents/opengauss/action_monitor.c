@@ -24,12 +24,12 @@
 
 /* Maximum time from the start of a server's process until it listens. */
 #define LISTENS_MS 2000
-#define LOOK_MS    10
+#define POLL_MS    10
 /* How long the keeper may take to notice that the server has shut down. */
-#define TOLD_MS 2000
+#define DEATH_REPORT_MS 2000
 /* How long the keepers may take to permit a rebuild that was just requested. */
-#define PERMITTED_MS 500
-#define TOLD_LOOK_MS 100
+#define PERMITTED_MS   500
+#define KEEPER_POLL_MS 100
 
 /* Waits for the server to listen, because a demote action ends as soon as the
  * standby's process exists. */
@@ -51,64 +51,64 @@ observe_until_it_listens(
 		    facts->failure != SESSION_REFUSED ||
 		    moment_left_ms(until, moment_now()) == 0)
 			return;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	}
 }
 
 /* Rebuilds the standby if needed. The reason then describes the rebuild,
  * instead of only "must be rebuilt". */
 static void
-heal(struct observer *observer, const struct call *call, struct facts *facts,
-    struct health *health, struct why *why)
+rebuild_if_needed(struct observer *observer, const struct call *call,
+    struct facts *facts, struct health *health, struct why *why)
 {
-	struct why mishap = { "" };
-	struct why words;
+	struct why error = { "" };
+	struct why reason;
 	enum rebuild verdict;
 
-	verdict = rebuild(observer, facts, call->deadline, &mishap);
+	verdict = rebuild(observer, facts, call->deadline, &error);
 	if (verdict == REBUILD_NOT_NEEDED)
 		return;
-	if (mishap.text[0] != '\0')
-		log_warning("%s", mishap.text);
+	if (error.text[0] != '\0')
+		log_warning("%s", error.text);
 	*health =
 	    decide_monitor(facts, false, observer->params->degraded_tries, why);
 	if (health->status != OCF_DEGRADED || verdict <= REBUILD_DONE)
 		return;
-	decide_rebuild_why(facts, verdict, &words);
-	why_set(why, "%.250s%s%.250s", words.text,
-	    mishap.text[0] != '\0' ? ": " : "", mishap.text);
+	decide_rebuild_why(facts, verdict, &reason);
+	why_set(why, "%.250s%s%.250s", reason.text,
+	    error.text[0] != '\0' ? ": " : "", error.text);
 }
 
 /* Restarts the standby as an administrator or the keeper requested. The monitor
  * reports an error only if the restart fails. */
 static void
-start_again(struct observer *observer, const struct call *call,
+restart_standby(struct observer *observer, const struct call *call,
     struct facts *facts, struct health *health, struct why *why)
 {
 	const char *was = role_text(facts->server.role);
 	const char *wanted = role_text(facts->wanted);
-	struct why mishap = { "" };
+	struct why error = { "" };
 
 	log_info("It runs as %s, and is started again as %s", was, wanted);
 	keeper_stand_down(observer, call->deadline);
 	facts->answers = false;
-	if (relaunch(observer, LAUNCH_BEGUN, call->deadline, &mishap)) {
+	if (relaunch(observer, LAUNCH_BEGUN, call->deadline, &error)) {
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 		return;
 	}
 	*health = (struct health){ .status = OCF_ERR_GENERIC };
 	why_set(why, "it ran as %s, and was not started again as %s: %.400s",
-	    was, wanted, mishap.text);
+	    was, wanted, error.text);
 }
 
 static void
-restart(struct observer *observer, const struct call *call, struct facts *facts,
-    struct health *health, struct why *why)
+restart_on_request(struct observer *observer, const struct call *call,
+    struct facts *facts, struct health *health, struct why *why)
 {
 	struct why source;
 
 	if (keeper_take_task(observer, call->deadline, &source))
-		start_again(observer, call, facts, health, why);
+		restart_standby(observer, call, facts, health, why);
 }
 
 /* Asks the keeper again while is_awaited() holds, for at most most_ms. */
@@ -122,7 +122,7 @@ await_keeper(struct observer *observer, const struct call *call,
 
 	while (is_awaited(observer, facts) &&
 	       moment_left_ms(until, moment_now()) > 0) {
-		(void)poll(NULL, 0, TOLD_LOOK_MS);
+		(void)poll(NULL, 0, KEEPER_POLL_MS);
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 	}
 }
@@ -156,7 +156,8 @@ lacks_rebuild_permission(
 
 /* Collects more facts, except for a probe, which only checks what runs. */
 static void
-examine(struct observer *observer, const struct call *call, struct facts *facts)
+examine_node(
+    struct observer *observer, const struct call *call, struct facts *facts)
 {
 	if (call->probe)
 		return;
@@ -173,7 +174,7 @@ examine(struct observer *observer, const struct call *call, struct facts *facts)
 
 /* Detects a server that an administrator has started. */
 static void
-review_start(const struct observer *observer, struct facts *facts)
+detect_manual_start(const struct observer *observer, struct facts *facts)
 {
 	struct why why;
 
@@ -189,31 +190,31 @@ review_start(const struct observer *observer, struct facts *facts)
 
 /* Does not restart a running server if its next start would fail. */
 static void
-act(struct observer *observer, const struct call *call, struct facts *facts,
-    struct health *health, struct why *why)
+repair_standby(struct observer *observer, const struct call *call,
+    struct facts *facts, struct health *health, struct why *why)
 {
 	bool would_start = facts->flaw.text[0] == '\0';
 
 	if (would_start && decide_monitor_must_be_placed(facts))
-		start_again(observer, call, facts, health, why);
+		restart_standby(observer, call, facts, health, why);
 	else if (!call->probe && would_start &&
 		 decide_monitor_must_be_restarted(facts))
-		restart(observer, call, facts, health, why);
+		restart_on_request(observer, call, facts, health, why);
 	else if (!call->probe && (would_start || facts->flaw_allows_build))
-		heal(observer, call, facts, health, why);
+		rebuild_if_needed(observer, call, facts, health, why);
 }
 
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
-	struct saved_state_look look;
+	struct saved_state_look result;
 	struct facts facts;
 	struct health health;
 
 	observe_until_it_listens(observer, call, &facts);
 	if (facts.starts && facts.presence == PROCESS_RUNNING)
 		launch_is_over(observer);
-	examine(observer, call, &facts);
+	examine_node(observer, call, &facts);
 	/* The cluster may take over this running database: save its settings,
 	 * which release=true restores. */
 	if (call->probe && facts.presence == PROCESS_RUNNING)
@@ -221,43 +222,43 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	if (facts.answers && facts.disk.trouble == DISK_SOUND)
 		environment_remember(observer, facts.pid);
 	renew_prepare(observer, &facts);
-	review_start(observer, &facts);
+	detect_manual_start(observer, &facts);
 	/* A probe that finds no running server has nothing to register. */
 	if (!call->probe || facts.presence == PROCESS_RUNNING)
 		keeper_register(observer,
 		    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL,
 		    call->deadline, &facts);
 	if (!call->probe) {
-		await_keeper(
-		    observer, call, lacks_death_report, TOLD_MS, &facts);
+		await_keeper(observer, call, lacks_death_report,
+		    DEATH_REPORT_MS, &facts);
 		await_keeper(observer, call, lacks_rebuild_permission,
 		    PERMITTED_MS, &facts);
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
-	act(observer, call, &facts, &health, why);
+	repair_standby(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND)
 		queued_changes_start(observer->resource, call->deadline);
-	look = (struct saved_state_look){ health.slow,
+	result = (struct saved_state_look){ health.slow,
 		decide_monitor_is_misplaced(&facts), facts.memory.told };
 	if (!call->probe)
-		look.told =
+		result.told =
 		    decide_monitor_tell(facts.memory.told, &health, why);
-	saved_state_learn(call->instance, &facts, look);
+	saved_state_learn(call->instance, &facts, result);
 	return health.status;
 }
 
 /* The instance cannot be started, so normally nothing runs. Checks that,
  * because a probe must detect a running server. */
 static enum ocf_status
-monitor_remains(struct observer *observer, enum ocf_status objection,
+monitor_remains(struct observer *observer, enum ocf_status open_status,
     const struct opengauss_params *params, const struct call *call)
 {
 	pid_t pid;
 
 	if (observe_open_remains(observer, params, call->instance) &&
 	    process_find(&observer->instance, &pid) != PROCESS_ABSENT)
-		return objection;
+		return open_status;
 	return OCF_NOT_RUNNING;
 }
 

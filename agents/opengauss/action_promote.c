@@ -15,7 +15,7 @@
 #include "lib/log.h"
 
 /* Interval between checks of the instance and requests to the keeper. */
-#define LOOK_MS 30
+#define POLL_MS 30
 /* Percentage of the time reserved for undoing a failed promotion. */
 #define BACK_SHARE 30
 /* How long the keeper may fail to reply before the promotion fails. */
@@ -33,7 +33,7 @@ struct promotion {
 	struct facts facts;   /* from the latest check */
 	struct answer answer; /* the keeper's latest reply */
 	struct moment until;  /* the attempt is given up at this time */
-	struct moment heard_at;
+	struct moment replied_at;
 	struct failover failover;
 	bool asked;      /* a grant was requested from the keeper */
 	bool begun;      /* the failover has begun for this grant */
@@ -63,7 +63,7 @@ is_promoting(const struct facts *facts)
  * connection from here would delay clients by 50 ms.
  */
 static enum step
-look(struct promotion *promotion, struct why *why)
+check_progress(struct promotion *promotion, struct why *why)
 {
 	struct facts *facts = &promotion->facts;
 	/* Check gs_ctl before the server, because gs_ctl may exit when the
@@ -121,7 +121,7 @@ use_grant(struct promotion *promotion, struct why *why)
 }
 
 static enum step
-follow(struct promotion *promotion, struct why *why)
+handle_answer(struct promotion *promotion, struct why *why)
 {
 	const struct answer *answer = &promotion->answer;
 
@@ -148,35 +148,35 @@ follow(struct promotion *promotion, struct why *why)
 /* Requests a grant, or the state of the requested one. Fails if the keeper is
  * gone, because a restarted keeper does not know the grant. */
 static enum step
-ask(struct promotion *promotion, struct why *why)
+request_grant(struct promotion *promotion, struct why *why)
 {
 	enum request_kind kind =
 	    promotion->asked ? REQUEST_GRANT_STATE : REQUEST_GRANT_ASK;
-	struct why words = { "" };
+	struct why error = { "" };
 	struct moment now;
 
 	if (!promotion->asked)
-		promotion->heard_at = moment_now();
+		promotion->replied_at = moment_now();
 	promotion->asked = true;
 	switch (keeper_grant(&promotion->observer, kind, promotion->until,
-	    &promotion->answer, &words)) {
+	    &promotion->answer, &error)) {
 	case CLIENT_ANSWERED:
-		promotion->heard_at = moment_now();
-		return follow(promotion, why);
+		promotion->replied_at = moment_now();
+		return handle_answer(promotion, why);
 	case CLIENT_LATE:
 		now = moment_now();
-		if (moment_between_ms(promotion->heard_at, now) >= SILENCE_MS)
+		if (moment_between_ms(promotion->replied_at, now) >= SILENCE_MS)
 			break;
 		/* Keep the reason from the last reply, which is more
 		 * specific. */
 		if (why->text[0] == '\0')
-			*why = words;
+			*why = error;
 		return STEP_AGAIN;
 	case CLIENT_NO_KEEPER:
 	case CLIENT_FAILED:
 		break;
 	}
-	*why = words;
+	*why = error;
 	return STEP_BACK;
 }
 
@@ -204,13 +204,13 @@ promote(struct promotion *promotion, struct why *why)
 	enum step step;
 
 	do {
-		step = look(promotion, why);
+		step = check_progress(promotion, why);
 		if (step == STEP_AGAIN &&
 		    (promotion->asked || has_role(promotion, why)))
-			step = ask(promotion, why);
+			step = request_grant(promotion, why);
 		if (step != STEP_AGAIN)
 			return step;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	} while (moment_left_ms(promotion->until, moment_now()) > 0);
 	if (why->text[0] == '\0')
 		why_set(why, "the database did not become the primary");
@@ -259,7 +259,7 @@ has_begun(struct promotion *promotion, const struct call *call)
 			return false;
 		if (is_promoting(facts))
 			return true;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	} while (moment_left_ms(until, moment_now()) > 0);
 	return false;
 }
@@ -267,7 +267,7 @@ has_begun(struct promotion *promotion, const struct call *call)
 /* Undoes the attempt. Afterwards nothing on this node promotes the database,
  * and the keeper knows that. */
 static void
-step_back(struct promotion *promotion, const struct call *call)
+undo_promotion(struct promotion *promotion, const struct call *call)
 {
 	if (promotion->begun) {
 		failover_end(&promotion->failover);
@@ -289,12 +289,13 @@ await_process(struct promotion *promotion)
 		observe_process(&promotion->observer, facts);
 		if (facts->presence == PROCESS_RUNNING || !facts->starts)
 			return;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	} while (moment_left_ms(promotion->until, moment_now()) > 0);
 }
 
 static bool
-begin(struct promotion *promotion, const struct call *call, struct why *why)
+prepare_promotion(
+    struct promotion *promotion, const struct call *call, struct why *why)
 {
 	int64_t left = moment_left_ms(call->deadline, moment_now());
 
@@ -313,7 +314,8 @@ begin(struct promotion *promotion, const struct call *call, struct why *why)
 
 /* For release=true: a primary remains one, and a standby is not promoted. */
 static bool
-leave(struct promotion *promotion, const struct call *call, struct why *why)
+promote_released(
+    struct promotion *promotion, const struct call *call, struct why *why)
 {
 	observe_database(
 	    &promotion->observer, call->deadline, &promotion->facts);
@@ -340,13 +342,14 @@ action_promote(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		return status;
 	if (promotion.observer.params->release) {
-		status = leave(&promotion, call, why) ? OCF_SUCCESS
-						      : OCF_ERR_GENERIC;
-	} else if (!begin(&promotion, call, why)) {
+		status = promote_released(&promotion, call, why)
+			     ? OCF_SUCCESS
+			     : OCF_ERR_GENERIC;
+	} else if (!prepare_promotion(&promotion, call, why)) {
 		status = OCF_ERR_GENERIC;
 	} else if (promote(&promotion, why) != STEP_DONE) {
 		status = OCF_ERR_GENERIC;
-		step_back(&promotion, call);
+		undo_promotion(&promotion, call);
 	} else {
 		failover_end(&promotion.failover);
 		/* The keeper has verified that the database is the primary. */

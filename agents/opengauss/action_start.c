@@ -55,11 +55,11 @@ start_half_built(struct observer *observer, struct facts *facts,
     struct moment deadline, struct why *why)
 {
 	enum rebuild verdict;
-	struct why words;
+	struct why reason;
 
 	keeper_register(observer, KEEPER_FORGOTTEN, deadline, facts);
 	verdict = rebuild(observer, facts, deadline, why);
-	decide_rebuild_why(facts, verdict, &words);
+	decide_rebuild_why(facts, verdict, &reason);
 	/* Data that cannot be kept is no failure: the node waits, or an
 	 * administrator has given it up. */
 	if (facts->is_immovable) {
@@ -73,13 +73,13 @@ start_half_built(struct observer *observer, struct facts *facts,
 		 * have been repaired by then. */
 		remember_rebuild(observer, false);
 		why_set(why, "a build was begun in %s and never finished; %s",
-		    observer->instance.datadir, words.text);
+		    observer->instance.datadir, reason.text);
 		return OCF_ERR_GENERIC;
 	}
 	remember_rebuild(observer, true);
 	log_info("The data directory is %s: %s",
 	    facts->superseded ? "from before the last restore" : "half built",
-	    words.text);
+	    reason.text);
 	return OCF_SUCCESS;
 }
 
@@ -98,8 +98,8 @@ has_readable_mark(const struct observer *observer, struct why *why)
 }
 
 static enum ocf_status
-start(struct observer *observer, struct moment deadline, struct facts *facts,
-    struct why *why)
+start_instance(struct observer *observer, struct moment deadline,
+    struct facts *facts, struct why *why)
 {
 	enum role wanted = node_zone_start_role(observer, deadline);
 
@@ -148,7 +148,7 @@ report_start_failure(const struct observer *observer, struct moment deadline,
 
 /* Pacemaker may promote the node before its first monitor has ended. */
 static void
-examine(struct observer *observer, struct moment deadline)
+examine_node(struct observer *observer, struct moment deadline)
 {
 	struct facts facts;
 
@@ -193,11 +193,11 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	if (facts.presence == PROCESS_ABSENT)
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
-	status = start(&observer, call->deadline, &facts, why);
+	status = start_instance(&observer, call->deadline, &facts, why);
 	if (status != OCF_SUCCESS)
 		report_start_failure(&observer, call->deadline, &facts, why);
 	if (status == OCF_SUCCESS) {
-		examine(&observer, call->deadline);
+		examine_node(&observer, call->deadline);
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
 		if (facts.keeper_word.text[0] != '\0')

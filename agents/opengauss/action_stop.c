@@ -14,7 +14,7 @@
 
 /* Returns true if the agent has started a server since the boot. */
 static bool
-forget(const char *resource)
+reset_saved_state(const char *resource)
 {
 	struct saved_state_file file;
 
@@ -50,7 +50,8 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	if (!halt(&observer, HALT_ENDED, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/* No monitor has seen the server that a demote action has started. */
-	if (forget(call->instance) && !params_are_lite(observer.params))
+	if (reset_saved_state(call->instance) &&
+	    !params_are_lite(observer.params))
 		(void)lone_run_review(&observer.instance, call->instance, NULL);
 	keeper_unregister(&observer, call->deadline);
 	return OCF_SUCCESS;

@@ -12,7 +12,7 @@ was_primary(const struct facts *facts)
 }
 
 static struct health
-says(enum ocf_status status)
+health_of(enum ocf_status status)
 {
 	return (struct health){ status, false };
 }
@@ -31,12 +31,12 @@ is_being_built(const struct facts *facts)
  * Pacemaker would clear a degraded result at the next change of parameters, and
  * might then restart the address (keeper/pacemaker/agent_reload.h). */
 static struct health
-built(const struct facts *facts, struct why *why)
+judge_rebuild(const struct facts *facts, struct why *why)
 {
 	if (facts->build == BUILD_RUNNING)
-		return says(OCF_SUCCESS);
+		return health_of(OCF_SUCCESS);
 	why_set(why, "waits to be rebuilt from a primary");
-	return says(OCF_DEGRADED);
+	return health_of(OCF_DEGRADED);
 }
 
 /*
@@ -83,7 +83,7 @@ silence_text(const struct facts *facts)
 }
 
 static struct health
-silent(const struct facts *facts, unsigned tries, struct why *why)
+judge_silence(const struct facts *facts, unsigned tries, struct why *why)
 {
 	unsigned times = facts->memory.slow + 1;
 
@@ -102,39 +102,40 @@ silent(const struct facts *facts, unsigned tries, struct why *why)
 /* The server runs and rejects the agent's connection with a reason. That is not
  * a failure of the server. */
 static struct health
-denied(const struct facts *facts, struct why *why)
+judge_denial(const struct facts *facts, struct why *why)
 {
 	why_set(
 	    why, "the database %s: %s", silence_text(facts), facts->refusal);
-	return says(was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
+	return health_of(
+	    was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
 }
 
 static struct health
 without_answer(const struct facts *facts, unsigned tries, struct why *why)
 {
 	if (facts->stuck)
-		return silent(facts, tries, why);
+		return judge_silence(facts, tries, why);
 	switch (facts->failure) {
 	case SESSION_STARTING:
-		return says(OCF_SUCCESS);
+		return health_of(OCF_SUCCESS);
 	case SESSION_DENIED:
-		return denied(facts, why);
+		return judge_denial(facts, why);
 	case SESSION_REFUSED:
 	case SESSION_STOPPING:
 	case SESSION_NO_ANSWER:
 		break;
 	}
-	return silent(facts, tries, why);
+	return judge_silence(facts, tries, why);
 }
 
 static struct health
-standby(const struct facts *facts, struct why *why)
+judge_standby(const struct facts *facts, struct why *why)
 {
 	if (!detail_needs_build(facts->server.detail))
-		return says(OCF_SUCCESS);
+		return health_of(OCF_SUCCESS);
 	why_set(why, "the standby does not follow and must be rebuilt: %s",
 	    detail_text(facts->server.detail));
-	return says(OCF_DEGRADED);
+	return health_of(OCF_DEGRADED);
 }
 
 bool
@@ -171,11 +172,11 @@ by_role(const struct facts *facts, struct why *why)
 {
 	switch (facts->server.role) {
 	case ROLE_PRIMARY:
-		return says(OCF_RUNNING_PROMOTED);
+		return health_of(OCF_RUNNING_PROMOTED);
 	case ROLE_STANDBY:
 	case ROLE_CASCADE_STANDBY:
 	case ROLE_MAIN_STANDBY:
-		return standby(facts, why);
+		return judge_standby(facts, why);
 	case ROLE_NORMAL:
 	case ROLE_PENDING:
 	case ROLE_UNKNOWN:
@@ -188,11 +189,11 @@ by_role(const struct facts *facts, struct why *why)
 	    "the database runs in the role %s, not as primary or "
 	    "standby",
 	    role_text(facts->server.role));
-	return says(OCF_ERR_GENERIC);
+	return health_of(OCF_ERR_GENERIC);
 }
 
 static struct health
-running(const struct facts *facts, unsigned tries, struct why *why)
+judge_running(const struct facts *facts, unsigned tries, struct why *why)
 {
 	if (!facts->answers)
 		return without_answer(facts, tries, why);
@@ -208,24 +209,24 @@ static struct health
 judge_surroundings(
     const struct facts *facts, struct health health, struct why *why)
 {
-	const struct why *word = &facts->lost_socket;
+	const struct why *reason = &facts->lost_socket;
 	bool is_flawed = facts->flaw.text[0] != '\0';
 
 	if (facts->ailment.text[0] != '\0')
-		word = &facts->ailment;
+		reason = &facts->ailment;
 	else if (facts->keeper_word.text[0] != '\0')
-		word = &facts->keeper_word;
-	if ((word->text[0] == '\0' && !is_flawed) ||
+		reason = &facts->keeper_word;
+	if ((reason->text[0] == '\0' && !is_flawed) ||
 	    (health.status != OCF_SUCCESS &&
 		health.status != OCF_RUNNING_PROMOTED))
 		return health;
-	*why = *word;
+	*why = *reason;
 	if (is_flawed)
 		why_set(why, "%.240s%sits next start would fail: %.240s",
-		    word->text, word->text[0] != '\0' ? "; " : "",
+		    reason->text, reason->text[0] != '\0' ? "; " : "",
 		    facts->flaw.text);
-	return says(health.status == OCF_SUCCESS ? OCF_DEGRADED
-						 : OCF_DEGRADED_PROMOTED);
+	return health_of(health.status == OCF_SUCCESS ? OCF_DEGRADED
+						      : OCF_DEGRADED_PROMOTED);
 }
 
 struct health
@@ -234,53 +235,53 @@ decide_monitor(
 {
 	why_set(ret_why, "%s", "");
 	if (is_being_built(facts) && (!probe || facts->build == BUILD_RUNNING))
-		return built(facts, ret_why);
+		return judge_rebuild(facts, ret_why);
 	if (facts->starts && facts->presence != PROCESS_RUNNING)
-		return says(OCF_SUCCESS);
+		return health_of(OCF_SUCCESS);
 	if (is_death_reported(facts) && !probe)
-		return says(OCF_RUNNING_PROMOTED);
+		return health_of(OCF_RUNNING_PROMOTED);
 	switch (facts->presence) {
 	case PROCESS_ABSENT:
 		if (!probe)
 			why_set(ret_why, "the database is not running");
-		return says(OCF_NOT_RUNNING);
+		return health_of(OCF_NOT_RUNNING);
 	case PROCESS_STRAY:
 		why_set(ret_why,
 		    "the database is down, but process %d still runs in its "
 		    "data directory",
 		    (int)facts->pid);
-		return says(OCF_ERR_GENERIC);
+		return health_of(OCF_ERR_GENERIC);
 	case PROCESS_RUNNING:
 		break;
 	}
 	return judge_surroundings(
-	    facts, running(facts, tries, ret_why), ret_why);
+	    facts, judge_running(facts, tries, ret_why), ret_why);
 }
 
 /* Maximum of a reason's hash, which saved_state.h must be able to store. The
  * hash is never 0, which means that there was no reason. */
-#define TOLD_MAX 999999999
+#define REASON_HASH_MAX 999999999
 
 static unsigned
-number_of(const char *sentence)
+hash_reason(const char *sentence)
 {
 	uint32_t number = FNV1A_BEGIN;
 
 	for (; *sentence != '\0'; sentence++)
 		if (*sentence < '0' || *sentence > '9')
 			number = fnv1a_add(number, sentence, 1);
-	return number % TOLD_MAX + 1;
+	return number % REASON_HASH_MAX + 1;
 }
 
 unsigned
-decide_monitor_tell(unsigned told, struct health *health, struct why *why)
+decide_monitor_tell(unsigned last_hash, struct health *health, struct why *why)
 {
 	bool is_promoted = health->status == OCF_DEGRADED_PROMOTED;
-	unsigned now = number_of(why->text);
+	unsigned now = hash_reason(why->text);
 
 	if (health->status != OCF_DEGRADED && !is_promoted)
 		return 0;
-	if (told == 0 || told == now)
+	if (last_hash == 0 || last_hash == now)
 		return now;
 	health->status = is_promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS;
 	why_set(why, "%s", "");

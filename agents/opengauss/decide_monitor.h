@@ -53,11 +53,11 @@ bool decide_monitor_must_be_restarted(const struct facts *facts);
  * Makes Pacemaker show a changed reason. It keeps the reason of the first of
  * several equal results. So if the reason for being degraded has changed, the
  * instance is reported as healthy once, and as degraded again by the next
- * monitor. told is this function's previous return value, a hash of the reason.
- * Changed numbers do not count as another reason.
+ * monitor. last_hash is this function's previous return value, a hash of the
+ * reason. Changed numbers do not count as another reason.
  */
 unsigned decide_monitor_tell(
-    unsigned told, struct health *health, struct why *why);
+    unsigned last_hash, struct health *health, struct why *why);
 
 /* tries is the number of consecutive monitors without a reply after which the
  * server has failed. *ret_why is "" if the instance is healthy. */

@@ -4,8 +4,9 @@
 #include "agents/opengauss/facts.h"
 #include "lib/why.h"
 
-/* Room for the WAL of a new copy, which the primary's size does not include. */
-#define WAL_ROOM_MB 512
+/* Space for the WAL of a new copy, which the primary's size does not include.
+ */
+#define WAL_SPACE_MB 512
 
 static bool
 is_foreign(const struct facts *facts)
@@ -86,7 +87,7 @@ is_too_soon_to_rebuild(const struct facts *facts)
  * older term than this standby's is certainly wrong.
  */
 static enum rebuild
-source_objection(const struct facts *facts)
+check_source(const struct facts *facts)
 {
 	const struct answer_surroundings *around = &facts->around;
 
@@ -167,7 +168,7 @@ decide_rebuild_content(const struct facts *facts)
 
 /* Every build passes here. */
 static enum rebuild
-overwrite_objection(const struct facts *facts)
+check_overwrite(const struct facts *facts)
 {
 	struct overwrite_facts data = {
 		.content = decide_rebuild_content(facts),
@@ -233,7 +234,7 @@ is_kept_in_place(const struct facts *facts, enum rebuild_policy policy)
 enum rebuild
 decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 {
-	enum rebuild objection = source_objection(facts);
+	enum rebuild verdict = check_source(facts);
 
 	if (facts->build == BUILD_RUNNING)
 		return REBUILD_UNDER_WAY;
@@ -242,8 +243,8 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 	if (!can_be_written(facts) && is_asked_for(facts))
 		return REBUILD_NO_DISK;
 	if (is_asked_for(facts))
-		return objection == REBUILD_BEGIN ? overwrite_objection(facts)
-						  : objection;
+		return verdict == REBUILD_BEGIN ? check_overwrite(facts)
+						: verdict;
 	if (!is_up_and_unusable(facts) && !is_down_and_unusable(facts))
 		return REBUILD_NOT_NEEDED;
 	if (policy_for(facts, policy) == REBUILD_NEVER)
@@ -254,12 +255,11 @@ decide_rebuild(const struct facts *facts, enum rebuild_policy policy)
 		return REBUILD_GIVEN_UP;
 	/* Only an administrator ends this wait, so say so even while the record
 	 * forbids the rebuild. */
-	if ((objection == REBUILD_BEGIN ||
-		(objection == REBUILD_COUNTED_ON && !is_foreign(facts))) &&
+	if ((verdict == REBUILD_BEGIN ||
+		(verdict == REBUILD_COUNTED_ON && !is_foreign(facts))) &&
 	    is_kept_in_place(facts, policy))
 		return REBUILD_KEPT;
-	return objection == REBUILD_BEGIN ? overwrite_objection(facts)
-					  : objection;
+	return verdict == REBUILD_BEGIN ? check_overwrite(facts) : verdict;
 }
 
 bool
@@ -276,11 +276,11 @@ decide_rebuild_fits_beside(const struct facts *facts)
 {
 	uint64_t needed_mb = facts->room.needed_mb;
 
-	return facts->room.free_mb >= needed_mb + needed_mb / 4 + WAL_ROOM_MB;
+	return facts->room.free_mb >= needed_mb + needed_mb / 4 + WAL_SPACE_MB;
 }
 
 static const char *
-sentence(enum rebuild rebuild)
+verdict_text(enum rebuild rebuild)
 {
 	switch (rebuild) {
 	case REBUILD_NOT_NEEDED:
@@ -333,15 +333,16 @@ decide_rebuild_why(
 	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
 
 	if (rebuild == REBUILD_NO_KEEPER)
-		why_set(ret_why, "%s: %.400s", sentence(rebuild),
+		why_set(ret_why, "%s: %.400s", verdict_text(rebuild),
 		    facts->keeper_word.text);
 	else if (rebuild == REBUILD_KEPT &&
 		 decide_rebuild_loss(facts) == REBUILD_LOSES_RANGE)
-		why_set(ret_why, "%s: its log from %s to %s", sentence(rebuild),
+		why_set(ret_why, "%s: its log from %s to %s",
+		    verdict_text(rebuild),
 		    lsn_text((struct lsn){ facts->around.fork_lsn }, from),
 		    lsn_text(facts->server.lsn, to));
 	else if (rebuild == REBUILD_NO_COPY)
-		why_set(ret_why, "%s: its data %s", sentence(rebuild),
+		why_set(ret_why, "%s: its data %s", verdict_text(rebuild),
 		    decide_overwrite_text(decide_rebuild_content(facts)));
 	else if (rebuild == REBUILD_NO_ROOM)
 		why_set(ret_why,
@@ -349,8 +350,8 @@ decide_rebuild_why(
 		    "%u MB are free, the primary has %u MB",
 		    facts->room.free_mb, facts->room.needed_mb);
 	else if (rebuild == REBUILD_COUNTED_ON)
-		why_set(ret_why, "%s: %.400s", sentence(rebuild),
+		why_set(ret_why, "%s: %.400s", verdict_text(rebuild),
 		    facts->around.build_objection.text);
 	else
-		why_set(ret_why, "%s", sentence(rebuild));
+		why_set(ret_why, "%s", verdict_text(rebuild));
 }

@@ -36,14 +36,14 @@ static bool
 read_file(const struct instance *instance, const char *path,
     struct server_environment *ret_environment, char ret_gausshome[PATH_MAX])
 {
-	struct owner_euid guise;
+	struct owner_euid credentials;
 	bool is_read;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &credentials))
 		return false;
 	is_read = server_environment_read(
 	    path, instance->home, ret_environment, ret_gausshome, PATH_MAX);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&credentials);
 	return is_read;
 }
 
@@ -123,7 +123,7 @@ environment_remember(const struct observer *observer, pid_t server)
 #define FILES_WANTED 1000000
 
 static void
-describe(const struct instance *instance, struct login_user *ret_user)
+describe_owner(const struct instance *instance, struct login_user *ret_user)
 {
 	static struct account_groups groups;
 
@@ -147,7 +147,7 @@ describe(const struct instance *instance, struct login_user *ret_user)
 /* If root may not raise the hard limit, for example in a container, uses the
  * present one. */
 static void
-set(int resource, rlim_t soft, rlim_t hard)
+set_limit(int resource, rlim_t soft, rlim_t hard)
 {
 	struct rlimit now, wanted = { soft < hard ? soft : hard, hard };
 
@@ -170,25 +170,28 @@ larger(rlim_t a, rlim_t b)
 }
 
 static void
-raise_to(
+raise_limit(
     int resource, const struct login_limits *limits, enum login_limit which)
 {
 	struct rlimit now;
 
 	if (getrlimit(resource, &now) == 0)
-		set(resource, larger(now.rlim_cur, limits->soft[which].number),
+		set_limit(resource,
+		    larger(now.rlim_cur, limits->soft[which].number),
 		    larger(now.rlim_max, limits->hard[which].number));
 }
 
 static void
-adopt(int resource, const struct login_limits *limits, enum login_limit which)
+adopt_limit(
+    int resource, const struct login_limits *limits, enum login_limit which)
 {
 	const struct login_value *soft = &limits->soft[which],
 				 *hard = &limits->hard[which];
 	struct rlimit now;
 
 	if (getrlimit(resource, &now) == 0)
-		set(resource, soft->rank > 0 ? soft->number : now.rlim_cur,
+		set_limit(resource,
+		    soft->rank > 0 ? soft->number : now.rlim_cur,
 		    hard->rank > 0 ? hard->number : now.rlim_max);
 }
 
@@ -208,11 +211,11 @@ raise_files(const struct login_limits *limits)
 	    strtoull(text, NULL, 10) < wanted)
 		wanted = strtoull(text, NULL, 10);
 	wanted = larger(wanted, now.rlim_max);
-	set(RLIMIT_NOFILE, wanted, wanted);
+	set_limit(RLIMIT_NOFILE, wanted, wanted);
 }
 
 static void
-give_up_protection(void)
+drop_oom_protection(void)
 {
 	char text[16];
 	int fd;
@@ -236,12 +239,12 @@ allowance_take(const struct instance *instance)
 	struct login_limits limits;
 	struct login_user user;
 
-	describe(instance, &user);
+	describe_owner(instance, &user);
 	login_limits_read(&user, &limits);
 	raise_files(&limits);
-	raise_to(RLIMIT_NPROC, &limits, LOGIN_NPROC);
-	raise_to(RLIMIT_MEMLOCK, &limits, LOGIN_MEMLOCK);
-	adopt(RLIMIT_STACK, &limits, LOGIN_STACK);
-	adopt(RLIMIT_CORE, &limits, LOGIN_CORE);
-	give_up_protection();
+	raise_limit(RLIMIT_NPROC, &limits, LOGIN_NPROC);
+	raise_limit(RLIMIT_MEMLOCK, &limits, LOGIN_MEMLOCK);
+	adopt_limit(RLIMIT_STACK, &limits, LOGIN_STACK);
+	adopt_limit(RLIMIT_CORE, &limits, LOGIN_CORE);
+	drop_oom_protection();
 }

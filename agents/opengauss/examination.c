@@ -20,7 +20,7 @@
 #define REPEAT_S 30
 
 static struct moment
-share(struct moment deadline, int64_t most_ms)
+share_of_time(struct moment deadline, int64_t most_ms)
 {
 	struct moment now = moment_now();
 
@@ -29,7 +29,7 @@ share(struct moment deadline, int64_t most_ms)
 }
 
 static void
-store(const char *resource, const struct defect_file *file)
+store_defects(const char *resource, const struct defect_file *file)
 {
 	int error = defect_file_write(RUN_DIR, resource, file);
 
@@ -47,7 +47,7 @@ stamp_for(const struct defect *trial, const struct requirements *found)
 
 /* A trial costs as much as many monitors, so it runs only after a change. */
 static void
-review_trial(struct observer *observer, const struct requirements *found,
+update_trial(struct observer *observer, const struct requirements *found,
     struct moment deadline, struct defect_file *file)
 {
 	uint32_t now_s = (uint32_t)(moment_now().ms / 1000);
@@ -58,7 +58,7 @@ review_trial(struct observer *observer, const struct requirements *found,
 		return;
 	environment_find(observer);
 	is_known = conf_trial_run(
-	    &observer->instance, share(deadline, TRIAL_MS), &trial);
+	    &observer->instance, share_of_time(deadline, TRIAL_MS), &trial);
 	if (is_known || !is_same)
 		file->trial = trial;
 	file->stamp = stamp_for(&file->trial, found);
@@ -75,13 +75,13 @@ examine_files(struct observer *observer, const struct facts *facts,
 	enum defect_kind kind;
 
 	if (facts->disk.trouble == DISK_HANGS ||
-	    !requirements_examine(
-		&observer->instance, share(deadline, FILES_MS), ret_found))
+	    !requirements_examine(&observer->instance,
+		share_of_time(deadline, FILES_MS), ret_found))
 		return false;
 	/* The programs may be missing, or unsafe to run. */
 	if (facts->flaw.text[0] != '\0')
 		return true;
-	review_trial(observer, ret_found, deadline, file);
+	update_trial(observer, ret_found, deadline, file);
 	kind = file->trial.kind;
 	/* In lite mode a promotion needs no reload. */
 	if (kind == DEFECT_SETTINGS && params_are_lite(observer->params))
@@ -111,7 +111,7 @@ examination_review(
 	decide_defect_add(&worst, found.start.kind, found.start.cause);
 	decide_defect_add(&worst, found.tls.kind, found.tls.cause);
 	file.worst = worst;
-	store(observer->resource, &file);
+	store_defects(observer->resource, &file);
 	if (facts->flaw.text[0] == '\0') {
 		why_set(&facts->flaw, "%s", found.start.cause);
 		facts->flaw_allows_build = found.start.kind != DEFECT_NONE &&
@@ -130,7 +130,7 @@ examination_allows_start(
 	/* A timeout allows the start. This check prevents writes below an empty
 	 * mount point, and a disk that hangs is still mounted. */
 	(void)requirements_examine_volumes(
-	    &observer->instance, share(deadline, FILES_MS), &defect);
+	    &observer->instance, share_of_time(deadline, FILES_MS), &defect);
 	if (defect.kind != DEFECT_NONE)
 		why_set(why, "%s", defect.cause);
 	return defect.kind == DEFECT_NONE;
@@ -144,10 +144,10 @@ examination_explain_failure(
 	struct defect defect;
 
 	(void)conf_trial_run(
-	    &observer->instance, share(deadline, TRIAL_MS), &defect);
+	    &observer->instance, share_of_time(deadline, TRIAL_MS), &defect);
 	if (defect.kind == DEFECT_NONE &&
 	    requirements_examine(
-		&observer->instance, share(deadline, FILES_MS), &found))
+		&observer->instance, share_of_time(deadline, FILES_MS), &found))
 		defect = found.start;
 	if (defect.kind != DEFECT_NONE)
 		why_set(why, "%s", defect.cause);
@@ -162,7 +162,7 @@ examination_note_failure(const char *resource, const char *reason)
 	defect_file_read(RUN_DIR, resource, &file);
 	file.worst = (struct defect){ DEFECT_NONE, "" };
 	decide_defect_add(&file.worst, DEFECT_FAILED, reason);
-	store(resource, &file);
+	store_defects(resource, &file);
 }
 
 void

@@ -38,7 +38,7 @@
 #define BYTES_MB    (UINT64_C(1024) * 1024)
 
 static uint64_t
-sum(const char *pattern, dev_t device)
+sum_file_sizes(const char *pattern, dev_t device)
 {
 	glob_t found = { 0 };
 	uint64_t bytes = 0;
@@ -59,9 +59,10 @@ temporary_files_mb(const char *datadir, dev_t device)
 {
 	if (chdir(datadir) != 0)
 		return 0;
-	return (unsigned)((sum("base/pgsql_tmp/*", device) +
-			      sum("pg_tblspc/*/*/pgsql_tmp/*", device)) /
-			  BYTES_MB);
+	return (
+	    unsigned)((sum_file_sizes("base/pgsql_tmp/*", device) +
+			  sum_file_sizes("pg_tblspc/*/*/pgsql_tmp/*", device)) /
+		      BYTES_MB);
 }
 
 #define PAGE_BYTES 8192
@@ -77,7 +78,7 @@ temporary_files_mb(const char *datadir, dev_t device)
 
 /* A report from the child: one before it accesses a directory, and a last one
  * with the result. */
-struct word {
+struct probe_report {
 	char path[1024]; /* short enough for an atomic write to a pipe */
 	bool is_over;
 	enum disk_trouble trouble;
@@ -85,7 +86,7 @@ struct word {
 	unsigned free_mb, temporary_mb;
 };
 
-/* The following functions run in the child. */
+/* The following functions run in the disk probe's child. */
 
 struct probe {
 	const char *datadir;
@@ -95,36 +96,36 @@ struct probe {
 };
 
 static void
-fail(struct word *word, int error)
+record_error(struct probe_report *report, int error)
 {
-	word->error = error;
+	report->error = error;
 	if (error == ENOSPC || error == EDQUOT)
-		word->trouble = DISK_FULL;
+		report->trouble = DISK_FULL;
 	else
-		word->trouble = error == EROFS ? DISK_READ_ONLY : DISK_FAILS;
+		report->trouble = error == EROFS ? DISK_READ_ONLY : DISK_FAILS;
 }
 
 static void
-look_for_room(int directory, struct word *word)
+check_free_space(int directory, struct probe_report *report)
 {
 	struct statvfs st;
 
 	if (fstatvfs(directory, &st) != 0) {
-		fail(word, errno);
+		record_error(report, errno);
 		return;
 	}
-	word->free_mb =
+	report->free_mb =
 	    (unsigned)((uint64_t)st.f_bavail * st.f_frsize / BYTES_MB);
 	if ((st.f_flag & ST_RDONLY) != 0)
-		word->trouble = DISK_READ_ONLY;
-	else if (word->free_mb < LEAST_MB)
-		word->trouble = DISK_FULL;
+		report->trouble = DISK_READ_ONLY;
+	else if (report->free_mb < LEAST_MB)
+		report->trouble = DISK_FULL;
 }
 
 /* Writes and syncs a page in an unnamed file. Does nothing if the file system
  * does not support such files. */
 static void
-write_page(int directory, struct word *word)
+write_page(int directory, struct probe_report *report)
 {
 	static const char page[PAGE_BYTES] = "written to see whether it can be";
 	int fd = openat(
@@ -132,29 +133,30 @@ write_page(int directory, struct word *word)
 
 	if (fd < 0) {
 		if (errno != EOPNOTSUPP && errno != EISDIR && errno != ENOENT)
-			fail(word, errno);
+			record_error(report, errno);
 		return;
 	}
 	errno = EIO;
 	if (write(fd, page, sizeof(page)) != (ssize_t)sizeof(page) ||
 	    fdatasync(fd) != 0)
-		fail(word, errno);
+		record_error(report, errno);
 	close(fd);
 }
 
 static void
-look_for_the_cause(int directory, const char *datadir, struct word *word)
+measure_temporary_files(
+    int directory, const char *datadir, struct probe_report *report)
 {
 	struct stat st;
 
-	if (word->trouble == DISK_FULL && fstat(directory, &st) == 0)
-		word->temporary_mb = temporary_files_mb(datadir, st.st_dev);
+	if (report->trouble == DISK_FULL && fstat(directory, &st) == 0)
+		report->temporary_mb = temporary_files_mb(datadir, st.st_dev);
 }
 
 static void
-say(int fd, const struct word *word)
+send_report(int fd, const struct probe_report *report)
 {
-	if (write(fd, word, sizeof(*word)) != (ssize_t)sizeof(*word))
+	if (write(fd, report, sizeof(*report)) != (ssize_t)sizeof(*report))
 		_exit(EXIT_FAILURE);
 }
 
@@ -175,10 +177,11 @@ is_new_device(struct probe *probe, int directory)
 }
 
 static void
-announce(const struct probe *probe, const char *path, struct word *word)
+report_path(
+    const struct probe *probe, const char *path, struct probe_report *report)
 {
-	snprintf(word->path, sizeof(word->path), "%.1023s", path);
-	say(probe->out, word);
+	snprintf(report->path, sizeof(report->path), "%.1023s", path);
+	send_report(probe->out, report);
 }
 
 /* Checks a directory, and exits after reporting a fault. A missing directory is
@@ -186,27 +189,27 @@ announce(const struct probe *probe, const char *path, struct word *word)
 static void
 try_directory(struct probe *probe, const char *path, bool has_links)
 {
-	struct word word = { .is_over = false };
+	struct probe_report report = { .is_over = false };
 	char real[PATH_MAX];
 	int fd;
 
-	announce(probe, path, &word);
+	report_path(probe, path, &report);
 	if (has_links && realpath(path, real) != NULL)
-		announce(probe, real, &word);
+		report_path(probe, real, &report);
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd >= 0) {
-		look_for_room(fd, &word);
-		if (word.trouble == DISK_SOUND && is_new_device(probe, fd))
-			write_page(fd, &word);
-		look_for_the_cause(fd, probe->datadir, &word);
+		check_free_space(fd, &report);
+		if (report.trouble == DISK_SOUND && is_new_device(probe, fd))
+			write_page(fd, &report);
+		measure_temporary_files(fd, probe->datadir, &report);
 		close(fd);
 	} else if (errno != ENOENT) {
-		fail(&word, errno);
+		record_error(&report, errno);
 	}
-	if (word.trouble == DISK_SOUND)
+	if (report.trouble == DISK_SOUND)
 		return;
-	word.is_over = true;
-	say(probe->out, &word);
+	report.is_over = true;
+	send_report(probe->out, &report);
 	_exit(EXIT_SUCCESS);
 }
 
@@ -218,7 +221,7 @@ try_volume(const struct volume *volume, void *probe)
 
 /* Runs as the owner, because root may also write into the reserved space. */
 static void
-work(const struct instance *instance, int out)
+probe_in_child(const struct instance *instance, int out)
 {
 	struct probe probe = { .datadir = instance->datadir, .out = out };
 	int none = open("/dev/null", O_RDWR | O_CLOEXEC);
@@ -232,20 +235,20 @@ work(const struct instance *instance, int out)
 		_exit(EXIT_FAILURE);
 	try_directory(&probe, instance->datadir, false);
 	volumes_each(instance->datadir, try_volume, &probe);
-	say(out, &(struct word){ .is_over = true });
+	send_report(out, &(struct probe_report){ .is_over = true });
 	_exit(EXIT_SUCCESS);
 }
 
 /* The following functions run in the agent. */
 
 static bool
-hear(int fd, struct moment until, struct word *word)
+receive_report(int fd, struct moment until, struct probe_report *report)
 {
 	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
 	int64_t ms = moment_left_ms(until, moment_now());
 
 	return poll(&poll_fd, 1, (int)ms) > 0 &&
-	       read(fd, word, sizeof(*word)) == (ssize_t)sizeof(*word);
+	       read(fd, report, sizeof(*report)) == (ssize_t)sizeof(*report);
 }
 
 static void
@@ -258,25 +261,25 @@ name_mount(const char *path, struct disk_facts *disk)
 /* Reads the child's reports until the first fault. If the child stops
  * reporting, the file system hangs. */
 static void
-listen(int fd, struct moment until, struct disk_facts *disk)
+collect_reports(int fd, struct moment until, struct disk_facts *disk)
 {
-	struct word word = { .is_over = true };
+	struct probe_report report = { .is_over = true };
 
-	while (hear(fd, until, &word) && !word.is_over)
+	while (receive_report(fd, until, &report) && !report.is_over)
 		continue;
-	word.path[sizeof(word.path) - 1] = '\0';
-	disk->trouble = word.trouble;
-	disk->error = word.error;
-	disk->free_mb = word.free_mb;
-	disk->temporary_mb = word.temporary_mb;
-	if (!word.is_over && moment_left_ms(until, moment_now()) == 0)
+	report.path[sizeof(report.path) - 1] = '\0';
+	disk->trouble = report.trouble;
+	disk->error = report.error;
+	disk->free_mb = report.free_mb;
+	disk->temporary_mb = report.temporary_mb;
+	if (!report.is_over && moment_left_ms(until, moment_now()) == 0)
 		disk->trouble = DISK_HANGS;
 	if (disk->trouble != DISK_SOUND)
-		name_mount(word.path, disk);
+		name_mount(report.path, disk);
 }
 
 static void
-look(const struct instance *instance, struct moment until,
+run_probe(const struct instance *instance, struct moment until,
     struct disk_facts *disk)
 {
 	int fds[2];
@@ -287,11 +290,11 @@ look(const struct instance *instance, struct moment until,
 	pid = fork();
 	if (pid == 0) {
 		close(fds[0]);
-		work(instance, fds[1]);
+		probe_in_child(instance, fds[1]);
 	}
 	close(fds[1]);
 	if (pid > 0) {
-		listen(fds[0], until, disk);
+		collect_reports(fds[0], until, disk);
 		disk->is_new = disk->trouble == DISK_HANGS;
 		/* Do not kill a child that hangs: as long as it has the lock,
 		 * later checks know that its write hangs. init reaps it. */
@@ -337,7 +340,7 @@ disk_look(const struct observer *observer, struct moment deadline,
 		recall_mount(observer, ret_disk);
 		return;
 	}
-	look(&observer->instance, until, ret_disk);
+	run_probe(&observer->instance, until, ret_disk);
 	if (ret_disk->is_new &&
 	    pwrite(lock, ret_disk->mount, sizeof(ret_disk->mount), 0) < 0)
 		log_debug("The file system that hangs is not remembered");
@@ -387,17 +390,17 @@ is_since(const struct stat *st, unsigned since_s)
 }
 
 static bool
-look_into(const struct instance *instance, const char *parent, unsigned since_s,
-    char *ret_words, size_t size)
+search_crash_reports(const struct instance *instance, const char *parent,
+    unsigned since_s, char *ret_message, size_t size)
 {
 	char path[PATH_MAX + sizeof(REPORTS) + 1], text[HEAD_MAX];
 	const struct dirent *entry;
-	struct owner_euid guise;
+	struct owner_euid credentials;
 	bool found = false;
 	struct stat st;
 	DIR *directory;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &credentials))
 		return false;
 	snprintf(path, sizeof(path), "%s/" REPORTS, parent);
 	directory = opendir(path);
@@ -409,10 +412,10 @@ look_into(const struct instance *instance, const char *parent, unsigned since_s,
 			AT_SYMLINK_NOFOLLOW) == 0 &&
 		    is_since(&st, since_s) &&
 		    read_head(dirfd(directory), entry->d_name, text) &&
-		    memory_error_ended(text, ret_words, size);
+		    memory_error_ended(text, ret_message, size);
 	if (directory != NULL)
 		closedir(directory);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&credentials);
 	return found;
 }
 
@@ -436,13 +439,14 @@ void
 crash_look(const struct observer *observer, struct facts *facts)
 {
 	const struct instance *instance = &observer->instance;
-	char *words = facts->memory_error, home[PATH_MAX];
+	char *message = facts->memory_error, home[PATH_MAX];
 	unsigned since_s = facts->memory.launched_before_s;
 	size_t size = sizeof(facts->memory_error);
 
 	if (!observer->params->uce_detection ||
-	    memory_error_find(runs_since_s(facts), words, size) ||
-	    look_into(instance, instance->datadir, since_s, words, size))
+	    memory_error_find(runs_since_s(facts), message, size) ||
+	    search_crash_reports(
+		instance, instance->datadir, since_s, message, size))
 		return;
 	/* GAUSSLOG is in the environment of a running server, or in the one
 	 * prepared for the next start. */
@@ -451,11 +455,12 @@ crash_look(const struct observer *observer, struct facts *facts)
 		    facts->pid, "GAUSSLOG", home, sizeof(home))) ||
 	    server_environment_value(
 		&instance->environment, "GAUSSLOG", home, sizeof(home)))
-		(void)look_into(instance, home, since_s, words, size);
+		(void)search_crash_reports(
+		    instance, home, since_s, message, size);
 }
 
 /* Free space with which a disk is not full: four files of WAL. */
-#define ROOM_MB 64
+#define ENOUGH_FREE_MB 64
 
 /* Returns true if the host has a memory error. A restart does not help: more
  * memory may fail, and the lost page may have had data. */
@@ -474,7 +479,7 @@ static bool
 is_full_of_temporary_files(const struct disk_facts *disk)
 {
 	return disk->trouble == DISK_FULL &&
-	       disk->free_mb + disk->temporary_mb >= ROOM_MB;
+	       disk->free_mb + disk->temporary_mb >= ENOUGH_FREE_MB;
 }
 
 static bool

@@ -97,11 +97,11 @@ await_drained(const struct instance *instance, struct moment deadline)
 }
 
 #define SAVED_STATE_MS 1000
-#define BEGUN_LOOK_MS  10
+#define BEGUN_POLL_MS  10
 #define DEATH_MS       1000
-#define STUCK_LOOKS    10
-#define STUCK_LOOK_MS  30
-#define SAVED_LOOK_MS  20
+#define STUCK_POLLS    10
+#define STUCK_POLL_MS  30
+#define SAVED_POLL_MS  20
 /* How long the process may take to exit after its shutdown is complete; then it
  * is killed. */
 #define EXIT_MS 1000
@@ -110,7 +110,7 @@ await_drained(const struct instance *instance, struct moment deadline)
 
 /* Returns the end of a percentage of the time left. */
 static struct moment
-share(struct moment deadline, int64_t percent)
+share_of_time(struct moment deadline, int64_t percent)
 {
 	return moment_share(deadline, moment_now(), percent);
 }
@@ -138,8 +138,8 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 	while (!ended && moment_left_ms(until, moment_now()) > 0) {
 		int64_t ms = moment_left_ms(until, moment_now());
 
-		if (ms > SAVED_LOOK_MS)
-			ms = SAVED_LOOK_MS;
+		if (ms > SAVED_POLL_MS)
+			ms = SAVED_POLL_MS;
 		ended = has_ended(fd, ms) ||
 			(fd < 0 && !process_is_of(instance, postmaster)) ||
 			(what == HALT_SAVED &&
@@ -155,10 +155,10 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 }
 
 static void
-await_moment(pid_t postmaster, struct moment until)
+await_safe_shutdown(pid_t postmaster, struct moment until)
 {
 	if (!shutdown_await_moment(
-		postmaster, moment_earlier(share(until, 25),
+		postmaster, moment_earlier(share_of_time(until, 25),
 				moment_after(moment_now(), MOMENT_MS))))
 		log_warning(
 		    "The server's thread txnsnapcapturer stays busy: the shutdown may take 30 s longer");
@@ -178,7 +178,7 @@ stop_by(const struct instance *instance, int signal, enum halt_until what,
 	if (process_find(instance, &postmaster) != PROCESS_RUNNING)
 		return true;
 	if (signal == SIGINT)
-		await_moment(postmaster, until);
+		await_safe_shutdown(postmaster, until);
 	fd = process_watch(postmaster);
 	if (fd < 0 && errno == ESRCH)
 		return true;
@@ -242,7 +242,7 @@ end_starter(const struct observer *observer, struct moment until)
 		return false;
 	}
 	while (process_find(&observer->instance, &pid) != PROCESS_RUNNING &&
-	       !has_ended(fd, BEGUN_LOOK_MS) &&
+	       !has_ended(fd, BEGUN_POLL_MS) &&
 	       moment_left_ms(until, moment_now()) > 0)
 		;
 	end_helper(observer);
@@ -266,11 +266,11 @@ is_unresponsive(const struct instance *instance)
 {
 	pid_t pid;
 
-	for (int looks = 0; looks < STUCK_LOOKS; looks++) {
+	for (int polls = 0; polls < STUCK_POLLS; polls++) {
 		if (process_find(instance, &pid) != PROCESS_RUNNING ||
 		    !process_is_stuck(pid))
 			return false;
-		(void)poll(NULL, 0, STUCK_LOOK_MS);
+		(void)poll(NULL, 0, STUCK_POLL_MS);
 	}
 	return true;
 }
@@ -280,18 +280,19 @@ ask_to_stop(const struct instance *instance, enum halt_until what,
     struct moment deadline)
 {
 	if (what == HALT_SAVED &&
-	    await_drained(instance, share(deadline, 20)) &&
-	    stop_by(instance, SIGKILL, HALT_ENDED, share(deadline, 50))) {
+	    await_drained(instance, share_of_time(deadline, 20)) &&
+	    stop_by(
+		instance, SIGKILL, HALT_ENDED, share_of_time(deadline, 50))) {
 		log_info("The primary was killed, not shut down: its standbys "
 			 "have all that it wrote");
 		return;
 	}
-	if (stop_by(instance, SIGINT, what, share(deadline, 60)))
+	if (stop_by(instance, SIGINT, what, share_of_time(deadline, 60)))
 		return;
 	log_warning("A fast stop did not end the database in %s, an immediate "
 		    "one follows",
 	    instance->datadir);
-	if (stop_by(instance, SIGQUIT, HALT_ENDED, share(deadline, 50)))
+	if (stop_by(instance, SIGQUIT, HALT_ENDED, share_of_time(deadline, 50)))
 		return;
 	log_warning("An immediate stop did not end the database in %s, it is "
 		    "killed",
@@ -309,7 +310,7 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 	/* A server that started after the keeper was informed of the stop would
 	 * look like a new run to it, and its end like a crash: inform the
 	 * keeper again. */
-	if (end_starter(observer, share(deadline, 20)))
+	if (end_starter(observer, share_of_time(deadline, 20)))
 		keeper_stand_down(observer, deadline);
 	end_helper(observer);
 	if (process_find(instance, &pid) == PROCESS_ABSENT)

@@ -29,7 +29,7 @@
 #define SAVED_STATE_MS 200
 
 static struct moment
-share(struct moment deadline, int64_t most_ms)
+share_of_time(struct moment deadline, int64_t most_ms)
 {
 	struct moment now = moment_now();
 	int64_t ms = moment_left_ms(deadline, now) * SHARE / 100;
@@ -69,7 +69,7 @@ monitor_interval_s(void)
 /* Fails if the text does not fit, because a truncated name could be that of
  * another object. */
 static bool
-copy(char *to, size_t size, const char *from)
+copy_text(char *to, size_t size, const char *from)
 {
 	if (strlen(from) >= size)
 		return false;
@@ -78,7 +78,7 @@ copy(char *to, size_t size, const char *from)
 }
 
 static void
-describe_wishes(
+fill_sync_targets(
     const struct opengauss_params *params, struct request_registration *of)
 {
 	of->sync_least = params->sync_least;
@@ -103,8 +103,9 @@ local_access(const struct opengauss_params *params)
 }
 
 static bool
-describe(const struct observer *observer, bool is_news, struct moment deadline,
-    struct request_registration *of, struct why *ret_complaint)
+fill_registration(const struct observer *observer, bool must_refresh,
+    struct moment deadline, struct request_registration *of,
+    struct why *ret_complaint)
 {
 	const struct opengauss_params *params = observer->params;
 	const struct instance *instance = &observer->instance;
@@ -122,25 +123,27 @@ describe(const struct observer *observer, bool is_news, struct moment deadline,
 	of->wal_limit = (uint8_t)params->wal_limit;
 	of->local_access = (uint8_t)local_access(params);
 	if (!params->release &&
-	    !copy(of->replication_access, sizeof(of->replication_access),
+	    !copy_text(of->replication_access, sizeof(of->replication_access),
 		params->replication_access))
 		strcpy(of->replication_access, "nodes");
 	/* A value that is too long still keeps the region from writing blindly.
 	 */
 	if (!params->release &&
-	    !copy(of->regions, sizeof(of->regions), params->regions))
+	    !copy_text(of->regions, sizeof(of->regions), params->regions))
 		strcpy(of->regions, "too-long");
-	describe_wishes(params, of);
+	fill_sync_targets(params, of);
 	/* An invalid connection string is ignored. */
 	if (params_metadatabase_fits(params, &why))
-		(void)copy(of->metadatabase, sizeof(of->metadatabase),
+		(void)copy_text(of->metadatabase, sizeof(of->metadatabase),
 		    params->metadatabase);
-	node_zone_find(observer, node, is_news, deadline, of, ret_complaint);
-	return copy(of->watchdog, sizeof(of->watchdog),
+	node_zone_find(
+	    observer, node, must_refresh, deadline, of, ret_complaint);
+	return copy_text(of->watchdog, sizeof(of->watchdog),
 		   params_watchdog(params)) &&
-	       copy(of->node, sizeof(of->node), node) &&
-	       copy(of->datadir, sizeof(of->datadir), instance->datadir) &&
-	       copy(of->gausshome, sizeof(of->gausshome), instance->gausshome);
+	       copy_text(of->node, sizeof(of->node), node) &&
+	       copy_text(of->datadir, sizeof(of->datadir), instance->datadir) &&
+	       copy_text(
+		   of->gausshome, sizeof(of->gausshome), instance->gausshome);
 }
 
 static bool
@@ -168,7 +171,7 @@ remember_late(const char *resource, bool late)
 /* Waits only briefly if the last request timed out: a failover runs many
  * actions on a node one after the other, and clients wait for all of them. */
 static enum client_outcome
-put(const struct observer *observer, const struct request *request,
+send_request(const struct observer *observer, const struct request *request,
     struct moment deadline, struct answer *ret_answer, char *text, size_t size,
     struct why *why)
 {
@@ -186,22 +189,23 @@ put(const struct observer *observer, const struct request *request,
 }
 
 static enum client_outcome
-ask(const struct observer *observer, struct request *request,
+ask_keeper(const struct observer *observer, struct request *request,
     struct moment deadline, struct answer *ret_answer, struct why *why)
 {
-	bool is_news = request->kind == REQUEST_REGISTER && request->flag;
+	bool must_refresh = request->kind == REQUEST_REGISTER && request->flag;
 	enum client_outcome outcome;
 	struct why complaint;
 
-	if (!copy(request->database, sizeof(request->database),
+	if (!copy_text(request->database, sizeof(request->database),
 		observer->resource) ||
-	    !describe(observer, is_news, deadline, &request->registration,
-		&complaint)) {
+	    !fill_registration(observer, must_refresh, deadline,
+		&request->registration, &complaint)) {
 		why_set(why, "a name or a path is too long for the keeper "
 			     "(gausshad)");
 		return CLIENT_FAILED;
 	}
-	outcome = put(observer, request, deadline, ret_answer, NULL, 0, why);
+	outcome =
+	    send_request(observer, request, deadline, ret_answer, NULL, 0, why);
 	if (outcome == CLIENT_ANSWERED && ret_answer->kind == ANSWER_DONE &&
 	    ret_answer->why.text[0] == '\0')
 		ret_answer->why = complaint;
@@ -243,7 +247,7 @@ withdraw_score(const char *resource, struct moment deadline)
 	pacemaker_score_attribute(resource, name);
 	remember_score(resource, true);
 	if (!pacemaker_set_attributes(
-		&score, 1, share(deadline, SCORE_MS), &why))
+		&score, 1, share_of_time(deadline, SCORE_MS), &why))
 		log_warning("The promotion score stays: %s", why.text);
 }
 
@@ -276,7 +280,7 @@ revive_s(const struct opengauss_params *params, const struct facts *facts)
 /* Reports parameters that were changed to invalid values while the instance
  * runs. A start would refuse them; here they are ignored. */
 static void
-complain(const struct opengauss_params *params, struct why *ret_complaint)
+check_params(const struct opengauss_params *params, struct why *ret_complaint)
 {
 	if (params_fit(params, ret_complaint))
 		(void)params_metadatabase_fits(params, ret_complaint);
@@ -295,10 +299,11 @@ keeper_sees(const struct observer *observer, struct moment deadline,
 	} text;
 
 	if (facts->presence != PROCESS_RUNNING ||
-	    !copy(request.database, sizeof(request.database),
+	    !copy_text(request.database, sizeof(request.database),
 		observer->resource) ||
-	    !is_done(put(observer, &request, share(deadline, KEEPER_MS),
-			 &answer, (char *)&text, sizeof(text), &why),
+	    !is_done(send_request(observer, &request,
+			 share_of_time(deadline, KEEPER_MS), &answer,
+			 (char *)&text, sizeof(text), &why),
 		&answer, &why) ||
 	    answer.ntext != sizeof(text.seen) || text.seen.pid != facts->pid)
 		return false;
@@ -332,14 +337,14 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 	    facts->memory.held | (facts->ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
-	outcome = ask(observer, &request, share(deadline, KEEPER_MS), &answer,
-	    &facts->keeper_word);
+	outcome = ask_keeper(observer, &request,
+	    share_of_time(deadline, KEEPER_MS), &answer, &facts->keeper_word);
 	facts->kept = is_done(outcome, &answer, &facts->keeper_word);
 	if (facts->kept) {
 		facts->around = answer.around;
 		facts->keeper_word = answer.why;
 		if (answer.why.text[0] == '\0')
-			complain(observer->params, &facts->keeper_word);
+			check_params(observer->params, &facts->keeper_word);
 		if (facts->memory.score_withdrawn)
 			remember_score(observer->resource, false);
 	} else if (!is_primary(facts)) {
@@ -359,10 +364,10 @@ keeper_reload(const struct observer *observer, struct moment deadline)
 	struct why why = { "" };
 
 	(void)pacemaker_node_name(node, deadline, NULL);
-	if (copy(of->node, sizeof(of->node), node) &&
-	    copy(database, sizeof(request.database), observer->resource))
-		(void)put(observer, &request, share(deadline, KEEPER_MS),
-		    &answer, NULL, 0, &why);
+	if (copy_text(of->node, sizeof(of->node), node) &&
+	    copy_text(database, sizeof(request.database), observer->resource))
+		(void)send_request(observer, &request,
+		    share_of_time(deadline, KEEPER_MS), &answer, NULL, 0, &why);
 }
 
 void
@@ -372,8 +377,8 @@ keeper_stand_down(const struct observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	if (is_done(ask(observer, &request, share(deadline, KEEPER_MS), &answer,
-			&why),
+	if (is_done(ask_keeper(observer, &request,
+			share_of_time(deadline, KEEPER_MS), &answer, &why),
 		&answer, &why))
 		return;
 	log_warning("The keeper could not be told that the database is stopped "
@@ -389,8 +394,8 @@ keeper_stay(const struct observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	(void)ask(
-	    observer, &request, share(deadline, KEEPER_MS), &answer, &why);
+	(void)ask_keeper(observer, &request, share_of_time(deadline, KEEPER_MS),
+	    &answer, &why);
 }
 
 bool
@@ -401,8 +406,8 @@ keeper_take_task(const struct observer *observer, struct moment deadline,
 	struct answer answer;
 	struct why why = { "" };
 
-	if (!is_done(ask(observer, &request, share(deadline, KEEPER_MS),
-			 &answer, &why),
+	if (!is_done(ask_keeper(observer, &request,
+			 share_of_time(deadline, KEEPER_MS), &answer, &why),
 		&answer, &why)) {
 		log_warning("What was asked for is not begun: %s", why.text);
 		return false;
@@ -418,8 +423,8 @@ keeper_unregister(const struct observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	if (is_done(ask(observer, &request, share(deadline, KEEPER_MS), &answer,
-			&why),
+	if (is_done(ask_keeper(observer, &request,
+			share_of_time(deadline, KEEPER_MS), &answer, &why),
 		&answer, &why))
 		return;
 	log_warning(
@@ -438,7 +443,7 @@ keeper_grant(const struct observer *observer, enum request_kind kind,
 		.deadline_ms = (uint32_t)moment_left_ms(until, now),
 		.cause = "Pacemaker promotes it" };
 
-	return ask(observer, &request,
+	return ask_keeper(observer, &request,
 	    moment_earlier(until, moment_after(now, KEEPER_MS)), ret_answer,
 	    why);
 }

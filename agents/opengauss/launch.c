@@ -34,7 +34,7 @@
 #include "lib/why.h"
 
 /* Interval between checks of a starting instance. */
-#define LOOK_MS 10
+#define POLL_MS 10
 /* A server that reports "starting up" may still fail. After this time it counts
  * as up; most servers are ready by then. */
 #define SETTLED_MS 1000
@@ -87,7 +87,7 @@ await_reaped(const struct instance *instance, struct moment deadline)
 	if (!pid_file_read(instance, &file))
 		return;
 	while (is_zombie(file.pid) && moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 }
 
 /*
@@ -120,18 +120,24 @@ remove_pid_file(const struct instance *instance, struct why *why)
 	return error == 0;
 }
 
-enum coming { COMING, UP, DOWN, AS_PRIMARY, SHUT };
+enum start_state {
+	START_PENDING,
+	START_UP,
+	START_DOWN,
+	START_AS_PRIMARY,
+	START_DENIED
+};
 
 /* The times at which the server began to report that it is starting, and that
  * it refuses sessions; 0 if it does not report that at present. */
-struct saying {
+struct state_since {
 	struct moment starting, denied;
 };
 
-static enum coming
-look(struct observer *observer, enum launch_until until,
-    struct gs_ctl_child *child, struct moment deadline, struct saying *saying,
-    struct why *ret_state)
+static enum start_state
+check_start(struct observer *observer, enum launch_until until,
+    struct gs_ctl_child *child, struct moment deadline,
+    struct state_since *state_since, struct why *ret_state)
 {
 	bool child_lives = gs_ctl_is_running(child);
 	struct moment now = moment_now();
@@ -144,21 +150,21 @@ look(struct observer *observer, enum launch_until until,
 	    facts.presence == PROCESS_RUNNING ? facts.refusal
 					      : "it has no process yet");
 	if (facts.presence != PROCESS_RUNNING)
-		return child_lives ? COMING : DOWN;
+		return child_lives ? START_PENDING : START_DOWN;
 	if (until == LAUNCH_BEGUN)
-		return UP;
+		return START_UP;
 	if (facts.answers && (facts.server.role == ROLE_PRIMARY ||
 				 facts.server.role == ROLE_NORMAL))
-		return AS_PRIMARY;
+		return START_AS_PRIMARY;
 	if (facts.answers)
-		return UP;
-	if (moment_lasted_ms(&saying->starting,
+		return START_UP;
+	if (moment_lasted_ms(&state_since->starting,
 		facts.failure == SESSION_STARTING, now) >= SETTLED_MS)
-		return UP;
-	return moment_lasted_ms(&saying->denied,
+		return START_UP;
+	return moment_lasted_ms(&state_since->denied,
 		   facts.failure == SESSION_DENIED, now) >= DENIED_MS
-		   ? SHUT
-		   : COMING;
+		   ? START_DENIED
+		   : START_PENDING;
 }
 
 /* Returns true if gs_ctl has reported that the port is in use. It checks the
@@ -175,28 +181,28 @@ gs_ctl_saw_conflict(const struct gs_ctl_child *child)
 
 /* Returns true if the server, or gs_ctl before it, could not open a socket. */
 static bool
-is_about_the_port(const char *words, const struct gs_ctl_child *child)
+is_about_the_port(const char *message, const struct gs_ctl_child *child)
 {
-	if (strstr(words, "HINT:") != NULL)
+	if (strstr(message, "HINT:") != NULL)
 		return gs_ctl_saw_conflict(child);
-	return strstr(words, "TCP/IP socket") != NULL ||
-	       strstr(words, "could not bind") != NULL ||
-	       strstr(words, ".s.PGSQL.") != NULL ||
-	       strstr(words, "already in use") != NULL;
+	return strstr(message, "TCP/IP socket") != NULL ||
+	       strstr(message, "could not bind") != NULL ||
+	       strstr(message, ".s.PGSQL.") != NULL ||
+	       strstr(message, "already in use") != NULL;
 }
 
 /* Waits for the server's log, which another process writes with a delay. */
 static bool
 await_log(const struct instance *instance, const struct timespec *begun,
-    struct why *words)
+    struct why *message)
 {
 	struct moment until = moment_after(moment_now(), LOG_MS);
 
 	while (!server_log_last_words(
-	    instance, begun, words->text, sizeof(words->text))) {
+	    instance, begun, message->text, sizeof(message->text))) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	}
 	return true;
 }
@@ -205,29 +211,31 @@ await_log(const struct instance *instance, const struct timespec *begun,
  * the server's last message seldom names it, and then the server's own log.
  * gs_ctl has only the messages from before that was open. */
 static void
-tell_down(const struct observer *observer, const struct gs_ctl_child *child,
-    const struct timespec *begun, struct moment deadline, struct why *why)
+explain_failed_start(const struct observer *observer,
+    const struct gs_ctl_child *child, const struct timespec *begun,
+    struct moment deadline, struct why *why)
 {
 	const struct instance *instance = &observer->instance;
-	struct why words = { "" };
+	struct why message = { "" };
 	char text[WHY_MAX];
 
 	if (examination_explain_failure(observer, deadline, why)) {
 		why_prefix(why, "the database did not start");
 		return;
 	}
-	if (!await_log(instance, begun, &words))
-		gs_ctl_last_words(child, &words);
-	snprintf(text, sizeof(text), "%s", words.text);
+	if (!await_log(instance, begun, &message))
+		gs_ctl_last_words(child, &message);
+	snprintf(text, sizeof(text), "%s", message.text);
 	/* Remove the prefix of a log line, such as its time. */
-	(void)server_log_find_words(text, words.text, sizeof(words.text));
-	if (is_about_the_port(words.text, child))
+	(void)server_log_find_words(text, message.text, sizeof(message.text));
+	if (is_about_the_port(message.text, child))
 		why_set(why,
 		    "the database did not start: port %u is taken by another "
 		    "process (%.300s)",
-		    instance->port, words.text);
-	else if (words.text[0] != '\0')
-		why_set(why, "the database did not start: %.400s", words.text);
+		    instance->port, message.text);
+	else if (message.text[0] != '\0')
+		why_set(
+		    why, "the database did not start: %.400s", message.text);
 	else
 		why_set(why,
 		    "the database did not start, and gs_ctl said "
@@ -240,25 +248,27 @@ await_up(struct observer *observer, enum launch_until until,
     struct gs_ctl_child *child, const struct timespec *begun,
     struct moment deadline, struct why *why)
 {
-	struct saying saying = { 0 };
+	struct state_since state_since = { 0 };
 
 	while (moment_left_ms(deadline, moment_now()) > 0) {
-		switch (look(observer, until, child, deadline, &saying, why)) {
-		case UP:
+		switch (check_start(
+		    observer, until, child, deadline, &state_since, why)) {
+		case START_UP:
 			return true;
-		case DOWN:
-			tell_down(observer, child, begun, deadline, why);
+		case START_DOWN:
+			explain_failed_start(
+			    observer, child, begun, deadline, why);
 			return false;
-		case AS_PRIMARY:
+		case START_AS_PRIMARY:
 			why_set(why, "the database came up as a primary, "
 				     "though it was started as a standby");
 			return false;
-		case SHUT:
+		case START_DENIED:
 			why_prefix(why, "the database has started, but refuses "
 					"this agent's connection");
 			return false;
-		case COMING:
-			(void)poll(NULL, 0, LOOK_MS);
+		case START_PENDING:
+			(void)poll(NULL, 0, POLL_MS);
 			break;
 		}
 	}
@@ -271,19 +281,19 @@ await_up(struct observer *observer, enum launch_until until,
 static void
 remove_foreign_sockets(const struct instance *instance)
 {
-	struct why kept;
-	unsigned n = foreign_sockets_remove(instance, &kept);
+	struct why remaining;
+	unsigned n = foreign_sockets_remove(instance, &remaining);
 
 	if (n > 0)
 		log_warning("Removed %u files of other users that were in the "
 			    "place of the database's sockets in %s",
 		    n, instance->socket_dir);
-	if (kept.text[0] != '\0')
-		log_warning("The database may not start: %s", kept.text);
+	if (remaining.text[0] != '\0')
+		log_warning("The database may not start: %s", remaining.text);
 }
 
 static bool
-prepare(
+prepare_start(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	await_reaped(&observer->instance, deadline);
@@ -323,7 +333,7 @@ make_directories(const struct observer *observer, struct why *ret_missing)
 /* Reads the files again, because they may differ from the settings of the
  * server that ran until now. */
 static bool
-open_anew(struct observer *observer, struct why *why)
+reopen_instance(struct observer *observer, struct why *why)
 {
 	const struct opengauss_params *params = observer->params;
 
@@ -421,10 +431,10 @@ launch(struct observer *observer, enum launch_until until,
 	/* Clients wait for a demote, so it leaves this to the next monitor. */
 	if (until != LAUNCH_HANDED)
 		queued_changes_apply(observer->resource, before);
-	if (!open_anew(observer, why) ||
+	if (!reopen_instance(observer, why) ||
 	    !examination_allows_start(observer, before, why) ||
 	    !follow_upgrade(&observer->instance, upgrade, before, why) ||
-	    !prepare(observer, before, why))
+	    !prepare_start(observer, before, why))
 		return false;
 	remember_start(observer, role);
 	environment_find(observer);

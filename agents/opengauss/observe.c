@@ -25,7 +25,7 @@
 /* *ret_uid is 0 if the directory's owner is to be used. Returns false and sets
  * *why if the parameter is not an existing user, or is root. */
 static bool
-user_find(const struct opengauss_params *params, const char *resource,
+find_user(const struct opengauss_params *params, const char *resource,
     uid_t *ret_uid, struct why *why)
 {
 	struct account account;
@@ -83,7 +83,7 @@ observe_open(struct observer *observer, const struct opengauss_params *params,
 	observer->params = params;
 	observer->resource = resource;
 	observer->session = NULL;
-	if (!user_find(params, resource, &uid, why))
+	if (!find_user(params, resource, &uid, why))
 		return OCF_ERR_PERM;
 	status = instance_open_leniently(params->datadir, params->gausshome,
 	    params->port, uid, &observer->instance, &observer->flaw);
@@ -115,7 +115,7 @@ find_remains(const struct opengauss_params *params, const char *resource,
 		return last.uid != 0;
 	}
 	return owner_find(params->datadir, instance) &&
-	       user_find(params, resource, &uid, &why) &&
+	       find_user(params, resource, &uid, &why) &&
 	       (uid == instance->uid ||
 		   (uid == 0 && trusted_path_leads_to(params->datadir,
 				    instance->datadir, instance->uid))) &&
@@ -171,11 +171,11 @@ static void
 find_build(const struct observer *observer, struct facts *facts)
 {
 	int percent;
-	enum build_progress told =
+	enum build_progress progress =
 	    gs_ctl_build_progress(&observer->instance, &percent);
 
 	if (facts->build != BUILD_RUNNING)
-		facts->build = told;
+		facts->build = progress;
 }
 
 static void
@@ -240,7 +240,7 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 
 /* Reuses the previous session; the server may have closed it since. */
 static bool
-ask_again(struct observer *observer, struct moment deadline,
+query_open_session(struct observer *observer, struct moment deadline,
     struct server_state *ret_server)
 {
 	if (observer->session != NULL &&
@@ -288,7 +288,8 @@ is_socket_of_other_instance(
 }
 
 static bool
-ask_anew(struct observer *observer, struct moment deadline, struct facts *facts)
+query_new_session(
+    struct observer *observer, struct moment deadline, struct facts *facts)
 {
 	struct why why = { "" };
 	bool answers = false;
@@ -324,8 +325,9 @@ observe_database(
 		observe_close(observer);
 		return;
 	}
-	ret_facts->answers = ask_again(observer, until, &ret_facts->server) ||
-			     ask_anew(observer, until, ret_facts);
+	ret_facts->answers =
+	    query_open_session(observer, until, &ret_facts->server) ||
+	    query_new_session(observer, until, ret_facts);
 	if (ret_facts->answers)
 		return;
 	/* The server may have exited meanwhile. */

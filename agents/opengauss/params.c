@@ -549,11 +549,12 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 enum rebuild_policy
 params_rebuild_policy(const struct opengauss_params *params)
 {
-	const char *word = params->rebuild;
+	const char *value = params->rebuild;
 
 	/* A build overwrites settings with the primary's, which mode=lite
 	 * forbids. */
-	if (strcmp(word, "never") == 0 || params_are_lite(params))
+	if (strcmp(value, "never") == 0 || params_are_lite(params))
 		return REBUILD_NEVER;
-	return strcmp(word, "keep") == 0 ? REBUILD_UNLESS_LOST : REBUILD_ALWAYS;
+	return strcmp(value, "keep") == 0 ? REBUILD_UNLESS_LOST
+					  : REBUILD_ALWAYS;
 }

@@ -57,13 +57,13 @@ struct needs {
 /* Returns true if no build has copied data into the directory yet, so that the
  * disk's free space is all that a build can use. */
 static bool
-room_is_new(const struct observer *observer)
+is_new_directory(const struct observer *observer)
 {
 	return !owner_file_exists(&observer->instance, "base");
 }
 
 static bool
-take_size(void *context, const char *const columns[])
+parse_size(void *context, const char *const columns[])
 {
 	unsigned *mb = context;
 
@@ -74,7 +74,7 @@ take_size(void *context, const char *const columns[])
 }
 
 static bool
-take_location(void *last, const char *const columns[])
+parse_location(void *last, const char *const columns[])
 {
 	if (columns[0] != NULL)
 		outside_parts_add_tablespace(last, columns[0]);
@@ -84,7 +84,7 @@ take_location(void *last, const char *const columns[])
 /* Leaves the result 0 if the peer is not a primary or does not reply. The size
  * is asked last, because it may take too long. */
 static void
-ask_needs(const struct instance *instance, const void *peer,
+query_needs(const struct instance *instance, const void *peer,
     struct moment deadline, void *ret_needs)
 {
 	static struct last_run last;
@@ -99,13 +99,13 @@ ask_needs(const struct instance *instance, const void *peer,
 	    state.role == ROLE_PRIMARY &&
 	    session_ask(session, deadline,
 		"select pg_tablespace_location(oid) from pg_tablespace", 1,
-		take_location, &last, NULL)) {
+		parse_location, &last, NULL)) {
 		needs->is_primary = true;
 		strcpy(needs->tablespaces, last.tablespaces);
 		(void)session_ask(session, deadline,
 		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
 		    "from pg_database",
-		    1, take_size, &needs->mb, NULL);
+		    1, parse_size, &needs->mb, NULL);
 	}
 	session_close(session);
 }
@@ -156,7 +156,7 @@ room_look(const struct observer *observer, struct moment deadline,
 		return;
 	memset(&needs, 0, sizeof(needs));
 	for (unsigned i = 0; i < npeers && !needs.is_primary; i++)
-		(void)owner_call(instance, ask_needs, &peers[i],
+		(void)owner_call(instance, query_needs, &peers[i],
 		    moment_earlier(
 			deadline, moment_after(moment_now(), PEER_MS)),
 		    &needs, sizeof(needs));
@@ -195,27 +195,27 @@ check_volume(const struct volume *volume, void *search)
 /* Returns false and sets *why if a build would copy WAL or a tablespace to a
  * place whose disk is not mounted. */
 static bool
-room_is_mounted(
+are_volumes_mounted(
     const struct observer *observer, const struct facts *facts, struct why *why)
 {
 	struct search search = { observer->instance.datadir, why, false };
 	char list[PATH_MAX], *rest = strcpy(list, facts->room.tablespaces);
-	struct owner_euid guise;
+	struct owner_euid credentials;
 	const char *path;
 
-	if (!owner_euid_take(&observer->instance, &guise))
+	if (!owner_euid_take(&observer->instance, &credentials))
 		return true;
 	volumes_each(search.datadir, check_volume, &search);
 	while ((path = strsep(&rest, "\t")) != NULL)
 		check_mount(path, &search);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&credentials);
 	return !search.is_unmounted;
 }
 
 /* Renames what this node has in those tablespaces, because the build would
  * delete it. Returns false and sets *why if that is impossible. */
 static bool
-room_clear(
+clear_tablespaces(
     const struct observer *observer, const struct facts *facts, struct why *why)
 {
 	static struct last_run parts;
@@ -226,7 +226,7 @@ room_clear(
 }
 
 static bool
-has_room(
+has_space_for_copy(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	struct facts facts = { 0 };
@@ -241,8 +241,8 @@ has_room(
 
 /* Sets the node attribute from which "gaussha restore" reports. */
 static void
-publish(const struct observer *observer, const char *prefix, const char *path,
-    struct moment deadline)
+publish_kept_copy(const struct observer *observer, const char *prefix,
+    const char *path, struct moment deadline)
 {
 	char name[ATTRIBUTE_MAX], value[KEPT_DIRECTORY_MAX + 8];
 	const struct attribute attribute = { name, value };
@@ -262,7 +262,7 @@ can_keep(const struct observer *observer, struct moment deadline,
 	return last_run_read(
 		   observer->resource, observer->params->datadir, ret_last) &&
 	       kept_directory_can_move(&observer->instance, why) &&
-	       has_room(observer, deadline, why);
+	       has_space_for_copy(observer, deadline, why);
 }
 
 static void
@@ -281,7 +281,7 @@ renew_directory(const struct observer *observer, const char *path,
 {
 	log_warning("The data is kept in %s", path);
 	isolate_copies(&observer->instance);
-	publish(observer, "", path, deadline);
+	publish_kept_copy(observer, "", path, deadline);
 	why_set(why, "%s", "");
 	if (!new_directory_make(observer->resource, last, why))
 		return false;
@@ -294,7 +294,7 @@ renew_directory(const struct observer *observer, const char *path,
  * data directory and creates a new one. Returns false and sets *why if either
  * is impossible. */
 static bool
-superseded_keep(
+keep_superseded_data(
     const struct observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
@@ -313,14 +313,14 @@ superseded_keep(
 	if (can_keep(observer, deadline, &last, why) &&
 	    kept_directory_move(instance, path, why))
 		return renew_directory(observer, path, &last, deadline, why);
-	publish(observer, KEPT_DIRECTORY_NOT, path, deadline);
+	publish_kept_copy(observer, KEPT_DIRECTORY_NOT, path, deadline);
 	why_prefix(why, "no copy can be kept");
 	return false;
 }
 
 /* The same for any other data; stops the server first. */
 static bool
-superseded_stop_and_keep(
+stop_and_keep_data(
     struct observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
@@ -328,7 +328,8 @@ superseded_stop_and_keep(
 	char path[KEPT_DIRECTORY_MAX];
 
 	if (!can_keep(observer, deadline, &last, why)) {
-		publish(observer, KEPT_DIRECTORY_NOT, why->text, deadline);
+		publish_kept_copy(
+		    observer, KEPT_DIRECTORY_NOT, why->text, deadline);
 		why_prefix(why, "no copy can be kept");
 		return false;
 	}
@@ -408,10 +409,10 @@ query_name_in_child(const struct instance *instance, const void *argument,
 static bool
 is_source(const struct peer_address *peer, const char *source)
 {
-	char words[sizeof(peer->host) + 16];
+	char pattern[sizeof(peer->host) + 16];
 
-	snprintf(words, sizeof(words), "remotehost=%s ", peer->host);
-	return source[0] == '\0' || strstr(source, words) != NULL;
+	snprintf(pattern, sizeof(pattern), "remotehost=%s ", peer->host);
+	return source[0] == '\0' || strstr(source, pattern) != NULL;
 }
 
 static bool
@@ -460,7 +461,7 @@ set_node_name(const struct instance *instance, const char *name,
 /* source: "remotehost=... remoteport=...", or "" for the primary. Call this
  * after a copy of the data was kept, which needs its own name. */
 static enum region_name
-region_name_take(
+copy_source_name(
     const struct observer *observer, const char *source, struct moment deadline)
 {
 	const struct instance *instance = &observer->instance;
@@ -494,7 +495,7 @@ region_name_take(
 #define BUILD_FROM_STANDBY "standby_full"
 
 static void
-remember(const struct observer *observer, const struct facts *facts,
+remember_build(const struct observer *observer, const struct facts *facts,
     bool rebuilding, unsigned builds, const struct gs_ctl_child *child)
 {
 	struct saved_state_file file;
@@ -515,7 +516,7 @@ remember(const struct observer *observer, const struct facts *facts,
 /* Logs which WAL the rebuild destroys, so that an administrator can search a
  * backup for it. */
 static void
-tell_loss(const struct facts *facts)
+log_lost_wal(const struct facts *facts)
 {
 	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
 
@@ -546,7 +547,7 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 {
 	/* An incremental build needs existing data, and would keep its term. */
 	*ret_mode = facts->around.is_foreign || facts->superseded ||
-			    room_is_new(observer)
+			    is_new_directory(observer)
 			? BUILD_FULL
 			: BUILD_NEEDED;
 	why_set(ret_source, "%s", "");
@@ -565,10 +566,10 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 /* Returns false if the build must wait. An administrator's request would be
  * lost by waiting, and gaussha check reports a wrong name. */
 static bool
-take_name(const struct observer *observer, const struct facts *facts,
+adopt_source_name(const struct observer *observer, const struct facts *facts,
     const char *source, struct moment deadline, const char **mode)
 {
-	enum region_name name = region_name_take(observer, source, deadline);
+	enum region_name name = copy_source_name(observer, source, deadline);
 
 	if (name == REGION_NAME_NEEDS_FULL_BUILD && source[0] == '\0')
 		*mode = BUILD_FULL;
@@ -577,30 +578,31 @@ take_name(const struct observer *observer, const struct facts *facts,
 }
 
 static void
-begin(struct observer *observer, struct facts *facts, struct moment deadline,
-    struct why *why)
+start_rebuild(struct observer *observer, struct facts *facts,
+    struct moment deadline, struct why *why)
 {
 	struct gs_ctl_child child;
 	struct why source;
 	const char *mode;
 
 	if (!choose_mode(observer, facts, deadline, &mode, &source) ||
-	    !take_name(observer, facts, source.text, deadline, &mode) ||
+	    !adopt_source_name(observer, facts, source.text, deadline, &mode) ||
 	    !outer_links_park(&observer->instance, why))
 		return;
-	tell_loss(facts);
+	log_lost_wal(facts);
 	observe_close(observer);
 	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
-	remember(observer, facts, true, facts->memory.builds + 1, NULL);
+	remember_build(observer, facts, true, facts->memory.builds + 1, NULL);
 	(void)lone_run_review(&observer->instance, observer->resource, NULL);
 	if (!gs_ctl_begin_build(
 		&observer->instance, mode, source.text, &child, why)) {
-		remember(observer, facts, facts->presence == PROCESS_ABSENT,
-		    facts->memory.builds + 1, NULL);
+		remember_build(observer, facts,
+		    facts->presence == PROCESS_ABSENT, facts->memory.builds + 1,
+		    NULL);
 		return;
 	}
-	remember(observer, facts, true, facts->memory.builds + 1, &child);
+	remember_build(observer, facts, true, facts->memory.builds + 1, &child);
 	facts->build = BUILD_RUNNING;
 	facts->memory.rebuilding = true;
 	if (facts->memory.builds < REBUILDS_MAX)
@@ -634,8 +636,8 @@ is_in_service(const struct facts *facts)
 
 /* Renames the data and creates a new directory, or sets is_immovable. */
 static void
-keep(struct observer *observer, struct facts *facts, struct moment deadline,
-    struct why *why)
+make_kept_copy(struct observer *observer, struct facts *facts,
+    struct moment deadline, struct why *why)
 {
 	enum content content = decide_rebuild_content(facts);
 
@@ -643,12 +645,12 @@ keep(struct observer *observer, struct facts *facts, struct moment deadline,
 		log_warning("The data is not overwritten: it %s",
 		    decide_overwrite_text(content));
 	facts->is_immovable =
-	    !(facts->superseded
-		    ? superseded_keep(observer, deadline, why)
-		    : superseded_stop_and_keep(observer, deadline, why));
+	    !(facts->superseded ? keep_superseded_data(observer, deadline, why)
+				: stop_and_keep_data(observer, deadline, why));
 	if (facts->is_immovable)
 		return;
-	remember(observer, facts, true, decide_rebuild_tries(facts), NULL);
+	remember_build(
+	    observer, facts, true, decide_rebuild_tries(facts), NULL);
 	facts->presence = PROCESS_ABSENT;
 	facts->memory.rebuilding = facts->half_built = true;
 	facts->answers = facts->around.is_foreign = facts->superseded = false;
@@ -658,8 +660,8 @@ keep(struct observer *observer, struct facts *facts, struct moment deadline,
 /* Stores why the rebuild waits for an administrator, and has the keeper show
  * it. */
 static void
-hold(const struct observer *observer, struct facts *facts, enum rebuild verdict,
-    struct moment deadline)
+hold_for_administrator(const struct observer *observer, struct facts *facts,
+    enum rebuild verdict, struct moment deadline)
 {
 	enum content content = decide_rebuild_content(facts);
 	struct saved_state_file file;
@@ -668,7 +670,7 @@ hold(const struct observer *observer, struct facts *facts, enum rebuild verdict,
 		content = CONTENT_UNSEEN;
 	else if (decide_overwrite_is_proof(content))
 		content = CONTENT_UNPROVEN;
-	/* Another objection in between, or a lost connection, does not end the
+	/* Another obstacle in between, or a lost connection, does not end the
 	 * wait. */
 	if (content == facts->memory.held ||
 	    (content == CONTENT_UNSEEN && facts->build != BUILD_RUNNING &&
@@ -683,7 +685,7 @@ hold(const struct observer *observer, struct facts *facts, enum rebuild verdict,
 
 /* An administrator may also have started the server after a failed build. */
 static void
-review_note(const struct observer *observer, struct facts *facts)
+update_lone_run_note(const struct observer *observer, struct facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 
@@ -716,26 +718,27 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 	enum rebuild_policy policy = params_rebuild_policy(observer->params);
 	enum rebuild verdict;
 
-	review_note(observer, facts);
+	update_lone_run_note(observer, facts);
 	verdict = decide_rebuild(facts, policy);
 	if (verdict == REBUILD_BEGIN) {
 		facts->has_guest = has_guest(&observer->instance, deadline);
 		verdict = decide_rebuild(facts, policy);
 	}
 	if (verdict == REBUILD_KEEP_FIRST) {
-		keep(observer, facts, deadline, why);
+		make_kept_copy(observer, facts, deadline, why);
 		verdict = decide_rebuild(facts, policy);
 	}
-	if (verdict == REBUILD_BEGIN && room_is_new(observer)) {
+	if (verdict == REBUILD_BEGIN && is_new_directory(observer)) {
 		room_look(observer, deadline, facts);
 		verdict = decide_rebuild(facts, policy);
 	}
 	facts->memory.builds = decide_rebuild_tries(facts);
 	/* After a failed build the tablespaces have only its remains. */
-	if (verdict == REBUILD_BEGIN && room_is_mounted(observer, facts, why) &&
-	    (!room_is_new(observer) || facts->memory.builds > 0 ||
-		room_clear(observer, facts, why)))
-		begin(observer, facts, deadline, why);
+	if (verdict == REBUILD_BEGIN &&
+	    are_volumes_mounted(observer, facts, why) &&
+	    (!is_new_directory(observer) || facts->memory.builds > 0 ||
+		clear_tablespaces(observer, facts, why)))
+		start_rebuild(observer, facts, deadline, why);
 	if (verdict == REBUILD_DONE)
 		rebuild_finish(observer);
 	if (verdict == REBUILD_DONE &&
@@ -743,6 +746,6 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 		observe_database(observer, deadline, facts);
 		keeper_register(observer, KEEPER_USUAL, deadline, facts);
 	}
-	hold(observer, facts, verdict, deadline);
+	hold_for_administrator(observer, facts, verdict, deadline);
 	return verdict;
 }

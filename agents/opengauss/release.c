@@ -89,7 +89,7 @@ name_file(
 }
 
 static void
-ask_for_all(struct former *former)
+init_former(struct former *former)
 {
 	memset(former, 0, sizeof(*former));
 	for (unsigned i = 0; i < NOWNED; i++)
@@ -130,7 +130,7 @@ release_remember(const struct observer *observer)
 	if (params_are_lite(observer->params) || observer->params->release ||
 	    is_remembered(file))
 		return;
-	ask_for_all(&former);
+	init_former(&former);
 	/* The value was set by an earlier release of GaussHA, so the original
 	 * one is lost. */
 	if (!conf_file_read(&observer->instance, "postgresql.conf",
@@ -159,7 +159,7 @@ release_remember_defaults(const char *resource)
 }
 
 static void
-put_aside(const struct observer *observer)
+mark_restored(const struct observer *observer)
 {
 	char from[256], to[256], file[128];
 
@@ -171,7 +171,7 @@ put_aside(const struct observer *observer)
 }
 
 static bool
-restore(const struct observer *observer, struct moment deadline,
+restore_settings(const struct observer *observer, struct moment deadline,
     const char **ret_names, struct why *why)
 {
 	static struct former former;
@@ -181,7 +181,7 @@ restore(const struct observer *observer, struct moment deadline,
 	name_file(observer, BEFORE, file);
 	if (!is_remembered(file))
 		name_file(observer, RESTORED, file);
-	ask_for_all(&former);
+	init_former(&former);
 	n = small_file_read(DIRECTORY, file, former.text, sizeof(former.text));
 	if (n < 0 && n != -ENOENT) {
 		why_set(why, "cannot read %s/%s: %s", DIRECTORY, file,
@@ -226,8 +226,8 @@ has_other_names(
  * skips a reload while postgresql.conf is locked. A server that is down reads
  * them when it starts. */
 static bool
-tell(const struct instance *instance, const char *names, struct moment deadline,
-    struct why *why)
+reload_settings(const struct instance *instance, const char *names,
+    struct moment deadline, struct why *why)
 {
 	struct moment until =
 	    moment_earlier(deadline, moment_after(moment_now(), RELOAD_MS));
@@ -256,13 +256,13 @@ release_do(struct observer *observer, struct moment deadline)
 	 * synchronous_standby_names again. */
 	keeper_unregister(observer, deadline);
 	if (!params_are_lite(observer->params) &&
-	    (!restore(observer, deadline, &names, &why) ||
-		!tell(&observer->instance, names, deadline, &why)))
+	    (!restore_settings(observer, deadline, &names, &why) ||
+		!reload_settings(&observer->instance, names, deadline, &why)))
 		log_error("The settings of synchronous standbys are not as "
 			  "they were: %s",
 		    why.text);
 	else
-		put_aside(observer);
+		mark_restored(observer);
 	log_info("The database in %s is left to its administrator, and goes on",
 	    observer->instance.datadir);
 }

@@ -42,14 +42,14 @@
  * keeper adds. */
 #define NAMED_MS 20000
 #define ASK_MS   2000
-#define LOOK_MS  250
+#define POLL_MS  250
 #define PIECE_MS 20 /* between requests, once the primary has answered */
 
 /* Requests one message from the keeper; returns false if no primary provides it
  * in time. */
 static bool
-ask(const char *resource, uint32_t offset, struct moment until,
-    struct primary_settings *ret_settings, bool *ret_is_kept)
+request_piece(const char *resource, uint32_t offset, struct moment until,
+    struct primary_settings *ret_settings, bool *ret_has_keeper)
 {
 	struct request request = { .kind = REQUEST_SETTINGS, .action = offset };
 	static struct {
@@ -61,19 +61,20 @@ ask(const char *resource, uint32_t offset, struct moment until,
 
 	snprintf(request.database, sizeof(request.database), "%s", resource);
 	for (;;) {
-		*ret_is_kept =
+		*ret_has_keeper =
 		    client_ask(&request, moment_after(moment_now(), ASK_MS),
 			&answer, (char *)&text, sizeof(text),
 			&why) == CLIENT_ANSWERED;
-		if (*ret_is_kept && answer.kind == ANSWER_DONE &&
+		if (*ret_has_keeper && answer.kind == ANSWER_DONE &&
 		    answer.ntext >= offsetof(struct primary_settings, piece)) {
 			memset(ret_settings, 0, sizeof(*ret_settings));
 			memcpy(ret_settings, &text.settings, answer.ntext);
 			return true;
 		}
-		if (!*ret_is_kept || moment_left_ms(until, moment_now()) == 0)
+		if (!*ret_has_keeper ||
+		    moment_left_ms(until, moment_now()) == 0)
 			return false;
-		(void)poll(NULL, 0, offset == 0 ? LOOK_MS : PIECE_MS);
+		(void)poll(NULL, 0, offset == 0 ? POLL_MS : PIECE_MS);
 	}
 }
 
@@ -81,14 +82,14 @@ ask(const char *resource, uint32_t offset, struct moment until,
  * has answered. */
 static bool
 receive_files(const char *resource, struct moment deadline,
-    struct primary_files *ret_files, bool *ret_is_kept, struct why *why)
+    struct primary_files *ret_files, bool *ret_has_keeper, struct why *why)
 {
 	static struct primary_settings settings;
 
 	ret_files->nreceived = 0;
-	while (ask(resource, ret_files->nreceived,
+	while (request_piece(resource, ret_files->nreceived,
 	    moment_earlier(deadline, moment_after(moment_now(), WAIT_MS)),
-	    &settings, ret_is_kept)) {
+	    &settings, ret_has_keeper)) {
 		if (settings.piece.kind == PIECE_REFUSED) {
 			why_set(why, "%.200s", settings.piece.text);
 			return false;
@@ -148,7 +149,7 @@ check_release(const struct opengauss_params *params,
 }
 
 static bool
-remember(const struct opengauss_params *params, const char *resource,
+store_as_last_run(const struct opengauss_params *params, const char *resource,
     const struct primary_files *settings, const char *conf, struct why *why)
 {
 	static struct last_run last;
@@ -188,9 +189,9 @@ remember(const struct opengauss_params *params, const char *resource,
 /* Returns false and sets *why if the primary provides no settings in time;
  * *why is unchanged if there is no primary. */
 static bool
-take_conf(const char *resource, struct moment deadline,
+fetch_conf(const char *resource, struct moment deadline,
     struct primary_files *ret_settings, char ret_conf[CONF_FILE_MAX],
-    bool *ret_is_kept, struct why *why)
+    bool *ret_has_keeper, struct why *why)
 {
 	char name[NODE_NAME_MAX] = "";
 	struct moment until =
@@ -199,14 +200,14 @@ take_conf(const char *resource, struct moment deadline,
 
 	(void)pacemaker_node_name(name, deadline, NULL);
 	find_addresses(&node);
-	while (
-	    receive_files(resource, deadline, ret_settings, ret_is_kept, why)) {
+	while (receive_files(
+	    resource, deadline, ret_settings, ret_has_keeper, why)) {
 		if (standby_settings_make(ret_settings->conf, &node, ret_conf,
 			CONF_FILE_MAX, why))
 			return true;
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	}
 	return false;
 }
@@ -217,8 +218,9 @@ take_conf(const char *resource, struct moment deadline,
  * may find a primary.
  */
 static bool
-first_settings_take(const struct opengauss_params *params, const char *resource,
-    struct moment deadline, bool *ret_may_come, struct why *why)
+fetch_first_settings(const struct opengauss_params *params,
+    const char *resource, struct moment deadline, bool *ret_may_come,
+    struct why *why)
 {
 	static struct primary_files settings;
 	static char conf[CONF_FILE_MAX];
@@ -227,9 +229,9 @@ first_settings_take(const struct opengauss_params *params, const char *resource,
 	*ret_may_come = false;
 	if (params_rebuild_policy(params) == REBUILD_NEVER)
 		return false;
-	if (take_conf(
+	if (fetch_conf(
 		resource, deadline, &settings, conf, ret_may_come, &flaw) &&
-	    remember(params, resource, &settings, conf, &flaw)) {
+	    store_as_last_run(params, resource, &settings, conf, &flaw)) {
 		log_info("The database has never run here: the settings of the "
 			 "primary are taken over");
 		return true;
@@ -280,7 +282,7 @@ renew(struct observer *observer, enum ocf_status status,
 	bool may_come = false;
 
 	if (verdict == NO_DATA_UNKNOWN &&
-	    first_settings_take(params, resource, deadline, &may_come, why)) {
+	    fetch_first_settings(params, resource, deadline, &may_come, why)) {
 		*why = before;
 		if (!params_are_lite(params))
 			release_remember_defaults(resource);

@@ -35,17 +35,17 @@ static const char *const irrelevant[] = {
 };
 
 static bool
-is_irrelevant(const char *words)
+is_irrelevant(const char *message)
 {
 	for (size_t i = 0; i < sizeof(irrelevant) / sizeof(irrelevant[0]); i++)
-		if (strncmp(words, irrelevant[i], strlen(irrelevant[i])) == 0)
+		if (strncmp(message, irrelevant[i], strlen(irrelevant[i])) == 0)
 			return true;
 	return false;
 }
 
 /* Returns the text after the severity, which the server may have translated. */
 static const char *
-fatal_words(const char *line)
+fatal_message(const char *line)
 {
 	static const char *const severities[] = {
 		"FATAL:", "PANIC:", "\u81f4\u547d\u9519\u8bef"
@@ -64,9 +64,9 @@ fatal_words(const char *line)
 /* Returns true if a SQLSTATE in the line's prefix or before its message shows
  * that it concerns a single connection. */
 static bool
-is_aside_by_code(const char *line, const char *words)
+is_aside_by_code(const char *line, const char *message)
 {
-	for (const char *p = line; p <= words; p += strcspn(p, " ") + 1)
+	for (const char *p = line; p <= message; p += strcspn(p, " ") + 1)
 		if (server_words_is_sqlstate(p) && strchr(" :", p[5]) != NULL &&
 		    (strncmp(p, "57P0", 4) == 0 || strncmp(p, "08", 2) == 0))
 			return true;
@@ -78,36 +78,36 @@ is_aside_by_code(const char *line, const char *words)
 static const char *
 find_file_error(const char *line)
 {
-	const char *words = strstr(line, ":  could not ");
+	const char *message = strstr(line, ":  could not ");
 
-	return words != NULL && (strstr(words, " file \"") != NULL ||
-				    strstr(words, " directory \"") != NULL)
-		   ? words + strspn(words, ": ")
+	return message != NULL && (strstr(message, " file \"") != NULL ||
+				      strstr(message, " directory \"") != NULL)
+		   ? message + strspn(message, ": ")
 		   : NULL;
 }
 
 bool
-server_log_find_words(char *text, char *ret_words, size_t size)
+server_log_find_words(char *text, char *ret_message, size_t size)
 {
 	const char *file_error = NULL;
 	bool found = false;
 	char *line;
 
 	while ((line = strsep(&text, "\n")) != NULL) {
-		const char *words = fatal_words(line);
+		const char *message = fatal_message(line);
 
-		if (words == NULL && find_file_error(line) != NULL)
+		if (message == NULL && find_file_error(line) != NULL)
 			file_error = find_file_error(line);
-		if (words == NULL || is_irrelevant(words) ||
-		    is_aside_by_code(line, words))
+		if (message == NULL || is_irrelevant(message) ||
+		    is_aside_by_code(line, message))
 			continue;
-		if (server_words_is_sqlstate(words) && words[5] == ':')
-			words += 6 + strspn(words + 6, " ");
-		if (file_error != NULL && strchr(words, '"') == NULL)
-			snprintf(ret_words, size, "%s, after: %s", words,
+		if (server_words_is_sqlstate(message) && message[5] == ':')
+			message += 6 + strspn(message + 6, " ");
+		if (file_error != NULL && strchr(message, '"') == NULL)
+			snprintf(ret_message, size, "%s, after: %s", message,
 			    file_error);
 		else
-			snprintf(ret_words, size, "%s", words);
+			snprintf(ret_message, size, "%s", message);
 		found = true;
 	}
 	return found;
@@ -209,20 +209,21 @@ read_newest(const struct instance *instance, const struct timespec *since,
 
 bool
 server_log_last_words(const struct instance *instance,
-    const struct timespec *since, char *ret_words, size_t size)
+    const struct timespec *since, char *ret_message, size_t size)
 {
 	static struct tail tail;
-	char words[WHY_MAX];
-	struct owner_euid guise;
+	char message[WHY_MAX];
+	struct owner_euid credentials;
 	bool is_read;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &credentials))
 		return false;
 	is_read = read_newest(instance, since, &tail);
-	owner_euid_drop(&guise);
-	if (!is_read || !server_log_find_words(tail.text, words, sizeof(words)))
+	owner_euid_drop(&credentials);
+	if (!is_read ||
+	    !server_log_find_words(tail.text, message, sizeof(message)))
 		return false;
-	snprintf(ret_words, size, "%.260s (see %s/%s)", words, tail.directory,
-	    tail.name);
+	snprintf(ret_message, size, "%.260s (see %s/%s)", message,
+	    tail.directory, tail.name);
 	return true;
 }

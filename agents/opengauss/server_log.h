@@ -22,9 +22,9 @@ struct instance;
  * written after `since`, or if all messages concern single connections.
  */
 bool server_log_last_words(const struct instance *instance,
-    const struct timespec *since, char *ret_words, size_t size);
+    const struct timespec *since, char *ret_message, size_t size);
 
 /* The parser of server_log_last_words(), exported for the tests. */
-bool server_log_find_words(char *text, char *ret_words, size_t size);
+bool server_log_find_words(char *text, char *ret_message, size_t size);
 
 #endif

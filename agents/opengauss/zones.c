@@ -17,16 +17,16 @@
 #define BLANKS     " \t\n,"
 #define NUMBER_MAX 8 /* maximum number of standbys */
 
-/* A word of a list, split at its separator: "az1@north", "az1=2/1". */
-struct word {
+/* A token of a list, split at its separator: "az1@north", "az1=2/1". */
+struct token {
 	char text[REQUEST_NAME_MAX];
 	const char *more; /* text after the separator, or NULL */
 };
 
-/* Reads the next word; returns false at the end of the list. Truncates a word
+/* Reads the next token; returns false at the end of the list. Truncates a token
  * that is too long; zones_fit() reports it. */
 static bool
-take(const char **rest, char sign, struct word *ret_word)
+next_token(const char **rest, char sign, struct token *ret_token)
 {
 	size_t n, length;
 	char *more;
@@ -37,12 +37,12 @@ take(const char **rest, char sign, struct word *ret_word)
 	n = strcspn(*rest, BLANKS);
 	if (n == 0)
 		return false;
-	length = n < sizeof(ret_word->text) ? n : sizeof(ret_word->text) - 1;
-	memcpy(ret_word->text, *rest, length);
-	ret_word->text[length] = '\0';
+	length = n < sizeof(ret_token->text) ? n : sizeof(ret_token->text) - 1;
+	memcpy(ret_token->text, *rest, length);
+	ret_token->text[length] = '\0';
 	*rest += n;
-	more = strchr(ret_word->text, sign);
-	ret_word->more = more == NULL ? NULL : more + 1;
+	more = strchr(ret_token->text, sign);
+	ret_token->more = more == NULL ? NULL : more + 1;
 	if (more != NULL)
 		*more = '\0';
 	return true;
@@ -52,28 +52,28 @@ bool
 zones_find(const char *zones, const char *zone, unsigned *ret_number,
     unsigned *ret_city)
 {
-	struct word word;
+	struct token token;
 	char city[REQUEST_NAME_MAX] = "";
 	unsigned number = 0;
 	const char *rest = zones;
 
-	while (take(&rest, '@', &word)) {
+	while (next_token(&rest, '@', &token)) {
 		number++;
-		if (strcmp(word.text, zone) == 0)
+		if (strcmp(token.text, zone) == 0)
 			break;
-		word.text[0] = '\0';
+		token.text[0] = '\0';
 	}
-	if (number == 0 || word.text[0] == '\0')
+	if (number == 0 || token.text[0] == '\0')
 		return false;
 	*ret_number = number;
 	*ret_city = 0;
-	if (word.more == NULL)
+	if (token.more == NULL)
 		return true;
-	strcpy(city, word.more);
+	strcpy(city, token.more);
 	rest = zones;
-	while (take(&rest, '@', &word)) {
+	while (next_token(&rest, '@', &token)) {
 		++*ret_city;
-		if (word.more != NULL && strcmp(word.more, city) == 0)
+		if (token.more != NULL && strcmp(token.more, city) == 0)
 			break;
 	}
 	return true;
@@ -111,25 +111,26 @@ static bool
 all_are_zones(const char *zones, struct why *why)
 {
 	const char *rest = zones;
-	struct word word;
+	struct token token;
 
-	for (unsigned i = 1; take(&rest, '@', &word); i++) {
+	for (unsigned i = 1; next_token(&rest, '@', &token); i++) {
 		unsigned number, city;
 
-		if (word.more != NULL && !is_name(word.more)) {
+		if (token.more != NULL && !is_name(token.more)) {
 			why_set(why,
 			    "zones=%.200s: the city \"%s\" of \"%s\" is no "
 			    "name",
-			    zones, word.more, word.text);
+			    zones, token.more, token.text);
 			return false;
 		}
-		if (is_name(word.text) &&
-		    zones_find(zones, word.text, &number, &city) && number == i)
+		if (is_name(token.text) &&
+		    zones_find(zones, token.text, &number, &city) &&
+		    number == i)
 			continue;
 		why_set(why,
 		    "zones=%.200s: \"%s\" is no name, or is there "
 		    "twice",
-		    zones, word.text);
+		    zones, token.text);
 		return false;
 	}
 	return true;
@@ -139,9 +140,9 @@ static bool
 are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
-	struct word word;
+	struct token token;
 
-	for (unsigned i = 0; take(&rest, '=', &word); i++) {
+	for (unsigned i = 0; next_token(&rest, '=', &token); i++) {
 		unsigned wanted, acks, number, city;
 
 		if (i == REQUEST_WISHES_MAX) {
@@ -149,16 +150,16 @@ are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 			    sync_zones, REQUEST_WISHES_MAX);
 			return false;
 		}
-		if (!zones_find(zones, word.text, &number, &city)) {
+		if (!zones_find(zones, token.text, &number, &city)) {
 			why_set(why, "sync_zones=%.200s: %s is none of zones",
-			    sync_zones, word.text);
+			    sync_zones, token.text);
 			return false;
 		}
-		if (!read_numbers(word.more, &wanted, &acks)) {
+		if (!read_numbers(token.more, &wanted, &acks)) {
 			why_set(why,
 			    "sync_zones=%.200s: %s needs a number from 1 to "
 			    "%d, and behind a / one that is not more",
-			    sync_zones, word.text, NUMBER_MAX);
+			    sync_zones, token.text, NUMBER_MAX);
 			return false;
 		}
 	}
@@ -169,16 +170,16 @@ static bool
 has_no_duplicates(const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
-	struct word word, other;
+	struct token token, other;
 
-	while (take(&rest, '=', &word)) {
+	while (next_token(&rest, '=', &token)) {
 		const char *behind = rest;
 
-		while (take(&behind, '=', &other))
-			if (strcmp(word.text, other.text) == 0) {
+		while (next_token(&behind, '=', &other))
+			if (strcmp(token.text, other.text) == 0) {
 				why_set(why,
 				    "sync_zones=%.200s: %s is there twice",
-				    sync_zones, word.text);
+				    sync_zones, token.text);
 				return false;
 			}
 	}
@@ -198,27 +199,28 @@ zones_wish(
     const char *zones, const char *sync_zones, struct request_registration *of)
 {
 	const char *rest = sync_zones;
-	struct word word;
+	struct token token;
 
 	of->nwishes = 0;
-	while (of->nwishes < REQUEST_WISHES_MAX && take(&rest, '=', &word)) {
-		struct request_wish *wish = &of->wishes[of->nwishes];
+	while (of->nwishes < REQUEST_WISHES_MAX &&
+	       next_token(&rest, '=', &token)) {
+		struct request_wish *target = &of->wishes[of->nwishes];
 		unsigned city;
 
-		memset(wish, 0, sizeof(*wish));
-		if (zones_find(zones, word.text, &wish->zone, &city) &&
-		    read_numbers(word.more, &wish->wanted, &wish->acks))
+		memset(target, 0, sizeof(*target));
+		if (zones_find(zones, token.text, &target->zone, &city) &&
+		    read_numbers(token.more, &target->wanted, &target->acks))
 			of->nwishes++;
 	}
 }
 
 bool
-zones_names(const char *list, const char *word)
+zones_names(const char *list, const char *token)
 {
-	struct word found;
+	struct token found;
 
-	while (take(&list, ' ', &found))
-		if (strcmp(found.text, word) == 0)
+	while (next_token(&list, ' ', &found))
+		if (strcmp(found.text, token) == 0)
 			return true;
 	return false;
 }
@@ -232,7 +234,7 @@ zones_names(const char *list, const char *word)
 #define QUERY_MS       2000
 
 static bool
-is_used(const struct opengauss_params *params)
+has_zones(const struct opengauss_params *params)
 {
 	return params->zones != NULL && params->zones[0] != '\0';
 }
@@ -249,7 +251,7 @@ is_fresh(const struct memory *memory, unsigned now_s)
 /* Reads the node attribute from Pacemaker; if that fails, uses the last known
  * value. */
 static void
-look_up(const struct observer *observer, const char *node, bool is_news,
+read_zone(const struct observer *observer, const char *node, bool must_refresh,
     struct moment deadline, char ret_zone[REQUEST_NAME_MAX])
 {
 	struct moment now = moment_now();
@@ -262,7 +264,7 @@ look_up(const struct observer *observer, const char *node, bool is_news,
 	    observer->resource, moment_after(now, SAVED_STATE_MS), &file);
 	saved_state_close(&file);
 	strcpy(ret_zone, file.memory.zone);
-	if (is_fresh(&file.memory, now_s) && !is_news)
+	if (is_fresh(&file.memory, now_s) && !must_refresh)
 		return;
 	is_read = pacemaker_get_property(node, ATTRIBUTE, value,
 		      moment_earlier(deadline, moment_after(now, QUERY_MS))) &&
@@ -292,8 +294,8 @@ preferences_of(const struct opengauss_params *params, const char *node)
 }
 
 void
-node_zone_find(const struct observer *observer, const char *node, bool is_news,
-    struct moment deadline, struct request_registration *of,
+node_zone_find(const struct observer *observer, const char *node,
+    bool must_refresh, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint)
 {
 	const struct opengauss_params *params = observer->params;
@@ -301,9 +303,9 @@ node_zone_find(const struct observer *observer, const char *node, bool is_news,
 	why_set(ret_complaint, "%s", "");
 	of->cascaded = zones_names(params->cascades, node);
 	of->preferences = preferences_of(params, node);
-	if (!is_used(params))
+	if (!has_zones(params))
 		return;
-	look_up(observer, node, is_news, deadline, of->zone);
+	read_zone(observer, node, must_refresh, deadline, of->zone);
 	if (!zones_find(
 		params->zones, of->zone, &of->zone_number, &of->city_number))
 		why_set(ret_complaint,

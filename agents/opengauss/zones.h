@@ -33,8 +33,8 @@ bool zones_find(const char *zones, const char *zone, unsigned *ret_number,
 void zones_wish(
     const char *zones, const char *sync_zones, struct request_registration *of);
 
-/* Returns true if the list has this word. */
-bool zones_names(const char *list, const char *word);
+/* Returns true if the list has this token. */
+bool zones_names(const char *list, const char *token);
 
 /*
  * The following functions determine the node's zone, and whether its database
@@ -44,11 +44,11 @@ bool zones_names(const char *list, const char *word);
 /*
  * Fills in the registration's members about zones and cascades. Reading the
  * node attribute needs a process, so it is read only once a minute, or if
- * is_news is set. *ret_complaint is set if the parameter zones does not have
- * the node's zone.
+ * must_refresh is set. *ret_complaint is set if the parameter zones does not
+ * have the node's zone.
  */
 void node_zone_find(const struct observer *observer, const char *node,
-    bool is_news, struct moment deadline, struct request_registration *of,
+    bool must_refresh, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint);
 
 /* Returns the role for this node's standby. With regions the keeper decides,

@@ -34,9 +34,10 @@
 static const struct link *
 link_of(const struct facts *facts)
 {
-	struct place place;
+	struct place location;
 
-	return decide_place(facts, &place) == PLACE_FOUND ? place.link : NULL;
+	return decide_place(facts, &location) == PLACE_FOUND ? location.link
+							     : NULL;
 }
 
 /* Returns the time at which the last round of probes must start, to finish
@@ -115,28 +116,29 @@ end_client_reset(const struct target *target, struct moment deadline)
 }
 
 static int
-add(const struct facts *facts, struct moment deadline, struct why *why)
+add_address(const struct facts *facts, struct moment deadline, struct why *why)
 {
 	const struct target *target = &facts->target;
 	char label[NIC_NAME_MAX * 2];
 	struct nlmsg_socket netlink;
-	struct place place;
+	struct place location;
 	int result;
 
-	(void)decide_place(facts, &place);
-	snprintf(
-	    label, sizeof(label), "%s:%s", place.link->name, target->iflabel);
+	(void)decide_place(facts, &location);
+	snprintf(label, sizeof(label), "%s:%s", location.link->name,
+	    target->iflabel);
 	if (!netlink_open(&netlink, deadline, why))
 		return -EIO;
-	result = netlink_add_address(&netlink, place.link->index, &target->ip,
-	    place.prefix, target->iflabel[0] == '\0' ? NULL : label);
+	result =
+	    netlink_add_address(&netlink, location.link->index, &target->ip,
+		location.prefix, target->iflabel[0] == '\0' ? NULL : label);
 	nlmsg_close(&netlink);
 	if (result == 0)
-		log_info("%s/%u is on %s now", target->text, place.prefix,
-		    place.link->name);
+		log_info("%s/%u is on %s now", target->text, location.prefix,
+		    location.link->name);
 	else
 		why_set(why, "%s/%u cannot be put on %s: %s", target->text,
-		    place.prefix, place.link->name, strerror(-result));
+		    location.prefix, location.link->name, strerror(-result));
 	return result;
 }
 
@@ -160,7 +162,8 @@ announce(const struct facts *facts, const struct vip_params *params)
 
 /* Checks the result in the kernel. */
 static enum ocf_status
-look_again(const struct target *target, struct moment deadline, struct why *why)
+verify_address(
+    const struct target *target, struct moment deadline, struct why *why)
 {
 	struct facts facts;
 	enum health_verdict health;
@@ -173,17 +176,17 @@ look_again(const struct target *target, struct moment deadline, struct why *why)
 }
 
 static enum ocf_status
-take(const struct facts *facts, const struct vip_params *params,
+acquire_address(const struct facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
 	int result;
 
 	end_client_reset(&facts->target, call->deadline);
-	result = add(facts, call->deadline, why);
+	result = add_address(facts, call->deadline, why);
 	if (result != 0 && result != -EEXIST)
 		return OCF_ERR_GENERIC;
 	announce(facts, params);
-	return look_again(&facts->target, call->deadline, why);
+	return verify_address(&facts->target, call->deadline, why);
 }
 
 /* Returns true if no other node can have the address, so that this one may take
@@ -199,16 +202,16 @@ may_have(const struct target *target, const struct vip_params *params,
 }
 
 static void
-give_back(const struct facts *facts, struct moment deadline)
+remove_address(const struct facts *facts, struct moment deadline)
 {
 	struct nlmsg_socket netlink;
-	struct place place;
+	struct place location;
 
-	(void)decide_place(facts, &place);
+	(void)decide_place(facts, &location);
 	if (!netlink_open(&netlink, deadline, NULL))
 		return;
 	(void)netlink_delete_address(
-	    &netlink, place.link->index, &facts->target.ip, place.prefix);
+	    &netlink, location.link->index, &facts->target.ip, location.prefix);
 	nlmsg_close(&netlink);
 }
 
@@ -218,15 +221,15 @@ give_back(const struct facts *facts, struct moment deadline)
  * order is needed.
  */
 static bool
-take_at_once(const struct target *target, const struct vip_params *params,
-    const struct call *call)
+acquire_before_probe(const struct target *target,
+    const struct vip_params *params, const struct call *call)
 {
 	struct facts facts;
 	struct why why;
 
 	if (!observe_host(target, call->deadline, &facts, &why) ||
 	    decide_take(&facts) != TAKE_NOW ||
-	    take(&facts, params, call, &why) != OCF_SUCCESS)
+	    acquire_address(&facts, params, call, &why) != OCF_SUCCESS)
 		return false;
 	if (params->probe_tries == 0 ||
 	    !conflict_ask(
@@ -235,12 +238,13 @@ take_at_once(const struct target *target, const struct vip_params *params,
 		return true;
 	log_warning("%s is given back: %s answers for it as well", target->text,
 	    facts.prober_mac);
-	give_back(&facts, call->deadline);
+	remove_address(&facts, call->deadline);
 	return false;
 }
 
 static enum ocf_status
-start(const struct vip_params *params, const struct call *call, struct why *why)
+start_address(
+    const struct vip_params *params, const struct call *call, struct why *why)
 {
 	enum take_verdict verdict;
 	struct target target;
@@ -256,7 +260,7 @@ start(const struct vip_params *params, const struct call *call, struct why *why)
 	}
 	if (!may_have(&target, params, call, &is_vacated, why))
 		return OCF_ERR_GENERIC;
-	if (is_vacated && take_at_once(&target, params, call))
+	if (is_vacated && acquire_before_probe(&target, params, call))
 		return OCF_SUCCESS;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
@@ -278,11 +282,11 @@ start(const struct vip_params *params, const struct call *call, struct why *why)
 		announce(&facts, params);
 	if (verdict != TAKE_NOW)
 		return decide_take_status(verdict);
-	return take(&facts, params, call, why);
+	return acquire_address(&facts, params, call, why);
 }
 
 enum ocf_status
 action_start(const void *params, const struct call *call, struct why *why)
 {
-	return elsewhere_status(start(params, call, why), call, why);
+	return elsewhere_status(start_address(params, call, why), call, why);
 }

@@ -22,7 +22,7 @@
 #include "ocf/agent.h"
 
 enum {
-	TURN_MS = 300,         /* an announcement takes much less */
+	LOCK_MS = 300,         /* an announcement takes much less */
 	RESET_MS = 2000,       /* otherwise the address would stay too long */
 	ROUNDS = 4,            /* each removes up to HOLDERS_MAX addresses */
 	CHECKPOINT_SHARE = 50, /* percentage of the remaining time */
@@ -78,7 +78,7 @@ protect_followers(const struct holder *holder)
 }
 
 static bool
-take_away(struct nlmsg_socket *netlink, const struct target *target,
+remove_address(struct nlmsg_socket *netlink, const struct target *target,
     const struct holder *holder, struct why *why)
 {
 	int result;
@@ -100,7 +100,7 @@ take_away(struct nlmsg_socket *netlink, const struct target *target,
 /* Removes the address from all interfaces, repeatedly if it is added again
  * meanwhile. */
 static bool
-take_away_all(
+remove_everywhere(
     struct nlmsg_socket *netlink, struct facts *facts, struct why *why)
 {
 	const struct target target = facts->target;
@@ -113,7 +113,7 @@ take_away_all(
 			return false;
 		}
 		for (unsigned i = 0; i < facts->nholders; i++)
-			if (!take_away(
+			if (!remove_address(
 				netlink, &target, &facts->holders[i], why))
 				return false;
 		if (!observe_host(&target, netlink->deadline, facts, why))
@@ -148,11 +148,11 @@ reset_while_here(struct nlmsg_socket *netlink, const struct facts *facts)
  * address. If that fails, they only wait longer. */
 static void
 refuse_late_clients(
-    const struct client_reset *reset, const char *text, int turn)
+    const struct client_reset *reset, const char *text, int lock_fd)
 {
 	struct why why = { "" };
 
-	if (reset->nears > 0 && !client_reset_begin(reset, turn, &why))
+	if (reset->nears > 0 && !client_reset_begin(reset, lock_fd, &why))
 		log_info(
 		    "New connections to %s are not refused, so clients wait: %s",
 		    text, why.text);
@@ -173,19 +173,19 @@ listen_for_latecomers(struct client_reset *reset, const struct facts *facts)
 /* Removes the address. Holds its lock all the time, so that no announcement
  * follows the removal. */
 static bool
-give_up(const struct vip_params *params, struct facts *facts,
+release_address(const struct vip_params *params, struct facts *facts,
     struct moment deadline, struct why *why)
 {
 	struct nlmsg_socket netlink;
 	struct client_reset reset = { 0 };
 	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), TURN_MS));
-	int turn;
+	    moment_earlier(deadline, moment_after(moment_now(), LOCK_MS));
+	int lock_fd;
 	bool gone;
 
 	if (!netlink_open(&netlink, deadline, why))
 		return false;
-	if (address_lock_begin(&facts->target.ip, until, &turn) ==
+	if (address_lock_begin(&facts->target.ip, until, &lock_fd) ==
 	    ADDRESS_LOCK_BUSY)
 		log_warning(
 		    "Another process still announces %s", facts->target.text);
@@ -193,11 +193,11 @@ give_up(const struct vip_params *params, struct facts *facts,
 		listen_for_latecomers(&reset, facts);
 		reset_while_here(&netlink, facts);
 	}
-	gone = take_away_all(&netlink, facts, why);
+	gone = remove_everywhere(&netlink, facts, why);
 	if (gone)
-		refuse_late_clients(&reset, facts->target.text, turn);
+		refuse_late_clients(&reset, facts->target.text, lock_fd);
 	client_reset_close(&reset);
-	address_lock_end(turn);
+	address_lock_end(lock_fd);
 	nlmsg_close(&netlink);
 	return gone;
 }
@@ -230,7 +230,7 @@ action_stop(const void *params_any, const struct call *call, struct why *why)
 		return OCF_ERR_GENERIC;
 	was_here = facts.nholders > 0;
 	serve_until_checkpoint(params, &facts, call->deadline);
-	if (was_here && !give_up(params, &facts, call->deadline, why))
+	if (was_here && !release_address(params, &facts, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/* There may be connections left from an address that was removed by
 	 * other means. */

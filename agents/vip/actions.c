@@ -36,7 +36,7 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 /* Decides whether this host could take the address, and probes the network if
  * requested. If that fails, no conflict is known. */
 static enum take_verdict
-judge(struct facts *facts, const struct vip_params *params,
+judge_acquisition(struct facts *facts, const struct vip_params *params,
     const struct link *link, const struct call *call, struct why *why)
 {
 	facts->wants_probe =
@@ -56,10 +56,10 @@ action_validate_all(
     const void *params, const struct call *call, struct why *why)
 {
 	enum place_verdict verdict;
-	enum take_verdict take;
+	enum take_verdict acquisition;
 	struct target target;
 	struct facts facts;
-	struct place place;
+	struct place location;
 
 	if (!target_from_params(params, &target, why))
 		return OCF_ERR_CONFIGURED;
@@ -67,15 +67,16 @@ action_validate_all(
 		return OCF_SUCCESS;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
-	verdict = decide_place(&facts, &place);
+	verdict = decide_place(&facts, &location);
 	decide_place_tell(verdict, &facts, why);
 	if (verdict != PLACE_FOUND)
 		return OCF_ERR_ARGS;
-	take = judge(&facts, params, place.link, call, why);
-	if (take != TAKE_LABEL_TOO_LONG && take != TAKE_CONFLICT)
+	acquisition =
+	    judge_acquisition(&facts, params, location.link, call, why);
+	if (acquisition != TAKE_LABEL_TOO_LONG && acquisition != TAKE_CONFLICT)
 		return OCF_SUCCESS;
-	decide_take_tell(take, &facts, why);
-	return decide_take_status(take);
+	decide_take_tell(acquisition, &facts, why);
+	return decide_take_status(acquisition);
 }
 
 static const struct agent_action actions[] = {

@@ -15,7 +15,8 @@
 #define AGAIN_MS   20
 #define LEFT_MS    500
 #define HISTORY_MS 2000
-#define LOOK_MS    300 /* between two reads of Pacemaker's fencing history */
+#define HISTORY_POLL_MS                                                        \
+	300 /* between two reads of Pacemaker's fencing history */
 #define RUN_DIR    "/run/gaussha"
 #define REGISTERED ".registered"
 
@@ -53,7 +54,7 @@ has_registration(void)
 }
 
 static void
-fill(struct request *request, uint32_t kind, const char *address,
+fill_request(struct request *request, uint32_t kind, const char *address,
     const char *database)
 {
 	memset(request, 0, sizeof(*request));
@@ -68,14 +69,14 @@ fill(struct request *request, uint32_t kind, const char *address,
  * a power switch has fenced it, the keeper need not wait any longer. */
 static void
 read_fencing_history(const struct answer *answer, struct request *request,
-    struct moment *looked, struct moment deadline)
+    struct moment *read_at, struct moment deadline)
 {
 	struct moment now = moment_now();
 
 	if (answer->around.primary[0] == '\0' ||
-	    moment_between_ms(*looked, now) < LOOK_MS)
+	    moment_between_ms(*read_at, now) < HISTORY_POLL_MS)
 		return;
-	*looked = now;
+	*read_at = now;
 	snprintf(request->node, sizeof(request->node), "%.63s",
 	    answer->around.primary);
 	request->fenced_at_s = pacemaker_fenced_at(request->node,
@@ -83,7 +84,7 @@ read_fencing_history(const struct answer *answer, struct request *request,
 }
 
 static bool
-ask(const struct request *request, struct moment deadline,
+ask_keeper(const struct request *request, struct moment deadline,
     struct answer *answer, enum client_outcome *ret_outcome, struct why *why)
 {
 	*ret_outcome = client_ask(request,
@@ -101,16 +102,16 @@ address_permit_take(const char *address, const char *database,
 {
 	struct request request;
 	struct answer answer;
-	struct moment looked = { 0 };
+	struct moment read_at = { 0 };
 	enum client_outcome outcome;
-	bool is_told = false;
+	bool is_logged = false;
 
 	if (ret_is_vacated != NULL)
 		*ret_is_vacated = false;
 	if (is_none(database))
 		return true;
-	fill(&request, REQUEST_ADDRESS_TAKE, address, database);
-	while (!ask(&request, deadline, &answer, &outcome, why)) {
+	fill_request(&request, REQUEST_ADDRESS_TAKE, address, database);
+	while (!ask_keeper(&request, deadline, &answer, &outcome, why)) {
 		if (outcome == CLIENT_NO_KEEPER && is_auto(database) &&
 		    !has_registration())
 			return true;
@@ -118,12 +119,12 @@ address_permit_take(const char *address, const char *database,
 			why_prefix(why, "%s is not taken", address);
 			return false;
 		}
-		if (!is_told)
+		if (!is_logged)
 			log_info("%s is not taken yet: %s", address, why->text);
-		is_told = true;
+		is_logged = true;
 		if (outcome == CLIENT_ANSWERED)
 			read_fencing_history(
-			    &answer, &request, &looked, deadline);
+			    &answer, &request, &read_at, deadline);
 		(void)poll(NULL, 0, AGAIN_MS);
 	}
 	if (answer.kind == ANSWER_DONE) {
@@ -148,8 +149,8 @@ address_permit_contest(const char *address, const char *database,
 	ret_node[0] = '\0';
 	if (is_none(database))
 		return;
-	fill(&request, REQUEST_ADDRESS_CONFLICT, address, database);
-	(void)ask(&request, deadline, &answer, &outcome, &why);
+	fill_request(&request, REQUEST_ADDRESS_CONFLICT, address, database);
+	(void)ask_keeper(&request, deadline, &answer, &outcome, &why);
 	if (outcome == CLIENT_ANSWERED && answer.kind == ANSWER_WAITING)
 		snprintf(ret_node, NODE_NAME_MAX, "%s", answer.around.primary);
 }
@@ -171,7 +172,7 @@ address_permit_left(
 
 	if (is_none(database))
 		return;
-	fill(&request, REQUEST_ADDRESS_LEFT, address, database);
+	fill_request(&request, REQUEST_ADDRESS_LEFT, address, database);
 	(void)client_ask(&request,
 	    moment_earlier(deadline, moment_after(moment_now(), LEFT_MS)),
 	    &answer, NULL, 0, &why);

@@ -16,7 +16,7 @@
 #include "agents/vip/packet.h"
 #include "lib/moment.h"
 
-#define TURN_MS  100
+#define LOCK_MS  100
 #define SPARE_MS 1000
 /* Listing the neighbours normally takes microseconds. */
 #define NEIGHBOURS_MS 100
@@ -97,7 +97,7 @@ ask_once(struct round *round, const struct ip *wanted)
 }
 
 static void
-tell_neighbour(const struct netlink_neighbour *neighbour, void *context)
+notify_neighbour(const struct netlink_neighbour *neighbour, void *context)
 {
 	struct round *round = context;
 	uint8_t bytes[NDISC_BYTES_MAX];
@@ -120,14 +120,14 @@ tell_neighbour(const struct netlink_neighbour *neighbour, void *context)
 }
 
 static void
-tell_neighbours(
+notify_neighbours(
     struct packet *packet, const struct link *link, const struct ip *ip)
 {
 	struct round round = { .packet = packet,
 		.link = link,
 		.ip = ip,
 		.is_router = ip->family == AF_INET6 && is_router(link) };
-	struct netlink_visitor visitor = { .neighbour = tell_neighbour,
+	struct netlink_visitor visitor = { .neighbour = notify_neighbour,
 		.context = &round };
 	struct nlmsg_socket netlink;
 
@@ -151,7 +151,7 @@ announce_once(const struct link *link, const struct ip *ip, struct why *why)
 	sent = ip->family == AF_INET
 		   ? send_arp(&packet, link, ip, why)
 		   : send_advertisement(&packet, link, ip, why);
-	tell_neighbours(&packet, link, ip);
+	notify_neighbours(&packet, link, ip);
 	packet_close(&packet);
 	return sent;
 }
@@ -164,7 +164,7 @@ struct watch {
 };
 
 static void
-see_address(const struct netlink_address *address, void *context)
+visit_address(const struct netlink_address *address, void *context)
 {
 	struct watch *watch = context;
 
@@ -180,7 +180,7 @@ static bool
 is_still_here(const struct link *link, const struct ip *ip, struct moment end)
 {
 	struct watch watch = { .link = link, .ip = ip };
-	struct netlink_visitor visitor = { .address = see_address,
+	struct netlink_visitor visitor = { .address = visit_address,
 		.context = &watch };
 	struct nlmsg_socket netlink;
 
@@ -218,7 +218,7 @@ announce_if_here(
     const struct link *link, const struct ip *ip, struct moment end)
 {
 	struct moment until =
-	    moment_earlier(end, moment_after(moment_now(), TURN_MS));
+	    moment_earlier(end, moment_after(moment_now(), LOCK_MS));
 	int fd;
 	enum address_lock lock = address_lock_begin(ip, until, &fd);
 	bool here = is_still_here(link, ip, end);
@@ -231,8 +231,8 @@ announce_if_here(
 }
 
 static void
-repeat(const struct link *link, const struct ip *ip, unsigned times,
-    unsigned interval_ms)
+repeat_announcements(const struct link *link, const struct ip *ip,
+    unsigned times, unsigned interval_ms)
 {
 	struct moment due = moment_now();
 	struct moment end =
@@ -263,6 +263,6 @@ announce_repeatedly(const struct link *link, const struct ip *ip,
 	    times * interval_ms / 1000 + SPARE_MS / 1000 + 1, NULL, 0, why);
 	if (pid != 0)
 		return pid > 0;
-	repeat(link, ip, times, interval_ms);
+	repeat_announcements(link, ip, times, interval_ms);
 	_exit(0);
 }

@@ -21,14 +21,14 @@ struct head {
 static const struct ip unspecified4 = { .family = AF_INET };
 
 static uint8_t *
-put(uint8_t *at, const void *bytes, size_t size)
+put_bytes(uint8_t *at, const void *bytes, size_t size)
 {
 	memcpy(at, bytes, size);
 	return at + size;
 }
 
 static size_t
-build(const struct link *link, uint16_t operation, const struct ip *sender,
+build_arp(const struct link *link, uint16_t operation, const struct ip *sender,
     const uint8_t *target_mac, const struct ip *target, uint8_t *bytes)
 {
 	struct head head = {
@@ -38,12 +38,12 @@ build(const struct link *link, uint16_t operation, const struct ip *sender,
 		.nip = 4,
 		.operation = htons(operation),
 	};
-	uint8_t *at = put(bytes, &head, sizeof(head));
+	uint8_t *at = put_bytes(bytes, &head, sizeof(head));
 
-	at = put(at, link->mac, link->nmac);
-	at = put(at, sender->bytes, 4);
-	at = put(at, target_mac, link->nmac);
-	at = put(at, target->bytes, 4);
+	at = put_bytes(at, link->mac, link->nmac);
+	at = put_bytes(at, sender->bytes, 4);
+	at = put_bytes(at, target_mac, link->nmac);
+	at = put_bytes(at, target->bytes, 4);
 	return (size_t)(at - bytes);
 }
 
@@ -53,7 +53,8 @@ arp_build_probe(const struct link *link, const struct ip *ip,
 {
 	static const uint8_t unknown[MAC_MAX];
 
-	return build(link, OP_REQUEST, &unspecified4, unknown, ip, ret_bytes);
+	return build_arp(
+	    link, OP_REQUEST, &unspecified4, unknown, ip, ret_bytes);
 }
 
 size_t
@@ -65,8 +66,8 @@ arp_build_announcement(const struct link *link, const struct ip *ip,
 	/* Linux recognizes a gratuitous reply only if it is addressed to the
 	 * sender itself. */
 	if (as_reply)
-		return build(link, OP_REPLY, ip, link->mac, ip, ret_bytes);
-	return build(link, OP_REQUEST, ip, unknown, ip, ret_bytes);
+		return build_arp(link, OP_REPLY, ip, link->mac, ip, ret_bytes);
+	return build_arp(link, OP_REQUEST, ip, unknown, ip, ret_bytes);
 }
 
 size_t
@@ -74,7 +75,7 @@ arp_build_answer(const struct link *link, const struct ip *ip,
     const uint8_t *to_mac, const struct ip *to,
     uint8_t ret_bytes[ARP_BYTES_MAX])
 {
-	return build(link, OP_REPLY, ip, to_mac, to, ret_bytes);
+	return build_arp(link, OP_REPLY, ip, to_mac, to, ret_bytes);
 }
 
 size_t
@@ -83,7 +84,7 @@ arp_build_question(const struct link *link, const struct ip *ip,
 {
 	static const uint8_t unknown[MAC_MAX];
 
-	return build(link, OP_REQUEST, ip, unknown, wanted, ret_bytes);
+	return build_arp(link, OP_REQUEST, ip, unknown, wanted, ret_bytes);
 }
 
 bool
@@ -266,14 +267,14 @@ ndisc_parse(const uint8_t *bytes, size_t size, struct ndisc *ret_ndisc)
 {
 	struct ndisc ndisc = { 0 };
 	struct message message;
-	size_t told;
+	size_t stated_size;
 
 	if (size < sizeof(message))
 		return false;
 	memcpy(&message, bytes, sizeof(message));
-	told = sizeof(message.ip6) + ntohs(message.ip6.ip6_plen);
-	if (message.ip6.ip6_vfc >> 4 != 6 || told < sizeof(message) ||
-	    told > size || message.ip6.ip6_nxt != IPPROTO_ICMPV6 ||
+	stated_size = sizeof(message.ip6) + ntohs(message.ip6.ip6_plen);
+	if (message.ip6.ip6_vfc >> 4 != 6 || stated_size < sizeof(message) ||
+	    stated_size > size || message.ip6.ip6_nxt != IPPROTO_ICMPV6 ||
 	    message.ip6.ip6_hlim != HOPS || message.icmp6.icmp6_code != 0)
 		return false;
 	if (message.icmp6.icmp6_type != ND_NEIGHBOR_SOLICIT &&
@@ -283,7 +284,7 @@ ndisc_parse(const uint8_t *bytes, size_t size, struct ndisc *ret_ndisc)
 	ip_from_bytes(AF_INET6, &message.ip6.ip6_src, 16, &ndisc.source);
 	ip_from_bytes(AF_INET6, message.target, 16, &ndisc.target);
 	if (!parse_options(
-		bytes + sizeof(message), told - sizeof(message), &ndisc))
+		bytes + sizeof(message), stated_size - sizeof(message), &ndisc))
 		return false;
 	*ret_ndisc = ndisc;
 	return true;

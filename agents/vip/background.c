@@ -45,7 +45,7 @@ keep_only(int *const keep[], unsigned nkeep)
 }
 
 pid_t
-child_start(const char *name, unsigned life_s, int *const keep[],
+child_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why)
 {
 	pid_t pid;
@@ -63,14 +63,14 @@ child_start(const char *name, unsigned life_s, int *const keep[],
 	if (chdir("/") != 0)
 		_exit(1);
 	inherited_signals_reset();
-	alarm(life_s);
+	alarm(lifetime_s);
 	return 0;
 }
 
 #define AGAIN_MS 2
 
 static int
-open_file(const struct ip *ip)
+open_lock_file(const struct ip *ip)
 {
 	char text[IP_TEXT_MAX],
 	    path[sizeof(OWN_DIRECTORY_RUN) + 8 + IP_TEXT_MAX];
@@ -99,7 +99,7 @@ lock(int fd, struct moment until)
 enum address_lock
 address_lock_begin(const struct ip *ip, struct moment until, int *ret_fd)
 {
-	*ret_fd = open_file(ip);
+	*ret_fd = open_lock_file(ip);
 	return *ret_fd < 0 ? ADDRESS_LOCK_IMPOSSIBLE : lock(*ret_fd, until);
 }
 
@@ -152,15 +152,15 @@ kill_holder(int fd, pid_t pid)
 }
 
 bool
-address_process_relieve(int turn_fd, struct moment until)
+address_process_relieve(int lock_fd, struct moment until)
 {
 	for (;;) {
-		pid_t pid = find_holder(turn_fd);
+		pid_t pid = find_holder(lock_fd);
 
 		if (pid == NO_PROCESS)
 			return true;
 		if (pid != UNKNOWN)
-			kill_holder(turn_fd, pid);
+			kill_holder(lock_fd, pid);
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
 		(void)poll(NULL, 0, KILL_POLL_MS);
@@ -168,13 +168,13 @@ address_process_relieve(int turn_fd, struct moment until)
 }
 
 bool
-address_process_stand(int turn_fd, struct moment until)
+address_process_stand(int lock_fd, struct moment until)
 {
 	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
 
-	if (!address_process_relieve(turn_fd, until) ||
-	    fcntl(turn_fd, F_SETLK, &lock) != 0)
+	if (!address_process_relieve(lock_fd, until) ||
+	    fcntl(lock_fd, F_SETLK, &lock) != 0)
 		return false;
 	/* The parent shares this open file, so its lock is released as well. */
-	return flock(turn_fd, LOCK_UN) == 0;
+	return flock(lock_fd, LOCK_UN) == 0;
 }

@@ -26,9 +26,9 @@ struct why;
 /*
  * Like fork(). The child has its own session and name. It keeps only the file
  * descriptors in keep[], which gets their new numbers. SIGALRM ends it after
- * life_s.
+ * lifetime_s.
  */
-pid_t child_start(const char *name, unsigned life_s, int *const keep[],
+pid_t child_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why);
 
 /*
@@ -64,13 +64,13 @@ void address_lock_end(int fd);
  * Called in the background process, which inherits its parent's lock on the
  * address. Kills a previous background process, takes the POSIX lock, and
  * releases the parent's lock. Returns false if it fails. The process must keep
- * turn_fd, and must not open the lock file again, because closing it would
+ * lock_fd, and must not open the lock file again, because closing it would
  * release the lock.
  */
-bool address_process_stand(int turn_fd, struct moment until);
+bool address_process_stand(int lock_fd, struct moment until);
 
 /* Kills the background process. The caller must hold the address's lock.
  * Returns false if the process still exists at `until`. */
-bool address_process_relieve(int turn_fd, struct moment until);
+bool address_process_relieve(int lock_fd, struct moment until);
 
 #endif

@@ -34,7 +34,7 @@ struct segment {
 };
 
 static uint32_t
-get(const uint8_t *at, unsigned size)
+get_be(const uint8_t *at, unsigned size)
 {
 	uint32_t value = 0;
 
@@ -44,7 +44,7 @@ get(const uint8_t *at, unsigned size)
 }
 
 static void
-put(uint8_t *at, unsigned size, uint32_t value)
+put_be(uint8_t *at, unsigned size, uint32_t value)
 {
 	for (unsigned i = size; i-- > 0; value >>= 8)
 		at[i] = (uint8_t)value;
@@ -67,10 +67,10 @@ parse4(const uint8_t *bytes, size_t size, struct segment *segment)
 	if (size < IP4_HEAD || bytes[0] >> 4 != 4)
 		return false;
 	head = (size_t)(bytes[0] & 0x0f) * 4;
-	whole = get(bytes + 2, 2);
+	whole = get_be(bytes + 2, 2);
 	if (head < IP4_HEAD || head > size || head > whole ||
 	    checksum_end(checksum_add(0, bytes, head)) != 0 ||
-	    get(bytes + 6, 2) & FRAGMENT || bytes[9] != IPPROTO_TCP)
+	    get_be(bytes + 6, 2) & FRAGMENT || bytes[9] != IPPROTO_TCP)
 		return false;
 	ip_from_bytes(AF_INET, bytes + 12, 4, &segment->from);
 	ip_from_bytes(AF_INET, bytes + 16, 4, &segment->to);
@@ -87,14 +87,15 @@ parse6(const uint8_t *bytes, size_t size, struct segment *segment)
 		return false;
 	ip_from_bytes(AF_INET6, bytes + 8, 16, &segment->from);
 	ip_from_bytes(AF_INET6, bytes + 24, 16, &segment->to);
-	set_text(segment, bytes + IP6_HEAD, size - IP6_HEAD, get(bytes + 4, 2));
+	set_text(
+	    segment, bytes + IP6_HEAD, size - IP6_HEAD, get_be(bytes + 4, 2));
 	return true;
 }
 
 /* The TCP checksum is not verified. Packets from a virtual machine on the same
  * host do not have it yet, and the data may be truncated. */
 static bool
-parse(const struct ip *departed, const uint8_t *bytes, size_t size,
+parse_segment(const struct ip *departed, const uint8_t *bytes, size_t size,
     struct segment *segment)
 {
 	size_t head;
@@ -131,7 +132,7 @@ finish_tcp(const struct segment *segment, uint8_t *tcp)
 	tcp[12] = TCP_HEAD / 4 << 4;
 	sum = checksum_add(sum, segment->to.bytes, nip);
 	sum = checksum_add(sum, segment->from.bytes, nip);
-	put(tcp + 16, 2, checksum_end(checksum_add(sum, tcp, TCP_HEAD)));
+	put_be(tcp + 16, 2, checksum_end(checksum_add(sum, tcp, TCP_HEAD)));
 }
 
 static void
@@ -144,8 +145,8 @@ build_tcp(const struct segment *segment, uint8_t *tcp)
 		memcpy(tcp + 4, segment->tcp + 8, 4);
 		tcp[13] = RST;
 	} else {
-		put(tcp + 8, 4,
-		    get(segment->tcp + 4, 4) + sequence_length(segment));
+		put_be(tcp + 8, 4,
+		    get_be(segment->tcp + 4, 4) + sequence_length(segment));
 		tcp[13] = RST | ACK;
 	}
 	finish_tcp(segment, tcp);
@@ -156,13 +157,13 @@ build4(const struct segment *segment, uint8_t *bytes)
 {
 	memset(bytes, 0, IP4_HEAD);
 	bytes[0] = 4 << 4 | IP4_HEAD / 4;
-	put(bytes + 2, 2, IP4_HEAD + TCP_HEAD);
-	put(bytes + 6, 2, DONT_FRAGMENT);
+	put_be(bytes + 2, 2, IP4_HEAD + TCP_HEAD);
+	put_be(bytes + 6, 2, DONT_FRAGMENT);
 	bytes[8] = HOPS;
 	bytes[9] = IPPROTO_TCP;
 	memcpy(bytes + 12, segment->to.bytes, 4);
 	memcpy(bytes + 16, segment->from.bytes, 4);
-	put(bytes + 10, 2, checksum_end(checksum_add(0, bytes, IP4_HEAD)));
+	put_be(bytes + 10, 2, checksum_end(checksum_add(0, bytes, IP4_HEAD)));
 	return IP4_HEAD;
 }
 
@@ -171,7 +172,7 @@ build6(const struct segment *segment, uint8_t *bytes)
 {
 	memset(bytes, 0, IP6_HEAD);
 	bytes[0] = 6 << 4;
-	put(bytes + 4, 2, TCP_HEAD);
+	put_be(bytes + 4, 2, TCP_HEAD);
 	bytes[6] = IPPROTO_TCP;
 	bytes[7] = HOPS;
 	memcpy(bytes + 8, segment->to.bytes, 16);
@@ -194,7 +195,8 @@ tcp_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
 	size_t head;
 
 	/* Resets must not be answered, or this would never end. */
-	if (!parse(departed, bytes, size, &segment) || segment.tcp[13] & RST)
+	if (!parse_segment(departed, bytes, size, &segment) ||
+	    segment.tcp[13] & RST)
 		return 0;
 	head = build_ip(&segment, ret_bytes);
 	build_tcp(&segment, ret_bytes + head);
@@ -211,8 +213,8 @@ tcp_reset_provoke(
 	uint8_t *tcp = ret_bytes + head;
 
 	memset(tcp, 0, TCP_HEAD);
-	put(tcp, 2, connection->own_port);
-	put(tcp + 2, 2, connection->client_port);
+	put_be(tcp, 2, connection->own_port);
+	put_be(tcp + 2, 2, connection->client_port);
 	tcp[13] = SYN | ACK;
 	finish_tcp(&segment, tcp);
 	return head + TCP_HEAD;
@@ -250,7 +252,7 @@ write_address(const struct ip *ip, struct sockaddr_storage *to)
  * The host no longer has the address, so the packet includes its own IP header.
  */
 static void
-nudge(const struct connection *connection, void *context)
+nudge_client(const struct connection *connection, void *context)
 {
 	const int *fd = context;
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
@@ -270,30 +272,30 @@ nudge_clients(const struct ip *ip, struct moment deadline)
 
 	if (fd < 0)
 		return;
-	(void)sock_diag_list(ip, deadline, nudge, &fd);
+	(void)sock_diag_list(ip, deadline, nudge_client, &fd);
 	close(fd);
 }
 
 enum {
-	LIFE_MS = 3000,
-	LIFE_S = 4,     /* in case it hangs */
-	STAND_MS = 200, /* time to kill the previous process */
-	NUDGE_MS = 700, /* clients reply within half a second */
+	LIFETIME_MS = 3000,
+	LIFETIME_S = 4,    /* in case it hangs */
+	REGISTER_MS = 200, /* time to kill the previous process */
+	NUDGE_MS = 700,    /* clients reply within half a second */
 };
 
 _Static_assert(
     1 + 2 * HOLDERS_MAX <= CHILD_KEEP_MAX, "the child's descriptors");
 
 static bool
-open_ear(struct ear *ear, const struct link *link, const struct ip *ip,
-    struct why *why)
+open_listener(struct ear *listener, const struct link *link,
+    const struct ip *ip, struct why *why)
 {
-	ear->link = *link;
-	if (!packet_open_segments(&ear->segments, link, ip, why))
+	listener->link = *link;
+	if (!packet_open_segments(&listener->segments, link, ip, why))
 		return false;
-	if (packet_open(&ear->neighbours, link, ip->family, why))
+	if (packet_open(&listener->neighbours, link, ip->family, why))
 		return true;
-	packet_close(&ear->segments);
+	packet_close(&listener->segments);
 	return false;
 }
 
@@ -312,7 +314,8 @@ client_reset_listen(
 		 */
 		if (!link->resolves)
 			continue;
-		if (open_ear(&reset->ears[reset->nears], link, &reset->ip, why))
+		if (open_listener(
+			&reset->ears[reset->nears], link, &reset->ip, why))
 			reset->nears++;
 		else
 			all = false;
@@ -358,7 +361,7 @@ is_address_still_absent(
 }
 
 static bool
-is_claim(const struct ear *ear, const struct packet_frame *frame,
+is_claim(const struct ear *listener, const struct packet_frame *frame,
     const struct ip *ip)
 {
 	struct ndisc ndisc;
@@ -366,44 +369,44 @@ is_claim(const struct ear *ear, const struct packet_frame *frame,
 
 	if (ip->family == AF_INET)
 		return arp_parse(frame->bytes, frame->size, &arp) &&
-		       arp_claims(&arp, &ear->link, ip);
+		       arp_claims(&arp, &listener->link, ip);
 	return frame->nmac == NDISC_MAC &&
 	       ndisc_parse(frame->bytes, frame->size, &ndisc) &&
-	       ndisc_claims(&ndisc, &ear->link, frame->from, ip);
+	       ndisc_claims(&ndisc, &listener->link, frame->from, ip);
 }
 
 /* Returns true if another machine uses the address. */
 static bool
-receive_claim(struct ear *ear, const struct ip *ip)
+receive_claim(struct ear *listener, const struct ip *ip)
 {
 	struct packet_frame frame;
 
-	while (packet_hear(&ear->neighbours, moment_now(), &frame))
-		if (is_claim(ear, &frame, ip))
+	while (packet_hear(&listener->neighbours, moment_now(), &frame))
+		if (is_claim(listener, &frame, ip))
 			return true;
 	return false;
 }
 
 /* Answers one segment. Returns false when the process must stop. */
 static bool
-answer(struct ear *ear, struct nlmsg_socket *events, const struct ip *ip,
-    struct moment end)
+answer_segment(struct ear *listener, struct nlmsg_socket *events,
+    const struct ip *ip, struct moment end)
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 	struct packet_frame frame;
 	size_t size;
 
-	if (!packet_hear(&ear->segments, moment_now(), &frame))
+	if (!packet_hear(&listener->segments, moment_now(), &frame))
 		return true;
 	size = tcp_reset_build(ip, frame.bytes, frame.size, bytes);
-	if (size == 0 || frame.nmac != ear->link.nmac)
+	if (size == 0 || frame.nmac != listener->link.nmac)
 		return true;
 	if (!is_address_still_absent(events, ip, end))
 		return false;
 	/* Sends it to the hardware address that the segment came from, either
 	 * the client or a router. */
 	(void)packet_send(
-	    &ear->segments, frame.from, frame.nmac, bytes, size, NULL);
+	    &listener->segments, frame.from, frame.nmac, bytes, size, NULL);
 	return true;
 }
 
@@ -418,11 +421,11 @@ wait_for_event(struct client_reset *reset, struct nlmsg_socket *events,
 
 	fds[nfds++] = (struct pollfd){ .fd = events->fd, .events = POLLIN };
 	for (unsigned i = 0; i < reset->nears; i++) {
-		struct ear *ear = &reset->ears[i];
+		struct ear *listener = &reset->ears[i];
 
-		fds[nfds++] =
-		    (struct pollfd){ .fd = ear->segments.fd, .events = POLLIN };
-		fds[nfds++] = (struct pollfd){ .fd = ear->neighbours.fd,
+		fds[nfds++] = (struct pollfd){ .fd = listener->segments.fd,
+			.events = POLLIN };
+		fds[nfds++] = (struct pollfd){ .fd = listener->neighbours.fd,
 			.events = POLLIN };
 	}
 	return left > 0 && poll(fds, nfds, (int)left) > 0;
@@ -439,7 +442,7 @@ answer_all(
 		return false;
 	for (unsigned i = 0; i < reset->nears; i++)
 		if (receive_claim(&reset->ears[i], ip) ||
-		    !answer(&reset->ears[i], events, ip, end))
+		    !answer_segment(&reset->ears[i], events, ip, end))
 			return false;
 	return true;
 }
@@ -448,7 +451,7 @@ answer_all(
  * Repeatedly makes clients with existing connections send a packet,
  * because packets may be lost. */
 static void
-serve(
+refuse_clients(
     struct client_reset *reset, struct nlmsg_socket *events, struct moment end)
 {
 	struct moment next = moment_now();
@@ -467,28 +470,28 @@ serve(
 }
 
 static void
-run_child(struct client_reset *reset, int turn_fd)
+run_child(struct client_reset *reset, int lock_fd)
 {
-	struct moment now = moment_now(), end = moment_after(now, LIFE_MS);
+	struct moment now = moment_now(), end = moment_after(now, LIFETIME_MS);
 	struct nlmsg_socket events;
 
-	if (!address_process_stand(turn_fd, moment_after(now, STAND_MS)) ||
+	if (!address_process_stand(lock_fd, moment_after(now, REGISTER_MS)) ||
 	    !netlink_open_events(&events, end, NULL))
 		return;
-	serve(reset, &events, end);
+	refuse_clients(reset, &events, end);
 	nlmsg_close(&events);
 }
 
 bool
 client_reset_begin(
-    const struct client_reset *reset, int turn_fd, struct why *why)
+    const struct client_reset *reset, int lock_fd, struct why *why)
 {
 	struct client_reset own = *reset;
-	int *keep[CHILD_KEEP_MAX] = { &turn_fd };
+	int *keep[CHILD_KEEP_MAX] = { &lock_fd };
 	unsigned nkeep = 1;
 	pid_t pid;
 
-	if (turn_fd < 0) {
+	if (lock_fd < 0) {
 		why_set(
 		    why, "without a lock file, a later start could not end it");
 		return false;
@@ -497,21 +500,21 @@ client_reset_begin(
 		keep[nkeep++] = &own.ears[i].segments.fd;
 		keep[nkeep++] = &own.ears[i].neighbours.fd;
 	}
-	pid = child_start("vip-farewell", LIFE_S, keep, nkeep, why);
+	pid = child_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
 	if (pid != 0)
 		return pid > 0;
-	run_child(&own, turn_fd);
+	run_child(&own, lock_fd);
 	_exit(0);
 }
 
 bool
 client_reset_end(const struct ip *ip, struct moment until)
 {
-	int turn_fd;
-	bool ended = address_lock_begin(ip, until, &turn_fd) ==
+	int lock_fd;
+	bool ended = address_lock_begin(ip, until, &lock_fd) ==
 			 ADDRESS_LOCK_IMPOSSIBLE ||
-		     address_process_relieve(turn_fd, until);
+		     address_process_relieve(lock_fd, until);
 
-	address_lock_end(turn_fd);
+	address_lock_end(lock_fd);
 	return ended;
 }

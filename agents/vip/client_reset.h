@@ -74,12 +74,12 @@ bool client_reset_listen(
 /*
  * Must be called after the address was removed. A child process answers all
  * segments since client_reset_listen(). It ends when another machine announces
- * the address, when this host has it again, or after 3 s. turn_fd is the lock
+ * the address, when this host has it again, or after 3 s. lock_fd is the lock
  * file, by which client_reset_end() finds the child. Returns false if the child
  * cannot be started.
  */
 bool client_reset_begin(
-    const struct client_reset *reset, int turn_fd, struct why *why);
+    const struct client_reset *reset, int lock_fd, struct why *why);
 
 /* Stops listening in this process, but not in the child. */
 void client_reset_close(struct client_reset *reset);

@@ -37,12 +37,12 @@ best_network(const struct facts *facts, int index)
 }
 
 enum place_verdict
-decide_place(const struct facts *facts, struct place *ret_place)
+decide_place(const struct facts *facts, struct place *ret_location)
 {
 	bool nic_given = facts->target.nic[0] != '\0';
 	const struct network *network;
 
-	*ret_place = (struct place){ .prefix = facts->target.prefix };
+	*ret_location = (struct place){ .prefix = facts->target.prefix };
 	if (nic_given && !facts->nic_found)
 		return PLACE_NO_SUCH_NIC;
 	network = best_network(facts, nic_given ? facts->nic.index : 0);
@@ -51,8 +51,8 @@ decide_place(const struct facts *facts, struct place *ret_place)
 	if (network == NULL && facts->target.prefix == 0)
 		return PLACE_NO_PREFIX;
 	if (facts->target.prefix == 0)
-		ret_place->prefix = network->prefix;
-	ret_place->link = nic_given ? &facts->nic : &network->link;
+		ret_location->prefix = network->prefix;
+	ret_location->link = nic_given ? &facts->nic : &network->link;
 	return PLACE_FOUND;
 }
 
@@ -85,83 +85,83 @@ decide_place_tell(
 
 /*
  * Returns the interface and prefix where the address should be. If the host has
- * lost the address's network, accepts the present place, because clients may
+ * lost the address's network, accepts the present location, because clients may
  * still reach it there.
  */
 static struct place
-expected(const struct facts *facts)
+expected_location(const struct facts *facts)
 {
-	struct place place;
+	struct place location;
 
-	if (decide_place(facts, &place) != PLACE_FOUND && facts->nholders > 0 &&
-	    facts->target.nic[0] == '\0')
-		place.link = &facts->holders[0].link;
-	return place;
+	if (decide_place(facts, &location) != PLACE_FOUND &&
+	    facts->nholders > 0 && facts->target.nic[0] == '\0')
+		location.link = &facts->holders[0].link;
+	return location;
 }
 
 static const struct holder *
-absent(const struct facts *facts, const struct place *place)
+absent(const struct facts *facts, const struct place *location)
 {
 	static const struct holder nobody;
 
-	(void)place;
+	(void)location;
 	return facts->nholders == 0 ? &nobody : NULL;
 }
 
 static const struct holder *
-elsewhere(const struct facts *facts, const struct place *place)
+elsewhere(const struct facts *facts, const struct place *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
-		if (place->link == NULL ||
-		    facts->holders[i].link.index != place->link->index)
+		if (location->link == NULL ||
+		    facts->holders[i].link.index != location->link->index)
 			return &facts->holders[i];
 	return NULL;
 }
 
 static const struct holder *
-wrong_prefix(const struct facts *facts, const struct place *place)
+wrong_prefix(const struct facts *facts, const struct place *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
-		if (place->prefix != 0 &&
-		    facts->holders[i].prefix != place->prefix)
+		if (location->prefix != 0 &&
+		    facts->holders[i].prefix != location->prefix)
 			return &facts->holders[i];
 	return NULL;
 }
 
 static const struct holder *
-link_down(const struct facts *facts, const struct place *place)
+link_down(const struct facts *facts, const struct place *location)
 {
-	(void)place;
+	(void)location;
 	return facts->holders[0].link.up ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-no_carrier(const struct facts *facts, const struct place *place)
+no_carrier(const struct facts *facts, const struct place *location)
 {
-	(void)place;
+	(void)location;
 	return facts->holders[0].link.running ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-dad_failed(const struct facts *facts, const struct place *place)
+dad_failed(const struct facts *facts, const struct place *location)
 {
-	(void)place;
+	(void)location;
 	return facts->holders[0].dad_failed ? &facts->holders[0] : NULL;
 }
 
 static const struct holder *
-tentative(const struct facts *facts, const struct place *place)
+tentative(const struct facts *facts, const struct place *location)
 {
-	(void)place;
+	(void)location;
 	return facts->holders[0].tentative ? &facts->holders[0] : NULL;
 }
 
 /* The order matters: functions after `absent` need at least one holder. */
 static const struct {
 	const struct holder *(*culprit)(
-	    const struct facts *facts, const struct place *place);
+	    const struct facts *facts, const struct place *location);
 	enum health_verdict verdict;
-} objections[] = {
+} checks[] = {
 	{ absent, HEALTH_ABSENT },
 	{ elsewhere, HEALTH_ELSEWHERE },
 	{ wrong_prefix, HEALTH_WRONG_PREFIX },
@@ -171,16 +171,16 @@ static const struct {
 	{ tentative, HEALTH_TENTATIVE },
 };
 
-static const size_t nobjections = sizeof(objections) / sizeof(objections[0]);
+static const size_t nchecks = sizeof(checks) / sizeof(checks[0]);
 
 enum health_verdict
 decide_health(const struct facts *facts)
 {
-	struct place place = expected(facts);
+	struct place location = expected_location(facts);
 
-	for (size_t i = 0; i < nobjections; i++)
-		if (objections[i].culprit(facts, &place) != NULL)
-			return objections[i].verdict;
+	for (size_t i = 0; i < nchecks; i++)
+		if (checks[i].culprit(facts, &location) != NULL)
+			return checks[i].verdict;
 	return HEALTH_GOOD;
 }
 
@@ -205,35 +205,36 @@ decide_health_status(enum health_verdict verdict)
 
 static const struct holder *
 culprit_of(enum health_verdict verdict, const struct facts *facts,
-    const struct place *place)
+    const struct place *location)
 {
 	static const struct holder nobody;
 	const struct holder *culprit = NULL;
 
-	for (size_t i = 0; i < nobjections; i++)
-		if (objections[i].verdict == verdict)
-			culprit = objections[i].culprit(facts, place);
+	for (size_t i = 0; i < nchecks; i++)
+		if (checks[i].verdict == verdict)
+			culprit = checks[i].culprit(facts, location);
 	return culprit == NULL ? &nobody : culprit;
 }
 
 static void
-tell_elsewhere(const char *address, const char *is_on,
-    const struct facts *facts, const struct place *place, struct why *ret_why)
+explain_elsewhere(const char *address, const char *is_on,
+    const struct facts *facts, const struct place *location,
+    struct why *ret_why)
 {
-	if (place->link == NULL)
+	if (location->link == NULL)
 		why_set(ret_why, "%s is on %s, and there is no interface %s",
 		    address, is_on, facts->target.nic);
 	else
 		why_set(ret_why, "%s is on %s, but belongs on %s", address,
-		    is_on, place->link->name);
+		    is_on, location->link->name);
 }
 
 void
 decide_health_tell(
     enum health_verdict verdict, const struct facts *facts, struct why *ret_why)
 {
-	struct place place = expected(facts);
-	const struct holder *culprit = culprit_of(verdict, facts, &place);
+	struct place location = expected_location(facts);
+	const struct holder *culprit = culprit_of(verdict, facts, &location);
 	const char *address = facts->target.text, *nic = culprit->link.name;
 
 	switch (verdict) {
@@ -245,12 +246,12 @@ decide_health_tell(
 		why_set(ret_why, "%s is on no interface of this host", address);
 		return;
 	case HEALTH_ELSEWHERE:
-		tell_elsewhere(address, nic, facts, &place, ret_why);
+		explain_elsewhere(address, nic, facts, &location, ret_why);
 		return;
 	case HEALTH_WRONG_PREFIX:
 		why_set(ret_why,
 		    "%s is on %s with prefix length %u instead of %u", address,
-		    nic, culprit->prefix, place.prefix);
+		    nic, culprit->prefix, location.prefix);
 		return;
 	case HEALTH_LINK_DOWN:
 		why_set(ret_why, "%s is on %s, which is down", address, nic);
@@ -311,12 +312,12 @@ judge_link(const struct facts *facts, const struct link *link)
 enum take_verdict
 decide_take(const struct facts *facts)
 {
-	struct place place;
+	struct place location;
 
 	if (facts->nholders > 0)
 		return decide_health(facts) == HEALTH_GOOD ? TAKE_ALREADY_HELD
 							   : TAKE_HELD_WRONGLY;
-	switch (decide_place(facts, &place)) {
+	switch (decide_place(facts, &location)) {
 	case PLACE_NO_SUCH_NIC:
 		return TAKE_NO_SUCH_NIC;
 	case PLACE_NO_NETWORK:
@@ -326,7 +327,7 @@ decide_take(const struct facts *facts)
 	case PLACE_FOUND:
 		break;
 	}
-	return judge_link(facts, place.link);
+	return judge_link(facts, location.link);
 }
 
 /*
@@ -357,7 +358,8 @@ decide_take_status(enum take_verdict verdict)
 }
 
 static void
-tell_conflict(const struct facts *facts, const char *nic, struct why *ret_why)
+explain_conflict(
+    const struct facts *facts, const char *nic, struct why *ret_why)
 {
 	if (facts->prober_nic[0] != '\0')
 		why_set(ret_why,
@@ -380,9 +382,9 @@ decide_take_tell(
     enum take_verdict verdict, const struct facts *facts, struct why *ret_why)
 {
 	const char *address = facts->target.text;
-	struct place place;
-	enum place_verdict where = decide_place(facts, &place);
-	const char *nic = place.link == NULL ? "" : place.link->name;
+	struct place location;
+	enum place_verdict where = decide_place(facts, &location);
+	const char *nic = location.link == NULL ? "" : location.link->name;
 
 	switch (verdict) {
 	case TAKE_ALREADY_HELD:
@@ -411,7 +413,7 @@ decide_take_tell(
 		    ret_why, "whether %s is in use is not known yet", address);
 		return;
 	case TAKE_CONFLICT:
-		tell_conflict(facts, nic, ret_why);
+		explain_conflict(facts, nic, ret_why);
 		return;
 	case TAKE_NOW:
 		why_set(ret_why, "%s may be taken on %s", address, nic);

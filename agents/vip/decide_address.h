@@ -35,7 +35,7 @@ struct place {
  * with carrier, then the lower metric, like the kernel's routing.
  */
 enum place_verdict decide_place(
-    const struct facts *facts, struct place *ret_place);
+    const struct facts *facts, struct place *ret_location);
 
 /* Explains the verdict in a sentence. */
 void decide_place_tell(

@@ -12,7 +12,7 @@
 
 /* Ignores times in the future, which occur if the clock was set back. */
 static bool
-cannot(const struct elsewhere_node *node, int64_t now_s)
+has_failed_recently(const struct elsewhere_node *node, int64_t now_s)
 {
 	return node->failed_s != 0 && node->failed_s <= now_s &&
 	       now_s - node->failed_s < ELSEWHERE_S;
@@ -23,13 +23,13 @@ decide_elsewhere(
     const struct elsewhere_node *nodes, unsigned nnodes, int64_t now_s)
 {
 	for (unsigned i = 0; i < nnodes; i++)
-		if (!nodes[i].is_self && !cannot(&nodes[i], now_s))
+		if (!nodes[i].is_self && !has_failed_recently(&nodes[i], now_s))
 			return true;
 	/* A single node has no alternative. */
 	return nnodes < 2;
 }
 
-#define TELL_MS 3000
+#define PACEMAKER_MS 3000
 
 static int64_t
 failed_at(
@@ -68,8 +68,8 @@ enum ocf_status
 elsewhere_status(
     enum ocf_status status, const struct call *call, struct why *why)
 {
-	struct moment deadline =
-	    moment_earlier(call->deadline, moment_after(moment_now(), TELL_MS));
+	struct moment deadline = moment_earlier(
+	    call->deadline, moment_after(moment_now(), PACEMAKER_MS));
 	char mark[ATTRIBUTE_MAX], value[24], self[NODE_NAME_MAX];
 	struct attribute failed = { mark, value };
 	int64_t now_s = time(NULL);

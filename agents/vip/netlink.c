@@ -197,7 +197,7 @@ netlink_open_events(
 }
 
 static void
-visit(const struct nlmsg *msg, void *context)
+visit_message(const struct nlmsg *msg, void *context)
 {
 	const struct netlink_visitor *visitor = context;
 	struct netlink_address address;
@@ -220,7 +220,7 @@ visit(const struct nlmsg *msg, void *context)
 }
 
 static int
-list(struct nlmsg_socket *netlink, struct nlmsg_request *request,
+dump_list(struct nlmsg_socket *netlink, struct nlmsg_request *request,
     const struct netlink_visitor *visitor)
 {
 	int result = -EAGAIN;
@@ -228,8 +228,8 @@ list(struct nlmsg_socket *netlink, struct nlmsg_request *request,
 	for (int i = 0; i < LIST_TRIES && result == -EAGAIN; i++) {
 		if (i > 0 && visitor->restart != NULL)
 			visitor->restart(visitor->context);
-		result = nlmsg_exchange(
-		    netlink, request, visit, (void *)(uintptr_t)visitor);
+		result = nlmsg_exchange(netlink, request, visit_message,
+		    (void *)(uintptr_t)visitor);
 	}
 	return result;
 }
@@ -242,7 +242,7 @@ netlink_list_addresses(struct nlmsg_socket *netlink, int family,
 	struct nlmsg_request request;
 
 	nlmsg_begin(&request, RTM_GETADDR, NLM_F_DUMP, &head, sizeof(head));
-	return list(netlink, &request, visitor);
+	return dump_list(netlink, &request, visitor);
 }
 
 int
@@ -256,7 +256,7 @@ netlink_list_routes(struct nlmsg_socket *netlink, int family,
 	struct nlmsg_request request;
 
 	nlmsg_begin(&request, RTM_GETROUTE, NLM_F_DUMP, &head, sizeof(head));
-	return list(netlink, &request, visitor);
+	return dump_list(netlink, &request, visitor);
 }
 
 int
@@ -267,7 +267,7 @@ netlink_list_neighbours(struct nlmsg_socket *netlink, int family,
 	struct nlmsg_request request;
 
 	nlmsg_begin(&request, RTM_GETNEIGH, NLM_F_DUMP, &head, sizeof(head));
-	return list(netlink, &request, visitor);
+	return dump_list(netlink, &request, visitor);
 }
 
 static void
@@ -287,11 +287,11 @@ netlink_list_links(
 
 	nlmsg_begin(&request, RTM_GETLINK, NLM_F_DUMP, &head, sizeof(head));
 	leave_out_statistics(&request);
-	return list(netlink, &request, visitor);
+	return dump_list(netlink, &request, visitor);
 }
 
 static void
-keep_link(const struct link *link, void *context)
+copy_link(const struct link *link, void *context)
 {
 	*(struct link *)context = *link;
 }
@@ -301,12 +301,12 @@ ask_link(struct nlmsg_socket *netlink, struct nlmsg_request *request,
     struct link *ret_link)
 {
 	struct link link = { 0 };
-	struct netlink_visitor visitor = { .link = keep_link,
+	struct netlink_visitor visitor = { .link = copy_link,
 		.context = &link };
 	int result;
 
 	leave_out_statistics(request);
-	result = nlmsg_exchange(netlink, request, visit, &visitor);
+	result = nlmsg_exchange(netlink, request, visit_message, &visitor);
 	if (result != 0)
 		return result;
 	if (link.index == 0)

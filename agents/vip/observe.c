@@ -68,7 +68,7 @@ note_network(struct facts *facts, int index, unsigned prefix, uint32_t metric,
 }
 
 static void
-see_address(const struct netlink_address *address, void *context)
+visit_address(const struct netlink_address *address, void *context)
 {
 	struct facts *facts = context;
 
@@ -94,10 +94,10 @@ forget_addresses(void *context)
 /*
  * A route that the kernel created with an address only provides the metric of
  * that network. The route of the address we look for must not add a network, or
- * the present place would always seem correct.
+ * the present location would always seem correct.
  */
 static void
-see_route(const struct netlink_route *route, void *context)
+visit_route(const struct netlink_route *route, void *context)
 {
 	struct facts *facts = context;
 	struct network *known =
@@ -127,7 +127,7 @@ forget_routes(void *context)
 /* Excludes interfaces from neighbour discovery whose hardware addresses do not
  * have 6 bytes, because ndisc.c does not support them. */
 static void
-settle(struct link *link, int family)
+restrict_ndisc(struct link *link, int family)
 {
 	if (family == AF_INET6 && link->nmac != NDISC_MAC)
 		link->resolves = false;
@@ -143,13 +143,13 @@ look_up_links(struct nlmsg_socket *netlink, struct facts *facts)
 		struct link *link = &facts->holders[i].link;
 
 		result = netlink_link_by_index(netlink, link->index, link);
-		settle(link, family);
+		restrict_ndisc(link, family);
 	}
 	for (unsigned i = 0; i < facts->nnetworks && result == 0; i++) {
 		struct link *link = &facts->networks[i].link;
 
 		result = netlink_link_by_index(netlink, link->index, link);
-		settle(link, family);
+		restrict_ndisc(link, family);
 	}
 	return result;
 }
@@ -163,14 +163,14 @@ look_up_nic(struct nlmsg_socket *netlink, struct facts *facts)
 		return 0;
 	result = netlink_link_by_name(netlink, facts->target.nic, &facts->nic);
 	facts->nic_found = result == 0;
-	settle(&facts->nic, facts->target.ip.family);
+	restrict_ndisc(&facts->nic, facts->target.ip.family);
 	return result == -ENODEV ? 0 : result;
 }
 
 static int
-look(struct nlmsg_socket *netlink, struct facts *facts)
+read_host(struct nlmsg_socket *netlink, struct facts *facts)
 {
-	struct netlink_visitor visitor = { .address = see_address,
+	struct netlink_visitor visitor = { .address = visit_address,
 		.restart = forget_addresses,
 		.context = facts };
 	int family = facts->target.ip.family;
@@ -180,7 +180,7 @@ look(struct nlmsg_socket *netlink, struct facts *facts)
 		return result;
 	/* If nic and prefix are configured, routes are not needed. */
 	if (facts->target.nic[0] == '\0' || facts->target.prefix == 0) {
-		visitor = (struct netlink_visitor){ .route = see_route,
+		visitor = (struct netlink_visitor){ .route = visit_route,
 			.restart = forget_routes,
 			.context = facts };
 		result = netlink_list_routes(netlink, family, &visitor);
@@ -203,7 +203,7 @@ observe_host(const struct target *target, struct moment deadline,
 	/* If an interface is removed meanwhile, read everything again. */
 	do {
 		facts = (struct facts){ .target = *target };
-		result = look(&netlink, &facts);
+		result = read_host(&netlink, &facts);
 	} while (
 	    result == -ENODEV && moment_left_ms(deadline, moment_now()) > 0);
 	nlmsg_close(&netlink);
@@ -236,7 +236,7 @@ struct question {
 _Static_assert(ARP_BYTES_MAX <= NDISC_BYTES_MAX, "either kind must fit");
 
 static bool
-prepare(struct question *question, struct why *why)
+prepare_probe(struct question *question, struct why *why)
 {
 	const struct link *link = question->link;
 
@@ -301,7 +301,7 @@ listen_for_answer(
 /* Sends the probes one after the other until a machine answers. Returns false
  * if a probe cannot be sent, or if no time is left to wait for its answer. */
 static bool
-ask(struct question *question, const struct vip_params *params,
+send_probes(struct question *question, const struct vip_params *params,
     struct moment deadline, struct answer *answer, struct why *why)
 {
 	for (unsigned i = 0; i < params->probe_tries && answer->nmac == 0;
@@ -373,8 +373,8 @@ conflict_ask(struct facts *facts, const struct link *link,
 {
 	struct question question = { .link = link, .ip = &facts->target.ip };
 	struct answer answer = { 0 };
-	bool asked = prepare(&question, why) &&
-		     ask(&question, params, deadline, &answer, why);
+	bool asked = prepare_probe(&question, why) &&
+		     send_probes(&question, params, deadline, &answer, why);
 
 	packet_close(&question.packet);
 	if (!asked)

@@ -113,10 +113,10 @@ filter_ndisc(int fd)
 		   sizeof(filter)) == 0;
 }
 
-/* With protocol 0, the socket receives nothing until finish() binds it, when
- * the filter is set. */
+/* With protocol 0, the socket receives nothing until bind_socket() binds it,
+ * when the filter is set. */
 static bool
-begin(struct packet *packet, const struct link *link, uint16_t protocol)
+open_socket(struct packet *packet, const struct link *link, uint16_t protocol)
 {
 	packet->index = link->index;
 	packet->protocol = protocol;
@@ -126,7 +126,7 @@ begin(struct packet *packet, const struct link *link, uint16_t protocol)
 }
 
 static bool
-finish(struct packet *packet, bool filtered, const struct link *link,
+bind_socket(struct packet *packet, bool filtered, const struct link *link,
     struct why *why)
 {
 	struct sockaddr_ll self = {
@@ -148,10 +148,10 @@ packet_open(
     struct packet *packet, const struct link *link, int family, struct why *why)
 {
 	uint16_t protocol = family == AF_INET ? ETH_P_ARP : ETH_P_IPV6;
-	bool filtered = begin(packet, link, protocol) &&
+	bool filtered = open_socket(packet, link, protocol) &&
 			(family == AF_INET || filter_ndisc(packet->fd));
 
-	return finish(packet, filtered, link, why);
+	return bind_socket(packet, filtered, link, why);
 }
 
 bool
@@ -159,14 +159,14 @@ packet_open_segments(struct packet *packet, const struct link *link,
     const struct ip *ip, struct why *why)
 {
 	uint16_t protocol = ip->family == AF_INET ? ETH_P_IP : ETH_P_IPV6;
-	bool filtered =
-	    begin(packet, link, protocol) && filter_segments(packet->fd, ip);
+	bool filtered = open_socket(packet, link, protocol) &&
+			filter_segments(packet->fd, ip);
 	int bytes = CROWD_BYTES;
 
 	if (filtered)
 		(void)setsockopt(packet->fd, SOL_SOCKET, SO_RCVBUFFORCE, &bytes,
 		    sizeof(bytes));
-	return finish(packet, filtered, link, why);
+	return bind_socket(packet, filtered, link, why);
 }
 
 void
@@ -213,7 +213,7 @@ packet_send(struct packet *packet, const uint8_t *to, unsigned nto,
 
 /* Returns false if there is no packet, or only one of our own. */
 static bool
-receive(struct packet *packet, struct packet_frame *frame)
+receive_frame(struct packet *packet, struct packet_frame *frame)
 {
 	union address address = { 0 };
 	socklen_t length = sizeof(address);
@@ -241,7 +241,7 @@ packet_hear(
 		int64_t left = moment_left_ms(until, moment_now());
 		int ready = poll(&pollfd, 1, (int)left);
 
-		if (ready > 0 && receive(packet, ret_frame))
+		if (ready > 0 && receive_frame(packet, ret_frame))
 			return true;
 		if (left == 0 || (ready < 0 && errno != EINTR))
 			return false;

@@ -34,8 +34,8 @@ struct target {
 bool target_from_params(const struct vip_params *params,
     struct target *ret_target, struct why *why);
 
-/* Only parses the address, for actions that do not depend on its place. Fails
- * only if ip has not passed the check in its row. */
+/* Only parses the address, for actions that do not depend on its location.
+ * Fails only if ip has not passed the check in its row. */
 bool target_from_ip(const struct vip_params *params, struct target *ret_target,
     struct why *why);
 

@@ -76,7 +76,7 @@ struct sweep {
 };
 
 static void
-destroy(const struct nlmsg *msg, void *context)
+destroy_socket(const struct nlmsg *msg, void *context)
 {
 	struct sweep *sweep = context;
 	struct nlmsg_request request;
@@ -138,7 +138,7 @@ list_all(struct nlmsg_socket *lister, const struct listing *listing)
 }
 
 static void
-tell(int error, struct why *why)
+explain_error(int error, struct why *why)
 {
 	if (error == -EOPNOTSUPP)
 		why_set(why,
@@ -156,7 +156,7 @@ sock_diag_reset(const struct ip *ip, struct moment deadline,
     unsigned *ret_nreset, struct why *why)
 {
 	struct sweep sweep = { .ip = ip, .destroyer.fd = -1 };
-	struct listing listing = { ip, destroy, &sweep };
+	struct listing listing = { ip, destroy_socket, &sweep };
 	struct nlmsg_socket lister = { .fd = -1 };
 	int result = 0;
 	bool opened =
@@ -168,7 +168,7 @@ sock_diag_reset(const struct ip *ip, struct moment deadline,
 	if (result == 0)
 		result = sweep.error;
 	if (result != 0)
-		tell(result, why);
+		explain_error(result, why);
 	nlmsg_close(&sweep.destroyer);
 	nlmsg_close(&lister);
 	*ret_nreset = sweep.nreset;

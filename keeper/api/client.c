@@ -24,7 +24,7 @@ struct frame {
 };
 
 /* One request, and the result of its thread. */
-struct talk {
+struct exchange {
 	struct frame frame;
 	size_t ntext; /* room for the text behind the answer */
 	pthread_t thread;
@@ -39,11 +39,11 @@ struct talk {
 };
 
 /* The thread of a request that timed out. There is at most one. */
-static struct talk *hanging;
+static struct exchange *hanging;
 
-/* Returns false, with talk->error set, if no trusted process listens. */
+/* Returns false, with exchange->error set, if no trusted process listens. */
 static bool
-find_keeper(struct talk *talk, char name[KEEPER_SOCKET_NAME_MAX],
+find_keeper(struct exchange *exchange, char name[KEEPER_SOCKET_NAME_MAX],
     struct socket_holder *ret_keeper)
 {
 	if (keeper_socket_read_second(name) &&
@@ -51,13 +51,13 @@ find_keeper(struct talk *talk, char name[KEEPER_SOCKET_NAME_MAX],
 	    socket_holder_is_trusted(ret_keeper))
 		return true;
 	strcpy(name, KEEPER_SOCKET_USUAL);
-	talk->error = -socket_holder_find(name, ret_keeper);
-	if (talk->error != 0)
+	exchange->error = -socket_holder_find(name, ret_keeper);
+	if (exchange->error != 0)
 		return false;
 	if (socket_holder_is_trusted(ret_keeper))
 		return true;
-	talk->impostor = *ret_keeper;
-	talk->error = EPERM;
+	exchange->impostor = *ret_keeper;
+	exchange->error = EPERM;
 	return false;
 }
 
@@ -68,24 +68,24 @@ find_keeper(struct talk *talk, char name[KEEPER_SOCKET_NAME_MAX],
  * process has the name before and after, libqb is connected to that process.
  */
 static qb_ipcc_connection_t *
-connect_once(struct talk *talk, size_t size)
+connect_once(struct exchange *exchange, size_t size)
 {
 	struct socket_holder keeper, after;
 	char name[KEEPER_SOCKET_NAME_MAX];
 	qb_ipcc_connection_t *connection;
 
-	if (!find_keeper(talk, name, &keeper))
+	if (!find_keeper(exchange, name, &keeper))
 		return NULL;
 	connection = qb_ipcc_connect(name, size);
 	if (connection == NULL) {
-		talk->error = errno != 0 ? errno : ENOTCONN;
+		exchange->error = errno != 0 ? errno : ENOTCONN;
 		return NULL;
 	}
 	if (socket_holder_find(name, &after) == 0 && after.pid == keeper.pid &&
 	    after.uid == keeper.uid)
 		return connection;
 	qb_ipcc_disconnect(connection);
-	talk->error = EAGAIN;
+	exchange->error = EAGAIN;
 	return NULL;
 }
 
@@ -95,101 +95,106 @@ connect_once(struct talk *talk, size_t size)
  * spin.
  */
 static qb_ipcc_connection_t *
-connect_to_keeper(struct talk *talk, size_t size)
+connect_to_keeper(struct exchange *exchange, size_t size)
 {
 	qb_ipcc_connection_t *connection;
 
 	do
-		connection = connect_once(talk, size);
-	while (connection == NULL && talk->error == EAGAIN &&
-	       moment_left_ms(talk->until, moment_now()) > 0);
+		connection = connect_once(exchange, size);
+	while (connection == NULL && exchange->error == EAGAIN &&
+	       moment_left_ms(exchange->until, moment_now()) > 0);
 	return connection;
 }
 
 static void
-converse(struct talk *talk)
+send_and_receive(struct exchange *exchange)
 {
 	struct iovec piece = {
-		.iov_base = &talk->frame,
-		.iov_len = sizeof(talk->frame),
+		.iov_base = &exchange->frame,
+		.iov_len = sizeof(exchange->frame),
 	};
-	size_t size = offsetof(struct talk, text) -
-		      offsetof(struct talk, header) + talk->ntext;
-	qb_ipcc_connection_t *connection = connect_to_keeper(talk, size);
+	size_t size = offsetof(struct exchange, text) -
+		      offsetof(struct exchange, header) + exchange->ntext;
+	qb_ipcc_connection_t *connection = connect_to_keeper(exchange, size);
 	ssize_t n;
 
 	if (connection == NULL)
 		return;
-	talk->is_connected = true;
-	n = qb_ipcc_sendv_recv(connection, &piece, 1, &talk->header, size, -1);
+	exchange->is_connected = true;
+	n = qb_ipcc_sendv_recv(
+	    connection, &piece, 1, &exchange->header, size, -1);
 	if (n < 0)
-		talk->error = (int)-n;
-	else if (n < (ssize_t)(sizeof(talk->header) + sizeof(talk->answer)))
-		talk->error = EBADMSG;
+		exchange->error = (int)-n;
+	else if (n <
+		 (ssize_t)(sizeof(exchange->header) + sizeof(exchange->answer)))
+		exchange->error = EBADMSG;
 	else
-		talk->error = 0;
+		exchange->error = 0;
 	qb_ipcc_disconnect(connection);
 }
 
 static void *
-run(void *context)
+run_exchange(void *context)
 {
-	struct talk *talk = context;
+	struct exchange *exchange = context;
 
-	converse(talk);
-	(void)eventfd_write(talk->over, 1);
+	send_and_receive(exchange);
+	(void)eventfd_write(exchange->over, 1);
 	return NULL;
 }
 
 static void
-end(struct talk *talk)
+free_exchange(struct exchange *exchange)
 {
-	if (talk->over >= 0)
-		close(talk->over);
-	free(talk);
+	if (exchange->over >= 0)
+		close(exchange->over);
+	free(exchange);
 }
 
 /* Returns NULL and sets errno on failure. */
-static struct talk *
-begin(const struct request *request, struct moment deadline, bool wants_text)
+static struct exchange *
+start_exchange(
+    const struct request *request, struct moment deadline, bool wants_text)
 {
 	size_t ntext = wants_text ? ANSWER_TEXT_MAX : 0;
-	struct talk *talk = malloc(offsetof(struct talk, text) + ntext);
+	struct exchange *exchange =
+	    malloc(offsetof(struct exchange, text) + ntext);
 	int error;
 
-	if (talk == NULL)
+	if (exchange == NULL)
 		return NULL;
-	memset(talk, 0, offsetof(struct talk, text));
-	talk->ntext = ntext;
-	talk->until = deadline;
-	talk->frame.header.id = (int32_t)request->kind;
-	talk->frame.header.size = sizeof(talk->frame);
-	talk->frame.request = *request;
-	talk->frame.request.version = REQUEST_VERSION;
+	memset(exchange, 0, offsetof(struct exchange, text));
+	exchange->ntext = ntext;
+	exchange->until = deadline;
+	exchange->frame.header.id = (int32_t)request->kind;
+	exchange->frame.header.size = sizeof(exchange->frame);
+	exchange->frame.request = *request;
+	exchange->frame.request.version = REQUEST_VERSION;
 	/* Limit malloc() to one arena: another one for the thread would cost
 	 * more than its work. */
 	(void)mallopt(M_ARENA_MAX, 1);
-	talk->over = eventfd(0, EFD_CLOEXEC);
-	error = talk->over < 0 ? errno
-			       : pthread_create(&talk->thread, NULL, run, talk);
+	exchange->over = eventfd(0, EFD_CLOEXEC);
+	error = exchange->over < 0 ? errno
+				   : pthread_create(&exchange->thread, NULL,
+					 run_exchange, exchange);
 	if (error == 0)
-		return talk;
-	end(talk);
+		return exchange;
+	free_exchange(exchange);
 	errno = error;
 	return NULL;
 }
 
 /* Returns true if the thread has ended by the deadline. */
 static bool
-await(struct talk *talk, struct moment deadline)
+await_exchange(struct exchange *exchange, struct moment deadline)
 {
-	struct pollfd fd = { .fd = talk->over, .events = POLLIN };
+	struct pollfd fd = { .fd = exchange->over, .events = POLLIN };
 	int n;
 
 	do
 		n = poll(&fd, 1, (int)moment_left_ms(deadline, moment_now()));
 	while (n < 0 && errno == EINTR);
-	return n > 0 && pthread_join(talk->thread, NULL) == 0;
+	return n > 0 && pthread_join(exchange->thread, NULL) == 0;
 }
 
 /*
@@ -200,58 +205,59 @@ await_former(struct moment deadline)
 {
 	if (hanging == NULL)
 		return true;
-	if (!await(hanging, deadline))
+	if (!await_exchange(hanging, deadline))
 		return false;
-	end(hanging);
+	free_exchange(hanging);
 	hanging = NULL;
 	return true;
 }
 
 static enum client_outcome
-hear(const struct talk *talk, struct answer *ret_answer, char *text,
-    size_t size, struct why *why)
+copy_answer(const struct exchange *exchange, struct answer *ret_answer,
+    char *text, size_t size, struct why *why)
 {
-	if (talk->answer.version != REQUEST_VERSION) {
+	if (exchange->answer.version != REQUEST_VERSION) {
 		why_set(why, "the keeper is of another version");
 		return CLIENT_FAILED;
 	}
-	if (talk->answer.ntext > talk->ntext ||
-	    (size > 0 && talk->answer.ntext >= size)) {
+	if (exchange->answer.ntext > exchange->ntext ||
+	    (size > 0 && exchange->answer.ntext >= size)) {
 		why_set(why, "the keeper's answer is too long");
 		return CLIENT_FAILED;
 	}
-	*ret_answer = talk->answer;
+	*ret_answer = exchange->answer;
 	if (size > 0) {
-		memcpy(text, talk->text, talk->answer.ntext);
-		text[talk->answer.ntext] = '\0';
+		memcpy(text, exchange->text, exchange->answer.ntext);
+		text[exchange->answer.ntext] = '\0';
 	}
 	return CLIENT_ANSWERED;
 }
 
 static enum client_outcome
-judge(const struct talk *talk, struct why *why)
+outcome_of(const struct exchange *exchange, struct why *why)
 {
-	if (talk->error == 0)
+	if (exchange->error == 0)
 		return CLIENT_ANSWERED;
-	if (talk->is_connected) {
+	if (exchange->is_connected) {
 		why_set(why, "the keeper (gausshad) ended while it was asked");
 		return CLIENT_FAILED;
 	}
-	if (talk->impostor.uid != 0) {
+	if (exchange->impostor.uid != 0) {
 		why_set(why,
 		    "no keeper (gausshad) runs on this node, and process %d "
 		    "of user %u has taken the name of its socket",
-		    (int)talk->impostor.pid, (unsigned)talk->impostor.uid);
+		    (int)exchange->impostor.pid,
+		    (unsigned)exchange->impostor.uid);
 		return CLIENT_NO_KEEPER;
 	}
-	why_set(why, talk->error == EACCES || talk->error == EPERM
+	why_set(why, exchange->error == EACCES || exchange->error == EPERM
 			 ? CLIENT_DENIED
 			 : "no keeper (gausshad) runs on this node");
 	return CLIENT_NO_KEEPER;
 }
 
 static enum client_outcome
-tell_late(struct why *why)
+report_timeout(struct why *why)
 {
 	why_set(why, "the keeper (gausshad) did not answer in time");
 	return CLIENT_LATE;
@@ -262,25 +268,25 @@ client_ask(const struct request *request, struct moment deadline,
     struct answer *ret_answer, char *text, size_t size, struct why *why)
 {
 	enum client_outcome outcome;
-	struct talk *talk;
+	struct exchange *exchange;
 
 	if (!await_former(deadline))
-		return tell_late(why);
-	talk = begin(request, deadline, size > 0);
-	if (talk == NULL) {
+		return report_timeout(why);
+	exchange = start_exchange(request, deadline, size > 0);
+	if (exchange == NULL) {
 		why_set(why,
 		    "cannot start a request to the keeper (gausshad): %s",
 		    strerror(errno));
 		return CLIENT_FAILED;
 	}
-	if (!await(talk, deadline)) {
-		hanging = talk;
-		return tell_late(why);
+	if (!await_exchange(exchange, deadline)) {
+		hanging = exchange;
+		return report_timeout(why);
 	}
-	outcome = judge(talk, why);
+	outcome = outcome_of(exchange, why);
 	if (outcome == CLIENT_ANSWERED)
-		outcome = hear(talk, ret_answer, text, size, why);
-	end(talk);
+		outcome = copy_answer(exchange, ret_answer, text, size, why);
+	free_exchange(exchange);
 	return outcome;
 }
 
@@ -288,7 +294,7 @@ client_ask(const struct request *request, struct moment deadline,
 #define AGAIN_MS 50
 
 static bool
-is_under_way(const char *database, struct moment deadline)
+is_checkpoint_running(const char *database, struct moment deadline)
 {
 	struct request request = { .kind = REQUEST_CHECKPOINT };
 	struct answer answer;
@@ -304,7 +310,7 @@ is_under_way(const char *database, struct moment deadline)
 void
 await_checkpoint(const char *database, struct moment deadline)
 {
-	while (is_under_way(database, deadline)) {
+	while (is_checkpoint_running(database, deadline)) {
 		if (moment_left_ms(deadline, moment_now()) == 0) {
 			log_warning("The stop will take long: the checkpoint "
 				    "before it has not ended in time");

@@ -10,7 +10,7 @@
 #include "cpg/group.h"
 #include "lib/wire.h"
 
-#define LOOK_MS 100
+#define POLL_MS 100
 /* Between pieces: at most 5 MB/s, which leaves Corosync time for the keepers.
  */
 #define PAUSE_MS 3
@@ -82,7 +82,7 @@ dispatch(
 	struct pollfd fd = { .fd = group_fd(transfer->group),
 		.events = POLLIN };
 
-	(void)poll(&fd, 1, LOOK_MS);
+	(void)poll(&fd, 1, POLL_MS);
 	if (!group_dispatch(transfer->group, why))
 		return false;
 	if (transfer->had_peer && !transfer->has_peer)
@@ -151,7 +151,8 @@ part_transfer_await_input(
 }
 
 static bool
-receive(struct part_transfer *transfer, struct moment deadline, struct why *why)
+receive_message(
+    struct part_transfer *transfer, struct moment deadline, struct why *why)
 {
 	while (!transfer->has_message)
 		if (!dispatch(transfer, deadline, why))
@@ -161,7 +162,7 @@ receive(struct part_transfer *transfer, struct moment deadline, struct why *why)
 }
 
 static bool
-store(
+store_piece(
     const struct part_message *piece, uint32_t offset, int fd, struct why *why)
 {
 	errno = ENOSPC;
@@ -187,8 +188,8 @@ part_transfer_fetch(struct part_transfer *transfer, int fd,
 	want.offset = 0;
 	do {
 		if (!send_message(transfer, &want, deadline, why) ||
-		    !receive(transfer, deadline, why) ||
-		    !store(&transfer->message, want.offset, fd, why))
+		    !receive_message(transfer, deadline, why) ||
+		    !store_piece(&transfer->message, want.offset, fd, why))
 			return false;
 		want.offset += transfer->message.nbytes;
 		(void)poll(NULL, 0, PAUSE_MS);
@@ -222,7 +223,7 @@ part_transfer_serve(struct part_transfer *transfer, int fd,
 	static struct part_message reply;
 	struct why why;
 
-	while (receive(transfer, deadline, &why) &&
+	while (receive_message(transfer, deadline, &why) &&
 	       transfer->message.kind == PART_CODE_WANT) {
 		reply = (struct part_message){ .kind = PART_CODE_FAILED };
 		if (fd < 0)

@@ -114,9 +114,9 @@ struct qdevice {
 	bool is_active; /* the view is active in this ring now */
 	uint64_t record_view, record_seq;
 	bool has_primary; /* this node is the primary in the record */
-	/* Bit i: the node of echoes[i] has been fenced since this node can last
-	 * have acknowledged its lease, or has passed its limit (lease_pair.h).
-	 * Was padding, so older keepers send 0. */
+	/* Bit i: the node of echoes[i] was fenced after the last time that this
+	 * node could have acknowledged its lease, or has passed its limit
+	 * (lease_pair.h). Was padding, so older keepers send 0. */
 	uint16_t fenced;
 	/* T_lease; 0: unknown, so half of the nodes get no vote. */
 	int64_t lease_ms;

@@ -140,7 +140,7 @@ enum answer_kind {
 	ANSWER_DONE = 1,
 	ANSWER_REFUSED, /* with a reason */
 	/* Answers to GRANT_ASK and GRANT_STATE: */
-	ANSWER_NO_GRANT, /* nothing was requested in this life of the keeper */
+	ANSWER_NO_GRANT, /* nothing was requested in this run of the keeper */
 	/* Repeat the request; the sentence says what is awaited. */
 	ANSWER_WAITING,
 	/* Promote now, with answer->term. */
@@ -259,7 +259,7 @@ struct request {
 	char database[REQUEST_NAME_MAX];          /* the resource's name */
 	struct request_registration registration; /* REGISTER */
 	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
-	char cause[128];      /* for history; STANDING: foreign_answer.h */
+	char cause[128];      /* for history; VOTE_STATUS: foreign_answer.h */
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
 	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
 	 * the enum content of data that waits, or 0, plus CONTENT_RAN_ALONE. */
@@ -274,10 +274,10 @@ struct request {
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
 	/* REGISTER: the interval, if from a recurring monitor; else 0. */
 	uint16_t monitor_s;
-	struct qdevice_vote vote; /* STANDING */
+	struct qdevice_vote vote; /* VOTE_STATUS */
 	union {
 		struct qdevice_occasion occasion; /* OFF */
-		struct lease_evidence evidence;   /* STANDING */
+		struct lease_evidence evidence;   /* VOTE_STATUS */
 	};
 };
 
@@ -291,7 +291,8 @@ struct answer_surroundings {
 	/* The standby's WAL has a term that this cluster never granted: it
 	 * cannot follow any primary here, and openGauss does not report why. */
 	bool is_foreign;
-	/* ADDRESS_TAKE: the former holder has just left it, or was fenced. */
+	/* ADDRESS_ACQUIRE: the former holder has just left it, or was fenced.
+	 */
 	bool is_vacated;
 	uint32_t nprimaries; /* that report, this node's included */
 	/* The node with the highest term: "" if none or two have it. */
@@ -300,7 +301,7 @@ struct answer_surroundings {
 	/* Where the first primary after this node's term began; 0: unknown. */
 	uint64_t fork_lsn;
 	/* No rule in the record relies on the data that a rebuild would
-	 * destroy. Otherwise build_objection has the reason. */
+	 * destroy. Otherwise build_veto has the reason. */
 	bool may_build;
 	struct why build_objection;
 	uint8_t role; /* with regions: enum role that this standby must have */
@@ -317,7 +318,7 @@ struct answer {
 	 * problem that is no failure ("commits wait: ..."). */
 	struct why why;
 	struct answer_surroundings around; /* REGISTER */
-	struct qdevice qdevice;            /* STANDING */
+	struct qdevice qdevice;            /* VOTE_STATUS */
 	/* OFF: the present situation, the time since that node was last heard
 	 * in a view, and the time since it can have begun to act alone. */
 	struct qdevice_occasion occasion;

@@ -117,7 +117,7 @@ check_readers(struct readers *readers)
  * as unknown. size is the number of bytes received.
  */
 static bool
-db_worker_check_answer(struct db_worker_answer *answer, size_t size)
+check_answer(struct db_worker_answer *answer, size_t size)
 {
 	if (size < DB_WORKER_ANSWER_LEAST || size > sizeof(*answer) ||
 	    answer->operation > DB_WORKER_REGION_READ ||
@@ -154,7 +154,7 @@ db_worker_check_answer(struct db_worker_answer *answer, size_t size)
 #define LATER_MS 3600000
 
 static bool
-watch(struct db_worker *worker, int fd)
+watch_socket(struct db_worker *worker, int fd)
 {
 	struct epoll_event event = { .events = EPOLLIN };
 
@@ -162,7 +162,7 @@ watch(struct db_worker *worker, int fd)
 }
 
 static bool
-begin(struct db_worker *worker)
+start_child(struct db_worker *worker)
 {
 	static struct db_worker_exec first;
 	int fd;
@@ -175,7 +175,7 @@ begin(struct db_worker *worker)
 	    &worker->child, db_worker_exec, &first, sizeof(first));
 	if (fd < 0)
 		return false;
-	if (!watch(worker, fd)) {
+	if (!watch_socket(worker, fd)) {
 		close(fd);
 		worker_exec_kill(&worker->child);
 		return false;
@@ -185,9 +185,9 @@ begin(struct db_worker *worker)
 }
 
 static void
-begin_or_pause(struct db_worker *worker, struct moment now)
+start_or_pause(struct db_worker *worker, struct moment now)
 {
-	if (begin(worker))
+	if (start_child(worker))
 		return;
 	worker->restart = moment_after(now, worker->pause_ms);
 }
@@ -202,7 +202,7 @@ is_reaped(struct db_worker *worker, struct moment now)
 }
 
 static void
-lose(struct db_worker *worker, struct moment now)
+abandon_child(struct db_worker *worker, struct moment now)
 {
 	if (worker->socket_fd >= 0)
 		close(worker->socket_fd);
@@ -238,7 +238,7 @@ db_worker_start(struct db_worker *worker, const struct instance *instance,
 		return false;
 	}
 	worker->pause_ms = PAUSE_MIN_MS;
-	begin_or_pause(worker, now);
+	start_or_pause(worker, now);
 	return true;
 }
 
@@ -257,7 +257,7 @@ await_end(pid_t pid)
 void
 db_worker_stop(struct db_worker *worker)
 {
-	lose(worker, moment_now());
+	abandon_child(worker, moment_now());
 	if (worker->child.dying != 0)
 		await_end(worker->child.dying);
 	(void)is_reaped(worker, moment_now());
@@ -302,27 +302,27 @@ uint32_t
 db_worker_send(struct db_worker *worker,
     const struct db_worker_request *request, struct moment now)
 {
-	struct db_worker_pending *place = find_pending(worker, 0);
+	struct db_worker_pending *slot = find_pending(worker, 0);
 	struct db_worker_request copy = *request;
 
-	if (worker->socket_fd < 0 || place == NULL ||
+	if (worker->socket_fd < 0 || slot == NULL ||
 	    moment_left_ms(request->deadline, now) == 0)
 		return 0;
 	copy.id = ++worker->last_id != 0 ? worker->last_id : ++worker->last_id;
 	if (send(worker->socket_fd, &copy, sizeof(copy),
 		MSG_DONTWAIT | MSG_NOSIGNAL) != (ssize_t)sizeof(copy))
 		return 0;
-	place->id = copy.id;
-	place->operation = copy.operation;
-	place->deadline = copy.deadline;
+	slot->id = copy.id;
+	slot->operation = copy.operation;
+	slot->deadline = copy.deadline;
 	return copy.id;
 }
 
 /* An invalid answer is treated like a dead child. */
 static bool
-receive(struct db_worker *worker, struct moment now)
+receive_answer(struct db_worker *worker, struct moment now)
 {
-	struct db_worker_pending *place;
+	struct db_worker_pending *slot;
 	ssize_t n;
 
 	if (worker->socket_fd < 0)
@@ -331,15 +331,15 @@ receive(struct db_worker *worker, struct moment now)
 	    MSG_DONTWAIT);
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
-	place = n > 0 && db_worker_check_answer(&worker->answer, (size_t)n) &&
-			worker->answer.id != 0
-		    ? find_pending(worker, worker->answer.id)
-		    : NULL;
-	if (place == NULL || place->operation != worker->answer.operation) {
-		lose(worker, now);
+	slot = n > 0 && check_answer(&worker->answer, (size_t)n) &&
+		       worker->answer.id != 0
+		   ? find_pending(worker, worker->answer.id)
+		   : NULL;
+	if (slot == NULL || slot->operation != worker->answer.operation) {
+		abandon_child(worker, now);
 		return false;
 	}
-	place->id = 0;
+	slot->id = 0;
 	worker->turn_at = now;
 	worker->pause_ms = PAUSE_MIN_MS;
 	worker->nlost = 0;
@@ -353,11 +353,11 @@ find_first(const struct db_worker *worker)
 	const struct db_worker_pending *first = NULL;
 
 	for (int i = 0; i < DB_WORKER_PENDING_MAX; i++) {
-		const struct db_worker_pending *place = &worker->pending[i];
+		const struct db_worker_pending *slot = &worker->pending[i];
 
-		if (place->id != 0 &&
-		    (first == NULL || (int32_t)(place->id - first->id) < 0))
-			first = place;
+		if (slot->id != 0 &&
+		    (first == NULL || (int32_t)(slot->id - first->id) < 0))
+			first = slot;
 	}
 	return first;
 }
@@ -381,7 +381,7 @@ check_deadline(struct db_worker *worker, struct moment now)
 
 	if (first != NULL && !worker->is_lost &&
 	    moment_left_ms(end_of(worker, first), now) == 0)
-		lose(worker, now);
+		abandon_child(worker, now);
 }
 
 /* Makes an answer for the oldest request that the lost child left unanswered.
@@ -406,7 +406,7 @@ give_up_one(struct db_worker *worker)
 const struct db_worker_answer *
 db_worker_receive(struct db_worker *worker, struct moment now)
 {
-	if (receive(worker, now))
+	if (receive_answer(worker, now))
 		return &worker->answer;
 	check_deadline(worker, now);
 	if (worker->is_lost && give_up_one(worker))
@@ -414,7 +414,7 @@ db_worker_receive(struct db_worker *worker, struct moment now)
 	worker->is_lost = false;
 	if (worker->socket_fd < 0 && is_reaped(worker, now) &&
 	    moment_left_ms(worker->restart, now) == 0)
-		begin_or_pause(worker, now);
+		start_or_pause(worker, now);
 	return NULL;
 }
 

@@ -26,7 +26,7 @@
 
 /* Unanswered requests. */
 struct db_worker_pending {
-	uint32_t id; /* 0: place not in use */
+	uint32_t id; /* 0: slot not in use */
 	enum db_worker_operation operation;
 	struct moment deadline;
 };

@@ -14,7 +14,7 @@
 #include "lib/why.h"
 
 static operation *
-find(enum db_worker_operation kind)
+find_operation(enum db_worker_operation kind)
 {
 	switch (kind) {
 	case DB_WORKER_FIND:
@@ -64,10 +64,10 @@ find(enum db_worker_operation kind)
 }
 
 static void
-carry_out(struct operation_context *context,
+run_operation(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	operation *act = find(request->operation);
+	operation *act = find_operation(request->operation);
 
 	memset(answer, 0, sizeof(*answer));
 	answer->id = request->id;
@@ -101,7 +101,7 @@ size_of_answer(const struct db_worker_request *request,
 }
 
 static void
-serve(struct operation_context *context)
+serve_requests(struct operation_context *context)
 {
 	static struct db_worker_request request;
 	static struct db_worker_answer answer;
@@ -114,7 +114,7 @@ serve(struct operation_context *context)
 		} while (n < 0 && errno == EINTR);
 		if (n != (ssize_t)sizeof(request))
 			return;
-		carry_out(context, &request, &answer);
+		run_operation(context, &request, &answer);
 		nanswer = size_of_answer(&request, &answer);
 		if (send(OWNER_SETUID_FD, &answer, nanswer, MSG_NOSIGNAL) !=
 		    (ssize_t)nanswer)
@@ -123,17 +123,17 @@ serve(struct operation_context *context)
 }
 
 void
-db_worker_main(const struct db_worker_exec *birth, int socket_fd)
+db_worker_main(const struct db_worker_exec *startup, int socket_fd)
 {
 	static struct instance own;
 	struct operation_context context = { .instance = &own,
-		.node = birth->node };
+		.node = startup->node };
 
-	memcpy(&own, &birth->instance, sizeof(birth->instance));
-	own.nsilent = birth->nsilent;
-	owner_setuid_begin(&own, socket_fd, birth->parent);
+	memcpy(&own, &startup->instance, sizeof(startup->instance));
+	own.nsilent = startup->nsilent;
+	owner_setuid_begin(&own, socket_fd, startup->parent);
 	(void)prctl(PR_SET_NAME, "gausshad-sql");
-	serve(&context);
+	serve_requests(&context);
 	operation_disconnect(&context);
 	_exit(0);
 }

@@ -40,11 +40,18 @@ enum db_worker_operation {
 	DB_WORKER_REFUSE,
 	DB_WORKER_FOLLOW,  /* follows only request->host and port */
 	DB_WORKER_RELEASE, /* selects a primary by itself again */
-	/* Sets synchronous_standby_names to request->names; done when an
-	 * existing session shows the value. On a primary with request->prove,
-	 * the marks are taken afterwards: 0.1 s. With request->from_nothing it
-	 * first sets the closed names and probes until the server reports that
-	 * a commit waits: half a second or more, at most request->probe_ms. */
+	/*
+	 * Sets synchronous_standby_names to request->names; done when an
+	 * existing session shows the value.
+	 *
+	 * On a primary with request->prove, it then writes marks to the WAL
+	 * (commit_probe.h) and reads the server's clock, for answer->mark and
+	 * answer->since. That takes 0.1 s.
+	 *
+	 * With request->from_nothing, it first sets names that no standby has,
+	 * and probes until the server reports that a commit waits. That takes
+	 * half a second or more, at most request->probe_ms.
+	 */
 	DB_WORKER_NAME,
 	DB_WORKER_REPAIR,      /* those sync_settings that need no restart */
 	DB_WORKER_RENEW,       /* gives the data a new incarnation */

@@ -12,18 +12,19 @@
 int
 main(int argc, char **argv)
 {
-	static struct db_worker_exec birth;
+	static struct db_worker_exec startup;
 	ssize_t n;
 
 	(void)argv;
 	do
-		n = argc == 1 ? recv(WORKER_EXEC_FD, &birth, sizeof(birth), 0)
-			      : -1;
+		n = argc == 1
+			? recv(WORKER_EXEC_FD, &startup, sizeof(startup), 0)
+			: -1;
 	while (n < 0 && argc == 1 && errno == EINTR);
 	if (n < (ssize_t)DB_WORKER_EXEC_LEAST) {
 		fprintf(stderr, "gausshad-hand: gausshad starts this\n");
 		return EXIT_FAILURE;
 	}
-	birth.node[sizeof(birth.node) - 1] = '\0';
-	db_worker_main(&birth, WORKER_EXEC_FD);
+	startup.node[sizeof(startup.node) - 1] = '\0';
+	db_worker_main(&startup, WORKER_EXEC_FD);
 }

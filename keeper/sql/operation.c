@@ -16,7 +16,7 @@ operation_is_standby(enum role role)
 }
 
 static bool
-take_run(void *context, const char *const columns[])
+parse_run(void *context, const char *const columns[])
 {
 	int64_t *run = context;
 
@@ -27,13 +27,13 @@ take_run(void *context, const char *const columns[])
 /* Reads the server's start time, which identifies its run. Once for each
  * session is enough, because no session outlives the server's run. */
 static bool
-ask_run(
+query_run(
     struct operation_context *context, struct moment deadline, struct why *why)
 {
 	return session_ask(context->session, deadline,
 	    "select (extract(epoch from pg_postmaster_start_time())"
 	    " * 1000000)::int8",
-	    1, take_run, &context->run, why);
+	    1, parse_run, &context->run, why);
 }
 
 /* Finds the address from which standbys would stream: that of the link to the
@@ -85,7 +85,7 @@ operation_connect(struct operation_context *context, struct moment deadline,
 	    session_open(context->instance, deadline, ret_failure, why);
 	if (context->session == NULL)
 		return false;
-	if (!ask_run(context, deadline, why)) {
+	if (!query_run(context, deadline, why)) {
 		operation_disconnect(context);
 		*ret_failure = SESSION_NO_ANSWER;
 		return false;

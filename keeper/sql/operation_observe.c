@@ -57,7 +57,7 @@ observe_upstream(struct operation_context *context, struct moment deadline,
 }
 
 static bool
-look_at_senders(struct operation_context *context,
+observe_senders(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	struct db_worker_observation *seen = &answer->seen;
@@ -73,8 +73,8 @@ look_at_senders(struct operation_context *context,
 }
 
 static bool
-look(struct operation_context *context, const struct db_worker_request *request,
-    struct db_worker_answer *answer)
+observe_server(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	struct db_worker_observation *seen = &answer->seen;
 	struct why *why = &answer->why;
@@ -93,7 +93,7 @@ look(struct operation_context *context, const struct db_worker_request *request,
 		seen->sync_settings.gaps |= SYNC_SETTINGS_NORMAL_MODE;
 	if (operation_is_standby(seen->state.role))
 		return observe_upstream(context, deadline, seen, why);
-	return look_at_senders(context, request, answer);
+	return observe_senders(context, request, answer);
 }
 
 /* Reads the role from the state file, since the server refuses connections. */
@@ -115,7 +115,7 @@ operation_observe(struct operation_context *context,
 	struct db_worker_observation *seen = &answer->seen;
 
 	seen->is_statement_old = true;
-	if (look(context, request, answer)) {
+	if (observe_server(context, request, answer)) {
 		answer->why.text[0] = '\0';
 		seen->run = context->run;
 		memcpy(seen->ha_host, context->ha_host, sizeof(seen->ha_host));

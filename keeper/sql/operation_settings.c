@@ -17,8 +17,8 @@
 
 #define NAMES "synchronous_standby_names"
 
-#define SHOW_AGAIN_MS 5
-#define TELL_AGAIN_MS 300
+#define SHOW_AGAIN_MS   5
+#define RELOAD_AGAIN_MS 300
 
 /* Waits until this session shows the names: it existed before the change, so
  * the reload has reached sessions. A server that is sending its settings to a
@@ -27,7 +27,7 @@ static bool
 await_shown(struct operation_context *context, const char *names,
     struct moment deadline, struct why *why)
 {
-	struct moment told = moment_now();
+	struct moment reloaded_at = moment_now();
 	char shown[DB_WORKER_NAMES_MAX];
 
 	for (;;) {
@@ -38,9 +38,10 @@ await_shown(struct operation_context *context, const char *names,
 			return true;
 		if (moment_left_ms(deadline, moment_now()) <= SHOW_AGAIN_MS)
 			break;
-		if (moment_between_ms(told, moment_now()) >= TELL_AGAIN_MS) {
+		if (moment_between_ms(reloaded_at, moment_now()) >=
+		    RELOAD_AGAIN_MS) {
 			(void)conf_change_tell(context->instance, why);
-			told = moment_now();
+			reloaded_at = moment_now();
 		}
 		(void)poll(NULL, 0, SHOW_AGAIN_MS);
 	}
@@ -100,7 +101,7 @@ reconnect(struct operation_context *context, struct moment deadline)
 /* Writes the marks (commit_probe.h), and then reads the server's clock: by then
  * the reload has reached every session. */
 static bool
-prove(struct operation_context *context, struct moment deadline,
+prove_names(struct operation_context *context, struct moment deadline,
     struct db_worker_answer *answer)
 {
 	return commit_probe_write(
@@ -156,7 +157,7 @@ operation_name(struct operation_context *context,
 	is_primary = state.role == ROLE_PRIMARY;
 	if (is_primary && request->prove && !request->from_nothing &&
 	    was_set_before(context, request->names, deadline))
-		return prove(context, deadline, answer);
+		return prove_names(context, deadline, answer);
 	done = !is_primary || !request->from_nothing ||
 	       close_and_probe(context, request, answer);
 	/* Set them also if the probe failed: the closed names must not stay. */
@@ -167,7 +168,7 @@ operation_name(struct operation_context *context,
 		return false;
 	remember_names(context, request->names);
 	return !is_primary || !(request->prove || request->from_nothing) ||
-	       prove(context, deadline, answer);
+	       prove_names(context, deadline, answer);
 }
 
 /*
@@ -207,7 +208,7 @@ is_set(struct operation_context *context, struct moment deadline,
 /* Reloads until the server shows the value, because a server that cannot lock
  * its settings at that moment ignores a reload. */
 static bool
-reload(struct operation_context *context, struct moment deadline,
+reload_until_shown(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)
 {
 	do {
@@ -230,7 +231,7 @@ set_read_only(struct operation_context *context, struct moment deadline,
 	return operation_connect(context, deadline, &failure, why) &&
 	       conf_change(
 		   context->instance, READ_ONLY, value, deadline, why) &&
-	       reload(context, deadline, value, why);
+	       reload_until_shown(context, deadline, value, why);
 }
 
 bool
@@ -265,7 +266,7 @@ operation_read_only_drain(struct operation_context *context,
 	if (strcmp(shown, "on") == 0)
 		answer->since = request->since;
 	else if (!write_stop_begin(context->instance, deadline, why) ||
-		 !reload(context, deadline, "on", why))
+		 !reload_until_shown(context, deadline, "on", why))
 		return false;
 	if (answer->since == 0 &&
 	    !statement_clock(context->session, deadline, &answer->since, why))
@@ -287,7 +288,7 @@ operation_read_only_end_drain(struct operation_context *context,
 		return false;
 	return !is_ending ||
 	       (operation_connect(context, deadline, &failure, why) &&
-		   reload(context, deadline, "off", why) &&
+		   reload_until_shown(context, deadline, "off", why) &&
 		   write_stop_unmark(context->instance, deadline, why));
 }
 

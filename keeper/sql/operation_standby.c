@@ -68,14 +68,14 @@ operation_refuse(struct operation_context *context,
 	return false;
 }
 
-#define LOOK_MS    20
+#define POLL_MS    20
 #define RESERVE_MS 500
 
 /* A standby connects only after it has replayed all WAL that it has. A grant
  * may not have needed its refusal, while the new primary's commits need its
  * stream. */
 static void
-unblock(struct operation_context *context, struct moment deadline)
+unblock_replay(struct operation_context *context, struct moment deadline)
 {
 	struct replay_watch *watch = operation_readers(context);
 	struct server_state state;
@@ -87,7 +87,7 @@ unblock(struct operation_context *context, struct moment deadline)
 		if (replay_watch_review(
 			watch, context->session, deadline, &state, true))
 			recovery_end_wake(context->session, deadline);
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	}
 }
 
@@ -104,7 +104,7 @@ operation_follow(struct operation_context *context,
 		request->port, &answer->why))
 		return false;
 	if (request->prove)
-		unblock(context, request->deadline);
+		unblock_replay(context, request->deadline);
 	return true;
 }
 

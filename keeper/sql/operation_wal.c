@@ -14,7 +14,7 @@
 #include "lib/why.h"
 
 static bool
-resume(struct operation_context *context,
+resume_archiving(struct operation_context *context,
     const struct db_worker_request *request, struct lsn end,
     struct db_worker_answer *answer)
 {
@@ -44,7 +44,7 @@ operation_archive(struct operation_context *context,
 	    !operation_state(context, request->deadline, &state, why))
 		return false;
 	if (state.role == ROLE_PRIMARY)
-		return resume(context, request, state.lsn, answer);
+		return resume_archiving(context, request, state.lsn, answer);
 	why_set(why, "the database runs as %s, which archives no WAL",
 	    role_text(state.role));
 	return false;
