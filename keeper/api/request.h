@@ -6,6 +6,7 @@
  * Plain values of fixed size, between programs on one node. Some fields were
  * padding in an earlier release, whose programs send 0 there. No request
  * blocks: a client repeats it until the state is final.
+ * request.c asserts the layout of a request.
  */
 #ifndef KEEPER_API_REQUEST_H
 #define KEEPER_API_REQUEST_H

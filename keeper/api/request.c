@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * request.c - asserts the layout of a request at compile time.
+ *
+ * Programs of different releases exchange these structs as raw bytes, and
+ * registry.c stores the registration so. A new member must fit into padding or
+ * into the unused end of a text. Any other change needs a new REQUEST_VERSION,
+ * which older programs refuse.
+ */
+#include "keeper/api/request.h"
+
+#include <stddef.h>
+
+#define ASSERT_SIZE(type, size)                                                \
+	_Static_assert(sizeof(type) == (size), "other releases need this size")
+#define ASSERT_OFFSET(type, member, offset)                                    \
+	_Static_assert(offsetof(type, member) == (offset),                     \
+	    "other releases need this offset")
+
+ASSERT_SIZE(struct request_wish, 16);
+ASSERT_OFFSET(struct request_wish, zone, 0);
+ASSERT_OFFSET(struct request_wish, wanted, 4);
+ASSERT_OFFSET(struct request_wish, acks, 8);
+ASSERT_OFFSET(struct request_wish, least, 12);
+
+ASSERT_SIZE(struct request_registration, 2924);
+ASSERT_OFFSET(struct request_registration, node, 0);
+ASSERT_OFFSET(struct request_registration, datadir, 64);
+ASSERT_OFFSET(struct request_registration, regions, 688);
+ASSERT_OFFSET(struct request_registration, gausshome, 1088);
+ASSERT_OFFSET(struct request_registration, replication_access, 1860);
+ASSERT_OFFSET(struct request_registration, max_lag_bytes, 2108);
+ASSERT_OFFSET(struct request_registration, port, 2112);
+ASSERT_OFFSET(struct request_registration, watchdog, 2116);
+ASSERT_OFFSET(struct request_registration, zone, 2244);
+ASSERT_OFFSET(struct request_registration, zone_number, 2308);
+ASSERT_OFFSET(struct request_registration, city_number, 2312);
+ASSERT_OFFSET(struct request_registration, cascaded, 2316);
+ASSERT_OFFSET(struct request_registration, full, 2317);
+ASSERT_OFFSET(struct request_registration, preferences, 2318);
+ASSERT_OFFSET(struct request_registration, read_only_at, 2319);
+ASSERT_OFFSET(struct request_registration, ndatabases, 2320);
+ASSERT_OFFSET(struct request_registration, revive_s, 2324);
+ASSERT_OFFSET(struct request_registration, double_primary_s, 2328);
+ASSERT_OFFSET(struct request_registration, gateway_s, 2332);
+ASSERT_OFFSET(struct request_registration, sick, 2336);
+ASSERT_OFFSET(struct request_registration, wants_build, 2592);
+ASSERT_OFFSET(struct request_registration, metadatabase, 2593);
+ASSERT_OFFSET(struct request_registration, disk_warning, 2849);
+ASSERT_OFFSET(struct request_registration, local_access, 2850);
+ASSERT_OFFSET(struct request_registration, wal_limit, 2851);
+ASSERT_OFFSET(struct request_registration, sync_least, 2852);
+ASSERT_OFFSET(struct request_registration, nwishes, 2856);
+ASSERT_OFFSET(struct request_registration, wishes, 2860);
+
+/* These hold on x86_64 and aarch64. Some 32-bit ABIs align int64_t to 4. */
+#ifdef __LP64__
+ASSERT_SIZE(struct request, 3528);
+ASSERT_OFFSET(struct request, version, 0);
+ASSERT_OFFSET(struct request, kind, 4);
+ASSERT_OFFSET(struct request, database, 8);
+ASSERT_OFFSET(struct request, registration, 72);
+ASSERT_OFFSET(struct request, deadline_ms, 2996);
+ASSERT_OFFSET(struct request, cause, 3000);
+ASSERT_OFFSET(struct request, node, 3128);
+ASSERT_OFFSET(struct request, action, 3192);
+ASSERT_OFFSET(struct request, address, 3196);
+ASSERT_OFFSET(struct request, fenced_at_s, 3264);
+ASSERT_OFFSET(struct request, flag, 3272);
+ASSERT_OFFSET(struct request, is_reload, 3273);
+ASSERT_OFFSET(struct request, monitor_s, 3274);
+ASSERT_OFFSET(struct request, vote, 3280);
+ASSERT_OFFSET(struct request, occasion, 3488);
+ASSERT_OFFSET(struct request, evidence, 3488);
+#endif
