@@ -4,8 +4,8 @@
 #include "cli/summary.h"
 
 static void
-summarise(const struct nodes_facts *facts, const struct nodes_plan *plan,
-    struct summary *summary)
+summarise_removal(const struct nodes_facts *facts,
+    const struct nodes_plan *plan, struct summary *summary)
 {
 	const char *name = facts->node.name;
 
@@ -27,7 +27,7 @@ int
 command_remove(const struct arguments *arguments)
 {
 	struct nodes_request request = { .joins = false,
-		.summarise = summarise };
+		.summarise = summarise_removal };
 
 	return nodes_change_run(arguments, &request);
 }

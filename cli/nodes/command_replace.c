@@ -49,36 +49,38 @@ is_unlisted(const char *node)
 }
 
 static void
-print(const struct import_plan *plan)
+print_steps(const struct import_plan *plan)
 {
 	import_script_print_steps(plan, 0, plan->nsteps, stdout);
 }
 
 static void
-print_here(const struct replace_plan *plan, const struct replace_wish *wish)
+print_removal(
+    const struct replace_plan *plan, const struct replace_wish *options)
 {
 	printf(
 	    "%s (%s) replaces %s (%s).\n\n# On a remaining node, as root, or with --apply:\n",
-	    wish->new, plan->to, wish->old,
-	    wish->is_removed ? "no longer in corosync.conf" : plan->from);
-	print(wish->is_removed ? &plan->rest : &plan->here);
+	    options->new, plan->to, options->old,
+	    options->is_removed ? "no longer in corosync.conf" : plan->from);
+	print_steps(options->is_removed ? &plan->rest : &plan->here);
 	printf(
 	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
 	    plan->to, plan->is_filtered ? " once it has joined" : "");
 }
 
 static void
-print_rest(const struct replace_plan *plan, const struct replace_wish *wish)
+print_rest(const struct replace_plan *plan, const struct replace_wish *options)
 {
 	printf(
 	    "\n# On %s, with GaussHA installed, as root.  Without openGauss: --archive FILE\ngaussha prepare\n\n# Then here, as root:\n",
-	    wish->new);
-	print(&plan->last);
+	    options->new);
+	print_steps(&plan->last);
 	printf(
 	    "# %s copies the database from the primary.\n"
 	    "# Instead of the two pcs commands, this one checks %s first and waits for it:\n"
 	    "#     gaussha replace %s %s --addr \"%s\" --apply --password-file FILE\n\n",
-	    wish->new, wish->new, wish->old, wish->new, wish->addresses);
+	    options->new, options->new, options->old, options->new,
+	    options->addresses);
 	nodes_change_warn_of_keys();
 }
 
@@ -166,7 +168,7 @@ check_lost(const struct arguments *arguments, struct nodes_facts *ret_facts,
 }
 
 static bool
-confirm(const struct arguments *arguments)
+confirm_removal(const struct arguments *arguments)
 {
 	struct summary summary = { 0 };
 
@@ -184,15 +186,15 @@ confirm(const struct arguments *arguments)
 }
 
 static bool
-apply(const struct arguments *arguments, const struct choice *choice,
+apply_removal(const struct arguments *arguments, const struct choice *choice,
     const struct replace_plan *plan, struct why *why)
 {
 	static struct nodes_facts facts;
 
 	why_set(why, SUMMARY_DECLINED);
 	/* The node may have returned while the question was open. */
-	if (!arguments->yes &&
-	    (!confirm(arguments) || !check_lost(arguments, &facts, why)))
+	if (!arguments->yes && (!confirm_removal(arguments) ||
+				   !check_lost(arguments, &facts, why)))
 		return false;
 	/* Changes the databases first, while the keepers know the old address.
 	 */
@@ -221,12 +223,12 @@ add_node(
 
 /* Returns true if an earlier attempt has come as far as adding the new node. */
 static bool
-is_new_listed(const struct choice *choice, const struct replace_wish *wish)
+is_new_listed(const struct choice *choice, const struct replace_wish *options)
 {
-	if (strcmp(wish->old, wish->new) == 0)
+	if (strcmp(options->old, options->new) == 0)
 		return status_lookup_is_heard(
-		    status_lookup_node(choice->database, wish->new));
-	return wish->is_removed && !is_unlisted(wish->new);
+		    status_lookup_node(choice->database, options->new));
+	return options->is_removed && !is_unlisted(options->new);
 }
 
 /* The server is examined only after the removal, because pcs host auth needs
@@ -246,31 +248,32 @@ is_prepared(const struct arguments *arguments, struct why *why)
 
 /* At a terminal the new server need not be ready yet. */
 static bool
-finish(const struct arguments *arguments, const struct replace_plan *plan,
-    const struct replace_wish *wish, const char *password, struct why *why)
+finish_replacement(const struct arguments *arguments,
+    const struct replace_plan *plan, const struct replace_wish *options,
+    const char *password, struct why *why)
 {
 	enum nodes_result result;
 
-	printf("\n# %s is removed.\n", wish->old);
+	printf("\n# %s is removed.\n", options->old);
 	(void)fflush(stdout);
 	interrupt_advise(INTERRUPT_REPEAT);
 	result = add_node(arguments, password, why);
 	if (result != NODES_REFUSED)
 		return result == NODES_DONE;
-	why_prefix(why, "%s is not added yet", wish->new);
+	why_prefix(why, "%s is not added yet", options->new);
 	if (arguments->password_file[0] != '\0')
 		return false;
 	printf("# %s.\n", why->text);
-	print_rest(plan, wish);
+	print_rest(plan, options);
 	return true;
 }
 
 static bool
-replace(const struct arguments *arguments, const struct choice *choice,
+replace_node(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
 {
 	static struct replace_plan plan;
-	const struct replace_wish wish = { arguments->operand,
+	const struct replace_wish options = { arguments->operand,
 		arguments->second, arguments->addr, count_links(),
 		is_unlisted(arguments->operand) };
 	char password[PASSWORD_MAX] = "";
@@ -280,38 +283,40 @@ replace(const struct arguments *arguments, const struct choice *choice,
 	observe_cluster(&cluster);
 	if (cib_has_open_upgrade(&cluster.cib, "", why))
 		return false;
-	if (wish.is_removed && !nodes_observe_was_listed(wish.old)) {
-		why_set(why, "no node is lost that could be \"%s\"", wish.old);
+	if (options.is_removed && !nodes_observe_was_listed(options.old)) {
+		why_set(
+		    why, "no node is lost that could be \"%s\"", options.old);
 		return false;
 	}
 	if (arguments->apply && arguments->password_file[0] != '\0' &&
 	    !password_read(
 		arguments->password_file, PASSWORD_EXISTING, password, why))
 		return false;
-	if (adds_node(arguments) && is_new_listed(choice, &wish))
+	if (adds_node(arguments) && is_new_listed(choice, &options))
 		return add_node(arguments, password, why) == NODES_DONE;
-	if (!replace_plan_make(choice->database, &wish, &plan, why) ||
+	if (!replace_plan_make(choice->database, &options, &plan, why) ||
 	    !check_lost(arguments, &facts, why) ||
 	    (password[0] != '\0' && (!decide_nodes_may_add_next(&facts, why) ||
 					!is_prepared(arguments, why))))
 		return false;
 	if (arguments->apply)
 		interrupt_advise(UNFINISHED);
-	print_here(&plan, &wish);
+	print_removal(&plan, &options);
 	if (facts.offline[0] != '\0')
 		printf(
 		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
 		    facts.offline);
 	(void)fflush(stdout);
-	if (arguments->apply && !apply(arguments, choice, &plan, why))
+	if (arguments->apply && !apply_removal(arguments, choice, &plan, why))
 		return false;
 	if (arguments->apply && adds_node(arguments))
-		return finish(arguments, &plan, &wish, password, why);
-	print_rest(&plan, &wish);
+		return finish_replacement(
+		    arguments, &plan, &options, password, why);
+	print_rest(&plan, &options);
 	if (adds_node(arguments))
 		printf(
 		    "# With --apply, this command also adds %s if it is prepared.\n",
-		    wish.new);
+		    options.new);
 	return true;
 }
 
@@ -329,7 +334,7 @@ command_replace(const struct arguments *arguments)
 	if ((arguments->apply && !lock_file_try_nodes(&why)) ||
 	    !choice_make(arguments->database, &choice, &why))
 		return tell_failure(&why);
-	ok = replace(arguments, &choice, &why);
+	ok = replace_node(arguments, &choice, &why);
 	choice_drop(&choice);
 	return ok ? 0 : tell_failure(&why);
 }

@@ -10,23 +10,23 @@
 #define USUAL_SYNC_STANDBYS 2
 
 static void
-begin(struct nodes_plan *plan, const char *why, const char *words)
+begin_step(struct nodes_plan *plan, const char *why, const char *args)
 {
-	import_step_begin(&plan->script, words);
+	import_step_begin(&plan->script, args);
 	import_step_last(&plan->script)->why = why;
 }
 
 static void
 add_action(struct nodes_plan *plan, enum nodes_action action, const char *text)
 {
-	begin(plan, NULL, "");
+	begin_step(plan, NULL, "");
 	import_step_word(&plan->script, "# %s", text);
 	import_step_last(&plan->script)->is_shell = true;
 	plan->actions[plan->script.nsteps - 1] = action;
 }
 
 static void
-init(struct nodes_plan *plan, unsigned nnodes)
+init_plan(struct nodes_plan *plan, unsigned nnodes)
 {
 	memset(plan, 0, sizeof(*plan));
 	plan->script.is_resumable = true;
@@ -78,7 +78,8 @@ static void
 plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
 	if (facts->device == NODES_DEVICE_NONE) {
-		begin(plan, "Two nodes need the gateway as their third vote",
+		begin_step(plan,
+		    "Two nodes need the gateway as their third vote",
 		    "gaussha quorum enable --gateway");
 		import_step_word(&plan->script, "%s", facts->gateway);
 	} else if (facts->device == NODES_DEVICE_FOREIGN ||
@@ -87,9 +88,9 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 	}
 	plan_sync(plan);
 	if (facts->starts_at_boot)
-		begin(plan, "The quorum device starts at boot",
+		begin_step(plan, "The quorum device starts at boot",
 		    "pcs cluster enable --all");
-	begin(plan, "Start the quorum device", "pcs cluster start --all");
+	begin_step(plan, "Start the quorum device", "pcs cluster start --all");
 	add_action(plan, NODES_AWAIT_DEVICE,
 	    "Wait until the gateway answers on every node");
 }
@@ -102,7 +103,7 @@ begin_update(const struct cib_database *resource, const char *why,
 {
 	add_action(plan, NODES_AWAIT_NO_FAILURE,
 	    "Wait until \"crm_mon -1\" shows no failed action");
-	begin(plan, why, "pcs resource update");
+	begin_step(plan, why, "pcs resource update");
 	import_step_word(&plan->script, "%s", resource->name);
 }
 
@@ -267,10 +268,10 @@ plan_rest_of_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 		facts->cast_votes != plan->votes))
 		plan_sync(plan);
 	if (!facts->is_online) {
-		begin(plan, "Start the node, now and at boot",
+		begin_step(plan, "Start the node, now and at boot",
 		    "pcs cluster enable");
 		import_step_word(&plan->script, "%s", facts->node.name);
-		begin(plan, NULL, "pcs cluster start");
+		begin_step(plan, NULL, "pcs cluster start");
 		import_step_word(&plan->script, "%s", facts->node.name);
 	}
 }
@@ -282,7 +283,7 @@ decide_nodes_plan_add(
 	struct import_plan *script = &ret_plan->script;
 	bool is_ready = true;
 
-	init(ret_plan, facts->nothers + 1);
+	init_plan(ret_plan, facts->nothers + 1);
 	if (!facts->server.is_authorised) {
 		cluster_steps_authorise(&facts->node, 1, script);
 		import_step_add(script, "-u hacluster");
@@ -318,7 +319,7 @@ decide_nodes_plan_remove(
 	/* pcs can only set up the device while it reaches all listed nodes. */
 	bool is_early = is_pair && facts->is_listed && facts->is_online;
 
-	init(ret_plan, facts->nothers);
+	init_plan(ret_plan, facts->nothers);
 	if (is_early) {
 		plan_device(facts, ret_plan);
 		note_third_node(facts, &ret_plan->script);

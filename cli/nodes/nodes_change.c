@@ -18,23 +18,23 @@
 #include "cli/tell.h"
 #include "gauss/files/small_file.h"
 
-static struct nodes_facts facts;
-static struct nodes_plan plan;
+static struct nodes_facts observed;
+static struct nodes_plan planned;
 
 bool
 nodes_change_parse(const char *operand, const char *addresses,
     struct cluster_node *ret_node, struct why *why)
 {
-	char word[1024];
-	int n = snprintf(word, sizeof(word), "%s%s%s", operand,
+	char text[1024];
+	int n = snprintf(text, sizeof(text), "%s%s%s", operand,
 	    addresses[0] == '\0' ? "" : "=", addresses);
 
-	if ((size_t)n < sizeof(word) && word[0] != '-' &&
-	    node_list_parse(word, ret_node))
+	if ((size_t)n < sizeof(text) && text[0] != '-' &&
+	    node_list_parse(text, ret_node))
 		return true;
 	why_set(why,
 	    "\"%.100s\" is not a node: type NAME, or NAME=ADDRESS with an IP address",
-	    word);
+	    text);
 	return false;
 }
 
@@ -44,91 +44,95 @@ make_plan(const struct nodes_request *request, struct why *why)
 	bool is_observed;
 
 	progress_begin("waiting for the state of the nodes");
-	is_observed = nodes_observe(request, &facts, why);
+	is_observed = nodes_observe(request, &observed, why);
 	progress_end();
 	if (!is_observed ||
-	    !(request->joins ? decide_nodes_may_add(&facts, why)
-			     : decide_nodes_may_remove(&facts, why)))
+	    !(request->joins ? decide_nodes_may_add(&observed, why)
+			     : decide_nodes_may_remove(&observed, why)))
 		return false;
 	if (request->joins)
-		decide_nodes_plan_add(&facts, &plan);
+		decide_nodes_plan_add(&observed, &planned);
 	else
-		decide_nodes_plan_remove(&facts, &plan);
-	return import_step_check(&plan.script, why);
+		decide_nodes_plan_remove(&observed, &planned);
+	return import_step_check(&planned.script, why);
 }
 
 static void
 print_plan(void)
 {
-	import_script_print_steps(&plan.script, 0, plan.script.nsteps, stdout);
-	import_script_print_notes(&plan.script, stdout);
+	import_script_print_steps(
+	    &planned.script, 0, planned.script.nsteps, stdout);
+	import_script_print_notes(&planned.script, stdout);
 	(void)fflush(stdout);
 }
 
 static bool
-confirm(const struct nodes_request *request, struct why *why)
+confirm_change(const struct nodes_request *request, struct why *why)
 {
 	struct summary summary = { 0 };
 
 	print_plan();
-	request->summarise(&facts, &plan, &summary);
+	request->summarise(&observed, &planned, &summary);
 	why_set(why, "not confirmed: %s was not %s" SUMMARY_YES_HINT,
-	    facts.node.name, request->joins ? "added" : "removed");
+	    observed.node.name, request->joins ? "added" : "removed");
 	return summary_confirm(
 	    &summary, "Run these commands? Type yes:", "yes");
 }
 
 /* Runs the plan's first step, without which pcsd describes nothing. */
 static bool
-authorise(const struct arguments *arguments, const char *known, struct why *why)
+authorise_node(
+    const struct arguments *arguments, const char *known, struct why *why)
 {
 	char password[PASSWORD_MAX];
 
 	snprintf(password, sizeof(password), "%s", known);
-	plan.script.is_printed = !arguments->yes;
+	planned.script.is_printed = !arguments->yes;
 	return (known[0] != '\0' || password_read(arguments->password_file,
 					PASSWORD_EXISTING, password, why)) &&
-	       password_supply(&plan.script, "", password, why) &&
-	       nodes_apply(&facts, &plan, 1, why);
+	       password_supply(&planned.script, "", password, why) &&
+	       nodes_apply(&observed, &planned, 1, why);
 }
 
 /* Plans again after any wait, because the primary may have moved meanwhile. */
 static bool
-prepare(const struct arguments *arguments, const struct nodes_request *request,
-    const char *password, struct why *why)
+prepare_change(const struct arguments *arguments,
+    const struct nodes_request *request, const char *password, struct why *why)
 {
-	bool needs_password = password_is_needed(&plan.script);
+	bool needs_password = password_is_needed(&planned.script);
 
-	if (!arguments->yes && !confirm(request, why))
+	if (!arguments->yes && !confirm_change(request, why))
 		return false;
 	interrupt_advise(INTERRUPT_REPEAT);
-	if ((needs_password && !authorise(arguments, password, why)) ||
+	if ((needs_password && !authorise_node(arguments, password, why)) ||
 	    ((needs_password || !arguments->yes) && !make_plan(request, why)))
 		return false;
-	if (password_is_needed(&plan.script)) {
+	if (password_is_needed(&planned.script)) {
 		why_set(why,
 		    "pcsd of %s does not accept this node: pcs pcsd status %s says why",
-		    facts.node.name, facts.node.name);
+		    observed.node.name, observed.node.name);
 		return false;
 	}
 	if (needs_password || arguments->yes)
-		import_script_print_notes(&plan.script, stdout);
+		import_script_print_notes(&planned.script, stdout);
 	return true;
 }
 
 static bool
-apply(const struct nodes_request *request, bool is_printed, struct why *why)
+apply_change(
+    const struct nodes_request *request, bool is_printed, struct why *why)
 {
-	plan.script.is_printed = is_printed;
-	if (plan.npreparing > 0 &&
-	    (!nodes_apply(&facts, &plan, plan.npreparing, why) ||
+	planned.script.is_printed = is_printed;
+	if (planned.npreparing > 0 &&
+	    (!nodes_apply(&observed, &planned, planned.npreparing, why) ||
 		!make_plan(request, why)))
 		return false;
-	if (!request->joins && facts.is_listed &&
-	    !nodes_apply_begin_removal(facts.node.name, !facts.is_online, why))
+	if (!request->joins && observed.is_listed &&
+	    !nodes_apply_begin_removal(
+		observed.node.name, !observed.is_online, why))
 		return false;
-	plan.script.is_printed = is_printed;
-	if (!nodes_apply(&facts, &plan, plan.script.nsteps, why))
+	planned.script.is_printed = is_printed;
+	if (!nodes_apply(&observed, &planned, planned.script.nsteps, why))
 		return false;
 	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
 	return true;
@@ -148,10 +152,10 @@ nodes_change(const struct arguments *arguments,
 {
 	if (!make_plan(request, why))
 		return NODES_REFUSED;
-	if (plan.script.nsteps == 0) {
+	if (planned.script.nsteps == 0) {
 		printf(
 		    "%s is already a node of this cluster, and nothing is left to be done.\n",
-		    facts.node.name);
+		    observed.node.name);
 		return NODES_DONE;
 	}
 	if (!arguments->apply) {
@@ -160,23 +164,23 @@ nodes_change(const struct arguments *arguments,
 		    "# Nothing was changed. To run these commands, repeat this one with --apply.");
 		return NODES_DONE;
 	}
-	if (!prepare(arguments, request, password, why))
+	if (!prepare_change(arguments, request, password, why))
 		return NODES_REFUSED;
-	if (!apply(request, !arguments->yes, why)) {
+	if (!apply_change(request, !arguments->yes, why)) {
 		puts(
 		    "# Solve the problem below, and type the same command again to continue.");
-		if (request->joins && facts.nothers > 1)
+		if (request->joins && observed.nothers > 1)
 			printf(
 			    "# To go back instead: gaussha remove %s --apply\n",
-			    facts.node.name);
+			    observed.node.name);
 		(void)fflush(stdout);
 		return NODES_FAILED;
 	}
 	if (!request->joins || request->is_replacement)
 		nodes_change_warn_of_keys();
-	printf("%s %s. The cluster has %u nodes.\n", facts.node.name,
+	printf("%s %s. The cluster has %u nodes.\n", observed.node.name,
 	    request->joins ? "has joined and can take over" : "is removed",
-	    facts.nothers + request->joins);
+	    observed.nothers + request->joins);
 	return NODES_DONE;
 }
 

@@ -37,7 +37,7 @@ struct replace_plan {
 
 /* Returns false and sets *why if the replacement is not possible. */
 bool replace_plan_make(const struct json_value *database,
-    const struct replace_wish *wish, struct replace_plan *ret_plan,
+    const struct replace_wish *options, struct replace_plan *ret_plan,
     struct why *why);
 
 /* Returns the first node without the new address in its configuration, or NULL

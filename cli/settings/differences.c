@@ -50,14 +50,14 @@ static void
 print_difference(struct comparison *comparison, const char *sentence,
     const char *command, const char *operand)
 {
-	char word[4 * CHANGE_OPERAND_MAX], line[5 * CHANGE_OPERAND_MAX];
+	char quoted[4 * CHANGE_OPERAND_MAX], line[5 * CHANGE_OPERAND_MAX];
 
 	if (comparison->nlines++ >= LINES_MAX)
 		return;
-	(void)shell_words_quote(operand, word, sizeof(word));
+	(void)shell_words_quote(operand, quoted, sizeof(quoted));
 	snprintf(line, sizeof(line),
 	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
-	    word, comparison->database[0] == '\0' ? "" : " --db ",
+	    quoted, comparison->database[0] == '\0' ? "" : " --db ",
 	    comparison->database);
 	table_say(comparison->out, line);
 }

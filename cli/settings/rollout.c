@@ -301,7 +301,7 @@ print_plan(void)
 }
 
 static bool
-confirm(void)
+confirm_change(void)
 {
 	static const char *const actions[][2] = {
 		[CHANGE_SET] = { "change the settings above, and reload",
@@ -354,7 +354,7 @@ make_plan(struct import_plan *plan)
 /* The primary goes first, or it could overwrite a standby's new postgresql.conf
  * with its old one.  A node whose file has the change still reloads it. */
 static bool
-apply(struct why *why)
+apply_change(struct why *why)
 {
 	static struct import_plan plan;
 
@@ -419,9 +419,9 @@ rollout_run(const struct arguments *arguments, const struct change *change)
 		return 0;
 	}
 	why_set(&why, SUMMARY_DECLINED);
-	if (!arguments->yes && !confirm())
+	if (!arguments->yes && !confirm_change())
 		return tell_failure(&why);
-	if (apply(&why))
+	if (apply_change(&why))
 		return 0;
 	why_prefix(&why, INTERRUPT_REPEAT);
 	return tell_failure(&why);

@@ -117,7 +117,7 @@ open_instance(const struct cib_database *of, struct instance *ret_instance)
 
 /* A node whose Pacemaker is stopped counts as one that is off. */
 static bool
-observe(struct part *part, struct why *why)
+observe_instance(struct part *part, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *database;
@@ -321,9 +321,10 @@ run_request(struct part *part, struct why *why)
 	const struct change *change = &part->change;
 
 	if (strcmp(part->verb, "list") == 0)
-		return observe(part, why) && part->presence == PRESENCE_READY &&
+		return observe_instance(part, why) &&
+		       part->presence == PRESENCE_READY &&
 		       list_files(local, why);
-	if (!lock_queue(part->database, why) || !observe(part, why) ||
+	if (!lock_queue(part->database, why) || !observe_instance(part, why) ||
 	    (part->presence != PRESENCE_LATER && !apply_queue(part, why)))
 		return false;
 	if (part->presence != PRESENCE_READY) {

@@ -17,7 +17,7 @@
 static const struct {
 	const char *process;
 	struct adopt_manager manager;
-} known[] = {
+} known_managers[] = {
 	{ "om_monitor",
 	    { "openGauss CM (om_monitor)",
 		"crontab -e   # as the database's owner: remove the line of om_monitor; then: pkill om_monitor; pkill cm_agent; pkill cm_server; on every node" } },
@@ -85,9 +85,10 @@ adopt_managers_find(
 {
 	unsigned n = 0;
 
-	for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++)
-		if (named_process_runs(known[i].process, owner))
-			ret_managers[n++] = known[i].manager;
+	for (size_t i = 0;
+	     i < sizeof(known_managers) / sizeof(known_managers[0]); i++)
+		if (named_process_runs(known_managers[i].process, owner))
+			ret_managers[n++] = known_managers[i].manager;
 	if (n == 0 && has_crontab(owner))
 		ret_managers[n++] = (struct adopt_manager){
 			"the owner's crontab, which starts it",

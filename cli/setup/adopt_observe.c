@@ -170,11 +170,11 @@ note_online_nodes(struct adopt_facts *facts, const char *list)
 #define AGENT_MS 15000
 
 /* The prefix of the error message in a resource agent's output. */
-static const char reason[] = "ocf-exit-reason:";
+static const char reason_prefix[] = "ocf-exit-reason:";
 
 /* Has the resource agent look for objections. */
 static void
-examine_vip(const char *vip, struct why *ret_objection)
+examine_vip(const char *vip, struct why *ret_error)
 {
 	static const char *const argv[] = { VIP_PROGRAM, "validate-all", NULL };
 	static struct run agent;
@@ -186,10 +186,10 @@ examine_vip(const char *vip, struct why *ret_objection)
 		"OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip",
 		"OCF_CHECK_LEVEL=20", ip, vip[n] == '/' ? netmask : NULL,
 		NULL };
-	const char *said;
+	const char *message;
 	struct why why;
 
-	ret_objection->text[0] = '\0';
+	ret_error->text[0] = '\0';
 	snprintf(ip, sizeof(ip), "OCF_RESKEY_ip=%.*s", (int)n, vip);
 	snprintf(netmask, sizeof(netmask), "OCF_RESKEY_cidr_netmask=%s",
 	    vip[n] == '/' ? vip + n + 1 : "");
@@ -199,11 +199,11 @@ examine_vip(const char *vip, struct why *ret_objection)
 	agent.deadline = moment_after(moment_now(), AGENT_MS);
 	if (run(&agent, &why))
 		return;
-	said = strstr(agent.output, reason);
-	if (said == NULL)
+	message = strstr(agent.output, reason_prefix);
+	if (message == NULL)
 		return;
-	said += strlen(reason);
-	why_set(ret_objection, "%.*s", (int)strcspn(said, "\n"), said);
+	message += strlen(reason_prefix);
+	why_set(ret_error, "%.*s", (int)strcspn(message, "\n"), message);
 }
 
 static const char *
@@ -230,13 +230,13 @@ is_resource(const struct cib *cib, const char *address)
 void
 adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 {
-	struct why *objection = &facts->vip_objection;
+	struct why *error = &facts->vip_objection;
 	static struct import_here here;
 	char vip[NODE_CONF_NAME_MAX];
 
 	memset(&here, 0, sizeof(here));
 	import_here_cluster(&here);
-	while (objection->text[0] == '\0' && items_take(&vips, vip)) {
+	while (error->text[0] == '\0' && items_take(&vips, vip)) {
 		char address[NODE_CONF_NAME_MAX];
 		const char *owner;
 
@@ -244,12 +244,12 @@ adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 		    (int)strcspn(vip, "/"), vip);
 		owner = owner_of(&here, facts, address);
 		if (owner != NULL)
-			why_set(objection,
+			why_set(error,
 			    "%s is the own address of %s: clients need one that is free",
 			    vip, owner);
 		else if (vip_address_objection(vip)[0] == '\0' &&
 			 !is_resource(&facts->cluster.cib, address))
-			examine_vip(vip, objection);
+			examine_vip(vip, error);
 	}
 }
 
@@ -321,7 +321,7 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 
 /* A higher tolerance than the lowest admits slower devices. */
 static void
-review_watchdog(struct adopt_facts *facts)
+recheck_watchdog(struct adopt_facts *facts)
 {
 	struct host_watchdog host;
 
@@ -346,7 +346,7 @@ adopt_observe_tolerance(
 		.has_cluster = has_cluster,
 		.is_virtual = watchdog_survey_is_virtual("") };
 	if (!has_cluster && !facts->has_watchdog)
-		review_watchdog(facts);
+		recheck_watchdog(facts);
 	if (has_cluster && settings_read(&corosync))
 		tolerance->present_s = tolerance_settings_seconds(&corosync);
 	if (tolerance->present_s == 0)

@@ -92,7 +92,7 @@ is_server(pid_t pid, struct adopt_server *ret_server)
 }
 
 static bool
-is_in(const struct adopt_server *server, const char *datadir)
+runs_in(const struct adopt_server *server, const char *datadir)
 {
 	char resolved[PATH_MAX];
 
@@ -113,7 +113,7 @@ adopt_server_find(const char *datadir, struct adopt_server *ret_servers)
 		long pid = strtol(entry->d_name, NULL, 10);
 
 		if (pid > 0 && is_server((pid_t)pid, &ret_servers[n]) &&
-		    (datadir[0] == '\0' || is_in(&ret_servers[n], datadir)))
+		    (datadir[0] == '\0' || runs_in(&ret_servers[n], datadir)))
 			n++;
 	}
 	closedir(proc);

@@ -32,7 +32,7 @@ is_named(const struct cib_database *database, const char *name)
 }
 
 static const struct cib_database *
-choose(const struct cib *cib, const char *name, struct why *why)
+choose_database(const struct cib *cib, const char *name, struct why *why)
 {
 	const struct cib_database *found = NULL;
 
@@ -85,7 +85,7 @@ plan_addresses(const struct cib *cib, const struct cib_database *database,
 }
 
 static void
-make_plan(const struct cib *cib, const struct cib_database *database,
+plan_release(const struct cib *cib, const struct cib_database *database,
     struct import_plan *plan)
 {
 	memset(plan, 0, sizeof(*plan));
@@ -141,7 +141,7 @@ can_release(const struct cib_database *database, struct why *why)
 }
 
 static bool
-is_confirmed(const struct import_plan *plan, const char *name,
+confirm_undo(const struct import_plan *plan, const char *name,
     const struct arguments *arguments, struct why *why)
 {
 	struct summary summary = { 0 };
@@ -259,7 +259,7 @@ warn_of_archive(const struct cib_database *database)
 
 /* Nothing promotes a standby once release=true is set. */
 static void
-conclude(bool was_interrupted)
+print_undo_result(bool was_interrupted)
 {
 	fputs(
 	    was_interrupted
@@ -269,22 +269,22 @@ conclude(bool was_interrupted)
 }
 
 static bool
-undo(const struct cib *cib, const struct cib_database *database,
+release_database(const struct cib *cib, const struct cib_database *database,
     const struct arguments *arguments, struct why *why)
 {
 	static struct import_plan plan;
 
 	if (!is_unknown(database->name) && !can_release(database, why))
 		return false;
-	make_plan(cib, database, &plan);
-	if (!is_confirmed(&plan, database->name, arguments, why))
+	plan_release(cib, database, &plan);
+	if (!confirm_undo(&plan, database->name, arguments, why))
 		return false;
 	if (!import_apply(&plan, why) || !release_record(database->name, why)) {
 		why_prefix(why, INTERRUPT_REPEAT);
 		return false;
 	}
 	warn_of_archive(database);
-	conclude(database->is_released);
+	print_undo_result(database->is_released);
 	return true;
 }
 
@@ -302,17 +302,18 @@ adopt_undo(const struct arguments *arguments)
 		why_prefix(&cluster.why, "Pacemaker does not answer");
 		return tell_failure(&cluster.why);
 	}
-	database = choose(&cluster.cib, arguments->operand, &why);
+	database = choose_database(&cluster.cib, arguments->operand, &why);
 	if (database != NULL)
 		return !cib_has_open_upgrade(
 			   &cluster.cib, database->name, &why) &&
-			       undo(&cluster.cib, database, arguments, &why)
+			       release_database(
+				   &cluster.cib, database, arguments, &why)
 			   ? 0
 			   : tell_failure(&why);
 	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||
 	    !find_deleted(&cluster.cib, arguments->operand, deleted) ||
 	    !release_record(deleted, &why))
 		return tell_failure(&why);
-	conclude(true);
+	print_undo_result(true);
 	return 0;
 }

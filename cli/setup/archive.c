@@ -42,7 +42,7 @@
 /* Runs a script on the archive. Returns the length of its output, or -1 if it
  * fails or the output is too long. */
 static ssize_t
-examine(int fd, const struct archive *archive, const char *script,
+run_on_archive(int fd, const struct archive *archive, const char *script,
     const char *member, char *ret_text, size_t size)
 {
 	const char *const argv[] = { "sh", "-c", script, "sh", archive->unzip,
@@ -74,14 +74,15 @@ examine(int fd, const struct archive *archive, const char *script,
 
 /* Lists the archive's members, or those of the archive "inner" in it. */
 static bool
-look(int fd, const char *path, const struct archive *archive,
+list_members(int fd, const char *path, const struct archive *archive,
     struct archive_listing *ret_listing, struct why *why)
 {
 	static char text[LISTING_MAX];
 
 	text[0] = '\0';
-	if (examine(fd, archive, archive->inner[0] == '\0' ? LIST : LIST_INNER,
-		"", text, sizeof(text)) >= 0) {
+	if (run_on_archive(fd, archive,
+		archive->inner[0] == '\0' ? LIST : LIST_INNER, "", text,
+		sizeof(text)) >= 0) {
 		archive_listing_read(text, ret_listing);
 		return true;
 	}
@@ -97,7 +98,7 @@ look(int fd, const char *path, const struct archive *archive,
 /* Finds the free space of the directory's file system, or of that of its
  * nearest existing parent. */
 static bool
-find_room(const char *directory, uint64_t *ret_bytes)
+find_free_space(const char *directory, uint64_t *ret_bytes)
 {
 	char path[PATH_MAX];
 	struct statvfs disk;
@@ -117,14 +118,14 @@ find_room(const char *directory, uint64_t *ret_bytes)
 bool
 archive_fits(const char *directory, uint64_t bytes, struct why *why)
 {
-	uint64_t needed = bytes / MB + SPARE_MB, room;
+	uint64_t needed = bytes / MB + SPARE_MB, available;
 
-	if (!find_room(directory, &room) || room / MB >= needed)
+	if (!find_free_space(directory, &available) || available / MB >= needed)
 		return true;
 	why_set(why,
 	    "openGauss needs %" PRIu64 " MB in %s, but %" PRIu64
 	    " MB are free: make room there",
-	    needed, directory, room / MB);
+	    needed, directory, available / MB);
 	return false;
 }
 
@@ -132,13 +133,13 @@ static bool
 find_server(int fd, const char *path, struct archive *archive,
     struct archive_listing *ret_listing, struct why *why)
 {
-	if (!look(fd, path, archive, ret_listing, why))
+	if (!list_members(fd, path, archive, ret_listing, why))
 		return false;
 	archive->has_scripts = ret_listing->has_scripts;
 	if (!ret_listing->has_server && ret_listing->inner[0] != '\0') {
 		strcpy(archive->inner, ret_listing->inner);
 		archive->inner_is_gzip = ret_listing->inner_is_gzip;
-		if (!look(fd, path, archive, ret_listing, why))
+		if (!list_members(fd, path, archive, ret_listing, why))
 			return false;
 	}
 	if (ret_listing->has_server)
@@ -166,7 +167,7 @@ find_machine(int fd, const struct archive *archive,
 	again = open(path, O_RDONLY | O_CLOEXEC);
 	if (again < 0)
 		return NULL;
-	n = examine(again, archive,
+	n = run_on_archive(again, archive,
 	    archive->inner[0] == '\0' ? HEAD : HEAD_INNER,
 	    listing->has_dot ? "./" ARCHIVE_PROGRAM : ARCHIVE_PROGRAM, head,
 	    sizeof(head));
@@ -203,7 +204,8 @@ is_intact(int fd, const char *path, const char *sha256,
 	}
 	if (sha256[0] == '\0')
 		return true;
-	if (examine(fd, archive, "sha256sum", "", sum, sizeof(sum)) < 0) {
+	if (run_on_archive(fd, archive, "sha256sum", "", sum, sizeof(sum)) <
+	    0) {
 		why_set(why, "sha256sum cannot read %.200s", path);
 		return false;
 	}

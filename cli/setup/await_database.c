@@ -17,10 +17,10 @@
 /* How long to wait for the standbys since the last progress of a copy.  A copy
  * that takes longer continues without gaussha. */
 #define STANDBYS_MS 300000
-#define LOOK_MS     500
+#define POLL_MS     500
 
 static void
-look(const char *name, await_reader *reader, const void *context,
+poll_state(const char *name, await_reader *reader, const void *context,
     struct awaited_state *ret_state)
 {
 	struct json_document document;
@@ -59,12 +59,12 @@ await_database_until(const char *name, await_reader *reader,
 {
 	struct moment until = moment_after(moment_now(), ms);
 	struct awaited_state now;
-	struct why told = { "" };
+	struct why printed = { "" };
 	int percent = 0;
 
 	progress_begin_logged("waiting for the database");
-	for (look(name, reader, context, &now); !now.is_reached;
-	     look(name, reader, context, &now)) {
+	for (poll_state(name, reader, context, &now); !now.is_reached;
+	     poll_state(name, reader, context, &now)) {
 		if (now.percent > percent)
 			until = moment_after(moment_now(), ms);
 		percent = now.percent;
@@ -83,11 +83,11 @@ await_database_until(const char *name, await_reader *reader,
 		progress_update(now.missing.text, now.percent);
 		/* The reason for a repair may be too long for the terminal's
 		 * line. */
-		if (strcmp(told.text, now.missing.text) != 0 &&
+		if (strcmp(printed.text, now.missing.text) != 0 &&
 		    (!progress_is_live() || now.needs_repair))
 			print_progress(now.missing.text);
-		told = now.missing;
-		(void)poll(NULL, 0, LOOK_MS);
+		printed = now.missing;
+		(void)poll(NULL, 0, POLL_MS);
 	}
 	progress_end();
 	return now.is_reached;

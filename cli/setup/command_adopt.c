@@ -127,7 +127,8 @@ await_takeover(const char *name, struct why *why)
 }
 
 static bool
-is_confirmed(const struct adopt_facts *facts, const char *vips, struct why *why)
+confirm_takeover(
+    const struct adopt_facts *facts, const char *vips, struct why *why)
 {
 	struct summary summary = { 0 };
 	char nodes[WHY_MAX] = "";
@@ -150,7 +151,7 @@ is_confirmed(const struct adopt_facts *facts, const char *vips, struct why *why)
 }
 
 static bool
-carry_out(const struct import_plan *plan, struct why *why)
+apply_takeover(const struct import_plan *plan, struct why *why)
 {
 	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
 	if (!import_apply(plan, why)) {
@@ -173,9 +174,10 @@ adopt(const struct arguments *arguments)
 	static struct adopt_facts facts;
 	static struct findings findings;
 	static struct import_plan plan;
-	const struct resource_wishes wishes = { .database = arguments->database,
-		.vips = arguments->vip };
-	const struct cib_database *kept;
+	const struct resource_wishes options = {
+		.database = arguments->database, .vips = arguments->vip
+	};
+	const struct cib_database *existing;
 	unsigned nfaults;
 	bool is_found;
 	struct why why;
@@ -184,19 +186,19 @@ adopt(const struct arguments *arguments)
 	is_found = adopt_server_choose(arguments->operand, &server, &why) &&
 		   adopt_observe(&server, &facts, &why);
 	if (is_found)
-		adopt_observe_vips(wishes.vips, &facts);
+		adopt_observe_vips(options.vips, &facts);
 	progress_end();
 	if (!is_found)
 		return tell_failure(&why);
 	adopt_observe_tolerance(
 	    arguments->tolerance_s, facts.has_cluster, &facts);
-	kept = arguments->apply ? decide_resources_find(&facts) : NULL;
-	if (kept != NULL)
+	existing = arguments->apply ? decide_resources_find(&facts) : NULL;
+	if (existing != NULL)
 		decide_adopt_rest(
-		    &facts, &wishes, arguments->local_access, &findings);
+		    &facts, &options, arguments->local_access, &findings);
 	else
-		decide_adopt(&facts, &wishes, &findings);
-	decide_adopt_plan(&facts, &wishes, &plan);
+		decide_adopt(&facts, &options, &findings);
+	decide_adopt_plan(&facts, &options, &plan);
 	nfaults = findings_count(&findings, SEVERITY_FAULT);
 	print_nodes(&facts);
 	if (findings.n > 0)
@@ -204,10 +206,10 @@ adopt(const struct arguments *arguments)
 				  : "\nNote:\n",
 		    stdout);
 	findings_text_print(&findings, stdout);
-	if (kept != NULL && kept->local_access[0] != '\0')
-		plan.local_access = kept->local_access;
+	if (existing != NULL && existing->local_access[0] != '\0')
+		plan.local_access = existing->local_access;
 	if (!import_step_check(&plan, &why) ||
-	    (kept == NULL &&
+	    (existing == NULL &&
 		!local_access_choose(
 		    arguments, arguments->apply && nfaults == 0, &plan, &why)))
 		return tell_failure(&why);
@@ -221,8 +223,8 @@ adopt(const struct arguments *arguments)
 	if (nfaults > 0)
 		return arguments->apply ? tell_failure(&why) : 1;
 	if (!arguments->apply ||
-	    ((arguments->yes || is_confirmed(&facts, wishes.vips, &why)) &&
-		carry_out(&plan, &why)))
+	    ((arguments->yes || confirm_takeover(&facts, options.vips, &why)) &&
+		apply_takeover(&plan, &why)))
 		return 0;
 	return tell_failure(&why);
 }

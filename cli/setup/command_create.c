@@ -26,7 +26,7 @@
 /* pcsd describes the other nodes as soon as pcs is authorised.  So runs the
  * step that authorises it, then examines these nodes. */
 static bool
-authorise(const char *database, struct create_facts *facts,
+authorise_nodes(const char *database, struct create_facts *facts,
     struct import_plan *plan, struct why *why)
 {
 	static struct findings findings;
@@ -82,7 +82,7 @@ is_confirmed(const struct create_facts *facts)
 }
 
 static bool
-apply(const struct arguments *arguments, struct create_facts *facts,
+apply_creation(const struct arguments *arguments, struct create_facts *facts,
     struct import_plan *plan, struct why *why)
 {
 	bool is_ready;
@@ -105,7 +105,7 @@ apply(const struct arguments *arguments, struct create_facts *facts,
 		!password_supply(plan, "", password, why)))
 		return false;
 	interrupt_advise(INTERRUPT_RESUME);
-	if (!authorise(arguments->database, facts, plan, why) ||
+	if (!authorise_nodes(arguments->database, facts, plan, why) ||
 	    !import_apply(plan, why)) {
 		puts("# Solve what follows, and type the same command again: "
 		     "it continues at this step.");
@@ -130,7 +130,7 @@ command_create(const struct arguments *arguments)
 	static struct create_facts facts;
 	static struct findings findings;
 	static struct import_plan plan;
-	const struct create_wishes wishes = {
+	const struct create_wishes options = {
 		.resources = { arguments->database, arguments->vip },
 		.gateway = arguments->gateway
 	};
@@ -146,7 +146,7 @@ command_create(const struct arguments *arguments)
 	progress_begin("examining the nodes and openGauss");
 	create_observe(arguments, &facts);
 	progress_end();
-	decide_create(&facts, &wishes, &findings);
+	decide_create(&facts, &options, &findings);
 	nfaults = findings_count(&findings, SEVERITY_FAULT);
 	findings_text_print(&findings, stdout);
 	if (nfaults > 0) {
@@ -155,12 +155,14 @@ command_create(const struct arguments *arguments)
 		    nfaults);
 		return tell_failure(&why);
 	}
-	decide_create_plan(&facts, &wishes, &plan);
+	decide_create_plan(&facts, &options, &plan);
 	if (!import_step_check(&plan, &why))
 		return tell_failure(&why);
 	if (!arguments->apply) {
 		plan_text_print(&plan, &facts.adopt, false, stdout);
 		return 0;
 	}
-	return apply(arguments, &facts, &plan, &why) ? 0 : tell_failure(&why);
+	return apply_creation(arguments, &facts, &plan, &why)
+		   ? 0
+		   : tell_failure(&why);
 }

@@ -46,7 +46,7 @@ static FILE *
 open_file(const char *path, struct why *why)
 {
 	struct path_walk walk = { .fd = -1, .parent = -1 };
-	const char *objection = NULL;
+	const char *error = NULL;
 	char found[32];
 	FILE *file = NULL;
 
@@ -56,19 +56,19 @@ open_file(const char *path, struct why *why)
 		path_walk_open(path, &walk);
 		snprintf(found, sizeof(found), "/proc/self/fd/%d", walk.fd);
 		if (walk.error != 0)
-			objection = strerror(walk.error);
+			error = strerror(walk.error);
 		else if (!S_ISREG(walk.st.st_mode))
-			objection = "it is not a regular file";
+			error = "it is not a regular file";
 		else if (walk.link_owner != 0 && walk.link_owner != geteuid() &&
 			 walk.link_owner != walk.st.st_uid)
-			objection =
+			error =
 			    "a link on the way belongs to another user than the file: name the file itself";
 		else
 			file = fopen(found, "re");
 	}
 	if (file == NULL)
 		why_set(why, "%s: %s", path,
-		    objection != NULL ? objection : strerror(errno));
+		    error != NULL ? error : strerror(errno));
 	path_walk_close(&walk);
 	return file;
 }

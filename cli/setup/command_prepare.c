@@ -101,8 +101,8 @@ try_unpacked(
 
 /* nunpacking: the result of decide_prepare_plan(). */
 static bool
-apply(struct prepare_facts *facts, const char *path, struct import_plan *plan,
-    unsigned nunpacking, struct why *why)
+apply_preparation(struct prepare_facts *facts, const char *path,
+    struct import_plan *plan, unsigned nunpacking, struct why *why)
 {
 	unsigned nsteps = plan->nsteps;
 
@@ -126,7 +126,7 @@ command_prepare(const struct arguments *arguments)
 	static struct findings findings;
 	static struct import_plan plan;
 	struct archive archive = { .unzip = "" };
-	struct prepare_wishes wishes = { .path = arguments->archive,
+	struct prepare_wishes options = { .path = arguments->archive,
 		.archive = &archive,
 		.port = arguments->port };
 	char password[PASSWORD_MAX] = "";
@@ -155,16 +155,17 @@ command_prepare(const struct arguments *arguments)
 		why_prefix(&why, "nothing was done");
 		return tell_failure(&why);
 	}
-	wishes.sets_password =
+	options.sets_password =
 	    password[0] != '\0' &&
 	    !prepare_observe_same_password("hacluster", password);
-	nunpacking = decide_prepare_plan(&facts, &wishes, &plan);
+	nunpacking = decide_prepare_plan(&facts, &options, &plan);
 	if (!supply_password(&plan, password, &why) ||
-	    !apply(&facts, arguments->archive, &plan, nunpacking, &why))
+	    !apply_preparation(
+		&facts, arguments->archive, &plan, nunpacking, &why))
 		return tell_failure(&why);
 	server_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
 	    facts.release);
-	decide_prepare(&facts, &wishes, &findings);
+	decide_prepare(&facts, &options, &findings);
 	if (arguments->archive[0] != '\0' && nunpacking == 0)
 		findings_add(&findings, SEVERITY_NOTE, "database",
 		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
@@ -178,6 +179,6 @@ command_prepare(const struct arguments *arguments)
 	    isatty(STDOUT_FILENO))
 		puts(
 		    "hacluster keeps its password, which must be the same on all nodes: \"passwd hacluster\" changes it.");
-	puts(decide_prepare_next(&facts, &wishes));
+	puts(decide_prepare_next(&facts, &options));
 	return 0;
 }

@@ -61,7 +61,7 @@ is_node(const struct create_facts *facts, const char *name)
 }
 
 static void
-look_at_device(const struct settings *corosync, struct create_facts *facts)
+observe_device(const struct settings *corosync, struct create_facts *facts)
 {
 	const char *model = settings_find(corosync, "quorum.device.model");
 	const char *address =
@@ -79,7 +79,7 @@ look_at_device(const struct settings *corosync, struct create_facts *facts)
 }
 
 static void
-look_at_cluster(struct create_facts *facts)
+observe_corosync_conf(struct create_facts *facts)
 {
 	static struct import_here here;
 	static struct settings corosync;
@@ -101,7 +101,7 @@ look_at_cluster(struct create_facts *facts)
 	facts->is_other_cluster |=
 	    facts->has_cluster && nfound != facts->nnodes;
 	if (settings_read(&corosync))
-		look_at_device(&corosync, facts);
+		observe_device(&corosync, facts);
 	facts->runs_corosync = named_process_runs("corosync", NULL);
 	boot_units_look(facts->enabled);
 }
@@ -127,7 +127,7 @@ read_stored_cib(struct create_facts *facts)
 }
 
 static void
-look_at_pcsd_ports(struct create_facts *facts)
+observe_pcsd_ports(struct create_facts *facts)
 {
 	struct tcp_probe probes[OPERANDS_MAX];
 
@@ -160,7 +160,7 @@ find_online_nodes(struct create_facts *facts)
 }
 
 static bool
-is_taken(unsigned port)
+is_port_in_use(unsigned port)
 {
 	struct sockaddr_in any = { .sin_family = AF_INET,
 		.sin_port = htons((uint16_t)port) };
@@ -177,18 +177,18 @@ is_taken(unsigned port)
 }
 
 static void
-look_at_ports(struct create_facts *facts)
+observe_ports(struct create_facts *facts)
 {
 	for (unsigned i = 0;
 	     i <= INSTANCE_PORTS_ABOVE && facts->taken_port == 0; i++)
-		if (is_taken(facts->adopt.instance.port + i))
+		if (is_port_in_use(facts->adopt.instance.port + i))
 			facts->taken_port = facts->adopt.instance.port + i;
 }
 
 /* Looks for a database, or another program, on the nodes that are to copy the
  * local one. */
 static void
-look_at_ports_there(struct create_facts *facts)
+observe_remote_ports(struct create_facts *facts)
 {
 	struct tcp_probe probes[OPERANDS_MAX * (INSTANCE_PORTS_ABOVE + 1)];
 	unsigned nodes[sizeof(probes) / sizeof(probes[0])], n = 0;
@@ -237,12 +237,12 @@ choose_datadir(const char *name, struct create_facts *facts)
 	static char usual[sizeof(USUAL_DATADIRS) + CIB_NAME_MAX];
 	static struct import_here here;
 	const struct cib *cib = &facts->adopt.cluster.cib;
-	const struct cib_database *kept = decide_create_kept(cib, name);
+	const struct cib_database *existing = decide_create_kept(cib, name);
 	const struct adopt_server *server;
 	char owner[ACCOUNT_NAME_MAX];
 
-	if (kept != NULL && kept->datadir[0] != '\0')
-		return kept->datadir;
+	if (existing != NULL && existing->datadir[0] != '\0')
+		return existing->datadir;
 	snprintf(usual, sizeof(usual), USUAL_DATADIRS "%.63s",
 	    name[0] != '\0' ? name : RESOURCES_DATABASE);
 	import_here_look(usual, &here);
@@ -266,7 +266,7 @@ is_local(const char *addresses)
 }
 
 static void
-look_at_settings(struct create_facts *facts)
+observe_settings(struct create_facts *facts)
 {
 	struct server_settings settings;
 
@@ -300,7 +300,7 @@ find_earlier_attempt(unsigned port, struct create_facts *facts)
 }
 
 static void
-look_at_peers(struct create_facts *facts)
+observe_peers(struct create_facts *facts)
 {
 	struct peer_address peers[PEERS_MAX];
 	unsigned npeers = 0;
@@ -339,7 +339,7 @@ expected_owner(const struct arguments *arguments)
 }
 
 static void
-look_at_data(const struct arguments *arguments, struct create_facts *facts)
+observe_data(const struct arguments *arguments, struct create_facts *facts)
 {
 	static struct adopt_server server;
 	static struct import_here here;
@@ -363,7 +363,7 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 		usual_owner(here.gausshome, facts->owner);
 		memcpy(instance->owner, facts->owner, sizeof(instance->owner));
 		facts->serves_pages = is_release_2_0(&here, facts->owner);
-		look_at_ports(facts);
+		observe_ports(facts);
 		directory_look_here(
 		    datadir, facts->owner, "/etc/fstab", &facts->directory);
 		return;
@@ -378,14 +378,14 @@ look_at_data(const struct arguments *arguments, struct create_facts *facts)
 	if (strcmp(instance->application_name, "walreceiver") == 0)
 		instance->application_name[0] = '\0';
 	find_earlier_attempt(arguments->port, facts);
-	look_at_peers(facts);
-	look_at_settings(facts);
+	observe_peers(facts);
+	observe_settings(facts);
 }
 
 /* Tests the login shell, because the administrator also needs PATH and
  * GAUSSHOME from its profile. */
 static void
-look_at_programs(struct create_facts *facts)
+observe_programs(struct create_facts *facts)
 {
 	const char *const argv[] = { "su", "-", facts->owner, "-c",
 		"command -v gs_initdb", NULL };
@@ -403,7 +403,7 @@ look_at_programs(struct create_facts *facts)
 
 /* Finds existing standbys of the database, as gaussha adopt does. */
 static void
-look_at_standbys(struct create_facts *facts)
+observe_standbys(struct create_facts *facts)
 {
 	static struct adopt_facts seen;
 	static struct adopt_server server;
@@ -467,18 +467,18 @@ create_observe(
 	ret_facts->names_nodes = arguments->noperands > 0;
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
 	observe_host_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
-	look_at_cluster(ret_facts);
+	observe_corosync_conf(ret_facts);
 	ret_facts->has_example = debian_example_exists();
 	if (ret_facts->has_pcs)
 		pcsd_status_look(ret_facts);
 	if (ret_facts->has_pcs && !ret_facts->is_authorised)
-		look_at_pcsd_ports(ret_facts);
+		observe_pcsd_ports(ret_facts);
 	find_online_nodes(ret_facts);
 	read_stored_cib(ret_facts);
-	look_at_data(arguments, ret_facts);
-	look_at_programs(ret_facts);
-	look_at_standbys(ret_facts);
-	look_at_ports_there(ret_facts);
+	observe_data(arguments, ret_facts);
+	observe_programs(ret_facts);
+	observe_standbys(ret_facts);
+	observe_remote_ports(ret_facts);
 	directory_look_there(arguments->database, ret_facts);
 	name_nodes(ret_facts);
 	adopt_observe_vips(arguments->vip, &ret_facts->adopt);

@@ -34,20 +34,20 @@ check_server(const struct adopt_facts *facts, struct findings *findings)
 
 /* Suggests gs_guc reload, as the database's owner, on every node. */
 static void
-type_gs_guc(const struct adopt_facts *facts, struct finding *finding,
+suggest_gs_guc(const struct adopt_facts *facts, struct finding *finding,
     const char *option, const char *value)
 {
-	const char *const words[] = { "gs_guc", "reload", "-D",
+	const char *const args[] = { "gs_guc", "reload", "-D",
 		facts->instance.datadir, option, value, NULL };
 	char command[REMEDY_MAX - 32];
 
 	if (shell_words_as(
-		facts->instance.owner, words, command, sizeof(command)))
+		facts->instance.owner, args, command, sizeof(command)))
 		findings_type(finding, "%s   # on every node", command);
 }
 
 static void
-type_rule(const struct adopt_facts *facts, struct finding *finding,
+suggest_rule(const struct adopt_facts *facts, struct finding *finding,
     const char *address)
 {
 	char rule[192];
@@ -55,7 +55,7 @@ type_rule(const struct adopt_facts *facts, struct finding *finding,
 	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
 	    facts->instance.owner, address,
 	    strchr(address, ':') != NULL ? "128" : "32");
-	type_gs_guc(facts, finding, "-h", rule);
+	suggest_gs_guc(facts, finding, "-h", rule);
 }
 
 /* Every standby must stream before the takeover.  Otherwise the keepers cannot
@@ -68,7 +68,7 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 
 	shell_words_path(facts->instance.datadir, directory);
 	if (facts->hides_standbys)
-		type_gs_guc(facts,
+		suggest_gs_guc(facts,
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"track_activities is off: the keepers see neither standbys nor commits that wait"),
 		    "-c", "track_activities=on");
@@ -86,7 +86,7 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 	}
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (!facts->nodes[i].is_trusted)
-			type_rule(facts,
+			suggest_rule(facts,
 			    findings_add(findings, SEVERITY_WARNING, database,
 				"pg_hba.conf does not let %s in from %s: no node can be rebuilt from another",
 				facts->instance.owner, facts->nodes[i].address),
@@ -193,7 +193,7 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 
 void
 decide_adopt(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, struct findings *findings)
+    const struct resource_wishes *options, struct findings *findings)
 {
 	findings->n = 0;
 	check_server(facts, findings);
@@ -203,35 +203,35 @@ decide_adopt(const struct adopt_facts *facts,
 	check_socket(facts, findings);
 	check_thread_pool(facts, findings);
 	check_cluster(facts, findings);
-	decide_resources_check(facts, wishes, findings);
+	decide_resources_check(facts, options, findings);
 }
 
 void
 decide_adopt_rest(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, const char *local_access,
+    const struct resource_wishes *options, const char *local_access,
     struct findings *findings)
 {
-	const struct cib_database *kept = decide_resources_find(facts);
+	const struct cib_database *existing = decide_resources_find(facts);
 	const char *present =
-	    kept->local_access[0] != '\0' ? kept->local_access : "all";
+	    existing->local_access[0] != '\0' ? existing->local_access : "all";
 
 	findings->n = 0;
 	findings_add(findings, SEVERITY_NOTE, cluster,
 	    "it already manages this database, as %s: only what is missing is done",
-	    kept->name);
-	if (wishes->database[0] != '\0' &&
-	    strcmp(wishes->database, kept->name) != 0)
+	    existing->name);
+	if (options->database[0] != '\0' &&
+	    strcmp(options->database, existing->name) != 0)
 		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "%s cannot be renamed to %.64s", kept->name,
-		    wishes->database);
+		    "%s cannot be renamed to %.64s", existing->name,
+		    options->database);
 	if (local_access != NULL && strcmp(local_access, present) != 0)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"%s has local_access=%s", kept->name, present),
-		    "pcs resource update %s local_access=%s", kept->name,
+			"%s has local_access=%s", existing->name, present),
+		    "pcs resource update %s local_access=%s", existing->name,
 		    local_access);
 	check_managers(facts, findings);
-	decide_resources_check(facts, wishes, findings);
+	decide_resources_check(facts, options, findings);
 }
 
 /* Without a cluster the nodes have no names yet: call them n1, n2 and so on. */
@@ -257,10 +257,10 @@ plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
 
 void
 decide_adopt_plan(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, struct import_plan *ret_plan)
+    const struct resource_wishes *options, struct import_plan *ret_plan)
 {
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	if (!facts->has_cluster)
 		plan_cluster(facts, ret_plan);
-	decide_resources(facts, wishes, ret_plan);
+	decide_resources(facts, options, ret_plan);
 }

@@ -148,7 +148,7 @@ check_other_cluster(
 
 static void
 check_cluster(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct findings *findings)
+    const struct create_wishes *options, struct findings *findings)
 {
 	if (!facts->has_pcs)
 		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
@@ -181,7 +181,7 @@ check_cluster(const struct create_facts *facts,
 			"the SELinux policy of this host has no module unconfined, and GaussHA does not support such hosts: the keeper could use neither the watchdog nor the packet filter"),
 		    "semodule -e unconfined   # on every node, if your rules allow it");
 	if (facts->nnodes == 2 && !facts->has_device &&
-	    wishes->gateway[0] == '\0' && facts->gateway[0] == '\0')
+	    options->gateway[0] == '\0' && facts->gateway[0] == '\0')
 		findings_add(findings, SEVERITY_FAULT, cluster,
 		    "two nodes need a gateway as the third vote, and there is "
 		    "no default route: name one with --gateway");
@@ -323,12 +323,12 @@ check_clients(const struct create_facts *facts, struct findings *findings)
 
 void
 decide_create(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct findings *ret_findings)
+    const struct create_wishes *options, struct findings *ret_findings)
 {
 	ret_findings->n = 0;
 	check_nodes(facts, ret_findings);
 	decide_create_peers(facts, ret_findings);
-	check_cluster(facts, wishes, ret_findings);
+	check_cluster(facts, options, ret_findings);
 	if (facts->stranger.datadir[0] != '\0')
 		check_stranger(&facts->stranger, ret_findings);
 	else
@@ -336,5 +336,5 @@ decide_create(const struct create_facts *facts,
 	check_clients(facts, ret_findings);
 	if (!facts->is_other_cluster)
 		decide_resources_check(
-		    &facts->adopt, &wishes->resources, ret_findings);
+		    &facts->adopt, &options->resources, ret_findings);
 }

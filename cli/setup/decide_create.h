@@ -21,7 +21,7 @@ const struct cib_database *decide_create_kept(
 
 /* A finding of SEVERITY_FAULT prevents the creation; a warning does not. */
 void decide_create(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct findings *ret_findings);
+    const struct create_wishes *options, struct findings *ret_findings);
 
 /* The part of decide_create() that checks pcsd's reports of the other nodes,
  * which are available only after "pcs host auth". */
@@ -31,6 +31,6 @@ void decide_create_peers(
 /* Lists the commands that create the cluster, except those whose result exists
  * already. */
 void decide_create_plan(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct import_plan *ret_plan);
+    const struct create_wishes *options, struct import_plan *ret_plan);
 
 #endif

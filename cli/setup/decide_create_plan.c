@@ -10,9 +10,9 @@
 #include "cli/setup/import_step.h"
 
 static void
-begin(struct import_plan *plan, const char *why, const char *words)
+begin_step(struct import_plan *plan, const char *why, const char *args)
 {
-	import_step_begin(plan, words);
+	import_step_begin(plan, args);
 	import_step_last(plan)->why = why;
 }
 
@@ -39,10 +39,11 @@ static bool
 is_unfinished(const struct create_facts *facts)
 {
 	const struct cib *cib = &facts->adopt.cluster.cib;
-	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
 
 	return cib->ndatabases == 0 ||
-	       (kept != NULL && strcmp(kept->clone_max, "1") == 0);
+	       (existing != NULL && strcmp(existing->clone_max, "1") == 0);
 }
 
 static bool
@@ -57,14 +58,15 @@ lacks_cluster_somewhere(const struct create_facts *facts)
 /* Returns the gateway for gaussha quorum enable, or NULL if that command is not
  * needed.  It may have failed after it had changed corosync.conf. */
 static const char *
-choose_gateway(const struct create_facts *facts, const char *wish)
+choose_gateway(const struct create_facts *facts, const char *requested)
 {
 	if (!facts->has_device)
-		return wish[0] != '\0' ? wish : facts->gateway;
+		return requested[0] != '\0' ? requested : facts->gateway;
 	if (facts->device_gateway[0] == '\0' || !is_unfinished(facts))
 		return NULL;
-	if (wish[0] != '\0' && strcmp(wish, facts->device_gateway) != 0)
-		return wish;
+	if (requested[0] != '\0' &&
+	    strcmp(requested, facts->device_gateway) != 0)
+		return requested;
 	return facts->is_online && facts->enabled[UNIT_QUORUMD] != KNOWN_NO
 		   ? NULL
 		   : facts->device_gateway;
@@ -81,21 +83,21 @@ plan_first_timers(const struct create_facts *facts, struct import_plan *plan)
 	    facts->adopt.cluster.cib.ndatabases > 0 ||
 	    tolerance->option_s <= tolerance->present_s)
 		return;
-	begin(plan, "Corosync's timers for the new tolerance",
+	begin_step(plan, "Corosync's timers for the new tolerance",
 	    "pcs cluster config update");
 	cluster_steps_totem(tolerance->option_s, plan);
 }
 
 /* Returns true if it has added steps. */
 static bool
-plan_device(const struct create_facts *facts, const char *wish,
+plan_device(const struct create_facts *facts, const char *requested,
     struct import_plan *plan)
 {
-	const char *gateway = choose_gateway(facts, wish);
+	const char *gateway = choose_gateway(facts, requested);
 
 	if (facts->nnodes != 2 || gateway == NULL)
 		return false;
-	begin(plan, "The gateway has the third vote, on both nodes",
+	begin_step(plan, "The gateway has the third vote, on both nodes",
 	    "gaussha quorum enable --gateway");
 	import_step_word(plan, "%s", gateway);
 	if (facts->device_relay[0] != '\0') {
@@ -116,21 +118,22 @@ plan_device(const struct create_facts *facts, const char *wish,
  */
 static void
 plan_cluster(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct import_plan *plan)
+    const struct create_wishes *options, struct import_plan *plan)
 {
 	bool changes_device;
 
 	plan_nodes(facts, plan);
 	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
-		begin(plan, "An interrupted setup has not reached every node",
+		begin_step(plan,
+		    "An interrupted setup has not reached every node",
 		    "pcs cluster sync corosync");
 	plan_first_timers(facts, plan);
-	changes_device = plan_device(facts, wishes->gateway, plan);
+	changes_device = plan_device(facts, options->gateway, plan);
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
-		begin(plan, "Every node starts the cluster at boot",
+		begin_step(plan, "Every node starts the cluster at boot",
 		    "pcs cluster enable --all");
 	if (!facts->is_online || changes_device) {
-		begin(plan, "Start the cluster",
+		begin_step(plan, "Start the cluster",
 		    "pcs cluster start --all --wait=60");
 		import_step_last(plan)->awaited =
 		    "all nodes to join, which can take a minute";
@@ -138,16 +141,16 @@ plan_cluster(const struct create_facts *facts,
 }
 
 static void
-begin_own(const struct create_facts *facts, struct import_plan *plan,
-    const char *why, const char *words)
+begin_owner_step(const struct create_facts *facts, struct import_plan *plan,
+    const char *why, const char *args)
 {
-	begin(plan, why, words);
+	begin_step(plan, why, args);
 	import_step_last(plan)->user = facts->owner;
 	import_step_word(plan, "%s", facts->adopt.instance.datadir);
 }
 
 static void
-set(struct import_plan *plan, const char *setting)
+add_setting(struct import_plan *plan, const char *setting)
 {
 	import_step_word(plan, "-c");
 	import_step_word(plan, "%s", setting);
@@ -202,7 +205,7 @@ plan_rules(const struct create_facts *facts, const char *command,
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const char *of = facts->nodes[i].addresses[0];
 
-		begin_own(facts, plan, i == 0 ? why : NULL, command);
+		begin_owner_step(facts, plan, i == 0 ? why : NULL, command);
 		import_step_word(plan, "-h");
 		import_step_word(plan, "host all %s %s/%s trust", facts->owner,
 		    of, strchr(of, ':') != NULL ? "128" : "32");
@@ -213,7 +216,7 @@ plan_rules(const struct create_facts *facts, const char *command,
 	while (facts->adopt.is_new && items_take(&vips, vip)) {
 		if (strchr(vip, '/') == NULL)
 			continue;
-		begin_own(facts, plan, why, command);
+		begin_owner_step(facts, plan, why, command);
 		import_step_word(plan, "-h");
 		import_step_word(plan, "host all all %s sha256", vip);
 		why = NULL;
@@ -225,19 +228,20 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 {
 	char setting[64];
 
-	begin_own(facts, plan, "Its settings", "gs_guc set -D");
+	begin_owner_step(facts, plan, "Its settings", "gs_guc set -D");
 	snprintf(
 	    setting, sizeof(setting), "port=%u", facts->adopt.instance.port);
-	set(plan, setting);
-	set(plan, "listen_addresses='*'");
-	set(plan, "unix_socket_directory='/tmp'");
-	set(plan, "most_available_sync=off");
-	set(plan, "synchronous_commit=on");
+	add_setting(plan, setting);
+	add_setting(plan, "listen_addresses='*'");
+	add_setting(plan, "unix_socket_directory='/tmp'");
+	add_setting(plan, "most_available_sync=off");
+	add_setting(plan, "synchronous_commit=on");
 	/* The default needs certificates. */
-	set(plan, facts->serves_pages ? "remote_read_mode=off"
-				      : "remote_read_mode=non_authentication");
-	set(plan, THREAD_POOL_ON);
-	set(plan, WAL_SENDERS_FOR_ALL);
+	add_setting(plan, facts->serves_pages
+			      ? "remote_read_mode=off"
+			      : "remote_read_mode=non_authentication");
+	add_setting(plan, THREAD_POOL_ON);
+	add_setting(plan, WAL_SENDERS_FOR_ALL);
 }
 
 /* An existing database keeps its other settings. */
@@ -246,22 +250,23 @@ plan_missing_settings(
     const struct create_facts *facts, struct import_plan *plan)
 {
 	if (facts->adopt.lacks_thread_pool) {
-		begin_own(facts, plan,
+		begin_owner_step(facts, plan,
 		    "Without the thread pool, openGauss does not always ask clients for a password",
 		    "gs_guc set -D");
-		set(plan, THREAD_POOL_ON);
+		add_setting(plan, THREAD_POOL_ON);
 	}
 	if (facts->lacks_senders) {
-		begin_own(facts, plan, "Each standby needs a WAL sender",
+		begin_owner_step(facts, plan, "Each standby needs a WAL sender",
 		    "gs_guc set -D");
-		set(plan, WAL_SENDERS_FOR_ALL);
+		add_setting(plan, WAL_SENDERS_FOR_ALL);
 	}
 }
 
 static void
 plan_start(const struct create_facts *facts, struct import_plan *plan)
 {
-	begin_own(facts, plan, "Start it as the primary", "gs_ctl start -D");
+	begin_owner_step(
+	    facts, plan, "Start it as the primary", "gs_ctl start -D");
 	import_step_add(plan, "-M primary");
 	import_step_last(plan)->awaited =
 	    "openGauss to start, which can take a minute";
@@ -285,9 +290,10 @@ plan_data(const struct create_facts *facts, struct import_plan *plan)
 	else if (facts->data != CREATE_DATA_SERVES)
 		plan_missing_settings(facts, plan);
 	if (!facts->names_peers) {
-		begin_own(facts, plan, "Where the other nodes are", command);
+		begin_owner_step(
+		    facts, plan, "Where the other nodes are", command);
 		if (facts->is_local)
-			set(plan, "listen_addresses='*'");
+			add_setting(plan, "listen_addresses='*'");
 		if (facts->adopt.instance.application_name[0] == '\0')
 			set_name(facts, plan);
 		add_peers(facts, plan);
@@ -300,58 +306,59 @@ plan_data(const struct create_facts *facts, struct import_plan *plan)
 
 /* Removes the resource and its constraints from the facts. */
 static void
-drop_resource(const struct cib_database *kept, struct cib *cib)
+drop_resource(const struct cib_database *existing, struct cib *cib)
 {
 	unsigned n = 0;
 
 	for (unsigned i = 0; i < cib->nbonds; i++)
-		if (strcmp(cib->bonds[i].with, kept->clone) != 0)
+		if (strcmp(cib->bonds[i].with, existing->clone) != 0)
 			cib->bonds[n++] = cib->bonds[i];
 	cib->nbonds = n;
 	n = 0;
 	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, kept->name) != 0)
+		if (strcmp(cib->databases[i].name, existing->name) != 0)
 			cib->databases[n++] = cib->databases[i];
 	cib->ndatabases = n;
 }
 
 /* Returns the facts as they will be after the step. */
 static const struct create_facts *
-plan_undo(const struct create_facts *facts, const char *wish,
+plan_undo(const struct create_facts *facts, const char *requested,
     struct import_plan *plan)
 {
 	static struct create_facts after;
-	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
 
-	begin(plan,
+	begin_step(plan,
 	    "No node has the database of an earlier attempt: the cluster forgets it",
 	    "gaussha adopt --undo --yes");
 	after = *facts;
-	if (kept == NULL) {
-		import_step_word(
-		    plan, "%s", wish[0] != '\0' ? wish : RESOURCES_DATABASE);
+	if (existing == NULL) {
+		import_step_word(plan, "%s",
+		    requested[0] != '\0' ? requested : RESOURCES_DATABASE);
 		return &after;
 	}
-	import_step_word(plan, "%s", kept->name);
-	drop_resource(kept, &after.adopt.cluster.cib);
+	import_step_word(plan, "%s", existing->name);
+	drop_resource(existing, &after.adopt.cluster.cib);
 	return &after;
 }
 
 void
 decide_create_plan(const struct create_facts *facts,
-    const struct create_wishes *wishes, struct import_plan *ret_plan)
+    const struct create_wishes *options, struct import_plan *ret_plan)
 {
 	bool only_enables;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	plan_cluster(facts, wishes, ret_plan);
+	plan_cluster(facts, options, ret_plan);
 	only_enables =
 	    ret_plan->nsteps == 1 && facts->is_online && facts->names_nodes;
 	if (decide_directory_starts_anew(facts))
-		facts = plan_undo(facts, wishes->resources.database, ret_plan);
+		facts = plan_undo(facts, options->resources.database, ret_plan);
 	if (decide_resources_find(&facts->adopt) == NULL)
 		plan_data(facts, ret_plan);
-	decide_resources(&facts->adopt, &wishes->resources, ret_plan);
+	decide_resources(&facts->adopt, &options->resources, ret_plan);
 	if (only_enables && ret_plan->nsteps == 1)
 		ret_plan->steps[0].why =
 		    "Nothing is left to be done, unless a node does not start the cluster at boot";

@@ -30,11 +30,12 @@ is_empty_everywhere(const struct create_facts *facts)
 bool
 decide_directory_starts_anew(const struct create_facts *facts)
 {
-	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
 
 	return is_empty_everywhere(facts) &&
-	       (kept != NULL ? strcmp(kept->clone_max, "1") == 0
-			     : facts->has_record);
+	       (existing != NULL ? strcmp(existing->clone_max, "1") == 0
+				 : facts->has_record);
 }
 
 static void
@@ -76,27 +77,28 @@ decide_directory_peers(
 }
 
 static void
-check_here(const struct create_facts *facts, struct findings *findings)
+check_local_directory(
+    const struct create_facts *facts, struct findings *findings)
 {
-	const struct create_directory *here = &facts->directory;
+	const struct create_directory *local = &facts->directory;
 	char directory[SHELL_WORDS_PATH_MAX], mount[SHELL_WORDS_PATH_MAX];
 
 	shell_words_path(facts->adopt.instance.datadir, directory);
-	shell_words_path(here->unmounted, mount);
-	if (here->unmounted[0] != '\0')
+	shell_words_path(local->unmounted, mount);
+	if (local->unmounted[0] != '\0')
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s is not mounted, and may have a database: mount it, or take it out of /etc/fstab",
 			mount),
 		    "mount %s", mount);
-	else if (here->stray[0] != '\0')
+	else if (local->stray[0] != '\0')
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
-		    directory, here->stray);
-	else if (here->runs_initdb)
+		    directory, local->stray);
+	else if (local->runs_initdb)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "gs_initdb still runs: repeat this command when it has ended");
-	else if (here->has_leftover && !may_overwrite(here->leftover))
+	else if (local->has_leftover && !may_overwrite(local->leftover))
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "a server may have run in %s/" CREATE_UNFINISHED
 		    ": move that directory away",
@@ -106,24 +108,25 @@ check_here(const struct create_facts *facts, struct findings *findings)
 void
 decide_directory(const struct create_facts *facts, struct findings *findings)
 {
-	const struct cib_database *kept = decide_resources_find(&facts->adopt);
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
 
 	decide_directory_peers(facts, findings);
 	if (facts->data != CREATE_DATA_NONE)
 		return;
-	if (kept == NULL || decide_directory_starts_anew(facts))
-		check_here(facts, findings);
+	if (existing == NULL || decide_directory_starts_anew(facts))
+		check_local_directory(facts, findings);
 	else if (is_empty_everywhere(facts))
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"the cluster manages %s, but no node has its data: mount the disks, or restore a backup",
-			kept->name),
+			existing->name),
 		    "gaussha adopt --undo %s   # only to give the data up; then repeat this command",
-		    kept->name);
+		    existing->name);
 }
 
 static void
-describe(
+describe_owner_step(
     const struct create_facts *facts, const char *why, struct import_plan *plan)
 {
 	import_step_last(plan)->why = why;
@@ -140,13 +143,13 @@ plan_initdb(const struct create_facts *facts, const char *quoted,
 	if (facts->directory.has_leftover) {
 		import_step_begin(plan, "");
 		import_step_word(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
-		describe(facts, "Remove what an interrupted gs_initdb has left",
-		    plan);
+		describe_owner_step(facts,
+		    "Remove what an interrupted gs_initdb has left", plan);
 	}
 	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
 	    facts->adopt.instance.datadir);
 	import_step_initdb(plan, unfinished, facts->owner);
-	describe(facts, "A new database, on this node", plan);
+	describe_owner_step(facts, "A new database, on this node", plan);
 	/* An administrator who types the plan may continue after a failed
 	 * gs_initdb, so this step checks its result. */
 	import_step_begin(plan, "");
@@ -156,7 +159,7 @@ plan_initdb(const struct create_facts *facts, const char *quoted,
 	    "/postgresql.conf && sync -f . && mv " CREATE_UNFINISHED
 	    " " CREATE_FINISHED,
 	    quoted);
-	describe(facts, NULL, plan);
+	describe_owner_step(facts, NULL, plan);
 }
 
 void
@@ -175,5 +178,5 @@ decide_directory_plan(
 	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
 	    " && sync -f .",
 	    quoted);
-	describe(facts, "Its files move into place", plan);
+	describe_owner_step(facts, "Its files move into place", plan);
 }

@@ -12,9 +12,9 @@
 #include "lib/firewalld_sets.h"
 
 static void
-begin(struct import_plan *plan, const char *why, const char *words)
+begin_step(struct import_plan *plan, const char *why, const char *args)
 {
-	import_step_begin(plan, words);
+	import_step_begin(plan, args);
 	import_step_last(plan)->why = why;
 }
 
@@ -24,7 +24,7 @@ plan_service(const struct prepare_service *service, const char *why,
 {
 	if (service->name == NULL || service->is_on)
 		return;
-	begin(plan, why, "systemctl enable --now");
+	begin_step(plan, why, "systemctl enable --now");
 	import_step_word(plan, "%s", service->name);
 }
 
@@ -109,7 +109,7 @@ plan_firewall(
 		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports";
 	}
 	if (is_wide && !facts->has_order)
-		begin(plan,
+		begin_step(plan,
 		    "When the cluster runs, the keeper closes pcsd and Corosync to all but the nodes",
 		    "install -D -m 600 /dev/null " FIREWALLD_ORDER_FILE);
 }
@@ -117,7 +117,7 @@ plan_firewall(
 static void
 plan_ipc(struct import_plan *plan)
 {
-	begin(plan,
+	begin_step(plan,
 	    "Keep systemd from removing the database's semaphores when its "
 	    "owner logs out",
 	    "");
@@ -134,7 +134,7 @@ plan_ipc(struct import_plan *plan)
 static void
 add_shell(struct import_plan *plan, const char *why, const char *user)
 {
-	begin(plan, why, "");
+	begin_step(plan, why, "");
 	import_step_last(plan)->is_shell = true;
 	import_step_last(plan)->user = user;
 }
@@ -145,9 +145,9 @@ add_shell(struct import_plan *plan, const char *why, const char *user)
  * installation.  Returns the number of the plan's steps up to the unpacking. */
 static unsigned
 plan_programs(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct import_plan *plan)
+    const struct prepare_wishes *options, struct import_plan *plan)
 {
-	const struct archive *archive = wishes->archive;
+	const struct archive *archive = options->archive;
 	char inner[IMPORT_WORD_MAX / 2], owner[2 * ACCOUNT_NAME_MAX];
 
 	add_shell(plan, "openGauss", NULL);
@@ -156,7 +156,7 @@ plan_programs(const struct prepare_facts *facts,
 	    "mkdir -p " PREPARE_GAUSSHOME " && chown -h %s: " PREPARE_GAUSSHOME,
 	    owner);
 	add_shell(plan, NULL, facts->owner);
-	import_step_last(plan)->input = wishes->path;
+	import_step_last(plan)->input = options->path;
 	import_step_last(plan)->input_fd = archive->fd;
 	if (archive->inner[0] == '\0') {
 		import_step_word(
@@ -193,7 +193,7 @@ plan_profile(const struct prepare_facts *facts, struct import_plan *plan)
 static void
 plan_status_group(const struct prepare_facts *facts, struct import_plan *plan)
 {
-	begin(plan,
+	begin_step(plan,
 	    "From its next login, the database's owner may run gaussha status, history and metrics",
 	    "gpasswd -a");
 	import_step_word(plan, "%s", facts->owner);
@@ -219,21 +219,21 @@ decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 /* Returns as decide_prepare_plan(). */
 static unsigned
 plan_database(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct import_plan *plan)
+    const struct prepare_wishes *options, struct import_plan *plan)
 {
-	bool installs = decide_prepare_installs(facts, wishes->path);
+	bool installs = decide_prepare_installs(facts, options->path);
 	bool has_owner = facts->has_owner || installs;
 	unsigned nunpacking = 0;
 
 	if (!facts->is_owner_sure)
 		return 0;
 	if (installs && !facts->has_owner) {
-		begin(plan, "The user who runs openGauss",
+		begin_step(plan, "The user who runs openGauss",
 		    "useradd -m -s /bin/bash");
 		import_step_word(plan, "%s", facts->owner);
 	}
 	if (installs)
-		nunpacking = plan_programs(facts, wishes, plan);
+		nunpacking = plan_programs(facts, options, plan);
 	if (has_owner && !facts->has_programs &&
 	    (installs || strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0))
 		plan_profile(facts, plan);
@@ -241,7 +241,8 @@ plan_database(const struct prepare_facts *facts,
 		plan_status_group(facts, plan);
 	if (facts->has_directory || !has_owner)
 		return nunpacking;
-	begin(plan, "The directory above the data", "install -d -m 700 -o");
+	begin_step(
+	    plan, "The directory above the data", "install -d -m 700 -o");
 	import_step_word(plan, "%s", facts->owner);
 	import_step_word(plan, PREPARE_DIRECTORY);
 	return nunpacking;
@@ -249,7 +250,7 @@ plan_database(const struct prepare_facts *facts,
 
 unsigned
 decide_prepare_plan(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct import_plan *ret_plan)
+    const struct prepare_wishes *options, struct import_plan *ret_plan)
 {
 	unsigned nunpacking;
 
@@ -257,26 +258,26 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	ret_plan->is_resumable = true;
 	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
 	if (facts->has_firewall && !facts->is_narrowed)
-		plan_firewall(facts, wishes->port, ret_plan);
+		plan_firewall(facts, options->port, ret_plan);
 	/* If it is set nowhere, systemd removes them. */
 	if (facts->removes_ipc != KNOWN_NO)
 		plan_ipc(ret_plan);
 	/* Without pcs there may be no such user. */
 	if (facts->pcsd.name != NULL &&
-	    (wishes->sets_password || !facts->has_password)) {
-		begin(ret_plan,
+	    (options->sets_password || !facts->has_password)) {
+		begin_step(ret_plan,
 		    "hacluster's password, by which the nodes know each other: "
 		    "the same on all of them",
 		    "chpasswd");
 		import_step_last(ret_plan)->takes_password = true;
 	}
 	if (facts->has_example && facts->pcsd.name != NULL)
-		begin(ret_plan,
+		begin_step(ret_plan,
 		    "Remove the example cluster of Debian's package, which has no other node",
 		    "pcs cluster destroy");
 	plan_service(&facts->pcsd,
 	    "Start pcsd, by which the nodes configure each other", ret_plan);
-	nunpacking = plan_database(facts, wishes, ret_plan);
+	nunpacking = plan_database(facts, options, ret_plan);
 	decide_softdog(&facts->watchdog, facts->has_cluster, ret_plan);
 	return nunpacking;
 }
@@ -306,7 +307,7 @@ find_directory(const struct prepare_facts *facts, struct findings *findings)
 
 static void
 find_programs(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct findings *findings)
+    const struct prepare_wishes *options, struct findings *findings)
 {
 	if (!facts->is_owner_sure)
 		findings_type(
@@ -316,7 +317,7 @@ find_programs(const struct prepare_facts *facts,
 			"type this if %s is right",
 			facts->owner, facts->owner),
 		    "install -d -m 700 -o %s " PREPARE_DIRECTORY, facts->owner);
-	else if (facts->has_programs || wishes->path[0] != '\0' ||
+	else if (facts->has_programs || options->path[0] != '\0' ||
 		 strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0)
 		return;
 	if (facts->gausshome[0] != '\0')
@@ -356,7 +357,7 @@ find_firewall(
 
 void
 decide_prepare(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct findings *ret_findings)
+    const struct prepare_wishes *options, struct findings *ret_findings)
 {
 	const char *install = facts->is_debian ? "apt" : "dnf";
 
@@ -381,24 +382,24 @@ decide_prepare(const struct prepare_facts *facts,
 		    "%s install chrony", install);
 	if (facts->profile_names_libraries)
 		decide_profile(ret_findings);
-	find_firewall(facts, wishes->port, ret_findings);
-	if (facts->has_unpacked && wishes->path[0] == '\0')
+	find_firewall(facts, options->port, ret_findings);
+	if (facts->has_unpacked && options->path[0] == '\0')
 		findings_type(
 		    findings_add(ret_findings, SEVERITY_FAULT, "database",
 			"the installation of openGauss in " PREPARE_GAUSSHOME
 			" was interrupted, and may be incomplete"),
 		    "gaussha prepare --archive FILE   # if it is complete, remove " PREPARE_UNPACKED);
-	find_programs(facts, wishes, ret_findings);
+	find_programs(facts, options, ret_findings);
 	decide_fitness_start(&facts->trial, facts->is_debian, ret_findings);
 	find_directory(facts, ret_findings);
 }
 
 const char *
 decide_prepare_next(
-    const struct prepare_facts *facts, const struct prepare_wishes *wishes)
+    const struct prepare_facts *facts, const struct prepare_wishes *options)
 {
 	if (!facts->has_programs && facts->gausshome[0] == '\0' &&
-	    wishes->path[0] == '\0')
+	    options->path[0] == '\0')
 		return "This server still needs openGauss: install it, then run \"gaussha prepare\" again.";
 	return facts->has_cluster
 		   ? "This server is ready, and belongs to a cluster: \"gaussha check\" says whether all is well."

@@ -39,15 +39,15 @@ bool decide_prepare_installs(
     const struct prepare_facts *facts, const char *archive);
 
 void decide_prepare(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct findings *ret_findings);
+    const struct prepare_wishes *options, struct findings *ret_findings);
 
 /* Returns what to do after a preparation without faults. */
 const char *decide_prepare_next(
-    const struct prepare_facts *facts, const struct prepare_wishes *wishes);
+    const struct prepare_facts *facts, const struct prepare_wishes *options);
 
 /* Returns the number of steps after which PREPARE_UNPACKED must be tried, or 0
  * if the plan unpacks nothing. */
 unsigned decide_prepare_plan(const struct prepare_facts *facts,
-    const struct prepare_wishes *wishes, struct import_plan *ret_plan);
+    const struct prepare_wishes *options, struct import_plan *ret_plan);
 
 #endif

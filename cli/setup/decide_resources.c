@@ -24,27 +24,27 @@ decide_resources_find(const struct adopt_facts *facts)
 }
 
 static const char *
-name_of(const struct adopt_facts *facts, const struct resource_wishes *wishes)
+name_of(const struct adopt_facts *facts, const struct resource_wishes *options)
 {
-	const struct cib_database *kept = decide_resources_find(facts);
+	const struct cib_database *existing = decide_resources_find(facts);
 
-	if (kept != NULL)
-		return kept->name;
-	return wishes->database[0] != '\0' ? wishes->database
-					   : RESOURCES_DATABASE;
+	if (existing != NULL)
+		return existing->name;
+	return options->database[0] != '\0' ? options->database
+					    : RESOURCES_DATABASE;
 }
 
 static void
 name_clone(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, char ret_clone[CLONE_MAX])
+    const struct resource_wishes *options, char ret_clone[CLONE_MAX])
 {
-	const struct cib_database *kept = decide_resources_find(facts);
+	const struct cib_database *existing = decide_resources_find(facts);
 
-	if (kept != NULL && kept->clone[0] != '\0')
-		snprintf(ret_clone, CLONE_MAX, "%s", kept->clone);
+	if (existing != NULL && existing->clone[0] != '\0')
+		snprintf(ret_clone, CLONE_MAX, "%s", existing->clone);
 	else
 		snprintf(ret_clone, CLONE_MAX, "%.63s-clone",
-		    name_of(facts, wishes));
+		    name_of(facts, options));
 }
 
 static const struct cib_vip *
@@ -63,10 +63,10 @@ find_vip(const struct cib *cib, const char *vip)
 static const char *
 find_rival(const struct cib *cib, const char *vip, const char *clone)
 {
-	const struct cib_vip *kept = find_vip(cib, vip);
+	const struct cib_vip *existing = find_vip(cib, vip);
 
-	for (unsigned i = 0; kept != NULL && i < cib->nbonds; i++)
-		if (strcmp(cib->bonds[i].what, kept->whole) == 0 &&
+	for (unsigned i = 0; existing != NULL && i < cib->nbonds; i++)
+		if (strcmp(cib->bonds[i].what, existing->whole) == 0 &&
 		    strcmp(cib->bonds[i].with, clone) != 0)
 			return cib->bonds[i].with;
 	return NULL;
@@ -74,20 +74,20 @@ find_rival(const struct cib *cib, const char *vip, const char *clone)
 
 static void
 check_vips(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, struct findings *findings)
+    const struct resource_wishes *options, struct findings *findings)
 {
 	static const char address[] = "address";
 	char clone[CLONE_MAX], vip[NODE_CONF_NAME_MAX];
-	const char *list = wishes->vips;
+	const char *list = options->vips;
 
-	name_clone(facts, wishes, clone);
+	name_clone(facts, options, clone);
 	while (items_take(&list, vip)) {
-		const char *objection = vip_address_objection(vip);
+		const char *error = vip_address_objection(vip);
 		const char *rival = find_rival(&facts->cluster.cib, vip, clone);
 
-		if (objection[0] != '\0')
+		if (error[0] != '\0')
 			findings_add(findings, SEVERITY_FAULT, address, "%s %s",
-			    vip, objection);
+			    vip, error);
 		else if (rival != NULL)
 			findings_add(findings, SEVERITY_FAULT, address,
 			    "%s is the address of %s already", vip, rival);
@@ -109,36 +109,37 @@ is_name(const char *name)
 
 void
 decide_resources_check(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, struct findings *findings)
+    const struct resource_wishes *options, struct findings *findings)
 {
 	const struct cib *cib = &facts->cluster.cib;
-	const struct cib_database *kept = decide_resources_find(facts);
-	const char *name = name_of(facts, wishes);
+	const struct cib_database *existing = decide_resources_find(facts);
+	const char *name = name_of(facts, options);
 
-	if (kept != NULL && kept->is_released && !facts->is_new)
+	if (existing != NULL && existing->is_released && !facts->is_new)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, "database",
 			"gaussha adopt --undo was interrupted, and %s has no failover: finish it first",
 			name),
 		    "gaussha adopt --undo %s", name);
-	if (!is_name(wishes->database))
+	if (!is_name(options->database))
 		findings_add(findings, SEVERITY_FAULT, "database",
 		    "\"%.100s\" is no name for a resource: type a letter, then letters, digits, - or _",
-		    wishes->database);
+		    options->database);
 	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (kept == NULL && strcmp(cib->databases[i].name, name) == 0)
+		if (existing == NULL &&
+		    strcmp(cib->databases[i].name, name) == 0)
 			findings_add(findings, SEVERITY_FAULT, "database",
 			    "the cluster has a database %s already, in %s: name the new one with --db",
 			    name, cib->databases[i].datadir);
-	check_vips(facts, wishes, findings);
+	check_vips(facts, options, findings);
 }
 
 bool
 decide_resources_is_soft(const struct adopt_facts *facts)
 {
-	const struct cib_database *kept = decide_resources_find(facts);
+	const struct cib_database *existing = decide_resources_find(facts);
 
-	return kept != NULL ? kept->is_soft : !facts->has_watchdog;
+	return existing != NULL ? existing->is_soft : !facts->has_watchdog;
 }
 
 /* Each keeper's unit loads softdog too, but this node's may be running. */
@@ -259,43 +260,44 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
  * would also keep the primary on this node.
  */
 static void
-plan_kept_vip(const struct cib *cib, const struct cib_vip *kept,
+plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
     const char *clone, struct import_plan *plan)
 {
-	bool is_with = has_bond(cib, kept, false);
-	bool is_after = has_bond(cib, kept, true);
+	bool is_with = has_bond(cib, existing, false);
+	bool is_after = has_bond(cib, existing, true);
 
 	if (!is_with)
-		resource_steps_colocate(plan, kept->whole, clone, "");
+		resource_steps_colocate(plan, existing->whole, clone, "");
 	if (!is_after)
-		resource_steps_order(plan, kept->whole, clone);
+		resource_steps_order(plan, existing->whole, clone);
 	if (!is_with || !is_after) {
 		import_step_begin(plan, "pcs resource meta");
-		import_step_word(plan, "%s", kept->whole);
+		import_step_word(plan, "%s", existing->whole);
 		import_step_word(plan, "resource-stickiness=");
-		resource_steps_enable(plan, kept->whole);
-	} else if (kept->is_disabled) {
-		resource_steps_enable(plan, kept->name);
+		resource_steps_enable(plan, existing->whole);
+	} else if (existing->is_disabled) {
+		resource_steps_enable(plan, existing->name);
 	}
 }
 
 static void
-plan_vips(const struct adopt_facts *facts, const struct resource_wishes *wishes,
-    const char *clone, struct import_plan *plan)
+plan_vips(const struct adopt_facts *facts,
+    const struct resource_wishes *options, const char *clone,
+    struct import_plan *plan)
 {
 	const struct cib *cib = &facts->cluster.cib;
 	char vip[NODE_CONF_NAME_MAX], name[CLONE_MAX];
-	const char *list = wishes->vips;
+	const char *list = options->vips;
 	unsigned number = 0;
 
 	while (items_take(&list, vip)) {
-		const struct cib_vip *kept = find_vip(cib, vip);
+		const struct cib_vip *existing = find_vip(cib, vip);
 
-		if (kept != NULL) {
-			plan_kept_vip(cib, kept, clone, plan);
+		if (existing != NULL) {
+			plan_existing_vip(cib, existing, clone, plan);
 			continue;
 		}
-		name_vip(cib, name_of(facts, wishes), &number, name);
+		name_vip(cib, name_of(facts, options), &number, name);
 		resource_steps_address(plan, name, vip);
 		resource_steps_bind(plan, name, clone, "");
 		resource_steps_enable(plan, name);
@@ -304,21 +306,23 @@ plan_vips(const struct adopt_facts *facts, const struct resource_wishes *wishes,
 
 /* Adds the standbys after the first promotion of a single database. */
 static void
-plan_standbys(const struct adopt_facts *facts, const struct cib_database *kept,
-    const char *clone, struct import_plan *plan)
+plan_standbys(const struct adopt_facts *facts,
+    const struct cib_database *existing, const char *clone,
+    struct import_plan *plan)
 {
-	bool is_new = facts->is_alone && kept == NULL;
+	bool is_new = facts->is_alone && existing == NULL;
 
-	if (!is_new && (kept == NULL || strcmp(kept->clone_max, "1") != 0))
+	if (!is_new &&
+	    (existing == NULL || strcmp(existing->clone_max, "1") != 0))
 		return;
 	/* Also after an interruption, which may have come before the promotion.
 	 */
 	if (plan->nsteps > 0)
 		import_step_last(plan)->await = IMPORT_AWAIT_PRIMARY;
 	/* While this node was off, Pacemaker has tried to start the others. */
-	if (kept != NULL) {
+	if (existing != NULL) {
 		import_step_begin(plan, "crm_resource --cleanup --resource");
-		import_step_word(plan, "%s", kept->name);
+		import_step_word(plan, "%s", existing->name);
 	}
 	import_step_begin(plan, "pcs resource meta");
 	import_step_word(plan, "%s", clone);
@@ -345,22 +349,22 @@ plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
 
 void
 decide_resources(const struct adopt_facts *facts,
-    const struct resource_wishes *wishes, struct import_plan *plan)
+    const struct resource_wishes *options, struct import_plan *plan)
 {
-	const struct cib_database *kept = decide_resources_find(facts);
-	const char *name = name_of(facts, wishes);
+	const struct cib_database *existing = decide_resources_find(facts);
+	const char *name = name_of(facts, options);
 	unsigned nbefore = plan->nsteps;
 	char clone[CLONE_MAX];
 
 	snprintf(plan->database, sizeof(plan->database), "%s", name);
-	name_clone(facts, wishes, clone);
+	name_clone(facts, options, clone);
 	plan_watchdog(facts, plan);
 	plan_pacemaker(&facts->cluster.cib, plan);
-	if (kept == NULL)
+	if (existing == NULL)
 		plan_database(facts, name, plan);
 	/* pcs replaces the constraints that exist. */
 	plan_others(facts, clone, plan);
-	plan_vips(facts, wishes, clone, plan);
-	plan_standbys(facts, kept, clone, plan);
+	plan_vips(facts, options, clone, plan);
+	plan_standbys(facts, existing, clone, plan);
 	plan_tolerance(&facts->tolerance, plan->nsteps > nbefore, plan);
 }

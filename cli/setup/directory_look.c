@@ -16,7 +16,7 @@
 
 /* Returns 0 if the file exists, otherwise errno. */
 static int
-find(const char *datadir, const char *name)
+probe_file(const char *datadir, const char *name)
 {
 	char path[PATH_MAX + 64];
 
@@ -27,8 +27,8 @@ find(const char *datadir, const char *name)
 bool
 directory_look_has_data(const char *datadir)
 {
-	return find(datadir, "PG_VERSION") == 0 &&
-	       find(datadir, CREATE_FINISHED) != 0;
+	return probe_file(datadir, "PG_VERSION") == 0 &&
+	       probe_file(datadir, CREATE_FINISHED) != 0;
 }
 
 static void
@@ -52,7 +52,7 @@ find_stray(const char *datadir, char ret_name[NAME_MAX + 1])
 static enum content
 examine_leftover(const char *datadir)
 {
-	int error = find(datadir, CREATE_UNFINISHED "/postmaster.opts");
+	int error = probe_file(datadir, CREATE_UNFINISHED "/postmaster.opts");
 
 	if (error == 0)
 		return CONTENT_UNPROVEN;
@@ -68,11 +68,12 @@ directory_look_here(const char *datadir, const char *owner, const char *fstab,
 	memset(ret_directory, 0, sizeof(*ret_directory));
 	unmounted_resolve(datadir, real, sizeof(real));
 	(void)unmounted_find(fstab, real, ret_directory->unmounted);
-	ret_directory->is_finished = find(datadir, CREATE_FINISHED) == 0;
+	ret_directory->is_finished = probe_file(datadir, CREATE_FINISHED) == 0;
 	if (ret_directory->is_finished)
 		return;
 	find_stray(datadir, ret_directory->stray);
-	ret_directory->has_leftover = find(datadir, CREATE_UNFINISHED) == 0;
+	ret_directory->has_leftover =
+	    probe_file(datadir, CREATE_UNFINISHED) == 0;
 	if (!ret_directory->has_leftover)
 		return;
 	ret_directory->leftover = examine_leftover(datadir);
@@ -80,7 +81,7 @@ directory_look_here(const char *datadir, const char *owner, const char *fstab,
 }
 
 static void
-look_at_peer(const char *node, const char *datadir, struct create_peer *peer)
+observe_peer(const char *node, const char *datadir, struct create_peer *peer)
 {
 	char version[PATH_MAX + 16];
 	const char *const paths[] = { version, "/etc/corosync/corosync.conf",
@@ -120,7 +121,7 @@ directory_look_there(const char *database, struct create_facts *facts)
 		decide_resources_find(&facts->adopt) != NULL))
 		return;
 	for (unsigned i = 1; i < facts->nnodes; i++)
-		look_at_peer(facts->nodes[i].name,
+		observe_peer(facts->nodes[i].name,
 		    facts->adopt.instance.datadir, &facts->peers[i]);
 	facts->has_record =
 	    facts->is_online &&

@@ -20,7 +20,7 @@
  * takes one. */
 #define STEP_MS  300000
 #define RULES_MS 60000
-#define LOOK_MS  500
+#define POLL_MS  500
 
 static void
 print_output(const char *text)
@@ -38,7 +38,8 @@ print_output(const char *text)
 
 /* *why has only the last line, which may not be the cause. */
 static void
-explain(const struct import_step *step, const struct run *tool, struct why *why)
+explain_failure(
+    const struct import_step *step, const struct run *tool, struct why *why)
 {
 	char causes[WHY_MAX / 2];
 
@@ -66,7 +67,7 @@ await_rules(const struct import_plan *plan, struct why *why)
 	progress_begin_logged("waiting for the packet filters of all nodes");
 	while (!(is_set = inquiry_tell(&request, why)) &&
 	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	progress_end();
 	return is_set;
 }
@@ -117,13 +118,13 @@ run_step(const struct import_plan *plan, const struct import_step *step,
 	done = run(&tool, why);
 	progress_end();
 	if (!done)
-		explain(step, &tool, why);
+		explain_failure(step, &tool, why);
 	tool.argv = NULL;
 	return done && await_database(plan->database, step->await, why);
 }
 
 static void
-announce(const struct import_plan *plan, unsigned i)
+announce_step(const struct import_plan *plan, unsigned i)
 {
 	if (!plan->is_printed)
 		import_script_print_steps(plan, i, i + 1, stdout);
@@ -158,7 +159,7 @@ import_apply(const struct import_plan *plan, struct why *why)
 	if (!import_step_check(plan, why))
 		return false;
 	for (unsigned i = plan->nfirst; i < plan->nsteps; i++) {
-		announce(plan, i);
+		announce_step(plan, i);
 		if (run_step(plan, &plan->steps[i], why))
 			continue;
 		report_failure(plan, i, why);

@@ -98,14 +98,14 @@ are_hosts(const struct plan_of *of, const char *zone, const char *name)
 	char host[NODE_CONF_NAME_MAX];
 
 	while (!items_are_over(list)) {
-		bool is_taken = items_take(&list, host);
+		bool has_item = items_take(&list, host);
 
-		if (is_taken && has_host(of, host))
+		if (has_item && has_host(of, host))
 			continue;
 		why_set(of->why,
 		    "line %u: %s of [%s]: there is no section [%s] with an ip",
 		    line_of(of, zone, name), name, zone,
-		    is_taken ? host : list);
+		    has_item ? host : list);
 		return false;
 	}
 	return true;

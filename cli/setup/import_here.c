@@ -29,11 +29,11 @@ has_server(const char *gausshome)
 static void
 find_gausshome(const struct instance *owner, struct import_here *here)
 {
-	const char *told = getenv("GAUSSHOME");
+	const char *from_env = getenv("GAUSSHOME");
 
-	if (told != NULL && told[0] == '/' &&
-	    strlen(told) < sizeof(here->gausshome)) {
-		strcpy(here->gausshome, told);
+	if (from_env != NULL && from_env[0] == '/' &&
+	    strlen(from_env) < sizeof(here->gausshome)) {
+		strcpy(here->gausshome, from_env);
 		return;
 	}
 	if (opts_file_gausshome(
@@ -45,7 +45,7 @@ find_gausshome(const struct instance *owner, struct import_here *here)
 }
 
 static void
-add(struct import_here *here, const char *node, const char *address)
+add_address(struct import_here *here, const char *node, const char *address)
 {
 	struct import_address *added = &here->addresses[here->naddresses];
 
@@ -66,7 +66,7 @@ add_link(struct import_here *here, const char *node, const char *link)
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found = NULL;
 
-	add(here, node, link);
+	add_address(here, node, link);
 	if (items_is_ip(link) || getaddrinfo(link, NULL, &hints, &found) != 0)
 		return;
 	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
@@ -74,7 +74,7 @@ add_link(struct import_here *here, const char *node, const char *link)
 
 		if (getnameinfo(at->ai_addr, at->ai_addrlen, address,
 			sizeof(address), NULL, 0, NI_NUMERICHOST) == 0)
-			add(here, node, address);
+			add_address(here, node, address);
 	}
 	freeaddrinfo(found);
 }

@@ -10,7 +10,7 @@
 #define CLUSTER "gaussha"
 
 static bool
-add(char *to, const char *text)
+append_text(char *to, const char *text)
 {
 	if (strlen(to) + strlen(text) >= CONNINFO_MAX)
 		return false;
@@ -20,7 +20,7 @@ add(char *to, const char *text)
 
 /* Quotes values that libpq could misinterpret. */
 static bool
-add_value(char *to, const char *value)
+append_value(char *to, const char *value)
 {
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -28,16 +28,16 @@ add_value(char *to, const char *value)
 	bool ok;
 
 	if (strspn(value, plain) == strlen(value))
-		return add(to, value);
-	ok = add(to, "'");
+		return append_text(to, value);
+	ok = append_text(to, "'");
 	for (; ok && *value != '\0'; value++) {
 		const char one[] = { *value, '\0' };
 
 		if (*value == '\'' || *value == '\\')
-			ok = add(to, "\\");
-		ok = ok && add(to, one);
+			ok = append_text(to, "\\");
+		ok = ok && append_text(to, one);
 	}
-	return ok && add(to, "'");
+	return ok && append_text(to, "'");
 }
 
 bool
@@ -45,7 +45,7 @@ import_meta_conninfo(
     const struct node_conf *conf, char ret_conninfo[CONNINFO_MAX])
 {
 	static const struct {
-		const char *name, *word;
+		const char *name, *key;
 	} rows[] = {
 		{ "host", "host=" },
 		{ "port", " port=" },
@@ -59,8 +59,9 @@ import_meta_conninfo(
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		const char *value = node_conf_value(conf, "meta", rows[i].name);
 
-		if (value[0] != '\0' && (!add(ret_conninfo, rows[i].word) ||
-					    !add_value(ret_conninfo, value)))
+		if (value[0] != '\0' &&
+		    (!append_text(ret_conninfo, rows[i].key) ||
+			!append_value(ret_conninfo, value)))
 			return false;
 	}
 	return true;
@@ -76,7 +77,7 @@ is_plain(char c)
 
 /* Writes the plain characters of a name and a hash of all of it. */
 static void
-shorten(const char *name, char ret_cluster[IMPORT_CLUSTER_MAX])
+shorten_name(const char *name, char ret_cluster[IMPORT_CLUSTER_MAX])
 {
 	char stem[IMPORT_CLUSTER_MAX - 9];
 	size_t n = 0;
@@ -99,7 +100,7 @@ import_meta_cluster(
 	for (const char *c = name; *c != '\0'; c++)
 		is_lost |= (unsigned char)*c >= 0x80;
 	if (is_lost) {
-		shorten(name, ret_cluster);
+		shorten_name(name, ret_cluster);
 		return;
 	}
 	strcpy(ret_cluster, name[0] == '\0' ? CLUSTER : name);

@@ -43,7 +43,7 @@ config(const struct plan_of *of, const char *name)
 /* Takes the next address that differs from the host's ip.  Returns false at the
  * end of the list. */
 static bool
-take_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
+next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 {
 	while (items_take(list, ret_link))
 		if (!items_same(ret_link, ip))
@@ -64,7 +64,7 @@ describe_node(
 	snprintf(ret_node->addresses[0], sizeof(ret_node->addresses[0]),
 	    "%.63s", ip);
 	ret_node->naddresses = 1;
-	while (ret_node->naddresses <= LINKS_MAX && take_link(&more, ip, link))
+	while (ret_node->naddresses <= LINKS_MAX && next_link(&more, ip, link))
 		strcpy(ret_node->addresses[ret_node->naddresses++], link);
 }
 
@@ -153,7 +153,7 @@ add_list(const struct plan_of *of, const char *name, char *list, unsigned least)
 
 /* With a single zone the parameter "zones" would have no effect. */
 static void
-add_places(const struct plan_of *of)
+add_zones(const struct plan_of *of)
 {
 	char names[32] = "",
 	     cascades[IMPORT_HOSTS_MAX * SETTINGS_VALUE_MAX + 1] = "";
@@ -234,7 +234,7 @@ plan_database(const struct plan_of *of)
 		import_step_word(plan, "mode=lite");
 	else if (of->nhosts == 2)
 		import_step_add(plan, "sync_standbys=1 sync_least=0");
-	add_places(of);
+	add_zones(of);
 	add_failures(of);
 	add_metadatabase(of);
 	read_restarts(of, &times, &seconds);

@@ -13,12 +13,12 @@ bool
 import_script_line(
     const struct import_step *step, char ret_line[IMPORT_COMMAND_MAX])
 {
-	const char *words[IMPORT_WORDS_MAX + 1] = { NULL };
+	const char *args[IMPORT_WORDS_MAX + 1] = { NULL };
 
 	for (unsigned w = 0; w < step->nwords; w++)
-		words[w] = step->words[w];
+		args[w] = step->words[w];
 	if (!step->is_shell)
-		return shell_words_join(words, ret_line, IMPORT_COMMAND_MAX);
+		return shell_words_join(args, ret_line, IMPORT_COMMAND_MAX);
 	strcpy(ret_line, step->words[0]);
 	return true;
 }

@@ -72,18 +72,18 @@ import_step_note(struct import_plan *plan, const char *format, ...)
 }
 
 void
-import_step_add(struct import_plan *plan, const char *words)
+import_step_add(struct import_plan *plan, const char *args)
 {
-	while (*words != '\0') {
-		size_t n = strcspn(words, " ");
+	while (*args != '\0') {
+		size_t n = strcspn(args, " ");
 
-		import_step_word(plan, "%.*s", (int)n, words);
-		words += n + (words[n] == ' ');
+		import_step_word(plan, "%.*s", (int)n, args);
+		args += n + (args[n] == ' ');
 	}
 }
 
 void
-import_step_begin(struct import_plan *plan, const char *words)
+import_step_begin(struct import_plan *plan, const char *args)
 {
 	if (plan->nsteps < IMPORT_STEPS_MAX)
 		plan->nsteps++;
@@ -91,7 +91,7 @@ import_step_begin(struct import_plan *plan, const char *words)
 		plan->is_cut = true;
 	memset(&plan->steps[plan->nsteps - 1], 0,
 	    offsetof(struct import_step, words));
-	import_step_add(plan, words);
+	import_step_add(plan, args);
 }
 
 struct import_step *

@@ -16,14 +16,15 @@
 	"op monitor interval=3s role=Promoted "                                \
 	"op monitor interval=4s role=Unpromoted " IMPORT_STEP_PROMOTE
 
-/* Starts a new step. words are separated by blanks. */
-void import_step_begin(struct import_plan *plan, const char *words);
+/* Starts a new step. args are separated by blanks. */
+void import_step_begin(struct import_plan *plan, const char *args);
 
-/* Adds a word to the last step. */
+/* Adds an argument to the last step. */
 void import_step_word(struct import_plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Adds a word to every step that has the word "after", just behind that. */
+/* Adds an argument to every step that has the argument "after", just behind
+ * that. */
 void import_step_insert(
     struct import_plan *plan, const char *after, const char *word);
 
@@ -46,8 +47,8 @@ void import_step_initdb(
 
 struct import_step *import_step_last(struct import_plan *plan);
 
-/* Adds words that are separated by blanks to the last step. */
-void import_step_add(struct import_plan *plan, const char *words);
+/* Adds arguments that are separated by blanks to the last step. */
+void import_step_add(struct import_plan *plan, const char *args);
 
 /* Returns false and sets *why if the plan is cut. */
 bool import_step_check(const struct import_plan *plan, struct why *why);

@@ -21,7 +21,7 @@ struct parser {
 
 /* Removes the blanks at both ends. */
 static struct span
-trim(struct span span)
+trim_span(struct span span)
 {
 	struct span inner = { span.to, span.to };
 	char ascii;
@@ -55,7 +55,7 @@ without_comment(struct span line)
 
 /* Splits at the first of these characters.  Returns false if there is none. */
 static bool
-split(struct span span, const char *characters, struct span *ret_before,
+split_span(struct span span, const char *characters, struct span *ret_before,
     struct span *ret_after)
 {
 	char ascii;
@@ -64,8 +64,8 @@ split(struct span span, const char *characters, struct span *ret_before,
 		next = at + plain_text_char(at, &ascii);
 		if (strchr(characters, ascii) == NULL)
 			continue;
-		*ret_before = trim((struct span){ span.from, at });
-		*ret_after = trim((struct span){ next, span.to });
+		*ret_before = trim_span((struct span){ span.from, at });
+		*ret_after = trim_span((struct span){ next, span.to });
 		return true;
 	}
 	return false;
@@ -84,7 +84,7 @@ without_quotes(struct span value)
 
 /* Returns false if the text does not fit. */
 static bool
-copy(struct span span, char *ret_text, size_t size)
+copy_span(struct span span, char *ret_text, size_t size)
 {
 	size_t n = (size_t)(span.to - span.from);
 
@@ -98,7 +98,7 @@ copy(struct span span, char *ret_text, size_t size)
 static bool
 copy_name(struct span span, char ret_name[NODE_CONF_NAME_MAX])
 {
-	if (!copy(span, ret_name, NODE_CONF_NAME_MAX))
+	if (!copy_span(span, ret_name, NODE_CONF_NAME_MAX))
 		return false;
 	for (char *c = ret_name; *c != '\0'; c++)
 		if (*c >= 'A' && *c <= 'Z')
@@ -118,9 +118,10 @@ parse_entry(struct parser *parser, struct span line)
 		return "it is not in a section";
 	if (conf->n == NODE_CONF_MAX)
 		return "there are too many settings";
-	if (!split(line, "=:", &name, &value) ||
+	if (!split_span(line, "=:", &name, &value) ||
 	    !copy_name(name, entry->name) || entry->name[0] == '\0' ||
-	    !copy(without_quotes(value), entry->value, sizeof(entry->value)))
+	    !copy_span(
+		without_quotes(value), entry->value, sizeof(entry->value)))
 		return "it is not a setting, or too long";
 	strcpy(entry->section, parser->section);
 	if (node_conf_find(conf, parser->section, entry->name) != NULL)
@@ -132,7 +133,7 @@ parse_entry(struct parser *parser, struct span line)
 static const char *
 parse_line(struct parser *parser, struct span whole)
 {
-	struct span line = trim(without_comment(whole)), name, rest;
+	struct span line = trim_span(without_comment(whole)), name, rest;
 	size_t indent = (size_t)(line.from - whole.from);
 	char first;
 
@@ -146,7 +147,7 @@ parse_line(struct parser *parser, struct span whole)
 	parser->has_entry = first != '[';
 	if (parser->has_entry)
 		return parse_entry(parser, line);
-	if (!split(rest, "]", &name, &rest) ||
+	if (!split_span(rest, "]", &name, &rest) ||
 	    !copy_name(name, parser->section))
 		return "the section's name does not end, or is too long";
 	return "";
@@ -158,7 +159,8 @@ is_in_other_encoding(struct span line)
 {
 	char text[NODE_CONF_NAME_MAX + NODE_CONF_VALUE_MAX];
 
-	return copy(trim(without_comment(line)), text, sizeof(text)) &&
+	return copy_span(
+		   trim_span(without_comment(line)), text, sizeof(text)) &&
 	       !plain_text_is_utf8(text);
 }
 

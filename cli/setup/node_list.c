@@ -14,14 +14,15 @@
 #define ANY_PORT "9"
 
 bool
-node_list_parse(const char *word, struct cluster_node *ret_node)
+node_list_parse(const char *operand, struct cluster_node *ret_node)
 {
-	size_t n = strcspn(word, "=");
-	const char *list = word + n + (word[n] == '=');
+	size_t n = strcspn(operand, "=");
+	const char *list = operand + n + (operand[n] == '=');
 	char address[NODE_CONF_NAME_MAX];
 
 	memset(ret_node, 0, sizeof(*ret_node));
-	snprintf(ret_node->name, sizeof(ret_node->name), "%.*s", (int)n, word);
+	snprintf(
+	    ret_node->name, sizeof(ret_node->name), "%.*s", (int)n, operand);
 	while (ret_node->naddresses < CLUSTER_LINKS_MAX &&
 	       items_take(&list, address)) {
 		if (!items_is_ip(address))
@@ -74,7 +75,7 @@ node_list_resolve(struct cluster_node *node, struct why *ret_trouble)
 /* On Debian a host's own name resolves to 127.0.1.1.  Uses the local address
  * from which the other node can be reached. */
 static void
-find_own(struct cluster_node *node, const struct cluster_node *other)
+find_own_address(struct cluster_node *node, const struct cluster_node *other)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM,
 		.ai_flags = AI_NUMERICHOST };
@@ -114,7 +115,7 @@ put_own_first(struct create_facts *facts)
 
 /* Takes the nodes of the cluster in corosync.conf, each with one address. */
 static void
-take_cluster(struct create_facts *facts)
+read_cluster_nodes(struct create_facts *facts)
 {
 	static struct import_here here;
 
@@ -143,7 +144,7 @@ node_list_read(const struct arguments *arguments, struct create_facts *facts)
 		facts->hostname[0] = '\0';
 	facts->hostname[strcspn(facts->hostname, ".")] = '\0';
 	if (arguments->noperands == 0)
-		take_cluster(facts);
+		read_cluster_nodes(facts);
 	for (unsigned i = 0; i < arguments->noperands; i++) {
 		struct cluster_node *node = &facts->nodes[facts->nnodes++];
 
@@ -158,5 +159,5 @@ node_list_read(const struct arguments *arguments, struct create_facts *facts)
 	put_own_first(facts);
 	if (facts->is_among_them && facts->nnodes > 1 &&
 	    facts->nodes[0].naddresses == 0 && facts->nodes[1].naddresses > 0)
-		find_own(&facts->nodes[0], &facts->nodes[1]);
+		find_own_address(&facts->nodes[0], &facts->nodes[1]);
 }

@@ -14,7 +14,7 @@ void node_list_read(
     const struct arguments *arguments, struct create_facts *facts);
 
 /* Parses a single operand.  Returns false if it is invalid.  Pure. */
-bool node_list_parse(const char *word, struct cluster_node *ret_node);
+bool node_list_parse(const char *operand, struct cluster_node *ret_node);
 
 /* Finds the address of the node's name, other than a loopback address.  Sets
  * *ret_trouble if the name is unknown. */

@@ -33,7 +33,8 @@ read_line(char ret_password[PASSWORD_MAX], struct why *why)
 /* Turns the echo off before the question appears: that discards earlier input.
  */
 static bool
-ask(const char *question, char ret_password[PASSWORD_MAX], struct why *why)
+prompt_password(
+    const char *question, char ret_password[PASSWORD_MAX], struct why *why)
 {
 	struct termios before, silent;
 	bool is_terminal = tcgetattr(STDIN_FILENO, &before) == 0, done;
@@ -75,12 +76,12 @@ may_be_cut(const char *password)
 #define CHOOSE "Choose a password for hacluster, the same on every node:"
 
 static bool
-choose(char ret_password[PASSWORD_MAX], struct why *why)
+choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 {
 	char again[PASSWORD_MAX];
 
 	for (unsigned i = 0; i < ATTEMPTS; i++) {
-		if (!ask(CHOOSE, ret_password, why))
+		if (!prompt_password(CHOOSE, ret_password, why))
 			return false;
 		if (is_short(ret_password)) {
 			fprintf(stderr,
@@ -93,7 +94,7 @@ choose(char ret_password[PASSWORD_MAX], struct why *why)
 			    PASSWORD_MAX - 1);
 			continue;
 		}
-		if (!ask("Type it again:", again, why))
+		if (!prompt_password("Type it again:", again, why))
 			return false;
 		if (strcmp(ret_password, again) == 0)
 			return true;
@@ -180,13 +181,13 @@ password_read(const char *file, enum password_use use,
 	if (file[0] != '\0')
 		done = password_read_file(file, ret_password, why);
 	else if (use == PASSWORD_EXISTING)
-		done =
-		    ask("Password of hacluster, as gaussha prepare has set it:",
-			ret_password, why);
+		done = prompt_password(
+		    "Password of hacluster, as gaussha prepare has set it:",
+		    ret_password, why);
 	else if (isatty(STDIN_FILENO))
-		done = choose(ret_password, why);
+		done = choose_password(ret_password, why);
 	else
-		done = ask(CHOOSE, ret_password, why);
+		done = prompt_password(CHOOSE, ret_password, why);
 	if (done && file[0] != '\0')
 		warn_of_file(file);
 	if (done && may_be_cut(ret_password))

@@ -19,7 +19,7 @@ static const struct {
 	const char *error;
 	bool is_behind_node; /* "n2: error", otherwise "error n2" */
 	const char *begin, *end;
-} known[] = {
+} known_errors[] = {
 	{ "Unable to communicate with ", false, "pcsd does not answer on ",
 	    ": run gaussha prepare there" },
 	{ ": Username and/or password is incorrect", true,
@@ -41,7 +41,7 @@ static const char *const summaries[] = { "Errors have occurred",
 
 /* Finds the next error and advances *output.  Returns false at the end. */
 static bool
-take_error(const char **output, char ret_error[NAMES_MAX])
+next_error(const char **output, char ret_error[NAMES_MAX])
 {
 	while (**output != '\0') {
 		const char *line = *output;
@@ -63,7 +63,7 @@ take_error(const char **output, char ret_error[NAMES_MAX])
 }
 
 __attribute__((format(printf, 3, 4))) static void
-add(char *causes, size_t size, const char *format, ...)
+append_cause(char *causes, size_t size, const char *format, ...)
 {
 	size_t used = strlen(causes);
 	va_list args;
@@ -81,16 +81,17 @@ add(char *causes, size_t size, const char *format, ...)
 static bool
 is_known(const char *error, size_t k, char names[NAMES_MAX])
 {
-	const char *at = strstr(error, known[k].error);
+	const char *at = strstr(error, known_errors[k].error);
 	char name[NAMES_MAX];
 	size_t used = strlen(names);
 
 	if (at == NULL)
 		return false;
-	if (known[k].is_behind_node)
+	if (known_errors[k].is_behind_node)
 		snprintf(name, sizeof(name), "%.*s", (int)(at - error), error);
 	else
-		snprintf(name, sizeof(name), "%s", at + strlen(known[k].error));
+		snprintf(name, sizeof(name), "%s",
+		    at + strlen(known_errors[k].error));
 	if (!items_have(names, name))
 		snprintf(names + used, NAMES_MAX - used, "%s%s",
 		    used > 0 ? ", " : "", name);
@@ -109,23 +110,24 @@ is_summary(const char *error)
 bool
 pcs_cause_find(const char *output, char *ret_causes, size_t size)
 {
-	char error[NAMES_MAX], names[COUNT(known)][NAMES_MAX] = { "" };
+	char error[NAMES_MAX], names[COUNT(known_errors)][NAMES_MAX] = { "" };
 	char others[NAMES_MAX] = "";
 
-	while (take_error(&output, error)) {
+	while (next_error(&output, error)) {
 		size_t k = 0;
 
-		while (k < COUNT(known) && !is_known(error, k, names[k]))
+		while (k < COUNT(known_errors) && !is_known(error, k, names[k]))
 			k++;
-		if (k == COUNT(known) && !is_summary(error))
-			add(others, sizeof(others), "%s", error);
+		if (k == COUNT(known_errors) && !is_summary(error))
+			append_cause(others, sizeof(others), "%s", error);
 	}
 	ret_causes[0] = '\0';
-	for (size_t k = 0; k < COUNT(known); k++)
+	for (size_t k = 0; k < COUNT(known_errors); k++)
 		if (names[k][0] != '\0')
-			add(ret_causes, size, "%s%s%s", known[k].begin,
-			    names[k], known[k].end);
+			append_cause(ret_causes, size, "%s%s%s",
+			    known_errors[k].begin, names[k],
+			    known_errors[k].end);
 	if (others[0] != '\0')
-		add(ret_causes, size, "%s", others);
+		append_cause(ret_causes, size, "%s", others);
 	return ret_causes[0] != '\0';
 }

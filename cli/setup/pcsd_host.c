@@ -13,7 +13,7 @@
 
 /* Accepts only characters that need no quoting in a request. */
 static bool
-copy(const char *text, const char *allowed, char *ret_text, size_t size)
+copy_checked(const char *text, const char *allowed, char *ret_text, size_t size)
 {
 	size_t n = strlen(text);
 
@@ -37,11 +37,12 @@ pcsd_host_parse(const char *text, const char *node, struct pcsd_host *ret_host)
 	destination = json_read_first(host, "dest_list");
 	port = json_read_number(destination, "port");
 	ret_host->port = (unsigned)port;
-	is_usable = port > 0 && port <= UINT16_MAX &&
-		    copy(json_read_text(destination, "addr"), LETTERS ".:-_",
-			ret_host->address, sizeof(ret_host->address)) &&
-		    copy(json_read_text(host, "token"), LETTERS "+/=-_",
-			ret_host->token, sizeof(ret_host->token));
+	is_usable =
+	    port > 0 && port <= UINT16_MAX &&
+	    copy_checked(json_read_text(destination, "addr"), LETTERS ".:-_",
+		ret_host->address, sizeof(ret_host->address)) &&
+	    copy_checked(json_read_text(host, "token"), LETTERS "+/=-_",
+		ret_host->token, sizeof(ret_host->token));
 	json_read_close(&document);
 	return is_usable;
 }

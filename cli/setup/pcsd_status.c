@@ -48,7 +48,7 @@ find_node(const char *url, struct create_facts *facts)
 /* pcsd makes its certificate for the name of its host.  An administrator's own
  * certificate need not have that name. */
 static void
-take_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
+parse_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
 {
 	char text[256];
 	const char *name;
@@ -62,7 +62,7 @@ take_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
 }
 
 static void
-take_date(const char *date, int64_t now, struct create_pcsd *pcsd)
+parse_date(const char *date, int64_t now, struct create_pcsd *pcsd)
 {
 	struct tm tm = { .tm_isdst = 0 };
 
@@ -85,9 +85,9 @@ pcsd_status_parse(const char *output, int64_t now, struct create_facts *facts)
 		else if (pcsd == NULL)
 			continue;
 		else if (strncasecmp(output, DATE, strlen(DATE)) == 0)
-			take_date(output + strlen(DATE), now, pcsd);
+			parse_date(output + strlen(DATE), now, pcsd);
 		else if (output[0] == '*' && subject != NULL)
-			take_subject(
+			parse_subject(
 			    subject, n - (size_t)(subject - output), pcsd);
 	}
 }

@@ -22,7 +22,7 @@ put_byte(struct writer *writer, char byte)
 
 /* Converts "\r\n" and a single "\r" to "\n". */
 static void
-put(struct writer *writer, uint32_t code)
+put_character(struct writer *writer, uint32_t code)
 {
 	bool ends = code == '\n' && writer->after_return;
 
@@ -48,7 +48,7 @@ put(struct writer *writer, uint32_t code)
 }
 
 static unsigned
-unit(const unsigned char *at, bool big)
+read_code_unit(const unsigned char *at, bool big)
 {
 	return big ? (unsigned)at[0] << 8 | at[1]
 		   : (unsigned)at[1] << 8 | at[0];
@@ -56,19 +56,20 @@ unit(const unsigned char *at, bool big)
 
 /* Returns false for an incomplete character or surrogate pair. */
 static bool
-take_utf16(const unsigned char *at, size_t n, bool big, struct writer *writer)
+decode_utf16(const unsigned char *at, size_t n, bool big, struct writer *writer)
 {
 	for (; n >= 2; at += 2, n -= 2) {
-		unsigned high = unit(at, big), low;
+		unsigned high = read_code_unit(at, big), low;
 
 		if (high < 0xd800 || high > 0xdfff) {
-			put(writer, high);
+			put_character(writer, high);
 			continue;
 		}
-		low = n < 4 ? 0 : unit(at + 2, big);
+		low = n < 4 ? 0 : read_code_unit(at + 2, big);
 		if (high > 0xdbff || low < 0xdc00 || low > 0xdfff)
 			return false;
-		put(writer, 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff));
+		put_character(
+		    writer, 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff));
 		at += 2;
 		n -= 2;
 	}
@@ -77,11 +78,11 @@ take_utf16(const unsigned char *at, size_t n, bool big, struct writer *writer)
 
 /* Copies 8-bit text; only its line ends are converted. */
 static void
-take_bytes(const char *at, size_t n, struct writer *writer)
+copy_bytes(const char *at, size_t n, struct writer *writer)
 {
 	for (; n > 0; at++, n--)
 		if ((unsigned char)*at < 0x80)
-			put(writer, (unsigned char)*at);
+			put_character(writer, (unsigned char)*at);
 		else {
 			writer->after_return = false;
 			put_byte(writer, *at);
@@ -91,22 +92,22 @@ take_bytes(const char *at, size_t n, struct writer *writer)
 /* Without a byte-order mark, UTF-16 is recognised by its first character, which
  * is assumed to be ASCII. */
 static bool
-take(const char *bytes, size_t n, struct writer *writer)
+decode_text(const char *bytes, size_t n, struct writer *writer)
 {
 	const unsigned char *at = (const unsigned char *)bytes;
 
 	if (n >= 3 && memcmp(bytes, "\xef\xbb\xbf", 3) == 0)
-		take_bytes(bytes + 3, n - 3, writer);
+		copy_bytes(bytes + 3, n - 3, writer);
 	else if (n >= 2 && memcmp(bytes, "\xff\xfe", 2) == 0)
-		return take_utf16(at + 2, n - 2, false, writer);
+		return decode_utf16(at + 2, n - 2, false, writer);
 	else if (n >= 2 && memcmp(bytes, "\xfe\xff", 2) == 0)
-		return take_utf16(at + 2, n - 2, true, writer);
+		return decode_utf16(at + 2, n - 2, true, writer);
 	else if (n >= 2 && at[0] != 0 && at[1] == 0)
-		return take_utf16(at, n, false, writer);
+		return decode_utf16(at, n, false, writer);
 	else if (n >= 2 && at[0] == 0 && at[1] != 0)
-		return take_utf16(at, n, true, writer);
+		return decode_utf16(at, n, true, writer);
 	else
-		take_bytes(bytes, n, writer);
+		copy_bytes(bytes, n, writer);
 	return true;
 }
 
@@ -116,7 +117,7 @@ plain_text_of(const char *bytes, size_t nbytes, char *ret_text, size_t size,
 {
 	struct writer writer = { .text = ret_text, .size = size };
 
-	if (!take(bytes, nbytes, &writer) ||
+	if (!decode_text(bytes, nbytes, &writer) ||
 	    memchr(ret_text, '\0', writer.n) != NULL) {
 		why_set(why, "it is not a text file");
 		return false;

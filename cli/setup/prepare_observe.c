@@ -41,12 +41,14 @@ succeeds(const char *const argv[])
 static bool
 has_unit(const char *name)
 {
-	static const char *const places[] = { "/usr/lib/systemd/system",
+	static const char *const directories[] = { "/usr/lib/systemd/system",
 		"/lib/systemd/system", "/etc/systemd/system" };
 	char path[128];
 
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++) {
-		snprintf(path, sizeof(path), "%s/%s.service", places[i], name);
+	for (size_t i = 0; i < sizeof(directories) / sizeof(directories[0]);
+	     i++) {
+		snprintf(
+		    path, sizeof(path), "%s/%s.service", directories[i], name);
 		if (access(path, F_OK) == 0)
 			return true;
 	}
@@ -54,7 +56,7 @@ has_unit(const char *name)
 }
 
 static struct prepare_service
-look_at_service(const char *name)
+observe_service(const char *name)
 {
 	const char *const enabled[] = { "systemctl", "is-enabled", name, NULL };
 	const char *const active[] = { "systemctl", "is-active", name, NULL };
@@ -64,7 +66,7 @@ look_at_service(const char *name)
 }
 
 static void
-look_at_clock(struct prepare_facts *facts)
+observe_clock(struct prepare_facts *facts)
 {
 	/* The order matters: Debian's unit is chrony, and systemctl enables no
 	 * unit by an alias such as chronyd. */
@@ -76,7 +78,7 @@ look_at_clock(struct prepare_facts *facts)
 	    named_process_runs("ntpd", "ntpsec");
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		if (facts->clock.name == NULL && has_unit(names[i]))
-			facts->clock = look_at_service(names[i]);
+			facts->clock = observe_service(names[i]);
 }
 
 /* Returns true if the text has the name of the service, or the first port of
@@ -129,7 +131,7 @@ is_open(const char *zones, const char *kind, const char *item,
 /* A server without a cluster must be open to nodes that it does not know yet.
  * The rules for the sets name the service, but are not the site's own. */
 static void
-look_at_cluster_service(const char *zones, struct prepare_facts *facts)
+observe_cluster_service(const char *zones, struct prepare_facts *facts)
 {
 	facts->has_sets[0] =
 	    access(FIREWALLD_SET_FILE(FIREWALLD_SET_IPV4), F_OK) == 0;
@@ -145,7 +147,7 @@ look_at_cluster_service(const char *zones, struct prepare_facts *facts)
 }
 
 static void
-look_at_firewall(unsigned port, struct prepare_facts *facts)
+observe_firewall(unsigned port, struct prepare_facts *facts)
 {
 	static const char *const list[] = { "firewall-cmd", "--permanent",
 		"--list-all-zones", NULL };
@@ -159,7 +161,7 @@ look_at_firewall(unsigned port, struct prepare_facts *facts)
 		return;
 	(void)tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
 	    zones, sizeof(zones), &why);
-	look_at_cluster_service(zones, facts);
+	observe_cluster_service(zones, facts);
 	facts->is_open &= is_open(zones, "port", "5415/udp", facts);
 	/* Earlier releases opened the whole range. */
 	snprintf(
@@ -242,7 +244,7 @@ prepare_observe_installed(struct prepare_facts *facts)
 
 /* A mount point may belong to root if the data directory in it exists. */
 static void
-look_at_directory(uid_t uid, struct prepare_facts *facts)
+observe_directory(uid_t uid, struct prepare_facts *facts)
 {
 	const char *const writes[] = { "su", "-", facts->owner, "-c",
 		"test -w " PREPARE_DIRECTORY " || find " PREPARE_DIRECTORY
@@ -258,7 +260,7 @@ look_at_directory(uid_t uid, struct prepare_facts *facts)
 }
 
 static void
-look_at_owner(const struct import_here *here, struct prepare_facts *facts)
+observe_owner(const struct import_here *here, struct prepare_facts *facts)
 {
 	const char *const find[] = { "su", "-", facts->owner, "-c",
 		"command -v gs_initdb", NULL };
@@ -280,7 +282,7 @@ look_at_owner(const struct import_here *here, struct prepare_facts *facts)
 	    strcmp(facts->owner, USUAL_OWNER) == 0 ||
 	    (facts->has_directory && st.st_uid == account.uid);
 	if (facts->has_directory)
-		look_at_directory(st.st_uid, facts);
+		observe_directory(st.st_uid, facts);
 	if (!facts->has_owner || !facts->is_owner_sure)
 		return;
 	facts->runs_server = named_process_runs("gaussdb", facts->owner);
@@ -296,8 +298,8 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
 	observe_host_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
 	if (access("/usr/sbin/pcsd", X_OK) == 0)
-		ret_facts->pcsd = look_at_service("pcsd");
-	look_at_clock(ret_facts);
+		ret_facts->pcsd = observe_service("pcsd");
+	observe_clock(ret_facts);
 	ret_facts->profile_names_libraries = profile_in_etc_names_libraries();
 	ret_facts->removes_ipc = logind_removes_ipc();
 	ret_facts->has_example = debian_example_exists();
@@ -305,6 +307,6 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	import_here_look("", &here);
 	ret_facts->has_cluster = here.has_cluster;
-	look_at_firewall(port, ret_facts);
-	look_at_owner(&here, ret_facts);
+	observe_firewall(port, ret_facts);
+	observe_owner(&here, ret_facts);
 }

@@ -75,7 +75,7 @@ server_marks_write(const char *gausshome, uint32_t release)
 }
 
 static uint32_t
-decode(const bool exist[FILES])
+decode_number(const bool exist[FILES])
 {
 	uint32_t number = 0;
 
@@ -99,5 +99,6 @@ server_marks_read(const char *node, const char *gausshome, const char *datadir)
 	}
 	if (!pcsd_files_exist(node, paths, exist, &why))
 		return (struct server_marks){ 0, 0 };
-	return (struct server_marks){ decode(exist), decode(exist + FILES) };
+	return (struct server_marks){ decode_number(exist),
+		decode_number(exist + FILES) };
 }

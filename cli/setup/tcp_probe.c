@@ -13,7 +13,7 @@
 
 /* Returns a socket that is connecting, or -1. */
 static int
-begin(const char *address, unsigned port)
+start_connect(const char *address, unsigned port)
 {
 	struct sockaddr_in v4 = { .sin_family = AF_INET,
 		.sin_port = htons((uint16_t)port) };
@@ -49,7 +49,7 @@ is_connected(int fd)
 /* Sets which probes have been answered, and closes the sockets that are no
  * longer needed.  Returns true if nothing is left to wait for. */
 static bool
-conclude(struct pollfd *fds, struct tcp_probe probes[], unsigned nprobes,
+collect_results(struct pollfd *fds, struct tcp_probe probes[], unsigned nprobes,
     bool retries)
 {
 	bool is_over = true;
@@ -72,13 +72,13 @@ tcp_probe_run(struct tcp_probe probes[], unsigned nprobes, bool retries,
 	struct pollfd fds[TCP_PROBES_MAX];
 
 	for (unsigned i = 0; i < nprobes; i++) {
-		fds[i] = (struct pollfd){ .fd = begin(probes[i].address,
+		fds[i] = (struct pollfd){ .fd = start_connect(probes[i].address,
 					      probes[i].port),
 			.events = POLLOUT };
 		probes[i].answers = false;
 	}
 	while ((void)poll(fds, nprobes, RETRY_MS),
-	    !conclude(fds, probes, nprobes, retries) &&
+	    !collect_results(fds, probes, nprobes, retries) &&
 		moment_left_ms(deadline, moment_now()) > 0) {
 		if (!retries)
 			continue;
@@ -86,8 +86,8 @@ tcp_probe_run(struct tcp_probe probes[], unsigned nprobes, bool retries,
 		(void)poll(NULL, 0, RETRY_MS);
 		for (unsigned i = 0; i < nprobes; i++)
 			if (fds[i].fd < 0 && !probes[i].answers)
-				fds[i].fd =
-				    begin(probes[i].address, probes[i].port);
+				fds[i].fd = start_connect(
+				    probes[i].address, probes[i].port);
 	}
 	for (unsigned i = 0; i < nprobes; i++)
 		if (fds[i].fd >= 0)
