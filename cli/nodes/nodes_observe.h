@@ -5,13 +5,43 @@
 #ifndef CLI_NODES_NODES_OBSERVE_H
 #define CLI_NODES_NODES_OBSERVE_H
 
-#include "cli/nodes/nodes_status.h"
+#include "cli/nodes/decide_nodes.h"
+#include "cli/setup/await_database.h"
+
+struct summary;
+
+/*
+ * The nodes_status functions read from the status of the keeper and of
+ * Pacemaker what matters for a node that joins or leaves.  Pure.
+ */
+
+struct nodes_pacemaker {
+	char known[NODES_LIST_MAX], online[NODES_LIST_MAX];
+	char unclean[NODES_LIST_MAX];
+};
+
+/* Parses the XML of crm_mon. */
+bool nodes_status_parse(const char *xml, size_t n,
+    struct nodes_pacemaker *ret_pacemaker, struct why *why);
+
+/* status: the database in the keeper's status, or NULL.  Needs the node, the
+ * other nodes and the resource in the facts. */
+void nodes_status_read(const struct json_value *status,
+    struct nodes_facts *facts, struct nodes_database *database);
+
+struct nodes_goal {
+	enum nodes_action action; /* the state to wait for */
+	const char *node;
+	bool is_synchronous;
+};
+
+/* An await_reader whose context is a struct nodes_goal. */
+void nodes_status_awaited(const void *context, const struct json_value *status,
+    struct awaited_state *ret_state);
 
 /* This file names the node of an unfinished gaussha remove or replace. */
 #define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
 #define NODES_NOTE           "unfinished-remove"
-
-struct summary;
 
 typedef void nodes_summariser(const struct nodes_facts *facts,
     const struct nodes_plan *plan, struct summary *summary);

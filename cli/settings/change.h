@@ -12,6 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cli/settings/hba_edit.h"
 #include "gauss/files/conf_file.h"
 
 #define CHANGE_ITEMS_MAX 64
@@ -49,5 +50,37 @@ bool change_parse(const char *text, struct change *ret_change, struct why *why);
 
 /* Returns "postgresql.conf" or "pg_hba.conf". */
 const char *change_file(const struct change *change);
+
+/*
+ * The decisions below refuse changes that openGauss would accept, but that
+ * would harm the cluster.  Pure.  Each check returns false and sets *why to
+ * refuse.
+ */
+
+/* One node with the change.  A number is 0 if it is unknown. */
+struct change_facts {
+	const char *owner;
+	struct hba_nodes nodes;
+	bool has_tls, has_authority; /* ssl and ssl_ca_file */
+	long long senders, locks, sessions;
+	long long primary_locks; /* in use, if this node is the primary */
+	double memory_bytes;
+};
+
+/* Refuses what is wrong on any cluster. */
+bool decide_change_setting(const struct change_item *item, struct why *why);
+
+bool decide_change_limits(const struct change *change,
+    const struct change_facts *facts, struct why *why);
+
+/* before and after are the texts of pg_hba.conf. */
+bool decide_change_rule(const struct change *change,
+    const struct change_facts *facts, const char *before, const char *after,
+    struct why *why);
+
+/* Explains the units if cause, the server's error, is about the value of this
+ * setting.  unit: as in pg_settings.  Otherwise leaves *remedy as it is. */
+void decide_change_explain_unit(
+    const char *cause, const char *name, const char *unit, struct why *remedy);
 
 #endif

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/adopt_observe.h"
 
+#include <dirent.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,8 +13,7 @@
 #include "cli/check/observe_watchdogs.h"
 #include "cli/check/server_settings.h"
 #include "cli/items.h"
-#include "cli/setup/adopt_managers.h"
-#include "cli/setup/adopt_server.h"
+#include "cli/setup/plan_host.h"
 #include "cli/setup/vip_address.h"
 #include "cli/tolerance_settings.h"
 #include "cli/tool.h"
@@ -20,8 +21,278 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/owner_file.h"
+#include "gauss/files/pid_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner_find.h"
+#include "gauss/programs/named_process.h"
+#include "gauss/programs/process.h"
 #include "lib/run.h"
 #include "lib/why.h"
+
+const struct adopt_server *
+decide_server(const struct adopt_server *servers, unsigned n, const char *owner,
+    struct adopt_server *ret_stranger)
+{
+	const struct adopt_server *own = NULL;
+	unsigned nown = 0;
+
+	memset(ret_stranger, 0, sizeof(*ret_stranger));
+	for (unsigned i = 0; i < n; i++)
+		if (strcmp(servers[i].owner, owner) == 0) {
+			own = &servers[i];
+			nown++;
+		}
+	if (nown == 0 && n > 0)
+		*ret_stranger = servers[0];
+	return nown == 1 ? own : NULL;
+}
+
+#define ENVIRONMENT_MAX 65536
+
+static bool
+read_link(pid_t pid, const char *what, char ret_path[PATH_MAX])
+{
+	char link[64];
+	ssize_t n;
+
+	snprintf(link, sizeof(link), "/proc/%d/%s", (int)pid, what);
+	n = readlink(link, ret_path, PATH_MAX - 1);
+	if (n <= 0)
+		return false;
+	ret_path[n] = '\0';
+	return ret_path[0] == '/';
+}
+
+/* Reads GAUSSHOME from the environment of the process. */
+static void
+read_gausshome(pid_t pid, char ret_gausshome[PATH_MAX])
+{
+	static const char name[] = "GAUSSHOME=";
+	static char text[ENVIRONMENT_MAX];
+	char directory[32];
+	ssize_t n;
+
+	ret_gausshome[0] = '\0';
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	n = small_file_read(directory, "environ", text, sizeof(text));
+	for (const char *at = text; n > 0 && at < text + n;
+	     at += strlen(at) + 1)
+		if (strncmp(at, name, strlen(name)) == 0 &&
+		    strlen(at) < PATH_MAX)
+			strcpy(ret_gausshome, at + strlen(name));
+}
+
+static void
+name_owner(uid_t uid, char ret_name[ACCOUNT_NAME_MAX])
+{
+	struct account account;
+
+	if (account_find(uid, &account))
+		memcpy(ret_name, account.name, ACCOUNT_NAME_MAX);
+	else
+		snprintf(ret_name, ACCOUNT_NAME_MAX, "%u", (unsigned)uid);
+}
+
+/* Returns true if the process is an openGauss server.  A server works in a data
+ * directory, and postmaster.pid there has its process id.  gaussdb.state
+ * distinguishes openGauss from PostgreSQL. */
+static bool
+is_server(pid_t pid, struct adopt_server *ret_server)
+{
+	const char *own_home = getenv("GAUSSHOME");
+	static struct instance owner;
+	struct pid_file file;
+
+	if (!read_link(pid, "cwd", ret_server->datadir) ||
+	    !owner_find(ret_server->datadir, &owner) ||
+	    !pid_file_read(&owner, &file) || file.pid != pid ||
+	    !owner_file_exists(&owner, "gaussdb.state"))
+		return false;
+	ret_server->pid = pid;
+	name_owner(owner.uid, ret_server->owner);
+	/* Another user's process may have the id in a stale postmaster.pid. */
+	ret_server->gausshome[0] = '\0';
+	if (process_is_of(&owner, pid))
+		read_gausshome(pid, ret_server->gausshome);
+	if (ret_server->gausshome[0] == '\0' && own_home != NULL &&
+	    own_home[0] == '/')
+		snprintf(ret_server->gausshome, PATH_MAX, "%s", own_home);
+	return true;
+}
+
+static bool
+runs_in(const struct adopt_server *server, const char *datadir)
+{
+	char resolved[PATH_MAX];
+
+	return realpath(datadir, resolved) != NULL &&
+	       strcmp(resolved, server->datadir) == 0;
+}
+
+unsigned
+adopt_server_find(const char *datadir, struct adopt_server *ret_servers)
+{
+	DIR *proc = opendir("/proc");
+	const struct dirent *entry;
+	unsigned n = 0;
+
+	if (proc == NULL)
+		return 0;
+	while (n < ADOPT_SERVERS_MAX && (entry = readdir(proc)) != NULL) {
+		long pid = strtol(entry->d_name, NULL, 10);
+
+		if (pid > 0 && is_server((pid_t)pid, &ret_servers[n]) &&
+		    (datadir[0] == '\0' || runs_in(&ret_servers[n], datadir)))
+			n++;
+	}
+	closedir(proc);
+	return n;
+}
+
+static void
+list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
+{
+	char text[WHY_MAX] = "";
+	size_t used = 0;
+
+	for (unsigned i = 0; i < n && used < sizeof(text); i++)
+		used += (size_t)snprintf(text + used, sizeof(text) - used,
+		    "%s%s of %s", i == 0 ? "" : ", ", servers[i].datadir,
+		    servers[i].owner);
+	why_set(why, "%.400s", text);
+}
+
+static const struct adopt_server *
+find_usual(const struct adopt_server *servers, unsigned n)
+{
+	static struct import_here here;
+	struct adopt_server stranger;
+	char owner[ACCOUNT_NAME_MAX];
+
+	import_here_look("", &here);
+	usual_owner(here.gausshome, owner);
+	return decide_server(servers, n, owner, &stranger);
+}
+
+bool
+adopt_server_choose(
+    const char *datadir, struct adopt_server *ret_server, struct why *why)
+{
+	static struct adopt_server servers[ADOPT_SERVERS_MAX];
+	unsigned n = adopt_server_find(datadir, servers);
+	const struct adopt_server *chosen =
+	    datadir[0] == '\0' ? find_usual(servers, n) : servers;
+
+	if (n > 0 && chosen != NULL) {
+		*ret_server = *chosen;
+		return true;
+	}
+	n = adopt_server_find("", servers);
+	if (n == 0) {
+		why_set(why,
+		    "no openGauss server runs here: run gaussha adopt on the primary's node");
+		return false;
+	}
+	list_datadirs(servers, n, why);
+	why_prefix(why,
+	    datadir[0] == '\0'
+		? "type the data directory of the database; these are in use"
+		: "no server runs in %s, but in",
+	    datadir);
+	return false;
+}
+
+#define CRONTAB_MAX 65536
+
+/*
+ * Known tools, with the commands that stop each of them but keep the database
+ * running.  cron restarts om_monitor, which restarts cm_agent, so the crontab
+ * must be changed first.  Patroni stops the database when it exits, unless it
+ * is paused.
+ */
+static const struct {
+	const char *process;
+	struct adopt_manager manager;
+} known_managers[] = {
+	{ "om_monitor",
+	    { "openGauss CM (om_monitor)",
+		"crontab -e   # as the database's owner: remove the line of om_monitor; then: pkill om_monitor; pkill cm_agent; pkill cm_server; on every node" } },
+	{ "cm_agent",
+	    { "openGauss CM (cm_agent)",
+		"pkill cm_agent; pkill cm_server   # on every node" } },
+	{ "patroni",
+	    { "Patroni",
+		"patronictl pause && systemctl disable --now patroni   # on every node" } },
+	{ "mogha",
+	    { "MogHA", "systemctl disable --now mogha   # on every node" } },
+	{ "keepalived",
+	    { "keepalived, which may hold the clients' address",
+		"systemctl disable --now keepalived   # on every node" } },
+	{ "repmgrd", { "repmgr", "systemctl disable --now repmgrd" } },
+};
+
+static const char *const starters[] = { "om_monitor", "gs_om", "gs_ctl",
+	"gaussdb", "mogdb", "cm_ctl" };
+
+static bool
+starts_database(const char *line, size_t n)
+{
+	for (size_t i = 0; i < sizeof(starters) / sizeof(starters[0]); i++)
+		if (memmem(line, n, starters[i], strlen(starters[i])) != NULL)
+			return true;
+	return false;
+}
+
+bool
+adopt_managers_is_in_crontab(const char *text)
+{
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+		size_t blanks = strspn(text, " \t");
+
+		if (text[blanks] != '#' && starts_database(text, n))
+			return true;
+		text += n + (text[n] == '\n');
+	}
+	return false;
+}
+
+/* Returns true if the owner's crontab starts the database or its manager.  The
+ * RHEL family and Debian keep crontabs in different directories. */
+static bool
+has_crontab(const char *owner)
+{
+	static const char *const directories[] = { "/var/spool/cron",
+		"/var/spool/cron/crontabs" };
+	static char text[CRONTAB_MAX];
+
+	for (size_t i = 0; i < sizeof(directories) / sizeof(directories[0]);
+	     i++)
+		if (small_file_read(directories[i], owner, text, sizeof(text)) >
+			0 &&
+		    adopt_managers_is_in_crontab(text))
+			return true;
+	return false;
+}
+
+unsigned
+adopt_managers_find(
+    const char *owner, struct adopt_manager ret_managers[ADOPT_MANAGERS_MAX])
+{
+	unsigned n = 0;
+
+	for (size_t i = 0;
+	     i < sizeof(known_managers) / sizeof(known_managers[0]); i++)
+		if (named_process_runs(known_managers[i].process, owner))
+			ret_managers[n++] = known_managers[i].manager;
+	if (n == 0 && has_crontab(owner))
+		ret_managers[n++] = (struct adopt_manager){
+			"the owner's crontab, which starts it",
+			"crontab -e   # as the owner: remove that line",
+		};
+	return n;
+}
 
 #define ANSWER_MS 5000
 #define GROUP     "gaussha"
@@ -172,7 +443,7 @@ note_online_nodes(struct adopt_facts *facts, const char *list)
 /* The prefix of the error message in a resource agent's output. */
 static const char reason_prefix[] = "ocf-exit-reason:";
 
-/* Has the resource agent look for objections. */
+/* Has the resource agent validate the address. */
 static void
 examine_vip(const char *vip, struct why *ret_error)
 {

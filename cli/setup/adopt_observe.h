@@ -1,16 +1,132 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * adopt_observe.h - fills in struct adopt_facts without changing anything.
+ * adopt_observe.h - finds out what gaussha adopt needs to know, without
+ * changing anything: a running database that no cluster manages yet, and the
+ * cluster that is to manage it.
  */
 #ifndef CLI_SETUP_ADOPT_OBSERVE_H
 #define CLI_SETUP_ADOPT_OBSERVE_H
 
+#include <limits.h>
 #include <stdbool.h>
+#include <sys/types.h>
 
-#include "cli/setup/adopt_facts.h"
+#include "cli/check/check_facts.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/plan_host.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/instance.h"
+#include "gauss/sessions/session.h"
+#include "lib/account.h"
 
 struct adopt_server;
 struct why;
+
+#define ADOPT_NODES_MAX    (PEERS_MAX + 1)
+#define ADOPT_MANAGERS_MAX 8
+
+/* An instance of the database; index 0 is the local one. */
+struct adopt_node {
+	char address[64]; /* the address in replconninfo */
+	/* The node's name in the cluster; "" if it is not a member. */
+	char name[64];
+	bool is_online;  /* Pacemaker lists the node as online */
+	bool has_keeper; /* gausshad runs there */
+	bool streams;
+	char application_name[64]; /* "" if it does not stream */
+	bool is_trusted;           /* pg_hba.conf trusts the owner there */
+};
+
+/* Another tool that starts, stops or promotes the database. */
+struct adopt_manager {
+	const char *name;
+	const char *remedy; /* disables the tool, not the database */
+};
+
+struct adopt_facts {
+	struct instance instance;
+	struct why silence; /* why the server does not answer, or "" */
+	struct server_state state;
+	bool has_wide_socket;   /* see server_settings.h */
+	bool lacks_thread_pool; /* see server_settings.h */
+	bool hides_standbys;    /* because of track_activities=off */
+
+	unsigned nnodes;
+	struct adopt_node nodes[ADOPT_NODES_MAX];
+	/* The other nodes have no data yet: each copies this database and
+	 * becomes a standby without further commands. */
+	bool is_alone;
+	bool is_new; /* is_alone, and no application uses the database yet */
+	unsigned nmanagers;
+	struct adopt_manager managers[ADOPT_MANAGERS_MAX];
+	bool has_cluster; /* corosync.conf exists */
+	/* Cluster nodes without an instance of this database. */
+	unsigned nothers;
+	char others[SETTINGS_NODES_MAX][64];
+	struct check_cluster cluster;
+	struct cluster_tolerance tolerance;
+	struct check_keeper keeper;
+	bool has_watchdog; /* here, at least once softdog is loaded */
+	struct host_watchdog_verdict watchdog;
+	enum known removes_ipc;
+	/* Why a requested virtual address cannot be used, or "". */
+	struct why vip_objection;
+	/* Why the running server could not be started again, or "". */
+	struct why flaw;
+};
+
+/*
+ * The next functions find the openGauss servers that run on this host by their
+ * processes, without any configuration.
+ */
+
+#define ADOPT_SERVERS_MAX 8
+
+struct adopt_server {
+	pid_t pid;
+	char owner[ACCOUNT_NAME_MAX]; /* of datadir; a number if unnamed */
+	char datadir[PATH_MAX];
+	char gausshome[PATH_MAX]; /* from its environment, or ours, or "" */
+};
+
+/* Finds the servers that run in datadir, or all if it is "".  Returns their
+ * number, at most ADOPT_SERVERS_MAX. */
+unsigned adopt_server_find(
+    const char *datadir, struct adopt_server *ret_servers);
+
+/*
+ * Chooses the server that runs in datadir, or the only one of the usual owner
+ * if datadir is "" (decide_server()).  Otherwise returns false; *why lists the
+ * servers found.
+ */
+bool adopt_server_choose(
+    const char *datadir, struct adopt_server *ret_server, struct why *why);
+
+/*
+ * Decides which of the databases that serve here is meant if no directory is
+ * named.  Pure.
+ *
+ * Chooses the one that belongs to this owner.  Any local user can run a process
+ * that looks like a database, so those of others are not taken.  Returns NULL
+ * if the owner has none or several.  *ret_stranger is set if only others have
+ * one.
+ */
+const struct adopt_server *decide_server(const struct adopt_server *servers,
+    unsigned n, const char *owner, struct adopt_server *ret_stranger);
+
+/*
+ * The next functions find other tools that start, stop or promote the local
+ * database.  Two managers of one database would work against each other.
+ */
+
+/* Looks for running processes, then in the owner's crontab.  Returns the number
+ * of managers found. */
+unsigned adopt_managers_find(
+    const char *owner, struct adopt_manager ret_managers[ADOPT_MANAGERS_MAX]);
+
+/* Returns true if a line that is not a comment starts the database or its
+ * manager. */
+bool adopt_managers_is_in_crontab(const char *text);
 
 /* Returns false and sets *why if the database or the cluster cannot be
  * examined. */

@@ -8,10 +8,121 @@
 #include "cli/failure_reason.h"
 #include "cli/inquiry.h"
 #include "cli/progress.h"
-#include "cli/setup/awaited_state.h"
+#include "cli/status_lookup.h"
 #include "cli/table.h"
+#include "gauss/detail.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+
+static bool
+is_writable(const struct json_value *database, struct why *why)
+{
+	const struct json_value *promotion =
+	    json_read_member(database, "promotion");
+	const char *reason = json_read_text(promotion, "why");
+
+	if (json_read_flag(promotion, "writable"))
+		return true;
+	why_set(why, "writes wait: %s",
+	    reason[0] != '\0' ? reason : "this node is not the primary yet");
+	return false;
+}
+
+static void
+explain_copy(const struct json_value *node, const char *name,
+    struct awaited_state *state)
+{
+	int percent = (int)json_read_number(node, "percent");
+
+	why_set(&state->missing, "%s is being copied from the primary", name);
+	if (percent <= 0)
+		return;
+	state->percent = percent;
+	why_set(&state->missing, "%s is being copied from the primary, %d%%",
+	    name, percent);
+}
+
+bool
+awaited_state_is_healthy(
+    const struct json_value *node, struct awaited_state *state)
+{
+	struct why *why = &state->missing;
+	char buf[32];
+	const char *name = status_lookup_name(node, buf);
+
+	if (!status_lookup_is_heard(node))
+		why_set(
+		    why, "the keeper (gausshad) of %s does not answer", name);
+	else if (json_read_flag(node, "building"))
+		explain_copy(node, name, state);
+	else if (!json_read_flag(node, "running")) {
+		why_set(why, "the database does not run on %s yet", name);
+		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
+	} else if (detail_parse(json_read_text(node, "detail")) ==
+		   DETAIL_VERSION_NOT_MATCHED) {
+		state->needs_repair = true;
+		why_set(why,
+		    "%s has another version of openGauss than the primary: install the same one there",
+		    name);
+	} else if (!json_read_flag(node, "answered") ||
+		   strcmp(json_read_text(node, "db_state"), "Normal") != 0)
+		why_set(why, "the database on %s does not answer as Normal yet",
+		    name);
+	else if (!status_lookup_is_primary(node) &&
+		 !json_read_flag(node, "receiving"))
+		why_set(why, "the standby on %s does not stream yet", name);
+	else
+		return true;
+	return false;
+}
+
+static bool
+are_nodes_healthy(
+    const struct json_value *database, struct awaited_state *state)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && awaited_state_is_healthy(node, state))
+		node = node->next;
+	return node == NULL;
+}
+
+bool
+awaited_state_is_safe(
+    const struct json_value *database, struct awaited_state *state)
+{
+	struct why *why = &state->missing;
+	const struct json_value *outlook =
+	    json_read_member(database, "outlook");
+
+	if (status_lookup_primary(database) == NULL)
+		why_set(why, "there is no primary yet");
+	else if (!json_read_flag(outlook, "safe"))
+		why_set(why, "no standby could take over yet: %.400s",
+		    json_read_text(outlook, "sentence"));
+	else
+		return true;
+	state->is_settling = true;
+	return false;
+}
+
+void
+awaited_state_read(enum import_await what, const struct json_value *database,
+    struct awaited_state *ret_state)
+{
+	struct why *why = &ret_state->missing;
+
+	*ret_state = (struct awaited_state){ .is_reached = false };
+	if (database == NULL)
+		why_set(why, "the keeper does not know the database yet");
+	else if (what == IMPORT_AWAIT_PRIMARY)
+		ret_state->is_reached = is_writable(database, why);
+	else
+		ret_state->is_reached =
+		    are_nodes_healthy(database, ret_state) &&
+		    (what == IMPORT_AWAIT_STANDBYS ||
+			awaited_state_is_safe(database, ret_state));
+}
 
 #define PRIMARY_MS 60000
 /* How long to wait for the standbys since the last progress of a copy.  A copy

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_adopt.c - gaussha adopt puts a running database under the cluster's
+ * control, and --undo takes it out again.
+ */
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
@@ -6,24 +10,325 @@
 
 #include "cli/arguments.h"
 #include "cli/check/findings_text.h"
+#include "cli/check/observe_check.h"
+#include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/progress.h"
 #include "cli/setup/adopt_observe.h"
-#include "cli/setup/adopt_server.h"
-#include "cli/setup/adopt_undo.h"
 #include "cli/setup/decide_adopt.h"
-#include "cli/setup/import_apply.h"
-#include "cli/setup/import_script.h"
-#include "cli/setup/import_step.h"
 #include "cli/setup/local_access.h"
-#include "cli/setup/watchdog_notice.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_apply.h"
+#include "cli/setup/plan_print.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
 #include "cli/table.h"
 #include "cli/tell.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/instance.h"
+
+/* The first release with the agent's parameter "release". */
+#define RELEASE_SINCE "0.2.0"
+#define RELEASE_MS    10000
+
+static bool
+is_named(const struct cib_database *database, const char *name)
+{
+	return strcmp(database->name, name) == 0 ||
+	       strcmp(database->clone, name) == 0 ||
+	       strcmp(database->datadir, name) == 0;
+}
+
+static const struct cib_database *
+choose_database(const struct cib *cib, const char *name, struct why *why)
+{
+	const struct cib_database *found = NULL;
+
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (name[0] == '\0' || is_named(&cib->databases[i], name)) {
+			if (found != NULL) {
+				why_set(why,
+				    "the cluster manages several databases: name one");
+				return NULL;
+			}
+			found = &cib->databases[i];
+		}
+	if (found == NULL)
+		why_set(why, "the cluster manages no %s%s",
+		    name[0] == '\0' ? "database" : "database ", name);
+	return found;
+}
+
+static bool
+is_bound(const struct cib_bond *bond, const struct cib_database *database)
+{
+	return strcmp(bond->with, database->clone) == 0 ||
+	       strcmp(bond->with, database->name) == 0;
+}
+
+/* Plans the steps that keep the virtual addresses on their nodes, so that
+ * clients stay connected.  The constraints of an address must be removed first:
+ * with them, it would stop with the database. */
+static void
+plan_addresses(const struct cib *cib, const struct cib_database *database,
+    struct import_plan *plan)
+{
+	for (unsigned i = 0; i < cib->nbonds; i++) {
+		const struct cib_bond *bond = &cib->bonds[i];
+
+		if (!is_bound(bond, database))
+			continue;
+		if (!bond->is_order) {
+			import_step_begin(plan, "pcs resource meta");
+			import_step_word(plan, "%s", bond->what);
+			import_step_word(plan, "resource-stickiness=INFINITY");
+		}
+		import_step_begin(
+		    plan, bond->is_order ? "pcs constraint order remove"
+					 : "pcs constraint colocation remove");
+		import_step_word(plan, "%s", bond->what);
+		if (!bond->is_order)
+			import_step_word(plan, "%s", bond->with);
+	}
+}
+
+static void
+plan_release(const struct cib *cib, const struct cib_database *database,
+    struct import_plan *plan)
+{
+	memset(plan, 0, sizeof(*plan));
+	plan_addresses(cib, database, plan);
+	import_step_begin(plan, "pcs resource update");
+	import_step_word(plan, "%s", database->name);
+	import_step_word(plan, "release=true");
+	import_step_begin(plan, "pcs resource delete");
+	import_step_word(plan, "%s",
+	    database->clone[0] == '\0' ? database->name : database->clone);
+}
+
+/* Returns true if the keeper answers, and has never heard of the database: no
+ * node could start it. */
+static bool
+is_unknown(const char *name)
+{
+	struct json_document document;
+	struct why why;
+	bool is;
+
+	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+		return false;
+	is = status_lookup_database(&document, name, &why) == NULL;
+	json_read_close(&document);
+	return is;
+}
+
+/* Returns false and sets *why if the database cannot be released, because a
+ * node has an agent without the parameter "release": that agent would stop the
+ * database. */
+static bool
+can_release(const struct cib_database *database, struct why *why)
+{
+	struct json_document document;
+	const struct json_value *node;
+	bool knows = true;
+
+	if (!inquiry_document(REQUEST_STATUS, database->name, &document, why))
+		return false;
+	for (node = json_read_first(
+		 json_read_first(document.root, "databases"), "nodes");
+	     node != NULL && knows; node = node->next) {
+		knows = !status_lookup_is_older(node, RELEASE_SINCE);
+		if (!knows)
+			why_set(why,
+			    "GaussHA %s on %s would stop the database there: upgrade it first",
+			    json_read_text(node, "version"),
+			    json_read_text(node, "name"));
+	}
+	json_read_close(&document);
+	return knows;
+}
+
+static bool
+confirm_undo(const struct import_plan *plan, const char *name,
+    const struct arguments *arguments, struct why *why)
+{
+	struct summary summary = { 0 };
+
+	fputs(
+	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
+	    "# of a node, and only your firewall protects the replication port.\n"
+	    "# The database keeps running with its previous settings. The cluster will no\n# longer start or promote it:\n",
+	    stdout);
+	import_script_print_steps(plan, 0, plan->nsteps, stdout);
+	(void)fflush(stdout);
+	summary_add(&summary, "Action", "the cluster stops managing %s", name);
+	summary_add(&summary, "Nodes",
+	    "no failover, and the cluster does not start it after a boot");
+	summary_add(&summary, "Clients",
+	    "stay connected; a virtual IP no longer follows the primary");
+	summary_add(&summary, "Data",
+	    "is unchanged, but the packet filter no longer protects it");
+	summary_add(&summary, "Undo", "gaussha adopt --apply");
+	if (arguments->yes ||
+	    summary_confirm(&summary, "Run these commands? Type yes:", "yes"))
+		return true;
+	why_set(why, SUMMARY_DECLINED);
+	return false;
+}
+
+/* The other nodes' keepers report the end of their instances a moment later. */
+static bool
+release_record(const char *name, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), RELEASE_MS);
+	static struct request request;
+	bool ok;
+
+	if (is_unknown(name))
+		return true;
+	if (!inquiry_make(REQUEST_RELEASE, name, &request, why))
+		return false;
+	progress_begin("waiting for all nodes to release %s", name);
+	do
+		ok = inquiry_tell(&request, why);
+	while (!ok && follow_wait(until));
+	progress_end();
+	return ok;
+}
+
+static bool
+is_resource(const struct cib *cib, const char *name)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* The keepers do not know the directory of a deleted resource, but only an
+ * unfinished command leaves a primary in its record. */
+static bool
+is_meant(const struct json_value *database, const char *operand)
+{
+	const char *name = json_read_text(database, "name");
+	size_t n = strlen(name);
+
+	if (operand[0] == '/')
+		return json_read_number(
+			   json_read_member(
+			       json_read_member(database, "record"), "primary"),
+			   "id") != 0;
+	return operand[0] == '\0' ||
+	       (strncmp(operand, name, n) == 0 &&
+		   (operand[n] == '\0' || strcmp(operand + n, "-clone") == 0));
+}
+
+/* Finds a database that the keepers still list although its resource is
+ * deleted. Returns false unless there is exactly one. */
+static bool
+find_deleted(
+    const struct cib *cib, const char *operand, char ret_name[CIB_NAME_MAX])
+{
+	struct json_document document;
+	unsigned n = 0;
+	struct why why;
+
+	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+		return false;
+	for (const struct json_value *database =
+		 json_read_first(document.root, "databases");
+	     database != NULL; database = database->next) {
+		const char *name = json_read_text(database, "name");
+
+		if (is_resource(cib, name) || !is_meant(database, operand))
+			continue;
+		snprintf(ret_name, CIB_NAME_MAX, "%s", name);
+		n++;
+	}
+	json_read_close(&document);
+	return n == 1;
+}
+
+static void
+warn_of_archive(const struct cib_database *database)
+{
+	static struct instance instance;
+	struct conf_setting command = { .name = "archive_command" };
+	struct why why;
+
+	if (instance_open_leniently(database->datadir, database->gausshome, 0,
+		0, &instance, &why) == OCF_SUCCESS &&
+	    conf_file_read(&instance, "postgresql.conf", &command, 1, &why) &&
+	    strstr(command.value, "/gaussha/gaussha-archive") != NULL)
+		fputs(
+		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk.\n",
+		    stdout);
+}
+
+/* Nothing promotes a standby once release=true is set. */
+static void
+print_undo_result(bool was_interrupted)
+{
+	fputs(
+	    was_interrupted
+		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
+		: "The database keeps running, and the cluster no longer manages it.\n",
+	    stdout);
+}
+
+static bool
+release_database(const struct cib *cib, const struct cib_database *database,
+    const struct arguments *arguments, struct why *why)
+{
+	static struct import_plan plan;
+
+	if (!is_unknown(database->name) && !can_release(database, why))
+		return false;
+	plan_release(cib, database, &plan);
+	if (!confirm_undo(&plan, database->name, arguments, why))
+		return false;
+	if (!import_apply(&plan, why) || !release_record(database->name, why)) {
+		why_prefix(why, INTERRUPT_REPEAT);
+		return false;
+	}
+	warn_of_archive(database);
+	print_undo_result(database->is_released);
+	return true;
+}
+
+/* Returns the exit status, after printing any error. */
+static int
+adopt_undo(const struct arguments *arguments)
+{
+	static struct check_cluster cluster;
+	const struct cib_database *database;
+	char deleted[CIB_NAME_MAX];
+	struct why why;
+
+	interrupt_advise(INTERRUPT_RESUME);
+	observe_cluster(&cluster);
+	if (!cluster.is_there) {
+		why_prefix(&cluster.why, "Pacemaker does not answer");
+		return tell_failure(&cluster.why);
+	}
+	database = choose_database(&cluster.cib, arguments->operand, &why);
+	if (database != NULL)
+		return !cib_has_open_upgrade(
+			   &cluster.cib, database->name, &why) &&
+			       release_database(
+				   &cluster.cib, database, arguments, &why)
+			   ? 0
+			   : tell_failure(&why);
+	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||
+	    !find_deleted(&cluster.cib, arguments->operand, deleted) ||
+	    !release_record(deleted, &why))
+		return tell_failure(&why);
+	print_undo_result(true);
+	return 0;
+}
 
 /* How long to wait for the first acknowledged commit after the last command. */
 #define TAKEOVER_MS 60000

@@ -6,11 +6,25 @@
 #ifndef CLI_SETUP_DECIDE_PREPARE_H
 #define CLI_SETUP_DECIDE_PREPARE_H
 
+#include <stdbool.h>
+
 #include "cli/check/findings.h"
 #include "cli/setup/archive.h"
-#include "cli/setup/import_plan.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_host.h"
 #include "cli/setup/prepare_facts.h"
-#include "cli/setup/usual_owner.h"
+
+struct host_watchdog;
+struct import_plan;
+
+/*
+ * Adds the steps of gaussha prepare that provide the kernel's software
+ * watchdog, now and after a boot, if the server has no better one.
+ *
+ * has_cluster: the server is a node already.
+ */
+void decide_softdog(const struct host_watchdog *host, bool has_cluster,
+    struct import_plan *plan);
 
 /* The directory that will contain the data in "db", and that of openGauss's
  * programs. */

@@ -8,7 +8,7 @@
 
 #include "cli/check/findings.h"
 #include "cli/setup/adopt_facts.h"
-#include "cli/setup/import_plan.h"
+#include "cli/setup/plan.h"
 
 #define RESOURCES_DATABASE "db" /* the usual name */
 

@@ -8,6 +8,9 @@
 
 #include <stdbool.h>
 
+#include "cli/setup/node_conf.h"
+#include "gauss/sessions/conninfo.h"
+
 struct node_conf;
 struct why;
 
@@ -35,5 +38,25 @@ bool import_mapping_restarts(
 /* Returns the valid tolerance that is nearest to primary_lost_timeout.  No
  * value is refused, because earlier releases accepted all. */
 unsigned import_mapping_tolerance_s(const struct node_conf *conf);
+
+/*
+ * The functions below convert MogHA's section [meta]: the metadatabase and the
+ * name of the cluster.  Pure.
+ */
+
+#define IMPORT_CLUSTER_MAX 33 /* including the NUL */
+
+/* Writes a libpq connection string without the password, or "" if there is no
+ * metadatabase.  Returns false if it does not fit. */
+bool import_meta_conninfo(
+    const struct node_conf *conf, char ret_conninfo[CONNINFO_MAX]);
+
+/*
+ * Makes the cluster's name from ha_name.  Characters that pcs refuses become
+ * '_'. A name that is too long or not ASCII is shortened, and a hash keeps it
+ * unique.
+ */
+void import_meta_cluster(
+    const struct node_conf *conf, char ret_cluster[IMPORT_CLUSTER_MAX]);
 
 #endif

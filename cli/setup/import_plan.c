@@ -9,15 +9,417 @@
 #include "cli/cib.h"
 #include "cli/items.h"
 #include "cli/setup/cluster_steps.h"
-#include "cli/setup/import_check.h"
-#include "cli/setup/import_here.h"
 #include "cli/setup/import_mapping.h"
-#include "cli/setup/import_meta.h"
-#include "cli/setup/import_notes.h"
-#include "cli/setup/import_step.h"
-#include "cli/setup/resource_steps.h"
+#include "cli/setup/plain_text.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_host.h"
+#include "cli/setup/plan_print.h"
+#include "cli/setup/vip_address.h"
+#include "cli/table.h"
+#include "cli/tolerance_settings.h"
 #include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
+
+const char import_check_zones[IMPORT_ZONES_MAX][8] = { "zone1", "zone2",
+	"zone3" };
+
+static const char *
+value(const struct plan_of *conversion, const char *section, const char *name)
+{
+	return node_conf_value(conversion->conf, section, name);
+}
+
+/* The setting must exist. */
+static unsigned
+line_of(const struct plan_of *conversion, const char *section, const char *name)
+{
+	return node_conf_find(conversion->conf, section, name)->line;
+}
+
+/* Finds the cluster node with one of the host's addresses, or with its
+ * section's name.  Returns NULL if there is none. */
+static const char *
+node_of(const struct plan_of *conversion, const char *section)
+{
+	const char *list = value(conversion, section, "heartbeat_ips");
+	const char *node = import_here_node(
+	    conversion->here, value(conversion, section, "ip"));
+	char address[NODE_CONF_NAME_MAX];
+
+	while (node == NULL && items_take(&list, address))
+		node = import_here_node(conversion->here, address);
+	for (unsigned i = 0; node == NULL && i < conversion->here->naddresses;
+	     i++)
+		if (strcmp(conversion->here->addresses[i].node, section) == 0)
+			node = section;
+	return node;
+}
+
+static bool
+has_own_ip(const struct plan_of *conversion, const char *section)
+{
+	const char *ip = value(conversion, section, "ip");
+
+	for (unsigned i = 0; i < conversion->nhosts; i++)
+		if (items_same(
+			value(conversion, conversion->hosts[i], "ip"), ip)) {
+			why_set(conversion->why,
+			    "line %u: [%s] has the same ip as [%s]: %s",
+			    line_of(conversion, section, "ip"), section,
+			    conversion->hosts[i], ip);
+			return false;
+		}
+	return true;
+}
+
+static bool
+find_hosts(struct plan_of *conversion)
+{
+	for (unsigned i = 1; i <= IMPORT_HOSTS_MAX; i++) {
+		char *section = conversion->hosts[conversion->nhosts];
+		const char *node;
+
+		snprintf(
+		    section, sizeof(conversion->hosts[0]), "host%u", i % 10);
+		if (value(conversion, section, "ip")[0] == '\0')
+			continue;
+		if (!has_own_ip(conversion, section))
+			return false;
+		node = node_of(conversion, section);
+		conversion->is_member[conversion->nhosts] = node != NULL;
+		snprintf(conversion->names[conversion->nhosts++],
+		    sizeof(conversion->names[0]), "%s",
+		    node == NULL ? section : node);
+	}
+	if (conversion->nhosts >= 2)
+		return true;
+	why_set(conversion->why,
+	    "it has %u nodes with an ip in [host1] to [host9], but a cluster needs at least 2",
+	    conversion->nhosts);
+	return false;
+}
+
+static bool
+has_host(const struct plan_of *conversion, const char *name)
+{
+	for (unsigned i = 0; i < conversion->nhosts; i++)
+		if (items_same(conversion->hosts[i], name))
+			return true;
+	return false;
+}
+
+static bool
+are_hosts(const struct plan_of *conversion, const char *zone, const char *name)
+{
+	const char *list = value(conversion, zone, name);
+	char host[NODE_CONF_NAME_MAX];
+
+	while (!items_are_over(list)) {
+		bool has_item = items_take(&list, host);
+
+		if (has_item && has_host(conversion, host))
+			continue;
+		why_set(conversion->why,
+		    "line %u: %s of [%s]: there is no section [%s] with an ip",
+		    line_of(conversion, zone, name), name, zone,
+		    has_item ? host : list);
+		return false;
+	}
+	return true;
+}
+
+/* A virtual address must not be a node's own address. */
+static bool
+is_free(const struct plan_of *conversion, const char *zone)
+{
+	const char *vip = value(conversion, zone, "vip");
+	char address[NODE_CONF_NAME_MAX];
+
+	snprintf(address, sizeof(address), "%.*s", (int)strcspn(vip, "/"), vip);
+	for (unsigned i = 0; i < conversion->nhosts; i++)
+		if (items_have(value(conversion, conversion->hosts[i], "ip"),
+			address) ||
+		    items_have(value(conversion, conversion->hosts[i],
+				   "heartbeat_ips"),
+			address)) {
+			why_set(conversion->why,
+			    "line %u: vip of [%s] is an own address of [%s], but must be a free address: %s",
+			    line_of(conversion, zone, "vip"), zone,
+			    conversion->hosts[i], vip);
+			return false;
+		}
+	return true;
+}
+
+/* Fills in the hosts.  Returns false and sets *conversion->why if the file is
+ * invalid. The functions that make the plan do not check the values again. */
+static bool
+import_check(struct plan_of *conversion)
+{
+	char conninfo[CONNINFO_MAX];
+
+	if (conversion->conf->n == 0) {
+		why_set(conversion->why, "it has no settings");
+		return false;
+	}
+	if (value(conversion, "config", "db_datadir")[0] == '\0') {
+		why_set(conversion->why, "[config] has no db_datadir");
+		return false;
+	}
+	if (!import_meta_conninfo(conversion->conf, conninfo)) {
+		why_set(conversion->why,
+		    "host, port, db and user of [meta] make a connection string of more than %d bytes",
+		    CONNINFO_MAX - 1);
+		return false;
+	}
+	if (!import_mapping_check(conversion->conf, conversion->why) ||
+	    !find_hosts(conversion))
+		return false;
+	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++) {
+		const char *zone = import_check_zones[z];
+
+		if (!are_hosts(conversion, zone, "hosts") ||
+		    !are_hosts(conversion, zone, "cascades") ||
+		    !is_free(conversion, zone))
+			return false;
+	}
+	return true;
+}
+
+/* --apply fails with the first obstacle, since others may follow from it. */
+static void
+note_obstacle(const struct plan_of *conversion, const struct why *why)
+{
+	import_step_note(conversion->plan, "%s", why->text);
+	if (conversion->plan->obstacle.text[0] == '\0')
+		conversion->plan->obstacle = *why;
+}
+
+static void
+note_installation(const struct plan_of *conversion)
+{
+	struct why why;
+
+	if (conversion->here->unsupported.text[0] != '\0')
+		note_obstacle(conversion, &conversion->here->unsupported);
+	if (!conversion->here->is_guess)
+		return;
+	why_set(&why,
+	    "gausshome=%s is a guess, since no openGauss was found on this host: run GAUSSHOME=DIRECTORY gaussha import FILE",
+	    conversion->here->gausshome);
+	note_obstacle(conversion, &why);
+}
+
+static void
+note_members(const struct plan_of *conversion)
+{
+	const struct import_here *here = conversion->here;
+	char nodes[256] = "";
+	struct why why;
+
+	if (!here->has_cluster) {
+		why_set(&why,
+		    "there is no cluster on this host yet: the first commands that gaussha import prints create it");
+		note_obstacle(conversion, &why);
+		return;
+	}
+	for (unsigned i = 0; i < here->naddresses; i++)
+		if (!items_have(nodes, here->addresses[i].node))
+			items_append(
+			    nodes, sizeof(nodes), here->addresses[i].node);
+	for (unsigned h = 0; h < conversion->nhosts; h++) {
+		if (conversion->is_member[h])
+			continue;
+		why_set(&why,
+		    "[%s], %s, is not a node of the cluster on this host, which has%s",
+		    conversion->hosts[h],
+		    node_conf_value(
+			conversion->conf, conversion->hosts[h], "ip"),
+		    nodes);
+		note_obstacle(conversion, &why);
+	}
+}
+
+static bool
+zone_has(const struct plan_of *conversion, unsigned zone, const char *name,
+    const char *item)
+{
+	return items_have(
+	    node_conf_value(conversion->conf, import_check_zones[zone], name),
+	    item);
+}
+
+/* The plan sets a node's attribute once for each zone, so the last one wins. */
+static void
+note_zones(const struct plan_of *conversion)
+{
+	for (unsigned h = 0; h < conversion->nhosts; h++) {
+		const char *first = NULL, *last = NULL;
+
+		for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
+			if (zone_has(
+				conversion, z, "hosts", conversion->hosts[h])) {
+				last = import_check_zones[z];
+				first = first == NULL ? last : first;
+			}
+		if (first != last)
+			import_step_note(conversion->plan,
+			    "line %u: %s of [%s] is already in [%s], but a node has only one zone: it gets %s, and may run the virtual addresses of both",
+			    node_conf_find(conversion->conf, last, "hosts")
+				->line,
+			    conversion->hosts[h], last, first, last);
+	}
+}
+
+/* Returns true if half of all nodes are in this zone, so that the other half
+ * depends on the quorum device. */
+static bool
+is_half(const struct plan_of *conversion, unsigned zone)
+{
+	unsigned n = 0;
+
+	for (unsigned h = 0; h < conversion->nhosts; h++)
+		n += zone_has(conversion, zone, "hosts", conversion->hosts[h]);
+	return n * 2 == conversion->nhosts;
+}
+
+/* Returns true if another zone lists this gateway. */
+static bool
+outlives(const struct plan_of *conversion, const char *gateway, unsigned zone)
+{
+	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
+		if (z != zone && zone_has(conversion, z, "ping_list", gateway))
+			return true;
+	return false;
+}
+
+/* Warns if a zone's failure would leave too few gateways.  MogHA's nodes ping
+ * the gateways of their own zone only.  With GaussHA every node pings all
+ * gateways, and more than half of them must answer. */
+static void
+note_gateways(const struct plan_of *conversion)
+{
+	char gateway[NODE_CONF_NAME_MAX];
+
+	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++) {
+		const char *list = conversion->plan->gateways;
+		unsigned n = 0, nleft = 0;
+
+		for (; items_take(&list, gateway); n++)
+			nleft += outlives(conversion, gateway, z);
+		if (n == 0 || nleft * 2 > n || !is_half(conversion, z))
+			continue;
+		import_step_note(conversion->plan,
+		    "every node pings all gateways, and more than half must answer: if %s fails together with its gateways, %u of %u are left, and the other nodes stop too. Add a gateway that does not depend on any zone to ping_list of all zones",
+		    import_check_zones[z], nleft, n);
+		return;
+	}
+	if (conversion->plan->gateways[0] == '\0' &&
+	    conversion->nhosts % 2 == 0)
+		import_step_note(conversion->plan,
+		    "%u nodes and no ping_list: when half of them fail, the other half stops. Set a gateway on every node: gaussha quorum enable --gateway ADDRESS",
+		    conversion->nhosts);
+}
+
+/* Only a virtual address can have a prefix length in this file. */
+static void
+note_broadcast(const struct plan_of *conversion, const char *zone)
+{
+	const char *list = node_conf_value(conversion->conf, zone, "ping_list");
+	const char *vip = node_conf_value(conversion->conf, zone, "vip");
+	char gateway[NODE_CONF_NAME_MAX];
+
+	while (items_take(&list, gateway))
+		if (vip_address_broadcasts(vip, gateway))
+			import_step_note(conversion->plan,
+			    "line %u: %s in ping_list of [%s] looks like a broadcast address, which counts as a gateway that never answers: write the router's address instead",
+			    node_conf_find(conversion->conf, zone, "ping_list")
+				->line,
+			    gateway, zone);
+}
+
+/* A missing key keeps the meaning that earlier releases gave it, although
+ * MogHA's differs. */
+static void
+note_defaults(const struct plan_of *conversion)
+{
+	if (node_conf_value(conversion->conf, "config", "lite_mode")[0] == '\0')
+		import_step_note(conversion->plan,
+		    "lite_mode is not set, and False is assumed although MogHA's default is True: GaussHA will write synchronous_standby_names, and fail over more than once. For a pair that should not, write lite_mode=True in [config]");
+	if (node_conf_value(conversion->conf, "config",
+		"primary_down_handle_method")[0] == '\0')
+		import_step_note(conversion->plan,
+		    "primary_down_handle_method is not set, and failover is assumed although MogHA's template has restart: to restart a crashed primary on its node first, write primary_down_handle_method=restart in [config]");
+}
+
+static void
+note_timeout(
+    const struct plan_of *conversion, const char *name, const char *reason)
+{
+	const struct node_conf_entry *entry =
+	    node_conf_find(conversion->conf, "config", name);
+	char tolerance[16];
+
+	snprintf(
+	    tolerance, sizeof(tolerance), "%u", conversion->plan->tolerance_s);
+	if (entry != NULL && entry->value[0] != '\0' &&
+	    strcmp(entry->value, tolerance) != 0)
+		import_step_note(conversion->plan,
+		    "line %u: %s becomes %s s, because %s", entry->line, name,
+		    tolerance, reason);
+}
+
+static void
+note_cluster(const struct plan_of *conversion)
+{
+	const struct node_conf_entry *name =
+	    node_conf_find(conversion->conf, "meta", "ha_name");
+	char cluster[IMPORT_CLUSTER_MAX];
+
+	if (name == NULL || name->value[0] == '\0')
+		return;
+	import_meta_cluster(conversion->conf, cluster);
+	if (strcmp(name->value, cluster) != 0)
+		import_step_note(conversion->plan,
+		    "line %u: ha_name %s is too long for pcs or has characters that it refuses: the cluster and its events are named %s",
+		    name->line, name->value, cluster);
+}
+
+static void
+note_settings(const struct plan_of *conversion)
+{
+	for (unsigned i = 0; i < conversion->conf->n; i++) {
+		const struct node_conf_entry *entry =
+		    &conversion->conf->list[i];
+
+		if (!import_mapping_is_known(entry->section, entry->name))
+			import_step_note(conversion->plan,
+			    "line %u: %s of [%s] is unknown and not taken over",
+			    entry->line, entry->name, entry->section);
+		else if (!plain_text_is_utf8(entry->value))
+			import_step_note(conversion->plan,
+			    "line %u: %s of [%s] is not in UTF-8, and its bytes are not converted: save the file as UTF-8",
+			    entry->line, entry->name, entry->section);
+	}
+}
+
+void
+import_notes(const struct plan_of *conversion)
+{
+	note_installation(conversion);
+	note_members(conversion);
+	note_zones(conversion);
+	note_gateways(conversion);
+	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
+		note_broadcast(conversion, import_check_zones[z]);
+	note_cluster(conversion);
+	note_settings(conversion);
+	note_defaults(conversion);
+	note_timeout(conversion, "primary_lost_timeout",
+	    "the tolerance is in " TOLERANCE_RANGE);
+	note_timeout(conversion, "primary_lonely_timeout",
+	    "one tolerance replaces it and primary_lost_timeout");
+}
 
 /* The most links of a node in addition to the first.  With more, the command
  * for nine nodes would not fit. */
@@ -29,18 +431,12 @@
 static const char (*const zones)[8] = import_check_zones;
 
 static const char *
-value(const struct plan_of *of, const char *section, const char *name)
+config(const struct plan_of *conversion, const char *name)
 {
-	return node_conf_value(of->conf, section, name);
+	return value(conversion, "config", name);
 }
 
-static const char *
-config(const struct plan_of *of, const char *name)
-{
-	return value(of, "config", name);
-}
-
-/* Takes the next address that differs from the host's ip.  Returns false at the
+/* Reads the next address that differs from the host's ip.  Returns false at the
  * end of the list. */
 static bool
 next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
@@ -54,13 +450,15 @@ next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 /* The host's ip is the address of the first link. */
 static void
 describe_node(
-    const struct plan_of *of, unsigned i, struct cluster_node *ret_node)
+    const struct plan_of *conversion, unsigned i, struct cluster_node *ret_node)
 {
-	const char *more = value(of, of->hosts[i], "heartbeat_ips");
-	const char *ip = value(of, of->hosts[i], "ip");
+	const char *more =
+	    value(conversion, conversion->hosts[i], "heartbeat_ips");
+	const char *ip = value(conversion, conversion->hosts[i], "ip");
 	char link[NODE_CONF_NAME_MAX];
 
-	snprintf(ret_node->name, sizeof(ret_node->name), "%s", of->names[i]);
+	snprintf(
+	    ret_node->name, sizeof(ret_node->name), "%s", conversion->names[i]);
 	snprintf(ret_node->addresses[0], sizeof(ret_node->addresses[0]),
 	    "%.63s", ip);
 	ret_node->naddresses = 1;
@@ -71,76 +469,81 @@ describe_node(
 /* Corosync requires the same number of links on all nodes, so use the
  * lowest. */
 static void
-plan_cluster(const struct plan_of *of)
+plan_cluster(const struct plan_of *conversion)
 {
 	struct cluster_node nodes[IMPORT_HOSTS_MAX] = { 0 };
 	unsigned least = LINKS_MAX + 1;
 	char name[IMPORT_CLUSTER_MAX];
 
-	for (unsigned i = 0; i < of->nhosts; i++) {
-		describe_node(of, i, &nodes[i]);
+	for (unsigned i = 0; i < conversion->nhosts; i++) {
+		describe_node(conversion, i, &nodes[i]);
 		if (nodes[i].naddresses < least)
 			least = nodes[i].naddresses;
 	}
-	for (unsigned i = 0; i < of->nhosts; i++)
+	for (unsigned i = 0; i < conversion->nhosts; i++)
 		nodes[i].naddresses = least;
-	import_meta_cluster(of->conf, name);
-	cluster_steps_authorise(nodes, of->nhosts, of->plan);
-	cluster_steps_set_up(name, nodes, of->nhosts,
-	    import_mapping_tolerance_s(of->conf),
-	    config(of, "primary_lost_timeout")[0] != '\0'
+	import_meta_cluster(conversion->conf, name);
+	cluster_steps_authorise(nodes, conversion->nhosts, conversion->plan);
+	cluster_steps_set_up(name, nodes, conversion->nhosts,
+	    import_mapping_tolerance_s(conversion->conf),
+	    config(conversion, "primary_lost_timeout")[0] != '\0'
 		? "for primary_lost_timeout"
 		: "MogHA's default of primary_lost_timeout",
-	    of->plan);
-	of->plan->nfirst = of->plan->nsteps;
+	    conversion->plan);
+	conversion->plan->nfirst = conversion->plan->nsteps;
 }
 
 /* Writes the gateways of all zones to the plan, each of them once. */
 static void
-plan_quorum(const struct plan_of *of)
+plan_quorum(const struct plan_of *conversion)
 {
 	struct tolerance_timers timers =
-	    tolerance_timers(of->plan->tolerance_s);
-	char *gateways = of->plan->gateways, item[NODE_CONF_NAME_MAX];
+	    tolerance_timers(conversion->plan->tolerance_s);
+	char *gateways = conversion->plan->gateways, item[NODE_CONF_NAME_MAX];
 
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
-		for (const char *list = value(of, zones[z], "ping_list");
+		for (const char *list =
+			 value(conversion, zones[z], "ping_list");
 		     items_take(&list, item);)
 			if (!items_have(gateways, item))
-				items_append(
-				    gateways, sizeof(of->plan->gateways), item);
+				items_append(gateways,
+				    sizeof(conversion->plan->gateways), item);
 	if (gateways[0] != '\0')
-		snprintf(of->plan->quorum, sizeof(of->plan->quorum),
+		snprintf(conversion->plan->quorum,
+		    sizeof(conversion->plan->quorum),
 		    "quorum {\n    provider: corosync_votequorum\n"
 		    "    wait_for_all: 0\n    device {\n"
 		    "        model: gateway\n        votes: %u\n"
 		    "        timeout: %u\n"
 		    "        sync_timeout: %u\n        gateway {\n"
 		    "            address:%s\n        }\n    }\n}\n",
-		    decide_device_votes(of->nhosts), timers.device_timeout_ms,
-		    timers.sync_timeout_ms, gateways);
+		    decide_device_votes(conversion->nhosts),
+		    timers.device_timeout_ms, timers.sync_timeout_ms, gateways);
 }
 
 /* Plans the node attributes with the zones.  They determine where the first
  * primary runs, and do not move it later, so they must be set before the
  * database resource exists. */
 static void
-plan_zones(const struct plan_of *of)
+plan_zones(const struct plan_of *conversion)
 {
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
-		for (unsigned h = 0; h < of->nhosts; h++) {
-			if (!items_have(
-				value(of, zones[z], "hosts"), of->hosts[h]))
+		for (unsigned h = 0; h < conversion->nhosts; h++) {
+			if (!items_have(value(conversion, zones[z], "hosts"),
+				conversion->hosts[h]))
 				continue;
-			import_step_begin(of->plan, "pcs node attribute");
-			import_step_word(of->plan, "%s", of->names[h]);
-			import_step_word(of->plan, "zone=%s", zones[z]);
+			import_step_begin(
+			    conversion->plan, "pcs node attribute");
+			import_step_word(
+			    conversion->plan, "%s", conversion->names[h]);
+			import_step_word(conversion->plan, "zone=%s", zones[z]);
 		}
 }
 
 /* Adds a parameter with a list, unless it has fewer items than that. */
 static void
-add_list(const struct plan_of *of, const char *name, char *list, unsigned least)
+add_list(const struct plan_of *conversion, const char *name, char *list,
+    unsigned least)
 {
 	unsigned n = 0;
 
@@ -148,36 +551,36 @@ add_list(const struct plan_of *of, const char *name, char *list, unsigned least)
 		if (*c == ' ' && n++ > 0)
 			*c = ',';
 	if (n >= least)
-		import_step_word(of->plan, "%s=%s", name, list + 1);
+		import_step_word(conversion->plan, "%s=%s", name, list + 1);
 }
 
 /* With a single zone the parameter "zones" would have no effect. */
 static void
-add_zones(const struct plan_of *of)
+add_zones(const struct plan_of *conversion)
 {
 	char names[32] = "",
 	     cascades[IMPORT_HOSTS_MAX * SETTINGS_VALUE_MAX + 1] = "";
 
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
-		if (value(of, zones[z], "hosts")[0] != '\0')
+		if (value(conversion, zones[z], "hosts")[0] != '\0')
 			items_append(names, sizeof(names), zones[z]);
-	for (unsigned h = 0; h < of->nhosts; h++)
+	for (unsigned h = 0; h < conversion->nhosts; h++)
 		for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
-			if (items_have(value(of, zones[z], "cascades"),
-				of->hosts[h])) {
-				items_append(
-				    cascades, sizeof(cascades), of->names[h]);
+			if (items_have(value(conversion, zones[z], "cascades"),
+				conversion->hosts[h])) {
+				items_append(cascades, sizeof(cascades),
+				    conversion->names[h]);
 				break;
 			}
-	add_list(of, "zones", names, 2);
-	add_list(of, "cascades", cascades, 1);
+	add_list(conversion, "zones", names, 2);
+	add_list(conversion, "cascades", cascades, 1);
 }
 
 static void
-read_restarts(
-    const struct plan_of *of, unsigned *ret_times, unsigned *ret_seconds)
+read_restarts(const struct plan_of *conversion, unsigned *ret_times,
+    unsigned *ret_seconds)
 {
-	const char *text = config(of, "restart_strategy");
+	const char *text = config(conversion, "restart_strategy");
 
 	(void)import_mapping_restarts(
 	    text[0] == '\0' ? RESTARTS_TEXT : text, ret_times, ret_seconds);
@@ -185,64 +588,69 @@ read_restarts(
 
 /* Adds only values that differ from the resource agent's defaults. */
 static void
-add_failures(const struct plan_of *of)
+add_failures(const struct plan_of *conversion)
 {
-	const char *double_primary = config(of, "double_primary_timeout");
+	const char *double_primary =
+	    config(conversion, "double_primary_timeout");
 	unsigned times, seconds;
 
-	read_restarts(of, &times, &seconds);
-	if (items_same(config(of, "primary_down_handle_method"), "restart")) {
-		import_step_word(of->plan, "on_primary_failure=restart");
-		import_step_word(of->plan, "restart_limit=%u", times);
-		import_step_word(of->plan, "restart_window=%u", seconds);
+	read_restarts(conversion, &times, &seconds);
+	if (items_same(
+		config(conversion, "primary_down_handle_method"), "restart")) {
+		import_step_word(
+		    conversion->plan, "on_primary_failure=restart");
+		import_step_word(conversion->plan, "restart_limit=%u", times);
+		import_step_word(
+		    conversion->plan, "restart_window=%u", seconds);
 	}
 	if (double_primary[0] != '\0' &&
 	    atoi(double_primary) != DOUBLE_PRIMARY_S)
-		import_step_word(of->plan, "double_primary_timeout=%d",
+		import_step_word(conversion->plan, "double_primary_timeout=%d",
 		    atoi(double_primary));
-	if (import_mapping_is_off(config(of, "uce_error_detection")))
-		import_step_word(of->plan, "uce_detection=false");
+	if (import_mapping_is_off(config(conversion, "uce_error_detection")))
+		import_step_word(conversion->plan, "uce_detection=false");
 }
 
 static void
-add_metadatabase(const struct plan_of *of)
+add_metadatabase(const struct plan_of *conversion)
 {
 	char conninfo[CONNINFO_MAX];
 
-	if (!import_meta_conninfo(of->conf, conninfo) || conninfo[0] == '\0')
+	if (!import_meta_conninfo(conversion->conf, conninfo) ||
+	    conninfo[0] == '\0')
 		return;
-	of->plan->has_metadatabase = true;
-	import_step_word(of->plan, "metadatabase=%s", conninfo);
+	conversion->plan->has_metadatabase = true;
+	import_step_word(conversion->plan, "metadatabase=%s", conninfo);
 }
 
 static void
-plan_database(const struct plan_of *of)
+plan_database(const struct plan_of *conversion)
 {
-	struct import_plan *plan = of->plan;
-	const char *port = config(of, "db_port");
+	struct import_plan *plan = conversion->plan;
+	const char *port = config(conversion, "db_port");
 	unsigned times, seconds;
 
 	import_step_begin(plan, "pcs property set load-threshold=0%");
 	import_step_begin(plan, CIB_SET_TRANSITION_DELAY);
-	resource_steps_database(
-	    plan, "db", config(of, "db_datadir"), of->here->gausshome);
+	resource_steps_database(plan, "db", config(conversion, "db_datadir"),
+	    conversion->here->gausshome);
 	if (port[0] != '\0')
 		import_step_word(plan, "port=%s", port);
 	/* With two nodes, the primary must be able to continue alone, as with
 	 * MogHA. */
-	if (import_mapping_is_on(config(of, "lite_mode")))
+	if (import_mapping_is_on(config(conversion, "lite_mode")))
 		import_step_word(plan, "mode=lite");
-	else if (of->nhosts == 2)
+	else if (conversion->nhosts == 2)
 		import_step_add(plan, "sync_standbys=1 sync_least=0");
-	add_zones(of);
-	add_failures(of);
-	add_metadatabase(of);
-	read_restarts(of, &times, &seconds);
+	add_zones(conversion);
+	add_failures(conversion);
+	add_metadatabase(conversion);
+	read_restarts(conversion, &times, &seconds);
 	import_step_add(plan, IMPORT_STEP_OPERATIONS " meta");
 	import_step_word(plan, "migration-threshold=%u", times);
 	import_step_word(plan, "failure-timeout=%us", seconds);
-	/* This word must be last: future versions of pcs apply options after it
-	 * to the clone. */
+	/* This argument must be last: future versions of pcs apply options
+	 * after it to the clone. */
 	import_step_word(plan, "promotable");
 }
 
@@ -250,37 +658,40 @@ plan_database(const struct plan_of *of)
  * are configured contains all of them.  Without influence=false the constraints
  * of the address would also influence which node Pacemaker promotes. */
 static void
-plan_vip(const struct plan_of *of, unsigned number)
+plan_vip(const struct plan_of *conversion, unsigned number)
 {
 	const char *zone = zones[number - 1];
-	const char *inside = value(of, zone, "hosts");
+	const char *inside = value(conversion, zone, "hosts");
 	char name[16], outside[IMPORT_HOSTS_MAX * SETTINGS_VALUE_MAX + 1] = "";
 
-	if (value(of, zone, "vip")[0] == '\0')
+	if (value(conversion, zone, "vip")[0] == '\0')
 		return;
-	for (unsigned h = 0; inside[0] != '\0' && h < of->nhosts; h++)
-		if (!items_have(inside, of->hosts[h]))
-			items_append(outside, sizeof(outside), of->names[h]);
+	for (unsigned h = 0; inside[0] != '\0' && h < conversion->nhosts; h++)
+		if (!items_have(inside, conversion->hosts[h]))
+			items_append(
+			    outside, sizeof(outside), conversion->names[h]);
 	snprintf(name, sizeof(name), "vip%u", number);
-	resource_steps_address(of->plan, name, value(of, zone, "vip"));
-	resource_steps_bind(of->plan, name, "db-clone",
+	resource_steps_address(
+	    conversion->plan, name, value(conversion, zone, "vip"));
+	resource_steps_bind(conversion->plan, name, "db-clone",
 	    outside[0] != '\0' ? "influence=false" : "");
 	if (outside[0] != '\0') {
-		import_step_begin(of->plan, "pcs constraint location");
-		import_step_word(of->plan, "%s", name);
-		import_step_word(of->plan, "avoids");
-		import_step_add(of->plan, outside + 1);
+		import_step_begin(conversion->plan, "pcs constraint location");
+		import_step_word(conversion->plan, "%s", name);
+		import_step_word(conversion->plan, "avoids");
+		import_step_add(conversion->plan, outside + 1);
 	}
-	resource_steps_enable(of->plan, name);
+	resource_steps_enable(conversion->plan, name);
 }
 
 /* An existing cluster keeps its tolerance, or its timers if it has none. */
 static void
-plan_timeouts(const struct plan_of *of)
+plan_timeouts(const struct plan_of *conversion)
 {
-	struct import_plan *plan = of->plan;
-	unsigned seconds =
-	    of->here->has_cluster ? of->here->tolerance_s : plan->tolerance_s;
+	struct import_plan *plan = conversion->plan;
+	unsigned seconds = conversion->here->has_cluster
+			       ? conversion->here->tolerance_s
+			       : plan->tolerance_s;
 
 	strcpy(plan->database, "db");
 	plan->keeps_other_timers = seconds != plan->tolerance_s;
@@ -292,20 +703,98 @@ bool
 import_plan_make(const struct node_conf *conf, const struct import_here *here,
     struct import_plan *ret_plan, struct why *why)
 {
-	struct plan_of of = {
+	struct plan_of conversion = {
 		.conf = conf, .here = here, .plan = ret_plan, .why = why
 	};
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	if (!import_check(&of))
+	if (!import_check(&conversion))
 		return false;
-	plan_cluster(&of);
-	plan_quorum(&of);
-	plan_zones(&of);
-	plan_database(&of);
+	plan_cluster(&conversion);
+	plan_quorum(&conversion);
+	plan_zones(&conversion);
+	plan_database(&conversion);
 	for (unsigned number = 1; number <= IMPORT_ZONES_MAX; number++)
-		plan_vip(&of, number);
-	plan_timeouts(&of);
-	import_notes(&of);
+		plan_vip(&conversion, number);
+	plan_timeouts(&conversion);
+	import_notes(&conversion);
 	return import_step_check(ret_plan, why);
+}
+
+/* These steps are left to the administrator: gaussha cannot create the
+ * metadatabase's tables or store its password. */
+void
+import_script_print_rest(const struct import_plan *plan, FILE *out)
+{
+	import_script_print_access(plan, out);
+	if (plan->gateways[0] != '\0') {
+		fputs(
+		    "# The gateway as quorum device, on every node whose corosync.conf does not have it\n# yet:\n"
+		    "#     gaussha quorum enable --gateway ",
+		    out);
+		plan_print_arg(
+		    plan->gateways + strspn(plan->gateways, " "), out);
+		fputc('\n', out);
+	}
+	if (plan->keeps_other_timers)
+		fprintf(out,
+		    "# The cluster keeps its timers. To wait as long as MogHA did, once the database serves:\n"
+		    "#     gaussha tolerate %u --apply\n",
+		    plan->tolerance_s);
+	if (plan->has_metadatabase)
+		fputs(
+		    "# The metadatabase needs the tables gaussha_history and gaussha_fencings,\n# doc/metadatabase.md, and its password in .pgpass of the data directory's owner,\n"
+		    "# on every node.\n",
+		    out);
+}
+
+/* Prints each setting and what replaces it, without passwords. */
+static void
+print_settings(const struct node_conf *conf, FILE *out)
+{
+	for (unsigned i = 0; i < conf->n; i++) {
+		const struct node_conf_entry *entry = &conf->list[i];
+
+		table_say_format(out, "# [%s] %s = %s: %s", entry->section,
+		    entry->name,
+		    strstr(entry->name, "password") != NULL ? "..."
+							    : entry->value,
+		    import_mapping_of(entry->section, entry->name));
+	}
+}
+
+static void
+print_quorum(const char *text, FILE *out)
+{
+	fputs(
+	    "# In /etc/corosync/corosync.conf of every node, replace the section quorum with:\n",
+	    out);
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+
+		table_say_format(out, "#     %.*s", (int)n, text);
+		text += n + (text[n] == '\n');
+	}
+}
+
+void
+import_script_print(
+    const struct import_plan *plan, const struct node_conf *conf, FILE *out)
+{
+	fputs("# What replaces each setting:\n", out);
+	print_settings(conf, out);
+	fputc('\n', out);
+	import_script_print_notes(plan, out);
+	fputs("# By hand, if there is no cluster yet:\n", out);
+	import_script_print_steps(plan, 0, plan->nfirst, out);
+	if (plan->quorum[0] != '\0')
+		print_quorum(plan->quorum, out);
+	fputs(
+	    "pcs cluster start --all\n"
+	    "pcs stonith create fence fence_gaussha\n\n"
+	    "# Then, with MogHA stopped and disabled on every node; gaussha import --apply does this:\n",
+	    out);
+	import_script_print_steps(plan, plan->nfirst, plan->nsteps, out);
+	import_script_print_rest(plan, out);
+	fputs("\n# Finally, on one node:\ngaussha check\n", out);
 }

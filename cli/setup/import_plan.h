@@ -1,86 +1,52 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * import_plan.h - a list of commands, and how a node.conf becomes one.  Pure.
+ * import_plan.h - converts MogHA's node.conf into a plan.  Pure, except for the
+ * functions that print it.
  */
 #ifndef CLI_SETUP_IMPORT_PLAN_H
 #define CLI_SETUP_IMPORT_PLAN_H
 
 #include <stdbool.h>
+#include <stdio.h>
 
+#include "cli/settings.h"
+#include "cli/setup/import_mapping.h"
 #include "cli/setup/node_conf.h"
+#include "cli/setup/plan.h"
 #include "lib/why.h"
 
 struct import_here;
+struct plan_of;
 
-#define IMPORT_WORDS_MAX 80
-#define IMPORT_WORD_MAX  512
-#define IMPORT_STEPS_MAX 48
-/* One for each setting, two for each host, and a few for the whole file. */
-#define IMPORT_NOTES_MAX   (NODE_CONF_MAX + 32)
-#define IMPORT_COMMAND_MAX 16384 /* a whole command, quoted */
+/*
+ * import_check() checks that a node.conf describes a possible cluster, and
+ * finds its nodes.  Pure.
+ */
 
-/* What to wait for after a step, because the next step needs it. */
-enum import_await {
-	IMPORT_AWAIT_NOTHING,
-	IMPORT_AWAIT_PRIMARY,  /* a primary that acknowledges commits */
-	IMPORT_AWAIT_STANDBYS, /* a database in a normal state on every node */
-	IMPORT_AWAIT_TAKEOVER, /* also, that a standby could be promoted */
+/* A node.conf that is being converted into a plan. */
+struct plan_of {
+	const struct node_conf *conf;
+	const struct import_here *here;
+	struct import_plan *plan;
+	struct why *why;
+	unsigned nhosts;
+	char hosts[IMPORT_HOSTS_MAX][8]; /* section names: "host1" */
+	/* Their node names.  A host that is not a member yet is named after its
+	 * section. */
+	char names[IMPORT_HOSTS_MAX][SETTINGS_VALUE_MAX];
+	bool is_member[IMPORT_HOSTS_MAX]; /* of the cluster on this host */
 };
 
-struct import_step {
-	const char *why;     /* a comment for the administrator, or NULL */
-	const char *user;    /* runs the command; NULL for root */
-	bool is_shell;       /* words[0] is a shell command */
-	bool takes_password; /* that of hacluster, from stdin */
-	/* The name of the file that it reads from stdin, or NULL, and its
-	 * descriptor.  The name is only printed: the user may replace the file.
-	 */
-	const char *input;
-	int input_fd;
-	bool needs_rules; /* waits for all packet filters */
-	/* Follows "waiting for" while the command runs; NULL for its name. */
-	const char *awaited;
-	enum import_await await;
-	unsigned nwords;
-	char words[IMPORT_WORDS_MAX][IMPORT_WORD_MAX];
-};
+/* The names of the zones' sections. */
+extern const char import_check_zones[IMPORT_ZONES_MAX][8];
 
-struct import_plan {
-	/* The administrator has read the commands: --apply prints only what
-	 * they are for. */
-	bool is_printed;
-	/* The same command continues after a failure, so the remaining steps
-	 * are not listed. */
-	bool is_resumable;
-	/* read by the steps that need a password; 0 for none */
-	int password_fd;
-	/* The first nfirst steps ask for a password or create a cluster, so the
-	 * administrator runs them by hand. */
-	unsigned nfirst;
-	/* The number of all steps. --apply runs those after the first
-	 * nfirst. */
-	unsigned nsteps;
-	struct import_step steps[IMPORT_STEPS_MAX];
-	/* A word or step did not fit, so the plan must be neither printed nor
-	 * run. */
-	bool is_cut;
-	char database[64]; /* the resource for which steps wait */
-	struct {
-		const char *owner;
-		unsigned port, nnodes;
-	} rules;           /* for the steps that need them */
-	char quorum[1280]; /* the section for corosync.conf */
-	char gateways[3 * NODE_CONF_VALUE_MAX +
-		      1]; /* the quorum device's, or "" */
-	bool has_metadatabase;
-	unsigned tolerance_s;    /* of the cluster that the plan sets up */
-	bool keeps_other_timers; /* those of an existing cluster */
-	char cluster_comment[192];
-	const char *local_access; /* local_access.h; NULL: not chosen */
-	unsigned nnotes;
-	struct why notes[IMPORT_NOTES_MAX]; /* see import_notes.h */
-	struct why obstacle;                /* why --apply would fail, or "" */
-};
+/*
+ * The notes say what the administrator must know before following the plan for
+ * a node.conf: what was guessed, left out, or has another meaning here.  Pure.
+ *
+ * Adds the notes to the finished plan, and the reason why --apply would fail.
+ */
+void import_notes(const struct plan_of *conversion);
 
 /*
  * Nodes get the names that the cluster has for their addresses, or are named
@@ -90,5 +56,11 @@ struct import_plan {
 bool import_plan_make(const struct node_conf *conf,
     const struct import_here *here, struct import_plan *ret_plan,
     struct why *why);
+
+/* Prints, as comments, what remains to be done by hand after all steps. */
+void import_script_print_rest(const struct import_plan *plan, FILE *out);
+
+void import_script_print(
+    const struct import_plan *plan, const struct node_conf *conf, FILE *out);
 
 #endif

@@ -113,7 +113,7 @@ put_own_first(struct create_facts *facts)
 	}
 }
 
-/* Takes the nodes of the cluster in corosync.conf, each with one address. */
+/* Reads the nodes of the cluster in corosync.conf, each with one address. */
 static void
 read_cluster_nodes(struct create_facts *facts)
 {

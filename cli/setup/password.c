@@ -11,8 +11,8 @@
 
 #include "cli/interrupt.h"
 #include "cli/setup/file_writer.h"
-#include "cli/setup/import_plan.h"
 #include "cli/setup/plain_text.h"
+#include "cli/setup/plan.h"
 #include "cli/table.h"
 #include "lib/why.h"
 

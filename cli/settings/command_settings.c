@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/settings/rollout.h"
-
+/*
+ * command_settings.c - gaussha set and gaussha hba.
+ *
+ * Every node that is on tries the change; then one step queues it for all
+ * nodes, and each applies its queue.  So an interrupted command has changed
+ * either no node or, seconds later, all of them.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,16 +17,19 @@
 #include "cli/items.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
+#include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/hba_edit.h"
 #include "cli/settings/settings_part.h"
-#include "cli/setup/import_apply.h"
-#include "cli/setup/import_plan.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_apply.h"
 #include "cli/status_lookup.h"
+#include "cli/subcommand.h"
 #include "cli/summary.h"
 #include "cli/table.h"
 #include "cli/tell.h"
 #include "lib/fnv1a.h"
+#include "lib/why.h"
 
 #define NAMES_MAX 4096
 
@@ -394,7 +402,8 @@ has_work(struct why *why)
 	return false;
 }
 
-int
+/* Returns the command's exit status. */
+static int
 rollout_run(const struct arguments *arguments, const struct change *change)
 {
 	struct why why;
@@ -425,4 +434,57 @@ rollout_run(const struct arguments *arguments, const struct change *change)
 		return 0;
 	why_prefix(&why, INTERRUPT_REPEAT);
 	return tell_failure(&why);
+}
+
+int
+command_set(const struct arguments *arguments)
+{
+	static struct change change = { .kind = CHANGE_SET };
+	struct why why;
+
+	for (unsigned i = 0; i < arguments->noperands; i++) {
+		if (!change_add(&change, arguments->operands[i], &why)) {
+			(void)tell_failure(&why);
+			return STATUS_USAGE;
+		}
+		if (!decide_change_setting(&change.items[i], &why))
+			return tell_failure(&why);
+	}
+	return rollout_run(arguments, &change);
+}
+
+/* The rule may be one operand, or one for each column. */
+static bool
+parse_operands(const struct arguments *arguments, struct change *ret_change,
+    struct why *why)
+{
+	bool adds = strcmp(arguments->operand, "add") == 0;
+	char rule[CHANGE_OPERAND_MAX] = "";
+
+	if (!adds && strcmp(arguments->operand, "remove") != 0) {
+		why_set(why,
+		    "hba takes add or remove before the rule, not \"%.200s\"",
+		    arguments->operand);
+		return false;
+	}
+	for (unsigned i = 1; i < arguments->noperands; i++) {
+		size_t n = strlen(rule);
+
+		snprintf(
+		    rule + n, sizeof(rule) - n, "%s ", arguments->operands[i]);
+	}
+	ret_change->kind = adds ? CHANGE_ADD : CHANGE_REMOVE;
+	return change_add(ret_change, rule, why);
+}
+
+int
+command_hba(const struct arguments *arguments)
+{
+	static struct change change;
+	struct why why;
+
+	if (parse_operands(arguments, &change, &why))
+		return rollout_run(arguments, &change);
+	(void)tell_failure(&why);
+	return STATUS_USAGE;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/import_step.h"
+#include "cli/setup/plan.h"
 
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/import_here.h"
+#include "cli/setup/plan_host.h"
 
+#include <arpa/inet.h>
+#include <limits.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/items.h"
+#include "cli/settings.h"
 #include "cli/tolerance_settings.h"
 #include "gauss/files/opts_file.h"
+#include "gauss/files/small_file.h"
 #include "gauss/files/storage_kind.h"
 #include "gauss/instance.h"
 #include "gauss/owner_find.h"
@@ -134,4 +139,115 @@ import_here_node(const struct import_here *here, const char *address)
 		if (items_same(here->addresses[i].address, address))
 			return here->addresses[i].node;
 	return NULL;
+}
+
+void
+usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
+{
+	char server[PATH_MAX];
+	struct account account;
+	struct stat st;
+
+	strcpy(ret_owner, USUAL_OWNER);
+	if (stat(gausshome, &st) != 0)
+		return;
+	snprintf(server, sizeof(server), "%s/bin/gaussdb", gausshome);
+	if (st.st_uid == 0 && (access(server, F_OK) != 0 ||
+				  account_find_named(USUAL_OWNER, &account) ||
+				  stat(USUAL_DIRECTORY, &st) != 0))
+		return;
+	if (st.st_uid != 0 && account_find(st.st_uid, &account))
+		memcpy(ret_owner, account.name, sizeof(account.name));
+}
+
+#define CONF_MAX 65536
+
+bool
+debian_example_is(const char *text)
+{
+	static struct settings corosync;
+	const char *address;
+
+	if (!settings_of_file(text, &corosync) ||
+	    settings_find(&corosync, "nodelist.node.1.ring0_addr") != NULL)
+		return false;
+	address = settings_find(&corosync, "nodelist.node.0.ring0_addr");
+	return address != NULL && strcmp(address, "127.0.0.1") == 0;
+}
+
+bool
+debian_example_exists(void)
+{
+	static char text[CONF_MAX];
+
+	return small_file_read(
+		   "/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
+	       debian_example_is(text);
+}
+
+#define ROUTES_MAX 65536
+
+bool
+default_route_parse(const char *text, char ret_gateway[64])
+{
+	for (; *text != '\0'; text += strcspn(text, "\n") + 1) {
+		unsigned destination, gateway;
+		struct in_addr address;
+
+		if (sscanf(text, "%*s %8x %8x", &destination, &gateway) == 2 &&
+		    destination == 0 && gateway != 0) {
+			/* The kernel prints the address in network byte order,
+			 * so it needs no conversion. */
+			address.s_addr = gateway;
+			return inet_ntop(AF_INET, &address, ret_gateway, 64) !=
+			       NULL;
+		}
+		if (text[strcspn(text, "\n")] == '\0')
+			break;
+	}
+	return false;
+}
+
+bool
+default_route_find(char ret_gateway[64])
+{
+	static char text[ROUTES_MAX];
+
+	return small_file_read("/proc/net", "route", text, sizeof(text)) > 0 &&
+	       default_route_parse(text, ret_gateway);
+}
+
+#define MODULES "/var/lib/selinux/targeted/active/modules"
+
+static bool
+exists(const char *root, const char *name)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s%s", root, name);
+	return access(path, F_OK) == 0;
+}
+
+static bool
+is_enforcing(const char *root)
+{
+	char path[PATH_MAX];
+	FILE *file;
+	int first;
+
+	snprintf(path, sizeof(path), "%s/sys/fs/selinux/enforce", root);
+	file = fopen(path, "re");
+	if (file == NULL)
+		return false;
+	first = fgetc(file);
+	fclose(file);
+	return first == '1';
+}
+
+bool
+selinux_confines_daemons(const char *root)
+{
+	return is_enforcing(root) && exists(root, MODULES "/100") &&
+	       (!exists(root, MODULES "/100/unconfined") ||
+		   exists(root, MODULES "/disabled/unconfined"));
 }

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/import_script.h"
+#include "cli/setup/plan_print.h"
 
 #include <string.h>
 
-#include "cli/setup/import_mapping.h"
-#include "cli/setup/import_step.h"
+#include "cli/check/decide_host_watchdog.h"
+#include "cli/inquiry.h"
 #include "cli/setup/local_access.h"
+#include "cli/setup/plan.h"
+#include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "lib/shell_words.h"
 
@@ -23,8 +25,8 @@ import_script_line(
 	return true;
 }
 
-static void
-print_word(const char *text, FILE *out)
+void
+plan_print_arg(const char *text, FILE *out)
 {
 	/* The longest text is the list of gateways, which needs no escapes. */
 	char word[IMPORT_WORD_MAX * 4 + 3];
@@ -43,7 +45,7 @@ print_command(const struct import_step *step, FILE *out)
 	for (unsigned w = 0; w < step->nwords; w++) {
 		if (w > 0)
 			fputc(' ', out);
-		print_word(step->words[w], out);
+		plan_print_arg(step->words[w], out);
 	}
 	fputc('\n', out);
 }
@@ -115,79 +117,69 @@ import_script_print_access(const struct import_plan *plan, FILE *out)
 	local_access_print(plan, name, out);
 }
 
-/* These steps are left to the administrator: gaussha cannot create the
- * metadatabase's tables or store its password. */
-void
-import_script_print_rest(const struct import_plan *plan, FILE *out)
-{
-	import_script_print_access(plan, out);
-	if (plan->gateways[0] != '\0') {
-		fputs(
-		    "# The gateway as quorum device, on every node whose corosync.conf does not have it\n# yet:\n"
-		    "#     gaussha quorum enable --gateway ",
-		    out);
-		print_word(plan->gateways + strspn(plan->gateways, " "), out);
-		fputc('\n', out);
-	}
-	if (plan->keeps_other_timers)
-		fprintf(out,
-		    "# The cluster keeps its timers. To wait as long as MogHA did, once the database serves:\n"
-		    "#     gaussha tolerate %u --apply\n",
-		    plan->tolerance_s);
-	if (plan->has_metadatabase)
-		fputs(
-		    "# The metadatabase needs the tables gaussha_history and gaussha_fencings,\n# doc/metadatabase.md, and its password in .pgpass of the data directory's owner,\n"
-		    "# on every node.\n",
-		    out);
-}
-
-/* Prints each setting and what replaces it, without passwords. */
 static void
-print_settings(const struct node_conf *conf, FILE *out)
+print_cause(const struct host_watchdog_verdict *verdict, FILE *out)
 {
-	for (unsigned i = 0; i < conf->n; i++) {
-		const struct node_conf_entry *entry = &conf->list[i];
-
-		table_say_format(out, "# [%s] %s = %s: %s", entry->section,
-		    entry->name,
-		    strstr(entry->name, "password") != NULL ? "..."
-							    : entry->value,
-		    import_mapping_of(entry->section, entry->name));
-	}
-}
-
-static void
-print_quorum(const char *text, FILE *out)
-{
-	fputs(
-	    "# In /etc/corosync/corosync.conf of every node, replace the section quorum with:\n",
-	    out);
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-
-		table_say_format(out, "#     %.*s", (int)n, text);
-		text += n + (text[n] == '\n');
-	}
+	table_say_format(out, "# On this node %s.", verdict->objections.text);
+	fprintf(out, "# To get a watchdog:\n#     %s\n", verdict->remedy);
 }
 
 void
-import_script_print(
-    const struct import_plan *plan, const struct node_conf *conf, FILE *out)
+watchdog_notice_soft(const struct host_watchdog_verdict *verdict,
+    const char *database, FILE *out)
 {
-	fputs("# What replaces each setting:\n", out);
-	print_settings(conf, out);
-	fputc('\n', out);
-	import_script_print_notes(plan, out);
-	fputs("# By hand, if there is no cluster yet:\n", out);
-	import_script_print_steps(plan, 0, plan->nfirst, out);
-	if (plan->quorum[0] != '\0')
-		print_quorum(plan->quorum, out);
 	fputs(
-	    "pcs cluster start --all\n"
-	    "pcs stonith create fence fence_gaussha\n\n"
-	    "# Then, with MogHA stopped and disabled on every node; gaussha import --apply does this:\n",
+	    "# WARNING: with lease=soft no node uses a watchdog, so nothing reboots a primary whose\n"
+	    "# keeper hangs. Clients may then read old data, two nodes may have the virtual IP, and\n"
+	    "# with sync_least=0, as in a pair, acknowledged commits may be lost.\n",
 	    out);
-	import_script_print_steps(plan, plan->nfirst, plan->nsteps, out);
-	import_script_print_rest(plan, out);
-	fputs("\n# Finally, on one node:\ngaussha check\n", out);
+	if (verdict->kind == HOST_WATCHDOG_NONE)
+		print_cause(verdict, out);
+	fprintf(out,
+	    "# When \"gaussha prepare\" finds a watchdog on every node, and the database exists:\n"
+	    "#     pcs resource update %s lease=watchdog\n",
+	    database);
+	(void)fflush(out);
+}
+
+void
+watchdog_notice_lack(const struct host_watchdog_verdict *verdict,
+    const char *database, FILE *out)
+{
+	if (verdict->kind == HOST_WATCHDOG_SOFTDOG ||
+	    verdict->kind == HOST_WATCHDOG_HARDWARE)
+		return;
+	fputs("# WARNING: a node without a watchdog is not promoted.\n", out);
+	print_cause(verdict, out);
+	fprintf(out,
+	    "# Or do without, at the risk of lost commits if a primary's keeper hangs:\n"
+	    "#     pcs resource update %s lease=soft\n",
+	    database);
+	(void)fflush(out);
+}
+
+void
+watchdog_notice_nodes(const struct json_value *database, FILE *out)
+{
+	char buf[32];
+
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next)
+		if (strcmp(json_read_text(node, "guard"), "no watchdog") == 0)
+			table_say_format(out,
+			    "# WARNING: %s has no watchdog that works, and is not promoted: \"gaussha check\" there has the remedy.",
+			    status_lookup_name(node, buf));
+	(void)fflush(out);
+}
+
+void
+watchdog_notice_cluster(const char *database, FILE *out)
+{
+	struct json_document document;
+	struct why why;
+
+	if (!inquiry_document(REQUEST_STATUS, database, &document, &why))
+		return;
+	watchdog_notice_nodes(json_read_first(document.root, "databases"), out);
+	json_read_close(&document);
 }

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_replace.h - gaussha replace, which replaces a lost node with a new
+ * machine.  The functions below plan its commands, and are pure.
+ */
+#ifndef CLI_NODES_COMMAND_REPLACE_H
+#define CLI_NODES_COMMAND_REPLACE_H
+
+#include <stdbool.h>
+
+#include "cli/json_read.h"
+#include "cli/setup/plan.h"
+
+struct why;
+
+struct replace_wish {
+	const char *old, *new; /* names of nodes */
+	const char *addresses; /* of the new node, the database's first */
+	unsigned nlinks;       /* in corosync.conf; 0 if unknown */
+	bool is_removed; /* this node's corosync.conf no longer has the old one
+			  */
+};
+
+struct replace_plan {
+	/* The database's addresses.  They are equal if the new machine has the
+	 * old one's. */
+	char from[64], to[64];
+	/* The nodes have the rules of local_access. The keepers then add the
+	 * new address themselves, when the new node has these rules too. */
+	bool is_filtered;
+	/* Both as root on a remaining node, the second when the new machine is
+	 * prepared. */
+	struct import_plan here, last;
+	/* Replaces "here" once that has changed corosync.conf. */
+	struct import_plan rest;
+};
+
+/* Returns false and sets *why if the replacement is not possible. */
+bool replace_plan_make(const struct json_value *database,
+    const struct replace_wish *options, struct replace_plan *ret_plan,
+    struct why *why);
+
+/* Returns the first node without the new address in its configuration, or NULL
+ * if all have it. */
+const char *replace_plan_missing(
+    const struct json_value *database, const char *to);
+
+#endif

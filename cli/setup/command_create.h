@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_create.h - gaussha create, and the text that says what it does or
+ * would do.
+ */
+#ifndef CLI_SETUP_COMMAND_CREATE_H
+#define CLI_SETUP_COMMAND_CREATE_H
+
+#include <stdio.h>
+
+#include "cli/setup/plan.h"
+
+struct adopt_facts;
+
+/* applies: the commands are run, once the caller has confirmed them. */
+void plan_text_print(const struct import_plan *plan,
+    const struct adopt_facts *facts, bool applies, FILE *out);
+
+#endif

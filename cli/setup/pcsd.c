@@ -1,0 +1,380 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/setup/pcsd.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/items.h"
+#include "cli/json_read.h"
+#include "cli/setup/plan_host.h"
+#include "cli/tool.h"
+#include "gauss/files/likeness.h"
+#include "gauss/files/small_file.h"
+#include "lib/json.h"
+#include "lib/run.h"
+#include "lib/why.h"
+
+#define FILE_MAX (256 * 1024)
+#define LETTERS  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+
+/* Accepts only characters that need no quoting in a request. */
+static bool
+copy_checked(const char *text, const char *allowed, char *ret_text, size_t size)
+{
+	size_t n = strlen(text);
+
+	snprintf(ret_text, size, "%s", text);
+	return n > 0 && n < size && strspn(text, allowed) == n;
+}
+
+bool
+pcsd_host_parse(const char *text, const char *node, struct pcsd_host *ret_host)
+{
+	struct json_document document;
+	const struct json_value *host, *destination;
+	struct why why;
+	int64_t port;
+	bool is_usable;
+
+	if (!json_read_open(text, strlen(text), &document, &why))
+		return false;
+	host = json_read_member(
+	    json_read_member(document.root, "known_hosts"), node);
+	destination = json_read_first(host, "dest_list");
+	port = json_read_number(destination, "port");
+	ret_host->port = (unsigned)port;
+	is_usable =
+	    port > 0 && port <= UINT16_MAX &&
+	    copy_checked(json_read_text(destination, "addr"), LETTERS ".:-_",
+		ret_host->address, sizeof(ret_host->address)) &&
+	    copy_checked(json_read_text(host, "token"), LETTERS "+/=-_",
+		ret_host->token, sizeof(ret_host->token));
+	json_read_close(&document);
+	return is_usable;
+}
+
+bool
+pcsd_host_read(const char *node, struct pcsd_host *ret_host)
+{
+	static char text[FILE_MAX];
+	bool is_found = small_file_read("/var/lib/pcsd", "known-hosts", text,
+			    sizeof(text)) > 0 &&
+			pcsd_host_parse(text, node, ret_host);
+
+	explicit_bzero(text, sizeof(text));
+	return is_found;
+}
+
+#define FIELD "device_list="
+
+static bool
+find_answer(const struct json_value *root, const char *path, bool *ret_exists)
+{
+	const struct json_value *file = json_read_first(root, "device_list");
+	const struct json_value *exists;
+
+	while (file != NULL && strcmp(json_read_text(file, "path"), path) != 0)
+		file = file->next;
+	exists = json_read_member(file, "exist");
+	*ret_exists = json_read_flag(file, "exist");
+	return exists != NULL && exists->kind == JSON_FLAG;
+}
+
+bool
+pcsd_files_parse(const char *reply, const char *const paths[], bool ret_exist[],
+    struct why *why)
+{
+	struct json_document document;
+	bool is_whole = json_read_open(reply, strlen(reply), &document, why);
+
+	if (is_whole) {
+		for (size_t i = 0; paths[i] != NULL; i++)
+			is_whole &=
+			    find_answer(document.root, paths[i], &ret_exist[i]);
+		json_read_close(&document);
+	}
+	if (!is_whole)
+		why_set(why, "its pcsd does not report whether files exist");
+	return is_whole;
+}
+
+/* Returns curl's options for this host in an unnamed file, or -1.  The token
+ * must not be an argument, which every user could read. */
+static int
+store_options(const struct pcsd_host *host)
+{
+	int fd = memfd_create("pcsd", MFD_CLOEXEC);
+	bool is_v6 = strchr(host->address, ':') != NULL;
+
+	if (fd < 0)
+		return -1;
+	if (dprintf(fd,
+		"url = \"https://%s%s%s:%u/remote/check_sbd\"\ncookie = \"token=%s\"\n",
+		is_v6 ? "[" : "", host->address, is_v6 ? "]" : "", host->port,
+		host->token) > 0 &&
+	    lseek(fd, 0, SEEK_SET) == 0)
+		return fd;
+	close(fd);
+	return -1;
+}
+
+static bool
+write_field(const char *const paths[], char *ret_field, size_t size)
+{
+	struct json json =
+	    json_begin(ret_field + strlen(FIELD), size - strlen(FIELD));
+
+	memcpy(ret_field, FIELD, strlen(FIELD));
+	json_open(&json, NULL, '[');
+	for (size_t i = 0; paths[i] != NULL; i++)
+		json_text(&json, NULL, paths[i]);
+	json_close(&json, ']');
+	return json.ok;
+}
+
+/* Like pcs, does not verify the certificate, which pcsd has signed itself. */
+bool
+pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
+    struct why *why)
+{
+	static char field[2 * PATH_MAX];
+	static const char *const argv[] = { "curl", "--disable", "--silent",
+		"--show-error", "--fail", "--insecure", "--globoff",
+		"--noproxy", "*", "--config", "-", "--data-urlencode", field,
+		NULL };
+	static struct run curl;
+	struct pcsd_host host;
+	bool is_answered;
+	int fd;
+
+	if (!pcsd_host_read(node, &host)) {
+		why_set(why, "pcs has no token for it");
+		return false;
+	}
+	fd = write_field(paths, field, sizeof(field)) ? store_options(&host)
+						      : -1;
+	explicit_bzero(&host, sizeof(host));
+	if (fd < 0) {
+		why_set(why, "the request to its pcsd cannot be written");
+		return false;
+	}
+	curl = (struct run){ .argv = argv,
+		.input_fd = fd,
+		.deadline = moment_after(moment_now(), PCSD_HOST_REPLY_MS) };
+	is_answered = run(&curl, why);
+	close(fd);
+	return is_answered &&
+	       pcsd_files_parse(curl.output, paths, ret_exist, why);
+}
+
+#define OUTPUT_MAX 131072
+
+/* The beginnings of lines in pcs's output.  It shows the connection to each
+ * node as curl does: "*" is information about it, "<" a header of the reply. */
+#define REPLY   "Communication debug info for calling: https://"
+#define SUBJECT "subject: "
+#define DATE    "< Date: "
+
+/* Returns true if the output has "n1: Online". */
+static bool
+says_online(const char *text, const char *name)
+{
+	char line[96];
+
+	snprintf(line, sizeof(line), "%s: Online", name);
+	return strstr(text, line) != NULL;
+}
+
+/* url: "10.0.0.12:2224/remote/check_auth" or "[fd00::12]:2224/..." */
+static struct create_pcsd *
+find_node(const char *url, struct create_facts *facts)
+{
+	bool is_v6 = url[0] == '[';
+	char address[64];
+
+	snprintf(address, sizeof(address), "%.*s",
+	    (int)strcspn(url + is_v6, is_v6 ? "]" : ":/"), url + is_v6);
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		for (unsigned a = 0; a < facts->nodes[i].naddresses; a++)
+			if (items_same(facts->nodes[i].addresses[a], address))
+				return &facts->pcsd[i];
+	return NULL;
+}
+
+/* pcsd makes its certificate for the name of its host.  An administrator's own
+ * certificate need not have that name. */
+static void
+parse_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
+{
+	char text[256];
+	const char *name;
+
+	snprintf(text, sizeof(text), "%.*s", (int)n, subject);
+	name = strstr(text, "CN=");
+	if (name == NULL || strstr(text, "O=pcsd") == NULL)
+		return;
+	snprintf(pcsd->hostname, sizeof(pcsd->hostname), "%.*s",
+	    (int)strcspn(name + 3, ".,; \r"), name + 3);
+}
+
+static void
+parse_date(const char *date, int64_t now, struct create_pcsd *pcsd)
+{
+	struct tm tm = { .tm_isdst = 0 };
+
+	if (strptime(date, "%a, %d %b %Y %H:%M:%S GMT", &tm) != NULL)
+		pcsd->ahead_s = (int64_t)timegm(&tm) - now;
+}
+
+void
+pcsd_status_parse(const char *output, int64_t now, struct create_facts *facts)
+{
+	struct create_pcsd *pcsd = NULL;
+
+	for (size_t n; *output != '\0'; output += n + (output[n] == '\n')) {
+		const char *subject;
+
+		n = strcspn(output, "\n");
+		subject = memmem(output, n, SUBJECT, strlen(SUBJECT));
+		if (strncmp(output, REPLY, strlen(REPLY)) == 0)
+			pcsd = find_node(output + strlen(REPLY), facts);
+		else if (pcsd == NULL)
+			continue;
+		else if (strncasecmp(output, DATE, strlen(DATE)) == 0)
+			parse_date(output + strlen(DATE), now, pcsd);
+		else if (output[0] == '*' && subject != NULL)
+			parse_subject(
+			    subject, n - (size_t)(subject - output), pcsd);
+	}
+}
+
+void
+pcsd_status_look(struct create_facts *facts)
+{
+	const char *argv[OPERANDS_MAX + 5] = { "pcs", "--debug", "pcsd",
+		"status" };
+	static char output[OUTPUT_MAX];
+	static struct run tool;
+	int64_t begun = time(NULL), ended;
+	struct why why;
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		argv[4 + i] = facts->nodes[i].name;
+	/* pcs fails if a node is offline, but still prints the status of all
+	 * nodes. */
+	(void)tool_run_into(argv,
+	    moment_after(moment_now(), PCSD_HOST_REPLY_MS), &tool, output,
+	    sizeof(output), &why);
+	facts->is_authorised = true;
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		facts->is_authorised &=
+		    says_online(output, facts->nodes[i].name);
+	ended = time(NULL);
+	pcsd_status_parse(output, ended, facts);
+	/* A reply may be as old as the command. */
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (facts->pcsd[i].ahead_s < 0 &&
+		    facts->pcsd[i].ahead_s >= begun - ended)
+			facts->pcsd[i].ahead_s = 0;
+	/* The output has the keys by which pcsd identifies this node. */
+	explicit_bzero(output, sizeof(output));
+}
+
+#define PARENT        "/var/lib/gaussha"
+#define DIRECTORY     PARENT "/prepared"
+#define USUAL_DATADIR USUAL_DIRECTORY "/db"
+#define BITS          32
+/* One more file follows the bits, and shows that they are complete. */
+#define FILES    (BITS + 1)
+#define MARK_MAX 64
+
+/* subject: the directory that the number describes. */
+static void
+format_path(const char *subject, unsigned bit, char ret_path[MARK_MAX])
+{
+	snprintf(ret_path, MARK_MAX, DIRECTORY "/%08" PRIx32 ".%u",
+	    likeness_mark(subject), bit);
+}
+
+static void
+write_number(const char *subject, uint32_t number)
+{
+	char path[MARK_MAX];
+
+	for (unsigned bit = 0; bit < FILES; bit++) {
+		int fd;
+
+		if (bit < BITS && (number >> bit & 1) == 0)
+			continue;
+		format_path(subject, bit, path);
+		fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+		if (fd < 0)
+			return;
+		close(fd);
+	}
+}
+
+void
+server_marks_write(const char *gausshome, uint32_t release)
+{
+	const struct dirent *entry;
+	struct statvfs fs;
+	DIR *directory;
+
+	(void)mkdir(PARENT, 0700);
+	(void)mkdir(DIRECTORY, 0700);
+	directory = opendir(DIRECTORY);
+	if (directory == NULL)
+		return;
+	while ((entry = readdir(directory)) != NULL)
+		(void)unlinkat(dirfd(directory), entry->d_name, 0);
+	closedir(directory);
+	write_number(gausshome, release);
+	if (statvfs(USUAL_DATADIR, &fs) == 0 ||
+	    statvfs(USUAL_DIRECTORY, &fs) == 0) {
+		uint64_t mb = (uint64_t)fs.f_bavail * fs.f_frsize >> 20;
+
+		/* A full disk must not count as unknown. */
+		write_number(USUAL_DATADIR,
+		    mb > UINT32_MAX ? UINT32_MAX : (uint32_t)mb + (mb == 0));
+	}
+}
+
+static uint32_t
+decode_number(const bool exist[FILES])
+{
+	uint32_t number = 0;
+
+	for (unsigned bit = 0; bit < BITS; bit++)
+		number |= (uint32_t)exist[bit] << bit;
+	return exist[BITS] ? number : 0;
+}
+
+struct server_marks
+server_marks_read(const char *node, const char *gausshome, const char *datadir)
+{
+	char texts[2 * FILES][MARK_MAX];
+	const char *paths[2 * FILES + 1] = { NULL };
+	bool exist[2 * FILES];
+	struct why why;
+
+	for (unsigned i = 0; i < 2 * FILES; i++) {
+		format_path(
+		    i < FILES ? gausshome : datadir, i % FILES, texts[i]);
+		paths[i] = texts[i];
+	}
+	if (!pcsd_files_exist(node, paths, exist, &why))
+		return (struct server_marks){ 0, 0 };
+	return (struct server_marks){ decode_number(exist),
+		decode_number(exist + FILES) };
+}

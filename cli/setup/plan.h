@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * plan.h - a list of commands that gaussha prints (plan_print.h), and runs with
+ * --apply (plan_apply.h).  Pure.
+ */
+#ifndef CLI_SETUP_PLAN_H
+#define CLI_SETUP_PLAN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/setup/node_conf.h"
+#include "lib/why.h"
+
+#define IMPORT_WORDS_MAX 80
+#define IMPORT_WORD_MAX  512
+#define IMPORT_STEPS_MAX 48
+/* One for each setting, two for each host, and a few for the whole file. */
+#define IMPORT_NOTES_MAX   (NODE_CONF_MAX + 32)
+#define IMPORT_COMMAND_MAX 16384 /* a whole command, quoted */
+
+/* What to wait for after a step, because the next step needs it. */
+enum import_await {
+	IMPORT_AWAIT_NOTHING,
+	IMPORT_AWAIT_PRIMARY,  /* a primary that acknowledges commits */
+	IMPORT_AWAIT_STANDBYS, /* a database in a normal state on every node */
+	IMPORT_AWAIT_TAKEOVER, /* also, that a standby could be promoted */
+};
+
+struct import_step {
+	const char *why;     /* a comment for the administrator, or NULL */
+	const char *user;    /* runs the command; NULL for root */
+	bool is_shell;       /* args[0] is a shell command */
+	bool takes_password; /* that of hacluster, from stdin */
+	/* The name of the file that it reads from stdin, or NULL, and its
+	 * descriptor.  The name is only printed: the user may replace the file.
+	 */
+	const char *input;
+	int input_fd;
+	bool needs_rules; /* waits for all packet filters */
+	/* Follows "waiting for" while the command runs; NULL for its name. */
+	const char *awaited;
+	enum import_await await;
+	unsigned nwords;
+	char words[IMPORT_WORDS_MAX][IMPORT_WORD_MAX];
+};
+
+struct import_plan {
+	/* The administrator has read the commands: --apply prints only what
+	 * they are for. */
+	bool is_printed;
+	/* The same command continues after a failure, so the remaining steps
+	 * are not listed. */
+	bool is_resumable;
+	/* read by the steps that need a password; 0 for none */
+	int password_fd;
+	/* The first nfirst steps ask for a password or create a cluster, so the
+	 * administrator runs them by hand. */
+	unsigned nfirst;
+	/* The number of all steps. --apply runs those after the first
+	 * nfirst. */
+	unsigned nsteps;
+	struct import_step steps[IMPORT_STEPS_MAX];
+	/* An argument or step did not fit, so the plan must be neither printed
+	 * nor run. */
+	bool is_cut;
+	char database[64]; /* the resource for which steps wait */
+	struct {
+		const char *owner;
+		unsigned port, nnodes;
+	} rules;           /* for the steps that need them */
+	char quorum[1280]; /* the section for corosync.conf */
+	char gateways[3 * NODE_CONF_VALUE_MAX +
+		      1]; /* the quorum device's, or "" */
+	bool has_metadatabase;
+	unsigned tolerance_s;    /* of the cluster that the plan sets up */
+	bool keeps_other_timers; /* those of an existing cluster */
+	char cluster_comment[192];
+	const char *local_access; /* local_access.h; NULL: not chosen */
+	unsigned nnotes;
+	struct why notes[IMPORT_NOTES_MAX]; /* see import_step_note() */
+	struct why obstacle;                /* why --apply would fail, or "" */
+};
+
+/*
+ * The functions below add commands and notes to a plan.  If something does not
+ * fit, the plan is marked as cut, and import_step_check() refuses it.
+ */
+
+/* Operations of the database resource, the same in every plan. */
+#define IMPORT_STEP_PROMOTE "op promote timeout=60s on-fail=demote"
+#define IMPORT_STEP_OPERATIONS                                                 \
+	"op monitor interval=3s role=Promoted "                                \
+	"op monitor interval=4s role=Unpromoted " IMPORT_STEP_PROMOTE
+
+/* Starts a new step. args are separated by blanks. */
+void import_step_begin(struct import_plan *plan, const char *args);
+
+/* Adds an argument to the last step. */
+void import_step_word(struct import_plan *plan, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Adds an argument to every step that has the argument "after", just behind
+ * that. */
+void import_step_insert(
+    struct import_plan *plan, const char *after, const char *word);
+
+/* Quotes a text for a step that is a shell command. */
+void import_step_quote(
+    struct import_plan *plan, const char *text, char *ret_word, size_t size);
+
+/* Adds what the administrator must know before following the plan. */
+void import_step_note(struct import_plan *plan, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* The line that the step below adds to postgresql.conf. */
+#define IMPORT_STEP_MADE "# made by gaussha create"
+
+/* Starts a step that creates a database with a random password.  The password
+ * is neither an argument nor kept, because the superuser needs none on the
+ * local node. */
+void import_step_initdb(
+    struct import_plan *plan, const char *datadir, const char *owner);
+
+struct import_step *import_step_last(struct import_plan *plan);
+
+/* Adds arguments that are separated by blanks to the last step. */
+void import_step_add(struct import_plan *plan, const char *args);
+
+/* Returns false and sets *why if the plan is cut. */
+bool import_step_check(const struct import_plan *plan, struct why *why);
+
+#endif

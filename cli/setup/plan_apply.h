@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * plan_apply.h - runs the commands of a plan, and explains their failures.
+ */
+#ifndef CLI_SETUP_PLAN_APPLY_H
+#define CLI_SETUP_PLAN_APPLY_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct import_plan;
+struct why;
+
+/*
+ * Finds the errors in the output of pcs, whose last line often belongs to a
+ * node without one.  Pure.
+ *
+ * Joins the errors, and adds the remedy for a node that pcs cannot reach.
+ * Returns false if there is no error.
+ */
+bool pcs_cause_find(const char *output, char *ret_causes, size_t size);
+
+/*
+ * Skips the first nfirst steps, which the administrator runs by hand.  Prints
+ * each command, or its purpose, before it runs.  If one fails, sets *why and
+ * returns false.
+ */
+bool import_apply(const struct import_plan *plan, struct why *why);
+
+#endif

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * plan_host.h - facts about this host that plans depend on, such as where
+ * openGauss is installed and the names of the cluster's nodes.
+ */
+#ifndef CLI_SETUP_PLAN_HOST_H
+#define CLI_SETUP_PLAN_HOST_H
+
+#include <stdbool.h>
+
+#include "cli/settings.h"
+#include "lib/account.h"
+#include "lib/why.h"
+
+#define IMPORT_GAUSSHOME_MAX 256
+#define IMPORT_ADDRESSES_MAX (SETTINGS_NODES_MAX * SETTINGS_LINKS_MAX)
+
+struct import_address {
+	char node[SETTINGS_VALUE_MAX]; /* its name in Pacemaker */
+	char address[64];
+};
+
+struct import_here {
+	char gausshome[IMPORT_GAUSSHOME_MAX];
+	bool is_guess; /* no openGauss found in gausshome */
+	/* why GaussHA cannot manage the database, or "" */
+	struct why unsupported;
+	bool has_cluster;
+	unsigned tolerance_s; /* of that cluster; 0 if it has none */
+	unsigned naddresses;
+	struct import_address addresses[IMPORT_ADDRESSES_MAX];
+};
+
+/*
+ * Takes gausshome from the environment variable GAUSSHOME, from the last start
+ * of the server in datadir, or from the default installation.
+ */
+void import_here_look(const char *datadir, struct import_here *ret_here);
+
+/* Reads only the nodes, from corosync.conf. */
+void import_here_cluster(struct import_here *here);
+
+/* Adds all addresses of all nodes in corosync's settings, and resolves host
+ * names. */
+void import_here_add_nodes(
+    const struct settings *corosync, struct import_here *here);
+
+/* Returns the name of the node that has this address, or NULL. */
+const char *import_here_node(
+    const struct import_here *here, const char *address);
+
+/*
+ * The usual owner is the user to whom databases of this host are expected to
+ * belong: the owner of openGauss's programs, or omm.  Where root owns the
+ * programs and there is no omm, as after the installation of a distribution's
+ * package, it is the owner of USUAL_DIRECTORY.
+ */
+
+#define USUAL_OWNER "omm"
+/* Contains the data directories. */
+#define USUAL_DIRECTORY "/var/lib/opengauss"
+
+void usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
+
+/*
+ * The next two functions find the cluster that Debian's package of corosync
+ * configures as an example.  It consists of this host alone, but pcs mistakes
+ * it for a real one: "pcs host auth" then stores no hosts.
+ */
+
+/* text: corosync.conf.  Pure. */
+bool debian_example_is(const char *text);
+
+/* Returns true if it is in /etc/corosync/corosync.conf. */
+bool debian_example_exists(void);
+
+/*
+ * The next two functions find the gateway of this host's default route.
+ */
+
+/* text: the contents of /proc/net/route.  Returns false if it has no default
+ * route.  Pure. */
+bool default_route_parse(const char *text, char ret_gateway[64]);
+
+bool default_route_find(char ret_gateway[64]);
+
+/* Returns true if SELinux is enforcing and its module "unconfined" was removed
+ * or disabled.  No label helps then: cluster_t has its rights from that module
+ * too.  root: "", or a directory that stands for "/". */
+bool selinux_confines_daemons(const char *root);
+
+#endif
