@@ -824,33 +824,34 @@ drop_resource(const struct cib_database *existing, struct cib *cib)
 	cib->ndatabases = n;
 }
 
-/* Returns the facts as they will be after the step. */
+/* Returns ret_after, with the facts as they will be after the step. */
 static const struct create_facts *
 plan_undo(const struct create_facts *facts, const char *requested,
-    struct import_plan *plan)
+    struct import_plan *plan, struct create_facts *ret_after)
 {
-	static struct create_facts after;
 	const struct cib_database *existing =
 	    decide_resources_find(&facts->adopt);
 
 	begin_step(plan,
 	    "No node has the database of an earlier attempt: the cluster forgets it",
 	    "gaussha adopt --undo --yes");
-	after = *facts;
+	*ret_after = *facts;
 	if (existing == NULL) {
 		import_step_word(plan, "%s",
 		    requested[0] != '\0' ? requested : RESOURCES_DATABASE);
-		return &after;
+		return ret_after;
 	}
 	import_step_word(plan, "%s", existing->name);
-	drop_resource(existing, &after.adopt.cluster.cib);
-	return &after;
+	drop_resource(existing, &ret_after->adopt.cluster.cib);
+	return ret_after;
 }
 
 void
 decide_create_plan(const struct create_facts *facts,
     const struct create_wishes *options, struct import_plan *ret_plan)
 {
+	struct create_facts after;
+	const struct create_facts *current = facts;
 	bool only_enables;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
@@ -858,10 +859,13 @@ decide_create_plan(const struct create_facts *facts,
 	only_enables =
 	    ret_plan->nsteps == 1 && facts->is_online && facts->names_nodes;
 	if (decide_directory_starts_anew(facts))
-		facts = plan_undo(facts, options->resources.database, ret_plan);
-	if (decide_resources_find(&facts->adopt) == NULL)
+		current = plan_undo(
+		    facts, options->resources.database, ret_plan, &after);
+	/* The plan keeps pointers to facts->owner, so plan_data() must not get
+	 * the local copy.  It does not read the resources. */
+	if (decide_resources_find(&current->adopt) == NULL)
 		plan_data(facts, ret_plan);
-	decide_resources(&facts->adopt, &options->resources, ret_plan);
+	decide_resources(&current->adopt, &options->resources, ret_plan);
 	if (only_enables && ret_plan->nsteps == 1)
 		ret_plan->steps[0].why =
 		    "Nothing is left to be done, unless a node does not start the cluster at boot";
