@@ -20,29 +20,29 @@ last_of(uint32_t nodes)
 /* The wanted set of electors. Nodes that joined or left only recently keep
  * their present status. */
 static uint32_t
-find_aim(const struct electors_facts *facts)
+find_target(const struct electors_facts *facts)
 {
-	uint32_t kept = facts->electors & facts->listed;
-	uint32_t aim = (kept & ~facts->lost) | facts->stays;
+	uint32_t current = facts->electors & facts->listed;
+	uint32_t target = (current & ~facts->lost) | facts->stays;
 
-	if (node_set_count(aim) % 2 == 1 || aim == facts->listed)
-		return aim;
-	if ((kept & facts->lost) != 0)
-		return aim | first_of(kept & facts->lost);
-	if ((aim & ~kept) != 0)
-		return aim & ~last_of(aim & ~kept);
-	return node_set_count(aim) > 2 ? aim & ~last_of(aim) : aim;
+	if (node_set_count(target) % 2 == 1 || target == facts->listed)
+		return target;
+	if ((current & facts->lost) != 0)
+		return target | first_of(current & facts->lost);
+	if ((target & ~current) != 0)
+		return target & ~last_of(target & ~current);
+	return node_set_count(target) > 2 ? target & ~last_of(target) : target;
 }
 
 uint32_t
 decide_electors(const struct electors_facts *facts)
 {
-	uint32_t aim = find_aim(facts), next = facts->electors;
+	uint32_t target = find_target(facts), next = facts->electors;
 
-	if ((aim & ~next) != 0)
-		next |= first_of(aim & ~next);
+	if ((target & ~next) != 0)
+		next |= first_of(target & ~next);
 	else
-		next &= ~last_of(next & ~aim);
+		next &= ~last_of(next & ~target);
 	return 2 * node_set_count(next & facts->here) > node_set_count(next)
 		   ? next
 		   : facts->electors;

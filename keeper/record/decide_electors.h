@@ -17,7 +17,7 @@
 struct electors_facts {
 	uint32_t listed;
 	uint32_t electors;
-	/* Nodes of this view with a proven record: ledger.counts. */
+	/* Nodes of this view with a proven record: stored_state.counts. */
 	uint32_t here;
 	uint32_t stays; /* online for a while */
 	uint32_t lost;  /* offline for a while */

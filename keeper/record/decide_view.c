@@ -120,9 +120,9 @@ decide_view_number(const struct greeting greetings[], unsigned n)
 }
 
 bool
-decide_view_must_promise(const struct ledger *ledger, uint64_t number)
+decide_view_must_promise(const struct ledger *stored, uint64_t number)
 {
-	return ledger->promise < number;
+	return stored->promise < number;
 }
 
 bool
@@ -134,9 +134,9 @@ decide_view_all_answered(uint32_t answered, unsigned n, unsigned self)
 }
 
 bool
-decide_view_follows(const struct ledger *ledger, const struct record *update)
+decide_view_follows(const struct ledger *stored, const struct record *update)
 {
-	return ledger->promise == update->view &&
-	       ledger->record.view == update->view &&
-	       ledger->record.seq + 1 == update->seq;
+	return stored->promise == update->view &&
+	       stored->record.view == update->view &&
+	       stored->record.seq + 1 == update->seq;
 }

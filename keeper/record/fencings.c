@@ -15,7 +15,7 @@ is_same(const struct fencing *a, const struct fencing *b)
 /* Returns the index for a new entry. Entries of the same second stay in order
  * of arrival. */
 static unsigned
-place_of(const struct fencings *fencings, int64_t when_s)
+insertion_index(const struct fencings *fencings, int64_t when_s)
 {
 	unsigned at = 0;
 
@@ -35,7 +35,7 @@ drop_oldest(struct fencings *fencings)
 bool
 fencings_add(struct fencings *fencings, const struct fencing *entry)
 {
-	unsigned at = place_of(fencings, entry->when_s);
+	unsigned at = insertion_index(fencings, entry->when_s);
 
 	for (unsigned i = 0; i < fencings->n; i++)
 		if (is_same(&fencings->entries[i], entry))

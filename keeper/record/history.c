@@ -10,7 +10,7 @@
 
 /* The number of entries with a lower term. */
 static unsigned
-place_of(const struct history *history, uint64_t term)
+index_of(const struct history *history, uint64_t term)
 {
 	unsigned at = 0;
 
@@ -30,7 +30,7 @@ drop_oldest(struct history *history)
 bool
 history_add(struct history *history, const struct promotion_entry *entry)
 {
-	unsigned at = place_of(history, entry->term);
+	unsigned at = index_of(history, entry->term);
 
 	if (at < history->n && history->entries[at].term == entry->term)
 		return false;
@@ -73,10 +73,10 @@ static bool
 append(struct promotion_entry *entry, const char *head, const char *text,
     const char *tail)
 {
-	size_t at = strlen(entry->cause), room = sizeof(entry->cause) - at;
+	size_t at = strlen(entry->cause), space = sizeof(entry->cause) - at;
 
 	if ((size_t)snprintf(
-		entry->cause + at, room, "%s%s%s", head, text, tail) < room)
+		entry->cause + at, space, "%s%s%s", head, text, tail) < space)
 		return true;
 	entry->cause[at] = '\0';
 	return false;
@@ -117,7 +117,7 @@ says_more(
 bool
 history_amend(struct history *history, const struct promotion_entry *entry)
 {
-	unsigned at = place_of(history, entry->term);
+	unsigned at = index_of(history, entry->term);
 	struct promotion_entry *known = &history->entries[at];
 
 	if (at == history->n || known->term != entry->term ||
@@ -141,7 +141,7 @@ history_export_to(struct history *history, const char *conninfo)
 bool
 history_mark(struct history *history, uint64_t term, int64_t when_s)
 {
-	unsigned at = place_of(history, term);
+	unsigned at = index_of(history, term);
 	struct promotion_entry *entry = &history->entries[at];
 
 	if (at == history->n || entry->term != term ||

@@ -17,7 +17,7 @@ orders(const struct record *record)
 }
 
 static void
-set(struct record *record, uint32_t marks)
+set_marks(struct record *record, uint32_t marks)
 {
 	record->paused = marks != 0;
 	record->marks = marks == PAUSE_BY_PERSON ? 0 : marks;
@@ -45,7 +45,7 @@ pause_order(struct record *record, enum pause_order by, bool is_ordered)
 	next = is_ordered ? next | by : next & ~(uint32_t)by;
 	if (!pause_frees_leases(record) || next == 0)
 		next |= LEASES_COUNT;
-	set(record, next);
+	set_marks(record, next);
 }
 
 enum pause_next
@@ -62,5 +62,5 @@ void
 pause_advance(struct record *record)
 {
 	if (pause_next(record) != PAUSE_STAYS)
-		set(record, orders(record));
+		set_marks(record, orders(record));
 }

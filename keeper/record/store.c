@@ -15,30 +15,30 @@
 
 #define RECORD_SUFFIX    ".record"
 #define HISTORY_SUFFIX   ".history"
-#define TOLD_SUFFIX      ".told"
+#define EXPORTED_SUFFIX      ".told"
 #define WATERMARK_SUFFIX ".watermark"
 
 /* Packet kinds that are used in files only. */
 enum kind {
-	KIND_LEDGER = 64,
+	KIND_STATE = 64,
 	KIND_HISTORY,
-	KIND_TOLD,
+	KIND_EXPORTED,
 	KIND_FENCINGS,
-	KIND_LEDGER_ELECTORS, /* the ledger's record names electors */
+	KIND_STATE_ELECTORS, /* its record names electors */
 	KIND_WATERMARK,
 };
 
 size_t
 store_put_ledger(unsigned char *buf, size_t size, const char *database,
-    const struct ledger *ledger)
+    const struct ledger *stored)
 {
-	const struct electors *electors = &ledger->record.electors;
+	const struct electors *electors = &stored->record.electors;
 	struct wire_out out = wire_begin(buf, size,
-	    electors->n > 0 ? KIND_LEDGER_ELECTORS : KIND_LEDGER, database);
+	    electors->n > 0 ? KIND_STATE_ELECTORS : KIND_STATE, database);
 
-	wire_put(&out, ledger->promise, 8);
-	wire_put(&out, ledger->counts, 1);
-	record_code_put(&out, &ledger->record);
+	wire_put(&out, stored->promise, 8);
+	wire_put(&out, stored->counts, 1);
+	record_code_put(&out, &stored->record);
 	if (electors->n > 0)
 		record_code_put_electors(&out, electors);
 	return wire_end(&out);
@@ -56,25 +56,25 @@ open_packet(const void *bytes, size_t nbytes, enum kind kind,
 
 bool
 store_get_ledger(const void *bytes, size_t nbytes, const char *database,
-    struct ledger *ret_ledger)
+    struct ledger *ret_stored)
 {
 	struct wire_packet packet;
-	struct ledger ledger;
+	struct ledger stored;
 	bool has_electors =
-	    open_packet(bytes, nbytes, KIND_LEDGER_ELECTORS, database, &packet);
+	    open_packet(bytes, nbytes, KIND_STATE_ELECTORS, database, &packet);
 
 	if (!has_electors &&
-	    !open_packet(bytes, nbytes, KIND_LEDGER, database, &packet))
+	    !open_packet(bytes, nbytes, KIND_STATE, database, &packet))
 		return false;
-	memset(&ledger, 0, sizeof(ledger));
-	ledger.promise = wire_get(&packet.in, 8);
-	ledger.counts = wire_get_upto(&packet.in, 1, 1) != 0;
-	record_code_get(&packet.in, &ledger.record);
+	memset(&stored, 0, sizeof(stored));
+	stored.promise = wire_get(&packet.in, 8);
+	stored.counts = wire_get_upto(&packet.in, 1, 1) != 0;
+	record_code_get(&packet.in, &stored.record);
 	if (has_electors)
-		record_code_get_electors(&packet.in, &ledger.record.electors);
+		record_code_get_electors(&packet.in, &stored.record.electors);
 	if (!wire_is_read(&packet.in))
 		return false;
-	*ret_ledger = ledger;
+	*ret_stored = stored;
 	return true;
 }
 
@@ -114,7 +114,7 @@ size_t
 store_put_exported(unsigned char *buf, size_t size, const char *database,
     const struct history *history)
 {
-	struct wire_out out = wire_begin(buf, size, KIND_TOLD, database);
+	struct wire_out out = wire_begin(buf, size, KIND_EXPORTED, database);
 	unsigned n = history->n - history_count_unexported(history);
 
 	wire_put_text(&out, history->told_to);
@@ -138,16 +138,16 @@ store_get_exported(const void *bytes, size_t nbytes, const char *database,
     struct history *history)
 {
 	struct wire_packet packet;
-	char told_to[CONNINFO_MAX];
+	char exported_to[CONNINFO_MAX];
 	struct {
 		uint64_t term;
 		int64_t when_s;
 	} marks[HISTORY_MAX];
 	unsigned n;
 
-	if (!open_packet(bytes, nbytes, KIND_TOLD, database, &packet))
+	if (!open_packet(bytes, nbytes, KIND_EXPORTED, database, &packet))
 		return false;
-	wire_get_text(&packet.in, told_to, sizeof(told_to));
+	wire_get_text(&packet.in, exported_to, sizeof(exported_to));
 	n = wire_get_upto(&packet.in, 2, HISTORY_MAX);
 	for (unsigned i = 0; i < n; i++) {
 		marks[i].term = wire_get(&packet.in, 8);
@@ -155,7 +155,7 @@ store_get_exported(const void *bytes, size_t nbytes, const char *database,
 	}
 	if (!wire_is_read(&packet.in))
 		return false;
-	(void)history_export_to(history, told_to);
+	(void)history_export_to(history, exported_to);
 	for (unsigned i = 0; i < n; i++)
 		(void)history_mark(history, marks[i].term, marks[i].when_s);
 	return true;
@@ -260,7 +260,7 @@ store_history_file(const char *database, char ret_name[STORE_NAME_MAX])
 void
 store_exported_file(const char *database, char ret_name[STORE_NAME_MAX])
 {
-	name_file(database, TOLD_SUFFIX, ret_name);
+	name_file(database, EXPORTED_SUFFIX, ret_name);
 }
 
 void
@@ -351,7 +351,7 @@ store_set_aside(const char *directory, const char *name, struct why *why)
 
 enum store_found
 store_read_ledger(const char *directory, const char *database,
-    struct ledger *ret_ledger, struct why *why)
+    struct ledger *ret_stored, struct why *why)
 {
 	unsigned char buf[STORE_BYTES_MAX];
 	char name[STORE_NAME_MAX];
@@ -361,7 +361,7 @@ store_read_ledger(const char *directory, const char *database,
 	store_record_file(database, name);
 	found = store_read(directory, name, buf, &n, why);
 	if (found == STORE_FOUND &&
-	    !store_get_ledger(buf, n, database, ret_ledger))
+	    !store_get_ledger(buf, n, database, ret_stored))
 		return store_set_aside(directory, name, why);
 	return found;
 }

@@ -2,7 +2,7 @@
 /*
  * store.h - the keeper's files.
  *
- * <database>.record has the ledger, <database>.history the completed
+ * <database>.record has the stored state, <database>.history the completed
  * promotions, <database>.told the entries that were exported to the
  * metadatabase, <database>.watermark this node's watermark, and fencings the
  * fencings of all nodes.
@@ -31,9 +31,9 @@ struct why;
 /* The contents of the files. They return 0 or false if the data does not fit or
  * is invalid. */
 size_t store_put_ledger(unsigned char *buf, size_t size, const char *database,
-    const struct ledger *ledger);
+    const struct ledger *stored);
 bool store_get_ledger(const void *bytes, size_t nbytes, const char *database,
-    struct ledger *ret_ledger);
+    struct ledger *ret_stored);
 size_t store_put_history(unsigned char *buf, size_t size, const char *database,
     const struct history *history);
 bool store_get_history(const void *bytes, size_t nbytes, const char *database,
@@ -82,7 +82,7 @@ enum store_found store_set_aside(
     const char *directory, const char *name, struct why *why);
 
 enum store_found store_read_ledger(const char *directory, const char *database,
-    struct ledger *ret_ledger, struct why *why);
+    struct ledger *ret_stored, struct why *why);
 enum store_found store_read_history(const char *directory, const char *database,
     struct history *ret_history, struct why *why);
 /* The history must have been read before. */

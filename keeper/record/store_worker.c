@@ -30,7 +30,7 @@ static const char *directory; /* of the child that is started next */
 
 /* The lock belongs to the store worker and is released when it exits. */
 static bool
-take_lock(void)
+acquire_lock(void)
 {
 	int fd = own_directory_open(directory);
 
@@ -45,11 +45,11 @@ static void
 renew_lock(void)
 {
 	if (access(directory, F_OK) != 0 && errno == ENOENT)
-		(void)take_lock();
+		(void)acquire_lock();
 }
 
 static struct store_worker_answer
-carry_out(struct job *job, ssize_t n)
+run_job(struct job *job, ssize_t n)
 {
 	struct store_worker_answer answer = { .tag = job->tag };
 
@@ -66,7 +66,7 @@ carry_out(struct job *job, ssize_t n)
 
 /* Ignores SIGTERM: the last records are still to be written. */
 static void
-attend(int fd)
+serve_writes(int fd)
 {
 	static struct job job;
 	struct store_worker_answer answer = { .ok = true };
@@ -74,7 +74,7 @@ attend(int fd)
 
 	signal(SIGTERM, SIG_IGN);
 	signal(SIGINT, SIG_IGN);
-	if (!take_lock())
+	if (!acquire_lock())
 		_exit(1);
 	do {
 		if (send(fd, &answer, sizeof(answer), MSG_NOSIGNAL) < 0)
@@ -83,7 +83,7 @@ attend(int fd)
 			n = recv(fd, &job, sizeof(job), 0);
 		while (n < 0 && errno == EINTR);
 		if (n > 0)
-			answer = carry_out(&job, n);
+			answer = run_job(&job, n);
 	} while (n > 0);
 }
 
@@ -92,7 +92,7 @@ start_child(struct store_worker *store_worker, struct why *why)
 {
 	int size = QUEUE_BYTES;
 
-	if (!worker_start("gausshad-store", attend, &store_worker->fd,
+	if (!worker_start("gausshad-store", serve_writes, &store_worker->fd,
 		&store_worker->pid, why))
 		return false;
 	/* Only root may exceed the system's limit. */

@@ -14,7 +14,7 @@ add_effect(struct view_effects *effects, enum view_effect effect)
  * Returns the node's index in the group, or group.nnodes if it is not a member.
  */
 static unsigned
-place_of(const struct view *view, uint32_t node)
+index_of(const struct view *view, uint32_t node)
 {
 	unsigned i = 0;
 
@@ -27,7 +27,7 @@ static bool
 all_in(const struct view *view, uint32_t answered)
 {
 	return decide_view_all_answered(
-	    answered, view->group.nnodes, place_of(view, view->self));
+	    answered, view->group.nnodes, index_of(view, view->self));
 }
 
 const struct electors *
@@ -68,7 +68,7 @@ enter_phase(struct view *view, enum view_phase phase)
 }
 
 static struct message *
-say(struct view *view, enum message_kind kind, struct view_effects *effects)
+send_message(struct view *view, enum message_kind kind, struct view_effects *effects)
 {
 	struct message *message = &effects->message;
 
@@ -84,7 +84,7 @@ say(struct view *view, enum message_kind kind, struct view_effects *effects)
 }
 
 /*
- * Only one write is pending at a time. The caller changes the returned ledger.
+ * Only one write is pending at a time. The caller changes the returned state.
  */
 static struct ledger *
 begin_write(struct view *view, struct view_effects *effects)
@@ -98,7 +98,7 @@ begin_write(struct view *view, struct view_effects *effects)
 static void
 greet(struct view *view, struct view_effects *effects)
 {
-	struct message *message = say(view, MESSAGE_GREETING, effects);
+	struct message *message = send_message(view, MESSAGE_GREETING, effects);
 
 	message->view = 0;
 	message->greeting = (struct greeting){
@@ -114,7 +114,7 @@ greet(struct view *view, struct view_effects *effects)
 /* Each round stores the data, sends this node's message, and waits for all
  * members. */
 static void
-pursue_greeting(struct view *view, struct view_effects *effects)
+advance_greeting(struct view *view, struct view_effects *effects)
 {
 	if (!view->said)
 		greet(view, effects);
@@ -126,7 +126,7 @@ pursue_greeting(struct view *view, struct view_effects *effects)
 }
 
 static void
-pursue_promising(struct view *view, struct view_effects *effects)
+advance_promising(struct view *view, struct view_effects *effects)
 {
 	if (!view->said && !is_quorate(view))
 		return;
@@ -136,7 +136,7 @@ pursue_promising(struct view *view, struct view_effects *effects)
 		return;
 	}
 	if (!view->said)
-		say(view, MESSAGE_PROMISE, effects)->record =
+		send_message(view, MESSAGE_PROMISE, effects)->record =
 		    view->ledger.record;
 	if (!all_in(view, view->answered))
 		return;
@@ -150,17 +150,17 @@ pursue_promising(struct view *view, struct view_effects *effects)
 }
 
 static void
-pursue_installing(struct view *view, struct view_effects *effects)
+advance_installing(struct view *view, struct view_effects *effects)
 {
 	if (view->ledger.record.view != view->number) {
-		struct ledger *ledger = begin_write(view, effects);
+		struct ledger *stored = begin_write(view, effects);
 
-		ledger->promise = view->number;
-		ledger->record = view->next;
+		stored->promise = view->number;
+		stored->record = view->next;
 		return;
 	}
 	if (!view->said)
-		say(view, MESSAGE_INSTALLED, effects);
+		send_message(view, MESSAGE_INSTALLED, effects);
 	if (!all_in(view, view->answered))
 		return;
 	enter_phase(view, VIEW_ACTIVE);
@@ -180,24 +180,24 @@ finish_update(struct view *view, struct view_effects *effects)
 }
 
 static void
-pursue_update(struct view *view, struct view_effects *effects)
+advance_update(struct view *view, struct view_effects *effects)
 {
 	if (view->ledger.record.seq != view->next.seq) {
 		begin_write(view, effects)->record = view->next;
 		return;
 	}
 	if (!view->said)
-		say(view, MESSAGE_STORED, effects)->seq = view->next.seq;
+		send_message(view, MESSAGE_STORED, effects)->seq = view->next.seq;
 	if (all_in(view, view->answered))
 		finish_update(view, effects);
 }
 
 /* A node becomes a witness when it has stored the record of an active view. */
 static void
-pursue_active(struct view *view, struct view_effects *effects)
+advance_active(struct view *view, struct view_effects *effects)
 {
 	if (view->updating)
-		pursue_update(view, effects);
+		advance_update(view, effects);
 	else if (!view->ledger.counts && view_is_active(view))
 		begin_write(view, effects)->counts = true;
 }
@@ -205,7 +205,7 @@ pursue_active(struct view *view, struct view_effects *effects)
 /* Continues until it has to wait for an event. It depends on the present state
  * only, so the order of events does not matter. */
 static void
-pursue(struct view *view, struct view_effects *effects)
+advance_view(struct view *view, struct view_effects *effects)
 {
 	enum view_phase before;
 
@@ -217,16 +217,16 @@ pursue(struct view *view, struct view_effects *effects)
 		case VIEW_OUT:
 			break;
 		case VIEW_GREETING:
-			pursue_greeting(view, effects);
+			advance_greeting(view, effects);
 			break;
 		case VIEW_PROMISING:
-			pursue_promising(view, effects);
+			advance_promising(view, effects);
 			break;
 		case VIEW_INSTALLING:
-			pursue_installing(view, effects);
+			advance_installing(view, effects);
 			break;
 		case VIEW_ACTIVE:
-			pursue_active(view, effects);
+			advance_active(view, effects);
 			break;
 		}
 	} while (view->phase != before);
@@ -261,10 +261,10 @@ view_on_group(struct view *view, const struct partition_group *group,
 	view->greeted = 0;
 	memset(view->greetings, 0, sizeof(view->greetings));
 	memset(&view->next, 0, sizeof(view->next));
-	enter_phase(view, place_of(view, view->self) < group->nnodes
+	enter_phase(view, index_of(view, view->self) < group->nnodes
 			      ? VIEW_GREETING
 			      : VIEW_OUT);
-	pursue(view, ret_effects);
+	advance_view(view, ret_effects);
 }
 
 void
@@ -273,7 +273,7 @@ view_on_verdict(struct view *view, const struct partition_verdict *verdict,
 {
 	ret_effects->n = 0;
 	view->verdict = *verdict;
-	pursue(view, ret_effects);
+	advance_view(view, ret_effects);
 }
 
 /* A member with a higher attempt number has seen more changes of this group.
@@ -357,7 +357,7 @@ void
 view_on_message(struct view *view, const struct message *message,
     struct view_effects *ret_effects)
 {
-	unsigned from = place_of(view, message->sender);
+	unsigned from = index_of(view, message->sender);
 
 	ret_effects->n = 0;
 	if (from == view->group.nnodes || view->phase == VIEW_OUT ||
@@ -384,7 +384,7 @@ view_on_message(struct view *view, const struct message *message,
 		on_stored(view, message, from);
 		break;
 	}
-	pursue(view, ret_effects);
+	advance_view(view, ret_effects);
 }
 
 /* True if the state of this node's disk has changed since the group formed, and
@@ -413,7 +413,7 @@ view_on_written(struct view *view, bool ok, struct view_effects *ret_effects)
 		enter_phase(view, VIEW_OUT);
 		add_effect(ret_effects, VIEW_LEAVE);
 	}
-	pursue(view, ret_effects);
+	advance_view(view, ret_effects);
 }
 
 void
@@ -438,7 +438,7 @@ view_request(struct view *view, const struct record *next,
 		return;
 	}
 	view->requested = true;
-	message = say(view, MESSAGE_UPDATE, ret_effects);
+	message = send_message(view, MESSAGE_UPDATE, ret_effects);
 	message->record = *next;
 	message->record.seq++;
 }

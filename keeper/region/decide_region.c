@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#define NOT_HEARD      "the other region does not answer"
+#define NO_ANSWER      "the other region does not answer"
 #define FIRST_TAKEOVER 3 /* the lowest turn that one can begin */
 #define NO_TURN        "all terms are used up"
 
@@ -118,12 +118,12 @@ decide_region_next(const struct region_facts *facts)
 }
 
 static const char *
-heir_objection(const struct region_facts *facts)
+handover_veto(const struct region_facts *facts)
 {
 	if (facts->own.stance != REGION_LEADS)
 		return "this region does not lead: gaussha region switch in the other one moves the primary here";
 	if (!facts->is_heard)
-		return NOT_HEARD;
+		return NO_ANSWER;
 	if (facts->other.stance == REGION_RETURNS)
 		return "not all nodes of the other region stream yet";
 	if (facts->other.stance != REGION_FOLLOWS)
@@ -138,10 +138,10 @@ heir_objection(const struct region_facts *facts)
 const char *
 decide_region_switch(const struct region_facts *facts)
 {
-	const char *objection = heir_objection(facts);
+	const char *veto = handover_veto(facts);
 
-	if (objection != NULL)
-		return objection;
+	if (veto != NULL)
+		return veto;
 	if (!facts->has_primary)
 		return "this region has no primary";
 	if (!facts->has_head)
@@ -165,7 +165,7 @@ struct region
 decide_region_offer(
     const struct region_facts *facts, const struct position *end)
 {
-	if (heir_objection(facts) != NULL || end->lsn.bytes == 0 ||
+	if (handover_veto(facts) != NULL || end->lsn.bytes == 0 ||
 	    !decide_region_has(&facts->head, end))
 		return (struct region){ REGION_LEADS };
 	return (struct region){ .stance = REGION_FOLLOWS,
@@ -207,7 +207,7 @@ const char *
 decide_region_follow(const struct region_facts *facts)
 {
 	if (!facts->is_heard)
-		return NOT_HEARD;
+		return NO_ANSWER;
 	if (facts->own.stance == REGION_LEADS &&
 	    facts->other.stance != REGION_LEADS)
 		return "only this region leads: run the command in the other one";

@@ -92,7 +92,7 @@ static void
 print_filter(struct json *json, const struct database *database)
 {
 	struct region_filter_facts facts = region_trust_filters(database);
-	const char *objection = decide_region_trust_admits(&facts);
+	const char *veto = decide_region_trust_admits(&facts);
 	const struct region_state *state = database->region;
 	struct why why;
 
@@ -104,10 +104,10 @@ print_filter(struct json *json, const struct database *database)
 		print_finding(json, true, why.text,
 		    "gaussha check   # in that region, which needs local_access=owner too");
 	}
-	if (state->withheld[0] == '\0' || objection == NULL)
+	if (state->withheld[0] == '\0' || veto == NULL)
 		return;
 	why_set(&why, "%s of the other region is not trusted yet: %s",
-	    state->withheld, objection);
+	    state->withheld, veto);
 	print_warning(json, why.text, "gaussha check   # in both regions");
 }
 
@@ -130,7 +130,7 @@ print_silence(struct json *json, const struct database *database)
 /* A keeper that started while the other region was absent does not know its
  * position, and reports all of the primary's WAL. */
 static void
-print_kept_wal(struct json *json, const struct region_state *state,
+print_retained_wal(struct json *json, const struct region_state *state,
     const struct report *primary)
 {
 	const struct wal_kept *wal = &primary->survey.wal;
@@ -228,7 +228,7 @@ print_warnings(struct json *json, const struct database *database,
 	print_signing(json, database, facts, now);
 	print_filter(json, database);
 	if (leads && head != NULL && is_other_absent(state, facts))
-		print_kept_wal(json, state, head);
+		print_retained_wal(json, state, head);
 	if (namesake != NULL) {
 		why_set(&why,
 		    "%s has the application_name %s, and so has a node of the other region",
@@ -242,7 +242,7 @@ print_warnings(struct json *json, const struct database *database,
 }
 
 static void
-print_other(struct json *json, const struct region_state *state, bool is_heard)
+print_other(struct json *json, const struct region_state *state, bool is_reporting)
 {
 	static const char *const filters[] = { [ACCESS_PROOF_UNKNOWN] =
 						   "unknown",
@@ -253,7 +253,7 @@ print_other(struct json *json, const struct region_state *state, bool is_heard)
 	json_open(json, "other", '{');
 	json_text(json, "name",
 	    state->side < 0 ? "" : state->regions.sides[1 - state->side].name);
-	if (is_heard) {
+	if (is_reporting) {
 		json_text(
 		    json, "stance", region_stance_text(other->region.stance));
 		json_number(json, "turn", (int64_t)other->region.turn);

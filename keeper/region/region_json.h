@@ -17,7 +17,7 @@ struct why;
 void region_json_print(
     struct json *json, const struct database *database, struct moment now);
 
-/* Replaces the outlook of a region that does not lead. */
+/* Replaces the failover forecast of a region that does not lead. */
 void region_json_outlook(
     const struct database *database, struct moment now, struct why *why);
 

@@ -16,7 +16,7 @@
 #include "lib/log.h"
 #include "lib/wire.h"
 
-#define AGAIN_MS 5000
+#define RELOAD_MS 5000
 /* FIPS mode refuses a key of less than 112 bits. */
 #define SECRET_LEAST 16
 #define SECRET_MAX   4096
@@ -55,7 +55,7 @@ read_secret(
 
 /* A key may be text. What an editor adds at its ends does not count. */
 static const char *
-trim(const char *secret, size_t *n)
+trim_secret(const char *secret, size_t *n)
 {
 	if (*n >= strlen(BOM) && memcmp(secret, BOM, strlen(BOM)) == 0) {
 		secret += strlen(BOM);
@@ -86,7 +86,7 @@ read_key(const char *path, uint8_t ret_bytes[SHA256_BYTES], struct why *why)
 	if (length < 0)
 		return state;
 	n = (size_t)length;
-	secret = trim(content, &n);
+	secret = trim_secret(content, &n);
 	if (n < SECRET_LEAST || length > SECRET_MAX)
 		why_set(why, "%s must have %d to %d bytes", path, SECRET_LEAST,
 		    SECRET_MAX);
@@ -125,14 +125,14 @@ region_key_load(const char *path, const char *database, bool sets_mark,
 }
 
 static bool
-load(const void *database)
+load_key_task(const void *database)
 {
 	region_key_load(REGION_KEY_FILE, database, us.sets_mark, us.result);
 	return true;
 }
 
 static void
-on_loaded(void *database)
+on_key_loaded(void *database)
 {
 	struct region_key *key = us.target;
 
@@ -161,7 +161,7 @@ region_key_review(struct region_key *key, const char *database, bool sets_mark,
 
 	if (background_task_is_under_way(&us.task) ||
 	    (key->read_at.ms != 0 &&
-		moment_between_ms(key->read_at, now) < AGAIN_MS))
+		moment_between_ms(key->read_at, now) < RELOAD_MS))
 		return;
 	us.result = background_task_share(us.result, sizeof(*us.result));
 	if (us.result == NULL)
@@ -174,7 +174,7 @@ region_key_review(struct region_key *key, const char *database, bool sets_mark,
 	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
 			     key->flaw.text[0] != '\0');
 	us.task.may_be_left = true;
-	background_task_begin(&us.task, load, name, on_loaded, name);
+	background_task_begin(&us.task, load_key_task, name, on_key_loaded, name);
 }
 
 void

@@ -100,7 +100,7 @@ prefer_head(struct region_state *state, struct moment now)
 /* The head's own position is newer than the one in the notice. It is not
  * signed, so beside a proven notice it counts only for the lag. */
 static void
-take_position(struct database *database, const struct server_state *server)
+update_position(struct database *database, const struct server_state *server)
 {
 	struct region_state *state = database->region;
 	struct region_notice *other = &state->other;
@@ -137,7 +137,7 @@ raise_alarm(const struct database *database, struct region_alarm *alarm,
 
 /* Returns false if the next host must be tried. */
 static bool
-take_notice(struct database *database, const struct region_notice *notice,
+accept_notice(struct database *database, const struct region_notice *notice,
     const struct server_state *server, struct moment now)
 {
 	struct region_state *state = database->region;
@@ -160,7 +160,7 @@ take_notice(struct database *database, const struct region_notice *notice,
 	facts = region_state_facts(database, now);
 	if (!decide_region_is_far_ahead(&facts) ||
 	    view_record(&database->view) == NULL) {
-		take_position(database, server);
+		update_position(database, server);
 		prefer_head(state, now);
 		return true;
 	}
@@ -203,7 +203,7 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 	    proof == REGION_PROOF_OTHER_KEY)
 		raise_alarm(database, &state->refusal, &state->trouble, now);
 	if (!is_refused)
-		return take_notice(database, notice, &answer->seen.state, now);
+		return accept_notice(database, notice, &answer->seen.state, now);
 	if (notice->region.stance == REGION_LEADS && notice->head[0] != '\0')
 		state->rival_at = now;
 	return may_wait;
@@ -237,7 +237,7 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 
 /* Without an active view the record may be outdated, and nothing is posted. */
 static void
-post(struct database *database, struct moment now)
+post_notice(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
 	struct db_worker_request request = { .operation = DB_WORKER_REGION_POST,
@@ -287,7 +287,7 @@ on_admit(struct database *database, const struct db_worker_answer *answer)
 }
 
 static void
-receive(void *context)
+receive_answers(void *context)
 {
 	struct database *database = context;
 	struct region_state *state = database->region;
@@ -305,7 +305,7 @@ receive(void *context)
 			on_read(database, answer, now);
 	if (state->has_new_reader && state->side >= 0 &&
 	    !db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_READ))
-		post(database, now);
+		post_notice(database, now);
 }
 
 void
@@ -326,7 +326,7 @@ region_link_stop(struct database *database)
 }
 
 static bool
-start(struct database *database, struct moment now)
+start_link(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
 
@@ -337,7 +337,7 @@ start(struct database *database, struct moment now)
 		database->registration.node, now, &state->flaw))
 		return false;
 	state->has_worker =
-	    loop_watch(db_worker_fd(&state->worker), receive, database);
+	    loop_watch(db_worker_fd(&state->worker), receive_answers, database);
 	if (!state->has_worker)
 		db_worker_stop(&state->worker);
 	return state->has_worker;
@@ -352,7 +352,7 @@ must_withhold(const struct database *database)
 }
 
 static void
-admit(struct database *database, struct moment now)
+admit_hosts(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
 	struct db_worker_request request = { .operation =
@@ -372,7 +372,7 @@ admit(struct database *database, struct moment now)
 }
 
 static void
-exchange(struct database *database, struct moment now)
+exchange_notices(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
 	struct db_worker_request request = { .operation = DB_WORKER_REGION_READ,
@@ -380,7 +380,7 @@ exchange(struct database *database, struct moment now)
 		.port = state->port,
 		.question = region_trust_question(database, now) };
 
-	post(database, now);
+	post_notice(database, now);
 	strcpy(request.host, other_side(state)->hosts[state->host]);
 	(void)db_worker_send(&state->worker, &request, now);
 	state->asked_at = now;
@@ -398,22 +398,22 @@ region_link_review(struct database *database, struct moment now)
 	    !db_worker_keep(&state->worker, &database->observer.worker.instance,
 		database->registration.node)) {
 		region_link_stop(database);
-		if (!is_wanted || !start(database, now))
+		if (!is_wanted || !start_link(database, now))
 			return;
 	}
 	if (!region_trust_review(database, now))
 		return;
 	if (moment_left_ms(db_worker_due(&state->worker, now), now) == 0)
-		receive(database);
+		receive_answers(database);
 	if (db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_ADMIT) ||
 	    db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_READ))
 		return;
 	if (state->admitted_at.ms == 0 ||
 	    moment_between_ms(state->admitted_at, now) >= ADMIT_MS ||
 	    (state->withholds && !must_withhold(database)))
-		admit(database, now);
+		admit_hosts(database, now);
 	if (state->side >= 0 &&
 	    moment_between_ms(state->asked_at, now) >=
 		(region_state_is_busy(database) ? HURRIED_MS : INTERVAL_MS))
-		exchange(database, now);
+		exchange_notices(database, now);
 }

@@ -43,7 +43,7 @@ region_notice_names(const struct region_notice *notice, const char *name)
 }
 
 static const char *
-word_of(const char *text)
+token_of(const char *text)
 {
 	if (text[0] == '\0')
 		return EMPTY;
@@ -61,10 +61,10 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 	int n = snprintf(ret_text, WHY_MAX,
 	    "%d %s %d %" PRIu64 " %" PRIu64 " %" PRIu64
 	    " %d %d %u %u %s %s %d %" PRIu64 " %" PRIu64 " %u",
-	    FORMAT, word_of(notice->name), region->stance, region->turn,
+	    FORMAT, token_of(notice->name), region->stance, region->turn,
 	    region->offer_term, region->offer_lsn.bytes, flags,
 	    notice->is_ready, notice->nnodes, notice->nstreaming,
-	    word_of(notice->head), word_of(notice->head_host),
+	    token_of(notice->head), token_of(notice->head_host),
 	    notice->head_streams, notice->position.term,
 	    notice->position.lsn.bytes, notice->nnames);
 
@@ -91,34 +91,34 @@ struct reader {
 };
 
 static void
-get_word(struct reader *in, char *ret_word, size_t size)
+get_token(struct reader *in, char *ret_token, size_t size)
 {
 	size_t n = strspn(in->at, LETTERS);
 
 	in->ok &= n > 0 && n < size && (in->at[n] == ' ' || in->at[n] == '\0');
-	ret_word[0] = '\0';
+	ret_token[0] = '\0';
 	if (!in->ok)
 		return;
-	snprintf(ret_word, size, "%.*s", (int)n, in->at);
-	if (strcmp(ret_word, EMPTY) == 0)
-		ret_word[0] = '\0';
+	snprintf(ret_token, size, "%.*s", (int)n, in->at);
+	if (strcmp(ret_token, EMPTY) == 0)
+		ret_token[0] = '\0';
 	in->at += n + (in->at[n] == ' ');
 }
 
 static uint64_t
 get_number(struct reader *in, uint64_t max)
 {
-	char word[DIGITS_MAX + 1];
+	char token[DIGITS_MAX + 1];
 	uint64_t number;
 
-	get_word(in, word, sizeof(word));
-	number = strtoull(word, NULL, 10);
-	in->ok &= word[0] != '\0' && word[strspn(word, "0123456789")] == '\0' &&
+	get_token(in, token, sizeof(token));
+	number = strtoull(token, NULL, 10);
+	in->ok &= token[0] != '\0' && token[strspn(token, "0123456789")] == '\0' &&
 		  number <= max;
 	return in->ok ? number : 0;
 }
 
-/* A server with a small track_activity_query_size cuts these words off. The
+/* A server with a small track_activity_query_size cuts these tokens off. The
  * notice then counts as one of format 1. */
 static void
 get_format_2(struct reader in, struct region_notice *notice)
@@ -137,7 +137,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	notice->filter = (enum access_proof)filter;
 	notice->all_verify = (flags & ALL_VERIFY) != 0;
 	notice->answers = answers;
-	/* These words may be missing. */
+	/* These tokens may be missing. */
 	notice->room_mb = (uint32_t)get_number(&in, UINT32_MAX);
 	notice->loss_term = get_number(&in, INT32_MAX);
 	notice->loss_id = (uint32_t)get_number(&in, UINT32_MAX);
@@ -168,7 +168,7 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 	memset(ret_notice, 0, sizeof(*ret_notice));
 	if (get_number(&in, FORMAT) != FORMAT)
 		return false;
-	get_word(&in, ret_notice->name, sizeof(ret_notice->name));
+	get_token(&in, ret_notice->name, sizeof(ret_notice->name));
 	region->stance = (enum region_stance)get_number(&in, REGION_RETURNS);
 	region->turn = get_number(&in, REGION_TURN_MAX);
 	region->offer_term = get_number(&in, INT32_MAX);
@@ -181,8 +181,8 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 	ret_notice->is_ready = get_number(&in, 1) != 0;
 	ret_notice->nnodes = (unsigned)get_number(&in, PARTITION_NODES_MAX);
 	ret_notice->nstreaming = (unsigned)get_number(&in, PARTITION_NODES_MAX);
-	get_word(&in, ret_notice->head, sizeof(ret_notice->head));
-	get_word(&in, ret_notice->head_host, sizeof(ret_notice->head_host));
+	get_token(&in, ret_notice->head, sizeof(ret_notice->head));
+	get_token(&in, ret_notice->head_host, sizeof(ret_notice->head_host));
 	ret_notice->head_streams = get_number(&in, 1) != 0;
 	ret_notice->position.term = get_number(&in, INT32_MAX);
 	ret_notice->position.lsn.bytes = get_number(&in, INT64_MAX);

@@ -3,7 +3,7 @@
  * region_notice.h - what a keeper tells the other region, and its text for
  * gauss/sessions/notice.h. Pure.
  *
- * Format 2 is a notice of format 1 with further words, which release 0.5.0
+ * Format 2 is a notice of format 1 with further tokens, which release 0.5.0
  * ignores. A signature may follow them (region_signature.h).
  */
 #ifndef KEEPER_REGION_REGION_NOTICE_H
@@ -56,7 +56,7 @@ struct region_notice {
 void region_notice_put(
     const struct region_notice *notice, char ret_text[WHY_MAX]);
 
-/* Ignores further words, which a later release may add. */
+/* Ignores further tokens, which a later release may add. */
 bool region_notice_get(const char *text, struct region_notice *ret_notice);
 
 /* Reads up to max numbers that are separated by spaces. */

@@ -57,7 +57,7 @@ is_confirmed_by_member(const struct database *database, struct moment now)
  * that is first seen after a change of view proves nothing: it may be over.
  */
 static void
-confirm(struct database *database, const struct record *record,
+confirm_lead(struct database *database, const struct record *record,
     const struct region_facts *facts, struct moment now)
 {
 	struct region_state *state = database->region;
@@ -171,16 +171,16 @@ static bool
 has_returned(const struct database *database, struct moment now)
 {
 	uint64_t term = database->region->other.position.term;
-	unsigned nheard = 0;
+	unsigned nreporting = 0;
 
 	if (region_state_head(database, now) == NULL || term == 0)
 		return false;
 	PEERS_EACH_HEARD (report, &database->peers, now) {
 		if (report->has_database && report->term != term)
 			return false;
-		nheard += report->has_database;
+		nreporting += report->has_database;
 	}
-	return region_state_count_streaming(database, now) >= nheard &&
+	return region_state_count_streaming(database, now) >= nreporting &&
 	       peers_all_heard(&database->peers, now);
 }
 
@@ -207,7 +207,7 @@ update_record(struct database *database, struct moment now)
 
 /* The primary gets the new turn with a grant, as it gets any term. */
 static void
-renew(struct database *database, const struct region_facts *facts,
+renew_turn(struct database *database, const struct region_facts *facts,
     struct moment now)
 {
 	struct region_state *state = database->region;
@@ -252,7 +252,7 @@ find_prover(const struct database *database, struct moment now)
 }
 
 static void
-leave(struct database *database, const struct record *record, struct moment now)
+advance_switch(struct database *database, const struct record *record, struct moment now)
 {
 	const struct peer *old =
 	    peers_get(&database->peers, record->primary.node);
@@ -291,7 +291,7 @@ leave(struct database *database, const struct record *record, struct moment now)
 }
 
 static void
-calm_down(struct database *database, const struct region_facts *facts,
+end_fast_polling(struct database *database, const struct region_facts *facts,
     struct moment now)
 {
 	struct region_state *state = database->region;
@@ -350,22 +350,22 @@ region_run_review(struct database *database, struct moment now)
 	state->is_taking_over = facts.own.stance != REGION_LEADS &&
 				database->switchover->node != 0 &&
 				database->switchover->is_forced;
-	calm_down(database, &facts, now);
+	end_fast_polling(database, &facts, now);
 	if (record == NULL)
 		return;
 	if (has_server(database, now)) {
 		state->active_at = now;
-		confirm(database, record, &facts, now);
+		confirm_lead(database, record, &facts, now);
 	}
 	note_change(database, record, now);
 	if (!region_state_is_on(database) || !database->is_registered)
 		return;
 	measure_lag(database, now);
 	if (region_state_is_leaving(database, now))
-		leave(database, record, now);
+		advance_switch(database, record, now);
 	if (view_record(&database->view) != NULL)
 		update_record(database, now);
-	renew(database, &facts, now);
+	renew_turn(database, &facts, now);
 }
 
 void
@@ -401,7 +401,7 @@ region_run_bars(const struct database *database, struct moment now)
 /* The administrator's commands. */
 
 static const char *
-common_objection(const struct database *database, struct moment now)
+common_veto(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
@@ -425,10 +425,10 @@ begin_switch(struct database *database, struct moment now)
 	struct switchover_message message = { .node = REGION_NODE,
 		.for_ms = SWITCH_MS };
 	struct region_facts facts = region_state_facts(database, now);
-	const char *objection = decide_region_switch(&facts);
+	const char *veto = decide_region_switch(&facts);
 
-	if (objection != NULL)
-		return objection;
+	if (veto != NULL)
+		return veto;
 	if (database->switchover->node != 0)
 		return "a switchover is under way";
 	if (region_lag_bytes(&database->region->lag) > SWITCH_LAG_BYTES)
@@ -445,10 +445,10 @@ begin_following(struct database *database, bool only_asks, struct moment now)
 	struct region next = { .stance = REGION_RETURNS,
 		.turn = facts.other.turn,
 		.leader = facts.own.leader };
-	const char *objection = decide_region_follow(&facts);
+	const char *veto = decide_region_follow(&facts);
 
-	if (objection != NULL)
-		return objection;
+	if (veto != NULL)
+		return veto;
 	if (region_state_namesake(database, now) != NULL)
 		return "a node has the same application_name as one in the other region: see gaussha check";
 	if (!only_asks && facts.own.stance != REGION_RETURNS)
@@ -463,18 +463,18 @@ take_over(struct database *database, const struct request *request,
 {
 	const struct report *leader = region_state_head(database, now);
 	struct region_facts facts = region_state_facts(database, now);
-	const char *objection = decide_region_takeover(&facts);
+	const char *veto = decide_region_takeover(&facts);
 	static struct request forced;
 	static struct record next;
 
-	if (objection == NULL && facts.own.stance != REGION_LEADS &&
+	if (veto == NULL && facts.own.stance != REGION_LEADS &&
 	    (leader == NULL || leader->role != ROLE_STANDBY ||
 		report_must_be_built(leader)))
-		objection =
+		veto =
 		    "this region has no leader that runs as a standby with usable data";
-	why_set(why, "%s", objection == NULL ? "" : objection);
-	if (objection != NULL || request->flag)
-		return objection == NULL;
+	why_set(why, "%s", veto == NULL ? "" : veto);
+	if (veto != NULL || request->flag)
+		return veto == NULL;
 	if (facts.own.stance == REGION_LEADS) {
 		next = *view_record(&database->view);
 		region_lead(&next, decide_region_forced_turn(&facts, 0), NULL);
@@ -491,16 +491,16 @@ bool
 region_run_request(struct database *database, const struct request *request,
     struct moment now, struct why *why)
 {
-	const char *objection = common_objection(database, now);
+	const char *veto = common_veto(database, now);
 
-	if (objection == NULL && request->action == REQUEST_REGION_TAKEOVER)
+	if (veto == NULL && request->action == REQUEST_REGION_TAKEOVER)
 		return take_over(database, request, now, why);
-	if (objection == NULL && request->action == REQUEST_REGION_SWITCH)
-		objection = begin_switch(database, now);
-	else if (objection == NULL && request->action == REQUEST_REGION_FOLLOW)
-		objection = begin_following(database, request->flag, now);
-	else if (objection == NULL)
-		objection = "the keeper does not know this request";
-	why_set(why, "%s", objection == NULL ? "" : objection);
-	return objection == NULL;
+	if (veto == NULL && request->action == REQUEST_REGION_SWITCH)
+		veto = begin_switch(database, now);
+	else if (veto == NULL && request->action == REQUEST_REGION_FOLLOW)
+		veto = begin_following(database, request->flag, now);
+	else if (veto == NULL)
+		veto = "the keeper does not know this request";
+	why_set(why, "%s", veto == NULL ? "" : veto);
+	return veto == NULL;
 }

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LABEL  " hmac:"
-#define DIGITS "0123456789abcdef"
-#define LENGTH (sizeof(LABEL) - 1 + (size_t)2 * SHA256_BYTES)
+#define SIGNATURE_LABEL  " hmac:"
+#define HEX_DIGITS "0123456789abcdef"
+#define SIGNATURE_LENGTH (sizeof(SIGNATURE_LABEL) - 1 + (size_t)2 * SHA256_BYTES)
 
 #define QUESTION_MS 1000
 /* A keeper whose own readings time out posts only every 2 s, and needs two
@@ -23,7 +23,7 @@ region_signature_key(
 }
 
 static bool
-compute(const char *text, size_t length, const uint8_t key[SHA256_BYTES],
+compute_hmac(const char *text, size_t length, const uint8_t key[SHA256_BYTES],
     const char *host, unsigned port, uint8_t ret_code[SHA256_BYTES])
 {
 	char all[WHY_MAX + REGIONS_HOST_MAX + 16];
@@ -42,19 +42,19 @@ region_signature_add(char text[WHY_MAX], const uint8_t key[SHA256_BYTES],
 	uint8_t code[SHA256_BYTES];
 	char *at;
 
-	if (n + LENGTH >= WHY_MAX || !compute(text, n, key, host, port, code))
+	if (n + SIGNATURE_LENGTH >= WHY_MAX || !compute_hmac(text, n, key, host, port, code))
 		return false;
-	at = stpcpy(text + n, LABEL);
+	at = stpcpy(text + n, SIGNATURE_LABEL);
 	for (size_t i = 0; i < SHA256_BYTES; i++) {
-		*at++ = DIGITS[code[i] >> 4];
-		*at++ = DIGITS[code[i] & 15];
+		*at++ = HEX_DIGITS[code[i] >> 4];
+		*at++ = HEX_DIGITS[code[i] & 15];
 	}
 	*at = '\0';
 	return true;
 }
 
 static unsigned
-value_of(char digit)
+hex_value(char digit)
 {
 	return (unsigned)(digit <= '9' ? digit - '0' : digit - 'a' + 10);
 }
@@ -63,19 +63,19 @@ enum region_signature
 region_signature_check(
     const char *text, const uint8_t *key, const char *host, unsigned port)
 {
-	const char *word = strrchr(text, ' '), *digits;
+	const char *token = strrchr(text, ' '), *digits;
 	uint8_t given[SHA256_BYTES], code[SHA256_BYTES];
 
-	if (word == NULL || strncmp(word, LABEL, strlen(LABEL)) != 0)
+	if (token == NULL || strncmp(token, SIGNATURE_LABEL, strlen(SIGNATURE_LABEL)) != 0)
 		return REGION_SIGNATURE_NONE;
-	digits = word + strlen(LABEL);
-	if (key == NULL || strlen(word) != LENGTH ||
-	    digits[strspn(digits, DIGITS)] != '\0' ||
-	    !compute(text, (size_t)(word - text), key, host, port, code))
+	digits = token + strlen(SIGNATURE_LABEL);
+	if (key == NULL || strlen(token) != SIGNATURE_LENGTH ||
+	    digits[strspn(digits, HEX_DIGITS)] != '\0' ||
+	    !compute_hmac(text, (size_t)(token - text), key, host, port, code))
 		return REGION_SIGNATURE_WRONG;
 	for (size_t i = 0; i < SHA256_BYTES; i++)
-		given[i] = (uint8_t)(value_of(digits[2 * i]) << 4 |
-				     value_of(digits[2 * i + 1]));
+		given[i] = (uint8_t)(hex_value(digits[2 * i]) << 4 |
+				     hex_value(digits[2 * i + 1]));
 	return sha256_equal(given, code) ? REGION_SIGNATURE_VALID
 					 : REGION_SIGNATURE_WRONG;
 }
@@ -102,7 +102,7 @@ region_signature_ask(
 }
 
 static bool
-is_open(const struct region_questions *questions, unsigned i, struct moment now)
+is_question_open(const struct region_questions *questions, unsigned i, struct moment now)
 {
 	return questions->numbers[i] != 0 &&
 	       moment_between_ms(questions->chosen_at[i], now) < ANSWER_MS &&
@@ -113,7 +113,7 @@ bool
 region_signature_take_answer(struct region_questions *questions,
     const struct region_notice *notice, struct moment now)
 {
-	for (unsigned i = 0; i < REGION_QUESTIONS && is_open(questions, i, now);
+	for (unsigned i = 0; i < REGION_QUESTIONS && is_question_open(questions, i, now);
 	     i++)
 		for (unsigned k = 0; k < notice->answers.n; k++)
 			if (notice->answers.numbers[k] ==

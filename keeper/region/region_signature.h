@@ -3,7 +3,7 @@
  * region_signature.h - proves that a notice comes from a keeper of the other
  * region, and is recent. Pure.
  *
- * The last word of a signed notice is an HMAC-SHA256 of the words before it,
+ * The last token of a signed notice is an HMAC-SHA256 of the tokens before it,
  * and of the address and port of the server on which it is posted. So it is
  * valid for no other node, region or database. It is recent if it repeats a
  * random number, the question, that its reader has chosen within the last

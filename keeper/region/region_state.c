@@ -4,7 +4,7 @@
 #include "keeper/database.h"
 
 /* A notice is read twice a second, and a node that is off delays that. */
-#define HEARD_MS 4000
+#define REPORTING_MS 4000
 
 bool
 region_state_is_on(const struct database *database)
@@ -62,7 +62,7 @@ region_state_facts(const struct database *database, struct moment now)
 		    !has_primary &&
 		    moment_between_ms(state->primary_at, now) >= REGION_AWAY_MS,
 		.is_heard = state->heard_at.ms != 0 &&
-			    moment_between_ms(state->heard_at, now) < HEARD_MS,
+			    moment_between_ms(state->heard_at, now) < REPORTING_MS,
 		.is_news = moment_between_ms(state->back_at, state->read_at) >=
 			   REGION_NOTICE_MS,
 		.other = other->region,
@@ -93,7 +93,7 @@ region_state_has_rival(const struct database *database, struct moment now)
 
 	return decide_region_other_serves(&facts) ||
 	       (rival_at.ms != 0 &&
-		   moment_between_ms(rival_at, now) < HEARD_MS);
+		   moment_between_ms(rival_at, now) < REPORTING_MS);
 }
 
 const struct report *

@@ -124,7 +124,7 @@ const struct report *region_state_head(
     const struct database *database, struct moment now);
 
 /* True if the recorded primary's keeper says that its server takes no writes. A
- * keeper that is not heard proves nothing. */
+ * keeper that is not reporting proves nothing. */
 bool region_state_primary_has_stopped(
     const struct database *database, struct moment now);
 

@@ -148,14 +148,14 @@ struct region_filter_facts
 region_trust_filters(const struct database *database)
 {
 	const struct region_state *state = database->region;
-	bool is_heard = state->heard_at.ms != 0;
+	bool has_notice = state->heard_at.ms != 0;
 
 	return (struct region_filter_facts){
 		.is_wanted =
 		    database->registration.local_access == LOCAL_ACCESS_OWNER,
 		.own = access_proof_of_node(database),
-		.has_asked = is_heard || state->has_tried_all,
-		.is_reported = is_heard && state->other.has_format_2,
+		.has_asked = has_notice || state->has_tried_all,
+		.is_reported = has_notice && state->other.has_format_2,
 		.other = state->other.filter,
 	};
 }

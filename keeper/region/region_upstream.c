@@ -19,7 +19,7 @@ is_cascade(const struct database *database)
 }
 
 static bool
-pin(struct database *database, const struct report *leader, struct moment now)
+follow_leader(struct database *database, const struct report *leader, struct moment now)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
 	struct db_worker_request request = { .operation = DB_WORKER_FOLLOW,
@@ -49,7 +49,7 @@ region_upstream_connect(struct database *database, struct moment now)
 
 	if (is_cascade(database))
 		return leader != NULL && leader->node != database->self &&
-		       leader->ha_host[0] != '\0' && pin(database, leader, now);
+		       leader->ha_host[0] != '\0' && follow_leader(database, leader, now);
 	if (region_state_own(database).stance == REGION_HELD ||
 	    (following != FOLLOWING_NOBODY && following != FOLLOWING_ONE) ||
 	    observer_ask(database, &request, REQUEST_MS, now) == 0)
@@ -98,7 +98,7 @@ is_foreign(const struct database *database, const struct region_facts *facts)
 }
 
 static const char *
-build_objection(const struct database *database, enum refusal_verdict refusal,
+rebuild_veto(const struct database *database, enum refusal_verdict refusal,
     const struct region_facts *facts, struct moment now)
 {
 	const struct report *leader = region_state_head(database, now);
@@ -188,7 +188,7 @@ region_upstream_tell(const struct database *database,
 {
 	struct region_facts facts = region_state_facts(database, now);
 	struct content_facts data = own_data_facts(database, now);
-	const char *objection;
+	const char *veto;
 
 	if (!region_state_is_on(database))
 		return;
@@ -218,10 +218,10 @@ region_upstream_tell(const struct database *database,
 	strcpy(around->primary, database->region->other.head);
 	around->primary_term = facts.head.term;
 	around->is_foreign = is_foreign(database, &facts);
-	objection = build_objection(database, refusal, &facts, now);
-	around->may_build = objection == NULL;
+	veto = rebuild_veto(database, refusal, &facts, now);
+	around->may_build = veto == NULL;
 	why_set(
-	    &around->build_objection, "%s", objection == NULL ? "" : objection);
+	    &around->build_objection, "%s", veto == NULL ? "" : veto);
 }
 
 void

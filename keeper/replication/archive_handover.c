@@ -42,13 +42,13 @@ archive_handover_position(const struct archive_handover *handover)
 }
 
 static bool
-is_known(const struct archive_handover *handover)
+is_position_known(const struct archive_handover *handover)
 {
 	return handover->from.bytes > WAL_ARCHIVE_UNKNOWN;
 }
 
 static void
-ask(struct database *database, struct moment now)
+request_archiving(struct database *database, struct moment now)
 {
 	struct archive_handover *handover = database->archive_handover;
 	struct db_worker_request request = {
@@ -82,9 +82,9 @@ archive_handover_review(struct database *database, struct moment now)
 	archive_handover_learn(handover, &facts);
 	if (!facts.is_primary)
 		handover->ask_at =
-		    moment_after(now, is_known(handover) ? 0 : UNKNOWN_MS);
+		    moment_after(now, is_position_known(handover) ? 0 : UNKNOWN_MS);
 	else if (handover->is_due)
-		ask(database, now);
+		request_archiving(database, now);
 }
 
 void
@@ -101,7 +101,7 @@ archive_handover_on_answer(
 		log_info(
 		    "%s: this primary archives the WAL from %s on, which the former one %s archived",
 		    database->name, lsn_text(answer->mark, position),
-		    is_known(handover) ? "had not" : "may not have");
+		    is_position_known(handover) ? "had not" : "may not have");
 	archive_handover_correct(database, &database->observer.survey);
 	handover->is_due = false;
 }
@@ -112,6 +112,6 @@ archive_handover_correct(const struct database *database, struct survey *survey)
 	const struct archive_handover *handover = database->archive_handover;
 
 	if (observer_sees_primary(database) && handover->is_due &&
-	    (is_known(handover) || survey->archive.from.bytes != 0))
+	    (is_position_known(handover) || survey->archive.from.bytes != 0))
 		survey->archive.from = archive_handover_position(handover);
 }

@@ -9,7 +9,7 @@
 #include "lib/log.h"
 
 /* If two standbys amend an entry at once, the second must send it again. */
-#define AGAIN_MS 200
+#define AMEND_AGAIN_MS 200
 
 #define SESSION "session %" PRIu64 " (%s, %s, %s)"
 
@@ -45,7 +45,7 @@ blocking_readers_on_answer(
 
 /* True if no promotion is under way, and the history has the last one. */
 static bool
-is_settled(const struct database *database, struct moment now)
+is_history_current(const struct database *database, struct moment now)
 {
 	const struct history *history = &database->history;
 
@@ -63,8 +63,8 @@ blocking_readers_review(struct database *database, struct moment now)
 	struct promotion_entry entry;
 
 	if (readers->nended == 0 ||
-	    moment_between_ms(readers->sent_at, now) < AGAIN_MS ||
-	    !is_settled(database, now))
+	    moment_between_ms(readers->sent_at, now) < AMEND_AGAIN_MS ||
+	    !is_history_current(database, now))
 		return;
 	entry = history->entries[history->n - 1];
 	readers->sent_at = now;

@@ -10,7 +10,7 @@
 /* The local server reports a final replay position only when all WAL is
  * replayed. Until then, the primary may know a later one. */
 static struct lsn
-replayed_here(const struct database *database, const struct report *primary)
+local_replay_position(const struct database *database, const struct report *primary)
 {
 	const struct server_state *own = &database->observer.seen.state;
 	struct lsn replayed = { 0 };
@@ -28,7 +28,7 @@ replayed_here(const struct database *database, const struct report *primary)
 }
 
 static struct consistency_facts
-collect(const struct database *database, struct moment now)
+gather_consistency(const struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
 	struct consistency_facts facts = {
@@ -54,14 +54,14 @@ collect(const struct database *database, struct moment now)
 	primary = peers_primary(&database->peers, now);
 	if (primary == NULL)
 		return facts;
-	facts.replayed = replayed_here(database, primary);
+	facts.replayed = local_replay_position(database, primary);
 	facts.written = primary->lsn;
 	facts.heard = peers_get(&database->peers, primary->node)->heard;
 	return facts;
 }
 
 static void
-tell(const char *name, enum consistency_doubt before,
+log_doubt(const char *name, enum consistency_doubt before,
     enum consistency_doubt after)
 {
 	static const char *const begins[] = {
@@ -85,10 +85,10 @@ tell(const char *name, enum consistency_doubt before,
 void
 consistency_review(struct database *database, struct moment now)
 {
-	struct consistency_facts facts = collect(database, now);
+	struct consistency_facts facts = gather_consistency(database, now);
 	enum consistency_doubt before = database->consistency->doubt;
 
 	*database->consistency =
 	    decide_consistency(*database->consistency, &facts);
-	tell(database->name, before, database->consistency->doubt);
+	log_doubt(database->name, before, database->consistency->doubt);
 }

@@ -7,7 +7,7 @@
 
 /* If the incarnation is unknown, any data of the same node may match. */
 static bool
-may_be(const struct member *named, const struct member *data)
+may_be_same_data(const struct member *named, const struct member *data)
 {
 	return data->incarnation.id == 0 ? named->node == data->node
 					 : rule_same_data(named, data);
@@ -16,13 +16,13 @@ may_be(const struct member *named, const struct member *data)
 static bool
 counts_on(const struct rule *rule, const struct member *data)
 {
-	if (may_be(&rule->owner, data))
+	if (may_be_same_data(&rule->owner, data))
 		return true;
 	for (unsigned g = 0; g < rule->ngroups; g++) {
 		const struct member *member =
 		    rule_group_find(&rule->groups[g], data->node);
 
-		if (member != NULL && may_be(member, data))
+		if (member != NULL && may_be_same_data(member, data))
 			return true;
 	}
 	return false;

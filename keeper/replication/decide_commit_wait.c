@@ -45,7 +45,7 @@ judge_group(struct commit_wait *wait, const struct db_worker_observation *seen,
 
 /* Returns why a commit that ends at the mark would still wait. */
 static enum wait_cause
-judge(struct commit_wait *wait, const struct db_worker_observation *seen)
+find_wait_cause(struct commit_wait *wait, const struct db_worker_observation *seen)
 {
 	const struct sync_settings *settings = &seen->sync_settings;
 	enum wait_cause cause = WAIT_NONE;
@@ -69,11 +69,11 @@ decide_commit_wait(struct commit_wait *wait,
 	enum wait_cause cause = WAIT_NONE;
 
 	if (wait->since.ms != 0 && !wait->is_confirmed)
-		cause = judge(wait, seen);
+		cause = find_wait_cause(wait, seen);
 	if (cause == WAIT_NONE) {
 		*wait = (struct commit_wait){ .mark = seen->state.lsn,
 			.since = at };
-		wait->is_confirmed = judge(wait, seen) == WAIT_NONE;
+		wait->is_confirmed = find_wait_cause(wait, seen) == WAIT_NONE;
 		return;
 	}
 	wait->waited_ms = moment_between_ms(wait->since, at);

@@ -5,14 +5,14 @@
 #define REPORT_AGE_MS 1500
 
 static bool
-is_far_behind(struct lsn here, struct lsn written)
+is_far_behind(struct lsn local, struct lsn written)
 {
-	return here.bytes != 0 &&
-	       written.bytes > here.bytes + CONSISTENCY_LACK_MAX;
+	return local.bytes != 0 &&
+	       written.bytes > local.bytes + CONSISTENCY_LACK_MAX;
 }
 
 static bool
-is_note_due(const struct consistency_state *state, struct moment looked_at)
+is_sample_due(const struct consistency_state *state, struct moment looked_at)
 {
 	return moment_between_ms(state->noted_at, looked_at) >=
 	       CONSISTENCY_STALL_MS;
@@ -25,15 +25,15 @@ is_cut_off(const struct consistency_state *state,
 	if (!facts->is_streaming)
 		return facts->has_died ||
 		       is_far_behind(facts->received, facts->written);
-	return is_note_due(state, facts->looked_at) &&
+	return is_sample_due(state, facts->looked_at) &&
 	       lsn_cmp(facts->received, state->received) == 0 &&
 	       is_far_behind(facts->received, state->written);
 }
 
 static void
-note(struct consistency_state *state, const struct consistency_facts *facts)
+sample_positions(struct consistency_state *state, const struct consistency_facts *facts)
 {
-	if (!is_note_due(state, facts->looked_at))
+	if (!is_sample_due(state, facts->looked_at))
 		return;
 	state->noted_at = facts->now;
 	state->received = facts->received;
@@ -68,7 +68,7 @@ decide_consistency(
 {
 	struct consistency_state state = before;
 
-	note(&state, facts);
+	sample_positions(&state, facts);
 	if (facts->is_building)
 		doubt(&state, CONSISTENCY_REBUILT, facts->now);
 	else if (!facts->is_primary && is_cut_off(&before, facts))

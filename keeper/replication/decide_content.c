@@ -4,7 +4,7 @@
 #include <string.h>
 
 static bool
-begins(const char *text, const char *prefix)
+starts_with(const char *text, const char *prefix)
 {
 	return strncmp(text, prefix, strlen(prefix)) == 0;
 }
@@ -16,27 +16,27 @@ allowed_a_loss(const struct promotion_entry *entry)
 {
 	const char *cause = entry->cause;
 
-	if (begins(cause, HISTORY_LOST) && strstr(cause, "; ") != NULL)
+	if (starts_with(cause, HISTORY_LOST) && strstr(cause, "; ") != NULL)
 		cause = strstr(cause, "; ") + 2;
-	if (begins(cause, "gaussha "))
-		return !begins(cause, "gaussha switchover") &&
-		       !begins(cause, "gaussha restart") &&
-		       !begins(cause, "gaussha upgrade") &&
-		       !begins(cause, "gaussha region switch");
-	return begins(cause, "somebody forced it") ||
-	       begins(cause, HISTORY_LAG);
+	if (starts_with(cause, "gaussha "))
+		return !starts_with(cause, "gaussha switchover") &&
+		       !starts_with(cause, "gaussha restart") &&
+		       !starts_with(cause, "gaussha upgrade") &&
+		       !starts_with(cause, "gaussha region switch");
+	return starts_with(cause, "somebody forced it") ||
+	       starts_with(cause, HISTORY_LAG);
 }
 
 bool
 decide_content_may_have_lost(const struct promotion_entry *entry)
 {
-	return allowed_a_loss(entry) || begins(entry->cause, HISTORY_LOST) ||
-	       begins(entry->cause, HISTORY_BY_HAND);
+	return allowed_a_loss(entry) || starts_with(entry->cause, HISTORY_LOST) ||
+	       starts_with(entry->cause, HISTORY_BY_HAND);
 }
 
 /* The first promotion knows nothing about earlier primaries. */
 static bool
-is_first(const struct promotion_entry *entry)
+is_first_promotion(const struct promotion_entry *entry)
 {
 	return entry->from[0] == '\0' || entry->lsn.bytes == 0;
 }
@@ -51,7 +51,7 @@ decide_content_last_loss(const struct history *history)
 	for (unsigned i = 0; i < history->n; i++) {
 		const struct promotion_entry *entry = &history->entries[i];
 
-		if (decide_content_may_have_lost(entry) || is_first(entry))
+		if (decide_content_may_have_lost(entry) || is_first_promotion(entry))
 			loss = (struct content_loss){ entry->term,
 				(uint32_t)entry->when_s };
 	}
@@ -77,7 +77,7 @@ term_of(const struct content_facts *facts)
 /* A watermark of an earlier term is obsolete: the next primary had all of this
  * WAL, or it would not have sent its own. */
 static struct lsn
-acknowledged(const struct content_facts *facts)
+acknowledged_lsn(const struct content_facts *facts)
 {
 	return has_watermark(facts) && facts->watermark->term == term_of(facts)
 		   ? facts->watermark->lsn
@@ -89,32 +89,32 @@ acknowledged(const struct content_facts *facts)
 static bool
 had_other_primary(const struct content_facts *facts, const char *name)
 {
-	return acknowledged(facts).bytes != 0 && name[0] != '\0' &&
+	return acknowledged_lsn(facts).bytes != 0 && name[0] != '\0' &&
 	       strchr(name, ' ') == NULL &&
 	       strcmp(facts->watermark->primary, name) != 0;
 }
 
 static struct content_verdict
-says(enum content content)
+verdict_of(enum content content)
 {
 	return (struct content_verdict){ .content = content };
 }
 
 static struct content_verdict
-lost(const struct content_facts *facts, struct lsn from, uint64_t term,
+loss_verdict(const struct content_facts *facts, struct lsn from, uint64_t term,
     bool was_allowed)
 {
 	return (struct content_verdict){ CONTENT_ACKNOWLEDGED,
-		{ from, acknowledged(facts), was_allowed }, term };
+		{ from, acknowledged_lsn(facts), was_allowed }, term };
 }
 
 /* The cluster has granted this term twice, or has forgotten it. */
 static struct content_verdict
 judge_other_history(const struct content_facts *facts)
 {
-	if (acknowledged(facts).bytes == 0)
-		return says(CONTENT_OTHER_HISTORY);
-	return lost(facts, (struct lsn){ 0 }, facts->primary_term, false);
+	if (acknowledged_lsn(facts).bytes == 0)
+		return verdict_of(CONTENT_OTHER_HISTORY);
+	return loss_verdict(facts, (struct lsn){ 0 }, facts->primary_term, false);
 }
 
 static enum content
@@ -123,7 +123,7 @@ doubt_about(const struct content_facts *facts,
 {
 	if (decide_content_may_have_lost(entry))
 		return CONTENT_AFTER_LOSS;
-	if (is_first(entry))
+	if (is_first_promotion(entry))
 		return CONTENT_UNPROVEN;
 	if (entry->term == term + 1 && had_other_primary(facts, entry->from))
 		return CONTENT_OTHER_HISTORY;
@@ -147,15 +147,15 @@ judge_promotions(const struct content_facts *facts, uint64_t term)
 		if (entry->term <= term)
 			continue;
 		if (entry->lsn.bytes != 0 &&
-		    acknowledged(facts).bytes > entry->lsn.bytes)
-			return lost(facts, entry->lsn, entry->term,
+		    acknowledged_lsn(facts).bytes > entry->lsn.bytes)
+			return loss_verdict(facts, entry->lsn, entry->term,
 			    allowed_a_loss(entry));
 		if (content == CONTENT_CONTAINED)
 			content = doubt_about(facts, entry, term);
 		has_more |= facts->end.bytes == 0 ||
 			    facts->end.bytes > entry->lsn.bytes;
 	}
-	return says(content == CONTENT_CONTAINED && has_more
+	return verdict_of(content == CONTENT_CONTAINED && has_more
 			? CONTENT_UNACKNOWLEDGED
 			: content);
 }
@@ -197,12 +197,12 @@ judge_history(const struct content_facts *facts)
 	verdict = judge_promotions(facts, term);
 	if (verdict.content == CONTENT_ACKNOWLEDGED)
 		return verdict;
-	if (acknowledged(facts).bytes > facts->primary_end.bytes)
-		return lost(
+	if (acknowledged_lsn(facts).bytes > facts->primary_end.bytes)
+		return loss_verdict(
 		    facts, facts->primary_end, facts->primary_term, false);
 	if (term < facts->primary_term &&
 	    decide_overwrite_is_proof(verdict.content))
-		return says(judge_last_promotion(facts, verdict.content));
+		return verdict_of(judge_last_promotion(facts, verdict.content));
 	return verdict;
 }
 
@@ -225,16 +225,16 @@ decide_content(const struct content_facts *facts)
 	struct content_verdict verdict;
 
 	if (descent == CONTENT_OTHER_DATABASE)
-		return says(descent);
+		return verdict_of(descent);
 	if (facts->primary == NULL || facts->primary_end.bytes == 0)
-		return says(CONTENT_UNSEEN);
+		return verdict_of(CONTENT_UNSEEN);
 	verdict = judge_history(facts);
 	if (decide_overwrite_is_proof(verdict.content) &&
 	    !decide_overwrite_is_proof(descent))
-		return says(descent);
+		return verdict_of(descent);
 	if (decide_overwrite_is_proof(verdict.content) &&
 	    facts->primary_ran_alone)
-		return says(CONTENT_UNPROVEN);
+		return verdict_of(CONTENT_UNPROVEN);
 	return verdict;
 }
 
@@ -246,9 +246,9 @@ decide_content_of_follower(const struct content_facts *facts)
 	enum content descent = judge_descent(facts);
 	struct content_verdict verdict;
 
-	if (descent == CONTENT_OTHER_DATABASE || acknowledged(facts).bytes == 0)
-		return says(descent);
+	if (descent == CONTENT_OTHER_DATABASE || acknowledged_lsn(facts).bytes == 0)
+		return verdict_of(descent);
 	verdict = judge_promotions(facts, term_of(facts));
-	return decide_overwrite_is_proof(verdict.content) ? says(descent)
+	return decide_overwrite_is_proof(verdict.content) ? verdict_of(descent)
 							  : verdict;
 }

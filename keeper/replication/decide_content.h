@@ -45,7 +45,7 @@ struct content_verdict decide_content(const struct content_facts *facts);
 
 /* For a region that follows, and so has no primary: judges the data's descent,
  * and the promotions from the time when this cluster led. Returns
- * CONTENT_UNACKNOWLEDGED if it has no objection. */
+ * CONTENT_UNACKNOWLEDGED if neither is in doubt. */
 struct content_verdict decide_content_of_follower(
     const struct content_facts *facts);
 

@@ -13,7 +13,7 @@
 #define IMPOSTOR (RULE_STRANGERS + SYNC_GROUPS_MAX * SYNC_MEMBERS_MAX)
 
 static const struct lite_standby *
-find_standby(const struct lite_facts *facts, const char *name, unsigned *ret_n)
+find_named_standby(const struct lite_facts *facts, const char *name, unsigned *ret_n)
 {
 	const struct lite_standby *found = NULL;
 
@@ -60,7 +60,7 @@ find_impostor(const struct lite_facts *facts, const char *name,
 }
 
 static void
-tell_impostor(
+explain_impostor(
     const char *name, const struct lite_sender *sender, struct why *why)
 {
 	why_set(why,
@@ -72,11 +72,11 @@ tell_impostor(
 /* Adds all databases that may acknowledge under this name. The primary may list
  * its own name, but never acknowledges for itself. */
 static bool
-add_bearers(const struct lite_facts *facts, const char *name, unsigned number,
+add_members_named(const struct lite_facts *facts, const char *name, unsigned number,
     struct rule_group *to, struct why *why)
 {
 	unsigned n;
-	const struct lite_standby *standby = find_standby(facts, name, &n);
+	const struct lite_standby *standby = find_named_standby(facts, name, &n);
 	const struct lite_sender *impostor =
 	    find_impostor(facts, name, standby);
 	bool is_own = strcasecmp(name, facts->own_name) == 0;
@@ -87,19 +87,19 @@ add_bearers(const struct lite_facts *facts, const char *name, unsigned number,
 		   : standby != NULL && n == 1 && impostor == NULL)
 		return true;
 	if (impostor != NULL && (is_own || standby != NULL))
-		tell_impostor(name, impostor, why);
+		explain_impostor(name, impostor, why);
 	return rule_group_add(
 	    to, (struct member){
 		    (standby == NULL ? UNKNOWN : IMPOSTOR) + number, { 1 } });
 }
 
 static bool
-translate(const struct lite_facts *facts, const struct sync_group *from,
+translate_group(const struct lite_facts *facts, const struct sync_group *from,
     unsigned number, struct rule_group *to, struct why *why)
 {
 	to->k = from->k;
 	for (unsigned i = 0; i < from->nmembers; i++)
-		if (!add_bearers(facts, from->members[i],
+		if (!add_members_named(facts, from->members[i],
 			number * SYNC_MEMBERS_MAX + i, to, why))
 			return false;
 	if (to->k > to->nmembers)
@@ -108,13 +108,13 @@ translate(const struct lite_facts *facts, const struct sync_group *from,
 }
 
 static bool
-translate_all(const struct lite_facts *facts, const struct sync_rule *names,
+translate_groups(const struct lite_facts *facts, const struct sync_rule *names,
     struct rule *rule, struct why *why)
 {
 	rule->ngroups =
 	    names->ngroups < RULE_GROUPS_MAX ? names->ngroups : RULE_GROUPS_MAX;
 	for (unsigned i = 0; i < rule->ngroups; i++)
-		if (!translate(
+		if (!translate_group(
 			facts, &names->groups[i], i, &rule->groups[i], why))
 			return false;
 	return rule->ngroups > 0 && rule_is_sound(rule);
@@ -135,7 +135,7 @@ decide_lite_rule(const struct lite_facts *facts, struct why *ret_why)
 	}
 	if (!sync_names_parse(facts->names, &names, ret_why))
 		return alone;
-	if (translate_all(facts, &names, &rule, ret_why))
+	if (translate_groups(facts, &names, &rule, ret_why))
 		return rule;
 	why_set(ret_why,
 	    "synchronous_standby_names '%.200s' names no standby that has to have a commit",

@@ -3,7 +3,7 @@
 
 /* Space that must be free again before writes are allowed, so that the state
  * does not change with each write. */
-#define ROOM_PERCENT 5
+#define HYSTERESIS_PERCENT 5
 
 /*
  * If read_only_at is set, GaussHA controls the server's setting, even if this
@@ -19,7 +19,7 @@ decide_read_only(const struct read_only_facts *facts)
 	if (!facts->is_read_only && facts->used_percent >= facts->at_percent)
 		return READ_ONLY_BEGINS;
 	if (facts->is_read_only &&
-	    facts->used_percent + ROOM_PERCENT <= facts->at_percent)
+	    facts->used_percent + HYSTERESIS_PERCENT <= facts->at_percent)
 		return READ_ONLY_ENDS;
 	return READ_ONLY_STAYS;
 }

@@ -9,7 +9,7 @@
 
 /* Returns a standby that is online if there is one, otherwise any known one. */
 static const struct rearm_standby *
-find_standby(const struct rearm_facts *facts)
+find_rearm_standby(const struct rearm_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nstandbys; i++)
 		if (facts->standbys[i].is_heard)
@@ -18,7 +18,7 @@ find_standby(const struct rearm_facts *facts)
 }
 
 static bool
-follows(const struct rearm_facts *facts, const struct rearm_standby *standby,
+check_streaming(const struct rearm_facts *facts, const struct rearm_standby *standby,
     struct why *why)
 {
 	const char *node = standby->node, *primary = facts->primary;
@@ -49,20 +49,20 @@ follows(const struct rearm_facts *facts, const struct rearm_standby *standby,
 
 /* Adds the command that corrects the setting. */
 static void
-tell_names(const struct rearm_facts *facts, const struct rearm_standby *standby,
+append_names_remedy(const struct rearm_facts *facts, const struct rearm_standby *standby,
     struct why *why)
 {
 	char directory[SHELL_WORDS_PATH_MAX], setting[SHELL_WORDS_PATH_MAX],
-	    word[SHELL_WORDS_PATH_MAX];
+	    quoted[SHELL_WORDS_PATH_MAX];
 	struct why what = *why;
 
 	shell_words_path(facts->datadir, directory);
 	snprintf(setting, sizeof(setting),
 	    "synchronous_standby_names='ANY 1 (%s)'", standby->name);
-	(void)shell_words_quote(setting, word, sizeof(word));
+	(void)shell_words_quote(setting, quoted, sizeof(quoted));
 	why_set(why,
 	    "%.250s: on %s as the owner of its data, gs_guc reload -D %s -c %s",
-	    what.text, facts->primary, directory, word);
+	    what.text, facts->primary, directory, quoted);
 }
 
 /* True if this standby alone is enough to prove a group of the rule. */
@@ -93,7 +93,7 @@ names_are_good(const struct rearm_facts *facts,
 		    "synchronous_standby_names of %s is '%.120s', which does not require commits to be on %s: no node could take over",
 		    facts->primary, facts->names, standby->node);
 	if (facts->meaning->ngroups == 0 || facts->objection[0] == '\0')
-		tell_names(facts, standby, why);
+		append_names_remedy(facts, standby, why);
 	return false;
 }
 
@@ -127,7 +127,7 @@ decide_rearm_settled(const struct rearm_facts *facts, struct why *ret_why)
 bool
 decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
 {
-	const struct rearm_standby *standby = find_standby(facts);
+	const struct rearm_standby *standby = find_rearm_standby(facts);
 	const struct rule *last = record_last_rule(facts->record);
 
 	why_set(ret_why, "%s", "");
@@ -137,7 +137,7 @@ decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
 		    facts->primary);
 		return false;
 	}
-	if (!follows(facts, standby, ret_why) ||
+	if (!check_streaming(facts, standby, ret_why) ||
 	    !names_are_good(facts, standby, ret_why))
 		return false;
 	if (last == NULL || !rule_equal(last, facts->meaning)) {

@@ -18,7 +18,7 @@
 #define ALONE_MS 2000
 
 static bool
-is_held_up(const struct rebuild_deadlock_facts *facts,
+is_rebuild_blocked(const struct rebuild_deadlock_facts *facts,
     const struct member *data, const char *(*name)(uint32_t node))
 {
 	struct build_facts build = {
@@ -42,7 +42,7 @@ decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
 	    facts->short_ms < (facts->is_other_left ? SHORT_MS : ALONE_MS))
 		return false;
 	for (unsigned i = 0; i < facts->nwanting; i++) {
-		if (!is_held_up(facts, &facts->wanting[i], name))
+		if (!is_rebuild_blocked(facts, &facts->wanting[i], name))
 			continue;
 		why_set(ret_why,
 		    "%s must be rebuilt before commits return: until then %s alone has all data",

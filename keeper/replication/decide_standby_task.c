@@ -6,7 +6,7 @@
 #include "lib/why.h"
 
 static const char *
-objection(const struct standby_task_facts *facts)
+node_veto(const struct standby_task_facts *facts)
 {
 	if (!facts->is_heard)
 		return "is not online";
@@ -22,7 +22,7 @@ objection(const struct standby_task_facts *facts)
 }
 
 static const char *
-source_objection(const struct standby_task_facts *facts)
+source_veto(const struct standby_task_facts *facts)
 {
 	if (!facts->from.is_named)
 		return NULL;
@@ -36,7 +36,7 @@ source_objection(const struct standby_task_facts *facts)
 bool
 decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 {
-	const char *sentence = objection(facts);
+	const char *sentence = node_veto(facts);
 	const char *stranger = !facts->is_known ? facts->node
 			       : facts->from.is_named && !facts->from.is_known
 				   ? facts->source
@@ -47,7 +47,7 @@ decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 		return false;
 	}
 	if (sentence == NULL && facts->task == REQUEST_TASK_REBUILD)
-		sentence = source_objection(facts);
+		sentence = source_veto(facts);
 	if (sentence != NULL) {
 		why_set(ret_why, "%s %s", facts->node, sentence);
 		return false;

@@ -7,9 +7,9 @@
 #include "lib/why.h"
 
 static bool
-is_of_zone(const struct sync_standby *standby, const struct sync_wish *wish)
+is_of_zone(const struct sync_standby *standby, const struct sync_wish *target)
 {
-	return wish->zone == 0 || wish->zone == standby->zone;
+	return target->zone == 0 || target->zone == standby->zone;
 }
 
 /* Returns true if this standby can acknowledge commits. The incarnation of its
@@ -39,7 +39,7 @@ is_present(const struct sync_facts *facts, const struct sync_standby *standby)
 
 /* Members of the present rule come first, to avoid unnecessary changes. */
 static bool
-is_kept(const struct sync_facts *facts, const struct sync_standby *standby)
+stays_member(const struct sync_facts *facts, const struct sync_standby *standby)
 {
 	return can_acknowledge(standby) && !standby->delayed &&
 	       !standby->defective && is_present(facts, standby);
@@ -94,7 +94,7 @@ will_come_back(
 }
 
 static void
-add_all(const struct sync_facts *facts, const struct sync_wish *wish,
+add_all(const struct sync_facts *facts, const struct sync_wish *target,
     bool (*fits)(
 	const struct sync_facts *facts, const struct sync_standby *standby),
     unsigned up_to, struct rule_group *group)
@@ -102,7 +102,7 @@ add_all(const struct sync_facts *facts, const struct sync_wish *wish,
 	for (unsigned i = 0; i < facts->nstandbys; i++) {
 		const struct sync_standby *standby = &facts->standbys[i];
 
-		if (group->nmembers < up_to && is_of_zone(standby, wish) &&
+		if (group->nmembers < up_to && is_of_zone(standby, target) &&
 		    standby->data.node != facts->primary.node &&
 		    fits(facts, standby))
 			rule_group_add(group, standby->data);
@@ -124,21 +124,21 @@ larger(unsigned a, unsigned b)
 /* Returns false if there are fewer than the minimum. The present rule stays
  * then. */
 static bool
-choose_group(const struct sync_facts *facts, const struct sync_wish *wish,
+choose_group(const struct sync_facts *facts, const struct sync_wish *target,
     struct rule_group *ret_group)
 {
 	memset(ret_group, 0, sizeof(*ret_group));
-	add_all(facts, wish, is_kept, wish->wanted, ret_group);
-	add_all(facts, wish, should_be_added, wish->wanted, ret_group);
-	add_all(facts, wish, is_needed_though_defective,
-	    smaller(wish->wanted,
-		larger(wish->acks, larger(wish->least, facts->least))),
+	add_all(facts, target, stays_member, target->wanted, ret_group);
+	add_all(facts, target, should_be_added, target->wanted, ret_group);
+	add_all(facts, target, is_needed_though_defective,
+	    smaller(target->wanted,
+		larger(target->acks, larger(target->least, facts->least))),
 	    ret_group);
-	add_all(facts, wish, is_needed_though_late, wish->least, ret_group);
-	add_all(facts, wish, will_come_back, wish->least, ret_group);
-	add_all(facts, wish, is_waited_for, wish->least, ret_group);
-	ret_group->k = smaller(wish->acks, ret_group->nmembers);
-	return ret_group->nmembers >= wish->least;
+	add_all(facts, target, is_needed_though_late, target->least, ret_group);
+	add_all(facts, target, will_come_back, target->least, ret_group);
+	add_all(facts, target, is_waited_for, target->least, ret_group);
+	ret_group->k = smaller(target->acks, ret_group->nmembers);
+	return ret_group->nmembers >= target->least;
 }
 
 static bool
@@ -161,7 +161,7 @@ removal_text(const struct sync_standby *standby)
 /* Names the first standby added or removed. If there is none, only the numbers
  * have changed. */
 static void
-tell_change(const struct sync_facts *facts, const struct rule *rule,
+explain_change(const struct sync_facts *facts, const struct rule *rule,
     const char *(*name)(uint32_t node), struct why *why)
 {
 	for (unsigned i = 0; i < facts->nstandbys; i++) {
@@ -197,7 +197,7 @@ removes_members(const struct sync_facts *facts, const struct rule *rule)
 	return false;
 }
 
-/* One group for each wish. A group is left out if it needs no member and has
+/* One group for each target. A group is left out if it needs no member and has
  * none. */
 static bool
 choose_groups(const struct sync_facts *facts, struct rule *rule)
@@ -260,6 +260,6 @@ decide_sync_set(const struct sync_facts *facts,
 		return false;
 	}
 	*ret_rule = rule;
-	tell_change(facts, &rule, name, why);
+	explain_change(facts, &rule, name, why);
 	return true;
 }

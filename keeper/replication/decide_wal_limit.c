@@ -10,7 +10,7 @@
 #define OUR_MARK 1023
 
 static bool
-is_on(const struct wal_limit_facts *facts)
+is_limit_enabled(const struct wal_limit_facts *facts)
 {
 	return facts->percent != 0 && facts->wal.mb != 0 &&
 	       facts->wal.limit_kb != 0;
@@ -18,7 +18,7 @@ is_on(const struct wal_limit_facts *facts)
 
 /* Returns the space that the WAL could use: its own and the free one. */
 static uint64_t
-room_kb(const struct wal_limit_facts *facts)
+capacity_kb(const struct wal_limit_facts *facts)
 {
 	uint64_t mb = (uint64_t)facts->wal.mb + facts->wal.free_mb;
 
@@ -30,7 +30,7 @@ room_kb(const struct wal_limit_facts *facts)
 static uint32_t
 wanted_kb(const struct wal_limit_facts *facts)
 {
-	uint64_t mb = (room_kb(facts) >> 10) * facts->percent / 100;
+	uint64_t mb = (capacity_kb(facts) >> 10) * facts->percent / 100;
 	uint64_t kb = ((mb < LEAST_MB ? LEAST_MB : mb) << 10) - 1;
 
 	return kb > MOST_KB ? MOST_KB : (uint32_t)kb;
@@ -40,9 +40,9 @@ uint32_t
 decide_wal_limit_kb(const struct wal_limit_facts *facts)
 {
 	uint32_t present = facts->wal.limit_kb, wanted = wanted_kb(facts);
-	bool fits = present < room_kb(facts);
+	bool fits = present < capacity_kb(facts);
 
-	if (!is_on(facts) || present == wanted)
+	if (!is_limit_enabled(facts) || present == wanted)
 		return 0;
 	if (present % 1024 != OUR_MARK)
 		return fits ? 0 : wanted;
@@ -60,7 +60,7 @@ decide_wal_limit_drops(const struct wal_limit_facts *facts)
 {
 	uint32_t limit_kb = facts->wal.limit_kb, wanted = wanted_kb(facts);
 
-	return is_on(facts) && !facts->is_building &&
+	return is_limit_enabled(facts) && !facts->is_building &&
 	       !facts->oldest.is_logical &&
 	       facts->oldest.mb > (limit_kb > wanted ? limit_kb : wanted) >> 10;
 }

@@ -43,7 +43,7 @@ find_stream(const struct database *database, const struct peer *peer)
 }
 
 static unsigned
-place_of(const struct duplicate_names *duplicate_names, uint32_t node)
+contradiction_index(const struct duplicate_names *duplicate_names, uint32_t node)
 {
 	unsigned i = 0;
 
@@ -54,9 +54,9 @@ place_of(const struct duplicate_names *duplicate_names, uint32_t node)
 }
 
 static void
-remove_entry(struct duplicate_names *duplicate_names, uint32_t node)
+clear_contradiction(struct duplicate_names *duplicate_names, uint32_t node)
 {
-	unsigned i = place_of(duplicate_names, node);
+	unsigned i = contradiction_index(duplicate_names, node);
 
 	if (i < PARTITION_NODES_MAX)
 		duplicate_names->contrary[i].node = 0;
@@ -65,23 +65,23 @@ remove_entry(struct duplicate_names *duplicate_names, uint32_t node)
 /* The flushed position that the standby must confirm. It stays the same from
  * the first contradiction on. */
 static struct lsn
-due(const struct duplicate_names *duplicate_names, uint32_t node,
+position_to_confirm(const struct duplicate_names *duplicate_names, uint32_t node,
     const struct sender *sender)
 {
-	unsigned i = place_of(duplicate_names, node);
+	unsigned i = contradiction_index(duplicate_names, node);
 
 	return i < PARTITION_NODES_MAX ? duplicate_names->contrary[i].flushed
 				       : sender->flushed;
 }
 
 static void
-note(struct duplicate_names *duplicate_names, uint32_t node,
+note_contradiction(struct duplicate_names *duplicate_names, uint32_t node,
     const struct sender *sender, struct moment now)
 {
-	unsigned i = place_of(duplicate_names, 0);
+	unsigned i = contradiction_index(duplicate_names, 0);
 
 	if (i == PARTITION_NODES_MAX ||
-	    place_of(duplicate_names, node) < PARTITION_NODES_MAX)
+	    contradiction_index(duplicate_names, node) < PARTITION_NODES_MAX)
 		return;
 	duplicate_names->contrary[i].node = node;
 	duplicate_names->contrary[i].since = now;
@@ -95,14 +95,14 @@ note(struct duplicate_names *duplicate_names, uint32_t node,
  * last one stays current, but it says nothing about WAL that was flushed since.
  */
 static bool
-differs(const struct database *database, const struct peer *peer,
+contradicts_primary(const struct database *database, const struct peer *peer,
     const struct sender *sender, struct moment now)
 {
 	return peer->node != database->self &&
 	       peers_presence(peer, now) == PEERS_HEARD &&
 	       moment_between_ms(peer->heard, now) < REPORT_OLD_MS &&
 	       duplicate_name_is_contradicted(
-		   &peer->report, due(&database->syncrep->duplicate_names,
+		   &peer->report, position_to_confirm(&database->syncrep->duplicate_names,
 				      peer->node, sender));
 }
 
@@ -135,10 +135,10 @@ duplicate_name_watch(struct database *database, struct moment now)
 		const struct peer *peer = &peers->peer[i];
 		const struct sender *sender = find_stream(database, peer);
 
-		if (sender != NULL && differs(database, peer, sender, now))
-			note(duplicate_names, peer->node, sender, now);
+		if (sender != NULL && contradicts_primary(database, peer, sender, now))
+			note_contradiction(duplicate_names, peer->node, sender, now);
 		else
-			remove_entry(duplicate_names, peer->node);
+			clear_contradiction(duplicate_names, peer->node);
 	}
 }
 
@@ -148,7 +148,7 @@ duplicate_name_of(
 {
 	const struct duplicate_names *duplicate_names =
 	    &database->syncrep->duplicate_names;
-	unsigned i = place_of(duplicate_names, node);
+	unsigned i = contradiction_index(duplicate_names, node);
 
 	if (i == PARTITION_NODES_MAX ||
 	    moment_between_ms(duplicate_names->contrary[i].since, now) <

@@ -7,7 +7,7 @@
 #include "cpg/partition.h"
 
 static void
-add(struct former_names *names, const char *name, uint32_t node)
+add_name(struct former_names *names, const char *name, uint32_t node)
 {
 	unsigned at = 0;
 
@@ -48,7 +48,7 @@ former_names_note(struct former_names *names, const struct peers *peers,
 		if (peer->has_report &&
 		    peer->report.application_name[0] != '\0' &&
 		    partition_is_configured(cluster, peer->node))
-			add(names, peer->report.application_name, peer->node);
+			add_name(names, peer->report.application_name, peer->node);
 	}
 }
 

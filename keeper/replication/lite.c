@@ -43,7 +43,7 @@ lite_spends(const struct database *database, const struct record *record,
 
 /* Normalizes an address. Returns "" if it is not numeric. */
 static const char *
-numeric(const char *address, char buf[ADDRESS_MAX])
+numeric_address(const char *address, char buf[ADDRESS_MAX])
 {
 	unsigned char bytes[sizeof(struct in6_addr)];
 	int family = strchr(address, ':') == NULL ? AF_INET : AF_INET6;
@@ -69,7 +69,7 @@ add_standbys(const struct database *database, struct lite_facts *facts)
 		facts->standbys[facts->nstandbys] = (struct lite_standby){
 			peer->report.application_name,
 			report_data(&peer->report),
-			numeric(
+			numeric_address(
 			    peer->report.ha_host, addresses[facts->nstandbys]),
 		};
 		facts->nstandbys++;
@@ -85,7 +85,7 @@ add_senders(const struct database *database, struct lite_facts *facts)
 	for (unsigned i = 0; i < seen->nsenders && i < LITE_SENDERS_MAX; i++)
 		facts->senders[facts->nsenders++] = (struct lite_sender){
 			seen->senders[i].name,
-			numeric(seen->senders[i].address, addresses[i]),
+			numeric_address(seen->senders[i].address, addresses[i]),
 		};
 }
 
@@ -202,8 +202,8 @@ add_rearm_standbys(const struct database *database, struct moment now,
 }
 
 static void
-gather(const struct database *database, const struct rule *meaning,
-    const struct why *objection, struct moment now, struct rearm_facts *facts)
+gather_rearm_facts(const struct database *database, const struct rule *meaning,
+    const struct why *weakness, struct moment now, struct rearm_facts *facts)
 {
 	memset(facts, 0, sizeof(*facts));
 	facts->record = view_record(&database->view);
@@ -211,7 +211,7 @@ gather(const struct database *database, const struct rule *meaning,
 	facts->datadir = database->registration.datadir;
 	facts->names = database->observer.seen.sync_settings.names;
 	facts->meaning = meaning;
-	facts->objection = objection->text;
+	facts->objection = weakness->text;
 	facts->unsettled_s = unsettled_s(database, now);
 	facts->is_statement_old = database->observer.seen.is_statement_old;
 	add_rearm_standbys(database, now, facts);
@@ -264,7 +264,7 @@ drop_old_rules(struct database *database, struct moment now)
 /* An empty rule has no barrier, so older rules stay. */
 static bool
 may_drop(const struct database *database, const struct rule *rule,
-    const struct why *objection, struct moment now)
+    const struct why *weakness, struct moment now)
 {
 	static struct rearm_facts facts;
 	const struct record *record = view_record(&database->view);
@@ -272,7 +272,7 @@ may_drop(const struct database *database, const struct rule *rule,
 
 	if (record->nrules < 2 || record_last_rule(record)->ngroups == 0)
 		return false;
-	gather(database, rule, objection, now, &facts);
+	gather_rearm_facts(database, rule, weakness, now, &facts);
 	return decide_rearm_settled(&facts, &why);
 }
 
@@ -335,13 +335,13 @@ lite_rearm(struct database *database, struct moment now, struct why *ret_why)
 {
 	static struct rearm_facts facts; /* points to the next two */
 	static struct rule meaning;
-	static struct why objection;
+	static struct why weakness;
 	static struct record next;
 
 	if (!may_rearm_here(database, now, ret_why))
 		return false;
-	meaning = lite_rule(database, &objection);
-	gather(database, &meaning, &objection, now, &facts);
+	meaning = lite_rule(database, &weakness);
+	gather_rearm_facts(database, &meaning, &weakness, now, &facts);
 	if (!decide_rearm(&facts, ret_why))
 		return false;
 	if (!facts.record->spent)

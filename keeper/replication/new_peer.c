@@ -9,7 +9,7 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-#define CHANGE_MS 5000
+#define READDRESS_MS 5000
 
 /* Returns a node with a keeper that is too old to change the configuration, or
  * NULL. Its database would keep the old address. */
@@ -64,7 +64,7 @@ new_peer_on_message(struct database *database,
 		return;
 	snprintf(request.names, sizeof(request.names), "%s %s", message->from,
 	    message->to);
-	if (observer_ask(database, &request, CHANGE_MS, now) == 0) {
+	if (observer_ask(database, &request, READDRESS_MS, now) == 0) {
 		log_warning(
 		    "%s: the database does not run here, so its configuration still has %s instead of %s",
 		    database->name, message->from, message->to);

@@ -209,7 +209,7 @@ note_promotion_by_hand(struct database *database, struct moment now)
 }
 
 static void
-review_lone_run(struct database *database, struct moment now)
+track_lone_run(struct database *database, struct moment now)
 {
 	struct own_data *own = database->own_data;
 
@@ -230,7 +230,7 @@ review_lone_run(struct database *database, struct moment now)
 	own->was_promoted_by_hand = false;
 }
 
-/* A notice that is not heard at present may be outdated. */
+/* The notice of a region that is not reporting may be outdated. */
 static void
 note_other_loss(struct database *database, struct moment now)
 {
@@ -413,7 +413,7 @@ own_data_review(struct database *database, struct moment now)
 	note_primary(database, now);
 	note_acknowledged(database, now);
 	follow_commits(database, now);
-	review_lone_run(database, now);
+	track_lone_run(database, now);
 	note_other_loss(database, now);
 	detect_loss(database, now);
 	forget_loss(database);

@@ -42,7 +42,7 @@ _Static_assert(STORE_BYTES_MAX > HOSTS_MAX * PEER_HOST_MAX, "all hosts fit");
 
 enum entry {
 	ENTRY_UNKNOWN,
-	ENTRY_KEPT, /* it is the last one, and goes when there is another */
+	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
 	ENTRY_REMOVED,
 };
 
@@ -92,7 +92,7 @@ read_cluster(const void *subject)
 static void
 note_removed(const struct address *address)
 {
-	struct removed *place;
+	struct removed *entry;
 	char host[PEER_HOST_MAX];
 
 	if (inet_ntop(address->family, address->bytes, host, sizeof(host)) ==
@@ -102,9 +102,9 @@ note_removed(const struct address *address)
 	if (us.nremoved == REMOVED_MAX)
 		memmove(&us.removed[0], &us.removed[1],
 		    --us.nremoved * sizeof(us.removed[0]));
-	place = &us.removed[us.nremoved++];
-	memset(place, 0, sizeof(*place));
-	memcpy(place->host, host, sizeof(host));
+	entry = &us.removed[us.nremoved++];
+	memset(entry, 0, sizeof(*entry));
+	memcpy(entry->host, host, sizeof(host));
 }
 
 /* A removed node may be added again. */
@@ -148,7 +148,7 @@ note_stored(void)
 }
 
 static void
-was_read(void *context)
+on_cluster_read(void *context)
 {
 	(void)context;
 	us.read_at = moment_now();
@@ -171,7 +171,7 @@ begin_reading(void)
 	if (us.page == NULL)
 		return;
 	us.reader.may_be_left = true;
-	background_task_begin(&us.reader, read_cluster, NULL, was_read, NULL);
+	background_task_begin(&us.reader, read_cluster, NULL, on_cluster_read, NULL);
 }
 
 /* Returns true if the database's files may be changed now. */
@@ -187,7 +187,7 @@ is_ready(const struct database *database)
 
 /* Sends the worker a request of readdress.h. Returns its id, or 0. */
 static uint32_t
-change(struct database *database, struct change *last, const char *from,
+request_readdress(struct database *database, struct change *last, const char *from,
     const char *to, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };
@@ -276,7 +276,7 @@ add_missing(struct database *database, struct change *last, struct moment now)
 			return true;
 		if (!find_host(database, peer->node, now, host) ||
 		    !database_may_trust(database, peer->node) ||
-		    change(database, last, "", host, now) == 0)
+		    request_readdress(database, last, "", host, now) == 0)
 			continue;
 		log_info(
 		    "%s: %s is new: %s is added to replconninfo and pg_hba.conf",
@@ -286,10 +286,10 @@ add_missing(struct database *database, struct change *last, struct moment now)
 }
 
 static void
-confirm_removals(const struct database *database, unsigned place)
+confirm_removals(const struct database *database, unsigned db_index)
 {
 	for (unsigned i = 0; i < us.nremoved; i++) {
-		struct removal *removal = &us.removed[i].entries[place];
+		struct removal *removal = &us.removed[i].entries[db_index];
 
 		if (removal->request == 0 ||
 		    removal->request != database->observer.readdressed)
@@ -302,26 +302,26 @@ confirm_removals(const struct database *database, unsigned place)
 /* Removes one address at a time, because the observer keeps only the last
  * result, and because the next step depends on the entries that are left. */
 static void
-remove_former(struct database *database, unsigned place, struct moment now)
+remove_former(struct database *database, unsigned db_index, struct moment now)
 {
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
 
 	for (unsigned i = 0; i < us.nremoved; i++) {
 		const char *host = us.removed[i].host;
-		struct removal *removal = &us.removed[i].entries[place];
+		struct removal *removal = &us.removed[i].entries[db_index];
 		bool is_listed = peer_host_is_listed(peers, host);
 
 		if (removal->state == ENTRY_REMOVED ||
-		    (removal->state == ENTRY_KEPT && is_listed && is_single) ||
+		    (removal->state == ENTRY_RETAINED && is_listed && is_single) ||
 		    (removal->request != 0 &&
 			moment_between_ms(removal->at, now) < REMOVE_MS))
 			continue;
 		removal->request =
-		    change(database, &us.last[place], host, "", now);
+		    request_readdress(database, &us.last[db_index], host, "", now);
 		removal->at = now;
 		removal->outcome =
-		    is_listed && is_single ? ENTRY_KEPT : ENTRY_REMOVED;
+		    is_listed && is_single ? ENTRY_RETAINED : ENTRY_REMOVED;
 		if (removal->request != 0 && is_listed)
 			log_info(
 			    "%s: %s has left the cluster: it is removed from pg_hba.conf%s",
@@ -359,7 +359,7 @@ put_addresses(char *to, const struct address *addresses, unsigned n)
 }
 
 static void
-store(void)
+store_hosts(void)
 {
 	static char text[STORE_BYTES_MAX];
 	unsigned self = config_place(&us.cluster, us.cluster.self);
@@ -448,7 +448,7 @@ peer_entries_review(struct moment now)
 		remove_former(database, i, now);
 	}
 	if (us.is_current)
-		store();
+		store_hosts();
 	if ((must_read || !us.is_current) &&
 	    moment_between_ms(us.changed_at, now) >= SETTLED_MS &&
 	    moment_between_ms(us.read_at, now) >= AGAIN_MS)

@@ -8,7 +8,7 @@
 
 /* Copies the next host of the list and advances *list. */
 static bool
-take_host(const char **list, char ret_host[PEER_HOST_MAX])
+next_host(const char **list, char ret_host[PEER_HOST_MAX])
 {
 	size_t n;
 
@@ -44,7 +44,7 @@ peer_host_count(const char *list)
 	char host[PEER_HOST_MAX];
 	unsigned n = 0;
 
-	while (take_host(&list, host))
+	while (next_host(&list, host))
 		n++;
 	return n;
 }
@@ -54,7 +54,7 @@ peer_host_is_listed(const char *list, const char *host)
 {
 	char one[PEER_HOST_MAX];
 
-	while (take_host(&list, one))
+	while (next_host(&list, one))
 		if (is_same_host(one, host))
 			return true;
 	return false;
@@ -81,7 +81,7 @@ is_any_listed(const struct config_node *node, const char *peers)
 {
 	char host[PEER_HOST_MAX];
 
-	while (take_host(&peers, host))
+	while (next_host(&peers, host))
 		if (find_link(node, host) < CONFIG_ADDRESSES_MAX)
 			return true;
 	return false;
@@ -123,7 +123,7 @@ bool
 peer_host_find_stranger(const struct config *cluster, const char *list,
     char ret_host[PEER_HOST_MAX])
 {
-	while (take_host(&list, ret_host))
+	while (next_host(&list, ret_host))
 		if (!peer_host_is_member(cluster, ret_host))
 			return true;
 	return false;
@@ -147,7 +147,7 @@ peer_host_strangers(const struct config *cluster, const char *list,
 	struct address address;
 	unsigned n = 0;
 
-	while (n < max && take_host(&list, host))
+	while (n < max && next_host(&list, host))
 		if (!peer_host_is_member(cluster, host) &&
 		    address_parse(host, &address))
 			ret_addresses[n++] = address;

@@ -38,7 +38,7 @@ make_endpoint(const char *address, unsigned port, union endpoint *ret_endpoint)
 }
 
 static void
-end(struct port_probe *probe, enum port_state result)
+finish_probe(struct port_probe *probe, enum port_state result)
 {
 	close(probe->fd);
 	probe->is_running = false;
@@ -83,10 +83,10 @@ port_probe_start(struct port_probe *probe, const char *from, const char *to,
 	if (!is_long)
 		stay_half_open(probe->fd);
 	if (bind(probe->fd, &source.any, sizeof(source)) != 0)
-		end(probe, PORT_UNKNOWN);
+		finish_probe(probe, PORT_UNKNOWN);
 	else if (connect(probe->fd, &target.any, sizeof(target)) != 0 &&
 		 errno != EINPROGRESS)
-		end(probe,
+		finish_probe(probe,
 		    is_network_error(errno) ? PORT_CLOSED : PORT_UNKNOWN);
 }
 
@@ -100,7 +100,7 @@ send_long(struct port_probe *probe, struct moment now)
 	probe->has_sent = true;
 	probe->deadline = moment_after(now, PORT_PROBE_MS);
 	if (send(probe->fd, request, sizeof(request), MSG_NOSIGNAL) < 0)
-		end(probe, PORT_UNKNOWN);
+		finish_probe(probe, PORT_UNKNOWN);
 }
 
 static void
@@ -110,13 +110,13 @@ await_connection(struct port_probe *probe, struct moment now)
 
 	if (poll(&event, 1, 0) <= 0) {
 		if (moment_left_ms(probe->deadline, now) == 0)
-			end(probe, PORT_CLOSED);
+			finish_probe(probe, PORT_CLOSED);
 	} else if ((event.revents & (POLLERR | POLLHUP)) != 0) {
-		end(probe, PORT_CLOSED);
+		finish_probe(probe, PORT_CLOSED);
 	} else if (probe->is_long) {
 		send_long(probe, now);
 	} else {
-		end(probe, PORT_OPEN);
+		finish_probe(probe, PORT_OPEN);
 	}
 }
 
@@ -128,13 +128,13 @@ await_reply(struct port_probe *probe, struct moment now)
 	int unacknowledged;
 
 	if (recv(probe->fd, reply, sizeof(reply), 0) >= 0)
-		end(probe, PORT_OPEN);
+		finish_probe(probe, PORT_OPEN);
 	else if (moment_left_ms(probe->deadline, now) > 0)
 		return;
 	else if (ioctl(probe->fd, SIOCOUTQ, &unacknowledged) != 0)
-		end(probe, PORT_UNKNOWN);
+		finish_probe(probe, PORT_UNKNOWN);
 	else
-		end(probe, unacknowledged == 0 ? PORT_OPEN : PORT_LOSES_LONG);
+		finish_probe(probe, unacknowledged == 0 ? PORT_OPEN : PORT_LOSES_LONG);
 }
 
 bool
@@ -151,5 +151,5 @@ void
 port_probe_cancel(struct port_probe *probe)
 {
 	if (probe->is_running)
-		end(probe, PORT_UNKNOWN);
+		finish_probe(probe, PORT_UNKNOWN);
 }

@@ -10,14 +10,14 @@
 #define RETRIES  60
 
 static void
-forget(struct watched_port *port)
+reset_port(struct watched_port *port)
 {
 	port_probe_cancel(&port->probe);
 	*port = (struct watched_port){ 0 };
 }
 
 static void
-take_result(struct watched_port *port, struct moment now)
+apply_result(struct watched_port *port, struct moment now)
 {
 	port->state = port->probe.result;
 	if (!port_results_is_failure(port->state)) {
@@ -45,7 +45,7 @@ poll_all(void *context)
 
 			if (port->probe.is_running &&
 			    port_probe_poll(&port->probe, now))
-				take_result(port, now);
+				apply_result(port, now);
 			is_running |= port->probe.is_running;
 		}
 	if (is_running)
@@ -89,7 +89,7 @@ start_if_due(const struct database *database, const struct report *target,
 				 : target->ha_port,
 	    is_long, now);
 	if (!port->probe.is_running)
-		take_result(port, now);
+		apply_result(port, now);
 	return port->probe.is_running;
 }
 
@@ -109,7 +109,7 @@ port_watch_review(struct database *database, struct moment now)
 			struct watched_port *port = &watch->ports[i][kind];
 
 			if (target == NULL || target->node != port->node)
-				forget(port);
+				reset_port(port);
 			if (target != NULL)
 				has_started |= start_if_due(database, target,
 				    kind, do_commits_wait, port, now);
@@ -125,7 +125,7 @@ port_watch_stop(struct database *database)
 	loop_unset(&database->port_watch->timer);
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		for (unsigned kind = 0; kind < PORT_KINDS; kind++)
-			forget(&database->port_watch->ports[i][kind]);
+			reset_port(&database->port_watch->ports[i][kind]);
 }
 
 void

@@ -15,7 +15,7 @@
 /* Has room for one database. Requests are repeated, so the others are answered
  * later. */
 struct requester {
-	uint32_t node; /* 0: place not in use */
+	uint32_t node; /* 0: slot not in use */
 	const struct database *database;
 	struct moment at;
 };
@@ -27,9 +27,9 @@ static struct {
 	struct primary_settings *page; /* shared with the reader */
 	uint32_t offset;               /* of the request that it answers */
 	bool accepts_pieces;           /* that request's sender */
-	struct primary_settings heard;
-	const struct database *heard_for;
-	struct moment asked_at, heard_at;
+	struct primary_settings received;
+	const struct database *received_for;
+	struct moment asked_at, received_at;
 	uint32_t asked_offset;
 } us = { .reader = { .may_be_left = true } };
 
@@ -44,7 +44,7 @@ read_settings(const void *subject)
 }
 
 static void
-was_read(void *context)
+on_settings_read(void *context)
 {
 	struct database *database = context;
 	const struct settings_piece *piece = &us.page->piece;
@@ -70,7 +70,7 @@ was_read(void *context)
 }
 
 static void
-send_own(struct database *database, const struct settings_piece *wanted)
+send_own_settings(struct database *database, const struct settings_piece *wanted)
 {
 	us.page = background_task_share(us.page, sizeof(*us.page));
 	if (us.page == NULL || background_task_is_under_way(&us.reader) ||
@@ -79,28 +79,28 @@ send_own(struct database *database, const struct settings_piece *wanted)
 	us.accepts_pieces = wanted->kind == PIECE_WANTED;
 	us.offset = wanted->offset;
 	background_task_begin(
-	    &us.reader, read_settings, database, was_read, database);
+	    &us.reader, read_settings, database, on_settings_read, database);
 }
 
 static void
 note_requester(
     const struct database *database, uint32_t node, struct moment now)
 {
-	struct requester *place = &us.requesters[0];
+	struct requester *slot = &us.requesters[0];
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
 		struct requester *one = &us.requesters[i];
 
 		if (one->node == node && one->database == database) {
-			place = one;
+			slot = one;
 			break;
 		}
-		if (moment_between_ms(one->at, place->at) > 0)
-			place = one;
+		if (moment_between_ms(one->at, slot->at) > 0)
+			slot = one;
 	}
-	us.is_logged &= place->node == node && place->database == database &&
-			moment_between_ms(place->at, now) < FRESH_MS;
-	*place = (struct requester){ node, database, now };
+	us.is_logged &= slot->node == node && slot->database == database &&
+			moment_between_ms(slot->at, now) < FRESH_MS;
+	*slot = (struct requester){ node, database, now };
 }
 
 bool
@@ -129,10 +129,10 @@ settings_exchange_ask(
 {
 	static struct primary_settings question;
 
-	if (us.heard_for == database && is_for_offset(&us.heard, offset) &&
-	    moment_between_ms(us.heard_at, now) < FRESH_MS) {
-		us.heard_for = NULL;
-		return &us.heard;
+	if (us.received_for == database && is_for_offset(&us.received, offset) &&
+	    moment_between_ms(us.received_at, now) < FRESH_MS) {
+		us.received_for = NULL;
+		return &us.received;
 	}
 	us.asked_at = now;
 	us.asked_offset = offset;
@@ -150,13 +150,13 @@ settings_exchange_on_message(struct database *database, uint32_t sender,
 		if (!database_may_trust(database, sender))
 			return;
 		note_requester(database, sender, now);
-		send_own(database, &settings->piece);
+		send_own_settings(database, &settings->piece);
 		return;
 	}
 	if (us.asked_at.ms == 0 || !is_for_offset(settings, us.asked_offset) ||
 	    moment_between_ms(us.asked_at, now) >= FRESH_MS)
 		return;
-	us.heard = *settings;
-	us.heard_for = database;
-	us.heard_at = now;
+	us.received = *settings;
+	us.received_for = database;
+	us.received_at = now;
 }

@@ -15,13 +15,13 @@
 #define FOR_MAX_MS 600000
 
 static const char *
-done(uint32_t task)
+task_participle(uint32_t task)
 {
 	return task == REQUEST_TASK_RESTART ? "restarted" : "rebuilt";
 }
 
 static bool
-follows(const struct report *report)
+is_streaming_standby(const struct report *report)
 {
 	return report->running && report->answered && report->receiving &&
 	       report->role == ROLE_STANDBY && report->ha_host[0] != '\0';
@@ -40,7 +40,7 @@ count_missing(const struct database *database, uint32_t node, struct moment now)
 	if (rule == NULL || !rule_names(rule, node))
 		return 0;
 	PEERS_EACH_HEARD (report, peers, now)
-		others += report->node != node && follows(report) &&
+		others += report->node != node && is_streaming_standby(report) &&
 			  !report->cascaded &&
 			  (report->preferences & PREFERENCE_NEVER_SYNC) == 0;
 	return others >= least ? 0 : least - others;
@@ -53,7 +53,7 @@ is_primary(const struct peer *peer)
 }
 
 static void
-gather(const struct database *database, const struct request *request,
+gather_task_facts(const struct database *database, const struct request *request,
     const struct peer *peer, const struct peer *source, struct moment now,
     struct standby_task_facts *facts)
 {
@@ -85,7 +85,7 @@ gather(const struct database *database, const struct request *request,
 	facts->from.is_itself = source == peer;
 	facts->from.follows = source != NULL &&
 			      peers_presence(source, now) == PEERS_HEARD &&
-			      follows(&source->report);
+			      is_streaming_standby(&source->report);
 	if (!report_is_stranded(report))
 		facts->nmissing = count_missing(database, peer->node, now);
 }
@@ -106,14 +106,14 @@ standby_task_request(struct database *database, const struct request *request,
 		why_set(why, "the keeper does not know this task");
 		return false;
 	}
-	gather(database, request, peer, source, now, &facts);
+	gather_task_facts(database, request, peer, source, now, &facts);
 	if (!decide_standby_task(&facts, why))
 		return false;
 	message.node = peer->node;
 	message.source = facts.from.is_named ? source->node : 0;
 	if (database_send_task(database, &message)) {
 		why_set(why, "%s is to be %s", request->node,
-		    done(request->action));
+		    task_participle(request->action));
 		return true;
 	}
 	why_set(
@@ -137,7 +137,7 @@ standby_task_on_message(struct database *database,
 		.until = moment_after(now, for_ms),
 	};
 	log_info("%s: the standby is to be %s, as an administrator requested",
-	    database->name, done(message->task));
+	    database->name, task_participle(message->task));
 	database_report(database, now);
 }
 
@@ -209,6 +209,6 @@ standby_task_review(struct database *database, struct moment now)
 		return;
 	log_warning(
 	    "%s: the standby was not %s in time: the request is dropped",
-	    database->name, done(task->kind));
+	    database->name, task_participle(task->kind));
 	task->kind = REQUEST_TASK_NONE;
 }

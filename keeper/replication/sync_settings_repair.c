@@ -5,10 +5,10 @@
 #include "keeper/replication/syncrep.h"
 #include "lib/log.h"
 
-#define CLOSE_MS 5000
+#define REPAIR_MS 5000
 /* Some settings need a restart of the server, so frequent attempts would not
  * help. */
-#define AGAIN_MS 10000
+#define REPAIR_AGAIN_MS 10000
 
 bool
 sync_settings_repair_is_open(const struct database *database)
@@ -24,7 +24,7 @@ sync_settings_repair_close(struct database *database, struct moment now)
 	char text[256];
 
 	if (syncrep->closed_gap_at.ms != 0 &&
-	    moment_between_ms(syncrep->closed_gap_at, now) < AGAIN_MS)
+	    moment_between_ms(syncrep->closed_gap_at, now) < REPAIR_AGAIN_MS)
 		return;
 	syncrep->closed_gap_at = now;
 	log_error(
@@ -32,5 +32,5 @@ sync_settings_repair_close(struct database *database, struct moment now)
 	    database->name,
 	    sync_settings_text(database->observer.seen.sync_settings.gaps, text,
 		sizeof(text)));
-	(void)observer_ask(database, &request, CLOSE_MS, now);
+	(void)observer_ask(database, &request, REPAIR_MS, now);
 }

@@ -20,7 +20,7 @@
 /* An old statement that delays a change for this long is reported. */
 #define DELAY_MS 5000
 
-static void on(
+static void handle_event(
     struct database *database, enum rule_change_event event, struct moment now);
 
 static bool
@@ -63,7 +63,7 @@ record_both(struct database *database, struct moment now)
 	struct rule alone = { .owner = database_data(database) };
 
 	if (record == NULL) {
-		on(database, RULE_CHANGE_CUT, now);
+		handle_event(database, RULE_CHANGE_CUT, now);
 		return;
 	}
 	next = *record;
@@ -71,7 +71,7 @@ record_both(struct database *database, struct moment now)
 	    !record_add_rule(&next, &syncrep->wanted)) {
 		why_set(&syncrep->why,
 		    "too many unfinished changes of synchronous standbys");
-		on(database, RULE_CHANGE_REFUSED, now);
+		handle_event(database, RULE_CHANGE_REFUSED, now);
 		return;
 	}
 	database_request(database, DATABASE_SYNCREP, &next);
@@ -86,7 +86,7 @@ record_changed(struct database *database, void (*change)(struct record *record),
 	const struct record *record = view_record(&database->view);
 
 	if (record == NULL) {
-		on(database, RULE_CHANGE_CUT, now);
+		handle_event(database, RULE_CHANGE_CUT, now);
 		return;
 	}
 	next = *record;
@@ -120,7 +120,7 @@ set_names(struct database *database, struct moment now)
 		if (is_gap_recorded(record))
 			sync_settings_repair_close(database, now);
 		else
-			on(database, RULE_CHANGE_CUT, now);
+			handle_event(database, RULE_CHANGE_CUT, now);
 		return;
 	}
 	if (!rule_text_instead_of(database->observer.seen.sync_settings.names,
@@ -144,7 +144,7 @@ set_names(struct database *database, struct moment now)
 }
 
 static void
-carry_out(struct database *database, const struct rule_change_row *row,
+apply_effect(struct database *database, const struct rule_change_row *row,
     struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
@@ -175,7 +175,7 @@ carry_out(struct database *database, const struct rule_change_row *row,
 }
 
 static void
-on(struct database *database, enum rule_change_event event, struct moment now)
+handle_event(struct database *database, enum rule_change_event event, struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
 	const struct rule_change_row *row =
@@ -187,7 +187,7 @@ on(struct database *database, enum rule_change_event event, struct moment now)
 	    rule_change_event_text(event), rule_change_step_text(row->from),
 	    rule_change_step_text(row->to), row->why);
 	syncrep->step = row->to;
-	carry_out(database, row, now);
+	apply_effect(database, row, now);
 }
 
 void
@@ -197,13 +197,13 @@ syncrep_on_effect(
 	switch (effect) {
 	case VIEW_ENDS:
 	case VIEW_UPDATE_UNKNOWN:
-		on(database, RULE_CHANGE_CUT, now);
+		handle_event(database, RULE_CHANGE_CUT, now);
 		break;
 	case VIEW_UPDATE_DONE:
-		on(database, RULE_CHANGE_RECORDED, now);
+		handle_event(database, RULE_CHANGE_RECORDED, now);
 		break;
 	case VIEW_UPDATE_REFUSED:
-		on(database, RULE_CHANGE_REFUSED, now);
+		handle_event(database, RULE_CHANGE_REFUSED, now);
 		break;
 	case VIEW_BEGINS:
 	case VIEW_CHANGED:
@@ -252,7 +252,7 @@ syncrep_on_answer(struct database *database,
 	syncrep->mark = answer->mark;
 	syncrep->since = answer->since;
 	syncrep->probe_waited = answer->probe_waited;
-	on(database, RULE_CHANGE_NAMED, now);
+	handle_event(database, RULE_CHANGE_NAMED, now);
 	if (!syncrep->waits_for_barrier)
 		database->callbacks->writable(database, now);
 }
@@ -260,7 +260,7 @@ syncrep_on_answer(struct database *database,
 void
 syncrep_on_cut(struct database *database, struct moment now)
 {
-	on(database, RULE_CHANGE_CUT, now);
+	handle_event(database, RULE_CHANGE_CUT, now);
 }
 
 void
@@ -271,7 +271,7 @@ syncrep_on_primary(
 	database->syncrep->is_unproven = true;
 	database->syncrep->waits_for_barrier = is_in_place;
 	if (database->registration.full)
-		on(database, RULE_CHANGE_FOUND, now);
+		handle_event(database, RULE_CHANGE_FOUND, now);
 	else
 		database->callbacks->writable(database, now);
 }
@@ -325,7 +325,7 @@ clear_spent(struct record *record)
 }
 
 static void
-pursue_idle(struct database *database, struct moment now)
+advance_idle(struct database *database, struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
 	const struct record *record = view_record(&database->view);
@@ -337,22 +337,22 @@ pursue_idle(struct database *database, struct moment now)
 		   !decide_sync_names_had_empty_rule(record)) {
 		syncrep->has_gap = true;
 		syncrep->wanted = *record_last_rule(record);
-		on(database, RULE_CHANGE_WANTED, now);
+		handle_event(database, RULE_CHANGE_WANTED, now);
 	} else if (record->nrules > 1 ||
 		   is_setting_outdated(database, record)) {
-		on(database, RULE_CHANGE_FOUND, now);
+		handle_event(database, RULE_CHANGE_FOUND, now);
 	} else {
 		database->callbacks->writable(database, now);
 		if (!wants_new_rule(database, now))
 			return;
 		log_info("%s: %s", database->name, syncrep->why.text);
-		on(database, RULE_CHANGE_WANTED, now);
+		handle_event(database, RULE_CHANGE_WANTED, now);
 	}
 }
 
 /* Returns true if the server was observed after the change of the setting. */
 static bool
-has_looked_since(const struct database *database)
+was_observed_since_change(const struct database *database)
 {
 	return database->syncrep->is_named &&
 	       database->observer.nseen != database->syncrep->nnamed;
@@ -361,16 +361,16 @@ has_looked_since(const struct database *database)
 /* Looks for another rule, because the standbys that the change waits for may
  * never return. */
 static void
-pursue_alternatives(struct database *database, struct moment now)
+try_alternatives(struct database *database, struct moment now)
 {
 	if (strstr(database->observer.seen.sync_settings.names,
 		RULE_TEXT_PLACEHOLDER) != NULL &&
 	    is_setting_outdated(database, view_record(&database->view)))
-		on(database, RULE_CHANGE_CUT, now);
+		handle_event(database, RULE_CHANGE_CUT, now);
 	else if (wants_new_rule(database, now))
-		on(database, RULE_CHANGE_WANTED, now);
+		handle_event(database, RULE_CHANGE_WANTED, now);
 	else if (is_deadlocked(database, now))
-		on(database, RULE_CHANGE_DEADLOCKED, now);
+		handle_event(database, RULE_CHANGE_DEADLOCKED, now);
 }
 
 static bool
@@ -390,7 +390,7 @@ syncrep_delay(
 	why_set(ret_why, "%s", "");
 	if (record == NULL ||
 	    database->syncrep->step != RULE_CHANGE_ENFORCING ||
-	    !has_looked_since(database) ||
+	    !was_observed_since_change(database) ||
 	    moment_between_ms(database->syncrep->sent_at, now) < DELAY_MS)
 		return;
 	syncrep_facts_of_force(database, now, &facts);
@@ -398,51 +398,51 @@ syncrep_delay(
 }
 
 static void
-pursue_enforcing(struct database *database, struct moment now)
+advance_enforcing(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
 	struct force_facts facts;
 
-	if (!has_looked_since(database))
+	if (!was_observed_since_change(database))
 		return;
 	syncrep_facts_of_force(database, now, &facts);
 	if (decide_sync_names_in_force(record, &facts)) {
 		database->syncrep->nnamed = database->observer.nseen;
 		database->syncrep->nprobes_failed = 0;
-		on(database, RULE_CHANGE_IN_FORCE, now);
+		handle_event(database, RULE_CHANGE_IN_FORCE, now);
 	} else if (decide_sync_names_must_probe_again(record, &facts) &&
 		   may_probe_again(database, now)) {
-		on(database, RULE_CHANGE_UNPROVEN, now);
+		handle_event(database, RULE_CHANGE_UNPROVEN, now);
 	} else {
-		pursue_alternatives(database, now);
+		try_alternatives(database, now);
 	}
 }
 
 static void
-pursue_waiting(struct database *database, struct moment now)
+advance_waiting(struct database *database, struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct force_facts facts;
 
-	if (!has_looked_since(database))
+	if (!was_observed_since_change(database))
 		return;
 	if (syncrep->barrier.bytes == 0)
 		syncrep->barrier = database->observer.seen.state.lsn;
 	syncrep_facts_of_force(database, now, &facts);
 	if (decide_sync_names_barrier(record_last_rule(record),
 		syncrep->barrier, facts.senders, facts.nsenders))
-		on(database, RULE_CHANGE_PASSED, now);
+		handle_event(database, RULE_CHANGE_PASSED, now);
 	else
-		pursue_alternatives(database, now);
+		try_alternatives(database, now);
 }
 
 static void
-pursue(struct database *database, struct moment now)
+advance_change(struct database *database, struct moment now)
 {
 	switch (database->syncrep->step) {
 	case RULE_CHANGE_IDLE:
-		pursue_idle(database, now);
+		advance_idle(database, now);
 		break;
 	case RULE_CHANGE_RECORDING_BOTH:
 	case RULE_CHANGE_RECORDING_NEW:
@@ -451,10 +451,10 @@ pursue(struct database *database, struct moment now)
 		set_names(database, now);
 		break;
 	case RULE_CHANGE_ENFORCING:
-		pursue_enforcing(database, now);
+		advance_enforcing(database, now);
 		break;
 	case RULE_CHANGE_WAITING:
-		pursue_waiting(database, now);
+		advance_waiting(database, now);
 		break;
 	}
 }
@@ -468,7 +468,7 @@ keep_closed(struct database *database, struct moment now)
 	bool is_closed = strcmp(database->observer.seen.sync_settings.names,
 			     DB_WORKER_NAMES_CLOSED) == 0;
 
-	on(database, RULE_CHANGE_CUT, now);
+	handle_event(database, RULE_CHANGE_CUT, now);
 	if ((is_closed && !sync_settings_repair_is_open(database)) ||
 	    !may_try(database, now))
 		return;
@@ -520,7 +520,7 @@ syncrep_review(struct database *database, struct moment now)
 		break;
 	case SYNC_NAMES_RULE:
 		if (database->grant == DATABASE_GRANT_NONE)
-			pursue(database, now);
+			advance_change(database, now);
 		break;
 	}
 }

@@ -19,9 +19,9 @@
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
 
 static void
-remember(struct syncrep *syncrep, uint32_t node, struct moment now)
+note_streaming(struct syncrep *syncrep, uint32_t node, struct moment now)
 {
-	unsigned free_place = PARTITION_NODES_MAX;
+	unsigned free_slot = PARTITION_NODES_MAX;
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
 		if (syncrep->streamed[i].node == node) {
@@ -29,12 +29,12 @@ remember(struct syncrep *syncrep, uint32_t node, struct moment now)
 			return;
 		}
 		if (syncrep->streamed[i].node == 0)
-			free_place = i;
+			free_slot = i;
 	}
-	if (free_place == PARTITION_NODES_MAX)
+	if (free_slot == PARTITION_NODES_MAX)
 		return;
-	syncrep->streamed[free_place].node = node;
-	syncrep->streamed[free_place].at = now;
+	syncrep->streamed[free_slot].node = node;
+	syncrep->streamed[free_slot].at = now;
 }
 
 void
@@ -50,7 +50,7 @@ syncrep_facts_watch(struct database *database, struct moment now)
 		if (peer != NULL &&
 		    sender_query_is_streaming(&seen->senders[i]) &&
 		    duplicate_name_of(database, peer->node, now) == NULL)
-			remember(database->syncrep, peer->node, now);
+			note_streaming(database->syncrep, peer->node, now);
 	}
 }
 
@@ -62,7 +62,7 @@ syncrep_facts_expect(struct database *database, struct moment now)
 
 	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++)
 		for (unsigned i = 0; i < rule->groups[g].nmembers; i++)
-			remember(database->syncrep,
+			note_streaming(database->syncrep,
 			    rule->groups[g].members[i].node, now);
 }
 
@@ -95,12 +95,12 @@ standby_of(
     const struct database *database, const struct peer *peer, struct moment now)
 {
 	const struct report *report = &peer->report;
-	bool is_heard = peers_presence(peer, now) == PEERS_HEARD;
+	bool is_reporting = peers_presence(peer, now) == PEERS_HEARD;
 
 	return (struct sync_standby){
 		.data = report_data(report),
 		.zone = report->place.zone,
-		.in_view = is_heard,
+		.in_view = is_reporting,
 		.excluded =
 		    (report->cascaded &&
 			(report->region & REPORT_REGION_CASCADE) == 0) ||
@@ -113,7 +113,7 @@ standby_of(
 }
 
 static void
-fill(const struct database *database, struct sync_facts *facts)
+init_sync_facts(const struct database *database, struct sync_facts *facts)
 {
 	const struct request_registration *of = &database->registration;
 	const struct record *record = view_last_record(&database->view);
@@ -142,7 +142,7 @@ fill(const struct database *database, struct sync_facts *facts)
 
 /* Adds members of the rule that have not reported since this keeper started. */
 static void
-add_unheard(const struct peers *peers, struct sync_facts *facts)
+add_unreported(const struct peers *peers, struct sync_facts *facts)
 {
 	const struct rule *present = facts->present;
 
@@ -174,7 +174,7 @@ syncrep_facts_of_primary(const struct database *database, struct moment now,
 {
 	const struct peers *peers = &database->peers;
 
-	fill(database, ret_facts);
+	init_sync_facts(database, ret_facts);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 		struct sync_standby standby = standby_of(database, peer, now);
@@ -190,7 +190,7 @@ syncrep_facts_of_primary(const struct database *database, struct moment now,
 		    duplicate_name_of(database, peer->node, now) == NULL;
 		ret_facts->standbys[ret_facts->nstandbys++] = standby;
 	}
-	add_unheard(peers, ret_facts);
+	add_unreported(peers, ret_facts);
 }
 
 static bool
@@ -203,7 +203,7 @@ is_listed(const struct sync_facts *facts, uint32_t node)
 }
 
 static void
-add_away(const struct member *member, struct sync_facts *facts)
+add_offline(const struct member *member, struct sync_facts *facts)
 {
 	if (member->node < REGION_NODE && !is_listed(facts, member->node) &&
 	    facts->nstandbys < RULE_MEMBERS_MAX)
@@ -219,10 +219,10 @@ add_recorded(const struct record *record, struct sync_facts *facts)
 	for (unsigned r = 0; r < record->nrules; r++) {
 		const struct rule *rule = &record->rules[r];
 
-		add_away(&rule->owner, facts);
+		add_offline(&rule->owner, facts);
 		for (unsigned g = 0; g < rule->ngroups; g++)
 			for (unsigned i = 0; i < rule->groups[g].nmembers; i++)
-				add_away(&rule->groups[g].members[i], facts);
+				add_offline(&rule->groups[g].members[i], facts);
 	}
 }
 
@@ -268,7 +268,7 @@ syncrep_facts_of_candidate(const struct database *database, struct moment now,
 	const struct peers *peers = &database->peers;
 	const struct record *record = view_last_record(&database->view);
 
-	fill(database, ret_facts);
+	init_sync_facts(database, ret_facts);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 		struct sync_standby standby = standby_of(database, peer, now);
@@ -284,7 +284,7 @@ syncrep_facts_of_candidate(const struct database *database, struct moment now,
 		standby.is_near = standby.streaming;
 		ret_facts->standbys[ret_facts->nstandbys++] = standby;
 	}
-	add_unheard(peers, ret_facts);
+	add_unreported(peers, ret_facts);
 	add_recorded(record, ret_facts);
 }
 

@@ -32,9 +32,9 @@
  * Returns the candidate's entry, a free one, or the one with the oldest view.
  */
 static struct upstream_call *
-place_for(struct upstream *upstream, uint32_t candidate)
+slot_for(struct upstream *upstream, uint32_t candidate)
 {
-	struct upstream_call *place = &upstream->calls[0];
+	struct upstream_call *oldest = &upstream->calls[0];
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		if (upstream->calls[i].candidate == candidate)
@@ -44,10 +44,10 @@ place_for(struct upstream *upstream, uint32_t candidate)
 
 		if (call->candidate == 0)
 			return call;
-		if (call->view < place->view)
-			place = call;
+		if (call->view < oldest->view)
+			oldest = call;
 	}
-	return place;
+	return oldest;
 }
 
 uint32_t
@@ -65,7 +65,7 @@ upstream_on_call(struct database *database, uint32_t candidate,
 		upstream->nheeded = 0;
 		upstream->nattempted = 0;
 	}
-	*place_for(upstream, candidate) = (struct upstream_call){
+	*slot_for(upstream, candidate) = (struct upstream_call){
 		.candidate = candidate,
 		.serial = call->serial,
 		.view = call->view,
@@ -233,7 +233,7 @@ refuses_early(const struct database *database, struct moment now)
 /* The position must be observed before the refusal, because Pacemaker chooses a
  * node by it and the database worker cannot observe meanwhile. */
 static bool
-has_looked_since(const struct database *database)
+was_observed_since_loss(const struct database *database)
 {
 	return moment_between_ms(database->upstream->lost_at,
 		   database->observer.looked_at) >= 0;
@@ -286,12 +286,12 @@ may_resume_replay(const struct database *database)
 }
 
 static void
-attempt(struct database *database, struct moment now)
+attempt_refusal(struct database *database, struct moment now)
 {
 	struct upstream *upstream = database->upstream;
 	struct db_worker_request request = { .operation = DB_WORKER_REFUSE };
 	bool is_ahead =
-	    refuses_early(database, now) && has_looked_since(database);
+	    refuses_early(database, now) && was_observed_since_loss(database);
 
 	if (upstream->nattempted != 0 ||
 	    (upstream->nheeded >= upstream->ncalls &&
@@ -329,7 +329,7 @@ upstream_verdict(const struct database *database)
 
 /* Logs each new primary once. */
 static void
-tell(struct database *database, const struct report *primary, uint64_t term)
+log_new_primary(struct database *database, const struct report *primary, uint64_t term)
 {
 	struct upstream *upstream = database->upstream;
 
@@ -353,7 +353,7 @@ follows(const struct database *database, const char *host)
 /* Follows the recorded primary as soon as it reports that it is primary and its
  * address. */
 static void
-follow(struct database *database, struct moment now)
+follow_primary(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
 	const struct report *primary =
@@ -371,11 +371,11 @@ follow(struct database *database, struct moment now)
 	if (observer_ask(database, &request, FOLLOW_MS, now) == 0)
 		return;
 	database->upstream->tried_at = now;
-	tell(database, primary, record->term);
+	log_new_primary(database, primary, record->term);
 }
 
 static void
-release(struct database *database, struct moment now)
+release_upstream(struct database *database, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_RELEASE };
 	enum following following = database->observer.seen.following;
@@ -441,18 +441,18 @@ end_refusal(struct database *database, struct moment now)
 		/* A cascaded standby streams from standbys only, so it cannot
 		 * acknowledge commits of a primary. */
 		if (is_cascade(database))
-			release(database, now);
+			release_upstream(database, now);
 		else
-			follow(database, now);
+			follow_primary(database, now);
 		break;
 	case REFUSAL_ENDS:
 		if (refuses_early(database, now))
 			break;
 		/* By itself it could find the other region's primary. */
 		if (region_state_is_on(database) && !is_cascade(database))
-			follow(database, now);
+			follow_primary(database, now);
 		else
-			release(database, now);
+			release_upstream(database, now);
 		break;
 	}
 }
@@ -479,7 +479,7 @@ upstream_review(struct database *database, struct moment now)
 {
 	note_loss(database, now);
 	forget_failure(database, now);
-	attempt(database, now);
+	attempt_refusal(database, now);
 	region_upstream_lift(database, now);
 	end_refusal(database, now);
 }

@@ -44,7 +44,7 @@ size_text(uint32_t mb, char buf[TEXT_MAX])
 }
 
 static void
-add_time(struct wal_forecast *forecast)
+append_time_to_full(struct wal_forecast *forecast)
 {
 	int64_t minutes = (forecast->full_in_s + 59) / 60;
 	bool is_soon = minutes < 120;
@@ -67,7 +67,7 @@ warn_of_node(const struct report *primary, const char *node, uint32_t mb,
 	why_set(&forecast->warning,
 	    "%s keeps %s of WAL, because %s does not stream", primary->name,
 	    size_text(mb, size), node);
-	add_time(forecast);
+	append_time_to_full(forecast);
 	if (limit_mb < (uint64_t)wal->mb + wal->free_mb)
 		why_set(&forecast->warning,
 		    "%s, but beyond %s %s is given up and must be rebuilt",
@@ -88,7 +88,7 @@ warn_of_slot(const struct report *primary, bool is_dropped,
 	    "%s keeps %s of WAL for the %s replication slot %s", primary->name,
 	    size_text(slot->mb, size), slot->is_logical ? "logical" : "unused",
 	    slot->name);
-	add_time(forecast);
+	append_time_to_full(forecast);
 	if (is_dropped)
 		why_set(&forecast->warning,
 		    "%s, but the slot is dropped before",

@@ -32,7 +32,7 @@ wal_limit_least_room_mb(const struct database *database, struct moment now)
 }
 
 static struct wal_limit_facts
-gather(const struct database *database, struct moment now)
+gather_limit_facts(const struct database *database, struct moment now)
 {
 	const struct survey *survey = &database->observer.survey;
 	const struct peers *peers = &database->peers;
@@ -53,7 +53,7 @@ gather(const struct database *database, struct moment now)
 }
 
 static bool
-ask(struct database *database, struct db_worker_request *request,
+send_throttled(struct database *database, struct db_worker_request *request,
     struct moment *asked_at, struct moment now)
 {
 	if ((asked_at->ms != 0 &&
@@ -65,7 +65,7 @@ ask(struct database *database, struct db_worker_request *request,
 }
 
 static bool
-drop(struct database *database, const char *name, enum content content,
+drop_slot(struct database *database, const char *name, enum content content,
     struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_DROP_SLOT };
@@ -74,7 +74,7 @@ drop(struct database *database, const char *name, enum content content,
 	if (decide_overwrite(&slot) != OVERWRITE_ALLOWED)
 		return false;
 	snprintf(request.names, sizeof(request.names), "%s", name);
-	return ask(database, &request, &database->wal_limit->dropped_at, now);
+	return send_throttled(database, &request, &database->wal_limit->dropped_at, now);
 }
 
 static enum content
@@ -87,22 +87,22 @@ content_of(const struct database *database, const struct slot *slot)
 }
 
 static void
-enforce(struct database *database, struct moment now)
+enforce_limit(struct database *database, struct moment now)
 {
-	struct wal_limit_facts facts = gather(database, now);
+	struct wal_limit_facts facts = gather_limit_facts(database, now);
 	struct db_worker_request request = {
 		.operation = DB_WORKER_LIMIT_WAL,
 		.limit_kb = decide_wal_limit_kb(&facts),
 	};
 
 	if (request.limit_kb != 0 && database->registration.full &&
-	    ask(database, &request, &database->wal_limit->limited_at, now))
+	    send_throttled(database, &request, &database->wal_limit->limited_at, now))
 		log_info(
 		    "%s: max_size_for_xlog_prune becomes %u MB, by wal_limit=%u",
 		    database->name, (unsigned)((request.limit_kb + 1) >> 10),
 		    facts.percent);
 	if (decide_wal_limit_drops(&facts) &&
-	    drop(database, facts.oldest.name,
+	    drop_slot(database, facts.oldest.name,
 		content_of(database, &facts.oldest), now))
 		log_warning(
 		    "%s: the unused replication slot %s is dropped: it keeps %u MB of WAL, more than wal_limit=%u allows",
@@ -118,7 +118,7 @@ drop_former(struct database *database, struct moment now)
 	const char *name = former_names_find_slot(
 	    &database->wal_limit->names, &database->observer.survey.slots);
 
-	if (name != NULL && drop(database, name, CONTENT_CONTAINED, now))
+	if (name != NULL && drop_slot(database, name, CONTENT_CONTAINED, now))
 		log_info(
 		    "%s: the replication slot %s is dropped: its node has left the cluster",
 		    database->name, name);
@@ -141,7 +141,7 @@ drop_former_leader(struct database *database, struct moment now)
 	for (const char *name = strtok_r(slots.unused, " ", &rest);
 	     name != NULL; name = strtok_r(NULL, " ", &rest))
 		if (region_notice_names(other, name) &&
-		    drop(database, name, CONTENT_CONTAINED, now))
+		    drop_slot(database, name, CONTENT_CONTAINED, now))
 			log_info(
 			    "%s: the replication slot %s is dropped: its node streams from the other region's leader",
 			    database->name, name);
@@ -156,7 +156,7 @@ wal_limit_review(struct database *database, struct moment now)
 	    database->grant != DATABASE_GRANT_NONE)
 		return;
 	if (observer_sees_primary(database)) {
-		enforce(database, now);
+		enforce_limit(database, now);
 		drop_former_leader(database, now);
 	}
 	drop_former(database, now);
