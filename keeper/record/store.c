@@ -15,7 +15,7 @@
 
 #define RECORD_SUFFIX    ".record"
 #define HISTORY_SUFFIX   ".history"
-#define EXPORTED_SUFFIX      ".told"
+#define EXPORTED_SUFFIX  ".told"
 #define WATERMARK_SUFFIX ".watermark"
 
 /* Packet kinds that are used in files only. */

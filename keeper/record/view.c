@@ -68,7 +68,8 @@ enter_phase(struct view *view, enum view_phase phase)
 }
 
 static struct message *
-send_message(struct view *view, enum message_kind kind, struct view_effects *effects)
+send_message(
+    struct view *view, enum message_kind kind, struct view_effects *effects)
 {
 	struct message *message = &effects->message;
 
@@ -187,7 +188,8 @@ advance_update(struct view *view, struct view_effects *effects)
 		return;
 	}
 	if (!view->said)
-		send_message(view, MESSAGE_STORED, effects)->seq = view->next.seq;
+		send_message(view, MESSAGE_STORED, effects)->seq =
+		    view->next.seq;
 	if (all_in(view, view->answered))
 		finish_update(view, effects);
 }

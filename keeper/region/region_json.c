@@ -242,7 +242,8 @@ print_warnings(struct json *json, const struct database *database,
 }
 
 static void
-print_other(struct json *json, const struct region_state *state, bool is_reporting)
+print_other(
+    struct json *json, const struct region_state *state, bool is_reporting)
 {
 	static const char *const filters[] = { [ACCESS_PROOF_UNKNOWN] =
 						   "unknown",

@@ -203,7 +203,8 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 	    proof == REGION_PROOF_OTHER_KEY)
 		raise_alarm(database, &state->refusal, &state->trouble, now);
 	if (!is_refused)
-		return accept_notice(database, notice, &answer->seen.state, now);
+		return accept_notice(
+		    database, notice, &answer->seen.state, now);
 	if (notice->region.stance == REGION_LEADS && notice->head[0] != '\0')
 		state->rival_at = now;
 	return may_wait;

@@ -7,11 +7,41 @@
 #define KEEPER_REGION_REGION_STATE_H
 
 #include "keeper/region/decide_region.h"
-#include "keeper/region/region_lag.h"
 #include "keeper/region/region_trust.h"
+#include "keeper/replication/candidate.h"
 #include "keeper/sql/db_worker.h"
+#include "lib/moment.h"
 
 struct database;
+
+/*
+ * The lag of the following region is computed from the primary's positions over
+ * time. It needs no common clock.
+ */
+
+#define REGION_LAG_SAMPLES 64
+
+struct region_lag {
+	struct moment
+	    complete_at;       /* earlier commits have arrived; 0: unknown */
+	struct moment seen_at; /* of the primary's last position; 0: none */
+	struct position seen, arrived;
+	unsigned n; /* positions that have not arrived, the oldest first */
+	struct {
+		struct moment at;
+		struct position position;
+	} samples[REGION_LAG_SAMPLES];
+};
+
+/* The primary had this position at that time or later. */
+void region_lag_on_primary(
+    struct region_lag *lag, const struct position *position, struct moment at);
+void region_lag_on_leader(
+    struct region_lag *lag, const struct position *position);
+
+/* Both return -1 if they are unknown. */
+int64_t region_lag_bytes(const struct region_lag *lag);
+int64_t region_lag_ms(const struct region_lag *lag, struct moment now);
 
 /* No notice was older than this at region_state.read_at. */
 #define REGION_NOTICE_MS 4000
@@ -29,7 +59,7 @@ enum report_region {
 	REPORT_REGION_GIVES_WAY = 8, /* has removed its score for a switch */
 	/* Since 0.6.0. */
 	REPORT_REGION_VERIFIES = 16, /* its key has proven a notice */
-	REPORT_REGION_REQUIRES = 32, /* it has the mark of region_key.h */
+	REPORT_REGION_REQUIRES = 32, /* it has the mark of region_trust.h */
 };
 
 /* A fault of a notice. It is reported for a while, also if the next node's

@@ -1,16 +1,87 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * region_trust.h - signs this keeper's notices and judges those of the other
- * region, and gathers the facts for decide_region_trust.h.
+ * region_trust.h - loads the regions' key, signs this keeper's notices,
+ * verifies those of the other region, and decides whether to trust its
+ * addresses.
  */
 #ifndef KEEPER_REGION_REGION_TRUST_H
 #define KEEPER_REGION_REGION_TRUST_H
 
-#include "keeper/region/decide_region_trust.h"
-#include "keeper/region/region_key.h"
-#include "keeper/region/region_signature.h"
+#include <stdbool.h>
+
+#include "keeper/firewall/access_proof.h"
+#include "keeper/region/region_notice.h"
+#include "lib/moment.h"
+#include "lib/sha256.h"
+#include "lib/why.h"
 
 struct database;
+
+/*
+ * Must the other region's notices be signed, and may this node's database trust
+ * the other region's addresses?
+ */
+
+struct region_signing_facts {
+	bool is_marked;      /* this node has stored the requirement */
+	bool peer_is_marked; /* another node of this region has */
+	bool verifies;       /* this node's key has proven a notice */
+	bool all_verify;     /* so have the keys of all nodes of this region */
+	bool others_verify;  /* and of the other one, by a proven notice */
+};
+
+/* Returns true if only proven notices are accepted. */
+bool decide_region_trust_requires(const struct region_signing_facts *facts);
+
+/* Returns true if this node must store that requirement. It begins only when
+ * all nodes have the same key, so that none of them is cut off. */
+bool decide_region_trust_marks(const struct region_signing_facts *facts);
+
+struct region_filter_facts {
+	bool is_wanted; /* local_access=owner */
+	enum access_proof own;
+	bool has_asked;   /* each node of the other region was tried */
+	bool is_reported; /* its last notice has the state of its filter */
+	enum access_proof other;
+};
+
+/* Returns why no further address of the other region may be trusted, or NULL.
+ */
+const char *decide_region_trust_admits(const struct region_filter_facts *facts);
+
+/*
+ * Both regions sign their notices with one key, and a file marks signatures as
+ * required. A child process reads both every few seconds, so that a new key
+ * needs no restart.
+ */
+
+#define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
+/* The mark is DATABASE.signed in the keeper's directory. */
+#define REGION_KEY_MARK ".signed"
+
+enum region_key_state {
+	REGION_KEY_UNKNOWN, /* not read yet */
+	REGION_KEY_MISSING,
+	REGION_KEY_UNFIT,
+	REGION_KEY_GOOD,
+};
+
+struct region_key {
+	enum region_key_state state;
+	uint8_t bytes[SHA256_BYTES];
+	bool is_marked;
+	/* Why the key is not good, or why the mark is not stored; or "". */
+	struct why flaw;
+	struct moment read_at;
+};
+
+/* Sets the directory of the marks. */
+void region_key_start(const char *directory);
+
+/* The child's work. The mark is set only beside a good key, so that deleting
+ * both files ends the requirement. */
+void region_key_load(const char *path, const char *database, bool sets_mark,
+    struct region_key *ret_key);
 
 enum region_proof {
 	REGION_PROOF_UNSIGNED,
@@ -34,10 +105,6 @@ bool region_trust_review(struct database *database, struct moment now);
 void region_trust_forget(struct database *database);
 
 bool region_trust_is_required(
-    const struct database *database, struct moment now);
-
-/* Returns the number of this region's nodes whose key has proven a notice. */
-unsigned region_trust_count_verifying(
     const struct database *database, struct moment now);
 
 /* Completes the notice and writes its text, signed if there is a key. */

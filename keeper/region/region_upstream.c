@@ -19,7 +19,8 @@ is_cascade(const struct database *database)
 }
 
 static bool
-follow_leader(struct database *database, const struct report *leader, struct moment now)
+follow_leader(
+    struct database *database, const struct report *leader, struct moment now)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
 	struct db_worker_request request = { .operation = DB_WORKER_FOLLOW,
@@ -49,7 +50,8 @@ region_upstream_connect(struct database *database, struct moment now)
 
 	if (is_cascade(database))
 		return leader != NULL && leader->node != database->self &&
-		       leader->ha_host[0] != '\0' && follow_leader(database, leader, now);
+		       leader->ha_host[0] != '\0' &&
+		       follow_leader(database, leader, now);
 	if (region_state_own(database).stance == REGION_HELD ||
 	    (following != FOLLOWING_NOBODY && following != FOLLOWING_ONE) ||
 	    observer_ask(database, &request, REQUEST_MS, now) == 0)
@@ -220,8 +222,7 @@ region_upstream_tell(const struct database *database,
 	around->is_foreign = is_foreign(database, &facts);
 	veto = rebuild_veto(database, refusal, &facts, now);
 	around->may_build = veto == NULL;
-	why_set(
-	    &around->build_objection, "%s", veto == NULL ? "" : veto);
+	why_set(&around->build_objection, "%s", veto == NULL ? "" : veto);
 }
 
 void

@@ -81,8 +81,8 @@ archive_handover_review(struct database *database, struct moment now)
 		facts.heard = primary->survey.archive.from;
 	archive_handover_learn(handover, &facts);
 	if (!facts.is_primary)
-		handover->ask_at =
-		    moment_after(now, is_position_known(handover) ? 0 : UNKNOWN_MS);
+		handover->ask_at = moment_after(
+		    now, is_position_known(handover) ? 0 : UNKNOWN_MS);
 	else if (handover->is_due)
 		request_archiving(database, now);
 }

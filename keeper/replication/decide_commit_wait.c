@@ -45,7 +45,8 @@ judge_group(struct commit_wait *wait, const struct db_worker_observation *seen,
 
 /* Returns why a commit that ends at the mark would still wait. */
 static enum wait_cause
-find_wait_cause(struct commit_wait *wait, const struct db_worker_observation *seen)
+find_wait_cause(
+    struct commit_wait *wait, const struct db_worker_observation *seen)
 {
 	const struct sync_settings *settings = &seen->sync_settings;
 	enum wait_cause cause = WAIT_NONE;

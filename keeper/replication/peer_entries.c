@@ -7,6 +7,7 @@
 
 #include "cpg/link/cmap_config.h"
 #include "cpg/nodelist_hash.h"
+#include "gauss/files/readdress.h"
 #include "keeper/database.h"
 #include "keeper/database_manager.h"
 #include "keeper/databases.h"
@@ -171,7 +172,8 @@ begin_reading(void)
 	if (us.page == NULL)
 		return;
 	us.reader.may_be_left = true;
-	background_task_begin(&us.reader, read_cluster, NULL, on_cluster_read, NULL);
+	background_task_begin(
+	    &us.reader, read_cluster, NULL, on_cluster_read, NULL);
 }
 
 /* Returns true if the database's files may be changed now. */
@@ -187,8 +189,8 @@ is_ready(const struct database *database)
 
 /* Sends the worker a request of readdress.h. Returns its id, or 0. */
 static uint32_t
-request_readdress(struct database *database, struct change *last, const char *from,
-    const char *to, struct moment now)
+request_readdress(struct database *database, struct change *last,
+    const char *from, const char *to, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };
 	uint32_t id;
@@ -313,12 +315,13 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 		bool is_listed = peer_host_is_listed(peers, host);
 
 		if (removal->state == ENTRY_REMOVED ||
-		    (removal->state == ENTRY_RETAINED && is_listed && is_single) ||
+		    (removal->state == ENTRY_RETAINED && is_listed &&
+			is_single) ||
 		    (removal->request != 0 &&
 			moment_between_ms(removal->at, now) < REMOVE_MS))
 			continue;
-		removal->request =
-		    request_readdress(database, &us.last[db_index], host, "", now);
+		removal->request = request_readdress(
+		    database, &us.last[db_index], host, "", now);
 		removal->at = now;
 		removal->outcome =
 		    is_listed && is_single ? ENTRY_RETAINED : ENTRY_REMOVED;
@@ -453,4 +456,70 @@ peer_entries_review(struct moment now)
 	    moment_between_ms(us.changed_at, now) >= SETTLED_MS &&
 	    moment_between_ms(us.read_at, now) >= AGAIN_MS)
 		begin_reading();
+}
+
+#define READDRESS_MS 5000
+
+/* Returns a node with a keeper that is too old to change the configuration, or
+ * NULL. Its database would keep the old address. */
+static const char *
+find_older_keeper(const struct database *database)
+{
+	const struct peers *peers = &database->peers;
+
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].is_member && peers->peer[i].has_report &&
+		    !peers->peer[i].report.has_more)
+			return peers_name(peers, peers->peer[i].node);
+	return NULL;
+}
+
+bool
+new_peer_request(
+    struct database *database, const struct request *request, struct why *why)
+{
+	const char *old = find_older_keeper(database);
+	struct new_peer_message message;
+
+	if (!readdress_is_host(request->node) ||
+	    !readdress_is_host(request->address)) {
+		why_set(why, "\"%s\" and \"%s\" must be two addresses",
+		    request->node, request->address);
+		return false;
+	}
+	if (old != NULL) {
+		why_set(why,
+		    "%s has an older GaussHA, which cannot do this: upgrade it first",
+		    old);
+		return false;
+	}
+	memcpy(message.from, request->node, sizeof(message.from));
+	memcpy(message.to, request->address, sizeof(message.to));
+	if (database_send_peer(database, &message))
+		return true;
+	why_set(
+	    why, "cannot notify the other keepers: corosync is not running");
+	return false;
+}
+
+void
+new_peer_on_message(struct database *database,
+    const struct new_peer_message *message, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };
+
+	if (!readdress_is_host(message->from) ||
+	    !readdress_is_host(message->to))
+		return;
+	snprintf(request.names, sizeof(request.names), "%s %s", message->from,
+	    message->to);
+	if (observer_ask(database, &request, READDRESS_MS, now) == 0) {
+		log_warning(
+		    "%s: the database does not run here, so its configuration still has %s instead of %s",
+		    database->name, message->from, message->to);
+		return;
+	}
+	log_info("%s: %s replaces %s in the database's configuration",
+	    database->name, message->to, message->from);
+	database->observer.surveyed_at = (struct moment){ 0 };
 }

@@ -10,10 +10,15 @@
 #ifndef KEEPER_REPLICATION_PEER_ENTRIES_H
 #define KEEPER_REPLICATION_PEER_ENTRIES_H
 
+#include <stdbool.h>
+
 #include "keeper/firewall/access_filter.h"
 #include "lib/moment.h"
 
 struct database;
+struct new_peer_message;
+struct request;
+struct why;
 
 /* Identifies the results of writes of the file. A failed write is not repeated
  * before the next change. */
@@ -30,5 +35,18 @@ void peer_entries_review(struct moment now);
  * replconninfo. A rebuild would fail until then. */
 bool peer_entries_awaits(
     const struct database *database, uint32_t primary, struct moment now);
+
+/*
+ * After a node was replaced, the keepers change its address in each database's
+ * configuration.
+ */
+
+/* Sends the old address, request->node, and the new one, request->address, to
+ * all keepers. Returns false with the reason if it fails. */
+bool new_peer_request(
+    struct database *database, const struct request *request, struct why *why);
+
+void new_peer_on_message(struct database *database,
+    const struct new_peer_message *message, struct moment now);
 
 #endif

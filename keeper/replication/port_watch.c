@@ -1,8 +1,247 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/port_watch.h"
 
+#include <arpa/inet.h>
+#include <errno.h>
+#include <linux/sockios.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <stddef.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
 #include "keeper/database.h"
-#include "keeper/replication/port_results.h"
+
+/* More than a jumbo frame; the server accepts up to 10000. */
+#define LONG_BYTES 9600
+/* The server replies to this request with one byte, and ignores padding. */
+#define SSL_REQUEST_CODE 80877103
+
+union endpoint {
+	struct sockaddr any;
+	struct sockaddr_in v4;
+	struct sockaddr_in6 v6;
+};
+
+static bool
+make_endpoint(const char *address, unsigned port, union endpoint *ret_endpoint)
+{
+	memset(ret_endpoint, 0, sizeof(*ret_endpoint));
+	if (inet_pton(AF_INET, address, &ret_endpoint->v4.sin_addr) == 1) {
+		ret_endpoint->v4.sin_family = AF_INET;
+		ret_endpoint->v4.sin_port = htons((uint16_t)port);
+		return true;
+	}
+	ret_endpoint->v6.sin6_family = AF_INET6;
+	ret_endpoint->v6.sin6_port = htons((uint16_t)port);
+	return inet_pton(AF_INET6, address, &ret_endpoint->v6.sin6_addr) == 1;
+}
+
+static void
+finish_probe(struct port_probe *probe, enum port_state result)
+{
+	close(probe->fd);
+	probe->is_running = false;
+	probe->result = result;
+}
+
+/* Delays the last ACK of the handshake, and makes close() send a reset. */
+static void
+stay_half_open(int fd)
+{
+	const struct linger reset = { .l_onoff = 1 };
+	const int off = 0;
+
+	(void)setsockopt(fd, IPPROTO_TCP, TCP_QUICKACK, &off, sizeof(off));
+	(void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &reset, sizeof(reset));
+}
+
+/* Returns true for errors of connect() that come from a route or a filter. */
+static bool
+is_network_error(int error)
+{
+	return error == ECONNREFUSED || error == ENETUNREACH ||
+	       error == EHOSTUNREACH || error == EACCES || error == EPERM;
+}
+
+/* from and to are IP addresses; host names are not resolved. */
+static void
+port_probe_start(struct port_probe *probe, const char *from, const char *to,
+    unsigned port, bool is_long, struct moment now)
+{
+	union endpoint source, target;
+
+	*probe = (struct port_probe){ .is_long = is_long,
+		.deadline = moment_after(now, PORT_PROBE_MS) };
+	if (!make_endpoint(from, 0, &source) ||
+	    !make_endpoint(to, port, &target))
+		return;
+	probe->fd = socket(target.any.sa_family,
+	    SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (probe->fd < 0)
+		return;
+	probe->is_running = true;
+	if (!is_long)
+		stay_half_open(probe->fd);
+	if (bind(probe->fd, &source.any, sizeof(source)) != 0)
+		finish_probe(probe, PORT_UNKNOWN);
+	else if (connect(probe->fd, &target.any, sizeof(target)) != 0 &&
+		 errno != EINPROGRESS)
+		finish_probe(probe,
+		    is_network_error(errno) ? PORT_CLOSED : PORT_UNKNOWN);
+}
+
+static void
+send_long(struct port_probe *probe, struct moment now)
+{
+	static uint32_t request[LONG_BYTES / sizeof(uint32_t)];
+
+	request[0] = htonl(LONG_BYTES);
+	request[1] = htonl(SSL_REQUEST_CODE);
+	probe->has_sent = true;
+	probe->deadline = moment_after(now, PORT_PROBE_MS);
+	if (send(probe->fd, request, sizeof(request), MSG_NOSIGNAL) < 0)
+		finish_probe(probe, PORT_UNKNOWN);
+}
+
+static void
+await_connection(struct port_probe *probe, struct moment now)
+{
+	struct pollfd event = { .fd = probe->fd, .events = POLLOUT };
+
+	if (poll(&event, 1, 0) <= 0) {
+		if (moment_left_ms(probe->deadline, now) == 0)
+			finish_probe(probe, PORT_CLOSED);
+	} else if ((event.revents & (POLLERR | POLLHUP)) != 0) {
+		finish_probe(probe, PORT_CLOSED);
+	} else if (probe->is_long) {
+		send_long(probe, now);
+	} else {
+		finish_probe(probe, PORT_OPEN);
+	}
+}
+
+/* A busy server may not reply in time, but its kernel acknowledges the data. */
+static void
+await_reply(struct port_probe *probe, struct moment now)
+{
+	char reply[256];
+	int unacknowledged;
+
+	if (recv(probe->fd, reply, sizeof(reply), 0) >= 0)
+		finish_probe(probe, PORT_OPEN);
+	else if (moment_left_ms(probe->deadline, now) > 0)
+		return;
+	else if (ioctl(probe->fd, SIOCOUTQ, &unacknowledged) != 0)
+		finish_probe(probe, PORT_UNKNOWN);
+	else
+		finish_probe(
+		    probe, unacknowledged == 0 ? PORT_OPEN : PORT_LOSES_LONG);
+}
+
+/* Continues the probe. Returns true if it has ended. */
+static bool
+port_probe_poll(struct port_probe *probe, struct moment now)
+{
+	if (probe->is_running && !probe->has_sent)
+		await_connection(probe, now);
+	if (probe->is_running && probe->has_sent)
+		await_reply(probe, now);
+	return !probe->is_running;
+}
+
+static void
+port_probe_cancel(struct port_probe *probe)
+{
+	if (probe->is_running)
+		finish_probe(probe, PORT_UNKNOWN);
+}
+
+#define STATE_BITS 2
+#define STATE_MASK 3U
+
+_Static_assert(32 / STATE_BITS >= PARTITION_NODES_MAX, "all nodes fit");
+
+/* Returns the position of the node's bits, or -1 if it is no member. */
+static int
+shift_of(const struct peers *peers, uint32_t node)
+{
+	int shift = 0;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		if (!peers->peer[i].is_member)
+			continue;
+		if (peers->peer[i].node == node)
+			return shift;
+		shift += STATE_BITS;
+	}
+	return -1;
+}
+
+uint32_t
+port_results_bits(
+    const struct peers *peers, uint32_t node, enum port_state state)
+{
+	int shift = shift_of(peers, node);
+
+	return shift < 0 ? 0 : (uint32_t)state << shift;
+}
+
+enum port_state
+port_results_get(const struct peers *peers, const struct report *from,
+    uint32_t to, enum port_kind kind)
+{
+	int shift = shift_of(peers, to);
+
+	if (shift < 0)
+		return PORT_UNKNOWN;
+	return (enum port_state)(
+	    (from->service.ports[kind] >> shift) & STATE_MASK);
+}
+
+bool
+port_results_is_failure(enum port_state state)
+{
+	return state == PORT_CLOSED || state == PORT_LOSES_LONG;
+}
+
+static bool
+is_reached(const struct peers *peers, uint32_t node, enum port_kind kind,
+    struct moment now)
+{
+	PEERS_EACH_HEARD (from, peers, now)
+		if (port_results_get(peers, from, node, kind) == PORT_OPEN)
+			return true;
+	return false;
+}
+
+bool
+port_results_is_unreachable(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now)
+{
+	if (is_reached(peers, node, kind, now))
+		return false;
+	PEERS_EACH_HEARD (from, peers, now)
+		if (port_results_is_failure(
+			port_results_get(peers, from, node, kind)))
+			return true;
+	return false;
+}
+
+bool
+port_results_is_worse(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now)
+{
+	if (!port_results_is_unreachable(peers, node, kind, now))
+		return false;
+	PEERS_EACH_HEARD (other, peers, now)
+		if (is_reached(peers, other->node, kind, now))
+			return true;
+	return false;
+}
 
 #define INTERVAL_MS 5000
 /* A failed probe is repeated sooner, so many times in a row. */

@@ -10,10 +10,59 @@
 #define KEEPER_REPLICATION_PORT_WATCH_H
 
 #include "cpg/partition.h"
-#include "keeper/replication/port_probe.h"
+#include "keeper/peers.h"
+#include "keeper/service_state.h"
 #include "lib/loop.h"
+#include "lib/moment.h"
 
 struct database;
+
+/*
+ * A probe tests one TCP port of another node's server, without blocking.
+ *
+ * A short probe resets the connection instead of completing the handshake, so
+ * the server starts no thread for it. A long probe sends a request that fills a
+ * jumbo frame. Neither logs in.
+ */
+
+/* Long enough for one retransmitted SYN. */
+#define PORT_PROBE_MS 2000
+/* The kernel completes the handshake after 200 ms: poll more often. */
+#define PORT_PROBE_POLL_MS 40
+
+struct port_probe {
+	bool is_running;
+	/* When it has ended. PORT_UNKNOWN: this node could not probe. */
+	enum port_state result;
+	int fd;
+	bool is_long, has_sent;
+	struct moment deadline;
+};
+
+/*
+ * The results of the probes are sent in reports.
+ *
+ * A report has two bits for each member of the group, by ascending node.
+ * That is unambiguous, because only reports of the present group are current.
+ */
+
+/* Returns the bits of service_state.ports for this state of the node's port. */
+uint32_t port_results_bits(
+    const struct peers *peers, uint32_t node, enum port_state state);
+
+/* Returns what the reporting node has found at the port of node `to`. */
+enum port_state port_results_get(const struct peers *peers,
+    const struct report *from, uint32_t to, enum port_kind kind);
+
+bool port_results_is_failure(enum port_state state);
+
+/* Returns true if no node reaches the port, and one has failed to. */
+bool port_results_is_unreachable(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now);
+
+/* The same, but only if that port of another node is reached. */
+bool port_results_is_worse(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now);
 
 struct watched_port {
 	uint32_t node; /* 0: not in use */

@@ -12,6 +12,25 @@
 
 struct database;
 
+/*
+ * Should the primary stop or resume writes, depending on free disk space?
+ */
+
+struct read_only_facts {
+	unsigned used_percent; /* of the data directory's disk */
+	unsigned at_percent;   /* parameter read_only_at; 0: never */
+	bool is_read_only;     /* default_transaction_read_only is on */
+	bool is_ours;          /* set by this keeper */
+};
+
+enum read_only_verdict {
+	READ_ONLY_STAYS, /* no change */
+	READ_ONLY_BEGINS,
+	READ_ONLY_ENDS,
+};
+
+enum read_only_verdict decide_read_only(const struct read_only_facts *facts);
+
 struct read_only {
 	bool is_ours;
 	struct moment asked_at;

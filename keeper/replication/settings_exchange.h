@@ -7,12 +7,27 @@
 #define KEEPER_REPLICATION_SETTINGS_EXCHANGE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "lib/moment.h"
 
 struct database;
 struct primary_settings;
+struct wire_packet;
+
+/*
+ * Requests and settings are sent in the same kind of packet.
+ */
+
+/* Returns the packet's size, or 0 if it does not fit. Settings with an empty
+ * owner are a request for the primary's. */
+size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
+    const struct primary_settings *settings);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool settings_code_get(
+    const struct wire_packet *packet, struct primary_settings *ret_settings);
 
 /* Returns the answer for this offset (primary_settings.h) once when the
  * primary's keeper has sent it, otherwise NULL. Each other call requests it

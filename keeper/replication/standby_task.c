@@ -1,13 +1,89 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/standby_task.h"
 
+#include <stddef.h>
 #include <string.h>
 
 #include "keeper/database.h"
 #include "keeper/region/region_state.h"
-#include "keeper/replication/decide_standby_task.h"
+#include "keeper/replication/lite.h"
+#include "keeper/replication/upstream.h"
 #include "lib/log.h"
 #include "lib/why.h"
+
+static const char *
+node_veto(const struct standby_task_facts *facts)
+{
+	if (!facts->is_heard)
+		return "is not online";
+	if (!facts->has_database)
+		return "has no database that runs: crm_mon -1 shows why, and pcs resource cleanup has it started again";
+	if (!facts->understands)
+		return "cannot do this while a node has an older GaussHA: upgrade that one first";
+	if (facts->is_primary)
+		return "is the primary: make another node the primary first, with gaussha switchover";
+	if (facts->is_busy)
+		return "is being rebuilt, promoted or restarted already";
+	return NULL;
+}
+
+static const char *
+source_veto(const struct standby_task_facts *facts)
+{
+	if (!facts->from.is_named)
+		return NULL;
+	if (facts->from.is_itself)
+		return "cannot be rebuilt from itself";
+	if (!facts->from.follows)
+		return "cannot be rebuilt from a node that does not stream from the primary";
+	return NULL;
+}
+
+bool
+decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
+{
+	const char *sentence = node_veto(facts);
+	const char *stranger = !facts->is_known ? facts->node
+			       : facts->from.is_named && !facts->from.is_known
+				   ? facts->source
+				   : NULL;
+
+	if (stranger != NULL) {
+		why_set(ret_why, "the keepers know no node \"%s\"", stranger);
+		return false;
+	}
+	if (sentence == NULL && facts->task == REQUEST_TASK_REBUILD)
+		sentence = source_veto(facts);
+	if (sentence != NULL) {
+		why_set(ret_why, "%s %s", facts->node, sentence);
+		return false;
+	}
+	if (decide_defect_prevents_start(facts->defect.kind) &&
+	    (facts->task != REQUEST_TASK_REBUILD ||
+		facts->defect.kind != DEFECT_DAMAGE)) {
+		struct why why;
+
+		decide_defect_why(&facts->defect, facts->node, &why);
+		why_set(ret_why, "%s; %s", why.text,
+		    decide_defect_remedy(facts->defect.kind));
+		return false;
+	}
+	if (facts->task != REQUEST_TASK_REBUILD)
+		return true;
+	if (!facts->has_primary) {
+		why_set(ret_why, "there is no primary that %s could follow",
+		    facts->node);
+		return false;
+	}
+	if (facts->nmissing > 0) {
+		why_set(ret_why,
+		    "commits wait for %s: %u more standby%s would have to stream before it can be rebuilt, or sync_least be lower",
+		    facts->node, facts->nmissing,
+		    facts->nmissing == 1 ? "" : "s");
+		return false;
+	}
+	return true;
+}
 
 /* The agent starts the task at a monitor, every few seconds, and the
  * synchronous standbys may have to change first. */
@@ -40,8 +116,8 @@ count_missing(const struct database *database, uint32_t node, struct moment now)
 	if (rule == NULL || !rule_names(rule, node))
 		return 0;
 	PEERS_EACH_HEARD (report, peers, now)
-		others += report->node != node && is_streaming_standby(report) &&
-			  !report->cascaded &&
+		others += report->node != node &&
+			  is_streaming_standby(report) && !report->cascaded &&
 			  (report->preferences & PREFERENCE_NEVER_SYNC) == 0;
 	return others >= least ? 0 : least - others;
 }
@@ -53,8 +129,9 @@ is_primary(const struct peer *peer)
 }
 
 static void
-gather_task_facts(const struct database *database, const struct request *request,
-    const struct peer *peer, const struct peer *source, struct moment now,
+gather_task_facts(const struct database *database,
+    const struct request *request, const struct peer *peer,
+    const struct peer *source, struct moment now,
     struct standby_task_facts *facts)
 {
 	const struct report *report;
@@ -141,7 +218,9 @@ standby_task_on_message(struct database *database,
 	database_report(database, now);
 }
 
-void
+/* The keeper's own request for a restart. An administrator's task comes first.
+ */
+static void
 standby_task_restart(struct database *database, struct moment now)
 {
 	if (database->standby_task->kind != REQUEST_TASK_NONE)
@@ -211,4 +290,44 @@ standby_task_review(struct database *database, struct moment now)
 	    "%s: the standby was not %s in time: the request is dropped",
 	    database->name, task_participle(task->kind));
 	task->kind = REQUEST_TASK_NONE;
+}
+
+bool
+decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
+    struct moment now)
+{
+	bool is_stalled = facts->is_idle &&
+			  facts->own_term < facts->primary_term &&
+			  stalled->restarted_term != facts->primary_term;
+
+	if (moment_lasted_ms(&stalled->since, is_stalled, now) < STALLED_MS)
+		return false;
+	*stalled = (struct stalled){ .restarted_term = facts->primary_term };
+	return true;
+}
+
+void
+stalled_standby_review(struct database *database, struct moment now)
+{
+	const struct server_state *state = &database->observer.seen.state;
+	const struct record *record = view_record(&database->view);
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct stalled_facts facts = {
+		.is_idle = observer_sees_standby(database) &&
+			   state->role != ROLE_CASCADE_STANDBY &&
+			   !state->receiving && state->replayed_all &&
+			   !detail_needs_build(state->detail),
+		.own_term = state->term,
+	};
+
+	if (primary != NULL && record != NULL && !record->paused &&
+	    !lite_holds(database) &&
+	    upstream_verdict(database) == REFUSAL_FOLLOWS)
+		facts.primary_term = primary->term;
+	if (!decide_stalled(database->stalled, &facts, now))
+		return;
+	log_warning(
+	    "%s: the standby has not connected to the new primary for %d s: it is restarted",
+	    database->name, STALLED_MS / 1000);
+	standby_task_restart(database, now);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * standby_task.h - an administrator's request to restart or rebuild this node's
- * standby.
+ * standby_task.h - requests to restart or rebuild this node's standby: an
+ * administrator's, and the keeper's own for a stalled standby.
  *
- * All keepers know the request, and it expires by itself. The node's agent
- * carries it out at its next monitor, because only the agent starts a server.
+ * All keepers know an administrator's request. Each one expires by itself. The
+ * node's agent carries it out at its next monitor, because only the agent
+ * starts a server.
  */
 #ifndef KEEPER_REPLICATION_STANDBY_TASK_H
 #define KEEPER_REPLICATION_STANDBY_TASK_H
@@ -12,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "gauss/decide_defect.h"
 #include "keeper/api/request_kind.h"
 #include "lib/moment.h"
 
@@ -20,6 +22,40 @@ struct database;
 struct request;
 struct task_message;
 struct why;
+
+/*
+ * May an administrator restart or rebuild this standby?
+ *
+ * Requests that would fail or stop writes are refused with the reason.
+ */
+
+/* Source of the rebuild, if the administrator has chosen one. */
+struct task_source {
+	bool is_named, is_known;
+	bool is_itself;
+	bool follows; /* a streaming standby with a known address */
+};
+
+struct standby_task_facts {
+	enum request_task task;
+	const char *node;   /* its name */
+	const char *source; /* "" for the primary */
+	bool is_known;      /* the node is known */
+	bool has_database;  /* running or stopped */
+	bool is_heard;
+	bool understands; /* its keeper's release is new enough */
+	bool is_primary;
+	bool is_busy; /* being rebuilt or promoted, or has another task */
+	struct defect defect; /* of a server that runs */
+	bool has_primary;
+	struct task_source from;
+	/* Number of further standbys that must stream before commits can do
+	 * without this one. */
+	unsigned nmissing;
+};
+
+bool decide_standby_task(
+    const struct standby_task_facts *facts, struct why *ret_why);
 
 struct standby_task {
 	enum request_task kind;
@@ -35,10 +71,6 @@ bool standby_task_request(struct database *database,
 void standby_task_on_message(struct database *database,
     const struct task_message *message, struct moment now);
 
-/* The keeper's own request for a restart. An administrator's task comes first.
- */
-void standby_task_restart(struct database *database, struct moment now);
-
 /* Adds the task, and whether it may start, to the answer for the agent. */
 void standby_task_tell(
     const struct database *database, struct answer_surroundings *around);
@@ -49,5 +81,39 @@ void standby_task_take(struct database *database, struct why *ret_source);
 
 /* Drops an expired request. */
 void standby_task_review(struct database *database, struct moment now);
+
+/*
+ * Must a standby be restarted because it does not connect to a new primary?
+ *
+ * After a failover, openGauss may report "Disconnected" for long, without
+ * streaming and without asking for a rebuild. A broken network looks the same,
+ * so the standby is restarted only once for each term.
+ */
+
+#define STALLED_MS 30000
+
+struct stalled_facts {
+	/* The standby answers, has replayed all its WAL, receives none, and
+	 * needs no rebuild. */
+	bool is_idle;
+	uint64_t own_term;
+	uint64_t primary_term; /* 0: no primary that it should follow */
+};
+
+struct stalled {
+	struct moment since;     /* 0: it is not stalled */
+	uint64_t restarted_term; /* the primary's term at the last restart */
+};
+
+/* Call it regularly. Returns true if the standby must be restarted now. */
+bool decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
+    struct moment now);
+
+/*
+ * Requests a restart of this node's standby if it does not connect to a new
+ * primary.
+ * Must be called often.
+ */
+void stalled_standby_review(struct database *database, struct moment now);
 
 #endif

@@ -1,17 +1,127 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/syncrep.h"
 
+#include <stdbool.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "keeper/database.h"
-#include "keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/decide_build.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/decide_sync_set.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/rule_text.h"
-#include "keeper/replication/sync_settings_repair.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+/*
+ * By this time a standby that only lost its stream is back. A node that is
+ * booting is not, but commits would wait a minute for it, and a rebuild is
+ * needed anyway.
+ */
+#define SHORT_MS 10000
+/*
+ * If no other standby can return soon, a longer wait only extends the outage.
+ */
+#define ALONE_MS 2000
+
+static bool
+is_rebuild_blocked(const struct rebuild_deadlock_facts *facts,
+    const struct member *data, const char *(*name)(uint32_t node))
+{
+	struct build_facts build = {
+		.record = facts->record,
+		.data = *data,
+		.source = record_last_rule(facts->record)->owner,
+		.refusal = REFUSAL_ENDS,
+	};
+	struct why why;
+
+	return !decide_build(&build, name, &why);
+}
+
+bool
+decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
+    const char *(*name)(uint32_t node), struct why *ret_why)
+{
+	const struct rule *last = record_last_rule(facts->record);
+
+	if (last == NULL ||
+	    facts->short_ms < (facts->is_other_left ? SHORT_MS : ALONE_MS))
+		return false;
+	for (unsigned i = 0; i < facts->nwanting; i++) {
+		if (!is_rebuild_blocked(facts, &facts->wanting[i], name))
+			continue;
+		why_set(ret_why,
+		    "%s must be rebuilt before commits return: until then %s alone has all data",
+		    name(facts->wanting[i].node), name(last->owner.node));
+		return true;
+	}
+	return false;
+}
+
+/*
+ * The keeper corrects settings that let the primary acknowledge commits without
+ * a standby, in spite of synchronous_standby_names: see
+ * gauss/files/sync_settings.h.
+ */
+
+#define REPAIR_MS 5000
+/* Some settings need a restart of the server, so frequent attempts would not
+ * help. */
+#define REPAIR_AGAIN_MS 10000
+
+static bool
+sync_settings_repair_is_open(const struct database *database)
+{
+	return database->observer.seen.sync_settings.gaps != 0;
+}
+
+/* Starts the correction, at most every 10 s. The next observation shows the
+ * result. */
+static void
+sync_settings_repair_close(struct database *database, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_REPAIR };
+	struct syncrep *syncrep = database->syncrep;
+	char text[256];
+
+	if (syncrep->closed_gap_at.ms != 0 &&
+	    moment_between_ms(syncrep->closed_gap_at, now) < REPAIR_AGAIN_MS)
+		return;
+	syncrep->closed_gap_at = now;
+	log_error(
+	    "%s: openGauss may acknowledge commits that no standby has (%s): the setting is changed back",
+	    database->name,
+	    sync_settings_text(database->observer.seen.sync_settings.gaps, text,
+		sizeof(text)));
+	(void)observer_ask(database, &request, REPAIR_MS, now);
+}
+
+bool
+first_rule_make(struct database *database, struct moment now,
+    struct rule *ret_rule, struct why *why)
+{
+	struct sync_facts facts;
+	struct why what = { "" };
+
+	if (lite_is_on(database)) {
+		*ret_rule = lite_rule(database, &what);
+		return true;
+	}
+	syncrep_facts_of_candidate(database, now, &facts);
+	memset(ret_rule, 0, sizeof(*ret_rule));
+	if (!decide_sync_set(
+		&facts, peers_names(&database->peers), ret_rule, &what) &&
+	    facts.present != NULL)
+		*ret_rule = *facts.present;
+	if (rule_is_sound(ret_rule))
+		return true;
+	why_set(why, "no rule can be made for it: %s", what.text);
+	return false;
+}
 
 #define NAME_MS  5000
 #define AGAIN_MS 500 /* between attempts */
@@ -175,7 +285,8 @@ apply_effect(struct database *database, const struct rule_change_row *row,
 }
 
 static void
-handle_event(struct database *database, enum rule_change_event event, struct moment now)
+handle_event(
+    struct database *database, enum rule_change_event event, struct moment now)
 {
 	struct syncrep *syncrep = database->syncrep;
 	const struct rule_change_row *row =

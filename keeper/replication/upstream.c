@@ -329,7 +329,8 @@ upstream_verdict(const struct database *database)
 
 /* Logs each new primary once. */
 static void
-log_new_primary(struct database *database, const struct report *primary, uint64_t term)
+log_new_primary(
+    struct database *database, const struct report *primary, uint64_t term)
 {
 	struct upstream *upstream = database->upstream;
 

@@ -1,13 +1,79 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/wal_limit.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/peers.h"
 #include "keeper/region/region_state.h"
-#include "keeper/replication/decide_wal_limit.h"
+#include "keeper/replication/replication_slot.h"
 #include "lib/log.h"
+
+/* openGauss keeps this much anyway, by the default of wal_keep_segments. */
+#define LEAST_MB 256
+/* The highest value that openGauss accepts, and its default. */
+#define MOST_KB INT32_MAX
+/* Our values are 1 kB short of a whole MB, like that default. Any other value
+ * is an administrator's. So the value itself shows its origin. */
+#define OUR_MARK 1023
+
+static bool
+is_limit_enabled(const struct wal_limit_facts *facts)
+{
+	return facts->percent != 0 && facts->wal.mb != 0 &&
+	       facts->wal.limit_kb != 0;
+}
+
+/* Returns the space that the WAL could use: its own and the free one. */
+static uint64_t
+capacity_kb(const struct wal_limit_facts *facts)
+{
+	uint64_t mb = (uint64_t)facts->wal.mb + facts->wal.free_mb;
+
+	if (facts->other_room_mb != 0 && facts->other_room_mb < mb)
+		mb = facts->other_room_mb;
+	return mb << 10;
+}
+
+static uint32_t
+wanted_kb(const struct wal_limit_facts *facts)
+{
+	uint64_t mb = (capacity_kb(facts) >> 10) * facts->percent / 100;
+	uint64_t kb = ((mb < LEAST_MB ? LEAST_MB : mb) << 10) - 1;
+
+	return kb > MOST_KB ? MOST_KB : (uint32_t)kb;
+}
+
+uint32_t
+decide_wal_limit_kb(const struct wal_limit_facts *facts)
+{
+	uint32_t present = facts->wal.limit_kb, wanted = wanted_kb(facts);
+	bool fits = present < capacity_kb(facts);
+
+	if (!is_limit_enabled(facts) || present == wanted)
+		return 0;
+	if (present % 1024 != OUR_MARK)
+		return fits ? 0 : wanted;
+	/* Free space changes all the time: ignore small differences. */
+	return fits && present > wanted - wanted / 5 &&
+		       present < (uint64_t)wanted + wanted / 10
+		   ? 0
+		   : wanted;
+}
+
+/* A subscriber would miss rows without its logical slot, and a rebuild may need
+ * the slot of its node. */
+bool
+decide_wal_limit_drops(const struct wal_limit_facts *facts)
+{
+	uint32_t limit_kb = facts->wal.limit_kb, wanted = wanted_kb(facts);
+
+	return is_limit_enabled(facts) && !facts->is_building &&
+	       !facts->oldest.is_logical &&
+	       facts->oldest.mb > (limit_kb > wanted ? limit_kb : wanted) >> 10;
+}
 
 #define SET_MS 5000
 /* Interval between attempts, so that the next survey can show the change. */
@@ -74,7 +140,8 @@ drop_slot(struct database *database, const char *name, enum content content,
 	if (decide_overwrite(&slot) != OVERWRITE_ALLOWED)
 		return false;
 	snprintf(request.names, sizeof(request.names), "%s", name);
-	return send_throttled(database, &request, &database->wal_limit->dropped_at, now);
+	return send_throttled(
+	    database, &request, &database->wal_limit->dropped_at, now);
 }
 
 static enum content
@@ -96,7 +163,8 @@ enforce_limit(struct database *database, struct moment now)
 	};
 
 	if (request.limit_kb != 0 && database->registration.full &&
-	    send_throttled(database, &request, &database->wal_limit->limited_at, now))
+	    send_throttled(
+		database, &request, &database->wal_limit->limited_at, now))
 		log_info(
 		    "%s: max_size_for_xlog_prune becomes %u MB, by wal_limit=%u",
 		    database->name, (unsigned)((request.limit_kb + 1) >> 10),
@@ -160,4 +228,155 @@ wal_limit_review(struct database *database, struct moment now)
 		drop_former_leader(database, now);
 	}
 	drop_former(database, now);
+}
+
+/* Less than this, and less than a quarter of the limit, is no reason for a
+ * warning. */
+#define MUCH_MB 2048
+/* An active subscriber can lag by a few files without WAL piling up. */
+#define PILE_MB  64
+#define TEXT_MAX 32
+
+uint32_t
+wal_forecast_kept_mb(
+    const struct peers *peers, const struct peer *peer, struct moment now)
+{
+	const struct report *primary = peers_primary(peers, now);
+	struct lsn has = peer->rate.last.end;
+	uint64_t mb;
+
+	if (primary == NULL || peer->node == primary->node ||
+	    !peer->has_report || !peer->report.has_database ||
+	    peer->report.cascaded || has.bytes > primary->lsn.bytes ||
+	    (peers_presence(peer, now) != PEERS_AWAY && peer->report.receiving))
+		return 0;
+	mb = (primary->lsn.bytes - has.bytes) >> 20;
+	return mb < primary->survey.wal.mb ? (uint32_t)mb
+					   : primary->survey.wal.mb;
+}
+
+static const char *
+size_text(uint32_t mb, char buf[TEXT_MAX])
+{
+	if (mb < 10240)
+		snprintf(buf, TEXT_MAX, "%u MB", mb);
+	else
+		snprintf(buf, TEXT_MAX, "%u GB", mb >> 10);
+	return buf;
+}
+
+static void
+append_time_to_full(struct wal_forecast *forecast)
+{
+	int64_t minutes = (forecast->full_in_s + 59) / 60;
+	bool is_soon = minutes < 120;
+
+	if (forecast->full_in_s >= 0)
+		why_set(&forecast->warning,
+		    "%s; at this rate its disk would be full in %" PRId64 " %s",
+		    forecast->warning.text, is_soon ? minutes : minutes / 60,
+		    is_soon ? "min" : "h");
+}
+
+static void
+warn_of_node(const struct report *primary, const char *node, uint32_t mb,
+    struct wal_forecast *forecast)
+{
+	const struct wal_kept *wal = &primary->survey.wal;
+	uint32_t limit_mb = wal->limit_kb / 1024 + 1;
+	char size[TEXT_MAX];
+
+	why_set(&forecast->warning,
+	    "%s keeps %s of WAL, because %s does not stream", primary->name,
+	    size_text(mb, size), node);
+	append_time_to_full(forecast);
+	if (limit_mb < (uint64_t)wal->mb + wal->free_mb)
+		why_set(&forecast->warning,
+		    "%s, but beyond %s %s is given up and must be rebuilt",
+		    forecast->warning.text, size_text(limit_mb, size), node);
+	why_set(&forecast->remedy,
+	    "start %s, or if it is lost: pcs cluster node remove %s --skip-offline",
+	    node, node);
+}
+
+static void
+warn_of_slot(const struct report *primary, bool is_dropped,
+    struct wal_forecast *forecast)
+{
+	const struct slot *slot = &primary->survey.slots.oldest;
+	char size[TEXT_MAX];
+
+	why_set(&forecast->warning,
+	    "%s keeps %s of WAL for the %s replication slot %s", primary->name,
+	    size_text(slot->mb, size), slot->is_logical ? "logical" : "unused",
+	    slot->name);
+	append_time_to_full(forecast);
+	if (is_dropped)
+		why_set(&forecast->warning,
+		    "%s, but the slot is dropped before",
+		    forecast->warning.text);
+	why_set(&forecast->remedy,
+	    "start its reader, or: select pg_drop_replication_slot('%s'); in gsql, on %s",
+	    slot->name, primary->name);
+}
+
+/* Returns the node for which most WAL is kept, or NULL. */
+static const struct peer *
+find_absent(const struct peers *peers, const struct former_names *names,
+    struct moment now, uint32_t *ret_mb)
+{
+	const struct peer *absent = NULL;
+
+	*ret_mb = 0;
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		uint32_t mb = wal_forecast_kept_mb(peers, peer, now);
+
+		if (mb > *ret_mb &&
+		    !former_names_have(names, peer->report.application_name)) {
+			*ret_mb = mb;
+			absent = peer;
+		}
+	}
+	return absent;
+}
+
+static bool
+is_much(const struct wal_kept *wal, uint32_t mb)
+{
+	return mb >= PILE_MB && (mb >= MUCH_MB || mb >= wal->limit_kb / 4096 ||
+				    mb >= wal->free_mb);
+}
+
+void
+wal_forecast_make(const struct peers *peers, const struct former_names *names,
+    bool is_limited, struct moment now, struct wal_forecast *ret_forecast)
+{
+	const struct report *primary = peers_primary(peers, now);
+	const struct peer *absent;
+	const struct slot *slot;
+	uint32_t mb;
+	uint64_t rate;
+
+	*ret_forecast = (struct wal_forecast){ .full_in_s = -1 };
+	if (primary == NULL || primary->survey.wal.mb == 0)
+		return;
+	slot = &primary->survey.slots.oldest;
+	absent = find_absent(peers, names, now, &mb);
+	rate = wal_rate_get(&peers_get(peers, primary->node)->rate);
+	ret_forecast->slot_mb = slot->mb;
+	if (rate != 0 && (absent != NULL || slot->mb >= PILE_MB ||
+			     primary->survey.archive.nwaiting * 16 >= PILE_MB))
+		ret_forecast->full_in_s =
+		    (int64_t)(((uint64_t)primary->survey.wal.free_mb << 20) /
+			      rate);
+	if (absent != NULL && is_much(&primary->survey.wal, mb) &&
+	    (mb >= slot->mb ||
+		strcmp(slot->name, absent->report.application_name) == 0))
+		warn_of_node(primary, absent->report.name, mb, ret_forecast);
+	else if (is_much(&primary->survey.wal, slot->mb))
+		warn_of_slot(primary,
+		    is_limited && decide_overwrite_is_proof(
+				      former_names_slot_content(names, slot)),
+		    ret_forecast);
 }

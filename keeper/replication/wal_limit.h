@@ -7,12 +7,42 @@
 #ifndef KEEPER_REPLICATION_WAL_LIMIT_H
 #define KEEPER_REPLICATION_WAL_LIMIT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
-#include "keeper/replication/former_names.h"
+#include "gauss/files/wal_kept.h"
+#include "gauss/sessions/slots.h"
+#include "keeper/replication/replication_slot.h"
 #include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
+struct former_names;
+struct peer;
+struct peers;
+
+/*
+ * How much WAL may a primary keep for a standby that does not stream, and for
+ * an unused replication slot?
+ */
+
+struct wal_limit_facts {
+	unsigned percent; /* parameter wal_limit; 0: no limit */
+	/* free_mb: of the fullest node, since standbys keep the same WAL. */
+	struct wal_kept wal;
+	/* The space for WAL on the other region's smallest disk, also while
+	 * that region is absent: it will get all that is kept. 0: not known. */
+	uint32_t other_room_mb;
+	struct slot oldest;
+	bool is_building; /* a standby is being rebuilt */
+};
+
+/* Returns the new value of max_size_for_xlog_prune in kB, or 0 if the present
+ * one stays. */
+uint32_t decide_wal_limit_kb(const struct wal_limit_facts *facts);
+
+/* Returns true if the oldest slot must be dropped. */
+bool decide_wal_limit_drops(const struct wal_limit_facts *facts);
 
 struct wal_limit {
 	struct moment limited_at, dropped_at; /* of the last requests */
@@ -27,5 +57,26 @@ void wal_limit_review(struct database *database, struct moment now);
  * cluster that streams; 0 if none is known. */
 uint32_t wal_limit_least_room_mb(
     const struct database *database, struct moment now);
+
+/*
+ * The forecast says for which standby or slot a primary keeps WAL, and when its
+ * disk would be full at the present rate.
+ */
+
+struct wal_forecast {
+	int64_t full_in_s; /* -1: the WAL does not pile up, or is not known */
+	uint32_t slot_mb;  /* kept for the oldest logical or unused slot */
+	/* A warning if much WAL is kept, otherwise "", and how to end that. */
+	struct why warning, remedy;
+};
+
+/* Returns how many MB the primary keeps because this node does not stream. */
+uint32_t wal_forecast_kept_mb(
+    const struct peers *peers, const struct peer *peer, struct moment now);
+
+/* is_limited: the parameter wal_limit is not 0. */
+void wal_forecast_make(const struct peers *peers,
+    const struct former_names *names, bool is_limited, struct moment now,
+    struct wal_forecast *ret_forecast);
 
 #endif

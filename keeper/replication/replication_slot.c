@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/former_names.h"
+#include "keeper/replication/replication_slot.h"
 
+#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cpg/partition.h"
+#include "keeper/peers.h"
+#include "lib/why.h"
 
 static void
 add_name(struct former_names *names, const char *name, uint32_t node)
@@ -48,7 +51,8 @@ former_names_note(struct former_names *names, const struct peers *peers,
 		if (peer->has_report &&
 		    peer->report.application_name[0] != '\0' &&
 		    partition_is_configured(cluster, peer->node))
-			add_name(names, peer->report.application_name, peer->node);
+			add_name(
+			    names, peer->report.application_name, peer->node);
 	}
 }
 
@@ -90,4 +94,34 @@ former_names_find_slot(
 		    slots_is_unused(slots, names->list[i].name))
 			return names->list[i].name;
 	return NULL;
+}
+
+void
+slot_loss_find(const struct peers *peers, struct moment now,
+    struct why *ret_warning, struct why *ret_remedy)
+{
+	const struct report *primary = peers_primary(peers, now);
+
+	ret_warning->text[0] = ret_remedy->text[0] = '\0';
+	if (primary == NULL || primary->survey.slots.nlogical == 0)
+		return;
+	PEERS_EACH_HEARD (report, peers, now) {
+		if (!report->answered || !report->survey.slots.is_known)
+			continue;
+		if (!report->survey.slots.are_logged) {
+			why_set(ret_warning,
+			    "enable_slot_log is off on %s: a failover can lose the logical replication slots, and subscribers then miss rows",
+			    report->name);
+			why_set(ret_remedy,
+			    "gs_guc reload -D DATADIR -c enable_slot_log=on   # on every node, as the database's user");
+			return;
+		}
+		if (report->receiving && report->survey.slots.nlogical <
+					     primary->survey.slots.nlogical) {
+			why_set(ret_warning,
+			    "%s lacks a logical replication slot of %s: after a failover to it the subscriber misses rows",
+			    report->name, primary->name);
+			why_set(ret_remedy, "gaussha rebuild %s", report->name);
+		}
+	}
 }
