@@ -103,7 +103,7 @@ can_start(const struct instance *copy, struct why *why)
 }
 
 static bool
-start(const struct instance *copy, struct why *why)
+start_server(const struct instance *copy, struct why *why)
 {
 	char log[PATH_MAX + 32];
 	const char *argv[] = { "gs_ctl", "start", "-D", copy->datadir, "-l",
@@ -122,7 +122,7 @@ open_copy(const struct instance *copy, struct why *why)
 {
 	if (!kept_copy_isolate(copy, why) ||
 	    (!process_runs_server(copy) &&
-		(!can_start(copy, why) || !start(copy, why))))
+		(!can_start(copy, why) || !start_server(copy, why))))
 		return false;
 	printf("The copy is open for reading: gsql -h %s -p %d -d postgres\n",
 	    copy->datadir, KEPT_SETTINGS_PORT);
@@ -130,7 +130,7 @@ open_copy(const struct instance *copy, struct why *why)
 }
 
 static bool
-stop(const struct instance *copy, const char *mode, struct why *why)
+stop_server(const struct instance *copy, const char *mode, struct why *why)
 {
 	const char *argv[] = { "gs_ctl", "stop", "-D", copy->datadir, "-m",
 		mode, "-t", STOP_S, NULL };
@@ -145,7 +145,8 @@ stop(const struct instance *copy, const char *mode, struct why *why)
 static bool
 close_copy(const struct instance *copy, struct why *why)
 {
-	if (!stop(copy, "fast", why) && !stop(copy, "immediate", why))
+	if (!stop_server(copy, "fast", why) &&
+	    !stop_server(copy, "immediate", why))
 		return false;
 	printf("The copy is closed.\n");
 	return true;

@@ -36,7 +36,7 @@ static struct run tool;
 static bool
 are_addresses(const char *text, struct why *why)
 {
-	char copy[CONFIG_VALUE_MAX], *rest = copy, *word;
+	char copy[CONFIG_VALUE_MAX], *rest = copy, *token;
 	struct address address;
 	unsigned n = 0;
 
@@ -45,11 +45,11 @@ are_addresses(const char *text, struct why *why)
 		return false;
 	}
 	strcpy(copy, text);
-	while ((word = strsep(&rest, " \t,")) != NULL) {
-		if (word[0] == '\0')
+	while ((token = strsep(&rest, " \t,")) != NULL) {
+		if (token[0] == '\0')
 			continue;
-		if (!address_parse(word, &address)) {
-			why_set(why, "%s is neither IPv4 nor IPv6", word);
+		if (!address_parse(token, &address)) {
+			why_set(why, "%s is neither IPv4 nor IPv6", token);
 			return false;
 		}
 		n++;
@@ -80,7 +80,7 @@ run_tool(const char *const argv[], struct why *why)
 /* Makes corosync on every node read its corosync.conf again; unchanged files
  * have no effect. */
 static bool
-reload(struct why *why)
+reload_corosync(struct why *why)
 {
 	static const char *const argv[] = { "corosync-cfgtool", "-R", NULL };
 
@@ -92,7 +92,7 @@ reload(struct why *why)
 static bool
 wait_until_retired(struct why *why)
 {
-	static const char *const ask[] = { "corosync-quorumtool", "-s", NULL };
+	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
 	struct moment until = moment_after(moment_now(), RETIRE_MS);
 	const struct timespec pause = { 0, 100 * 1000000 };
 
@@ -101,7 +101,7 @@ wait_until_retired(struct why *why)
 		return true;
 	progress_begin("waiting for Corosync to drop the quorum device");
 	while (moment_left_ms(until, moment_now()) > 0) {
-		(void)run_tool(ask, NULL);
+		(void)run_tool(argv, NULL);
 		if (strstr(tool.output, "Qdevice \n") == NULL) {
 			progress_end();
 			return true;
@@ -143,7 +143,7 @@ add_device(const char *gateway, const char *relay, struct why *why)
 }
 
 static int
-enable(const struct arguments *arguments)
+enable_device(const struct arguments *arguments)
 {
 	static const char *const start[] = { "systemctl", "start", SERVICE,
 		NULL };
@@ -162,7 +162,7 @@ enable(const struct arguments *arguments)
 	if (strcmp(before, after) != 0 && !quorum_file_replace(after, &why))
 		return tell_failure(&why);
 	if (!quorum_unit_write(&why) || !run_tool(at_boot, &why) ||
-	    !run_tool(start, &why) || !reload(&why)) {
+	    !run_tool(start, &why) || !reload_corosync(&why)) {
 		why_prefix(&why, "corosync.conf is changed, but");
 		return tell_failure(&why);
 	}
@@ -180,7 +180,7 @@ enable(const struct arguments *arguments)
 }
 
 static int
-disable(const struct arguments *arguments)
+disable_device(const struct arguments *arguments)
 {
 	static const char *const stop[] = { "systemctl", "stop", SERVICE,
 		NULL };
@@ -195,7 +195,7 @@ disable(const struct arguments *arguments)
 	    !corosync_conf_disable(before, after, &why) ||
 	    !quorum_file_replace(after, &why))
 		return tell_failure(&why);
-	if (!reload(&why) || !wait_until_retired(&why) ||
+	if (!reload_corosync(&why) || !wait_until_retired(&why) ||
 	    !run_tool(not_at_boot, &why) || !run_tool(stop, &why) ||
 	    (quorum_unit_is_there() && !run_tool(pcs_s, &why)) ||
 	    !quorum_unit_remove(&why)) {
@@ -228,9 +228,9 @@ print_foreign_answer(void)
 }
 
 static int
-status(const struct arguments *arguments)
+print_device_status(const struct arguments *arguments)
 {
-	static const char *const ask[] = { "corosync-quorumtool", "-s", NULL };
+	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
 	char address[CONFIG_VALUE_MAX];
 	struct why why;
 
@@ -252,14 +252,14 @@ status(const struct arguments *arguments)
 	}
 	/* corosync-quorumtool exits with 1 without quorum, but still prints the
 	 * status. */
-	(void)run_tool(ask, &why);
+	(void)run_tool(argv, &why);
 	fputs(tool.output, stdout);
 	print_foreign_answer();
 	return named_process_runs(SERVICE, PRIVILEGE_USER) ? 0 : 1;
 }
 
 __attribute__((format(printf, 1, 2))) static int
-refuse(const char *format, ...)
+usage_error(const char *format, ...)
 {
 	struct why why;
 	va_list args;
@@ -279,15 +279,15 @@ static const struct verb {
 	int (*run)(const struct arguments *arguments);
 } verbs[] = {
 	{ "enable", ACCEPTS(OPTION_GATEWAY) | ACCEPTS(OPTION_RELAY),
-	    ACCEPTS(OPTION_GATEWAY), enable },
-	{ "disable", 0, 0, disable },
-	{ "status", 0, 0, status },
+	    ACCEPTS(OPTION_GATEWAY), enable_device },
+	{ "disable", 0, 0, disable_device },
+	{ "status", 0, 0, print_device_status },
 	{ "confirm", ACCEPTS(OPTION_OFF) | ACCEPTS(OPTION_YES),
 	    ACCEPTS(OPTION_OFF), quorum_confirm },
 };
 
 static uint64_t
-given(const struct arguments *arguments)
+given_options(const struct arguments *arguments)
 {
 	uint64_t options = 0;
 
@@ -305,20 +305,20 @@ given(const struct arguments *arguments)
 static int
 run_verb(const struct verb *verb, const struct arguments *arguments)
 {
-	uint64_t options = given(arguments);
+	uint64_t options = given_options(arguments);
 
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_text *text =
 		    arguments_option_text((enum option)i);
 
 		if ((options & ~verb->accepts & ACCEPTS(i)) != 0)
-			return refuse("quorum %s has no option %s", verb->name,
-			    text->name);
+			return usage_error("quorum %s has no option %s",
+			    verb->name, text->name);
 		if ((verb->needs & ~options & ACCEPTS(i)) != 0)
-			return refuse("quorum %s needs %s %s", verb->name,
+			return usage_error("quorum %s needs %s %s", verb->name,
 			    text->name, text->value);
 	}
-	if (verb->run == enable || verb->run == disable)
+	if (verb->run == enable_device || verb->run == disable_device)
 		interrupt_advise(
 		    "corosync.conf may have changed; " INTERRUPT_REPEAT);
 	return verb->run(arguments);
@@ -330,5 +330,5 @@ command_quorum(const struct arguments *arguments)
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
 		if (strcmp(arguments->operand, verbs[i].name) == 0)
 			return run_verb(&verbs[i], arguments);
-	return refuse("quorum needs enable, disable, status or confirm");
+	return usage_error("quorum needs enable, disable, status or confirm");
 }

@@ -20,7 +20,7 @@
 
 enum new_disk {
 	NEW_DISK_NONE, /* nothing to confirm on this node */
-	NEW_DISK_TAKEN,
+	NEW_DISK_ACCEPTED,
 	NEW_DISK_FAILED, /* *why is set */
 };
 
@@ -56,11 +56,11 @@ confirm_disk(const char *database, const char *node, struct why *why)
 	if (!no_data_take_disk(database, &last, why) ||
 	    !start_again(database, node, why))
 		return NEW_DISK_FAILED;
-	return NEW_DISK_TAKEN;
+	return NEW_DISK_ACCEPTED;
 }
 
 static enum new_disk
-take_disk(const struct arguments *arguments, struct why *why)
+accept_new_disk(const struct arguments *arguments, struct why *why)
 {
 	enum new_disk outcome;
 	struct choice choice;
@@ -79,8 +79,8 @@ command_rebuild(const struct arguments *arguments)
 
 	interrupt_advise(
 	    "a rebuild that has begun continues: gaussha status shows its progress");
-	switch (take_disk(arguments, &why)) {
-	case NEW_DISK_TAKEN:
+	switch (accept_new_disk(arguments, &why)) {
+	case NEW_DISK_ACCEPTED:
 		table_say(stdout,
 		    "The standby is being rebuilt on this disk: gaussha status shows the progress");
 		return 0;

@@ -32,8 +32,8 @@ region_of(const struct choice *choice)
 }
 
 static bool
-ask(const struct choice *choice, enum request_region action, bool only_asks,
-    struct why *why)
+send_region_request(const struct choice *choice, enum request_region action,
+    bool only_asks, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), REPEAT_MS);
 	static struct request request;
@@ -85,7 +85,8 @@ switch_regions(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
 {
 	return (is_switching(region_of(choice)) ||
-		   ask(choice, REQUEST_REGION_SWITCH, false, why)) &&
+		   send_region_request(
+		       choice, REQUEST_REGION_SWITCH, false, why)) &&
 	       region_await_switch(choice->name, arguments->timeout_s, why);
 }
 
@@ -124,7 +125,7 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	struct choice present;
 	struct summary summary = { 0 };
 
-	if (!ask(choice, REQUEST_REGION_TAKEOVER, true, why))
+	if (!send_region_request(choice, REQUEST_REGION_TAKEOVER, true, why))
 		return was_taking_over(choice) &&
 		       region_await_primary(
 			   choice->name, arguments->timeout_s, why);
@@ -148,7 +149,8 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	    other);
 	return is_confirmed(arguments, &summary, "Is the other region lost?",
 		   other, why) &&
-	       (ask(choice, REQUEST_REGION_TAKEOVER, false, why) ||
+	       (send_region_request(
+		    choice, REQUEST_REGION_TAKEOVER, false, why) ||
 		   was_taking_over(choice)) &&
 	       region_await_primary(choice->name, arguments->timeout_s, why);
 }
@@ -161,7 +163,8 @@ record_return(const struct choice *choice, struct why *why)
 	struct choice present;
 	bool returns = false;
 
-	while (!returns && ask(choice, REQUEST_REGION_FOLLOW, false, why)) {
+	while (!returns &&
+	       send_region_request(choice, REQUEST_REGION_FOLLOW, false, why)) {
 		why_set(why, "the keepers have not recorded the request");
 		if (!follow_wait(until) ||
 		    !choice_make(choice->name, &present, why))
@@ -187,8 +190,8 @@ forget_restore(const struct choice *choice, struct why *why)
 }
 
 static bool
-follow(const struct arguments *arguments, const struct choice *choice,
-    struct why *why)
+follow_other_region(const struct arguments *arguments,
+    const struct choice *choice, struct why *why)
 {
 	const char *name = json_read_text(region_of(choice), "name");
 	unsigned begun_s = (unsigned)time(NULL) - SKEW_S;
@@ -196,7 +199,7 @@ follow(const struct arguments *arguments, const struct choice *choice,
 	    json_read_member(region_of(choice), "other"), "name");
 	struct summary summary = { 0 };
 
-	if (!ask(choice, REQUEST_REGION_FOLLOW, true, why))
+	if (!send_region_request(choice, REQUEST_REGION_FOLLOW, true, why))
 		return false;
 	table_say_format(stdout,
 	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
@@ -220,7 +223,7 @@ static const struct {
 	bool (*run)(const struct arguments *arguments,
 	    const struct choice *choice, struct why *why);
 } verbs[] = {
-	{ "follow", follow },
+	{ "follow", follow_other_region },
 	{ "switch", switch_regions },
 	{ "takeover", take_over },
 };

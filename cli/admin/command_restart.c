@@ -49,7 +49,7 @@ await_quiet(const char *database, int64_t most_ms, struct choice *ret_choice,
     struct why *why)
 {
 	struct moment until = moment_after(moment_now(), most_ms);
-	struct why told = { "" };
+	struct why printed = { "" };
 
 	for (;;) {
 		if (!choice_make(database, ret_choice, why))
@@ -58,10 +58,10 @@ await_quiet(const char *database, int64_t most_ms, struct choice *ret_choice,
 		    !follow_wait(until))
 			return true;
 		choice_drop(ret_choice);
-		if (strcmp(why->text, told.text) != 0) {
+		if (strcmp(why->text, printed.text) != 0) {
 			table_say(stdout, why->text);
 			(void)fflush(stdout);
-			told = *why;
+			printed = *why;
 		}
 	}
 }

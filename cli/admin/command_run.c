@@ -18,14 +18,14 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-#define LOOK_MS 500
+#define POLL_MS 500
 
 static enum run_role
-role_of(const char *word)
+role_of(const char *name)
 {
-	if (strcmp(word, "primary") == 0)
+	if (strcmp(name, "primary") == 0)
 		return RUN_PRIMARY;
-	return strcmp(word, "standby") == 0 ? RUN_STANDBY : RUN_ANY;
+	return strcmp(name, "standby") == 0 ? RUN_STANDBY : RUN_ANY;
 }
 
 static struct run_node
@@ -93,38 +93,38 @@ runs_here(const struct choice *choice, enum run_role role, struct why *why)
 
 /* Waits for the end of a failover. */
 static int
-await_place(const struct arguments *arguments, struct why *why)
+await_role(const struct arguments *arguments, struct why *why)
 {
 	struct moment until =
 	    moment_after(moment_now(), (int64_t)arguments->timeout_s * 1000);
 	struct choice choice;
-	int place;
+	int here;
 
 	do {
 		if (!choice_make(arguments->database, &choice, why))
 			return -1;
-		place = runs_here(&choice, role_of(arguments->on), why);
+		here = runs_here(&choice, role_of(arguments->on), why);
 		choice_drop(&choice);
-	} while (place < 0 && moment_left_ms(until, moment_now()) > 0 &&
-		 poll(NULL, 0, LOOK_MS) == 0);
-	return place;
+	} while (here < 0 && moment_left_ms(until, moment_now()) > 0 &&
+		 poll(NULL, 0, POLL_MS) == 0);
+	return here;
 }
 
 int
 command_run(const struct arguments *arguments)
 {
 	struct why why;
-	int place;
+	int here;
 
 	progress_begin("waiting for a node with the role %s", arguments->on);
-	place = await_place(arguments, &why);
+	here = await_role(arguments, &why);
 	progress_end();
-	if (place < 0)
+	if (here < 0)
 		return tell_failure(&why);
 	/* cron would mail any output. */
-	if (place == 0 && isatty(STDERR_FILENO))
+	if (here == 0 && isatty(STDERR_FILENO))
 		table_say_format(stderr, "gaussha: %s", why.text);
-	if (place == 0)
+	if (here == 0)
 		return 0;
 	execvp(arguments->words[0], arguments->words);
 	why_set(&why, "%s: %s", arguments->words[0], strerror(errno));

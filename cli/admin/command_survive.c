@@ -35,7 +35,7 @@
 
 #define UNFINISHED "keep the lost nodes off, and " INTERRUPT_REPEAT
 
-static struct settings settings;
+static struct settings running;
 
 static bool
 read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
@@ -45,7 +45,7 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 	static char unfinished[SURVIVE_NOTE_MAX];
 	static struct settings file;
 	static struct run tool;
-	const struct survive_facts facts = { &settings, &file, resource,
+	const struct survive_facts facts = { &running, &file, resource,
 		unfinished };
 
 	if (!tool_run(argv, &tool, why))
@@ -55,7 +55,7 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 		return false;
 	}
 	survive_note_read(unfinished);
-	settings_of_cmap(tool.output, &settings);
+	settings_of_cmap(tool.output, &running);
 	return survive_plan_make(&facts, ret_plan, why);
 }
 
@@ -73,11 +73,11 @@ answer_no_ping(const struct survive_plan *plan, struct why *why)
 		for (unsigned j = 0; j < plan->nodes[i].naddresses &&
 				     !plan->nodes[i].is_here && n < RUNS_MAX;
 		     j++, n++) {
-			const char *const words[] = { "ping", "-c", "2", "-i",
+			const char *const args[] = { "ping", "-c", "2", "-i",
 				"0.3", "-W", "1", plan->nodes[i].addresses[j],
 				NULL };
 
-			memcpy(argv[n], words, sizeof(words));
+			memcpy(argv[n], args, sizeof(args));
 			pings[n] = (struct run){ .argv = argv[n],
 				.deadline =
 				    moment_after(moment_now(), PING_MS) };
@@ -317,7 +317,7 @@ reduce_to_one(struct survive_plan *plan, struct why *why)
 }
 
 static bool
-carry_out(const struct arguments *arguments, struct survive_plan *plan,
+reduce_cluster(const struct arguments *arguments, struct survive_plan *plan,
     struct why *why)
 {
 	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
@@ -357,7 +357,7 @@ survive(const struct arguments *arguments, const struct choice *choice,
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, choice, why) ||
-	    !carry_out(arguments, &plan, why))
+	    !reduce_cluster(arguments, &plan, why))
 		return false;
 	survive_note_remove();
 	if (plan.is_alone)

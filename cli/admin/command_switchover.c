@@ -68,7 +68,7 @@ makes_sense(const struct arguments *arguments)
 }
 
 static bool
-carry_out(const struct choice *choice, const struct arguments *arguments,
+run_switchover(const struct choice *choice, const struct arguments *arguments,
     struct why *why)
 {
 	if (arguments->wait_s > 0 &&
@@ -101,7 +101,7 @@ command_switchover(const struct arguments *arguments)
 			    arguments->operand, arguments->operand);
 		return tell_failure(&why);
 	}
-	ok = carry_out(&choice, arguments, &why);
+	ok = run_switchover(&choice, arguments, &why);
 	choice_drop(&choice);
 	return ok ? 0 : tell_failure(&why);
 }

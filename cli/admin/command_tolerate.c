@@ -56,7 +56,7 @@ run_parts(struct change *change, const char *verb)
 }
 
 static bool
-observe(struct change *change, struct why *why)
+observe_change(struct change *change, struct why *why)
 {
 	struct tolerate_nodes *nodes = &change->nodes;
 	static struct check_cluster cluster;
@@ -148,7 +148,7 @@ print_plan(const struct change *change)
 }
 
 static bool
-confirm(const struct change *change)
+confirm_change(const struct change *change)
 {
 	struct summary summary = { 0 };
 	char nodes[WHY_MAX] = "";
@@ -248,7 +248,7 @@ change_corosync(struct change *change, struct why *why)
 }
 
 static bool
-apply(struct change *change, struct why *why)
+apply_change(struct change *change, struct why *why)
 {
 	interrupt_advise(INTERRUPT_RESUME);
 	if (!change_timeouts(change, why) ||
@@ -267,7 +267,7 @@ tolerate(
 	bool is_possible;
 
 	progress_begin("examining the nodes");
-	is_possible = observe(change, why);
+	is_possible = observe_change(change, why);
 	progress_end();
 	if (!is_possible) {
 		why_prefix(why, "nothing was changed");
@@ -288,11 +288,12 @@ tolerate(
 	if (!lock_file_try_nodes(why))
 		return false;
 	why_set(why, SUMMARY_DECLINED);
-	return (arguments->yes || confirm(change)) && apply(change, why);
+	return (arguments->yes || confirm_change(change)) &&
+	       apply_change(change, why);
 }
 
 static void
-show(const struct change *change)
+show_tolerance(const struct change *change)
 {
 	static struct check_keeper keeper;
 
@@ -331,7 +332,7 @@ command_tolerate(const struct arguments *arguments)
 		return tell_failure(&why);
 	change.old_s = check_corosync_times(&change.corosync).tolerance_s;
 	if (is_query)
-		show(&change);
+		show_tolerance(&change);
 	else if (!tolerate(arguments, &change, &why))
 		return tell_failure(&why);
 	return 0;

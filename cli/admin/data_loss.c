@@ -16,7 +16,7 @@ data_loss_judge(
 {
 	const struct json_value *node = status_lookup_node(database, name);
 	const struct json_value *primary = status_lookup_primary(database);
-	const char *objection = json_read_text(node, "objection");
+	const char *veto = json_read_text(node, "objection");
 
 	if (node == NULL)
 		why_set(ret_why, "the keepers know no node \"%s\"", name);
@@ -33,12 +33,12 @@ data_loss_judge(
 		why_set(ret_why,
 		    "%s is the primary and answers: use gaussha switchover, which loses nothing",
 		    json_read_text(primary, "name"));
-	else if (objection[0] == '\0') {
+	else if (veto[0] == '\0') {
 		why_set(
 		    ret_why, "%s may be promoted, nothing would be lost", name);
 		return DATA_LOSS_NONE;
 	} else {
-		why_set(ret_why, "%s", objection);
+		why_set(ret_why, "%s", veto);
 		return DATA_LOSS_POSSIBLE;
 	}
 	return DATA_LOSS_NOT_PROMOTABLE;
@@ -133,7 +133,7 @@ print_rule(
 }
 
 static bool
-is_heard(const struct json_value *database, const struct json_value *member)
+is_reporting(const struct json_value *database, const struct json_value *member)
 {
 	const struct json_value *node =
 	    node_by_id(database, json_read_number(member, "id"));
@@ -148,14 +148,14 @@ may_be_missing(const struct json_value *database, const struct json_value *rule)
 {
 	const struct json_value *group = json_read_first(rule, "groups");
 
-	if (is_heard(database, json_read_member(rule, "owner")))
+	if (is_reporting(database, json_read_member(rule, "owner")))
 		return false;
 	for (; group != NULL; group = group->next) {
 		const struct json_value *member = json_read_first(group, "of");
 		int64_t nmissing = 0;
 
 		for (; member != NULL; member = member->next)
-			nmissing += !is_heard(database, member);
+			nmissing += !is_reporting(database, member);
 		if (nmissing < json_read_number(group, "k"))
 			return false;
 	}

@@ -21,13 +21,13 @@
 /* How long the keeper or the primary may be missing, as during a restart. */
 #define ABSENT_MS 15000
 /* Minimum interval between lines about the progress. */
-#define SAY_AGAIN_MS 1000
+#define PRINT_AGAIN_MS 1000
 
 struct wait {
 	const struct choice *choice;
 	int64_t term;
-	int64_t count, said_count; /* of transactions; -1: not known */
-	struct moment begun, seen_at, said_at;
+	int64_t count, printed_count; /* of transactions; -1: not known */
+	struct moment begun, seen_at, printed_at;
 };
 
 static void
@@ -45,7 +45,7 @@ stop_writes(const struct wait *wait, uint32_t for_ms)
 
 /* Returns false if waiting is pointless. */
 static bool
-look(struct wait *wait, struct why *why)
+poll_drain(struct wait *wait, struct why *why)
 {
 	struct choice now;
 	int64_t term = 0;
@@ -65,24 +65,24 @@ look(struct wait *wait, struct why *why)
 }
 
 static void
-say_progress(struct wait *wait)
+print_drain_progress(struct wait *wait)
 {
 	struct why line;
 
-	if (wait->count <= 0 || wait->count == wait->said_count ||
-	    (wait->said_count > 0 &&
-		moment_between_ms(wait->said_at, moment_now()) < SAY_AGAIN_MS))
+	if (wait->count <= 0 || wait->count == wait->printed_count ||
+	    (wait->printed_count > 0 && moment_between_ms(wait->printed_at,
+					    moment_now()) < PRINT_AGAIN_MS))
 		return;
 	why_set(&line,
 	    "new transactions are read-only, waiting for %" PRId64 " running",
 	    wait->count);
 	follow_print_progress(wait->begun, &line);
-	wait->said_count = wait->count;
-	wait->said_at = moment_now();
+	wait->printed_count = wait->count;
+	wait->printed_at = moment_now();
 }
 
 static void
-say_result(const struct wait *wait)
+print_drain_result(const struct wait *wait)
 {
 	struct why line;
 
@@ -107,11 +107,11 @@ await_transactions(struct wait *wait, unsigned wait_s, struct why *why)
 
 	do {
 		stop_writes(wait, REPEATED_MS);
-		if (!look(wait, why))
+		if (!poll_drain(wait, why))
 			return false;
-		say_progress(wait);
+		print_drain_progress(wait);
 	} while (wait->count != 0 && follow_wait(deadline));
-	say_result(wait);
+	print_drain_result(wait);
 	return true;
 }
 

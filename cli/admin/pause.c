@@ -46,7 +46,7 @@ can_stay(const struct choice *choice, struct why *why)
 }
 
 static bool
-set(const struct choice *choice, bool paused, struct why *why)
+request_pause(const struct choice *choice, bool paused, struct why *why)
 {
 	static struct request request;
 	bool ok;
@@ -70,7 +70,8 @@ pause_set(const char *database, bool paused)
 
 	if (!choice_make(database, &choice, &why))
 		return tell_failure(&why);
-	ok = (paused || can_stay(&choice, &why)) && set(&choice, paused, &why);
+	ok = (paused || can_stay(&choice, &why)) &&
+	     request_pause(&choice, paused, &why);
 	if (ok)
 		printf("promotions of %s are %s\n", choice.name,
 		    paused ? "paused" : "allowed");

@@ -63,13 +63,13 @@ put_age(int64_t age_ms, char *ret_text, size_t size)
 static void
 print_conditions(const char *node, const struct answer *answer)
 {
-	char heard[32], alone[32], line[512];
+	char last_seen[32], alone[32], line[512];
 
-	put_age(answer->heard_ms, heard, sizeof(heard));
+	put_age(answer->heard_ms, last_seen, sizeof(last_seen));
 	put_age(answer->alone_ms, alone, sizeof(alone));
 	snprintf(line, sizeof(line),
 	    "%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients.",
-	    node, heard, alone);
+	    node, last_seen, alone);
 	table_say(stdout, line);
 	(void)fflush(stdout);
 }

@@ -10,12 +10,12 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-#define DIRECTORY "/etc/systemd/system"
+#define UNIT_DIRECTORY "/etc/systemd/system"
 /* Where the package installs its placeholder, unless corosync's own service
  * exists (packaging/systemd/gaussha.conf). */
-#define PACKAGED "/usr/lib/systemd/system"
-#define NAME     "corosync-qdevice.service"
-#define UNIT_MAX 4096
+#define PACKAGED  "/usr/lib/systemd/system"
+#define UNIT_NAME "corosync-qdevice.service"
+#define UNIT_MAX  4096
 
 static const char signature[] = "# Made by gaussha";
 
@@ -39,10 +39,10 @@ static const char unit[] =
 enum found { FOUND_NOTHING, FOUND_OURS, FOUND_FOREIGN };
 
 static enum found
-look(const char *directory)
+find_unit(const char *directory)
 {
 	char text[UNIT_MAX];
-	ssize_t n = small_file_read(directory, NAME, text, sizeof(text));
+	ssize_t n = small_file_read(directory, UNIT_NAME, text, sizeof(text));
 
 	if (n == -ENOENT)
 		return FOUND_NOTHING;
@@ -52,7 +52,7 @@ look(const char *directory)
 }
 
 static bool
-reload(struct why *why)
+reload_systemd(struct why *why)
 {
 	static const char *const argv[] = { "systemctl", "daemon-reload",
 		NULL };
@@ -66,27 +66,28 @@ quorum_unit_write(struct why *why)
 {
 	int error;
 
-	if (look(DIRECTORY) == FOUND_FOREIGN) {
+	if (find_unit(UNIT_DIRECTORY) == FOUND_FOREIGN) {
 		why_set(why,
 		    "%s/%s was not made by gaussha: pcs would start it in addition to this quorum device",
-		    DIRECTORY, NAME);
+		    UNIT_DIRECTORY, UNIT_NAME);
 		return false;
 	}
-	error = small_file_write(DIRECTORY, NAME, unit, strlen(unit));
-	if (error != 0 || chmod(DIRECTORY "/" NAME, 0644) != 0) {
-		why_set(why, "%s/%s cannot be written: %s", DIRECTORY, NAME,
-		    strerror(error != 0 ? -error : errno));
+	error = small_file_write(UNIT_DIRECTORY, UNIT_NAME, unit, strlen(unit));
+	if (error != 0 || chmod(UNIT_DIRECTORY "/" UNIT_NAME, 0644) != 0) {
+		why_set(why, "%s/%s cannot be written: %s", UNIT_DIRECTORY,
+		    UNIT_NAME, strerror(error != 0 ? -error : errno));
 		return false;
 	}
-	return reload(why);
+	return reload_systemd(why);
 }
 
 bool
 quorum_unit_is_there(void)
 {
-	enum found found = look(DIRECTORY);
+	enum found found = find_unit(UNIT_DIRECTORY);
 
-	return (found == FOUND_NOTHING ? look(PACKAGED) : found) == FOUND_OURS;
+	return (found == FOUND_NOTHING ? find_unit(PACKAGED) : found) ==
+	       FOUND_OURS;
 }
 
 bool
@@ -94,13 +95,13 @@ quorum_unit_remove(struct why *why)
 {
 	int error;
 
-	if (look(DIRECTORY) != FOUND_OURS)
+	if (find_unit(UNIT_DIRECTORY) != FOUND_OURS)
 		return true;
-	error = small_file_remove(DIRECTORY, NAME);
+	error = small_file_remove(UNIT_DIRECTORY, UNIT_NAME);
 	if (error != 0) {
-		why_set(why, "%s/%s cannot be removed: %s", DIRECTORY, NAME,
-		    strerror(-error));
+		why_set(why, "%s/%s cannot be removed: %s", UNIT_DIRECTORY,
+		    UNIT_NAME, strerror(-error));
 		return false;
 	}
-	return reload(why);
+	return reload_systemd(why);
 }

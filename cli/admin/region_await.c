@@ -18,7 +18,7 @@
 enum step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
 /* Describes the present step in *why. */
-typedef enum step look(const struct json_value *database,
+typedef enum step step_finder(const struct json_value *database,
     const struct json_value *region, struct why *why);
 
 static int
@@ -33,10 +33,11 @@ copied_percent(const struct json_value *database)
 }
 
 static bool
-poll_steps(const char *name, look *find, unsigned timeout_s, struct why *why)
+poll_steps(
+    const char *name, step_finder *find, unsigned timeout_s, struct why *why)
 {
 	struct moment begun = moment_now(), since = begun;
-	struct why told = { "" };
+	struct why printed = { "" };
 	struct choice choice;
 	enum step step;
 
@@ -53,9 +54,9 @@ poll_steps(const char *name, look *find, unsigned timeout_s, struct why *why)
 		if (step == STEP_FAILED &&
 		    moment_between_ms(begun, moment_now()) >= BEGINS_MS)
 			return false;
-		if (step != STEP_FAILED && strcmp(told.text, why->text) != 0)
+		if (step != STEP_FAILED && strcmp(printed.text, why->text) != 0)
 			follow_print_progress(begun, why);
-		told = *why;
+		printed = *why;
 		if (step == STEP_DONE)
 			return true;
 		if (step == STEP_WORKS)
@@ -67,7 +68,8 @@ poll_steps(const char *name, look *find, unsigned timeout_s, struct why *why)
 }
 
 static bool
-await(const char *name, look *find, unsigned timeout_s, struct why *why)
+await_steps(
+    const char *name, step_finder *find, unsigned timeout_s, struct why *why)
 {
 	bool ok;
 
@@ -78,7 +80,7 @@ await(const char *name, look *find, unsigned timeout_s, struct why *why)
 }
 
 static enum step
-look_at_switch(const struct json_value *database,
+find_switch_step(const struct json_value *database,
     const struct json_value *region, struct why *why)
 {
 	const struct json_value *other = json_read_member(region, "other");
@@ -110,11 +112,11 @@ look_at_switch(const struct json_value *database,
 bool
 region_await_switch(const char *database, unsigned timeout_s, struct why *why)
 {
-	return await(database, look_at_switch, timeout_s, why);
+	return await_steps(database, find_switch_step, timeout_s, why);
 }
 
 static enum step
-look_at_primary(const struct json_value *database,
+find_takeover_step(const struct json_value *database,
     const struct json_value *region, struct why *why)
 {
 	const struct json_value *primary = status_lookup_primary(database);
@@ -132,11 +134,11 @@ look_at_primary(const struct json_value *database,
 bool
 region_await_primary(const char *database, unsigned timeout_s, struct why *why)
 {
-	return await(database, look_at_primary, timeout_s, why);
+	return await_steps(database, find_takeover_step, timeout_s, why);
 }
 
 static enum step
-look_at_following(const struct json_value *database,
+find_follow_step(const struct json_value *database,
     const struct json_value *region, struct why *why)
 {
 	if (strcmp(json_read_text(region, "stance"), "follows") == 0) {
@@ -192,7 +194,7 @@ region_await_following(
 	struct choice choice;
 	struct why ignored;
 
-	is_done = await(database, look_at_following, timeout_s, why);
+	is_done = await_steps(database, find_follow_step, timeout_s, why);
 	if (!choice_make(database, &choice, &ignored))
 		return is_done;
 	for (const struct json_value *node =

@@ -17,8 +17,8 @@ is_selected(const struct json_value *node, const char *only)
 }
 
 static void
-add(const struct json_value *database, const char *only, bool synchronous,
-    struct restart_plan *plan)
+add_standbys(const struct json_value *database, const char *only,
+    bool synchronous, struct restart_plan *plan)
 {
 	const struct json_value *primary = status_lookup_primary(database);
 	const struct json_value *node = json_read_first(database, "nodes");
@@ -110,8 +110,8 @@ restart_plan_make(const struct json_value *database, const char *only,
 	if (lowers_locks(database, why) ||
 	    !would_all_start(database, only, why))
 		return false;
-	add(database, only, false, ret_plan);
-	add(database, only, true, ret_plan);
+	add_standbys(database, only, false, ret_plan);
+	add_standbys(database, only, true, ret_plan);
 	if (only[0] == '\0' && is_last_standby(database, ret_plan, why))
 		return false;
 	if (primary != NULL && is_selected(primary, only))

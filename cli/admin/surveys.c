@@ -23,7 +23,7 @@ struct seen {
 };
 
 static struct seen *
-find(struct seen seen[NODES_MAX], const struct json_value *node)
+find_seen(struct seen seen[NODES_MAX], const struct json_value *node)
 {
 	const char *name = json_read_text(node, "name");
 
@@ -51,7 +51,7 @@ is_waited_for(struct seen seen[NODES_MAX], const struct json_value *node)
 	if (!status_lookup_is_heard(node) || !json_read_flag(node, "running") ||
 	    json_read_member(node, "survey") == NULL)
 		return false;
-	of = find(seen, node);
+	of = find_seen(seen, node);
 	if (of == NULL)
 		return false;
 	of->nnew += of->number != number;

@@ -8,13 +8,14 @@
 #include "gauss/files/small_file.h"
 #include "lib/why.h"
 
-#define DIRECTORY "/var/lib/gaussha"
-#define NAME      "unfinished-survive"
+#define NOTE_DIRECTORY "/var/lib/gaussha"
+#define NOTE_NAME      "unfinished-survive"
 
 void
 survive_note_read(char ret_names[SURVIVE_NOTE_MAX])
 {
-	if (small_file_read(DIRECTORY, NAME, ret_names, SURVIVE_NOTE_MAX) < 0)
+	if (small_file_read(
+		NOTE_DIRECTORY, NOTE_NAME, ret_names, SURVIVE_NOTE_MAX) < 0)
 		ret_names[0] = '\0';
 }
 
@@ -27,10 +28,11 @@ survive_note_write(const struct survive_plan *plan, struct why *why)
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		if (!plan->nodes[i].is_here)
 			items_append(names, sizeof(names), plan->nodes[i].name);
-	error = small_file_write(DIRECTORY, NAME, names, strlen(names));
+	error =
+	    small_file_write(NOTE_DIRECTORY, NOTE_NAME, names, strlen(names));
 	if (error != 0)
 		why_set(why,
-		    "nothing was done: " DIRECTORY "/" NAME
+		    "nothing was done: " NOTE_DIRECTORY "/" NOTE_NAME
 		    " cannot be written: %s",
 		    strerror(-error));
 	return error == 0;
@@ -39,5 +41,5 @@ survive_note_write(const struct survive_plan *plan, struct why *why)
 void
 survive_note_remove(void)
 {
-	(void)small_file_remove(DIRECTORY, NAME);
+	(void)small_file_remove(NOTE_DIRECTORY, NOTE_NAME);
 }

@@ -55,7 +55,8 @@ read_node(
 
 /* Writes "n1", "n1 and n3" or "n1, n3 and n4". */
 static void
-list(const struct survive_plan *plan, bool is_here, struct why *ret_names)
+format_names(
+    const struct survive_plan *plan, bool is_here, struct why *ret_names)
 {
 	unsigned left = 0;
 	size_t n = 0;
@@ -160,8 +161,8 @@ survive_plan_make(const struct survive_facts *facts,
 		    "corosync does not report the cluster's members: run pcs cluster start");
 		return false;
 	}
-	list(ret_plan, false, &ret_plan->lost);
-	list(ret_plan, true, &ret_plan->left);
+	format_names(ret_plan, false, &ret_plan->lost);
+	format_names(ret_plan, true, &ret_plan->left);
 	ret_plan->is_alone = nleft == 1;
 	ret_plan->steps.is_resumable = true;
 	if (ret_plan->is_alone)

@@ -107,18 +107,18 @@ is_free_to_move(const struct choice *choice, const char *to, struct why *why)
 static const struct json_value *
 find_next(const struct choice *choice, const char *to)
 {
-	const char *outlook = json_read_text(
+	const char *forecast = json_read_text(
 	    json_read_member(choice->database, "outlook"), "node");
 
 	return status_lookup_node(
-	    choice->database, to[0] == '\0' ? outlook : to);
+	    choice->database, to[0] == '\0' ? forecast : to);
 }
 
 const struct json_value *
 switch_over_next(const struct choice *choice, const char *to, struct why *why)
 {
 	const struct json_value *next = find_next(choice, to);
-	const char *objection = json_read_text(next, "objection");
+	const char *veto = json_read_text(next, "objection");
 
 	if (!switch_over_makes_sense(choice, to, why))
 		return NULL;
@@ -129,13 +129,13 @@ switch_over_next(const struct choice *choice, const char *to, struct why *why)
 	}
 	if (!is_free_to_move(choice, to, why))
 		return NULL;
-	if (next != NULL && objection[0] == '\0')
+	if (next != NULL && veto[0] == '\0')
 		return next;
 	if (next == NULL)
 		why_set(why, "no standby could take over");
 	else
 		why_set(why, "%.64s could not take over: %.400s",
-		    json_read_text(next, "name"), objection);
+		    json_read_text(next, "name"), veto);
 	return NULL;
 }
 

@@ -75,8 +75,8 @@ find_step(struct task_progress *progress, const struct json_value *database,
 
 /* Reports a rebuild in steps of REPORT_PERCENT. */
 static bool
-has_news_of_build(struct task_progress *progress, const struct json_value *node,
-    struct why *why)
+has_build_advanced(struct task_progress *progress,
+    const struct json_value *node, struct why *why)
 {
 	int percent = (int)json_read_number(node, "percent");
 
@@ -123,7 +123,7 @@ task_progress_look(struct task_progress *progress,
 		return false;
 	step = find_step(progress, database, node);
 	if (step <= progress->step)
-		return has_news_of_build(progress, node, ret_why);
+		return has_build_advanced(progress, node, ret_why);
 	progress->step = step;
 	describe_step(progress, ret_why);
 	return true;

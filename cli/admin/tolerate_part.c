@@ -14,8 +14,8 @@
 #include "cli/quorum_file.h"
 #include "cli/tolerance_settings.h"
 
-#define LOCK_MS 15000
-#define POLL_MS 100
+#define LOCK_MS      15000
+#define LOCK_POLL_MS 100
 
 static struct check_facts facts;
 static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
@@ -69,7 +69,7 @@ write_tolerance(unsigned seconds, struct why *why)
 	while (!quorum_file_lock(why)) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
-		(void)poll(NULL, 0, POLL_MS);
+		(void)poll(NULL, 0, LOCK_POLL_MS);
 	}
 	return edit_text(seconds, why) &&
 	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));

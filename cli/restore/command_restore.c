@@ -32,7 +32,7 @@
 #define STEP_MS   1860000
 
 static bool
-step(const char *const argv[], struct why *why)
+run_step(const char *const argv[], struct why *why)
 {
 	static struct run tool;
 
@@ -59,7 +59,7 @@ stop_everywhere(const struct restore *restore, struct why *why)
 	printf("Stopping %s on all nodes\n", restore->resource.name);
 	progress_begin_logged(
 	    "waiting for all nodes to write their data and stop");
-	ok = step(argv, why);
+	ok = run_step(argv, why);
 	progress_end();
 	return ok;
 }
@@ -75,7 +75,7 @@ start_everywhere(const struct restore *restore, struct why *why)
 		clone_of(restore), NULL };
 
 	return restore->has_primary ||
-	       (step(cleanup, why) && step(enable, why));
+	       (run_step(cleanup, why) && run_step(enable, why));
 }
 
 static bool
@@ -87,7 +87,7 @@ supersede_others(const struct restore *restore, struct why *why)
 		"--parameter-value", value, NULL };
 
 	snprintf(value, sizeof(value), "%u", restore->mark.time_s);
-	return step(argv, why);
+	return run_step(argv, why);
 }
 
 /* An interrupted command may have renamed the directory already. */
@@ -125,7 +125,7 @@ may_still_begin(
 }
 
 static bool
-mark(struct restore *restore, struct why *why)
+write_mark(struct restore *restore, struct why *why)
 {
 	restore->mark.time_s = decide_restore_time((unsigned)time(NULL),
 	    restore->resource.restored_s, restore->mark.time_s);
@@ -145,8 +145,8 @@ replace_data(
 	/* The term is final only after the stop. */
 	if (!stop_everywhere(restore, why) ||
 	    !may_still_begin(arguments, &stopped, why) ||
-	    !restore_recovery_finish(&stopped, why) || !mark(&stopped, why) ||
-	    !keep_present(&stopped, why)) {
+	    !restore_recovery_finish(&stopped, why) ||
+	    !write_mark(&stopped, why) || !keep_present(&stopped, why)) {
 		why_prefix(why,
 		    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
 		    clone_of(restore));
@@ -276,7 +276,7 @@ recover(
 }
 
 static bool
-begin(
+begin_restore(
     const struct arguments *arguments, struct restore *restore, struct why *why)
 {
 	switch (decide_restore(&restore->facts, why)) {
@@ -308,7 +308,7 @@ command_restore(const struct arguments *arguments)
 	if (!lock_file_try("restore.lock", "restore", &why) ||
 	    !restore_observe(
 		arguments->database, arguments->operand, &restore, &why) ||
-	    !begin(arguments, &restore, &why))
+	    !begin_restore(arguments, &restore, &why))
 		return tell_failure(&why);
 	if (!start_everywhere(&restore, &why) ||
 	    !restore_follow_promotion(&restore, arguments->timeout_s, &why)) {

@@ -7,7 +7,7 @@
 #include "lib/why.h"
 
 static const char *
-cluster_objection(const struct restore_facts *facts)
+cluster_veto(const struct restore_facts *facts)
 {
 	if (!facts->has_majority)
 		return "the keepers have no majority: start more nodes, or see gaussha survive";
@@ -64,10 +64,10 @@ has_replaced(const struct restore_facts *facts)
 enum restore_verdict
 decide_restore(const struct restore_facts *facts, struct why *ret_why)
 {
-	const char *objection = cluster_objection(facts);
+	const char *veto = cluster_veto(facts);
 
-	if (objection != NULL) {
-		why_set(ret_why, "%s", objection);
+	if (veto != NULL) {
+		why_set(ret_why, "%s", veto);
 		return RESTORE_REFUSED;
 	}
 	if (has_replaced(facts))

@@ -198,7 +198,7 @@ restore_follow_rebuilds(
 {
 	struct moment begun = moment_now(), until = after_s(timeout_s);
 	enum progress progress = PROGRESS_WAITS;
-	struct why told = { "" };
+	struct why printed = { "" };
 	struct choice choice;
 
 	progress_begin_logged("waiting for the standbys");
@@ -214,9 +214,9 @@ restore_follow_rebuilds(
 		if (progress == PROGRESS_BUILDS)
 			until = after_s(timeout_s);
 		if (progress < PROGRESS_HELD &&
-		    strcmp(told.text, why->text) != 0)
+		    strcmp(printed.text, why->text) != 0)
 			follow_print_progress(begun, why);
-		told = *why;
+		printed = *why;
 	} while (progress < PROGRESS_HELD && follow_wait(until));
 	progress_end();
 	print_all_kept(restore);

@@ -89,7 +89,7 @@ static bool
 resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 {
 	char absolute[2 * PATH_MAX], parent[PATH_MAX] = "", *slash;
-	struct owner_euid guise;
+	struct owner_euid saved;
 	bool is_found;
 	size_t n;
 
@@ -98,7 +98,7 @@ resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 	snprintf(absolute, sizeof(absolute), "%s/%s", parent, path);
 	for (n = strlen(absolute); n > 1 && absolute[n - 1] == '/'; n--)
 		absolute[n - 1] = '\0';
-	if (!owner_euid_take(owner, &guise))
+	if (!owner_euid_take(owner, &saved))
 		return false;
 	is_found = realpath(absolute, ret_path) != NULL;
 	slash = strrchr(absolute, '/');
@@ -109,7 +109,7 @@ resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 		    snprintf(ret_path, PATH_MAX, "%s/%s",
 			parent[1] == '\0' ? "" : parent, slash + 1) < PATH_MAX;
 	}
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved);
 	return is_found;
 }
 

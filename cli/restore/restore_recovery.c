@@ -37,7 +37,7 @@
 
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
-#define LOOK_MS    250
+#define POLL_MS    250
 #define FILTER_MS  1000
 #define START_S    "60"
 #define STOP_S     "3600"
@@ -48,7 +48,7 @@
 static char text[CONF_FILE_HBA_MAX + ADDED_MAX];
 
 static bool
-runs(const struct instance *instance)
+server_runs(const struct instance *instance)
 {
 	pid_t pid;
 
@@ -68,7 +68,7 @@ restore_recovery_look(const struct instance *instance, struct why *why)
 {
 	struct recovery_facts facts = {
 		.directory = instance->datadir,
-		.is_running = runs(instance),
+		.is_running = server_runs(instance),
 		.has_log = owner_file_exists(instance, LOG),
 		.has_conf = owner_file_exists(instance, "recovery.conf"),
 		.has_done = owner_file_exists(instance, "recovery.done"),
@@ -84,7 +84,7 @@ restore_recovery_look(const struct instance *instance, struct why *why)
 }
 
 static bool
-check(const struct instance *instance, const char *name, ssize_t result,
+check_result(const struct instance *instance, const char *name, ssize_t result,
     struct why *why)
 {
 	if (result < 0)
@@ -98,10 +98,10 @@ static bool
 write_text(const struct instance *instance, const char *name, ssize_t n,
     const char *added, struct why *why)
 {
-	if (!check(instance, name, n, why))
+	if (!check_result(instance, name, n, why))
 		return false;
 	snprintf(text + n, sizeof(text) - (size_t)n, "%s", added);
-	return check(instance, name,
+	return check_result(instance, name,
 	    owner_file_write(instance, name, text, strlen(text)), why);
 }
 
@@ -116,7 +116,8 @@ write_own(const struct instance *instance, const char *resource,
 
 /* Copies the backup's own file to NAME.of-backup, once. */
 static bool
-save(const struct instance *instance, const char *name, struct why *why)
+save_original(
+    const struct instance *instance, const char *name, struct why *why)
 {
 	char copy[64];
 
@@ -190,7 +191,8 @@ isolate_from_clusters(const struct instance *instance, struct why *why)
 static bool
 remove_file(const struct instance *instance, const char *name, struct why *why)
 {
-	return check(instance, name, owner_file_remove(instance, name), why);
+	return check_result(
+	    instance, name, owner_file_remove(instance, name), why);
 }
 
 static bool
@@ -205,7 +207,7 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 	       isolate_from_clusters(instance, why) &&
 	       write_text(
 		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
-	       check(instance, SOCKETS,
+	       check_result(instance, SOCKETS,
 		   owner_directory_make_own(instance, sockets), why) &&
 	       /* A copy of a running server's directory has its pid. */
 	       remove_file(instance, "postmaster.pid", why) &&
@@ -220,7 +222,7 @@ prepare_conf(const struct restore *restore, struct why *why)
 	struct restore_target target;
 	time_t restore_s;
 
-	if (!check(instance, name,
+	if (!check_result(instance, name,
 		owner_file_read(instance, name, text, CONF_FILE_MAX), why))
 		return false;
 	restore_target_take(text, &target);
@@ -261,7 +263,7 @@ run_gs_ctl(const struct instance *instance, const char *argv[], struct why *why)
 
 /* gs_ctl fails if the recovery takes long, so await_end() finds the result. */
 static bool
-start(const struct restore *restore, struct why *why)
+start_recovery(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
 	char log[PATH_MAX + 32];
@@ -277,7 +279,7 @@ start(const struct restore *restore, struct why *why)
 }
 
 static bool
-take_end(void *context, const char *const columns[])
+note_end(void *context, const char *const columns[])
 {
 	(void)columns;
 	*(bool *)context = true;
@@ -299,7 +301,7 @@ has_recovered(const struct instance *instance)
 	session = session_open(&running, deadline, &failure, NULL);
 	if (session != NULL)
 		(void)session_ask(session, deadline,
-		    "select 1 where not pg_is_in_recovery()", 1, take_end,
+		    "select 1 where not pg_is_in_recovery()", 1, note_end,
 		    &has_ended, NULL);
 	session_close(session);
 	return has_ended;
@@ -324,14 +326,14 @@ await_end(const struct instance *instance, struct why *why)
 	struct moment filtered_at = { 0 };
 	struct recovery_log log;
 
-	while (runs(instance)) {
+	while (server_runs(instance)) {
 		if (has_recovered(instance))
 			return run_gs_ctl(instance, argv, why);
 		if (!renew_filter(instance, &filtered_at, why)) {
 			(void)run_gs_ctl(instance, argv, NULL);
 			return false;
 		}
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(NULL, 0, POLL_MS);
 	}
 	restore_result_read_log(instance, &log);
 	why_set(why, "the recovery has failed, see %.200s/" LOG "%s%s",
@@ -354,11 +356,11 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 	}
 	progress_begin_logged("waiting for the backup to replay its WAL");
 	ok = restore_filter_set(PORT, instance->uid, why) &&
-	     (step != RECOVERY_START || start(restore, why)) &&
+	     (step != RECOVERY_START || start_recovery(restore, why)) &&
 	     await_end(instance, why);
 	progress_end();
 
-	if (!runs(instance))
+	if (!server_runs(instance))
 		restore_filter_clear();
 	return ok;
 }
@@ -367,17 +369,17 @@ static void
 remove_sockets(const struct instance *instance)
 {
 	char path[PATH_MAX + 32];
-	struct owner_euid guise;
+	struct owner_euid saved;
 
 	snprintf(path, sizeof(path), "%s/" SOCKETS, instance->datadir);
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved))
 		return;
 	(void)rmdir(path);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved);
 }
 
 static bool
-take_own_settings(const struct restore *restore, struct why *why)
+install_own_settings(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
 	const char *resource = restore->resource.name;
@@ -394,8 +396,9 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 	const struct instance *instance = &restore->restored;
 	enum recovery_step step = restore_recovery_look(instance, why);
 
-	if (step == RECOVERY_REFUSED || !save(instance, "pg_hba.conf", why) ||
-	    !save(instance, "postgresql.conf", why))
+	if (step == RECOVERY_REFUSED ||
+	    !save_original(instance, "pg_hba.conf", why) ||
+	    !save_original(instance, "postgresql.conf", why))
 		return false;
 	if (step != RECOVERY_DONE) {
 		printf("Recovering; the server's log is %s/" LOG "\n",
@@ -409,7 +412,7 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 			return false;
 	}
 	remove_sockets(instance);
-	return take_own_settings(restore, why) &&
+	return install_own_settings(restore, why) &&
 	       (restore->facts.is_in_place || kept_copy_isolate(instance, why));
 }
 
@@ -420,7 +423,7 @@ restore_recovery_finish(const struct restore *restore, struct why *why)
 
 	why_set(why, "a server runs in %.200s: run gaussha copy close %.200s",
 	    instance->datadir, instance->datadir);
-	if (runs(instance) || !take_own_settings(restore, why))
+	if (server_runs(instance) || !install_own_settings(restore, why))
 		return false;
 	why_set(why, "the files for TLS cannot be copied from %.300s",
 	    restore->present.datadir);

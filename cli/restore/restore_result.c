@@ -19,15 +19,15 @@
 
 /* Returns the rest of the line after the words, or NULL. */
 static const char *
-after(const char *line, const char *words)
+text_after(const char *line, const char *marker)
 {
-	const char *found = strstr(line, words);
+	const char *found = strstr(line, marker);
 
-	return found == NULL ? NULL : found + strlen(words);
+	return found == NULL ? NULL : found + strlen(marker);
 }
 
 static void
-take_error(const char *line, struct recovery_log *log)
+parse_error(const char *line, struct recovery_log *log)
 {
 	const char *error = strstr(line, "FATAL: ");
 
@@ -42,16 +42,17 @@ take_error(const char *line, struct recovery_log *log)
 void
 restore_result_take_line(const char *line, struct recovery_log *log)
 {
-	const char *target = after(line, "starting point-in-time recovery to ");
-	const char *stop = after(line, "recovery stopping");
+	const char *target =
+	    text_after(line, "starting point-in-time recovery to ");
+	const char *stop = text_after(line, "recovery stopping");
 	const char *last =
-	    after(line, "last completed transaction was at log time ");
+	    text_after(line, "last completed transaction was at log time ");
 
-	take_error(line, log);
+	parse_error(line, log);
 	if (target != NULL)
 		log->target_s = restore_target_parse_time(target);
 	log->has_stopped |= stop != NULL;
-	if (stop != NULL && (stop = after(stop, ", time ")) != NULL)
+	if (stop != NULL && (stop = text_after(stop, ", time ")) != NULL)
 		log->stop_s = restore_target_parse_time(stop);
 	if (last != NULL)
 		snprintf(log->last_commit, sizeof(log->last_commit), "%.*s",
@@ -62,16 +63,16 @@ void
 restore_result_read_log(
     const struct instance *instance, struct recovery_log *ret_log)
 {
-	struct owner_euid guise;
+	struct owner_euid saved;
 	char line[4096];
 	FILE *file;
 	int fd;
 
 	memset(ret_log, 0, sizeof(*ret_log));
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved))
 		return;
 	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved);
 	if (fd < 0)
 		return;
 	file = fdopen(fd, "r");

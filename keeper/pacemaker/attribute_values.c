@@ -10,7 +10,7 @@
 #include "keeper/report.h"
 
 static void
-set(struct attribute_values *values, enum attribute_kind which,
+set_text(struct attribute_values *values, enum attribute_kind which,
     const char *value)
 {
 	snprintf(values->value[which], ATTRIBUTE_MAX, "%.*s", ATTRIBUTE_MAX - 1,
@@ -31,7 +31,7 @@ format_build(const struct report *own, struct attribute_values *values)
 
 	if (own->percent >= 0)
 		snprintf(text, sizeof(text), "building %d%%", own->percent);
-	set(values, ATTR_STATE, text);
+	set_text(values, ATTR_STATE, text);
 }
 
 /*
@@ -51,7 +51,7 @@ format_role(const struct report *own, struct attribute_values *values)
 	snprintf(text, sizeof(text), "%s %s%s%s%s", role_text(own->role),
 	    db_state_text(own->db_state), bare ? "" : " (",
 	    bare ? "" : detail_text(detail), bare ? "" : ")");
-	set(values, ATTR_STATE, text);
+	set_text(values, ATTR_STATE, text);
 }
 
 static void
@@ -62,7 +62,7 @@ format_state(const struct report *own, struct attribute_values *values)
 	else if (own->running && own->answered)
 		format_role(own, values);
 	else if (own->running)
-		set(values, ATTR_STATE, "does not answer");
+		set_text(values, ATTR_STATE, "does not answer");
 }
 
 static void
@@ -73,8 +73,8 @@ format_score(const struct score_verdict *score, struct attribute_values *values)
 		    (uint64_t)score->score - score->distance);
 		return;
 	}
-	set(values, ATTR_SCORE, ATTRIBUTE_NEVER);
-	set(values, ATTR_PROMOTION, score->why.text);
+	set_text(values, ATTR_SCORE, ATTRIBUTE_NEVER);
+	set_text(values, ATTR_PROMOTION, score->why.text);
 }
 
 /* For example "n2=Quorum n3=Async". */
@@ -108,7 +108,7 @@ format_is_sync(
 			0 &&
 		    (strcasecmp(sender->sync_state, "Sync") == 0 ||
 			strcasecmp(sender->sync_state, "Quorum") == 0))
-			set(values, ATTR_SYNC, ATTRIBUTE_IS_SYNC);
+			set_text(values, ATTR_SYNC, ATTRIBUTE_IS_SYNC);
 	}
 }
 
@@ -121,7 +121,7 @@ format_positions(
 
 	if (own->lsn.bytes == 0)
 		return;
-	set(values, ATTR_LSN, lsn_text(own->lsn, text));
+	set_text(values, ATTR_LSN, lsn_text(own->lsn, text));
 	if (primary == NULL || primary->node == own->node ||
 	    primary->lsn.bytes == 0)
 		return;
@@ -139,7 +139,7 @@ format_lease(const struct report *own, struct attribute_values *values)
 
 	snprintf(text, sizeof(text), "held (%s)",
 	    report_watchdog_text(own->watchdog));
-	set(values, ATTR_LEASE, text);
+	set_text(values, ATTR_LEASE, text);
 }
 
 void
@@ -162,7 +162,7 @@ attribute_values_fill(
 	if (own->term != 0)
 		set_number(ret_values, ATTR_TERM, own->term);
 	if (own->role == ROLE_PRIMARY) {
-		set(ret_values, ATTR_RECORD, source->record);
+		set_text(ret_values, ATTR_RECORD, source->record);
 		format_sync(own, ret_values);
 	} else {
 		format_is_sync(source, ret_values);

@@ -41,7 +41,7 @@ read_events(bool *ret_lost)
 }
 
 static void
-ready(void *context)
+on_inotify(void *context)
 {
 	bool is_lost, is_about_it = read_events(&is_lost);
 
@@ -67,7 +67,7 @@ cib_watch_start(void (*changed)(void))
 	if (fd >= 0 &&
 	    inotify_add_watch(
 		fd, DIRECTORY, IN_CREATE | IN_MOVED_TO | IN_CLOSE_WRITE) >= 0 &&
-	    loop_watch(fd, ready, NULL))
+	    loop_watch(fd, on_inotify, NULL))
 		return true;
 	if (fd >= 0)
 		close(fd);

@@ -33,18 +33,18 @@ is_chosen(const struct attribute_update_facts *facts)
 }
 
 bool
-decide_attribute_update_is_outbid(enum score score, int told)
+decide_attribute_update_is_outbid(enum score score, int published)
 {
-	return score == SCORE_PRIMARY && told < SCORE_READY;
+	return score == SCORE_PRIMARY && published < SCORE_READY;
 }
 
 /* Pacemaker has chosen this node, and the score that it has keeps that choice.
  */
 static bool
 confirms_choice(
-    const struct attribute_update_facts *facts, enum score score, int told)
+    const struct attribute_update_facts *facts, enum score score, int published)
 {
-	return score == SCORE_PRIMARY && told >= SCORE_READY &&
+	return score == SCORE_PRIMARY && published >= SCORE_READY &&
 	       facts->had_grant &&
 	       facts->since_grant_ms < ATTRIBUTE_FAILOVER_MS &&
 	       !facts->has_promoted_itself && !facts->awaits_demote;
@@ -52,14 +52,14 @@ confirms_choice(
 
 bool
 decide_attribute_update_score(
-    const struct attribute_update_facts *facts, enum score score, int told)
+    const struct attribute_update_facts *facts, enum score score, int published)
 {
 	if (facts->is_relearning && score != SCORE_NONE)
 		return false;
-	if (confirms_choice(facts, score, told))
+	if (confirms_choice(facts, score, published))
 		return facts->since_grant_ms >= ATTRIBUTE_ADDRESS_MS;
-	if (score == SCORE_WANTED || told >= SCORE_PRIMARY ||
-	    decide_attribute_update_is_outbid(score, told))
+	if (score == SCORE_WANTED || published >= SCORE_PRIMARY ||
+	    decide_attribute_update_is_outbid(score, published))
 		return true;
 	return (!facts->has_primary || facts->has_promoted_itself) &&
 	       !is_chosen(facts);

@@ -50,7 +50,8 @@ struct attribute_update_facts {
 bool decide_attribute_update(const struct attribute_update_facts *facts);
 
 /*
- * May a changed score be sent at once? told is the score that Pacemaker has.
+ * May a changed score be sent at once? published is the score that Pacemaker
+ * has.
  *
  * True if Pacemaker needs it to choose a node: the primary loses its score,
  * there is no primary, or an administrator has requested or made a switchover.
@@ -58,13 +59,13 @@ bool decide_attribute_update(const struct attribute_update_facts *facts);
  * before that aborts the transition, which costs transition-delay and a new
  * calculation: 0.1 s, and half a second for the updates of seven standbys.
  */
-bool decide_attribute_update_score(
-    const struct attribute_update_facts *facts, enum score score, int told);
+bool decide_attribute_update_score(const struct attribute_update_facts *facts,
+    enum score score, int published);
 
 /*
  * True if a standby may have a higher score than the one Pacemaker has for this
  * primary. Pacemaker would then demote the primary right after its promotion.
  */
-bool decide_attribute_update_is_outbid(enum score score, int told);
+bool decide_attribute_update_is_outbid(enum score score, int published);
 
 #endif

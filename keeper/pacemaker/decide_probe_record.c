@@ -22,7 +22,7 @@ decide_probe_record_path(const char *node, char ret_path[PROBE_RECORD_PATH_MAX])
 }
 
 bool
-decide_probe_record_look(int64_t action_ms, int64_t looked_ms)
+decide_probe_record_look(int64_t action_ms, int64_t searched_ms)
 {
-	return looked_ms >= (action_ms < CHANGING_MS ? SOON_MS : LATER_MS);
+	return searched_ms >= (action_ms < CHANGING_MS ? SOON_MS : LATER_MS);
 }

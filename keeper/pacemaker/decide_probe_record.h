@@ -27,10 +27,10 @@ void decide_probe_record_path(
 
 /*
  * Is it time to search? action_ms is the time since an agent's last action that
- * was not a recurring monitor, and may have been a probe; looked_ms the time
+ * was not a recurring monitor, and may have been a probe; searched_ms the time
  * since the last search. The search never ends, because a controller writes the
  * entry again when there is a new DC.
  */
-bool decide_probe_record_look(int64_t action_ms, int64_t looked_ms);
+bool decide_probe_record_look(int64_t action_ms, int64_t searched_ms);
 
 #endif

@@ -12,8 +12,8 @@ decide_removed_node(const struct removed_node_facts *facts)
 }
 
 bool
-decide_removed_node_look(bool is_done, int64_t changed_ms, int64_t looked_ms)
+decide_removed_node_look(bool is_done, int64_t changed_ms, int64_t searched_ms)
 {
 	return !is_done &&
-	       looked_ms >= (changed_ms < CHANGING_MS ? SOON_MS : LATER_MS);
+	       searched_ms >= (changed_ms < CHANGING_MS ? SOON_MS : LATER_MS);
 }

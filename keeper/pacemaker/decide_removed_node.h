@@ -22,12 +22,12 @@ bool decide_removed_node(const struct removed_node_facts *facts);
 
 /*
  * Is it time to search the controller's cache for removed nodes? changed_ms is
- * the time since corosync.conf changed, looked_ms the time since the last
+ * the time since corosync.conf changed, searched_ms the time since the last
  * search. is_done: a search since that change has found none. After a change
  * the search is repeated often, because pcs changes the CIB after
  * corosync.conf.
  */
 bool decide_removed_node_look(
-    bool is_done, int64_t changed_ms, int64_t looked_ms);
+    bool is_done, int64_t changed_ms, int64_t searched_ms);
 
 #endif

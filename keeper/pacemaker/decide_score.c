@@ -4,16 +4,16 @@
 #include "gauss/survey.h"
 
 /* A disk with less free space than this, four files of WAL, is almost full. */
-#define ROOM_MB 64
+#define FULL_MB 64
 
 static struct score_verdict
-says(enum score score)
+with_score(enum score score)
 {
 	return (struct score_verdict){ .score = score };
 }
 
 static struct score_verdict
-none(const char *sentence)
+no_score(const char *sentence)
 {
 	struct score_verdict verdict = { .score = SCORE_NONE };
 
@@ -31,13 +31,13 @@ of_silent(const struct score_facts *facts)
 {
 	if (!facts->has_answered)
 		return (struct score_verdict){ .stays = true };
-	return facts->was_primary ? says(SCORE_PRIMARY)
-				  : none("its database does not answer");
+	return facts->was_primary ? with_score(SCORE_PRIMARY)
+				  : no_score("its database does not answer");
 }
 
 /* True if another node would request a promotion and get a grant. */
 static bool
-may(const struct score_facts *facts, const struct candidate *other)
+is_promotable(const struct score_facts *facts, const struct candidate *other)
 {
 	struct promotion_facts theirs = facts->world;
 
@@ -52,7 +52,7 @@ decide_score_has_other_candidate(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (!facts->others_sick[i] &&
-		    may(facts, &facts->world.candidates[i]))
+		    is_promotable(facts, &facts->world.candidates[i]))
 			return true;
 	return false;
 }
@@ -67,7 +67,7 @@ another_is_fitter(const struct score_facts *facts)
 
 		if (decide_defect_rank(other->defect) <
 			decide_defect_rank(facts->defect) &&
-		    !facts->others_sick[i] && may(facts, other))
+		    !facts->others_sick[i] && is_promotable(facts, other))
 			return true;
 	}
 	return false;
@@ -84,7 +84,7 @@ find_better_connected(const struct score_facts *facts)
 			facts->world.candidates[i].defect, facts->defect) &&
 		    decide_gateway_reach_is_less(
 			&facts->reach, &facts->others_reach[i]) &&
-		    may(facts, &facts->world.candidates[i]))
+		    is_promotable(facts, &facts->world.candidates[i]))
 			return facts->world.candidates[i].data.node;
 	return 0;
 }
@@ -95,17 +95,17 @@ static struct score_verdict
 of_primary(const struct score_facts *facts)
 {
 	if (facts->is_superseded && !facts->has_grant)
-		return none("another node is the primary now");
+		return no_score("another node is the primary now");
 	if (facts->is_sick && !facts->has_grant &&
 	    decide_score_has_other_candidate(facts))
-		return says(SCORE_SICK);
+		return with_score(SCORE_SICK);
 	if (facts->yields_for_defect && !facts->has_grant &&
 	    another_is_fitter(facts))
-		return says(SCORE_SICK);
+		return with_score(SCORE_SICK);
 	if (facts->is_out_of_reach && !facts->has_grant &&
 	    find_better_connected(facts) != 0)
-		return says(SCORE_SICK);
-	return says(SCORE_PRIMARY);
+		return with_score(SCORE_SICK);
+	return with_score(SCORE_PRIMARY);
 }
 
 /* Judges the node by its own state. Returns false if the other nodes matter,
@@ -120,20 +120,22 @@ judge_by_own_state(
 				(facts->is_reviving && !facts->others_yield)))
 		ret_verdict->stays = true;
 	else if (!facts->runs)
-		*ret_verdict = none("its database does not run");
+		*ret_verdict = no_score("its database does not run");
 	else if (facts->stands_down)
-		*ret_verdict = none("its database is being stopped");
+		*ret_verdict = no_score("its database is being stopped");
 	else if (facts->is_barred)
-		*ret_verdict = none("the other region leads, or is about to");
+		*ret_verdict =
+		    no_score("the other region leads, or is about to");
 	else if (!facts->answers)
 		*ret_verdict = of_silent(facts);
 	else if (facts->is_primary || facts->has_grant)
 		*ret_verdict = of_primary(facts);
 	else if (facts->needs_build)
-		*ret_verdict = none(
+		*ret_verdict = no_score(
 		    "its data is incomplete, or it cannot follow the primary");
 	else if (!facts->is_standby)
-		*ret_verdict = none("it is not a standby that may be promoted");
+		*ret_verdict =
+		    no_score("it is not a standby that may be promoted");
 	else
 		settled = false;
 	return settled;
@@ -152,15 +154,15 @@ static bool
 is_other_promotable(const struct score_facts *facts)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
-		if (may(facts, &facts->world.candidates[i]))
+		if (is_promotable(facts, &facts->world.candidates[i]))
 			return true;
 	return false;
 }
 
 static struct score_verdict
-ready(const struct score_facts *facts)
+ready_score(const struct score_facts *facts)
 {
-	struct score_verdict verdict = says(SCORE_READY);
+	struct score_verdict verdict = with_score(SCORE_READY);
 
 	verdict.distance = facts->distance;
 	return verdict;
@@ -178,7 +180,7 @@ another_is_better(const struct score_facts *facts)
 		const struct candidate *other = &facts->world.candidates[i];
 
 		if (facts->others_distance[i] == facts->distance &&
-		    may(facts, other) &&
+		    is_promotable(facts, other) &&
 		    decide_promotion_compare(
 			&other->position, &self->position) > 0)
 			return true;
@@ -204,8 +206,8 @@ static struct score_verdict
 of_former_primary(const struct score_facts *facts)
 {
 	if (facts->is_failover_overdue)
-		return says(SCORE_LAST);
-	return none("it was the primary, and another node may take over");
+		return with_score(SCORE_LAST);
+	return no_score("it was the primary, and another node may take over");
 }
 
 static struct score_verdict
@@ -215,35 +217,35 @@ of_candidate(
 	uint32_t reaches_more;
 
 	if (facts->is_wanted)
-		return says(SCORE_WANTED);
+		return with_score(SCORE_WANTED);
 	if (facts->is_revived_elsewhere)
-		return none(
+		return no_score(
 		    "the primary died and is being restarted on its node");
 	reaches_more = find_better_connected(facts);
 	if (reaches_more != 0)
 		return out_of_reach(facts, name(reaches_more));
 	if (facts->is_sick)
-		return says(SCORE_SICK);
+		return with_score(SCORE_SICK);
 	if (another_is_fitter(facts))
-		return says(decide_defect_harms_clients(facts->defect)
-				? SCORE_SICK
-				: SCORE_FLAWED);
+		return with_score(decide_defect_harms_clients(facts->defect)
+				      ? SCORE_SICK
+				      : SCORE_FLAWED);
 	if (facts->is_last)
-		return says(SCORE_LAST);
+		return with_score(SCORE_LAST);
 	if (facts->holds_back && !facts->is_reviving &&
 	    is_other_promotable(facts))
 		return of_former_primary(facts);
 	if (facts->has_primary && (facts->catches_up || !facts->in_rule))
-		return says(SCORE_LAGGING);
+		return with_score(SCORE_LAGGING);
 	if (!facts->has_primary && another_is_better(facts))
-		return says(SCORE_NEXT);
-	return ready(facts);
+		return with_score(SCORE_NEXT);
+	return ready_score(facts);
 }
 
 static bool
 is_almost_full(const struct survey *survey)
 {
-	return survey->is_made && survey->likeness.free_mb < ROOM_MB;
+	return survey->is_made && survey->likeness.free_mb < FULL_MB;
 }
 
 bool
@@ -267,7 +269,7 @@ decide_score(
 		return verdict;
 	}
 	if (facts->is_forced && facts->world.record != NULL)
-		return says(SCORE_WANTED);
+		return with_score(SCORE_WANTED);
 	promotion = decide_promotion(&facts->world);
 	if (promotion.objection == PROMOTION_SAFE)
 		return of_candidate(facts, name);

@@ -17,8 +17,8 @@ struct values {
 };
 
 static struct {
-	struct values seen, told, sent;
-	bool is_told;
+	struct values seen, published, sent;
+	bool is_published;
 	struct moment changed, sent_at, failed;
 } attributes;
 
@@ -43,7 +43,7 @@ is_same(const struct values *a, const struct values *b)
 }
 
 static void
-put(struct pacemaker_worker_message *message, const char *name,
+add_attribute(struct pacemaker_worker_message *message, const char *name,
     const char *value)
 {
 	struct pacemaker_worker_attribute *attribute =
@@ -54,13 +54,13 @@ put(struct pacemaker_worker_message *message, const char *name,
 }
 
 static bool
-is_due(struct moment now)
+is_gateway_due(struct moment now)
 {
 	if (moment_between_ms(attributes.changed, now) < SETTLE_MS ||
 	    moment_between_ms(attributes.failed, now) < RETRY_MS)
 		return false;
-	return !attributes.is_told ||
-	       !is_same(&attributes.seen, &attributes.told) ||
+	return !attributes.is_published ||
+	       !is_same(&attributes.seen, &attributes.published) ||
 	       moment_between_ms(attributes.sent_at, now) >= AGAIN_MS;
 }
 
@@ -79,12 +79,12 @@ gateway_attributes_next(const struct qdevice_vote *vote, struct moment now,
 	if (!is_same(&values, &attributes.seen))
 		attributes.changed = now;
 	attributes.seen = values;
-	if (!is_due(now))
+	if (!is_gateway_due(now))
 		return false;
 	memset(ret_message, 0, sizeof(*ret_message));
 	snprintf(number, sizeof(number), "%u", (unsigned)values.nanswering);
-	put(ret_message, "gaussha-gateway", number);
-	put(ret_message, "gaussha-relay", relay);
+	add_attribute(ret_message, "gaussha-gateway", number);
+	add_attribute(ret_message, "gaussha-relay", relay);
 	attributes.sent = values;
 	attributes.sent_at = now;
 	return true;
@@ -94,8 +94,8 @@ void
 gateway_attributes_on_answer(
     const struct pacemaker_worker_answer *answer, struct moment now)
 {
-	attributes.is_told = answer->ok;
-	attributes.told = attributes.sent;
+	attributes.is_published = answer->ok;
+	attributes.published = attributes.sent;
 	if (!answer->ok)
 		attributes.failed = now;
 }

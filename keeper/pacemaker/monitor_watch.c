@@ -33,7 +33,7 @@ monitor_watch_on_monitor(
 }
 
 static enum lost_monitor
-judge(const struct database *database, struct moment now)
+judge_monitor(const struct database *database, struct moment now)
 {
 	const struct monitor_watch *watch = database->monitor_watch;
 	struct lost_monitor_facts facts = {
@@ -69,7 +69,7 @@ should_be_monitored(const void *subject)
 }
 
 static bool
-refresh(const void *subject)
+refresh_resource(const void *subject)
 {
 	const struct database *database = subject;
 	struct why why;
@@ -86,7 +86,7 @@ refresh(const void *subject)
 /* Pacemaker's tools have ended. The verdict is made again, because a monitor
  * may have run in the meantime. */
 static void
-was_looked_at(void *context)
+on_query_end(void *context)
 {
 	struct database *database = context;
 	struct monitor_watch *watch = database->monitor_watch;
@@ -102,7 +102,7 @@ was_looked_at(void *context)
 	} else if (watch->managed_since.ms == 0) {
 		watch->managed_since = now;
 	}
-	verdict = judge(database, now);
+	verdict = judge_monitor(database, now);
 	watch->is_lost = verdict > LOST_MONITOR_SUSPECTED;
 	if (watch->is_lost && !was_lost)
 		log_warning(
@@ -116,7 +116,8 @@ was_looked_at(void *context)
 	    "%s: refreshing the resource, so that Pacemaker starts the monitor again",
 	    database->name);
 	watch->was_refreshed = true;
-	background_task_begin(&watch->tool, refresh, database, NULL, NULL);
+	background_task_begin(
+	    &watch->tool, refresh_resource, database, NULL, NULL);
 }
 
 void
@@ -136,14 +137,14 @@ monitor_watch_review(struct database *database, struct moment now)
 		watch->is_lost = false;
 		return;
 	}
-	if (judge(database, now) == LOST_MONITOR_NOT ||
+	if (judge_monitor(database, now) == LOST_MONITOR_NOT ||
 	    moment_between_ms(watch->looked_at, now) < again_ms ||
 	    background_task_is_under_way(&watch->tool))
 		return;
 	watch->looked_at = now;
 	watch->tool.may_be_left = true;
 	background_task_begin(&watch->tool, should_be_monitored, database,
-	    was_looked_at, database);
+	    on_query_end, database);
 }
 
 void

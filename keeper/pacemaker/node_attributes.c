@@ -27,8 +27,8 @@
 #define JOINING_AGAIN_MS 500
 /* How long Pacemaker needs to handle a reported failure. Longer than a
  * failover, but shorter than a second attempt. */
-#define TOLD_MS 5000
-#define DIED_MS 30000
+#define REPORTED_MS 5000
+#define DIED_MS     30000
 /* If a server was stopped for a rebuild, its failure is reported after this
  * time without any agent. Agents normally run a monitor every few seconds, but
  * Pacemaker may never start one again that it cancelled for a promotion. */
@@ -99,10 +99,10 @@ node_attributes_forgotten(struct database *database, bool is_controller)
 static bool
 has_published_never(const struct node_attributes *attributes)
 {
-	const char *told = attributes->told.value[ATTR_SCORE];
+	const char *published = attributes->told.value[ATTR_SCORE];
 	const char *sent = attributes->sent.value[ATTR_SCORE];
 
-	return strcmp(told, ATTRIBUTE_NEVER) == 0 &&
+	return strcmp(published, ATTRIBUTE_NEVER) == 0 &&
 	       (!attributes->is_on_its_way ||
 		   !attributes->is_sent[ATTR_SCORE] ||
 		   strcmp(sent, ATTRIBUTE_NEVER) == 0);
@@ -129,7 +129,7 @@ node_attributes_is_death_reported(
 	const struct node_attributes *attributes = database->node_attributes;
 
 	return database->observer.pid == 0 && attributes->died_at.ms != 0 &&
-	       moment_between_ms(attributes->died_at, now) < TOLD_MS;
+	       moment_between_ms(attributes->died_at, now) < REPORTED_MS;
 }
 
 bool
@@ -143,18 +143,18 @@ node_attributes_has_died(const struct database *database, struct moment now)
 
 /* Keeps the old score if no decision is possible. */
 static void
-judge(struct database *database, struct moment now)
+update_score(struct database *database, struct moment now)
 {
 	struct node_attributes *attributes = database->node_attributes;
 	static struct score_facts facts;
 	struct score_verdict verdict;
-	enum score_kept kept;
+	enum score_kept permanent;
 
 	score_facts_gather(database, now, &facts);
 	verdict = decide_score(&facts, peers_names(&database->peers));
-	kept = decide_score_kept(&facts, &verdict);
-	if (kept != SCORE_KEPT_AS_IT_IS)
-		attributes->kept = kept;
+	permanent = decide_score_kept(&facts, &verdict);
+	if (permanent != SCORE_KEPT_AS_IT_IS)
+		attributes->kept = permanent;
 	if (verdict.stays)
 		return;
 	/* Pacemaker then promotes another node than the requested one. */
@@ -223,7 +223,7 @@ node_attributes_review(
 	struct node_attributes *attributes = database->node_attributes;
 	struct attribute_values values;
 
-	judge(database, now);
+	update_score(database, now);
 	fill_values(database, own, now, &values);
 	if (has_changed(&values, &attributes->seen))
 		attributes->changed_at = now;
@@ -297,14 +297,14 @@ is_urgent(const struct database *database, struct moment now)
 {
 	const struct node_attributes *attributes = database->node_attributes;
 	const char *seen = attributes->seen.value[ATTR_SCORE];
-	const char *told = attributes->told.value[ATTR_SCORE];
+	const char *published = attributes->told.value[ATTR_SCORE];
 	struct attribute_update_facts facts;
 
-	if (!attributes->is_judged || strcmp(seen, told) == 0)
+	if (!attributes->is_judged || strcmp(seen, published) == 0)
 		return false;
 	facts = attribute_update_facts(database, now);
 	return decide_attribute_update_score(
-	    &facts, attributes->score.score, atoi(told));
+	    &facts, attributes->score.score, atoi(published));
 }
 
 bool
@@ -353,7 +353,7 @@ is_due(const struct node_attributes *attributes, enum attribute_kind which,
 }
 
 static void
-add(struct database *database, enum attribute_kind which,
+add_attribute(struct database *database, enum attribute_kind which,
     struct pacemaker_worker_message *message)
 {
 	struct node_attributes *attributes = database->node_attributes;
@@ -368,7 +368,7 @@ add(struct database *database, enum attribute_kind which,
 }
 
 static void
-fill(struct database *database, struct moment now,
+fill_message(struct database *database, struct moment now,
     struct pacemaker_worker_message *message)
 {
 	struct node_attributes *attributes = database->node_attributes;
@@ -380,16 +380,17 @@ fill(struct database *database, struct moment now,
 	memset(attributes->is_sent, 0, sizeof(attributes->is_sent));
 	attributes->is_forgotten_sent = false;
 	if (is_urgent(database, now)) {
-		add(database, ATTR_SCORE, message);
+		add_attribute(database, ATTR_SCORE, message);
 		return;
 	}
 	if (misleads(attributes)) {
-		add(database, ATTR_KEPT, message);
+		add_attribute(database, ATTR_KEPT, message);
 		return;
 	}
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
 		if (is_due(attributes, (enum attribute_kind)i, is_settled, now))
-			add(database, (enum attribute_kind)i, message);
+			add_attribute(
+			    database, (enum attribute_kind)i, message);
 	if (attributes->is_sent[ATTR_LSN])
 		attributes->positions_at = now;
 	if (attributes->is_all_due && is_settled) {
@@ -442,7 +443,7 @@ node_attributes_next(struct database *database, struct moment now,
 	    database->registration.node);
 	snprintf(ret_message->resource, sizeof(ret_message->resource), "%s",
 	    database->name);
-	fill(database, now, ret_message);
+	fill_message(database, now, ret_message);
 	attributes->is_failure_sent = false;
 	/* No failure is reported if the server has been restarted or is being
 	 * rebuilt. */

@@ -15,18 +15,18 @@ static struct pacemaker_worker worker = { .fd = -1 };
 static const struct qdevice_state *device;
 /* The source of the message that is being sent: a database, this node's quorum
  * device, or none. */
-static struct database *told;
-static bool is_device_told;
+static struct database *pending;
+static bool is_device_pending;
 
 static void
-on_told(const struct pacemaker_worker_answer *answer)
+on_worker_answer(const struct pacemaker_worker_answer *answer)
 {
-	struct database *database = told;
+	struct database *database = pending;
 
-	if (is_device_told)
+	if (is_device_pending)
 		gateway_attributes_on_answer(answer, moment_now());
-	is_device_told = false;
-	told = NULL;
+	is_device_pending = false;
+	pending = NULL;
 	if (database != NULL)
 		node_attributes_on_answer(database, answer, moment_now());
 }
@@ -47,20 +47,20 @@ renew_worker(void)
 	if (!pacemaker_worker_start(&worker, &why) ||
 	    !loop_watch(worker.fd, worker_ready, NULL))
 		log_error("Pacemaker cannot be told anything: %s", why.text);
-	on_told(&answer);
+	on_worker_answer(&answer);
 }
 
 static void
 worker_ready(void *context)
 {
 	struct pacemaker_worker_answer answer;
-	enum worker_heard heard;
+	enum worker_heard received;
 
 	(void)context;
-	while ((heard = pacemaker_worker_receive(&worker, &answer)) ==
+	while ((received = pacemaker_worker_receive(&worker, &answer)) ==
 	       WORKER_MESSAGE)
-		on_told(&answer);
-	if (heard == WORKER_GONE)
+		on_worker_answer(&answer);
+	if (received == WORKER_GONE)
 		renew_worker();
 	pacemaker_messages_send();
 }
@@ -91,13 +91,13 @@ send_of_databases(struct moment now)
 	static unsigned turn;
 	struct database *database;
 
-	for (unsigned i = 0; told == NULL && i < DATABASES_MAX; i++) {
+	for (unsigned i = 0; pending == NULL && i < DATABASES_MAX; i++) {
 		database = databases_at((turn + i) % DATABASES_MAX);
 		if (database == NULL ||
 		    !node_attributes_next(database, now, &message))
 			continue;
 		turn = (turn + i + 1) % DATABASES_MAX;
-		told = database;
+		pending = database;
 		if (!pacemaker_worker_tell(&worker, &message))
 			renew_worker();
 	}
@@ -111,7 +111,7 @@ send_of_device(struct moment now)
 	if (!qdevice_state_is_told(device, now) ||
 	    !gateway_attributes_next(&device->vote, now, &message))
 		return;
-	is_device_told = true;
+	is_device_pending = true;
 	if (!pacemaker_worker_tell(&worker, &message))
 		renew_worker();
 }
@@ -121,9 +121,9 @@ pacemaker_messages_send(void)
 {
 	struct moment now = moment_now();
 
-	if (!is_device_told)
+	if (!is_device_pending)
 		send_of_databases(now);
-	if (!is_device_told && told == NULL)
+	if (!is_device_pending && pending == NULL)
 		send_of_device(now);
 }
 

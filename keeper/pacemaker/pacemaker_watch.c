@@ -10,8 +10,8 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 
-#define LOOK_MS  1000
-#define NWATCHED (sizeof(watched) / sizeof(watched[0]))
+#define SEARCH_MS 1000
+#define NWATCHED  (sizeof(watched) / sizeof(watched[0]))
 
 static void (*forgotten_to)(bool is_controller);
 
@@ -21,7 +21,7 @@ static struct watched {
 	bool is_controller;
 	pid_t pid; /* of the last process seen */
 	int fd; /* becomes readable when the process exits; -1: not found yet */
-	struct moment looked;
+	struct moment searched_at;
 } watched[] = {
 	{ .name = "pacemaker-attrd", .what = "attribute manager", .fd = -1 },
 	{ .name = "pacemaker-controld",
@@ -54,13 +54,13 @@ pacemaker_watch_done(void)
 }
 
 static void
-has_ended(void *context)
+on_daemon_exit(void *context)
 {
 	struct watched *one = context;
 
 	stop_watching(one);
 	one->pid = 0;
-	one->looked = moment_now();
+	one->searched_at = moment_now();
 	log_info(
 	    "Pacemaker's %s was restarted and forgot the attributes of this node: they are set again",
 	    one->what);
@@ -69,15 +69,15 @@ has_ended(void *context)
 
 /* If the process cannot be watched, a restart shows as a new process id. */
 static void
-look_for(struct watched *one)
+find_daemon(struct watched *one)
 {
 	pid_t pid = named_process_daemon(one->name, PACEMAKER_USER, NULL);
 
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
-		has_ended(one);
+		on_daemon_exit(one);
 	one->pid = pid;
 	one->fd = pid == 0 ? -1 : process_watch(pid);
-	if (one->fd >= 0 && !loop_watch(one->fd, has_ended, one)) {
+	if (one->fd >= 0 && !loop_watch(one->fd, on_daemon_exit, one)) {
 		close(one->fd);
 		one->fd = -1;
 	}
@@ -90,9 +90,9 @@ pacemaker_watch_review(struct moment now)
 		struct watched *one = &watched[i];
 
 		if (one->fd >= 0 ||
-		    moment_between_ms(one->looked, now) < LOOK_MS)
+		    moment_between_ms(one->searched_at, now) < SEARCH_MS)
 			continue;
-		one->looked = now;
-		look_for(one);
+		one->searched_at = now;
+		find_daemon(one);
 	}
 }

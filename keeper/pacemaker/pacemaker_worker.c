@@ -9,7 +9,7 @@
 
 /* Time limit for one message. It is long enough for one of Pacemaker's daemons
  * to be restarted. */
-#define TELL_MS 5000
+#define MESSAGE_MS 5000
 
 /* Returns false if the message has an invalid size. The sender terminates all
  * strings, so they are not checked. */
@@ -21,7 +21,7 @@ is_sound(const struct pacemaker_worker_message *message, ssize_t n)
 }
 
 static bool
-tell_attributes(const struct pacemaker_worker_message *message,
+publish_attributes(const struct pacemaker_worker_message *message,
     struct moment deadline, struct why *why)
 {
 	struct attribute attributes[PACEMAKER_WORKER_ATTRIBUTES_MAX];
@@ -48,9 +48,9 @@ tell_attributes(const struct pacemaker_worker_message *message,
 }
 
 static struct pacemaker_worker_answer
-carry_out(const struct pacemaker_worker_message *message, ssize_t n)
+handle_message(const struct pacemaker_worker_message *message, ssize_t n)
 {
-	struct moment deadline = moment_after(moment_now(), TELL_MS);
+	struct moment deadline = moment_after(moment_now(), MESSAGE_MS);
 	struct pacemaker_worker_answer answer = { .ok = false };
 
 	if (!is_sound(message, n))
@@ -60,12 +60,12 @@ carry_out(const struct pacemaker_worker_message *message, ssize_t n)
 		answer.ok = pacemaker_report_failure(
 		    message->resource, deadline, &answer.why);
 	else
-		answer.ok = tell_attributes(message, deadline, &answer.why);
+		answer.ok = publish_attributes(message, deadline, &answer.why);
 	return answer;
 }
 
 static void
-attend(int fd)
+serve_messages(int fd)
 {
 	static struct pacemaker_worker_message message;
 	struct pacemaker_worker_answer answer;
@@ -77,7 +77,7 @@ attend(int fd)
 		while (n < 0 && errno == EINTR);
 		if (n <= 0)
 			return;
-		answer = carry_out(&message, n);
+		answer = handle_message(&message, n);
 		if (send(fd, &answer, sizeof(answer), MSG_NOSIGNAL) < 0)
 			return;
 	}
@@ -87,8 +87,8 @@ bool
 pacemaker_worker_start(
     struct pacemaker_worker *pacemaker_worker, struct why *why)
 {
-	return worker_start("gausshad-attrd", attend, &pacemaker_worker->fd,
-	    &pacemaker_worker->pid, why);
+	return worker_start("gausshad-attrd", serve_messages,
+	    &pacemaker_worker->fd, &pacemaker_worker->pid, why);
 }
 
 /* Kills the worker. Its children, the tools that it runs, die with it
@@ -110,12 +110,12 @@ enum worker_heard
 pacemaker_worker_receive(struct pacemaker_worker *pacemaker_worker,
     struct pacemaker_worker_answer *ret_answer)
 {
-	enum worker_heard heard = worker_receive(
+	enum worker_heard received = worker_receive(
 	    pacemaker_worker->fd, ret_answer, sizeof(*ret_answer));
 
-	if (heard == WORKER_MESSAGE) {
+	if (received == WORKER_MESSAGE) {
 		untrusted_read_flag(&ret_answer->ok);
 		UNTRUSTED_END_TEXT(ret_answer->why.text);
 	}
-	return heard;
+	return received;
 }

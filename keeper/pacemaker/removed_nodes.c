@@ -21,7 +21,7 @@
 
 static struct {
 	struct background_task task;
-	struct moment changed, looked;
+	struct moment changed, searched_at;
 	uint32_t nodes; /* hash of the nodes in corosync.conf */
 	bool is_done;   /* the controller's cache has no removed node */
 } us;
@@ -59,7 +59,7 @@ is_listed(const struct known_node *node)
 }
 
 static bool
-forget(const struct known_node *node, struct moment deadline)
+forget_node(const struct known_node *node, struct moment deadline)
 {
 	struct removed_node_facts facts = {
 		.is_lost = node->is_lost,
@@ -93,16 +93,16 @@ forget_removed(const void *subject)
 		return false;
 	for (unsigned i = 0; i < known.n; i++)
 		if (known.nodes[i].id != 0 && !is_listed(&known.nodes[i]))
-			is_done &= forget(&known.nodes[i], deadline);
+			is_done &= forget_node(&known.nodes[i], deadline);
 	return is_done;
 }
 
 static void
-has_looked(void *context)
+on_search_end(void *context)
 {
 	(void)context;
 	us.is_done = us.task.is_done;
-	us.looked = moment_now();
+	us.searched_at = moment_now();
 }
 
 void
@@ -119,8 +119,9 @@ removed_nodes_review(struct moment now)
 	us.nodes = nodes;
 	if (!decide_removed_node_look(us.is_done,
 		moment_between_ms(us.changed, now),
-		moment_between_ms(us.looked, now)))
+		moment_between_ms(us.searched_at, now)))
 		return;
 	us.task.may_be_left = true;
-	background_task_begin(&us.task, forget_removed, NULL, has_looked, NULL);
+	background_task_begin(
+	    &us.task, forget_removed, NULL, on_search_end, NULL);
 }

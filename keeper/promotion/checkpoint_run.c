@@ -16,7 +16,7 @@
 #define FRESH_MS 2000
 
 static bool
-take_checkpoint(const void *subject)
+write_checkpoint(const void *subject)
 {
 	struct why why = { "" };
 
@@ -28,7 +28,7 @@ take_checkpoint(const void *subject)
 }
 
 static void
-ended(void *context)
+on_checkpoint_end(void *context)
 {
 	struct database *database = context;
 	struct checkpoint_run *run = database->checkpoint_run;
@@ -77,8 +77,9 @@ checkpoint_run_is_under_way(struct database *database, struct moment now)
 		run->term = view_last_record(&database->view)->term;
 		/* If it does not finish, the shutdown writes the rest. */
 		run->writer.may_be_left = true;
-		background_task_begin(&run->writer, take_checkpoint,
-		    &database->observer.worker.instance, ended, database);
+		background_task_begin(&run->writer, write_checkpoint,
+		    &database->observer.worker.instance, on_checkpoint_end,
+		    database);
 	}
 	return background_task_is_under_way(&run->writer) && serves(database);
 }

@@ -60,7 +60,7 @@ standby_of(const struct database *database, const struct report *report,
 }
 
 static void
-gather(const struct database *database, struct moment now,
+gather_handover_facts(const struct database *database, struct moment now,
     struct handover_facts *ret_facts)
 {
 	struct promotion_facts *world = &ret_facts->world;
@@ -87,7 +87,7 @@ gather(const struct database *database, struct moment now,
 }
 
 static void
-review_handover(struct database *database, struct moment now)
+check_handover(struct database *database, struct moment now)
 {
 	static struct handover_facts facts;
 	struct commit_watch *watch = database->commit_watch;
@@ -101,7 +101,7 @@ review_handover(struct database *database, struct moment now)
 		watch->hands_over = false;
 		return;
 	}
-	gather(database, now, &facts);
+	gather_handover_facts(database, now, &facts);
 	watch->hands_over = decide_handover(&watch->handover, &facts, now);
 	if (watch->hands_over && !was_decided)
 		log_warning(
@@ -110,7 +110,7 @@ review_handover(struct database *database, struct moment now)
 }
 
 static void
-review_primary(struct database *database, struct moment now)
+check_commits(struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
 	struct commit_watch *watch = database->commit_watch;
@@ -126,7 +126,7 @@ review_primary(struct database *database, struct moment now)
 	if (before.since.ms != 0 && before.since.ms != watch->wait.since.ms)
 		watch->has_tried = false;
 	if (!observer->is_standing_down)
-		review_handover(database, now);
+		check_handover(database, now);
 }
 
 void
@@ -144,7 +144,7 @@ commit_watch_review(struct database *database, struct moment now)
 	} else if (observer_sees_primary(database) &&
 		   watch->nseen != observer->nseen) {
 		watch->nseen = observer->nseen;
-		review_primary(database, now);
+		check_commits(database, now);
 	}
 }
 

@@ -19,7 +19,7 @@ struct list {
 };
 
 static void
-begin(struct list *list)
+add_separator(struct list *list)
 {
 	if (list->n > 0 && list->n < sizeof(list->why->text))
 		list->n += (size_t)snprintf(list->why->text + list->n,
@@ -27,12 +27,12 @@ begin(struct list *list)
 }
 
 static void
-add(struct list *list, const char *words)
+add_difference(struct list *list, const char *text)
 {
-	begin(list);
+	add_separator(list);
 	if (list->n < sizeof(list->why->text))
 		list->n += (size_t)snprintf(list->why->text + list->n,
-		    sizeof(list->why->text) - list->n, "%s", words);
+		    sizeof(list->why->text) - list->n, "%s", text);
 }
 
 static bool
@@ -45,31 +45,30 @@ static void
 add_less(struct list *list, const char *what, uint32_t next, uint32_t primary,
     double enough)
 {
-	char words[96];
+	char text[96];
 
 	if (next == 0 || primary == 0 || next >= primary * enough)
 		return;
 	if (primary == UINT32_MAX)
 		snprintf(
-		    words, sizeof(words), "%s: %u, not unlimited", what, next);
+		    text, sizeof(text), "%s: %u, not unlimited", what, next);
 	else
-		snprintf(words, sizeof(words), "%s: %u, not %u", what, next,
-		    primary);
-	add(list, words);
+		snprintf(
+		    text, sizeof(text), "%s: %u, not %u", what, next, primary);
+	add_difference(list, text);
 }
 
 static void
 add_settings(struct list *list, const struct likeness *next,
     const struct likeness *primary)
 {
-	char words[96];
+	char text[96];
 
 	for (unsigned i = 0; i < LIKENESS_SETTINGS; i++) {
 		if (!differ(next->settings[i], primary->settings[i]))
 			continue;
-		snprintf(
-		    words, sizeof(words), "another %s", likeness_setting(i));
-		add(list, words);
+		snprintf(text, sizeof(text), "another %s", likeness_setting(i));
+		add_difference(list, text);
 	}
 }
 
@@ -81,7 +80,7 @@ decide_likeness(const struct likeness *next, const struct likeness *primary,
 
 	why_set(ret_why, "%s", "");
 	if (differ(next->hba, primary->hba))
-		add(&list, "other rules in pg_hba.conf");
+		add_difference(&list, "other rules in pg_hba.conf");
 	add_settings(&list, next, primary);
 	add_less(&list, "fewer open files", next->nofile, primary->nofile, 1);
 	add_less(&list, "less memory, in MB", next->memory_mb,

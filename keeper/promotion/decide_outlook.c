@@ -21,7 +21,7 @@ candidate_of(const struct outlook_facts *facts, const struct choice *choice)
 }
 
 static bool
-may(const struct choice *choice)
+is_promotable(const struct choice *choice)
 {
 	return choice->verdict.objection == PROMOTION_SAFE;
 }
@@ -54,8 +54,8 @@ is_better(const struct outlook_facts *facts, const struct choice *one,
 	unsigned others_rank =
 	    decide_defect_rank(facts->nodes[other->i].defect.kind);
 
-	if (may(one) != may(other))
-		return may(one);
+	if (is_promotable(one) != is_promotable(other))
+		return is_promotable(one);
 	if (ones_rank != others_rank)
 		return ones_rank < others_rank;
 	if (facts->nodes[one->i].is_last != facts->nodes[other->i].is_last)
@@ -119,7 +119,7 @@ heed_requests(
 }
 
 static struct choice
-choose(const struct outlook_facts *facts)
+choose_successor(const struct outlook_facts *facts)
 {
 	struct choice best = { 0 };
 
@@ -155,7 +155,7 @@ is_worse(const struct outlook_facts *facts, unsigned i)
 }
 
 static void
-tell_defect(const struct outlook_facts *facts, uint32_t node,
+explain_defect(const struct outlook_facts *facts, uint32_t node,
     const char *(*name)(uint32_t node), struct why *why)
 {
 	decide_defect_why(
@@ -192,10 +192,10 @@ decide_outlook(const struct outlook_facts *facts)
 	verdict.outlook = OUTLOOK_NOBODY;
 	if (facts->world.ncandidates == 0)
 		return verdict;
-	best = choose(facts);
+	best = choose_successor(facts);
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
-	if (may(&best)) {
+	if (is_promotable(&best)) {
 		verdict.outlook =
 		    is_worse(facts, best.i) || facts->nodes[best.i].is_closed
 			? OUTLOOK_CANNOT_SERVE
@@ -207,7 +207,7 @@ decide_outlook(const struct outlook_facts *facts)
 
 /* Names one of the missing nodes. */
 static void
-tell_too_few(const struct promotion_verdict *verdict,
+explain_too_few(const struct promotion_verdict *verdict,
     const char *(*name)(uint32_t node), struct why *why)
 {
 	if (verdict->rule->owner.node == REGION_NODE) {
@@ -227,13 +227,13 @@ tell_too_few(const struct promotion_verdict *verdict,
  * standbys refuse the old primary, so the sentence must not mention refusals.
  */
 static void
-tell_objection(const struct outlook_facts *facts, uint32_t node,
+explain_veto(const struct outlook_facts *facts, uint32_t node,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
 	switch (verdict->objection) {
 	case PROMOTION_NO_RELOAD:
-		tell_defect(facts, node, name, why);
+		explain_defect(facts, node, name, why);
 		break;
 	case PROMOTION_SAFE:
 	case PROMOTION_ASKED_BEFORE: /* not possible in a simulated promotion */
@@ -295,7 +295,7 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
 		decide_loss_add_why(verdict->limit, &verdict->loss, why);
 		break;
 	case PROMOTION_TOO_FEW:
-		tell_too_few(verdict, name, why);
+		explain_too_few(verdict, name, why);
 		break;
 	}
 }
@@ -303,7 +303,7 @@ tell_objection(const struct outlook_facts *facts, uint32_t node,
 /* If the node waits for a laggard, sets the sentence that its agent gets, and
  * returns true. */
 static bool
-tell_laggard(const struct outlook_facts *facts, uint32_t node,
+explain_laggard(const struct outlook_facts *facts, uint32_t node,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
@@ -316,7 +316,7 @@ tell_laggard(const struct outlook_facts *facts, uint32_t node,
 }
 
 static void
-tell_answer(const char *answer, const char *node, struct why *why)
+explain_answer(const char *answer, const char *node, struct why *why)
 {
 	size_t n = strlen(node);
 
@@ -349,7 +349,7 @@ explain_no_candidate(const struct outlook_facts *facts,
 		    name(facts->world.record->primary.node));
 		return;
 	}
-	if (tell_laggard(
+	if (explain_laggard(
 		facts, verdict->node, &verdict->promotion, name, why)) {
 		why_prefix(why, "no primary");
 		return;
@@ -359,7 +359,7 @@ explain_no_candidate(const struct outlook_facts *facts,
 		    facts->primary == 0 ? "no database answers"
 					: "no other database answers");
 	else
-		tell_objection(
+		explain_veto(
 		    facts, verdict->node, &verdict->promotion, name, why);
 	why_prefix(why, facts->primary == 0
 			    ? "no primary, and nobody may be promoted"
@@ -417,7 +417,7 @@ add_loss(const struct promotion_verdict *verdict, struct why *why)
 }
 
 static void
-tell_database_only(const struct outlook_facts *facts,
+explain_database_only(const struct outlook_facts *facts,
     const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
@@ -457,11 +457,11 @@ decide_outlook_why(const struct outlook_facts *facts,
 		add_loss(&verdict->promotion, ret_why);
 		break;
 	case OUTLOOK_DATABASE_ONLY:
-		tell_database_only(facts, verdict, name, ret_why);
+		explain_database_only(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_CANNOT_SERVE:
 		if (is_worse(facts, index_of(facts, verdict->node)))
-			tell_defect(facts, verdict->node, name, ret_why);
+			explain_defect(facts, verdict->node, name, ret_why);
 		else
 			why_set(ret_why, "its clients' port is closed");
 		why_set(ret_why, "%s%s is the best candidate, but %s",
@@ -472,7 +472,7 @@ decide_outlook_why(const struct outlook_facts *facts,
 		explain_no_candidate(facts, verdict, name, ret_why);
 		break;
 	case OUTLOOK_HELD_UP:
-		tell_answer(answer_to(facts, verdict->node),
+		explain_answer(answer_to(facts, verdict->node),
 		    name(verdict->node), ret_why);
 		break;
 	case OUTLOOK_NO_VIEW:
@@ -502,7 +502,7 @@ decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
 	verdict = judge_node(facts, node);
 	if (verdict.objection == PROMOTION_SAFE && facts->primary != 0 &&
 	    is_worse(facts, index_of(facts, node)))
-		tell_defect(facts, node, name, ret_why);
-	else if (!tell_laggard(facts, node, &verdict, name, ret_why))
-		tell_objection(facts, node, &verdict, name, ret_why);
+		explain_defect(facts, node, name, ret_why);
+	else if (!explain_laggard(facts, node, &verdict, name, ret_why))
+		explain_veto(facts, node, &verdict, name, ret_why);
 }

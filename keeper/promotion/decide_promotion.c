@@ -20,7 +20,7 @@ decide_promotion_is_untaken(
 }
 
 static const struct candidate *
-find(const struct promotion_facts *facts, uint32_t node)
+find_candidate(const struct promotion_facts *facts, uint32_t node)
 {
 	for (unsigned i = 0; i < facts->ncandidates; i++)
 		if (facts->candidates[i].data.node == node)
@@ -33,7 +33,7 @@ find(const struct promotion_facts *facts, uint32_t node)
 static const struct candidate *
 find_data(const struct promotion_facts *facts, const struct member *data)
 {
-	const struct candidate *candidate = find(facts, data->node);
+	const struct candidate *candidate = find_candidate(facts, data->node);
 
 	if (candidate == NULL || !rule_same_data(&candidate->data, data))
 		return NULL;
@@ -47,7 +47,7 @@ is_behind(const struct candidate *asking, const struct candidate *other)
 	       0;
 }
 
-/* Objections that do not depend on rules. The first match is reported. */
+/* Vetoes that do not depend on rules. The first match is reported. */
 
 static bool
 no_view(const struct promotion_facts *facts, const struct candidate *asking)
@@ -105,14 +105,15 @@ spent(const struct promotion_facts *facts, const struct candidate *asking)
 
 /* A grant adds a rule, and no old rule may be dropped to make room for it. */
 static bool
-no_room(const struct promotion_facts *facts, const struct candidate *asking)
+record_full(const struct promotion_facts *facts, const struct candidate *asking)
 {
 	(void)asking;
 	return facts->record->nrules >= RECORD_RULES_MAX;
 }
 
 static bool
-not_heard(const struct promotion_facts *facts, const struct candidate *asking)
+not_reporting(
+    const struct promotion_facts *facts, const struct candidate *asking)
 {
 	(void)facts;
 	return asking == NULL;
@@ -240,15 +241,15 @@ static const struct {
 	bool (*holds)(const struct promotion_facts *facts,
 	    const struct candidate *asking);
 	enum promotion_objection objection;
-} objections[] = {
+} vetoes[] = {
 	{ no_view, PROMOTION_NO_VIEW },
 	{ asked_before, PROMOTION_ASKED_BEFORE },
 	{ paused, PROMOTION_PAUSED },
 	{ unconfirmed, PROMOTION_UNCONFIRMED },
 	{ other_region, PROMOTION_OTHER_REGION },
 	{ spent, PROMOTION_SPENT },
-	{ no_room, PROMOTION_NO_ROOM },
-	{ not_heard, PROMOTION_NOT_HEARD },
+	{ record_full, PROMOTION_NO_ROOM },
+	{ not_reporting, PROMOTION_NOT_HEARD },
 	{ data_unknown, PROMOTION_DATA_UNKNOWN },
 	{ building, PROMOTION_BUILDING },
 	{ cascaded, PROMOTION_CASCADED },
@@ -286,8 +287,8 @@ owner_agrees(const struct promotion_facts *facts, const struct rule *rule,
 /* (iii): enough members of the set have cut their streams that every k members
  * of the set include one of them, and none has later WAL than the candidate. */
 static struct promotion_verdict
-group_objects(const struct promotion_facts *facts,
-    const struct rule_group *group, const struct candidate *asking)
+judge_group(const struct promotion_facts *facts, const struct rule_group *group,
+    const struct candidate *asking)
 {
 	struct promotion_verdict verdict = {
 		.objection = PROMOTION_TOO_FEW,
@@ -317,7 +318,7 @@ group_objects(const struct promotion_facts *facts,
 /* One safe group is enough, because each commit needed acknowledgements from
  * all groups. */
 static struct promotion_verdict
-rule_objects(const struct promotion_facts *facts, const struct rule *rule,
+judge_rule(const struct promotion_facts *facts, const struct rule *rule,
     const struct candidate *asking)
 {
 	struct promotion_verdict verdict = {
@@ -329,7 +330,7 @@ rule_objects(const struct promotion_facts *facts, const struct rule *rule,
 		verdict = (struct promotion_verdict){ PROMOTION_SAFE };
 	for (unsigned i = 0;
 	     i < rule->ngroups && verdict.objection != PROMOTION_SAFE; i++)
-		verdict = group_objects(facts, &rule->groups[i], asking);
+		verdict = judge_group(facts, &rule->groups[i], asking);
 	if (verdict.objection == PROMOTION_OWNER_ONLY)
 		verdict.limit = decide_loss(
 		    &facts->loss, &rule->owner, asking, &verdict.loss);
@@ -341,7 +342,8 @@ rule_objects(const struct promotion_facts *facts, const struct rule *rule,
 
 /* The node with later WAL, if there is one. Otherwise the candidate. */
 static uint32_t
-against(const struct promotion_facts *facts, const struct candidate *asking)
+blocking_node(
+    const struct promotion_facts *facts, const struct candidate *asking)
 {
 	const struct candidate *later =
 	    asking == NULL ? NULL : find_later(facts, asking);
@@ -352,19 +354,18 @@ against(const struct promotion_facts *facts, const struct candidate *asking)
 struct promotion_verdict
 decide_promotion(const struct promotion_facts *facts)
 {
-	const struct candidate *asking = find(facts, facts->node);
+	const struct candidate *asking = find_candidate(facts, facts->node);
 	struct promotion_verdict allowed = { PROMOTION_SAFE };
 
-	for (size_t i = 0; i < sizeof(objections) / sizeof(objections[0]); i++)
-		if (objections[i].holds(facts, asking))
-			return (
-			    struct promotion_verdict){ objections[i].objection,
-				.node = against(facts, asking) };
+	for (size_t i = 0; i < sizeof(vetoes) / sizeof(vetoes[0]); i++)
+		if (vetoes[i].holds(facts, asking))
+			return (struct promotion_verdict){ vetoes[i].objection,
+				.node = blocking_node(facts, asking) };
 	if (facts->is_forced || facts->gate == REGION_GATE_OFFERED)
 		return allowed;
 	for (unsigned i = 0; i < facts->record->nrules; i++) {
 		struct promotion_verdict verdict =
-		    rule_objects(facts, &facts->record->rules[i], asking);
+		    judge_rule(facts, &facts->record->rules[i], asking);
 
 		if (verdict.objection != PROMOTION_SAFE)
 			return verdict;
@@ -415,7 +416,7 @@ decide_promotion_halt(enum promotion_objection objection)
 
 /* Sets why to the reason, without the candidate's name. */
 static void
-tell_objection(const struct promotion_facts *facts,
+explain_veto(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
@@ -516,7 +517,7 @@ decide_promotion_why(const struct promotion_facts *facts,
 		return;
 	}
 	if (laggard == NULL)
-		tell_objection(facts, verdict, name, ret_why);
+		explain_veto(facts, verdict, name, ret_why);
 	else if (laggard->reader[0] != '\0')
 		why_set(ret_why,
 		    "waiting for %s, whose replay is blocked by %s",

@@ -118,7 +118,7 @@ const struct promotion_laggard *decide_promotion_laggard(
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict);
 
-/* The reason if the objection applies to all nodes alike, otherwise "". */
+/* The reason if the veto applies to all nodes alike, otherwise "". */
 const char *decide_promotion_halt(enum promotion_objection objection);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */

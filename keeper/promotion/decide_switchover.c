@@ -6,7 +6,7 @@
 #include "lib/why.h"
 
 static const char *
-objection(const struct switchover_facts *facts)
+find_veto(const struct switchover_facts *facts)
 {
 	if (!facts->is_known)
 		return "has no database of this name, or was never online";
@@ -31,7 +31,7 @@ bool
 decide_switchover(const struct switchover_facts *facts,
     const char *(*name)(uint32_t node), struct why *ret_why)
 {
-	const char *sentence = objection(facts);
+	const char *sentence = find_veto(facts);
 	struct promotion_verdict verdict;
 
 	if (sentence != NULL) {

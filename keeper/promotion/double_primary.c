@@ -52,7 +52,7 @@ is_overruled(const struct database *database, struct moment now)
 
 /* Log which commits are given up, while their WAL still exists. */
 static void
-tell(const struct database *database)
+log_two_primaries(const struct database *database)
 {
 	const struct record *record = view_record(&database->view);
 	const struct server_state *state = &database->observer.seen.state;
@@ -82,7 +82,7 @@ send_signal(struct database *database, int number)
 }
 
 static void
-act(struct database *database, struct moment now)
+stop_older_primary(struct database *database, struct moment now)
 {
 	struct double_primary *double_primary = database->double_primary;
 	int64_t ms = moment_between_ms(double_primary->since, now);
@@ -91,7 +91,7 @@ act(struct database *database, struct moment now)
 
 	if (ms >= DWELL_MS && !double_primary->is_told) {
 		double_primary->is_told = true;
-		tell(database);
+		log_two_primaries(database);
 	}
 	if (patience == 0 || ms < patience + DWELL_MS)
 		return;
@@ -117,7 +117,7 @@ double_primary_review(struct database *database, struct moment now)
 	if (!double_primary->is_seen)
 		*double_primary =
 		    (struct double_primary){ .is_seen = true, .since = now };
-	act(database, now);
+	stop_older_primary(database, now);
 }
 
 bool

@@ -37,7 +37,7 @@ is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 /* A primary looks for a mark once in each term without waiting for a survey,
  * because a busy keeper makes none. */
 static void
-gather(const struct database *database, struct moment now,
+gather_drain_facts(const struct database *database, struct moment now,
     struct drain_facts *ret_facts)
 {
 	const struct drain_run *run = database->drain_run;
@@ -81,7 +81,7 @@ drain_run_review(struct database *database, struct moment now)
 	struct db_worker_request request = { .operation = DB_WORKER_END_DRAIN };
 	struct drain_facts facts;
 
-	gather(database, now, &facts);
+	gather_drain_facts(database, now, &facts);
 	switch (decide_drain(&facts)) {
 	case DRAIN_NOTHING:
 		return;

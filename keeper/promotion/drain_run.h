@@ -37,7 +37,7 @@ void drain_run_request(struct database *database, const struct request *request,
 
 void drain_run_review(struct database *database, struct moment now);
 
-/* Takes the answers to DB_WORKER_DRAIN and DB_WORKER_END_DRAIN. */
+/* Handles the answers to DB_WORKER_DRAIN and DB_WORKER_END_DRAIN. */
 void drain_run_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
 

@@ -17,16 +17,16 @@ static bool
 is_the_only_one(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
-	unsigned nheard = 0;
+	unsigned nreporting = 0;
 
 	PEERS_EACH_HEARD (report, peers, now) {
 		if (!report_has_position(report))
 			continue;
-		nheard++;
+		nreporting++;
 		if (report->node != database->self && report_is_primary(report))
 			return false;
 	}
-	return nheard >= database->registration.ndatabases;
+	return nreporting >= database->registration.ndatabases;
 }
 
 static void

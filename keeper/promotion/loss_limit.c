@@ -47,7 +47,7 @@ loss_limit_facts(const struct database *database, struct moment now,
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	if (watch.last.owner.node == 0)
 		return;
-	/* The view may have changed since the last review. */
+	/* The view may have changed since the last tick. */
 	loss_watch_on_view(&watch, view_last_record(&database->view),
 	    state_of(&database->view), now);
 	lease = database->callbacks->lease();

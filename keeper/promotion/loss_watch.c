@@ -7,7 +7,7 @@
 #include "keeper/peers.h"
 
 static void
-forget(struct loss_watch *watch)
+forget_primary(struct loss_watch *watch)
 {
 	memset(watch, 0, sizeof(*watch));
 }
@@ -28,7 +28,7 @@ note_primary(
 
 	if (!rule_same_data(&watch->last.owner, &data) ||
 	    watch->last.position.term != report->term)
-		forget(watch);
+		forget_primary(watch);
 	watch->last.owner = data;
 	watch->last.position = (struct position){ report->term, report->lsn };
 	watch->read_at = moment_after(now, -(int64_t)report->lsn_age_ms);
@@ -66,7 +66,7 @@ loss_watch_on_report(
 	    (is_owner || report->term > watch->last.position.term))
 		note_primary(watch, report, now);
 	else if (is_owner && (!report->running || report->answered))
-		forget(watch);
+		forget_primary(watch);
 	if (report->node != watch->last.owner.node) {
 		note_follower(&watch->last, report);
 		return;
@@ -82,7 +82,7 @@ loss_watch_on_view(struct loss_watch *watch, const struct record *record,
 {
 	/* During a pause a primary runs without lease and watchdog. */
 	if (record->paused) {
-		forget(watch);
+		forget_primary(watch);
 	} else if (view == LOSS_VIEW_NONE ||
 		   record_has_member(record, watch->last.owner.node)) {
 		watch->view = 0;

@@ -7,7 +7,7 @@
 
 struct database;
 
-/* Returns the place of the recorded primary according to its last report; if
+/* Returns the location of the recorded primary according to its last report; if
  * unknown, the first zone and its city. */
 struct place primary_place_find(const struct database *database);
 

@@ -23,7 +23,7 @@
 #define RAISE_MS     5000
 #define INCUMBENT_MS 30000
 
-static void on(
+static void handle_event(
     struct database *database, enum promotion_event event, struct moment now);
 
 /* The last grant can no longer produce a primary: no promotion is running, and
@@ -61,7 +61,7 @@ awaits_other_region(const struct database *database,
 }
 
 static void
-judge(struct database *database, struct moment now)
+judge_promotion(struct database *database, struct moment now)
 {
 	static struct promotion_facts facts;
 	struct promotion_verdict verdict;
@@ -81,14 +81,14 @@ judge(struct database *database, struct moment now)
 	run->loses = verdict.limit == LOSS_ALLOWED;
 	run->ran_alone = database->own_data->ran_alone;
 	run->loss = verdict.loss;
-	on(database,
+	handle_event(database,
 	    verdict.objection == PROMOTION_SAFE ? PROMOTION_MAY
 						: PROMOTION_OBJECTED,
 	    now);
 }
 
 static void
-ask_all(struct database *database, struct moment now)
+request_refusals(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
 	const struct record *record = view_record(&database->view);
@@ -112,7 +112,7 @@ ask_all(struct database *database, struct moment now)
 	    &run->why, "waiting until all databases refuse the old primary");
 	call = call_of(database);
 	if (!database_send_call(database, MESSAGE_CODE_REFUSE, &call))
-		on(database, PROMOTION_CUT, now);
+		handle_event(database, PROMOTION_CUT, now);
 }
 
 static void
@@ -125,11 +125,11 @@ record_offer(struct database *database, const struct promotion_facts *facts,
 	if (region_grant_offer(database, facts, now, &next))
 		database_request(database, DATABASE_PROMOTION, &next);
 	else
-		on(database, PROMOTION_REFUSED, now);
+		handle_event(database, PROMOTION_REFUSED, now);
 }
 
 static void
-record_it(struct database *database, struct moment now)
+propose_grant(struct database *database, struct moment now)
 {
 	static struct promotion_facts facts;
 	static struct record next;
@@ -143,7 +143,7 @@ record_it(struct database *database, struct moment now)
 	}
 	if (facts.record == NULL ||
 	    !first_rule_make(database, now, &rule, &run->why)) {
-		on(database, PROMOTION_REFUSED, now);
+		handle_event(database, PROMOTION_REFUSED, now);
 		return;
 	}
 	next = *facts.record;
@@ -151,7 +151,7 @@ record_it(struct database *database, struct moment now)
 	    promotion_facts_term(&facts), now, &next);
 	if (!record_grant(&next, &rule, promotion_facts_term(&facts))) {
 		why_set(&run->why, "the record has no room for a grant");
-		on(database, PROMOTION_REFUSED, now);
+		handle_event(database, PROMOTION_REFUSED, now);
 		return;
 	}
 	next.spent = lite_is_on(database) &&
@@ -169,11 +169,11 @@ pursue_leasing(struct database *database, struct moment now)
 	if (database->callbacks->is_leased(now) &&
 	    database->callbacks->may_serve(now) &&
 	    promotion_status_is_guarded(database))
-		on(database, PROMOTION_LEASED, now);
+		handle_event(database, PROMOTION_LEASED, now);
 }
 
 static void
-take_lease(struct database *database, struct moment now)
+acquire_lease(struct database *database, struct moment now)
 {
 	database->promotion_run->term = view_last_record(&database->view)->term;
 	database->promotion_run->lsn = database->observer.seen.state.lsn;
@@ -213,7 +213,7 @@ start_replication(struct database *database, struct moment now)
 }
 
 static void
-carry_out(struct database *database, const struct promotion_row *row,
+apply_effect(struct database *database, const struct promotion_row *row,
     struct moment now)
 {
 	switch (row->effect) {
@@ -221,13 +221,13 @@ carry_out(struct database *database, const struct promotion_row *row,
 		send_over(database);
 		break;
 	case PROMOTION_REFUSE:
-		ask_all(database, now);
+		request_refusals(database, now);
 		break;
 	case PROMOTION_RECORD:
-		record_it(database, now);
+		propose_grant(database, now);
 		break;
 	case PROMOTION_LEASE:
-		take_lease(database, now);
+		acquire_lease(database, now);
 		break;
 	case PROMOTION_PROMOTE:
 		raise_term(database, now);
@@ -244,7 +244,8 @@ carry_out(struct database *database, const struct promotion_row *row,
 }
 
 static void
-on(struct database *database, enum promotion_event event, struct moment now)
+handle_event(
+    struct database *database, enum promotion_event event, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
 	const struct promotion_row *row = promotion_find(run->step, event);
@@ -263,7 +264,7 @@ on(struct database *database, enum promotion_event event, struct moment now)
 		why_set(&run->why, "%s", row->why);
 	if (event == PROMOTION_OBJECTED || event == PROMOTION_REFUSED)
 		run->refused_at = now;
-	carry_out(database, row, now);
+	apply_effect(database, row, now);
 	database_report(database, now);
 }
 
@@ -323,7 +324,7 @@ promotion_run_hand_over(
 		return;
 	run->is_handover = true;
 	run->deadline = deadline;
-	on(database, PROMOTION_ASKED, now);
+	handle_event(database, PROMOTION_ASKED, now);
 }
 
 void
@@ -332,7 +333,7 @@ promotion_run_give_up(struct database *database, struct moment now)
 	forget_grant(database);
 	database->promotion_run->is_given_up = true;
 	database->promotion_run->is_asked = false;
-	on(database, PROMOTION_STOPPED, now);
+	handle_event(database, PROMOTION_STOPPED, now);
 	promotion_run_review(database, now);
 }
 
@@ -353,9 +354,9 @@ promotion_run_on_call(struct database *database, uint32_t candidate,
 	} else if (run->step == PROMOTION_REFUSING && run->number == 0) {
 		why_set(&run->why, "%s requested its promotion first",
 		    peers_name(&database->peers, candidate));
-		on(database, PROMOTION_STOPPED, now);
+		handle_event(database, PROMOTION_STOPPED, now);
 	} else if (run->step > PROMOTION_RECORDING) {
-		on(database, PROMOTION_STOPPED, now);
+		handle_event(database, PROMOTION_STOPPED, now);
 	}
 	promotion_run_review(database, now);
 }
@@ -389,17 +390,17 @@ promotion_run_on_effect(
 	switch (effect) {
 	case VIEW_ENDS:
 	case VIEW_UPDATE_UNKNOWN:
-		on(database, PROMOTION_CUT, now);
+		handle_event(database, PROMOTION_CUT, now);
 		break;
 	case VIEW_UPDATE_DONE:
-		on(database,
+		handle_event(database,
 		    run->is_handover ? PROMOTION_OFFERED : PROMOTION_RECORDED,
 		    now);
 		break;
 	case VIEW_UPDATE_REFUSED:
 		why_set(
 		    &run->why, "the record has changed since it was judged");
-		on(database, PROMOTION_REFUSED, now);
+		handle_event(database, PROMOTION_REFUSED, now);
 		break;
 	case VIEW_BEGINS:
 	case VIEW_CHANGED:
@@ -418,7 +419,7 @@ promotion_run_on_down(struct database *database, struct moment now)
 	forget_grant(database);
 	database->promotion_run->is_writable = false;
 	if (database->promotion_run->step != PROMOTION_REFUSING)
-		on(database, PROMOTION_STOPPED, now);
+		handle_event(database, PROMOTION_STOPPED, now);
 	promotion_run_review(database, now);
 }
 
@@ -466,7 +467,7 @@ promotion_run_gives_way(
 }
 
 static void
-begin(struct database *database, struct moment now)
+start_promotion(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
 
@@ -489,7 +490,7 @@ begin(struct database *database, struct moment now)
 	if (!promotion_status_is_guarded(database))
 		return;
 	run->is_asked = false;
-	on(database, PROMOTION_ASKED, now);
+	handle_event(database, PROMOTION_ASKED, now);
 }
 
 static void
@@ -497,7 +498,7 @@ pursue_refusing(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = database->promotion_run;
 
-	/* A pending update of the record is no objection: it ends soon. */
+	/* A pending update of the record is no veto: it ends soon. */
 	if (run->number == 0 || (view_is_active(&database->view) &&
 				    view_record(&database->view) == NULL))
 		return;
@@ -505,7 +506,7 @@ pursue_refusing(struct database *database, struct moment now)
 		promotion_facts_are_enough(database, now) ||
 		moment_between_ms(run->called_at, now) >= ANSWERS_MS) &&
 	    promotion_facts_are_fresh(database))
-		judge(database, now);
+		judge_promotion(database, now);
 }
 
 static void
@@ -513,7 +514,7 @@ pursue_promoting(struct database *database, struct moment now)
 {
 	if (observer_sees_primary(database) &&
 	    database->observer.seen.state.term == database->promotion_run->term)
-		on(database, PROMOTION_IS_PRIMARY, now);
+		handle_event(database, PROMOTION_IS_PRIMARY, now);
 }
 
 static void
@@ -528,10 +529,10 @@ pursue_verifying(struct database *database, struct moment now)
 	case SYNC_NAMES_STAY:
 		break;
 	case SYNC_NAMES_CLOSED:
-		on(database, PROMOTION_OUTDATED, now);
+		handle_event(database, PROMOTION_OUTDATED, now);
 		break;
 	case SYNC_NAMES_RULE:
-		on(database, PROMOTION_NEWEST, now);
+		handle_event(database, PROMOTION_NEWEST, now);
 		break;
 	}
 }
@@ -547,16 +548,16 @@ pursue_withdrawing(struct database *database, struct moment now)
 
 	if (!is_harmless)
 		return;
-	on(database, PROMOTION_WITHDRAWN, now);
-	begin(database, now);
+	handle_event(database, PROMOTION_WITHDRAWN, now);
+	start_promotion(database, now);
 }
 
 static void
-pursue(struct database *database, struct moment now)
+pursue_step(struct database *database, struct moment now)
 {
 	switch (database->promotion_run->step) {
 	case PROMOTION_IDLE:
-		begin(database, now);
+		start_promotion(database, now);
 		break;
 	case PROMOTION_REFUSING:
 		pursue_refusing(database, now);
@@ -588,6 +589,6 @@ promotion_run_review(struct database *database, struct moment now)
 		forget_grant(database);
 	if (run->step != PROMOTION_IDLE && run->step != PROMOTION_WITHDRAWING &&
 	    moment_left_ms(run->deadline, now) == 0)
-		on(database, PROMOTION_STOPPED, now);
-	pursue(database, now);
+		handle_event(database, PROMOTION_STOPPED, now);
+	pursue_step(database, now);
 }

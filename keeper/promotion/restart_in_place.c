@@ -29,7 +29,7 @@ restart_in_place_on_death(struct database *database, struct moment now)
 }
 
 static void
-end(struct database *database, const char *sentence)
+end_restart(struct database *database, const char *sentence)
 {
 	*database->restart_in_place =
 	    (struct restart_in_place){ .number =
@@ -60,13 +60,13 @@ restart_in_place_review(struct database *database, struct moment now)
 		return;
 	if (observer_sees_primary(database) &&
 	    database->promotion_run->is_writable)
-		end(database, "it is the primary again");
+		end_restart(database, "it is the primary again");
 	else if (of->sick[0] != '\0')
-		end(database, of->sick);
+		end_restart(database, of->sick);
 	else if (!database->is_registered)
-		end(database, "it was stopped");
+		end_restart(database, "it was stopped");
 	else if (moment_left_ms(restart->until, now) == 0)
-		end(database, "it took too long, another takes over");
+		end_restart(database, "it took too long, another takes over");
 	else if (all_yield(database, now) ||
 		 moment_between_ms(restart->begun_at, now) >= YIELD_MS)
 		restart->others_yield = true;

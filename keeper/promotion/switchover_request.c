@@ -10,7 +10,7 @@
 #include "keeper/promotion/switchover.h"
 
 static bool
-may(const struct database *database, uint32_t node, bool is_named,
+may_switch_to(const struct database *database, uint32_t node, bool is_named,
     bool is_forced, struct moment now, struct why *why)
 {
 	struct switchover_facts facts;
@@ -26,7 +26,7 @@ may(const struct database *database, uint32_t node, bool is_named,
  * reason for the last node checked.
  */
 static uint32_t
-choose(const struct database *database, bool is_last, struct moment now,
+choose_target(const struct database *database, bool is_last, struct moment now,
     struct why *why)
 {
 	const struct peers *peers = &database->peers;
@@ -39,14 +39,14 @@ choose(const struct database *database, bool is_last, struct moment now,
 		    (failover_facts_is_last(database, report) ||
 			report->defect.kind != DEFECT_NONE) != is_last)
 			continue;
-		if (may(database, node, false, false, now, why))
+		if (may_switch_to(database, node, false, false, now, why))
 			return node;
 	}
 	return 0;
 }
 
 static bool
-send(
+broadcast_switchover(
     struct database *database, uint32_t node, bool is_forced, const char *cause)
 {
 	struct switchover_message message = { .node = node,
@@ -68,9 +68,9 @@ switchover_request(struct database *database, const struct request *request,
 
 	if (request->node[0] == '\0') {
 		why_set(why, "no other node has a database of this name");
-		node = choose(database, false, now, why);
+		node = choose_target(database, false, now, why);
 		if (node == 0)
-			node = choose(database, true, now, why);
+			node = choose_target(database, true, now, why);
 		if (node == 0)
 			return false;
 	} else {
@@ -83,10 +83,10 @@ switchover_request(struct database *database, const struct request *request,
 			return false;
 		}
 		node = peer->node;
-		if (!may(database, node, true, is_forced, now, why))
+		if (!may_switch_to(database, node, true, is_forced, now, why))
 			return false;
 	}
-	if (send(database, node, is_forced, request->cause)) {
+	if (broadcast_switchover(database, node, is_forced, request->cause)) {
 		why_set(why, "%s is to be the primary",
 		    peers_name(&database->peers, node));
 		return true;
