@@ -1,10 +1,98 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/pause.h"
+/*
+ * command_pause.c - gaussha pause and resume, which stop promotions and allow
+ * them again.
+ */
+#include <stdbool.h>
+#include <stdio.h>
+
 #include "cli/arguments.h"
+#include "cli/check/decide_leftover.h"
+#include "cli/check/observe_check.h"
+#include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
+#include "cli/status_lookup.h"
 #include "cli/subcommand.h"
+#include "cli/tell.h"
+#include "lib/why.h"
+
+#define PAUSE_S 5
+/* How long to wait until promotions are allowed again.  Longer than for a
+ * pause, because a primary's node that was lost during the pause counts as gone
+ * only after 10 s. */
+#define RESUME_S 12
+
+/* Returns false if "pcs resource move" has left a constraint that would move
+ * the primary as soon as promotions are allowed. */
+static bool
+can_stay(const struct choice *choice, struct why *why)
+{
+	static struct check_cluster cluster;
+	const char *primary =
+	    json_read_text(status_lookup_primary(choice->database), "name");
+	const struct cib_leftover *leftover;
+	struct why what;
+
+	if (primary[0] == '\0')
+		return true;
+	observe_cluster(&cluster);
+	leftover = cluster.is_there ? decide_leftover(&cluster.cib,
+					  choice->name, primary, primary)
+				    : NULL;
+	if (leftover == NULL)
+		return true;
+	decide_leftover_tell(leftover, &what);
+	why_set(why,
+	    "%.300s: the primary would leave %.64s immediately; run pcs resource clear %.64s first",
+	    what.text, primary, leftover->what);
+	return false;
+}
+
+static bool
+request_pause(const struct choice *choice, bool paused, struct why *why)
+{
+	static struct request request;
+	bool ok;
+
+	if (!choice_request(choice, REQUEST_PAUSE, "", &request, why))
+		return false;
+	request.flag = paused;
+	interrupt_advise("gaussha status shows whether promotions are paused");
+	progress_begin("waiting for all keepers to store the change");
+	ok = follow_pause(&request, paused ? PAUSE_S : RESUME_S, why);
+	progress_end();
+	return ok;
+}
+
+/* Returns the exit status once every keeper has stored the change. */
+static int
+pause_set(const char *database, bool paused)
+{
+	struct choice choice;
+	struct why why;
+	bool ok;
+
+	if (!choice_make(database, &choice, &why))
+		return tell_failure(&why);
+	ok = (paused || can_stay(&choice, &why)) &&
+	     request_pause(&choice, paused, &why);
+	if (ok)
+		printf("promotions of %s are %s\n", choice.name,
+		    paused ? "paused" : "allowed");
+	choice_drop(&choice);
+	return ok ? 0 : tell_failure(&why);
+}
 
 int
 command_pause(const struct arguments *arguments)
 {
 	return pause_set(arguments->operand, true);
+}
+
+int
+command_resume(const struct arguments *arguments)
+{
+	return pause_set(arguments->operand, false);
 }

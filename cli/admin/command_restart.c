@@ -6,18 +6,193 @@
 #include <string.h>
 
 #include "cli/admin/follow_task.h"
-#include "cli/admin/restart_plan.h"
 #include "cli/admin/surveys.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/choice.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
+#include "cli/items.h"
 #include "cli/progress.h"
+#include "cli/status/region_text.h"
+#include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
 #include "cli/tell.h"
 #include "lib/why.h"
+
+static bool
+is_selected(const struct json_value *node, const char *only)
+{
+	return only[0] == '\0' ||
+	       strcmp(json_read_text(node, "name"), only) == 0;
+}
+
+static void
+add_standbys(const struct json_value *database, const char *only,
+    bool synchronous, struct restart_plan *plan)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	for (; node != NULL; node = node->next)
+		if (node != primary && is_selected(node, only) &&
+		    status_lookup_is_heard(node) &&
+		    json_read_flag(node, "running") &&
+		    status_lookup_is_synchronous(primary, node) ==
+			synchronous &&
+		    plan->nstandbys < RESTART_PLAN_MAX)
+			plan->standbys[plan->nstandbys++] =
+			    json_read_text(node, "name");
+}
+
+/* Returns true and sets *why if only one standby runs although there should be
+ * more.  Writes would wait while it restarts, and permanently if it does not
+ * start again. */
+static bool
+is_last_standby(const struct json_value *database,
+    const struct restart_plan *plan, struct why *why)
+{
+	/* Nodes that are in the cluster only for their vote have no instance,
+	 * so count the primary's peers. */
+	const char *peers =
+	    json_read_text(status_lookup_primary(database), "peers");
+	const struct json_value *region = json_read_member(database, "region");
+	char address[NODE_CONF_NAME_MAX];
+	unsigned nothers = 0;
+
+	while (items_take(&peers, address))
+		nothers++;
+	if (region != NULL)
+		nothers = region_text_follows(database)
+			      ? 0
+			      : (unsigned)json_read_number(region, "nodes") - 1;
+	if (plan->nstandbys != 1 || nothers < 2)
+		return false;
+	why_set(why,
+	    "%s is the only running standby: see gaussha status for the others, or restart only this one with --node %s",
+	    plan->standbys[0], plan->standbys[0]);
+	return true;
+}
+
+/* Returns true and sets *why if max_locks_per_transaction was lowered.  A
+ * standby does not start with a lower value than its primary's, so it must not
+ * be restarted first. */
+static bool
+lowers_locks(const struct json_value *database, struct why *why)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && !json_read_flag(node, "lowers_locks"))
+		node = node->next;
+	if (node != NULL)
+		why_set(why,
+		    "max_locks_per_transaction is lowered on %s, and a standby does not start with a lower value than its primary: restart the primary first, by hand",
+		    json_read_text(node, "name"));
+	return node != NULL;
+}
+
+static bool
+would_all_start(
+    const struct json_value *database, const char *only, struct why *why)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && (!is_selected(node, only) ||
+				   status_lookup_would_start(node, why)))
+		node = node->next;
+	return node == NULL;
+}
+
+bool
+restart_plan_make(const struct json_value *database, const char *only,
+    struct restart_plan *ret_plan, struct why *why)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+
+	*ret_plan = (struct restart_plan){ .primary = "" };
+	if (only[0] != '\0' && status_lookup_node(database, only) == NULL) {
+		why_set(why, "the keepers know no node \"%s\"", only);
+		return false;
+	}
+	if (primary == NULL && !region_text_follows(database)) {
+		why_set(why, "there is no primary: see gaussha status");
+		return false;
+	}
+	if (lowers_locks(database, why) ||
+	    !would_all_start(database, only, why))
+		return false;
+	add_standbys(database, only, false, ret_plan);
+	add_standbys(database, only, true, ret_plan);
+	if (only[0] == '\0' && is_last_standby(database, ret_plan, why))
+		return false;
+	if (primary != NULL && is_selected(primary, only))
+		ret_plan->primary = json_read_text(primary, "name");
+	if (ret_plan->nstandbys > 0 || ret_plan->primary[0] != '\0')
+		return true;
+	why_set(why, "%s has no running database", only);
+	return false;
+}
+
+/* A node has no database for a moment between Pacemaker's stop and start, and
+ * always if it only votes.  The primary has no replconninfo for the latter. */
+static bool
+is_restarting(const struct json_value *primary, const struct json_value *node)
+{
+	const char *address = json_read_text(node, "address");
+
+	if (!status_lookup_is_heard(node) || json_read_flag(node, "building"))
+		return false;
+	if (!json_read_flag(node, "has_database"))
+		return address[0] != '\0' &&
+		       items_have(json_read_text(primary, "peers"), address);
+	return strcmp(json_read_text(node, "task"), "restart") == 0 ||
+	       json_read_flag(node, "has_grant") ||
+	       !json_read_flag(node, "answered") ||
+	       (primary != NULL && node != primary &&
+		   !json_read_flag(node, "receiving"));
+}
+
+bool
+restart_plan_must_wait(const struct json_value *database, struct why *ret_why)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+	const struct json_value *node = json_read_first(database, "nodes");
+
+	while (node != NULL && !is_restarting(primary, node))
+		node = node->next;
+	if (json_read_member(database, "wish") != NULL)
+		why_set(ret_why, "waiting for the end of a switchover");
+	else if (node != NULL)
+		why_set(ret_why, "waiting until the database on %s is ready",
+		    json_read_text(node, "name"));
+	else
+		return false;
+	return true;
+}
+
+void
+restart_plan_tell(const struct restart_plan *plan, struct why *ret_why)
+{
+	char text[WHY_MAX] = "";
+	size_t n = 0;
+
+	for (unsigned i = 0; i < plan->nstandbys && n < sizeof(text); i++)
+		n += (size_t)snprintf(text + n, sizeof(text) - n, "%s%s",
+		    i == 0                     ? ""
+		    : i + 1 == plan->nstandbys ? " and "
+					       : ", ",
+		    plan->standbys[i]);
+	if (plan->nstandbys > 0)
+		why_set(ret_why, "%.300s %s%s%.64s%s", text,
+		    plan->nstandbys == 1 ? "will be restarted"
+					 : "will be restarted, one by one",
+		    plan->primary[0] == '\0' ? "" : ", then ", plan->primary,
+		    plan->primary[0] == '\0' ? "" : ", by a switchover");
+	else
+		why_set(ret_why, "%s will be restarted by a switchover",
+		    plan->primary);
+}
 
 #define SUCCESSOR_MS 15000
 #define QUIET_MS     30000

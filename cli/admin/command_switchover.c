@@ -1,19 +1,217 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/admin/command_switchover.h"
+
+#include <inttypes.h>
+#include <stdbool.h>
 #include <stdio.h>
 
-#include "cli/admin/drain_status.h"
-#include "cli/admin/drained_switchover.h"
 #include "cli/admin/surveys.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
 #include "cli/interrupt.h"
+#include "cli/progress.h"
 #include "cli/settings/differences.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
 #include "cli/tell.h"
 #include "lib/why.h"
+
+/* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper
+ * is the one to name. */
+bool
+drain_status_is_supported(const struct json_value *database, struct why *why)
+{
+	const struct json_value *oldest = NULL;
+
+	for (const struct json_value *node = json_read_first(database, "nodes");
+	     node != NULL; node = node->next)
+		if (status_lookup_is_heard(node) &&
+		    !json_read_flag(node, "can_drain") &&
+		    (oldest == NULL || status_lookup_is_older(node,
+					   json_read_text(oldest, "version"))))
+			oldest = node;
+	if (oldest == NULL)
+		return true;
+	why_set(why,
+	    "--wait needs GaussHA 0.5.0 on all nodes, but the keeper of %.64s is %.16s: upgrade it, or switch over without --wait",
+	    json_read_text(oldest, "name"), json_read_text(oldest, "version"));
+	return false;
+}
+
+/* Returns the term of the keepers' record, or 0 while there is none. */
+static int64_t
+drain_status_term(const struct json_value *database)
+{
+	return json_read_number(json_read_member(database, "record"), "term");
+}
+
+int64_t
+drain_status_count(const struct json_value *database)
+{
+	const struct json_value *primary = status_lookup_primary(database);
+
+	return json_read_member(primary, "draining") == NULL
+		   ? -1
+		   : json_read_number(primary, "draining");
+}
+
+/*
+ * With --wait, the command stops new writes, waits for running transactions,
+ * and then switches over.
+ */
+
+/* How long a request stops writes: while it is repeated, and the last one,
+ * which must last until the keepers have accepted the switchover. */
+#define REPEATED_MS 2000
+#define LAST_MS     10000
+/* How long the keeper or the primary may be missing, as during a restart. */
+#define ABSENT_MS 15000
+/* Minimum interval between lines about the progress. */
+#define PRINT_AGAIN_MS 1000
+
+struct wait {
+	const struct choice *choice;
+	int64_t term;
+	int64_t count, printed_count; /* of transactions; -1: not known */
+	struct moment begun, seen_at, printed_at;
+};
+
+static void
+stop_writes(const struct wait *wait, uint32_t for_ms)
+{
+	static struct request request;
+	struct why why;
+
+	if (!choice_request(wait->choice, REQUEST_DRAIN, "", &request, &why))
+		return;
+	request.action = (uint32_t)wait->term;
+	request.deadline_ms = for_ms;
+	(void)inquiry_tell(&request, &why);
+}
+
+/* Returns false if waiting is pointless. */
+static bool
+poll_drain(struct wait *wait, struct why *why)
+{
+	struct choice now;
+	int64_t term = 0;
+
+	wait->count = -1;
+	if (choice_make(wait->choice->name, &now, why)) {
+		term = drain_status_term(now.database);
+		wait->count = drain_status_count(now.database);
+		if (status_lookup_primary(now.database) != NULL)
+			wait->seen_at = moment_now();
+		why_set(why,
+		    "the primary was lost during the wait: see gaussha status");
+		choice_drop(&now);
+	}
+	return term <= wait->term &&
+	       moment_between_ms(wait->seen_at, moment_now()) < ABSENT_MS;
+}
+
+static void
+print_drain_progress(struct wait *wait)
+{
+	struct why line;
+
+	if (wait->count <= 0 || wait->count == wait->printed_count ||
+	    (wait->printed_count > 0 && moment_between_ms(wait->printed_at,
+					    moment_now()) < PRINT_AGAIN_MS))
+		return;
+	why_set(&line,
+	    "new transactions are read-only, waiting for %" PRId64 " running",
+	    wait->count);
+	follow_print_progress(wait->begun, &line);
+	wait->printed_count = wait->count;
+	wait->printed_at = moment_now();
+}
+
+static void
+print_drain_result(const struct wait *wait)
+{
+	struct why line;
+
+	if (wait->count == 0)
+		why_set(&line, "all running transactions have ended");
+	else if (wait->count > 0)
+		why_set(&line,
+		    "the time is over: the switchover aborts the remaining transactions (%" PRId64
+		    ")",
+		    wait->count);
+	else
+		why_set(&line,
+		    "the time is over, and the primary has not counted its transactions: the switchover aborts them");
+	follow_print_progress(wait->begun, &line);
+}
+
+static bool
+await_transactions(struct wait *wait, unsigned wait_s, struct why *why)
+{
+	struct moment deadline =
+	    moment_after(wait->begun, (int64_t)wait_s * 1000);
+
+	do {
+		stop_writes(wait, REPEATED_MS);
+		if (!poll_drain(wait, why))
+			return false;
+		print_drain_progress(wait);
+	} while (wait->count != 0 && follow_wait(deadline));
+	print_drain_result(wait);
+	return true;
+}
+
+/* Reads the status again, because the wait may have been long. */
+static bool
+switch_now(
+    const struct wait *wait, const struct arguments *arguments, struct why *why)
+{
+	struct choice now;
+	bool ok = false;
+
+	interrupt_advise(
+	    SWITCH_OVER_CONTINUES "; otherwise writes return in about 10 s");
+	stop_writes(wait, LAST_MS);
+	if (!switch_over_choose(wait->choice->name, arguments->to, &now, why))
+		return false;
+	if (drain_status_term(now.database) > wait->term)
+		why_set(why,
+		    "the primary was lost during the wait: see gaussha status");
+	else
+		ok = switch_over(&now, arguments->to, "switchover",
+		    arguments->timeout_s, why);
+	choice_drop(&now);
+	return ok;
+}
+
+/* Returns false and sets *why on failure. Writes resume by themselves, also if
+ * the process is killed. */
+static bool
+drained_switchover_run(const struct choice *choice,
+    const struct arguments *arguments, struct why *why)
+{
+	struct wait wait = { .choice = choice,
+		.term = drain_status_term(choice->database) };
+	bool ok;
+
+	/* Do not stop writes for a switchover that would be refused. */
+	if (switch_over_next(choice, arguments->to, why) == NULL)
+		return false;
+	wait.begun = wait.seen_at = moment_now();
+	interrupt_advise(
+	    "there is no switchover, and the primary accepts writes again in about 2 s");
+	progress_begin("waiting up to %u s for the running transactions",
+	    arguments->wait_s);
+	ok = await_transactions(&wait, arguments->wait_s, why);
+	progress_end();
+	ok = ok && switch_now(&wait, arguments, why);
+	stop_writes(&wait, 0);
+	return ok;
+}
 
 /* Prints which node would take over, and how its settings differ from the
  * primary's. */

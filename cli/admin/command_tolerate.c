@@ -5,25 +5,309 @@
  * still knows which of them the old tolerance had set.  Between the steps the
  * lower of the two tolerances holds.
  */
+#include "cli/admin/command_tolerate.h"
+
 #include <poll.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "cli/admin/decide_tolerate.h"
 #include "cli/arguments.h"
 #include "cli/check/observe_check.h"
 #include "cli/check/observe_timeouts.h"
+#include "cli/check/observe_watchdogs.h"
+#include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/lock_file.h"
 #include "cli/progress.h"
-#include "cli/setup/import_apply.h"
-#include "cli/setup/import_step.h"
+#include "cli/quorum_file.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_apply.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
 #include "cli/table.h"
 #include "cli/tell.h"
 #include "cli/tolerance_settings.h"
+
+/* A node that has no watchdog now loses nothing.  A keeper changes to another
+ * device if it must, unless the present one cannot be stopped. */
+static bool
+keeps_watchdog(const struct watchdog_survey *survey,
+    const struct host_watchdog *present, unsigned reset_s, struct why *why)
+{
+	unsigned order[WATCHDOG_DEVICES_MAX];
+
+	if (decide_watchdog_trust_order(
+		survey, present->goal_s, present->limit_s, order, why) == 0)
+		return true;
+	for (unsigned i = 0; i < survey->n; i++)
+		if (survey->devices[i].is_keepers &&
+		    survey->devices[i].is_nowayout &&
+		    decide_watchdog_trust(&survey->devices[i],
+			survey->is_virtual, reset_s, why) != TRUST_GIVEN)
+			return false;
+	return decide_watchdog_trust_order(
+		   survey, reset_s, reset_s, order, why) > 0;
+}
+
+bool
+decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
+    unsigned reset_s, struct why *why)
+{
+	unsigned sbd_s = facts->corosync.sbd_watchdog_s;
+	struct why cause;
+
+	if (!facts->cluster.is_there) {
+		why_set(
+		    why, "Pacemaker does not answer: run pcs cluster start");
+		return false;
+	}
+	if (facts->corosync.refusal.text[0] != '\0') {
+		why_set(why, "corosync.conf has an error: %s",
+		    facts->corosync.refusal.text);
+		return false;
+	}
+	if (sbd_s != 0 && sbd_s <= seconds) {
+		why_set(why,
+		    "SBD resets a node that stalls for %u s: raise SBD_WATCHDOG_TIMEOUT first",
+		    sbd_s);
+		return false;
+	}
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		const struct cib_database *of =
+		    &facts->cluster.cib.databases[i];
+		const struct watchdog_survey *survey =
+		    strcmp(of->watchdog_device, WATCHDOG_DEFAULT) == 0
+			? &facts->watchdog.survey
+			: &facts->databases[i].watchdog.named;
+
+		if (of->is_soft ||
+		    keeps_watchdog(survey, &facts->watchdog, reset_s, &cause))
+			continue;
+		why_set(why,
+		    "%.300s: choose a higher tolerance, or another watchdog",
+		    cause.text);
+		return false;
+	}
+	return true;
+}
+
+const char *
+decide_tolerate_find_pending(
+    const struct tolerate_nodes *nodes, unsigned seconds)
+{
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct tolerate_node *node = &nodes->list[i];
+
+		if (node->remote->state == REMOTE_DONE &&
+		    (node->state.file_s != seconds ||
+			node->state.corosync_s != seconds ||
+			node->state.keeper_s != seconds))
+			return node->remote->name;
+	}
+	return NULL;
+}
+
+static bool
+accepts_reply(const struct remote_node *node, bool needs_all, struct why *why)
+{
+	switch (node->state) {
+	case REMOTE_DONE:
+		why_set(why, "on %s, %.*s", node->name,
+		    (int)strcspn(node->output, "\n"), node->output);
+		return node->exit_status == 0;
+	case REMOTE_OFFLINE:
+		why_set(why,
+		    "%s is offline, and would return with other timers: start it, or run gaussha remove %s",
+		    node->name, node->name);
+		return !needs_all;
+	case REMOTE_NO_KEEPER:
+		why_set(why,
+		    "the keeper of %s does not run: run systemctl start gausshad there",
+		    node->name);
+		return !needs_all;
+	case REMOTE_TOO_OLD:
+		why_set(why,
+		    "%s runs a GaussHA before 0.6.0, which has no tolerance: upgrade it first",
+		    node->name);
+		return false;
+	case REMOTE_FAILED:
+	case REMOTE_RUNNING:
+	case REMOTE_NOT_SENT:
+		break;
+	}
+	why_set(why, "%s has not replied: %s", node->name, node->why.text);
+	return false;
+}
+
+bool
+decide_tolerate_replies(
+    const struct tolerate_nodes *nodes, bool needs_all, struct why *why)
+{
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (!accepts_reply(nodes->list[i].remote, needs_all, why))
+			return false;
+	return true;
+}
+
+/* pcs would replace the whole operation, and drop its other options. */
+void
+decide_tolerate_step(
+    const struct timeout *timeout, unsigned goal_s, struct import_plan *plan)
+{
+	switch (timeout->kind) {
+	case TIMEOUT_OPERATION:
+	case TIMEOUT_SLOW_OPERATION:
+	case TIMEOUT_ADDRESS_START:
+	case TIMEOUT_PROMOTION:
+		import_step_begin(
+		    plan, "cibadmin --modify --scope resources --xml-text");
+		import_step_word(plan, "<op id=\"%s\" timeout=\"%us\"/>",
+		    timeout->name, goal_s);
+		break;
+	case TIMEOUT_PROOF:
+	case TIMEOUT_FENCING:
+		import_step_begin(plan, "crm_resource --resource");
+		import_step_word(plan, "%s", timeout->resource);
+		import_step_word(plan, "--set-parameter=%s", timeout->name);
+		import_step_word(plan, "--parameter-value=%u", goal_s);
+		break;
+	case TIMEOUT_WAL_SENDER:
+	case TIMEOUT_WAL_RECEIVER:
+		import_step_begin(plan, "gaussha set --apply --yes --db");
+		import_step_word(plan, "%s", timeout->resource);
+		import_step_word(plan, "%s=%us", timeout->name, goal_s);
+		break;
+	}
+}
+
+unsigned
+decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
+{
+	if (nnodes == 2)
+		return tolerance_s + 4;
+	return (nnodes % 2 == 0 ? 2 * tolerance_s : tolerance_s) + 3;
+}
+
+#define LOCK_MS      15000
+#define LOCK_POLL_MS 100
+
+static struct check_facts facts;
+static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+
+/* The reload must not put half of such a change into effect. */
+static bool
+has_present_votes(struct why *why)
+{
+	static struct settings file;
+
+	why_set(why,
+	    "corosync.conf has other nodes or votes than are in effect: finish gaussha add, remove or quorum first");
+	return settings_of_file(before, &file) &&
+	       settings_nodes(&file) == facts.corosync.nnodes &&
+	       settings_number(&file, "quorum.device.votes", -1) ==
+		   facts.corosync.device_votes;
+}
+
+static bool
+edit_text(unsigned seconds, struct why *why)
+{
+	struct tolerance_timers timers = tolerance_timers(seconds);
+
+	return quorum_file_read(before, why) &&
+	       corosync_conf_set_timers(before, &timers, after, why) &&
+	       has_present_votes(why);
+}
+
+static bool
+try_tolerance(unsigned seconds, struct why *why)
+{
+	struct host_watchdog limits;
+
+	why_set(why,
+	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
+	if (lock_file_are_nodes_locked())
+		return false;
+	observe_cluster(&facts.cluster);
+	observe_watchdogs(&facts);
+	observe_watchdogs_assume(&limits, seconds);
+	return decide_tolerate_node(&facts, seconds, limits.limit_s, why) &&
+	       edit_text(seconds, why);
+}
+
+/* The part of an interrupted command may still have the lock. */
+static bool
+write_tolerance(unsigned seconds, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), LOCK_MS);
+
+	while (!quorum_file_lock(why)) {
+		if (moment_left_ms(until, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, LOCK_POLL_MS);
+	}
+	return edit_text(seconds, why) &&
+	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));
+}
+
+static bool
+print_state(struct why *why)
+{
+	struct json_document status;
+
+	if (!inquiry_document(REQUEST_STATUS, "", &status, why))
+		return false;
+	printf("tolerance %u %u %u\n", facts.corosync.file_complete_s,
+	    facts.corosync.complete_s,
+	    (unsigned)json_read_number(status.root, "tolerance_s"));
+	json_read_close(&status);
+	return true;
+}
+
+static bool
+run_part(struct why *why)
+{
+	char verb[8], number[8];
+	unsigned seconds;
+
+	why_set(why, "the request is not understood");
+	if (scanf("%7s %7s", verb, number) != 2 ||
+	    !items_have("show try write", verb) ||
+	    !tolerance_settings_parse(number, &seconds))
+		return false;
+	observe_corosync(&facts.corosync);
+	why_set(why, "Corosync does not answer");
+	if (!facts.corosync.runs)
+		return false;
+	if (strcmp(verb, "try") == 0 && facts.corosync.complete_s != seconds &&
+	    !try_tolerance(seconds, why))
+		return false;
+	if (strcmp(verb, "write") == 0 && !write_tolerance(seconds, why))
+		return false;
+	return print_state(why);
+}
+
+int
+tolerate_part_main(void)
+{
+	struct why why;
+
+	if (run_part(&why))
+		return 0;
+	puts(why.text);
+	return 1;
+}
+
+bool
+tolerate_part_parse(const char *output, struct tolerate_state *ret_state)
+{
+	const char *line = strstr(output, "tolerance ");
+
+	return line != NULL &&
+	       sscanf(line, "tolerance %3u %3u %3u", &ret_state->file_s,
+		   &ret_state->corosync_s, &ret_state->keeper_s) == 3;
+}
 
 #define ADAPT_MS 60000
 #define POLL_MS  500

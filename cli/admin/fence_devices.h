@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence_devices.h - parses the fence devices in Pacemaker's configuration, and
- * prepares the input with which their agents report whether a node has power.
- * Pure.
+ * fence_devices.h - asks the fence devices in Pacemaker's configuration whether
+ * nodes that are considered lost still have power.
  *
  * The agents are run directly, since Pacemaker has no command for this query.
  */
@@ -41,5 +40,10 @@ bool fence_devices_read(const char *xml, size_t n,
  * device does not fence this node. */
 bool fence_devices_input(const struct fence_device *device, const char *node,
     char ret_input[FENCE_INPUT_MAX]);
+
+/* Returns true and sets *ret_why if a device reports that one of the nodes is
+ * on.  Ignores devices that do not answer. */
+bool power_is_on(
+    const char *const nodes[], unsigned nnodes, struct why *ret_why);
 
 #endif

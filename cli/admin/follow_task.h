@@ -7,11 +7,41 @@
 #define CLI_ADMIN_FOLLOW_TASK_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
-#include "cli/admin/task_progress.h"
-#include "keeper/api/request_kind.h"
+#include "cli/json_read.h"
+#include "keeper/api/request.h"
 
 struct why;
+
+/* A task is tracked in the keeper's status, and each step is described once. */
+
+#define TASK_PROGRESS_NAME_MAX 64
+
+enum task_step {
+	TASK_ASKED, /* the standby still runs as before */
+	TASK_BEGUN, /* the standby has stopped, or is being rebuilt */
+	TASK_BACK,  /* the standby streams again after the task */
+	TASK_DONE,  /* as many standbys are synchronous as before */
+};
+
+struct task_progress {
+	enum task_step step;
+	bool is_rebuild;
+	char node[TASK_PROGRESS_NAME_MAX];
+	int64_t began_us;      /* start time of the previous server */
+	char data[24];         /* identity of the previous data */
+	unsigned nsynchronous; /* number of standbys before the task */
+	int percent;           /* progress of a rebuild, as last printed */
+};
+
+/* Saves the state before the request is sent. */
+struct task_progress task_progress_begin(
+    const struct json_value *database, const char *node, bool is_rebuild);
+
+/* Returns true and sets *ret_why if there is progress to print. */
+bool task_progress_look(struct task_progress *progress,
+    const struct json_value *database, struct why *ret_why);
 
 /*
  * Waits until the task is done. database: "" for the only one. source: the node

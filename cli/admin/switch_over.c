@@ -3,16 +3,41 @@
 
 #include <poll.h>
 #include <stddef.h>
+#include <stdio.h>
 
-#include "cli/admin/ask_promotion.h"
+#include "cli/admin/handover.h"
+#include "cli/caller.h"
 #include "cli/check/decide_leftover.h"
 #include "cli/check/observe_check.h"
 #include "cli/choice.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
 #include "cli/progress.h"
 #include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
+#include "cli/table.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+
+bool
+ask_promotion(const struct choice *choice, enum request_kind kind,
+    const char *node, const char *what, unsigned timeout_s, struct why *why)
+{
+	static struct request request;
+	struct handover handover = handover_begin(choice->database, node);
+
+	if (!choice_request(choice, kind, node, &request, why))
+		return false;
+	caller_cause(what, request.cause, sizeof(request.cause));
+	if (!inquiry_tell(&request, why))
+		return false;
+	table_say(stdout, why->text);
+	/* After a forced promotion the new primary has no standbys yet, so do
+	 * not wait for them. */
+	return follow_handover(&handover,
+	    kind == REQUEST_FORCE ? HANDOVER_NAMED : HANDOVER_DONE,
+	    choice->name, timeout_s, why);
+}
 
 /* How long to retry, and the interval. */
 #define RETRY_MS    5000

@@ -1,16 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * switch_over.h - requests a switchover, and waits until the new primary
- * acknowledges commits.
+ * switch_over.h - requests a switchover or a forced promotion, and waits for
+ * the new primary.
  */
 #ifndef CLI_ADMIN_SWITCH_OVER_H
 #define CLI_ADMIN_SWITCH_OVER_H
 
 #include <stdbool.h>
 
+#include "keeper/api/request.h"
+
 struct choice;
 struct json_value;
 struct why;
+
+/* Requests the promotion of a node, and waits until it is the primary.
+ * kind: REQUEST_SWITCHOVER, or REQUEST_FORCE for a node that may lack
+ * acknowledged commits. what: the command line, for the history.  Returns false
+ * and sets *why on failure. */
+bool ask_promotion(const struct choice *choice, enum request_kind kind,
+    const char *node, const char *what, unsigned timeout_s, struct why *why);
 
 /* For interrupt_advise(). */
 #define SWITCH_OVER_CONTINUES                                                  \

@@ -3,14 +3,16 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/types.h>
 #include <unistd.h>
 
 #include "cli/progress.h"
-#include "cli/restore/restore_filter.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
+#include "cpg/link/ring_filter.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
@@ -19,6 +21,7 @@
 #include "gauss/files/last_run.h"
 #include "gauss/files/owner_directory.h"
 #include "gauss/files/owner_file.h"
+#include "gauss/files/recovery_note.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/owner_euid.h"
@@ -29,9 +32,53 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
+/*
+ * A packet filter keeps other local users from the recovering server. openGauss
+ * must listen on some address, and admits a replication client from that same
+ * address whatever pg_hba.conf says.
+ */
+
+#define NFT_MS 20000
+#define TABLE  "table inet gaussha_restore"
+/* nft fails if it has to delete a table that does not exist. */
+#define NO_TABLE "add " TABLE "\ndelete " TABLE "\n"
+
+/* Closes the port and the next one to all but root and the owner. The rules
+ * outlive this process, as the server does, and the keeper has them too. */
+static bool
+restore_filter_set(unsigned port, uid_t owner, struct why *why)
+{
+	const struct recovery_note note = { port, owner };
+	int result = recovery_note_write(&note);
+	char text[512];
+	struct why error;
+
+	snprintf(text, sizeof(text),
+	    NO_TABLE TABLE
+	    " {\nchain output {\ntype filter hook output priority 0\n"
+	    "meta skuid { 0, %u } return\n"
+	    "ip daddr 127.0.0.1 tcp dport %u-%u reject with tcp reset\n}\n}\n",
+	    (unsigned)owner, port, port + 1);
+	if (result < 0)
+		why_set(&error, "the note for the keeper cannot be written: %s",
+		    strerror(-result));
+	else if (ring_filter_set_within(text, NFT_MS, &error))
+		return true;
+	why_set(why, "other users cannot be kept from the recovery: %.400s",
+	    error.text);
+	return false;
+}
+
+static void
+restore_filter_clear(void)
+{
+	recovery_note_remove();
+	(void)ring_filter_set_within(NO_TABLE, NFT_MS, NULL);
+}
+
 #define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"
-#define PORT    29400 /* see restore_filter.h */
+#define PORT    29400 /* see restore_filter_set() */
 
 #define NO_USER ((uid_t)-1)
 

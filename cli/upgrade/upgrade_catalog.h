@@ -7,11 +7,18 @@
 #define CLI_UPGRADE_UPGRADE_CATALOG_H
 
 #include <stdbool.h>
+#include <stdio.h>
 
 #include "gauss/upgrade_state.h"
 
 struct instance;
 struct why;
+
+/* Prints gsql's commands that run the phase's scripts, in order, from
+ * GAUSSHOME. is_main: for the database postgres, which has scripts of its own.
+ */
+void upgrade_scripts_include(const struct instance *instance,
+    struct upgrade_state state, bool is_main, FILE *out);
 
 /* Checks that the disk has room for the scripts, that gsql can connect, and
  * that the new programs have the libraries of all functions. */

@@ -11,14 +11,14 @@
 
 #include <stdbool.h>
 
+struct arguments;
+struct why;
+
 #define UPGRADE_TASK_REPORT  "report"
 #define UPGRADE_TASK_VERIFY  "verify" /* could the node enter this state? */
 #define UPGRADE_TASK_MODE    "mode"
 #define UPGRADE_TASK_SCRIPTS "scripts"
 #define UPGRADE_TASK_FINISH  "finish"
-
-struct arguments;
-struct why;
 
 /* Carries out --archive. */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);

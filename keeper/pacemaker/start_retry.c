@@ -4,12 +4,23 @@
 #include "keeper/database.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/decide_score.h"
-#include "keeper/pacemaker/decide_start_retry.h"
 #include "keeper/pacemaker/score_facts.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+
+bool
+decide_start_retry(const struct start_retry_facts *facts)
+{
+	if (facts->has_primary ? facts->may_be_reloaded
+			       : facts->has_other_candidate)
+		return false;
+	return facts->took_ms < START_RETRY_SLOW_MS &&
+	       facts->failed_ms >= START_RETRY_PAUSE_MS &&
+	       facts->waited_ms >= START_RETRY_PAUSE_MS &&
+	       facts->waited_ms < START_RETRY_GIVE_UP_MS;
+}
 
 #define TOOLS_MS 20000
 

@@ -1,15 +1,68 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * commit_watch.h - watches whether this primary's commits wait, and gathers the
- * facts for decide_handover.h.
+ * commit_watch.h - watches whether this primary's commits wait, and hands its
+ * role over if that helps.
  */
 #ifndef KEEPER_PROMOTION_COMMIT_WATCH_H
 #define KEEPER_PROMOTION_COMMIT_WATCH_H
 
-#include "keeper/promotion/decide_handover.h"
+#include "keeper/promotion/decide_promotion.h"
 #include "keeper/replication/decide_commit_wait.h"
+#include "lib/moment.h"
 
 struct database;
+
+/*
+ * Should a primary whose commits wait give up its role?
+ *
+ * Only if that helps: too few healthy standbys get its WAL, one of them may be
+ * promoted, and enough others reach that one's replication port. The verdict
+ * only lowers a score. The successor needs an ordinary grant.
+ */
+
+/* How long the conditions must hold without a break: if probes of the primary's
+ * port fail, if only the streams fail, if they stay open but bring nothing, and
+ * after a handover that ended with the same primary. */
+#define HANDOVER_PROBED_MS   8000
+#define HANDOVER_UNPROBED_MS 20000
+#define HANDOVER_STARVED_MS  45000
+#define HANDOVER_AGAIN_MS    300000
+
+struct handover_standby {
+	bool is_healthy;      /* it answers, is not sick and needs no rebuild */
+	bool may_acknowledge; /* neither cascaded nor in never_sync */
+	bool streams;         /* according to the primary and to itself */
+	bool wants_wal;       /* replay does not keep it from connecting */
+	bool replayed_all;
+	bool fails_probe; /* of its replication path to the primary */
+	/* It reaches the replication port of the standby with this index. */
+	bool reaches[PARTITION_NODES_MAX];
+};
+
+struct handover_facts {
+	/* The candidates are the standbys, with their reported positions. */
+	struct promotion_facts world;
+	struct handover_standby standbys[PARTITION_NODES_MAX]; /* same order */
+	struct candidate primary; /* as it would be after its demotion */
+	unsigned nneeded;         /* standbys that a primary needs: 1 or more */
+	bool has_tried;           /* a handover ended with this primary */
+};
+
+/* What was observed while commits wait. Starts as zeros. */
+struct handover {
+	struct handover_stream {
+		uint32_t node;
+		struct lsn highest;
+		/* Since its WAL last grew: the stream has broken, and the
+		 * standby has wanted WAL afterwards. */
+		bool has_broken, has_retried;
+	} streams[PARTITION_NODES_MAX];
+	struct moment probed_since, unprobed_since, starved_since;
+};
+
+/* Call it regularly while commits wait for WAL to reach the standbys. */
+bool decide_handover(struct handover *handover,
+    const struct handover_facts *facts, struct moment now);
 
 struct commit_watch {
 	unsigned nseen; /* the last observation that was judged */

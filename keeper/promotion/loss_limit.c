@@ -1,11 +1,167 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/loss_limit.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "fencing/lease.h"
+#include "fencing/lease_time.h"
 #include "keeper/database.h"
-#include "keeper/promotion/loss_watch.h"
+#include "keeper/peers.h"
+
+#define BEGIN  HISTORY_LAG
+#define MIDDLE " bytes of reported WAL, and at most "
+#define END    " s of later commits"
+
+void
+loss_cause_write(const struct loss *loss, char ret_cause[HISTORY_CAUSE_MAX])
+{
+	int64_t tenths = (loss->unreported_ms + 99) / 100;
+
+	snprintf(ret_cause, HISTORY_CAUSE_MAX,
+	    BEGIN "%" PRIu64 MIDDLE "%" PRId64 ".%d" END, loss->bytes,
+	    tenths / 10, (int)(tenths % 10));
+}
+
+bool
+loss_cause_read(const char *cause, struct loss *ret_loss)
+{
+	char again[HISTORY_CAUSE_MAX];
+	unsigned seconds, tenths;
+	struct loss loss;
+
+	if (sscanf(cause, BEGIN "%10" SCNu64 MIDDLE "%7u.%1u", &loss.bytes,
+		&seconds, &tenths) != 3)
+		return false;
+	loss.unreported_ms = (int64_t)seconds * 1000 + (int64_t)tenths * 100;
+	/* sscanf() also accepts signs and blanks, and ignores the end. Ended
+	 * sessions may follow after a semicolon. */
+	loss_cause_write(&loss, again);
+	if (strcspn(cause, ";") != strlen(again) ||
+	    strncmp(again, cause, strlen(again)) != 0)
+		return false;
+	*ret_loss = loss;
+	return true;
+}
+
+static void
+forget_primary(struct loss_watch *watch)
+{
+	memset(watch, 0, sizeof(*watch));
+}
+
+/* Only a primary with max_lag_bytes reports the age of its position. */
+static bool
+is_of_primary(const struct report *report)
+{
+	return report_has_position(report) && report->role == ROLE_PRIMARY &&
+	       report->lsn_age_ms != 0;
+}
+
+static void
+note_primary(
+    struct loss_watch *watch, const struct report *report, struct moment now)
+{
+	struct member data = report_data(report);
+
+	if (!rule_same_data(&watch->last.owner, &data) ||
+	    watch->last.position.term != report->term)
+		forget_primary(watch);
+	watch->last.owner = data;
+	watch->last.position = (struct position){ report->term, report->lsn };
+	watch->read_at = moment_after(now, -(int64_t)report->lsn_age_ms);
+}
+
+static void
+note_follower(struct loss_report *last, const struct report *report)
+{
+	unsigned i = 0;
+
+	if (!report_has_position(report) || !report->receiving ||
+	    report->term != last->position.term)
+		return;
+	while (i < last->nfollowers && last->followers[i].node != report->node)
+		i++;
+	if (i == RULE_MEMBERS_MAX)
+		return;
+	if (i == last->nfollowers)
+		last->nfollowers++;
+	last->followers[i] = report_data(report);
+}
+
+/*
+ * A primary that is reported to have stopped is forgotten: its node still has
+ * all commits, so neither a planned stop nor a crash of the server loses any.
+ * If the server only does not answer, the last position stays and grows old.
+ */
+void
+loss_watch_on_report(
+    struct loss_watch *watch, const struct report *report, struct moment now)
+{
+	bool is_owner = report->node == watch->last.owner.node;
+
+	if (is_of_primary(report) &&
+	    (is_owner || report->term > watch->last.position.term))
+		note_primary(watch, report, now);
+	else if (is_owner && (!report->running || report->answered))
+		forget_primary(watch);
+	if (report->node != watch->last.owner.node) {
+		note_follower(&watch->last, report);
+		return;
+	}
+	watch->last.is_guarded =
+	    report->leased && report->watchdog == WATCHDOG_ARMED;
+	watch->view = 0;
+}
+
+void
+loss_watch_on_view(struct loss_watch *watch, const struct record *record,
+    enum loss_view view, struct moment now)
+{
+	/* During a pause a primary runs without lease and watchdog. */
+	if (record->paused) {
+		forget_primary(watch);
+	} else if (view == LOSS_VIEW_NONE ||
+		   record_has_member(record, watch->last.owner.node)) {
+		watch->view = 0;
+	} else if (watch->view != record->view) {
+		watch->view = record->view;
+		watch->excluded_at = now;
+	}
+	watch->was_lent =
+	    watch->view != 0 && (watch->was_lent || view == LOSS_VIEW_LENT);
+}
+
+/* The age of a current report, one T_wait to detect the loss and form a view,
+ * and one for the lease. */
+int64_t
+loss_watch_most_ms(int64_t wait_ms)
+{
+	return REPORT_OLD_MS + 2 * wait_ms;
+}
+
+/*
+ * The primary may have committed at any time before this view, and a lent vote
+ * may have renewed its lease without any member's knowledge. Both waits include
+ * a margin of a second, which also covers the delivery of the report.
+ */
+void
+loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
+    struct moment lease_over, struct moment now, struct loss_facts *ret_facts)
+{
+	struct moment end = moment_after(watch->excluded_at,
+	    watch->was_lent ? wait_ms : LEASE_TIME_MARGIN_MS);
+
+	if (moment_between_ms(end, lease_over) > 0)
+		end = lease_over;
+	*ret_facts = (struct loss_facts){
+		.last = watch->last,
+		.is_ended = watch->view != 0 && moment_left_ms(end, now) == 0,
+		.unreported_ms = moment_between_ms(watch->read_at, end),
+		.most_ms = loss_watch_most_ms(wait_ms),
+	};
+}
 
 void
 loss_limit_report(

@@ -8,11 +8,71 @@
 
 #include <stdint.h>
 
+#include "keeper/promotion/decide_loss.h"
+#include "keeper/record/history.h"
 #include "lib/moment.h"
 
 struct database;
 struct loss_facts;
+struct record;
 struct report;
+
+/*
+ * The loss of a takeover is stored as the cause in its history entry.
+ *
+ * The cause is the only part of an entry that keepers of earlier releases and
+ * the metadatabase store and pass on. So its wording must not change.
+ */
+
+/* The time is rounded up to a tenth of a second. */
+void loss_cause_write(
+    const struct loss *loss, char ret_cause[HISTORY_CAUSE_MAX]);
+
+/* Returns false for any other cause. */
+bool loss_cause_read(const char *cause, struct loss *ret_loss);
+
+/*
+ * The watch remembers the primary's last report, for decide_loss().
+ *
+ * Pure; the clock is an argument. Nothing is stored on disk, because a keeper
+ * that was restarted cannot know what the primary has done meanwhile.
+ */
+
+/* All zero: nothing is known. */
+struct loss_watch {
+	struct loss_report last;
+	struct moment read_at; /* of the position, by this node's clock */
+	/* The active view that excludes the primary's node, and when it was
+	 * first seen; 0: there is none. */
+	uint64_t view;
+	struct moment excluded_at;
+	bool was_lent; /* it has been LOSS_VIEW_LENT */
+};
+
+enum loss_view {
+	LOSS_VIEW_NONE,
+	LOSS_VIEW_ACTIVE,
+	/* Active with the vote of a quorum device other than the gateway, which
+	 * may have voted for the primary until a moment ago. */
+	LOSS_VIEW_LENT,
+};
+
+/* Must be called for the reports of all nodes. */
+void loss_watch_on_report(
+    struct loss_watch *watch, const struct report *report, struct moment now);
+
+/* Must be called regularly, with the last record and the state of its view. */
+void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
+    enum loss_view view, struct moment now);
+
+/* A takeover may lose commits made up to this long after the primary's last
+ * report. wait_ms is T_wait: lease_time.h. */
+int64_t loss_watch_most_ms(int64_t wait_ms);
+
+/* lease_over is the end of the last lease that this node knows of the primary's
+ * node. */
+void loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
+    struct moment lease_over, struct moment now, struct loss_facts *ret_facts);
 
 /* Adds the parameter and the age of the position to this node's report, if the
  * parameter is set. */

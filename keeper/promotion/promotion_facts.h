@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * promotion_facts.h - builds the input of decide_promotion() from the reports
- * that peers have sent since the candidate requested refusals.
+ * promotion_facts.h - builds the input of decide_promotion() from the peers'
+ * reports. A real promotion uses only those sent since the candidate requested
+ * refusals.
  */
 #ifndef KEEPER_PROMOTION_PROMOTION_FACTS_H
 #define KEEPER_PROMOTION_PROMOTION_FACTS_H
@@ -9,11 +10,19 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "keeper/location.h"
 #include "lib/moment.h"
 
 struct database;
+struct outlook_facts;
 struct promotion_facts;
 struct promotion_verdict;
+struct report;
+struct switchover_facts;
+
+/* Returns the location of the recorded primary according to its last report; if
+ * unknown, the first zone and its city. */
+struct place primary_place_find(const struct database *database);
 
 /* True if all nodes except the old primary's have answered and the promotion is
  * already safe. A dead node then causes no delay. */
@@ -35,11 +44,6 @@ bool promotion_facts_are_fresh(struct database *database);
 void promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *ret_facts);
 
-/* Adds the standbys that have failed to cut their stream from the old primary.
- * The texts point into their reports. */
-void promotion_facts_add_laggards(const struct database *database,
-    struct moment now, struct promotion_facts *facts);
-
 /* True if the promotion only lacks a running standby that has not cut its
  * stream yet. The standby keeps trying, so waiting helps. */
 bool promotion_facts_may_improve(const struct database *database,
@@ -48,5 +52,29 @@ bool promotion_facts_may_improve(const struct database *database,
 
 /* The highest term that any candidate knows. */
 uint64_t promotion_facts_term(const struct promotion_facts *facts);
+
+/*
+ * The next functions simulate a promotion.
+ *
+ * They fill in the input of decide_promotion() from the peers' reports as if
+ * the primary were gone and all standbys had cut their streams. Promotion
+ * scores and `gaussha status` use them.
+ */
+
+/* Simulates the promotion of that node after the loss of the primary. */
+void failover_facts_gather(const struct database *database, uint32_t node,
+    struct moment now, struct promotion_facts *ret_world);
+
+/* True if the node is promoted only when no other can be: by configuration,
+ * because its replay is delayed, paused or blocked, or because a port is
+ * closed. */
+bool failover_facts_is_last(
+    const struct database *database, const struct report *report);
+
+void failover_facts_of_switchover(const struct database *database,
+    uint32_t node, bool is_forced, struct moment now,
+    struct switchover_facts *ret_facts);
+void failover_facts_of_outlook(const struct database *database,
+    struct moment now, struct outlook_facts *ret_facts);
 
 #endif

@@ -9,14 +9,41 @@
 #include "keeper/promotion/promotion_cause.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_status.h"
-#include "keeper/region/region_grant.h"
+#include "keeper/region/region_run.h"
 #include "keeper/replication/decide_sync_names.h"
-#include "keeper/replication/first_rule.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/log.h"
+
+static bool
+was_tried(const struct give_way *state, uint32_t node)
+{
+	for (unsigned i = 0; i < state->ntried; i++)
+		if (state->tried[i] == node)
+			return true;
+	return state->ntried == PARTITION_NODES_MAX;
+}
+
+uint32_t
+decide_give_way(struct give_way *state, const struct give_way_facts *facts,
+    struct moment now)
+{
+	uint32_t node = 0;
+
+	for (unsigned i = 0; i < facts->nidle; i++)
+		if (!was_tried(state, facts->idle[i]))
+			node = facts->idle[i];
+	if (state->term != facts->term)
+		state->since = (struct moment){ 0 };
+	state->term = facts->term;
+	if (moment_lasted_ms(&state->since, node != 0 && !facts->is_rebuilt,
+		now) < GIVE_WAY_MS)
+		return 0;
+	state->tried[state->ntried++] = node;
+	return node;
+}
 
 #define ANSWERS_MS   1000  /* how long a candidate waits for all members */
 #define IMPROVES_MS  10000 /* how long to wait for further refusals */

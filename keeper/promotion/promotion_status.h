@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * promotion_status.h - reports the progress of this node's promotion to agents
- * and to the other parts of the keeper.
+ * promotion_status.h - reports this node's promotion to agents, to the other
+ * parts of the keeper, and in the history.
  */
 #ifndef KEEPER_PROMOTION_PROMOTION_STATUS_H
 #define KEEPER_PROMOTION_PROMOTION_STATUS_H
@@ -10,8 +10,11 @@
 
 #include "keeper/database.h"
 #include "keeper/promotion/promotion.h"
+#include "keeper/record/history.h"
+#include "lib/moment.h"
 
 struct answer;
+struct database;
 
 /* Fills in kind, term and why of the answer. */
 void promotion_status(const struct database *database, struct answer *answer);
@@ -38,5 +41,26 @@ bool promotion_status_may_have_grant(const struct database *database);
 
 /* Translates the step for the lower layers. */
 enum database_grant promotion_status_grant(enum promotion_step step);
+
+/* The next functions describe a promotion for the history. */
+
+/* Finds the reason. Uses that of the requester, asked, if the keepers know no
+ * better one. */
+void promotion_cause_find(const struct database *database, const char *asked,
+    struct moment now, char ret_cause[HISTORY_CAUSE_MAX]);
+
+/* Returns the time at which the last primary was lost, or now if no loss is
+ * known. */
+struct moment promotion_cause_since(
+    const struct database *database, struct moment now);
+
+/* Makes the history entry of this node's promotion, which has ended now. */
+void promotion_cause_entry(const struct database *database, struct moment now,
+    struct promotion_entry *ret_entry);
+
+/* Returns true if the previous primary, from, was on this node, and the
+ * promotion is not forced. */
+bool promotion_cause_is_restart(
+    const struct database *database, const char *from, struct moment now);
 
 #endif

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_run.h - gaussha run, which runs a command on one node that has a
+ * given role.
+ */
+#ifndef CLI_ADMIN_COMMAND_RUN_H
+#define CLI_ADMIN_COMMAND_RUN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/*
+ * All nodes choose the same one, because only lasting properties of a node
+ * count.
+ */
+
+enum run_role {
+	RUN_PRIMARY,
+	RUN_STANDBY,
+	RUN_ANY, /* a standby, or the primary if there is none */
+};
+
+struct run_node {
+	int64_t id;
+	bool is_primary; /* and holds the lease */
+	bool is_standby; /* that answers and is not being rebuilt */
+	/* Configured to be promoted last or never, so that it has time for
+	 * backups. */
+	bool is_spare;
+};
+
+/* Returns the id of the node, or -1 if none has the role. */
+int64_t decide_run(enum run_role role, const struct run_node nodes[], size_t n);
+
+#endif

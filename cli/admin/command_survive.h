@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_survive.h - gaussha survive, which reduces a cluster that has lost
+ * its majority to the remaining nodes.
+ */
+#ifndef CLI_ADMIN_COMMAND_SURVIVE_H
+#define CLI_ADMIN_COMMAND_SURVIVE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/settings.h"
+#include "cli/setup/import_plan.h"
+
+struct why;
+
+/* Removes nodes from the text of corosync.conf, and leaves the rest unchanged.
+ * names are names of nodes or, for a node without one, its first address.
+ * Returns false and sets *why if a node is not found, or the result does not
+ * fit. */
+bool nodelist_cut(const char *text, const char *const names[], unsigned nnames,
+    char *ret_text, size_t size, struct why *why);
+
+/* The plan has the lost nodes, and the commands that remove them. */
+
+struct survive_node {
+	char name[SETTINGS_NAME_MAX];
+	unsigned naddresses;
+	/* pointing into the settings */
+	const char *addresses[SETTINGS_LINKS_MAX];
+	bool is_here;
+	bool is_listed; /* in corosync.conf */
+};
+
+struct survive_plan {
+	unsigned nnodes;
+	struct survive_node nodes[SETTINGS_NODES_MAX];
+	struct why lost, left; /* "n1 and n3" */
+	/* Only one node remains.  It has to remove the others from its
+	 * corosync.conf after the first step. */
+	bool is_alone;
+	bool is_reduced; /* Corosync runs without the lost nodes already */
+	struct import_plan steps;
+};
+
+struct survive_facts {
+	const struct settings *running; /* corosync's nodelist and members */
+	const struct settings *file;    /* corosync.conf */
+	const char *resource;           /* of the database */
+	const char *unfinished;         /* see survive_note_read() */
+};
+
+/* Returns false and sets *why if no node is lost. */
+bool survive_plan_make(const struct survive_facts *facts,
+    struct survive_plan *ret_plan, struct why *why);
+
+#endif
