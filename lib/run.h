@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * run.h - starts child processes; all code uses these functions for that.
+ * run.h - runs another program with a deadline, or starts it detached. To run a
+ * function in a child, see worker.h and background_task.h; some modules also
+ * call fork() themselves.
  *
  * No shell is involved. The child leads a new process group, and a new session
  * without a terminal if it runs as another user. At the deadline the group
@@ -11,13 +13,29 @@
 #ifndef LIB_RUN_H
 #define LIB_RUN_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
 #include "lib/moment.h"
 
+struct run;
 struct why;
+
+struct program_home_stranger {
+	char path[PATH_MAX + 16];
+	uid_t uid;
+};
+
+/*
+ * Checks the directory home, its bin and lib, and the program in its bin.
+ * Returns false and the first of them that belongs to a local account other
+ * than root and uid, because this account could then run any program as uid.
+ * Missing files and owners without an account are accepted.
+ */
+bool program_home_is_safe(const char *home, const char *program, uid_t uid,
+    struct program_home_stranger *ret_stranger);
 
 #define RUN_OUTPUT_MAX 16384
 

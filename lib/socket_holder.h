@@ -12,6 +12,8 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+struct why;
+
 struct socket_holder {
 	pid_t pid;
 	uid_t uid;
@@ -25,5 +27,12 @@ int socket_holder_of(int fd, struct socket_holder *ret_holder);
 
 /* True for processes of root, and of the caller's own user. */
 bool socket_holder_is_trusted(const struct socket_holder *holder);
+
+/* The reason if Pacemaker does not run. */
+#define TOOL_SOCKETS_STOPPED "pacemaker does not run"
+
+/* Returns false if the command runs a tool of Corosync or Pacemaker while
+ * another user has the name of one of its sockets. */
+bool tool_sockets_are_safe(const char *const argv[], struct why *why);
 
 #endif

@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "lib/inherited.h"
+#include "lib/process.h"
 #include "lib/why.h"
 
 pid_t

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <string.h>
 #include <sys/types.h>
 
 struct why;
@@ -35,5 +36,34 @@ enum worker_heard { WORKER_NOTHING, WORKER_MESSAGE, WORKER_GONE };
 
 /* Does not block. After WORKER_GONE: stop the child and start another. */
 enum worker_heard worker_receive(int fd, void *ret_message, size_t nmessage);
+
+/*
+ * The helpers below check values in a struct that another process has filled
+ * in. A worker may have fewer rights than the keeper, or parse packets of other
+ * machines. If it is compromised, its answers must not make the keeper access
+ * invalid memory.
+ */
+
+/* Terminates the text in a char array. */
+#define UNTRUSTED_END_TEXT(array) ((array)[sizeof(array) - 1] = '\0')
+
+/* Converts any byte except 0 to true. A bool from another process may contain
+ * neither 0 nor 1. */
+static inline void
+untrusted_read_flag(bool *flag)
+{
+	unsigned char byte;
+
+	memcpy(&byte, flag, sizeof(byte));
+	*flag = byte != 0;
+}
+
+/* Valid values are 0 to last. Another release may send higher ones, which
+ * become unknown. */
+static inline unsigned
+untrusted_enumerator(unsigned value, unsigned last, unsigned unknown)
+{
+	return value <= last ? value : unknown;
+}
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/descendants.h"
+#include "lib/process.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -7,11 +7,104 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include "lib/moment.h"
+
+/* Missing in headers older than Linux 5.9; the number is the same on all
+ * architectures. */
+#ifndef SYS_close_range
+#define SYS_close_range 436
+#endif
+
+void
+inherited_signals_reset(void)
+{
+	sigset_t none;
+
+	for (int i = 1; i < NSIG; i++)
+		signal(i, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
+/* For a kernel without close_range(). */
+static void
+close_each_from(int first)
+{
+	DIR *dir = opendir("/proc/self/fd");
+	struct dirent *entry;
+
+	if (dir == NULL)
+		return;
+	while ((entry = readdir(dir)) != NULL) {
+		int fd = atoi(entry->d_name);
+
+		if (fd >= first && fd != dirfd(dir))
+			close(fd);
+	}
+	closedir(dir);
+}
+
+void
+inherited_close_from(int first)
+{
+	if (syscall(SYS_close_range, first, ~0U, 0) != 0)
+		close_each_from(first);
+}
+
+void
+scheduling_end_oom_protection(void)
+{
+	FILE *file = fopen("/proc/self/oom_score_adj", "r+e");
+	int adjustment;
+
+	if (file == NULL)
+		return;
+	if (fscanf(file, "%d", &adjustment) == 1 && adjustment < 0) {
+		rewind(file);
+		fputs("0", file);
+	}
+	fclose(file);
+}
+
+void
+scheduling_end_priority(void)
+{
+	if (getpriority(PRIO_PROCESS, 0) >= 0)
+		return;
+	scheduling_end_oom_protection();
+	(void)setpriority(PRIO_PROCESS, 0, 0);
+}
+
+/* More than any call in a daemon's main loop needs. */
+#define STACK_BYTES (512 * 1024)
+
+/*
+ * A locked stack cannot grow beyond RLIMIT_MEMLOCK in a process without
+ * CAP_IPC_LOCK, as in many containers: the kernel kills the process. So the
+ * stack gets its size before it is locked.
+ */
+static void __attribute__((noinline)) grow_stack(void)
+{
+	volatile char stack[STACK_BYTES];
+
+	stack[0] = 0;
+	(void)stack[0];
+}
+
+bool
+locked_memory_begin(void)
+{
+	grow_stack();
+	return mlockall(MCL_CURRENT | MCL_ONFAULT) == 0;
+}
 
 #define FAMILY_MAX 1024
 #define KILLED_MS  1000

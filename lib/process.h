@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * process.h - controls a process's signals, descriptors, priority, memory and
+ * descendants.
+ */
+#ifndef LIB_PROCESS_H
+#define LIB_PROCESS_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+/*
+ * These reset what a child process inherits and must not keep. Use them between
+ * fork and exec, or in a child without exec.
+ */
+
+/* Restores the default for all signals, and unblocks them. */
+void inherited_signals_reset(void);
+
+/* Closes all descriptors from `first` on. */
+void inherited_close_from(int first);
+
+/*
+ * These give up what a daemon of high priority has, for programs that another
+ * user could replace.
+ */
+
+/* Ends the protection from the kernel's OOM killer. Needs the rights of root,
+ * or a process that has not changed its user. */
+void scheduling_end_oom_protection(void);
+
+/* Ends a priority above the normal one, and then also that protection. A
+ * database that is started with normal priority keeps what an administrator has
+ * set for it. */
+void scheduling_end_priority(void);
+
+/*
+ * Locks the memory that is mapped now, so that it is not swapped out; pages
+ * that are never used are not loaded. Returns false if the kernel does not
+ * allow it.
+ */
+bool locked_memory_begin(void);
+
+/*
+ * To end all processes below one, a signal to a child's process group is not
+ * enough: su starts its command in a new session, and passes SIGTERM to the
+ * shell only.
+ */
+
+/*
+ * Sends SIGTERM to the descendants of this process, and SIGKILL to those that
+ * still run after grace_ms.  Returns when they have exited, or a second after
+ * SIGKILL.  Reaps none.  A daemon whose parent has exited is no descendant.
+ * Safe in a signal handler, but not reentrant.
+ */
+void descendants_end(pid_t ancestor, int grace_ms);
+
+#endif
