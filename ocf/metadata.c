@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "ocf/metadata.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include <libxml/xmlwriter.h>
@@ -26,14 +27,14 @@ struct sheet {
 };
 
 static void
-begin(struct sheet *sheet, const char *element)
+begin_element(struct sheet *sheet, const char *element)
 {
 	if (xmlTextWriterStartElement(sheet->writer, BAD_CAST element) < 0)
 		sheet->well = false;
 }
 
 static void
-end(struct sheet *sheet)
+end_element(struct sheet *sheet)
 {
 	if (xmlTextWriterEndElement(sheet->writer) < 0)
 		sheet->well = false;
@@ -66,7 +67,7 @@ attribute_number(
 }
 
 static void
-text(struct sheet *sheet, const char *what)
+write_text(struct sheet *sheet, const char *what)
 {
 	if (!is_text(what) ||
 	    xmlTextWriterWriteString(sheet->writer, BAD_CAST what) < 0)
@@ -77,10 +78,10 @@ text(struct sheet *sheet, const char *what)
 static void
 describe(struct sheet *sheet, const char *element, const char *what)
 {
-	begin(sheet, element);
+	begin_element(sheet, element);
 	set_attribute(sheet, "lang", "en");
-	text(sheet, what);
-	end(sheet);
+	write_text(sheet, what);
+	end_element(sheet);
 }
 
 /* Uses only types that the DTD, OCF 1.1 and pcs all support. Each of "time",
@@ -109,25 +110,25 @@ describe_parameter(struct sheet *sheet, const struct param *row)
 	char values[256];
 
 	param_describe_values(row, values, sizeof(values));
-	begin(sheet, "longdesc");
+	begin_element(sheet, "longdesc");
 	set_attribute(sheet, "lang", "en");
-	text(sheet, row->brief);
-	text(sheet, ".  ");
-	text(sheet, row->advice);
-	text(sheet, values);
+	write_text(sheet, row->brief);
+	write_text(sheet, ".  ");
+	write_text(sheet, row->advice);
+	write_text(sheet, values);
 	if (row->fallback != NULL && row->fallback[0] != '\0') {
-		text(sheet, " Default: ");
-		text(sheet, row->fallback);
-		text(sheet, ".");
+		write_text(sheet, " Default: ");
+		write_text(sheet, row->fallback);
+		write_text(sheet, ".");
 	}
-	end(sheet);
+	end_element(sheet);
 	describe(sheet, "shortdesc", row->brief);
 }
 
 static void
 write_parameter(struct sheet *sheet, const struct param *row)
 {
-	begin(sheet, "parameter");
+	begin_element(sheet, "parameter");
 	set_attribute(sheet, "name", row->name);
 	set_attribute(sheet, "required", row->fallback == NULL ? "1" : "0");
 	/* OCF 1.1 uses unique-group, older versions use unique. */
@@ -136,18 +137,18 @@ write_parameter(struct sheet *sheet, const struct param *row)
 		set_attribute(sheet, "unique-group", row->name);
 	set_attribute(sheet, "reloadable", row->reloadable ? "1" : "0");
 	describe_parameter(sheet, row);
-	begin(sheet, "content");
+	begin_element(sheet, "content");
 	set_attribute(sheet, "type", content_type(row->type));
 	if (row->fallback != NULL)
 		set_attribute(sheet, "default", row->fallback);
-	end(sheet);
-	end(sheet);
+	end_element(sheet);
+	end_element(sheet);
 }
 
 static void
 write_action(struct sheet *sheet, const struct agent_action *action)
 {
-	begin(sheet, "action");
+	begin_element(sheet, "action");
 	set_attribute(sheet, "name", action->name);
 	attribute_number(sheet, "timeout", action->timeout_s, "s");
 	if (action->interval_s != 0)
@@ -156,29 +157,29 @@ write_action(struct sheet *sheet, const struct agent_action *action)
 		attribute_number(sheet, "depth", action->depth, "");
 	if (action->role != NULL)
 		set_attribute(sheet, "role", action->role);
-	end(sheet);
+	end_element(sheet);
 }
 
 static void
 write_agent(struct sheet *sheet, const struct agent *agent)
 {
-	begin(sheet, "resource-agent");
+	begin_element(sheet, "resource-agent");
 	set_attribute(sheet, "name", agent->name);
 	set_attribute(sheet, "version", agent->version);
-	begin(sheet, "version"); /* version of OCF */
-	text(sheet, "1.1");
-	end(sheet);
+	begin_element(sheet, "version"); /* version of OCF */
+	write_text(sheet, "1.1");
+	end_element(sheet);
 	describe(sheet, "longdesc", agent->advice);
 	describe(sheet, "shortdesc", agent->brief);
-	begin(sheet, "parameters");
+	begin_element(sheet, "parameters");
 	for (size_t i = 0; i < agent->nparams; i++)
 		write_parameter(sheet, &agent->params[i]);
-	end(sheet);
-	begin(sheet, "actions");
+	end_element(sheet);
+	begin_element(sheet, "actions");
 	for (size_t i = 0; i < agent->nactions; i++)
 		write_action(sheet, &agent->actions[i]);
-	end(sheet);
-	end(sheet);
+	end_element(sheet);
+	end_element(sheet);
 }
 
 static bool
@@ -212,4 +213,144 @@ metadata_print(const struct agent *agent, FILE *out)
 		       fflush(out) == 0;
 	xmlBufferFree(buffer);
 	return well;
+}
+
+/* Escapes characters that have a meaning for roff: backslashes, hyphens, and
+ * requests at the beginning of a line. */
+static void
+put_text(FILE *out, const char *text)
+{
+	bool line_begins = true;
+
+	for (const char *p = text; *p != '\0'; p++) {
+		if (line_begins && (*p == '.' || *p == '\''))
+			fputs("\\&", out);
+		line_begins = *p == '\n';
+		if (*p == '\\')
+			fputs("\\e", out);
+		else if (*p == '-')
+			fputs("\\-", out);
+		else
+			fputc(*p, out);
+	}
+}
+
+/* Returns the position of the last blank in the first `length` bytes, or length
+ * if there is none. */
+static size_t
+last_blank(const char *text, size_t length)
+{
+	for (size_t i = length; i > 0; i--)
+		if (text[i] == ' ')
+			return i;
+	return length;
+}
+
+/* Paragraphs are separated by an empty line in the text, and by break_with in
+ * roff. */
+static void
+put_paragraphs(FILE *out, const char *text, const char *break_with)
+{
+	char line[512];
+
+	while (*text != '\0') {
+		size_t length = strcspn(text, "\n");
+
+		/* Split a long line; roff joins the pieces. */
+		if (length >= sizeof(line))
+			length = last_blank(text, sizeof(line) - 1);
+		memcpy(line, text, length);
+		line[length] = '\0';
+		put_text(out, line);
+		fputc('\n', out);
+		text += length;
+		text += *text == ' ' || *text == '\n';
+		if (*text == '\n')
+			fprintf(out, "%s\n", break_with);
+		text += strspn(text, "\n");
+	}
+}
+
+static void
+put_upper(FILE *out, const char *text)
+{
+	for (const char *p = text; *p != '\0'; p++)
+		fputc(toupper((unsigned char)*p), out);
+}
+
+static void
+put_head(FILE *out, const struct agent *agent)
+{
+	fputs(".TH OCF_GAUSSHA_", out);
+	put_upper(out, agent->name);
+	fprintf(out, " 7 \"\" \"GaussHA %s\" \"OCF resource agents\"\n",
+	    agent->version);
+	fprintf(out, ".SH NAME\nocf_gaussha_%s \\- ", agent->name);
+	put_text(out, agent->brief);
+	fputs("\n.SH SYNOPSIS\n.B pcs resource create\n.I name\n", out);
+	fprintf(out, ".B ocf:gaussha:%s\n", agent->name);
+	for (size_t i = 0; i < agent->nparams; i++)
+		if (agent->params[i].fallback == NULL)
+			fprintf(out, ".BI %s= value\n", agent->params[i].name);
+	fputs(".RI [ parameter = value \\&...]\n", out);
+	fputs(".SH DESCRIPTION\n", out);
+	put_paragraphs(out, agent->advice, ".PP");
+}
+
+static void
+put_parameter(FILE *out, const struct param *row)
+{
+	char values[256];
+
+	fprintf(out, ".TP\n.B %s\n", row->name);
+	put_text(out, row->brief);
+	fputs(".\n.IP\n", out);
+	put_paragraphs(out, row->advice, ".IP");
+	param_describe_values(row, values, sizeof(values));
+	if (values[0] != '\0') {
+		put_text(out, values + 1);
+		fputc('\n', out);
+	}
+	if (row->fallback == NULL) {
+		fputs(".br\nRequired.\n", out);
+	} else if (row->fallback[0] != '\0') {
+		fputs(".br\nDefault: ", out);
+		put_text(out, row->fallback);
+		fputs(".\n", out);
+	}
+	if (row->unique)
+		fputs("Must differ from every other resource's.\n", out);
+	if (row->reloadable)
+		fputs("A change takes effect without a restart.\n", out);
+}
+
+static void
+put_action(FILE *out, const struct agent_action *action)
+{
+	fputs(".TP\n.B ", out);
+	put_text(out, action->name);
+	fprintf(out, "\ntimeout %u s", action->timeout_s);
+	if (action->interval_s != 0)
+		fprintf(out, ", interval %u s", action->interval_s);
+	if (action->depth != 0)
+		fprintf(out, ", OCF_CHECK_LEVEL %u", action->depth);
+	if (action->role != NULL)
+		fprintf(out, ", role %s", action->role);
+	fputc('\n', out);
+}
+
+bool
+manpage_print(const struct agent *agent, FILE *out)
+{
+	put_head(out, agent);
+	fputs(".SH PARAMETERS\n", out);
+	for (size_t i = 0; i < agent->nparams; i++)
+		put_parameter(out, &agent->params[i]);
+	fputs(".SH ACTIONS\nSuggested timeouts and intervals:\n", out);
+	for (size_t i = 0; i < agent->nactions; i++)
+		put_action(out, &agent->actions[i]);
+	fputs(".SH SEE ALSO\n.BR pcs (8),\n.BR crm_mon (8),\n"
+	      ".BR crm_resource (8)\n",
+	    out);
+	return fflush(out) == 0 && ferror(out) == 0;
 }

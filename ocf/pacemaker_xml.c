@@ -1,12 +1,48 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/fence_history.h"
+#include "ocf/pacemaker_xml.h"
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "ocf/element.h"
+/* at points to the '<' of the element. Returns false if it has no such
+ * attribute, or if the value does not fit. */
+static bool
+element_attribute(
+    const char *at, const char *name, char *ret_value, size_t size)
+{
+	const char *end = strchr(at, '>');
+	char key[32];
+	const char *value, *close;
+	size_t n;
+
+	snprintf(key, sizeof(key), " %s=\"", name);
+	value = strstr(at, key);
+	if (value == NULL || end == NULL || value > end)
+		return false;
+	value += strlen(key);
+	close = strchr(value, '"');
+	if (close == NULL || close > end)
+		return false;
+	n = (size_t)(close - value);
+	if (n >= size)
+		return false;
+	memcpy(ret_value, value, n);
+	ret_value[n] = '\0';
+	return true;
+}
+
+/* Returns true if the attribute has exactly this value. */
+static bool
+element_has(const char *at, const char *name, const char *value)
+{
+	char found[256];
+
+	return element_attribute(at, name, found, sizeof(found)) &&
+	       strcmp(found, value) == 0;
+}
 
 #define EVENT "<fence_event "
 
@@ -115,4 +151,62 @@ fence_history_newest(const char *xml, const char *node)
 			newest = when_s;
 	}
 	return newest;
+}
+
+#define DC       "<current_dc "
+#define NODE     "<node "
+#define RESOURCE "<resource "
+
+/* Returns true if the cluster has a DC. Otherwise crm_mon shows the
+ * configuration of a single node, which may be outdated. */
+static bool
+has_dc(const char *xml)
+{
+	const char *at = strstr(xml, DC);
+
+	return at != NULL && element_has(at, "present", "true");
+}
+
+static bool
+is_in_maintenance(const char *xml, const char *node)
+{
+	for (const char *at = xml; (at = strstr(at, NODE)) != NULL;
+	     at += strlen(NODE))
+		if (element_has(at, "name", node) &&
+		    element_has(at, "maintenance", "true"))
+			return true;
+	return false;
+}
+
+/* Matches "db", and "db:0" in a clone with numbered instances. */
+static bool
+is_instance(const char *at, const char *resource)
+{
+	size_t n = strlen(resource);
+	char id[256];
+
+	return element_attribute(at, "id", id, sizeof(id)) &&
+	       strncmp(id, resource, n) == 0 && (id[n] == '\0' || id[n] == ':');
+}
+
+enum maintenance
+maintenance_read(const char *xml, const char *resource, const char *primary)
+{
+	enum maintenance found = MAINTENANCE_UNKNOWN;
+
+	if (!has_dc(xml))
+		return MAINTENANCE_UNKNOWN;
+	for (const char *at = xml; (at = strstr(at, RESOURCE)) != NULL;
+	     at += strlen(RESOURCE)) {
+		if (!is_instance(at, resource))
+			continue;
+		if (!element_has(at, "managed", "false"))
+			found = MAINTENANCE_OFF;
+		else if (found == MAINTENANCE_UNKNOWN)
+			found = MAINTENANCE_ON;
+	}
+	if (found == MAINTENANCE_OFF && primary[0] != '\0' &&
+	    is_in_maintenance(xml, primary))
+		return MAINTENANCE_ON;
+	return found;
 }
