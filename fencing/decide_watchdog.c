@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fencing/decide_watchdog.h"
 
+#include <stddef.h>
+#include <string.h>
+
 #include "fencing/lease_time.h"
 #include "lib/why.h"
 
@@ -125,4 +128,233 @@ decide_watchdog_why(const struct watchdog_facts *facts,
 		    reason_to_stop(facts));
 		break;
 	}
+}
+
+/* A device in the table below may also reset at its timeout, and a restart of
+ * the keeper must fit into that. */
+#define QUIRK_LEAST_S 3
+
+/* What a driver does not report, from the sources of Linux 6.12. */
+static const struct driver {
+	const char *identity;
+	unsigned stages;  /* the timer runs down so often before the reset */
+	unsigned step_s;  /* the timeout is rounded up to a multiple of this */
+	unsigned least_s; /* shorter timeouts are refused, or unsafe */
+	bool is_tco;      /* a hypervisor may emulate it without the reset */
+	bool has_magic_close, is_alarm_only;
+} drivers[] = {
+	/* The chipset resets at the second expiry. Linux halves the timeout
+	 * only for chipsets of TCO version 1, which no server has today. */
+	{ "iTCO_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
+	/* ACPI's description of a timer, on Intel's chipsets of the same one.
+	 * The driver cannot tell whether the firmware counts both stages. */
+	{ "wdat_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
+	{ "IB700 WDT", 1, 2, QUIRK_LEAST_S, .is_tco = false },
+	/* It announces no options, but keeps running after a close. */
+	{ WATCHDOG_IPMI, 1, 1, LEASE_TIME_WATCHDOG_LEAST_S,
+	    .has_magic_close = true },
+	/* Intel AMT. Older kernels do not show the options in sysfs. */
+	{ "iamt_wdt", 1, 1, LEASE_TIME_WATCHDOG_LEAST_S,
+	    .is_alarm_only = true },
+};
+
+static const struct driver *
+driver_of(const struct watchdog_traits *device)
+{
+	static const struct driver usual = { "", 1, 1,
+		LEASE_TIME_WATCHDOG_LEAST_S, .is_tco = false };
+
+	for (size_t i = 0; i < sizeof(drivers) / sizeof(drivers[0]); i++)
+		if (strcmp(drivers[i].identity, device->identity) == 0)
+			return &drivers[i];
+	return &usual;
+}
+
+unsigned
+decide_watchdog_trust_reset_s(
+    const struct watchdog_traits *device, unsigned timeout_s)
+{
+	const struct driver *driver = driver_of(device);
+	unsigned steps = (timeout_s + driver->step_s - 1) / driver->step_s;
+
+	return steps * driver->step_s * driver->stages;
+}
+
+static unsigned
+least_timeout_s(const struct watchdog_traits *device)
+{
+	unsigned least_s = driver_of(device)->least_s;
+
+	return device->least_s > least_s ? device->least_s : least_s;
+}
+
+unsigned
+decide_watchdog_trust_timeout_s(
+    const struct watchdog_traits *device, unsigned goal_s)
+{
+	const struct driver *driver = driver_of(device);
+	unsigned timeout_s =
+	    goal_s / driver->stages / driver->step_s * driver->step_s;
+	unsigned least_s = least_timeout_s(device);
+
+	if (goal_s == 0)
+		return 0;
+	return timeout_s > least_s ? timeout_s : least_s;
+}
+
+/* The time until the reset: as the device is set, or else at best. */
+static unsigned
+soonest_reset_s(const struct watchdog_traits *device)
+{
+	return decide_watchdog_trust_reset_s(
+	    device, device->timeout_s > 0 ? device->timeout_s
+					  : least_timeout_s(device));
+}
+
+static enum watchdog_trust
+judge(const struct watchdog_traits *device, bool is_virtual, unsigned limit_s)
+{
+	const struct driver *driver = driver_of(device);
+
+	if (driver->is_tco && is_virtual)
+		return TRUST_EMULATED;
+	if (device->is_alarm_only || driver->is_alarm_only)
+		return TRUST_ALARM_ONLY;
+	if (device->is_disarmed)
+		return TRUST_DISARMED;
+	if (device->lacks_magic_close && !driver->has_magic_close)
+		return TRUST_STOPS_AT_CLOSE;
+	if (device->holder[0] != '\0')
+		return TRUST_HELD;
+	if (device->timeout_s > 0 && device->timeout_s < driver->least_s)
+		return TRUST_TOO_QUICK;
+	return soonest_reset_s(device) > limit_s ? TRUST_TOO_SLOW : TRUST_GIVEN;
+}
+
+static void
+explain(const struct watchdog_traits *device, enum watchdog_trust trust,
+    unsigned limit_s, struct why *why)
+{
+	const char *path = device->path;
+
+	switch (trust) {
+	case TRUST_GIVEN:
+		why_set(why, "%s", "");
+		break;
+	case TRUST_EMULATED:
+		why_set(why,
+		    "the watchdog %s (%s) cannot be trusted: in a virtual machine it resets late or never",
+		    path, device->identity);
+		break;
+	case TRUST_ALARM_ONLY:
+		why_set(why,
+		    "the watchdog %s (%s) only raises an alarm, and does not reset the node",
+		    path, device->identity);
+		break;
+	case TRUST_DISARMED:
+		why_set(why,
+		    "the watchdog %s (%s) does not reset the node in time, because its module was loaded with %s",
+		    path, device->identity,
+		    strcmp(device->identity, WATCHDOG_IPMI) == 0
+			? "action=none"
+			: "soft_noboot or soft_reboot_cmd");
+		break;
+	case TRUST_STOPS_AT_CLOSE:
+		why_set(why,
+		    "the watchdog %s stops when the keeper dies, since its driver has no magic close",
+		    path);
+		break;
+	case TRUST_HELD:
+		why_set(why, "the watchdog %s is another program's: %s", path,
+		    device->holder);
+		break;
+	case TRUST_TOO_QUICK:
+		why_set(why,
+		    "the watchdog %s resets the node after %u s already, which a busy host may need",
+		    path, device->timeout_s);
+		break;
+	case TRUST_TOO_SLOW:
+		why_set(why,
+		    "the watchdog %s%s needs %u s to reset the node, and the lease, which follows from corosync's timings, allows %u s at most",
+		    path,
+		    driver_of(device)->stages > 1
+			? ", whose timer runs down twice,"
+			: "",
+		    soonest_reset_s(device), limit_s);
+		break;
+	}
+}
+
+enum watchdog_trust
+decide_watchdog_trust(const struct watchdog_traits *device, bool is_virtual,
+    unsigned limit_s, struct why *ret_why)
+{
+	enum watchdog_trust trust = judge(device, is_virtual, limit_s);
+
+	explain(device, trust, limit_s, ret_why);
+	return trust;
+}
+
+void
+decide_watchdog_trust_append(struct why *list, const char *objection)
+{
+	struct why before = *list;
+
+	why_set(list, "%s%s%s", before.text, before.text[0] == '\0' ? "" : "; ",
+	    objection);
+}
+
+/* The order of preference. */
+enum rank {
+	RANK_DEFAULT,  /* the device that the administrator expects */
+	RANK_HARDWARE, /* it also resets a hung kernel */
+	RANK_SOFTDOG,
+	RANK_NOWAYOUT, /* once opened, it cannot be exchanged for another */
+	RANK_EARLY,    /* it may reset the node during a tolerated stall */
+	RANK_LATE,     /* within the lease, but after the preferred time */
+	RANKS,
+};
+
+static enum rank
+rank_of(
+    const struct watchdog_traits *device, unsigned goal_s, unsigned tolerance_s)
+{
+	if (goal_s > 0 && soonest_reset_s(device) > goal_s)
+		return RANK_LATE;
+	if (tolerance_s > 0 &&
+	    decide_watchdog_trust_timeout_s(device, goal_s) <= tolerance_s)
+		return RANK_EARLY;
+	if (strcmp(device->path, WATCHDOG_DEFAULT) == 0)
+		return RANK_DEFAULT;
+	if (strcmp(device->identity, WATCHDOG_SOFTDOG) == 0)
+		return RANK_SOFTDOG;
+	return device->is_nowayout ? RANK_NOWAYOUT : RANK_HARDWARE;
+}
+
+unsigned
+decide_watchdog_trust_order(const struct watchdog_survey *survey,
+    unsigned goal_s, unsigned limit_s, unsigned ret_order[WATCHDOG_DEVICES_MAX],
+    struct why *ret_why)
+{
+	unsigned n = 0;
+
+	why_set(ret_why, "%s", "");
+	if (survey->n == 0)
+		why_set(ret_why, "there is no watchdog %s", survey->wanted);
+	for (enum rank rank = RANK_DEFAULT; rank < RANKS; rank++)
+		for (unsigned i = 0; i < survey->n; i++) {
+			const struct watchdog_traits *device =
+			    &survey->devices[i];
+			struct why why;
+
+			if (rank_of(device, goal_s, survey->tolerance_s) !=
+			    rank)
+				continue;
+			if (decide_watchdog_trust(device, survey->is_virtual,
+				limit_s, &why) == TRUST_GIVEN)
+				ret_order[n++] = i;
+			else
+				decide_watchdog_trust_append(ret_why, why.text);
+		}
+	return n;
 }

@@ -1,11 +1,41 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fencing/lease_parts.h"
+#include "fencing/lease.h"
 
 #include <string.h>
 
 #include "fencing/lease_pair.h"
-#include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
+
+/* If the last renewal is older than this, more than two beats were not
+ * acknowledged. */
+#define LEASE_LATE_MS (LEASE_BEAT_MS * 5 / 2)
+
+void
+lease_return(struct lease *lease)
+{
+	if (lease->is_wanted || lease->returned == lease->number)
+		return;
+	lease->returned = lease->former = lease->number;
+	lease->end = (struct moment){ 0 };
+	lease->is_returning = lease->is_news = true;
+}
+
+/* Called for the sender's own entry in a beat. Returns true if the entry is a
+ * returned lease. */
+static bool
+lease_return_hear(
+    struct lease_peer *sender, const struct lease_echo *echo, struct moment now)
+{
+	struct moment over = moment_later(sender->direct_over, now);
+
+	if (echo->number != 0 || echo->left_ms != 0)
+		return false;
+	/* Ignore the message if the sender's keeper has restarted since: the
+	 * new process may have a lease. */
+	if (echo->life == sender->life)
+		sender->over = moment_earlier(sender->over, over);
+	return true;
+}
 
 /* After a start of the keeper, a running primary has this long to get its first
  * lease. */
@@ -59,7 +89,8 @@ lease_set_times(struct lease *lease, const struct lease_times *times)
 	lease_pair_offer(lease);
 }
 
-struct lease_peer *
+/* Returns NULL if there is none. Node 0 finds an unused entry. */
+static struct lease_peer *
 lease_find_peer(struct lease *lease, uint32_t node)
 {
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
@@ -114,7 +145,8 @@ votes_for(const struct lease *lease, uint64_t number)
 	return votes;
 }
 
-uint64_t
+/* Returns the newest beat that no longer counts. */
+static uint64_t
 lease_oldest(const struct lease *lease)
 {
 	uint64_t oldest =
@@ -123,9 +155,10 @@ lease_oldest(const struct lease *lease)
 	return oldest < lease->former ? lease->former : oldest;
 }
 
-/* The end may move back, so that a lease from before a lower tolerance does not
+/* Renews the lease from a beat that a majority has acknowledged.
+ * The end may move back, so that a lease from before a lower tolerance does not
  * outlast the memory of a node that reboots. */
-void
+static void
 lease_grant(struct lease *lease, uint64_t number)
 {
 	if (number < lease->granted)
@@ -415,7 +448,8 @@ adopt_blind_period(
 		wait_for(lease, lease->votes.voters[i].node, until);
 }
 
-void
+/* Sets the echo for the peer's beat, and the wait for its lease. */
+static void
 lease_promise(struct lease *lease, struct lease_peer *peer, uint64_t number,
     uint32_t lease_ms, struct moment now)
 {
@@ -528,4 +562,94 @@ lease_all_reported(
 			return false;
 	}
 	return nnodes > 0;
+}
+
+bool
+lease_direct_equal(const struct lease_words *a, const struct lease_words *b)
+{
+	bool equal = a->question.group == b->question.group &&
+		     a->question.life == b->question.life &&
+		     a->question.number == b->question.number &&
+		     a->question.lease_ms == b->question.lease_ms &&
+		     a->nreplies == b->nreplies;
+
+	for (unsigned i = 0; equal && i < a->nreplies; i++)
+		equal = a->replies[i].node == b->replies[i].node &&
+			a->replies[i].life == b->replies[i].life &&
+			a->replies[i].number == b->replies[i].number;
+	return equal;
+}
+
+bool
+lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
+    struct lease_question *ret_question)
+{
+	memset(ret_question, 0, sizeof(*ret_question));
+	if (!lease->is_wanted || !lease_is_held(lease, now) ||
+	    lease->number == lease->former ||
+	    moment_between_ms(lease->renewed, now) < LEASE_LATE_MS)
+		return false;
+	*ret_question = (struct lease_question){ group, lease->life,
+		lease->number, lease->asked_ms };
+	return true;
+}
+
+/* Sets the wait for the requester's lease, unless the same beat was already
+ * received through corosync. */
+bool
+lease_direct_hear(struct lease *lease, uint64_t group, uint32_t asker,
+    const struct lease_question *question, struct moment now)
+{
+	struct lease_peer *peer = lease_find_peer(lease, asker);
+
+	if (peer == NULL || asker == 0 || asker == lease->self ||
+	    question->group != group || question->life != peer->life)
+		return false;
+	if (question->number > peer->number) {
+		lease_promise(
+		    lease, peer, question->number, question->lease_ms, now);
+		peer->direct_over = peer->over;
+	}
+	return true;
+}
+
+/* Counts the votes of this node and of all nodes that have acknowledged this
+ * beat by a direct message. */
+static unsigned
+direct_votes_for(struct lease *lease, uint64_t number)
+{
+	unsigned votes = 0;
+
+	for (unsigned i = 0; i < lease->votes.nvoters; i++) {
+		uint32_t node = lease->votes.voters[i].node;
+		const struct lease_peer *peer = lease_find_peer(lease, node);
+
+		if (node == lease->self ||
+		    (peer != NULL && peer->direct >= number))
+			votes += lease->votes.voters[i].votes;
+	}
+	return votes;
+}
+
+void
+lease_direct_count(struct lease *lease, uint32_t sender,
+    const struct lease_reply *reply, struct moment now)
+{
+	struct lease_peer *peer = lease_find_peer(lease, sender);
+	uint64_t oldest = lease_oldest(lease);
+
+	if (peer == NULL || sender == 0 || sender == lease->self ||
+	    reply->node != lease->self || reply->life != lease->life ||
+	    reply->number > lease->number || reply->number <= peer->direct)
+		return;
+	peer->direct = reply->number;
+	if (lease->votes.quorum == 0 || !lease_is_held(lease, now))
+		return;
+	for (uint64_t number = reply->number; number > oldest; number--) {
+		if (direct_votes_for(lease, number) < lease->votes.quorum)
+			continue;
+		lease_grant(lease, number);
+		lease_pair_cover(lease, lease->sent[number % LEASE_SENT_MAX]);
+		return;
+	}
 }

@@ -72,7 +72,7 @@ struct lease_beat {
 struct lease_peer {
 	uint32_t node;         /* 0: unused entry */
 	uint64_t echoed;       /* our newest beat that it acknowledged */
-	uint64_t direct;       /* the same by direct messages: lease_direct.h */
+	uint64_t direct;       /* the same by direct messages */
 	uint64_t life, number; /* its newest beat */
 	uint32_t lease_ms;     /* from its newest beat */
 	bool is_due;           /* that beat was not acknowledged yet */
@@ -115,7 +115,7 @@ struct lease {
 	struct moment wanted_at;
 	uint64_t number;   /* of the last beat */
 	uint64_t former;   /* last one of an earlier group: no longer counts */
-	uint64_t returned; /* last beat of a returned lease: lease_return.h */
+	uint64_t returned; /* last beat of a returned lease */
 	bool is_returning; /* the next beat reports that */
 	struct moment sent[LEASE_SENT_MAX];
 	struct moment
@@ -185,5 +185,74 @@ struct moment lease_over(const struct lease *lease, uint32_t node);
 /* True if all members of the group have reported their waits. */
 bool lease_all_reported(
     const struct lease *lease, const uint32_t nodes[], unsigned nnodes);
+
+/*
+ * A lease can be returned early, so that no node waits for its expiry.
+ *
+ * A holder that runs nothing any more discards its lease and all its beats, and
+ * tells the group. Corosync delivers that message after those beats and before
+ * any later one, so a receiver may drop every wait that it has learned through
+ * corosync. It keeps a wait from a direct request (see below), because that
+ * request may be newer than the message.
+ *
+ * The message is the holder's own wait with no time left. Releases before 0.5.0
+ * ignore it, and wait for the expiry.
+ */
+
+/* Call it only if nothing runs that the lease has protected. Does
+ * nothing while the lease is wanted, or if it was returned already. */
+void lease_return(struct lease *lease);
+
+/*
+ * Direct messages renew the lease while corosync forms a ring.
+ *
+ * Corosync delivers no beats during that time. If several nodes fail one after
+ * the other, this can take longer than a lease lasts. So a holder that gets no
+ * echoes for a while sends its request directly to each node. A direct echo
+ * means the same as one through corosync, but other members do not receive it.
+ * Therefore:
+ *
+ * - Only nodes of the same group reply, so a node that is excluded from the
+ *   next group loses its lease.
+ * - A node that replied also reports its wait to the group, and all members
+ *   exchange their waits when the next group starts.
+ * - The quorum device's vote does not count, because it may have been cast
+ *   for other nodes.
+ * - An existing lease can be renewed, but not a new one started.
+ */
+
+struct lease_question {
+	uint64_t group; /* identifies the ring */
+	uint64_t life, number;
+	uint32_t lease_ms;
+};
+
+struct lease_reply {
+	uint32_t node; /* the node that sent the request */
+	uint64_t life, number;
+};
+
+/* The direct message to each node. number 0: no request. */
+struct lease_words {
+	struct lease_question question;
+	unsigned nreplies;
+	struct lease_reply replies[LEASE_NODES_MAX];
+};
+
+bool lease_direct_equal(
+    const struct lease_words *a, const struct lease_words *b);
+
+/* Returns false while corosync delivers beats. */
+bool lease_direct_ask(const struct lease *lease, uint64_t group,
+    struct moment now, struct lease_question *ret_question);
+
+/* Returns true if the request must be acknowledged. The wait for that lease is
+ * then set. */
+bool lease_direct_hear(struct lease *lease, uint64_t group, uint32_t asker,
+    const struct lease_question *question, struct moment now);
+
+/* A node has acknowledged one of this node's beats. */
+void lease_direct_count(struct lease *lease, uint32_t sender,
+    const struct lease_reply *reply, struct moment now);
 
 #endif

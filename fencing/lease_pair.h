@@ -57,7 +57,7 @@ bool lease_pair_is_within(
 void lease_pair_extend(int64_t limit_ms, const struct lease_evidence *evidence,
     struct moment now, struct moment *covered);
 
-/* The rest is for the other files of the lease. */
+/* The rest is for lease.c. */
 
 /* Must be called when the times have changed. */
 void lease_pair_offer(struct lease *lease);
