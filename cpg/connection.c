@@ -7,9 +7,11 @@
 
 #include "cpg/absence_log.h"
 #include "cpg/corosync_worker.h"
+#include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
+#include "ocf/pacemaker.h"
 
 #define RETRY_MS      500 /* between two attempts to join */
 #define SEND_AGAIN_MS 5   /* while the corosync worker is busy */
@@ -502,4 +504,18 @@ connection_send(const void *bytes, size_t nbytes)
 	if (is_first)
 		send_queued(NULL);
 	return true;
+}
+
+uint32_t
+nodelist_hash(void)
+{
+	uint32_t hash = FNV1A_BEGIN, node;
+	char name[NODE_NAME_MAX];
+	unsigned n = 0;
+
+	for (; connection_node_at(n, &node, name, sizeof(name)); n++) {
+		hash = fnv1a_add(hash, (const char *)&node, sizeof(node));
+		hash = fnv1a_add(hash, name, strlen(name) + 1);
+	}
+	return n == 0 ? 0 : hash;
 }

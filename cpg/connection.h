@@ -12,6 +12,7 @@
 #define CPG_CONNECTION_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 #include "cpg/partition.h"
 #include "fencing/tolerance.h"
@@ -91,5 +92,9 @@ void connection_exclude(uint32_t node, bool excluded);
 
 /* Returns false if this keeper is not in the group. */
 bool connection_send(const void *bytes, size_t nbytes);
+
+/* Returns a hash of the nodes' ids and names, to detect changes; 0 while
+ * corosync is not connected. */
+uint32_t nodelist_hash(void);
 
 #endif

@@ -28,3 +28,55 @@ decide_left_out(const struct left_out_facts *facts)
 		return facts->has_it;
 	return facts->self > facts->other;
 }
+
+#define BREAK_MS 60000 /* a longer time without a primary ends the period */
+
+void
+service_time_list(
+    struct service_time *time, const struct config *config, struct moment now)
+{
+	unsigned nkept = 0, n = config->nnodes;
+
+	if (n > CONFIG_NODES_MAX)
+		n = CONFIG_NODES_MAX;
+	for (unsigned i = 0; i < time->nnodes; i++)
+		nkept += config_place(config, time->nodes[i]) < n;
+	if (nkept * 2 <= time->nnodes)
+		time->since = now;
+	time->nnodes = n;
+	for (unsigned i = 0; i < n; i++)
+		time->nodes[i] = config->nodes[i].id;
+}
+
+static bool
+is_served(const struct service_time *time, struct moment now)
+{
+	return time->last.ms != 0 &&
+	       moment_between_ms(time->last, now) <= BREAK_MS;
+}
+
+void
+service_time_serves(struct service_time *time, struct moment now)
+{
+	if (!is_served(time, now))
+		time->since = now;
+	time->last = now;
+}
+
+/* Compares whole seconds. With fractions the value would grow each time that
+ * two nodes send it to each other. */
+void
+service_time_learn(
+    struct service_time *time, unsigned seconds, struct moment now)
+{
+	if (seconds > service_time_read(time, now) && is_served(time, now))
+		time->since = moment_after(now, -1000 * (int64_t)seconds);
+}
+
+unsigned
+service_time_read(const struct service_time *time, struct moment now)
+{
+	return is_served(time, now)
+		   ? (unsigned)(moment_between_ms(time->since, now) / 1000)
+		   : 0;
+}

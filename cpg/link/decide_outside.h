@@ -10,13 +10,14 @@
  * This turns a half-broken network into a clean partition. Safety does not
  * depend on it: any two nodes may be cut off from each other at any time.
  */
-#ifndef LINK_DECIDE_OUTSIDE_H
-#define LINK_DECIDE_OUTSIDE_H
+#ifndef CPG_LINK_DECIDE_OUTSIDE_H
+#define CPG_LINK_DECIDE_OUTSIDE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "cpg/link/config.h"
+#include "cpg/link/link_watch.h"
 
 /* Sets of nodes are bit masks, as in hearing.h. */
 struct outside_facts {
@@ -45,5 +46,12 @@ struct outside_facts {
  * ring.
  */
 uint32_t decide_outside(const struct outside_facts *facts);
+
+/*
+ * Gathers the input of decide_outside() from the other nodes' messages and this
+ * node's keeper.
+ */
+void outside_facts_gather(const struct link_watch *watch, struct moment now,
+    struct outside_facts *ret_facts);
 
 #endif

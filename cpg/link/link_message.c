@@ -5,6 +5,66 @@
 
 #include "lib/wire.h"
 
+#define ASK_MS 1000
+
+bool
+freshness_is_due(const struct freshness *freshness, struct moment now)
+{
+	return freshness->question == 0 ||
+	       moment_between_ms(freshness->asked, now) >= ASK_MS;
+}
+
+void
+freshness_ask(struct freshness *freshness, uint64_t random, struct moment now)
+{
+	freshness->former = freshness->question;
+	freshness->question = random;
+	freshness->asked = now;
+}
+
+static bool
+has_numbers(const struct freshness_numbers *numbers)
+{
+	return numbers->question != 0 || numbers->answer != 0;
+}
+
+/* Returns the sender's index in repliers. If it is not there, returns the last
+ * index, which belongs to the sender that was heard longest ago. */
+static unsigned
+find(const struct freshness *freshness, uint32_t sender)
+{
+	unsigned i = 0;
+
+	while (
+	    i < FRESHNESS_SENDERS_MAX - 1 && freshness->repliers[i] != sender)
+		i++;
+	return i;
+}
+
+void
+freshness_note(struct freshness *freshness, uint32_t sender,
+    const struct freshness_numbers *numbers)
+{
+	uint32_t *repliers = freshness->repliers;
+
+	if (!has_numbers(numbers))
+		return;
+	memmove(repliers + 1, repliers,
+	    find(freshness, sender) * sizeof(repliers[0]));
+	repliers[0] = sender;
+}
+
+bool
+freshness_is_proven(const struct freshness *freshness, uint32_t sender,
+    const struct freshness_numbers *numbers)
+{
+	if (!has_numbers(numbers))
+		return freshness->repliers[find(freshness, sender)] != sender;
+	return numbers->answer != 0 &&
+	       (numbers->answer == freshness->question ||
+		   numbers->answer == freshness->former);
+}
+
 #define MAGIC   UINT32_C(0x4c4b4847) /* "GHKL" */
 #define VERSION 1
 
@@ -174,7 +234,7 @@ get_lease(struct wire_in *in, struct lease_words *words)
 	return block.ok;
 }
 
-/* Reads the numbers of freshness.h, which are missing in messages of releases
+/* Reads the nonces, which are missing in messages of releases
  * before 0.5.0. */
 static bool
 get_numbers(struct wire_in *in, struct freshness_numbers *numbers)

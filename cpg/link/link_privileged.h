@@ -9,16 +9,30 @@
  * Each call blocks until corosync or nft has answered. If the child has ended,
  * the caller's process exits.
  */
-#ifndef LINK_LINK_PRIVILEGED_H
-#define LINK_LINK_PRIVILEGED_H
+#ifndef CPG_LINK_LINK_PRIVILEGED_H
+#define CPG_LINK_LINK_PRIVILEGED_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "cpg/link/link_corosync.h"
+#include "cpg/link/cmap_config.h"
+#include "cpg/link/ring_state.h"
+#include "lib/moment.h"
 #include "lib/sha256.h"
 #include "lib/why.h"
+
+/* A plain value, which can be passed between processes. */
+struct link_report {
+	bool is_there;      /* corosync answers */
+	struct moment read; /* when config was read; 0: read it again */
+	/* Grows when the configuration has changed, and when corosync has
+	 * returned, because it may belong to another cluster then. */
+	unsigned turn;
+	struct config config; /* the last one, kept while corosync is down */
+	struct ring_shape shape;
+	struct ring_state state;
+};
 
 struct link_privileged {
 	int fd;
@@ -29,7 +43,7 @@ struct link_privileged {
 bool link_privileged_start(
     struct link_privileged *privileged, const char *directory, struct why *why);
 
-/* is_anew: see link_corosync_read(). */
+/* is_anew: read the configuration even if it was read recently. */
 void link_privileged_ask_corosync(struct link_privileged *privileged,
     bool is_anew, struct link_report *ret_report);
 

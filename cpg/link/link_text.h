@@ -2,11 +2,16 @@
 /*
  * link_text.h - describes broken links for the administrator. Pure.
  */
-#ifndef LINK_LINK_TEXT_H
-#define LINK_LINK_TEXT_H
+#ifndef CPG_LINK_LINK_TEXT_H
+#define CPG_LINK_LINK_TEXT_H
 
 #include "cpg/link/hearing.h"
 #include "lib/why.h"
+
+/* Describes the paths between these nodes that lose long packets. The text is
+ * empty if there are none. Returns the nodes that it names. */
+uint32_t narrow_text(const struct hearing *hearing, const struct config *config,
+    uint32_t nodes, struct why *ret_why);
 
 /* Describes the broken links between living nodes, the paths that lose long
  * packets, and the nodes that are kept outside. The text is empty if there are

@@ -5,11 +5,63 @@
 #include <sys/random.h>
 #include <time.h>
 
-#include "cpg/link/left_out_facts.h"
+#include "cpg/link/decide_left_out.h"
 #include "cpg/link/link_text.h"
 #include "cpg/link/narrow_text.h"
 #include "cpg/link/outside_facts.h"
 #include "lib/why.h"
+
+/*
+ * The first functions gather the input of decide_left_out() from a message of a
+ * node that has another list of nodes.
+ */
+
+/* Returns true if every other node of this node's list has sent nonces. */
+static bool
+is_upgraded(const struct link_watch *watch)
+{
+	const struct config *config = &watch->corosync.config;
+	const struct freshness_numbers none = { 0 };
+
+	for (unsigned i = 0; i < watch->hearing.nnodes; i++)
+		if (config->nodes[i].id != config->self &&
+		    freshness_is_proven(
+			&watch->freshness, config->nodes[i].id, &none))
+			return false;
+	return watch->hearing.nnodes > 1;
+}
+
+/* A node that was removed from the cluster sends nothing any more, so
+ * its release is unknown. Once the whole cluster was upgraded, a
+ * message without numbers is a replay of an old one. */
+static bool
+is_fresh(const struct link_watch *watch, const struct link_message *message)
+{
+	return freshness_is_proven(
+		   &watch->freshness, message->sender, &message->numbers) &&
+	       (message->numbers.answer != 0 || !is_upgraded(watch));
+}
+
+/* served_s: for how long this node's list has had a primary. */
+static void
+left_out_facts_gather(const struct link_watch *watch,
+    const struct link_message *message, unsigned served_s,
+    struct left_out_facts *ret_facts)
+{
+	const struct config *config = &watch->corosync.config;
+
+	*ret_facts = (struct left_out_facts){
+		.is_fresh = is_fresh(watch, message),
+		.has_it =
+		    config_place(config, message->sender) < CONFIG_NODES_MAX,
+		.self = config->self,
+		.other = message->sender,
+		.served_s = served_s,
+		.other_served_s = message->served_s,
+	};
+	for (unsigned i = 0; i < message->nnodes; i++)
+		ret_facts->has_us |= message->nodes[i] == config->self;
+}
 
 #define ASK_MS           2000  /* between queries if all links work */
 #define STRANGER_MS      2000  /* an older list of nodes may be outdated */

@@ -5,14 +5,14 @@
  * (decide_outside.h). Blocks while corosync or nft does not answer, so it runs
  * in a process of its own, link_worker.h.
  */
-#ifndef LINK_LINK_WATCH_H
-#define LINK_LINK_WATCH_H
+#ifndef CPG_LINK_LINK_WATCH_H
+#define CPG_LINK_LINK_WATCH_H
 
+#include "cpg/link/decide_left_out.h"
 #include "cpg/link/link_message.h"
 #include "cpg/link/link_privileged.h"
 #include "cpg/link/peer_socket.h"
 #include "cpg/link/probes.h"
-#include "cpg/link/service_time.h"
 #include "lib/why.h"
 
 /* UDP. firewalld opens this port for corosync, which does not use it with

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/hearing.h"
+#include "cpg/link/heartbeats.h"
 
 #include <string.h>
 

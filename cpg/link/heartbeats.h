@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * heartbeats.h - finds out which nodes receive each other's messages,
+ * independently of corosync. Pure.
+ *
+ * Every node numbers its messages. Each message contains the latest status of
+ * its sender and of every other node. So a node learns that another one is
+ * alive even if it receives nothing from that node itself: the number in the
+ * forwarded status still grows. Lost messages are counted instead of timed,
+ * because a busy host may read a message late that arrived in time.
+ *
+ * Nodes are bits: bit i is the i-th configured node, ascending by id.
+ */
+#ifndef CPG_LINK_HEARTBEATS_H
+#define CPG_LINK_HEARTBEATS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/link/config.h"
+#include "lib/moment.h"
+
+/* A node without a new status for this long counts as absent. */
+#define HEARING_ALIVE_MS 1000
+
+/* A node's findings about the long packets that it sends (narrow.h). */
+struct hearing_sizes {
+	bool is_told; /* releases before 0.6.0 neither send nor echo probes */
+	bool is_stalled;    /* its corosync retransmits without success */
+	uint32_t blocked;   /* nodes with which it cannot share a ring */
+	uint32_t suspected; /* nodes for which that is being measured */
+	uint32_t narrow;    /* nodes to which some path loses long packets */
+	unsigned links;     /* of those paths; bit i: the nodes' i-th address */
+	unsigned limit;     /* the longest IP packet that passes them all */
+};
+
+/* The status that a node sends about itself. */
+struct hearing_word {
+	/* Identifies a run of the node's keeper, and grows with each; 0: no
+	 * status yet. */
+	uint64_t life;
+	uint64_t number; /* grows with every message of that life */
+	bool has_corosync;
+	bool has_primary;
+	bool is_troubled; /* its corosync lost the token recently */
+	/* For a while, a database on the node has been down or waiting for a
+	 * rebuild, so it could not acknowledge a commit. */
+	bool is_unfit;
+	/* is_unfit is valid; releases before 0.4.7 do not send it. */
+	bool tells_fitness;
+	uint32_t deaf;    /* living nodes from which it receives nothing */
+	uint32_t hears;   /* nodes from which it receives all messages */
+	uint32_t outside; /* nodes that it keeps out of the ring */
+	struct hearing_sizes sizes;
+};
+
+struct hearing_node {
+	struct hearing_word word;
+	struct moment at; /* when this status arrived */
+	uint64_t first;   /* first number seen of this life, from any node */
+	uint64_t direct;  /* last one from the node itself; 0: none */
+	unsigned run; /* messages received from the node itself without a gap */
+};
+
+struct hearing {
+	bool forgives_stalls; /* the cluster has a tolerance */
+	unsigned nnodes, self;
+	struct hearing_node nodes[CONFIG_NODES_MAX];
+};
+
+/* life identifies this run of the keeper. */
+void hearing_begin(struct hearing *hearing, unsigned nnodes, unsigned self,
+    uint64_t life, struct moment now);
+
+/* Stores the status of the node at this place. is_direct: the node itself sent
+ * it, no other node forwarded it. */
+void hearing_take(struct hearing *hearing, unsigned place,
+    const struct hearing_word *word, bool is_direct, struct moment now);
+
+/* Returns true if hearing_take() would accept this status although it is of an
+ * earlier run of the keeper than the last one: the node's clock may have been
+ * set back, or the message was recorded and sent again. */
+bool hearing_is_from_earlier_run(const struct hearing *hearing, unsigned place,
+    const struct hearing_word *word, struct moment now);
+
+/* Updates the sets of nodes from which this node receives messages, or none. A
+ * link works after this many (needed) messages in a row were received, and is
+ * broken after as many were lost. It never counts as broken for a node in
+ * linked, the nodes that corosync reaches: a firewall may drop only these
+ * messages. */
+void hearing_judge(struct hearing *hearing, unsigned needed, uint32_t linked);
+
+/* Returns true if messages of a node were lost, or if any node is deaf to
+ * another one or kept outside. */
+bool hearing_is_disturbed(const struct hearing *hearing);
+
+/* Returns the living nodes that run corosync, so that they can be in a ring. */
+uint32_t hearing_alive(const struct hearing *hearing, struct moment now);
+
+/* Returns the living nodes that have a primary but no corosync. Such a primary
+ * is not part of the ring. */
+uint32_t hearing_beside(const struct hearing *hearing, struct moment now);
+
+#endif

@@ -1,0 +1,427 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/link/path_probes.h"
+
+#include <sys/param.h>
+#include <sys/socket.h>
+
+#include "cpg/link/config.h"
+#include "cpg/link/link_watch.h"
+#include "lib/wire.h"
+
+#define MAGIC        UINT32_C(0x504b4847) /* "GHKP" */
+#define SIGNED_BYTES (PROBE_MESSAGE_BYTES - SHA256_BYTES)
+
+bool
+probe_message_put(const struct probe_message *message,
+    const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[PROBE_MESSAGE_BYTES])
+{
+	struct wire_out out = { ret_bytes, SIGNED_BYTES, 0, true };
+
+	wire_put(&out, MAGIC, 4);
+	wire_put(&out, message->is_echo, 1);
+	wire_put(&out, message->sender, 4);
+	wire_put(&out, message->life, 8);
+	wire_put(&out, message->link, 1);
+	wire_put(&out, message->round, 4);
+	wire_put(&out, message->size, 2);
+	wire_put(&out, message->mtu, 2);
+	wire_put(&out, message->longest, 2);
+	return out.ok && sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
+			     ret_bytes + out.n);
+}
+
+bool
+probe_message_get(const void *bytes, size_t nbytes,
+    const uint8_t key[SHA256_BYTES], struct probe_message *ret_message)
+{
+	struct wire_in in = { bytes, SIGNED_BYTES, 0, true };
+
+	if (nbytes < PROBE_MESSAGE_BYTES || wire_get(&in, 4) != MAGIC ||
+	    !sha256_is_signed(bytes, PROBE_MESSAGE_BYTES, key))
+		return false;
+	ret_message->is_echo = wire_get_upto(&in, 1, 1) != 0;
+	ret_message->sender = (uint32_t)wire_get(&in, 4);
+	ret_message->life = wire_get(&in, 8);
+	ret_message->link = wire_get_upto(&in, 1, CONFIG_ADDRESSES_MAX - 1);
+	ret_message->round = (uint32_t)wire_get(&in, 4);
+	ret_message->size = (unsigned)wire_get(&in, 2);
+	ret_message->mtu = (unsigned)wire_get(&in, 2);
+	ret_message->longest = (unsigned)wire_get(&in, 2);
+	return wire_is_read(&in);
+}
+
+#define PARTS       4 /* a round divides the range of the search by this */
+#define LATE_ROUNDS 4 /* an older echo may have been recorded */
+
+/* TCP sends no more than the smaller MTU of the two ends. A size that never
+ * passed is not required either: the cluster has worked without it, for example
+ * because a router clamps TCP's segment size. */
+static unsigned
+required_size(const struct path_mtu *path)
+{
+	unsigned size = MIN(path->mtu, path->proven);
+
+	if (path->peer_mtu != 0)
+		size = MIN(size, path->peer_mtu);
+	return MAX(size, PATH_MTU_SHORT);
+}
+
+/* When the search has ended, part 1 is low and the others are high, so that a
+ * change of the limit is detected. */
+static unsigned
+search_size(const struct path_mtu *path, unsigned part)
+{
+	return path->low +
+	       ((path->high - path->low) * part + PARTS / 2) / PARTS;
+}
+
+static void
+restart_search(struct path_mtu *path)
+{
+	path->low = PATH_MTU_SHORT;
+	path->high = path->mtu;
+}
+
+static void
+continue_search(struct path_mtu *path)
+{
+	unsigned high = path->high;
+
+	for (unsigned part = PARTS - 1; part > 0; part--)
+		if (search_size(path, part) > path->longest)
+			high = search_size(path, part);
+	if (high <= path->low) {
+		restart_search(path);
+		return;
+	}
+	path->low = MAX(path->low, path->longest);
+	path->high = high > path->low ? high : path->mtu;
+	if (path->high == path->low + 1 && path->failures >= PATH_MTU_ROUNDS &&
+	    path->limit != path->low) {
+		path->limit = path->low;
+		path->limit_ticks = 0;
+	}
+}
+
+enum path_result
+path_mtu_tick(struct path_mtu *path)
+{
+	path->limit_ticks++;
+	if (!path->is_open)
+		return PATH_NO_RESULT;
+	if (path->longest >= path->mtu) {
+		path->failures = 0;
+		path->limit = 0;
+		restart_search(path);
+	} else if (path->is_answered) {
+		path->failures++;
+		continue_search(path);
+	} else {
+		return PATH_NO_RESULT;
+	}
+	path->is_open = false;
+	return path->longest >= required_size(path) ? PATH_WORKS : PATH_SHRUNK;
+}
+
+/* Returns true if the next probes should be sent without the usual pause. */
+static bool
+path_mtu_is_searching(const struct path_mtu *path)
+{
+	return path->is_open ||
+	       (path->failures > 0 &&
+		   (path->limit != path->low || path->high != path->low + 1));
+}
+
+unsigned
+path_mtu_plan(
+    struct path_mtu *path, unsigned mtu, unsigned ret_sizes[PATH_MTU_PROBES])
+{
+	bool is_healthy = !path->is_open && path->failures == 0;
+	unsigned n = 0;
+
+	if (mtu <= PATH_MTU_SHORT)
+		return 0;
+	if (path->mtu != MIN(mtu, PATH_MTU_MAX)) {
+		path->mtu = MIN(mtu, PATH_MTU_MAX);
+		restart_search(path);
+	}
+	if (!path->is_open) {
+		path->round++;
+		path->is_open = true;
+		path->is_answered = false;
+		path->longest = 0;
+	}
+	ret_sizes[n++] = path->mtu;
+	if (is_healthy)
+		return n;
+	ret_sizes[n++] = required_size(path);
+	for (unsigned part = PARTS - 1; part > 0; part--)
+		ret_sizes[n++] = search_size(path, part);
+	ret_sizes[n++] = PATH_MTU_SHORT;
+	return n;
+}
+
+void
+path_mtu_take(struct path_mtu *path, const struct probe_message *message)
+{
+	if (!message->is_echo) {
+		path->received = MAX(path->received, message->size);
+		return;
+	}
+	if (path->round - message->round > LATE_ROUNDS)
+		return;
+	path->peer_mtu = message->mtu;
+	/* Both ends remember it, because either may be fenced and boot. */
+	path->proven = MAX(path->proven, message->longest);
+	path->longest = MAX(path->longest, message->size);
+	path->is_answered |=
+	    message->round == path->round && message->size == PATH_MTU_SHORT;
+}
+
+#define GOOD_RESULTS 3    /* in a row end a block */
+#define SILENT_TICKS 25   /* then a path is down, not narrow */
+#define ADAPT_TICKS  3000 /* by then knet has measured a new limit itself */
+#define STALL_TICKS  100  /* of a block after a stall; knet's link times out */
+
+/* Blames the stall on paths with a recent limit. They stay recent, because knet
+ * before 1.25 keeps its old MTU when a link returns, and stalls again. */
+static void
+blame_stall(struct narrow *narrow)
+{
+	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
+		struct path_mtu *path = &narrow->paths[i];
+
+		if (path->limit == 0 || path->limit_ticks >= ADAPT_TICKS)
+			continue;
+		path->limit_ticks = 0;
+		narrow->stall_ticks = 1;
+	}
+}
+
+/* Must be called instead while the other node is absent. Drops the verdict, but
+ * keeps the limits, which explain why that node was fenced. */
+static void
+narrow_pause(struct narrow *narrow)
+{
+	narrow->good = 0;
+	narrow->bad = 0;
+	narrow->has_shrunk = false;
+}
+
+/* Must be called every LINK_WATCH_MS while the other node is alive. is_stalled:
+ * corosync on some node retransmits without success. */
+static void
+narrow_tick(struct narrow *narrow, bool is_stalled)
+{
+	bool works = false, fails = false, answers = false;
+
+	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
+		enum path_result result = path_mtu_tick(&narrow->paths[i]);
+
+		works |= result == PATH_WORKS;
+		fails |= result == PATH_SHRUNK;
+		if (result != PATH_NO_RESULT)
+			narrow->silent[i] = 0;
+		else if (narrow->silent[i] < SILENT_TICKS)
+			narrow->silent[i]++;
+		else
+			narrow->paths[i].limit = 0;
+		answers |= narrow->silent[i] < SILENT_TICKS;
+	}
+	if (works) {
+		narrow->bad = 0;
+		narrow->has_shrunk &= ++narrow->good < GOOD_RESULTS;
+	} else if (fails && ++narrow->bad >= PATH_MTU_ROUNDS) {
+		narrow->has_shrunk = true;
+	} else if (!answers) {
+		narrow_pause(narrow);
+	}
+	if (narrow->has_shrunk && narrow->bad > 0)
+		narrow->good = 0;
+	if (narrow->stall_ticks > 0)
+		narrow->stall_ticks = (narrow->stall_ticks + 1) % STALL_TICKS;
+	else if (is_stalled && !narrow->has_shrunk)
+		blame_stall(narrow);
+}
+
+/* Returns true if this path should be probed without the usual pause. */
+static bool
+narrow_is_urgent(const struct narrow *narrow, unsigned link)
+{
+	return narrow->silent[link] < SILENT_TICKS &&
+	       path_mtu_is_searching(&narrow->paths[link]);
+}
+
+/* Waits some ticks after a stall, until all nodes have learned of it. */
+static bool
+is_blocked(const struct narrow *narrow)
+{
+	return narrow->has_shrunk || narrow->stall_ticks >= PATH_MTU_ROUNDS;
+}
+
+/* Returns true if long packets are known to reach the other node. */
+static bool
+narrow_is_clear(const struct narrow *narrow)
+{
+	return narrow->good > 0 && !is_blocked(narrow);
+}
+
+/* Adds the findings about the node at this place to this node's status. */
+static void
+narrow_report(
+    const struct narrow *narrow, unsigned place, struct hearing_sizes *sizes)
+{
+	if (is_blocked(narrow))
+		sizes->blocked |= UINT32_C(1) << place;
+	else if (narrow->bad > 0 || narrow->stall_ticks > 0)
+		sizes->suspected |= UINT32_C(1) << place;
+	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
+		const struct path_mtu *path = &narrow->paths[i];
+
+		/* A smaller MTU of the other node is no fault by itself. */
+		if (path->limit == 0 ||
+		    (path->limit >= path->peer_mtu && narrow->stall_ticks == 0))
+			continue;
+		sizes->narrow |= UINT32_C(1) << place;
+		sizes->links |= 1U << i;
+		if (sizes->limit == 0 || path->limit < sizes->limit)
+			sizes->limit = path->limit;
+	}
+}
+
+#define PAUSE_TICKS   5  /* between two probes of a healthy path */
+#define STALL_QUERIES 10 /* with retransmits, in a row */
+
+#define BIT(i) (UINT32_C(1) << (i))
+
+/* Returns the length of the IP and UDP headers. */
+static unsigned
+header_bytes(const struct address *address)
+{
+	return address->family == AF_INET ? 20 + 8 : 40 + 8;
+}
+
+/* The caller sets is_echo, link, round and size. */
+static void
+send_message(const struct link_watch *watch, unsigned place,
+    struct probe_message message)
+{
+	static uint8_t bytes[PATH_MTU_MAX];
+	const struct config *config = &watch->corosync.config;
+	const struct address *to =
+	    &config->nodes[place].addresses[message.link];
+	const struct path_mtu *path =
+	    &watch->probes.nodes[place].paths[message.link];
+
+	message.sender = config->self;
+	message.life = watch->hearing.nodes[place].word.life;
+	message.mtu = path->mtu;
+	message.longest = path->received;
+	if (probe_message_put(&message, watch->key, bytes))
+		peer_socket_send(&watch->socket, message.link, to, bytes,
+		    message.is_echo ? PROBE_MESSAGE_BYTES
+				    : message.size - header_bytes(to));
+}
+
+static void
+probe_node(struct link_watch *watch, unsigned place, bool is_due)
+{
+	const struct config_node *node = &watch->corosync.config.nodes[place];
+	struct narrow *narrow = &watch->probes.nodes[place];
+
+	for (unsigned link = 0; link < node->naddresses; link++) {
+		struct path_mtu *path = &narrow->paths[link];
+		unsigned sizes[PATH_MTU_PROBES], n;
+
+		watch->probes.has_limit |= path->limit != 0;
+		if (!is_due && !narrow_is_urgent(narrow, link))
+			continue;
+		n = path_mtu_plan(path,
+		    peer_socket_mtu(
+			&watch->socket, link, &node->addresses[link]),
+		    sizes);
+		for (unsigned i = 0; i < n; i++)
+			send_message(watch, place,
+			    (struct probe_message){ .link = link,
+				.round = path->round,
+				.size = sizes[i] });
+	}
+}
+
+void
+probes_tick(struct link_watch *watch, struct moment now)
+{
+	struct probes *probes = &watch->probes;
+	struct hearing *hearing = &watch->hearing;
+	uint32_t alive = hearing_alive(hearing, now);
+	struct hearing_sizes own = { .is_told = true,
+		.is_stalled = probes->nrising >= STALL_QUERIES };
+	bool is_due = probes->ticks++ % PAUSE_TICKS == 0, is_stalled = false;
+
+	for (unsigned i = 0; i < hearing->nnodes; i++) {
+		const struct hearing_sizes *sizes =
+		    &hearing->nodes[i].word.sizes;
+
+		if ((alive & BIT(i)) == 0)
+			continue;
+		/* All paths are measured before a node is excluded. */
+		is_due |= (sizes->suspected & alive) != 0;
+		is_stalled |= sizes->is_stalled;
+	}
+	probes->unclear = 0;
+	probes->has_limit = false;
+	for (unsigned i = 0; i < hearing->nnodes; i++) {
+		struct narrow *narrow = &probes->nodes[i];
+
+		if (i == hearing->self || !hearing->nodes[i].word.sizes.is_told)
+			continue;
+		if ((alive & BIT(i)) != 0) {
+			narrow_tick(narrow, is_stalled);
+			probe_node(watch, i, is_due);
+		} else {
+			narrow_pause(narrow);
+		}
+		narrow_report(narrow, i, &own);
+		if (!narrow_is_clear(narrow))
+			probes->unclear |= BIT(i);
+	}
+	hearing->nodes[hearing->self].word.sizes = own;
+}
+
+bool
+probes_take(struct link_watch *watch, const void *bytes, size_t nbytes)
+{
+	const struct config *config = &watch->corosync.config;
+	const struct hearing *hearing = &watch->hearing;
+	struct probe_message message;
+	unsigned place;
+
+	if (!probe_message_get(bytes, nbytes, watch->key, &message))
+		return false;
+	place = config_place(config, message.sender);
+	if (place >= hearing->nnodes ||
+	    message.link >= config->nodes[place].naddresses ||
+	    message.life != hearing->nodes[hearing->self].word.life)
+		return true;
+	if (!message.is_echo &&
+	    message.size !=
+		nbytes +
+		    header_bytes(&config->nodes[place].addresses[message.link]))
+		return true;
+	path_mtu_take(
+	    &watch->probes.nodes[place].paths[message.link], &message);
+	if (!message.is_echo) {
+		message.is_echo = true;
+		send_message(watch, place, message);
+	}
+	return true;
+}
+
+void
+probes_note_retransmits(struct probes *probes, uint64_t retransmits)
+{
+	bool is_rising = probes->has_limit && retransmits > probes->retransmits;
+
+	probes->nrising = is_rising ? probes->nrising + 1 : 0;
+	probes->retransmits = retransmits;
+}
