@@ -7,14 +7,86 @@
 #include <unistd.h>
 
 #include "cpg/link/cmap_config.h"
+#include "cpg/link/ring_state.h"
 #include "cpg/link/secret.h"
 #include "lib/moment.h"
-#include "lib/untrusted.h"
+#include "lib/why.h"
 #include "lib/worker.h"
+#include "qdevice/decide_register.h"
 #include "qdevice/device.h"
 #include "qdevice/peer_message.h"
-#include "qdevice/registering.h"
 #include "qdevice/setting.h"
+
+/*
+ * The worker watches corosync's ring until the quorum device may be registered
+ * (decide_register.h). That blocks while corosync does not answer.
+ */
+
+/* Must be zeroed before the first use. */
+struct registering {
+	struct ring_state_source *source; /* NULL: not started */
+	struct moment begun, settled;
+	uint64_t gathers;
+	/* Queried only once, because corosync spins while a request must wait
+	 * for its ring to be formed. */
+	bool is_registered;
+};
+
+enum registering_verdict {
+	REGISTERING_FAILED, /* corosync does not run: why has the reason */
+	REGISTERING_WAIT,   /* call again */
+	REGISTERING_NOW,
+};
+
+static bool
+registering_begin(struct registering *registering, uint32_t self,
+    struct moment now, struct why *why)
+{
+	if (registering->source != NULL)
+		return true;
+	registering->source = ring_state_open(why);
+	registering->begun = registering->settled = now;
+	registering->gathers = 0;
+	if (registering->source == NULL)
+		return false;
+	registering->is_registered = device_is_registered(self);
+	return true;
+}
+
+static enum registering_verdict
+registering_look(struct registering *registering, const struct config *config,
+    struct moment now, struct why *why)
+{
+	struct register_facts facts;
+	struct ring_shape shape;
+	struct ring_state state;
+
+	if (!registering_begin(registering, config->self, now, why))
+		return REGISTERING_FAILED;
+	ring_state_read_shape(registering->source, &shape);
+	if (!ring_state_read(registering->source, config, &shape, &state)) {
+		why_set(why, "corosync does not tell of its ring");
+		return REGISTERING_FAILED;
+	}
+	if (state.gathers != registering->gathers)
+		registering->settled = now;
+	registering->gathers = state.gathers;
+	facts = (struct register_facts){
+		.is_registered = registering->is_registered,
+		.linked = state.linked,
+		.members = ring_state_members(registering->source, config),
+		.settled_ms = moment_between_ms(registering->settled, now),
+		.waited_ms = moment_between_ms(registering->begun, now),
+	};
+	return decide_register(&facts) ? REGISTERING_NOW : REGISTERING_WAIT;
+}
+
+static void
+registering_end(struct registering *registering)
+{
+	ring_state_close(registering->source);
+	memset(registering, 0, sizeof(*registering));
+}
 
 struct order {
 	struct ring ring;

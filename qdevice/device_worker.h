@@ -13,6 +13,7 @@
 
 #include "cpg/link/config.h"
 #include "cpg/ring.h"
+#include "lib/moment.h"
 #include "lib/sha256.h"
 #include "lib/why.h"
 #include "lib/worker.h"
@@ -32,8 +33,8 @@ enum device_worker_kind {
 	 * formed, so until then silence does not mean that it hangs
 	 * (device.h). */
 	DEVICE_WORKER_JOINS,
-	/* The device cannot be registered yet (registering.h). Until the next
-	 * ring there is nothing to vote on, and nothing to give up. */
+	/* The device cannot be registered yet (decide_register.h). Until the
+	 * next ring there is nothing to vote on, and nothing to give up. */
 	DEVICE_WORKER_WAITS,
 };
 

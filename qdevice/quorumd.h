@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * quorumd.h - the state of the running quorum device. The parts (probing,
- * casting) share it, and each changes only its own.
+ * quorumd.h - the running quorum device: its state, workers and timers. It
+ * calls decide_vote() and passes the verdict to corosync, the keeper and the
+ * log.
+ *
+ * The parts (probing, casting) share the state, and each changes only its own.
  */
 #ifndef QDEVICE_QUORUMD_H
 #define QDEVICE_QUORUMD_H
 
-#include "cpg/absence_log.h"
+#include <stdbool.h>
+
+#include "cpg/corosync_log.h"
 #include "cpg/link/peer_socket.h"
 #include "lib/repeat_log.h"
 #include "qdevice/device_worker.h"
@@ -16,6 +21,8 @@
 #include "qdevice/keeper_worker.h"
 #include "qdevice/mac_watch.h"
 #include "qdevice/pair_evidence.h"
+
+struct why;
 
 /* Pings and messages. */
 struct probing {
@@ -65,5 +72,20 @@ struct quorumd {
 	struct probing probing;
 	struct casting casting;
 };
+
+/* Decides about the vote again, and sends it if necessary. Returns true if the
+ * other nodes must be informed at once. */
+bool casting_review(struct quorumd *quorumd, struct moment now);
+
+/* Must be called when corosync has formed another ring. seq 0: corosync has
+ * ended. */
+void casting_on_ring(struct quorumd *quorumd, struct ring ring,
+    const uint32_t *members, unsigned nmembers, struct moment now);
+
+/* The event loop must be open. */
+bool service_start(struct why *why);
+/* Ends the event loop once decide_exit() allows it. */
+void service_end_soon(void);
+void service_stop(void);
 
 #endif

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ping.h - sends pings over IPv4 and IPv6, and decides from the replies whether
+ * a gateway answers. The only file that uses raw ICMP sockets.
+ */
+#ifndef QDEVICE_PING_H
+#define QDEVICE_PING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/link/config.h"
+#include "cpg/link/packets.h"
+#include "lib/moment.h"
+
+struct why;
+
+/* One socket for each address family that the host supports. */
+struct echo {
+	int fd4, fd6; /* -1: not open */
+	uint16_t id;
+	uint64_t mark; /* random; a reply without it is for another process */
+};
+
+/* interface "": the routing table decides. */
+bool echo_open(struct echo *echo, const char *interface, struct why *why);
+void echo_close(struct echo *echo);
+
+/* Does not block. A ping that cannot be sent gets no reply. */
+void echo_send(struct echo *echo, const struct address *to, uint16_t number);
+
+/* Reads one packet. PACKET_OURS is a reply to a ping of this process. */
+enum packet echo_receive(
+    struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number);
+
+/*
+ * Gateways are pinged regularly. Whether they answer must be known before it is
+ * needed, because corosync blocks the whole cluster until the quorum device has
+ * voted.
+ *
+ * The functions below are pure: a ping is just a number here. The caller sends
+ * it and reports the reply.
+ */
+
+/* Must be zeroed before the first use. A gateway counts as dead until it has
+ * answered tries_up times in a row. */
+struct gateway {
+	bool answers;
+	unsigned run;  /* results in a row that contradict answers */
+	uint16_t ping; /* number of the last ping */
+	bool is_open;  /* the last ping has no reply yet */
+	bool is_asked; /* a ping was sent */
+	struct moment asked;
+	/* When the first and the last ping of the present series without a loss
+	 * were sent; 0: the last one was lost. */
+	struct moment first, last;
+};
+
+struct gateway_rules {
+	int64_t interval_ms;
+	unsigned tries_up, tries_down;
+};
+
+/* Returns the milliseconds until the next ping; 0: now. While a dead gateway
+ * begins to answer, pings follow each other faster. */
+int64_t gateway_due(const struct gateway *gateway,
+    const struct gateway_rules *rules, struct moment now);
+
+/* Returns the number of the ping to send now. The previous one counts as lost
+ * if it has no reply yet. */
+uint16_t gateway_ask(struct gateway *gateway, const struct gateway_rules *rules,
+    struct moment now);
+
+/* Records a reply. Only a reply to the last ping counts. */
+void gateway_hear(
+    struct gateway *gateway, const struct gateway_rules *rules, uint16_t ping);
+
+/* Discards the state, after a pause of this process. */
+void gateway_forget(struct gateway *gateway);
+
+/* Returns how many of n gateways must answer: wanted, but always more than
+ * half. Otherwise two nodes could each reach enough gateways without sharing
+ * one. */
+unsigned gateway_needed(unsigned n, unsigned wanted);
+
+#endif
