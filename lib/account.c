@@ -62,7 +62,7 @@ read_whole(int fd, char *ret_text, size_t size, struct moment until)
 }
 
 static size_t
-read_kept(const struct name_query *query, char *ret_text, size_t size,
+read_cache(const struct name_query *query, char *ret_text, size_t size,
     bool *ret_is_fresh)
 {
 	char path[PATH_MAX];
@@ -109,7 +109,7 @@ write_cache(const struct name_query *query, const char *text, size_t length)
 /* Returns false if another process is running the same query and a cached
  * result exists. */
 static bool
-may_ask(const struct name_query *query, bool is_kept)
+may_ask(const struct name_query *query, bool is_cached)
 {
 	char path[PATH_MAX];
 	int fd;
@@ -118,11 +118,11 @@ may_ask(const struct name_query *query, bool is_kept)
 	name_file(query, ".lock", path);
 	fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 	/* The lock is released when the process exits. */
-	return fd < 0 || flock(fd, LOCK_EX | LOCK_NB) == 0 || !is_kept;
+	return fd < 0 || flock(fd, LOCK_EX | LOCK_NB) == 0 || !is_cached;
 }
 
 static void __attribute__((noreturn)) run_query_child(
-    const struct name_query *query, int answer_fd, size_t size, bool is_kept)
+    const struct name_query *query, int answer_fd, size_t size, bool is_cached)
 {
 	struct sched_param normal = { 0 };
 	struct moment begun = moment_now();
@@ -144,11 +144,11 @@ static void __attribute__((noreturn)) run_query_child(
 		(void)dup2(null_fd, fd);
 	(void)dup2(answer_fd, ANSWER_FD);
 	inherited_close_from(ANSWER_FD + 1);
-	if (!may_ask(query, is_kept))
+	if (!may_ask(query, is_cached))
 		_exit(0);
 	length = query->ask(query->context, text, size);
-	if (length > 0 &&
-	    (!is_kept || moment_between_ms(begun, moment_now()) < TIMED_OUT_MS))
+	if (length > 0 && (!is_cached || moment_between_ms(begun,
+					     moment_now()) < TIMED_OUT_MS))
 		write_cache(query, text, length);
 	if (length > 0 && write(ANSWER_FD, text, length) < 0)
 		_exit(1);
@@ -158,7 +158,7 @@ static void __attribute__((noreturn)) run_query_child(
 /* Runs the query in a grandchild, so that the caller need not reap it. Returns
  * a pipe for reading the result, or -1. */
 static int
-start_query(const struct name_query *query, size_t size, bool is_kept)
+start_query(const struct name_query *query, size_t size, bool is_cached)
 {
 	int fds[2];
 	pid_t pid;
@@ -168,7 +168,7 @@ start_query(const struct name_query *query, size_t size, bool is_kept)
 	pid = fork();
 	if (pid == 0) {
 		if (fork() == 0)
-			run_query_child(query, fds[1], size, is_kept);
+			run_query_child(query, fds[1], size, is_cached);
 		_exit(0);
 	}
 	close(fds[1]);
@@ -181,17 +181,18 @@ size_t
 name_query(const struct name_query *query, char *ret_text, size_t size)
 {
 	bool is_fresh;
-	size_t kept = read_kept(query, ret_text, size, &is_fresh), length = 0;
+	size_t ncached = read_cache(query, ret_text, size, &is_fresh),
+	       length = 0;
 	struct moment until;
 	char *text;
 	int fd;
 
 	if (is_fresh)
-		return kept;
-	until =
-	    moment_after(moment_now(), kept > 0 ? AGAIN_MS : query->first_ms);
+		return ncached;
+	until = moment_after(
+	    moment_now(), ncached > 0 ? AGAIN_MS : query->first_ms);
 	text = malloc(size);
-	fd = text == NULL ? -1 : start_query(query, size, kept > 0);
+	fd = text == NULL ? -1 : start_query(query, size, ncached > 0);
 	if (fd >= 0) {
 		length = read_whole(fd, text, size, until);
 		close(fd);
@@ -199,7 +200,7 @@ name_query(const struct name_query *query, char *ret_text, size_t size)
 	if (length > 0)
 		memcpy(ret_text, text, length + 1);
 	free(text);
-	return length > 0 ? length : kept;
+	return length > 0 ? length : ncached;
 }
 
 enum {
@@ -214,7 +215,7 @@ enum {
 };
 
 static bool
-take_entry(const struct passwd *entry, struct account *ret_account)
+copy_entry(const struct passwd *entry, struct account *ret_account)
 {
 	if (strlen(entry->pw_name) >= sizeof(ret_account->name) ||
 	    strlen(entry->pw_dir) >= sizeof(ret_account->home))
@@ -245,7 +246,7 @@ find_local(const struct wanted *wanted, struct account *ret_account)
 	       (wanted->name != NULL ? strcmp(entry->pw_name, wanted->name) != 0
 				     : entry->pw_uid != wanted->uid))
 		;
-	found = entry != NULL && take_entry(entry, ret_account);
+	found = entry != NULL && copy_entry(entry, ret_account);
 	fclose(file);
 	return found;
 }
@@ -260,7 +261,7 @@ ask_user(const void *context, char *ret_text, size_t size)
 	struct account account;
 	int n;
 
-	if (entry == NULL || !take_entry(entry, &account))
+	if (entry == NULL || !copy_entry(entry, &account))
 		return 0;
 	n = snprintf(ret_text, size, "%u %u %s %s", (unsigned)account.uid,
 	    (unsigned)account.gid, account.name, account.home);
@@ -284,7 +285,8 @@ parse_user(char *text, struct account *ret_account)
 }
 
 static bool
-find(const struct wanted *wanted, const char *key, struct account *ret_account)
+find_user(
+    const struct wanted *wanted, const char *key, struct account *ret_account)
 {
 	char text[USER_TEXT_MAX];
 	struct name_query query = {
@@ -306,7 +308,7 @@ account_find(uid_t uid, struct account *ret_account)
 	char key[KEY_MAX];
 
 	snprintf(key, sizeof(key), "user.%u", (unsigned)uid);
-	return find(&wanted, key, ret_account);
+	return find_user(&wanted, key, ret_account);
 }
 
 bool
@@ -316,7 +318,8 @@ account_find_named(const char *name, struct account *ret_account)
 	char key[KEY_MAX];
 
 	snprintf(key, sizeof(key), "user.%s", name);
-	return strchr(name, '/') == NULL && find(&wanted, key, ret_account);
+	return strchr(name, '/') == NULL &&
+	       find_user(&wanted, key, ret_account);
 }
 
 struct membership {

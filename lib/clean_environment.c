@@ -40,9 +40,10 @@ is_dangerous(const char *entry)
 		"CIB_", "PCMK_", NULL
 	};
 	/* Clients must use the same values as Pacemaker's daemons. */
-	static const char *const kept[] = { "PCMK_ipc_", NULL };
+	static const char *const allowed[] = { "PCMK_ipc_", NULL };
 
-	return begins_with_any(entry, refused) && !begins_with_any(entry, kept);
+	return begins_with_any(entry, refused) &&
+	       !begins_with_any(entry, allowed);
 }
 
 static void

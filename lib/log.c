@@ -58,7 +58,7 @@ set_up(int32_t target, uint8_t level, const char *format, bool enabled)
 /* Reads a setting of Pacemaker's log. Agents should get the name with HA_, but
  * Pacemaker sets that only if it chose the value itself. */
 static const char *
-told(const char *ha_name, const char *pcmk_name)
+pacemaker_setting(const char *ha_name, const char *pcmk_name)
 {
 	const char *value = getenv(ha_name);
 
@@ -70,7 +70,7 @@ told(const char *ha_name, const char *pcmk_name)
 static void
 open_pacemakers_file(uint8_t level)
 {
-	const char *path = told("HA_logfile", "PCMK_logfile");
+	const char *path = pacemaker_setting("HA_logfile", "PCMK_logfile");
 	int32_t target;
 
 	if (path == NULL || path[0] != '/' || access(path, W_OK) != 0)
@@ -84,7 +84,8 @@ open_pacemakers_file(uint8_t level)
 static void
 open_now(void)
 {
-	const char *facility = told("HA_logfacility", "PCMK_logfacility");
+	const char *facility =
+	    pacemaker_setting("HA_logfacility", "PCMK_logfacility");
 	bool to_syslog = facility == NULL || strcmp(facility, "none") != 0;
 	bool debug = is_set("HA_debug");
 	uint8_t level = debug ? LOG_DEBUG : LOG_INFO;

@@ -103,13 +103,13 @@ on_timer(void *data)
 }
 
 void
-loop_set(struct loop_timer *timer, int64_t in_ms, void (*come)(void *context),
-    void *context)
+loop_set(struct loop_timer *timer, int64_t in_ms,
+    void (*expired)(void *context), void *context)
 {
 	qb_loop_timer_handle handle = 0;
 
 	loop_unset(timer);
-	timer->come = come;
+	timer->come = expired;
 	timer->context = context;
 	if (qb_loop_timer_add(loop, QB_LOOP_HIGH,
 		(uint64_t)(in_ms > 0 ? in_ms : 0) * QB_TIME_NS_IN_MSEC, timer,

@@ -27,10 +27,10 @@ void loop_end(void); /* called from a callback, makes loop_run() return */
 bool loop_watch(int fd, void (*ready)(void *context), void *context);
 void loop_unwatch(int fd);
 
-/* Calls come(context) once after in_ms milliseconds, and cancels the timer's
+/* Calls expired(context) once after in_ms milliseconds, and cancels the timer's
  * previous use. The timer must be zeroed before the first use. */
 void loop_set(struct loop_timer *timer, int64_t in_ms,
-    void (*come)(void *context), void *context);
+    void (*expired)(void *context), void *context);
 void loop_unset(struct loop_timer *timer);
 
 /* Calls ended(context) on SIGTERM and SIGINT. */

@@ -15,9 +15,9 @@
 
 #include "lib/log.h"
 
-#define ALIVE_EVERY_MS 1000
-#define UNIT_STALL_MS  2000
-#define KEPT_FROM      3 /* systemd passes descriptors from this number on */
+#define ALIVE_EVERY_MS  1000
+#define UNIT_STALL_MS   2000
+#define FIRST_STORED_FD 3 /* systemd passes descriptors from this number on */
 
 /* Reads the address from NOTIFY_SOCKET; '@' is the zero byte of an abstract
  * address. Returns 0 if there is none. */
@@ -73,7 +73,7 @@ send_to(
 /* Returns true if the message was sent, or if the daemon does not run under
  * systemd. */
 static bool
-tell(const char *state)
+send_state(const char *state)
 {
 	struct sockaddr_un address;
 	socklen_t length = find_address(&address);
@@ -84,7 +84,7 @@ tell(const char *state)
 void
 notify_ready(void)
 {
-	if (!tell("READY=1"))
+	if (!send_state("READY=1"))
 		log_error("systemd was not told that this daemon is ready, and "
 			  "will start it anew: %s",
 		    strerror(errno));
@@ -93,7 +93,7 @@ notify_ready(void)
 void
 notify_stopping(void)
 {
-	(void)tell("STOPPING=1");
+	(void)send_state("STOPPING=1");
 }
 
 void
@@ -104,7 +104,7 @@ notify_alive(struct moment now)
 	if (getenv("WATCHDOG_USEC") == NULL || moment_left_ms(next, now) > 0)
 		return;
 	/* If this fails, the next call retries. */
-	if (tell("WATCHDOG=1"))
+	if (send_state("WATCHDOG=1"))
 		next = moment_after(now, ALIVE_EVERY_MS);
 }
 
@@ -121,7 +121,7 @@ notify_tolerate(int64_t stall_ms)
 		return;
 	snprintf(state, sizeof(state), "WATCHDOG_USEC=%llu",
 	    strtoull(of_unit, NULL, 10) + (unsigned long long)more_ms * 1000);
-	if (tell(state))
+	if (send_state(state))
 		sent_ms = more_ms;
 }
 
@@ -142,7 +142,7 @@ notify_drop(const char *name)
 	char state[96];
 
 	snprintf(state, sizeof(state), "FDSTOREREMOVE=1\nFDNAME=%s", name);
-	(void)tell(state);
+	(void)send_state(state);
 }
 
 /* Returns the index of a name in "a:b:c", or -1. */
@@ -151,11 +151,11 @@ find_name(const char *names, const char *name)
 {
 	size_t length = strlen(name);
 
-	for (int place = 0; names != NULL; place++) {
+	for (int index = 0; names != NULL; index++) {
 		size_t n = strcspn(names, ":");
 
 		if (n == length && strncmp(names, name, n) == 0)
-			return place;
+			return index;
 		names = names[n] == ':' ? names + n + 1 : NULL;
 	}
 	return -1;
@@ -165,14 +165,14 @@ int
 notify_kept(const char *name)
 {
 	const char *pid = getenv("LISTEN_PID"), *count = getenv("LISTEN_FDS");
-	int place = find_name(getenv("LISTEN_FDNAMES"), name);
+	int index = find_name(getenv("LISTEN_FDNAMES"), name);
 
-	if (pid == NULL || count == NULL || place < 0 ||
+	if (pid == NULL || count == NULL || index < 0 ||
 	    strtol(pid, NULL, 10) != (long)getpid() ||
-	    place >= (int)strtol(count, NULL, 10) ||
-	    fcntl(KEPT_FROM + place, F_SETFD, FD_CLOEXEC) != 0)
+	    index >= (int)strtol(count, NULL, 10) ||
+	    fcntl(FIRST_STORED_FD + index, F_SETFD, FD_CLOEXEC) != 0)
 		return -1;
-	return KEPT_FROM + place;
+	return FIRST_STORED_FD + index;
 }
 
 void

@@ -32,10 +32,10 @@ privilege_find_user(struct privilege_user *ret_user)
 /* Removes all capabilities but these from the bounding set, which limits the
  * rights of every program that this process executes as root. */
 static bool
-drop_bounding(uint32_t kept)
+drop_bounding(uint32_t capabilities)
 {
 	for (unsigned long cap = 0; cap <= CAP_LAST_CAP; cap++) {
-		if (cap < 32 && (kept >> cap & 1) != 0)
+		if (cap < 32 && (capabilities >> cap & 1) != 0)
 			continue;
 		if (prctl(PR_CAPBSET_READ, cap) == 1 &&
 		    prctl(PR_CAPBSET_DROP, cap) != 0)
@@ -45,7 +45,7 @@ drop_bounding(uint32_t kept)
 }
 
 static bool
-become(const struct privilege_user *user)
+become_user(const struct privilege_user *user)
 {
 	if (user == NULL || user->uid == 0)
 		return true;
@@ -56,16 +56,16 @@ become(const struct privilege_user *user)
 
 bool
 privilege_drop(
-    const struct privilege_user *user, uint32_t kept, struct why *why)
+    const struct privilege_user *user, uint32_t capabilities, struct why *why)
 {
 	struct __user_cap_header_struct header = {
 		.version = _LINUX_CAPABILITY_VERSION_3,
 	};
 	struct __user_cap_data_struct data[2] = {
-		{ .effective = kept, .permitted = kept },
+		{ .effective = capabilities, .permitted = capabilities },
 	};
 
-	if (drop_bounding(kept) && become(user) &&
+	if (drop_bounding(capabilities) && become_user(user) &&
 	    prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
 	    syscall(SYS_capset, &header, data) == 0 &&
 	    prctl(PR_SET_DUMPABLE, 0) == 0)

@@ -30,6 +30,6 @@ void privilege_find_user(struct privilege_user *ret_user);
  * dump nor a debugger can reveal the keys in its memory.
  */
 bool privilege_drop(
-    const struct privilege_user *user, uint32_t kept, struct why *why);
+    const struct privilege_user *user, uint32_t capabilities, struct why *why);
 
 #endif

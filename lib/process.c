@@ -108,7 +108,7 @@ locked_memory_begin(void)
 
 #define FAMILY_MAX 1024
 #define KILLED_MS  1000
-#define LOOK_MS    20
+#define POLL_MS    20
 
 struct process {
 	pid_t pid, parent, group;
@@ -124,7 +124,7 @@ struct family {
 
 /* Parses digits, and skips one more character. */
 static pid_t
-take_number(const char **text)
+parse_pid(const char **text)
 {
 	pid_t number = 0;
 
@@ -157,11 +157,11 @@ read_process(int proc_fd, const char *name, struct process *ret_process)
 	at = strrchr(text, ')');
 	if (at == NULL || strlen(at) < 4)
 		return false;
-	ret_process->pid = take_number(&name);
+	ret_process->pid = parse_pid(&name);
 	ret_process->has_exited = at[2] == 'Z' || at[2] == 'X';
 	at += 4;
-	ret_process->parent = take_number(&at);
-	ret_process->group = take_number(&at);
+	ret_process->parent = parse_pid(&at);
+	ret_process->group = parse_pid(&at);
 	return true;
 }
 
@@ -177,7 +177,8 @@ is_related(const struct family *family, const struct process *process)
 }
 
 static void
-note(struct family *family, const struct process *process, int signal_number)
+add_member(
+    struct family *family, const struct process *process, int signal_number)
 {
 	for (unsigned i = 0; i < family->n; i++)
 		if (family->members[i].pid == process->pid) {
@@ -192,7 +193,7 @@ note(struct family *family, const struct process *process, int signal_number)
 
 /* Sends the signal to each new member.  readdir() is not safe in a handler. */
 static void
-scan(struct family *family, int signal_number)
+scan_processes(struct family *family, int signal_number)
 {
 	static union {
 		struct dirent64 aligned;
@@ -212,7 +213,7 @@ scan(struct family *family, int signal_number)
 			    (const void *)(entries.bytes + at);
 
 			if (read_process(fd, entry->d_name, &process))
-				note(family, &process, signal_number);
+				add_member(family, &process, signal_number);
 			at += entry->d_reclen;
 		}
 	close(fd);
@@ -239,7 +240,7 @@ signal_family(struct family *family, int signal_number)
 	(void)signal_all(family, SIGSTOP);
 	do {
 		nbefore = family->n;
-		scan(family, SIGSTOP);
+		scan_processes(family, SIGSTOP);
 	} while (family->n > nbefore);
 	(void)signal_all(family, signal_number);
 	(void)signal_all(family, SIGCONT);
@@ -254,8 +255,8 @@ await_exits(struct family *family, int ms)
 	while (signal_all(family, 0)) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
-		(void)poll(NULL, 0, LOOK_MS);
-		scan(family, 0);
+		(void)poll(NULL, 0, POLL_MS);
+		scan_processes(family, 0);
 	}
 	return true;
 }

@@ -107,10 +107,10 @@ spawn_program(const struct run *run)
 
 /* In the child: reports the failure with errno, and exits. */
 static void __attribute__((noreturn))
-spawn_fail(int mishap_fd, enum spawn_step step)
+spawn_fail(int failure_fd, enum spawn_step step)
 {
-	struct spawn_failure mishap = { step, errno };
-	ssize_t written = write(mishap_fd, &mishap, sizeof(mishap));
+	struct spawn_failure failure = { step, errno };
+	ssize_t written = write(failure_fd, &failure, sizeof(failure));
 
 	/* the parent can also detect the failure by the exit status */
 	(void)written;
@@ -118,22 +118,22 @@ spawn_fail(int mishap_fd, enum spawn_step step)
 }
 
 /* Sets up stdin, stdout and stderr, and closes all other descriptors except for
- * the mishap pipe. Returns the pipe's new number. */
+ * the failure pipe. Returns the pipe's new number. */
 static int
-arrange_descriptors(int in_fd, int out_fd, int mishap_fd)
+arrange_descriptors(int in_fd, int out_fd, int failure_fd)
 {
 	int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
 
 	/* First move all descriptors above 3, because the caller may have
 	 * closed its own 0 to 2. */
 	null_fd = fcntl(null_fd, F_DUPFD_CLOEXEC, 4);
-	mishap_fd = fcntl(mishap_fd, F_DUPFD_CLOEXEC, 4);
+	failure_fd = fcntl(failure_fd, F_DUPFD_CLOEXEC, 4);
 	out_fd = out_fd < 0 ? null_fd : fcntl(out_fd, F_DUPFD_CLOEXEC, 4);
 	in_fd = in_fd <= 0 ? null_fd : fcntl(in_fd, F_DUPFD_CLOEXEC, 4);
 	if (dup2(in_fd, STDIN_FILENO) < 0 || dup2(out_fd, STDOUT_FILENO) < 0 ||
 	    dup2(out_fd, STDERR_FILENO) < 0 ||
-	    dup3(mishap_fd, 3, O_CLOEXEC) < 0)
-		spawn_fail(mishap_fd, SPAWN_OUTPUT);
+	    dup3(failure_fd, 3, O_CLOEXEC) < 0)
+		spawn_fail(failure_fd, SPAWN_OUTPUT);
 	inherited_close_from(4);
 	return 3;
 }
@@ -177,48 +177,48 @@ die_with(pid_t parent, int death_signal)
  * exits.
  */
 static void __attribute__((noreturn)) spawn_exec(const struct run *run,
-    int out_fd, int mishap_fd, int death_signal, pid_t parent)
+    int out_fd, int failure_fd, int death_signal, pid_t parent)
 {
 	struct program_home_stranger stranger;
 
 	inherited_signals_reset();
-	mishap_fd = arrange_descriptors(run->input_fd, out_fd, mishap_fd);
+	failure_fd = arrange_descriptors(run->input_fd, out_fd, failure_fd);
 	if (run->home != NULL)
 		scheduling_end_priority();
 	if (!become_user(run))
-		spawn_fail(mishap_fd, SPAWN_USER);
+		spawn_fail(failure_fd, SPAWN_USER);
 	if (run->home != NULL &&
 	    (geteuid() == 0 || !program_home_is_safe(run->home,
 				   spawn_program(run), geteuid(), &stranger))) {
 		errno = EPERM;
-		spawn_fail(mishap_fd, SPAWN_HOME);
+		spawn_fail(failure_fd, SPAWN_HOME);
 	}
 	if (run->directory != NULL && chdir(run->directory) != 0)
-		spawn_fail(mishap_fd, SPAWN_DIRECTORY);
+		spawn_fail(failure_fd, SPAWN_DIRECTORY);
 	die_with(parent, death_signal);
 	if (run->env != NULL)
 		environ = (char **)(uintptr_t)run->env;
 	else
 		clean_environment();
 	execvp(run->argv[0], (char *const *)(uintptr_t)run->argv);
-	spawn_fail(mishap_fd, SPAWN_EXEC);
+	spawn_fail(failure_fd, SPAWN_EXEC);
 }
 
 /* In the parent: describes a failure that was read from the pipe. */
 static void
 spawn_describe_failure(
-    const struct run *run, const struct spawn_failure *mishap, struct why *why)
+    const struct run *run, const struct spawn_failure *failure, struct why *why)
 {
 	const char *program = spawn_program(run);
 
-	switch (mishap->step) {
+	switch (failure->step) {
 	case SPAWN_OUTPUT:
 		why_set(why, "%s could not be started: no output for it: %s",
-		    program, strerror(mishap->error));
+		    program, strerror(failure->error));
 		return;
 	case SPAWN_USER:
 		why_set(why, "%s could not be started as user id %u: %s",
-		    program, (unsigned)run->uid, strerror(mishap->error));
+		    program, (unsigned)run->uid, strerror(failure->error));
 		return;
 	case SPAWN_HOME:
 		why_set(why,
@@ -228,11 +228,11 @@ spawn_describe_failure(
 		return;
 	case SPAWN_DIRECTORY:
 		why_set(why, "%s could not be started in %s: %s", program,
-		    run->directory, strerror(mishap->error));
+		    run->directory, strerror(failure->error));
 		return;
 	case SPAWN_EXEC:
 		why_set(why, "%s could not be started: %s", run->argv[0],
-		    strerror(mishap->error));
+		    strerror(failure->error));
 		return;
 	}
 }
@@ -256,9 +256,9 @@ enum phase { PHASE_RUNNING, PHASE_TERMINATED, PHASE_KILLED, PHASE_ENDED };
 
 struct child {
 	pid_t pid;
-	int out_fd;    /* its stdout and stderr; -1 after end of file */
-	int mishap_fd; /* reads why the program did not start */
-	int pidfd;     /* -1 on a kernel without pidfd */
+	int out_fd;     /* its stdout and stderr; -1 after end of file */
+	int failure_fd; /* reads why the program did not start */
+	int pidfd;      /* -1 on a kernel without pidfd */
 	bool leader_ended;
 	enum phase phase;
 	struct moment begun;
@@ -282,22 +282,22 @@ open_pidfd(pid_t pid)
 }
 
 static bool
-start(const struct run *run, struct child *child, struct why *why)
+start_child(const struct run *run, struct child *child, struct why *why)
 {
-	int out[2] = { -1, -1 }, mishap[2] = { -1, -1 };
+	int out[2] = { -1, -1 }, failure[2] = { -1, -1 };
 	pid_t parent = getpid();
 
 	child->begun = moment_now();
 	child->until = run->deadline;
 	child->phase = PHASE_RUNNING;
 	child->leader_ended = false;
-	if (pipe2(out, O_CLOEXEC) != 0 || pipe2(mishap, O_CLOEXEC) != 0 ||
+	if (pipe2(out, O_CLOEXEC) != 0 || pipe2(failure, O_CLOEXEC) != 0 ||
 	    (child->pid = fork()) < 0) {
 		why_set(why, "%s could not be started: %s", spawn_program(run),
 		    strerror(errno));
 		for (int i = 0; i < 2; i++) {
 			close_fd(&out[i]);
-			close_fd(&mishap[i]);
+			close_fd(&failure[i]);
 		}
 		return false;
 	}
@@ -309,30 +309,30 @@ start(const struct run *run, struct child *child, struct why *why)
 			setsid();
 		else
 			setpgid(0, 0);
-		spawn_exec(run, out[1], mishap[1], SIGTERM, parent);
+		spawn_exec(run, out[1], failure[1], SIGTERM, parent);
 	}
 	/* Only for a child without a new session, because the leader of a
 	 * process group cannot create one. */
 	if (!spawn_changes_user(run))
 		setpgid(child->pid, child->pid);
 	close(out[1]);
-	close(mishap[1]);
+	close(failure[1]);
 	child->out_fd = out[0];
-	child->mishap_fd = mishap[0];
+	child->failure_fd = failure[0];
 	fcntl(child->out_fd, F_SETFL, O_NONBLOCK);
-	fcntl(child->mishap_fd, F_SETFL, O_NONBLOCK);
+	fcntl(child->failure_fd, F_SETFL, O_NONBLOCK);
 	child->pidfd = open_pidfd(child->pid);
 	return true;
 }
 
 static char *
-kept(struct run *run)
+output_buffer(struct run *run)
 {
 	return run->room != NULL ? run->room : run->output;
 }
 
 static size_t
-kept_size(const struct run *run)
+output_size(const struct run *run)
 {
 	return run->room != NULL ? run->room_size : sizeof(run->output);
 }
@@ -343,14 +343,14 @@ static void
 read_output(struct run *run, struct child *child)
 {
 	char dropped[4096];
-	size_t room = kept_size(run) - 1 - run->noutput;
-	char *to = room > 0 ? kept(run) + run->noutput : dropped;
+	size_t space = output_size(run) - 1 - run->noutput;
+	char *to = space > 0 ? output_buffer(run) + run->noutput : dropped;
 	ssize_t n;
 
 	if (child->out_fd < 0)
 		return;
-	n = read(child->out_fd, to, room > 0 ? room : sizeof(dropped));
-	if (n > 0 && room > 0)
+	n = read(child->out_fd, to, space > 0 ? space : sizeof(dropped));
+	if (n > 0 && space > 0)
 		run->noutput += (size_t)n;
 	if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
 		close_fd(&child->out_fd);
@@ -393,7 +393,7 @@ end_with_descendants(const struct child *child)
  * it.
  */
 static void
-advance(struct run *run, struct child *child, struct moment now)
+advance_child(struct run *run, struct child *child, struct moment now)
 {
 	bool due = moment_left_ms(child->until, now) == 0, ended;
 
@@ -432,7 +432,7 @@ advance(struct run *run, struct child *child, struct moment now)
 
 /* Waits until a child has output, exits, or reaches its timeout. */
 static void
-wait_for_news(const struct child *children, size_t nchildren)
+wait_for_children(const struct child *children, size_t nchildren)
 {
 	struct pollfd fds[2 * RUNS_MAX];
 	nfds_t nfds = 0;
@@ -459,68 +459,70 @@ wait_for_news(const struct child *children, size_t nchildren)
 
 /* Copies the last non-empty line of the output, without control characters. */
 static void
-last_words(struct run *run, char words[WHY_MAX / 2])
+copy_last_line(struct run *run, char line[WHY_MAX / 2])
 {
-	const char *said = kept(run), *end = said + run->noutput, *begin;
+	const char *output = output_buffer(run), *end = output + run->noutput,
+		   *begin;
 	size_t length;
 
-	while (end > said && isspace((unsigned char)end[-1]))
+	while (end > output && isspace((unsigned char)end[-1]))
 		end--;
-	for (begin = end; begin > said && begin[-1] != '\n';)
+	for (begin = end; begin > output && begin[-1] != '\n';)
 		begin--;
 	length = (size_t)(end - begin);
 	if (length > WHY_MAX / 2 - 1)
 		length = WHY_MAX / 2 - 1;
 	for (size_t i = 0; i < length; i++)
-		words[i] = (unsigned char)begin[i] < ' ' ? ' ' : begin[i];
-	words[length] = '\0';
+		line[i] = (unsigned char)begin[i] < ' ' ? ' ' : begin[i];
+	line[length] = '\0';
 }
 
 static void
-tell_end(struct run *run, struct moment begun, bool reaped, struct why *why)
+describe_exit(
+    struct run *run, struct moment begun, bool reaped, struct why *why)
 {
 	const char *program = spawn_program(run);
-	char words[WHY_MAX / 2];
+	char line[WHY_MAX / 2];
 	const char *colon;
 
-	last_words(run, words);
-	colon = words[0] != '\0' ? ": " : "";
+	copy_last_line(run, line);
+	colon = line[0] != '\0' ? ": " : "";
 	if (run->timed_out && !reaped)
 		why_set(why, "%s could not be killed at its deadline%s%s",
-		    program, colon, words);
+		    program, colon, line);
 	else if (run->timed_out)
 		why_set(why,
 		    "%s had not ended after %.1f s, its deadline, and was "
 		    "killed%s%s",
 		    program,
 		    (double)moment_between_ms(begun, run->deadline) / 1000,
-		    colon, words);
+		    colon, line);
 	else if (run->signal != 0)
 		why_set(why, "%s was ended by signal %d (%s)%s%s", program,
-		    run->signal, strsignal(run->signal), colon, words);
+		    run->signal, strsignal(run->signal), colon, line);
 	else if (!reaped)
 		why_set(why, "%s ended, but its status was lost", program);
 	else
 		why_set(why, "%s ended with status %d%s%s", program,
-		    run->exit_status, colon, words);
+		    run->exit_status, colon, line);
 }
 
 /* Reaps the child and evaluates its result. */
 static bool
-conclude(struct run *run, struct child *child, struct why *why)
+reap_child(struct run *run, struct child *child, struct why *why)
 {
-	struct spawn_failure mishap;
-	bool failed_to_start =
-	    read(child->mishap_fd, &mishap, sizeof(mishap)) == sizeof(mishap);
+	struct spawn_failure failure;
+	bool failed_to_start = read(child->failure_fd, &failure,
+				   sizeof(failure)) == sizeof(failure);
 	int status = 0;
 	bool reaped = waitpid(child->pid, &status, WNOHANG) == child->pid;
 
 	close_fd(&child->out_fd);
-	close_fd(&child->mishap_fd);
+	close_fd(&child->failure_fd);
 	close_fd(&child->pidfd);
-	kept(run)[run->noutput] = '\0';
+	output_buffer(run)[run->noutput] = '\0';
 	if (failed_to_start) {
-		spawn_describe_failure(run, &mishap, why);
+		spawn_describe_failure(run, &failure, why);
 		return false;
 	}
 	if (reaped && WIFSIGNALED(status))
@@ -529,7 +531,7 @@ conclude(struct run *run, struct child *child, struct why *why)
 		run->exit_status = WEXITSTATUS(status);
 	if (run->exit_status == 0)
 		return true;
-	tell_end(run, child->begun, reaped, why);
+	describe_exit(run, child->begun, reaped, why);
 	return false;
 }
 
@@ -540,7 +542,7 @@ forget_results(struct run *run)
 	run->signal = 0;
 	run->timed_out = false;
 	run->noutput = 0;
-	kept(run)[0] = '\0';
+	output_buffer(run)[0] = '\0';
 }
 
 /* Does not start the child if its deadline has passed, or if it would connect
@@ -551,7 +553,7 @@ start_in_time(struct run *run, struct child *child, struct why *why)
 	if (!tool_sockets_are_safe(run->argv, why))
 		return false;
 	if (moment_left_ms(run->deadline, moment_now()) > 0)
-		return start(run, child, why);
+		return start_child(run, child, why);
 	run->timed_out = true;
 	why_set(why, "no time was left to run %s", spawn_program(run));
 	return false;
@@ -566,7 +568,7 @@ advance_all(struct run *runs, struct child *children, size_t nruns)
 
 	for (size_t i = 0; i < nruns; i++) {
 		if (children[i].phase != PHASE_ENDED)
-			advance(&runs[i], &children[i], now);
+			advance_child(&runs[i], &children[i], now);
 		any |= children[i].phase != PHASE_ENDED;
 	}
 	return any;
@@ -591,9 +593,9 @@ run_all(struct run *runs, size_t nruns, struct why *why)
 		if (!start_in_time(&runs[nstarted], &children[nstarted], why))
 			break;
 	while (advance_all(runs, children, nstarted))
-		wait_for_news(children, nstarted);
+		wait_for_children(children, nstarted);
 	for (size_t i = 0; i < nstarted; i++)
-		if (!conclude(&runs[i], &children[i], all_well ? why : NULL))
+		if (!reap_child(&runs[i], &children[i], all_well ? why : NULL))
 			all_well = false;
 	return all_well && nstarted == nruns;
 }
@@ -605,8 +607,8 @@ run(struct run *run, struct why *why)
 }
 
 static void
-become_detached(
-    const struct run *run, const char *output_path, int mishap_fd, pid_t parent)
+become_detached(const struct run *run, const char *output_path, int failure_fd,
+    pid_t parent)
 {
 	int out_fd = -1;
 
@@ -616,19 +618,19 @@ become_detached(
 		    O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
 		    0640);
 		if (out_fd < 0)
-			spawn_fail(mishap_fd, SPAWN_OUTPUT);
+			spawn_fail(failure_fd, SPAWN_OUTPUT);
 	}
-	spawn_exec(run, out_fd, mishap_fd, run->death_signal, parent);
+	spawn_exec(run, out_fd, failure_fd, run->death_signal, parent);
 }
 
 /* Returns true once the program has been executed: a successful exec closes the
  * pipe without writing to it. */
 static bool
-has_started(const struct run *run, int mishap_fd, struct why *why)
+has_started(const struct run *run, int failure_fd, struct why *why)
 {
 	struct moment now = moment_now(), until = moment_after(now, START_MS);
-	struct pollfd fds = { mishap_fd, POLLIN, 0 };
-	struct spawn_failure mishap;
+	struct pollfd fds = { failure_fd, POLLIN, 0 };
+	struct spawn_failure failure;
 	ssize_t n;
 
 	if (run->deadline.ms != 0)
@@ -636,9 +638,9 @@ has_started(const struct run *run, int mishap_fd, struct why *why)
 	while (poll(&fds, 1, (int)moment_left_ms(until, now)) < 0 &&
 	       errno == EINTR)
 		now = moment_now();
-	n = fds.revents == 0 ? -1 : read(mishap_fd, &mishap, sizeof(mishap));
-	if (n == sizeof(mishap))
-		spawn_describe_failure(run, &mishap, why);
+	n = fds.revents == 0 ? -1 : read(failure_fd, &failure, sizeof(failure));
+	if (n == sizeof(failure))
+		spawn_describe_failure(run, &failure, why);
 	else if (n != 0)
 		why_set(
 		    why, "%s could not be started in time", spawn_program(run));
@@ -662,13 +664,13 @@ bool
 run_detached(const struct run *run, const char *output_path, pid_t *ret_pid,
     struct why *why)
 {
-	int mishap[2];
+	int failure[2];
 	pid_t pid = -1, parent = getpid();
 	bool started;
 
-	if (pipe2(mishap, O_CLOEXEC) == 0 && (pid = fork()) < 0) {
-		close(mishap[0]);
-		close(mishap[1]);
+	if (pipe2(failure, O_CLOEXEC) == 0 && (pid = fork()) < 0) {
+		close(failure[0]);
+		close(failure[1]);
 	}
 	if (pid < 0) {
 		why_set(why, "%s could not be started: %s", spawn_program(run),
@@ -676,10 +678,10 @@ run_detached(const struct run *run, const char *output_path, pid_t *ret_pid,
 		return false;
 	}
 	if (pid == 0)
-		become_detached(run, output_path, mishap[1], parent);
-	close(mishap[1]);
-	started = has_started(run, mishap[0], why);
-	close(mishap[0]);
+		become_detached(run, output_path, failure[1], parent);
+	close(failure[1]);
+	started = has_started(run, failure[0], why);
+	close(failure[0]);
 	if (!started) {
 		end_unstarted(pid);
 		return false;

@@ -129,25 +129,25 @@ shell_words_path(const char *path, char ret_word[SHELL_WORDS_PATH_MAX])
 }
 
 bool
-shell_words_join(const char *const words[], char *ret_command, size_t size)
+shell_words_join(const char *const args[], char *ret_command, size_t size)
 {
 	struct text text = { ret_command, 0, size, true };
 
-	for (size_t i = 0; words[i] != NULL; i++) {
+	for (size_t i = 0; args[i] != NULL; i++) {
 		if (i > 0)
 			add_string(&text, " ");
-		add_quoted(&text, words[i]);
+		add_quoted(&text, args[i]);
 	}
 	return end(&text);
 }
 
 bool
-shell_words_as(const char *owner, const char *const words[], char *ret_command,
-    size_t size)
+shell_words_as(
+    const char *owner, const char *const args[], char *ret_command, size_t size)
 {
 	char command[8192];
 	const char *const all[] = { "su", "-", owner, "-c", command, NULL };
 
-	return shell_words_join(words, command, sizeof(command)) &&
+	return shell_words_join(args, command, sizeof(command)) &&
 	       shell_words_join(all, ret_command, size);
 }

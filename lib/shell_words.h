@@ -24,11 +24,10 @@ bool shell_words_quote(const char *text, char *ret_word, size_t size);
 void shell_words_path(const char *path, char ret_word[SHELL_WORDS_PATH_MAX]);
 
 /* Quotes the words and joins them to a command. The array ends with NULL. */
-bool shell_words_join(
-    const char *const words[], char *ret_command, size_t size);
+bool shell_words_join(const char *const args[], char *ret_command, size_t size);
 
 /* Writes "su - OWNER -c COMMAND", to be run by root. */
-bool shell_words_as(const char *owner, const char *const words[],
+bool shell_words_as(const char *owner, const char *const args[],
     char *ret_command, size_t size);
 
 #endif

@@ -13,7 +13,7 @@
 #include "lib/why.h"
 
 pid_t
-worker_fork(void (*live)(int fd), int *ret_fd)
+worker_fork(void (*child_main)(int fd), int *ret_fd)
 {
 	sigset_t all, former;
 	int ends[2], error;
@@ -26,7 +26,7 @@ worker_fork(void (*live)(int fd), int *ret_fd)
 	sigprocmask(SIG_SETMASK, &all, &former);
 	pid = fork();
 	if (pid == 0)
-		live(ends[1]);
+		child_main(ends[1]);
 	error = errno;
 	sigprocmask(SIG_SETMASK, &former, NULL);
 	close(ends[1]);
@@ -41,12 +41,12 @@ worker_fork(void (*live)(int fd), int *ret_fd)
 /* The child that is started next. */
 static struct {
 	const char *name;
-	void (*attend)(int fd);
+	void (*serve)(int fd);
 	pid_t parent;
 } next;
 
 static void
-live(int fd)
+child_main(int fd)
 {
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)prctl(PR_SET_NAME, next.name);
@@ -54,18 +54,18 @@ live(int fd)
 		_exit(0);
 	inherited_close_from(4);
 	inherited_signals_reset();
-	next.attend(3);
+	next.serve(3);
 	_exit(0);
 }
 
 bool
-worker_start(const char *name, void (*attend)(int fd), int *ret_fd,
+worker_start(const char *name, void (*serve)(int fd), int *ret_fd,
     pid_t *ret_pid, struct why *why)
 {
 	next.name = name;
-	next.attend = attend;
+	next.serve = serve;
 	next.parent = getpid();
-	*ret_pid = worker_fork(live, ret_fd);
+	*ret_pid = worker_fork(child_main, ret_fd);
 	if (*ret_pid < 0)
 		why_set(why, "no process for %s: %s", name, strerror(errno));
 	return *ret_pid >= 0;

@@ -14,16 +14,16 @@
 struct why;
 
 /*
- * Forks a child that is connected by a socket, and calls live() in it with its
- * end of the socket; live() must not return. All signals are blocked in the
- * child, so that none of the parent's handlers runs in it. Returns the process,
- * or -1 with errno.
+ * Forks a child that is connected by a socket, and calls child_main() in it
+ * with its end of the socket; child_main() must not return. All signals are
+ * blocked in the child, so that none of the parent's handlers runs in it.
+ * Returns the process, or -1 with errno.
  */
-pid_t worker_fork(void (*live)(int fd), int *ret_fd);
+pid_t worker_fork(void (*child_main)(int fd), int *ret_fd);
 
-/* Starts a child that runs attend() on descriptor 3; all others are closed.
+/* Starts a child that runs serve() on descriptor 3; all others are closed.
  * name is shown by ps, at most 15 characters. */
-bool worker_start(const char *name, void (*attend)(int fd), int *ret_fd,
+bool worker_start(const char *name, void (*serve)(int fd), int *ret_fd,
     pid_t *ret_pid, struct why *why);
 
 /* Kills the child, if there is one (fd is not -1). */
