@@ -129,7 +129,7 @@ moves_at_once(const char *resource, struct moment deadline)
 
 /* Call this after each recurring monitor of the resource. */
 static void
-degradation_review(
+update_degradation(
     const char *resource, bool is_degraded, struct moment deadline)
 {
 	struct degradation degradation;
@@ -376,7 +376,7 @@ judge_unfit(const struct call *call, const struct why *unfit,
 }
 
 static void
-tell(enum ocf_status status, const struct call *call, struct why *why)
+report_result(enum ocf_status status, const struct call *call, struct why *why)
 {
 	if (is_good(status) || (status == OCF_NOT_RUNNING && call->probe))
 		return;
@@ -389,18 +389,18 @@ tell(enum ocf_status status, const struct call *call, struct why *why)
 }
 
 static void
-review_degradation(enum ocf_status status, const struct call *call)
+track_degradation(enum ocf_status status, const struct call *call)
 {
 	bool is_degraded =
 	    status == OCF_DEGRADED || status == OCF_DEGRADED_PROMOTED;
 
 	if (is_called(call->action, "monitor") && !call->probe &&
 	    (is_degraded || is_good(status)))
-		degradation_review(call->instance, is_degraded, call->deadline);
+		update_degradation(call->instance, is_degraded, call->deadline);
 }
 
 static enum ocf_status
-act(const struct agent *agent, const struct agent_action *action,
+run_action(const struct agent *agent, const struct agent_action *action,
     const struct call *call)
 {
 	struct why why = { "" }, unfit = { "" };
@@ -416,8 +416,8 @@ act(const struct agent *agent, const struct agent_action *action,
 		status = action->run(params, call, &why);
 		status = judge_unfit(call, &unfit, status, &why);
 	}
-	tell(status, call, &why);
-	review_degradation(status, call);
+	report_result(status, call, &why);
+	track_degradation(status, call);
 	free(params);
 	return status;
 }
@@ -448,7 +448,7 @@ agent_main(
 	snprintf(program, sizeof(program), "%s(%s)", agent->name, instance);
 	call = call_of(name, instance);
 	log_open_at_need(program);
-	status = act(agent, action, &call);
+	status = run_action(agent, action, &call);
 	log_close();
 	return (int)status;
 }

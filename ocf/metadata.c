@@ -21,23 +21,23 @@
 
 /* Remembers whether any call of libxml2 has failed, so that the functions below
  * need not check each call. */
-struct sheet {
+struct document {
 	xmlTextWriterPtr writer;
-	bool well;
+	bool ok;
 };
 
 static void
-begin_element(struct sheet *sheet, const char *element)
+begin_element(struct document *document, const char *element)
 {
-	if (xmlTextWriterStartElement(sheet->writer, BAD_CAST element) < 0)
-		sheet->well = false;
+	if (xmlTextWriterStartElement(document->writer, BAD_CAST element) < 0)
+		document->ok = false;
 }
 
 static void
-end_element(struct sheet *sheet)
+end_element(struct document *document)
 {
-	if (xmlTextWriterEndElement(sheet->writer) < 0)
-		sheet->well = false;
+	if (xmlTextWriterEndElement(document->writer) < 0)
+		document->ok = false;
 }
 
 /* Returns true if the text is UTF-8. libxml2 would only warn about other bytes.
@@ -49,39 +49,39 @@ is_text(const char *value)
 }
 
 static void
-set_attribute(struct sheet *sheet, const char *name, const char *value)
+set_attribute(struct document *document, const char *name, const char *value)
 {
-	if (!is_text(value) || xmlTextWriterWriteAttribute(sheet->writer,
+	if (!is_text(value) || xmlTextWriterWriteAttribute(document->writer,
 				   BAD_CAST name, BAD_CAST value) < 0)
-		sheet->well = false;
+		document->ok = false;
 }
 
 static void
-attribute_number(
-    struct sheet *sheet, const char *name, unsigned value, const char *unit)
+attribute_number(struct document *document, const char *name, unsigned value,
+    const char *unit)
 {
 	char text[32];
 
 	snprintf(text, sizeof(text), "%u%s", value, unit);
-	set_attribute(sheet, name, text);
+	set_attribute(document, name, text);
 }
 
 static void
-write_text(struct sheet *sheet, const char *what)
+write_text(struct document *document, const char *what)
 {
 	if (!is_text(what) ||
-	    xmlTextWriterWriteString(sheet->writer, BAD_CAST what) < 0)
-		sheet->well = false;
+	    xmlTextWriterWriteString(document->writer, BAD_CAST what) < 0)
+		document->ok = false;
 }
 
 /* Writes a longdesc or shortdesc. */
 static void
-describe(struct sheet *sheet, const char *element, const char *what)
+describe(struct document *document, const char *element, const char *what)
 {
-	begin_element(sheet, element);
-	set_attribute(sheet, "lang", "en");
-	write_text(sheet, what);
-	end_element(sheet);
+	begin_element(document, element);
+	set_attribute(document, "lang", "en");
+	write_text(document, what);
+	end_element(document);
 }
 
 /* Uses only types that the DTD, OCF 1.1 and pcs all support. Each of "time",
@@ -105,95 +105,95 @@ content_type(enum param_type type)
 /* Includes the short description and the default in the long one, because pcs
  * shows only the latter. */
 static void
-describe_parameter(struct sheet *sheet, const struct param *row)
+describe_parameter(struct document *document, const struct param *row)
 {
 	char values[256];
 
 	param_describe_values(row, values, sizeof(values));
-	begin_element(sheet, "longdesc");
-	set_attribute(sheet, "lang", "en");
-	write_text(sheet, row->brief);
-	write_text(sheet, ".  ");
-	write_text(sheet, row->advice);
-	write_text(sheet, values);
+	begin_element(document, "longdesc");
+	set_attribute(document, "lang", "en");
+	write_text(document, row->brief);
+	write_text(document, ".  ");
+	write_text(document, row->advice);
+	write_text(document, values);
 	if (row->fallback != NULL && row->fallback[0] != '\0') {
-		write_text(sheet, " Default: ");
-		write_text(sheet, row->fallback);
-		write_text(sheet, ".");
+		write_text(document, " Default: ");
+		write_text(document, row->fallback);
+		write_text(document, ".");
 	}
-	end_element(sheet);
-	describe(sheet, "shortdesc", row->brief);
+	end_element(document);
+	describe(document, "shortdesc", row->brief);
 }
 
 static void
-write_parameter(struct sheet *sheet, const struct param *row)
+write_parameter(struct document *document, const struct param *row)
 {
-	begin_element(sheet, "parameter");
-	set_attribute(sheet, "name", row->name);
-	set_attribute(sheet, "required", row->fallback == NULL ? "1" : "0");
+	begin_element(document, "parameter");
+	set_attribute(document, "name", row->name);
+	set_attribute(document, "required", row->fallback == NULL ? "1" : "0");
 	/* OCF 1.1 uses unique-group, older versions use unique. */
-	set_attribute(sheet, "unique", row->unique ? "1" : "0");
+	set_attribute(document, "unique", row->unique ? "1" : "0");
 	if (row->unique)
-		set_attribute(sheet, "unique-group", row->name);
-	set_attribute(sheet, "reloadable", row->reloadable ? "1" : "0");
-	describe_parameter(sheet, row);
-	begin_element(sheet, "content");
-	set_attribute(sheet, "type", content_type(row->type));
+		set_attribute(document, "unique-group", row->name);
+	set_attribute(document, "reloadable", row->reloadable ? "1" : "0");
+	describe_parameter(document, row);
+	begin_element(document, "content");
+	set_attribute(document, "type", content_type(row->type));
 	if (row->fallback != NULL)
-		set_attribute(sheet, "default", row->fallback);
-	end_element(sheet);
-	end_element(sheet);
+		set_attribute(document, "default", row->fallback);
+	end_element(document);
+	end_element(document);
 }
 
 static void
-write_action(struct sheet *sheet, const struct agent_action *action)
+write_action(struct document *document, const struct agent_action *action)
 {
-	begin_element(sheet, "action");
-	set_attribute(sheet, "name", action->name);
-	attribute_number(sheet, "timeout", action->timeout_s, "s");
+	begin_element(document, "action");
+	set_attribute(document, "name", action->name);
+	attribute_number(document, "timeout", action->timeout_s, "s");
 	if (action->interval_s != 0)
-		attribute_number(sheet, "interval", action->interval_s, "s");
+		attribute_number(document, "interval", action->interval_s, "s");
 	if (action->depth != 0)
-		attribute_number(sheet, "depth", action->depth, "");
+		attribute_number(document, "depth", action->depth, "");
 	if (action->role != NULL)
-		set_attribute(sheet, "role", action->role);
-	end_element(sheet);
+		set_attribute(document, "role", action->role);
+	end_element(document);
 }
 
 static void
-write_agent(struct sheet *sheet, const struct agent *agent)
+write_agent(struct document *document, const struct agent *agent)
 {
-	begin_element(sheet, "resource-agent");
-	set_attribute(sheet, "name", agent->name);
-	set_attribute(sheet, "version", agent->version);
-	begin_element(sheet, "version"); /* version of OCF */
-	write_text(sheet, "1.1");
-	end_element(sheet);
-	describe(sheet, "longdesc", agent->advice);
-	describe(sheet, "shortdesc", agent->brief);
-	begin_element(sheet, "parameters");
+	begin_element(document, "resource-agent");
+	set_attribute(document, "name", agent->name);
+	set_attribute(document, "version", agent->version);
+	begin_element(document, "version"); /* version of OCF */
+	write_text(document, "1.1");
+	end_element(document);
+	describe(document, "longdesc", agent->advice);
+	describe(document, "shortdesc", agent->brief);
+	begin_element(document, "parameters");
 	for (size_t i = 0; i < agent->nparams; i++)
-		write_parameter(sheet, &agent->params[i]);
-	end_element(sheet);
-	begin_element(sheet, "actions");
+		write_parameter(document, &agent->params[i]);
+	end_element(document);
+	begin_element(document, "actions");
 	for (size_t i = 0; i < agent->nactions; i++)
-		write_action(sheet, &agent->actions[i]);
-	end_element(sheet);
-	end_element(sheet);
+		write_action(document, &agent->actions[i]);
+	end_element(document);
+	end_element(document);
 }
 
 static bool
 write_document(xmlTextWriterPtr writer, const struct agent *agent)
 {
-	struct sheet sheet = { writer, true };
+	struct document document = { writer, true };
 
 	xmlTextWriterSetIndent(writer, 1);
 	if (xmlTextWriterStartDocument(writer, NULL, NULL, NULL) < 0 ||
 	    xmlTextWriterWriteDTD(writer, BAD_CAST "resource-agent", NULL,
 		BAD_CAST "ra-api-1.dtd", BAD_CAST SUBSET) < 0)
 		return false;
-	write_agent(&sheet, agent);
-	return xmlTextWriterEndDocument(writer) >= 0 && sheet.well;
+	write_agent(&document, agent);
+	return xmlTextWriterEndDocument(writer) >= 0 && document.ok;
 }
 
 bool
@@ -202,17 +202,17 @@ metadata_print(const struct agent *agent, FILE *out)
 	xmlBufferPtr buffer = xmlBufferCreate();
 	xmlTextWriterPtr writer =
 	    buffer != NULL ? xmlNewTextWriterMemory(buffer, 0) : NULL;
-	bool well = writer != NULL && write_document(writer, agent);
+	bool ok = writer != NULL && write_document(writer, agent);
 	size_t length;
 
 	xmlFreeTextWriter(writer); /* flushes into the buffer */
-	length = well ? (size_t)xmlBufferLength(buffer) : 0;
-	if (well)
-		well = fwrite(xmlBufferContent(buffer), 1, length, out) ==
-			   length &&
-		       fflush(out) == 0;
+	length = ok ? (size_t)xmlBufferLength(buffer) : 0;
+	if (ok)
+		ok = fwrite(xmlBufferContent(buffer), 1, length, out) ==
+			 length &&
+		     fflush(out) == 0;
 	xmlBufferFree(buffer);
-	return well;
+	return ok;
 }
 
 /* Escapes characters that have a meaning for roff: backslashes, hyphens, and

@@ -222,25 +222,27 @@ pacemaker_set_attributes(const struct attribute *attributes, size_t nattributes,
 	return run_all(updates, nattributes, why);
 }
 
-struct keeping {
+struct attribute_command {
 	char node[OPTION_MAX], name[OPTION_MAX], value[OPTION_MAX];
 	const char *argv[6];
 };
 
 static void
-keep(struct keeping *keeping, const struct attribute *attribute,
-    const char *node, bool has_it)
+build_attribute_command(struct attribute_command *attribute_command,
+    const struct attribute *attribute, const char *node, bool has_it)
 {
-	snprintf(keeping->node, OPTION_MAX, "--node=%.255s", node);
-	snprintf(keeping->name, OPTION_MAX, "--name=%s", attribute->name);
-	snprintf(keeping->value, OPTION_MAX, "--update=%s",
+	snprintf(attribute_command->node, OPTION_MAX, "--node=%.255s", node);
+	snprintf(
+	    attribute_command->name, OPTION_MAX, "--name=%s", attribute->name);
+	snprintf(attribute_command->value, OPTION_MAX, "--update=%s",
 	    has_it ? attribute->value : "");
-	keeping->argv[0] = "crm_attribute";
-	keeping->argv[1] = "--type=nodes";
-	keeping->argv[2] = keeping->node;
-	keeping->argv[3] = keeping->name;
-	keeping->argv[4] = has_it ? keeping->value : "--delete";
-	keeping->argv[5] = NULL;
+	attribute_command->argv[0] = "crm_attribute";
+	attribute_command->argv[1] = "--type=nodes";
+	attribute_command->argv[2] = attribute_command->node;
+	attribute_command->argv[3] = attribute_command->name;
+	attribute_command->argv[4] =
+	    has_it ? attribute_command->value : "--delete";
+	attribute_command->argv[5] = NULL;
 }
 
 /*
@@ -253,20 +255,21 @@ pacemaker_keep_attribute(const struct attribute *attribute, const char *node,
     struct moment deadline, struct why *why)
 {
 	static struct run runs[RUNS_MAX];
-	static struct keeping keepings[RUNS_MAX];
+	static struct attribute_command commands[RUNS_MAX];
 	struct known_nodes known = { .n = 0 };
 	size_t n = 0;
 
 	if (attribute->value != NULL &&
 	    !known_nodes_read(&known, deadline, why))
 		return false;
-	keep(&keepings[n++], attribute, node, attribute->value != NULL);
+	build_attribute_command(
+	    &commands[n++], attribute, node, attribute->value != NULL);
 	for (unsigned i = 0; i < known.n && n < RUNS_MAX; i++)
 		if (strcmp(known.nodes[i].name, node) != 0)
-			keep(&keepings[n++], attribute, known.nodes[i].name,
-			    false);
+			build_attribute_command(&commands[n++], attribute,
+			    known.nodes[i].name, false);
 	for (size_t i = 0; i < n; i++) {
-		runs[i].argv = keepings[i].argv;
+		runs[i].argv = commands[i].argv;
 		runs[i].deadline = deadline;
 	}
 	return run_all(runs, n, why);

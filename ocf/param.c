@@ -134,22 +134,22 @@ static bool
 parse(const struct param *row, const char *text, union value *ret_value,
     struct why *why)
 {
-	const char *objection = parse_by_type(row, text, ret_value);
+	const char *error = parse_by_type(row, text, ret_value);
 	const char *cut = strlen(text) > SHOWN_MAX ? "..." : "";
 
-	if (objection == NULL && is_out_of_range(row, ret_value)) {
+	if (error == NULL && is_out_of_range(row, ret_value)) {
 		why_set(why,
 		    "parameter %s: \"%.*s%s\" is not between %u and %u%s",
 		    row->name, SHOWN_MAX, text, cut, row->min, row->max,
 		    row->type == PARAM_SECONDS ? " seconds" : "");
 		return false;
 	}
-	if (objection == NULL && row->objection != NULL)
-		objection = row->objection(text);
-	if (objection == NULL)
+	if (error == NULL && row->objection != NULL)
+		error = row->objection(text);
+	if (error == NULL)
 		return true;
 	why_set(why, "parameter %s: \"%.*s%s\" %s%s%s", row->name, SHOWN_MAX,
-	    text, cut, objection, row->type == PARAM_CHOICE ? ": " : "",
+	    text, cut, error, row->type == PARAM_CHOICE ? ": " : "",
 	    row->type == PARAM_CHOICE ? row->choices : "");
 	return false;
 }
