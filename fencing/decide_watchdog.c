@@ -76,7 +76,7 @@ of_closed(const struct watchdog_facts *facts)
 /* Stops the device. One that cannot be stopped must be fed, or it resets the
  * node. */
 static enum watchdog_verdict
-stop(const struct watchdog_facts *facts)
+stop_or_feed(const struct watchdog_facts *facts)
 {
 	return facts->is_unstoppable ? WATCHDOG_FEED : WATCHDOG_STOP;
 }
@@ -88,7 +88,7 @@ decide_watchdog(const struct watchdog_facts *facts)
 		return of_closed(facts);
 	if (!facts->is_wanted || !is_fit(facts) ||
 	    (facts->is_harmless && !facts->is_needed))
-		return stop(facts);
+		return stop_or_feed(facts);
 	return may_feed(facts, facts->timeout_ms) ? WATCHDOG_FEED
 						  : WATCHDOG_STARVE;
 }
@@ -212,7 +212,8 @@ soonest_reset_s(const struct watchdog_traits *device)
 }
 
 static enum watchdog_trust
-judge(const struct watchdog_traits *device, bool is_virtual, unsigned limit_s)
+judge_trust(
+    const struct watchdog_traits *device, bool is_virtual, unsigned limit_s)
 {
 	const struct driver *driver = driver_of(device);
 
@@ -232,7 +233,7 @@ judge(const struct watchdog_traits *device, bool is_virtual, unsigned limit_s)
 }
 
 static void
-explain(const struct watchdog_traits *device, enum watchdog_trust trust,
+explain_trust(const struct watchdog_traits *device, enum watchdog_trust trust,
     unsigned limit_s, struct why *why)
 {
 	const char *path = device->path;
@@ -289,19 +290,19 @@ enum watchdog_trust
 decide_watchdog_trust(const struct watchdog_traits *device, bool is_virtual,
     unsigned limit_s, struct why *ret_why)
 {
-	enum watchdog_trust trust = judge(device, is_virtual, limit_s);
+	enum watchdog_trust trust = judge_trust(device, is_virtual, limit_s);
 
-	explain(device, trust, limit_s, ret_why);
+	explain_trust(device, trust, limit_s, ret_why);
 	return trust;
 }
 
 void
-decide_watchdog_trust_append(struct why *list, const char *objection)
+decide_watchdog_trust_append(struct why *list, const char *reason)
 {
 	struct why before = *list;
 
 	why_set(list, "%s%s%s", before.text, before.text[0] == '\0' ? "" : "; ",
-	    objection);
+	    reason);
 }
 
 /* The order of preference. */

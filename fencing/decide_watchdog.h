@@ -126,7 +126,7 @@ enum watchdog_trust {
 
 /*
  * limit_s is the longest time until the reset that the lease allows. ret_why,
- * unless NULL, gets the objection or "". A device of which nothing is known is
+ * unless NULL, gets the reason or "". A device of which nothing is known is
  * trusted; the keeper judges it again when it has opened it.
  */
 enum watchdog_trust decide_watchdog_trust(const struct watchdog_traits *device,
@@ -144,13 +144,13 @@ unsigned decide_watchdog_trust_timeout_s(
 /*
  * Returns the number of trusted devices, and their indices in ret_order, the
  * best first. goal_s is the preferred time until the reset. ret_why gets the
- * objections to all other devices, or says that there is no device.
+ * reasons against all other devices, or says that there is no device.
  */
 unsigned decide_watchdog_trust_order(const struct watchdog_survey *survey,
     unsigned goal_s, unsigned limit_s, unsigned ret_order[WATCHDOG_DEVICES_MAX],
     struct why *ret_why);
 
-/* Appends an objection to a list of them. */
-void decide_watchdog_trust_append(struct why *list, const char *objection);
+/* Appends a reason to a list of them. */
+void decide_watchdog_trust_append(struct why *list, const char *reason);
 
 #endif

@@ -23,7 +23,7 @@ lease_return(struct lease *lease)
 /* Called for the sender's own entry in a beat. Returns true if the entry is a
  * returned lease. */
 static bool
-lease_return_hear(
+handle_return(
     struct lease_peer *sender, const struct lease_echo *echo, struct moment now)
 {
 	struct moment over = moment_later(sender->direct_over, now);
@@ -45,10 +45,10 @@ lease_return_hear(
 #define ISOLATED_MS 700
 
 void
-lease_init(struct lease *lease, uint64_t life, struct moment now)
+lease_init(struct lease *lease, uint64_t epoch, struct moment now)
 {
 	memset(lease, 0, sizeof(*lease));
-	lease->life = life;
+	lease->life = epoch;
 	lease->started = now;
 }
 
@@ -272,7 +272,7 @@ blind_period_end(const struct lease *lease)
 }
 
 static void
-put(struct lease_beat *beat, struct lease_echo echo)
+append_echo(struct lease_beat *beat, struct lease_echo echo)
 {
 	beat->echoes[beat->nechoes++] = echo;
 }
@@ -287,11 +287,11 @@ put_echo(struct lease *lease, struct lease_peer *peer, struct moment now,
 	uint32_t left_ms = left_of(peer->over, now);
 
 	if (peer->is_due)
-		put(beat, (struct lease_echo){
-			      peer->node, peer->life, peer->number, left_ms });
+		append_echo(beat, (struct lease_echo){ peer->node, peer->life,
+				      peer->number, left_ms });
 	if (lease->is_news && left_ms > 0)
-		put(beat, (struct lease_echo){
-			      .node = peer->node, .left_ms = left_ms });
+		append_echo(beat, (struct lease_echo){
+				      .node = peer->node, .left_ms = left_ms });
 	peer->is_due = false;
 }
 
@@ -305,11 +305,11 @@ put_own(struct lease *lease, struct moment now, struct lease_beat *beat)
 	uint32_t left_ms = left_of(moment_after(lease->end, guard_ms), now);
 
 	if (lease->is_returning)
-		put(beat, (struct lease_echo){
-			      .node = lease->self, .life = lease->life });
+		append_echo(beat, (struct lease_echo){ .node = lease->self,
+				      .life = lease->life });
 	else if (lease->is_news && left_ms > 0)
-		put(beat, (struct lease_echo){
-			      .node = lease->self, .left_ms = left_ms });
+		append_echo(beat, (struct lease_echo){ .node = lease->self,
+				      .left_ms = left_ms });
 	lease->is_returning = false;
 }
 
@@ -329,7 +329,7 @@ is_late(const struct lease *lease, struct moment now)
  * end.
  */
 static bool
-asks(const struct lease *lease, struct moment now)
+needs_request(const struct lease *lease, struct moment now)
 {
 	struct moment sent = lease->sent[lease->number % LEASE_SENT_MAX];
 
@@ -343,7 +343,7 @@ asks(const struct lease *lease, struct moment now)
 bool
 lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 {
-	bool is_question = asks(lease, now);
+	bool is_question = needs_request(lease, now);
 
 	memset(ret_beat, 0, sizeof(*ret_beat));
 	if (lease->self == 0)
@@ -388,7 +388,7 @@ lease_hurries(const struct lease *lease)
 }
 
 static void
-hear_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
+handle_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 {
 	struct lease_peer *peer = peer_of(lease, sender);
 
@@ -404,7 +404,7 @@ hear_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 /* Returns true if this node has received the acknowledged beat itself. Then the
  * wait for that lease is already set. */
 static bool
-has_heard(const struct lease *lease, const struct lease_echo *echo)
+has_received(const struct lease *lease, const struct lease_echo *echo)
 {
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
 		if (lease->peers[i].node == echo->node)
@@ -415,18 +415,18 @@ has_heard(const struct lease *lease, const struct lease_echo *echo)
 }
 
 static void
-hear_echoes(struct lease *lease, uint32_t sender, const struct lease_beat *beat,
-    struct moment now)
+handle_echoes(struct lease *lease, uint32_t sender,
+    const struct lease_beat *beat, struct moment now)
 {
 	for (unsigned i = 0; i < beat->nechoes; i++) {
 		const struct lease_echo *echo = &beat->echoes[i];
 
 		if (echo->node == sender &&
-		    lease_return_hear(peer_of(lease, sender), echo, now))
+		    handle_return(peer_of(lease, sender), echo, now))
 			continue;
 		if (echo->node == lease->self)
-			hear_echo(lease, sender, echo);
-		else if (echo->node != 0 && !has_heard(lease, echo))
+			handle_echo(lease, sender, echo);
+		else if (echo->node != 0 && !has_received(lease, echo))
 			wait_for(lease, echo->node,
 			    moment_after(now, echo->left_ms));
 	}
@@ -468,7 +468,7 @@ lease_promise(struct lease *lease, struct lease_peer *peer, uint64_t number,
 }
 
 static void
-hear_question(struct lease *lease, struct lease_peer *peer,
+handle_request(struct lease *lease, struct lease_peer *peer,
     const struct lease_beat *beat, struct moment now)
 {
 	if (beat->number == 0)
@@ -496,9 +496,9 @@ lease_on_beat(struct lease *lease, uint32_t sender,
 			peer->echoed = beat->number;
 	} else {
 		lease_pair_on_beat(lease, peer, beat, now);
-		hear_echoes(lease, sender, beat, now);
+		handle_echoes(lease, sender, beat, now);
 		adopt_blind_period(lease, beat, now);
-		hear_question(lease, peer, beat, now);
+		handle_request(lease, peer, beat, now);
 	}
 	count_echoes(lease);
 }
@@ -553,12 +553,12 @@ lease_all_reported(
     const struct lease *lease, const uint32_t nodes[], unsigned nnodes)
 {
 	for (unsigned i = 0; i < nnodes; i++) {
-		bool has_told = false;
+		bool has_reported = false;
 
 		for (unsigned k = 0; k < LEASE_NODES_MAX; k++)
-			has_told |= lease->peers[k].node == nodes[i] &&
-				    lease->peers[k].has_told;
-		if (!has_told)
+			has_reported |= lease->peers[k].node == nodes[i] &&
+					lease->peers[k].has_told;
+		if (!has_reported)
 			return false;
 	}
 	return nnodes > 0;

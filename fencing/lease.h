@@ -131,7 +131,7 @@ struct lease {
 	struct lease_pair pair;
 };
 
-void lease_init(struct lease *lease, uint64_t life, struct moment now);
+void lease_init(struct lease *lease, uint64_t epoch, struct moment now);
 
 struct lease_handover lease_hand_over(
     const struct lease *lease, bool is_exit, struct moment now);

@@ -25,7 +25,7 @@ watchdog_take_options(unsigned options, struct watchdog_traits *traits)
 
 /* Reads the device's properties. Returns false if it is not a watchdog. */
 static bool
-learn(struct watchdog *watchdog, struct why *why)
+read_properties(struct watchdog *watchdog, struct why *why)
 {
 	struct watchdog_info info;
 	int timeout_s = 0;
@@ -71,7 +71,7 @@ watchdog_open(struct watchdog *watchdog, const struct watchdog_traits *surveyed,
 		explain_open_failure(path, why);
 		return false;
 	}
-	if (!learn(watchdog, why)) {
+	if (!read_properties(watchdog, why)) {
 		close(watchdog->fd);
 		watchdog->fd = -1;
 		return false;
@@ -84,7 +84,7 @@ watchdog_adopt(struct watchdog *watchdog, int fd,
     const struct watchdog_traits *surveyed, struct why *why)
 {
 	*watchdog = (struct watchdog){ .fd = fd, .traits = *surveyed };
-	if (learn(watchdog, why)) {
+	if (read_properties(watchdog, why)) {
 		watchdog->set_s = watchdog->traits.timeout_s;
 		return true;
 	}

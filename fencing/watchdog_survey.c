@@ -54,7 +54,7 @@ read_number(const char *directory, const char *name)
 }
 
 static bool
-look_up(const char *root, const char *path, struct stat *ret_st)
+stat_below(const char *root, const char *path, struct stat *ret_st)
 {
 	char whole[2 * PATH_MAX];
 
@@ -148,7 +148,7 @@ is_softdog_disarmed(const char *root)
 	static bool is_disarmed;
 	struct stat st;
 
-	if (!look_up(root, SOFTDOG_MODULE, &st))
+	if (!stat_below(root, SOFTDOG_MODULE, &st))
 		memset(&st, 0, sizeof(st));
 	if (st.st_ino == 0 || st.st_ino != loading.st_ino ||
 	    st.st_ctim.tv_sec != loading.st_ctim.tv_sec ||
@@ -177,8 +177,8 @@ infer_identity(
 		name = strrchr(target, '/');
 		snprintf(device->identity, sizeof(device->identity), "%.32s",
 		    name != NULL ? name + 1 : target);
-	} else if (!look_up(directory, "/device", &st) &&
-		   look_up(root, SOFTDOG_MODULE, &st)) {
+	} else if (!stat_below(directory, "/device", &st) &&
+		   stat_below(root, SOFTDOG_MODULE, &st)) {
 		strcpy(device->identity, WATCHDOG_SOFTDOG);
 	}
 }
@@ -208,7 +208,7 @@ read_legacy(const char *root, struct watchdog_traits *device)
 	char directory[PATH_MAX], text[24];
 	struct stat st;
 
-	if (look_up(root, "/sys/module/ib700wdt", &st))
+	if (stat_below(root, "/sys/module/ib700wdt", &st))
 		strcpy(device->identity, "IB700 WDT");
 	snprintf(
 	    directory, sizeof(directory), "%s" IPMI_MODULE "/parameters", root);
@@ -227,7 +227,7 @@ is_device(const char *root, const char *path, const struct stat *device)
 {
 	struct stat st;
 
-	return look_up(root, path, &st) && S_ISCHR(st.st_mode) &&
+	return stat_below(root, path, &st) && S_ISCHR(st.st_mode) &&
 	       st.st_rdev == device->st_rdev;
 }
 
@@ -239,10 +239,10 @@ number_of(const char *root, const char *path)
 	char name[32];
 	struct stat st, other;
 
-	if (!look_up(root, path, &st) || !S_ISCHR(st.st_mode))
+	if (!stat_below(root, path, &st) || !S_ISCHR(st.st_mode))
 		return NO_NUMBER;
 	if (is_device(root, WATCHDOG_DEFAULT, &st))
-		return look_up(root, CLASS "0", &other) ? 0 : LEGACY;
+		return stat_below(root, CLASS "0", &other) ? 0 : LEGACY;
 	for (int number = 0; number < NUMBERS; number++) {
 		snprintf(name, sizeof(name), WATCHDOG_DEFAULT "%d", number);
 		if (is_device(root, name, &st))
@@ -265,11 +265,11 @@ watchdog_survey_device(
 		read_legacy(root, ret_device);
 	else if (number != NO_NUMBER)
 		read_class(root, number, ret_device);
-	return look_up(root, path, &st);
+	return stat_below(root, path, &st);
 }
 
 static void
-add(const char *root, const char *path, struct watchdog_survey *survey)
+add_device(const char *root, const char *path, struct watchdog_survey *survey)
 {
 	if (survey->n < WATCHDOG_DEVICES_MAX &&
 	    watchdog_survey_device(root, path, &survey->devices[survey->n]))
@@ -286,13 +286,13 @@ watchdog_survey(const char *root, const char *wanted, bool is_virtual,
 	snprintf(ret_survey->wanted, sizeof(ret_survey->wanted), "%.*s",
 	    WATCHDOG_PATH_MAX - 1, wanted);
 	ret_survey->is_virtual = is_virtual;
-	add(root, wanted, ret_survey);
+	add_device(root, wanted, ret_survey);
 	if (strcmp(wanted, WATCHDOG_DEFAULT) != 0)
 		return;
 	for (int number = number_of(root, wanted) == 0 ? 1 : 0;
 	     number < NUMBERS; number++) {
 		snprintf(path, sizeof(path), WATCHDOG_DEFAULT "%d", number);
-		add(root, path, ret_survey);
+		add_device(root, path, ret_survey);
 	}
 }
 
@@ -321,7 +321,7 @@ note_holder(const char *root, const char *process, const char *opened,
 
 /* Compares names: stat() on a descriptor would hang with its file server. */
 static void
-look_at_process(
+scan_process(
     const char *root, const char *process, struct watchdog_survey *survey)
 {
 	char path[PATH_MAX + 8], opened[WATCHDOG_PATH_MAX];
@@ -358,7 +358,7 @@ watchdog_survey_holders(const char *root, struct watchdog_survey *survey)
 		if (entry->d_name[0] < '1' || entry->d_name[0] > '9')
 			continue;
 		snprintf(path, sizeof(path), "%s/proc/%s", root, entry->d_name);
-		look_at_process(root, path, survey);
+		scan_process(root, path, survey);
 	}
 	closedir(proc);
 }
