@@ -22,8 +22,8 @@
 #define SILENT_MS 2000
 /* The same before this keeper has joined the group. It may be longer, because
  * nothing depends on this keeper yet. */
-#define JOIN_MS   30000
-#define LISTEN_MS 250
+#define JOIN_MS  30000
+#define CHECK_MS 250
 
 static struct {
 	const struct connection_listener *listener;
@@ -31,17 +31,17 @@ static struct {
 	uint32_t nodeid;
 	struct corosync_worker worker;
 	bool is_there; /* this keeper is connected to corosync */
-	struct moment heard_at;
+	struct moment received_at;
 	struct corosync_worker_nodes nodes;
 	struct tally tally;
 	bool is_broken;  /* close the connection when no callback is running */
 	bool is_leaving; /* connection_leave() was called, for leave_ms */
 	int64_t leave_ms;
 	struct absence_log absence;
-	struct loop_timer retry, again, listen;
+	struct loop_timer retry, again, check_silence;
 
 	struct partition_group members;
-	bool is_excluded[PARTITION_NODES_MAX]; /* by place in members */
+	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
 	bool is_regrouped; /* the listener does not know the new group yet */
 	struct partition_verdict verdict;
 
@@ -66,7 +66,7 @@ close_all(int64_t retry_ms)
 	us.is_regrouped = false;
 	us.nqueue = 0;
 	loop_unset(&us.again);
-	loop_unset(&us.listen);
+	loop_unset(&us.check_silence);
 	memset(&us.members, 0, sizeof(us.members));
 	memset(us.is_excluded, 0, sizeof(us.is_excluded));
 	memset(&us.verdict, 0, sizeof(us.verdict));
@@ -89,7 +89,7 @@ was_excluded(uint32_t node)
 
 /* Reports the members that are not excluded. */
 static void
-tell_group(void)
+report_group(void)
 {
 	struct partition_group group = { .ring = us.members.ring };
 
@@ -113,7 +113,7 @@ connection_exclude(uint32_t node, bool excluded)
 			us.is_excluded[i] = excluded;
 			us.is_regrouped = true;
 		}
-	tell_group();
+	report_group();
 }
 
 static int
@@ -129,13 +129,13 @@ by_number(const void *a, const void *b)
 static unsigned
 sort_unique(uint32_t *nodes, unsigned n)
 {
-	unsigned kept = 0;
+	unsigned nunique = 0;
 
 	qsort(nodes, n, sizeof(nodes[0]), by_number);
 	for (unsigned i = 0; i < n; i++)
-		if (kept == 0 || nodes[kept - 1] != nodes[i])
-			nodes[kept++] = nodes[i];
-	return kept;
+		if (nunique == 0 || nodes[nunique - 1] != nodes[i])
+			nodes[nunique++] = nodes[i];
+	return nunique;
 }
 
 static void
@@ -174,29 +174,29 @@ on_ring(struct ring ring)
 static void
 on_message(uint32_t sender, const void *bytes, size_t nbytes)
 {
-	tell_group();
+	report_group();
 	if (!us.is_broken)
 		us.listener->message(us.context, sender, bytes, nbytes);
 }
 
 /* The quorum service's last verdict. It is reported together with the latest
  * votes, when the result has changed. */
-static struct verdict heard_last;
+static struct verdict last_verdict;
 
 static void
-tell_verdict(void)
+report_verdict(void)
 {
 	struct partition_verdict verdict;
 
-	if (heard_last.ring.seq == 0)
+	if (last_verdict.ring.seq == 0)
 		return;
 	us.listener->lease(us.context, &us.tally.times, us.tally.device_votes,
-	    heard_last.ring);
+	    last_verdict.ring);
 	/* The device may vote before the partition may act on the vote
 	 * (keeper/api/qdevice.h). */
-	tally_judge(&us.tally, &heard_last,
+	tally_judge(&us.tally, &last_verdict,
 	    !us.tally.is_gateway ||
-		us.listener->may_act(us.context, heard_last.ring),
+		us.listener->may_act(us.context, last_verdict.ring),
 	    &verdict);
 	if (partition_verdict_equal(&verdict, &us.verdict))
 		return;
@@ -206,7 +206,7 @@ tell_verdict(void)
 }
 
 static void
-broke(const char *why)
+mark_broken(const char *why)
 {
 	absence_log_add(&us.absence, why, moment_now());
 	us.is_broken = true;
@@ -222,89 +222,90 @@ on_joined(uint32_t node)
 }
 
 static void
-take(const struct corosync_worker_news *news, const void *bytes, size_t nbytes)
+handle_event(
+    const struct corosync_worker_news *event, const void *bytes, size_t nbytes)
 {
-	switch (news->kind) {
+	switch (event->kind) {
 	case COROSYNC_WORKER_ABSENT:
-		broke(news->why.text);
+		mark_broken(event->why.text);
 		break;
 	case COROSYNC_WORKER_JOINED:
-		on_joined(news->node);
+		on_joined(event->node);
 		break;
 	case COROSYNC_WORKER_MEMBERS:
-		on_members(news->members, news->nmembers);
+		on_members(event->members, event->nmembers);
 		break;
 	case COROSYNC_WORKER_RING:
-		on_ring(news->ring);
+		on_ring(event->ring);
 		break;
 	case COROSYNC_WORKER_MESSAGE:
-		on_message(news->node, bytes, nbytes);
+		on_message(event->node, bytes, nbytes);
 		break;
 	case COROSYNC_WORKER_SETTLED:
-		tell_group();
+		report_group();
 		break;
 	case COROSYNC_WORKER_NODES:
 		memcpy(&us.nodes, bytes, sizeof(us.nodes));
 		break;
 	case COROSYNC_WORKER_VERDICT:
-		heard_last = news->verdict;
-		us.tally = news->tally;
-		tell_verdict();
+		last_verdict = event->verdict;
+		us.tally = event->tally;
+		report_verdict();
 		break;
 	case COROSYNC_WORKER_TALLY:
-		us.tally = news->tally;
-		tell_verdict();
+		us.tally = event->tally;
+		report_verdict();
 		break;
 	}
 }
 
-/* Handles the pending news until none is left or the connection is broken. A
+/* Handles the pending events until none is left or the connection is broken. A
  * broken connection is closed here, because no callback is running any more. */
 static void
 worker_ready(void *context)
 {
-	static struct corosync_worker_news news;
-	enum worker_heard heard = WORKER_NOTHING;
+	static struct corosync_worker_news event;
+	enum worker_heard result = WORKER_NOTHING;
 	const void *bytes;
 	size_t nbytes;
 
 	(void)context;
 	while (!us.is_broken) {
-		heard =
-		    corosync_worker_receive(&us.worker, &news, &bytes, &nbytes);
-		if (heard != WORKER_MESSAGE)
+		result = corosync_worker_receive(
+		    &us.worker, &event, &bytes, &nbytes);
+		if (result != WORKER_MESSAGE)
 			break;
-		us.heard_at = moment_now();
-		take(&news, bytes, nbytes);
+		us.received_at = moment_now();
+		handle_event(&event, bytes, nbytes);
 	}
-	if (heard == WORKER_GONE)
-		broke("the process that talks to corosync has ended");
+	if (result == WORKER_GONE)
+		mark_broken("the process that talks to corosync has ended");
 	if (us.is_broken)
 		close_all(us.is_leaving ? us.leave_ms : RETRY_MS);
 }
 
 /* Closes the connection if corosync has been silent for too long. Handles
- * pending news first, because corosync was not silent if this process itself
+ * pending events first, because corosync was not silent if this process itself
  * was paused. */
 static void
-listen(void *context)
+check_silence(void *context)
 {
 	int64_t silent_ms, limit_ms;
 
 	worker_ready(context);
 	if (us.worker.fd < 0)
 		return;
-	silent_ms = moment_between_ms(us.heard_at, moment_now());
+	silent_ms = moment_between_ms(us.received_at, moment_now());
 	limit_ms = tolerance_silence_ms(connection_tolerance_s(), SILENT_MS);
 	if (silent_ms >= (us.is_there ? limit_ms : JOIN_MS)) {
-		broke("corosync does not answer");
+		mark_broken("corosync does not answer");
 		close_all(RETRY_MS);
 		return;
 	}
 	if (silent_ms >= limit_ms)
 		absence_log_add(
 		    &us.absence, "corosync does not answer", moment_now());
-	loop_set(&us.listen, LISTEN_MS, listen, NULL);
+	loop_set(&us.check_silence, CHECK_MS, check_silence, NULL);
 }
 
 static void
@@ -317,15 +318,15 @@ open_all(void *context)
 		loop_set(&us.retry, RETRY_MS, open_all, NULL);
 		return;
 	}
-	memset(&heard_last, 0, sizeof(heard_last));
+	memset(&last_verdict, 0, sizeof(last_verdict));
 	if (!corosync_worker_start(&us.worker, CONNECTION_GROUP, &why) ||
 	    !loop_watch(us.worker.fd, worker_ready, NULL)) {
-		broke(why.text);
+		mark_broken(why.text);
 		close_all(RETRY_MS);
 		return;
 	}
-	us.heard_at = moment_now();
-	loop_set(&us.listen, LISTEN_MS, listen, NULL);
+	us.received_at = moment_now();
+	loop_set(&us.check_silence, CHECK_MS, check_silence, NULL);
 }
 
 void
@@ -348,7 +349,7 @@ connection_review(void)
 {
 	if (!us.is_there || us.is_broken)
 		return;
-	tell_verdict();
+	report_verdict();
 	/* Read the votes again, because the device may have voted since they
 	 * were read last. */
 	corosync_worker_ask(&us.worker);

@@ -36,7 +36,7 @@ struct reader {
 	/* Lengths of path in the enclosing sections. */
 	size_t depths[DEPTH_MAX];
 	unsigned depth;
-	bool is_sound;
+	bool is_valid;
 };
 
 static size_t
@@ -49,7 +49,7 @@ trim(const char *from, size_t n)
 
 /* Parses a line as corosync does: "name {", "}", "key: value", "# anything". */
 static void
-understand(struct line *line)
+parse_line(struct line *line)
 {
 	const char *text = line->text;
 	size_t n = trim(text, line->length);
@@ -92,20 +92,20 @@ next_line(struct reader *reader, struct line *line)
 	if (line->length == 0)
 		return false;
 	reader->at += line->length;
-	understand(line);
+	parse_line(line);
 	return true;
 }
 
 /* Updates the path if the line opens or closes a section. */
 static void
-follow(struct reader *reader, const struct line *line)
+track_section(struct reader *reader, const struct line *line)
 {
 	size_t n = strlen(reader->path);
 
 	if (line->kind == LINE_OPENS) {
 		if (reader->depth == DEPTH_MAX || line->nword == 0 ||
 		    n + line->nword + 2 > sizeof(reader->path)) {
-			reader->is_sound = false;
+			reader->is_valid = false;
 			return;
 		}
 		reader->depths[reader->depth++] = n;
@@ -113,19 +113,19 @@ follow(struct reader *reader, const struct line *line)
 		strcpy(reader->path + n + line->nword, ".");
 	} else if (line->kind == LINE_CLOSES) {
 		if (reader->depth == 0) {
-			reader->is_sound = false;
+			reader->is_valid = false;
 			return;
 		}
 		reader->path[reader->depths[--reader->depth]] = '\0';
 	} else if (line->kind == LINE_ODD) {
-		reader->is_sound = false;
+		reader->is_valid = false;
 	}
 }
 
 static struct reader
-begin(const char *text)
+reader_for(const char *text)
 {
-	return (struct reader){ .at = text, .is_sound = true };
+	return (struct reader){ .at = text, .is_valid = true };
 }
 
 static bool
@@ -142,7 +142,7 @@ bool
 corosync_conf_get(
     const char *text, const char *path, char *ret_value, size_t size)
 {
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 
 	while (next_line(&reader, &line)) {
@@ -152,7 +152,7 @@ corosync_conf_get(
 			ret_value[line.nvalue] = '\0';
 			return true;
 		}
-		follow(&reader, &line);
+		track_section(&reader, &line);
 	}
 	return false;
 }
@@ -160,14 +160,14 @@ corosync_conf_get(
 static unsigned
 count_sections(const char *text, const char *path)
 {
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 	unsigned n = 0;
 
 	while (next_line(&reader, &line)) {
 		if (line.kind == LINE_OPENS && is_at(&reader, &line, path))
 			n++;
-		follow(&reader, &line);
+		track_section(&reader, &line);
 	}
 	return n;
 }
@@ -179,9 +179,9 @@ corosync_conf_count_nodes(const char *text)
 }
 
 static bool
-is_understood(const char *text, struct why *why)
+check_syntax(const char *text, struct why *why)
 {
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 	unsigned number = 0, nsections;
 
@@ -194,8 +194,8 @@ is_understood(const char *text, struct why *why)
 	}
 	while (next_line(&reader, &line)) {
 		number++;
-		follow(&reader, &line);
-		if (!reader.is_sound) {
+		track_section(&reader, &line);
+		if (!reader.is_valid) {
 			why_set(why,
 			    "line %u of corosync.conf is not understood",
 			    number);
@@ -222,7 +222,7 @@ is_understood(const char *text, struct why *why)
 /* Returns false if an option lets less than a majority act, or if there is
  * another quorum device. */
 static bool
-is_free(const char *text, struct why *why)
+check_no_conflict(const char *text, struct why *why)
 {
 	static const char *const options[] = { "last_man_standing",
 		"auto_tie_breaker", "allow_downscale" };
@@ -296,12 +296,12 @@ has_provider(const char *text, struct why *why)
  * votes are calculated for that, or if a gateway's address belongs to a
  * node. */
 static bool
-are_equal(const char *text, const char *gateways, struct why *why)
+check_nodes(const char *text, const char *gateways, struct why *why)
 {
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 
-	for (; next_line(&reader, &line); follow(&reader, &line)) {
+	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		int n = (int)line.nvalue;
 
 		if (line.kind != LINE_SETS ||
@@ -408,7 +408,7 @@ rewrite(const char *text, const struct corosync_conf_device *device,
     char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
 	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 
 	ret_text[0] = '\0';
@@ -421,7 +421,7 @@ rewrite(const char *text, const struct corosync_conf_device *device,
 			    &writer, device, corosync_conf_count_nodes(text));
 		if (!dropped)
 			put(&writer, line.text, line.length);
-		follow(&reader, &line);
+		track_section(&reader, &line);
 	}
 	if (writer.fits)
 		return true;
@@ -434,9 +434,9 @@ corosync_conf_enable(const char *text,
     const struct corosync_conf_device *device, char ret_text[COROSYNC_CONF_MAX],
     struct why *why)
 {
-	return is_understood(text, why) && is_free(text, why) &&
+	return check_syntax(text, why) && check_no_conflict(text, why) &&
 	       has_nodes(text, why) && has_provider(text, why) &&
-	       are_equal(text, device->address, why) &&
+	       check_nodes(text, device->address, why) &&
 	       rewrite(text, device, ret_text, why);
 }
 
@@ -446,7 +446,7 @@ corosync_conf_disable(
 {
 	char model[64];
 
-	if (!is_understood(text, why))
+	if (!check_syntax(text, why))
 		return false;
 	if (!corosync_conf_get(
 		text, "quorum.device.model", model, sizeof(model)) ||
@@ -463,13 +463,13 @@ corosync_conf_set_votes(const char *text, unsigned votes,
     char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
 	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	struct line line;
 
-	if (!is_understood(text, why))
+	if (!check_syntax(text, why))
 		return false;
 	ret_text[0] = '\0';
-	for (; next_line(&reader, &line); follow(&reader, &line)) {
+	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		if (line.kind != LINE_SETS ||
 		    !is_at(&reader, &line, "quorum.device.votes"))
 			put(&writer, line.text, line.length);
@@ -508,11 +508,11 @@ is_timer(const struct reader *reader, const struct line *line, bool has_device)
 static unsigned
 find_bare_links(const char *text)
 {
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	unsigned used = 0, described = 0, link = 0;
 	struct line line;
 
-	for (; next_line(&reader, &line); follow(&reader, &line)) {
+	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		if (line.kind == LINE_CLOSES &&
 		    strcmp(reader.path, "totem.interface.") == 0) {
 			described |= 1u << link;
@@ -568,12 +568,12 @@ corosync_conf_set_timers(const char *text,
     struct why *why)
 {
 	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = begin(text);
+	struct reader reader = reader_for(text);
 	char model[64] = "", transport[64] = "knet";
 	bool has_device, is_knet;
 	struct line line;
 
-	if (!is_understood(text, why))
+	if (!check_syntax(text, why))
 		return false;
 	if (count_sections(text, "totem") != 1) {
 		why_set(
@@ -586,7 +586,7 @@ corosync_conf_set_timers(const char *text,
 	    text, "totem.transport", transport, sizeof(transport));
 	has_device = strcmp(model, CONFIG_MODEL) == 0;
 	is_knet = strcmp(transport, "knet") == 0;
-	for (; next_line(&reader, &line); follow(&reader, &line)) {
+	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		const char *closed =
 		    line.kind == LINE_CLOSES ? reader.path : "";
 

@@ -35,35 +35,34 @@ static struct {
 	uint32_t sender; /* 0: free */
 	enum wire_fault fault;
 	struct moment at;
-} complaints[BAD_PACKET_LOG_MAX];
+} warnings[BAD_PACKET_LOG_MAX];
 
-/* Returns the place of this entry, or that of the oldest one. */
+/* Returns the index of this entry, or that of the oldest one. */
 static unsigned
-find_place(uint32_t sender, enum wire_fault fault)
+find_entry(uint32_t sender, enum wire_fault fault)
 {
 	unsigned oldest = 0;
 
 	for (unsigned i = 0; i < BAD_PACKET_LOG_MAX; i++) {
-		if (complaints[i].sender == sender &&
-		    complaints[i].fault == fault)
+		if (warnings[i].sender == sender && warnings[i].fault == fault)
 			return i;
-		if (complaints[i].at.ms < complaints[oldest].at.ms)
+		if (warnings[i].at.ms < warnings[oldest].at.ms)
 			oldest = i;
 	}
 	return oldest;
 }
 
 static bool
-may_complain(uint32_t sender, enum wire_fault fault, struct moment now)
+may_warn(uint32_t sender, enum wire_fault fault, struct moment now)
 {
-	unsigned i = find_place(sender, fault);
+	unsigned i = find_entry(sender, fault);
 
-	if (complaints[i].sender == sender && complaints[i].fault == fault &&
-	    moment_between_ms(complaints[i].at, now) < PAUSE_MS)
+	if (warnings[i].sender == sender && warnings[i].fault == fault &&
+	    moment_between_ms(warnings[i].at, now) < PAUSE_MS)
 		return false;
-	complaints[i].sender = sender;
-	complaints[i].fault = fault;
-	complaints[i].at = now;
+	warnings[i].sender = sender;
+	warnings[i].fault = fault;
+	warnings[i].at = now;
 	return true;
 }
 
@@ -71,7 +70,7 @@ void
 bad_packet_log_about(
     uint32_t sender, enum wire_fault fault, unsigned version, struct moment now)
 {
-	if (fault == WIRE_GOOD || !may_complain(sender, fault, now))
+	if (fault == WIRE_GOOD || !may_warn(sender, fault, now))
 		return;
 	if (fault == WIRE_OTHER_VERSION)
 		log_warning(

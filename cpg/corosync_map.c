@@ -84,16 +84,16 @@ corosync_map_timers(
 }
 
 bool
-corosync_map_own_place(cmap_handle_t map, uint32_t *ret_place, struct why *why)
+corosync_map_own_place(cmap_handle_t map, uint32_t *ret_index, struct why *why)
 {
-	if (cmap_get_uint32(map, "nodelist.local_node_pos", ret_place) == CS_OK)
+	if (cmap_get_uint32(map, "nodelist.local_node_pos", ret_index) == CS_OK)
 		return true;
 	why_set(why, "corosync.conf has no nodelist with this node");
 	return false;
 }
 
 uint32_t
-corosync_map_node_id(cmap_handle_t map, unsigned place)
+corosync_map_node_id(cmap_handle_t map, unsigned index)
 {
-	return corosync_map_number(map, 0, "nodelist.node.%u.nodeid", place);
+	return corosync_map_number(map, 0, "nodelist.node.%u.nodeid", index);
 }

@@ -31,12 +31,12 @@ bool corosync_map_text(cmap_handle_t map, char *ret_text, size_t size,
 void corosync_map_timers(
     cmap_handle_t map, uint32_t *ret_token_ms, uint32_t *ret_consensus_ms);
 
-/* Gets this node's place in the nodelist. */
+/* Gets this node's index in the nodelist. */
 bool corosync_map_own_place(
-    cmap_handle_t map, uint32_t *ret_place, struct why *why);
+    cmap_handle_t map, uint32_t *ret_index, struct why *why);
 
-/* Returns the id of the node at this place, or 0 if the place is empty: removed
+/* Returns the id of the node at this index, or 0 if the entry is empty: removed
  * nodes leave gaps in the nodelist. */
-uint32_t corosync_map_node_id(cmap_handle_t map, unsigned place);
+uint32_t corosync_map_node_id(cmap_handle_t map, unsigned index);
 
 #endif

@@ -28,7 +28,7 @@ static struct {
 	struct group *group;
 	struct votes *votes;
 	struct membership *membership;
-	struct corosync_worker_news news;
+	struct corosync_worker_news event;
 	struct moment beat;
 	/*
 	 * An order, and the length of the message in it that is not sent yet.
@@ -42,13 +42,13 @@ send_with_payload(
     enum corosync_worker_kind kind, const void *bytes, size_t nbytes)
 {
 	struct iovec parts[2] = {
-		{ .iov_base = &us.news, .iov_len = sizeof(us.news) },
+		{ .iov_base = &us.event, .iov_len = sizeof(us.event) },
 		{ .iov_base = (void *)(uintptr_t)bytes, .iov_len = nbytes },
 	};
 	struct msghdr message = { .msg_iov = parts, .msg_iovlen = 2 };
 	ssize_t n;
 
-	us.news.kind = kind;
+	us.event.kind = kind;
 	do
 		n = sendmsg(us.fd, &message, MSG_NOSIGNAL);
 	while (n < 0 && errno == EINTR);
@@ -57,14 +57,14 @@ send_with_payload(
 }
 
 static void
-tell(enum corosync_worker_kind kind)
+send_event(enum corosync_worker_kind kind)
 {
 	send_with_payload(kind, NULL, 0);
 }
 
 static void __attribute__((noreturn)) give_up(void)
 {
-	tell(COROSYNC_WORKER_ABSENT);
+	send_event(COROSYNC_WORKER_ABSENT);
 	_exit(0);
 }
 
@@ -72,29 +72,29 @@ static void
 on_members(void *context, const uint32_t *nodeids, unsigned n)
 {
 	(void)context;
-	memcpy(us.news.members, nodeids, n * sizeof(nodeids[0]));
-	us.news.nmembers = n;
-	tell(COROSYNC_WORKER_MEMBERS);
+	memcpy(us.event.members, nodeids, n * sizeof(nodeids[0]));
+	us.event.nmembers = n;
+	send_event(COROSYNC_WORKER_MEMBERS);
 }
 
 static void
 on_ring(void *context, struct ring ring)
 {
 	(void)context;
-	us.news.ring = ring;
-	tell(COROSYNC_WORKER_RING);
+	us.event.ring = ring;
+	send_event(COROSYNC_WORKER_RING);
 }
 
 static void
 on_message(void *context, uint32_t sender, const void *bytes, size_t nbytes)
 {
 	(void)context;
-	us.news.node = sender;
+	us.event.node = sender;
 	send_with_payload(COROSYNC_WORKER_MESSAGE, bytes, nbytes);
 }
 
 static void
-tell_nodes(void)
+send_nodes(void)
 {
 	static struct corosync_worker_nodes nodes;
 
@@ -112,7 +112,7 @@ tell_nodes(void)
 static void
 read_tally(bool with_list)
 {
-	if (!votes_read(us.votes, with_list, &us.news.tally, &us.news.why))
+	if (!votes_read(us.votes, with_list, &us.event.tally, &us.event.why))
 		give_up();
 }
 
@@ -122,28 +122,28 @@ static void
 on_verdict(void *context, const struct verdict *verdict)
 {
 	(void)context;
-	us.news.verdict = *verdict;
+	us.event.verdict = *verdict;
 	read_tally(true);
-	tell_nodes();
-	tell(COROSYNC_WORKER_VERDICT);
+	send_nodes();
+	send_event(COROSYNC_WORKER_VERDICT);
 }
 
 static void
 beat(void)
 {
-	struct tally before = us.news.tally;
+	struct tally before = us.event.tally;
 
 	us.beat = moment_after(moment_now(), COROSYNC_WORKER_BEAT_MS);
 	read_tally(false);
-	if (!tally_same_voters(&before, &us.news.tally))
-		tell_nodes();
-	tell(COROSYNC_WORKER_TALLY);
+	if (!tally_same_voters(&before, &us.event.tally))
+		send_nodes();
+	send_event(COROSYNC_WORKER_TALLY);
 }
 
 /* Joins the group and opens the other connections to corosync: votes before
  * verdicts, because the first verdict needs them. */
 static void
-join(void)
+join_group(void)
 {
 	static const struct group_listener listener = {
 		.members = on_members,
@@ -151,17 +151,17 @@ join(void)
 		.message = on_message,
 	};
 
-	us.group = group_open(group_name, &listener, NULL, &us.news.why);
+	us.group = group_open(group_name, &listener, NULL, &us.event.why);
 	if (us.group == NULL)
 		give_up();
-	us.votes = votes_open(group_nodeid(us.group), &us.news.why);
+	us.votes = votes_open(group_nodeid(us.group), &us.event.why);
 	if (us.votes == NULL)
 		give_up();
-	us.membership = membership_open(on_verdict, NULL, &us.news.why);
+	us.membership = membership_open(on_verdict, NULL, &us.event.why);
 	if (us.membership == NULL)
 		give_up();
-	us.news.node = group_nodeid(us.group);
-	tell(COROSYNC_WORKER_JOINED);
+	us.event.node = group_nodeid(us.group);
+	send_event(COROSYNC_WORKER_JOINED);
 }
 
 static void
@@ -174,7 +174,7 @@ send_waiting(void)
 	case GROUP_LATER:
 		break;
 	case GROUP_GONE:
-		why_set(&us.news.why, "corosync does not take messages");
+		why_set(&us.event.why, "corosync does not take messages");
 		give_up();
 	}
 }
@@ -182,19 +182,19 @@ send_waiting(void)
 /* Sets the votes that votequorum expects. The next tally shows whether it has
  * accepted them. */
 static void
-expect(const unsigned char *bytes, size_t nbytes)
+set_expected_votes(const unsigned char *bytes, size_t nbytes)
 {
 	unsigned nvotes;
 
 	if (nbytes != sizeof(nvotes))
 		return;
 	memcpy(&nvotes, bytes, sizeof(nvotes));
-	(void)votes_expect(us.votes, nvotes, &us.news.why);
+	(void)votes_expect(us.votes, nvotes, &us.event.why);
 	beat();
 }
 
 static void
-take_order(void)
+handle_order(void)
 {
 	ssize_t n = recv(us.fd, us.order, sizeof(us.order), MSG_DONTWAIT);
 
@@ -207,7 +207,7 @@ take_order(void)
 		return;
 	}
 	if (us.order[0] == ORDER_EXPECT) {
-		expect(us.order + 1, (size_t)n - 1);
+		set_expected_votes(us.order + 1, (size_t)n - 1);
 		return;
 	}
 	us.nwaiting = (size_t)n - 1;
@@ -215,22 +215,22 @@ take_order(void)
 }
 
 static void
-hear(struct pollfd *group, struct pollfd *membership)
+dispatch_corosync(struct pollfd *group, struct pollfd *membership)
 {
-	if (group->revents != 0 && !group_dispatch(us.group, &us.news.why))
+	if (group->revents != 0 && !group_dispatch(us.group, &us.event.why))
 		give_up();
 	if (membership->revents != 0 &&
-	    !membership_dispatch(us.membership, &us.news.why))
+	    !membership_dispatch(us.membership, &us.event.why))
 		give_up();
 	if (group->revents != 0 || membership->revents != 0)
-		tell(COROSYNC_WORKER_SETTLED);
+		send_event(COROSYNC_WORKER_SETTLED);
 }
 
 static void
-attend(int fd)
+corosync_worker_main(int fd)
 {
 	us.fd = fd;
-	join();
+	join_group();
 	for (;;) {
 		struct pollfd at[3] = {
 			{ .fd = us.nwaiting > 0 ? -1 : fd, .events = POLLIN },
@@ -244,11 +244,11 @@ attend(int fd)
 			left = SEND_AGAIN_MS;
 		if (poll(at, 3, (int)left) < 0)
 			continue;
-		hear(&at[1], &at[2]);
+		dispatch_corosync(&at[1], &at[2]);
 		if (us.nwaiting > 0)
 			send_waiting();
 		else if (at[0].revents != 0)
-			take_order();
+			handle_order();
 		if (moment_left_ms(us.beat, moment_now()) == 0)
 			beat();
 	}
@@ -261,8 +261,8 @@ corosync_worker_start(
     struct corosync_worker *worker, const char *group, struct why *why)
 {
 	group_name = group;
-	return worker_start(
-	    "gausshad-cpg", attend, &worker->fd, &worker->pid, why);
+	return worker_start("gausshad-cpg", corosync_worker_main, &worker->fd,
+	    &worker->pid, why);
 }
 
 void
@@ -272,8 +272,8 @@ corosync_worker_stop(struct corosync_worker *worker)
 }
 
 static enum group_sent
-give(struct corosync_worker *worker, unsigned char order, const void *bytes,
-    size_t nbytes)
+send_order(struct corosync_worker *worker, unsigned char order,
+    const void *bytes, size_t nbytes)
 {
 	struct iovec parts[2] = {
 		{ .iov_base = &order, .iov_len = 1 },
@@ -292,7 +292,7 @@ enum group_sent
 corosync_worker_send(
     struct corosync_worker *worker, const void *bytes, size_t nbytes)
 {
-	return give(worker, ORDER_SEND, bytes, nbytes);
+	return send_order(worker, ORDER_SEND, bytes, nbytes);
 }
 
 /* Requests a new tally. If the request is lost, the next regular one comes
@@ -300,13 +300,13 @@ corosync_worker_send(
 void
 corosync_worker_ask(struct corosync_worker *worker)
 {
-	(void)give(worker, ORDER_ASK, NULL, 0);
+	(void)send_order(worker, ORDER_ASK, NULL, 0);
 }
 
 void
 corosync_worker_expect(struct corosync_worker *worker, unsigned nvotes)
 {
-	(void)give(worker, ORDER_EXPECT, &nvotes, sizeof(nvotes));
+	(void)send_order(worker, ORDER_EXPECT, &nvotes, sizeof(nvotes));
 }
 
 static bool
@@ -324,28 +324,28 @@ check_nodes(struct corosync_worker_nodes *nodes, size_t nbytes)
 /* Returns false for invalid values, because the worker reads messages of other
  * machines and may be compromised. */
 static bool
-check_news(struct corosync_worker_news *news, void *bytes, size_t nbytes)
+check_event(struct corosync_worker_news *event, void *bytes, size_t nbytes)
 {
-	struct tally *tally = &news->tally;
+	struct tally *tally = &event->tally;
 
-	if (news->kind < COROSYNC_WORKER_ABSENT ||
-	    news->kind > COROSYNC_WORKER_TALLY ||
-	    news->nmembers > RING_MEMBERS_MAX ||
-	    news->verdict.nmembers > RING_MEMBERS_MAX ||
+	if (event->kind < COROSYNC_WORKER_ABSENT ||
+	    event->kind > COROSYNC_WORKER_TALLY ||
+	    event->nmembers > RING_MEMBERS_MAX ||
+	    event->verdict.nmembers > RING_MEMBERS_MAX ||
 	    tally->nvoters > RING_MEMBERS_MAX ||
 	    tally->not_exclusive > TALLY_OPTION_DEVICE_VOTES)
 		return false;
-	untrusted_read_flag(&news->verdict.quorate);
+	untrusted_read_flag(&event->verdict.quorate);
 	untrusted_read_flag(&tally->has_device);
 	untrusted_read_flag(&tally->is_gateway);
-	UNTRUSTED_END_TEXT(news->why.text);
-	return news->kind != COROSYNC_WORKER_NODES ||
+	UNTRUSTED_END_TEXT(event->why.text);
+	return event->kind != COROSYNC_WORKER_NODES ||
 	       check_nodes(bytes, nbytes);
 }
 
 enum worker_heard
 corosync_worker_receive(struct corosync_worker *worker,
-    struct corosync_worker_news *ret_news, const void **ret_bytes,
+    struct corosync_worker_news *ret_event, const void **ret_bytes,
     size_t *ret_nbytes)
 {
 	static union {
@@ -353,7 +353,7 @@ corosync_worker_receive(struct corosync_worker *worker,
 		struct corosync_worker_nodes nodes;
 	} bytes;
 	struct iovec parts[2] = {
-		{ .iov_base = ret_news, .iov_len = sizeof(*ret_news) },
+		{ .iov_base = ret_event, .iov_len = sizeof(*ret_event) },
 		{ .iov_base = &bytes, .iov_len = sizeof(bytes) },
 	};
 	struct msghdr message = { .msg_iov = parts, .msg_iovlen = 2 };
@@ -361,10 +361,10 @@ corosync_worker_receive(struct corosync_worker *worker,
 
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return WORKER_NOTHING;
-	if (n < (ssize_t)sizeof(*ret_news))
+	if (n < (ssize_t)sizeof(*ret_event))
 		return WORKER_GONE;
 	*ret_bytes = &bytes;
-	*ret_nbytes = (size_t)n - sizeof(*ret_news);
-	return check_news(ret_news, &bytes, *ret_nbytes) ? WORKER_MESSAGE
-							 : WORKER_GONE;
+	*ret_nbytes = (size_t)n - sizeof(*ret_event);
+	return check_event(ret_event, &bytes, *ret_nbytes) ? WORKER_MESSAGE
+							   : WORKER_GONE;
 }

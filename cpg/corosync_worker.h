@@ -5,7 +5,7 @@
  * still expire in time. A keeper that receives nothing from it for a while
  * assumes that Corosync is gone, and starts another worker.
  *
- * News arrive in Corosync's order. A worker that ends has left the group, and
+ * Events arrive in Corosync's order. A worker that ends has left the group, and
  * drops the messages that it has not sent.
  */
 #ifndef CPG_COROSYNC_WORKER_H
@@ -20,7 +20,7 @@
 #include "lib/why.h"
 #include "lib/worker.h"
 
-/* The worker sends news at least so often, in ms, even if nothing has
+/* The worker sends an event at least so often, in ms, even if nothing has
  * changed. */
 #define COROSYNC_WORKER_BEAT_MS 500
 
@@ -82,7 +82,7 @@ void corosync_worker_expect(struct corosync_worker *worker, unsigned nvotes);
 
 /* Does not block. The bytes are valid until the next call. */
 enum worker_heard corosync_worker_receive(struct corosync_worker *worker,
-    struct corosync_worker_news *ret_news, const void **ret_bytes,
+    struct corosync_worker_news *ret_event, const void **ret_bytes,
     size_t *ret_nbytes);
 
 #endif

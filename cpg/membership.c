@@ -12,7 +12,7 @@ struct membership {
 	quorum_handle_t handle;
 	int fd;
 	uint32_t type; /* QUORUM_SET: there is a quorum provider */
-	void (*heard)(void *context, const struct verdict *verdict);
+	void (*on_verdict)(void *context, const struct verdict *verdict);
 	void *context;
 };
 
@@ -32,7 +32,7 @@ quorum_changed(quorum_handle_t handle, uint32_t quorate,
 	membership = context;
 	for (uint32_t i = 0; i < nmembers && i < RING_MEMBERS_MAX; i++)
 		verdict.members[verdict.nmembers++] = members[i];
-	membership->heard(membership->context, &verdict);
+	membership->on_verdict(membership->context, &verdict);
 }
 
 static bool
@@ -44,7 +44,7 @@ refused(struct why *why, const char *what, cs_error_t error)
 }
 
 static bool
-follow(struct membership *membership, struct why *why)
+track_quorum(struct membership *membership, struct why *why)
 {
 	cs_error_t error;
 
@@ -72,7 +72,8 @@ connect_membership(quorum_handle_t *ret_handle, void *context)
 }
 
 struct membership *
-membership_open(void (*heard)(void *context, const struct verdict *verdict),
+membership_open(
+    void (*on_verdict)(void *context, const struct verdict *verdict),
     void *context, struct why *why)
 {
 	static const struct corosync_service service = { "quorum",
@@ -83,7 +84,7 @@ membership_open(void (*heard)(void *context, const struct verdict *verdict),
 		why_set(why, "out of memory");
 		return NULL;
 	}
-	membership->heard = heard;
+	membership->on_verdict = on_verdict;
 	membership->context = context;
 	membership->fd = corosync_service_open(
 	    &service, membership, &membership->handle, why);
@@ -91,7 +92,7 @@ membership_open(void (*heard)(void *context, const struct verdict *verdict),
 		free(membership);
 		return NULL;
 	}
-	if (!follow(membership, why)) {
+	if (!track_quorum(membership, why)) {
 		(void)quorum_finalize(membership->handle);
 		free(membership);
 		return NULL;

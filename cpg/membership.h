@@ -25,11 +25,11 @@ struct verdict {
 	uint32_t members[RING_MEMBERS_MAX];
 };
 
-/* Only membership_dispatch() calls heard(), at first with the present verdict.
- * Returns NULL with the reason in why if corosync does not run. */
+/* Only membership_dispatch() calls on_verdict(), at first with the present
+ * verdict. Returns NULL with the reason in why if corosync does not run. */
 struct membership *membership_open(
-    void (*heard)(void *context, const struct verdict *verdict), void *context,
-    struct why *why);
+    void (*on_verdict)(void *context, const struct verdict *verdict),
+    void *context, struct why *why);
 
 int membership_fd(const struct membership *membership);
 

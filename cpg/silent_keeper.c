@@ -55,12 +55,12 @@ silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
 }
 
 size_t
-silent_keeper_put(unsigned char *buf, size_t size, enum silent_keeper_word word,
-    uint32_t node)
+silent_keeper_put(unsigned char *buf, size_t size,
+    enum silent_keeper_word notice, uint32_t node)
 {
 	struct wire_out out = wire_begin(buf, size,
-	    word == SILENT_KEEPER_MUTE ? SILENT_KEEPER_KIND_MUTE
-				       : SILENT_KEEPER_KIND_HERE,
+	    notice == SILENT_KEEPER_MUTE ? SILENT_KEEPER_KIND_MUTE
+					 : SILENT_KEEPER_KIND_HERE,
 	    WIRE_NO_DATABASE);
 
 	wire_put(&out, node, 4);

@@ -51,7 +51,7 @@ enum silent_keeper_word {
 };
 
 size_t silent_keeper_put(unsigned char *buf, size_t size,
-    enum silent_keeper_word word, uint32_t node);
+    enum silent_keeper_word notice, uint32_t node);
 enum silent_keeper_word silent_keeper_get(
     const struct wire_packet *packet, uint32_t *ret_node);
 

@@ -86,12 +86,12 @@ is_member(const struct verdict *verdict, uint32_t node)
 }
 
 void
-tally_judge(const struct tally *tally, const struct verdict *heard,
+tally_judge(const struct tally *tally, const struct verdict *reported,
     bool counts_device, struct partition_verdict *ret_verdict)
 {
 	memset(ret_verdict, 0, sizeof(*ret_verdict));
-	ret_verdict->ring = heard->ring;
-	ret_verdict->quorate = heard->quorate;
+	ret_verdict->ring = reported->ring;
+	ret_verdict->quorate = reported->quorate;
 	ret_verdict->quorum = tally->quorum;
 	ret_verdict->has_device = tally->has_device;
 	ret_verdict->is_gateway = tally->is_gateway;
@@ -103,6 +103,6 @@ tally_judge(const struct tally *tally, const struct verdict *heard,
 		ret_verdict->voters[ret_verdict->nvoters++] = (struct voter){
 			.node = tally->voters[i].node,
 			.votes = tally->voters[i].votes,
-			.in_ring = is_member(heard, tally->voters[i].node),
+			.in_ring = is_member(reported, tally->voters[i].node),
 		};
 }

@@ -71,7 +71,7 @@ bool tally_same_voters(const struct tally *a, const struct tally *b);
 
 /* Combines the quorum service's verdict with these votes. counts_device: the
  * partition may act on the device's votes. */
-void tally_judge(const struct tally *tally, const struct verdict *heard,
+void tally_judge(const struct tally *tally, const struct verdict *reported,
     bool counts_device, struct partition_verdict *ret_verdict);
 
 /* Fills in everything except the voters, which must be set. */

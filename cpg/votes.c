@@ -66,10 +66,10 @@ open_map(struct votes *votes, struct why *why)
 static cs_error_t
 connect_votequorum(votequorum_handle_t *ret_handle, void *context)
 {
-	static votequorum_callbacks_t deaf;
+	static votequorum_callbacks_t no_callbacks;
 
 	(void)context;
-	return votequorum_initialize(ret_handle, &deaf);
+	return votequorum_initialize(ret_handle, &no_callbacks);
 }
 
 struct votes *
@@ -193,14 +193,14 @@ bool
 votes_node_at(struct votes *votes, unsigned i, uint32_t *ret_node,
     char *ret_name, size_t size)
 {
-	for (unsigned place = 0; place < RING_MEMBERS_MAX; place++) {
-		*ret_node = corosync_map_node_id(votes->cmap, place);
+	for (unsigned index = 0; index < RING_MEMBERS_MAX; index++) {
+		*ret_node = corosync_map_node_id(votes->cmap, index);
 		if (*ret_node == 0 || i-- > 0)
 			continue;
 		return corosync_map_text(votes->cmap, ret_name, size,
-			   "nodelist.node.%u.name", place) ||
+			   "nodelist.node.%u.name", index) ||
 		       corosync_map_text(votes->cmap, ret_name, size,
-			   "nodelist.node.%u.ring0_addr", place);
+			   "nodelist.node.%u.ring0_addr", index);
 	}
 	return false;
 }

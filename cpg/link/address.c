@@ -38,13 +38,13 @@ address_of(const struct sockaddr_storage *at)
 }
 
 bool
-link_address_read(const char *text, bool is_first, const struct address *told,
-    struct address *ret_address)
+link_address_read(const char *text, bool is_first,
+    const struct address *reported, struct address *ret_address)
 {
 	if (address_parse(text, ret_address))
 		return true;
-	*ret_address = *told;
-	return is_first && told->family != 0;
+	*ret_address = *reported;
+	return is_first && reported->family != 0;
 }
 
 /* Returns the address family that corosync uses if a host name has addresses of

@@ -28,13 +28,14 @@ struct address address_of(const struct sockaddr_storage *at);
  */
 
 /*
- * text: the link's ringX_addr. told: the address that corosync's configuration
- * service returns for the link; family 0 if none. That service reports all
- * addresses in the family of the node's first link, so it is right about the
- * first link only. Returns false if the name of a later link must be resolved.
+ * text: the link's ringX_addr. reported: the address that corosync's
+ * configuration service returns for the link; family 0 if none. That service
+ * reports all addresses in the family of the node's first link, so it is right
+ * about the first link only. Returns false if the name of a later link must be
+ * resolved.
  */
 bool link_address_read(const char *text, bool is_first,
-    const struct address *told, struct address *ret_address);
+    const struct address *reported, struct address *ret_address);
 
 /* Resolves a host name as corosync does. ip_version is the option
  * totem.ip_version; "" for its default. Blocks. */

@@ -17,7 +17,7 @@
 #define SECTION      "quorum.device." CONFIG_MODEL "."
 #define TIMEOUT_MS   10000 /* corosync's own defaults */
 #define SYNC_MS      30000
-#define PLACES_MAX   64 /* entries in the nodelist, empty ones included */
+#define ENTRIES_MAX  64 /* entries in the nodelist, empty ones included */
 #define RESOLVED_MAX (CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX)
 
 /* A node's name in ringX_addr, and its resolved address; family 0 if it could
@@ -39,10 +39,10 @@ struct cmap_config {
 static cs_error_t
 connect_cfg(corosync_cfg_handle_t *ret_handle, void *context)
 {
-	static corosync_cfg_callbacks_t deaf;
+	static corosync_cfg_callbacks_t no_callbacks;
 
 	(void)context;
-	return corosync_cfg_initialize(ret_handle, &deaf);
+	return corosync_cfg_initialize(ret_handle, &no_callbacks);
 }
 
 struct cmap_config *
@@ -81,12 +81,12 @@ cmap_config_close(struct cmap_config *cmap)
  * only about the node's first link. */
 static void
 ask_addresses(const struct cmap_config *cmap, uint32_t id,
-    struct address ret_told[CONFIG_ADDRESSES_MAX])
+    struct address ret_reported[CONFIG_ADDRESSES_MAX])
 {
 	corosync_cfg_node_address_t found[CONFIG_ADDRESSES_MAX];
 	int n = 0;
 
-	memset(ret_told, 0, CONFIG_ADDRESSES_MAX * sizeof(ret_told[0]));
+	memset(ret_reported, 0, CONFIG_ADDRESSES_MAX * sizeof(ret_reported[0]));
 	if (corosync_cfg_get_node_addrs(
 		cmap->cfg, id, CONFIG_ADDRESSES_MAX, &n, found) != CS_OK)
 		return;
@@ -97,7 +97,7 @@ ask_addresses(const struct cmap_config *cmap, uint32_t id,
 		    sizeof(found[i].address) < sizeof(at)
 			? sizeof(found[i].address)
 			: sizeof(at));
-		ret_told[i] = address_of(&at);
+		ret_reported[i] = address_of(&at);
 	}
 }
 
@@ -125,23 +125,23 @@ resolve(struct cmap_config *cmap, const char *name)
 
 static void
 read_addresses(
-    struct cmap_config *cmap, unsigned place, struct config_node *node)
+    struct cmap_config *cmap, unsigned index, struct config_node *node)
 {
-	struct address told[CONFIG_ADDRESSES_MAX];
+	struct address reported[CONFIG_ADDRESSES_MAX];
 	unsigned nlinks = 0;
 
-	ask_addresses(cmap, node->id, told);
+	ask_addresses(cmap, node->id, reported);
 	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
 		char name[CONFIG_VALUE_MAX];
 		struct address address;
 		const struct resolved *found = NULL;
 
 		(void)corosync_map_text(cmap->cmap, name, sizeof(name),
-		    "nodelist.node.%u.ring%u_addr", place, link);
+		    "nodelist.node.%u.ring%u_addr", index, link);
 		if (name[0] == '\0')
 			continue;
 		if (!link_address_read(
-			name, nlinks == 0, &told[nlinks], &address))
+			name, nlinks == 0, &reported[nlinks], &address))
 			found = resolve(cmap, name);
 		if (found != NULL && found->address.family != 0)
 			address = found->address;
@@ -155,33 +155,33 @@ read_addresses(
  * it the node's first address, if that is a host name. */
 static void
 read_name(
-    const struct cmap_config *cmap, unsigned place, struct config_node *node)
+    const struct cmap_config *cmap, unsigned index, struct config_node *node)
 {
 	struct address address;
 
 	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
-	    "nodelist.node.%u.name", place);
+	    "nodelist.node.%u.name", index);
 	if (node->name[0] != '\0')
 		return;
 	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
-	    "nodelist.node.%u.ring0_addr", place);
+	    "nodelist.node.%u.ring0_addr", index);
 	if (address_parse(node->name, &address))
 		node->name[0] = '\0';
 }
 
 static void
-read_node(struct cmap_config *cmap, unsigned place, struct config *config)
+read_node(struct cmap_config *cmap, unsigned index, struct config *config)
 {
 	struct config_node node = { .id = 0 };
 
-	node.id = corosync_map_node_id(cmap->cmap, place);
+	node.id = corosync_map_node_id(cmap->cmap, index);
 	if (node.id == 0)
 		return;
 	node.votes = corosync_map_number(
-	    cmap->cmap, 1, "nodelist.node.%u.quorum_votes", place);
-	read_name(cmap, place, &node);
+	    cmap->cmap, 1, "nodelist.node.%u.quorum_votes", index);
+	read_name(cmap, index, &node);
 	if (config->nnodes < CONFIG_NODES_MAX) {
-		read_addresses(cmap, place, &node);
+		read_addresses(cmap, index, &node);
 		config->nodes[config->nnodes] = node;
 	}
 	config->nnodes++;
@@ -199,12 +199,12 @@ by_id(const void *a, const void *b)
 static bool
 read_nodes(struct cmap_config *cmap, struct config *config, struct why *why)
 {
-	uint32_t place;
+	uint32_t index;
 
-	if (!corosync_map_own_place(cmap->cmap, &place, why))
+	if (!corosync_map_own_place(cmap->cmap, &index, why))
 		return false;
-	config->self = corosync_map_node_id(cmap->cmap, place);
-	for (unsigned i = 0; i < PLACES_MAX; i++)
+	config->self = corosync_map_node_id(cmap->cmap, index);
+	for (unsigned i = 0; i < ENTRIES_MAX; i++)
 		read_node(cmap, i, config);
 	if (config->nnodes <= CONFIG_NODES_MAX)
 		qsort(config->nodes, config->nnodes, sizeof(config->nodes[0]),

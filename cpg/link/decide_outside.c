@@ -155,23 +155,23 @@ votes_of_node(const struct link_watch *watch, const struct config_node *node)
 }
 
 static void
-add_alive(
-    const struct hearing_word *word, unsigned i, struct outside_facts *facts)
+add_alive(const struct hearing_word *heartbeat, unsigned i,
+    struct outside_facts *facts)
 {
-	facts->primaries |= (uint32_t)word->has_primary << i;
-	facts->unfit |= (uint32_t)word->is_unfit << i;
-	facts->is_troubled |= word->is_troubled;
+	facts->primaries |= (uint32_t)heartbeat->has_primary << i;
+	facts->unfit |= (uint32_t)heartbeat->is_unfit << i;
+	facts->is_troubled |= heartbeat->is_troubled;
 }
 
 /* Returns false while a path is being measured: the first verdict alone may
  * blame the wrong end. Also if a node has an older release, which would choose
  * another group. */
 static bool
-are_sizes_known(const struct hearing *hearing, uint32_t alive)
+are_sizes_known(const struct hearing *heartbeats, uint32_t alive)
 {
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
 		const struct hearing_sizes *sizes =
-		    &hearing->nodes[i].word.sizes;
+		    &heartbeats->nodes[i].word.sizes;
 
 		if ((alive >> i & 1) != 0 &&
 		    (!sizes->is_told || (sizes->suspected & alive) != 0))
@@ -209,27 +209,28 @@ void
 outside_facts_gather(const struct link_watch *watch, struct moment now,
     struct outside_facts *ret_facts)
 {
-	bool all_tell = true;
+	bool all_report = true;
 
 	*ret_facts = (struct outside_facts){ .nnodes = watch->hearing.nnodes,
 		.alive = hearing_alive(&watch->hearing, now),
 		.outside = watch->outside };
 	for (unsigned i = 0; i < watch->hearing.nnodes; i++) {
-		const struct hearing_word *word = &watch->hearing.nodes[i].word;
+		const struct hearing_word *heartbeat =
+		    &watch->hearing.nodes[i].word;
 
 		ret_facts->votes[i] =
 		    votes_of_node(watch, &watch->corosync.config.nodes[i]);
-		ret_facts->deaf[i] = word->deaf;
-		ret_facts->hears[i] = word->hears;
+		ret_facts->deaf[i] = heartbeat->deaf;
+		ret_facts->hears[i] = heartbeat->hears;
 		if ((ret_facts->alive >> i & 1) == 0)
 			continue;
-		add_alive(word, i, ret_facts);
-		all_tell &= word->tells_fitness;
+		add_alive(heartbeat, i, ret_facts);
+		all_report &= heartbeat->tells_fitness;
 	}
 	/* A node of an older release does not report its fitness, and ignores
 	 * that of others. All nodes must choose the same group, so ignore it
 	 * here too. */
-	if (!all_tell)
+	if (!all_report)
 		ret_facts->unfit = 0;
 	if (are_sizes_known(&watch->hearing, ret_facts->alive))
 		add_blocked(watch, ret_facts);

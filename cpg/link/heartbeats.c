@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* The life number of a node grows when its keeper is restarted. After this
+/* The epoch of a node grows when its keeper is restarted. After this
  * silence a lower one is accepted as well, because the node's clock may have
  * been set back. */
 #define FORGET_MS 5000
@@ -13,36 +13,37 @@
 #define BIT(i) (UINT32_C(1) << (i))
 
 void
-hearing_begin(struct hearing *hearing, unsigned nnodes, unsigned self,
-    uint64_t life, struct moment now)
+hearing_begin(struct hearing *heartbeats, unsigned nnodes, unsigned self,
+    uint64_t epoch, struct moment now)
 {
-	memset(hearing, 0, sizeof(*hearing));
-	hearing->nnodes = nnodes < CONFIG_NODES_MAX ? nnodes : CONFIG_NODES_MAX;
-	hearing->self = self;
-	if (self >= hearing->nnodes)
+	memset(heartbeats, 0, sizeof(*heartbeats));
+	heartbeats->nnodes =
+	    nnodes < CONFIG_NODES_MAX ? nnodes : CONFIG_NODES_MAX;
+	heartbeats->self = self;
+	if (self >= heartbeats->nnodes)
 		return;
-	hearing->nodes[self].word.life = life;
-	hearing->nodes[self].at = now;
+	heartbeats->nodes[self].word.life = epoch;
+	heartbeats->nodes[self].at = now;
 }
 
 bool
-hearing_is_from_earlier_run(const struct hearing *hearing, unsigned place,
-    const struct hearing_word *word, struct moment now)
+hearing_is_from_earlier_run(const struct hearing *heartbeats, unsigned index,
+    const struct hearing_word *heartbeat, struct moment now)
 {
-	const struct hearing_node *node = &hearing->nodes[place];
+	const struct hearing_node *node = &heartbeats->nodes[index];
 
-	return place < hearing->nnodes && place != hearing->self &&
-	       word->life != 0 && word->life < node->word.life &&
+	return index < heartbeats->nnodes && index != heartbeats->self &&
+	       heartbeat->life != 0 && heartbeat->life < node->word.life &&
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
 static bool
-is_later(const struct hearing_node *node, const struct hearing_word *word,
+is_later(const struct hearing_node *node, const struct hearing_word *heartbeat,
     struct moment now)
 {
-	if (word->life == node->word.life)
-		return word->number > node->word.number;
-	return word->life > node->word.life ||
+	if (heartbeat->life == node->word.life)
+		return heartbeat->number > node->word.number;
+	return heartbeat->life > node->word.life ||
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
@@ -50,15 +51,15 @@ is_later(const struct hearing_node *node, const struct hearing_word *word,
  * link. If this node's socket has overflowed, only their numbers show the gap.
  */
 static bool
-follows_stall(const struct hearing_node *node, const struct hearing_word *word,
-    struct moment now)
+follows_stall(const struct hearing_node *node,
+    const struct hearing_word *heartbeat, struct moment now)
 {
 	return moment_between_ms(node->at, now) >= HEARING_ALIVE_MS ||
-	       word->number > node->word.number + STALL_MESSAGES;
+	       heartbeat->number > node->word.number + STALL_MESSAGES;
 }
 
 static void
-hear(struct hearing_node *node, uint64_t number)
+count_direct(struct hearing_node *node, uint64_t number)
 {
 	if (number <= node->direct)
 		return; /* already received over another link */
@@ -68,35 +69,36 @@ hear(struct hearing_node *node, uint64_t number)
 }
 
 void
-hearing_take(struct hearing *hearing, unsigned place,
-    const struct hearing_word *word, bool is_direct, struct moment now)
+hearing_take(struct hearing *heartbeats, unsigned index,
+    const struct hearing_word *heartbeat, bool is_direct, struct moment now)
 {
-	struct hearing_node *node = &hearing->nodes[place];
+	struct hearing_node *node = &heartbeats->nodes[index];
 
-	if (place >= hearing->nnodes || place == hearing->self ||
-	    word->life == 0)
+	if (index >= heartbeats->nnodes || index == heartbeats->self ||
+	    heartbeat->life == 0)
 		return;
-	if (is_later(node, word, now)) {
-		if (word->life != node->word.life) {
-			node->first = word->number;
+	if (is_later(node, heartbeat, now)) {
+		if (heartbeat->life != node->word.life) {
+			node->first = heartbeat->number;
 			node->direct = 0;
 			node->run = 0;
 		}
-		if (hearing->forgives_stalls && follows_stall(node, word, now))
-			node->first = word->number;
-		node->word = *word;
+		if (heartbeats->forgives_stalls &&
+		    follows_stall(node, heartbeat, now))
+			node->first = heartbeat->number;
+		node->word = *heartbeat;
 		node->at = now;
 	}
-	if (!is_direct || word->life != node->word.life)
+	if (!is_direct || heartbeat->life != node->word.life)
 		return;
-	hear(node, word->number);
+	count_direct(node, heartbeat->number);
 	/* An older release may have forwarded this status without them. */
-	if (word->number == node->word.number)
-		node->word.sizes = word->sizes;
+	if (heartbeat->number == node->word.number)
+		node->word.sizes = heartbeat->sizes;
 }
 
-/* Counts the messages of the node's present life that other nodes received, and
- * this node did not, since it last received one. */
+/* Counts the messages of the node's present epoch that other nodes received,
+ * and this node did not, since it last received one. */
 static uint64_t
 count_missed(const struct hearing_node *node)
 {
@@ -106,16 +108,16 @@ count_missed(const struct hearing_node *node)
 }
 
 void
-hearing_judge(struct hearing *hearing, unsigned needed, uint32_t linked)
+hearing_judge(struct hearing *heartbeats, unsigned needed, uint32_t linked)
 {
-	struct hearing_word *own = &hearing->nodes[hearing->self].word;
+	struct hearing_word *own = &heartbeats->nodes[heartbeats->self].word;
 
 	own->hears = 0;
 	own->deaf &= ~linked;
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
-		struct hearing_node *node = &hearing->nodes[i];
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
+		struct hearing_node *node = &heartbeats->nodes[i];
 
-		if (i == hearing->self)
+		if (i == heartbeats->self)
 			continue;
 		if (count_missed(node) >= needed) {
 			node->run = 0;
@@ -129,28 +131,29 @@ hearing_judge(struct hearing *hearing, unsigned needed, uint32_t linked)
 }
 
 bool
-hearing_is_disturbed(const struct hearing *hearing)
+hearing_is_disturbed(const struct hearing *heartbeats)
 {
-	const struct hearing_word *own = &hearing->nodes[hearing->self].word;
+	const struct hearing_word *own =
+	    &heartbeats->nodes[heartbeats->self].word;
 	bool is_disturbed = own->deaf != 0 || own->outside != 0;
 
-	for (unsigned i = 0; i < hearing->nnodes; i++)
-		is_disturbed |= i != hearing->self &&
-				(count_missed(&hearing->nodes[i]) > 1 ||
-				    hearing->nodes[i].word.deaf != 0);
+	for (unsigned i = 0; i < heartbeats->nnodes; i++)
+		is_disturbed |= i != heartbeats->self &&
+				(count_missed(&heartbeats->nodes[i]) > 1 ||
+				    heartbeats->nodes[i].word.deaf != 0);
 	return is_disturbed;
 }
 
 uint32_t
-hearing_alive(const struct hearing *hearing, struct moment now)
+hearing_alive(const struct hearing *heartbeats, struct moment now)
 {
 	uint32_t alive = 0;
 
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
-		const struct hearing_node *node = &hearing->nodes[i];
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
+		const struct hearing_node *node = &heartbeats->nodes[i];
 
 		if (node->word.life != 0 && node->word.has_corosync &&
-		    (i == hearing->self ||
+		    (i == heartbeats->self ||
 			moment_between_ms(node->at, now) < HEARING_ALIVE_MS))
 			alive |= BIT(i);
 	}
@@ -158,14 +161,14 @@ hearing_alive(const struct hearing *hearing, struct moment now)
 }
 
 uint32_t
-hearing_beside(const struct hearing *hearing, struct moment now)
+hearing_beside(const struct hearing *heartbeats, struct moment now)
 {
 	uint32_t beside = 0;
 
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
-		const struct hearing_node *node = &hearing->nodes[i];
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
+		const struct hearing_node *node = &heartbeats->nodes[i];
 
-		if (i != hearing->self && node->word.life != 0 &&
+		if (i != heartbeats->self && node->word.life != 0 &&
 		    node->word.has_primary && !node->word.has_corosync &&
 		    moment_between_ms(node->at, now) < HEARING_ALIVE_MS)
 			beside |= BIT(i);

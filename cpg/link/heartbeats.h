@@ -39,7 +39,7 @@ struct hearing_word {
 	/* Identifies a run of the node's keeper, and grows with each; 0: no
 	 * status yet. */
 	uint64_t life;
-	uint64_t number; /* grows with every message of that life */
+	uint64_t number; /* grows with every message of that epoch */
 	bool has_corosync;
 	bool has_primary;
 	bool is_troubled; /* its corosync lost the token recently */
@@ -57,7 +57,7 @@ struct hearing_word {
 struct hearing_node {
 	struct hearing_word word;
 	struct moment at; /* when this status arrived */
-	uint64_t first;   /* first number seen of this life, from any node */
+	uint64_t first;   /* first number seen of this epoch, from any node */
 	uint64_t direct;  /* last one from the node itself; 0: none */
 	unsigned run; /* messages received from the node itself without a gap */
 };
@@ -68,37 +68,38 @@ struct hearing {
 	struct hearing_node nodes[CONFIG_NODES_MAX];
 };
 
-/* life identifies this run of the keeper. */
-void hearing_begin(struct hearing *hearing, unsigned nnodes, unsigned self,
-    uint64_t life, struct moment now);
+/* epoch identifies this run of the keeper. */
+void hearing_begin(struct hearing *heartbeats, unsigned nnodes, unsigned self,
+    uint64_t epoch, struct moment now);
 
-/* Stores the status of the node at this place. is_direct: the node itself sent
+/* Stores the status of the node at this index. is_direct: the node itself sent
  * it, no other node forwarded it. */
-void hearing_take(struct hearing *hearing, unsigned place,
-    const struct hearing_word *word, bool is_direct, struct moment now);
+void hearing_take(struct hearing *heartbeats, unsigned index,
+    const struct hearing_word *heartbeat, bool is_direct, struct moment now);
 
 /* Returns true if hearing_take() would accept this status although it is of an
  * earlier run of the keeper than the last one: the node's clock may have been
  * set back, or the message was recorded and sent again. */
-bool hearing_is_from_earlier_run(const struct hearing *hearing, unsigned place,
-    const struct hearing_word *word, struct moment now);
+bool hearing_is_from_earlier_run(const struct hearing *heartbeats,
+    unsigned index, const struct hearing_word *heartbeat, struct moment now);
 
 /* Updates the sets of nodes from which this node receives messages, or none. A
  * link works after this many (needed) messages in a row were received, and is
  * broken after as many were lost. It never counts as broken for a node in
  * linked, the nodes that corosync reaches: a firewall may drop only these
  * messages. */
-void hearing_judge(struct hearing *hearing, unsigned needed, uint32_t linked);
+void hearing_judge(
+    struct hearing *heartbeats, unsigned needed, uint32_t linked);
 
 /* Returns true if messages of a node were lost, or if any node is deaf to
  * another one or kept outside. */
-bool hearing_is_disturbed(const struct hearing *hearing);
+bool hearing_is_disturbed(const struct hearing *heartbeats);
 
 /* Returns the living nodes that run corosync, so that they can be in a ring. */
-uint32_t hearing_alive(const struct hearing *hearing, struct moment now);
+uint32_t hearing_alive(const struct hearing *heartbeats, struct moment now);
 
 /* Returns the living nodes that have a primary but no corosync. Such a primary
  * is not part of the ring. */
-uint32_t hearing_beside(const struct hearing *hearing, struct moment now);
+uint32_t hearing_beside(const struct hearing *heartbeats, struct moment now);
 
 #endif

@@ -31,7 +31,7 @@ has_numbers(const struct freshness_numbers *numbers)
 /* Returns the sender's index in repliers. If it is not there, returns the last
  * index, which belongs to the sender that was heard longest ago. */
 static unsigned
-find(const struct freshness *freshness, uint32_t sender)
+find_replier(const struct freshness *freshness, uint32_t sender)
 {
 	unsigned i = 0;
 
@@ -50,7 +50,7 @@ freshness_note(struct freshness *freshness, uint32_t sender,
 	if (!has_numbers(numbers))
 		return;
 	memmove(repliers + 1, repliers,
-	    find(freshness, sender) * sizeof(repliers[0]));
+	    find_replier(freshness, sender) * sizeof(repliers[0]));
 	repliers[0] = sender;
 }
 
@@ -59,7 +59,8 @@ freshness_is_proven(const struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers)
 {
 	if (!has_numbers(numbers))
-		return freshness->repliers[find(freshness, sender)] != sender;
+		return freshness->repliers[find_replier(freshness, sender)] !=
+		       sender;
 	return numbers->answer != 0 &&
 	       (numbers->answer == freshness->question ||
 		   numbers->answer == freshness->former);
@@ -92,40 +93,41 @@ put_sizes(struct wire_out *out, const struct hearing_sizes *sizes)
 }
 
 static void
-put_word(struct wire_out *out, const struct hearing_word *word)
+put_heartbeat(struct wire_out *out, const struct hearing_word *heartbeat)
 {
-	const bool flags[] = { word->has_corosync, word->has_primary,
-		word->is_troubled, word->is_unfit, word->tells_fitness,
-		word->sizes.is_told, word->sizes.is_stalled };
+	const bool flags[] = { heartbeat->has_corosync, heartbeat->has_primary,
+		heartbeat->is_troubled, heartbeat->is_unfit,
+		heartbeat->tells_fitness, heartbeat->sizes.is_told,
+		heartbeat->sizes.is_stalled };
 	size_t block = wire_begin_block(out);
 	unsigned packed = 0;
 
 	for (unsigned i = 0; i < sizeof(flags) / sizeof(flags[0]); i++)
 		packed |= (unsigned)flags[i] << i;
-	wire_put(out, word->life, 8);
-	wire_put(out, word->number, 8);
+	wire_put(out, heartbeat->life, 8);
+	wire_put(out, heartbeat->number, 8);
 	wire_put(out, packed, 1);
-	wire_put(out, word->deaf, 4);
-	wire_put(out, word->hears, 4);
-	wire_put(out, word->outside, 4);
-	put_sizes(out, &word->sizes);
+	wire_put(out, heartbeat->deaf, 4);
+	wire_put(out, heartbeat->hears, 4);
+	wire_put(out, heartbeat->outside, 4);
+	put_sizes(out, &heartbeat->sizes);
 	wire_end_block(out, block);
 }
 
 static void
-put_lease(struct wire_out *out, const struct lease_words *words)
+put_lease(struct wire_out *out, const struct lease_words *lease)
 {
 	size_t block = wire_begin_block(out);
 
-	wire_put(out, words->question.group, 8);
-	wire_put(out, words->question.life, 8);
-	wire_put(out, words->question.number, 8);
-	wire_put(out, words->question.lease_ms, 4);
-	wire_put(out, words->nreplies, 1);
-	for (unsigned i = 0; i < words->nreplies; i++) {
-		wire_put(out, words->replies[i].node, 4);
-		wire_put(out, words->replies[i].life, 8);
-		wire_put(out, words->replies[i].number, 8);
+	wire_put(out, lease->question.group, 8);
+	wire_put(out, lease->question.life, 8);
+	wire_put(out, lease->question.number, 8);
+	wire_put(out, lease->question.lease_ms, 4);
+	wire_put(out, lease->nreplies, 1);
+	for (unsigned i = 0; i < lease->nreplies; i++) {
+		wire_put(out, lease->replies[i].node, 4);
+		wire_put(out, lease->replies[i].life, 8);
+		wire_put(out, lease->replies[i].number, 8);
 	}
 	wire_end_block(out, block);
 }
@@ -166,7 +168,7 @@ link_message_put(const struct link_message *message,
 	wire_put(&out, message->nnodes, 1);
 	for (unsigned i = 0; i < message->nnodes; i++) {
 		wire_put(&out, message->nodes[i], 4);
-		put_word(&out, &message->words[i]);
+		put_heartbeat(&out, &message->words[i]);
 	}
 	put_rest(&out, message);
 	if (!out.ok || !sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
@@ -188,48 +190,48 @@ get_sizes(struct wire_in *in, struct hearing_sizes *sizes)
 }
 
 static bool
-get_word(struct wire_in *in, struct hearing_word *word)
+get_heartbeat(struct wire_in *in, struct hearing_word *heartbeat)
 {
 	struct wire_in block;
 	unsigned flags;
 
 	if (!wire_get_block(in, &block))
 		return false;
-	word->life = wire_get(&block, 8);
-	word->number = wire_get(&block, 8);
+	heartbeat->life = wire_get(&block, 8);
+	heartbeat->number = wire_get(&block, 8);
 	flags = (unsigned)wire_get(&block, 1);
-	word->has_corosync = flags & 1;
-	word->has_primary = flags >> 1 & 1;
-	word->is_troubled = flags >> 2 & 1;
-	word->is_unfit = flags >> 3 & 1;
-	word->tells_fitness = flags >> 4 & 1;
-	word->sizes.is_told = flags >> 5 & 1;
-	word->sizes.is_stalled = flags >> 6 & 1;
-	word->deaf = (uint32_t)wire_get(&block, 4);
-	word->hears = (uint32_t)wire_get(&block, 4);
-	word->outside = (uint32_t)wire_get(&block, 4);
-	get_sizes(&block, &word->sizes);
+	heartbeat->has_corosync = flags & 1;
+	heartbeat->has_primary = flags >> 1 & 1;
+	heartbeat->is_troubled = flags >> 2 & 1;
+	heartbeat->is_unfit = flags >> 3 & 1;
+	heartbeat->tells_fitness = flags >> 4 & 1;
+	heartbeat->sizes.is_told = flags >> 5 & 1;
+	heartbeat->sizes.is_stalled = flags >> 6 & 1;
+	heartbeat->deaf = (uint32_t)wire_get(&block, 4);
+	heartbeat->hears = (uint32_t)wire_get(&block, 4);
+	heartbeat->outside = (uint32_t)wire_get(&block, 4);
+	get_sizes(&block, &heartbeat->sizes);
 	return block.ok;
 }
 
 /* Reads the lease request and the replies. This block is missing if the sender
  * had neither, and in messages of releases before 0.4.3. */
 static bool
-get_lease(struct wire_in *in, struct lease_words *words)
+get_lease(struct wire_in *in, struct lease_words *lease)
 {
 	struct wire_in block;
 
 	if (!wire_get_block(in, &block))
 		return true;
-	words->question.group = wire_get(&block, 8);
-	words->question.life = wire_get(&block, 8);
-	words->question.number = wire_get(&block, 8);
-	words->question.lease_ms = (uint32_t)wire_get(&block, 4);
-	words->nreplies = wire_get_upto(&block, 1, LEASE_NODES_MAX);
-	for (unsigned i = 0; i < words->nreplies; i++) {
-		words->replies[i].node = (uint32_t)wire_get(&block, 4);
-		words->replies[i].life = wire_get(&block, 8);
-		words->replies[i].number = wire_get(&block, 8);
+	lease->question.group = wire_get(&block, 8);
+	lease->question.life = wire_get(&block, 8);
+	lease->question.number = wire_get(&block, 8);
+	lease->question.lease_ms = (uint32_t)wire_get(&block, 4);
+	lease->nreplies = wire_get_upto(&block, 1, LEASE_NODES_MAX);
+	for (unsigned i = 0; i < lease->nreplies; i++) {
+		lease->replies[i].node = (uint32_t)wire_get(&block, 4);
+		lease->replies[i].life = wire_get(&block, 8);
+		lease->replies[i].number = wire_get(&block, 8);
 	}
 	return block.ok;
 }
@@ -266,7 +268,7 @@ link_message_get(const void *bytes, size_t nbytes,
 	ret_message->nnodes = wire_get_upto(&in, 1, CONFIG_NODES_MAX);
 	for (unsigned i = 0; i < ret_message->nnodes; i++) {
 		ret_message->nodes[i] = (uint32_t)wire_get(&in, 4);
-		if (!get_word(&in, &ret_message->words[i]))
+		if (!get_heartbeat(&in, &ret_message->words[i]))
 			return false;
 	}
 	return wire_is_read(&in) && get_lease(&in, &ret_message->lease) &&

@@ -76,7 +76,7 @@ struct link_message {
 	unsigned nnodes;
 	uint32_t nodes[CONFIG_NODES_MAX];
 	/* The latest status of each node in that list, the sender included, as
-	 * the sender knows it. life 0: the sender has none. */
+	 * the sender knows it. epoch 0: the sender has none. */
 	struct hearing_word words[CONFIG_NODES_MAX];
 	struct lease_words lease;
 	struct freshness_numbers numbers;

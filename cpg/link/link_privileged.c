@@ -34,7 +34,7 @@ struct link_corosync {
 };
 
 static void
-lose(struct link_corosync *corosync)
+disconnect_corosync(struct link_corosync *corosync)
 {
 	cmap_config_close(corosync->cmap);
 	ring_state_close(corosync->source);
@@ -43,7 +43,7 @@ lose(struct link_corosync *corosync)
 }
 
 static bool
-find(struct link_corosync *corosync, struct moment now)
+connect_corosync(struct link_corosync *corosync, struct moment now)
 {
 	struct why why;
 
@@ -56,7 +56,7 @@ find(struct link_corosync *corosync, struct moment now)
 	if (corosync->cmap != NULL)
 		corosync->source = ring_state_open(&why);
 	if (corosync->source == NULL) {
-		lose(corosync);
+		disconnect_corosync(corosync);
 		return false;
 	}
 	corosync->report.read = (struct moment){ 0 };
@@ -92,11 +92,12 @@ link_corosync_read(
 
 	if (is_anew)
 		report->read = (struct moment){ 0 };
-	report->is_there = find(corosync, now) && read_config(corosync, now) &&
+	report->is_there = connect_corosync(corosync, now) &&
+			   read_config(corosync, now) &&
 			   ring_state_read(corosync->source, &report->config,
 			       &report->shape, &report->state);
 	if (!report->is_there)
-		lose(corosync);
+		disconnect_corosync(corosync);
 }
 
 enum kind { ASK_COROSYNC, READ_KEY, KEEP_OFF, LEAVE_OUT };
@@ -158,7 +159,7 @@ block_nodes(uint32_t nodes)
 }
 
 static void
-carry_out(const struct order *order)
+handle_order(const struct order *order)
 {
 	why_set(&reply.why, "%s", "");
 	reply.ok = true;
@@ -184,7 +185,7 @@ carry_out(const struct order *order)
 }
 
 static void
-attend(int fd)
+privileged_main(int fd)
 {
 	struct order order;
 	struct why why;
@@ -199,7 +200,7 @@ attend(int fd)
 		if (n != (ssize_t)sizeof(order))
 			_exit(0);
 		untrusted_read_flag(&order.is_anew);
-		carry_out(&order);
+		handle_order(&order);
 		if (send(fd, &reply, sizeof(reply), MSG_NOSIGNAL) < 0)
 			_exit(0);
 	}
@@ -212,12 +213,12 @@ link_privileged_start(
     struct link_privileged *privileged, const char *where, struct why *why)
 {
 	directory = where;
-	return worker_start(
-	    "gausshad-filter", attend, &privileged->fd, &privileged->pid, why);
+	return worker_start("gausshad-filter", privileged_main, &privileged->fd,
+	    &privileged->pid, why);
 }
 
 static const struct reply *
-give(struct link_privileged *privileged, const struct order *order)
+send_order(struct link_privileged *privileged, const struct order *order)
 {
 	ssize_t n;
 
@@ -237,7 +238,7 @@ link_privileged_ask_corosync(struct link_privileged *privileged, bool is_anew,
 {
 	const struct order order = { .kind = ASK_COROSYNC, .is_anew = is_anew };
 
-	*ret_report = give(privileged, &order)->report;
+	*ret_report = send_order(privileged, &order)->report;
 }
 
 bool
@@ -245,12 +246,12 @@ link_privileged_read_key(struct link_privileged *privileged,
     uint8_t ret_key[SHA256_BYTES], uint32_t *ret_left_out_by, struct why *why)
 {
 	const struct order order = { .kind = READ_KEY };
-	const struct reply *told = give(privileged, &order);
+	const struct reply *result = send_order(privileged, &order);
 
-	memcpy(ret_key, told->key, SHA256_BYTES);
-	*ret_left_out_by = told->left_out_by;
-	*why = told->why;
-	return told->ok;
+	memcpy(ret_key, result->key, SHA256_BYTES);
+	*ret_left_out_by = result->left_out_by;
+	*why = result->why;
+	return result->ok;
 }
 
 bool
@@ -259,7 +260,7 @@ link_privileged_keep_off(
 {
 	const struct order order = { .kind = KEEP_OFF, .value = nodes };
 
-	*why = give(privileged, &order)->why;
+	*why = send_order(privileged, &order)->why;
 	return reply.ok;
 }
 
@@ -269,6 +270,6 @@ link_privileged_leave_out(
 {
 	const struct order order = { .kind = LEAVE_OUT, .value = by };
 
-	*why = give(privileged, &order)->why;
+	*why = send_order(privileged, &order)->why;
 	return reply.ok;
 }

@@ -14,23 +14,23 @@
 
 /* The narrow paths that have one node in common. */
 struct finding {
-	unsigned place;
+	unsigned index;
 	uint32_t to, from; /* their other ends */
 	struct hearing_sizes sizes;
 };
 
 static struct finding
-find_paths(const struct hearing *hearing, uint32_t nodes, unsigned place)
+find_paths(const struct hearing *heartbeats, uint32_t nodes, unsigned index)
 {
-	struct finding found = { .place = place,
-		.sizes = hearing->nodes[place].word.sizes };
+	struct finding found = { .index = index,
+		.sizes = heartbeats->nodes[index].word.sizes };
 
 	found.to = found.sizes.narrow & nodes;
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
 		const struct hearing_sizes *sizes =
-		    &hearing->nodes[i].word.sizes;
+		    &heartbeats->nodes[i].word.sizes;
 
-		if ((nodes & BIT(i)) == 0 || (sizes->narrow & BIT(place)) == 0)
+		if ((nodes & BIT(i)) == 0 || (sizes->narrow & BIT(index)) == 0)
 			continue;
 		found.from |= BIT(i);
 		if (found.to == 0)
@@ -46,12 +46,12 @@ count_ends(const struct finding *found)
 }
 
 static struct finding
-find_worst(const struct hearing *hearing, uint32_t nodes)
+find_worst(const struct hearing *heartbeats, uint32_t nodes)
 {
 	struct finding worst = { 0 };
 
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
-		struct finding found = find_paths(hearing, nodes, i);
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
+		struct finding found = find_paths(heartbeats, nodes, i);
 
 		if ((nodes & BIT(i)) != 0 &&
 		    count_ends(&found) > count_ends(&worst))
@@ -90,10 +90,10 @@ direction(bool from, bool to)
 /* Returns the nodes that the text names. With a single other end, either node
  * may be the cause. */
 static uint32_t
-describe(const struct finding *found, const struct config *config,
+describe_narrow(const struct finding *found, const struct config *config,
     struct why *ret_why)
 {
-	const struct config_node *node = &config->nodes[found->place];
+	const struct config_node *node = &config->nodes[found->index];
 	uint32_t other = count_ends(found) == 1 ? found->to | found->from : 0;
 	char addresses[ADDRESSES_MAX];
 
@@ -103,24 +103,24 @@ describe(const struct finding *found, const struct config *config,
 	    found->sizes.limit, direction(found->to != 0, found->from != 0),
 	    node->name, addresses, other != 0 ? " on its link with " : "",
 	    other != 0 ? config->nodes[ffs((int)other) - 1].name : "");
-	return BIT(found->place) | other;
+	return BIT(found->index) | other;
 }
 
 uint32_t
-narrow_text(const struct hearing *hearing, const struct config *config,
+narrow_text(const struct hearing *heartbeats, const struct config *config,
     uint32_t nodes, struct why *ret_why)
 {
 	uint32_t named = 0;
 
 	ret_why->text[0] = '\0';
 	for (;;) {
-		struct finding worst = find_worst(hearing, nodes);
+		struct finding worst = find_worst(heartbeats, nodes);
 		struct why before = *ret_why, next;
 
 		if (count_ends(&worst) == 0)
 			return named;
-		named |= describe(&worst, config, &next);
-		nodes &= ~BIT(worst.place);
+		named |= describe_narrow(&worst, config, &next);
+		nodes &= ~BIT(worst.index);
 		/* Leave room for the caller's part of the sentence. */
 		if (before.text[0] == '\0')
 			*ret_why = next;
@@ -134,9 +134,9 @@ narrow_text(const struct hearing *hearing, const struct config *config,
 const char *
 link_text_name(const struct config *config, uint32_t id)
 {
-	unsigned place = config_place(config, id);
+	unsigned index = config_place(config, id);
 
-	return place < CONFIG_NODES_MAX ? config->nodes[place].name : "others";
+	return index < CONFIG_NODES_MAX ? config->nodes[index].name : "others";
 }
 
 static void
@@ -156,21 +156,21 @@ list_names(
 /* Describes the broken links of the first node that does not receive the
  * messages of all others. */
 static void
-tell_broken(const struct hearing *hearing, const struct config *config,
+describe_broken(const struct hearing *heartbeats, const struct config *config,
     uint32_t alive, struct why *ret_why)
 {
 	char names[NAMES_MAX];
 
 	why_set(ret_why, "%s", "");
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
-		uint32_t unheard = hearing->nodes[i].word.deaf & alive;
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
+		uint32_t unheard = heartbeats->nodes[i].word.deaf & alive;
 		uint32_t mutual = 0;
 
 		if ((alive >> i & 1) == 0 || unheard == 0)
 			continue;
-		for (unsigned j = 0; j < hearing->nnodes; j++)
+		for (unsigned j = 0; j < heartbeats->nnodes; j++)
 			mutual |= (unheard >> j & 1 &
-				      hearing->nodes[j].word.deaf >> i)
+				      heartbeats->nodes[j].word.deaf >> i)
 				  << j;
 		list_names(config, mutual != 0 ? mutual : unheard, names);
 		why_set(ret_why,
@@ -182,13 +182,13 @@ tell_broken(const struct hearing *hearing, const struct config *config,
 }
 
 static void
-tell_outside(const struct hearing *hearing, const struct config *config,
+describe_outside(const struct hearing *heartbeats, const struct config *config,
     uint32_t outside, uint32_t alive, struct why *ret_why)
 {
 	struct why broken;
 	char names[NAMES_MAX];
 
-	tell_broken(hearing, config, alive, &broken);
+	describe_broken(heartbeats, config, alive, &broken);
 	*ret_why = broken;
 	if ((outside & alive) == 0)
 		return;
@@ -202,16 +202,17 @@ tell_outside(const struct hearing *hearing, const struct config *config,
 }
 
 void
-link_text(const struct hearing *hearing, const struct config *config,
+link_text(const struct hearing *heartbeats, const struct config *config,
     uint32_t outside, struct moment now, struct why *ret_why)
 {
-	uint32_t alive = hearing_alive(hearing, now);
+	uint32_t alive = hearing_alive(heartbeats, now);
 	struct why narrow, broken;
 	/* A node outside is still named after it was fenced. */
-	uint32_t named = narrow_text(hearing, config, alive | outside, &narrow);
+	uint32_t named =
+	    narrow_text(heartbeats, config, alive | outside, &narrow);
 	char names[NAMES_MAX];
 
-	tell_outside(hearing, config, outside & ~named, alive, &broken);
+	describe_outside(heartbeats, config, outside & ~named, alive, &broken);
 	list_names(config, outside & named, names);
 	why_set(ret_why, "%s%s%s%s%s", broken.text,
 	    broken.text[0] != '\0' && named != 0 ? "; " : "", narrow.text,

@@ -71,16 +71,16 @@ left_out_facts_gather(const struct link_watch *watch,
 #define TROUBLE_LEAST_MS 3000
 #define ABSENT_MS        600000 /* then an absent node is forgotten */
 /* This many messages in a row show that a link works or is broken: one for each
- * PER_WORD_MS of corosync's token timeout, but at least three. */
-#define NEEDED_LEAST 3
-#define PER_WORD_MS  250
-#define UNFIT_MS     10000
+ * PER_MESSAGE_MS of corosync's token timeout, but at least three. */
+#define NEEDED_LEAST   3
+#define PER_MESSAGE_MS 250
+#define UNFIT_MS       10000
 
 #define BIT(i) (UINT32_C(1) << (i))
 
 /* Returns a number that grows with each run, unless the clock is set back. */
 static uint64_t
-new_life_number(void)
+new_epoch(void)
 {
 	struct timespec now;
 
@@ -91,30 +91,30 @@ new_life_number(void)
 /* Returns a random number, or the time, which does not repeat either. Never
  * 0. */
 static uint64_t
-new_question_number(void)
+new_nonce(void)
 {
 	uint64_t random = 0;
 
 	if (getrandom(&random, sizeof(random), GRND_NONBLOCK) !=
 	    (ssize_t)sizeof(random))
-		random = new_life_number();
+		random = new_epoch();
 	return random != 0 ? random : 1;
 }
 
 /* Corosync's configuration. */
 
 static void
-close_down(struct link_watch *watch)
+close_socket(struct link_watch *watch)
 {
 	if (watch->is_open)
 		peer_socket_close(&watch->socket);
 	watch->is_open = false;
 }
 
-/* Opens the socket and forgets the other nodes' reports. The new life number
+/* Opens the socket and forgets the other nodes' reports. The new epoch
  * tells them that this node's message numbers start again. */
 static void
-open_up(struct link_watch *watch, struct moment now)
+open_socket(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
 	unsigned self = config_place(config, config->self);
@@ -128,8 +128,7 @@ open_up(struct link_watch *watch, struct moment now)
 	watch->is_open =
 	    has_key && peer_socket_open(&watch->socket, &config->nodes[self],
 			   LINK_WATCH_PORT, &watch->trouble);
-	hearing_begin(
-	    &watch->hearing, config->nnodes, self, new_life_number(), now);
+	hearing_begin(&watch->hearing, config->nnodes, self, new_epoch(), now);
 	watch->hearing.forgives_stalls = config->tolerance_s != 0;
 	memset(&watch->probes, 0, sizeof(watch->probes));
 	watch->begun = now;
@@ -163,7 +162,7 @@ read_corosync(struct link_watch *watch, struct moment now)
 
 	ask_corosync(watch, now);
 	if (corosync->turn != watch->turn) {
-		close_down(watch);
+		close_socket(watch);
 		if (corosync->is_there)
 			service_time_list(
 			    &watch->service, &corosync->config, now);
@@ -174,7 +173,7 @@ read_corosync(struct link_watch *watch, struct moment now)
 	    corosync->shape.has_links &&
 	    moment_between_ms(watch->tried, now) >= TRY_MS) {
 		watch->tried = now;
-		open_up(watch, now);
+		open_socket(watch, now);
 	}
 	return corosync->is_there;
 }
@@ -190,7 +189,7 @@ count_served(const struct link_watch *watch, struct moment now)
 
 /* Writes this node's message, as a reply to answers unless that is NULL. */
 static size_t
-write_word(struct link_watch *watch, const struct link_message *answers,
+write_message(struct link_watch *watch, const struct link_message *answers,
     struct moment now, uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX])
 {
 	struct link_message message = { .sender = watch->corosync.config.self,
@@ -218,7 +217,7 @@ send_to_all(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_word(watch, NULL, now, bytes);
+	size_t n = write_message(watch, NULL, now, bytes);
 
 	for (unsigned i = 0; n > 0 && i < watch->hearing.nnodes; i++)
 		for (unsigned j = 0; i != watch->hearing.self &&
@@ -229,11 +228,11 @@ send_to_all(struct link_watch *watch, struct moment now)
 }
 
 static void
-speak(struct link_watch *watch, struct moment now)
+send_heartbeat(struct link_watch *watch, struct moment now)
 {
 	watch->hearing.nodes[watch->hearing.self].word.number++;
 	if (freshness_is_due(&watch->freshness, now))
-		freshness_ask(&watch->freshness, new_question_number(), now);
+		freshness_ask(&watch->freshness, new_nonce(), now);
 	send_to_all(watch, now);
 }
 
@@ -255,7 +254,7 @@ link_watch_on_order(
 /* After a restart of the keeper, copies from the other nodes the set of nodes
  * that are kept out of corosync's ring. */
 static void
-adopt(struct link_watch *watch, uint32_t alive, struct moment now)
+adopt_outside(struct link_watch *watch, uint32_t alive, struct moment now)
 {
 	if (watch->has_adopted)
 		return;
@@ -283,7 +282,7 @@ find_forgotten(const struct link_watch *watch, struct moment now)
 /* Returns the nodes from which this node must drop corosync's packets: a node
  * inside drops those of all nodes outside, and the other way round. */
 static uint32_t
-find_kept_off(const struct link_watch *watch)
+find_blocked(const struct link_watch *watch)
 {
 	uint32_t self = BIT(watch->hearing.self);
 
@@ -300,9 +299,9 @@ find_kept_off(const struct link_watch *watch)
 /* Sets nft's rules if the nodes to keep off have changed. Also renews them
  * regularly, because nft may have failed and other programs may flush them. */
 static void
-filter(struct link_watch *watch, struct moment now)
+update_filter(struct link_watch *watch, struct moment now)
 {
-	uint32_t nodes = find_kept_off(watch);
+	uint32_t nodes = find_blocked(watch);
 	struct why why;
 	bool is_same = watch->filtered.ms != 0 && nodes == watch->kept_off &&
 		       watch->corosync.turn == watch->filter_turn;
@@ -323,11 +322,11 @@ filter(struct link_watch *watch, struct moment now)
 }
 
 static void
-decide(struct link_watch *watch, struct moment now)
+update_outside(struct link_watch *watch, struct moment now)
 {
 	struct hearing_word *own =
 	    &watch->hearing.nodes[watch->hearing.self].word;
-	unsigned needed = watch->corosync.shape.token_ms / PER_WORD_MS;
+	unsigned needed = watch->corosync.shape.token_ms / PER_MESSAGE_MS;
 	struct hearing_word before = *own;
 	struct outside_facts facts;
 
@@ -335,18 +334,18 @@ decide(struct link_watch *watch, struct moment now)
 	    needed > NEEDED_LEAST ? needed : NEEDED_LEAST,
 	    watch->corosync.state.linked);
 	own->hears &= ~watch->probes.unclear;
-	adopt(watch, hearing_alive(&watch->hearing, now), now);
+	adopt_outside(watch, hearing_alive(&watch->hearing, now), now);
 	outside_facts_gather(watch, now, &facts);
 	watch->outside = decide_outside(&facts) & ~find_forgotten(watch, now);
 	own->outside = watch->outside;
 	if (own->deaf != before.deaf || own->outside != before.outside)
-		speak(watch, now);
+		send_heartbeat(watch, now);
 	if (watch->has_adopted || watch->left_out_by != 0)
-		filter(watch, now);
+		update_filter(watch, now);
 }
 
 static void
-look_for_trouble(struct link_watch *watch, uint64_t gathers, struct moment now)
+update_troubled(struct link_watch *watch, uint64_t gathers, struct moment now)
 {
 	const struct ring_state *state = &watch->corosync.state;
 	int64_t lasts_ms = 3 * (int64_t)watch->corosync.shape.token_ms;
@@ -364,7 +363,7 @@ look_for_trouble(struct link_watch *watch, uint64_t gathers, struct moment now)
 /* Reports the node as unfit only after UNFIT_MS, because an unfit node may be
  * fenced. A restart of its database must not cause that. */
 static void
-look_for_fitness(struct link_watch *watch, struct moment now)
+update_fitness(struct link_watch *watch, struct moment now)
 {
 	struct hearing_word *own =
 	    &watch->hearing.nodes[watch->hearing.self].word;
@@ -400,13 +399,13 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 		return;
 	own->has_corosync = has_corosync;
 	own->has_primary = watch->order.has_primary;
-	look_for_fitness(watch, now);
+	update_fitness(watch, now);
 	if (has_corosync)
-		look_for_trouble(watch, gathers, now);
+		update_troubled(watch, gathers, now);
 	note_service(watch, now);
 	probes_tick(watch, now);
-	speak(watch, now);
-	decide(watch, now);
+	send_heartbeat(watch, now);
+	update_outside(watch, now);
 }
 
 /* Receiving. */
@@ -429,11 +428,11 @@ set_left_out(struct link_watch *watch, uint32_t by)
 }
 
 static void
-reply(struct link_watch *watch, const struct link_message *message,
+send_reply(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_word(watch, message, now, bytes);
+	size_t n = write_message(watch, message, now, bytes);
 
 	if (n > 0)
 		peer_socket_send(
@@ -459,14 +458,14 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	if (message->numbers.question == 0 &&
 	    (message->is_answer || facts.has_it))
 		return;
-	reply(watch, message, from, now);
+	send_reply(watch, message, from, now);
 }
 
 /* Accepts a status of an earlier run of a keeper, and the end of this node's
  * exclusion, only if the message is proven to be fresh. Otherwise asks the
  * sender, which replies. */
 static void
-take_words(struct link_watch *watch, const struct link_message *message,
+record_heartbeats(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
 	bool is_proven = freshness_is_proven(
@@ -480,41 +479,41 @@ take_words(struct link_watch *watch, const struct link_message *message,
 			is_asked |= !message->is_answer;
 	}
 	for (unsigned i = 0; i < watch->hearing.nnodes; i++) {
-		const struct hearing_word *word = &message->words[i];
+		const struct hearing_word *heartbeat = &message->words[i];
 
-		if (!is_proven &&
-		    hearing_is_from_earlier_run(&watch->hearing, i, word, now))
+		if (!is_proven && hearing_is_from_earlier_run(
+				      &watch->hearing, i, heartbeat, now))
 			is_asked |= !message->is_answer;
 		else
-			hearing_take(&watch->hearing, i, word,
+			hearing_take(&watch->hearing, i, heartbeat,
 			    message->nodes[i] == message->sender, now);
 	}
 	if (is_asked)
-		reply(watch, message, from, now);
+		send_reply(watch, message, from, now);
 }
 
 static void
 note_lease(struct link_watch *watch, const struct link_message *message)
 {
-	unsigned place = config_place(&watch->corosync.config, message->sender);
-	struct link_heard *heard = &watch->heard[place];
+	unsigned index = config_place(&watch->corosync.config, message->sender);
+	struct link_heard *peer = &watch->heard[index];
 
-	if (place >= CONFIG_NODES_MAX || place == watch->hearing.self)
+	if (index >= CONFIG_NODES_MAX || index == watch->hearing.self)
 		return;
-	memset(&heard->words, 0, sizeof(heard->words));
-	if ((message->words[place].hears & BIT(watch->hearing.self)) != 0)
-		heard->mutual = message->sender;
-	heard->node = message->sender;
-	heard->words.question = message->lease.question;
+	memset(&peer->words, 0, sizeof(peer->words));
+	if ((message->words[index].hears & BIT(watch->hearing.self)) != 0)
+		peer->mutual = message->sender;
+	peer->node = message->sender;
+	peer->words.question = message->lease.question;
 	for (unsigned i = 0; i < message->lease.nreplies; i++)
 		if (message->lease.replies[i].node ==
 		    watch->corosync.config.self)
-			heard->words.replies[heard->words.nreplies++] =
+			peer->words.replies[peer->words.nreplies++] =
 			    message->lease.replies[i];
 }
 
 static void
-take(struct link_watch *watch, const struct link_message *message,
+handle_message(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
 	freshness_note(&watch->freshness, message->sender, &message->numbers);
@@ -532,18 +531,18 @@ take(struct link_watch *watch, const struct link_message *message,
 		return;
 	}
 	service_time_learn(&watch->service, message->served_s, now);
-	take_words(watch, message, from, now);
+	record_heartbeats(watch, message, from, now);
 	note_lease(watch, message);
 }
 
 /* Returns true if a valid message was received. */
 static bool
-hear(struct link_watch *watch, unsigned link, struct moment now)
+receive_on_link(struct link_watch *watch, unsigned link, struct moment now)
 {
 	static uint8_t bytes[PATH_MTU_MAX];
 	static struct link_message message;
 	struct origin from = { .link = link };
-	bool has_heard = false;
+	bool has_received = false;
 	size_t n;
 
 	/* Handling a message may close the sockets, so check each time. */
@@ -556,21 +555,21 @@ hear(struct link_watch *watch, unsigned link, struct moment now)
 		if (probes_take(watch, bytes, n) ||
 		    !link_message_get(bytes, n, watch->key, &message))
 			continue;
-		take(watch, &message, &from, now);
-		has_heard = true;
+		handle_message(watch, &message, &from, now);
+		has_received = true;
 	}
-	return has_heard;
+	return has_received;
 }
 
 void
 link_watch_hear(struct link_watch *watch, struct moment now)
 {
-	bool has_heard = false;
+	bool has_received = false;
 
 	for (unsigned link = 0; link < watch->socket.n; link++)
-		has_heard |= hear(watch, link, now);
-	if (has_heard && watch->is_open)
-		decide(watch, now);
+		has_received |= receive_on_link(watch, link, now);
+	if (has_received && watch->is_open)
+		update_outside(watch, now);
 }
 
 /* Without knet links no messages are exchanged: nothing to wait for. */

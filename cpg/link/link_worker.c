@@ -19,7 +19,7 @@ static struct privilege_user user;
 /* Reads the keeper's latest order, if there is one. Returns false if the keeper
  * has ended. */
 static bool
-take_order(int fd)
+handle_order(int fd)
 {
 	struct link_order order;
 	ssize_t n = recv(fd, &order, sizeof(order), MSG_DONTWAIT);
@@ -30,44 +30,44 @@ take_order(int fd)
 }
 
 static bool
-has_heard_more(const struct link_news *news, const struct link_news *told)
+have_peers_changed(const struct link_news *update, const struct link_news *sent)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (news->heard[i].mutual != told->heard[i].mutual ||
+		if (update->heard[i].mutual != sent->heard[i].mutual ||
 		    !lease_direct_equal(
-			&news->heard[i].words, &told->heard[i].words))
+			&update->heard[i].words, &sent->heard[i].words))
 			return true;
 	return false;
 }
 
 static void
-tell_news(int fd, struct moment now)
+send_update(int fd, struct moment now)
 {
-	static struct link_news told;
-	static bool is_told;
-	struct link_news news;
+	static struct link_news sent;
+	static bool is_sent;
+	struct link_news update;
 
-	memset(&news, 0, sizeof(news));
-	link_watch_text(&watch, now, &news.why);
-	link_watch_narrow_text(&watch, now, &news.narrow);
-	news.is_left_out = watch.left_out_by != 0;
-	news.is_outserved = news.is_left_out && watch.is_outserved;
-	news.beside = hearing_beside(&watch.hearing, now);
-	memcpy(news.heard, watch.heard, sizeof(news.heard));
-	if (is_told && strcmp(news.why.text, told.why.text) == 0 &&
-	    strcmp(news.narrow.text, told.narrow.text) == 0 &&
-	    news.is_left_out == told.is_left_out &&
-	    news.beside == told.beside && !has_heard_more(&news, &told))
+	memset(&update, 0, sizeof(update));
+	link_watch_text(&watch, now, &update.why);
+	link_watch_narrow_text(&watch, now, &update.narrow);
+	update.is_left_out = watch.left_out_by != 0;
+	update.is_outserved = update.is_left_out && watch.is_outserved;
+	update.beside = hearing_beside(&watch.hearing, now);
+	memcpy(update.heard, watch.heard, sizeof(update.heard));
+	if (is_sent && strcmp(update.why.text, sent.why.text) == 0 &&
+	    strcmp(update.narrow.text, sent.narrow.text) == 0 &&
+	    update.is_left_out == sent.is_left_out &&
+	    update.beside == sent.beside && !have_peers_changed(&update, &sent))
 		return;
 	if (!link_watch_has_begun(&watch))
 		return;
-	is_told = worker_send(fd, &news, sizeof(news));
-	told = news;
+	is_sent = worker_send(fd, &update, sizeof(update));
+	sent = update;
 }
 
 /* Starts the privileged child, then drops root's rights. */
 static bool
-prepare(struct why *why)
+separate_privileges(struct why *why)
 {
 	if (!link_privileged_start(&watch.privileged, directory, why) ||
 	    !privilege_drop(&user, 0, why))
@@ -85,18 +85,18 @@ prepare(struct why *why)
 static void
 idle_after_failure(int fd, const struct why *why)
 {
-	static struct link_news news;
+	static struct link_news update;
 	struct link_order order;
 
-	news.why = *why;
-	(void)worker_send(fd, &news, sizeof(news));
+	update.why = *why;
+	(void)worker_send(fd, &update, sizeof(update));
 	while (recv(fd, &order, sizeof(order), 0) > 0)
 		;
 }
 
 /* Waits until a packet or an order arrives, or until the timeout. */
 static void
-wait(int fd, int patience_ms)
+wait_for_input(int fd, int timeout_ms)
 {
 	struct pollfd polled[1 + CONFIG_ADDRESSES_MAX] = { { .fd = fd,
 	    .events = POLLIN } };
@@ -104,30 +104,30 @@ wait(int fd, int patience_ms)
 	for (unsigned i = 0; i < watch.socket.n; i++)
 		polled[1 + i] = (struct pollfd){ .events = POLLIN,
 			.fd = watch.socket.links[i].fd };
-	(void)poll(polled, 1 + watch.socket.n, patience_ms);
+	(void)poll(polled, 1 + watch.socket.n, timeout_ms);
 }
 
 static void
-attend(int fd)
+link_worker_main(int fd)
 {
 	struct moment due = moment_now(), now;
 	struct why why;
 
-	if (!prepare(&why)) {
+	if (!separate_privileges(&why)) {
 		idle_after_failure(fd, &why);
 		return;
 	}
 	for (;;) {
-		wait(fd, (int)moment_left_ms(due, moment_now()));
+		wait_for_input(fd, (int)moment_left_ms(due, moment_now()));
 		now = moment_now();
-		if (!take_order(fd))
+		if (!handle_order(fd))
 			return;
 		link_watch_hear(&watch, now);
 		if (moment_left_ms(due, now) == 0) {
 			link_watch_tick(&watch, now);
 			due = moment_after(now, LINK_WATCH_MS);
 		}
-		tell_news(fd, now);
+		send_update(fd, now);
 	}
 }
 
@@ -138,7 +138,7 @@ link_worker_start(struct link_worker *worker, const char *where,
 	directory = where;
 	user = *as;
 	return worker_start(
-	    "gausshad-links", attend, &worker->fd, &worker->pid, why);
+	    "gausshad-links", link_worker_main, &worker->fd, &worker->pid, why);
 }
 
 void
@@ -156,24 +156,25 @@ link_worker_tell(struct link_worker *worker, const struct link_order *order)
 /* Checks the values, because the worker parses packets from the network and may
  * be compromised. */
 static bool
-check_news(struct link_news *news)
+check_update(struct link_news *update)
 {
-	UNTRUSTED_END_TEXT(news->why.text);
-	UNTRUSTED_END_TEXT(news->narrow.text);
-	untrusted_read_flag(&news->is_left_out);
-	untrusted_read_flag(&news->is_outserved);
+	UNTRUSTED_END_TEXT(update->why.text);
+	UNTRUSTED_END_TEXT(update->narrow.text);
+	untrusted_read_flag(&update->is_left_out);
+	untrusted_read_flag(&update->is_outserved);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (news->heard[i].words.nreplies > LEASE_NODES_MAX)
+		if (update->heard[i].words.nreplies > LEASE_NODES_MAX)
 			return false;
 	return true;
 }
 
 enum worker_heard
-link_worker_receive(struct link_worker *worker, struct link_news *ret_news)
+link_worker_receive(struct link_worker *worker, struct link_news *ret_update)
 {
-	enum worker_heard heard =
-	    worker_receive(worker->fd, ret_news, sizeof(*ret_news));
+	enum worker_heard result =
+	    worker_receive(worker->fd, ret_update, sizeof(*ret_update));
 
-	return heard == WORKER_MESSAGE && !check_news(ret_news) ? WORKER_GONE
-								: heard;
+	return result == WORKER_MESSAGE && !check_update(ret_update)
+		   ? WORKER_GONE
+		   : result;
 }

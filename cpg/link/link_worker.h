@@ -25,7 +25,7 @@ struct link_news {
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
 	bool is_outserved; /* that cluster has had a primary for longer */
-	/* Bit i: the node at place i has a primary but no corosync
+	/* Bit i: the node at index i has a primary but no corosync
 	 * (hearing_beside()). */
 	uint32_t beside;
 	struct link_heard heard[CONFIG_NODES_MAX];
@@ -43,8 +43,8 @@ void link_worker_stop(struct link_worker *worker);
 void link_worker_tell(
     struct link_worker *worker, const struct link_order *order);
 
-/* Returns news after the start, and whenever they have changed. */
+/* Returns an update after the start, and whenever it has changed. */
 enum worker_heard link_worker_receive(
-    struct link_worker *worker, struct link_news *ret_news);
+    struct link_worker *worker, struct link_news *ret_update);
 
 #endif

@@ -266,15 +266,15 @@ narrow_is_clear(const struct narrow *narrow)
 	return narrow->good > 0 && !is_blocked(narrow);
 }
 
-/* Adds the findings about the node at this place to this node's status. */
+/* Adds the findings about the node at this index to this node's status. */
 static void
 narrow_report(
-    const struct narrow *narrow, unsigned place, struct hearing_sizes *sizes)
+    const struct narrow *narrow, unsigned index, struct hearing_sizes *sizes)
 {
 	if (is_blocked(narrow))
-		sizes->blocked |= UINT32_C(1) << place;
+		sizes->blocked |= UINT32_C(1) << index;
 	else if (narrow->bad > 0 || narrow->stall_ticks > 0)
-		sizes->suspected |= UINT32_C(1) << place;
+		sizes->suspected |= UINT32_C(1) << index;
 	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
 		const struct path_mtu *path = &narrow->paths[i];
 
@@ -282,7 +282,7 @@ narrow_report(
 		if (path->limit == 0 ||
 		    (path->limit >= path->peer_mtu && narrow->stall_ticks == 0))
 			continue;
-		sizes->narrow |= UINT32_C(1) << place;
+		sizes->narrow |= UINT32_C(1) << index;
 		sizes->links |= 1U << i;
 		if (sizes->limit == 0 || path->limit < sizes->limit)
 			sizes->limit = path->limit;
@@ -303,18 +303,18 @@ header_bytes(const struct address *address)
 
 /* The caller sets is_echo, link, round and size. */
 static void
-send_message(const struct link_watch *watch, unsigned place,
+send_message(const struct link_watch *watch, unsigned index,
     struct probe_message message)
 {
 	static uint8_t bytes[PATH_MTU_MAX];
 	const struct config *config = &watch->corosync.config;
 	const struct address *to =
-	    &config->nodes[place].addresses[message.link];
+	    &config->nodes[index].addresses[message.link];
 	const struct path_mtu *path =
-	    &watch->probes.nodes[place].paths[message.link];
+	    &watch->probes.nodes[index].paths[message.link];
 
 	message.sender = config->self;
-	message.life = watch->hearing.nodes[place].word.life;
+	message.life = watch->hearing.nodes[index].word.life;
 	message.mtu = path->mtu;
 	message.longest = path->received;
 	if (probe_message_put(&message, watch->key, bytes))
@@ -324,10 +324,10 @@ send_message(const struct link_watch *watch, unsigned place,
 }
 
 static void
-probe_node(struct link_watch *watch, unsigned place, bool is_due)
+probe_node(struct link_watch *watch, unsigned index, bool is_due)
 {
-	const struct config_node *node = &watch->corosync.config.nodes[place];
-	struct narrow *narrow = &watch->probes.nodes[place];
+	const struct config_node *node = &watch->corosync.config.nodes[index];
+	struct narrow *narrow = &watch->probes.nodes[index];
 
 	for (unsigned link = 0; link < node->naddresses; link++) {
 		struct path_mtu *path = &narrow->paths[link];
@@ -341,7 +341,7 @@ probe_node(struct link_watch *watch, unsigned place, bool is_due)
 			&watch->socket, link, &node->addresses[link]),
 		    sizes);
 		for (unsigned i = 0; i < n; i++)
-			send_message(watch, place,
+			send_message(watch, index,
 			    (struct probe_message){ .link = link,
 				.round = path->round,
 				.size = sizes[i] });
@@ -352,15 +352,15 @@ void
 probes_tick(struct link_watch *watch, struct moment now)
 {
 	struct probes *probes = &watch->probes;
-	struct hearing *hearing = &watch->hearing;
-	uint32_t alive = hearing_alive(hearing, now);
+	struct hearing *heartbeats = &watch->hearing;
+	uint32_t alive = hearing_alive(heartbeats, now);
 	struct hearing_sizes own = { .is_told = true,
 		.is_stalled = probes->nrising >= STALL_QUERIES };
 	bool is_due = probes->ticks++ % PAUSE_TICKS == 0, is_stalled = false;
 
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
 		const struct hearing_sizes *sizes =
-		    &hearing->nodes[i].word.sizes;
+		    &heartbeats->nodes[i].word.sizes;
 
 		if ((alive & BIT(i)) == 0)
 			continue;
@@ -370,10 +370,11 @@ probes_tick(struct link_watch *watch, struct moment now)
 	}
 	probes->unclear = 0;
 	probes->has_limit = false;
-	for (unsigned i = 0; i < hearing->nnodes; i++) {
+	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
 		struct narrow *narrow = &probes->nodes[i];
 
-		if (i == hearing->self || !hearing->nodes[i].word.sizes.is_told)
+		if (i == heartbeats->self ||
+		    !heartbeats->nodes[i].word.sizes.is_told)
 			continue;
 		if ((alive & BIT(i)) != 0) {
 			narrow_tick(narrow, is_stalled);
@@ -385,34 +386,34 @@ probes_tick(struct link_watch *watch, struct moment now)
 		if (!narrow_is_clear(narrow))
 			probes->unclear |= BIT(i);
 	}
-	hearing->nodes[hearing->self].word.sizes = own;
+	heartbeats->nodes[heartbeats->self].word.sizes = own;
 }
 
 bool
 probes_take(struct link_watch *watch, const void *bytes, size_t nbytes)
 {
 	const struct config *config = &watch->corosync.config;
-	const struct hearing *hearing = &watch->hearing;
+	const struct hearing *heartbeats = &watch->hearing;
 	struct probe_message message;
-	unsigned place;
+	unsigned index;
 
 	if (!probe_message_get(bytes, nbytes, watch->key, &message))
 		return false;
-	place = config_place(config, message.sender);
-	if (place >= hearing->nnodes ||
-	    message.link >= config->nodes[place].naddresses ||
-	    message.life != hearing->nodes[hearing->self].word.life)
+	index = config_place(config, message.sender);
+	if (index >= heartbeats->nnodes ||
+	    message.link >= config->nodes[index].naddresses ||
+	    message.life != heartbeats->nodes[heartbeats->self].word.life)
 		return true;
 	if (!message.is_echo &&
 	    message.size !=
 		nbytes +
-		    header_bytes(&config->nodes[place].addresses[message.link]))
+		    header_bytes(&config->nodes[index].addresses[message.link]))
 		return true;
 	path_mtu_take(
-	    &watch->probes.nodes[place].paths[message.link], &message);
+	    &watch->probes.nodes[index].paths[message.link], &message);
 	if (!message.is_echo) {
 		message.is_echo = true;
-		send_message(watch, place, message);
+		send_message(watch, index, message);
 	}
 	return true;
 }

@@ -23,7 +23,7 @@ struct link_watch;
 struct probe_message {
 	bool is_echo;
 	uint32_t sender; /* node id */
-	/* The receiver's life (hearing.h), so that a packet that was recorded
+	/* The receiver's epoch (hearing.h), so that a packet that was recorded
 	 * in an earlier one has no effect. */
 	uint64_t life;
 	unsigned link;  /* index of the two nodes' addresses */
