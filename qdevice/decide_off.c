@@ -12,17 +12,17 @@ waits_for_evidence(enum vote_reason reason)
 
 enum qdevice_off
 decide_off(const struct vote_facts *facts, const struct vote_verdict *verdict,
-    unsigned place)
+    unsigned index)
 {
-	if (facts->ring >> place & 1)
+	if (facts->ring >> index & 1)
 		return QDEVICE_OFF_IS_HERE;
 	if (verdict->cast)
 		return QDEVICE_OFF_NOT_NEEDED;
 	if (!waits_for_evidence(verdict->reason))
 		return QDEVICE_OFF_NO_HELP;
-	if (facts->hears >> place & 1)
+	if (facts->hears >> index & 1)
 		return QDEVICE_OFF_LIVES;
-	if (!(facts->standing.members >> place & 1))
+	if (!(facts->standing.members >> index & 1))
 		return QDEVICE_OFF_NOT_IN_VIEW;
 	if (!facts->standing.is_complete)
 		return QDEVICE_OFF_NOT_SEEN;

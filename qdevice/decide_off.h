@@ -12,6 +12,6 @@
 
 /* verdict is the result of decide_vote() for the same facts. */
 enum qdevice_off decide_off(const struct vote_facts *facts,
-    const struct vote_verdict *verdict, unsigned place);
+    const struct vote_verdict *verdict, unsigned index);
 
 #endif

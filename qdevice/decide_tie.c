@@ -56,16 +56,16 @@ decide_tie_share(
 
 bool
 decide_tie_saw_view(
-    const struct vote_state *state, const struct vote_standing *standing)
+    const struct vote_state *state, const struct vote_standing *keeper)
 {
-	return standing->view != 0 && state->seen_view == standing->view &&
-	       state->lost_view < standing->view;
+	return keeper->view != 0 && state->seen_view == keeper->view &&
+	       state->lost_view < keeper->view;
 }
 
 bool
-decide_tie_is_leased(const struct vote_standing *standing, struct moment now)
+decide_tie_is_leased(const struct vote_standing *keeper, struct moment now)
 {
-	return moment_between_ms(standing->heard, now) < standing->lease_ms;
+	return moment_between_ms(keeper->heard, now) < keeper->lease_ms;
 }
 
 bool
@@ -149,9 +149,9 @@ decide_tie_has_waited(struct moment act_at, struct moment now)
 }
 
 bool
-decide_tie_are_fenced(const struct vote_standing *standing)
+decide_tie_are_fenced(const struct vote_standing *keeper)
 {
-	return standing->are_fenced;
+	return keeper->are_fenced;
 }
 
 bool

@@ -40,11 +40,11 @@ give_up(struct vote_state *state, uint64_t view)
 static void
 note_view(struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *standing = &facts->standing;
+	const struct vote_standing *keeper = &facts->standing;
 
-	if (standing->is_known && standing->is_active &&
-	    (standing->members & ~facts->ring) == 0)
-		state->seen_view = standing->view;
+	if (keeper->is_known && keeper->is_active &&
+	    (keeper->members & ~facts->ring) == 0)
+		state->seen_view = keeper->view;
 }
 
 /* Returns true if a view with other nodes was installed since this half began
@@ -52,10 +52,10 @@ note_view(struct vote_state *state, const struct vote_facts *facts)
 static bool
 has_met_others(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *standing = &facts->standing;
+	const struct vote_standing *keeper = &facts->standing;
 
-	return standing->is_known && standing->view != state->latched_view &&
-	       standing->members != facts->ring;
+	return keeper->is_known && keeper->view != state->latched_view &&
+	       keeper->members != facts->ring;
 }
 
 /* Discards what no longer applies: the wait for the leases to expire and the
@@ -77,37 +77,37 @@ note_ring(struct vote_state *state, const struct vote_facts *facts)
 static bool
 is_continuous(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *standing = &facts->standing;
+	const struct vote_standing *keeper = &facts->standing;
 
-	if (!standing->is_known || !standing->is_complete ||
-	    !(standing->members >> facts->self & 1) ||
-	    !decide_tie_saw_view(state, standing))
+	if (!keeper->is_known || !keeper->is_complete ||
+	    !(keeper->members >> facts->self & 1) ||
+	    !decide_tie_saw_view(state, keeper))
 		return false;
 	return state->is_holding || decide_tie_is_latched(state, facts) ||
-	       decide_tie_is_leased(standing, facts->now);
+	       decide_tie_is_leased(keeper, facts->now);
 }
 
 static struct vote_report
 report_self(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *standing = &facts->standing;
+	const struct vote_standing *keeper = &facts->standing;
 	struct vote_report report = {
 		.is_there = true,
-		.has_keeper = standing->is_known,
+		.has_keeper = keeper->is_known,
 		.has_gateway = facts->has_gateway,
 		.hears = facts->hears,
 		.yielded = facts->yielded,
 		.is_due = state->is_due || state->latched != 0,
 	};
 
-	if (!standing->is_known)
+	if (!keeper->is_known)
 		return report;
-	report.view = standing->view;
-	report.members = standing->members;
-	report.nmembers = standing->nmembers;
-	report.is_complete = standing->is_complete;
+	report.view = keeper->view;
+	report.members = keeper->members;
+	report.nmembers = keeper->nmembers;
+	report.is_complete = keeper->is_complete;
 	report.is_continuous = is_continuous(state, facts);
-	report.rank = standing->rank;
+	report.rank = keeper->rank;
 	return report;
 }
 
@@ -159,7 +159,7 @@ all_are_continuous(const struct weighing *weighing)
 
 /* Checks rules 2 to 4 of decide_vote.h. */
 static enum vote_reason
-look_for_evidence(const struct weighing *weighing)
+find_evidence(const struct weighing *weighing)
 {
 	const struct vote_facts *facts = weighing->facts;
 
@@ -219,7 +219,7 @@ weigh_tie(struct weighing *weighing)
 	    decide_tie_are_off(weighing->facts, weighing->newest))
 		reason = weigh_confirmation(weighing);
 	else if (all_are_continuous(weighing))
-		reason = look_for_evidence(weighing);
+		reason = find_evidence(weighing);
 	else
 		return VOTE_NO_CONTINUITY;
 	if (is_evidence(reason) && !state->is_holding) {
@@ -299,7 +299,7 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 {
 	const struct vote_state *state = weighing->state;
 	const struct vote_facts *facts = weighing->facts;
-	const struct vote_standing *standing = &facts->standing;
+	const struct vote_standing *keeper = &facts->standing;
 
 	if (reason == VOTE_NO_COROSYNC)
 		return true;
@@ -312,7 +312,7 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 	 * ring. */
 	if (decide_tie_is_broken(state->is_holding, is_evidence(reason)))
 		return reason != VOTE_LIFE_SEEN ||
-		       !decide_tie_is_leased(standing, facts->now);
+		       !decide_tie_is_leased(keeper, facts->now);
 	/* If one member has lost its continuity, this half cannot get the vote
 	 * any more. All its members yield, so that the other half need not wait
 	 * for them. */
@@ -320,8 +320,8 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 		return true;
 	/* The lease has expired, so the missing nodes may act without this
 	 * one. */
-	return !state->is_holding && standing->is_known &&
-	       !decide_tie_is_leased(standing, facts->now);
+	return !state->is_holding && keeper->is_known &&
+	       !decide_tie_is_leased(keeper, facts->now);
 }
 
 /* Returns the view that this node announces to have given up, or 0. A partition
@@ -330,14 +330,14 @@ static uint64_t
 yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 {
 	const struct vote_state *state = weighing->state;
-	const struct vote_standing *standing = &weighing->facts->standing;
-	uint64_t view = standing->view != 0 ? standing->view : state->lost_view;
+	const struct vote_standing *keeper = &weighing->facts->standing;
+	uint64_t view = keeper->view != 0 ? keeper->view : state->lost_view;
 
 	if (verdict->cast || view == 0 || state->lost_view < view)
 		return 0;
 	/* A view of this node alone has no other members that could wait for
 	 * it. */
-	return standing->nmembers == 1 ? 0 : view;
+	return keeper->nmembers == 1 ? 0 : view;
 }
 
 /* Returns true if the missing evidence may arrive within moments. */
@@ -372,13 +372,13 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 static uint64_t
 last_view(const struct weighing *weighing, enum vote_reason reason)
 {
-	const struct vote_standing *standing = &weighing->facts->standing;
+	const struct vote_standing *keeper = &weighing->facts->standing;
 	uint64_t seen = weighing->state->seen_view;
 
-	if (standing->view < seen ||
-	    (reason == VOTE_NO_COROSYNC && standing->is_active))
+	if (keeper->view < seen ||
+	    (reason == VOTE_NO_COROSYNC && keeper->is_active))
 		return seen;
-	return standing->view;
+	return keeper->view;
 }
 
 static void

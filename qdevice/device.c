@@ -43,7 +43,7 @@ refused(struct why *why, const char *what, cs_error_t error)
 /* Registers the device with corosync. Until corosync has replied, this process
  * ignores the end of the daemon: device.h. */
 static cs_error_t
-enrol(const struct device *device)
+register_device(const struct device *device)
 {
 	void (*handler)(int) = signal(SIGTERM, SIG_IGN);
 	cs_error_t error;
@@ -58,9 +58,9 @@ enrol(const struct device *device)
 /* Registers the device and prepares its callbacks. If it is still registered
  * after a crash, registering it again succeeds. */
 static bool
-begin(struct device *device, struct why *why)
+start_device(struct device *device, struct why *why)
 {
-	cs_error_t error = enrol(device);
+	cs_error_t error = register_device(device);
 
 	if (error == CS_ERR_EXIST) {
 		why_set(why, "another quorum device is registered in this "
@@ -123,7 +123,7 @@ device_open(device_ring *on_ring, void *context, struct why *why)
 		free(device);
 		return NULL;
 	}
-	if (begin(device, why))
+	if (start_device(device, why))
 		return device;
 	device_close(device);
 	return NULL;

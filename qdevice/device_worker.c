@@ -54,7 +54,7 @@ registering_begin(struct registering *registering, uint32_t self,
 }
 
 static enum registering_verdict
-registering_look(struct registering *registering, const struct config *config,
+registering_poll(struct registering *registering, const struct config *config,
     struct moment now, struct why *why)
 {
 	struct register_facts facts;
@@ -102,16 +102,16 @@ static struct {
 	/* Used until the device is registered. */
 	struct registering registering;
 	/* Contains the configuration that was sent last. */
-	struct device_worker_news news;
-	bool was_told;
+	struct device_worker_news event;
+	bool is_config_sent;
 	struct moment beat;
 } us;
 
 static void
-tell(enum device_worker_kind kind)
+send_event(enum device_worker_kind kind)
 {
-	us.news.kind = kind;
-	if (send(us.fd, &us.news, sizeof(us.news), MSG_NOSIGNAL) < 0)
+	us.event.kind = kind;
+	if (send(us.fd, &us.event, sizeof(us.event), MSG_NOSIGNAL) < 0)
 		_exit(0);
 }
 
@@ -120,11 +120,11 @@ on_ring(
     void *context, struct ring ring, const uint32_t *members, unsigned nmembers)
 {
 	(void)context;
-	us.news.ring = ring;
-	us.news.nmembers = 0;
+	us.event.ring = ring;
+	us.event.nmembers = 0;
 	for (unsigned i = 0; i < nmembers && i < RING_MEMBERS_MAX; i++)
-		us.news.members[us.news.nmembers++] = members[i];
-	tell(DEVICE_WORKER_RING);
+		us.event.members[us.event.nmembers++] = members[i];
+	send_event(DEVICE_WORKER_RING);
 }
 
 static void
@@ -135,14 +135,14 @@ disconnect(void)
 	registering_end(&us.registering);
 	us.device = NULL;
 	us.cmap = NULL;
-	us.was_told = false;
-	tell(DEVICE_WORKER_ABSENT);
+	us.is_config_sent = false;
+	send_event(DEVICE_WORKER_ABSENT);
 }
 
 static bool
-join(const struct config *config, struct why *why)
+register_when_settled(const struct config *config, struct why *why)
 {
-	switch (registering_look(&us.registering, config, moment_now(), why)) {
+	switch (registering_poll(&us.registering, config, moment_now(), why)) {
 	case REGISTERING_FAILED:
 		return false;
 	case REGISTERING_WAIT:
@@ -151,7 +151,7 @@ join(const struct config *config, struct why *why)
 		break;
 	}
 	registering_end(&us.registering);
-	tell(DEVICE_WORKER_JOINS);
+	send_event(DEVICE_WORKER_JOINS);
 	us.device = device_open(on_ring, NULL, why);
 	return us.device != NULL;
 }
@@ -163,7 +163,7 @@ static bool
 renew_key(const struct config *config, bool is_new)
 {
 	static struct setting setting;
-	struct device_worker_key *key = &us.news.key;
+	struct device_worker_key *key = &us.event.key;
 	struct device_worker_key before = *key;
 
 	if (key->is_there && !is_new)
@@ -187,25 +187,26 @@ follow_config(struct why *why)
 	 * requests, so a needless read could block the vote until the timeout.
 	 */
 	if (!cmap_config_has_changed(us.cmap) && us.device != NULL &&
-	    us.news.key.is_there)
-		return device_ping(us.device, us.news.config.self, why);
+	    us.event.key.is_there)
+		return device_ping(us.device, us.event.config.self, why);
 	if (!cmap_config_read(us.cmap, &config, why))
 		return false;
-	is_new = !us.was_told || !config_equal(&config, &us.news.config);
+	is_new = !us.is_config_sent || !config_equal(&config, &us.event.config);
 	if (config.has_device && us.device == NULL)
-		tell(DEVICE_WORKER_WAITS);
+		send_event(DEVICE_WORKER_WAITS);
 	if (config.has_device)
 		is_new |= renew_key(&config, is_new);
 	if (is_new) {
-		us.news.config = config;
-		us.was_told = true;
-		tell(DEVICE_WORKER_CONFIG);
+		us.event.config = config;
+		us.is_config_sent = true;
+		send_event(DEVICE_WORKER_CONFIG);
 	}
 	if (!config.has_device && us.device != NULL) {
 		device_retire(us.device);
 		us.device = NULL;
 	}
-	return !config.has_device || us.device != NULL || join(&config, why);
+	return !config.has_device || us.device != NULL ||
+	       register_when_settled(&config, why);
 }
 
 static void
@@ -213,15 +214,15 @@ beat(void)
 {
 	us.beat = moment_after(moment_now(), DEVICE_WORKER_BEAT_MS);
 	if (us.cmap == NULL)
-		us.cmap = cmap_config_open(&us.news.why);
-	if (us.cmap == NULL || !follow_config(&us.news.why))
+		us.cmap = cmap_config_open(&us.event.why);
+	if (us.cmap == NULL || !follow_config(&us.event.why))
 		disconnect();
 	else
-		tell(DEVICE_WORKER_BEAT);
+		send_event(DEVICE_WORKER_BEAT);
 }
 
 static void
-take_order(void)
+handle_order(void)
 {
 	struct order order;
 	ssize_t n = recv(us.fd, &order, sizeof(order), MSG_DONTWAIT);
@@ -231,7 +232,7 @@ take_order(void)
 	if (n != (ssize_t)sizeof(order) || us.device == NULL)
 		return;
 	untrusted_read_flag(&order.cast);
-	if (!device_vote(us.device, order.ring, order.cast, &us.news.why))
+	if (!device_vote(us.device, order.ring, order.cast, &us.event.why))
 		disconnect();
 }
 
@@ -247,10 +248,10 @@ device_worker_attend(int fd)
 
 		(void)poll(at, 2, (int)left);
 		if (at[1].revents != 0 &&
-		    !device_dispatch(us.device, &us.news.why))
+		    !device_dispatch(us.device, &us.event.why))
 			disconnect();
 		if (at[0].revents != 0)
-			take_order();
+			handle_order();
 		if (moment_left_ms(us.beat, moment_now()) == 0)
 			beat();
 	}
@@ -276,7 +277,7 @@ device_worker_vote(struct device_worker *worker, struct ring ring, bool cast)
 
 enum worker_heard
 device_worker_receive(
-    struct device_worker *worker, struct device_worker_news *ret_news)
+    struct device_worker *worker, struct device_worker_news *ret_event)
 {
-	return worker_receive(worker->fd, ret_news, sizeof(*ret_news));
+	return worker_receive(worker->fd, ret_event, sizeof(*ret_event));
 }

@@ -73,6 +73,6 @@ bool device_worker_vote(
 
 /* Does not block. */
 enum worker_heard device_worker_receive(
-    struct device_worker *worker, struct device_worker_news *ret_news);
+    struct device_worker *worker, struct device_worker_news *ret_event);
 
 #endif

@@ -66,7 +66,7 @@ has_gateway(const uint8_t ip[4], const uint8_t mask[4],
 }
 
 static bool
-find(struct ether *ether, const struct config_node *self,
+find_interface(struct ether *ether, const struct config_node *self,
     const struct address gateways[], unsigned ngateways)
 {
 	struct ifaddrs *all = NULL;
@@ -96,7 +96,7 @@ find(struct ether *ether, const struct config_node *self,
 /* Opens a packet socket that receives ARP on this interface. It can send
  * packets of any protocol. */
 static bool
-begin(struct ether *ether)
+open_packet_socket(struct ether *ether)
 {
 	struct sockaddr_ll self = { .sll_family = AF_PACKET,
 		.sll_protocol = htons(ETH_P_ARP) };
@@ -120,12 +120,12 @@ ether_open(struct ether *ether, const struct config_node *self,
     const struct address gateways[], unsigned ngateways, struct why *why)
 {
 	*ether = (struct ether){ .fd = -1 };
-	if (!find(ether, self, gateways, ngateways)) {
+	if (!find_interface(ether, self, gateways, ngateways)) {
 		why_set(why, "no link of corosync is in the (IPv4) network of "
 			     "a gateway: nothing can be relayed");
 		return false;
 	}
-	if (begin(ether))
+	if (open_packet_socket(ether))
 		return true;
 	why_set(
 	    why, "no packet socket on %s: %s", ether->name, strerror(errno));
@@ -240,7 +240,7 @@ ether_is_own(const struct address *address)
 #define UDP        17
 
 static void
-put(uint8_t *at, size_t value)
+put_uint16(uint8_t *at, size_t value)
 {
 	at[0] = (uint8_t)(value >> 8);
 	at[1] = (uint8_t)value;
@@ -277,27 +277,27 @@ udp_checksum(const struct relay_path *path, const uint8_t *udp, size_t n)
 }
 
 size_t
-relay_build(const struct relay_path *path, const void *words, size_t nwords,
+relay_build(const struct relay_path *path, const void *payload, size_t npayload,
     uint8_t *ret_bytes, size_t size)
 {
 	uint8_t *ip = ret_bytes, *udp = ret_bytes + IP_HEADER;
-	size_t n = RELAY_HEADERS + nwords;
+	size_t n = RELAY_HEADERS + npayload;
 
 	if (n > size || n > UINT16_MAX)
 		return 0;
 	memset(ret_bytes, 0, RELAY_HEADERS);
 	ip[0] = 0x45;
-	put(ip + 2, n);
-	put(ip + 4, path->number);
+	put_uint16(ip + 2, n);
+	put_uint16(ip + 4, path->number);
 	ip[8] = TTL;
 	ip[9] = UDP;
 	memcpy(ip + 12, path->from, 4);
 	memcpy(ip + 16, path->to, 4);
-	put(ip + 10, fold(sum(ip, IP_HEADER)));
-	put(udp, path->port);
-	put(udp + 2, path->port);
-	put(udp + 4, UDP_HEADER + nwords);
-	memcpy(udp + UDP_HEADER, words, nwords);
-	put(udp + 6, udp_checksum(path, udp, UDP_HEADER + nwords));
+	put_uint16(ip + 10, fold(sum(ip, IP_HEADER)));
+	put_uint16(udp, path->port);
+	put_uint16(udp + 2, path->port);
+	put_uint16(udp + 4, UDP_HEADER + npayload);
+	memcpy(udp + UDP_HEADER, payload, npayload);
+	put_uint16(udp + 6, udp_checksum(path, udp, UDP_HEADER + npayload));
 	return n;
 }

@@ -7,14 +7,14 @@
 
 /* The keeper is queried three times a second. If its last answer is older than
  * this, the keeper is considered dead. */
-#define STANDING_MS 2500
+#define KEEPER_SILENT_MS 2500
 
 #define HUNG_MS 3000
 /* Beyond a tolerance: more than the device worker's beat, but so little that
  * this node yields while the other half's Corosync still waits for its vote. */
 #define HUNG_BEYOND_MS 700
 
-/* Sets of nodes refer to places in the configuration. */
+/* Sets of nodes refer to indices in the configuration. */
 _Static_assert(VOTE_NODES_MAX == CONFIG_NODES_MAX, "one bound for both");
 
 uint32_t
@@ -23,10 +23,10 @@ facts_set(const struct config *config, const uint32_t *ids, unsigned n)
 	uint32_t set = 0;
 
 	for (unsigned i = 0; i < n; i++) {
-		unsigned place = config_place(config, ids[i]);
+		unsigned index = config_place(config, ids[i]);
 
-		if (place < VOTE_NODES_MAX)
-			set |= BIT(place);
+		if (index < VOTE_NODES_MAX)
+			set |= BIT(index);
 	}
 	return set;
 }
@@ -39,28 +39,28 @@ count_nodes(const struct facts *facts)
 }
 
 static bool
-is_here(const struct facts *facts, unsigned place)
+is_here(const struct facts *facts, unsigned index)
 {
-	return facts->members >> place & 1;
+	return facts->members >> index & 1;
 }
 
 static void
-take_echo(const struct facts *facts, const struct qdevice_echo *echo,
-    struct vote_standing *standing)
+apply_echo(const struct facts *facts, const struct qdevice_echo *echo,
+    struct vote_standing *keeper)
 {
-	unsigned place = config_place(&facts->config, echo->node);
+	unsigned index = config_place(&facts->config, echo->node);
 	/* The keeper determined these ages between the request and the answer.
 	 * Assume the earliest time for heard and the latest for sent, which is
 	 * the safe side. */
 	struct moment heard = moment_after(facts->asked, -echo->heard_ms);
 	struct moment sent = moment_after(facts->answered, -echo->sent_ms);
 
-	if (place == VOTE_NODES_MAX || is_here(facts, place))
+	if (index == VOTE_NODES_MAX || is_here(facts, index))
 		return;
-	if (standing->members >> place & 1)
-		standing->heard = moment_earlier(standing->heard, heard);
-	if (moment_between_ms(standing->sent, sent) > 0)
-		standing->sent = sent;
+	if (keeper->members >> index & 1)
+		keeper->heard = moment_earlier(keeper->heard, heard);
+	if (moment_between_ms(keeper->sent, sent) > 0)
+		keeper->sent = sent;
 }
 
 /* Returns true if all missing nodes that the keeper reports have been
@@ -68,16 +68,16 @@ take_echo(const struct facts *facts, const struct qdevice_echo *echo,
 static bool
 are_fenced(const struct facts *facts)
 {
-	const struct qdevice *told = &facts->qdevice;
+	const struct qdevice *reported = &facts->qdevice;
 	unsigned nmissing = 0;
 
-	for (unsigned i = 0; i < told->nechoes; i++) {
-		unsigned place =
-		    config_place(&facts->config, told->echoes[i].node);
+	for (unsigned i = 0; i < reported->nechoes; i++) {
+		unsigned index =
+		    config_place(&facts->config, reported->echoes[i].node);
 
-		if (place == VOTE_NODES_MAX || is_here(facts, place))
+		if (index == VOTE_NODES_MAX || is_here(facts, index))
 			continue;
-		if ((told->fenced >> i & 1) == 0)
+		if ((reported->fenced >> i & 1) == 0)
 			return false;
 		nmissing++;
 	}
@@ -87,45 +87,47 @@ are_fenced(const struct facts *facts)
 /* Returns false if the keeper reports nothing about a missing member, which was
  * never heard then. */
 static bool
-has_all_echoes(const struct facts *facts, const struct vote_standing *standing)
+has_all_echoes(const struct facts *facts, const struct vote_standing *keeper)
 {
-	uint32_t told = 0;
+	uint32_t reported = 0;
 
 	for (unsigned i = 0; i < facts->qdevice.nechoes; i++)
-		told |= facts_set(
+		reported |= facts_set(
 		    &facts->config, &facts->qdevice.echoes[i].node, 1);
-	return (standing->members & ~facts->members & ~told) == 0;
+	return (keeper->members & ~facts->members & ~reported) == 0;
 }
 
 static void
-fill_standing(const struct facts *facts, struct moment now,
-    struct vote_standing *standing)
+fill_keeper_state(
+    const struct facts *facts, struct moment now, struct vote_standing *keeper)
 {
-	const struct qdevice *told = &facts->qdevice;
-	bool is_fresh = facts->has_standing &&
-			moment_between_ms(facts->answered, now) < STANDING_MS;
+	const struct qdevice *reported = &facts->qdevice;
+	bool is_fresh =
+	    facts->has_standing &&
+	    moment_between_ms(facts->answered, now) < KEEPER_SILENT_MS;
 
-	standing->view = told->view;
-	standing->nmembers = told->nmembers;
-	standing->members =
-	    facts_set(&facts->config, told->members, told->nmembers);
-	standing->is_known = is_fresh && facts->ring.seq != 0 &&
-			     ring_equal(told->ring, facts->ring) &&
-			     told->lease_ms > 0;
-	standing->is_complete = told->is_complete;
-	standing->is_active = is_fresh && told->is_active;
-	standing->lease_ms = told->lease_ms;
-	standing->rank = (struct vote_rank){ told->record_view,
-		told->record_seq, told->has_primary, facts->config.self };
-	standing->heard = now;
-	standing->sent = moment_after(now, -told->lease_ms - VOTE_GUARD_MS);
-	for (unsigned i = 0; i < told->nechoes; i++)
-		take_echo(facts, &told->echoes[i], standing);
-	if (has_all_echoes(facts, standing)) {
-		standing->are_fenced = is_fresh && are_fenced(facts);
+	keeper->view = reported->view;
+	keeper->nmembers = reported->nmembers;
+	keeper->members =
+	    facts_set(&facts->config, reported->members, reported->nmembers);
+	keeper->is_known = is_fresh && facts->ring.seq != 0 &&
+			   ring_equal(reported->ring, facts->ring) &&
+			   reported->lease_ms > 0;
+	keeper->is_complete = reported->is_complete;
+	keeper->is_active = is_fresh && reported->is_active;
+	keeper->lease_ms = reported->lease_ms;
+	keeper->rank =
+	    (struct vote_rank){ reported->record_view, reported->record_seq,
+		    reported->has_primary, facts->config.self };
+	keeper->heard = now;
+	keeper->sent = moment_after(now, -reported->lease_ms - VOTE_GUARD_MS);
+	for (unsigned i = 0; i < reported->nechoes; i++)
+		apply_echo(facts, &reported->echoes[i], keeper);
+	if (has_all_echoes(facts, keeper)) {
+		keeper->are_fenced = is_fresh && are_fenced(facts);
 	} else {
-		standing->heard = moment_after(now, -told->lease_ms);
-		standing->sent = now;
+		keeper->heard = moment_after(now, -reported->lease_ms);
+		keeper->sent = now;
 	}
 }
 
@@ -133,46 +135,46 @@ static void
 fill_report(const struct facts *facts, const struct peer_liveness_peer *peer,
     struct moment now, struct vote_report *report)
 {
-	const struct peer_message *said = &peer->said;
+	const struct peer_message *message = &peer->said;
 
-	if (!peer->has_said || !ring_equal(said->ring, facts->ring) ||
+	if (!peer->has_said || !ring_equal(message->ring, facts->ring) ||
 	    moment_between_ms(peer->said_at, now) >= PEER_LIVENESS_WORD_MS)
 		return;
 	report->is_there = true;
-	report->has_keeper = said->has_keeper;
-	report->view = said->view;
+	report->has_keeper = message->has_keeper;
+	report->view = message->view;
 	report->members =
-	    facts_set(&facts->config, said->members.ids, said->members.n);
-	report->nmembers = said->nmembers;
-	report->is_complete = said->is_complete;
-	report->is_continuous = said->is_continuous;
-	report->has_gateway = said->has_gateway;
+	    facts_set(&facts->config, message->members.ids, message->members.n);
+	report->nmembers = message->nmembers;
+	report->is_complete = message->is_complete;
+	report->is_continuous = message->is_continuous;
+	report->has_gateway = message->has_gateway;
 	report->hears =
-	    facts_set(&facts->config, said->hears.ids, said->hears.n);
+	    facts_set(&facts->config, message->hears.ids, message->hears.n);
 	report->yielded =
-	    facts_set(&facts->config, said->yielded.ids, said->yielded.n);
-	report->is_due = said->is_due;
-	report->rank = said->rank;
+	    facts_set(&facts->config, message->yielded.ids, message->yielded.n);
+	report->is_due = message->is_due;
+	report->rank = message->rank;
 }
 
 static bool
-lives(const struct facts *facts, unsigned place, struct moment now)
+lives(const struct facts *facts, unsigned index, struct moment now)
 {
 	return facts->setting.only_signed
-		   ? peer_liveness_speaks(&facts->liveness, place, now)
-		   : peer_liveness_lives(&facts->liveness, place, now);
+		   ? peer_liveness_speaks(&facts->liveness, index, now)
+		   : peer_liveness_lives(&facts->liveness, index, now);
 }
 
 static void
-fill_missing(const struct facts *facts, unsigned place, struct moment now,
+fill_missing(const struct facts *facts, unsigned index, struct moment now,
     struct vote_facts *ret)
 {
-	const struct peer_liveness_peer *peer = &facts->liveness.peers[place];
+	const struct peer_liveness_peer *peer = &facts->liveness.peers[index];
 
-	if (lives(facts, place, now))
-		ret->hears |= BIT(place);
+	if (lives(facts, index, now))
+		ret->hears |= BIT(index);
 	if (peer->yields != 0 && peer->yields >= facts->qdevice.view)
-		ret->yielded |= BIT(place);
+		ret->yielded |= BIT(index);
 	/* Do not yield to a node that is still in the former ring: its Corosync
 	 * may hang, and then it yields too. */
 	if (facts->config.tolerance_s != 0 &&
@@ -180,7 +182,7 @@ fill_missing(const struct facts *facts, unsigned place, struct moment now,
 		return;
 	if (peer->has_said &&
 	    moment_between_ms(peer->said_at, now) < PEER_LIVENESS_WORD_MS)
-		ret->ranks[place] = peer->said.rank;
+		ret->ranks[index] = peer->said.rank;
 }
 
 /* Returns the administrator's confirmation. A confirmation for an earlier run
@@ -188,16 +190,16 @@ fill_missing(const struct facts *facts, unsigned place, struct moment now,
 static struct vote_off
 find_off(const struct facts *facts)
 {
-	const struct qdevice *told = &facts->qdevice;
+	const struct qdevice *reported = &facts->qdevice;
 	struct vote_off off = { .nodes = 0 };
 
-	if (!facts->has_standing || told->occasion.life == 0 ||
-	    told->occasion.life != facts->life)
+	if (!facts->has_standing || reported->occasion.life == 0 ||
+	    reported->occasion.life != facts->life)
 		return off;
-	off.nodes = facts_set(&facts->config, told->off, told->noff);
-	off.ring = told->occasion.ring;
-	off.view = told->occasion.view;
-	off.turn = told->occasion.turn;
+	off.nodes = facts_set(&facts->config, reported->off, reported->noff);
+	off.ring = reported->occasion.ring;
+	off.view = reported->occasion.view;
+	off.turn = reported->occasion.turn;
 	return off;
 }
 
@@ -218,7 +220,7 @@ lacks_relay(const struct facts *facts)
 }
 
 static const char *
-find_objection(const struct facts *facts)
+find_error(const struct facts *facts)
 {
 	if (facts->setting.objection.text[0] != '\0')
 		return facts->setting.objection.text;
@@ -236,7 +238,7 @@ facts_fill(
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->now = now;
 	ret_facts->has_corosync = facts->has_corosync && facts->ring.seq != 0;
-	ret_facts->objection = find_objection(facts);
+	ret_facts->objection = find_error(facts);
 	ret_facts->nnodes = n;
 	ret_facts->self = config_place(&facts->config, facts->config.self);
 	ret_facts->ring = facts->members;
@@ -247,7 +249,7 @@ facts_fill(
 				 facts->ngateways >= facts->setting.needed;
 	ret_facts->lacks_relay = lacks_relay(facts);
 	ret_facts->off = find_off(facts);
-	fill_standing(facts, now, &ret_facts->standing);
+	fill_keeper_state(facts, now, &ret_facts->standing);
 	for (unsigned i = 0; i < n; i++) {
 		if (i == ret_facts->self)
 			continue;
@@ -260,7 +262,7 @@ facts_fill(
 }
 
 static void
-list(
+list_nodes(
     const struct config *config, uint32_t set, struct peer_message_nodes *nodes)
 {
 	nodes->n = 0;
@@ -271,39 +273,39 @@ list(
 
 void
 facts_word(const struct facts *facts, const struct vote_verdict *verdict,
-    struct moment now, struct peer_message *ret_word)
+    struct moment now, struct peer_message *ret_message)
 {
 	const struct vote_report *report = &verdict->report;
 	uint32_t relayed = 0, hears = report->hears;
 
-	memset(ret_word, 0, sizeof(*ret_word));
-	ret_word->sender = facts->config.self;
-	ret_word->ring = facts->ring;
-	ret_word->has_corosync = facts->has_corosync;
-	ret_word->has_keeper = report->has_keeper;
-	ret_word->is_complete = report->is_complete;
-	ret_word->is_continuous = report->is_continuous;
-	ret_word->has_gateway = report->has_gateway;
-	ret_word->is_due = report->is_due;
-	ret_word->casts = verdict->cast;
-	ret_word->may_act = verdict->may_act;
-	ret_word->view = report->view;
-	list(&facts->config, report->members, &ret_word->members);
-	ret_word->nmembers = report->nmembers;
-	ret_word->yields = verdict->yields;
-	ret_word->rank = report->rank;
+	memset(ret_message, 0, sizeof(*ret_message));
+	ret_message->sender = facts->config.self;
+	ret_message->ring = facts->ring;
+	ret_message->has_corosync = facts->has_corosync;
+	ret_message->has_keeper = report->has_keeper;
+	ret_message->is_complete = report->is_complete;
+	ret_message->is_continuous = report->is_continuous;
+	ret_message->has_gateway = report->has_gateway;
+	ret_message->is_due = report->is_due;
+	ret_message->casts = verdict->cast;
+	ret_message->may_act = verdict->may_act;
+	ret_message->view = report->view;
+	list_nodes(&facts->config, report->members, &ret_message->members);
+	ret_message->nmembers = report->nmembers;
+	ret_message->yields = verdict->yields;
+	ret_message->rank = report->rank;
 	/* pair_evidence.h needs the members of the ring too. The vote ignores
 	 * them. */
 	for (unsigned i = 0; i < count_nodes(facts); i++)
 		if (facts->config.tolerance_s != 0 && is_here(facts, i) &&
 		    lives(facts, i, now))
 			hears |= BIT(i);
-	list(&facts->config, hears, &ret_word->hears);
-	list(&facts->config, report->yielded, &ret_word->yielded);
+	list_nodes(&facts->config, hears, &ret_message->hears);
+	list_nodes(&facts->config, report->yielded, &ret_message->yielded);
 	for (unsigned i = 0; i < count_nodes(facts); i++)
 		if (peer_liveness_hears_relay(&facts->liveness, i, now))
 			relayed |= BIT(i);
-	list(&facts->config, relayed, &ret_word->relayed);
+	list_nodes(&facts->config, relayed, &ret_message->relayed);
 }
 
 int64_t

@@ -19,7 +19,7 @@ struct facts {
 	bool has_corosync;
 	struct ring ring; /* seq 0: none */
 	struct ring former_ring;
-	uint32_t members; /* of the ring, as a set of places in config */
+	uint32_t members; /* of the ring, as a set of indices in config */
 	struct moment ring_since;
 	bool has_standing; /* the keeper has answered */
 	struct qdevice qdevice;
@@ -37,9 +37,9 @@ uint32_t facts_set(
 void facts_fill(
     const struct facts *facts, struct moment now, struct vote_facts *ret_facts);
 
-/* Fills in everything but life, counter and way, which the caller sets. */
+/* Fills in everything but epoch, counter and way, which the caller sets. */
 void facts_word(const struct facts *facts, const struct vote_verdict *verdict,
-    struct moment now, struct peer_message *ret_word);
+    struct moment now, struct peer_message *ret_message);
 
 /* Returns the silence after which Corosync counts as hung. */
 int64_t facts_hung_ms(const struct facts *facts);

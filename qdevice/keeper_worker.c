@@ -33,7 +33,7 @@ keeper_worker_attend(int fd)
 	ssize_t n;
 
 	for (;;) {
-		struct keeper_worker_answer told = { .ok = false };
+		struct keeper_worker_answer result = { .ok = false };
 
 		do
 			n = recv(fd, &question, sizeof(question), 0);
@@ -49,16 +49,16 @@ keeper_worker_attend(int fd)
 		request.kind = REQUEST_STANDING;
 		/* Taken before the request, so that an echo seems a little
 		 * older than it is: that is the safe side. */
-		told.at = moment_now();
-		told.ok =
+		result.at = moment_now();
+		result.ok =
 		    client_ask(&request, moment_after(moment_now(), ASK_MS),
-			&answer, NULL, 0, &told.why) == CLIENT_ANSWERED &&
+			&answer, NULL, 0, &result.why) == CLIENT_ANSWERED &&
 		    answer.kind == ANSWER_DONE;
-		if (told.ok)
-			told.qdevice = answer.qdevice;
-		else if (told.why.text[0] == '\0')
-			told.why = answer.why;
-		if (send(fd, &told, sizeof(told), MSG_NOSIGNAL) < 0)
+		if (result.ok)
+			result.qdevice = answer.qdevice;
+		else if (result.why.text[0] == '\0')
+			result.why = answer.why;
+		if (send(fd, &result, sizeof(result), MSG_NOSIGNAL) < 0)
 			_exit(0);
 	}
 }

@@ -40,7 +40,7 @@ fail(const struct why *why)
 /* Prevents delays by paging and scheduling, because a late vote is useless.
  * Only memory that is used gets locked. */
 static void
-hurry(void)
+raise_priority(void)
 {
 	(void)setpriority(PRIO_PROCESS, 0, NICE);
 	if (!locked_memory_begin())
@@ -53,7 +53,7 @@ serve(void)
 	struct why why = { "no event loop" };
 	struct privilege_user user;
 
-	hurry();
+	raise_priority();
 	privilege_find_user(&user);
 	if (!worker_starter_open(&why) ||
 	    !privilege_drop(&user, UINT32_C(1) << CAP_NET_RAW, &why))

@@ -22,47 +22,47 @@ relay_ms(const struct peer_liveness *liveness)
 }
 
 void
-peer_liveness_hear(struct peer_liveness *liveness, unsigned place,
+peer_liveness_hear(struct peer_liveness *liveness, unsigned index,
     enum peer_liveness_sign sign, struct moment now)
 {
-	liveness->peers[place].was_heard[sign] = true;
-	liveness->peers[place].heard[sign] = now;
+	liveness->peers[index].was_heard[sign] = true;
+	liveness->peers[index].heard[sign] = now;
 }
 
 bool
-peer_liveness_listen(struct peer_liveness *liveness, unsigned place,
-    const struct peer_message *word, bool is_missing, struct moment now)
+peer_liveness_listen(struct peer_liveness *liveness, unsigned index,
+    const struct peer_message *message, bool is_missing, struct moment now)
 {
-	struct peer_liveness_peer *peer = &liveness->peers[place];
+	struct peer_liveness_peer *peer = &liveness->peers[index];
 
-	if (!peer_message_is_new(&peer->past, word))
+	if (!peer_message_is_new(&peer->past, message))
 		return false;
-	peer_liveness_hear(liveness, place,
-	    word->way == PEER_MESSAGE_RELAYED ? PEER_LIVENESS_RELAYED
-					      : PEER_LIVENESS_WORD,
+	peer_liveness_hear(liveness, index,
+	    message->way == PEER_MESSAGE_RELAYED ? PEER_LIVENESS_RELAYED
+						 : PEER_LIVENESS_WORD,
 	    now);
 	/* Ignore the content of an older message: direct and relayed ones may
 	 * overtake each other. */
-	if (peer->has_said && peer->said.life == word->life &&
-	    word->counter <= peer->said.counter)
+	if (peer->has_said && peer->said.life == message->life &&
+	    message->counter <= peer->said.counter)
 		return true;
 	peer->has_said = true;
-	peer->said = *word;
+	peer->said = *message;
 	peer->said_at = now;
-	if (is_missing && word->yields > peer->yields)
-		peer->yields = word->yields;
+	if (is_missing && message->yields > peer->yields)
+		peer->yields = message->yields;
 	return true;
 }
 
 void
-peer_liveness_meet(struct peer_liveness *liveness, unsigned place)
+peer_liveness_meet(struct peer_liveness *liveness, unsigned index)
 {
-	liveness->peers[place].yields = 0;
+	liveness->peers[index].yields = 0;
 }
 
 static bool
-is_heard(const struct peer_liveness_peer *peer, enum peer_liveness_sign sign,
-    struct moment now)
+has_recent_sign(const struct peer_liveness_peer *peer,
+    enum peer_liveness_sign sign, struct moment now)
 {
 	return peer->was_heard[sign] &&
 	       is_within(peer->heard[sign], now, PEER_LIVENESS_WINDOW_MS);
@@ -70,23 +70,23 @@ is_heard(const struct peer_liveness_peer *peer, enum peer_liveness_sign sign,
 
 bool
 peer_liveness_lives(
-    const struct peer_liveness *liveness, unsigned place, struct moment now)
+    const struct peer_liveness *liveness, unsigned index, struct moment now)
 {
-	const struct peer_liveness_peer *peer = &liveness->peers[place];
+	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	if (is_within(liveness->since, now, PEER_LIVENESS_WINDOW_MS))
 		return true;
 	for (unsigned i = 0; i < PEER_LIVENESS_SIGNS; i++)
-		if (is_heard(peer, (enum peer_liveness_sign)i, now))
+		if (has_recent_sign(peer, (enum peer_liveness_sign)i, now))
 			return true;
 	return false;
 }
 
 bool
 peer_liveness_receives_messages(
-    const struct peer_liveness *liveness, unsigned place, struct moment now)
+    const struct peer_liveness *liveness, unsigned index, struct moment now)
 {
-	const struct peer_liveness_peer *peer = &liveness->peers[place];
+	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	return peer->has_said &&
 	       is_within(peer->said_at, now, relay_ms(liveness));
@@ -94,14 +94,14 @@ peer_liveness_receives_messages(
 
 bool
 peer_liveness_speaks(
-    const struct peer_liveness *liveness, unsigned place, struct moment now)
+    const struct peer_liveness *liveness, unsigned index, struct moment now)
 {
-	const struct peer_liveness_peer *peer = &liveness->peers[place];
+	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	return !peer->words_came ||
 	       is_within(liveness->since, now, PEER_LIVENESS_WINDOW_MS) ||
-	       is_heard(peer, PEER_LIVENESS_WORD, now) ||
-	       is_heard(peer, PEER_LIVENESS_RELAYED, now);
+	       has_recent_sign(peer, PEER_LIVENESS_WORD, now) ||
+	       has_recent_sign(peer, PEER_LIVENESS_RELAYED, now);
 }
 
 /* Returns true if recent messages arrived directly, but not through the
@@ -116,9 +116,9 @@ is_behind(const struct peer_liveness_peer *peer)
 
 bool
 peer_liveness_hears_relay(
-    const struct peer_liveness *liveness, unsigned place, struct moment now)
+    const struct peer_liveness *liveness, unsigned index, struct moment now)
 {
-	const struct peer_liveness_peer *peer = &liveness->peers[place];
+	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	return peer->was_heard[PEER_LIVENESS_RELAYED] && !is_behind(peer) &&
 	       is_within(
@@ -126,10 +126,10 @@ peer_liveness_hears_relay(
 }
 
 bool
-peer_liveness_is_relayed(const struct peer_liveness *liveness, unsigned place,
+peer_liveness_is_relayed(const struct peer_liveness *liveness, unsigned index,
     uint32_t self, struct moment now)
 {
-	const struct peer_liveness_peer *peer = &liveness->peers[place];
+	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	if (!peer->has_said ||
 	    !is_within(peer->said_at, now, relay_ms(liveness)))
@@ -141,11 +141,11 @@ peer_liveness_is_relayed(const struct peer_liveness *liveness, unsigned place,
 }
 
 bool
-mac_watch_hear(struct mac_watch *watch, unsigned place,
+mac_watch_hear(struct mac_watch *watch, unsigned index,
     const uint8_t mac[QDEVICE_MAC], bool is_missing, struct moment now)
 {
-	uint8_t(*own)[QDEVICE_MAC] = watch->nodes[place].own;
-	unsigned *n = &watch->nodes[place].nown, i = 0;
+	uint8_t(*own)[QDEVICE_MAC] = watch->nodes[index].own;
+	unsigned *n = &watch->nodes[index].nown, i = 0;
 	bool is_known;
 
 	while (i < *n && memcmp(own[i], mac, QDEVICE_MAC) != 0)
@@ -157,13 +157,13 @@ mac_watch_hear(struct mac_watch *watch, unsigned place,
 		if (i < *n || *n == 0)
 			return false;
 		is_known =
-		    watch->nodes[place].heard.ms != 0 &&
-		    memcmp(watch->nodes[place].foreign, mac, QDEVICE_MAC) == 0;
-		memcpy(watch->nodes[place].foreign, mac, QDEVICE_MAC);
-		watch->nodes[place].heard = now;
+		    watch->nodes[index].heard.ms != 0 &&
+		    memcmp(watch->nodes[index].foreign, mac, QDEVICE_MAC) == 0;
+		memcpy(watch->nodes[index].foreign, mac, QDEVICE_MAC);
+		watch->nodes[index].heard = now;
 		return !is_known;
 	}
-	watch->nodes[place].heard = (struct moment){ 0 };
+	watch->nodes[index].heard = (struct moment){ 0 };
 	if (i == *n && *n < MAC_WATCH_OWN_MAX)
 		++*n;
 	if (i == MAC_WATCH_OWN_MAX)

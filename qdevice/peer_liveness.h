@@ -51,47 +51,47 @@ struct peer_liveness_peer {
 struct peer_liveness {
 	struct moment since;  /* start of the observation */
 	int64_t tolerance_ms; /* is added to PEER_LIVENESS_RELAY_MS */
-	/* By place in the configuration. */
+	/* By index in the configuration. */
 	struct peer_liveness_peer peers[VOTE_NODES_MAX];
 };
 
 /* Must be called after the start, and after a pause of this process. */
 void peer_liveness_begin(struct peer_liveness *liveness, struct moment now);
 
-void peer_liveness_hear(struct peer_liveness *liveness, unsigned place,
+void peer_liveness_hear(struct peer_liveness *liveness, unsigned index,
     enum peer_liveness_sign sign, struct moment now);
 
 /* Records a message. Returns false if the same or a later one was received
  * before. */
-bool peer_liveness_listen(struct peer_liveness *liveness, unsigned place,
-    const struct peer_message *word, bool is_missing, struct moment now);
+bool peer_liveness_listen(struct peer_liveness *liveness, unsigned index,
+    const struct peer_message *message, bool is_missing, struct moment now);
 
 /* The node is in the ring again: discards its earlier announcements that it
  * gave up. */
-void peer_liveness_meet(struct peer_liveness *liveness, unsigned place);
+void peer_liveness_meet(struct peer_liveness *liveness, unsigned index);
 
 /* Returns true unless the node is known to be silent. */
 bool peer_liveness_lives(
-    const struct peer_liveness *liveness, unsigned place, struct moment now);
+    const struct peer_liveness *liveness, unsigned index, struct moment now);
 
 /* Returns true unless the node is known to send no messages. Pings and ARP do
  * not count here. A node counts as alive if no messages arrived from it even
  * while it was in the ring, because its silence proves nothing then. */
 bool peer_liveness_speaks(
-    const struct peer_liveness *liveness, unsigned place, struct moment now);
+    const struct peer_liveness *liveness, unsigned index, struct moment now);
 
 /* Returns true if messages from the node arrive, directly or relayed. */
 bool peer_liveness_receives_messages(
-    const struct peer_liveness *liveness, unsigned place, struct moment now);
+    const struct peer_liveness *liveness, unsigned index, struct moment now);
 
 /* Return true if messages from the node arrive through the gateway, or, by its
  * own report, messages to it. After the node has fallen silent altogether, the
  * result stays true for PEER_LIVENESS_RELAY_MS. If only its relayed messages
  * stop, the result becomes false after PEER_LIVENESS_BEHIND_MS. */
 bool peer_liveness_hears_relay(
-    const struct peer_liveness *liveness, unsigned place, struct moment now);
+    const struct peer_liveness *liveness, unsigned index, struct moment now);
 bool peer_liveness_is_relayed(const struct peer_liveness *liveness,
-    unsigned place, uint32_t self, struct moment now);
+    unsigned index, uint32_t self, struct moment now);
 
 /*
  * The MAC watch detects another host that answers ARP requests for a missing
@@ -119,10 +119,10 @@ struct mac_watch {
 
 /* Records an ARP message that contains the node's IP address. Returns true if
  * it comes from another host that was not known yet. */
-bool mac_watch_hear(struct mac_watch *watch, unsigned place,
+bool mac_watch_hear(struct mac_watch *watch, unsigned index,
     const uint8_t mac[QDEVICE_MAC], bool is_missing, struct moment now);
 
-/* Returns the place of the first missing node for which another host answers,
+/* Returns the index of the first missing node for which another host answers,
  * or CONFIG_NODES_MAX. */
 unsigned mac_watch_find(
     const struct mac_watch *watch, uint32_t missing, struct moment now);

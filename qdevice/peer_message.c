@@ -93,7 +93,7 @@ peer_message_put(const struct peer_message *message,
 }
 
 static void
-read_words(struct wire_in *in, struct peer_message *message)
+read_fields(struct wire_in *in, struct peer_message *message)
 {
 	message->sender = (uint32_t)wire_get(in, 4);
 	message->life = wire_get(in, 8);
@@ -117,29 +117,29 @@ read_words(struct wire_in *in, struct peer_message *message)
 
 bool
 peer_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct peer_message *ret_witness)
+    const uint8_t key[SHA256_BYTES], struct peer_message *ret_message)
 {
 	struct wire_in in = { bytes, nbytes - SHA256_BYTES, 0, true };
 
-	memset(ret_witness, 0, sizeof(*ret_witness));
+	memset(ret_message, 0, sizeof(*ret_message));
 	if (nbytes > PEER_MESSAGE_BYTES_MAX ||
 	    !sha256_is_signed(bytes, nbytes, key))
 		return false;
 	if (wire_get(&in, 4) != MAGIC || wire_get(&in, 2) != VERSION)
 		return false;
-	read_words(&in, ret_witness);
-	return wire_is_read(&in) && ret_witness->way >= PEER_MESSAGE_DIRECT &&
-	       ret_witness->sender != 0 && ret_witness->life != 0;
+	read_fields(&in, ret_message);
+	return wire_is_read(&in) && ret_message->way >= PEER_MESSAGE_DIRECT &&
+	       ret_message->sender != 0 && ret_message->life != 0;
 }
 
-/* Returns the place of this life. If it is unknown, returns the place of the
- * life that was heard longest ago. */
+/* Returns the index of this epoch. If it is unknown, returns the index of the
+ * epoch that was heard longest ago. */
 static unsigned
-find_life(const struct peer_message_past *past, uint64_t life)
+find_epoch(const struct peer_message_past *past, uint64_t epoch)
 {
 	unsigned i = 0;
 
-	while (i < PEER_MESSAGE_LIVES_MAX - 1 && past->lives[i].life != life)
+	while (i < PEER_MESSAGE_LIVES_MAX - 1 && past->lives[i].life != epoch)
 		i++;
 	return i;
 }
@@ -147,25 +147,25 @@ find_life(const struct peer_message_past *past, uint64_t life)
 static void
 put_first(struct peer_message_past *past, const struct peer_message *message)
 {
-	unsigned at = find_life(past, message->life);
-	struct peer_message_life life = past->lives[at];
+	unsigned at = find_epoch(past, message->life);
+	struct peer_message_life epoch = past->lives[at];
 
-	if (life.life != message->life)
-		life = (struct peer_message_life){ .life = message->life };
-	life.counter[message->way] = message->counter;
-	memmove(&past->lives[1], &past->lives[0], at * sizeof(life));
-	past->lives[0] = life;
+	if (epoch.life != message->life)
+		epoch = (struct peer_message_life){ .life = message->life };
+	epoch.counter[message->way] = message->counter;
+	memmove(&past->lives[1], &past->lives[0], at * sizeof(epoch));
+	past->lives[0] = epoch;
 }
 
 bool
 peer_message_is_new(
     struct peer_message_past *past, const struct peer_message *message)
 {
-	const struct peer_message_life *life =
-	    &past->lives[find_life(past, message->life)];
+	const struct peer_message_life *epoch =
+	    &past->lives[find_epoch(past, message->life)];
 
-	if (life->life == message->life &&
-	    message->counter <= life->counter[message->way])
+	if (epoch->life == message->life &&
+	    message->counter <= epoch->counter[message->way])
 		return false;
 	put_first(past, message);
 	return true;

@@ -3,7 +3,7 @@
  * peer_message.h - the format of the messages between the quorum devices.
  *
  * Each message ends with an HMAC-SHA256; only the cluster's nodes have its key.
- * Each run of a sender, its life, has a random number and counts its messages,
+ * Each run of a sender, its epoch, has a random number and counts its messages,
  * so that repeated and outdated messages can be rejected. Pure.
  */
 #ifndef QDEVICE_PEER_MESSAGE_H
@@ -37,7 +37,7 @@ struct peer_message_nodes {
 struct peer_message {
 	uint32_t sender;
 	uint64_t life;    /* random number of this run of the daemon */
-	uint64_t counter; /* grows with every message of that life */
+	uint64_t counter; /* grows with every message of that epoch */
 	enum peer_message_way way;
 	struct ring ring;
 	bool has_corosync, has_keeper, is_complete, is_continuous;
@@ -66,14 +66,14 @@ size_t peer_message_put(const struct peer_message *message,
 
 /* Returns false unless the bytes are a complete message with a valid HMAC. */
 bool peer_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct peer_message *ret_witness);
+    const uint8_t key[SHA256_BYTES], struct peer_message *ret_message);
 
 struct peer_message_life {
 	uint64_t life; /* 0: none */
 	uint64_t counter[PEER_MESSAGE_WAYS];
 };
 
-/* The lives of one sender, the one heard last first. Must be zeroed before the
+/* The epochs of one sender, the one heard last first. Must be zeroed before the
  * first use. */
 struct peer_message_past {
 	struct peer_message_life lives[PEER_MESSAGE_LIVES_MAX];
@@ -81,9 +81,9 @@ struct peer_message_past {
 
 /*
  * Returns true and records the message if it is newer than all others that
- * arrived from the same life of its sender in the same way. Lives have no
- * order. So a recorded message of an unknown old life is accepted, but does not
- * end the present life, which continues its own count.
+ * arrived from the same epoch of its sender in the same way. Epochs have no
+ * order. So a recorded message of an unknown old epoch is accepted, but does
+ * not end the present epoch, which continues its own count.
  */
 bool peer_message_is_new(
     struct peer_message_past *past, const struct peer_message *message);

@@ -20,7 +20,7 @@ struct message {
 };
 
 static bool
-hear_replies_only(int fd, int family)
+filter_replies(int fd, int family)
 {
 	struct icmp_filter filter = { ~(UINT32_C(1) << ICMP_ECHOREPLY) };
 	struct icmp6_filter filter6;
@@ -42,7 +42,7 @@ open_family(int family, const char *interface)
 
 	if (fd < 0)
 		return -1;
-	if (hear_replies_only(fd, family) &&
+	if (filter_replies(fd, family) &&
 	    (interface[0] == '\0' ||
 		setsockopt(fd, SOL_SOCKET, SO_BINDTODEVICE, interface,
 		    (socklen_t)strlen(interface)) == 0))

@@ -10,24 +10,24 @@
 #include "qdevice/peer_message.h"
 #include "qdevice/relay.h"
 
-#define REOPEN_MS     2000
-#define PING_MS       300 /* between pings to the other nodes */
-#define SPEAK_MS      200
-#define SPEAK_HURT_MS 50   /* while a node is missing */
-#define ARP_MS        1000 /* it is a broadcast */
-#define ARP_HURT_MS   200
-#define MAC_MS        5000
+#define REOPEN_MS      2000
+#define PING_MS        300 /* between pings to the other nodes */
+#define SEND_MS        200
+#define SEND_URGENT_MS 50   /* while a node is missing */
+#define ARP_MS         1000 /* it is a broadcast */
+#define ARP_URGENT_MS  200
+#define MAC_MS         5000
 
-static void (*tell_heard)(void);
+static void (*notify_received)(void);
 static struct quorumd *us; /* for the callbacks of the event loop */
 
 bool
-probing_init(struct quorumd *quorumd, void (*heard)(void), struct why *why)
+probing_init(struct quorumd *quorumd, void (*received)(void), struct why *why)
 {
 	struct probing *probing = &quorumd->probing;
 
 	us = quorumd;
-	tell_heard = heard;
+	notify_received = received;
 	probing->echo = (struct echo){ .fd4 = -1, .fd6 = -1 };
 	probing->ether = (struct ether){ .fd = -1 };
 	if (getrandom(&quorumd->facts.life, sizeof(quorumd->facts.life), 0) ==
@@ -56,7 +56,7 @@ find_self(const struct facts *facts)
 	return config_place(&facts->config, facts->config.self);
 }
 
-/* Returns the place of the node with this address, or VOTE_NODES_MAX. */
+/* Returns the index of the node with this address, or VOTE_NODES_MAX. */
 static unsigned
 find_owner(const struct config *config, const struct address *address)
 {
@@ -85,7 +85,7 @@ count_gateways(struct quorumd *quorumd)
 }
 
 static void
-hear_echo(const struct address *from, uint16_t number)
+handle_echo(const struct address *from, uint16_t number)
 {
 	const struct setting *setting = &us->facts.setting;
 	unsigned owner = find_owner(&us->facts.config, from);
@@ -100,7 +100,7 @@ hear_echo(const struct address *from, uint16_t number)
 }
 
 static void
-hear_echoes(int fd)
+receive_echoes(int fd)
 {
 	enum packet what = PACKET_OURS;
 	struct address from;
@@ -109,40 +109,40 @@ hear_echoes(int fd)
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
 		what = echo_receive(&us->probing.echo, fd, &from, &number);
 		if (what == PACKET_OURS)
-			hear_echo(&from, number);
+			handle_echo(&from, number);
 	}
 	count_gateways(us);
-	tell_heard();
+	notify_received();
 }
 
 static void
 echo4_ready(void *context)
 {
 	(void)context;
-	hear_echoes(us->probing.echo.fd4);
+	receive_echoes(us->probing.echo.fd4);
 }
 
 static void
 echo6_ready(void *context)
 {
 	(void)context;
-	hear_echoes(us->probing.echo.fd6);
+	receive_echoes(us->probing.echo.fd6);
 }
 
 static void
-hear_word(const void *bytes, size_t nbytes, struct moment now)
+handle_message(const void *bytes, size_t nbytes, struct moment now)
 {
 	struct facts *facts = &us->facts;
-	struct peer_message word;
-	unsigned place;
+	struct peer_message message;
+	unsigned index;
 
-	if (!peer_message_get(bytes, nbytes, us->probing.key.bytes, &word))
+	if (!peer_message_get(bytes, nbytes, us->probing.key.bytes, &message))
 		return;
-	place = config_place(&facts->config, word.sender);
-	if (place == VOTE_NODES_MAX || place == find_self(facts))
+	index = config_place(&facts->config, message.sender);
+	if (index == VOTE_NODES_MAX || index == find_self(facts))
 		return;
-	(void)peer_liveness_listen(&facts->liveness, place, &word,
-	    find_missing(facts) >> place & 1, now);
+	(void)peer_liveness_listen(&facts->liveness, index, &message,
+	    find_missing(facts) >> index & 1, now);
 }
 
 static void
@@ -157,9 +157,9 @@ socket_ready(void *context)
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
 		what = peer_socket_receive(fd, bytes, sizeof(bytes), &n, &from);
 		if (what == PACKET_OURS)
-			hear_word(bytes, n, moment_now());
+			handle_message(bytes, n, moment_now());
 	}
-	tell_heard();
+	notify_received();
 }
 
 static void
@@ -176,7 +176,7 @@ watch_mac(unsigned owner, const uint8_t mac[ETHER_MAC], struct moment now)
 }
 
 static void
-hear_arp(const struct address *from, const uint8_t mac[ETHER_MAC])
+handle_arp(const struct address *from, const uint8_t mac[ETHER_MAC])
 {
 	const struct setting *setting = &us->facts.setting;
 	unsigned owner = find_owner(&us->facts.config, from);
@@ -205,9 +205,9 @@ ether_ready(void *context)
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
 		what = ether_receive(&us->probing.ether, &from, mac);
 		if (what == PACKET_OURS)
-			hear_arp(&from, mac);
+			handle_arp(&from, mac);
 	}
-	tell_heard();
+	notify_received();
 }
 
 /* Opening the sockets. */
@@ -268,12 +268,12 @@ open_all(struct quorumd *quorumd, struct why *why)
 {
 	struct probing *probing = &quorumd->probing;
 	struct facts *facts = &quorumd->facts;
-	unsigned place = find_self(facts);
-	const struct config_node *self = &facts->config.nodes[place];
+	unsigned index = find_self(facts);
+	const struct config_node *self = &facts->config.nodes[index];
 	struct why remark = { "" };
 
 	why_set(why, "corosync.conf has more nodes than the device can count");
-	if (place == VOTE_NODES_MAX)
+	if (index == VOTE_NODES_MAX)
 		return false;
 	*why = probing->key.why;
 	if (!probing->key.is_there || !are_elsewhere(&facts->setting, why) ||
@@ -327,14 +327,14 @@ struct qdevice_foreign
 probing_foreign(const struct quorumd *quorumd, struct moment now)
 {
 	const struct mac_watch *watch = &quorumd->probing.mac_watch;
-	unsigned place =
+	unsigned index =
 	    mac_watch_find(watch, find_missing(&quorumd->facts), now);
 	struct qdevice_foreign foreign = { .node = 0 };
 
-	if (place == CONFIG_NODES_MAX)
+	if (index == CONFIG_NODES_MAX)
 		return foreign;
-	foreign.node = quorumd->facts.config.nodes[place].id;
-	memcpy(foreign.mac, watch->nodes[place].foreign, QDEVICE_MAC);
+	foreign.node = quorumd->facts.config.nodes[index].id;
+	memcpy(foreign.mac, watch->nodes[index].foreign, QDEVICE_MAC);
 	return foreign;
 }
 
@@ -394,8 +394,8 @@ ask_gateways(struct quorumd *quorumd)
 }
 
 static void
-relay(struct quorumd *quorumd, const struct address *to, const void *words,
-    size_t nwords)
+relay(struct quorumd *quorumd, const struct address *to, const void *payload,
+    size_t npayload)
 {
 	struct probing *probing = &quorumd->probing;
 	uint8_t packet[RELAY_HEADERS + PEER_MESSAGE_BYTES_MAX];
@@ -407,13 +407,13 @@ relay(struct quorumd *quorumd, const struct address *to, const void *words,
 		return;
 	memcpy(path.from, probing->ether.own, sizeof(path.from));
 	memcpy(path.to, to->bytes, sizeof(path.to));
-	n = relay_build(&path, words, nwords, packet, sizeof(packet));
+	n = relay_build(&path, payload, npayload, packet, sizeof(packet));
 	if (n > 0)
 		ether_send(&probing->ether, probing->mac, packet, n);
 }
 
 static void
-say(struct quorumd *quorumd, struct peer_message *word,
+send_to_peers(struct quorumd *quorumd, struct peer_message *message,
     enum peer_message_way way)
 {
 	const struct config *config = &quorumd->facts.config;
@@ -422,10 +422,10 @@ say(struct quorumd *quorumd, struct peer_message *word,
 	unsigned self = find_self(&quorumd->facts);
 	size_t n;
 
-	word->life = quorumd->facts.life;
-	word->counter = ++probing->counter;
-	word->way = way;
-	n = peer_message_put(word, probing->key.bytes, bytes);
+	message->life = quorumd->facts.life;
+	message->counter = ++probing->counter;
+	message->way = way;
+	n = peer_message_put(message, probing->key.bytes, bytes);
 	if (n == 0)
 		return;
 	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
@@ -445,15 +445,15 @@ say(struct quorumd *quorumd, struct peer_message *word,
 void
 probing_speak(struct quorumd *quorumd, struct moment now)
 {
-	struct peer_message word;
+	struct peer_message message;
 
 	if (!quorumd->probing.is_open)
 		return;
 	quorumd->probing.spoke = now;
-	facts_word(&quorumd->facts, &quorumd->casting.verdict, now, &word);
-	say(quorumd, &word, PEER_MESSAGE_DIRECT);
+	facts_word(&quorumd->facts, &quorumd->casting.verdict, now, &message);
+	send_to_peers(quorumd, &message, PEER_MESSAGE_DIRECT);
 	if (quorumd->facts.setting.relay != SETTING_RELAY_OFF)
-		say(quorumd, &word, PEER_MESSAGE_RELAYED);
+		send_to_peers(quorumd, &message, PEER_MESSAGE_RELAYED);
 }
 
 /* Returns true and starts the next interval if the last one is over. */
@@ -470,8 +470,8 @@ void
 probing_tick(struct quorumd *quorumd, struct moment now)
 {
 	struct probing *probing = &quorumd->probing;
-	bool is_hurt = find_missing(&quorumd->facts) != 0 ||
-		       pair_evidence_is_quiet(&quorumd->casting.pair);
+	bool is_urgent = find_missing(&quorumd->facts) != 0 ||
+			 pair_evidence_is_quiet(&quorumd->casting.pair);
 
 	if (!probing->is_open &&
 	    moment_between_ms(probing->tried, now) >= REOPEN_MS)
@@ -481,12 +481,12 @@ probing_tick(struct quorumd *quorumd, struct moment now)
 	ping_gateways(quorumd, now);
 	if (is_due(&probing->pinged, PING_MS, now))
 		ping_peers(quorumd);
-	if (is_due(&probing->asked, is_hurt ? ARP_HURT_MS : ARP_MS, now))
+	if (is_due(&probing->asked, is_urgent ? ARP_URGENT_MS : ARP_MS, now))
 		ask_peers(quorumd);
-	if (is_due(&probing->mac_asked, probing->has_mac ? MAC_MS : ARP_HURT_MS,
-		now))
+	if (is_due(&probing->mac_asked,
+		probing->has_mac ? MAC_MS : ARP_URGENT_MS, now))
 		ask_gateways(quorumd);
 	if (moment_between_ms(probing->spoke, now) >=
-	    (is_hurt ? SPEAK_HURT_MS : SPEAK_MS))
+	    (is_urgent ? SEND_URGENT_MS : SEND_MS))
 		probing_speak(quorumd, now);
 }

@@ -8,9 +8,9 @@
 
 #include "qdevice/quorumd.h"
 
-/* heard() is called after packets that may change the vote. */
+/* received() is called after packets that may change the vote. */
 bool probing_init(
-    struct quorumd *quorumd, void (*heard)(void), struct why *why);
+    struct quorumd *quorumd, void (*received)(void), struct why *why);
 
 /* Must be called when the configuration has changed. Opens all sockets again,
  * and retries if that fails. */

@@ -43,7 +43,7 @@ name_nodes(
 
 /* Logs a change of the vote. */
 static void
-tell(const struct quorumd *quorumd, const struct vote_facts *facts,
+log_vote(const struct quorumd *quorumd, const struct vote_facts *facts,
     const struct vote_verdict *verdict)
 {
 	char here[256], missing[256];
@@ -73,24 +73,24 @@ tell(const struct quorumd *quorumd, const struct vote_facts *facts,
 static bool
 knows_view(const struct quorumd *quorumd, const struct vote_facts *facts)
 {
-	const struct qdevice *told = &quorumd->facts.qdevice;
-	unsigned nheard = 0;
+	const struct qdevice *keeper = &quorumd->facts.qdevice;
+	unsigned nreporting = 0;
 
 	if (!facts->standing.is_known || !facts->standing.is_active ||
 	    !decide_tie_saw_view(&quorumd->casting.state, &facts->standing))
 		return false;
-	for (unsigned i = 0; i < told->nechoes; i++) {
-		uint32_t node =
-		    facts_set(&quorumd->facts.config, &told->echoes[i].node, 1);
+	for (unsigned i = 0; i < keeper->nechoes; i++) {
+		uint32_t node = facts_set(
+		    &quorumd->facts.config, &keeper->echoes[i].node, 1);
 
-		nheard += (facts->standing.members & node) != 0 &&
-			  told->echoes[i].heard_ms < told->lease_ms;
+		nreporting += (facts->standing.members & node) != 0 &&
+			      keeper->echoes[i].heard_ms < keeper->lease_ms;
 	}
-	return nheard + 1 == facts->standing.nmembers;
+	return nreporting + 1 == facts->standing.nmembers;
 }
 
 static void
-tell_view(struct quorumd *quorumd, const struct vote_facts *facts)
+log_view(struct quorumd *quorumd, const struct vote_facts *facts)
 {
 	uint64_t view = facts->standing.view;
 	char members[256];
@@ -108,7 +108,8 @@ tell_view(struct quorumd *quorumd, const struct vote_facts *facts)
 }
 
 static bool
-is_news(const struct casting *casting, const struct vote_verdict *verdict)
+has_vote_changed(
+    const struct casting *casting, const struct vote_verdict *verdict)
 {
 	return !casting->is_told || verdict->gave_up ||
 	       verdict->cast != casting->verdict.cast ||
@@ -164,7 +165,7 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
  * if the vote has changed or the keeper's last answer was about another
  * ring, or while the survivor of a pair waits for the other's limit. */
 static void
-inquire(struct quorumd *quorumd, struct moment now)
+query_keeper(struct quorumd *quorumd, struct moment now)
 {
 	struct casting *casting = &quorumd->casting;
 	const struct facts *facts = &quorumd->facts;
@@ -251,16 +252,16 @@ casting_review(struct quorumd *quorumd, struct moment now)
 	pair_evidence_update(
 	    &casting->pair, &quorumd->facts, quorumd->probing.gateways, now);
 	verdict = decide_vote(&casting->state, &facts);
-	if (is_news(casting, &verdict) && !verdict.wait) {
-		tell(quorumd, &facts, &verdict);
+	if (has_vote_changed(casting, &verdict) && !verdict.wait) {
+		log_vote(quorumd, &facts, &verdict);
 		casting->is_told = true;
 	}
-	tell_view(quorumd, &facts);
+	log_view(quorumd, &facts);
 	matters = matters_to_others(&casting->verdict, &verdict);
 	casting->verdict = verdict;
 	note_occasion(quorumd, &facts);
 	answer_corosync(quorumd, now);
-	inquire(quorumd, now);
+	query_keeper(quorumd, now);
 	return matters;
 }
 
@@ -309,7 +310,7 @@ casting_on_answer(struct quorumd *quorumd,
 }
 
 /* Must be called when the list of nodes has changed, because the state refers
- * to nodes by their place in it. */
+ * to nodes by their index in it. */
 static void
 casting_forget(struct quorumd *quorumd)
 {
@@ -366,7 +367,7 @@ has_same_nodes(const struct config *a, const struct config *b)
 }
 
 static void
-tell_setting(const struct config *config, const struct setting *setting)
+log_setting(const struct config *config, const struct setting *setting)
 {
 	if (!config->has_device) {
 		log_warning("corosync.conf has no quorum device of the model "
@@ -385,7 +386,7 @@ tell_setting(const struct config *config, const struct setting *setting)
 }
 
 static bool
-take_key(const struct device_worker_key *key)
+store_key(const struct device_worker_key *key)
 {
 	struct device_worker_key before = us.probing.key;
 
@@ -397,7 +398,7 @@ take_key(const struct device_worker_key *key)
 static void
 configure(const struct config *config, const struct device_worker_key *key)
 {
-	bool is_new_key = take_key(key);
+	bool is_new_key = store_key(key);
 
 	if (us.has_config && !is_new_key &&
 	    config_equal(config, &us.facts.config))
@@ -410,7 +411,7 @@ configure(const struct config *config, const struct device_worker_key *key)
 	us.facts.config = *config;
 	us.facts.liveness.tolerance_ms = (int64_t)config->tolerance_s * 1000;
 	setting_read(config, &us.facts.setting);
-	tell_setting(config, &us.facts.setting);
+	log_setting(config, &us.facts.setting);
 	us.has_config = config->has_device;
 	if (config->has_device)
 		probing_configure(&us);
@@ -419,27 +420,27 @@ configure(const struct config *config, const struct device_worker_key *key)
 }
 
 static void
-take_news(const struct device_worker_news *news, struct moment now)
+handle_event(const struct device_worker_news *event, struct moment now)
 {
 	us.beat = now;
-	us.is_joining = news->kind == DEVICE_WORKER_JOINS;
-	switch (news->kind) {
+	us.is_joining = event->kind == DEVICE_WORKER_JOINS;
+	switch (event->kind) {
 	case DEVICE_WORKER_ABSENT:
-		lose_corosync(news->why.text, now);
+		lose_corosync(event->why.text, now);
 		return;
 	case DEVICE_WORKER_CONFIG:
 		if (!us.facts.has_corosync)
 			log_info("corosync runs; this is node %u",
-			    news->config.self);
+			    event->config.self);
 		us.facts.has_corosync = true;
 		memset(&us.absence, 0, sizeof(us.absence));
-		us.is_waiting &= news->config.has_device;
-		configure(&news->config, &news->key);
+		us.is_waiting &= event->config.has_device;
+		configure(&event->config, &event->key);
 		return;
 	case DEVICE_WORKER_RING:
 		us.is_waiting = false;
 		casting_on_ring(
-		    &us, news->ring, news->members, news->nmembers, now);
+		    &us, event->ring, event->members, event->nmembers, now);
 		update_vote(now);
 		return;
 	case DEVICE_WORKER_WAITS:
@@ -488,7 +489,7 @@ begin_device_worker(struct moment now)
 }
 
 /* Disconnects from the device worker, and treats corosync as dead.
- * watch_helpers() starts another worker. */
+ * watch_workers() starts another worker. */
 static void
 lose_device_worker(const char *sentence, struct moment now)
 {
@@ -500,13 +501,13 @@ lose_device_worker(const char *sentence, struct moment now)
 static void
 device_worker_ready(void *context)
 {
-	static struct device_worker_news news;
+	static struct device_worker_news event;
 	enum worker_heard what;
 
 	(void)context;
-	while ((what = device_worker_receive(&us.device_worker, &news)) ==
+	while ((what = device_worker_receive(&us.device_worker, &event)) ==
 	       WORKER_MESSAGE)
-		take_news(&news, moment_now());
+		handle_event(&event, moment_now());
 	if (what == WORKER_GONE)
 		lose_device_worker(
 		    "the process that talks to corosync has ended",
@@ -515,10 +516,10 @@ device_worker_ready(void *context)
 
 /* The keeper. */
 
-static void inquirer_ready(void *context);
+static void keeper_worker_ready(void *context);
 
 static void
-renew_inquirer(struct moment now)
+restart_keeper_worker(struct moment now)
 {
 	struct keeper_worker_answer answer = { .ok = false };
 
@@ -527,11 +528,11 @@ renew_inquirer(struct moment now)
 	why_set(&answer.why, "the process that asks the keeper has ended");
 	casting_on_answer(&us, &answer, now);
 	(void)start_worker(WORKER_STARTER_KEEPER, &us.keeper_worker.fd,
-	    inquirer_ready, "the keeper");
+	    keeper_worker_ready, "the keeper");
 }
 
 static void
-inquirer_ready(void *context)
+keeper_worker_ready(void *context)
 {
 	static struct keeper_worker_answer answer;
 	struct moment now = moment_now();
@@ -542,14 +543,14 @@ inquirer_ready(void *context)
 	       WORKER_MESSAGE)
 		casting_on_answer(&us, &answer, now);
 	if (what == WORKER_GONE)
-		renew_inquirer(now);
+		restart_keeper_worker(now);
 	update_vote(now);
 }
 
 /* Timers. */
 
 static void
-watch_helpers(struct moment now)
+watch_workers(struct moment now)
 {
 	if (us.device_worker.fd < 0)
 		begin_device_worker(now);
@@ -558,7 +559,7 @@ watch_helpers(struct moment now)
 		lose_device_worker("corosync does not answer", now);
 	if (us.casting.is_asking &&
 	    moment_between_ms(us.casting.asked, now) > INQUIRY_MS)
-		renew_inquirer(now);
+		restart_keeper_worker(now);
 }
 
 static void
@@ -582,7 +583,7 @@ on_tick(void *context)
 	notify_alive(now);
 	if (us.has_config)
 		probing_tick(&us, now);
-	watch_helpers(now);
+	watch_workers(now);
 	update_vote(now);
 	if (signalled.ms != 0 && decide_exit(&us.facts, signalled, now))
 		loop_end();
@@ -603,7 +604,7 @@ service_start(struct why *why)
 	if (!start_worker(WORKER_STARTER_DEVICE, &us.device_worker.fd,
 		device_worker_ready, "corosync") ||
 	    !start_worker(WORKER_STARTER_KEEPER, &us.keeper_worker.fd,
-		inquirer_ready, "the keeper"))
+		keeper_worker_ready, "the keeper"))
 		return false;
 	on_tick(NULL);
 	return true;

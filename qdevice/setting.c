@@ -152,7 +152,7 @@ look_up(const char *name)
 }
 
 static void
-object(struct setting *setting, const char *sentence)
+set_error(struct setting *setting, const char *sentence)
 {
 	if (setting->objection.text[0] == '\0')
 		why_set(&setting->objection, "%s", sentence);
@@ -177,14 +177,15 @@ read_gateways(const char *text, struct setting *setting)
 			continue;
 		}
 		if (setting->ngateways == SETTING_GATEWAYS_MAX) {
-			object(setting, "there are more than eight gateways");
+			set_error(
+			    setting, "there are more than eight gateways");
 			return;
 		}
 		setting->gateways[setting->ngateways++] = address;
 	}
 	if (setting->ngateways == 0)
-		object(setting, "no gateway is given: "
-				"quorum.device.gateway.address");
+		set_error(setting, "no gateway is given: "
+				   "quorum.device.gateway.address");
 }
 
 static enum setting_relay
@@ -198,7 +199,7 @@ read_relay(const char *word)
 
 /* Warns about unknown options: a misspelt one would go unnoticed. */
 static void
-look_for_strangers(const struct config *config, struct setting *setting)
+warn_of_unknown_options(const struct config *config, struct setting *setting)
 {
 	for (unsigned i = 0; i < config->nrows; i++) {
 		bool is_known = false;
@@ -233,12 +234,12 @@ read_params(const struct config *config, struct setting *setting)
 	read_gateways(params.address, setting);
 	setting->needed = gateway_needed(setting->ngateways, params.needed);
 	if (params.needed != 0 && params.needed != setting->needed)
-		object(setting,
+		set_error(setting,
 		    "quorum.device.gateway.needed must be more than half of "
 		    "the gateways, or two halves could each have enough");
 	if (setting->needed > setting->ngateways && setting->ngateways > 0)
-		object(setting, "quorum.device.gateway.needed is more than "
-				"there are gateways");
+		set_error(setting, "quorum.device.gateway.needed is more than "
+				   "there are gateways");
 	setting->rules = (struct gateway_rules){ params.interval_ms,
 		params.tries_up, params.tries_down };
 	snprintf(setting->interface, sizeof(setting->interface), "%s",
@@ -253,7 +254,7 @@ read_params(const struct config *config, struct setting *setting)
 }
 
 static void
-weigh_quorum(const struct config *config, struct setting *setting)
+check_quorum(const struct config *config, struct setting *setting)
 {
 	if (config->not_exclusive[0] != '\0') {
 		why_set(&setting->objection,
@@ -262,13 +263,13 @@ weigh_quorum(const struct config *config, struct setting *setting)
 		return;
 	}
 	if (config->device_votes > 1)
-		object(setting, "the device has more than one vote: "
-				"quorum.device.votes must be 1");
+		set_error(setting, "the device has more than one vote: "
+				   "quorum.device.votes must be 1");
 	if (config->nnodes > CONFIG_NODES_MAX)
-		object(setting, "there are more than sixteen nodes");
+		set_error(setting, "there are more than sixteen nodes");
 	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
 		if (config->nodes[i].votes != 1)
-			object(setting, "every node must have one vote");
+			set_error(setting, "every node must have one vote");
 }
 
 static void
@@ -313,8 +314,8 @@ setting_read(const struct config *config, struct setting *ret_setting)
 	snprintf(setting->key_file, sizeof(setting->key_file), "%s",
 	    config->key_file[0] != '\0' ? config->key_file : SECRET_FILE);
 	read_params(config, setting);
-	weigh_quorum(config, setting);
+	check_quorum(config, setting);
 	remark_on_times(config, setting);
 	remark_on_relay(setting);
-	look_for_strangers(config, setting);
+	warn_of_unknown_options(config, setting);
 }

@@ -59,7 +59,7 @@ has_ended(pid_t *pid)
 }
 
 static void
-end(pid_t *pid)
+kill_worker(pid_t *pid)
 {
 	if (has_ended(pid))
 		return;
@@ -72,38 +72,39 @@ end(pid_t *pid)
 /* systemd sends SIGTERM to all processes of the unit, but the daemon needs its
  * workers until it exits (decide_exit.h). They end with it. */
 static void
-attend_device(int fd)
+run_device_worker(int fd)
 {
 	(void)signal(SIGTERM, SIG_IGN);
 	device_worker_attend(fd);
 }
 
 static void
-attend_keeper(int fd)
+run_keeper_worker(int fd)
 {
 	(void)signal(SIGTERM, SIG_IGN);
 	keeper_worker_attend(fd);
 }
 
 static void
-start(int fd, enum worker_starter_kind kind)
+start_worker(int fd, enum worker_starter_kind kind)
 {
 	static const struct {
 		const char *name;
-		void (*attend)(int fd);
+		void (*serve)(int fd);
 	} workers[WORKER_STARTER_KINDS] = {
-		[WORKER_STARTER_DEVICE] = { "gaussha-vote", attend_device },
-		[WORKER_STARTER_KEEPER] = { "gaussha-query", attend_keeper },
+		[WORKER_STARTER_DEVICE] = { "gaussha-vote", run_device_worker },
+		[WORKER_STARTER_KEEPER] = { "gaussha-query",
+		    run_keeper_worker },
 	};
 	static pid_t pids[WORKER_STARTER_KINDS];
 	struct reply reply = { .result = WORKER_STARTER_LINGERS };
 	int worker_fd = -1;
 
 	if (kind == WORKER_STARTER_KEEPER)
-		end(&pids[kind]);
+		kill_worker(&pids[kind]);
 	if (has_ended(&pids[kind]))
 		reply.result =
-		    worker_start(workers[kind].name, workers[kind].attend,
+		    worker_start(workers[kind].name, workers[kind].serve,
 			&worker_fd, &pids[kind], &reply.why)
 			? WORKER_STARTER_STARTED
 			: WORKER_STARTER_FAILED;
@@ -113,7 +114,7 @@ start(int fd, enum worker_starter_kind kind)
 }
 
 static void
-attend(int fd)
+serve(int fd)
 {
 	struct reply reply = { .result = WORKER_STARTER_FAILED };
 	uint8_t kind;
@@ -129,7 +130,7 @@ attend(int fd)
 	for (;;) {
 		n = recv(fd, &kind, sizeof(kind), 0);
 		if (n == (ssize_t)sizeof(kind) && kind < WORKER_STARTER_KINDS)
-			start(fd, (enum worker_starter_kind)kind);
+			start_worker(fd, (enum worker_starter_kind)kind);
 		else if (n >= 0 || errno != EINTR)
 			_exit(0);
 	}
@@ -142,13 +143,13 @@ static int starter = -1;
 bool
 worker_starter_open(struct why *why)
 {
-	const struct timeval patience = { .tv_sec = ANSWER_S };
+	const struct timeval timeout = { .tv_sec = ANSWER_S };
 	pid_t pid;
 
-	if (!worker_start("gaussha-starter", attend, &starter, &pid, why))
+	if (!worker_start("gaussha-starter", serve, &starter, &pid, why))
 		return false;
 	(void)setsockopt(
-	    starter, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof(patience));
+	    starter, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof(timeout));
 	return true;
 }
 
