@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,16 +11,49 @@
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/files/pid_file.h"
-#include "gauss/files/storage_kind.h"
+#include "gauss/files/setting_value.h"
 #include "gauss/files/trusted_path.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/installation.h"
 #include "gauss/programs/occupant.h"
 #include "gauss/programs/process.h"
 #include "lib/account.h"
 #include "lib/why.h"
+
+static const struct {
+	const char *setting;
+	const char *kind;
+} others[] = {
+	{ "enable_dcf", "Paxos (DCF)" },
+	{ "ss_enable_dms", "shared storage (DMS)" },
+	{ "ss_enable_dss", "shared storage (DSS)" },
+};
+
+#define NOTHERS (sizeof(others) / sizeof(others[0]))
+
+bool
+storage_kind_is_supported(const struct instance *instance, struct why *why)
+{
+	struct conf_setting settings[NOTHERS];
+
+	for (size_t i = 0; i < NOTHERS; i++)
+		settings[i].name = others[i].setting;
+	if (!conf_file_read(
+		instance, "postgresql.conf", settings, NOTHERS, NULL))
+		return true;
+	for (size_t i = 0; i < NOTHERS; i++) {
+		if (!setting_value_is_on(settings[i].value))
+			continue;
+		why_set(why,
+		    "%s = %.16s in %s/postgresql.conf: a database on %s is not "
+		    "supported, only one that replicates to standbys",
+		    others[i].setting, settings[i].value, instance->datadir,
+		    others[i].kind);
+		return false;
+	}
+	return true;
+}
 
 #define PORT_DEFAULT       5432
 #define SOCKET_DIR_DEFAULT "/tmp"
@@ -51,21 +85,21 @@ is_data_directory(const struct instance *instance, const struct stat *st)
 
 /* Resolves links as the owner: root may have no access to a network disk. */
 static bool
-resolve(const char *datadir, const struct account *user,
+resolve_datadir(const char *datadir, const struct account *user,
     struct instance *instance, struct stat *ret_st)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	bool is_found;
 	int error;
 
 	instance->uid = user->uid;
 	instance->gid = user->gid;
-	if (user->uid != 0 && !owner_euid_take(instance, &guise))
+	if (user->uid != 0 && !owner_euid_take(instance, &saved_ids))
 		return false;
 	is_found = trusted_path_find(datadir, instance->datadir, ret_st);
 	error = errno;
 	if (user->uid != 0)
-		owner_euid_drop(&guise);
+		owner_euid_drop(&saved_ids);
 	errno = error;
 	return is_found;
 }
@@ -79,7 +113,7 @@ find_datadir(const char *datadir, const struct account *user,
 		    datadir);
 		return OCF_ERR_CONFIGURED;
 	}
-	if (!resolve(datadir, user, instance, st)) {
+	if (!resolve_datadir(datadir, user, instance, st)) {
 		why_set(
 		    why, "no data directory %s: %s", datadir, strerror(errno));
 		return OCF_ERR_INSTALLED;
@@ -165,8 +199,7 @@ find_owner(struct instance *instance, const struct account *user,
 }
 
 static enum ocf_status
-take_gausshome(
-    const char *gausshome, struct instance *instance, struct why *why)
+set_gausshome(const char *gausshome, struct instance *instance, struct why *why)
 {
 	if (gausshome[0] != '/' || strlen(gausshome) >= PATH_MAX) {
 		why_set(why, "gausshome %s is not an absolute path", gausshome);
@@ -177,7 +210,7 @@ take_gausshome(
 }
 
 static enum ocf_status
-take_port(struct instance *instance, const struct conf_setting *setting,
+set_port(struct instance *instance, const struct conf_setting *setting,
     unsigned port, struct why *why)
 {
 	instance->port = PORT_DEFAULT;
@@ -194,7 +227,7 @@ take_port(struct instance *instance, const struct conf_setting *setting,
 
 /* Copies the value or its default; returns false if it is too long. */
 static bool
-take_text(const struct conf_setting *setting, const char *fallback,
+copy_setting(const struct conf_setting *setting, const char *fallback,
     char *ret_text, size_t size, struct why *why)
 {
 	const char *text =
@@ -210,7 +243,7 @@ take_text(const struct conf_setting *setting, const char *fallback,
 }
 
 static enum ocf_status
-take_settings(struct instance *instance, unsigned port, struct why *why)
+read_settings(struct instance *instance, unsigned port, struct why *why)
 {
 	struct conf_setting settings[] = {
 		{ .name = "port" },
@@ -221,17 +254,17 @@ take_settings(struct instance *instance, unsigned port, struct why *why)
 	if (!conf_file_read(instance, "postgresql.conf", settings,
 		sizeof(settings) / sizeof(settings[0]), why))
 		return OCF_ERR_INSTALLED;
-	if (!take_text(&settings[1], SOCKET_DIR_DEFAULT, instance->socket_dir,
-		sizeof(instance->socket_dir), why) ||
-	    !take_text(&settings[2], APPLICATION_NAME_DEFAULT,
+	if (!copy_setting(&settings[1], SOCKET_DIR_DEFAULT,
+		instance->socket_dir, sizeof(instance->socket_dir), why) ||
+	    !copy_setting(&settings[2], APPLICATION_NAME_DEFAULT,
 		instance->application_name, sizeof(instance->application_name),
 		why))
 		return OCF_ERR_INSTALLED;
-	return take_port(instance, &settings[0], port, why);
+	return set_port(instance, &settings[0], port, why);
 }
 
 /* The arguments of instance_open() and its variants. */
-struct place {
+struct location {
 	const char *datadir, *gausshome;
 	unsigned port;
 	uid_t uid;
@@ -240,43 +273,43 @@ struct place {
 
 /* Reads the settings while the programs are checked; their errors win. */
 static enum ocf_status
-look_inside(
-    const struct place *place, struct instance *instance, struct why *why)
+inspect_datadir(
+    const struct location *location, struct instance *instance, struct why *why)
 {
-	struct installation_look look;
+	struct installation_look check;
 	enum ocf_status status, programs = OCF_SUCCESS;
 
-	if (!place->has_programs)
-		installation_begin(instance, &look);
-	status = take_settings(instance, place->port, why);
+	if (!location->has_programs)
+		installation_begin(instance, &check);
+	status = read_settings(instance, location->port, why);
 	if (status == OCF_SUCCESS && !storage_kind_is_supported(instance, why))
 		status = OCF_ERR_INSTALLED;
-	if (!place->has_programs)
-		programs = installation_end(instance, &look, why);
+	if (!location->has_programs)
+		programs = installation_end(instance, &check, why);
 	return programs != OCF_SUCCESS ? programs : status;
 }
 
 static enum ocf_status
-open_place(
-    const struct place *place, struct instance *ret_instance, struct why *why)
+open_location(const struct location *location, struct instance *ret_instance,
+    struct why *why)
 {
 	struct instance instance = { 0 };
 	struct account user = { .uid = 0 };
 	enum ocf_status status;
 	struct stat st;
 
-	if (place->uid != 0 && !account_find(place->uid, &user)) {
+	if (location->uid != 0 && !account_find(location->uid, &user)) {
 		why_set(why, "user id %u, which runs the database, is no user",
-		    (unsigned)place->uid);
+		    (unsigned)location->uid);
 		return OCF_ERR_PERM;
 	}
-	status = find_datadir(place->datadir, &user, &instance, &st, why);
+	status = find_datadir(location->datadir, &user, &instance, &st, why);
 	if (status == OCF_SUCCESS)
 		status = find_owner(&instance, &user, &st, why);
 	if (status == OCF_SUCCESS)
-		status = take_gausshome(place->gausshome, &instance, why);
+		status = set_gausshome(location->gausshome, &instance, why);
 	if (status == OCF_SUCCESS)
-		status = look_inside(place, &instance, why);
+		status = inspect_datadir(location, &instance, why);
 	if (status == OCF_SUCCESS)
 		*ret_instance = instance;
 	return status;
@@ -286,9 +319,10 @@ enum ocf_status
 instance_open(const char *datadir, const char *gausshome, unsigned port,
     uid_t uid, struct instance *ret_instance, struct why *why)
 {
-	const struct place place = { datadir, gausshome, port, uid, false };
+	const struct location location = { datadir, gausshome, port, uid,
+		false };
 
-	return open_place(&place, ret_instance, why);
+	return open_location(&location, ret_instance, why);
 }
 
 bool
@@ -328,9 +362,9 @@ name_occupant(const struct occupant *occupant, struct instance *instance)
 
 /* Reads the settings; uses defaults for those that cannot be read. */
 static void
-take_settings_or_defaults(struct instance *instance, unsigned port)
+read_settings_or_defaults(struct instance *instance, unsigned port)
 {
-	if (take_settings(instance, port, NULL) == OCF_SUCCESS)
+	if (read_settings(instance, port, NULL) == OCF_SUCCESS)
 		return;
 	instance->port = port != 0 ? port : PORT_DEFAULT;
 	if (instance->socket_dir[0] == '\0')
@@ -339,22 +373,22 @@ take_settings_or_defaults(struct instance *instance, unsigned port)
 
 /* Uses /proc: the directory may have a new owner, or its disk may hang. */
 static bool
-open_running(const struct place *place, struct instance *ret_instance)
+open_running(const struct location *location, struct instance *ret_instance)
 {
 	struct instance instance = { 0 };
 	struct occupant occupant;
 
-	if (realpath(place->datadir, instance.datadir) == NULL)
+	if (realpath(location->datadir, instance.datadir) == NULL)
 		snprintf(instance.datadir, sizeof(instance.datadir), "%s",
-		    place->datadir);
-	if (!occupant_find(instance.datadir, place->uid, &occupant) ||
+		    location->datadir);
+	if (!occupant_find(instance.datadir, location->uid, &occupant) ||
 	    !name_occupant(&occupant, &instance) ||
-	    (place->uid == 0 && !trusted_path_leads_to(place->datadir,
-				    instance.datadir, instance.uid)))
+	    (location->uid == 0 && !trusted_path_leads_to(location->datadir,
+				       instance.datadir, instance.uid)))
 		return false;
 	snprintf(instance.gausshome, sizeof(instance.gausshome), "%s",
-	    place->gausshome);
-	take_settings_or_defaults(&instance, place->port);
+	    location->gausshome);
+	read_settings_or_defaults(&instance, location->port);
 	if (!instance_follow_server(&instance))
 		return false;
 	*ret_instance = instance;
@@ -362,16 +396,16 @@ open_running(const struct place *place, struct instance *ret_instance)
 }
 
 static enum ocf_status
-open_as_it_is(const struct place *place, struct instance *ret_instance,
+open_as_it_is(const struct location *location, struct instance *ret_instance,
     struct why *ret_flaw)
 {
 	enum ocf_status status;
 
 	why_set(ret_flaw, "%s", "");
-	status = open_place(place, ret_instance, ret_flaw);
+	status = open_location(location, ret_instance, ret_flaw);
 	if (status == OCF_SUCCESS)
 		(void)instance_follow_server(ret_instance);
-	else if (open_running(place, ret_instance))
+	else if (open_running(location, ret_instance))
 		status = OCF_SUCCESS;
 	return status;
 }
@@ -381,9 +415,10 @@ instance_open_leniently(const char *datadir, const char *gausshome,
     unsigned port, uid_t uid, struct instance *ret_instance,
     struct why *ret_flaw)
 {
-	const struct place place = { datadir, gausshome, port, uid, false };
+	const struct location location = { datadir, gausshome, port, uid,
+		false };
 
-	return open_as_it_is(&place, ret_instance, ret_flaw);
+	return open_as_it_is(&location, ret_instance, ret_flaw);
 }
 
 enum ocf_status
@@ -391,9 +426,10 @@ instance_open_registered(const char *datadir, const char *gausshome,
     unsigned port, uid_t uid, struct instance *ret_instance,
     struct why *ret_flaw)
 {
-	const struct place place = { datadir, gausshome, port, uid, true };
+	const struct location location = { datadir, gausshome, port, uid,
+		true };
 
-	return open_as_it_is(&place, ret_instance, ret_flaw);
+	return open_as_it_is(&location, ret_instance, ret_flaw);
 }
 
 const char *const *
@@ -432,16 +468,16 @@ instance_environment(const struct instance *instance)
 bool
 instance_close_directory(const struct instance *instance)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	struct stat st;
 	bool is_closed;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return false;
 	is_closed = stat(instance->datadir, &st) == 0 &&
 		    (st.st_mode & (S_IRWXG | S_IRWXO)) != 0 &&
 		    chmod(instance->datadir, S_IRWXU) == 0;
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return is_closed;
 }
 
@@ -481,14 +517,14 @@ remove_signal_files(const char *datadir)
 bool
 instance_remove_signal_files(const struct instance *instance, struct why *why)
 {
-	struct owner_euid guise;
-	bool is_removed = owner_euid_take(instance, &guise);
+	struct owner_euid saved_ids;
+	bool is_removed = owner_euid_take(instance, &saved_ids);
 	int error;
 
 	if (is_removed) {
 		is_removed = remove_signal_files(instance->datadir);
 		error = errno;
-		owner_euid_drop(&guise);
+		owner_euid_drop(&saved_ids);
 		errno = error;
 	}
 	if (!is_removed)

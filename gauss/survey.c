@@ -6,12 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/running_settings.h"
 #include "gauss/files/write_stop.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/programs/control.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
@@ -19,14 +19,123 @@
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
 
+enum column { COLUMN_NAME, COLUMN_VALUE, COLUMN_UNIT, COLUMN_CONTEXT };
+
+/*
+ * Marks the settings that take effect only after a restart: those of context
+ * "postmaster", unless the command line or the server itself sets them, because
+ * postgresql.conf then has no effect. Strings and enums are not marked, because
+ * the server displays paths, lists and old names differently from how they are
+ * written. Commands are long and only compared, so their hash is enough.
+ */
+static const char *
+running_settings_sql(void)
+{
+	return "select name, case when name in ('archive_command',"
+	       " 'archive_dest') then md5(setting) else setting end,"
+	       " unit, case when context = 'postmaster'"
+	       " and vartype not in ('string', 'enum')"
+	       " and source in ('default', 'configuration file')"
+	       " then 'restart' end from pg_settings"
+	       " where context = 'postmaster' or name in"
+	       " ('recovery_min_apply_delay', 'default_transaction_read_only',"
+	       " 'password_encryption_type', 'ssl', 'archive_mode',"
+	       " 'archive_command', 'archive_dest',"
+	       " 'max_size_for_xlog_prune', 'enable_slot_log')";
+}
+
 static bool
-take_setting(void *context, const char *const columns[])
+copy_column(char *to, size_t size, const char *from)
+{
+	return snprintf(to, size, "%s", from == NULL ? "" : from) < (int)size;
+}
+
+bool
+running_settings_take(
+    struct running_settings *settings, const char *const columns[])
+{
+	struct running_setting *next = &settings->settings[settings->n];
+
+	if (columns[COLUMN_NAME] == NULL)
+		return false;
+	if (settings->n == RUNNING_SETTINGS_MAX)
+		return true;
+	memset(next, 0, sizeof(*next));
+	next->needs_restart = columns[COLUMN_CONTEXT] != NULL;
+	if (copy_column(next->name, sizeof(next->name), columns[COLUMN_NAME]) &&
+	    copy_column(
+		next->value, sizeof(next->value), columns[COLUMN_VALUE]) &&
+	    copy_column(next->unit, sizeof(next->unit), columns[COLUMN_UNIT]))
+		settings->n++;
+	return true;
+}
+
+static struct running_setting *
+find_setting(struct running_settings *settings, const char *name)
+{
+	for (unsigned i = 0; i < settings->n; i++)
+		if (strcasecmp(settings->settings[i].name, name) == 0)
+			return &settings->settings[i];
+	return NULL;
+}
+
+const struct running_setting *
+running_settings_find(const struct running_settings *settings, const char *name)
+{
+	return find_setting((struct running_settings *)settings, name);
+}
+
+/* Goes through all lines, because the last assignment of a name takes
+ * effect. */
+void
+running_settings_compare(struct running_settings *settings, char *text)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	char *rest;
+
+	for (char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		struct running_setting *setting =
+		    conf_file_parse_line(line, name, value)
+			? find_setting(settings, name)
+			: NULL;
+
+		if (setting == NULL || !setting->needs_restart)
+			continue;
+		snprintf(
+		    setting->written, sizeof(setting->written), "%.63s", value);
+		setting->change =
+		    setting_value_compare(value, setting->value, setting->unit);
+	}
+}
+
+void
+running_settings_pending(
+    const struct running_settings *settings, char *ret_names, size_t size)
+{
+	size_t used = 0;
+
+	ret_names[0] = '\0';
+	for (unsigned i = 0; i < settings->n; i++) {
+		const struct running_setting *setting = &settings->settings[i];
+
+		/* Append only complete names. */
+		if (setting->change == SETTING_IS_SAME ||
+		    used + strlen(setting->name) + 2 >= size)
+			continue;
+		used += (size_t)snprintf(ret_names + used, size - used, "%s%s",
+		    used > 0 ? ", " : "", setting->name);
+	}
+}
+
+static bool
+parse_setting_row(void *context, const char *const columns[])
 {
 	return running_settings_take(context, columns);
 }
 
 static bool
-take_age(void *context, const char *const columns[])
+parse_age_row(void *context, const char *const columns[])
 {
 	double ms = columns[0] == NULL ? 0 : strtod(columns[0], NULL);
 
@@ -37,7 +146,7 @@ take_age(void *context, const char *const columns[])
 /* Reads whether replay is paused, and how far it lags behind. If everything is
  * replayed, the time since the last commit is not a delay. */
 static bool
-look_at_replay(struct session *session, const struct server_state *state,
+observe_replay(struct session *session, const struct server_state *state,
     struct moment deadline, struct survey *survey, struct why *why)
 {
 	if (state->role == ROLE_PRIMARY)
@@ -48,7 +157,7 @@ look_at_replay(struct session *session, const struct server_state *state,
 	return session_ask(session, deadline,
 	    "select extract(epoch from now()"
 	    " - pg_last_xact_replay_timestamp()) * 1000",
-	    1, take_age, &survey->replay_ms, why);
+	    1, parse_age_row, &survey->replay_ms, why);
 }
 
 static const char *
@@ -131,7 +240,7 @@ note_lost_socket(const struct instance *instance, struct survey *survey)
 }
 
 static void
-look_at_peers(const struct instance *instance, struct survey *survey)
+observe_peers(const struct instance *instance, struct survey *survey)
 {
 	struct peer_address peers[PEERS_MAX];
 	unsigned npeers;
@@ -155,7 +264,7 @@ look_at_peers(const struct instance *instance, struct survey *survey)
 }
 
 static void
-look_at_wal(const struct instance *instance,
+observe_wal(const struct instance *instance,
     const struct running_settings *settings, struct survey *survey)
 {
 	wal_kept_observe(instance, &survey->wal);
@@ -167,7 +276,7 @@ look_at_wal(const struct instance *instance,
 
 /* A standby's marks say nothing: wal_archive.h. */
 static void
-look_at_archive(const struct instance *instance,
+observe_archive(const struct instance *instance,
     const struct running_settings *settings, const struct server_state *state,
     struct survey *survey)
 {
@@ -215,18 +324,18 @@ survey_make(const struct instance *instance, struct session *session,
 
 	memset(ret_survey, 0, sizeof(*ret_survey));
 	settings.n = 0;
-	if (!look_at_replay(session, state, deadline, ret_survey, why) ||
+	if (!observe_replay(session, state, deadline, ret_survey, why) ||
 	    !session_ask(session, deadline, running_settings_sql(),
-		RUNNING_SETTINGS_COLUMNS, take_setting, &settings, why))
+		RUNNING_SETTINGS_COLUMNS, parse_setting_row, &settings, why))
 		return false;
 	note_settings(instance, &settings, ret_survey);
 	note_lost_socket(instance, ret_survey);
 	ret_survey->lowers_locks =
 	    lowers_locks(instance, &settings, state->role, deadline);
-	look_at_peers(instance, ret_survey);
+	observe_peers(instance, ret_survey);
 	slots_observe(session, state->lsn, deadline, &ret_survey->slots);
-	look_at_wal(instance, &settings, ret_survey);
-	look_at_archive(instance, &settings, state, ret_survey);
+	observe_wal(instance, &settings, ret_survey);
+	observe_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
 	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
 	disk_usage_observe(instance, deadline, &usage);

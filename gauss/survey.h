@@ -8,22 +8,63 @@
 #define GAUSS_SURVEY_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "gauss/files/disk_usage.h"
 #include "gauss/files/likeness.h"
+#include "gauss/files/setting_value.h"
 #include "gauss/files/wal_archive.h"
 #include "gauss/files/wal_kept.h"
 #include "gauss/sessions/slots.h"
 #include "lib/moment.h"
 
-#define SURVEY_PENDING_MAX 96
-#define SURVEY_PEERS_MAX   256
-
 struct instance;
 struct server_state;
 struct session;
 struct why;
+
+/*
+ * A survey reads the running server's settings, and detects those that differ
+ * from postgresql.conf until a restart.
+ */
+
+#define RUNNING_SETTINGS_MAX     512
+#define RUNNING_SETTINGS_COLUMNS 4
+
+struct running_setting {
+	char name[64], value[64], unit[8];
+	bool needs_restart;
+	/* The present value in postgresql.conf, or "". */
+	char written[64];
+	enum setting_change change;
+};
+
+struct running_settings {
+	unsigned n;
+	struct running_setting settings[RUNNING_SETTINGS_MAX];
+};
+
+/* Adds one row of the query's result; returns false for an invalid row. Skips a
+ * setting that does not fit. */
+bool running_settings_take(
+    struct running_settings *settings, const char *const columns[]);
+
+/* Returns NULL if there is no such setting. */
+const struct running_setting *running_settings_find(
+    const struct running_settings *settings, const char *name);
+
+/* Records which of the settings that need a restart differ in text, which is
+ * postgresql.conf. Modifies text. */
+void running_settings_compare(struct running_settings *settings, char *text);
+
+/* Lists the settings that need a restart, separated by commas; "" if there are
+ * none. */
+void running_settings_pending(
+    const struct running_settings *settings, char *ret_names, size_t size);
+
+#define SURVEY_PENDING_MAX 96
+#define SURVEY_PEERS_MAX   256
 
 struct survey {
 	/* Time since the commit of the last replayed transaction, if later ones

@@ -117,7 +117,7 @@ read_sign(struct reader *reader)
 }
 
 static void
-advance(struct reader *reader)
+next_token(struct reader *reader)
 {
 	char c;
 
@@ -136,11 +136,11 @@ advance(struct reader *reader)
 }
 
 static bool
-accept(struct reader *reader, enum token token)
+accept_token(struct reader *reader, enum token token)
 {
 	if (reader->token != token)
 		return false;
-	advance(reader);
+	next_token(reader);
 	return true;
 }
 
@@ -169,8 +169,8 @@ parse_members(struct reader *reader, struct sync_group *group)
 		    reader->token != TOKEN_NUMBER)
 			return "a name is missing or too long";
 		objection = add_member(group, reader->text);
-		advance(reader);
-	} while (objection == NULL && accept(reader, TOKEN_COMMA));
+		next_token(reader);
+	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
 	return objection;
 }
 
@@ -182,12 +182,12 @@ parse_counted(struct reader *reader, const char *k, struct sync_group *group)
 
 	/* A longer number cannot be valid. */
 	group->k = strlen(k) <= 3 ? (unsigned)strtoul(k, NULL, 10) : 0;
-	if (!accept(reader, TOKEN_OPEN))
+	if (!accept_token(reader, TOKEN_OPEN))
 		return "( is missing";
 	objection = parse_members(reader, group);
 	if (objection != NULL)
 		return objection;
-	if (!accept(reader, TOKEN_CLOSE))
+	if (!accept_token(reader, TOKEN_CLOSE))
 		return ") is missing";
 	if (group->k == 0 || group->k > group->nmembers)
 		return "it wants none, or more than are listed";
@@ -206,14 +206,15 @@ parse_groups(struct reader *reader, struct sync_rule *rule)
 
 		if (rule->ngroups == SYNC_GROUPS_MAX)
 			return "too many groups";
-		if (!accept(reader, TOKEN_ANY) && !accept(reader, TOKEN_FIRST))
+		if (!accept_token(reader, TOKEN_ANY) &&
+		    !accept_token(reader, TOKEN_FIRST))
 			return "ANY or FIRST is missing";
 		strcpy(k, reader->text);
-		if (!accept(reader, TOKEN_NUMBER))
+		if (!accept_token(reader, TOKEN_NUMBER))
 			return "the number is missing";
 		objection =
 		    parse_counted(reader, k, &rule->groups[rule->ngroups++]);
-	} while (objection == NULL && accept(reader, TOKEN_COMMA));
+	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
 	return objection;
 }
 
@@ -224,7 +225,7 @@ parse_simple(struct reader *reader, struct sync_rule *rule)
 	struct sync_group *group = &rule->groups[rule->ngroups++];
 	struct reader ahead = *reader;
 
-	if (accept(&ahead, TOKEN_NUMBER) && ahead.token == TOKEN_OPEN) {
+	if (accept_token(&ahead, TOKEN_NUMBER) && ahead.token == TOKEN_OPEN) {
 		char k[SYNC_NAME_MAX];
 
 		strcpy(k, reader->text);
@@ -240,7 +241,7 @@ parse_rule(struct reader *reader, struct sync_rule *rule)
 {
 	const char *objection;
 
-	advance(reader);
+	next_token(reader);
 	if (reader->token == TOKEN_END)
 		return NULL;
 	objection = reader->token == TOKEN_ANY || reader->token == TOKEN_FIRST

@@ -6,19 +6,119 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/conf_text.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/server_signal.h"
 #include "lib/why.h"
+
+/* The assignment that takes effect. */
+struct location {
+	const char *begin; /* NULL if there is none */
+	const char *end;   /* end of the value; a comment may follow */
+	char value[CONF_VALUE_MAX];
+};
+
+static bool
+is_blank_or_comment(const char *line)
+{
+	line += strspn(line, " \t\r");
+	return *line == '\0' || *line == '\n' || *line == '#';
+}
+
+static bool
+is_include(const char *name)
+{
+	return strncasecmp(name, "include", strlen("include")) == 0;
+}
+
+static void
+find_assignment(
+    const char *text, const char *name, struct location *ret_location)
+{
+	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+
+	ret_location->begin = NULL;
+	for (const char *line = text; line != NULL;) {
+		const char *end = conf_file_parse_assignment(line, key, value);
+
+		if (end != NULL && strcasecmp(key, name) == 0) {
+			ret_location->begin = line;
+			ret_location->end = end;
+			strcpy(ret_location->value, value);
+		} else if (end == NULL ? !is_blank_or_comment(line)
+				       : is_include(key)) {
+			/* An include, or a line that was not understood, may
+			 * override the earlier assignment. */
+			ret_location->begin = NULL;
+		}
+		line = strchr(line, '\n');
+		line = line == NULL ? NULL : line + 1;
+	}
+}
+
+bool
+conf_text_assignment(const char *name, const char *value,
+    char ret_text[CONF_TEXT_ASSIGNMENT_MAX])
+{
+	size_t n;
+
+	if (strlen(name) >= CONF_NAME_MAX || strlen(value) >= CONF_VALUE_MAX)
+		return false;
+	n = (size_t)sprintf(ret_text, "%s = '", name);
+	for (; *value != '\0'; value++) {
+		if ((unsigned char)*value < ' ')
+			return false;
+		if (*value == '\'' || *value == '\\')
+			ret_text[n++] = *value;
+		ret_text[n++] = *value;
+	}
+	strcpy(ret_text + n, "'");
+	return true;
+}
+
+static const char *
+line_end_of(const char *text)
+{
+	const char *end = strchr(text, '\n');
+
+	return end != NULL && end > text && end[-1] == '\r' ? "\r\n" : "\n";
+}
+
+ssize_t
+conf_text_set(const char *text, const char *name, const char *value,
+    char *ret_text, size_t size)
+{
+	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
+	struct location location;
+	size_t length = strlen(text);
+	int n;
+
+	if (!conf_text_assignment(name, value, assignment))
+		return -1;
+	find_assignment(text, name, &location);
+	if (location.begin != NULL && strcmp(location.value, value) == 0)
+		return 0;
+	if (location.begin != NULL)
+		n = snprintf(ret_text, size, "%.*s%s%s",
+		    (int)(location.begin - text), text, assignment,
+		    location.end);
+	else
+		n = snprintf(ret_text, size, "%s%s%s%s", text,
+		    length == 0 || text[length - 1] == '\n' ? ""
+							    : line_end_of(text),
+		    assignment, line_end_of(text));
+	return n >= 0 && (size_t)n < size ? n : -1;
+}
 
 #define CONF     "postgresql.conf"
 #define CONF_BAK CONF ".bak"
@@ -41,8 +141,8 @@ struct conf {
 /* Takes an fcntl() lock, because openGauss's programs lock the file that
  * way. */
 static bool
-lock(const struct instance *instance, const char *file, struct moment deadline,
-    int *ret_fd, struct why *why)
+lock_conf(const struct instance *instance, const char *file,
+    struct moment deadline, int *ret_fd, struct why *why)
 {
 	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
 	char path[PATH_MAX + NAME_MAX];
@@ -111,7 +211,7 @@ read_conf(const struct instance *instance, const char *name, const char *value,
  * symbolic link: the owner may be allowed to write the file, but not to replace
  * it in its directory. */
 static int
-overwrite(const char *path, const char *text, ssize_t size)
+overwrite_file(const char *path, const char *text, ssize_t size)
 {
 	int fd = small_file_open(path, O_WRONLY | O_NOFOLLOW);
 	int error = 0;
@@ -126,7 +226,7 @@ overwrite(const char *path, const char *text, ssize_t size)
 }
 
 static int
-replace(const struct instance *instance, const char *file, char *path,
+replace_conf(const struct instance *instance, const char *file, char *path,
     const char *text)
 {
 	char *name = strrchr(path, '/');
@@ -148,13 +248,14 @@ replace(const struct instance *instance, const char *file, char *path,
 	    small_file_write_like(path, name + 1, text, (size_t)size, &like);
 	*name = '/';
 	return error == -EACCES || error == -EPERM || error == -EROFS
-		   ? overwrite(path, text, size)
+		   ? overwrite_file(path, text, size)
 		   : error;
 }
 
 static bool
-change(const struct instance *instance, const char *name, const char *from,
-    const char *value, struct moment deadline, struct why *why)
+change_setting(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why)
 {
 	struct conf conf;
 	int fd, error = 0;
@@ -164,7 +265,7 @@ change(const struct instance *instance, const char *name, const char *from,
 		return false;
 	if (conf.size == 0)
 		return true;
-	if (!lock(instance, CONF, deadline, &fd, why))
+	if (!lock_conf(instance, CONF, deadline, &fd, why))
 		return false;
 	/* The previous holder of the lock may have changed the file: read it
 	 * again. */
@@ -173,7 +274,7 @@ change(const struct instance *instance, const char *name, const char *from,
 		return false;
 	}
 	if (conf.size > 0)
-		error = replace(instance, CONF, conf.path, conf.changed);
+		error = replace_conf(instance, CONF, conf.path, conf.changed);
 	close(fd);
 	if (error != 0)
 		why_set(
@@ -186,16 +287,16 @@ conf_change_from(const struct instance *instance, const char *name,
     const char *from, const char *value, struct moment deadline,
     struct why *why)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	bool done;
 
-	if (!owner_euid_take(instance, &guise)) {
+	if (!owner_euid_take(instance, &saved_ids)) {
 		why_set(why, "cannot become %s: %s", instance->owner,
 		    strerror(errno));
 		return false;
 	}
-	done = change(instance, name, from, value, deadline, why);
-	owner_euid_drop(&guise);
+	done = change_setting(instance, name, from, value, deadline, why);
+	owner_euid_drop(&saved_ids);
 	return done;
 }
 
@@ -207,8 +308,8 @@ conf_change(const struct instance *instance, const char *name,
 }
 
 static int
-exchange(const struct instance *instance, const char *file, const char *from,
-    const char *to)
+exchange_text(const struct instance *instance, const char *file,
+    const char *from, const char *to)
 {
 	char link[PATH_MAX + NAME_MAX], path[PATH_MAX];
 	size_t size = strlen(from) + 2;
@@ -224,24 +325,25 @@ exchange(const struct instance *instance, const char *file, const char *from,
 	if (!is_same)
 		return -EAGAIN;
 	snprintf(link, sizeof(link), "%s/%s", instance->datadir, file);
-	return realpath(link, path) == NULL ? -errno
-					    : replace(instance, file, path, to);
+	return realpath(link, path) == NULL
+		   ? -errno
+		   : replace_conf(instance, file, path, to);
 }
 
 int
 conf_change_file(const struct instance *instance, const char *file,
     const char *from, const char *to, struct moment deadline)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	int fd, error = -ENOLCK;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return -errno;
-	if (lock(instance, file, deadline, &fd, NULL)) {
-		error = exchange(instance, file, from, to);
+	if (lock_conf(instance, file, deadline, &fd, NULL)) {
+		error = exchange_text(instance, file, from, to);
 		close(fd);
 	}
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return error;
 }
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/conf_file.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <limits.h>
+#include <math.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,10 +13,229 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_line.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
+#include "lib/word_list.h"
+
+/*
+ * The parser for one line of postgresql.conf accepts and rejects the same lines
+ * as openGauss's own scanner. Pure.
+ */
+
+enum conf_line {
+	CONF_LINE_EMPTY, /* a blank line or a comment */
+	CONF_LINE_SETS,
+	CONF_LINE_TOO_LONG, /* for our buffers, not for the server */
+	CONF_LINE_REFUSED,  /* the server does not start with such a line */
+};
+
+#define DIGITS     "0123456789"
+#define HEX_DIGITS DIGITS "abcdefABCDEF"
+
+/* The server treats every byte outside of ASCII as a letter. */
+static bool
+is_letter(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
+	       (unsigned char)c >= 0x80;
+}
+
+static bool
+is_word_char(char c)
+{
+	return is_letter(c) || (c >= '0' && c <= '9');
+}
+
+static const char *
+skip_blanks(const char *p)
+{
+	return p + strspn(p, " \t\r");
+}
+
+static bool
+is_end(const char *p)
+{
+	p = skip_blanks(p);
+	return *p == '\0' || *p == '\n' || *p == '#';
+}
+
+static size_t
+span_word(const char *p)
+{
+	size_t n = 0;
+
+	while (is_letter(p[0]) && is_word_char(p[n]))
+		n++;
+	return n;
+}
+
+/* Returns the length of "word" or "word.word", or 0 for anything else. */
+static size_t
+span_name(const char *p, bool *ret_qualified)
+{
+	size_t n = span_word(p);
+	size_t more = n > 0 && p[n] == '.' ? span_word(p + n + 1) : 0;
+
+	*ret_qualified = more > 0;
+	return more > 0 ? n + 1 + more : n;
+}
+
+/* Returns the length of an unquoted value that begins with a letter. */
+static size_t
+span_bare(const char *p)
+{
+	size_t n = 0;
+
+	while (is_letter(p[0]) && p[n] != '\0' &&
+	       (is_word_char(p[n]) || strchr("-._:/", p[n]) != NULL))
+		n++;
+	return n;
+}
+
+static size_t
+span_unit(const char *p)
+{
+	size_t n = 0;
+
+	while ((p[n] >= 'a' && p[n] <= 'z') || (p[n] >= 'A' && p[n] <= 'Z'))
+		n++;
+	return n;
+}
+
+static size_t
+span_exponent(const char *p)
+{
+	size_t sign = p[0] != '\0' && (p[1] == '-' || p[1] == '+');
+	size_t digits =
+	    p[0] == 'e' || p[0] == 'E' ? strspn(p + 1 + sign, DIGITS) : 0;
+
+	return digits > 0 ? 1 + sign + digits : 0;
+}
+
+/* Returns the length of an integer or a fraction, with its unit. */
+static size_t
+span_number(const char *p)
+{
+	size_t sign = *p == '-' || *p == '+';
+	size_t digits = strspn(p + sign, DIGITS), n = sign + digits;
+
+	if (p[n] == '.') {
+		n++;
+		n += strspn(p + n, DIGITS);
+		n += span_exponent(p + n);
+	} else if (digits == 0)
+		return 0;
+	else if (digits == 1 && p[sign] == '0' && p[n] == 'x')
+		n += 1 + strspn(p + n + 1, HEX_DIGITS);
+	return n + span_unit(p + n);
+}
+
+/* Returns the character for a backslash sequence other than an octal one. */
+static char
+unescape(char c)
+{
+	static const char letters[] = "bfnrt", signs[] = "\b\f\n\r\t";
+	const char *at = strchr(letters, c);
+
+	return at == NULL ? c : signs[at - letters];
+}
+
+/* Parses what follows a backslash: up to three octal digits, or one
+ * character. */
+static const char *
+parse_escape(const char *p, char *ret_c)
+{
+	unsigned value = 0;
+	int n = 0;
+
+	for (; n < 3 && p[n] >= '0' && p[n] <= '7'; n++)
+		value = value * 8 + (unsigned)(p[n] - '0');
+	*ret_c = n > 0 ? (char)(unsigned char)value : unescape(*p);
+	return p + (n > 0 ? n : 1);
+}
+
+/*
+ * Parses a quoted value. p is the position after the opening quote; returns the
+ * position after the closing quote, or NULL without one. *ret_n is the value's
+ * length, which may exceed the buffer.
+ */
+static const char *
+parse_quoted(const char *p, char ret_value[CONF_VALUE_MAX], size_t *ret_n)
+{
+	size_t n = 0;
+
+	for (;;) {
+		char c = *p;
+
+		if (c == '\0' || c == '\n')
+			return NULL;
+		p++;
+		if (c == '\'' && *p != '\'')
+			break;
+		if (c == '\'')
+			p++;
+		else if (c == '\\') {
+			if (*p == '\0' || *p == '\n')
+				return NULL;
+			p = parse_escape(p, &c);
+		}
+		if (n < CONF_VALUE_MAX)
+			ret_value[n] = c;
+		n++;
+	}
+	*ret_n = n;
+	return p;
+}
+
+/* Parses an unquoted value. "word.word" is the name of a setting, not a
+ * value. */
+static const char *
+parse_bare(const char *p, char ret_value[CONF_VALUE_MAX], size_t *ret_n)
+{
+	bool is_qualified;
+	size_t n = is_letter(*p) ? span_bare(p) : span_number(p);
+
+	if (n == 0 || (span_name(p, &is_qualified) == n && is_qualified))
+		return NULL;
+	memcpy(ret_value, p, n < CONF_VALUE_MAX ? n : CONF_VALUE_MAX);
+	*ret_n = n;
+	return p + n;
+}
+
+/*
+ * Parses a line, with or without its newline. The returned name, value and end
+ * are defined only for CONF_LINE_SETS. *ret_end is the end of the value, after
+ * its closing quote.
+ */
+static enum conf_line
+conf_line_parse(const char *line, char ret_name[CONF_NAME_MAX],
+    char ret_value[CONF_VALUE_MAX], const char **ret_end)
+{
+	const char *name = skip_blanks(line), *p;
+	bool is_qualified;
+	size_t nname, n = 0;
+
+	if (is_end(name))
+		return CONF_LINE_EMPTY;
+	nname = span_name(name, &is_qualified);
+	if (nname == 0 || span_bare(name) != nname)
+		return CONF_LINE_REFUSED;
+	p = skip_blanks(name + nname);
+	if (*p == '=')
+		p = skip_blanks(p + 1);
+	p = *p == '\'' ? parse_quoted(p + 1, ret_value, &n)
+		       : parse_bare(p, ret_value, &n);
+	if (p == NULL || !is_end(p))
+		return CONF_LINE_REFUSED;
+	if (nname >= CONF_NAME_MAX || n >= CONF_VALUE_MAX)
+		return CONF_LINE_TOO_LONG;
+	memcpy(ret_name, name, nname);
+	ret_name[nname] = '\0';
+	ret_value[n] = '\0';
+	*ret_end = p;
+	return CONF_LINE_SETS;
+}
 
 #define NO_START ", and openGauss does not start with it"
 
@@ -37,8 +259,8 @@ conf_file_parse_line(const char *line, char ret_name[CONF_NAME_MAX],
 }
 
 static void
-take(struct conf_setting *settings, unsigned nsettings, const char *name,
-    const char *value)
+store_setting(struct conf_setting *settings, unsigned nsettings,
+    const char *name, const char *value)
 {
 	for (unsigned i = 0; i < nsettings; i++) {
 		if (strcasecmp(settings[i].name, name) != 0)
@@ -60,7 +282,7 @@ conf_file_take(
 	}
 	for (const char *line = text; line != NULL;) {
 		if (conf_file_parse_line(line, key, value))
-			take(settings, nsettings, key, value);
+			store_setting(settings, nsettings, key, value);
 		line = strchr(line, '\n');
 		line = line == NULL ? NULL : line + 1;
 	}
@@ -195,4 +417,158 @@ conf_file_port(const char *text, unsigned *ret_port)
 		return false;
 	*ret_port = (unsigned)port;
 	return true;
+}
+
+/* Ends the walk if files include each other. */
+#define FILES_MAX 32
+
+struct walk {
+	const struct instance *instance;
+	void (*visit)(const struct conf_entry *entry, void *context);
+	void *context;
+	unsigned nfiles;
+};
+
+/* Returns false unless the line includes a file. A relative path begins at the
+ * directory of the including file. */
+static bool
+find_included(const struct conf_entry *entry, char ret_path[PATH_MAX])
+{
+	int n = entry->value[0] == '/'
+		    ? 0
+		    : (int)(strrchr(entry->file, '/') + 1 - entry->file);
+
+	return (strcasecmp(entry->name, "include") == 0 ||
+		   strcasecmp(entry->name, "include_if_exists") == 0) &&
+	       snprintf(ret_path, PATH_MAX, "%.*s%s", n, entry->file,
+		   entry->value) < PATH_MAX;
+}
+
+static void
+walk_file(struct walk *walk, const char *path)
+{
+	char name[CONF_NAME_MAX] = "", value[CONF_VALUE_MAX] = "";
+	struct conf_entry entry = { path, 0, "", name, value };
+	char *text = malloc(CONF_FILE_MAX), *rest = text, included[PATH_MAX];
+
+	if (text == NULL || walk->nfiles++ >= FILES_MAX ||
+	    owner_file_read(walk->instance, path, text, CONF_FILE_MAX) < 0) {
+		walk->visit(&entry, walk->context);
+		rest = NULL;
+	}
+	while ((entry.line = strsep(&rest, "\n")) != NULL) {
+		const char *end;
+		enum conf_line kind =
+		    conf_line_parse(entry.line, name, value, &end);
+
+		entry.number++;
+		if (kind == CONF_LINE_EMPTY)
+			continue;
+		if (kind != CONF_LINE_SETS)
+			name[0] = value[0] = '\0';
+		walk->visit(&entry, walk->context);
+		if (find_included(&entry, included))
+			walk_file(walk, included);
+	}
+	free(text);
+}
+
+void
+conf_walk(const struct instance *instance,
+    void (*visit)(const struct conf_entry *entry, void *context), void *context)
+{
+	struct walk walk = { instance, visit, context, 0 };
+	char path[PATH_MAX + 32];
+
+	snprintf(path, sizeof(path), "%s/postgresql.conf", instance->datadir);
+	walk_file(&walk, path);
+}
+
+/* Sizes in bytes, times in milliseconds; only the ratio of two units is
+ * used. */
+static const struct unit {
+	const char *name;
+	double size;
+} units[] = {
+	{ "kB", 1024.0 },
+	{ "MB", 1024.0 * 1024 },
+	{ "GB", 1024.0 * 1024 * 1024 },
+	{ "TB", 1024.0 * 1024 * 1024 * 1024 },
+	{ "ms", 1.0 },
+	{ "s", 1000.0 },
+	{ "min", 60000.0 },
+	{ "h", 3600000.0 },
+	{ "d", 86400000.0 },
+};
+
+/* Parses a unit; pg_settings also has units with a factor, such as "8kB". */
+static bool
+read_unit(const char *text, double *ret_size)
+{
+	char *name;
+	double count = strtod(text, &name);
+
+	if (name == text)
+		count = 1;
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
+		if (strcasecmp(name, units[i].name) == 0) {
+			*ret_size = count * units[i].size;
+			return true;
+		}
+	return false;
+}
+
+/* Parses a number and converts it to the given unit. */
+static bool
+read_number(const char *text, const char *unit, double *ret_number)
+{
+	double size, base;
+	char *end;
+
+	*ret_number = strtod(text, &end);
+	if (end == text || !isfinite(*ret_number))
+		return false;
+	while (isspace((unsigned char)*end))
+		end++;
+	if (*end == '\0')
+		return true;
+	if (!read_unit(end, &size) || !read_unit(unit, &base))
+		return false;
+	*ret_number *= size / base;
+	return true;
+}
+
+bool
+setting_value_is_on(const char *text)
+{
+	return word_list_has_any_case("on true tru tr t yes ye y 1", text);
+}
+
+bool
+setting_value_is_off(const char *text)
+{
+	return word_list_has_any_case(
+	    "off of false fals fal fa f no n 0", text);
+}
+
+enum setting_change
+setting_value_compare(const char *text, const char *setting, const char *unit)
+{
+	double wanted, present;
+
+	if (strcasecmp(text, setting) == 0 || strcmp(text, "-1") == 0)
+		return SETTING_IS_SAME;
+	if (read_number(text, unit, &wanted) &&
+	    read_number(setting, unit, &present)) {
+		/* The server rounds values that have a unit to whole units, and
+		 * keeps fractions of others. */
+		if (fabs(wanted - present) < (unit[0] == '\0' ? 1e-9 : 1))
+			return SETTING_IS_SAME;
+		return wanted < present ? SETTING_IS_LOWERED
+					: SETTING_IS_CHANGED;
+	}
+	if ((setting_value_is_on(text) && setting_value_is_on(setting)) ||
+	    (setting_value_is_off(text) && setting_value_is_off(setting)))
+		return SETTING_IS_SAME;
+	return SETTING_IS_CHANGED;
 }

@@ -13,6 +13,9 @@
 
 #include <stdbool.h>
 
+struct instance;
+struct why;
+
 #define CONF_NAME_MAX  64
 #define CONF_VALUE_MAX 1024
 /* The postgresql.conf that openGauss ships has about 40 kB, most of it
@@ -20,9 +23,6 @@
 #define CONF_FILE_MAX (256 * 1024)
 /* The same limit for pg_hba.conf: about 10,000 rules. */
 #define CONF_FILE_HBA_MAX (1024 * 1024)
-
-struct instance;
-struct why;
 
 /* A setting to look up: the caller sets name, conf_file_take() the rest. */
 struct conf_setting {
@@ -69,5 +69,48 @@ bool conf_file_is_accepted(
 /* Parses a TCP port, 1 to 65535, digits only. Otherwise returns false and
  * leaves *ret_port unchanged. */
 bool conf_file_port(const char *text, unsigned *ret_port);
+
+/*
+ * conf_walk() reads postgresql.conf together with the files that it includes.
+ */
+
+struct conf_entry {
+	const char *file;
+	unsigned number;
+	const char *line; /* without its newline */
+	/* Both are "" if the line is not understood. */
+	const char *name, *value;
+};
+
+/* Calls visit for each line that is neither blank nor a comment, in the order
+ * in which the server reads them. A file that cannot be read is visited as an
+ * empty line with the number 0. */
+void conf_walk(const struct instance *instance,
+    void (*visit)(const struct conf_entry *entry, void *context),
+    void *context);
+
+/*
+ * The functions below interpret values of postgresql.conf, and check whether a
+ * running server uses them. Pure.
+ */
+
+/* Like the server, these accept any unambiguous prefix of a word. Both return
+ * false for an invalid value, and for "". */
+bool setting_value_is_on(const char *text);
+bool setting_value_is_off(const char *text);
+
+enum setting_change {
+	SETTING_IS_SAME,
+	SETTING_IS_LOWERED, /* the value in the file is lower */
+	SETTING_IS_CHANGED,
+};
+
+/*
+ * text is the value in the file, without quotes ("1GB", "yes"). setting and
+ * unit are those of pg_settings ("131072", "8kB"); unit is "" if there is none.
+ * -1 lets the server choose a value, so it counts as equal to any setting.
+ */
+enum setting_change setting_value_compare(
+    const char *text, const char *setting, const char *unit);
 
 #endif

@@ -4,6 +4,7 @@
 #include <ifaddrs.h>
 #include <netdb.h>
 #include <netinet/in.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +15,7 @@
 #define WORD_MAX        256
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
-struct word {
+struct token {
 	char text[WORD_MAX];
 	bool is_quoted; /* a quoted word is not a keyword */
 	bool has_more;  /* a comma follows */
@@ -23,7 +24,7 @@ struct word {
 /* A column of pg_hba.conf: a word, or several separated by commas. */
 struct field {
 	unsigned nwords;
-	struct word first;
+	struct token first;
 	bool has_wanted, has_all;
 };
 
@@ -42,56 +43,56 @@ is_end(char c)
 /* Returns false at the end of the line or at a comment, and does not move to
  * the next line. */
 static bool
-take_word(const char **at, struct word *ret_word)
+next_token(const char **at, struct token *ret_token)
 {
 	const char *p = *at;
 	bool inside = false, was_quote = false;
 	size_t n = 0;
 
-	*ret_word = (struct word){ 0 };
+	*ret_token = (struct token){ 0 };
 	while (is_blank(*p) || *p == ',')
 		p++;
-	ret_word->is_quoted = *p == '"';
+	ret_token->is_quoted = *p == '"';
 	for (; !is_end(*p) && (inside || !is_blank(*p)); p++) {
 		if (!inside && *p == '#')
 			break;
-		ret_word->has_more = !inside && *p == ',';
-		if (ret_word->has_more)
+		ret_token->has_more = !inside && *p == ',';
+		if (ret_token->has_more)
 			break;
 		if ((*p != '"' || was_quote) && n + 1 < WORD_MAX)
-			ret_word->text[n++] = *p;
+			ret_token->text[n++] = *p;
 		was_quote = inside && *p == '"' && !was_quote;
 		if (*p == '"')
 			inside = !inside;
 	}
-	ret_word->text[n] = '\0';
+	ret_token->text[n] = '\0';
 	if (*p == '#')
 		p += strcspn(p, "\n");
 	*at = p;
-	return n > 0 || ret_word->is_quoted;
+	return n > 0 || ret_token->is_quoted;
 }
 
 static bool
-is_keyword(const struct word *word, const char *keyword)
+is_keyword(const struct token *token, const char *keyword)
 {
-	return !word->is_quoted && strcmp(word->text, keyword) == 0;
+	return !token->is_quoted && strcmp(token->text, keyword) == 0;
 }
 
 /* Returns false at the end of the line. */
 static bool
-take_field(const char **at, const char *wanted, struct field *ret_field)
+next_field(const char **at, const char *wanted, struct field *ret_field)
 {
-	struct word word;
+	struct token token;
 
 	*ret_field = (struct field){ 0 };
 	do {
-		if (!take_word(at, &word))
+		if (!next_token(at, &token))
 			break;
 		if (ret_field->nwords++ == 0)
-			ret_field->first = word;
-		ret_field->has_all |= is_keyword(&word, "all");
-		ret_field->has_wanted |= strcmp(word.text, wanted) == 0;
-	} while (word.has_more);
+			ret_field->first = token;
+		ret_field->has_all |= is_keyword(&token, "all");
+		ret_field->has_wanted |= strcmp(token.text, wanted) == 0;
+	} while (token.has_more);
 	return ret_field->nwords > 0;
 }
 
@@ -122,7 +123,7 @@ bytes_of(const struct sockaddr *from)
 
 /* Parses an address as the server does: 0 is 0.0.0.0, and 10.1 is 10.0.0.1. */
 static struct address
-parse(const char *text)
+parse_ip(const char *text)
 {
 	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST,
 		.ai_socktype = SOCK_STREAM };
@@ -205,7 +206,7 @@ count_bits(const struct address *mask)
 unsigned
 hba_local_prefix(const char *address)
 {
-	struct address host = parse(address);
+	struct address host = parse_ip(address);
 	struct ifaddrs *found = NULL;
 	unsigned longest = 0;
 
@@ -226,7 +227,7 @@ hba_local_prefix(const char *address)
 
 struct line {
 	bool is_for_them, is_for_user, needs_tls;
-	struct word from;         /* the address column; "" for a local line */
+	struct token from;        /* the address column; "" for a local line */
 	struct address net, mask; /* empty unless it is an IP address */
 	char method[WORD_MAX];
 	bool forbids_tls;
@@ -239,11 +240,11 @@ static const char *
 parse_address(
     const char **at, const char *host, struct line *line, bool *ret_matches)
 {
-	struct address ours = parse(host), net, mask;
+	struct address ours = parse_ip(host), net, mask;
 	struct field field;
 	char *slash;
 
-	if (!take_field(at, "", &field) || field.nwords > 1)
+	if (!next_field(at, "", &field) || field.nwords > 1)
 		return "it has no address, or several";
 	line->from = field.first;
 	*ret_matches = is_keyword(&field.first, "all");
@@ -258,13 +259,13 @@ parse_address(
 	slash = strchr(field.first.text, '/');
 	if (slash != NULL)
 		*slash = '\0';
-	net = parse(field.first.text);
+	net = parse_ip(field.first.text);
 	if (net.nbytes == 0)
 		return slash == NULL ? "" : "a name has no network mask";
 	if (slash != NULL)
 		mask = mask_of(slash + 1, net.nbytes);
-	else if (take_field(at, "", &field))
-		mask = parse(field.first.text);
+	else if (next_field(at, "", &field))
+		mask = parse_ip(field.first.text);
 	else
 		return "its address has no network mask";
 	if (mask.nbytes != net.nbytes)
@@ -302,9 +303,9 @@ parse_rest(const char **at, const char *type, const char *user,
 	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
 		return "it begins with neither local nor host";
 	line->databases = *at;
-	(void)take_field(at, "postgres", &databases);
+	(void)next_field(at, "postgres", &databases);
 	line->users = *at;
-	if (!take_field(at, user, &users))
+	if (!next_field(at, user, &users))
 		return "it has no database, or no user";
 	if (strcmp(type, "local") != 0) {
 		error = parse_address(at, host, line, &is_from_there);
@@ -312,7 +313,7 @@ parse_rest(const char **at, const char *type, const char *user,
 			return error;
 	}
 	line->method_at = *at + strspn(*at, " \t,");
-	if (!take_field(at, "", &method) || method.nwords > 1 ||
+	if (!next_field(at, "", &method) || method.nwords > 1 ||
 	    !is_method(method.first.text))
 		return "openGauss has no such method";
 	line->is_for_user = users.has_all || users.has_wanted;
@@ -334,7 +335,7 @@ parse_line(
 	const char *error = "";
 
 	*ret_line = (struct line){ 0 };
-	if (take_field(at, "", &type))
+	if (next_field(at, "", &type))
 		error = parse_rest(at, type.first.text, user, host, ret_line);
 	*at += strcspn(*at, "\n");
 	*at += **at == '\n';
@@ -388,7 +389,7 @@ is_only_from(const struct line *line, const char *hosts)
 			return false;
 	strcpy(host, "::1");
 	for (;; hosts += n) {
-		struct address one = parse(host);
+		struct address one = parse_ip(host);
 
 		if (is_within(&one, net, mask))
 			return true;
@@ -509,33 +510,33 @@ hba_method(const char *rule, struct why *why)
 
 /* The keyword "all" does not include replication connections. */
 static bool
-column_includes(const char *column, const struct word *word)
+column_includes(const char *column, const struct token *token)
 {
 	struct field field;
 
-	(void)take_field(&column, word->text, &field);
-	if (is_keyword(word, "all"))
+	(void)next_field(&column, token->text, &field);
+	if (is_keyword(token, "all"))
 		return field.has_all;
 	return field.has_wanted ||
-	       (field.has_all && !is_keyword(word, "replication"));
+	       (field.has_all && !is_keyword(token, "replication"));
 }
 
 /* Counts the words of inner that outer includes, or those that it does not. */
 static unsigned
-count_words(const char *outer, const char *inner, bool is_included)
+count_tokens(const char *outer, const char *inner, bool is_included)
 {
-	struct word word = { .has_more = true };
+	struct token token = { .has_more = true };
 	unsigned n = 0;
 
-	while (word.has_more && take_word(&inner, &word))
-		n += column_includes(outer, &word) == is_included;
+	while (token.has_more && next_token(&inner, &token))
+		n += column_includes(outer, &token) == is_included;
 	return n;
 }
 
 static bool
 columns_overlap(const char *a, const char *b)
 {
-	return count_words(a, b, true) + count_words(b, a, true) > 0;
+	return count_tokens(a, b, true) + count_tokens(b, a, true) > 0;
 }
 
 static bool
@@ -563,8 +564,8 @@ hba_covers(const char *outer, const char *inner)
 
 	return parse_rule(outer, &a) && parse_rule(inner, &b) &&
 	       type_covers(&a, &b) && address_covers(&a, &b) &&
-	       count_words(a.databases, b.databases, false) == 0 &&
-	       count_words(a.users, b.users, false) == 0;
+	       count_tokens(a.databases, b.databases, false) == 0 &&
+	       count_tokens(a.users, b.users, false) == 0;
 }
 
 bool
@@ -578,4 +579,188 @@ hba_overlaps(const char *one, const char *other)
 		   address_covers(&a, &b) || address_covers(&b, &a)) &&
 	       columns_overlap(a.databases, b.databases) &&
 	       columns_overlap(a.users, b.users);
+}
+
+#define LINE_MAX_BYTES 1024
+#define BLANKS         " \t"
+
+struct output {
+	char *text;
+	size_t size, n;
+	bool ok, is_new;
+};
+
+static void
+append_text(struct output *out, const char *text, size_t n)
+{
+	if (out->size - out->n <= n)
+		out->ok = false;
+	if (!out->ok)
+		return;
+	memcpy(out->text + out->n, text, n);
+	out->n += n;
+	out->text[out->n] = '\0';
+}
+
+/* Returns the address in the line, where it is a whole word or is followed by a
+ * mask such as "/32". Returns NULL if it is missing or in a comment. */
+static const char *
+find_address(const char *line, size_t n, const char *address)
+{
+	size_t length = strlen(address);
+
+	for (size_t at = 0; at + length <= n && line[at] != '#'; at++) {
+		const char *behind = line + at + length;
+
+		if ((at == 0 || strchr(BLANKS, line[at - 1]) != NULL) &&
+		    strncmp(line + at, address, length) == 0 &&
+		    (at + length == n || strchr("/\r" BLANKS, *behind) != NULL))
+			return line + at;
+	}
+	return NULL;
+}
+
+/* Copies the line with every occurrence of the address replaced. Returns "" if
+ * the line does not have the address, or is too long for a rule. */
+static void
+translate_rule(const char *line, size_t n, const char *from, const char *to,
+    char ret_line[LINE_MAX_BYTES])
+{
+	struct output out = { ret_line, LINE_MAX_BYTES, 0, true, false };
+	const char *at;
+
+	while ((at = find_address(line, n, from)) != NULL) {
+		size_t before = (size_t)(at - line);
+
+		append_text(&out, line, before);
+		append_text(&out, to, strlen(to));
+		out.is_new = true;
+		line = at + strlen(from);
+		n -= before + strlen(from);
+	}
+	append_text(&out, line, n);
+	if (!out.ok || !out.is_new)
+		ret_line[0] = '\0';
+}
+
+ssize_t
+hba_address_add(const char *text, const char *from, const char *to,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char line[LINE_MAX_BYTES];
+
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+		size_t whole = n + (text[n] == '\n');
+
+		append_text(&out, text, whole);
+		translate_rule(text, n, from, to, line);
+		if (line[0] != '\0' && strstr(text + n, line) == NULL &&
+		    strstr(ret_text, line) == NULL) {
+			if (text[n] != '\n')
+				append_text(&out, "\n", 1);
+			append_text(&out, line, strlen(line));
+			append_text(&out, "\n", 1);
+			out.is_new = true;
+		}
+		text += whole;
+	}
+	if (!out.ok)
+		return -1;
+	return out.is_new ? (ssize_t)out.n : 0;
+}
+
+/* Writes the words of a rule, each followed by a blank. Returns "" for a
+ * comment, a blank line, or a line that is too long. */
+static void
+simplify_rule(const char *line, size_t n, char ret_rule[LINE_MAX_BYTES])
+{
+	struct output out = { ret_rule, LINE_MAX_BYTES, 0, true, false };
+	const char *end = line + n;
+
+	ret_rule[0] = '\0';
+	while (line < end) {
+		size_t length = 0;
+
+		while (line + length < end &&
+		       strchr("\r" BLANKS, line[length]) == NULL)
+			length++;
+		if (line[0] == '#')
+			break;
+		if (length > 0) {
+			append_text(&out, line, length);
+			append_text(&out, " ", 1);
+		}
+		line += length + 1;
+	}
+	if (!out.ok)
+		ret_rule[0] = '\0';
+}
+
+static void
+write_rule(const char *user, const char *address, char ret_rule[LINE_MAX_BYTES])
+{
+	snprintf(ret_rule, LINE_MAX_BYTES, "host all %s %s/%s trust ", user,
+	    address, strchr(address, ':') != NULL ? "128" : "32");
+}
+
+static bool
+is_for_tcp(const char *rule)
+{
+	return strncmp(rule, "host", strlen("host")) == 0;
+}
+
+ssize_t
+hba_address_trust(const char *text, const char *user, const char *address,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char wanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
+	const char *place = NULL, *line = text;
+
+	write_rule(user, address, wanted);
+	while (*line != '\0') {
+		size_t n = strcspn(line, "\n");
+
+		simplify_rule(line, n, rule);
+		if (strcmp(rule, wanted) == 0)
+			return 0;
+		if (place == NULL && is_for_tcp(rule))
+			place = line;
+		line += n + (line[n] == '\n');
+	}
+	if (place == NULL)
+		place = line;
+	append_text(&out, text, (size_t)(place - text));
+	if (place > text && place[-1] != '\n')
+		append_text(&out, "\n", 1);
+	append_text(&out, wanted, strlen(wanted) - 1);
+	append_text(&out, "\n", 1);
+	append_text(&out, place, strlen(place));
+	return out.ok ? (ssize_t)out.n : -1;
+}
+
+ssize_t
+hba_address_distrust(const char *text, const char *user, const char *address,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char unwanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
+
+	write_rule(user, address, unwanted);
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+		size_t whole = n + (text[n] == '\n');
+
+		simplify_rule(text, n, rule);
+		if (strcmp(rule, unwanted) == 0)
+			out.is_new = true;
+		else
+			append_text(&out, text, whole);
+		text += whole;
+	}
+	if (!out.ok)
+		return -1;
+	return out.is_new ? (ssize_t)out.n : 0;
 }

@@ -3,17 +3,470 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/kept_directory.h"
-#include "gauss/files/kept_settings.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "lib/why.h"
+
+#define COPY_SUFFIX                                                            \
+	".before-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]"
+#define COPY_SUFFIX_LENGTH (sizeof(".before-20260131-235959") - 1)
+/* Where openGauss puts a tablespace with RELATIVE LOCATION. */
+#define LOCATIONS "/pg_location/"
+#define NEW_LINK  "gaussha-link"
+
+struct tablespaces {
+	unsigned n, noutside;
+};
+
+void
+kept_directory_name(
+    const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX])
+{
+	time_t when = time_s;
+	char stamp[20] = "";
+	struct tm tm;
+
+	if (gmtime_r(&when, &tm) != NULL)
+		(void)strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", &tm);
+	snprintf(
+	    ret_path, KEPT_DIRECTORY_MAX, "%s.before-%s", directory, stamp);
+}
+
+bool
+kept_directory_is_copy(const char *path)
+{
+	return fnmatch("*" COPY_SUFFIX, path, 0) == 0;
+}
+
+size_t
+kept_directory_origin_length(const char *path)
+{
+	return strlen(path) -
+	       (kept_directory_is_copy(path) ? COPY_SUFFIX_LENGTH : 0);
+}
+
+/* Returns the length of the parent's path, with its final slash. */
+static size_t
+parent_length(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return slash == NULL ? 0 : (size_t)(slash - path) + 1;
+}
+
+bool
+kept_directory_is_beside(const char *a, const char *b)
+{
+	size_t n = parent_length(a);
+
+	return n == parent_length(b) && strncmp(a, b, n) == 0;
+}
+
+/* A link without a target may lead to a disk that is not mounted. A disk that
+ * is mounted inside would be the new directory's after a reboot. */
+static bool
+leads_outside(const char *directory, const char *name)
+{
+	char path[2 * PATH_MAX], target[PATH_MAX];
+	size_t n = strlen(directory);
+	struct stat st, own;
+
+	snprintf(path, sizeof(path), "%s/%s", directory, name);
+	if (lstat(path, &st) != 0)
+		return errno != ENOENT;
+	return realpath(path, target) == NULL ||
+	       strncmp(target, directory, n) != 0 || target[n] != '/' ||
+	       stat(target, &st) != 0 || stat(directory, &own) != 0 ||
+	       (S_ISDIR(st.st_mode) && st.st_dev != own.st_dev);
+}
+
+static struct tablespaces
+count_tablespaces(const char *directory)
+{
+	struct tablespaces found = { 0 };
+	const struct dirent *entry;
+	char path[PATH_MAX + 16];
+	DIR *links;
+
+	snprintf(path, sizeof(path), "%s/pg_tblspc", directory);
+	links = opendir(path);
+	if (links == NULL)
+		return found;
+	while ((entry = readdir(links)) != NULL) {
+		if (entry->d_name[0] == '.')
+			continue;
+		snprintf(path, sizeof(path), "pg_tblspc/%s", entry->d_name);
+		found.n++;
+		found.noutside += leads_outside(directory, path);
+	}
+	closedir(links);
+	return found;
+}
+
+static bool
+is_mount_point(const char *directory)
+{
+	char path[PATH_MAX + 16];
+	struct stat own, parent;
+
+	snprintf(path, sizeof(path), "%s/..", directory);
+	return stat(directory, &own) == 0 && stat(path, &parent) == 0 &&
+	       own.st_dev != parent.st_dev;
+}
+
+/* The directory itself is missing between the two renames of a restore. */
+static bool
+may_rename(const char *directory)
+{
+	char parent[PATH_MAX];
+
+	snprintf(parent, sizeof(parent), "%.*s", (int)parent_length(directory),
+	    directory);
+	return faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0;
+}
+
+static const char *
+find_outside_part(const char *directory)
+{
+	if (leads_outside(directory, "pg_xlog"))
+		return "has its WAL in another directory";
+	if (count_tablespaces(directory).noutside > 0)
+		return "has a tablespace in another directory";
+	return NULL;
+}
+
+static const char *
+find_obstacle(const char *directory)
+{
+	if (is_mount_point(directory))
+		return "is a mount point";
+	if (!may_rename(directory))
+		return "is in a directory that its owner may not change";
+	return find_outside_part(directory);
+}
+
+static bool
+finds_nothing(const struct instance *instance,
+    const char *(*find)(const char *directory), struct why *why)
+{
+	const char *found = "cannot be read with its owner's rights";
+	struct owner_euid saved_ids;
+
+	if (owner_euid_take(instance, &saved_ids)) {
+		found = find(instance->datadir);
+		owner_euid_drop(&saved_ids);
+	}
+	if (found != NULL)
+		why_set(why, "%.300s %s", instance->datadir, found);
+	return found == NULL;
+}
+
+bool
+kept_directory_can_move(const struct instance *instance, struct why *why)
+{
+	return finds_nothing(instance, find_obstacle, why);
+}
+
+bool
+kept_directory_is_whole(const struct instance *instance, struct why *why)
+{
+	return finds_nothing(instance, find_outside_part, why);
+}
+
+bool
+kept_directory_has_tablespaces(const struct instance *instance)
+{
+	struct owner_euid saved_ids;
+	bool has_any;
+
+	if (!owner_euid_take(instance, &saved_ids))
+		return true;
+	has_any = count_tablespaces(instance->datadir).n > 0;
+	owner_euid_drop(&saved_ids);
+	return has_any;
+}
+
+/* Returns the part of a link's target that follows the data directory, as it
+ * was named when the link was made, or NULL. */
+static const char *
+inner_part(const char *directory, const char *target)
+{
+	const size_t n = kept_directory_origin_length(directory);
+
+	if (strncmp(target, directory, n) != 0)
+		return strstr(target, LOCATIONS);
+	if (target[n] == '/')
+		return target + n;
+	if (fnmatch(COPY_SUFFIX "/*", target + n, 0) == 0)
+		return target + n + COPY_SUFFIX_LENGTH;
+	return strstr(target + n, LOCATIONS);
+}
+
+/* The new link is made outside of pg_tblspc, where the server expects only
+ * tablespaces. Returns 0 or -errno. */
+static int
+relink_tablespace(const char *directory, int parent_fd, const char *name)
+{
+	char target[PATH_MAX], wanted[2 * PATH_MAX], made[PATH_MAX + 16];
+	ssize_t n = readlinkat(parent_fd, name, target, sizeof(target) - 1);
+	const char *inner;
+	struct stat st;
+
+	if (n < 0)
+		return errno == EINVAL || errno == ENOENT ? 0 : -errno;
+	target[n] = '\0';
+	inner = target[0] == '/' ? inner_part(directory, target) : NULL;
+	if (inner == NULL)
+		return 0;
+	snprintf(wanted, sizeof(wanted), "%s%s", directory, inner);
+	if (strcmp(wanted, target) == 0 || stat(wanted, &st) != 0)
+		return 0;
+	snprintf(made, sizeof(made), "%s/" NEW_LINK, directory);
+	(void)unlink(made);
+	return symlink(wanted, made) == 0 &&
+		       renameat(AT_FDCWD, made, parent_fd, name) == 0 &&
+		       fsync(parent_fd) == 0
+		   ? 0
+		   : -errno;
+}
+
+static int
+relink_tablespaces(const char *directory)
+{
+	const struct dirent *entry;
+	char path[PATH_MAX + 16];
+	int error = 0;
+	DIR *links;
+
+	snprintf(path, sizeof(path), "%s/pg_tblspc", directory);
+	links = opendir(path);
+	if (links == NULL)
+		return errno == ENOENT ? 0 : -errno;
+	while (error == 0 && (entry = readdir(links)) != NULL)
+		error =
+		    relink_tablespace(directory, dirfd(links), entry->d_name);
+	closedir(links);
+	return error;
+}
+
+static int
+relink_all(const char *directory)
+{
+	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC), error;
+
+	if (fd < 0)
+		return -errno;
+	error = relink_tablespace(directory, fd, "pg_xlog");
+	close(fd);
+	return error != 0 ? error : relink_tablespaces(directory);
+}
+
+bool
+kept_directory_relink(const struct instance *instance, struct why *why)
+{
+	struct owner_euid saved_ids;
+	int error = -EPERM;
+
+	if (owner_euid_take(instance, &saved_ids)) {
+		error = relink_all(instance->datadir);
+		owner_euid_drop(&saved_ids);
+	}
+	if (error != 0)
+		why_set(why,
+		    "the tablespaces of %.300s cannot be linked to it: %s",
+		    instance->datadir, strerror(-error));
+	return error == 0;
+}
+
+/* Returns 0 or -errno. */
+static int
+rename_in(const char *parent, const char *from, const char *to)
+{
+	int fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC), error = 0;
+
+	if (fd < 0)
+		return -errno;
+	if (renameat(fd, from, fd, to) != 0 || fsync(fd) != 0)
+		error = -errno;
+	close(fd);
+	return error;
+}
+
+static int
+move_directory(const struct instance *instance, const char *to)
+{
+	const char *from = instance->datadir;
+	size_t n = parent_length(from);
+	struct owner_euid saved_ids;
+	char parent[PATH_MAX];
+	int error;
+
+	if (n == 0 || !kept_directory_is_beside(from, to))
+		return -EXDEV;
+	snprintf(parent, sizeof(parent), "%.*s", n > 1 ? (int)n - 1 : 1, from);
+	if (!owner_euid_take(instance, &saved_ids))
+		return -errno;
+	error = rename_in(parent, from + n, to + n);
+	owner_euid_drop(&saved_ids);
+	return error;
+}
+
+bool
+kept_directory_move(
+    const struct instance *instance, const char *to, struct why *why)
+{
+	int error = move_directory(instance, to);
+
+	if (error != 0)
+		why_set(why, "%.200s cannot be renamed to %.200s: %s",
+		    instance->datadir, to, strerror(-error));
+	return error == 0;
+}
+
+#define DISABLED "#not in a kept copy# "
+#define ADDED    " # only in a kept copy\n"
+
+#define NAME_LETTERS                                                           \
+	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_."
+
+/* Their defaults are harmless, and not every version knows all of them. */
+static const char *const disabled[] = { "*replconninfo*", "archive_*",
+	"synchronous_standby_names", "*_directory", "hba_file", "ident_file",
+	"external_pid_file", "*listen_addresses", "local_bind_address",
+	"*_port", "port", "enable_dolphin_proto", "enable_thread_pool",
+	"enable_huge_pages", "enable_alarm", "ssl" };
+
+/* openGauss must listen on some address, and admits a replication client from
+ * there whatever pg_hba.conf says: max_wal_senders prevents that. */
+static const char *const added[] = { "listen_addresses = '127.0.0.1'",
+	"local_bind_address = '127.0.0.1'", "max_wal_senders = 0",
+	"archive_mode = off", "synchronous_standby_names = ''",
+	"default_transaction_read_only = on", "autovacuum = off",
+	"job_queue_processes = 0", "audit_enabled = off",
+	"logging_collector = off", "log_destination = 'stderr'",
+	"shared_buffers = 256MB" };
+
+struct output {
+	char *text;
+	size_t n, size; /* n may exceed size */
+};
+
+static void
+put_bytes(struct output *out, const char *text, size_t n)
+{
+	if (out->n + n < out->size) {
+		memcpy(out->text + out->n, text, n);
+		out->text[out->n + n] = '\0';
+	}
+	out->n += n;
+}
+
+static void
+put_text(struct output *out, const char *text)
+{
+	put_bytes(out, text, strlen(text));
+}
+
+static bool
+must_disable(const char *line)
+{
+	char name[64];
+
+	line += strspn(line, " \t");
+	snprintf(
+	    name, sizeof(name), "%.*s", (int)strspn(line, NAME_LETTERS), line);
+	for (size_t i = 0; i < sizeof(disabled) / sizeof(disabled[0]); i++)
+		if (fnmatch(disabled[i], name, FNM_CASEFOLD) == 0)
+			return true;
+	return false;
+}
+
+/* Copies the lines as they were before any isolation, or disables them. */
+static void
+put_lines(struct output *out, const char *text, bool disables)
+{
+	const size_t nadded = strlen(ADDED), ndisabled = strlen(DISABLED);
+
+	while (*text != '\0') {
+		const char *line = text, *end = strchrnul(text, '\n');
+
+		text = *end == '\0' ? end : end + 1;
+		if ((size_t)(text - line) >= nadded &&
+		    strncmp(text - nadded, ADDED, nadded) == 0)
+			continue;
+		if (strncmp(line, DISABLED, ndisabled) == 0)
+			line += ndisabled;
+		if (disables && must_disable(line))
+			put_text(out, DISABLED);
+		put_bytes(out, line, (size_t)(end - line));
+		put_text(out, "\n");
+	}
+}
+
+static void
+put_path(struct output *out, const char *name, const char *directory,
+    const char *file)
+{
+	put_text(out, name);
+	put_text(out, " = '");
+	for (const char *at = directory; *at != '\0'; at++) {
+		if (*at == '\'' || *at == '\\')
+			put_bytes(out, at, 1);
+		put_bytes(out, at, 1);
+	}
+	put_text(out, file);
+	put_text(out, "'" ADDED);
+}
+
+bool
+kept_settings_isolate(const char *text, const struct kept_settings *copy,
+    char *ret_text, size_t size)
+{
+	struct output out = { .size = size };
+	char port[32];
+
+	out.text = ret_text;
+	put_lines(&out, text, true);
+	snprintf(port, sizeof(port), "port = %d", KEPT_SETTINGS_PORT);
+	put_text(&out, port);
+	put_text(&out, ADDED);
+	put_path(&out, "unix_socket_directory", copy->directory, "");
+	put_path(&out, "hba_file", copy->directory, "/" KEPT_SETTINGS_HBA);
+	for (size_t i = 0; i < sizeof(added) / sizeof(added[0]); i++) {
+		put_text(&out, added[i]);
+		put_text(&out, ADDED);
+	}
+	if (copy->has_workers)
+		put_text(&out, KEPT_SETTINGS_WORKERS " = 0" ADDED);
+	return out.n < size;
+}
+
+bool
+kept_settings_undo(const char *text, char *ret_text, size_t size)
+{
+	struct output out = { .text = ret_text, .size = size };
+
+	ret_text[0] = '\0';
+	put_lines(&out, text, false);
+	return out.n < size;
+}
+
+static bool
+kept_settings_are_isolated(const char *text)
+{
+	return strstr(text, ADDED) != NULL;
+}
 
 #define CONF "postgresql.conf"
 /* The socket is in the copy, which only its owner can enter. */
@@ -23,7 +476,7 @@ static char text[CONF_FILE_MAX], changed[CONF_FILE_MAX];
 
 /* result: of a function of owner_file.h */
 static bool
-check(const struct instance *instance, const char *name, ssize_t result,
+check_result(const struct instance *instance, const char *name, ssize_t result,
     struct why *why)
 {
 	if (result < 0)
@@ -35,14 +488,14 @@ check(const struct instance *instance, const char *name, ssize_t result,
 static bool
 read_conf(const struct instance *instance, struct why *why)
 {
-	return check(instance, CONF,
+	return check_result(instance, CONF,
 	    owner_file_read(instance, CONF, text, sizeof(text)), why);
 }
 
 static bool
 write_conf(const struct instance *instance, struct why *why)
 {
-	return check(instance, CONF,
+	return check_result(instance, CONF,
 	    owner_file_write(instance, CONF, changed, strlen(changed)), why);
 }
 
@@ -68,7 +521,7 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	if (!read_conf(copy, why))
 		return false;
 	if (!kept_settings_isolate(text, &settings, changed, sizeof(changed)))
-		return check(copy, CONF, -EFBIG, why);
+		return check_result(copy, CONF, -EFBIG, why);
 	if (strcmp(text, changed) == 0)
 		return true;
 	if (process_runs_server(copy)) {
@@ -80,9 +533,9 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
 	       /* Another server may have that pid by now. */
-	       check(copy, "postmaster.pid",
+	       check_result(copy, "postmaster.pid",
 		   owner_file_remove(copy, "postmaster.pid"), why) &&
-	       check(copy, KEPT_SETTINGS_HBA,
+	       check_result(copy, KEPT_SETTINGS_HBA,
 		   owner_file_write(
 		       copy, KEPT_SETTINGS_HBA, HBA_RULES, strlen(HBA_RULES)),
 		   why) &&
@@ -92,15 +545,15 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 static DIR *
 open_parent(const struct instance *instance, int nparent)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	char path[PATH_MAX];
 	DIR *parent;
 
 	snprintf(path, sizeof(path), "%.*s", nparent, instance->datadir);
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return NULL;
 	parent = opendir(path);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return parent;
 }
 
@@ -144,9 +597,9 @@ kept_copy_release(const struct instance *instance, struct why *why)
 	if (!kept_copy_is_isolated(instance))
 		return true;
 	if (!kept_settings_undo(text, changed, sizeof(changed)))
-		return check(instance, CONF, -EFBIG, why);
+		return check_result(instance, CONF, -EFBIG, why);
 	return write_conf(instance, why) &&
-	       check(instance, KEPT_SETTINGS_HBA,
+	       check_result(instance, KEPT_SETTINGS_HBA,
 		   owner_file_remove(instance, KEPT_SETTINGS_HBA), why);
 }
 

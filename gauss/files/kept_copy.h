@@ -11,10 +11,84 @@
 #ifndef GAUSS_FILES_KEPT_COPY_H
 #define GAUSS_FILES_KEPT_COPY_H
 
+#include <limits.h>
 #include <stdbool.h>
+#include <stddef.h>
 
 struct instance;
 struct why;
+
+/*
+ * Data directories are renamed to keep data that is replaced. No server may run
+ * in them. kept_copy_isolate() makes the result harmless.
+ */
+
+#define KEPT_DIRECTORY_MAX (PATH_MAX + 32)
+
+/* Returns "DIRECTORY.before-20260131-235959", for a restore at this time, in
+ * UTC. */
+void kept_directory_name(
+    const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX]);
+
+/* Returns true for such a name. Pure, as is the next function. */
+bool kept_directory_is_copy(const char *path);
+
+/* Returns the length of DIRECTORY in such a name, or of any other path. */
+size_t kept_directory_origin_length(const char *path);
+
+/* Returns true if both paths have the same parent directory. Pure. */
+bool kept_directory_is_beside(const char *a, const char *b);
+
+/* Returns false and sets *why if renaming the directory would not move all of
+ * the database: it is a mount point, or its WAL or a tablespace is elsewhere.
+ * Also if the owner may not rename it. */
+bool kept_directory_can_move(const struct instance *instance, struct why *why);
+
+/* Returns false and sets *why if its WAL or a tablespace is elsewhere. */
+bool kept_directory_is_whole(const struct instance *instance, struct why *why);
+
+bool kept_directory_has_tablespaces(const struct instance *instance);
+
+/* openGauss links a tablespace by an absolute path, even inside the data
+ * directory. Corrects these links after the directory was renamed. */
+bool kept_directory_relink(const struct instance *instance, struct why *why);
+
+/* Renames the directory within its parent, with the owner's rights.
+ * The change is on disk when this returns true. */
+bool kept_directory_move(
+    const struct instance *instance, const char *to, struct why *why);
+
+/* The name of the node attribute that has the path of the node's kept data, or
+ * that path after KEPT_DIRECTORY_NOT if the data was overwritten. */
+#define KEPT_DIRECTORY_ATTRIBUTE "%.200s-kept"
+#define KEPT_DIRECTORY_NOT       "not:"
+
+/*
+ * The functions below rewrite the postgresql.conf of a kept copy. Pure.
+ *
+ * Settings that name other servers or the running node's files become comments,
+ * and others are appended. Both kinds of line are marked, so that the change
+ * can be undone.
+ */
+
+#define KEPT_SETTINGS_PORT 25400
+/* The copy's pg_hba.conf, which admits only clients at the socket. */
+#define KEPT_SETTINGS_HBA "gaussha-copy.hba"
+/* A subscription would consume the changes that the running database needs.
+ * openGauss before 3.0 does not know this setting. */
+#define KEPT_SETTINGS_WORKERS "max_logical_replication_workers"
+
+struct kept_settings {
+	const char *directory;
+	bool has_workers; /* the server knows KEPT_SETTINGS_WORKERS */
+};
+
+/* The text may be isolated already, also for another directory. Both functions
+ * return false if the result does not fit. */
+bool kept_settings_isolate(const char *text, const struct kept_settings *copy,
+    char *ret_text, size_t size);
+
+bool kept_settings_undo(const char *text, char *ret_text, size_t size);
 
 /* Fails if a server runs in the copy. */
 bool kept_copy_isolate(const struct instance *copy, struct why *why);

@@ -24,7 +24,7 @@ static const char *const files[] = { "postgresql.conf", "pg_hba.conf" };
 /* Copies the rest of the line after "KEY "; returns false if there is no such
  * line. */
 static bool
-find(const char *text, const char *key, char *ret_value, size_t size)
+find_value(const char *text, const char *key, char *ret_value, size_t size)
 {
 	size_t length = strlen(key), n;
 
@@ -67,15 +67,16 @@ parse_file_system(const char *value, struct file_system *ret_file_system)
 
 /* Parses the lines that both kinds of records have. */
 static bool
-parse_place(const char *text, struct last_run *last)
+parse_location(const char *text, struct last_run *last)
 {
 	char value[64];
 
-	return find(text, "datadir", last->datadir, sizeof(last->datadir)) &&
-	       find(text, "directory", last->directory,
+	return find_value(
+		   text, "datadir", last->datadir, sizeof(last->datadir)) &&
+	       find_value(text, "directory", last->directory,
 		   sizeof(last->directory)) &&
 	       last->directory[0] == '/' &&
-	       find(text, "owner", value, sizeof(value)) &&
+	       find_value(text, "owner", value, sizeof(value)) &&
 	       parse_owner(value, last);
 }
 
@@ -85,21 +86,22 @@ last_run_parse(const char *text, struct last_run *ret_last)
 	char value[PATH_MAX + 64];
 	struct last_run last = { .uid = 0 };
 
-	if (!parse_place(text, &last) ||
-	    !find(text, "file-system", value, sizeof(value)) ||
+	if (!parse_location(text, &last) ||
+	    !find_value(text, "file-system", value, sizeof(value)) ||
 	    !parse_file_system(value, &last.file_system))
 		return false;
-	(void)find(text, "version", last.version, sizeof(last.version));
-	(void)find(text, "wal", last.wal, sizeof(last.wal));
-	(void)find(
+	(void)find_value(text, "version", last.version, sizeof(last.version));
+	(void)find_value(text, "wal", last.wal, sizeof(last.wal));
+	(void)find_value(
 	    text, "tablespaces", last.tablespaces, sizeof(last.tablespaces));
-	last.restores_hba = find(text, "restore-hba", value, sizeof(value));
+	last.restores_hba =
+	    find_value(text, "restore-hba", value, sizeof(value));
 	*ret_last = last;
 	return true;
 }
 
 static int
-format_place(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
+format_location(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 {
 	if (strchr(last->datadir, '\n') != NULL ||
 	    strchr(last->directory, '\n') != NULL)
@@ -112,7 +114,7 @@ format_place(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 int
 last_run_format(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 {
-	int n = format_place(last, ret_text);
+	int n = format_location(last, ret_text);
 
 	if (n < 0 || strchr(last->wal, '\n') != NULL)
 		return -1;
@@ -184,7 +186,7 @@ last_run_read_owner(
 		return true;
 	*ret_last = (struct last_run){ .uid = 0 };
 	return read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
-	       parse_place(text, ret_last) && is_in(ret_last, datadir);
+	       parse_location(text, ret_last) && is_in(ret_last, datadir);
 }
 
 uid_t
@@ -203,7 +205,7 @@ last_run_owner(const char *resource, const char *datadir)
 
 	if (last_run_read_owner(resource, datadir, &last) ||
 	    (read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
-		parse_place(text, &last)) ||
+		parse_location(text, &last)) ||
 	    last_run_read(resource, NULL, &last))
 		return last.uid;
 	return 0;
@@ -252,7 +254,7 @@ last_run_learn_owner(
 		return error;
 	strcpy(last.datadir, datadir);
 	strcpy(last.directory, instance->datadir);
-	n = format_place(&last, text);
+	n = format_location(&last, text);
 	return write_record(resource, OWNER, text, n);
 }
 
@@ -283,14 +285,14 @@ last_run_remove_file(const char *resource, const char *name)
 static bool
 learn_directory(const struct instance *instance, struct last_run *last)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	bool is_found;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return false;
 	outside_parts_learn(last);
 	is_found = file_system_find(last->directory, &last->file_system);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return is_found;
 }
 

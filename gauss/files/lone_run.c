@@ -102,13 +102,13 @@ read_start(const char *resource, struct start *ret_start)
 static void
 sync_opts(const struct instance *instance)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	int fd;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return;
 	fd = small_file_open_regular(instance->datadir, "postmaster.opts");
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	if (fd < 0)
 		return;
 	(void)fsync(fd);

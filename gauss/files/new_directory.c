@@ -37,7 +37,8 @@ has_file(const char *directory, const char *name)
 
 /* Copies a file unless it exists: an administrator may have created it. */
 static int
-copy(const struct last_run *last, const char *name, const char *text, ssize_t n)
+copy_file(
+    const struct last_run *last, const char *name, const char *text, ssize_t n)
 {
 	if (n < 0)
 		return (int)n;
@@ -82,29 +83,29 @@ write_files(const struct last_run *last, const char *conf, ssize_t nconf,
 	if (error == 0)
 		error = link_wal(last);
 	if (error == 0)
-		error = copy(last, "pg_hba.conf", hba, nhba);
+		error = copy_file(last, "pg_hba.conf", hba, nhba);
 	if (error == 0)
-		error = copy(last, "postgresql.conf", conf, nconf);
+		error = copy_file(last, "postgresql.conf", conf, nconf);
 	if (error == 0 && last->version[0] != '\0')
-		error = copy(last, "PG_VERSION", version, n);
+		error = copy_file(last, "PG_VERSION", version, n);
 	return error;
 }
 
 static int
-fill(const char *resource, const struct instance *owner,
+fill_directory(const char *resource, const struct instance *owner,
     const struct last_run *last)
 {
 	static char conf[CONF_FILE_MAX], hba[CONF_FILE_HBA_MAX];
 	ssize_t nconf =
 	    last_run_file(resource, "postgresql.conf", conf, sizeof(conf));
 	ssize_t nhba = last_run_file(resource, "pg_hba.conf", hba, sizeof(hba));
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_take(owner, &guise))
+	if (!owner_euid_take(owner, &saved_ids))
 		return -errno;
 	error = write_files(last, conf, nconf, hba, nhba);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return error;
 }
 
@@ -114,19 +115,19 @@ new_directory_keep_parts(const char *resource, const struct instance *owner,
 {
 	static char conf[CONF_FILE_MAX];
 	struct conf_setting name = { .name = TABLESPACE_NAME_SETTING };
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	bool is_kept;
 
 	if (last_run_file(resource, "postgresql.conf", conf, sizeof(conf)) > 0)
 		conf_file_take(conf, &name, 1);
-	if (!owner_euid_take(owner, &guise)) {
+	if (!owner_euid_take(owner, &saved_ids)) {
 		why_set(why, "the owner's rights cannot be taken: %s",
 		    strerror(errno));
 		return false;
 	}
 	is_kept =
 	    outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return is_kept;
 }
 
@@ -147,7 +148,7 @@ new_directory_make(const char *resource, struct last_run *last, struct why *why)
 	if (error == 0)
 		error = last_run_write(resource, last);
 	if (error == 0)
-		error = fill(resource, &owner, last);
+		error = fill_directory(resource, &owner, last);
 	if (error == -EPERM)
 		why_set(why,
 		    "a new data directory cannot be made at %.300s: create it empty, for the database's user",
@@ -183,16 +184,16 @@ bool
 new_directory_has_guest(const struct instance *instance)
 {
 	const char *directory = instance->datadir;
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	bool has;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return true;
 	has =
 	    has_inner_database(directory) ||
 	    (has_file(directory, MARKER) &&
 		(has_file(directory, "base") || has_file(directory, "global")));
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return has;
 }
 

@@ -3,19 +3,200 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/types.h>
 #include <unistd.h>
 
+#include "gauss/files/last_run.h"
 #include "gauss/files/path_walk.h"
+#include "gauss/files/small_file.h"
 #include "gauss/files/unmounted.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
-#include "gauss/programs/moved_server.h"
+#include "gauss/owner.h"
 #include "lib/account.h"
 #include "lib/why.h"
+
+/* The order matters: first the cases in which data could be hidden, then mere
+ * obstacles. */
+enum no_data
+decide_no_data(const struct no_data_facts *facts)
+{
+	if (facts->has_data)
+		return NO_DATA_OTHER;
+	if (!facts->is_remembered)
+		return NO_DATA_UNKNOWN;
+	if (!facts->is_same_disk)
+		return strlen(facts->mount_now) < strlen(facts->mount)
+			   ? NO_DATA_NOT_MOUNTED
+			   : NO_DATA_OTHER_DISK;
+	if (strcmp(facts->leads_to, facts->directory) != 0)
+		return NO_DATA_LINK;
+	if (facts->stranger[0] != '\0')
+		return NO_DATA_STRANGER;
+	if (facts->moved != 0)
+		return NO_DATA_MOVED;
+	if (!facts->has_owner)
+		return NO_DATA_NO_OWNER;
+	if (facts->exists && facts->uid_now != 0 &&
+	    facts->uid_now != facts->uid)
+		return NO_DATA_OTHERS;
+	if (!facts->has_parent)
+		return NO_DATA_NO_PARENT;
+	return NO_DATA_MAKE;
+}
+
+/* Pacemaker shows only the first 128 characters, so the remedy must be among
+ * them. */
+void
+decide_no_data_why(
+    const struct no_data_facts *facts, enum no_data verdict, struct why *why)
+{
+	const char *datadir = facts->datadir;
+	struct why before;
+
+	switch (verdict) {
+	case NO_DATA_OTHER:
+	case NO_DATA_MAKE:
+		break;
+	case NO_DATA_UNKNOWN:
+		before = *why;
+		why_set(why,
+		    "%.350s: make one with gs_initdb and gs_ctl build, as on "
+		    "a new node",
+		    before.text);
+		break;
+	case NO_DATA_STRANGER:
+		why_set(why,
+		    "%.150s has no database, but %.100s: move that away, then "
+		    "the database is built anew",
+		    datadir, facts->stranger);
+		break;
+	case NO_DATA_LINK:
+		why_set(why,
+		    "%.120s has no database: repair the link, which led to "
+		    "%.120s",
+		    datadir, facts->directory);
+		break;
+	case NO_DATA_MOVED:
+		why_set(why,
+		    "%.120s was moved to %.120s, where process %d still "
+		    "serves: end it, and move the directory back",
+		    datadir, facts->moved_to, (int)facts->moved);
+		break;
+	case NO_DATA_NOT_MOUNTED:
+		why_set(why,
+		    "no database, and %.120s is not mounted: mount it, or type "
+		    "gaussha rebuild NODE here if its data is lost",
+		    facts->mount);
+		break;
+	case NO_DATA_OTHER_DISK:
+		why_set(why,
+		    "no database, and a new file system at %.120s: mount the "
+		    "old one, or type gaussha rebuild NODE here",
+		    facts->mount_now);
+		break;
+	case NO_DATA_NO_OWNER:
+		why_set(why,
+		    "%.150s has no database, and uid %u, as which it ran, is "
+		    "no user of this node",
+		    datadir, (unsigned)facts->uid);
+		break;
+	case NO_DATA_OTHERS:
+		why_set(why,
+		    "%.150s has no database, and belongs to uid %u, but the "
+		    "database ran as uid %u: chown it",
+		    datadir, (unsigned)facts->uid_now, (unsigned)facts->uid);
+		break;
+	case NO_DATA_NO_PARENT:
+		why_set(why,
+		    "%.150s has no database, and the directory above it is "
+		    "missing: make that, then the database is built anew",
+		    datadir);
+		break;
+	}
+}
+
+/*
+ * moved_server_find() finds a server that still runs after its data directory
+ * was renamed.
+ */
+
+#define CMDLINE_MAX 8192
+
+static bool
+has_arg(const char *args, ssize_t n, const char *arg)
+{
+	for (const char *p = args; p < args + n; p += strlen(p) + 1)
+		if (strcmp(p, arg) == 0)
+			return true;
+	return false;
+}
+
+/* Matches "gaussdb -D DATADIR ...", or MogDB's "mogdb". */
+static bool
+was_started_there(const char *proc, const struct last_run *last)
+{
+	char args[CMDLINE_MAX];
+	ssize_t n = small_file_read(proc, "cmdline", args, sizeof(args));
+	const char *name = n <= 0 ? NULL : strrchr(args, '/');
+
+	if (n <= 0)
+		return false;
+	name = name == NULL ? args : name + 1;
+	return (strcmp(name, "gaussdb") == 0 || strcmp(name, "mogdb") == 0) &&
+	       (has_arg(args, n, last->directory) ||
+		   has_arg(args, n, last->datadir));
+}
+
+static bool
+works_elsewhere(
+    const char *proc, const struct last_run *last, char ret_directory[PATH_MAX])
+{
+	char path[64];
+	struct stat st;
+	ssize_t n;
+
+	snprintf(path, sizeof(path), "%s/cwd", proc);
+	n = readlink(path, ret_directory, PATH_MAX - 1);
+	if (n < 0)
+		return false;
+	ret_directory[n] = '\0';
+	return strcmp(ret_directory, last->directory) != 0 &&
+	       stat(path, &st) == 0 && st.st_nlink > 0;
+}
+
+/*
+ * Returns the pid of a server that was started in the directory of the last run
+ * and now has another working directory; 0 if there is none. Ignores a server
+ * if its directory was deleted.
+ */
+static pid_t
+moved_server_find(const struct last_run *last, char ret_directory[PATH_MAX])
+{
+	DIR *dir = opendir("/proc");
+	const struct dirent *entry;
+	pid_t found = 0;
+
+	while (dir != NULL && found == 0 && (entry = readdir(dir)) != NULL) {
+		long pid = strtol(entry->d_name, NULL, 10);
+		char proc[32];
+		struct stat st;
+
+		snprintf(proc, sizeof(proc), "/proc/%ld", pid);
+		if (pid > 0 && stat(proc, &st) == 0 && st.st_uid == last->uid &&
+		    was_started_there(proc, last) &&
+		    works_elsewhere(proc, last, ret_directory))
+			found = (pid_t)pid;
+	}
+	if (dir != NULL)
+		closedir(dir);
+	return found;
+}
 
 /* Files that openGauss or GaussHA creates in a data directory. */
 static const char *const own_names[] = { "asp_data", "base",
@@ -76,7 +257,7 @@ has_data(const char *directory)
 }
 
 static bool
-look_inside(const char *directory, struct no_data_facts *facts)
+scan_entries(const char *directory, struct no_data_facts *facts)
 {
 	const struct dirent *entry;
 	DIR *dir = opendir(directory);
@@ -110,7 +291,7 @@ go_up(const char *path, char ret_above[PATH_MAX], const char **ret_name)
 
 /* Works as realpath(3), but also if the last names do not exist. */
 static bool
-resolve(const char *path, struct path_walk *ret_walk)
+resolve_path(const char *path, struct path_walk *ret_walk)
 {
 	path_walk_open(path, ret_walk);
 	path_walk_close(ret_walk);
@@ -135,7 +316,7 @@ find_disk(const char *directory, struct file_system *ret_now)
 }
 
 static void
-look_at_disk(const struct last_run *last, struct no_data_facts *facts)
+observe_disk(const struct last_run *last, struct no_data_facts *facts)
 {
 	struct file_system now = { .id = 0 };
 
@@ -146,7 +327,7 @@ look_at_disk(const struct last_run *last, struct no_data_facts *facts)
 }
 
 static void
-look_at_directory(const struct last_run *last, struct no_data_facts *facts)
+observe_directory(const struct last_run *last, struct no_data_facts *facts)
 {
 	char above[PATH_MAX];
 	const char *name;
@@ -154,8 +335,8 @@ look_at_directory(const struct last_run *last, struct no_data_facts *facts)
 	struct stat st;
 
 	strcpy(facts->directory, last->directory);
-	strcpy(
-	    facts->leads_to, resolve(facts->datadir, &walk) ? walk.path : "");
+	strcpy(facts->leads_to,
+	    resolve_path(facts->datadir, &walk) ? walk.path : "");
 	facts->exists = stat(last->directory, &st) == 0;
 	if (facts->exists)
 		facts->uid_now = st.st_uid;
@@ -166,21 +347,21 @@ look_at_directory(const struct last_run *last, struct no_data_facts *facts)
 /* Reads the directory as its owner, if known, because the path may lead
  * anywhere. */
 static void
-look_at_files(const struct last_run *last, struct no_data_facts *facts)
+observe_files(const struct last_run *last, struct no_data_facts *facts)
 {
 	struct instance owner = { .uid = last->uid, .gid = last->gid };
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 
 	if (!facts->is_remembered) {
 		facts->has_data = has_data(facts->datadir);
 		return;
 	}
-	if (last->uid == 0 || !owner_euid_take(&owner, &guise))
+	if (last->uid == 0 || !owner_euid_take(&owner, &saved_ids))
 		return;
 	/* An unreadable directory may have data. */
-	if (!look_inside(facts->datadir, facts))
+	if (!scan_entries(facts->datadir, facts))
 		facts->has_data = true;
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 }
 
 enum no_data
@@ -196,10 +377,10 @@ no_data_look(const char *resource, const char *datadir,
 	facts.is_remembered = last_run_read(resource, datadir, ret_last);
 	snprintf(facts.datadir, sizeof(facts.datadir), "%s",
 	    datadir != NULL ? datadir : ret_last->datadir);
-	look_at_files(ret_last, &facts);
+	observe_files(ret_last, &facts);
 	if (facts.is_remembered && !facts.has_data) {
-		look_at_disk(ret_last, &facts);
-		look_at_directory(ret_last, &facts);
+		observe_disk(ret_last, &facts);
+		observe_directory(ret_last, &facts);
 		facts.uid = ret_last->uid;
 		facts.has_owner =
 		    ret_last->uid != 0 && account_find(ret_last->uid, &owner);
@@ -227,7 +408,7 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 	}
 	ret_last->uid = account.uid;
 	ret_last->gid = account.gid;
-	if (!resolve(datadir, &walk) ||
+	if (!resolve_path(datadir, &walk) ||
 	    !find_disk(walk.path, &ret_last->file_system)) {
 		why_set(why, "%.300s: %s", datadir, strerror(errno));
 		return false;

@@ -1,17 +1,79 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * no_data.h - detects that a database has lost its data directory, and checks
- * whether a new one may be created (see decide_no_data.h).
+ * whether a new one may be created.
  */
 #ifndef GAUSS_FILES_NO_DATA_H
 #define GAUSS_FILES_NO_DATA_H
 
+#include <limits.h>
 #include <stdbool.h>
+#include <sys/types.h>
 
-#include "gauss/files/decide_no_data.h"
 #include "gauss/files/last_run.h"
 
 struct why;
+
+/*
+ * decide_no_data() decides whether a new data directory may be created if the
+ * old one is missing, is empty, or has only remnants of a deletion or of an
+ * unfinished build.
+ *
+ * The answer is no if the new directory could hide or destroy data; the
+ * explanation then names the remedy.
+ */
+
+struct no_data_facts {
+	/* The directory has a database. The current problem is then a different
+	 * one, and is handled elsewhere. */
+	bool has_data;
+	/* there is a record of the last good run on this node */
+	bool is_remembered;
+	char datadir[PATH_MAX];
+	char directory[PATH_MAX]; /* path without links in the last good run */
+	/* The path that datadir resolves to now, or "". */
+	char leads_to[PATH_MAX];
+	/* a file that is not from a database, or "" */
+	char stranger[NAME_MAX + 1];
+	char mount[PATH_MAX]; /* mount point in the last good run */
+	char mount_now[PATH_MAX];
+	bool is_same_disk;
+	bool has_parent; /* the parent directory exists */
+	/* The database's owner is not root, and still exists on this node. */
+	bool has_owner;
+	uid_t uid;
+	/* The present owner of the directory, if it exists. */
+	uid_t uid_now;
+	bool exists;
+	/* A server of the last good run that still runs after its directory was
+	 * moved, and the directory's present path. 0 if there is none. */
+	pid_t moved;
+	char moved_to[PATH_MAX];
+};
+
+enum no_data {
+	NO_DATA_OTHER, /* the directory has data */
+	NO_DATA_UNKNOWN,
+	NO_DATA_STRANGER,
+	NO_DATA_LINK,
+	NO_DATA_MOVED,
+	NO_DATA_NOT_MOUNTED,
+	NO_DATA_OTHER_DISK,
+	NO_DATA_NO_OWNER,
+	NO_DATA_OTHERS, /* the directory belongs to another user */
+	NO_DATA_NO_PARENT,
+	NO_DATA_MAKE,
+};
+
+enum no_data decide_no_data(const struct no_data_facts *facts);
+
+/*
+ * Explains why no directory is created. Replaces the text in *why, or adds to
+ * it for NO_DATA_UNKNOWN. Leaves it unchanged for NO_DATA_OTHER and
+ * NO_DATA_MAKE.
+ */
+void decide_no_data_why(
+    const struct no_data_facts *facts, enum no_data verdict, struct why *why);
 
 /*
  * Sets *why if the directory is lost and no new one may be created; otherwise

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/outside_parts.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
@@ -11,8 +12,11 @@
 #include <unistd.h>
 
 #include "gauss/decide_overwrite.h"
-#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
+#include "gauss/files/no_data.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "lib/log.h"
 #include "lib/why.h"
 
@@ -92,7 +96,7 @@ content_of(const char *part)
 }
 
 static bool
-keep(const char *part, unsigned time_s, struct why *why)
+keep_part(const char *part, unsigned time_s, struct why *why)
 {
 	const struct overwrite_facts facts = { .content = content_of(part),
 		.can_keep = true };
@@ -128,7 +132,7 @@ keep_tablespace(const char *location, const char *node_name, unsigned time_s,
 	snprintf(pattern, sizeof(pattern), "PG_*_?????????_%s", node_name);
 	(void)list_below(location, pattern, &found);
 	for (size_t i = 0; is_kept && i < found.gl_pathc; i++)
-		is_kept = keep(found.gl_pathv[i], time_s, why);
+		is_kept = keep_part(found.gl_pathv[i], time_s, why);
 	globfree(&found);
 	return is_kept;
 }
@@ -147,5 +151,102 @@ outside_parts_keep(const struct last_run *last, const char *node_name,
 		if (!keep_tablespace(location, node_name, time_s, why))
 			return false;
 	}
-	return last->wal[0] == '\0' || keep(last->wal, time_s, why);
+	return last->wal[0] == '\0' || keep_part(last->wal, time_s, why);
+}
+
+#define LOGS   "pg_log"
+#define PARKED LOGS "/gaussha-links"
+
+/* pg_log may be on another file system. Returns 0 or -errno. */
+static int
+move_link(int data_fd, const char *from, const char *to)
+{
+	char target[PATH_MAX];
+	ssize_t n = readlinkat(data_fd, from, target, sizeof(target) - 1);
+
+	if (n < 0)
+		return -errno;
+	target[n] = '\0';
+	return symlinkat(target, data_fd, to) == 0 &&
+		       unlinkat(data_fd, from, 0) == 0
+		   ? 0
+		   : -errno;
+}
+
+static int
+park_link(int data_fd, const char *name, const char *parked)
+{
+	struct stat st;
+
+	if (no_data_is_own_name(name) ||
+	    fstatat(data_fd, name, &st, AT_SYMLINK_NOFOLLOW) != 0 ||
+	    !S_ISLNK(st.st_mode) || fstatat(data_fd, name, &st, 0) != 0 ||
+	    !S_ISDIR(st.st_mode))
+		return 0;
+	(void)mkdirat(data_fd, LOGS, 0700);
+	(void)mkdirat(data_fd, PARKED, 0700);
+	(void)unlinkat(data_fd, parked, 0);
+	return move_link(data_fd, name, parked);
+}
+
+static int
+restore_link(int data_fd, const char *name, const char *parked)
+{
+	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0
+		   ? 0
+		   : move_link(data_fd, parked, name);
+}
+
+/* Calls move for each entry of a subdirectory, also after a failure. */
+static bool
+move_links(const struct instance *instance, const char *subdirectory,
+    int (*move)(int data_fd, const char *name, const char *parked),
+    struct why *why)
+{
+	char path[PATH_MAX + sizeof(PARKED)];
+	const struct dirent *entry;
+	struct owner_euid saved_ids;
+	bool is_done = true;
+	DIR *entries;
+	int data_fd;
+
+	if (!owner_euid_take(instance, &saved_ids)) {
+		why_set(why, "%.300s cannot be read with its owner's rights",
+		    instance->datadir);
+		return false;
+	}
+	snprintf(path, sizeof(path), "%s/%s", instance->datadir, subdirectory);
+	data_fd = open(instance->datadir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	entries = opendir(path);
+	while (entries != NULL && (entry = readdir(entries)) != NULL) {
+		int error;
+
+		snprintf(path, sizeof(path), PARKED "/%s", entry->d_name);
+		error = move(data_fd, entry->d_name, path);
+		if (error == 0)
+			continue;
+		why_set(why,
+		    "the link %.100s cannot be moved between %.200s and its " PARKED
+		    ": %s",
+		    entry->d_name, instance->datadir, strerror(-error));
+		is_done = false;
+	}
+	if (entries != NULL)
+		closedir(entries);
+	if (data_fd >= 0)
+		close(data_fd);
+	owner_euid_drop(&saved_ids);
+	return is_done;
+}
+
+bool
+outer_links_park(const struct instance *instance, struct why *why)
+{
+	return move_links(instance, ".", park_link, why);
+}
+
+bool
+outer_links_return(const struct instance *instance, struct why *why)
+{
+	return move_links(instance, PARKED, restore_link, why);
 }

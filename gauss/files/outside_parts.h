@@ -12,6 +12,7 @@
 
 #include <stdbool.h>
 
+struct instance;
 struct last_run;
 struct why;
 
@@ -25,5 +26,19 @@ void outside_parts_add_tablespace(struct last_run *last, const char *location);
  * server's pgxc_node_name. Returns false and sets *why if one remains. */
 bool outside_parts_keep(const struct last_run *last, const char *node_name,
     unsigned time_s, struct why *why);
+
+/*
+ * An administrator may have links in the data directory, as to an archive or to
+ * backups.
+ *
+ * A full build deletes the directory that such a link leads to. So the links
+ * wait in pg_log/gaussha-links meanwhile, which no build changes.
+ */
+
+/* Returns false and sets *why if a link remains. */
+bool outer_links_park(const struct instance *instance, struct why *why);
+
+/* Returns false and sets *why if a link is not put back. */
+bool outer_links_return(const struct instance *instance, struct why *why);
 
 #endif

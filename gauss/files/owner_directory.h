@@ -5,7 +5,21 @@
 #ifndef GAUSS_FILES_OWNER_DIRECTORY_H
 #define GAUSS_FILES_OWNER_DIRECTORY_H
 
+#include <sys/types.h>
+
 struct instance;
+
+/*
+ * This module is the only place where root gives a directory
+ * to the database's user.
+ *
+ * For that, the path must be one that root chose. The result is 0 or -errno,
+ * and -EPERM if another user could have changed where it leads.
+ */
+
+/* Creates the directory with mode 0700, if only root can change its parent.
+ * Returns -EEXIST if the name exists. */
+int roots_directory_make(const char *path, uid_t uid, gid_t gid);
 
 /*
  * Creates the directory with mode 0700, or accepts the owner's. Returns 0 or
@@ -13,7 +27,7 @@ struct instance;
  *
  * directory is where the data was, which the owner may have chosen: it is used
  * with his rights only. If they do not suffice, root acts on datadir, the
- * resource's parameter, as roots_directory.h allows.
+ * resource's parameter, within the limits above.
  */
 int owner_directory_make(
     const struct instance *owner, const char *datadir, const char *directory);

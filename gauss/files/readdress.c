@@ -110,19 +110,19 @@ replace_peer(const struct instance *instance, const char *from, const char *to,
 }
 
 static void
-remove_words(char *value, const char *words)
+remove_text(char *value, const char *text)
 {
 	char *at;
 
-	while ((at = strstr(value, words)) != NULL)
-		memmove(at, at + strlen(words), strlen(at + strlen(words)) + 1);
+	while ((at = strstr(value, text)) != NULL)
+		memmove(at, at + strlen(text), strlen(at + strlen(text)) + 1);
 }
 
 static void
 remove_mark(char *value)
 {
-	remove_words(value, MARK);
-	remove_words(value, CASCADE);
+	remove_text(value, MARK);
+	remove_text(value, CASCADE);
 }
 
 /* Copies the replconninfo of another node for the new one, which has the same
@@ -242,7 +242,7 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 		return true;
 	strcpy(plain, peers.settings[i].value);
 	remove_mark(plain);
-	remove_words(plain, " iscascade=false");
+	remove_text(plain, " iscascade=false");
 	/* Only the first address of the node counts. */
 	n = strcspn(plain, ",");
 	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,

@@ -26,14 +26,14 @@ skip_blanks(const char *p)
 
 /* Copies one word; returns NULL if it is empty or does not fit. */
 static const char *
-parse_word(const char *p, char *ret_word, size_t size)
+parse_token(const char *p, char *ret_token, size_t size)
 {
 	size_t n = strcspn(p, " =,");
 
 	if (n == 0 || n >= size)
 		return NULL;
-	memcpy(ret_word, p, n);
-	ret_word[n] = '\0';
+	memcpy(ret_token, p, n);
+	ret_token[n] = '\0';
 	return p + n;
 }
 
@@ -41,13 +41,13 @@ parse_word(const char *p, char *ret_word, size_t size)
 static const char *
 parse_pair(const char *p, struct pair *ret_pair)
 {
-	p = parse_word(p, ret_pair->key, sizeof(ret_pair->key));
+	p = parse_token(p, ret_pair->key, sizeof(ret_pair->key));
 	if (p == NULL)
 		return NULL;
 	p = skip_blanks(p);
 	if (*p != '=')
 		return NULL;
-	return parse_word(
+	return parse_token(
 	    skip_blanks(p + 1), ret_pair->value, sizeof(ret_pair->value));
 }
 
@@ -66,7 +66,7 @@ is_host(const char *text)
 /* Stores the value if its key is known. Ignores other keys: there are many, and
  * new releases add more. */
 static bool
-take(struct peer_address *peer, const struct pair *pair)
+store_pair(struct peer_address *peer, const struct pair *pair)
 {
 	bool names_host = strcmp(pair->key, "remotehost") == 0 ||
 			  strcmp(pair->key, "localhost") == 0;
@@ -97,7 +97,7 @@ replconninfo_parse(
 	/* A comma begins a second channel to the same node. */
 	while (*p != '\0' && *p != ',') {
 		p = parse_pair(p, &pair);
-		if (p == NULL || !take(&peer, &pair)) {
+		if (p == NULL || !store_pair(&peer, &pair)) {
 			why_set(why, "cannot read \"%.200s\"", value);
 			return false;
 		}

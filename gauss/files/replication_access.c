@@ -8,23 +8,23 @@
 bool
 replication_access_is_valid(const char *value)
 {
-	char words[REPLICATION_ACCESS_MAX], *rest;
+	char tokens[REPLICATION_ACCESS_MAX], *rest;
 	struct in6_addr address;
-	const char *word;
+	const char *token;
 	unsigned n = 0;
 
 	if (value[0] == '\0' || strcmp(value, "all") == 0)
 		return true;
-	if (strlen(value) >= sizeof(words))
+	if (strlen(value) >= sizeof(tokens))
 		return false;
-	snprintf(words, sizeof(words), "%s", value);
-	word = strtok_r(words, " ", &rest);
-	if (word == NULL || strcmp(word, "nodes") != 0)
+	snprintf(tokens, sizeof(tokens), "%s", value);
+	token = strtok_r(tokens, " ", &rest);
+	if (token == NULL || strcmp(token, "nodes") != 0)
 		return false;
-	while ((word = strtok_r(NULL, " ", &rest)) != NULL)
+	while ((token = strtok_r(NULL, " ", &rest)) != NULL)
 		if (++n > REPLICATION_ACCESS_ADDRESSES ||
-		    (inet_pton(AF_INET, word, &address) != 1 &&
-			inet_pton(AF_INET6, word, &address) != 1))
+		    (inet_pton(AF_INET, token, &address) != 1 &&
+			inet_pton(AF_INET6, token, &address) != 1))
 			return false;
 	return true;
 }

@@ -99,7 +99,7 @@ stamp_programs(const struct instance *instance)
 }
 
 static void
-locate(const struct examination *exam, const char *name,
+locate_file(const struct examination *exam, const char *name,
     char ret_path[FULL_PATH_MAX])
 {
 	snprintf(ret_path, FULL_PATH_MAX, "%s%s%s",
@@ -147,7 +147,7 @@ has_key_password(const struct examination *exam, struct why *why)
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		snprintf(name, sizeof(name), "%.*s%s", n, key, names[i]);
-		locate(exam, name, path);
+		locate_file(exam, name, path);
 		if (!is_private(path, why))
 			return false;
 	}
@@ -161,7 +161,7 @@ has_pem_file(
 	static char text[PEM_HEAD_MAX];
 	char path[FULL_PATH_MAX];
 
-	locate(exam, exam->values[setting], path);
+	locate_file(exam, exam->values[setting], path);
 	if (!is_private(path, why))
 		return false;
 	if (small_file_read_head("/", path, text, sizeof(text)) < 0 ||
@@ -206,7 +206,7 @@ has_control_file(const struct examination *exam, struct why *why)
 {
 	char path[FULL_PATH_MAX];
 
-	locate(exam, "global/pg_control", path);
+	locate_file(exam, "global/pg_control", path);
 	return is_accessible(path, R_OK, why);
 }
 
@@ -218,7 +218,7 @@ has_wal(const struct examination *exam, struct why *why)
 	bool is_found = false;
 	DIR *directory;
 
-	locate(exam, "pg_xlog", path);
+	locate_file(exam, "pg_xlog", path);
 	directory = opendir(path);
 	if (directory == NULL)
 		return is_accessible(path, R_OK, why);
@@ -236,7 +236,7 @@ has_valid_rules(const struct examination *exam, struct why *why)
 	static char text[CONF_FILE_HBA_MAX];
 	char path[FULL_PATH_MAX];
 
-	locate(exam, exam->values[HBA], path);
+	locate_file(exam, exam->values[HBA], path);
 	if (small_file_read("/", path, text, sizeof(text)) < 0)
 		return is_accessible(path, R_OK, why);
 	if (hba_allows_start(text, setting_value_is_on(exam->values[SSL]), why))
@@ -352,7 +352,7 @@ examine_volumes(const struct instance *instance, const void *argument,
 }
 
 static void
-override(struct examination *exam, const char *assignments)
+override_settings(struct examination *exam, const char *assignments)
 {
 	for (size_t i = 0; i < NSETTINGS; i++) {
 		struct conf_setting setting = { .name = settings[i].name };
@@ -375,7 +375,7 @@ examine_all(const struct instance *instance, const void *argument,
 		strcpy(exam.values[i], settings[i].fallback);
 	result->stamp = result->exact_stamp = stamp_programs(instance);
 	conf_walk(instance, read_line, &exam);
-	override(&exam, argument);
+	override_settings(&exam, argument);
 	examine_volumes(instance, argument, deadline, &result->start);
 	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
 		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);

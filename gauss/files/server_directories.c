@@ -2,22 +2,126 @@
 #include "gauss/files/server_directories.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/granted_directory.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/owner_directory.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
+
+#define LIST          "directories"
+#define LIST_MAX      8192
+#define GRANTED_MAX   (sizeof("/var/log/") + NAME_MAX)
+#define LINE_MAX_SIZE (GRANTED_MAX + 16)
+
+/* Returns the length of the beginning "/run/NAME", "/var/run/NAME" or
+ * "/var/log/NAME", or 0 for any other path. */
+static size_t
+find_length(const char *path)
+{
+	static const char *const parents[] = { "/run/", "/var/run/",
+		"/var/log/" };
+
+	for (size_t i = 0; i < sizeof(parents) / sizeof(parents[0]); i++) {
+		size_t length = strlen(parents[i]), n;
+
+		if (strncmp(path, parents[i], length) != 0)
+			continue;
+		n = strcspn(path + length, "/");
+		return n > 0 && n <= NAME_MAX && path[length] != '.' &&
+			       memchr(path + length, '\n', n) == NULL
+			   ? length + n
+			   : 0;
+	}
+	return 0;
+}
+
+static void
+format_line(uid_t uid, const char *path, char ret_line[LINE_MAX_SIZE])
+{
+	snprintf(ret_line, LINE_MAX_SIZE, "%u %s\n", (unsigned)uid, path);
+}
+
+/* Returns true for a directory directly below /run or /var/log. */
+static bool
+granted_directory_is_possible(const char *path)
+{
+	size_t length = find_length(path);
+
+	return length > 0 && path[length] == '\0';
+}
+
+bool
+granted_directory_is_listed(const char *list, uid_t uid, const char *path)
+{
+	char line[LINE_MAX_SIZE];
+
+	if (!granted_directory_is_possible(path))
+		return false;
+	format_line(uid, path, line);
+	for (const char *at = list; (at = strstr(at, line)) != NULL; at++)
+		if (at == list || at[-1] == '\n')
+			return true;
+	return false;
+}
+
+static void
+read_list(const char *resource, char ret_list[LIST_MAX])
+{
+	if (last_run_file(resource, LIST, ret_list, LIST_MAX) < 0)
+		ret_list[0] = '\0';
+}
+
+/* Adds the directory below /run or /var/log that contains this path, if it
+ * exists and belongs to the owner. */
+static void
+granted_directory_learn(
+    const struct instance *instance, const char *resource, const char *path)
+{
+	char list[LIST_MAX], directory[GRANTED_MAX], line[LINE_MAX_SIZE];
+	size_t length = find_length(path);
+	struct stat st;
+
+	if (length == 0)
+		return;
+	snprintf(directory, sizeof(directory), "%.*s", (int)length, path);
+	if (lstat(directory, &st) != 0 || !S_ISDIR(st.st_mode) ||
+	    st.st_uid != instance->uid)
+		return;
+	read_list(resource, list);
+	format_line(instance->uid, directory, line);
+	if (granted_directory_is_listed(list, instance->uid, directory) ||
+	    strlen(list) + strlen(line) >= sizeof(list))
+		return;
+	strcat(list, line);
+	(void)last_run_replace_file(resource, LIST, list);
+}
+
+/* Creates a directory again. Returns 0 or -errno, -EACCES if it is not on the
+ * list. */
+static int
+granted_directory_restore(
+    const struct instance *instance, const char *resource, const char *path)
+{
+	char list[LIST_MAX];
+
+	read_list(resource, list);
+	if (!granted_directory_is_listed(list, instance->uid, path))
+		return -EACCES;
+	return roots_directory_make(path, instance->uid, instance->gid);
+}
 
 /* Adds a configured directory to the list. A relative path is relative to the
  * data directory. */
 static void
-add(const struct instance *instance, const char *setting, const char *value,
-    struct server_directory *named, unsigned *nnamed)
+add_directory(const struct instance *instance, const char *setting,
+    const char *value, struct server_directory *named, unsigned *nnamed)
 {
 	struct server_directory *directory = &named[*nnamed];
 	int n;
@@ -50,13 +154,13 @@ find_named(const struct instance *instance,
 		sizeof(settings) / sizeof(settings[0]), NULL))
 		return 0;
 	for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++)
-		add(instance, settings[i].name, settings[i].value, ret_named,
-		    &n);
+		add_directory(instance, settings[i].name, settings[i].value,
+		    ret_named, &n);
 	/* gs_ctl refuses to start a server if PGHOST is not a directory. */
 	if (server_environment_value(
 		&instance->environment, "PGHOST", host, sizeof(host)) &&
 	    host[0] == '/')
-		add(instance, "PGHOST", host, ret_named, &n);
+		add_directory(instance, "PGHOST", host, ret_named, &n);
 	return n;
 }
 
@@ -65,15 +169,15 @@ server_directories_missing(const struct instance *instance,
     struct server_directory ret_missing[SERVER_DIRECTORIES_MAX])
 {
 	unsigned nnamed = find_named(instance, ret_missing), n = 0;
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	struct stat st;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return 0;
 	for (unsigned i = 0; i < nnamed; i++)
 		if (stat(ret_missing[i].path, &st) != 0 && errno == ENOENT)
 			ret_missing[n++] = ret_missing[i];
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return n;
 }
 
@@ -133,11 +237,11 @@ server_directories_learn(const struct instance *instance, const char *resource)
 static int
 make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	int error = 0;
 	size_t n = 0;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return -errno;
 	do {
 		char end;
@@ -149,13 +253,13 @@ make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
 			error = -errno;
 		path[n] = end;
 	} while (error == 0 && path[n] != '\0');
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	*ret_end = n;
 	return error;
 }
 
 /* Restores the first component for which the owner has no permission, if it is
- * on the list of granted_directory.h; make_as_owner() then creates the rest. */
+ * on the list of granted directories; make_as_owner() then creates the rest. */
 static int
 make_as_root(const struct instance *instance, const char *resource,
     const char *path, size_t end)
@@ -167,7 +271,8 @@ make_as_root(const struct instance *instance, const char *resource,
 }
 
 static int
-make(const struct instance *instance, const char *resource, char *path)
+make_directory(
+    const struct instance *instance, const char *resource, char *path)
 {
 	size_t end = 0; /* stays 0 if switching to the owner failed */
 	int error = make_as_owner(instance, path, &end);
@@ -182,7 +287,7 @@ bool
 server_directories_make(const struct instance *instance, const char *resource,
     struct server_directory *directory, struct why *why)
 {
-	int error = make(instance, resource, directory->path);
+	int error = make_directory(instance, resource, directory->path);
 
 	if (error != 0)
 		why_set(why,

@@ -12,9 +12,25 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <sys/types.h>
 
 struct instance;
 struct why;
+
+/*
+ * The list of granted directories has the owner's directories directly below
+ * /run and /var/log, where only root can create one.
+ *
+ * The paths come from the server's settings, which the owner controls, and
+ * another program of root may use a directory of that name. So root creates
+ * only directories that belonged to the owner before, because an administrator
+ * had created them. The list is a file in /var/lib/gaussha, with a line "UID
+ * PATH" for each directory.
+ */
+
+/* Returns true if the text of the list has the directory. Pure; exported for
+ * the tests. */
+bool granted_directory_is_listed(const char *list, uid_t uid, const char *path);
 
 #define SERVER_DIRECTORIES_MAX 5
 
@@ -35,14 +51,14 @@ bool server_directories_are_usable(
     const struct instance *instance, struct why *why);
 
 /* Call this while the server runs: lists the directories that root may create
- * again after a reboot (granted_directory.h). */
+ * again after a reboot. */
 void server_directories_learn(
     const struct instance *instance, const char *resource);
 
 /*
  * Creates the directory for the owner, with mode 0700. A component that the
  * owner may not create is created only if it is on the list of
- * granted_directory.h.
+ * granted directories.
  */
 bool server_directories_make(const struct instance *instance,
     const char *resource, struct server_directory *directory, struct why *why);

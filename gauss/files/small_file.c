@@ -37,22 +37,22 @@ small_file_open_regular(const char *directory, const char *name)
 {
 	char path[PATH_MAX], found[32];
 	struct stat st;
-	int place, fd;
+	int path_fd, fd;
 
 	if (snprintf(path, sizeof(path), "%s/%s", directory, name) >=
 	    (int)sizeof(path))
 		return -ENAMETOOLONG;
-	place = open(path, O_PATH | O_CLOEXEC);
-	if (place < 0)
+	path_fd = open(path, O_PATH | O_CLOEXEC);
+	if (path_fd < 0)
 		return -errno;
-	snprintf(found, sizeof(found), "/proc/self/fd/%d", place);
-	if (fstat(place, &st) != 0)
+	snprintf(found, sizeof(found), "/proc/self/fd/%d", path_fd);
+	if (fstat(path_fd, &st) != 0)
 		fd = -errno;
 	else if (!S_ISREG(st.st_mode))
 		fd = -EINVAL;
 	else
 		fd = small_file_open(found, O_RDONLY);
-	close(place);
+	close(path_fd);
 	return fd;
 }
 
@@ -129,7 +129,7 @@ write_all(int fd, const char *bytes, size_t size)
 /* Gives the new file the other file's mode and group; the group only if the
  * caller has permission. */
 static bool
-dress(int fd, const struct stat *like)
+copy_permissions(int fd, const struct stat *like)
 {
 	struct stat st;
 
@@ -154,7 +154,8 @@ write_new(int dir_fd, const char *name, const void *bytes, size_t size,
 	    O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -errno;
-	if (!dress(fd, like) || !write_all(fd, bytes, size) || fsync(fd) != 0)
+	if (!copy_permissions(fd, like) || !write_all(fd, bytes, size) ||
+	    fsync(fd) != 0)
 		error = -errno;
 	if (close(fd) != 0 && error == 0)
 		error = -errno;
@@ -170,8 +171,8 @@ open_directory(const char *directory)
 }
 
 static int
-put(const char *directory, const char *name, const void *bytes, size_t size,
-    const struct stat *like)
+replace_file(const char *directory, const char *name, const void *bytes,
+    size_t size, const struct stat *like)
 {
 	char new_name[NAME_MAX];
 	int dir_fd = open_directory(directory), error;
@@ -196,14 +197,14 @@ int
 small_file_write(
     const char *directory, const char *name, const void *bytes, size_t size)
 {
-	return put(directory, name, bytes, size, NULL);
+	return replace_file(directory, name, bytes, size, NULL);
 }
 
 int
 small_file_write_like(const char *directory, const char *name,
     const void *bytes, size_t size, const struct stat *like)
 {
-	return put(directory, name, bytes, size, like);
+	return replace_file(directory, name, bytes, size, like);
 }
 
 int

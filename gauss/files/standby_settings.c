@@ -47,7 +47,7 @@ field(const char *value, const char *side, const char *name, char *ret_field,
 }
 
 static bool
-take_end(const char *value, const char *side, struct end *ret_end)
+parse_end(const char *value, const char *side, struct end *ret_end)
 {
 	return field(
 		   value, side, "host", ret_end->host, sizeof(ret_end->host)) &&
@@ -81,7 +81,7 @@ is_own(const struct standby_node *node, const char *host)
 /* Finds the next assignment and advances *text. *ret_line is the assignment's
  * line. */
 static bool
-take_line(const char **text, const char **ret_line, size_t *ret_n,
+parse_line(const char **text, const char **ret_line, size_t *ret_n,
     char name[CONF_NAME_MAX], char value[CONF_VALUE_MAX])
 {
 	while (**text != '\0') {
@@ -113,10 +113,10 @@ find_link(const char *conf, const struct standby_node *node,
 	const char *line;
 	size_t n;
 
-	while (take_line(&conf, &line, &n, name, value))
-		if (is_peer(name) && take_end(value, "remote", ret_here) &&
+	while (parse_line(&conf, &line, &n, name, value))
+		if (is_peer(name) && parse_end(value, "remote", ret_here) &&
 		    is_own(node, ret_here->host) &&
-		    take_end(value, "local", ret_primary))
+		    parse_end(value, "local", ret_primary))
 			return true;
 	return false;
 }
@@ -212,14 +212,14 @@ standby_settings_make(const char *conf, const struct standby_node *node,
 			     "of this node");
 		return false;
 	}
-	while (take_line(&conf, &line, &n, name, value)) {
+	while (parse_line(&conf, &line, &n, name, value)) {
 		if (strcasecmp(name, "application_name") == 0)
 			continue;
 		if (has_addresses(name))
 			put_addresses(&out, name, value, &primary, &here);
 		else if (!is_peer(name))
 			put(&out, "%.*s\n", (int)n, line);
-		else if (take_end(value, "remote", &peer))
+		else if (parse_end(value, "remote", &peer))
 			put_peer(&out, ++npeers, &here,
 			    is_own(node, peer.host) ? &primary : &peer);
 	}

@@ -13,6 +13,31 @@
 #include "lib/why.h"
 #include "lib/word_list.h"
 
+static const struct {
+	enum sync_settings_gap gap;
+	const char *text;
+} texts[] = {
+	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync is on" },
+	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit is below on" },
+	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication is off" },
+	{ SYNC_SETTINGS_NO_SENDERS, "max_wal_senders is 0" },
+	{ SYNC_SETTINGS_NORMAL_MODE, "it runs as Normal, without replication" },
+};
+
+const char *
+sync_settings_text(unsigned gaps, char *buf, size_t size)
+{
+	size_t used = 0;
+
+	buf[0] = '\0';
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]) && used < size;
+	     i++)
+		if ((gaps & (unsigned)texts[i].gap) != 0)
+			used += (size_t)snprintf(buf + used, size - used,
+			    "%s%s", used > 0 ? " and " : "", texts[i].text);
+	return buf;
+}
+
 /* Time for the server to reload its settings and pass them to its sessions. */
 #define RELOADED_MS 100
 
@@ -76,13 +101,13 @@ sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
 }
 
 static bool
-take_guard(void *context, const char *const columns[])
+parse_settings_row(void *context, const char *const columns[])
 {
 	return sync_settings_read(columns, context);
 }
 
 static bool
-take_source(void *context, const char *const columns[])
+parse_source_row(void *context, const char *const columns[])
 {
 	const char *source = columns[0] == NULL ? "" : columns[0];
 
@@ -120,7 +145,7 @@ ignore_session_level(const struct instance *instance, struct session *session,
 	if (!session_ask(session, deadline,
 		"select source from pg_settings"
 		" where name = 'synchronous_commit'",
-		1, take_source, &is_own, why))
+		1, parse_source_row, &is_own, why))
 		return false;
 	if (is_own && sync_settings_is_file_level_enough(instance))
 		settings->gaps &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
@@ -128,7 +153,7 @@ ignore_session_level(const struct instance *instance, struct session *session,
 }
 
 static bool
-ask(struct session *session, struct moment deadline,
+query_settings(struct session *session, struct moment deadline,
     struct sync_settings *ret_guard, struct why *why)
 {
 	return session_ask(session, deadline,
@@ -137,7 +162,7 @@ ask(struct session *session, struct moment deadline,
 	    " current_setting('synchronous_commit'),"
 	    " current_setting('enable_stream_replication'),"
 	    " current_setting('max_wal_senders')",
-	    SYNC_SETTINGS_COLUMNS, take_guard, ret_guard, why);
+	    SYNC_SETTINGS_COLUMNS, parse_settings_row, ret_guard, why);
 }
 
 /* Queries pg_settings only if needed, because it generates hundreds of rows. */
@@ -145,15 +170,15 @@ bool
 sync_settings_observe(const struct instance *instance, struct session *session,
     struct moment deadline, struct sync_settings *ret_guard, struct why *why)
 {
-	return ask(session, deadline, ret_guard, why) &&
+	return query_settings(session, deadline, ret_guard, why) &&
 	       ((ret_guard->gaps & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
 		   ignore_session_level(
 		       instance, session, deadline, ret_guard, why));
 }
 
 static bool
-change(const struct instance *instance, struct moment deadline, unsigned gaps,
-    struct why *why)
+change_settings(const struct instance *instance, struct moment deadline,
+    unsigned gaps, struct why *why)
 {
 	char text[128];
 
@@ -203,6 +228,6 @@ bool
 sync_settings_close(const struct instance *instance, struct session *session,
     struct moment deadline, unsigned gaps, struct why *why)
 {
-	return gaps == 0 || (change(instance, deadline, gaps, why) &&
+	return gaps == 0 || (change_settings(instance, deadline, gaps, why) &&
 				await_closed(instance, session, deadline, why));
 }

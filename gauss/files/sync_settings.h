@@ -16,16 +16,16 @@
 
 #include "lib/moment.h"
 
+struct instance;
+struct session;
+struct why;
+
 #define SYNC_SETTINGS_NAMES_MAX 1025 /* ALTER SYSTEM accepts 1024 bytes */
 
 /* Contains a name that no standby has, so that no commit is acknowledged. */
 #define SYNC_SETTINGS_NAMES_CLOSED "ANY 1 (gaussha_none)"
 
 #define SYNC_SETTINGS_COLUMNS 5
-
-struct instance;
-struct session;
-struct why;
 
 /* Gaps: settings that let the server acknowledge a commit without a standby.
  * Bits of sync_settings.gaps. */

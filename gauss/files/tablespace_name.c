@@ -62,7 +62,7 @@ name_in(const char *entry)
 
 /* Leaves ret_other as it is if the tablespace is in order. */
 static void
-look_into(
+inspect_tablespace(
     DIR *tablespace, const char *name, char ret_other[TABLESPACE_NAME_MAX])
 {
 	char other[TABLESPACE_NAME_MAX] = "";
@@ -102,7 +102,7 @@ tablespace_name_look(const char *datadir, const char *name)
 		tablespace = open_below(links, entry->d_name);
 		if (tablespace == NULL)
 			continue;
-		look_into(tablespace, name, found.other);
+		inspect_tablespace(tablespace, name, found.other);
 		closedir(tablespace);
 	}
 	closedir(links);

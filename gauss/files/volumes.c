@@ -7,10 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "gauss/decide_defect.h"
-#include "gauss/files/unmounted.h"
+#include "gauss/defect.h"
+#include "gauss/files/file_system.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/why.h"
 
 /* Links with other names are the administrator's, as to backups. */
@@ -21,7 +25,7 @@ static const char *const parts[] = { "pg_xlog", "base", "global", "pg_clog",
 /* parent is "" or ends with a slash. Returns false if there is no such
  * entry. */
 static bool
-describe(const char *datadir, const char *parent, const char *name,
+describe_volume(const char *datadir, const char *parent, const char *name,
     struct volume *ret_volume)
 {
 	char target[PATH_MAX];
@@ -68,7 +72,7 @@ each_link(const char *datadir, const char *parent,
 		return;
 	while ((entry = readdir(directory)) != NULL)
 		if (entry->d_type != DT_DIR && is_used(entry->d_name) &&
-		    describe(datadir, parent, entry->d_name, &volume) &&
+		    describe_volume(datadir, parent, entry->d_name, &volume) &&
 		    volume.is_link)
 			visit(&volume, context);
 	closedir(directory);
@@ -81,9 +85,9 @@ volumes_each(const char *datadir,
 	struct volume volume;
 
 	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-		if (describe(datadir, "", parts[i], &volume))
+		if (describe_volume(datadir, "", parts[i], &volume))
 			visit(&volume, context);
-	if (describe(datadir, "", "base", &volume) && !volume.is_link)
+	if (describe_volume(datadir, "", "base", &volume) && !volume.is_link)
 		each_link(datadir, "base/", visit, context);
 	each_link(datadir, "pg_tblspc/", visit, context);
 }
@@ -127,7 +131,7 @@ struct search {
 };
 
 static void
-examine(const struct volume *volume, void *context)
+examine_volume(const struct volume *volume, void *context)
 {
 	const struct search *search = context;
 	const char *absence = find_absence(volume);
@@ -153,5 +157,91 @@ volumes_examine(const char *datadir, const char *fstab, struct defect *defect)
 {
 	struct search search = { datadir, fstab, defect };
 
-	volumes_each(datadir, examine, &search);
+	volumes_each(datadir, examine_volume, &search);
+}
+
+#define BYTES_MB (UINT64_C(1024) * 1024)
+#define CHILD_MS 100
+
+struct usage_search {
+	dev_t own; /* the device of the data directory */
+	struct disk_usage *fullest;
+};
+
+/* Replaces *fullest and returns true if this file system is fuller. Space
+ * reserved for root does not count as free. */
+static bool
+measure_disk(const char *directory, struct disk_usage *fullest)
+{
+	struct statvfs st;
+	uint64_t used, all;
+	uint8_t percent;
+
+	if (statvfs(directory, &st) != 0 || st.f_blocks <= st.f_bfree)
+		return false;
+	used = st.f_blocks - st.f_bfree;
+	all = used + st.f_bavail;
+	percent = (uint8_t)((used * 100 + all - 1) / all);
+	if (percent <= fullest->percent)
+		return false;
+	*fullest = (struct disk_usage){ percent,
+		(uint32_t)((uint64_t)st.f_bavail * st.f_frsize / BYTES_MB),
+		"" };
+	return true;
+}
+
+static void
+measure_volume(const struct volume *volume, void *context)
+{
+	const struct usage_search *search = context;
+	char real[PATH_MAX];
+	struct stat st;
+
+	if (stat(volume->path, &st) == 0 && st.st_dev != search->own &&
+	    measure_disk(volume->path, search->fullest) &&
+	    realpath(volume->path, real) != NULL)
+		(void)file_system_find_listed(FILE_SYSTEM_MOUNTS, real,
+		    search->fullest->mount, DISK_USAGE_MOUNT_MAX);
+}
+
+static void
+measure_volumes(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_usage)
+{
+	struct stat st;
+
+	(void)argument;
+	(void)deadline;
+	memset(ret_usage, 0, sizeof(struct disk_usage));
+	if (stat(instance->datadir, &st) == 0)
+		volumes_each(instance->datadir, measure_volume,
+		    &(struct usage_search){ st.st_dev, ret_usage });
+}
+
+/* A standby whose tablespace hangs can still take part in a failover, so its
+ * observer must not hang with it. Without its WAL it cannot anyway. */
+static void
+note_risk(const struct volume *volume, void *needs_child)
+{
+	if (volume->is_link && strcmp(volume->name, "pg_xlog") != 0)
+		*(bool *)needs_child = true;
+}
+
+void
+disk_usage_observe(const struct instance *instance, struct moment deadline,
+    struct disk_usage *ret_usage)
+{
+	static struct disk_usage last;
+	bool needs_child = false;
+
+	deadline =
+	    moment_earlier(deadline, moment_after(moment_now(), CHILD_MS));
+	volumes_each(instance->datadir, note_risk, &needs_child);
+	if (!needs_child)
+		measure_volumes(instance, NULL, deadline, &last);
+	else if (owner_call(instance, measure_volumes, NULL, deadline,
+		     ret_usage, sizeof(*ret_usage)))
+		last = *ret_usage;
+	*ret_usage = last;
+	(void)measure_disk(instance->datadir, ret_usage);
 }

@@ -11,8 +11,12 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/moment.h"
 
 struct defect;
+struct instance;
 
 struct volume {
 	char name[NAME_MAX + 16]; /* in the data directory: "pg_tblspc/16384" */
@@ -38,5 +42,24 @@ void volumes_examine(
  * than one of the data directory. path may have links, and need not exist. */
 bool volumes_find_unmounted(const char *datadir, const char *fstab,
     const char *path, char ret_mount[PATH_MAX]);
+
+/*
+ * disk_usage_observe() finds the fullest of the file systems that have a
+ * database's data.
+ */
+
+#define DISK_USAGE_MOUNT_MAX 96
+
+struct disk_usage {
+	uint8_t percent; /* as df computes it; 0 if unknown */
+	uint32_t free_mb;
+	/* Its mount point, or "" if it has the data directory. */
+	char mount[DISK_USAGE_MOUNT_MAX];
+};
+
+/* For a process of the owner that observes one instance. If a volume's disk
+ * does not answer, its usage of the last call counts. */
+void disk_usage_observe(const struct instance *instance, struct moment deadline,
+    struct disk_usage *ret_usage);
 
 #endif

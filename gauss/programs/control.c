@@ -50,7 +50,7 @@ state_of(const char *text)
 
 /* Copies the text after "label:"; returns false if no line has the label. */
 static bool
-find(const char *output, const char *label, char *ret_text, size_t size)
+find_value(const char *output, const char *label, char *ret_text, size_t size)
 {
 	size_t n = strlen(label);
 
@@ -89,19 +89,21 @@ control_parse(const char *output, struct control *ret_control)
 	struct control control = { 0 };
 	char text[64];
 
-	if (!find(output, "Database cluster state", text, sizeof(text)))
+	if (!find_value(output, "Database cluster state", text, sizeof(text)))
 		return false;
 	control.state = state_of(text);
-	if (!find(output, "Latest checkpoint location", text, sizeof(text)) ||
+	if (!find_value(
+		output, "Latest checkpoint location", text, sizeof(text)) ||
 	    !lsn_parse(text, &control.checkpoint))
 		return false;
-	if (!find(output, "Database system identifier", text, sizeof(text)) ||
+	if (!find_value(
+		output, "Database system identifier", text, sizeof(text)) ||
 	    !parse_identifier(text, &control.system_identifier))
 		return false;
-	if (find(
+	if (find_value(
 		output, "Minimum recovery ending location", text, sizeof(text)))
 		(void)lsn_parse(text, &control.minimum_recovery);
-	if (find(output, "Current max_locks_per_xact setting", text,
+	if (find_value(output, "Current max_locks_per_xact setting", text,
 		sizeof(text)))
 		control.locks = (unsigned)strtoul(text, NULL, 10);
 	*ret_control = control;

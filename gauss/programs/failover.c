@@ -24,22 +24,22 @@ static bool
 leave_file(const struct instance *instance)
 {
 	char path[PATH_MAX + 16];
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	int fd;
 
 	snprintf(path, sizeof(path), "%s/failover", instance->datadir);
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return false;
 	fd = open(path,
 	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	if (fd >= 0)
 		close(fd);
 	return fd >= 0;
 }
 
 static bool
-tell_server(const struct instance *instance, uint64_t term)
+signal_server(const struct instance *instance, uint64_t term)
 {
 	struct why why;
 	pid_t pid;
@@ -60,7 +60,7 @@ failover_begin(const struct instance *instance, uint64_t term,
 		.deadline = deadline,
 		.child = { .exit_status = -1, .promoted = instance },
 	};
-	return tell_server(instance, term) ||
+	return signal_server(instance, term) ||
 	       failover_insist(ret_failover, why);
 }
 

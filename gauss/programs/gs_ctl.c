@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/gs_ctl.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,20 +16,278 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "gauss/files/owner_file.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/state_file.h"
-#include "gauss/files/stderr_log.h"
 #include "gauss/instance.h"
-#include "gauss/programs/gs_ctl_words.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/own_directory.h"
 #include "lib/run.h"
 #include "lib/why.h"
+
+struct line {
+	const char *text;
+	size_t length;
+};
+
+enum weight { WEIGHT_NONE, WEIGHT_OUTCOME, WEIGHT_REASON };
+
+/* Lines with these beginnings report progress or refer to a log. */
+static const char *const progress[] = {
+	"gs_ctl start",
+	"gs_ctl restart",
+	"gs_ctl stop",
+	"gs_ctl failover",
+	"gs_ctl switchover",
+	"gs_ctl full build",
+	"gs_ctl incremental build",
+	"gs_ctl auto build",
+	"gs_ctl standby full build",
+	"waiting for",
+	"stopped waiting",
+	"Examine the log output",
+	"Is server running?",
+	"waitpid ",
+	"command [",
+	"failover term",
+	"done",
+	"fopen ",
+	"fprintf ",
+	"fsync ",
+	"Get repl_auth_mode",
+	"build try host",
+	"standby build try host",
+	"current workdir",
+	"set gaussdb state file",
+	"Progress:",
+	"Receive files",
+	"Begin Receiving",
+	"Finish Receiving",
+	"begin ",
+	"finish ",
+	"starting ",
+	"LOG:",
+	"HINT:",
+	"DETAIL:",
+	"LOCATION:",
+};
+
+/* Lines with these beginnings report success or failure, but no reason. */
+static const char *const outcomes[] = {
+	"could not start server",
+	"could not stop server",
+	"failover failed",
+	"failover completed",
+	"inc build failed",
+	"gs_rewind receive FATAL",
+	"server started",
+	"server stopped",
+	"stop failed, killing ",
+	"port conflict when start server",
+};
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static bool
+begins_with_one(
+    const struct line *line, const char *const *prefixes, size_t nprefixes)
+{
+	for (size_t i = 0; i < nprefixes; i++) {
+		size_t n = strlen(prefixes[i]);
+
+		if (line->length >= n &&
+		    strncmp(line->text, prefixes[i], n) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool
+is_sentence(const struct line *line)
+{
+	bool has_word = false;
+
+	for (size_t i = 0; i < line->length; i++)
+		has_word |= (line->text[i] | 0x20) >= 'a' &&
+			    (line->text[i] | 0x20) <= 'z';
+	return has_word;
+}
+
+static enum weight
+weigh_line(const struct line *line)
+{
+	if (!is_sentence(line) ||
+	    begins_with_one(line, progress, COUNT(progress)))
+		return WEIGHT_NONE;
+	if (begins_with_one(line, outcomes, COUNT(outcomes)))
+		return WEIGHT_OUTCOME;
+	return WEIGHT_REASON;
+}
+
+static void
+skip_prefix(struct line *line, size_t n)
+{
+	line->text += n;
+	line->length -= n;
+}
+
+static void
+skip_any(struct line *line, const char *characters)
+{
+	while (line->length > 0 && strchr(characters, *line->text) != NULL)
+		skip_prefix(line, 1);
+}
+
+/* Skips a leading "[...]"; returns false if there is none. */
+static bool
+skip_bracket(struct line *line)
+{
+	const char *end;
+
+	if (line->length == 0 || *line->text != '[')
+		return false;
+	end = memchr(line->text, ']', line->length);
+	if (end == NULL)
+		return false;
+	skip_prefix(line, (size_t)(end - line->text) + 1);
+	return true;
+}
+
+/* Skips the dots printed while waiting, and "[time][pid][node][program]: ". */
+static void
+skip_preface(struct line *line)
+{
+	struct line rest;
+	bool whole = true;
+
+	skip_any(line, ". \t");
+	rest = *line;
+	for (int i = 0; whole && i < 4; i++)
+		whole = skip_bracket(&rest);
+	if (whole && rest.length > 0 && *rest.text == ':') {
+		skip_prefix(&rest, 1);
+		skip_any(&rest, " \t");
+		*line = rest;
+	}
+}
+
+/* The server puts the cause of some errors on a last line, after "but". */
+static void
+skip_conjunction(struct line *line)
+{
+	static const char *const but = "but ";
+
+	if (begins_with_one(line, &but, 1))
+		skip_prefix(line, strlen(but));
+}
+
+static void
+drop_end(struct line *line)
+{
+	while (line->length > 0 &&
+	       strchr(" \t.!", line->text[line->length - 1]) != NULL)
+		line->length--;
+}
+
+/* Splits at carriage returns too, because a progress bar overwrites its own
+ * line. */
+static const char *
+parse_line(const char *p, struct line *ret_line)
+{
+	size_t n = strcspn(p, "\r\n");
+
+	*ret_line = (struct line){ p, n };
+	skip_preface(ret_line);
+	skip_conjunction(ret_line);
+	drop_end(ret_line);
+	return p[n] == '\0' ? NULL : p + n + 1;
+}
+
+void
+gs_ctl_words_last(const char *output, char *ret_message, size_t size)
+{
+	struct line best = { "", 0 };
+	enum weight best_weight = WEIGHT_NONE;
+
+	for (const char *p = output; p != NULL;) {
+		struct line line;
+		enum weight weight;
+
+		p = parse_line(p, &line);
+		weight = weigh_line(&line);
+		if (weight == WEIGHT_NONE || weight < best_weight)
+			continue;
+		best = line;
+		best_weight = weight;
+	}
+	if (best.length > size - 1)
+		best.length = size - 1;
+	memcpy(ret_message, best.text, best.length);
+	ret_message[best.length] = '\0';
+}
+
+bool
+stderr_log_is_collected(const struct instance *instance)
+{
+	struct conf_setting setting = { .name = "logging_collector" };
+
+	return conf_file_read(instance, "postgresql.conf", &setting, 1, NULL) &&
+	       setting_value_is_on(setting.value);
+}
+
+/* Returns true if the file can be opened for appending, and creates it if
+ * needed. Also creates its directory, because the server creates a missing
+ * log_directory only for its log collector. */
+static bool
+can_append(const char *directory, const char *path)
+{
+	int fd;
+
+	(void)mkdir(directory, S_IRWXU);
+	fd = open(path,
+	    O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC,
+	    0600);
+	if (fd >= 0)
+		close(fd);
+	return fd >= 0;
+}
+
+/*
+ * Returns a file in log_directory to which the owner can append, and creates it
+ * if needed. Returns "/dev/null" on failure, because the server must start
+ * nevertheless.
+ */
+static void
+stderr_log_open(
+    const struct instance *instance, char ret_path[STDERR_LOG_PATH_MAX])
+{
+	struct conf_setting setting = { .name = "log_directory" };
+	char directory[PATH_MAX];
+	struct owner_euid saved_ids;
+	const char *given;
+	bool is_there = false;
+	int n;
+
+	(void)conf_file_read(instance, "postgresql.conf", &setting, 1, NULL);
+	given = setting.value[0] != '\0' ? setting.value : "pg_log";
+	n = snprintf(directory, sizeof(directory), "%s%s%s",
+	    given[0] == '/' ? "" : instance->datadir,
+	    given[0] == '/' ? "" : "/", given);
+	if (n < (int)sizeof(directory) &&
+	    owner_euid_take(instance, &saved_ids)) {
+		snprintf(ret_path, STDERR_LOG_PATH_MAX, "%s/%s", directory,
+		    STDERR_LOG_NAME);
+		is_there = can_append(directory, ret_path);
+		owner_euid_drop(&saved_ids);
+	}
+	if (!is_there)
+		strcpy(ret_path, "/dev/null");
+}
 
 #define OUTPUT_DIR "/dev/shm"
 #define LINK_DIR   "/run/gaussha"
@@ -38,7 +299,7 @@
 
 /* Number of bytes at the end of gs_ctl's output that are searched for its
  * error. */
-#define LAST_WORDS_MAX 16384
+#define OUTPUT_TAIL_MAX 16384
 
 /* How long to wait for a killed gs_ctl to exit. */
 #define DEATH_MS 1000
@@ -58,12 +319,12 @@ struct command {
 };
 
 static void
-add(struct command *command, const char *word)
+add_arg(struct command *command, const char *arg)
 {
 	/* Always leave the last entry NULL. No command has that many
 	 * arguments. */
 	if (command->nargs < ARGV_MAX - 1)
-		command->argv[command->nargs++] = word;
+		command->argv[command->nargs++] = arg;
 }
 
 static void
@@ -71,10 +332,10 @@ begin_command(
     struct command *command, const struct instance *instance, const char *verb)
 {
 	memset(command, 0, sizeof(*command));
-	add(command, "gs_ctl");
-	add(command, verb);
-	add(command, "-D");
-	add(command, instance->datadir);
+	add_arg(command, "gs_ctl");
+	add_arg(command, verb);
+	add_arg(command, "-D");
+	add_arg(command, instance->datadir);
 }
 
 /* Adds the option -t with the time until the deadline: at least one second,
@@ -86,8 +347,8 @@ add_timeout(struct command *command, struct moment deadline)
 
 	snprintf(command->timeout_s, sizeof(command->timeout_s), "%" PRId64,
 	    ms < 1000 ? 1 : ms / 1000);
-	add(command, "-t");
-	add(command, command->timeout_s);
+	add_arg(command, "-t");
+	add_arg(command, command->timeout_s);
 }
 
 /*
@@ -129,7 +390,7 @@ prepare_output(const struct instance *instance, const char *verb,
 }
 
 static bool
-begin(const struct instance *instance, struct command *command,
+start_command(const struct instance *instance, struct command *command,
     struct moment deadline, int death_signal, struct gs_ctl_child *ret_child,
     struct why *why)
 {
@@ -160,15 +421,15 @@ gs_ctl_begin_start(const struct instance *instance, enum role role,
 	struct command command;
 
 	begin_command(&command, instance, "start");
-	add(&command, "-M");
+	add_arg(&command, "-M");
 	/* Never start as a primary: it would accept writes before the keeper
 	 * has granted the promotion. */
-	add(&command,
+	add_arg(&command,
 	    role == ROLE_CASCADE_STANDBY ? "cascade_standby" : "standby");
 	if (old_release != 0) {
 		snprintf(options, sizeof(options), "-u %u", old_release);
-		add(&command, "-o");
-		add(&command, options);
+		add_arg(&command, "-o");
+		add_arg(&command, options);
 	}
 	/* Without -l the server inherits gs_ctl's output, so messages from
 	 * before it opens its own log end up in our file. A server without a
@@ -176,11 +437,11 @@ gs_ctl_begin_start(const struct instance *instance, enum role role,
 	 * as it runs, so it gets a log file with -l. */
 	if (!stderr_log_is_collected(instance)) {
 		stderr_log_open(instance, log);
-		add(&command, "-l");
-		add(&command, log);
+		add_arg(&command, "-l");
+		add_arg(&command, log);
 	}
 	add_timeout(&command, deadline);
-	return begin(instance, &command, deadline, 0, ret_child, why);
+	return start_command(instance, &command, deadline, 0, ret_child, why);
 }
 
 bool
@@ -196,10 +457,11 @@ gs_ctl_begin_failover(const struct instance *instance, uint64_t term,
 	}
 	snprintf(text, sizeof(text), "%" PRIu64, term);
 	begin_command(&command, instance, "failover");
-	add(&command, "-T");
-	add(&command, text);
+	add_arg(&command, "-T");
+	add_arg(&command, text);
 	add_timeout(&command, deadline);
-	return begin(instance, &command, deadline, SIGKILL, ret_child, why);
+	return start_command(
+	    instance, &command, deadline, SIGKILL, ret_child, why);
 }
 
 bool
@@ -223,7 +485,7 @@ gs_ctl_is_running(struct gs_ctl_child *child)
 
 /* Reads the end of the file; refuses links and special files. */
 static bool
-read_tail(const char *path, char buf[LAST_WORDS_MAX])
+read_tail(const char *path, char buf[OUTPUT_TAIL_MAX])
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	struct stat st;
@@ -233,10 +495,10 @@ read_tail(const char *path, char buf[LAST_WORDS_MAX])
 	if (fd < 0)
 		return false;
 	if (fstat(fd, &st) == 0 && S_ISREG(st.st_mode)) {
-		begin = st.st_size < LAST_WORDS_MAX
+		begin = st.st_size < OUTPUT_TAIL_MAX
 			    ? 0
-			    : st.st_size - LAST_WORDS_MAX + 1;
-		n = pread(fd, buf, LAST_WORDS_MAX - 1, begin);
+			    : st.st_size - OUTPUT_TAIL_MAX + 1;
+		n = pread(fd, buf, OUTPUT_TAIL_MAX - 1, begin);
 	}
 	close(fd);
 	if (n < 0)
@@ -248,7 +510,7 @@ read_tail(const char *path, char buf[LAST_WORDS_MAX])
 void
 gs_ctl_last_words(const struct gs_ctl_child *child, struct why *ret_why)
 {
-	char output[LAST_WORDS_MAX], words[WHY_MAX / 2] = "";
+	char output[OUTPUT_TAIL_MAX], words[WHY_MAX / 2] = "";
 
 	if (read_tail(child->output_path, output))
 		gs_ctl_words_last(output, words, sizeof(words));
@@ -306,19 +568,19 @@ static bool
 is_gs_ctl(long pid)
 {
 	char directory[32], cmdline[CMDLINE_MAX];
-	const char *word = cmdline;
+	const char *arg = cmdline;
 	ssize_t n;
 
 	snprintf(directory, sizeof(directory), "/proc/%ld", pid);
 	n = small_file_read(directory, "cmdline", cmdline, sizeof(cmdline));
 	if (n <= 0)
 		return false;
-	for (int i = 0; i < 3 && word < cmdline + n; i++) {
-		const char *name = strrchr(word, '/');
+	for (int i = 0; i < 3 && arg < cmdline + n; i++) {
+		const char *name = strrchr(arg, '/');
 
-		if (strcmp(name == NULL ? word : name + 1, "gs_ctl") == 0)
+		if (strcmp(name == NULL ? arg : name + 1, "gs_ctl") == 0)
 			return true;
-		word += strlen(word) + 1;
+		arg += strlen(arg) + 1;
 	}
 	return false;
 }
@@ -374,8 +636,8 @@ add_source(struct command *command, const struct instance *instance,
 	snprintf(command->source, sizeof(command->source),
 	    "localhost=%s localport=%u %s", peers[0].local_host,
 	    peers[0].local_port, source);
-	add(command, "-C");
-	add(command, command->source);
+	add_arg(command, "-C");
+	add_arg(command, command->source);
 	return true;
 }
 
@@ -398,17 +660,133 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	 * until gs_ctl has written its own. */
 	(void)owner_file_remove(instance, "gs_build.pid");
 	begin_command(&command, instance, "build");
-	add(&command, "-b");
-	add(&command, mode);
-	add(&command, "-M");
-	add(&command, "standby");
-	add(&command, "-r");
-	add(&command, BUILD_RECEIVE_TIMEOUT_S);
+	add_arg(&command, "-b");
+	add_arg(&command, mode);
+	add_arg(&command, "-M");
+	add_arg(&command, "standby");
+	add_arg(&command, "-r");
+	add_arg(&command, BUILD_RECEIVE_TIMEOUT_S);
 	/* do not start the server afterwards: signal files must be removed
 	 * first */
-	add(&command, "-q");
+	add_arg(&command, "-q");
 	if (!add_source(&command, instance, source, why))
 		return false;
-	return begin(
+	return start_command(
 	    instance, &command, (struct moment){ 0 }, 0, ret_child, why);
+}
+
+/*
+ * Parses lines such as "1: FLOCK ADVISORY WRITE 4711 00:2a:1234 0 EOF". The
+ * device is compared by has_open(), because stat() returns a different one on
+ * btrfs and overlayfs.
+ */
+pid_t
+gs_ctl_lock_holder(const char *locks, ino_t inode)
+{
+	for (const char *line = locks; *line != '\0';) {
+		unsigned long long locked;
+		int pid;
+
+		if (sscanf(line, "%*d: %*s %*s %*s %d %*x:%*x:%llu", &pid,
+			&locked) == 2 &&
+		    locked == inode && pid > 0)
+			return pid;
+		line += strcspn(line, "\n");
+		line += *line == '\n';
+	}
+	return 0;
+}
+
+/* Returns true if the process is "gs_ctl start" or "gs_ctl restart". Each word
+ * of a command line ends with a NUL. */
+static bool
+starts_server(pid_t pid)
+{
+	char directory[32], cmdline[CMDLINE_MAX];
+	bool is_gs_ctl = false;
+	ssize_t n;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	n = small_file_read(directory, "cmdline", cmdline, sizeof(cmdline));
+	for (const char *word = cmdline; n > 0 && word < cmdline + n;
+	     word += strlen(word) + 1) {
+		const char *name = strrchr(word, '/');
+
+		if (is_gs_ctl && (strcmp(word, "start") == 0 ||
+				     strcmp(word, "restart") == 0))
+			return true;
+		is_gs_ctl |=
+		    strcmp(name == NULL ? word : name + 1, "gs_ctl") == 0;
+	}
+	return false;
+}
+
+/* Reads the file's inode number. Uses cached attributes, so that it does not
+ * block on an unreachable network disk. */
+static bool
+stat_cached(const char *path, struct statx *ret_st)
+{
+	return statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_INO, ret_st) ==
+	       0;
+}
+
+/* Returns true if the process has the file open. Compares the device too,
+ * because inode numbers are unique only within a device. */
+static bool
+has_open(pid_t pid, const struct statx *file)
+{
+	char path[32 + NAME_MAX];
+	struct dirent *entry;
+	struct statx st;
+	bool found = false;
+	DIR *directory;
+
+	snprintf(path, sizeof(path), "/proc/%d/fd", (int)pid);
+	directory = opendir(path);
+	while (directory != NULL && !found &&
+	       (entry = readdir(directory)) != NULL) {
+		snprintf(path, sizeof(path), "/proc/%d/fd/%s", (int)pid,
+		    entry->d_name);
+		found = stat_cached(path, &st) && st.stx_ino == file->stx_ino &&
+			st.stx_dev_major == file->stx_dev_major &&
+			st.stx_dev_minor == file->stx_dev_minor;
+	}
+	if (directory != NULL)
+		closedir(directory);
+	return found;
+}
+
+/* Returns true if the process belongs to the user. Another user's process must
+ * neither delay a stop nor be killed by it. */
+static bool
+belongs_to(pid_t pid, uid_t uid)
+{
+	char path[32];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "/proc/%d", (int)pid);
+	return stat(path, &st) == 0 && st.st_uid == uid;
+}
+
+pid_t
+gs_ctl_lock_starter(const struct instance *instance)
+{
+	char path[PATH_MAX + 16], line[256];
+	struct statx file;
+	pid_t starter = 0;
+	FILE *locks;
+
+	snprintf(path, sizeof(path), "%s/pg_ctl.lock", instance->datadir);
+	if (!stat_cached(path, &file) ||
+	    (locks = fopen("/proc/locks", "re")) == NULL)
+		return 0;
+	while (starter == 0 && fgets(line, sizeof(line), locks) != NULL) {
+		pid_t pid = gs_ctl_lock_holder(line, file.stx_ino);
+
+		if (pid != 0 && belongs_to(pid, instance->uid) &&
+		    starts_server(pid) && has_open(pid, &file))
+			starter = pid;
+	}
+	fclose(locks);
+	return starter;
 }

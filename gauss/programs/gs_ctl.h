@@ -16,6 +16,7 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -24,6 +25,25 @@
 
 struct instance;
 struct why;
+
+/*
+ * Copies the last line of gs_ctl's output that gives a reason; without one, the
+ * last line that reports success or failure; otherwise "". The prefix
+ * "[time][pid][node][gs_ctl]: " and the final full stop are removed, and the
+ * text is truncated to size.
+ */
+void gs_ctl_words_last(const char *output, char *ret_message, size_t size);
+
+/*
+ * A server's stderr goes to this file if the server has no logging_collector.
+ */
+
+#define STDERR_LOG_NAME     "gaussdb-stderr.log"
+#define STDERR_LOG_PATH_MAX (PATH_MAX + sizeof(STDERR_LOG_NAME) + 1)
+
+/* Returns true if postgresql.conf sets logging_collector to on. The default is
+ * off; only the sample file enables it. */
+bool stderr_log_is_collected(const struct instance *instance);
 
 /* A gs_ctl in the background. Its output goes to a file, one for each instance
  * and command, to explain a failure; a link in /run/gaussha leads to it. */
@@ -84,5 +104,20 @@ enum build_progress { BUILD_NONE, BUILD_RUNNING, BUILD_FAILED, BUILD_DONE };
  */
 enum build_progress gs_ctl_build_progress(
     const struct instance *instance, int *ret_percent);
+
+/*
+ * gs_ctl_lock_starter() detects another gs_ctl that is starting the instance.
+ *
+ * gs_ctl start and restart hold pg_ctl.lock until the server is up. A second
+ * gs_ctl exits at once with status 0.
+ *
+ * Returns the pid of the gs_ctl that holds the lock to start the server, or
+ * 0.
+ */
+pid_t gs_ctl_lock_starter(const struct instance *instance);
+
+/* Returns the pid of the process that locks this inode, or 0. locks is the text
+ * of /proc/locks. Exported for the tests. */
+pid_t gs_ctl_lock_holder(const char *locks, ino_t inode);
 
 #endif

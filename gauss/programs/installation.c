@@ -11,10 +11,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_setuid.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/moment.h"
 #include "lib/program_home.h"
 #include "lib/why.h"
@@ -111,7 +111,7 @@ check_version(const struct instance *instance, struct why *why)
 /* Checks the installation in the child process, which first gives up root's
  * rights for good. */
 static void __attribute__((noreturn))
-look(const struct instance *instance, int answer_fd)
+check_installation(const struct instance *instance, int answer_fd)
 {
 	struct verdict verdict = { .status = OCF_ERR_GENERIC };
 
@@ -130,7 +130,7 @@ look(const struct instance *instance, int answer_fd)
 }
 
 static bool
-receive(int fd, struct moment until, struct verdict *ret_verdict)
+receive_result(int fd, struct moment until, struct verdict *ret_verdict)
 {
 	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
 	int n;
@@ -144,38 +144,38 @@ receive(int fd, struct moment until, struct verdict *ret_verdict)
 
 void
 installation_begin(
-    const struct instance *instance, struct installation_look *ret_look)
+    const struct instance *instance, struct installation_look *ret_check)
 {
 	int fds[2];
 
-	*ret_look = (struct installation_look){ .pid = -1,
+	*ret_check = (struct installation_look){ .pid = -1,
 		.fd = -1,
 		.until = moment_after(moment_now(), ANSWER_MS) };
 	if (pipe2(fds, O_CLOEXEC) != 0)
 		return;
-	ret_look->pid = fork();
-	if (ret_look->pid == 0)
-		look(instance, fds[1]);
+	ret_check->pid = fork();
+	if (ret_check->pid == 0)
+		check_installation(instance, fds[1]);
 	close(fds[1]);
-	ret_look->fd = fds[0];
+	ret_check->fd = fds[0];
 }
 
 enum ocf_status
 installation_end(const struct instance *instance,
-    struct installation_look *look_at, struct why *why)
+    struct installation_look *check, struct why *why)
 {
 	struct verdict verdict;
 	bool is_answered =
-	    look_at->pid > 0 && receive(look_at->fd, look_at->until, &verdict);
+	    check->pid > 0 && receive_result(check->fd, check->until, &verdict);
 
-	if (look_at->fd >= 0)
-		close(look_at->fd);
-	if (look_at->pid > 0) {
+	if (check->fd >= 0)
+		close(check->fd);
+	if (check->pid > 0) {
 		/* Do not wait for a child that is blocked on a dead disk; init
 		 * reaps it. */
 		if (!is_answered)
-			(void)kill(look_at->pid, SIGKILL);
-		(void)waitpid(look_at->pid, NULL, is_answered ? 0 : WNOHANG);
+			(void)kill(check->pid, SIGKILL);
+		(void)waitpid(check->pid, NULL, is_answered ? 0 : WNOHANG);
 	}
 	if (!is_answered) {
 		why_set(why,
@@ -186,4 +186,38 @@ installation_end(const struct instance *instance,
 	if (verdict.status != OCF_SUCCESS)
 		why_set(why, "%s", verdict.why.text);
 	return verdict.status;
+}
+
+#define FILE_NAME "version.cfg"
+#define PRODUCT   "openGauss-Server-"
+#define CHARACTERS                                                             \
+	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._"
+
+bool
+release_name_read(const char *gausshome, uid_t uid, gid_t gid,
+    char ret_name[RELEASE_NAME_MAX])
+{
+	static struct instance owner;
+	struct owner_euid saved_ids;
+	char head[RELEASE_NAME_MAX + 1];
+	ssize_t n;
+	size_t length;
+
+	owner.uid = uid;
+	owner.gid = gid;
+	if (gausshome[0] == '\0' || !owner_euid_take(&owner, &saved_ids))
+		return false;
+	n = small_file_read_head(gausshome, FILE_NAME, head, sizeof(head));
+	owner_euid_drop(&saved_ids);
+	if (n <= 0)
+		return false;
+	length = strspn(head, CHARACTERS);
+	if (length == 0 || length >= RELEASE_NAME_MAX ||
+	    (head[length] != '\n' && head[length] != '\r'))
+		return false;
+	head[length] = '\0';
+	strcpy(ret_name, head + (strncmp(head, PRODUCT, strlen(PRODUCT)) == 0
+					? strlen(PRODUCT)
+					: 0));
+	return true;
 }

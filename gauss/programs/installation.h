@@ -6,6 +6,7 @@
 #ifndef GAUSS_PROGRAMS_INSTALLATION_H
 #define GAUSS_PROGRAMS_INSTALLATION_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 #include "lib/moment.h"
@@ -23,7 +24,7 @@ struct installation_look {
 /* Starts the check in a child process, as the database's owner, because the
  * disk of GAUSSHOME may hang. Each call needs an installation_end(). */
 void installation_begin(
-    const struct instance *instance, struct installation_look *ret_look);
+    const struct instance *instance, struct installation_look *ret_check);
 
 /*
  * Waits at most a second for the result. Every result but OCF_SUCCESS sets
@@ -36,6 +37,16 @@ void installation_begin(
  * OCF_ERR_GENERIC: the check timed out.
  */
 enum ocf_status installation_end(const struct instance *instance,
-    struct installation_look *look, struct why *why);
+    struct installation_look *check, struct why *why);
+
+#define RELEASE_NAME_MAX 48
+
+/*
+ * Reads "6.0.2" from GAUSSHOME/version.cfg, with the rights of this user.
+ * Returns false if there is none: the file is in the archives of openGauss, but
+ * a server built from source may lack it.
+ */
+bool release_name_read(const char *gausshome, uid_t uid, gid_t gid,
+    char ret_name[RELEASE_NAME_MAX]);
 
 #endif

@@ -91,7 +91,7 @@ parse_number(const char *text, uint64_t unit, uint64_t *ret_number)
 }
 
 static void
-take(struct login_value *value, enum rank rank, uint64_t number)
+set_limit(struct login_value *value, enum rank rank, uint64_t number)
 {
 	if ((int)rank >= value->rank)
 		*value = (struct login_value){ number, (int)rank };
@@ -115,9 +115,9 @@ parse_line(const char *line, const struct login_user *user,
 		    !parse_number(text, items[i].unit, &number))
 			continue;
 		if (strcmp(type, "hard") != 0)
-			take(&limits->soft[i], rank, number);
+			set_limit(&limits->soft[i], rank, number);
 		if (strcmp(type, "soft") != 0)
-			take(&limits->hard[i], rank, number);
+			set_limit(&limits->hard[i], rank, number);
 	}
 }
 

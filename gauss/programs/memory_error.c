@@ -28,7 +28,7 @@ failure_name(int code)
 }
 
 bool
-memory_error_ended(const char *report, char *ret_words, size_t size)
+memory_error_ended(const char *report, char *ret_message, size_t size)
 {
 	/* Use the first such line only: later lines may contain clients'
 	 * texts. */
@@ -36,7 +36,7 @@ memory_error_ended(const char *report, char *ret_words, size_t size)
 	char signal_name[16], address[32] = "an unknown address";
 	int code;
 
-	ret_words[0] = '\0';
+	ret_message[0] = '\0';
 	if (line == NULL ||
 	    sscanf(line,
 		" si_signo = %*d (%15[A-Z]), si_code = %d,si_addr = %31s",
@@ -46,7 +46,7 @@ memory_error_ended(const char *report, char *ret_words, size_t size)
 	name = failure_name(code);
 	if (name == NULL)
 		return false;
-	snprintf(ret_words, size, "SIGBUS, %s, at %s", name, address);
+	snprintf(ret_message, size, "SIGBUS, %s, at %s", name, address);
 	return true;
 }
 
@@ -59,7 +59,7 @@ memory_error_ended(const char *report, char *ret_words, size_t size)
  */
 bool
 memory_error_in_record(
-    const char *record, unsigned since_s, char *ret_words, size_t size)
+    const char *record, unsigned since_s, char *ret_message, size_t size)
 {
 	static const char begin[] = "Memory failure: 0x";
 	const char *message = strchr(record, ';'), *action;
@@ -74,7 +74,7 @@ memory_error_in_record(
 	action = strstr(message, ": recovery action for ");
 	if (action == NULL)
 		return false;
-	snprintf(ret_words, size, "%.*s", (int)strcspn(action + 2, "\n"),
+	snprintf(ret_message, size, "%.*s", (int)strcspn(action + 2, "\n"),
 	    action + 2);
 	return true;
 }
@@ -93,14 +93,14 @@ has_lost_pages(void)
 }
 
 bool
-memory_error_find(unsigned since_s, char *ret_words, size_t size)
+memory_error_find(unsigned since_s, char *ret_message, size_t size)
 {
 	char record[RECORD_MAX];
 	bool found = false;
 	ssize_t n;
 	int fd;
 
-	ret_words[0] = '\0';
+	ret_message[0] = '\0';
 	if (!has_lost_pages())
 		return false;
 	fd = open("/dev/kmsg", O_RDONLY | O_NONBLOCK | O_CLOEXEC);
@@ -112,7 +112,7 @@ memory_error_find(unsigned since_s, char *ret_words, size_t size)
 	       (n < 0 && errno == EPIPE)) {
 		record[n > 0 ? n : 0] = '\0';
 		found |=
-		    memory_error_in_record(record, since_s, ret_words, size);
+		    memory_error_in_record(record, since_s, ret_message, size);
 	}
 	close(fd);
 	return found;

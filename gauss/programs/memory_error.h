@@ -16,18 +16,18 @@
  * occurred later than since_s seconds after boot. Returns false if there was
  * none, or if the kernel's log does not reach back that far.
  */
-bool memory_error_find(unsigned since_s, char *ret_words, size_t size);
+bool memory_error_find(unsigned since_s, char *ret_message, size_t size);
 
-/* Parses one record of /dev/kmsg; leaves ret_words unchanged if it returns
+/* Parses one record of /dev/kmsg; leaves ret_message unchanged if it returns
  * false. */
 bool memory_error_in_record(
-    const char *record, unsigned since_s, char *ret_words, size_t size);
+    const char *record, unsigned since_s, char *ret_message, size_t size);
 
 /*
  * Parses the beginning of a crash report, ffic_gaussdb-<time>.log, which
  * openGauss since 3.0 writes when a signal kills it. Returns false if the
  * signal was not a SIGBUS for failed memory.
  */
-bool memory_error_ended(const char *report, char *ret_words, size_t size);
+bool memory_error_ended(const char *report, char *ret_message, size_t size);
 
 #endif

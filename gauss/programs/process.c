@@ -3,22 +3,203 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/types.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-#include "gauss/files/pid_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/proc_stat.h"
-#include "gauss/programs/process_place.h"
-#include "gauss/programs/vigil.h"
+#include "lib/inherited.h"
 #include "lib/why.h"
+
+/*
+ * is_same_directory() distinguishes a process in this host's data directory
+ * from one in a container that has another directory with the same path.
+ */
+
+/* Returns true if the process is in this process's namespace of the given kind,
+ * or if the kernel does not report that. */
+static bool
+shares_namespace(pid_t pid, const char *kind)
+{
+	char path[64], theirs[64], ours[64];
+	ssize_t n, m;
+
+	snprintf(path, sizeof(path), "/proc/%d/ns/%s", (int)pid, kind);
+	n = readlink(path, theirs, sizeof(theirs));
+	snprintf(path, sizeof(path), "/proc/self/ns/%s", kind);
+	m = readlink(path, ours, sizeof(ours));
+	return n < 0 || m < 0 ||
+	       (n == m && memcmp(theirs, ours, (size_t)n) == 0);
+}
+
+/* Reads the file's identity. Uses cached attributes, so that it does not block
+ * on an unreachable network disk. */
+static bool
+stat_directory(const char *path, struct statx *ret_st)
+{
+	return statx(AT_FDCWD, path, AT_STATX_DONT_SYNC,
+		   STATX_INO | STATX_NLINK, ret_st) == 0;
+}
+
+/*
+ * The process's working directory has this path. Returns true if it is the same
+ * directory as on this host, also when a container has it mounted: its process
+ * may then write there.
+ */
+static bool
+is_same_directory(pid_t pid, const char *directory)
+{
+	struct statx theirs, ours;
+	char path[64];
+
+	/* Normally both share one mount namespace, but systemd gives some
+	 * services one of their own. */
+	if (shares_namespace(pid, "mnt"))
+		return true;
+	snprintf(path, sizeof(path), "/proc/%d/cwd", (int)pid);
+	/* A deleted directory cannot be compared, so compare the pid
+	 * namespaces. */
+	if (!stat_directory(path, &theirs) || theirs.stx_nlink == 0)
+		return shares_namespace(pid, "pid");
+	return stat_directory(directory, &ours) &&
+	       theirs.stx_ino == ours.stx_ino &&
+	       theirs.stx_dev_major == ours.stx_dev_major &&
+	       theirs.stx_dev_minor == ours.stx_dev_minor;
+}
+
+/*
+ * An exit watch replaces pidfd on kernels before Linux 5.3.
+ *
+ * A helper process checks /proc every 10 ms until the watched process has
+ * exited. It is not a child of the caller, and exits when the caller closes the
+ * descriptor.
+ */
+
+#define LOOK_MS 10
+
+/* Descriptors of the helper process, which closes all others. */
+enum { DIRECTORY_FD, PIPE_FD, NFDS };
+
+/*
+ * Returns true if the process has ended. An open directory in /proc stays bound
+ * to its process: it has no files after the process has exited, even if the pid
+ * is reused. A zombie counts as ended only if none of its threads is left. If
+ * the file cannot be read for another reason, the process counts as alive.
+ */
+static bool
+has_ended(int directory)
+{
+	char text[1024];
+	struct proc_stat stat;
+	int fd = openat(directory, "stat", O_RDONLY | O_CLOEXEC);
+	ssize_t n = fd < 0 ? -1 : read(fd, text, sizeof(text) - 1);
+	int error = errno;
+
+	if (fd >= 0)
+		close(fd);
+	if (n < 0)
+		return error == ENOENT || error == ESRCH;
+	text[n] = '\0';
+	return proc_stat_parse(text, &stat) &&
+	       strchr("ZXx", stat.state) != NULL && stat.nthreads <= 1;
+}
+
+/* Runs in the helper process until the watched process has ended. The helper
+ * holds no output, directory or terminal open. All signals but SIGKILL are
+ * blocked in it. */
+static void __attribute__((noreturn)) look_on(int directory, int pipe_fd)
+{
+	struct pollfd listener = { .fd = PIPE_FD };
+
+	directory = fcntl(directory, F_DUPFD, NFDS);
+	pipe_fd = fcntl(pipe_fd, F_DUPFD, NFDS);
+	if (directory < 0 || pipe_fd < 0 || dup2(directory, DIRECTORY_FD) < 0 ||
+	    dup2(pipe_fd, PIPE_FD) < 0 || chdir("/") != 0)
+		_exit(1);
+	inherited_close_from(NFDS);
+	(void)setsid();
+	(void)prctl(PR_SET_NAME, "gaussha-waitpid");
+	/* An event on the pipe means that the caller has closed the other
+	 * end. */
+	while (!has_ended(DIRECTORY_FD) && poll(&listener, 1, LOOK_MS) <= 0)
+		;
+	_exit(0);
+}
+
+/* Starts the helper process with all signals blocked, so that it does not run
+ * the caller's signal handlers. */
+static bool
+start_exit_watch(int directory, int pipe_fd)
+{
+	sigset_t all, former;
+	pid_t child, ended;
+	int status = 1;
+
+	sigfillset(&all);
+	sigprocmask(SIG_SETMASK, &all, &former);
+	child = fork();
+	if (child == 0) {
+		pid_t grandchild = fork();
+
+		if (grandchild == 0)
+			look_on(directory, pipe_fd);
+		_exit(grandchild > 0 ? 0 : 1);
+	}
+	do
+		ended = child < 0 ? -1 : waitpid(child, &status, 0);
+	while (ended < 0 && child > 0 && errno == EINTR);
+	sigprocmask(SIG_SETMASK, &former, NULL);
+	return ended > 0 && status == 0;
+}
+
+/*
+ * Returns a descriptor that becomes readable when the process exits; the caller
+ * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such
+ * process.
+ *
+ * The descriptor also becomes readable if the helper process is killed, so a
+ * caller that depends on the process's death must check again.
+ */
+static int
+open_exit_watch(pid_t pid)
+{
+	char path[32];
+	int directory, ends[2];
+	bool begun;
+
+	snprintf(path, sizeof(path), "/proc/%d", (int)pid);
+	directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (directory < 0) {
+		errno = errno == ENOENT ? ESRCH : errno;
+		return -1;
+	}
+	if (pipe2(ends, O_CLOEXEC) != 0) {
+		close(directory);
+		return -1;
+	}
+	begun = start_exit_watch(directory, ends[1]);
+	close(directory);
+	close(ends[1]);
+	if (begun)
+		return ends[0];
+	close(ends[0]);
+	errno = EAGAIN;
+	return -1;
+}
 
 /* These calls exist since Linux 5.3; a build host may have older headers. */
 #ifndef SYS_pidfd_send_signal
@@ -39,7 +220,7 @@
 /* The kernel appends this to the path of a deleted file. */
 #define DELETED " (deleted)"
 
-struct looks {
+struct proc_status {
 	char state; /* state letter of proc(5): 'R', 'S', 'D', 'T', 'Z', ... */
 	uid_t uid;  /* effective user */
 	bool leads; /* a process, not a thread */
@@ -57,7 +238,7 @@ has_line(const char *text, const char *key, const char **ret_value)
 }
 
 static bool
-look_at(pid_t pid, struct looks *ret_looks)
+inspect_process(pid_t pid, struct proc_status *ret_info)
 {
 	char directory[32], text[8192];
 	const char *state, *uid, *tgid;
@@ -69,9 +250,9 @@ look_at(pid_t pid, struct looks *ret_looks)
 	    !has_line(text, "Tgid:", &tgid) || !has_line(text, "Uid:", &uid) ||
 	    sscanf(uid, "%*u %u", &effective) != 1)
 		return false;
-	ret_looks->state = state[strspn(state, " \t")];
-	ret_looks->uid = effective;
-	ret_looks->leads = strtol(tgid, NULL, 10) == pid;
+	ret_info->state = state[strspn(state, " \t")];
+	ret_info->uid = effective;
+	ret_info->leads = strtol(tgid, NULL, 10) == pid;
 	return true;
 }
 
@@ -142,11 +323,12 @@ works_in(pid_t pid, const char *datadir)
 bool
 process_is_of(const struct instance *instance, pid_t pid)
 {
-	struct looks looks;
+	struct proc_status info;
 
-	return works_in(pid, instance->datadir) && look_at(pid, &looks) &&
-	       looks.leads && looks.uid == instance->uid &&
-	       process_place_is_here(pid, instance->datadir);
+	return works_in(pid, instance->datadir) &&
+	       inspect_process(pid, &info) && info.leads &&
+	       info.uid == instance->uid &&
+	       is_same_directory(pid, instance->datadir);
 }
 
 static bool
@@ -160,7 +342,7 @@ has_terminal(pid_t pid)
 /* Matches "gaussdb" and MogDB's "mogdb", also with " (deleted)" appended after
  * an update of the software. */
 static bool
-is_server_s_name(const char *name)
+is_server_name(const char *name)
 {
 	return strncmp(name, "gaussdb", strlen("gaussdb")) == 0 ||
 	       strncmp(name, "mogdb", strlen("mogdb")) == 0;
@@ -181,7 +363,7 @@ has_other_program(pid_t pid)
 		return false;
 	exe[n] = '\0';
 	name = strrchr(exe, '/');
-	return name == NULL || !is_server_s_name(name + 1);
+	return name == NULL || !is_server_name(name + 1);
 }
 
 /*
@@ -269,9 +451,10 @@ process_runs_server(const struct instance *instance)
 bool
 process_is_stuck(pid_t pid)
 {
-	struct looks looks;
+	struct proc_status info;
 
-	return look_at(pid, &looks) && strchr("TtDZ", looks.state) != NULL;
+	return inspect_process(pid, &info) &&
+	       strchr("TtDZ", info.state) != NULL;
 }
 
 static int
@@ -285,10 +468,10 @@ process_watch(pid_t pid)
 {
 	int fd = open_pidfd(pid);
 
-	return fd < 0 && errno == ENOSYS ? vigil_open(pid) : fd;
+	return fd < 0 && errno == ENOSYS ? open_exit_watch(pid) : fd;
 }
 
-/* Sends the signal. Without pidfd, fd is a vigil (vigil.h): while that reports
+/* Sends the signal. Without pidfd, fd is an exit watch: while that reports
  * the process as alive, its pid cannot have been reused. */
 bool
 process_signal(int fd, pid_t pid, int number)
@@ -398,4 +581,23 @@ process_kill_all(
 		}
 		kill_some(instance, pids, npids, deadline);
 	}
+}
+
+bool
+server_signal_send(const struct instance *instance, int number)
+{
+	bool is_sent = false;
+	pid_t pid;
+	int fd;
+
+	if (process_find(instance, &pid) != PROCESS_RUNNING)
+		return false;
+	fd = process_watch(pid);
+	/* Check the process again now that the descriptor is open, because its
+	 * pid cannot be reused from here on. */
+	if (fd >= 0 && process_is_of(instance, pid))
+		is_sent = process_signal(fd, pid, number);
+	if (fd >= 0)
+		close(fd);
+	return is_sent;
 }

@@ -57,7 +57,7 @@ bool process_any_thread(pid_t pid,
  * Returns a descriptor that becomes readable when the process exits; the caller
  * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such
  * process. Before Linux 5.3 the descriptor is that of a helper process
- * (vigil.h), which reports the exit 10 ms late.
+ * that reports the exit 10 ms late.
  */
 int process_watch(pid_t pid);
 
@@ -69,5 +69,13 @@ bool process_signal(int fd, pid_t pid, int number);
  * false at the deadline, and names a process that did not exit in *why. */
 bool process_kill_all(
     const struct instance *instance, struct moment deadline, struct why *why);
+
+/*
+ * server_signal_send() sends a signal to the running server.
+ *
+ * Never signals another process that has reused the server's pid. Returns false
+ * if no server runs.
+ */
+bool server_signal_send(const struct instance *instance, int number);
 
 #endif

@@ -1,11 +1,248 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/server_environment.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/shell_file.h"
 #include "gauss/files/small_file.h"
+
+#define FILE_MAX  65536
+#define DEPTH_MAX 3
+/* Limits the total number of files, because a file could source itself in each
+ * of its lines. */
+#define FILES_MAX 32
+
+static const char *
+skip_blanks(const char *p)
+{
+	while (*p == ' ' || *p == '\t')
+		p++;
+	return p;
+}
+
+static size_t
+name_length(const char *p)
+{
+	size_t n = 0;
+
+	if (isdigit((unsigned char)*p))
+		return 0;
+	while (isalnum((unsigned char)p[n]) || p[n] == '_')
+		n++;
+	return n < SHELL_NAME_MAX ? n : 0;
+}
+
+static struct shell_variable *
+find_variable(const struct shell_file *file, const char *name, size_t n)
+{
+	for (unsigned i = 0; i < file->nvariables; i++) {
+		const struct shell_variable *variable = &file->variables[i];
+
+		if (strncmp(variable->name, name, n) == 0 &&
+		    variable->name[n] == '\0')
+			return (struct shell_variable *)variable;
+	}
+	return NULL;
+}
+
+/* Sets a variable. A later assignment replaces an earlier one. If there are too
+ * many variables, the later ones are ignored. */
+static void
+set_variable(
+    struct shell_file *file, const char *name, size_t n, const char *value)
+{
+	struct shell_variable *variable = find_variable(file, name, n);
+
+	if (variable == NULL && file->nvariables < SHELL_VARIABLES_MAX) {
+		variable = &file->variables[file->nvariables++];
+		memcpy(variable->name, name, n);
+		variable->name[n] = '\0';
+	}
+	if (variable != NULL)
+		strcpy(variable->value, value);
+}
+
+static bool
+append_value(char *value, const char *text, size_t n)
+{
+	size_t length = strlen(value);
+
+	if (length + n >= SHELL_VALUE_MAX)
+		return false;
+	memcpy(value + length, text, n);
+	value[length + n] = '\0';
+	return true;
+}
+
+/* Expands a variable. p is the position after the dollar sign; returns NULL for
+ * anything but a plain name. */
+static const char *
+expand_variable(const struct shell_file *file, const char *p, char *value)
+{
+	bool braced = *p == '{';
+	const struct shell_variable *variable;
+	size_t n;
+
+	p += braced;
+	n = name_length(p);
+	if (n == 0 || (braced && p[n] != '}'))
+		return NULL;
+	variable = find_variable(file, p, n);
+	/* The variable may be set elsewhere, so its value is unknown. */
+	if (variable == NULL || variable->value[0] == '\0' ||
+	    !append_value(value, variable->value, strlen(variable->value)))
+		return NULL;
+	return p + n + braced;
+}
+
+/* Parses one word as a shell does; returns NULL if that requires running a
+ * shell. */
+static const char *
+parse_word(
+    const struct shell_file *file, const char *p, char value[SHELL_VALUE_MAX])
+{
+	char quote = '\0';
+
+	value[0] = '\0';
+	if (p[0] == '~' && (p[1] == '/' || p[1] == '\0'))
+		p = expand_variable(file, "HOME", value) == NULL ? NULL : p + 1;
+	while (p != NULL && *p != '\0') {
+		if (quote == '\0' && strchr(" \t\r;&|<>()", *p) != NULL)
+			break;
+		if (*p == '`' && quote != '\'')
+			return NULL;
+		if (*p == '$' && quote != '\'') {
+			p = expand_variable(file, p + 1, value);
+			continue;
+		}
+		if ((*p == '\'' || *p == '"') &&
+		    (quote == '\0' || quote == *p)) {
+			quote = quote == '\0' ? *p : '\0';
+			p++;
+			continue;
+		}
+		if (*p == '\\' && quote != '\'' && p[1] != '\0')
+			p++;
+		if (!append_value(value, p, 1))
+			return NULL;
+		p++;
+	}
+	return quote == '\0' ? p : NULL;
+}
+
+/* Returns the arguments if the line runs this command, otherwise NULL. */
+static const char *
+behind(const char *line, const char *command)
+{
+	size_t n = strlen(command);
+
+	return strncmp(line, command, n) == 0 &&
+		       (line[n] == ' ' || line[n] == '\t')
+		   ? skip_blanks(line + n)
+		   : NULL;
+}
+
+/* Skips the condition in "[ -f ~/.more ] && . ~/.more", as if it were true; a
+ * missing file is ignored later. */
+static const char *
+skip_condition(const char *line)
+{
+	const char *found = NULL;
+
+	if (*line == '[')
+		found = strstr(line, "&& ");
+	return found == NULL ? line : skip_blanks(found + 2);
+}
+
+/* Parses "A=1 B=2", with or without "export". */
+static void
+parse_assignments(struct shell_file *file, const char *p)
+{
+	char value[SHELL_VALUE_MAX];
+	size_t n = name_length(p);
+
+	while (n > 0 && p[n] == '=') {
+		const char *end = parse_word(file, p + n + 1, value);
+
+		set_variable(file, p, n, end == NULL ? "" : value);
+		if (end == NULL)
+			return;
+		p = skip_blanks(end);
+		if (*p == ';')
+			p = skip_blanks(p + 1);
+		if (behind(p, "export") != NULL)
+			p = behind(p, "export");
+		n = name_length(p);
+	}
+}
+
+void
+shell_file_take_line(
+    struct shell_file *file, const char *line, char ret_source[SHELL_VALUE_MAX])
+{
+	const char *rest;
+
+	ret_source[0] = '\0';
+	line = skip_condition(skip_blanks(line));
+	rest = behind(line, "source");
+	if (rest == NULL)
+		rest = behind(line, ".");
+	if (rest != NULL) {
+		if (parse_word(file, rest, ret_source) == NULL)
+			ret_source[0] = '\0';
+		return;
+	}
+	rest = behind(line, "unset");
+	if (rest != NULL) {
+		if (name_length(rest) > 0)
+			set_variable(file, rest, name_length(rest), "");
+		return;
+	}
+	rest = behind(line, "export");
+	parse_assignments(file, rest != NULL ? rest : line);
+}
+
+static bool
+read_more(struct shell_file *file, const char *path, unsigned depth)
+{
+	char text[FILE_MAX], source[SHELL_VALUE_MAX], *rest = text, *line;
+
+	if (file->nfiles == FILES_MAX)
+		return false;
+	file->nfiles++;
+	if (small_file_read("/", path, text, sizeof(text)) < 0)
+		return false;
+	while ((line = strsep(&rest, "\n")) != NULL) {
+		shell_file_take_line(file, line, source);
+		if (source[0] == '/' && depth < DEPTH_MAX)
+			(void)read_more(file, source, depth + 1);
+	}
+	return true;
+}
+
+/* Reads the file and the files that it sources. home is the value of ~ and
+ * $HOME. */
+static bool
+shell_file_read(const char *path, const char *home, struct shell_file *ret_file)
+{
+	ret_file->nvariables = 0;
+	ret_file->nfiles = 0;
+	if (strlen(home) < SHELL_VALUE_MAX)
+		set_variable(ret_file, "HOME", 4, home);
+	return read_more(ret_file, path, 1);
+}
+
+/* Returns NULL if the variable is not set or its value is unknown. */
+static const char *
+shell_file_value(const struct shell_file *file, const char *name)
+{
+	const struct shell_variable *variable =
+	    find_variable(file, name, strlen(name));
+
+	return variable != NULL && variable->value[0] != '\0' ? variable->value
+							      : NULL;
+}
 
 #define PROC_MAX 65536
 
@@ -40,7 +277,7 @@ read_proc(pid_t pid, char text[PROC_MAX])
 /* Returns the value of a variable, or NULL. text consists of NUL-terminated
  * entries. */
 static const char *
-find(const char *text, size_t ntext, const char *name)
+find_value(const char *text, size_t ntext, const char *name)
 {
 	size_t n = strlen(name);
 
@@ -57,7 +294,7 @@ server_environment_get(
 {
 	static char text[PROC_MAX];
 	ssize_t n = read_proc(pid, text);
-	const char *value = n > 0 ? find(text, (size_t)n, name) : NULL;
+	const char *value = n > 0 ? find_value(text, (size_t)n, name) : NULL;
 
 	ret_value[0] = '\0';
 	if (value == NULL || strlen(value) >= size)
@@ -69,7 +306,8 @@ server_environment_get(
 /* Appends the variable only if it fits completely, because a truncated path
  * would be a wrong path. */
 static void
-put(struct server_environment *environment, const char *name, const char *value)
+put_variable(
+    struct server_environment *environment, const char *name, const char *value)
 {
 	size_t n = strlen(environment->text),
 	       more = strlen(name) + strlen(value) + 2;
@@ -88,10 +326,10 @@ server_environment_of(pid_t pid, struct server_environment *ret_environment)
 
 	ret_environment->text[0] = '\0';
 	for (size_t i = 0; n > 0 && i < NNAMES; i++) {
-		const char *value = find(text, (size_t)n, names[i]);
+		const char *value = find_value(text, (size_t)n, names[i]);
 
 		if (value != NULL)
-			put(ret_environment, names[i], value);
+			put_variable(ret_environment, names[i], value);
 	}
 	return n > 0;
 }
@@ -114,7 +352,7 @@ server_environment_read(const char *path, const char *home,
 	for (size_t i = 0; i < NNAMES; i++) {
 		value = shell_file_value(&file, names[i]);
 		if (value != NULL)
-			put(ret_environment, names[i], value);
+			put_variable(ret_environment, names[i], value);
 	}
 	return true;
 }

@@ -16,6 +16,34 @@
 #include <stddef.h>
 #include <sys/types.h>
 
+/*
+ * The parser below reads plain variable assignments from a shell script such as
+ * ~/.bashrc.
+ *
+ * Executes nothing. If a value would require a shell, such as $(...), the
+ * variable has no value.
+ */
+
+#define SHELL_VARIABLES_MAX 64
+#define SHELL_NAME_MAX      64
+#define SHELL_VALUE_MAX     1024
+
+struct shell_variable {
+	char name[SHELL_NAME_MAX];
+	char value[SHELL_VALUE_MAX]; /* "" if not set or unknown */
+};
+
+struct shell_file {
+	unsigned nvariables;
+	unsigned nfiles; /* files read so far */
+	struct shell_variable variables[SHELL_VARIABLES_MAX];
+};
+
+/* Parses one line. ret_source is the path of the file that the line sources, or
+ * "". Exported for the tests. */
+void shell_file_take_line(struct shell_file *file, const char *line,
+    char ret_source[SHELL_VALUE_MAX]);
+
 #define SERVER_ENVIRONMENT_MAX   2048
 #define SERVER_ENVIRONMENT_COUNT 16
 

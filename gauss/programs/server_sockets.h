@@ -13,8 +13,10 @@
 #include <limits.h>
 #include <netinet/in.h>
 #include <stdbool.h>
+#include <sys/types.h>
 
 struct instance;
+struct why;
 
 #define SERVER_SOCKETS_MAX 16
 
@@ -40,5 +42,32 @@ struct server_sockets {
  */
 bool server_sockets_are_lost(
     const struct instance *instance, struct server_sockets *ret_sockets);
+
+/*
+ * foreign_sockets_remove() removes what other users have left in the place of
+ * the server's unix sockets.
+ *
+ * In /tmp everybody may create .s.PGSQL.PORT and its lock file, and only their
+ * owner or root can remove them. The server would not start.
+ *
+ * The port is the database owner's choice. So this removes only what a server
+ * of those other users would also remove before it starts.
+ *
+ * Call it as root, before the server starts. Returns the number of removed
+ * files. Files of a process that listens there or is starting are kept, and
+ * *ret_kept names its user; otherwise *ret_kept is "". Does nothing in a
+ * directory that is not root's and open to everybody.
+ */
+unsigned foreign_sockets_remove(
+    const struct instance *instance, struct why *ret_kept);
+
+/*
+ * port_user_is_other() checks whose processes listen at the TCP ports of this
+ * host.
+ *
+ * Returns true if another user, root included, listens at one of n ports,
+ * beginning with the first.
+ */
+bool port_user_is_other(unsigned first, unsigned n, uid_t user);
 
 #endif

@@ -30,7 +30,7 @@
 	" txid_current()' and state = 'active' and pid <> pg_backend_pid()"
 
 static bool
-take_lsn(void *context, const char *const columns[])
+parse_lsn_row(void *context, const char *const columns[])
 {
 	return columns[0] != NULL && lsn_parse(columns[0], context);
 }
@@ -38,13 +38,14 @@ take_lsn(void *context, const char *const columns[])
 /* Writes one mark (commit_probe.h). Uses "set local" because observers read the
  * session's own synchronous_commit. */
 static bool
-write_one(struct session *session, struct moment deadline, struct lsn *ret_lsn,
+write_mark(struct session *session, struct moment deadline, struct lsn *ret_lsn,
     struct why *why)
 {
 	if (session_tell(session, deadline, "begin", why) &&
 	    session_tell(session, deadline,
 		"set local synchronous_commit = local", why) &&
-	    session_ask(session, deadline, COMMIT, 2, take_lsn, ret_lsn, why) &&
+	    session_ask(
+		session, deadline, COMMIT, 2, parse_lsn_row, ret_lsn, why) &&
 	    session_tell(session, deadline, "commit", why))
 		return true;
 	(void)session_tell(session, deadline, "rollback", NULL);
@@ -64,14 +65,14 @@ commit_probe_write(struct session *session, struct moment deadline,
 {
 	struct lsn lsn;
 
-	if (!write_one(session, deadline, &lsn, why))
+	if (!write_mark(session, deadline, &lsn, why))
 		return false;
 	pause_until(moment_after(moment_now(), BETWEEN_MARKS_MS), deadline);
-	return write_one(session, deadline, ret_lsn, why);
+	return write_mark(session, deadline, ret_lsn, why);
 }
 
 static bool
-take_id(void *context, const char *const columns[])
+parse_id_row(void *context, const char *const columns[])
 {
 	uint64_t *id = context;
 
@@ -91,7 +92,7 @@ commit_probe_is_waiting(const char *wait_status, const char *wait_event)
 }
 
 static bool
-take_wait(void *context, const char *const columns[])
+parse_wait_row(void *context, const char *const columns[])
 {
 	if (commit_probe_is_waiting(columns[0], columns[1]))
 		*(bool *)context = true;
@@ -101,7 +102,7 @@ take_wait(void *context, const char *const columns[])
 /* Polls until the server reports that the probe waits, or until the probe's
  * commit has returned. */
 static bool
-watch(struct session *session, struct session *probe, uint64_t id,
+watch_probe(struct session *session, struct session *probe, uint64_t id,
     struct moment deadline, bool *ret_waited, struct why *why)
 {
 	char sql[192];
@@ -118,7 +119,7 @@ watch(struct session *session, struct session *probe, uint64_t id,
 			probe, moment_earlier(again, deadline)))
 			break;
 		if (!session_ask(
-			session, deadline, sql, 2, take_wait, &waits, why))
+			session, deadline, sql, 2, parse_wait_row, &waits, why))
 			return false;
 	}
 	*ret_waited = waits;
@@ -126,7 +127,7 @@ watch(struct session *session, struct session *probe, uint64_t id,
 }
 
 static void
-terminate(struct session *session, uint64_t id, struct moment deadline)
+terminate_probe(struct session *session, uint64_t id, struct moment deadline)
 {
 	char sql[80];
 
@@ -151,12 +152,12 @@ commit_probe_probe(const struct instance *instance, struct session *session,
 	if (probe == NULL)
 		return false;
 	done = session_tell(probe, end, "set synchronous_commit = on", why) &&
-	       session_ask(probe, end, "select pg_backend_pid()", 1, take_id,
-		   &id, why) &&
+	       session_ask(probe, end, "select pg_backend_pid()", 1,
+		   parse_id_row, &id, why) &&
 	       session_send(probe, end, COMMIT, why) &&
-	       watch(session, probe, id, end, ret_waited, why);
+	       watch_probe(session, probe, id, end, ret_waited, why);
 	if (id != 0)
-		terminate(session, id, deadline);
+		terminate_probe(session, id, deadline);
 	session_close(probe);
 	return done;
 }

@@ -13,6 +13,17 @@
 #include "gauss/sessions/session.h"
 #include "lib/moment.h"
 
+struct instance;
+struct why;
+
+/*
+ * decide_sent() checks whether all connected standbys have flushed a primary's
+ * WAL up to a position.
+ */
+
+bool decide_sent(
+    const struct sender senders[], unsigned nsenders, struct lsn end);
+
 /*
  * Sessions of clients. The server's own threads have no client port, and
  * walsenders are counted separately. The keeper's sessions, which reconnect
@@ -27,8 +38,6 @@
 	" or application_name like '" NOTICE_READER "%'))"                     \
 	" and not exists (select 1 from pg_stat_replication r"                 \
 	" where r.pid = a.pid)"
-
-struct why;
 
 struct drain {
 	unsigned nclients; /* sessions other than GaussHA's own */
@@ -53,5 +62,19 @@ bool drain_look(struct session *session, struct moment deadline,
  * reconnect. */
 bool drain_end_clients(
     struct session *session, struct moment deadline, struct why *why);
+
+/*
+ * checkpoint_take() prepares a primary for a switchover while it still serves
+ * clients.
+ *
+ * A checkpoint writes the dirty buffers, so that the later shutdown is short. A
+ * new WAL segment is begun as well: after a switchover each standby receives
+ * the current segment again from its start, before it acknowledges anything.
+ *
+ * Returns false if the checkpoint has not finished by the deadline; the server
+ * then continues it.
+ */
+bool checkpoint_take(
+    const struct instance *instance, struct moment deadline, struct why *why);
 
 #endif

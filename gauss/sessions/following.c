@@ -147,7 +147,7 @@ following_parse(const char *mode)
 }
 
 static bool
-take_mode(void *context, const char *const columns[])
+parse_mode_row(void *context, const char *const columns[])
 {
 	*(enum following *)context = following_parse(columns[0]);
 	return true;
@@ -158,6 +158,6 @@ following_observe(struct session *session, struct moment deadline,
     enum following *ret_following, struct why *why)
 {
 	return session_ask(session, deadline,
-	    "select disconn_mode from read_disable_conn_file()", 1, take_mode,
-	    ret_following, why);
+	    "select disconn_mode from read_disable_conn_file()", 1,
+	    parse_mode_row, ret_following, why);
 }

@@ -16,7 +16,7 @@
 /* Stores a function pointer by memcpy(), because C does not convert void * to
  * one. */
 static void
-find(void *library, const char *name, void *ret_call)
+find_symbol(void *library, const char *name, void *ret_call)
 {
 	void *found = library == NULL ? NULL : dlsym(library, name);
 
@@ -36,7 +36,7 @@ libpq(void)
 	if (library != NULL)
 		return &calls;
 	library = dlopen(NAME, RTLD_NOW | RTLD_LOCAL);
-#define CALL(name) find(library, "PQ" #name, &calls.name)
+#define CALL(name) find_symbol(library, "PQ" #name, &calls.name)
 #include "gauss/sessions/libpq_calls.h"
 #undef CALL
 	return &calls;

@@ -28,7 +28,7 @@ struct found {
 };
 
 static bool
-take_question(void *context, const char *const columns[])
+parse_question_row(void *context, const char *const columns[])
 {
 	const struct found *found = context;
 	size_t n = strlen(found->text), nprefix = strlen(NOTICE_READER);
@@ -57,11 +57,11 @@ notice_post(struct session *session, struct moment deadline, const char *text,
 		return session_tell(session, deadline, sql, why);
 	ret_questions[0] = '\0';
 	return session_ask_once(
-	    session, deadline, sql, 2, take_question, &found, why);
+	    session, deadline, sql, 2, parse_question_row, &found, why);
 }
 
 static bool
-take_text(void *context, const char *const columns[])
+parse_text_row(void *context, const char *const columns[])
 {
 	const struct found *found = context;
 	const char *text;
@@ -88,9 +88,9 @@ notice_read(struct session *session, struct moment deadline, uint64_t question,
 	    "%s; set application_name = '" NOTICE_READER "%" PRIu64 "'", READ,
 	    question);
 	if (question != 0 ? !session_ask_once(session, deadline, sql, 1,
-				take_text, &found, why)
-			  : !session_ask(session, deadline, READ, 1, take_text,
-				&found, why))
+				parse_text_row, &found, why)
+			  : !session_ask(session, deadline, READ, 1,
+				parse_text_row, &found, why))
 		return false;
 	if (ret_text[0] != '\0')
 		return true;

@@ -6,11 +6,40 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/sessions/replay_pause.h"
-#include "gauss/sessions/replay_watch.h"
+#include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_memory.h"
 #include "lib/why.h"
+
+static bool
+parse_pause_row(void *context, const char *const columns[])
+{
+	(void)columns;
+	*(bool *)context = true;
+	return true;
+}
+
+/* The query returns one row or none, because the format of a boolean depends on
+ * the database. On a primary the function fails. */
+bool
+replay_pause_observe(struct session *session, struct moment deadline)
+{
+	bool is_paused = false;
+
+	return session_ask(session, deadline,
+		   "select 1 where pg_is_xlog_replay_paused()", 1,
+		   parse_pause_row, &is_paused, NULL) &&
+	       is_paused;
+}
+
+/* Resumes replay. The server continues within a second, or at the next wake-up
+ * (recovery_end_wake()). */
+static bool
+replay_pause_end(struct session *session, struct moment deadline)
+{
+	return session_tell(
+	    session, deadline, "select pg_xlog_replay_resume()", NULL);
+}
 
 /*
  * When its stream has ended, recovery searches its local files for more WAL
@@ -91,7 +120,7 @@ next_in_ms(struct end *end)
 }
 
 static bool
-take_time(void *context, const char *const columns[])
+parse_time_row(void *context, const char *const columns[])
 {
 	struct recovery_wake *wake = context;
 
@@ -107,7 +136,7 @@ read_time(
 	struct why why;
 
 	return session_ask(session, deadline, "select pg_conf_load_time()", 1,
-	    take_time, wake, &why);
+	    parse_time_row, wake, &why);
 }
 
 void

@@ -16,6 +16,17 @@ struct replay_watch;
 struct session;
 struct why;
 
+/*
+ * A standby's replay can be paused.
+ *
+ * Replay is paused by pg_xlog_replay_pause(), or at a recovery target. The
+ * standby then receives WAL but does not replay it.
+ */
+
+/* Returns true if replay is paused; false also on a primary, and if the query
+ * fails. */
+bool replay_pause_observe(struct session *session, struct moment deadline);
+
 /* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {
 	bool may_end;   /* resume it; otherwise recovery never completes */

@@ -8,9 +8,9 @@
 /* Returns a free row, or one whose statement was sent only once; otherwise
  * statements that contain a time would fill the table. */
 static struct repeat *
-place_for_new(struct repeats *repeats)
+slot_for_new(struct repeats *repeats)
 {
-	struct repeat *place = NULL;
+	struct repeat *slot = NULL;
 
 	for (size_t i = 0; i < REPEATS_MAX; i++) {
 		struct repeat *row = &repeats->rows[i];
@@ -18,15 +18,15 @@ place_for_new(struct repeats *repeats)
 		if (row->sql == NULL)
 			return row;
 		if (!row->is_ready && !row->is_refused)
-			place = row;
+			slot = row;
 	}
-	return place;
+	return slot;
 }
 
 struct repeat *
 repeats_find(struct repeats *repeats, const char *sql)
 {
-	struct repeat *place;
+	struct repeat *slot;
 
 	/* The server cannot prepare "show". */
 	if (strncmp(sql, "select ", 7) != 0)
@@ -35,10 +35,10 @@ repeats_find(struct repeats *repeats, const char *sql)
 		if (repeats->rows[i].sql != NULL &&
 		    strcmp(repeats->rows[i].sql, sql) == 0)
 			return &repeats->rows[i];
-	place = place_for_new(repeats);
-	if (place != NULL) {
-		free(place->sql);
-		place->sql = strdup(sql);
+	slot = slot_for_new(repeats);
+	if (slot != NULL) {
+		free(slot->sql);
+		slot->sql = strdup(sql);
 	}
 	return NULL;
 }

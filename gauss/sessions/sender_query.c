@@ -28,7 +28,7 @@ sender_query_sql(void)
 }
 
 static void
-copy(const char *text, char *buf, size_t size)
+copy_column(const char *text, char *buf, size_t size)
 {
 	snprintf(buf, size, "%s", text == NULL ? "" : text);
 }
@@ -40,11 +40,11 @@ sender_query_read(
 	if (columns[COLUMN_NAME] == NULL ||
 	    !server_words_standby(columns[COLUMN_NAME], ret_sender->name))
 		return false;
-	copy(columns[COLUMN_ADDRESS], ret_sender->address,
+	copy_column(columns[COLUMN_ADDRESS], ret_sender->address,
 	    sizeof(ret_sender->address));
-	copy(columns[COLUMN_STATE], ret_sender->state,
+	copy_column(columns[COLUMN_STATE], ret_sender->state,
 	    sizeof(ret_sender->state));
-	copy(columns[COLUMN_SYNC_STATE], ret_sender->sync_state,
+	copy_column(columns[COLUMN_SYNC_STATE], ret_sender->sync_state,
 	    sizeof(ret_sender->sync_state));
 	ret_sender->sent = lsn_of(columns[COLUMN_SENT]);
 	ret_sender->flushed = lsn_of(columns[COLUMN_FLUSHED]);

@@ -12,12 +12,10 @@
 
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/sessions/libpq.h"
 #include "gauss/sessions/server_words.h"
-#include "gauss/sessions/session_conninfo.h"
-#include "gauss/sessions/session_memory.h"
-#include "gauss/sessions/session_target.h"
+#include "gauss/sessions/session_internal.h"
 #include "lib/why.h"
 
 /*
@@ -37,7 +35,7 @@ struct session {
 	PGconn *conn;
 	bool broken;  /* a reply is outstanding, or the connection is down */
 	bool is_owed; /* a reply is outstanding */
-	char objection[6]; /* SQLSTATE of the last statement's error, or "" */
+	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
 	struct session_memory memory;
 };
 
@@ -50,7 +48,7 @@ ignore_notice(void *unused, const char *message)
 }
 
 static int
-look(PGconn *conn, short events, int64_t ms)
+poll_socket(PGconn *conn, short events, int64_t ms)
 {
 	struct pollfd fd = { .fd = libpq()->socket(conn), .events = events };
 
@@ -83,7 +81,7 @@ begin_reply(void)
 /* Waits for the events; returns false at the deadline, also if the server never
  * stops sending, and if its reply is too long. */
 static bool
-await(PGconn *conn, short events, struct moment deadline)
+await_socket(PGconn *conn, short events, struct moment deadline)
 {
 	int64_t ms;
 	int n;
@@ -92,7 +90,7 @@ await(PGconn *conn, short events, struct moment deadline)
 		return false;
 	do {
 		ms = moment_left_ms(deadline, moment_now());
-		n = ms == 0 ? 0 : look(conn, events, ms);
+		n = ms == 0 ? 0 : poll_socket(conn, events, ms);
 	} while (n < 0 && errno == EINTR);
 	return n > 0;
 }
@@ -123,13 +121,13 @@ static PGconn *
 begin_connect_as_owner(
     const struct instance *instance, const struct session_target *target)
 {
-	struct owner_euid guise;
+	struct owner_euid saved_ids;
 	PGconn *conn;
 
-	if (!owner_euid_take(instance, &guise))
+	if (!owner_euid_take(instance, &saved_ids))
 		return NULL;
 	conn = begin_connect(instance, target);
-	owner_euid_drop(&guise);
+	owner_euid_drop(&saved_ids);
 	return conn;
 }
 
@@ -145,27 +143,28 @@ session_silences(const struct instance *instance)
 }
 
 static enum session_failure
-tell_failure(PGconn *conn, const struct session_target *target, struct why *why)
+explain_failure(
+    PGconn *conn, const struct session_target *target, struct why *why)
 {
-	char words[SENTENCE_MAX];
+	char sentence[SENTENCE_MAX];
 	enum session_failure failure =
 	    server_words_failure(libpq()->errorMessage(conn));
 
 	server_words_sentence(
-	    libpq()->errorMessage(conn), words, sizeof(words));
+	    libpq()->errorMessage(conn), sentence, sizeof(sentence));
 	if (target->host == NULL)
-		why_set(why, "%s", words);
+		why_set(why, "%s", sentence);
 	else if (failure == SESSION_REFUSED)
 		why_set(why, "nobody listens on %s port %u", target->host,
 		    target->port);
 	else
 		why_set(why, "the database on %s port %u says: %s",
-		    target->host, target->port, words);
+		    target->host, target->port, sentence);
 	return failure;
 }
 
 static void
-tell_silence(const struct session_target *target, struct why *why)
+explain_silence(const struct session_target *target, struct why *why)
 {
 	if (target->host == NULL)
 		why_set(why, "it does not answer");
@@ -213,8 +212,8 @@ finish_connect(PGconn *conn, const struct session_target *target,
 	       next != PGRES_POLLING_OK && next != PGRES_POLLING_FAILED) {
 		short events = next == PGRES_POLLING_READING ? POLLIN : POLLOUT;
 
-		if (!await(conn, events, deadline)) {
-			tell_silence(target, why);
+		if (!await_socket(conn, events, deadline)) {
+			explain_silence(target, why);
 			nsilent++;
 			*ret_failure = SESSION_NO_ANSWER;
 			return false;
@@ -231,7 +230,7 @@ finish_connect(PGconn *conn, const struct session_target *target,
 	if (libpq()->status(conn) == CONNECTION_OK &&
 	    libpq()->setnonblocking(conn, 1) == 0)
 		return true;
-	*ret_failure = tell_failure(conn, target, why);
+	*ret_failure = explain_failure(conn, target, why);
 	return false;
 }
 
@@ -321,13 +320,13 @@ session_close(struct session *session)
 
 /* Sends the whole statement. May already receive a part of the reply. */
 static bool
-flush(PGconn *conn, struct moment deadline)
+flush_output(PGconn *conn, struct moment deadline)
 {
 	int unsent;
 
 	begin_reply();
 	while ((unsent = libpq()->flush(conn)) > 0) {
-		if (!await(conn, POLLIN | POLLOUT, deadline) ||
+		if (!await_socket(conn, POLLIN | POLLOUT, deadline) ||
 		    !libpq()->consumeInput(conn))
 			return false;
 	}
@@ -340,7 +339,7 @@ static bool
 next_result(PGconn *conn, struct moment deadline, PGresult **ret_result)
 {
 	while (libpq()->isBusy(conn))
-		if (!await(conn, POLLIN, deadline) ||
+		if (!await_socket(conn, POLLIN, deadline) ||
 		    !libpq()->consumeInput(conn))
 			return false;
 	*ret_result = libpq()->getResult(conn);
@@ -354,7 +353,7 @@ exchange(PGconn *conn, const char *sql, struct moment deadline)
 {
 	PGresult *result = NULL, *more = NULL;
 
-	if (!libpq()->sendQuery(conn, sql) || !flush(conn, deadline) ||
+	if (!libpq()->sendQuery(conn, sql) || !flush_output(conn, deadline) ||
 	    !next_result(conn, deadline, &result))
 		return NULL;
 	while (next_result(conn, deadline, &more)) {
@@ -376,14 +375,14 @@ has_succeeded(const PGresult *result)
 
 /* The caller must clear the result. Returns NULL and sets *why on failure. */
 static PGresult *
-ask(struct session *session, const char *sql, struct moment deadline,
+run_query(struct session *session, const char *sql, struct moment deadline,
     struct why *why)
 {
-	char words[SENTENCE_MAX];
+	char sentence[SENTENCE_MAX];
 	PGresult *result = NULL;
 	const char *code;
 
-	session->objection[0] = '\0';
+	session->sqlstate[0] = '\0';
 	if (!session->broken)
 		result = exchange(session->conn, sql, deadline);
 	if (result == NULL) {
@@ -401,11 +400,11 @@ ask(struct session *session, const char *sql, struct moment deadline,
 	if (has_succeeded(result))
 		return result;
 	code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
-	snprintf(session->objection, sizeof(session->objection), "%s",
+	snprintf(session->sqlstate, sizeof(session->sqlstate), "%s",
 	    code == NULL ? "" : code);
 	server_words_sentence(
-	    libpq()->resultErrorMessage(result), words, sizeof(words));
-	why_set(why, "the database says: %s", words);
+	    libpq()->resultErrorMessage(result), sentence, sizeof(sentence));
+	why_set(why, "the database says: %s", sentence);
 	libpq()->clear(result);
 	return NULL;
 }
@@ -415,7 +414,7 @@ ask(struct session *session, const char *sql, struct moment deadline,
 bool
 session_is_broken(struct session *session)
 {
-	if (!session->broken && look(session->conn, POLLIN, 0) > 0)
+	if (!session->broken && poll_socket(session->conn, POLLIN, 0) > 0)
 		session->broken = true;
 	return session->broken;
 }
@@ -435,14 +434,14 @@ session_is_idle(const struct session *session)
 const char *
 session_objection(const struct session *session)
 {
-	return session->objection;
+	return session->sqlstate;
 }
 
 bool
 session_tell(struct session *session, struct moment deadline, const char *sql,
     struct why *why)
 {
-	PGresult *result = ask(session, sql, deadline, why);
+	PGresult *result = run_query(session, sql, deadline, why);
 
 	libpq()->clear(result);
 	return result != NULL;
@@ -451,7 +450,7 @@ session_tell(struct session *session, struct moment deadline, const char *sql,
 /* Reads the columns of a row; null is NULL. Returns false unless the row has
  * ncolumns columns. */
 static bool
-take_row(
+deliver_row(
     const PGresult *result, int row, const char **ret_columns, int ncolumns)
 {
 	if (row >= libpq()->ntuples(result) ||
@@ -470,13 +469,13 @@ session_ask_once(struct session *session, struct moment deadline,
     struct why *why)
 {
 	const char *columns[SESSION_COLUMNS_MAX];
-	PGresult *result = ask(session, sql, deadline, why);
+	PGresult *result = run_query(session, sql, deadline, why);
 	bool understood = ncolumns <= SESSION_COLUMNS_MAX;
 
 	if (result == NULL)
 		return false;
 	for (int i = 0; understood && i < libpq()->ntuples(result); i++)
-		understood = take_row(result, i, columns, (int)ncolumns) &&
+		understood = deliver_row(result, i, columns, (int)ncolumns) &&
 			     row(context, columns);
 	if (!understood)
 		why_set(why, "the database's answer is not understood");
@@ -489,7 +488,7 @@ session_send(struct session *session, struct moment deadline, const char *sql,
     struct why *why)
 {
 	if (!session->broken && libpq()->sendQuery(session->conn, sql) &&
-	    flush(session->conn, deadline))
+	    flush_output(session->conn, deadline))
 		return true;
 	session->broken = true;
 	why_set(why, "the database has cut the connection");

@@ -147,4 +147,15 @@ bool session_has_answered(struct session *session, struct moment deadline);
 bool session_quote(
     struct session *session, const char *text, char *ret_literal, size_t size);
 
+/*
+ * session_open_conninfo() opens a session to any openGauss or PostgreSQL server
+ * by a libpq connection string.
+ *
+ * Uses the process's environment and its user's files, such as a passfile.
+ * Returns NULL and sets *why on failure. Resolving a host name may exceed the
+ * deadline, so call this only in a process that can be killed.
+ */
+struct session *session_open_conninfo(
+    const char *conninfo, struct moment deadline, struct why *why);
+
 #endif

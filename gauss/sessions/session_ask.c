@@ -12,8 +12,8 @@
 /* Prepares a statement, but not within a transaction, which an error would
  * abort. */
 static bool
-prepare(struct session *session, struct moment deadline, struct repeat *repeat,
-    const char *name)
+prepare_statement(struct session *session, struct moment deadline,
+    struct repeat *repeat, const char *name)
 {
 	size_t size = strlen(repeat->sql) + 64;
 	char *sql;
@@ -41,7 +41,8 @@ session_ask(struct session *session, struct moment deadline, const char *sql,
 		repeats_name(repeats, repeat, name, sizeof(name));
 		snprintf(execute, sizeof(execute), "execute %s", name);
 	}
-	if (repeat == NULL || !prepare(session, deadline, repeat, name))
+	if (repeat == NULL ||
+	    !prepare_statement(session, deadline, repeat, name))
 		return session_ask_once(
 		    session, deadline, sql, ncolumns, row, context, why);
 	if (session_ask_once(

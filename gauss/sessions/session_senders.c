@@ -8,7 +8,7 @@ struct sender_list {
 };
 
 static bool
-take_sender(void *context, const char *const columns[])
+parse_sender_row(void *context, const char *const columns[])
 {
 	struct sender_list *list = context;
 
@@ -26,7 +26,7 @@ session_senders(struct session *session, struct moment deadline,
 	struct sender_list list = { ret_senders, 0 };
 
 	if (!session_ask(session, deadline, sender_query_sql(),
-		SENDER_QUERY_COLUMNS, take_sender, &list, why))
+		SENDER_QUERY_COLUMNS, parse_sender_row, &list, why))
 		return false;
 	*ret_nsenders = list.n;
 	return true;

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * session_setting.c - reads and changes a server's settings by SQL.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -22,7 +25,7 @@ session_setting_is_name(const char *name)
 }
 
 static bool
-take_value(void *context, const char *const columns[])
+parse_value_row(void *context, const char *const columns[])
 {
 	struct value *value = context;
 
@@ -44,5 +47,25 @@ session_setting(struct session *session, struct moment deadline,
 		return false;
 	}
 	snprintf(sql, sizeof(sql), "show %s", name);
-	return session_ask(session, deadline, sql, 1, take_value, &value, why);
+	return session_ask(
+	    session, deadline, sql, 1, parse_value_row, &value, why);
+}
+
+bool
+session_alter_system(struct session *session, struct moment deadline,
+    const char *name, const char *value, struct why *why)
+{
+	/* The server accepts at most 1024 bytes. */
+	char literal[2100], sql[2200];
+
+	if (!session_setting_is_name(name)) {
+		why_set(why, "%.64s is not the name of a setting", name);
+		return false;
+	}
+	if (!session_quote(session, value, literal, sizeof(literal))) {
+		why_set(why, "%s cannot have the value %.128s", name, value);
+		return false;
+	}
+	snprintf(sql, sizeof(sql), "alter system set %s = %s", name, literal);
+	return session_tell(session, deadline, sql, why);
 }

@@ -15,7 +15,7 @@ struct state_row {
 };
 
 static bool
-take_state(void *context, const char *const columns[])
+parse_state_row(void *context, const char *const columns[])
 {
 	struct state_row *row = context;
 
@@ -59,7 +59,7 @@ session_state(struct session *session, struct moment deadline,
 		    state_query_sql(!session_memory(session)->no_redo);
 
 		if (session_ask(session, deadline, sql, STATE_QUERY_COLUMNS,
-			take_state, &row, why)) {
+			parse_state_row, &row, why)) {
 			if (!row.is_there)
 				why_set(
 				    why, "the database does not tell its role");

@@ -27,13 +27,13 @@ slots_is_name(const char *text)
 }
 
 static bool
-is(const char *column, const char *value)
+column_is(const char *column, const char *value)
 {
 	return column != NULL && strcmp(column, value) == 0;
 }
 
 static uint32_t
-kept_mb(const char *position, struct lsn end)
+retained_mb(const char *position, struct lsn end)
 {
 	struct lsn from;
 	uint64_t mb;
@@ -50,12 +50,12 @@ slots_add(struct slots *slots, struct lsn end,
     const char *const columns[SLOTS_COLUMNS])
 {
 	const char *name = columns[COLUMN_NAME];
-	struct slot slot = { .mb = kept_mb(columns[COLUMN_POSITION], end),
-		.is_logical = is(columns[COLUMN_TYPE], "logical") };
+	struct slot slot = { .mb = retained_mb(columns[COLUMN_POSITION], end),
+		.is_logical = column_is(columns[COLUMN_TYPE], "logical") };
 	size_t n = strlen(slots->unused);
 
 	if (!slots_is_name(name) ||
-	    (!slot.is_logical && !is(columns[COLUMN_ACTIVE], "f")))
+	    (!slot.is_logical && !column_is(columns[COLUMN_ACTIVE], "f")))
 		return;
 	snprintf(slot.name, sizeof(slot.name), "%s", name);
 	if (slot.mb > slots->oldest.mb)
@@ -68,7 +68,7 @@ slots_add(struct slots *slots, struct lsn end,
 }
 
 static bool
-take_row(void *context, const char *const columns[])
+parse_slot_row(void *context, const char *const columns[])
 {
 	const struct reading *reading = context;
 
@@ -90,7 +90,7 @@ slots_observe(struct session *session, struct lsn end, struct moment deadline,
 	    "select slot_name, slot_type,"
 	    " case when active then 't' else 'f' end, restart_lsn"
 	    " from pg_get_replication_slots()",
-	    SLOTS_COLUMNS, take_row, &reading, &why);
+	    SLOTS_COLUMNS, parse_slot_row, &reading, &why);
 }
 
 bool

@@ -15,7 +15,7 @@ struct old_statements {
 };
 
 static bool
-take_old(void *context, const char *const columns[])
+parse_old_row(void *context, const char *const columns[])
 {
 	struct old_statements *old = context;
 
@@ -28,7 +28,7 @@ take_old(void *context, const char *const columns[])
 }
 
 static bool
-take_number(void *context, const char *const columns[])
+parse_number_row(void *context, const char *const columns[])
 {
 	if (columns[0] == NULL)
 		return false;
@@ -41,7 +41,8 @@ statement_clock(struct session *session, struct moment deadline,
     int64_t *ret_us, struct why *why)
 {
 	return session_ask(session, deadline,
-	    "select " US_OF("clock_timestamp()"), 1, take_number, ret_us, why);
+	    "select " US_OF("clock_timestamp()"), 1, parse_number_row, ret_us,
+	    why);
 }
 
 /* Counts clients only: the server's own threads, which have no client port, and
@@ -63,7 +64,7 @@ statement_is_old(struct session *session, struct moment deadline,
 	    " and (query_start is null or query_start > clock_timestamp()"
 	    " or " US_OF("query_start") " < %" PRId64 ")",
 	    since_us);
-	if (!session_ask(session, deadline, sql, 2, take_old, &old, why))
+	if (!session_ask(session, deadline, sql, 2, parse_old_row, &old, why))
 		return false;
 	*ret_is_old = old.number > 0;
 	*ret_session = old.session;
@@ -87,5 +88,5 @@ statement_count_transactions(struct session *session, struct moment deadline,
 							       ")",
 	    since_us);
 	return session_ask(
-	    session, deadline, sql, 1, take_number, ret_number, why);
+	    session, deadline, sql, 1, parse_number_row, ret_number, why);
 }

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/defect.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/files/small_file.h"
+#include "lib/reserved_file.h"
+#include "lib/why.h"
+
+/* A tablespace that is being dropped lacks its directory for a moment. */
+#define MISSING_MS 10000
+
+static const struct {
+	const char *text, *effect, *remedy;
+	bool harms_clients, prevents_start;
+} kinds[] = {
+	[DEFECT_NONE] = { "", "", "", false, false },
+	[DEFECT_DEVICE] = { "quorum_device",
+	    "could not continue with half of the nodes",
+	    "run systemctl enable --now gaussha-quorumd on that node", false,
+	    false },
+	[DEFECT_DAMAGE] = { "damage", "would not start again",
+	    "put the files back, or run gaussha rebuild for that node", false,
+	    true },
+	[DEFECT_START] = { "start", "would not start again",
+	    "correct that before its server stops", false, true },
+	[DEFECT_TLS] = { "tls", "could not serve clients with TLS",
+	    "install its certificate and key for the database's user, with mode 0600",
+	    true, false },
+	[DEFECT_DIRECTORY] = { "directory", "could not serve all data",
+	    "mount the disk; if the disk is lost, see faults/could-not-serve.md in the manual",
+	    true, true },
+	[DEFECT_HOST] = { "host", "could not serve",
+	    "free space, or repair the storage or the memory", true, false },
+	[DEFECT_SETTINGS] = { "settings",
+	    "cannot reload its settings, start again or be promoted",
+	    "correct that line; if the primary has it too, begin there", true,
+	    true },
+	[DEFECT_FAILED] = { "failed_start", "failed to start",
+	    "correct that, then run pcs resource cleanup", true, true },
+	[DEFECT_UNKNOWN] = { "unknown", "has a defect",
+	    "run gaussha check on that node", false, false },
+};
+
+void
+decide_defect_add(
+    struct defect *defect, enum defect_kind kind, const char *cause)
+{
+	size_t n = strnlen(cause, sizeof(defect->cause) - 1);
+
+	if (n == 0 || kind <= defect->kind)
+		return;
+	/* Do not cut a character of UTF-8 in two. */
+	while (n > 0 && (cause[n] & 0xc0) == 0x80)
+		n--;
+	*defect = (struct defect){ .kind = kind };
+	memcpy(defect->cause, cause, n);
+}
+
+void
+decide_defect_sanitize(struct defect *defect)
+{
+	if ((unsigned)defect->kind > DEFECT_UNKNOWN)
+		defect->kind = DEFECT_UNKNOWN;
+	defect->cause[sizeof(defect->cause) - 1] = '\0';
+}
+
+bool
+decide_defect_harms_clients(enum defect_kind kind)
+{
+	return kinds[kind].harms_clients;
+}
+
+bool
+decide_defect_is_worse(enum defect_kind kind, enum defect_kind primarys)
+{
+	return kinds[kind].harms_clients && kind != primarys;
+}
+
+bool
+decide_defect_prevents_start(enum defect_kind kind)
+{
+	return kinds[kind].prevents_start;
+}
+
+unsigned
+decide_defect_rank(enum defect_kind kind)
+{
+	if (kind == DEFECT_NONE)
+		return 0;
+	return kinds[kind].harms_clients ? 2 : 1;
+}
+
+/* A primary that loses its certificate stays: its sessions continue, and an
+ * administrator is probably replacing the file. */
+bool
+decide_defect_hands_over(
+    enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby)
+{
+	if (kind == DEFECT_DIRECTORY)
+		return lasted_ms >= MISSING_MS;
+	return kind == DEFECT_TLS && had_it_as_standby;
+}
+
+const char *
+decide_defect_text(enum defect_kind kind)
+{
+	return kinds[kind].text;
+}
+
+const char *
+decide_defect_remedy(enum defect_kind kind)
+{
+	return kinds[kind].remedy;
+}
+
+void
+decide_defect_why(
+    const struct defect *defect, const char *node, struct why *ret_why)
+{
+	why_set(ret_why, "%s %s: %s", node, kinds[defect->kind].effect,
+	    defect->cause);
+}
+
+static bool
+name_file(const char *resource, char ret_name[NAME_MAX])
+{
+	return strchr(resource, '/') == NULL &&
+	       snprintf(ret_name, NAME_MAX, "%s.defect", resource) < NAME_MAX;
+}
+
+void
+defect_file_read(
+    const char *directory, const char *resource, struct defect_file *ret_file)
+{
+	char name[NAME_MAX], bytes[sizeof(*ret_file) + 1];
+
+	if (!name_file(resource, name) ||
+	    small_file_read_head(directory, name, bytes, sizeof(bytes)) !=
+		(ssize_t)sizeof(*ret_file))
+		memset(bytes, 0, sizeof(bytes));
+	memcpy(ret_file, bytes, sizeof(*ret_file));
+	decide_defect_sanitize(&ret_file->worst);
+	decide_defect_sanitize(&ret_file->trial);
+}
+
+int
+defect_file_write(
+    const char *directory, const char *resource, const struct defect_file *file)
+{
+	struct defect_file before;
+	char name[NAME_MAX];
+
+	if (!name_file(resource, name))
+		return -EINVAL;
+	defect_file_read(directory, resource, &before);
+	if (memcmp(&before, file, sizeof(before)) == 0)
+		return 0;
+	return reserved_file_write(directory, name, file, sizeof(*file));
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * defect.h - the reasons why a node could not serve.
+ */
+#ifndef GAUSS_DEFECT_H
+#define GAUSS_DEFECT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct why;
+
+/*
+ * The functions below decide what follows from each kind of defect.
+ * doc/developers/surroundings.md has the reasons.
+ */
+
+#define DEFECT_CAUSE_MAX 320
+
+/* From the least to the most severe. The numbers are sent to other nodes. */
+enum defect_kind {
+	DEFECT_NONE,
+	DEFECT_DEVICE,    /* the quorum device does not run */
+	DEFECT_DAMAGE,    /* as DEFECT_START, but a rebuild repairs it */
+	DEFECT_START,     /* the running server would not start again */
+	DEFECT_TLS,       /* clients that require TLS cannot connect */
+	DEFECT_DIRECTORY, /* a directory with data is missing */
+	DEFECT_HOST,      /* a disk or the memory fails: decide_sick.h */
+	DEFECT_SETTINGS,  /* the server ignores its whole postgresql.conf */
+	DEFECT_FAILED,    /* the last start has failed */
+	DEFECT_UNKNOWN,   /* a kind of a later release */
+};
+
+struct defect {
+	enum defect_kind kind;
+	char cause[DEFECT_CAUSE_MAX]; /* names the file, line or directory */
+};
+
+/* Replaces *defect unless it is at least as severe. Ignores the cause "". */
+void decide_defect_add(
+    struct defect *defect, enum defect_kind kind, const char *cause);
+
+/* Makes a defect safe to use that comes from a file or an untrusted process. */
+void decide_defect_sanitize(struct defect *defect);
+
+/* Returns true if clients would get errors from this node as the primary. */
+bool decide_defect_harms_clients(enum defect_kind kind);
+
+/* Returns true if clients would be worse off than with the present primary. */
+bool decide_defect_is_worse(enum defect_kind kind, enum defect_kind primarys);
+
+bool decide_defect_prevents_start(enum defect_kind kind);
+
+/* Returns 0 for a node without a defect, 1 for one that would serve all
+ * clients, otherwise 2. The node with the lower rank is promoted first. */
+unsigned decide_defect_rank(enum defect_kind kind);
+
+/*
+ * Returns true if a primary gives its role to a node of a lower rank. It has
+ * had the defect for lasted_ms. had_it_as_standby: it was promoted only because
+ * no other node had all commits. decide_sick.h decides for DEFECT_HOST.
+ */
+bool decide_defect_hands_over(
+    enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby);
+
+/* Returns the word for JSON and metrics. */
+const char *decide_defect_text(enum defect_kind kind);
+
+const char *decide_defect_remedy(enum defect_kind kind);
+
+/* Sets *ret_why to a sentence such as "n2 could not serve: CAUSE". */
+void decide_defect_why(
+    const struct defect *defect, const char *node, struct why *ret_why);
+
+/*
+ * The agent stores the result of its last examination of the node in
+ * /run/gaussha/RESOURCE.defect.
+ *
+ * The keeper reads it from there, because requests have no room for it and
+ * must keep their layout for earlier releases.
+ */
+
+/* Stored as it is. A later release may only add members at the end. */
+struct defect_file {
+	struct defect worst;
+	/* The last result of conf_trial.h, and the stamp of requirements.h for
+	 * which it holds. */
+	struct defect trial;
+	uint32_t stamp;
+	/* When the trial is repeated, in seconds since boot; 0: never. */
+	uint32_t repeat_s;
+};
+
+/* A missing or damaged file reads as no defect and no trial. */
+void defect_file_read(
+    const char *directory, const char *resource, struct defect_file *ret_file);
+
+/* Writes the file if its content changes. Returns 0 or -errno. */
+int defect_file_write(const char *directory, const char *resource,
+    const struct defect_file *file);
+
+#endif

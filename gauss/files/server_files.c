@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/server_files.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "gauss/sessions/session.h"
+#include "lib/why.h"
+
+/* The file has five short lines and two paths. */
+#define PID_FILE_MAX (2 * PATH_MAX + 256)
+
+/* Parses the digits up to the end of the line; fails for a number above max. */
+static bool
+parse_number(const char *p, int64_t max, int64_t *ret_number)
+{
+	int64_t number = 0;
+
+	if (*p < '0' || *p > '9')
+		return false;
+	for (; *p >= '0' && *p <= '9'; p++) {
+		if (number > (max - (*p - '0')) / 10)
+			return false;
+		number = number * 10 + (*p - '0');
+	}
+	*ret_number = number;
+	return *p == '\n' || *p == '\0';
+}
+
+static const char *
+next_line(const char *p)
+{
+	p += strcspn(p, "\n");
+	return *p == '\n' ? p + 1 : p;
+}
+
+static void
+copy_line(const char *p, char *ret_text, size_t size)
+{
+	size_t n = strcspn(p, "\n");
+
+	if (n >= size)
+		n = 0;
+	memcpy(ret_text, p, n);
+	ret_text[n] = '\0';
+}
+
+bool
+pid_file_parse(const char *text, struct pid_file *ret_file)
+{
+	struct pid_file file = { 0 };
+	int64_t number;
+
+	if (!parse_number(text, INT_MAX, &number) || number == 0)
+		return false;
+	file.pid = (pid_t)number;
+	text = next_line(text);
+	copy_line(text, file.datadir, sizeof(file.datadir));
+	text = next_line(text);
+	if (parse_number(text, INT64_MAX, &number))
+		file.begun_s = number;
+	text = next_line(text);
+	if (parse_number(text, 65535, &number))
+		file.port = (unsigned)number;
+	text = next_line(text);
+	copy_line(text, file.socket_dir, sizeof(file.socket_dir));
+	*ret_file = file;
+	return true;
+}
+
+bool
+pid_file_read(const struct instance *instance, struct pid_file *ret_file)
+{
+	char text[PID_FILE_MAX];
+
+	return owner_file_read(
+		   instance, "postmaster.pid", text, sizeof(text)) >= 0 &&
+	       pid_file_parse(text, ret_file);
+}
+
+#define OPTS_FILE_MAX (4 * PATH_MAX)
+
+bool
+opts_file_parse_gausshome(const char *text, char *ret_gausshome, size_t size)
+{
+	static const char server[] = "/bin/gaussdb \"";
+	const char *end = strstr(text, server);
+
+	if (text[0] != '/' || end == NULL || end == text ||
+	    strcspn(text, "\"\n") < (size_t)(end - text) ||
+	    (size_t)(end - text) >= size)
+		return false;
+	memcpy(ret_gausshome, text, (size_t)(end - text));
+	ret_gausshome[end - text] = '\0';
+	return true;
+}
+
+bool
+opts_file_gausshome(
+    const struct instance *instance, char *ret_gausshome, size_t size)
+{
+	char text[OPTS_FILE_MAX];
+
+	return owner_file_read(
+		   instance, "postmaster.opts", text, sizeof(text)) >= 0 &&
+	       opts_file_parse_gausshome(text, ret_gausshome, size);
+}
+
+enum role
+opts_file_role(const struct instance *instance)
+{
+	char text[OPTS_FILE_MAX];
+
+	if (owner_file_read(instance, "postmaster.opts", text, sizeof(text)) <=
+	    0)
+		return ROLE_UNKNOWN;
+	if (strstr(text, " \"-M\" \"primary\"") != NULL)
+		return ROLE_PRIMARY;
+	return strstr(text, " \"-M") == NULL ||
+		       strstr(text, " \"-M\" \"normal\"") != NULL
+		   ? ROLE_NORMAL
+		   : ROLE_UNKNOWN;
+}
+
+/* Offsets of the members of openGauss's struct GaussState. The server writes it
+ * as it is in memory: little endian, because all its platforms are. */
+enum {
+	AT_MODE = 0,
+	AT_CONNECTIONS = 4,
+	AT_STATE = 8,
+	AT_LSN = 16,
+	AT_TERM = 24,
+	AT_PERCENT = 56,
+	AT_REASON = 64,
+};
+
+static const enum role roles[] = {
+	ROLE_UNKNOWN,
+	ROLE_NORMAL,
+	ROLE_PRIMARY,
+	ROLE_STANDBY,
+	ROLE_CASCADE_STANDBY,
+	ROLE_PENDING,
+	ROLE_UNKNOWN, /* recovery */
+	ROLE_UNKNOWN, /* standby cluster */
+	ROLE_MAIN_STANDBY,
+};
+
+static const enum db_state states[] = {
+	DB_STATE_UNKNOWN,
+	DB_STATE_NORMAL,
+	DB_STATE_NEED_REPAIR,
+	DB_STATE_STARTING,
+	DB_STATE_WAIT_PROMOTING,
+	DB_STATE_DEMOTING,
+	DB_STATE_PROMOTING,
+	DB_STATE_BUILDING,
+	DB_STATE_CATCHUP,
+	DB_STATE_COREDUMP,
+};
+
+static const enum detail reasons[] = {
+	DETAIL_NORMAL,
+	DETAIL_WAL_SEGMENT_REMOVED,
+	DETAIL_DISCONNECTED,
+	DETAIL_TIMELINE_NOT_MATCHED,
+	DETAIL_SYSTEM_ID_NOT_MATCHED,
+	DETAIL_VERSION_NOT_MATCHED,
+	DETAIL_MODE_NOT_MATCHED,
+	DETAIL_DCF_LOG_LOSS,
+};
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static uint64_t
+number_at(const unsigned char *bytes, size_t at, size_t width)
+{
+	uint64_t number = 0;
+
+	for (size_t i = width; i > 0; i--)
+		number = number << 8 | bytes[at + i - 1];
+	return number;
+}
+
+/* Returns the progress of a build, or -1 if the value is not a percentage. */
+static int
+percent_of(const unsigned char *bytes)
+{
+	uint64_t percent = number_at(bytes, AT_PERCENT, 4);
+
+	return percent <= 100 ? (int)percent : -1;
+}
+
+bool
+state_file_parse(
+    const unsigned char *bytes, size_t nbytes, struct state_file *ret_state)
+{
+	uint64_t mode, state, reason, connections;
+
+	if (nbytes < STATE_FILE_SIZE)
+		return false;
+	mode = number_at(bytes, AT_MODE, 4);
+	state = number_at(bytes, AT_STATE, 4);
+	reason = number_at(bytes, AT_REASON, 4);
+	connections = number_at(bytes, AT_CONNECTIONS, 4);
+	if (mode >= COUNT(roles) || state >= COUNT(states) ||
+	    connections > INT_MAX)
+		return false;
+	ret_state->role = roles[mode];
+	ret_state->db_state = states[state];
+	ret_state->detail =
+	    reason < COUNT(reasons) ? reasons[reason] : DETAIL_UNKNOWN;
+	ret_state->connections = (int)connections;
+	ret_state->lsn.bytes = number_at(bytes, AT_LSN, 8);
+	ret_state->term = number_at(bytes, AT_TERM, 8);
+	ret_state->building = ret_state->db_state == DB_STATE_BUILDING;
+	ret_state->percent = ret_state->building ? percent_of(bytes) : -1;
+	ret_state->written = 0;
+	return true;
+}
+
+bool
+state_file_read(const struct instance *instance, struct state_file *ret_state)
+{
+	char bytes[4 * STATE_FILE_SIZE];
+	struct state_file state;
+	struct stat st;
+	ssize_t n =
+	    owner_file_read(instance, "gaussdb.state", bytes, sizeof(bytes));
+
+	if (n < 0 ||
+	    !state_file_parse((const unsigned char *)bytes, (size_t)n, &state))
+		return false;
+	if (owner_file_stat(instance, "gaussdb.state", &st) == 0)
+		state.written = st.st_mtime;
+	*ret_state = state;
+	return true;
+}
+
+bool
+term_file_write(const struct instance *instance, uint64_t term, struct why *why)
+{
+	uint32_t value = (uint32_t)term;
+	int error;
+
+	if (value != term) {
+		why_set(why,
+		    "the term %" PRIu64 " is above what openGauss knows", term);
+		return false;
+	}
+	error = owner_file_write(instance, "term_file", &value, sizeof(value));
+	if (error == 0)
+		return true;
+	why_set(why, "term_file in %s cannot be written: %s", instance->datadir,
+	    strerror(-error));
+	return false;
+}
+
+void
+term_file_complete(const struct instance *instance, struct server_state *state)
+{
+	uint32_t value;
+	char bytes[sizeof(value) + 1];
+
+	if (state->role != ROLE_PRIMARY || state->term != 0 ||
+	    owner_file_read(instance, "term_file", bytes, sizeof(bytes)) !=
+		(ssize_t)sizeof(value))
+		return;
+	memcpy(&value, bytes, sizeof(value));
+	state->term = value;
+}

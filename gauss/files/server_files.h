@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * server_files.h - the small files that describe the server of a data
+ * directory: postmaster.pid, postmaster.opts, gaussdb.state and term_file.
+ */
+#ifndef GAUSS_FILES_SERVER_FILES_H
+#define GAUSS_FILES_SERVER_FILES_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/types.h>
+#include <time.h>
+
+#include "gauss/db_state.h"
+#include "gauss/detail.h"
+#include "gauss/lsn.h"
+#include "gauss/role.h"
+
+struct instance;
+struct server_state;
+struct why;
+
+/*
+ * postmaster.pid names the server of a data directory.
+ *
+ * The file survives kill -9 and a power failure, so it does not prove that the
+ * server runs: see process.h.
+ */
+
+struct pid_file {
+	pid_t pid;
+	char datadir[PATH_MAX]; /* "" if the file is shorter */
+	int64_t begun_s;        /* seconds since 1970; 0 if missing */
+	unsigned port;          /* 0 if missing */
+	char socket_dir[PATH_MAX];
+};
+
+/* Returns false unless the first line is a process ID. In particular, returns
+ * false for the empty file that a start without GAUSSHOME leaves behind. */
+bool pid_file_parse(const char *text, struct pid_file *ret_file);
+
+/* Reads postmaster.pid; also returns false if it does not exist. */
+bool pid_file_read(const struct instance *instance, struct pid_file *ret_file);
+
+/*
+ * postmaster.opts shows which installation last ran an instance, and in which
+ * role.
+ */
+
+/*
+ * Extracts "/opt/og" from "/opt/og/bin/gaussdb ...". Returns false and leaves
+ * *ret_gausshome unchanged if the text does not begin like that, or does not
+ * fit.
+ */
+bool opts_file_parse_gausshome(
+    const char *text, char *ret_gausshome, size_t size);
+
+/* As opts_file_parse_gausshome(), for the instance's file. */
+bool opts_file_gausshome(
+    const struct instance *instance, char *ret_gausshome, size_t size);
+
+/* Returns ROLE_PRIMARY or ROLE_NORMAL if the last server accepted writes,
+ * otherwise ROLE_UNKNOWN. openGauss updates the file at a promotion. */
+enum role opts_file_role(const struct instance *instance);
+
+/*
+ * An instance stores its state in gaussdb.state.
+ *
+ * The file is binary and has 72 bytes in openGauss 2.0 to 7.0. A stop or crash
+ * does not reset it, and a build rewrites it, so use it only while a server or
+ * a build runs.
+ */
+
+#define STATE_FILE_SIZE 72
+
+struct state_file {
+	enum role role;
+	enum db_state db_state;
+	enum detail detail; /* reason for a rebuild, or DETAIL_NORMAL */
+	int connections;
+	struct lsn lsn; /* 0 on a primary, which does not store it */
+	uint64_t term;  /* 0 on a primary */
+	bool building;  /* written by a build, not by a server */
+	int percent;    /* progress of the build, 0 to 100; -1 if unknown */
+	time_t written; /* modification time; 0 from state_file_parse() */
+};
+
+/* Returns false if the data is too short or has invalid values. */
+bool state_file_parse(
+    const unsigned char *bytes, size_t nbytes, struct state_file *ret_state);
+
+/* Reads gaussdb.state in the data directory. */
+bool state_file_read(
+    const struct instance *instance, struct state_file *ret_state);
+
+/*
+ * term_file gives an instance a higher term.
+ *
+ * The file has only four bytes for the term.
+ */
+
+/* Writes the file. A running primary adopts the term when its WAL position is
+ * queried next. */
+bool term_file_write(
+    const struct instance *instance, uint64_t term, struct why *why);
+
+/*
+ * Fills in the term of a primary that reports 0 because it has never been a
+ * standby. The query that filled *state has already made it adopt the term in
+ * the file.
+ */
+void term_file_complete(
+    const struct instance *instance, struct server_state *state);
+
+#endif

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * owner.h - finds the owner of a data directory, and acts with its rights.
+ */
+#ifndef GAUSS_OWNER_H
+#define GAUSS_OWNER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+struct account_groups;
+struct instance;
+struct stat;
+
+/*
+ * Reads the owner's groups from /etc/group, once for each owner; child
+ * processes inherit the result. A directory service is not queried: it could
+ * block, and access to a data directory rarely depends on it.
+ */
+const struct account_groups *owner_groups(const struct instance *instance);
+
+/*
+ * owner_euid_take() temporarily switches to the effective user of the data
+ * directory's owner.
+ *
+ * The owner could replace any of its files and directories by a symbolic link,
+ * so root must not read, write or remove anything there. Also, openGauss
+ * accepts local connections only from the owner, by the credentials of the
+ * socket.
+ *
+ * Between take and drop, the effective user and the groups are the owner's. The
+ * real user does not change, so that the owner can neither signal nor trace the
+ * process. Nested calls have no effect. For single-threaded callers only.
+ */
+
+struct owner_euid {
+	uid_t former_uid;
+	gid_t former_gid;
+};
+
+/* Does nothing if the caller is not root. Returns false, sets errno and changes
+ * nothing if the owner is root, or on failure. */
+bool owner_euid_take(
+    const struct instance *instance, struct owner_euid *ret_saved_ids);
+
+/* Aborts if the caller's rights cannot be restored. */
+void owner_euid_drop(const struct owner_euid *saved_ids);
+
+/*
+ * owner_find() finds the owner of a data directory before its instance is
+ * known.
+ *
+ * Sets only uid, gid, and datadir without links. Returns false if the directory
+ * does not exist or belongs to root, because no database runs there.
+ */
+bool owner_find(const char *datadir, struct instance *ret_instance);
+
+/*
+ * The functions below access the files of a data directory with the owner's
+ * permissions.
+ *
+ * All files in a data directory, and other files that the owner configures, are
+ * accessed through these functions, or between owner_euid_take() and
+ * owner_euid_drop(). Names are relative to the data directory; reading and stat
+ * also accept absolute paths. Return values are those of small_file.h.
+ */
+
+ssize_t owner_file_read(
+    const struct instance *instance, const char *name, char *buf, size_t size);
+
+int owner_file_write(const struct instance *instance, const char *name,
+    const void *bytes, size_t size);
+
+/* Returns 0 also if the file does not exist. */
+int owner_file_remove(const struct instance *instance, const char *name);
+
+/* Follows links. Returns 0 or -errno. */
+int owner_file_stat(
+    const struct instance *instance, const char *name, struct stat *ret_stat);
+
+bool owner_file_exists(const struct instance *instance, const char *name);
+
+#endif

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * proc_table.h - finds processes in /proc, and reads their state.
+ */
+#ifndef GAUSS_PROGRAMS_PROC_TABLE_H
+#define GAUSS_PROGRAMS_PROC_TABLE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "lib/moment.h"
+
+/*
+ * proc_stat_read() reads /proc/PID/stat, see proc(5).
+ */
+
+struct proc_stat {
+	char name[32]; /* truncated to 15 bytes by the kernel */
+	char state; /* state letter of proc(5): 'R', 'S', 'D', 'T', 'Z', ... */
+	int terminal; /* 0 if there is none */
+	int nthreads; /* threads that have not exited */
+	/* start time since boot, rounded down to the kernel's tick of 10 ms */
+	struct moment began;
+	uint64_t began_ticks; /* the same in ticks */
+};
+
+/* Returns false if the process does not exist. */
+bool proc_stat_read(pid_t pid, struct proc_stat *ret_stat);
+
+/* Parses the content of such a file; returns false for any other text. */
+bool proc_stat_parse(const char *text, struct proc_stat *ret_stat);
+
+/*
+ * Returns the pid of a process with this command name, or 0. Any local user can
+ * run a process of that name, so it must belong to root, or to this user unless
+ * it is NULL. Only the first 15 characters are compared, because the kernel
+ * stores no more. *ret_started_s, unless NULL, is the time from boot to its
+ * start.
+ */
+pid_t named_process_daemon(
+    const char *command, const char *user, double *ret_started_s);
+
+bool named_process_runs(const char *command, const char *user);
+
+/*
+ * occupant_find() finds the process that runs in a data directory, even if the
+ * directory's owner has changed.
+ *
+ * Uses only /proc, which takes some milliseconds; for cases in which the
+ * directory itself does not help.
+ */
+
+struct occupant {
+	pid_t pid;
+	uid_t uid;
+	gid_t gid;
+	char user[64]; /* USER or LOGNAME of its environment, or "" */
+};
+
+/*
+ * Finds a process that has datadir as its working directory, belongs to uid (0:
+ * any user but root), and has no terminal. Prefers the process in
+ * postmaster.pid. Returns false if there is none.
+ */
+bool occupant_find(
+    const char *datadir, uid_t uid, struct occupant *ret_occupant);
+
+#endif

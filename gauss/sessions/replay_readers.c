@@ -1,0 +1,353 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/replay_readers.h"
+
+#include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/programs/proc_table.h"
+#include "gauss/sessions/drain.h"
+#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_memory.h"
+
+/* clang-format off */
+/* pg_stat_activity hides the sessions of a dropped database or user. */
+#define CLIENTS DRAIN_CLIENTS_OF("pg_stat_get_activity_with_conninfo(null)")
+#define BEGAN_US "(extract(epoch from backend_start) * 1000000)::int8"
+#define READER "sessionid, " BEGAN_US ", pg_get_userbyid(usesysid)," \
+	" application_name, coalesce(host(client_addr), 'local')"
+#define SENDS "sessionid in (select sessionid from pg_thread_wait_status" \
+	" where wait_status = 'flush data')"
+/* Every transaction holds a lock on its virtual id, even with track_activities
+ * off. An idle session of the thread pool may show another one's pid. */
+#define SUSPECTS CLIENTS " and (" SENDS " or (state <> 'idle'" \
+	" and pid in (select pid from pg_locks)))"
+#define HAS_TABLE "pid in (select pid from pg_locks" \
+	" where locktype = 'relation' and granted and pid is not null)"
+#define HAS_SNAPSHOT "pid in (select pid from pg_get_running_xacts()" \
+	" where not xmin = '0')"
+/* If any snapshot of a database conflicts, its oldest one does. */
+#define FIND(likely) "select " READER " " SUSPECTS \
+	" order by (" likely ") desc, coalesce(xact_start, backend_start)"
+/* clang-format on */
+
+enum column {
+	COLUMN_ID,
+	COLUMN_BEGAN,
+	COLUMN_USER,
+	COLUMN_APPLICATION,
+	COLUMN_HOST,
+	COLUMNS,
+};
+
+struct threads {
+	bool conflicts, uses_disk, sleeps, is_held;
+};
+
+static bool
+parse_thread_row(void *context, const char *const columns[])
+{
+	struct threads *threads = context;
+	struct proc_stat stat;
+
+	if (columns[0] == NULL || columns[1] == NULL)
+		return true;
+	if (!proc_stat_read(atoi(columns[0]), &stat))
+		stat.state = 'S';
+	threads->conflicts |= strstr(columns[1], "recovery conflict") != NULL;
+	threads->uses_disk |=
+	    stat.state == 'D' || strcmp(columns[1], "wait io") == 0;
+	threads->sleeps |= stat.state == 'S';
+	threads->is_held = columns[2] != NULL;
+	return true;
+}
+
+/* The queries of this file are rare, so they are not prepared. */
+static enum replay_activity
+readers_observe_replay(struct session *session, struct moment deadline)
+{
+	struct threads threads = { 0 };
+
+	if (!session_ask_once(session, deadline,
+		"select lwtid, wait_status, case when pg_is_xlog_replay_paused()"
+		" or current_setting('recovery_min_apply_delay') <> '0'"
+		" then 1 end from pg_thread_wait_status"
+		" where thread_name in ('Startup', 'PageRedo')"
+		" and db_name is null",
+		3, parse_thread_row, &threads, NULL))
+		return REPLAY_WORKS;
+	if (threads.conflicts)
+		return REPLAY_CONFLICTS;
+	return threads.sleeps && !threads.uses_disk && !threads.is_held
+		   ? REPLAY_SLEEPS
+		   : REPLAY_WORKS;
+}
+
+/* Clients choose these texts, which go to logs and terminals. */
+static void
+copy_printable(char *to, size_t size, const char *text)
+{
+	snprintf(to, size, "%s", text == NULL || text[0] == '\0' ? "-" : text);
+	for (; *to != '\0'; to++)
+		if (*to < ' ' || *to > '~')
+			*to = '?';
+}
+
+static bool
+parse_reader_row(void *context, const char *const columns[])
+{
+	struct readers *readers = context;
+	struct reader *reader;
+
+	if (columns[COLUMN_ID] == NULL || columns[COLUMN_BEGAN] == NULL)
+		return true;
+	if (++readers->n > READERS_NAMED_MAX)
+		return true;
+	reader = &readers->named[readers->n - 1];
+	reader->id = strtoull(columns[COLUMN_ID], NULL, 10);
+	reader->began_us = strtoll(columns[COLUMN_BEGAN], NULL, 10);
+	copy_printable(
+	    reader->user, sizeof(reader->user), columns[COLUMN_USER]);
+	copy_printable(reader->application, sizeof(reader->application),
+	    columns[COLUMN_APPLICATION]);
+	copy_printable(
+	    reader->host, sizeof(reader->host), columns[COLUMN_HOST]);
+	return true;
+}
+
+/* Lists the clients that are in a transaction or do not read their result, the
+ * most likely blocker first. The list is empty if the query fails.
+ * Only an unfinished scan pins a buffer, and it has both a lock and a
+ * snapshot. */
+static void
+readers_find(struct session *session, struct moment deadline,
+    enum replay_activity activity, struct readers *ret_found)
+{
+	memset(ret_found, 0, sizeof(*ret_found));
+	(void)session_ask_once(session, deadline,
+	    activity == REPLAY_CONFLICTS
+		? FIND(HAS_TABLE " or " HAS_SNAPSHOT)
+		: FIND("(" HAS_TABLE " and " HAS_SNAPSHOT ") or " SENDS),
+	    COLUMNS, parse_reader_row, ret_found, NULL);
+}
+
+/* Returns the statement, limited to that reader unless it is NULL. */
+static const char *
+limited(const char *statement, const struct reader *reader)
+{
+	static char sql[1536];
+
+	if (reader == NULL)
+		return statement;
+	snprintf(sql, sizeof(sql),
+	    "%s and sessionid = %" PRIu64 " and " BEGAN_US " = %" PRId64,
+	    statement, reader->id, reader->began_us);
+	return sql;
+}
+
+/* Ends one of these clients, or all if reader is NULL, and adds them to
+ * *ended. */
+static void
+readers_end(struct session *session, struct moment deadline,
+    const struct reader *reader, struct readers *ended)
+{
+	(void)session_ask_once(session, deadline,
+	    limited("select " READER
+		    ", pg_terminate_session(pid, sessionid) " SUSPECTS
+		    " and pg_is_in_recovery()",
+		reader),
+	    COLUMNS + 1, parse_reader_row, ended, NULL);
+}
+
+/* Closes the connection if the session is blocked in send(), where openGauss
+ * ignores a termination. NULL means all such sessions. */
+static void
+readers_disconnect(struct session *session, struct moment deadline,
+    const struct reader *reader)
+{
+	(void)session_tell(session, deadline,
+	    limited(
+		"select pg_terminate_active_session_socket(pid, sessionid) " CLIENTS
+		" and pg_is_in_recovery() and " SENDS,
+		reader),
+	    NULL);
+}
+
+/* An ordinary refusal is over by then, so it costs no further query. */
+#define GRACE_MS 1000
+/* Intervals between queries: without and with a waiting promotion, and after a
+ * reader was ended. */
+#define LOOK_MS        1000
+#define LOOK_NEEDED_MS 200
+#define LOOK_ENDING_MS 30
+/* How long replay may sleep before complete records, and before what may be the
+ * end of its WAL. The latter outlasts an attempt to reach a dead primary. */
+#define SLEEP_MS        1000
+#define SLEEP_UNSURE_MS 4000
+/* Time for an ended session to exit, and then for replay to notice it. */
+#define EXIT_MS   2000
+#define NOTICE_MS 400
+/* So many readers are ended one at a time. */
+#define SINGLE_ROUNDS 4
+/* After this pause, a request belongs to another promotion. */
+#define FORGET_MS 5000
+
+static void
+note_need(struct stall *stall, struct moment now)
+{
+	if (stall->needed_at.ms == 0 ||
+	    moment_between_ms(stall->needed_at, now) > FORGET_MS) {
+		stall->needed_since = now;
+		stall->nrounds = 0;
+	}
+	stall->needed_at = now;
+}
+
+static void
+note_positions(struct stall *stall, const struct server_state *state,
+    struct lsn replayed, struct moment now)
+{
+	if (state->receiving && lsn_cmp(state->lsn, stall->received) != 0) {
+		stall->complete = lsn_cmp(state->lsn, stall->received) > 0
+				      ? stall->received
+				      : (struct lsn){ 0 };
+		stall->received = state->lsn;
+	}
+	if (state->replayed_all)
+		stall->since = (struct moment){ 0 };
+	else if (stall->since.ms == 0 ||
+		 lsn_cmp(replayed, stall->replayed) != 0)
+		stall->since = stall->quiet_since = now;
+	if (state->receiving != stall->receives)
+		stall->quiet_since = now;
+	stall->receives = state->receiving;
+	stall->replayed = replayed;
+}
+
+bool
+decide_stall_note(struct stall *stall, const struct server_state *state,
+    struct lsn replayed, bool is_needed, struct moment now)
+{
+	int64_t grace = GRACE_MS, interval = LOOK_MS;
+
+	note_positions(stall, state, replayed, now);
+	if (is_needed) {
+		note_need(stall, now);
+		interval = LOOK_NEEDED_MS;
+		if (stall->nrounds > 0)
+			grace = interval = LOOK_ENDING_MS;
+	}
+	return stall->since.ms != 0 &&
+	       moment_between_ms(stall->since, now) >= grace &&
+	       moment_between_ms(stall->looked_at, now) >= interval;
+}
+
+bool
+decide_stall_is_blocked(struct stall *stall, enum replay_activity activity,
+    bool is_needed, struct moment now)
+{
+	int64_t quiet_ms = moment_between_ms(stall->quiet_since, now);
+
+	stall->looked_at = now;
+	if (activity != REPLAY_SLEEPS) {
+		stall->quiet_since = now;
+		return activity == REPLAY_CONFLICTS;
+	}
+	if (lsn_cmp(stall->replayed, stall->complete) < 0 &&
+	    !(is_needed && stall->receives))
+		return quiet_ms >= SLEEP_MS;
+	if (quiet_ms < SLEEP_UNSURE_MS)
+		return false;
+	if (is_needed)
+		return moment_between_ms(stall->needed_since, now) >=
+		       SLEEP_UNSURE_MS;
+	return stall->receives;
+}
+
+static bool
+has_reader(const struct readers *readers, const struct reader *reader)
+{
+	for (unsigned i = 0; i < readers->n && i < READERS_NAMED_MAX; i++)
+		if (readers->named[i].id == reader->id &&
+		    readers->named[i].began_us == reader->began_us)
+			return true;
+	return false;
+}
+
+enum stall_remedy
+decide_stall_remedy(
+    struct stall *stall, const struct readers *suspects, struct moment now)
+{
+	if (stall->nrounds > 0 && stall->left_at.ms == 0) {
+		if (has_reader(suspects, &stall->victim) &&
+		    moment_between_ms(stall->ended_at, now) < EXIT_MS)
+			return STALL_DISCONNECT;
+		stall->left_at = now;
+	}
+	if (suspects->n == 0 ||
+	    (stall->nrounds > 0 &&
+		moment_between_ms(stall->left_at, now) < NOTICE_MS))
+		return STALL_WAIT;
+	/* Replay does not queue for a lock. If readers overlap or reconnect, it
+	 * needs a moment without any of them. */
+	if (++stall->nrounds > SINGLE_ROUNDS)
+		return STALL_END_ALL;
+	stall->victim = suspects->named[0];
+	stall->ended_at = now;
+	stall->left_at = (struct moment){ 0 };
+	return STALL_END_VICTIM;
+}
+
+/* A query that misses the deadline would break the session. */
+#define QUERIES_MS 150
+
+static void
+remedy(struct replay_watch *watch, struct session *session,
+    struct moment deadline, struct moment now)
+{
+	const struct reader *victim = &watch->stall.victim;
+
+	switch (decide_stall_remedy(&watch->stall, &watch->suspects, now)) {
+	case STALL_WAIT:
+		break;
+	case STALL_DISCONNECT:
+		readers_disconnect(session, deadline, victim);
+		break;
+	case STALL_END_VICTIM:
+		readers_end(session, deadline, victim, &watch->ended);
+		break;
+	case STALL_END_ALL:
+		readers_end(session, deadline, NULL, &watch->ended);
+		readers_disconnect(session, deadline, NULL);
+		break;
+	}
+}
+
+bool
+replay_watch_review(struct replay_watch *watch, struct session *session,
+    struct moment deadline, const struct server_state *state, bool is_needed)
+{
+	struct stall *stall = &watch->stall;
+	struct moment now = moment_now(), since = stall->since;
+	bool is_due = decide_stall_note(
+	    stall, state, session_memory(session)->replayed, is_needed, now);
+	enum replay_activity activity;
+
+	if (stall->since.ms != since.ms)
+		watch->suspects.n = 0;
+	if (!is_due || moment_left_ms(deadline, now) < QUERIES_MS)
+		return false;
+	activity = readers_observe_replay(session, deadline);
+	if (!decide_stall_is_blocked(stall, activity, is_needed, now)) {
+		if (activity == REPLAY_WORKS)
+			watch->suspects.n = 0;
+		return false;
+	}
+	readers_find(session, deadline, activity, &watch->suspects);
+	if (!is_needed)
+		return false;
+	remedy(watch, session, deadline, now);
+	return activity == REPLAY_CONFLICTS;
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * session_internal.h - the lower layer of session.h.
+ */
+#ifndef GAUSS_SESSIONS_SESSION_INTERNAL_H
+#define GAUSS_SESSIONS_SESSION_INTERNAL_H
+
+#include <stdbool.h>
+
+#include "gauss/sessions/repeats.h"
+#include "gauss/sessions/session.h"
+
+/*
+ * session_open_target() makes a single attempt to connect to a server.
+ * session_open.c decides which attempts to make.
+ */
+
+struct session_target {
+	const char *key;  /* "host", or "hostaddr" to avoid name resolution */
+	const char *host; /* NULL if a connection string is used */
+	unsigned port;
+	const char *application;
+	bool must_be_here; /* the address must belong to this host */
+};
+
+struct session_refusal {
+	enum session_failure failure;
+	bool wants_password; /* pg_hba.conf requires a password */
+};
+
+struct session *session_open_target(const struct instance *instance,
+    const struct session_target *target, struct moment deadline,
+    struct session_refusal *ret_refusal, struct why *why);
+
+/* Returns the number of consecutive sessions that were abandoned without a
+ * reply, by this process and by earlier ones. */
+unsigned session_silences(const struct instance *instance);
+
+/* From now on, this process uses none of the ten reserved sessions. */
+void session_open_unreserved(void);
+
+/*
+ * Below are what a session remembers about its server, and the functions that
+ * session_ask() is built on.
+ */
+
+struct session_memory {
+	struct repeats repeats;
+	bool no_redo; /* the server cannot report whether replay is complete */
+	struct lsn replayed; /* at the last session_state() */
+};
+
+struct session_memory *session_memory(struct session *session);
+
+/* Returns true if the session is not in a transaction. */
+bool session_is_idle(const struct session *session);
+
+/* Works as session_ask(), but never uses a prepared statement. */
+bool session_ask_once(struct session *session, struct moment deadline,
+    const char *sql, unsigned ncolumns, session_row *row, void *context,
+    struct why *why);
+
+#endif

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/upgrade.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "lib/why.h"
+
+#define APPLY  "gaussha upgrade --apply"
+#define COMMIT "gaussha upgrade --commit"
+#define UNDO   "gaussha upgrade --undo"
+
+enum { OPEN = 1, NEW_PROGRAMS = 2, OLD_FORMATS = 4 };
+
+static const struct {
+	const char *name, *command;
+	unsigned flags;
+} phases[] = {
+	[UPGRADE_NONE] = { "", APPLY, 0 },
+	[UPGRADE_PREPARING] = { "preparing", APPLY, OPEN },
+	[UPGRADE_SWITCHING] = { "switching", APPLY,
+	    OPEN | NEW_PROGRAMS | OLD_FORMATS },
+	[UPGRADE_COMPLETING] = { "completing", APPLY,
+	    OPEN | NEW_PROGRAMS | OLD_FORMATS },
+	[UPGRADE_APPLIED] = { "applied", COMMIT,
+	    OPEN | NEW_PROGRAMS | OLD_FORMATS },
+	[UPGRADE_COMMITTED] = { "committed", COMMIT, NEW_PROGRAMS },
+	[UPGRADE_UNDOING] = { "undoing", UNDO,
+	    OPEN | NEW_PROGRAMS | OLD_FORMATS },
+	[UPGRADE_REVERTING] = { "reverting", UNDO, OPEN },
+	[UPGRADE_UNDONE] = { "undone", UNDO, 0 },
+	[UPGRADE_REPAIRING] = { "repairing", APPLY, OPEN | NEW_PROGRAMS },
+	[UPGRADE_INVALID] = { "invalid", "gaussha upgrade", OPEN },
+};
+
+unsigned
+upgrade_state_parse_number(const char *text)
+{
+	unsigned number = 0;
+
+	for (unsigned i = 0; i < 5; i++, text++) {
+		if (i == 2 && *text == '.')
+			text++;
+		if (*text < (i == 0 ? '1' : '0') || *text > '9')
+			return 0;
+		number = number * 10 + (unsigned)(*text - '0');
+	}
+	return strcspn(text, "\r\n") == 0 ? number : 0;
+}
+
+struct upgrade_state
+upgrade_state_parse(const char *text)
+{
+	struct upgrade_state state = { 0 };
+	char from[6] = "", to[6] = "";
+	int n = 0;
+
+	if (text[0] == '\0')
+		return state;
+	(void)sscanf(text, "%5[0-9]:%5[0-9]:%n", from, to, &n);
+	state.from = upgrade_state_parse_number(from);
+	state.to = upgrade_state_parse_number(to);
+	state.phase = state.from != 0 && state.from < state.to
+			  ? UPGRADE_PREPARING
+			  : UPGRADE_INVALID;
+	while (state.phase < UPGRADE_INVALID &&
+	       strcmp(text + n, phases[state.phase].name) != 0)
+		state.phase++;
+	return state;
+}
+
+void
+upgrade_state_format(
+    struct upgrade_state state, char ret_text[UPGRADE_STATE_MAX])
+{
+	ret_text[0] = '\0';
+	if (state.phase != UPGRADE_NONE)
+		snprintf(ret_text, UPGRADE_STATE_MAX, "%u:%u:%s", state.from,
+		    state.to, phases[state.phase].name);
+}
+
+bool
+upgrade_state_is_open(struct upgrade_state state)
+{
+	return (phases[state.phase].flags & OPEN) != 0;
+}
+
+bool
+upgrade_state_needs_new_programs(struct upgrade_state state)
+{
+	return (phases[state.phase].flags & NEW_PROGRAMS) != 0;
+}
+
+bool
+upgrade_state_keeps_old_formats(struct upgrade_state state)
+{
+	return (phases[state.phase].flags & OLD_FORMATS) != 0;
+}
+
+const char *
+upgrade_state_mode(struct upgrade_state state)
+{
+	return upgrade_state_is_open(state) ? "2" : "0";
+}
+
+const char *
+upgrade_state_command(struct upgrade_state state)
+{
+	return phases[state.phase].command;
+}
+
+void
+upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
+{
+	const char *progress = "is not complete";
+
+	if (state.phase == UPGRADE_APPLIED)
+		progress =
+		    "is applied; --undo goes back until you make it final";
+	else if (state.phase == UPGRADE_COMMITTED)
+		progress = "is committed, but not closed on all nodes";
+	else if (strcmp(phases[state.phase].command, UNDO) == 0)
+		progress = "is being undone";
+	if (state.phase == UPGRADE_INVALID)
+		why_set(ret_why,
+		    "the parameter upgrade is invalid, so no server can start");
+	else
+		why_set(ret_why, "the upgrade of openGauss from %u to %u %s",
+		    state.from, state.to, progress);
+}
+
+#define NEW_FORMATS "new-formats"
+
+enum { HOME, NEW, OLD, DIRECTORIES };
+
+const char *
+upgrade_store_path(
+    const struct instance *instance, const char *name, char ret_path[PATH_MAX])
+{
+	if (snprintf(ret_path, PATH_MAX, "%s/%s", instance->gausshome, name) >=
+	    PATH_MAX)
+		ret_path[0] = '\0';
+	return ret_path;
+}
+
+unsigned
+upgrade_store_number(const struct instance *instance, const char *directory)
+{
+	char name[NAME_MAX], path[PATH_MAX], text[1024];
+	const char *end;
+
+	snprintf(name, sizeof(name), "%s/version.cfg", directory);
+	if (owner_file_read(instance, upgrade_store_path(instance, name, path),
+		text, sizeof(text)) < 0)
+		return 0;
+	end = strchr(text, '\n');
+	return end == NULL ? 0 : upgrade_state_parse_number(end + 1);
+}
+
+/* A part that only one release has is missing in the other, which is no error.
+ */
+static bool
+move_part(const char *name, int from, int to)
+{
+	return renameat(from, name, to, name) == 0 || errno == ENOENT;
+}
+
+/* The part in GAUSSHOME is of the new release exactly if new/ lacks it. */
+static bool
+switch_part(const char *name, const int fds[DIRECTORIES], bool to_new)
+{
+	struct stat st;
+	bool is_new = fstatat(fds[NEW], name, &st, AT_SYMLINK_NOFOLLOW) != 0;
+
+	if (is_new && errno != ENOENT)
+		return false;
+	if (to_new)
+		return is_new || (move_part(name, fds[HOME], fds[OLD]) &&
+				     move_part(name, fds[NEW], fds[HOME]));
+	return (!is_new || move_part(name, fds[HOME], fds[NEW])) &&
+	       move_part(name, fds[OLD], fds[HOME]);
+}
+
+/* Returns 0 or an errno. */
+static int
+switch_parts(const struct instance *instance, bool to_new)
+{
+	static const char *const names[DIRECTORIES] = { ".",
+		UPGRADE_STORE "/new", UPGRADE_STORE "/old" };
+	char path[PATH_MAX];
+	DIR *parts =
+	    opendir(upgrade_store_path(instance, UPGRADE_STORE "/parts", path));
+	const struct dirent *part;
+	int fds[DIRECTORIES], error = 0;
+
+	if (parts == NULL)
+		return errno;
+	for (unsigned i = 0; i < DIRECTORIES; i++) {
+		fds[i] = open(upgrade_store_path(instance, names[i], path),
+		    O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+		if (fds[i] < 0)
+			error = errno;
+	}
+	while (error == 0 && (part = readdir(parts)) != NULL)
+		if (part->d_name[0] != '.' &&
+		    !switch_part(part->d_name, fds, to_new))
+			error = errno;
+	for (unsigned i = 0; i < DIRECTORIES; i++)
+		if (fds[i] >= 0)
+			close(fds[i]);
+	closedir(parts);
+	return error;
+}
+
+/* Needs no fsync, which would delay a failover: every start repeats the switch
+ * until the upgrade has ended, and its last step syncs. */
+bool
+upgrade_store_switch(const struct instance *instance,
+    struct upgrade_state state, struct why *why)
+{
+	bool to_new = upgrade_state_needs_new_programs(state);
+	struct owner_euid saved_ids;
+	unsigned installed;
+	int error = 0;
+
+	if (state.phase == UPGRADE_INVALID) {
+		why_set(why,
+		    "the parameter upgrade is invalid, so it is unknown which programs to start: restore its value");
+		return false;
+	}
+	if (!owner_euid_take(instance, &saved_ids)) {
+		why_set(why, "cannot become the database's owner: %s",
+		    strerror(errno));
+		return false;
+	}
+	if (upgrade_store_number(instance, UPGRADE_STORE) == state.to)
+		error = switch_parts(instance, to_new);
+	installed = upgrade_store_number(instance, ".");
+	owner_euid_drop(&saved_ids);
+	if (error != 0) {
+		why_set(why,
+		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
+		    ": %s",
+		    instance->gausshome, strerror(error));
+		return false;
+	}
+	/* Only programs from the store are sure to have a version.cfg. */
+	if ((installed == state.to) == to_new ||
+	    (installed == 0 && !upgrade_state_keeps_old_formats(state)))
+		return true;
+	why_set(why, "%s lacks the programs with the number %u: %s",
+	    instance->gausshome, to_new ? state.to : state.from,
+	    to_new ? "run gaussha upgrade --archive FILE on this node"
+		   : "install the old release there");
+	return false;
+}
+
+/* A failure must not prevent the start of the server. */
+static void
+note_new_formats(const struct instance *instance)
+{
+	struct owner_euid saved_ids;
+	char path[PATH_MAX];
+
+	if (!owner_euid_take(instance, &saved_ids))
+		return;
+	(void)small_file_write(
+	    upgrade_store_path(instance, UPGRADE_STORE, path), NEW_FORMATS,
+	    "\n", 1);
+	owner_euid_drop(&saved_ids);
+}
+
+bool
+upgrade_store_set_mode(const struct instance *instance,
+    struct upgrade_state state, struct moment deadline, struct why *why)
+{
+	struct conf_setting mode = { .name = "upgrade_mode" };
+
+	if (!conf_file_read(instance, "postgresql.conf", &mode, 1, why))
+		return false;
+	if (upgrade_state_keeps_old_formats(state) &&
+	    strcmp(mode.value, "0") == 0 &&
+	    upgrade_store_number(instance, ".") == state.to)
+		note_new_formats(instance);
+	return conf_change(
+	    instance, mode.name, upgrade_state_mode(state), deadline, why);
+}
+
+bool
+upgrade_store_has_new_formats(const struct instance *instance)
+{
+	char path[PATH_MAX];
+
+	return owner_file_exists(instance,
+	    upgrade_store_path(instance, UPGRADE_STORE "/" NEW_FORMATS, path));
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * upgrade.h - the phases of an upgrade of openGauss, and the exchange of its
+ * programs.
+ */
+#ifndef GAUSS_UPGRADE_H
+#define GAUSS_UPGRADE_H
+
+#include <limits.h>
+#include <stdbool.h>
+
+#include "lib/moment.h"
+
+struct instance;
+struct why;
+
+/*
+ * The upgrade_state functions interpret the resource's parameter "upgrade",
+ * such as "92862:92974:applied", and what each phase requires of a server.
+ * Pure.
+ *
+ * The numbers are openGauss's own for the old and the new release. Pacemaker
+ * stores the parameter, so it also holds after a crash, and for a node that was
+ * off. doc/developers/upgrading.md has the order of the phases.
+ */
+
+#define UPGRADE_STATE_MAX 32
+
+enum upgrade_phase {
+	UPGRADE_NONE,
+	UPGRADE_PREPARING,  /* the first scripts run, with the old programs */
+	UPGRADE_SWITCHING,  /* the nodes restart with the new programs */
+	UPGRADE_COMPLETING, /* the remaining scripts run */
+	UPGRADE_APPLIED,    /* the administrator commits or undoes it */
+	UPGRADE_COMMITTED,  /* until every node has left the upgrade mode */
+	UPGRADE_UNDOING,    /* the remaining scripts are rolled back */
+	UPGRADE_REVERTING,  /* then the programs, and the first scripts */
+	UPGRADE_UNDONE,     /* until every node has left the upgrade mode */
+	UPGRADE_REPAIRING,  /* all scripts run, for programs replaced by hand */
+	UPGRADE_INVALID,
+};
+
+struct upgrade_state {
+	unsigned from, to;
+	enum upgrade_phase phase;
+};
+
+/* "" is UPGRADE_NONE. */
+struct upgrade_state upgrade_state_parse(const char *text);
+void upgrade_state_format(
+    struct upgrade_state state, char ret_text[UPGRADE_STATE_MAX]);
+
+/* Parses "92862", or "92.862" as in version.cfg, up to the end of the line.
+ * Returns 0 for anything else. */
+unsigned upgrade_state_parse_number(const char *text);
+
+/* Returns true until the upgrade is committed or undone. */
+bool upgrade_state_is_open(struct upgrade_state state);
+
+bool upgrade_state_needs_new_programs(struct upgrade_state state);
+
+/* Returns true if the new programs must write only what the old ones can read.
+ */
+bool upgrade_state_keeps_old_formats(struct upgrade_state state);
+
+/* Returns the value of openGauss's setting upgrade_mode. A reload that changes
+ * it to 0 makes the server write the new formats. */
+const char *upgrade_state_mode(struct upgrade_state state);
+
+/* Returns the command that continues from this phase. */
+const char *upgrade_state_command(struct upgrade_state state);
+
+/* For any phase but UPGRADE_NONE. */
+void upgrade_state_describe(struct upgrade_state state, struct why *ret_why);
+
+/*
+ * The store is the directory in GAUSSHOME that holds the other release during
+ * an upgrade:
+ *
+ *   version.cfg   that of the new release
+ *   upgrade_sql/  its catalog scripts
+ *   parts/        an empty file for each of its top entries: bin, lib, ...
+ *   new/, old/    those entries of each release that are not in GAUSSHOME
+ *   copied*       when and which files of the site were copied between them
+ *   new-formats   exists if a server has left the upgrade mode too early
+ *
+ * GAUSSHOME itself is never renamed, because it may be a link or a mount point,
+ * or contain the data. So the owner's rights suffice, and only they are used.
+ */
+
+#define UPGRADE_STORE "gaussha-upgrade"
+
+/* Returns ret_path, the path of a name below GAUSSHOME; "" if it is too long.
+ */
+const char *upgrade_store_path(
+    const struct instance *instance, const char *name, char ret_path[PATH_MAX]);
+
+/* Returns the number in version.cfg of this directory below GAUSSHOME, such as
+ * "." or UPGRADE_STORE; 0 if there is none. */
+unsigned upgrade_store_number(
+    const struct instance *instance, const char *directory);
+
+/* Moves the programs that the phase needs into GAUSSHOME. Continues or reverses
+ * an interrupted call. No server may run. Returns false and sets *why if the
+ * server must not start. */
+bool upgrade_store_switch(const struct instance *instance,
+    struct upgrade_state state, struct why *why);
+
+/* Writes the phase's upgrade_mode into postgresql.conf. A 0 that was set there
+ * by hand has let the new programs write their formats, so this is noted first.
+ */
+bool upgrade_store_set_mode(const struct instance *instance,
+    struct upgrade_state state, struct moment deadline, struct why *why);
+
+bool upgrade_store_has_new_formats(const struct instance *instance);
+
+#endif
