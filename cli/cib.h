@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "gauss/upgrade_state.h"
+#include "gauss/upgrade.h"
 
 /* Without this delay, Pacemaker may sleep for a second after a node is lost,
  * because its own updates of the CIB are not done. pcs refuses milliseconds. */

@@ -5,7 +5,7 @@
 
 #include "cli/tool.h"
 #include "lib/run.h"
-#include "lib/tool_sockets.h"
+#include "lib/socket_holder.h"
 #include "lib/why.h"
 
 #define SECTION_MAX (4 * 1024 * 1024)
@@ -26,7 +26,8 @@ cib_query(const char *section, struct moment deadline,
 	bool ok = tool_run_into(argv, deadline, &tool, text, sizeof(text), why);
 
 	*ret_answer = (struct cib_answer){ text, tool.noutput, tool.timed_out };
-	/* Without a daemon the tool is not even started: lib/tool_sockets.h. */
+	/* Without a daemon the tool is not even started: lib/socket_holder.h.
+	 */
 	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
 		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
 		why_set(why, CIB_QUERY_STOPPED);

@@ -7,7 +7,7 @@
 
 #include "cli/status_excerpt.h"
 #include "keeper/api/client.h"
-#include "keeper/api/status_socket.h"
+#include "keeper/api/keeper_socket.h"
 #include "lib/account.h"
 #include "lib/why.h"
 
@@ -56,7 +56,7 @@ inquiry_tell(const struct request *request, struct why *why)
 	return false;
 }
 
-/* n is the length of the text from a socket of status_socket.h. */
+/* n is the length of the text from a socket of keeper_socket.h. */
 static bool
 select_database(ssize_t n, const char *database, struct why *why)
 {

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cli/progress.h"
-#include "lib/descendants.h"
+#include "lib/process.h"
 
 /* su itself waits two seconds after SIGTERM. */
 #define GRACE_MS 3000

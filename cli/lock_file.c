@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 #define NODES_LOCK "nodes.lock"

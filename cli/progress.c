@@ -13,8 +13,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "lib/control_char.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define TICK_MS   200

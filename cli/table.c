@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "lib/control_char.h"
+#include "lib/text.h"
 
 void
 table_begin(struct table *table, const char *const heads[], size_t n)

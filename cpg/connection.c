@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/absence_log.h"
+#include "cpg/corosync_log.h"
 #include "cpg/corosync_worker.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"

@@ -8,8 +8,8 @@
 #include "cpg/decide_device_votes.h"
 #include "cpg/link/config.h"
 #include "fencing/tolerance.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 #define BLANKS    " \t\r"
 #define PATH_SIZE 256

@@ -11,7 +11,7 @@
 
 #include "cpg/votes.h"
 #include "lib/moment.h"
-#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 /* Retry interval while Corosync changes its membership. */
 #define SEND_AGAIN_MS 5

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 static const char *path = FENCED_MARKER_PATH;

@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "fencing/decide_watchdog_trust.h"
+#include "fencing/decide_watchdog.h"
 
 struct why;
 

@@ -8,7 +8,7 @@
 #ifndef FENCING_WATCHDOG_SURVEY_H
 #define FENCING_WATCHDOG_SURVEY_H
 
-#include "fencing/decide_watchdog_trust.h"
+#include "fencing/decide_watchdog.h"
 
 /* Returns true in a virtual machine. It can take some milliseconds. */
 bool watchdog_survey_is_virtual(const char *root);

@@ -25,7 +25,7 @@ enum defect_kind {
 	DEFECT_START,     /* the running server would not start again */
 	DEFECT_TLS,       /* clients that require TLS cannot connect */
 	DEFECT_DIRECTORY, /* a directory with data is missing */
-	DEFECT_HOST,      /* a disk or the memory fails: decide_sick.h */
+	DEFECT_HOST,      /* a disk or the memory fails: faults.h */
 	DEFECT_SETTINGS,  /* the server ignores its whole postgresql.conf */
 	DEFECT_FAILED,    /* the last start has failed */
 	DEFECT_UNKNOWN,   /* a kind of a later release */
@@ -58,7 +58,7 @@ unsigned decide_defect_rank(enum defect_kind kind);
 /*
  * Returns true if a primary gives its role to a node of a lower rank. It has
  * had the defect for lasted_ms. had_it_as_standby: it was promoted only because
- * no other node had all commits. decide_sick.h decides for DEFECT_HOST.
+ * no other node had all commits. faults.h decides for DEFECT_HOST.
  */
 bool decide_defect_hands_over(
     enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby);

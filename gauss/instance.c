@@ -11,12 +11,11 @@
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/pid_file.h"
-#include "gauss/files/setting_value.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/owner.h"
 #include "gauss/programs/installation.h"
-#include "gauss/programs/occupant.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "lib/account.h"
 #include "lib/why.h"

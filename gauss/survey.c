@@ -15,7 +15,7 @@
 #include "gauss/programs/control.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
-#include "gauss/sessions/replay_pause.h"
+#include "gauss/sessions/recovery_end.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
 
@@ -274,7 +274,7 @@ observe_wal(const struct instance *instance,
 	    strcmp(value_of(settings, "enable_slot_log"), "on") == 0;
 }
 
-/* A standby's marks say nothing: wal_archive.h. */
+/* A standby's marks say nothing: wal_files.h. */
 static void
 observe_archive(const struct instance *instance,
     const struct running_settings *settings, const struct server_state *state,

@@ -11,11 +11,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "gauss/files/disk_usage.h"
-#include "gauss/files/likeness.h"
-#include "gauss/files/setting_value.h"
-#include "gauss/files/wal_archive.h"
-#include "gauss/files/wal_kept.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/fingerprint.h"
+#include "gauss/files/volumes.h"
+#include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
 #include "lib/moment.h"
 
@@ -78,14 +77,14 @@ struct survey {
 	 * or, for a standby, fewer than its primary, so that it would not
 	 * start. */
 	bool lowers_locks;
-	/* of the fullest file system: disk_usage.h */
+	/* of the fullest file system: volumes.h */
 	uint8_t used_percent;
 	/* Settings that differ between postgresql.conf and the server until a
 	 * restart: "max_connections, shared_buffers". */
 	char pending[SURVEY_PENDING_MAX];
 	char peers[SURVEY_PEERS_MAX]; /* remote hosts of replconninfo1..8 */
 	struct likeness likeness;
-	bool is_replay_paused;      /* see replay_pause.h */
+	bool is_replay_paused;      /* see recovery_end.h */
 	struct wal_archive archive; /* of a primary with archive_mode=on */
 	struct wal_kept wal;
 	struct slots slots;
@@ -98,7 +97,7 @@ struct survey {
 	 * 0. Not in reports. */
 	unsigned other_local_port;
 	bool has_write_stop; /* write_stop.h; not in reports */
-	bool has_kept_copy;  /* kept_directory.h */
+	bool has_kept_copy;  /* kept_copy.h */
 	/* likeness_mark_of_conf(); it fills the padding of earlier releases. */
 	uint16_t conf_mark;
 };

@@ -5,17 +5,15 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "cpg/bad_packet_log.h"
 #include "cpg/connection.h"
+#include "cpg/corosync_log.h"
 #include "cpg/silent_keeper.h"
 #include "keeper/api/registry.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
 #include "keeper/firewall/access_filter.h"
 #include "keeper/firewall/firewalld_nodes.h"
-#include "keeper/foreign_answer.h"
 #include "keeper/history/fencing_history.h"
-#include "keeper/history/stonith_history.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/fence.h"
@@ -23,23 +21,18 @@
 #include "keeper/lease/node_lease.h"
 #include "keeper/lease/node_watchdog.h"
 #include "keeper/links.h"
-#include "keeper/off_confirmation.h"
 #include "keeper/pacemaker/pacemaker_messages.h"
-#include "keeper/pacemaker/pacemaker_watch.h"
 #include "keeper/pacemaker/removed_nodes.h"
-#include "keeper/part_sender.h"
 #include "keeper/qdevice_state.h"
-#include "keeper/readmission.h"
 #include "keeper/record/store_worker.h"
 #include "keeper/remote_runner.h"
 #include "keeper/replication/peer_entries.h"
 #include "keeper/status/stalls.h"
 #include "keeper/status/virtual_ips.h"
-#include "keeper/unregister.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/notify.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 #define TICK_MS      250 /* while no operation is in progress */
 #define TICK_BUSY_MS 20

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "keeper/replication/settings_code.h"
+#include "keeper/replication/settings_exchange.h"
 
 struct member
 database_data(const struct database *database)

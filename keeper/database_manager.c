@@ -14,10 +14,9 @@
 #include "keeper/record/store.h"
 #include "keeper/region/region_link.h"
 #include "keeper/region/region_run.h"
-#include "keeper/replication/new_peer.h"
-#include "keeper/replication/settings_code.h"
+#include "keeper/replication/peer_entries.h"
 #include "keeper/replication/settings_exchange.h"
-#include "keeper/replication/stalled_standby.h"
+#include "keeper/replication/standby_task.h"
 #include "lib/log.h"
 #include "lib/wire.h"
 

@@ -10,7 +10,7 @@
 #include "keeper/firewall/access_filter.h"
 #include "keeper/record/decide_electors.h"
 #include "keeper/record/store.h"
-#include "keeper/region/region_key.h"
+#include "keeper/region/region_trust.h"
 #include "lib/log.h"
 #include "lib/why.h"
 #include "lib/wire.h"

@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-#include "fencing/lease_direct.h"
+#include "fencing/lease.h"
 
 struct links_callbacks {
 	/* The cluster has removed this node, or includes it again. */

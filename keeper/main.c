@@ -9,16 +9,16 @@
 #include <string.h>
 
 #include "keeper/daemon.h"
-#include "keeper/firewall/access_boot.h"
+#include "keeper/firewall/access_persistence.h"
 #include "keeper/request_handler.h"
 #include "keeper/server.h"
 #include "keeper/status/status_server.h"
 #include "lib/account.h"
-#include "lib/locked_memory.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/notify.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
+#include "lib/process.h"
 #include "lib/why.h"
 
 #define USAGE "usage: gausshad [--help | --version | --local-access]\n"

@@ -51,7 +51,7 @@ enum message_code_kind {
 	MESSAGE_CODE_TASK,    /* a person requests a restart or rebuild */
 	MESSAGE_CODE_PEER,    /* a machine is replaced */
 	/* The settings of the primary, or a request for them by a node without
-	 * data: settings_code.h; since 0.5.0. */
+	 * data: settings_exchange.h; since 0.5.0. */
 	MESSAGE_CODE_SETTINGS,
 	MESSAGE_CODE_CLOSE, /* close_order.h; since 0.5.0 */
 	MESSAGE_CODE_ELECTORS = 48,

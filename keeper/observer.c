@@ -13,14 +13,14 @@
 
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
-#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/request.h"
 #include "keeper/database.h"
-#include "lib/inherited.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
+#include "lib/process.h"
 #include "lib/why.h"
 
 #define OPEN_MS   1000

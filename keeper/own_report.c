@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "gauss/files/defect_file.h"
+#include "gauss/defect.h"
 #include "keeper/database.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "keeper/pacemaker/node_attributes.h"
@@ -17,14 +17,13 @@
 #include "keeper/promotion/restart_in_place.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/archive_handover.h"
-#include "keeper/replication/blocking_readers.h"
-#include "keeper/replication/consistency.h"
+#include "keeper/replication/hot_standby.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/port_watch.h"
 #include "keeper/replication/standby_task.h"
 #include "keeper/replication/upstream.h"
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 /* A start may fail before the agent can register the database. */
 #define READ_MS 2000

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "lib/moment.h"
 
 struct database;

@@ -11,8 +11,7 @@
 #define KEEPER_PEERS_H
 
 #include "keeper/record/record.h"
-#include "keeper/replication/replay_progress.h"
-#include "keeper/replication/wal_rate.h"
+#include "keeper/replication/wal_progress.h"
 #include "keeper/report.h"
 #include "lib/moment.h"
 

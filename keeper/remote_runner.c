@@ -13,8 +13,8 @@
 #include "keeper/databases.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/process.h"
 #include "lib/run.h"
-#include "lib/scheduling.h"
 #include "lib/wire.h"
 #include "lib/worker.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/report.h"
 
-#include "keeper/api/preference.h"
+#include "keeper/api/request.h"
 
 bool
 report_is_primary(const struct report *report)

@@ -12,14 +12,14 @@
 #include <stdint.h>
 
 #include "gauss/db_state.h"
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "gauss/detail.h"
 #include "gauss/lsn.h"
 #include "gauss/role.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
 #include "keeper/location.h"
-#include "keeper/promotion/decide_gateway_reach.h"
+#include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/holdup.h"
 #include "keeper/record/rule.h"
 #include "keeper/record/watermark.h"
@@ -46,13 +46,13 @@ enum port_state {
  * accept connections. */
 struct service_state {
 	unsigned client_port; /* 0: the server does not answer */
-	/* This node's probes of the other nodes: port_results.h. */
+	/* This node's probes of the other nodes: port_watch.h. */
 	uint32_t ports[PORT_KINDS];
 	unsigned cause; /* enum wait_cause */
 	uint32_t waited_s;
 	unsigned nneeded, nstreaming; /* standbys, for WAIT_TOO_FEW */
 	/* It gives up the primary role, or has done so and has not streamed
-	 * since: decide_handover.h. */
+	 * since: commit_watch.h. */
 	bool hands_over;
 };
 
@@ -145,7 +145,7 @@ struct report {
 	int64_t began;        /* start of its server, in microseconds */
 	struct survey survey;
 	bool knows_electors; /* since 0.4.0: electors.h */
-	/* Committed rows may not be visible there yet: decide_consistency.h;
+	/* Committed rows may not be visible there yet: hot_standby.h;
 	 * since 0.4.2. */
 	bool is_inconsistent;
 	/* A request for surveys by all keepers: a changed value, other than 0,

@@ -4,8 +4,7 @@
 #include <string.h>
 
 #include "gauss/lsn.h"
-#include "keeper/api/preference.h"
-#include "keeper/api/request_kind.h"
+#include "keeper/api/request.h"
 #include "keeper/report.h"
 #include "lib/json.h"
 #include "lib/wire.h"

@@ -22,8 +22,8 @@
 #include "lib/loop.h"
 #include "lib/repeat_log.h"
 #include "lib/socket_holder.h"
-#include "lib/untrusted.h"
 #include "lib/why.h"
+#include "lib/worker.h"
 
 /* A descriptor that libqb has watched, and libqb's callback for it. */
 struct watched {

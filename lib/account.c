@@ -19,8 +19,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "lib/inherited.h"
 #include "lib/moment.h"
+#include "lib/process.h"
 
 #define DIRECTORY "/run/gaussha"
 

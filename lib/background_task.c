@@ -9,9 +9,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "lib/inherited.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/process.h"
 
 /* In the child: the pipe whose closing tells the keeper that the task ended. */
 #define END_FD 3

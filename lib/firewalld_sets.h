@@ -12,7 +12,7 @@
 #ifndef LIB_FIREWALLD_SETS_H
 #define LIB_FIREWALLD_SETS_H
 
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 #define FIREWALLD_SET_IPV4 "gaussha-nodes"
 #define FIREWALLD_SET_IPV6 "gaussha-nodes6"

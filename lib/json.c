@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "lib/control_char.h"
+#include "lib/text.h"
 
 struct json
 json_begin(char *text, size_t size)

@@ -10,7 +10,7 @@
 
 #include <qb/qblog.h>
 
-#include "lib/control_char.h"
+#include "lib/text.h"
 
 #define LINE_MAX_BYTES 1024
 

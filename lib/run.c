@@ -21,10 +21,8 @@
 
 #include "lib/account.h"
 #include "lib/clean_environment.h"
-#include "lib/descendants.h"
-#include "lib/inherited.h"
-#include "lib/scheduling.h"
-#include "lib/tool_sockets.h"
+#include "lib/process.h"
+#include "lib/socket_holder.h"
 #include "lib/why.h"
 
 /*

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/control_char.h"
+#include "lib/text.h"
 
 /* A string to which text is appended. */
 struct text {

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 /* A parsed value; the type depends on the row. */
 union value {

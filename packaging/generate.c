@@ -11,7 +11,6 @@
 #include <string.h>
 
 #include "ocf/agent.h"
-#include "ocf/manpage.h"
 #include "ocf/metadata.h"
 
 extern const struct agent AGENT;

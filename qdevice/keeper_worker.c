@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "keeper/api/client.h"
-#include "lib/untrusted.h"
 #include "lib/worker.h"
 
 #define ASK_MS 1000

@@ -9,13 +9,13 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "lib/locked_memory.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/notify.h"
 #include "lib/privilege.h"
+#include "lib/process.h"
 #include "lib/why.h"
-#include "qdevice/service.h"
+#include "qdevice/quorumd.h"
 #include "qdevice/worker_starter.h"
 
 #define NICE (-15) /* the same as in the systemd unit */

@@ -7,8 +7,8 @@
 
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "qdevice/ether.h"
 #include "qdevice/peer_message.h"
-#include "qdevice/relay.h"
 
 #define REOPEN_MS      2000
 #define PING_MS        300 /* between pings to the other nodes */

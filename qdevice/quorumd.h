@@ -15,12 +15,12 @@
 #include "cpg/link/peer_socket.h"
 #include "lib/repeat_log.h"
 #include "qdevice/device_worker.h"
-#include "qdevice/echo.h"
 #include "qdevice/ether.h"
 #include "qdevice/facts.h"
 #include "qdevice/keeper_worker.h"
-#include "qdevice/mac_watch.h"
 #include "qdevice/pair_evidence.h"
+#include "qdevice/peer_liveness.h"
+#include "qdevice/ping.h"
 
 struct why;
 

@@ -10,7 +10,7 @@
 
 #include "cpg/link/config.h"
 #include "lib/why.h"
-#include "qdevice/gateway.h"
+#include "qdevice/ping.h"
 
 #define SETTING_GATEWAYS_MAX 8
 

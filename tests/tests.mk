@@ -50,22 +50,23 @@ $(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archives,$(CLIE
 BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
 $(BROKEN): $(BUILD)/broken/%: tests/chaos/broken.c tests/chaos/broken.flags $(BUILD)/keeper/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter-out %.flags,$^) -o $@ $(DAEMON_LIBS)
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter %.c %.o %.a,$^) -o $@ $(DAEMON_LIBS)
 $(BUILD)/broken/SILENCE: tests/chaos/broken_vote.c $(BUILD)/qdevice/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $^ -o $@ $(DAEMON_LIBS)
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $(filter-out %.h,$^) -o $@ $(DAEMON_LIBS)
 
 # A keeper of a later release, for a cluster of today's.
 $(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/keeper/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $^ -o $@ $(DAEMON_LIBS)
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $(filter-out %.h,$^) -o $@ $(DAEMON_LIBS)
 
 # The simulator of small worlds links the keeper's own decisions and record,
 # compiled with small bounds; the seams leave one rule out at a time.
-SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c lib/why.c \
-       keeper/record/record.c keeper/record/rule.c keeper/record/view.c keeper/record/decide_view.c keeper/record/electors.c \
-       keeper/promotion/promotion.c keeper/promotion/decide_promotion.c keeper/promotion/decide_loss.c \
-       keeper/replication/rule_change.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c keeper/region/decide_region.c keeper/replication/decide_sync_names.c
+SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/promotion/decide_loss.c \
+    keeper/promotion/decide_promotion.c keeper/promotion/promotion.c keeper/record/decide_view.c \
+    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c \
+    keeper/region/decide_region.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c \
+    keeper/replication/decide_sync_names.c keeper/replication/rule_change.c lib/why.c
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
@@ -73,15 +74,17 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
 	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/sim/seams.flags $^ -o $@
 
 # What the same parts cost with 32 nodes: build/scale, a table.
-SCALE := tests/bench/scale.c lib/wire.c keeper/fields.c cpg/partition.c gauss/lsn.c gauss/role.c gauss/db_state.c \
-         gauss/detail.c gauss/sessions/sender_query.c gauss/sessions/server_words.c lib/why.c lib/moment.c lib/json.c lib/control_char.c \
-         keeper/record/history.c keeper/record/record.c keeper/record/record_code.c keeper/record/rule.c keeper/record/view.c keeper/record/decide_view.c keeper/record/electors.c \
-         keeper/peers.c keeper/replication/replay_progress.c keeper/replication/wal_rate.c keeper/message_code.c keeper/report_code.c keeper/report.c keeper/promotion/decide_gateway_reach.c \
-         keeper/promotion/decide_promotion.c keeper/replication/decide_refusal.c keeper/region/decide_region.c \
-         keeper/pacemaker/decide_score.c keeper/promotion/decide_loss.c fencing/tolerance.c fencing/lease_time.c
-$(BUILD)/scale: $(SCALE)
+SCALE := tests/bench/scale.c cpg/partition.c fencing/lease_time.c fencing/tolerance.c gauss/db_state.c \
+    gauss/detail.c gauss/lsn.c gauss/role.c gauss/sessions/sender_query.c gauss/sessions/server_text.c \
+    keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c keeper/promotion/decide_loss.c \
+    keeper/promotion/decide_promotion.c keeper/promotion/gateway_reach.c keeper/record/decide_view.c \
+    keeper/record/electors.c keeper/record/history.c keeper/record/record.c keeper/record/record_code.c \
+    keeper/record/rule.c keeper/record/view.c keeper/region/decide_region.c \
+    keeper/replication/decide_refusal.c keeper/replication/wal_progress.c keeper/report.c \
+    keeper/report_code.c lib/json.c lib/moment.c lib/text.c lib/why.c lib/wire.c
+$(BUILD)/scale: $(SCALE) $(call archives,gauss lib)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) -o $@
+	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) $(call archives,gauss lib) -o $@
 
 # make scale-plot: measured anew, and drawn.
 scale-plot: $(BUILD)/scale
@@ -94,8 +97,8 @@ dashboard-plot: deps-lab
 	$(Q)tests/bench/plot_dashboard doc/monitoring/dashboard.json <$(BUILD)/failover.tsv >doc/monitoring/dashboard.svg
 
 # Five keepers that change of whom a majority is counted.
-ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c lib/why.c \
-              keeper/record/decide_view.c keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c
+ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/record/decide_view.c \
+    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 #define SECONDS_MAX 86400
 

@@ -3,19 +3,16 @@
 
 #include <string.h>
 
-#include "agents/opengauss/crash.h"
-#include "agents/opengauss/decide_restart.h"
-#include "agents/opengauss/decide_sick.h"
-#include "agents/opengauss/disk.h"
 #include "agents/opengauss/examination.h"
+#include "agents/opengauss/faults.h"
 #include "agents/opengauss/keeper.h"
+#include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
-#include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/programs/process.h"
-#include "keeper/api/await_checkpoint.h"
+#include "keeper/api/client.h"
 #include "lib/log.h"
 
 #define SAVED_STATE_MS 1000

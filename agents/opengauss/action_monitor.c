@@ -3,22 +3,20 @@
 
 #include <poll.h>
 
-#include "agents/opengauss/crash.h"
 #include "agents/opengauss/decide_monitor.h"
-#include "agents/opengauss/decide_sick.h"
-#include "agents/opengauss/disk.h"
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/examination.h"
+#include "agents/opengauss/faults.h"
 #include "agents/opengauss/keeper.h"
-#include "agents/opengauss/node_zone.h"
+#include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/queued_changes.h"
 #include "agents/opengauss/rebuild.h"
-#include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/zones.h"
 #include "gauss/files/lone_run.h"
 #include "lib/log.h"
 

@@ -4,9 +4,9 @@
 #include <poll.h>
 
 #include "agents/opengauss/keeper.h"
+#include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
-#include "agents/opengauss/relaunch.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"

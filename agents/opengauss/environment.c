@@ -14,7 +14,7 @@
 #include "agents/opengauss/params.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/login_limits.h"
 #include "gauss/programs/server_environment.h"
 #include "lib/account.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * examination.h - finds out whether this node could serve, and stores the
- * result for the keeper (gauss/files/defect_file.h).
+ * result for the keeper (gauss/defect.h).
  */
 #ifndef OPENGAUSS_EXAMINATION_H
 #define OPENGAUSS_EXAMINATION_H

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
-#include "agents/opengauss/node_zone.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/rebuild.h"
@@ -16,9 +15,9 @@
 #include "gauss/files/replconninfo.h"
 #include "keeper/api/client.h"
 #include "keeper/api/registry.h"
-#include "keeper/api/seen_server.h"
+#include "keeper/api/request.h"
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "ocf/pacemaker.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */

@@ -46,8 +46,8 @@ struct opengauss_params {
 	const char *local_access; /* "all", "vip" or "owner" */
 	const char *replication_access;
 	const char *regions; /* gauss/files/regions.h; "": none */
-	unsigned restored;   /* gauss/files/restore_mark.h; 0: never */
-	const char *upgrade; /* gauss/upgrade_state.h; "": none */
+	unsigned restored;   /* gauss/files/restore_files.h; 0: never */
+	const char *upgrade; /* gauss/upgrade.h; "": none */
 };
 
 #define OPENGAUSS_NPARAMS 36

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agents/opengauss/run_dir.h"
+#include "agents/opengauss/saved_state.h"
 #include "gauss/files/small_file.h"
 #include "lib/log.h"
 #include "lib/run.h"

@@ -12,13 +12,12 @@
 #include "agents/opengauss/params.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/conf_text.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 /* Where the original settings are stored. Not in the data directory, because a

@@ -15,9 +15,9 @@
 #include <unistd.h>
 
 #include "agents/opengauss/faults.h"
-#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/proc_table.h"
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 /* Interval between attempts to lock. Locks are held for milliseconds, and there
  * is no event for their release. */

@@ -17,7 +17,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "lib/moment.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 /* Each resource has its own set of files below /run. */
 

@@ -12,8 +12,8 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
-#include "gauss/sessions/server_words.h"
+#include "gauss/owner.h"
+#include "gauss/sessions/server_text.h"
 #include "lib/why.h"
 
 /* Only this much of the end of a file is read. */

@@ -7,17 +7,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agents/vip/address_lock.h"
 #include "agents/vip/address_permit.h"
+#include "agents/vip/background.h"
 #include "agents/vip/client_reset.h"
-#include "agents/vip/decide_health.h"
+#include "agents/vip/decide_address.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/nlmsg.h"
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
 #include "agents/vip/sock_diag.h"
-#include "agents/vip/target.h"
 #include "lib/log.h"
 #include "ocf/agent.h"
 

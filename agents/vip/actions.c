@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/vip/actions.h"
 
-#include "agents/vip/conflict.h"
-#include "agents/vip/decide_health.h"
-#include "agents/vip/decide_place.h"
-#include "agents/vip/decide_take.h"
+#include "agents/vip/decide_address.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
-#include "agents/vip/target.h"
 #include "ocf/agent.h"
 
 /* A probe reports the actual state, so contradictory parameters must not

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/await_checkpoint.h"
 #include "keeper/api/client.h"
 #include "lib/log.h"
 #include "lib/why.h"

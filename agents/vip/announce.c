@@ -7,10 +7,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agents/vip/address_lock.h"
-#include "agents/vip/arp.h"
-#include "agents/vip/child.h"
-#include "agents/vip/ndisc.h"
+#include "agents/vip/arp_ndisc.h"
+#include "agents/vip/background.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"

@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 #include "agents/vip/ip.h"
-#include "lib/inherited.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
+#include "lib/process.h"
 #include "lib/why.h"
 
 #define FIRST 3 /* after stdin, stdout and stderr */

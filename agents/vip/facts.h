@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "agents/vip/target.h"
+#include "agents/vip/params.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 

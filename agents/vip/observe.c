@@ -125,7 +125,7 @@ forget_routes(void *context)
 }
 
 /* Excludes interfaces from neighbour discovery whose hardware addresses do not
- * have 6 bytes, because ndisc.c does not support them. */
+ * have 6 bytes, because arp_ndisc.c does not support them. */
 static void
 restrict_ndisc(struct link *link, int family)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/admin/ask_promotion.h"
 #include "cli/admin/data_loss.h"
+#include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/choice.h"
 #include "cli/interrupt.h"

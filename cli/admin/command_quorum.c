@@ -28,7 +28,7 @@
 #include "cpg/link/address.h"
 #include "cpg/link/config.h"
 #include "gauss/files/small_file.h"
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 #include "keeper/api/client.h"
 #include "lib/privilege.h"
 #include "lib/run.h"

@@ -22,7 +22,7 @@
 #include "cli/table.h"
 #include "cli/tell.h"
 #include "cli/tool.h"
-#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_copy.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"
 

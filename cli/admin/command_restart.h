@@ -42,7 +42,7 @@ bool restart_plan_must_wait(
     const struct json_value *database, struct why *ret_why);
 
 /* Prints its progress, but leaves a failure to the caller.  The history names
- * the command as the cause of the switchover; decide_content.c must know that
+ * the command as the cause of the switchover; own_data.c must know that
  * it loses no commit. */
 bool command_restart_run(
     const struct arguments *arguments, const char *command, struct why *why);

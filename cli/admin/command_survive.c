@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/admin/data_loss.h"
-#include "cli/admin/power.h"
+#include "cli/admin/fence_devices.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/choice.h"
@@ -31,7 +31,7 @@
 #include "gauss/lsn.h"
 #include "lib/run.h"
 #include "lib/why.h"
-#include "ocf/known_nodes.h"
+#include "ocf/pacemaker.h"
 
 #define BLANKS    " \t\r"
 #define BLOCK_MAX 4096

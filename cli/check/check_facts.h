@@ -18,9 +18,9 @@
 #include "cli/cib.h"
 #include "cli/settings.h"
 #include "fencing/tolerance.h"
-#include "gauss/files/archived_wal.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/files/wal_files.h"
 #include "lib/why.h"
 
 struct check_corosync {
@@ -139,7 +139,7 @@ struct check_database {
 		char level[32];
 	} own_levels[8];
 	struct why refusal;     /* why the server refuses a file, or "" */
-	char recovery_slot[64]; /* see gauss/files/recovery_slot.h; or "" */
+	char recovery_slot[64]; /* see gauss/files/restore_files.h; or "" */
 	unsigned npeers;        /* other nodes in replconninfo */
 	struct check_peer
 	    peers[PEERS_MAX + 1]; /* followed by this node's own address */

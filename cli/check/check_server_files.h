@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 
 #define CHECK_MISSING_MAX 5
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/check/decide_leftover.h"
-#include "cli/setup/import_step.h"
-#include "lib/word_list.h"
+#include "cli/setup/plan.h"
+#include "lib/text.h"
 
 static const char subject[] = "pacemaker";
 

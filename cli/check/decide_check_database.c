@@ -8,10 +8,10 @@
 #include "cli/check/decide_lookalike.h"
 #include "cli/check/server_settings.h"
 #include "cli/items.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/replication_access.h"
-#include "gauss/files/setting_value.h"
 #include "lib/shell_words.h"
-#include "lib/word_list.h"
+#include "lib/text.h"
 
 /* The database under examination. */
 struct looked_at {

@@ -3,7 +3,7 @@
 
 #include "cli/check/check_region.h"
 #include "cli/check/findings.h"
-#include "gauss/files/setting_value.h"
+#include "gauss/files/conf_file.h"
 
 #define EVERYWHERE "on every node of both clusters"
 

@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-#include "fencing/decide_watchdog_trust.h"
+#include "fencing/decide_watchdog.h"
 #include "lib/why.h"
 
 /* The name under which modules-load.d loads a blacklisted softdog. */

@@ -8,7 +8,7 @@
 #include "cli/check/decide_disks.h"
 #include "cli/check/findings.h"
 #include "cli/table.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 static const char *const paths[DISKS_COUNT] = { OWN_DIRECTORY_STATE,
 	"/var/lib/pacemaker", "/var/lib/corosync" };

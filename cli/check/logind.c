@@ -10,10 +10,10 @@
 
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 #define DROP_INS_MAX 64
 #define BLANKS       " \t\r\n"

@@ -15,7 +15,7 @@
 #include "cli/tool.h"
 #include "cpg/link/config.h"
 #include "lib/run.h"
-#include "ocf/known_nodes.h"
+#include "ocf/pacemaker.h"
 
 #define DEVICE_MS       10000 /* corosync's defaults */
 #define SYNC_TIMEOUT_MS 30000

@@ -9,10 +9,10 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/no_data.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/recovery_slot.h"
+#include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/run.h"
 
 #define GS_CTL_MS 10000

@@ -11,7 +11,7 @@
 #include "cli/check/profile.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 #include "lib/account.h"
 #include "lib/firewalld_sets.h"
 #include "lib/privilege.h"

@@ -10,7 +10,7 @@
 #include "cli/items.h"
 #include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 
 #define STANDBY_MS 5000 /* for Pacemaker's answer */
 

@@ -5,10 +5,10 @@
 #include "cli/check/check_region.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_call.h"
+#include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
-#include "lib/control_char.h"
-#include "lib/untrusted.h"
+#include "lib/text.h"
+#include "lib/worker.h"
 
 #define ANSWER_MS 2000
 /* After so many servers have timed out, the region counts as absent. */

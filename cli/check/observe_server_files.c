@@ -8,7 +8,6 @@
 #include "cli/check/server_settings.h"
 #include "gauss/files/requirements.h"
 #include "gauss/files/server_directories.h"
-#include "gauss/files/stderr_log.h"
 #include "gauss/instance.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/gs_ctl.h"
@@ -21,7 +20,7 @@ _Static_assert(
     CHECK_MISSING_MAX == SERVER_DIRECTORIES_MAX, "there is room for all");
 
 /* A sticky directory such as /tmp protects the names in it. Unlike
- * lib/program_home.h this may ask a directory service. */
+ * lib/run.h this may ask a directory service. */
 static bool
 is_loose(const char *path, uid_t owner, bool is_parent)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/check/observe_check.h"
-#include "cli/setup/import_here.h"
+#include "cli/setup/plan_host.h"
 #include "cli/tool.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"

@@ -6,8 +6,7 @@
 #include "cli/check/observe_check.h"
 #include "cli/status_lookup.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/setting_value.h"
-#include "gauss/programs/owner_call.h"
+#include "gauss/programs/owner_process.h"
 
 #define ARCHIVE_MS   5000
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 
 #define DEFAULT_S 5
 #define NAME      "SBD_WATCHDOG_TIMEOUT="

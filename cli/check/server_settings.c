@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "gauss/files/setting_value.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 
 /* The default is 0700. Connecting needs write permission. */

@@ -4,8 +4,8 @@
 #include "cli/cib_query.h"
 #include "cli/items.h"
 #include "cli/xml.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 /* Accepts what Pacemaker takes for true. */
 static bool

@@ -26,7 +26,7 @@
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
-#include "ocf/known_nodes.h"
+#include "ocf/pacemaker.h"
 
 #define FORGET_MS 40000
 #define DEVICE_MS 60000

@@ -24,7 +24,7 @@
 #include "cli/xml.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
-#include "ocf/known_nodes.h"
+#include "ocf/pacemaker.h"
 
 static void
 parse_element(const xmlNode *element, struct nodes_pacemaker *pacemaker)

@@ -16,9 +16,9 @@
 #include "cli/report/report_part.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

@@ -16,7 +16,7 @@
 #include "cli/report/report_part.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

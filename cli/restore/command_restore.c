@@ -28,8 +28,7 @@
 #include "cli/tell.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/kept_directory.h"
-#include "gauss/files/owner_file.h"
+#include "gauss/owner.h"
 #include "lib/run.h"
 
 /*

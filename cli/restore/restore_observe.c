@@ -11,10 +11,9 @@
 #include "cli/restore/restore_result.h"
 #include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
-#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 
 #define NAME_MS 5000
 /* The path is written into postgresql.conf, and gs_ctl passes it to a shell. */

@@ -10,7 +10,7 @@
 
 #include "cli/cib.h"
 #include "cli/restore/decide_restore.h"
-#include "gauss/files/restore_mark.h"
+#include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"

@@ -11,10 +11,9 @@
 
 #include "cli/restore/restore_observe.h"
 #include "cli/table.h"
-#include "gauss/files/archived_wal.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner_euid.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
 
 #define ADDED " # by gaussha restore\n"
 

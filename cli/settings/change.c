@@ -8,12 +8,12 @@
 
 #include "cli/check/server_settings.h"
 #include "cli/settings/hba_edit.h"
-#include "gauss/files/conf_text.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/fingerprint.h"
 #include "gauss/files/hba.h"
-#include "gauss/files/likeness.h"
-#include "gauss/files/setting_value.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 /* openGauss's tools handle lines of at most 1024 bytes. */
 #define LINE_BYTES_MAX 1000

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cli/cib_query.h"
-#include "cli/setup/import_step.h"
+#include "cli/setup/plan.h"
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "lib/run.h"

@@ -8,7 +8,7 @@
 #include "cli/cib.h"
 #include "cli/items.h"
 #include "cli/remote.h"
-#include "cli/settings/decide_change.h"
+#include "cli/settings/change.h"
 #include "cli/settings/settings_part.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"

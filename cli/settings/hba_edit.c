@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "gauss/files/fingerprint.h"
 #include "gauss/files/hba.h"
-#include "gauss/files/likeness.h"
 #include "lib/fnv1a.h"
 
 #define POSITION_FIRST 1

@@ -7,7 +7,7 @@
 #include "cli/check/decide_ipc.h"
 #include "cli/check/server_settings.h"
 #include "cli/setup/cluster_steps.h"
-#include "cli/setup/import_step.h"
+#include "cli/setup/plan.h"
 #include "gauss/role.h"
 #include "lib/shell_words.h"
 

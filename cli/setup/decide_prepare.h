@@ -12,7 +12,7 @@
 #include "cli/setup/archive.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/prepare_facts.h"
+#include "cli/setup/prepare_observe.h"
 
 struct host_watchdog;
 struct import_plan;

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "cli/items.h"
-#include "cli/setup/import_step.h"
-#include "cli/setup/resource_steps.h"
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/plan.h"
 #include "cli/setup/vip_address.h"
 
 #define CLONE_MAX (CIB_NAME_MAX + 8)

@@ -7,7 +7,7 @@
 #define CLI_SETUP_DECIDE_RESOURCES_H
 
 #include "cli/check/findings.h"
-#include "cli/setup/adopt_facts.h"
+#include "cli/setup/adopt_observe.h"
 #include "cli/setup/plan.h"
 
 #define RESOURCES_DATABASE "db" /* the usual name */

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/setup/import_step.h"
+#include "cli/setup/plan.h"
 
 static const struct {
 	const char *value, *meaning;

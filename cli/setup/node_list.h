@@ -6,7 +6,7 @@
 #ifndef CLI_SETUP_NODE_LIST_H
 #define CLI_SETUP_NODE_LIST_H
 
-#include "cli/setup/create_facts.h"
+#include "cli/setup/create_observe.h"
 
 /* Parses the nodes in the arguments, or takes those of the existing cluster,
  * and moves the local node to the first place. */

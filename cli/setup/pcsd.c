@@ -18,7 +18,7 @@
 #include "cli/json_read.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
-#include "gauss/files/likeness.h"
+#include "gauss/files/fingerprint.h"
 #include "gauss/files/small_file.h"
 #include "lib/json.h"
 #include "lib/run.h"

@@ -14,11 +14,10 @@
 #include "cli/items.h"
 #include "cli/settings.h"
 #include "cli/tolerance_settings.h"
-#include "gauss/files/opts_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/storage_kind.h"
 #include "gauss/instance.h"
-#include "gauss/owner_find.h"
+#include "gauss/owner.h"
 
 #define USUAL_GAUSSHOME "/opt/openGauss"
 

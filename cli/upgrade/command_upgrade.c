@@ -17,8 +17,7 @@
 #include "cli/tool.h"
 #include "cli/upgrade/upgrade_cluster.h"
 #include "cli/upgrade/upgrade_node.h"
-#include "cli/upgrade/upgrade_programs.h"
-#include "gauss/files/upgrade_store.h"
+#include "gauss/upgrade.h"
 #include "lib/run.h"
 
 #define POLL_MS 1000

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 
 #include "cli/settings.h"
-#include "gauss/files/release_name.h"
-#include "gauss/upgrade_state.h"
+#include "gauss/programs/installation.h"
+#include "gauss/upgrade.h"
 #include "lib/why.h"
 
 enum upgrade_goal { GOAL_APPLY, GOAL_COMMIT, GOAL_UNDO };

@@ -10,11 +10,11 @@
 #include <unistd.h>
 
 #include "cli/setup/archive.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
+#include "gauss/upgrade.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

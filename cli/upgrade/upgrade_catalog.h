@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "gauss/upgrade_state.h"
+#include "gauss/upgrade.h"
 
 struct instance;
 struct why;

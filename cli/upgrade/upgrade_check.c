@@ -6,10 +6,10 @@
 
 #include "cli/check/findings.h"
 #include "cli/local_database.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/sessions/session.h"
+#include "gauss/upgrade.h"
 
 #define ANSWER_MS  5000
 #define BKI_MAX    (4 * 1024 * 1024)

@@ -5,14 +5,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/admin/restart_plan.h"
+#include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/observe_check.h"
 #include "cli/choice.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "cli/upgrade/upgrade_node.h"
-#include "gauss/files/setting_value.h"
+#include "gauss/files/conf_file.h"
 
 #define INPUT_MAX (16 + CIB_NAME_MAX + UPGRADE_STATE_MAX)
 

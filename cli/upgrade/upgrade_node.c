@@ -16,19 +16,19 @@
 #include "cli/table.h"
 #include "cli/upgrade/decide_upgrade.h"
 #include "cli/upgrade/upgrade_catalog.h"
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "gauss/files/conf_change.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/upgrade_store.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/sessions/session.h"
+#include "gauss/upgrade.h"
 #include "lib/json.h"
 #include "lib/run.h"
 
 /*
  * The first part fills, checks and removes this node's store of programs
- * (gauss/files/upgrade_store.h). All files are changed as the database's owner.
+ * (gauss/upgrade.h). All files are changed as the database's owner.
  */
 
 /* Below GAUSSHOME, and followed by the number of the old release. */

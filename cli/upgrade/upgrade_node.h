@@ -3,7 +3,7 @@
  * upgrade_node.h - the parts of gaussha upgrade that run on each node.
  *
  * The request on standard input is "TASK DATABASE STATE", with the state as in
- * gauss/upgrade_state.h. The task "report" prints JSON. The others print only
+ * gauss/upgrade.h. The task "report" prints JSON. The others print only
  * the reason for a failure, and run one at a time.
  */
 #ifndef CLI_UPGRADE_UPGRADE_NODE_H

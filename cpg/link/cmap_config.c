@@ -10,7 +10,7 @@
 
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
-#include "cpg/link/link_address.h"
+#include "cpg/link/address.h"
 #include "fencing/tolerance.h"
 #include "lib/why.h"
 

@@ -20,7 +20,7 @@
 /* Describes this node, and the other node from which a message was received. */
 struct left_out_facts {
 	/* The message was sent just now. A recorded message from before this
-	 * node was added must not stop its database (freshness.h). */
+	 * node was added must not stop its database (link_message.h). */
 	bool is_fresh;
 	bool has_it; /* this node's list contains the other node */
 	bool has_us; /* the other node's list contains this node */

@@ -19,7 +19,7 @@
 #include "cpg/link/config.h"
 #include "cpg/link/link_watch.h"
 
-/* Sets of nodes are bit masks, as in hearing.h. */
+/* Sets of nodes are bit masks, as in heartbeats.h. */
 struct outside_facts {
 	unsigned nnodes;
 	unsigned votes[CONFIG_NODES_MAX];

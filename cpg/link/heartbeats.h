@@ -23,7 +23,7 @@
 /* A node without a new status for this long counts as absent. */
 #define HEARING_ALIVE_MS 1000
 
-/* A node's findings about the long packets that it sends (narrow.h). */
+/* A node's findings about the long packets that it sends (path_probes.h). */
 struct hearing_sizes {
 	bool is_told; /* releases before 0.6.0 neither send nor echo probes */
 	bool is_stalled;    /* its corosync retransmits without success */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 #define NAME     "left-out"

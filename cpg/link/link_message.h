@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/link/hearing.h"
+#include "cpg/link/heartbeats.h"
 #include "fencing/lease.h"
 #include "lib/moment.h"
 #include "lib/sha256.h"

@@ -5,7 +5,7 @@
 #ifndef CPG_LINK_LINK_TEXT_H
 #define CPG_LINK_LINK_TEXT_H
 
-#include "cpg/link/hearing.h"
+#include "cpg/link/heartbeats.h"
 #include "lib/why.h"
 
 /* Describes the paths between these nodes that lose long packets. The text is

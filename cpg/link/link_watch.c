@@ -6,9 +6,8 @@
 #include <time.h>
 
 #include "cpg/link/decide_left_out.h"
+#include "cpg/link/decide_outside.h"
 #include "cpg/link/link_text.h"
-#include "cpg/link/narrow_text.h"
-#include "cpg/link/outside_facts.h"
 #include "lib/why.h"
 
 /*
@@ -421,7 +420,7 @@ set_left_out(struct link_watch *watch, uint32_t by)
 	if (by == watch->left_out_by)
 		return;
 	watch->left_out_by = by;
-	/* 0 would delete the record, which only readmission.h may do. */
+	/* 0 would delete the record, which only databases.h may do. */
 	if (by != 0)
 		(void)link_privileged_leave_out(
 		    &watch->privileged, by, &watch->trouble);

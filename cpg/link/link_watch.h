@@ -11,8 +11,8 @@
 #include "cpg/link/decide_left_out.h"
 #include "cpg/link/link_message.h"
 #include "cpg/link/link_privileged.h"
+#include "cpg/link/path_probes.h"
 #include "cpg/link/peer_socket.h"
-#include "cpg/link/probes.h"
 #include "lib/why.h"
 
 /* UDP. firewalld opens this port for corosync, which does not use it with

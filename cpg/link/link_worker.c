@@ -8,7 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 
-#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 static struct link_watch watch;
 

@@ -6,7 +6,7 @@
 #ifndef CPG_LINK_PATH_PROBES_H
 #define CPG_LINK_PATH_PROBES_H
 
-#include "cpg/link/hearing.h"
+#include "cpg/link/heartbeats.h"
 #include "lib/sha256.h"
 
 struct link_watch;
@@ -23,8 +23,8 @@ struct link_watch;
 struct probe_message {
 	bool is_echo;
 	uint32_t sender; /* node id */
-	/* The receiver's epoch (hearing.h), so that a packet that was recorded
-	 * in an earlier one has no effect. */
+	/* The receiver's epoch (heartbeats.h), so that a packet that was
+	 * recorded in an earlier one has no effect. */
 	uint64_t life;
 	unsigned link;  /* index of the two nodes' addresses */
 	uint32_t round; /* an echo repeats the probe's round and size */

@@ -18,7 +18,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/programs/server_signal.h"
+#include "gauss/programs/process.h"
 #include "lib/why.h"
 
 /* The assignment that takes effect. */

@@ -15,8 +15,8 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 /*
  * The parser for one line of postgresql.conf accepts and rejects the same lines

@@ -14,7 +14,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/fnv1a.h"
-#include "lib/word_list.h"
+#include "lib/text.h"
 
 #define BLANKS " \t\r"
 /* More than openGauss has. */

@@ -8,8 +8,8 @@
 #include <sys/random.h>
 #include <sys/stat.h>
 
-#include "gauss/files/owner_file.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 
 #define FILE_NAME "gaussha.incarnation"

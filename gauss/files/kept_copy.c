@@ -474,7 +474,7 @@ kept_settings_are_isolated(const char *text)
 
 static char text[CONF_FILE_MAX], changed[CONF_FILE_MAX];
 
-/* result: of a function of owner_file.h */
+/* result: of a function of owner.h */
 static bool
 check_result(const struct instance *instance, const char *name, ssize_t result,
     struct why *why)

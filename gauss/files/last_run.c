@@ -9,10 +9,9 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/outside_parts.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 
 #define DIRECTORY "/var/lib/gaussha"
 #define OWNER     "owner"

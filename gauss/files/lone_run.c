@@ -8,14 +8,11 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/opts_file.h"
-#include "gauss/files/owner_file.h"
-#include "gauss/files/pid_file.h"
-#include "gauss/files/setting_value.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/sync_settings.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
 #include "lib/why.h"
 

@@ -13,11 +13,10 @@
 #include "gauss/files/last_run.h"
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/owner_directory.h"
-#include "gauss/files/owner_file.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/tablespace_name.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 
 #define MODE   0700

@@ -12,10 +12,10 @@
 #include <sys/types.h>
 #include <unistd.h>
 
+#include "gauss/files/file_system.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/path_walk.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/unmounted.h"
+#include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/account.h"

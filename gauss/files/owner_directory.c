@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "gauss/files/file_system.h"
-#include "gauss/files/path_walk.h"
+#include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/release_name.h"
+#include "gauss/programs/installation.h"
 #include "lib/account.h"
 
 #define PRIMARY_SETTINGS_CONF_MAX  8192

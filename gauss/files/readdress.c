@@ -9,11 +9,11 @@
 
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/hba_address.h"
-#include "gauss/files/owner_file.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 
 #define HBA     "pg_hba.conf"

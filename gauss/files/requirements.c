@@ -13,15 +13,13 @@
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/conf_walk.h"
+#include "gauss/files/file_system.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/server_directories.h"
-#include "gauss/files/setting_value.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/unmounted.h"
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_call.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 

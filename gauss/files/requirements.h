@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "lib/moment.h"
 
 struct instance;

@@ -13,7 +13,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 #define MARK_FILE  "gaussha.restored"

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/files/conf_text.h"
-#include "gauss/files/hba_address.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "lib/why.h"
 

@@ -10,8 +10,8 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
+#include "lib/text.h"
 #include "lib/why.h"
-#include "lib/word_list.h"
 
 static const struct {
 	enum sync_settings_gap gap;

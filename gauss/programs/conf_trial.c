@@ -5,11 +5,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/conf_walk.h"
 #include "gauss/instance.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/owner_run.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

@@ -8,11 +8,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/files/term_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/instance.h"
-#include "gauss/owner_euid.h"
+#include "gauss/owner.h"
 #include "gauss/programs/process.h"
-#include "gauss/programs/server_signal.h"
 #include "lib/why.h"
 
 /* How long the server may take to begin its promotion: normally milliseconds,

@@ -26,7 +26,7 @@
 #include "gauss/programs/process.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

@@ -16,7 +16,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "lib/moment.h"
-#include "lib/program_home.h"
+#include "lib/run.h"
 #include "lib/why.h"
 
 #define ANSWER_MS 1000

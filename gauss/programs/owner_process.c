@@ -18,9 +18,8 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/account.h"
-#include "lib/inherited.h"
+#include "lib/process.h"
 #include "lib/run.h"
-#include "lib/scheduling.h"
 
 /* Closes all descriptors except the socket and stderr, to which a sanitizer or
  * the C library may write. */

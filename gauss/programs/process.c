@@ -21,8 +21,8 @@
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/programs/proc_stat.h"
-#include "lib/inherited.h"
+#include "gauss/programs/proc_table.h"
+#include "lib/process.h"
 #include "lib/why.h"
 
 /*

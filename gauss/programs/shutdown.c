@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/files/pid_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/control.h"
-#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 
 /* During a round, txnsnapcapturer wakes every 10 ms. */

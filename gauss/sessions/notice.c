@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 #include "lib/why.h"
 
 #define PREFIX "select 'gaussha-region "

@@ -8,7 +8,7 @@
 
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 #include "lib/why.h"
 
 static bool

@@ -10,7 +10,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 
 /* clang-format off */
 /* pg_stat_activity hides the sessions of a dropped database or user. */
@@ -195,7 +195,7 @@ readers_disconnect(struct session *session, struct moment deadline,
 #define FORGET_MS 5000
 
 static void
-note_need(struct stall *stall, struct moment now)
+note_need(struct replay_stall *stall, struct moment now)
 {
 	if (stall->needed_at.ms == 0 ||
 	    moment_between_ms(stall->needed_at, now) > FORGET_MS) {
@@ -206,7 +206,7 @@ note_need(struct stall *stall, struct moment now)
 }
 
 static void
-note_positions(struct stall *stall, const struct server_state *state,
+note_positions(struct replay_stall *stall, const struct server_state *state,
     struct lsn replayed, struct moment now)
 {
 	if (state->receiving && lsn_cmp(state->lsn, stall->received) != 0) {
@@ -227,7 +227,7 @@ note_positions(struct stall *stall, const struct server_state *state,
 }
 
 bool
-decide_stall_note(struct stall *stall, const struct server_state *state,
+decide_stall_note(struct replay_stall *stall, const struct server_state *state,
     struct lsn replayed, bool is_needed, struct moment now)
 {
 	int64_t grace = GRACE_MS, interval = LOOK_MS;
@@ -245,8 +245,8 @@ decide_stall_note(struct stall *stall, const struct server_state *state,
 }
 
 bool
-decide_stall_is_blocked(struct stall *stall, enum replay_activity activity,
-    bool is_needed, struct moment now)
+decide_stall_is_blocked(struct replay_stall *stall,
+    enum replay_activity activity, bool is_needed, struct moment now)
 {
 	int64_t quiet_ms = moment_between_ms(stall->quiet_since, now);
 
@@ -277,8 +277,8 @@ has_reader(const struct readers *readers, const struct reader *reader)
 }
 
 enum stall_remedy
-decide_stall_remedy(
-    struct stall *stall, const struct readers *suspects, struct moment now)
+decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
+    struct moment now)
 {
 	if (stall->nrounds > 0 && stall->left_at.ms == 0) {
 		if (has_reader(suspects, &stall->victim) &&
@@ -329,7 +329,7 @@ bool
 replay_watch_review(struct replay_watch *watch, struct session *session,
     struct moment deadline, const struct server_state *state, bool is_needed)
 {
-	struct stall *stall = &watch->stall;
+	struct replay_stall *stall = &watch->stall;
 	struct moment now = moment_now(), since = stall->since;
 	bool is_due = decide_stall_note(
 	    stall, state, session_memory(session)->replayed, is_needed, now);

@@ -53,7 +53,7 @@ enum replay_activity {
  */
 
 /* What earlier observations have shown. Begins as zeros. */
-struct stall {
+struct replay_stall {
 	struct lsn replayed, received;
 	/* More WAL has arrived after this position, so the records before it
 	 * are complete. */
@@ -82,16 +82,17 @@ enum stall_remedy {
 
 /* Takes an observation. is_needed: a promotion waits for this replay. Returns
  * true if it is time to ask the server what replay is doing. */
-bool decide_stall_note(struct stall *stall, const struct server_state *state,
-    struct lsn replayed, bool is_needed, struct moment now);
+bool decide_stall_note(struct replay_stall *stall,
+    const struct server_state *state, struct lsn replayed, bool is_needed,
+    struct moment now);
 
 /* Takes the server's answer. Returns true if a reader is the likely cause. */
-bool decide_stall_is_blocked(struct stall *stall, enum replay_activity activity,
-    bool is_needed, struct moment now);
+bool decide_stall_is_blocked(struct replay_stall *stall,
+    enum replay_activity activity, bool is_needed, struct moment now);
 
 /* Chooses the next step for a blocked replay that a promotion waits for. */
-enum stall_remedy decide_stall_remedy(
-    struct stall *stall, const struct readers *suspects, struct moment now);
+enum stall_remedy decide_stall_remedy(struct replay_stall *stall,
+    const struct readers *suspects, struct moment now);
 
 /*
  * A replay watch finds the readers that block a standby's replay, and ends them
@@ -101,7 +102,7 @@ enum stall_remedy decide_stall_remedy(
 
 /* Begins as zeros for each run of the server. */
 struct replay_watch {
-	struct stall stall;
+	struct replay_stall stall;
 	struct readers suspects; /* none unless replay is blocked */
 	struct readers ended;    /* the caller empties it */
 };

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session.h"
 
 enum column {

@@ -14,7 +14,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/libpq.h"
-#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session_internal.h"
 #include "lib/why.h"
 

@@ -79,7 +79,7 @@ struct session *session_open(const struct instance *instance,
  * Connects by TCP to the replication port of another node. The pg_hba.conf
  * there must trust the owner's name from this node, which gs_rewind needs as
  * well. Resolving a host name may exceed the deadline. Root must call this only
- * through gauss/programs/owner_call.h.
+ * through gauss/programs/owner_process.h.
  */
 struct session *session_open_peer(const struct instance *instance,
     const struct peer_address *peer, struct moment deadline,

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 
 /* SQLSTATE for an unknown prepared statement. */
 #define UNKNOWN "26000"

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/state_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/programs/server_sockets.h"
-#include "gauss/sessions/session_target.h"
+#include "gauss/sessions/session_internal.h"
 #include "lib/shell_words.h"
 #include "lib/why.h"
 

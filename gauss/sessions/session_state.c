@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 #include "gauss/sessions/state_query.h"
 #include "lib/why.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session.h"
 
 enum column {

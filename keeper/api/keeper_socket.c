@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 #define FILE_NAME "keeper.socket"
 

@@ -15,7 +15,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 #define KEEPER_SOCKET_USUAL    "gaussha"
 #define KEEPER_SOCKET_NAME_MAX 48

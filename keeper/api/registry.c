@@ -11,7 +11,7 @@
 #include "gauss/files/small_file.h"
 #include "keeper/api/request.h"
 #include "lib/log.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 #include "lib/wire.h"
 
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)

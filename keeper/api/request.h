@@ -260,7 +260,7 @@ struct request {
 	char database[REQUEST_NAME_MAX];          /* the resource's name */
 	struct request_registration registration; /* REGISTER */
 	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
-	char cause[128];      /* for history; VOTE_STATUS: foreign_answer.h */
+	char cause[128];      /* for history; VOTE_STATUS: qdevice_state.h */
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
 	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
 	 * the enum content of data that waits, or 0, plus CONTENT_RAN_ALONE. */

@@ -8,7 +8,7 @@
 #include "keeper/pacemaker/cib_watch.h"
 #include "lib/background_task.h"
 #include "lib/run.h"
-#include "lib/word_list.h"
+#include "lib/text.h"
 
 /* Pacemaker deletes dc-uuid when it starts, and sets it when the node has
  * joined the others: until then the configuration may be an old one. */

@@ -10,7 +10,7 @@
 
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "keeper/api/preference.h"
+#include "keeper/api/request.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
 

@@ -11,11 +11,11 @@
 #include <sys/types.h>
 
 #include "cpg/link/config.h"
-#include "gauss/files/recovery_note.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
+#include "gauss/files/restore_files.h"
 #include "gauss/survey.h"
-#include "keeper/api/preference.h"
+#include "keeper/api/request.h"
 #include "keeper/databases.h"
 #include "keeper/report.h"
 #include "lib/wire.h"

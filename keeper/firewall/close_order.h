@@ -13,7 +13,7 @@
 
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "keeper/api/preference.h"
+#include "keeper/api/request.h"
 #include "lib/account.h"
 #include "lib/moment.h"
 

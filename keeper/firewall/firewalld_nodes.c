@@ -6,15 +6,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cpg/connection.h"
 #include "cpg/link/cmap_config.h"
-#include "cpg/nodelist_hash.h"
 #include "gauss/files/small_file.h"
 #include "keeper/replication/peer_host.h"
 #include "lib/background_task.h"
 #include "lib/firewalld_sets.h"
 #include "lib/log.h"
+#include "lib/process.h"
 #include "lib/run.h"
-#include "lib/scheduling.h"
 #include "lib/why.h"
 
 #define AGAIN_MS   60000 /* a new link does not change nodelist_hash() */

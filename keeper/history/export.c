@@ -8,7 +8,6 @@
 #include <time.h>
 
 #include "gauss/sessions/session.h"
-#include "gauss/sessions/session_conninfo.h"
 #include "keeper/history/export_request.h"
 #include "lib/moment.h"
 #include "lib/why.h"

@@ -15,8 +15,8 @@
 #include "lib/background_task.h"
 #include "lib/log.h"
 #include "lib/why.h"
-#include "ocf/fence_history.h"
 #include "ocf/pacemaker.h"
+#include "ocf/pacemaker_xml.h"
 
 static struct {
 	const struct fencing_history_callbacks *callbacks;

@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "gauss/programs/owner_setuid.h"
+#include "gauss/programs/owner_process.h"
 #include "keeper/history/export.h"
 #include "keeper/history/export_request.h"
 #include "keeper/sql/worker_exec.h"

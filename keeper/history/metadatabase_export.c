@@ -17,7 +17,7 @@
 #include "keeper/sql/worker_exec.h"
 #include "lib/log.h"
 #include "lib/loop.h"
-#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 enum export_verdict
 decide_export(const struct export_facts *facts)

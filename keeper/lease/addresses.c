@@ -11,7 +11,7 @@
 #include "lib/background_task.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

@@ -37,7 +37,7 @@ struct fence_message {
 	enum fence_word word;
 };
 
-/* The next packet kind after those of lease_code.h. */
+/* The next packet kind after those of node_lease.h. */
 #define FENCE_CODE_KIND 35
 
 size_t fence_code_put(

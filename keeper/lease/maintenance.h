@@ -15,7 +15,7 @@
 #include "keeper/record/pause.h"
 #include "lib/moment.h"
 #include "lib/why.h"
-#include "ocf/maintenance.h"
+#include "ocf/pacemaker_xml.h"
 
 struct database;
 struct why;

@@ -7,7 +7,6 @@
 
 #include "fencing/decide_address.h"
 #include "fencing/lease.h"
-#include "fencing/lease_return.h"
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
 #include "keeper/databases.h"
@@ -16,7 +15,7 @@
 #include "keeper/record/pause.h"
 #include "lib/log.h"
 #include "lib/loop.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 #include "lib/wire.h"
 
 size_t

@@ -15,7 +15,7 @@
 #include <stddef.h>
 
 #include "cpg/partition.h"
-#include "fencing/lease_direct.h"
+#include "fencing/lease.h"
 #include "fencing/lease_pair.h"
 
 struct lease_beat;

@@ -15,7 +15,7 @@
 #include "keeper/record/pause.h"
 #include "lib/log.h"
 #include "lib/notify.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 
 /* Name of the file and of systemd's file descriptor. */
 #define NAME       "watchdog"

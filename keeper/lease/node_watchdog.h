@@ -3,7 +3,7 @@
  * node_watchdog.h - controls this node's watchdog device.
  *
  * A node uses one device for its databases with lease=watchdog: the one that
- * they name, or by default the best one that decide_watchdog_trust.h accepts.
+ * they name, or by default the best one that decide_watchdog.h accepts.
  * It is armed before a promotion, fed according to decide_watchdog.h, and
  * stopped when no database needs it. It survives a restart of the keeper:
  * systemd keeps the file descriptor for the next process. Without systemd, that

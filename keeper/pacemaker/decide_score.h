@@ -13,8 +13,8 @@
 #ifndef KEEPER_PACEMAKER_DECIDE_SCORE_H
 #define KEEPER_PACEMAKER_DECIDE_SCORE_H
 
-#include "keeper/promotion/decide_gateway_reach.h"
 #include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/gateway_reach.h"
 #include "lib/why.h"
 
 struct survey;
@@ -89,7 +89,7 @@ struct score_facts {
 	/* Nodes that must be rebuilt have no score. */
 	bool others_need_build[PARTITION_NODES_MAX];
 	struct reach reach, others_reach[PARTITION_NODES_MAX];
-	/* Distance from the present or last primary: place.h. */
+	/* Distance from the present or last primary: location.h. */
 	unsigned distance, others_distance[PARTITION_NODES_MAX];
 	/* A primary that has reached fewer gateways than another node for a
 	 * long time. */

@@ -6,8 +6,8 @@
 #include "keeper/database.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
-#include "ocf/maintenance.h"
 #include "ocf/pacemaker.h"
+#include "ocf/pacemaker_xml.h"
 
 /* Returns the time without a monitor after which it counts as lost. One may be
  * skipped while Pacemaker is busy. */

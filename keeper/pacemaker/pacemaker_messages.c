@@ -7,7 +7,7 @@
 #include <sys/types.h>
 #include <unistd.h>
 
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/databases.h"
 #include "keeper/pacemaker/node_attributes.h"

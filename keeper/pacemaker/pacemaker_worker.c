@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "lib/untrusted.h"
+#include "lib/worker.h"
 
 /* Time limit for one message. It is long enough for one of Pacemaker's daemons
  * to be restarted. */

@@ -7,12 +7,11 @@
 #include <string.h>
 
 #include "cpg/connection.h"
-#include "cpg/nodelist_hash.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/why.h"
-#include "ocf/known_nodes.h"
+#include "ocf/pacemaker.h"
 
 #define SOON_MS     1000
 #define CHANGING_MS 30000

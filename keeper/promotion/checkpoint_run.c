@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/checkpoint_run.h"
 
-#include "gauss/sessions/checkpoint.h"
+#include "gauss/sessions/drain.h"
 #include "keeper/database.h"
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/region/region_state.h"

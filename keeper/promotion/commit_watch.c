@@ -6,7 +6,7 @@
 
 #include "gauss/sessions/sender_query.h"
 #include "keeper/database.h"
-#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/promotion_facts.h"
 #include "keeper/replication/port_watch.h"
 #include "lib/log.h"
 

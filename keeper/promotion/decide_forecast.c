@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/likeness.h"
+#include "gauss/files/fingerprint.h"
 #include "lib/why.h"
 
 #define LONG_REPLAY_MS    2000

@@ -32,7 +32,7 @@ struct outlook_facts {
 	struct promotion_facts world;
 	/* Further facts about world.candidates, in the same order. */
 	struct {
-		unsigned distance; /* from the primary: place.h */
+		unsigned distance; /* from the primary: location.h */
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
 		bool is_closed; /* its clients' port, unlike another node's */

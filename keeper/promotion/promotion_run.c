@@ -6,7 +6,6 @@
 
 #include "keeper/database.h"
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/promotion_cause.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_status.h"
 #include "keeper/region/region_run.h"

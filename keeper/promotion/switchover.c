@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
-#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/promotion_facts.h"
 #include "lib/log.h"
 #include "lib/why.h"
 

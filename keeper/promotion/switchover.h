@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/record/history.h"
 #include "lib/moment.h"

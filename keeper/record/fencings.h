@@ -22,7 +22,7 @@
 /* Device name for fencings that Pacemaker reports. */
 #define FENCINGS_PACEMAKER "Pacemaker's"
 
-/* The next packet kind after those of fence_code.h. */
+/* The next packet kind after those of fence.h. */
 #define FENCINGS_KIND 36
 
 struct wire_in;

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/sessions/readers.h"
+#include "gauss/sessions/replay_readers.h"
 #include "lib/wire.h"
 
 /* The number of entries with a lower term. */

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "keeper/record/record_code.h"
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 #include "lib/why.h"
 
 #define RECORD_SUFFIX    ".record"

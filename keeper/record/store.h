@@ -60,7 +60,7 @@ void store_watermark_file(const char *database, char ret_name[STORE_NAME_MAX]);
 void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
 
 /*
- * Waits until the file is synced. Needs no free disk space (reserved_file.h).
+ * Waits until the file is synced. Needs no free disk space (own_files.h).
  * If it returns false, why has the reason and the file may have its old
  * contents.
  */

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "lib/log.h"
-#include "lib/own_directory.h"
+#include "lib/own_files.h"
 
 /* Enough for a record and a history of each database at the same time. */
 #define QUEUE_BYTES (32 * (int)sizeof(struct job))

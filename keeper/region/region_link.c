@@ -6,7 +6,7 @@
 
 #include "keeper/database.h"
 #include "keeper/region/region_state.h"
-#include "keeper/replication/decide_content.h"
+#include "keeper/replication/own_data.h"
 #include "keeper/replication/wal_limit.h"
 #include "lib/log.h"
 #include "lib/loop.h"

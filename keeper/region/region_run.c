@@ -5,10 +5,9 @@
 
 #include "keeper/database.h"
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/failover_facts.h"
+#include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_run.h"
 #include "keeper/promotion/switchover.h"
-#include "keeper/promotion/switchover_request.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "gauss/lsn.h"
 #include "keeper/record/rule.h"
 

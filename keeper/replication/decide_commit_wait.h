@@ -10,7 +10,7 @@
 #define KEEPER_REPLICATION_DECIDE_COMMIT_WAIT_H
 
 #include "gauss/lsn.h"
-#include "keeper/service_state.h"
+#include "keeper/report.h"
 #include "lib/moment.h"
 
 struct db_worker_observation;

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "gauss/lsn.h"
-#include "gauss/sessions/readers.h"
+#include "gauss/sessions/replay_readers.h"
 #include "lib/moment.h"
 
 struct database;
@@ -77,7 +77,7 @@ void consistency_review(struct database *database, struct moment now);
 /*
  * The keeper names the readers that block this standby's replay: in the node's
  * report, and in the log and the history once the database worker has ended
- * them (gauss/sessions/replay_watch.h).
+ * them (gauss/sessions/replay_readers.h).
  */
 
 /* Ended sessions that the history does not name yet. */

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cpg/connection.h"
 #include "cpg/link/cmap_config.h"
-#include "cpg/nodelist_hash.h"
 #include "gauss/files/readdress.h"
 #include "keeper/database.h"
 #include "keeper/database_manager.h"

@@ -11,7 +11,7 @@
 
 #include "cpg/partition.h"
 #include "keeper/peers.h"
-#include "keeper/service_state.h"
+#include "keeper/report.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
 

@@ -13,8 +13,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/decide_defect.h"
-#include "keeper/api/request_kind.h"
+#include "gauss/defect.h"
+#include "keeper/api/request.h"
 #include "lib/moment.h"
 
 struct answer_surroundings;

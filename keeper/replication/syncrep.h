@@ -17,8 +17,8 @@
 #include "keeper/record/record.h"
 #include "keeper/record/view.h"
 #include "keeper/replication/decide_sync_names.h"
-#include "keeper/replication/duplicate_name.h"
 #include "keeper/replication/rule_change.h"
+#include "keeper/replication/syncrep_facts.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

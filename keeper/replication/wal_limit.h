@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * wal_limit.h - keeps a primary from filling its disk with WAL for a standby
- * that does not stream: gauss/files/wal_kept.h. Beyond the limit that standby
+ * that does not stream: gauss/files/wal_files.h. Beyond the limit that standby
  * is given up and rebuilt when it is back.
  */
 #ifndef KEEPER_REPLICATION_WAL_LIMIT_H
@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/files/wal_kept.h"
+#include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
 #include "keeper/replication/replication_slot.h"
 #include "lib/moment.h"

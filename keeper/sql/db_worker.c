@@ -18,8 +18,8 @@
 #include "keeper/sql/db_worker_main.h"
 #include "keeper/sql/db_worker_request.h"
 #include "keeper/sql/worker_exec.h"
-#include "lib/untrusted.h"
 #include "lib/why.h"
+#include "lib/worker.h"
 
 /*
  * The keeper checks the answers of the database worker. It runs as root and

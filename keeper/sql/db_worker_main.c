@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/owner_setuid.h"
+#include "gauss/programs/owner_process.h"
 #include "keeper/sql/db_worker_request.h"
 #include "keeper/sql/operation.h"
 #include "lib/why.h"

@@ -12,7 +12,7 @@
 
 #include "gauss/files/sync_settings.h"
 #include "gauss/sessions/following.h"
-#include "gauss/sessions/readers.h"
+#include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/survey.h"
 #include "keeper/sql/worker_exec.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/term_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 
 bool

@@ -8,7 +8,7 @@
 #ifndef KEEPER_SQL_OPERATION_H
 #define KEEPER_SQL_OPERATION_H
 
-#include "gauss/sessions/replay_watch.h"
+#include "gauss/sessions/replay_readers.h"
 #include "keeper/sql/db_worker_request.h"
 
 struct instance;

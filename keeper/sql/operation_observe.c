@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "gauss/files/incarnation.h"
-#include "gauss/files/state_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"

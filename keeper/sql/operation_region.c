@@ -5,14 +5,14 @@
 #include <string.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/hba_address.h"
-#include "gauss/files/owner_file.h"
+#include "gauss/files/hba.h"
 #include "gauss/files/readdress.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/sessions/notice.h"
-#include "gauss/sessions/session_target.h"
+#include "gauss/sessions/session_internal.h"
 
 /* The session with a server of the other region. */
 static struct session *remote;

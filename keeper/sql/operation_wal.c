@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/term_file.h"
-#include "gauss/files/wal_archive.h"
+#include "gauss/files/server_files.h"
+#include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
 #include "keeper/sql/operation.h"
 #include "lib/why.h"

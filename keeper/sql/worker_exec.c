@@ -5,7 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "lib/inherited.h"
+#include "lib/process.h"
 #include "lib/worker.h"
 
 int

@@ -4,8 +4,7 @@
 #include <inttypes.h>
 
 #include "keeper/database.h"
-#include "keeper/promotion/decide_outlook.h"
-#include "keeper/promotion/loss_cause.h"
+#include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/loss_limit.h"
 #include "lib/json.h"
 

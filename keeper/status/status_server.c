@@ -9,8 +9,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "keeper/api/keeper_socket.h"
 #include "keeper/api/request.h"
-#include "keeper/api/status_socket.h"
 #include "keeper/status/status_json.h"
 #include "lib/account.h"
 #include "lib/log.h"

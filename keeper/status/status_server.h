@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * status_server.h - sends the status to members of two groups, as
- * status_socket.h describes.
+ * keeper_socket.h describes.
  *
  * They are not served by server.h, because libqb lets a client replace and
  * shorten files that the keeper opens by path and maps. Here a client sends

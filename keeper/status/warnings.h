@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "keeper/replication/wal_forecast.h"
+#include "keeper/replication/wal_limit.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

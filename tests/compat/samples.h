@@ -15,12 +15,12 @@
 
 #include "agents/opengauss/saved_state.h"
 #include "cpg/link/link_message.h"
-#include "cpg/link/probe_message.h"
+#include "cpg/link/path_probes.h"
 #include "fencing/lease.h"
 #include "keeper/api/request.h"
-#include "keeper/lease/address_conflict_code.h"
-#include "keeper/lease/fence_code.h"
-#include "keeper/lease/lease_code.h"
+#include "keeper/lease/address_conflict.h"
+#include "keeper/lease/fence.h"
+#include "keeper/lease/node_lease.h"
 #include "keeper/message_code.h"
 #include "keeper/record/fencings.h"
 #include "keeper/record/pause.h"
@@ -519,7 +519,7 @@ write_beat(unsigned char *buf)
 	return lease_code_put(buf, SAMPLE_MAX, &beat);
 }
 
-/* Since 0.5.0: node 2 returns its lease (fencing/lease_return.h). */
+/* Since 0.5.0: node 2 returns its lease (fencing/lease.h). */
 static size_t
 write_returning_beat(unsigned char *buf)
 {

@@ -14,7 +14,7 @@
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/close_order.h"
 #include "keeper/record/store.h"
-#include "keeper/replication/settings_code.h"
+#include "keeper/replication/settings_exchange.h"
 
 static size_t
 write_close(unsigned char *buf)

@@ -12,11 +12,11 @@
 
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/restore_mark.h"
+#include "gauss/files/restore_files.h"
 #include "gauss/files/write_stop.h"
-#include "keeper/promotion/loss_cause.h"
+#include "keeper/promotion/loss_limit.h"
 #include "keeper/record/store.h"
-#include "keeper/region/region_signature.h"
+#include "keeper/region/region_notice.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */
 static char *

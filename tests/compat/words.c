@@ -13,7 +13,7 @@
 #include "cli/status/metrics_text.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
-#include "keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/node_attributes.h"
 #include "keeper/status/status_json.h"
 
 static bool

@@ -5,9 +5,7 @@
 #include <string.h>
 
 #include "cli/check/trial_start.h"
-#include "cli/setup/archive_kind.h"
-#include "cli/setup/archive_listing.h"
-#include "cli/setup/program_machine.h"
+#include "cli/setup/archive.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

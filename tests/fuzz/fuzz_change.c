@@ -8,7 +8,7 @@
 #include "cli/settings/change.h"
 #include "cli/settings/differences.h"
 #include "cli/settings/hba_edit.h"
-#include "gauss/files/likeness.h"
+#include "gauss/files/fingerprint.h"
 
 #define RULE "host all app 10.0.5.0/24 sha256"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/check/observe_timeouts.h"
-#include "cli/nodes/nodes_status.h"
+#include "cli/nodes/nodes_observe.h"
 #include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/lease/address_conflict_code.h"
-#include "keeper/lease/fence_code.h"
+#include "keeper/lease/address_conflict.h"
+#include "keeper/lease/fence.h"
 #include "keeper/record/fencings.h"
 #include "lib/wire.h"
 #include "tests/fuzz/again.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/fence_history.h"
+#include "ocf/pacemaker_xml.h"
 
 #include <stddef.h>
 #include <string.h>

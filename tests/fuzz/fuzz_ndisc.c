@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/ndisc.h"
+#include "agents/vip/arp_ndisc.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -4,11 +4,11 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "cli/setup/import_here.h"
 #include "cli/setup/import_plan.h"
-#include "cli/setup/import_script.h"
 #include "cli/setup/local_access.h"
 #include "cli/setup/plain_text.h"
+#include "cli/setup/plan_host.h"
+#include "cli/setup/plan_print.h"
 #include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

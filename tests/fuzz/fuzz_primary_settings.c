@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "keeper/message_code.h"
-#include "keeper/replication/settings_code.h"
+#include "keeper/replication/settings_exchange.h"
 #include "lib/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "cli/restore/restore_result.h"
-#include "cli/restore/restore_target.h"
-#include "gauss/files/archived_wal.h"
-#include "gauss/files/kept_settings.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/wal_files.h"
 
 #define TEXT_MAX 8192
 

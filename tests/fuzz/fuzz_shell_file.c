@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/shell_file.h"
+#include "gauss/programs/server_environment.h"
 
 #include <stdint.h>
 #include <stdlib.h>

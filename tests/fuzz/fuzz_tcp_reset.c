@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/tcp_reset.h"
+#include "agents/vip/client_reset.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/checksum.h"
 #include "agents/vip/ip.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -4,7 +4,7 @@
 
 #include "fencing/decide_fence.h"
 #include "fencing/decide_watchdog.h"
-#include "fencing/lease_return.h"
+#include "fencing/lease.h"
 #include "tests/leasesim/world.h"
 
 #define KILL_MS 300 /* until a killed database is gone */

@@ -10,7 +10,7 @@
 #ifndef LEASESIM_WORLD_H
 #define LEASESIM_WORLD_H
 
-#include "fencing/lease_direct.h"
+#include "fencing/lease.h"
 #include "keeper/qdevice_state.h"
 #include "qdevice/pair_evidence.h"
 

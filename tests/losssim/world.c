@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/loss_watch.h"
+#include "keeper/promotion/loss_limit.h"
 #include "keeper/report.h"
 
 /* Times are in steps. Each step has one commit of the primary at most. */

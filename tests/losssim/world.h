@@ -3,7 +3,7 @@
  * world.h - a primary that commits alone, and a standby whose keeper may
  * replace it by max_lag_bytes.
  *
- * The keeper is the product: loss_watch.c, decide_loss.c and
+ * The keeper is the product: loss_limit.c, decide_loss.c and
  * decide_promotion.c. Time, WAL, reports, the lease and the view are modelled.
  * The network parts at any time, and the majority may go to either node, one
  * after the other, as with a quorum device on a third host. Keepers hang and

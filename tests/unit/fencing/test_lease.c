@@ -8,7 +8,6 @@
 
 #include <string.h>
 
-#include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
 #include "tests/unit/chance.h"
 #include "tests/unit/check.h"

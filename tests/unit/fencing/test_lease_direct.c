@@ -3,13 +3,12 @@
  * A world in which corosync takes its time to form a ring, keepers read late
  * what it delivered, and questions go from node to node meanwhile: nobody who
  * may act takes a holder for one that has no lease.  Without any of the rules
- * of lease_direct.h or lease_return.h somebody does.
+ * of lease.h or lease.h somebody does.
  */
-#include "fencing/lease_direct.h"
+#include "fencing/lease.h"
 
 #include <string.h>
 
-#include "fencing/lease_return.h"
 #include "fencing/lease_time.h"
 #include "tests/unit/chance.h"
 #include "tests/unit/check.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which watchdog devices are trusted, with which timeout, and in which order.
  */
-#include "fencing/decide_watchdog_trust.h"
+#include "fencing/decide_watchdog.h"
 
 #include <stdio.h>
 #include <string.h>

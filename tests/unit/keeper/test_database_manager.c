@@ -9,15 +9,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "keeper/cluster_info.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/pacemaker/pacemaker_worker.h"
 #include "keeper/pacemaker/score_facts.h"
-#include "keeper/promotion/promotion_cause.h"
 #include "keeper/promotion/promotion_status.h"
 #include "keeper/replication/decide_sync_set.h"
 #include "keeper/replication/syncrep_facts.h"
+#include "keeper/request_handler.h"
 #include "lib/why.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"

@@ -4,9 +4,8 @@
 #include <string.h>
 
 #include "gauss/files/primary_settings.h"
-#include "keeper/api/preference.h"
-#include "keeper/api/request_kind.h"
-#include "keeper/replication/settings_code.h"
+#include "keeper/api/request.h"
+#include "keeper/replication/settings_exchange.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/place.h"
+#include "keeper/location.h"
 
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/readmission.h"
+#include "keeper/databases.h"
 
 #include "cpg/link/left_out.h"
 #include "lib/why.h"

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "keeper/api/registry.h"
-#include "keeper/api/seen_server.h"
+#include "keeper/api/request.h"
 #include "keeper/history/export_request.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/sql/db_worker_exec.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/api/seen_server.h"
+#include "keeper/api/request.h"
 #include "keeper/databases.h"
 #include "keeper/promotion/checkpoint_run.h"
 #include "keeper/server.h"

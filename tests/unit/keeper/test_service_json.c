@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/status/service_json.h"
+#include "keeper/status/warnings.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "keeper/message_code.h"
-#include "keeper/replication/port_results.h"
+#include "keeper/replication/port_watch.h"
 #include "lib/json.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"

@@ -11,8 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "keeper/api/keeper_socket.h"
 #include "keeper/api/request.h"
-#include "keeper/api/status_socket.h"
 #include "lib/account.h"
 #include "lib/loop.h"
 #include "lib/moment.h"

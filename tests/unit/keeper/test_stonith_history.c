@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/history/stonith_history.h"
+#include "keeper/history/fencing_history.h"
 
 #include "tests/unit/check.h"
 

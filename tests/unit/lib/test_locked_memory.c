@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/locked_memory.h"
+#include "lib/process.h"
 
 #include <errno.h>
 #include <stdio.h>

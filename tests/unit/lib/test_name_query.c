@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/name_query.h"
+#include "lib/account.h"
 
 #include <fcntl.h>
 #include <stdio.h>

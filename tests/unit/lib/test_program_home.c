@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/program_home.h"
+#include "lib/run.h"
 
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/reserved_file.h"
+#include "lib/own_files.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "lib/word_list.h"
+#include "lib/text.h"
 
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/absence_log.h"
+#include "cpg/corosync_log.h"
 
 #include <stdarg.h>
 #include <string.h>

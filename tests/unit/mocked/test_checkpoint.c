@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/checkpoint.h"
+#include "gauss/sessions/drain.h"
 
 #include <string.h>
 

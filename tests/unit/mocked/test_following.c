@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "gauss/sessions/session_memory.h"
+#include "gauss/sessions/session_internal.h"
 #include "tests/unit/check.h"
 
 /* A standby in the place of gauss/sessions/session.c, which streams once it has

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/unit/check.h"
 
-#include "ocf/degradation.h"
+#include "ocf/agent.h"
 
 /* One monitor after the other; timeout is found out with LOOK_UP. */
 static void

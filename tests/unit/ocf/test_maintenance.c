@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "ocf/maintenance.h"
+#include "ocf/pacemaker_xml.h"
 
 #include <stdio.h>
 

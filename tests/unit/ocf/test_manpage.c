@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "lib/run.h"
-#include "ocf/manpage.h"
+#include "ocf/metadata.h"
 #include "tests/unit/sample_agent.h"
 
 static char text[16384];

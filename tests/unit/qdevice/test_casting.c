@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/casting.h"
+#include "qdevice/quorumd.h"
 
 #include <sys/socket.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/gateway.h"
+#include "qdevice/ping.h"
 
 #include "tests/unit/check.h"
 

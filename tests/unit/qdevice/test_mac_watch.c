@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/mac_watch.h"
+#include "qdevice/peer_liveness.h"
 
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/relay.h"
+#include "qdevice/ether.h"
 
 #include <string.h>
 

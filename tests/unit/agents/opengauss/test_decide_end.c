@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/decide_end.h"
+#include "agents/opengauss/halt.h"
 
 #include "gauss/sessions/drain.h"
 #include "tests/unit/check.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/decide_restart.h"
+#include "agents/opengauss/saved_state.h"
 
 #include "tests/unit/check.h"
 

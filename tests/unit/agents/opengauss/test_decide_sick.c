@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/decide_sick.h"
+#include "agents/opengauss/faults.h"
 
 #include <string.h>
 

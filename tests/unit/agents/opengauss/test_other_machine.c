@@ -11,9 +11,9 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/room.h"
+#include "agents/opengauss/rebuild.h"
 #include "cli/check/check_region.h"
-#include "gauss/sessions/session_target.h"
+#include "gauss/sessions/session_internal.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

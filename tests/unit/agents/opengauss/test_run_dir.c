@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "agents/opengauss/run_dir.h"
+#include "agents/opengauss/saved_state.h"
 
 #define FILE_PATH RUN_DIR "/test-run-dir.probe"
 

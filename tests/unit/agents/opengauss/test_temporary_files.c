@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/temporary_files.h"
+#include "agents/opengauss/faults.h"
 
 #include <fcntl.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/checksum.h"
+#include "agents/vip/ip.h"
 
 #include "tests/unit/check.h"
 

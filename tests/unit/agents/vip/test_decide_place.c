@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/decide_place.h"
+#include "agents/vip/decide_address.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/target.h"
+#include "agents/vip/params.h"
 
 #include <string.h>
 
-#include "agents/vip/params.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/tcp_reset.h"
+#include "agents/vip/client_reset.h"
 
 #include <netinet/in.h>
 #include <stdbool.h>
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/checksum.h"
 #include "agents/vip/ip.h"
 #include "agents/vip/sock_diag.h"
 #include "tests/unit/check.h"

@@ -4,9 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/settings/decide_change.h"
 #include "cli/settings/differences.h"
-#include "gauss/files/likeness.h"
+#include "gauss/files/fingerprint.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/decide_run.h"
+#include "cli/admin/command_run.h"
 
 #include "tests/unit/check.h"
 

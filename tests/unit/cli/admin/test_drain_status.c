@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/drain_status.h"
+#include "cli/admin/command_switchover.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/nodelist_cut.h"
+#include "cli/admin/command_survive.h"
 
 #include <string.h>
 

@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "cli/check/trial_start.h"
-#include "cli/nodes/nodes_status.h"
+#include "cli/nodes/nodes_observe.h"
 #include "cli/pacemaker_idle.h"
-#include "cli/setup/import_script.h"
+#include "cli/setup/plan_print.h"
 #include "cli/status_lookup.h"
 #include "cpg/corosync_conf.h"
 #include "tests/unit/check.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/nodes/replace_plan.h"
+#include "cli/nodes/command_replace.h"
 
 #include <stdio.h>
 
 #include "cli/status_lookup.h"
-#include "gauss/files/hba_address.h"
+#include "gauss/files/hba.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/restore/restore_target.h"
+#include "cli/restore/restore_result.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/restore/restore_result.h"
 #include "tests/unit/check.h"
 
 #define NOON 1769860800 /* 2026-01-31 12:00:00 UTC */

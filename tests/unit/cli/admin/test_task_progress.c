@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/task_progress.h"
+#include "cli/admin/follow_task.h"
 
 #include <stdio.h>
 
-#include "cli/admin/restart_plan.h"
+#include "cli/admin/command_restart.h"
 #include "cli/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/decide_tolerate.h"
+#include "cli/admin/command_tolerate.h"
 #include "cli/check/observe_timeouts.h"
 #include "cli/tolerance_settings.h"
 #include "cpg/corosync_conf.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/upgrade/upgrade_scripts.h"
+#include "cli/upgrade/upgrade_catalog.h"
 
-#include "gauss/files/upgrade_store.h"
+#include "gauss/upgrade.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -7,9 +7,8 @@
 
 #include "cli/check/decide_check.h"
 #include "cli/json_read.h"
-#include "cli/setup/decide_softdog.h"
-#include "cli/setup/import_script.h"
-#include "cli/setup/watchdog_notice.h"
+#include "cli/setup/decide_prepare.h"
+#include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
 #define TCO "iTCO_wdt"

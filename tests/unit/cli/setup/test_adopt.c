@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/setup/adopt_managers.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_adopt.h"
 #include "tests/unit/check.h"

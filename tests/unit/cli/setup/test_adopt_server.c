@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/adopt_server.h"
+#include "cli/setup/adopt_observe.h"
 
 #include <signal.h>
 #include <sys/wait.h>

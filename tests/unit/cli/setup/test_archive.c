@@ -6,7 +6,6 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "cli/setup/program_machine.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/awaited_state.h"
+#include "cli/setup/await_database.h"
 
 #include <stdio.h>
 

@@ -3,18 +3,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/setup/adopt_observe.h"
+#include "cli/setup/command_create.h"
+#include "cli/setup/create_observe.h"
 #include "cli/setup/decide_create.h"
-#include "cli/setup/decide_directory.h"
-#include "cli/setup/decide_server.h"
-#include "cli/setup/default_route.h"
-#include "cli/setup/directory_look.h"
-#include "cli/setup/import_script.h"
-#include "cli/setup/import_step.h"
 #include "cli/setup/node_list.h"
-#include "cli/setup/pcsd_files.h"
-#include "cli/setup/pcsd_host.h"
-#include "cli/setup/pcsd_status.h"
-#include "cli/setup/plan_text.h"
+#include "cli/setup/pcsd.h"
+#include "cli/setup/plan.h"
+#include "cli/setup/plan_host.h"
+#include "cli/setup/plan_print.h"
 #include "lib/run.h"
 #include "tests/unit/check.h"
 

@@ -6,9 +6,9 @@
 
 #include "cli/items.h"
 #include "cli/settings.h"
-#include "cli/setup/import_here.h"
 #include "cli/setup/import_mapping.h"
-#include "cli/setup/import_script.h"
+#include "cli/setup/plan_host.h"
+#include "cli/setup/plan_print.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

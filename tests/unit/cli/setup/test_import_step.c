@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/import_step.h"
+#include "cli/setup/plan.h"
 
 #include <string.h>
 
-#include "cli/setup/import_apply.h"
-#include "cli/setup/import_script.h"
+#include "cli/setup/plan_apply.h"
+#include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
 static struct import_plan plan;

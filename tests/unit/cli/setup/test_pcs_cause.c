@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/pcs_cause.h"
+#include "cli/setup/plan_apply.h"
 
 #include <string.h>
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/setup/archive_kind.h"
-#include "cli/setup/archive_listing.h"
+#include "cli/setup/archive.h"
 #include "cli/setup/decide_prepare.h"
-#include "cli/setup/import_script.h"
+#include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
 static struct prepare_facts facts;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/setup/selinux.h"
+#include "cli/setup/plan_host.h"
 
 #include <stdio.h>
 #include <stdlib.h>

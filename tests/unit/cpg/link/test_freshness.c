@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/freshness.h"
+#include "cpg/link/link_message.h"
 
 #include "tests/unit/check.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Three nodes that tell each other whom they hear; some words are lost. */
-#include "cpg/link/hearing.h"
+#include "cpg/link/heartbeats.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/link_address.h"
+#include "cpg/link/address.h"
 
 #include <string.h>
 #include <sys/socket.h>

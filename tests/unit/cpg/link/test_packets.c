@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cpg/link/link_watch.h"
-#include "qdevice/echo.h"
+#include "qdevice/ping.h"
 #include "tests/unit/check.h"
 
 #define SENT 200

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/service_time.h"
+#include "cpg/link/decide_left_out.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/conf_text.h"
+#include "gauss/files/conf_change.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/decide_no_data.h"
+#include "gauss/files/no_data.h"
 
 #include <string.h>
 

@@ -2,8 +2,7 @@
 #include "gauss/files/kept_copy.h"
 
 #include "gauss/files/conf_file.h"
-#include "gauss/files/kept_directory.h"
-#include "gauss/files/owner_file.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

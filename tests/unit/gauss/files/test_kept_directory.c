@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/kept_directory.h"
+#include "gauss/files/kept_copy.h"
 
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/likeness.h"
+#include "gauss/files/fingerprint.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/promotion/decide_likeness.h"
+#include "keeper/promotion/decide_forecast.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

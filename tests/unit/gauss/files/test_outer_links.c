@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/outer_links.h"
+#include "gauss/files/outside_parts.h"
 
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/owner_file.h"
+#include "gauss/owner.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
 
 #include "gauss/files/conf_file.h"
-#include "gauss/owner_euid.h"
-#include "gauss/owner_find.h"
 #include "gauss/programs/installation.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

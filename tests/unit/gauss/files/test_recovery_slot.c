@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/recovery_slot.h"
+#include "gauss/files/restore_files.h"
 
 #include <errno.h>
 

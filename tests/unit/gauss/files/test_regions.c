@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
-#include "keeper/firewall/access_region.h"
+#include "keeper/firewall/access_facts.h"
 #include "keeper/replication/peer_host.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

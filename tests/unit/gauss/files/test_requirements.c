@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/requirements.h"
 
-#include "gauss/files/defect_file.h"
+#include "gauss/defect.h"
 #include "gauss/files/volumes.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

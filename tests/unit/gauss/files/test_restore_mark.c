@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/restore_mark.h"
+#include "gauss/files/restore_files.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/running_settings.h"
+#include "gauss/survey.h"
 
 #include <string.h>
 

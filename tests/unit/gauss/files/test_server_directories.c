@@ -3,8 +3,7 @@
 
 #include <errno.h>
 
-#include "gauss/files/granted_directory.h"
-#include "gauss/files/roots_directory.h"
+#include "gauss/files/owner_directory.h"
 #include "gauss/instance.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

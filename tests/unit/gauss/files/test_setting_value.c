@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/setting_value.h"
+#include "gauss/files/conf_file.h"
 
 #include "tests/unit/check.h"
 

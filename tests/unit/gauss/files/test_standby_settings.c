@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
+#include "gauss/files/file_system.h"
 #include "gauss/files/primary_settings.h"
-#include "gauss/files/unmounted.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

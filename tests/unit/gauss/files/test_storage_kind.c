@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/storage_kind.h"
+#include "gauss/instance.h"
 
 #include "lib/why.h"
 #include "tests/unit/check.h"

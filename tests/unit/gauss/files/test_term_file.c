@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/term_file.h"
+#include "gauss/files/server_files.h"
 
 #include <string.h>
 

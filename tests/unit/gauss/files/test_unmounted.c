@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/unmounted.h"
+#include "gauss/files/file_system.h"
 
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/upgrade_store.h"
+#include "gauss/upgrade.h"
 
 #include "gauss/files/small_file.h"
 #include "lib/why.h"

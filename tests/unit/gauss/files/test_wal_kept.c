@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/wal_kept.h"
+#include "gauss/files/wal_files.h"
 
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/conf_trial.h"
 
-#include "gauss/decide_defect.h"
+#include "gauss/defect.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/foreign_sockets.h"
+#include "gauss/programs/server_sockets.h"
 
 #include <signal.h>
 #include <sys/socket.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/gs_ctl_words.h"
+#include "gauss/programs/gs_ctl.h"
 
 #include <string.h>
 

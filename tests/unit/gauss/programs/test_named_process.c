@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/named_process.h"
+#include "gauss/programs/proc_table.h"
 
 #include <fcntl.h>
 #include <signal.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/owner_call.h"
+#include "gauss/programs/owner_process.h"
 
 #include <fcntl.h>
 

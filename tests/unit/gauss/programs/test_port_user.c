@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/port_user.h"
+#include "gauss/programs/server_sockets.h"
 
 #include <arpa/inet.h>
 #include <sys/socket.h>

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/proc_stat.h"
+#include "gauss/programs/proc_table.h"
 #include "lib/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/decide_stall.h"
+#include "gauss/sessions/replay_readers.h"
 
 #include <string.h>
 
 #include "gauss/sessions/session.h"
 #include "tests/unit/check.h"
 
-static struct stall stall;
+static struct replay_stall stall;
 static struct server_state state;
 static struct lsn replayed;
 static struct moment now;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/server_words.h"
+#include "gauss/sessions/server_text.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_boot.h"
+#include "keeper/firewall/access_persistence.h"
 
 #include <sched.h>
 #include <string.h>

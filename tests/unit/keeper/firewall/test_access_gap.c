@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_gap.h"
+#include "keeper/firewall/access_facts.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
 #include "cpg/link/config.h"
-#include "keeper/firewall/access_facts.h"
 #include "tests/unit/check.h"
 
 static const struct config cluster = { .self = 1,

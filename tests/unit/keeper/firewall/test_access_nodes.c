@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_nodes.h"
+#include "keeper/firewall/access_facts.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "keeper/firewall/access_region.h"
 #include "keeper/peers.h"
 #include "tests/unit/check.h"
 

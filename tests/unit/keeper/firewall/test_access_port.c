@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_port.h"
-
 #include "keeper/firewall/access_facts.h"
+
 #include "tests/unit/check.h"
 
 static struct access_facts facts;

@@ -5,7 +5,6 @@
 #include <sys/socket.h>
 
 #include "keeper/firewall/access_facts.h"
-#include "keeper/firewall/access_region.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_watch.h"
+#include "keeper/firewall/access_persistence.h"
 
 #include <linux/netfilter.h>
 #include <linux/netfilter/nf_tables.h>

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "keeper/api/request.h"
-#include "keeper/lease/address_conflict_code.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

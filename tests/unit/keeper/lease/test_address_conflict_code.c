@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/address_conflict_code.h"
+#include "keeper/lease/address_conflict.h"
 
 #include <string.h>
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/address_traces.h"
+#include "keeper/lease/addresses.h"
 
 #include <stdio.h>
 
-#include "keeper/lease/addresses.h"
 #include "tests/unit/check.h"
 
 static struct moment now = { 1000000 };

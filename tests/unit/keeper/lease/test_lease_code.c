@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/lease_code.h"
+#include "keeper/lease/node_lease.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/attribute_values.h"
+#include "keeper/pacemaker/node_attributes.h"
 
 #include <string.h>
 

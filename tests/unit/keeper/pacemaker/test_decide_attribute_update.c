@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/decide_attribute_update.h"
+#include "keeper/pacemaker/node_attributes.h"
 
 #include "tests/unit/check.h"
 

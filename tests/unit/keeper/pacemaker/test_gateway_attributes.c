@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/gateway_attributes.h"
+#include "keeper/pacemaker/pacemaker_messages.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "keeper/pacemaker/decide_removed_node.h"
-#include "ocf/known_nodes.h"
+#include "keeper/pacemaker/removed_nodes.h"
+#include "ocf/pacemaker.h"
 #include "tests/unit/check.h"
 
 static struct known_nodes known;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_give_way.h"
+#include "keeper/promotion/promotion_run.h"
 
 #include "tests/unit/check.h"
 

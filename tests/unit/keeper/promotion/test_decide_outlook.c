@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_outlook.h"
+#include "keeper/promotion/decide_forecast.h"
 
 #include <stdlib.h>
 #include <string.h>

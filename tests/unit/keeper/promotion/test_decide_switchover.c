@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_switchover.h"
+#include "keeper/promotion/switchover.h"
 
 #include <string.h>
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/loss_watch.h"
+#include "keeper/promotion/loss_limit.h"
 
 #include <string.h>
 
 #include "keeper/message_code.h"
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/loss_cause.h"
 #include "keeper/report.h"
 #include "lib/why.h"
 #include "lib/wire.h"

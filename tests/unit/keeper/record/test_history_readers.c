@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "gauss/sessions/readers.h"
-#include "keeper/promotion/loss_cause.h"
+#include "gauss/sessions/replay_readers.h"
+#include "keeper/promotion/loss_limit.h"
 #include "tests/unit/check.h"
 
 static const struct reader reader = {

@@ -5,8 +5,8 @@
 
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/record/record_code.h"
-#include "keeper/region/region_lag.h"
 #include "keeper/region/region_notice.h"
+#include "keeper/region/region_state.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_content.h"
+#include "keeper/replication/own_data.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "keeper/record/store.h"
-#include "keeper/replication/decide_watermark.h"
 #include "tests/unit/check.h"
 
 #define DATA 77

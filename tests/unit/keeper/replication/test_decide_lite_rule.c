@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_lite_rule.h"
+#include "keeper/replication/lite.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_rebuild_deadlock.h"
+#include "keeper/replication/syncrep.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_stalled.h"
+#include "keeper/replication/standby_task.h"
 
 #include "tests/unit/check.h"
 

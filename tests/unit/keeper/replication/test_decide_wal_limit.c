@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_wal_limit.h"
+#include "keeper/replication/wal_limit.h"
 
 #include <string.h>
 

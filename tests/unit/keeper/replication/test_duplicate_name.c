@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A primary with a tolerance of 30 s, whose standby has flushed more than its
  * last report says. */
-#include "keeper/replication/duplicate_name.h"
+#include "keeper/replication/syncrep_facts.h"
 
 #include "keeper/database.h"
 #include "keeper/replication/syncrep.h"

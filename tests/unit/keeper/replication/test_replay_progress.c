@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/replay_progress.h"
+#include "keeper/replication/wal_progress.h"
 
 #include "keeper/report.h"
 #include "tests/unit/check.h"

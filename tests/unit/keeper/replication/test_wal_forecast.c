@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/wal_forecast.h"
+#include "keeper/replication/wal_limit.h"
 
 #include <string.h>
 
 #include "cpg/partition.h"
 #include "keeper/peers.h"
-#include "keeper/replication/former_names.h"
-#include "keeper/replication/slot_loss.h"
+#include "keeper/replication/replication_slot.h"
 #include "tests/unit/check.h"
 
 #define MB (UINT64_C(1) << 20)

@@ -1,2 +1,0 @@
-/* FORWARD agents/fence_gaussha/options.h */
-#include "agents/fence_gaussha/options.h"

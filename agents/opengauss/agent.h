@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/actions.h */
-#include "agents/opengauss/actions.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/environment.h */
-#include "agents/opengauss/environment.h"

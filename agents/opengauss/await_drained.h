@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/halt.h */
-#include "agents/opengauss/halt.h"

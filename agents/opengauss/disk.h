@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/faults.h */
-#include "agents/opengauss/faults.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/renew.h */
-#include "agents/opengauss/renew.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/zones.h */
-#include "agents/opengauss/zones.h"

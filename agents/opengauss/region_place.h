@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/keeper.h */
-#include "agents/opengauss/keeper.h"

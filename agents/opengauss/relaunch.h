@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/launch.h */
-#include "agents/opengauss/launch.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/saved_state.h */
-#include "agents/opengauss/saved_state.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/rebuild.h */
-#include "agents/opengauss/rebuild.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/opengauss/observe.h */
-#include "agents/opengauss/observe.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/background.h */
-#include "agents/vip/background.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/actions.h */
-#include "agents/vip/actions.h"

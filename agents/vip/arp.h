@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/arp_ndisc.h */
-#include "agents/vip/arp_ndisc.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/ip.h */
-#include "agents/vip/ip.h"

@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/observe.h */
-#include "agents/vip/observe.h"

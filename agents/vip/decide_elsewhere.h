@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/elsewhere.h */
-#include "agents/vip/elsewhere.h"

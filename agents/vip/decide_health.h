@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/decide_address.h */
-#include "agents/vip/decide_address.h"

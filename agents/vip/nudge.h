@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/client_reset.h */
-#include "agents/vip/client_reset.h"

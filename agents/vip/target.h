@@ -1,2 +1,0 @@
-/* FORWARD agents/vip/params.h */
-#include "agents/vip/params.h"

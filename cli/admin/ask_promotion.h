@@ -1,2 +1,0 @@
-/* FORWARD cli/admin/switch_over.h */
-#include "cli/admin/switch_over.h"

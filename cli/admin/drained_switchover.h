@@ -1,2 +1,0 @@
-/* FORWARD cli/admin/command_switchover.h */
-#include "cli/admin/command_switchover.h"

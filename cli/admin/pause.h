@@ -1,1 +1,0 @@
-/* FORWARD cli/admin/command_pause.h */

@@ -1,2 +1,0 @@
-/* FORWARD cli/admin/fence_devices.h */
-#include "cli/admin/fence_devices.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/admin/command_survive.h */
-#include "cli/admin/command_survive.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/admin/follow_task.h */
-#include "cli/admin/follow_task.h"

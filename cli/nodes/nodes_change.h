@@ -1,2 +1,0 @@
-/* FORWARD cli/nodes/command_nodes.h */
-#include "cli/nodes/command_nodes.h"

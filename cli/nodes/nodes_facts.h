@@ -1,2 +1,0 @@
-/* FORWARD cli/nodes/decide_nodes.h */
-#include "cli/nodes/decide_nodes.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/nodes/nodes_observe.h */
-#include "cli/nodes/nodes_observe.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/nodes/command_replace.h */
-#include "cli/nodes/command_replace.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/restore/restore_recovery.h */
-#include "cli/restore/restore_recovery.h"

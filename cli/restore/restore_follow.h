@@ -1,1 +1,0 @@
-/* FORWARD cli/restore/command_restore.h */

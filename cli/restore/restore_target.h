@@ -1,2 +1,0 @@
-/* FORWARD cli/restore/restore_result.h */
-#include "cli/restore/restore_result.h"

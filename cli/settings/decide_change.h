@@ -1,2 +1,0 @@
-/* FORWARD cli/settings/change.h */
-#include "cli/settings/change.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/settings/settings_part.h */
-#include "cli/settings/settings_part.h"

@@ -1,1 +1,0 @@
-/* FORWARD cli/settings/command_settings.h */

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/adopt_observe.h */
-#include "cli/setup/adopt_observe.h"

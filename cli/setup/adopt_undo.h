@@ -1,1 +1,0 @@
-/* FORWARD cli/setup/command_adopt.h */

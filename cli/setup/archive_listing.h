@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/archive.h */
-#include "cli/setup/archive.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/await_database.h */
-#include "cli/setup/await_database.h"

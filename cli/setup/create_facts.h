@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/create_observe.h */
-#include "cli/setup/create_observe.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/plan_host.h */
-#include "cli/setup/plan_host.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/decide_create.h */
-#include "cli/setup/decide_create.h"

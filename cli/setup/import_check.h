@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/import_plan.h */
-#include "cli/setup/import_plan.h"

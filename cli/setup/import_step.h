@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/plan.h */
-#include "cli/setup/plan.h"

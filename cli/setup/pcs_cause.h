@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/plan_apply.h */
-#include "cli/setup/plan_apply.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/pcsd.h */
-#include "cli/setup/pcsd.h"

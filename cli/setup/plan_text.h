@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/command_create.h */
-#include "cli/setup/command_create.h"

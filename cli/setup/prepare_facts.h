@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/prepare_observe.h */
-#include "cli/setup/prepare_observe.h"

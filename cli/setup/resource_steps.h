@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/cluster_steps.h */
-#include "cli/setup/cluster_steps.h"

@@ -1,2 +1,0 @@
-/* FORWARD cli/setup/plan_print.h */
-#include "cli/setup/plan_print.h"

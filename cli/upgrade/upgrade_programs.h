@@ -1,2 +1,0 @@
-/* FORWARD cli/upgrade/upgrade_node.h */
-#include "cli/upgrade/upgrade_node.h"

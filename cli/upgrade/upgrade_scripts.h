@@ -1,2 +1,0 @@
-/* FORWARD cli/upgrade/upgrade_catalog.h */
-#include "cli/upgrade/upgrade_catalog.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/corosync_log.h */
-#include "cpg/corosync_log.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/heartbeats.h */
-#include "cpg/link/heartbeats.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/address.h */
-#include "cpg/link/address.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/link_text.h */
-#include "cpg/link/link_text.h"

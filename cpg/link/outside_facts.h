@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/decide_outside.h */
-#include "cpg/link/decide_outside.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/path_probes.h */
-#include "cpg/link/path_probes.h"

@@ -1,2 +1,0 @@
-/* FORWARD cpg/link/decide_left_out.h */
-#include "cpg/link/decide_left_out.h"

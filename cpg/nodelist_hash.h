@@ -1,2 +1,0 @@
-/* FORWARD cpg/connection.h */
-#include "cpg/connection.h"

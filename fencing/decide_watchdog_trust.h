@@ -1,2 +1,0 @@
-/* FORWARD fencing/decide_watchdog.h */
-#include "fencing/decide_watchdog.h"

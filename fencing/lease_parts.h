@@ -1,2 +1,0 @@
-/* FORWARD fencing/lease.h */
-#include "fencing/lease.h"

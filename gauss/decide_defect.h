@@ -1,2 +1,0 @@
-/* FORWARD gauss/defect.h */
-#include "gauss/defect.h"

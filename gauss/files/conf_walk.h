@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/conf_file.h */
-#include "gauss/files/conf_file.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/no_data.h */
-#include "gauss/files/no_data.h"

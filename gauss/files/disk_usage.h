@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/volumes.h */
-#include "gauss/files/volumes.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/hba.h */
-#include "gauss/files/hba.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/kept_copy.h */
-#include "gauss/files/kept_copy.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/fingerprint.h */
-#include "gauss/files/fingerprint.h"

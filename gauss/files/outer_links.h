@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/outside_parts.h */
-#include "gauss/files/outside_parts.h"

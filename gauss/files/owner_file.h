@@ -1,2 +1,0 @@
-/* FORWARD gauss/owner.h */
-#include "gauss/owner.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/trusted_path.h */
-#include "gauss/files/trusted_path.h"

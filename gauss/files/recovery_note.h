@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/restore_files.h */
-#include "gauss/files/restore_files.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/installation.h */
-#include "gauss/programs/installation.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/owner_directory.h */
-#include "gauss/files/owner_directory.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/survey.h */
-#include "gauss/survey.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/server_environment.h */
-#include "gauss/programs/server_environment.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/server_files.h */
-#include "gauss/files/server_files.h"

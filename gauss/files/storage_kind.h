@@ -1,2 +1,0 @@
-/* FORWARD gauss/instance.h */
-#include "gauss/instance.h"

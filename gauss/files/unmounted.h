@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/file_system.h */
-#include "gauss/files/file_system.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/files/wal_files.h */
-#include "gauss/files/wal_files.h"

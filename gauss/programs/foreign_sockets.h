@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/server_sockets.h */
-#include "gauss/programs/server_sockets.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/gs_ctl.h */
-#include "gauss/programs/gs_ctl.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/proc_table.h */
-#include "gauss/programs/proc_table.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/owner_process.h */
-#include "gauss/programs/owner_process.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/programs/process.h */
-#include "gauss/programs/process.h"

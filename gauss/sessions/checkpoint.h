@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/drain.h */
-#include "gauss/sessions/drain.h"

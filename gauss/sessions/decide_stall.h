@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/replay_readers.h */
-#include "gauss/sessions/replay_readers.h"

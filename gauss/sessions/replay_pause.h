@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/recovery_end.h */
-#include "gauss/sessions/recovery_end.h"

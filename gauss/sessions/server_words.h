@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/server_text.h */
-#include "gauss/sessions/server_text.h"

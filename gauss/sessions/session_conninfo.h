@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/session.h */
-#include "gauss/sessions/session.h"

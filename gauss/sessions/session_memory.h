@@ -1,2 +1,0 @@
-/* FORWARD gauss/sessions/session_internal.h */
-#include "gauss/sessions/session_internal.h"

@@ -1,2 +1,0 @@
-/* FORWARD gauss/upgrade.h */
-#include "gauss/upgrade.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/api/client.h */
-#include "keeper/api/client.h"

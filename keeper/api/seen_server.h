@@ -1,2 +1,0 @@
-/* FORWARD keeper/api/request.h */
-#include "keeper/api/request.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/api/keeper_socket.h */
-#include "keeper/api/keeper_socket.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/request_handler.h */
-#include "keeper/request_handler.h"

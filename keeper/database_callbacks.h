@@ -1,2 +1,0 @@
-/* FORWARD keeper/database.h */
-#include "keeper/database.h"

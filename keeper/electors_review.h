@@ -1,2 +1,0 @@
-/* FORWARD keeper/electors_update.h */
-#include "keeper/electors_update.h"

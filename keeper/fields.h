@@ -1,2 +1,0 @@
-/* FORWARD keeper/report_code.h */
-#include "keeper/report_code.h"

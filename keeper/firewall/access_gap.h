@@ -1,2 +1,0 @@
-/* FORWARD keeper/firewall/access_facts.h */
-#include "keeper/firewall/access_facts.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/firewall/close_order.h */
-#include "keeper/firewall/close_order.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/firewall/access_persistence.h */
-#include "keeper/firewall/access_persistence.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/history/metadatabase_export.h */
-#include "keeper/history/metadatabase_export.h"

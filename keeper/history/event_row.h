@@ -1,2 +1,0 @@
-/* FORWARD keeper/history/export.h */
-#include "keeper/history/export.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/history/fencing_history.h */
-#include "keeper/history/fencing_history.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/observer.h */
-#include "keeper/observer.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/lease/address_conflict.h */
-#include "keeper/lease/address_conflict.h"

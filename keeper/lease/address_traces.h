@@ -1,2 +1,0 @@
-/* FORWARD keeper/lease/addresses.h */
-#include "keeper/lease/addresses.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/lease/maintenance.h */
-#include "keeper/lease/maintenance.h"

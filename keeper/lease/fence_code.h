@@ -1,2 +1,0 @@
-/* FORWARD keeper/lease/fence.h */
-#include "keeper/lease/fence.h"

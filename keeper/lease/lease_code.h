@@ -1,2 +1,0 @@
-/* FORWARD keeper/lease/node_lease.h */
-#include "keeper/lease/node_lease.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/server.h */
-#include "keeper/server.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/qdevice_state.h */
-#include "keeper/qdevice_state.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/own_report.h */
-#include "keeper/own_report.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/node_attributes.h */
-#include "keeper/pacemaker/node_attributes.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/monitor_watch.h */
-#include "keeper/pacemaker/monitor_watch.h"

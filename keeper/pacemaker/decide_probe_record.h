@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/probe_record.h */
-#include "keeper/pacemaker/probe_record.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/removed_nodes.h */
-#include "keeper/pacemaker/removed_nodes.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/start_retry.h */
-#include "keeper/pacemaker/start_retry.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/pacemaker/pacemaker_messages.h */
-#include "keeper/pacemaker/pacemaker_messages.h"

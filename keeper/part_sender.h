@@ -1,2 +1,0 @@
-/* FORWARD keeper/remote_runner.h */
-#include "keeper/remote_runner.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/location.h */
-#include "keeper/location.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/drain_run.h */
-#include "keeper/promotion/drain_run.h"

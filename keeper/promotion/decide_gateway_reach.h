@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/gateway_reach.h */
-#include "keeper/promotion/gateway_reach.h"

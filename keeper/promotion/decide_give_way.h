@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/promotion_run.h */
-#include "keeper/promotion/promotion_run.h"

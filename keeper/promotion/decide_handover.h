@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/commit_watch.h */
-#include "keeper/promotion/commit_watch.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/decide_forecast.h */
-#include "keeper/promotion/decide_forecast.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/switchover.h */
-#include "keeper/promotion/switchover.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/loss_limit.h */
-#include "keeper/promotion/loss_limit.h"

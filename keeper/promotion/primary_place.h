@@ -1,2 +1,0 @@
-/* FORWARD keeper/promotion/promotion_facts.h */
-#include "keeper/promotion/promotion_facts.h"

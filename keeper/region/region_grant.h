@@ -1,2 +1,0 @@
-/* FORWARD keeper/region/region_run.h */
-#include "keeper/region/region_run.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/hot_standby.h */
-#include "keeper/replication/hot_standby.h"

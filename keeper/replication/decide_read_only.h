@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/read_only.h */
-#include "keeper/replication/read_only.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/lite.h */
-#include "keeper/replication/lite.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/standby_task.h */
-#include "keeper/replication/standby_task.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/own_data.h */
-#include "keeper/replication/own_data.h"

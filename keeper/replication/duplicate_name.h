@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/syncrep_facts.h */
-#include "keeper/replication/syncrep_facts.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/replication_slot.h */
-#include "keeper/replication/replication_slot.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/peer_entries.h */
-#include "keeper/replication/peer_entries.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/port_watch.h */
-#include "keeper/replication/port_watch.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/wal_progress.h */
-#include "keeper/replication/wal_progress.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/settings_exchange.h */
-#include "keeper/replication/settings_exchange.h"

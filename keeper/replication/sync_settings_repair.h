@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/syncrep.h */
-#include "keeper/replication/syncrep.h"

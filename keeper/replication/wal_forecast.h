@@ -1,2 +1,0 @@
-/* FORWARD keeper/replication/wal_limit.h */
-#include "keeper/replication/wal_limit.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/report.h */
-#include "keeper/report.h"

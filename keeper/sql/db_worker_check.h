@@ -1,2 +1,0 @@
-/* FORWARD keeper/sql/db_worker.h */
-#include "keeper/sql/db_worker.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/status/status_json.h */
-#include "keeper/status/status_json.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/status/warnings.h */
-#include "keeper/status/warnings.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/databases.h */
-#include "keeper/databases.h"

@@ -1,2 +1,0 @@
-/* FORWARD keeper/database_manager.h */
-#include "keeper/database_manager.h"

@@ -1,2 +1,0 @@
-/* FORWARD lib/text.h */
-#include "lib/text.h"

@@ -1,2 +1,0 @@
-/* FORWARD lib/process.h */
-#include "lib/process.h"

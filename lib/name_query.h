@@ -1,2 +1,0 @@
-/* FORWARD lib/account.h */
-#include "lib/account.h"

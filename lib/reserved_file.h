@@ -1,2 +1,0 @@
-/* FORWARD lib/own_files.h */
-#include "lib/own_files.h"

@@ -1,2 +1,0 @@
-/* FORWARD lib/run.h */
-#include "lib/run.h"

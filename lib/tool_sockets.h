@@ -1,2 +1,0 @@
-/* FORWARD lib/socket_holder.h */
-#include "lib/socket_holder.h"

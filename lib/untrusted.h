@@ -1,2 +1,0 @@
-/* FORWARD lib/worker.h */
-#include "lib/worker.h"

@@ -1,2 +1,0 @@
-/* FORWARD ocf/agent.h */
-#include "ocf/agent.h"

@@ -1,2 +1,0 @@
-/* FORWARD ocf/pacemaker_xml.h */
-#include "ocf/pacemaker_xml.h"

@@ -1,2 +1,0 @@
-/* FORWARD ocf/pacemaker.h */
-#include "ocf/pacemaker.h"

@@ -1,2 +1,0 @@
-/* FORWARD ocf/metadata.h */
-#include "ocf/metadata.h"

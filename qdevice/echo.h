@@ -1,2 +1,0 @@
-/* FORWARD qdevice/ping.h */
-#include "qdevice/ping.h"

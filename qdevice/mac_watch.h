@@ -1,2 +1,0 @@
-/* FORWARD qdevice/peer_liveness.h */
-#include "qdevice/peer_liveness.h"

@@ -1,2 +1,0 @@
-/* FORWARD qdevice/setting.h */
-#include "qdevice/setting.h"

@@ -1,2 +1,0 @@
-/* FORWARD qdevice/device_worker.h */
-#include "qdevice/device_worker.h"

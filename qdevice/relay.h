@@ -1,2 +1,0 @@
-/* FORWARD qdevice/ether.h */
-#include "qdevice/ether.h"

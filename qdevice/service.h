@@ -1,2 +1,0 @@
-/* FORWARD qdevice/quorumd.h */
-#include "qdevice/quorumd.h"
