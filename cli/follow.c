@@ -69,7 +69,7 @@ poll_handover(struct handover *handover, const char *database,
 	if (!inquiry_document(REQUEST_STATUS, database, &document, why))
 		return false;
 	found = status_lookup_database(&document, database, why);
-	if (found != NULL && handover_look(handover, found, why)) {
+	if (found != NULL && handover_update(handover, found, why)) {
 		if (handover->step != HANDOVER_FAILED)
 			follow_print_progress(begun, why);
 	} else if (found != NULL) {

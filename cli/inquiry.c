@@ -99,9 +99,9 @@ inquiry_text(enum request_kind kind, const char *database,
 
 	*ret_text = text;
 	if (geteuid() != 0 && kind == REQUEST_STATUS)
-		n = status_socket_read(text, sizeof(text));
+		n = keeper_socket_read_status(text, sizeof(text));
 	else if (geteuid() != 0 && kind == REQUEST_HISTORY)
-		n = status_socket_read_history(text, sizeof(text));
+		n = keeper_socket_read_history(text, sizeof(text));
 	if (n >= 0)
 		return select_database(n, database, why);
 	if (inquiry_make(kind, database, &request, why) &&

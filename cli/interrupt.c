@@ -37,7 +37,7 @@ end_command(void)
 	progress_abort();
 	if (mode != NULL)
 		(void)tcsetattr(STDIN_FILENO, TCSANOW, mode);
-	descendants_end(command, GRACE_MS);
+	process_end_descendants(command, GRACE_MS);
 	if (advice == NULL)
 		return;
 	say("\ngaussha: interrupted: ");

@@ -236,7 +236,7 @@ set_text(struct wait *wait, const char *text)
 {
 	snprintf(wait->text, sizeof(wait->text), "%s", text);
 	for (char *at = wait->text; *at != '\0'; at++)
-		memset(at, '?', control_char(at));
+		memset(at, '?', text_control_length(at));
 }
 
 __attribute__((format(printf, 2, 0))) static void

@@ -80,7 +80,7 @@ settings_of_cmap(const char *text, struct settings *ret_settings)
 
 /* The parser's position in the file. prefix is, for example,
  * "totem.interface.0.". */
-struct place {
+struct location {
 	unsigned depth;
 	size_t length[DEPTH_MAX]; /* length of prefix outside each section */
 	char prefix[SETTINGS_NAME_MAX];
@@ -90,7 +90,7 @@ struct place {
 /* Enters a section of the file.  Numbers the nodes and interfaces, as corosync
  * does. */
 static bool
-enter(struct place *place, struct piece name)
+enter(struct location *place, struct piece name)
 {
 	size_t n = strlen(place->prefix);
 	char number[16] = "";
@@ -109,7 +109,7 @@ enter(struct place *place, struct piece name)
 }
 
 static bool
-leave(struct place *place)
+leave(struct location *place)
 {
 	if (place->depth == 0)
 		return false;
@@ -150,7 +150,7 @@ split(struct piece line, char separator, struct piece *ret_name,
 /* Checks the line in the same order as corosync.  Returns false if corosync
  * would refuse it. */
 static bool
-parse_line(struct settings *settings, struct place *place, struct piece line)
+parse_line(struct settings *settings, struct location *place, struct piece line)
 {
 	struct piece name, rest;
 
@@ -173,7 +173,7 @@ parse_line(struct settings *settings, struct place *place, struct piece line)
 bool
 settings_of_file(const char *text, struct settings *ret_settings)
 {
-	struct place place = { 0 };
+	struct location place = { 0 };
 	struct piece line;
 
 	ret_settings->n = 0;

@@ -98,7 +98,7 @@ static void
 put(FILE *out, const char *text)
 {
 	while (*text != '\0') {
-		size_t ncontrol = control_char(text);
+		size_t ncontrol = text_control_length(text);
 
 		fputc(ncontrol > 0 ? '?' : *text, out);
 		text += ncontrol > 0 ? ncontrol : 1;

@@ -29,8 +29,8 @@ tool_run_into(const char *const argv[], struct moment deadline,
 	memset(run_it, 0, sizeof(*run_it));
 	run_it->argv = argv;
 	run_it->deadline = deadline;
-	run_it->room = ret_text;
-	run_it->room_size = size;
+	run_it->buffer = ret_text;
+	run_it->buffer_size = size;
 	if (!run_visibly(run_it, why))
 		return false;
 	if (run_it->noutput <

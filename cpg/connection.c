@@ -208,7 +208,7 @@ report_verdict(void)
 static void
 mark_broken(const char *why)
 {
-	absence_log_add(&us.absence, why, moment_now());
+	corosync_log_absence(&us.absence, why, moment_now());
 	us.is_broken = true;
 }
 
@@ -223,7 +223,7 @@ on_joined(uint32_t node)
 
 static void
 handle_event(
-    const struct corosync_worker_news *event, const void *bytes, size_t nbytes)
+    const struct corosync_worker_event *event, const void *bytes, size_t nbytes)
 {
 	switch (event->kind) {
 	case COROSYNC_WORKER_ABSENT:
@@ -264,8 +264,8 @@ handle_event(
 static void
 worker_ready(void *context)
 {
-	static struct corosync_worker_news event;
-	enum worker_heard result = WORKER_NOTHING;
+	static struct corosync_worker_event event;
+	enum worker_result result = WORKER_NOTHING;
 	const void *bytes;
 	size_t nbytes;
 
@@ -303,7 +303,7 @@ check_silence(void *context)
 		return;
 	}
 	if (silent_ms >= limit_ms)
-		absence_log_add(
+		corosync_log_absence(
 		    &us.absence, "corosync does not answer", moment_now());
 	loop_set(&us.check_silence, CHECK_MS, check_silence, NULL);
 }
@@ -345,7 +345,7 @@ connection_stop(void)
 }
 
 void
-connection_review(void)
+connection_update_verdict(void)
 {
 	if (!us.is_there || us.is_broken)
 		return;
@@ -508,7 +508,7 @@ connection_send(const void *bytes, size_t nbytes)
 }
 
 uint32_t
-nodelist_hash(void)
+connection_nodelist_hash(void)
 {
 	uint32_t hash = FNV1A_BEGIN, node;
 	char name[NODE_NAME_MAX];

@@ -49,7 +49,7 @@ unsigned connection_tolerance_s(void);
 
 /* Must be called when the result of may_act() has changed. Reports the new
  * verdict before it returns. */
-void connection_review(void);
+void connection_update_verdict(void);
 
 /* Sets the number of votes that corosync expects (votes.h). */
 void connection_expect(unsigned nvotes);
@@ -95,6 +95,6 @@ bool connection_send(const void *bytes, size_t nbytes);
 
 /* Returns a hash of the nodes' ids and names, to detect changes; 0 while
  * corosync is not connected. */
-uint32_t nodelist_hash(void);
+uint32_t connection_nodelist_hash(void);
 
 #endif

@@ -493,10 +493,10 @@ is_timer(const struct reader *reader, const struct line *line, bool has_device)
 		return false;
 	snprintf(key, sizeof(key), "%s%.*s", reader->path, (int)line->nword,
 	    line->word);
-	if (word_list_has(
+	if (text_has_word(
 		"quorum.device.timeout quorum.device.sync_timeout", key))
 		return has_device;
-	return word_list_has(
+	return text_has_word(
 	    "totem.token totem.token_coefficient totem.consensus totem.hold "
 	    "totem.token_retransmit totem.token_retransmits_before_loss_const "
 	    "totem.interface.knet_ping_interval "

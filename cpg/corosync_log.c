@@ -10,7 +10,7 @@
 #define LINES_MAX 3 /* a minute */
 
 void
-absence_log_add(
+corosync_log_absence(
     struct absence_log *absence, const char *reason, struct moment now)
 {
 	if (absence->last.text[0] != '\0' &&
@@ -67,7 +67,7 @@ may_warn(uint32_t sender, enum wire_fault fault, struct moment now)
 }
 
 void
-bad_packet_log_about(
+corosync_log_bad_packet(
     uint32_t sender, enum wire_fault fault, unsigned version, struct moment now)
 {
 	if (fault == WIRE_GOOD || !may_warn(sender, fault, now))

@@ -21,14 +21,14 @@ struct absence_log {
 	unsigned nlines;
 };
 
-void absence_log_add(
+void corosync_log_absence(
     struct absence_log *absence, const char *reason, struct moment now);
 
 /*
  * Logs packets that cannot be used, at most once a minute for each sender and
  * fault, so that a node that repeats them does not fill the log.
  */
-void bad_packet_log_about(uint32_t sender, enum wire_fault fault,
+void corosync_log_bad_packet(uint32_t sender, enum wire_fault fault,
     unsigned version, struct moment now);
 
 #endif

@@ -84,7 +84,7 @@ corosync_map_timers(
 }
 
 bool
-corosync_map_own_place(cmap_handle_t map, uint32_t *ret_index, struct why *why)
+corosync_map_own_index(cmap_handle_t map, uint32_t *ret_index, struct why *why)
 {
 	if (cmap_get_uint32(map, "nodelist.local_node_pos", ret_index) == CS_OK)
 		return true;

@@ -32,7 +32,7 @@ void corosync_map_timers(
     cmap_handle_t map, uint32_t *ret_token_ms, uint32_t *ret_consensus_ms);
 
 /* Gets this node's index in the nodelist. */
-bool corosync_map_own_place(
+bool corosync_map_own_index(
     cmap_handle_t map, uint32_t *ret_index, struct why *why);
 
 /* Returns the id of the node at this index, or 0 if the entry is empty: removed

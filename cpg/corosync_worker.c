@@ -28,7 +28,7 @@ static struct {
 	struct group *group;
 	struct votes *votes;
 	struct membership *membership;
-	struct corosync_worker_news event;
+	struct corosync_worker_event event;
 	struct moment beat;
 	/*
 	 * An order, and the length of the message in it that is not sent yet.
@@ -324,7 +324,7 @@ check_nodes(struct corosync_worker_nodes *nodes, size_t nbytes)
 /* Returns false for invalid values, because the worker reads messages of other
  * machines and may be compromised. */
 static bool
-check_event(struct corosync_worker_news *event, void *bytes, size_t nbytes)
+check_event(struct corosync_worker_event *event, void *bytes, size_t nbytes)
 {
 	struct tally *tally = &event->tally;
 
@@ -343,9 +343,9 @@ check_event(struct corosync_worker_news *event, void *bytes, size_t nbytes)
 	       check_nodes(bytes, nbytes);
 }
 
-enum worker_heard
+enum worker_result
 corosync_worker_receive(struct corosync_worker *worker,
-    struct corosync_worker_news *ret_event, const void **ret_bytes,
+    struct corosync_worker_event *ret_event, const void **ret_bytes,
     size_t *ret_nbytes)
 {
 	static union {

@@ -39,7 +39,7 @@ enum corosync_worker_kind {
 	COROSYNC_WORKER_TALLY,   /* a new tally */
 };
 
-struct corosync_worker_news {
+struct corosync_worker_event {
 	enum corosync_worker_kind kind;
 	uint32_t node;
 	struct ring ring;
@@ -81,8 +81,8 @@ void corosync_worker_ask(struct corosync_worker *worker);
 void corosync_worker_expect(struct corosync_worker *worker, unsigned nvotes);
 
 /* Does not block. The bytes are valid until the next call. */
-enum worker_heard corosync_worker_receive(struct corosync_worker *worker,
-    struct corosync_worker_news *ret_event, const void **ret_bytes,
+enum worker_result corosync_worker_receive(struct corosync_worker *worker,
+    struct corosync_worker_event *ret_event, const void **ret_bytes,
     size_t *ret_nbytes);
 
 #endif

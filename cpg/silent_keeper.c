@@ -22,7 +22,7 @@ silent_keeper_regroup(struct silent_keeper *silent_keeper,
 }
 
 void
-silent_keeper_heard(
+silent_keeper_on_message(
     struct silent_keeper *silent_keeper, uint32_t node, struct moment now)
 {
 	for (unsigned i = 0; i < silent_keeper->nnodes; i++)
@@ -56,7 +56,7 @@ silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
 
 size_t
 silent_keeper_put(unsigned char *buf, size_t size,
-    enum silent_keeper_word notice, uint32_t node)
+    enum silent_keeper_notice notice, uint32_t node)
 {
 	struct wire_out out = wire_begin(buf, size,
 	    notice == SILENT_KEEPER_MUTE ? SILENT_KEEPER_KIND_MUTE
@@ -67,7 +67,7 @@ silent_keeper_put(unsigned char *buf, size_t size,
 	return wire_end(&out);
 }
 
-enum silent_keeper_word
+enum silent_keeper_notice
 silent_keeper_get(const struct wire_packet *packet, uint32_t *ret_node)
 {
 	struct wire_in in = packet->in;

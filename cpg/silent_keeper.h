@@ -33,7 +33,7 @@ struct silent_keeper {
 void silent_keeper_regroup(struct silent_keeper *silent_keeper,
     const struct partition_group *group, struct moment now);
 
-void silent_keeper_heard(
+void silent_keeper_on_message(
     struct silent_keeper *silent_keeper, uint32_t node, struct moment now);
 
 /*
@@ -43,7 +43,7 @@ void silent_keeper_heard(
 uint32_t silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
     uint32_t self, int64_t mute_ms, struct moment now);
 
-enum silent_keeper_word {
+enum silent_keeper_notice {
 	SILENT_KEEPER_NONE, /* the packet has another purpose */
 	SILENT_KEEPER_MUTE, /* continue without *ret_node */
 	SILENT_KEEPER_HERE, /* the sender responds again */
@@ -51,8 +51,8 @@ enum silent_keeper_word {
 };
 
 size_t silent_keeper_put(unsigned char *buf, size_t size,
-    enum silent_keeper_word notice, uint32_t node);
-enum silent_keeper_word silent_keeper_get(
+    enum silent_keeper_notice notice, uint32_t node);
+enum silent_keeper_notice silent_keeper_get(
     const struct wire_packet *packet, uint32_t *ret_node);
 
 /* Packet kinds of the whole group; message_code.h has those of a database. */

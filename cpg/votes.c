@@ -125,7 +125,7 @@ read_voters(struct votes *votes, struct tally *tally, struct why *why)
 	uint32_t own;
 
 	tally->nvoters = 0;
-	if (!corosync_map_own_place(votes->cmap, &own, why))
+	if (!corosync_map_own_index(votes->cmap, &own, why))
 		return false;
 	for (unsigned i = 0; i < RING_MEMBERS_MAX; i++) {
 		uint32_t node = corosync_map_node_id(votes->cmap, i);

@@ -30,8 +30,8 @@ decide_address(
 	 * or drop it from the list. */
 	if (facts->is_dropping)
 		return ADDRESS_DROPPING;
-	if (!facts->all_told)
-		return ADDRESS_NOT_TOLD;
+	if (!facts->all_reported)
+		return ADDRESS_NOT_REPORTED;
 	for (unsigned i = 0; i < facts->nothers; i++) {
 		enum address_verdict verdict = of_other(&facts->others[i]);
 
@@ -77,7 +77,7 @@ decide_address_why(enum address_verdict verdict,
 	case ADDRESS_DROPPING:
 		why_set(ret_why, "this node is just giving up its addresses");
 		break;
-	case ADDRESS_NOT_TOLD:
+	case ADDRESS_NOT_REPORTED:
 		why_set(ret_why,
 		    "not every keeper has said yet which addresses it has");
 		break;

@@ -24,7 +24,7 @@ struct address_other {
 
 struct address_facts {
 	bool is_fenced; /* this node */
-	bool is_active, has_lease, all_told;
+	bool is_active, has_lease, all_reported;
 	bool is_dropping; /* this node is removing its addresses */
 	bool was_ours;    /* a node of this cluster had it a moment ago */
 	unsigned nothers;
@@ -36,7 +36,7 @@ enum address_verdict {
 	ADDRESS_NO_VIEW,     /* wait; the same for all below */
 	ADDRESS_NO_LEASE,
 	ADDRESS_DROPPING,
-	ADDRESS_NOT_TOLD,
+	ADDRESS_NOT_REPORTED,
 	ADDRESS_ELSEWHERE,
 	ADDRESS_AWAITS_LEASE,
 	ADDRESS_FREE,

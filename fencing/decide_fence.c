@@ -24,7 +24,7 @@ decide_fence_gate(const struct fence_facts *facts)
 static enum fence_verdict
 of_member(const struct fence_facts *facts)
 {
-	switch (facts->word) {
+	switch (facts->response) {
 	case FENCE_SAYS_HARMLESS:
 		return FENCE_HARMLESS;
 	case FENCE_SAYS_ENDING:
@@ -48,10 +48,10 @@ decide_fence(const struct fence_facts *facts)
 
 	if (gate != FENCE_NO_LEASE)
 		return gate;
-	if (facts->word == FENCE_SAYS_HARMLESS)
+	if (facts->response == FENCE_SAYS_HARMLESS)
 		return FENCE_HARMLESS;
-	if (!facts->all_told)
-		return FENCE_NOT_TOLD;
+	if (!facts->all_reported)
+		return FENCE_NOT_REPORTED;
 	if (facts->is_member)
 		return of_member(facts);
 	return facts->left_ms == 0 ? FENCE_NO_LEASE : FENCE_AWAITS_LEASE;
@@ -97,7 +97,7 @@ decide_fence_why(const struct fence_facts *facts, enum fence_verdict verdict,
 		    "this node is alone, and may fence in %.1f s: until then another node may still have a lease",
 		    (double)facts->unarmed_ms / 1000);
 		break;
-	case FENCE_NOT_TOLD:
+	case FENCE_NOT_REPORTED:
 		why_set(ret_why,
 		    "not every keeper has said yet whose lease it renewed");
 		break;

@@ -21,7 +21,7 @@
 #define FENCE_GRACE_MS 8000
 
 /* What the fenced node's keeper has replied to the request. */
-enum fence_word {
+enum fence_response {
 	FENCE_SAYS_NOTHING,
 	/* Healthy and has its lease; only the Pacemaker controller crashed. */
 	FENCE_SAYS_WELL,
@@ -34,13 +34,14 @@ struct fence_facts {
 	const char *target;
 	bool is_configured; /* listed in corosync.conf */
 	bool is_self;
-	bool is_minority; /* according to votequorum, for the present ring */
-	bool is_active;   /* the views of all databases are active */
-	bool all_told; /* all members have reported which leases they renewed */
-	bool is_alone; /* no other keeper is in the group */
+	bool is_minority;   /* according to votequorum, for the present ring */
+	bool is_active;     /* the views of all databases are active */
+	bool all_reported;  /* all members have reported which leases they
+			       renewed */
+	bool is_alone;      /* no other keeper is in the group */
 	int64_t unarmed_ms; /* until a node that is alone may act; 0: it may */
 	bool is_member;     /* its keeper is in the group */
-	enum fence_word word;
+	enum fence_response response;
 	int64_t asked_ms; /* since the first request */
 	int64_t left_ms;  /* until its lease has certainly expired; 0: it has */
 };
@@ -51,7 +52,7 @@ enum fence_verdict {
 	FENCE_MINORITY, /* refused */
 	FENCE_NO_VIEW,  /* wait, as up to FENCE_AWAITS_LEASE */
 	FENCE_NOT_ARMED,
-	FENCE_NOT_TOLD,
+	FENCE_NOT_REPORTED,
 	FENCE_AWAITS_REPLY,
 	FENCE_AWAITS_END,
 	FENCE_AWAITS_CONTROLLER,

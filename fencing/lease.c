@@ -17,7 +17,7 @@ lease_return(struct lease *lease)
 		return;
 	lease->returned = lease->former = lease->number;
 	lease->end = (struct moment){ 0 };
-	lease->is_returning = lease->is_news = true;
+	lease->is_returning = lease->must_report = true;
 }
 
 /* Called for the sender's own entry in a beat. Returns true if the entry is a
@@ -32,7 +32,7 @@ handle_return(
 		return false;
 	/* Ignore the message if the sender's keeper has restarted since: the
 	 * new process may have a lease. */
-	if (echo->life == sender->life)
+	if (echo->epoch == sender->epoch)
 		sender->over = moment_earlier(sender->over, over);
 	return true;
 }
@@ -48,7 +48,7 @@ void
 lease_init(struct lease *lease, uint64_t epoch, struct moment now)
 {
 	memset(lease, 0, sizeof(*lease));
-	lease->life = epoch;
+	lease->epoch = epoch;
 	lease->started = now;
 }
 
@@ -84,7 +84,7 @@ lease_set_times(struct lease *lease, const struct lease_times *times)
 		if (times->blind_ms > lease->inherited.wait_ms)
 			lease->inherited.wait_ms = times->blind_ms;
 	}
-	lease->is_news |= times->pair_ms != lease->times.pair_ms;
+	lease->must_report |= times->pair_ms != lease->times.pair_ms;
 	lease->times = *times;
 	lease_pair_offer(lease);
 }
@@ -211,12 +211,12 @@ lease_on_group(
     struct lease *lease, uint32_t self, const uint32_t nodes[], unsigned nnodes)
 {
 	lease->self = self;
-	lease->is_news = nnodes > 0;
+	lease->must_report = nnodes > 0;
 	lease->former = lease->number;
 	for (unsigned i = 0; i < nnodes; i++)
 		(void)peer_of(lease, nodes[i]);
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
-		lease->peers[i].has_told = false;
+		lease->peers[i].has_reported = false;
 }
 
 void
@@ -243,7 +243,7 @@ lease_set_hashes(struct lease *lease, const uint32_t *hashes, unsigned nhashes)
 		return;
 	lease->nhashes = nhashes;
 	memcpy(lease->hashes, hashes, nhashes * sizeof(hashes[0]));
-	lease->is_news = true;
+	lease->must_report = true;
 }
 
 bool
@@ -287,9 +287,9 @@ put_echo(struct lease *lease, struct lease_peer *peer, struct moment now,
 	uint32_t left_ms = left_of(peer->over, now);
 
 	if (peer->is_due)
-		append_echo(beat, (struct lease_echo){ peer->node, peer->life,
+		append_echo(beat, (struct lease_echo){ peer->node, peer->epoch,
 				      peer->number, left_ms });
-	if (lease->is_news && left_ms > 0)
+	if (lease->must_report && left_ms > 0)
 		append_echo(beat, (struct lease_echo){
 				      .node = peer->node, .left_ms = left_ms });
 	peer->is_due = false;
@@ -306,8 +306,8 @@ put_own(struct lease *lease, struct moment now, struct lease_beat *beat)
 
 	if (lease->is_returning)
 		append_echo(beat, (struct lease_echo){ .node = lease->self,
-				      .life = lease->life });
-	else if (lease->is_news && left_ms > 0)
+				      .epoch = lease->epoch });
+	else if (lease->must_report && left_ms > 0)
 		append_echo(beat, (struct lease_echo){ .node = lease->self,
 				      .left_ms = left_ms });
 	lease->is_returning = false;
@@ -353,9 +353,9 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 			put_own(lease, now, ret_beat);
 		else if (lease->peers[i].node != 0)
 			put_echo(lease, &lease->peers[i], now, ret_beat);
-	if (!is_question && ret_beat->nechoes == 0 && !lease->is_news)
+	if (!is_question && ret_beat->nechoes == 0 && !lease->must_report)
 		return false;
-	ret_beat->life = lease->life;
+	ret_beat->epoch = lease->epoch;
 	if (lease->times.wait_ms != 0)
 		ret_beat->lease_ms =
 		    (uint32_t)(lease->times.wait_ms - LEASE_TIME_MARGIN_MS);
@@ -363,7 +363,7 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 	ret_beat->blind_ms = left_of(blind_period_end(lease), now);
 	ret_beat->nhashes = lease->nhashes;
 	memcpy(ret_beat->hashes, lease->hashes, sizeof(lease->hashes));
-	lease->is_news = false;
+	lease->must_report = false;
 	if (!is_question)
 		return true;
 	lease->number++;
@@ -384,7 +384,7 @@ lease_hurries(const struct lease *lease)
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
 		if (lease->peers[i].is_due && lease->times.tolerance_s != 0)
 			return true;
-	return lease->is_news;
+	return lease->must_report;
 }
 
 static void
@@ -392,7 +392,7 @@ handle_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 {
 	struct lease_peer *peer = peer_of(lease, sender);
 
-	if (echo->life != lease->life || peer == NULL ||
+	if (echo->epoch != lease->epoch || peer == NULL ||
 	    echo->number > lease->number || echo->number <= peer->echoed)
 		return;
 	peer->echoed = echo->number;
@@ -409,7 +409,7 @@ has_received(const struct lease *lease, const struct lease_echo *echo)
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
 		if (lease->peers[i].node == echo->node)
 			return echo->number != 0 &&
-			       lease->peers[i].life == echo->life &&
+			       lease->peers[i].epoch == echo->epoch &&
 			       lease->peers[i].number >= echo->number;
 	return false;
 }
@@ -473,10 +473,10 @@ handle_request(struct lease *lease, struct lease_peer *peer,
 {
 	if (beat->number == 0)
 		return;
-	peer->life = beat->life;
+	peer->epoch = beat->epoch;
 	lease_promise(lease, peer, beat->number, beat->lease_ms, now);
 	if (beat->is_urgent)
-		lease->is_news = true;
+		lease->must_report = true;
 }
 
 void
@@ -487,11 +487,12 @@ lease_on_beat(struct lease *lease, uint32_t sender,
 
 	if (peer == NULL)
 		return;
-	peer->has_told = true;
+	peer->has_reported = true;
 	peer->nhashes = beat->nhashes;
 	memcpy(peer->hashes, beat->hashes, sizeof(peer->hashes));
 	if (sender == lease->self) {
-		if (beat->life == lease->life && beat->number > peer->echoed &&
+		if (beat->epoch == lease->epoch &&
+		    beat->number > peer->echoed &&
 		    beat->number <= lease->number)
 			peer->echoed = beat->number;
 	} else {
@@ -557,7 +558,7 @@ lease_all_reported(
 
 		for (unsigned k = 0; k < LEASE_NODES_MAX; k++)
 			has_reported |= lease->peers[k].node == nodes[i] &&
-					lease->peers[k].has_told;
+					lease->peers[k].has_reported;
 		if (!has_reported)
 			return false;
 	}
@@ -565,17 +566,18 @@ lease_all_reported(
 }
 
 bool
-lease_direct_equal(const struct lease_words *a, const struct lease_words *b)
+lease_direct_equal(
+    const struct lease_direct_message *a, const struct lease_direct_message *b)
 {
 	bool equal = a->question.group == b->question.group &&
-		     a->question.life == b->question.life &&
+		     a->question.epoch == b->question.epoch &&
 		     a->question.number == b->question.number &&
 		     a->question.lease_ms == b->question.lease_ms &&
 		     a->nreplies == b->nreplies;
 
 	for (unsigned i = 0; equal && i < a->nreplies; i++)
 		equal = a->replies[i].node == b->replies[i].node &&
-			a->replies[i].life == b->replies[i].life &&
+			a->replies[i].epoch == b->replies[i].epoch &&
 			a->replies[i].number == b->replies[i].number;
 	return equal;
 }
@@ -589,7 +591,7 @@ lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
 	    lease->number == lease->former ||
 	    moment_between_ms(lease->renewed, now) < LEASE_LATE_MS)
 		return false;
-	*ret_question = (struct lease_question){ group, lease->life,
+	*ret_question = (struct lease_question){ group, lease->epoch,
 		lease->number, lease->asked_ms };
 	return true;
 }
@@ -597,13 +599,13 @@ lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
 /* Sets the wait for the requester's lease, unless the same beat was already
  * received through corosync. */
 bool
-lease_direct_hear(struct lease *lease, uint64_t group, uint32_t asker,
+lease_direct_on_request(struct lease *lease, uint64_t group, uint32_t asker,
     const struct lease_question *question, struct moment now)
 {
 	struct lease_peer *peer = lease_find_peer(lease, asker);
 
 	if (peer == NULL || asker == 0 || asker == lease->self ||
-	    question->group != group || question->life != peer->life)
+	    question->group != group || question->epoch != peer->epoch)
 		return false;
 	if (question->number > peer->number) {
 		lease_promise(
@@ -639,7 +641,7 @@ lease_direct_count(struct lease *lease, uint32_t sender,
 	uint64_t oldest = lease_oldest(lease);
 
 	if (peer == NULL || sender == 0 || sender == lease->self ||
-	    reply->node != lease->self || reply->life != lease->life ||
+	    reply->node != lease->self || reply->epoch != lease->epoch ||
 	    reply->number > lease->number || reply->number <= peer->direct)
 		return;
 	peer->direct = reply->number;

@@ -50,13 +50,13 @@ struct lease_echo {
 	uint32_t node;
 	/* The newest beat received from the node. number 0: not an echo, but a
 	 * wait that the sender remembers. */
-	uint64_t life, number;
+	uint64_t epoch, number;
 	uint32_t left_ms; /* until the node's lease has certainly expired */
 };
 
 /* The message that each keeper sends. */
 struct lease_beat {
-	uint64_t life;     /* a random number for each start of the sender */
+	uint64_t epoch;    /* a random number for each start of the sender */
 	uint64_t number;   /* to be acknowledged; 0: no lease requested */
 	uint32_t lease_ms; /* the sender's T_wait, less a second */
 	/* The sender was started recently and does not know which beats it has
@@ -70,13 +70,13 @@ struct lease_beat {
 };
 
 struct lease_peer {
-	uint32_t node;         /* 0: unused entry */
-	uint64_t echoed;       /* our newest beat that it acknowledged */
-	uint64_t direct;       /* the same by direct messages */
-	uint64_t life, number; /* its newest beat */
-	uint32_t lease_ms;     /* from its newest beat */
-	bool is_due;           /* that beat was not acknowledged yet */
-	bool has_told;         /* it has reported its waits in this group */
+	uint32_t node;          /* 0: unused entry */
+	uint64_t echoed;        /* our newest beat that it acknowledged */
+	uint64_t direct;        /* the same by direct messages */
+	uint64_t epoch, number; /* its newest beat */
+	uint32_t lease_ms;      /* from its newest beat */
+	bool is_due;            /* that beat was not acknowledged yet */
+	bool has_reported;      /* it has reported its waits in this group */
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
 	struct moment over; /* its lease has certainly expired from then on */
@@ -103,7 +103,7 @@ struct lease_handover {
 
 struct lease {
 	uint32_t self;
-	uint64_t life;
+	uint64_t epoch;
 	struct lease_times times; /* zeros: not connected to corosync yet */
 	struct moment started;
 	struct lease_handover inherited;
@@ -126,7 +126,7 @@ struct lease {
 	struct moment renewed; /* sending time of the last acknowledged beat */
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
-	bool is_news; /* the group has changed: report all waits */
+	bool must_report; /* the group has changed: report all waits */
 	struct lease_peer peers[LEASE_NODES_MAX];
 	struct lease_pair pair;
 };
@@ -223,24 +223,24 @@ void lease_return(struct lease *lease);
 
 struct lease_question {
 	uint64_t group; /* identifies the ring */
-	uint64_t life, number;
+	uint64_t epoch, number;
 	uint32_t lease_ms;
 };
 
 struct lease_reply {
 	uint32_t node; /* the node that sent the request */
-	uint64_t life, number;
+	uint64_t epoch, number;
 };
 
 /* The direct message to each node. number 0: no request. */
-struct lease_words {
+struct lease_direct_message {
 	struct lease_question question;
 	unsigned nreplies;
 	struct lease_reply replies[LEASE_NODES_MAX];
 };
 
 bool lease_direct_equal(
-    const struct lease_words *a, const struct lease_words *b);
+    const struct lease_direct_message *a, const struct lease_direct_message *b);
 
 /* Returns false while corosync delivers beats. */
 bool lease_direct_ask(const struct lease *lease, uint64_t group,
@@ -248,8 +248,8 @@ bool lease_direct_ask(const struct lease *lease, uint64_t group,
 
 /* Returns true if the request must be acknowledged. The wait for that lease is
  * then set. */
-bool lease_direct_hear(struct lease *lease, uint64_t group, uint32_t asker,
-    const struct lease_question *question, struct moment now);
+bool lease_direct_on_request(struct lease *lease, uint64_t group,
+    uint32_t asker, const struct lease_question *question, struct moment now);
 
 /* A node has acknowledged one of this node's beats. */
 void lease_direct_count(struct lease *lease, uint32_t sender,

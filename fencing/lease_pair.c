@@ -24,7 +24,7 @@ lease_pair_offer(struct lease *lease)
 	int64_t offered_ms =
 	    pair->has_device && pair->has_peer ? lease->times.pair_ms : 0;
 
-	lease->is_news |= offered_ms != pair->offered_ms;
+	lease->must_report |= offered_ms != pair->offered_ms;
 	pair->offered_ms = offered_ms;
 	if (!takes_part(lease))
 		pair->peer_ms = 0;
@@ -91,7 +91,7 @@ lease_pair_on_evidence(struct lease *lease,
 	struct lease_pair *pair = &lease->pair;
 
 	lease_pair_extend(pair->limit_ms, evidence, now, &pair->covered);
-	lease->is_news |= pair->has_device != (evidence->at.ms != 0);
+	lease->must_report |= pair->has_device != (evidence->at.ms != 0);
 	pair->has_device = evidence->at.ms != 0;
 	lease_pair_offer(lease);
 	if (!lease_pair_is_over(lease, evidence))
@@ -118,7 +118,7 @@ lease_pair_put(const struct lease *lease, struct lease_beat *beat)
 {
 	if (takes_part(lease) && beat->nechoes < LEASE_ECHOES_MAX)
 		beat->echoes[beat->nechoes++] = (struct lease_echo){
-			.life = (uint64_t)lease->pair.offered_ms,
+			.epoch = (uint64_t)lease->pair.offered_ms,
 			.number = (uint64_t)lease->pair.peer_ms,
 		};
 }
@@ -134,12 +134,13 @@ lease_pair_on_beat(struct lease *lease, struct lease_peer *peer,
 	for (unsigned i = 0; i < beat->nechoes; i++)
 		if (beat->echoes[i].node == 0) {
 			pair->has_peer = true;
-			announced_ms = (uint32_t)beat->echoes[i].life;
+			announced_ms = (uint32_t)beat->echoes[i].epoch;
 			repeated_ms = (uint32_t)beat->echoes[i].number;
 		}
 	/* Its watchdog may have been fed under the former limit until now. */
 	lease_pair_promise(lease, peer, now);
-	lease->is_news |= takes_part(lease) && announced_ms != pair->peer_ms;
+	lease->must_report |=
+	    takes_part(lease) && announced_ms != pair->peer_ms;
 	peer->lease_ms = beat->lease_ms;
 	pair->peer_ms = announced_ms;
 	lease_pair_promise(lease, peer, now);

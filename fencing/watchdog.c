@@ -17,7 +17,7 @@
 #define FOOD        "\n"
 
 void
-watchdog_take_options(unsigned options, struct watchdog_traits *traits)
+watchdog_parse_options(unsigned options, struct watchdog_traits *traits)
 {
 	traits->lacks_magic_close = (options & WDIOF_MAGICCLOSE) == 0;
 	traits->is_alarm_only = (options & WDIOF_ALARMONLY) != 0;
@@ -39,7 +39,7 @@ read_properties(struct watchdog *watchdog, struct why *why)
 		return false;
 	}
 	watchdog->traits.timeout_s = (unsigned)timeout_s;
-	watchdog_take_options(info.options, &watchdog->traits);
+	watchdog_parse_options(info.options, &watchdog->traits);
 	snprintf(watchdog->traits.identity, sizeof(watchdog->traits.identity),
 	    "%.32s", (const char *)info.identity);
 	return true;

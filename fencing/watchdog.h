@@ -25,7 +25,7 @@ struct watchdog {
 };
 
 /* Notes what a driver's options (WDIOF_*) say about its device. */
-void watchdog_take_options(unsigned options, struct watchdog_traits *traits);
+void watchdog_parse_options(unsigned options, struct watchdog_traits *traits);
 
 /* Leaves the timeout as it is. Returns false with the reason if the device does
  * not exist, is in use, or is not a watchdog. */

@@ -193,7 +193,7 @@ read_class(const char *root, int number, struct watchdog_traits *device)
 		sizeof(device->identity)))
 		infer_identity(root, directory, device);
 	if (read_text(directory, "options", options, sizeof(options)))
-		watchdog_take_options(
+		watchdog_parse_options(
 		    (unsigned)strtoul(options, NULL, 0), device);
 	device->least_s = read_number(directory, "min_timeout");
 	device->is_nowayout = read_number(directory, "nowayout") != 0;

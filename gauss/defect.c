@@ -159,5 +159,5 @@ defect_file_write(
 	defect_file_read(directory, resource, &before);
 	if (memcmp(&before, file, sizeof(before)) == 0)
 		return 0;
-	return reserved_file_write(directory, name, file, sizeof(*file));
+	return own_file_replace(directory, name, file, sizeof(*file));
 }

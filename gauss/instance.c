@@ -32,7 +32,7 @@ static const struct {
 #define NOTHERS (sizeof(others) / sizeof(others[0]))
 
 bool
-storage_kind_is_supported(const struct instance *instance, struct why *why)
+instance_storage_is_supported(const struct instance *instance, struct why *why)
 {
 	struct conf_setting settings[NOTHERS];
 
@@ -42,7 +42,7 @@ storage_kind_is_supported(const struct instance *instance, struct why *why)
 		instance, "postgresql.conf", settings, NOTHERS, NULL))
 		return true;
 	for (size_t i = 0; i < NOTHERS; i++) {
-		if (!setting_value_is_on(settings[i].value))
+		if (!conf_value_is_on(settings[i].value))
 			continue;
 		why_set(why,
 		    "%s = %.16s in %s/postgresql.conf: a database on %s is not "
@@ -93,12 +93,12 @@ resolve_datadir(const char *datadir, const struct account *user,
 
 	instance->uid = user->uid;
 	instance->gid = user->gid;
-	if (user->uid != 0 && !owner_euid_take(instance, &saved_ids))
+	if (user->uid != 0 && !owner_euid_switch(instance, &saved_ids))
 		return false;
 	is_found = trusted_path_find(datadir, instance->datadir, ret_st);
 	error = errno;
 	if (user->uid != 0)
-		owner_euid_drop(&saved_ids);
+		owner_euid_restore(&saved_ids);
 	errno = error;
 	return is_found;
 }
@@ -275,13 +275,14 @@ static enum ocf_status
 inspect_datadir(
     const struct location *location, struct instance *instance, struct why *why)
 {
-	struct installation_look check;
+	struct installation_check check;
 	enum ocf_status status, programs = OCF_SUCCESS;
 
 	if (!location->has_programs)
 		installation_begin(instance, &check);
 	status = read_settings(instance, location->port, why);
-	if (status == OCF_SUCCESS && !storage_kind_is_supported(instance, why))
+	if (status == OCF_SUCCESS &&
+	    !instance_storage_is_supported(instance, why))
 		status = OCF_ERR_INSTALLED;
 	if (!location->has_programs)
 		programs = installation_end(instance, &check, why);
@@ -329,7 +330,7 @@ instance_follow_server(struct instance *instance)
 {
 	struct pid_file file;
 
-	if (!pid_file_read(instance, &file) ||
+	if (!server_pid_file_read(instance, &file) ||
 	    !process_is_of(instance, file.pid))
 		return false;
 	if (file.port != 0)
@@ -380,7 +381,7 @@ open_running(const struct location *location, struct instance *ret_instance)
 	if (realpath(location->datadir, instance.datadir) == NULL)
 		snprintf(instance.datadir, sizeof(instance.datadir), "%s",
 		    location->datadir);
-	if (!occupant_find(instance.datadir, location->uid, &occupant) ||
+	if (!proc_find_occupant(instance.datadir, location->uid, &occupant) ||
 	    !name_occupant(&occupant, &instance) ||
 	    (location->uid == 0 && !trusted_path_leads_to(location->datadir,
 				       instance.datadir, instance.uid)))
@@ -471,12 +472,12 @@ instance_close_directory(const struct instance *instance)
 	struct stat st;
 	bool is_closed;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return false;
 	is_closed = stat(instance->datadir, &st) == 0 &&
 		    (st.st_mode & (S_IRWXG | S_IRWXO)) != 0 &&
 		    chmod(instance->datadir, S_IRWXU) == 0;
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return is_closed;
 }
 
@@ -517,13 +518,13 @@ bool
 instance_remove_signal_files(const struct instance *instance, struct why *why)
 {
 	struct owner_euid saved_ids;
-	bool is_removed = owner_euid_take(instance, &saved_ids);
+	bool is_removed = owner_euid_switch(instance, &saved_ids);
 	int error;
 
 	if (is_removed) {
 		is_removed = remove_signal_files(instance->datadir);
 		error = errno;
-		owner_euid_drop(&saved_ids);
+		owner_euid_restore(&saved_ids);
 		errno = error;
 	}
 	if (!is_removed)

@@ -20,8 +20,8 @@ struct instance;
 struct why;
 
 /*
- * storage_kind_is_supported() checks that a database replicates its WAL from a
- * primary to standbys.
+ * instance_storage_is_supported() checks that a database replicates its WAL
+ * from a primary to standbys.
  *
  * openGauss has two other modes, in which it elects its primary itself: Paxos
  * (enable_dcf), and shared storage (ss_enable_dms, ss_enable_dss). gs_ctl
@@ -30,7 +30,7 @@ struct why;
  * Reads postgresql.conf. Returns false if it enables another mode, and names
  * the setting in *why. Returns true if the file cannot be read.
  */
-bool storage_kind_is_supported(
+bool instance_storage_is_supported(
     const struct instance *instance, struct why *why);
 
 #define OWNER_MAX ACCOUNT_NAME_MAX

@@ -37,7 +37,7 @@ static struct {
 } roots;
 
 void
-owner_euid_drop(const struct owner_euid *saved_ids)
+owner_euid_restore(const struct owner_euid *saved_ids)
 {
 	if (geteuid() == saved_ids->former_uid &&
 	    getegid() == saved_ids->former_gid)
@@ -49,7 +49,7 @@ owner_euid_drop(const struct owner_euid *saved_ids)
 }
 
 bool
-owner_euid_take(
+owner_euid_switch(
     const struct instance *instance, struct owner_euid *ret_saved_ids)
 {
 	const struct account_groups *groups;
@@ -106,10 +106,10 @@ owner_file_read(
 	struct owner_euid saved_ids;
 	ssize_t n;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	n = small_file_read(directory_of(instance, name), name, buf, size);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return n;
 }
 
@@ -120,10 +120,10 @@ owner_file_write(const struct instance *instance, const char *name,
 	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	error = small_file_write(instance->datadir, name, bytes, size);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 
@@ -133,10 +133,10 @@ owner_file_remove(const struct instance *instance, const char *name)
 	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	error = small_file_remove(instance->datadir, name);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error == -ENOENT ? 0 : error;
 }
 
@@ -151,11 +151,11 @@ owner_file_stat(
 	if (snprintf(path, sizeof(path), "%s/%s", directory_of(instance, name),
 		name) >= (int)sizeof(path))
 		return -ENAMETOOLONG;
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	if (stat(path, ret_stat) != 0)
 		error = -errno;
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 

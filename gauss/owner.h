@@ -21,7 +21,7 @@ struct stat;
 const struct account_groups *owner_groups(const struct instance *instance);
 
 /*
- * owner_euid_take() temporarily switches to the effective user of the data
+ * owner_euid_switch() temporarily switches to the effective user of the data
  * directory's owner.
  *
  * The owner could replace any of its files and directories by a symbolic link,
@@ -41,11 +41,11 @@ struct owner_euid {
 
 /* Does nothing if the caller is not root. Returns false, sets errno and changes
  * nothing if the owner is root, or on failure. */
-bool owner_euid_take(
+bool owner_euid_switch(
     const struct instance *instance, struct owner_euid *ret_saved_ids);
 
 /* Aborts if the caller's rights cannot be restored. */
-void owner_euid_drop(const struct owner_euid *saved_ids);
+void owner_euid_restore(const struct owner_euid *saved_ids);
 
 /*
  * owner_find() finds the owner of a data directory before its instance is
@@ -61,9 +61,9 @@ bool owner_find(const char *datadir, struct instance *ret_instance);
  * permissions.
  *
  * All files in a data directory, and other files that the owner configures, are
- * accessed through these functions, or between owner_euid_take() and
- * owner_euid_drop(). Names are relative to the data directory; reading and stat
- * also accept absolute paths. Return values are those of small_file.h.
+ * accessed through these functions, or between owner_euid_switch() and
+ * owner_euid_restore(). Names are relative to the data directory; reading and
+ * stat also accept absolute paths. Return values are those of small_file.h.
  */
 
 ssize_t owner_file_read(

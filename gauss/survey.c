@@ -51,7 +51,7 @@ copy_column(char *to, size_t size, const char *from)
 }
 
 bool
-running_settings_take(
+survey_settings_add_row(
     struct running_settings *settings, const char *const columns[])
 {
 	struct running_setting *next = &settings->settings[settings->n];
@@ -80,7 +80,7 @@ find_setting(struct running_settings *settings, const char *name)
 }
 
 const struct running_setting *
-running_settings_find(const struct running_settings *settings, const char *name)
+survey_settings_find(const struct running_settings *settings, const char *name)
 {
 	return find_setting((struct running_settings *)settings, name);
 }
@@ -88,7 +88,7 @@ running_settings_find(const struct running_settings *settings, const char *name)
 /* Goes through all lines, because the last assignment of a name takes
  * effect. */
 void
-running_settings_compare(struct running_settings *settings, char *text)
+survey_settings_compare(struct running_settings *settings, char *text)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	char *rest;
@@ -105,12 +105,12 @@ running_settings_compare(struct running_settings *settings, char *text)
 		snprintf(
 		    setting->written, sizeof(setting->written), "%.63s", value);
 		setting->change =
-		    setting_value_compare(value, setting->value, setting->unit);
+		    conf_value_compare(value, setting->value, setting->unit);
 	}
 }
 
 void
-running_settings_pending(
+survey_settings_pending(
     const struct running_settings *settings, char *ret_names, size_t size)
 {
 	size_t used = 0;
@@ -131,7 +131,7 @@ running_settings_pending(
 static bool
 parse_setting_row(void *context, const char *const columns[])
 {
-	return running_settings_take(context, columns);
+	return survey_settings_add_row(context, columns);
 }
 
 static bool
@@ -151,7 +151,7 @@ observe_replay(struct session *session, const struct server_state *state,
 {
 	if (state->role == ROLE_PRIMARY)
 		return true;
-	survey->is_replay_paused = replay_pause_observe(session, deadline);
+	survey->is_replay_paused = recovery_is_paused(session, deadline);
 	if (state->replayed_all)
 		return true;
 	return session_ask(session, deadline,
@@ -164,7 +164,7 @@ static const char *
 value_of(const struct running_settings *settings, const char *name)
 {
 	const struct running_setting *found =
-	    running_settings_find(settings, name);
+	    survey_settings_find(settings, name);
 
 	return found == NULL ? "" : found->value;
 }
@@ -180,7 +180,7 @@ lowers_locks(const struct instance *instance,
     struct moment deadline)
 {
 	const struct running_setting *locks =
-	    running_settings_find(settings, "max_locks_per_transaction");
+	    survey_settings_find(settings, "max_locks_per_transaction");
 	struct control control;
 	char primarys[16];
 	struct why why;
@@ -192,7 +192,7 @@ lowers_locks(const struct instance *instance,
 	    control.locks == 0)
 		return true;
 	snprintf(primarys, sizeof(primarys), "%u", control.locks);
-	return setting_value_compare(locks->written, primarys, locks->unit) ==
+	return conf_value_compare(locks->written, primarys, locks->unit) ==
 	       SETTING_IS_LOWERED;
 }
 
@@ -205,23 +205,23 @@ note_settings(const struct instance *instance,
 	if (owner_file_read(instance, "postgresql.conf", text, sizeof(text)) >=
 	    0) {
 		survey->has_write_stop = write_stop_is_marked(text);
-		survey->conf_mark = likeness_mark_of_conf(text);
-		running_settings_compare(settings, text);
+		survey->conf_mark = fingerprint_hash_conf(text);
+		survey_settings_compare(settings, text);
 	}
-	running_settings_pending(
+	survey_settings_pending(
 	    settings, survey->pending, sizeof(survey->pending));
 	survey->delay_ms = (uint32_t)strtoul(
 	    value_of(settings, "recovery_min_apply_delay"), NULL, 10);
 	survey->is_read_only =
 	    strcmp(value_of(settings, "default_transaction_read_only"), "on") ==
 	    0;
-	for (unsigned i = 0; i < LIKENESS_SETTINGS; i++) {
+	for (unsigned i = 0; i < FINGERPRINT_SETTINGS; i++) {
 		const struct running_setting *found =
-		    running_settings_find(settings, likeness_setting(i));
+		    survey_settings_find(settings, fingerprint_setting(i));
 
 		if (found != NULL)
-			survey->likeness.settings[i] =
-			    likeness_mark(found->value);
+			survey->fingerprint.settings[i] =
+			    fingerprint_hash(found->value);
 	}
 }
 
@@ -260,14 +260,14 @@ observe_peers(const struct instance *instance, struct survey *survey)
 			    sizeof(survey->peers) - n, "%s%s", n > 0 ? " " : "",
 			    peers[i].host);
 	}
-	survey->likeness.hba = likeness_look_at_hba(instance, peers, npeers);
+	survey->fingerprint.hba = fingerprint_read_hba(instance, peers, npeers);
 }
 
 static void
 observe_wal(const struct instance *instance,
     const struct running_settings *settings, struct survey *survey)
 {
-	wal_kept_observe(instance, &survey->wal);
+	wal_usage_observe(instance, &survey->wal);
 	survey->wal.limit_kb = (uint32_t)strtoul(
 	    value_of(settings, "max_size_for_xlog_prune"), NULL, 10);
 	survey->slots.are_logged =
@@ -338,12 +338,12 @@ survey_make(const struct instance *instance, struct session *session,
 	observe_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
 	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
-	disk_usage_observe(instance, deadline, &usage);
+	volumes_observe_usage(instance, deadline, &usage);
 	ret_survey->used_percent = usage.percent;
-	ret_survey->likeness.free_mb = usage.free_mb;
+	ret_survey->fingerprint.free_mb = usage.free_mb;
 	strcpy(ret_fullest, usage.mount);
 	if (process_find(instance, &pid) == PROCESS_RUNNING)
-		likeness_look(pid, &ret_survey->likeness);
+		fingerprint_observe(pid, &ret_survey->fingerprint);
 	ret_survey->is_made = true;
 	return true;
 }

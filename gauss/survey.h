@@ -46,20 +46,20 @@ struct running_settings {
 
 /* Adds one row of the query's result; returns false for an invalid row. Skips a
  * setting that does not fit. */
-bool running_settings_take(
+bool survey_settings_add_row(
     struct running_settings *settings, const char *const columns[]);
 
 /* Returns NULL if there is no such setting. */
-const struct running_setting *running_settings_find(
+const struct running_setting *survey_settings_find(
     const struct running_settings *settings, const char *name);
 
 /* Records which of the settings that need a restart differ in text, which is
  * postgresql.conf. Modifies text. */
-void running_settings_compare(struct running_settings *settings, char *text);
+void survey_settings_compare(struct running_settings *settings, char *text);
 
 /* Lists the settings that need a restart, separated by commas; "" if there are
  * none. */
-void running_settings_pending(
+void survey_settings_pending(
     const struct running_settings *settings, char *ret_names, size_t size);
 
 #define SURVEY_PENDING_MAX 96
@@ -83,10 +83,10 @@ struct survey {
 	 * restart: "max_connections, shared_buffers". */
 	char pending[SURVEY_PENDING_MAX];
 	char peers[SURVEY_PEERS_MAX]; /* remote hosts of replconninfo1..8 */
-	struct likeness likeness;
+	struct fingerprint fingerprint;
 	bool is_replay_paused;      /* see recovery_end.h */
 	struct wal_archive archive; /* of a primary with archive_mode=on */
-	struct wal_kept wal;
+	struct wal_usage wal;
 	struct slots slots;
 	/* Not in reports: of the first replconninfo, of any of them, and of the
 	 * running server. */
@@ -98,7 +98,7 @@ struct survey {
 	unsigned other_local_port;
 	bool has_write_stop; /* write_stop.h; not in reports */
 	bool has_kept_copy;  /* kept_copy.h */
-	/* likeness_mark_of_conf(); it fills the padding of earlier releases. */
+	/* fingerprint_hash_conf(); it fills the padding of earlier releases. */
 	uint16_t conf_mark;
 };
 

@@ -238,7 +238,7 @@ upgrade_store_switch(const struct instance *instance,
 		    "the parameter upgrade is invalid, so it is unknown which programs to start: restore its value");
 		return false;
 	}
-	if (!owner_euid_take(instance, &saved_ids)) {
+	if (!owner_euid_switch(instance, &saved_ids)) {
 		why_set(why, "cannot become the database's owner: %s",
 		    strerror(errno));
 		return false;
@@ -246,7 +246,7 @@ upgrade_store_switch(const struct instance *instance,
 	if (upgrade_store_number(instance, UPGRADE_STORE) == state.to)
 		error = switch_parts(instance, to_new);
 	installed = upgrade_store_number(instance, ".");
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	if (error != 0) {
 		why_set(why,
 		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
@@ -272,12 +272,12 @@ note_new_formats(const struct instance *instance)
 	struct owner_euid saved_ids;
 	char path[PATH_MAX];
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return;
 	(void)small_file_write(
 	    upgrade_store_path(instance, UPGRADE_STORE, path), NEW_FORMATS,
 	    "\n", 1);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 }
 
 bool

@@ -74,7 +74,7 @@ static const struct database_callbacks callbacks = {
 	.send = connection_send,
 	.write = write_file,
 	.leave = leave_group,
-	.news = pacemaker_messages_send,
+	.publish = pacemaker_messages_send,
 	.is_leased = node_lease_is_held,
 	.lease = node_lease_lease,
 	.watchdog_state = node_watchdog_state,
@@ -96,7 +96,7 @@ on_group(void *context, const struct partition_group *group)
 	qdevice_state_on_group(&qdevice_state, connection_members(), now);
 	fence_on_group(connection_nodeid(), group);
 	fencing_history_on_group(connection_nodeid(), group);
-	stonith_history_on_group(connection_nodeid(), group, now);
+	fencing_poll_on_group(connection_nodeid(), group, now);
 	node_lease_on_group(connection_nodeid(), group, now);
 	databases_on_group(connection_nodeid(), group, now);
 }
@@ -132,7 +132,7 @@ expect_votes(void)
 }
 
 static void
-send_liveness(enum silent_keeper_word kind, uint32_t node)
+send_liveness(enum silent_keeper_notice kind, uint32_t node)
 {
 	unsigned char buf[128];
 	size_t n = silent_keeper_put(buf, sizeof(buf), kind, node);
@@ -164,18 +164,18 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 	qdevice_state_on_message(&qdevice_state, sender, &view, now);
 	/* A keeper that sends a message is no longer excluded. */
 	connection_exclude(sender, false);
-	silent_keeper_heard(&silent_keeper, sender, now);
+	silent_keeper_on_message(&silent_keeper, sender, now);
 	if (node_lease_on_packet(sender, packet, now) ||
 	    fence_on_packet(sender, packet, now) ||
 	    address_conflict_on_packet(sender, packet, now) ||
-	    part_sender_on_packet(sender, packet) ||
+	    remote_part_on_packet(sender, packet) ||
 	    remote_runner_on_packet(sender, packet) ||
 	    fencing_history_on_packet(packet))
 		return;
 	switch (silent_keeper_get(packet, &node)) {
 	case SILENT_KEEPER_NONE:
 		if (!databases_on_packet(sender, packet, now))
-			bad_packet_log_about(sender, WIRE_GARBAGE, 0, now);
+			corosync_log_bad_packet(sender, WIRE_GARBAGE, 0, now);
 		break;
 	case SILENT_KEEPER_MUTE:
 		exclude_silent_keeper(node);
@@ -183,7 +183,7 @@ on_packet(uint32_t sender, const struct wire_packet *packet, struct moment now)
 	case SILENT_KEEPER_HERE:
 		break;
 	case SILENT_KEEPER_NONSENSE:
-		bad_packet_log_about(sender, WIRE_GARBAGE, 0, now);
+		corosync_log_bad_packet(sender, WIRE_GARBAGE, 0, now);
 		break;
 	}
 }
@@ -213,7 +213,7 @@ on_message(void *context, uint32_t sender, const void *bytes, size_t nbytes)
 
 	(void)context;
 	stalls_on_message(now);
-	bad_packet_log_about(sender, fault, packet.version, now);
+	corosync_log_bad_packet(sender, fault, packet.version, now);
 	switch (fault) {
 	case WIRE_GOOD:
 		on_packet(sender, &packet, now);
@@ -241,7 +241,7 @@ check_silent_keepers(struct moment now)
 	 * normal. */
 	if (mute == 0 || databases_at(0) == NULL)
 		return;
-	silent_keeper_heard(&silent_keeper, mute, now);
+	silent_keeper_on_message(&silent_keeper, mute, now);
 	send_liveness(SILENT_KEEPER_MUTE, mute);
 }
 
@@ -257,7 +257,7 @@ on_left_out(void)
 {
 	if (links_are_left_out())
 		leave_group("the cluster goes on without this node");
-	else if (readmission_forget(directory))
+	else if (databases_remove_records(directory))
 		loop_end();
 	if (links_are_outserved())
 		node_lease_end("the cluster serves without this node");
@@ -290,35 +290,36 @@ static const struct connection_listener listener = {
 };
 
 void
-daemon_stand(const struct request *request, struct qdevice *ret_status)
+daemon_on_vote(const struct request *request, struct qdevice *ret_status)
 {
 	struct moment now = moment_now();
 	struct view_summary view;
 
 	if (qdevice_state_on_vote(&qdevice_state, &request->vote, now))
-		connection_review();
+		connection_update_verdict();
 	node_lease_on_evidence(&request->evidence, now);
 	qdevice_state_on_lease(&qdevice_state, node_lease_lease());
-	foreign_answer_note(request->cause, now);
+	qdevice_state_note_foreign(request->cause, now);
 	databases_view(&view);
-	qdevice_state_tell(
+	qdevice_state_fill_status(
 	    &qdevice_state, connection_nodeid(), &view, now, ret_status);
 	qdevice_state_apply_limits(&qdevice_state, node_lease_lease(),
 	    &request->evidence, now, ret_status);
-	fencing_history_tell_device(ret_status);
-	off_confirmation_tell(&qdevice_state, ret_status);
+	fencing_history_mark_fenced(ret_status);
+	qdevice_state_add_confirmed(&qdevice_state, ret_status);
 }
 
 void
-daemon_testify(const struct request *request, struct answer *ret_answer)
+daemon_confirm_off(const struct request *request, struct answer *ret_answer)
 {
-	if (!off_confirmation_ask(request, connection_node_of(request->node),
-		&qdevice_state, moment_now(), ret_answer))
+	if (!qdevice_state_confirm_off(request,
+		connection_node_of(request->node), &qdevice_state, moment_now(),
+		ret_answer))
 		return;
 	log_warning("an administrator says that %s is off, and was off before "
 		    "it could go on alone (%s)",
 	    request->node, request->cause);
-	fencing_history_tell(request->node,
+	fencing_history_add(request->node,
 	    connection_name_of(connection_nodeid()), "administrator",
 	    request->cause);
 }
@@ -329,7 +330,7 @@ static void
 store_worker_ready(void *context)
 {
 	struct store_worker_answer answer;
-	enum worker_heard received;
+	enum worker_result received;
 
 	(void)context;
 	while ((received = store_worker_receive(&store_worker, &answer)) ==
@@ -362,22 +363,22 @@ handle_tick(void *context)
 
 	(void)context;
 	stalls_on_tick(tick_ms, databases_at(0) != NULL, now, time(NULL));
-	unregister_review(now);
+	databases_unregister_revoked(now);
 	databases_tick(now);
-	node_lease_review(now);
-	fence_review(now);
-	maintenance_review(now);
+	node_lease_tick(now);
+	fence_tick(now);
+	maintenance_tick(now);
 	check_silent_keepers(now);
 	expect_votes();
-	pacemaker_watch_review(now);
-	removed_nodes_review(now);
-	stonith_history_review(qdevice_state_is_holding(&qdevice_state, now),
+	pacemaker_watch_tick(now);
+	removed_nodes_tick(now);
+	fencing_poll_tick(qdevice_state_is_holding(&qdevice_state, now),
 	    databases_are_promoting(), now);
-	links_review();
-	access_filter_review(now);
-	firewalld_nodes_review(now);
-	peer_entries_review(now);
-	virtual_ips_review(now);
+	links_tick();
+	access_filter_tick(now);
+	firewalld_nodes_tick(now);
+	peer_entries_tick(now);
+	virtual_ips_tick(now);
 	pacemaker_messages_send();
 	notify_tolerate((int64_t)connection_tolerance_s() * 1000);
 	notify_alive(now);
@@ -386,12 +387,12 @@ handle_tick(void *context)
 
 static const struct links_callbacks links_callbacks = {
 	.changed = on_left_out,
-	.heard = node_lease_on_direct,
+	.received = node_lease_on_direct,
 };
 
 static const struct node_lease_callbacks node_lease_callbacks = {
 	.send = connection_send,
-	.say = links_send_lease,
+	.send_direct = links_send_lease,
 	.has_reached = links_have_reached,
 	.is_fenced = fence_is_target,
 };
@@ -461,7 +462,7 @@ daemon_stop(void)
 	node_watchdog_done(moment_now());
 	node_lease_done();
 	links_stop();
-	part_sender_stop();
+	remote_part_stop();
 	remote_runner_stop();
 	connection_stop();
 	databases_done();

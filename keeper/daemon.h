@@ -17,13 +17,14 @@ struct why;
  * cannot start. */
 bool daemon_start(const char *directory, struct why *why);
 
-/* Handles REQUEST_STANDING: takes the quorum device's vote, and replies with
+/* Handles REQUEST_VOTE_STATUS: takes the quorum device's vote, and replies with
  * the state of this node. */
-void daemon_stand(const struct request *request, struct qdevice *ret_status);
+void daemon_on_vote(const struct request *request, struct qdevice *ret_status);
 
 /* Handles REQUEST_OFF: an administrator confirms that a missing node is off, or
  * asks whether that is possible. */
-void daemon_testify(const struct request *request, struct answer *ret_answer);
+void daemon_confirm_off(
+    const struct request *request, struct answer *ret_answer);
 
 /* Returns false if the daemon had to end because of an error, so that a new
  * process must be started. */

@@ -45,9 +45,9 @@ enum database_requester {
 
 /* The low bits of a tag identify the file of the database. */
 #define DATABASE_TAGS          4u
-#define DATABASE_TAG_LEDGER    0u
+#define DATABASE_TAG_STATE     0u
 #define DATABASE_TAG_HISTORY   1u
-#define DATABASE_TAG_TOLD      2u
+#define DATABASE_TAG_EXPORTED  2u
 #define DATABASE_TAG_WATERMARK 3u
 
 struct database_callbacks {
@@ -61,7 +61,7 @@ struct database_callbacks {
 	void (*leave)(const char *reason);
 	/* Must be called when there may be new attributes for Pacemaker, so
 	 * that they are sent. */
-	void (*news)(void);
+	void (*publish)(void);
 	/* Returns true if this node holds the lease. */
 	bool (*is_leased)(struct moment now);
 	/* Returns what this node knows of all leases. */

@@ -42,14 +42,14 @@ write_stored_state(struct database *database, struct moment now)
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct view_effects effects;
 	char file[STORE_NAME_MAX];
-	size_t n = store_put_ledger(
+	size_t n = store_put_state(
 	    buf, sizeof(buf), database->name, &database->view.writing);
 
 	store_record_file(database->name, file);
 	database->manager->writing_since = now;
 	if (n > 0 && database->manager->nabandoned == 0 &&
 	    database->callbacks->write(
-		database->tag | DATABASE_TAG_LEDGER, file, buf, n))
+		database->tag | DATABASE_TAG_STATE, file, buf, n))
 		return;
 	if (database->manager->nabandoned == 0)
 		log_error("%s: the record cannot be given to the disk",
@@ -97,8 +97,9 @@ log_effect(const struct database *database, enum view_effect effect)
 static void
 queue_effect(struct database *database, enum view_effect effect)
 {
-	if (database->manager->ntold < DATABASE_MANAGER_TOLD_MAX)
-		database->manager->told[database->manager->ntold++] = effect;
+	if (database->manager->nqueued < DATABASE_MANAGER_QUEUED_MAX)
+		database->manager->queued[database->manager->nqueued++] =
+		    effect;
 	else
 		log_error("%s: too many effects at once", database->name);
 }
@@ -106,15 +107,15 @@ queue_effect(struct database *database, enum view_effect effect)
 static void
 notify_parts(struct database *database, struct moment now)
 {
-	if (database->manager->is_telling)
+	if (database->manager->is_dispatching)
 		return;
-	database->manager->is_telling = true;
-	for (unsigned i = 0; i < database->manager->ntold; i++) {
-		log_effect(database, database->manager->told[i]);
-		dispatch_effect(database, database->manager->told[i], now);
+	database->manager->is_dispatching = true;
+	for (unsigned i = 0; i < database->manager->nqueued; i++) {
+		log_effect(database, database->manager->queued[i]);
+		dispatch_effect(database, database->manager->queued[i], now);
 	}
-	database->manager->ntold = 0;
-	database->manager->is_telling = false;
+	database->manager->nqueued = 0;
+	database->manager->is_dispatching = false;
 }
 
 /* Carries out the effects of the view: writes, messages, and leaving the group.
@@ -266,7 +267,7 @@ database_manager_on_written(
 		own_data_on_written(database, ok, now);
 		return;
 	}
-	if (tag % DATABASE_TAGS == DATABASE_TAG_TOLD) {
+	if (tag % DATABASE_TAGS == DATABASE_TAG_EXPORTED) {
 		metadatabase_export_on_written(database, ok);
 		return;
 	}
@@ -340,7 +341,7 @@ track_primary(struct database *database, struct moment now)
 	    moment_between_ms(database->had_primary_at, now) < ORPHANED_MS;
 	if (!had || database->has_primary)
 		return;
-	observer_look_soon(database);
+	observer_poll_soon(database);
 	observer_tick(database, now);
 }
 
@@ -349,18 +350,18 @@ on_report(
     struct database *database, const struct report *report, struct moment now)
 {
 	const struct peer *peer = peers_get(&database->peers, report->node);
-	unsigned last_request = peer == NULL ? 0 : peer->report.survey_wish;
+	unsigned last_request = peer == NULL ? 0 : peer->report.survey_request;
 
 	if (!peers_post(&database->peers, report, now))
 		return;
 	loss_watch_on_report(database->loss_watch, report, now);
-	loss_limit_review(database, now);
-	if (report->node != database->self && report->survey_wish != 0 &&
-	    report->survey_wish != last_request)
-		survey_wish_carry_out(database);
-	promotion_run_review(database, now);
+	loss_limit_tick(database, now);
+	if (report->node != database->self && report->survey_request != 0 &&
+	    report->survey_request != last_request)
+		observer_survey_now(database);
+	promotion_run_tick(database, now);
 	if (report->node != database->self)
-		upstream_review(database, now);
+		upstream_tick(database, now);
 	track_primary(database, now);
 	database_manager_publish(database, now);
 }
@@ -374,7 +375,7 @@ on_call(struct database *database, uint32_t sender, unsigned kind,
 	if (kind == MESSAGE_CODE_OVER) {
 		upstream_on_over(database, sender, call);
 		promotion_run_on_over(database, sender, call, now);
-		upstream_review(database, now);
+		upstream_tick(database, now);
 		return;
 	}
 	number = upstream_on_call(database, sender, call, now);
@@ -390,7 +391,7 @@ on_promotion(struct database *database, const struct promotion_entry *entry,
 	struct promotion_entry oldest = database->history.entries[0];
 
 	if (history_add(&database->history, entry))
-		metadatabase_export_on_news(
+		metadatabase_export_on_event(
 		    database, is_full ? &oldest : NULL, now);
 	else if (!history_amend(&database->history, entry))
 		return;
@@ -447,7 +448,7 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 	else if (message_code_get_task(packet, &task))
 		standby_task_on_message(database, &task, now);
 	else if (message_code_get_peer(packet, &peer))
-		new_peer_on_message(database, &peer, now);
+		peer_readdress_on_message(database, &peer, now);
 	else if (settings_code_get(packet, &settings))
 		settings_exchange_on_message(database, sender, &settings, now);
 	else if (close_order_get(packet, &order))
@@ -467,7 +468,7 @@ send_report(struct database *database, struct moment now)
 	if (database->view.group.nnodes == 0)
 		return;
 	own_report_make(database, &report);
-	if (!own_report_is_news(&database->own, &report) &&
+	if (!own_report_has_changed(&database->own, &report) &&
 	    moment_between_ms(database->manager->reported_at, now) < REPORT_MS)
 		return;
 	report.counter++;
@@ -484,11 +485,11 @@ database_manager_publish(struct database *database, struct moment now)
 	static struct report own;
 
 	if (database->registration.node[0] != '\0') {
-		restart_in_place_review(database, now);
+		restart_in_place_tick(database, now);
 		own_report_make(database, &own);
-		node_attributes_review(database, &own, now);
+		node_attributes_tick(database, &own, now);
 	}
-	database->callbacks->news();
+	database->callbacks->publish();
 }
 
 /* Callbacks of the observer. */
@@ -500,7 +501,7 @@ on_death(struct database *database, struct moment now)
 	database_manager_publish(database, now);
 	syncrep_on_cut(database, now);
 	promotion_run_on_down(database, now);
-	upstream_review(database, now);
+	upstream_tick(database, now);
 	send_report(database, now);
 }
 
@@ -510,10 +511,10 @@ on_observation(struct database *database, struct moment now)
 {
 	if (database->observer.pid == 0 && database->observer.has_died)
 		database_manager_publish(database, now);
-	promotion_run_review(database, now);
-	syncrep_review(database, now);
-	upstream_review(database, now);
-	commit_watch_review(database, now);
+	promotion_run_tick(database, now);
+	syncrep_tick(database, now);
+	upstream_tick(database, now);
+	commit_watch_tick(database, now);
 	send_report(database, now);
 }
 
@@ -521,7 +522,7 @@ static void
 on_act(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
-	blocking_readers_on_answer(database, answer);
+	hot_standby_on_answer(database, answer);
 	if (answer->operation == DB_WORKER_REFUSE)
 		upstream_on_answer(database, answer, now);
 	else if (answer->operation == DB_WORKER_NAME)
@@ -562,35 +563,35 @@ void
 database_manager_tick(struct database *database, struct moment now)
 {
 	check_disk(database, now);
-	own_defect_review(database, now);
+	own_defect_tick(database, now);
 	observer_tick(database, now);
-	consistency_review(database, now);
-	region_link_review(database, now);
-	region_run_review(database, now);
-	loss_limit_review(database, now);
-	promotion_run_review(database, now);
-	syncrep_review(database, now);
-	upstream_review(database, now);
-	blocking_readers_review(database, now);
-	stalled_standby_review(database, now);
-	standby_task_review(database, now);
-	own_data_review(database, now);
-	read_only_review(database, now);
-	archive_handover_review(database, now);
-	wal_limit_review(database, now);
-	switchover_review(database, now);
-	drain_run_review(database, now);
-	incumbent_review(database, now);
-	double_primary_review(database, now);
-	electors_review(database, &database->manager->attendance,
+	hot_standby_consistency_tick(database, now);
+	region_link_tick(database, now);
+	region_run_tick(database, now);
+	loss_limit_tick(database, now);
+	promotion_run_tick(database, now);
+	syncrep_tick(database, now);
+	upstream_tick(database, now);
+	hot_standby_blockers_tick(database, now);
+	standby_task_stall_tick(database, now);
+	standby_task_tick(database, now);
+	own_data_tick(database, now);
+	read_only_tick(database, now);
+	archive_handover_tick(database, now);
+	wal_limit_tick(database, now);
+	switchover_tick(database, now);
+	drain_run_tick(database, now);
+	incumbent_tick(database, now);
+	double_primary_tick(database, now);
+	electors_tick(database, &database->manager->attendance,
 	    !database_manager_is_busy(database), now);
-	gateway_reach_review(database, now);
-	port_watch_review(database, now);
+	gateway_reach_tick(database, now);
+	port_watch_tick(database, now);
 	track_primary(database, now);
 	if (view_is_active(&database->view))
 		database->active_at = now;
 	write_history(database);
-	metadatabase_export_review(database, now);
+	metadatabase_export_tick(database, now);
 	database_report(database, now);
 	database_manager_publish(database, now);
 }
@@ -635,7 +636,7 @@ link_parts(struct database_manager *manager)
 void
 database_manager_init(struct database_manager *manager, const char *name,
     uint32_t tag, const struct database_callbacks *callbacks,
-    const struct ledger *found, const struct history *history)
+    const struct stored_state *found, const struct history *history)
 {
 	struct database *database = &manager->database;
 

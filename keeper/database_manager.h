@@ -39,7 +39,7 @@
 #include "keeper/replication/wal_limit.h"
 #include "lib/moment.h"
 
-#define DATABASE_MANAGER_TOLD_MAX 16
+#define DATABASE_MANAGER_QUEUED_MAX 16
 
 struct database_manager {
 	struct database database;
@@ -47,9 +47,9 @@ struct database_manager {
 	struct database_callbacks callbacks;
 	enum database_requester requester;
 	/* Effects of the view that were not passed to the parts yet. */
-	enum view_effect told[DATABASE_MANAGER_TOLD_MAX];
-	unsigned ntold;
-	bool is_telling;
+	enum view_effect queued[DATABASE_MANAGER_QUEUED_MAX];
+	unsigned nqueued;
+	bool is_dispatching;
 	struct attendance attendance;
 	struct moment writing_since;
 	unsigned nabandoned; /* writes of the record that took too long */
@@ -91,7 +91,7 @@ struct database_manager {
 /* found is the stored record, or NULL if there is none. */
 void database_manager_init(struct database_manager *manager, const char *name,
     uint32_t tag, const struct database_callbacks *callbacks,
-    const struct ledger *found, const struct history *history);
+    const struct stored_state *found, const struct history *history);
 void database_manager_done(struct database *database);
 
 void database_manager_on_group(struct database *database, uint32_t self,

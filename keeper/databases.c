@@ -26,8 +26,8 @@ static struct {
 } all;
 
 static struct database *
-add_database(
-    const char *name, const struct ledger *found, const struct history *history)
+add_database(const char *name, const struct stored_state *found,
+    const struct history *history)
 {
 	struct database *database;
 
@@ -61,12 +61,12 @@ load_watermark(
 static void
 load_database(const char *directory, const char *name)
 {
-	static struct ledger stored;
+	static struct stored_state stored;
 	static struct history history;
 	struct database *database;
 	struct why why;
 	enum store_found found =
-	    store_read_ledger(directory, name, &stored, &why);
+	    store_read_state(directory, name, &stored, &why);
 
 	if (found == STORE_BROKEN)
 		log_error(
@@ -279,9 +279,9 @@ databases_tick(struct moment now)
 		all.managers[i].database.peers.tolerance_s =
 		    connection_tolerance_s();
 		database_manager_tick(&all.managers[i].database, now);
-		monitor_watch_review(&all.managers[i].database, now);
-		probe_record_review(&all.managers[i].database, now);
-		start_retry_review(&all.managers[i].database, now);
+		monitor_watch_tick(&all.managers[i].database, now);
+		probe_record_tick(&all.managers[i].database, now);
+		start_retry_tick(&all.managers[i].database, now);
 	}
 }
 
@@ -313,7 +313,7 @@ databases_are_promoting(void)
 }
 
 void
-unregister_database(struct database *database,
+databases_unregister(struct database *database,
     const struct request_registration *registration, struct moment now)
 {
 	observer_stop(database);
@@ -329,7 +329,7 @@ unregister_database(struct database *database,
 }
 
 void
-unregister_if_revoked(struct database *database, struct moment now)
+databases_unregister_if_revoked(struct database *database, struct moment now)
 {
 	if (!registry_is_revoked(database->name))
 		return;
@@ -341,16 +341,16 @@ unregister_if_revoked(struct database *database, struct moment now)
 	log_info(
 	    "%s: an agent has stopped or released the database while the keeper did not answer",
 	    database->name);
-	unregister_database(database, &database->registration, now);
+	databases_unregister(database, &database->registration, now);
 }
 
 void
-unregister_review(struct moment now)
+databases_unregister_revoked(struct moment now)
 {
 	struct database *database;
 
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		unregister_if_revoked(database, now);
+		databases_unregister_if_revoked(database, now);
 }
 
 static bool
@@ -374,7 +374,7 @@ remove_record(const char *directory, const char *database)
 /* Deletes the mark that this node was left out only after all records, so that
  * a failed removal is repeated. */
 bool
-readmission_forget(const char *directory)
+databases_remove_records(const char *directory)
 {
 	char names[DATABASES_MAX][WIRE_NAME_MAX];
 	unsigned n = store_list(directory, names, DATABASES_MAX);

@@ -80,15 +80,17 @@ struct database *databases_at(unsigned i);
  */
 
 /* registration says whether the stopped database still needs filter rules. */
-void unregister_database(struct database *database,
+void databases_unregister(struct database *database,
     const struct request_registration *registration, struct moment now);
 
 /* Does the same if the agent could not reach the keeper (registry.h). Must
  * precede each request about the database. */
-void unregister_if_revoked(struct database *database, struct moment now);
+void databases_unregister_if_revoked(
+    struct database *database, struct moment now);
 
-/* Calls unregister_if_revoked() for all databases. Must be called often. */
-void unregister_review(struct moment now);
+/* Calls databases_unregister_if_revoked() for all databases. Must be called
+ * often. */
+void databases_unregister_revoked(struct moment now);
 
 /*
  * This node's records are removed when the cluster includes it again after
@@ -100,6 +102,6 @@ void unregister_review(struct moment now);
 
 /* Returns true if there were any records. Then the keeper must end, and start
  * again without them. */
-bool readmission_forget(const char *directory);
+bool databases_remove_records(const char *directory);
 
 #endif

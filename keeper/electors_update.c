@@ -127,7 +127,7 @@ becomes_whole(const struct electors_facts *facts,
 }
 
 void
-electors_review(struct database *database, struct attendance *attendance,
+electors_tick(struct database *database, struct attendance *attendance,
     bool may_change, struct moment now)
 {
 	const struct record *record = view_record(&database->view);

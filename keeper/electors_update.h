@@ -22,7 +22,7 @@ struct attendance {
 };
 
 /* may_change: no other operation needs the record. */
-void electors_review(struct database *database, struct attendance *attendance,
+void electors_tick(struct database *database, struct attendance *attendance,
     bool may_change, struct moment now);
 
 #endif

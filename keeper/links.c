@@ -13,16 +13,16 @@
 
 static struct link_worker worker = { .fd = -1 };
 static struct link_order order; /* as last sent to the process */
-static struct link_news status;
+static struct link_update status;
 static const char *directory;
 static struct privilege_user user;
 static const struct links_callbacks *callbacks;
-static struct lease_words heartbeat;
+static struct lease_direct_message heartbeat;
 
 static void
-on_link_status(const struct link_news *next)
+on_link_status(const struct link_update *next)
 {
-	struct link_news before = status;
+	struct link_update before = status;
 	bool is_new = strcmp(next->why.text, status.why.text) != 0;
 
 	if (is_new && next->why.text[0] != '\0')
@@ -34,16 +34,16 @@ on_link_status(const struct link_news *next)
 		callbacks->changed();
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
 		if (!lease_direct_equal(
-			&status.heard[i].words, &before.heard[i].words))
-			callbacks->heard(
-			    status.heard[i].node, &status.heard[i].words);
+			&status.peers[i].lease, &before.peers[i].lease))
+			callbacks->received(
+			    status.peers[i].node, &status.peers[i].lease);
 }
 
 static void
 worker_ready(void *context)
 {
-	enum worker_heard received;
-	struct link_news next;
+	enum worker_result received;
+	struct link_update next;
 
 	(void)context;
 	while (
@@ -127,7 +127,7 @@ is_same_order(const struct link_order *a, const struct link_order *b)
 }
 
 void
-links_review(void)
+links_tick(void)
 {
 	struct link_order next;
 
@@ -137,14 +137,14 @@ links_review(void)
 	if (is_same_order(&next, &order))
 		return;
 	order = next;
-	link_worker_tell(&worker, &order);
+	link_worker_send(&worker, &order);
 }
 
 void
-links_send_lease(const struct lease_words *next)
+links_send_lease(const struct lease_direct_message *next)
 {
 	heartbeat = *next;
-	links_review();
+	links_tick();
 }
 
 const char *
@@ -163,7 +163,7 @@ bool
 links_serves_beside(uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (status.heard[i].node == node)
+		if (status.peers[i].node == node)
 			return (status.beside >> i & 1) != 0;
 	return false;
 }
@@ -172,7 +172,7 @@ bool
 links_have_reached(uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (status.heard[i].mutual == node)
+		if (status.peers[i].mutual == node)
 			return true;
 	return false;
 }

@@ -18,7 +18,8 @@ struct links_callbacks {
 	/* The cluster has removed this node, or includes it again. */
 	void (*changed)(void);
 	/* That node has sent a message about leases directly to this one. */
-	void (*heard)(uint32_t node, const struct lease_words *heartbeat);
+	void (*received)(
+	    uint32_t node, const struct lease_direct_message *heartbeat);
 };
 
 void links_start(
@@ -27,11 +28,11 @@ void links_stop(void);
 
 /* Sends this message about leases directly to each other node, repeatedly,
  * until the next call. */
-void links_send_lease(const struct lease_words *heartbeat);
+void links_send_lease(const struct lease_direct_message *heartbeat);
 
 /* Passes changes of this node's state to the process, and starts a new process
  * if it has ended. */
-void links_review(void);
+void links_tick(void);
 
 /* Returns a sentence about broken links, or "" if there are none. */
 const char *links_trouble(void);

@@ -7,7 +7,7 @@
 #define ORDER_MAX 9
 
 unsigned
-place_distance(const struct place *home, const struct place *location)
+location_distance(const struct location *home, const struct location *location)
 {
 	unsigned order =
 	    location->zone < ORDER_MAX ? location->zone : ORDER_MAX;
@@ -16,11 +16,11 @@ place_distance(const struct place *home, const struct place *location)
 	    home->zone == location->zone)
 		return 0;
 	return OTHER_ZONE + order +
-	       (place_is_remote(home, location) ? OTHER_CITY : 0);
+	       (location_is_remote(home, location) ? OTHER_CITY : 0);
 }
 
 bool
-place_is_remote(const struct place *home, const struct place *location)
+location_is_remote(const struct location *home, const struct location *location)
 {
 	return home->city != 0 && location->city != 0 &&
 	       home->city != location->city;

@@ -10,17 +10,19 @@
 
 #include <stdbool.h>
 
-struct place {
+struct location {
 	unsigned zone; /* from 1; 0: none */
 	unsigned city; /* from 1; 0: none */
 };
 
 /* Deduction from the promotion score: it grows with the distance from home, is
- * 0 in the same zone, and always below PLACE_FARNESS_MAX. */
-#define PLACE_FARNESS_MAX 64
-unsigned place_distance(const struct place *home, const struct place *location);
+ * 0 in the same zone, and always below LOCATION_DISTANCE_MAX. */
+#define LOCATION_DISTANCE_MAX 64
+unsigned location_distance(
+    const struct location *home, const struct location *location);
 
 /* Returns true if both cities are known and differ. */
-bool place_is_remote(const struct place *home, const struct place *location);
+bool location_is_remote(
+    const struct location *home, const struct location *location);
 
 #endif

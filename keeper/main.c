@@ -56,7 +56,7 @@ run_keeper(void)
 	status_server_start(ACCOUNT_STATUS_GROUP, "gaussha-balancer");
 	/* A keeper that waits for swapped memory could not renew its lease in
 	 * time. */
-	if (!locked_memory_begin())
+	if (!process_lock_memory())
 		log_warning("the keeper's memory cannot be locked");
 	log_info("the keeper (version %s) runs", GAUSSHA_VERSION);
 	/* Agents can send requests now, so systemd may start the services that

@@ -196,7 +196,7 @@ message_code_put_switchover(unsigned char *buf, size_t size,
     const char *database, const struct switchover_message *switchover)
 {
 	struct wire_out out =
-	    wire_begin(buf, size, MESSAGE_CODE_WISH, database);
+	    wire_begin(buf, size, MESSAGE_CODE_SWITCHOVER, database);
 
 	wire_put(&out, switchover->node, 4);
 	put_flag(&out, switchover->is_forced);
@@ -220,7 +220,7 @@ message_code_get_switchover(
 
 	switchover.is_forced = get_flag(&in);
 	switchover.for_ms = (uint32_t)wire_get(&in, 4);
-	if (packet->kind != MESSAGE_CODE_WISH || !wire_is_read(&in))
+	if (packet->kind != MESSAGE_CODE_SWITCHOVER || !wire_is_read(&in))
 		return false;
 	if (wire_get_block(&in, &block))
 		wire_get_text(

@@ -46,10 +46,10 @@ enum message_code_kind {
 	MESSAGE_CODE_REFUSE, /* a candidate requests refusals and reports */
 	/* The candidate gave up: standbys may follow again. */
 	MESSAGE_CODE_OVER,
-	MESSAGE_CODE_HISTORY, /* one finished promotion */
-	MESSAGE_CODE_WISH,    /* a person requests a switchover */
-	MESSAGE_CODE_TASK,    /* a person requests a restart or rebuild */
-	MESSAGE_CODE_PEER,    /* a machine is replaced */
+	MESSAGE_CODE_HISTORY,    /* one finished promotion */
+	MESSAGE_CODE_SWITCHOVER, /* a person requests a switchover */
+	MESSAGE_CODE_TASK,       /* a person requests a restart or rebuild */
+	MESSAGE_CODE_PEER,       /* a machine is replaced */
 	/* The settings of the primary, or a request for them by a node without
 	 * data: settings_exchange.h; since 0.5.0. */
 	MESSAGE_CODE_SETTINGS,

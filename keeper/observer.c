@@ -43,12 +43,12 @@ static void __attribute__((noreturn)) open_and_reply(
 	size_t left = sizeof(opened);
 	ssize_t n = 1;
 
-	inherited_signals_reset();
+	process_reset_signals();
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)prctl(PR_SET_NAME, "gausshad-task");
 	if (dup2(fd, ANSWER_FD) < 0)
 		_exit(1);
-	inherited_close_from(ANSWER_FD + 1);
+	process_close_from(ANSWER_FD + 1);
 	memset(&opened, 0, sizeof(opened));
 	opened.status = instance_open_registered(registration->datadir,
 	    registration->gausshome, registration->port, uid, &opened.instance,
@@ -156,9 +156,9 @@ survey_now(struct observer *observer)
 }
 
 void
-survey_wish_carry_out(struct database *database)
+observer_survey_now(struct database *database)
 {
-	database->observer.nwished = 2;
+	database->observer.nrequested = 2;
 	survey_now(&database->observer);
 }
 
@@ -167,21 +167,21 @@ static void
 note_survey_start(struct observer *observer, struct moment now)
 {
 	observer->surveyed_at = now;
-	if (observer->nwished > 0 && --observer->nwished > 0)
+	if (observer->nrequested > 0 && --observer->nrequested > 0)
 		survey_now(observer);
 }
 
 void
-survey_wish_tell(struct database *database, struct moment now)
+observer_request_surveys(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
 
-	if (observer->wished_at.ms != 0 &&
-	    moment_between_ms(observer->wished_at, now) < SURVEY_REQUEST_MS)
+	if (observer->requested_at.ms != 0 &&
+	    moment_between_ms(observer->requested_at, now) < SURVEY_REQUEST_MS)
 		return;
-	observer->wished_at = now;
-	observer->survey_wish = observer->survey_wish % 255 + 1;
-	survey_wish_carry_out(database);
+	observer->requested_at = now;
+	observer->survey_request = observer->survey_request % 255 + 1;
+	observer_survey_now(database);
 }
 
 #define OBSERVE_MS      1500 /* deadline of one observation */
@@ -249,7 +249,7 @@ observer_sees_primary(const struct database *database)
 }
 
 void
-observer_look_soon(struct database *database)
+observer_poll_soon(struct database *database)
 {
 	database->observer.asked_at = (struct moment){ 0 };
 }
@@ -416,7 +416,7 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	observer->surveyed_at = (struct moment){ 0 };
 	log_info("%s: the database runs as process %d", database->name,
 	    (int)answer->pid);
-	observer_look_soon(database);
+	observer_poll_soon(database);
 	observer_tick(database, now);
 }
 
@@ -510,7 +510,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		if (answer->survey.is_made && database->observer.pid != 0)
 			store_survey(&database->observer, answer);
 		store_denial(&database->observer, answer);
-		database->observer.looked_at = database->observer.began_at;
+		database->observer.observed_at = database->observer.began_at;
 		database->observer.old_session = answer->since;
 		if (answer->outcome == DB_WORKER_DONE)
 			store_observation(database, &answer->seen, now);
@@ -547,7 +547,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 	case DB_WORKER_REPAIR:
 	case DB_WORKER_RAISE_TERM:
 	case DB_WORKER_STOP_WRITES:
-	case DB_WORKER_TAKE_WRITES:
+	case DB_WORKER_RESUME_WRITES:
 	case DB_WORKER_LIMIT_WAL:
 	case DB_WORKER_DROP_SLOT:
 	case DB_WORKER_LIFT_CASCADE:
@@ -598,7 +598,7 @@ observer_start(struct database *database,
 	snprintf(database->application_name, sizeof(database->application_name),
 	    "%s", instance.application_name);
 	if (observer->has_worker &&
-	    db_worker_keep(&observer->worker, &instance, registration->node))
+	    db_worker_reuse(&observer->worker, &instance, registration->node))
 		return true;
 	observer_stop(database);
 	if (!db_worker_start(

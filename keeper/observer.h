@@ -35,11 +35,11 @@ struct instance_opening {
 
 /* Makes two surveys on this node: the caller cannot know whether the first had
  * begun before the request. */
-void survey_wish_carry_out(struct database *database);
+void observer_survey_now(struct database *database);
 
 /* Requests surveys on all nodes, with this keeper's next report. Has no effect
  * within a second after the last request. */
-void survey_wish_tell(struct database *database, struct moment now);
+void observer_request_surveys(struct database *database, struct moment now);
 
 #define OBSERVER_INTERVAL_MS 500
 
@@ -57,14 +57,14 @@ struct observer {
 	struct moment asked_at, renewed_at, surveyed_at;
 	/* Begin of the observation in progress, and of the last that was
 	 * answered. */
-	struct moment began_at, looked_at;
+	struct moment began_at, observed_at;
 	struct readers suspects; /* of blocking the standby's replay */
 	struct survey survey; /* the last one, also of an earlier postmaster */
 	char fullest[DISK_USAGE_MOUNT_MAX];
-	int64_t surveyed_run; /* seen.run of that survey */
-	unsigned nwished;     /* surveys to make at once */
-	unsigned survey_wish; /* number of the last request for surveys */
-	struct moment wished_at;
+	int64_t surveyed_run;    /* seen.run of that survey */
+	unsigned nrequested;     /* surveys to make at once */
+	unsigned survey_request; /* number of the last request for surveys */
+	struct moment requested_at;
 	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */
 
 	/* Since this postmaster started: it has answered, and was a primary at
@@ -118,7 +118,7 @@ void observer_stand_down(struct database *database, struct moment now);
 void observer_stay(struct database *database);
 
 /* Observes the server at the next opportunity, regardless of the interval. */
-void observer_look_soon(struct database *database);
+void observer_poll_soon(struct database *database);
 
 /*
  * Searches for a postmaster, processes answers, and sends the next observation.

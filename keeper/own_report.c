@@ -78,7 +78,7 @@ own_defect_read(struct database *database, struct moment now)
 }
 
 void
-own_defect_review(struct database *database, struct moment now)
+own_defect_tick(struct database *database, struct moment now)
 {
 	struct own_defect *own = &database->own_defect;
 
@@ -152,7 +152,8 @@ region_bits(const struct database *database, const struct report *report)
 static void
 report_holdup(const struct database *database, struct holdup *holdup)
 {
-	blocking_readers_text(database, holdup->reader, sizeof(holdup->reader));
+	hot_standby_blocker_text(
+	    database, holdup->reader, sizeof(holdup->reader));
 	snprintf(holdup->refusal, sizeof(holdup->refusal), "%.*s",
 	    (int)sizeof(holdup->refusal) - 1, database->upstream->failure.text);
 	snprintf(holdup->request, sizeof(holdup->request), "%.*s",
@@ -165,12 +166,12 @@ add_more(const struct database *database, struct report *report)
 {
 	const struct observer *observer = &database->observer;
 
-	report->has_more = peers_take_more(&database->peers);
+	report->has_more = peers_accept_more(&database->peers);
 	report->preferences = database->registration.preferences;
 	report->task = database->standby_task->kind;
 	report->survey = observer->survey;
 	archive_handover_correct(database, &report->survey);
-	report->survey_wish = observer->survey_wish;
+	report->survey_request = observer->survey_request;
 	strcpy(report->fullest, observer->fullest);
 	report->defect = database->own_defect.defect;
 	report->knows_electors = true;
@@ -208,8 +209,8 @@ own_report_make(const struct database *database, struct report *report)
 	snprintf(report->zone, sizeof(report->zone), "%s", of->zone);
 	snprintf(
 	    report->version, sizeof(report->version), "%s", GAUSSHA_VERSION);
-	report->place =
-	    (struct place){ of->zone_number & 0xff, of->city_number & 0xff };
+	report->location =
+	    (struct location){ of->zone_number & 0xff, of->city_number & 0xff };
 	report->cascaded = of->cascaded;
 	report->running = observer->pid != 0;
 	report->died = node_attributes_has_died(database, moment_now());
@@ -229,7 +230,7 @@ own_report_make(const struct database *database, struct report *report)
 	report->watchdog = database->callbacks->watchdog_state(database, &why);
 	report->has_grant = promotion_status_may_have_grant(database);
 	report->heeded.view = database->upstream->view;
-	report->heeded.ncalls = database->upstream->nheeded;
+	report->heeded.ncalls = database->upstream->nprocessed;
 	snprintf(report->application_name, sizeof(report->application_name),
 	    "%s", database->application_name);
 	if (observer->is_seen && report->running)
@@ -257,14 +258,14 @@ put_without_positions(
 	still.nsenders = 0;
 	still.survey.replay_ms = 0;
 	still.survey.archive = (struct wal_archive){ 0 };
-	still.survey.wal = (struct wal_kept){ 0 };
+	still.survey.wal = (struct wal_usage){ 0 };
 	still.survey.slots.oldest = (struct slot){ 0 };
-	still.survey.likeness.free_mb = 0;
+	still.survey.fingerprint.free_mb = 0;
 	return message_code_put_report(buf, size, WIRE_NO_DATABASE, &still);
 }
 
 bool
-own_report_is_news(const struct report *before, const struct report *now)
+own_report_has_changed(const struct report *before, const struct report *now)
 {
 	static unsigned char old[MESSAGE_CODE_MAX], new[MESSAGE_CODE_MAX];
 	size_t nold = put_without_positions(old, sizeof(old), before);

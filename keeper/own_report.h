@@ -31,12 +31,13 @@ struct own_defect {
 void own_defect_read(struct database *database, struct moment now);
 
 /* Call this at each tick. */
-void own_defect_review(struct database *database, struct moment now);
+void own_defect_tick(struct database *database, struct moment now);
 
 void own_report_make(const struct database *database, struct report *report);
 
 /* True if other nodes should know the change at once. New positions do not
  * count. */
-bool own_report_is_news(const struct report *before, const struct report *now);
+bool own_report_has_changed(
+    const struct report *before, const struct report *now);
 
 #endif

@@ -107,8 +107,7 @@ note_standbys(
 		unsigned at = find_standby(peers, standby->name);
 
 		if (at < peers->npeers)
-			replay_progress_note(
-			    &peers->peer[at].replay, standby, now);
+			wal_replay_note(&peers->peer[at].replay, standby, now);
 	}
 }
 
@@ -123,7 +122,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	    lsn_cmp(peer->report.lsn, report->lsn) != 0)
 		peer->moved = now;
 	peer->report = *report;
-	peer->heard = now;
+	peer->received_at = now;
 	peer->tolerance_s = peers->tolerance_s;
 	peer->has_report = true;
 	peer->is_current = true;
@@ -139,10 +138,10 @@ peers_presence(const struct peer *peer, struct moment now)
 		return PEERS_AWAY;
 	if (!peer->is_current)
 		return PEERS_WAITING;
-	return moment_between_ms(peer->heard, now) >=
+	return moment_between_ms(peer->received_at, now) >=
 		       tolerance_silence_ms(peer->tolerance_s, REPORT_OLD_MS)
 		   ? PEERS_OLD
-		   : PEERS_HEARD;
+		   : PEERS_REPORTING;
 }
 
 const struct peer *
@@ -169,7 +168,7 @@ peers_find(const struct peers *peers, uint32_t node, struct moment now)
 {
 	const struct peer *peer = peers_get(peers, node);
 
-	return peer != NULL && peers_presence(peer, now) == PEERS_HEARD
+	return peer != NULL && peers_presence(peer, now) == PEERS_REPORTING
 		   ? &peer->report
 		   : NULL;
 }
@@ -179,23 +178,23 @@ peers_after(const struct peers *peers, uint32_t node, struct moment now)
 {
 	for (unsigned i = 0; i < peers->npeers; i++)
 		if (peers->peer[i].node > node &&
-		    peers_presence(&peers->peer[i], now) == PEERS_HEARD)
+		    peers_presence(&peers->peer[i], now) == PEERS_REPORTING)
 			return &peers->peer[i].report;
 	return NULL;
 }
 
 bool
-peers_all_heard(const struct peers *peers, struct moment now)
+peers_all_reporting(const struct peers *peers, struct moment now)
 {
 	for (unsigned i = 0; i < peers->npeers; i++)
 		if (peers->peer[i].is_member &&
-		    peers_presence(&peers->peer[i], now) != PEERS_HEARD)
+		    peers_presence(&peers->peer[i], now) != PEERS_REPORTING)
 			return false;
 	return true;
 }
 
 bool
-peers_take_more(const struct peers *peers)
+peers_accept_more(const struct peers *peers)
 {
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
@@ -230,7 +229,7 @@ const char *
 peers_presence_text(enum peers_presence presence)
 {
 	switch (presence) {
-	case PEERS_HEARD:
+	case PEERS_REPORTING:
 		return "heard";
 	case PEERS_OLD:
 		return "silent";
@@ -247,7 +246,7 @@ peers_primary(const struct peers *peers, struct moment now)
 {
 	const struct report *found = NULL;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->running && report->role == ROLE_PRIMARY &&
 		    (found == NULL || report->term > found->term))
 			found = report;

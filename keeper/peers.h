@@ -20,10 +20,10 @@ struct sender;
 #define REPORT_OLD_MS 3000
 
 enum peers_presence {
-	PEERS_HEARD,   /* its report is current */
-	PEERS_OLD,     /* no report for REPORT_OLD_MS or the tolerance */
-	PEERS_WAITING, /* a member without a report since the group changed */
-	PEERS_AWAY,    /* it has reported, and is no member now */
+	PEERS_REPORTING, /* its report is current */
+	PEERS_OLD,       /* no report for REPORT_OLD_MS or the tolerance */
+	PEERS_WAITING,   /* a member without a report since the group changed */
+	PEERS_AWAY,      /* it has reported, and is no member now */
 };
 
 struct peer {
@@ -31,7 +31,7 @@ struct peer {
 	bool is_member;
 	bool has_report; /* ever */
 	bool is_current; /* received since the group changed */
-	struct moment heard;
+	struct moment received_at;
 	unsigned tolerance_s; /* at that time */
 	/* When it first reported its present WAL position. */
 	struct moment moved;
@@ -72,16 +72,16 @@ const struct report *peers_after(
     const struct peers *peers, uint32_t node, struct moment now);
 
 /* Loops over the current reports, by ascending node. */
-#define PEERS_EACH_HEARD(each, peers, now)                                     \
+#define PEERS_EACH_REPORTING(each, peers, now)                                 \
 	for (const struct report *(each) = peers_after(peers, 0, now);         \
 	     (each) != NULL; (each) = peers_after(peers, (each)->node, now))
 
 /* Returns true if every member has a current report. */
-bool peers_all_heard(const struct peers *peers, struct moment now);
+bool peers_all_reporting(const struct peers *peers, struct moment now);
 
 /* Returns true if every member has reported its release, and none is 0.1.0,
  * which refuses packets that are longer than it expects. */
-bool peers_take_more(const struct peers *peers);
+bool peers_accept_more(const struct peers *peers);
 
 /* Returns the node's name; "node 3" until it has reported. Valid until the
  * fourth call after it. */

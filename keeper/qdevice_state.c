@@ -101,8 +101,8 @@ qdevice_state_on_message(struct qdevice_state *qdevice_state, uint32_t sender,
 	qdevice_state->complete = view->record->view;
 	if (node == NULL)
 		return;
-	node->was_heard = true;
-	node->heard = now;
+	node->has_received = true;
+	node->received_at = now;
 	if (sender != qdevice_state->self)
 		extend_cover(qdevice_state, now);
 }
@@ -120,23 +120,23 @@ qdevice_state_on_vote(struct qdevice_state *qdevice_state,
 	 * device does not know about it. */
 	qdevice_state->vote = *vote;
 	qdevice_state->vote.may_act |= before;
-	qdevice_state->told = now;
+	qdevice_state->voted_at = now;
 	return changed;
 }
 
 bool
-qdevice_state_is_told(
+qdevice_state_has_recent_vote(
     const struct qdevice_state *qdevice_state, struct moment now)
 {
-	return qdevice_state->told.ms != 0 &&
-	       moment_between_ms(qdevice_state->told, now) < SILENT_MS;
+	return qdevice_state->voted_at.ms != 0 &&
+	       moment_between_ms(qdevice_state->voted_at, now) < SILENT_MS;
 }
 
 struct reach
 qdevice_state_reach(
     const struct qdevice_state *qdevice_state, struct moment now)
 {
-	if (!qdevice_state_is_told(qdevice_state, now))
+	if (!qdevice_state_has_recent_vote(qdevice_state, now))
 		return (struct reach){ 0 };
 	return (struct reach){ qdevice_state->vote.ngateways & 0xff,
 		qdevice_state->vote.nanswering & 0xff };
@@ -154,7 +154,7 @@ bool
 qdevice_state_is_holding(
     const struct qdevice_state *qdevice_state, struct moment now)
 {
-	return qdevice_state_is_told(qdevice_state, now) &&
+	return qdevice_state_has_recent_vote(qdevice_state, now) &&
 	       !qdevice_state_may_act(qdevice_state, qdevice_state->ring);
 }
 
@@ -165,14 +165,15 @@ add_echo(const struct qdevice_state_node *node, struct moment now,
 	struct qdevice_echo *echo = &qdevice->echoes[qdevice->nechoes++];
 
 	echo->node = node->node;
-	echo->heard_ms =
-	    node->was_heard ? moment_between_ms(node->heard, now) : NEVER_MS;
+	echo->received_ms = node->has_received
+				? moment_between_ms(node->received_at, now)
+				: NEVER_MS;
 	echo->sent_ms = node->is_here ? 0 : moment_between_ms(node->here, now);
 }
 
 void
-qdevice_state_tell(const struct qdevice_state *qdevice_state, uint32_t self,
-    const struct view_summary *view, struct moment now,
+qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
+    uint32_t self, const struct view_summary *view, struct moment now,
     struct qdevice *ret_status)
 {
 	const struct record *record = view->record;
@@ -205,8 +206,8 @@ static void
 end_continuity(
     const struct qdevice *status, int64_t left_ms, struct qdevice_echo *echo)
 {
-	if (echo->heard_ms < status->lease_ms - left_ms)
-		echo->heard_ms = status->lease_ms - left_ms;
+	if (echo->received_ms < status->lease_ms - left_ms)
+		echo->received_ms = status->lease_ms - left_ms;
 }
 
 /* While the nodes' leases differ, the longest counts for the wait. Returns the
@@ -250,9 +251,9 @@ qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
 		struct qdevice_echo *echo = &status->echoes[i];
 
 		if (lease_pair_is_over(lease, evidence) &&
-		    echo->heard_ms >= lease->pair.peer_ms)
+		    echo->received_ms >= lease->pair.peer_ms)
 			status->fenced |= (uint16_t)(1u << i);
-		end_continuity(status, shortest_ms - echo->heard_ms, echo);
+		end_continuity(status, shortest_ms - echo->received_ms, echo);
 		if (limit_ms != 0)
 			end_continuity(status, left_ms, echo);
 	}
@@ -339,9 +340,9 @@ fill_times(const struct qdevice_state *qdevice_state, uint32_t node,
 	for (unsigned i = 0; i < qdevice_state->nnodes; i++) {
 		const struct qdevice_state_node *one = &qdevice_state->nodes[i];
 
-		if (one->node != node || !one->was_heard)
+		if (one->node != node || !one->has_received)
 			continue;
-		answer->heard_ms = moment_between_ms(one->heard, now);
+		answer->heard_ms = moment_between_ms(one->received_at, now);
 		answer->alone_ms = answer->heard_ms - qdevice_state->alone_ms;
 		return true;
 	}
@@ -349,14 +350,14 @@ fill_times(const struct qdevice_state *qdevice_state, uint32_t node,
 }
 
 bool
-off_confirmation_ask(const struct request *request, uint32_t node,
+qdevice_state_confirm_off(const struct request *request, uint32_t node,
     const struct qdevice_state *qdevice_state, struct moment now,
     struct answer *ret_answer)
 {
 	const struct qdevice_vote *vote = &qdevice_state->vote;
 	enum qdevice_off off = find_off(vote, node);
 
-	if (!qdevice_state_is_told(qdevice_state, now)) {
+	if (!qdevice_state_has_recent_vote(qdevice_state, now)) {
 		refuse(ret_answer, "this node's quorum device does not answer");
 
 		return false;
@@ -382,7 +383,7 @@ off_confirmation_ask(const struct request *request, uint32_t node,
 }
 
 void
-off_confirmation_tell(
+qdevice_state_add_confirmed(
     const struct qdevice_state *qdevice_state, struct qdevice *ret_status)
 {
 	if (confirmed.n == 0 || !qdevice_same_occasion(&confirmed.occasion,
@@ -401,7 +402,7 @@ static char foreign_host[18];
 static struct moment foreign_noted_at;
 
 void
-foreign_answer_note(const char *text, struct moment now)
+qdevice_state_note_foreign(const char *text, struct moment now)
 {
 	foreign_noted_at = now;
 	if (sscanf(text, "%" SCNu32 " %17[0-9a-f:]", &foreign_node,
@@ -410,7 +411,7 @@ foreign_answer_note(const char *text, struct moment now)
 }
 
 void
-foreign_answer_why(struct moment now, struct why *ret_why)
+qdevice_state_why_foreign(struct moment now, struct why *ret_why)
 {
 	why_set(ret_why, "%s", "");
 	if (foreign_node != 0 &&

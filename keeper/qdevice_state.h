@@ -25,10 +25,10 @@ struct why;
 /* The last contact with another node. */
 struct qdevice_state_node {
 	uint32_t node;
-	bool is_here;        /* in the group */
-	bool was_heard;      /* in an active view */
-	struct moment heard; /* last, if was_heard */
-	struct moment here;  /* when it was last in the group */
+	bool is_here;              /* in the group */
+	bool has_received;         /* in an active view */
+	struct moment received_at; /* last, if was_heard */
+	struct moment here;        /* when it was last in the group */
 };
 
 struct qdevice_state {
@@ -48,7 +48,7 @@ struct qdevice_state {
 	struct qdevice_state_node nodes[PARTITION_NODES_MAX];
 	uint64_t complete; /* the last view that this process saw active */
 	struct qdevice_vote vote;
-	struct moment told; /* when the device last sent its vote */
+	struct moment voted_at; /* when the device last sent its vote */
 };
 
 void qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now);
@@ -69,7 +69,7 @@ bool qdevice_state_on_vote(struct qdevice_state *qdevice_state,
     const struct qdevice_vote *vote, struct moment now);
 
 /* Returns true if the device has sent its vote within the last 3 s. */
-bool qdevice_state_is_told(
+bool qdevice_state_has_recent_vote(
     const struct qdevice_state *qdevice_state, struct moment now);
 
 /* Returns how many gateways answer the device, or zeros if the device is
@@ -86,12 +86,12 @@ bool qdevice_state_may_act(
 bool qdevice_state_is_holding(
     const struct qdevice_state *qdevice_state, struct moment now);
 
-void qdevice_state_tell(const struct qdevice_state *qdevice_state,
+void qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
     uint32_t self, const struct view_summary *view, struct moment now,
     struct qdevice *ret_status);
 
-/* Corrects the result of qdevice_state_tell() for the limits of a pair, and for
- * nodes with another tolerance. */
+/* Corrects the result of qdevice_state_fill_status() for the limits of a pair,
+ * and for nodes with another tolerance. */
 void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
     const struct lease *lease, const struct lease_evidence *evidence,
     struct moment now, struct qdevice *status);
@@ -107,12 +107,12 @@ void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
 
 /* Handles REQUEST_OFF about that node. Returns true if the administrator has
  * just confirmed that it is off, so that the history needs an entry. */
-bool off_confirmation_ask(const struct request *request, uint32_t node,
+bool qdevice_state_confirm_off(const struct request *request, uint32_t node,
     const struct qdevice_state *qdevice_state, struct moment now,
     struct answer *ret_answer);
 
 /* Adds the confirmed nodes to the reply to the quorum device. */
-void off_confirmation_tell(
+void qdevice_state_add_confirmed(
     const struct qdevice_state *qdevice_state, struct qdevice *ret_status);
 
 /*
@@ -122,9 +122,9 @@ void off_confirmation_tell(
 
 /* Stores the report: the node's id and the host's hardware address, or "" if
  * there is no such host. */
-void foreign_answer_note(const char *text, struct moment now);
+void qdevice_state_note_foreign(const char *text, struct moment now);
 
 /* Sets ret_why to a sentence about that host, or to "" if there is none. */
-void foreign_answer_why(struct moment now, struct why *ret_why);
+void qdevice_state_why_foreign(struct moment now, struct why *ret_why);
 
 #endif

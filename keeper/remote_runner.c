@@ -107,7 +107,7 @@ serve_call(int keeper_fd)
 	struct why why = { "" };
 
 	(void)keeper_fd;
-	scheduling_end_priority();
+	process_end_priority();
 	transfer.input = &input;
 	if (part_transfer_open(&transfer, next_call.id, next_call.node, &why) &&
 	    part_transfer_await_peer(&transfer,
@@ -188,7 +188,7 @@ static pid_t collector_pid;
 /* The packet has a database's name, because a keeper before 0.5.0 would create
  * a record for WIRE_NO_DATABASE. */
 void
-part_sender_request(const struct request *request, struct answer *answer)
+remote_part_request(const struct request *request, struct answer *answer)
 {
 	static struct part_message message = { .kind = PART_CODE_COLLECT };
 	const struct database *database = databases_at(0);
@@ -242,7 +242,7 @@ serve_part(int keeper_fd)
 	struct why why = { "" };
 
 	(void)keeper_fd;
-	scheduling_end_priority();
+	process_end_priority();
 	if (part_transfer_open(
 		&transfer, part_order.id, connection_nodeid(), &why) &&
 	    part_transfer_await_peer(&transfer, moment_after(begun, JOIN_MS)))
@@ -253,7 +253,7 @@ serve_part(int keeper_fd)
 }
 
 void
-part_sender_stop(void)
+remote_part_stop(void)
 {
 	if (collector_fd >= 0)
 		loop_unwatch(collector_fd);
@@ -264,11 +264,11 @@ static void
 collector_ended(void *context)
 {
 	(void)context;
-	part_sender_stop();
+	remote_part_stop();
 }
 
 bool
-part_sender_on_packet(uint32_t sender, const struct wire_packet *packet)
+remote_part_on_packet(uint32_t sender, const struct wire_packet *packet)
 {
 	struct why why;
 
@@ -279,7 +279,7 @@ part_sender_on_packet(uint32_t sender, const struct wire_packet *packet)
 		return true;
 	log_info("collecting logs for gaussha report on %s",
 	    connection_name_of(sender));
-	part_sender_stop();
+	remote_part_stop();
 	if (!worker_start("gausshad-report", serve_part, &collector_fd,
 		&collector_pid, &why))
 		log_warning("%s", why.text);

@@ -31,12 +31,12 @@ void remote_runner_stop(void);
  */
 
 /* Handles REQUEST_PARTS: passes it to the other keepers. */
-void part_sender_request(const struct request *request, struct answer *answer);
+void remote_part_request(const struct request *request, struct answer *answer);
 
 /* Returns false for a packet of another kind. A new request ends the previous
  * one. */
-bool part_sender_on_packet(uint32_t sender, const struct wire_packet *packet);
+bool remote_part_on_packet(uint32_t sender, const struct wire_packet *packet);
 
-void part_sender_stop(void);
+void remote_part_stop(void);
 
 #endif

@@ -96,7 +96,7 @@ struct report {
 	char name[REPORT_NAME_MAX]; /* the node's name in Pacemaker */
 	char application_name[REPORT_NAME_MAX];
 	char zone[REPORT_NAME_MAX];
-	struct place place;
+	struct location location;
 	char version[16];  /* the keeper's */
 	bool has_database; /* an agent has registered one */
 	bool running;      /* its postmaster runs */
@@ -138,7 +138,8 @@ struct report {
 	unsigned nsenders; /* of a primary */
 	struct report_sender senders[REPORT_SENDERS_MAX];
 
-	/* Since 0.3.0; sent if every keeper accepts it (peers_take_more()). */
+	/* Since 0.3.0; sent if every keeper accepts it (peers_accept_more()).
+	 */
 	bool has_more;
 	unsigned preferences; /* enum preference */
 	unsigned task;        /* enum request_task that is about to begin */
@@ -150,7 +151,7 @@ struct report {
 	bool is_inconsistent;
 	/* A request for surveys by all keepers: a changed value, other than 0,
 	 * starts them at once; since 0.5.0. */
-	unsigned survey_wish;
+	unsigned survey_request;
 	struct access_state access; /* since 0.5.0 */
 	struct report_drain drain;  /* since 0.5.0 */
 	/* The parameter, and with it a primary's time since it read lsn; 0:

@@ -159,7 +159,7 @@ fields_get(struct wire_in *in, const struct field *table, size_t n, void *of)
 }
 
 void
-fields_json_position(struct json *json, const char *name, struct lsn lsn)
+report_code_print_position(struct json *json, const char *name, struct lsn lsn)
 {
 	char text[LSN_TEXT_MAX];
 
@@ -188,7 +188,8 @@ print_field(struct json *json, const struct field *field, const void *of)
 		json_text(json, field->json, member_of(field, of));
 		break;
 	case FIELD_POSITION:
-		fields_json_position(json, field->json, (struct lsn){ value });
+		report_code_print_position(
+		    json, field->json, (struct lsn){ value });
 		break;
 	}
 }
@@ -216,8 +217,8 @@ static const struct field fields[] = {
 	{ "name", TEXT(name) },
 	{ "application_name", TEXT(application_name) },
 	{ "zone", TEXT(zone) },
-	{ NULL, NUMBER(place.zone, 1) },
-	{ NULL, NUMBER(place.city, 1) },
+	{ NULL, NUMBER(location.zone, 1) },
+	{ NULL, NUMBER(location.city, 1) },
 	{ "version", TEXT(version) },
 	{ NULL, NUMBER(incarnation.id, 8) },
 	{ "has_database", FLAG(has_database) },
@@ -280,18 +281,19 @@ static const struct field survey_fields[] = {
 	{ "disk_percent", NUMBER(survey.used_percent, 1), .max = 100 },
 	{ "waits_for_restart", TEXT(survey.pending) },
 	{ "peers", TEXT(survey.peers) },
-	{ NULL, NUMBER(survey.likeness.hba, 4) },
-	{ NULL, NUMBER(survey.likeness.nofile, 4) },
-	{ NULL, NUMBER(survey.likeness.memory_mb, 4) },
-	{ NULL, NUMBER(survey.likeness.free_mb, 4) },
+	{ NULL, NUMBER(survey.fingerprint.hba, 4) },
+	{ NULL, NUMBER(survey.fingerprint.nofile, 4) },
+	{ NULL, NUMBER(survey.fingerprint.memory_mb, 4) },
+	{ NULL, NUMBER(survey.fingerprint.free_mb, 4) },
 };
 
 static const struct field last_fields[] = {
 	{ NULL, FLAG(knows_electors) },            /* since 0.4.0 */
 	{ "inconsistent", FLAG(is_inconsistent) }, /* since 0.4.2 */
 	{ NULL, FLAG(survey.is_replay_paused),
-	    .is_optional = true },                             /* since 0.5.0 */
-	{ NULL, NUMBER(survey_wish, 1), .is_optional = true }, /* since 0.5.0 */
+	    .is_optional = true }, /* since 0.5.0 */
+	{ NULL, NUMBER(survey_request, 1),
+	    .is_optional = true }, /* since 0.5.0 */
 	{ NULL, POSITION(survey.archive.from), .is_optional = true },
 	{ NULL, NUMBER(survey.archive.nwaiting, 4), .is_optional = true },
 	{ NULL, NUMBER(survey.archive.late_s, 4), .is_optional = true },
@@ -351,9 +353,9 @@ static const struct field last_fields[] = {
 #define SETTINGS_LEAST 10
 
 static void
-put_settings(struct wire_out *out, const struct likeness *fingerprint)
+put_settings(struct wire_out *out, const struct fingerprint *fingerprint)
 {
-	unsigned n = LIKENESS_SETTINGS;
+	unsigned n = FINGERPRINT_SETTINGS;
 
 	while (n > SETTINGS_LEAST && fingerprint->settings[n - 1] == 0)
 		n--;
@@ -364,14 +366,14 @@ put_settings(struct wire_out *out, const struct likeness *fingerprint)
 
 /* A later release may send more settings than this one knows. */
 static void
-get_settings(struct wire_in *in, struct likeness *fingerprint)
+get_settings(struct wire_in *in, struct fingerprint *fingerprint)
 {
 	unsigned n = wire_get_upto(in, 1, 255);
 
 	for (unsigned i = 0; i < n; i++) {
 		uint32_t mark = (uint32_t)wire_get(in, 4);
 
-		if (i < LIKENESS_SETTINGS)
+		if (i < FINGERPRINT_SETTINGS)
 			fingerprint->settings[i] = mark;
 	}
 }
@@ -391,7 +393,7 @@ report_code_put(struct wire_out *out, const struct report *report)
 	block = wire_begin_block(out);
 	fields_put(out, more_fields, COUNT(more_fields), report);
 	fields_put(out, survey_fields, COUNT(survey_fields), report);
-	put_settings(out, &report->survey.likeness);
+	put_settings(out, &report->survey.fingerprint);
 	fields_put(out, last_fields, COUNT(last_fields), report);
 	wire_end_block(out, block);
 }
@@ -413,7 +415,7 @@ report_code_get(struct wire_in *in, struct report *report)
 		return true;
 	fields_get(&block, more_fields, COUNT(more_fields), report);
 	fields_get(&block, survey_fields, COUNT(survey_fields), report);
-	get_settings(&block, &report->survey.likeness);
+	get_settings(&block, &report->survey.fingerprint);
 	fields_get(&block, last_fields, COUNT(last_fields), report);
 	return true;
 }

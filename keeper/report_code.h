@@ -18,7 +18,8 @@ struct wire_in;
 struct wire_out;
 
 /* Adds a WAL position, or "" if it is unknown. */
-void fields_json_position(struct json *json, const char *name, struct lsn lsn);
+void report_code_print_position(
+    struct json *json, const char *name, struct lsn lsn);
 
 void report_code_put(struct wire_out *out, const struct report *report);
 

@@ -51,7 +51,7 @@ find_primaries(const struct database *database, struct moment now,
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->running || report->role != ROLE_PRIMARY)
 			continue;
 		around->nprimaries++;
@@ -102,24 +102,24 @@ fill_surroundings(const struct database *database, struct moment now,
 
 	memset(ret_around, 0, sizeof(*ret_around));
 	find_primaries(database, now, ret_around);
-	ret_around->death_is_told =
+	ret_around->death_is_reported =
 	    node_attributes_is_death_reported(database, now);
 	ret_around->fork_lsn =
 	    double_primary_fork(database, database->observer.seen.state.term);
 	if (primary != NULL)
 		build.source = report_data(primary);
-	ret_around->may_build = decide_build(&build,
-	    peers_names(&database->peers), &ret_around->build_objection);
+	ret_around->may_build = decide_build(
+	    &build, peers_names(&database->peers), &ret_around->build_veto);
 	if (ret_around->may_build && primary != NULL &&
 	    peer_entries_awaits(database, primary->node, now)) {
 		ret_around->may_build = false;
-		why_set(&ret_around->build_objection,
+		why_set(&ret_around->build_veto,
 		    "it and the primary do not have each other in replconninfo yet");
 	}
 	ret_around->is_foreign = is_foreign(database, primary);
-	own_data_tell(database, now, ret_around);
-	region_upstream_tell(database, build.refusal, now, ret_around);
-	standby_task_tell(database, ret_around);
+	own_data_fill_answer(database, now, ret_around);
+	region_upstream_fill_answer(database, build.refusal, now, ret_around);
+	standby_task_fill_answer(database, ret_around);
 }
 
 /* Returns true if commits have waited for standbys for SHORT_MS. Standbys need
@@ -152,7 +152,7 @@ complain_of_stranger(
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 		const char *address =
-		    duplicate_name_of(database, peer->node, now);
+		    syncrep_duplicate_address(database, peer->node, now);
 
 		if (address == NULL)
 			continue;
@@ -206,12 +206,12 @@ find_complaint(
 }
 
 void
-cluster_info_complaint(
+request_handler_complaint(
     const struct database *database, struct moment now, struct why *ret_why)
 {
 	find_complaint(database, now, ret_why);
 	if (ret_why->text[0] == '\0')
-		remarks_of_disk(database, ret_why);
+		warnings_of_disk(database, ret_why);
 }
 
 #define DEADLINE_MAX_MS 600000
@@ -290,12 +290,12 @@ register_database(struct database *database, const struct request *request,
 	    !observer_start(database, &request->registration, now, &why))
 		refuse(answer, why.text);
 	else
-		cluster_info_complaint(database, now, &answer->why);
+		request_handler_complaint(database, now, &answer->why);
 	/* Publish a loss before the agent stops the server for its rebuild. */
 	database->own_data->held = (enum content)(request->action & UINT8_MAX);
 	database->own_data->ran_alone |=
 	    (request->action & CONTENT_RAN_ALONE) != 0;
-	own_data_review(database, now);
+	own_data_tick(database, now);
 	fill_surroundings(database, now, &answer->around);
 	if (request->flag)
 		node_attributes_renew(database);
@@ -329,7 +329,7 @@ reply_with_promotion(
 {
 	const struct promotion_run *run = database->promotion_run;
 
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 	promotion_status(database, answer);
 	if (answer->kind == ANSWER_WAITING &&
 	    promotion_run_gives_way(database, now, &answer->why))
@@ -363,7 +363,7 @@ static void
 reply_about_region(struct database *database, const struct request *request,
     struct answer *answer, struct moment now)
 {
-	if (request->action == REQUEST_REGION_PLACE) {
+	if (request->action == REQUEST_REGION_ROLE) {
 		fill_surroundings(database, now, &answer->around);
 		region_upstream_source(database, now, &answer->why);
 	} else if (!region_run_request(database, request, now, &answer->why)) {
@@ -397,7 +397,7 @@ find_managing_node(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_database)
 			return peers_name(peers, report->node);
 	return NULL;
@@ -456,7 +456,7 @@ reply_about(struct database *database, const struct request *request,
 		register_database(database, request, answer, now);
 		break;
 	case REQUEST_UNREGISTER:
-		unregister_database(database, &request->registration, now);
+		databases_unregister(database, &request->registration, now);
 		break;
 	case REQUEST_RELOAD:
 		agent_reload_on_registration(database->agent_reload, true, now);
@@ -493,11 +493,11 @@ reply_about(struct database *database, const struct request *request,
 			answer->kind = ANSWER_REFUSED;
 		break;
 	case REQUEST_NEW_PEER:
-		if (!new_peer_request(database, request, &answer->why))
+		if (!peer_readdress_request(database, request, &answer->why))
 			answer->kind = ANSWER_REFUSED;
 		break;
-	case REQUEST_TASK_TAKE:
-		standby_task_take(database, &answer->why);
+	case REQUEST_TASK_CLAIM:
+		standby_task_claim(database, &answer->why);
 		break;
 	case REQUEST_DRAIN:
 		drain_run_request(database, request, now);
@@ -513,12 +513,12 @@ reply_about(struct database *database, const struct request *request,
 	case REQUEST_CHECKPOINT:
 	case REQUEST_STATUS:
 	case REQUEST_HISTORY:
-	case REQUEST_STANDING:
+	case REQUEST_VOTE_STATUS:
 	case REQUEST_OFF:
 	case REQUEST_FENCE:
 	case REQUEST_FENCE_LIST:
 	case REQUEST_FENCE_GATE:
-	case REQUEST_ADDRESS_TAKE:
+	case REQUEST_ADDRESS_ACQUIRE:
 	case REQUEST_ADDRESS_LEFT:
 	case REQUEST_ADDRESS_CONFLICT:
 		refuse(answer, "this is answered for all databases");
@@ -533,7 +533,7 @@ request_surveys(const char *name, struct moment now)
 
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
 		if (name[0] == '\0' || strcmp(name, database->name) == 0)
-			survey_wish_tell(database, now);
+			observer_request_surveys(database, now);
 }
 
 /* Handles requests for the status and the history. An empty name selects all
@@ -564,7 +564,7 @@ reply_with_server(const struct request *request, struct answer *answer,
 	struct seen_server seen;
 
 	if (database == NULL || !observer_sees(database) ||
-	    moment_between_ms(database->observer.looked_at, now) > FRESH_MS) {
+	    moment_between_ms(database->observer.observed_at, now) > FRESH_MS) {
 		refuse(answer, "the keeper has not seen it just now");
 		return;
 	}
@@ -652,15 +652,15 @@ reply_about_nodes(const struct request *request, struct answer *answer,
     char text[ANSWER_TEXT_MAX], struct moment now)
 {
 	switch (request->kind) {
-	case REQUEST_ADDRESS_TAKE:
+	case REQUEST_ADDRESS_ACQUIRE:
 		fence_ask_address(request, now, answer);
 		return true;
 	case REQUEST_ADDRESS_LEFT:
 		addresses_leave(request->address);
-		node_lease_review(now);
+		node_lease_tick(now);
 		return true;
 	case REQUEST_OFF:
-		daemon_testify(request, answer);
+		daemon_confirm_off(request, answer);
 		return true;
 	case REQUEST_ADDRESS_CONFLICT:
 		address_conflict_ask(request, now, answer);
@@ -672,7 +672,7 @@ reply_about_nodes(const struct request *request, struct answer *answer,
 		begin_checkpoints(request->database, answer, now);
 		return true;
 	case REQUEST_PARTS:
-		part_sender_request(request, answer);
+		remote_part_request(request, answer);
 		return true;
 	case REQUEST_REMOTE:
 		remote_runner_request(request, answer, text);
@@ -710,8 +710,8 @@ request_handler_to(const struct request *request, struct answer *ret_answer,
 		reply_with_settings(request, ret_answer, text, now);
 		return;
 	}
-	if (request->kind == REQUEST_STANDING) {
-		daemon_stand(request, &ret_answer->qdevice);
+	if (request->kind == REQUEST_VOTE_STATUS) {
+		daemon_on_vote(request, &ret_answer->qdevice);
 		return;
 	}
 	if (reply_about_nodes(request, ret_answer, text, now))
@@ -730,6 +730,6 @@ request_handler_to(const struct request *request, struct answer *ret_answer,
 		refuse(ret_answer, "the keeper knows no such database");
 		return;
 	}
-	unregister_if_revoked(database, now);
+	databases_unregister_if_revoked(database, now);
 	reply_about(database, request, ret_answer, now);
 }

@@ -10,7 +10,7 @@ struct database;
 
 /* Sets ret_why to a problem that is no failure, such as commits that wait for a
  * standby, or to "". */
-void cluster_info_complaint(
+void request_handler_complaint(
     const struct database *database, struct moment now, struct why *ret_why);
 
 /* The argument of server_start(). */

@@ -40,7 +40,7 @@ static bool is_accepting;
 static int socket_now = -1;
 
 int
-newcomers_socket(void)
+server_newcomer_socket(void)
 {
 	return socket_now;
 }
@@ -125,7 +125,7 @@ dispatch_del(int32_t fd)
 }
 
 struct qb_ipcs_poll_handlers *
-newcomers_handlers(void)
+server_poll_handlers(void)
 {
 	static struct qb_ipcs_poll_handlers handlers;
 
@@ -189,7 +189,8 @@ may_connect(uid_t uid, gid_t gid)
 {
 	return uid == 0 ||
 	       (members != 0 &&
-		   (gid == members || has_group(newcomers_socket(), members)));
+		   (gid == members ||
+		       has_group(server_newcomer_socket(), members)));
 }
 
 /* Uses the kernel's credentials, not the client's claims. */
@@ -238,7 +239,7 @@ validate_frame(struct frame *frame, size_t size)
 	struct request_registration *of = &request->registration;
 
 	if (size < sizeof(*frame) || request->version != REQUEST_VERSION ||
-	    of->nwishes > REQUEST_WISHES_MAX ||
+	    of->nsync_targets > REQUEST_SYNC_TARGETS_MAX ||
 	    request->vote.nnodes > QDEVICE_NODES_MAX)
 		return false;
 	UNTRUSTED_END_TEXT(request->database);
@@ -322,7 +323,7 @@ listen_as(const char *name)
 		return errno != 0 ? -errno : -ENOMEM;
 	qb_ipcs_enforce_buffer_size(service, sizeof(reply));
 	qb_ipcs_request_rate_limit(service, QB_IPCS_RATE_SLOW);
-	qb_ipcs_poll_handlers_set(service, newcomers_handlers());
+	qb_ipcs_poll_handlers_set(service, server_poll_handlers());
 	error = qb_ipcs_run(service);
 	if (error != 0)
 		service = NULL;

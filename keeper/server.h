@@ -27,11 +27,11 @@ struct why;
 
 /* Returns the functions by which libqb has the descriptors of its IPC server
  * watched. Only for a single server. */
-struct qb_ipcs_poll_handlers *newcomers_handlers(void);
+struct qb_ipcs_poll_handlers *server_poll_handlers(void);
 
 /* Returns the client's socket while libqb's callback that accepts the client is
  * running, otherwise -1. */
-int newcomers_socket(void);
+int server_newcomer_socket(void);
 
 /* answer_to() fills *ret_answer, and text, which has room for ANSWER_TEXT_MAX
  * bytes. Called from the main loop, so it must not block. */

@@ -37,7 +37,7 @@ enum {
 };
 
 static void
-name_file(const struct name_query *query, const char *suffix, char *ret_path)
+name_file(const struct account_query *query, const char *suffix, char *ret_path)
 {
 	snprintf(ret_path, PATH_MAX, DIRECTORY "/%s%s", query->key, suffix);
 }
@@ -62,7 +62,7 @@ read_whole(int fd, char *ret_text, size_t size, struct moment until)
 }
 
 static size_t
-read_cache(const struct name_query *query, char *ret_text, size_t size,
+read_cache(const struct account_query *query, char *ret_text, size_t size,
     bool *ret_is_fresh)
 {
 	char path[PATH_MAX];
@@ -88,7 +88,7 @@ read_cache(const struct name_query *query, char *ret_text, size_t size,
 }
 
 static void
-write_cache(const struct name_query *query, const char *text, size_t length)
+write_cache(const struct account_query *query, const char *text, size_t length)
 {
 	char path[PATH_MAX], made[PATH_MAX];
 	int fd;
@@ -109,7 +109,7 @@ write_cache(const struct name_query *query, const char *text, size_t length)
 /* Returns false if another process is running the same query and a cached
  * result exists. */
 static bool
-may_ask(const struct name_query *query, bool is_cached)
+may_ask(const struct account_query *query, bool is_cached)
 {
 	char path[PATH_MAX];
 	int fd;
@@ -121,8 +121,9 @@ may_ask(const struct name_query *query, bool is_cached)
 	return fd < 0 || flock(fd, LOCK_EX | LOCK_NB) == 0 || !is_cached;
 }
 
-static void __attribute__((noreturn)) run_query_child(
-    const struct name_query *query, int answer_fd, size_t size, bool is_cached)
+static void __attribute__((noreturn))
+run_query_child(const struct account_query *query, int answer_fd, size_t size,
+    bool is_cached)
 {
 	struct sched_param normal = { 0 };
 	struct moment begun = moment_now();
@@ -133,7 +134,7 @@ static void __attribute__((noreturn)) run_query_child(
 	/* The process may outlive the caller. Close the caller's output,
 	 * because its reader would wait for this process. */
 	setsid();
-	inherited_signals_reset();
+	process_reset_signals();
 	(void)sched_setscheduler(0, SCHED_OTHER, &normal);
 	(void)alarm(CHILD_S);
 	answer_fd = fcntl(answer_fd, F_DUPFD, ANSWER_FD + 1);
@@ -143,7 +144,7 @@ static void __attribute__((noreturn)) run_query_child(
 	for (int fd = 0; fd < ANSWER_FD; fd++)
 		(void)dup2(null_fd, fd);
 	(void)dup2(answer_fd, ANSWER_FD);
-	inherited_close_from(ANSWER_FD + 1);
+	process_close_from(ANSWER_FD + 1);
 	if (!may_ask(query, is_cached))
 		_exit(0);
 	length = query->ask(query->context, text, size);
@@ -158,7 +159,7 @@ static void __attribute__((noreturn)) run_query_child(
 /* Runs the query in a grandchild, so that the caller need not reap it. Returns
  * a pipe for reading the result, or -1. */
 static int
-start_query(const struct name_query *query, size_t size, bool is_cached)
+start_query(const struct account_query *query, size_t size, bool is_cached)
 {
 	int fds[2];
 	pid_t pid;
@@ -178,7 +179,7 @@ start_query(const struct name_query *query, size_t size, bool is_cached)
 }
 
 size_t
-name_query(const struct name_query *query, char *ret_text, size_t size)
+account_query(const struct account_query *query, char *ret_text, size_t size)
 {
 	bool is_fresh;
 	size_t ncached = read_cache(query, ret_text, size, &is_fresh),
@@ -289,7 +290,7 @@ find_user(
     const struct wanted *wanted, const char *key, struct account *ret_account)
 {
 	char text[USER_TEXT_MAX];
-	struct name_query query = {
+	struct account_query query = {
 		.key = key,
 		.ask = ask_user,
 		.context = wanted,
@@ -297,7 +298,7 @@ find_user(
 	};
 
 	return find_local(wanted, ret_account) ||
-	       (name_query(&query, text, sizeof(text)) > 0 &&
+	       (account_query(&query, text, sizeof(text)) > 0 &&
 		   parse_user(text, ret_account));
 }
 
@@ -433,7 +434,7 @@ account_find_groups(
 	static char text[GROUPS_TEXT_MAX];
 	struct membership of = { user, gid };
 	char key[KEY_MAX];
-	struct name_query query = {
+	struct account_query query = {
 		.key = key,
 		.ask = ask_groups,
 		.context = &of,
@@ -444,14 +445,14 @@ account_find_groups(
 	add_group(ret_groups, gid, NULL);
 	snprintf(key, sizeof(key), "groups.%u.%s", (unsigned)gid, user);
 	if (strchr(user, '/') == NULL &&
-	    name_query(&query, text, sizeof(text)) > 0)
+	    account_query(&query, text, sizeof(text)) > 0)
 		parse_groups(text, ret_groups);
 	else
 		add_local_groups(&of, ret_groups);
 }
 
 bool
-account_take_groups(const char *user, gid_t gid)
+account_set_groups(const char *user, gid_t gid)
 {
 	static struct account_groups groups;
 
@@ -491,7 +492,7 @@ bool
 account_find_group(const char *name, gid_t *ret_gid)
 {
 	char key[KEY_MAX], text[32];
-	struct name_query query = {
+	struct account_query query = {
 		.key = key,
 		.ask = ask_group,
 		.context = name,
@@ -501,7 +502,7 @@ account_find_group(const char *name, gid_t *ret_gid)
 	if (find_local_group(name, ret_gid))
 		return true;
 	snprintf(key, sizeof(key), "group.%s", name);
-	if (name_query(&query, text, sizeof(text)) == 0)
+	if (account_query(&query, text, sizeof(text)) == 0)
 		return false;
 	*ret_gid = (gid_t)strtoul(text, NULL, 10);
 	return true;

@@ -23,7 +23,7 @@
  * /run/gaussha for later queries, which may run while the service is down.
  */
 
-struct name_query {
+struct account_query {
 	const char *key; /* name of the cache file */
 	/* Runs in the child. Returns the length of the result without the NUL,
 	 * or 0 if there is none. */
@@ -37,7 +37,8 @@ struct name_query {
  * result is returned immediately if it is less than a minute old; an older one
  * is returned if no new result arrives within 0.2 s.
  */
-size_t name_query(const struct name_query *query, char *ret_text, size_t size);
+size_t account_query(
+    const struct account_query *query, char *ret_text, size_t size);
 
 #define ACCOUNT_NAME_MAX   64
 #define ACCOUNT_GROUPS_MAX 1024
@@ -78,6 +79,6 @@ void account_find_local_groups(
 
 /* Sets this process's group to gid and its supplementary groups to the user's.
  * Returns false and sets errno on failure. */
-bool account_take_groups(const char *user, gid_t gid);
+bool account_set_groups(const char *user, gid_t gid);
 
 #endif

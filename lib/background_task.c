@@ -66,12 +66,12 @@ detach(int end_fd)
 {
 	const char *program = log_name();
 
-	inherited_signals_reset();
+	process_reset_signals();
 	(void)prctl(PR_SET_NAME, "gausshad-task");
 	log_close();
 	if (end_fd != END_FD && dup3(end_fd, END_FD, O_CLOEXEC) < 0)
 		_exit(1);
-	inherited_close_from(END_FD + 1);
+	process_close_from(END_FD + 1);
 	if (program != NULL)
 		log_open(program);
 }

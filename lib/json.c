@@ -65,7 +65,7 @@ quote(struct json *json, const char *value)
 			append(json, "?");
 		else if (*value == '"' || *value == '\\')
 			append(json, "\\%c", *value);
-		else if (control_char(value) == 0)
+		else if (text_control_length(value) == 0)
 			append(json, "%.*s", (int)n, value);
 		else /* in UTF-8 the last byte has the character's number */
 			append(json, "\\u%04x", (unsigned char)value[n - 1]);

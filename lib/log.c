@@ -148,7 +148,7 @@ static void
 blank_controls(char *line)
 {
 	for (; *line != '\0'; line++)
-		for (size_t n = control_char(line); n > 0; n--)
+		for (size_t n = text_control_length(line); n > 0; n--)
 			line[n - 1] = ' ';
 }
 

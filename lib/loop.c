@@ -99,7 +99,7 @@ on_timer(void *data)
 	struct loop_timer *timer = data;
 
 	timer->handle = 0;
-	timer->come(timer->context);
+	timer->expired(timer->context);
 }
 
 void
@@ -109,7 +109,7 @@ loop_set(struct loop_timer *timer, int64_t in_ms,
 	qb_loop_timer_handle handle = 0;
 
 	loop_unset(timer);
-	timer->come = expired;
+	timer->expired = expired;
 	timer->context = context;
 	if (qb_loop_timer_add(loop, QB_LOOP_HIGH,
 		(uint64_t)(in_ms > 0 ? in_ms : 0) * QB_TIME_NS_IN_MSEC, timer,

@@ -15,7 +15,7 @@
 /* A timer that expires once. */
 struct loop_timer {
 	uint64_t handle;
-	void (*come)(void *context);
+	void (*expired)(void *context);
 	void *context;
 };
 

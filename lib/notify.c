@@ -126,7 +126,7 @@ notify_tolerate(int64_t stall_ms)
 }
 
 bool
-notify_keep(int fd, const char *name)
+notify_store_fd(int fd, const char *name)
 {
 	struct sockaddr_un address;
 	socklen_t length = find_address(&address);
@@ -137,7 +137,7 @@ notify_keep(int fd, const char *name)
 }
 
 void
-notify_drop(const char *name)
+notify_drop_fd(const char *name)
 {
 	char state[96];
 
@@ -162,7 +162,7 @@ find_name(const char *names, const char *name)
 }
 
 int
-notify_kept(const char *name)
+notify_stored_fd(const char *name)
 {
 	const char *pid = getenv("LISTEN_PID"), *count = getenv("LISTEN_FDS");
 	int index = find_name(getenv("LISTEN_FDNAMES"), name);

@@ -36,14 +36,14 @@ void notify_tolerate(int64_t stall_ms);
 /*
  * Stores a descriptor in systemd for the next process of this daemon, under a
  * name; needs FileDescriptorStoreMax= in the unit. This process keeps its own
- * copy open. Call notify_drop() before closing that, because otherwise systemd
- * keeps the file open.
+ * copy open. Call notify_drop_fd() before closing that, because otherwise
+ * systemd keeps the file open.
  */
-bool notify_keep(int fd, const char *name);
-void notify_drop(const char *name);
+bool notify_store_fd(int fd, const char *name);
+void notify_drop_fd(const char *name);
 
 /* Returns a descriptor that the previous process of this daemon has stored, or
  * -1. The caller owns it. */
-int notify_kept(const char *name);
+int notify_stored_fd(const char *name);
 
 #endif

@@ -122,7 +122,7 @@ name_spare(const char *name, char ret_spare[NAME_MAX])
 }
 
 int
-reserved_file_write(
+own_file_replace(
     const char *directory, const char *name, const void *bytes, size_t size)
 {
 	char spare[NAME_MAX];
@@ -143,7 +143,7 @@ reserved_file_write(
 }
 
 void
-reserved_file_prepare(const char *directory, const char *name)
+own_file_reserve(const char *directory, const char *name)
 {
 	char spare[NAME_MAX];
 	int fd;

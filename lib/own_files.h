@@ -42,10 +42,10 @@ int own_directory_open(const char *path);
  * failure returns -errno, and the old file is unchanged. The mode is 0600. A
  * missing directory of GaussHA is created again.
  */
-int reserved_file_write(
+int own_file_replace(
     const char *directory, const char *name, const void *bytes, size_t size);
 
 /* Allocates the spare file in advance. */
-void reserved_file_prepare(const char *directory, const char *name);
+void own_file_reserve(const char *directory, const char *name);
 
 #endif

@@ -24,7 +24,7 @@
 #endif
 
 void
-inherited_signals_reset(void)
+process_reset_signals(void)
 {
 	sigset_t none;
 
@@ -53,14 +53,14 @@ close_each_from(int first)
 }
 
 void
-inherited_close_from(int first)
+process_close_from(int first)
 {
 	if (syscall(SYS_close_range, first, ~0U, 0) != 0)
 		close_each_from(first);
 }
 
 void
-scheduling_end_oom_protection(void)
+process_end_oom_protection(void)
 {
 	FILE *file = fopen("/proc/self/oom_score_adj", "r+e");
 	int adjustment;
@@ -75,11 +75,11 @@ scheduling_end_oom_protection(void)
 }
 
 void
-scheduling_end_priority(void)
+process_end_priority(void)
 {
 	if (getpriority(PRIO_PROCESS, 0) >= 0)
 		return;
-	scheduling_end_oom_protection();
+	process_end_oom_protection();
 	(void)setpriority(PRIO_PROCESS, 0, 0);
 }
 
@@ -100,7 +100,7 @@ static void __attribute__((noinline)) grow_stack(void)
 }
 
 bool
-locked_memory_begin(void)
+process_lock_memory(void)
 {
 	grow_stack();
 	return mlockall(MCL_CURRENT | MCL_ONFAULT) == 0;
@@ -262,7 +262,7 @@ await_exits(struct family *family, int ms)
 }
 
 void
-descendants_end(pid_t ancestor, int grace_ms)
+process_end_descendants(pid_t ancestor, int grace_ms)
 {
 	static struct family family;
 

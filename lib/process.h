@@ -15,10 +15,10 @@
  */
 
 /* Restores the default for all signals, and unblocks them. */
-void inherited_signals_reset(void);
+void process_reset_signals(void);
 
 /* Closes all descriptors from `first` on. */
-void inherited_close_from(int first);
+void process_close_from(int first);
 
 /*
  * These give up what a daemon of high priority has, for programs that another
@@ -27,19 +27,19 @@ void inherited_close_from(int first);
 
 /* Ends the protection from the kernel's OOM killer. Needs the rights of root,
  * or a process that has not changed its user. */
-void scheduling_end_oom_protection(void);
+void process_end_oom_protection(void);
 
 /* Ends a priority above the normal one, and then also that protection. A
  * database that is started with normal priority keeps what an administrator has
  * set for it. */
-void scheduling_end_priority(void);
+void process_end_priority(void);
 
 /*
  * Locks the memory that is mapped now, so that it is not swapped out; pages
  * that are never used are not loaded. Returns false if the kernel does not
  * allow it.
  */
-bool locked_memory_begin(void);
+bool process_lock_memory(void);
 
 /*
  * To end all processes below one, a signal to a child's process group is not
@@ -53,6 +53,6 @@ bool locked_memory_begin(void);
  * SIGKILL.  Reaps none.  A daemon whose parent has exited is no descendant.
  * Safe in a signal handler, but not reentrant.
  */
-void descendants_end(pid_t ancestor, int grace_ms);
+void process_end_descendants(pid_t ancestor, int grace_ms);
 
 #endif

@@ -49,7 +49,7 @@ has_local_account(uid_t uid)
 
 static bool
 is_safe(const char *home, const char *part, const char *name, uid_t uid,
-    struct program_home_stranger *stranger)
+    struct foreign_file *stranger)
 {
 	struct stat st;
 
@@ -63,8 +63,8 @@ is_safe(const char *home, const char *part, const char *name, uid_t uid,
 }
 
 bool
-program_home_is_safe(const char *home, const char *program, uid_t uid,
-    struct program_home_stranger *ret_stranger)
+run_home_is_safe(const char *home, const char *program, uid_t uid,
+    struct foreign_file *ret_stranger)
 {
 	return is_safe(home, "", "", uid, ret_stranger) &&
 	       is_safe(home, "/bin", "", uid, ret_stranger) &&
@@ -132,7 +132,7 @@ arrange_descriptors(int in_fd, int out_fd, int failure_fd)
 	    dup2(out_fd, STDERR_FILENO) < 0 ||
 	    dup3(failure_fd, 3, O_CLOEXEC) < 0)
 		spawn_fail(failure_fd, SPAWN_OUTPUT);
-	inherited_close_from(4);
+	process_close_from(4);
 	return 3;
 }
 
@@ -151,7 +151,7 @@ become_user(const struct run *run)
 	if (!spawn_changes_user(run))
 		return true;
 	if (account_find(run->uid, &account)
-		? !account_take_groups(account.name, run->gid)
+		? !account_set_groups(account.name, run->gid)
 		: setgroups(1, &run->gid) != 0 || setgid(run->gid) != 0)
 		return false;
 	return setuid(run->uid) == 0;
@@ -177,17 +177,17 @@ die_with(pid_t parent, int death_signal)
 static void __attribute__((noreturn)) spawn_exec(const struct run *run,
     int out_fd, int failure_fd, int death_signal, pid_t parent)
 {
-	struct program_home_stranger stranger;
+	struct foreign_file stranger;
 
-	inherited_signals_reset();
+	process_reset_signals();
 	failure_fd = arrange_descriptors(run->input_fd, out_fd, failure_fd);
 	if (run->home != NULL)
-		scheduling_end_priority();
+		process_end_priority();
 	if (!become_user(run))
 		spawn_fail(failure_fd, SPAWN_USER);
 	if (run->home != NULL &&
-	    (geteuid() == 0 || !program_home_is_safe(run->home,
-				   spawn_program(run), geteuid(), &stranger))) {
+	    (geteuid() == 0 || !run_home_is_safe(run->home, spawn_program(run),
+				   geteuid(), &stranger))) {
 		errno = EPERM;
 		spawn_fail(failure_fd, SPAWN_HOME);
 	}
@@ -326,13 +326,13 @@ start_child(const struct run *run, struct child *child, struct why *why)
 static char *
 output_buffer(struct run *run)
 {
-	return run->room != NULL ? run->room : run->output;
+	return run->buffer != NULL ? run->buffer : run->output;
 }
 
 static size_t
 output_size(const struct run *run)
 {
-	return run->room != NULL ? run->room_size : sizeof(run->output);
+	return run->buffer != NULL ? run->buffer_size : sizeof(run->output);
 }
 
 /* Reads once per call, so that a child with endless output cannot delay its
@@ -381,7 +381,7 @@ static void
 end_with_descendants(const struct child *child)
 {
 	kill(child->pid, SIGSTOP);
-	descendants_end(child->pid, TERM_GRACE_MS);
+	process_end_descendants(child->pid, TERM_GRACE_MS);
 	kill(child->pid, SIGKILL);
 }
 
@@ -548,7 +548,7 @@ forget_results(struct run *run)
 static bool
 start_in_time(struct run *run, struct child *child, struct why *why)
 {
-	if (!tool_sockets_are_safe(run->argv, why))
+	if (!socket_holders_are_safe(run->argv, why))
 		return false;
 	if (moment_left_ms(run->deadline, moment_now()) > 0)
 		return start_child(run, child, why);

@@ -23,7 +23,7 @@
 struct run;
 struct why;
 
-struct program_home_stranger {
+struct foreign_file {
 	char path[PATH_MAX + 16];
 	uid_t uid;
 };
@@ -34,8 +34,8 @@ struct program_home_stranger {
  * than root and uid, because this account could then run any program as uid.
  * Missing files and owners without an account are accepted.
  */
-bool program_home_is_safe(const char *home, const char *program, uid_t uid,
-    struct program_home_stranger *ret_stranger);
+bool run_home_is_safe(const char *home, const char *program, uid_t uid,
+    struct foreign_file *ret_stranger);
 
 #define RUN_OUTPUT_MAX 16384
 
@@ -47,7 +47,7 @@ struct run {
 	const char *const *env;
 	const char *directory; /* working directory; NULL: unchanged */
 	/* The installation that has argv[0] in its bin directory: the program
-	 * runs only if program_home_is_safe() allows it, and never as root.
+	 * runs only if run_home_is_safe() allows it, and never as root.
 	 * NULL for a program of the system. */
 	const char *home;
 	/* user to run as, with gid and the user's groups; 0: no change */
@@ -64,8 +64,8 @@ struct run {
 	bool ends_descendants;
 	/* For run() only: a larger buffer for the output, which is
 	 * NUL-terminated; NULL to use `output`. */
-	char *room;
-	size_t room_size;
+	char *buffer;
+	size_t buffer_size;
 	/* Results. */
 	int exit_status; /* -1 unless the process exited by itself */
 	int signal;      /* the signal that killed it, or 0 */

@@ -55,7 +55,7 @@ add_between(
 static bool
 has_control(const char *word)
 {
-	while (*word != '\0' && control_char(word) == 0)
+	while (*word != '\0' && text_control_length(word) == 0)
 		word++;
 	return *word != '\0';
 }
@@ -77,7 +77,7 @@ add_escaped(struct text *text, const char *word)
 {
 	add_string(text, "$'");
 	while (*word != '\0') {
-		size_t n = control_char(word);
+		size_t n = text_control_length(word);
 
 		if (n == 0 && *word != '\'' && *word != '\\') {
 			add(text, word++, 1);

@@ -170,7 +170,7 @@ is_system_program(const char *program)
 }
 
 bool
-tool_sockets_are_safe(const char *const argv[], struct why *why)
+socket_holders_are_safe(const char *const argv[], struct why *why)
 {
 	static const char *const idly[] = { "chrt", "--idle", "0" };
 	const struct tool *tool;

@@ -33,6 +33,6 @@ bool socket_holder_is_trusted(const struct socket_holder *holder);
 
 /* Returns false if the command runs a tool of Corosync or Pacemaker while
  * another user has the name of one of its sockets. */
-bool tool_sockets_are_safe(const char *const argv[], struct why *why);
+bool socket_holders_are_safe(const char *const argv[], struct why *why);
 
 #endif

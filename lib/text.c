@@ -5,7 +5,7 @@
 #include <strings.h>
 
 size_t
-control_char(const char *at)
+text_control_length(const char *at)
 {
 	const unsigned char *byte = (const unsigned char *)at;
 
@@ -31,13 +31,13 @@ search(const char *list, const char *word,
 }
 
 bool
-word_list_has(const char *list, const char *word)
+text_has_word(const char *list, const char *word)
 {
 	return search(list, word, strncmp);
 }
 
 bool
-word_list_has_any_case(const char *list, const char *word)
+text_has_word_any_case(const char *list, const char *word)
 {
 	return search(list, word, strncasecmp);
 }

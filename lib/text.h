@@ -15,14 +15,14 @@
 
 /* Returns the number of bytes of the control character at this position, or 0
  * if there is none. */
-size_t control_char(const char *at);
+size_t text_control_length(const char *at);
 
 /*
  * These search a list of words that are separated by spaces, such as "restart
  * failover". No list contains "".
  */
 
-bool word_list_has(const char *list, const char *word);
-bool word_list_has_any_case(const char *list, const char *word);
+bool text_has_word(const char *list, const char *word);
+bool text_has_word_any_case(const char *list, const char *word);
 
 #endif

@@ -52,8 +52,8 @@ child_main(int fd)
 	(void)prctl(PR_SET_NAME, next.name);
 	if (getppid() != next.parent || dup2(fd, 3) < 0)
 		_exit(0);
-	inherited_close_from(4);
-	inherited_signals_reset();
+	process_close_from(4);
+	process_reset_signals();
 	next.serve(3);
 	_exit(0);
 }
@@ -90,7 +90,7 @@ worker_send(int fd, const void *message, size_t nmessage)
 			      MSG_DONTWAIT | MSG_NOSIGNAL) == (ssize_t)nmessage;
 }
 
-enum worker_heard
+enum worker_result
 worker_receive(int fd, void *ret_message, size_t nmessage)
 {
 	ssize_t n;

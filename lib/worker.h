@@ -32,10 +32,10 @@ void worker_stop(int *fd, pid_t *pid);
 /* Does not block. */
 bool worker_send(int fd, const void *message, size_t nmessage);
 
-enum worker_heard { WORKER_NOTHING, WORKER_MESSAGE, WORKER_GONE };
+enum worker_result { WORKER_NOTHING, WORKER_MESSAGE, WORKER_GONE };
 
 /* Does not block. After WORKER_GONE: stop the child and start another. */
-enum worker_heard worker_receive(int fd, void *ret_message, size_t nmessage);
+enum worker_result worker_receive(int fd, void *ret_message, size_t nmessage);
 
 /*
  * The helpers below check values in a struct that another process has filled

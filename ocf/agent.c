@@ -25,7 +25,7 @@
 #define MARGIN_S 2
 
 enum degradation_step
-degradation_decide(
+decide_degradation(
     struct degradation *degradation, bool is_degraded, int64_t now_s)
 {
 	if (is_degraded) {
@@ -141,7 +141,7 @@ update_degradation(
 	if (!name_file(resource, path))
 		return;
 	degradation = read_file(path);
-	switch (degradation_decide(&degradation, is_degraded, now_s)) {
+	switch (decide_degradation(&degradation, is_degraded, now_s)) {
 	case DEGRADATION_WAIT:
 		return;
 	case DEGRADATION_REMEMBER:

@@ -47,7 +47,7 @@ enum degradation_step {
 
 /* Decides what to do after a monitor, and updates *degradation for the next
  * one. Pure. */
-enum degradation_step degradation_decide(
+enum degradation_step decide_degradation(
     struct degradation *degradation, bool is_degraded, int64_t now_s);
 
 /* Arguments of an action in addition to its parameters. */

@@ -340,7 +340,7 @@ put_action(FILE *out, const struct agent_action *action)
 }
 
 bool
-manpage_print(const struct agent *agent, FILE *out)
+metadata_print_manpage(const struct agent *agent, FILE *out)
 {
 	put_head(out, agent);
 	fputs(".SH PARAMETERS\n", out);

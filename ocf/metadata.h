@@ -22,6 +22,6 @@ bool metadata_print(const struct agent *agent, FILE *out);
  * Generates the manual page of an agent (section 7) from the same tables as its
  * meta-data.
  */
-bool manpage_print(const struct agent *agent, FILE *out);
+bool metadata_print_manpage(const struct agent *agent, FILE *out);
 
 #endif

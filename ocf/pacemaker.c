@@ -30,7 +30,7 @@ parse_line(const char *line, struct known_node *ret_node)
 }
 
 void
-known_nodes_parse(const char *list, struct known_nodes *ret_known)
+pacemaker_parse_nodes(const char *list, struct known_nodes *ret_known)
 {
 	const char *line = list;
 
@@ -44,7 +44,7 @@ known_nodes_parse(const char *list, struct known_nodes *ret_known)
 }
 
 bool
-known_nodes_read(
+pacemaker_known_nodes(
     struct known_nodes *ret_known, struct moment deadline, struct why *why)
 {
 	const char *const argv[] = { "crm_node", "--list", NULL };
@@ -53,12 +53,12 @@ known_nodes_read(
 	ret_known->n = 0;
 	if (!run(&list, why))
 		return false;
-	known_nodes_parse(list.output, ret_known);
+	pacemaker_parse_nodes(list.output, ret_known);
 	return true;
 }
 
 const struct known_node *
-known_nodes_find(const struct known_nodes *known, const char *name)
+pacemaker_node_by_name(const struct known_nodes *known, const char *name)
 {
 	for (unsigned i = 0; i < known->n; i++)
 		if (strcmp(known->nodes[i].name, name) == 0)
@@ -67,7 +67,7 @@ known_nodes_find(const struct known_nodes *known, const char *name)
 }
 
 const struct known_node *
-known_nodes_at(const struct known_nodes *known, uint32_t id)
+pacemaker_node_by_id(const struct known_nodes *known, uint32_t id)
 {
 	for (unsigned i = 0; i < known->n; i++)
 		if (known->nodes[i].id == id)
@@ -78,16 +78,16 @@ known_nodes_at(const struct known_nodes *known, uint32_t id)
 /* Runs crm_node with the lowest priority, so that the controller can read the
  * request before crm_node closes the connection. */
 bool
-known_nodes_forget(const char *name, struct moment deadline, struct why *why)
+pacemaker_forget_node(const char *name, struct moment deadline, struct why *why)
 {
 	const char *const argv[] = { "chrt", "--idle", "0", "crm_node",
 		"--force", "--remove", name, NULL };
 	struct known_nodes known;
 
-	while (known_nodes_read(&known, deadline, why)) {
+	while (pacemaker_known_nodes(&known, deadline, why)) {
 		struct run forget = { .argv = argv, .deadline = deadline };
 
-		if (known_nodes_find(&known, name) == NULL)
+		if (pacemaker_node_by_name(&known, name) == NULL)
 			return true;
 		if (moment_left_ms(deadline, moment_now()) == 0) {
 			why_set(why,
@@ -251,7 +251,7 @@ build_attribute_command(struct attribute_command *attribute_command,
  * join again.
  */
 bool
-pacemaker_keep_attribute(const struct attribute *attribute, const char *node,
+pacemaker_set_permanent(const struct attribute *attribute, const char *node,
     struct moment deadline, struct why *why)
 {
 	static struct run runs[RUNS_MAX];
@@ -260,7 +260,7 @@ pacemaker_keep_attribute(const struct attribute *attribute, const char *node,
 	size_t n = 0;
 
 	if (attribute->value != NULL &&
-	    !known_nodes_read(&known, deadline, why))
+	    !pacemaker_known_nodes(&known, deadline, why))
 		return false;
 	build_attribute_command(
 	    &commands[n++], attribute, node, attribute->value != NULL);
@@ -552,7 +552,7 @@ pacemaker_fencings(
 	history.deadline = deadline;
 	if (!run(&history, NULL))
 		return false;
-	*ret_n = fence_history_list(history.output, ret_events);
+	*ret_n = pacemaker_xml_fencings(history.output, ret_events);
 	return true;
 }
 
@@ -566,8 +566,8 @@ pacemaker_state(char ret_xml[PACEMAKER_STATE_MAX], struct moment deadline)
 	memset(&state, 0, sizeof(state));
 	state.argv = argv;
 	state.deadline = deadline;
-	state.room = ret_xml;
-	state.room_size = PACEMAKER_STATE_MAX;
+	state.buffer = ret_xml;
+	state.buffer_size = PACEMAKER_STATE_MAX;
 	return run(&state, NULL) && strstr(ret_xml, "</pacemaker-result>");
 }
 
@@ -581,6 +581,7 @@ pacemaker_fenced_at(const char *node, struct moment deadline)
 	struct run history = { .argv = argv, .deadline = deadline };
 
 	snprintf(history_option, sizeof(history_option), "--history=%s", node);
-	return run(&history, NULL) ? fence_history_newest(history.output, node)
-				   : 0;
+	return run(&history, NULL)
+		   ? pacemaker_xml_fenced_at(history.output, node)
+		   : 0;
 }

@@ -55,7 +55,7 @@ bool pacemaker_set_attributes(const struct attribute *attributes,
 /* Sets a permanent attribute of the node; a transient one of the same name
  * takes precedence. Setting a value deletes the attribute from all other
  * nodes. */
-bool pacemaker_keep_attribute(const struct attribute *attribute,
+bool pacemaker_set_permanent(const struct attribute *attribute,
     const char *node, struct moment deadline, struct why *why);
 
 /* Returns true if the node's controller has joined the cluster, or is the
@@ -170,15 +170,15 @@ struct known_nodes {
 };
 
 /* list is the output of `crm_node --list`. */
-void known_nodes_parse(const char *list, struct known_nodes *ret_known);
+void pacemaker_parse_nodes(const char *list, struct known_nodes *ret_known);
 
-bool known_nodes_read(
+bool pacemaker_known_nodes(
     struct known_nodes *ret_known, struct moment deadline, struct why *why);
 
 /* Returns NULL if the controller does not know the node. */
-const struct known_node *known_nodes_find(
+const struct known_node *pacemaker_node_by_name(
     const struct known_nodes *known, const char *name);
-const struct known_node *known_nodes_at(
+const struct known_node *pacemaker_node_by_id(
     const struct known_nodes *known, uint32_t id);
 
 /*
@@ -186,7 +186,7 @@ const struct known_node *known_nodes_at(
  * node from its cache. The request goes to all controllers. It also removes the
  * node from the CIB.
  */
-bool known_nodes_forget(
+bool pacemaker_forget_node(
     const char *name, struct moment deadline, struct why *why);
 
 #endif

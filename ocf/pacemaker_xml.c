@@ -120,7 +120,7 @@ read_event(const char *at, struct fence_event *event)
 }
 
 unsigned
-fence_history_list(
+pacemaker_xml_fencings(
     const char *xml, struct fence_event ret_events[FENCE_EVENTS_MAX])
 {
 	unsigned n = 0;
@@ -134,7 +134,7 @@ fence_history_list(
 }
 
 int64_t
-fence_history_newest(const char *xml, const char *node)
+pacemaker_xml_fenced_at(const char *xml, const char *node)
 {
 	int64_t newest = 0;
 
@@ -190,7 +190,8 @@ is_instance(const char *at, const char *resource)
 }
 
 enum maintenance
-maintenance_read(const char *xml, const char *resource, const char *primary)
+pacemaker_xml_maintenance(
+    const char *xml, const char *resource, const char *primary)
 {
 	enum maintenance found = MAINTENANCE_UNKNOWN;
 

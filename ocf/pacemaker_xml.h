@@ -25,12 +25,12 @@ struct fence_event {
 };
 
 /* Returns the number of events, in the order of the text. */
-unsigned fence_history_list(
+unsigned pacemaker_xml_fencings(
     const char *xml, struct fence_event ret_events[FENCE_EVENTS_MAX]);
 
 /* Returns the time of the node's last successful fencing in seconds since 1970,
  * or 0 if there is none. */
-int64_t fence_history_newest(const char *xml, const char *node);
+int64_t pacemaker_xml_fenced_at(const char *xml, const char *node);
 
 /*
  * crm_mon's output shows whether an administrator has made Pacemaker leave a
@@ -50,7 +50,7 @@ enum maintenance {
 };
 
 /* primary is the node of the primary, or "". */
-enum maintenance maintenance_read(
+enum maintenance pacemaker_xml_maintenance(
     const char *xml, const char *resource, const char *primary);
 
 #endif

@@ -57,8 +57,8 @@ parse_digits(const char *text, uint64_t *ret_number)
 static bool
 parse_flag(const char *text, bool *ret_flag)
 {
-	*ret_flag = word_list_has_any_case("true yes on 1", text);
-	return *ret_flag || word_list_has_any_case("false no off 0", text);
+	*ret_flag = text_has_word_any_case("true yes on 1", text);
+	return *ret_flag || text_has_word_any_case("false no off 0", text);
 }
 
 static bool
@@ -116,7 +116,7 @@ parse_by_type(const struct param *row, const char *text, union value *ret_value)
 			   : "is no time in whole seconds";
 	case PARAM_CHOICE:
 		ret_value->text = text;
-		return word_list_has(row->choices, text)
+		return text_has_word(row->choices, text)
 			   ? NULL
 			   : "is none of the choices";
 	}
@@ -144,8 +144,8 @@ parse(const struct param *row, const char *text, union value *ret_value,
 		    row->type == PARAM_SECONDS ? " seconds" : "");
 		return false;
 	}
-	if (error == NULL && row->objection != NULL)
-		error = row->objection(text);
+	if (error == NULL && row->validate != NULL)
+		error = row->validate(text);
 	if (error == NULL)
 		return true;
 	why_set(why, "parameter %s: \"%.*s%s\" %s%s%s", row->name, SHOWN_MAX,

@@ -33,7 +33,7 @@ struct param {
 	/* Additional check of a value, or NULL. Returns NULL if the value is
 	 * valid, otherwise the end of a sentence that begins with the value:
 	 * "is no absolute path". Pure. */
-	const char *(*objection)(const char *value);
+	const char *(*validate)(const char *value);
 	const char *brief; /* short description, one line */
 	/* long description: when to change it, and the effect */
 	const char *advice;

@@ -66,7 +66,7 @@ static const struct {
 } kinds[] = {
 	{ "metadata", metadata_print },
 	{ "metadata-c", print_metadata_c },
-	{ "man", manpage_print },
+	{ "man", metadata_print_manpage },
 };
 
 int

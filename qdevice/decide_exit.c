@@ -16,12 +16,13 @@ static bool
 awaits_yield(
     const struct peer_liveness_peer *peer, uint32_t self, struct moment now)
 {
-	return peer->has_said &&
-	       moment_between_ms(peer->said_at, now) < PEER_LIVENESS_WORD_MS &&
-	       peer->said.has_corosync &&
-	       (!peer->said.has_keeper ||
-		   has_node(&peer->said.members, self)) &&
-	       !has_node(&peer->said.yielded, self);
+	return peer->has_message &&
+	       moment_between_ms(peer->message_at, now) <
+		   PEER_LIVENESS_MESSAGE_MS &&
+	       peer->message.has_corosync &&
+	       (!peer->message.has_keeper ||
+		   has_node(&peer->message.members, self)) &&
+	       !has_node(&peer->message.yielded, self);
 }
 
 bool

@@ -22,9 +22,9 @@ decide_off(const struct vote_facts *facts, const struct vote_verdict *verdict,
 		return QDEVICE_OFF_NO_HELP;
 	if (facts->hears >> index & 1)
 		return QDEVICE_OFF_LIVES;
-	if (!(facts->standing.members >> index & 1))
+	if (!(facts->keeper.members >> index & 1))
 		return QDEVICE_OFF_NOT_IN_VIEW;
-	if (!facts->standing.is_complete)
+	if (!facts->keeper.is_complete)
 		return QDEVICE_OFF_NOT_SEEN;
 	return QDEVICE_OFF_MAY_BE_SAID;
 }

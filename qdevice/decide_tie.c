@@ -56,14 +56,14 @@ decide_tie_share(
 
 bool
 decide_tie_saw_view(
-    const struct vote_state *state, const struct vote_standing *keeper)
+    const struct vote_state *state, const struct vote_keeper_state *keeper)
 {
 	return keeper->view != 0 && state->seen_view == keeper->view &&
 	       state->lost_view < keeper->view;
 }
 
 bool
-decide_tie_is_leased(const struct vote_standing *keeper, struct moment now)
+decide_tie_is_leased(const struct vote_keeper_state *keeper, struct moment now)
 {
 	return moment_between_ms(keeper->heard, now) < keeper->lease_ms;
 }
@@ -119,7 +119,7 @@ decide_tie_is_confirmation_current(
     const struct vote_state *state, const struct vote_facts *facts)
 {
 	return ring_equal(facts->off.ring, facts->ring_id) &&
-	       facts->off.view == facts->standing.view &&
+	       facts->off.view == facts->keeper.view &&
 	       facts->off.turn == state->turn;
 }
 
@@ -131,8 +131,7 @@ decide_tie_are_off(
 
 	return others != 0 && (others & ~facts->off.nodes) == 0 &&
 	       node_set_count(newest->members) == newest->nmembers &&
-	       newest->view == facts->standing.view &&
-	       facts->standing.is_complete;
+	       newest->view == facts->keeper.view && facts->keeper.is_complete;
 }
 
 bool
@@ -149,7 +148,7 @@ decide_tie_has_waited(struct moment act_at, struct moment now)
 }
 
 bool
-decide_tie_are_fenced(const struct vote_standing *keeper)
+decide_tie_are_fenced(const struct vote_keeper_state *keeper)
 {
 	return keeper->are_fenced;
 }

@@ -31,12 +31,12 @@ int decide_tie_share(
 /* Returns true if this process has seen the last installed view active, and has
  * given up nothing since. */
 bool decide_tie_saw_view(
-    const struct vote_state *state, const struct vote_standing *keeper);
+    const struct vote_state *state, const struct vote_keeper_state *keeper);
 
 /* Returns true if the missing nodes acknowledged this node's lease less than a
  * lease ago. */
 bool decide_tie_is_leased(
-    const struct vote_standing *keeper, struct moment now);
+    const struct vote_keeper_state *keeper, struct moment now);
 
 /* Returns true if any member reaches the gateway. */
 bool decide_tie_has_gateway(
@@ -80,7 +80,7 @@ bool decide_tie_has_waited(struct moment act_at, struct moment now);
 
 /* Returns true if power fencing has stopped all missing nodes, so that there is
  * no need to wait for their leases to expire. */
-bool decide_tie_are_fenced(const struct vote_standing *keeper);
+bool decide_tie_are_fenced(const struct vote_keeper_state *keeper);
 
 /* Returns true if this half acts already. It keeps the vote until it meets the
  * other nodes. */

@@ -40,7 +40,7 @@ give_up(struct vote_state *state, uint64_t view)
 static void
 note_view(struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *keeper = &facts->standing;
+	const struct vote_keeper_state *keeper = &facts->keeper;
 
 	if (keeper->is_known && keeper->is_active &&
 	    (keeper->members & ~facts->ring) == 0)
@@ -52,7 +52,7 @@ note_view(struct vote_state *state, const struct vote_facts *facts)
 static bool
 has_met_others(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *keeper = &facts->standing;
+	const struct vote_keeper_state *keeper = &facts->keeper;
 
 	return keeper->is_known && keeper->view != state->latched_view &&
 	       keeper->members != facts->ring;
@@ -71,13 +71,13 @@ note_ring(struct vote_state *state, const struct vote_facts *facts)
 	if (state->latched != facts->ring || has_met_others(state, facts))
 		state->latched = 0;
 	if (state->is_holding && decide_tie_has_slept(state, facts))
-		give_up(state, facts->standing.view);
+		give_up(state, facts->keeper.view);
 }
 
 static bool
 is_continuous(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *keeper = &facts->standing;
+	const struct vote_keeper_state *keeper = &facts->keeper;
 
 	if (!keeper->is_known || !keeper->is_complete ||
 	    !(keeper->members >> facts->self & 1) ||
@@ -90,7 +90,7 @@ is_continuous(const struct vote_state *state, const struct vote_facts *facts)
 static struct vote_report
 report_self(const struct vote_state *state, const struct vote_facts *facts)
 {
-	const struct vote_standing *keeper = &facts->standing;
+	const struct vote_keeper_state *keeper = &facts->keeper;
 	struct vote_report report = {
 		.is_there = true,
 		.has_keeper = keeper->is_known,
@@ -200,7 +200,7 @@ static struct moment
 may_act_at(const struct vote_facts *facts, enum vote_reason reason)
 {
 	struct moment over = moment_after(
-	    facts->standing.sent, facts->standing.lease_ms + VOTE_GUARD_MS);
+	    facts->keeper.sent, facts->keeper.lease_ms + VOTE_GUARD_MS);
 	struct moment later = moment_after(facts->now, VOTE_GUARD_MS);
 
 	if (reason != VOTE_CONFIRMED_OFF || moment_between_ms(later, over) > 0)
@@ -230,7 +230,7 @@ weigh_tie(struct weighing *weighing)
 	}
 	if (is_evidence(reason) &&
 	    (decide_tie_has_waited(state->act_at, weighing->facts->now) ||
-		decide_tie_are_fenced(&weighing->facts->standing)))
+		decide_tie_are_fenced(&weighing->facts->keeper)))
 		state->is_due = true;
 	return reason;
 }
@@ -265,7 +265,7 @@ weigh(struct weighing *weighing)
 		return VOTE_MOST_NODES;
 	if (2 * node_set_count(facts->ring) < facts->nnodes)
 		return VOTE_TOO_FEW;
-	if (facts->objection != NULL)
+	if (facts->error != NULL)
 		return VOTE_NOT_SENSIBLE;
 	if (decide_tie_is_latched(weighing->state, facts))
 		return VOTE_LATCHED;
@@ -299,7 +299,7 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 {
 	const struct vote_state *state = weighing->state;
 	const struct vote_facts *facts = weighing->facts;
-	const struct vote_standing *keeper = &facts->standing;
+	const struct vote_keeper_state *keeper = &facts->keeper;
 
 	if (reason == VOTE_NO_COROSYNC)
 		return true;
@@ -330,7 +330,7 @@ static uint64_t
 yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 {
 	const struct vote_state *state = weighing->state;
-	const struct vote_standing *keeper = &weighing->facts->standing;
+	const struct vote_keeper_state *keeper = &weighing->facts->keeper;
 	uint64_t view = keeper->view != 0 ? keeper->view : state->lost_view;
 
 	if (verdict->cast || view == 0 || state->lost_view < view)
@@ -372,7 +372,7 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 static uint64_t
 last_view(const struct weighing *weighing, enum vote_reason reason)
 {
-	const struct vote_standing *keeper = &weighing->facts->standing;
+	const struct vote_keeper_state *keeper = &weighing->facts->keeper;
 	uint64_t seen = weighing->state->seen_view;
 
 	if (keeper->view < seen ||
@@ -398,16 +398,16 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 	}
 	/* A node that was absent while the view was active yields too, because
 	 * it can never vote in that view. */
-	if (facts->has_corosync && facts->standing.is_known && !verdict->cast &&
+	if (facts->has_corosync && facts->keeper.is_known && !verdict->cast &&
 	    !is_continuous(state, facts) &&
-	    (facts->standing.members & ~facts->ring) != 0)
-		give_up(state, facts->standing.view);
+	    (facts->keeper.members & ~facts->ring) != 0)
+		give_up(state, facts->keeper.view);
 	verdict->gave_up = state->lost_view != lost;
 	*own(weighing) = report_self(state, facts);
 	if (state->is_due && state->is_holding &&
 	    decide_tie_all_are_due(facts, weighing->reports)) {
 		state->latched = facts->ring;
-		state->latched_view = facts->standing.view;
+		state->latched_view = facts->keeper.view;
 		state->is_holding = false;
 		verdict->reason = VOTE_LATCHED;
 	}

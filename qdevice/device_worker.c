@@ -102,7 +102,7 @@ static struct {
 	/* Used until the device is registered. */
 	struct registering registering;
 	/* Contains the configuration that was sent last. */
-	struct device_worker_news event;
+	struct device_worker_event event;
 	bool is_config_sent;
 	struct moment beat;
 } us;
@@ -237,7 +237,7 @@ handle_order(void)
 }
 
 void
-device_worker_attend(int fd)
+device_worker_main(int fd)
 {
 	us.fd = fd;
 	for (;;) {
@@ -275,9 +275,9 @@ device_worker_vote(struct device_worker *worker, struct ring ring, bool cast)
 	return worker_send(worker->fd, &order, sizeof(order));
 }
 
-enum worker_heard
+enum worker_result
 device_worker_receive(
-    struct device_worker *worker, struct device_worker_news *ret_event)
+    struct device_worker *worker, struct device_worker_event *ret_event)
 {
 	return worker_receive(worker->fd, ret_event, sizeof(*ret_event));
 }

@@ -46,7 +46,7 @@ struct device_worker_key {
 	struct why why; /* the reason if there is no key */
 };
 
-struct device_worker_news {
+struct device_worker_event {
 	enum device_worker_kind kind;
 	struct why why;
 	struct config config;
@@ -61,7 +61,7 @@ struct device_worker {
 };
 
 /* Runs in the child process, which worker_starter.h starts. */
-void device_worker_attend(int fd);
+void device_worker_main(int fd);
 
 /* Disconnects from the worker. It ends by itself, at once or when corosync has
  * answered it. It must not be killed, because corosync may crash then. */
@@ -72,7 +72,7 @@ bool device_worker_vote(
     struct device_worker *worker, struct ring ring, bool cast);
 
 /* Does not block. */
-enum worker_heard device_worker_receive(
-    struct device_worker *worker, struct device_worker_news *ret_event);
+enum worker_result device_worker_receive(
+    struct device_worker *worker, struct device_worker_event *ret_event);
 
 #endif

@@ -277,8 +277,8 @@ udp_checksum(const struct relay_path *path, const uint8_t *udp, size_t n)
 }
 
 size_t
-relay_build(const struct relay_path *path, const void *payload, size_t npayload,
-    uint8_t *ret_bytes, size_t size)
+ether_build_relayed(const struct relay_path *path, const void *payload,
+    size_t npayload, uint8_t *ret_bytes, size_t size)
 {
 	uint8_t *ip = ret_bytes, *udp = ret_bytes + IP_HEADER;
 	size_t n = RELAY_HEADERS + npayload;

@@ -72,7 +72,7 @@ struct relay_path {
 };
 
 /* Returns the size of the packet, or 0 if it does not fit. */
-size_t relay_build(const struct relay_path *path, const void *payload,
+size_t ether_build_relayed(const struct relay_path *path, const void *payload,
     size_t npayload, uint8_t *ret_bytes, size_t size);
 
 #endif

@@ -23,7 +23,7 @@ facts_set(const struct config *config, const uint32_t *ids, unsigned n)
 	uint32_t set = 0;
 
 	for (unsigned i = 0; i < n; i++) {
-		unsigned index = config_place(config, ids[i]);
+		unsigned index = config_index(config, ids[i]);
 
 		if (index < VOTE_NODES_MAX)
 			set |= BIT(index);
@@ -46,13 +46,13 @@ is_here(const struct facts *facts, unsigned index)
 
 static void
 apply_echo(const struct facts *facts, const struct qdevice_echo *echo,
-    struct vote_standing *keeper)
+    struct vote_keeper_state *keeper)
 {
-	unsigned index = config_place(&facts->config, echo->node);
+	unsigned index = config_index(&facts->config, echo->node);
 	/* The keeper determined these ages between the request and the answer.
 	 * Assume the earliest time for heard and the latest for sent, which is
 	 * the safe side. */
-	struct moment heard = moment_after(facts->asked, -echo->heard_ms);
+	struct moment heard = moment_after(facts->asked, -echo->received_ms);
 	struct moment sent = moment_after(facts->answered, -echo->sent_ms);
 
 	if (index == VOTE_NODES_MAX || is_here(facts, index))
@@ -73,7 +73,7 @@ are_fenced(const struct facts *facts)
 
 	for (unsigned i = 0; i < reported->nechoes; i++) {
 		unsigned index =
-		    config_place(&facts->config, reported->echoes[i].node);
+		    config_index(&facts->config, reported->echoes[i].node);
 
 		if (index == VOTE_NODES_MAX || is_here(facts, index))
 			continue;
@@ -87,7 +87,8 @@ are_fenced(const struct facts *facts)
 /* Returns false if the keeper reports nothing about a missing member, which was
  * never heard then. */
 static bool
-has_all_echoes(const struct facts *facts, const struct vote_standing *keeper)
+has_all_echoes(
+    const struct facts *facts, const struct vote_keeper_state *keeper)
 {
 	uint32_t reported = 0;
 
@@ -98,12 +99,12 @@ has_all_echoes(const struct facts *facts, const struct vote_standing *keeper)
 }
 
 static void
-fill_keeper_state(
-    const struct facts *facts, struct moment now, struct vote_standing *keeper)
+fill_keeper_state(const struct facts *facts, struct moment now,
+    struct vote_keeper_state *keeper)
 {
 	const struct qdevice *reported = &facts->qdevice;
 	bool is_fresh =
-	    facts->has_standing &&
+	    facts->has_keeper_state &&
 	    moment_between_ms(facts->answered, now) < KEEPER_SILENT_MS;
 
 	keeper->view = reported->view;
@@ -135,10 +136,11 @@ static void
 fill_report(const struct facts *facts, const struct peer_liveness_peer *peer,
     struct moment now, struct vote_report *report)
 {
-	const struct peer_message *message = &peer->said;
+	const struct peer_message *message = &peer->message;
 
-	if (!peer->has_said || !ring_equal(message->ring, facts->ring) ||
-	    moment_between_ms(peer->said_at, now) >= PEER_LIVENESS_WORD_MS)
+	if (!peer->has_message || !ring_equal(message->ring, facts->ring) ||
+	    moment_between_ms(peer->message_at, now) >=
+		PEER_LIVENESS_MESSAGE_MS)
 		return;
 	report->is_there = true;
 	report->has_keeper = message->has_keeper;
@@ -178,11 +180,11 @@ fill_missing(const struct facts *facts, unsigned index, struct moment now,
 	/* Do not yield to a node that is still in the former ring: its Corosync
 	 * may hang, and then it yields too. */
 	if (facts->config.tolerance_s != 0 &&
-	    ring_equal(peer->said.ring, facts->former_ring))
+	    ring_equal(peer->message.ring, facts->former_ring))
 		return;
-	if (peer->has_said &&
-	    moment_between_ms(peer->said_at, now) < PEER_LIVENESS_WORD_MS)
-		ret->ranks[index] = peer->said.rank;
+	if (peer->has_message &&
+	    moment_between_ms(peer->message_at, now) < PEER_LIVENESS_MESSAGE_MS)
+		ret->ranks[index] = peer->message.rank;
 }
 
 /* Returns the administrator's confirmation. A confirmation for an earlier run
@@ -193,8 +195,8 @@ find_off(const struct facts *facts)
 	const struct qdevice *reported = &facts->qdevice;
 	struct vote_off off = { .nodes = 0 };
 
-	if (!facts->has_standing || reported->occasion.life == 0 ||
-	    reported->occasion.life != facts->life)
+	if (!facts->has_keeper_state || reported->occasion.epoch == 0 ||
+	    reported->occasion.epoch != facts->epoch)
 		return off;
 	off.nodes = facts_set(&facts->config, reported->off, reported->noff);
 	off.ring = reported->occasion.ring;
@@ -208,7 +210,7 @@ find_off(const struct facts *facts)
 static bool
 lacks_relay(const struct facts *facts)
 {
-	unsigned self = config_place(&facts->config, facts->config.self);
+	unsigned self = config_index(&facts->config, facts->config.self);
 
 	if (facts->setting.relay != SETTING_RELAY_NEEDED)
 		return false;
@@ -222,10 +224,10 @@ lacks_relay(const struct facts *facts)
 static const char *
 find_error(const struct facts *facts)
 {
-	if (facts->setting.objection.text[0] != '\0')
-		return facts->setting.objection.text;
-	if (facts->objection.text[0] != '\0')
-		return facts->objection.text;
+	if (facts->setting.error.text[0] != '\0')
+		return facts->setting.error.text;
+	if (facts->error.text[0] != '\0')
+		return facts->error.text;
 	return NULL;
 }
 
@@ -238,9 +240,9 @@ facts_fill(
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->now = now;
 	ret_facts->has_corosync = facts->has_corosync && facts->ring.seq != 0;
-	ret_facts->objection = find_error(facts);
+	ret_facts->error = find_error(facts);
 	ret_facts->nnodes = n;
-	ret_facts->self = config_place(&facts->config, facts->config.self);
+	ret_facts->self = config_index(&facts->config, facts->config.self);
 	ret_facts->ring = facts->members;
 	ret_facts->ring_id = facts->ring;
 	ret_facts->ring_since = facts->ring_since;
@@ -249,7 +251,7 @@ facts_fill(
 				 facts->ngateways >= facts->setting.needed;
 	ret_facts->lacks_relay = lacks_relay(facts);
 	ret_facts->off = find_off(facts);
-	fill_keeper_state(facts, now, &ret_facts->standing);
+	fill_keeper_state(facts, now, &ret_facts->keeper);
 	for (unsigned i = 0; i < n; i++) {
 		if (i == ret_facts->self)
 			continue;
@@ -272,8 +274,9 @@ list_nodes(
 }
 
 void
-facts_word(const struct facts *facts, const struct vote_verdict *verdict,
-    struct moment now, struct peer_message *ret_message)
+facts_fill_message(const struct facts *facts,
+    const struct vote_verdict *verdict, struct moment now,
+    struct peer_message *ret_message)
 {
 	const struct vote_report *report = &verdict->report;
 	uint32_t relayed = 0, hears = report->hears;
@@ -319,7 +322,7 @@ facts_hung_ms(const struct facts *facts)
 enum qdevice_relay
 facts_relay(const struct facts *facts, struct moment now)
 {
-	unsigned self = config_place(&facts->config, facts->config.self);
+	unsigned self = config_index(&facts->config, facts->config.self);
 	unsigned n = 0, ways = 0;
 
 	if (facts->setting.relay == SETTING_RELAY_OFF)

@@ -13,7 +13,7 @@
 
 /* All observations, grouped by their source. */
 struct facts {
-	uint64_t life; /* identifies this run of the daemon */
+	uint64_t epoch; /* identifies this run of the daemon */
 	struct config config;
 	struct setting setting;
 	bool has_corosync;
@@ -21,14 +21,14 @@ struct facts {
 	struct ring former_ring;
 	uint32_t members; /* of the ring, as a set of indices in config */
 	struct moment ring_since;
-	bool has_standing; /* the keeper has answered */
+	bool has_keeper_state; /* the keeper has answered */
 	struct qdevice qdevice;
 	/* When the keeper was queried and answered. */
 	struct moment asked, answered;
 	unsigned ngateways; /* how many answer now */
 	struct peer_liveness liveness;
 	/* A problem of this host, such as a missing key. */
-	struct why objection;
+	struct why error;
 };
 
 uint32_t facts_set(
@@ -38,8 +38,9 @@ void facts_fill(
     const struct facts *facts, struct moment now, struct vote_facts *ret_facts);
 
 /* Fills in everything but epoch, counter and way, which the caller sets. */
-void facts_word(const struct facts *facts, const struct vote_verdict *verdict,
-    struct moment now, struct peer_message *ret_message);
+void facts_fill_message(const struct facts *facts,
+    const struct vote_verdict *verdict, struct moment now,
+    struct peer_message *ret_message);
 
 /* Returns the silence after which Corosync counts as hung. */
 int64_t facts_hung_ms(const struct facts *facts);

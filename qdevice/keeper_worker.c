@@ -24,7 +24,7 @@ put_foreign(const struct qdevice_foreign *foreign, char *ret_text, size_t size)
 }
 
 void
-keeper_worker_attend(int fd)
+keeper_worker_main(int fd)
 {
 	static struct keeper_worker_question question;
 	static struct request request;
@@ -45,7 +45,7 @@ keeper_worker_attend(int fd)
 		request.evidence = question.evidence;
 		put_foreign(
 		    &question.foreign, request.cause, sizeof(request.cause));
-		request.kind = REQUEST_STANDING;
+		request.kind = REQUEST_VOTE_STATUS;
 		/* Taken before the request, so that an echo seems a little
 		 * older than it is: that is the safe side. */
 		result.at = moment_now();
@@ -77,7 +77,7 @@ keeper_worker_ask(
 	return worker_send(worker->fd, question, sizeof(*question));
 }
 
-enum worker_heard
+enum worker_result
 keeper_worker_receive(
     struct keeper_worker *worker, struct keeper_worker_answer *ret_answer)
 {

@@ -27,7 +27,7 @@ struct keeper_worker_answer {
 };
 
 /* Runs in the child process, which worker_starter.h starts. */
-void keeper_worker_attend(int fd);
+void keeper_worker_main(int fd);
 
 /* Disconnects from the worker, which ends by itself. */
 void keeper_worker_leave(struct keeper_worker *worker);
@@ -45,7 +45,7 @@ bool keeper_worker_ask(struct keeper_worker *worker,
     const struct keeper_worker_question *question);
 
 /* Does not block. */
-enum worker_heard keeper_worker_receive(
+enum worker_result keeper_worker_receive(
     struct keeper_worker *worker, struct keeper_worker_answer *ret_answer);
 
 #endif

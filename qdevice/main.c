@@ -25,7 +25,7 @@ ended(void *context)
 {
 	(void)context;
 	log_info("the quorum device ends, as it was told to");
-	service_end_soon();
+	quorumd_end_soon();
 }
 
 static int
@@ -43,7 +43,7 @@ static void
 raise_priority(void)
 {
 	(void)setpriority(PRIO_PROCESS, 0, NICE);
-	if (!locked_memory_begin())
+	if (!process_lock_memory())
 		log_warning("the quorum device's memory cannot be locked");
 }
 
@@ -60,13 +60,13 @@ serve(void)
 		return fail(&why);
 	if (!loop_open() || !loop_on_signals(ended, NULL))
 		return fail(&why);
-	if (!service_start(&why))
+	if (!quorumd_start(&why))
 		return fail(&why);
 	log_info("the quorum device (version %s) runs", GAUSSHA_VERSION);
 	notify_ready();
 	loop_run();
 	notify_stopping();
-	service_stop();
+	quorumd_stop();
 	return EXIT_SUCCESS;
 }
 

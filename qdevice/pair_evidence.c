@@ -74,12 +74,12 @@ silent_since(const struct facts *facts, const struct peer_liveness_peer *peer,
 	struct moment since = facts->liveness.since;
 	bool only_signed = facts->setting.only_signed;
 
-	if (only_signed && !peer->words_came)
+	if (only_signed && !peer->messages_came)
 		return now;
 	for (unsigned i = 0; i < PEER_LIVENESS_SIGNS; i++)
-		if (!only_signed || i == PEER_LIVENESS_WORD ||
+		if (!only_signed || i == PEER_LIVENESS_DIRECT ||
 		    i == PEER_LIVENESS_RELAYED)
-			since = moment_later(since, peer->heard[i]);
+			since = moment_later(since, peer->seen_at[i]);
 	return since;
 }
 
@@ -87,9 +87,9 @@ silent_since(const struct facts *facts, const struct peer_liveness_peer *peer,
 static struct moment
 heard_by_peer(const struct facts *facts, const struct peer_liveness_peer *peer)
 {
-	for (unsigned i = 0; i < peer->said.hears.n; i++)
-		if (peer->said.hears.ids[i] == facts->config.self)
-			return moment_after(peer->said_at, -REPORT_AGE_MS);
+	for (unsigned i = 0; i < peer->message.hears.n; i++)
+		if (peer->message.hears.ids[i] == facts->config.self)
+			return moment_after(peer->message_at, -REPORT_AGE_MS);
 	return (struct moment){ 0 };
 }
 
@@ -103,16 +103,16 @@ find_cover(const struct pair_evidence *pair, const struct facts *facts,
 	struct moment heard = heard_by_peer(facts, peer);
 
 	/* A node that has reported to be deaf may still be running. */
-	if (peer->has_said && heard.ms == 0)
+	if (peer->has_message && heard.ms == 0)
 		return heard;
 	if (moment_between_ms(silent, reached) >= PEER_LIVENESS_WINDOW_MS)
 		return reached;
 	/* A host that answers pings hears this one, or its device hangs. */
 	if (!facts->setting.only_signed &&
-	    moment_between_ms(peer->said_at, reached) >=
+	    moment_between_ms(peer->message_at, reached) >=
 		PEER_LIVENESS_WINDOW_MS)
-		heard =
-		    moment_after(peer->heard[PEER_LIVENESS_ECHO], -MESSAGE_MS);
+		heard = moment_after(
+		    peer->seen_at[PEER_LIVENESS_ECHO], -MESSAGE_MS);
 	/* What is read right after a pause may be old. */
 	if (heard.ms < pair->awake.ms)
 		return (struct moment){ 0 };

@@ -22,33 +22,33 @@ relay_ms(const struct peer_liveness *liveness)
 }
 
 void
-peer_liveness_hear(struct peer_liveness *liveness, unsigned index,
+peer_liveness_on_sign(struct peer_liveness *liveness, unsigned index,
     enum peer_liveness_sign sign, struct moment now)
 {
-	liveness->peers[index].was_heard[sign] = true;
-	liveness->peers[index].heard[sign] = now;
+	liveness->peers[index].was_seen[sign] = true;
+	liveness->peers[index].seen_at[sign] = now;
 }
 
 bool
-peer_liveness_listen(struct peer_liveness *liveness, unsigned index,
+peer_liveness_on_message(struct peer_liveness *liveness, unsigned index,
     const struct peer_message *message, bool is_missing, struct moment now)
 {
 	struct peer_liveness_peer *peer = &liveness->peers[index];
 
 	if (!peer_message_is_new(&peer->past, message))
 		return false;
-	peer_liveness_hear(liveness, index,
+	peer_liveness_on_sign(liveness, index,
 	    message->way == PEER_MESSAGE_RELAYED ? PEER_LIVENESS_RELAYED
-						 : PEER_LIVENESS_WORD,
+						 : PEER_LIVENESS_DIRECT,
 	    now);
 	/* Ignore the content of an older message: direct and relayed ones may
 	 * overtake each other. */
-	if (peer->has_said && peer->said.life == message->life &&
-	    message->counter <= peer->said.counter)
+	if (peer->has_message && peer->message.epoch == message->epoch &&
+	    message->counter <= peer->message.counter)
 		return true;
-	peer->has_said = true;
-	peer->said = *message;
-	peer->said_at = now;
+	peer->has_message = true;
+	peer->message = *message;
+	peer->message_at = now;
 	if (is_missing && message->yields > peer->yields)
 		peer->yields = message->yields;
 	return true;
@@ -64,8 +64,8 @@ static bool
 has_recent_sign(const struct peer_liveness_peer *peer,
     enum peer_liveness_sign sign, struct moment now)
 {
-	return peer->was_heard[sign] &&
-	       is_within(peer->heard[sign], now, PEER_LIVENESS_WINDOW_MS);
+	return peer->was_seen[sign] &&
+	       is_within(peer->seen_at[sign], now, PEER_LIVENESS_WINDOW_MS);
 }
 
 bool
@@ -88,8 +88,8 @@ peer_liveness_receives_messages(
 {
 	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
-	return peer->has_said &&
-	       is_within(peer->said_at, now, relay_ms(liveness));
+	return peer->has_message &&
+	       is_within(peer->message_at, now, relay_ms(liveness));
 }
 
 bool
@@ -98,9 +98,9 @@ peer_liveness_speaks(
 {
 	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
-	return !peer->words_came ||
+	return !peer->messages_came ||
 	       is_within(liveness->since, now, PEER_LIVENESS_WINDOW_MS) ||
-	       has_recent_sign(peer, PEER_LIVENESS_WORD, now) ||
+	       has_recent_sign(peer, PEER_LIVENESS_DIRECT, now) ||
 	       has_recent_sign(peer, PEER_LIVENESS_RELAYED, now);
 }
 
@@ -109,9 +109,10 @@ peer_liveness_speaks(
 static bool
 is_behind(const struct peer_liveness_peer *peer)
 {
-	return peer->was_heard[PEER_LIVENESS_WORD] &&
-	       moment_between_ms(peer->heard[PEER_LIVENESS_RELAYED],
-		   peer->heard[PEER_LIVENESS_WORD]) >= PEER_LIVENESS_BEHIND_MS;
+	return peer->was_seen[PEER_LIVENESS_DIRECT] &&
+	       moment_between_ms(peer->seen_at[PEER_LIVENESS_RELAYED],
+		   peer->seen_at[PEER_LIVENESS_DIRECT]) >=
+		   PEER_LIVENESS_BEHIND_MS;
 }
 
 bool
@@ -120,9 +121,9 @@ peer_liveness_hears_relay(
 {
 	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
-	return peer->was_heard[PEER_LIVENESS_RELAYED] && !is_behind(peer) &&
-	       is_within(
-		   peer->heard[PEER_LIVENESS_RELAYED], now, relay_ms(liveness));
+	return peer->was_seen[PEER_LIVENESS_RELAYED] && !is_behind(peer) &&
+	       is_within(peer->seen_at[PEER_LIVENESS_RELAYED], now,
+		   relay_ms(liveness));
 }
 
 bool
@@ -131,17 +132,17 @@ peer_liveness_is_relayed(const struct peer_liveness *liveness, unsigned index,
 {
 	const struct peer_liveness_peer *peer = &liveness->peers[index];
 
-	if (!peer->has_said ||
-	    !is_within(peer->said_at, now, relay_ms(liveness)))
+	if (!peer->has_message ||
+	    !is_within(peer->message_at, now, relay_ms(liveness)))
 		return false;
-	for (unsigned i = 0; i < peer->said.relayed.n; i++)
-		if (peer->said.relayed.ids[i] == self)
+	for (unsigned i = 0; i < peer->message.relayed.n; i++)
+		if (peer->message.relayed.ids[i] == self)
 			return true;
 	return false;
 }
 
 bool
-mac_watch_hear(struct mac_watch *watch, unsigned index,
+peer_mac_record(struct mac_watch *watch, unsigned index,
     const uint8_t mac[QDEVICE_MAC], bool is_missing, struct moment now)
 {
 	uint8_t(*own)[QDEVICE_MAC] = watch->nodes[index].own;
@@ -174,7 +175,7 @@ mac_watch_hear(struct mac_watch *watch, unsigned index,
 }
 
 unsigned
-mac_watch_find(
+peer_mac_find_foreign(
     const struct mac_watch *watch, uint32_t missing, struct moment now)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)

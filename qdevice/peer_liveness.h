@@ -19,7 +19,7 @@
  * pings are sent in that time. */
 #define PEER_LIVENESS_WINDOW_MS 700
 /* How long a node's report about its ring remains valid. */
-#define PEER_LIVENESS_WORD_MS 1000
+#define PEER_LIVENESS_MESSAGE_MS 1000
 /* How long the relay counts as working after the last relayed message. This is
  * longer than corosync needs to detect the loss of a node. */
 #define PEER_LIVENESS_RELAY_MS 5000
@@ -28,7 +28,7 @@
 #define PEER_LIVENESS_BEHIND_MS 1000
 
 enum peer_liveness_sign {
-	PEER_LIVENESS_WORD,    /* a message that arrived directly */
+	PEER_LIVENESS_DIRECT,  /* a message that arrived directly */
 	PEER_LIVENESS_RELAYED, /* a message through the gateway */
 	PEER_LIVENESS_ECHO,    /* a reply to a ping */
 	PEER_LIVENESS_ARP,
@@ -36,16 +36,16 @@ enum peer_liveness_sign {
 };
 
 struct peer_liveness_peer {
-	bool was_heard[PEER_LIVENESS_SIGNS];
-	struct moment heard[PEER_LIVENESS_SIGNS];
-	bool has_said; /* sent a message since this process started */
-	struct peer_message said;
-	struct moment said_at;
+	bool was_seen[PEER_LIVENESS_SIGNS];
+	struct moment seen_at[PEER_LIVENESS_SIGNS];
+	bool has_message; /* sent a message since this process started */
+	struct peer_message message;
+	struct moment message_at;
 	struct peer_message_past past;
 	uint64_t yields; /* latest view that it gave up while it was missing */
 	/* Whether messages were relayed, in at least one direction, and whether
 	 * any arrived, when the node was last in the ring. */
-	bool relay_worked, words_came;
+	bool relay_worked, messages_came;
 };
 
 struct peer_liveness {
@@ -58,12 +58,12 @@ struct peer_liveness {
 /* Must be called after the start, and after a pause of this process. */
 void peer_liveness_begin(struct peer_liveness *liveness, struct moment now);
 
-void peer_liveness_hear(struct peer_liveness *liveness, unsigned index,
+void peer_liveness_on_sign(struct peer_liveness *liveness, unsigned index,
     enum peer_liveness_sign sign, struct moment now);
 
 /* Records a message. Returns false if the same or a later one was received
  * before. */
-bool peer_liveness_listen(struct peer_liveness *liveness, unsigned index,
+bool peer_liveness_on_message(struct peer_liveness *liveness, unsigned index,
     const struct peer_message *message, bool is_missing, struct moment now);
 
 /* The node is in the ring again: discards its earlier announcements that it
@@ -119,12 +119,12 @@ struct mac_watch {
 
 /* Records an ARP message that contains the node's IP address. Returns true if
  * it comes from another host that was not known yet. */
-bool mac_watch_hear(struct mac_watch *watch, unsigned index,
+bool peer_mac_record(struct mac_watch *watch, unsigned index,
     const uint8_t mac[QDEVICE_MAC], bool is_missing, struct moment now);
 
 /* Returns the index of the first missing node for which another host answers,
  * or CONFIG_NODES_MAX. */
-unsigned mac_watch_find(
+unsigned peer_mac_find_foreign(
     const struct mac_watch *watch, uint32_t missing, struct moment now);
 
 #endif

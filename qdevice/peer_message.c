@@ -70,7 +70,7 @@ peer_message_put(const struct peer_message *message,
 	wire_put(&out, MAGIC, 4);
 	wire_put(&out, VERSION, 2);
 	wire_put(&out, message->sender, 4);
-	wire_put(&out, message->life, 8);
+	wire_put(&out, message->epoch, 8);
 	wire_put(&out, message->counter, 8);
 	wire_put(&out, (uint64_t)message->way, 1);
 	wire_put(&out, message->ring.node, 4);
@@ -96,7 +96,7 @@ static void
 read_fields(struct wire_in *in, struct peer_message *message)
 {
 	message->sender = (uint32_t)wire_get(in, 4);
-	message->life = wire_get(in, 8);
+	message->epoch = wire_get(in, 8);
 	message->counter = wire_get(in, 8);
 	message->way =
 	    (enum peer_message_way)wire_get_upto(in, 1, PEER_MESSAGE_WAYS - 1);
@@ -129,7 +129,7 @@ peer_message_get(const void *bytes, size_t nbytes,
 		return false;
 	read_fields(&in, ret_message);
 	return wire_is_read(&in) && ret_message->way >= PEER_MESSAGE_DIRECT &&
-	       ret_message->sender != 0 && ret_message->life != 0;
+	       ret_message->sender != 0 && ret_message->epoch != 0;
 }
 
 /* Returns the index of this epoch. If it is unknown, returns the index of the
@@ -139,7 +139,8 @@ find_epoch(const struct peer_message_past *past, uint64_t epoch)
 {
 	unsigned i = 0;
 
-	while (i < PEER_MESSAGE_LIVES_MAX - 1 && past->lives[i].life != epoch)
+	while (
+	    i < PEER_MESSAGE_EPOCHS_MAX - 1 && past->epochs[i].epoch != epoch)
 		i++;
 	return i;
 }
@@ -147,24 +148,24 @@ find_epoch(const struct peer_message_past *past, uint64_t epoch)
 static void
 put_first(struct peer_message_past *past, const struct peer_message *message)
 {
-	unsigned at = find_epoch(past, message->life);
-	struct peer_message_life epoch = past->lives[at];
+	unsigned at = find_epoch(past, message->epoch);
+	struct peer_message_epoch epoch = past->epochs[at];
 
-	if (epoch.life != message->life)
-		epoch = (struct peer_message_life){ .life = message->life };
+	if (epoch.epoch != message->epoch)
+		epoch = (struct peer_message_epoch){ .epoch = message->epoch };
 	epoch.counter[message->way] = message->counter;
-	memmove(&past->lives[1], &past->lives[0], at * sizeof(epoch));
-	past->lives[0] = epoch;
+	memmove(&past->epochs[1], &past->epochs[0], at * sizeof(epoch));
+	past->epochs[0] = epoch;
 }
 
 bool
 peer_message_is_new(
     struct peer_message_past *past, const struct peer_message *message)
 {
-	const struct peer_message_life *epoch =
-	    &past->lives[find_epoch(past, message->life)];
+	const struct peer_message_epoch *epoch =
+	    &past->epochs[find_epoch(past, message->epoch)];
 
-	if (epoch->life == message->life &&
+	if (epoch->epoch == message->epoch &&
 	    message->counter <= epoch->counter[message->way])
 		return false;
 	put_first(past, message);

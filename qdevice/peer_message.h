@@ -17,8 +17,8 @@
 #include "lib/sha256.h"
 #include "qdevice/vote.h"
 
-#define PEER_MESSAGE_BYTES_MAX 1024
-#define PEER_MESSAGE_LIVES_MAX 8
+#define PEER_MESSAGE_BYTES_MAX  1024
+#define PEER_MESSAGE_EPOCHS_MAX 8
 
 /* How the message was sent. */
 enum peer_message_way {
@@ -36,7 +36,7 @@ struct peer_message_nodes {
 
 struct peer_message {
 	uint32_t sender;
-	uint64_t life;    /* random number of this run of the daemon */
+	uint64_t epoch;   /* random number of this run of the daemon */
 	uint64_t counter; /* grows with every message of that epoch */
 	enum peer_message_way way;
 	struct ring ring;
@@ -68,15 +68,15 @@ size_t peer_message_put(const struct peer_message *message,
 bool peer_message_get(const void *bytes, size_t nbytes,
     const uint8_t key[SHA256_BYTES], struct peer_message *ret_message);
 
-struct peer_message_life {
-	uint64_t life; /* 0: none */
+struct peer_message_epoch {
+	uint64_t epoch; /* 0: none */
 	uint64_t counter[PEER_MESSAGE_WAYS];
 };
 
 /* The epochs of one sender, the one heard last first. Must be zeroed before the
  * first use. */
 struct peer_message_past {
-	struct peer_message_life lives[PEER_MESSAGE_LIVES_MAX];
+	struct peer_message_epoch epochs[PEER_MESSAGE_EPOCHS_MAX];
 };
 
 /*

@@ -52,7 +52,7 @@ open_family(int family, const char *interface)
 }
 
 bool
-echo_open(struct echo *echo, const char *interface, struct why *why)
+ping_open(struct echo *echo, const char *interface, struct why *why)
 {
 	*echo = (struct echo){ .fd4 = -1, .fd6 = -1 };
 	if (getrandom(&echo->mark, sizeof(echo->mark), 0) !=
@@ -72,7 +72,7 @@ echo_open(struct echo *echo, const char *interface, struct why *why)
 }
 
 void
-echo_close(struct echo *echo)
+ping_close(struct echo *echo)
 {
 	if (echo->fd4 >= 0)
 		close(echo->fd4);
@@ -111,7 +111,7 @@ fill_target(const struct address *to, struct sockaddr_storage *target)
 }
 
 void
-echo_send(struct echo *echo, const struct address *to, uint16_t number)
+ping_send(struct echo *echo, const struct address *to, uint16_t number)
 {
 	int fd = to->family == AF_INET ? echo->fd4 : echo->fd6;
 	struct sockaddr_storage target;
@@ -150,7 +150,7 @@ is_ours(const struct echo *echo, int family, const struct message *packet)
 }
 
 enum packet
-echo_receive(
+ping_receive(
     struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number)
 {
 	struct sockaddr_storage from = { 0 };
@@ -183,8 +183,8 @@ echo_receive(
 #define QUICK_MS 50
 
 int64_t
-gateway_due(const struct gateway *gateway, const struct gateway_rules *rules,
-    struct moment now)
+ping_gateway_due(const struct gateway *gateway,
+    const struct gateway_rules *rules, struct moment now)
 {
 	bool is_rising =
 	    !gateway->answers && gateway->run > 0 && !gateway->is_open;
@@ -216,7 +216,7 @@ count(struct gateway *gateway, bool answered, unsigned tries)
 }
 
 uint16_t
-gateway_ask(struct gateway *gateway, const struct gateway_rules *rules,
+ping_gateway_next(struct gateway *gateway, const struct gateway_rules *rules,
     struct moment now)
 {
 	if (gateway->is_open)
@@ -229,7 +229,7 @@ gateway_ask(struct gateway *gateway, const struct gateway_rules *rules,
 }
 
 void
-gateway_hear(
+ping_gateway_on_reply(
     struct gateway *gateway, const struct gateway_rules *rules, uint16_t ping)
 {
 	if (!gateway->is_open || ping != gateway->ping)
@@ -240,7 +240,7 @@ gateway_hear(
 }
 
 void
-gateway_forget(struct gateway *gateway)
+ping_gateway_forget(struct gateway *gateway)
 {
 	gateway->answers = false;
 	gateway->run = 0;
@@ -250,7 +250,7 @@ gateway_forget(struct gateway *gateway)
 }
 
 unsigned
-gateway_needed(unsigned n, unsigned wanted)
+ping_gateways_needed(unsigned n, unsigned wanted)
 {
 	unsigned least = n / 2 + 1;
 

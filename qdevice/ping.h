@@ -23,14 +23,14 @@ struct echo {
 };
 
 /* interface "": the routing table decides. */
-bool echo_open(struct echo *echo, const char *interface, struct why *why);
-void echo_close(struct echo *echo);
+bool ping_open(struct echo *echo, const char *interface, struct why *why);
+void ping_close(struct echo *echo);
 
 /* Does not block. A ping that cannot be sent gets no reply. */
-void echo_send(struct echo *echo, const struct address *to, uint16_t number);
+void ping_send(struct echo *echo, const struct address *to, uint16_t number);
 
 /* Reads one packet. PACKET_OURS is a reply to a ping of this process. */
-enum packet echo_receive(
+enum packet ping_receive(
     struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number);
 
 /*
@@ -63,24 +63,24 @@ struct gateway_rules {
 
 /* Returns the milliseconds until the next ping; 0: now. While a dead gateway
  * begins to answer, pings follow each other faster. */
-int64_t gateway_due(const struct gateway *gateway,
+int64_t ping_gateway_due(const struct gateway *gateway,
     const struct gateway_rules *rules, struct moment now);
 
 /* Returns the number of the ping to send now. The previous one counts as lost
  * if it has no reply yet. */
-uint16_t gateway_ask(struct gateway *gateway, const struct gateway_rules *rules,
-    struct moment now);
+uint16_t ping_gateway_next(struct gateway *gateway,
+    const struct gateway_rules *rules, struct moment now);
 
 /* Records a reply. Only a reply to the last ping counts. */
-void gateway_hear(
+void ping_gateway_on_reply(
     struct gateway *gateway, const struct gateway_rules *rules, uint16_t ping);
 
 /* Discards the state, after a pause of this process. */
-void gateway_forget(struct gateway *gateway);
+void ping_gateway_forget(struct gateway *gateway);
 
 /* Returns how many of n gateways must answer: wanted, but always more than
  * half. Otherwise two nodes could each reach enough gateways without sharing
  * one. */
-unsigned gateway_needed(unsigned n, unsigned wanted);
+unsigned ping_gateways_needed(unsigned n, unsigned wanted);
 
 #endif

@@ -30,9 +30,9 @@ probing_init(struct quorumd *quorumd, void (*received)(void), struct why *why)
 	notify_received = received;
 	probing->echo = (struct echo){ .fd4 = -1, .fd6 = -1 };
 	probing->ether = (struct ether){ .fd = -1 };
-	if (getrandom(&quorumd->facts.life, sizeof(quorumd->facts.life), 0) ==
-		(ssize_t)sizeof(quorumd->facts.life) &&
-	    quorumd->facts.life != 0)
+	if (getrandom(&quorumd->facts.epoch, sizeof(quorumd->facts.epoch), 0) ==
+		(ssize_t)sizeof(quorumd->facts.epoch) &&
+	    quorumd->facts.epoch != 0)
 		return true;
 	why_set(why, "no random numbers: %s", strerror(errno));
 	return false;
@@ -53,7 +53,7 @@ find_missing(const struct facts *facts)
 static unsigned
 find_self(const struct facts *facts)
 {
-	return config_place(&facts->config, facts->config.self);
+	return config_index(&facts->config, facts->config.self);
 }
 
 /* Returns the index of the node with this address, or VOTE_NODES_MAX. */
@@ -92,10 +92,10 @@ handle_echo(const struct address *from, uint16_t number)
 
 	for (unsigned i = 0; i < setting->ngateways; i++)
 		if (memcmp(&setting->gateways[i], from, sizeof(*from)) == 0)
-			gateway_hear(
+			ping_gateway_on_reply(
 			    &us->probing.gateways[i], &setting->rules, number);
 	if (owner < VOTE_NODES_MAX)
-		peer_liveness_hear(&us->facts.liveness, owner,
+		peer_liveness_on_sign(&us->facts.liveness, owner,
 		    PEER_LIVENESS_ECHO, moment_now());
 }
 
@@ -107,7 +107,7 @@ receive_echoes(int fd)
 	uint16_t number;
 
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
-		what = echo_receive(&us->probing.echo, fd, &from, &number);
+		what = ping_receive(&us->probing.echo, fd, &from, &number);
 		if (what == PACKET_OURS)
 			handle_echo(&from, number);
 	}
@@ -138,10 +138,10 @@ handle_message(const void *bytes, size_t nbytes, struct moment now)
 
 	if (!peer_message_get(bytes, nbytes, us->probing.key.bytes, &message))
 		return;
-	index = config_place(&facts->config, message.sender);
+	index = config_index(&facts->config, message.sender);
 	if (index == VOTE_NODES_MAX || index == find_self(facts))
 		return;
-	(void)peer_liveness_listen(&facts->liveness, index, &message,
+	(void)peer_liveness_on_message(&facts->liveness, index, &message,
 	    find_missing(facts) >> index & 1, now);
 }
 
@@ -167,7 +167,8 @@ watch_mac(unsigned owner, const uint8_t mac[ETHER_MAC], struct moment now)
 {
 	bool is_missing = find_missing(&us->facts) >> owner & 1;
 
-	if (mac_watch_hear(&us->probing.mac_watch, owner, mac, is_missing, now))
+	if (peer_mac_record(
+		&us->probing.mac_watch, owner, mac, is_missing, now))
 		repeat_log_add(&us->probing.foreign_answers,
 		    "the host %02x:%02x:%02x:%02x:%02x:%02x answers ARP for %s, which is missing: %s counts as alive",
 		    mac[0], mac[1], mac[2], mac[3], mac[4], mac[5],
@@ -183,7 +184,7 @@ handle_arp(const struct address *from, const uint8_t mac[ETHER_MAC])
 	struct moment now = moment_now();
 
 	if (owner < VOTE_NODES_MAX) {
-		peer_liveness_hear(
+		peer_liveness_on_sign(
 		    &us->facts.liveness, owner, PEER_LIVENESS_ARP, now);
 		watch_mac(owner, mac, now);
 	}
@@ -243,7 +244,7 @@ probing_close(struct quorumd *quorumd)
 	for (unsigned i = 0; i < probing->socket.n; i++)
 		loop_unwatch(probing->socket.links[i].fd);
 	loop_unwatch(probing->ether.fd);
-	echo_close(&probing->echo);
+	ping_close(&probing->echo);
 	peer_socket_close(&probing->socket);
 	ether_close(&probing->ether);
 	probing->is_open = false;
@@ -277,7 +278,7 @@ open_all(struct quorumd *quorumd, struct why *why)
 		return false;
 	*why = probing->key.why;
 	if (!probing->key.is_there || !are_elsewhere(&facts->setting, why) ||
-	    !echo_open(&probing->echo, facts->setting.interface, why) ||
+	    !ping_open(&probing->echo, facts->setting.interface, why) ||
 	    !peer_socket_open(&probing->socket, self, facts->setting.port, why))
 		return false;
 	if (!ether_open(&probing->ether, self, facts->setting.gateways,
@@ -295,14 +296,14 @@ try_to_open(struct quorumd *quorumd, struct moment now)
 	quorumd->probing.tried = now;
 	quorumd->probing.is_open = open_all(quorumd, &why);
 	if (quorumd->probing.is_open) {
-		why_set(&quorumd->facts.objection, "%s", "");
+		why_set(&quorumd->facts.error, "%s", "");
 		probing_forget(quorumd, now);
 		return;
 	}
 	probing_close(quorumd);
-	if (strcmp(quorumd->facts.objection.text, why.text) != 0)
+	if (strcmp(quorumd->facts.error.text, why.text) != 0)
 		log_error("half of the nodes would get no vote: %s", why.text);
-	quorumd->facts.objection = why;
+	quorumd->facts.error = why;
 }
 
 void
@@ -318,7 +319,7 @@ void
 probing_forget(struct quorumd *quorumd, struct moment now)
 {
 	for (unsigned i = 0; i < SETTING_GATEWAYS_MAX; i++)
-		gateway_forget(&quorumd->probing.gateways[i]);
+		ping_gateway_forget(&quorumd->probing.gateways[i]);
 	quorumd->facts.ngateways = 0;
 	peer_liveness_begin(&quorumd->facts.liveness, now);
 }
@@ -328,7 +329,7 @@ probing_foreign(const struct quorumd *quorumd, struct moment now)
 {
 	const struct mac_watch *watch = &quorumd->probing.mac_watch;
 	unsigned index =
-	    mac_watch_find(watch, find_missing(&quorumd->facts), now);
+	    peer_mac_find_foreign(watch, find_missing(&quorumd->facts), now);
 	struct qdevice_foreign foreign = { .node = 0 };
 
 	if (index == CONFIG_NODES_MAX)
@@ -348,10 +349,10 @@ ping_gateways(struct quorumd *quorumd, struct moment now)
 	for (unsigned i = 0; i < setting->ngateways; i++) {
 		struct gateway *gateway = &quorumd->probing.gateways[i];
 
-		if (gateway_due(gateway, &setting->rules, now) > 0)
+		if (ping_gateway_due(gateway, &setting->rules, now) > 0)
 			continue;
-		echo_send(&quorumd->probing.echo, &setting->gateways[i],
-		    gateway_ask(gateway, &setting->rules, now));
+		ping_send(&quorumd->probing.echo, &setting->gateways[i],
+		    ping_gateway_next(gateway, &setting->rules, now));
 	}
 	count_gateways(quorumd);
 }
@@ -366,7 +367,7 @@ ping_peers(struct quorumd *quorumd)
 	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
 		for (unsigned j = 0;
 		     i != self && j < config->nodes[i].naddresses; j++)
-			echo_send(&quorumd->probing.echo,
+			ping_send(&quorumd->probing.echo,
 			    &config->nodes[i].addresses[j],
 			    quorumd->probing.ping);
 }
@@ -407,7 +408,8 @@ relay(struct quorumd *quorumd, const struct address *to, const void *payload,
 		return;
 	memcpy(path.from, probing->ether.own, sizeof(path.from));
 	memcpy(path.to, to->bytes, sizeof(path.to));
-	n = relay_build(&path, payload, npayload, packet, sizeof(packet));
+	n = ether_build_relayed(
+	    &path, payload, npayload, packet, sizeof(packet));
 	if (n > 0)
 		ether_send(&probing->ether, probing->mac, packet, n);
 }
@@ -422,7 +424,7 @@ send_to_peers(struct quorumd *quorumd, struct peer_message *message,
 	unsigned self = find_self(&quorumd->facts);
 	size_t n;
 
-	message->life = quorumd->facts.life;
+	message->epoch = quorumd->facts.epoch;
 	message->counter = ++probing->counter;
 	message->way = way;
 	n = peer_message_put(message, probing->key.bytes, bytes);
@@ -443,14 +445,15 @@ send_to_peers(struct quorumd *quorumd, struct peer_message *message,
 }
 
 void
-probing_speak(struct quorumd *quorumd, struct moment now)
+probing_send_state(struct quorumd *quorumd, struct moment now)
 {
 	struct peer_message message;
 
 	if (!quorumd->probing.is_open)
 		return;
-	quorumd->probing.spoke = now;
-	facts_word(&quorumd->facts, &quorumd->casting.verdict, now, &message);
+	quorumd->probing.sent = now;
+	facts_fill_message(
+	    &quorumd->facts, &quorumd->casting.verdict, now, &message);
 	send_to_peers(quorumd, &message, PEER_MESSAGE_DIRECT);
 	if (quorumd->facts.setting.relay != SETTING_RELAY_OFF)
 		send_to_peers(quorumd, &message, PEER_MESSAGE_RELAYED);
@@ -486,7 +489,7 @@ probing_tick(struct quorumd *quorumd, struct moment now)
 	if (is_due(&probing->mac_asked,
 		probing->has_mac ? MAC_MS : ARP_URGENT_MS, now))
 		ask_gateways(quorumd);
-	if (moment_between_ms(probing->spoke, now) >=
+	if (moment_between_ms(probing->sent, now) >=
 	    (is_urgent ? SEND_URGENT_MS : SEND_MS))
-		probing_speak(quorumd, now);
+		probing_send_state(quorumd, now);
 }

@@ -26,7 +26,7 @@ struct qdevice_foreign probing_foreign(
 void probing_tick(struct quorumd *quorumd, struct moment now);
 
 /* Sends this node's state to the others at once. */
-void probing_speak(struct quorumd *quorumd, struct moment now);
+void probing_send_state(struct quorumd *quorumd, struct moment now);
 
 /* Discards all observations, after a pause of this process. */
 void probing_forget(struct quorumd *quorumd, struct moment now);

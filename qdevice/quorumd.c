@@ -48,7 +48,7 @@ log_vote(const struct quorumd *quorumd, const struct vote_facts *facts,
 {
 	char here[256], missing[256];
 	const char *reason = verdict->reason == VOTE_NOT_SENSIBLE
-				 ? facts->objection
+				 ? facts->error
 				 : decide_vote_text(verdict->reason);
 
 	name_nodes(&quorumd->facts.config, facts->ring, here, sizeof(here));
@@ -76,33 +76,33 @@ knows_view(const struct quorumd *quorumd, const struct vote_facts *facts)
 	const struct qdevice *keeper = &quorumd->facts.qdevice;
 	unsigned nreporting = 0;
 
-	if (!facts->standing.is_known || !facts->standing.is_active ||
-	    !decide_tie_saw_view(&quorumd->casting.state, &facts->standing))
+	if (!facts->keeper.is_known || !facts->keeper.is_active ||
+	    !decide_tie_saw_view(&quorumd->casting.state, &facts->keeper))
 		return false;
 	for (unsigned i = 0; i < keeper->nechoes; i++) {
 		uint32_t node = facts_set(
 		    &quorumd->facts.config, &keeper->echoes[i].node, 1);
 
-		nreporting += (facts->standing.members & node) != 0 &&
-			      keeper->echoes[i].heard_ms < keeper->lease_ms;
+		nreporting += (facts->keeper.members & node) != 0 &&
+			      keeper->echoes[i].received_ms < keeper->lease_ms;
 	}
-	return nreporting + 1 == facts->standing.nmembers;
+	return nreporting + 1 == facts->keeper.nmembers;
 }
 
 static void
 log_view(struct quorumd *quorumd, const struct vote_facts *facts)
 {
-	uint64_t view = facts->standing.view;
+	uint64_t view = facts->keeper.view;
 	char members[256];
 
-	if (view == quorumd->casting.told_view || !knows_view(quorumd, facts))
+	if (view == quorumd->casting.logged_view || !knows_view(quorumd, facts))
 		return;
-	quorumd->casting.told_view = view;
-	name_nodes(&quorumd->facts.config, facts->standing.members, members,
+	quorumd->casting.logged_view = view;
+	name_nodes(&quorumd->facts.config, facts->keeper.members, members,
 	    sizeof(members));
 	log_info("view %llu of %s is active here, and all of it was heard%s",
 	    (unsigned long long)view, members,
-	    facts->standing.nmembers % 2 == 0
+	    facts->keeper.nmembers % 2 == 0
 		? ": half of it may go on without the others"
 		: "");
 }
@@ -111,7 +111,7 @@ static bool
 has_vote_changed(
     const struct casting *casting, const struct vote_verdict *verdict)
 {
-	return !casting->is_told || verdict->gave_up ||
+	return !casting->is_logged || verdict->gave_up ||
 	       verdict->cast != casting->verdict.cast ||
 	       verdict->reason != casting->verdict.reason ||
 	       verdict->may_act != casting->verdict.may_act;
@@ -207,8 +207,8 @@ note_occasion(struct quorumd *quorumd, const struct vote_facts *facts)
 	struct casting *casting = &quorumd->casting;
 	struct qdevice_vote *vote = &casting->next;
 
-	vote->occasion = (struct qdevice_occasion){ quorumd->facts.life,
-		facts->ring_id, facts->standing.view, casting->state.turn };
+	vote->occasion = (struct qdevice_occasion){ quorumd->facts.epoch,
+		facts->ring_id, facts->keeper.view, casting->state.turn };
 	vote->nnodes = facts->nnodes;
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		vote->nodes[i] =
@@ -232,13 +232,13 @@ record_working_paths(struct quorumd *quorumd, struct moment now)
 		    peer_liveness_hears_relay(liveness, i, now) ||
 		    peer_liveness_is_relayed(
 			liveness, i, facts->config.self, now);
-		liveness->peers[i].words_came =
+		liveness->peers[i].messages_came =
 		    peer_liveness_receives_messages(liveness, i, now);
 	}
 }
 
 bool
-casting_review(struct quorumd *quorumd, struct moment now)
+quorumd_update_vote(struct quorumd *quorumd, struct moment now)
 {
 	struct casting *casting = &quorumd->casting;
 	struct vote_facts facts;
@@ -254,7 +254,7 @@ casting_review(struct quorumd *quorumd, struct moment now)
 	verdict = decide_vote(&casting->state, &facts);
 	if (has_vote_changed(casting, &verdict) && !verdict.wait) {
 		log_vote(quorumd, &facts, &verdict);
-		casting->is_told = true;
+		casting->is_logged = true;
 	}
 	log_view(quorumd, &facts);
 	matters = matters_to_others(&casting->verdict, &verdict);
@@ -266,7 +266,7 @@ casting_review(struct quorumd *quorumd, struct moment now)
 }
 
 void
-casting_on_ring(struct quorumd *quorumd, struct ring ring,
+quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
     const uint32_t *members, unsigned nmembers, struct moment now)
 {
 	struct facts *facts = &quorumd->facts;
@@ -276,7 +276,7 @@ casting_on_ring(struct quorumd *quorumd, struct ring ring,
 	facts->ring = ring;
 	facts->ring_since = now;
 	facts->members = facts_set(&facts->config, members, nmembers);
-	quorumd->casting.is_told = false;
+	quorumd->casting.is_logged = false;
 	/* Send the next request at once, because it is about this ring. Keep
 	 * the time of a pending request: its age shows whether the keeper
 	 * worker hangs. */
@@ -301,7 +301,7 @@ casting_on_answer(struct quorumd *quorumd,
 	if (answer->ok && casting->keeper_failed)
 		log_info("the keeper answers");
 	casting->keeper_failed = !answer->ok;
-	facts->has_standing = answer->ok;
+	facts->has_keeper_state = answer->ok;
 	if (!answer->ok)
 		return;
 	facts->qdevice = answer->qdevice;
@@ -315,7 +315,7 @@ static void
 casting_forget(struct quorumd *quorumd)
 {
 	memset(&quorumd->casting.state, 0, sizeof(quorumd->casting.state));
-	quorumd->casting.is_told = false;
+	quorumd->casting.is_logged = false;
 }
 
 #define TICK_MS    50
@@ -331,8 +331,8 @@ static struct moment signalled; /* when it was told to end; 0: not yet */
 static void
 update_vote(struct moment now)
 {
-	if (us.has_config && !us.is_waiting && casting_review(&us, now))
-		probing_speak(&us, now);
+	if (us.has_config && !us.is_waiting && quorumd_update_vote(&us, now))
+		probing_send_state(&us, now);
 }
 
 static void
@@ -347,11 +347,11 @@ static void
 lose_corosync(const char *sentence, struct moment now)
 {
 	us.is_waiting = false;
-	absence_log_add(&us.absence, sentence, now);
+	corosync_log_absence(&us.absence, sentence, now);
 	if (!us.facts.has_corosync)
 		return;
 	us.facts.has_corosync = false;
-	casting_on_ring(&us, (struct ring){ .seq = 0 }, NULL, 0, now);
+	quorumd_on_ring(&us, (struct ring){ .seq = 0 }, NULL, 0, now);
 	update_vote(now);
 }
 
@@ -374,11 +374,11 @@ log_setting(const struct config *config, const struct setting *setting)
 			    "gateway: there is nothing to do until it has");
 		return;
 	}
-	if (setting->objection.text[0] != '\0')
+	if (setting->error.text[0] != '\0')
 		log_error("half of the nodes would get no vote: %s",
-		    setting->objection.text);
-	if (setting->remark.text[0] != '\0')
-		log_warning("%s", setting->remark.text);
+		    setting->error.text);
+	if (setting->warning.text[0] != '\0')
+		log_warning("%s", setting->warning.text);
 	log_info("%u nodes, %u gateways of which %u must answer, asked every "
 		 "%d ms",
 	    config->nnodes, setting->ngateways, setting->needed,
@@ -420,7 +420,7 @@ configure(const struct config *config, const struct device_worker_key *key)
 }
 
 static void
-handle_event(const struct device_worker_news *event, struct moment now)
+handle_event(const struct device_worker_event *event, struct moment now)
 {
 	us.beat = now;
 	us.is_joining = event->kind == DEVICE_WORKER_JOINS;
@@ -439,7 +439,7 @@ handle_event(const struct device_worker_news *event, struct moment now)
 		return;
 	case DEVICE_WORKER_RING:
 		us.is_waiting = false;
-		casting_on_ring(
+		quorumd_on_ring(
 		    &us, event->ring, event->members, event->nmembers, now);
 		update_vote(now);
 		return;
@@ -501,8 +501,8 @@ lose_device_worker(const char *sentence, struct moment now)
 static void
 device_worker_ready(void *context)
 {
-	static struct device_worker_news event;
-	enum worker_heard what;
+	static struct device_worker_event event;
+	enum worker_result what;
 
 	(void)context;
 	while ((what = device_worker_receive(&us.device_worker, &event)) ==
@@ -536,7 +536,7 @@ keeper_worker_ready(void *context)
 {
 	static struct keeper_worker_answer answer;
 	struct moment now = moment_now();
-	enum worker_heard what;
+	enum worker_result what;
 
 	(void)context;
 	while ((what = keeper_worker_receive(&us.keeper_worker, &answer)) ==
@@ -591,7 +591,7 @@ on_tick(void *context)
 }
 
 bool
-service_start(struct why *why)
+quorumd_start(struct why *why)
 {
 	struct moment now = moment_now();
 
@@ -611,7 +611,7 @@ service_start(struct why *why)
 }
 
 void
-service_end_soon(void)
+quorumd_end_soon(void)
 {
 	if (signalled.ms == 0)
 		signalled = moment_now();
@@ -620,12 +620,12 @@ service_end_soon(void)
 /* Stops the device. First sends this node's last state several times, so that a
  * half that waits for this node to yield can continue. */
 void
-service_stop(void)
+quorumd_stop(void)
 {
 	loop_unset(&tick);
 	if (us.has_config)
 		for (unsigned i = 0; i < 3; i++)
-			probing_speak(&us, moment_now());
+			probing_send_state(&us, moment_now());
 	loop_unwatch(us.keeper_worker.fd);
 	keeper_worker_leave(&us.keeper_worker);
 	loop_unwatch(us.device_worker.fd);

@@ -40,7 +40,7 @@ struct probing {
 	struct mac_watch mac_watch; /* of the other nodes */
 	struct repeat_log foreign_answers;
 	uint16_t ping; /* number of the last ping to the nodes */
-	struct moment pinged, asked, spoke;
+	struct moment pinged, asked, sent;
 };
 
 /* The vote. */
@@ -48,8 +48,8 @@ struct casting {
 	struct vote_state state;
 	struct vote_verdict verdict;
 	struct pair_evidence pair;
-	bool is_told; /* the verdict for this ring was logged */
-	uint64_t told_view;
+	bool is_logged; /* the verdict for this ring was logged */
+	uint64_t logged_view;
 	struct ring answered;
 	bool cast;                /* the vote that corosync received last */
 	struct moment polled;     /* when it received that */
@@ -75,17 +75,17 @@ struct quorumd {
 
 /* Decides about the vote again, and sends it if necessary. Returns true if the
  * other nodes must be informed at once. */
-bool casting_review(struct quorumd *quorumd, struct moment now);
+bool quorumd_update_vote(struct quorumd *quorumd, struct moment now);
 
 /* Must be called when corosync has formed another ring. seq 0: corosync has
  * ended. */
-void casting_on_ring(struct quorumd *quorumd, struct ring ring,
+void quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
     const uint32_t *members, unsigned nmembers, struct moment now);
 
 /* The event loop must be open. */
-bool service_start(struct why *why);
+bool quorumd_start(struct why *why);
 /* Ends the event loop once decide_exit() allows it. */
-void service_end_soon(void);
-void service_stop(void);
+void quorumd_end_soon(void);
+void quorumd_stop(void);
 
 #endif

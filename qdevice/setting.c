@@ -154,8 +154,8 @@ look_up(const char *name)
 static void
 set_error(struct setting *setting, const char *sentence)
 {
-	if (setting->objection.text[0] == '\0')
-		why_set(&setting->objection, "%s", sentence);
+	if (setting->error.text[0] == '\0')
+		why_set(&setting->error, "%s", sentence);
 }
 
 static void
@@ -170,7 +170,7 @@ read_gateways(const char *text, struct setting *setting)
 		if (word[0] == '\0')
 			continue;
 		if (!address_parse(word, &address)) {
-			why_set(&setting->objection,
+			why_set(&setting->error,
 			    "the gateway's address \"%s\" is neither IPv4 nor "
 			    "IPv6",
 			    word);
@@ -209,7 +209,7 @@ warn_of_unknown_options(const struct config *config, struct setting *setting)
 				quorum_params_rows[j].name) == 0)
 				is_known = true;
 		if (!is_known)
-			why_set(&setting->remark,
+			why_set(&setting->warning,
 			    "quorum.device.gateway.%s means nothing",
 			    config->rows[i].name);
 	}
@@ -224,15 +224,14 @@ read_params(const struct config *config, struct setting *setting)
 	looked_up = config;
 	if (!param_read_what_fits(quorum_params_rows, quorum_params_nrows,
 		look_up, &params, sizeof(params), &why)) {
-		why_set(
-		    &setting->objection, "quorum.device.gateway: %s", why.text);
+		why_set(&setting->error, "quorum.device.gateway: %s", why.text);
 		return;
 	}
 	if (why.text[0] != '\0')
-		why_set(
-		    &setting->objection, "quorum.device.gateway: %s", why.text);
+		why_set(&setting->error, "quorum.device.gateway: %s", why.text);
 	read_gateways(params.address, setting);
-	setting->needed = gateway_needed(setting->ngateways, params.needed);
+	setting->needed =
+	    ping_gateways_needed(setting->ngateways, params.needed);
 	if (params.needed != 0 && params.needed != setting->needed)
 		set_error(setting,
 		    "quorum.device.gateway.needed must be more than half of "
@@ -257,7 +256,7 @@ static void
 check_quorum(const struct config *config, struct setting *setting)
 {
 	if (config->not_exclusive[0] != '\0') {
-		why_set(&setting->objection,
+		why_set(&setting->error,
 		    "corosync.conf has %s, which lets less than a majority act",
 		    config->not_exclusive);
 		return;
@@ -276,12 +275,12 @@ static void
 remark_on_times(const struct config *config, struct setting *setting)
 {
 	if (config->waits_for_all)
-		why_set(&setting->remark,
+		why_set(&setting->warning,
 		    "quorum.wait_for_all should be 0: it stops healthy "
 		    "majorities");
 	if (config->sync_timeout_ms < SYNC_LEAST_MS ||
 	    config->sync_timeout_ms > SYNC_MOST_MS)
-		why_set(&setting->remark,
+		why_set(&setting->warning,
 		    "quorum.device.sync_timeout is %u ms and should be %d to "
 		    "%d: a device that hangs holds the cluster that long",
 		    config->sync_timeout_ms, SYNC_LEAST_MS, SYNC_MOST_MS);
@@ -297,7 +296,7 @@ remark_on_relay(struct setting *setting)
 	for (unsigned i = 0; i < setting->ngateways; i++)
 		if (setting->gateways[i].family == AF_INET)
 			return;
-	why_set(&setting->remark,
+	why_set(&setting->warning,
 	    "quorum.device.gateway.relay is required, and nothing is relayed "
 	    "by IPv6: after the loss of half of the nodes nobody acts");
 }

@@ -34,8 +34,8 @@ struct setting {
 	char key_file[CONFIG_VALUE_MAX];
 	/* An error that keeps the device from voting for half of the nodes; "":
 	 * none. */
-	struct why objection;
-	struct why remark; /* a warning; "": none */
+	struct why error;
+	struct why warning; /* a warning; "": none */
 };
 
 void setting_read(const struct config *config, struct setting *ret_setting);

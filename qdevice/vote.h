@@ -33,7 +33,7 @@ struct vote_rank {
 
 /* The state of this node's keeper (keeper/api/qdevice.h), with nodes as sets.
  */
-struct vote_standing {
+struct vote_keeper_state {
 	bool is_known; /* the keeper answered, about the present ring */
 	uint64_t view; /* the last installed view; 0: none */
 	uint32_t members;
@@ -81,14 +81,14 @@ struct vote_off {
 struct vote_facts {
 	struct moment now;
 	bool has_corosync;
-	const char *objection; /* an error in the configuration; NULL: none */
+	const char *error; /* an error in the configuration; NULL: none */
 	unsigned nnodes;
 	unsigned self;
 	uint32_t ring; /* the partition */
 	struct ring ring_id;
 	struct moment ring_since; /* when this node learned of the ring */
 	int64_t decision_ms;      /* how long corosync may wait for the vote */
-	struct vote_standing standing;
+	struct vote_keeper_state keeper;
 	bool has_gateway;
 	/* The gateway is required to relay messages, but did not. So a silent
 	 * node may still be alive. */

@@ -75,14 +75,14 @@ static void
 run_device_worker(int fd)
 {
 	(void)signal(SIGTERM, SIG_IGN);
-	device_worker_attend(fd);
+	device_worker_main(fd);
 }
 
 static void
 run_keeper_worker(int fd)
 {
 	(void)signal(SIGTERM, SIG_IGN);
-	keeper_worker_attend(fd);
+	keeper_worker_main(fd);
 }
 
 static void

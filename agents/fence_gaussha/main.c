@@ -203,7 +203,7 @@ print_metadata(const struct options *options, struct why *why)
 {
 	(void)options;
 	(void)why;
-	metadata_text_print(stdout);
+	options_print_metadata(stdout);
 	return TASK_DONE;
 }
 
@@ -270,7 +270,7 @@ run_agent(int argc, char **argv, struct why *why)
 	    !options_check(&options, why))
 		return TASK_FAILED;
 	if (options.help[0] != '\0') {
-		metadata_text_usage(stdout);
+		options_print_usage(stdout);
 		return TASK_DONE;
 	}
 	if (options.version[0] != '\0') {

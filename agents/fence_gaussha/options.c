@@ -150,7 +150,7 @@ find_name(const char *name, size_t n)
 static const char *
 truth_of(const char *value)
 {
-	if (value[0] == '\0' || word_list_has_any_case("0 no false off", value))
+	if (value[0] == '\0' || text_has_word_any_case("0 no false off", value))
 		return "";
 	return "1";
 }
@@ -274,7 +274,7 @@ options_check(const struct options *options, struct why *why)
 		const char *value = (const char *)options + row->offset;
 
 		if (row->kind == OPTION_CHOICE &&
-		    !word_list_has(row->choices, value)) {
+		    !text_has_word(row->choices, value)) {
 			why_set(why, "%s=%s: it is one of %s", row->name, value,
 			    row->choices);
 			return false;
@@ -362,7 +362,7 @@ is_shown(const struct option_row *row)
 }
 
 void
-metadata_text_print(FILE *out)
+options_print_metadata(FILE *out)
 {
 	fputs("<?xml version=\"1.0\" ?>\n"
 	      "<resource-agent name=\"fence_gaussha\" shortdesc=\"Fencing by "
@@ -397,7 +397,7 @@ metadata_text_print(FILE *out)
 }
 
 void
-metadata_text_usage(FILE *out)
+options_print_usage(FILE *out)
 {
 	fputs("usage: fence_gaussha [options]\n"
 	      "Without options they are read from stdin, name=value a line.\n",

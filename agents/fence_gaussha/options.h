@@ -68,8 +68,8 @@ long options_seconds(const char *value);
 /* The meta-data and the usage are printed from options_rows. */
 
 /* The output is valid for metadata.rng of the fence-agents project. */
-void metadata_text_print(FILE *out);
+void options_print_metadata(FILE *out);
 
-void metadata_text_usage(FILE *out);
+void options_print_usage(FILE *out);
 
 #endif

@@ -82,8 +82,8 @@ diagnose_crash(const struct observer *observer, const struct call *call,
 	/* With on_primary_failure=failover another node is promoted in any
 	 * case, and must not wait for the check of the disk. */
 	if (strcmp(observer->params->on_primary_failure, "restart") == 0)
-		disk_look(observer, call->deadline, &facts->disk);
-	crash_look(observer, facts);
+		faults_probe_disk(observer, call->deadline, &facts->disk);
+	faults_find_memory_error(observer, facts);
 	facts->is_sick = decide_sick(
 	    facts, observer->params->degraded_tries, &facts->ailment);
 }
@@ -96,7 +96,7 @@ checkpoint_before_stop(const struct observer *observer, const struct call *call)
 	pid_t pid;
 
 	if (process_find(&observer->instance, &pid) == PROCESS_RUNNING)
-		await_checkpoint(
+		client_await_checkpoint(
 		    observer->resource, moment_share(call->deadline,
 					    moment_now(), CHECKPOINT_SHARE));
 }
@@ -153,7 +153,8 @@ action_demote(const void *params, const struct call *call, struct why *why)
 				 "standby");
 			count_restart(&observer, &facts);
 		}
-		status = relaunch(&observer, LAUNCH_HANDED, call->deadline, why)
+		status = launch_restart(
+			     &observer, LAUNCH_HANDED, call->deadline, why)
 			     ? OCF_SUCCESS
 			     : OCF_ERR_GENERIC;
 		facts.answers = false;

@@ -90,7 +90,7 @@ restart_standby(struct observer *observer, const struct call *call,
 	log_info("It runs as %s, and is started again as %s", was, wanted);
 	keeper_stand_down(observer, call->deadline);
 	facts->answers = false;
-	if (relaunch(observer, LAUNCH_BEGUN, call->deadline, &error)) {
+	if (launch_restart(observer, LAUNCH_BEGUN, call->deadline, &error)) {
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 		return;
 	}
@@ -105,7 +105,7 @@ restart_on_request(struct observer *observer, const struct call *call,
 {
 	struct why source;
 
-	if (keeper_take_task(observer, call->deadline, &source))
+	if (keeper_claim_task(observer, call->deadline, &source))
 		restart_standby(observer, call, facts, health, why);
 }
 
@@ -159,15 +159,15 @@ examine_node(
 {
 	if (call->probe)
 		return;
-	facts->wanted = node_zone_role(observer, call->deadline);
-	disk_look(observer, call->deadline, &facts->disk);
+	facts->wanted = zones_node_role(observer, call->deadline);
+	faults_probe_disk(observer, call->deadline, &facts->disk);
 	/* Read the logs only if their disk responds. */
 	if (facts->presence == PROCESS_RUNNING &&
 	    facts->disk.trouble == DISK_SOUND)
-		crash_look(observer, facts);
+		faults_find_memory_error(observer, facts);
 	facts->is_sick = decide_sick(
 	    facts, observer->params->degraded_tries, &facts->ailment);
-	examination_review(observer, call->deadline, facts);
+	examination_run(observer, call->deadline, facts);
 }
 
 /* Detects a server that an administrator has started. */
@@ -179,7 +179,7 @@ detect_manual_start(const struct observer *observer, struct facts *facts)
 	if (!facts->answers || facts->disk.trouble != DISK_SOUND ||
 	    facts->build == BUILD_RUNNING || params_are_lite(observer->params))
 		return;
-	if (!lone_run_review(&observer->instance, observer->resource, &why)) {
+	if (!lone_run_check(&observer->instance, observer->resource, &why)) {
 		log_warning("%s", why.text);
 		facts->ran_alone = true;
 	}
@@ -193,7 +193,7 @@ repair_standby(struct observer *observer, const struct call *call,
 {
 	bool would_start = facts->flaw.text[0] == '\0';
 
-	if (would_start && decide_monitor_must_be_placed(facts))
+	if (would_start && decide_monitor_must_change_role(facts))
 		restart_standby(observer, call, facts, health, why);
 	else if (!call->probe && would_start &&
 		 decide_monitor_must_be_restarted(facts))
@@ -205,7 +205,7 @@ repair_standby(struct observer *observer, const struct call *call,
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
-	struct saved_state_look result;
+	struct monitor_result result;
 	struct facts facts;
 	struct health health;
 
@@ -237,11 +237,12 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	repair_standby(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND)
 		queued_changes_start(observer->resource, call->deadline);
-	result = (struct saved_state_look){ health.slow,
-		decide_monitor_is_misplaced(&facts), facts.memory.told };
+	result = (struct monitor_result){ health.slow,
+		decide_monitor_has_wrong_role(&facts),
+		facts.memory.reason_hash };
 	if (!call->probe)
-		result.told =
-		    decide_monitor_tell(facts.memory.told, &health, why);
+		result.reason_hash = decide_monitor_refresh_reason(
+		    facts.memory.reason_hash, &health, why);
 	saved_state_learn(call->instance, &facts, result);
 	return health.status;
 }

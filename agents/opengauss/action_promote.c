@@ -97,7 +97,7 @@ resume_writes(const struct instance *instance)
 
 	if (!write_stop_end(instance, moment_after(moment_now(), CONF_MS),
 		&is_ending, &why) ||
-	    (is_ending && !conf_change_tell(instance, &why)))
+	    (is_ending && !conf_change_reload(instance, &why)))
 		log_warning(
 		    "The database may be read-only at first: %s", why.text);
 }
@@ -227,7 +227,7 @@ demote(struct promotion *promotion, const struct call *call)
 	struct why why = { "" };
 
 	keeper_stand_down(observer, call->deadline);
-	if (!relaunch(observer, LAUNCH_BEGUN, call->deadline, &why))
+	if (!launch_restart(observer, LAUNCH_BEGUN, call->deadline, &why))
 		log_error("The promotion could not be undone: %s", why.text);
 }
 
@@ -308,8 +308,8 @@ prepare_promotion(
 	}
 	keeper_register(&promotion->observer, KEEPER_USUAL, promotion->until,
 	    &promotion->facts);
-	*why = promotion->facts.keeper_word;
-	return promotion->facts.kept;
+	*why = promotion->facts.keeper_problem;
+	return promotion->facts.is_registered;
 }
 
 /* For release=true: a primary remains one, and a standby is not promoted. */
@@ -356,7 +356,7 @@ action_promote(const void *params, const struct call *call, struct why *why)
 		promotion.facts.answers = true;
 		promotion.facts.server.role = ROLE_PRIMARY;
 		saved_state_learn(call->instance, &promotion.facts,
-		    (struct saved_state_look){ 0 });
+		    (struct monitor_result){ 0 });
 		log_info("This node is the primary now, by term %llu",
 		    (unsigned long long)promotion.answer.term);
 	}

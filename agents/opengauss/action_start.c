@@ -99,7 +99,7 @@ static enum ocf_status
 start_instance(struct observer *observer, struct moment deadline,
     struct facts *facts, struct why *why)
 {
-	enum role wanted = node_zone_start_role(observer, deadline);
+	enum role wanted = zones_start_role(observer, deadline);
 
 	observe_database(observer, deadline, facts);
 	if (is_up(facts, wanted))
@@ -151,7 +151,7 @@ examine_node(struct observer *observer, struct moment deadline)
 	struct facts facts;
 
 	observe_process(observer, &facts);
-	examination_review(observer, deadline, &facts);
+	examination_run(observer, deadline, &facts);
 }
 
 static enum ocf_status
@@ -173,12 +173,11 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		status = renew(&observer, status, params, call->instance,
 		    call->deadline, why);
-	if (status == OCF_SUCCESS &&
-	    superseded_review_copies(&observer.instance))
+	if (status == OCF_SUCCESS && rebuild_isolate_copies(&observer.instance))
 		status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		return status;
-	user_remember(&observer);
+	observe_remember_user(&observer);
 	/* Register the instance before the start, so that the keeper sets a
 	 * score that prevents a premature promotion. */
 	observe_process(&observer, &facts);
@@ -198,9 +197,9 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		examine_node(&observer, call->deadline);
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
-		if (facts.keeper_word.text[0] != '\0')
-			log_warning(
-			    "It is started, but: %s", facts.keeper_word.text);
+		if (facts.keeper_problem.text[0] != '\0')
+			log_warning("It is started, but: %s",
+			    facts.keeper_problem.text);
 	}
 	observe_close(&observer);
 	return status;

@@ -52,7 +52,7 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	/* No monitor has seen the server that a demote action has started. */
 	if (reset_saved_state(call->instance) &&
 	    !params_are_lite(observer.params))
-		(void)lone_run_review(&observer.instance, call->instance, NULL);
+		(void)lone_run_check(&observer.instance, call->instance, NULL);
 	keeper_unregister(&observer, call->deadline);
 	return OCF_SUCCESS;
 }

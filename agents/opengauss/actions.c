@@ -26,8 +26,8 @@ action_reload_agent(
 	keeper_register(&observer, KEEPER_RELOAD, call->deadline, &facts);
 	/* Only log the problem: the next monitor sends the values again and
 	 * reports it. */
-	if (facts.keeper_word.text[0] != '\0')
-		log_warning("The new values: %s", facts.keeper_word.text);
+	if (facts.keeper_problem.text[0] != '\0')
+		log_warning("The new values: %s", facts.keeper_problem.text);
 	observe_close(&observer);
 	return OCF_SUCCESS;
 }

@@ -48,15 +48,15 @@ judge_rebuild(const struct facts *facts, struct why *why)
 static bool
 is_death_reported(const struct facts *facts)
 {
-	return facts->presence != PROCESS_RUNNING && facts->kept &&
-	       facts->around.death_is_told && was_primary(facts);
+	return facts->presence != PROCESS_RUNNING && facts->is_registered &&
+	       facts->around.death_is_reported && was_primary(facts);
 }
 
 bool
 decide_monitor_awaits_keeper(const struct facts *facts)
 {
 	return facts->presence == PROCESS_STRAY && was_primary(facts) &&
-	       facts->kept && !facts->around.death_is_told;
+	       facts->is_registered && !facts->around.death_is_reported;
 }
 
 /* Returns the beginning of the reason; the caller appends the number of
@@ -139,7 +139,7 @@ judge_standby(const struct facts *facts, struct why *why)
 }
 
 bool
-decide_monitor_is_misplaced(const struct facts *facts)
+decide_monitor_has_wrong_role(const struct facts *facts)
 {
 	enum role role = facts->server.role;
 
@@ -151,9 +151,9 @@ decide_monitor_is_misplaced(const struct facts *facts)
 }
 
 bool
-decide_monitor_must_be_placed(const struct facts *facts)
+decide_monitor_must_change_role(const struct facts *facts)
 {
-	return decide_monitor_is_misplaced(facts) &&
+	return decide_monitor_has_wrong_role(facts) &&
 	       facts->memory.misplaced > 0;
 }
 
@@ -162,8 +162,8 @@ decide_monitor_must_be_restarted(const struct facts *facts)
 {
 	enum role role = facts->server.role;
 
-	return facts->kept && facts->around.task == REQUEST_TASK_RESTART &&
-	       facts->answers &&
+	return facts->is_registered &&
+	       facts->around.task == REQUEST_TASK_RESTART && facts->answers &&
 	       (role == ROLE_STANDBY || role == ROLE_CASCADE_STANDBY);
 }
 
@@ -214,8 +214,8 @@ judge_surroundings(
 
 	if (facts->ailment.text[0] != '\0')
 		reason = &facts->ailment;
-	else if (facts->keeper_word.text[0] != '\0')
-		reason = &facts->keeper_word;
+	else if (facts->keeper_problem.text[0] != '\0')
+		reason = &facts->keeper_problem;
 	if ((reason->text[0] == '\0' && !is_flawed) ||
 	    (health.status != OCF_SUCCESS &&
 		health.status != OCF_RUNNING_PROMOTED))
@@ -274,7 +274,8 @@ hash_reason(const char *sentence)
 }
 
 unsigned
-decide_monitor_tell(unsigned last_hash, struct health *health, struct why *why)
+decide_monitor_refresh_reason(
+    unsigned last_hash, struct health *health, struct why *why)
 {
 	bool is_promoted = health->status == OCF_DEGRADED_PROMOTED;
 	unsigned now = hash_reason(why->text);

@@ -27,11 +27,11 @@ struct health {
 
 /* Returns true if the parameter cascades was changed, so that the standby must
  * become a cascade standby, or the other way round. */
-bool decide_monitor_is_misplaced(const struct facts *facts);
+bool decide_monitor_has_wrong_role(const struct facts *facts);
 
 /*
- * Returns true if the standby that decide_monitor_is_misplaced() has found must
- * be restarted now. This is not reported as a failure: Pacemaker clears a
+ * Returns true if the standby that decide_monitor_has_wrong_role() has found
+ * must be restarted now. This is not reported as a failure: Pacemaker clears a
  * failure at the next change of parameters, and then recomputes the cluster at
  * the very moment when it takes the primary for a standby
  * (keeper/pacemaker/agent_reload.h). The restart waits for the second
@@ -39,7 +39,7 @@ bool decide_monitor_is_misplaced(const struct facts *facts);
  * transition that changed the parameters, and a failover would have to wait for
  * it.
  */
-bool decide_monitor_must_be_placed(const struct facts *facts);
+bool decide_monitor_must_change_role(const struct facts *facts);
 
 /* Returns true if a dead primary has left processes, and the keeper has not
  * reported its death to Pacemaker yet. */
@@ -56,7 +56,7 @@ bool decide_monitor_must_be_restarted(const struct facts *facts);
  * monitor. last_hash is this function's previous return value, a hash of the
  * reason. Changed numbers do not count as another reason.
  */
-unsigned decide_monitor_tell(
+unsigned decide_monitor_refresh_reason(
     unsigned last_hash, struct health *health, struct why *why);
 
 /* tries is the number of consecutive monitors without a reply after which the

@@ -11,7 +11,7 @@
 static bool
 is_foreign(const struct facts *facts)
 {
-	return facts->kept && facts->around.is_foreign;
+	return facts->is_registered && facts->around.is_foreign;
 }
 
 static bool
@@ -36,7 +36,8 @@ is_down_and_unusable(const struct facts *facts)
 static bool
 is_asked_for(const struct facts *facts)
 {
-	return facts->kept && facts->around.task == REQUEST_TASK_REBUILD &&
+	return facts->is_registered &&
+	       facts->around.task == REQUEST_TASK_REBUILD &&
 	       (is_down_and_unusable(facts) ||
 		   (facts->presence == PROCESS_RUNNING && facts->answers &&
 		       facts->server.role != ROLE_PRIMARY));
@@ -63,7 +64,7 @@ can_be_written(const struct facts *facts)
 unsigned
 decide_rebuild_tries(const struct facts *facts)
 {
-	return facts->kept && facts->memory.built_term != 0 &&
+	return facts->is_registered && facts->memory.built_term != 0 &&
 		       facts->around.primary_term > facts->memory.built_term
 		   ? 0
 		   : facts->memory.builds;
@@ -91,7 +92,7 @@ check_source(const struct facts *facts)
 {
 	const struct answer_surroundings *around = &facts->around;
 
-	if (!facts->kept)
+	if (!facts->is_registered)
 		return REBUILD_NO_KEEPER;
 	if (around->nprimaries > 1)
 		return REBUILD_TWO_PRIMARIES;
@@ -101,8 +102,8 @@ check_source(const struct facts *facts)
 		return REBUILD_NO_PRIMARY;
 	if (!around->may_build)
 		return REBUILD_COUNTED_ON;
-	if (facts->room.needed_mb > facts->room.free_mb)
-		return REBUILD_NO_ROOM;
+	if (facts->space.needed_mb > facts->space.free_mb)
+		return REBUILD_NO_SPACE;
 	return REBUILD_BEGIN;
 }
 
@@ -117,7 +118,8 @@ decide_rebuild_follows(const struct facts *facts)
 bool
 decide_rebuild_is_replicated(const struct facts *facts)
 {
-	return facts->kept && facts->answers && facts->around.is_replicated;
+	return facts->is_registered && facts->answers &&
+	       facts->around.is_replicated;
 }
 
 /* The last build from this primary was permitted, and the server has not run
@@ -145,7 +147,7 @@ decide_rebuild_content(const struct facts *facts)
 	if (facts->answers &&
 	    facts->server.detail == DETAIL_SYSTEM_ID_NOT_MATCHED)
 		return CONTENT_OTHER_DATABASE;
-	if (!facts->kept || (runs && !facts->around.sees_server))
+	if (!facts->is_registered || (runs && !facts->around.sees_server))
 		content = CONTENT_UNSEEN;
 	if (content == CONTENT_UNSEEN && decide_rebuild_follows(facts))
 		return CONTENT_CONTAINED;
@@ -274,9 +276,9 @@ decide_rebuild_is_wanted(const struct facts *facts, enum rebuild_policy policy)
 bool
 decide_rebuild_fits_beside(const struct facts *facts)
 {
-	uint64_t needed_mb = facts->room.needed_mb;
+	uint64_t needed_mb = facts->space.needed_mb;
 
-	return facts->room.free_mb >= needed_mb + needed_mb / 4 + WAL_SPACE_MB;
+	return facts->space.free_mb >= needed_mb + needed_mb / 4 + WAL_SPACE_MB;
 }
 
 static const char *
@@ -310,7 +312,7 @@ verdict_text(enum rebuild rebuild)
 	case REBUILD_COUNTED_ON:
 		return "the standby must be rebuilt, but that is not allowed "
 		       "yet";
-	case REBUILD_NO_ROOM:
+	case REBUILD_NO_SPACE:
 		return "the standby must be rebuilt, but its disk is too small";
 	case REBUILD_KEPT:
 		return "the standby must be rebuilt, but may have commits that "
@@ -334,7 +336,7 @@ decide_rebuild_why(
 
 	if (rebuild == REBUILD_NO_KEEPER)
 		why_set(ret_why, "%s: %.400s", verdict_text(rebuild),
-		    facts->keeper_word.text);
+		    facts->keeper_problem.text);
 	else if (rebuild == REBUILD_KEPT &&
 		 decide_rebuild_loss(facts) == REBUILD_LOSES_RANGE)
 		why_set(ret_why, "%s: its log from %s to %s",
@@ -344,14 +346,14 @@ decide_rebuild_why(
 	else if (rebuild == REBUILD_NO_COPY)
 		why_set(ret_why, "%s: its data %s", verdict_text(rebuild),
 		    decide_overwrite_text(decide_rebuild_content(facts)));
-	else if (rebuild == REBUILD_NO_ROOM)
+	else if (rebuild == REBUILD_NO_SPACE)
 		why_set(ret_why,
 		    "the standby must be rebuilt, but its disk is too small: "
 		    "%u MB are free, the primary has %u MB",
-		    facts->room.free_mb, facts->room.needed_mb);
+		    facts->space.free_mb, facts->space.needed_mb);
 	else if (rebuild == REBUILD_COUNTED_ON)
 		why_set(ret_why, "%s: %.400s", verdict_text(rebuild),
-		    facts->around.build_objection.text);
+		    facts->around.build_veto.text);
 	else
 		why_set(ret_why, "%s", verdict_text(rebuild));
 }

@@ -35,7 +35,7 @@ enum rebuild {
 	REBUILD_TWO_PRIMARIES,
 	/* acknowledged commits may depend on the data that it would destroy */
 	REBUILD_COUNTED_ON,
-	REBUILD_NO_ROOM,    /* the disk is too small for the primary's data */
+	REBUILD_NO_SPACE,   /* the disk is too small for the primary's data */
 	REBUILD_UNEXAMINED, /* the keeper has not judged its data yet */
 	REBUILD_KEPT,    /* its data may exist on no other node: rebuild=keep */
 	REBUILD_NO_COPY, /* the same, and it cannot be renamed */

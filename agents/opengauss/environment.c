@@ -39,11 +39,11 @@ read_file(const struct instance *instance, const char *path,
 	struct owner_euid credentials;
 	bool is_read;
 
-	if (!owner_euid_take(instance, &credentials))
+	if (!owner_euid_switch(instance, &credentials))
 		return false;
 	is_read = server_environment_read(
 	    path, instance->home, ret_environment, ret_gausshome, PATH_MAX);
-	owner_euid_drop(&credentials);
+	owner_euid_restore(&credentials);
 	return is_read;
 }
 
@@ -234,7 +234,7 @@ drop_oom_protection(void)
 }
 
 void
-allowance_take(const struct instance *instance)
+environment_set_limits(const struct instance *instance)
 {
 	struct login_limits limits;
 	struct login_user user;

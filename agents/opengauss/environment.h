@@ -37,6 +37,6 @@ void environment_remember(const struct observer *observer, pid_t server);
  * OOM killer is removed, because it is meant for the cluster's own small
  * processes.
  */
-void allowance_take(const struct instance *instance);
+void environment_set_limits(const struct instance *instance);
 
 #endif

@@ -91,7 +91,7 @@ examine_files(struct observer *observer, const struct facts *facts,
 }
 
 void
-examination_review(
+examination_run(
     struct observer *observer, struct moment deadline, struct facts *facts)
 {
 	bool runs =

@@ -16,7 +16,7 @@ struct why;
 
 /* For a monitor, after decide_sick(). Sets facts->flaw and facts->ailment if it
  * finds a defect and they are empty. */
-void examination_review(
+void examination_run(
     struct observer *observer, struct moment deadline, struct facts *facts);
 
 /* Returns false and sets *why if a volume forbids the start: volumes.h. */

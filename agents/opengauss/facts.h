@@ -44,8 +44,9 @@ struct memory {
 	 * standby, or the other way round. */
 	unsigned misplaced;
 	/* Hash of the reason that the last monitor reported for a degraded
-	 * instance, from decide_monitor_tell(); 0 if there was none. */
-	unsigned told;
+	 * instance, from decide_monitor_refresh_reason(); 0 if there was none.
+	 */
+	unsigned reason_hash;
 	/* Number of restarts of a dead primary on this node, and time of the
 	 * first, in seconds since boot. */
 	unsigned restarts, restarts_begun_s;
@@ -98,7 +99,7 @@ struct facts {
 		unsigned free_mb, needed_mb;
 		/* The primary's locations, separated by tabs. */
 		char tablespaces[PATH_MAX];
-	} room;
+	} space;
 	unsigned build_age_s; /* time since the last build began */
 
 	/* State of the database. */
@@ -131,8 +132,9 @@ struct facts {
 
 	/* The reply of this node's keeper, in actions that register the
 	 * instance. */
-	bool kept;              /* the keeper has registered the instance */
-	struct why keeper_word; /* a problem that the keeper reports, or "" */
+	bool is_registered; /* the keeper has registered the instance */
+	struct why
+	    keeper_problem; /* a problem that the keeper reports, or "" */
 	struct answer_surroundings around; /* valid if kept */
 
 	struct memory memory;

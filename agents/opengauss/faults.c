@@ -55,7 +55,7 @@ sum_file_sizes(const char *pattern, dev_t device)
 
 /* The patterns are relative, because datadir may contain a "*". */
 unsigned
-temporary_files_mb(const char *datadir, dev_t device)
+faults_temporary_mb(const char *datadir, dev_t device)
 {
 	if (chdir(datadir) != 0)
 		return 0;
@@ -150,7 +150,7 @@ measure_temporary_files(
 	struct stat st;
 
 	if (report->trouble == DISK_FULL && fstat(directory, &st) == 0)
-		report->temporary_mb = temporary_files_mb(datadir, st.st_dev);
+		report->temporary_mb = faults_temporary_mb(datadir, st.st_dev);
 }
 
 static void
@@ -319,7 +319,7 @@ recall_mount(const struct observer *observer, struct disk_facts *disk)
 }
 
 void
-disk_look(const struct observer *observer, struct moment deadline,
+faults_probe_disk(const struct observer *observer, struct moment deadline,
     struct disk_facts *ret_disk)
 {
 	struct moment now = moment_now();
@@ -331,7 +331,7 @@ disk_look(const struct observer *observer, struct moment deadline,
 	*ret_disk = (struct disk_facts){ .trouble = DISK_SOUND };
 	/* The child inherits the lock, so no other check can start before it
 	 * exits. */
-	lock = run_dir_take(observer->resource, "probe",
+	lock = saved_state_lock_file(observer->resource, "probe",
 	    moment_earlier(until, moment_after(now, OTHERS_MS)));
 	if (lock < 0) {
 		if (errno != EWOULDBLOCK)
@@ -400,7 +400,7 @@ search_crash_reports(const struct instance *instance, const char *parent,
 	struct stat st;
 	DIR *directory;
 
-	if (!owner_euid_take(instance, &credentials))
+	if (!owner_euid_switch(instance, &credentials))
 		return false;
 	snprintf(path, sizeof(path), "%s/" REPORTS, parent);
 	directory = opendir(path);
@@ -415,7 +415,7 @@ search_crash_reports(const struct instance *instance, const char *parent,
 		    memory_error_ended(text, ret_message, size);
 	if (directory != NULL)
 		closedir(directory);
-	owner_euid_drop(&credentials);
+	owner_euid_restore(&credentials);
 	return found;
 }
 
@@ -436,7 +436,7 @@ runs_since_s(const struct facts *facts)
 }
 
 void
-crash_look(const struct observer *observer, struct facts *facts)
+faults_find_memory_error(const struct observer *observer, struct facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 	char *message = facts->memory_error, home[PATH_MAX];

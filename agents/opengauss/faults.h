@@ -25,7 +25,7 @@ struct why;
 
 /* Returns the space on this device in MB.  Changes the working directory to
  * datadir. */
-unsigned temporary_files_mb(const char *datadir, dev_t device);
+unsigned faults_temporary_mb(const char *datadir, dev_t device);
 
 /* The file systems of an instance must be writable. */
 
@@ -35,7 +35,7 @@ unsigned temporary_files_mb(const char *datadir, dev_t device);
  * disk may hang forever. It gets a share of the time until the deadline; after
  * that it is left alone, and no second check is started while it runs.
  */
-void disk_look(const struct observer *observer, struct moment deadline,
+void faults_probe_disk(const struct observer *observer, struct moment deadline,
     struct disk_facts *ret_disk);
 
 /* A memory error of the host may have affected the server. */
@@ -47,7 +47,8 @@ void disk_look(const struct observer *observer, struct moment deadline,
  * the first one follows immediately, before an administrator can examine the
  * host.
  */
-void crash_look(const struct observer *observer, struct facts *facts);
+void faults_find_memory_error(
+    const struct observer *observer, struct facts *facts);
 
 /*
  * decide_sick() judges the faults that were found.

@@ -55,7 +55,7 @@ check_drain(struct session *session, struct moment until)
 	struct drain drain;
 	enum end end;
 
-	if (!drain_look(session, until, &drain, NULL))
+	if (!drain_observe(session, until, &drain, NULL))
 		return END_SHUT_DOWN;
 	end = decide_end(&drain);
 	if (end == END_KILL &&

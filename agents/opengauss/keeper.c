@@ -81,11 +81,11 @@ fill_sync_targets(
     const struct opengauss_params *params, struct request_registration *of)
 {
 	of->sync_least = params->sync_least;
-	zones_wish(params->zones, params->sync_zones, of);
-	if (of->nwishes > 0)
+	zones_add_sync_targets(params->zones, params->sync_zones, of);
+	if (of->nsync_targets > 0)
 		return;
-	of->nwishes = 1;
-	of->wishes[0] = (struct request_wish){
+	of->nsync_targets = 1;
+	of->sync_targets[0] = (struct request_sync_target){
 		.wanted = params->sync_standbys,
 		.acks = params->sync_acks,
 		.least = params->sync_least,
@@ -135,7 +135,7 @@ fill_registration(const struct observer *observer, bool must_refresh,
 	if (params_metadatabase_fits(params, &why))
 		(void)copy_text(of->metadatabase, sizeof(of->metadatabase),
 		    params->metadatabase);
-	node_zone_find(
+	zones_describe_node(
 	    observer, node, must_refresh, deadline, of, ret_complaint);
 	return copy_text(of->watchdog, sizeof(of->watchdog),
 		   params_watchdog(params)) &&
@@ -336,14 +336,16 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 	    facts->memory.held | (facts->ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
-	outcome = ask_keeper(observer, &request,
-	    share_of_time(deadline, KEEPER_MS), &answer, &facts->keeper_word);
-	facts->kept = is_done(outcome, &answer, &facts->keeper_word);
-	if (facts->kept) {
+	outcome =
+	    ask_keeper(observer, &request, share_of_time(deadline, KEEPER_MS),
+		&answer, &facts->keeper_problem);
+	facts->is_registered =
+	    is_done(outcome, &answer, &facts->keeper_problem);
+	if (facts->is_registered) {
 		facts->around = answer.around;
-		facts->keeper_word = answer.why;
+		facts->keeper_problem = answer.why;
 		if (answer.why.text[0] == '\0')
-			check_params(observer->params, &facts->keeper_word);
+			check_params(observer->params, &facts->keeper_problem);
 		if (facts->memory.score_withdrawn)
 			remember_score(observer->resource, false);
 	} else if (!is_primary(facts)) {
@@ -398,10 +400,10 @@ keeper_stay(const struct observer *observer, struct moment deadline)
 }
 
 bool
-keeper_take_task(const struct observer *observer, struct moment deadline,
+keeper_claim_task(const struct observer *observer, struct moment deadline,
     struct why *ret_source)
 {
-	struct request request = { .kind = REQUEST_TASK_TAKE };
+	struct request request = { .kind = REQUEST_TASK_CLAIM };
 	struct answer answer;
 	struct why why = { "" };
 
@@ -454,7 +456,7 @@ ask_region(const struct observer *observer, struct moment deadline,
     struct answer *ret_answer)
 {
 	struct request request = { .kind = REQUEST_REGION,
-		.action = REQUEST_REGION_PLACE };
+		.action = REQUEST_REGION_ROLE };
 	struct why why;
 
 	snprintf(request.database, sizeof(request.database), "%s",
@@ -467,7 +469,7 @@ ask_region(const struct observer *observer, struct moment deadline,
 }
 
 enum role
-region_place_role(const struct observer *observer, struct moment deadline)
+keeper_region_role(const struct observer *observer, struct moment deadline)
 {
 	struct answer answer;
 
@@ -477,7 +479,7 @@ region_place_role(const struct observer *observer, struct moment deadline)
 }
 
 bool
-region_place_source(const struct observer *observer, struct moment deadline,
+keeper_region_source(const struct observer *observer, struct moment deadline,
     struct why *ret_source)
 {
 	struct answer answer;

@@ -59,7 +59,7 @@ void keeper_stay(const struct observer *observer, struct moment deadline);
  * the source for a rebuild in gs_ctl's format, or "" for the primary. Returns
  * false if the keeper does not confirm the task.
  */
-bool keeper_take_task(const struct observer *observer, struct moment deadline,
+bool keeper_claim_task(const struct observer *observer, struct moment deadline,
     struct why *ret_source);
 
 /* Call this after a stop. */
@@ -80,11 +80,11 @@ enum client_outcome keeper_grant(const struct observer *observer,
  */
 
 /* Returns ROLE_UNKNOWN if the keeper does not know it. */
-enum role region_place_role(
+enum role keeper_region_role(
     const struct observer *observer, struct moment deadline);
 
 /* Returns false if there is no source. */
-bool region_place_source(const struct observer *observer,
+bool keeper_region_source(const struct observer *observer,
     struct moment deadline, struct why *ret_source);
 
 #endif

@@ -84,7 +84,7 @@ await_reaped(const struct instance *instance, struct moment deadline)
 	    moment_earlier(deadline, moment_after(moment_now(), REAPED_MS));
 	struct pid_file file;
 
-	if (!pid_file_read(instance, &file))
+	if (!server_pid_file_read(instance, &file))
 		return;
 	while (is_zombie(file.pid) && moment_left_ms(until, moment_now()) > 0)
 		(void)poll(NULL, 0, POLL_MS);
@@ -104,7 +104,7 @@ remove_pid_file(const struct instance *instance, struct why *why)
 
 	if (!owner_file_exists(instance, "postmaster.pid"))
 		return true;
-	if (pid_file_read(instance, &file)) {
+	if (server_pid_file_read(instance, &file)) {
 		snprintf(proc, sizeof(proc), "/proc/%d", (int)file.pid);
 		if (access(proc, F_OK) != 0)
 			return true;
@@ -198,7 +198,7 @@ await_log(const struct instance *instance, const struct timespec *begun,
 {
 	struct moment until = moment_after(moment_now(), LOG_MS);
 
-	while (!server_log_last_words(
+	while (!server_log_last_error(
 	    instance, begun, message->text, sizeof(message->text))) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
@@ -224,10 +224,10 @@ explain_failed_start(const struct observer *observer,
 		return;
 	}
 	if (!await_log(instance, begun, &message))
-		gs_ctl_last_words(child, &message);
+		gs_ctl_last_message(child, &message);
 	snprintf(text, sizeof(text), "%s", message.text);
 	/* Remove the prefix of a log line, such as its time. */
-	(void)server_log_find_words(text, message.text, sizeof(message.text));
+	(void)server_log_find_error(text, message.text, sizeof(message.text));
 	if (is_about_the_port(message.text, child))
 		why_set(why,
 		    "the database did not start: port %u is taken by another "
@@ -282,7 +282,7 @@ static void
 remove_foreign_sockets(const struct instance *instance)
 {
 	struct why remaining;
-	unsigned n = foreign_sockets_remove(instance, &remaining);
+	unsigned n = server_sockets_remove_foreign(instance, &remaining);
 
 	if (n > 0)
 		log_warning("Removed %u files of other users that were in the "
@@ -420,7 +420,7 @@ launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment before = moment_after(deadline, -MARGIN_MS);
-	enum role role = node_zone_start_role(observer, before);
+	enum role role = zones_start_role(observer, before);
 	struct upgrade_state upgrade =
 	    upgrade_state_parse(observer->params->upgrade);
 	struct gs_ctl_child child;
@@ -439,7 +439,7 @@ launch(struct observer *observer, enum launch_until until,
 	remember_start(observer, role);
 	environment_find(observer);
 	make_directories(observer, &missing);
-	allowance_take(&observer->instance);
+	environment_set_limits(&observer->instance);
 	/* File timestamps use this clock, and are compared with it. */
 	(void)clock_gettime(CLOCK_REALTIME_COARSE, &begun);
 	if (!gs_ctl_begin_start(&observer->instance, role,
@@ -461,7 +461,7 @@ launch(struct observer *observer, enum launch_until until,
 	}
 	/* A server that has only begun may not have written its files yet. */
 	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
-		(void)lone_run_review(
+		(void)lone_run_check(
 		    &observer->instance, observer->resource, NULL);
 	return up;
 }
@@ -470,7 +470,7 @@ launch(struct observer *observer, enum launch_until until,
 #define START_SHARE 40
 
 bool
-relaunch(struct observer *observer, enum launch_until until,
+launch_restart(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment stopped_by =

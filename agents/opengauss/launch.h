@@ -45,7 +45,7 @@ void launch_switch_programs(
 
 /* Stops the instance if it runs, and starts it. Call keeper_stand_down() first.
  */
-bool relaunch(struct observer *observer, enum launch_until until,
+bool launch_restart(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);
 
 #endif

@@ -45,7 +45,7 @@ find_user(const struct opengauss_params *params, const char *resource,
 }
 
 void
-user_remember(const struct observer *observer)
+observe_remember_user(const struct observer *observer)
 {
 	const struct instance *instance = &observer->instance;
 

@@ -27,7 +27,7 @@ struct why;
  */
 
 /* Stores the user for the keeper, after the parameter has changed. */
-void user_remember(const struct observer *observer);
+void observe_remember_user(const struct observer *observer);
 
 /* The observed instance; the session is reused by later calls. */
 struct observer {

@@ -26,7 +26,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    FIELD(datadir),
 	    .type = PARAM_TEXT,
 	    .unique = true,
-	    .objection = not_absolute,
+	    .validate = not_absolute,
 	    .brief = "Data directory",
 	    .advice = "The same path on every node.  Its owner is the user "
 		      "that runs openGauss, and the initial database user.",
@@ -35,7 +35,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    FIELD(gausshome),
 	    .type = PARAM_TEXT,
 	    .fallback = "/opt/openGauss",
-	    .objection = not_absolute,
+	    .validate = not_absolute,
 	    .brief = "Installation of openGauss",
 	    .advice = "The directory above bin and lib.",
 	},
@@ -249,7 +249,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    FIELD(watchdog_device),
 	    .type = PARAM_TEXT,
 	    .fallback = "/dev/watchdog",
-	    .objection = not_absolute,
+	    .validate = not_absolute,
 	    .reloadable = true,
 	    .brief = "The watchdog of the node",
 	    .advice =
@@ -409,7 +409,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    FIELD(envfile),
 	    .type = PARAM_TEXT,
 	    .fallback = "",
-	    .objection = not_absolute,
+	    .validate = not_absolute,
 	    .reloadable = true,
 	    .brief = "File with the environment of the database",
 	    .advice = "For an openGauss that was installed with a separated "

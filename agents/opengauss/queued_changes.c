@@ -34,7 +34,7 @@ prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 	pacemaker_change_prefix(resource, node, prefix);
 	if (strstr(cib, prefix) == NULL)
 		return false;
-	fd = run_dir_take(resource, "change-request", moment_now());
+	fd = saved_state_lock_file(resource, "change-request", moment_now());
 	if (fd < 0)
 		return false;
 	*ret_run = (struct run){ .argv = argv,

@@ -138,7 +138,7 @@ free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
 }
 
 void
-room_look(const struct observer *observer, struct moment deadline,
+rebuild_measure_space(const struct observer *observer, struct moment deadline,
     struct facts *facts)
 {
 	const struct instance *instance = &observer->instance;
@@ -156,11 +156,11 @@ room_look(const struct observer *observer, struct moment deadline,
 		    moment_earlier(
 			deadline, moment_after(moment_now(), PEER_MS)),
 		    &needs, sizeof(needs));
-	facts->room.needed_mb = needs.mb;
-	snprintf(facts->room.tablespaces, sizeof(facts->room.tablespaces),
+	facts->space.needed_mb = needs.mb;
+	snprintf(facts->space.tablespaces, sizeof(facts->space.tablespaces),
 	    "%.*s", PATH_MAX - 1, needs.tablespaces);
-	facts->room.free_mb =
-	    free_mb(&fs) + free_elsewhere_mb(instance, facts->room.tablespaces);
+	facts->space.free_mb = free_mb(&fs) + free_elsewhere_mb(instance,
+						  facts->space.tablespaces);
 }
 
 struct search {
@@ -195,16 +195,16 @@ are_volumes_mounted(
     const struct observer *observer, const struct facts *facts, struct why *why)
 {
 	struct search search = { observer->instance.datadir, why, false };
-	char list[PATH_MAX], *rest = strcpy(list, facts->room.tablespaces);
+	char list[PATH_MAX], *rest = strcpy(list, facts->space.tablespaces);
 	struct owner_euid credentials;
 	const char *path;
 
-	if (!owner_euid_take(&observer->instance, &credentials))
+	if (!owner_euid_switch(&observer->instance, &credentials))
 		return true;
 	volumes_each(search.datadir, check_volume, &search);
 	while ((path = strsep(&rest, "\t")) != NULL)
 		check_mount(path, &search);
-	owner_euid_drop(&credentials);
+	owner_euid_restore(&credentials);
 	return !search.is_unmounted;
 }
 
@@ -216,7 +216,7 @@ clear_tablespaces(
 {
 	static struct last_run parts;
 
-	strcpy(parts.tablespaces, facts->room.tablespaces);
+	strcpy(parts.tablespaces, facts->space.tablespaces);
 	return new_directory_keep_parts(
 	    observer->resource, &observer->instance, &parts, why);
 }
@@ -227,11 +227,11 @@ has_space_for_copy(
 {
 	struct facts facts = { 0 };
 
-	room_look(observer, deadline, &facts);
+	rebuild_measure_space(observer, deadline, &facts);
 	if (decide_rebuild_fits_beside(&facts))
 		return true;
 	why_set(why, "%u MB are free, the primary has %u MB",
-	    facts.room.free_mb, facts.room.needed_mb);
+	    facts.space.free_mb, facts.space.needed_mb);
 	return false;
 }
 
@@ -337,7 +337,7 @@ stop_and_keep_data(
 }
 
 bool
-superseded_review_copies(const struct instance *instance)
+rebuild_isolate_copies(const struct instance *instance)
 {
 	struct why why;
 
@@ -475,7 +475,7 @@ copy_source_name(
 		    why.text);
 		return REGION_NAME_UNKNOWN;
 	}
-	return tablespace_name_look(instance->datadir, name).other[0] == '\0'
+	return tablespace_name_find(instance->datadir, name).other[0] == '\0'
 		   ? REGION_NAME_FITS
 		   : REGION_NAME_NEEDS_FULL_BUILD;
 }
@@ -548,7 +548,7 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 			: BUILD_NEEDED;
 	why_set(ret_source, "%s", "");
 	if (facts->around.task == REQUEST_TASK_REBUILD) {
-		if (!keeper_take_task(observer, deadline, ret_source))
+		if (!keeper_claim_task(observer, deadline, ret_source))
 			return false;
 		*ret_mode = ret_source->text[0] == '\0' ? BUILD_FULL
 							: BUILD_FROM_STANDBY;
@@ -556,7 +556,7 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 	if (!facts->around.builds_from_leader || ret_source->text[0] != '\0')
 		return true;
 	*ret_mode = BUILD_FROM_STANDBY;
-	return region_place_source(observer, deadline, ret_source);
+	return keeper_region_source(observer, deadline, ret_source);
 }
 
 /* Returns false if the build must wait. An administrator's request would be
@@ -583,14 +583,14 @@ start_rebuild(struct observer *observer, struct facts *facts,
 
 	if (!choose_mode(observer, facts, deadline, &mode, &source) ||
 	    !adopt_source_name(observer, facts, source.text, deadline, &mode) ||
-	    !outer_links_park(&observer->instance, why))
+	    !outside_links_park(&observer->instance, why))
 		return;
 	log_lost_wal(facts);
 	observe_close(observer);
 	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
 	remember_build(observer, facts, true, facts->memory.builds + 1, NULL);
-	(void)lone_run_review(&observer->instance, observer->resource, NULL);
+	(void)lone_run_check(&observer->instance, observer->resource, NULL);
 	if (!gs_ctl_begin_build(
 		&observer->instance, mode, source.text, &child, why)) {
 		remember_build(observer, facts,
@@ -619,7 +619,7 @@ rebuild_finish(const struct observer *observer)
 	if (!new_directory_finish(&observer->instance, observer->resource,
 		observer->params->datadir, &why))
 		log_warning("%s", why.text);
-	if (!outer_links_return(&observer->instance, &why))
+	if (!outside_links_return(&observer->instance, &why))
 		log_warning("%s", why.text);
 }
 
@@ -688,9 +688,10 @@ update_lone_run_note(const struct observer *observer, struct facts *facts)
 	if (facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
 	    facts->build != BUILD_RUNNING && facts->build != BUILD_DONE)
 		facts->ran_alone =
-		    !lone_run_review(instance, observer->resource, NULL) ||
+		    !lone_run_check(instance, observer->resource, NULL) ||
 		    lone_run_is_noted(instance);
-	if (!facts->ran_alone && facts->kept && facts->around.is_astray)
+	if (!facts->ran_alone && facts->is_registered &&
+	    facts->around.is_astray)
 		(void)lone_run_write_note(instance, NULL);
 	else if ((facts->ran_alone || facts->was_async) &&
 		 decide_rebuild_is_replicated(facts))
@@ -725,7 +726,7 @@ rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
 		verdict = decide_rebuild(facts, policy);
 	}
 	if (verdict == REBUILD_BEGIN && is_new_directory(observer)) {
-		room_look(observer, deadline, facts);
+		rebuild_measure_space(observer, deadline, facts);
 		verdict = decide_rebuild(facts, policy);
 	}
 	facts->memory.builds = decide_rebuild_tries(facts);

@@ -19,13 +19,13 @@ struct why;
 
 /* Queries the primary for the size of its data and its tablespaces; 0 and none
  * if it does not reply in time. */
-void room_look(const struct observer *observer, struct moment deadline,
-    struct facts *facts);
+void rebuild_measure_space(const struct observer *observer,
+    struct moment deadline, struct facts *facts);
 
 /* Call this before a start. Isolates the copies beside the data directory.
  * Returns true if that directory was a copy itself, and its settings have
  * changed. */
-bool superseded_review_copies(const struct instance *instance);
+bool rebuild_isolate_copies(const struct instance *instance);
 
 /*
  * Begins a build, or starts the server after one. Needs the keeper's reply in

@@ -188,7 +188,7 @@ restore_settings(const struct observer *observer, struct moment deadline,
 		return false;
 	}
 	if (n >= 0)
-		conf_file_take(former.text, former.settings, NOWNED);
+		conf_file_parse(former.text, former.settings, NOWNED);
 	*ret_names = former.settings[0].found ? former.settings[0].value
 					      : owned[0].usual;
 	for (unsigned i = 0; i < NOWNED; i++) {
@@ -235,7 +235,7 @@ reload_settings(const struct instance *instance, const char *names,
 	if (process_find(instance, &pid) != PROCESS_RUNNING)
 		return true;
 	while (moment_left_ms(until, moment_now()) > 2 * AGAIN_MS) {
-		if (!conf_change_tell(instance, why))
+		if (!conf_change_reload(instance, why))
 			return false;
 		(void)poll(NULL, 0, AGAIN_MS);
 		if (!has_other_names(instance, names, until))

@@ -139,7 +139,8 @@ check_release(const struct opengauss_params *params,
 
 	if (!account_find_named(settings->owner, &owner) ||
 	    !primary_settings_release(settings->conf, there) ||
-	    !release_name_read(params->gausshome, owner.uid, owner.gid, here) ||
+	    !installation_read_release(
+		params->gausshome, owner.uid, owner.gid, here) ||
 	    strcmp(here, there) == 0)
 		return true;
 	/* Pacemaker keeps 128 characters of the sentence. */
@@ -278,7 +279,7 @@ renew(struct observer *observer, enum ocf_status status,
 	static struct last_run last;
 	struct why before = *why;
 	enum no_data verdict =
-	    no_data_look(resource, params->datadir, &last, why);
+	    no_data_probe(resource, params->datadir, &last, why);
 	bool may_come = false;
 
 	if (verdict == NO_DATA_UNKNOWN &&
@@ -286,7 +287,7 @@ renew(struct observer *observer, enum ocf_status status,
 		*why = before;
 		if (!params_are_lite(params))
 			release_remember_defaults(resource);
-		verdict = no_data_look(resource, params->datadir, &last, why);
+		verdict = no_data_probe(resource, params->datadir, &last, why);
 	}
 	/* After "not installed" Pacemaker would never try again. */
 	if (may_come)
@@ -297,7 +298,7 @@ renew(struct observer *observer, enum ocf_status status,
 		return OCF_ERR_GENERIC;
 	/* Check again, because the old server may have created files until it
 	 * exited. */
-	if (no_data_look(resource, params->datadir, &last, why) !=
+	if (no_data_probe(resource, params->datadir, &last, why) !=
 		NO_DATA_MAKE ||
 	    !new_directory_make(resource, &last, why))
 		return OCF_ERR_GENERIC;

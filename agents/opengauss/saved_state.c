@@ -48,7 +48,8 @@ open_file(const char *resource, const char *suffix)
 }
 
 int
-run_dir_take(const char *resource, const char *suffix, struct moment deadline)
+saved_state_lock_file(
+    const char *resource, const char *suffix, struct moment deadline)
 {
 	int fd = open_file(resource, suffix);
 
@@ -120,7 +121,7 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 	else if (strcmp(key, "misplaced") == 0)
 		(void)parse_count(value, &file->memory.misplaced);
 	else if (strcmp(key, "told") == 0)
-		(void)parse_count(value, &file->memory.told);
+		(void)parse_count(value, &file->memory.reason_hash);
 	else if (strcmp(key, "restarts") == 0)
 		(void)parse_count(value, &file->memory.restarts);
 	else if (strcmp(key, "restarts_begun_s") == 0)
@@ -189,8 +190,8 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    file->helper_begun, file->memory.hangs, file->memory.misplaced,
 	    file->memory.restarts, file->memory.restarts_begun_s,
 	    file->memory.launched_s, file->memory.launched_before_s,
-	    file->memory.built_s, file->memory.zone_read_s, file->memory.told,
-	    file->memory.zone, term, held, data);
+	    file->memory.built_s, file->memory.zone_read_s,
+	    file->memory.reason_hash, file->memory.zone, term, held, data);
 }
 
 bool
@@ -201,7 +202,7 @@ saved_state_open(const char *resource, struct moment deadline,
 	ssize_t n;
 
 	memset(ret_file, 0, sizeof(*ret_file));
-	ret_file->fd = run_dir_take(resource, "state", deadline);
+	ret_file->fd = saved_state_lock_file(resource, "state", deadline);
 	if (ret_file->fd < 0)
 		return false;
 	n = pread(ret_file->fd, text, sizeof(text) - 1, 0);
@@ -243,8 +244,8 @@ saved_state_close(struct saved_state_file *file)
 }
 
 void
-saved_state_learn(const char *resource, const struct facts *facts,
-    struct saved_state_look was)
+saved_state_learn(
+    const char *resource, const struct facts *facts, struct monitor_result was)
 {
 	struct saved_state_file file;
 	struct memory *memory = &file.memory;
@@ -253,7 +254,7 @@ saved_state_learn(const char *resource, const struct facts *facts,
 	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
 	memory->slow = was.slow ? memory->slow + 1 : 0;
 	memory->misplaced = was.misplaced ? memory->misplaced + 1 : 0;
-	memory->told = was.told;
+	memory->reason_hash = was.reason_hash;
 	memory->hangs = decide_sick_times(facts, memory->hangs);
 	if (facts->answers) {
 		memory->last_role = facts->server.role;

@@ -29,7 +29,7 @@
  * Returns -1 and sets errno on failure, EWOULDBLOCK if another process still
  * has the lock at the deadline.
  */
-int run_dir_take(
+int saved_state_lock_file(
     const char *resource, const char *suffix, struct moment deadline);
 
 struct saved_state_file {
@@ -51,17 +51,17 @@ void saved_state_close(struct saved_state_file *file);
 
 /* Results of a monitor. saved_state_learn() counts how often they occur in a
  * row. */
-struct saved_state_look {
+struct monitor_result {
 	bool slow; /* the server ran but did not reply in time */
 	/* a standby that must become a cascade standby, or the other way
 	 * round */
 	bool misplaced;
-	unsigned told; /* see facts.h */
+	unsigned reason_hash; /* see facts.h */
 };
 
 /* Updates the stored data with the results of a monitor. */
-void saved_state_learn(const char *resource, const struct facts *facts,
-    struct saved_state_look was);
+void saved_state_learn(
+    const char *resource, const struct facts *facts, struct monitor_result was);
 
 /* Parse and format the file's content. Lines that are not understood are
  * ignored. */

@@ -67,7 +67,7 @@ static bool
 is_aside_by_code(const char *line, const char *message)
 {
 	for (const char *p = line; p <= message; p += strcspn(p, " ") + 1)
-		if (server_words_is_sqlstate(p) && strchr(" :", p[5]) != NULL &&
+		if (server_text_is_sqlstate(p) && strchr(" :", p[5]) != NULL &&
 		    (strncmp(p, "57P0", 4) == 0 || strncmp(p, "08", 2) == 0))
 			return true;
 	return false;
@@ -87,7 +87,7 @@ find_file_error(const char *line)
 }
 
 bool
-server_log_find_words(char *text, char *ret_message, size_t size)
+server_log_find_error(char *text, char *ret_message, size_t size)
 {
 	const char *file_error = NULL;
 	bool found = false;
@@ -101,7 +101,7 @@ server_log_find_words(char *text, char *ret_message, size_t size)
 		if (message == NULL || is_irrelevant(message) ||
 		    is_aside_by_code(line, message))
 			continue;
-		if (server_words_is_sqlstate(message) && message[5] == ':')
+		if (server_text_is_sqlstate(message) && message[5] == ':')
 			message += 6 + strspn(message + 6, " ");
 		if (file_error != NULL && strchr(message, '"') == NULL)
 			snprintf(ret_message, size, "%s, after: %s", message,
@@ -208,7 +208,7 @@ read_newest(const struct instance *instance, const struct timespec *since,
 }
 
 bool
-server_log_last_words(const struct instance *instance,
+server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size)
 {
 	static struct tail tail;
@@ -216,12 +216,12 @@ server_log_last_words(const struct instance *instance,
 	struct owner_euid credentials;
 	bool is_read;
 
-	if (!owner_euid_take(instance, &credentials))
+	if (!owner_euid_switch(instance, &credentials))
 		return false;
 	is_read = read_newest(instance, since, &tail);
-	owner_euid_drop(&credentials);
+	owner_euid_restore(&credentials);
 	if (!is_read ||
-	    !server_log_find_words(tail.text, message, sizeof(message)))
+	    !server_log_find_error(tail.text, message, sizeof(message)))
 		return false;
 	snprintf(ret_message, size, "%.260s (see %s/%s)", message,
 	    tail.directory, tail.name);

@@ -21,10 +21,10 @@ struct instance;
  * before it, and the log's path. Returns false if no file was
  * written after `since`, or if all messages concern single connections.
  */
-bool server_log_last_words(const struct instance *instance,
+bool server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size);
 
-/* The parser of server_log_last_words(), exported for the tests. */
-bool server_log_find_words(char *text, char *ret_message, size_t size);
+/* The parser of server_log_last_error(), exported for the tests. */
+bool server_log_find_error(char *text, char *ret_message, size_t size);
 
 #endif

@@ -145,9 +145,9 @@ are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 	for (unsigned i = 0; next_token(&rest, '=', &token); i++) {
 		unsigned wanted, acks, number, city;
 
-		if (i == REQUEST_WISHES_MAX) {
+		if (i == REQUEST_SYNC_TARGETS_MAX) {
 			why_set(why, "sync_zones=%.200s: more than %d zones",
-			    sync_zones, REQUEST_WISHES_MAX);
+			    sync_zones, REQUEST_SYNC_TARGETS_MAX);
 			return false;
 		}
 		if (!zones_find(zones, token.text, &number, &city)) {
@@ -195,22 +195,23 @@ zones_fit(const char *zones, const char *sync_zones, struct why *why)
 }
 
 void
-zones_wish(
+zones_add_sync_targets(
     const char *zones, const char *sync_zones, struct request_registration *of)
 {
 	const char *rest = sync_zones;
 	struct token token;
 
-	of->nwishes = 0;
-	while (of->nwishes < REQUEST_WISHES_MAX &&
+	of->nsync_targets = 0;
+	while (of->nsync_targets < REQUEST_SYNC_TARGETS_MAX &&
 	       next_token(&rest, '=', &token)) {
-		struct request_wish *target = &of->wishes[of->nwishes];
+		struct request_sync_target *target =
+		    &of->sync_targets[of->nsync_targets];
 		unsigned city;
 
 		memset(target, 0, sizeof(*target));
 		if (zones_find(zones, token.text, &target->zone, &city) &&
 		    read_numbers(token.more, &target->wanted, &target->acks))
-			of->nwishes++;
+			of->nsync_targets++;
 	}
 }
 
@@ -294,7 +295,7 @@ preferences_of(const struct opengauss_params *params, const char *node)
 }
 
 void
-node_zone_find(const struct observer *observer, const char *node,
+zones_describe_node(const struct observer *observer, const char *node,
     bool must_refresh, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint)
 {
@@ -326,17 +327,17 @@ configured_role(const struct observer *observer, struct moment deadline)
 }
 
 enum role
-node_zone_role(const struct observer *observer, struct moment deadline)
+zones_node_role(const struct observer *observer, struct moment deadline)
 {
 	return observer->params->regions[0] != '\0'
-		   ? region_place_role(observer, deadline)
+		   ? keeper_region_role(observer, deadline)
 		   : configured_role(observer, deadline);
 }
 
 enum role
-node_zone_start_role(const struct observer *observer, struct moment deadline)
+zones_start_role(const struct observer *observer, struct moment deadline)
 {
-	enum role role = node_zone_role(observer, deadline);
+	enum role role = zones_node_role(observer, deadline);
 
 	return role != ROLE_UNKNOWN ? role
 				    : configured_role(observer, deadline);

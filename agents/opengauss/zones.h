@@ -30,7 +30,7 @@ bool zones_find(const char *zones, const char *zone, unsigned *ret_number,
     unsigned *ret_city);
 
 /* Adds each zone of sync_zones to the registration. */
-void zones_wish(
+void zones_add_sync_targets(
     const char *zones, const char *sync_zones, struct request_registration *of);
 
 /* Returns true if the list has this token. */
@@ -47,18 +47,18 @@ bool zones_names(const char *list, const char *token);
  * must_refresh is set. *ret_complaint is set if the parameter zones does not
  * have the node's zone.
  */
-void node_zone_find(const struct observer *observer, const char *node,
+void zones_describe_node(const struct observer *observer, const char *node,
     bool must_refresh, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint);
 
 /* Returns the role for this node's standby. With regions the keeper decides,
  * and the result is ROLE_UNKNOWN until it has. Otherwise the parameter cascades
  * does. */
-enum role node_zone_role(
+enum role zones_node_role(
     const struct observer *observer, struct moment deadline);
 
 /* The same, but the parameter cascades decides if the keeper has not. */
-enum role node_zone_start_role(
+enum role zones_start_role(
     const struct observer *observer, struct moment deadline);
 
 #endif

@@ -31,10 +31,11 @@
 static const struct link *
 link_of(const struct facts *facts)
 {
-	struct place location;
+	struct location location;
 
-	return decide_place(facts, &location) == PLACE_FOUND ? location.link
-							     : NULL;
+	return decide_location(facts, &location) == LOCATION_FOUND
+		   ? location.link
+		   : NULL;
 }
 
 /* Returns the time at which the last round of probes must start, to finish
@@ -62,7 +63,7 @@ probe_network(struct facts *facts, const struct vip_params *params,
 	struct moment end = last_probe_time(params, call);
 
 	for (;;) {
-		if (!conflict_ask(
+		if (!observe_conflict(
 			facts, link_of(facts), params, call->deadline, why))
 			return false;
 		if (facts->probe == PROBE_SILENT ||
@@ -118,10 +119,10 @@ add_address(const struct facts *facts, struct moment deadline, struct why *why)
 	const struct target *target = &facts->target;
 	char label[NIC_NAME_MAX * 2];
 	struct nlmsg_socket netlink;
-	struct place location;
+	struct location location;
 	int result;
 
-	(void)decide_place(facts, &location);
+	(void)decide_location(facts, &location);
 	snprintf(label, sizeof(label), "%s:%s", location.link->name,
 	    target->iflabel);
 	if (!netlink_open(&netlink, deadline, why))
@@ -168,7 +169,7 @@ verify_address(
 	if (!observe_host(target, deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	health = decide_health(&facts);
-	decide_health_tell(health, &facts, why);
+	decide_health_explain(health, &facts, why);
 	return health == HEALTH_GOOD ? OCF_SUCCESS : OCF_ERR_GENERIC;
 }
 
@@ -194,7 +195,7 @@ may_have(const struct target *target, const struct vip_params *params,
     const struct call *call, bool *ret_is_vacated, struct why *why)
 {
 	return !fenced_marker_forbids(why) &&
-	       address_permit_take(target->text, params->database,
+	       address_permit_acquire(target->text, params->database,
 		   call->deadline, ret_is_vacated, why);
 }
 
@@ -202,9 +203,9 @@ static void
 remove_address(const struct facts *facts, struct moment deadline)
 {
 	struct nlmsg_socket netlink;
-	struct place location;
+	struct location location;
 
-	(void)decide_place(facts, &location);
+	(void)decide_location(facts, &location);
 	if (!netlink_open(&netlink, deadline, NULL))
 		return;
 	(void)netlink_delete_address(
@@ -225,11 +226,11 @@ acquire_before_probe(const struct target *target,
 	struct why why;
 
 	if (!observe_host(target, call->deadline, &facts, &why) ||
-	    decide_take(&facts) != TAKE_NOW ||
+	    decide_acquire(&facts) != ACQUIRE_NOW ||
 	    acquire_address(&facts, params, call, &why) != OCF_SUCCESS)
 		return false;
 	if (params->probe_tries == 0 ||
-	    !conflict_ask(
+	    !observe_conflict(
 		&facts, link_of(&facts), params, call->deadline, &why) ||
 	    facts.probe != PROBE_ANSWERED)
 		return true;
@@ -243,12 +244,12 @@ static enum ocf_status
 start_address(
     const struct vip_params *params, const struct call *call, struct why *why)
 {
-	enum take_verdict verdict;
+	enum acquire_verdict verdict;
 	struct target target;
 	struct facts facts;
 	bool is_vacated;
 
-	if (!target_from_params(params, &target, why))
+	if (!params_parse_target(params, &target, why))
 		return OCF_ERR_ARGS;
 	if (geteuid() != 0) {
 		why_set(
@@ -262,8 +263,8 @@ start_address(
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	facts.wants_probe = params->probe_tries > 0;
-	verdict = decide_take(&facts);
-	if (verdict == TAKE_PROBE_FIRST) {
+	verdict = decide_acquire(&facts);
+	if (verdict == ACQUIRE_PROBE_FIRST) {
 		if (!probe_network(&facts, params, call, why) ||
 		    !may_have(&target, params, call, NULL, why))
 			return OCF_ERR_GENERIC;
@@ -272,13 +273,13 @@ start_address(
 		    (!fence_the_holder(&facts, params, call, why) ||
 			!may_have(&target, params, call, NULL, why)))
 			return OCF_ERR_GENERIC;
-		verdict = decide_take(&facts);
+		verdict = decide_acquire(&facts);
 	}
-	decide_take_tell(verdict, &facts, why);
-	if (verdict == TAKE_ALREADY_HELD)
+	decide_acquire_explain(verdict, &facts, why);
+	if (verdict == ACQUIRE_ALREADY_HELD)
 		announce(&facts, params);
-	if (verdict != TAKE_NOW)
-		return decide_take_status(verdict);
+	if (verdict != ACQUIRE_NOW)
+		return decide_acquire_status(verdict);
 	return acquire_address(&facts, params, call, why);
 }
 

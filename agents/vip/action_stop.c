@@ -151,7 +151,7 @@ refuse_late_clients(
 {
 	struct why why = { "" };
 
-	if (reset->nears > 0 && !client_reset_begin(reset, lock_fd, &why))
+	if (reset->nlisteners > 0 && !client_reset_begin(reset, lock_fd, &why))
 		log_info(
 		    "New connections to %s are not refused, so clients wait: %s",
 		    text, why.text);
@@ -184,7 +184,7 @@ release_address(const struct vip_params *params, struct facts *facts,
 
 	if (!netlink_open(&netlink, deadline, why))
 		return false;
-	if (address_lock_begin(&facts->target.ip, until, &lock_fd) ==
+	if (background_lock_address(&facts->target.ip, until, &lock_fd) ==
 	    ADDRESS_LOCK_BUSY)
 		log_warning(
 		    "Another process still announces %s", facts->target.text);
@@ -196,7 +196,7 @@ release_address(const struct vip_params *params, struct facts *facts,
 	if (gone)
 		refuse_late_clients(&reset, facts->target.text, lock_fd);
 	client_reset_close(&reset);
-	address_lock_end(lock_fd);
+	background_unlock_address(lock_fd);
 	nlmsg_close(&netlink);
 	return gone;
 }
@@ -223,7 +223,7 @@ action_stop(const void *params_any, const struct call *call, struct why *why)
 	struct facts facts;
 	bool was_here;
 
-	if (!target_from_ip(params, &target, why))
+	if (!params_parse_ip(params, &target, why))
 		return OCF_ERR_CONFIGURED;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;

@@ -16,13 +16,13 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 	struct target target;
 	struct facts facts;
 
-	if (!target_from_params(params, &target, why) &&
-	    !(call->probe && target_from_ip(params, &target, why)))
+	if (!params_parse_target(params, &target, why) &&
+	    !(call->probe && params_parse_ip(params, &target, why)))
 		return OCF_ERR_CONFIGURED;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	verdict = decide_health(&facts);
-	decide_health_tell(verdict, &facts, why);
+	decide_health_explain(verdict, &facts, why);
 	return decide_health_status(verdict);
 }
 
@@ -31,18 +31,18 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 
 /* Decides whether this host could take the address, and probes the network if
  * requested. If that fails, no conflict is known. */
-static enum take_verdict
+static enum acquire_verdict
 judge_acquisition(struct facts *facts, const struct vip_params *params,
     const struct link *link, const struct call *call, struct why *why)
 {
 	facts->wants_probe =
 	    call->check_level >= LEVEL_NETWORK && params->probe_tries > 0;
-	if (decide_take(facts) == TAKE_PROBE_FIRST &&
-	    !conflict_ask(facts, link, params, call->deadline, why)) {
+	if (decide_acquire(facts) == ACQUIRE_PROBE_FIRST &&
+	    !observe_conflict(facts, link, params, call->deadline, why)) {
 		why->text[0] = '\0';
-		return TAKE_PROBE_FIRST;
+		return ACQUIRE_PROBE_FIRST;
 	}
-	return decide_take(facts);
+	return decide_acquire(facts);
 }
 
 /* Reports what start would report, except for conditions that may change until
@@ -51,28 +51,29 @@ enum ocf_status
 action_validate_all(
     const void *params, const struct call *call, struct why *why)
 {
-	enum place_verdict verdict;
-	enum take_verdict acquisition;
+	enum location_verdict verdict;
+	enum acquire_verdict acquisition;
 	struct target target;
 	struct facts facts;
-	struct place location;
+	struct location location;
 
-	if (!target_from_params(params, &target, why))
+	if (!params_parse_target(params, &target, why))
 		return OCF_ERR_CONFIGURED;
 	if (call->check_level < LEVEL_HOST)
 		return OCF_SUCCESS;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
-	verdict = decide_place(&facts, &location);
-	decide_place_tell(verdict, &facts, why);
-	if (verdict != PLACE_FOUND)
+	verdict = decide_location(&facts, &location);
+	decide_location_explain(verdict, &facts, why);
+	if (verdict != LOCATION_FOUND)
 		return OCF_ERR_ARGS;
 	acquisition =
 	    judge_acquisition(&facts, params, location.link, call, why);
-	if (acquisition != TAKE_LABEL_TOO_LONG && acquisition != TAKE_CONFLICT)
+	if (acquisition != ACQUIRE_LABEL_TOO_LONG &&
+	    acquisition != ACQUIRE_CONFLICT)
 		return OCF_SUCCESS;
-	decide_take_tell(acquisition, &facts, why);
-	return decide_take_status(acquisition);
+	decide_acquire_explain(acquisition, &facts, why);
+	return decide_acquire_status(acquisition);
 }
 
 static const struct agent_action actions[] = {

@@ -96,7 +96,7 @@ ask_keeper(const struct request *request, struct moment deadline,
 }
 
 bool
-address_permit_take(const char *address, const char *database,
+address_permit_acquire(const char *address, const char *database,
     struct moment deadline, bool *ret_is_vacated, struct why *why)
 {
 	struct request request;
@@ -109,7 +109,7 @@ address_permit_take(const char *address, const char *database,
 		*ret_is_vacated = false;
 	if (is_none(database))
 		return true;
-	fill_request(&request, REQUEST_ADDRESS_TAKE, address, database);
+	fill_request(&request, REQUEST_ADDRESS_ACQUIRE, address, database);
 	while (!ask_keeper(&request, deadline, &answer, &outcome, why)) {
 		if (outcome == CLIENT_NO_KEEPER && is_auto(database) &&
 		    !has_registration())
@@ -158,7 +158,8 @@ void
 address_permit_await_checkpoint(const char *database, struct moment deadline)
 {
 	if (!is_none(database))
-		await_checkpoint(is_auto(database) ? "" : database, deadline);
+		client_await_checkpoint(
+		    is_auto(database) ? "" : database, deadline);
 }
 
 void

@@ -27,7 +27,7 @@ struct why;
  * ret_is_vacated may be NULL. It is set if the previous holder certainly has no
  * address any more.
  */
-bool address_permit_take(const char *address, const char *database,
+bool address_permit_acquire(const char *address, const char *database,
     struct moment deadline, bool *ret_is_vacated, struct why *why);
 
 /*

@@ -218,13 +218,13 @@ announce_if_here(
 	struct moment until =
 	    moment_earlier(end, moment_after(moment_now(), LOCK_MS));
 	int fd;
-	enum address_lock lock = address_lock_begin(ip, until, &fd);
+	enum address_lock lock = background_lock_address(ip, until, &fd);
 	bool here = is_still_here(link, ip, end);
 
 	/* The process that holds the lock may be removing the address. */
 	if (here && lock != ADDRESS_LOCK_BUSY)
 		(void)announce_once(link, ip, NULL);
-	address_lock_end(fd);
+	background_unlock_address(fd);
 	return here;
 }
 
@@ -257,7 +257,7 @@ announce_repeatedly(const struct link *link, const struct ip *ip,
 	if (times == 0 || !link->resolves)
 		return true;
 	/* Limits the life of the child in case it hangs. */
-	pid = child_start("vip-announce",
+	pid = background_start("vip-announce",
 	    times * interval_ms / 1000 + SPARE_MS / 1000 + 1, NULL, 0, why);
 	if (pid != 0)
 		return pid > 0;

@@ -155,8 +155,8 @@ checksum(const struct message *message, const uint8_t *bytes, size_t size)
 	uint32_t sum = (uint32_t)(size - sizeof(message->ip6)) + IPPROTO_ICMPV6;
 
 	/* Source and destination are the last 32 bytes of the IPv6 header. */
-	sum = checksum_add(sum, bytes + from, size - from);
-	return htons(checksum_end(sum));
+	sum = ip_checksum_add(sum, bytes + from, size - from);
+	return htons(ip_checksum_end(sum));
 }
 
 static void

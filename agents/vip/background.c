@@ -37,7 +37,7 @@ keep_only(int *const keep[], unsigned nkeep)
 		if (*keep[i] < 0)
 			_exit(1);
 	}
-	inherited_close_from(end);
+	process_close_from(end);
 	for (int fd = 0; fd < FIRST; fd++)
 		close(fd);
 	if (open("/dev/null", O_RDWR) != 0 || dup(0) < 0 || dup(0) < 0)
@@ -45,12 +45,12 @@ keep_only(int *const keep[], unsigned nkeep)
 }
 
 pid_t
-child_start(const char *name, unsigned lifetime_s, int *const keep[],
+background_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why)
 {
 	pid_t pid;
 
-	if (nkeep > CHILD_KEEP_MAX)
+	if (nkeep > BACKGROUND_KEEP_MAX)
 		abort();
 	pid = fork();
 	if (pid < 0)
@@ -62,7 +62,7 @@ child_start(const char *name, unsigned lifetime_s, int *const keep[],
 	keep_only(keep, nkeep);
 	if (chdir("/") != 0)
 		_exit(1);
-	inherited_signals_reset();
+	process_reset_signals();
 	alarm(lifetime_s);
 	return 0;
 }
@@ -97,14 +97,14 @@ lock(int fd, struct moment until)
 }
 
 enum address_lock
-address_lock_begin(const struct ip *ip, struct moment until, int *ret_fd)
+background_lock_address(const struct ip *ip, struct moment until, int *ret_fd)
 {
 	*ret_fd = open_lock_file(ip);
 	return *ret_fd < 0 ? ADDRESS_LOCK_IMPOSSIBLE : lock(*ret_fd, until);
 }
 
 void
-address_lock_end(int fd)
+background_unlock_address(int fd)
 {
 	if (fd >= 0)
 		close(fd);
@@ -152,7 +152,7 @@ kill_holder(int fd, pid_t pid)
 }
 
 bool
-address_process_relieve(int lock_fd, struct moment until)
+background_kill(int lock_fd, struct moment until)
 {
 	for (;;) {
 		pid_t pid = find_holder(lock_fd);
@@ -168,11 +168,11 @@ address_process_relieve(int lock_fd, struct moment until)
 }
 
 bool
-address_process_stand(int lock_fd, struct moment until)
+background_register(int lock_fd, struct moment until)
 {
 	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
 
-	if (!address_process_relieve(lock_fd, until) ||
+	if (!background_kill(lock_fd, until) ||
 	    fcntl(lock_fd, F_SETLK, &lock) != 0)
 		return false;
 	/* The parent shares this open file, so its lock is released as well. */

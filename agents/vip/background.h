@@ -21,14 +21,14 @@ struct why;
  * until all processes have closed them, so the child closes both.
  */
 
-#define CHILD_KEEP_MAX 20
+#define BACKGROUND_KEEP_MAX 20
 
 /*
  * Like fork(). The child has its own session and name. It keeps only the file
  * descriptors in keep[], which gets their new numbers. SIGALRM ends it after
  * lifetime_s.
  */
-pid_t child_start(const char *name, unsigned lifetime_s, int *const keep[],
+pid_t background_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why);
 
 /*
@@ -46,11 +46,11 @@ enum address_lock {
 	ADDRESS_LOCK_IMPOSSIBLE, /* no lock file can be created */
 };
 
-/* ret_fd is for address_lock_end(). The lock is advisory: a caller that does
- * not get it may continue if a longer wait would be worse. */
-enum address_lock address_lock_begin(
+/* ret_fd is for background_unlock_address(). The lock is advisory: a caller
+ * that does not get it may continue if a longer wait would be worse. */
+enum address_lock background_lock_address(
     const struct ip *ip, struct moment until, int *ret_fd);
-void address_lock_end(int fd);
+void background_unlock_address(int fd);
 
 /*
  * One background process can register for an address.
@@ -67,10 +67,10 @@ void address_lock_end(int fd);
  * lock_fd, and must not open the lock file again, because closing it would
  * release the lock.
  */
-bool address_process_stand(int lock_fd, struct moment until);
+bool background_register(int lock_fd, struct moment until);
 
 /* Kills the background process. The caller must hold the address's lock.
  * Returns false if the process still exists at `until`. */
-bool address_process_relieve(int lock_fd, struct moment until);
+bool background_kill(int lock_fd, struct moment until);
 
 #endif

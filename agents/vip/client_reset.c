@@ -69,7 +69,7 @@ parse4(const uint8_t *bytes, size_t size, struct segment *segment)
 	head = (size_t)(bytes[0] & 0x0f) * 4;
 	whole = get_be(bytes + 2, 2);
 	if (head < IP4_HEAD || head > size || head > whole ||
-	    checksum_end(checksum_add(0, bytes, head)) != 0 ||
+	    ip_checksum_end(ip_checksum_add(0, bytes, head)) != 0 ||
 	    get_be(bytes + 6, 2) & FRAGMENT || bytes[9] != IPPROTO_TCP)
 		return false;
 	ip_from_bytes(AF_INET, bytes + 12, 4, &segment->from);
@@ -130,9 +130,10 @@ finish_tcp(const struct segment *segment, uint8_t *tcp)
 	uint32_t sum = IPPROTO_TCP + TCP_HEAD;
 
 	tcp[12] = TCP_HEAD / 4 << 4;
-	sum = checksum_add(sum, segment->to.bytes, nip);
-	sum = checksum_add(sum, segment->from.bytes, nip);
-	put_be(tcp + 16, 2, checksum_end(checksum_add(sum, tcp, TCP_HEAD)));
+	sum = ip_checksum_add(sum, segment->to.bytes, nip);
+	sum = ip_checksum_add(sum, segment->from.bytes, nip);
+	put_be(
+	    tcp + 16, 2, ip_checksum_end(ip_checksum_add(sum, tcp, TCP_HEAD)));
 }
 
 static void
@@ -163,7 +164,8 @@ build4(const struct segment *segment, uint8_t *bytes)
 	bytes[9] = IPPROTO_TCP;
 	memcpy(bytes + 12, segment->to.bytes, 4);
 	memcpy(bytes + 16, segment->from.bytes, 4);
-	put_be(bytes + 10, 2, checksum_end(checksum_add(0, bytes, IP4_HEAD)));
+	put_be(bytes + 10, 2,
+	    ip_checksum_end(ip_checksum_add(0, bytes, IP4_HEAD)));
 	return IP4_HEAD;
 }
 
@@ -188,7 +190,7 @@ build_ip(const struct segment *segment, uint8_t *bytes)
 }
 
 size_t
-tcp_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
+client_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
     uint8_t ret_bytes[TCP_RESET_BYTES_MAX])
 {
 	struct segment segment = { 0 };
@@ -204,7 +206,7 @@ tcp_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
 }
 
 size_t
-tcp_reset_provoke(
+client_reset_provoke(
     const struct connection *connection, uint8_t ret_bytes[TCP_RESET_BYTES_MAX])
 {
 	struct segment segment = { .from = connection->client,
@@ -256,7 +258,7 @@ nudge_client(const struct connection *connection, void *context)
 {
 	const int *fd = context;
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
-	size_t size = tcp_reset_provoke(connection, bytes);
+	size_t size = client_reset_provoke(connection, bytes);
 	struct sockaddr_storage to;
 	socklen_t nto = write_address(&connection->client, &to);
 
@@ -284,10 +286,10 @@ enum {
 };
 
 _Static_assert(
-    1 + 2 * HOLDERS_MAX <= CHILD_KEEP_MAX, "the child's descriptors");
+    1 + 2 * HOLDERS_MAX <= BACKGROUND_KEEP_MAX, "the child's descriptors");
 
 static bool
-open_listener(struct ear *listener, const struct link *link,
+open_listener(struct reset_listener *listener, const struct link *link,
     const struct ip *ip, struct why *why)
 {
 	listener->link = *link;
@@ -314,9 +316,9 @@ client_reset_listen(
 		 */
 		if (!link->resolves)
 			continue;
-		if (open_listener(
-			&reset->ears[reset->nears], link, &reset->ip, why))
-			reset->nears++;
+		if (open_listener(&reset->listeners[reset->nlisteners], link,
+			&reset->ip, why))
+			reset->nlisteners++;
 		else
 			all = false;
 	}
@@ -326,11 +328,11 @@ client_reset_listen(
 void
 client_reset_close(struct client_reset *reset)
 {
-	for (unsigned i = 0; i < reset->nears; i++) {
-		packet_close(&reset->ears[i].segments);
-		packet_close(&reset->ears[i].neighbours);
+	for (unsigned i = 0; i < reset->nlisteners; i++) {
+		packet_close(&reset->listeners[i].segments);
+		packet_close(&reset->listeners[i].neighbours);
 	}
-	reset->nears = 0;
+	reset->nlisteners = 0;
 }
 
 /* Returns true if it is certain that this host does not have the address. */
@@ -361,8 +363,8 @@ is_address_still_absent(
 }
 
 static bool
-is_claim(const struct ear *listener, const struct packet_frame *frame,
-    const struct ip *ip)
+is_claim(const struct reset_listener *listener,
+    const struct packet_frame *frame, const struct ip *ip)
 {
 	struct ndisc ndisc;
 	struct arp arp;
@@ -377,11 +379,11 @@ is_claim(const struct ear *listener, const struct packet_frame *frame,
 
 /* Returns true if another machine uses the address. */
 static bool
-receive_claim(struct ear *listener, const struct ip *ip)
+receive_claim(struct reset_listener *listener, const struct ip *ip)
 {
 	struct packet_frame frame;
 
-	while (packet_hear(&listener->neighbours, moment_now(), &frame))
+	while (packet_receive(&listener->neighbours, moment_now(), &frame))
 		if (is_claim(listener, &frame, ip))
 			return true;
 	return false;
@@ -389,16 +391,16 @@ receive_claim(struct ear *listener, const struct ip *ip)
 
 /* Answers one segment. Returns false when the process must stop. */
 static bool
-answer_segment(struct ear *listener, struct nlmsg_socket *events,
+answer_segment(struct reset_listener *listener, struct nlmsg_socket *events,
     const struct ip *ip, struct moment end)
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 	struct packet_frame frame;
 	size_t size;
 
-	if (!packet_hear(&listener->segments, moment_now(), &frame))
+	if (!packet_receive(&listener->segments, moment_now(), &frame))
 		return true;
-	size = tcp_reset_build(ip, frame.bytes, frame.size, bytes);
+	size = client_reset_build(ip, frame.bytes, frame.size, bytes);
 	if (size == 0 || frame.nmac != listener->link.nmac)
 		return true;
 	if (!is_address_still_absent(events, ip, end))
@@ -420,8 +422,8 @@ wait_for_event(struct client_reset *reset, struct nlmsg_socket *events,
 	int64_t left = moment_left_ms(until, moment_now());
 
 	fds[nfds++] = (struct pollfd){ .fd = events->fd, .events = POLLIN };
-	for (unsigned i = 0; i < reset->nears; i++) {
-		struct ear *listener = &reset->ears[i];
+	for (unsigned i = 0; i < reset->nlisteners; i++) {
+		struct reset_listener *listener = &reset->listeners[i];
 
 		fds[nfds++] = (struct pollfd){ .fd = listener->segments.fd,
 			.events = POLLIN };
@@ -440,9 +442,9 @@ answer_all(
 
 	if (!is_address_still_absent(events, ip, end))
 		return false;
-	for (unsigned i = 0; i < reset->nears; i++)
-		if (receive_claim(&reset->ears[i], ip) ||
-		    !answer_segment(&reset->ears[i], events, ip, end))
+	for (unsigned i = 0; i < reset->nlisteners; i++)
+		if (receive_claim(&reset->listeners[i], ip) ||
+		    !answer_segment(&reset->listeners[i], events, ip, end))
 			return false;
 	return true;
 }
@@ -475,7 +477,7 @@ run_child(struct client_reset *reset, int lock_fd)
 	struct moment now = moment_now(), end = moment_after(now, LIFETIME_MS);
 	struct nlmsg_socket events;
 
-	if (!address_process_stand(lock_fd, moment_after(now, REGISTER_MS)) ||
+	if (!background_register(lock_fd, moment_after(now, REGISTER_MS)) ||
 	    !netlink_open_events(&events, end, NULL))
 		return;
 	refuse_clients(reset, &events, end);
@@ -487,7 +489,7 @@ client_reset_begin(
     const struct client_reset *reset, int lock_fd, struct why *why)
 {
 	struct client_reset own = *reset;
-	int *keep[CHILD_KEEP_MAX] = { &lock_fd };
+	int *keep[BACKGROUND_KEEP_MAX] = { &lock_fd };
 	unsigned nkeep = 1;
 	pid_t pid;
 
@@ -496,11 +498,11 @@ client_reset_begin(
 		    why, "without a lock file, a later start could not end it");
 		return false;
 	}
-	for (unsigned i = 0; i < own.nears; i++) {
-		keep[nkeep++] = &own.ears[i].segments.fd;
-		keep[nkeep++] = &own.ears[i].neighbours.fd;
+	for (unsigned i = 0; i < own.nlisteners; i++) {
+		keep[nkeep++] = &own.listeners[i].segments.fd;
+		keep[nkeep++] = &own.listeners[i].neighbours.fd;
 	}
-	pid = child_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
+	pid = background_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
 	if (pid != 0)
 		return pid > 0;
 	run_child(&own, lock_fd);
@@ -511,10 +513,10 @@ bool
 client_reset_end(const struct ip *ip, struct moment until)
 {
 	int lock_fd;
-	bool ended = address_lock_begin(ip, until, &lock_fd) ==
+	bool ended = background_lock_address(ip, until, &lock_fd) ==
 			 ADDRESS_LOCK_IMPOSSIBLE ||
-		     address_process_relieve(lock_fd, until);
+		     background_kill(lock_fd, until);
 
-	address_lock_end(lock_fd);
+	background_unlock_address(lock_fd);
 	return ended;
 }

@@ -39,7 +39,7 @@ struct why;
  * and returns its size. Returns 0 if the segment needs no reset or is
  * incomplete.
  */
-size_t tcp_reset_build(const struct ip *departed, const uint8_t *bytes,
+size_t client_reset_build(const struct ip *departed, const uint8_t *bytes,
     size_t size, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
 
 /*
@@ -49,18 +49,18 @@ size_t tcp_reset_build(const struct ip *departed, const uint8_t *bytes,
  * client accepts a reset that follows this ACK. Connection tracking passes a
  * SYN, ACK on an established connection, but not a bare SYN.
  */
-size_t tcp_reset_provoke(const struct connection *connection,
+size_t client_reset_provoke(const struct connection *connection,
     uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
 
 /* Initialize with { 0 }. */
 struct client_reset {
 	struct ip ip;
-	unsigned nears;
-	struct ear {
+	unsigned nlisteners;
+	struct reset_listener {
 		struct link link;
 		struct packet segments;   /* TCP segments for the address */
 		struct packet neighbours; /* ARP or neighbour discovery */
-	} ears[HOLDERS_MAX];
+	} listeners[HOLDERS_MAX];
 };
 
 /*

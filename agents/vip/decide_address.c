@@ -36,46 +36,46 @@ best_network(const struct facts *facts, int index)
 	return best;
 }
 
-enum place_verdict
-decide_place(const struct facts *facts, struct place *ret_location)
+enum location_verdict
+decide_location(const struct facts *facts, struct location *ret_location)
 {
 	bool nic_given = facts->target.nic[0] != '\0';
 	const struct network *network;
 
-	*ret_location = (struct place){ .prefix = facts->target.prefix };
+	*ret_location = (struct location){ .prefix = facts->target.prefix };
 	if (nic_given && !facts->nic_found)
-		return PLACE_NO_SUCH_NIC;
+		return LOCATION_NO_SUCH_NIC;
 	network = best_network(facts, nic_given ? facts->nic.index : 0);
 	if (!nic_given && network == NULL)
-		return PLACE_NO_NETWORK;
+		return LOCATION_NO_NETWORK;
 	if (network == NULL && facts->target.prefix == 0)
-		return PLACE_NO_PREFIX;
+		return LOCATION_NO_PREFIX;
 	if (facts->target.prefix == 0)
 		ret_location->prefix = network->prefix;
 	ret_location->link = nic_given ? &facts->nic : &network->link;
-	return PLACE_FOUND;
+	return LOCATION_FOUND;
 }
 
 void
-decide_place_tell(
-    enum place_verdict verdict, const struct facts *facts, struct why *ret_why)
+decide_location_explain(enum location_verdict verdict,
+    const struct facts *facts, struct why *ret_why)
 {
 	const struct target *target = &facts->target;
 
 	switch (verdict) {
-	case PLACE_FOUND:
+	case LOCATION_FOUND:
 		why_set(ret_why, "%s has its place on this host", target->text);
 		return;
-	case PLACE_NO_SUCH_NIC:
+	case LOCATION_NO_SUCH_NIC:
 		why_set(ret_why, "there is no interface %s on this host",
 		    target->nic);
 		return;
-	case PLACE_NO_NETWORK:
+	case LOCATION_NO_NETWORK:
 		why_set(ret_why,
 		    "no interface of this host has a network that holds %s: set nic and cidr_netmask",
 		    target->text);
 		return;
-	case PLACE_NO_PREFIX:
+	case LOCATION_NO_PREFIX:
 		why_set(ret_why,
 		    "no network on %s holds %s, so its prefix length is not known: set cidr_netmask",
 		    target->nic, target->text);
@@ -88,19 +88,19 @@ decide_place_tell(
  * lost the address's network, accepts the present location, because clients may
  * still reach it there.
  */
-static struct place
+static struct location
 expected_location(const struct facts *facts)
 {
-	struct place location;
+	struct location location;
 
-	if (decide_place(facts, &location) != PLACE_FOUND &&
+	if (decide_location(facts, &location) != LOCATION_FOUND &&
 	    facts->nholders > 0 && facts->target.nic[0] == '\0')
 		location.link = &facts->holders[0].link;
 	return location;
 }
 
 static const struct holder *
-absent(const struct facts *facts, const struct place *location)
+absent(const struct facts *facts, const struct location *location)
 {
 	static const struct holder nobody;
 
@@ -109,7 +109,7 @@ absent(const struct facts *facts, const struct place *location)
 }
 
 static const struct holder *
-elsewhere(const struct facts *facts, const struct place *location)
+elsewhere(const struct facts *facts, const struct location *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
 		if (location->link == NULL ||
@@ -119,7 +119,7 @@ elsewhere(const struct facts *facts, const struct place *location)
 }
 
 static const struct holder *
-wrong_prefix(const struct facts *facts, const struct place *location)
+wrong_prefix(const struct facts *facts, const struct location *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
 		if (location->prefix != 0 &&
@@ -129,28 +129,28 @@ wrong_prefix(const struct facts *facts, const struct place *location)
 }
 
 static const struct holder *
-link_down(const struct facts *facts, const struct place *location)
+link_down(const struct facts *facts, const struct location *location)
 {
 	(void)location;
 	return facts->holders[0].link.up ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-no_carrier(const struct facts *facts, const struct place *location)
+no_carrier(const struct facts *facts, const struct location *location)
 {
 	(void)location;
 	return facts->holders[0].link.running ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-dad_failed(const struct facts *facts, const struct place *location)
+dad_failed(const struct facts *facts, const struct location *location)
 {
 	(void)location;
 	return facts->holders[0].dad_failed ? &facts->holders[0] : NULL;
 }
 
 static const struct holder *
-tentative(const struct facts *facts, const struct place *location)
+tentative(const struct facts *facts, const struct location *location)
 {
 	(void)location;
 	return facts->holders[0].tentative ? &facts->holders[0] : NULL;
@@ -159,7 +159,7 @@ tentative(const struct facts *facts, const struct place *location)
 /* The order matters: functions after `absent` need at least one holder. */
 static const struct {
 	const struct holder *(*culprit)(
-	    const struct facts *facts, const struct place *location);
+	    const struct facts *facts, const struct location *location);
 	enum health_verdict verdict;
 } checks[] = {
 	{ absent, HEALTH_ABSENT },
@@ -176,7 +176,7 @@ static const size_t nchecks = sizeof(checks) / sizeof(checks[0]);
 enum health_verdict
 decide_health(const struct facts *facts)
 {
-	struct place location = expected_location(facts);
+	struct location location = expected_location(facts);
 
 	for (size_t i = 0; i < nchecks; i++)
 		if (checks[i].culprit(facts, &location) != NULL)
@@ -205,7 +205,7 @@ decide_health_status(enum health_verdict verdict)
 
 static const struct holder *
 culprit_of(enum health_verdict verdict, const struct facts *facts,
-    const struct place *location)
+    const struct location *location)
 {
 	static const struct holder nobody;
 	const struct holder *culprit = NULL;
@@ -218,7 +218,7 @@ culprit_of(enum health_verdict verdict, const struct facts *facts,
 
 static void
 explain_elsewhere(const char *address, const char *is_on,
-    const struct facts *facts, const struct place *location,
+    const struct facts *facts, const struct location *location,
     struct why *ret_why)
 {
 	if (location->link == NULL)
@@ -230,10 +230,10 @@ explain_elsewhere(const char *address, const char *is_on,
 }
 
 void
-decide_health_tell(
+decide_health_explain(
     enum health_verdict verdict, const struct facts *facts, struct why *ret_why)
 {
-	struct place location = expected_location(facts);
+	struct location location = expected_location(facts);
 	const struct holder *culprit = culprit_of(verdict, facts, &location);
 	const char *address = facts->target.text, *nic = culprit->link.name;
 
@@ -281,50 +281,51 @@ label_is_too_long(const struct target *target, const struct link *link)
 }
 
 /* The address may be added only if the probes get no answer. */
-static enum take_verdict
+static enum acquire_verdict
 judge_probe(const struct facts *facts, const struct link *link)
 {
 	if (!facts->wants_probe || !link->resolves)
-		return TAKE_NOW;
+		return ACQUIRE_NOW;
 	switch (facts->probe) {
 	case PROBE_NOT_ASKED:
-		return TAKE_PROBE_FIRST;
+		return ACQUIRE_PROBE_FIRST;
 	case PROBE_ANSWERED:
-		return TAKE_CONFLICT;
+		return ACQUIRE_CONFLICT;
 	case PROBE_SILENT:
-		return TAKE_NOW;
+		return ACQUIRE_NOW;
 	}
-	return TAKE_CONFLICT;
+	return ACQUIRE_CONFLICT;
 }
 
-static enum take_verdict
+static enum acquire_verdict
 judge_link(const struct facts *facts, const struct link *link)
 {
 	if (label_is_too_long(&facts->target, link))
-		return TAKE_LABEL_TOO_LONG;
+		return ACQUIRE_LABEL_TOO_LONG;
 	if (!link->up)
-		return TAKE_LINK_DOWN;
+		return ACQUIRE_LINK_DOWN;
 	if (!link->running)
-		return TAKE_NO_CARRIER;
+		return ACQUIRE_NO_CARRIER;
 	return judge_probe(facts, link);
 }
 
-enum take_verdict
-decide_take(const struct facts *facts)
+enum acquire_verdict
+decide_acquire(const struct facts *facts)
 {
-	struct place location;
+	struct location location;
 
 	if (facts->nholders > 0)
-		return decide_health(facts) == HEALTH_GOOD ? TAKE_ALREADY_HELD
-							   : TAKE_HELD_WRONGLY;
-	switch (decide_place(facts, &location)) {
-	case PLACE_NO_SUCH_NIC:
-		return TAKE_NO_SUCH_NIC;
-	case PLACE_NO_NETWORK:
-		return TAKE_NO_NETWORK;
-	case PLACE_NO_PREFIX:
-		return TAKE_NO_PREFIX;
-	case PLACE_FOUND:
+		return decide_health(facts) == HEALTH_GOOD
+			   ? ACQUIRE_ALREADY_HELD
+			   : ACQUIRE_HELD_WRONGLY;
+	switch (decide_location(facts, &location)) {
+	case LOCATION_NO_SUCH_NIC:
+		return ACQUIRE_NO_SUCH_NIC;
+	case LOCATION_NO_NETWORK:
+		return ACQUIRE_NO_NETWORK;
+	case LOCATION_NO_PREFIX:
+		return ACQUIRE_NO_PREFIX;
+	case LOCATION_FOUND:
 		break;
 	}
 	return judge_link(facts, location.link);
@@ -336,22 +337,22 @@ decide_take(const struct facts *facts)
  * a soft error.
  */
 enum ocf_status
-decide_take_status(enum take_verdict verdict)
+decide_acquire_status(enum acquire_verdict verdict)
 {
 	switch (verdict) {
-	case TAKE_ALREADY_HELD:
-	case TAKE_PROBE_FIRST:
-	case TAKE_NOW:
+	case ACQUIRE_ALREADY_HELD:
+	case ACQUIRE_PROBE_FIRST:
+	case ACQUIRE_NOW:
 		return OCF_SUCCESS;
-	case TAKE_NO_SUCH_NIC:
-	case TAKE_NO_NETWORK:
-	case TAKE_NO_PREFIX:
-	case TAKE_LABEL_TOO_LONG:
+	case ACQUIRE_NO_SUCH_NIC:
+	case ACQUIRE_NO_NETWORK:
+	case ACQUIRE_NO_PREFIX:
+	case ACQUIRE_LABEL_TOO_LONG:
 		return OCF_ERR_ARGS;
-	case TAKE_HELD_WRONGLY:
-	case TAKE_LINK_DOWN:
-	case TAKE_NO_CARRIER:
-	case TAKE_CONFLICT:
+	case ACQUIRE_HELD_WRONGLY:
+	case ACQUIRE_LINK_DOWN:
+	case ACQUIRE_NO_CARRIER:
+	case ACQUIRE_CONFLICT:
 		return OCF_ERR_GENERIC;
 	}
 	return OCF_ERR_GENERIC;
@@ -378,44 +379,44 @@ explain_conflict(
 }
 
 void
-decide_take_tell(
-    enum take_verdict verdict, const struct facts *facts, struct why *ret_why)
+decide_acquire_explain(enum acquire_verdict verdict, const struct facts *facts,
+    struct why *ret_why)
 {
 	const char *address = facts->target.text;
-	struct place location;
-	enum place_verdict where = decide_place(facts, &location);
+	struct location location;
+	enum location_verdict where = decide_location(facts, &location);
 	const char *nic = location.link == NULL ? "" : location.link->name;
 
 	switch (verdict) {
-	case TAKE_ALREADY_HELD:
-	case TAKE_HELD_WRONGLY:
-		decide_health_tell(decide_health(facts), facts, ret_why);
+	case ACQUIRE_ALREADY_HELD:
+	case ACQUIRE_HELD_WRONGLY:
+		decide_health_explain(decide_health(facts), facts, ret_why);
 		return;
-	case TAKE_NO_SUCH_NIC:
-	case TAKE_NO_NETWORK:
-	case TAKE_NO_PREFIX:
-		decide_place_tell(where, facts, ret_why);
+	case ACQUIRE_NO_SUCH_NIC:
+	case ACQUIRE_NO_NETWORK:
+	case ACQUIRE_NO_PREFIX:
+		decide_location_explain(where, facts, ret_why);
 		return;
-	case TAKE_LABEL_TOO_LONG:
+	case ACQUIRE_LABEL_TOO_LONG:
 		why_set(ret_why, "the label %s:%s has more than 15 characters",
 		    nic, facts->target.iflabel);
 		return;
-	case TAKE_LINK_DOWN:
+	case ACQUIRE_LINK_DOWN:
 		why_set(
 		    ret_why, "%s cannot be taken: %s is down", address, nic);
 		return;
-	case TAKE_NO_CARRIER:
+	case ACQUIRE_NO_CARRIER:
 		why_set(ret_why, "%s cannot be taken: %s has no carrier",
 		    address, nic);
 		return;
-	case TAKE_PROBE_FIRST:
+	case ACQUIRE_PROBE_FIRST:
 		why_set(
 		    ret_why, "whether %s is in use is not known yet", address);
 		return;
-	case TAKE_CONFLICT:
+	case ACQUIRE_CONFLICT:
 		explain_conflict(facts, nic, ret_why);
 		return;
-	case TAKE_NOW:
+	case ACQUIRE_NOW:
 		why_set(ret_why, "%s may be taken on %s", address, nic);
 		return;
 	}

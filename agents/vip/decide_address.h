@@ -14,17 +14,17 @@ struct why;
 
 /* On which interface does the address belong, and with which prefix length? */
 
-enum place_verdict {
-	PLACE_FOUND,
-	PLACE_NO_SUCH_NIC,
+enum location_verdict {
+	LOCATION_FOUND,
+	LOCATION_NO_SUCH_NIC,
 	/* The parameter nic is not set, and no network contains the address. */
-	PLACE_NO_NETWORK,
+	LOCATION_NO_NETWORK,
 	/* The parameter nic is set, but no network there contains the address.
 	 */
-	PLACE_NO_PREFIX,
+	LOCATION_NO_PREFIX,
 };
 
-struct place {
+struct location {
 	const struct link *link; /* points into the facts; NULL if not found */
 	unsigned prefix;
 };
@@ -34,12 +34,12 @@ struct place {
  * contains the address is used: the longest prefix first, then an interface
  * with carrier, then the lower metric, like the kernel's routing.
  */
-enum place_verdict decide_place(
-    const struct facts *facts, struct place *ret_location);
+enum location_verdict decide_location(
+    const struct facts *facts, struct location *ret_location);
 
 /* Explains the verdict in a sentence. */
-void decide_place_tell(
-    enum place_verdict verdict, const struct facts *facts, struct why *ret_why);
+void decide_location_explain(enum location_verdict verdict,
+    const struct facts *facts, struct why *ret_why);
 
 /* Is the address on this host and reachable? */
 
@@ -61,33 +61,34 @@ enum health_verdict decide_health(const struct facts *facts);
 enum ocf_status decide_health_status(enum health_verdict verdict);
 
 /* Explains the verdict in a sentence. */
-void decide_health_tell(enum health_verdict verdict, const struct facts *facts,
-    struct why *ret_why);
+void decide_health_explain(enum health_verdict verdict,
+    const struct facts *facts, struct why *ret_why);
 
 /* May this host add the address? */
 
-enum take_verdict {
-	TAKE_ALREADY_HELD, /* correctly */
-	TAKE_HELD_WRONGLY, /* on this host, but not as configured */
-	TAKE_NO_SUCH_NIC,
-	TAKE_NO_NETWORK,
-	TAKE_NO_PREFIX,
-	TAKE_LABEL_TOO_LONG,
-	TAKE_LINK_DOWN,
-	TAKE_NO_CARRIER,
-	TAKE_PROBE_FIRST, /* probe the network, then decide again */
-	TAKE_CONFLICT,
-	TAKE_NOW,
+enum acquire_verdict {
+	ACQUIRE_ALREADY_HELD, /* correctly */
+	ACQUIRE_HELD_WRONGLY, /* on this host, but not as configured */
+	ACQUIRE_NO_SUCH_NIC,
+	ACQUIRE_NO_NETWORK,
+	ACQUIRE_NO_PREFIX,
+	ACQUIRE_LABEL_TOO_LONG,
+	ACQUIRE_LINK_DOWN,
+	ACQUIRE_NO_CARRIER,
+	ACQUIRE_PROBE_FIRST, /* probe the network, then decide again */
+	ACQUIRE_CONFLICT,
+	ACQUIRE_NOW,
 };
 
 /* Pure. */
-enum take_verdict decide_take(const struct facts *facts);
+enum acquire_verdict decide_acquire(const struct facts *facts);
 
-/* Converts a verdict of decide_take() into an exit code of the start action. */
-enum ocf_status decide_take_status(enum take_verdict verdict);
+/* Converts a verdict of decide_acquire() into an exit code of the start action.
+ */
+enum ocf_status decide_acquire_status(enum acquire_verdict verdict);
 
 /* Explains the verdict in a sentence. */
-void decide_take_tell(
-    enum take_verdict verdict, const struct facts *facts, struct why *ret_why);
+void decide_acquire_explain(enum acquire_verdict verdict,
+    const struct facts *facts, struct why *ret_why);
 
 #endif

@@ -115,7 +115,7 @@ ip_is_link_local6(const struct ip *ip)
 }
 
 uint32_t
-checksum_add(uint32_t sum, const uint8_t *bytes, size_t size)
+ip_checksum_add(uint32_t sum, const uint8_t *bytes, size_t size)
 {
 	for (size_t i = 0; i + 1 < size; i += 2)
 		sum += (uint32_t)bytes[i] << 8 | bytes[i + 1];
@@ -125,7 +125,7 @@ checksum_add(uint32_t sum, const uint8_t *bytes, size_t size)
 }
 
 uint16_t
-checksum_end(uint32_t sum)
+ip_checksum_end(uint32_t sum)
 {
 	while (sum >> 16 != 0)
 		sum = (sum & 0xffff) + (sum >> 16);

@@ -53,10 +53,10 @@ bool ip_is_link_local6(const struct ip *ip);
 
 /* Adds bytes to sum, which starts with 0. Only the last part may have an odd
  * length. */
-uint32_t checksum_add(uint32_t sum, const uint8_t *bytes, size_t size);
+uint32_t ip_checksum_add(uint32_t sum, const uint8_t *bytes, size_t size);
 
 /* Returns the checksum in host byte order. For data that includes a correct
  * checksum, the result is 0. */
-uint16_t checksum_end(uint32_t sum);
+uint16_t ip_checksum_end(uint32_t sum);
 
 #endif

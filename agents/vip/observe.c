@@ -291,7 +291,7 @@ listen_for_answer(
 {
 	struct packet_frame frame;
 
-	while (packet_hear(&question->packet, until, &frame))
+	while (packet_receive(&question->packet, until, &frame))
 		if (question->ip->family == AF_INET
 			? is_answer4(question, &frame, answer)
 			: is_answer6(question, &frame, answer))
@@ -368,7 +368,7 @@ write_mac(const struct answer *answer, char *text, size_t size)
 }
 
 bool
-conflict_ask(struct facts *facts, const struct link *link,
+observe_conflict(struct facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why)
 {
 	struct question question = { .link = link, .ip = &facts->target.ip };

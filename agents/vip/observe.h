@@ -28,7 +28,7 @@ bool observe_host(const struct target *target, struct moment deadline,
  * probe's fields in *facts. Returns false with the reason if probes cannot be
  * sent or the deadline is too early. The result is unknown then.
  */
-bool conflict_ask(struct facts *facts, const struct link *link,
+bool observe_conflict(struct facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why);
 
 #endif

@@ -233,7 +233,7 @@ receive_frame(struct packet *packet, struct packet_frame *frame)
 }
 
 bool
-packet_hear(
+packet_receive(
     struct packet *packet, struct moment until, struct packet_frame *ret_frame)
 {
 	for (;;) {

@@ -49,7 +49,7 @@ bool packet_send(struct packet *packet, const uint8_t *to, unsigned nto,
 
 /* Returns the next frame from another host, or false if none arrives until
  * `until`. */
-bool packet_hear(
+bool packet_receive(
     struct packet *packet, struct moment until, struct packet_frame *ret_frame);
 
 #endif

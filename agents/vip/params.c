@@ -71,7 +71,7 @@ parse_ip(const char *value, struct ip *ret_ip, unsigned *ret_prefix)
 }
 
 const char *
-target_object_to_ip(const char *value)
+params_validate_ip(const char *value)
 {
 	unsigned prefix;
 	struct ip ip;
@@ -88,7 +88,7 @@ target_object_to_ip(const char *value)
 }
 
 const char *
-target_object_to_netmask(const char *value)
+params_validate_netmask(const char *value)
 {
 	if (value[0] == '\0' || parse_netmask(value) != 0)
 		return NULL;
@@ -96,7 +96,7 @@ target_object_to_netmask(const char *value)
 }
 
 const char *
-target_object_to_nic(const char *value)
+params_validate_nic(const char *value)
 {
 	if (strlen(value) >= NIC_ALT_MAX)
 		return "is longer than the name of an interface can be";
@@ -106,7 +106,7 @@ target_object_to_nic(const char *value)
 }
 
 const char *
-target_object_to_label(const char *value)
+params_validate_label(const char *value)
 {
 	/* The complete label also has at least one letter of the interface's
 	 * name and a colon. */
@@ -157,7 +157,7 @@ label_fits(const struct target *target, struct why *why)
 }
 
 bool
-target_from_ip(
+params_parse_ip(
     const struct vip_params *params, struct target *ret_target, struct why *why)
 {
 	struct target target = { 0 };
@@ -173,12 +173,12 @@ target_from_ip(
 }
 
 bool
-target_from_params(
+params_parse_target(
     const struct vip_params *params, struct target *ret_target, struct why *why)
 {
 	struct target target;
 
-	if (!target_from_ip(params, &target, why))
+	if (!params_parse_ip(params, &target, why))
 		return false;
 	(void)parse_ip(params->ip, &target.ip, &target.prefix);
 	snprintf(target.nic, sizeof(target.nic), "%s", params->nic);
@@ -210,7 +210,7 @@ const struct param vip_params[] = {
 	    FIELD(ip),
 	    .type = PARAM_TEXT,
 	    .unique = true,
-	    .objection = target_object_to_ip,
+	    .validate = params_validate_ip,
 	    .brief = "The address that clients connect to",
 	    .advice =
 		"IPv4 or IPv6, with or without a prefix length: "
@@ -222,7 +222,7 @@ const struct param vip_params[] = {
 	    FIELD(cidr_netmask),
 	    .type = PARAM_TEXT,
 	    .fallback = "",
-	    .objection = target_object_to_netmask,
+	    .validate = params_validate_netmask,
 	    .brief = "Prefix length of the address's network",
 	    .advice = "24, or a mask such as 255.255.255.0.  By default that "
 		      "of the connected network which the address belongs to; "
@@ -232,7 +232,7 @@ const struct param vip_params[] = {
 	    FIELD(nic),
 	    .type = PARAM_TEXT,
 	    .fallback = "",
-	    .objection = target_object_to_nic,
+	    .validate = params_validate_nic,
 	    .brief = "Network interface that carries the address",
 	    .advice = "By default the interface with the network that the "
 		      "address belongs to.  If several have it, the longest "
@@ -244,7 +244,7 @@ const struct param vip_params[] = {
 	    FIELD(iflabel),
 	    .type = PARAM_TEXT,
 	    .fallback = "",
-	    .objection = target_object_to_label,
+	    .validate = params_validate_label,
 	    .brief = "Label of the address, for IPv4 only",
 	    .advice = "Follows the interface's name and a colon, for programs "
 		      "that look for such names.  All three together have 15 "
@@ -339,7 +339,7 @@ const struct param vip_params[] = {
 	    FIELD(database),
 	    .type = PARAM_TEXT,
 	    .fallback = "auto",
-	    .objection = not_a_name,
+	    .validate = not_a_name,
 	    .brief = "The database resource whose address it is",
 	    .advice = "auto: the database that GaussHA manages on the node, if "
 		      "there is one.  The address comes to a node only while "

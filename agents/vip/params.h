@@ -31,20 +31,20 @@ struct target {
 
 /* Returns false with the reason if parameters contradict each other. Each value
  * has already passed the check in its row of vip_params. */
-bool target_from_params(const struct vip_params *params,
+bool params_parse_target(const struct vip_params *params,
     struct target *ret_target, struct why *why);
 
 /* Only parses the address, for actions that do not depend on its location.
  * Fails only if ip has not passed the check in its row. */
-bool target_from_ip(const struct vip_params *params, struct target *ret_target,
+bool params_parse_ip(const struct vip_params *params, struct target *ret_target,
     struct why *why);
 
 /* Check functions for vip_params. They return NULL or the reason why the value
  * is invalid. */
-const char *target_object_to_ip(const char *value);
-const char *target_object_to_netmask(const char *value);
-const char *target_object_to_nic(const char *value);
-const char *target_object_to_label(const char *value);
+const char *params_validate_ip(const char *value);
+const char *params_validate_netmask(const char *value);
+const char *params_validate_nic(const char *value);
+const char *params_validate_label(const char *value);
 
 struct vip_params {
 	const char *ip;           /* with or without /prefix */

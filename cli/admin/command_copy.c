@@ -90,7 +90,7 @@ can_start(const struct instance *copy, struct why *why)
 		why_set(why,
 		    "the path is too long for a socket: move the copy to one of at most %zu bytes",
 		    DIRECTORY_MAX);
-	else if (port_user_is_other(KEPT_SETTINGS_PORT, 2, NO_USER))
+	else if (sockets_have_other_listener(KEPT_SETTINGS_PORT, 2, NO_USER))
 		why_set(why,
 		    "port %d or %d is in use, perhaps by another copy: close that one first",
 		    KEPT_SETTINGS_PORT, KEPT_SETTINGS_PORT + 1);

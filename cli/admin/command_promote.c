@@ -69,7 +69,7 @@ command_promote(const struct arguments *arguments)
 	ok = is_confirmed(arguments, &choice, &why);
 	interrupt_advise(
 	    "a promotion that has begun continues: see gaussha status");
-	ok = ok && ask_promotion(&choice, REQUEST_FORCE, arguments->force,
+	ok = ok && switch_primary(&choice, REQUEST_FORCE, arguments->force,
 		       "promote --force", arguments->timeout_s, &why);
 	choice_drop(&choice);
 	return ok ? 0 : tell_failure(&why);

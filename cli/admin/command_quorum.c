@@ -341,7 +341,7 @@ are_addresses(const char *text, struct why *why)
 static bool
 can_enable(const struct arguments *arguments, struct why *why)
 {
-	if (named_process_runs("corosync-qdevice", NULL)) {
+	if (proc_daemon_runs("corosync-qdevice", NULL)) {
 		why_set(why,
 		    "corosync-qdevice runs here, and a cluster has only one quorum device: run pcs quorum device remove");
 		return false;
@@ -363,7 +363,7 @@ reload_corosync(struct why *why)
 {
 	static const char *const argv[] = { "corosync-cfgtool", "-R", NULL };
 
-	return !named_process_runs("corosync", NULL) || run_tool(argv, why);
+	return !proc_daemon_runs("corosync", NULL) || run_tool(argv, why);
 }
 
 /* Waits until gaussha-quorumd has unregistered the quorum device.  It does so
@@ -375,8 +375,8 @@ wait_until_retired(struct why *why)
 	struct moment until = moment_after(moment_now(), RETIRE_MS);
 	const struct timespec pause = { 0, 100 * 1000000 };
 
-	if (!named_process_runs("corosync", NULL) ||
-	    !named_process_runs(SERVICE, PRIVILEGE_USER))
+	if (!proc_daemon_runs("corosync", NULL) ||
+	    !proc_daemon_runs(SERVICE, PRIVILEGE_USER))
 		return true;
 	progress_begin("waiting for Corosync to drop the quorum device");
 	while (moment_left_ms(until, moment_now()) > 0) {
@@ -522,10 +522,10 @@ print_device_status(const struct arguments *arguments)
 		return 1;
 	}
 	printf("The gateway %s is the quorum device; %s\n", address,
-	    named_process_runs(SERVICE, PRIVILEGE_USER) ? SERVICE " runs."
-							: SERVICE
+	    proc_daemon_runs(SERVICE, PRIVILEGE_USER) ? SERVICE " runs."
+						      : SERVICE
 		" does not run.");
-	if (!named_process_runs("corosync", NULL)) {
+	if (!proc_daemon_runs("corosync", NULL)) {
 		printf("Corosync does not run.\n");
 		return 1;
 	}
@@ -534,7 +534,7 @@ print_device_status(const struct arguments *arguments)
 	(void)run_tool(argv, &why);
 	fputs(tool.output, stdout);
 	print_foreign_answer();
-	return named_process_runs(SERVICE, PRIVILEGE_USER) ? 0 : 1;
+	return proc_daemon_runs(SERVICE, PRIVILEGE_USER) ? 0 : 1;
 }
 
 __attribute__((format(printf, 1, 2))) static int

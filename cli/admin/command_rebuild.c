@@ -50,10 +50,10 @@ confirm_disk(const char *database, const char *node, struct why *why)
 		here, moment_after(moment_now(), NAME_MS), NULL) ||
 	    strcmp(here, node) != 0)
 		return NEW_DISK_NONE;
-	verdict = no_data_look(database, NULL, &last, NULL);
+	verdict = no_data_probe(database, NULL, &last, NULL);
 	if (verdict != NO_DATA_NOT_MOUNTED && verdict != NO_DATA_OTHER_DISK)
 		return NEW_DISK_NONE;
-	if (!no_data_take_disk(database, &last, why) ||
+	if (!no_data_accept_disk(database, &last, why) ||
 	    !start_again(database, node, why))
 		return NEW_DISK_FAILED;
 	return NEW_DISK_ACCEPTED;

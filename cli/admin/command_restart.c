@@ -172,7 +172,7 @@ restart_plan_must_wait(const struct json_value *database, struct why *ret_why)
 }
 
 void
-restart_plan_tell(const struct restart_plan *plan, struct why *ret_why)
+restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 {
 	char text[WHY_MAX] = "";
 	size_t n = 0;
@@ -308,7 +308,7 @@ restart_all(const struct arguments *arguments, const char *command,
 	    !can_switch(arguments, choice, &plan, why))
 		return false;
 	print_pending_settings(choice->database);
-	restart_plan_tell(&plan, why);
+	restart_plan_describe(&plan, why);
 	table_say(stdout, why->text);
 	(void)fflush(stdout);
 	if (arguments->dry_run)

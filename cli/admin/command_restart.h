@@ -34,7 +34,8 @@ bool restart_plan_make(const struct json_value *database, const char *only,
 
 /* Writes "n3 and n2 will be restarted, one by one, then n1, by a switchover".
  */
-void restart_plan_tell(const struct restart_plan *plan, struct why *ret_why);
+void restart_plan_describe(
+    const struct restart_plan *plan, struct why *ret_why);
 
 /* Returns true and sets *ret_why if a restart or switchover may be in progress,
  * such as that of an interrupted command. */

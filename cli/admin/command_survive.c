@@ -82,8 +82,8 @@ is_called(const char *from, const char *to, const char *name)
 }
 
 bool
-nodelist_cut(const char *text, const char *const names[], unsigned nnames,
-    char *ret_text, size_t size, struct why *why)
+survive_cut_nodelist(const char *text, const char *const names[],
+    unsigned nnames, char *ret_text, size_t size, struct why *why)
 {
 	unsigned ncut = 0;
 	size_t n = 0;
@@ -202,12 +202,11 @@ plan_together(struct survive_plan *plan)
 		plan_forgetting(plan);
 		return;
 	}
-	import_step_begin(&plan->steps, "pcs cluster node remove");
+	plan_step_begin(&plan->steps, "pcs cluster node remove");
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		if (!plan->nodes[i].is_here && plan->nodes[i].is_listed)
-			import_step_word(
-			    &plan->steps, "%s", plan->nodes[i].name);
-	import_step_add(&plan->steps, "--skip-offline --force");
+			plan_step_arg(&plan->steps, "%s", plan->nodes[i].name);
+	plan_step_add(&plan->steps, "--skip-offline --force");
 }
 
 /* Plans the steps of a single remaining node.  Without pcs it does not have to
@@ -218,10 +217,10 @@ plan_alone(const char *resource, struct survive_plan *plan)
 	/* sync_least=0 lets the primary acknowledge commits without a standby.
 	 * It must be set before there can be a quorum, also by a reboot,
 	 * because the promotion that follows uses the value of that moment. */
-	import_step_begin(&plan->steps, "pcs resource update");
-	import_step_word(&plan->steps, "%s", resource);
-	import_step_add(&plan->steps, "sync_least=0");
-	import_step_begin(&plan->steps, "corosync-cfgtool -R");
+	plan_step_begin(&plan->steps, "pcs resource update");
+	plan_step_arg(&plan->steps, "%s", resource);
+	plan_step_add(&plan->steps, "sync_least=0");
+	plan_step_begin(&plan->steps, "corosync-cfgtool -R");
 	plan_forgetting(plan);
 }
 
@@ -272,7 +271,7 @@ survive_plan_make(const struct survive_facts *facts,
 		plan_alone(facts->resource, ret_plan);
 	else
 		plan_together(ret_plan);
-	return import_step_check(&ret_plan->steps, why);
+	return plan_check(&ret_plan->steps, why);
 }
 
 /*
@@ -409,7 +408,7 @@ are_off(const struct survive_plan *plan, struct why *why)
 
 	progress_begin(
 	    "asking the fence devices whether the lost nodes are off");
-	is_on = power_is_on(lost, nlost, why);
+	is_on = fence_devices_report_on(lost, nlost, why);
 	progress_end();
 	return !is_on;
 }
@@ -506,7 +505,7 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 	progress_begin_logged("waiting for Pacemaker to forget the lost nodes");
 	for (unsigned i = 0; ok && i < plan->nnodes; i++)
 		ok = plan->nodes[i].is_here ||
-		     known_nodes_forget(plan->nodes[i].name, until, why);
+		     pacemaker_forget_node(plan->nodes[i].name, until, why);
 	progress_end();
 	return ok;
 }
@@ -560,7 +559,7 @@ await_primary(const struct arguments *arguments,
 			continue;
 		stage = find_stage(&choice, plan);
 		if (stage == STAGE_NEEDS_FORCE)
-			ok = ask_promotion(&choice, REQUEST_FORCE,
+			ok = switch_primary(&choice, REQUEST_FORCE,
 			    status_lookup_name(find_best(choice.database), buf),
 			    "survive", arguments->timeout_s, why);
 		choice_drop(&choice);
@@ -586,7 +585,8 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 	if (nlost == 0)
 		return true;
 	if (!quorum_file_read(before, why) ||
-	    !nodelist_cut(before, lost, nlost, after, sizeof(after), why) ||
+	    !survive_cut_nodelist(
+		before, lost, nlost, after, sizeof(after), why) ||
 	    !quorum_file_replace(after, why))
 		return false;
 	printf("# corosync.conf lists only %s; the previous version is %s\n",
@@ -597,15 +597,15 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 static bool
 reduce_to_one(struct survive_plan *plan, struct why *why)
 {
-	struct import_plan *steps = &plan->steps;
+	struct plan *steps = &plan->steps;
 	unsigned nsteps = steps->nsteps;
 
 	steps->nsteps = 1;
-	if (!import_apply(steps, why) || !remove_from_nodelist(plan, why))
+	if (!plan_apply(steps, why) || !remove_from_nodelist(plan, why))
 		return false;
 	steps->nfirst = 1;
 	steps->nsteps = nsteps;
-	return import_apply(steps, why) && forget_lost(plan, why);
+	return plan_apply(steps, why) && forget_lost(plan, why);
 }
 
 static bool
@@ -616,7 +616,7 @@ reduce_cluster(const struct arguments *arguments, struct survive_plan *plan,
 	if (!survive_note_write(plan, why))
 		return false;
 	if (!(plan->is_alone ? reduce_to_one(plan, why)
-			     : import_apply(&plan->steps, why)) ||
+			     : plan_apply(&plan->steps, why)) ||
 	    !await_primary(arguments, plan, why) || !forget_lost(plan, why)) {
 		why_prefix(why, UNFINISHED);
 		return false;

@@ -18,8 +18,8 @@ struct why;
  * names are names of nodes or, for a node without one, its first address.
  * Returns false and sets *why if a node is not found, or the result does not
  * fit. */
-bool nodelist_cut(const char *text, const char *const names[], unsigned nnames,
-    char *ret_text, size_t size, struct why *why);
+bool survive_cut_nodelist(const char *text, const char *const names[],
+    unsigned nnames, char *ret_text, size_t size, struct why *why);
 
 /* The plan has the lost nodes, and the commands that remove them. */
 
@@ -40,7 +40,7 @@ struct survive_plan {
 	 * corosync.conf after the first step. */
 	bool is_alone;
 	bool is_reduced; /* Corosync runs without the lost nodes already */
-	struct import_plan steps;
+	struct plan steps;
 };
 
 struct survive_facts {

@@ -23,7 +23,8 @@
 /* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper
  * is the one to name. */
 bool
-drain_status_is_supported(const struct json_value *database, struct why *why)
+switchover_drain_is_supported(
+    const struct json_value *database, struct why *why)
 {
 	const struct json_value *oldest = NULL;
 
@@ -50,7 +51,7 @@ drain_status_term(const struct json_value *database)
 }
 
 int64_t
-drain_status_count(const struct json_value *database)
+switchover_drain_count(const struct json_value *database)
 {
 	const struct json_value *primary = status_lookup_primary(database);
 
@@ -103,7 +104,7 @@ poll_drain(struct wait *wait, struct why *why)
 	wait->count = -1;
 	if (choice_make(wait->choice->name, &now, why)) {
 		term = drain_status_term(now.database);
-		wait->count = drain_status_count(now.database);
+		wait->count = switchover_drain_count(now.database);
 		if (status_lookup_primary(now.database) != NULL)
 			wait->seen_at = moment_now();
 		why_set(why,
@@ -270,7 +271,7 @@ run_switchover(const struct choice *choice, const struct arguments *arguments,
     struct why *why)
 {
 	if (arguments->wait_s > 0 &&
-	    !drain_status_is_supported(choice->database, why))
+	    !switchover_drain_is_supported(choice->database, why))
 		return false;
 	if (arguments->dry_run)
 		return dry_run(choice, arguments->to, why);

@@ -16,11 +16,11 @@ struct why;
 
 /* Returns false and sets *why if a keeper is too old. Standbys count, too: they
  * copy the read-only setting, and must remove it when they are promoted. */
-bool drain_status_is_supported(
+bool switchover_drain_is_supported(
     const struct json_value *database, struct why *why);
 
 /* Returns how many transactions the primary still waits for, or -1 while it has
  * not stopped new writes. */
-int64_t drain_status_count(const struct json_value *database);
+int64_t switchover_drain_count(const struct json_value *database);
 
 #endif

@@ -154,30 +154,30 @@ decide_tolerate_replies(
 /* pcs would replace the whole operation, and drop its other options. */
 void
 decide_tolerate_step(
-    const struct timeout *timeout, unsigned goal_s, struct import_plan *plan)
+    const struct timeout *timeout, unsigned goal_s, struct plan *plan)
 {
 	switch (timeout->kind) {
 	case TIMEOUT_OPERATION:
 	case TIMEOUT_SLOW_OPERATION:
 	case TIMEOUT_ADDRESS_START:
 	case TIMEOUT_PROMOTION:
-		import_step_begin(
+		plan_step_begin(
 		    plan, "cibadmin --modify --scope resources --xml-text");
-		import_step_word(plan, "<op id=\"%s\" timeout=\"%us\"/>",
+		plan_step_arg(plan, "<op id=\"%s\" timeout=\"%us\"/>",
 		    timeout->name, goal_s);
 		break;
 	case TIMEOUT_PROOF:
 	case TIMEOUT_FENCING:
-		import_step_begin(plan, "crm_resource --resource");
-		import_step_word(plan, "%s", timeout->resource);
-		import_step_word(plan, "--set-parameter=%s", timeout->name);
-		import_step_word(plan, "--parameter-value=%u", goal_s);
+		plan_step_begin(plan, "crm_resource --resource");
+		plan_step_arg(plan, "%s", timeout->resource);
+		plan_step_arg(plan, "--set-parameter=%s", timeout->name);
+		plan_step_arg(plan, "--parameter-value=%u", goal_s);
 		break;
 	case TIMEOUT_WAL_SENDER:
 	case TIMEOUT_WAL_RECEIVER:
-		import_step_begin(plan, "gaussha set --apply --yes --db");
-		import_step_word(plan, "%s", timeout->resource);
-		import_step_word(plan, "%s=%us", timeout->name, goal_s);
+		plan_step_begin(plan, "gaussha set --apply --yes --db");
+		plan_step_arg(plan, "%s", timeout->resource);
+		plan_step_arg(plan, "%s=%us", timeout->name, goal_s);
 		break;
 	}
 }
@@ -460,10 +460,10 @@ confirm_change(const struct change *change)
 }
 
 /* Each command is a plan of its own, because there may be hundreds. */
-static struct import_plan *
+static struct plan *
 begin_plan(void)
 {
-	static struct import_plan plan;
+	static struct plan plan;
 
 	plan.is_resumable = true;
 	plan.nsteps = 0;
@@ -474,7 +474,7 @@ static bool
 change_timeouts(const struct change *change, struct why *why)
 {
 	for (unsigned i = 0; i < change->timeouts.n; i++) {
-		struct import_plan *plan = begin_plan();
+		struct plan *plan = begin_plan();
 
 		if (goal_of(change, i) == 0)
 			continue;
@@ -484,10 +484,10 @@ change_timeouts(const struct change *change, struct why *why)
 		if (change->timeouts.list[i].kind == TIMEOUT_WAL_SENDER &&
 		    goal_of(change, i + 1) != 0) {
 			i++;
-			import_step_word(plan, "%s=%us",
+			plan_step_arg(plan, "%s=%us",
 			    change->timeouts.list[i].name, goal_of(change, i));
 		}
-		if (!import_apply(plan, why))
+		if (!plan_apply(plan, why))
 			return false;
 	}
 	return true;
@@ -517,16 +517,16 @@ poll_nodes(struct change *change, struct why *why)
 static bool
 change_corosync(struct change *change, struct why *why)
 {
-	struct import_plan *plan = begin_plan();
+	struct plan *plan = begin_plan();
 	bool is_done;
 
 	puts("# Write the timers to corosync.conf on every node");
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for all nodes to use the new timers");
 	run_parts(change, "write");
-	import_step_begin(plan, "corosync-cfgtool -R");
+	plan_step_begin(plan, "corosync-cfgtool -R");
 	is_done = decide_tolerate_replies(&change->nodes, true, why) &&
-		  import_apply(plan, why) && poll_nodes(change, why);
+		  plan_apply(plan, why) && poll_nodes(change, why);
 	progress_end();
 	return is_done;
 }

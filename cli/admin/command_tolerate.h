@@ -62,7 +62,7 @@ bool decide_tolerate_replies(
 
 /* Adds the command that gives the timeout this value. */
 void decide_tolerate_step(
-    const struct timeout *timeout, unsigned goal_s, struct import_plan *plan);
+    const struct timeout *timeout, unsigned goal_s, struct plan *plan);
 
 /* Estimates how long writes wait after a power cut of the primary. */
 unsigned decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes);

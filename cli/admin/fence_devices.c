@@ -217,7 +217,8 @@ run_queries(const struct query *queries, unsigned n)
 }
 
 bool
-power_is_on(const char *const nodes[], unsigned nnodes, struct why *ret_why)
+fence_devices_report_on(
+    const char *const nodes[], unsigned nnodes, struct why *ret_why)
 {
 	static struct fence_devices devices;
 	static struct query queries[RUNS_MAX];

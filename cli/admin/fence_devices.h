@@ -43,7 +43,7 @@ bool fence_devices_input(const struct fence_device *device, const char *node,
 
 /* Returns true and sets *ret_why if a device reports that one of the nodes is
  * on.  Ignores devices that do not answer. */
-bool power_is_on(
+bool fence_devices_report_on(
     const char *const nodes[], unsigned nnodes, struct why *ret_why);
 
 #endif

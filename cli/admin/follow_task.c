@@ -117,7 +117,7 @@ describe_step(const struct task_progress *progress, struct why *why)
 }
 
 bool
-task_progress_look(struct task_progress *progress,
+task_progress_update(struct task_progress *progress,
     const struct json_value *database, struct why *ret_why)
 {
 	const struct json_value *node =
@@ -162,7 +162,7 @@ poll_task(struct task_progress *progress, const char *database,
 		return false;
 	node = status_lookup_node(choice.database, progress->node);
 	/* On a terminal the bar replaces the lines with percentages. */
-	if (task_progress_look(progress, choice.database, why) &&
+	if (task_progress_update(progress, choice.database, why) &&
 	    (progress->step != before || !progress_is_live())) {
 		follow_print_progress(begun, why);
 	} else {

@@ -40,7 +40,7 @@ struct task_progress task_progress_begin(
     const struct json_value *database, const char *node, bool is_rebuild);
 
 /* Returns true and sets *ret_why if there is progress to print. */
-bool task_progress_look(struct task_progress *progress,
+bool task_progress_update(struct task_progress *progress,
     const struct json_value *database, struct why *ret_why);
 
 /*

@@ -187,7 +187,7 @@ has_failed(struct handover *handover, const struct json_value *database,
 }
 
 bool
-handover_look(struct handover *handover, const struct json_value *database,
+handover_update(struct handover *handover, const struct json_value *database,
     struct why *ret_why)
 {
 	const struct json_value *record = json_read_member(database, "record");

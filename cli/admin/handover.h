@@ -38,8 +38,8 @@ struct handover handover_begin(
     const struct json_value *database, const char *to);
 
 /* Returns true and sets *ret_why if there was progress. */
-bool handover_look(struct handover *handover, const struct json_value *database,
-    struct why *ret_why);
+bool handover_update(struct handover *handover,
+    const struct json_value *database, struct why *ret_why);
 
 /* Describes what the present step waits for. */
 void handover_awaited(const struct handover *handover,

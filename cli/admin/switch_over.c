@@ -20,7 +20,7 @@
 #include "lib/why.h"
 
 bool
-ask_promotion(const struct choice *choice, enum request_kind kind,
+switch_primary(const struct choice *choice, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why)
 {
 	static struct request request;
@@ -170,6 +170,6 @@ switch_over(const struct choice *choice, const char *to, const char *what,
 {
 	return switch_over_makes_sense(choice, to, why) &&
 	       is_free_to_move(choice, to, why) &&
-	       ask_promotion(
+	       switch_primary(
 		   choice, REQUEST_SWITCHOVER, to, what, timeout_s, why);
 }

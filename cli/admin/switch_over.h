@@ -18,7 +18,7 @@ struct why;
  * kind: REQUEST_SWITCHOVER, or REQUEST_FORCE for a node that may lack
  * acknowledged commits. what: the command line, for the history.  Returns false
  * and sets *why on failure. */
-bool ask_promotion(const struct choice *choice, enum request_kind kind,
+bool switch_primary(const struct choice *choice, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why);
 
 /* For interrupt_advise(). */

@@ -12,13 +12,13 @@ static const char subject[] = "pacemaker";
 static bool
 is_off(const char *value)
 {
-	return word_list_has("false no off 0", value);
+	return text_has_word("false no off 0", value);
 }
 
 static bool
 is_on(const char *value)
 {
-	return word_list_has("true yes on 1", value);
+	return text_has_word("true yes on 1", value);
 }
 
 static void
@@ -106,7 +106,7 @@ check_clone(const struct cib_database *database, struct findings *findings)
 		findings_type(
 		    findings_add(findings, SEVERITY_NOTE, database->name,
 			"if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
-		    "pcs resource update %s " IMPORT_STEP_PROMOTE,
+		    "pcs resource update %s " PLAN_STEP_PROMOTE,
 		    database->name);
 }
 
@@ -217,7 +217,7 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"there is no database: no resource of the agent ocf:gaussha:opengauss"),
-		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=DIRECTORY gausshome=DIRECTORY local_access=owner " IMPORT_STEP_OPERATIONS
+		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=DIRECTORY gausshome=DIRECTORY local_access=owner " PLAN_STEP_OPERATIONS
 		    " promotable");
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		check_clone(&cib->databases[i], findings);

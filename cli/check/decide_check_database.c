@@ -62,10 +62,10 @@ check_settings(const struct looked_at *at)
 		const char *good, *why;
 	} rows[] = {
 		{ "most_available_sync", database->most_available_sync,
-		    setting_value_is_on, "off",
+		    conf_value_is_on, "off",
 		    "a primary without standbys acknowledges commits alone" },
 		{ "synchronous_commit", database->synchronous_commit,
-		    setting_value_is_off, "on",
+		    conf_value_is_off, "on",
 		    "commits are acknowledged before they are written" },
 		{ "synchronous_commit", database->synchronous_commit, is_local,
 		    "on",
@@ -73,7 +73,7 @@ check_settings(const struct looked_at *at)
 		/* Without it pg_stat_replication is empty, and waiting commits
 		 * are not recorded. */
 		{ "track_activities", database->track_activities,
-		    setting_value_is_off, "on",
+		    conf_value_is_off, "on",
 		    "the keepers see neither standbys nor commits that wait" },
 		{ "wal_receiver_status_interval",
 		    database->wal_receiver_status_interval, is_zero, "5s",
@@ -124,7 +124,7 @@ check_own_levels(const struct looked_at *at)
 		const struct check_own_level *own =
 		    &at->database->own_levels[i];
 
-		if (setting_value_is_off(own->level) || is_local(own->level))
+		if (conf_value_is_off(own->level) || is_local(own->level))
 			findings_type(
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->of->name,
@@ -161,14 +161,13 @@ check_hot_standby(const struct looked_at *at)
 	enum known both =
 	    database->parse_workers > 1 ? has_both(database) : KNOWN_YES;
 
-	if (setting_value_is_on(database->hot_standby) && both == KNOWN_NO)
+	if (conf_value_is_on(database->hot_standby) && both == KNOWN_NO)
 		type_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			"hot_standby is on and recovery_parse_workers is %ld: this version does not start with both",
 			database->parse_workers),
 		    "set", "hot_standby=off");
-	else if (setting_value_is_off(database->hot_standby) &&
-		 both == KNOWN_YES)
+	else if (conf_value_is_off(database->hot_standby) && both == KNOWN_YES)
 		type_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
 			"hot_standby is off: clients can read from no standby; a change takes effect at the next start"),
@@ -180,8 +179,8 @@ check_hot_standby(const struct looked_at *at)
 static void
 check_crash_report(const struct looked_at *at)
 {
-	if (setting_value_is_off(at->database->enable_ffic_log) &&
-	    !setting_value_is_off(at->of->uce_detection))
+	if (conf_value_is_off(at->database->enable_ffic_log) &&
+	    !conf_value_is_off(at->of->uce_detection))
 		findings_type_setting(
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"enable_ffic_log is %s: uce_detection does not see that a memory error ended the database",
@@ -396,7 +395,7 @@ check_local_users(const struct looked_at *at)
 bool
 decide_check_database_has_filter(const char *local_access)
 {
-	return word_list_has("owner vip", local_access);
+	return text_has_word("owner vip", local_access);
 }
 
 /* Independent of pg_hba.conf, which openGauss ignores at that port. */
@@ -466,7 +465,7 @@ check_replication_clients(const struct looked_at *at)
 	char address[64];
 	const char *node;
 
-	if (setting_value_is_on(database->enable_thread_pool))
+	if (conf_value_is_on(database->enable_thread_pool))
 		return;
 	if (database->version[0] >= 3)
 		type_restart(at,

@@ -83,7 +83,7 @@ check_tls(const struct looked_at *at)
 {
 	const struct check_region_server *own = &at->region->own;
 
-	if (!setting_value_is_on(own->values[CHECK_REGION_SSL]))
+	if (!conf_value_is_on(own->values[CHECK_REGION_SSL]))
 		findings_type(
 		    findings_add(at->findings, SEVERITY_NOTE, at->name,
 			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",

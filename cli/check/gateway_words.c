@@ -20,6 +20,6 @@ gateway_words(
 	config.nodes[0].votes = 1;
 	config.sync_timeout_ms = 2000;
 	setting_read(&config, &setting);
-	*ret_objection = setting.objection;
-	*ret_hint = setting.remark;
+	*ret_objection = setting.error;
+	*ret_hint = setting.warning;
 }

@@ -38,9 +38,9 @@ take(const char *value, enum known *removes)
 
 	snprintf(
 	    word, sizeof(word), "%.*s", (int)strcspn(value, BLANKS), value);
-	if (word_list_has_any_case("1 yes y true t on", word))
+	if (text_has_word_any_case("1 yes y true t on", word))
 		*removes = KNOWN_YES;
-	else if (word_list_has_any_case("0 no n false f off", word))
+	else if (text_has_word_any_case("0 no n false f off", word))
 		*removes = KNOWN_NO;
 }
 
@@ -176,5 +176,5 @@ logind_removes_ipc(void)
 	if (tool_run(query, &tool, &why))
 		removes = logind_property(tool.output);
 	return logind_decide(
-	    removes, named_process_runs("systemd-logind", NULL), read_files());
+	    removes, proc_daemon_runs("systemd-logind", NULL), read_files());
 }

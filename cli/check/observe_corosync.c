@@ -82,14 +82,14 @@ find_mistaken(const struct settings *settings, struct check_corosync *corosync)
 	static struct known_nodes known;
 	struct moment deadline = moment_after(moment_now(), TOOL_MS);
 
-	if (!known_nodes_read(&known, deadline, NULL))
+	if (!pacemaker_known_nodes(&known, deadline, NULL))
 		return;
 	for (unsigned node = 0; node < corosync->nnodes; node++) {
 		const char *name = settings_of_node(settings, node, "name");
 		const char *id = settings_of_node(settings, node, "nodeid");
 		const struct known_node *other =
 		    id == NULL ? NULL
-			       : known_nodes_at(
+			       : pacemaker_node_by_id(
 				     &known, (uint32_t)strtoul(id, NULL, 10));
 
 		if (name == NULL || other == NULL ||

@@ -219,7 +219,7 @@ observe_database(const struct cib_database *of,
 	if (!ret_database->is_fit) {
 		struct why cause = ret_database->unfit;
 
-		if (no_data_look(of->name, of->datadir, &last,
+		if (no_data_probe(of->name, of->datadir, &last,
 			&ret_database->unfit) == NO_DATA_UNKNOWN)
 			why_set(&ret_database->unfit,
 			    "%.300s: a new node copies the primary's data by itself, except with mode=lite or rebuild=never; crm_mon -1 shows why it has not",
@@ -240,5 +240,5 @@ observe_database(const struct cib_database *of,
 	ret_database->open_port = replconninfo_find_open_port(&instance);
 	observe_server_files(&instance, &ret_database->files);
 	observe_own_levels(&instance, ret_database);
-	(void)recovery_slot_find(&instance, ret_database->recovery_slot);
+	(void)restore_slot_find(&instance, ret_database->recovery_slot);
 }

@@ -98,8 +98,8 @@ read_firewall(struct check_host *host)
 	static struct run tool;
 	struct why why;
 
-	host->runs_pcsd = named_process_runs("pcsd", NULL);
-	host->runs_firewalld = named_process_runs("firewalld", NULL);
+	host->runs_pcsd = proc_daemon_runs("pcsd", NULL);
+	host->runs_firewalld = proc_daemon_runs("firewalld", NULL);
 	if (!host->runs_pcsd || !host->runs_firewalld)
 		return;
 	host->opens_service = tool_run(service, &tool, &why);
@@ -157,7 +157,7 @@ observe_host(struct check_host *ret_host)
 	read_firewall(ret_host);
 	ret_host->metrics_timer_fails = metrics_timer_fails();
 	ret_host->clock_is_synchronised = read_clock();
-	ret_host->runs_chrony = named_process_runs(
+	ret_host->runs_chrony = proc_daemon_runs(
 	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");
 	ret_host->profile_names_libraries = profile_in_etc_names_libraries();
 }

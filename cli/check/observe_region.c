@@ -81,7 +81,7 @@ make_printable(char *text, size_t size)
 {
 	text[size - 1] = '\0';
 	for (; *text != '\0'; text++)
-		memset(text, '?', control_char(text));
+		memset(text, '?', text_control_length(text));
 }
 
 /* peer is NULL for this node's server. Returns false if it times out. */
@@ -143,7 +143,7 @@ observe_region(const struct instance *instance, const char *regions,
 		ret_region->npeers +=
 		    regions_find(&parsed, peers[i].host) == 1 - side;
 	(void)ask(instance, NULL, &ret_region->own);
-	ret_region->tablespaces = tablespace_name_look(
+	ret_region->tablespaces = tablespace_name_find(
 	    instance->datadir, ret_region->own.values[CHECK_REGION_NODE_NAME]);
 	ask_others(instance, peers[0].local_port, ret_region);
 }

@@ -98,7 +98,7 @@ observe_server_files(
 	if (server_sockets_are_lost(instance, &sockets))
 		snprintf(ret_files->lost_socket, sizeof(ret_files->lost_socket),
 		    "%.255s", sockets.path);
-	ret_files->has_single_log = !stderr_log_is_collected(instance);
+	ret_files->has_single_log = !gs_ctl_stderr_is_collected(instance);
 	(void)server_settings_read(instance, &settings);
 	ret_files->has_wide_socket = settings.has_wide_socket;
 	find_loose_program(instance, ret_files);

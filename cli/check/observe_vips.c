@@ -34,13 +34,13 @@ has_failed(const char *vip)
 void
 observe_vips(struct check_cluster *cluster)
 {
-	static struct import_here here;
+	static struct plan_host here;
 
 	memset(&here, 0, sizeof(here));
-	import_here_cluster(&here);
+	plan_host_read_cluster(&here);
 	for (unsigned i = 0; i < cluster->cib.nvips; i++) {
 		const struct cib_vip *vip = &cluster->cib.vips[i];
-		const char *node = import_here_node(&here, vip->ip);
+		const char *node = plan_host_find_node(&here, vip->ip);
 
 		snprintf(cluster->vip_owners[i], sizeof(cluster->vip_owners[i]),
 		    "%.63s", node == NULL ? "" : node);

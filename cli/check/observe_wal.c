@@ -56,9 +56,9 @@ find_gap(const struct instance *instance, const void *directory,
 	struct archived_wal archive;
 
 	(void)deadline;
-	if (archived_wal_read(instance, directory, &archive))
-		archived_wal_find_gap(&archive, ret_gap);
-	archived_wal_done(&archive);
+	if (wal_archived_read(instance, directory, &archive))
+		wal_archived_find_gap(&archive, ret_gap);
+	wal_archived_done(&archive);
 }
 
 /* A child lists the archive, because a network disk may hang. */
@@ -69,7 +69,7 @@ observe_archive(const struct instance *instance, const char *command,
 	char directory[PATH_MAX];
 
 	if (destination[0] == '\0' &&
-	    !archived_wal_directory(command, directory))
+	    !wal_archived_directory(command, directory))
 		return;
 	(void)owner_call(instance, find_gap,
 	    destination[0] != '\0' ? destination : directory,
@@ -98,16 +98,15 @@ observe_wal_settings(
 		return;
 	/* openGauss copies archive_mode to the other nodes, but not the
 	 * command. */
-	database->archives_nowhere =
-	    setting_value_is_on(settings[MODE].value) &&
-	    settings[COMMAND].value[0] == '\0' &&
-	    settings[DEST].value[0] == '\0';
-	if (setting_value_is_on(settings[MODE].value))
+	database->archives_nowhere = conf_value_is_on(settings[MODE].value) &&
+				     settings[COMMAND].value[0] == '\0' &&
+				     settings[DEST].value[0] == '\0';
+	if (conf_value_is_on(settings[MODE].value))
 		observe_archive(instance, settings[COMMAND].value,
 		    settings[DEST].value, &database->archive_gap);
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
-	    !setting_value_is_on(settings[SLOT_LOG].value);
+	    !conf_value_is_on(settings[SLOT_LOG].value);
 	database->has_replay_target =
 	    strtol(settings[TARGET].value, NULL, 10) > 0;
 }

@@ -40,7 +40,7 @@ sbd_watchdog_s(void)
 	static char text[65536];
 	unsigned found = 0;
 
-	if (!named_process_runs("sbd", NULL))
+	if (!proc_daemon_runs("sbd", NULL))
 		return 0;
 	for (unsigned i = 0; i < 2 && found == 0; i++)
 		if (small_file_read(directories[i], "sbd", text, sizeof(text)) >

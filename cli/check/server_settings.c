@@ -35,11 +35,10 @@ server_settings_read(
 	*ret_settings = (struct server_settings){ .wal_senders = -1 };
 	if (!conf_file_read(instance, "postgresql.conf", file, COUNT, NULL))
 		return false;
-	ret_settings->lacks_thread_pool =
-	    !setting_value_is_on(file[POOL].value);
+	ret_settings->lacks_thread_pool = !conf_value_is_on(file[POOL].value);
 	ret_settings->has_wide_socket =
 	    is_wide(file[SOCKET].value, instance->socket_dir);
-	ret_settings->hides_standbys = setting_value_is_off(file[TRACK].value);
+	ret_settings->hides_standbys = conf_value_is_off(file[TRACK].value);
 	if (file[SENDERS].found)
 		ret_settings->wal_senders =
 		    strtol(file[SENDERS].value, NULL, 10);

@@ -11,7 +11,7 @@
 static bool
 is_true(const char *value)
 {
-	return word_list_has_any_case("true on yes y 1", value);
+	return text_has_word_any_case("true on yes y 1", value);
 }
 
 void

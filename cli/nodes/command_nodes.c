@@ -83,7 +83,7 @@ nodes_apply_forget(const char *node, struct why *why)
 	bool is_done;
 
 	progress_begin_logged("waiting for Pacemaker to forget %s", node);
-	is_done = known_nodes_forget(
+	is_done = pacemaker_forget_node(
 	    node, moment_after(moment_now(), FORGET_MS), why);
 	progress_end();
 	return is_done;
@@ -135,14 +135,14 @@ await_keepers(
 }
 
 static bool
-run_command(struct import_plan *script, unsigned i, struct why *why)
+run_command(struct plan *script, unsigned i, struct why *why)
 {
 	unsigned nsteps = script->nsteps;
 	bool is_done;
 
 	script->nfirst = i;
 	script->nsteps = i + 1;
-	is_done = import_apply(script, why);
+	is_done = plan_apply(script, why);
 	script->nsteps = nsteps;
 	return is_done;
 }
@@ -151,7 +151,7 @@ static bool
 run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
     struct why *why)
 {
-	const struct import_step *step = &plan->script.steps[i];
+	const struct plan_step *step = &plan->script.steps[i];
 	enum nodes_action action = plan->actions[i];
 
 	interrupt_advise(
@@ -162,8 +162,8 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 		return run_command(&plan->script, i, why);
 	if (action == NODES_FORGET)
 		return run_command(&plan->script, i, why) &&
-		       nodes_apply_forget(step->words[step->nwords - 1], why);
-	import_script_print_steps(&plan->script, i, i + 1, stdout);
+		       nodes_apply_forget(step->args[step->nargs - 1], why);
+	plan_print_steps(&plan->script, i, i + 1, stdout);
 	(void)fflush(stdout);
 	if (action == NODES_SET_VOTES)
 		return set_votes(plan->votes, why);
@@ -223,15 +223,14 @@ make_plan(const struct nodes_request *request, struct why *why)
 		decide_nodes_plan_add(&observed, &planned);
 	else
 		decide_nodes_plan_remove(&observed, &planned);
-	return import_step_check(&planned.script, why);
+	return plan_check(&planned.script, why);
 }
 
 static void
 print_plan(void)
 {
-	import_script_print_steps(
-	    &planned.script, 0, planned.script.nsteps, stdout);
-	import_script_print_notes(&planned.script, stdout);
+	plan_print_steps(&planned.script, 0, planned.script.nsteps, stdout);
+	plan_print_notes(&planned.script, stdout);
 	(void)fflush(stdout);
 }
 
@@ -283,7 +282,7 @@ prepare_change(const struct arguments *arguments,
 		return false;
 	}
 	if (needs_password || arguments->yes)
-		import_script_print_notes(&planned.script, stdout);
+		plan_print_notes(&planned.script, stdout);
 	return true;
 }
 

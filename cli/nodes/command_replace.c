@@ -53,7 +53,7 @@ is_of_member(const struct json_value *database, const char *address)
  */
 static bool
 find_lost_address(const struct json_value *database,
-    const struct replace_wish *options, const char *to, char ret_from[64],
+    const struct replace_options *options, const char *to, char ret_from[64],
     struct why *why)
 {
 	const char *reported = json_read_text(
@@ -93,22 +93,22 @@ find_lost_address(const struct json_value *database,
 }
 
 static void
-plan_last(const struct replace_wish *options, struct import_plan *plan)
+plan_last(const struct replace_options *options, struct plan *plan)
 {
 	const char *addresses = options->addresses;
 	char address[NODE_CONF_NAME_MAX];
 
-	import_step_begin(plan, "pcs host auth");
-	import_step_word(plan, "%s", options->new);
+	plan_step_begin(plan, "pcs host auth");
+	plan_step_arg(plan, "%s", options->new);
 	if (items_take(&addresses, address))
-		import_step_word(plan, "addr=%s", address);
-	import_step_add(plan, "-u hacluster");
-	import_step_begin(plan, "pcs cluster node add");
-	import_step_word(plan, "%s", options->new);
+		plan_step_arg(plan, "addr=%s", address);
+	plan_step_add(plan, "-u hacluster");
+	plan_step_begin(plan, "pcs cluster node add");
+	plan_step_arg(plan, "%s", options->new);
 	addresses = options->addresses;
 	while (items_take(&addresses, address))
-		import_step_word(plan, "addr=%s", address);
-	import_step_add(plan, "--start --enable");
+		plan_step_arg(plan, "addr=%s", address);
+	plan_step_add(plan, "--start --enable");
 }
 
 static unsigned
@@ -127,7 +127,7 @@ count_members(const struct json_value *database)
  * another name would stay "pending". */
 static bool
 needs_old_name(
-    const struct json_value *database, const struct replace_wish *options)
+    const struct json_value *database, const struct replace_options *options)
 {
 	return count_members(database) < 2 &&
 	       strcmp(options->old, options->new) != 0;
@@ -137,7 +137,7 @@ needs_old_name(
  * may have the old node's name, but not that of another node. */
 static bool
 can_replace(const struct json_value *database,
-    const struct replace_wish *options, struct why *why)
+    const struct replace_options *options, struct why *why)
 {
 	const struct json_value *old =
 	    status_lookup_node(database, options->old);
@@ -171,7 +171,7 @@ is_filtered(const struct json_value *database)
 }
 
 static bool
-check_addresses(const struct replace_wish *options, struct why *why)
+check_addresses(const struct replace_options *options, struct why *why)
 {
 	const char *addresses = options->addresses;
 	char address[NODE_CONF_NAME_MAX];
@@ -193,7 +193,7 @@ check_addresses(const struct replace_wish *options, struct why *why)
 
 bool
 replace_plan_make(const struct json_value *database,
-    const struct replace_wish *options, struct replace_plan *ret_plan,
+    const struct replace_options *options, struct replace_plan *ret_plan,
     struct why *why)
 {
 	const char *addresses = options->addresses;
@@ -218,13 +218,13 @@ replace_plan_make(const struct json_value *database,
 	else if (!find_lost_address(
 		     database, options, ret_plan->to, ret_plan->from, why))
 		return false;
-	cluster_steps_remove(options->old, true, &ret_plan->here);
+	cluster_steps_remove(options->old, true, &ret_plan->removal);
 	plan_last(options, &ret_plan->last);
 	cluster_steps_spread(&ret_plan->rest);
 	cluster_steps_forget(options->old, &ret_plan->rest);
-	ret_plan->here.is_resumable = ret_plan->rest.is_resumable = true;
-	return import_step_check(&ret_plan->here, why) &&
-	       import_step_check(&ret_plan->last, why);
+	ret_plan->removal.is_resumable = ret_plan->rest.is_resumable = true;
+	return plan_check(&ret_plan->removal, why) &&
+	       plan_check(&ret_plan->last, why);
 }
 
 const char *
@@ -264,27 +264,28 @@ is_unlisted(const char *node)
 }
 
 static void
-print_steps(const struct import_plan *plan)
+print_steps(const struct plan *plan)
 {
-	import_script_print_steps(plan, 0, plan->nsteps, stdout);
+	plan_print_steps(plan, 0, plan->nsteps, stdout);
 }
 
 static void
 print_removal(
-    const struct replace_plan *plan, const struct replace_wish *options)
+    const struct replace_plan *plan, const struct replace_options *options)
 {
 	printf(
 	    "%s (%s) replaces %s (%s).\n\n# On a remaining node, as root, or with --apply:\n",
 	    options->new, plan->to, options->old,
 	    options->is_removed ? "no longer in corosync.conf" : plan->from);
-	print_steps(options->is_removed ? &plan->rest : &plan->here);
+	print_steps(options->is_removed ? &plan->rest : &plan->removal);
 	printf(
 	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
 	    plan->to, plan->is_filtered ? " once it has joined" : "");
 }
 
 static void
-print_rest(const struct replace_plan *plan, const struct replace_wish *options)
+print_rest(
+    const struct replace_plan *plan, const struct replace_options *options)
 {
 	printf(
 	    "\n# On %s, with GaussHA installed, as root.  Without openGauss: --archive FILE\ngaussha prepare\n\n# Then here, as root:\n",
@@ -345,12 +346,12 @@ remove_node(const char *node, const struct replace_plan *plan, struct why *why)
 	if (!is_unlisted(node)) {
 		if (!nodes_apply_begin_removal(node, true, why))
 			return false;
-		if (import_apply(&plan->here, why))
+		if (plan_apply(&plan->removal, why))
 			return true;
 		if (!is_unlisted(node))
 			return false;
 	}
-	return import_apply(&plan->rest, why);
+	return plan_apply(&plan->rest, why);
 }
 
 /* Scripts for earlier releases add the new node themselves, which would fail if
@@ -438,7 +439,8 @@ add_node(
 
 /* Returns true if an earlier attempt has come as far as adding the new node. */
 static bool
-is_new_listed(const struct choice *choice, const struct replace_wish *options)
+is_new_listed(
+    const struct choice *choice, const struct replace_options *options)
 {
 	if (strcmp(options->old, options->new) == 0)
 		return status_lookup_is_heard(
@@ -464,7 +466,7 @@ is_prepared(const struct arguments *arguments, struct why *why)
 /* At a terminal the new server need not be ready yet. */
 static bool
 finish_replacement(const struct arguments *arguments,
-    const struct replace_plan *plan, const struct replace_wish *options,
+    const struct replace_plan *plan, const struct replace_options *options,
     const char *password, struct why *why)
 {
 	enum nodes_result result;
@@ -488,7 +490,7 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
 {
 	static struct replace_plan plan;
-	const struct replace_wish options = { arguments->operand,
+	const struct replace_options options = { arguments->operand,
 		arguments->second, arguments->addr, count_links(),
 		is_unlisted(arguments->operand) };
 	char password[PASSWORD_MAX] = "";

@@ -13,7 +13,7 @@
 
 struct why;
 
-struct replace_wish {
+struct replace_options {
 	const char *old, *new; /* names of nodes */
 	const char *addresses; /* of the new node, the database's first */
 	unsigned nlinks;       /* in corosync.conf; 0 if unknown */
@@ -30,14 +30,14 @@ struct replace_plan {
 	bool is_filtered;
 	/* Both as root on a remaining node, the second when the new machine is
 	 * prepared. */
-	struct import_plan here, last;
+	struct plan removal, last;
 	/* Replaces "here" once that has changed corosync.conf. */
-	struct import_plan rest;
+	struct plan rest;
 };
 
 /* Returns false and sets *why if the replacement is not possible. */
 bool replace_plan_make(const struct json_value *database,
-    const struct replace_wish *options, struct replace_plan *ret_plan,
+    const struct replace_options *options, struct replace_plan *ret_plan,
     struct why *why);
 
 /* Returns the first node without the new address in its configuration, or NULL

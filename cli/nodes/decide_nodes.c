@@ -366,16 +366,16 @@ decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
 static void
 begin_step(struct nodes_plan *plan, const char *why, const char *args)
 {
-	import_step_begin(&plan->script, args);
-	import_step_last(&plan->script)->why = why;
+	plan_step_begin(&plan->script, args);
+	plan_step_last(&plan->script)->why = why;
 }
 
 static void
 add_action(struct nodes_plan *plan, enum nodes_action action, const char *text)
 {
 	begin_step(plan, NULL, "");
-	import_step_word(&plan->script, "# %s", text);
-	import_step_last(&plan->script)->is_shell = true;
+	plan_step_arg(&plan->script, "# %s", text);
+	plan_step_last(&plan->script)->is_shell = true;
 	plan->actions[plan->script.nsteps - 1] = action;
 }
 
@@ -435,7 +435,7 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 		begin_step(plan,
 		    "Two nodes need the gateway as their third vote",
 		    "gaussha quorum enable --gateway");
-		import_step_word(&plan->script, "%s", facts->gateway);
+		plan_step_arg(&plan->script, "%s", facts->gateway);
 	} else if (facts->device == NODES_DEVICE_FOREIGN ||
 		   !facts->lacks_device) {
 		return;
@@ -458,7 +458,7 @@ begin_update(const struct cib_database *resource, const char *why,
 	add_action(plan, NODES_AWAIT_NO_FAILURE,
 	    "Wait until \"crm_mon -1\" shows no failed action");
 	begin_step(plan, why, "pcs resource update");
-	import_step_word(&plan->script, "%s", resource->name);
+	plan_step_arg(&plan->script, "%s", resource->name);
 }
 
 static bool
@@ -494,7 +494,7 @@ plan_settings_of_three(const struct nodes_facts *facts,
 
 	if (!outgrows_pair(facts, database)) {
 		if (database->ncopies >= 2 && resource->may_stand_alone)
-			import_step_note(&plan->script,
+			plan_note(&plan->script,
 			    "%s keeps sync_least=0, so its primary may acknowledge commits alone",
 			    resource->name);
 		return;
@@ -505,11 +505,11 @@ plan_settings_of_three(const struct nodes_facts *facts,
 	    "Drop the settings of a pair, so that every commit is on two disks",
 	    plan);
 	if (resource->wants_one_standby)
-		import_step_add(&plan->script, "sync_standbys=");
+		plan_step_add(&plan->script, "sync_standbys=");
 	if (!resource->may_stand_alone)
 		return;
-	import_step_add(&plan->script, "sync_least=");
-	import_step_note(&plan->script,
+	plan_step_add(&plan->script, "sync_least=");
+	plan_note(&plan->script,
 	    "with three nodes, writes to %s wait while both standbys are down",
 	    resource->name);
 }
@@ -530,57 +530,57 @@ plan_settings_of_pair(const struct nodes_facts *facts,
 	/* A node that never joined is no reason to weaken a pair. */
 	if (!facts->is_listed && !facts->is_leaving) {
 		if (!resource->sync_least.is_set)
-			import_step_note(&plan->script,
+			plan_note(&plan->script,
 			    "writes wait while one of the two nodes is down, unless you run pcs resource update %s sync_least=0",
 			    resource->name);
 		return;
 	}
 	if (resource->sync_least.value > 0)
-		import_step_note(&plan->script,
+		plan_note(&plan->script,
 		    "%s keeps your sync_least=%u, so writes wait while one of the two nodes is down",
 		    resource->name, resource->sync_least.value);
 	if (resource->sync_least.is_set && !sets_standbys)
 		return;
 	begin_update(resource, "The settings of a pair", plan);
 	if (sets_standbys)
-		import_step_add(&plan->script, "sync_standbys=1");
+		plan_step_add(&plan->script, "sync_standbys=1");
 	if (resource->sync_least.is_set)
 		return;
-	import_step_add(&plan->script, "sync_least=0");
+	plan_step_add(&plan->script, "sync_least=0");
 	plan->allows_lone_primary = true;
-	import_step_note(&plan->script,
+	plan_note(&plan->script,
 	    "while its standby is down, the primary of %s will acknowledge commits alone%s; to make writes wait instead, set sync_least=1",
 	    resource->name,
 	    resource->is_soft ? ", and with lease=soft they may be lost" : "");
 }
 
 static void
-note_new_node(const struct nodes_facts *facts, struct import_plan *script)
+note_new_node(const struct nodes_facts *facts, struct plan *script)
 {
 	const char *name = facts->node.name;
 
 	if (facts->server.silence.text[0] != '\0')
-		import_step_note(script, "%s could not be examined: %.300s",
-		    name, facts->server.silence.text);
+		plan_note(script, "%s could not be examined: %.300s", name,
+		    facts->server.silence.text);
 	if (facts->has_power_fencing)
-		import_step_note(script,
+		plan_note(script,
 		    "configure a power switch for %s, as for the other nodes",
 		    name);
 	for (unsigned i = 0; i < facts->ndatabases; i++) {
 		const struct nodes_database *database = &facts->databases[i];
 
 		if (database->has_data)
-			import_step_note(script,
+			plan_note(script,
 			    "%s has data in %s, which is renamed unless it is an earlier copy of this database",
 			    name, database->resource.datadir);
 		else if (facts->server.is_examined &&
 			 (database->its_release == 0 || database->free_mb == 0))
-			import_step_note(script,
+			plan_note(script,
 			    "make sure that %s has the same openGauss as this node, and more than %u MB free for %s",
 			    name, database->size_mb,
 			    database->resource.datadir);
 		if (database->resource.regions[0] != '\0')
-			import_step_note(script,
+			plan_note(script,
 			    "copy the regions' key to %s, and add its address to the parameter regions in both clusters",
 			    name);
 	}
@@ -588,9 +588,9 @@ note_new_node(const struct nodes_facts *facts, struct import_plan *script)
 
 /* Corosync counts three nodes meanwhile, of which only two run. */
 static void
-note_third_node(const struct nodes_facts *facts, struct import_plan *script)
+note_third_node(const struct nodes_facts *facts, struct plan *script)
 {
-	import_step_note(script,
+	plan_note(script,
 	    "while %s %s, for 20 s or more, the database stops if another node fails",
 	    facts->node.name, facts->is_online ? "leaves" : "starts");
 }
@@ -607,7 +607,7 @@ plan_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 	if (has_wrong_votes(facts, plan))
 		plan_votes(plan);
 	cluster_steps_add(&facts->node, &plan->script);
-	import_step_last(&plan->script)->why = "The node joins the cluster";
+	plan_step_last(&plan->script)->why = "The node joins the cluster";
 	note_new_node(facts, &plan->script);
 }
 
@@ -624,9 +624,9 @@ plan_rest_of_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 	if (!facts->is_online) {
 		begin_step(plan, "Start the node, now and at boot",
 		    "pcs cluster enable");
-		import_step_word(&plan->script, "%s", facts->node.name);
+		plan_step_arg(&plan->script, "%s", facts->node.name);
 		begin_step(plan, NULL, "pcs cluster start");
-		import_step_word(&plan->script, "%s", facts->node.name);
+		plan_step_arg(&plan->script, "%s", facts->node.name);
 	}
 }
 
@@ -634,15 +634,15 @@ void
 decide_nodes_plan_add(
     const struct nodes_facts *facts, struct nodes_plan *ret_plan)
 {
-	struct import_plan *script = &ret_plan->script;
+	struct plan *script = &ret_plan->script;
 	bool is_ready = true;
 
 	init_plan(ret_plan, facts->nothers + 1);
 	if (!facts->server.is_authorised) {
 		cluster_steps_authorise(&facts->node, 1, script);
-		import_step_add(script, "-u hacluster");
-		import_step_last(script)->takes_password = true;
-		import_step_last(script)->why =
+		plan_step_add(script, "-u hacluster");
+		plan_step_last(script)->takes_password = true;
+		plan_step_last(script)->why =
 		    "pcs may configure the new server, which is then examined; it needs the password of hacluster";
 	}
 	if (facts->is_listed)
@@ -685,7 +685,7 @@ decide_nodes_plan_remove(
 	if (facts->is_listed) {
 		cluster_steps_remove(
 		    facts->node.name, !facts->is_online, &ret_plan->script);
-		import_step_last(&ret_plan->script)->why =
+		plan_step_last(&ret_plan->script)->why =
 		    "The node leaves the cluster; its data directory stays";
 	}
 	/* With --skip-offline, pcs would also skip a node that stays. */

@@ -103,9 +103,9 @@ enum nodes_action {
 };
 
 struct nodes_plan {
-	struct import_plan script;
-	enum nodes_action actions[IMPORT_STEPS_MAX]; /* one for each step */
-	unsigned votes;                              /* for NODES_SET_VOTES */
+	struct plan script;
+	enum nodes_action actions[PLAN_STEPS_MAX]; /* one for each step */
+	unsigned votes;                            /* for NODES_SET_VOTES */
 	/* After so many steps the plan must be made again, because the primary
 	 * may have moved to the node meanwhile. */
 	unsigned npreparing;

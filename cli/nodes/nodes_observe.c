@@ -91,7 +91,7 @@ streams(const struct json_value *status, const char *name,
 		    &state->missing, "%s has not joined the cluster yet", name);
 		return false;
 	}
-	if (awaited_state_is_healthy(node, state))
+	if (await_is_healthy(node, state))
 		return true;
 	/* Pacemaker has the agent's reason for not copying the database. */
 	if (json_read_flag(node, "wants_build") ||
@@ -167,14 +167,13 @@ nodes_status_awaited(const void *context, const struct json_value *status,
 	else if (goal->action == NODES_AWAIT_COPY)
 		ret_state->is_reached = streams(status, goal->node, ret_state);
 	else if (goal->action == NODES_AWAIT_LEFT)
-		ret_state->is_reached =
-		    has_left(status, goal->node, why) &&
-		    awaited_state_is_safe(status, ret_state);
+		ret_state->is_reached = has_left(status, goal->node, why) &&
+					await_is_safe(status, ret_state);
 	else
 		ret_state->is_reached =
 		    streams(status, goal->node, ret_state) &&
 		    can_take_over(status, goal, why) &&
-		    awaited_state_is_safe(status, ret_state);
+		    await_is_safe(status, ret_state);
 }
 
 static bool
@@ -286,7 +285,7 @@ read_controller(struct known_nodes *ret_known)
 {
 	struct why why;
 
-	if (!known_nodes_read(
+	if (!pacemaker_known_nodes(
 		ret_known, moment_after(moment_now(), TOOL_MS), &why))
 		ret_known->n = 0;
 }
@@ -310,7 +309,7 @@ nodes_observe_was_listed(const char *node)
 	if (is_leaving(node) || pcsd_host_read(node, &host))
 		return true;
 	read_controller(&known);
-	return known_nodes_find(&known, node) != NULL;
+	return pacemaker_node_by_name(&known, node) != NULL;
 }
 
 /* The list is printed, so it must not begin with a blank. */
@@ -372,7 +371,7 @@ observe_members(
 	facts->is_leaving = is_leaving(facts->node.name);
 	facts->was_listed =
 	    facts->is_leaving || items_have(facts->stale, facts->node.name) ||
-	    known_nodes_find(&known, facts->node.name) != NULL ||
+	    pacemaker_node_by_name(&known, facts->node.name) != NULL ||
 	    pcsd_host_read(facts->node.name, &host);
 	facts->nlinks = settings_links(corosync);
 	return true;
@@ -384,11 +383,11 @@ static bool
 observe_addresses(
     const struct cib *cib, struct nodes_facts *facts, struct why *why)
 {
-	static struct import_here here;
+	static struct plan_host here;
 	struct cluster_node *node = &facts->node;
 
 	memset(&here, 0, sizeof(here));
-	import_here_cluster(&here);
+	plan_host_read_cluster(&here);
 	for (unsigned i = 0; i < here.naddresses && node->naddresses == 0; i++)
 		if (strcmp(here.addresses[i].node, node->name) == 0 &&
 		    items_is_ip(here.addresses[i].address))
@@ -399,7 +398,8 @@ observe_addresses(
 	if (node->naddresses == 0)
 		node_list_resolve(node, why);
 	for (unsigned a = 0; a < node->naddresses; a++) {
-		const char *user = import_here_node(&here, node->addresses[a]);
+		const char *user =
+		    plan_host_find_node(&here, node->addresses[a]);
 
 		facts->has_other_address |=
 		    user == NULL || strcmp(user, node->name) != 0;
@@ -450,7 +450,7 @@ observe_device(const struct settings *corosync, const char *gateway,
 		return;
 	}
 	snprintf(facts->gateway, sizeof(facts->gateway), "%s", gateway);
-	if (gateway[0] != '\0' || default_route_find(facts->gateway))
+	if (gateway[0] != '\0' || host_find_default_route(facts->gateway))
 		try_new_device(facts);
 }
 
@@ -559,7 +559,7 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 		    "%.64s", name);
 	if (with_node) {
 		hosts.nodes[hosts.nnodes++] = facts->node;
-		pcsd_status_look(&hosts);
+		pcsd_status_query(&hosts);
 		facts->server.is_authorised = hosts.is_authorised;
 		/* The nodes may share a certificate, and with it a name. */
 		hosts.pcsd[hosts.nnodes - 1].hostname[0] = '\0';
@@ -567,7 +567,7 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 		hosts.nnodes--;
 	}
 	if (!hosts.is_authorised)
-		pcsd_status_look(&hosts);
+		pcsd_status_query(&hosts);
 	facts->reaches_others = hosts.is_authorised;
 }
 
@@ -619,7 +619,7 @@ examine_server(struct nodes_facts *facts, struct nodes_database *database)
 	const char *const paths[] = { AGENT, QUORUM_FILE, KEY_FILE, program,
 		data, NULL };
 	struct nodes_server *server = &facts->server;
-	struct server_marks marks;
+	struct pcsd_marks marks;
 	struct why why;
 	bool exist[5];
 
@@ -637,7 +637,7 @@ examine_server(struct nodes_facts *facts, struct nodes_database *database)
 	database->has_data = exist[4];
 	if (facts->is_listed)
 		return true;
-	marks = server_marks_read(
+	marks = pcsd_marks_read(
 	    facts->node.name, resource->gausshome, resource->datadir);
 	database->its_release = marks.release;
 	database->free_mb = marks.free_mb;

@@ -53,8 +53,8 @@ run_tar(const char *const argv[], int fd, struct why *why)
 	}
 	tool = (struct run){ .argv = argv,
 		.input_fd = fd,
-		.room = output,
-		.room_size = sizeof(output),
+		.buffer = output,
+		.buffer_size = sizeof(output),
 		.deadline = moment_after(moment_now(), TOOL_MS) };
 	if (!run(&tool, why))
 		return NULL;

@@ -94,11 +94,11 @@ open_log(const struct report_logs *logs, const char *name)
 	if (snprintf(path, sizeof(path), "%s/%s", logs->directory, name) >=
 	    (int)sizeof(path))
 		return -ENAMETOOLONG;
-	if (logs->owner != NULL && !owner_euid_take(logs->owner, &guise))
+	if (logs->owner != NULL && !owner_euid_switch(logs->owner, &guise))
 		return -errno;
 	fd = small_file_open(path, O_RDONLY | O_NOFOLLOW);
 	if (logs->owner != NULL)
-		owner_euid_drop(&guise);
+		owner_euid_restore(&guise);
 	return fd;
 }
 
@@ -119,8 +119,8 @@ read_log(
 		    size > (off_t)READ_MAX ? size - (off_t)READ_MAX : 0);
 	tool = (struct run){ .argv = argv,
 		.input_fd = fd,
-		.room = ret_text,
-		.room_size = READ_MAX + 1,
+		.buffer = ret_text,
+		.buffer_size = READ_MAX + 1,
 		.deadline = moment_earlier(
 		    part->deadline, moment_after(moment_now(), TOOL_MS)) };
 	return run(&tool, &why) ? (ssize_t)tool.noutput : -1;
@@ -189,11 +189,11 @@ report_logs_add(struct report_part *part, const struct report_logs *logs)
 	char *text;
 
 	memset(&listing, 0, sizeof(listing));
-	if (logs->owner != NULL && !owner_euid_take(logs->owner, &guise))
+	if (logs->owner != NULL && !owner_euid_switch(logs->owner, &guise))
 		return 0;
 	list(logs, part->span.from, &listing);
 	if (logs->owner != NULL)
-		owner_euid_drop(&guise);
+		owner_euid_restore(&guise);
 	text = malloc(READ_MAX + 1);
 	while (text != NULL && i < listing.n && left > 0 &&
 	       !report_part_is_over(part))

@@ -92,8 +92,8 @@ report_part_add_run(struct report_part *part, const char *name,
 	}
 	tool->deadline =
 	    moment_earlier(part->deadline, moment_after(moment_now(), RUN_MS));
-	tool->room = output;
-	tool->room_size = sizeof(output);
+	tool->buffer = output;
+	tool->buffer_size = sizeof(output);
 	tool->noutput = 0;
 	ok = run(tool, &why);
 	if (tool->noutput > 0 && (ok || format != REDACT_XML))

@@ -67,7 +67,7 @@ promote(const struct restore *restore, const struct choice *choice,
 	else if (self == NULL || !status_lookup_answers(self))
 		why_set(why, "the restored database does not answer");
 	else
-		return ask_promotion(choice, REQUEST_FORCE, restore->node,
+		return switch_primary(choice, REQUEST_FORCE, restore->node,
 		    "restore", timeout_s, why);
 	return false;
 }
@@ -482,7 +482,8 @@ recover(
 	const bool asks_first =
 	    decide_restore_asks_first(&restore->facts, arguments->yes);
 
-	if (restore_recovery_look(&restore->restored, why) == RECOVERY_REFUSED)
+	if (restore_recovery_examine(&restore->restored, why) ==
+	    RECOVERY_REFUSED)
 		return false;
 	interrupt_advise(
 	    "the cluster is unchanged; type the same command again to finish it");

@@ -97,7 +97,7 @@ resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 	snprintf(absolute, sizeof(absolute), "%s/%s", parent, path);
 	for (n = strlen(absolute); n > 1 && absolute[n - 1] == '/'; n--)
 		absolute[n - 1] = '\0';
-	if (!owner_euid_take(owner, &saved))
+	if (!owner_euid_switch(owner, &saved))
 		return false;
 	is_found = realpath(absolute, ret_path) != NULL;
 	slash = strrchr(absolute, '/');
@@ -108,7 +108,7 @@ resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 		    snprintf(ret_path, PATH_MAX, "%s/%s",
 			parent[1] == '\0' ? "" : parent, slash + 1) < PATH_MAX;
 	}
-	owner_euid_drop(&saved);
+	owner_euid_restore(&saved);
 	return is_found;
 }
 

@@ -46,7 +46,7 @@ static bool
 restore_filter_set(unsigned port, uid_t owner, struct why *why)
 {
 	const struct recovery_note note = { port, owner };
-	int result = recovery_note_write(&note);
+	int result = restore_note_write(&note);
 	char text[512];
 	struct why error;
 
@@ -69,7 +69,7 @@ restore_filter_set(unsigned port, uid_t owner, struct why *why)
 static void
 restore_filter_clear(void)
 {
-	recovery_note_remove();
+	restore_note_remove();
 	(void)ring_filter_set_within(NO_TABLE, NFT_MS, NULL);
 }
 
@@ -108,7 +108,7 @@ server_runs(const struct instance *instance)
 }
 
 enum recovery_step
-restore_recovery_look(const struct instance *instance, struct why *why)
+restore_recovery_examine(const struct instance *instance, struct why *why)
 {
 	struct recovery_facts facts = {
 		.directory = instance->datadir,
@@ -224,7 +224,7 @@ isolate_from_clusters(const struct instance *instance, struct why *why)
 		size_t length = strlen(added);
 
 		snprintf(name, sizeof(name), "cross_cluster_replconninfo%u", i);
-		conf_file_take(text, &setting, 1);
+		conf_file_parse(text, &setting, 1);
 		if (setting.found)
 			snprintf(added + length, sizeof(added) - length,
 			    "%s = ''\n", name);
@@ -269,7 +269,7 @@ prepare_conf(const struct restore *restore, struct why *why)
 	if (!check_result(instance, name,
 		owner_file_read(instance, name, text, CONF_FILE_MAX), why))
 		return false;
-	restore_target_take(text, &target);
+	restore_target_parse(text, &target);
 	restore_s = restore_result_next_restore(restore, &target, target.time);
 	return write_text(instance, name,
 	    restore_target_add(&target, restore_s, text, CONF_FILE_MAX)
@@ -392,7 +392,8 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 	bool ok;
 
 	/* The server of another, interrupted restore still needs its filter. */
-	if (step == RECOVERY_START && port_user_is_other(PORT, 2, NO_USER)) {
+	if (step == RECOVERY_START &&
+	    sockets_have_other_listener(PORT, 2, NO_USER)) {
 		why_set(why,
 		    "port %d or %d is in use, perhaps by an interrupted restore: finish that one, or stop its server",
 		    PORT, PORT + 1);
@@ -416,10 +417,10 @@ remove_sockets(const struct instance *instance)
 	struct owner_euid saved;
 
 	snprintf(path, sizeof(path), "%s/" SOCKETS, instance->datadir);
-	if (!owner_euid_take(instance, &saved))
+	if (!owner_euid_switch(instance, &saved))
 		return;
 	(void)rmdir(path);
-	owner_euid_drop(&saved);
+	owner_euid_restore(&saved);
 }
 
 static bool
@@ -438,7 +439,7 @@ bool
 restore_recovery_run(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
-	enum recovery_step step = restore_recovery_look(instance, why);
+	enum recovery_step step = restore_recovery_examine(instance, why);
 
 	if (step == RECOVERY_REFUSED ||
 	    !save_original(instance, "pg_hba.conf", why) ||
@@ -452,7 +453,7 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 			return false;
 		why_set(why, "the server in %.300s has not shut down cleanly",
 		    instance->datadir);
-		if (restore_recovery_look(instance, why) != RECOVERY_DONE)
+		if (restore_recovery_examine(instance, why) != RECOVERY_DONE)
 			return false;
 	}
 	remove_sockets(instance);

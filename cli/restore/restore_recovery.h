@@ -18,7 +18,7 @@ struct restore;
 struct why;
 
 /* Examines the directory; changes nothing. Sets *why for RECOVERY_REFUSED. */
-enum recovery_step restore_recovery_look(
+enum recovery_step restore_recovery_examine(
     const struct instance *instance, struct why *why);
 
 /*

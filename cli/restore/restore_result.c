@@ -69,7 +69,7 @@ remove_added(char *text)
 }
 
 void
-restore_target_take(char *text, struct restore_target *ret_target)
+restore_target_parse(char *text, struct restore_target *ret_target)
 {
 	enum { TIME, LSN, XID, NAME, COMMAND, COUNT };
 	struct conf_setting settings[COUNT] = {
@@ -81,7 +81,7 @@ restore_target_take(char *text, struct restore_target *ret_target)
 	};
 
 	remove_added(text);
-	conf_file_take(text, settings, COUNT);
+	conf_file_parse(text, settings, COUNT);
 	memset(ret_target, 0, sizeof(*ret_target));
 	strcpy(ret_target->command, settings[COMMAND].value);
 	ret_target->time = restore_target_parse_time(settings[TIME].value);
@@ -111,7 +111,7 @@ add_command(const struct restore_target *target, time_t restore_s, char *text,
 	bool fits;
 
 	if (restore_s == 0 ||
-	    !archived_wal_directory(target->command, directory))
+	    !wal_archived_directory(target->command, directory))
 		return true;
 	snprintf(command, sizeof(command),
 	    "%s/gaussha-archive --before %lld %s/%%f %%p %s", dirname(helper),
@@ -163,7 +163,7 @@ parse_error(const char *line, struct recovery_log *log)
 }
 
 void
-restore_result_take_line(const char *line, struct recovery_log *log)
+restore_result_parse_line(const char *line, struct recovery_log *log)
 {
 	const char *target =
 	    text_after(line, "starting point-in-time recovery to ");
@@ -192,10 +192,10 @@ restore_result_read_log(
 	int fd;
 
 	memset(ret_log, 0, sizeof(*ret_log));
-	if (!owner_euid_take(instance, &saved))
+	if (!owner_euid_switch(instance, &saved))
 		return;
 	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
-	owner_euid_drop(&saved);
+	owner_euid_restore(&saved);
 	if (fd < 0)
 		return;
 	file = fdopen(fd, "r");
@@ -204,7 +204,7 @@ restore_result_read_log(
 		return;
 	}
 	while (fgets(line, sizeof(line), file) != NULL)
-		restore_result_take_line(line, ret_log);
+		restore_result_parse_line(line, ret_log);
 	(void)fclose(file);
 }
 
@@ -217,9 +217,9 @@ read_archive(const struct restore *restore, const struct restore_target *target,
 	char directory[PATH_MAX];
 
 	*ret_archive = (struct archived_wal){ 0 };
-	if (!archived_wal_directory(target->command, directory))
+	if (!wal_archived_directory(target->command, directory))
 		return false;
-	(void)archived_wal_read(&restore->restored, directory, ret_archive);
+	(void)wal_archived_read(&restore->restored, directory, ret_archive);
 	return true;
 }
 
@@ -234,8 +234,8 @@ restore_result_next_restore(const struct restore *restore,
 	if (time == 0)
 		return 0;
 	(void)read_archive(restore, target, &archive);
-	noted = archived_wal_restore_after(&archive, time);
-	archived_wal_done(&archive);
+	noted = wal_archived_restore_after(&archive, time);
+	wal_archived_done(&archive);
 	return last > time && (noted == 0 || last < noted) ? last : noted;
 }
 
@@ -255,10 +255,10 @@ observe_archive(const struct restore *restore, struct restore_result *result,
 	(void)owner_file_stat(&restore->restored, DONE, &st);
 	result->facts.is_archive_empty =
 	    read_archive(restore, &result->target, &archive) &&
-	    archived_wal_is_empty(&archive);
-	result->facts.nbeyond = archived_wal_count_beyond(
+	    wal_archived_is_empty(&archive);
+	result->facts.nbeyond = wal_archived_count_beyond(
 	    &archive, control.checkpoint, st.st_mtime);
-	archived_wal_done(&archive);
+	wal_archived_done(&archive);
 	return true;
 }
 
@@ -281,7 +281,7 @@ restore_result_observe(const struct restore *restore,
 		    instance->datadir, strerror((int)-n));
 		return false;
 	}
-	restore_target_take(text, &ret_result->target);
+	restore_target_parse(text, &ret_result->target);
 	facts->has_conf = true;
 	facts->has_target = ret_result->target.text[0] != '\0';
 	facts->has_stopped = ret_result->log.has_stopped;

@@ -31,7 +31,7 @@ struct restore_target {
 
 /* Removes the lines of restore_target_add() from the text, and parses the
  * rest. */
-void restore_target_take(char *text, struct restore_target *ret_target);
+void restore_target_parse(char *text, struct restore_target *ret_target);
 
 /*
  * Appends settings to the text, which has this size. If restore_s is not 0, the
@@ -63,7 +63,7 @@ struct restore_result {
 	struct reach_facts facts;
 };
 
-void restore_result_take_line(const char *line, struct recovery_log *log);
+void restore_result_parse_line(const char *line, struct recovery_log *log);
 
 /* A missing log is empty. */
 void restore_result_read_log(

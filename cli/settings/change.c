@@ -97,7 +97,7 @@ is_option_valid(const char *type, const char *method, const char *option)
 	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++)
 		if (strncmp(option, options[i].prefix,
 			strlen(options[i].prefix)) == 0)
-			return word_list_has(options[i].methods, method);
+			return text_has_word(options[i].methods, method);
 	return strcmp(type, "hostssl") == 0 &&
 	       (strcmp(option, "clientcert=1") == 0 ||
 		   (strcmp(option, "clientcert=0") == 0 &&
@@ -119,8 +119,8 @@ is_addable(const char *rule, const char *from_method, struct why *why)
 		    "a rule with an @file, a quoted method or LDAP cannot be checked: add it with gs_guc on every node");
 		return false;
 	}
-	if (!word_list_has("host hostssl hostnossl", type) &&
-	    (strcmp(type, "local") != 0 || word_list_has("gss krb5", method))) {
+	if (!text_has_word("host hostssl hostnossl", type) &&
+	    (strcmp(type, "local") != 0 || text_has_word("gss krb5", method))) {
 		why_set(why,
 		    "openGauss rejects the method %s for \"%s\": begin the rule with host",
 		    method, type);
@@ -315,8 +315,8 @@ is_zero(const char *value)
 static bool
 is_weak_commit(const char *value)
 {
-	return !setting_value_is_on(value) &&
-	       !word_list_has_any_case("remote_apply", value);
+	return !conf_value_is_on(value) &&
+	       !text_has_word_any_case("remote_apply", value);
 }
 
 static const struct {
@@ -332,11 +332,11 @@ static const struct {
 	{ "max_size_for_xlog_prune", NULL,
 	    "is managed by GaussHA: change wal_limit with pcs resource update" },
 	{ "upgrade_mode", NULL, "is managed by GaussHA: use gaussha upgrade" },
-	{ "enable_dcf", setting_value_is_on,
+	{ "enable_dcf", conf_value_is_on,
 	    "would replace the replication that GaussHA manages: leave it off" },
-	{ "track_activities", setting_value_is_off,
+	{ "track_activities", conf_value_is_off,
 	    "shows GaussHA the standbys and the commits that wait: leave it on" },
-	{ "enable_thread_pool", setting_value_is_off,
+	{ "enable_thread_pool", conf_value_is_off,
 	    "keeps clients from copying the database without a password: leave it on" },
 	{ "wal_receiver_status_interval max_wal_senders max_replication_slots",
 	    is_zero, "is needed for replication: choose a value above 0" },
@@ -346,7 +346,7 @@ bool
 decide_change_setting(const struct change_item *item, struct why *why)
 {
 	for (size_t i = 0; i < sizeof(refusals) / sizeof(refusals[0]); i++)
-		if (word_list_has(refusals[i].names, item->name) &&
+		if (text_has_word(refusals[i].names, item->name) &&
 		    (refusals[i].is_refused == NULL ||
 			refusals[i].is_refused(item->value))) {
 			why_set(why, "%s %s", item->name, refusals[i].reason);
@@ -355,14 +355,14 @@ decide_change_setting(const struct change_item *item, struct why *why)
 	why_set(why,
 	    "%s belongs to a single node: change it there with gs_guc, as the database's owner",
 	    item->name);
-	return !likeness_is_per_node(item->name);
+	return !fingerprint_is_per_node(item->name);
 }
 
 static bool
 sets_any(const struct change *change, const char *names)
 {
 	for (unsigned i = 0; i < change->n; i++)
-		if (word_list_has(names, change->items[i].name))
+		if (text_has_word(names, change->items[i].name))
 			return true;
 	return false;
 }
@@ -413,7 +413,7 @@ is_supported(const char *rule, const struct change_facts *facts,
 	else if (strstr(rest, "clientcert=1") != NULL && !facts->has_authority)
 		why_set(why,
 		    "clientcert=1 needs a root certificate: run gaussha set ssl_ca_file=FILE and gaussha restart first");
-	else if (word_list_has("ident krb5 gss sspi pam", method) &&
+	else if (text_has_word("ident krb5 gss sspi pam", method) &&
 		 !hba_edit_uses_method(before, method))
 		why_set(why,
 		    "not every build of openGauss has the method %s: add the first such rule with gs_guc on every node",

@@ -98,12 +98,12 @@ change_queue_delete(const struct queued_change *change, struct why *why)
 }
 
 void
-change_queue_begin_step(struct import_plan *plan)
+change_queue_begin_step(struct plan *plan)
 {
-	struct import_step *step;
+	struct plan_step *step;
 
-	import_step_begin(plan, "cibadmin --modify --scope nodes --xml-pipe");
-	step = import_step_last(plan);
+	plan_step_begin(plan, "cibadmin --modify --scope nodes --xml-pipe");
+	step = plan_step_last(plan);
 	step->why =
 	    "Queue the change for all nodes, in Pacemaker's configuration";
 	step->input = "change.xml";
@@ -113,8 +113,7 @@ change_queue_begin_step(struct import_plan *plan)
 
 /* The set has the id that crm_attribute and pcs would give it. */
 void
-change_queue_add(
-    struct import_plan *plan, uint32_t node, const struct change *change)
+change_queue_add(struct plan *plan, uint32_t node, const struct change *change)
 {
 	char text[CHANGE_TEXT_MAX], name[NODE_NAME_MAX], prefix[ATTRIBUTE_MAX],
 	    serial[48];
@@ -128,7 +127,7 @@ change_queue_add(
 	snprintf(serial, sizeof(serial), "%lld-%d", (long long)time(NULL),
 	    (int)getpid());
 	plan->is_cut |=
-	    dprintf(import_step_last(plan)->input_fd,
+	    dprintf(plan_step_last(plan)->input_fd,
 		"<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
 		"<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"
 		"</instance_attributes></node>",
@@ -136,9 +135,9 @@ change_queue_add(
 }
 
 void
-change_queue_end_step(struct import_plan *plan)
+change_queue_end_step(struct plan *plan)
 {
-	int fd = import_step_last(plan)->input_fd;
+	int fd = plan_step_last(plan)->input_fd;
 
 	plan->is_cut |=
 	    dprintf(fd, "</nodes>\n") < 0 || lseek(fd, 0, SEEK_SET) != 0;

@@ -16,7 +16,7 @@
 #include "cli/settings/change.h"
 #include "ocf/pacemaker.h"
 
-struct import_plan;
+struct plan;
 
 struct queued_change {
 	char id[2 * ATTRIBUTE_MAX];
@@ -38,9 +38,9 @@ bool change_queue_delete(const struct queued_change *change, struct why *why);
 
 /* These three add a step to the plan that queues a change for several nodes
  * atomically.  The plan is marked as cut if they fail. */
-void change_queue_begin_step(struct import_plan *plan);
+void change_queue_begin_step(struct plan *plan);
 void change_queue_add(
-    struct import_plan *plan, uint32_t node, const struct change *change);
-void change_queue_end_step(struct import_plan *plan);
+    struct plan *plan, uint32_t node, const struct change *change);
+void change_queue_end_step(struct plan *plan);
 
 #endif

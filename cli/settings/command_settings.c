@@ -334,7 +334,7 @@ confirm_change(void)
 
 /* A node that is off is expected to have the primary's values. */
 static void
-make_plan(struct import_plan *plan)
+make_plan(struct plan *plan)
 {
 	struct change *change = &rollout.change;
 	char previous[CONF_VALUE_MAX];
@@ -364,10 +364,10 @@ make_plan(struct import_plan *plan)
 static bool
 apply_change(struct why *why)
 {
-	static struct import_plan plan;
+	static struct plan plan;
 
 	make_plan(&plan);
-	if (!import_apply(&plan, why))
+	if (!plan_apply(&plan, why))
 		return false;
 	table_say_format(
 	    stdout, "# Write %s and reload it", change_file(&rollout.change));

@@ -40,7 +40,7 @@ hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes)
 	char copy[HBA_EDIT_RULE_MAX];
 
 	snprintf(copy, sizeof(copy), "%s", rule);
-	return likeness_mark_of_hba(copy, nodes->peers, nodes->n) !=
+	return fingerprint_hash_hba(copy, nodes->peers, nodes->n) !=
 	       FNV1A_BEGIN;
 }
 
@@ -87,7 +87,7 @@ hba_edit_position(
 			continue;
 		if (is_for_same_connections(line, rule))
 			return position;
-		position = likeness_mark(line);
+		position = fingerprint_hash(line);
 	}
 	return 0;
 }
@@ -109,7 +109,7 @@ find_successor(const char *text, const char *rule, uint32_t position,
 		else if (hba_covers(line, rule))
 			break;
 		else
-			is_reached |= likeness_mark(line) == position;
+			is_reached |= fingerprint_hash(line) == position;
 	}
 	return same != NULL && !is_reached ? same : begin;
 }

@@ -166,7 +166,7 @@ local_change_previous(const struct local_change *local,
 
 	if (item->name[0] == '\0')
 		return hba_edit_find(local->before, item->value, ret_text);
-	conf_file_take(local->before, &setting, 1);
+	conf_file_parse(local->before, &setting, 1);
 	strcpy(ret_text, setting.value);
 	return setting.found;
 }
@@ -212,7 +212,7 @@ next_number(const struct local_change *local, const char *name)
 	    local_change_setting(local, name);
 	struct conf_setting setting = { .name = name };
 
-	conf_file_take(local->after, &setting, 1);
+	conf_file_parse(local->after, &setting, 1);
 	return strtoll(
 	    setting.found || running == NULL ? setting.value : running->value,
 	    NULL, 0);
@@ -364,8 +364,8 @@ try_rule(const struct local_change *local, const struct change *change,
 		    file[PATH].value);
 		return LOCAL_REJECTED;
 	}
-	facts.has_tls = setting_value_is_on(file[SSL].value) &&
-			(ssl == NULL || setting_value_is_on(ssl->value));
+	facts.has_tls = conf_value_is_on(file[SSL].value) &&
+			(ssl == NULL || conf_value_is_on(ssl->value));
 	facts.has_authority =
 	    file[AUTHORITY].value[0] != '\0' &&
 	    (authority == NULL || authority->value[0] != '\0');
@@ -419,7 +419,7 @@ local_change_write(
 		return false;
 	}
 	for (unsigned i = 0;
-	     i < RELOADS && conf_change_tell(&local->instance, NULL); i++)
+	     i < RELOADS && conf_change_reload(&local->instance, NULL); i++)
 		(void)poll(NULL, 0, RELOAD_MS);
 	return true;
 }
@@ -481,7 +481,7 @@ read_request(struct part *part, struct why *why)
 	       fread(text, 1, sizeof(text) - 1, stdin) > 0 &&
 	       sscanf(text, "%7s %63[^/ ] %255s %n", part->verb, part->database,
 		   part->node, &n) == 3 &&
-	       word_list_has("try apply list", part->verb) &&
+	       text_has_word("try apply list", part->verb) &&
 	       change_parse(text + n, &part->change, why);
 }
 
@@ -659,8 +659,8 @@ describe_setting(
 	print_default(running);
 	print_line("context", item->name, running->context);
 	if (strcmp(running->context, "postmaster") == 0 &&
-	    (setting_value_compare(item->value, running->value,
-		 running->unit) != SETTING_IS_SAME ||
+	    (conf_value_compare(item->value, running->value, running->unit) !=
+		    SETTING_IS_SAME ||
 		(strcmp(item->value, "-1") == 0 &&
 		    strcmp(local->before, local->after) != 0)))
 		print_line("restart", item->name, "");
@@ -697,7 +697,7 @@ list_files(struct local_change *local, struct why *why)
 	if (!local_change_read(local, "postgresql.conf", why))
 		return false;
 	for (const char *at = local->before;
-	     likeness_next_setting(&at, name, text);)
+	     fingerprint_next_setting(&at, name, text);)
 		print_line("setting", name, text);
 	for (unsigned i = 0; i < local->nsettings; i++)
 		print_line("default", local->settings[i].name,

@@ -105,7 +105,7 @@ is_server(pid_t pid, struct adopt_server *ret_server)
 
 	if (!read_link(pid, "cwd", ret_server->datadir) ||
 	    !owner_find(ret_server->datadir, &owner) ||
-	    !pid_file_read(&owner, &file) || file.pid != pid ||
+	    !server_pid_file_read(&owner, &file) || file.pid != pid ||
 	    !owner_file_exists(&owner, "gaussdb.state"))
 		return false;
 	ret_server->pid = pid;
@@ -165,12 +165,12 @@ list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
 static const struct adopt_server *
 find_usual(const struct adopt_server *servers, unsigned n)
 {
-	static struct import_here here;
+	static struct plan_host here;
 	struct adopt_server stranger;
 	char owner[ACCOUNT_NAME_MAX];
 
-	import_here_look("", &here);
-	usual_owner(here.gausshome, owner);
+	plan_host_observe("", &here);
+	host_usual_owner(here.gausshome, owner);
 	return decide_server(servers, n, owner, &stranger);
 }
 
@@ -283,7 +283,7 @@ adopt_managers_find(
 
 	for (size_t i = 0;
 	     i < sizeof(known_managers) / sizeof(known_managers[0]); i++)
-		if (named_process_runs(known_managers[i].process, owner))
+		if (proc_daemon_runs(known_managers[i].process, owner))
 			ret_managers[n++] = known_managers[i].manager;
 	if (n == 0 && has_crontab(owner))
 		ret_managers[n++] = (struct adopt_manager){
@@ -477,7 +477,7 @@ examine_vip(const char *vip, struct why *ret_error)
 }
 
 static const char *
-owner_of(const struct import_here *here, const struct adopt_facts *facts,
+owner_of(const struct plan_host *here, const struct adopt_facts *facts,
     const char *address)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++)
@@ -485,7 +485,7 @@ owner_of(const struct import_here *here, const struct adopt_facts *facts,
 			return facts->nodes[i].name[0] != '\0'
 				   ? facts->nodes[i].name
 				   : address;
-	return import_here_node(here, address);
+	return plan_host_find_node(here, address);
 }
 
 static bool
@@ -500,12 +500,12 @@ is_resource(const struct cib *cib, const char *address)
 void
 adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 {
-	struct why *error = &facts->vip_objection;
-	static struct import_here here;
+	struct why *error = &facts->vip_error;
+	static struct plan_host here;
 	char vip[NODE_CONF_NAME_MAX];
 
 	memset(&here, 0, sizeof(here));
-	import_here_cluster(&here);
+	plan_host_read_cluster(&here);
 	while (error->text[0] == '\0' && items_take(&vips, vip)) {
 		char address[NODE_CONF_NAME_MAX];
 		const char *owner;
@@ -517,7 +517,7 @@ adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 			why_set(error,
 			    "%s is the own address of %s: clients need one that is free",
 			    vip, owner);
-		else if (vip_address_objection(vip)[0] == '\0' &&
+		else if (vip_address_error(vip)[0] == '\0' &&
 			 !is_resource(&facts->cluster.cib, address))
 			examine_vip(vip, error);
 	}
@@ -528,14 +528,14 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 {
 	static const char *const online[] = { "crm_node", "-p", NULL };
 	static const char *const groups[] = { "corosync-cpgtool", NULL };
-	static struct import_here here;
+	static struct plan_host here;
 	static struct run tool;
 
-	import_here_look(facts->instance.datadir, &here);
+	plan_host_observe(facts->instance.datadir, &here);
 	facts->has_cluster = here.has_cluster;
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const char *name =
-		    import_here_node(&here, facts->nodes[i].address);
+		    plan_host_find_node(&here, facts->nodes[i].address);
 
 		snprintf(facts->nodes[i].name, sizeof(facts->nodes[i].name),
 		    "%.63s", name == NULL ? "" : name);

@@ -70,7 +70,7 @@ struct adopt_facts {
 	struct host_watchdog_verdict watchdog;
 	enum known removes_ipc;
 	/* Why a requested virtual address cannot be used, or "". */
-	struct why vip_objection;
+	struct why vip_error;
 	/* Why the running server could not be started again, or "". */
 	struct why flaw;
 };
@@ -134,7 +134,7 @@ bool adopt_observe(const struct adopt_server *server,
     struct adopt_facts *ret_facts, struct why *why);
 
 /*
- * Sets vip_objection if one of these addresses ("10.0.0.100/24 10.1.0.100/24")
+ * Sets vip_error if one of these addresses ("10.0.0.100/24 10.1.0.100/24")
  * belongs to a node or another machine, or to no local network.  Needs the
  * facts about nodes and cluster.
  */

@@ -120,7 +120,7 @@ archive_listing_read(const char *text, struct archive_listing *ret_listing)
 #define AT_MACHINE offsetof(Elf64_Ehdr, e_machine)
 
 const char *
-program_machine(const char *bytes, size_t n)
+archive_program_machine(const char *bytes, size_t n)
 {
 	const unsigned char *byte = (const unsigned char *)bytes;
 
@@ -183,8 +183,8 @@ run_on_archive(int fd, const struct archive *archive, const char *script,
 	tool.directory = "/";
 	tool.input_fd = fd;
 	tool.deadline = moment_after(moment_now(), READ_MS);
-	tool.room = ret_text;
-	tool.room_size = size;
+	tool.buffer = ret_text;
+	tool.buffer_size = size;
 	if (lseek(fd, 0, SEEK_SET) != 0 || !run(&tool, NULL) ||
 	    tool.noutput >= size - 1)
 		return -1;
@@ -291,7 +291,7 @@ find_machine(int fd, const struct archive *archive,
 	    listing->has_dot ? "./" ARCHIVE_PROGRAM : ARCHIVE_PROGRAM, head,
 	    sizeof(head));
 	close(again);
-	return n < 0 ? NULL : program_machine(head, (size_t)n);
+	return n < 0 ? NULL : archive_program_machine(head, (size_t)n);
 }
 
 static bool

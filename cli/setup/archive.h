@@ -52,7 +52,7 @@ void archive_listing_read(
  * begins with these bytes. Returns NULL for a script, and for a processor that
  * openGauss is not published for.
  */
-const char *program_machine(const char *bytes, size_t n);
+const char *archive_program_machine(const char *bytes, size_t n);
 
 struct archive {
 	int fd;            /* the file that was checked, at its beginning */

@@ -43,8 +43,7 @@ explain_copy(const struct json_value *node, const char *name,
 }
 
 bool
-awaited_state_is_healthy(
-    const struct json_value *node, struct awaited_state *state)
+await_is_healthy(const struct json_value *node, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
 	char buf[32];
@@ -82,14 +81,13 @@ are_nodes_healthy(
 {
 	const struct json_value *node = json_read_first(database, "nodes");
 
-	while (node != NULL && awaited_state_is_healthy(node, state))
+	while (node != NULL && await_is_healthy(node, state))
 		node = node->next;
 	return node == NULL;
 }
 
 bool
-awaited_state_is_safe(
-    const struct json_value *database, struct awaited_state *state)
+await_is_safe(const struct json_value *database, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
 	const struct json_value *outlook =
@@ -107,7 +105,7 @@ awaited_state_is_safe(
 }
 
 void
-awaited_state_read(enum import_await what, const struct json_value *database,
+await_read_state(enum plan_await what, const struct json_value *database,
     struct awaited_state *ret_state)
 {
 	struct why *why = &ret_state->missing;
@@ -115,13 +113,13 @@ awaited_state_read(enum import_await what, const struct json_value *database,
 	*ret_state = (struct awaited_state){ .is_reached = false };
 	if (database == NULL)
 		why_set(why, "the keeper does not know the database yet");
-	else if (what == IMPORT_AWAIT_PRIMARY)
+	else if (what == PLAN_AWAIT_PRIMARY)
 		ret_state->is_reached = is_writable(database, why);
 	else
 		ret_state->is_reached =
 		    are_nodes_healthy(database, ret_state) &&
-		    (what == IMPORT_AWAIT_STANDBYS ||
-			awaited_state_is_safe(database, ret_state));
+		    (what == PLAN_AWAIT_STANDBYS ||
+			await_is_safe(database, ret_state));
 }
 
 #define PRIMARY_MS 60000
@@ -208,15 +206,14 @@ static void
 read_state(const void *context, const struct json_value *database,
     struct awaited_state *ret_state)
 {
-	awaited_state_read(
-	    *(const enum import_await *)context, database, ret_state);
+	await_read_state(
+	    *(const enum plan_await *)context, database, ret_state);
 }
 
 bool
-await_database(const char *name, enum import_await what, struct why *why)
+await_database(const char *name, enum plan_await what, struct why *why)
 {
-	return what == IMPORT_AWAIT_NOTHING ||
+	return what == PLAN_AWAIT_NOTHING ||
 	       await_database_until(name, read_state, &what,
-		   what == IMPORT_AWAIT_PRIMARY ? PRIMARY_MS : STANDBYS_MS,
-		   why);
+		   what == PLAN_AWAIT_PRIMARY ? PRIMARY_MS : STANDBYS_MS, why);
 }

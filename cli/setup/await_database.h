@@ -35,22 +35,22 @@ struct awaited_state {
 
 /* database: an element of the list "databases" in the keeper's status, or NULL
  * if there is none yet. */
-void awaited_state_read(enum import_await what,
-    const struct json_value *database, struct awaited_state *ret_state);
+void await_read_state(enum plan_await what, const struct json_value *database,
+    struct awaited_state *ret_state);
 
 /* Returns true if the node's database is the primary, or a standby that
  * receives from its primary. */
-bool awaited_state_is_healthy(
+bool await_is_healthy(
     const struct json_value *node, struct awaited_state *state);
 
 /* Returns true if gaussha check would not warn about the next failure. */
-bool awaited_state_is_safe(
+bool await_is_safe(
     const struct json_value *database, struct awaited_state *state);
 
 /* Returns false and sets *why after a timeout. */
-bool await_database(const char *name, enum import_await what, struct why *why);
+bool await_database(const char *name, enum plan_await what, struct why *why);
 
-/* Like awaited_state_read(), for the caller's own condition. */
+/* Like await_read_state(), for the caller's own condition. */
 typedef void await_reader(const void *context,
     const struct json_value *database, struct awaited_state *ret_state);
 

@@ -33,55 +33,53 @@ unsigned cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance);
 const char *cluster_steps_origin(const struct cluster_tolerance *tolerance);
 
 /* Adds "totem" and its timers to the last step. */
-void cluster_steps_totem(unsigned tolerance_s, struct import_plan *plan);
+void cluster_steps_totem(unsigned tolerance_s, struct plan *plan);
 
 /* Adds gaussha tolerate, which needs a database that serves. */
-void cluster_steps_tolerate(unsigned tolerance_s, struct import_plan *plan);
+void cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan);
 
 /* Adds "pcs host auth". */
-void cluster_steps_authorise(const struct cluster_node *nodes, unsigned nnodes,
-    struct import_plan *plan);
+void cluster_steps_authorise(
+    const struct cluster_node *nodes, unsigned nnodes, struct plan *plan);
 
 /* Adds "pcs cluster setup" with the settings for this tolerance. */
 void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, unsigned tolerance_s, const char *origin,
-    struct import_plan *plan);
+    struct plan *plan);
 
 /* Adds the step by which a node joins the cluster, now and at boot. */
-void cluster_steps_add(
-    const struct cluster_node *node, struct import_plan *plan);
+void cluster_steps_add(const struct cluster_node *node, struct plan *plan);
 
-void cluster_steps_remove(
-    const char *node, bool is_off, struct import_plan *plan);
+void cluster_steps_remove(const char *node, bool is_off, struct plan *plan);
 
 /* Adds the steps that make all remaining nodes use this node's corosync.conf.
  * "pcs cluster node remove" cannot be repeated once it has changed that file.
  */
-void cluster_steps_spread(struct import_plan *plan);
+void cluster_steps_spread(struct plan *plan);
 
 /* Adds the step that removes a node from Pacemaker's configuration. */
-void cluster_steps_forget(const char *node, struct import_plan *plan);
+void cluster_steps_forget(const char *node, struct plan *plan);
 
 /* Begins the step that creates the database.  The caller adds further
- * parameters, then IMPORT_STEP_OPERATIONS and meta attributes. */
-void resource_steps_database(struct import_plan *plan, const char *name,
+ * parameters, then PLAN_STEP_OPERATIONS and meta attributes. */
+void cluster_steps_database(struct plan *plan, const char *name,
     const char *datadir, const char *gausshome);
 
 /* Creates an address ("10.0.0.100/24").  It is disabled: without constraints it
  * could start on a standby's node. */
-void resource_steps_address(
-    struct import_plan *plan, const char *name, const char *vip);
+void cluster_steps_address(
+    struct plan *plan, const char *name, const char *vip);
 
 /* Ties the address to the primary. option: of the colocation, or "". */
-void resource_steps_bind(struct import_plan *plan, const char *name,
-    const char *clone, const char *option);
+void cluster_steps_bind(
+    struct plan *plan, const char *name, const char *clone, const char *option);
 
-/* The two halves of resource_steps_bind(). */
-void resource_steps_colocate(struct import_plan *plan, const char *name,
-    const char *clone, const char *option);
-void resource_steps_order(
-    struct import_plan *plan, const char *name, const char *clone);
+/* The two halves of cluster_steps_bind(). */
+void cluster_steps_colocate(
+    struct plan *plan, const char *name, const char *clone, const char *option);
+void cluster_steps_order(
+    struct plan *plan, const char *name, const char *clone);
 
-void resource_steps_enable(struct import_plan *plan, const char *name);
+void cluster_steps_enable(struct plan *plan, const char *name);
 
 #endif

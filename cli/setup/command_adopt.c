@@ -74,7 +74,7 @@ is_bound(const struct cib_bond *bond, const struct cib_database *database)
  * with them, it would stop with the database. */
 static void
 plan_addresses(const struct cib *cib, const struct cib_database *database,
-    struct import_plan *plan)
+    struct plan *plan)
 {
 	for (unsigned i = 0; i < cib->nbonds; i++) {
 		const struct cib_bond *bond = &cib->bonds[i];
@@ -82,30 +82,30 @@ plan_addresses(const struct cib *cib, const struct cib_database *database,
 		if (!is_bound(bond, database))
 			continue;
 		if (!bond->is_order) {
-			import_step_begin(plan, "pcs resource meta");
-			import_step_word(plan, "%s", bond->what);
-			import_step_word(plan, "resource-stickiness=INFINITY");
+			plan_step_begin(plan, "pcs resource meta");
+			plan_step_arg(plan, "%s", bond->what);
+			plan_step_arg(plan, "resource-stickiness=INFINITY");
 		}
-		import_step_begin(
-		    plan, bond->is_order ? "pcs constraint order remove"
-					 : "pcs constraint colocation remove");
-		import_step_word(plan, "%s", bond->what);
+		plan_step_begin(plan, bond->is_order
+					  ? "pcs constraint order remove"
+					  : "pcs constraint colocation remove");
+		plan_step_arg(plan, "%s", bond->what);
 		if (!bond->is_order)
-			import_step_word(plan, "%s", bond->with);
+			plan_step_arg(plan, "%s", bond->with);
 	}
 }
 
 static void
 plan_release(const struct cib *cib, const struct cib_database *database,
-    struct import_plan *plan)
+    struct plan *plan)
 {
 	memset(plan, 0, sizeof(*plan));
 	plan_addresses(cib, database, plan);
-	import_step_begin(plan, "pcs resource update");
-	import_step_word(plan, "%s", database->name);
-	import_step_word(plan, "release=true");
-	import_step_begin(plan, "pcs resource delete");
-	import_step_word(plan, "%s",
+	plan_step_begin(plan, "pcs resource update");
+	plan_step_arg(plan, "%s", database->name);
+	plan_step_arg(plan, "release=true");
+	plan_step_begin(plan, "pcs resource delete");
+	plan_step_arg(plan, "%s",
 	    database->clone[0] == '\0' ? database->name : database->clone);
 }
 
@@ -152,7 +152,7 @@ can_release(const struct cib_database *database, struct why *why)
 }
 
 static bool
-confirm_undo(const struct import_plan *plan, const char *name,
+confirm_undo(const struct plan *plan, const char *name,
     const struct arguments *arguments, struct why *why)
 {
 	struct summary summary = { 0 };
@@ -162,7 +162,7 @@ confirm_undo(const struct import_plan *plan, const char *name,
 	    "# of a node, and only your firewall protects the replication port.\n"
 	    "# The database keeps running with its previous settings. The cluster will no\n# longer start or promote it:\n",
 	    stdout);
-	import_script_print_steps(plan, 0, plan->nsteps, stdout);
+	plan_print_steps(plan, 0, plan->nsteps, stdout);
 	(void)fflush(stdout);
 	summary_add(&summary, "Action", "the cluster stops managing %s", name);
 	summary_add(&summary, "Nodes",
@@ -283,14 +283,14 @@ static bool
 release_database(const struct cib *cib, const struct cib_database *database,
     const struct arguments *arguments, struct why *why)
 {
-	static struct import_plan plan;
+	static struct plan plan;
 
 	if (!is_unknown(database->name) && !can_release(database, why))
 		return false;
 	plan_release(cib, database, &plan);
 	if (!confirm_undo(&plan, database->name, arguments, why))
 		return false;
-	if (!import_apply(&plan, why) || !release_record(database->name, why)) {
+	if (!plan_apply(&plan, why) || !release_record(database->name, why)) {
 		why_prefix(why, INTERRUPT_REPEAT);
 		return false;
 	}
@@ -372,19 +372,19 @@ print_nodes(const struct adopt_facts *facts)
 }
 
 static void
-print_plan(const struct import_plan *plan)
+print_plan(const struct plan *plan)
 {
 	if (plan->nfirst > 0) {
 		fputs(
 		    "\n# First, run these by hand, with GaussHA installed on every node; then gaussha adopt again:\n",
 		    stdout);
-		import_script_print_steps(plan, 0, plan->nfirst, stdout);
+		plan_print_steps(plan, 0, plan->nfirst, stdout);
 	}
 	fputs(
 	    "\n# The database keeps serving; writes wait for a moment during the takeover:\n",
 	    stdout);
-	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
-	import_script_print_access(plan, stdout);
+	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	plan_print_access(plan, stdout);
 	(void)fflush(stdout);
 }
 
@@ -456,16 +456,16 @@ confirm_takeover(
 }
 
 static bool
-apply_takeover(const struct import_plan *plan, struct why *why)
+apply_takeover(const struct plan *plan, struct why *why)
 {
 	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
-	if (!import_apply(plan, why)) {
+	if (!plan_apply(plan, why)) {
 		why_prefix(why, UNFINISHED);
 		return false;
 	}
 	if (!await_takeover(plan->database, why))
 		return false;
-	watchdog_notice_cluster(plan->database, stdout);
+	plan_warn_cluster_watchdogs(plan->database, stdout);
 	fputs(
 	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n",
 	    stdout);
@@ -478,8 +478,8 @@ adopt(const struct arguments *arguments)
 	static struct adopt_server server;
 	static struct adopt_facts facts;
 	static struct findings findings;
-	static struct import_plan plan;
-	const struct resource_wishes options = {
+	static struct plan plan;
+	const struct resource_options options = {
 		.database = arguments->database, .vips = arguments->vip
 	};
 	const struct cib_database *existing;
@@ -513,14 +513,14 @@ adopt(const struct arguments *arguments)
 	findings_text_print(&findings, stdout);
 	if (existing != NULL && existing->local_access[0] != '\0')
 		plan.local_access = existing->local_access;
-	if (!import_step_check(&plan, &why) ||
+	if (!plan_check(&plan, &why) ||
 	    (existing == NULL &&
 		!local_access_choose(
 		    arguments, arguments->apply && nfaults == 0, &plan, &why)))
 		return tell_failure(&why);
 	print_plan(&plan);
 	if (decide_resources_is_soft(&facts))
-		watchdog_notice_soft(&facts.watchdog, plan.database, stdout);
+		plan_warn_soft_lease(&facts.watchdog, plan.database, stdout);
 	if (nfaults > 0 && arguments->apply)
 		why_set(&why,
 		    "nothing was done: %u of the above must be solved first",

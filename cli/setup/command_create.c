@@ -23,7 +23,7 @@
 #include "cli/tell.h"
 
 static void
-warn_of_cluster(const struct import_plan *plan, bool is_soft, FILE *out)
+warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
 {
 	if (is_soft)
 		fputs(
@@ -47,8 +47,8 @@ warn_of_cluster(const struct import_plan *plan, bool is_soft, FILE *out)
 /* Warns of what the cluster may do to its nodes, and of lease=soft, if the plan
  * has steps. */
 static void
-plan_text_warn(
-    const struct import_plan *plan, const struct adopt_facts *facts, FILE *out)
+create_print_warnings(
+    const struct plan *plan, const struct adopt_facts *facts, FILE *out)
 {
 	bool is_soft = decide_resources_is_soft(facts);
 
@@ -56,11 +56,11 @@ plan_text_warn(
 		return;
 	warn_of_cluster(plan, is_soft, out);
 	if (is_soft)
-		watchdog_notice_soft(&facts->watchdog, plan->database, out);
+		plan_warn_soft_lease(&facts->watchdog, plan->database, out);
 }
 
 void
-plan_text_print(const struct import_plan *plan, const struct adopt_facts *facts,
+create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
     bool applies, FILE *out)
 {
 	bool is_soft = decide_resources_is_soft(facts);
@@ -72,10 +72,10 @@ plan_text_print(const struct import_plan *plan, const struct adopt_facts *facts,
 		return;
 	}
 	warn_of_cluster(plan, is_soft, out);
-	import_script_print_steps(plan, 0, plan->nsteps, out);
+	plan_print_steps(plan, 0, plan->nsteps, out);
 	/* After the steps, so that it is on the screen with the question. */
 	if (is_soft)
-		watchdog_notice_soft(&facts->watchdog, plan->database, out);
+		plan_warn_soft_lease(&facts->watchdog, plan->database, out);
 	if (!applies)
 		fputs("# Nothing was changed. To run these commands, repeat "
 		      "this one with --apply.\n",
@@ -87,7 +87,7 @@ plan_text_print(const struct import_plan *plan, const struct adopt_facts *facts,
  * step that authorises it, then examines these nodes. */
 static bool
 authorise_nodes(const char *database, struct create_facts *facts,
-    struct import_plan *plan, struct why *why)
+    struct plan *plan, struct why *why)
 {
 	static struct findings findings;
 	unsigned nsteps = plan->nsteps;
@@ -96,14 +96,14 @@ authorise_nodes(const char *database, struct create_facts *facts,
 	if (facts->is_authorised)
 		return true;
 	plan->nsteps = 1;
-	done = import_apply(plan, why);
+	done = plan_apply(plan, why);
 	plan->nsteps = nsteps;
 	plan->nfirst = 1;
 	if (!done)
 		return false;
 	progress_begin("examining the other nodes");
-	pcsd_status_look(facts);
-	directory_look_there(database, facts);
+	pcsd_status_query(facts);
+	create_observe_remote_directories(database, facts);
 	progress_end();
 	findings.n = 0;
 	decide_create_peers(facts, &findings);
@@ -143,7 +143,7 @@ is_confirmed(const struct create_facts *facts)
 
 static bool
 apply_creation(const struct arguments *arguments, struct create_facts *facts,
-    struct import_plan *plan, struct why *why)
+    struct plan *plan, struct why *why)
 {
 	bool is_ready;
 	char password[PASSWORD_MAX];
@@ -151,9 +151,9 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 	plan->is_resumable = true;
 	plan->is_printed = !arguments->yes;
 	if (arguments->yes)
-		plan_text_warn(plan, &facts->adopt, stdout);
+		create_print_warnings(plan, &facts->adopt, stdout);
 	else if (plan->nsteps > 0) {
-		plan_text_print(plan, &facts->adopt, true, stdout);
+		create_print_plan(plan, &facts->adopt, true, stdout);
 		if (!is_confirmed(facts)) {
 			why_set(why, SUMMARY_DECLINED);
 			return false;
@@ -166,14 +166,14 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 		return false;
 	interrupt_advise(INTERRUPT_RESUME);
 	if (!authorise_nodes(arguments->database, facts, plan, why) ||
-	    !import_apply(plan, why)) {
+	    !plan_apply(plan, why)) {
 		puts("# Solve what follows, and type the same command again: "
 		     "it continues at this step.");
 		(void)fflush(stdout);
 		return false;
 	}
-	is_ready = await_database(plan->database, IMPORT_AWAIT_TAKEOVER, why);
-	watchdog_notice_cluster(plan->database, stdout);
+	is_ready = await_database(plan->database, PLAN_AWAIT_TAKEOVER, why);
+	plan_warn_cluster_watchdogs(plan->database, stdout);
 	if (!is_ready) {
 		why_prefix(why,
 		    "the database serves, but a standby could not take over yet; \"gaussha status\" shows when it can");
@@ -189,8 +189,8 @@ command_create(const struct arguments *arguments)
 {
 	static struct create_facts facts;
 	static struct findings findings;
-	static struct import_plan plan;
-	const struct create_wishes options = {
+	static struct plan plan;
+	const struct create_options options = {
 		.resources = { arguments->database, arguments->vip },
 		.gateway = arguments->gateway
 	};
@@ -216,10 +216,10 @@ command_create(const struct arguments *arguments)
 		return tell_failure(&why);
 	}
 	decide_create_plan(&facts, &options, &plan);
-	if (!import_step_check(&plan, &why))
+	if (!plan_check(&plan, &why))
 		return tell_failure(&why);
 	if (!arguments->apply) {
-		plan_text_print(&plan, &facts.adopt, false, stdout);
+		create_print_plan(&plan, &facts.adopt, false, stdout);
 		return 0;
 	}
 	return apply_creation(arguments, &facts, &plan, &why)

@@ -13,7 +13,7 @@
 struct adopt_facts;
 
 /* applies: the commands are run, once the caller has confirmed them. */
-void plan_text_print(const struct import_plan *plan,
-    const struct adopt_facts *facts, bool applies, FILE *out);
+void create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
+    bool applies, FILE *out);
 
 #endif

@@ -94,10 +94,10 @@ read_whole(
 }
 
 static bool
-plan_of_file(const char *path, struct node_conf *conf, struct import_plan *plan,
+plan_of_file(const char *path, struct node_conf *conf, struct plan *plan,
     struct why *why)
 {
-	static struct import_here here;
+	static struct plan_host here;
 	/* Two bytes of UTF-16 can become three of UTF-8. */
 	static char bytes[FILE_MAX], text[FILE_MAX * 2];
 	size_t n;
@@ -106,7 +106,7 @@ plan_of_file(const char *path, struct node_conf *conf, struct import_plan *plan,
 		return false;
 	if (plain_text_of(bytes, n, text, sizeof(text), why) &&
 	    node_conf_parse(text, conf, why)) {
-		import_here_look(
+		plan_host_observe(
 		    node_conf_value(conf, "config", "db_datadir"), &here);
 		if (import_plan_make(conf, &here, plan, why))
 			return true;
@@ -122,20 +122,20 @@ warn_of_watchdog(void)
 	struct host_watchdog_verdict verdict;
 
 	(void)observe_watchdogs_suffice(&verdict);
-	watchdog_notice_lack(&verdict, "db", stdout);
+	plan_warn_no_watchdog(&verdict, "db", stdout);
 }
 
 /* Prints the plan and asks for confirmation. */
 static bool
-is_confirmed(const struct import_plan *plan, const struct node_conf *conf,
-    struct why *why)
+is_confirmed(
+    const struct plan *plan, const struct node_conf *conf, struct why *why)
 {
 	struct summary summary = { 0 };
 
 	char question[128];
 
-	import_script_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
-	import_script_print_access(plan, stdout);
+	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	plan_print_access(plan, stdout);
 	warn_of_watchdog();
 	(void)fflush(stdout);
 	snprintf(question, sizeof(question),
@@ -182,7 +182,7 @@ is_in_use(const char *datadir, struct why *ret_why)
 
 	if (!adopt_server_choose(datadir, &server, ret_why) ||
 	    !owner_find(server.datadir, &owner) ||
-	    !state_file_read(&owner, &state))
+	    !server_state_file_read(&owner, &state))
 		return false;
 	follows =
 	    state.role == ROLE_STANDBY && state.db_state == DB_STATE_NORMAL;
@@ -198,7 +198,7 @@ int
 command_import(const struct arguments *arguments)
 {
 	static struct node_conf conf;
-	static struct import_plan plan;
+	static struct plan plan;
 	struct why why;
 
 	if (!plan_of_file(arguments->operand, &conf, &plan, &why))
@@ -206,7 +206,7 @@ command_import(const struct arguments *arguments)
 	if (!arguments->apply) {
 		if (!local_access_choose(arguments, false, &plan, &why))
 			return tell_failure(&why);
-		import_script_print(&plan, &conf, stdout);
+		import_print(&plan, &conf, stdout);
 		warn_of_watchdog();
 		return 0;
 	}
@@ -216,16 +216,16 @@ command_import(const struct arguments *arguments)
 		why_prefix(&why, "nothing was done");
 		return tell_failure(&why);
 	}
-	import_script_print_notes(&plan, stdout);
+	plan_print_notes(&plan, stdout);
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!local_access_choose(arguments, true, &plan, &why) ||
 	    (!arguments->yes && !is_confirmed(&plan, &conf, &why)))
 		return tell_failure(&why);
 	interrupt_advise(
 	    "the completed steps remain in effect; gaussha import without --apply lists all steps, so that you can run the others");
-	if (!import_apply(&plan, &why))
+	if (!plan_apply(&plan, &why))
 		return tell_failure(&why);
-	import_script_print_rest(&plan, stdout);
+	import_print_rest(&plan, stdout);
 	warn_of_watchdog();
 	return 0;
 }

@@ -60,8 +60,7 @@ open_archive(const struct arguments *arguments, const char *owner,
 
 /* password: that of the file, or "" to ask for it. */
 static bool
-supply_password(
-    struct import_plan *plan, char password[PASSWORD_MAX], struct why *why)
+supply_password(struct plan *plan, char password[PASSWORD_MAX], struct why *why)
 {
 	if (!password_is_needed(plan))
 		return true;
@@ -102,18 +101,18 @@ try_unpacked(
 /* nunpacking: the result of decide_prepare_plan(). */
 static bool
 apply_preparation(struct prepare_facts *facts, const char *path,
-    struct import_plan *plan, unsigned nunpacking, struct why *why)
+    struct plan *plan, unsigned nunpacking, struct why *why)
 {
 	unsigned nsteps = plan->nsteps;
 
 	if (nunpacking == 0)
-		return import_apply(plan, why);
+		return plan_apply(plan, why);
 	plan->nsteps = nunpacking;
-	if (!import_apply(plan, why) || !try_unpacked(facts, path, why))
+	if (!plan_apply(plan, why) || !try_unpacked(facts, path, why))
 		return false;
 	plan->nfirst = nunpacking;
 	plan->nsteps = nsteps;
-	if (!import_apply(plan, why))
+	if (!plan_apply(plan, why))
 		return false;
 	prepare_observe_installed(facts);
 	return true;
@@ -124,9 +123,9 @@ command_prepare(const struct arguments *arguments)
 {
 	static struct prepare_facts facts;
 	static struct findings findings;
-	static struct import_plan plan;
+	static struct plan plan;
 	struct archive archive = { .unzip = "" };
-	struct prepare_wishes options = { .path = arguments->archive,
+	struct prepare_options options = { .path = arguments->archive,
 		.archive = &archive,
 		.port = arguments->port };
 	char password[PASSWORD_MAX] = "";
@@ -163,7 +162,7 @@ command_prepare(const struct arguments *arguments)
 	    !apply_preparation(
 		&facts, arguments->archive, &plan, nunpacking, &why))
 		return tell_failure(&why);
-	server_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
+	pcsd_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
 	    facts.release);
 	decide_prepare(&facts, &options, &findings);
 	if (arguments->archive[0] != '\0' && nunpacking == 0)

@@ -50,7 +50,7 @@ probe_file(const char *datadir, const char *name)
 }
 
 bool
-directory_look_has_data(const char *datadir)
+create_directory_has_data(const char *datadir)
 {
 	return probe_file(datadir, "PG_VERSION") == 0 &&
 	       probe_file(datadir, CREATE_FINISHED) != 0;
@@ -85,14 +85,14 @@ examine_leftover(const char *datadir)
 }
 
 void
-directory_look_here(const char *datadir, const char *owner, const char *fstab,
-    struct create_directory *ret_directory)
+create_observe_directory(const char *datadir, const char *owner,
+    const char *fstab, struct create_directory *ret_directory)
 {
 	char real[PATH_MAX];
 
 	memset(ret_directory, 0, sizeof(*ret_directory));
-	unmounted_resolve(datadir, real, sizeof(real));
-	(void)unmounted_find(fstab, real, ret_directory->unmounted);
+	file_system_resolve(datadir, real, sizeof(real));
+	(void)file_system_find_unmounted(fstab, real, ret_directory->unmounted);
 	ret_directory->is_finished = probe_file(datadir, CREATE_FINISHED) == 0;
 	if (ret_directory->is_finished)
 		return;
@@ -102,7 +102,7 @@ directory_look_here(const char *datadir, const char *owner, const char *fstab,
 	if (!ret_directory->has_leftover)
 		return;
 	ret_directory->leftover = examine_leftover(datadir);
-	ret_directory->runs_initdb = named_process_runs("gs_initdb", owner);
+	ret_directory->runs_initdb = proc_daemon_runs("gs_initdb", owner);
 }
 
 static void
@@ -139,7 +139,8 @@ has_record(const char *database)
 }
 
 void
-directory_look_there(const char *database, struct create_facts *facts)
+create_observe_remote_directories(
+    const char *database, struct create_facts *facts)
 {
 	if (!facts->is_authorised ||
 	    (facts->data != CREATE_DATA_NONE &&
@@ -192,12 +193,12 @@ observe_device(const struct settings *corosync, struct create_facts *facts)
 static void
 observe_corosync_conf(struct create_facts *facts)
 {
-	static struct import_here here;
+	static struct plan_host here;
 	static struct settings corosync;
 	unsigned nfound = 0;
 
 	memset(&here, 0, sizeof(here));
-	import_here_cluster(&here);
+	plan_host_read_cluster(&here);
 	facts->has_cluster = here.has_cluster;
 	for (unsigned i = 0; i < here.naddresses; i++)
 		facts->is_other_cluster |=
@@ -213,7 +214,7 @@ observe_corosync_conf(struct create_facts *facts)
 	    facts->has_cluster && nfound != facts->nnodes;
 	if (settings_read(&corosync))
 		observe_device(&corosync, facts);
-	facts->runs_corosync = named_process_runs("corosync", NULL);
+	facts->runs_corosync = proc_daemon_runs("corosync", NULL);
 	boot_units_look(facts->enabled);
 }
 
@@ -259,7 +260,7 @@ find_online_nodes(struct create_facts *facts)
 	static struct run tool;
 	struct why why;
 
-	if (named_process_daemon("pacemakerd", NULL, NULL) == 0 ||
+	if (proc_find_daemon("pacemakerd", NULL, NULL) == 0 ||
 	    !tool_run(argv, &tool, &why))
 		return;
 	tool.output[strcspn(tool.output, "\n")] = '\0';
@@ -290,10 +291,10 @@ is_port_in_use(unsigned port)
 static void
 observe_ports(struct create_facts *facts)
 {
-	for (unsigned i = 0;
-	     i <= INSTANCE_PORTS_ABOVE && facts->taken_port == 0; i++)
+	for (unsigned i = 0; i <= INSTANCE_PORTS_ABOVE && facts->busy_port == 0;
+	     i++)
 		if (is_port_in_use(facts->adopt.instance.port + i))
-			facts->taken_port = facts->adopt.instance.port + i;
+			facts->busy_port = facts->adopt.instance.port + i;
 }
 
 /* Looks for a database, or another program, on the nodes that are to copy the
@@ -319,7 +320,7 @@ observe_remote_ports(struct create_facts *facts)
 	tcp_probe_run(probes, n, false, moment_after(moment_now(), PORTS_MS));
 	while (n-- > 0)
 		if (probes[n].answers)
-			facts->taken_there[nodes[n]] = probes[n].port;
+			facts->busy_remote_ports[nodes[n]] = probes[n].port;
 }
 
 /* Finds the servers that belong to no resource.  Returns their number. */
@@ -346,9 +347,9 @@ choose_datadir(const char *name, struct create_facts *facts)
 {
 	static struct adopt_server servers[ADOPT_SERVERS_MAX];
 	static char usual[sizeof(USUAL_DATADIRS) + CIB_NAME_MAX];
-	static struct import_here here;
+	static struct plan_host here;
 	const struct cib *cib = &facts->adopt.cluster.cib;
-	const struct cib_database *existing = decide_create_kept(cib, name);
+	const struct cib_database *existing = decide_create_existing(cib, name);
 	const struct adopt_server *server;
 	char owner[ACCOUNT_NAME_MAX];
 
@@ -356,8 +357,8 @@ choose_datadir(const char *name, struct create_facts *facts)
 		return existing->datadir;
 	snprintf(usual, sizeof(usual), USUAL_DATADIRS "%.63s",
 	    name[0] != '\0' ? name : RESOURCES_DATABASE);
-	import_here_look(usual, &here);
-	usual_owner(here.gausshome, owner);
+	plan_host_observe(usual, &here);
+	host_usual_owner(here.gausshome, owner);
 	server = decide_server(
 	    servers, find_unmanaged(cib, servers), owner, &facts->stranger);
 	return server != NULL ? server->datadir : usual;
@@ -402,10 +403,10 @@ find_earlier_attempt(unsigned port, struct create_facts *facts)
 
 	if (owner_file_read(instance, "postgresql.conf", text, sizeof(text)) <=
 		0 ||
-	    strstr(text, "\n" IMPORT_STEP_MADE "\n") == NULL)
+	    strstr(text, "\n" PLAN_STEP_MADE "\n") == NULL)
 		return;
 	facts->adopt.is_new = true;
-	conf_file_take(text, &setting, 1);
+	conf_file_parse(text, &setting, 1);
 	if (!setting.found)
 		instance->port = port;
 }
@@ -422,13 +423,13 @@ observe_peers(struct create_facts *facts)
 }
 
 static bool
-is_release_2_0(const struct import_here *here, const char *owner)
+is_release_2_0(const struct plan_host *here, const char *owner)
 {
 	char name[RELEASE_NAME_MAX];
 	struct account account;
 
 	return account_find_named(owner, &account) &&
-	       release_name_read(
+	       installation_read_release(
 		   here->gausshome, account.uid, account.gid, name) &&
 	       strncmp(name, "2.0.", 4) == 0;
 }
@@ -438,14 +439,14 @@ is_release_2_0(const struct import_here *here, const char *owner)
 static uid_t
 expected_owner(const struct arguments *arguments)
 {
-	static struct import_here here;
+	static struct plan_host here;
 	char name[ACCOUNT_NAME_MAX];
 	struct account account;
 
 	if (arguments->datadir[0] != '\0')
 		return 0;
-	import_here_look("", &here);
-	usual_owner(here.gausshome, name);
+	plan_host_observe("", &here);
+	host_usual_owner(here.gausshome, name);
 	return account_find_named(name, &account) ? account.uid : 0;
 }
 
@@ -453,7 +454,7 @@ static void
 observe_data(const struct arguments *arguments, struct create_facts *facts)
 {
 	static struct adopt_server server;
-	static struct import_here here;
+	static struct plan_host here;
 	struct instance *instance = &facts->adopt.instance;
 	const char *datadir = arguments->datadir[0] != '\0'
 				  ? arguments->datadir
@@ -462,20 +463,20 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 
 	if (runs)
 		datadir = server.datadir;
-	import_here_look(datadir, &here);
+	plan_host_observe(datadir, &here);
 	if (runs && server.gausshome[0] != '\0')
 		snprintf(here.gausshome, sizeof(here.gausshome), "%.255s",
 		    server.gausshome);
 	snprintf(instance->datadir, sizeof(instance->datadir), "%s", datadir);
 	strcpy(instance->gausshome, here.gausshome);
 	instance->port = arguments->port;
-	if (!runs && !directory_look_has_data(datadir)) {
+	if (!runs && !create_directory_has_data(datadir)) {
 		facts->adopt.is_new = true;
-		usual_owner(here.gausshome, facts->owner);
+		host_usual_owner(here.gausshome, facts->owner);
 		memcpy(instance->owner, facts->owner, sizeof(instance->owner));
 		facts->serves_pages = is_release_2_0(&here, facts->owner);
 		observe_ports(facts);
-		directory_look_here(
+		create_observe_directory(
 		    datadir, facts->owner, "/etc/fstab", &facts->directory);
 		return;
 	}
@@ -579,9 +580,9 @@ create_observe(
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
 	observe_host_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
 	observe_corosync_conf(ret_facts);
-	ret_facts->has_example = debian_example_exists();
+	ret_facts->has_example = host_has_debian_example();
 	if (ret_facts->has_pcs)
-		pcsd_status_look(ret_facts);
+		pcsd_status_query(ret_facts);
 	if (ret_facts->has_pcs && !ret_facts->is_authorised)
 		observe_pcsd_ports(ret_facts);
 	find_online_nodes(ret_facts);
@@ -590,11 +591,11 @@ create_observe(
 	observe_programs(ret_facts);
 	observe_standbys(ret_facts);
 	observe_remote_ports(ret_facts);
-	directory_look_there(arguments->database, ret_facts);
+	create_observe_remote_directories(arguments->database, ret_facts);
 	name_nodes(ret_facts);
 	adopt_observe_vips(arguments->vip, &ret_facts->adopt);
 	find_client_networks(arguments->vip, ret_facts);
-	(void)default_route_find(ret_facts->gateway);
+	(void)host_find_default_route(ret_facts->gateway);
 	ret_facts->adopt.has_cluster = true;
 	ret_facts->adopt.nmanagers =
 	    adopt_managers_find(ret_facts->owner, ret_facts->adopt.managers);
@@ -603,5 +604,5 @@ create_observe(
 	adopt_observe_tolerance(
 	    arguments->tolerance_s, ret_facts->has_cluster, &ret_facts->adopt);
 	ret_facts->adopt.removes_ipc = logind_removes_ipc();
-	ret_facts->is_confined = selinux_confines_daemons("");
+	ret_facts->is_confined = host_selinux_confines_daemons("");
 }

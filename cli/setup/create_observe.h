@@ -90,11 +90,11 @@ struct create_facts {
 	struct create_peer peers[OPERANDS_MAX];
 	bool has_record; /* the keepers remember a primary of this resource */
 	bool is_local;   /* listen_addresses has only loopback addresses */
-	bool lacks_senders;  /* max_wal_senders is too low for the nodes */
-	bool names_peers;    /* postgresql.conf has replconninfo */
-	unsigned taken_port; /* used by another program; 0 if free */
+	bool lacks_senders; /* max_wal_senders is too low for the nodes */
+	bool names_peers;   /* postgresql.conf has replconninfo */
+	unsigned busy_port; /* used by another program; 0 if free */
 	/* A port of the database that is in use on another node, or 0. */
-	unsigned taken_there[OPERANDS_MAX];
+	unsigned busy_remote_ports[OPERANDS_MAX];
 	struct why unusable; /* why the data cannot be used, or "" */
 	/* A serving database of another user, if no directory was named and the
 	 * owner has none that serves.  Otherwise its datadir is "". */
@@ -110,15 +110,16 @@ struct create_facts {
 
 /* Returns true if the directory has a database, and all of its files are in
  * place. */
-bool directory_look_has_data(const char *datadir);
+bool create_directory_has_data(const char *datadir);
 
 /* For a directory without a database.  fstab is the path of that file. */
-void directory_look_here(const char *datadir, const char *owner,
+void create_observe_directory(const char *datadir, const char *owner,
     const char *fstab, struct create_directory *ret_directory);
 
 /* Fills in facts->peers and has_record, if pcs is authorised and the plan
  * depends on them. */
-void directory_look_there(const char *database, struct create_facts *facts);
+void create_observe_remote_directories(
+    const char *database, struct create_facts *facts);
 
 void create_observe(
     const struct arguments *arguments, struct create_facts *ret_facts);

@@ -193,7 +193,7 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 
 void
 decide_adopt(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct findings *findings)
+    const struct resource_options *options, struct findings *findings)
 {
 	findings->n = 0;
 	check_server(facts, findings);
@@ -208,7 +208,7 @@ decide_adopt(const struct adopt_facts *facts,
 
 void
 decide_adopt_rest(const struct adopt_facts *facts,
-    const struct resource_wishes *options, const char *local_access,
+    const struct resource_options *options, const char *local_access,
     struct findings *findings)
 {
 	const struct cib_database *existing = decide_resources_find(facts);
@@ -236,7 +236,7 @@ decide_adopt_rest(const struct adopt_facts *facts,
 
 /* Without a cluster the nodes have no names yet: call them n1, n2 and so on. */
 static void
-plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
+plan_cluster(const struct adopt_facts *facts, struct plan *plan)
 {
 	struct cluster_node nodes[ADOPT_NODES_MAX] = { 0 };
 
@@ -250,14 +250,14 @@ plan_cluster(const struct adopt_facts *facts, struct import_plan *plan)
 	cluster_steps_set_up("gaussha", nodes, facts->nnodes,
 	    cluster_steps_tolerance_s(&facts->tolerance),
 	    cluster_steps_origin(&facts->tolerance), plan);
-	import_step_begin(plan, "pcs cluster start --all --wait");
-	import_step_begin(plan, "pcs cluster enable --all");
+	plan_step_begin(plan, "pcs cluster start --all --wait");
+	plan_step_begin(plan, "pcs cluster enable --all");
 	plan->nfirst = plan->nsteps;
 }
 
 void
 decide_adopt_plan(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct import_plan *ret_plan)
+    const struct resource_options *options, struct plan *ret_plan)
 {
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	if (!facts->has_cluster)

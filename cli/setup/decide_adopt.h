@@ -10,19 +10,19 @@
 
 /* A finding of SEVERITY_FAULT prevents the takeover; a warning does not. */
 void decide_adopt(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct findings *findings);
+    const struct resource_options *options, struct findings *findings);
 
 /*
  * Plans the commands that create the resources.  If there is no cluster yet,
  * the first nfirst commands create it, and the administrator runs them by hand.
  */
 void decide_adopt_plan(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct import_plan *ret_plan);
+    const struct resource_options *options, struct plan *ret_plan);
 
 /* Replaces decide_adopt() for --apply if the resource exists: an interrupted
  * command is then finished, on any node.  local_access may be NULL. */
 void decide_adopt_rest(const struct adopt_facts *facts,
-    const struct resource_wishes *options, const char *local_access,
+    const struct resource_options *options, const char *local_access,
     struct findings *findings);
 
 #endif

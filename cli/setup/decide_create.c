@@ -136,35 +136,35 @@ decide_directory(const struct create_facts *facts, struct findings *findings)
 
 static void
 describe_owner_step(
-    const struct create_facts *facts, const char *why, struct import_plan *plan)
+    const struct create_facts *facts, const char *why, struct plan *plan)
 {
-	import_step_last(plan)->why = why;
-	import_step_last(plan)->user = facts->owner;
-	import_step_last(plan)->is_shell = true;
+	plan_step_last(plan)->why = why;
+	plan_step_last(plan)->user = facts->owner;
+	plan_step_last(plan)->is_shell = true;
 }
 
 static void
-plan_initdb(const struct create_facts *facts, const char *quoted,
-    struct import_plan *plan)
+plan_initdb(
+    const struct create_facts *facts, const char *quoted, struct plan *plan)
 {
 	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
 
 	if (facts->directory.has_leftover) {
-		import_step_begin(plan, "");
-		import_step_word(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
+		plan_step_begin(plan, "");
+		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
 		describe_owner_step(facts,
 		    "Remove what an interrupted gs_initdb has left", plan);
 	}
 	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
 	    facts->adopt.instance.datadir);
-	import_step_initdb(plan, unfinished, facts->owner);
+	plan_step_initdb(plan, unfinished, facts->owner);
 	describe_owner_step(facts, "A new database, on this node", plan);
 	/* An administrator who types the plan may continue after a failed
 	 * gs_initdb, so this step checks its result. */
-	import_step_begin(plan, "");
-	import_step_word(plan,
+	plan_step_begin(plan, "");
+	plan_step_arg(plan,
 	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED
-	    " && grep -q '" IMPORT_STEP_MADE "' " CREATE_UNFINISHED
+	    " && grep -q '" PLAN_STEP_MADE "' " CREATE_UNFINISHED
 	    "/postgresql.conf && sync -f . && mv " CREATE_UNFINISHED
 	    " " CREATE_FINISHED,
 	    quoted);
@@ -172,17 +172,16 @@ plan_initdb(const struct create_facts *facts, const char *quoted,
 }
 
 void
-decide_directory_plan(
-    const struct create_facts *facts, struct import_plan *plan)
+decide_directory_plan(const struct create_facts *facts, struct plan *plan)
 {
-	char quoted[IMPORT_WORD_MAX / 2];
+	char quoted[PLAN_ARG_MAX / 2];
 
-	import_step_quote(
+	plan_step_quote(
 	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
 	if (!facts->directory.is_finished)
 		plan_initdb(facts, quoted, plan);
-	import_step_begin(plan, "");
-	import_step_word(plan,
+	plan_step_begin(plan, "");
+	plan_step_arg(plan,
 	    "cd %s && chmod 700 . && find " CREATE_FINISHED
 	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
 	    " && sync -f .",
@@ -321,7 +320,7 @@ check_other_cluster(
 
 static void
 check_cluster(const struct create_facts *facts,
-    const struct create_wishes *options, struct findings *findings)
+    const struct create_options *options, struct findings *findings)
 {
 	if (!facts->has_pcs)
 		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
@@ -361,7 +360,7 @@ check_cluster(const struct create_facts *facts,
 }
 
 const struct cib_database *
-decide_create_kept(const struct cib *cib, const char *name)
+decide_create_existing(const struct cib *cib, const char *name)
 {
 	const char *wanted = name[0] != '\0' ? name : RESOURCES_DATABASE;
 
@@ -447,16 +446,16 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    directory, facts->owner);
 	check_settings(facts, command, findings);
 	decide_directory(facts, findings);
-	if (facts->taken_port != 0)
+	if (facts->busy_port != 0)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "another program listens on port %u: the database uses "
 		    "port %u and the five above it, choose others with --port",
-		    facts->taken_port, adopt->instance.port);
+		    facts->busy_port, adopt->instance.port);
 	for (unsigned i = 1; i < facts->nnodes; i++)
-		if (facts->taken_port == 0 && facts->taken_there[i] != 0)
+		if (facts->busy_port == 0 && facts->busy_remote_ports[i] != 0)
 			findings_add(findings, SEVERITY_FAULT, database,
 			    "a program listens on port %u of %s: if it is the database that you want to keep, type gaussha create there; otherwise stop it, or choose other ports with --port",
-			    facts->taken_there[i], facts->nodes[i].name);
+			    facts->busy_remote_ports[i], facts->nodes[i].name);
 	for (unsigned i = 0; i < adopt->nmanagers; i++)
 		findings_type(
 		    findings_add(findings, SEVERITY_FAULT, database,
@@ -484,7 +483,7 @@ check_clients(const struct create_facts *facts, struct findings *findings)
 	    decide_resources_find(&facts->adopt) != NULL)
 		return;
 	for (; items_take(&vips, vip); n++)
-		if (vip_address_objection(vip)[0] == '\0' &&
+		if (vip_address_error(vip)[0] == '\0' &&
 		    !vip_address_spans(vip))
 			findings_add(findings, SEVERITY_WARNING, "address",
 			    "%s names no network, so its clients cannot log in until you add a rule to pg_hba.conf as in doc/settings.md",
@@ -496,7 +495,7 @@ check_clients(const struct create_facts *facts, struct findings *findings)
 
 void
 decide_create(const struct create_facts *facts,
-    const struct create_wishes *options, struct findings *ret_findings)
+    const struct create_options *options, struct findings *ret_findings)
 {
 	ret_findings->n = 0;
 	check_nodes(facts, ret_findings);
@@ -513,20 +512,20 @@ decide_create(const struct create_facts *facts,
 }
 
 static void
-begin_step(struct import_plan *plan, const char *why, const char *args)
+begin_step(struct plan *plan, const char *why, const char *args)
 {
-	import_step_begin(plan, args);
-	import_step_last(plan)->why = why;
+	plan_step_begin(plan, args);
+	plan_step_last(plan)->why = why;
 }
 
 static void
-plan_nodes(const struct create_facts *facts, struct import_plan *plan)
+plan_nodes(const struct create_facts *facts, struct plan *plan)
 {
 	if (!facts->is_authorised) {
 		cluster_steps_authorise(facts->nodes, facts->nnodes, plan);
-		import_step_add(plan, "-u hacluster");
-		import_step_last(plan)->takes_password = true;
-		import_step_last(plan)->why =
+		plan_step_add(plan, "-u hacluster");
+		plan_step_last(plan)->takes_password = true;
+		plan_step_last(plan)->why =
 		    "pcs may configure all nodes; it needs the password of "
 		    "hacluster";
 	}
@@ -578,7 +577,7 @@ choose_gateway(const struct create_facts *facts, const char *requested)
 /* An earlier attempt may have failed for its low tolerance, and gaussha
  * tolerate needs a cluster that works. */
 static void
-plan_first_timers(const struct create_facts *facts, struct import_plan *plan)
+plan_first_timers(const struct create_facts *facts, struct plan *plan)
 {
 	const struct cluster_tolerance *tolerance = &facts->adopt.tolerance;
 
@@ -593,8 +592,8 @@ plan_first_timers(const struct create_facts *facts, struct import_plan *plan)
 
 /* Returns true if it has added steps. */
 static bool
-plan_device(const struct create_facts *facts, const char *requested,
-    struct import_plan *plan)
+plan_device(
+    const struct create_facts *facts, const char *requested, struct plan *plan)
 {
 	const char *gateway = choose_gateway(facts, requested);
 
@@ -602,14 +601,14 @@ plan_device(const struct create_facts *facts, const char *requested,
 		return false;
 	begin_step(plan, "The gateway has the third vote, on both nodes",
 	    "gaussha quorum enable --gateway");
-	import_step_word(plan, "%s", gateway);
+	plan_step_arg(plan, "%s", gateway);
 	if (facts->device_relay[0] != '\0') {
-		import_step_word(plan, "--relay");
-		import_step_word(plan, "%s", facts->device_relay);
+		plan_step_arg(plan, "--relay");
+		plan_step_arg(plan, "%s", facts->device_relay);
 	}
-	import_step_begin(plan, "pcs cluster sync corosync");
+	plan_step_begin(plan, "pcs cluster sync corosync");
 	if (facts->runs_corosync)
-		import_step_begin(plan, "pcs cluster reload corosync");
+		plan_step_begin(plan, "pcs cluster reload corosync");
 	return true;
 }
 
@@ -621,7 +620,7 @@ plan_device(const struct create_facts *facts, const char *requested,
  */
 static void
 plan_cluster(const struct create_facts *facts,
-    const struct create_wishes *options, struct import_plan *plan)
+    const struct create_options *options, struct plan *plan)
 {
 	bool changes_device;
 
@@ -638,45 +637,45 @@ plan_cluster(const struct create_facts *facts,
 	if (!facts->is_online || changes_device) {
 		begin_step(plan, "Start the cluster",
 		    "pcs cluster start --all --wait=60");
-		import_step_last(plan)->awaited =
+		plan_step_last(plan)->awaited =
 		    "all nodes to join, which can take a minute";
 	}
 }
 
 static void
-begin_owner_step(const struct create_facts *facts, struct import_plan *plan,
+begin_owner_step(const struct create_facts *facts, struct plan *plan,
     const char *why, const char *args)
 {
 	begin_step(plan, why, args);
-	import_step_last(plan)->user = facts->owner;
-	import_step_word(plan, "%s", facts->adopt.instance.datadir);
+	plan_step_last(plan)->user = facts->owner;
+	plan_step_arg(plan, "%s", facts->adopt.instance.datadir);
 }
 
 static void
-add_setting(struct import_plan *plan, const char *setting)
+add_setting(struct plan *plan, const char *setting)
 {
-	import_step_word(plan, "-c");
-	import_step_word(plan, "%s", setting);
+	plan_step_arg(plan, "-c");
+	plan_step_arg(plan, "%s", setting);
 }
 
 /* The other nodes identify this standby by its application_name. */
 static void
-set_name(const struct create_facts *facts, struct import_plan *plan)
+set_name(const struct create_facts *facts, struct plan *plan)
 {
-	import_step_word(plan, "-c");
-	import_step_word(plan, "application_name='%s'", facts->nodes[0].name);
+	plan_step_arg(plan, "-c");
+	plan_step_arg(plan, "application_name='%s'", facts->nodes[0].name);
 }
 
 /* The HA port is the database's port plus 1, the service port plus 4, the
  * heartbeat port plus 5. */
 static void
-add_peers(const struct create_facts *facts, struct import_plan *plan)
+add_peers(const struct create_facts *facts, struct plan *plan)
 {
 	unsigned port = facts->adopt.instance.port;
 
 	for (unsigned i = 1; i < facts->nnodes; i++) {
-		import_step_word(plan, "-c");
-		import_step_word(plan,
+		plan_step_arg(plan, "-c");
+		plan_step_arg(plan,
 		    "replconninfo%u='localhost=%s localport=%u "
 		    "localheartbeatport=%u localservice=%u remotehost=%s "
 		    "remoteport=%u remoteheartbeatport=%u remoteservice=%u'",
@@ -689,17 +688,17 @@ add_peers(const struct create_facts *facts, struct import_plan *plan)
 /* The plan's final step makes the server trust the nodes, so they need the
  * packet filter of local_access=owner before it. */
 static void
-need_filter(const struct create_facts *facts, struct import_plan *plan)
+need_filter(const struct create_facts *facts, struct plan *plan)
 {
-	import_step_last(plan)->needs_rules = true;
+	plan_step_last(plan)->needs_rules = true;
 	plan->rules.owner = facts->owner;
 	plan->rules.port = facts->adopt.instance.port;
 	plan->rules.nnodes = facts->nnodes;
 }
 
 static void
-plan_rules(const struct create_facts *facts, const char *command,
-    struct import_plan *plan)
+plan_rules(
+    const struct create_facts *facts, const char *command, struct plan *plan)
 {
 	const char *why = "The nodes may copy the database from each other";
 	const char *vips = facts->client_networks;
@@ -709,9 +708,9 @@ plan_rules(const struct create_facts *facts, const char *command,
 		const char *of = facts->nodes[i].addresses[0];
 
 		begin_owner_step(facts, plan, i == 0 ? why : NULL, command);
-		import_step_word(plan, "-h");
-		import_step_word(plan, "host all %s %s/%s trust", facts->owner,
-		    of, strchr(of, ':') != NULL ? "128" : "32");
+		plan_step_arg(plan, "-h");
+		plan_step_arg(plan, "host all %s %s/%s trust", facts->owner, of,
+		    strchr(of, ':') != NULL ? "128" : "32");
 		if (i == 0 && facts->data == CREATE_DATA_SERVES)
 			need_filter(facts, plan);
 	}
@@ -720,14 +719,14 @@ plan_rules(const struct create_facts *facts, const char *command,
 		if (strchr(vip, '/') == NULL)
 			continue;
 		begin_owner_step(facts, plan, why, command);
-		import_step_word(plan, "-h");
-		import_step_word(plan, "host all all %s sha256", vip);
+		plan_step_arg(plan, "-h");
+		plan_step_arg(plan, "host all all %s sha256", vip);
 		why = NULL;
 	}
 }
 
 static void
-plan_settings(const struct create_facts *facts, struct import_plan *plan)
+plan_settings(const struct create_facts *facts, struct plan *plan)
 {
 	char setting[64];
 
@@ -749,8 +748,7 @@ plan_settings(const struct create_facts *facts, struct import_plan *plan)
 
 /* An existing database keeps its other settings. */
 static void
-plan_missing_settings(
-    const struct create_facts *facts, struct import_plan *plan)
+plan_missing_settings(const struct create_facts *facts, struct plan *plan)
 {
 	if (facts->adopt.lacks_thread_pool) {
 		begin_owner_step(facts, plan,
@@ -766,12 +764,12 @@ plan_missing_settings(
 }
 
 static void
-plan_start(const struct create_facts *facts, struct import_plan *plan)
+plan_start(const struct create_facts *facts, struct plan *plan)
 {
 	begin_owner_step(
 	    facts, plan, "Start it as the primary", "gs_ctl start -D");
-	import_step_add(plan, "-M primary");
-	import_step_last(plan)->awaited =
+	plan_step_add(plan, "-M primary");
+	plan_step_last(plan)->awaited =
 	    "openGauss to start, which can take a minute";
 	if (facts->adopt.is_alone)
 		need_filter(facts, plan);
@@ -780,7 +778,7 @@ plan_start(const struct create_facts *facts, struct import_plan *plan)
 /* Plans the steps that create and configure the database.  With "reload" a
  * running server reads the changed files immediately. */
 static void
-plan_data(const struct create_facts *facts, struct import_plan *plan)
+plan_data(const struct create_facts *facts, struct plan *plan)
 {
 	const char *command = facts->data == CREATE_DATA_SERVES
 				  ? "gs_guc reload -D"
@@ -827,7 +825,7 @@ drop_resource(const struct cib_database *existing, struct cib *cib)
 /* Returns ret_after, with the facts as they will be after the step. */
 static const struct create_facts *
 plan_undo(const struct create_facts *facts, const char *requested,
-    struct import_plan *plan, struct create_facts *ret_after)
+    struct plan *plan, struct create_facts *ret_after)
 {
 	const struct cib_database *existing =
 	    decide_resources_find(&facts->adopt);
@@ -837,18 +835,18 @@ plan_undo(const struct create_facts *facts, const char *requested,
 	    "gaussha adopt --undo --yes");
 	*ret_after = *facts;
 	if (existing == NULL) {
-		import_step_word(plan, "%s",
+		plan_step_arg(plan, "%s",
 		    requested[0] != '\0' ? requested : RESOURCES_DATABASE);
 		return ret_after;
 	}
-	import_step_word(plan, "%s", existing->name);
+	plan_step_arg(plan, "%s", existing->name);
 	drop_resource(existing, &ret_after->adopt.cluster.cib);
 	return ret_after;
 }
 
 void
 decide_create_plan(const struct create_facts *facts,
-    const struct create_wishes *options, struct import_plan *ret_plan)
+    const struct create_options *options, struct plan *ret_plan)
 {
 	struct create_facts after;
 	const struct create_facts *current = facts;

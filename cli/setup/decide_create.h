@@ -28,22 +28,21 @@ void decide_directory_peers(
 bool decide_directory_starts_anew(const struct create_facts *facts);
 
 /* Adds the steps that create a database, or finish one. */
-void decide_directory_plan(
-    const struct create_facts *facts, struct import_plan *plan);
+void decide_directory_plan(const struct create_facts *facts, struct plan *plan);
 
-struct create_wishes {
-	struct resource_wishes resources;
+struct create_options {
+	struct resource_options resources;
 	const char *gateway; /* "": the gateway of the default route */
 };
 
 /* Returns the existing resource that is meant: the one of this name or, if name
  * is "", db or the only one.  Returns NULL if there is none. */
-const struct cib_database *decide_create_kept(
+const struct cib_database *decide_create_existing(
     const struct cib *cib, const char *name);
 
 /* A finding of SEVERITY_FAULT prevents the creation; a warning does not. */
 void decide_create(const struct create_facts *facts,
-    const struct create_wishes *options, struct findings *ret_findings);
+    const struct create_options *options, struct findings *ret_findings);
 
 /* The part of decide_create() that checks pcsd's reports of the other nodes,
  * which are available only after "pcs host auth". */
@@ -53,6 +52,6 @@ void decide_create_peers(
 /* Lists the commands that create the cluster, except those whose result exists
  * already. */
 void decide_create_plan(const struct create_facts *facts,
-    const struct create_wishes *options, struct import_plan *ret_plan);
+    const struct create_options *options, struct plan *ret_plan);
 
 #endif

@@ -33,33 +33,33 @@ must_keep_names(const struct watchdog_survey *survey, bool has_cluster)
 }
 
 static void
-plan_boot(bool is_blacklisted, struct import_plan *plan)
+plan_boot(bool is_blacklisted, struct plan *plan)
 {
-	import_step_begin(plan, "");
-	import_step_last(plan)->is_shell = true;
+	plan_step_begin(plan, "");
+	plan_step_last(plan)->is_shell = true;
 	if (!is_blacklisted) {
-		import_step_last(plan)->why = "Load softdog at every boot";
-		import_step_word(plan, LIST("softdog"));
+		plan_step_last(plan)->why = "Load softdog at every boot";
+		plan_step_arg(plan, LIST("softdog"));
 		return;
 	}
-	import_step_last(plan)->why =
+	plan_step_last(plan)->why =
 	    "Load softdog at every boot, under another name because it is blacklisted";
-	import_step_word(plan,
+	plan_step_arg(plan,
 	    "mkdir -p /etc/modprobe.d && echo 'install " HOST_WATCHDOG_ALIAS
 	    " /sbin/modprobe softdog' >/etc/modprobe.d/gaussha.conf && " LIST(
 		HOST_WATCHDOG_ALIAS));
 }
 
 void
-decide_softdog(const struct host_watchdog *host, bool has_cluster,
-    struct import_plan *plan)
+decide_softdog(
+    const struct host_watchdog *host, bool has_cluster, struct plan *plan)
 {
 	struct host_watchdog_verdict verdict;
 
 	decide_host_watchdog(host, &verdict);
 	if (verdict.kind == HOST_WATCHDOG_TO_LOAD) {
-		import_step_begin(plan, "modprobe softdog");
-		import_step_last(plan)->why =
+		plan_step_begin(plan, "modprobe softdog");
+		plan_step_last(plan)->why =
 		    host->survey.n == 0
 			? "A watchdog, since the hardware has none"
 			: "A watchdog, since the hardware's is unsuitable or in use";
@@ -72,20 +72,20 @@ decide_softdog(const struct host_watchdog *host, bool has_cluster,
 }
 
 static void
-begin_step(struct import_plan *plan, const char *why, const char *args)
+begin_step(struct plan *plan, const char *why, const char *args)
 {
-	import_step_begin(plan, args);
-	import_step_last(plan)->why = why;
+	plan_step_begin(plan, args);
+	plan_step_last(plan)->why = why;
 }
 
 static void
-plan_service(const struct prepare_service *service, const char *why,
-    struct import_plan *plan)
+plan_service(
+    const struct prepare_service *service, const char *why, struct plan *plan)
 {
 	if (service->name == NULL || service->is_on)
 		return;
 	begin_step(plan, why, "systemctl enable --now");
-	import_step_word(plan, "%s", service->name);
+	plan_step_arg(plan, "%s", service->name);
 }
 
 void
@@ -103,36 +103,36 @@ static const char *const sets[] = { FIREWALLD_SET_IPV4, FIREWALLD_SET_IPV6 };
 
 /* The sets are empty until the keeper fills them. */
 static void
-plan_sets(const struct prepare_facts *facts, struct import_plan *plan)
+plan_sets(const struct prepare_facts *facts, struct plan *plan)
 {
 	for (unsigned i = 0; i < NSETS; i++) {
 		if (facts->has_sets[i])
 			continue;
-		import_step_begin(plan, "firewall-cmd --permanent");
-		import_step_word(plan, "--new-ipset=%s", sets[i]);
-		import_step_word(plan, "--type=hash:ip");
-		import_step_word(plan, "--family=inet%s", i == 0 ? "" : "6");
+		plan_step_begin(plan, "firewall-cmd --permanent");
+		plan_step_arg(plan, "--new-ipset=%s", sets[i]);
+		plan_step_arg(plan, "--type=hash:ip");
+		plan_step_arg(plan, "--family=inet%s", i == 0 ? "" : "6");
 	}
 }
 
 static void
-plan_replication(unsigned port, struct import_plan *plan)
+plan_replication(unsigned port, struct plan *plan)
 {
 	char rule[PREPARE_RULE_MAX];
 
 	for (unsigned i = 0; i < NSETS; i++) {
 		decide_prepare_rule(sets[i], port, rule);
-		import_step_begin(plan, "firewall-cmd --permanent");
-		import_step_word(plan, "--add-rich-rule=%s", rule);
+		plan_step_begin(plan, "firewall-cmd --permanent");
+		plan_step_arg(plan, "--add-rich-rule=%s", rule);
 	}
 }
 
 static void
-plan_service_rules(struct import_plan *plan)
+plan_service_rules(struct plan *plan)
 {
-	import_step_begin(plan, "firewall-cmd --permanent");
+	plan_step_begin(plan, "firewall-cmd --permanent");
 	for (unsigned i = 0; i < NSETS; i++)
-		import_step_word(plan,
+		plan_step_arg(plan,
 		    "--add-rich-rule=" FIREWALLD_SERVICE_RULE("%s"), sets[i]);
 }
 
@@ -140,7 +140,7 @@ plan_service_rules(struct import_plan *plan)
  * and with enable_thread_pool=off that port serves replication too. */
 static void
 plan_firewall(
-    const struct prepare_facts *facts, unsigned port, struct import_plan *plan)
+    const struct prepare_facts *facts, unsigned port, struct plan *plan)
 {
 	bool is_wide = facts->opens_service || !facts->is_open;
 	bool lacks_rules = is_wide && !facts->has_service_rules;
@@ -148,14 +148,14 @@ plan_firewall(
 
 	/* Beside --add-service, firewall-cmd ignores --add-port. */
 	if (!facts->is_open) {
-		import_step_begin(plan,
+		plan_step_begin(plan,
 		    "firewall-cmd --permanent --add-service=" FIREWALLD_SERVICE);
-		import_step_begin(
+		plan_step_begin(
 		    plan, "firewall-cmd --permanent --add-port=5415/udp");
 	}
 	if (!facts->admits_clients && !facts->is_serving) {
-		import_step_begin(plan, "firewall-cmd --permanent");
-		import_step_word(plan, "--add-port=%u/tcp", port);
+		plan_step_begin(plan, "firewall-cmd --permanent");
+		plan_step_arg(plan, "--add-port=%u/tcp", port);
 	}
 	if (!facts->admits_nodes || lacks_rules)
 		plan_sets(facts, plan);
@@ -164,7 +164,7 @@ plan_firewall(
 	if (lacks_rules)
 		plan_service_rules(plan);
 	if (plan->nsteps > first || facts->lacks_reload) {
-		import_step_begin(plan, "firewall-cmd --reload");
+		plan_step_begin(plan, "firewall-cmd --reload");
 		plan->steps[first].why =
 		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports";
 	}
@@ -175,28 +175,28 @@ plan_firewall(
 }
 
 static void
-plan_ipc(struct import_plan *plan)
+plan_ipc(struct plan *plan)
 {
 	begin_step(plan,
 	    "Keep systemd from removing the database's semaphores when its "
 	    "owner logs out",
 	    "");
-	import_step_word(plan, "mkdir -p /etc/systemd/logind.conf.d && "
-			       "printf '[Login]\\nRemoveIPC=no\\n' "
-			       ">/etc/systemd/logind.conf.d/gaussha.conf && "
-			       "systemctl restart systemd-logind");
-	import_step_last(plan)->is_shell = true;
+	plan_step_arg(plan, "mkdir -p /etc/systemd/logind.conf.d && "
+			    "printf '[Login]\\nRemoveIPC=no\\n' "
+			    ">/etc/systemd/logind.conf.d/gaussha.conf && "
+			    "systemctl restart systemd-logind");
+	plan_step_last(plan)->is_shell = true;
 }
 
 #define NEW   PREPARE_UNPACKED
 #define RENEW "umask 022 && rm -rf " NEW " && mkdir " NEW
 
 static void
-add_shell(struct import_plan *plan, const char *why, const char *user)
+add_shell(struct plan *plan, const char *why, const char *user)
 {
 	begin_step(plan, why, "");
-	import_step_last(plan)->is_shell = true;
-	import_step_last(plan)->user = user;
+	plan_step_last(plan)->is_shell = true;
+	plan_step_last(plan)->user = user;
 }
 
 /* Only the directory itself is root's work: in it the owner could put a link in
@@ -205,25 +205,25 @@ add_shell(struct import_plan *plan, const char *why, const char *user)
  * installation.  Returns the number of the plan's steps up to the unpacking. */
 static unsigned
 plan_programs(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct import_plan *plan)
+    const struct prepare_options *options, struct plan *plan)
 {
 	const struct archive *archive = options->archive;
-	char inner[IMPORT_WORD_MAX / 2], owner[2 * ACCOUNT_NAME_MAX];
+	char inner[PLAN_ARG_MAX / 2], owner[2 * ACCOUNT_NAME_MAX];
 
 	add_shell(plan, "openGauss", NULL);
-	import_step_quote(plan, facts->owner, owner, sizeof(owner));
-	import_step_word(plan,
+	plan_step_quote(plan, facts->owner, owner, sizeof(owner));
+	plan_step_arg(plan,
 	    "mkdir -p " PREPARE_GAUSSHOME " && chown -h %s: " PREPARE_GAUSSHOME,
 	    owner);
 	add_shell(plan, NULL, facts->owner);
-	import_step_last(plan)->input = options->path;
-	import_step_last(plan)->input_fd = archive->fd;
+	plan_step_last(plan)->input = options->path;
+	plan_step_last(plan)->input_fd = archive->fd;
 	if (archive->inner[0] == '\0') {
-		import_step_word(
+		plan_step_arg(
 		    plan, RENEW " && tar %s -xf - -C " NEW, archive->unzip);
 	} else {
-		import_step_quote(plan, archive->inner, inner, sizeof(inner));
-		import_step_word(plan,
+		plan_step_quote(plan, archive->inner, inner, sizeof(inner));
+		plan_step_arg(plan,
 		    RENEW " && tar %s -xOf - -- %s | tar -x%cf - -C " NEW,
 		    archive->unzip, inner, archive->inner_is_gzip ? 'z' : 'j');
 	}
@@ -232,18 +232,17 @@ plan_programs(const struct prepare_facts *facts,
 		? "Its programs start"
 		: "Its programs start; the previous files are kept as bin.~1~ and so on",
 	    facts->owner);
-	import_step_word(plan,
-	    "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
-	    " && sync -f " NEW " && rmdir " NEW);
+	plan_step_arg(plan, "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
+			    " && sync -f " NEW " && rmdir " NEW);
 	return plan->nsteps - 1;
 }
 
 static void
-plan_profile(const struct prepare_facts *facts, struct import_plan *plan)
+plan_profile(const struct prepare_facts *facts, struct plan *plan)
 {
 	add_shell(plan, "Its owner's login shell finds it", facts->owner);
 	/* bash reads ~/.profile only if ~/.bash_profile does not exist. */
-	import_step_word(plan,
+	plan_step_arg(plan,
 	    "printf '%%s\\n' 'export GAUSSHOME=" PREPARE_GAUSSHOME
 	    "' 'export PATH=$GAUSSHOME/bin:$PATH' "
 	    "'export LD_LIBRARY_PATH=$GAUSSHOME/lib' "
@@ -251,13 +250,13 @@ plan_profile(const struct prepare_facts *facts, struct import_plan *plan)
 }
 
 static void
-plan_status_group(const struct prepare_facts *facts, struct import_plan *plan)
+plan_status_group(const struct prepare_facts *facts, struct plan *plan)
 {
 	begin_step(plan,
 	    "From its next login, the database's owner may run gaussha status, history and metrics",
 	    "gpasswd -a");
-	import_step_word(plan, "%s", facts->owner);
-	import_step_word(plan, ACCOUNT_STATUS_GROUP);
+	plan_step_arg(plan, "%s", facts->owner);
+	plan_step_arg(plan, ACCOUNT_STATUS_GROUP);
 }
 
 bool
@@ -279,7 +278,7 @@ decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 /* Returns as decide_prepare_plan(). */
 static unsigned
 plan_database(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct import_plan *plan)
+    const struct prepare_options *options, struct plan *plan)
 {
 	bool installs = decide_prepare_installs(facts, options->path);
 	bool has_owner = facts->has_owner || installs;
@@ -290,7 +289,7 @@ plan_database(const struct prepare_facts *facts,
 	if (installs && !facts->has_owner) {
 		begin_step(plan, "The user who runs openGauss",
 		    "useradd -m -s /bin/bash");
-		import_step_word(plan, "%s", facts->owner);
+		plan_step_arg(plan, "%s", facts->owner);
 	}
 	if (installs)
 		nunpacking = plan_programs(facts, options, plan);
@@ -303,14 +302,14 @@ plan_database(const struct prepare_facts *facts,
 		return nunpacking;
 	begin_step(
 	    plan, "The directory above the data", "install -d -m 700 -o");
-	import_step_word(plan, "%s", facts->owner);
-	import_step_word(plan, PREPARE_DIRECTORY);
+	plan_step_arg(plan, "%s", facts->owner);
+	plan_step_arg(plan, PREPARE_DIRECTORY);
 	return nunpacking;
 }
 
 unsigned
 decide_prepare_plan(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct import_plan *ret_plan)
+    const struct prepare_options *options, struct plan *ret_plan)
 {
 	unsigned nunpacking;
 
@@ -329,7 +328,7 @@ decide_prepare_plan(const struct prepare_facts *facts,
 		    "hacluster's password, by which the nodes know each other: "
 		    "the same on all of them",
 		    "chpasswd");
-		import_step_last(ret_plan)->takes_password = true;
+		plan_step_last(ret_plan)->takes_password = true;
 	}
 	if (facts->has_example && facts->pcsd.name != NULL)
 		begin_step(ret_plan,
@@ -367,7 +366,7 @@ find_directory(const struct prepare_facts *facts, struct findings *findings)
 
 static void
 find_programs(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct findings *findings)
+    const struct prepare_options *options, struct findings *findings)
 {
 	if (!facts->is_owner_sure)
 		findings_type(
@@ -417,7 +416,7 @@ find_firewall(
 
 void
 decide_prepare(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct findings *ret_findings)
+    const struct prepare_options *options, struct findings *ret_findings)
 {
 	const char *install = facts->is_debian ? "apt" : "dnf";
 
@@ -456,7 +455,7 @@ decide_prepare(const struct prepare_facts *facts,
 
 const char *
 decide_prepare_next(
-    const struct prepare_facts *facts, const struct prepare_wishes *options)
+    const struct prepare_facts *facts, const struct prepare_options *options)
 {
 	if (!facts->has_programs && facts->gausshome[0] == '\0' &&
 	    options->path[0] == '\0')

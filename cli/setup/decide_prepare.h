@@ -15,7 +15,7 @@
 #include "cli/setup/prepare_observe.h"
 
 struct host_watchdog;
-struct import_plan;
+struct plan;
 
 /*
  * Adds the steps of gaussha prepare that provide the kernel's software
@@ -23,8 +23,8 @@ struct import_plan;
  *
  * has_cluster: the server is a node already.
  */
-void decide_softdog(const struct host_watchdog *host, bool has_cluster,
-    struct import_plan *plan);
+void decide_softdog(
+    const struct host_watchdog *host, bool has_cluster, struct plan *plan);
 
 /* The directory that will contain the data in "db", and that of openGauss's
  * programs. */
@@ -33,7 +33,7 @@ void decide_softdog(const struct host_watchdog *host, bool has_cluster,
 /* Where an archive is unpacked and tried. */
 #define PREPARE_UNPACKED PREPARE_GAUSSHOME "/.new"
 
-struct prepare_wishes {
+struct prepare_options {
 	const char *path; /* of openGauss's archive, or "" */
 	const struct archive *archive;
 	unsigned port;      /* of the database */
@@ -53,15 +53,15 @@ bool decide_prepare_installs(
     const struct prepare_facts *facts, const char *archive);
 
 void decide_prepare(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct findings *ret_findings);
+    const struct prepare_options *options, struct findings *ret_findings);
 
 /* Returns what to do after a preparation without faults. */
 const char *decide_prepare_next(
-    const struct prepare_facts *facts, const struct prepare_wishes *options);
+    const struct prepare_facts *facts, const struct prepare_options *options);
 
 /* Returns the number of steps after which PREPARE_UNPACKED must be tried, or 0
  * if the plan unpacks nothing. */
 unsigned decide_prepare_plan(const struct prepare_facts *facts,
-    const struct prepare_wishes *options, struct import_plan *ret_plan);
+    const struct prepare_options *options, struct plan *ret_plan);
 
 #endif

@@ -24,7 +24,7 @@ decide_resources_find(const struct adopt_facts *facts)
 }
 
 static const char *
-name_of(const struct adopt_facts *facts, const struct resource_wishes *options)
+name_of(const struct adopt_facts *facts, const struct resource_options *options)
 {
 	const struct cib_database *existing = decide_resources_find(facts);
 
@@ -36,7 +36,7 @@ name_of(const struct adopt_facts *facts, const struct resource_wishes *options)
 
 static void
 name_clone(const struct adopt_facts *facts,
-    const struct resource_wishes *options, char ret_clone[CLONE_MAX])
+    const struct resource_options *options, char ret_clone[CLONE_MAX])
 {
 	const struct cib_database *existing = decide_resources_find(facts);
 
@@ -74,7 +74,7 @@ find_rival(const struct cib *cib, const char *vip, const char *clone)
 
 static void
 check_vips(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct findings *findings)
+    const struct resource_options *options, struct findings *findings)
 {
 	static const char address[] = "address";
 	char clone[CLONE_MAX], vip[NODE_CONF_NAME_MAX];
@@ -82,7 +82,7 @@ check_vips(const struct adopt_facts *facts,
 
 	name_clone(facts, options, clone);
 	while (items_take(&list, vip)) {
-		const char *error = vip_address_objection(vip);
+		const char *error = vip_address_error(vip);
 		const char *rival = find_rival(&facts->cluster.cib, vip, clone);
 
 		if (error[0] != '\0')
@@ -92,9 +92,9 @@ check_vips(const struct adopt_facts *facts,
 			findings_add(findings, SEVERITY_FAULT, address,
 			    "%s is the address of %s already", vip, rival);
 	}
-	if (facts->vip_objection.text[0] != '\0')
+	if (facts->vip_error.text[0] != '\0')
 		findings_add(findings, SEVERITY_FAULT, address, "%s",
-		    facts->vip_objection.text);
+		    facts->vip_error.text);
 }
 
 static bool
@@ -109,7 +109,7 @@ is_name(const char *name)
 
 void
 decide_resources_check(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct findings *findings)
+    const struct resource_options *options, struct findings *findings)
 {
 	const struct cib *cib = &facts->cluster.cib;
 	const struct cib_database *existing = decide_resources_find(facts);
@@ -144,75 +144,74 @@ decide_resources_is_soft(const struct adopt_facts *facts)
 
 /* Each keeper's unit loads softdog too, but this node's may be running. */
 static void
-plan_watchdog(const struct adopt_facts *facts, struct import_plan *plan)
+plan_watchdog(const struct adopt_facts *facts, struct plan *plan)
 {
 	if (facts->watchdog.kind != HOST_WATCHDOG_TO_LOAD ||
 	    decide_resources_is_soft(facts))
 		return;
-	import_step_begin(plan, "modprobe softdog");
-	import_step_last(plan)->why =
+	plan_step_begin(plan, "modprobe softdog");
+	plan_step_last(plan)->why =
 	    "A watchdog, since this node has none that works";
 }
 
 /* Plans the cluster properties and the fence device, unless the administrator
  * has already configured them. */
 static void
-plan_pacemaker(const struct cib *cib, struct import_plan *plan)
+plan_pacemaker(const struct cib *cib, struct plan *plan)
 {
 	if (cib->load_threshold[0] == '\0')
-		import_step_begin(plan, "pcs property set load-threshold=0%");
+		plan_step_begin(plan, "pcs property set load-threshold=0%");
 	if (cib->transition_delay[0] == '\0')
-		import_step_begin(plan, CIB_SET_TRANSITION_DELAY);
+		plan_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	if (cib->nstonith == 0)
-		import_step_begin(
-		    plan, "pcs stonith create fence fence_gaussha");
+		plan_step_begin(plan, "pcs stonith create fence fence_gaussha");
 }
 
 static void
 plan_database(
-    const struct adopt_facts *facts, const char *name, struct import_plan *plan)
+    const struct adopt_facts *facts, const char *name, struct plan *plan)
 {
 	/* Pacemaker would demote a running primary that has no promotion score.
 	 * The keeper replaces this score as soon as the resource is managed. */
-	import_step_begin(plan, "crm_attribute --lifetime reboot --name");
-	import_step_word(plan, "master-%s", name);
-	import_step_add(plan, "--update 1000 --node");
-	import_step_word(plan, "%s",
+	plan_step_begin(plan, "crm_attribute --lifetime reboot --name");
+	plan_step_arg(plan, "master-%s", name);
+	plan_step_add(plan, "--update 1000 --node");
+	plan_step_arg(plan, "%s",
 	    facts->nodes[0].name[0] == '\0' ? "n1" : facts->nodes[0].name);
-	resource_steps_database(
+	cluster_steps_database(
 	    plan, name, facts->instance.datadir, facts->instance.gausshome);
 	if (!facts->has_watchdog) {
-		import_step_word(plan, "lease=soft");
-		import_step_last(plan)->why =
+		plan_step_arg(plan, "lease=soft");
+		plan_step_last(plan)->why =
 		    "The database, with lease=soft because this node has no watchdog that works";
 	}
 	/* With two nodes, the primary must be able to continue alone. */
 	if (facts->nnodes == 2)
-		import_step_add(plan, "sync_standbys=1 sync_least=0");
+		plan_step_add(plan, "sync_standbys=1 sync_least=0");
 	/* gaussha create adds the rules that trust the nodes. */
 	if (facts->is_alone)
-		import_step_word(plan, "local_access=owner");
-	import_step_add(plan,
-	    IMPORT_STEP_OPERATIONS " meta failure-timeout=60s promotable");
+		plan_step_arg(plan, "local_access=owner");
+	plan_step_add(
+	    plan, PLAN_STEP_OPERATIONS " meta failure-timeout=60s promotable");
 	/* The keepers wait for clone-max databases before the first promotion.
 	 */
 	if (facts->is_alone)
-		import_step_word(plan, "clone-max=1");
+		plan_step_arg(plan, "clone-max=1");
 	else if (facts->nothers > 0)
-		import_step_word(plan, "clone-max=%u", facts->nnodes);
+		plan_step_arg(plan, "clone-max=%u", facts->nnodes);
 }
 
 static void
-plan_others(const struct adopt_facts *facts, const char *clone,
-    struct import_plan *plan)
+plan_others(
+    const struct adopt_facts *facts, const char *clone, struct plan *plan)
 {
 	if (facts->nothers == 0)
 		return;
-	import_step_begin(plan, "pcs constraint location");
-	import_step_word(plan, "%s", clone);
-	import_step_word(plan, "avoids");
+	plan_step_begin(plan, "pcs constraint location");
+	plan_step_arg(plan, "%s", clone);
+	plan_step_arg(plan, "avoids");
 	for (unsigned i = 0; i < facts->nothers; i++)
-		import_step_word(plan, "%s", facts->others[i]);
+		plan_step_arg(plan, "%s", facts->others[i]);
 }
 
 /* Returns true if an order, or else a colocation, ties the address to the
@@ -261,29 +260,29 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
  */
 static void
 plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
-    const char *clone, struct import_plan *plan)
+    const char *clone, struct plan *plan)
 {
 	bool is_with = has_bond(cib, existing, false);
 	bool is_after = has_bond(cib, existing, true);
 
 	if (!is_with)
-		resource_steps_colocate(plan, existing->whole, clone, "");
+		cluster_steps_colocate(plan, existing->whole, clone, "");
 	if (!is_after)
-		resource_steps_order(plan, existing->whole, clone);
+		cluster_steps_order(plan, existing->whole, clone);
 	if (!is_with || !is_after) {
-		import_step_begin(plan, "pcs resource meta");
-		import_step_word(plan, "%s", existing->whole);
-		import_step_word(plan, "resource-stickiness=");
-		resource_steps_enable(plan, existing->whole);
+		plan_step_begin(plan, "pcs resource meta");
+		plan_step_arg(plan, "%s", existing->whole);
+		plan_step_arg(plan, "resource-stickiness=");
+		cluster_steps_enable(plan, existing->whole);
 	} else if (existing->is_disabled) {
-		resource_steps_enable(plan, existing->name);
+		cluster_steps_enable(plan, existing->name);
 	}
 }
 
 static void
 plan_vips(const struct adopt_facts *facts,
-    const struct resource_wishes *options, const char *clone,
-    struct import_plan *plan)
+    const struct resource_options *options, const char *clone,
+    struct plan *plan)
 {
 	const struct cib *cib = &facts->cluster.cib;
 	char vip[NODE_CONF_NAME_MAX], name[CLONE_MAX];
@@ -298,17 +297,16 @@ plan_vips(const struct adopt_facts *facts,
 			continue;
 		}
 		name_vip(cib, name_of(facts, options), &number, name);
-		resource_steps_address(plan, name, vip);
-		resource_steps_bind(plan, name, clone, "");
-		resource_steps_enable(plan, name);
+		cluster_steps_address(plan, name, vip);
+		cluster_steps_bind(plan, name, clone, "");
+		cluster_steps_enable(plan, name);
 	}
 }
 
 /* Adds the standbys after the first promotion of a single database. */
 static void
 plan_standbys(const struct adopt_facts *facts,
-    const struct cib_database *existing, const char *clone,
-    struct import_plan *plan)
+    const struct cib_database *existing, const char *clone, struct plan *plan)
 {
 	bool is_new = facts->is_alone && existing == NULL;
 
@@ -318,25 +316,25 @@ plan_standbys(const struct adopt_facts *facts,
 	/* Also after an interruption, which may have come before the promotion.
 	 */
 	if (plan->nsteps > 0)
-		import_step_last(plan)->await = IMPORT_AWAIT_PRIMARY;
+		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
 	/* While this node was off, Pacemaker has tried to start the others. */
 	if (existing != NULL) {
-		import_step_begin(plan, "crm_resource --cleanup --resource");
-		import_step_word(plan, "%s", existing->name);
+		plan_step_begin(plan, "crm_resource --cleanup --resource");
+		plan_step_arg(plan, "%s", existing->name);
 	}
-	import_step_begin(plan, "pcs resource meta");
-	import_step_word(plan, "%s", clone);
-	import_step_word(plan, "clone-max=");
-	import_step_last(plan)->why =
+	plan_step_begin(plan, "pcs resource meta");
+	plan_step_arg(plan, "%s", clone);
+	plan_step_arg(plan, "clone-max=");
+	plan_step_last(plan)->why =
 	    "The other nodes copy the database from the primary";
-	import_step_last(plan)->await = IMPORT_AWAIT_STANDBYS;
+	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;
 }
 
 /* New resources have the default timeouts.  A cluster without a tolerance keeps
  * its timers, unless the option gives it one. */
 static void
 plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
-    struct import_plan *plan)
+    struct plan *plan)
 {
 	unsigned seconds = cluster_steps_tolerance_s(tolerance);
 	bool changes =
@@ -349,7 +347,7 @@ plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
 
 void
 decide_resources(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct import_plan *plan)
+    const struct resource_options *options, struct plan *plan)
 {
 	const struct cib_database *existing = decide_resources_find(facts);
 	const char *name = name_of(facts, options);

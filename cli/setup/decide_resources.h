@@ -12,7 +12,7 @@
 
 #define RESOURCES_DATABASE "db" /* the usual name */
 
-struct resource_wishes {
+struct resource_options {
 	/* Name of the database's resource; "": that of the existing one, or the
 	 * usual one. */
 	const char *database;
@@ -24,12 +24,12 @@ const struct cib_database *decide_resources_find(
     const struct adopt_facts *facts);
 
 void decide_resources_check(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct findings *findings);
+    const struct resource_options *options, struct findings *findings);
 
 /* Adds the commands that create the resources and constraints.  What exists is
  * left out. */
 void decide_resources(const struct adopt_facts *facts,
-    const struct resource_wishes *options, struct import_plan *plan);
+    const struct resource_options *options, struct plan *plan);
 
 /* Returns true if the database has lease=soft, or gets it by the plan. */
 bool decide_resources_is_soft(const struct adopt_facts *facts);

@@ -266,7 +266,7 @@ complaint_about(
 	    node_conf_value(conf, section, "ip")[0] == '\0')
 		return "";
 	if (is_row("zone", "vip", section, entry->name))
-		return vip_address_objection(entry->value);
+		return vip_address_error(entry->value);
 	for (size_t i = 0; i < sizeof(checks) / sizeof(checks[0]); i++)
 		if (is_row(checks[i].section, checks[i].name, section,
 			entry->name) &&

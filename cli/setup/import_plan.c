@@ -24,14 +24,16 @@ const char import_check_zones[IMPORT_ZONES_MAX][8] = { "zone1", "zone2",
 	"zone3" };
 
 static const char *
-value(const struct plan_of *conversion, const char *section, const char *name)
+value(const struct import_conversion *conversion, const char *section,
+    const char *name)
 {
 	return node_conf_value(conversion->conf, section, name);
 }
 
 /* The setting must exist. */
 static unsigned
-line_of(const struct plan_of *conversion, const char *section, const char *name)
+line_of(const struct import_conversion *conversion, const char *section,
+    const char *name)
 {
 	return node_conf_find(conversion->conf, section, name)->line;
 }
@@ -39,15 +41,15 @@ line_of(const struct plan_of *conversion, const char *section, const char *name)
 /* Finds the cluster node with one of the host's addresses, or with its
  * section's name.  Returns NULL if there is none. */
 static const char *
-node_of(const struct plan_of *conversion, const char *section)
+node_of(const struct import_conversion *conversion, const char *section)
 {
 	const char *list = value(conversion, section, "heartbeat_ips");
-	const char *node = import_here_node(
+	const char *node = plan_host_find_node(
 	    conversion->here, value(conversion, section, "ip"));
 	char address[NODE_CONF_NAME_MAX];
 
 	while (node == NULL && items_take(&list, address))
-		node = import_here_node(conversion->here, address);
+		node = plan_host_find_node(conversion->here, address);
 	for (unsigned i = 0; node == NULL && i < conversion->here->naddresses;
 	     i++)
 		if (strcmp(conversion->here->addresses[i].node, section) == 0)
@@ -56,7 +58,7 @@ node_of(const struct plan_of *conversion, const char *section)
 }
 
 static bool
-has_own_ip(const struct plan_of *conversion, const char *section)
+has_own_ip(const struct import_conversion *conversion, const char *section)
 {
 	const char *ip = value(conversion, section, "ip");
 
@@ -73,7 +75,7 @@ has_own_ip(const struct plan_of *conversion, const char *section)
 }
 
 static bool
-find_hosts(struct plan_of *conversion)
+find_hosts(struct import_conversion *conversion)
 {
 	for (unsigned i = 1; i <= IMPORT_HOSTS_MAX; i++) {
 		char *section = conversion->hosts[conversion->nhosts];
@@ -100,7 +102,7 @@ find_hosts(struct plan_of *conversion)
 }
 
 static bool
-has_host(const struct plan_of *conversion, const char *name)
+has_host(const struct import_conversion *conversion, const char *name)
 {
 	for (unsigned i = 0; i < conversion->nhosts; i++)
 		if (items_same(conversion->hosts[i], name))
@@ -109,7 +111,8 @@ has_host(const struct plan_of *conversion, const char *name)
 }
 
 static bool
-are_hosts(const struct plan_of *conversion, const char *zone, const char *name)
+are_hosts(const struct import_conversion *conversion, const char *zone,
+    const char *name)
 {
 	const char *list = value(conversion, zone, name);
 	char host[NODE_CONF_NAME_MAX];
@@ -130,7 +133,7 @@ are_hosts(const struct plan_of *conversion, const char *zone, const char *name)
 
 /* A virtual address must not be a node's own address. */
 static bool
-is_free(const struct plan_of *conversion, const char *zone)
+is_free(const struct import_conversion *conversion, const char *zone)
 {
 	const char *vip = value(conversion, zone, "vip");
 	char address[NODE_CONF_NAME_MAX];
@@ -154,7 +157,7 @@ is_free(const struct plan_of *conversion, const char *zone)
 /* Fills in the hosts.  Returns false and sets *conversion->why if the file is
  * invalid. The functions that make the plan do not check the values again. */
 static bool
-import_check(struct plan_of *conversion)
+import_check(struct import_conversion *conversion)
 {
 	char conninfo[CONNINFO_MAX];
 
@@ -188,15 +191,15 @@ import_check(struct plan_of *conversion)
 
 /* --apply fails with the first obstacle, since others may follow from it. */
 static void
-note_obstacle(const struct plan_of *conversion, const struct why *why)
+note_obstacle(const struct import_conversion *conversion, const struct why *why)
 {
-	import_step_note(conversion->plan, "%s", why->text);
+	plan_note(conversion->plan, "%s", why->text);
 	if (conversion->plan->obstacle.text[0] == '\0')
 		conversion->plan->obstacle = *why;
 }
 
 static void
-note_installation(const struct plan_of *conversion)
+note_installation(const struct import_conversion *conversion)
 {
 	struct why why;
 
@@ -211,9 +214,9 @@ note_installation(const struct plan_of *conversion)
 }
 
 static void
-note_members(const struct plan_of *conversion)
+note_members(const struct import_conversion *conversion)
 {
-	const struct import_here *here = conversion->here;
+	const struct plan_host *here = conversion->here;
 	char nodes[256] = "";
 	struct why why;
 
@@ -241,8 +244,8 @@ note_members(const struct plan_of *conversion)
 }
 
 static bool
-zone_has(const struct plan_of *conversion, unsigned zone, const char *name,
-    const char *item)
+zone_has(const struct import_conversion *conversion, unsigned zone,
+    const char *name, const char *item)
 {
 	return items_have(
 	    node_conf_value(conversion->conf, import_check_zones[zone], name),
@@ -251,7 +254,7 @@ zone_has(const struct plan_of *conversion, unsigned zone, const char *name,
 
 /* The plan sets a node's attribute once for each zone, so the last one wins. */
 static void
-note_zones(const struct plan_of *conversion)
+note_zones(const struct import_conversion *conversion)
 {
 	for (unsigned h = 0; h < conversion->nhosts; h++) {
 		const char *first = NULL, *last = NULL;
@@ -263,7 +266,7 @@ note_zones(const struct plan_of *conversion)
 				first = first == NULL ? last : first;
 			}
 		if (first != last)
-			import_step_note(conversion->plan,
+			plan_note(conversion->plan,
 			    "line %u: %s of [%s] is already in [%s], but a node has only one zone: it gets %s, and may run the virtual addresses of both",
 			    node_conf_find(conversion->conf, last, "hosts")
 				->line,
@@ -274,7 +277,7 @@ note_zones(const struct plan_of *conversion)
 /* Returns true if half of all nodes are in this zone, so that the other half
  * depends on the quorum device. */
 static bool
-is_half(const struct plan_of *conversion, unsigned zone)
+is_half(const struct import_conversion *conversion, unsigned zone)
 {
 	unsigned n = 0;
 
@@ -285,7 +288,8 @@ is_half(const struct plan_of *conversion, unsigned zone)
 
 /* Returns true if another zone lists this gateway. */
 static bool
-outlives(const struct plan_of *conversion, const char *gateway, unsigned zone)
+outlives(const struct import_conversion *conversion, const char *gateway,
+    unsigned zone)
 {
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
 		if (z != zone && zone_has(conversion, z, "ping_list", gateway))
@@ -297,7 +301,7 @@ outlives(const struct plan_of *conversion, const char *gateway, unsigned zone)
  * the gateways of their own zone only.  With GaussHA every node pings all
  * gateways, and more than half of them must answer. */
 static void
-note_gateways(const struct plan_of *conversion)
+note_gateways(const struct import_conversion *conversion)
 {
 	char gateway[NODE_CONF_NAME_MAX];
 
@@ -309,21 +313,21 @@ note_gateways(const struct plan_of *conversion)
 			nleft += outlives(conversion, gateway, z);
 		if (n == 0 || nleft * 2 > n || !is_half(conversion, z))
 			continue;
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "every node pings all gateways, and more than half must answer: if %s fails together with its gateways, %u of %u are left, and the other nodes stop too. Add a gateway that does not depend on any zone to ping_list of all zones",
 		    import_check_zones[z], nleft, n);
 		return;
 	}
 	if (conversion->plan->gateways[0] == '\0' &&
 	    conversion->nhosts % 2 == 0)
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "%u nodes and no ping_list: when half of them fail, the other half stops. Set a gateway on every node: gaussha quorum enable --gateway ADDRESS",
 		    conversion->nhosts);
 }
 
 /* Only a virtual address can have a prefix length in this file. */
 static void
-note_broadcast(const struct plan_of *conversion, const char *zone)
+note_broadcast(const struct import_conversion *conversion, const char *zone)
 {
 	const char *list = node_conf_value(conversion->conf, zone, "ping_list");
 	const char *vip = node_conf_value(conversion->conf, zone, "vip");
@@ -331,7 +335,7 @@ note_broadcast(const struct plan_of *conversion, const char *zone)
 
 	while (items_take(&list, gateway))
 		if (vip_address_broadcasts(vip, gateway))
-			import_step_note(conversion->plan,
+			plan_note(conversion->plan,
 			    "line %u: %s in ping_list of [%s] looks like a broadcast address, which counts as a gateway that never answers: write the router's address instead",
 			    node_conf_find(conversion->conf, zone, "ping_list")
 				->line,
@@ -341,20 +345,20 @@ note_broadcast(const struct plan_of *conversion, const char *zone)
 /* A missing key keeps the meaning that earlier releases gave it, although
  * MogHA's differs. */
 static void
-note_defaults(const struct plan_of *conversion)
+note_defaults(const struct import_conversion *conversion)
 {
 	if (node_conf_value(conversion->conf, "config", "lite_mode")[0] == '\0')
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "lite_mode is not set, and False is assumed although MogHA's default is True: GaussHA will write synchronous_standby_names, and fail over more than once. For a pair that should not, write lite_mode=True in [config]");
 	if (node_conf_value(conversion->conf, "config",
 		"primary_down_handle_method")[0] == '\0')
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "primary_down_handle_method is not set, and failover is assumed although MogHA's template has restart: to restart a crashed primary on its node first, write primary_down_handle_method=restart in [config]");
 }
 
 static void
-note_timeout(
-    const struct plan_of *conversion, const char *name, const char *reason)
+note_timeout(const struct import_conversion *conversion, const char *name,
+    const char *reason)
 {
 	const struct node_conf_entry *entry =
 	    node_conf_find(conversion->conf, "config", name);
@@ -364,13 +368,13 @@ note_timeout(
 	    tolerance, sizeof(tolerance), "%u", conversion->plan->tolerance_s);
 	if (entry != NULL && entry->value[0] != '\0' &&
 	    strcmp(entry->value, tolerance) != 0)
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "line %u: %s becomes %s s, because %s", entry->line, name,
 		    tolerance, reason);
 }
 
 static void
-note_cluster(const struct plan_of *conversion)
+note_cluster(const struct import_conversion *conversion)
 {
 	const struct node_conf_entry *name =
 	    node_conf_find(conversion->conf, "meta", "ha_name");
@@ -380,31 +384,31 @@ note_cluster(const struct plan_of *conversion)
 		return;
 	import_meta_cluster(conversion->conf, cluster);
 	if (strcmp(name->value, cluster) != 0)
-		import_step_note(conversion->plan,
+		plan_note(conversion->plan,
 		    "line %u: ha_name %s is too long for pcs or has characters that it refuses: the cluster and its events are named %s",
 		    name->line, name->value, cluster);
 }
 
 static void
-note_settings(const struct plan_of *conversion)
+note_settings(const struct import_conversion *conversion)
 {
 	for (unsigned i = 0; i < conversion->conf->n; i++) {
 		const struct node_conf_entry *entry =
 		    &conversion->conf->list[i];
 
 		if (!import_mapping_is_known(entry->section, entry->name))
-			import_step_note(conversion->plan,
+			plan_note(conversion->plan,
 			    "line %u: %s of [%s] is unknown and not taken over",
 			    entry->line, entry->name, entry->section);
 		else if (!plain_text_is_utf8(entry->value))
-			import_step_note(conversion->plan,
+			plan_note(conversion->plan,
 			    "line %u: %s of [%s] is not in UTF-8, and its bytes are not converted: save the file as UTF-8",
 			    entry->line, entry->name, entry->section);
 	}
 }
 
 void
-import_notes(const struct plan_of *conversion)
+import_notes(const struct import_conversion *conversion)
 {
 	note_installation(conversion);
 	note_members(conversion);
@@ -431,7 +435,7 @@ import_notes(const struct plan_of *conversion)
 static const char (*const zones)[8] = import_check_zones;
 
 static const char *
-config(const struct plan_of *conversion, const char *name)
+config(const struct import_conversion *conversion, const char *name)
 {
 	return value(conversion, "config", name);
 }
@@ -449,8 +453,8 @@ next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 
 /* The host's ip is the address of the first link. */
 static void
-describe_node(
-    const struct plan_of *conversion, unsigned i, struct cluster_node *ret_node)
+describe_node(const struct import_conversion *conversion, unsigned i,
+    struct cluster_node *ret_node)
 {
 	const char *more =
 	    value(conversion, conversion->hosts[i], "heartbeat_ips");
@@ -469,7 +473,7 @@ describe_node(
 /* Corosync requires the same number of links on all nodes, so use the
  * lowest. */
 static void
-plan_cluster(const struct plan_of *conversion)
+plan_cluster(const struct import_conversion *conversion)
 {
 	struct cluster_node nodes[IMPORT_HOSTS_MAX] = { 0 };
 	unsigned least = LINKS_MAX + 1;
@@ -495,7 +499,7 @@ plan_cluster(const struct plan_of *conversion)
 
 /* Writes the gateways of all zones to the plan, each of them once. */
 static void
-plan_quorum(const struct plan_of *conversion)
+plan_quorum(const struct import_conversion *conversion)
 {
 	struct tolerance_timers timers =
 	    tolerance_timers(conversion->plan->tolerance_s);
@@ -525,25 +529,24 @@ plan_quorum(const struct plan_of *conversion)
  * primary runs, and do not move it later, so they must be set before the
  * database resource exists. */
 static void
-plan_zones(const struct plan_of *conversion)
+plan_zones(const struct import_conversion *conversion)
 {
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
 		for (unsigned h = 0; h < conversion->nhosts; h++) {
 			if (!items_have(value(conversion, zones[z], "hosts"),
 				conversion->hosts[h]))
 				continue;
-			import_step_begin(
-			    conversion->plan, "pcs node attribute");
-			import_step_word(
+			plan_step_begin(conversion->plan, "pcs node attribute");
+			plan_step_arg(
 			    conversion->plan, "%s", conversion->names[h]);
-			import_step_word(conversion->plan, "zone=%s", zones[z]);
+			plan_step_arg(conversion->plan, "zone=%s", zones[z]);
 		}
 }
 
 /* Adds a parameter with a list, unless it has fewer items than that. */
 static void
-add_list(const struct plan_of *conversion, const char *name, char *list,
-    unsigned least)
+add_list(const struct import_conversion *conversion, const char *name,
+    char *list, unsigned least)
 {
 	unsigned n = 0;
 
@@ -551,12 +554,12 @@ add_list(const struct plan_of *conversion, const char *name, char *list,
 		if (*c == ' ' && n++ > 0)
 			*c = ',';
 	if (n >= least)
-		import_step_word(conversion->plan, "%s=%s", name, list + 1);
+		plan_step_arg(conversion->plan, "%s=%s", name, list + 1);
 }
 
 /* With a single zone the parameter "zones" would have no effect. */
 static void
-add_zones(const struct plan_of *conversion)
+add_zones(const struct import_conversion *conversion)
 {
 	char names[32] = "",
 	     cascades[IMPORT_HOSTS_MAX * SETTINGS_VALUE_MAX + 1] = "";
@@ -577,7 +580,7 @@ add_zones(const struct plan_of *conversion)
 }
 
 static void
-read_restarts(const struct plan_of *conversion, unsigned *ret_times,
+read_restarts(const struct import_conversion *conversion, unsigned *ret_times,
     unsigned *ret_seconds)
 {
 	const char *text = config(conversion, "restart_strategy");
@@ -588,7 +591,7 @@ read_restarts(const struct plan_of *conversion, unsigned *ret_times,
 
 /* Adds only values that differ from the resource agent's defaults. */
 static void
-add_failures(const struct plan_of *conversion)
+add_failures(const struct import_conversion *conversion)
 {
 	const char *double_primary =
 	    config(conversion, "double_primary_timeout");
@@ -597,22 +600,20 @@ add_failures(const struct plan_of *conversion)
 	read_restarts(conversion, &times, &seconds);
 	if (items_same(
 		config(conversion, "primary_down_handle_method"), "restart")) {
-		import_step_word(
-		    conversion->plan, "on_primary_failure=restart");
-		import_step_word(conversion->plan, "restart_limit=%u", times);
-		import_step_word(
-		    conversion->plan, "restart_window=%u", seconds);
+		plan_step_arg(conversion->plan, "on_primary_failure=restart");
+		plan_step_arg(conversion->plan, "restart_limit=%u", times);
+		plan_step_arg(conversion->plan, "restart_window=%u", seconds);
 	}
 	if (double_primary[0] != '\0' &&
 	    atoi(double_primary) != DOUBLE_PRIMARY_S)
-		import_step_word(conversion->plan, "double_primary_timeout=%d",
+		plan_step_arg(conversion->plan, "double_primary_timeout=%d",
 		    atoi(double_primary));
 	if (import_mapping_is_off(config(conversion, "uce_error_detection")))
-		import_step_word(conversion->plan, "uce_detection=false");
+		plan_step_arg(conversion->plan, "uce_detection=false");
 }
 
 static void
-add_metadatabase(const struct plan_of *conversion)
+add_metadatabase(const struct import_conversion *conversion)
 {
 	char conninfo[CONNINFO_MAX];
 
@@ -620,45 +621,45 @@ add_metadatabase(const struct plan_of *conversion)
 	    conninfo[0] == '\0')
 		return;
 	conversion->plan->has_metadatabase = true;
-	import_step_word(conversion->plan, "metadatabase=%s", conninfo);
+	plan_step_arg(conversion->plan, "metadatabase=%s", conninfo);
 }
 
 static void
-plan_database(const struct plan_of *conversion)
+plan_database(const struct import_conversion *conversion)
 {
-	struct import_plan *plan = conversion->plan;
+	struct plan *plan = conversion->plan;
 	const char *port = config(conversion, "db_port");
 	unsigned times, seconds;
 
-	import_step_begin(plan, "pcs property set load-threshold=0%");
-	import_step_begin(plan, CIB_SET_TRANSITION_DELAY);
-	resource_steps_database(plan, "db", config(conversion, "db_datadir"),
+	plan_step_begin(plan, "pcs property set load-threshold=0%");
+	plan_step_begin(plan, CIB_SET_TRANSITION_DELAY);
+	cluster_steps_database(plan, "db", config(conversion, "db_datadir"),
 	    conversion->here->gausshome);
 	if (port[0] != '\0')
-		import_step_word(plan, "port=%s", port);
+		plan_step_arg(plan, "port=%s", port);
 	/* With two nodes, the primary must be able to continue alone, as with
 	 * MogHA. */
 	if (import_mapping_is_on(config(conversion, "lite_mode")))
-		import_step_word(plan, "mode=lite");
+		plan_step_arg(plan, "mode=lite");
 	else if (conversion->nhosts == 2)
-		import_step_add(plan, "sync_standbys=1 sync_least=0");
+		plan_step_add(plan, "sync_standbys=1 sync_least=0");
 	add_zones(conversion);
 	add_failures(conversion);
 	add_metadatabase(conversion);
 	read_restarts(conversion, &times, &seconds);
-	import_step_add(plan, IMPORT_STEP_OPERATIONS " meta");
-	import_step_word(plan, "migration-threshold=%u", times);
-	import_step_word(plan, "failure-timeout=%us", seconds);
+	plan_step_add(plan, PLAN_STEP_OPERATIONS " meta");
+	plan_step_arg(plan, "migration-threshold=%u", times);
+	plan_step_arg(plan, "failure-timeout=%us", seconds);
 	/* This argument must be last: future versions of pcs apply options
 	 * after it to the clone. */
-	import_step_word(plan, "promotable");
+	plan_step_arg(plan, "promotable");
 }
 
 /* Plans the address of a zone, which stays in it.  A zone for which no hosts
  * are configured contains all of them.  Without influence=false the constraints
  * of the address would also influence which node Pacemaker promotes. */
 static void
-plan_vip(const struct plan_of *conversion, unsigned number)
+plan_vip(const struct import_conversion *conversion, unsigned number)
 {
 	const char *zone = zones[number - 1];
 	const char *inside = value(conversion, zone, "hosts");
@@ -671,24 +672,24 @@ plan_vip(const struct plan_of *conversion, unsigned number)
 			items_append(
 			    outside, sizeof(outside), conversion->names[h]);
 	snprintf(name, sizeof(name), "vip%u", number);
-	resource_steps_address(
+	cluster_steps_address(
 	    conversion->plan, name, value(conversion, zone, "vip"));
-	resource_steps_bind(conversion->plan, name, "db-clone",
+	cluster_steps_bind(conversion->plan, name, "db-clone",
 	    outside[0] != '\0' ? "influence=false" : "");
 	if (outside[0] != '\0') {
-		import_step_begin(conversion->plan, "pcs constraint location");
-		import_step_word(conversion->plan, "%s", name);
-		import_step_word(conversion->plan, "avoids");
-		import_step_add(conversion->plan, outside + 1);
+		plan_step_begin(conversion->plan, "pcs constraint location");
+		plan_step_arg(conversion->plan, "%s", name);
+		plan_step_arg(conversion->plan, "avoids");
+		plan_step_add(conversion->plan, outside + 1);
 	}
-	resource_steps_enable(conversion->plan, name);
+	cluster_steps_enable(conversion->plan, name);
 }
 
 /* An existing cluster keeps its tolerance, or its timers if it has none. */
 static void
-plan_timeouts(const struct plan_of *conversion)
+plan_timeouts(const struct import_conversion *conversion)
 {
-	struct import_plan *plan = conversion->plan;
+	struct plan *plan = conversion->plan;
 	unsigned seconds = conversion->here->has_cluster
 			       ? conversion->here->tolerance_s
 			       : plan->tolerance_s;
@@ -700,10 +701,10 @@ plan_timeouts(const struct plan_of *conversion)
 }
 
 bool
-import_plan_make(const struct node_conf *conf, const struct import_here *here,
-    struct import_plan *ret_plan, struct why *why)
+import_plan_make(const struct node_conf *conf, const struct plan_host *here,
+    struct plan *ret_plan, struct why *why)
 {
-	struct plan_of conversion = {
+	struct import_conversion conversion = {
 		.conf = conf, .here = here, .plan = ret_plan, .why = why
 	};
 
@@ -718,15 +719,15 @@ import_plan_make(const struct node_conf *conf, const struct import_here *here,
 		plan_vip(&conversion, number);
 	plan_timeouts(&conversion);
 	import_notes(&conversion);
-	return import_step_check(ret_plan, why);
+	return plan_check(ret_plan, why);
 }
 
 /* These steps are left to the administrator: gaussha cannot create the
  * metadatabase's tables or store its password. */
 void
-import_script_print_rest(const struct import_plan *plan, FILE *out)
+import_print_rest(const struct plan *plan, FILE *out)
 {
-	import_script_print_access(plan, out);
+	plan_print_access(plan, out);
 	if (plan->gateways[0] != '\0') {
 		fputs(
 		    "# The gateway as quorum device, on every node whose corosync.conf does not have it\n# yet:\n"
@@ -778,15 +779,14 @@ print_quorum(const char *text, FILE *out)
 }
 
 void
-import_script_print(
-    const struct import_plan *plan, const struct node_conf *conf, FILE *out)
+import_print(const struct plan *plan, const struct node_conf *conf, FILE *out)
 {
 	fputs("# What replaces each setting:\n", out);
 	print_settings(conf, out);
 	fputc('\n', out);
-	import_script_print_notes(plan, out);
+	plan_print_notes(plan, out);
 	fputs("# By hand, if there is no cluster yet:\n", out);
-	import_script_print_steps(plan, 0, plan->nfirst, out);
+	plan_print_steps(plan, 0, plan->nfirst, out);
 	if (plan->quorum[0] != '\0')
 		print_quorum(plan->quorum, out);
 	fputs(
@@ -794,7 +794,7 @@ import_script_print(
 	    "pcs stonith create fence fence_gaussha\n\n"
 	    "# Then, with MogHA stopped and disabled on every node; gaussha import --apply does this:\n",
 	    out);
-	import_script_print_steps(plan, plan->nfirst, plan->nsteps, out);
-	import_script_print_rest(plan, out);
+	plan_print_steps(plan, plan->nfirst, plan->nsteps, out);
+	import_print_rest(plan, out);
 	fputs("\n# Finally, on one node:\ngaussha check\n", out);
 }

@@ -15,8 +15,8 @@
 #include "cli/setup/plan.h"
 #include "lib/why.h"
 
-struct import_here;
-struct plan_of;
+struct plan_host;
+struct import_conversion;
 
 /*
  * import_check() checks that a node.conf describes a possible cluster, and
@@ -24,10 +24,10 @@ struct plan_of;
  */
 
 /* A node.conf that is being converted into a plan. */
-struct plan_of {
+struct import_conversion {
 	const struct node_conf *conf;
-	const struct import_here *here;
-	struct import_plan *plan;
+	const struct plan_host *here;
+	struct plan *plan;
 	struct why *why;
 	unsigned nhosts;
 	char hosts[IMPORT_HOSTS_MAX][8]; /* section names: "host1" */
@@ -46,7 +46,7 @@ extern const char import_check_zones[IMPORT_ZONES_MAX][8];
  *
  * Adds the notes to the finished plan, and the reason why --apply would fail.
  */
-void import_notes(const struct plan_of *conversion);
+void import_notes(const struct import_conversion *conversion);
 
 /*
  * Nodes get the names that the cluster has for their addresses, or are named
@@ -54,13 +54,12 @@ void import_notes(const struct plan_of *conversion);
  * is invalid.
  */
 bool import_plan_make(const struct node_conf *conf,
-    const struct import_here *here, struct import_plan *ret_plan,
-    struct why *why);
+    const struct plan_host *here, struct plan *ret_plan, struct why *why);
 
 /* Prints, as comments, what remains to be done by hand after all steps. */
-void import_script_print_rest(const struct import_plan *plan, FILE *out);
+void import_print_rest(const struct plan *plan, FILE *out);
 
-void import_script_print(
-    const struct import_plan *plan, const struct node_conf *conf, FILE *out);
+void import_print(
+    const struct plan *plan, const struct node_conf *conf, FILE *out);
 
 #endif

@@ -58,7 +58,7 @@ ask_for_value(void)
 
 bool
 local_access_choose(const struct arguments *arguments, bool will_run,
-    struct import_plan *plan, struct why *why)
+    struct plan *plan, struct why *why)
 {
 	const char *value = arguments->local_access;
 
@@ -76,22 +76,21 @@ local_access_choose(const struct arguments *arguments, bool will_run,
 		    "# Warning: without --local-access, every local user of a node can log in as the database's superuser.\n",
 		    stderr);
 	}
-	return import_step_check(plan, why);
+	return plan_check(plan, why);
 }
 
 void
-local_access_set(struct import_plan *plan, const char *value)
+local_access_set(struct plan *plan, const char *value)
 {
-	char word[IMPORT_WORD_MAX];
+	char word[PLAN_ARG_MAX];
 
 	plan->local_access = value;
 	snprintf(word, sizeof(word), "local_access=%s", value);
-	import_step_insert(plan, "replication_access=nodes", word);
+	plan_step_insert(plan, "replication_access=nodes", word);
 }
 
 void
-local_access_print(
-    const struct import_plan *plan, const char *database, FILE *out)
+local_access_print(const struct plan *plan, const char *database, FILE *out)
 {
 	if (plan->local_access != NULL) {
 		fputs(

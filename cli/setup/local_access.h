@@ -13,7 +13,7 @@
 #include <stdio.h>
 
 struct arguments;
-struct import_plan;
+struct plan;
 struct why;
 
 /*
@@ -23,13 +23,13 @@ struct why;
  * and sets *why if the question is not answered or the plan is cut.
  */
 bool local_access_choose(const struct arguments *arguments, bool will_run,
-    struct import_plan *plan, struct why *why);
+    struct plan *plan, struct why *why);
 
 /* Adds the value to the step that creates the database.  Pure. */
-void local_access_set(struct import_plan *plan, const char *value);
+void local_access_set(struct plan *plan, const char *value);
 
 /* Prints, as comments, what the plan's value means and how to change it. */
 void local_access_print(
-    const struct import_plan *plan, const char *database, FILE *out);
+    const struct plan *plan, const char *database, FILE *out);
 
 #endif

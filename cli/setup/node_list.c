@@ -117,12 +117,12 @@ put_own_first(struct create_facts *facts)
 static void
 read_cluster_nodes(struct create_facts *facts)
 {
-	static struct import_here here;
+	static struct plan_host here;
 
 	memset(&here, 0, sizeof(here));
-	import_here_cluster(&here);
+	plan_host_read_cluster(&here);
 	for (unsigned i = 0; i < here.naddresses; i++) {
-		const struct import_address *found = &here.addresses[i];
+		const struct plan_host_address *found = &here.addresses[i];
 		struct cluster_node *node = &facts->nodes[facts->nnodes];
 
 		if (!items_is_ip(found->address) ||

@@ -225,7 +225,7 @@ make_pipe(const char *text, struct why *why)
 }
 
 bool
-password_is_needed(const struct import_plan *plan)
+password_is_needed(const struct plan *plan)
 {
 	for (unsigned i = 0; i < plan->nsteps; i++)
 		if (plan->steps[i].takes_password)
@@ -234,8 +234,8 @@ password_is_needed(const struct import_plan *plan)
 }
 
 bool
-password_supply(struct import_plan *plan, const char *prefix,
-    const char *password, struct why *why)
+password_supply(struct plan *plan, const char *prefix, const char *password,
+    struct why *why)
 {
 	char line[PASSWORD_MAX + 16];
 

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-struct import_plan;
+struct plan;
 struct why;
 
 #define PASSWORD_MAX 256
@@ -35,10 +35,10 @@ bool password_read(const char *file, enum password_use use,
     char ret_password[PASSWORD_MAX], struct why *why);
 
 /* Returns true if a step of the plan takes the password. */
-bool password_is_needed(const struct import_plan *plan);
+bool password_is_needed(const struct plan *plan);
 
 /* Passes the password to that step, behind the prefix. */
-bool password_supply(struct import_plan *plan, const char *prefix,
+bool password_supply(struct plan *plan, const char *prefix,
     const char *password, struct why *why);
 
 #endif

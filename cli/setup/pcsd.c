@@ -259,7 +259,7 @@ pcsd_status_parse(const char *output, int64_t now, struct create_facts *facts)
 }
 
 void
-pcsd_status_look(struct create_facts *facts)
+pcsd_status_query(struct create_facts *facts)
 {
 	const char *argv[OPERANDS_MAX + 5] = { "pcs", "--debug", "pcsd",
 		"status" };
@@ -303,7 +303,7 @@ static void
 format_path(const char *subject, unsigned bit, char ret_path[MARK_MAX])
 {
 	snprintf(ret_path, MARK_MAX, DIRECTORY "/%08" PRIx32 ".%u",
-	    likeness_mark(subject), bit);
+	    fingerprint_hash(subject), bit);
 }
 
 static void
@@ -325,7 +325,7 @@ write_number(const char *subject, uint32_t number)
 }
 
 void
-server_marks_write(const char *gausshome, uint32_t release)
+pcsd_marks_write(const char *gausshome, uint32_t release)
 {
 	const struct dirent *entry;
 	struct statvfs fs;
@@ -360,8 +360,8 @@ decode_number(const bool exist[FILES])
 	return exist[BITS] ? number : 0;
 }
 
-struct server_marks
-server_marks_read(const char *node, const char *gausshome, const char *datadir)
+struct pcsd_marks
+pcsd_marks_read(const char *node, const char *gausshome, const char *datadir)
 {
 	char texts[2 * FILES][MARK_MAX];
 	const char *paths[2 * FILES + 1] = { NULL };
@@ -374,7 +374,7 @@ server_marks_read(const char *node, const char *gausshome, const char *datadir)
 		paths[i] = texts[i];
 	}
 	if (!pcsd_files_exist(node, paths, exist, &why))
-		return (struct server_marks){ 0, 0 };
-	return (struct server_marks){ decode_number(exist),
+		return (struct pcsd_marks){ 0, 0 };
+	return (struct pcsd_marks){ decode_number(exist),
 		decode_number(exist + FILES) };
 }

@@ -56,7 +56,7 @@ bool pcsd_files_parse(const char *reply, const char *const paths[],
  *
  * Sets is_authorised and pcsd.
  */
-void pcsd_status_look(struct create_facts *facts);
+void pcsd_status_query(struct create_facts *facts);
 
 /* output: that of "pcs --debug pcsd status", which has the headers of the
  * replies; now: the local time in seconds since 1970.  Pure. */
@@ -72,17 +72,17 @@ void pcsd_status_parse(
  * stored as one empty file for each bit that is set.  0 means unknown.
  */
 
-struct server_marks {
+struct pcsd_marks {
 	uint32_t release; /* in gausshome, as in trial_start.h */
 	uint32_t free_mb; /* for the data directory */
 };
 
 /* Marks the release, and the space for the usual data directory.  A failure
  * leaves them unknown. */
-void server_marks_write(const char *gausshome, uint32_t release);
+void pcsd_marks_write(const char *gausshome, uint32_t release);
 
 /* Reads another node's marks for these paths. */
-struct server_marks server_marks_read(
+struct pcsd_marks pcsd_marks_read(
     const char *node, const char *gausshome, const char *datadir);
 
 #endif

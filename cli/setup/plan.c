@@ -11,58 +11,57 @@
 #define PASSWORD "{ od -An -N12 -tx1 /dev/urandom | tr -d ' \\n'; echo Aa@1; }"
 
 void
-import_step_word(struct import_plan *plan, const char *format, ...)
+plan_step_arg(struct plan *plan, const char *format, ...)
 {
-	struct import_step *step = &plan->steps[plan->nsteps - 1];
+	struct plan_step *step = &plan->steps[plan->nsteps - 1];
 	va_list ap;
 	int n;
 
-	if (step->nwords == IMPORT_WORDS_MAX) {
+	if (step->nargs == PLAN_ARGS_MAX) {
 		plan->is_cut = true;
 		return;
 	}
 	va_start(ap, format);
-	n = vsnprintf(step->words[step->nwords++], IMPORT_WORD_MAX, format, ap);
+	n = vsnprintf(step->args[step->nargs++], PLAN_ARG_MAX, format, ap);
 	va_end(ap);
-	plan->is_cut |= n < 0 || n >= IMPORT_WORD_MAX;
+	plan->is_cut |= n < 0 || n >= PLAN_ARG_MAX;
 }
 
 void
-import_step_insert(
-    struct import_plan *plan, const char *after, const char *word)
+plan_step_insert(struct plan *plan, const char *after, const char *word)
 {
 	for (unsigned i = 0; i < plan->nsteps; i++) {
-		struct import_step *step = &plan->steps[i];
+		struct plan_step *step = &plan->steps[i];
 		unsigned at = 0;
 
-		while (at < step->nwords && strcmp(step->words[at], after) != 0)
+		while (at < step->nargs && strcmp(step->args[at], after) != 0)
 			at++;
-		if (at++ == step->nwords)
+		if (at++ == step->nargs)
 			continue;
-		if (step->nwords == IMPORT_WORDS_MAX ||
-		    strlen(word) >= IMPORT_WORD_MAX) {
+		if (step->nargs == PLAN_ARGS_MAX ||
+		    strlen(word) >= PLAN_ARG_MAX) {
 			plan->is_cut = true;
 			return;
 		}
-		memmove(&step->words[at + 1], &step->words[at],
-		    (step->nwords++ - at) * sizeof(step->words[0]));
-		strcpy(step->words[at], word);
+		memmove(&step->args[at + 1], &step->args[at],
+		    (step->nargs++ - at) * sizeof(step->args[0]));
+		strcpy(step->args[at], word);
 	}
 }
 
 void
-import_step_quote(
-    struct import_plan *plan, const char *text, char *ret_word, size_t size)
+plan_step_quote(
+    struct plan *plan, const char *text, char *ret_word, size_t size)
 {
 	plan->is_cut |= !shell_words_quote(text, ret_word, size);
 }
 
 void
-import_step_note(struct import_plan *plan, const char *format, ...)
+plan_note(struct plan *plan, const char *format, ...)
 {
 	va_list ap;
 
-	if (plan->nnotes == IMPORT_NOTES_MAX) {
+	if (plan->nnotes == PLAN_NOTES_MAX) {
 		plan->is_cut = true;
 		return;
 	}
@@ -72,59 +71,57 @@ import_step_note(struct import_plan *plan, const char *format, ...)
 }
 
 void
-import_step_add(struct import_plan *plan, const char *args)
+plan_step_add(struct plan *plan, const char *args)
 {
 	while (*args != '\0') {
 		size_t n = strcspn(args, " ");
 
-		import_step_word(plan, "%.*s", (int)n, args);
+		plan_step_arg(plan, "%.*s", (int)n, args);
 		args += n + (args[n] == ' ');
 	}
 }
 
 void
-import_step_begin(struct import_plan *plan, const char *args)
+plan_step_begin(struct plan *plan, const char *args)
 {
-	if (plan->nsteps < IMPORT_STEPS_MAX)
+	if (plan->nsteps < PLAN_STEPS_MAX)
 		plan->nsteps++;
 	else
 		plan->is_cut = true;
 	memset(&plan->steps[plan->nsteps - 1], 0,
-	    offsetof(struct import_step, words));
-	import_step_add(plan, args);
+	    offsetof(struct plan_step, args));
+	plan_step_add(plan, args);
 }
 
-struct import_step *
-import_step_last(struct import_plan *plan)
+struct plan_step *
+plan_step_last(struct plan *plan)
 {
 	return &plan->steps[plan->nsteps - 1];
 }
 
 void
-import_step_initdb(
-    struct import_plan *plan, const char *datadir, const char *owner)
+plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 {
-	char quoted[IMPORT_WORD_MAX / 2], user[IMPORT_WORD_MAX / 2];
+	char quoted[PLAN_ARG_MAX / 2], user[PLAN_ARG_MAX / 2];
 
-	import_step_quote(plan, datadir, quoted, sizeof(quoted));
-	import_step_quote(plan, owner, user, sizeof(user));
-	import_step_begin(plan, "");
-	import_step_word(plan,
+	plan_step_quote(plan, datadir, quoted, sizeof(quoted));
+	plan_step_quote(plan, owner, user, sizeof(user));
+	plan_step_begin(plan, "");
+	plan_step_arg(plan,
 	    PASSWORD " | gs_initdb -D %s --nodename=dn -E UTF-8 --locale=C "
-		     "-U %s --pwfile=/dev/stdin && echo '" IMPORT_STEP_MADE
+		     "-U %s --pwfile=/dev/stdin && echo '" PLAN_STEP_MADE
 		     "' >>%s/postgresql.conf",
 	    quoted, user, quoted);
-	import_step_last(plan)->is_shell = true;
-	import_step_last(plan)->awaited =
-	    "gs_initdb, which can take two minutes";
+	plan_step_last(plan)->is_shell = true;
+	plan_step_last(plan)->awaited = "gs_initdb, which can take two minutes";
 }
 
 bool
-import_step_check(const struct import_plan *plan, struct why *why)
+plan_check(const struct plan *plan, struct why *why)
 {
 	if (plan->is_cut)
 		why_set(why,
 		    "the commands would be too long or too many (at most %d commands, with %d words of %d bytes): use shorter paths and names, or fewer addresses",
-		    IMPORT_STEPS_MAX, IMPORT_WORDS_MAX, IMPORT_WORD_MAX - 1);
+		    PLAN_STEPS_MAX, PLAN_ARGS_MAX, PLAN_ARG_MAX - 1);
 	return !plan->is_cut;
 }

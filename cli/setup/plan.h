@@ -12,22 +12,22 @@
 #include "cli/setup/node_conf.h"
 #include "lib/why.h"
 
-#define IMPORT_WORDS_MAX 80
-#define IMPORT_WORD_MAX  512
-#define IMPORT_STEPS_MAX 48
+#define PLAN_ARGS_MAX  80
+#define PLAN_ARG_MAX   512
+#define PLAN_STEPS_MAX 48
 /* One for each setting, two for each host, and a few for the whole file. */
-#define IMPORT_NOTES_MAX   (NODE_CONF_MAX + 32)
-#define IMPORT_COMMAND_MAX 16384 /* a whole command, quoted */
+#define PLAN_NOTES_MAX   (NODE_CONF_MAX + 32)
+#define PLAN_COMMAND_MAX 16384 /* a whole command, quoted */
 
 /* What to wait for after a step, because the next step needs it. */
-enum import_await {
-	IMPORT_AWAIT_NOTHING,
-	IMPORT_AWAIT_PRIMARY,  /* a primary that acknowledges commits */
-	IMPORT_AWAIT_STANDBYS, /* a database in a normal state on every node */
-	IMPORT_AWAIT_TAKEOVER, /* also, that a standby could be promoted */
+enum plan_await {
+	PLAN_AWAIT_NOTHING,
+	PLAN_AWAIT_PRIMARY,  /* a primary that acknowledges commits */
+	PLAN_AWAIT_STANDBYS, /* a database in a normal state on every node */
+	PLAN_AWAIT_TAKEOVER, /* also, that a standby could be promoted */
 };
 
-struct import_step {
+struct plan_step {
 	const char *why;     /* a comment for the administrator, or NULL */
 	const char *user;    /* runs the command; NULL for root */
 	bool is_shell;       /* args[0] is a shell command */
@@ -40,12 +40,12 @@ struct import_step {
 	bool needs_rules; /* waits for all packet filters */
 	/* Follows "waiting for" while the command runs; NULL for its name. */
 	const char *awaited;
-	enum import_await await;
-	unsigned nwords;
-	char words[IMPORT_WORDS_MAX][IMPORT_WORD_MAX];
+	enum plan_await await;
+	unsigned nargs;
+	char args[PLAN_ARGS_MAX][PLAN_ARG_MAX];
 };
 
-struct import_plan {
+struct plan {
 	/* The administrator has read the commands: --apply prints only what
 	 * they are for. */
 	bool is_printed;
@@ -60,7 +60,7 @@ struct import_plan {
 	/* The number of all steps. --apply runs those after the first
 	 * nfirst. */
 	unsigned nsteps;
-	struct import_step steps[IMPORT_STEPS_MAX];
+	struct plan_step steps[PLAN_STEPS_MAX];
 	/* An argument or step did not fit, so the plan must be neither printed
 	 * nor run. */
 	bool is_cut;
@@ -78,56 +78,55 @@ struct import_plan {
 	char cluster_comment[192];
 	const char *local_access; /* local_access.h; NULL: not chosen */
 	unsigned nnotes;
-	struct why notes[IMPORT_NOTES_MAX]; /* see import_step_note() */
-	struct why obstacle;                /* why --apply would fail, or "" */
+	struct why notes[PLAN_NOTES_MAX]; /* see plan_note() */
+	struct why obstacle;              /* why --apply would fail, or "" */
 };
 
 /*
  * The functions below add commands and notes to a plan.  If something does not
- * fit, the plan is marked as cut, and import_step_check() refuses it.
+ * fit, the plan is marked as cut, and plan_check() refuses it.
  */
 
 /* Operations of the database resource, the same in every plan. */
-#define IMPORT_STEP_PROMOTE "op promote timeout=60s on-fail=demote"
-#define IMPORT_STEP_OPERATIONS                                                 \
+#define PLAN_STEP_PROMOTE "op promote timeout=60s on-fail=demote"
+#define PLAN_STEP_OPERATIONS                                                   \
 	"op monitor interval=3s role=Promoted "                                \
-	"op monitor interval=4s role=Unpromoted " IMPORT_STEP_PROMOTE
+	"op monitor interval=4s role=Unpromoted " PLAN_STEP_PROMOTE
 
 /* Starts a new step. args are separated by blanks. */
-void import_step_begin(struct import_plan *plan, const char *args);
+void plan_step_begin(struct plan *plan, const char *args);
 
 /* Adds an argument to the last step. */
-void import_step_word(struct import_plan *plan, const char *format, ...)
+void plan_step_arg(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Adds an argument to every step that has the argument "after", just behind
  * that. */
-void import_step_insert(
-    struct import_plan *plan, const char *after, const char *word);
+void plan_step_insert(struct plan *plan, const char *after, const char *word);
 
 /* Quotes a text for a step that is a shell command. */
-void import_step_quote(
-    struct import_plan *plan, const char *text, char *ret_word, size_t size);
+void plan_step_quote(
+    struct plan *plan, const char *text, char *ret_word, size_t size);
 
 /* Adds what the administrator must know before following the plan. */
-void import_step_note(struct import_plan *plan, const char *format, ...)
+void plan_note(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* The line that the step below adds to postgresql.conf. */
-#define IMPORT_STEP_MADE "# made by gaussha create"
+#define PLAN_STEP_MADE "# made by gaussha create"
 
 /* Starts a step that creates a database with a random password.  The password
  * is neither an argument nor kept, because the superuser needs none on the
  * local node. */
-void import_step_initdb(
-    struct import_plan *plan, const char *datadir, const char *owner);
+void plan_step_initdb(
+    struct plan *plan, const char *datadir, const char *owner);
 
-struct import_step *import_step_last(struct import_plan *plan);
+struct plan_step *plan_step_last(struct plan *plan);
 
 /* Adds arguments that are separated by blanks to the last step. */
-void import_step_add(struct import_plan *plan, const char *args);
+void plan_step_add(struct plan *plan, const char *args);
 
 /* Returns false and sets *why if the plan is cut. */
-bool import_step_check(const struct import_plan *plan, struct why *why);
+bool plan_check(const struct plan *plan, struct why *why);
 
 #endif

@@ -117,7 +117,7 @@ is_summary(const char *error)
 }
 
 bool
-pcs_cause_find(const char *output, char *ret_causes, size_t size)
+plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
 {
 	char error[NAMES_MAX], names[COUNT(known_errors)][NAMES_MAX] = { "" };
 	char others[NAMES_MAX] = "";
@@ -164,13 +164,13 @@ print_output(const char *text)
 /* *why has only the last line, which may not be the cause. */
 static void
 explain_failure(
-    const struct import_step *step, const struct run *tool, struct why *why)
+    const struct plan_step *step, const struct run *tool, struct why *why)
 {
 	char causes[WHY_MAX / 2];
 
 	print_output(tool->output);
-	if (strcmp(step->words[0], "pcs") == 0 && tool->exit_status > 0 &&
-	    pcs_cause_find(tool->output, causes, sizeof(causes)))
+	if (strcmp(step->args[0], "pcs") == 0 && tool->exit_status > 0 &&
+	    plan_find_pcs_cause(tool->output, causes, sizeof(causes)))
 		why_set(why, "pcs ended with status %d: %s", tool->exit_status,
 		    causes);
 }
@@ -178,7 +178,7 @@ explain_failure(
 /* Makes all nodes set the rules of local_access=owner for a database that does
  * not run yet, and waits until they have. */
 static bool
-await_rules(const struct import_plan *plan, struct why *why)
+await_rules(const struct plan *plan, struct why *why)
 {
 	static struct request request;
 	struct moment until = moment_after(moment_now(), RULES_MS);
@@ -199,38 +199,37 @@ await_rules(const struct import_plan *plan, struct why *why)
 
 /* Names only the beginning of the command, which has no secret. */
 static void
-begin_wait(const struct import_step *step)
+begin_wait(const struct plan_step *step)
 {
 	if (step->awaited != NULL)
 		progress_begin_logged("waiting for %s", step->awaited);
 	else if (step->is_shell)
 		progress_begin_logged("waiting for the commands of this step");
-	else if (step->nwords < 3)
-		progress_begin_logged("waiting for %s", step->words[0]);
+	else if (step->nargs < 3)
+		progress_begin_logged("waiting for %s", step->args[0]);
 	else
-		progress_begin_logged("waiting for %s %s %s", step->words[0],
-		    step->words[1], step->words[2]);
+		progress_begin_logged("waiting for %s %s %s", step->args[0],
+		    step->args[1], step->args[2]);
 }
 
 static bool
-run_step(const struct import_plan *plan, const struct import_step *step,
-    struct why *why)
+run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 {
 	static struct run tool;
-	static char line[IMPORT_COMMAND_MAX];
-	const char *argv[IMPORT_WORDS_MAX + 1] = { NULL };
+	static char line[PLAN_COMMAND_MAX];
+	const char *argv[PLAN_ARGS_MAX + 1] = { NULL };
 	const char *const in_shell[] = { "sh", "-c", line, NULL };
 	const char *const as[] = { "su", "-", step->user, "-c", line, NULL };
 	bool done;
 
-	if (!import_script_line(step, line)) {
+	if (!plan_format_step(step, line)) {
 		why_set(why, "the command is too long");
 		return false;
 	}
 	if (step->needs_rules && !await_rules(plan, why))
 		return false;
-	for (unsigned w = 0; w < step->nwords; w++)
-		argv[w] = step->words[w];
+	for (unsigned w = 0; w < step->nargs; w++)
+		argv[w] = step->args[w];
 	memset(&tool, 0, sizeof(tool));
 	tool.argv = step->user != NULL ? as : step->is_shell ? in_shell : argv;
 	if (step->takes_password)
@@ -249,10 +248,10 @@ run_step(const struct import_plan *plan, const struct import_step *step,
 }
 
 static void
-announce_step(const struct import_plan *plan, unsigned i)
+announce_step(const struct plan *plan, unsigned i)
 {
 	if (!plan->is_printed)
-		import_script_print_steps(plan, i, i + 1, stdout);
+		plan_print_steps(plan, i, i + 1, stdout);
 	else if (plan->steps[i].why != NULL)
 		printf("# %s\n", plan->steps[i].why);
 	(void)fflush(stdout);
@@ -261,17 +260,17 @@ announce_step(const struct import_plan *plan, unsigned i)
 /* Completed steps are not undone.  Prints the failed command and, unless the
  * plan can be resumed, those after it. */
 static void
-report_failure(const struct import_plan *plan, unsigned i, struct why *why)
+report_failure(const struct plan *plan, unsigned i, struct why *why)
 {
 	if (plan->is_resumable) {
 		if (plan->is_printed)
-			import_script_print_steps(plan, i, i + 1, stdout);
+			plan_print_steps(plan, i, i + 1, stdout);
 		(void)fflush(stdout);
 		return;
 	}
 	printf(
 	    "# This command failed. Remaining commands, including this one:\n");
-	import_script_print_steps(plan, i, plan->nsteps, stdout);
+	plan_print_steps(plan, i, plan->nsteps, stdout);
 	(void)fflush(stdout);
 	why_prefix(why,
 	    "%u of %u steps are done and remain in effect; the others are listed above",
@@ -279,9 +278,9 @@ report_failure(const struct import_plan *plan, unsigned i, struct why *why)
 }
 
 bool
-import_apply(const struct import_plan *plan, struct why *why)
+plan_apply(const struct plan *plan, struct why *why)
 {
-	if (!import_step_check(plan, why))
+	if (!plan_check(plan, why))
 		return false;
 	for (unsigned i = plan->nfirst; i < plan->nsteps; i++) {
 		announce_step(plan, i);

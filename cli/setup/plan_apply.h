@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-struct import_plan;
+struct plan;
 struct why;
 
 /*
@@ -18,13 +18,13 @@ struct why;
  * Joins the errors, and adds the remedy for a node that pcs cannot reach.
  * Returns false if there is no error.
  */
-bool pcs_cause_find(const char *output, char *ret_causes, size_t size);
+bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 
 /*
  * Skips the first nfirst steps, which the administrator runs by hand.  Prints
  * each command, or its purpose, before it runs.  If one fails, sets *why and
  * returns false.
  */
-bool import_apply(const struct import_plan *plan, struct why *why);
+bool plan_apply(const struct plan *plan, struct why *why);
 
 #endif

@@ -24,14 +24,14 @@
 static bool
 has_server(const char *gausshome)
 {
-	char path[IMPORT_GAUSSHOME_MAX + 16];
+	char path[PLAN_GAUSSHOME_MAX + 16];
 
 	snprintf(path, sizeof(path), "%s/bin/gaussdb", gausshome);
 	return access(path, X_OK) == 0;
 }
 
 static void
-find_gausshome(const struct instance *owner, struct import_here *here)
+find_gausshome(const struct instance *owner, struct plan_host *here)
 {
 	const char *from_env = getenv("GAUSSHOME");
 
@@ -40,7 +40,7 @@ find_gausshome(const struct instance *owner, struct import_here *here)
 		strcpy(here->gausshome, from_env);
 		return;
 	}
-	if (opts_file_gausshome(
+	if (server_opts_gausshome(
 		owner, here->gausshome, sizeof(here->gausshome)) &&
 	    has_server(here->gausshome))
 		return;
@@ -49,13 +49,13 @@ find_gausshome(const struct instance *owner, struct import_here *here)
 }
 
 static void
-add_address(struct import_here *here, const char *node, const char *address)
+add_address(struct plan_host *here, const char *node, const char *address)
 {
-	struct import_address *added = &here->addresses[here->naddresses];
+	struct plan_host_address *added = &here->addresses[here->naddresses];
 
 	/* Skips loopback addresses: a host's own name may resolve to one, and
 	 * Debian's default corosync.conf contains one. */
-	if (here->naddresses == IMPORT_ADDRESSES_MAX ||
+	if (here->naddresses == PLAN_ADDRESSES_MAX ||
 	    strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0)
 		return;
 	snprintf(added->node, sizeof(added->node), "%s", node);
@@ -65,7 +65,7 @@ add_address(struct import_here *here, const char *node, const char *address)
 
 /* Adds the link as it is written, and the addresses to which it resolves. */
 static void
-add_link(struct import_here *here, const char *node, const char *link)
+add_link(struct plan_host *here, const char *node, const char *link)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found = NULL;
@@ -84,7 +84,7 @@ add_link(struct import_here *here, const char *node, const char *link)
 }
 
 void
-import_here_add_nodes(const struct settings *corosync, struct import_here *here)
+plan_host_add_nodes(const struct settings *corosync, struct plan_host *here)
 {
 	for (unsigned node = 0; node < SETTINGS_NODES_MAX; node++) {
 		const char *name = settings_of_node(corosync, node, "name");
@@ -110,16 +110,16 @@ import_here_add_nodes(const struct settings *corosync, struct import_here *here)
 }
 
 void
-import_here_cluster(struct import_here *here)
+plan_host_read_cluster(struct plan_host *here)
 {
 	static struct settings corosync;
 
 	if (settings_read(&corosync))
-		import_here_add_nodes(&corosync, here);
+		plan_host_add_nodes(&corosync, here);
 }
 
 void
-import_here_look(const char *datadir, struct import_here *ret_here)
+plan_host_observe(const char *datadir, struct plan_host *ret_here)
 {
 	static struct instance owner;
 
@@ -127,12 +127,12 @@ import_here_look(const char *datadir, struct import_here *ret_here)
 	/* Ignore a failure: datadir need not exist on this host. */
 	(void)owner_find(datadir, &owner);
 	find_gausshome(&owner, ret_here);
-	(void)storage_kind_is_supported(&owner, &ret_here->unsupported);
-	import_here_cluster(ret_here);
+	(void)instance_storage_is_supported(&owner, &ret_here->unsupported);
+	plan_host_read_cluster(ret_here);
 }
 
 const char *
-import_here_node(const struct import_here *here, const char *address)
+plan_host_find_node(const struct plan_host *here, const char *address)
 {
 	for (unsigned i = 0; i < here->naddresses; i++)
 		if (items_same(here->addresses[i].address, address))
@@ -141,7 +141,7 @@ import_here_node(const struct import_here *here, const char *address)
 }
 
 void
-usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
+host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
 {
 	char server[PATH_MAX];
 	struct account account;
@@ -162,7 +162,7 @@ usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
 #define CONF_MAX 65536
 
 bool
-debian_example_is(const char *text)
+host_is_debian_example(const char *text)
 {
 	static struct settings corosync;
 	const char *address;
@@ -175,19 +175,19 @@ debian_example_is(const char *text)
 }
 
 bool
-debian_example_exists(void)
+host_has_debian_example(void)
 {
 	static char text[CONF_MAX];
 
 	return small_file_read(
 		   "/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
-	       debian_example_is(text);
+	       host_is_debian_example(text);
 }
 
 #define ROUTES_MAX 65536
 
 bool
-default_route_parse(const char *text, char ret_gateway[64])
+host_parse_default_route(const char *text, char ret_gateway[64])
 {
 	for (; *text != '\0'; text += strcspn(text, "\n") + 1) {
 		unsigned destination, gateway;
@@ -208,12 +208,12 @@ default_route_parse(const char *text, char ret_gateway[64])
 }
 
 bool
-default_route_find(char ret_gateway[64])
+host_find_default_route(char ret_gateway[64])
 {
 	static char text[ROUTES_MAX];
 
 	return small_file_read("/proc/net", "route", text, sizeof(text)) > 0 &&
-	       default_route_parse(text, ret_gateway);
+	       host_parse_default_route(text, ret_gateway);
 }
 
 #define MODULES "/var/lib/selinux/targeted/active/modules"
@@ -244,7 +244,7 @@ is_enforcing(const char *root)
 }
 
 bool
-selinux_confines_daemons(const char *root)
+host_selinux_confines_daemons(const char *root)
 {
 	return is_enforcing(root) && exists(root, MODULES "/100") &&
 	       (!exists(root, MODULES "/100/unconfined") ||

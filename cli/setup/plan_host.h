@@ -12,42 +12,42 @@
 #include "lib/account.h"
 #include "lib/why.h"
 
-#define IMPORT_GAUSSHOME_MAX 256
-#define IMPORT_ADDRESSES_MAX (SETTINGS_NODES_MAX * SETTINGS_LINKS_MAX)
+#define PLAN_GAUSSHOME_MAX 256
+#define PLAN_ADDRESSES_MAX (SETTINGS_NODES_MAX * SETTINGS_LINKS_MAX)
 
-struct import_address {
+struct plan_host_address {
 	char node[SETTINGS_VALUE_MAX]; /* its name in Pacemaker */
 	char address[64];
 };
 
-struct import_here {
-	char gausshome[IMPORT_GAUSSHOME_MAX];
+struct plan_host {
+	char gausshome[PLAN_GAUSSHOME_MAX];
 	bool is_guess; /* no openGauss found in gausshome */
 	/* why GaussHA cannot manage the database, or "" */
 	struct why unsupported;
 	bool has_cluster;
 	unsigned tolerance_s; /* of that cluster; 0 if it has none */
 	unsigned naddresses;
-	struct import_address addresses[IMPORT_ADDRESSES_MAX];
+	struct plan_host_address addresses[PLAN_ADDRESSES_MAX];
 };
 
 /*
  * Takes gausshome from the environment variable GAUSSHOME, from the last start
  * of the server in datadir, or from the default installation.
  */
-void import_here_look(const char *datadir, struct import_here *ret_here);
+void plan_host_observe(const char *datadir, struct plan_host *ret_here);
 
 /* Reads only the nodes, from corosync.conf. */
-void import_here_cluster(struct import_here *here);
+void plan_host_read_cluster(struct plan_host *here);
 
 /* Adds all addresses of all nodes in corosync's settings, and resolves host
  * names. */
-void import_here_add_nodes(
-    const struct settings *corosync, struct import_here *here);
+void plan_host_add_nodes(
+    const struct settings *corosync, struct plan_host *here);
 
 /* Returns the name of the node that has this address, or NULL. */
-const char *import_here_node(
-    const struct import_here *here, const char *address);
+const char *plan_host_find_node(
+    const struct plan_host *here, const char *address);
 
 /*
  * The usual owner is the user to whom databases of this host are expected to
@@ -60,7 +60,7 @@ const char *import_here_node(
 /* Contains the data directories. */
 #define USUAL_DIRECTORY "/var/lib/opengauss"
 
-void usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
+void host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
 
 /*
  * The next two functions find the cluster that Debian's package of corosync
@@ -69,10 +69,10 @@ void usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
  */
 
 /* text: corosync.conf.  Pure. */
-bool debian_example_is(const char *text);
+bool host_is_debian_example(const char *text);
 
 /* Returns true if it is in /etc/corosync/corosync.conf. */
-bool debian_example_exists(void);
+bool host_has_debian_example(void);
 
 /*
  * The next two functions find the gateway of this host's default route.
@@ -80,13 +80,13 @@ bool debian_example_exists(void);
 
 /* text: the contents of /proc/net/route.  Returns false if it has no default
  * route.  Pure. */
-bool default_route_parse(const char *text, char ret_gateway[64]);
+bool host_parse_default_route(const char *text, char ret_gateway[64]);
 
-bool default_route_find(char ret_gateway[64]);
+bool host_find_default_route(char ret_gateway[64]);
 
 /* Returns true if SELinux is enforcing and its module "unconfined" was removed
  * or disabled.  No label helps then: cluster_t has its rights from that module
  * too.  root: "", or a directory that stands for "/". */
-bool selinux_confines_daemons(const char *root);
+bool host_selinux_confines_daemons(const char *root);
 
 #endif

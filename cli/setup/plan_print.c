@@ -12,16 +12,15 @@
 #include "lib/shell_words.h"
 
 bool
-import_script_line(
-    const struct import_step *step, char ret_line[IMPORT_COMMAND_MAX])
+plan_format_step(const struct plan_step *step, char ret_line[PLAN_COMMAND_MAX])
 {
-	const char *args[IMPORT_WORDS_MAX + 1] = { NULL };
+	const char *args[PLAN_ARGS_MAX + 1] = { NULL };
 
-	for (unsigned w = 0; w < step->nwords; w++)
-		args[w] = step->words[w];
+	for (unsigned w = 0; w < step->nargs; w++)
+		args[w] = step->args[w];
 	if (!step->is_shell)
-		return shell_words_join(args, ret_line, IMPORT_COMMAND_MAX);
-	strcpy(ret_line, step->words[0]);
+		return shell_words_join(args, ret_line, PLAN_COMMAND_MAX);
+	strcpy(ret_line, step->args[0]);
 	return true;
 }
 
@@ -29,34 +28,34 @@ void
 plan_print_arg(const char *text, FILE *out)
 {
 	/* The longest text is the list of gateways, which needs no escapes. */
-	char word[IMPORT_WORD_MAX * 4 + 3];
+	char word[PLAN_ARG_MAX * 4 + 3];
 
 	(void)shell_words_quote(text, word, sizeof(word));
 	fputs(word, out);
 }
 
 static void
-print_command(const struct import_step *step, FILE *out)
+print_command(const struct plan_step *step, FILE *out)
 {
 	if (step->is_shell) {
-		fprintf(out, "%s\n", step->words[0]);
+		fprintf(out, "%s\n", step->args[0]);
 		return;
 	}
-	for (unsigned w = 0; w < step->nwords; w++) {
+	for (unsigned w = 0; w < step->nargs; w++) {
 		if (w > 0)
 			fputc(' ', out);
-		plan_print_arg(step->words[w], out);
+		plan_print_arg(step->args[w], out);
 	}
 	fputc('\n', out);
 }
 
 static void
-print_as(const struct import_step *step, FILE *out)
+print_as(const struct plan_step *step, FILE *out)
 {
-	static char line[IMPORT_COMMAND_MAX], command[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX], command[PLAN_COMMAND_MAX];
 	const char *const as[] = { "su", "-", step->user, "-c", line, NULL };
 
-	(void)import_script_line(step, line);
+	(void)plan_format_step(step, line);
 	(void)shell_words_join(as, command, sizeof(command));
 	fputs(command, out);
 	if (step->input != NULL) {
@@ -67,17 +66,16 @@ print_as(const struct import_step *step, FILE *out)
 }
 
 void
-import_script_print_steps(
-    const struct import_plan *plan, unsigned from, unsigned to, FILE *out)
+plan_print_steps(const struct plan *plan, unsigned from, unsigned to, FILE *out)
 {
 	struct why why;
 
-	if (!import_step_check(plan, &why)) {
+	if (!plan_check(plan, &why)) {
 		fprintf(out, "# Not printed: %s.\n", why.text);
 		return;
 	}
 	for (unsigned i = from; i < to; i++) {
-		const struct import_step *step = &plan->steps[i];
+		const struct plan_step *step = &plan->steps[i];
 
 		if (step->why != NULL)
 			fprintf(out, "# %s\n", step->why);
@@ -85,11 +83,11 @@ import_script_print_steps(
 			print_as(step, out);
 		else
 			print_command(step, out);
-		if (step->await == IMPORT_AWAIT_PRIMARY)
+		if (step->await == PLAN_AWAIT_PRIMARY)
 			fputs("# wait until \"gaussha status\" shows the "
 			      "primary\n",
 			    out);
-		if (step->await == IMPORT_AWAIT_STANDBYS)
+		if (step->await == PLAN_AWAIT_STANDBYS)
 			fputs("# wait until \"gaussha status\" shows every "
 			      "standby as Normal\n",
 			    out);
@@ -97,14 +95,14 @@ import_script_print_steps(
 }
 
 void
-import_script_print_notes(const struct import_plan *plan, FILE *out)
+plan_print_notes(const struct plan *plan, FILE *out)
 {
 	for (unsigned i = 0; i < plan->nnotes; i++)
 		table_say_format(out, "# Note: %s.", plan->notes[i].text);
 }
 
 void
-import_script_print_access(const struct import_plan *plan, FILE *out)
+plan_print_access(const struct plan *plan, FILE *out)
 {
 	const char *name = plan->database[0] != '\0' ? plan->database : "db";
 
@@ -125,7 +123,7 @@ print_cause(const struct host_watchdog_verdict *verdict, FILE *out)
 }
 
 void
-watchdog_notice_soft(const struct host_watchdog_verdict *verdict,
+plan_warn_soft_lease(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out)
 {
 	fputs(
@@ -143,7 +141,7 @@ watchdog_notice_soft(const struct host_watchdog_verdict *verdict,
 }
 
 void
-watchdog_notice_lack(const struct host_watchdog_verdict *verdict,
+plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out)
 {
 	if (verdict->kind == HOST_WATCHDOG_SOFTDOG ||
@@ -159,7 +157,7 @@ watchdog_notice_lack(const struct host_watchdog_verdict *verdict,
 }
 
 void
-watchdog_notice_nodes(const struct json_value *database, FILE *out)
+plan_warn_node_watchdogs(const struct json_value *database, FILE *out)
 {
 	char buf[32];
 
@@ -173,13 +171,14 @@ watchdog_notice_nodes(const struct json_value *database, FILE *out)
 }
 
 void
-watchdog_notice_cluster(const char *database, FILE *out)
+plan_warn_cluster_watchdogs(const char *database, FILE *out)
 {
 	struct json_document document;
 	struct why why;
 
 	if (!inquiry_document(REQUEST_STATUS, database, &document, &why))
 		return;
-	watchdog_notice_nodes(json_read_first(document.root, "databases"), out);
+	plan_warn_node_watchdogs(
+	    json_read_first(document.root, "databases"), out);
 	json_read_close(&document);
 }

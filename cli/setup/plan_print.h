@@ -14,22 +14,22 @@ struct host_watchdog_verdict;
 struct json_value;
 
 /* Writes the step as a shell command.  Returns false if it does not fit. */
-bool import_script_line(
-    const struct import_step *step, char ret_line[IMPORT_COMMAND_MAX]);
+bool plan_format_step(
+    const struct plan_step *step, char ret_line[PLAN_COMMAND_MAX]);
 
 /* Prints one argument, quoted for the shell. */
 void plan_print_arg(const char *text, FILE *out);
 
 /* Prints the commands from index "from" up to, but not including, "to".  Prints
  * only the reason if the plan is cut. */
-void import_script_print_steps(
-    const struct import_plan *plan, unsigned from, unsigned to, FILE *out);
+void plan_print_steps(
+    const struct plan *plan, unsigned from, unsigned to, FILE *out);
 
-void import_script_print_notes(const struct import_plan *plan, FILE *out);
+void plan_print_notes(const struct plan *plan, FILE *out);
 
 /* Prints the consequences of replication_access=nodes and local_access, and
  * how to change them. */
-void import_script_print_access(const struct import_plan *plan, FILE *out);
+void plan_print_access(const struct plan *plan, FILE *out);
 
 /*
  * The functions below tell the administrator what a missing watchdog means for
@@ -37,19 +37,19 @@ void import_script_print_access(const struct import_plan *plan, FILE *out);
  */
 
 /* For a database that has or gets lease=soft. */
-void watchdog_notice_soft(const struct host_watchdog_verdict *verdict,
+void plan_warn_soft_lease(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out);
 
 /* For a plan that keeps lease=watchdog in any case.  Prints nothing if this
  * server has a watchdog. */
-void watchdog_notice_lack(const struct host_watchdog_verdict *verdict,
+void plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out);
 
 /* Names the nodes without a watchdog, from a database's status. */
-void watchdog_notice_nodes(const struct json_value *database, FILE *out);
+void plan_warn_node_watchdogs(const struct json_value *database, FILE *out);
 
 /* The same, by a request to the keeper.  Only the keepers can examine the other
  * nodes, so this is possible only after the plan has run. */
-void watchdog_notice_cluster(const char *database, FILE *out);
+void plan_warn_cluster_watchdogs(const char *database, FILE *out);
 
 #endif

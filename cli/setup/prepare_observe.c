@@ -71,9 +71,9 @@ observe_clock(struct prepare_facts *facts)
 	static const char *const names[] = { "chrony", "chronyd" };
 
 	facts->keeps_time =
-	    named_process_runs("systemd-timesyncd", "systemd-timesync") ||
-	    named_process_runs("ntpd", "ntp") ||
-	    named_process_runs("ntpd", "ntpsec");
+	    proc_daemon_runs("systemd-timesyncd", "systemd-timesync") ||
+	    proc_daemon_runs("ntpd", "ntp") ||
+	    proc_daemon_runs("ntpd", "ntpsec");
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		if (facts->clock.name == NULL && has_unit(names[i]))
 			facts->clock = observe_service(names[i]);
@@ -154,7 +154,7 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	char item[PREPARE_RULE_MAX];
 	struct why why;
 
-	facts->has_firewall = named_process_runs("firewalld", NULL);
+	facts->has_firewall = proc_daemon_runs("firewalld", NULL);
 	if (!facts->has_firewall)
 		return;
 	(void)tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
@@ -174,7 +174,7 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	facts->admits_nodes = default_zone_has("rich-rule", item);
 	facts->lacks_reload =
 	    facts->admits_nodes && !query_zone("rich-rule", item, false);
-	facts->is_serving = port_user_is_other(port, 1, (uid_t)-1);
+	facts->is_serving = sockets_have_other_listener(port, 1, (uid_t)-1);
 }
 
 static bool
@@ -216,7 +216,7 @@ prepare_observe_same_password(const char *user, const char *password)
 static bool
 has_initdb(const char *gausshome)
 {
-	char path[IMPORT_GAUSSHOME_MAX + 32];
+	char path[PLAN_GAUSSHOME_MAX + 32];
 
 	snprintf(path, sizeof(path), "%s/bin/gs_initdb", gausshome);
 	return access(path, X_OK) == 0;
@@ -258,7 +258,7 @@ observe_directory(uid_t uid, struct prepare_facts *facts)
 }
 
 static void
-observe_owner(const struct import_here *here, struct prepare_facts *facts)
+observe_owner(const struct plan_host *here, struct prepare_facts *facts)
 {
 	const char *const find[] = { "su", "-", facts->owner, "-c",
 		"command -v gs_initdb", NULL };
@@ -266,7 +266,7 @@ observe_owner(const struct import_here *here, struct prepare_facts *facts)
 	struct stat st;
 	gid_t readers;
 
-	usual_owner(here->gausshome, facts->owner);
+	host_usual_owner(here->gausshome, facts->owner);
 	facts->lacks_status_group =
 	    account_find_group(ACCOUNT_STATUS_GROUP, &readers) &&
 	    !account_is_member(facts->owner, ACCOUNT_STATUS_GROUP);
@@ -283,14 +283,14 @@ observe_owner(const struct import_here *here, struct prepare_facts *facts)
 		observe_directory(st.st_uid, facts);
 	if (!facts->has_owner || !facts->is_owner_sure)
 		return;
-	facts->runs_server = named_process_runs("gaussdb", facts->owner);
+	facts->runs_server = proc_daemon_runs("gaussdb", facts->owner);
 	try_programs(facts->gausshome, facts->has_programs, facts);
 }
 
 void
 prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
-	static struct import_here here;
+	static struct plan_host here;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
@@ -300,10 +300,10 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	observe_clock(ret_facts);
 	ret_facts->profile_names_libraries = profile_in_etc_names_libraries();
 	ret_facts->removes_ipc = logind_removes_ipc();
-	ret_facts->has_example = debian_example_exists();
+	ret_facts->has_example = host_has_debian_example();
 	observe_watchdogs_of_host(&ret_facts->watchdog);
 	ret_facts->has_password = has_password("hacluster");
-	import_here_look("", &here);
+	plan_host_observe("", &here);
 	ret_facts->has_cluster = here.has_cluster;
 	observe_firewall(port, ret_facts);
 	observe_owner(&here, ret_facts);

@@ -51,7 +51,7 @@ struct prepare_facts {
 	bool lacks_status_group;
 	/* Where openGauss is installed, whether or not the owner's login shell
 	 * finds it; "" if it is not found. */
-	char gausshome[IMPORT_GAUSSHOME_MAX];
+	char gausshome[PLAN_GAUSSHOME_MAX];
 	bool has_unpacked; /* an installation from an archive was interrupted */
 	bool has_directory; /* the directory for the data exists */
 	/* The user who has that directory, if the owner can keep no data in it;

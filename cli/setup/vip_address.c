@@ -48,7 +48,7 @@ judge_ipv6(const unsigned char bytes[16])
 }
 
 const char *
-vip_address_objection(const char *text)
+vip_address_error(const char *text)
 {
 	size_t n = strcspn(text, "/");
 	char address[INET6_ADDRSTRLEN];

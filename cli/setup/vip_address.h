@@ -9,7 +9,7 @@
 
 /* Returns "" if the address is valid.  Otherwise returns the end of a sentence
  * about it, such as "is the network itself".  The prefix length is optional. */
-const char *vip_address_objection(const char *text);
+const char *vip_address_error(const char *text);
 
 /* Returns true if it has a prefix length that includes other hosts. */
 bool vip_address_spans(const char *text);

@@ -45,7 +45,7 @@ observe_resource(
 	facts->state = resource->upgrade;
 	facts->is_lite = resource->is_lite;
 	facts->has_regions = resource->regions[0] != '\0';
-	facts->is_in_maintenance = setting_value_is_on(cib->maintenance_mode);
+	facts->is_in_maintenance = conf_value_is_on(cib->maintenance_mode);
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		facts->shares_programs |=
 		    &cib->databases[i] != resource &&

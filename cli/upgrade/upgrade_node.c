@@ -176,8 +176,9 @@ upgrade_programs_read_release(const struct instance *instance,
 	char path[PATH_MAX], name[RELEASE_NAME_MAX];
 	size_t n = strlen(product);
 
-	if (!release_name_read(upgrade_store_path(instance, directory, path),
-		instance->uid, instance->gid, name))
+	if (!installation_read_release(
+		upgrade_store_path(instance, directory, path), instance->uid,
+		instance->gid, name))
 		return false;
 	strcpy(ret_name, strncmp(name, product, n) == 0 ? name + n : name);
 	return true;
@@ -425,7 +426,7 @@ set_mode(const struct instance *instance, struct upgrade_state state,
 	struct upgrade_report report;
 
 	while (upgrade_store_set_mode(instance, state, deadline, why) &&
-	       conf_change_tell(instance, why)) {
+	       conf_change_reload(instance, why)) {
 		why_set(why,
 		    "the server does not apply upgrade_mode=%s: see gaussha check",
 		    mode);

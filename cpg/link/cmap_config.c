@@ -201,7 +201,7 @@ read_nodes(struct cmap_config *cmap, struct config *config, struct why *why)
 {
 	uint32_t index;
 
-	if (!corosync_map_own_place(cmap->cmap, &index, why))
+	if (!corosync_map_own_index(cmap->cmap, &index, why))
 		return false;
 	config->self = corosync_map_node_id(cmap->cmap, index);
 	for (unsigned i = 0; i < ENTRIES_MAX; i++)

@@ -57,7 +57,7 @@ config_equal(const struct config *a, const struct config *b)
 }
 
 unsigned
-config_place(const struct config *config, uint32_t id)
+config_index(const struct config *config, uint32_t id)
 {
 	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
 		if (config->nodes[i].id == id)

@@ -52,7 +52,7 @@ struct config {
 
 /* Returns the index in nodes[] of the node with this id, or CONFIG_NODES_MAX if
  * there is none. */
-unsigned config_place(const struct config *config, uint32_t id);
+unsigned config_index(const struct config *config, uint32_t id);
 
 /* Returns true if the configuration lists exactly these nodes, in this
  * order. */

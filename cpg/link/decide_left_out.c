@@ -32,7 +32,7 @@ decide_left_out(const struct left_out_facts *facts)
 #define BREAK_MS 60000 /* a longer time without a primary ends the period */
 
 void
-service_time_list(
+link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now)
 {
 	unsigned nkept = 0, n = config->nnodes;
@@ -40,7 +40,7 @@ service_time_list(
 	if (n > CONFIG_NODES_MAX)
 		n = CONFIG_NODES_MAX;
 	for (unsigned i = 0; i < time->nnodes; i++)
-		nkept += config_place(config, time->nodes[i]) < n;
+		nkept += config_index(config, time->nodes[i]) < n;
 	if (nkept * 2 <= time->nnodes)
 		time->since = now;
 	time->nnodes = n;
@@ -56,7 +56,7 @@ is_served(const struct service_time *time, struct moment now)
 }
 
 void
-service_time_serves(struct service_time *time, struct moment now)
+link_service_note_primary(struct service_time *time, struct moment now)
 {
 	if (!is_served(time, now))
 		time->since = now;
@@ -66,15 +66,15 @@ service_time_serves(struct service_time *time, struct moment now)
 /* Compares whole seconds. With fractions the value would grow each time that
  * two nodes send it to each other. */
 void
-service_time_learn(
+link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now)
 {
-	if (seconds > service_time_read(time, now) && is_served(time, now))
+	if (seconds > link_service_seconds(time, now) && is_served(time, now))
 		time->since = moment_after(now, -1000 * (int64_t)seconds);
 }
 
 unsigned
-service_time_read(const struct service_time *time, struct moment now)
+link_service_seconds(const struct service_time *time, struct moment now)
 {
 	return is_served(time, now)
 		   ? (unsigned)(moment_between_ms(time->since, now) / 1000)

@@ -70,17 +70,18 @@ struct service_time {
  * nodes or fewer remain: they had no majority, so they did not continue the old
  * cluster.
  */
-void service_time_list(
+void link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now);
 
 /* Records that there is a primary now. */
-void service_time_serves(struct service_time *time, struct moment now);
+void link_service_note_primary(struct service_time *time, struct moment now);
 
 /* Takes over the time from another node with the same list, if it is longer. */
-void service_time_learn(
+void link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now);
 
 /* Returns the time in seconds; 0 if there is no primary. */
-unsigned service_time_read(const struct service_time *time, struct moment now);
+unsigned link_service_seconds(
+    const struct service_time *time, struct moment now);
 
 #endif

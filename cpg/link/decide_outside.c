@@ -155,8 +155,8 @@ votes_of_node(const struct link_watch *watch, const struct config_node *node)
 }
 
 static void
-add_alive(const struct hearing_word *heartbeat, unsigned i,
-    struct outside_facts *facts)
+add_alive(
+    const struct heartbeat *heartbeat, unsigned i, struct outside_facts *facts)
 {
 	facts->primaries |= (uint32_t)heartbeat->has_primary << i;
 	facts->unfit |= (uint32_t)heartbeat->is_unfit << i;
@@ -167,14 +167,14 @@ add_alive(const struct hearing_word *heartbeat, unsigned i,
  * blame the wrong end. Also if a node has an older release, which would choose
  * another group. */
 static bool
-are_sizes_known(const struct hearing *heartbeats, uint32_t alive)
+are_sizes_known(const struct heartbeats *heartbeats, uint32_t alive)
 {
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct hearing_sizes *sizes =
-		    &heartbeats->nodes[i].word.sizes;
+		const struct heartbeat_sizes *sizes =
+		    &heartbeats->nodes[i].heartbeat.sizes;
 
 		if ((alive >> i & 1) != 0 &&
-		    (!sizes->is_told || (sizes->suspected & alive) != 0))
+		    (!sizes->is_reported || (sizes->suspected & alive) != 0))
 			return false;
 	}
 	return true;
@@ -190,7 +190,8 @@ add_blocked(const struct link_watch *watch, struct outside_facts *facts)
 
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		uint32_t blocked =
-		    watch->hearing.nodes[i].word.sizes.blocked & facts->alive;
+		    watch->heartbeats.nodes[i].heartbeat.sizes.blocked &
+		    facts->alive;
 
 		if ((facts->alive >> i & 1) == 0 || blocked == 0)
 			continue;
@@ -211,12 +212,12 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 {
 	bool all_report = true;
 
-	*ret_facts = (struct outside_facts){ .nnodes = watch->hearing.nnodes,
-		.alive = hearing_alive(&watch->hearing, now),
+	*ret_facts = (struct outside_facts){ .nnodes = watch->heartbeats.nnodes,
+		.alive = heartbeats_alive(&watch->heartbeats, now),
 		.outside = watch->outside };
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++) {
-		const struct hearing_word *heartbeat =
-		    &watch->hearing.nodes[i].word;
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++) {
+		const struct heartbeat *heartbeat =
+		    &watch->heartbeats.nodes[i].heartbeat;
 
 		ret_facts->votes[i] =
 		    votes_of_node(watch, &watch->corosync.config.nodes[i]);
@@ -225,13 +226,13 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 		if ((ret_facts->alive >> i & 1) == 0)
 			continue;
 		add_alive(heartbeat, i, ret_facts);
-		all_report &= heartbeat->tells_fitness;
+		all_report &= heartbeat->reports_fitness;
 	}
 	/* A node of an older release does not report its fitness, and ignores
 	 * that of others. All nodes must choose the same group, so ignore it
 	 * here too. */
 	if (!all_report)
 		ret_facts->unfit = 0;
-	if (are_sizes_known(&watch->hearing, ret_facts->alive))
+	if (are_sizes_known(&watch->heartbeats, ret_facts->alive))
 		add_blocked(watch, ret_facts);
 }

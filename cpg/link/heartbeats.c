@@ -7,13 +7,13 @@
  * silence a lower one is accepted as well, because the node's clock may have
  * been set back. */
 #define FORGET_MS 5000
-/* A node sends this many messages in HEARING_ALIVE_MS. */
+/* A node sends this many messages in HEARTBEAT_ALIVE_MS. */
 #define STALL_MESSAGES 5
 
 #define BIT(i) (UINT32_C(1) << (i))
 
 void
-hearing_begin(struct hearing *heartbeats, unsigned nnodes, unsigned self,
+heartbeats_begin(struct heartbeats *heartbeats, unsigned nnodes, unsigned self,
     uint64_t epoch, struct moment now)
 {
 	memset(heartbeats, 0, sizeof(*heartbeats));
@@ -22,28 +22,29 @@ hearing_begin(struct hearing *heartbeats, unsigned nnodes, unsigned self,
 	heartbeats->self = self;
 	if (self >= heartbeats->nnodes)
 		return;
-	heartbeats->nodes[self].word.life = epoch;
+	heartbeats->nodes[self].heartbeat.epoch = epoch;
 	heartbeats->nodes[self].at = now;
 }
 
 bool
-hearing_is_from_earlier_run(const struct hearing *heartbeats, unsigned index,
-    const struct hearing_word *heartbeat, struct moment now)
+heartbeats_is_from_earlier_run(const struct heartbeats *heartbeats,
+    unsigned index, const struct heartbeat *heartbeat, struct moment now)
 {
-	const struct hearing_node *node = &heartbeats->nodes[index];
+	const struct heartbeat_node *node = &heartbeats->nodes[index];
 
 	return index < heartbeats->nnodes && index != heartbeats->self &&
-	       heartbeat->life != 0 && heartbeat->life < node->word.life &&
+	       heartbeat->epoch != 0 &&
+	       heartbeat->epoch < node->heartbeat.epoch &&
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
 static bool
-is_later(const struct hearing_node *node, const struct hearing_word *heartbeat,
+is_later(const struct heartbeat_node *node, const struct heartbeat *heartbeat,
     struct moment now)
 {
-	if (heartbeat->life == node->word.life)
-		return heartbeat->number > node->word.number;
-	return heartbeat->life > node->word.life ||
+	if (heartbeat->epoch == node->heartbeat.epoch)
+		return heartbeat->number > node->heartbeat.number;
+	return heartbeat->epoch > node->heartbeat.epoch ||
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
@@ -51,15 +52,15 @@ is_later(const struct hearing_node *node, const struct hearing_word *heartbeat,
  * link. If this node's socket has overflowed, only their numbers show the gap.
  */
 static bool
-follows_stall(const struct hearing_node *node,
-    const struct hearing_word *heartbeat, struct moment now)
+follows_stall(const struct heartbeat_node *node,
+    const struct heartbeat *heartbeat, struct moment now)
 {
-	return moment_between_ms(node->at, now) >= HEARING_ALIVE_MS ||
-	       heartbeat->number > node->word.number + STALL_MESSAGES;
+	return moment_between_ms(node->at, now) >= HEARTBEAT_ALIVE_MS ||
+	       heartbeat->number > node->heartbeat.number + STALL_MESSAGES;
 }
 
 static void
-count_direct(struct hearing_node *node, uint64_t number)
+count_direct(struct heartbeat_node *node, uint64_t number)
 {
 	if (number <= node->direct)
 		return; /* already received over another link */
@@ -69,16 +70,16 @@ count_direct(struct hearing_node *node, uint64_t number)
 }
 
 void
-hearing_take(struct hearing *heartbeats, unsigned index,
-    const struct hearing_word *heartbeat, bool is_direct, struct moment now)
+heartbeats_record(struct heartbeats *heartbeats, unsigned index,
+    const struct heartbeat *heartbeat, bool is_direct, struct moment now)
 {
-	struct hearing_node *node = &heartbeats->nodes[index];
+	struct heartbeat_node *node = &heartbeats->nodes[index];
 
 	if (index >= heartbeats->nnodes || index == heartbeats->self ||
-	    heartbeat->life == 0)
+	    heartbeat->epoch == 0)
 		return;
 	if (is_later(node, heartbeat, now)) {
-		if (heartbeat->life != node->word.life) {
+		if (heartbeat->epoch != node->heartbeat.epoch) {
 			node->first = heartbeat->number;
 			node->direct = 0;
 			node->run = 0;
@@ -86,36 +87,38 @@ hearing_take(struct hearing *heartbeats, unsigned index,
 		if (heartbeats->forgives_stalls &&
 		    follows_stall(node, heartbeat, now))
 			node->first = heartbeat->number;
-		node->word = *heartbeat;
+		node->heartbeat = *heartbeat;
 		node->at = now;
 	}
-	if (!is_direct || heartbeat->life != node->word.life)
+	if (!is_direct || heartbeat->epoch != node->heartbeat.epoch)
 		return;
 	count_direct(node, heartbeat->number);
 	/* An older release may have forwarded this status without them. */
-	if (heartbeat->number == node->word.number)
-		node->word.sizes = heartbeat->sizes;
+	if (heartbeat->number == node->heartbeat.number)
+		node->heartbeat.sizes = heartbeat->sizes;
 }
 
 /* Counts the messages of the node's present epoch that other nodes received,
  * and this node did not, since it last received one. */
 static uint64_t
-count_missed(const struct hearing_node *node)
+count_missed(const struct heartbeat_node *node)
 {
 	uint64_t last = node->direct > node->first ? node->direct : node->first;
 
-	return node->word.number > last ? node->word.number - last : 0;
+	return node->heartbeat.number > last ? node->heartbeat.number - last
+					     : 0;
 }
 
 void
-hearing_judge(struct hearing *heartbeats, unsigned needed, uint32_t linked)
+heartbeats_judge(
+    struct heartbeats *heartbeats, unsigned needed, uint32_t linked)
 {
-	struct hearing_word *own = &heartbeats->nodes[heartbeats->self].word;
+	struct heartbeat *own = &heartbeats->nodes[heartbeats->self].heartbeat;
 
 	own->hears = 0;
 	own->deaf &= ~linked;
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		struct hearing_node *node = &heartbeats->nodes[i];
+		struct heartbeat_node *node = &heartbeats->nodes[i];
 
 		if (i == heartbeats->self)
 			continue;
@@ -131,46 +134,48 @@ hearing_judge(struct hearing *heartbeats, unsigned needed, uint32_t linked)
 }
 
 bool
-hearing_is_disturbed(const struct hearing *heartbeats)
+heartbeats_are_disturbed(const struct heartbeats *heartbeats)
 {
-	const struct hearing_word *own =
-	    &heartbeats->nodes[heartbeats->self].word;
+	const struct heartbeat *own =
+	    &heartbeats->nodes[heartbeats->self].heartbeat;
 	bool is_disturbed = own->deaf != 0 || own->outside != 0;
 
 	for (unsigned i = 0; i < heartbeats->nnodes; i++)
 		is_disturbed |= i != heartbeats->self &&
 				(count_missed(&heartbeats->nodes[i]) > 1 ||
-				    heartbeats->nodes[i].word.deaf != 0);
+				    heartbeats->nodes[i].heartbeat.deaf != 0);
 	return is_disturbed;
 }
 
 uint32_t
-hearing_alive(const struct hearing *heartbeats, struct moment now)
+heartbeats_alive(const struct heartbeats *heartbeats, struct moment now)
 {
 	uint32_t alive = 0;
 
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct hearing_node *node = &heartbeats->nodes[i];
+		const struct heartbeat_node *node = &heartbeats->nodes[i];
 
-		if (node->word.life != 0 && node->word.has_corosync &&
+		if (node->heartbeat.epoch != 0 &&
+		    node->heartbeat.has_corosync &&
 		    (i == heartbeats->self ||
-			moment_between_ms(node->at, now) < HEARING_ALIVE_MS))
+			moment_between_ms(node->at, now) < HEARTBEAT_ALIVE_MS))
 			alive |= BIT(i);
 	}
 	return alive;
 }
 
 uint32_t
-hearing_beside(const struct hearing *heartbeats, struct moment now)
+heartbeats_beside(const struct heartbeats *heartbeats, struct moment now)
 {
 	uint32_t beside = 0;
 
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct hearing_node *node = &heartbeats->nodes[i];
+		const struct heartbeat_node *node = &heartbeats->nodes[i];
 
-		if (i != heartbeats->self && node->word.life != 0 &&
-		    node->word.has_primary && !node->word.has_corosync &&
-		    moment_between_ms(node->at, now) < HEARING_ALIVE_MS)
+		if (i != heartbeats->self && node->heartbeat.epoch != 0 &&
+		    node->heartbeat.has_primary &&
+		    !node->heartbeat.has_corosync &&
+		    moment_between_ms(node->at, now) < HEARTBEAT_ALIVE_MS)
 			beside |= BIT(i);
 	}
 	return beside;

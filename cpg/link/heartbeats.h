@@ -21,13 +21,14 @@
 #include "lib/moment.h"
 
 /* A node without a new status for this long counts as absent. */
-#define HEARING_ALIVE_MS 1000
+#define HEARTBEAT_ALIVE_MS 1000
 
 /* A node's findings about the long packets that it sends (path_probes.h). */
-struct hearing_sizes {
-	bool is_told; /* releases before 0.6.0 neither send nor echo probes */
-	bool is_stalled;    /* its corosync retransmits without success */
-	uint32_t blocked;   /* nodes with which it cannot share a ring */
+struct heartbeat_sizes {
+	bool is_reported; /* releases before 0.6.0 neither send nor echo probes
+			   */
+	bool is_stalled;  /* its corosync retransmits without success */
+	uint32_t blocked; /* nodes with which it cannot share a ring */
 	uint32_t suspected; /* nodes for which that is being measured */
 	uint32_t narrow;    /* nodes to which some path loses long packets */
 	unsigned links;     /* of those paths; bit i: the nodes' i-th address */
@@ -35,10 +36,10 @@ struct hearing_sizes {
 };
 
 /* The status that a node sends about itself. */
-struct hearing_word {
+struct heartbeat {
 	/* Identifies a run of the node's keeper, and grows with each; 0: no
 	 * status yet. */
-	uint64_t life;
+	uint64_t epoch;
 	uint64_t number; /* grows with every message of that epoch */
 	bool has_corosync;
 	bool has_primary;
@@ -47,59 +48,61 @@ struct hearing_word {
 	 * rebuild, so it could not acknowledge a commit. */
 	bool is_unfit;
 	/* is_unfit is valid; releases before 0.4.7 do not send it. */
-	bool tells_fitness;
+	bool reports_fitness;
 	uint32_t deaf;    /* living nodes from which it receives nothing */
 	uint32_t hears;   /* nodes from which it receives all messages */
 	uint32_t outside; /* nodes that it keeps out of the ring */
-	struct hearing_sizes sizes;
+	struct heartbeat_sizes sizes;
 };
 
-struct hearing_node {
-	struct hearing_word word;
+struct heartbeat_node {
+	struct heartbeat heartbeat;
 	struct moment at; /* when this status arrived */
 	uint64_t first;   /* first number seen of this epoch, from any node */
 	uint64_t direct;  /* last one from the node itself; 0: none */
 	unsigned run; /* messages received from the node itself without a gap */
 };
 
-struct hearing {
+struct heartbeats {
 	bool forgives_stalls; /* the cluster has a tolerance */
 	unsigned nnodes, self;
-	struct hearing_node nodes[CONFIG_NODES_MAX];
+	struct heartbeat_node nodes[CONFIG_NODES_MAX];
 };
 
 /* epoch identifies this run of the keeper. */
-void hearing_begin(struct hearing *heartbeats, unsigned nnodes, unsigned self,
-    uint64_t epoch, struct moment now);
+void heartbeats_begin(struct heartbeats *heartbeats, unsigned nnodes,
+    unsigned self, uint64_t epoch, struct moment now);
 
 /* Stores the status of the node at this index. is_direct: the node itself sent
  * it, no other node forwarded it. */
-void hearing_take(struct hearing *heartbeats, unsigned index,
-    const struct hearing_word *heartbeat, bool is_direct, struct moment now);
+void heartbeats_record(struct heartbeats *heartbeats, unsigned index,
+    const struct heartbeat *heartbeat, bool is_direct, struct moment now);
 
-/* Returns true if hearing_take() would accept this status although it is of an
- * earlier run of the keeper than the last one: the node's clock may have been
- * set back, or the message was recorded and sent again. */
-bool hearing_is_from_earlier_run(const struct hearing *heartbeats,
-    unsigned index, const struct hearing_word *heartbeat, struct moment now);
+/* Returns true if heartbeats_record() would accept this status although it is
+ * of an earlier run of the keeper than the last one: the node's clock may have
+ * been set back, or the message was recorded and sent again. */
+bool heartbeats_is_from_earlier_run(const struct heartbeats *heartbeats,
+    unsigned index, const struct heartbeat *heartbeat, struct moment now);
 
 /* Updates the sets of nodes from which this node receives messages, or none. A
  * link works after this many (needed) messages in a row were received, and is
  * broken after as many were lost. It never counts as broken for a node in
  * linked, the nodes that corosync reaches: a firewall may drop only these
  * messages. */
-void hearing_judge(
-    struct hearing *heartbeats, unsigned needed, uint32_t linked);
+void heartbeats_judge(
+    struct heartbeats *heartbeats, unsigned needed, uint32_t linked);
 
 /* Returns true if messages of a node were lost, or if any node is deaf to
  * another one or kept outside. */
-bool hearing_is_disturbed(const struct hearing *heartbeats);
+bool heartbeats_are_disturbed(const struct heartbeats *heartbeats);
 
 /* Returns the living nodes that run corosync, so that they can be in a ring. */
-uint32_t hearing_alive(const struct hearing *heartbeats, struct moment now);
+uint32_t heartbeats_alive(
+    const struct heartbeats *heartbeats, struct moment now);
 
 /* Returns the living nodes that have a primary but no corosync. Such a primary
  * is not part of the ring. */
-uint32_t hearing_beside(const struct hearing *heartbeats, struct moment now);
+uint32_t heartbeats_beside(
+    const struct heartbeats *heartbeats, struct moment now);
 
 #endif

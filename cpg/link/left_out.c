@@ -16,7 +16,7 @@
 void
 left_out_prepare(const char *directory)
 {
-	reserved_file_prepare(directory, NAME);
+	own_file_reserve(directory, NAME);
 }
 
 bool
@@ -48,9 +48,8 @@ left_out_save(
 	char text[TEXT_MAX];
 	int n = snprintf(
 	    text, sizeof(text), "%" PRIu32 " %016" PRIx64 "\n", by, cluster);
-	int error = by != 0
-			? reserved_file_write(directory, NAME, text, (size_t)n)
-			: small_file_remove(directory, NAME);
+	int error = by != 0 ? own_file_replace(directory, NAME, text, (size_t)n)
+			    : small_file_remove(directory, NAME);
 
 	if (error == 0 || error == -ENOENT)
 		return true;

@@ -8,14 +8,15 @@
 #define ASK_MS 1000
 
 bool
-freshness_is_due(const struct freshness *freshness, struct moment now)
+link_nonce_is_due(const struct freshness *freshness, struct moment now)
 {
 	return freshness->question == 0 ||
 	       moment_between_ms(freshness->asked, now) >= ASK_MS;
 }
 
 void
-freshness_ask(struct freshness *freshness, uint64_t random, struct moment now)
+link_nonce_renew(
+    struct freshness *freshness, uint64_t random, struct moment now)
 {
 	freshness->former = freshness->question;
 	freshness->question = random;
@@ -42,7 +43,7 @@ find_replier(const struct freshness *freshness, uint32_t sender)
 }
 
 void
-freshness_note(struct freshness *freshness, uint32_t sender,
+link_nonce_note_sender(struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers)
 {
 	uint32_t *repliers = freshness->repliers;
@@ -55,7 +56,7 @@ freshness_note(struct freshness *freshness, uint32_t sender,
 }
 
 bool
-freshness_is_proven(const struct freshness *freshness, uint32_t sender,
+link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers)
 {
 	if (!has_numbers(numbers))
@@ -80,7 +81,7 @@ link_message_key(
 
 /* Writes nothing while all long packets arrive. */
 static void
-put_sizes(struct wire_out *out, const struct hearing_sizes *sizes)
+put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
 {
 	if ((sizes->blocked | sizes->suspected | sizes->narrow | sizes->links |
 		sizes->limit) == 0)
@@ -93,18 +94,18 @@ put_sizes(struct wire_out *out, const struct hearing_sizes *sizes)
 }
 
 static void
-put_heartbeat(struct wire_out *out, const struct hearing_word *heartbeat)
+put_heartbeat(struct wire_out *out, const struct heartbeat *heartbeat)
 {
 	const bool flags[] = { heartbeat->has_corosync, heartbeat->has_primary,
 		heartbeat->is_troubled, heartbeat->is_unfit,
-		heartbeat->tells_fitness, heartbeat->sizes.is_told,
+		heartbeat->reports_fitness, heartbeat->sizes.is_reported,
 		heartbeat->sizes.is_stalled };
 	size_t block = wire_begin_block(out);
 	unsigned packed = 0;
 
 	for (unsigned i = 0; i < sizeof(flags) / sizeof(flags[0]); i++)
 		packed |= (unsigned)flags[i] << i;
-	wire_put(out, heartbeat->life, 8);
+	wire_put(out, heartbeat->epoch, 8);
 	wire_put(out, heartbeat->number, 8);
 	wire_put(out, packed, 1);
 	wire_put(out, heartbeat->deaf, 4);
@@ -115,18 +116,18 @@ put_heartbeat(struct wire_out *out, const struct hearing_word *heartbeat)
 }
 
 static void
-put_lease(struct wire_out *out, const struct lease_words *lease)
+put_lease(struct wire_out *out, const struct lease_direct_message *lease)
 {
 	size_t block = wire_begin_block(out);
 
 	wire_put(out, lease->question.group, 8);
-	wire_put(out, lease->question.life, 8);
+	wire_put(out, lease->question.epoch, 8);
 	wire_put(out, lease->question.number, 8);
 	wire_put(out, lease->question.lease_ms, 4);
 	wire_put(out, lease->nreplies, 1);
 	for (unsigned i = 0; i < lease->nreplies; i++) {
 		wire_put(out, lease->replies[i].node, 4);
-		wire_put(out, lease->replies[i].life, 8);
+		wire_put(out, lease->replies[i].epoch, 8);
 		wire_put(out, lease->replies[i].number, 8);
 	}
 	wire_end_block(out, block);
@@ -168,7 +169,7 @@ link_message_put(const struct link_message *message,
 	wire_put(&out, message->nnodes, 1);
 	for (unsigned i = 0; i < message->nnodes; i++) {
 		wire_put(&out, message->nodes[i], 4);
-		put_heartbeat(&out, &message->words[i]);
+		put_heartbeat(&out, &message->heartbeats[i]);
 	}
 	put_rest(&out, message);
 	if (!out.ok || !sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
@@ -178,7 +179,7 @@ link_message_put(const struct link_message *message,
 }
 
 static void
-get_sizes(struct wire_in *in, struct hearing_sizes *sizes)
+get_sizes(struct wire_in *in, struct heartbeat_sizes *sizes)
 {
 	if (in->at == in->size)
 		return;
@@ -190,22 +191,22 @@ get_sizes(struct wire_in *in, struct hearing_sizes *sizes)
 }
 
 static bool
-get_heartbeat(struct wire_in *in, struct hearing_word *heartbeat)
+get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 {
 	struct wire_in block;
 	unsigned flags;
 
 	if (!wire_get_block(in, &block))
 		return false;
-	heartbeat->life = wire_get(&block, 8);
+	heartbeat->epoch = wire_get(&block, 8);
 	heartbeat->number = wire_get(&block, 8);
 	flags = (unsigned)wire_get(&block, 1);
 	heartbeat->has_corosync = flags & 1;
 	heartbeat->has_primary = flags >> 1 & 1;
 	heartbeat->is_troubled = flags >> 2 & 1;
 	heartbeat->is_unfit = flags >> 3 & 1;
-	heartbeat->tells_fitness = flags >> 4 & 1;
-	heartbeat->sizes.is_told = flags >> 5 & 1;
+	heartbeat->reports_fitness = flags >> 4 & 1;
+	heartbeat->sizes.is_reported = flags >> 5 & 1;
 	heartbeat->sizes.is_stalled = flags >> 6 & 1;
 	heartbeat->deaf = (uint32_t)wire_get(&block, 4);
 	heartbeat->hears = (uint32_t)wire_get(&block, 4);
@@ -217,20 +218,20 @@ get_heartbeat(struct wire_in *in, struct hearing_word *heartbeat)
 /* Reads the lease request and the replies. This block is missing if the sender
  * had neither, and in messages of releases before 0.4.3. */
 static bool
-get_lease(struct wire_in *in, struct lease_words *lease)
+get_lease(struct wire_in *in, struct lease_direct_message *lease)
 {
 	struct wire_in block;
 
 	if (!wire_get_block(in, &block))
 		return true;
 	lease->question.group = wire_get(&block, 8);
-	lease->question.life = wire_get(&block, 8);
+	lease->question.epoch = wire_get(&block, 8);
 	lease->question.number = wire_get(&block, 8);
 	lease->question.lease_ms = (uint32_t)wire_get(&block, 4);
 	lease->nreplies = wire_get_upto(&block, 1, LEASE_NODES_MAX);
 	for (unsigned i = 0; i < lease->nreplies; i++) {
 		lease->replies[i].node = (uint32_t)wire_get(&block, 4);
-		lease->replies[i].life = wire_get(&block, 8);
+		lease->replies[i].epoch = wire_get(&block, 8);
 		lease->replies[i].number = wire_get(&block, 8);
 	}
 	return block.ok;
@@ -268,7 +269,7 @@ link_message_get(const void *bytes, size_t nbytes,
 	ret_message->nnodes = wire_get_upto(&in, 1, CONFIG_NODES_MAX);
 	for (unsigned i = 0; i < ret_message->nnodes; i++) {
 		ret_message->nodes[i] = (uint32_t)wire_get(&in, 4);
-		if (!get_heartbeat(&in, &ret_message->words[i]))
+		if (!get_heartbeat(&in, &ret_message->heartbeats[i]))
 			return false;
 	}
 	return wire_is_read(&in) && get_lease(&in, &ret_message->lease) &&

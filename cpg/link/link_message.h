@@ -45,15 +45,15 @@ struct freshness {
 	uint32_t repliers[FRESHNESS_SENDERS_MAX];
 };
 
-bool freshness_is_due(const struct freshness *freshness, struct moment now);
+bool link_nonce_is_due(const struct freshness *freshness, struct moment now);
 
 /* random must not be 0. */
-void freshness_ask(
+void link_nonce_renew(
     struct freshness *freshness, uint64_t random, struct moment now);
 
 /* Records which senders support replay protection. Must be called for
  * every received message. */
-void freshness_note(struct freshness *freshness, uint32_t sender,
+void link_nonce_note_sender(struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers);
 
 /*
@@ -61,7 +61,7 @@ void freshness_note(struct freshness *freshness, uint32_t sender,
  * without numbers is accepted if its sender has never sent any: its release
  * cannot.
  */
-bool freshness_is_proven(const struct freshness *freshness, uint32_t sender,
+bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers);
 
 #define LINK_MESSAGE_BYTES_MAX 1024
@@ -77,8 +77,8 @@ struct link_message {
 	uint32_t nodes[CONFIG_NODES_MAX];
 	/* The latest status of each node in that list, the sender included, as
 	 * the sender knows it. epoch 0: the sender has none. */
-	struct hearing_word words[CONFIG_NODES_MAX];
-	struct lease_words lease;
+	struct heartbeat heartbeats[CONFIG_NODES_MAX];
+	struct lease_direct_message lease;
 	struct freshness_numbers numbers;
 };
 

@@ -255,7 +255,7 @@ link_privileged_read_key(struct link_privileged *privileged,
 }
 
 bool
-link_privileged_keep_off(
+link_privileged_block(
     struct link_privileged *privileged, uint32_t nodes, struct why *why)
 {
 	const struct order order = { .kind = KEEP_OFF, .value = nodes };

@@ -54,7 +54,7 @@ bool link_privileged_read_key(struct link_privileged *privileged,
 
 /* Drops corosync's packets from and to the nodes in this set, and of no others:
  * ring_filter.h. */
-bool link_privileged_keep_off(
+bool link_privileged_block(
     struct link_privileged *privileged, uint32_t nodes, struct why *why);
 
 /* Records that this node was left out of the cluster: left_out.h. */

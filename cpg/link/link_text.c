@@ -16,19 +16,19 @@
 struct finding {
 	unsigned index;
 	uint32_t to, from; /* their other ends */
-	struct hearing_sizes sizes;
+	struct heartbeat_sizes sizes;
 };
 
 static struct finding
-find_paths(const struct hearing *heartbeats, uint32_t nodes, unsigned index)
+find_paths(const struct heartbeats *heartbeats, uint32_t nodes, unsigned index)
 {
 	struct finding found = { .index = index,
-		.sizes = heartbeats->nodes[index].word.sizes };
+		.sizes = heartbeats->nodes[index].heartbeat.sizes };
 
 	found.to = found.sizes.narrow & nodes;
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct hearing_sizes *sizes =
-		    &heartbeats->nodes[i].word.sizes;
+		const struct heartbeat_sizes *sizes =
+		    &heartbeats->nodes[i].heartbeat.sizes;
 
 		if ((nodes & BIT(i)) == 0 || (sizes->narrow & BIT(index)) == 0)
 			continue;
@@ -46,7 +46,7 @@ count_ends(const struct finding *found)
 }
 
 static struct finding
-find_worst(const struct hearing *heartbeats, uint32_t nodes)
+find_worst(const struct heartbeats *heartbeats, uint32_t nodes)
 {
 	struct finding worst = { 0 };
 
@@ -107,8 +107,8 @@ describe_narrow(const struct finding *found, const struct config *config,
 }
 
 uint32_t
-narrow_text(const struct hearing *heartbeats, const struct config *config,
-    uint32_t nodes, struct why *ret_why)
+link_text_narrow(const struct heartbeats *heartbeats,
+    const struct config *config, uint32_t nodes, struct why *ret_why)
 {
 	uint32_t named = 0;
 
@@ -134,7 +134,7 @@ narrow_text(const struct hearing *heartbeats, const struct config *config,
 const char *
 link_text_name(const struct config *config, uint32_t id)
 {
-	unsigned index = config_place(config, id);
+	unsigned index = config_index(config, id);
 
 	return index < CONFIG_NODES_MAX ? config->nodes[index].name : "others";
 }
@@ -156,21 +156,21 @@ list_names(
 /* Describes the broken links of the first node that does not receive the
  * messages of all others. */
 static void
-describe_broken(const struct hearing *heartbeats, const struct config *config,
-    uint32_t alive, struct why *ret_why)
+describe_broken(const struct heartbeats *heartbeats,
+    const struct config *config, uint32_t alive, struct why *ret_why)
 {
 	char names[NAMES_MAX];
 
 	why_set(ret_why, "%s", "");
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		uint32_t unheard = heartbeats->nodes[i].word.deaf & alive;
+		uint32_t unheard = heartbeats->nodes[i].heartbeat.deaf & alive;
 		uint32_t mutual = 0;
 
 		if ((alive >> i & 1) == 0 || unheard == 0)
 			continue;
 		for (unsigned j = 0; j < heartbeats->nnodes; j++)
 			mutual |= (unheard >> j & 1 &
-				      heartbeats->nodes[j].word.deaf >> i)
+				      heartbeats->nodes[j].heartbeat.deaf >> i)
 				  << j;
 		list_names(config, mutual != 0 ? mutual : unheard, names);
 		why_set(ret_why,
@@ -182,8 +182,9 @@ describe_broken(const struct hearing *heartbeats, const struct config *config,
 }
 
 static void
-describe_outside(const struct hearing *heartbeats, const struct config *config,
-    uint32_t outside, uint32_t alive, struct why *ret_why)
+describe_outside(const struct heartbeats *heartbeats,
+    const struct config *config, uint32_t outside, uint32_t alive,
+    struct why *ret_why)
 {
 	struct why broken;
 	char names[NAMES_MAX];
@@ -202,14 +203,14 @@ describe_outside(const struct hearing *heartbeats, const struct config *config,
 }
 
 void
-link_text(const struct hearing *heartbeats, const struct config *config,
+link_text(const struct heartbeats *heartbeats, const struct config *config,
     uint32_t outside, struct moment now, struct why *ret_why)
 {
-	uint32_t alive = hearing_alive(heartbeats, now);
+	uint32_t alive = heartbeats_alive(heartbeats, now);
 	struct why narrow, broken;
 	/* A node outside is still named after it was fenced. */
 	uint32_t named =
-	    narrow_text(heartbeats, config, alive | outside, &narrow);
+	    link_text_narrow(heartbeats, config, alive | outside, &narrow);
 	char names[NAMES_MAX];
 
 	describe_outside(heartbeats, config, outside & ~named, alive, &broken);

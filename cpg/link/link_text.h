@@ -10,13 +10,13 @@
 
 /* Describes the paths between these nodes that lose long packets. The text is
  * empty if there are none. Returns the nodes that it names. */
-uint32_t narrow_text(const struct hearing *heartbeats,
+uint32_t link_text_narrow(const struct heartbeats *heartbeats,
     const struct config *config, uint32_t nodes, struct why *ret_why);
 
 /* Describes the broken links between living nodes, the paths that lose long
  * packets, and the nodes that are kept outside. The text is empty if there are
  * none. */
-void link_text(const struct hearing *heartbeats, const struct config *config,
+void link_text(const struct heartbeats *heartbeats, const struct config *config,
     uint32_t outside, struct moment now, struct why *ret_why);
 
 /* Returns the name of the node, or "others" if the configuration lacks it. */

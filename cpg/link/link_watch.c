@@ -22,12 +22,12 @@ is_upgraded(const struct link_watch *watch)
 	const struct config *config = &watch->corosync.config;
 	const struct freshness_numbers none = { 0 };
 
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++)
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
 		if (config->nodes[i].id != config->self &&
-		    freshness_is_proven(
+		    link_message_is_fresh(
 			&watch->freshness, config->nodes[i].id, &none))
 			return false;
-	return watch->hearing.nnodes > 1;
+	return watch->heartbeats.nnodes > 1;
 }
 
 /* A node that was removed from the cluster sends nothing any more, so
@@ -36,7 +36,7 @@ is_upgraded(const struct link_watch *watch)
 static bool
 is_fresh(const struct link_watch *watch, const struct link_message *message)
 {
-	return freshness_is_proven(
+	return link_message_is_fresh(
 		   &watch->freshness, message->sender, &message->numbers) &&
 	       (message->numbers.answer != 0 || !is_upgraded(watch));
 }
@@ -52,7 +52,7 @@ left_out_facts_gather(const struct link_watch *watch,
 	*ret_facts = (struct left_out_facts){
 		.is_fresh = is_fresh(watch, message),
 		.has_it =
-		    config_place(config, message->sender) < CONFIG_NODES_MAX,
+		    config_index(config, message->sender) < CONFIG_NODES_MAX,
 		.self = config->self,
 		.other = message->sender,
 		.served_s = served_s,
@@ -116,7 +116,7 @@ static void
 open_socket(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
-	unsigned self = config_place(config, config->self);
+	unsigned self = config_index(config, config->self);
 	bool has_key;
 
 	why_set(&watch->trouble, "%s", "");
@@ -127,8 +127,9 @@ open_socket(struct link_watch *watch, struct moment now)
 	watch->is_open =
 	    has_key && peer_socket_open(&watch->socket, &config->nodes[self],
 			   LINK_WATCH_PORT, &watch->trouble);
-	hearing_begin(&watch->hearing, config->nnodes, self, new_epoch(), now);
-	watch->hearing.forgives_stalls = config->tolerance_s != 0;
+	heartbeats_begin(
+	    &watch->heartbeats, config->nnodes, self, new_epoch(), now);
+	watch->heartbeats.forgives_stalls = config->tolerance_s != 0;
 	memset(&watch->probes, 0, sizeof(watch->probes));
 	watch->begun = now;
 	watch->has_adopted = false;
@@ -143,7 +144,7 @@ ask_corosync(struct link_watch *watch, struct moment now)
 	bool is_anew = watch->corosync.read.ms == 0;
 
 	if (watch->corosync.is_there && !is_anew &&
-	    !hearing_is_disturbed(&watch->hearing) &&
+	    !heartbeats_are_disturbed(&watch->heartbeats) &&
 	    watch->probes.nrising == 0 &&
 	    moment_between_ms(watch->asked, now) < ASK_MS)
 		return;
@@ -163,7 +164,7 @@ read_corosync(struct link_watch *watch, struct moment now)
 	if (corosync->turn != watch->turn) {
 		close_socket(watch);
 		if (corosync->is_there)
-			service_time_list(
+			link_service_set_nodes(
 			    &watch->service, &corosync->config, now);
 		watch->turn = corosync->turn;
 		watch->tried = (struct moment){ 0 };
@@ -182,8 +183,9 @@ read_corosync(struct link_watch *watch, struct moment now)
 static unsigned
 count_served(const struct link_watch *watch, struct moment now)
 {
-	return watch->left_out_by == 0 ? service_time_read(&watch->service, now)
-				       : 0;
+	return watch->left_out_by == 0
+		   ? link_service_seconds(&watch->service, now)
+		   : 0;
 }
 
 /* Writes this node's message, as a reply to answers unless that is NULL. */
@@ -194,7 +196,7 @@ write_message(struct link_watch *watch, const struct link_message *answers,
 	struct link_message message = { .sender = watch->corosync.config.self,
 		.served_s = count_served(watch, now),
 		.is_answer = answers != NULL,
-		.nnodes = watch->hearing.nnodes,
+		.nnodes = watch->heartbeats.nnodes,
 		.lease = watch->order.lease,
 		.numbers.question = watch->freshness.question };
 
@@ -206,7 +208,7 @@ write_message(struct link_watch *watch, const struct link_message *answers,
 	}
 	for (unsigned i = 0; i < message.nnodes; i++) {
 		message.nodes[i] = watch->corosync.config.nodes[i].id;
-		message.words[i] = watch->hearing.nodes[i].word;
+		message.heartbeats[i] = watch->heartbeats.nodes[i].heartbeat;
 	}
 	return link_message_put(&message, watch->key, ret_bytes);
 }
@@ -218,8 +220,8 @@ send_to_all(struct link_watch *watch, struct moment now)
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
 	size_t n = write_message(watch, NULL, now, bytes);
 
-	for (unsigned i = 0; n > 0 && i < watch->hearing.nnodes; i++)
-		for (unsigned j = 0; i != watch->hearing.self &&
+	for (unsigned i = 0; n > 0 && i < watch->heartbeats.nnodes; i++)
+		for (unsigned j = 0; i != watch->heartbeats.self &&
 				     j < config->nodes[i].naddresses;
 		     j++)
 			peer_socket_send(&watch->socket, j,
@@ -229,9 +231,9 @@ send_to_all(struct link_watch *watch, struct moment now)
 static void
 send_heartbeat(struct link_watch *watch, struct moment now)
 {
-	watch->hearing.nodes[watch->hearing.self].word.number++;
-	if (freshness_is_due(&watch->freshness, now))
-		freshness_ask(&watch->freshness, new_nonce(), now);
+	watch->heartbeats.nodes[watch->heartbeats.self].heartbeat.number++;
+	if (link_nonce_is_due(&watch->freshness, now))
+		link_nonce_renew(&watch->freshness, new_nonce(), now);
 	send_to_all(watch, now);
 }
 
@@ -257,10 +259,12 @@ adopt_outside(struct link_watch *watch, uint32_t alive, struct moment now)
 {
 	if (watch->has_adopted)
 		return;
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++)
-		if (i != watch->hearing.self && (alive >> i & 1) != 0 &&
-		    (watch->hearing.nodes[i].word.outside >> i & 1) == 0)
-			watch->outside |= watch->hearing.nodes[i].word.outside;
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
+		if (i != watch->heartbeats.self && (alive >> i & 1) != 0 &&
+		    (watch->heartbeats.nodes[i].heartbeat.outside >> i & 1) ==
+			0)
+			watch->outside |=
+			    watch->heartbeats.nodes[i].heartbeat.outside;
 	watch->has_adopted = moment_between_ms(watch->begun, now) >= ADOPT_MS;
 }
 
@@ -270,9 +274,9 @@ find_forgotten(const struct link_watch *watch, struct moment now)
 {
 	uint32_t forgotten = 0;
 
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++)
-		if (i != watch->hearing.self &&
-		    moment_between_ms(watch->hearing.nodes[i].at, now) >
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
+		if (i != watch->heartbeats.self &&
+		    moment_between_ms(watch->heartbeats.nodes[i].at, now) >
 			ABSENT_MS)
 			forgotten |= BIT(i);
 	return forgotten;
@@ -283,7 +287,7 @@ find_forgotten(const struct link_watch *watch, struct moment now)
 static uint32_t
 find_blocked(const struct link_watch *watch)
 {
-	uint32_t self = BIT(watch->hearing.self);
+	uint32_t self = BIT(watch->heartbeats.self);
 
 	/* The cluster has removed this node: drop the packets of all others.
 	 * Together with other removed nodes it could have a majority, and
@@ -302,17 +306,17 @@ update_filter(struct link_watch *watch, struct moment now)
 {
 	uint32_t nodes = find_blocked(watch);
 	struct why why;
-	bool is_same = watch->filtered.ms != 0 && nodes == watch->kept_off &&
+	bool is_same = watch->filtered.ms != 0 && nodes == watch->blocked &&
 		       watch->corosync.turn == watch->filter_turn;
 
 	if (is_same && ((nodes == 0 && watch->is_filtered) ||
 			   moment_between_ms(watch->filtered, now) < FILTER_MS))
 		return;
-	watch->kept_off = nodes;
+	watch->blocked = nodes;
 	watch->filter_turn = watch->corosync.turn;
 	watch->filtered = now;
 	watch->is_filtered =
-	    link_privileged_keep_off(&watch->privileged, nodes, &why);
+	    link_privileged_block(&watch->privileged, nodes, &why);
 	why_set(&watch->trouble, "%s", "");
 	if (!watch->is_filtered && nodes != 0)
 		why_set(&watch->trouble,
@@ -323,17 +327,17 @@ update_filter(struct link_watch *watch, struct moment now)
 static void
 update_outside(struct link_watch *watch, struct moment now)
 {
-	struct hearing_word *own =
-	    &watch->hearing.nodes[watch->hearing.self].word;
+	struct heartbeat *own =
+	    &watch->heartbeats.nodes[watch->heartbeats.self].heartbeat;
 	unsigned needed = watch->corosync.shape.token_ms / PER_MESSAGE_MS;
-	struct hearing_word before = *own;
+	struct heartbeat before = *own;
 	struct outside_facts facts;
 
-	hearing_judge(&watch->hearing,
+	heartbeats_judge(&watch->heartbeats,
 	    needed > NEEDED_LEAST ? needed : NEEDED_LEAST,
 	    watch->corosync.state.linked);
 	own->hears &= ~watch->probes.unclear;
-	adopt_outside(watch, hearing_alive(&watch->hearing, now), now);
+	adopt_outside(watch, heartbeats_alive(&watch->heartbeats, now), now);
 	outside_facts_gather(watch, now, &facts);
 	watch->outside = decide_outside(&facts) & ~find_forgotten(watch, now);
 	own->outside = watch->outside;
@@ -354,7 +358,7 @@ update_troubled(struct link_watch *watch, uint64_t gathers, struct moment now)
 		watch->troubled = now;
 	if (lasts_ms < TROUBLE_LEAST_MS)
 		lasts_ms = TROUBLE_LEAST_MS;
-	watch->hearing.nodes[watch->hearing.self].word.is_troubled =
+	watch->heartbeats.nodes[watch->heartbeats.self].heartbeat.is_troubled =
 	    watch->troubled.ms != 0 &&
 	    moment_between_ms(watch->troubled, now) < lasts_ms;
 }
@@ -364,26 +368,26 @@ update_troubled(struct link_watch *watch, uint64_t gathers, struct moment now)
 static void
 update_fitness(struct link_watch *watch, struct moment now)
 {
-	struct hearing_word *own =
-	    &watch->hearing.nodes[watch->hearing.self].word;
+	struct heartbeat *own =
+	    &watch->heartbeats.nodes[watch->heartbeats.self].heartbeat;
 
 	if (!watch->order.is_unfit || watch->fit_at.ms == 0)
 		watch->fit_at = now;
-	own->tells_fitness = true;
+	own->reports_fitness = true;
 	own->is_unfit = moment_between_ms(watch->fit_at, now) >= UNFIT_MS;
 }
 
 static void
 note_service(struct link_watch *watch, struct moment now)
 {
-	uint32_t alive = hearing_alive(&watch->hearing, now);
+	uint32_t alive = heartbeats_alive(&watch->heartbeats, now);
 	bool serves = false;
 
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++)
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
 		serves |= (alive >> i & 1) != 0 &&
-			  watch->hearing.nodes[i].word.has_primary;
+			  watch->heartbeats.nodes[i].heartbeat.has_primary;
 	if (serves)
-		service_time_serves(&watch->service, now);
+		link_service_note_primary(&watch->service, now);
 }
 
 void
@@ -391,8 +395,8 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 {
 	uint64_t gathers = watch->corosync.state.gathers;
 	bool has_corosync = read_corosync(watch, now);
-	struct hearing_word *own =
-	    &watch->hearing.nodes[watch->hearing.self].word;
+	struct heartbeat *own =
+	    &watch->heartbeats.nodes[watch->heartbeats.self].heartbeat;
 
 	if (!watch->is_open)
 		return;
@@ -467,7 +471,7 @@ static void
 record_heartbeats(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
-	bool is_proven = freshness_is_proven(
+	bool is_proven = link_message_is_fresh(
 	    &watch->freshness, message->sender, &message->numbers);
 	bool is_asked = message->is_answer && message->numbers.question != 0;
 
@@ -477,14 +481,14 @@ record_heartbeats(struct link_watch *watch, const struct link_message *message,
 		else
 			is_asked |= !message->is_answer;
 	}
-	for (unsigned i = 0; i < watch->hearing.nnodes; i++) {
-		const struct hearing_word *heartbeat = &message->words[i];
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++) {
+		const struct heartbeat *heartbeat = &message->heartbeats[i];
 
-		if (!is_proven && hearing_is_from_earlier_run(
-				      &watch->hearing, i, heartbeat, now))
+		if (!is_proven && heartbeats_is_from_earlier_run(
+				      &watch->heartbeats, i, heartbeat, now))
 			is_asked |= !message->is_answer;
 		else
-			hearing_take(&watch->hearing, i, heartbeat,
+			heartbeats_record(&watch->heartbeats, i, heartbeat,
 			    message->nodes[i] == message->sender, now);
 	}
 	if (is_asked)
@@ -494,20 +498,21 @@ record_heartbeats(struct link_watch *watch, const struct link_message *message,
 static void
 note_lease(struct link_watch *watch, const struct link_message *message)
 {
-	unsigned index = config_place(&watch->corosync.config, message->sender);
-	struct link_heard *peer = &watch->heard[index];
+	unsigned index = config_index(&watch->corosync.config, message->sender);
+	struct link_peer *peer = &watch->peers[index];
 
-	if (index >= CONFIG_NODES_MAX || index == watch->hearing.self)
+	if (index >= CONFIG_NODES_MAX || index == watch->heartbeats.self)
 		return;
-	memset(&peer->words, 0, sizeof(peer->words));
-	if ((message->words[index].hears & BIT(watch->hearing.self)) != 0)
+	memset(&peer->lease, 0, sizeof(peer->lease));
+	if ((message->heartbeats[index].hears & BIT(watch->heartbeats.self)) !=
+	    0)
 		peer->mutual = message->sender;
 	peer->node = message->sender;
-	peer->words.question = message->lease.question;
+	peer->lease.question = message->lease.question;
 	for (unsigned i = 0; i < message->lease.nreplies; i++)
 		if (message->lease.replies[i].node ==
 		    watch->corosync.config.self)
-			peer->words.replies[peer->words.nreplies++] =
+			peer->lease.replies[peer->lease.nreplies++] =
 			    message->lease.replies[i];
 }
 
@@ -515,7 +520,8 @@ static void
 handle_message(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
-	freshness_note(&watch->freshness, message->sender, &message->numbers);
+	link_nonce_note_sender(
+	    &watch->freshness, message->sender, &message->numbers);
 	/* This node's own list may be outdated: read it again. */
 	if (!config_lists(
 		&watch->corosync.config, message->nodes, message->nnodes) &&
@@ -529,7 +535,7 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 		on_other_nodelist(watch, message, from, now);
 		return;
 	}
-	service_time_learn(&watch->service, message->served_s, now);
+	link_service_learn(&watch->service, message->served_s, now);
 	record_heartbeats(watch, message, from, now);
 	note_lease(watch, message);
 }
@@ -551,7 +557,7 @@ receive_on_link(struct link_watch *watch, unsigned link, struct moment now)
 		if (peer_socket_receive(watch->socket.links[link].fd, bytes,
 			sizeof(bytes), &n, &from.address) == PACKET_NONE)
 			break;
-		if (probes_take(watch, bytes, n) ||
+		if (probes_handle(watch, bytes, n) ||
 		    !link_message_get(bytes, n, watch->key, &message))
 			continue;
 		handle_message(watch, &message, &from, now);
@@ -561,7 +567,7 @@ receive_on_link(struct link_watch *watch, unsigned link, struct moment now)
 }
 
 void
-link_watch_hear(struct link_watch *watch, struct moment now)
+link_watch_receive(struct link_watch *watch, struct moment now)
 {
 	bool has_received = false;
 
@@ -592,7 +598,7 @@ link_watch_text(
 		    link_text_name(
 			&watch->corosync.config, watch->left_out_by));
 	else if (watch->is_open && watch->trouble.text[0] == '\0')
-		link_text(&watch->hearing, &watch->corosync.config,
+		link_text(&watch->heartbeats, &watch->corosync.config,
 		    watch->outside, now, ret_why);
 }
 
@@ -600,8 +606,9 @@ void
 link_watch_narrow_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why)
 {
-	uint32_t nodes = hearing_alive(&watch->hearing, now) | watch->outside;
+	uint32_t nodes =
+	    heartbeats_alive(&watch->heartbeats, now) | watch->outside;
 
-	(void)narrow_text(&watch->hearing, &watch->corosync.config,
+	(void)link_text_narrow(&watch->heartbeats, &watch->corosync.config,
 	    watch->is_open ? nodes : 0, ret_why);
 }

@@ -29,15 +29,15 @@ struct link_order {
 	unsigned nelectors;
 	uint32_t electors[CONFIG_NODES_MAX];
 	/* Sent with every message until the next order. */
-	struct lease_words lease;
+	struct lease_direct_message lease;
 };
 
 /* The last lease request of another node, and its replies to this node. */
-struct link_heard {
+struct link_peer {
 	/* node, once it has reported that it hears this one; else 0. */
 	uint32_t mutual;
 	uint32_t node; /* 0: none received */
-	struct lease_words words;
+	struct lease_direct_message lease;
 };
 
 /* Must be zeroed before the first use. */
@@ -52,7 +52,7 @@ struct link_watch {
 	bool is_open;        /* the key was read and the socket is open */
 	uint8_t key[SHA256_BYTES];
 	struct peer_socket socket;
-	struct hearing hearing;
+	struct heartbeats heartbeats;
 	struct probes probes;
 	struct moment begun;
 	struct moment troubled;
@@ -63,7 +63,7 @@ struct link_watch {
 	bool has_adopted;
 	/* The last request to nft: the nodes to keep off, the value of
 	 * corosync.turn, the time, and whether it succeeded. */
-	uint32_t kept_off;
+	uint32_t blocked;
 	unsigned filter_turn;
 	struct moment filtered;
 	bool is_filtered;
@@ -73,7 +73,7 @@ struct link_watch {
 	 * not. */
 	uint32_t left_out_by;
 	bool is_outserved; /* that cluster has had a primary for longer */
-	struct link_heard heard[CONFIG_NODES_MAX];
+	struct link_peer peers[CONFIG_NODES_MAX];
 	/* A problem with the key, the socket, nft or a file. */
 	struct why trouble;
 };
@@ -82,7 +82,7 @@ struct link_watch {
 void link_watch_tick(struct link_watch *watch, struct moment now);
 
 /* Reads the sockets. Must be called when one is readable. */
-void link_watch_hear(struct link_watch *watch, struct moment now);
+void link_watch_receive(struct link_watch *watch, struct moment now);
 
 /* Returns true if there is a state to report to the keeper. */
 bool link_watch_has_begun(const struct link_watch *watch);

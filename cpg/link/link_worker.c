@@ -30,12 +30,13 @@ handle_order(int fd)
 }
 
 static bool
-have_peers_changed(const struct link_news *update, const struct link_news *sent)
+have_peers_changed(
+    const struct link_update *update, const struct link_update *sent)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (update->heard[i].mutual != sent->heard[i].mutual ||
+		if (update->peers[i].mutual != sent->peers[i].mutual ||
 		    !lease_direct_equal(
-			&update->heard[i].words, &sent->heard[i].words))
+			&update->peers[i].lease, &sent->peers[i].lease))
 			return true;
 	return false;
 }
@@ -43,17 +44,17 @@ have_peers_changed(const struct link_news *update, const struct link_news *sent)
 static void
 send_update(int fd, struct moment now)
 {
-	static struct link_news sent;
+	static struct link_update sent;
 	static bool is_sent;
-	struct link_news update;
+	struct link_update update;
 
 	memset(&update, 0, sizeof(update));
 	link_watch_text(&watch, now, &update.why);
 	link_watch_narrow_text(&watch, now, &update.narrow);
 	update.is_left_out = watch.left_out_by != 0;
 	update.is_outserved = update.is_left_out && watch.is_outserved;
-	update.beside = hearing_beside(&watch.hearing, now);
-	memcpy(update.heard, watch.heard, sizeof(update.heard));
+	update.beside = heartbeats_beside(&watch.heartbeats, now);
+	memcpy(update.peers, watch.peers, sizeof(update.peers));
 	if (is_sent && strcmp(update.why.text, sent.why.text) == 0 &&
 	    strcmp(update.narrow.text, sent.narrow.text) == 0 &&
 	    update.is_left_out == sent.is_left_out &&
@@ -85,7 +86,7 @@ separate_privileges(struct why *why)
 static void
 idle_after_failure(int fd, const struct why *why)
 {
-	static struct link_news update;
+	static struct link_update update;
 	struct link_order order;
 
 	update.why = *why;
@@ -122,7 +123,7 @@ link_worker_main(int fd)
 		now = moment_now();
 		if (!handle_order(fd))
 			return;
-		link_watch_hear(&watch, now);
+		link_watch_receive(&watch, now);
 		if (moment_left_ms(due, now) == 0) {
 			link_watch_tick(&watch, now);
 			due = moment_after(now, LINK_WATCH_MS);
@@ -148,7 +149,7 @@ link_worker_stop(struct link_worker *worker)
 }
 
 void
-link_worker_tell(struct link_worker *worker, const struct link_order *order)
+link_worker_send(struct link_worker *worker, const struct link_order *order)
 {
 	(void)worker_send(worker->fd, order, sizeof(*order));
 }
@@ -156,22 +157,22 @@ link_worker_tell(struct link_worker *worker, const struct link_order *order)
 /* Checks the values, because the worker parses packets from the network and may
  * be compromised. */
 static bool
-check_update(struct link_news *update)
+check_update(struct link_update *update)
 {
 	UNTRUSTED_END_TEXT(update->why.text);
 	UNTRUSTED_END_TEXT(update->narrow.text);
 	untrusted_read_flag(&update->is_left_out);
 	untrusted_read_flag(&update->is_outserved);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (update->heard[i].words.nreplies > LEASE_NODES_MAX)
+		if (update->peers[i].lease.nreplies > LEASE_NODES_MAX)
 			return false;
 	return true;
 }
 
-enum worker_heard
-link_worker_receive(struct link_worker *worker, struct link_news *ret_update)
+enum worker_result
+link_worker_receive(struct link_worker *worker, struct link_update *ret_update)
 {
-	enum worker_heard result =
+	enum worker_result result =
 	    worker_receive(worker->fd, ret_update, sizeof(*ret_update));
 
 	return result == WORKER_MESSAGE && !check_update(ret_update)

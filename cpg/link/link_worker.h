@@ -19,16 +19,16 @@ struct link_worker {
 	pid_t pid;
 };
 
-struct link_news {
+struct link_update {
 	struct why why;    /* describes the problem; "" if there is none */
 	struct why narrow; /* the part about lost long packets */
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
 	bool is_outserved; /* that cluster has had a primary for longer */
 	/* Bit i: the node at index i has a primary but no corosync
-	 * (hearing_beside()). */
+	 * (heartbeats_beside()). */
 	uint32_t beside;
-	struct link_heard heard[CONFIG_NODES_MAX];
+	struct link_peer peers[CONFIG_NODES_MAX];
 };
 
 /* directory: where to store files that must survive a restart; user: the user
@@ -40,11 +40,11 @@ bool link_worker_start(struct link_worker *worker, const char *directory,
 void link_worker_stop(struct link_worker *worker);
 
 /* Must be called after the start, and whenever the order changes. */
-void link_worker_tell(
+void link_worker_send(
     struct link_worker *worker, const struct link_order *order);
 
 /* Returns an update after the start, and whenever it has changed. */
-enum worker_heard link_worker_receive(
-    struct link_worker *worker, struct link_news *ret_update);
+enum worker_result link_worker_receive(
+    struct link_worker *worker, struct link_update *ret_update);
 
 #endif

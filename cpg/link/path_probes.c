@@ -20,7 +20,7 @@ probe_message_put(const struct probe_message *message,
 	wire_put(&out, MAGIC, 4);
 	wire_put(&out, message->is_echo, 1);
 	wire_put(&out, message->sender, 4);
-	wire_put(&out, message->life, 8);
+	wire_put(&out, message->epoch, 8);
 	wire_put(&out, message->link, 1);
 	wire_put(&out, message->round, 4);
 	wire_put(&out, message->size, 2);
@@ -41,7 +41,7 @@ probe_message_get(const void *bytes, size_t nbytes,
 		return false;
 	ret_message->is_echo = wire_get_upto(&in, 1, 1) != 0;
 	ret_message->sender = (uint32_t)wire_get(&in, 4);
-	ret_message->life = wire_get(&in, 8);
+	ret_message->epoch = wire_get(&in, 8);
 	ret_message->link = wire_get_upto(&in, 1, CONFIG_ADDRESSES_MAX - 1);
 	ret_message->round = (uint32_t)wire_get(&in, 4);
 	ret_message->size = (unsigned)wire_get(&in, 2);
@@ -162,7 +162,7 @@ path_mtu_plan(
 }
 
 void
-path_mtu_take(struct path_mtu *path, const struct probe_message *message)
+path_mtu_record(struct path_mtu *path, const struct probe_message *message)
 {
 	if (!message->is_echo) {
 		path->received = MAX(path->received, message->size);
@@ -269,7 +269,7 @@ narrow_is_clear(const struct narrow *narrow)
 /* Adds the findings about the node at this index to this node's status. */
 static void
 narrow_report(
-    const struct narrow *narrow, unsigned index, struct hearing_sizes *sizes)
+    const struct narrow *narrow, unsigned index, struct heartbeat_sizes *sizes)
 {
 	if (is_blocked(narrow))
 		sizes->blocked |= UINT32_C(1) << index;
@@ -314,7 +314,7 @@ send_message(const struct link_watch *watch, unsigned index,
 	    &watch->probes.nodes[index].paths[message.link];
 
 	message.sender = config->self;
-	message.life = watch->hearing.nodes[index].word.life;
+	message.epoch = watch->heartbeats.nodes[index].heartbeat.epoch;
 	message.mtu = path->mtu;
 	message.longest = path->received;
 	if (probe_message_put(&message, watch->key, bytes))
@@ -352,15 +352,15 @@ void
 probes_tick(struct link_watch *watch, struct moment now)
 {
 	struct probes *probes = &watch->probes;
-	struct hearing *heartbeats = &watch->hearing;
-	uint32_t alive = hearing_alive(heartbeats, now);
-	struct hearing_sizes own = { .is_told = true,
+	struct heartbeats *heartbeats = &watch->heartbeats;
+	uint32_t alive = heartbeats_alive(heartbeats, now);
+	struct heartbeat_sizes own = { .is_reported = true,
 		.is_stalled = probes->nrising >= STALL_QUERIES };
 	bool is_due = probes->ticks++ % PAUSE_TICKS == 0, is_stalled = false;
 
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct hearing_sizes *sizes =
-		    &heartbeats->nodes[i].word.sizes;
+		const struct heartbeat_sizes *sizes =
+		    &heartbeats->nodes[i].heartbeat.sizes;
 
 		if ((alive & BIT(i)) == 0)
 			continue;
@@ -374,7 +374,7 @@ probes_tick(struct link_watch *watch, struct moment now)
 		struct narrow *narrow = &probes->nodes[i];
 
 		if (i == heartbeats->self ||
-		    !heartbeats->nodes[i].word.sizes.is_told)
+		    !heartbeats->nodes[i].heartbeat.sizes.is_reported)
 			continue;
 		if ((alive & BIT(i)) != 0) {
 			narrow_tick(narrow, is_stalled);
@@ -386,30 +386,31 @@ probes_tick(struct link_watch *watch, struct moment now)
 		if (!narrow_is_clear(narrow))
 			probes->unclear |= BIT(i);
 	}
-	heartbeats->nodes[heartbeats->self].word.sizes = own;
+	heartbeats->nodes[heartbeats->self].heartbeat.sizes = own;
 }
 
 bool
-probes_take(struct link_watch *watch, const void *bytes, size_t nbytes)
+probes_handle(struct link_watch *watch, const void *bytes, size_t nbytes)
 {
 	const struct config *config = &watch->corosync.config;
-	const struct hearing *heartbeats = &watch->hearing;
+	const struct heartbeats *heartbeats = &watch->heartbeats;
 	struct probe_message message;
 	unsigned index;
 
 	if (!probe_message_get(bytes, nbytes, watch->key, &message))
 		return false;
-	index = config_place(config, message.sender);
+	index = config_index(config, message.sender);
 	if (index >= heartbeats->nnodes ||
 	    message.link >= config->nodes[index].naddresses ||
-	    message.life != heartbeats->nodes[heartbeats->self].word.life)
+	    message.epoch !=
+		heartbeats->nodes[heartbeats->self].heartbeat.epoch)
 		return true;
 	if (!message.is_echo &&
 	    message.size !=
 		nbytes +
 		    header_bytes(&config->nodes[index].addresses[message.link]))
 		return true;
-	path_mtu_take(
+	path_mtu_record(
 	    &watch->probes.nodes[index].paths[message.link], &message);
 	if (!message.is_echo) {
 		message.is_echo = true;

@@ -25,7 +25,7 @@ struct probe_message {
 	uint32_t sender; /* node id */
 	/* The receiver's epoch (heartbeats.h), so that a packet that was
 	 * recorded in an earlier one has no effect. */
-	uint64_t life;
+	uint64_t epoch;
 	unsigned link;  /* index of the two nodes' addresses */
 	uint32_t round; /* an echo repeats the probe's round and size */
 	unsigned size;
@@ -91,7 +91,8 @@ unsigned path_mtu_plan(
     struct path_mtu *path, unsigned mtu, unsigned ret_sizes[PATH_MTU_PROBES]);
 
 /* Records a probe or an echo of the peer. */
-void path_mtu_take(struct path_mtu *path, const struct probe_message *message);
+void path_mtu_record(
+    struct path_mtu *path, const struct probe_message *message);
 
 /*
  * A struct narrow records whether this node can share a ring with another one,
@@ -133,7 +134,7 @@ struct probes {
 void probes_tick(struct link_watch *watch, struct moment now);
 
 /* Handles a probe or an echo. Returns false if the packet is neither. */
-bool probes_take(struct link_watch *watch, const void *bytes, size_t nbytes);
+bool probes_handle(struct link_watch *watch, const void *bytes, size_t nbytes);
 
 /* Must be called after each query of corosync. */
 void probes_note_retransmits(struct probes *probes, uint64_t retransmits);

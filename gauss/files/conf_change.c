@@ -173,7 +173,7 @@ has_value(const char *text, const char *name, const char *value)
 {
 	struct conf_setting setting = { .name = name };
 
-	conf_file_take(text, &setting, 1);
+	conf_file_parse(text, &setting, 1);
 	return strcmp(setting.value, value) == 0;
 }
 
@@ -290,13 +290,13 @@ conf_change_from(const struct instance *instance, const char *name,
 	struct owner_euid saved_ids;
 	bool done;
 
-	if (!owner_euid_take(instance, &saved_ids)) {
+	if (!owner_euid_switch(instance, &saved_ids)) {
 		why_set(why, "cannot become %s: %s", instance->owner,
 		    strerror(errno));
 		return false;
 	}
 	done = change_setting(instance, name, from, value, deadline, why);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return done;
 }
 
@@ -337,20 +337,20 @@ conf_change_file(const struct instance *instance, const char *file,
 	struct owner_euid saved_ids;
 	int fd, error = -ENOLCK;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	if (lock_conf(instance, file, deadline, &fd, NULL)) {
 		error = exchange_text(instance, file, from, to);
 		close(fd);
 	}
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 
 bool
-conf_change_tell(const struct instance *instance, struct why *why)
+conf_change_reload(const struct instance *instance, struct why *why)
 {
-	if (server_signal_send(instance, SIGHUP))
+	if (process_signal_server(instance, SIGHUP))
 		return true;
 	why_set(why, "the database cannot be told to read its settings again");
 	return false;

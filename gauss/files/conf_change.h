@@ -72,7 +72,7 @@ int conf_change_file(const struct instance *instance, const char *file,
 
 /* Makes the running server reload its settings. The server skips the reload if
  * the file is locked, so check the result. */
-bool conf_change_tell(const struct instance *instance, struct why *why);
+bool conf_change_reload(const struct instance *instance, struct why *why);
 
 /* Returns true if postgresql.conf is a symbolic link, which ALTER SYSTEM would
  * replace by a file. */

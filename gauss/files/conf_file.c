@@ -271,7 +271,7 @@ store_setting(struct conf_setting *settings, unsigned nsettings,
 }
 
 void
-conf_file_take(
+conf_file_parse(
     const char *text, struct conf_setting *settings, unsigned nsettings)
 {
 	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
@@ -312,7 +312,7 @@ conf_file_read(const struct instance *instance, const char *name,
 
 	if (!read_text(instance, name, text, sizeof(text), why))
 		return false;
-	conf_file_take(text, settings, nsettings);
+	conf_file_parse(text, settings, nsettings);
 	return true;
 }
 
@@ -539,20 +539,20 @@ read_number(const char *text, const char *unit, double *ret_number)
 }
 
 bool
-setting_value_is_on(const char *text)
+conf_value_is_on(const char *text)
 {
-	return word_list_has_any_case("on true tru tr t yes ye y 1", text);
+	return text_has_word_any_case("on true tru tr t yes ye y 1", text);
 }
 
 bool
-setting_value_is_off(const char *text)
+conf_value_is_off(const char *text)
 {
-	return word_list_has_any_case(
+	return text_has_word_any_case(
 	    "off of false fals fal fa f no n 0", text);
 }
 
 enum setting_change
-setting_value_compare(const char *text, const char *setting, const char *unit)
+conf_value_compare(const char *text, const char *setting, const char *unit)
 {
 	double wanted, present;
 
@@ -567,8 +567,8 @@ setting_value_compare(const char *text, const char *setting, const char *unit)
 		return wanted < present ? SETTING_IS_LOWERED
 					: SETTING_IS_CHANGED;
 	}
-	if ((setting_value_is_on(text) && setting_value_is_on(setting)) ||
-	    (setting_value_is_off(text) && setting_value_is_off(setting)))
+	if ((conf_value_is_on(text) && conf_value_is_on(setting)) ||
+	    (conf_value_is_off(text) && conf_value_is_off(setting)))
 		return SETTING_IS_SAME;
 	return SETTING_IS_CHANGED;
 }

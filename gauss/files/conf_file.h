@@ -24,7 +24,7 @@ struct why;
 /* The same limit for pg_hba.conf: about 10,000 rules. */
 #define CONF_FILE_HBA_MAX (1024 * 1024)
 
-/* A setting to look up: the caller sets name, conf_file_take() the rest. */
+/* A setting to look up: the caller sets name, conf_file_parse() the rest. */
 struct conf_setting {
 	const char *name;
 	bool found;
@@ -32,11 +32,11 @@ struct conf_setting {
 };
 
 /* Fills all settings in one pass over the text of a file. */
-void conf_file_take(
+void conf_file_parse(
     const char *text, struct conf_setting *settings, unsigned nsettings);
 
-/* As conf_file_take(), for a file in the data directory. Returns false and sets
- * *why if the file cannot be read; the settings are then undefined. */
+/* As conf_file_parse(), for a file in the data directory. Returns false and
+ * sets *why if the file cannot be read; the settings are then undefined. */
 bool conf_file_read(const struct instance *instance, const char *name,
     struct conf_setting *settings, unsigned nsettings, struct why *why);
 
@@ -96,8 +96,8 @@ void conf_walk(const struct instance *instance,
 
 /* Like the server, these accept any unambiguous prefix of a word. Both return
  * false for an invalid value, and for "". */
-bool setting_value_is_on(const char *text);
-bool setting_value_is_off(const char *text);
+bool conf_value_is_on(const char *text);
+bool conf_value_is_off(const char *text);
 
 enum setting_change {
 	SETTING_IS_SAME,
@@ -110,7 +110,7 @@ enum setting_change {
  * unit are those of pg_settings ("131072", "8kB"); unit is "" if there is none.
  * -1 lets the server choose a value, so it counts as equal to any setting.
  */
-enum setting_change setting_value_compare(
+enum setting_change conf_value_compare(
     const char *text, const char *setting, const char *unit);
 
 #endif

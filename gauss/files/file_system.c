@@ -165,7 +165,7 @@ is_mounted(const char *mount)
 }
 
 void
-unmounted_resolve(const char *path, char *ret_path, size_t size)
+file_system_resolve(const char *path, char *ret_path, size_t size)
 {
 	char head[PATH_MAX], real[PATH_MAX] = "";
 	char *slash;
@@ -184,7 +184,7 @@ unmounted_resolve(const char *path, char *ret_path, size_t size)
 }
 
 bool
-unmounted_find(
+file_system_find_unmounted(
     const char *fstab, const char *directory, char ret_mount[PATH_MAX])
 {
 	FILE *file = setmntent(fstab, "re");

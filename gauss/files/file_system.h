@@ -41,19 +41,19 @@ bool file_system_is_same(
     const struct file_system *a, const struct file_system *b);
 
 /*
- * unmounted_find() finds a file system that /etc/fstab mounts above a
- * directory, and that is not mounted.
+ * file_system_find_unmounted() finds a file system that /etc/fstab mounts above
+ * a directory, and that is not mounted.
  */
 
 #define UNMOUNTED_FSTAB "/etc/fstab"
 
 /* Resolves the symbolic links in the part of the path that exists. The result
  * is empty if it does not fit. */
-void unmounted_resolve(const char *path, char *ret_path, size_t size);
+void file_system_resolve(const char *path, char *ret_path, size_t size);
 
 /* directory must be without symbolic links, and need not exist. Returns false
  * if all file systems above it are mounted. */
-bool unmounted_find(
+bool file_system_find_unmounted(
     const char *fstab, const char *directory, char ret_mount[PATH_MAX]);
 
 #endif

@@ -20,7 +20,7 @@
 /* More than openGauss has. */
 #define NAMES_MAX 2048
 
-static const char *const settings[LIKENESS_SETTINGS] = {
+static const char *const settings[FINGERPRINT_SETTINGS] = {
 	"max_connections",
 	"max_prepared_transactions",
 	"shared_buffers",
@@ -36,13 +36,13 @@ static const char *const settings[LIKENESS_SETTINGS] = {
 };
 
 const char *
-likeness_setting(unsigned i)
+fingerprint_setting(unsigned i)
 {
 	return settings[i];
 }
 
 uint32_t
-likeness_mark(const char *text)
+fingerprint_hash(const char *text)
 {
 	uint32_t mark = fnv1a(text);
 
@@ -92,7 +92,7 @@ mix_rule(uint32_t mark, char *line, const struct peer_address peers[],
 }
 
 uint32_t
-likeness_mark_of_hba(
+fingerprint_hash_hba(
     char *text, const struct peer_address peers[], unsigned npeers)
 {
 	uint32_t mark = FNV1A_BEGIN;
@@ -105,18 +105,18 @@ likeness_mark_of_hba(
 }
 
 uint32_t
-likeness_look_at_hba(const struct instance *instance,
+fingerprint_read_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers)
 {
 	static char text[CONF_FILE_HBA_MAX];
 
 	if (owner_file_read(instance, "pg_hba.conf", text, sizeof(text)) < 0)
 		return 0;
-	return likeness_mark_of_hba(text, peers, npeers);
+	return fingerprint_hash_hba(text, peers, npeers);
 }
 
 bool
-likeness_is_per_node(const char *name)
+fingerprint_is_per_node(const char *name)
 {
 	static const char *const patterns[] = { "port", "*_port",
 		"listen_addresses", "local_bind_address", "application_name",
@@ -133,7 +133,7 @@ likeness_is_per_node(const char *name)
 }
 
 bool
-likeness_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
+fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
     char ret_value[CONF_VALUE_MAX])
 {
 	/* GaussHA changes these, and not on all nodes at the same time. */
@@ -152,21 +152,21 @@ likeness_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
 			continue;
 		for (char *at = ret_name; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);
-		if (!likeness_is_per_node(ret_name) &&
-		    !word_list_has(managed, ret_name))
+		if (!fingerprint_is_per_node(ret_name) &&
+		    !text_has_word(managed, ret_name))
 			return true;
 	}
 	return false;
 }
 
 uint16_t
-likeness_mark_of_conf(const char *text)
+fingerprint_hash_conf(const char *text)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	uint32_t names[NAMES_MAX], values[NAMES_MAX], sum = 0;
 	unsigned n = 0;
 
-	while (n < NAMES_MAX && likeness_next_setting(&text, name, value)) {
+	while (n < NAMES_MAX && fingerprint_next_setting(&text, name, value)) {
 		unsigned i = 0;
 
 		names[n] = fnv1a(name);
@@ -203,7 +203,7 @@ read_number(const char *directory, const char *file, const char *name)
 }
 
 void
-likeness_look(pid_t pid, struct likeness *fingerprint)
+fingerprint_observe(pid_t pid, struct fingerprint *fingerprint)
 {
 	char directory[32];
 

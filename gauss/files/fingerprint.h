@@ -18,45 +18,45 @@
 struct instance;
 
 /* Append new settings at the end: older keepers know only the first ones. */
-#define LIKENESS_SETTINGS 12
+#define FINGERPRINT_SETTINGS 12
 
-struct likeness {
+struct fingerprint {
 	uint32_t hba; /* hash of pg_hba.conf without the rules for nodes */
-	uint32_t settings[LIKENESS_SETTINGS];
+	uint32_t settings[FINGERPRINT_SETTINGS];
 	uint32_t nofile; /* the server's limit of open files */
 	uint32_t memory_mb, free_mb;
 };
 
 /* Returns the name of the i-th compared setting. */
-const char *likeness_setting(unsigned i);
+const char *fingerprint_setting(unsigned i);
 
 /* Returns the hash of a text, never 0. */
-uint32_t likeness_mark(const char *text);
+uint32_t fingerprint_hash(const char *text);
 
 /* Returns the hash of pg_hba.conf's text, ignoring comments, white space, and
  * rules for an address of this node or a peer. Pure. */
-uint32_t likeness_mark_of_hba(
+uint32_t fingerprint_hash_hba(
     char *text, const struct peer_address peers[], unsigned npeers);
 
-/* As likeness_mark_of_hba(), for the instance's file; returns 0 if it cannot be
+/* As fingerprint_hash_hba(), for the instance's file; returns 0 if it cannot be
  * read. */
-uint32_t likeness_look_at_hba(const struct instance *instance,
+uint32_t fingerprint_read_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers);
 
 /* Returns true for a setting, in lower case, that describes one node: its
  * addresses, paths and place in the replication. Pure. */
-bool likeness_is_per_node(const char *name);
+bool fingerprint_is_per_node(const char *name);
 
 /* Advances *text, from postgresql.conf, past the next assignment that should be
  * equal on all nodes. The name is in lower case. Pure. */
-bool likeness_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
+bool fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
     char ret_value[CONF_VALUE_MAX]);
 
 /* Returns a hash of those settings that ignores their order, never 0. Pure. */
-uint16_t likeness_mark_of_conf(const char *text);
+uint16_t fingerprint_hash_conf(const char *text);
 
 /* Fills in the server's limit of open files and the host's memory; leaves the
  * other members unchanged. */
-void likeness_look(pid_t pid, struct likeness *fingerprint);
+void fingerprint_observe(pid_t pid, struct fingerprint *fingerprint);
 
 #endif

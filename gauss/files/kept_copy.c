@@ -163,9 +163,9 @@ finds_nothing(const struct instance *instance,
 	const char *found = "cannot be read with its owner's rights";
 	struct owner_euid saved_ids;
 
-	if (owner_euid_take(instance, &saved_ids)) {
+	if (owner_euid_switch(instance, &saved_ids)) {
 		found = find(instance->datadir);
-		owner_euid_drop(&saved_ids);
+		owner_euid_restore(&saved_ids);
 	}
 	if (found != NULL)
 		why_set(why, "%.300s %s", instance->datadir, found);
@@ -190,10 +190,10 @@ kept_directory_has_tablespaces(const struct instance *instance)
 	struct owner_euid saved_ids;
 	bool has_any;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return true;
 	has_any = count_tablespaces(instance->datadir).n > 0;
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return has_any;
 }
 
@@ -278,9 +278,9 @@ kept_directory_relink(const struct instance *instance, struct why *why)
 	struct owner_euid saved_ids;
 	int error = -EPERM;
 
-	if (owner_euid_take(instance, &saved_ids)) {
+	if (owner_euid_switch(instance, &saved_ids)) {
 		error = relink_all(instance->datadir);
-		owner_euid_drop(&saved_ids);
+		owner_euid_restore(&saved_ids);
 	}
 	if (error != 0)
 		why_set(why,
@@ -315,10 +315,10 @@ move_directory(const struct instance *instance, const char *to)
 	if (n == 0 || !kept_directory_is_beside(from, to))
 		return -EXDEV;
 	snprintf(parent, sizeof(parent), "%.*s", n > 1 ? (int)n - 1 : 1, from);
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	error = rename_in(parent, from + n, to + n);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 
@@ -550,10 +550,10 @@ open_parent(const struct instance *instance, int nparent)
 	DIR *parent;
 
 	snprintf(path, sizeof(path), "%.*s", nparent, instance->datadir);
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return NULL;
 	parent = opendir(path);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return parent;
 }
 

@@ -287,11 +287,11 @@ learn_directory(const struct instance *instance, struct last_run *last)
 	struct owner_euid saved_ids;
 	bool is_found;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return false;
 	outside_parts_learn(last);
 	is_found = file_system_find(last->directory, &last->file_system);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return is_found;
 }
 

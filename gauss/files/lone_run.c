@@ -37,7 +37,7 @@ waits_for_standbys(const struct instance *instance)
 
 	return conf_file_read(instance, "postgresql.conf", settings, 2, NULL) &&
 	       settings[0].value[0] != '\0' &&
-	       !setting_value_is_on(settings[1].value) &&
+	       !conf_value_is_on(settings[1].value) &&
 	       sync_settings_is_file_level_enough(instance);
 }
 
@@ -77,7 +77,7 @@ observe_start(const struct instance *instance)
 	struct start start = { .opts_ms = time_of(instance, "postmaster.opts"),
 		.data_ms = time_of(instance, "PG_VERSION") };
 
-	if (pid_file_read(instance, &process)) {
+	if (server_pid_file_read(instance, &process)) {
 		start.pid = process.pid;
 		start.begun_s = process.begun_s;
 	}
@@ -102,10 +102,10 @@ sync_opts(const struct instance *instance)
 	struct owner_euid saved_ids;
 	int fd;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return;
 	fd = small_file_open_regular(instance->datadir, "postmaster.opts");
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	if (fd < 0)
 		return;
 	(void)fsync(fd);
@@ -176,7 +176,7 @@ is_hidden_copy(const struct instance *instance, const char *resource,
 }
 
 bool
-lone_run_review(
+lone_run_check(
     const struct instance *instance, const char *resource, struct why *why)
 {
 	struct start start = observe_start(instance), stored;
@@ -203,7 +203,7 @@ lone_run_note(
     const struct instance *instance, const char *resource, struct why *why)
 {
 	struct start start = observe_start(instance), stored;
-	enum role role = opts_file_role(instance);
+	enum role role = server_opts_role(instance);
 	bool is_stored = read_start(resource, &stored);
 	bool was_async = role == ROLE_PRIMARY && !waits_for_standbys(instance);
 	bool is_suspect =

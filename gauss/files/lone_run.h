@@ -23,7 +23,7 @@ struct why;
 
 /* Notes a start by somebody else, and stores the last start. Do not call this
  * during an own start or build. Returns false if the note cannot be written. */
-bool lone_run_review(
+bool lone_run_check(
     const struct instance *instance, const char *resource, struct why *why);
 
 /* Call this before a start. Returns false if the note cannot be written, or if

@@ -101,10 +101,10 @@ fill_directory(const char *resource, const struct instance *owner,
 	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_take(owner, &saved_ids))
+	if (!owner_euid_switch(owner, &saved_ids))
 		return -errno;
 	error = write_files(last, conf, nconf, hba, nhba);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 
@@ -118,15 +118,15 @@ new_directory_keep_parts(const char *resource, const struct instance *owner,
 	bool is_kept;
 
 	if (last_run_file(resource, "postgresql.conf", conf, sizeof(conf)) > 0)
-		conf_file_take(conf, &name, 1);
-	if (!owner_euid_take(owner, &saved_ids)) {
+		conf_file_parse(conf, &name, 1);
+	if (!owner_euid_switch(owner, &saved_ids)) {
 		why_set(why, "the owner's rights cannot be taken: %s",
 		    strerror(errno));
 		return false;
 	}
 	is_kept =
 	    outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return is_kept;
 }
 
@@ -186,13 +186,13 @@ new_directory_has_guest(const struct instance *instance)
 	struct owner_euid saved_ids;
 	bool has;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return true;
 	has =
 	    has_inner_database(directory) ||
 	    (has_file(directory, MARKER) &&
 		(has_file(directory, "base") || has_file(directory, "global")));
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return has;
 }
 

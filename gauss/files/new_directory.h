@@ -16,9 +16,9 @@ struct last_run;
 struct why;
 
 /*
- * Call this after no_data_look() has returned NO_DATA_MAKE. The directory gets
+ * Call this after no_data_probe() has returned NO_DATA_MAKE. The directory gets
  * the owner and the settings of the last run. If this is interrupted, for
- * example by a power failure, no_data_look() returns NO_DATA_MAKE again.
+ * example by a power failure, no_data_probe() returns NO_DATA_MAKE again.
  */
 bool new_directory_make(
     const char *resource, struct last_run *last, struct why *why);

@@ -356,16 +356,16 @@ observe_files(const struct last_run *last, struct no_data_facts *facts)
 		facts->has_data = has_data(facts->datadir);
 		return;
 	}
-	if (last->uid == 0 || !owner_euid_take(&owner, &saved_ids))
+	if (last->uid == 0 || !owner_euid_switch(&owner, &saved_ids))
 		return;
 	/* An unreadable directory may have data. */
 	if (!scan_entries(facts->datadir, facts))
 		facts->has_data = true;
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 }
 
 enum no_data
-no_data_look(const char *resource, const char *datadir,
+no_data_probe(const char *resource, const char *datadir,
     struct last_run *ret_last, struct why *why)
 {
 	static struct no_data_facts facts;
@@ -420,7 +420,8 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 		    datadir, ret_last->directory);
 		return false;
 	}
-	if (!unmounted_find(UNMOUNTED_FSTAB, ret_last->directory, mount))
+	if (!file_system_find_unmounted(
+		UNMOUNTED_FSTAB, ret_last->directory, mount))
 		return true;
 	why_set(why,
 	    "%.300s is not mounted: mount it, or take it out of " UNMOUNTED_FSTAB,
@@ -429,7 +430,8 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 }
 
 bool
-no_data_take_disk(const char *resource, struct last_run *last, struct why *why)
+no_data_accept_disk(
+    const char *resource, struct last_run *last, struct why *why)
 {
 	int error = 0;
 

@@ -81,7 +81,7 @@ void decide_no_data_why(
  * are any. datadir is the resource's parameter, or NULL for the directory of
  * the last run.
  */
-enum no_data no_data_look(const char *resource, const char *datadir,
+enum no_data no_data_probe(const char *resource, const char *datadir,
     struct last_run *ret_last, struct why *why);
 
 /*
@@ -94,7 +94,7 @@ bool no_data_begin(const char *datadir, const char *owner,
 
 /* Accepts the present file system for the data, after NO_DATA_NOT_MOUNTED or
  * NO_DATA_OTHER_DISK. */
-bool no_data_take_disk(
+bool no_data_accept_disk(
     const char *resource, struct last_run *last, struct why *why);
 
 /* Returns true if openGauss or GaussHA creates this in a data directory. */

@@ -210,7 +210,7 @@ move_links(const struct instance *instance, const char *subdirectory,
 	DIR *entries;
 	int data_fd;
 
-	if (!owner_euid_take(instance, &saved_ids)) {
+	if (!owner_euid_switch(instance, &saved_ids)) {
 		why_set(why, "%.300s cannot be read with its owner's rights",
 		    instance->datadir);
 		return false;
@@ -235,18 +235,18 @@ move_links(const struct instance *instance, const char *subdirectory,
 		closedir(entries);
 	if (data_fd >= 0)
 		close(data_fd);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return is_done;
 }
 
 bool
-outer_links_park(const struct instance *instance, struct why *why)
+outside_links_park(const struct instance *instance, struct why *why)
 {
 	return move_links(instance, ".", park_link, why);
 }
 
 bool
-outer_links_return(const struct instance *instance, struct why *why)
+outside_links_return(const struct instance *instance, struct why *why)
 {
 	return move_links(instance, PARKED, restore_link, why);
 }

@@ -36,9 +36,9 @@ bool outside_parts_keep(const struct last_run *last, const char *node_name,
  */
 
 /* Returns false and sets *why if a link remains. */
-bool outer_links_park(const struct instance *instance, struct why *why);
+bool outside_links_park(const struct instance *instance, struct why *why);
 
 /* Returns false and sets *why if a link is not put back. */
-bool outer_links_return(const struct instance *instance, struct why *why);
+bool outside_links_return(const struct instance *instance, struct why *why);
 
 #endif

@@ -66,7 +66,7 @@ make_for_user(const struct path_walk *walk, uid_t uid, gid_t gid)
 }
 
 int
-roots_directory_make(const char *path, uid_t uid, gid_t gid)
+owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid)
 {
 	struct path_walk walk;
 	int error;
@@ -140,10 +140,10 @@ owner_directory_make_own(const struct instance *owner, const char *path)
 	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_take(owner, &saved_ids))
+	if (!owner_euid_switch(owner, &saved_ids))
 		return -errno;
 	error = make_and_sync(path, owner->uid);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return error;
 }
 
@@ -154,7 +154,8 @@ owner_directory_make(
 	int error = owner_directory_make_own(owner, directory);
 
 	if (error == -EACCES)
-		error = roots_directory_make(datadir, owner->uid, owner->gid);
+		error = owner_directory_make_as_root(
+		    datadir, owner->uid, owner->gid);
 	else if (error == -EPERM)
 		error = roots_directory_give(datadir, owner->uid, owner->gid);
 	else

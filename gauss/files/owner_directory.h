@@ -19,7 +19,7 @@ struct instance;
 
 /* Creates the directory with mode 0700, if only root can change its parent.
  * Returns -EEXIST if the name exists. */
-int roots_directory_make(const char *path, uid_t uid, gid_t gid);
+int owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid);
 
 /*
  * Creates the directory with mode 0700, or accepts the owner's. Returns 0 or

@@ -45,7 +45,7 @@ put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
 {
 	char name[RELEASE_NAME_MAX];
 
-	if (!release_name_read(gausshome, uid, gid, name))
+	if (!installation_read_release(gausshome, uid, gid, name))
 		return 0;
 	return (size_t)sprintf(conf, RELEASE "%s\n", name);
 }

@@ -177,7 +177,7 @@ has_tls_files(const struct examination *exam, struct why *why)
 	enum setting last =
 	    exam->values[AUTHORITY][0] == '\0' ? KEY : AUTHORITY;
 
-	if (!setting_value_is_on(exam->values[SSL]))
+	if (!conf_value_is_on(exam->values[SSL]))
 		return true;
 	for (enum setting i = CERTIFICATE; i <= last; i++)
 		if (!has_pem_file(exam, i, why)) {
@@ -237,7 +237,7 @@ has_valid_rules(const struct examination *exam, struct why *why)
 	locate_file(exam, exam->values[HBA], path);
 	if (small_file_read("/", path, text, sizeof(text)) < 0)
 		return is_accessible(path, R_OK, why);
-	if (hba_allows_start(text, setting_value_is_on(exam->values[SSL]), why))
+	if (hba_allows_start(text, conf_value_is_on(exam->values[SSL]), why))
 		return true;
 	why_prefix(why, "%s", path);
 	return false;
@@ -325,7 +325,7 @@ has_memory(const struct examination *exam, struct why *why)
 	why_set(why,
 	    "shared_buffers in postgresql.conf: %s is more than this node's %llu MB of memory",
 	    exam->values[BUFFERS], bytes >> 20);
-	return setting_value_compare(pages, exam->values[BUFFERS], "8kB") !=
+	return conf_value_compare(pages, exam->values[BUFFERS], "8kB") !=
 	       SETTING_IS_LOWERED;
 }
 
@@ -355,7 +355,7 @@ override_settings(struct examination *exam, const char *assignments)
 	for (size_t i = 0; i < NSETTINGS; i++) {
 		struct conf_setting setting = { .name = settings[i].name };
 
-		conf_file_take(assignments, &setting, 1);
+		conf_file_parse(assignments, &setting, 1);
 		if (setting.found)
 			strcpy(exam->values[i], setting.value);
 	}

@@ -81,14 +81,14 @@ restore_mark_write(const struct instance *instance,
 #define NOTE_FILE "recovery"
 
 int
-recovery_note_write(const struct recovery_note *note)
+restore_note_write(const struct recovery_note *note)
 {
 	return small_file_write(
 	    OWN_DIRECTORY_RUN, NOTE_FILE, note, sizeof(*note));
 }
 
 struct recovery_note
-recovery_note_read(void)
+restore_note_read(void)
 {
 	struct recovery_note note = { 0 };
 	char bytes[2 * sizeof(note)];
@@ -102,7 +102,7 @@ recovery_note_read(void)
 }
 
 void
-recovery_note_remove(void)
+restore_note_remove(void)
 {
 	(void)small_file_remove(OWN_DIRECTORY_RUN, NOTE_FILE);
 }
@@ -121,7 +121,7 @@ recovery_note_remove(void)
  * other slots end with binary numbers.
  */
 bool
-recovery_slot_is_one(const char *bytes, size_t n)
+restore_slot_is_one(const char *bytes, size_t n)
 {
 	const char *flags = bytes + n - FLAGS;
 	unsigned nsemicolons = 0;
@@ -154,11 +154,11 @@ is_marked(const char *slots, const char *name)
 	    (int)sizeof(path))
 		return false;
 	n = small_file_read(path, "state", state, sizeof(state));
-	return n > 0 && recovery_slot_is_one(state, (size_t)n);
+	return n > 0 && restore_slot_is_one(state, (size_t)n);
 }
 
 bool
-recovery_slot_find(
+restore_slot_find(
     const struct instance *instance, char ret_name[RECOVERY_SLOT_MAX])
 {
 	char slots[PATH_MAX + 16];
@@ -167,7 +167,7 @@ recovery_slot_find(
 	DIR *directory;
 	bool found = false;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return false;
 	snprintf(slots, sizeof(slots), "%s/pg_replslot", instance->datadir);
 	directory = opendir(slots);
@@ -179,6 +179,6 @@ recovery_slot_find(
 		}
 	if (directory != NULL)
 		closedir(directory);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return found;
 }

@@ -56,12 +56,12 @@ struct recovery_note {
 };
 
 /* Returns 0 or -errno. */
-int recovery_note_write(const struct recovery_note *note);
+int restore_note_write(const struct recovery_note *note);
 
 /* Does not block, because the file is in memory. */
-struct recovery_note recovery_note_read(void);
+struct recovery_note restore_note_read(void);
 
-void recovery_note_remove(void);
+void restore_note_remove(void);
 
 /*
  * A special replication slot marks an instance as being restored from an
@@ -73,11 +73,11 @@ void recovery_note_remove(void);
 
 /* Finds the first such slot; returns false if there is none. Reads the slots'
  * files, because no SQL function shows this. */
-bool recovery_slot_find(
+bool restore_slot_find(
     const struct instance *instance, char ret_name[RECOVERY_SLOT_MAX]);
 
 /* Returns true if the content of a slot's state file marks it as such a
  * slot. */
-bool recovery_slot_is_one(const char *bytes, size_t n);
+bool restore_slot_is_one(const char *bytes, size_t n);
 
 #endif

@@ -58,7 +58,7 @@ granted_directory_is_possible(const char *path)
 }
 
 bool
-granted_directory_is_listed(const char *list, uid_t uid, const char *path)
+server_directory_is_granted(const char *list, uid_t uid, const char *path)
 {
 	char line[LINE_MAX_SIZE];
 
@@ -96,7 +96,7 @@ granted_directory_learn(
 		return;
 	read_list(resource, list);
 	format_line(instance->uid, directory, line);
-	if (granted_directory_is_listed(list, instance->uid, directory) ||
+	if (server_directory_is_granted(list, instance->uid, directory) ||
 	    strlen(list) + strlen(line) >= sizeof(list))
 		return;
 	strcat(list, line);
@@ -112,9 +112,9 @@ granted_directory_restore(
 	char list[LIST_MAX];
 
 	read_list(resource, list);
-	if (!granted_directory_is_listed(list, instance->uid, path))
+	if (!server_directory_is_granted(list, instance->uid, path))
 		return -EACCES;
-	return roots_directory_make(path, instance->uid, instance->gid);
+	return owner_directory_make_as_root(path, instance->uid, instance->gid);
 }
 
 /* Adds a configured directory to the list. A relative path is relative to the
@@ -172,12 +172,12 @@ server_directories_missing(const struct instance *instance,
 	struct owner_euid saved_ids;
 	struct stat st;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return 0;
 	for (unsigned i = 0; i < nnamed; i++)
 		if (stat(ret_missing[i].path, &st) != 0 && errno == ENOENT)
 			ret_missing[n++] = ret_missing[i];
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return n;
 }
 
@@ -241,7 +241,7 @@ make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
 	int error = 0;
 	size_t n = 0;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return -errno;
 	do {
 		char end;
@@ -253,7 +253,7 @@ make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
 			error = -errno;
 		path[n] = end;
 	} while (error == 0 && path[n] != '\0');
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	*ret_end = n;
 	return error;
 }

@@ -30,7 +30,7 @@ struct why;
 
 /* Returns true if the text of the list has the directory. Pure; exported for
  * the tests. */
-bool granted_directory_is_listed(const char *list, uid_t uid, const char *path);
+bool server_directory_is_granted(const char *list, uid_t uid, const char *path);
 
 #define SERVER_DIRECTORIES_MAX 5
 

@@ -52,7 +52,7 @@ copy_line(const char *p, char *ret_text, size_t size)
 }
 
 bool
-pid_file_parse(const char *text, struct pid_file *ret_file)
+server_pid_file_parse(const char *text, struct pid_file *ret_file)
 {
 	struct pid_file file = { 0 };
 	int64_t number;
@@ -75,19 +75,19 @@ pid_file_parse(const char *text, struct pid_file *ret_file)
 }
 
 bool
-pid_file_read(const struct instance *instance, struct pid_file *ret_file)
+server_pid_file_read(const struct instance *instance, struct pid_file *ret_file)
 {
 	char text[PID_FILE_MAX];
 
 	return owner_file_read(
 		   instance, "postmaster.pid", text, sizeof(text)) >= 0 &&
-	       pid_file_parse(text, ret_file);
+	       server_pid_file_parse(text, ret_file);
 }
 
 #define OPTS_FILE_MAX (4 * PATH_MAX)
 
 bool
-opts_file_parse_gausshome(const char *text, char *ret_gausshome, size_t size)
+server_opts_parse_gausshome(const char *text, char *ret_gausshome, size_t size)
 {
 	static const char server[] = "/bin/gaussdb \"";
 	const char *end = strstr(text, server);
@@ -102,18 +102,18 @@ opts_file_parse_gausshome(const char *text, char *ret_gausshome, size_t size)
 }
 
 bool
-opts_file_gausshome(
+server_opts_gausshome(
     const struct instance *instance, char *ret_gausshome, size_t size)
 {
 	char text[OPTS_FILE_MAX];
 
 	return owner_file_read(
 		   instance, "postmaster.opts", text, sizeof(text)) >= 0 &&
-	       opts_file_parse_gausshome(text, ret_gausshome, size);
+	       server_opts_parse_gausshome(text, ret_gausshome, size);
 }
 
 enum role
-opts_file_role(const struct instance *instance)
+server_opts_role(const struct instance *instance)
 {
 	char text[OPTS_FILE_MAX];
 
@@ -198,7 +198,7 @@ percent_of(const unsigned char *bytes)
 }
 
 bool
-state_file_parse(
+server_state_file_parse(
     const unsigned char *bytes, size_t nbytes, struct state_file *ret_state)
 {
 	uint64_t mode, state, reason, connections;
@@ -226,7 +226,8 @@ state_file_parse(
 }
 
 bool
-state_file_read(const struct instance *instance, struct state_file *ret_state)
+server_state_file_read(
+    const struct instance *instance, struct state_file *ret_state)
 {
 	char bytes[4 * STATE_FILE_SIZE];
 	struct state_file state;
@@ -234,8 +235,8 @@ state_file_read(const struct instance *instance, struct state_file *ret_state)
 	ssize_t n =
 	    owner_file_read(instance, "gaussdb.state", bytes, sizeof(bytes));
 
-	if (n < 0 ||
-	    !state_file_parse((const unsigned char *)bytes, (size_t)n, &state))
+	if (n < 0 || !server_state_file_parse(
+			 (const unsigned char *)bytes, (size_t)n, &state))
 		return false;
 	if (owner_file_stat(instance, "gaussdb.state", &st) == 0)
 		state.written = st.st_mtime;
@@ -244,7 +245,8 @@ state_file_read(const struct instance *instance, struct state_file *ret_state)
 }
 
 bool
-term_file_write(const struct instance *instance, uint64_t term, struct why *why)
+server_term_file_write(
+    const struct instance *instance, uint64_t term, struct why *why)
 {
 	uint32_t value = (uint32_t)term;
 	int error;
@@ -263,7 +265,8 @@ term_file_write(const struct instance *instance, uint64_t term, struct why *why)
 }
 
 void
-term_file_complete(const struct instance *instance, struct server_state *state)
+server_term_file_complete(
+    const struct instance *instance, struct server_state *state)
 {
 	uint32_t value;
 	char bytes[sizeof(value) + 1];

@@ -39,10 +39,11 @@ struct pid_file {
 
 /* Returns false unless the first line is a process ID. In particular, returns
  * false for the empty file that a start without GAUSSHOME leaves behind. */
-bool pid_file_parse(const char *text, struct pid_file *ret_file);
+bool server_pid_file_parse(const char *text, struct pid_file *ret_file);
 
 /* Reads postmaster.pid; also returns false if it does not exist. */
-bool pid_file_read(const struct instance *instance, struct pid_file *ret_file);
+bool server_pid_file_read(
+    const struct instance *instance, struct pid_file *ret_file);
 
 /*
  * postmaster.opts shows which installation last ran an instance, and in which
@@ -54,16 +55,16 @@ bool pid_file_read(const struct instance *instance, struct pid_file *ret_file);
  * *ret_gausshome unchanged if the text does not begin like that, or does not
  * fit.
  */
-bool opts_file_parse_gausshome(
+bool server_opts_parse_gausshome(
     const char *text, char *ret_gausshome, size_t size);
 
-/* As opts_file_parse_gausshome(), for the instance's file. */
-bool opts_file_gausshome(
+/* As server_opts_parse_gausshome(), for the instance's file. */
+bool server_opts_gausshome(
     const struct instance *instance, char *ret_gausshome, size_t size);
 
 /* Returns ROLE_PRIMARY or ROLE_NORMAL if the last server accepted writes,
  * otherwise ROLE_UNKNOWN. openGauss updates the file at a promotion. */
-enum role opts_file_role(const struct instance *instance);
+enum role server_opts_role(const struct instance *instance);
 
 /*
  * An instance stores its state in gaussdb.state.
@@ -84,15 +85,16 @@ struct state_file {
 	uint64_t term;  /* 0 on a primary */
 	bool building;  /* written by a build, not by a server */
 	int percent;    /* progress of the build, 0 to 100; -1 if unknown */
-	time_t written; /* modification time; 0 from state_file_parse() */
+	time_t
+	    written; /* modification time; 0 from server_state_file_parse() */
 };
 
 /* Returns false if the data is too short or has invalid values. */
-bool state_file_parse(
+bool server_state_file_parse(
     const unsigned char *bytes, size_t nbytes, struct state_file *ret_state);
 
 /* Reads gaussdb.state in the data directory. */
-bool state_file_read(
+bool server_state_file_read(
     const struct instance *instance, struct state_file *ret_state);
 
 /*
@@ -103,7 +105,7 @@ bool state_file_read(
 
 /* Writes the file. A running primary adopts the term when its WAL position is
  * queried next. */
-bool term_file_write(
+bool server_term_file_write(
     const struct instance *instance, uint64_t term, struct why *why);
 
 /*
@@ -111,7 +113,7 @@ bool term_file_write(
  * standby. The query that filled *state has already made it adopt the term in
  * the file.
  */
-void term_file_complete(
+void server_term_file_complete(
     const struct instance *instance, struct server_state *state);
 
 #endif

@@ -126,7 +126,7 @@ sync_settings_is_file_level_enough(const struct instance *instance)
 	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
 		return false;
 	return !setting.found ||
-	       word_list_has_any_case(
+	       text_has_word_any_case(
 		   "on remote_apply true yes 1", setting.value);
 }
 
@@ -210,7 +210,7 @@ await_closed(const struct instance *instance, struct session *session,
 	struct sync_settings settings;
 
 	do {
-		if (!conf_change_tell(instance, why))
+		if (!conf_change_reload(instance, why))
 			return false;
 		(void)poll(NULL, 0, RELOADED_MS);
 		if (!sync_settings_observe(

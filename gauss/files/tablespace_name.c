@@ -82,7 +82,7 @@ inspect_tablespace(
 }
 
 struct tablespace_name
-tablespace_name_look(const char *datadir, const char *name)
+tablespace_name_find(const char *datadir, const char *name)
 {
 	struct tablespace_name found = { 0 };
 	const struct dirent *entry;

@@ -21,7 +21,7 @@ struct tablespace_name {
 	char other[TABLESPACE_NAME_MAX];
 };
 
-struct tablespace_name tablespace_name_look(
+struct tablespace_name tablespace_name_find(
     const char *datadir, const char *name);
 
 /* Returns true if the text is safe in a path, a setting and a message. */

@@ -98,9 +98,9 @@ volumes_find_unmounted(const char *datadir, const char *fstab, const char *path,
 {
 	char real[2 * PATH_MAX], own[PATH_MAX];
 
-	unmounted_resolve(path, real, sizeof(real));
-	return unmounted_find(fstab, real, ret_mount) &&
-	       !(unmounted_find(fstab, datadir, own) &&
+	file_system_resolve(path, real, sizeof(real));
+	return file_system_find_unmounted(fstab, real, ret_mount) &&
+	       !(file_system_find_unmounted(fstab, datadir, own) &&
 		   strcmp(own, ret_mount) == 0);
 }
 
@@ -228,7 +228,7 @@ note_risk(const struct volume *volume, void *needs_child)
 }
 
 void
-disk_usage_observe(const struct instance *instance, struct moment deadline,
+volumes_observe_usage(const struct instance *instance, struct moment deadline,
     struct disk_usage *ret_usage)
 {
 	static struct disk_usage last;

@@ -44,7 +44,7 @@ bool volumes_find_unmounted(const char *datadir, const char *fstab,
     const char *path, char ret_mount[PATH_MAX]);
 
 /*
- * disk_usage_observe() finds the fullest of the file systems that have a
+ * volumes_observe_usage() finds the fullest of the file systems that have a
  * database's data.
  */
 
@@ -59,7 +59,7 @@ struct disk_usage {
 
 /* For a process of the owner that observes one instance. If a volume's disk
  * does not answer, its usage of the last call counts. */
-void disk_usage_observe(const struct instance *instance, struct moment deadline,
-    struct disk_usage *ret_usage);
+void volumes_observe_usage(const struct instance *instance,
+    struct moment deadline, struct disk_usage *ret_usage);
 
 #endif

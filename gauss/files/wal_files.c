@@ -214,7 +214,7 @@ wal_archive_resume(const struct instance *instance, struct lsn from,
 #define FILES_AT_ONCE 4096
 
 bool
-archived_wal_directory(const char *command, char ret_directory[PATH_MAX])
+wal_archived_directory(const char *command, char ret_directory[PATH_MAX])
 {
 	const char *end = strstr(command, "/%f"), *begin = end;
 
@@ -308,19 +308,19 @@ compare_archived(const void *a, const void *b)
 }
 
 bool
-archived_wal_read(const struct instance *instance, const char *directory,
+wal_archived_read(const struct instance *instance, const char *directory,
     struct archived_wal *ret_archive)
 {
 	struct owner_euid saved_ids;
 	bool ok;
 
 	*ret_archive = (struct archived_wal){ 0 };
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return false;
 	ok = list_archive(directory, ret_archive);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	if (!ok)
-		archived_wal_done(ret_archive);
+		wal_archived_done(ret_archive);
 	else if (ret_archive->n > 0)
 		qsort(ret_archive->files, ret_archive->n,
 		    sizeof(ret_archive->files[0]), compare_archived);
@@ -328,21 +328,21 @@ archived_wal_read(const struct instance *instance, const char *directory,
 }
 
 void
-archived_wal_done(struct archived_wal *archive)
+wal_archived_done(struct archived_wal *archive)
 {
 	free(archive->files);
 	*archive = (struct archived_wal){ 0 };
 }
 
 bool
-archived_wal_is_empty(const struct archived_wal *archive)
+wal_archived_is_empty(const struct archived_wal *archive)
 {
 	return archive->n == 0 ||
 	       archive->files[archive->n - 1].begin.bytes == 0;
 }
 
 void
-archived_wal_find_gap(
+wal_archived_find_gap(
     const struct archived_wal *archive, struct archived_gap *ret_gap)
 {
 	*ret_gap = (struct archived_gap){ 0 };
@@ -361,7 +361,7 @@ archived_wal_find_gap(
 }
 
 time_t
-archived_wal_restore_after(const struct archived_wal *archive, time_t time)
+wal_archived_restore_after(const struct archived_wal *archive, time_t time)
 {
 	time_t first = 0;
 
@@ -376,7 +376,7 @@ archived_wal_restore_after(const struct archived_wal *archive, time_t time)
 }
 
 size_t
-archived_wal_count_beyond(
+wal_archived_count_beyond(
     const struct archived_wal *archive, struct lsn end, time_t until)
 {
 	const struct lsn last = wal_archive_file_begin(end);
@@ -400,7 +400,7 @@ archived_wal_count_beyond(
 #define MB      (1024 * 1024)
 
 void
-wal_kept_observe(const struct instance *instance, struct wal_kept *ret_kept)
+wal_usage_observe(const struct instance *instance, struct wal_usage *ret_kept)
 {
 	char path[PATH_MAX + 16];
 	const struct dirent *entry;

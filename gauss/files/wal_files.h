@@ -86,35 +86,35 @@ struct archived_gap {
 
 /* Finds DIRECTORY in an archive_command or restore_command that has the word
  * "DIRECTORY/%f". Returns false if there is no such absolute path. Pure. */
-bool archived_wal_directory(const char *command, char ret_directory[PATH_MAX]);
+bool wal_archived_directory(const char *command, char ret_directory[PATH_MAX]);
 
 /* Lists the directory with the owner's rights. Returns false if that fails; the
- * list is then empty. Call archived_wal_done() in either case. */
-bool archived_wal_read(const struct instance *instance, const char *directory,
+ * list is then empty. Call wal_archived_done() in either case. */
+bool wal_archived_read(const struct instance *instance, const char *directory,
     struct archived_wal *ret_archive);
 
-void archived_wal_done(struct archived_wal *archive);
+void wal_archived_done(struct archived_wal *archive);
 
 /* The functions below are pure. */
 
-bool archived_wal_is_empty(const struct archived_wal *archive);
+bool wal_archived_is_empty(const struct archived_wal *archive);
 
 /* Finds the newest gap. */
-void archived_wal_find_gap(
+void wal_archived_find_gap(
     const struct archived_wal *archive, struct archived_gap *ret_gap);
 
 /* Returns the time of the first restore after this time, or 0. */
-time_t archived_wal_restore_after(
+time_t wal_archived_restore_after(
     const struct archived_wal *archive, time_t time);
 
 /* Counts the files beyond end that were archived before the time until. Those
  * that are older than the file before end are of an abandoned history, and do
  * not count. */
-size_t archived_wal_count_beyond(
+size_t wal_archived_count_beyond(
     const struct archived_wal *archive, struct lsn end, time_t until);
 
 /*
- * struct wal_kept shows how much WAL a server keeps, and how much room is left
+ * struct wal_usage shows how much WAL a server keeps, and how much room is left
  * for it.
  *
  * While a standby of replconninfo does not stream, its primary keeps all WAL up
@@ -122,14 +122,14 @@ size_t archived_wal_count_beyond(
  * more than most disks have: then the primary stops because its disk is full.
  */
 
-struct wal_kept {
+struct wal_usage {
 	uint32_t mb;       /* the files in pg_xlog; 0: unknown */
 	uint32_t free_mb;  /* on their disk */
 	uint32_t limit_kb; /* max_size_for_xlog_prune; 0: unknown */
 };
 
 /* Fills in all but the limit. */
-void wal_kept_observe(
-    const struct instance *instance, struct wal_kept *ret_kept);
+void wal_usage_observe(
+    const struct instance *instance, struct wal_usage *ret_kept);
 
 #endif

@@ -19,7 +19,7 @@ write_stop_is_marked(const char *text)
 {
 	struct conf_setting setting = { .name = WRITE_STOP_SETTING };
 
-	conf_file_take(text, &setting, 1);
+	conf_file_parse(text, &setting, 1);
 	return is_mark(setting.value);
 }
 

@@ -27,11 +27,11 @@ leave_file(const struct instance *instance)
 	int fd;
 
 	snprintf(path, sizeof(path), "%s/failover", instance->datadir);
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return false;
 	fd = open(path,
 	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	if (fd >= 0)
 		close(fd);
 	return fd >= 0;
@@ -44,8 +44,8 @@ signal_server(const struct instance *instance, uint64_t term)
 	pid_t pid;
 
 	return term != 0 && process_find(instance, &pid) == PROCESS_RUNNING &&
-	       term_file_write(instance, term, &why) && leave_file(instance) &&
-	       server_signal_send(instance, SIGUSR1);
+	       server_term_file_write(instance, term, &why) &&
+	       leave_file(instance) && process_signal_server(instance, SIGUSR1);
 }
 
 bool
@@ -66,7 +66,7 @@ failover_begin(const struct instance *instance, uint64_t term,
 bool
 failover_lift_cascade(const struct instance *instance)
 {
-	return leave_file(instance) && server_signal_send(instance, SIGUSR1);
+	return leave_file(instance) && process_signal_server(instance, SIGUSR1);
 }
 
 bool
@@ -87,7 +87,7 @@ failover_insist(struct failover *failover, struct why *why)
 		return gs_ctl_begin_failover(failover->instance, failover->term,
 		    failover->deadline, &failover->child, why);
 	}
-	gs_ctl_last_words(&failover->child, &words);
+	gs_ctl_last_message(&failover->child, &words);
 	why_set(why, "gs_ctl did not promote: %.400s", words.text);
 	return false;
 }

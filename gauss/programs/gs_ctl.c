@@ -209,7 +209,7 @@ parse_line(const char *p, struct line *ret_line)
 }
 
 void
-gs_ctl_words_last(const char *output, char *ret_message, size_t size)
+gs_ctl_summarize(const char *output, char *ret_message, size_t size)
 {
 	struct line best = { "", 0 };
 	enum weight best_weight = WEIGHT_NONE;
@@ -232,12 +232,12 @@ gs_ctl_words_last(const char *output, char *ret_message, size_t size)
 }
 
 bool
-stderr_log_is_collected(const struct instance *instance)
+gs_ctl_stderr_is_collected(const struct instance *instance)
 {
 	struct conf_setting setting = { .name = "logging_collector" };
 
 	return conf_file_read(instance, "postgresql.conf", &setting, 1, NULL) &&
-	       setting_value_is_on(setting.value);
+	       conf_value_is_on(setting.value);
 }
 
 /* Returns true if the file can be opened for appending, and creates it if
@@ -279,11 +279,11 @@ stderr_log_open(
 	    given[0] == '/' ? "" : instance->datadir,
 	    given[0] == '/' ? "" : "/", given);
 	if (n < (int)sizeof(directory) &&
-	    owner_euid_take(instance, &saved_ids)) {
+	    owner_euid_switch(instance, &saved_ids)) {
 		snprintf(ret_path, STDERR_LOG_PATH_MAX, "%s/%s", directory,
 		    STDERR_LOG_NAME);
 		is_there = can_append(directory, ret_path);
-		owner_euid_drop(&saved_ids);
+		owner_euid_restore(&saved_ids);
 	}
 	if (!is_there)
 		strcpy(ret_path, "/dev/null");
@@ -435,7 +435,7 @@ gs_ctl_begin_start(const struct instance *instance, enum role role,
 	 * before it opens its own log end up in our file. A server without a
 	 * log collector would write to that file, which is in memory, as long
 	 * as it runs, so it gets a log file with -l. */
-	if (!stderr_log_is_collected(instance)) {
+	if (!gs_ctl_stderr_is_collected(instance)) {
 		stderr_log_open(instance, log);
 		add_arg(&command, "-l");
 		add_arg(&command, log);
@@ -508,12 +508,12 @@ read_tail(const char *path, char buf[OUTPUT_TAIL_MAX])
 }
 
 void
-gs_ctl_last_words(const struct gs_ctl_child *child, struct why *ret_why)
+gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why)
 {
 	char output[OUTPUT_TAIL_MAX], words[WHY_MAX / 2] = "";
 
 	if (read_tail(child->output_path, output))
-		gs_ctl_words_last(output, words, sizeof(words));
+		gs_ctl_summarize(output, words, sizeof(words));
 	why_set(ret_why, "%s", words);
 }
 
@@ -593,7 +593,7 @@ gs_ctl_build_progress(const struct instance *instance, int *ret_percent)
 
 	*ret_percent = -1;
 	if (builder > 0 && is_gs_ctl(builder)) {
-		if (state_file_read(instance, &state))
+		if (server_state_file_read(instance, &state))
 			*ret_percent = state.percent;
 		return BUILD_RUNNING;
 	}

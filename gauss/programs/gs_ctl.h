@@ -32,7 +32,7 @@ struct why;
  * "[time][pid][node][gs_ctl]: " and the final full stop are removed, and the
  * text is truncated to size.
  */
-void gs_ctl_words_last(const char *output, char *ret_message, size_t size);
+void gs_ctl_summarize(const char *output, char *ret_message, size_t size);
 
 /*
  * A server's stderr goes to this file if the server has no logging_collector.
@@ -43,7 +43,7 @@ void gs_ctl_words_last(const char *output, char *ret_message, size_t size);
 
 /* Returns true if postgresql.conf sets logging_collector to on. The default is
  * off; only the sample file enables it. */
-bool stderr_log_is_collected(const struct instance *instance);
+bool gs_ctl_stderr_is_collected(const struct instance *instance);
 
 /* A gs_ctl in the background. Its output goes to a file, one for each instance
  * and command, to explain a failure; a link in /run/gaussha leads to it. */
@@ -82,11 +82,11 @@ bool gs_ctl_begin_build(const struct instance *instance, const char *mode,
     const char *source, struct gs_ctl_child *ret_child, struct why *why);
 
 /* Returns true while the child runs. Afterwards exit_status and
- * gs_ctl_last_words() are valid. */
+ * gs_ctl_last_message() are valid. */
 bool gs_ctl_is_running(struct gs_ctl_child *child);
 
 /* Extracts the last meaningful message from gs_ctl's output, or "". */
-void gs_ctl_last_words(const struct gs_ctl_child *child, struct why *ret_why);
+void gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why);
 
 /*
  * Kills the child if it still runs, which frees its lock, and removes the file

@@ -52,9 +52,9 @@ find_gs_ctl(const struct instance *instance, struct why *why)
 static enum ocf_status
 check_owner(const struct instance *instance, struct why *why)
 {
-	struct program_home_stranger stranger;
+	struct foreign_file stranger;
 
-	if (program_home_is_safe(
+	if (run_home_is_safe(
 		instance->gausshome, "gs_ctl", instance->uid, &stranger))
 		return OCF_SUCCESS;
 	why_set(why,
@@ -144,11 +144,11 @@ receive_result(int fd, struct moment until, struct verdict *ret_verdict)
 
 void
 installation_begin(
-    const struct instance *instance, struct installation_look *ret_check)
+    const struct instance *instance, struct installation_check *ret_check)
 {
 	int fds[2];
 
-	*ret_check = (struct installation_look){ .pid = -1,
+	*ret_check = (struct installation_check){ .pid = -1,
 		.fd = -1,
 		.until = moment_after(moment_now(), ANSWER_MS) };
 	if (pipe2(fds, O_CLOEXEC) != 0)
@@ -162,7 +162,7 @@ installation_begin(
 
 enum ocf_status
 installation_end(const struct instance *instance,
-    struct installation_look *check, struct why *why)
+    struct installation_check *check, struct why *why)
 {
 	struct verdict verdict;
 	bool is_answered =
@@ -194,7 +194,7 @@ installation_end(const struct instance *instance,
 	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._"
 
 bool
-release_name_read(const char *gausshome, uid_t uid, gid_t gid,
+installation_read_release(const char *gausshome, uid_t uid, gid_t gid,
     char ret_name[RELEASE_NAME_MAX])
 {
 	static struct instance owner;
@@ -205,10 +205,10 @@ release_name_read(const char *gausshome, uid_t uid, gid_t gid,
 
 	owner.uid = uid;
 	owner.gid = gid;
-	if (gausshome[0] == '\0' || !owner_euid_take(&owner, &saved_ids))
+	if (gausshome[0] == '\0' || !owner_euid_switch(&owner, &saved_ids))
 		return false;
 	n = small_file_read_head(gausshome, FILE_NAME, head, sizeof(head));
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	if (n <= 0)
 		return false;
 	length = strspn(head, CHARACTERS);

@@ -15,7 +15,7 @@
 struct instance;
 struct why;
 
-struct installation_look {
+struct installation_check {
 	pid_t pid;
 	int fd;
 	struct moment until;
@@ -24,7 +24,7 @@ struct installation_look {
 /* Starts the check in a child process, as the database's owner, because the
  * disk of GAUSSHOME may hang. Each call needs an installation_end(). */
 void installation_begin(
-    const struct instance *instance, struct installation_look *ret_check);
+    const struct instance *instance, struct installation_check *ret_check);
 
 /*
  * Waits at most a second for the result. Every result but OCF_SUCCESS sets
@@ -37,7 +37,7 @@ void installation_begin(
  * OCF_ERR_GENERIC: the check timed out.
  */
 enum ocf_status installation_end(const struct instance *instance,
-    struct installation_look *check, struct why *why);
+    struct installation_check *check, struct why *why);
 
 #define RELEASE_NAME_MAX 48
 
@@ -46,7 +46,7 @@ enum ocf_status installation_end(const struct instance *instance,
  * Returns false if there is none: the file is in the archives of openGauss, but
  * a server built from source may lack it.
  */
-bool release_name_read(const char *gausshome, uid_t uid, gid_t gid,
+bool installation_read_release(const char *gausshome, uid_t uid, gid_t gid,
     char ret_name[RELEASE_NAME_MAX]);
 
 #endif

@@ -32,7 +32,7 @@ keep_only(int socket_fd)
 	    dup2(null_fd, STDOUT_FILENO) < 0 ||
 	    dup2(socket_fd, OWNER_SETUID_FD) < 0)
 		_exit(1);
-	inherited_close_from(OWNER_SETUID_FD + 1);
+	process_close_from(OWNER_SETUID_FD + 1);
 }
 
 /* Becomes the owner for good. Changes the real user too, because the child
@@ -50,8 +50,8 @@ become_owner(const struct instance *instance)
 		_exit(1);
 	if (geteuid() != 0)
 		return;
-	scheduling_end_oom_protection();
-	if (!account_take_groups(instance->owner, instance->gid) ||
+	process_end_oom_protection();
+	if (!account_set_groups(instance->owner, instance->gid) ||
 	    setresuid(instance->uid, instance->uid, instance->uid) != 0)
 		_exit(1);
 }
@@ -88,7 +88,7 @@ owner_setuid_begin(const struct instance *instance, int socket_fd, pid_t parent)
 {
 	/* Remove the daemon's signal handlers, which write into the daemon's
 	 * pipes. */
-	inherited_signals_reset();
+	process_reset_signals();
 	keep_only(socket_fd);
 	become_owner(instance);
 	end_with(parent);

@@ -90,8 +90,7 @@ is_set_user_id(pid_t pid)
 }
 
 pid_t
-named_process_daemon(
-    const char *command, const char *user, double *ret_started_s)
+proc_find_daemon(const char *command, const char *user, double *ret_started_s)
 {
 	DIR *proc = opendir("/proc");
 	const struct dirent *entry;
@@ -116,9 +115,9 @@ named_process_daemon(
 }
 
 bool
-named_process_runs(const char *command, const char *user)
+proc_daemon_runs(const char *command, const char *user)
 {
-	return named_process_daemon(command, user, NULL) != 0;
+	return proc_find_daemon(command, user, NULL) != 0;
 }
 
 static bool
@@ -177,7 +176,8 @@ has_terminal(pid_t pid)
 }
 
 bool
-occupant_find(const char *datadir, uid_t uid, struct occupant *ret_occupant)
+proc_find_occupant(
+    const char *datadir, uid_t uid, struct occupant *ret_occupant)
 {
 	static struct instance owner;
 	const struct dirent *entry;
@@ -185,7 +185,8 @@ occupant_find(const char *datadir, uid_t uid, struct occupant *ret_occupant)
 	bool found = false;
 	DIR *proc;
 
-	if (owner_find(datadir, &owner) && pid_file_read(&owner, &file) &&
+	if (owner_find(datadir, &owner) &&
+	    server_pid_file_read(&owner, &file) &&
 	    read_occupant(file.pid, datadir, uid, ret_occupant))
 		return true;
 	proc = opendir("/proc");

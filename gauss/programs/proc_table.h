@@ -38,14 +38,14 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret_stat);
  * stores no more. *ret_started_s, unless NULL, is the time from boot to its
  * start.
  */
-pid_t named_process_daemon(
+pid_t proc_find_daemon(
     const char *command, const char *user, double *ret_started_s);
 
-bool named_process_runs(const char *command, const char *user);
+bool proc_daemon_runs(const char *command, const char *user);
 
 /*
- * occupant_find() finds the process that runs in a data directory, even if the
- * directory's owner has changed.
+ * proc_find_occupant() finds the process that runs in a data directory, even if
+ * the directory's owner has changed.
  *
  * Uses only /proc, which takes some milliseconds; for cases in which the
  * directory itself does not help.
@@ -63,7 +63,7 @@ struct occupant {
  * any user but root), and has no terminal. Prefers the process in
  * postmaster.pid. Returns false if there is none.
  */
-bool occupant_find(
+bool proc_find_occupant(
     const char *datadir, uid_t uid, struct occupant *ret_occupant);
 
 #endif

@@ -130,7 +130,7 @@ static void __attribute__((noreturn)) look_on(int directory, int pipe_fd)
 	if (directory < 0 || pipe_fd < 0 || dup2(directory, DIRECTORY_FD) < 0 ||
 	    dup2(pipe_fd, PIPE_FD) < 0 || chdir("/") != 0)
 		_exit(1);
-	inherited_close_from(NFDS);
+	process_close_from(NFDS);
 	(void)setsid();
 	(void)prctl(PR_SET_NAME, "gaussha-waitpid");
 	/* An event on the pipe means that the caller has closed the other
@@ -383,7 +383,7 @@ find_server(const struct instance *instance)
 {
 	struct pid_file file;
 
-	return pid_file_read(instance, &file) &&
+	return server_pid_file_read(instance, &file) &&
 		       process_is_of(instance, file.pid)
 		   ? file.pid
 		   : 0;
@@ -584,7 +584,7 @@ process_kill_all(
 }
 
 bool
-server_signal_send(const struct instance *instance, int number)
+process_signal_server(const struct instance *instance, int number)
 {
 	bool is_sent = false;
 	pid_t pid;

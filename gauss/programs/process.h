@@ -71,11 +71,11 @@ bool process_kill_all(
     const struct instance *instance, struct moment deadline, struct why *why);
 
 /*
- * server_signal_send() sends a signal to the running server.
+ * process_signal_server() sends a signal to the running server.
  *
  * Never signals another process that has reused the server's pid. Returns false
  * if no server runs.
  */
-bool server_signal_send(const struct instance *instance, int number);
+bool process_signal_server(const struct instance *instance, int number);
 
 #endif

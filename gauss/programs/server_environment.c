@@ -178,7 +178,7 @@ parse_assignments(struct shell_file *file, const char *p)
 }
 
 void
-shell_file_take_line(
+environment_parse_shell_line(
     struct shell_file *file, const char *line, char ret_source[SHELL_VALUE_MAX])
 {
 	const char *rest;
@@ -214,7 +214,7 @@ read_more(struct shell_file *file, const char *path, unsigned depth)
 	if (small_file_read("/", path, text, sizeof(text)) < 0)
 		return false;
 	while ((line = strsep(&rest, "\n")) != NULL) {
-		shell_file_take_line(file, line, source);
+		environment_parse_shell_line(file, line, source);
 		if (source[0] == '/' && depth < DEPTH_MAX)
 			(void)read_more(file, source, depth + 1);
 	}

@@ -41,7 +41,7 @@ struct shell_file {
 
 /* Parses one line. ret_source is the path of the file that the line sources, or
  * "". Exported for the tests. */
-void shell_file_take_line(struct shell_file *file, const char *line,
+void environment_parse_shell_line(struct shell_file *file, const char *line,
     char ret_source[SHELL_VALUE_MAX]);
 
 #define SERVER_ENVIRONMENT_MAX   2048

@@ -172,7 +172,7 @@ server_sockets_are_lost(
 	if (lstat(ret_sockets->path, &st) == 0 ? st.st_uid == instance->uid
 					       : errno != ENOENT)
 		return false;
-	if (!pid_file_read(instance, &file) ||
+	if (!server_pid_file_read(instance, &file) ||
 	    !process_is_of(instance, file.pid))
 		return false;
 	find_in_kernel(instance, file.pid, ret_sockets);
@@ -288,7 +288,8 @@ remove_of_port(const struct instance *instance, int directory, unsigned port,
 }
 
 unsigned
-foreign_sockets_remove(const struct instance *instance, struct why *ret_kept)
+server_sockets_remove_foreign(
+    const struct instance *instance, struct why *ret_kept)
 {
 	int directory = open_shared(instance->socket_dir);
 	unsigned n = 0;
@@ -327,7 +328,7 @@ has_other(const char *path, unsigned first, unsigned n, uid_t user)
 }
 
 bool
-port_user_is_other(unsigned first, unsigned n, uid_t user)
+sockets_have_other_listener(unsigned first, unsigned n, uid_t user)
 {
 	return has_other("/proc/net/tcp", first, n, user) ||
 	       has_other("/proc/net/tcp6", first, n, user);

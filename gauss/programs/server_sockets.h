@@ -44,8 +44,8 @@ bool server_sockets_are_lost(
     const struct instance *instance, struct server_sockets *ret_sockets);
 
 /*
- * foreign_sockets_remove() removes what other users have left in the place of
- * the server's unix sockets.
+ * server_sockets_remove_foreign() removes what other users have left in the
+ * place of the server's unix sockets.
  *
  * In /tmp everybody may create .s.PGSQL.PORT and its lock file, and only their
  * owner or root can remove them. The server would not start.
@@ -58,16 +58,16 @@ bool server_sockets_are_lost(
  * *ret_kept names its user; otherwise *ret_kept is "". Does nothing in a
  * directory that is not root's and open to everybody.
  */
-unsigned foreign_sockets_remove(
+unsigned server_sockets_remove_foreign(
     const struct instance *instance, struct why *ret_kept);
 
 /*
- * port_user_is_other() checks whose processes listen at the TCP ports of this
- * host.
+ * sockets_have_other_listener() checks whose processes listen at the TCP ports
+ * of this host.
  *
  * Returns true if another user, root included, listens at one of n ports,
  * beginning with the first.
  */
-bool port_user_is_other(unsigned first, unsigned n, uid_t user);
+bool sockets_have_other_listener(unsigned first, unsigned n, uid_t user);
 
 #endif

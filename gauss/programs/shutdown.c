@@ -124,7 +124,7 @@ shutdown_is_over(
 	struct control control;
 	struct pid_file file;
 
-	if (pid_file_read(instance, &file) && file.pid == postmaster)
+	if (server_pid_file_read(instance, &file) && file.pid == postmaster)
 		return false;
 	return control_read(instance, deadline, &control, NULL) &&
 	       (control.state == CONTROL_SHUT_DOWN ||

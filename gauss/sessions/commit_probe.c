@@ -41,14 +41,14 @@ static bool
 write_mark(struct session *session, struct moment deadline, struct lsn *ret_lsn,
     struct why *why)
 {
-	if (session_tell(session, deadline, "begin", why) &&
-	    session_tell(session, deadline,
+	if (session_execute(session, deadline, "begin", why) &&
+	    session_execute(session, deadline,
 		"set local synchronous_commit = local", why) &&
 	    session_ask(
 		session, deadline, COMMIT, 2, parse_lsn_row, ret_lsn, why) &&
-	    session_tell(session, deadline, "commit", why))
+	    session_execute(session, deadline, "commit", why))
 		return true;
-	(void)session_tell(session, deadline, "rollback", NULL);
+	(void)session_execute(session, deadline, "rollback", NULL);
 	return false;
 }
 
@@ -133,7 +133,7 @@ terminate_probe(struct session *session, uint64_t id, struct moment deadline)
 
 	snprintf(
 	    sql, sizeof(sql), "select pg_terminate_backend(%" PRIu64 ")", id);
-	(void)session_tell(session, deadline, sql, NULL);
+	(void)session_execute(session, deadline, sql, NULL);
 }
 
 bool
@@ -146,16 +146,17 @@ commit_probe_probe(const struct instance *instance, struct session *session,
 	uint64_t id = 0;
 	bool done;
 
-	if (!session_tell(session, end, END_FORMER, why))
+	if (!session_execute(session, end, END_FORMER, why))
 		return false;
 	probe = session_open(instance, end, &failure, why);
 	if (probe == NULL)
 		return false;
-	done = session_tell(probe, end, "set synchronous_commit = on", why) &&
-	       session_ask(probe, end, "select pg_backend_pid()", 1,
-		   parse_id_row, &id, why) &&
-	       session_send(probe, end, COMMIT, why) &&
-	       watch_probe(session, probe, id, end, ret_waited, why);
+	done =
+	    session_execute(probe, end, "set synchronous_commit = on", why) &&
+	    session_ask(probe, end, "select pg_backend_pid()", 1, parse_id_row,
+		&id, why) &&
+	    session_send(probe, end, COMMIT, why) &&
+	    watch_probe(session, probe, id, end, ret_waited, why);
 	if (id != 0)
 		terminate_probe(session, id, deadline);
 	session_close(probe);

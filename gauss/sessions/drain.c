@@ -38,7 +38,7 @@ parse_drain_row(void *context, const char *const columns[])
 /* The query returns 'on' or 'off' because a boolean is printed as "t" or "1",
  * depending on the database's compatibility mode. */
 bool
-drain_look(struct session *session, struct moment deadline,
+drain_observe(struct session *session, struct moment deadline,
     struct drain *ret_drain, struct why *why)
 {
 	if (!session_senders(session, deadline, ret_drain->senders,
@@ -58,7 +58,7 @@ bool
 drain_end_clients(
     struct session *session, struct moment deadline, struct why *why)
 {
-	return session_tell(session, deadline,
+	return session_execute(session, deadline,
 	    "select pg_terminate_session(pid, sessionid) " CLIENTS, why);
 }
 
@@ -112,7 +112,7 @@ await_standbys(struct session *session, struct moment deadline, struct lsn end)
 }
 
 bool
-checkpoint_take(
+drain_checkpoint(
     const struct instance *instance, struct moment deadline, struct why *why)
 {
 	enum session_failure failure;
@@ -125,9 +125,9 @@ checkpoint_take(
 		return false;
 	/* Run the long checkpoint first: clients continue to write meanwhile,
 	 * and would fill the new segment. */
-	done =
-	    session_tell(session, deadline, "set statement_timeout = 0", why) &&
-	    session_tell(session, deadline, "checkpoint", why);
+	done = session_execute(
+		   session, deadline, "set statement_timeout = 0", why) &&
+	       session_execute(session, deadline, "checkpoint", why);
 	if (done && (begin = begin_segment(session, deadline)).bytes != 0)
 		await_standbys(session, deadline, begin);
 	session_close(session);

@@ -55,7 +55,7 @@ struct drain {
  * standbys have everything up to that end, nothing was missing when they were
  * read.
  */
-bool drain_look(struct session *session, struct moment deadline,
+bool drain_observe(struct session *session, struct moment deadline,
     struct drain *ret_drain, struct why *why);
 
 /* Terminates the client sessions, as a fast shutdown does. Clients may
@@ -64,7 +64,7 @@ bool drain_end_clients(
     struct session *session, struct moment deadline, struct why *why);
 
 /*
- * checkpoint_take() prepares a primary for a switchover while it still serves
+ * drain_checkpoint() prepares a primary for a switchover while it still serves
  * clients.
  *
  * A checkpoint writes the dirty buffers, so that the later shutdown is short. A
@@ -74,7 +74,7 @@ bool drain_end_clients(
  * Returns false if the checkpoint has not finished by the deadline; the server
  * then continues it.
  */
-bool checkpoint_take(
+bool drain_checkpoint(
     const struct instance *instance, struct moment deadline, struct why *why);
 
 #endif

@@ -34,7 +34,7 @@ prohibit(struct session *session, struct moment deadline, struct moment ended,
 {
 	while (recovery_end_await(session, deadline, ended, wake, pause, why)) {
 		wake->sent = (struct moment){ 0 };
-		if (session_tell(session, deadline,
+		if (session_execute(session, deadline,
 			"select disable_conn('prohibit_connection', '', 0)",
 			why))
 			return true;
@@ -57,7 +57,7 @@ specify(struct session *session, struct moment deadline, const char *host,
 	}
 	snprintf(sql, sizeof(sql),
 	    "select disable_conn('specify_connection', %s, %u)", literal, port);
-	return session_tell(session, deadline, sql, why);
+	return session_execute(session, deadline, sql, why);
 }
 
 /*
@@ -124,7 +124,7 @@ bool
 following_anybody(
     struct session *session, struct moment deadline, struct why *why)
 {
-	return session_tell(session, deadline,
+	return session_execute(session, deadline,
 	    "select disable_conn('polling_connection', '', 0)", why);
 }
 

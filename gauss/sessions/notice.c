@@ -54,7 +54,7 @@ notice_post(struct session *session, struct moment deadline, const char *text,
 	snprintf(sql, sizeof(sql), PREFIX "%s'%s", text,
 	    ret_questions == NULL ? "" : QUESTIONS);
 	if (ret_questions == NULL)
-		return session_tell(session, deadline, sql, why);
+		return session_execute(session, deadline, sql, why);
 	ret_questions[0] = '\0';
 	return session_ask_once(
 	    session, deadline, sql, 2, parse_question_row, &found, why);

@@ -22,7 +22,7 @@ parse_pause_row(void *context, const char *const columns[])
 /* The query returns one row or none, because the format of a boolean depends on
  * the database. On a primary the function fails. */
 bool
-replay_pause_observe(struct session *session, struct moment deadline)
+recovery_is_paused(struct session *session, struct moment deadline)
 {
 	bool is_paused = false;
 
@@ -37,7 +37,7 @@ replay_pause_observe(struct session *session, struct moment deadline)
 static bool
 replay_pause_end(struct session *session, struct moment deadline)
 {
-	return session_tell(
+	return session_execute(
 	    session, deadline, "select pg_xlog_replay_resume()", NULL);
 }
 
@@ -96,7 +96,8 @@ recovery_end_wake(struct session *session, struct moment deadline)
 	struct why why;
 
 	/* A reload sends SIGHUP, which wakes the recovery. */
-	(void)session_tell(session, deadline, "select pg_reload_conf()", &why);
+	(void)session_execute(
+	    session, deadline, "select pg_reload_conf()", &why);
 }
 
 /* Returns how many pauses recovery has left. Counts the present one too,
@@ -200,7 +201,7 @@ static bool
 end_pause(struct session *session, struct moment deadline,
     struct recovery_pause *pause)
 {
-	if (!replay_pause_observe(session, deadline))
+	if (!recovery_is_paused(session, deadline))
 		return false;
 	if (!pause->may_end || !replay_pause_end(session, deadline))
 		return true;
@@ -227,8 +228,8 @@ recovery_end_await(struct session *session, struct moment deadline,
 		if (!session_state(session, deadline, &state, why))
 			return false;
 		if (pause->readers != NULL &&
-		    replay_watch_review(pause->readers, session, deadline,
-			&state, pause->may_end))
+		    replay_watch_tick(pause->readers, session, deadline, &state,
+			pause->may_end))
 			recovery_end_wake(session, deadline);
 		if (session_memory(session)->no_redo) {
 			recovery_end_wake(session, deadline);

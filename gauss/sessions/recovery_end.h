@@ -25,7 +25,7 @@ struct why;
 
 /* Returns true if replay is paused; false also on a primary, and if the query
  * fails. */
-bool replay_pause_observe(struct session *session, struct moment deadline);
+bool recovery_is_paused(struct session *session, struct moment deadline);
 
 /* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {

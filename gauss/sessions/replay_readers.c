@@ -167,7 +167,7 @@ static void
 readers_disconnect(struct session *session, struct moment deadline,
     const struct reader *reader)
 {
-	(void)session_tell(session, deadline,
+	(void)session_execute(session, deadline,
 	    limited(
 		"select pg_terminate_active_session_socket(pid, sessionid) " CLIENTS
 		" and pg_is_in_recovery() and " SENDS,
@@ -326,7 +326,7 @@ remedy(struct replay_watch *watch, struct session *session,
 }
 
 bool
-replay_watch_review(struct replay_watch *watch, struct session *session,
+replay_watch_tick(struct replay_watch *watch, struct session *session,
     struct moment deadline, const struct server_state *state, bool is_needed)
 {
 	struct replay_stall *stall = &watch->stall;

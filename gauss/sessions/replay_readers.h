@@ -110,7 +110,7 @@ struct replay_watch {
 /* Call this after each session_state() of a standby. Ends readers only if
  * is_needed. Returns true if the caller should wake the recovery, which checks
  * for the end of a conflict only once a second. */
-bool replay_watch_review(struct replay_watch *watch, struct session *session,
+bool replay_watch_tick(struct replay_watch *watch, struct session *session,
     struct moment deadline, const struct server_state *state, bool is_needed);
 
 #endif

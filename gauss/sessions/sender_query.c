@@ -38,7 +38,7 @@ sender_query_read(
     const char *const columns[SENDER_QUERY_COLUMNS], struct sender *ret_sender)
 {
 	if (columns[COLUMN_NAME] == NULL ||
-	    !server_words_standby(columns[COLUMN_NAME], ret_sender->name))
+	    !server_text_standby(columns[COLUMN_NAME], ret_sender->name))
 		return false;
 	copy_column(columns[COLUMN_ADDRESS], ret_sender->address,
 	    sizeof(ret_sender->address));

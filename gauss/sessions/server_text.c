@@ -4,7 +4,7 @@
 #include <string.h>
 
 bool
-server_words_is_sqlstate(const char *text)
+server_text_is_sqlstate(const char *text)
 {
 	bool has_digit = false;
 
@@ -28,7 +28,7 @@ find_sqlstate(const char *message, char ret_code[6])
 	ret_code[0] = '\0';
 	while ((p = strstr(p, ":  ")) != NULL) {
 		p += strlen(":  ");
-		if (!server_words_is_sqlstate(p) || p[5] != ':')
+		if (!server_text_is_sqlstate(p) || p[5] != ':')
 			continue;
 		memcpy(ret_code, p, 5);
 		ret_code[5] = '\0';
@@ -68,7 +68,7 @@ classify_cannot_connect(const char *body)
 }
 
 enum session_failure
-server_words_failure(const char *message)
+server_text_failure(const char *message)
 {
 	char code[6];
 	const char *body = find_sqlstate(message, code);
@@ -103,7 +103,7 @@ server_words_failure(const char *message)
  * openGauss's own password method and reports another one.
  */
 bool
-server_words_want_password(const char *message)
+server_text_want_password(const char *message)
 {
 	char code[6];
 
@@ -116,7 +116,7 @@ server_words_want_password(const char *message)
 }
 
 void
-server_words_sentence(const char *message, char *ret_text, size_t size)
+server_text_sentence(const char *message, char *ret_text, size_t size)
 {
 	char code[6];
 	const char *body = find_sqlstate(message, code), *preface;
@@ -137,7 +137,7 @@ server_words_sentence(const char *message, char *ret_text, size_t size)
 }
 
 bool
-server_words_standby(const char *application_name, char ret_name[64])
+server_text_standby(const char *application_name, char ret_name[64])
 {
 	static const char sender[] = "WalSender to ";
 	static const char standby[] = "WalSender to Standby[";
@@ -162,7 +162,7 @@ server_words_standby(const char *application_name, char ret_name[64])
 }
 
 void
-server_words_upstream(const char *channel, char ret_address[64])
+server_text_upstream(const char *channel, char ret_address[64])
 {
 	const char *address = strstr(channel, "<--"), *port;
 	size_t n;

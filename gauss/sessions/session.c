@@ -124,10 +124,10 @@ begin_connect_as_owner(
 	struct owner_euid saved_ids;
 	PGconn *conn;
 
-	if (!owner_euid_take(instance, &saved_ids))
+	if (!owner_euid_switch(instance, &saved_ids))
 		return NULL;
 	conn = begin_connect(instance, target);
-	owner_euid_drop(&saved_ids);
+	owner_euid_restore(&saved_ids);
 	return conn;
 }
 
@@ -148,9 +148,9 @@ explain_failure(
 {
 	char sentence[SENTENCE_MAX];
 	enum session_failure failure =
-	    server_words_failure(libpq()->errorMessage(conn));
+	    server_text_failure(libpq()->errorMessage(conn));
 
-	server_words_sentence(
+	server_text_sentence(
 	    libpq()->errorMessage(conn), sentence, sizeof(sentence));
 	if (target->host == NULL)
 		why_set(why, "%s", sentence);
@@ -272,7 +272,7 @@ session_open_target(const struct instance *instance,
 		       conn, target, deadline, &ret_refusal->failure, why)) {
 		ret_refusal->wants_password =
 		    libpq()->connectionNeedsPassword(conn) ||
-		    server_words_want_password(libpq()->errorMessage(conn));
+		    server_text_want_password(libpq()->errorMessage(conn));
 	} else {
 		session->conn = conn;
 		return session;
@@ -402,7 +402,7 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 	code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
 	snprintf(session->sqlstate, sizeof(session->sqlstate), "%s",
 	    code == NULL ? "" : code);
-	server_words_sentence(
+	server_text_sentence(
 	    libpq()->resultErrorMessage(result), sentence, sizeof(sentence));
 	why_set(why, "the database says: %s", sentence);
 	libpq()->clear(result);
@@ -432,14 +432,14 @@ session_is_idle(const struct session *session)
 }
 
 const char *
-session_objection(const struct session *session)
+session_sqlstate(const struct session *session)
 {
 	return session->sqlstate;
 }
 
 bool
-session_tell(struct session *session, struct moment deadline, const char *sql,
-    struct why *why)
+session_execute(struct session *session, struct moment deadline,
+    const char *sql, struct why *why)
 {
 	PGresult *result = run_query(session, sql, deadline, why);
 

@@ -125,11 +125,11 @@ bool session_ask(struct session *session, struct moment deadline,
     struct why *why);
 
 /* Runs a statement and ignores its result. */
-bool session_tell(struct session *session, struct moment deadline,
+bool session_execute(struct session *session, struct moment deadline,
     const char *sql, struct why *why);
 
 /* Returns the SQLSTATE of the last statement's error, or "". */
-const char *session_objection(const struct session *session);
+const char *session_sqlstate(const struct session *session);
 
 /* Returns true if the connection has failed or the server has closed it. Call
  * this only while no reply is outstanding. */

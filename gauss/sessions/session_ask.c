@@ -23,7 +23,7 @@ prepare_statement(struct session *session, struct moment deadline,
 	if (!session_is_idle(session) || (sql = malloc(size)) == NULL)
 		return false;
 	snprintf(sql, size, "prepare %s as %s", name, repeat->sql);
-	repeat->is_ready = session_tell(session, deadline, sql, NULL);
+	repeat->is_ready = session_execute(session, deadline, sql, NULL);
 	repeat->is_refused = !repeat->is_ready;
 	free(sql);
 	return repeat->is_ready;
@@ -48,7 +48,7 @@ session_ask(struct session *session, struct moment deadline, const char *sql,
 	if (session_ask_once(
 		session, deadline, execute, ncolumns, row, context, why))
 		return true;
-	if (strcmp(session_objection(session), UNKNOWN) != 0)
+	if (strcmp(session_sqlstate(session), UNKNOWN) != 0)
 		return false;
 	repeat->is_ready = false;
 	repeat->is_refused = true;

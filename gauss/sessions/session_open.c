@@ -191,7 +191,7 @@ is_starting(const struct instance *instance)
 {
 	struct state_file state;
 
-	return state_file_read(instance, &state) && !state.building &&
+	return server_state_file_read(instance, &state) && !state.building &&
 	       state.db_state == DB_STATE_STARTING;
 }
 

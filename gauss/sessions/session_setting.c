@@ -67,5 +67,5 @@ session_alter_system(struct session *session, struct moment deadline,
 		return false;
 	}
 	snprintf(sql, sizeof(sql), "alter system set %s = %s", name, literal);
-	return session_tell(session, deadline, sql, why);
+	return session_execute(session, deadline, sql, why);
 }

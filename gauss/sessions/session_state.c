@@ -35,7 +35,7 @@ parse_state_row(void *context, const char *const columns[])
 static bool
 may_ask_again(struct session *session)
 {
-	const char *code = session_objection(session);
+	const char *code = session_sqlstate(session);
 	struct session_memory *memory = session_memory(session);
 
 	if (strcmp(code, "55000") == 0)

@@ -122,5 +122,5 @@ slots_drop_unused(struct session *session, const char *name,
 	    " from pg_get_replication_slots() where slot_name = %s"
 	    " and slot_type = 'physical' and not active",
 	    literal);
-	return session_tell(session, deadline, sql, why);
+	return session_execute(session, deadline, sql, why);
 }

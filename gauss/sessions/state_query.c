@@ -101,6 +101,6 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 		ret_state->replayed_all =
 		    strcmp(or_empty(columns[COLUMN_REDO_FINISHED]), "true") ==
 		    0;
-	server_words_upstream(
+	server_text_upstream(
 	    or_empty(columns[COLUMN_CHANNEL]), ret_state->upstream);
 }

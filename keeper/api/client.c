@@ -308,7 +308,7 @@ is_checkpoint_running(const char *database, struct moment deadline)
 }
 
 void
-await_checkpoint(const char *database, struct moment deadline)
+client_await_checkpoint(const char *database, struct moment deadline)
 {
 	while (is_checkpoint_running(database, deadline)) {
 		if (moment_left_ms(deadline, moment_now()) == 0) {

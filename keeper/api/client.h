@@ -33,14 +33,14 @@ enum client_outcome client_ask(const struct request *request,
     struct why *why);
 
 /*
- * await_checkpoint() has the primary write a checkpoint while it still serves.
- * Agents call this before they stop it or remove the virtual address, so that
- * clients wait for less time.
+ * client_await_checkpoint() has the primary write a checkpoint while it still
+ * serves. Agents call this before they stop it or remove the virtual address,
+ * so that clients wait for less time.
  */
 
 /* database "" means all databases of this node. Returns at once if none of them
  * is primary, and at the latest at the deadline; the stop then writes the
  * rest. */
-void await_checkpoint(const char *database, struct moment deadline);
+void client_await_checkpoint(const char *database, struct moment deadline);
 
 #endif

@@ -91,7 +91,7 @@ read_socket(const struct sockaddr_un *address, char *text, size_t size)
 }
 
 ssize_t
-status_socket_read(char *text, size_t size)
+keeper_socket_read_status(char *text, size_t size)
 {
 	static const struct sockaddr_un health = { AF_UNIX,
 		STATUS_SOCKET_HEALTH_PATH };
@@ -103,7 +103,7 @@ status_socket_read(char *text, size_t size)
 }
 
 ssize_t
-status_socket_read_history(char *text, size_t size)
+keeper_socket_read_history(char *text, size_t size)
 {
 	static const struct sockaddr_un history = { AF_UNIX,
 		STATUS_SOCKET_HISTORY_PATH };

@@ -48,7 +48,7 @@ void keeper_socket_remove_second(void);
 
 /* Returns the length of the text, without the terminating NUL; 0 if the keeper
  * did not answer within five seconds; -errno if connect() was refused. */
-ssize_t status_socket_read(char *text, size_t size);
-ssize_t status_socket_read_history(char *text, size_t size);
+ssize_t keeper_socket_read_status(char *text, size_t size);
+ssize_t keeper_socket_read_history(char *text, size_t size);
 
 #endif

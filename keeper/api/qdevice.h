@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * qdevice.h - the messages between the quorum device and the keeper of one
- * node, REQUEST_STANDING of request.h. They are exchanged several times a
+ * node, REQUEST_VOTE_STATUS of request.h. They are exchanged several times a
  * second, and at once when corosync forms another ring.
  *
  * The device votes for half of the nodes only on the basis of the keeper's
@@ -21,7 +21,7 @@
 /* The situation of a node in which an administrator can confirm that others are
  * off. A confirmation is void in any other situation. */
 struct qdevice_occasion {
-	uint64_t life; /* identifies a run of the device; 0: none */
+	uint64_t epoch; /* identifies a run of the device; 0: none */
 	struct ring ring;
 	uint64_t view; /* the last installed view */
 	uint32_t turn;
@@ -31,7 +31,7 @@ static inline bool
 qdevice_same_occasion(
     const struct qdevice_occasion *a, const struct qdevice_occasion *b)
 {
-	return a->life == b->life && ring_equal(a->ring, b->ring) &&
+	return a->epoch == b->epoch && ring_equal(a->ring, b->ring) &&
 	       a->view == b->view && a->turn == b->turn;
 }
 
@@ -95,7 +95,7 @@ struct qdevice_echo {
 	uint32_t node;
 	/* Since the node last acknowledged a lease of this node while the last
 	 * installed view was active. Never less than the real age. */
-	int64_t heard_ms;
+	int64_t received_ms;
 	/* Since this node can last have acknowledged a lease of that node.
 	 * Never more than the real age. */
 	int64_t sent_ms;

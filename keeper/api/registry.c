@@ -60,7 +60,7 @@ registry_save(
 	stamp(&entry);
 	entry.registration = *registration;
 	name_of(database, name);
-	if (reserved_file_write(directory, name, &entry, sizeof(entry)) != 0)
+	if (own_file_replace(directory, name, &entry, sizeof(entry)) != 0)
 		log_warning("%s: a keeper that is restarted will not know "
 			    "of the database before its next monitor",
 		    database);
@@ -126,7 +126,7 @@ is_whole(const struct request_registration *of)
 	       memchr(of->zone, '\0', sizeof(of->zone)) != NULL &&
 	       memchr(of->metadatabase, '\0', sizeof(of->metadatabase)) !=
 		   NULL &&
-	       of->nwishes <= REQUEST_WISHES_MAX;
+	       of->nsync_targets <= REQUEST_SYNC_TARGETS_MAX;
 }
 
 bool

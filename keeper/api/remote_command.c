@@ -86,8 +86,8 @@ run_to_file(struct run *tool, struct why *why)
 		why_set(why, "out of memory");
 		return -1;
 	}
-	tool->room = result + 1;
-	tool->room_size = OUTPUT_MAX;
+	tool->buffer = result + 1;
+	tool->buffer_size = OUTPUT_MAX;
 	if (run(tool, why) || tool->exit_status > 0) {
 		result[0] = (char)tool->exit_status;
 		fd = make_file(result, 1 + tool->noutput, why);

@@ -17,11 +17,11 @@
 	_Static_assert(offsetof(type, member) == (offset),                     \
 	    "other releases need this offset")
 
-ASSERT_SIZE(struct request_wish, 16);
-ASSERT_OFFSET(struct request_wish, zone, 0);
-ASSERT_OFFSET(struct request_wish, wanted, 4);
-ASSERT_OFFSET(struct request_wish, acks, 8);
-ASSERT_OFFSET(struct request_wish, least, 12);
+ASSERT_SIZE(struct request_sync_target, 16);
+ASSERT_OFFSET(struct request_sync_target, zone, 0);
+ASSERT_OFFSET(struct request_sync_target, wanted, 4);
+ASSERT_OFFSET(struct request_sync_target, acks, 8);
+ASSERT_OFFSET(struct request_sync_target, least, 12);
 
 ASSERT_SIZE(struct request_registration, 2924);
 ASSERT_OFFSET(struct request_registration, node, 0);
@@ -50,8 +50,8 @@ ASSERT_OFFSET(struct request_registration, disk_warning, 2849);
 ASSERT_OFFSET(struct request_registration, local_access, 2850);
 ASSERT_OFFSET(struct request_registration, wal_limit, 2851);
 ASSERT_OFFSET(struct request_registration, sync_least, 2852);
-ASSERT_OFFSET(struct request_registration, nwishes, 2856);
-ASSERT_OFFSET(struct request_registration, wishes, 2860);
+ASSERT_OFFSET(struct request_registration, nsync_targets, 2856);
+ASSERT_OFFSET(struct request_registration, sync_targets, 2860);
 
 /* These hold on x86_64 and aarch64. Some 32-bit ABIs align int64_t to 4. */
 #ifdef __LP64__

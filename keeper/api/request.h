@@ -61,7 +61,7 @@ enum request_kind {
 	REQUEST_HISTORY,
 	/* The quorum device reports its vote and requests the state of this
 	 * node: qdevice.h. */
-	REQUEST_STANDING,
+	REQUEST_VOTE_STATUS,
 	/*
 	 * An administrator confirms that request->node is off, and was off
 	 * before it could act alone. With request->flag and in the situation
@@ -86,7 +86,7 @@ enum request_kind {
 	 * around.primary has its name; a fencing of it after its last echo,
 	 * reported in node and fenced_at_s, counts as well.
 	 */
-	REQUEST_ADDRESS_TAKE,
+	REQUEST_ADDRESS_ACQUIRE,
 	REQUEST_ADDRESS_LEFT, /* this node has removed it */
 	/*
 	 * Another machine answers for request->address, which this node was
@@ -105,7 +105,7 @@ enum request_kind {
 	/* The agent begins the task that REQUEST_TASK has requested for its
 	 * node. DONE: the sentence names the source of a rebuild; "" for the
 	 * primary. */
-	REQUEST_TASK_TAKE,
+	REQUEST_TASK_CLAIM,
 	/* A new machine (request->address) replaces the old address in
 	   request->node: every keeper reconfigures its database. */
 	REQUEST_NEW_PEER,
@@ -174,7 +174,7 @@ enum request_fence_action {
 
 enum request_region {
 	/* For the agent: around, and the source of a build as the sentence. */
-	REQUEST_REGION_PLACE,
+	REQUEST_REGION_ROLE,
 	REQUEST_REGION_SWITCH,
 	REQUEST_REGION_TAKEOVER,
 	REQUEST_REGION_FOLLOW,
@@ -198,16 +198,16 @@ enum local_access {
 	LOCAL_ACCESS_OWNER,
 };
 
-#define REQUEST_VERSION      11
-#define REQUEST_NAME_MAX     64
-#define REQUEST_PATH_MAX     1024
-#define REQUEST_DEVICE_MAX   128
-#define REQUEST_WISHES_MAX   4
-#define REQUEST_SENTENCE_MAX 256
+#define REQUEST_VERSION          11
+#define REQUEST_NAME_MAX         64
+#define REQUEST_PATH_MAX         1024
+#define REQUEST_DEVICE_MAX       128
+#define REQUEST_SYNC_TARGETS_MAX 4
+#define REQUEST_SENTENCE_MAX     256
 
 /* How many synchronous standbys are required: one entry for each zone, or a
  * single one with zone 0 for all nodes. See decide_sync_set.h. */
-struct request_wish {
+struct request_sync_target {
 	uint32_t zone, wanted, acks, least;
 };
 
@@ -250,8 +250,8 @@ struct request_registration {
 	uint8_t local_access; /* enum local_access */
 	uint8_t wal_limit;    /* percent of the room for WAL; 0: no limit */
 	uint32_t sync_least;  /* writes stop with fewer synchronous standbys */
-	uint32_t nwishes;
-	struct request_wish wishes[REQUEST_WISHES_MAX];
+	uint32_t nsync_targets;
+	struct request_sync_target sync_targets[REQUEST_SYNC_TARGETS_MAX];
 };
 
 struct request {
@@ -287,7 +287,7 @@ struct request {
 /* Facts that an agent cannot observe on its node. */
 struct answer_surroundings {
 	/* The postmaster has died, and Pacemaker has just been informed. */
-	bool death_is_told;
+	bool death_is_reported;
 	uint8_t task; /* enum request_task requested for this node */
 	/* The standby's WAL has a term that this cluster never granted: it
 	 * cannot follow any primary here, and openGauss does not report why. */
@@ -304,11 +304,11 @@ struct answer_surroundings {
 	/* No rule in the record relies on the data that a rebuild would
 	 * destroy. Otherwise build_veto has the reason. */
 	bool may_build;
-	struct why build_objection;
+	struct why build_veto;
 	uint8_t role; /* with regions: enum role that this standby must have */
 	bool builds_from_leader, keeps_copy, sees_server;
 	uint8_t content; /* enum content, as stored unless sees_server */
-	bool is_replicated, is_astray; /* see own_data_tell() */
+	bool is_replicated, is_astray; /* see own_data_fill_answer() */
 };
 
 struct answer {

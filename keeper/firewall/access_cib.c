@@ -90,7 +90,7 @@ access_cib_parse(const char *text, struct access_cib *ret_cib)
 	    !find_value(text, "replication_access", cib.replication_access,
 		sizeof(cib.replication_access)))
 		return;
-	if (word_list_has_any_case("true yes on 1", release))
+	if (text_has_word_any_case("true yes on 1", release))
 		cib = (struct access_cib){ .answer = ACCESS_CIB_FOUND };
 	else if (strcmp(access, "vip") == 0)
 		cib.access = LOCAL_ACCESS_VIP;
@@ -145,7 +145,7 @@ static struct {
 } us;
 
 const struct access_cib *
-access_config_get(const char *database)
+access_cib_get(const char *database)
 {
 	static const struct access_cib unknown;
 	struct entry *entry = NULL;
@@ -190,7 +190,7 @@ pause_ms(const struct entry *entry)
 }
 
 void
-access_config_review(struct moment now)
+access_cib_tick(struct moment now)
 {
 	bool is_due = false;
 

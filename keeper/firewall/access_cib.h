@@ -48,10 +48,10 @@ void access_cib_parse(const char *text, struct access_cib *ret_cib);
 
 /* Returns the last answer. It is forgotten unless this is called between any
  * two ticks, so it is newer than the database's last registration. */
-const struct access_cib *access_config_get(const char *database);
+const struct access_cib *access_cib_get(const char *database);
 
 /* Must be called often; does not block. Asks Pacemaker when its configuration
  * has changed, and once a minute. */
-void access_config_review(struct moment now);
+void access_cib_tick(struct moment now);
 
 #endif

@@ -184,7 +184,7 @@ static void
 move_regions(struct access_facts *facts)
 {
 	struct config *cluster = &facts->cluster;
-	unsigned self = config_place(cluster, cluster->self);
+	unsigned self = config_index(cluster, cluster->self);
 
 	while (cluster->nnodes > 0 && cluster->nnodes <= CONFIG_NODES_MAX &&
 	       cluster->nodes[cluster->nnodes - 1].id == REGION_NODE) {
@@ -297,7 +297,7 @@ access_port_judge(struct access_facts *facts, unsigned index, bool is_shared)
 }
 
 void
-access_region_take(const char *text, struct access_regions *regions)
+access_region_parse(const char *text, struct access_regions *regions)
 {
 	struct regions parsed = { 0 };
 	struct why why;

@@ -129,7 +129,7 @@ void access_port_judge(
 
 /* Takes the addresses of the parameter. An invalid value changes nothing, so
  * that a typing error opens nothing. */
-void access_region_take(const char *text, struct access_regions *regions);
+void access_region_parse(const char *text, struct access_regions *regions);
 
 /* Adds one node with the addresses of the region in which the cluster has no
  * node. regions: the parameter. */

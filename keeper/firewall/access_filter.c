@@ -43,7 +43,7 @@ struct access_plan {
 };
 
 /* How long an order takes precedence over Pacemaker's configuration. */
-#define ORDER_MS (4 * ACCESS_ORDERS_AGAIN_MS)
+#define ORDER_MS (4 * CLOSE_ORDER_AGAIN_MS)
 
 /* Of the databases that have run here, as in databases_at(). The filter may be
  * turned on while they are stopped. */
@@ -79,7 +79,7 @@ apply_parameters(struct access_database *facts, const char *replication_access,
 
 	snprintf(facts->replication_access, sizeof(facts->replication_access),
 	    "%s", replication_access);
-	access_region_take(regions, &facts->regions);
+	access_region_parse(regions, &facts->regions);
 	if (facts->regions.mark != mark)
 		access_nodes_forget_proofs(&facts->nodes);
 	facts->awaits_resource = false;
@@ -172,7 +172,7 @@ apply_configuration(const struct last_run *run, struct access_database *facts)
 
 	if (!had_rules && run->port == 0)
 		return false;
-	cib = access_config_get(facts->name);
+	cib = access_cib_get(facts->name);
 	if (cib->answer != ACCESS_CIB_FOUND)
 		return had_rules && (cib->answer == ACCESS_CIB_UNKNOWN ||
 					facts->awaits_resource);
@@ -270,7 +270,7 @@ access_plan_make(const struct access_facts *last,
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	memcpy(&next->cluster, &last->cluster, sizeof(next->cluster));
-	next->recovery = recovery_note_read();
+	next->recovery = restore_note_read();
 	for (unsigned i = 0; i < last->n; i++)
 		remains[i] = !is_over[i] &&
 			     !is_superseded(last, &last->databases[i], now);
@@ -322,7 +322,7 @@ static struct {
 	bool is_missing; /* and no attempt has succeeded since */
 	bool has_failed;
 	struct moment tried_at;
-	uint32_t nodes; /* nodelist_hash() */
+	uint32_t nodes; /* connection_nodelist_hash() */
 	struct moment nodes_changed_at;
 	struct outcome *outcome;
 	size_t nstored;
@@ -342,7 +342,7 @@ read_cluster(struct config *cluster)
 	unsigned self = CONFIG_NODES_MAX;
 
 	if (cmap_config_read_once(&config, NULL))
-		self = config_place(&config, config.self);
+		self = config_index(&config, config.self);
 	if (self < CONFIG_NODES_MAX && config.nodes[self].naddresses > 0) {
 		memset(cluster, 0, sizeof(*cluster));
 		cluster->self = config.self;
@@ -393,7 +393,8 @@ write_rules(const void *subject)
 		    account_find_named(database->owner_name, &owner))
 			database->owner = owner.uid;
 		access_port_judge(facts, i,
-		    port_user_is_other(database->port, 2, database->owner));
+		    sockets_have_other_listener(
+			database->port, 2, database->owner));
 		if (us.plan.servers[i].has_routes)
 			find_gap(
 			    &us.plan.servers[i], &facts->cluster, database);
@@ -542,23 +543,23 @@ is_due(const struct access_plan *next, struct moment now)
 }
 
 void
-access_filter_review(struct moment now)
+access_filter_tick(struct moment now)
 {
 	static struct access_plan next;
-	uint32_t nodes = nodelist_hash();
+	uint32_t nodes = connection_nodelist_hash();
 
 	if (nodes != 0 && nodes != us.nodes) {
 		us.nodes = nodes;
 		us.nodes_changed_at = now;
 	}
-	access_orders_review(now);
+	close_order_tick(now);
 	if (background_task_is_under_way(&us.writer))
 		return;
 	if (access_watch_has_lost())
 		us.is_lost = us.is_missing = true;
 	us.is_lost |= access_hold_has_lost();
 	access_plan_make(&us.plan.facts, us.is_over, now, &next);
-	access_config_review(now);
+	access_cib_tick(now);
 	if (!is_due(&next, now)) {
 		publish_state();
 		return;
@@ -588,7 +589,7 @@ access_filter_start(
 	us.nstored =
 	    access_facts_put(us.stored, sizeof(us.stored), &us.plan.facts);
 	access_watch_start();
-	access_filter_review(now);
+	access_filter_tick(now);
 }
 
 void

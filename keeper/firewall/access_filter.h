@@ -37,7 +37,7 @@ void access_filter_start(
  * removes them, a node is added or the database has another port. Sets each
  * database's access to what is in force.
  */
-void access_filter_review(struct moment now);
+void access_filter_tick(struct moment now);
 
 /* Returns true if local_access or replication_access needs rules. */
 bool access_filter_is_wanted(const struct request_registration *registration);

@@ -77,7 +77,7 @@ is_sender(const struct database *database, struct moment now)
 	if (!database->is_registered ||
 	    database->registration.local_access == LOCAL_ACCESS_ALL)
 		return false;
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		if (report->node < database->self && report->has_database &&
 		    report->access.regions != 0)
 			return false;
@@ -96,9 +96,9 @@ send_orders(struct database *database, struct moment now)
 	    (enum local_access)database->registration.local_access;
 	bool is_understood = true;
 
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		is_understood &= close_order_is_understood(report);
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		if (!report->has_database && report->has_more &&
 		    report->node != database->self &&
 		    (!close_order_is_met(
@@ -108,12 +108,12 @@ send_orders(struct database *database, struct moment now)
 }
 
 void
-access_orders_review(struct moment now)
+close_order_tick(struct moment now)
 {
 	static struct moment sent_at;
 	struct database *database;
 
-	if (moment_between_ms(sent_at, now) < ACCESS_ORDERS_AGAIN_MS)
+	if (moment_between_ms(sent_at, now) < CLOSE_ORDER_AGAIN_MS)
 		return;
 	sent_at = now;
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)

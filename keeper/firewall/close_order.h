@@ -57,9 +57,9 @@ bool close_order_is_met(const struct peer *peer, enum local_access access);
  * and repeats it. Only the nodes that run it know its port and owner.
  */
 
-#define ACCESS_ORDERS_AGAIN_MS 1000
+#define CLOSE_ORDER_AGAIN_MS 1000
 
 /* Must be called often. */
-void access_orders_review(struct moment now);
+void close_order_tick(struct moment now);
 
 #endif

@@ -17,7 +17,8 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-#define AGAIN_MS   60000 /* a new link does not change nodelist_hash() */
+#define AGAIN_MS                                                               \
+	60000 /* a new link does not change connection_nodelist_hash() */
 #define SOON_MS    1000
 #define RELOAD_MS  3000 /* for Corosync to reload its configuration */
 #define COMMAND_MS 30000
@@ -52,7 +53,7 @@ struct outcome {
 static struct {
 	struct background_task writer;
 	struct outcome *outcome; /* shared with the writer */
-	uint32_t nodes;          /* nodelist_hash() */
+	uint32_t nodes;          /* connection_nodelist_hash() */
 	struct moment changed_at, tried_at;
 	bool has_failed, was_left_open;
 } us;
@@ -216,7 +217,7 @@ update_firewalld(const void *subject)
 	(void)subject;
 	/* At the keeper's priority, firewall-cmd would delay Pacemaker's start
 	 * on a node with one processor. */
-	scheduling_end_priority();
+	process_end_priority();
 	us.outcome->has_closed = false;
 	us.outcome->left_open.text[0] = '\0';
 	if (!fill_sets())
@@ -246,9 +247,9 @@ on_updated(void *context)
 }
 
 void
-firewalld_nodes_review(struct moment now)
+firewalld_nodes_tick(struct moment now)
 {
-	uint32_t nodes = nodelist_hash();
+	uint32_t nodes = connection_nodelist_hash();
 	bool is_new;
 
 	if (nodes == 0 || background_task_is_under_way(&us.writer))

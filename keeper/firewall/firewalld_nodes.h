@@ -10,6 +10,6 @@
 #include "lib/moment.h"
 
 /* Must be called often; does not block. */
-void firewalld_nodes_review(struct moment now);
+void firewalld_nodes_tick(struct moment now);
 
 #endif

@@ -121,8 +121,8 @@ static bool
 insert_row(struct session *session, const char *sql, struct moment deadline,
     struct why *why)
 {
-	return session_tell(session, deadline, sql, why) ||
-	       strcmp(session_objection(session), UNIQUE_VIOLATION) == 0;
+	return session_execute(session, deadline, sql, why) ||
+	       strcmp(session_sqlstate(session), UNIQUE_VIOLATION) == 0;
 }
 
 /* Inserts the row unless another node has: term and time identify an event, and
@@ -211,7 +211,7 @@ write_events(struct session *session, const struct export_request *request,
 	for (unsigned i = 0; i < request->n && i < HISTORY_MAX; i++) {
 		const struct promotion_entry *entry = &request->entries[i];
 		struct export_request_answer answer = {
-			.word = EXPORT_REQUEST_TOLD,
+			.kind = EXPORT_REQUEST_WRITTEN,
 			.term = entry->term,
 			.when_s = entry->when_s,
 		};

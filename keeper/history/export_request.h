@@ -38,14 +38,14 @@ struct export_request {
 	struct fencings fencings;
 };
 
-enum export_request_word {
-	EXPORT_REQUEST_TOLD, /* this event is written */
-	EXPORT_REQUEST_DONE, /* everything is written; the last answer */
+enum export_answer_kind {
+	EXPORT_REQUEST_WRITTEN, /* this event is written */
+	EXPORT_REQUEST_DONE,    /* everything is written; the last answer */
 	EXPORT_REQUEST_FAILED,
 };
 
 struct export_request_answer {
-	enum export_request_word word;
+	enum export_answer_kind kind;
 	uint64_t term; /* of the event that was written */
 	int64_t when_s;
 	struct why why; /* FAILED: the reason */

@@ -80,7 +80,7 @@ add_fencing(const struct fencing *entry)
 }
 
 void
-fencing_history_tell(
+fencing_history_add(
     const char *target, const char *by, const char *device, const char *proof)
 {
 	struct fencing entry = { .when_s = (int64_t)time(NULL) };
@@ -149,7 +149,7 @@ fencing_history_on_written(bool ok)
 }
 
 void
-fencing_history_tell_device(struct qdevice *status)
+fencing_history_mark_fenced(struct qdevice *status)
 {
 	struct timespec now;
 
@@ -175,7 +175,7 @@ fencing_history_nknown(void)
 }
 
 struct moment
-fencing_history_news_at(void)
+fencing_history_event_at(void)
 {
 	return us.event_at;
 }
@@ -213,7 +213,7 @@ static struct {
 } stonith;
 
 bool
-stonith_history_is_due(const struct stonith_history_facts *facts)
+fencing_poll_is_due(const struct fencing_poll_facts *facts)
 {
 	if (facts->lost_ms >= FRESH_MS)
 		return facts->is_first && facts->read_ms >= LATER_MS;
@@ -225,7 +225,7 @@ stonith_history_is_due(const struct stonith_history_facts *facts)
 }
 
 void
-stonith_history_on_group(
+fencing_poll_on_group(
     uint32_t self, const struct partition_group *group, struct moment now)
 {
 	stonith.is_first = group->nnodes > 0 && group->nodes[0] == self;
@@ -257,7 +257,7 @@ on_history_read(void *context)
 }
 
 int64_t
-stonith_history_newest_s(const char *node)
+fencing_poll_newest_s(const char *node)
 {
 	int64_t newest = 0;
 
@@ -286,9 +286,9 @@ has_page(void)
 }
 
 void
-stonith_history_review(bool is_awaited, bool is_promoting, struct moment now)
+fencing_poll_tick(bool is_awaited, bool is_promoting, struct moment now)
 {
-	struct stonith_history_facts facts = { .is_first = stonith.is_first,
+	struct fencing_poll_facts facts = { .is_first = stonith.is_first,
 		.is_awaited = is_awaited,
 		.is_promoting = is_promoting,
 		.is_known = knows_fencing(),
@@ -298,7 +298,7 @@ stonith_history_review(bool is_awaited, bool is_promoting, struct moment now)
 			       : moment_between_ms(stonith.lost, now),
 		.read_ms = moment_between_ms(stonith.read, now) };
 
-	if (!stonith_history_is_due(&facts) ||
+	if (!fencing_poll_is_due(&facts) ||
 	    background_task_is_under_way(&stonith.reader) || !has_page())
 		return;
 	stonith.read = now;

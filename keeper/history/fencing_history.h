@@ -32,7 +32,7 @@ void fencing_history_init(
     const struct fencing_history_callbacks *callbacks, const char *directory);
 
 /* Adds a fencing and sends it to the other nodes. proof is a sentence. */
-void fencing_history_tell(
+void fencing_history_add(
     const char *target, const char *by, const char *device, const char *proof);
 
 void fencing_history_on_group(
@@ -42,14 +42,14 @@ bool fencing_history_on_packet(const struct wire_packet *packet);
 void fencing_history_on_written(bool ok);
 
 /* Reports to the quorum device which of the missing nodes were fenced. */
-void fencing_history_tell_device(struct qdevice *status);
+void fencing_history_mark_fenced(struct qdevice *status);
 
 const struct fencings *fencing_history_fencings(void);
 
 /* Number of fencings that this keeper has learned about, including those in its
  * file, and the time of the newest one; 0: before the keeper started. */
 unsigned fencing_history_nknown(void);
-struct moment fencing_history_news_at(void);
+struct moment fencing_history_event_at(void);
 
 /*
  * The keeper reads Pacemaker's fencing history, to add fencings by other
@@ -61,7 +61,7 @@ struct moment fencing_history_news_at(void);
  * the clients' address, needs the same proof.
  */
 
-void stonith_history_on_group(
+void fencing_poll_on_group(
     uint32_t self, const struct partition_group *group, struct moment now);
 
 /*
@@ -69,14 +69,13 @@ void stonith_history_on_group(
  * fencing has succeeded. is_promoting: a database is being promoted on this
  * node.
  */
-void stonith_history_review(
-    bool is_awaited, bool is_promoting, struct moment now);
+void fencing_poll_tick(bool is_awaited, bool is_promoting, struct moment now);
 
 /* Returns the wall clock time of the node's last known fencing, or 0. */
-int64_t stonith_history_newest_s(const char *node);
+int64_t fencing_poll_newest_s(const char *node);
 
 /* Pure. Reads often after the loss of a member, otherwise rarely. */
-struct stonith_history_facts {
+struct fencing_poll_facts {
 	bool is_first; /* first member of the group */
 	bool is_awaited, is_promoting;
 	bool is_known;       /* a fencing after the loss was found */
@@ -84,6 +83,6 @@ struct stonith_history_facts {
 	int64_t lost_ms;     /* since a member was lost */
 	int64_t read_ms;     /* since the last read */
 };
-bool stonith_history_is_due(const struct stonith_history_facts *facts);
+bool fencing_poll_is_due(const struct fencing_poll_facts *facts);
 
 #endif

@@ -50,10 +50,10 @@ send_answer(const struct export_request_answer *answer)
 static void
 run_export(struct export_request *request)
 {
-	struct export_request_answer answer = { .word = EXPORT_REQUEST_DONE };
+	struct export_request_answer answer = { .kind = EXPORT_REQUEST_DONE };
 
 	if (!export_make(request, send_answer, &answer.why))
-		answer.word = EXPORT_REQUEST_FAILED;
+		answer.kind = EXPORT_REQUEST_FAILED;
 	(void)send_answer(&answer);
 }
 

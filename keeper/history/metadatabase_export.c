@@ -31,11 +31,11 @@ decide_export(const struct export_facts *facts)
 		return EXPORT_LATER;
 	if (facts->has_failed && facts->since_end_ms < EXPORT_AGAIN_MS)
 		return EXPORT_LATER;
-	if (facts->nuntold > 0 && facts->since_news_ms >= patience_ms)
-		return EXPORT_TELL;
+	if (facts->nunexported > 0 && facts->since_event_ms >= patience_ms)
+		return EXPORT_WRITE;
 	if (!facts->was_tried || facts->has_failed ||
-	    facts->since_end_ms >= EXPORT_LOOK_MS)
-		return EXPORT_LOOK;
+	    facts->since_end_ms >= EXPORT_PROBE_MS)
+		return EXPORT_PROBE;
 	return EXPORT_LATER;
 }
 
@@ -79,7 +79,7 @@ write_exported(struct database *database)
 	n = store_put_exported(
 	    buf, sizeof(buf), database->name, &database->history);
 	if (n == 0 || !database->callbacks->write(
-			  database->tag | DATABASE_TAG_TOLD, file, buf, n))
+			  database->tag | DATABASE_TAG_EXPORTED, file, buf, n))
 		return;
 	export->is_exported_written = true;
 	export->is_exported_new = false;
@@ -106,16 +106,16 @@ check_target(struct database *database)
 	database->metadatabase_export->was_tried = false;
 	database->metadatabase_export->trouble.text[0] = '\0';
 	database->metadatabase_export->is_exported_new = true;
-	database->metadatabase_export->nfencings_told = 0;
+	database->metadatabase_export->nfencings_exported = 0;
 }
 
 /* When the history is full, the oldest entry is dropped, even if it was not
  * exported. */
 void
-metadatabase_export_on_news(struct database *database,
+metadatabase_export_on_event(struct database *database,
     const struct promotion_entry *forgotten, struct moment now)
 {
-	database->metadatabase_export->news_at = now;
+	database->metadatabase_export->event_at = now;
 	if (forgotten != NULL && !forgotten->is_exported &&
 	    metadatabase_export_is_wanted(database))
 		log_warning(
@@ -168,13 +168,13 @@ handle_answer(struct database *database,
 {
 	struct metadatabase_export *export = database->metadatabase_export;
 
-	switch (answer->word) {
-	case EXPORT_REQUEST_TOLD:
+	switch (answer->kind) {
+	case EXPORT_REQUEST_WRITTEN:
 		export->is_exported_new |= history_mark(
 		    &database->history, answer->term, answer->when_s);
 		return;
 	case EXPORT_REQUEST_DONE:
-		export->nfencings_told = export->nfencings_sent;
+		export->nfencings_exported = export->nfencings_sent;
 		finish_export(database, "", now);
 		break;
 	case EXPORT_REQUEST_FAILED:
@@ -195,7 +195,7 @@ receive_answer(struct database *database, struct moment now)
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
 	if (n != (ssize_t)sizeof(answer) ||
-	    answer.word > EXPORT_REQUEST_FAILED) {
+	    answer.kind > EXPORT_REQUEST_FAILED) {
 		finish_export(database,
 		    "the export process exited without an answer", now);
 		write_exported(database);
@@ -227,7 +227,7 @@ add_events(struct database *database, struct export_request *request)
 	for (unsigned i = 0; i < history->n; i++)
 		if (!history->entries[i].is_exported)
 			request->entries[request->n++] = history->entries[i];
-	if (export->nfencings_told != fencing_history_nknown())
+	if (export->nfencings_exported != fencing_history_nknown())
 		request->fencings = *fencing_history_fencings();
 	export->nfencings_sent = fencing_history_nknown();
 }
@@ -249,7 +249,7 @@ request_of(struct database *database, const char *cluster, bool is_probe)
 	snprintf(request.node, sizeof(request.node), "%s",
 	    database->registration.node);
 	database->metadatabase_export->nfencings_sent =
-	    database->metadatabase_export->nfencings_told;
+	    database->metadatabase_export->nfencings_exported;
 	if (!is_probe)
 		add_events(database, &request);
 	return &request;
@@ -277,10 +277,10 @@ start_export(struct database *database, bool is_probe, struct moment now)
 static int64_t
 since_event_ms(const struct metadatabase_export *export, struct moment now)
 {
-	int64_t promotion_ms = moment_between_ms(export->news_at, now);
-	int64_t fencing_ms = moment_between_ms(fencing_history_news_at(), now);
+	int64_t promotion_ms = moment_between_ms(export->event_at, now);
+	int64_t fencing_ms = moment_between_ms(fencing_history_event_at(), now);
 
-	return export->nfencings_told == fencing_history_nknown() ||
+	return export->nfencings_exported == fencing_history_nknown() ||
 		       promotion_ms < fencing_ms
 		   ? promotion_ms
 		   : fencing_ms;
@@ -295,9 +295,10 @@ choose_action(const struct database *database, struct moment now)
 		.is_wanted = metadatabase_export_is_wanted(database),
 		.is_under_way = export->fd >= 0 || export->child.dying != 0,
 		.is_primary = observer_sees_primary(database),
-		.nuntold = history_count_unexported(&database->history) +
-			   fencing_history_nknown() - export->nfencings_told,
-		.since_news_ms = since_event_ms(export, now),
+		.nunexported = history_count_unexported(&database->history) +
+			       fencing_history_nknown() -
+			       export->nfencings_exported,
+		.since_event_ms = since_event_ms(export, now),
 		.was_tried = export->was_tried,
 		.has_failed = export->trouble.text[0] != '\0',
 		.since_end_ms = moment_between_ms(export->ended_at, now),
@@ -307,7 +308,7 @@ choose_action(const struct database *database, struct moment now)
 }
 
 void
-metadatabase_export_review(struct database *database, struct moment now)
+metadatabase_export_tick(struct database *database, struct moment now)
 {
 	struct metadatabase_export *export = database->metadatabase_export;
 
@@ -321,10 +322,10 @@ metadatabase_export_review(struct database *database, struct moment now)
 	case EXPORT_NOT_WANTED:
 	case EXPORT_LATER:
 		break;
-	case EXPORT_LOOK:
+	case EXPORT_PROBE:
 		start_export(database, true, now);
 		break;
-	case EXPORT_TELL:
+	case EXPORT_WRITE:
 		start_export(database, false, now);
 		break;
 	}

@@ -35,15 +35,15 @@ struct promotion_entry;
 /* The delay on the other nodes, which export only what the primary has not. */
 #define EXPORT_OTHER_MS 60000
 #define EXPORT_AGAIN_MS 15000 /* after a failure */
-#define EXPORT_LOOK_MS  60000 /* between connection checks without events */
+#define EXPORT_PROBE_MS 60000 /* between connection checks without events */
 
 struct export_facts {
 	/* A metadatabase and a database worker are configured. */
 	bool is_wanted;
 	bool is_under_way; /* one export at a time for each database */
 	bool is_primary;
-	unsigned nuntold;      /* events that were not exported yet */
-	int64_t since_news_ms; /* since the newest event */
+	unsigned nunexported;   /* events that were not exported yet */
+	int64_t since_event_ms; /* since the newest event */
 	bool was_tried, has_failed;
 	int64_t since_end_ms; /* since the last attempt ended */
 };
@@ -51,8 +51,8 @@ struct export_facts {
 enum export_verdict {
 	EXPORT_NOT_WANTED,
 	EXPORT_LATER,
-	EXPORT_LOOK, /* check the connection */
-	EXPORT_TELL, /* export the events */
+	EXPORT_PROBE, /* check the connection */
+	EXPORT_WRITE, /* export the events */
 };
 
 enum export_verdict decide_export(const struct export_facts *facts);
@@ -63,14 +63,14 @@ struct metadatabase_export {
 	struct moment deadline; /* of the running request */
 	bool was_tried;         /* since the keeper started */
 	struct moment ended_at;
-	struct why trouble;    /* of the last request; "" if it succeeded */
-	struct moment news_at; /* of the newest event that was not exported */
+	struct why trouble;     /* of the last request; "" if it succeeded */
+	struct moment event_at; /* of the newest event that was not exported */
 	/*
 	 * As counted by fencing_history_nknown(). This is not stored: after a
 	 * restart, the keeper exports all fencings again, and the metadatabase
 	 * ignores known ones.
 	 */
-	unsigned nfencings_sent, nfencings_told;
+	unsigned nfencings_sent, nfencings_exported;
 	bool is_exported_new;     /* exported entries are not in the file yet */
 	bool is_exported_written; /* a write is pending */
 };
@@ -79,13 +79,13 @@ void metadatabase_export_init(struct database *database);
 void metadatabase_export_stop(struct database *database);
 
 /* The history has a new entry. forgotten is the one it replaced, or NULL. */
-void metadatabase_export_on_news(struct database *database,
+void metadatabase_export_on_event(struct database *database,
     const struct promotion_entry *forgotten, struct moment now);
 
 /* The write of the marks has finished. */
 void metadatabase_export_on_written(struct database *database, bool ok);
 
-void metadatabase_export_review(struct database *database, struct moment now);
+void metadatabase_export_tick(struct database *database, struct moment now);
 
 /* True if a metadatabase is configured. */
 bool metadatabase_export_is_wanted(const struct database *database);

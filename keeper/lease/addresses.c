@@ -52,7 +52,7 @@ save_addresses(void)
 		if (us.held[i].address[0] != '\0')
 			n += (size_t)snprintf(text + n, sizeof(text) - n,
 			    "%s\n", us.held[i].address);
-	if (reserved_file_write(us.directory, FILE_NAME, text, n) != 0)
+	if (own_file_replace(us.directory, FILE_NAME, text, n) != 0)
 		log_warning(
 		    "cannot store the addresses of this node: a restarted keeper will not know them");
 }
@@ -68,7 +68,7 @@ save_databases(void)
 			n += (size_t)snprintf(text + n, sizeof(text) - n,
 			    "%s %s\n", us.held[i].address, us.held[i].database);
 	if (us.directory != NULL &&
-	    reserved_file_write(us.directory, DATABASES_NAME, text, n) != 0)
+	    own_file_replace(us.directory, DATABASES_NAME, text, n) != 0)
 		log_warning(
 		    "cannot store the databases of this node's addresses");
 }
@@ -199,7 +199,7 @@ is_on(const struct ifaddrs *all, const char *address)
 }
 
 void
-addresses_review(struct moment now)
+addresses_tick(struct moment now)
 {
 	struct ifaddrs *all;
 
@@ -380,14 +380,15 @@ trace_slot(uint32_t hash)
 }
 
 void
-address_traces_note(const uint32_t *hashes, unsigned nhashes, struct moment now)
+addresses_note_recent(
+    const uint32_t *hashes, unsigned nhashes, struct moment now)
 {
 	for (unsigned i = 0; i < nhashes; i++)
 		*trace_slot(hashes[i]) = (struct trace){ hashes[i], now };
 }
 
 bool
-address_traces_has(const char *address, struct moment now)
+addresses_is_recent(const char *address, struct moment now)
 {
 	uint32_t hash = addresses_hash(address);
 

@@ -27,7 +27,7 @@ void addresses_leave(const char *address);
 
 /* Removes addresses that are no longer on any interface, unless an agent may
  * still be adding them. */
-void addresses_review(struct moment now);
+void addresses_tick(struct moment now);
 
 bool addresses_any(void);
 
@@ -62,9 +62,9 @@ bool addresses_are_dropped(void);
  */
 
 /* Records the hashes (addresses_hash()) of a node's present addresses. */
-void address_traces_note(
+void addresses_note_recent(
     const uint32_t *hashes, unsigned nhashes, struct moment now);
 
-bool address_traces_has(const char *address, struct moment now);
+bool addresses_is_recent(const char *address, struct moment now);
 
 #endif

@@ -32,7 +32,7 @@ fence_code_put(
 	wire_put(&out, message->target, 4);
 	wire_put(&out, message->is_insistent, 1);
 	wire_put(&out, message->action, 1);
-	wire_put(&out, message->word, 1);
+	wire_put(&out, message->reply, 1);
 	return wire_end(&out);
 }
 
@@ -50,8 +50,8 @@ fence_code_get(
 	message.is_insistent = wire_get_upto(&in, 1, 1) != 0;
 	message.action =
 	    (enum fence_action)wire_get_upto(&in, 1, FENCE_ISOLATE);
-	message.word =
-	    (enum fence_word)wire_get_upto(&in, 1, FENCE_SAYS_HARMLESS);
+	message.reply =
+	    (enum fence_response)wire_get_upto(&in, 1, FENCE_SAYS_HARMLESS);
 	if (!wire_is_read(&in))
 		return false;
 	*ret_message = message;
@@ -106,10 +106,9 @@ node_health_controller_crashed(void)
 {
 	double controller_s, pacemaker_s;
 
-	if (named_process_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
+	if (proc_find_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
 		return false;
-	if (named_process_daemon(CONTROLLER, PACEMAKER_USER, &controller_s) ==
-	    0)
+	if (proc_find_daemon(CONTROLLER, PACEMAKER_USER, &controller_s) == 0)
 		return true;
 	return (double)moment_now().ms / 1000 - controller_s < LATELY_S &&
 	       controller_s - pacemaker_s > LONG_AFTER_S;
@@ -118,7 +117,7 @@ node_health_controller_crashed(void)
 static bool
 node_health_pacemaker_runs(void)
 {
-	return named_process_daemon(PACEMAKERD, NULL, NULL) != 0;
+	return proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
 }
 
 #define FORGET_MS 5000  /* a later request starts a new fencing */
@@ -131,7 +130,7 @@ struct round {
 	uint32_t node; /* 0: unused entry */
 	struct moment begun, asked, ordered, refused;
 	bool is_insistent;
-	enum fence_word reply;
+	enum fence_response reply;
 	bool is_logged; /* the proof was logged */
 };
 
@@ -189,9 +188,9 @@ send_message(const struct fence_message *message)
 /* Functions of the node that is fenced. */
 
 static void
-answer_with(enum fence_word reply, struct moment now)
+answer_with(enum fence_response reply, struct moment now)
 {
-	struct fence_message message = { .word = reply };
+	struct fence_message message = { .reply = reply };
 
 	us.sent_at = now;
 	send_message(&message);
@@ -217,7 +216,7 @@ fence_self(enum fence_action action, struct moment now)
 	else
 		us.is_target = true;
 	answer_with(FENCE_SAYS_ENDING, now);
-	fence_review(now);
+	fence_tick(now);
 }
 
 static void
@@ -277,7 +276,7 @@ end_isolation(void)
 }
 
 void
-fence_review(struct moment now)
+fence_tick(struct moment now)
 {
 	if (!us.is_target)
 		return;
@@ -309,7 +308,7 @@ find_round(uint32_t node)
 }
 
 static void
-on_reply(uint32_t sender, enum fence_word reply)
+on_reply(uint32_t sender, enum fence_response reply)
 {
 	struct round *round = find_round(sender);
 
@@ -326,7 +325,7 @@ fence_on_packet(
 	if (!fence_code_get(packet, &message))
 		return false;
 	if (!message.is_order)
-		on_reply(sender, message.word);
+		on_reply(sender, message.reply);
 	else if (message.target == us.self && sender != us.self)
 		on_order(&message, now);
 	return true;
@@ -382,12 +381,12 @@ gather_facts(const struct round *round, const char *target, struct moment now,
 		.is_minority = us.verdict.nvoters > 0 && !us.verdict.quorate &&
 			       ring_equal(us.verdict.ring, us.group.ring),
 		.is_active = views_are_active(),
-		.all_told = lease_all_reported(
+		.all_reported = lease_all_reported(
 		    node_lease_lease(), us.group.nodes, us.group.nnodes),
 		.is_alone = us.group.nnodes == 1 && us.verdict.nvoters > 1,
 		.unarmed_ms = unarmed_ms(now),
 		.is_member = is_member(round->node),
-		.word = round->reply,
+		.response = round->reply,
 		.asked_ms = moment_between_ms(round->begun, now),
 		.left_ms = moment_left_ms(
 		    lease_over(node_lease_lease(), round->node), now),
@@ -453,7 +452,7 @@ record_proof(struct round *round, const char *target, const struct why *proof)
 {
 	if (!round->is_logged) {
 		log_warning("a fencing has succeeded: %s", proof->text);
-		fencing_history_tell(target, connection_name_of(us.self),
+		fencing_history_add(target, connection_name_of(us.self),
 		    "fence_gaussha", proof->text);
 	}
 	round->is_logged = true;
@@ -464,7 +463,7 @@ record_proof(struct round *round, const char *target, const struct why *proof)
 static int64_t
 fenced_at_s(const struct request *request, const char *node)
 {
-	int64_t read_s = stonith_history_newest_s(node);
+	int64_t read_s = fencing_poll_newest_s(node);
 
 	return strcmp(request->node, node) == 0 && request->fenced_at_s > read_s
 		   ? request->fenced_at_s
@@ -511,8 +510,8 @@ fence_ask_address(
 		.has_lease =
 		    node_lease_is_held(now) && node_watchdog_may_serve(now),
 		.is_dropping = addresses_are_dropped(),
-		.was_ours = address_traces_has(request->address, now),
-		.all_told = lease_all_reported(
+		.was_ours = addresses_is_recent(request->address, now),
+		.all_reported = lease_all_reported(
 		    node_lease_lease(), us.group.nodes, us.group.nnodes),
 	};
 	enum address_verdict verdict;
@@ -527,7 +526,7 @@ fence_ask_address(
 		return;
 	}
 	addresses_assign(request->address, request->database);
-	node_lease_review(now);
+	node_lease_tick(now);
 	facts.others = list_others(request, now, &facts.nothers);
 	verdict = decide_address(&facts, &other);
 	decide_address_why(verdict, other, &answer->why);

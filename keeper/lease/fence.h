@@ -34,7 +34,7 @@ struct fence_message {
 	uint32_t target;          /* only in an order */
 	bool is_insistent;        /* fence the node even if it is healthy */
 	enum fence_action action; /* only in an order */
-	enum fence_word word;
+	enum fence_response reply;
 };
 
 /* The next packet kind after those of node_lease.h. */
@@ -57,7 +57,7 @@ bool fence_on_packet(
     uint32_t sender, const struct wire_packet *packet, struct moment now);
 
 /* Must be called often while this node is being fenced. */
-void fence_review(struct moment now);
+void fence_tick(struct moment now);
 
 /* True if this node was fenced. It requests no lease and starts no database. */
 bool fence_is_target(void);
@@ -67,7 +67,7 @@ bool fence_is_target(void);
 void fence_ask(
     const struct request *request, struct moment now, struct answer *answer);
 
-/* Handles REQUEST_ADDRESS_TAKE, with the same kinds of answers. */
+/* Handles REQUEST_ADDRESS_ACQUIRE, with the same kinds of answers. */
 void fence_ask_address(
     const struct request *request, struct moment now, struct answer *answer);
 

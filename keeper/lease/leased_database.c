@@ -79,7 +79,7 @@ on_killed(void *context)
 	if (database->leased_database->killer.is_done)
 		log_warning(
 		    "%s: no process of the database is left", database->name);
-	observer_look_soon(database);
+	observer_poll_soon(database);
 }
 
 void
@@ -88,11 +88,11 @@ leased_database_kill(struct database *database, const char *reason)
 	struct leased_database *leased_database = database->leased_database;
 	bool is_paused = pause_frees_leases(view_last_record(&database->view));
 
-	if (is_paused && !leased_database->is_told)
+	if (is_paused && !leased_database->is_logged)
 		log_warning(
 		    "%s: %s; it keeps running, because promotions are paused",
 		    database->name, reason);
-	leased_database->is_told = is_paused;
+	leased_database->is_logged = is_paused;
 	if (is_paused || !database->observer.has_worker ||
 	    background_task_is_under_way(&leased_database->killer))
 		return;

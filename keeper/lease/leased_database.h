@@ -15,7 +15,7 @@ struct database;
 struct leased_database {
 	struct background_task killer;
 	/* Logged that it keeps running while promotions are paused. */
-	bool is_told;
+	bool is_logged;
 };
 
 /* The database is a primary or is being promoted. */

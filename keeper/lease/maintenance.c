@@ -112,7 +112,7 @@ read_pacemaker(const void *subject)
 	if (!pacemaker_state(xml, moment_after(moment_now(), TOOL_MS)))
 		return false;
 	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		us.page->seen[i] = maintenance_read(
+		us.page->seen[i] = pacemaker_xml_maintenance(
 		    xml, database->name, name_of_primary(database));
 	return true;
 }
@@ -124,7 +124,7 @@ on_mode_read(void *context)
 	(void)context;
 	for (unsigned i = 0; us.reader.is_done && i < DATABASES_MAX; i++)
 		us.last.seen[i] = us.page->seen[i];
-	maintenance_review(moment_now());
+	maintenance_tick(moment_now());
 }
 
 static void
@@ -246,7 +246,7 @@ update_pause(struct database *database, enum maintenance_verdict verdict)
 }
 
 void
-maintenance_review(struct moment now)
+maintenance_tick(struct moment now)
 {
 	struct database *database;
 

@@ -80,7 +80,7 @@ void maintenance_init(bool (*serves_beside)(uint32_t node), struct moment now);
 void maintenance_done(void);
 
 /* Must be called often. */
-void maintenance_review(struct moment now);
+void maintenance_tick(struct moment now);
 
 /* Sets ret_why to what an administrator should know, or to "". */
 void maintenance_why(

@@ -24,7 +24,7 @@ lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)
 	struct wire_out out =
 	    wire_begin(buf, size, LEASE_CODE_KIND, WIRE_NO_DATABASE);
 
-	wire_put(&out, beat->life, 8);
+	wire_put(&out, beat->epoch, 8);
 	wire_put(&out, beat->number, 8);
 	wire_put(&out, beat->lease_ms, 4);
 	wire_put(&out, beat->blind_ms, 4);
@@ -35,7 +35,7 @@ lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)
 	wire_put(&out, beat->nechoes, 1);
 	for (unsigned i = 0; i < beat->nechoes; i++) {
 		wire_put(&out, beat->echoes[i].node, 4);
-		wire_put(&out, beat->echoes[i].life, 8);
+		wire_put(&out, beat->echoes[i].epoch, 8);
 		wire_put(&out, beat->echoes[i].number, 8);
 		wire_put(&out, beat->echoes[i].left_ms, 4);
 	}
@@ -46,7 +46,7 @@ static void
 get_echo(struct wire_in *in, struct lease_echo *ret_echo)
 {
 	ret_echo->node = (uint32_t)wire_get(in, 4);
-	ret_echo->life = wire_get(in, 8);
+	ret_echo->epoch = wire_get(in, 8);
 	ret_echo->number = wire_get(in, 8);
 	ret_echo->left_ms = (uint32_t)wire_get(in, 4);
 }
@@ -59,7 +59,7 @@ lease_code_get(const struct wire_packet *packet, struct lease_beat *ret_beat)
 
 	if (packet->kind != LEASE_CODE_KIND)
 		return false;
-	beat.life = wire_get(&in, 8);
+	beat.epoch = wire_get(&in, 8);
 	beat.number = wire_get(&in, 8);
 	beat.lease_ms = (uint32_t)wire_get(&in, 4);
 	beat.blind_ms = (uint32_t)wire_get(&in, 4);
@@ -88,9 +88,10 @@ static struct {
 	const struct node_lease_callbacks *callbacks;
 	const char *directory;
 	struct lease lease;
-	struct lease_times times;     /* as configured */
-	int64_t stored_ms;            /* the T_wait in HANDOVER_FILE */
-	struct lease_words heartbeat; /* messages sent directly to each node */
+	struct lease_times times; /* as configured */
+	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
+	struct lease_direct_message
+	    heartbeat; /* messages sent directly to each node */
 	/* The lease depends on direct messages, which was logged. */
 	bool is_direct;
 	struct partition_group group;
@@ -114,7 +115,7 @@ store_handover(bool is_exit)
 	    lease_hand_over(&us.lease, is_exit, moment_now());
 
 	us.stored_ms = handover.wait_ms;
-	if (reserved_file_write(
+	if (own_file_replace(
 		us.directory, HANDOVER_FILE, &handover, sizeof(handover)) != 0)
 		log_warning(
 		    "cannot store how long leases last: a restarted keeper will go by corosync.conf");
@@ -302,7 +303,7 @@ static void
 on_edge_timer(void *context)
 {
 	(void)context;
-	node_lease_review(moment_now());
+	node_lease_tick(moment_now());
 }
 
 /*
@@ -352,7 +353,7 @@ choose_times(void)
 }
 
 void
-node_lease_review(struct moment now)
+node_lease_tick(struct moment now)
 {
 	bool was_wanted = us.lease.is_wanted;
 	uint32_t hashes[ADDRESSES_MAX];
@@ -362,7 +363,7 @@ node_lease_review(struct moment now)
 	count_votes();
 	if (acts_alone())
 		lease_pair_release(&us.lease);
-	addresses_review(now);
+	addresses_tick(now);
 	nhashes = addresses_hashes(hashes);
 	lease_set_hashes(&us.lease, hashes, nhashes);
 	lease_want(&us.lease, is_needed(now), now);
@@ -373,7 +374,7 @@ node_lease_review(struct moment now)
 	log_change(now);
 	end_without_lease(now);
 	/* A feed counts from the present, and the steps above take time. */
-	node_watchdog_review(moment_now());
+	node_watchdog_tick(moment_now());
 	watch_edges(now);
 }
 
@@ -396,7 +397,7 @@ request_directly(struct moment now)
 	if (question.number == us.heartbeat.question.number)
 		return;
 	us.heartbeat.question = question;
-	us.callbacks->say(&us.heartbeat);
+	us.callbacks->send_direct(&us.heartbeat);
 }
 
 /* Logs once that this node has its lease only because of direct messages. */
@@ -429,8 +430,8 @@ set_reply(uint32_t node, const struct lease_question *question)
 	if (i == us.heartbeat.nreplies)
 		us.heartbeat.nreplies++;
 	us.heartbeat.replies[i] =
-	    (struct lease_reply){ node, question->life, question->number };
-	us.callbacks->say(&us.heartbeat);
+	    (struct lease_reply){ node, question->epoch, question->number };
+	us.callbacks->send_direct(&us.heartbeat);
 }
 
 static void
@@ -440,22 +441,23 @@ forget_replies(void)
 		return;
 	us.heartbeat.nreplies = 0;
 	memset(us.heartbeat.replies, 0, sizeof(us.heartbeat.replies));
-	us.callbacks->say(&us.heartbeat);
+	us.callbacks->send_direct(&us.heartbeat);
 }
 
 void
-node_lease_on_direct(uint32_t node, const struct lease_words *heartbeat)
+node_lease_on_direct(
+    uint32_t node, const struct lease_direct_message *heartbeat)
 {
 	struct moment now = moment_now();
 
 	if (heartbeat->question.number != 0 && us.group.nnodes > 0 &&
-	    lease_direct_hear(&us.lease, mark_of(us.group.ring), node,
+	    lease_direct_on_request(&us.lease, mark_of(us.group.ring), node,
 		&heartbeat->question, now))
 		set_reply(node, &heartbeat->question);
 	for (unsigned i = 0; i < heartbeat->nreplies; i++)
 		lease_direct_count(
 		    &us.lease, node, &heartbeat->replies[i], now);
-	node_lease_review(now);
+	node_lease_tick(now);
 }
 
 static void
@@ -467,7 +469,7 @@ on_beat_timer(void *context)
 	send_beat(now);
 	request_directly(now);
 	log_direct(now);
-	node_lease_review(now);
+	node_lease_tick(now);
 	loop_set(&us.beat, LEASE_BEAT_MS, on_beat_timer, NULL);
 }
 
@@ -513,7 +515,7 @@ node_lease_on_evidence(const struct lease_evidence *evidence, struct moment now)
 {
 	lease_pair_on_evidence(&us.lease, evidence, now);
 	if (us.lease.pair.limit_ms != 0)
-		node_lease_review(now);
+		node_lease_tick(now);
 }
 
 void
@@ -523,7 +525,7 @@ node_lease_on_group(
 	us.group = *group;
 	forget_replies();
 	lease_on_group(&us.lease, self, group->nodes, group->nnodes);
-	node_lease_review(now);
+	node_lease_tick(now);
 }
 
 void
@@ -571,10 +573,10 @@ node_lease_on_packet(
 	if (!lease_code_get(packet, &beat))
 		return false;
 	lease_on_beat(&us.lease, sender, &beat, now);
-	address_traces_note(beat.hashes, beat.nhashes, now);
+	addresses_note_recent(beat.hashes, beat.nhashes, now);
 	if (beat.number != 0)
 		note_clock(sender);
-	node_lease_review(now);
+	node_lease_tick(now);
 	return true;
 }
 

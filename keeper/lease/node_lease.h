@@ -40,7 +40,7 @@ bool lease_code_get(
 struct node_lease_callbacks {
 	bool (*send)(const void *bytes, size_t nbytes);
 	/* Sends a message directly to each other node, repeatedly. */
-	void (*say)(const struct lease_words *heartbeat);
+	void (*send_direct)(const struct lease_direct_message *heartbeat);
 	/* True if such messages are known to work with that node. */
 	bool (*has_reached)(uint32_t node);
 	/* True if this node was fenced, so it needs no lease. */
@@ -68,11 +68,12 @@ bool node_lease_on_packet(
     uint32_t sender, const struct wire_packet *packet, struct moment now);
 
 /* Handles a message that has arrived directly, not through corosync. */
-void node_lease_on_direct(uint32_t node, const struct lease_words *heartbeat);
+void node_lease_on_direct(
+    uint32_t node, const struct lease_direct_message *heartbeat);
 
 /* Sends urgent requests, and kills databases without a lease. Must be called
  * after each change. */
-void node_lease_review(struct moment now);
+void node_lease_tick(struct moment now);
 
 /* Stops everything that needs the lease, even if the lease is still valid. */
 void node_lease_end(const char *cause);

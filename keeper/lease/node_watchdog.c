@@ -47,7 +47,7 @@ static struct {
 static void
 store_path(const char *path)
 {
-	if (reserved_file_write(us.directory, NAME, path, strlen(path)) != 0)
+	if (own_file_replace(us.directory, NAME, path, strlen(path)) != 0)
 		log_warning(
 		    "cannot store that the watchdog %s is running: a restarted keeper will not know it",
 		    path);
@@ -223,7 +223,7 @@ stop_device(void)
 		    "%s: the keeper feeds it as long as it runs", why.text);
 		return;
 	}
-	notify_drop(NAME);
+	notify_drop_fd(NAME);
 	remove_path();
 }
 
@@ -252,7 +252,7 @@ try_device(
 		return false;
 	}
 	set_timeout(limit_s);
-	(void)notify_keep(us.device.fd, NAME);
+	(void)notify_store_fd(us.device.fd, NAME);
 	/* IPMI's timer starts only with the first feed. */
 	if (is_trusted(limit_s, why) && watchdog_feed(&us.device, why))
 		return true;
@@ -370,7 +370,7 @@ feed_device(const struct watchdog_facts *facts, struct moment now)
 	if (watchdog_feed(&us.device, &why))
 		return;
 	watchdog_leave(&us.device);
-	notify_drop(NAME);
+	notify_drop_fd(NAME);
 	note_failure(&why, now);
 	begin_to_reopen(now);
 }
@@ -406,7 +406,7 @@ reopen_device(struct moment now)
 	    watchdog_open(&us.device, &traits, &why)) {
 		us.is_to_reopen = us.has_failed = false;
 		note_try(now);
-		(void)notify_keep(us.device.fd, NAME);
+		(void)notify_store_fd(us.device.fd, NAME);
 		log_info("the running watchdog %s was opened again", path);
 	} else if (moment_left_ms(us.reopened_until, now) == 0) {
 		us.is_to_reopen = false;
@@ -445,7 +445,7 @@ apply_verdict(struct moment now)
  * unsuitable is replaced at once, and one that was opened only as a test is
  * stopped at once. */
 void
-node_watchdog_review(struct moment now)
+node_watchdog_tick(struct moment now)
 {
 	enum watchdog_verdict verdict;
 
@@ -474,7 +474,7 @@ node_watchdog_init(
     const char *directory, const struct lease *lease, struct moment now)
 {
 	char path[WATCHDOG_PATH_MAX];
-	int fd = notify_kept(NAME);
+	int fd = notify_stored_fd(NAME);
 	struct watchdog_traits traits = { .path = "?" };
 	bool has_path;
 	struct why why;
@@ -495,7 +495,7 @@ node_watchdog_init(
 		    us.device.traits.path);
 	} else {
 		if (fd >= 0)
-			notify_drop(NAME);
+			notify_drop_fd(NAME);
 		if (has_path)
 			begin_to_reopen(now);
 	}
@@ -588,7 +588,7 @@ bool
 node_watchdog_make_ready(const struct database *database, struct why *ret_why)
 {
 	if (node_watchdog_state(database, ret_why) == WATCHDOG_RESTS)
-		node_watchdog_review(moment_now());
+		node_watchdog_tick(moment_now());
 	switch (node_watchdog_state(database, ret_why)) {
 	case WATCHDOG_SOFT:
 	case WATCHDOG_ARMED:

@@ -28,7 +28,7 @@ void node_watchdog_init(
 void node_watchdog_done(struct moment now);
 
 /* Must be called at each lease request and after each change. */
-void node_watchdog_review(struct moment now);
+void node_watchdog_tick(struct moment now);
 
 /* Time until the last feed if the lease is not renewed. 0: it has passed, or
  * feeding does not depend on the lease. */

@@ -44,7 +44,7 @@ is_promotable(const struct score_facts *facts, const struct candidate *other)
 	theirs.node = other->data.node;
 	return other->data.node != facts->world.node &&
 	       !facts->others_need_build[other - facts->world.candidates] &&
-	       decide_promotion(&theirs).objection == PROMOTION_SAFE;
+	       decide_promotion(&theirs).veto == PROMOTION_SAFE;
 }
 
 bool
@@ -116,7 +116,7 @@ judge_by_own_state(
 {
 	bool settled = true;
 
-	if (!facts->runs && (!facts->is_looked_for ||
+	if (!facts->runs && (!facts->is_checked ||
 				(facts->is_reviving && !facts->others_yield)))
 		ret_verdict->stays = true;
 	else if (!facts->runs)
@@ -245,7 +245,7 @@ of_candidate(
 static bool
 is_almost_full(const struct survey *survey)
 {
-	return survey->is_made && survey->likeness.free_mb < FULL_MB;
+	return survey->is_made && survey->fingerprint.free_mb < FULL_MB;
 }
 
 bool
@@ -271,7 +271,7 @@ decide_score(
 	if (facts->is_forced && facts->world.record != NULL)
 		return with_score(SCORE_WANTED);
 	promotion = decide_promotion(&facts->world);
-	if (promotion.objection == PROMOTION_SAFE)
+	if (promotion.veto == PROMOTION_SAFE)
 		return of_candidate(facts, name);
 	decide_promotion_why(&facts->world, &promotion, name, &verdict.why);
 	return verdict;
@@ -279,19 +279,20 @@ decide_score(
 
 /* A primary that has a fault, was replaced or is being stopped also loses its
  * permanent score. */
-enum score_kept
-decide_score_kept(
+enum score_permanent
+decide_score_permanent(
     const struct score_facts *facts, const struct score_verdict *verdict)
 {
 	bool wants = !verdict->stays && verdict->score == SCORE_PRIMARY;
 
-	if (!facts->is_looked_for || facts->has_grant)
-		return SCORE_KEPT_AS_IT_IS;
+	if (!facts->is_checked || facts->has_grant)
+		return SCORE_PERMANENT_AS_IT_IS;
 	if (!facts->runs)
-		return facts->is_reviving ? SCORE_KEPT_AS_IT_IS
-					  : SCORE_KEPT_NOT;
+		return facts->is_reviving ? SCORE_PERMANENT_AS_IT_IS
+					  : SCORE_PERMANENT_NOT;
 	if (!facts->answers && (verdict->stays || wants))
-		return SCORE_KEPT_AS_IT_IS;
-	return facts->is_primary && facts->answers && wants ? SCORE_KEPT_HERE
-							    : SCORE_KEPT_NOT;
+		return SCORE_PERMANENT_AS_IT_IS;
+	return facts->is_primary && facts->answers && wants
+		   ? SCORE_PERMANENT_HERE
+		   : SCORE_PERMANENT_NOT;
 }

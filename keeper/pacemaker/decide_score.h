@@ -40,7 +40,7 @@ enum score {
 	 * than a primary's, so that a node that returns with an old one does
 	 * not replace its successor.
 	 */
-	SCORE_KEPT = 800,
+	SCORE_PERMANENT = 800,
 	SCORE_PRIMARY = 1000,
 	SCORE_WANTED = 2000, /* requested by an administrator */
 };
@@ -50,7 +50,7 @@ struct score_facts {
 	 * with all standbys disconnected from it. */
 	struct promotion_facts world;
 	/* The observer has checked whether the server runs. */
-	bool is_looked_for;
+	bool is_checked;
 	bool runs;
 	bool answers;
 	bool has_answered; /* since this keeper observes it */
@@ -126,13 +126,13 @@ bool decide_score_is_as_full(
  * loses all transient attributes of that node. Without the permanent score it
  * would demote a healthy primary.
  */
-enum score_kept {
-	SCORE_KEPT_AS_IT_IS, /* no decision is possible now */
-	SCORE_KEPT_NOT,
-	SCORE_KEPT_HERE,
+enum score_permanent {
+	SCORE_PERMANENT_AS_IT_IS, /* no decision is possible now */
+	SCORE_PERMANENT_NOT,
+	SCORE_PERMANENT_HERE,
 };
 
-enum score_kept decide_score_kept(
+enum score_permanent decide_score_permanent(
     const struct score_facts *facts, const struct score_verdict *verdict);
 
 #endif

@@ -87,7 +87,8 @@ should_be_monitored(const void *subject)
 
 	return pacemaker_has_joined(node, deadline, NULL) &&
 	       pacemaker_state(xml, deadline) &&
-	       maintenance_read(xml, database->name, node) == MAINTENANCE_OFF;
+	       pacemaker_xml_maintenance(xml, database->name, node) ==
+		   MAINTENANCE_OFF;
 }
 
 static bool
@@ -143,14 +144,14 @@ on_query_end(void *context)
 }
 
 void
-monitor_watch_review(struct database *database, struct moment now)
+monitor_watch_tick(struct database *database, struct moment now)
 {
 	struct monitor_watch *watch = database->monitor_watch;
-	bool was_paused = moment_between_ms(watch->reviewed, now) >= PAUSED_MS;
+	bool was_paused = moment_between_ms(watch->ticked_at, now) >= PAUSED_MS;
 	int64_t again_ms =
 	    watch->is_lost ? AGAIN_MS : LOST_MONITOR_CONFIRMED_MS;
 
-	watch->reviewed = now;
+	watch->ticked_at = now;
 	if (was_paused || !database->is_registered ||
 	    !observer_sees(database) ||
 	    database->grant != DATABASE_GRANT_NONE) {
@@ -160,10 +161,10 @@ monitor_watch_review(struct database *database, struct moment now)
 		return;
 	}
 	if (judge_monitor(database, now) == LOST_MONITOR_NOT ||
-	    moment_between_ms(watch->looked_at, now) < again_ms ||
+	    moment_between_ms(watch->queried_at, now) < again_ms ||
 	    background_task_is_under_way(&watch->tool))
 		return;
-	watch->looked_at = now;
+	watch->queried_at = now;
 	watch->tool.may_be_left = true;
 	background_task_begin(&watch->tool, should_be_monitored, database,
 	    on_query_end, database);

@@ -62,9 +62,9 @@ struct monitor_watch {
 	/* When Pacemaker was first seen to be in charge of the database since
 	 * then; 0: not yet. */
 	struct moment managed_since;
-	struct moment reviewed;  /* when monitor_watch_review() last ran */
-	struct moment looked_at; /* Pacemaker's tools were called */
-	bool was_refreshed;      /* since the last monitor */
+	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
+	struct moment queried_at; /* Pacemaker's tools were called */
+	bool was_refreshed;       /* since the last monitor */
 	bool is_lost; /* Pacemaker should run the monitor but does not */
 	struct background_task tool;
 };
@@ -74,7 +74,7 @@ void monitor_watch_on_monitor(
     struct database *database, unsigned interval_s, struct moment now);
 
 /* Must be called often. */
-void monitor_watch_review(struct database *database, struct moment now);
+void monitor_watch_tick(struct database *database, struct moment now);
 
 /* Sets ret_why to the problem, or to "" while the database is monitored. */
 void monitor_watch_why(

@@ -152,7 +152,7 @@ format_lease(const struct report *own, struct attribute_values *values)
 }
 
 void
-attribute_values_fill(
+node_attributes_fill(
     const struct attribute_source *source, struct attribute_values *ret_values)
 {
 	const struct report *own = source->own;
@@ -161,8 +161,8 @@ attribute_values_fill(
 	if (!source->is_registered)
 		return;
 	format_score(source->score, ret_values);
-	if (source->is_kept)
-		set_number(ret_values, ATTR_KEPT, SCORE_KEPT);
+	if (source->has_permanent)
+		set_number(ret_values, ATTR_PERMANENT, SCORE_PERMANENT);
 	format_state(own, ret_values);
 	if (own->leased)
 		format_lease(own, ret_values);
@@ -180,7 +180,7 @@ attribute_values_fill(
 }
 
 void
-attribute_values_name(const char *database, enum attribute_kind which,
+node_attributes_name(const char *database, enum attribute_kind which,
     char ret_name[ATTRIBUTE_MAX])
 {
 	static const char *const suffixes[] = {
@@ -194,7 +194,7 @@ attribute_values_name(const char *database, enum attribute_kind which,
 		[ATTR_LAG] = "lag",
 	};
 
-	if (which == ATTR_SCORE || which == ATTR_KEPT)
+	if (which == ATTR_SCORE || which == ATTR_PERMANENT)
 		pacemaker_score_attribute(database, ret_name);
 	else
 		snprintf(ret_name, ATTRIBUTE_MAX, "%s-%s", database,
@@ -298,14 +298,14 @@ node_attributes_init(struct database *database)
 
 	memset(attributes, 0, sizeof(*attributes));
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
-		snprintf(attributes->told.value[i], ATTRIBUTE_MAX, "?");
+		snprintf(attributes->published.value[i], ATTRIBUTE_MAX, "?");
 }
 
 void
 node_attributes_begin(struct database *database)
 {
 	database->node_attributes->is_judged = false;
-	database->node_attributes->kept = SCORE_KEPT_AS_IT_IS;
+	database->node_attributes->permanent = SCORE_PERMANENT_AS_IT_IS;
 }
 
 void
@@ -355,7 +355,7 @@ node_attributes_forgotten(struct database *database, bool is_controller)
 static bool
 has_published_never(const struct node_attributes *attributes)
 {
-	const char *published = attributes->told.value[ATTR_SCORE];
+	const char *published = attributes->published.value[ATTR_SCORE];
 	const char *sent = attributes->sent.value[ATTR_SCORE];
 
 	return strcmp(published, ATTRIBUTE_NEVER) == 0 &&
@@ -404,13 +404,13 @@ update_score(struct database *database, struct moment now)
 	struct node_attributes *attributes = database->node_attributes;
 	static struct score_facts facts;
 	struct score_verdict verdict;
-	enum score_kept permanent;
+	enum score_permanent permanent;
 
 	score_facts_gather(database, now, &facts);
 	verdict = decide_score(&facts, peers_names(&database->peers));
-	permanent = decide_score_kept(&facts, &verdict);
-	if (permanent != SCORE_KEPT_AS_IT_IS)
-		attributes->kept = permanent;
+	permanent = decide_score_permanent(&facts, &verdict);
+	if (permanent != SCORE_PERMANENT_AS_IT_IS)
+		attributes->permanent = permanent;
 	if (verdict.stays)
 		return;
 	/* Pacemaker then promotes another node than the requested one. */
@@ -453,12 +453,13 @@ fill_values(struct database *database, const struct report *own,
 		.own = own,
 		.primary = peers_primary(&database->peers, now),
 		.score = &database->node_attributes->score,
-		.is_kept = database->node_attributes->kept == SCORE_KEPT_HERE,
+		.has_permanent = database->node_attributes->permanent ==
+				 SCORE_PERMANENT_HERE,
 		.is_registered = database->is_registered,
 		.record = describe_record(database),
 	};
 
-	attribute_values_fill(&source, values);
+	node_attributes_fill(&source, values);
 }
 
 /* Compares all attributes except positions. */
@@ -473,7 +474,7 @@ has_changed(const struct attribute_values *a, const struct attribute_values *b)
 }
 
 void
-node_attributes_review(
+node_attributes_tick(
     struct database *database, const struct report *own, struct moment now)
 {
 	struct node_attributes *attributes = database->node_attributes;
@@ -514,7 +515,7 @@ has_promoted_itself(const struct database *database, struct moment now)
 	const struct record *record = view_last_record(&database->view);
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self && report_is_primary(report))
 			return false;
 	return observer_sees_primary(database) &&
@@ -553,7 +554,7 @@ is_urgent(const struct database *database, struct moment now)
 {
 	const struct node_attributes *attributes = database->node_attributes;
 	const char *seen = attributes->seen.value[ATTR_SCORE];
-	const char *published = attributes->told.value[ATTR_SCORE];
+	const char *published = attributes->published.value[ATTR_SCORE];
 	struct attribute_update_facts facts;
 
 	if (!attributes->is_judged || strcmp(seen, published) == 0)
@@ -570,7 +571,7 @@ node_attributes_is_outbid(const struct database *database)
 
 	return attributes->is_judged &&
 	       decide_attribute_update_is_outbid(attributes->score.score,
-		   atoi(attributes->told.value[ATTR_SCORE]));
+		   atoi(attributes->published.value[ATTR_SCORE]));
 }
 
 /* This node still has an old permanent score, and Pacemaker uses it because it
@@ -578,9 +579,9 @@ node_attributes_is_outbid(const struct database *database)
 static bool
 misleads(const struct node_attributes *attributes)
 {
-	return attributes->kept == SCORE_KEPT_NOT &&
-	       attributes->told.value[ATTR_KEPT][0] != '\0' &&
-	       strcmp(attributes->told.value[ATTR_SCORE], "?") == 0;
+	return attributes->permanent == SCORE_PERMANENT_NOT &&
+	       attributes->published.value[ATTR_PERMANENT][0] != '\0' &&
+	       strcmp(attributes->published.value[ATTR_SCORE], "?") == 0;
 }
 
 static bool
@@ -588,7 +589,7 @@ is_due(const struct node_attributes *attributes, enum attribute_kind which,
     bool is_settled, struct moment now)
 {
 	bool differs = strcmp(attributes->seen.value[which],
-			   attributes->told.value[which]) != 0;
+			   attributes->published.value[which]) != 0;
 
 	if (which == ATTR_SCORE && !attributes->is_judged)
 		return false;
@@ -598,7 +599,8 @@ is_due(const struct node_attributes *attributes, enum attribute_kind which,
 	if (which == ATTR_SCORE && !differs &&
 	    attributes->seen.value[which][0] == '\0')
 		return false;
-	if (which == ATTR_KEPT && attributes->kept == SCORE_KEPT_AS_IT_IS)
+	if (which == ATTR_PERMANENT &&
+	    attributes->permanent == SCORE_PERMANENT_AS_IT_IS)
 		return false;
 	if (attributes->is_all_due && is_settled)
 		return true;
@@ -616,10 +618,10 @@ add_attribute(struct database *database, enum attribute_kind which,
 	struct pacemaker_worker_attribute *attribute =
 	    &message->attributes[message->nattributes++];
 
-	attribute_values_name(database->name, which, attribute->name);
+	node_attributes_name(database->name, which, attribute->name);
 	snprintf(attribute->value, sizeof(attribute->value), "%s",
 	    attributes->seen.value[which]);
-	attribute->lasts = which == ATTR_KEPT;
+	attribute->lasts = which == ATTR_PERMANENT;
 	attributes->is_sent[which] = true;
 }
 
@@ -640,7 +642,7 @@ fill_message(struct database *database, struct moment now,
 		return;
 	}
 	if (misleads(attributes)) {
-		add_attribute(database, ATTR_KEPT, message);
+		add_attribute(database, ATTR_PERMANENT, message);
 		return;
 	}
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
@@ -741,6 +743,6 @@ node_attributes_on_answer(struct database *database,
 		attributes->after_join = false;
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
 		if (attributes->is_sent[i])
-			memcpy(attributes->told.value[i],
+			memcpy(attributes->published.value[i],
 			    attributes->sent.value[i], ATTRIBUTE_MAX);
 }

@@ -37,7 +37,7 @@ enum attribute_kind {
 	 * Pacemaker loses the transient attributes. Setting it removes it from
 	 * the other nodes.
 	 */
-	ATTR_KEPT,
+	ATTR_PERMANENT,
 	ATTR_STATE,
 	ATTR_PROMOTION, /* why this node cannot be promoted */
 	ATTR_TERM,
@@ -61,18 +61,18 @@ struct attribute_source {
 	const struct report *own;
 	const struct report *primary;
 	const struct score_verdict *score;
-	bool is_kept; /* has the permanent score */
+	bool has_permanent; /* has the permanent score */
 	bool is_registered;
 	/* Description of the record, on the recorded primary. */
 	const char *record;
 };
 
 /* Pure. Also sets the positions (LSN, lag), which change all the time. */
-void attribute_values_fill(
+void node_attributes_fill(
     const struct attribute_source *source, struct attribute_values *ret_values);
 
 /* Returns the attribute's name: "master-db", "db-state", ... */
-void attribute_values_name(const char *database, enum attribute_kind which,
+void node_attributes_name(const char *database, enum attribute_kind which,
     char ret_name[ATTRIBUTE_MAX]);
 
 /*
@@ -140,7 +140,7 @@ struct node_attributes {
 	/* Present values; positions may be older. */
 	struct attribute_values seen;
 	/* The values that Pacemaker has, as far as known. */
-	struct attribute_values told;
+	struct attribute_values published;
 	struct attribute_values sent; /* the message being sent */
 	bool is_sent[ATTR_COUNT];
 	bool is_on_its_way;
@@ -153,8 +153,9 @@ struct node_attributes {
 	bool is_forgotten_sent;
 	bool after_join; /* wait until the controller has joined again */
 	struct score_verdict score;
-	bool is_judged;       /* score is valid */
-	enum score_kept kept; /* should this node have the permanent score? */
+	bool is_judged; /* score is valid */
+	enum score_permanent
+	    permanent; /* should this node have the permanent score? */
 	struct moment changed_at, positions_at, all_at, failed_at, died_at;
 	struct moment primary_at; /* when a primary was last online; 0: never */
 	struct moment grant_at; /* when this node last had a grant; 0: never */
@@ -184,7 +185,7 @@ void node_attributes_renew(struct database *database);
 void node_attributes_forgotten(struct database *database, bool is_controller);
 
 /* Computes the attributes. node_attributes_next() sends them. */
-void node_attributes_review(
+void node_attributes_tick(
     struct database *database, const struct report *own, struct moment now);
 
 /*

@@ -77,7 +77,7 @@ is_gateway_due(struct moment now)
 }
 
 bool
-gateway_attributes_next(const struct qdevice_vote *vote, struct moment now,
+pacemaker_gateway_next(const struct qdevice_vote *vote, struct moment now,
     struct pacemaker_worker_message *ret_message)
 {
 	const struct values values = { vote->nanswering, vote->relay };
@@ -103,7 +103,7 @@ gateway_attributes_next(const struct qdevice_vote *vote, struct moment now,
 }
 
 void
-gateway_attributes_on_answer(
+pacemaker_gateway_on_answer(
     const struct pacemaker_worker_answer *answer, struct moment now)
 {
 	attributes.is_published = answer->ok;
@@ -125,7 +125,7 @@ on_worker_answer(const struct pacemaker_worker_answer *answer)
 	struct database *database = pending;
 
 	if (is_device_pending)
-		gateway_attributes_on_answer(answer, moment_now());
+		pacemaker_gateway_on_answer(answer, moment_now());
 	is_device_pending = false;
 	pending = NULL;
 	if (database != NULL)
@@ -155,7 +155,7 @@ static void
 worker_ready(void *context)
 {
 	struct pacemaker_worker_answer answer;
-	enum worker_heard received;
+	enum worker_result received;
 
 	(void)context;
 	while ((received = pacemaker_worker_receive(&worker, &answer)) ==
@@ -199,7 +199,7 @@ send_of_databases(struct moment now)
 			continue;
 		turn = (turn + i + 1) % DATABASES_MAX;
 		pending = database;
-		if (!pacemaker_worker_tell(&worker, &message))
+		if (!pacemaker_worker_send(&worker, &message))
 			renew_worker();
 	}
 }
@@ -209,11 +209,11 @@ send_of_device(struct moment now)
 {
 	static struct pacemaker_worker_message message;
 
-	if (!qdevice_state_is_told(device, now) ||
-	    !gateway_attributes_next(&device->vote, now, &message))
+	if (!qdevice_state_has_recent_vote(device, now) ||
+	    !pacemaker_gateway_next(&device->vote, now, &message))
 		return;
 	is_device_pending = true;
-	if (!pacemaker_worker_tell(&worker, &message))
+	if (!pacemaker_worker_send(&worker, &message))
 		renew_worker();
 }
 
@@ -299,7 +299,7 @@ on_daemon_exit(void *context)
 static void
 find_daemon(struct watched *one)
 {
-	pid_t pid = named_process_daemon(one->name, PACEMAKER_USER, NULL);
+	pid_t pid = proc_find_daemon(one->name, PACEMAKER_USER, NULL);
 
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
 		on_daemon_exit(one);
@@ -312,7 +312,7 @@ find_daemon(struct watched *one)
 }
 
 void
-pacemaker_watch_review(struct moment now)
+pacemaker_watch_tick(struct moment now)
 {
 	for (size_t i = 0; i < NWATCHED; i++) {
 		struct watched *one = &watched[i];

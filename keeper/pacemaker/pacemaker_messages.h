@@ -24,10 +24,10 @@ struct why;
  */
 
 /* Returns false if Pacemaker has both values already. */
-bool gateway_attributes_next(const struct qdevice_vote *vote, struct moment now,
+bool pacemaker_gateway_next(const struct qdevice_vote *vote, struct moment now,
     struct pacemaker_worker_message *ret_message);
 
-void gateway_attributes_on_answer(
+void pacemaker_gateway_on_answer(
     const struct pacemaker_worker_answer *answer, struct moment now);
 
 bool pacemaker_messages_start(
@@ -58,7 +58,7 @@ void pacemaker_messages_repeat(bool is_controller);
 void pacemaker_watch_init(void (*forgotten)(bool is_controller));
 
 /* Must be called often. */
-void pacemaker_watch_review(struct moment now);
+void pacemaker_watch_tick(struct moment now);
 
 void pacemaker_watch_done(void);
 

@@ -43,7 +43,7 @@ publish_attributes(const struct pacemaker_worker_message *message,
 	return pacemaker_set_attributes(attributes, n, deadline, why) &&
 	       (!message->after_join ||
 		   pacemaker_refresh_attributes(deadline, why)) &&
-	       (lasting.name == NULL || pacemaker_keep_attribute(&lasting,
+	       (lasting.name == NULL || pacemaker_set_permanent(&lasting,
 					    message->node, deadline, why));
 }
 
@@ -100,17 +100,17 @@ pacemaker_worker_stop(struct pacemaker_worker *pacemaker_worker)
 }
 
 bool
-pacemaker_worker_tell(struct pacemaker_worker *pacemaker_worker,
+pacemaker_worker_send(struct pacemaker_worker *pacemaker_worker,
     const struct pacemaker_worker_message *message)
 {
 	return worker_send(pacemaker_worker->fd, message, sizeof(*message));
 }
 
-enum worker_heard
+enum worker_result
 pacemaker_worker_receive(struct pacemaker_worker *pacemaker_worker,
     struct pacemaker_worker_answer *ret_answer)
 {
-	enum worker_heard received = worker_receive(
+	enum worker_result received = worker_receive(
 	    pacemaker_worker->fd, ret_answer, sizeof(*ret_answer));
 
 	if (received == WORKER_MESSAGE) {

@@ -58,11 +58,11 @@ bool pacemaker_worker_start(
 void pacemaker_worker_stop(struct pacemaker_worker *pacemaker_worker);
 
 /* Returns false if the message could not be sent, so no answer will follow. */
-bool pacemaker_worker_tell(struct pacemaker_worker *pacemaker_worker,
+bool pacemaker_worker_send(struct pacemaker_worker *pacemaker_worker,
     const struct pacemaker_worker_message *message);
 
 /* Does not block. */
-enum worker_heard pacemaker_worker_receive(
+enum worker_result pacemaker_worker_receive(
     struct pacemaker_worker *pacemaker_worker,
     struct pacemaker_worker_answer *ret_answer);
 

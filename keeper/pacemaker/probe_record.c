@@ -28,7 +28,7 @@ decide_probe_record_path(const char *node, char ret_path[PROBE_RECORD_PATH_MAX])
 }
 
 bool
-decide_probe_record_look(int64_t action_ms, int64_t searched_ms)
+decide_probe_record_search(int64_t action_ms, int64_t searched_ms)
 {
 	return searched_ms >= (action_ms < CHANGING_MS ? SOON_MS : LATER_MS);
 }
@@ -74,17 +74,18 @@ remove_entry(const void *subject)
 }
 
 void
-probe_record_review(struct database *database, struct moment now)
+probe_record_tick(struct database *database, struct moment now)
 {
 	struct probe_record *record = database->probe_record;
 
 	if (!database->is_registered ||
 	    background_task_is_under_way(&record->task) ||
 	    agent_reload_is_under_way(database->agent_reload, now) ||
-	    !decide_probe_record_look(moment_between_ms(record->acted_at, now),
-		moment_between_ms(record->looked_at, now)))
+	    !decide_probe_record_search(
+		moment_between_ms(record->acted_at, now),
+		moment_between_ms(record->searched_at, now)))
 		return;
-	record->looked_at = now;
+	record->searched_at = now;
 	record->task.may_be_left = true;
 	background_task_begin(
 	    &record->task, remove_entry, database, NULL, NULL);

@@ -40,11 +40,11 @@ void decide_probe_record_path(
  * since the last search. The search never ends, because a controller writes the
  * entry again when there is a new DC.
  */
-bool decide_probe_record_look(int64_t action_ms, int64_t searched_ms);
+bool decide_probe_record_search(int64_t action_ms, int64_t searched_ms);
 
 struct probe_record {
 	struct moment acted_at; /* an action other than a recurring monitor */
-	struct moment looked_at;
+	struct moment searched_at;
 	struct background_task task;
 };
 
@@ -52,6 +52,6 @@ struct probe_record {
 void probe_record_on_action(struct database *database, struct moment now);
 
 /* Must be called often. */
-void probe_record_review(struct database *database, struct moment now);
+void probe_record_tick(struct database *database, struct moment now);
 
 #endif

@@ -24,7 +24,8 @@ decide_removed_node(const struct removed_node_facts *facts)
 }
 
 bool
-decide_removed_node_look(bool is_done, int64_t changed_ms, int64_t searched_ms)
+decide_removed_node_search(
+    bool is_done, int64_t changed_ms, int64_t searched_ms)
 {
 	return !is_done &&
 	       searched_ms >= (changed_ms < CHANGING_MS ? SOON_MS : LATER_MS);
@@ -88,7 +89,7 @@ forget_node(const struct known_node *node, struct moment deadline)
 	log_info(
 	    "%s was removed from the cluster, and Pacemaker's controller still has it: it is removed there too",
 	    node->name);
-	if (known_nodes_forget(node->name, deadline, &why))
+	if (pacemaker_forget_node(node->name, deadline, &why))
 		return true;
 	log_warning("%s", why.text);
 	return false;
@@ -104,7 +105,7 @@ forget_removed(const void *subject)
 	bool is_done = true;
 
 	(void)subject;
-	if (!known_nodes_read(&known, deadline, NULL))
+	if (!pacemaker_known_nodes(&known, deadline, NULL))
 		return false;
 	for (unsigned i = 0; i < known.n; i++)
 		if (known.nodes[i].id != 0 && !is_listed(&known.nodes[i]))
@@ -121,9 +122,9 @@ on_search_end(void *context)
 }
 
 void
-removed_nodes_review(struct moment now)
+removed_nodes_tick(struct moment now)
 {
-	uint32_t nodes = nodelist_hash();
+	uint32_t nodes = connection_nodelist_hash();
 
 	if (nodes == 0 || background_task_is_under_way(&us.task))
 		return;
@@ -132,7 +133,7 @@ removed_nodes_review(struct moment now)
 		us.is_done = false;
 	}
 	us.nodes = nodes;
-	if (!decide_removed_node_look(us.is_done,
+	if (!decide_removed_node_search(us.is_done,
 		moment_between_ms(us.changed, now),
 		moment_between_ms(us.searched_at, now)))
 		return;

@@ -35,10 +35,10 @@ bool decide_removed_node(const struct removed_node_facts *facts);
  * the search is repeated often, because pcs changes the CIB after
  * corosync.conf.
  */
-bool decide_removed_node_look(
+bool decide_removed_node_search(
     bool is_done, int64_t changed_ms, int64_t searched_ms);
 
 /* Must be called often. */
-void removed_nodes_review(struct moment now);
+void removed_nodes_tick(struct moment now);
 
 #endif

@@ -53,7 +53,7 @@ fill_own(const struct database *database, struct score_facts *facts)
 	const struct observer *observer = &database->observer;
 	const struct server_state *state = &observer->seen.state;
 
-	facts->is_looked_for = observer->is_found;
+	facts->is_checked = observer->is_found;
 	facts->runs = observer->pid != 0;
 	facts->answers = observer->is_seen && observer->seen.run != 0;
 	facts->has_answered = observer->has_answered;
@@ -71,7 +71,7 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->others_yield = database->restart_in_place->others_yield;
 	facts->is_sick = database->registration.sick[0] != '\0';
 	facts->is_sick |= database->commit_watch->hands_over;
-	facts->is_last = failover_facts_is_last(database, &database->own);
+	facts->is_last = promotion_facts_is_last(database, &database->own);
 	facts->reach = database->own.reach;
 	facts->is_superseded = double_primary_is_here(database);
 }
@@ -89,9 +89,9 @@ static void
 fill_others(const struct database *database, struct moment now,
     struct score_facts *facts)
 {
-	struct place home = primary_place_find(database);
+	struct location home = promotion_primary_location(database);
 
-	facts->distance = place_distance(&home, &database->own.place);
+	facts->distance = location_distance(&home, &database->own.location);
 	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
 		const struct report *report = peers_find(&database->peers,
 		    facts->world.candidates[i].data.node, now);
@@ -112,7 +112,7 @@ fill_others(const struct database *database, struct moment now,
 			    report->max_lag_bytes;
 		facts->others_reach[i] = report->reach;
 		facts->others_distance[i] =
-		    place_distance(&home, &report->place);
+		    location_distance(&home, &report->location);
 	}
 	facts->is_revived_elsewhere =
 	    restart_in_place_elsewhere(database, now) != 0;
@@ -126,7 +126,7 @@ somebody_replays(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report_has_position(report) && !report_is_primary(report) &&
 		    !report->replayed_all)
 			return true;
@@ -140,7 +140,7 @@ somebody_promotes_itself(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->running && !report->has_grant &&
 		    (report->db_state == DB_STATE_WAIT_PROMOTING ||
 			report->db_state == DB_STATE_PROMOTING))
@@ -190,10 +190,10 @@ seems_behind(const struct database *database, struct moment now)
 		const struct peer *peer = &peers->peer[i];
 
 		if (peer->node != database->self &&
-		    peers_presence(peer, now) == PEERS_HEARD &&
+		    peers_presence(peer, now) == PEERS_REPORTING &&
 		    is_later(&peer->report, own) &&
 		    (is_given || moment_between_ms(
-				     observer->looked_at, peer->moved) >= 0))
+				     observer->observed_at, peer->moved) >= 0))
 			return true;
 	}
 	return false;
@@ -221,7 +221,8 @@ score_facts_gather(const struct database *database, struct moment now,
 	static struct why unguarded;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	failover_facts_gather(database, database->self, now, &ret_facts->world);
+	promotion_facts_simulate(
+	    database, database->self, now, &ret_facts->world);
 	(void)database->callbacks->watchdog_state(database, &unguarded);
 	ret_facts->world.unguarded = unguarded.text;
 	loss_limit_facts(database, now, &ret_facts->world.loss);

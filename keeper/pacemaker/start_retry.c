@@ -47,7 +47,7 @@ has_too_few(const struct peers *peers, const struct rule_group *group,
 {
 	unsigned n = 0;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		n += report->answered && report->receiving &&
 		     rule_group_find(group, report->node) != NULL;
 	return n < group->k;
@@ -123,7 +123,7 @@ log_giving_up(struct database *database, int64_t waited_ms)
 }
 
 void
-start_retry_review(struct database *database, struct moment now)
+start_retry_tick(struct database *database, struct moment now)
 {
 	struct start_retry *retry = database->start_retry;
 	int64_t waited_ms = moment_lasted_ms(

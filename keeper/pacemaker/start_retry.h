@@ -62,6 +62,6 @@ void start_retry_on_registration(struct database *database,
     const struct request *request, struct moment now);
 
 /* Must be called often. */
-void start_retry_review(struct database *database, struct moment now);
+void start_retry_tick(struct database *database, struct moment now);
 
 #endif

@@ -20,7 +20,7 @@ write_checkpoint(const void *subject)
 {
 	struct why why = { "" };
 
-	if (checkpoint_take(
+	if (drain_checkpoint(
 		subject, moment_after(moment_now(), LONGEST_MS), &why))
 		return true;
 	log_warning("no checkpoint before the stop: %s", why.text);
@@ -59,7 +59,7 @@ is_checkpoint_useful(const struct database *database, struct moment now)
 	const struct checkpoint_run *run = database->checkpoint_run;
 
 	return serves(database) &&
-	       moment_between_ms(observer->looked_at, now) < FRESH_MS &&
+	       moment_between_ms(observer->observed_at, now) < FRESH_MS &&
 	       database->registration.sick[0] == '\0' &&
 	       (run->ended_at.ms == 0 ||
 		   run->term != view_last_record(&database->view)->term ||

@@ -43,7 +43,7 @@ would_get_grant(const struct handover_facts *facts, unsigned i)
 	world.node = world.candidates[i].data.node;
 	if (world.ncandidates < PARTITION_NODES_MAX)
 		world.candidates[world.ncandidates++] = facts->primary;
-	return decide_promotion(&world).objection == PROMOTION_SAFE;
+	return decide_promotion(&world).veto == PROMOTION_SAFE;
 }
 
 /* A standby with more WAL than the successor could not follow it. */
@@ -171,7 +171,7 @@ gather_handover_facts(const struct database *database, struct moment now,
 	unsigned least = database->registration.sync_least;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	failover_facts_gather(database, 0, now, world);
+	promotion_facts_simulate(database, 0, now, world);
 	for (unsigned i = 0; i < world->ncandidates; i++) {
 		struct candidate *candidate = &world->candidates[i];
 		const struct report *report =
@@ -220,7 +220,8 @@ check_commits(struct database *database, struct moment now)
 	struct commit_watch *watch = database->commit_watch;
 	struct commit_wait before = watch->wait;
 
-	decide_commit_wait(&watch->wait, &observer->seen, observer->looked_at);
+	decide_commit_wait(
+	    &watch->wait, &observer->seen, observer->observed_at);
 	if (before.cause == WAIT_NONE && watch->wait.cause != WAIT_NONE)
 		log_warning("%s: writes wait; gaussha status shows why",
 		    database->name);
@@ -234,7 +235,7 @@ check_commits(struct database *database, struct moment now)
 }
 
 void
-commit_watch_review(struct database *database, struct moment now)
+commit_watch_tick(struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
 	struct commit_watch *watch = database->commit_watch;

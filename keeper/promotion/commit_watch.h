@@ -77,7 +77,7 @@ struct commit_watch {
 	bool has_tried;
 };
 
-void commit_watch_review(struct database *database, struct moment now);
+void commit_watch_tick(struct database *database, struct moment now);
 
 /* Sets the members about commits. */
 void commit_watch_report(

@@ -19,7 +19,7 @@ struct choice {
 };
 
 static const struct candidate *
-candidate_of(const struct outlook_facts *facts, const struct choice *choice)
+candidate_of(const struct forecast_facts *facts, const struct choice *choice)
 {
 	return &facts->world.candidates[choice->i];
 }
@@ -27,13 +27,13 @@ candidate_of(const struct outlook_facts *facts, const struct choice *choice)
 static bool
 is_promotable(const struct choice *choice)
 {
-	return choice->verdict.objection == PROMOTION_SAFE;
+	return choice->verdict.veto == PROMOTION_SAFE;
 }
 
 /* Returns true if the standby keeps up and is in the rule. decide_score()
  * prefers such standbys, too. */
 static bool
-is_ready(const struct outlook_facts *facts, const struct choice *choice)
+is_ready(const struct forecast_facts *facts, const struct choice *choice)
 {
 	const struct rule *rule = record_last_rule(facts->world.record);
 
@@ -48,7 +48,7 @@ is_ready(const struct outlook_facts *facts, const struct choice *choice)
  * id, because candidates are sorted by it.
  */
 static bool
-is_better(const struct outlook_facts *facts, const struct choice *one,
+is_better(const struct forecast_facts *facts, const struct choice *one,
     const struct choice *other)
 {
 	unsigned one_is = facts->nodes[one->i].distance;
@@ -73,7 +73,7 @@ is_better(const struct outlook_facts *facts, const struct choice *one,
 }
 
 static struct promotion_facts
-world_of(const struct outlook_facts *facts, uint32_t node)
+world_of(const struct forecast_facts *facts, uint32_t node)
 {
 	struct promotion_facts world = facts->world;
 
@@ -87,7 +87,7 @@ world_of(const struct outlook_facts *facts, uint32_t node)
 }
 
 static struct promotion_verdict
-judge_node(const struct outlook_facts *facts, uint32_t node)
+judge_node(const struct forecast_facts *facts, uint32_t node)
 {
 	struct promotion_facts world = world_of(facts, node);
 
@@ -96,7 +96,7 @@ judge_node(const struct outlook_facts *facts, uint32_t node)
 
 /* Returns what that node's agent is told instead of a grant, or NULL. */
 static const char *
-answer_to(const struct outlook_facts *facts, uint32_t node)
+answer_to(const struct forecast_facts *facts, uint32_t node)
 {
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (facts->primary == 0 &&
@@ -109,7 +109,7 @@ answer_to(const struct outlook_facts *facts, uint32_t node)
 /* Pacemaker may have chosen another node than the best one. */
 static void
 heed_requests(
-    const struct outlook_facts *facts, struct outlook_verdict *verdict)
+    const struct forecast_facts *facts, struct forecast_verdict *verdict)
 {
 	uint32_t node = verdict->node;
 
@@ -118,12 +118,12 @@ heed_requests(
 			return;
 		node = facts->world.candidates[i].data.node;
 	}
-	verdict->outlook = OUTLOOK_HELD_UP;
+	verdict->forecast = FORECAST_HELD_UP;
 	verdict->node = node;
 }
 
 static struct choice
-choose_successor(const struct outlook_facts *facts)
+choose_successor(const struct forecast_facts *facts)
 {
 	struct choice best = { 0 };
 
@@ -140,7 +140,7 @@ choose_successor(const struct outlook_facts *facts)
 
 /* Returns world.ncandidates if the node is no candidate. */
 static unsigned
-index_of(const struct outlook_facts *facts, uint32_t node)
+index_of(const struct forecast_facts *facts, uint32_t node)
 {
 	unsigned i = 0;
 
@@ -151,7 +151,7 @@ index_of(const struct outlook_facts *facts, uint32_t node)
 }
 
 static bool
-is_worse(const struct outlook_facts *facts, unsigned i)
+is_worse(const struct forecast_facts *facts, unsigned i)
 {
 	return i < facts->world.ncandidates &&
 	       decide_defect_is_worse(
@@ -159,7 +159,7 @@ is_worse(const struct outlook_facts *facts, unsigned i)
 }
 
 static void
-explain_defect(const struct outlook_facts *facts, uint32_t node,
+explain_defect(const struct forecast_facts *facts, uint32_t node,
     const char *(*name)(uint32_t node), struct why *why)
 {
 	decide_defect_why(
@@ -167,42 +167,42 @@ explain_defect(const struct outlook_facts *facts, uint32_t node,
 }
 
 static bool
-is_device_enough(const struct outlook_facts *facts)
+is_device_enough(const struct forecast_facts *facts)
 {
 	return facts->votes + facts->device_votes >= facts->quorum;
 }
 
 /* Decides whether enough votes are left after the loss of the primary's node.
  * Without a primary no node has to fail first, so the present view decides. */
-static enum outlook
-judge_votes(const struct outlook_facts *facts, const struct choice *best)
+static enum forecast
+judge_votes(const struct forecast_facts *facts, const struct choice *best)
 {
 	if (facts->primary == 0 || facts->votes >= facts->quorum)
-		return OUTLOOK_TAKES_OVER;
+		return FORECAST_TAKES_OVER;
 	if (is_device_enough(facts) && !facts->lacks_gateway &&
 	    !facts->nodes[best->i].lacks_device)
-		return OUTLOOK_WITH_DEVICE;
-	return OUTLOOK_DATABASE_ONLY;
+		return FORECAST_WITH_DEVICE;
+	return FORECAST_DATABASE_ONLY;
 }
 
-struct outlook_verdict
-decide_outlook(const struct outlook_facts *facts)
+struct forecast_verdict
+decide_forecast(const struct forecast_facts *facts)
 {
-	struct outlook_verdict verdict = { .outlook = OUTLOOK_NO_VIEW };
+	struct forecast_verdict verdict = { .forecast = FORECAST_NO_VIEW };
 	struct choice best;
 
 	if (facts->world.record == NULL)
 		return verdict;
-	verdict.outlook = OUTLOOK_NOBODY;
+	verdict.forecast = FORECAST_NOBODY;
 	if (facts->world.ncandidates == 0)
 		return verdict;
 	best = choose_successor(facts);
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
 	if (is_promotable(&best)) {
-		verdict.outlook =
+		verdict.forecast =
 		    is_worse(facts, best.i) || facts->nodes[best.i].is_closed
-			? OUTLOOK_CANNOT_SERVE
+			? FORECAST_CANNOT_SERVE
 			: judge_votes(facts, &best);
 		heed_requests(facts, &verdict);
 	}
@@ -231,11 +231,11 @@ explain_too_few(const struct promotion_verdict *verdict,
  * standbys refuse the old primary, so the sentence must not mention refusals.
  */
 static void
-explain_veto(const struct outlook_facts *facts, uint32_t node,
+explain_veto(const struct forecast_facts *facts, uint32_t node,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
-	switch (verdict->objection) {
+	switch (verdict->veto) {
 	case PROMOTION_NO_RELOAD:
 		explain_defect(facts, node, name, why);
 		break;
@@ -247,10 +247,10 @@ explain_veto(const struct outlook_facts *facts, uint32_t node,
 	case PROMOTION_UNCONFIRMED:
 	case PROMOTION_OTHER_REGION:
 	case PROMOTION_SPENT:
-	case PROMOTION_NO_ROOM:
-		why_set(why, "%s", decide_promotion_halt(verdict->objection));
+	case PROMOTION_RECORD_FULL:
+		why_set(why, "%s", decide_promotion_halt(verdict->veto));
 		break;
-	case PROMOTION_NOT_HEARD:
+	case PROMOTION_NOT_REPORTING:
 		why_set(why, "the database of %s does not answer", name(node));
 		break;
 	case PROMOTION_LACKS_OFFER:
@@ -307,7 +307,7 @@ explain_veto(const struct outlook_facts *facts, uint32_t node,
 /* If the node waits for a laggard, sets the sentence that its agent gets, and
  * returns true. */
 static bool
-explain_laggard(const struct outlook_facts *facts, uint32_t node,
+explain_laggard(const struct forecast_facts *facts, uint32_t node,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
@@ -334,7 +334,7 @@ explain_answer(const char *answer, const char *node, struct why *why)
 /* While Pacemaker is in maintenance mode, the primary keeps running when the
  * cluster is stopped on its node. Other nodes then do not see it. */
 static bool
-may_serve_unseen(const struct outlook_facts *facts)
+may_serve_unseen(const struct forecast_facts *facts)
 {
 	const struct record *record = facts->world.record;
 
@@ -343,8 +343,8 @@ may_serve_unseen(const struct outlook_facts *facts)
 }
 
 static void
-explain_no_candidate(const struct outlook_facts *facts,
-    const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
+explain_no_candidate(const struct forecast_facts *facts,
+    const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
 	if (may_serve_unseen(facts)) {
@@ -373,7 +373,7 @@ explain_no_candidate(const struct outlook_facts *facts,
 /* A standby with paused replay delays every promotion: it must replay all
  * received WAL first. */
 static void
-add_pauses(const struct outlook_facts *facts,
+add_pauses(const struct forecast_facts *facts,
     const char *(*name)(uint32_t node), struct why *why)
 {
 	struct why nodes = { "" };
@@ -391,13 +391,13 @@ add_pauses(const struct outlook_facts *facts,
 
 /* A short replay is part of every failover. */
 static void
-add_replay(const struct outlook_facts *facts,
-    const struct outlook_verdict *verdict, struct why *why)
+add_replay(const struct forecast_facts *facts,
+    const struct forecast_verdict *verdict, struct why *why)
 {
 	unsigned i = index_of(facts, verdict->node);
 
 	if (i == facts->world.ncandidates || facts->nodes[i].is_replay_paused ||
-	    verdict->promotion.objection != PROMOTION_SAFE)
+	    verdict->promotion.veto != PROMOTION_SAFE)
 		return;
 	if (facts->nodes[i].replay_ms >= LONG_REPLAY_MS)
 		why_set(why,
@@ -421,8 +421,8 @@ add_loss(const struct promotion_verdict *verdict, struct why *why)
 }
 
 static void
-explain_database_only(const struct outlook_facts *facts,
-    const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
+explain_database_only(const struct forecast_facts *facts,
+    const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
 	if (facts->nodes[index_of(facts, verdict->node)].lacks_device)
@@ -442,28 +442,28 @@ explain_database_only(const struct outlook_facts *facts,
 }
 
 void
-decide_outlook_why(const struct outlook_facts *facts,
-    const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
+decide_forecast_why(const struct forecast_facts *facts,
+    const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *ret_why)
 {
-	switch (verdict->outlook) {
-	case OUTLOOK_TAKES_OVER:
+	switch (verdict->forecast) {
+	case FORECAST_TAKES_OVER:
 		why_set(ret_why,
 		    facts->primary == 0 ? "no primary: %s may be promoted"
 					: "%s would take over",
 		    name(verdict->node));
 		add_loss(&verdict->promotion, ret_why);
 		break;
-	case OUTLOOK_WITH_DEVICE:
+	case FORECAST_WITH_DEVICE:
 		why_set(ret_why,
 		    "%s would take over if the quorum device votes for it",
 		    name(verdict->node));
 		add_loss(&verdict->promotion, ret_why);
 		break;
-	case OUTLOOK_DATABASE_ONLY:
+	case FORECAST_DATABASE_ONLY:
 		explain_database_only(facts, verdict, name, ret_why);
 		break;
-	case OUTLOOK_CANNOT_SERVE:
+	case FORECAST_CANNOT_SERVE:
 		if (is_worse(facts, index_of(facts, verdict->node)))
 			explain_defect(facts, verdict->node, name, ret_why);
 		else
@@ -472,14 +472,14 @@ decide_outlook_why(const struct outlook_facts *facts,
 		    facts->primary == 0 ? "no primary: " : "",
 		    name(verdict->node), ret_why->text);
 		break;
-	case OUTLOOK_NOBODY:
+	case FORECAST_NOBODY:
 		explain_no_candidate(facts, verdict, name, ret_why);
 		break;
-	case OUTLOOK_HELD_UP:
+	case FORECAST_HELD_UP:
 		explain_answer(answer_to(facts, verdict->node),
 		    name(verdict->node), ret_why);
 		break;
-	case OUTLOOK_NO_VIEW:
+	case FORECAST_NO_VIEW:
 		if (facts->nkeepers == 0)
 			why_set(ret_why,
 			    "nobody may be promoted: the keepers have no majority, and corosync does not say who they are");
@@ -495,7 +495,7 @@ decide_outlook_why(const struct outlook_facts *facts,
 }
 
 void
-decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
+decide_forecast_veto(const struct forecast_facts *facts, uint32_t node,
     const char *(*name)(uint32_t node), struct why *ret_why)
 {
 	struct promotion_verdict verdict;
@@ -504,7 +504,7 @@ decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
 	if (node == facts->primary)
 		return;
 	verdict = judge_node(facts, node);
-	if (verdict.objection == PROMOTION_SAFE && facts->primary != 0 &&
+	if (verdict.veto == PROMOTION_SAFE && facts->primary != 0 &&
 	    is_worse(facts, index_of(facts, node)))
 		explain_defect(facts, node, name, ret_why);
 	else if (!explain_laggard(facts, node, &verdict, name, ret_why))
@@ -562,22 +562,23 @@ add_less(struct list *list, const char *what, uint32_t next, uint32_t primary,
 }
 
 static void
-add_settings(struct list *list, const struct likeness *next,
-    const struct likeness *primary)
+add_settings(struct list *list, const struct fingerprint *next,
+    const struct fingerprint *primary)
 {
 	char text[96];
 
-	for (unsigned i = 0; i < LIKENESS_SETTINGS; i++) {
+	for (unsigned i = 0; i < FINGERPRINT_SETTINGS; i++) {
 		if (!differ(next->settings[i], primary->settings[i]))
 			continue;
-		snprintf(text, sizeof(text), "another %s", likeness_setting(i));
+		snprintf(
+		    text, sizeof(text), "another %s", fingerprint_setting(i));
 		add_difference(list, text);
 	}
 }
 
 bool
-decide_likeness(const struct likeness *next, const struct likeness *primary,
-    struct why *ret_why)
+decide_fingerprint(const struct fingerprint *next,
+    const struct fingerprint *primary, struct why *ret_why)
 {
 	struct list list = { ret_why, 0 };
 

@@ -8,7 +8,7 @@
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/holdup.h"
 
-struct likeness;
+struct fingerprint;
 struct why;
 
 /*
@@ -23,7 +23,7 @@ struct why;
  * giving to its agent overrules the simulation.
  */
 
-struct outlook_facts {
+struct forecast_facts {
 	/*
 	 * The simulated failure. record is NULL without an active view; the
 	 * candidates are the nodes that are online, without the primary.
@@ -58,34 +58,34 @@ struct outlook_facts {
 	bool lacks_gateway;
 };
 
-enum outlook {
-	OUTLOOK_TAKES_OVER,
-	OUTLOOK_WITH_DEVICE, /* needs the quorum device's vote */
+enum forecast {
+	FORECAST_TAKES_OVER,
+	FORECAST_WITH_DEVICE, /* needs the quorum device's vote */
 	/* If only the database fails; if the node fails, too few votes are
 	 * left. */
-	OUTLOOK_DATABASE_ONLY,
-	OUTLOOK_CANNOT_SERVE, /* promoted, but clients would get errors */
-	OUTLOOK_NOBODY,
-	OUTLOOK_HELD_UP, /* the node has requested a grant, and has none */
-	OUTLOOK_NO_VIEW,
+	FORECAST_DATABASE_ONLY,
+	FORECAST_CANNOT_SERVE, /* promoted, but clients would get errors */
+	FORECAST_NOBODY,
+	FORECAST_HELD_UP, /* the node has requested a grant, and has none */
+	FORECAST_NO_VIEW,
 };
 
-struct outlook_verdict {
-	enum outlook outlook;
+struct forecast_verdict {
+	enum forecast forecast;
 	uint32_t node; /* the new primary, or the best candidate; 0: none */
 	struct promotion_verdict promotion; /* verdict about that node */
 };
 
-struct outlook_verdict decide_outlook(const struct outlook_facts *facts);
+struct forecast_verdict decide_forecast(const struct forecast_facts *facts);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */
-void decide_outlook_why(const struct outlook_facts *facts,
-    const struct outlook_verdict *verdict, const char *(*name)(uint32_t node),
+void decide_forecast_why(const struct forecast_facts *facts,
+    const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *ret_why);
 
 /* Explains why one node could not be promoted in the simulated failure. The
  * sentence is "" if it could, and for the primary. */
-void decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
+void decide_forecast_veto(const struct forecast_facts *facts, uint32_t node,
     const char *(*name)(uint32_t node), struct why *ret_why);
 
 /* What would clients miss if this standby replaced the primary? */
@@ -95,7 +95,7 @@ void decide_outlook_objection(const struct outlook_facts *facts, uint32_t node,
  * differences: "other rules in pg_hba.conf; ...". Unknown values are not
  * compared.
  */
-bool decide_likeness(const struct likeness *next,
-    const struct likeness *primary, struct why *ret_why);
+bool decide_fingerprint(const struct fingerprint *next,
+    const struct fingerprint *primary, struct why *ret_why);
 
 #endif

@@ -240,7 +240,7 @@ first_is_behind(
 static const struct {
 	bool (*holds)(const struct promotion_facts *facts,
 	    const struct candidate *asking);
-	enum promotion_objection objection;
+	enum promotion_veto objection;
 } vetoes[] = {
 	{ no_view, PROMOTION_NO_VIEW },
 	{ asked_before, PROMOTION_ASKED_BEFORE },
@@ -248,8 +248,8 @@ static const struct {
 	{ unconfirmed, PROMOTION_UNCONFIRMED },
 	{ other_region, PROMOTION_OTHER_REGION },
 	{ spent, PROMOTION_SPENT },
-	{ record_full, PROMOTION_NO_ROOM },
-	{ not_reporting, PROMOTION_NOT_HEARD },
+	{ record_full, PROMOTION_RECORD_FULL },
+	{ not_reporting, PROMOTION_NOT_REPORTING },
 	{ data_unknown, PROMOTION_DATA_UNKNOWN },
 	{ building, PROMOTION_BUILDING },
 	{ cascaded, PROMOTION_CASCADED },
@@ -291,7 +291,7 @@ judge_group(const struct promotion_facts *facts, const struct rule_group *group,
     const struct candidate *asking)
 {
 	struct promotion_verdict verdict = {
-		.objection = PROMOTION_TOO_FEW,
+		.veto = PROMOTION_TOO_FEW,
 		.needed = rule_group_overlap(group),
 	};
 
@@ -305,13 +305,13 @@ judge_group(const struct promotion_facts *facts, const struct rule_group *group,
 		}
 		if (is_behind(asking, member))
 			return (struct promotion_verdict){
-				.objection = PROMOTION_IS_BEHIND,
+				.veto = PROMOTION_IS_BEHIND,
 				.node = member->data.node,
 			};
-		verdict.heard++;
+		verdict.witnesses++;
 	}
-	if (verdict.heard >= verdict.needed)
-		verdict.objection = PROMOTION_SAFE;
+	if (verdict.witnesses >= verdict.needed)
+		verdict.veto = PROMOTION_SAFE;
 	return verdict;
 }
 
@@ -322,20 +322,20 @@ judge_rule(const struct promotion_facts *facts, const struct rule *rule,
     const struct candidate *asking)
 {
 	struct promotion_verdict verdict = {
-		.objection = PROMOTION_OWNER_ONLY,
+		.veto = PROMOTION_OWNER_ONLY,
 		.node = rule->owner.node,
 	};
 
 	if (is_owner(rule, asking) || owner_agrees(facts, rule, asking))
 		verdict = (struct promotion_verdict){ PROMOTION_SAFE };
 	for (unsigned i = 0;
-	     i < rule->ngroups && verdict.objection != PROMOTION_SAFE; i++)
+	     i < rule->ngroups && verdict.veto != PROMOTION_SAFE; i++)
 		verdict = judge_group(facts, &rule->groups[i], asking);
-	if (verdict.objection == PROMOTION_OWNER_ONLY)
+	if (verdict.veto == PROMOTION_OWNER_ONLY)
 		verdict.limit = decide_loss(
 		    &facts->loss, &rule->owner, asking, &verdict.loss);
 	if (verdict.limit == LOSS_ALLOWED)
-		verdict.objection = PROMOTION_SAFE;
+		verdict.veto = PROMOTION_SAFE;
 	verdict.rule = rule;
 	return verdict;
 }
@@ -367,7 +367,7 @@ decide_promotion(const struct promotion_facts *facts)
 		struct promotion_verdict verdict =
 		    judge_rule(facts, &facts->record->rules[i], asking);
 
-		if (verdict.objection != PROMOTION_SAFE)
+		if (verdict.veto != PROMOTION_SAFE)
 			return verdict;
 		if (verdict.limit == LOSS_ALLOWED)
 			allowed = verdict;
@@ -379,9 +379,9 @@ bool
 decide_promotion_awaits(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, uint32_t node)
 {
-	if (verdict->objection == PROMOTION_NOT_REFUSING)
+	if (verdict->veto == PROMOTION_NOT_REFUSING)
 		return node == facts->node;
-	return verdict->objection == PROMOTION_TOO_FEW &&
+	return verdict->veto == PROMOTION_TOO_FEW &&
 	       rule_names(verdict->rule, node);
 }
 
@@ -397,7 +397,7 @@ decide_promotion_laggard(const struct promotion_facts *facts,
 }
 
 const char *
-decide_promotion_halt(enum promotion_objection objection)
+decide_promotion_halt(enum promotion_veto objection)
 {
 	if (objection == PROMOTION_NO_VIEW)
 		return "the keepers have no majority";
@@ -409,7 +409,7 @@ decide_promotion_halt(enum promotion_objection objection)
 		return "this region does not lead";
 	if (objection == PROMOTION_SPENT)
 		return "mode=lite has failed over once: gaussha rearm allows the next failover";
-	if (objection == PROMOTION_NO_ROOM)
+	if (objection == PROMOTION_RECORD_FULL)
 		return "the record has no room for another rule";
 	return "";
 }
@@ -420,7 +420,7 @@ explain_veto(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *why)
 {
-	switch (verdict->objection) {
+	switch (verdict->veto) {
 	case PROMOTION_SAFE:
 		break;
 	case PROMOTION_NO_VIEW:
@@ -428,14 +428,14 @@ explain_veto(const struct promotion_facts *facts,
 	case PROMOTION_UNCONFIRMED:
 	case PROMOTION_OTHER_REGION:
 	case PROMOTION_SPENT:
-	case PROMOTION_NO_ROOM:
-		why_set(why, "%s", decide_promotion_halt(verdict->objection));
+	case PROMOTION_RECORD_FULL:
+		why_set(why, "%s", decide_promotion_halt(verdict->veto));
 		break;
 	case PROMOTION_ASKED_BEFORE:
 		why_set(why,
 		    "another node was allowed to be the primary meanwhile");
 		break;
-	case PROMOTION_NOT_HEARD:
+	case PROMOTION_NOT_REPORTING:
 		why_set(why, "its database does not answer");
 		break;
 	case PROMOTION_DATA_UNKNOWN:
@@ -489,7 +489,7 @@ explain_veto(const struct promotion_facts *facts,
 	case PROMOTION_TOO_FEW:
 		why_set(why,
 		    "too few nodes that may have commits of %s have answered: %u of the %u needed, not %s",
-		    name(verdict->rule->owner.node), verdict->heard,
+		    name(verdict->rule->owner.node), verdict->witnesses,
 		    verdict->needed, name(verdict->node));
 		break;
 	}
@@ -508,7 +508,7 @@ decide_promotion_why(const struct promotion_facts *facts,
 		decide_loss_add_why(verdict->limit, &verdict->loss, ret_why);
 		return;
 	}
-	if (verdict->objection == PROMOTION_SAFE) {
+	if (verdict->veto == PROMOTION_SAFE) {
 		why_set(ret_why,
 		    facts->is_forced
 			? "%s is promoted by force, even if commits are lost"

@@ -58,7 +58,7 @@ struct promotion_facts {
 	struct promotion_laggard laggards[PARTITION_NODES_MAX];
 };
 
-enum promotion_objection {
+enum promotion_veto {
 	PROMOTION_SAFE,
 	PROMOTION_NO_VIEW,
 	PROMOTION_ASKED_BEFORE,
@@ -66,8 +66,8 @@ enum promotion_objection {
 	PROMOTION_UNCONFIRMED,
 	PROMOTION_OTHER_REGION,
 	PROMOTION_SPENT,
-	PROMOTION_NO_ROOM,
-	PROMOTION_NOT_HEARD,
+	PROMOTION_RECORD_FULL,
+	PROMOTION_NOT_REPORTING,
 	PROMOTION_DATA_UNKNOWN,
 	PROMOTION_BUILDING,
 	PROMOTION_CASCADED,
@@ -86,11 +86,11 @@ enum promotion_objection {
 };
 
 struct promotion_verdict {
-	enum promotion_objection objection;
+	enum promotion_veto veto;
 	/* The node that prevents it, maybe the candidate; 0: none. */
 	uint32_t node;
-	const struct rule *rule; /* points into facts->record, else NULL */
-	unsigned heard, needed;  /* only for PROMOTION_TOO_FEW */
+	const struct rule *rule;    /* points into facts->record, else NULL */
+	unsigned witnesses, needed; /* only for PROMOTION_TOO_FEW */
 	/* For PROMOTION_SAFE, LOSS_ALLOWED if commits may be lost. For
 	 * PROMOTION_OWNER_ONLY, why that is not allowed. */
 	enum loss_verdict limit;
@@ -119,7 +119,7 @@ const struct promotion_laggard *decide_promotion_laggard(
     const struct promotion_verdict *verdict);
 
 /* The reason if the veto applies to all nodes alike, otherwise "". */
-const char *decide_promotion_halt(enum promotion_objection objection);
+const char *decide_promotion_halt(enum promotion_veto objection);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */
 void decide_promotion_why(const struct promotion_facts *facts,

@@ -31,7 +31,7 @@ somebody_has_a_grant(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_grant)
 			return true;
 	return promotion_status_has_grant(database);
@@ -89,8 +89,8 @@ stop_older_primary(struct database *database, struct moment now)
 	int64_t patience =
 	    (int64_t)database->registration.double_primary_s * 1000;
 
-	if (ms >= DWELL_MS && !double_primary->is_told) {
-		double_primary->is_told = true;
+	if (ms >= DWELL_MS && !double_primary->is_logged) {
+		double_primary->is_logged = true;
 		log_two_primaries(database);
 	}
 	if (patience == 0 || ms < patience + DWELL_MS)
@@ -106,7 +106,7 @@ stop_older_primary(struct database *database, struct moment now)
 }
 
 void
-double_primary_review(struct database *database, struct moment now)
+double_primary_tick(struct database *database, struct moment now)
 {
 	struct double_primary *double_primary = database->double_primary;
 
@@ -123,5 +123,5 @@ double_primary_review(struct database *database, struct moment now)
 bool
 double_primary_is_here(const struct database *database)
 {
-	return database->double_primary->is_told;
+	return database->double_primary->is_logged;
 }

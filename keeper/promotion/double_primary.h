@@ -19,10 +19,10 @@ struct database;
 struct double_primary {
 	bool is_seen;
 	struct moment since; /* valid if is_seen */
-	bool is_told, is_quit, is_killed;
+	bool is_logged, is_quit, is_killed;
 };
 
-void double_primary_review(struct database *database, struct moment now);
+void double_primary_tick(struct database *database, struct moment now);
 
 /* True if this node runs a primary although the record names another, newer
  * one. */

@@ -44,7 +44,7 @@ drain_run_request(
 static bool
 is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 {
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->drain.wanted_term != 0 &&
 		    report->drain.wanted_term == (uint32_t)term)
 			return true;
@@ -92,7 +92,7 @@ may_ask(const struct database *database, struct moment now)
 }
 
 void
-drain_run_review(struct database *database, struct moment now)
+drain_run_tick(struct database *database, struct moment now)
 {
 	struct drain_run *run = database->drain_run;
 	struct db_worker_request request = { .operation = DB_WORKER_END_DRAIN };

@@ -56,7 +56,7 @@ struct drain_run {
 void drain_run_request(struct database *database, const struct request *request,
     struct moment now);
 
-void drain_run_review(struct database *database, struct moment now);
+void drain_run_tick(struct database *database, struct moment now);
 
 /* Handles the answers to DB_WORKER_DRAIN and DB_WORKER_END_DRAIN. */
 void drain_run_on_answer(struct database *database,

@@ -27,7 +27,7 @@ find_better(
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self &&
 		    report_has_position(report) &&
 		    decide_gateway_reach_is_less(own, &report->reach))
@@ -36,7 +36,7 @@ find_better(
 }
 
 void
-gateway_reach_review(struct database *database, struct moment now)
+gateway_reach_tick(struct database *database, struct moment now)
 {
 	struct reach own = database->callbacks->reach(now);
 	const struct report *better = observer_sees_primary(database)

@@ -34,7 +34,7 @@ bool decide_gateway_reach_is_less(
  * device's vote, which needs more than half of them. */
 bool decide_gateway_reach_is_too_low(const struct reach *reach);
 
-void gateway_reach_review(struct database *database, struct moment now);
+void gateway_reach_tick(struct database *database, struct moment now);
 
 /*
  * True if the primary has reached fewer gateways for at least gateway_timeout.

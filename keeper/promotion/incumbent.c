@@ -19,7 +19,7 @@ is_the_only_one(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	unsigned nreporting = 0;
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report_has_position(report))
 			continue;
 		nreporting++;
@@ -82,7 +82,7 @@ is_forgotten(const struct database *database)
 }
 
 void
-incumbent_review(struct database *database, struct moment now)
+incumbent_tick(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = database->promotion_run;
 

@@ -24,6 +24,6 @@ struct incumbent {
 	uint64_t term;
 };
 
-void incumbent_review(struct database *database, struct moment now);
+void incumbent_tick(struct database *database, struct moment now);
 
 #endif

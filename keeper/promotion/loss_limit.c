@@ -167,7 +167,7 @@ void
 loss_limit_report(
     const struct database *database, struct moment now, struct report *report)
 {
-	int64_t age_ms = moment_between_ms(database->observer.looked_at, now);
+	int64_t age_ms = moment_between_ms(database->observer.observed_at, now);
 
 	report->max_lag_bytes = database->registration.max_lag_bytes;
 	if (report->max_lag_bytes != 0 && report->role == ROLE_PRIMARY)
@@ -186,7 +186,7 @@ state_of(const struct view *view)
 }
 
 void
-loss_limit_review(struct database *database, struct moment now)
+loss_limit_tick(struct database *database, struct moment now)
 {
 	loss_watch_on_view(database->loss_watch,
 	    view_last_record(&database->view), state_of(&database->view), now);
@@ -219,7 +219,7 @@ loss_limit_bytes(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	uint32_t bytes = database->registration.max_lag_bytes;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->max_lag_bytes > bytes)
 			bytes = report->max_lag_bytes;
 	return bytes;

@@ -80,7 +80,7 @@ void loss_limit_report(
     const struct database *database, struct moment now, struct report *report);
 
 /* Must be called regularly. */
-void loss_limit_review(struct database *database, struct moment now);
+void loss_limit_tick(struct database *database, struct moment now);
 
 void loss_limit_facts(const struct database *database, struct moment now,
     struct loss_facts *ret_facts);

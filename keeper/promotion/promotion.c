@@ -12,7 +12,7 @@ static const struct promotion_row rows[] = {
 	{ PROMOTION_REFUSING, PROMOTION_MAY,
 	  PROMOTION_RECORDING, PROMOTION_RECORD,
 	  "no acknowledged commit is missing here: the grant is recorded" },
-	{ PROMOTION_REFUSING, PROMOTION_OBJECTED,
+	{ PROMOTION_REFUSING, PROMOTION_VETOED,
 	  PROMOTION_IDLE, PROMOTION_NOTHING,
 	  "it may not be promoted, for the reason that was logged" },
 	{ PROMOTION_REFUSING, PROMOTION_CUT,
@@ -110,7 +110,7 @@ promotion_event_text(enum promotion_event event)
 		return "asked";
 	case PROMOTION_MAY:
 		return "may";
-	case PROMOTION_OBJECTED:
+	case PROMOTION_VETOED:
 		return "objected";
 	case PROMOTION_RECORDED:
 		return "recorded";

@@ -24,7 +24,7 @@ enum promotion_step {
 enum promotion_event {
 	PROMOTION_ASKED,
 	PROMOTION_MAY,      /* all have answered; decide_promotion() agrees */
-	PROMOTION_OBJECTED, /* decide_promotion() objects */
+	PROMOTION_VETOED,   /* decide_promotion() objects */
 	PROMOTION_RECORDED, /* every member has stored the grant */
 	PROMOTION_REFUSED,  /* the record has changed */
 	PROMOTION_LEASED,   /* lease held, watchdog armed */

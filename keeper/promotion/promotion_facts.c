@@ -18,15 +18,16 @@
 #include "keeper/replication/lite.h"
 #include "keeper/replication/port_watch.h"
 
-struct place
-primary_place_find(const struct database *database)
+struct location
+promotion_primary_location(const struct database *database)
 {
 	uint32_t node = view_last_record(&database->view)->primary.node;
 	const struct peer *peer = peers_get(&database->peers, node);
 
-	if (peer == NULL || !peer->has_report || peer->report.place.zone == 0)
-		return (struct place){ 1, 1 };
-	return peer->report.place;
+	if (peer == NULL || !peer->has_report ||
+	    peer->report.location.zone == 0)
+		return (struct location){ 1, 1 };
+	return peer->report.location;
 }
 
 /* True if this member has processed our request to refuse the old primary, and
@@ -74,7 +75,7 @@ have_answered(const struct database *database, uint32_t but, struct moment now)
 }
 
 bool
-promotion_facts_all_heard(const struct database *database, struct moment now)
+promotion_facts_all_answered(const struct database *database, struct moment now)
 {
 	return have_answered(database, 0, now);
 }
@@ -92,7 +93,7 @@ end_of_log(const struct database *database, const struct report *report)
 /* Without a known WAL position, a peer cannot be a candidate or a witness. */
 static void
 add_candidate(const struct database *database, const struct report *report,
-    const struct place *home, struct promotion_facts *facts)
+    const struct location *home, struct promotion_facts *facts)
 {
 	bool is_own = report->node == database->self;
 
@@ -110,7 +111,7 @@ add_candidate(const struct database *database, const struct report *report,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.ran_alone = report->ran_alone,
 		.defect = report->defect.kind,
-		.remote = place_is_remote(home, &report->place),
+		.remote = location_is_remote(home, &report->location),
 		.max_lag_bytes = report->max_lag_bytes,
 		.position = { report->term, end_of_log(database, report) },
 	};
@@ -122,7 +123,7 @@ static void
 promotion_facts_add_laggards(const struct database *database, struct moment now,
     struct promotion_facts *facts)
 {
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		if (!report->refusing && report->holdup.refusal[0] != '\0' &&
 		    facts->nlaggards < PARTITION_NODES_MAX)
 			facts->laggards[facts->nlaggards++] =
@@ -136,7 +137,7 @@ promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *facts)
 {
 	const struct partition_group *group = &database->view.group;
-	struct place home = primary_place_find(database);
+	struct location home = promotion_primary_location(database);
 
 	memset(facts, 0, sizeof(*facts));
 	facts->record = view_record(&database->view);
@@ -175,7 +176,7 @@ promotion_facts_are_enough(const struct database *database, struct moment now)
 	    !have_answered(database, record->primary.node, now))
 		return false;
 	promotion_facts_gather(database, now, &facts);
-	return decide_promotion(&facts).objection == PROMOTION_SAFE;
+	return decide_promotion(&facts).veto == PROMOTION_SAFE;
 }
 
 /*
@@ -190,9 +191,9 @@ promotion_facts_are_fresh(struct database *database)
 
 	if (!observer_sees_primary(database))
 		return true;
-	if (run->look_wanted == 0)
-		run->look_wanted = database->observer.nseen + 2;
-	return database->observer.nseen >= run->look_wanted;
+	if (run->nseen_wanted == 0)
+		run->nseen_wanted = database->observer.nseen + 2;
+	return database->observer.nseen >= run->nseen_wanted;
 }
 
 uint64_t
@@ -249,7 +250,7 @@ position_of(const struct database *database, const struct report *report,
 
 static struct candidate
 candidate_of(const struct database *database, const struct report *report,
-    const struct place *home, struct moment now)
+    const struct location *home, struct moment now)
 {
 	return (struct candidate){
 		.data = report_data(report),
@@ -261,7 +262,7 @@ candidate_of(const struct database *database, const struct report *report,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.ran_alone = report->ran_alone,
 		.defect = report->defect.kind,
-		.remote = place_is_remote(home, &report->place),
+		.remote = location_is_remote(home, &report->location),
 		.position = report_has_position(report)
 				? position_of(database, report, now)
 				: (struct position){ 0 },
@@ -269,7 +270,7 @@ candidate_of(const struct database *database, const struct report *report,
 }
 
 bool
-failover_facts_is_last(
+promotion_facts_is_last(
     const struct database *database, const struct report *report)
 {
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
@@ -283,11 +284,11 @@ failover_facts_is_last(
 }
 
 void
-failover_facts_gather(const struct database *database, uint32_t node,
+promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world)
 {
 	const struct peers *peers = &database->peers;
-	struct place home = primary_place_find(database);
+	struct location home = promotion_primary_location(database);
 
 	memset(ret_world, 0, sizeof(*ret_world));
 	ret_world->record = view_record(&database->view);
@@ -299,7 +300,7 @@ failover_facts_gather(const struct database *database, uint32_t node,
 	ret_world->is_lite = lite_holds(database);
 	region_grant_facts(database, now, ret_world);
 	ret_world->ndatabases = database->registration.ndatabases;
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->has_database || report_is_primary(report) ||
 		    (report->node != node && !report_has_position(report)))
 			continue;
@@ -313,7 +314,7 @@ is_under_way(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_grant)
 			return true;
 	return moment_left_ms(database->switchover->until, now) > 0 &&
@@ -321,7 +322,7 @@ is_under_way(const struct database *database, struct moment now)
 }
 
 void
-failover_facts_of_switchover(const struct database *database, uint32_t node,
+promotion_facts_of_switchover(const struct database *database, uint32_t node,
     bool is_forced, struct moment now, struct switchover_facts *ret_facts)
 {
 	const struct peer *peer = peers_get(&database->peers, node);
@@ -329,7 +330,7 @@ failover_facts_of_switchover(const struct database *database, uint32_t node,
 	const struct report *primary = peers_primary(&database->peers, now);
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	failover_facts_gather(database, node, now, &ret_facts->world);
+	promotion_facts_simulate(database, node, now, &ret_facts->world);
 	ret_facts->world.is_forced = is_forced;
 	ret_facts->is_forced = is_forced;
 	ret_facts->is_known = peer != NULL && peer->has_report;
@@ -340,7 +341,7 @@ failover_facts_of_switchover(const struct database *database, uint32_t node,
 	if (report == NULL)
 		return;
 	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
-	ret_facts->is_heard = report->running && report->answered;
+	ret_facts->is_reporting = report->running && report->answered;
 	ret_facts->defect = report->defect;
 	ret_facts->follows = report->receiving;
 	ret_facts->is_near = peers_is_near(&database->peers, report, now);
@@ -350,7 +351,7 @@ failover_facts_of_switchover(const struct database *database, uint32_t node,
  * quorum device's are included only if every node in Corosync's ring runs a
  * keeper. */
 static void
-count_votes(const struct view *view, struct outlook_facts *facts)
+count_votes(const struct view *view, struct forecast_facts *facts)
 {
 	struct partition_verdict weighed = view->verdict;
 	const struct partition_verdict *verdict = &weighed;
@@ -375,7 +376,7 @@ count_votes(const struct view *view, struct outlook_facts *facts)
 static bool
 lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
 {
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != primary &&
 		    !decide_gateway_reach_is_too_low(&report->reach))
 			return false;
@@ -383,15 +384,15 @@ lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
 }
 
 void
-failover_facts_of_outlook(const struct database *database, struct moment now,
-    struct outlook_facts *ret_facts)
+promotion_facts_of_forecast(const struct database *database, struct moment now,
+    struct forecast_facts *ret_facts)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	const struct promotion_facts *world = &ret_facts->world;
-	struct place home = primary_place_find(database);
+	struct location home = promotion_primary_location(database);
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	failover_facts_gather(database, 0, now, &ret_facts->world);
+	promotion_facts_simulate(database, 0, now, &ret_facts->world);
 	if (primary != NULL) {
 		ret_facts->primary = primary->node;
 		ret_facts->primarys_defect = primary->defect.kind;
@@ -403,7 +404,7 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 		    peers_get(&database->peers, world->candidates[i].data.node);
 
 		ret_facts->nodes[i].distance =
-		    place_distance(&home, &peer->report.place);
+		    location_distance(&home, &peer->report.location);
 		ret_facts->nodes[i].defect = peer->report.defect;
 		ret_facts->nodes[i].lacks_device =
 		    database->view.verdict.is_gateway &&
@@ -413,7 +414,7 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 		ret_facts->nodes[i].catches_up =
 		    peer->report.db_state == DB_STATE_CATCHUP;
 		ret_facts->nodes[i].is_last =
-		    failover_facts_is_last(database, &peer->report);
+		    promotion_facts_is_last(database, &peer->report);
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
 		ret_facts->nodes[i].holdup = peer->report.holdup;
@@ -421,7 +422,7 @@ failover_facts_of_outlook(const struct database *database, struct moment now,
 			continue; /* positions of an earlier primary */
 		ret_facts->nodes[i].backlog = peer->replay.backlog;
 		ret_facts->nodes[i].replay_ms =
-		    replay_progress_left_ms(&peer->replay);
+		    wal_replay_left_ms(&peer->replay);
 	}
 	count_votes(&database->view, ret_facts);
 	ret_facts->lacks_gateway =

@@ -14,7 +14,7 @@
 #include "lib/moment.h"
 
 struct database;
-struct outlook_facts;
+struct forecast_facts;
 struct promotion_facts;
 struct promotion_verdict;
 struct report;
@@ -22,7 +22,7 @@ struct switchover_facts;
 
 /* Returns the location of the recorded primary according to its last report; if
  * unknown, the first zone and its city. */
-struct place primary_place_find(const struct database *database);
+struct location promotion_primary_location(const struct database *database);
 
 /* True if all nodes except the old primary's have answered and the promotion is
  * already safe. A dead node then causes no delay. */
@@ -31,7 +31,7 @@ bool promotion_facts_are_enough(
 
 /* True if every member of the view has processed the request and reported
  * since. */
-bool promotion_facts_all_heard(
+bool promotion_facts_all_answered(
     const struct database *database, struct moment now);
 
 /* True if this node's own primary was observed after the others reported.
@@ -62,19 +62,19 @@ uint64_t promotion_facts_term(const struct promotion_facts *facts);
  */
 
 /* Simulates the promotion of that node after the loss of the primary. */
-void failover_facts_gather(const struct database *database, uint32_t node,
+void promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world);
 
 /* True if the node is promoted only when no other can be: by configuration,
  * because its replay is delayed, paused or blocked, or because a port is
  * closed. */
-bool failover_facts_is_last(
+bool promotion_facts_is_last(
     const struct database *database, const struct report *report);
 
-void failover_facts_of_switchover(const struct database *database,
+void promotion_facts_of_switchover(const struct database *database,
     uint32_t node, bool is_forced, struct moment now,
     struct switchover_facts *ret_facts);
-void failover_facts_of_outlook(const struct database *database,
-    struct moment now, struct outlook_facts *ret_facts);
+void promotion_facts_of_forecast(const struct database *database,
+    struct moment now, struct forecast_facts *ret_facts);
 
 #endif

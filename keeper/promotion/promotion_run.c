@@ -100,7 +100,7 @@ judge_promotion(struct database *database, struct moment now)
 	if (moment_between_ms(run->called_at, now) < IMPROVES_MS &&
 	    promotion_facts_may_improve(database, &facts, &verdict, now))
 		return;
-	if (verdict.objection == PROMOTION_SAFE &&
+	if (verdict.veto == PROMOTION_SAFE &&
 	    awaits_other_region(database, &facts, now))
 		return;
 	log_info("%s: %s", database->name, run->why.text);
@@ -108,8 +108,7 @@ judge_promotion(struct database *database, struct moment now)
 	run->ran_alone = database->own_data->ran_alone;
 	run->loss = verdict.loss;
 	handle_event(database,
-	    verdict.objection == PROMOTION_SAFE ? PROMOTION_MAY
-						: PROMOTION_OBJECTED,
+	    verdict.veto == PROMOTION_SAFE ? PROMOTION_MAY : PROMOTION_VETOED,
 	    now);
 }
 
@@ -122,7 +121,7 @@ request_refusals(struct database *database, struct moment now)
 
 	run->serial++;
 	run->number = 0;
-	run->look_wanted = 0;
+	run->nseen_wanted = 0;
 	run->view = record->view;
 	run->call_term = record->term;
 	run->term = 0;
@@ -168,7 +167,7 @@ propose_grant(struct database *database, struct moment now)
 		return;
 	}
 	if (facts.record == NULL ||
-	    !first_rule_make(database, now, &rule, &run->why)) {
+	    !syncrep_first_rule(database, now, &rule, &run->why)) {
 		handle_event(database, PROMOTION_REFUSED, now);
 		return;
 	}
@@ -285,10 +284,10 @@ handle_event(
 	run->step = row->to;
 	database->grant = promotion_status_grant(run->step);
 	/* These two events have set a more precise reason. */
-	if (row->to == PROMOTION_IDLE && event != PROMOTION_OBJECTED &&
+	if (row->to == PROMOTION_IDLE && event != PROMOTION_VETOED &&
 	    event != PROMOTION_REFUSED)
 		why_set(&run->why, "%s", row->why);
-	if (event == PROMOTION_OBJECTED || event == PROMOTION_REFUSED)
+	if (event == PROMOTION_VETOED || event == PROMOTION_REFUSED)
 		run->refused_at = now;
 	apply_effect(database, row, now);
 	database_report(database, now);
@@ -315,11 +314,11 @@ promotion_run_ask(struct database *database, const char *cause,
 		run->term = view_last_record(&database->view)->term;
 		why_set(&run->why,
 		    "already the recorded primary; checking synchronous_standby_names");
-		syncrep_review(database, now);
+		syncrep_tick(database, now);
 		return;
 	}
 	run->is_asked = true;
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 }
 
 bool
@@ -334,7 +333,7 @@ promotion_run_renew(struct database *database, const char *cause,
 		return false;
 	promotion_run_ask(database, cause, deadline_ms, now);
 	run->is_asked = true;
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 	return true;
 }
 
@@ -360,7 +359,7 @@ promotion_run_give_up(struct database *database, struct moment now)
 	database->promotion_run->is_given_up = true;
 	database->promotion_run->is_asked = false;
 	handle_event(database, PROMOTION_STOPPED, now);
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 }
 
 /*
@@ -384,7 +383,7 @@ promotion_run_on_call(struct database *database, uint32_t candidate,
 	} else if (run->step > PROMOTION_RECORDING) {
 		handle_event(database, PROMOTION_STOPPED, now);
 	}
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 }
 
 /*
@@ -430,7 +429,7 @@ promotion_run_on_effect(
 		break;
 	case VIEW_BEGINS:
 	case VIEW_CHANGED:
-		promotion_run_review(database, now);
+		promotion_run_tick(database, now);
 		break;
 	case VIEW_WRITE:
 	case VIEW_SEND:
@@ -446,7 +445,7 @@ promotion_run_on_down(struct database *database, struct moment now)
 	database->promotion_run->is_writable = false;
 	if (database->promotion_run->step != PROMOTION_REFUSING)
 		handle_event(database, PROMOTION_STOPPED, now);
-	promotion_run_review(database, now);
+	promotion_run_tick(database, now);
 }
 
 void
@@ -479,7 +478,7 @@ promotion_run_gives_way(
 	if (run->is_asked || !promotion_status_is_named(database) ||
 	    !database->syncrep->waits_for_barrier)
 		return false;
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		facts.is_rebuilt |= report->building;
 		if (!report->running)
 			facts.idle[facts.nidle++] = report->node;
@@ -528,7 +527,7 @@ pursue_refusing(struct database *database, struct moment now)
 	if (run->number == 0 || (view_is_active(&database->view) &&
 				    view_record(&database->view) == NULL))
 		return;
-	if ((promotion_facts_all_heard(database, now) ||
+	if ((promotion_facts_all_answered(database, now) ||
 		promotion_facts_are_enough(database, now) ||
 		moment_between_ms(run->called_at, now) >= ANSWERS_MS) &&
 	    promotion_facts_are_fresh(database))
@@ -606,7 +605,7 @@ pursue_step(struct database *database, struct moment now)
 }
 
 void
-promotion_run_review(struct database *database, struct moment now)
+promotion_run_tick(struct database *database, struct moment now)
 {
 	struct promotion_run *run = database->promotion_run;
 

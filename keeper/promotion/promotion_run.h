@@ -67,7 +67,7 @@ struct promotion_run {
 	 * A primary is observed again after the standbys have left it. This is
 	 * the value of observer.nseen to wait for; 0: they have not left yet.
 	 */
-	unsigned look_wanted;
+	unsigned nseen_wanted;
 	struct moment asked_at, called_at, deadline;
 	struct moment refused_at; /* 0 unless the last request was refused */
 	struct moment lost_at;    /* when the previous primary was lost */
@@ -131,6 +131,6 @@ bool promotion_run_gives_way(
     struct database *database, struct moment now, struct why *ret_why);
 
 /* Checks peers, server and deadline, and takes the next step if possible. */
-void promotion_run_review(struct database *database, struct moment now);
+void promotion_run_tick(struct database *database, struct moment now);
 
 #endif

@@ -210,7 +210,7 @@ promotion_cause_since(const struct database *database, struct moment now)
 	if (database->has_primary || database->had_primary_at.ms == 0)
 		return now;
 	if (old != NULL && !old->is_member && report_is_primary(&old->report))
-		return old->heard;
+		return old->received_at;
 	return database->had_primary_at;
 }
 

@@ -43,7 +43,7 @@ all_yield(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self && report->has_database &&
 		    report->yields != database->restart_in_place->number)
 			return false;
@@ -51,7 +51,7 @@ all_yield(const struct database *database, struct moment now)
 }
 
 void
-restart_in_place_review(struct database *database, struct moment now)
+restart_in_place_tick(struct database *database, struct moment now)
 {
 	struct restart_in_place *restart = database->restart_in_place;
 	const struct request_registration *of = &database->registration;
@@ -77,7 +77,7 @@ restart_in_place_elsewhere(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self && report->reviving != 0)
 			return report->reviving;
 	return 0;

@@ -36,7 +36,7 @@ void restart_in_place_on_death(struct database *database, struct moment now);
 
 /* Checks whether the restart has ended, and whether the other nodes have
  * confirmed. */
-void restart_in_place_review(struct database *database, struct moment now);
+void restart_in_place_tick(struct database *database, struct moment now);
 
 /* The number of a restart on another node; 0: none. */
 unsigned restart_in_place_elsewhere(

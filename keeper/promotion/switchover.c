@@ -19,7 +19,7 @@ find_veto(const struct switchover_facts *facts)
 		return "is already the primary";
 	if (facts->is_under_way)
 		return "has to wait: another promotion is under way";
-	if (!facts->is_heard)
+	if (!facts->is_reporting)
 		return "does not answer: its keeper and its database must both run";
 	if (facts->is_forced)
 		return NULL;
@@ -50,7 +50,7 @@ decide_switchover(const struct switchover_facts *facts,
 		return false;
 	}
 	verdict = decide_promotion(&facts->world);
-	if (verdict.objection == PROMOTION_SAFE)
+	if (verdict.veto == PROMOTION_SAFE)
 		return true;
 	decide_promotion_why(&facts->world, &verdict, name, ret_why);
 	return false;
@@ -62,7 +62,7 @@ may_switch_to(const struct database *database, uint32_t node, bool is_named,
 {
 	struct switchover_facts facts;
 
-	failover_facts_of_switchover(database, node, is_forced, now, &facts);
+	promotion_facts_of_switchover(database, node, is_forced, now, &facts);
 	facts.world.is_wanted = is_named;
 	return decide_switchover(&facts, peers_names(&database->peers), why);
 }
@@ -83,7 +83,7 @@ choose_target(const struct database *database, bool is_last, struct moment now,
 		const struct report *report = peers_find(peers, node, now);
 
 		if (report == NULL || report_is_primary(report) ||
-		    (failover_facts_is_last(database, report) ||
+		    (promotion_facts_is_last(database, report) ||
 			report->defect.kind != DEFECT_NONE) != is_last)
 			continue;
 		if (may_switch_to(database, node, false, false, now, why))
@@ -101,7 +101,7 @@ broadcast_switchover(
 		.for_ms =
 		    is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS };
 
-	if (peers_take_more(&database->peers))
+	if (peers_accept_more(&database->peers))
 		snprintf(message.cause, sizeof(message.cause), "%s", cause);
 	return database_send_switchover(database, &message);
 }
@@ -211,7 +211,7 @@ is_overtaken(const struct database *database)
 }
 
 void
-switchover_review(struct database *database, struct moment now)
+switchover_tick(struct database *database, struct moment now)
 {
 	struct switchover *switchover = database->switchover;
 	const struct report *primary = peers_primary(&database->peers, now);

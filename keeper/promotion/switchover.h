@@ -34,11 +34,11 @@ struct switchover_facts {
 	 * the primary. */
 	struct promotion_facts world;
 	bool is_forced;
-	bool is_known;   /* the node has a database of this name */
-	bool is_primary; /* already the primary */
-	bool is_heard;   /* its keeper and its database answer */
-	bool follows;    /* streams from the primary */
-	bool is_near;    /* not far behind the primary */
+	bool is_known;     /* the node has a database of this name */
+	bool is_primary;   /* already the primary */
+	bool is_reporting; /* its keeper and its database answer */
+	bool follows;      /* streams from the primary */
+	bool is_near;      /* not far behind the primary */
 	struct defect defect;
 	enum defect_kind primarys_defect;
 	bool has_primary;
@@ -79,6 +79,6 @@ bool switchover_is_for_us(const struct database *database, struct moment now);
 bool switchover_forces_us(const struct database *database, struct moment now);
 
 /* Ends the request when it is fulfilled or has expired. */
-void switchover_review(struct database *database, struct moment now);
+void switchover_tick(struct database *database, struct moment now);
 
 #endif

@@ -120,7 +120,7 @@ decide_view_number(const struct greeting greetings[], unsigned n)
 }
 
 bool
-decide_view_must_promise(const struct ledger *stored, uint64_t number)
+decide_view_must_promise(const struct stored_state *stored, uint64_t number)
 {
 	return stored->promise < number;
 }
@@ -134,7 +134,8 @@ decide_view_all_answered(uint32_t answered, unsigned n, unsigned self)
 }
 
 bool
-decide_view_follows(const struct ledger *stored, const struct record *update)
+decide_view_follows(
+    const struct stored_state *stored, const struct record *update)
 {
 	return stored->promise == update->view &&
 	       stored->record.view == update->view &&

@@ -56,13 +56,14 @@ bool decide_view_has_witnesses(const struct partition_group *group,
 uint64_t decide_view_number(const struct greeting greetings[], unsigned n);
 
 /* Must the promise be stored before this node takes part in the view? */
-bool decide_view_must_promise(const struct ledger *stored, uint64_t number);
+bool decide_view_must_promise(
+    const struct stored_state *stored, uint64_t number);
 
 /* Bit i of answered is set if member i of n has answered. */
 bool decide_view_all_answered(uint32_t answered, unsigned n, unsigned self);
 
 /* True if this update directly follows the stored record. */
 bool decide_view_follows(
-    const struct ledger *stored, const struct record *update);
+    const struct stored_state *stored, const struct record *update);
 
 #endif

@@ -130,9 +130,10 @@ history_amend(struct history *history, const struct promotion_entry *entry)
 bool
 history_export_to(struct history *history, const char *conninfo)
 {
-	if (strcmp(history->told_to, conninfo) == 0)
+	if (strcmp(history->exported_to, conninfo) == 0)
 		return false;
-	snprintf(history->told_to, sizeof(history->told_to), "%s", conninfo);
+	snprintf(
+	    history->exported_to, sizeof(history->exported_to), "%s", conninfo);
 	for (unsigned i = 0; i < history->n; i++)
 		history->entries[i].is_exported = false;
 	return true;

@@ -48,7 +48,7 @@ struct history {
 	unsigned n;
 	struct promotion_entry entries[HISTORY_MAX];
 	/* The metadatabase that has the exported entries. */
-	char told_to[CONNINFO_MAX];
+	char exported_to[CONNINFO_MAX];
 };
 
 /* Returns false if the term is known or older than a full list. Otherwise the

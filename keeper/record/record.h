@@ -35,7 +35,7 @@ struct record {
 };
 
 /* The data that one node has stored. */
-struct ledger {
+struct stored_state {
 	uint64_t promise; /* the node joins no view below this number */
 	/* false: a new node, which stores the record but is no witness yet. */
 	bool counts;

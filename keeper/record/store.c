@@ -29,8 +29,8 @@ enum kind {
 };
 
 size_t
-store_put_ledger(unsigned char *buf, size_t size, const char *database,
-    const struct ledger *stored)
+store_put_state(unsigned char *buf, size_t size, const char *database,
+    const struct stored_state *stored)
 {
 	const struct electors *electors = &stored->record.electors;
 	struct wire_out out = wire_begin(buf, size,
@@ -55,11 +55,11 @@ open_packet(const void *bytes, size_t nbytes, enum kind kind,
 }
 
 bool
-store_get_ledger(const void *bytes, size_t nbytes, const char *database,
-    struct ledger *ret_stored)
+store_get_state(const void *bytes, size_t nbytes, const char *database,
+    struct stored_state *ret_stored)
 {
 	struct wire_packet packet;
-	struct ledger stored;
+	struct stored_state stored;
 	bool has_electors =
 	    open_packet(bytes, nbytes, KIND_STATE_ELECTORS, database, &packet);
 
@@ -117,7 +117,7 @@ store_put_exported(unsigned char *buf, size_t size, const char *database,
 	struct wire_out out = wire_begin(buf, size, KIND_EXPORTED, database);
 	unsigned n = history->n - history_count_unexported(history);
 
-	wire_put_text(&out, history->told_to);
+	wire_put_text(&out, history->exported_to);
 	wire_put(&out, n, 2);
 	for (unsigned i = 0; i < history->n; i++) {
 		if (!history->entries[i].is_exported)
@@ -273,7 +273,7 @@ bool
 store_write(const char *directory, const char *name, const void *bytes,
     size_t nbytes, struct why *why)
 {
-	int error = reserved_file_write(directory, name, bytes, nbytes);
+	int error = own_file_replace(directory, name, bytes, nbytes);
 
 	if (error != 0)
 		why_set(why, "%s/%s cannot be written: %s", directory, name,
@@ -350,8 +350,8 @@ store_set_aside(const char *directory, const char *name, struct why *why)
 }
 
 enum store_found
-store_read_ledger(const char *directory, const char *database,
-    struct ledger *ret_stored, struct why *why)
+store_read_state(const char *directory, const char *database,
+    struct stored_state *ret_stored, struct why *why)
 {
 	unsigned char buf[STORE_BYTES_MAX];
 	char name[STORE_NAME_MAX];
@@ -361,7 +361,7 @@ store_read_ledger(const char *directory, const char *database,
 	store_record_file(database, name);
 	found = store_read(directory, name, buf, &n, why);
 	if (found == STORE_FOUND &&
-	    !store_get_ledger(buf, n, database, ret_stored))
+	    !store_get_state(buf, n, database, ret_stored))
 		return store_set_aside(directory, name, why);
 	return found;
 }

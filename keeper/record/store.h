@@ -30,10 +30,10 @@ struct why;
 
 /* The contents of the files. They return 0 or false if the data does not fit or
  * is invalid. */
-size_t store_put_ledger(unsigned char *buf, size_t size, const char *database,
-    const struct ledger *stored);
-bool store_get_ledger(const void *bytes, size_t nbytes, const char *database,
-    struct ledger *ret_stored);
+size_t store_put_state(unsigned char *buf, size_t size, const char *database,
+    const struct stored_state *stored);
+bool store_get_state(const void *bytes, size_t nbytes, const char *database,
+    struct stored_state *ret_stored);
 size_t store_put_history(unsigned char *buf, size_t size, const char *database,
     const struct history *history);
 bool store_get_history(const void *bytes, size_t nbytes, const char *database,
@@ -81,8 +81,8 @@ enum store_found store_read(const char *directory, const char *name,
 enum store_found store_set_aside(
     const char *directory, const char *name, struct why *why);
 
-enum store_found store_read_ledger(const char *directory, const char *database,
-    struct ledger *ret_stored, struct why *why);
+enum store_found store_read_state(const char *directory, const char *database,
+    struct stored_state *ret_stored, struct why *why);
 enum store_found store_read_history(const char *directory, const char *database,
     struct history *ret_history, struct why *why);
 /* The history must have been read before. */

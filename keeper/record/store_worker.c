@@ -178,7 +178,7 @@ store_worker_write(struct store_worker *store_worker, uint32_t tag,
 		   MSG_DONTWAIT | MSG_NOSIGNAL) > 0;
 }
 
-enum worker_heard
+enum worker_result
 store_worker_receive(
     struct store_worker *store_worker, struct store_worker_answer *ret_answer)
 {

@@ -46,7 +46,7 @@ bool store_worker_write(struct store_worker *store_worker, uint32_t tag,
     const char *file, const void *bytes, size_t nbytes);
 
 /* Does not block. */
-enum worker_heard store_worker_receive(
+enum worker_result store_worker_receive(
     struct store_worker *store_worker, struct store_worker_answer *ret_answer);
 
 /* Logs a failed write, but only once for repeated attempts. */

@@ -35,7 +35,7 @@ view_electors(const struct view *view)
 {
 	return view->phase == VIEW_PROMISING || view->phase == VIEW_INSTALLING
 		   ? decide_view_electors(&view->group, view->greetings)
-		   : &view->ledger.record.electors;
+		   : &view->stored.record.electors;
 }
 
 static bool
@@ -63,7 +63,7 @@ static void
 enter_phase(struct view *view, enum view_phase phase)
 {
 	view->phase = phase;
-	view->said = false;
+	view->has_sent = false;
 	view->answered = 0;
 }
 
@@ -79,7 +79,7 @@ send_message(
 	message->ring = view->group.ring;
 	message->attempt = view->attempt;
 	message->view = view->number;
-	view->said = true;
+	view->has_sent = true;
 	add_effect(effects, VIEW_SEND);
 	return message;
 }
@@ -87,10 +87,10 @@ send_message(
 /*
  * Only one write is pending at a time. The caller changes the returned state.
  */
-static struct ledger *
+static struct stored_state *
 begin_write(struct view *view, struct view_effects *effects)
 {
-	view->writing = view->ledger;
+	view->writing = view->stored;
 	view->is_writing = true;
 	add_effect(effects, VIEW_WRITE);
 	return &view->writing;
@@ -103,12 +103,12 @@ greet(struct view *view, struct view_effects *effects)
 
 	message->view = 0;
 	message->greeting = (struct greeting){
-		.promise = view->ledger.promise,
-		.counts = view->ledger.counts && !view->is_volatile,
-		.blank = record_is_blank(&view->ledger.record),
-		.view = view->ledger.record.view,
-		.seq = view->ledger.record.seq,
-		.electors = view->ledger.record.electors,
+		.promise = view->stored.promise,
+		.counts = view->stored.counts && !view->is_volatile,
+		.blank = record_is_blank(&view->stored.record),
+		.view = view->stored.record.view,
+		.seq = view->stored.record.seq,
+		.electors = view->stored.record.electors,
 	};
 }
 
@@ -117,28 +117,28 @@ greet(struct view *view, struct view_effects *effects)
 static void
 advance_greeting(struct view *view, struct view_effects *effects)
 {
-	if (!view->said)
+	if (!view->has_sent)
 		greet(view, effects);
 	if (!all_in(view, view->greeted))
 		return;
 	enter_phase(view, VIEW_PROMISING);
 	view->number = decide_view_number(view->greetings, view->group.nnodes);
-	view->next = view->ledger.record;
+	view->next = view->stored.record;
 }
 
 static void
 advance_promising(struct view *view, struct view_effects *effects)
 {
-	if (!view->said && !is_quorate(view))
+	if (!view->has_sent && !is_quorate(view))
 		return;
-	if (!view->said &&
-	    decide_view_must_promise(&view->ledger, view->number)) {
+	if (!view->has_sent &&
+	    decide_view_must_promise(&view->stored, view->number)) {
 		begin_write(view, effects)->promise = view->number;
 		return;
 	}
-	if (!view->said)
+	if (!view->has_sent)
 		send_message(view, MESSAGE_PROMISE, effects)->record =
-		    view->ledger.record;
+		    view->stored.record;
 	if (!all_in(view, view->answered))
 		return;
 	enter_phase(view, VIEW_INSTALLING);
@@ -153,19 +153,19 @@ advance_promising(struct view *view, struct view_effects *effects)
 static void
 advance_installing(struct view *view, struct view_effects *effects)
 {
-	if (view->ledger.record.view != view->number) {
-		struct ledger *stored = begin_write(view, effects);
+	if (view->stored.record.view != view->number) {
+		struct stored_state *stored = begin_write(view, effects);
 
 		stored->promise = view->number;
 		stored->record = view->next;
 		return;
 	}
-	if (!view->said)
+	if (!view->has_sent)
 		send_message(view, MESSAGE_INSTALLED, effects);
 	if (!all_in(view, view->answered))
 		return;
 	enter_phase(view, VIEW_ACTIVE);
-	view->said = true;
+	view->has_sent = true;
 }
 
 static void
@@ -183,11 +183,11 @@ finish_update(struct view *view, struct view_effects *effects)
 static void
 advance_update(struct view *view, struct view_effects *effects)
 {
-	if (view->ledger.record.seq != view->next.seq) {
+	if (view->stored.record.seq != view->next.seq) {
 		begin_write(view, effects)->record = view->next;
 		return;
 	}
-	if (!view->said)
+	if (!view->has_sent)
 		send_message(view, MESSAGE_STORED, effects)->seq =
 		    view->next.seq;
 	if (all_in(view, view->answered))
@@ -200,7 +200,7 @@ advance_active(struct view *view, struct view_effects *effects)
 {
 	if (view->updating)
 		advance_update(view, effects);
-	else if (!view->ledger.counts && view_is_active(view))
+	else if (!view->stored.counts && view_is_active(view))
 		begin_write(view, effects)->counts = true;
 }
 
@@ -239,12 +239,13 @@ advance_view(struct view *view, struct view_effects *effects)
 }
 
 void
-view_init(struct view *view, uint32_t self, const struct ledger *from_disk)
+view_init(
+    struct view *view, uint32_t self, const struct stored_state *from_disk)
 {
 	memset(view, 0, sizeof(*view));
 	view->self = self;
 	if (from_disk != NULL)
-		view->ledger = *from_disk;
+		view->stored = *from_disk;
 }
 
 void
@@ -332,7 +333,7 @@ on_update(struct view *view, const struct message *message,
     struct view_effects *effects)
 {
 	bool is_next = view->phase == VIEW_ACTIVE && !view->updating &&
-		       decide_view_follows(&view->ledger, &message->record);
+		       decide_view_follows(&view->stored, &message->record);
 
 	if (message->sender == view->self && !is_next) {
 		view->requested = false;
@@ -343,7 +344,7 @@ on_update(struct view *view, const struct message *message,
 	view->next = message->record;
 	view->updating = true;
 	view->is_own = message->sender == view->self;
-	view->said = false;
+	view->has_sent = false;
 	view->answered = 0;
 }
 
@@ -409,7 +410,7 @@ view_on_written(struct view *view, bool ok, struct view_effects *ret_effects)
 	view->is_writing = false;
 	view->disk_fails = !ok;
 	if (ok || view->is_volatile)
-		view->ledger = view->writing;
+		view->stored = view->writing;
 	memset(&view->writing, 0, sizeof(view->writing));
 	if (must_regroup(view)) {
 		enter_phase(view, VIEW_OUT);
@@ -460,7 +461,7 @@ view_has_majority(const struct view *view)
 const struct record *
 view_record(const struct view *view)
 {
-	return view_is_active(view) && !view->updating ? &view->ledger.record
+	return view_is_active(view) && !view->updating ? &view->stored.record
 						       : NULL;
 }
 
@@ -475,5 +476,5 @@ view_why_no_record(const struct view *view)
 const struct record *
 view_last_record(const struct view *view)
 {
-	return &view->ledger.record;
+	return &view->stored.record;
 }

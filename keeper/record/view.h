@@ -71,8 +71,8 @@ enum view_phase {
 
 struct view {
 	uint32_t self;
-	struct ledger ledger;  /* as stored, unless the disk fails */
-	struct ledger writing; /* the pending write, if is_writing */
+	struct stored_state stored;  /* as stored, unless the disk fails */
+	struct stored_state writing; /* the pending write, if is_writing */
 	bool is_writing;
 	bool disk_fails;  /* the last write failed */
 	bool is_volatile; /* the disk had failed when this group formed */
@@ -80,7 +80,7 @@ struct view {
 	struct partition_verdict verdict;
 	enum view_phase phase;
 	bool was_active;   /* the last effect was VIEW_BEGINS, not VIEW_ENDS */
-	bool said;         /* this node's message of this round was sent */
+	bool has_sent;     /* this node's message of this round was sent */
 	uint64_t attempt;  /* increases with each change of the group */
 	uint64_t number;   /* of the view, from VIEW_PROMISING on */
 	uint32_t greeted;  /* bit i: group.nodes[i] has greeted */
@@ -94,7 +94,7 @@ struct view {
 
 /* from_disk is NULL for a new node without a file. */
 void view_init(
-    struct view *view, uint32_t self, const struct ledger *from_disk);
+    struct view *view, uint32_t self, const struct stored_state *from_disk);
 
 /* The process group or its ring has changed. Nodes are in ascending order. */
 void view_on_group(struct view *view, const struct partition_group *group,

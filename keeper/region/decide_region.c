@@ -22,20 +22,20 @@ turn_after(uint64_t turn, unsigned side)
 bool
 decide_region_is_far_ahead(const struct region_facts *facts)
 {
-	return facts->is_heard &&
+	return facts->is_reporting &&
 	       facts->other.turn > facts->own.turn + REGION_TURNS_AHEAD;
 }
 
 static bool
 is_believed(const struct region_facts *facts)
 {
-	return facts->is_heard && !decide_region_is_far_ahead(facts);
+	return facts->is_reporting && !decide_region_is_far_ahead(facts);
 }
 
 bool
 decide_region_other_serves(const struct region_facts *facts)
 {
-	return facts->is_heard && facts->other.stance == REGION_LEADS &&
+	return facts->is_reporting && facts->other.stance == REGION_LEADS &&
 	       facts->has_head;
 }
 
@@ -68,8 +68,8 @@ decide_region_gate(const struct region_facts *facts)
 bool
 decide_region_confirms(const struct region_facts *facts)
 {
-	return facts->own.stance == REGION_LEADS && facts->is_heard &&
-	       facts->is_news && !facts->other_is_taking_over &&
+	return facts->own.stance == REGION_LEADS && facts->is_reporting &&
+	       facts->is_since_return && !facts->other_is_taking_over &&
 	       facts->other.turn <= facts->own.turn &&
 	       !decide_region_is_contested(facts);
 }
@@ -122,7 +122,7 @@ handover_veto(const struct region_facts *facts)
 {
 	if (facts->own.stance != REGION_LEADS)
 		return "this region does not lead: gaussha region switch in the other one moves the primary here";
-	if (!facts->is_heard)
+	if (!facts->is_reporting)
 		return NO_ANSWER;
 	if (facts->other.stance == REGION_RETURNS)
 		return "not all nodes of the other region stream yet";
@@ -206,7 +206,7 @@ decide_region_takeover(const struct region_facts *facts)
 const char *
 decide_region_follow(const struct region_facts *facts)
 {
-	if (!facts->is_heard)
+	if (!facts->is_reporting)
 		return NO_ANSWER;
 	if (facts->own.stance == REGION_LEADS &&
 	    facts->other.stance != REGION_LEADS)

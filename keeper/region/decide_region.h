@@ -21,8 +21,9 @@ struct region_facts {
 	bool has_primary;
 	bool
 	    is_stalled; /* without a primary for longer than a failover takes */
-	bool is_heard;  /* the fields below are recent */
-	bool is_news;   /* they are from after this region's last absence */
+	bool is_reporting;    /* the fields below are recent */
+	bool is_since_return; /* they are from after this region's last absence
+			       */
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
 	bool other_is_unconfirmed; /* release 0.5.0 does not report it */

@@ -76,7 +76,7 @@ print_signing(struct json *json, const struct database *database,
 	if (key->flaw.text[0] != '\0')
 		print_key_flaw(json, key, is_required);
 	if (print_alarm(json, &state->refusal, COPY_KEY, now) ||
-	    !facts->is_heard || is_required)
+	    !facts->is_reporting || is_required)
 		return;
 	if (!state->other.has_format_2)
 		print_warning(json,
@@ -133,7 +133,7 @@ static void
 print_retained_wal(struct json *json, const struct region_state *state,
     const struct report *primary)
 {
-	const struct wal_kept *wal = &primary->survey.wal;
+	const struct wal_usage *wal = &primary->survey.wal;
 	uint64_t has = state->lag.arrived.lsn.bytes, end = primary->lsn.bytes;
 	uint64_t lacks_mb = has < end ? (end - has) >> 20 : 0;
 	uint32_t mb = lacks_mb < wal->mb ? (uint32_t)lacks_mb : wal->mb;
@@ -159,8 +159,8 @@ is_other_absent(
     const struct region_state *state, const struct region_facts *facts)
 {
 	return state->side >= 0 &&
-	       (!facts->is_heard || (facts->other.stance != REGION_LEADS &&
-					!state->other.head_streams));
+	       (!facts->is_reporting || (facts->other.stance != REGION_LEADS &&
+					    !state->other.head_streams));
 }
 
 static void
@@ -196,7 +196,7 @@ print_warnings(struct json *json, const struct database *database,
 	json_open(json, "warnings", '[');
 	if (state->flaw.text[0] != '\0')
 		print_warning(json, state->flaw.text, "pcs resource config");
-	else if (!facts->is_heard)
+	else if (!facts->is_reporting)
 		print_silence(json, database);
 	else if (decide_region_is_far_ahead(facts))
 		print_warning(json, "the other region's state is not believed",
@@ -305,15 +305,15 @@ region_json_print(
 	json_number(
 	    json, "streaming", region_state_count_streaming(database, now));
 	json_flag(json, "signed", region_trust_is_required(database, now));
-	json_flag(json, "other_answers", facts.is_heard);
-	print_other(json, state, facts.is_heard);
+	json_flag(json, "other_answers", facts.is_reporting);
+	print_other(json, state, facts.is_reporting);
 	print_lag(json, &state->lag, now);
 	print_warnings(json, database, &facts, now);
 	json_close(json, '}');
 }
 
 void
-region_json_outlook(
+region_json_forecast(
     const struct database *database, struct moment now, struct why *why)
 {
 	const struct report *leader = region_state_head(database, now);

@@ -18,7 +18,7 @@ void region_json_print(
     struct json *json, const struct database *database, struct moment now);
 
 /* Replaces the failover forecast of a region that does not lead. */
-void region_json_outlook(
+void region_json_forecast(
     const struct database *database, struct moment now, struct why *why);
 
 #endif

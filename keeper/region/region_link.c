@@ -32,7 +32,7 @@ is_ready(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->running &&
 		    (!report->receiving ||
 			(report->region & REPORT_REGION_CASCADE) != 0))
@@ -61,7 +61,7 @@ make_notice(const struct database *database, struct moment now,
 		.is_ready = is_ready(database, now),
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
-		.room_mb = wal_limit_least_room_mb(database, now),
+		.capacity_mb = wal_limit_least_capacity_mb(database, now),
 		.loss_term = loss.term,
 		.loss_id = loss.id,
 	};
@@ -147,9 +147,9 @@ accept_notice(struct database *database, const struct region_notice *notice,
 	if (notice->is_leaving && !state->other.is_leaving)
 		state->hurry_until = moment_after(now, HURRY_MS);
 	state->other = *notice;
-	if (notice->room_mb != 0)
-		state->other_room_mb = notice->room_mb;
-	state->heard_at = now;
+	if (notice->capacity_mb != 0)
+		state->other_capacity_mb = notice->capacity_mb;
+	state->received_at = now;
 	state->read_at = state->asked_at;
 	/* A proven notice is only known to be newer than its question. */
 	if (state->trust.last == REGION_PROOF_GOOD)
@@ -321,9 +321,9 @@ region_link_stop(struct database *database)
 	region_trust_forget(database);
 	state->has_worker = state->has_tried_all = false;
 	state->side = -1;
-	state->host = state->other_room_mb = 0;
+	state->host = state->other_capacity_mb = 0;
 	state->withheld[0] = '\0';
-	state->heard_at = state->admitted_at = (struct moment){ 0 };
+	state->received_at = state->admitted_at = (struct moment){ 0 };
 }
 
 static bool
@@ -388,7 +388,7 @@ exchange_notices(struct database *database, struct moment now)
 }
 
 void
-region_link_review(struct database *database, struct moment now)
+region_link_tick(struct database *database, struct moment now)
 {
 	struct region_state *state = database->region;
 	bool is_wanted =
@@ -396,13 +396,14 @@ region_link_review(struct database *database, struct moment now)
 
 	if (!is_wanted || !state->has_worker ||
 	    strcmp(state->text, database->registration.regions) != 0 ||
-	    !db_worker_keep(&state->worker, &database->observer.worker.instance,
+	    !db_worker_reuse(&state->worker,
+		&database->observer.worker.instance,
 		database->registration.node)) {
 		region_link_stop(database);
 		if (!is_wanted || !start_link(database, now))
 			return;
 	}
-	if (!region_trust_review(database, now))
+	if (!region_trust_tick(database, now))
 		return;
 	if (moment_left_ms(db_worker_due(&state->worker, now), now) == 0)
 		receive_answers(database);

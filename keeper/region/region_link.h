@@ -13,7 +13,7 @@
 
 struct database;
 
-void region_link_review(struct database *database, struct moment now);
+void region_link_tick(struct database *database, struct moment now);
 void region_link_stop(struct database *database);
 
 #endif

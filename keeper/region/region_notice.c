@@ -79,9 +79,9 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 	for (unsigned i = 0; i < notice->answers.n && n < WHY_MAX; i++)
 		n += snprintf(ret_text + n, (size_t)(WHY_MAX - n), " %" PRIu64,
 		    notice->answers.numbers[i]);
-	if (n < WHY_MAX && (notice->room_mb != 0 || notice->loss_term != 0))
+	if (n < WHY_MAX && (notice->capacity_mb != 0 || notice->loss_term != 0))
 		snprintf(ret_text + n, (size_t)(WHY_MAX - n),
-		    " %" PRIu32 " %" PRIu64 " %" PRIu32, notice->room_mb,
+		    " %" PRIu32 " %" PRIu64 " %" PRIu32, notice->capacity_mb,
 		    notice->loss_term, notice->loss_id);
 }
 
@@ -138,7 +138,7 @@ get_format_2(struct reader in, struct region_notice *notice)
 	notice->all_verify = (flags & ALL_VERIFY) != 0;
 	notice->answers = answers;
 	/* These tokens may be missing. */
-	notice->room_mb = (uint32_t)get_number(&in, UINT32_MAX);
+	notice->capacity_mb = (uint32_t)get_number(&in, UINT32_MAX);
 	notice->loss_term = get_number(&in, INT32_MAX);
 	notice->loss_id = (uint32_t)get_number(&in, UINT32_MAX);
 }
@@ -303,7 +303,7 @@ is_question_open(
 }
 
 bool
-region_signature_take_answer(struct region_questions *questions,
+region_signature_accept_answer(struct region_questions *questions,
     const struct region_notice *notice, struct moment now)
 {
 	for (unsigned i = 0;

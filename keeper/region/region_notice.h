@@ -49,8 +49,8 @@ struct region_notice {
 	enum access_proof filter; /* of all its nodes */
 	bool all_verify;          /* each node's key has proven a notice */
 	struct region_answers answers;
-	/* wal_limit_least_room_mb(); 0: not known. */
-	uint32_t room_mb;
+	/* wal_limit_least_capacity_mb(); 0: not known. */
+	uint32_t capacity_mb;
 	uint64_t loss_term; /* decide_content_last_loss() */
 	uint32_t loss_id;
 };
@@ -118,7 +118,7 @@ void region_signature_ask(
 /* Returns true, and sets questions->answered, if a notice with a valid
  * signature answers a recent question that is not older than the last answered
  * one. */
-bool region_signature_take_answer(struct region_questions *questions,
+bool region_signature_accept_answer(struct region_questions *questions,
     const struct region_notice *notice, struct moment now);
 
 #endif

@@ -96,7 +96,7 @@ is_confirmed_by_member(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self &&
 		    (report->region & REPORT_REGION_CONFIRMED) != 0)
 			return true;
@@ -162,14 +162,14 @@ choose_leader(
 	struct region_node nodes[PARTITION_NODES_MAX];
 	unsigned n = 0;
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->running || !report->answered ||
 		    (report->cascaded &&
 			(report->region & REPORT_REGION_CASCADE) == 0))
 			continue;
 		nodes[n++] = (struct region_node){ report->node,
 			report_must_be_built(report),
-			failover_facts_is_last(database, report) ||
+			promotion_facts_is_last(database, report) ||
 			    decide_defect_harms_clients(report->defect.kind) ||
 			    (report->preferences & PREFERENCE_NEVER_PROMOTED) !=
 				0,
@@ -227,13 +227,13 @@ has_returned(const struct database *database, struct moment now)
 
 	if (region_state_head(database, now) == NULL || term == 0)
 		return false;
-	PEERS_EACH_HEARD (report, &database->peers, now) {
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
 		if (report->has_database && report->term != term)
 			return false;
 		nreporting += report->has_database;
 	}
 	return region_state_count_streaming(database, now) >= nreporting &&
-	       peers_all_heard(&database->peers, now);
+	       peers_all_reporting(&database->peers, now);
 }
 
 /* Every keeper may propose the change; the record takes only the first. */
@@ -281,7 +281,7 @@ have_standbys_given_way(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_database && report->node != database->self &&
 		    (report->region & REPORT_REGION_GIVES_WAY) == 0)
 			return false;
@@ -294,10 +294,10 @@ find_prover(const struct database *database, struct moment now)
 {
 	static struct promotion_facts world;
 
-	failover_facts_gather(database, 0, now, &world);
+	promotion_facts_simulate(database, 0, now, &world);
 	for (unsigned i = 0; i < world.ncandidates; i++) {
 		world.node = world.candidates[i].data.node;
-		if (decide_promotion(&world).objection == PROMOTION_SAFE)
+		if (decide_promotion(&world).veto == PROMOTION_SAFE)
 			return world.node;
 	}
 	return 0;
@@ -329,7 +329,7 @@ advance_switch(
 		state->leaving_until = (struct moment){ 0 };
 	} else if (state->stopped_at.ms != 0
 		       ? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
-		       : facts.has_primary && !facts.is_heard) {
+		       : facts.has_primary && !facts.is_reporting) {
 		log_warning(
 		    "%s: the switch is given up: the other region does not answer, or lacks commits",
 		    database->name);
@@ -368,7 +368,7 @@ measure_lag(struct database *database, struct moment now)
 	position = (struct position){ head->term, head->lsn };
 	if (region_state_leads(database))
 		region_lag_on_primary(&database->region->lag, &position,
-		    peers_get(&database->peers, head->node)->heard);
+		    peers_get(&database->peers, head->node)->received_at);
 	else if (region_state_own(database).stance == REGION_FOLLOWS)
 		region_lag_on_leader(&database->region->lag, &position);
 }
@@ -376,14 +376,14 @@ measure_lag(struct database *database, struct moment now)
 static bool
 has_server(const struct database *database, struct moment now)
 {
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		if (report->running)
 			return true;
 	return false;
 }
 
 void
-region_run_review(struct database *database, struct moment now)
+region_run_tick(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
 	struct region_facts facts = region_state_facts(database, now);
@@ -391,7 +391,7 @@ region_run_review(struct database *database, struct moment now)
 
 	if (state->active_at.ms == 0 ||
 	    moment_between_ms(state->active_at, now) >= REGION_AWAY_MS) {
-		state->is_confirmed = facts.is_news = false;
+		state->is_confirmed = facts.is_since_return = false;
 		state->back_at = state->primary_at = now;
 	}
 	if (facts.has_primary || facts.own.turn != state->last.turn) {
@@ -466,7 +466,7 @@ common_veto(const struct database *database, struct moment now)
 		return "promotions are paused";
 	if (database->region->side < 0)
 		return "this node does not know its region: see gaussha status";
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_database && report->region == 0)
 			return "a node does not have the parameter regions yet, or has a release before 0.5.0";
 	return NULL;

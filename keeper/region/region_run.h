@@ -35,7 +35,7 @@ bool region_grant_offer(const struct database *database,
     const struct promotion_facts *facts, struct moment now,
     struct record *next);
 
-void region_run_review(struct database *database, struct moment now);
+void region_run_tick(struct database *database, struct moment now);
 
 /* Returns false and the reason if the command is refused. */
 bool region_run_request(struct database *database,

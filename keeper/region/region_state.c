@@ -132,11 +132,11 @@ region_state_facts(const struct database *database, struct moment now)
 		.is_stalled =
 		    !has_primary &&
 		    moment_between_ms(state->primary_at, now) >= REGION_AWAY_MS,
-		.is_heard =
-		    state->heard_at.ms != 0 &&
-		    moment_between_ms(state->heard_at, now) < REPORTING_MS,
-		.is_news = moment_between_ms(state->back_at, state->read_at) >=
-			   REGION_NOTICE_MS,
+		.is_reporting =
+		    state->received_at.ms != 0 &&
+		    moment_between_ms(state->received_at, now) < REPORTING_MS,
+		.is_since_return = moment_between_ms(state->back_at,
+				       state->read_at) >= REGION_NOTICE_MS,
 		.other = other->region,
 		.other_is_taking_over = other->is_taking_over,
 		.other_is_paused = other->is_paused,
@@ -218,7 +218,7 @@ region_state_count_streaming(const struct database *database, struct moment now)
 	const struct peers *peers = &database->peers;
 	unsigned n = 0;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		n += report->running && report->answered && report->receiving &&
 		     !detail_needs_build(report->detail);
 	return n;
@@ -230,7 +230,7 @@ region_state_namesake(const struct database *database, struct moment now)
 	const struct region_notice *other = &database->region->other;
 	const struct peers *peers = &database->peers;
 
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (region_notice_names(other, report->application_name))
 			return report;
 	return NULL;

@@ -89,10 +89,10 @@ struct region_state {
 	struct moment rival_at;    /* a refused notice named a primary */
 	struct region_alarm refusal, far_turn;
 	struct region_trust trust;
-	struct moment heard_at;     /* 0: never */
+	struct moment received_at;  /* 0: never */
 	struct moment read_at;      /* when that reading began */
 	struct region_notice other; /* the last one */
-	uint32_t other_room_mb;     /* the last that a notice knew */
+	uint32_t other_capacity_mb; /* the last that a notice knew */
 	struct why flaw, trouble;   /* of the settings; of the last reading */
 	struct region_lag lag;
 	struct moment hurry_until; /* a switch is under way */

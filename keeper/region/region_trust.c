@@ -244,7 +244,7 @@ region_trust_count_verifying(const struct database *database, struct moment now)
 {
 	unsigned n = 0;
 
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		n += (report->region & REPORT_REGION_VERIFIES) != 0;
 	return n;
 }
@@ -262,7 +262,7 @@ signing_facts(const struct database *database, struct moment now)
 		.others_verify = state->trust.others_verify,
 	};
 
-	PEERS_EACH_HEARD (report, &database->peers, now)
+	PEERS_EACH_REPORTING (report, &database->peers, now)
 		facts.peer_is_marked |=
 		    report->node != database->self &&
 		    (report->region & REPORT_REGION_REQUIRES) != 0;
@@ -278,7 +278,7 @@ region_trust_is_required(const struct database *database, struct moment now)
 }
 
 bool
-region_trust_review(struct database *database, struct moment now)
+region_trust_tick(struct database *database, struct moment now)
 {
 	struct region_trust *trust = &database->region->trust;
 	struct region_signing_facts facts;
@@ -345,7 +345,7 @@ find_proof(struct region_trust *trust, enum region_signature signature,
 		return REGION_PROOF_UNCHECKED;
 	if (signature == REGION_SIGNATURE_WRONG)
 		return REGION_PROOF_OTHER_KEY;
-	return region_signature_take_answer(&trust->questions, notice, now)
+	return region_signature_accept_answer(&trust->questions, notice, now)
 		   ? REGION_PROOF_GOOD
 		   : REGION_PROOF_STALE;
 }
@@ -374,7 +374,7 @@ struct region_filter_facts
 region_trust_filters(const struct database *database)
 {
 	const struct region_state *state = database->region;
-	bool has_notice = state->heard_at.ms != 0;
+	bool has_notice = state->received_at.ms != 0;
 
 	return (struct region_filter_facts){
 		.is_wanted =

@@ -101,7 +101,7 @@ struct region_trust {
 };
 
 /* Must be called often. Returns false until the key file was read. */
-bool region_trust_review(struct database *database, struct moment now);
+bool region_trust_tick(struct database *database, struct moment now);
 void region_trust_forget(struct database *database);
 
 bool region_trust_is_required(

@@ -77,7 +77,7 @@ region_upstream_lift(struct database *database, struct moment now)
 		return;
 	database->region->lifted_run = run;
 	database->region->pinned_run = 0;
-	observer_look_soon(database);
+	observer_poll_soon(database);
 	log_info("%s: the cascade becomes an ordinary standby", database->name);
 }
 
@@ -184,7 +184,7 @@ content_of_follower(const struct database *database,
 }
 
 void
-region_upstream_tell(const struct database *database,
+region_upstream_fill_answer(const struct database *database,
     enum refusal_verdict refusal, struct moment now,
     struct answer_surroundings *around)
 {
@@ -222,7 +222,7 @@ region_upstream_tell(const struct database *database,
 	around->is_foreign = is_foreign(database, &facts);
 	veto = rebuild_veto(database, refusal, &facts, now);
 	around->may_build = veto == NULL;
-	why_set(&around->build_objection, "%s", veto == NULL ? "" : veto);
+	why_set(&around->build_veto, "%s", veto == NULL ? "" : veto);
 }
 
 void

@@ -26,7 +26,7 @@ void region_upstream_lift(struct database *database, struct moment now);
 
 /* Adds the standby's role, and replaces the facts about a rebuild if the
  * primary is in the other region. */
-void region_upstream_tell(const struct database *database,
+void region_upstream_fill_answer(const struct database *database,
     enum refusal_verdict refusal, struct moment now,
     struct answer_surroundings *around);
 

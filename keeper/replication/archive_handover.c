@@ -24,8 +24,8 @@ archive_handover_learn(
 			handover->from = facts->own;
 		return;
 	}
-	if (facts->hears_primary)
-		handover->from = facts->heard;
+	if (facts->is_primary_reporting)
+		handover->from = facts->primary;
 	if (!facts->is_standby)
 		return;
 	handover->is_due = true;
@@ -62,7 +62,7 @@ request_archiving(struct database *database, struct moment now)
 }
 
 void
-archive_handover_review(struct database *database, struct moment now)
+archive_handover_tick(struct database *database, struct moment now)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	struct archive_handover *handover = database->archive_handover;
@@ -72,13 +72,13 @@ archive_handover_review(struct database *database, struct moment now)
 		.is_standby = observer_sees_standby(database),
 		.end = database->observer.seen.state.lsn,
 		.own = database->observer.survey.archive.from,
-		.hears_primary = primary != NULL &&
-				 primary->node != database->self &&
-				 primary->survey.is_made,
+		.is_primary_reporting = primary != NULL &&
+					primary->node != database->self &&
+					primary->survey.is_made,
 	};
 
-	if (facts.hears_primary)
-		facts.heard = primary->survey.archive.from;
+	if (facts.is_primary_reporting)
+		facts.primary = primary->survey.archive.from;
 	archive_handover_learn(handover, &facts);
 	if (!facts.is_primary)
 		handover->ask_at = moment_after(

@@ -33,8 +33,8 @@ struct archive_facts {
 	struct lsn end; /* of a standby's WAL */
 	/* How far this node and the primary on another node have archived; 0
 	 * for a server that does not archive. */
-	struct lsn own, heard;
-	bool hears_primary;
+	struct lsn own, primary;
+	bool is_primary_reporting;
 };
 
 /* Pure, as is archive_handover_position(). */
@@ -44,7 +44,7 @@ void archive_handover_learn(
 /* Returns where a new primary must begin, or WAL_ARCHIVE_UNKNOWN. */
 struct lsn archive_handover_position(const struct archive_handover *handover);
 
-void archive_handover_review(struct database *database, struct moment now);
+void archive_handover_tick(struct database *database, struct moment now);
 
 /* The answer to DB_WORKER_ARCHIVE. */
 void archive_handover_on_answer(

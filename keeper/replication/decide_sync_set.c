@@ -7,7 +7,7 @@
 #include "lib/why.h"
 
 static bool
-is_of_zone(const struct sync_standby *standby, const struct sync_wish *target)
+is_of_zone(const struct sync_standby *standby, const struct sync_target *target)
 {
 	return target->zone == 0 || target->zone == standby->zone;
 }
@@ -94,7 +94,7 @@ will_come_back(
 }
 
 static void
-add_all(const struct sync_facts *facts, const struct sync_wish *target,
+add_all(const struct sync_facts *facts, const struct sync_target *target,
     bool (*fits)(
 	const struct sync_facts *facts, const struct sync_standby *standby),
     unsigned up_to, struct rule_group *group)
@@ -124,7 +124,7 @@ larger(unsigned a, unsigned b)
 /* Returns false if there are fewer than the minimum. The present rule stays
  * then. */
 static bool
-choose_group(const struct sync_facts *facts, const struct sync_wish *target,
+choose_group(const struct sync_facts *facts, const struct sync_target *target,
     struct rule_group *ret_group)
 {
 	memset(ret_group, 0, sizeof(*ret_group));
@@ -202,10 +202,10 @@ removes_members(const struct sync_facts *facts, const struct rule *rule)
 static bool
 choose_groups(const struct sync_facts *facts, struct rule *rule)
 {
-	for (unsigned i = 0; i < facts->nwishes; i++) {
+	for (unsigned i = 0; i < facts->ntargets; i++) {
 		struct rule_group *group = &rule->groups[rule->ngroups];
 
-		if (!choose_group(facts, &facts->wishes[i], group))
+		if (!choose_group(facts, &facts->targets[i], group))
 			return false;
 		if (group->k > 0)
 			rule->ngroups++;
@@ -230,7 +230,8 @@ count_members(const struct rule *rule)
 static bool
 choose_from_any_zone(const struct sync_facts *facts, struct rule *rule)
 {
-	struct sync_wish any = { 0, facts->least, facts->least, facts->least };
+	struct sync_target any = { 0, facts->least, facts->least,
+		facts->least };
 
 	memset(rule->groups, 0, sizeof(rule->groups));
 	rule->ngroups = 1;

@@ -11,7 +11,7 @@
 struct why;
 
 /* The configured requirements for one zone, or for all standbys. */
-struct sync_wish {
+struct sync_target {
 	unsigned zone;   /* only standbys of this zone; 0: any */
 	unsigned wanted; /* number of synchronous standbys to choose */
 	unsigned acks;   /* how many of them must acknowledge */
@@ -44,8 +44,8 @@ struct sync_facts {
 	 * vote of a quorum device, which may later vote for the other node.
 	 */
 	bool may_drop;
-	unsigned nwishes;
-	struct sync_wish wishes[RULE_GROUPS_MAX];
+	unsigned ntargets;
+	struct sync_target targets[RULE_GROUPS_MAX];
 	unsigned least; /* over all zones; with fewer, writes stop */
 	unsigned nstandbys;
 	struct sync_standby standbys[RULE_MEMBERS_MAX];

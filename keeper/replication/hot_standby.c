@@ -34,7 +34,7 @@ is_cut_off(const struct consistency_state *state,
 	if (!facts->is_streaming)
 		return facts->has_died ||
 		       is_far_behind(facts->received, facts->written);
-	return is_sample_due(state, facts->looked_at) &&
+	return is_sample_due(state, facts->observed_at) &&
 	       lsn_cmp(facts->received, state->received) == 0 &&
 	       is_far_behind(facts->received, state->written);
 }
@@ -43,7 +43,7 @@ static void
 sample_positions(
     struct consistency_state *state, const struct consistency_facts *facts)
 {
-	if (!is_sample_due(state, facts->looked_at))
+	if (!is_sample_due(state, facts->observed_at))
 		return;
 	state->noted_at = facts->now;
 	state->received = facts->received;
@@ -65,8 +65,8 @@ static bool
 has_caught_up(
     struct consistency_state *state, const struct consistency_facts *facts)
 {
-	if (state->needed.bytes == 0 &&
-	    moment_between_ms(state->broken_at, facts->heard) > REPORT_AGE_MS)
+	if (state->needed.bytes == 0 && moment_between_ms(state->broken_at,
+					    facts->reported_at) > REPORT_AGE_MS)
 		state->needed = facts->written;
 	return state->needed.bytes != 0 &&
 	       lsn_cmp(facts->replayed, state->needed) >= 0;
@@ -129,14 +129,14 @@ gather_consistency(const struct database *database, struct moment now)
 
 	if (!observer_sees_standby(database))
 		return facts;
-	facts.looked_at = observer->looked_at;
+	facts.observed_at = observer->observed_at;
 	facts.is_streaming = observer->seen.state.receiving;
 	facts.received = observer->seen.state.lsn;
 	if (!region_state_leads(database)) {
 		if (observer->seen.state.replayed_all)
 			facts.replayed = facts.received;
 		facts.written = database->region->lag.seen.lsn;
-		facts.heard = database->region->lag.seen_at;
+		facts.reported_at = database->region->lag.seen_at;
 		return facts;
 	}
 	primary = peers_primary(&database->peers, now);
@@ -144,7 +144,8 @@ gather_consistency(const struct database *database, struct moment now)
 		return facts;
 	facts.replayed = local_replay_position(database, primary);
 	facts.written = primary->lsn;
-	facts.heard = peers_get(&database->peers, primary->node)->heard;
+	facts.reported_at =
+	    peers_get(&database->peers, primary->node)->received_at;
 	return facts;
 }
 
@@ -171,7 +172,7 @@ log_doubt(const char *name, enum consistency_doubt before,
 }
 
 void
-consistency_review(struct database *database, struct moment now)
+hot_standby_consistency_tick(struct database *database, struct moment now)
 {
 	struct consistency_facts facts = gather_consistency(database, now);
 	enum consistency_doubt before = database->consistency->doubt;
@@ -187,7 +188,7 @@ consistency_review(struct database *database, struct moment now)
 #define SESSION "session %" PRIu64 " (%s, %s, %s)"
 
 void
-blocking_readers_on_answer(
+hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer)
 {
 	struct blocking_readers *readers = database->blocking_readers;
@@ -229,7 +230,7 @@ is_history_current(const struct database *database, struct moment now)
 }
 
 void
-blocking_readers_review(struct database *database, struct moment now)
+hot_standby_blockers_tick(struct database *database, struct moment now)
 {
 	struct blocking_readers *readers = database->blocking_readers;
 	const struct history *history = &database->history;
@@ -251,7 +252,7 @@ blocking_readers_review(struct database *database, struct moment now)
 }
 
 void
-blocking_readers_text(
+hot_standby_blocker_text(
     const struct database *database, char *ret_text, size_t size)
 {
 	const struct readers *suspects = &database->observer.suspects;

@@ -46,11 +46,11 @@ struct consistency_facts {
 	bool is_streaming; /* from any node */
 	/* A failed primary that has restarted and does not stream yet. */
 	bool has_died;
-	struct moment now, looked_at;
-	/* On this node, as observed at looked_at. */
+	struct moment now, observed_at;
+	/* On this node, as observed at observed_at. */
 	struct lsn received, replayed;
 	struct lsn written; /* by the primary, as last reported; 0: unknown */
-	struct moment heard;
+	struct moment reported_at;
 };
 
 /* Initially all zero. */
@@ -72,7 +72,7 @@ struct consistency_state decide_consistency(
  * Withdraws a standby from clients that only read while it might return
  * incomplete results.
  */
-void consistency_review(struct database *database, struct moment now);
+void hot_standby_consistency_tick(struct database *database, struct moment now);
 
 /*
  * The keeper names the readers that block this standby's replay: in the node's
@@ -89,14 +89,14 @@ struct blocking_readers {
 };
 
 /* Logs and remembers the sessions that an operation has ended. */
-void blocking_readers_on_answer(
+void hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 
 /* Adds the ended sessions to their promotion, once the history has it. */
-void blocking_readers_review(struct database *database, struct moment now);
+void hot_standby_blockers_tick(struct database *database, struct moment now);
 
 /* Names the session that blocks replay now; "" if there is none. */
-void blocking_readers_text(
+void hot_standby_blocker_text(
     const struct database *database, char *ret_text, size_t size);
 
 #endif

@@ -160,7 +160,7 @@ static const struct rearm_standby *
 find_rearm_standby(const struct rearm_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nstandbys; i++)
-		if (facts->standbys[i].is_heard)
+		if (facts->standbys[i].is_reporting)
 			return &facts->standbys[i];
 	return facts->nstandbys == 0 ? NULL : &facts->standbys[0];
 }
@@ -171,7 +171,7 @@ check_streaming(const struct rearm_facts *facts,
 {
 	const char *node = standby->node, *primary = facts->primary;
 
-	if (!standby->is_heard)
+	if (!standby->is_reporting)
 		why_set(why,
 		    "%s is offline: power it on and start its cluster, pcs cluster start %s",
 		    node, node);
@@ -234,13 +234,13 @@ names_are_good(const struct rearm_facts *facts,
 {
 	if (facts->meaning->ngroups > 0 && answers_for(facts->meaning, standby))
 		return true;
-	if (facts->objection[0] != '\0')
-		why_set(why, "%s", facts->objection);
+	if (facts->weakness[0] != '\0')
+		why_set(why, "%s", facts->weakness);
 	else
 		why_set(why,
 		    "synchronous_standby_names of %s is '%.120s', which does not require commits to be on %s: no node could take over",
 		    facts->primary, facts->names, standby->node);
-	if (facts->meaning->ngroups == 0 || facts->objection[0] == '\0')
+	if (facts->meaning->ngroups == 0 || facts->weakness[0] == '\0')
 		append_names_remedy(facts, standby, why);
 	return false;
 }
@@ -438,7 +438,7 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 	else if (lite->settled_at == 0 &&
 		 moment_between_ms(lite->since, now) >= SETTLED_MS) {
 		lite->settled_at = server_clock_us();
-		lite->nlooks = database->observer.nseen;
+		lite->nobservations = database->observer.nseen;
 	}
 }
 
@@ -461,7 +461,7 @@ unsettled_s(const struct database *database, struct moment now)
 	/* Only the second observation counts, because the first may have been
 	 * in progress already. */
 	return lite->settled_at == 0 ||
-	       database->observer.nseen - lite->nlooks < 2;
+	       database->observer.nseen - lite->nobservations < 2;
 }
 
 static void
@@ -482,7 +482,8 @@ add_rearm_standbys(const struct database *database, struct moment now,
 			.node = peers_name(peers, peer->node),
 			.name = report->application_name,
 			.data = report_data(report),
-			.is_heard = peers_presence(peer, now) == PEERS_HEARD,
+			.is_reporting =
+			    peers_presence(peer, now) == PEERS_REPORTING,
 			.runs = report->running,
 			.building = report->building,
 			.receives = report->receiving,
@@ -501,7 +502,7 @@ gather_rearm_facts(const struct database *database, const struct rule *meaning,
 	facts->datadir = database->registration.datadir;
 	facts->names = database->observer.seen.sync_settings.names;
 	facts->meaning = meaning;
-	facts->objection = weakness->text;
+	facts->weakness = weakness->text;
 	facts->unsettled_s = unsettled_s(database, now);
 	facts->is_statement_old = database->observer.seen.is_statement_old;
 	add_rearm_standbys(database, now, facts);
@@ -567,7 +568,7 @@ may_drop(const struct database *database, const struct rule *rule,
 }
 
 void
-lite_review(struct database *database, struct moment now)
+lite_tick(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
 	struct rule rule;

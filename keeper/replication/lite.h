@@ -79,7 +79,7 @@ struct rule decide_lite_rule(
 struct rearm_standby {
 	const char *node, *name; /* name: its application_name */
 	struct member data;
-	bool is_heard, runs, building, receives;
+	bool is_reporting, runs, building, receives;
 	enum detail detail;
 };
 
@@ -88,7 +88,7 @@ struct rearm_facts {
 	const char *primary;         /* name of its node */
 	const char *datadir, *names; /* synchronous_standby_names */
 	const struct rule *meaning;  /* the rule that the names stand for */
-	const char *objection; /* why that rule is weak; "" if it is not */
+	const char *weakness; /* why that rule is weak; "" if it is not */
 	/* Seconds until all sessions certainly use the present setting. */
 	unsigned unsettled_s;
 	/* A running statement is older than the setting and may commit without
@@ -121,7 +121,7 @@ struct rule lite_rule(const struct database *database, struct why *ret_why);
 
 /* On the recorded primary: updates the record if synchronous_standby_names has
  * changed. */
-void lite_review(struct database *database, struct moment now);
+void lite_tick(struct database *database, struct moment now);
 
 /* Restarts the time that synchronous_standby_names must be stable. */
 void lite_unsettle(struct database *database);

@@ -408,7 +408,7 @@ is_astray(const struct database *database, struct moment now)
 	    state->term != record->term || !region_state_leads(database) ||
 	    state->upstream[0] == '\0')
 		return false;
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != record->primary.node &&
 		    report_is_primary(report) &&
 		    strcmp(report->ha_host, state->upstream) == 0)
@@ -540,7 +540,7 @@ note_other_loss(struct database *database, struct moment now)
 
 	if (id == own->watermark.other_loss_id ||
 	    !is_replicated(database, now) ||
-	    !region_state_facts(database, now).is_heard)
+	    !region_state_facts(database, now).is_reporting)
 		return;
 	own->watermark.other_loss_id = id;
 	own->is_new = true;
@@ -605,7 +605,7 @@ cannot_follow(const struct database *database, uint64_t primary_term)
 }
 
 void
-own_data_tell(const struct database *database, struct moment now,
+own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around)
 {
 	struct content_facts facts = own_data_facts(database, now);
@@ -709,7 +709,7 @@ own_data_on_written(struct database *database, bool ok, struct moment now)
 }
 
 void
-own_data_review(struct database *database, struct moment now)
+own_data_tick(struct database *database, struct moment now)
 {
 	note_primary(database, now);
 	note_acknowledged(database, now);

@@ -101,7 +101,7 @@ struct own_data {
 	bool ran_alone; /* by the agent's note: gauss/files/lone_run.h */
 	bool was_promoted_by_hand;
 	int64_t standby_run;    /* the server's run, while it is a standby */
-	int64_t replicated_run; /* of the server; see own_data_tell() */
+	int64_t replicated_run; /* of the server; see own_data_fill_answer() */
 };
 
 /* found is the stored watermark, or NULL. Without one, is_inherited is true if
@@ -109,7 +109,7 @@ struct own_data {
 void own_data_load(struct database *database, const struct watermark *found,
     bool is_inherited);
 
-void own_data_review(struct database *database, struct moment now);
+void own_data_tick(struct database *database, struct moment now);
 
 void own_data_on_written(struct database *database, bool ok, struct moment now);
 
@@ -124,7 +124,7 @@ struct content_facts own_data_facts(
  * have the WAL that it had at its grant. is_astray: this standby streams from
  * another primary, or was promoted by hand.
  */
-void own_data_tell(const struct database *database, struct moment now,
+void own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around);
 
 void own_data_report(const struct database *database, struct report *report);

@@ -73,7 +73,7 @@ static struct {
 	struct config *page; /* shared with the reader */
 	struct config cluster;
 	struct moment read_at; /* 0: never */
-	uint32_t nodes;        /* nodelist_hash() */
+	uint32_t nodes;        /* connection_nodelist_hash() */
 	struct moment changed_at;
 	bool is_current; /* cluster has these nodes */
 	struct removed removed[REMOVED_MAX];
@@ -365,7 +365,7 @@ static void
 store_hosts(void)
 {
 	static char text[STORE_BYTES_MAX];
-	unsigned self = config_place(&us.cluster, us.cluster.self);
+	unsigned self = config_index(&us.cluster, us.cluster.self);
 	size_t n;
 
 	if (self >= CONFIG_NODES_MAX || !has_all_addresses(&us.cluster))
@@ -427,9 +427,9 @@ peer_entries_start(const char *directory, access_filter_write *write)
 }
 
 void
-peer_entries_review(struct moment now)
+peer_entries_tick(struct moment now)
 {
-	uint32_t nodes = nodelist_hash();
+	uint32_t nodes = connection_nodelist_hash();
 	struct database *database;
 	bool must_read = false;
 
@@ -475,7 +475,7 @@ find_older_keeper(const struct database *database)
 }
 
 bool
-new_peer_request(
+peer_readdress_request(
     struct database *database, const struct request *request, struct why *why)
 {
 	const char *old = find_older_keeper(database);
@@ -503,7 +503,7 @@ new_peer_request(
 }
 
 void
-new_peer_on_message(struct database *database,
+peer_readdress_on_message(struct database *database,
     const struct new_peer_message *message, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };

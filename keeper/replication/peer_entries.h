@@ -29,7 +29,7 @@ struct why;
 void peer_entries_start(const char *directory, access_filter_write *write);
 
 /* Must be called often. */
-void peer_entries_review(struct moment now);
+void peer_entries_tick(struct moment now);
 
 /* True while this node and the primary are about to add each other to
  * replconninfo. A rebuild would fail until then. */
@@ -43,10 +43,10 @@ bool peer_entries_awaits(
 
 /* Sends the old address, request->node, and the new one, request->address, to
  * all keepers. Returns false with the reason if it fails. */
-bool new_peer_request(
+bool peer_readdress_request(
     struct database *database, const struct request *request, struct why *why);
 
-void new_peer_on_message(struct database *database,
+void peer_readdress_on_message(struct database *database,
     const struct new_peer_message *message, struct moment now);
 
 #endif

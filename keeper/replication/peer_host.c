@@ -91,8 +91,8 @@ bool
 peer_host_find(const struct config *cluster, uint32_t node,
     const char *own_host, const char *peers, char ret_host[PEER_HOST_MAX])
 {
-	unsigned self = config_place(cluster, cluster->self);
-	unsigned other = config_place(cluster, node);
+	unsigned self = config_index(cluster, cluster->self);
+	unsigned other = config_index(cluster, node);
 	const struct config_node *to;
 	unsigned link;
 

@@ -212,7 +212,7 @@ static bool
 is_reached(const struct peers *peers, uint32_t node, enum port_kind kind,
     struct moment now)
 {
-	PEERS_EACH_HEARD (from, peers, now)
+	PEERS_EACH_REPORTING (from, peers, now)
 		if (port_results_get(peers, from, node, kind) == PORT_OPEN)
 			return true;
 	return false;
@@ -224,7 +224,7 @@ port_results_is_unreachable(const struct peers *peers, uint32_t node,
 {
 	if (is_reached(peers, node, kind, now))
 		return false;
-	PEERS_EACH_HEARD (from, peers, now)
+	PEERS_EACH_REPORTING (from, peers, now)
 		if (port_results_is_failure(
 			port_results_get(peers, from, node, kind)))
 			return true;
@@ -237,7 +237,7 @@ port_results_is_worse(const struct peers *peers, uint32_t node,
 {
 	if (!port_results_is_unreachable(peers, node, kind, now))
 		return false;
-	PEERS_EACH_HEARD (other, peers, now)
+	PEERS_EACH_REPORTING (other, peers, now)
 		if (is_reached(peers, other->node, kind, now))
 			return true;
 	return false;
@@ -299,7 +299,7 @@ find_target(const struct database *database, unsigned i, struct moment now)
 
 	if (i >= database->peers.npeers || peer->node == database->self ||
 	    !observer_sees(database) ||
-	    peers_presence(peer, now) != PEERS_HEARD ||
+	    peers_presence(peer, now) != PEERS_REPORTING ||
 	    peer->report.service.client_port == 0 || peer->report.ha_port == 0)
 		return NULL;
 	return &peer->report;
@@ -333,7 +333,7 @@ start_if_due(const struct database *database, const struct report *target,
 }
 
 void
-port_watch_review(struct database *database, struct moment now)
+port_watch_tick(struct database *database, struct moment now)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	bool do_commits_wait =

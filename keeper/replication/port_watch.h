@@ -78,7 +78,7 @@ struct port_watch {
 	struct loop_timer timer; /* set while a probe runs */
 };
 
-void port_watch_review(struct database *database, struct moment now);
+void port_watch_tick(struct database *database, struct moment now);
 void port_watch_stop(struct database *database);
 
 /* Sets the members about ports. */

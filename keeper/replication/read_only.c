@@ -32,7 +32,7 @@ decide_read_only(const struct read_only_facts *facts)
 #define AGAIN_MS 15000
 
 void
-read_only_review(struct database *database, struct moment now)
+read_only_tick(struct database *database, struct moment now)
 {
 	const struct survey *survey = &database->observer.survey;
 	struct read_only *read_only = database->read_only;
@@ -47,7 +47,7 @@ read_only_review(struct database *database, struct moment now)
 	struct db_worker_request request = {
 		.operation = verdict == READ_ONLY_BEGINS
 				 ? DB_WORKER_STOP_WRITES
-				 : DB_WORKER_TAKE_WRITES,
+				 : DB_WORKER_RESUME_WRITES,
 	};
 
 	if (!survey->is_made || verdict == READ_ONLY_STAYS ||

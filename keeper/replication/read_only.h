@@ -36,6 +36,6 @@ struct read_only {
 	struct moment asked_at;
 };
 
-void read_only_review(struct database *database, struct moment now);
+void read_only_tick(struct database *database, struct moment now);
 
 #endif

@@ -10,13 +10,13 @@
 #include "lib/why.h"
 
 static void
-add_name(struct former_names *names, const char *name, uint32_t node)
+add_name(struct slot_names *names, const char *name, uint32_t node)
 {
 	unsigned at = 0;
 
 	while (at < names->n && strcmp(names->list[at].name, name) != 0)
 		at++;
-	if (at == FORMER_NAMES_MAX)
+	if (at == SLOT_OWNERS_MAX)
 		memmove(&names->list[0], &names->list[1],
 		    --at * sizeof(names->list[0]));
 	else if (at == names->n)
@@ -35,11 +35,11 @@ has_another_name(const struct peer *peer, const char *name)
 }
 
 void
-former_names_note(struct former_names *names, const struct peers *peers,
+slot_names_update(struct slot_names *names, const struct peers *peers,
     const struct partition_verdict *cluster)
 {
 	for (unsigned i = 0; i < names->n; i++) {
-		struct former_name *one = &names->list[i];
+		struct slot_owner *one = &names->list[i];
 
 		if (!partition_is_configured(cluster, one->node) ||
 		    has_another_name(peers_get(peers, one->node), one->name))
@@ -57,7 +57,7 @@ former_names_note(struct former_names *names, const struct peers *peers,
 }
 
 bool
-former_names_have(const struct former_names *names, const char *name)
+slot_names_has_left(const struct slot_names *names, const char *name)
 {
 	for (unsigned i = 0; i < names->n; i++)
 		if (strcmp(names->list[i].name, name) == 0)
@@ -74,8 +74,7 @@ is_installers_name(const char *name)
 }
 
 enum content
-former_names_slot_content(
-    const struct former_names *names, const struct slot *slot)
+slot_names_content(const struct slot_names *names, const struct slot *slot)
 {
 	bool is_of_node = is_installers_name(slot->name);
 
@@ -86,8 +85,8 @@ former_names_slot_content(
 }
 
 const char *
-former_names_find_slot(
-    const struct former_names *names, const struct slots *slots)
+slot_names_find_orphan(
+    const struct slot_names *names, const struct slots *slots)
 {
 	for (unsigned i = 0; i < names->n; i++)
 		if (names->list[i].node == 0 &&
@@ -105,7 +104,7 @@ slot_loss_find(const struct peers *peers, struct moment now,
 	ret_warning->text[0] = ret_remedy->text[0] = '\0';
 	if (primary == NULL || primary->survey.slots.nlogical == 0)
 		return;
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->answered || !report->survey.slots.is_known)
 			continue;
 		if (!report->survey.slots.are_logged) {

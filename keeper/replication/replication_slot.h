@@ -20,22 +20,22 @@ struct why;
  * application_name.
  */
 
-#define FORMER_NAMES_MAX (2 * PARTITION_NODES_MAX)
+#define SLOT_OWNERS_MAX (2 * PARTITION_NODES_MAX)
 
-struct former_names {
+struct slot_names {
 	unsigned n; /* the oldest first */
-	struct former_name {
+	struct slot_owner {
 		char name[REPORT_NAME_MAX];
 		uint32_t node; /* that has it now; 0: none */
-	} list[FORMER_NAMES_MAX];
+	} list[SLOT_OWNERS_MAX];
 };
 
 /* Compares the names with the peers' reports and with the configured nodes. */
-void former_names_note(struct former_names *names, const struct peers *peers,
+void slot_names_update(struct slot_names *names, const struct peers *peers,
     const struct partition_verdict *cluster);
 
 /* Returns true if the node with this name has left. */
-bool former_names_have(const struct former_names *names, const char *name);
+bool slot_names_has_left(const struct slot_names *names, const char *name);
 
 /*
  * Returns CONTENT_CONTAINED for a standby's physical slot, which only retains
@@ -43,12 +43,12 @@ bool former_names_have(const struct former_names *names, const char *name);
  * installer names them. Other slots may hold the configuration of an archive,
  * or belong to a backup tool.
  */
-enum content former_names_slot_content(
-    const struct former_names *names, const struct slot *slot);
+enum content slot_names_content(
+    const struct slot_names *names, const struct slot *slot);
 
 /* Returns the name of an unused slot whose node has left, or NULL. */
-const char *former_names_find_slot(
-    const struct former_names *names, const struct slots *slots);
+const char *slot_names_find_orphan(
+    const struct slot_names *names, const struct slots *slots);
 
 /*
  * Finds out whether a failover would lose a logical replication slot. Standbys

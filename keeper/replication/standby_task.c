@@ -14,7 +14,7 @@
 static const char *
 node_veto(const struct standby_task_facts *facts)
 {
-	if (!facts->is_heard)
+	if (!facts->is_reporting)
 		return "is not online";
 	if (!facts->has_database)
 		return "has no database that runs: crm_mon -1 shows why, and pcs resource cleanup has it started again";
@@ -115,7 +115,7 @@ count_missing(const struct database *database, uint32_t node, struct moment now)
 
 	if (rule == NULL || !rule_names(rule, node))
 		return 0;
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		others += report->node != node &&
 			  is_streaming_standby(report) && !report->cascaded &&
 			  (report->preferences & PREFERENCE_NEVER_SYNC) == 0;
@@ -152,7 +152,7 @@ gather_task_facts(const struct database *database,
 	if (peer == NULL)
 		return;
 	report = &peer->report;
-	facts->is_heard = peers_presence(peer, now) == PEERS_HEARD;
+	facts->is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
 	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
 	facts->is_busy =
@@ -161,7 +161,7 @@ gather_task_facts(const struct database *database,
 		facts->defect = report->defect;
 	facts->from.is_itself = source == peer;
 	facts->from.follows = source != NULL &&
-			      peers_presence(source, now) == PEERS_HEARD &&
+			      peers_presence(source, now) == PEERS_REPORTING &&
 			      is_streaming_standby(&source->report);
 	if (!report_is_stranded(report))
 		facts->nmissing = count_missing(database, peer->node, now);
@@ -245,7 +245,7 @@ is_in_any_rule(const struct database *database)
 /* A rebuild waits while commits need this standby: until the primary has chosen
  * another one, and that one has the earlier commits too. */
 void
-standby_task_tell(
+standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around)
 {
 	around->task = (uint8_t)database->standby_task->kind;
@@ -253,12 +253,12 @@ standby_task_tell(
 	    report_is_stranded(&database->own))
 		return;
 	around->may_build = false;
-	why_set(&around->build_objection,
+	why_set(&around->build_veto,
 	    "commits still wait for it: another standby must be synchronous first");
 }
 
 void
-standby_task_take(struct database *database, struct why *ret_source)
+standby_task_claim(struct database *database, struct why *ret_source)
 {
 	const struct peer *source =
 	    peers_get(&database->peers, database->standby_task->source);
@@ -271,7 +271,7 @@ standby_task_take(struct database *database, struct why *ret_source)
 }
 
 void
-standby_task_review(struct database *database, struct moment now)
+standby_task_tick(struct database *database, struct moment now)
 {
 	struct standby_task *task = database->standby_task;
 
@@ -307,7 +307,7 @@ decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
 }
 
 void
-stalled_standby_review(struct database *database, struct moment now)
+standby_task_stall_tick(struct database *database, struct moment now)
 {
 	const struct server_state *state = &database->observer.seen.state;
 	const struct record *record = view_record(&database->view);

@@ -42,7 +42,7 @@ struct standby_task_facts {
 	const char *source; /* "" for the primary */
 	bool is_known;      /* the node is known */
 	bool has_database;  /* running or stopped */
-	bool is_heard;
+	bool is_reporting;
 	bool understands; /* its keeper's release is new enough */
 	bool is_primary;
 	bool is_busy; /* being rebuilt or promoted, or has another task */
@@ -72,15 +72,15 @@ void standby_task_on_message(struct database *database,
     const struct task_message *message, struct moment now);
 
 /* Adds the task, and whether it may start, to the answer for the agent. */
-void standby_task_tell(
+void standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around);
 
 /* The agent starts the task, so the request is removed. ret_source is the
  * source of a rebuild as an option for gs_ctl, or "" for the primary. */
-void standby_task_take(struct database *database, struct why *ret_source);
+void standby_task_claim(struct database *database, struct why *ret_source);
 
 /* Drops an expired request. */
-void standby_task_review(struct database *database, struct moment now);
+void standby_task_tick(struct database *database, struct moment now);
 
 /*
  * Must a standby be restarted because it does not connect to a new primary?
@@ -114,6 +114,6 @@ bool decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
  * primary.
  * Must be called often.
  */
-void stalled_standby_review(struct database *database, struct moment now);
+void standby_task_stall_tick(struct database *database, struct moment now);
 
 #endif

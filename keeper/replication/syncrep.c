@@ -101,7 +101,7 @@ sync_settings_repair_close(struct database *database, struct moment now)
 }
 
 bool
-first_rule_make(struct database *database, struct moment now,
+syncrep_first_rule(struct database *database, struct moment now,
     struct rule *ret_rule, struct why *why)
 {
 	struct sync_facts facts;
@@ -318,7 +318,7 @@ syncrep_on_effect(
 		break;
 	case VIEW_BEGINS:
 	case VIEW_CHANGED:
-		syncrep_review(database, now);
+		syncrep_tick(database, now);
 		break;
 	case VIEW_WRITE:
 	case VIEW_SEND:
@@ -601,13 +601,13 @@ syncrep_begin(struct database *database, struct moment now)
 }
 
 void
-syncrep_review(struct database *database, struct moment now)
+syncrep_tick(struct database *database, struct moment now)
 {
 	bool is_primary = observer_sees_primary(database);
 	enum sync_names_verdict verdict;
 
 	if (is_primary && lite_is_on(database))
-		lite_review(database, now);
+		lite_tick(database, now);
 	else
 		lite_unsettle(database);
 	if ((!is_primary && !observer_sees_standby(database)) ||

@@ -62,7 +62,7 @@ bool decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
 /*
  * Chooses the first rule of a new primary, which is recorded with its grant.
  */
-bool first_rule_make(struct database *database, struct moment now,
+bool syncrep_first_rule(struct database *database, struct moment now,
     struct rule *ret_rule, struct why *why);
 
 /* In lite mode: how long synchronous_standby_names has been unchanged. */
@@ -76,7 +76,7 @@ struct lite {
 	 * setting.
 	 */
 	int64_t settled_at;
-	unsigned nlooks; /* number of observations at that time */
+	unsigned nobservations; /* number of observations at that time */
 };
 
 struct syncrep {
@@ -137,7 +137,7 @@ void syncrep_on_cut(struct database *database, struct moment now);
 void syncrep_on_primary(
     struct database *database, bool is_in_place, struct moment now);
 
-void syncrep_review(struct database *database, struct moment now);
+void syncrep_tick(struct database *database, struct moment now);
 
 /* Returns the reason if a client's statement delays a change for long, or "".
  */

@@ -106,8 +106,8 @@ contradicts_primary(const struct database *database, const struct peer *peer,
     const struct sender *sender, struct moment now)
 {
 	return peer->node != database->self &&
-	       peers_presence(peer, now) == PEERS_HEARD &&
-	       moment_between_ms(peer->heard, now) < REPORT_OLD_MS &&
+	       peers_presence(peer, now) == PEERS_REPORTING &&
+	       moment_between_ms(peer->received_at, now) < REPORT_OLD_MS &&
 	       duplicate_name_is_contradicted(&peer->report,
 		   position_to_confirm(&database->syncrep->duplicate_names,
 		       peer->node, sender));
@@ -131,7 +131,7 @@ skip_stall(struct duplicate_names *duplicate_names, unsigned tolerance_s,
 }
 
 void
-duplicate_name_watch(struct database *database, struct moment now)
+syncrep_watch_duplicates(struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 	struct duplicate_names *duplicate_names =
@@ -152,7 +152,7 @@ duplicate_name_watch(struct database *database, struct moment now)
 }
 
 const char *
-duplicate_name_of(
+syncrep_duplicate_address(
     const struct database *database, uint32_t node, struct moment now)
 {
 	const struct duplicate_names *duplicate_names =
@@ -195,14 +195,15 @@ syncrep_facts_watch(struct database *database, struct moment now)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
 
-	duplicate_name_watch(database, now);
+	syncrep_watch_duplicates(database, now);
 	for (unsigned i = 0; i < seen->nsenders; i++) {
 		const struct peer *peer =
 		    peers_sender(&database->peers, &seen->senders[i]);
 
 		if (peer != NULL &&
 		    sender_query_is_streaming(&seen->senders[i]) &&
-		    duplicate_name_of(database, peer->node, now) == NULL)
+		    syncrep_duplicate_address(database, peer->node, now) ==
+			NULL)
 			note_streaming(database->syncrep, peer->node, now);
 	}
 }
@@ -248,11 +249,11 @@ standby_of(
     const struct database *database, const struct peer *peer, struct moment now)
 {
 	const struct report *report = &peer->report;
-	bool is_reporting = peers_presence(peer, now) == PEERS_HEARD;
+	bool is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
 
 	return (struct sync_standby){
 		.data = report_data(report),
-		.zone = report->place.zone,
+		.zone = report->location.zone,
 		.in_view = is_reporting,
 		.excluded =
 		    (report->cascaded &&
@@ -283,12 +284,12 @@ init_sync_facts(const struct database *database, struct sync_facts *facts)
 	/* The only instance begins without standbys.  This rule stays until
 	 * sync_least of them stream. */
 	is_first = facts->present == NULL && of->ndatabases == 1;
-	for (unsigned i = 0; i < of->nwishes && i < RULE_GROUPS_MAX; i++)
-		facts->wishes[facts->nwishes++] = (struct sync_wish){
-			.zone = of->wishes[i].zone,
-			.wanted = of->wishes[i].wanted,
-			.acks = of->wishes[i].acks,
-			.least = is_first ? 0 : of->wishes[i].least,
+	for (unsigned i = 0; i < of->nsync_targets && i < RULE_GROUPS_MAX; i++)
+		facts->targets[facts->ntargets++] = (struct sync_target){
+			.zone = of->sync_targets[i].zone,
+			.wanted = of->sync_targets[i].wanted,
+			.acks = of->sync_targets[i].acks,
+			.least = is_first ? 0 : of->sync_targets[i].least,
 		};
 	facts->least = is_first ? 0 : of->sync_least;
 }
@@ -336,11 +337,11 @@ syncrep_facts_of_primary(const struct database *database, struct moment now,
 			continue;
 		standby.streaming =
 		    streamed_lately(database->syncrep, peer->node, now);
-		standby.is_near =
-		    is_near(database, &peer->report) &&
-		    !duplicate_name_is_contradicted(
-			&peer->report, (struct lsn){ 0 }) &&
-		    duplicate_name_of(database, peer->node, now) == NULL;
+		standby.is_near = is_near(database, &peer->report) &&
+				  !duplicate_name_is_contradicted(
+				      &peer->report, (struct lsn){ 0 }) &&
+				  syncrep_duplicate_address(
+				      database, peer->node, now) == NULL;
 		ret_facts->standbys[ret_facts->nstandbys++] = standby;
 	}
 	add_unreported(peers, ret_facts);
@@ -463,7 +464,7 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 		const struct peer *peer = &peers->peer[i];
 
 		if (peer->node == database->self || !peer->has_report ||
-		    peers_presence(peer, now) != PEERS_HEARD ||
+		    peers_presence(peer, now) != PEERS_REPORTING ||
 		    !peer->report.has_database)
 			continue;
 		ret_facts->is_other_left |= may_stream_soon(&peer->report);
@@ -499,8 +500,9 @@ syncrep_facts_of_force(const struct database *database, struct moment now,
 		if (peer == NULL || ret_facts->nsenders == RULE_MEMBERS_MAX)
 			continue;
 		fact.node = peer->node;
-		if (peers_presence(peer, now) == PEERS_HEARD &&
-		    duplicate_name_of(database, peer->node, now) == NULL)
+		if (peers_presence(peer, now) == PEERS_REPORTING &&
+		    syncrep_duplicate_address(database, peer->node, now) ==
+			NULL)
 			fact.incarnation = peer->report.incarnation;
 		ret_facts->senders[ret_facts->nsenders++] = fact;
 	}

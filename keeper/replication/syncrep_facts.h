@@ -48,14 +48,14 @@ struct duplicate_names {
 
 /* Compares both sides for each streaming standby. Call it after each
  * observation. */
-void duplicate_name_watch(struct database *database, struct moment now);
+void syncrep_watch_duplicates(struct database *database, struct moment now);
 
 /*
  * Returns the address of the foreign server that uses this standby's name, or
  * NULL if there is none. The string is valid until the next
- * duplicate_name_watch().
+ * syncrep_watch_duplicates().
  */
-const char *duplicate_name_of(
+const char *syncrep_duplicate_address(
     const struct database *database, uint32_t node, struct moment now);
 
 /* Updates which standbys stream, and which connections belong to a foreign

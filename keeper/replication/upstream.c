@@ -62,7 +62,7 @@ upstream_on_call(struct database *database, uint32_t candidate,
 	if (upstream->view != call->view) {
 		upstream->view = call->view;
 		upstream->ncalls = 0;
-		upstream->nheeded = 0;
+		upstream->nprocessed = 0;
 		upstream->nattempted = 0;
 	}
 	*slot_for(upstream, candidate) = (struct upstream_call){
@@ -72,7 +72,7 @@ upstream_on_call(struct database *database, uint32_t candidate,
 		.term = call->term,
 	};
 	upstream->ncalls++;
-	upstream_review(database, now);
+	upstream_tick(database, now);
 	return upstream->ncalls;
 }
 
@@ -91,9 +91,9 @@ upstream_on_over(struct database *database, uint32_t candidate,
 static void
 mark_processed(struct database *database, uint32_t n, struct moment now)
 {
-	if (database->upstream->nheeded >= n)
+	if (database->upstream->nprocessed >= n)
 		return;
-	database->upstream->nheeded = n;
+	database->upstream->nprocessed = n;
 	database->upstream->nattempted = 0;
 	database_report(database, now);
 }
@@ -236,7 +236,7 @@ static bool
 was_observed_since_loss(const struct database *database)
 {
 	return moment_between_ms(database->upstream->lost_at,
-		   database->observer.looked_at) >= 0;
+		   database->observer.observed_at) >= 0;
 }
 
 /* Returns true if a failed refusal must be repeated, because a candidate still
@@ -294,7 +294,7 @@ attempt_refusal(struct database *database, struct moment now)
 	    refuses_early(database, now) && was_observed_since_loss(database);
 
 	if (upstream->nattempted != 0 ||
-	    (upstream->nheeded >= upstream->ncalls &&
+	    (upstream->nprocessed >= upstream->ncalls &&
 		(upstream->is_ahead || !is_ahead) &&
 		!must_try_again(database, now)))
 		return;
@@ -314,7 +314,7 @@ attempt_refusal(struct database *database, struct moment now)
 	    observer_ask(database, &request, REFUSE_MS, now) == 0)
 		return;
 	upstream->nattempted = upstream->ncalls;
-	upstream->told_node = 0;
+	upstream->logged_node = 0;
 	upstream->is_ahead = is_ahead;
 	upstream->failed_at = (struct moment){ 0 };
 }
@@ -334,10 +334,11 @@ log_new_primary(
 {
 	struct upstream *upstream = database->upstream;
 
-	if (upstream->told_node == primary->node && upstream->told_term == term)
+	if (upstream->logged_node == primary->node &&
+	    upstream->logged_term == term)
 		return;
-	upstream->told_node = primary->node;
-	upstream->told_term = term;
+	upstream->logged_node = primary->node;
+	upstream->logged_term = term;
 	log_info("%s: the standby follows %s, primary of term %llu",
 	    database->name, primary->name, (unsigned long long)term);
 }
@@ -405,7 +406,7 @@ was_tried_lately(const struct database *database, struct moment now)
 	    region_state_leads(database) &&
 	    upstream_verdict(database) == REFUSAL_FOLLOWS &&
 	    !is_cascade(database) &&
-	    upstream->told_term != view_last_record(&database->view)->term;
+	    upstream->logged_term != view_last_record(&database->view)->term;
 
 	return !is_new && moment_between_ms(upstream->tried_at, now) < AGAIN_MS;
 }
@@ -476,7 +477,7 @@ forget_failure(struct database *database, struct moment now)
 }
 
 void
-upstream_review(struct database *database, struct moment now)
+upstream_tick(struct database *database, struct moment now)
 {
 	note_loss(database, now);
 	forget_failure(database, now);

@@ -31,7 +31,7 @@ struct upstream {
 	struct upstream_call calls[PARTITION_NODES_MAX];
 	uint64_t view; /* the view to which the next three fields belong */
 	uint32_t ncalls;
-	uint32_t nheeded; /* processed requests, as reported to the others */
+	uint32_t nprocessed; /* processed requests, as reported to the others */
 	/* Requests covered by the running operation; 0: none. */
 	uint32_t nattempted;
 	struct moment tried_at;
@@ -43,8 +43,8 @@ struct upstream {
 	bool is_ahead; /* the stream was cut before a candidate requested it */
 	/* The primary and term in the last log line, because the command to
 	 * follow it may be repeated. */
-	uint32_t told_node;
-	uint64_t told_term;
+	uint32_t logged_node;
+	uint64_t logged_term;
 };
 
 /*
@@ -62,6 +62,6 @@ void upstream_on_answer(struct database *database,
 enum refusal_verdict upstream_verdict(const struct database *database);
 
 /* Starts requested refusals, and ends refusals that are no longer needed. */
-void upstream_review(struct database *database, struct moment now);
+void upstream_tick(struct database *database, struct moment now);
 
 #endif

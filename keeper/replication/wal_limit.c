@@ -32,8 +32,8 @@ capacity_kb(const struct wal_limit_facts *facts)
 {
 	uint64_t mb = (uint64_t)facts->wal.mb + facts->wal.free_mb;
 
-	if (facts->other_room_mb != 0 && facts->other_room_mb < mb)
-		mb = facts->other_room_mb;
+	if (facts->other_capacity_mb != 0 && facts->other_capacity_mb < mb)
+		mb = facts->other_capacity_mb;
 	return mb << 10;
 }
 
@@ -80,12 +80,12 @@ decide_wal_limit_drops(const struct wal_limit_facts *facts)
 #define AGAIN_MS 15000
 
 uint32_t
-wal_limit_least_room_mb(const struct database *database, struct moment now)
+wal_limit_least_capacity_mb(const struct database *database, struct moment now)
 {
 	uint32_t least = 0;
 
-	PEERS_EACH_HEARD (report, &database->peers, now) {
-		const struct wal_kept *wal = &report->survey.wal;
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
+		const struct wal_usage *wal = &report->survey.wal;
 		uint32_t mb = wal->free_mb < UINT32_MAX - wal->mb
 				  ? wal->mb + wal->free_mb
 				  : UINT32_MAX;
@@ -105,11 +105,11 @@ gather_limit_facts(const struct database *database, struct moment now)
 	struct wal_limit_facts facts = {
 		.percent = database->registration.wal_limit,
 		.wal = survey->wal,
-		.other_room_mb = database->region->other_room_mb,
+		.other_capacity_mb = database->region->other_capacity_mb,
 		.oldest = survey->slots.oldest,
 	};
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		facts.is_building |= report->building;
 		if (report->receiving && report->survey.wal.mb != 0 &&
 		    report->survey.wal.free_mb < facts.wal.free_mb)
@@ -150,7 +150,7 @@ content_of(const struct database *database, const struct slot *slot)
 	if (!slot->is_logical &&
 	    region_notice_names(&database->region->other, slot->name))
 		return CONTENT_CONTAINED;
-	return former_names_slot_content(&database->wal_limit->names, slot);
+	return slot_names_content(&database->wal_limit->names, slot);
 }
 
 static void
@@ -183,7 +183,7 @@ enforce_limit(struct database *database, struct moment now)
 static void
 drop_former(struct database *database, struct moment now)
 {
-	const char *name = former_names_find_slot(
+	const char *name = slot_names_find_orphan(
 	    &database->wal_limit->names, &database->observer.survey.slots);
 
 	if (name != NULL && drop_slot(database, name, CONTENT_CONTAINED, now))
@@ -202,7 +202,7 @@ drop_former_leader(struct database *database, struct moment now)
 	struct slots slots = database->observer.survey.slots;
 	char *rest;
 
-	if (!facts.is_heard || facts.other.stance != REGION_FOLLOWS ||
+	if (!facts.is_reporting || facts.other.stance != REGION_FOLLOWS ||
 	    !facts.has_head || other->nstreaming < other->nnodes ||
 	    region_state_namesake(database, now) != NULL)
 		return;
@@ -216,9 +216,9 @@ drop_former_leader(struct database *database, struct moment now)
 }
 
 void
-wal_limit_review(struct database *database, struct moment now)
+wal_limit_tick(struct database *database, struct moment now)
 {
-	former_names_note(&database->wal_limit->names, &database->peers,
+	slot_names_update(&database->wal_limit->names, &database->peers,
 	    &database->view.verdict);
 	if (!database->observer.survey.is_made || !observer_sees(database) ||
 	    database->grant != DATABASE_GRANT_NONE)
@@ -238,7 +238,7 @@ wal_limit_review(struct database *database, struct moment now)
 #define TEXT_MAX 32
 
 uint32_t
-wal_forecast_kept_mb(
+wal_forecast_retained_mb(
     const struct peers *peers, const struct peer *peer, struct moment now)
 {
 	const struct report *primary = peers_primary(peers, now);
@@ -282,7 +282,7 @@ static void
 warn_of_node(const struct report *primary, const char *node, uint32_t mb,
     struct wal_forecast *forecast)
 {
-	const struct wal_kept *wal = &primary->survey.wal;
+	const struct wal_usage *wal = &primary->survey.wal;
 	uint32_t limit_mb = wal->limit_kb / 1024 + 1;
 	char size[TEXT_MAX];
 
@@ -322,7 +322,7 @@ warn_of_slot(const struct report *primary, bool is_dropped,
 
 /* Returns the node for which most WAL is kept, or NULL. */
 static const struct peer *
-find_absent(const struct peers *peers, const struct former_names *names,
+find_absent(const struct peers *peers, const struct slot_names *names,
     struct moment now, uint32_t *ret_mb)
 {
 	const struct peer *absent = NULL;
@@ -330,10 +330,10 @@ find_absent(const struct peers *peers, const struct former_names *names,
 	*ret_mb = 0;
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
-		uint32_t mb = wal_forecast_kept_mb(peers, peer, now);
+		uint32_t mb = wal_forecast_retained_mb(peers, peer, now);
 
-		if (mb > *ret_mb &&
-		    !former_names_have(names, peer->report.application_name)) {
+		if (mb > *ret_mb && !slot_names_has_left(
+					names, peer->report.application_name)) {
 			*ret_mb = mb;
 			absent = peer;
 		}
@@ -342,14 +342,14 @@ find_absent(const struct peers *peers, const struct former_names *names,
 }
 
 static bool
-is_much(const struct wal_kept *wal, uint32_t mb)
+is_much(const struct wal_usage *wal, uint32_t mb)
 {
 	return mb >= PILE_MB && (mb >= MUCH_MB || mb >= wal->limit_kb / 4096 ||
 				    mb >= wal->free_mb);
 }
 
 void
-wal_forecast_make(const struct peers *peers, const struct former_names *names,
+wal_forecast_make(const struct peers *peers, const struct slot_names *names,
     bool is_limited, struct moment now, struct wal_forecast *ret_forecast)
 {
 	const struct report *primary = peers_primary(peers, now);
@@ -377,6 +377,6 @@ wal_forecast_make(const struct peers *peers, const struct former_names *names,
 	else if (is_much(&primary->survey.wal, slot->mb))
 		warn_of_slot(primary,
 		    is_limited && decide_overwrite_is_proof(
-				      former_names_slot_content(names, slot)),
+				      slot_names_content(names, slot)),
 		    ret_forecast);
 }

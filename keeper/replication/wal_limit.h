@@ -17,7 +17,7 @@
 #include "lib/why.h"
 
 struct database;
-struct former_names;
+struct slot_names;
 struct peer;
 struct peers;
 
@@ -29,10 +29,10 @@ struct peers;
 struct wal_limit_facts {
 	unsigned percent; /* parameter wal_limit; 0: no limit */
 	/* free_mb: of the fullest node, since standbys keep the same WAL. */
-	struct wal_kept wal;
+	struct wal_usage wal;
 	/* The space for WAL on the other region's smallest disk, also while
 	 * that region is absent: it will get all that is kept. 0: not known. */
-	uint32_t other_room_mb;
+	uint32_t other_capacity_mb;
 	struct slot oldest;
 	bool is_building; /* a standby is being rebuilt */
 };
@@ -46,16 +46,16 @@ bool decide_wal_limit_drops(const struct wal_limit_facts *facts);
 
 struct wal_limit {
 	struct moment limited_at, dropped_at; /* of the last requests */
-	struct former_names names;
+	struct slot_names names;
 };
 
 /* Sets openGauss's limit, and drops unused slots of standbys that are beyond it
  * or belonged to a node that has left the cluster. */
-void wal_limit_review(struct database *database, struct moment now);
+void wal_limit_tick(struct database *database, struct moment now);
 
 /* Returns the least space that the WAL has or could use on a standby of this
  * cluster that streams; 0 if none is known. */
-uint32_t wal_limit_least_room_mb(
+uint32_t wal_limit_least_capacity_mb(
     const struct database *database, struct moment now);
 
 /*
@@ -71,12 +71,12 @@ struct wal_forecast {
 };
 
 /* Returns how many MB the primary keeps because this node does not stream. */
-uint32_t wal_forecast_kept_mb(
+uint32_t wal_forecast_retained_mb(
     const struct peers *peers, const struct peer *peer, struct moment now);
 
 /* is_limited: the parameter wal_limit is not 0. */
 void wal_forecast_make(const struct peers *peers,
-    const struct former_names *names, bool is_limited, struct moment now,
+    const struct slot_names *names, bool is_limited, struct moment now,
     struct wal_forecast *ret_forecast);
 
 #endif

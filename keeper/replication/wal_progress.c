@@ -38,7 +38,7 @@ wal_rate_get(const struct wal_rate *rate)
 #define INTERVAL_MS 400
 
 void
-replay_progress_note(struct replay_progress *progress,
+wal_replay_note(struct replay_progress *progress,
     const struct report_sender *standby, struct moment now)
 {
 	int64_t elapsed = moment_between_ms(progress->at, now);
@@ -67,7 +67,7 @@ replay_progress_note(struct replay_progress *progress,
 }
 
 int64_t
-replay_progress_left_ms(const struct replay_progress *progress)
+wal_replay_left_ms(const struct replay_progress *progress)
 {
 	if (progress->backlog == 0)
 		return 0;

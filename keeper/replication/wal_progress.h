@@ -44,11 +44,11 @@ struct replay_progress {
 };
 
 /* Takes the positions that the primary reports of the standby. */
-void replay_progress_note(struct replay_progress *progress,
+void wal_replay_note(struct replay_progress *progress,
     const struct report_sender *standby, struct moment now);
 
 /* Returns the time for the backlog in ms, or REPLAY_PROGRESS_UNKNOWN if the
  * speed is not known. */
-int64_t replay_progress_left_ms(const struct replay_progress *progress);
+int64_t wal_replay_left_ms(const struct replay_progress *progress);
 
 #endif

@@ -268,7 +268,7 @@ db_worker_stop(struct db_worker *worker)
 }
 
 bool
-db_worker_keep(
+db_worker_reuse(
     struct db_worker *worker, const struct instance *instance, const char *node)
 {
 	struct instance *own = &worker->instance;

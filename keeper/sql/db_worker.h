@@ -63,7 +63,7 @@ void db_worker_stop(struct db_worker *worker);
 /* Returns false if the worker was started for another instance or node.
  * Otherwise it takes over the port; the child determines that of the running
  * server by itself. */
-bool db_worker_keep(struct db_worker *worker, const struct instance *instance,
+bool db_worker_reuse(struct db_worker *worker, const struct instance *instance,
     const char *node);
 
 /* Polls readable when db_worker_receive() has an answer. Valid until

@@ -37,7 +37,7 @@ find_operation(enum db_worker_operation kind)
 		return operation_raise_term;
 	case DB_WORKER_STOP_WRITES:
 		return operation_read_only_begin;
-	case DB_WORKER_TAKE_WRITES:
+	case DB_WORKER_RESUME_WRITES:
 		return operation_read_only_end;
 	case DB_WORKER_READDRESS:
 		return operation_readdress;

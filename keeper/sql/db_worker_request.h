@@ -53,16 +53,16 @@ enum db_worker_operation {
 	 * half a second or more, at most request->probe_ms.
 	 */
 	DB_WORKER_NAME,
-	DB_WORKER_REPAIR,      /* those sync_settings that need no restart */
-	DB_WORKER_RENEW,       /* gives the data a new incarnation */
-	DB_WORKER_RAISE_TERM,  /* gives a running primary request->term */
-	DB_WORKER_STOP_WRITES, /* default_transaction_read_only := on */
-	DB_WORKER_TAKE_WRITES, /* := off */
-	DB_WORKER_READDRESS,   /* request->names: "OLD NEW", or one of them */
-	DB_WORKER_ARCHIVE,     /* a primary's WAL from request->position on */
-	DB_WORKER_LIMIT_WAL,   /* sets max_size_for_xlog_prune */
-	DB_WORKER_DROP_SLOT,   /* request->names: an unused physical slot */
-	DB_WORKER_DRAIN,       /* stops new writes, counts older transactions */
+	DB_WORKER_REPAIR,        /* those sync_settings that need no restart */
+	DB_WORKER_RENEW,         /* gives the data a new incarnation */
+	DB_WORKER_RAISE_TERM,    /* gives a running primary request->term */
+	DB_WORKER_STOP_WRITES,   /* default_transaction_read_only := on */
+	DB_WORKER_RESUME_WRITES, /* := off */
+	DB_WORKER_READDRESS,     /* request->names: "OLD NEW", or one of them */
+	DB_WORKER_ARCHIVE,       /* a primary's WAL from request->position on */
+	DB_WORKER_LIMIT_WAL,     /* sets max_size_for_xlog_prune */
+	DB_WORKER_DROP_SLOT,     /* request->names: an unused physical slot */
+	DB_WORKER_DRAIN, /* stops new writes, counts older transactions */
 	DB_WORKER_END_DRAIN,
 	DB_WORKER_LIFT_CASCADE, /* makes it an ordinary standby */
 	DB_WORKER_REGION_ADMIT, /* these three: operation_region.c */

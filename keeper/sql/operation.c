@@ -100,6 +100,6 @@ operation_state(struct operation_context *context, struct moment deadline,
 {
 	if (!session_state(context->session, deadline, ret_state, why))
 		return false;
-	term_file_complete(context->instance, ret_state);
+	server_term_file_complete(context->instance, ret_state);
 	return true;
 }

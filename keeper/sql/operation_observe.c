@@ -51,7 +51,7 @@ observe_upstream(struct operation_context *context, struct moment deadline,
 	seen->is_refusing = seen->following == FOLLOWING_NOBODY &&
 			    context->refused_run == context->run &&
 			    !seen->state.receiving;
-	(void)replay_watch_review(operation_readers(context), context->session,
+	(void)replay_watch_tick(operation_readers(context), context->session,
 	    deadline, &seen->state, false);
 	return true;
 }
@@ -104,7 +104,7 @@ read_role(const struct instance *instance, struct db_worker_observation *seen)
 
 	memset(&seen->state, 0, sizeof(seen->state));
 	if (seen->failure == SESSION_DENIED &&
-	    state_file_read(instance, &state) && !state.building)
+	    server_state_file_read(instance, &state) && !state.building)
 		seen->state.role = state.role;
 }
 

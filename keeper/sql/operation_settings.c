@@ -40,7 +40,7 @@ await_shown(struct operation_context *context, const char *names,
 			break;
 		if (moment_between_ms(reloaded_at, moment_now()) >=
 		    RELOAD_AGAIN_MS) {
-			(void)conf_change_tell(context->instance, why);
+			(void)conf_change_reload(context->instance, why);
 			reloaded_at = moment_now();
 		}
 		(void)poll(NULL, 0, SHOW_AGAIN_MS);
@@ -58,7 +58,7 @@ set_names(struct operation_context *context, const char *names,
 	const struct instance *instance = context->instance;
 	bool done = conf_change_is_link(instance)
 			? conf_change(instance, NAMES, names, deadline, why) &&
-			      conf_change_tell(instance, why)
+			      conf_change_reload(instance, why)
 			: session_alter_system(
 			      context->session, deadline, NAMES, names, why);
 
@@ -212,7 +212,7 @@ reload_until_shown(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)
 {
 	do {
-		if (!conf_change_tell(context->instance, why))
+		if (!conf_change_reload(context->instance, why))
 			return false;
 		(void)poll(NULL, 0, RELOADED_MS);
 		if (is_set(context, deadline, value, why))

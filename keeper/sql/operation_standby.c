@@ -84,7 +84,7 @@ unblock_replay(struct operation_context *context, struct moment deadline)
 	       moment_left_ms(deadline, moment_now()) > RESERVE_MS &&
 	       session_state(context->session, deadline, &state, NULL) &&
 	       !state.receiving) {
-		if (replay_watch_review(
+		if (replay_watch_tick(
 			watch, context->session, deadline, &state, true))
 			recovery_end_wake(context->session, deadline);
 		(void)poll(NULL, 0, POLL_MS);

@@ -96,7 +96,7 @@ operation_raise_term(struct operation_context *context,
 		    role_text(state.role));
 		return false;
 	}
-	if (!term_file_write(context->instance, request->term, why) ||
+	if (!server_term_file_write(context->instance, request->term, why) ||
 	    !operation_state(context, request->deadline, &state, why))
 		return false;
 	if (state.term >= request->term)

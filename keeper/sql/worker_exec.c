@@ -51,8 +51,8 @@ worker_exec_become(const char *program, const char *name, int socket_fd)
 		NULL };
 
 	if (dup2(socket_fd, WORKER_EXEC_FD) >= 0) {
-		inherited_close_from(WORKER_EXEC_FD + 1);
-		inherited_signals_reset();
+		process_close_from(WORKER_EXEC_FD + 1);
+		process_reset_signals();
 		execve(program, argv, env);
 	}
 	/* The program could not be executed. The keeper notices the closed

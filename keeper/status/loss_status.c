@@ -11,11 +11,11 @@
 /* Returns the facts for predicting a failover that may lose up to
  * max_lag_bytes, valid until the next call. A running primary is assumed to be
  * lost now. */
-static const struct outlook_facts *
-with_loss(const struct database *database, const struct outlook_facts *without,
+static const struct forecast_facts *
+with_loss(const struct database *database, const struct forecast_facts *without,
     struct moment now)
 {
-	static struct outlook_facts facts;
+	static struct forecast_facts facts;
 	struct promotion_facts *world = &facts.world;
 
 	facts = *without;
@@ -39,19 +39,19 @@ with_loss(const struct database *database, const struct outlook_facts *without,
 }
 
 void
-loss_status_outlook(const struct database *database,
-    const struct outlook_facts *facts, struct moment now, struct why *why)
+loss_status_forecast(const struct database *database,
+    const struct forecast_facts *facts, struct moment now, struct why *why)
 {
-	struct outlook_verdict verdict;
+	struct forecast_verdict verdict;
 
 	if (loss_limit_bytes(database, now) == 0 ||
-	    decide_outlook(facts).promotion.objection != PROMOTION_OWNER_ONLY)
+	    decide_forecast(facts).promotion.veto != PROMOTION_OWNER_ONLY)
 		return;
 	facts = with_loss(database, facts, now);
-	verdict = decide_outlook(facts);
+	verdict = decide_forecast(facts);
 	/* max_lag_bytes applies only to the loss of the node. */
-	if (verdict.outlook != OUTLOOK_DATABASE_ONLY)
-		decide_outlook_why(
+	if (verdict.forecast != FORECAST_DATABASE_ONLY)
+		decide_forecast_why(
 		    facts, &verdict, peers_names(&database->peers), why);
 }
 
@@ -64,17 +64,17 @@ print_loss(struct json *json, const struct loss *loss)
 
 static void
 print_limit(struct json *json, const struct database *database,
-    const struct outlook_facts *facts, struct moment now)
+    const struct forecast_facts *facts, struct moment now)
 {
-	struct outlook_verdict verdict =
-	    decide_outlook(with_loss(database, facts, now));
+	struct forecast_verdict verdict =
+	    decide_forecast(with_loss(database, facts, now));
 
 	json_open(json, "loss_limit", '{');
 	json_number(json, "max_lag_bytes", loss_limit_bytes(database, now));
 	json_number(json, "max_unreported_ms", loss_limit_most_ms(database));
 	json_flag(json, "would_lose",
-	    (verdict.outlook == OUTLOOK_TAKES_OVER ||
-		verdict.outlook == OUTLOOK_WITH_DEVICE) &&
+	    (verdict.forecast == FORECAST_TAKES_OVER ||
+		verdict.forecast == FORECAST_WITH_DEVICE) &&
 		verdict.promotion.limit == LOSS_ALLOWED);
 	json_close(json, '}');
 }
@@ -91,7 +91,7 @@ find_last(const struct history *history, struct loss *ret_loss)
 
 void
 loss_status_print(struct json *json, const struct database *database,
-    const struct outlook_facts *facts, struct moment now)
+    const struct forecast_facts *facts, struct moment now)
 {
 	struct loss loss;
 	const struct promotion_entry *last =

@@ -13,19 +13,19 @@
 
 struct database;
 struct json;
-struct outlook_facts;
+struct forecast_facts;
 struct promotion_entry;
 struct why;
 
 /* Adds the members loss_limit and last_loss to a database. facts are those of
  * the forecast without a loss. */
 void loss_status_print(struct json *json, const struct database *database,
-    const struct outlook_facts *facts, struct moment now);
+    const struct forecast_facts *facts, struct moment now);
 
 /* Replaces the forecast's sentence if only max_lag_bytes can allow a
  * takeover. */
-void loss_status_outlook(const struct database *database,
-    const struct outlook_facts *facts, struct moment now, struct why *why);
+void loss_status_forecast(const struct database *database,
+    const struct forecast_facts *facts, struct moment now, struct why *why);
 
 /* Adds sentences to the open array of remarks. */
 void loss_status_print_remarks(

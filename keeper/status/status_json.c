@@ -32,22 +32,22 @@ print_unlike(struct json *json, const struct report *report,
 	struct why why = { "" };
 
 	if (primary != NULL && primary->node != report->node)
-		(void)decide_likeness(
-		    &report->survey.likeness, &primary->survey.likeness, &why);
+		(void)decide_fingerprint(&report->survey.fingerprint,
+		    &primary->survey.fingerprint, &why);
 	json_text(json, "unlike_primary", why.text);
 	if (report->running && report->survey.conf_mark != 0)
 		json_number(json, "configuration_hash",
 		    (int64_t)report->survey.conf_mark << 32 |
-			report->survey.likeness.hba);
+			report->survey.fingerprint.hba);
 }
 
 static void
 print_veto(struct json *json, const struct database *database,
-    const struct outlook_facts *forecast, uint32_t node)
+    const struct forecast_facts *forecast, uint32_t node)
 {
 	struct why why;
 
-	decide_outlook_objection(
+	decide_forecast_veto(
 	    forecast, node, peers_names(&database->peers), &why);
 	json_text(json, "objection", why.text);
 }
@@ -69,7 +69,7 @@ print_reach(struct json *json, const struct reach *reach)
  * could not be promoted. */
 static void
 print_node(struct json *json, const struct database *database,
-    const struct outlook_facts *forecast, const struct peer *peer,
+    const struct forecast_facts *forecast, const struct peer *peer,
     struct moment now)
 {
 	struct report report = peer->report;
@@ -86,13 +86,13 @@ print_node(struct json *json, const struct database *database,
 	    json, "presence", peers_presence_text(peers_presence(peer, now)));
 	if (peer->has_report) {
 		json_number(
-		    json, "age_ms", moment_between_ms(peer->heard, now));
+		    json, "age_ms", moment_between_ms(peer->received_at, now));
 		print_reach(json, &report.reach);
 		json_text(json, "data", incarnation);
 		report_code_print(json, &report);
-		defect_json_print(json, &report);
+		warnings_print_defect(json, &report);
 		json_number(json, "wal_kept_mb",
-		    wal_forecast_kept_mb(&database->peers, peer, now));
+		    wal_forecast_retained_mb(&database->peers, peer, now));
 		print_unlike(
 		    json, &report, peers_primary(&database->peers, now));
 	}
@@ -196,8 +196,8 @@ print_view(struct json *json, const struct database *database)
 	json_open(json, "view", '{');
 	json_flag(json, "active", view_is_active(view));
 	json_number(json, "number", (int64_t)view->number);
-	json_number(json, "promise", (int64_t)view->ledger.promise);
-	json_flag(json, "witness", view->ledger.counts && !view->disk_fails);
+	json_number(json, "promise", (int64_t)view->stored.promise);
+	json_flag(json, "witness", view->stored.counts && !view->disk_fails);
 	print_numbers(json, "group", view->group.nodes, view->group.nnodes);
 	json_flag(json, "quorate", view->verdict.quorate);
 	json_number(json, "quorum", verdict.quorum);
@@ -256,30 +256,31 @@ print_monitor(
 
 static void
 print_forecast(struct json *json, const struct database *database,
-    const struct outlook_facts *facts, const struct wal_warnings *wal,
+    const struct forecast_facts *facts, const struct wal_warnings *wal,
     struct moment now)
 {
-	struct outlook_verdict verdict = decide_outlook(facts);
+	struct forecast_verdict verdict = decide_forecast(facts);
 	const struct peer *next = peers_get(&database->peers, verdict.node);
 	struct why why;
 
-	decide_outlook_why(
+	decide_forecast_why(
 	    facts, &verdict, peers_names(&database->peers), &why);
-	loss_status_outlook(database, facts, now, &why);
-	region_json_outlook(database, now, &why);
+	loss_status_forecast(database, facts, now, &why);
+	region_json_forecast(database, now, &why);
 	json_open(json, "outlook", '{');
 	json_flag(json, "safe",
-	    verdict.outlook == OUTLOOK_TAKES_OVER ||
-		verdict.outlook == OUTLOOK_WITH_DEVICE);
+	    verdict.forecast == FORECAST_TAKES_OVER ||
+		verdict.forecast == FORECAST_WITH_DEVICE);
 	json_text(json, "node",
 	    verdict.node == 0 ? ""
 			      : peers_name(&database->peers, verdict.node));
 	json_text(json, "sentence", why.text);
-	if (next != NULL && replay_progress_left_ms(&next->replay) >= 0)
+	if (next != NULL && wal_replay_left_ms(&next->replay) >= 0)
 		json_number(
-		    json, "replay_ms", replay_progress_left_ms(&next->replay));
+		    json, "replay_ms", wal_replay_left_ms(&next->replay));
 	json_close(json, '}');
-	remarks_print(json, "remarks", database, wal, verdict.node, now);
+	warnings_print_remarks(
+	    json, "remarks", database, wal, verdict.node, now);
 }
 
 static void
@@ -339,7 +340,7 @@ is_of_cluster(
 
 static void
 print_nodes(struct json *json, const struct database *database,
-    const struct outlook_facts *forecast, struct moment now)
+    const struct forecast_facts *forecast, struct moment now)
 {
 	json_open(json, "nodes", '[');
 	for (unsigned i = 0; i < database->peers.npeers; i++) {
@@ -355,11 +356,11 @@ static void
 print_database(
     struct json *json, const struct database *database, struct moment now)
 {
-	static struct outlook_facts forecast;
+	static struct forecast_facts forecast;
 	struct wal_warnings wal;
 
-	failover_facts_of_outlook(database, now, &forecast);
-	wal_json_find_warnings(database, now, &wal);
+	promotion_facts_of_forecast(database, now, &forecast);
+	warnings_find_wal(database, now, &wal);
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);
 	json_flag(json, "registered", database->is_registered);
@@ -372,9 +373,9 @@ print_database(
 	print_monitor(json, database, now);
 	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
-	wal_json_print(json, &wal);
-	content_json_print(json, &database->peers, now);
-	service_json_print(json, &database->peers, now);
+	warnings_print_wal(json, &wal);
+	warnings_print_content(json, &database->peers, now);
+	warnings_print_service(json, &database->peers, now);
 	region_json_print(json, database, now);
 	print_nodes(json, database, &forecast, now);
 	json_close(json, '}');
@@ -410,7 +411,7 @@ status_json_print(
 	json_number(&json, "node", first == NULL ? 0 : first->self);
 	json_text(&json, "version", GAUSSHA_VERSION);
 	json_number(&json, "tolerance_s", connection_tolerance_s());
-	foreign_answer_why(now, &why);
+	qdevice_state_why_foreign(now, &why);
 	json_text(&json, "foreign_answer", why.text);
 	json_number(&json, "longest_stall_ms", stalls_longest().ms);
 	json_number(&json, "longest_stall_when", stalls_longest().when_s);
@@ -432,7 +433,7 @@ print_promotion(struct json *json, const struct promotion_entry *entry)
 	json_text(json, "from", entry->from);
 	json_text(json, "to", entry->to);
 	json_text(json, "cause", entry->cause);
-	fields_json_position(json, "lsn", entry->lsn);
+	report_code_print_position(json, "lsn", entry->lsn);
 	json_number(json, "duration_ms", entry->duration_ms);
 	loss_status_print_entry(json, entry);
 	json_close(json, '}');

@@ -130,7 +130,7 @@ interval_ms(void)
 }
 
 void
-virtual_ips_review(struct moment now)
+virtual_ips_tick(struct moment now)
 {
 	if (databases_at(0) == NULL || databases_are_promoting() ||
 	    background_task_is_under_way(&us.reader) ||

@@ -33,6 +33,6 @@ void virtual_ips_parse(const char *text, struct virtual_ips *ret_ips);
 const struct virtual_ips *virtual_ips_get(const char *database);
 
 /* Queries Pacemaker in a child process if its configuration has changed. */
-void virtual_ips_review(struct moment now);
+void virtual_ips_tick(struct moment now);
 
 #endif

@@ -75,7 +75,7 @@ print_content_warnings(struct json *json, const struct peers *peers,
 {
 	struct warning warning;
 
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (report->lost.to.bytes != 0) {
 			describe_loss(report, &warning);
 			print(json, &warning);
@@ -98,7 +98,7 @@ print_remark_with_remedy(struct json *json, const struct warning *warning)
 }
 
 void
-content_json_print(
+warnings_print_content(
     struct json *json, const struct peers *peers, struct moment now)
 {
 	json_open(json, "content", '{');
@@ -116,7 +116,7 @@ print_content_remarks(
 	struct why why;
 
 	print_content_warnings(json, peers, now, print_remark_with_remedy);
-	PEERS_EACH_HEARD (report, peers, now) {
+	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->running || !report->survey.has_kept_copy ||
 		    report->lost.to.bytes != 0)
 			continue;
@@ -128,7 +128,7 @@ print_content_remarks(
 }
 
 void
-defect_json_print(struct json *json, const struct report *report)
+warnings_print_defect(struct json *json, const struct report *report)
 {
 	enum defect_kind kind = report->defect.kind;
 	struct why why;
@@ -171,7 +171,7 @@ list_probers(const struct peers *peers, const struct report *target,
     struct why *ret_names)
 {
 	ret_names->text[0] = '\0';
-	PEERS_EACH_HEARD (from, peers, now)
+	PEERS_EACH_REPORTING (from, peers, now)
 		if (port_results_get(peers, from, target->node, kind) == state)
 			why_set(ret_names, "%s%s%s", ret_names->text,
 			    ret_names->text[0] == '\0' ? "" : ", ", from->name);
@@ -234,7 +234,7 @@ static bool
 locks_out_standby(
     const struct peers *peers, const struct report *primary, struct moment now)
 {
-	PEERS_EACH_HEARD (from, peers, now)
+	PEERS_EACH_REPORTING (from, peers, now)
 		if (!from->receiving && !from->cascaded &&
 		    port_results_is_failure(port_results_get(
 			peers, from, primary->node, PORT_REPLICATION)))
@@ -248,7 +248,7 @@ print_ports(struct json *json, const struct peers *peers, struct moment now,
 {
 	struct warning warning;
 
-	PEERS_EACH_HEARD (target, peers, now) {
+	PEERS_EACH_REPORTING (target, peers, now) {
 		if (target->service.client_port == 0)
 			continue;
 		if ((port_results_is_unreachable(
@@ -269,7 +269,7 @@ print_ports(struct json *json, const struct peers *peers, struct moment now,
 static const char *
 hindrance_of(const struct peer *peer, struct moment now)
 {
-	if (peers_presence(peer, now) != PEERS_HEARD)
+	if (peers_presence(peer, now) != PEERS_REPORTING)
 		return "is offline";
 	if (peer->report.building)
 		return "is being rebuilt";
@@ -362,7 +362,7 @@ count_unreachable(const struct peers *peers, struct moment now)
 {
 	unsigned n = 0;
 
-	PEERS_EACH_HEARD (target, peers, now)
+	PEERS_EACH_REPORTING (target, peers, now)
 		for (enum port_kind kind = 0; kind < PORT_KINDS; kind++)
 			n += port_results_is_unreachable(
 			    peers, target->node, kind, now);
@@ -370,7 +370,7 @@ count_unreachable(const struct peers *peers, struct moment now)
 }
 
 void
-service_json_print(
+warnings_print_service(
     struct json *json, const struct peers *peers, struct moment now)
 {
 	const struct report *primary = peers_primary(peers, now);
@@ -403,7 +403,7 @@ print_port_remarks(
 }
 
 void
-wal_json_find_warnings(const struct database *database, struct moment now,
+warnings_find_wal(const struct database *database, struct moment now,
     struct wal_warnings *ret_found)
 {
 	wal_forecast_make(&database->peers, &database->wal_limit->names,
@@ -425,7 +425,7 @@ print_wal_warning(
 }
 
 void
-wal_json_print(struct json *json, const struct wal_warnings *found)
+warnings_print_wal(struct json *json, const struct wal_warnings *found)
 {
 	json_open(json, "wal", '{');
 	json_number(json, "slot_mb", found->forecast.slot_mb);
@@ -461,7 +461,7 @@ is_filling(const struct database *database, const struct survey *survey)
 }
 
 void
-remarks_of_disk(const struct database *database, struct why *ret_why)
+warnings_of_disk(const struct database *database, struct why *ret_why)
 {
 	const struct survey *survey = &database->observer.survey;
 	const char *fullest = database->observer.fullest;
@@ -550,8 +550,8 @@ print_unlike(
 	struct why differences, why;
 
 	if (next == NULL || primary == NULL || next == primary ||
-	    decide_likeness(&next->survey.likeness, &primary->survey.likeness,
-		&differences))
+	    decide_fingerprint(&next->survey.fingerprint,
+		&primary->survey.fingerprint, &differences))
 		return;
 	why_set(&why, "%s is not equal to %s: %.400s", next->name,
 	    primary->name, differences.text);
@@ -573,7 +573,7 @@ print_surplus_vote(struct json *json, const struct view *view)
 }
 
 void
-remarks_print(struct json *json, const char *name,
+warnings_print_remarks(struct json *json, const char *name,
     const struct database *database, const struct wal_warnings *wal,
     uint32_t next, struct moment now)
 {
@@ -586,7 +586,7 @@ remarks_print(struct json *json, const char *name,
 		json_text(json, NULL, why.text);
 	print_content_remarks(json, peers, now);
 	print_port_remarks(json, peers, now);
-	PEERS_EACH_HEARD (report, peers, now)
+	PEERS_EACH_REPORTING (report, peers, now)
 		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&
 	    database->observer.denial.text[0] != '\0') {

@@ -23,7 +23,7 @@ struct report;
  */
 
 /* Adds the member "content", with warnings and their remedies. */
-void content_json_print(
+void warnings_print_content(
     struct json *json, const struct peers *peers, struct moment now);
 
 /*
@@ -31,7 +31,7 @@ void content_json_print(
  */
 
 /* Adds "could_serve" to a node's object, and "defect" if it has one. */
-void defect_json_print(struct json *json, const struct report *report);
+void warnings_print_defect(struct json *json, const struct report *report);
 
 /*
  * Warnings about the service concern waiting writes, and ports that other nodes
@@ -39,7 +39,7 @@ void defect_json_print(struct json *json, const struct report *report);
  */
 
 /* Adds the member "service" to a database. */
-void service_json_print(
+void warnings_print_service(
     struct json *json, const struct peers *peers, struct moment now);
 
 /*
@@ -51,11 +51,11 @@ struct wal_warnings {
 	struct why loss, loss_remedy; /* of logical slots */
 };
 
-void wal_json_find_warnings(const struct database *database, struct moment now,
+void warnings_find_wal(const struct database *database, struct moment now,
     struct wal_warnings *ret_found);
 
 /* Adds the member "wal" to a database. */
-void wal_json_print(struct json *json, const struct wal_warnings *found);
+void warnings_print_wal(struct json *json, const struct wal_warnings *found);
 
 /*
  * Remarks are warnings about a database that works, one sentence each.
@@ -65,12 +65,12 @@ void wal_json_print(struct json *json, const struct wal_warnings *found);
 
 /* Adds them as a JSON list with this name. next: the node that would take over;
  * 0: none. */
-void remarks_print(struct json *json, const char *name,
+void warnings_print_remarks(struct json *json, const char *name,
     const struct database *database, const struct wal_warnings *wal,
     uint32_t next, struct moment now);
 
 /* Sets ret_why to a warning if this node's disk is almost full, otherwise to
  * "". */
-void remarks_of_disk(const struct database *database, struct why *ret_why);
+void warnings_of_disk(const struct database *database, struct why *ret_why);
 
 #endif

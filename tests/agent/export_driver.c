@@ -112,8 +112,8 @@ send_it(const char *courier, const int ends[2])
 static void
 print(const struct export_request_answer *answer)
 {
-	switch (answer->word) {
-	case EXPORT_REQUEST_TOLD:
+	switch (answer->kind) {
+	case EXPORT_REQUEST_WRITTEN:
 		printf("told %" PRIu64 "\n", answer->term);
 		break;
 	case EXPORT_REQUEST_DONE:

@@ -153,7 +153,7 @@ static bool
 probe_tell(struct probe *probe)
 {
 	return connect_to(probe, NULL) &&
-	       session_tell(probe->session, probe->deadline,
+	       session_execute(probe->session, probe->deadline,
 		   probe->arguments[0], &probe->why);
 }
 
@@ -163,7 +163,8 @@ probe_drain(struct probe *probe)
 	struct drain drain;
 
 	if (!connect_to(probe, NULL) ||
-	    !drain_look(probe->session, probe->deadline, &drain, &probe->why))
+	    !drain_observe(
+		probe->session, probe->deadline, &drain, &probe->why))
 		return false;
 	printf("clients=%u\nrepairs_pages=%d\n", drain.nclients,
 	    drain.repairs_pages);
@@ -255,7 +256,7 @@ await_role(struct probe *probe, enum role role, struct gs_ctl_child *child)
 		}
 		usleep(5000);
 	}
-	gs_ctl_last_words(child, &probe->why);
+	gs_ctl_last_message(child, &probe->why);
 	gs_ctl_end(child);
 	return false;
 }

@@ -154,7 +154,7 @@ look_around(struct answer_surroundings *around)
 					 : nodes[i].of.node);
 		around->primary_term = liveness.state.term;
 	}
-	around->may_build = !is_told("forbid_build", &around->build_objection);
+	around->may_build = !is_told("forbid_build", &around->build_veto);
 	around->sees_server = !is_told("blind", NULL);
 	around->content = CONTENT_UNACKNOWLEDGED;
 }
@@ -196,7 +196,7 @@ register_it(
 	node->is_registered = true;
 	answer->kind = ANSWER_DONE;
 	look_around(&answer->around);
-	answer->around.death_is_told = is_death_told(node);
+	answer->around.death_is_reported = is_death_told(node);
 	answer->around.is_replicated = is_replicated(node);
 	if (is_told("permit_next", NULL)) {
 		char path[4096];
@@ -212,7 +212,7 @@ register_it(
 static void
 names_for(const struct node *node, char *names, size_t size)
 {
-	unsigned nothers = 0, acks = node->of.wishes[0].acks;
+	unsigned nothers = 0, acks = node->of.sync_targets[0].acks;
 	size_t n;
 
 	for (unsigned i = 0; i < nnodes; i++)
@@ -384,16 +384,16 @@ answer_to(const struct request *request, struct answer *answer,
 	case REQUEST_FORCE:
 	case REQUEST_STATUS:
 	case REQUEST_HISTORY:
-	case REQUEST_STANDING:
+	case REQUEST_VOTE_STATUS:
 	case REQUEST_FENCE:
 	case REQUEST_FENCE_LIST:
 	case REQUEST_FENCE_GATE:
-	case REQUEST_ADDRESS_TAKE:
+	case REQUEST_ADDRESS_ACQUIRE:
 	case REQUEST_ADDRESS_LEFT:
 	case REQUEST_ADDRESS_CONFLICT:
 	case REQUEST_RELEASE:
 	case REQUEST_TASK:
-	case REQUEST_TASK_TAKE:
+	case REQUEST_TASK_CLAIM:
 	case REQUEST_NEW_PEER:
 	case REQUEST_OFF:
 	case REQUEST_SERVER: /* the agent looks for itself */

@@ -174,7 +174,7 @@ make_facts(const struct record *record, unsigned nnodes)
 		    (struct candidate){ .data = { i, { i } },
 			    .refusing = true,
 			    .position = { 1, { 1000 } } };
-	facts.is_looked_for = facts.runs = facts.answers = true;
+	facts.is_checked = facts.runs = facts.answers = true;
 	facts.has_answered = facts.is_standby = facts.in_rule = true;
 	facts.has_primary = true;
 }

@@ -73,11 +73,11 @@ set(struct request *request, const char *name, const char *value)
 	else if (strcmp(name, "ndatabases") == 0)
 		of->ndatabases = number;
 	else if (strcmp(name, "wanted") == 0)
-		of->wishes[0].wanted = number;
+		of->sync_targets[0].wanted = number;
 	else if (strcmp(name, "acks") == 0)
-		of->wishes[0].acks = number;
+		of->sync_targets[0].acks = number;
 	else if (strcmp(name, "least") == 0)
-		of->wishes[0].least = number;
+		of->sync_targets[0].least = number;
 	else if (strcmp(name, "full") == 0)
 		of->full = number != 0;
 	else if (strcmp(name, "flag") == 0)
@@ -86,7 +86,7 @@ set(struct request *request, const char *name, const char *value)
 		request->deadline_ms = number;
 	else
 		exit(2);
-	of->nwishes = of->full ? 1 : 0;
+	of->nsync_targets = of->full ? 1 : 0;
 }
 
 int

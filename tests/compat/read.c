@@ -218,7 +218,7 @@ read_fstab(void)
 {
 	char mount[PATH_MAX];
 
-	if (unmounted_find(path, "/no such disk/db", mount))
+	if (file_system_find_unmounted(path, "/no such disk/db", mount))
 		printf(" %s", mount);
 }
 #endif

@@ -38,4 +38,7 @@
 #endif
 #endif
 
+/* Their names in those releases. */
+#define file_system_find_unmounted unmounted_find
+
 #endif

@@ -155,7 +155,7 @@ static const struct report sample_report = { .counter = 99,
 	.name = "n2",
 	.application_name = "dn_6002",
 	.zone = "az2",
-	.place = { 2, 1 },
+	.location = { 2, 1 },
 	.version = "0.1.0",
 	.has_database = true,
 	.running = true,
@@ -208,7 +208,7 @@ sample_larger_report(void)
 		.used_percent = 81,
 		.pending = "max_connections, shared_buffers",
 		.peers = "10.0.0.1, 10.0.0.3",
-		.likeness = { .hba = 5,
+		.fingerprint = { .hba = 5,
 		    .settings = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 },
 		    .nofile = 640000,
 		    .memory_mb = 65536,
@@ -232,16 +232,16 @@ write_access_report(unsigned char *buf)
 	struct report *report = sample_larger_report();
 	struct survey *survey = &report->survey;
 
-	survey->likeness.settings[10] = 11;
-	survey->likeness.settings[11] = 12;
+	survey->fingerprint.settings[10] = 11;
+	survey->fingerprint.settings[11] = 12;
 	survey->is_replay_paused = true;
 	survey->archive = (struct wal_archive){ { 0x2000000 }, 3, 90 };
-	survey->wal = (struct wal_kept){ 512, 2048, 1048576 };
+	survey->wal = (struct wal_usage){ 512, 2048, 1048576 };
 	survey->slots = (struct slots){ .is_known = true,
 		.are_logged = true,
 		.nlogical = 2,
 		.oldest = { "debezium", 300, true } };
-	report->survey_wish = 5;
+	report->survey_request = 5;
 	report->access = (struct access_state){ .rules = 1 + LOCAL_ACCESS_VIP,
 		.trouble = "nft is not installed" };
 	report->drain = (struct report_drain){ true, true, 4, 42 };
@@ -418,17 +418,17 @@ write_link(unsigned char *buf)
 		.is_answer = true,
 		.nnodes = 2,
 		.nodes = { 1, 3 },
-		.words = { { .life = 77,
-			       .number = 9,
-			       .has_corosync = true,
-			       .has_primary = true,
-			       .is_troubled = true,
-			       .is_unfit = true,
-			       .tells_fitness = true,
-			       .deaf = 1,
-			       .hears = 3,
-			       .outside = 2 },
-		    { .life = 78, .number = 1, .tells_fitness = true } },
+		.heartbeats = { { .epoch = 77,
+				    .number = 9,
+				    .has_corosync = true,
+				    .has_primary = true,
+				    .is_troubled = true,
+				    .is_unfit = true,
+				    .reports_fitness = true,
+				    .deaf = 1,
+				    .hears = 3,
+				    .outside = 2 },
+		    { .epoch = 78, .number = 1, .reports_fitness = true } },
 		.lease = { .question = { 5, 77, 9, 5000 },
 		    .nreplies = 1,
 		    .replies = { { 1, 78, 4 } } } };
@@ -447,7 +447,7 @@ write_numbered_link(unsigned char *buf)
 		.is_answer = true,
 		.nnodes = 1,
 		.nodes = { 3 },
-		.words = { { .life = 77, .number = 9 } },
+		.heartbeats = { { .epoch = 77, .number = 9 } },
 		.numbers = { 5, 71 } };
 	uint8_t key[SHA256_BYTES];
 
@@ -461,7 +461,7 @@ write_narrow_link(unsigned char *buf)
 	const struct link_message message = { .sender = 3,
 		.nnodes = 1,
 		.nodes = { 3 },
-		.words = { { .life = 77,
+		.heartbeats = { { .epoch = 77,
 		    .sizes = { true, true, 2, 4, 6, 3, 1400 } } } };
 	uint8_t key[SHA256_BYTES];
 
@@ -506,7 +506,7 @@ repeat_link(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_beat(unsigned char *buf)
 {
-	const struct lease_beat beat = { .life = UINT64_C(0x123456789abcdef0),
+	const struct lease_beat beat = { .epoch = UINT64_C(0x123456789abcdef0),
 		.number = 77,
 		.lease_ms = 5000,
 		.blind_ms = 1200,
@@ -523,10 +523,10 @@ write_beat(unsigned char *buf)
 static size_t
 write_returning_beat(unsigned char *buf)
 {
-	const struct lease_beat beat = { .life = 77,
+	const struct lease_beat beat = { .epoch = 77,
 		.number = 78,
 		.nechoes = 1,
-		.echoes = { { .node = 2, .life = 77 } } };
+		.echoes = { { .node = 2, .epoch = 77 } } };
 
 	return lease_code_put(buf, SAMPLE_MAX, &beat);
 }
@@ -550,7 +550,7 @@ write_fence(unsigned char *buf)
 		.target = 3,
 		.is_insistent = true,
 		.action = FENCE_ISOLATE,
-		.word = FENCE_SAYS_HARMLESS };
+		.reply = FENCE_SAYS_HARMLESS };
 
 	return fence_code_put(buf, SAMPLE_MAX, &message);
 }
@@ -615,7 +615,7 @@ static size_t
 write_witness(unsigned char *buf)
 {
 	const struct peer_message word = { .sender = 3,
-		.life = 77,
+		.epoch = 77,
 		.counter = 9,
 		.way = PEER_MESSAGE_RELAYED,
 		.ring = { 1, 44 },
@@ -652,29 +652,29 @@ repeat_witness(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_record(unsigned char *buf)
 {
-	static struct ledger ledger;
+	static struct stored_state ledger;
 
-	ledger = (struct ledger){ 13, true, sample_record() };
-	return store_put_ledger(buf, SAMPLE_MAX, "db", &ledger);
+	ledger = (struct stored_state){ 13, true, sample_record() };
+	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
 }
 
 static size_t
 repeat_record(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
-	static struct ledger ledger;
+	static struct stored_state ledger;
 
-	return store_get_ledger(bytes, n, "db", &ledger)
-		   ? store_put_ledger(buf, SAMPLE_MAX, "db", &ledger)
+	return store_get_state(bytes, n, "db", &ledger)
+		   ? store_put_state(buf, SAMPLE_MAX, "db", &ledger)
 		   : 0;
 }
 
 static size_t
 write_elected_record(unsigned char *buf)
 {
-	static struct ledger ledger;
+	static struct stored_state ledger;
 
-	ledger = (struct ledger){ 13, true, sample_elected_record() };
-	return store_put_ledger(buf, SAMPLE_MAX, "db", &ledger);
+	ledger = (struct stored_state){ 13, true, sample_elected_record() };
+	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
 }
 
 /* Since 0.5.0: the record of a region that has offered its turn. */
@@ -686,24 +686,24 @@ write_region_record(unsigned char *buf)
 		.leader = 2,
 		.offer_term = 200041,
 		.offer_lsn = { 0x3000148 } };
-	static struct ledger ledger;
+	static struct stored_state ledger;
 
-	ledger = (struct ledger){ 13, true, sample_elected_record() };
+	ledger = (struct stored_state){ 13, true, sample_elected_record() };
 	region_follow(&ledger.record, &region);
-	return store_put_ledger(buf, SAMPLE_MAX, "db", &ledger);
+	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
 }
 
 /* Since 0.5.0: the marks say who has paused promotions. */
 static size_t
 write_paused_record(unsigned char *buf)
 {
-	static struct ledger ledger;
+	static struct stored_state ledger;
 
-	ledger = (struct ledger){ 13, true, sample_elected_record() };
+	ledger = (struct stored_state){ 13, true, sample_elected_record() };
 	ledger.record.paused = false;
 	ledger.record.marks = 0;
 	pause_order(&ledger.record, PAUSE_BY_MAINTENANCE, true);
-	return store_put_ledger(buf, SAMPLE_MAX, "db", &ledger);
+	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
 }
 
 static struct history *
@@ -849,8 +849,8 @@ static const struct request_registration sample_registration = {
 	.wants_build = true,
 	.metadatabase = "host=10.0.0.9 dbname=history",
 	.sync_least = 1,
-	.nwishes = 1,
-	.wishes = { { 1, 2, 1, 1 } },
+	.nsync_targets = 1,
+	.sync_targets = { { 1, 2, 1, 1 } },
 };
 
 /* With what an agent says since 0.5.0. */

@@ -193,7 +193,7 @@ write_here(unsigned char *buf)
 static size_t
 repeat_silence(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
-	enum silent_keeper_word word;
+	enum silent_keeper_notice word;
 	struct wire_packet packet;
 	uint32_t node;
 

@@ -99,7 +99,7 @@ main(int argc, char **argv)
 	n = status_json_print("", moment_now(), text, sizeof(text));
 	puts(text);
 	for (int i = 0; i < ATTR_COUNT; i++) {
-		attribute_values_name("db", (enum attribute_kind)i, name);
+		node_attributes_name("db", (enum attribute_kind)i, name);
 		printf("attribute %s\n", name);
 	}
 	return show_metrics(text, n) ? EXIT_SUCCESS : EXIT_FAILURE;

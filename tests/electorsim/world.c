@@ -19,7 +19,7 @@ struct node {
 	unsigned ring; /* which nodes are in it */
 	uint64_t seq;
 	struct view view;
-	struct ledger disk;
+	struct stored_state disk;
 	bool has_disk;
 	unsigned first, end; /* of what corosync has for it */
 	struct message queue[QUEUE];
@@ -111,7 +111,7 @@ send(unsigned from, const struct message *message)
 static void
 carry_out(unsigned node, const struct view_effects *effects)
 {
-	const struct record *record = &world.nodes[node].view.ledger.record;
+	const struct record *record = &world.nodes[node].view.stored.record;
 
 	for (unsigned i = 0; i < effects->n; i++) {
 		if (effects->effects[i] == VIEW_SEND)

@@ -18,7 +18,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct trial_start trial = { .nmissing = 0 };
 
 	(void)archive_kind(bytes, size);
-	(void)program_machine(bytes, size);
+	(void)archive_program_machine(bytes, size);
 	if (text == NULL)
 		return 0;
 	archive_listing_read(text, &listing);

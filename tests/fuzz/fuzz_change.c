@@ -51,7 +51,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	hba_edit_remove(added, RULE, removed);
 	if (!hba_edit_find(added, RULE, found) ||
 	    hba_edit_find(removed, RULE, found) ||
-	    likeness_mark_of_conf(text) == 0)
+	    fingerprint_hash_conf(text) == 0)
 		abort();
 	out = fmemopen(added, sizeof(added), "w");
 	if (out != NULL) {

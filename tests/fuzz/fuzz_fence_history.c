@@ -15,6 +15,6 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = '\0';
-	(void)fence_history_newest(text, "n1");
+	(void)pacemaker_xml_fenced_at(text, "n1");
 	return 0;
 }

@@ -17,7 +17,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	gs_ctl_words_last(text, words, sizeof(words));
+	gs_ctl_summarize(text, words, sizeof(words));
 	if (strlen(words) >= sizeof(words) || strpbrk(words, "\r\n") != NULL)
 		abort();
 	free(text);

@@ -30,7 +30,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		hba_address_add(changed, "10.0.0.1", "10.0.0.3", again,
 		    sizeof(again)) != 0))
 		abort();
-	if (likeness_mark_of_hba(text, peers, 1) == 0)
+	if (fingerprint_hash_hba(text, peers, 1) == 0)
 		abort();
 	return 0;
 }

@@ -17,10 +17,10 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct node_conf conf;
-	static struct import_plan plan;
+	static struct plan plan;
 	static FILE *sink;
 	struct why why;
-	static const struct import_here here = { .gausshome = "/opt/og" };
+	static const struct plan_host here = { .gausshome = "/opt/og" };
 	char *text = malloc(size * 2 + 1);
 
 	if (text == NULL)
@@ -31,7 +31,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	    node_conf_parse(text, &conf, &why) &&
 	    import_plan_make(&conf, &here, &plan, &why)) {
 		local_access_set(&plan, "owner");
-		import_script_print(&plan, &conf, sink);
+		import_print(&plan, &conf, sink);
 	}
 	free(text);
 	return 0;

@@ -17,7 +17,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	(void)opts_file_parse_gausshome(text, home, sizeof(home));
+	(void)server_opts_parse_gausshome(text, home, sizeof(home));
 	free(text);
 	return 0;
 }

@@ -17,7 +17,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	if (pid_file_parse(text, &file) && (file.pid <= 0 || file.port > 65535))
+	if (server_pid_file_parse(text, &file) &&
+	    (file.pid <= 0 || file.port > 65535))
 		abort();
 	free(text);
 	return 0;

@@ -18,7 +18,7 @@ measure(struct path_mtu *path, const struct probe_message *message)
 	for (unsigned i = 0; i < n; i++)
 		if (sizes[i] < PATH_MTU_SHORT || sizes[i] > PATH_MTU_MAX)
 			abort();
-	path_mtu_take(path, message);
+	path_mtu_record(path, message);
 	(void)path_mtu_tick(path);
 }
 

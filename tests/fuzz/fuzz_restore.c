@@ -22,7 +22,7 @@ isolate(const char *text)
 
 	if (!kept_settings_isolate(text, &copy, isolated, TEXT_MAX))
 		return;
-	conf_file_take(isolated, &mode, 1);
+	conf_file_parse(isolated, &mode, 1);
 	if (strcmp(mode.value, "off") != 0 ||
 	    !kept_settings_undo(isolated, undone, TEXT_MAX))
 		abort();
@@ -40,11 +40,11 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, data, size);
 	text[size] = '\0';
 	isolate(text);
-	restore_result_take_line(text, &log);
+	restore_result_parse_line(text, &log);
 	(void)restore_target_parse_time(text);
-	if (archived_wal_directory(text, directory) && directory[0] != '/')
+	if (wal_archived_directory(text, directory) && directory[0] != '/')
 		abort();
-	restore_target_take(text, &target);
+	restore_target_parse(text, &target);
 	(void)restore_target_add(&target, 1, text, TEXT_MAX);
 	return 0;
 }

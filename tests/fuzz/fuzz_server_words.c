@@ -17,10 +17,10 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	(void)server_words_failure(text);
-	server_words_sentence(text, words, sizeof(words));
-	(void)server_words_standby(text, words);
-	server_words_upstream(text, words);
+	(void)server_text_failure(text);
+	server_text_sentence(text, words, sizeof(words));
+	(void)server_text_standby(text, words);
+	server_text_upstream(text, words);
 	free(text);
 	return 0;
 }

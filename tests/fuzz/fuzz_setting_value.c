@@ -22,8 +22,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	setting = setting < text + size ? setting : text + size;
 	unit = setting + strlen(setting) + 1;
 	unit = unit < text + size ? unit : text + size;
-	(void)setting_value_compare(text, setting, unit);
-	if (setting_value_compare(text, text, unit) != SETTING_IS_SAME)
+	(void)conf_value_compare(text, setting, unit);
+	if (conf_value_compare(text, text, unit) != SETTING_IS_SAME)
 		abort();
 	return 0;
 }

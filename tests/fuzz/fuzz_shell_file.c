@@ -20,7 +20,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	text[size] = 0;
 	file.nvariables = 0;
 	while ((line = strsep(&rest, "\n")) != NULL)
-		shell_file_take_line(&file, line, source);
+		environment_parse_shell_line(&file, line, source);
 	if (file.nvariables > SHELL_VARIABLES_MAX)
 		abort();
 	free(text);

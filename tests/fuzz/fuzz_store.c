@@ -25,21 +25,21 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct history history;
-	struct ledger ledger;
+	struct stored_state ledger;
 	size_t n;
 
 	if (size < 1 || size > 32768)
 		return 0;
-	(void)store_get_ledger(data, size, "db", &ledger);
+	(void)store_get_state(data, size, "db", &ledger);
 	n = seal(64 + data[0] % 6, data + 1, size - 1);
 	(void)store_get_history(buf, n, "db", &history);
 	(void)store_get_watermark(buf, n, "db", &(struct watermark){ 0 });
 	if (store_get_exported(buf, n, "db", &history) &&
 	    store_put_exported(again, sizeof(again), "db", &history) == 0)
 		abort();
-	if (!store_get_ledger(buf, n, "db", &ledger))
+	if (!store_get_state(buf, n, "db", &ledger))
 		return 0;
 	again_must_be(buf, n, again,
-	    store_put_ledger(again, sizeof(again), "db", &ledger));
+	    store_put_state(again, sizeof(again), "db", &ledger));
 	return 0;
 }

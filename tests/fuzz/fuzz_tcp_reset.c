@@ -21,7 +21,7 @@ answer(int family, size_t at, const uint8_t *data, size_t size)
 	if (size < at + naddress)
 		return;
 	ip_from_bytes(family, data + at, naddress, &to);
-	n = tcp_reset_build(&to, data, size, bytes);
+	n = client_reset_build(&to, data, size, bytes);
 	if (n == 0)
 		return;
 	if (n != (family == AF_INET ? 40 : 60))
@@ -29,10 +29,11 @@ answer(int family, size_t at, const uint8_t *data, size_t size)
 	/* A well-formed reset goes back: nobody answers it. */
 	ip_from_bytes(family, bytes + at, naddress, &from);
 	if (!ip_equal(&from, &to) &&
-	    tcp_reset_build(&from, bytes, n, again) != 0)
+	    client_reset_build(&from, bytes, n, again) != 0)
 		abort();
 	bytes[n - 7] &= (uint8_t)~0x04;
-	if (tcp_reset_build(&from, bytes, n, again) == 0 && ip_is_usable(&to))
+	if (client_reset_build(&from, bytes, n, again) == 0 &&
+	    ip_is_usable(&to))
 		abort(); /* but only because it is one */
 }
 
@@ -48,7 +49,7 @@ answer4(const uint8_t *data, size_t size)
 		return;
 	memcpy(bytes, data, size);
 	bytes[10] = bytes[11] = 0;
-	sum = checksum_end(checksum_add(0, bytes, head));
+	sum = ip_checksum_end(ip_checksum_add(0, bytes, head));
 	bytes[10] = (uint8_t)(sum >> 8);
 	bytes[11] = (uint8_t)sum;
 	answer(AF_INET, 16, bytes, size);

@@ -111,16 +111,16 @@ worker_answer_report(const struct db_worker_answer *answer)
 		abort();
 }
 
-static inline enum worker_heard
+static inline enum worker_result
 worker_answer_of_corosync(
-    const void *message, size_t size, struct corosync_worker_news *ret_news)
+    const void *message, size_t size, struct corosync_worker_event *ret_news)
 {
 	struct corosync_worker worker = { .fd = worker_answer_socket(
 					      message, size) };
 	const struct corosync_worker_nodes *nodes;
 	const void *bytes;
 	size_t nbytes;
-	enum worker_heard heard =
+	enum worker_result heard =
 	    corosync_worker_receive(&worker, ret_news, &bytes, &nbytes);
 
 	close(worker.fd);
@@ -139,13 +139,13 @@ worker_answer_of_corosync(
 	return heard;
 }
 
-static inline enum worker_heard
+static inline enum worker_result
 worker_answer_of_links(
-    const void *message, size_t size, struct link_news *ret_news)
+    const void *message, size_t size, struct link_update *ret_news)
 {
 	struct link_worker worker = { .fd =
 					  worker_answer_socket(message, size) };
-	enum worker_heard heard = link_worker_receive(&worker, ret_news);
+	enum worker_result heard = link_worker_receive(&worker, ret_news);
 
 	close(worker.fd);
 	if (heard != WORKER_MESSAGE)
@@ -154,7 +154,7 @@ worker_answer_of_links(
 	WORKER_ANSWER_READ(ret_news->narrow.text);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
 		if (!lease_direct_equal(
-			&ret_news->heard[i].words, &ret_news->heard[i].words))
+			&ret_news->peers[i].lease, &ret_news->peers[i].lease))
 			abort();
 	return heard;
 }
@@ -164,11 +164,11 @@ static inline void
 worker_answer_try(unsigned char kind, const uint8_t *data, size_t size)
 {
 	static union {
-		unsigned char bytes[sizeof(struct corosync_worker_news) +
+		unsigned char bytes[sizeof(struct corosync_worker_event) +
 				    sizeof(struct corosync_worker_nodes)];
 		struct db_worker_answer db;
-		struct corosync_worker_news corosync;
-		struct link_news links;
+		struct corosync_worker_event corosync;
+		struct link_update links;
 	} message;
 	const struct db_worker_answer *answer;
 	size_t at = 0;

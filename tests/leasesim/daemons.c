@@ -147,13 +147,13 @@ ask_directly(struct node *node)
 		&keeper->lease, keeper->group.ring.seq, world.now, &question))
 		return;
 	EACH_NODE (other) {
-		struct lease_reply reply = { node->id, question.life,
+		struct lease_reply reply = { node->id, question.epoch,
 			question.number };
 
 		/* The process that would reply waits for a hung Corosync. */
 		if (world_carries(node, other) && keeper_runs(other) &&
 		    !other->is_split && !other->corosync_hangs &&
-		    lease_direct_hear(&other->keeper.lease,
+		    lease_direct_on_request(&other->keeper.lease,
 			other->keeper.group.ring.seq, node->id, &question,
 			world.now) &&
 		    world_carries(other, node))
@@ -174,7 +174,7 @@ is_candidate(const struct node *node)
 	EACH_NODE (other) {
 		struct fence_facts facts = { .is_configured = true,
 			.is_active = true,
-			.all_told = lease_all_reported(&keeper->lease,
+			.all_reported = lease_all_reported(&keeper->lease,
 			    keeper->group.nodes, keeper->group.nnodes),
 			.left_ms = moment_left_ms(
 			    lease_over(&keeper->lease, other->id), world.now) };
@@ -275,7 +275,7 @@ device_start(struct node *node)
 	struct facts *facts = &node->device.facts;
 
 	memset(&node->device, 0, sizeof(node->device));
-	facts->life = ++world.serial;
+	facts->epoch = ++world.serial;
 	facts->config.self = node->id;
 	facts->config.nnodes = 2;
 	facts->config.nodes[0].id = 1;
@@ -305,11 +305,11 @@ ask_keeper(struct node *node)
 		keeper->qdevice.covered = world.now;
 	(void)qdevice_state_on_vote(&keeper->qdevice, &vote, world.now);
 	lease_pair_on_evidence(&keeper->lease, &evidence, world.now);
-	qdevice_state_tell(
+	qdevice_state_fill_status(
 	    &keeper->qdevice, node->id, &view, world.now, &facts->qdevice);
 	qdevice_state_apply_limits(&keeper->qdevice, &keeper->lease, &evidence,
 	    world.now, &facts->qdevice);
-	facts->has_standing = true;
+	facts->has_keeper_state = true;
 	facts->asked = facts->answered = world.now;
 }
 
@@ -328,33 +328,35 @@ probe(struct node *node, struct node *other)
 	const struct gateway_rules *rules = &facts->setting.rules;
 	struct peer_message message;
 
-	if (gateway_due(&device->gateway, rules, world.now) == 0) {
-		uint16_t ping = gateway_ask(&device->gateway, rules, world.now);
+	if (ping_gateway_due(&device->gateway, rules, world.now) == 0) {
+		uint16_t ping =
+		    ping_gateway_next(&device->gateway, rules, world.now);
 
 		if (!node->is_isolated && !world.gateway_is_dead)
-			gateway_hear(&device->gateway, rules, ping);
+			ping_gateway_on_reply(&device->gateway, rules, ping);
 	}
 	facts->ngateways = device->gateway.answers;
 	if (is_due(&device->pinged, 300) && passes_pings(node) &&
 	    passes_pings(other)) {
-		peer_liveness_hear(&facts->liveness, other->id - 1,
+		peer_liveness_on_sign(&facts->liveness, other->id - 1,
 		    omits(OMIT_PINGS) ? PEER_LIVENESS_ARP : PEER_LIVENESS_ECHO,
 		    world.now);
 	}
 	if (omits(OMIT_DEAFNESS) && other->is_muted)
-		facts->liveness.peers[other->id - 1].has_said = false;
+		facts->liveness.peers[other->id - 1].has_message = false;
 	if (!is_due(&device->spoke, facts->members == 3 ? 200 : 50) ||
 	    !world_carries(node, other) ||
 	    ((node->is_split || other->is_split) && world.gateway_is_dead))
 		return;
-	facts_word(facts, &device->verdict, world.now, &message);
-	message.life = facts->life;
+	facts_fill_message(facts, &device->verdict, world.now, &message);
+	message.epoch = facts->epoch;
 	message.counter = ++device->counter;
 	message.way = PEER_MESSAGE_DIRECT;
 	if (omits(OMIT_REPORT))
 		message.hears = (struct peer_message_nodes){ 1, { other->id } };
-	(void)peer_liveness_listen(&other->device.facts.liveness, node->id - 1,
-	    &message, other->device.facts.members != 3, world.now);
+	(void)peer_liveness_on_message(&other->device.facts.liveness,
+	    node->id - 1, &message, other->device.facts.members != 3,
+	    world.now);
 }
 
 static void
@@ -389,7 +391,7 @@ device_step(struct node *node)
 	struct vote_facts vote_facts;
 
 	if (age_ms(device->tick) > 500) {
-		gateway_forget(&device->gateway);
+		ping_gateway_forget(&device->gateway);
 		peer_liveness_begin(&facts->liveness, world.now);
 		device->corosync = world.now;
 	}

@@ -331,7 +331,7 @@ world_walk(unsigned seed, bool has_limit, enum left_out left_out)
 		send_report(&world);
 		run_keeper(&world);
 		verdict = ask(&world);
-		if (verdict.objection == PROMOTION_SAFE)
+		if (verdict.veto == PROMOTION_SAFE)
 			return judge(&world, &verdict);
 	}
 	return NO_TAKEOVER;

@@ -101,8 +101,8 @@ facts_of(const struct site *site)
 		    site->is_confirmed || world.left_out == THE_CONFIRMATION,
 		.has_primary = site->writes,
 		.is_stalled = site->is_stalled && world.left_out != THE_DOUBT,
-		.is_heard = site->heard.is_valid,
-		.is_news = true,
+		.is_reporting = site->heard.is_valid,
+		.is_since_return = true,
 		.other = site->heard.region,
 		.other_is_taking_over =
 		    site->heard.is_taking_over && world.left_out != THE_INTENT,
@@ -266,7 +266,7 @@ confirm(struct site *site, struct region_facts facts)
 		facts.other.stance = REGION_FOLLOWS;
 	site->is_confirmed |=
 	    decide_region_confirms(&facts) ||
-	    (world.left_out == THE_TURN_HEARD && facts.is_heard);
+	    (world.left_out == THE_TURN_HEARD && facts.is_reporting);
 	site->is_confirmed &= !decide_region_doubts(&facts);
 }
 
@@ -422,7 +422,7 @@ promote(struct site *site)
 	struct site *other = other_of(site);
 
 	if (site->writes || site->is_leaving ||
-	    decide_promotion(&facts).objection != PROMOTION_SAFE)
+	    decide_promotion(&facts).veto != PROMOTION_SAFE)
 		return;
 	if (region(site).stance == REGION_LEADS) {
 		if (site->was_replaced_when_down || site->is_doomed)

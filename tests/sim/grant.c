@@ -176,7 +176,7 @@ grant_is_safe(const struct world *world, unsigned node)
 	struct promotion_facts facts;
 
 	gather(world, node, &facts);
-	return decide_promotion(&facts).objection == PROMOTION_SAFE;
+	return decide_promotion(&facts).veto == PROMOTION_SAFE;
 }
 
 static unsigned

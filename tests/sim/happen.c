@@ -253,7 +253,7 @@ grant(struct world *world, const struct sim_event *event)
 	if (grant_is_safe(world, event->a))
 		grant_record(world, event->a, &rule);
 	else
-		sim_promotion_on(world, event->a, PROMOTION_OBJECTED);
+		sim_promotion_on(world, event->a, PROMOTION_VETOED);
 }
 
 static void
@@ -561,7 +561,7 @@ forget_old_calls(struct world *world)
 	for (unsigned i = 0; i < world->nnodes; i++) {
 		struct sim_database *db = &world->nodes[i].db;
 		const struct record *record =
-		    &world->nodes[i].view.ledger.record;
+		    &world->nodes[i].view.stored.record;
 
 		for (unsigned j = 0; j < world->nnodes; j++)
 			if (db->call_view != (uint8_t)record->view ||

@@ -47,7 +47,7 @@ static bool
 is_newest_grant(const struct world *world, uint64_t term)
 {
 	for (unsigned i = 0; i < world->nnodes; i++)
-		if (world->nodes[i].view.ledger.record.term > term)
+		if (world->nodes[i].view.stored.record.term > term)
 			return false;
 	return true;
 }
@@ -198,7 +198,7 @@ void
 judge_update(struct world *world, unsigned node)
 {
 	struct sim_node *of = &world->nodes[node];
-	const struct record *record = &of->view.ledger.record;
+	const struct record *record = &of->view.stored.record;
 
 	if ((record->marks & of->wanted) != of->wanted)
 		sim_violated("record: an update that was told done is not on "
@@ -217,7 +217,7 @@ void
 judge_view(struct world *world, unsigned node)
 {
 	const struct sim_node *of = &world->nodes[node];
-	const struct record *record = &of->view.ledger.record;
+	const struct record *record = &of->view.stored.record;
 	unsigned mask = 0;
 
 	if ((record->marks & world->done) != world->done &&
@@ -248,7 +248,7 @@ is_known_elsewhere(const struct world *world, unsigned node)
 {
 	for (unsigned i = 0; i < world->nnodes; i++)
 		if (i != node &&
-		    asked_nobody(&world->nodes[i].view.ledger.record, node))
+		    asked_nobody(&world->nodes[i].view.stored.record, node))
 			return true;
 	return false;
 }
@@ -270,7 +270,7 @@ static bool
 is_excepted(
     const struct world *world, unsigned node, unsigned at, unsigned what)
 {
-	const struct record *record = &world->nodes[node].view.ledger.record;
+	const struct record *record = &world->nodes[node].view.stored.record;
 
 	if (seam_left_out == SIM_NO_EXCEPTION)
 		return false;

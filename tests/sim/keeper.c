@@ -248,7 +248,7 @@ recorded(struct world *world, unsigned node)
 {
 	struct sim_node *of = &world->nodes[node];
 
-	of->granted = (uint8_t)of->view.ledger.record.term;
+	of->granted = (uint8_t)of->view.stored.record.term;
 	judge_grant(world, node);
 }
 
@@ -355,7 +355,7 @@ sim_written(struct world *world, unsigned node)
 	struct view_effects effects;
 
 	of->disk =
-	    seam_left_out == SIM_NO_FSYNC ? of->view.ledger : of->view.writing;
+	    seam_left_out == SIM_NO_FSYNC ? of->view.stored : of->view.writing;
 	view_on_written(&of->view, true, &effects);
 	sim_carry_out(world, node, &effects);
 	if (has_left(&effects))

@@ -93,7 +93,7 @@ SEAM(uint64_t, decide_view_number,
 }
 
 SEAM(bool, decide_view_must_promise,
-    (const struct ledger *ledger, uint64_t number))
+    (const struct stored_state *ledger, uint64_t number))
 {
 	return seam_left_out != SIM_NO_PROMISE &&
 	       __real_decide_view_must_promise(ledger, number);

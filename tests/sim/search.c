@@ -42,7 +42,7 @@ tidy(struct world *world)
 		memset(&view->next, 0, sizeof(view->next));
 		view->answered = 0;
 		view->is_own = false;
-		view->said = false;
+		view->has_sent = false;
 	}
 }
 

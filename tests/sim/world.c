@@ -43,7 +43,7 @@ promote_the_first(struct world *world)
 		world->nodes[i].db.known = 1;
 		sim_happen(world, &follow);
 	}
-	if (world->nodes[0].view.ledger.record.nrules != 1 ||
+	if (world->nodes[0].view.stored.record.nrules != 1 ||
 	    !world->nodes[0].db.names.is_open)
 		abort();
 }

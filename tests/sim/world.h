@@ -82,7 +82,7 @@ struct sim_node {
 	uint32_t queue[SIM_QUEUE]; /* posts, by number */
 	uint32_t verdict;          /* a post that votequorum has for us */
 	struct view view;
-	struct ledger disk; /* what a keeper that starts will find */
+	struct stored_state disk; /* what a keeper that starts will find */
 	struct sim_database db;
 };
 

@@ -18,11 +18,11 @@ enum seam seam_left_out;
 	}
 
 SEAM(bool, decide_tie_saw_view,
-    (const struct vote_state *state, const struct vote_standing *standing),
+    (const struct vote_state *state, const struct vote_keeper_state *standing),
     (state, standing), SEAM_NO_CONTINUITY, true)
 
 SEAM(bool, decide_tie_is_leased,
-    (const struct vote_standing *standing, struct moment now),
+    (const struct vote_keeper_state *standing, struct moment now),
     (standing, now), SEAM_NO_LEASE, true)
 
 SEAM(bool, decide_tie_has_gateway,
@@ -46,7 +46,7 @@ SEAM(bool, decide_tie_has_slept,
 SEAM(bool, decide_tie_has_waited, (struct moment act_at, struct moment now),
     (act_at, now), SEAM_NO_WAIT, true)
 
-SEAM(bool, decide_tie_are_fenced, (const struct vote_standing *standing),
+SEAM(bool, decide_tie_are_fenced, (const struct vote_keeper_state *standing),
     (standing), SEAM_NO_FENCE, true)
 
 /* The higher side does not wait for the lower one's word. */

@@ -95,12 +95,12 @@ all(const struct world *world)
 
 static void
 fill_standing(
-    const struct world *world, unsigned i, struct vote_standing *standing)
+    const struct world *world, unsigned i, struct vote_keeper_state *standing)
 {
 	const struct node *node = &world->nodes[i];
 	uint32_t missing = all(world) & ~node->ring;
 
-	*standing = (struct vote_standing){
+	*standing = (struct vote_keeper_state){
 		.is_known = true,
 		.view = node->view,
 		.members = node->members,
@@ -140,7 +140,7 @@ fill_facts(const struct world *world, unsigned i, struct vote_facts *facts)
 	facts->off = node->off;
 	facts->has_gateway = world->gateway >> i & 1;
 	facts->lacks_relay = rules.must_relay && rules.relay == RELAY_NONE;
-	fill_standing(world, i, &facts->standing);
+	fill_standing(world, i, &facts->keeper);
 	for (unsigned j = 0; j < world->n; j++) {
 		const struct node *other = &world->nodes[j];
 
@@ -196,7 +196,7 @@ decide(struct world *world, unsigned i, bool has_corosync)
 	facts.has_corosync = has_corosync;
 	if (!has_corosync) {
 		facts.ring = 0;
-		facts.standing.is_known = false;
+		facts.keeper.is_known = false;
 	}
 	verdict = decide_vote(&node->state, &facts);
 	node->cast = verdict.cast;

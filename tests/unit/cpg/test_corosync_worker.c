@@ -31,8 +31,8 @@ end(void)
 		close(child);
 }
 
-static enum worker_heard
-hear(struct corosync_worker_news *news, size_t *ret_nbytes)
+static enum worker_result
+hear(struct corosync_worker_event *news, size_t *ret_nbytes)
 {
 	const void *bytes;
 
@@ -44,7 +44,7 @@ static void
 one_that_hangs_holds_nobody(void)
 {
 	static const char bytes[4096];
-	static struct corosync_worker_news news;
+	static struct corosync_worker_event news;
 	enum group_sent sent = GROUP_SENT;
 	size_t nbytes;
 
@@ -60,7 +60,7 @@ one_that_hangs_holds_nobody(void)
 static void
 one_that_has_ended_is_gone(void)
 {
-	static struct corosync_worker_news news;
+	static struct corosync_worker_event news;
 	size_t nbytes;
 
 	begin();
@@ -75,10 +75,10 @@ static void
 news_come_whole_with_the_largest_message(void)
 {
 	static unsigned char big[GROUP_MESSAGE_MAX];
-	static struct corosync_worker_news said = {
+	static struct corosync_worker_event said = {
 		.kind = COROSYNC_WORKER_MESSAGE, .node = 7
 	};
-	static struct corosync_worker_news news;
+	static struct corosync_worker_event news;
 	struct iovec parts[2] = {
 		{ .iov_base = &said, .iov_len = sizeof(said) },
 		{ .iov_base = big, .iov_len = sizeof(big) },

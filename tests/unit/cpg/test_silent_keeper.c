@@ -18,7 +18,7 @@ begin(void)
 static void
 hear(uint32_t node, int64_t at_ms)
 {
-	silent_keeper_heard(&silent_keeper, node, moment_after(t0, at_ms));
+	silent_keeper_on_message(&silent_keeper, node, moment_after(t0, at_ms));
 }
 
 static uint32_t

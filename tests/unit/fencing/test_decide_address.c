@@ -16,7 +16,7 @@ free_address(void)
 	return (struct address_facts){
 		.is_active = true,
 		.has_lease = true,
-		.all_told = true,
+		.all_reported = true,
 		.nothers = 2,
 		.others = others,
 	};
@@ -51,8 +51,8 @@ without_a_view_or_a_lease_or_everybody_s_word_it_is_not_taken(void)
 	facts.has_lease = false;
 	CHECK_EQ(decide(&facts), ADDRESS_NO_LEASE);
 	facts = free_address();
-	facts.all_told = false;
-	CHECK_EQ(decide(&facts), ADDRESS_NOT_TOLD);
+	facts.all_reported = false;
+	CHECK_EQ(decide(&facts), ADDRESS_NOT_REPORTED);
 }
 
 /* Its end forgets what the node holds. */
@@ -178,7 +178,7 @@ it_is_never_free_while_another_can_have_it(void)
 		facts.is_fenced = bits & 1;
 		facts.is_active = bits & 2;
 		facts.has_lease = bits & 4;
-		facts.all_told = bits & 8;
+		facts.all_reported = bits & 8;
 		facts.is_dropping = bits & 1024;
 		for (unsigned i = 0; i < 2; i++) {
 			unsigned of = bits >> (4 + 3 * i);
@@ -192,7 +192,7 @@ it_is_never_free_while_another_can_have_it(void)
 		}
 		CHECK_EQ(decide(&facts) == ADDRESS_FREE,
 		    !facts.is_fenced && facts.is_active && facts.has_lease &&
-			facts.all_told && !facts.is_dropping && !elsewhere);
+			facts.all_reported && !facts.is_dropping && !elsewhere);
 	}
 }
 

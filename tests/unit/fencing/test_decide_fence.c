@@ -13,7 +13,7 @@ silent(void)
 		.target = "n2",
 		.is_configured = true,
 		.is_active = true,
-		.all_told = true,
+		.all_reported = true,
 	};
 }
 
@@ -33,7 +33,7 @@ whoever_has_no_majority_fences_nobody(void)
 	struct fence_facts facts = silent();
 
 	facts.is_minority = true;
-	facts.word = FENCE_SAYS_HARMLESS;
+	facts.response = FENCE_SAYS_HARMLESS;
 	CHECK_EQ(decide_fence(&facts), FENCE_MINORITY);
 	CHECK_EQ(decide_fence_gate(&facts), FENCE_MINORITY);
 }
@@ -46,8 +46,8 @@ without_a_view_everything_waits(void)
 	facts.is_active = false;
 	CHECK_EQ(decide_fence(&facts), FENCE_NO_VIEW);
 	facts = silent();
-	facts.all_told = false;
-	CHECK_EQ(decide_fence(&facts), FENCE_NOT_TOLD);
+	facts.all_reported = false;
+	CHECK_EQ(decide_fence(&facts), FENCE_NOT_REPORTED);
 }
 
 static void
@@ -71,9 +71,9 @@ a_member_is_asked_and_believed(void)
 	facts.is_member = true;
 	facts.left_ms = 5000;
 	CHECK_EQ(decide_fence(&facts), FENCE_AWAITS_REPLY);
-	facts.word = FENCE_SAYS_ENDING;
+	facts.response = FENCE_SAYS_ENDING;
 	CHECK_EQ(decide_fence(&facts), FENCE_AWAITS_END);
-	facts.word = FENCE_SAYS_HARMLESS;
+	facts.response = FENCE_SAYS_HARMLESS;
 	CHECK_EQ(decide_fence(&facts), FENCE_HARMLESS);
 }
 
@@ -97,7 +97,7 @@ a_member_that_cannot_end_everything_has_at_last_no_lease(void)
 	struct fence_facts facts = silent();
 
 	facts.is_member = true;
-	facts.word = FENCE_SAYS_ENDING;
+	facts.response = FENCE_SAYS_ENDING;
 	CHECK_EQ(decide_fence(&facts), FENCE_NO_LEASE);
 }
 
@@ -107,7 +107,7 @@ a_well_node_has_its_grace_and_is_not_fenced_then(void)
 	struct fence_facts facts = silent();
 
 	facts.is_member = true;
-	facts.word = FENCE_SAYS_WELL;
+	facts.response = FENCE_SAYS_WELL;
 	facts.left_ms = 6000;
 	CHECK_EQ(decide_fence(&facts), FENCE_AWAITS_CONTROLLER);
 	facts.asked_ms = FENCE_GRACE_MS;
@@ -141,10 +141,10 @@ nothing_is_proven_that_could_still_harm(void)
 			.is_self = flags & 2,
 			.is_minority = flags & 4,
 			.is_active = flags & 8,
-			.all_told = flags & 16,
+			.all_reported = flags & 16,
 			.is_alone = flags & 32,
 			.is_member = flags & 64,
-			.word = (enum fence_word)(rest % 4),
+			.response = (enum fence_response)(rest % 4),
 			.unarmed_ms = times[rest / 4 % 3],
 			.asked_ms = times[rest / 12 % 3],
 			.left_ms = times[rest / 36 % 3],
@@ -158,9 +158,10 @@ nothing_is_proven_that_could_still_harm(void)
 			continue;
 		CHECK(facts.is_active && !facts.is_minority && !facts.is_self);
 		CHECK(!facts.is_alone || IS_EQ(facts.unarmed_ms, 0));
-		CHECK(IS_EQ(facts.word, FENCE_SAYS_HARMLESS) ||
-		      (IS_EQ(facts.left_ms, 0) && facts.all_told));
-		CHECK(IS_NE(facts.word, FENCE_SAYS_WELL) || !facts.is_member);
+		CHECK(IS_EQ(facts.response, FENCE_SAYS_HARMLESS) ||
+		      (IS_EQ(facts.left_ms, 0) && facts.all_reported));
+		CHECK(
+		    IS_NE(facts.response, FENCE_SAYS_WELL) || !facts.is_member);
 	}
 }
 

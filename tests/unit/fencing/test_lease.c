@@ -381,18 +381,18 @@ a_new_primary_s_keeper_has_a_moment_to_get_it(void)
 static void
 echoes_of_another_life_do_not_count(void)
 {
-	struct lease_beat beat = { .life = 900, .nechoes = 1 };
+	struct lease_beat beat = { .epoch = 900, .nechoes = 1 };
 
 	begin(3);
 	lease_want(&nodes[0], true, now);
 	speak(0);
 	beat.echoes[0] = (struct lease_echo){
-		.node = 1, .life = 12345, .number = nodes[0].number
+		.node = 1, .epoch = 12345, .number = nodes[0].number
 	};
 	lease_on_beat(&nodes[0], 1, &queue[0].beat, now);
 	lease_on_beat(&nodes[0], 2, &beat, now);
 	CHECK(!lease_is_held(&nodes[0], now));
-	beat.echoes[0].life = nodes[0].life;
+	beat.echoes[0].epoch = nodes[0].epoch;
 	beat.echoes[0].number = nodes[0].number + 1;
 	lease_on_beat(&nodes[0], 2, &beat, now);
 	CHECK(!lease_is_held(&nodes[0], now));

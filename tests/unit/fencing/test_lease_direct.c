@@ -280,12 +280,12 @@ reply(const struct letter *letter)
 	struct letter back = { .from = letter->to,
 		.to = letter->from,
 		.is_reply = true,
-		.reply = { letter->from + 1, letter->question.life,
+		.reply = { letter->from + 1, letter->question.epoch,
 		    letter->question.number } };
 	uint64_t group =
 	    left_out == RULE_GROUP ? letter->question.group : node->known;
 
-	if (!lease_direct_hear(
+	if (!lease_direct_on_request(
 		&node->lease, group, letter->from + 1, &letter->question, now))
 		return;
 	for (unsigned i = 0; i < LEASE_NODES_MAX; i++)
@@ -542,9 +542,9 @@ a_return_leaves_the_wait_of_a_direct_request(void)
 	lease_want(holder, false, now);
 	lease_return(holder);
 	CHECK(lease_next(holder, now, &beat));
-	question = (struct lease_question){ nodes[1].known, holder->life,
+	question = (struct lease_question){ nodes[1].known, holder->epoch,
 		holder->number + 5, LEASE_MS };
-	CHECK(lease_direct_hear(late, nodes[1].known, 1, &question, now));
+	CHECK(lease_direct_on_request(late, nodes[1].known, 1, &question, now));
 	lease_on_beat(late, 1, &beat, now);
 	CHECK_GT(moment_left_ms(lease_over(late, 1), now), LEASE_MS);
 }

@@ -113,7 +113,7 @@ static const struct database_callbacks callbacks = {
 	.send = send_packet,
 	.write = write_file,
 	.leave = leave,
-	.news = hear_news,
+	.publish = hear_news,
 	.is_leased = has_lease,
 	.watchdog_state = watchdog_state,
 	.is_armed = is_armed,
@@ -208,8 +208,9 @@ see_standby(unsigned i, uint64_t lsn)
 	database->is_registered = true;
 	database->registration.full = true;
 	database->registration.ndatabases = KEEPERS;
-	database->registration.nwishes = 1;
-	database->registration.wishes[0] = (struct request_wish){ 0, 2, 1, 0 };
+	database->registration.nsync_targets = 1;
+	database->registration.sync_targets[0] =
+	    (struct request_sync_target){ 0, 2, 1, 0 };
 	snprintf(database->registration.node,
 	    sizeof(database->registration.node), "n%u", i + 1);
 	database->observer.pid = 1;
@@ -299,7 +300,7 @@ without_a_view_a_grant_waits_and_then_is_refused(void)
 	promotion_run_ask(keepers[0], "test", 5000, now);
 	CHECK_EQ(state_of(0).kind, ANSWER_WAITING);
 	now = moment_after(now, 5000);
-	promotion_run_review(keepers[0], now);
+	promotion_run_tick(keepers[0], now);
 	CHECK_EQ(state_of(0).kind, ANSWER_REFUSED);
 	CHECK_HAS(state_of(0).why.text, "no majority");
 }
@@ -328,7 +329,7 @@ pretend_refusals(void)
 {
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		keepers[i]->observer.seen.is_refusing = true;
-		keepers[i]->upstream->nheeded = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
 		acting = i;
 		database_report(keepers[i], now);
 	}
@@ -432,17 +433,17 @@ who_was_looked_at_before_another_is_not_behind_it_yet(void)
 		keepers[i]->observer.seen.state.replayed_all = true;
 	all_see_standbys();
 	keepers[0]->had_primary_at = moment_after(now, -500);
-	observer->looked_at = moment_after(now, -10);
+	observer->observed_at = moment_after(now, -10);
 	score_facts_gather(keepers[0], now, &facts);
 	CHECK(facts.is_unsettled);
-	observer->looked_at = moment_after(now, 10);
+	observer->observed_at = moment_after(now, 10);
 	score_facts_gather(keepers[0], now, &facts);
 	CHECK(!facts.is_unsettled);
 	/* Stopped, the old primary gives it the last of its log yet. */
-	keepers[0]->view.ledger.record.primary.node = 3;
+	keepers[0]->view.stored.record.primary.node = 3;
 	score_facts_gather(keepers[0], now, &facts);
 	CHECK(facts.is_unsettled);
-	keepers[0]->view.ledger.record.primary.node = 0;
+	keepers[0]->view.stored.record.primary.node = 0;
 	/* What was seen is later than what the others have been told. */
 	observer->seen.state.lsn.bytes = 1002;
 	score_facts_gather(keepers[0], now, &facts);
@@ -566,7 +567,7 @@ a_grant_waits_for_a_watchdog_that_failed_meanwhile(void)
 	guarded = WATCHDOG_MISSING;
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		keepers[i]->observer.seen.is_refusing = true;
-		keepers[i]->upstream->nheeded = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
 	}
 	tick_all(250);
 	CHECK_NE(state_of(2).kind, ANSWER_GRANTED);
@@ -583,8 +584,8 @@ a_primary_whose_names_are_still_to_come_waits_while_nobody_can_say_more(void)
 	state->role = ROLE_PRIMARY;
 	state->term = 2;
 	acting = 2;
-	promotion_run_review(keepers[2], now);
-	promotion_run_review(keepers[2], now);
+	promotion_run_tick(keepers[2], now);
+	promotion_run_tick(keepers[2], now);
 	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
 	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	/* A look that the database did not answer says nothing against it. */
@@ -665,9 +666,9 @@ a_refusal_that_failed_is_tried_again_while_somebody_waits_for_it(void)
 	keepers[1]->upstream->nattempted = keepers[1]->upstream->ncalls;
 	upstream_on_answer(keepers[1], &failed, now);
 	worker = watch_worker(1);
-	upstream_review(keepers[1], now);
+	upstream_tick(keepers[1], now);
 	CHECK(!is_asked_to_refuse(worker));
-	upstream_review(keepers[1], moment_after(now, 100));
+	upstream_tick(keepers[1], moment_after(now, 100));
 	CHECK(is_asked_to_refuse(worker));
 	keepers[1]->observer.has_worker = false;
 }
@@ -687,16 +688,16 @@ who_has_lost_its_primary_refuses_it_before_anybody_asks(void)
 	verdict.voters[2].in_ring = true;
 	acting = 0;
 	database_manager_on_verdict(keepers[0], &verdict, NULL, now);
-	upstream_review(keepers[0], now);
+	upstream_tick(keepers[0], now);
 	CHECK(!is_asked_to_refuse(worker));
 	verdict.voters[2].in_ring = false;
 	database_manager_on_verdict(keepers[0], &verdict, NULL, now);
-	upstream_review(keepers[0], now);
+	upstream_tick(keepers[0], now);
 	CHECK(!is_asked_to_refuse(worker));
-	keepers[0]->observer.looked_at = now;
-	upstream_review(keepers[0], now);
+	keepers[0]->observer.observed_at = now;
+	upstream_tick(keepers[0], now);
 	CHECK(is_asked_to_refuse(worker));
-	upstream_review(keepers[0], now);
+	upstream_tick(keepers[0], now);
 	CHECK(!is_asked_to_refuse(worker));
 	keepers[0]->observer.has_worker = false;
 }
@@ -718,8 +719,8 @@ a_survivor_without_a_stream_refuses_before_it_has_a_view(void)
 	for (int receives = 1; receives >= 0; receives--) {
 		keepers[0]->observer.seen.state.receiving = receives;
 		database_manager_on_verdict(keepers[0], &verdict, NULL, now);
-		keepers[0]->observer.looked_at = now;
-		upstream_review(keepers[0], now);
+		keepers[0]->observer.observed_at = now;
+		upstream_tick(keepers[0], now);
 		CHECK(!view_is_active(&keepers[0]->view));
 		CHECK_EQ(is_asked_to_refuse(worker), !receives);
 	}
@@ -741,7 +742,7 @@ a_standby_that_cannot_refuse_yet_is_waited_for(void)
 	settle(3);
 	keepers[1]->observer.seen.is_refusing = true;
 	for (unsigned i = 0; i < 2; i++)
-		keepers[i]->upstream->nheeded = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
 	for (int i = 0; i < 8; i++)
 		tick_all(250);
 	CHECK_EQ(state_of(1).kind, ANSWER_WAITING);
@@ -763,10 +764,10 @@ has_grant(unsigned i)
 static void
 a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 {
-	struct ledger disk;
+	struct stored_state disk;
 
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
-	disk = keepers[2]->view.ledger;
+	disk = keepers[2]->view.stored;
 	regroup(3, 2);
 	database_manager_init(&managers[2], "db", 0, &callbacks, &disk, NULL);
 	regroup(7, 3);
@@ -784,10 +785,10 @@ a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 static void
 the_third_is_primary_and_its_keeper_comes_anew(void)
 {
-	struct ledger disk;
+	struct stored_state disk;
 
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
-	disk = keepers[2]->view.ledger;
+	disk = keepers[2]->view.stored;
 	regroup(3, 2);
 	database_manager_init(&managers[2], "db", 0, &callbacks, &disk, NULL);
 	regroup(7, 3);
@@ -805,12 +806,12 @@ a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait(
 
 	the_third_is_primary_and_its_keeper_comes_anew();
 	acting = 2;
-	syncrep_review(keepers[2], now);
-	cluster_info_complaint(keepers[2], now, &why);
+	syncrep_tick(keepers[2], now);
+	request_handler_complaint(keepers[2], now, &why);
 	CHECK_EQ(why.text[0], '\0');
 	now = moment_after(now, 5000);
-	syncrep_review(keepers[2], now);
-	cluster_info_complaint(keepers[2], now, &why);
+	syncrep_tick(keepers[2], now);
+	request_handler_complaint(keepers[2], now, &why);
 	CHECK_HAS(why.text, "commits wait");
 }
 
@@ -846,7 +847,7 @@ look(struct moment at)
 	settle(7);
 	acting = 2;
 	keepers[2]->observer.nseen++;
-	syncrep_review(keepers[2], now);
+	syncrep_tick(keepers[2], now);
 	settle(7);
 }
 
@@ -966,19 +967,19 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 	keepers[1]->observer.seen.state.lsn.bytes = 1200;
 	look(now);
 	look(moment_after(now, 5000));
-	CHECK(duplicate_name_of(keepers[2], 1, now) == NULL);
-	CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 
 	keepers[1]->observer.seen.state.receiving = false;
 	look(moment_after(now, 100));
-	CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 	for (unsigned i = 0; i < 4; i++)
 		look(moment_after(now, 2499));
-	CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 	look(moment_after(now, 4));
-	CHECK(duplicate_name_of(keepers[2], 1, now) == NULL);
-	CHECK_STR(duplicate_name_of(keepers[2], 2, now), "192.0.2.9");
-	cluster_info_complaint(keepers[2], now, &why);
+	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
+	CHECK_STR(syncrep_duplicate_address(keepers[2], 2, now), "192.0.2.9");
+	request_handler_complaint(keepers[2], now, &why);
 	CHECK_HAS(why.text, "192.0.2.9 streams as \"dn1\"");
 	syncrep_facts_of_force(keepers[2], now, &facts);
 	CHECK(IS_EQ(facts.nsenders, 2) &&
@@ -987,7 +988,7 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 
 	keepers[1]->observer.seen.state.receiving = true;
 	look(moment_after(now, 100));
-	CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 }
 
 /* Cut off, it believes in its stream for as long as its server does. */
@@ -1005,14 +1006,14 @@ who_has_not_what_it_is_said_to_have_flushed_is_not_counted(void)
 		keepers[1]->observer.seen.state.lsn = sender->flushed;
 		sender->flushed.bytes += 100;
 		look(moment_after(now, 500));
-		CHECK(duplicate_name_of(keepers[2], 2, now) == NULL);
+		CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 	}
 	for (unsigned i = 0; i < 21; i++) {
 		sender->flushed.bytes += 100;
 		look(moment_after(now, 500));
 	}
-	CHECK(duplicate_name_of(keepers[2], 1, now) == NULL);
-	CHECK(duplicate_name_of(keepers[2], 2, now) != NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
+	CHECK(syncrep_duplicate_address(keepers[2], 2, now) != NULL);
 }
 
 static void
@@ -1085,7 +1086,7 @@ a_grant_ends_with_its_deadline(void)
 	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
 	now = moment_after(now, 2000);
 	acting = 2;
-	promotion_run_review(keepers[2], now);
+	promotion_run_tick(keepers[2], now);
 	CHECK_EQ(state_of(2).kind, ANSWER_WITHDRAWN);
 	CHECK(promotion_status_has_grant(keepers[2]));
 }
@@ -1103,7 +1104,7 @@ a_disk_that_hangs_counts_as_one_that_fails(void)
 	CHECK(IS_EQ(nleft, 1) && keepers[0]->view.disk_fails);
 	/* The answer to the write that was given up says nothing. */
 	database_manager_on_written(
-	    keepers[0], keepers[0]->tag | DATABASE_TAG_LEDGER, true, now);
+	    keepers[0], keepers[0]->tag | DATABASE_TAG_STATE, true, now);
 	CHECK(keepers[0]->view.disk_fails);
 	database_manager_tick(keepers[0], moment_after(now, 10000));
 	CHECK(writes[0].is_waiting);
@@ -1157,7 +1158,7 @@ the_newest_wait_for_a_metadatabase_that_is_away(void)
 	settle(7);
 	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	acting = 0;
-	metadatabase_export_review(database, moment_after(now, 120000));
+	metadatabase_export_tick(database, moment_after(now, 120000));
 	CHECK(IS_EQ(database->metadatabase_export->fd, -1) &&
 	      !database->metadatabase_export->was_tried);
 	/* The name of it is new here: what was marked was for another. */
@@ -1207,7 +1208,7 @@ count_scores_sent(struct database *database, unsigned seconds)
 
 	while (seconds-- > 0) {
 		now = moment_after(now, 1000);
-		node_attributes_review(database, &database->own, now);
+		node_attributes_tick(database, &database->own, now);
 		if (!node_attributes_next(database, now, &message))
 			continue;
 		n += database->node_attributes->is_sent[ATTR_SCORE];

@@ -23,8 +23,8 @@ tried(bool has_failed, int64_t since_end_ms)
 static struct export_facts
 with_news(struct export_facts facts, int64_t since_news_ms)
 {
-	facts.nuntold = 1;
-	facts.since_news_ms = since_news_ms;
+	facts.nunexported = 1;
+	facts.since_event_ms = since_news_ms;
 	return facts;
 }
 
@@ -56,7 +56,7 @@ static void
 the_primary_tells_when_clients_have_been_served(void)
 {
 	CHECK_EQ(decides(with_news(tried(false, 0), 999)), EXPORT_LATER);
-	CHECK_EQ(decides(with_news(tried(false, 0), 1000)), EXPORT_TELL);
+	CHECK_EQ(decides(with_news(tried(false, 0), 1000)), EXPORT_WRITE);
 }
 
 static void
@@ -66,24 +66,24 @@ the_others_see_to_it_a_minute_later(void)
 
 	facts.is_primary = false;
 	CHECK_EQ(decides(facts), EXPORT_LATER);
-	facts.since_news_ms = 60000;
-	CHECK_EQ(decides(facts), EXPORT_TELL);
+	facts.since_event_ms = 60000;
+	CHECK_EQ(decides(facts), EXPORT_WRITE);
 }
 
 static void
 what_failed_is_tried_again_after_a_while(void)
 {
 	CHECK_EQ(decides(with_news(tried(true, 14999), 90000)), EXPORT_LATER);
-	CHECK_EQ(decides(with_news(tried(true, 15000), 90000)), EXPORT_TELL);
-	CHECK_EQ(decides(tried(true, 15000)), EXPORT_LOOK);
+	CHECK_EQ(decides(with_news(tried(true, 15000), 90000)), EXPORT_WRITE);
+	CHECK_EQ(decides(tried(true, 15000)), EXPORT_PROBE);
 }
 
 static void
 with_nothing_to_tell_it_is_looked_at_now_and_then(void)
 {
-	CHECK_EQ(decides(start), EXPORT_LOOK);
+	CHECK_EQ(decides(start), EXPORT_PROBE);
 	CHECK_EQ(decides(tried(false, 59999)), EXPORT_LATER);
-	CHECK_EQ(decides(tried(false, 60000)), EXPORT_LOOK);
+	CHECK_EQ(decides(tried(false, 60000)), EXPORT_PROBE);
 }
 
 CHECK_CASES(without_a_metadatabase_nobody_is_sent, one_is_under_way_at_a_time,

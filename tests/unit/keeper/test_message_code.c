@@ -135,7 +135,7 @@ a_report_arrives_as_it_was_sent(void)
 	strcpy(sent.name, "n2");
 	strcpy(sent.application_name, "dn_2");
 	strcpy(sent.zone, "east");
-	sent.place = (struct place){ 3, 2 };
+	sent.location = (struct location){ 3, 2 };
 	strcpy(sent.version, "0.1.0");
 	strcpy(sent.upstream, "10.0.0.1");
 	strcpy(sent.ha_host, "10.0.0.2");
@@ -171,13 +171,13 @@ a_report_arrives_as_it_was_sent(void)
 		.lowers_locks = true,
 		.used_percent = 100,
 		.pending = "max_connections",
-		.likeness = { .hba = 7,
+		.fingerprint = { .hba = 7,
 		    .settings = { 1, 2, 3 },
 		    .nofile = UINT32_MAX,
 		    .memory_mb = 65536,
 		    .free_mb = 1 },
 		.is_replay_paused = true };
-	sent.survey_wish = 255;
+	sent.survey_request = 255;
 	sent.holdup = (struct holdup){ "session 7", "it replays", "waiting" };
 	sent.defect = (struct defect){ DEFECT_TLS, "no key" };
 	strcpy(sent.fullest, "/space");

@@ -27,7 +27,7 @@ authenticate(int32_t fd, int32_t events, void *data)
 {
 	int i = (int)((int *)data - servers);
 
-	socket_seen = newcomers_socket();
+	socket_seen = server_newcomer_socket();
 	nserved += (events & POLLIN) != 0;
 	is_closed[i] = (events & POLLHUP) != 0;
 	CHECK_EQ(handlers->dispatch_del(fd), 0);
@@ -61,7 +61,7 @@ the_oldest_that_say_nothing_are_closed_for_others(void)
 {
 	CHECK(loop_open());
 	CHECK_EQ(pipe(listener), 0);
-	handlers = newcomers_handlers();
+	handlers = server_poll_handlers();
 	CHECK_EQ(handlers->dispatch_add(
 		     QB_LOOP_MED, listener[0], POLLIN, NULL, accept_fake),
 	    0);
@@ -80,12 +80,12 @@ one_that_speaks_is_known_by_its_socket(void)
 	int last = NCLIENTS - 1;
 
 	the_oldest_that_say_nothing_are_closed_for_others();
-	CHECK_EQ(newcomers_socket(), -1);
+	CHECK_EQ(server_newcomer_socket(), -1);
 	CHECK_EQ(write(clients[last], "x", 1), 1);
 	while (nserved == 0)
 		loop_run();
 	CHECK(IS_EQ(nserved, 1) && IS_EQ(socket_seen, servers[last]));
-	CHECK_EQ(newcomers_socket(), -1);
+	CHECK_EQ(server_newcomer_socket(), -1);
 }
 
 CHECK_CASES(the_oldest_that_say_nothing_are_closed_for_others,

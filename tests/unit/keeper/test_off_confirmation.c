@@ -27,7 +27,7 @@ begin(enum qdevice_off off)
 	qdevice_state.nnodes = 1;
 	qdevice_state.nodes[0] =
 	    (struct qdevice_state_node){ 2, false, true, at(0), at(2000) };
-	qdevice_state.told = at(60000);
+	qdevice_state.voted_at = at(60000);
 	qdevice_state.vote.occasion =
 	    (struct qdevice_occasion){ 77, { 1, 44 }, 7, 0 };
 	qdevice_state.vote.nnodes = 2;
@@ -41,7 +41,7 @@ ask(uint32_t node)
 {
 	memset(&answer, 0, sizeof(answer));
 	answer.kind = ANSWER_DONE;
-	return off_confirmation_ask(
+	return qdevice_state_confirm_off(
 	    &request, node, &qdevice_state, at(60100), &answer);
 }
 
@@ -49,7 +49,7 @@ static unsigned
 count_told(void)
 {
 	memset(&qdevice, 0, sizeof(qdevice));
-	off_confirmation_tell(&qdevice_state, &qdevice);
+	qdevice_state_add_confirmed(&qdevice_state, &qdevice);
 	return qdevice.noff;
 }
 
@@ -65,7 +65,7 @@ it_is_asked_about_and_then_said(void)
 	request.occasion = answer.occasion;
 	CHECK(ask(2));
 	CHECK(IS_EQ(count_told(), 1) && IS_EQ(qdevice.off[0], 2));
-	CHECK_EQ(qdevice.occasion.life, 77);
+	CHECK_EQ(qdevice.occasion.epoch, 77);
 	/* Nothing new, the second time. */
 	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_DONE));
 }
@@ -107,7 +107,7 @@ static void
 a_keeper_that_did_not_hear_it_cannot_say_since_when(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
-	qdevice_state.nodes[0].was_heard = false;
+	qdevice_state.nodes[0].has_received = false;
 	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 }
 
@@ -115,7 +115,7 @@ static void
 a_device_that_is_silent_is_not_told(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
-	qdevice_state.told = at(50000);
+	qdevice_state.voted_at = at(50000);
 	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 }
 

@@ -116,17 +116,17 @@ more_is_said_when_all_have_said_that_they_take_it(void)
 	struct report report = { .node = 1, .name = "n1", .version = "0.2.0" };
 
 	begin();
-	CHECK(!peers_take_more(&peers));
+	CHECK(!peers_accept_more(&peers));
 	CHECK(peers_post(&peers, &report, t0));
 	report.node = 2;
 	CHECK(peers_post(&peers, &report, t0));
-	CHECK(!peers_take_more(&peers));
+	CHECK(!peers_accept_more(&peers));
 	report.node = 3;
 	CHECK(peers_post(&peers, &report, t0));
-	CHECK(peers_take_more(&peers));
+	CHECK(peers_accept_more(&peers));
 	strcpy(report.version, "0.1.0");
 	CHECK(peers_post(&peers, &report, t0));
-	CHECK(!peers_take_more(&peers));
+	CHECK(!peers_accept_more(&peers));
 }
 
 CHECK_CASES(slots_are_by_ascending_node, an_old_report_stops_counting,

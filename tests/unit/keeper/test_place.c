@@ -3,14 +3,14 @@
 
 #include "tests/unit/check.h"
 
-static const struct place home = { 2, 1 };
+static const struct location home = { 2, 1 };
 
 static unsigned
 distance(unsigned zone, unsigned city)
 {
-	struct place place = { zone, city };
+	struct location place = { zone, city };
 
-	return place_distance(&home, &place);
+	return location_distance(&home, &place);
 }
 
 static void
@@ -21,27 +21,27 @@ the_same_zone_is_nearer_than_the_same_city_and_that_than_another(void)
 	CHECK_LT(distance(1, 1), distance(3, 1));
 	CHECK_LT(distance(3, 1), distance(4, 2));
 	CHECK_LT(distance(9, 1), distance(1, 2));
-	CHECK_LT(distance(200, 200), PLACE_FARNESS_MAX);
+	CHECK_LT(distance(200, 200), LOCATION_DISTANCE_MAX);
 }
 
 static void
 without_zones_nobody_is_far(void)
 {
-	struct place nowhere = { 0, 0 };
+	struct location nowhere = { 0, 0 };
 
 	CHECK_EQ(distance(0, 0), 0);
-	CHECK_EQ(place_distance(&nowhere, &home), 0);
+	CHECK_EQ(location_distance(&nowhere, &home), 0);
 }
 
 static void
 only_another_city_that_is_known_is_remote(void)
 {
-	struct place other = { 3, 2 }, same = { 1, 1 }, unknown = { 3, 0 };
+	struct location other = { 3, 2 }, same = { 1, 1 }, unknown = { 3, 0 };
 
-	CHECK(place_is_remote(&home, &other));
-	CHECK(!place_is_remote(&home, &same));
-	CHECK(!place_is_remote(&home, &unknown));
-	CHECK(!place_is_remote(&unknown, &other));
+	CHECK(location_is_remote(&home, &other));
+	CHECK(!location_is_remote(&home, &same));
+	CHECK(!location_is_remote(&home, &unknown));
+	CHECK(!location_is_remote(&unknown, &other));
 }
 
 CHECK_CASES(the_same_zone_is_nearer_than_the_same_city_and_that_than_another,

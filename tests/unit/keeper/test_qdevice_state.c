@@ -32,7 +32,7 @@ begin(void)
 static void
 tell(const struct view_summary *view, int64_t ms)
 {
-	qdevice_state_tell(&qdevice_state, 1, view, at(ms), &told);
+	qdevice_state_fill_status(&qdevice_state, 1, view, at(ms), &told);
 }
 
 static void
@@ -45,7 +45,7 @@ what_the_record_says_is_told(void)
 	CHECK(told.is_active && told.is_complete && told.has_primary);
 	CHECK(IS_EQ(told.ring.seq, 40) && IS_EQ(told.record_seq, 2));
 	CHECK(IS_EQ(told.nechoes, 1) && IS_EQ(told.echoes[0].node, 2));
-	CHECK(IS_EQ(told.echoes[0].heard_ms, 100) &&
+	CHECK(IS_EQ(told.echoes[0].received_ms, 100) &&
 	      IS_EQ(told.echoes[0].sent_ms, 0));
 }
 
@@ -58,7 +58,7 @@ echoes_age_from_when_the_view_ended_and_the_other_left(void)
 	qdevice_state_on_message(&qdevice_state, 2, &ended, at(3100));
 	tell(&ended, 5000);
 	CHECK(IS_EQ(told.ring.seq, 44) && !told.is_active && told.is_complete);
-	CHECK_EQ(told.echoes[0].heard_ms, 4900);
+	CHECK_EQ(told.echoes[0].received_ms, 4900);
 	CHECK_EQ(told.echoes[0].sent_ms, 2000);
 }
 
@@ -70,7 +70,7 @@ a_new_keeper_vouches_for_nothing_but_its_own_start(void)
 	qdevice_state_on_group(&qdevice_state, &alone, at(20));
 	tell(&ended, 1000);
 	CHECK(!told.is_complete);
-	CHECK_GT(told.echoes[0].heard_ms, 1000000);
+	CHECK_GT(told.echoes[0].received_ms, 1000000);
 	CHECK_LE(told.echoes[0].sent_ms, 990);
 }
 

@@ -18,7 +18,7 @@ what_was_decided_without_the_others_is_void(void)
 	scratch_file(&scratch, "pay.record", "x");
 	scratch_file(&scratch, "db.history", "x");
 	CHECK(left_out_save(scratch.datadir, CLUSTER, 1, &why));
-	CHECK(readmission_forget(scratch.datadir));
+	CHECK(databases_remove_records(scratch.datadir));
 	CHECK(!scratch_has(&scratch, "db.record"));
 	CHECK(!scratch_has(&scratch, "pay.record"));
 	CHECK(scratch_has(&scratch, "db.history"));
@@ -33,7 +33,7 @@ a_node_without_records_goes_on(void)
 	struct why why;
 
 	CHECK(left_out_save(scratch.datadir, CLUSTER, 1, &why));
-	CHECK(!readmission_forget(scratch.datadir));
+	CHECK(!databases_remove_records(scratch.datadir));
 	CHECK(!left_out_exists(scratch.datadir));
 	scratch_drop(&scratch);
 }

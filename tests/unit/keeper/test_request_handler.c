@@ -74,7 +74,7 @@ static const struct database_callbacks callbacks = {
 	.send = send_packet,
 	.write = write_file,
 	.leave = leave,
-	.news = hear_news,
+	.publish = hear_news,
 	.is_leased = has_lease,
 	.watchdog_state = watchdog_state,
 	.is_armed = is_armed,
@@ -181,7 +181,7 @@ see_standby(void)
 	observer->is_seen = true;
 	observer->seen.run = 1;
 	observer->seen.state.role = ROLE_STANDBY;
-	observer->looked_at = moment_now();
+	observer->observed_at = moment_now();
 	return observer;
 }
 
@@ -202,7 +202,7 @@ the_server_is_told_as_it_was_seen_just_now(void)
 	      IS_EQ(answer.ntext, sizeof(seen)));
 	memcpy(&seen, text, sizeof(seen));
 	CHECK(IS_EQ(seen.pid, 4711) && IS_EQ(seen.state.role, ROLE_STANDBY));
-	observer->looked_at = moment_after(moment_now(), -5000);
+	observer->observed_at = moment_after(moment_now(), -5000);
 	ask(REQUEST_SERVER, "db");
 	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 }
@@ -227,10 +227,10 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	ask(REQUEST_CHECKPOINT, "db");
 	CHECK_EQ(answer.kind, ANSWER_DONE);
 	database->registration.sick[0] = '\0';
-	observer->looked_at = moment_after(moment_now(), -5000);
+	observer->observed_at = moment_after(moment_now(), -5000);
 	ask(REQUEST_CHECKPOINT, "db");
 	CHECK_EQ(answer.kind, ANSWER_DONE);
-	observer->looked_at = moment_now();
+	observer->observed_at = moment_now();
 	ask(REQUEST_CHECKPOINT, "db");
 	CHECK_EQ(answer.kind, ANSWER_DONE);
 	database->view.phase = VIEW_ACTIVE;

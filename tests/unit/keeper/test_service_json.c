@@ -59,7 +59,7 @@ shows(const char *words)
 		CHECK(peers_post(&peers, &report, now));
 	}
 	json_open(&json, NULL, '{');
-	service_json_print(&json, &peers, now);
+	warnings_print_service(&json, &peers, now);
 	json_close(&json, '}');
 	return HAS_STR(text, words);
 }

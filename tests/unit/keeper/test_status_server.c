@@ -64,7 +64,7 @@ static int
 read_status(void)
 {
 	static char text[ANSWER_TEXT_MAX + 1];
-	ssize_t n = status_socket_read(text, sizeof(text));
+	ssize_t n = keeper_socket_read_status(text, sizeof(text));
 
 	if (n < 0)
 		return (int)-n;

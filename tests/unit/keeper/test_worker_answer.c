@@ -119,7 +119,7 @@ what_a_shorter_answer_lacks_is_not_the_former_ones(void)
 static void
 counts_of_the_corosync_worker_are_within_their_arrays(void)
 {
-	static struct corosync_worker_news news, heard;
+	static struct corosync_worker_event news, heard;
 
 	news.kind = COROSYNC_WORKER_TALLY;
 	news.tally.nvoters = RING_MEMBERS_MAX;
@@ -141,12 +141,12 @@ counts_of_the_corosync_worker_are_within_their_arrays(void)
 static void
 counts_of_the_link_worker_are_within_their_arrays(void)
 {
-	static struct link_news news, heard;
+	static struct link_update news, heard;
 
-	news.heard[1].words.nreplies = LEASE_NODES_MAX;
+	news.peers[1].lease.nreplies = LEASE_NODES_MAX;
 	CHECK_EQ(worker_answer_of_links(&news, sizeof(news), &heard),
 	    WORKER_MESSAGE);
-	news.heard[1].words.nreplies++;
+	news.peers[1].lease.nreplies++;
 	CHECK_EQ(
 	    worker_answer_of_links(&news, sizeof(news), &heard), WORKER_GONE);
 }

@@ -59,7 +59,7 @@ a_locked_stack_is_large_enough(void)
 		if (setrlimit(RLIMIT_MEMLOCK, &limit) != 0)
 			_exit(errno == EPERM ? EXIT_LIMIT_NOT_RAISED : 2);
 		if ((geteuid() == 0 && setuid(NOBODY) != 0) ||
-		    !locked_memory_begin())
+		    !process_lock_memory())
 			_exit(2);
 		/* Nothing is left below the limit. */
 		limit.rlim_cur = limit.rlim_max = 0;

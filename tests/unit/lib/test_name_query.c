@@ -27,7 +27,7 @@ ask(const void *context, char *ret_text, size_t size)
 }
 
 static char key[64], text[64];
-static struct name_query query = {
+static struct account_query query = {
 	.key = key,
 	.ask = ask,
 	.first_ms = 10000,
@@ -67,7 +67,7 @@ static bool
 answers(const char *expected, int64_t in_ms)
 {
 	struct moment begun = moment_now();
-	size_t n = name_query(&query, text, sizeof(text));
+	size_t n = account_query(&query, text, sizeof(text));
 
 	CHECK_SPEED(moment_between_ms(begun, moment_now()), in_ms);
 	return IS_EQ(n, strlen(expected)) &&

@@ -141,17 +141,17 @@ a_descriptor_is_given_into_keeping_and_taken_back(void)
 	char byte = 0;
 
 	CHECK_EQ(pipe(ends), 0);
-	CHECK(notify_keep(ends[1], "watchdog"));
+	CHECK(notify_store_fd(ends[1], "watchdog"));
 	got = heard_descriptor(fd);
 	CHECK_STR(heard_text, "FDSTORE=1\nFDNAME=watchdog");
 	CHECK(
 	    IS_EQ(write(got, "x", 1), 1) && IS_EQ(read(ends[0], &byte, 1), 1));
 	CHECK_EQ(byte, 'x');
-	notify_drop("watchdog");
+	notify_drop_fd("watchdog");
 	CHECK_EQ(heard_descriptor(fd), -1);
 	CHECK_STR(heard_text, "FDSTOREREMOVE=1\nFDNAME=watchdog");
 	unsetenv("NOTIFY_SOCKET");
-	CHECK(!notify_keep(ends[1], "watchdog"));
+	CHECK(!notify_store_fd(ends[1], "watchdog"));
 	close(got);
 	close(ends[0]);
 	close(ends[1]);
@@ -164,23 +164,23 @@ a_successor_finds_by_name_what_was_kept_for_it_alone(void)
 	char pid[16];
 
 	snprintf(pid, sizeof(pid), "%d", (int)getpid());
-	CHECK_EQ(notify_kept("watchdog"), -1);
+	CHECK_EQ(notify_stored_fd("watchdog"), -1);
 	setenv("LISTEN_FDS", "2", 1);
 	setenv("LISTEN_FDNAMES", "other:watchdog", 1);
 	setenv("LISTEN_PID", "1", 1);
-	CHECK_EQ(notify_kept("watchdog"), -1);
+	CHECK_EQ(notify_stored_fd("watchdog"), -1);
 	setenv("LISTEN_PID", pid, 1);
 	CHECK(IS_EQ(dup2(STDOUT_FILENO, 3), 3) &&
 	      IS_EQ(dup2(STDOUT_FILENO, 4), 4));
-	CHECK_EQ(notify_kept("watchdog"), 4);
+	CHECK_EQ(notify_stored_fd("watchdog"), 4);
 	CHECK_EQ(fcntl(4, F_GETFD), FD_CLOEXEC);
-	CHECK_EQ(notify_kept("other"), 3);
-	CHECK_EQ(notify_kept("watch"), -1);
+	CHECK_EQ(notify_stored_fd("other"), 3);
+	CHECK_EQ(notify_stored_fd("watch"), -1);
 	setenv("LISTEN_FDS", "1", 1);
-	CHECK_EQ(notify_kept("watchdog"), -1);
+	CHECK_EQ(notify_stored_fd("watchdog"), -1);
 	close(3);
 	close(4);
-	CHECK_EQ(notify_kept("other"), -1);
+	CHECK_EQ(notify_stored_fd("other"), -1);
 	unsetenv("LISTEN_PID");
 }
 

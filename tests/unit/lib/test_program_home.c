@@ -13,11 +13,11 @@ static void
 another_accounts_programs_are_not_run(void)
 {
 	struct scratch scratch = scratch_make();
-	struct program_home_stranger stranger = { .uid = 0 };
+	struct foreign_file stranger = { .uid = 0 };
 
-	CHECK(program_home_is_safe(
+	CHECK(run_home_is_safe(
 	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
-	CHECK(!program_home_is_safe(
+	CHECK(!run_home_is_safe(
 	    scratch.gausshome, "gs_ctl", scratch.uid + 1, &stranger));
 	CHECK_EQ(stranger.uid, scratch.uid);
 	CHECK_STR(stranger.path, scratch.gausshome);
@@ -28,11 +28,11 @@ static void
 an_archives_user_id_without_an_account_is_accepted(void)
 {
 	struct scratch scratch = scratch_make();
-	struct program_home_stranger stranger;
+	struct foreign_file stranger;
 
 	if (geteuid() == 0)
 		CHECK_EQ(chown(scratch.gausshome, ARCHIVE_UID, (gid_t)-1), 0);
-	CHECK(program_home_is_safe(
+	CHECK(run_home_is_safe(
 	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
 	scratch_drop(&scratch);
 }

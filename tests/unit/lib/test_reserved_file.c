@@ -59,7 +59,7 @@ a_write_replaces_the_whole_file(void)
 
 	begin();
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		CHECK_EQ(reserved_file_write(
+		CHECK_EQ(own_file_replace(
 			     directory, "f", texts[i], strlen(texts[i])),
 		    0);
 		CHECK(holds(texts[i]));
@@ -74,12 +74,12 @@ an_earlier_release_may_write_in_between(void)
 	char spare[128];
 
 	begin();
-	CHECK_EQ(reserved_file_write(directory, "f", "ours", 4), 0);
+	CHECK_EQ(own_file_replace(directory, "f", "ours", 4), 0);
 	snprintf(spare, sizeof(spare), "%s", path_of("f.new"));
 	CHECK(IS_EQ(truncate(spare, 0), 0) &&
 	      IS_EQ(rename(spare, path_of("f")), 0));
 	CHECK(holds(""));
-	CHECK_EQ(reserved_file_write(directory, "f", "ours again", 10), 0);
+	CHECK_EQ(own_file_replace(directory, "f", "ours again", 10), 0);
 	CHECK(holds("ours again"));
 	end();
 }
@@ -89,7 +89,7 @@ a_link_in_place_of_the_spare_is_not_followed(void)
 {
 	begin();
 	CHECK_EQ(symlink("/nonexistent/f", path_of("f.new")), 0);
-	CHECK_EQ(reserved_file_write(directory, "f", "x", 1), -ELOOP);
+	CHECK_EQ(own_file_replace(directory, "f", "x", 1), -ELOOP);
 	end();
 }
 
@@ -101,10 +101,10 @@ a_missing_directory_is_made_again(void)
 
 	begin();
 	CHECK_EQ(rmdir(directory), 0);
-	CHECK_EQ(reserved_file_write(directory, "f", "x", 1), 0);
+	CHECK_EQ(own_file_replace(directory, "f", "x", 1), 0);
 	umask(before);
 	CHECK(IS_EQ(stat(directory, &st), 0) && IS_EQ(st.st_mode & 0777, 0700));
-	CHECK_EQ(reserved_file_write("/nonexistent/x", "f", "x", 1), -ENOENT);
+	CHECK_EQ(own_file_replace("/nonexistent/x", "f", "x", 1), -ENOENT);
 	end();
 }
 
@@ -140,20 +140,20 @@ a_full_disk_takes_every_further_write(void)
 		end();
 		check_skip("needs to mount a file system");
 	}
-	CHECK_EQ(reserved_file_write(directory, "f", "first", 5), 0);
-	reserved_file_prepare(directory, "later");
+	CHECK_EQ(own_file_replace(directory, "f", "first", 5), 0);
+	own_file_reserve(directory, "later");
 	fill();
 	for (unsigned i = 0; i < 4; i++) {
 		memset(text, 'a' + (int)i, RESERVED_FILE_BYTES);
-		CHECK_EQ(reserved_file_write(
-			     directory, "f", text, RESERVED_FILE_BYTES),
+		CHECK_EQ(
+		    own_file_replace(directory, "f", text, RESERVED_FILE_BYTES),
 		    0);
 		CHECK(holds(text));
-		CHECK_EQ(reserved_file_write(directory, "f", "short", 5), 0);
+		CHECK_EQ(own_file_replace(directory, "f", "short", 5), 0);
 		CHECK(holds("short"));
 	}
-	CHECK_EQ(reserved_file_write(directory, "later", "x", 1), 0);
-	CHECK_EQ(reserved_file_write(directory, "other", "x", 1), -ENOSPC);
+	CHECK_EQ(own_file_replace(directory, "later", "x", 1), 0);
+	CHECK_EQ(own_file_replace(directory, "other", "x", 1), -ENOSPC);
 	CHECK_EQ(umount(directory), 0);
 	end();
 }

@@ -198,8 +198,8 @@ what_is_longer_goes_where_there_is_room(void)
 	static char room[RUN_OUTPUT_MAX * 2];
 	bool ok;
 
-	child.room = room;
-	child.room_size = sizeof(room);
+	child.buffer = room;
+	child.buffer_size = sizeof(room);
 	ok = run_script(
 	    "head -c 20000 /dev/zero | tr '\\0' x; echo; exit 3", LATE);
 	CHECK(!ok && IS_EQ(child.noutput, 20001) && IS_EQ(strlen(room), 20001));
@@ -207,7 +207,7 @@ what_is_longer_goes_where_there_is_room(void)
 	ok = run_script("head -c 99999 /dev/zero | tr '\\0' x", LATE);
 	CHECK(ok && IS_EQ(child.noutput, sizeof(room) - 1));
 	CHECK_EQ(strlen(room), sizeof(room) - 1);
-	child.room = NULL;
+	child.buffer = NULL;
 }
 
 static void

@@ -30,18 +30,18 @@ another_reason_is_logged_but_not_a_flood_of_them(void)
 	static struct absence_log absence;
 	char reason[16];
 
-	absence_log_add(&absence, "lost", at(0));
-	absence_log_add(&absence, COROSYNC_STOPPED, at(1));
+	corosync_log_absence(&absence, "lost", at(0));
+	corosync_log_absence(&absence, COROSYNC_STOPPED, at(1));
 	CHECK_EQ(nlogged, 1);
-	absence_log_add(&absence, "taken", at(2));
-	absence_log_add(&absence, "taken", at(3));
+	corosync_log_absence(&absence, "taken", at(2));
+	corosync_log_absence(&absence, "taken", at(3));
 	CHECK_EQ(nlogged, 2);
 	for (unsigned i = 0; i < 50; i++) {
 		snprintf(reason, sizeof(reason), "taken by %u", i);
-		absence_log_add(&absence, reason, at(4));
+		corosync_log_absence(&absence, reason, at(4));
 	}
 	CHECK_EQ(nlogged, 3);
-	absence_log_add(&absence, "later", at(60));
+	corosync_log_absence(&absence, "later", at(60));
 	CHECK_EQ(nlogged, 4);
 }
 
@@ -51,8 +51,8 @@ that_it_is_stopped_is_logged_if_nothing_was(void)
 	static struct absence_log absence;
 
 	nlogged = 0;
-	absence_log_add(&absence, COROSYNC_STOPPED, at(0));
-	absence_log_add(&absence, COROSYNC_STOPPED, at(100));
+	corosync_log_absence(&absence, COROSYNC_STOPPED, at(0));
+	corosync_log_absence(&absence, COROSYNC_STOPPED, at(100));
 	CHECK_EQ(nlogged, 1);
 }
 

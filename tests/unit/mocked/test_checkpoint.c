@@ -34,8 +34,8 @@ note(const char *sql)
 }
 
 bool
-session_tell(struct session *session, struct moment deadline, const char *sql,
-    struct why *why)
+session_execute(struct session *session, struct moment deadline,
+    const char *sql, struct why *why)
 {
 	(void)session, (void)deadline, (void)why;
 	note(sql);
@@ -83,7 +83,7 @@ session_senders(struct session *session, struct moment deadline,
 static bool
 take(void)
 {
-	return checkpoint_take(NULL, moment_after(moment_now(), 2000), NULL);
+	return drain_checkpoint(NULL, moment_after(moment_now(), 2000), NULL);
 }
 
 /* pg_switch_xlog() does a checkpoint as well, which then is short. */

@@ -322,9 +322,9 @@ a_worker_stays_and_gets_the_port_of_the_next_start(void)
 	set_up();
 	instance = bed.worker.instance;
 	instance.port = 25400;
-	CHECK(db_worker_keep(&bed.worker, &instance, "n1"));
+	CHECK(db_worker_reuse(&bed.worker, &instance, "n1"));
 	CHECK_EQ(bed.worker.instance.port, 25400);
-	CHECK(!db_worker_keep(&bed.worker, &instance, "n2"));
+	CHECK(!db_worker_reuse(&bed.worker, &instance, "n2"));
 	tear_down();
 }
 

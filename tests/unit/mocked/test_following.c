@@ -12,8 +12,8 @@
 static unsigned nwakes, nwakes_needed;
 
 bool
-session_tell(struct session *session, struct moment deadline, const char *sql,
-    struct why *why)
+session_execute(struct session *session, struct moment deadline,
+    const char *sql, struct why *why)
 {
 	(void)session, (void)deadline, (void)why;
 	nwakes += strstr(sql, "pg_reload_conf") != NULL;

@@ -50,7 +50,7 @@ peer_socket_send(const struct peer_socket *socket, unsigned link,
 	    nbytes + HEADER <= world.mtu[place] &&
 	    nbytes + HEADER <= world.passes[socket->port][place][link] &&
 	    (unsigned)(random() % 100) >= world.percent)
-		CHECK(probes_take(&world.nodes[place], bytes, nbytes));
+		CHECK(probes_handle(&world.nodes[place], bytes, nbytes));
 }
 
 static void
@@ -84,10 +84,10 @@ boot(unsigned place)
 			{ 'n', (char)('1' + i) }, 1, LINKS,
 			{ { AF_INET, { 10, 0, 0, (uint8_t)(i + 1) } },
 			    { AF_INET, { 10, 0, 1, (uint8_t)(i + 1) } } } };
-	hearing_begin(
-	    &watch->hearing, world.n, place, (uint64_t)world.now.ms, world.now);
-	watch->hearing.nodes[place].word.has_corosync = true;
-	watch->hearing.nodes[place].word.has_primary = place == 0;
+	heartbeats_begin(&watch->heartbeats, world.n, place,
+	    (uint64_t)world.now.ms, world.now);
+	watch->heartbeats.nodes[place].heartbeat.has_corosync = true;
+	watch->heartbeats.nodes[place].heartbeat.has_primary = place == 0;
 	world.off &= ~BIT(place);
 }
 
@@ -95,7 +95,7 @@ static void
 tick(unsigned place)
 {
 	struct link_watch *watch = &world.nodes[place];
-	struct hearing_word *own = &watch->hearing.nodes[place].word;
+	struct heartbeat *own = &watch->heartbeats.nodes[place].heartbeat;
 	struct link_message message = { .nnodes = 1 };
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
 	struct outside_facts facts;
@@ -104,16 +104,16 @@ tick(unsigned place)
 	    watch->probes.retransmits + (world.retransmitting >> place & 1));
 	if ((world.old & BIT(place)) == 0)
 		probes_tick(watch, world.now);
-	hearing_judge(&watch->hearing, 4, UINT32_MAX);
+	heartbeats_judge(&watch->heartbeats, 4, UINT32_MAX);
 	own->hears &= ~watch->probes.unclear;
 	own->number++;
-	message.words[0] = *own;
+	message.heartbeats[0] = *own;
 	CHECK(link_message_get(bytes,
 	    link_message_put(&message, watch->key, bytes), watch->key,
 	    &message));
 	for (unsigned i = 0; i < world.n; i++)
-		hearing_take(&world.nodes[i].hearing, place, &message.words[0],
-		    true, world.now);
+		heartbeats_record(&world.nodes[i].heartbeats, place,
+		    &message.heartbeats[0], true, world.now);
 	outside_facts_gather(watch, world.now, &facts);
 	watch->outside = decide_outside(&facts);
 	world.ever_outside |= watch->outside;
@@ -161,7 +161,7 @@ all_say(uint32_t outside, const char *text)
 
 		if ((world.off & BIT(i)) != 0)
 			continue;
-		link_text(&watch->hearing, &watch->corosync.config,
+		link_text(&watch->heartbeats, &watch->corosync.config,
 		    watch->outside, world.now, &why);
 		if (watch->outside != outside ||
 		    strstr(why.text, text) == NULL ||
@@ -376,7 +376,7 @@ is_echoed(struct probe_message probe, uint8_t key_byte, size_t nbytes)
 
 	world.npackets = 0;
 	CHECK(probe_message_put(&probe, key, bytes));
-	(void)probes_take(&world.nodes[0], bytes, nbytes);
+	(void)probes_handle(&world.nodes[0], bytes, nbytes);
 	return IS_GT(world.npackets, 0);
 }
 
@@ -384,14 +384,14 @@ static void
 only_a_whole_probe_for_this_keeper_is_echoed(void)
 {
 	const struct probe_message good = {
-		.sender = 2, .life = 1000000, .size = 1000 + HEADER
+		.sender = 2, .epoch = 1000000, .size = 1000 + HEADER
 	};
 	struct probe_message bad[] = { good, good, good };
 
 	begin(3, 1500);
 	CHECK(is_echoed(good, 0, 1000));
 	CHECK(!is_echoed(good, 1, 1000) && !is_echoed(good, 0, 999));
-	bad[0].life--;
+	bad[0].epoch--;
 	bad[1].sender = 4;
 	bad[2].link = LINKS;
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)

@@ -27,7 +27,7 @@ the_record_is_cleared_once_it_is_over_and_has_expired(void)
 	int64_t due_s = 250;
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-		enum degradation_step step = degradation_decide(
+		enum degradation_step step = decide_degradation(
 		    &degradation, rows[i].is_degraded, rows[i].now_s);
 
 		CHECK_EQ(step, rows[i].step);

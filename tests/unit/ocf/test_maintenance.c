@@ -33,16 +33,16 @@ print(const char *has_dc, const char *node_maintenance, const char *first,
 static void
 a_database_that_is_unmanaged_everywhere_is_in_maintenance(void)
 {
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("true", "false", "false", "false"), "db", "n1"),
 	    MAINTENANCE_ON);
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("true", "false", "true", "true"), "db", "n1"),
 	    MAINTENANCE_OFF);
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("true", "false", "true", "false"), "db", "n1"),
 	    MAINTENANCE_OFF);
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("true", "false", "false", "true"), "db", "n1"),
 	    MAINTENANCE_OFF);
 }
@@ -52,19 +52,20 @@ the_maintenance_of_a_node_counts_where_the_primary_is(void)
 {
 	const char *xml = print("true", "true", "true", "true");
 
-	CHECK_EQ(maintenance_read(xml, "db", "n1"), MAINTENANCE_ON);
-	CHECK_EQ(maintenance_read(xml, "db", "n2"), MAINTENANCE_OFF);
-	CHECK_EQ(maintenance_read(xml, "db", ""), MAINTENANCE_OFF);
+	CHECK_EQ(pacemaker_xml_maintenance(xml, "db", "n1"), MAINTENANCE_ON);
+	CHECK_EQ(pacemaker_xml_maintenance(xml, "db", "n2"), MAINTENANCE_OFF);
+	CHECK_EQ(pacemaker_xml_maintenance(xml, "db", ""), MAINTENANCE_OFF);
 }
 
 static void
 a_pacemaker_that_has_met_nobody_says_nothing(void)
 {
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("false", "false", "true", "true"), "db", "n1"),
 	    MAINTENANCE_UNKNOWN);
-	CHECK_EQ(maintenance_read("", "db", "n1"), MAINTENANCE_UNKNOWN);
-	CHECK_EQ(maintenance_read(
+	CHECK_EQ(
+	    pacemaker_xml_maintenance("", "db", "n1"), MAINTENANCE_UNKNOWN);
+	CHECK_EQ(pacemaker_xml_maintenance(
 		     print("true", "false", "true", "true"), "other", "n1"),
 	    MAINTENANCE_UNKNOWN);
 }

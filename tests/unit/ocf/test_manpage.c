@@ -16,7 +16,7 @@ print(const struct agent *agent)
 {
 	FILE *memory = fmemopen(text, sizeof(text), "w");
 
-	CHECK(memory != NULL && manpage_print(agent, memory));
+	CHECK(memory != NULL && metadata_print_manpage(agent, memory));
 	if (memory != NULL)
 		fclose(memory);
 }
@@ -123,7 +123,7 @@ what_cannot_be_written_in_full_is_told(void)
 {
 	FILE *full = fopen("/dev/full", "w");
 
-	CHECK(full != NULL && !manpage_print(&sample_agent, full));
+	CHECK(full != NULL && !metadata_print_manpage(&sample_agent, full));
 	if (full != NULL)
 		fclose(full);
 }

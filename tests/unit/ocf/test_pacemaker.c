@@ -221,7 +221,7 @@ an_attribute_that_lasts_is_the_only_one_of_its_name(void)
 	pretend("crm_node",
 	    "echo '1 n1 member'; echo '2 n2 lost'; echo '3 n3 member'");
 	pretend("crm_attribute", "true");
-	CHECK(pacemaker_keep_attribute(&attribute, "n1", later(), &why));
+	CHECK(pacemaker_set_permanent(&attribute, "n1", later(), &why));
 	CHECK_HAS(said(), "crm_node --list\n");
 	CHECK_HAS(said(), "crm_attribute --type=nodes --node=n1 "
 			  "--name=master-db --update=800\n");
@@ -239,11 +239,11 @@ an_attribute_that_lasts_no_more_is_deleted_here_alone(void)
 
 	set_scene("n1");
 	pretend("crm_attribute", "true");
-	CHECK(pacemaker_keep_attribute(&attribute, "n1", later(), &why));
+	CHECK(pacemaker_set_permanent(&attribute, "n1", later(), &why));
 	CHECK_STR(said(), "crm_attribute --type=nodes --node=n1 "
 			  "--name=master-db --delete\n");
 	pretend("crm_attribute", "exit 1");
-	CHECK(!pacemaker_keep_attribute(&attribute, "n1", later(), &why));
+	CHECK(!pacemaker_set_permanent(&attribute, "n1", later(), &why));
 }
 
 static void

@@ -26,11 +26,11 @@ path_objection(const char *value)
 #define FIELD(field) .name = #field, .offset = offsetof(struct values, field)
 
 static const struct param rows[] = {
-	{ FIELD(path), .type = PARAM_TEXT, .objection = path_objection },
+	{ FIELD(path), .type = PARAM_TEXT, .validate = path_objection },
 	{ FIELD(mode), .type = PARAM_CHOICE, .fallback = "restart",
 	    .choices = "restart failover" },
 	{ FIELD(note), .type = PARAM_TEXT, .fallback = "",
-	    .objection = path_objection },
+	    .validate = path_objection },
 	{ FIELD(tries), .type = PARAM_COUNT, .fallback = "3", .min = 1,
 	    .max = 20 },
 	{ FIELD(wait_s), .type = PARAM_SECONDS, .fallback = "30s", .min = 0,

@@ -17,7 +17,7 @@ a_question_that_is_on_its_way_is_no_older_in_a_new_ring(void)
 
 	quorumd.casting.is_asking = true;
 	quorumd.casting.asked = now;
-	casting_on_ring(&quorumd, (struct ring){ .seq = 8 }, NULL, 0, now);
+	quorumd_on_ring(&quorumd, (struct ring){ .seq = 8 }, NULL, 0, now);
 	CHECK_EQ(moment_between_ms(quorumd.casting.asked, now), 0);
 }
 
@@ -28,7 +28,7 @@ in_a_new_ring_the_keeper_is_asked_at_once(void)
 
 	quorumd.casting.is_asking = false;
 	quorumd.casting.asked = now;
-	casting_on_ring(&quorumd, (struct ring){ .seq = 12 }, NULL, 0, now);
+	quorumd_on_ring(&quorumd, (struct ring){ .seq = 12 }, NULL, 0, now);
 	CHECK_GT(moment_between_ms(quorumd.casting.asked, now), 0);
 }
 
@@ -48,14 +48,14 @@ the_vote_is_repeated_within_the_former_timeout_after_a_raise(void)
 		.nnodes = 2,
 		.nodes = { { .id = 1 }, { .id = 2 } },
 		.timeout_ms = 5000 };
-	casting_on_ring(&quorumd, (struct ring){ 1, 8 },
+	quorumd_on_ring(&quorumd, (struct ring){ 1, 8 },
 	    (const uint32_t[]){ 1, 2 }, 2, now);
-	(void)casting_review(&quorumd, now);
+	(void)quorumd_update_vote(&quorumd, now);
 	CHECK_GT(recv(fds[1], order, sizeof(order), MSG_DONTWAIT), 0);
 	config->timeout_ms = 60000;
-	(void)casting_review(&quorumd, moment_after(now, 1000));
+	(void)quorumd_update_vote(&quorumd, moment_after(now, 1000));
 	CHECK_LT(recv(fds[1], order, sizeof(order), MSG_DONTWAIT), 0);
-	(void)casting_review(&quorumd, moment_after(now, 1250));
+	(void)quorumd_update_vote(&quorumd, moment_after(now, 1250));
 	CHECK_GT(recv(fds[1], order, sizeof(order), MSG_DONTWAIT), 0);
 }
 

@@ -16,19 +16,19 @@ begin(void)
 	memset(&facts, 0, sizeof(facts));
 	facts.config.nnodes = 2;
 	facts.config.self = 20;
-	other->has_said = true;
-	other->said.has_corosync = other->said.has_keeper = true;
-	other->said.members.n = 2;
-	other->said.members.ids[0] = 10;
-	other->said.members.ids[1] = 20;
+	other->has_message = true;
+	other->message.has_corosync = other->message.has_keeper = true;
+	other->message.members.n = 2;
+	other->message.members.ids[0] = 10;
+	other->message.members.ids[1] = 20;
 }
 
 /* The other node's last message has just arrived. */
 static bool
 exits_after(int64_t ms)
 {
-	other->said_at = moment_after(signalled, ms);
-	return decide_exit(&facts, signalled, other->said_at);
+	other->message_at = moment_after(signalled, ms);
+	return decide_exit(&facts, signalled, other->message_at);
 }
 
 static void
@@ -36,13 +36,13 @@ it_stays_until_its_yield_is_accepted(void)
 {
 	begin();
 	CHECK(!exits_after(3000));
-	other->said.has_keeper = false;
-	other->said.members.n = 0;
+	other->message.has_keeper = false;
+	other->message.members.n = 0;
 	CHECK(!exits_after(3000));
-	other->said.yielded.n = 1;
-	other->said.yielded.ids[0] = 30;
+	other->message.yielded.n = 1;
+	other->message.yielded.ids[0] = 30;
 	CHECK(!exits_after(3000));
-	other->said.yielded.ids[0] = 20;
+	other->message.yielded.ids[0] = 20;
 	CHECK(exits_after(0));
 }
 
@@ -61,13 +61,13 @@ static void
 it_does_not_wait_for_a_node_that_needs_no_yield(void)
 {
 	begin();
-	other->said.has_corosync = false;
+	other->message.has_corosync = false;
 	CHECK(exits_after(0));
 	begin();
-	other->said.members.n = 1;
+	other->message.members.n = 1;
 	CHECK(exits_after(0));
 	begin();
-	other->said_at = moment_after(signalled, -PEER_LIVENESS_WORD_MS);
+	other->message_at = moment_after(signalled, -PEER_LIVENESS_MESSAGE_MS);
 	CHECK(decide_exit(&facts, signalled, signalled));
 }
 

@@ -19,7 +19,7 @@ whole(void)
 		.ring = 3,
 		.ring_since = { T0 },
 		.decision_ms = 500,
-		.standing = { .is_known = true,
+		.keeper = { .is_known = true,
 		    .view = 7,
 		    .members = 3,
 		    .nmembers = 2,
@@ -44,7 +44,7 @@ alone(int64_t after_ms)
 	facts.now.ms = T0 + after_ms;
 	facts.ring = 1;
 	facts.ring_since = facts.now;
-	facts.standing.is_active = false;
+	facts.keeper.is_active = false;
 	return facts;
 }
 
@@ -86,7 +86,7 @@ most_nodes_have_the_vote_whatever_else_is_known(void)
 		.has_corosync = true,
 		.nnodes = 4,
 		.ring = 7,
-		.objection = "senseless" };
+		.error = "senseless" };
 	struct vote_verdict verdict = decide_vote(&state, &facts);
 
 	CHECK(verdict.cast && verdict.may_act);
@@ -101,7 +101,7 @@ a_survivor_acts_at_once_when_the_other_was_fenced(void)
 	struct vote_facts facts = alone(2200);
 
 	CHECK(!decide_vote(&state, &facts).may_act);
-	facts.standing.are_fenced = true;
+	facts.keeper.are_fenced = true;
 	facts.now.ms += 250;
 	CHECK(decide_vote(&state, &facts).may_act);
 }
@@ -144,7 +144,7 @@ a_keeper_is_needed_for_half(void)
 	struct vote_facts facts = alone(2200);
 	struct vote_verdict verdict;
 
-	facts.standing = (struct vote_standing){ .is_known = false };
+	facts.keeper = (struct vote_keeper_state){ .is_known = false };
 	verdict = decide_vote(&state, &facts);
 	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_KEEPER));
 	CHECK(verdict.wait && IS_EQ(verdict.yields, 0));
@@ -158,8 +158,8 @@ a_view_that_was_cut_short_is_no_ground(void)
 	struct vote_state state = begun();
 	struct vote_facts facts = alone(2200);
 
-	facts.standing.view = 8;
-	facts.standing.is_complete = false;
+	facts.keeper.view = 8;
+	facts.keeper.is_complete = false;
 	CHECK_EQ(ask(&state, facts).reason, VOTE_VIEW_UNKNOWN);
 	CHECK_EQ(ask(&state, facts).yields, 8);
 }
@@ -272,8 +272,8 @@ silence_says_too_little_where_the_relay_must_work_and_did_not(void)
 	state = (struct vote_state){ .is_holding = false };
 	facts = alone(2200);
 	facts.lacks_relay = true;
-	facts.standing.members = 1;
-	facts.standing.nmembers = 1;
+	facts.keeper.members = 1;
+	facts.keeper.nmembers = 1;
 	verdict = decide_vote(&state, &facts);
 	CHECK(verdict.may_act && IS_EQ(verdict.reason, VOTE_MOST_OF_VIEW));
 }
@@ -403,7 +403,7 @@ whose_keeper_did_not_have_the_last_view_is_not_helped_by_a_word(void)
 	CHECK_EQ(ask(&fresh, facts).reason, VOTE_CONFIRMED_OFF);
 	fresh = (struct vote_state){ .is_holding = false };
 	facts = told(&fresh);
-	facts.standing.is_complete = false;
+	facts.keeper.is_complete = false;
 	CHECK_EQ(ask(&fresh, facts).reason, VOTE_VIEW_UNKNOWN);
 }
 
@@ -416,13 +416,13 @@ of_whom_it_may_be_said_that_it_is_off(void)
 
 	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_MAY_BE_SAID);
 	CHECK_EQ(decide_off(&facts, &verdict, 0), QDEVICE_OFF_IS_HERE);
-	facts.standing.is_complete = false;
+	facts.keeper.is_complete = false;
 	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NOT_SEEN);
-	facts.standing.is_complete = true;
+	facts.keeper.is_complete = true;
 	facts.hears = 2;
 	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_LIVES);
 	facts.hears = 0;
-	facts.standing.members = 1;
+	facts.keeper.members = 1;
 	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NOT_IN_VIEW);
 	verdict.reason = VOTE_NO_KEEPER;
 	CHECK_EQ(decide_off(&facts, &verdict, 1), QDEVICE_OFF_NO_HELP);
@@ -437,9 +437,9 @@ who_was_the_whole_last_view_needs_nobody(void)
 	struct vote_facts facts = alone(0);
 	struct vote_verdict verdict;
 
-	facts.standing.view = 9;
-	facts.standing.members = 1;
-	facts.standing.nmembers = 1;
+	facts.keeper.view = 9;
+	facts.keeper.members = 1;
+	facts.keeper.nmembers = 1;
 	facts.has_gateway = false;
 	facts.hears = 2;
 	verdict = decide_vote(&state, &facts);
@@ -455,7 +455,7 @@ who_lost_corosync_yields(void)
 	struct vote_verdict verdict;
 
 	facts.has_corosync = false;
-	facts.standing.is_known = false;
+	facts.keeper.is_known = false;
 	verdict = decide_vote(&state, &facts);
 	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_COROSYNC));
 	CHECK_EQ(verdict.yields, 7);
@@ -471,7 +471,7 @@ a_view_that_is_active_before_the_device_has_a_ring_is_not_given_up(void)
 	struct vote_verdict verdict;
 
 	facts.has_corosync = false;
-	facts.standing.is_known = false;
+	facts.keeper.is_known = false;
 	facts.ring = 0;
 	verdict = decide_vote(&state, &facts);
 	CHECK(!verdict.cast && IS_EQ(verdict.reason, VOTE_NO_COROSYNC));
@@ -480,7 +480,7 @@ a_view_that_is_active_before_the_device_has_a_ring_is_not_given_up(void)
 	CHECK_EQ(ask(&state, alone(2200)).reason, VOTE_SILENCE);
 	/* One that has ended is waited for by who is left of it. */
 	state = (struct vote_state){ .is_holding = false };
-	facts.standing.is_active = false;
+	facts.keeper.is_active = false;
 	CHECK_EQ(decide_vote(&state, &facts).yields, 7);
 	(void)ask(&state, whole());
 	CHECK_EQ(ask(&state, alone(2200)).reason, VOTE_NO_CONTINUITY);
@@ -494,8 +494,8 @@ half(void)
 
 	facts.nnodes = 4;
 	facts.ring = 3;
-	facts.standing.members = 15;
-	facts.standing.nmembers = 4;
+	facts.keeper.members = 15;
+	facts.keeper.nmembers = 4;
 	facts.reports[1] = (struct vote_report){ .is_there = true,
 		.has_keeper = true,
 		.view = 7,
@@ -514,7 +514,7 @@ begun_of_four(void)
 	struct vote_facts facts = half();
 
 	facts.ring = 15;
-	facts.standing.is_active = true;
+	facts.keeper.is_active = true;
 	facts.now.ms = T0;
 	(void)decide_vote(&state, &facts);
 	return state;
@@ -605,7 +605,7 @@ a_senseless_configuration_casts_for_no_half(void)
 	struct vote_state state = begun();
 	struct vote_facts facts = alone(2200);
 
-	facts.objection = "there is no gateway";
+	facts.error = "there is no gateway";
 	CHECK_EQ(ask(&state, facts).reason, VOTE_NOT_SENSIBLE);
 }
 

@@ -28,7 +28,7 @@ begin(void)
 	facts.has_corosync = true;
 	facts.ring = (struct ring){ 20, 44 };
 	facts.members = 2;
-	facts.has_standing = true;
+	facts.has_keeper_state = true;
 	facts.asked = at(0);
 	facts.answered = at(20);
 	facts.qdevice = (struct qdevice){ .ring = { 20, 44 },
@@ -54,8 +54,8 @@ nodes_become_places(void)
 	fill(100);
 	CHECK(IS_EQ(filled.nnodes, 2) && IS_EQ(filled.self, 1) &&
 	      IS_EQ(filled.ring, 2));
-	CHECK(IS_EQ(filled.standing.members, 3) && filled.standing.is_known);
-	CHECK(filled.objection == NULL);
+	CHECK(IS_EQ(filled.keeper.members, 3) && filled.keeper.is_known);
+	CHECK(filled.error == NULL);
 }
 
 static void
@@ -63,13 +63,13 @@ echoes_are_taken_on_the_safe_side(void)
 {
 	begin();
 	fill(100);
-	CHECK_EQ(filled.standing.heard.ms, at(-1000).ms);
-	CHECK_EQ(filled.standing.sent.ms, at(20 - 500).ms);
+	CHECK_EQ(filled.keeper.heard.ms, at(-1000).ms);
+	CHECK_EQ(filled.keeper.sent.ms, at(20 - 500).ms);
 	/* Of whom nothing is said, anything may be so. */
 	facts.qdevice.nechoes = 0;
 	fill(100);
-	CHECK_EQ(filled.standing.heard.ms, at(100 - 6000).ms);
-	CHECK_EQ(filled.standing.sent.ms, at(100).ms);
+	CHECK_EQ(filled.keeper.heard.ms, at(100 - 6000).ms);
+	CHECK_EQ(filled.keeper.sent.ms, at(100).ms);
 }
 
 static void
@@ -77,20 +77,20 @@ they_are_fenced_when_each_missing_one_was(void)
 {
 	begin();
 	fill(100);
-	CHECK(!filled.standing.are_fenced);
+	CHECK(!filled.keeper.are_fenced);
 	facts.qdevice.fenced = 1;
 	fill(100);
-	CHECK(filled.standing.are_fenced);
+	CHECK(filled.keeper.are_fenced);
 	facts.members = 3;
 	fill(100);
-	CHECK(!filled.standing.are_fenced);
+	CHECK(!filled.keeper.are_fenced);
 }
 
 static void
 what_an_administrator_said_counts_for_this_life(void)
 {
 	begin();
-	facts.life = 5;
+	facts.epoch = 5;
 	facts.qdevice.occasion =
 	    (struct qdevice_occasion){ 5, { 20, 44 }, 7, 3 };
 	facts.qdevice.noff = 1;
@@ -99,7 +99,7 @@ what_an_administrator_said_counts_for_this_life(void)
 	CHECK(IS_EQ(filled.off.nodes, 1) && IS_EQ(filled.off.view, 7));
 	CHECK_EQ(filled.off.turn, 3);
 	CHECK(ring_equal(filled.off.ring, filled.ring_id));
-	facts.life = 6;
+	facts.epoch = 6;
 	fill(100);
 	CHECK_EQ(filled.off.nodes, 0);
 }
@@ -110,14 +110,14 @@ a_word_of_another_ring_is_none(void)
 	begin();
 	facts.qdevice.ring.seq = 40;
 	fill(100);
-	CHECK(!filled.standing.is_known);
+	CHECK(!filled.keeper.is_known);
 	begin();
 	fill(5000);
-	CHECK(!filled.standing.is_known);
+	CHECK(!filled.keeper.is_known);
 	begin();
-	facts.has_standing = false;
+	facts.has_keeper_state = false;
 	fill(100);
-	CHECK(!filled.standing.is_known);
+	CHECK(!filled.keeper.is_known);
 }
 
 static void
@@ -127,18 +127,18 @@ a_member_is_there_when_it_spoke_of_this_ring(void)
 
 	begin();
 	facts.members = 3;
-	peer->has_said = true;
-	peer->said_at = at(0);
-	peer->said.ring = facts.ring;
-	peer->said.has_gateway = true;
-	peer->said.members.n = 1;
-	peer->said.members.ids[0] = 20;
+	peer->has_message = true;
+	peer->message_at = at(0);
+	peer->message.ring = facts.ring;
+	peer->message.has_gateway = true;
+	peer->message.members.n = 1;
+	peer->message.members.ids[0] = 20;
 	fill(100);
 	CHECK(filled.reports[0].is_there && filled.reports[0].has_gateway);
 	CHECK_EQ(filled.reports[0].members, 2);
-	fill(PEER_LIVENESS_WORD_MS);
+	fill(PEER_LIVENESS_MESSAGE_MS);
 	CHECK(!filled.reports[0].is_there);
-	peer->said.ring.seq = 40;
+	peer->message.ring.seq = 40;
 	fill(100);
 	CHECK(!filled.reports[0].is_there);
 }
@@ -154,9 +154,9 @@ hears_a_forged_answer(const char *life)
 	strcpy(facts.config.rows[1].name, "life");
 	strcpy(facts.config.rows[1].value, life);
 	setting_read(&facts.config, &facts.setting);
-	facts.liveness.peers[0].words_came = true;
-	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_ARP, at(0));
-	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_ECHO, at(0));
+	facts.liveness.peers[0].messages_came = true;
+	peer_liveness_on_sign(&facts.liveness, 0, PEER_LIVENESS_ARP, at(0));
+	peer_liveness_on_sign(&facts.liveness, 0, PEER_LIVENESS_ECHO, at(0));
 	fill(100);
 	return IS_NE(filled.hears, 0);
 }
@@ -166,7 +166,7 @@ a_forged_answer_is_no_life_where_only_signed_ones_count(void)
 {
 	CHECK(hears_a_forged_answer("any"));
 	CHECK(!hears_a_forged_answer("signed"));
-	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_WORD, at(0));
+	peer_liveness_on_sign(&facts.liveness, 0, PEER_LIVENESS_DIRECT, at(0));
 	fill(100);
 	CHECK_EQ(filled.hears, 1);
 }
@@ -189,7 +189,7 @@ a_relay_that_is_required_must_have_worked(void)
 	begin();
 	facts.setting.relay = SETTING_RELAY_NEEDED;
 	fill(100);
-	CHECK(filled.lacks_relay && filled.objection == NULL);
+	CHECK(filled.lacks_relay && filled.error == NULL);
 	facts.liveness.peers[0].relay_worked = true;
 	fill(100);
 	CHECK(!filled.lacks_relay);
@@ -221,7 +221,7 @@ the_relays_state_has_a_word(void)
 	facts.members = 3;
 	facts.setting.relay = SETTING_RELAY_ON;
 	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_NONE);
-	peer_liveness_hear(&facts.liveness, 0, PEER_LIVENESS_RELAYED, at(0));
+	peer_liveness_on_sign(&facts.liveness, 0, PEER_LIVENESS_RELAYED, at(0));
 	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_ONE_WAY);
 	facts.members = 2;
 	CHECK_EQ(facts_relay(&facts, at(0)), QDEVICE_RELAY_NOT_TRIED);

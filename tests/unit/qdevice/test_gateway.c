@@ -16,10 +16,10 @@ static void
 pings(struct gateway *gateway, unsigned n, bool answered)
 {
 	for (unsigned i = 0; i < n; i++) {
-		uint16_t ping = gateway_ask(gateway, &rules, at(0));
+		uint16_t ping = ping_gateway_next(gateway, &rules, at(0));
 
 		if (answered)
-			gateway_hear(gateway, &rules, ping);
+			ping_gateway_on_reply(gateway, &rules, ping);
 	}
 }
 
@@ -70,9 +70,9 @@ a_late_answer_is_none(void)
 	struct gateway gateway = { .answers = false };
 
 	for (unsigned i = 0; i < 10; i++) {
-		uint16_t ping = gateway_ask(&gateway, &rules, at(0));
+		uint16_t ping = ping_gateway_next(&gateway, &rules, at(0));
 
-		gateway_hear(&gateway, &rules, (uint16_t)(ping - 1));
+		ping_gateway_on_reply(&gateway, &rules, (uint16_t)(ping - 1));
 	}
 	CHECK(!gateway.answers);
 }
@@ -83,15 +83,15 @@ an_answer_that_makes_the_difference_is_sought_at_once(void)
 	struct gateway gateway = { .answers = false };
 	uint16_t ping;
 
-	CHECK_EQ(gateway_due(&gateway, &rules, at(0)), 0);
-	ping = gateway_ask(&gateway, &rules, at(0));
-	CHECK_EQ(gateway_due(&gateway, &rules, at(100)), 200);
-	gateway_hear(&gateway, &rules, ping);
-	CHECK_EQ(gateway_due(&gateway, &rules, at(10)), 40);
-	ping = gateway_ask(&gateway, &rules, at(50));
-	gateway_hear(&gateway, &rules, ping);
+	CHECK_EQ(ping_gateway_due(&gateway, &rules, at(0)), 0);
+	ping = ping_gateway_next(&gateway, &rules, at(0));
+	CHECK_EQ(ping_gateway_due(&gateway, &rules, at(100)), 200);
+	ping_gateway_on_reply(&gateway, &rules, ping);
+	CHECK_EQ(ping_gateway_due(&gateway, &rules, at(10)), 40);
+	ping = ping_gateway_next(&gateway, &rules, at(50));
+	ping_gateway_on_reply(&gateway, &rules, ping);
 	CHECK(gateway.answers);
-	CHECK_EQ(gateway_due(&gateway, &rules, at(150)), 200);
+	CHECK_EQ(ping_gateway_due(&gateway, &rules, at(150)), 200);
 }
 
 static void
@@ -100,9 +100,9 @@ after_a_sleep_nothing_is_known(void)
 	struct gateway gateway = { .answers = false };
 
 	pings(&gateway, 5, true);
-	gateway_forget(&gateway);
-	CHECK(
-	    !gateway.answers && IS_EQ(gateway_due(&gateway, &rules, at(0)), 0));
+	ping_gateway_forget(&gateway);
+	CHECK(!gateway.answers &&
+	      IS_EQ(ping_gateway_due(&gateway, &rules, at(0)), 0));
 }
 
 static void
@@ -110,8 +110,9 @@ two_nodes_that_have_enough_share_one(void)
 {
 	for (unsigned n = 1; n <= 8; n++)
 		for (unsigned wanted = 0; wanted <= n; wanted++)
-			CHECK_GT(2 * gateway_needed(n, wanted), n);
-	CHECK(IS_EQ(gateway_needed(3, 0), 2) && IS_EQ(gateway_needed(3, 3), 3));
+			CHECK_GT(2 * ping_gateways_needed(n, wanted), n);
+	CHECK(IS_EQ(ping_gateways_needed(3, 0), 2) &&
+	      IS_EQ(ping_gateways_needed(3, 3), 3));
 }
 
 CHECK_CASES(it_answers_after_some_answers_in_a_row,

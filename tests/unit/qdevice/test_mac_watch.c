@@ -11,14 +11,15 @@ hear(unsigned place, uint8_t last, bool is_missing, int64_t ms)
 {
 	const uint8_t mac[QDEVICE_MAC] = { 2, 0, 0, 0, 0, last };
 
-	return mac_watch_hear(
+	return peer_mac_record(
 	    &watch, place, mac, is_missing, (struct moment){ 1000000 + ms });
 }
 
 static unsigned
 find(uint32_t missing, int64_t ms)
 {
-	return mac_watch_find(&watch, missing, (struct moment){ 1000000 + ms });
+	return peer_mac_find_foreign(
+	    &watch, missing, (struct moment){ 1000000 + ms });
 }
 
 static void

@@ -18,11 +18,11 @@ ping(unsigned rounds, unsigned answering)
 	while (rounds-- > 0) {
 		now = moment_after(now, 300);
 		for (unsigned i = 0; i < 3; i++) {
-			uint16_t number = gateway_ask(
+			uint16_t number = ping_gateway_next(
 			    &gateways[i], &facts.setting.rules, now);
 
 			if (answering >> i & 1)
-				gateway_hear(
+				ping_gateway_on_reply(
 				    &gateways[i], &facts.setting.rules, number);
 		}
 		pair_evidence_update(&pair, &facts, gateways, now);
@@ -75,7 +75,7 @@ static void
 a_node_that_only_sends_arp_gives_no_evidence(void)
 {
 	begin();
-	peer_liveness_hear(&facts.liveness, 1, PEER_LIVENESS_ARP, now);
+	peer_liveness_on_sign(&facts.liveness, 1, PEER_LIVENESS_ARP, now);
 	ping(2, 07);
 	CHECK_EQ(pair.evidence.quiet.ms, now.ms - 600);
 	CHECK_EQ(pair.evidence.covered.ms, now.ms - 600);

@@ -15,7 +15,7 @@ static struct peer_message
 word(uint64_t counter)
 {
 	return (struct peer_message){ .sender = 2,
-		.life = 5,
+		.epoch = 5,
 		.counter = counter,
 		.way = PEER_MESSAGE_DIRECT };
 }
@@ -36,11 +36,11 @@ who_was_not_listened_for_is_not_silent(void)
 static void
 every_sign_is_one_of_life_for_a_while(void)
 {
-	for (enum peer_liveness_sign sign = PEER_LIVENESS_WORD;
+	for (enum peer_liveness_sign sign = PEER_LIVENESS_DIRECT;
 	     sign < PEER_LIVENESS_SIGNS; sign++) {
 		liveness = (struct peer_liveness){ .since = { 0 } };
 		CHECK(!peer_liveness_lives(&liveness, 1, at(0)));
-		peer_liveness_hear(&liveness, 1, sign, at(0));
+		peer_liveness_on_sign(&liveness, 1, sign, at(0));
 		CHECK(peer_liveness_lives(
 		    &liveness, 1, at(PEER_LIVENESS_WINDOW_MS - 1)));
 		CHECK(!peer_liveness_lives(
@@ -53,14 +53,14 @@ static void
 a_forged_answer_is_no_signed_life(void)
 {
 	liveness = (struct peer_liveness){ .since = { 0 } };
-	peer_liveness_hear(&liveness, 1, PEER_LIVENESS_ARP, at(0));
-	peer_liveness_hear(&liveness, 1, PEER_LIVENESS_ECHO, at(0));
+	peer_liveness_on_sign(&liveness, 1, PEER_LIVENESS_ARP, at(0));
+	peer_liveness_on_sign(&liveness, 1, PEER_LIVENESS_ECHO, at(0));
 	/* Its words never came: they would not come now either. */
 	CHECK(peer_liveness_speaks(&liveness, 1, at(1)));
-	liveness.peers[1].words_came = true;
+	liveness.peers[1].messages_came = true;
 	CHECK(peer_liveness_lives(&liveness, 1, at(1)));
 	CHECK(!peer_liveness_speaks(&liveness, 1, at(1)));
-	peer_liveness_hear(&liveness, 1, PEER_LIVENESS_WORD, at(0));
+	peer_liveness_on_sign(&liveness, 1, PEER_LIVENESS_DIRECT, at(0));
 	CHECK(peer_liveness_speaks(&liveness, 1, at(1)));
 	CHECK(!peer_liveness_speaks(&liveness, 1, at(PEER_LIVENESS_WINDOW_MS)));
 }
@@ -71,8 +71,8 @@ a_word_that_comes_again_is_no_life(void)
 	struct peer_message said = word(1);
 
 	liveness = (struct peer_liveness){ .since = { 0 } };
-	CHECK(peer_liveness_listen(&liveness, 1, &said, false, at(0)));
-	CHECK(!peer_liveness_listen(&liveness, 1, &said, false, at(2000)));
+	CHECK(peer_liveness_on_message(&liveness, 1, &said, false, at(0)));
+	CHECK(!peer_liveness_on_message(&liveness, 1, &said, false, at(2000)));
 	CHECK(!peer_liveness_lives(&liveness, 1, at(2000)));
 }
 
@@ -83,15 +83,15 @@ a_yield_counts_while_its_sender_is_missing(void)
 
 	liveness = (struct peer_liveness){ .since = { 0 } };
 	said.yields = 7;
-	(void)peer_liveness_listen(&liveness, 1, &said, false, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, false, at(0));
 	CHECK_EQ(liveness.peers[1].yields, 0);
 	said.counter = 2;
-	(void)peer_liveness_listen(&liveness, 1, &said, true, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, true, at(0));
 	CHECK_EQ(liveness.peers[1].yields, 7);
 	/* What it gave up it does not take back by saying less. */
 	said.counter = 3;
 	said.yields = 0;
-	(void)peer_liveness_listen(&liveness, 1, &said, true, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, true, at(0));
 	CHECK_EQ(liveness.peers[1].yields, 7);
 	peer_liveness_meet(&liveness, 1);
 	CHECK_EQ(liveness.peers[1].yields, 0);
@@ -103,13 +103,13 @@ the_relay_is_known_by_relayed_words(void)
 	struct peer_message said = word(1);
 
 	liveness = (struct peer_liveness){ .since = { 0 } };
-	(void)peer_liveness_listen(&liveness, 1, &said, false, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, false, at(0));
 	CHECK(!peer_liveness_hears_relay(&liveness, 1, at(0)));
 	said = word(2);
 	said.way = PEER_MESSAGE_RELAYED;
 	said.relayed.n = 1;
 	said.relayed.ids[0] = 1;
-	(void)peer_liveness_listen(&liveness, 1, &said, false, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, false, at(0));
 	CHECK(peer_liveness_hears_relay(&liveness, 1, at(0)));
 	CHECK(peer_liveness_is_relayed(&liveness, 1, 1, at(0)));
 	CHECK(!peer_liveness_is_relayed(&liveness, 1, 9, at(0)));
@@ -124,21 +124,21 @@ a_relay_that_stopped_while_words_come_directly_works_no_more(void)
 
 	liveness = (struct peer_liveness){ .since = { 0 } };
 	said.way = PEER_MESSAGE_RELAYED;
-	(void)peer_liveness_listen(&liveness, 1, &said, false, at(0));
+	(void)peer_liveness_on_message(&liveness, 1, &said, false, at(0));
 	said = word(2);
-	(void)peer_liveness_listen(
+	(void)peer_liveness_on_message(
 	    &liveness, 1, &said, false, at(PEER_LIVENESS_BEHIND_MS - 1));
 	CHECK(peer_liveness_hears_relay(
 	    &liveness, 1, at(PEER_LIVENESS_BEHIND_MS)));
 	said = word(3);
-	(void)peer_liveness_listen(
+	(void)peer_liveness_on_message(
 	    &liveness, 1, &said, false, at(PEER_LIVENESS_BEHIND_MS));
 	CHECK(!peer_liveness_hears_relay(
 	    &liveness, 1, at(PEER_LIVENESS_BEHIND_MS)));
 	/* Who died was silent on both ways at once. */
 	said = word(4);
 	said.way = PEER_MESSAGE_RELAYED;
-	(void)peer_liveness_listen(
+	(void)peer_liveness_on_message(
 	    &liveness, 1, &said, false, at(PEER_LIVENESS_BEHIND_MS));
 	CHECK(peer_liveness_hears_relay(&liveness, 1,
 	    at(PEER_LIVENESS_BEHIND_MS + PEER_LIVENESS_RELAY_MS - 1)));

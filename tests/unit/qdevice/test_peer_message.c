@@ -11,7 +11,7 @@ static struct peer_message
 full(void)
 {
 	struct peer_message word = { .sender = 3,
-		.life = 77,
+		.epoch = 77,
 		.counter = 9,
 		.way = PEER_MESSAGE_RELAYED,
 		.ring = { 1, 44 },
@@ -75,7 +75,7 @@ another_key_is_not_believed(void)
 static void
 a_word_counts_once(void)
 {
-	struct peer_message_past past = { .lives = { { 0 } } };
+	struct peer_message_past past = { .epochs = { { 0 } } };
 	struct peer_message word = full();
 
 	CHECK(peer_message_is_new(&past, &word));
@@ -92,14 +92,14 @@ a_word_counts_once(void)
 static void
 what_was_heard_of_an_earlier_life_is_not_heard_again(void)
 {
-	struct peer_message_past past = { .lives = { { 0 } } };
+	struct peer_message_past past = { .epochs = { { 0 } } };
 	struct peer_message word = full();
 
 	CHECK(peer_message_is_new(&past, &word));
-	word.life = 78;
+	word.epoch = 78;
 	word.counter = 1;
 	CHECK(peer_message_is_new(&past, &word));
-	word.life = 77;
+	word.epoch = 77;
 	word.counter = 9;
 	CHECK(!peer_message_is_new(&past, &word));
 }
@@ -109,17 +109,17 @@ what_was_heard_of_an_earlier_life_is_not_heard_again(void)
 static void
 a_recorded_word_does_not_end_the_life_that_goes_on(void)
 {
-	struct peer_message_past past = { .lives = { { 0 } } };
+	struct peer_message_past past = { .epochs = { { 0 } } };
 	struct peer_message word = full();
 
 	CHECK(peer_message_is_new(&past, &word));
-	for (unsigned old = 0; old < PEER_MESSAGE_LIVES_MAX - 1; old++) {
-		word.life = 100 + old;
+	for (unsigned old = 0; old < PEER_MESSAGE_EPOCHS_MAX - 1; old++) {
+		word.epoch = 100 + old;
 		word.counter = 5000;
 		CHECK(peer_message_is_new(&past, &word));
 		CHECK(!peer_message_is_new(&past, &word));
 	}
-	word.life = 77;
+	word.epoch = 77;
 	word.counter = 9;
 	CHECK(!peer_message_is_new(&past, &word));
 	word.counter = 10;

@@ -30,7 +30,8 @@ fold(uint32_t sum)
 static void
 the_packet_is_one_of_udp_in_ipv4(void)
 {
-	size_t n = relay_build(&path, "words", 5, packet, sizeof(packet));
+	size_t n =
+	    ether_build_relayed(&path, "words", 5, packet, sizeof(packet));
 
 	CHECK_EQ(n, RELAY_HEADERS + 5);
 	CHECK(IS_EQ(packet[0], 0x45) && IS_EQ(packet[9], 17));
@@ -45,7 +46,8 @@ the_packet_is_one_of_udp_in_ipv4(void)
 static void
 its_checksums_are_right(void)
 {
-	size_t n = relay_build(&path, "words", 5, packet, sizeof(packet));
+	size_t n =
+	    ether_build_relayed(&path, "words", 5, packet, sizeof(packet));
 	uint32_t udp = add(packet + 12, 8) + 17 + 13 + add(packet + 20, n - 20);
 
 	CHECK_EQ(fold(add(packet, 20)), 0xffff);
@@ -55,7 +57,9 @@ its_checksums_are_right(void)
 static void
 what_does_not_fit_is_not_built(void)
 {
-	CHECK_EQ(relay_build(&path, "words", 5, packet, RELAY_HEADERS + 4), 0);
+	CHECK_EQ(
+	    ether_build_relayed(&path, "words", 5, packet, RELAY_HEADERS + 4),
+	    0);
 }
 
 CHECK_CASES(the_packet_is_one_of_udp_in_ipv4, its_checksums_are_right,

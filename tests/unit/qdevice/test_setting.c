@@ -48,7 +48,7 @@ objects(const char *name, const char *value, const char *words)
 {
 	struct setting setting = read_with(name, value);
 
-	return HAS_STR(setting.objection.text, words);
+	return HAS_STR(setting.error.text, words);
 }
 
 static void
@@ -56,8 +56,8 @@ a_pair_with_a_gateway_is_sensible(void)
 {
 	struct setting setting = read_with("address", "10.0.0.1 fd99::1");
 
-	CHECK_EQ(setting.objection.text[0], '\0');
-	CHECK_EQ(setting.remark.text[0], '\0');
+	CHECK_EQ(setting.error.text[0], '\0');
+	CHECK_EQ(setting.warning.text[0], '\0');
 	CHECK(IS_EQ(setting.ngateways, 2) && IS_EQ(setting.needed, 2));
 	CHECK_EQ(setting.gateways[0].family, AF_INET);
 	CHECK_EQ(setting.gateways[1].family, AF_INET6);
@@ -94,7 +94,7 @@ no_two_halves_can_have_enough_gateways(void)
 	add(&config, "needed", "2");
 	setting_read(&config, &setting);
 	CHECK_EQ(setting.needed, 3);
-	CHECK_HAS(setting.objection.text, "more than half");
+	CHECK_HAS(setting.error.text, "more than half");
 }
 
 static void
@@ -107,15 +107,15 @@ what_lets_a_minority_act_is_refused(void)
 	snprintf(config.not_exclusive, sizeof(config.not_exclusive),
 	    "auto_tie_breaker");
 	setting_read(&config, &setting);
-	CHECK_HAS(setting.objection.text, "auto_tie_breaker");
+	CHECK_HAS(setting.error.text, "auto_tie_breaker");
 	config.not_exclusive[0] = '\0';
 	config.device_votes = 3;
 	setting_read(&config, &setting);
-	CHECK_HAS(setting.objection.text, "one vote");
+	CHECK_HAS(setting.error.text, "one vote");
 	config.device_votes = 1;
 	config.nodes[1].votes = 2;
 	setting_read(&config, &setting);
-	CHECK_HAS(setting.objection.text, "every node");
+	CHECK_HAS(setting.error.text, "every node");
 }
 
 static void
@@ -124,16 +124,16 @@ what_could_be_better_is_told(void)
 	struct config config = pair();
 	struct setting setting = read_with("adress", "10.0.0.1");
 
-	CHECK_HAS(setting.remark.text, "adress");
-	CHECK_EQ(setting.objection.text[0], '\0');
+	CHECK_HAS(setting.warning.text, "adress");
+	CHECK_EQ(setting.error.text[0], '\0');
 	add(&config, "address", "10.0.0.1");
 	config.sync_timeout_ms = 30000;
 	setting_read(&config, &setting);
-	CHECK_HAS(setting.remark.text, "sync_timeout");
+	CHECK_HAS(setting.warning.text, "sync_timeout");
 	config.sync_timeout_ms = 2000;
 	config.waits_for_all = true;
 	setting_read(&config, &setting);
-	CHECK_HAS(setting.remark.text, "wait_for_all");
+	CHECK_HAS(setting.warning.text, "wait_for_all");
 }
 
 static void
@@ -142,12 +142,12 @@ a_relay_that_is_required_and_cannot_be_is_told(void)
 	struct config config = pair();
 	struct setting setting = read_with("relay", "required");
 
-	CHECK_EQ(setting.remark.text[0], '\0');
+	CHECK_EQ(setting.warning.text[0], '\0');
 	add(&config, "relay", "required");
 	add(&config, "address", "fd99::1");
 	setting_read(&config, &setting);
-	CHECK_EQ(setting.objection.text[0], '\0');
-	CHECK_HAS(setting.remark.text, "IPv6");
+	CHECK_EQ(setting.error.text[0], '\0');
+	CHECK_HAS(setting.warning.text, "IPv6");
 }
 
 CHECK_CASES(a_pair_with_a_gateway_is_sensible,

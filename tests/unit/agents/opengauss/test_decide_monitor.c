@@ -153,7 +153,7 @@ what_ails_the_node_is_told_before_what_the_keeper_says(void)
 {
 	struct facts facts = running(ROLE_PRIMARY);
 
-	why_set(&facts.keeper_word, "commits wait");
+	why_set(&facts.keeper_problem, "commits wait");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "commits wait");
 	why_set(&facts.ailment, "the file system on /data is full");
@@ -209,14 +209,14 @@ static void
 a_death_that_was_told_is_not_told_again(void)
 {
 	struct facts facts = { .presence = PROCESS_ABSENT,
-		.kept = true,
-		.around = { .death_is_told = true } };
+		.is_registered = true,
+		.around = { .death_is_reported = true } };
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
 	CHECK_EQ(
 	    decide_monitor(&facts, true, TRIES, &why).status, OCF_NOT_RUNNING);
-	facts.around.death_is_told = false;
+	facts.around.death_is_reported = false;
 	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 }
 
@@ -225,13 +225,13 @@ what_the_keeper_complains_of_degrades_what_runs_well(void)
 {
 	struct facts facts = running(ROLE_PRIMARY);
 
-	why_set(&facts.keeper_word, "commits wait: nobody streams");
+	why_set(&facts.keeper_problem, "commits wait: nobody streams");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "commits wait: nobody streams");
 	facts.server.role = ROLE_STANDBY;
 	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	facts = silent(SESSION_STARTING);
-	why_set(&facts.keeper_word, "no keeper runs");
+	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_DEGRADED);
 }
 
@@ -240,15 +240,15 @@ what_the_keeper_complains_of_hides_nothing_worse(void)
 {
 	struct facts facts = running(ROLE_NORMAL);
 
-	why_set(&facts.keeper_word, "no keeper runs");
+	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	CHECK_HAS(why.text, "Normal");
 	facts = (struct facts){ .presence = PROCESS_ABSENT };
-	why_set(&facts.keeper_word, "no keeper runs");
+	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 	facts = running(ROLE_STANDBY);
 	facts.server.detail = DETAIL_WAL_SEGMENT_REMOVED;
-	why_set(&facts.keeper_word, "no keeper runs");
+	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	CHECK_HAS(why.text, "must be rebuilt");
 }
@@ -257,7 +257,7 @@ static void
 a_death_without_a_keeper_was_told_to_nobody(void)
 {
 	struct facts facts = { .presence = PROCESS_ABSENT,
-		.around = { .death_is_told = true } };
+		.around = { .death_is_reported = true } };
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
@@ -270,22 +270,22 @@ a_standby_that_is_to_be_a_cascade_is_started_again_at_the_second_look(void)
 	struct facts facts = running(ROLE_STANDBY);
 
 	facts.wanted = ROLE_STANDBY;
-	CHECK(!decide_monitor_is_misplaced(&facts));
+	CHECK(!decide_monitor_has_wrong_role(&facts));
 	facts.wanted = ROLE_CASCADE_STANDBY;
-	CHECK(decide_monitor_is_misplaced(&facts));
-	CHECK(!decide_monitor_must_be_placed(&facts));
+	CHECK(decide_monitor_has_wrong_role(&facts));
+	CHECK(!decide_monitor_must_change_role(&facts));
 	facts.memory.misplaced = 1;
-	CHECK(decide_monitor_must_be_placed(&facts));
+	CHECK(decide_monitor_must_change_role(&facts));
 	CHECK(IS_EQ(status(&facts), OCF_SUCCESS) && IS_EQ(why.text[0], '\0'));
 	facts.server.role = ROLE_CASCADE_STANDBY;
-	CHECK(!decide_monitor_must_be_placed(&facts));
+	CHECK(!decide_monitor_must_change_role(&facts));
 	facts.wanted = ROLE_STANDBY;
-	CHECK(decide_monitor_must_be_placed(&facts));
+	CHECK(decide_monitor_must_change_role(&facts));
 	facts.wanted = ROLE_UNKNOWN; /* a probe */
-	CHECK(!decide_monitor_must_be_placed(&facts));
+	CHECK(!decide_monitor_must_change_role(&facts));
 	facts.wanted = ROLE_STANDBY;
 	facts.server.role = ROLE_PRIMARY;
-	CHECK(!decide_monitor_must_be_placed(&facts));
+	CHECK(!decide_monitor_must_change_role(&facts));
 	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
 }
 
@@ -297,7 +297,7 @@ what_could_not_be_started_again_runs_and_says_so(void)
 	why_set(&facts.flaw, "chmod 0700 it");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "its next start would fail: chmod 0700 it");
-	why_set(&facts.keeper_word, "commits wait");
+	why_set(&facts.keeper_problem, "commits wait");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK(
 	    IS_PTR(strstr(why.text, "commits wait; its next start"), why.text));
@@ -313,7 +313,7 @@ tell(unsigned told, enum ocf_status status, const char *sentence,
 	struct why reason;
 
 	why_set(&reason, "%s", sentence);
-	told = decide_monitor_tell(told, &health, &reason);
+	told = decide_monitor_refresh_reason(told, &health, &reason);
 	CHECK_EQ(health.status, expected);
 	return told;
 }

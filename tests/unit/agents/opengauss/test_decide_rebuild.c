@@ -16,7 +16,7 @@ diverged(void)
 		    .term = 1,
 		    .db_state = DB_STATE_NEED_REPAIR,
 		    .detail = DETAIL_WAL_SEGMENT_REMOVED },
-		.kept = true,
+		.is_registered = true,
 		.around = { .nprimaries = 1,
 		    .primary = "n1",
 		    .primary_term = 2,
@@ -105,8 +105,8 @@ without_a_keeper_nothing_begins_and_it_says_so(void)
 	struct facts facts = diverged();
 	struct why why;
 
-	facts.kept = false;
-	why_set(&facts.keeper_word, "no keeper runs on this node");
+	facts.is_registered = false;
+	why_set(&facts.keeper_problem, "no keeper runs on this node");
 	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_KEEPER);
 	decide_rebuild_why(&facts, REBUILD_NO_KEEPER, &why);
 	CHECK_HAS(why.text, ": no keeper runs on this node");
@@ -119,7 +119,7 @@ what_the_record_counts_on_is_not_destroyed(void)
 	struct why why;
 
 	facts.around.may_build = false;
-	why_set(&facts.around.build_objection, "n1's rule counts on it");
+	why_set(&facts.around.build_veto, "n1's rule counts on it");
 	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_COUNTED_ON);
 	decide_rebuild_why(&facts, REBUILD_COUNTED_ON, &why);
 	CHECK_HAS(why.text, ": n1's rule counts on it");
@@ -131,12 +131,12 @@ without_room_for_the_primarys_data_nothing_begins(void)
 	struct facts facts = diverged();
 	struct why why;
 
-	facts.room.free_mb = 900;
-	facts.room.needed_mb = 1000;
-	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_ROOM);
-	decide_rebuild_why(&facts, REBUILD_NO_ROOM, &why);
+	facts.space.free_mb = 900;
+	facts.space.needed_mb = 1000;
+	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_NO_SPACE);
+	decide_rebuild_why(&facts, REBUILD_NO_SPACE, &why);
 	CHECK_HAS(why.text, "900 MB are free, the primary has 1000 MB");
-	facts.room.free_mb = 1000;
+	facts.space.free_mb = 1000;
 	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
@@ -317,15 +317,15 @@ superseded_data_is_never_started_and_is_rebuilt_under_every_policy(void)
 static void
 data_is_kept_only_if_a_new_copy_fits_with_a_margin(void)
 {
-	struct facts facts = { .room = {
+	struct facts facts = { .space = {
 				   .free_mb = 14000, .needed_mb = 10000 } };
 
 	CHECK(decide_rebuild_fits_beside(&facts));
-	facts.room.free_mb = 11000;
+	facts.space.free_mb = 11000;
 	CHECK(!decide_rebuild_fits_beside(&facts));
-	facts.room.needed_mb = 0;
+	facts.space.needed_mb = 0;
 	CHECK(decide_rebuild_fits_beside(&facts));
-	facts.room.free_mb = 100;
+	facts.space.free_mb = 100;
 	CHECK(!decide_rebuild_fits_beside(&facts));
 }
 
@@ -417,7 +417,7 @@ a_promotion_does_not_replicate_the_commits_of_a_lone_run(void)
 	CHECK(!decide_rebuild_is_replicated(&facts));
 	facts.around.is_replicated = true;
 	CHECK(decide_rebuild_is_replicated(&facts));
-	facts.kept = false;
+	facts.is_registered = false;
 	CHECK(!decide_rebuild_is_replicated(&facts));
 }
 

@@ -117,9 +117,9 @@ the_size_of_the_primary_is_queried_by_a_child(void)
 	static struct facts facts;
 
 	begin();
-	room_look(&observer, soon(), &facts);
+	rebuild_measure_space(&observer, soon(), &facts);
 	CHECK_EQ(end(), BY_CHILD);
-	CHECK_EQ(facts.room.needed_mb, 0);
+	CHECK_EQ(facts.space.needed_mb, 0);
 }
 
 static void

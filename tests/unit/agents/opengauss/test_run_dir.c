@@ -16,10 +16,10 @@ only_root_can_lock_the_files(void)
 	int fd;
 
 	/* As an earlier release made it. */
-	fd = run_dir_take("test-run-dir", "probe", moment_now());
+	fd = saved_state_lock_file("test-run-dir", "probe", moment_now());
 	CHECK(IS_GE(fd, 0) && IS_EQ(fchmod(fd, 0644), 0));
 	close(fd);
-	fd = run_dir_take("test-run-dir", "probe", moment_now());
+	fd = saved_state_lock_file("test-run-dir", "probe", moment_now());
 	CHECK(IS_GE(fd, 0) && IS_EQ(fstat(fd, &stat), 0));
 	CHECK_EQ(stat.st_mode & 0777, 0600);
 	close(fd);

@@ -12,7 +12,7 @@ finds(const char *log, const char *words)
 	char text[2048], found[128] = "";
 
 	snprintf(text, sizeof(text), "%s", log);
-	if (!server_log_find_words(text, found, sizeof(found)))
+	if (!server_log_find_error(text, found, sizeof(found)))
 		return IS_EQ(words[0], '\0');
 	return IS_STR(found, words);
 }
@@ -60,7 +60,7 @@ long_words_are_cut(void)
 
 	memset(log + 7, 'x', 500);
 	strcpy(text, log);
-	CHECK(server_log_find_words(text, found, sizeof(found)));
+	CHECK(server_log_find_error(text, found, sizeof(found)));
 	CHECK_EQ(strlen(found), sizeof(found) - 1);
 }
 
@@ -79,13 +79,13 @@ a_log_that_the_owner_may_not_read_is_not_read_for_him(void)
 	scratch_directory(&scratch, directory, 0700);
 	snprintf(text, sizeof(text), "%s/1.log", directory);
 	scratch_write(&scratch, text, "1 FATAL:  words\n");
-	CHECK(server_log_last_words(&instance, &since, found, sizeof(found)));
+	CHECK(server_log_last_error(&instance, &since, found, sizeof(found)));
 	CHECK(IS_STRN(found, "words (see ", 11) &&
 	      IS_PTR(strstr(found, text), found + 11));
 	if (geteuid() == 0) {
 		CHECK(
 		    IS_EQ(chown(text, 0, 0), 0) && IS_EQ(chmod(text, 0600), 0));
-		CHECK(!server_log_last_words(
+		CHECK(!server_log_last_error(
 		    &instance, &since, found, sizeof(found)));
 	}
 	scratch_drop(&scratch);

@@ -38,14 +38,14 @@ only_files_of_queries_on_the_same_device_count(void)
 
 	CHECK(mkdtemp(datadir) != NULL && IS_EQ(chdir(datadir), 0));
 	CHECK_EQ(stat(datadir, &st), 0);
-	CHECK_EQ(temporary_files_mb(datadir, st.st_dev), 0);
+	CHECK_EQ(faults_temporary_mb(datadir, st.st_dev), 0);
 	for (unsigned i = 0; i < 7; i++)
 		CHECK_EQ(mkdir(directories[i], 0700), 0);
 	fill("base/1/table", 4);
 	fill("base/pgsql_tmp/pgsql_tmp1.0", 2);
 	fill("pg_tblspc/7/PG_n1/pgsql_tmp/pgsql_tmp1.1", 3);
-	CHECK_EQ(temporary_files_mb(datadir, st.st_dev), 5);
-	CHECK_EQ(temporary_files_mb(datadir, st.st_dev + 1), 0);
+	CHECK_EQ(faults_temporary_mb(datadir, st.st_dev), 5);
+	CHECK_EQ(faults_temporary_mb(datadir, st.st_dev + 1), 0);
 	(void)unlink("base/1/table");
 	(void)unlink("base/pgsql_tmp/pgsql_tmp1.0");
 	(void)unlink("pg_tblspc/7/PG_n1/pgsql_tmp/pgsql_tmp1.1");

@@ -46,14 +46,17 @@ every_zone_that_is_to_hold_a_copy_is_a_wish(void)
 
 	memset(&of, 0, sizeof(of));
 	CHECK(zones_fit(ZONES, "az2=2/1, az3=1", &why));
-	zones_wish(ZONES, "az2=2/1, az3=1", &of);
-	CHECK_EQ(of.nwishes, 2);
-	CHECK(IS_EQ(of.wishes[0].zone, 2) && IS_EQ(of.wishes[0].wanted, 2));
-	CHECK(IS_EQ(of.wishes[0].acks, 1) && IS_EQ(of.wishes[0].least, 0));
-	CHECK(IS_EQ(of.wishes[1].zone, 3) && IS_EQ(of.wishes[1].wanted, 1));
-	CHECK_EQ(of.wishes[1].acks, 1);
-	zones_wish(ZONES, "", &of);
-	CHECK_EQ(of.nwishes, 0);
+	zones_add_sync_targets(ZONES, "az2=2/1, az3=1", &of);
+	CHECK_EQ(of.nsync_targets, 2);
+	CHECK(IS_EQ(of.sync_targets[0].zone, 2) &&
+	      IS_EQ(of.sync_targets[0].wanted, 2));
+	CHECK(IS_EQ(of.sync_targets[0].acks, 1) &&
+	      IS_EQ(of.sync_targets[0].least, 0));
+	CHECK(IS_EQ(of.sync_targets[1].zone, 3) &&
+	      IS_EQ(of.sync_targets[1].wanted, 1));
+	CHECK_EQ(of.sync_targets[1].acks, 1);
+	zones_add_sync_targets(ZONES, "", &of);
+	CHECK_EQ(of.nsync_targets, 0);
 }
 
 static bool

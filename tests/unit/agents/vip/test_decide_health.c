@@ -32,7 +32,7 @@ is(const struct facts *facts, enum health_verdict verdict,
 {
 	struct why why = { "" };
 
-	decide_health_tell(verdict, facts, &why);
+	decide_health_explain(verdict, facts, &why);
 	return IS_EQ(decide_health(facts), verdict) &&
 	       IS_EQ(decide_health_status(verdict), status) &&
 	       HAS_STR(why.text, word);

@@ -46,9 +46,9 @@ add_network(
 static bool
 is_at(const struct facts *facts, const char *nic, unsigned prefix)
 {
-	struct place place;
+	struct location place;
 
-	return IS_EQ(decide_place(facts, &place), PLACE_FOUND) &&
+	return IS_EQ(decide_location(facts, &place), LOCATION_FOUND) &&
 	       IS_STR(place.link->name, nic) && IS_EQ(place.prefix, prefix);
 }
 
@@ -110,23 +110,23 @@ static void
 what_is_missing_is_told(void)
 {
 	struct facts facts = plain();
-	struct place place;
+	struct location place;
 	struct why why = { "" };
 
 	facts.nnetworks = 0;
-	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_NETWORK);
+	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_NETWORK);
 	CHECK(place.link == NULL);
-	decide_place_tell(PLACE_NO_NETWORK, &facts, &why);
+	decide_location_explain(LOCATION_NO_NETWORK, &facts, &why);
 	CHECK_HAS(why.text, "192.0.2.100");
 	memcpy(facts.target.nic, "eth1", 5);
-	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_SUCH_NIC);
-	decide_place_tell(PLACE_NO_SUCH_NIC, &facts, &why);
+	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_SUCH_NIC);
+	decide_location_explain(LOCATION_NO_SUCH_NIC, &facts, &why);
 	CHECK_HAS(why.text, "no interface eth1");
 	facts.nic = link_of(3, "eth1");
 	facts.nic_found = true;
-	CHECK_EQ(decide_place(&facts, &place), PLACE_NO_PREFIX);
+	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_PREFIX);
 	CHECK(place.link == NULL);
-	decide_place_tell(PLACE_NO_PREFIX, &facts, &why);
+	decide_location_explain(LOCATION_NO_PREFIX, &facts, &why);
 	CHECK_HAS(why.text, "set cidr_netmask");
 }
 
@@ -136,7 +136,7 @@ the_order_of_the_networks_does_not_matter(void)
 {
 	for (unsigned seed = 0; seed < 10000; seed++) {
 		struct facts one = { .nnetworks = 0 }, two = one;
-		struct place here, there;
+		struct location here, there;
 
 		srandom(seed);
 		for (int i = 0; i < 4; i++) {
@@ -149,8 +149,8 @@ the_order_of_the_networks_does_not_matter(void)
 		two.nnetworks = 4;
 		for (int i = 0; i < 4; i++)
 			two.networks[i] = one.networks[3 - i];
-		CHECK_EQ(decide_place(&one, &here), PLACE_FOUND);
-		CHECK_EQ(decide_place(&two, &there), PLACE_FOUND);
+		CHECK_EQ(decide_location(&one, &here), LOCATION_FOUND);
+		CHECK_EQ(decide_location(&two, &there), LOCATION_FOUND);
 		CHECK_EQ(here.link->index, there.link->index);
 		CHECK_EQ(here.prefix, there.prefix);
 	}

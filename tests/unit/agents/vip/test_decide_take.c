@@ -28,14 +28,14 @@ ready(void)
 }
 
 static bool
-is(const struct facts *facts, enum take_verdict verdict, enum ocf_status status,
-    const char *word)
+is(const struct facts *facts, enum acquire_verdict verdict,
+    enum ocf_status status, const char *word)
 {
 	struct why why = { "" };
 
-	decide_take_tell(verdict, facts, &why);
-	return IS_EQ(decide_take(facts), verdict) &&
-	       IS_EQ(decide_take_status(verdict), status) &&
+	decide_acquire_explain(verdict, facts, &why);
+	return IS_EQ(decide_acquire(facts), verdict) &&
+	       IS_EQ(decide_acquire_status(verdict), status) &&
 	       HAS_STR(why.text, word);
 }
 
@@ -44,7 +44,7 @@ a_silent_network_lets_it_be_taken(void)
 {
 	struct facts facts = ready();
 
-	CHECK(is(&facts, TAKE_NOW, OCF_SUCCESS, "eth0"));
+	CHECK(is(&facts, ACQUIRE_NOW, OCF_SUCCESS, "eth0"));
 }
 
 static void
@@ -54,10 +54,10 @@ a_member_that_does_not_let_go_is_named(void)
 
 	facts.probe = PROBE_ANSWERED;
 	strcpy(facts.prober_mac, "52:54:00:00:00:01");
-	CHECK(is(&facts, TAKE_CONFLICT, OCF_ERR_GENERIC, "another machine"));
+	CHECK(is(&facts, ACQUIRE_CONFLICT, OCF_ERR_GENERIC, "another machine"));
 	strcpy(facts.prober_node, "n2");
 	why_set(&facts.fencing, "its fencing was requested");
-	CHECK(is(&facts, TAKE_CONFLICT, OCF_ERR_GENERIC,
+	CHECK(is(&facts, ACQUIRE_CONFLICT, OCF_ERR_GENERIC,
 	    "n2 has it, should not, and does not give it up; its fencing was requested"));
 }
 
@@ -67,12 +67,12 @@ the_network_is_asked_first(void)
 	struct facts facts = ready();
 
 	facts.probe = PROBE_NOT_ASKED;
-	CHECK_EQ(decide_take(&facts), TAKE_PROBE_FIRST);
+	CHECK_EQ(decide_acquire(&facts), ACQUIRE_PROBE_FIRST);
 	facts.wants_probe = false;
-	CHECK_EQ(decide_take(&facts), TAKE_NOW);
+	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
 	facts.wants_probe = true;
 	facts.networks[0].link.resolves = false;
-	CHECK_EQ(decide_take(&facts), TAKE_NOW);
+	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
 }
 
 static void
@@ -82,10 +82,12 @@ an_answer_refuses_it_naming_who_answered(void)
 
 	facts.probe = PROBE_ANSWERED;
 	strcpy(facts.prober_mac, "52:54:00:00:00:01");
-	CHECK(is(&facts, TAKE_CONFLICT, OCF_ERR_GENERIC, "52:54:00:00:00:01"));
-	CHECK(is(&facts, TAKE_CONFLICT, OCF_ERR_GENERIC, "another machine"));
+	CHECK(
+	    is(&facts, ACQUIRE_CONFLICT, OCF_ERR_GENERIC, "52:54:00:00:00:01"));
+	CHECK(is(&facts, ACQUIRE_CONFLICT, OCF_ERR_GENERIC, "another machine"));
 	strcpy(facts.prober_nic, "eth1");
-	CHECK(is(&facts, TAKE_CONFLICT, OCF_ERR_GENERIC, "own interface eth1"));
+	CHECK(is(
+	    &facts, ACQUIRE_CONFLICT, OCF_ERR_GENERIC, "own interface eth1"));
 }
 
 static void
@@ -97,9 +99,9 @@ what_is_held_well_is_not_asked_about(void)
 	facts.nholders = 1;
 	facts.holders[0].link = facts.networks[0].link;
 	facts.holders[0].prefix = 24;
-	CHECK(is(&facts, TAKE_ALREADY_HELD, OCF_SUCCESS, "eth0"));
+	CHECK(is(&facts, ACQUIRE_ALREADY_HELD, OCF_SUCCESS, "eth0"));
 	facts.holders[0].prefix = 25;
-	CHECK(is(&facts, TAKE_HELD_WRONGLY, OCF_ERR_GENERIC, "25"));
+	CHECK(is(&facts, ACQUIRE_HELD_WRONGLY, OCF_ERR_GENERIC, "25"));
 }
 
 static void
@@ -108,9 +110,9 @@ a_dead_link_is_a_soft_error(void)
 	struct facts facts = ready();
 
 	facts.networks[0].link.running = false;
-	CHECK(is(&facts, TAKE_NO_CARRIER, OCF_ERR_GENERIC, "no carrier"));
+	CHECK(is(&facts, ACQUIRE_NO_CARRIER, OCF_ERR_GENERIC, "no carrier"));
 	facts.networks[0].link.up = false;
-	CHECK(is(&facts, TAKE_LINK_DOWN, OCF_ERR_GENERIC, "down"));
+	CHECK(is(&facts, ACQUIRE_LINK_DOWN, OCF_ERR_GENERIC, "down"));
 }
 
 static void
@@ -119,11 +121,11 @@ a_host_without_a_place_for_it_is_a_hard_error(void)
 	struct facts facts = ready();
 
 	facts.nnetworks = 0;
-	CHECK(is(&facts, TAKE_NO_NETWORK, OCF_ERR_ARGS, "no interface"));
+	CHECK(is(&facts, ACQUIRE_NO_NETWORK, OCF_ERR_ARGS, "no interface"));
 	strcpy(facts.target.nic, "eth7");
-	CHECK(is(&facts, TAKE_NO_SUCH_NIC, OCF_ERR_ARGS, "eth7"));
+	CHECK(is(&facts, ACQUIRE_NO_SUCH_NIC, OCF_ERR_ARGS, "eth7"));
 	facts.nic_found = true;
-	CHECK(is(&facts, TAKE_NO_PREFIX, OCF_ERR_ARGS, "cidr_netmask"));
+	CHECK(is(&facts, ACQUIRE_NO_PREFIX, OCF_ERR_ARGS, "cidr_netmask"));
 }
 
 static void
@@ -132,9 +134,9 @@ a_label_must_fit_the_interface_that_was_found(void)
 	struct facts facts = ready();
 
 	strcpy(facts.target.iflabel, "0123456789");
-	CHECK_EQ(decide_take(&facts), TAKE_NOW);
+	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
 	strcpy(facts.target.iflabel, "0123456789a");
-	CHECK(is(&facts, TAKE_LABEL_TOO_LONG, OCF_ERR_ARGS, "eth0:0123"));
+	CHECK(is(&facts, ACQUIRE_LABEL_TOO_LONG, OCF_ERR_ARGS, "eth0:0123"));
 }
 
 /* The invariant: whatever the facts, an answer is never overridden, and what
@@ -153,7 +155,7 @@ no_other_fact_overrides_the_probe(void)
 		facts.nnetworks = (unsigned)(random() % 4 != 0);
 		facts.probe =
 		    random() % 2 == 0 ? PROBE_NOT_ASKED : PROBE_ANSWERED;
-		CHECK_NE(decide_take(&facts), TAKE_NOW);
+		CHECK_NE(decide_acquire(&facts), ACQUIRE_NOW);
 	}
 }
 

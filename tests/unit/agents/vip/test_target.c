@@ -23,7 +23,7 @@ refused(const struct vip_params *params, const char *word)
 	struct target target;
 	struct why why = { "" };
 
-	return !target_from_params(params, &target, &why) &&
+	return !params_parse_target(params, &target, &why) &&
 	       HAS_STR(why.text, word);
 }
 
@@ -32,7 +32,7 @@ prefix_of(const struct vip_params *params)
 {
 	struct target target = { 0 };
 
-	CHECK(target_from_params(params, &target, NULL));
+	CHECK(params_parse_target(params, &target, NULL));
 	return target.prefix;
 }
 
@@ -77,7 +77,7 @@ label_and_interface_fit_into_15_characters_together(void)
 
 	params.nic = "enp0s31f6";
 	params.iflabel = "datab";
-	CHECK(target_from_params(&params, &target, NULL));
+	CHECK(params_parse_target(&params, &target, NULL));
 	params.iflabel = "databa";
 	CHECK(refused(&params, "15 characters"));
 }
@@ -89,38 +89,38 @@ the_address_alone_is_had_from_parameters_that_contradict(void)
 	struct target target;
 
 	params.cidr_netmask = "24";
-	CHECK(target_from_ip(&params, &target, NULL));
+	CHECK(params_parse_ip(&params, &target, NULL));
 	CHECK(IS_STR(target.text, "192.0.2.1") && IS_EQ(target.prefix, 0));
 }
 
 static void
 each_row_objects_to_what_cannot_be(void)
 {
-	CHECK(target_object_to_ip("192.0.2.1") == NULL);
-	CHECK(target_object_to_ip("2001:db8::1/64") == NULL);
-	CHECK(target_object_to_ip("192.0.2.1/33") != NULL);
-	CHECK(target_object_to_ip("192.0.2.1/0") != NULL);
-	CHECK(target_object_to_ip("192.0.2.1/2x") != NULL);
-	CHECK(target_object_to_ip("192.0.2.1/") != NULL);
-	CHECK(target_object_to_ip("ff02::1") != NULL);
-	CHECK(target_object_to_ip("fe80::1%eth0") != NULL);
-	CHECK(target_object_to_ip(
+	CHECK(params_validate_ip("192.0.2.1") == NULL);
+	CHECK(params_validate_ip("2001:db8::1/64") == NULL);
+	CHECK(params_validate_ip("192.0.2.1/33") != NULL);
+	CHECK(params_validate_ip("192.0.2.1/0") != NULL);
+	CHECK(params_validate_ip("192.0.2.1/2x") != NULL);
+	CHECK(params_validate_ip("192.0.2.1/") != NULL);
+	CHECK(params_validate_ip("ff02::1") != NULL);
+	CHECK(params_validate_ip("fe80::1%eth0") != NULL);
+	CHECK(params_validate_ip(
 		  "1111:2222:3333:4444:5555:6666:7777:8888:9999:aaaa:bbbb") !=
 	      NULL);
-	CHECK(target_object_to_netmask("") == NULL);
-	CHECK(target_object_to_netmask("24") == NULL);
-	CHECK(target_object_to_netmask("255.255.255.255") == NULL);
-	CHECK(target_object_to_netmask("129") != NULL);
-	CHECK(target_object_to_netmask("4294967297") != NULL);
-	CHECK(target_object_to_netmask("0.0.0.0") != NULL);
-	CHECK(target_object_to_netmask("255.0.255.0") != NULL);
-	CHECK(target_object_to_netmask("-1") != NULL);
-	CHECK(target_object_to_nic("bond0.100") == NULL);
-	CHECK(target_object_to_nic("eth0:1") != NULL);
-	CHECK(target_object_to_nic("a/b") != NULL);
-	CHECK(target_object_to_label("db") == NULL);
-	CHECK(target_object_to_label("d b") != NULL);
-	CHECK(target_object_to_label("fourteen-chars") != NULL);
+	CHECK(params_validate_netmask("") == NULL);
+	CHECK(params_validate_netmask("24") == NULL);
+	CHECK(params_validate_netmask("255.255.255.255") == NULL);
+	CHECK(params_validate_netmask("129") != NULL);
+	CHECK(params_validate_netmask("4294967297") != NULL);
+	CHECK(params_validate_netmask("0.0.0.0") != NULL);
+	CHECK(params_validate_netmask("255.0.255.0") != NULL);
+	CHECK(params_validate_netmask("-1") != NULL);
+	CHECK(params_validate_nic("bond0.100") == NULL);
+	CHECK(params_validate_nic("eth0:1") != NULL);
+	CHECK(params_validate_nic("a/b") != NULL);
+	CHECK(params_validate_label("db") == NULL);
+	CHECK(params_validate_label("d b") != NULL);
+	CHECK(params_validate_label("fourteen-chars") != NULL);
 }
 
 CHECK_CASES(the_prefix_is_unset_unless_one_of_two_places_says_it,

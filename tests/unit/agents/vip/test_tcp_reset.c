@@ -61,7 +61,7 @@ answers(const struct ip *vip, const uint8_t *segment, size_t size,
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 
-	return IS_EQ(tcp_reset_build(vip, segment, size, bytes), nwanted) &&
+	return IS_EQ(client_reset_build(vip, segment, size, bytes), nwanted) &&
 	       IS_MEM(bytes, wanted, nwanted);
 }
 
@@ -70,7 +70,7 @@ is_silent(const struct ip *vip, const uint8_t *segment, size_t size)
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 
-	return IS_EQ(tcp_reset_build(vip, segment, size, bytes), 0);
+	return IS_EQ(client_reset_build(vip, segment, size, bytes), 0);
 }
 
 /* With one byte changed, and the IPv4 header's checksum right again. */
@@ -83,7 +83,7 @@ is_silent_with(size_t at, uint8_t value)
 	memcpy(bytes, data4, sizeof(bytes));
 	bytes[at] = value;
 	bytes[10] = bytes[11] = 0;
-	sum = checksum_end(checksum_add(0, bytes, 20));
+	sum = ip_checksum_end(ip_checksum_add(0, bytes, 20));
 	bytes[10] = (uint8_t)(sum >> 8);
 	bytes[11] = (uint8_t)sum;
 	return is_silent(&vip4, bytes, sizeof(bytes));
@@ -120,7 +120,7 @@ text_and_fin_count_where_nothing_was_acknowledged(void)
 
 	memcpy(bytes, data4, sizeof(bytes));
 	bytes[FLAGS4] = 0x01;
-	CHECK_EQ(tcp_reset_build(&vip4, bytes, sizeof(bytes), reset), 40);
+	CHECK_EQ(client_reset_build(&vip4, bytes, sizeof(bytes), reset), 40);
 	CHECK(IS_MEM(reset + 28, next, 4));
 	CHECK_EQ(reset[FLAGS4], 0x14);
 }
@@ -209,17 +209,17 @@ what_provokes_an_answer_is_a_whole_segment_for_the_client(void)
 	uint8_t bytes[TCP_RESET_BYTES_MAX], reset[TCP_RESET_BYTES_MAX];
 	uint32_t pseudo = IPPROTO_TCP + 20;
 
-	CHECK_EQ(tcp_reset_provoke(&connection, bytes), 40);
+	CHECK_EQ(client_reset_provoke(&connection, bytes), 40);
 	CHECK(IS_MEM(bytes + 12, refused4 + 12, 12));
 	CHECK_EQ(bytes[FLAGS4], 0x12);
-	CHECK_EQ(checksum_end(checksum_add(0, bytes, 20)), 0);
-	CHECK_EQ(checksum_end(checksum_add(pseudo, bytes + 12, 28)), 0);
-	CHECK_EQ(tcp_reset_build(&connection.client, bytes, 40, reset), 40);
+	CHECK_EQ(ip_checksum_end(ip_checksum_add(0, bytes, 20)), 0);
+	CHECK_EQ(ip_checksum_end(ip_checksum_add(pseudo, bytes + 12, 28)), 0);
+	CHECK_EQ(client_reset_build(&connection.client, bytes, 40, reset), 40);
 	connection.own = vip6;
 	connection.client = (struct ip){ AF_INET6, { 0x20, [15] = 1 } };
-	CHECK_EQ(tcp_reset_provoke(&connection, bytes), 60);
+	CHECK_EQ(client_reset_provoke(&connection, bytes), 60);
 	pseudo = IPPROTO_TCP + 20;
-	CHECK_EQ(checksum_end(checksum_add(pseudo, bytes + 8, 52)), 0);
+	CHECK_EQ(ip_checksum_end(ip_checksum_add(pseudo, bytes + 8, 52)), 0);
 }
 
 CHECK_CASES(a_connection_attempt_is_refused,

@@ -232,12 +232,12 @@ a_rule_is_removed_however_it_is_written(void)
 static void
 only_shared_settings_change_the_hash(void)
 {
-	uint16_t mark = likeness_mark_of_conf("a=1\nb=2\n");
+	uint16_t mark = fingerprint_hash_conf("a=1\nb=2\n");
 
 	CHECK(IS_EQ(mark,
-	    likeness_mark_of_conf(
+	    fingerprint_hash_conf(
 		"a=0\nB = '2' # x\r\nport=1\nsynchronous_standby_names='*'\na 1")));
-	CHECK(IS_NE(mark, likeness_mark_of_conf("a=2\nb=1\n")));
+	CHECK(IS_NE(mark, fingerprint_hash_conf("a=2\nb=1\n")));
 }
 
 static void

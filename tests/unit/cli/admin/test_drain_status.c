@@ -16,8 +16,8 @@ is_supported(const char *text)
 	bool is_so;
 
 	CHECK(json_read_open(text, strlen(text), &document, &why));
-	is_so = drain_status_is_supported(document.root, &why);
-	CHECK_EQ(drain_status_count(document.root), -1);
+	is_so = switchover_drain_is_supported(document.root, &why);
+	CHECK_EQ(switchover_drain_count(document.root), -1);
 	json_read_close(&document);
 	return is_so;
 }

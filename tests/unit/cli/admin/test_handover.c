@@ -22,7 +22,7 @@ static bool
 says(const char *text, enum handover_step step, const char *sentence)
 {
 	struct why why = { "" };
-	bool is_new = handover_look(&handover, database(text), &why);
+	bool is_new = handover_update(&handover, database(text), &why);
 	bool ok = is_new == (sentence[0] != '\0') && handover.step == step &&
 		  strcmp(why.text, sentence) == 0;
 
@@ -179,7 +179,7 @@ awaits(const char *text, const char *words)
 	const struct json_value *status = database(text);
 	struct why why;
 
-	(void)handover_look(&handover, status, &why);
+	(void)handover_update(&handover, status, &why);
 	handover_awaited(&handover, status, &why);
 	return HAS_STR(why.text, words);
 }

@@ -32,7 +32,7 @@ the_lost_are_cut_and_all_else_stays(void)
 	char text[4096];
 	struct why why;
 
-	CHECK(nodelist_cut(conf, lost, 2, text, sizeof(text), &why));
+	CHECK(survive_cut_nodelist(conf, lost, 2, text, sizeof(text), &why));
 	CHECK_STR(text, "totem {\n"
 			"    version: 2\n"
 			"}\n"
@@ -52,11 +52,12 @@ who_is_not_listed_is_told(void)
 	char text[4096];
 	struct why why;
 
-	CHECK(!nodelist_cut(conf, lost, 2, text, sizeof(text), &why));
+	CHECK(!survive_cut_nodelist(conf, lost, 2, text, sizeof(text), &why));
 	CHECK_HAS(why.text, "by hand");
-	CHECK(!nodelist_cut(conf, lost, 1, text, 40, &why));
-	CHECK(!nodelist_cut("node {", lost, 1, text, sizeof(text), &why));
-	CHECK(!nodelist_cut("", lost, 1, text, sizeof(text), &why));
+	CHECK(!survive_cut_nodelist(conf, lost, 1, text, 40, &why));
+	CHECK(
+	    !survive_cut_nodelist("node {", lost, 1, text, sizeof(text), &why));
+	CHECK(!survive_cut_nodelist("", lost, 1, text, sizeof(text), &why));
 }
 
 CHECK_CASES(the_lost_are_cut_and_all_else_stays, who_is_not_listed_is_told)

@@ -59,12 +59,12 @@ set_up_joined(unsigned nothers)
 static const char *
 steps(void)
 {
-	static char text[4096], line[IMPORT_COMMAND_MAX];
+	static char text[4096], line[PLAN_COMMAND_MAX];
 	size_t n = 0;
 
 	text[0] = '\0';
 	for (unsigned i = 0; i < plan.script.nsteps; i++) {
-		(void)import_script_line(&plan.script.steps[i], line);
+		(void)plan_format_step(&plan.script.steps[i], line);
 		if (plan.actions[i] == NODES_SET_VOTES)
 			snprintf(line, sizeof(line), "votes %u", plan.votes);
 		n += (size_t)snprintf(text + n, sizeof(text) - n, "%.200s; ",

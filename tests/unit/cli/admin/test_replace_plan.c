@@ -48,7 +48,7 @@ bereft(void)
 static bool
 makes(const char *text, const char *old, const char *new, const char *addresses)
 {
-	const struct replace_wish wish = { old, new, addresses, nlinks,
+	const struct replace_options wish = { old, new, addresses, nlinks,
 		is_removed };
 	struct why ignored;
 
@@ -59,12 +59,11 @@ makes(const char *text, const char *old, const char *new, const char *addresses)
 }
 
 static bool
-has(const struct import_plan *of, unsigned step, unsigned word,
-    const char *text)
+has(const struct plan *of, unsigned step, unsigned word, const char *text)
 {
-	if (strcmp(of->steps[step].words[word], text) != 0)
-		printf("it is %s\n", of->steps[step].words[word]);
-	return strcmp(of->steps[step].words[word], text) == 0;
+	if (strcmp(of->steps[step].args[word], text) != 0)
+		printf("it is %s\n", of->steps[step].args[word]);
+	return strcmp(of->steps[step].args[word], text) == 0;
 }
 
 static void
@@ -73,7 +72,7 @@ the_address_that_nobody_has_was_the_lost_ones(void)
 	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4 10.1.0.4"));
 	CHECK_STR(plan.from, "10.0.0.3");
 	CHECK_STR(plan.to, "10.0.0.4");
-	CHECK(has(&plan.here, 0, 5, "n3"));
+	CHECK(has(&plan.removal, 0, 5, "n3"));
 	CHECK(has(&plan.last, 1, 5, "addr=10.0.0.4"));
 	CHECK(has(&plan.last, 1, 6, "addr=10.1.0.4"));
 }
@@ -83,7 +82,7 @@ each_link_needs_an_address(void)
 {
 	nlinks = 1;
 	CHECK(makes(bereft(), "n3", "n4", "10.0.0.4"));
-	CHECK_EQ(plan.last.steps[1].nwords, 8);
+	CHECK_EQ(plan.last.steps[1].nargs, 8);
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.4 10.1.0.4"));
 	CHECK_HAS(why.text, "2 addresses, but the cluster has 1 link:");
 	nlinks = 2;

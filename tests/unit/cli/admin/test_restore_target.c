@@ -44,16 +44,16 @@ the_command_is_wrapped_once_however_often_the_recovery_starts(void)
 
 	strcpy(text, own);
 	for (int i = 0; i < 2; i++) {
-		restore_target_take(text, &target);
+		restore_target_parse(text, &target);
 		CHECK_EQ(target.time, NOON);
 		CHECK(restore_target_add(&target, 77, text, sizeof(text)));
 	}
-	conf_file_take(text, &command, 1);
+	conf_file_parse(text, &command, 1);
 	wrapper = strstr(command.value, "/gaussha/gaussha-archive ");
 	CHECK(wrapper != NULL &&
 	      IS_STR(strchr(wrapper, ' '),
 		  " --before 77 /mnt/a/%f %p cp /mnt/a/%f '%p'"));
-	restore_target_take(text, &target);
+	restore_target_parse(text, &target);
 	CHECK(IS_STRN(text, own, strlen(own)) &&
 	      IS_EQ(strlen(text), sizeof(own)));
 	CHECK(restore_target_add(&target, 0, text, sizeof(text)));
@@ -67,14 +67,14 @@ the_log_says_how_far_the_recovery_came(void)
 {
 	struct recovery_log log = { 0 };
 
-	restore_result_take_line(
+	restore_result_parse_line(
 	    "LOG:  starting point-in-time recovery to 2026-01-31 20:00:00+08\n",
 	    &log);
 	CHECK(IS_EQ(log.target_s, NOON) && !log.has_stopped);
-	restore_result_take_line(
+	restore_result_parse_line(
 	    "LOG:  recovery stopping before commit of transaction 9, time 2026-01-31 20:00:05.5+08\n",
 	    &log);
-	restore_result_take_line(
+	restore_result_parse_line(
 	    "LOG:  last completed transaction was at log time 2026-01-31 19:59:01.25+08\n",
 	    &log);
 	CHECK(log.has_stopped && IS_EQ(log.stop_s, NOON + 5));

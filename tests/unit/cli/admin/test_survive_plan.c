@@ -32,13 +32,13 @@ read(const char *joined)
 }
 
 static void
-join(const struct import_step *step, char ret_text[256])
+join(const struct plan_step *step, char ret_text[256])
 {
 	size_t n = 0;
 
-	for (unsigned w = 0; w < step->nwords; w++)
+	for (unsigned w = 0; w < step->nargs; w++)
 		n += (size_t)snprintf(ret_text + n, 256 - n, "%s%s",
-		    w > 0 ? " " : "", step->words[w]);
+		    w > 0 ? " " : "", step->args[w]);
 }
 
 static void

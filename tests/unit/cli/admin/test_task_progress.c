@@ -22,7 +22,7 @@ static bool
 says(const char *text, enum task_step step, const char *sentence)
 {
 	struct why why = { "" };
-	bool is_new = task_progress_look(&progress, database(text), &why);
+	bool is_new = task_progress_update(&progress, database(text), &why);
 	bool ok = is_new == (sentence[0] != '\0') && progress.step == step &&
 		  strcmp(why.text, sentence) == 0;
 
@@ -82,7 +82,7 @@ plans(const char *text, const char *only, const char *sentence)
 	bool ok;
 
 	if (restart_plan_make(database(text), only, &plan, &why))
-		restart_plan_tell(&plan, &why);
+		restart_plan_describe(&plan, &why);
 	ok = strcmp(why.text, sentence) == 0;
 	if (!ok)
 		printf("it says: %s\n", why.text);

@@ -76,12 +76,12 @@ has(const char *words)
 static unsigned
 prepare(bool has_cluster)
 {
-	static struct import_plan plan;
+	static struct plan plan;
 	FILE *out = open_text();
 
 	plan.nsteps = 0;
 	decide_softdog(host, has_cluster, &plan);
-	import_script_print_steps(&plan, 0, plan.nsteps, out);
+	plan_print_steps(&plan, 0, plan.nsteps, out);
 	fclose(out);
 	return plan.nsteps;
 }
@@ -240,7 +240,7 @@ print_lack(void)
 	FILE *out = open_text();
 
 	decide_host_watchdog(host, &verdict);
-	watchdog_notice_lack(&verdict, "db", out);
+	plan_warn_no_watchdog(&verdict, "db", out);
 	fclose(out);
 }
 
@@ -265,7 +265,7 @@ other_nodes_without_a_watchdog_are_named(void)
 	FILE *out = open_text();
 
 	CHECK(json_read_open(status, strlen(status), &document, &why));
-	watchdog_notice_nodes(document.root, out);
+	plan_warn_node_watchdogs(document.root, out);
 	json_read_close(&document);
 	fclose(out);
 	CHECK(has("n2 has no watchdog") && !has("n1"));

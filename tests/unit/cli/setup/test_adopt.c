@@ -7,7 +7,7 @@
 
 static struct adopt_facts facts;
 static struct findings findings;
-static struct import_plan plan;
+static struct plan plan;
 static const char *wished = "";
 
 /* A primary with two standbys that stream, in a cluster that has nothing yet.
@@ -35,7 +35,7 @@ begin(void)
 static unsigned
 faults(void)
 {
-	const struct resource_wishes wishes = { "", wished };
+	const struct resource_options wishes = { "", wished };
 
 	decide_adopt(&facts, &wishes, &findings);
 	return findings_count(&findings, SEVERITY_FAULT);
@@ -54,14 +54,14 @@ is_said(const char *words)
 static bool
 has_step(const char *command)
 {
-	static char text[IMPORT_WORDS_MAX * IMPORT_WORD_MAX];
+	static char text[PLAN_ARGS_MAX * PLAN_ARG_MAX];
 
 	for (unsigned i = plan.nfirst; i < plan.nsteps; i++) {
 		text[0] = '\0';
-		for (unsigned w = 0; w < plan.steps[i].nwords; w++) {
+		for (unsigned w = 0; w < plan.steps[i].nargs; w++) {
 			if (w > 0)
 				strcat(text, " ");
-			strcat(text, plan.steps[i].words[w]);
+			strcat(text, plan.steps[i].args[w]);
 		}
 		if (IS_STR(text, command))
 			return true;
@@ -72,7 +72,7 @@ has_step(const char *command)
 static void
 make_plan(const char *vip)
 {
-	const struct resource_wishes wishes = { "", vip };
+	const struct resource_options wishes = { "", vip };
 
 	decide_adopt_plan(&facts, &wishes, &plan);
 }
@@ -178,9 +178,9 @@ the_address_of_a_node_is_not_the_clients(void)
 	begin();
 	wished = "10.0.0.100/24";
 	CHECK_EQ(faults(), 0);
-	why_set(&facts.vip_objection, "in use");
+	why_set(&facts.vip_error, "in use");
 	CHECK(IS_EQ(faults(), 1) && is_said("in use"));
-	facts.vip_objection.text[0] = '\0';
+	facts.vip_error.text[0] = '\0';
 	wished = "10.0.0.300";
 	CHECK(IS_EQ(faults(), 1) && is_said("10.0.0.300 is not an address"));
 	wished = "";
@@ -189,7 +189,7 @@ the_address_of_a_node_is_not_the_clients(void)
 static void
 a_database_that_is_kept_is_not_taken_twice(void)
 {
-	const struct resource_wishes same = { "", "" };
+	const struct resource_options same = { "", "" };
 	struct cib *cib = &facts.cluster.cib;
 
 	begin();
@@ -216,7 +216,7 @@ without_a_cluster_the_first_commands_make_one(void)
 	CHECK(IS_EQ(faults(), 1) && is_said("there is none yet"));
 	make_plan("");
 	CHECK_EQ(plan.nfirst, 4);
-	CHECK_STR(plan.steps[1].words[5], "addr=10.0.0.11");
+	CHECK_STR(plan.steps[1].args[5], "addr=10.0.0.11");
 }
 
 static void

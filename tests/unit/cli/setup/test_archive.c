@@ -27,7 +27,7 @@ static const char *const layouts[] = {
 static bool
 is_named(const char *header, const char *name)
 {
-	const char *found = program_machine(header, HEADER_BYTES);
+	const char *found = archive_program_machine(header, HEADER_BYTES);
 
 	return found != NULL && IS_STR(found, name);
 }
@@ -38,9 +38,10 @@ the_header_names_the_processor(void)
 	CHECK(is_named(FOR_X86, "x86_64"));
 	CHECK(is_named(FOR_ARM, "aarch64"));
 	CHECK(is_named(FOR_LOONG, "loongarch64"));
-	CHECK(program_machine(FOR_ARM, HEADER_BYTES - 1) == NULL);
-	CHECK(program_machine(ELF_BEGIN "\377\377", HEADER_BYTES) == NULL);
-	CHECK(program_machine(SCRIPT, HEADER_BYTES) == NULL);
+	CHECK(archive_program_machine(FOR_ARM, HEADER_BYTES - 1) == NULL);
+	CHECK(archive_program_machine(ELF_BEGIN "\377\377", HEADER_BYTES) ==
+	      NULL);
+	CHECK(archive_program_machine(SCRIPT, HEADER_BYTES) == NULL);
 }
 
 static void

@@ -10,7 +10,7 @@ static struct awaited_state state;
 
 /* All standbys stream and one could take over, but for one word. */
 static bool
-is_reached(enum import_await what, const char *from, const char *to)
+is_reached(enum plan_await what, const char *from, const char *to)
 {
 	static char text[16384];
 
@@ -20,7 +20,7 @@ is_reached(enum import_await what, const char *from, const char *to)
 	snprintf(text, sizeof(text), "%s",
 	    keeper_spoilt(
 		text, "{\"sentence\"", "{\"safe\":true,\"sentence\""));
-	awaited_state_read(what,
+	await_read_state(what,
 	    json_read_first(
 		keeper_read(keeper_spoilt(text, from, to))->root, "databases"),
 	    &state);
@@ -28,8 +28,8 @@ is_reached(enum import_await what, const char *from, const char *to)
 }
 
 static bool
-lacks(enum import_await what, const char *from, const char *to,
-    const char *missing)
+lacks(
+    enum plan_await what, const char *from, const char *to, const char *missing)
 {
 	if (is_reached(what, from, to))
 		return false;
@@ -41,12 +41,12 @@ lacks(enum import_await what, const char *from, const char *to,
 static void
 a_primary_is_awaited_until_it_acknowledges_commits(void)
 {
-	CHECK(lacks(IMPORT_AWAIT_PRIMARY, "\"writable\":false",
+	CHECK(lacks(PLAN_AWAIT_PRIMARY, "\"writable\":false",
 	    "\"writable\":false,\"why\":\"no lease\"",
 	    "writes wait: no lease"));
 	CHECK(is_reached(
-	    IMPORT_AWAIT_PRIMARY, "\"writable\":false", "\"writable\":true"));
-	awaited_state_read(IMPORT_AWAIT_PRIMARY, NULL, &state);
+	    PLAN_AWAIT_PRIMARY, "\"writable\":false", "\"writable\":true"));
+	await_read_state(PLAN_AWAIT_PRIMARY, NULL, &state);
 	CHECK(!state.is_reached && IS_NE(state.missing.text[0], '\0'));
 }
 
@@ -54,15 +54,15 @@ a_primary_is_awaited_until_it_acknowledges_commits(void)
 static void
 normal_standbys_are_not_enough_for_a_takeover(void)
 {
-	CHECK(is_reached(IMPORT_AWAIT_TAKEOVER, "n9", "n9"));
-	CHECK(is_reached(
-	    IMPORT_AWAIT_STANDBYS, "\"safe\":true", "\"safe\":false"));
-	CHECK(lacks(IMPORT_AWAIT_TAKEOVER,
+	CHECK(is_reached(PLAN_AWAIT_TAKEOVER, "n9", "n9"));
+	CHECK(
+	    is_reached(PLAN_AWAIT_STANDBYS, "\"safe\":true", "\"safe\":false"));
+	CHECK(lacks(PLAN_AWAIT_TAKEOVER,
 	    "\"safe\":true,\"sentence\":\"n2 would take over, nothing would be "
 	    "lost\"",
 	    "\"safe\":false,\"sentence\":\"nobody could take over\"",
 	    "no standby could take over yet: nobody could take over"));
-	CHECK(lacks(IMPORT_AWAIT_TAKEOVER, "\"role\":\"Primary\"",
+	CHECK(lacks(PLAN_AWAIT_TAKEOVER, "\"role\":\"Primary\"",
 	    "\"role\":\"Standby\"", "there is no primary yet"));
 }
 
@@ -71,25 +71,25 @@ the_node_that_is_missing_is_named(void)
 {
 	static const char n3[] = "\"name\":\"n3\",\"has_database\":true,";
 
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
+	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
 	    "\"building\":true,\"percent\":40,\"name\":\"n3\",\"has",
 	    "n3 is being copied from the primary, 40%"));
 	CHECK_EQ(state.percent, 40);
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
+	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
 	    "\"building\":true,\"percent\":-1,\"name\":\"n3\",\"has",
 	    "n3 is being copied from the primary"));
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, n3,
-	    "\"name\":\"n3\",\"running\":false,",
-	    "the database does not run on n3 yet"));
+	CHECK(
+	    lacks(PLAN_AWAIT_STANDBYS, n3, "\"name\":\"n3\",\"running\":false,",
+		"the database does not run on n3 yet"));
 	CHECK_STR(state.stopped, "n3");
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, n3,
+	CHECK(lacks(PLAN_AWAIT_STANDBYS, n3,
 	    "\"name\":\"n3\",\"detail\":\"Version not matched\",",
 	    "n3 has another version of openGauss than the primary: install "
 	    "the same one there"));
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, n3,
+	CHECK(lacks(PLAN_AWAIT_STANDBYS, n3,
 	    "\"name\":\"n3\",\"receiving\":false,",
 	    "the standby on n3 does not stream yet"));
-	CHECK(lacks(IMPORT_AWAIT_STANDBYS, "\"id\":3,\"presence\":\"heard\"",
+	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"id\":3,\"presence\":\"heard\"",
 	    "\"id\":3,\"presence\":\"away\"",
 	    "the keeper (gausshad) of n3 does not answer"));
 }

@@ -17,8 +17,8 @@
 
 static struct create_facts facts;
 static struct findings findings;
-static struct import_plan plan;
-static struct create_wishes wishes;
+static struct plan plan;
+static struct create_options wishes;
 
 /* New hosts with openGauss and nothing else. */
 static void
@@ -26,7 +26,7 @@ begin(unsigned nnodes)
 {
 	memset(&facts, 0, sizeof(facts));
 	wishes =
-	    (struct create_wishes){ { "", "10.0.0.100/24" }, .gateway = "" };
+	    (struct create_options){ { "", "10.0.0.100/24" }, .gateway = "" };
 	strcpy(facts.client_networks, "10.0.0.100/24");
 	strcpy(facts.hostname, "n1");
 	strcpy(facts.owner, "omm");
@@ -53,10 +53,10 @@ begin(unsigned nnodes)
 static unsigned
 find(const char *words)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 
 	for (unsigned i = 0; i < plan.nsteps; i++) {
-		CHECK(import_script_line(&plan.steps[i], line));
+		CHECK(plan_format_step(&plan.steps[i], line));
 		if (strncmp(line, words, strlen(words)) == 0)
 			return i + 1;
 	}
@@ -97,7 +97,7 @@ has_remedy(const char *words)
 static void
 a_database_that_gets_trust_is_closed_to_other_local_users(void)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 	unsigned step;
 
 	begin(3);
@@ -106,7 +106,7 @@ a_database_that_gets_trust_is_closed_to_other_local_users(void)
 		make_plan();
 		step = find("pcs resource create db ");
 		CHECK_GT(step, 0);
-		CHECK(import_script_line(&plan.steps[step - 1], line));
+		CHECK(plan_format_step(&plan.steps[step - 1], line));
 		CHECK_HAS(line, " local_access=owner ");
 		CHECK(plan.steps[find("gs_ctl start") - 1].needs_rules);
 	}
@@ -120,10 +120,10 @@ a_database_that_gets_trust_is_closed_to_other_local_users(void)
 static bool
 is_planned(const char *words)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 
 	for (unsigned i = 0; i < plan.nsteps; i++)
-		if (import_script_line(&plan.steps[i], line) &&
+		if (plan_format_step(&plan.steps[i], line) &&
 		    HAS_STR(line, words))
 			return true;
 	return false;
@@ -162,7 +162,7 @@ new_hosts_get_a_cluster_then_a_database_then_its_resources(void)
 		"pcs resource create vip ",
 		"pcs resource meta db-clone clone-max=",
 	};
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 	unsigned before = 0;
 
 	begin(3);
@@ -173,7 +173,7 @@ new_hosts_get_a_cluster_then_a_database_then_its_resources(void)
 		before = find(order[i]);
 	}
 	CHECK_EQ(find("gaussha quorum"), 0);
-	CHECK(import_script_line(
+	CHECK(plan_format_step(
 	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
 	CHECK_HAS(line, " -c enable_thread_pool=on");
 }
@@ -212,9 +212,9 @@ nine_nodes_fit(void)
 	}
 	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK_LT(plan.nsteps, IMPORT_STEPS_MAX);
+	CHECK_LT(plan.nsteps, PLAN_STEPS_MAX);
 	CHECK_LT(
-	    plan.steps[find("pcs cluster setup") - 1].nwords, IMPORT_WORDS_MAX);
+	    plan.steps[find("pcs cluster setup") - 1].nargs, PLAN_ARGS_MAX);
 	CHECK_EQ(find("pcs resource meta db-clone clone-max="), plan.nsteps);
 }
 
@@ -246,7 +246,7 @@ what_is_done_is_not_done_again(void)
 	CHECK_EQ(find("pcs resource create db"), 0);
 	CHECK_EQ(find("pcs resource meta db-clone clone-max="), plan.nsteps);
 	CHECK_EQ(find("crm_resource --cleanup --resource db"), plan.nsteps - 1);
-	CHECK_EQ(plan.steps[plan.nsteps - 3].await, IMPORT_AWAIT_PRIMARY);
+	CHECK_EQ(plan.steps[plan.nsteps - 3].await, PLAN_AWAIT_PRIMARY);
 	/* And after everything. */
 	cib->databases[0].clone_max[0] = '\0';
 	wishes.resources.vips = "";
@@ -369,11 +369,11 @@ an_existing_database_is_not_opened_without_the_thread_pool(void)
 static void
 every_standby_gets_a_wal_sender(void)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 
 	begin(9);
 	make_plan();
-	CHECK(import_script_line(
+	CHECK(plan_format_step(
 	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
 	CHECK_HAS(line, " -c max_wal_senders=16");
 	facts.adopt.is_new = false;
@@ -457,7 +457,7 @@ what_stands_against_it_is_said_before(void)
 	facts.is_confined = true;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("SELinux"));
 	begin(3);
-	facts.taken_there[1] = 15402;
+	facts.busy_remote_ports[1] = 15402;
 	CHECK(
 	    IS_EQ(count_faults(), 1) && is_said("listens on port 15402 of n2"));
 	begin(3);
@@ -484,7 +484,7 @@ what_stands_against_it_is_said_before(void)
 		      "\"application_name='n1'\" "),
 	    0);
 	begin(3);
-	facts.taken_port = 15401;
+	facts.busy_port = 15401;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("listens on port 15401"));
 	begin(3);
 	wishes.resources.vips = "10.0.0.0/24";
@@ -547,7 +547,8 @@ another_address_or_database_gets_a_name_of_its_own(void)
 	wishes.resources.database = "sales";
 	CHECK_EQ(count_faults(), 1);
 	CHECK(is_said("10.0.0.99/24 is the address of db-clone already"));
-	wishes.resources = (struct resource_wishes){ "sales", "10.0.0.100/24" };
+	wishes.resources =
+	    (struct resource_options){ "sales", "10.0.0.100/24" };
 	CHECK_EQ(count_faults(), 0);
 	make_plan();
 	CHECK_GT(
@@ -571,11 +572,11 @@ the_resource_that_is_meant_is_found_by_its_name(void)
 	static struct cib cib = { .ndatabases = 1,
 		.databases = { { .name = "pay" }, { .name = "db" } } };
 
-	CHECK(IS_PTR(decide_create_kept(&cib, ""), &cib.databases[0]));
-	CHECK(decide_create_kept(&cib, "db") == NULL);
+	CHECK(IS_PTR(decide_create_existing(&cib, ""), &cib.databases[0]));
+	CHECK(decide_create_existing(&cib, "db") == NULL);
 	cib.ndatabases = 2;
-	CHECK(IS_PTR(decide_create_kept(&cib, ""), &cib.databases[1]));
-	CHECK(IS_PTR(decide_create_kept(&cib, "pay"), &cib.databases[0]));
+	CHECK(IS_PTR(decide_create_existing(&cib, ""), &cib.databases[1]));
+	CHECK(IS_PTR(decide_create_existing(&cib, "pay"), &cib.databases[0]));
 }
 
 static bool
@@ -584,7 +585,7 @@ prints(bool applies, const char *words)
 	char text[32768] = "";
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
-	plan_text_print(&plan, &facts.adopt, applies, out);
+	create_print_plan(&plan, &facts.adopt, applies, out);
 	CHECK_EQ(fclose(out), 0);
 	return HAS_STR(text, words);
 }
@@ -704,21 +705,22 @@ the_default_route_has_the_gateway(void)
 {
 	char gateway[64];
 
-	CHECK(default_route_parse("Iface\tDestination\tGateway\n"
-				  "eth1\t0001630A\t00000000\t0001\n"
-				  "eth0\t00000000\t0100630A\t0003\n",
+	CHECK(host_parse_default_route("Iface\tDestination\tGateway\n"
+				       "eth1\t0001630A\t00000000\t0001\n"
+				       "eth0\t00000000\t0100630A\t0003\n",
 	    gateway));
 	CHECK_STR(gateway, "10.99.0.1");
-	CHECK(!default_route_parse("Iface\tDestination\tGateway\n", gateway));
-	CHECK(!default_route_parse("", gateway));
+	CHECK(!host_parse_default_route(
+	    "Iface\tDestination\tGateway\n", gateway));
+	CHECK(!host_parse_default_route("", gateway));
 }
 
 static void
 the_owners_name_is_quoted_for_the_shell(void)
 {
 	memset(&plan, 0, sizeof(plan));
-	import_step_initdb(&plan, "/data/db", "DOMAIN\\db user");
-	CHECK_HAS(plan.steps[0].words[0], " -U 'DOMAIN\\db user' ");
+	plan_step_initdb(&plan, "/data/db", "DOMAIN\\db user");
+	CHECK_HAS(plan.steps[0].args[0], " -U 'DOMAIN\\db user' ");
 }
 
 static void
@@ -788,7 +790,7 @@ look_and_plan(void)
 	begin(3);
 	snprintf(datadir, PATH_MAX, "%s/db", top);
 	snprintf(fstab, sizeof(fstab), "%s/fstab", top);
-	directory_look_here(datadir, "omm", fstab, &facts.directory);
+	create_observe_directory(datadir, "omm", fstab, &facts.directory);
 	facts.directory.runs_initdb = false; /* other tests may run one */
 	memset(&plan, 0, sizeof(plan));
 	decide_directory_plan(&facts, &plan);
@@ -796,7 +798,7 @@ look_and_plan(void)
 
 #define INITDB                                                                 \
 	"mkdir -p db/gaussha.new/base && cd db/gaussha.new && touch PG_VERSION .hidden"
-#define MADE " && echo '" IMPORT_STEP_MADE "' >postgresql.conf"
+#define MADE " && echo '" PLAN_STEP_MADE "' >postgresql.conf"
 
 static void
 an_unfinished_directory_is_never_taken_for_a_database(void)
@@ -805,20 +807,21 @@ an_unfinished_directory_is_never_taken_for_a_database(void)
 
 	CHECK(mkdtemp(top) != NULL && shell(INITDB));
 	look_and_plan();
-	CHECK(!directory_look_has_data(datadir) && IS_EQ(count_faults(), 0));
-	CHECK(IS_EQ(plan.nsteps, 4) && !shell(plan.steps[2].words[0]));
-	CHECK(shell(plan.steps[0].words[0]) && shell("rmdir db"));
-	CHECK(shell(INITDB MADE) && shell(plan.steps[2].words[0]));
+	CHECK(!create_directory_has_data(datadir) && IS_EQ(count_faults(), 0));
+	CHECK(IS_EQ(plan.nsteps, 4) && !shell(plan.steps[2].args[0]));
+	CHECK(shell(plan.steps[0].args[0]) && shell("rmdir db"));
+	CHECK(shell(INITDB MADE) && shell(plan.steps[2].args[0]));
 	CHECK(shell("mv db/gaussha.made/PG_VERSION db"));
 	look_and_plan();
-	CHECK(!directory_look_has_data(datadir) && IS_EQ(count_faults(), 0));
-	CHECK(IS_EQ(plan.nsteps, 1) && shell(plan.steps[0].words[0]));
-	CHECK(directory_look_has_data(datadir) && shell("test -e db/.hidden"));
+	CHECK(!create_directory_has_data(datadir) && IS_EQ(count_faults(), 0));
+	CHECK(IS_EQ(plan.nsteps, 1) && shell(plan.steps[0].args[0]));
+	CHECK(
+	    create_directory_has_data(datadir) && shell("test -e db/.hidden"));
 	/* The plan is typed by hand a second time. */
 	CHECK(shell("mv db kept"));
 	look_and_plan();
 	CHECK(shell("mv kept db && " INITDB MADE));
-	CHECK(!shell(plan.steps[1].words[0]) && !shell(plan.steps[2].words[0]));
+	CHECK(!shell(plan.steps[1].args[0]) && !shell(plan.steps[2].args[0]));
 
 	CHECK(shell("rm -r db && " INITDB " postmaster.opts"));
 	look_and_plan();

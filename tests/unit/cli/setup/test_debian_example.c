@@ -13,12 +13,12 @@
 static void
 only_one_node_with_a_loopback_address_is_the_example(void)
 {
-	CHECK(debian_example_is(CONF(NODE("node1", "1", "127.0.0.1"))));
-	CHECK(!debian_example_is(CONF(NODE("n1", "1", "10.0.0.11"))));
-	CHECK(!debian_example_is(
+	CHECK(host_is_debian_example(CONF(NODE("node1", "1", "127.0.0.1"))));
+	CHECK(!host_is_debian_example(CONF(NODE("n1", "1", "10.0.0.11"))));
+	CHECK(!host_is_debian_example(
 	    CONF(NODE("n1", "1", "127.0.0.1") NODE("n2", "2", "10.0.0.12"))));
-	CHECK(!debian_example_is(""));
-	CHECK(!debian_example_is("nodelist {"));
+	CHECK(!host_is_debian_example(""));
+	CHECK(!host_is_debian_example("nodelist {"));
 }
 
 CHECK_CASES(only_one_node_with_a_loopback_address_is_the_example)

@@ -20,10 +20,10 @@
 	"token_retransmits_before_loss_const=10 consensus=7410"
 
 static struct node_conf conf;
-static struct import_plan plan;
+static struct plan plan;
 static struct why why;
 static char shown[16384];
-static struct import_here here = { .gausshome = "/opt/og" };
+static struct plan_host here = { .gausshome = "/opt/og" };
 
 #define CONFIG  "[config]\ndb_port=26000\ndb_datadir=/mogdb/data/db1\n"
 #define TWO     "[host1]\nip=10.0.0.1\n[host2]\nip=10.0.0.2\n"
@@ -37,7 +37,7 @@ makes(const char *text)
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
 	if (ok)
-		import_script_print(&plan, &conf, out);
+		import_print(&plan, &conf, out);
 	fclose(out);
 	return ok;
 }
@@ -154,7 +154,7 @@ stand_in(const char *text)
 	static struct settings corosync;
 
 	CHECK(settings_of_file(text, &corosync));
-	import_here_add_nodes(&corosync, &here);
+	plan_host_add_nodes(&corosync, &here);
 }
 
 static void
@@ -495,7 +495,7 @@ static void
 a_value_in_another_encoding_is_kept_and_noted(void)
 {
 	CHECK(makes("[config]\ndb_datadir=/\xca\xfd\n" TWO GATEWAY));
-	CHECK_STR(plan.steps[4].words[5], "datadir=/\xca\xfd");
+	CHECK_STR(plan.steps[4].args[5], "datadir=/\xca\xfd");
 	CHECK(has(
 	    "# Note: line 2: db_datadir of [config] is not in UTF-8, and its bytes are not converted: save the file as UTF-8."));
 }
@@ -524,7 +524,7 @@ the_largest_cluster_fits(void)
 			 "addr=fd97::9 " SETUP(LINK LINK LINK) "\n");
 	CHECK(has("pcs constraint location vip3 avoids host1 host2 host3 "
 		  "host4 host5 host6"));
-	CHECK_LT(plan.nsteps, IMPORT_STEPS_MAX);
+	CHECK_LT(plan.nsteps, PLAN_STEPS_MAX);
 }
 
 static void
@@ -533,7 +533,7 @@ the_plan_says_how_to_keep_local_users_out(void)
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
 	CHECK(makes(CONFIG TWO GATEWAY));
-	import_script_print_rest(&plan, out);
+	import_print_rest(&plan, out);
 	CHECK_EQ(fclose(out), 0);
 	CHECK_HAS(shown, "pcs resource update db local_access=owner\n");
 }

@@ -7,7 +7,7 @@
 #include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
-static struct import_plan plan;
+static struct plan plan;
 static struct why why;
 
 /* The first command fails with another message, if it is run. */
@@ -15,7 +15,7 @@ static void
 begin(void)
 {
 	memset(&plan, 0, sizeof(plan));
-	import_step_begin(&plan, "false");
+	plan_step_begin(&plan, "false");
 }
 
 static bool
@@ -24,12 +24,12 @@ is_refused(void)
 	static char shown[4096];
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
-	import_script_print_steps(&plan, 0, plan.nsteps, out);
+	plan_print_steps(&plan, 0, plan.nsteps, out);
 	fclose(out);
-	return !import_step_check(&plan, &why) &&
+	return !plan_check(&plan, &why) &&
 	       IS_STRN(shown, "# Not printed: ", 15) &&
 	       IS_EQ(strchr(shown, '\n')[1], '\0') &&
-	       !import_apply(&plan, &why) &&
+	       !plan_apply(&plan, &why) &&
 	       IS_STRN(why.text, "the commands would be too long", 30);
 }
 
@@ -37,9 +37,9 @@ static void
 a_word_that_is_too_long_is_refused(void)
 {
 	begin();
-	import_step_word(&plan, "%0*d", IMPORT_WORD_MAX - 1, 0);
-	CHECK(import_step_check(&plan, &why));
-	import_step_word(&plan, "%0*d", IMPORT_WORD_MAX, 0);
+	plan_step_arg(&plan, "%0*d", PLAN_ARG_MAX - 1, 0);
+	CHECK(plan_check(&plan, &why));
+	plan_step_arg(&plan, "%0*d", PLAN_ARG_MAX, 0);
 	CHECK(is_refused());
 }
 
@@ -47,10 +47,10 @@ static void
 too_many_words_are_refused(void)
 {
 	begin();
-	for (int i = 1; i < IMPORT_WORDS_MAX; i++)
-		import_step_add(&plan, "word");
-	CHECK(import_step_check(&plan, &why));
-	import_step_add(&plan, "word");
+	for (int i = 1; i < PLAN_ARGS_MAX; i++)
+		plan_step_add(&plan, "word");
+	CHECK(plan_check(&plan, &why));
+	plan_step_add(&plan, "word");
 	CHECK(is_refused());
 }
 
@@ -58,10 +58,10 @@ static void
 too_many_steps_are_refused(void)
 {
 	begin();
-	for (int i = 1; i < IMPORT_STEPS_MAX; i++)
-		import_step_begin(&plan, "true");
-	CHECK(import_step_check(&plan, &why));
-	import_step_begin(&plan, "true");
+	for (int i = 1; i < PLAN_STEPS_MAX; i++)
+		plan_step_begin(&plan, "true");
+	CHECK(plan_check(&plan, &why));
+	plan_step_begin(&plan, "true");
 	CHECK(is_refused());
 }
 
@@ -74,13 +74,13 @@ a_database_is_created_in_its_directory_or_not_at_all(void)
 	for (size_t n = 1; n + 1 < sizeof(datadir); n++) {
 		datadir[n] = 'd';
 		begin();
-		import_step_initdb(&plan, datadir, "omm");
+		plan_step_initdb(&plan, datadir, "omm");
 		snprintf(end, sizeof(end), ">>%s/postgresql.conf", datadir);
-		if (strstr(import_step_last(&plan)->words[0], end) == NULL) {
+		if (strstr(plan_step_last(&plan)->args[0], end) == NULL) {
 			CHECK(is_refused());
 			continue;
 		}
-		CHECK(import_step_check(&plan, &why));
+		CHECK(plan_check(&plan, &why));
 		nwhole++;
 	}
 	CHECK_GT(nwhole, 128);

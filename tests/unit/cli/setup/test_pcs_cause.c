@@ -10,7 +10,7 @@ static char causes[256];
 static bool
 finds(const char *output, const char *expected)
 {
-	bool found = pcs_cause_find(output, causes, sizeof(causes));
+	bool found = plan_find_pcs_cause(output, causes, sizeof(causes));
 
 	if (strcmp(causes, expected) != 0)
 		printf("it is %s\n", causes);
@@ -78,8 +78,8 @@ hosts_that_pcs_does_not_know_must_be_prepared(void)
 static void
 output_without_errors_has_no_cause(void)
 {
-	CHECK(!pcs_cause_find("n1: Authorized\n", causes, sizeof(causes)));
-	CHECK(!pcs_cause_find("", causes, sizeof(causes)));
+	CHECK(!plan_find_pcs_cause("n1: Authorized\n", causes, sizeof(causes)));
+	CHECK(!plan_find_pcs_cause("", causes, sizeof(causes)));
 }
 
 static void
@@ -89,7 +89,7 @@ long_errors_are_cut(void)
 
 	memset(output + 7, 'x', sizeof(output) - 8);
 	output[sizeof(output) - 1] = '\0';
-	CHECK(pcs_cause_find(output, causes, sizeof(causes)));
+	CHECK(plan_find_pcs_cause(output, causes, sizeof(causes)));
 	CHECK_EQ(strlen(causes), sizeof(causes) - 1);
 }
 

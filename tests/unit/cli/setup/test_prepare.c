@@ -8,8 +8,8 @@
 
 static struct prepare_facts facts;
 static struct findings findings;
-static struct import_plan plan;
-static struct prepare_wishes wishes;
+static struct plan plan;
+static struct prepare_options wishes;
 static struct archive archive;
 
 /* Everything is as it should be. */
@@ -32,7 +32,7 @@ begin(void)
 		.has_programs = true,
 		.has_directory = true };
 	archive = (struct archive){ .unzip = "--bzip2" };
-	wishes = (struct prepare_wishes){
+	wishes = (struct prepare_options){
 		.path = "", .archive = &archive, .port = 15400
 	};
 }
@@ -40,10 +40,10 @@ begin(void)
 static bool
 has_step(const char *words)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 
 	for (unsigned i = 0; i < plan.nsteps; i++)
-		if (import_script_line(&plan.steps[i], line) &&
+		if (plan_format_step(&plan.steps[i], line) &&
 		    HAS_STR(line, words))
 			return true;
 	return false;
@@ -158,7 +158,7 @@ an_archive_is_installed_for_its_user(void)
 static void
 root_changes_nothing_below_a_directory_of_the_owner(void)
 {
-	static char line[IMPORT_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX];
 	unsigned nowners = 0;
 
 	begin();
@@ -166,7 +166,7 @@ root_changes_nothing_below_a_directory_of_the_owner(void)
 	wishes.path = "og.tar.bz2";
 	decide();
 	for (unsigned i = 0; i < plan.nsteps; i++) {
-		CHECK(import_script_line(&plan.steps[i], line));
+		CHECK(plan_format_step(&plan.steps[i], line));
 		if (plan.steps[i].user != NULL) {
 			CHECK_STR(plan.steps[i].user, "omm");
 			nowners++;
@@ -369,7 +369,7 @@ a_service_that_is_open_to_everybody_is_left_to_the_keeper(void)
 	    "ipset=gaussha-nodes service name=high-availability accept"));
 	CHECK(has_step(
 	    "ipset=gaussha-nodes6 service name=high-availability accept"));
-	CHECK_STR(plan.steps[3].words[1], "--reload");
+	CHECK_STR(plan.steps[3].args[1], "--reload");
 	facts.has_service_rules = true;
 	decide();
 	CHECK(IS_EQ(plan.nsteps, 1) &&

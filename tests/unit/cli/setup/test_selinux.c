@@ -25,24 +25,24 @@ only_a_policy_without_unconfined_confines_the_daemons(void)
 	char path[64];
 
 	CHECK(mkdtemp(root) != NULL);
-	CHECK(!selinux_confines_daemons(root));
+	CHECK(!host_selinux_confines_daemons(root));
 	in_root("mkdir -p sys/fs/selinux && echo 1 >sys/fs/selinux/enforce");
-	CHECK(!selinux_confines_daemons(root));
+	CHECK(!host_selinux_confines_daemons(root));
 	in_root("mkdir -p var/lib/selinux/targeted/active/modules/100");
-	CHECK(selinux_confines_daemons(root));
+	CHECK(host_selinux_confines_daemons(root));
 	in_root("mkdir var/lib/selinux/targeted/active/modules/100/unconfined");
-	CHECK(!selinux_confines_daemons(root));
+	CHECK(!host_selinux_confines_daemons(root));
 	in_root("cd var/lib/selinux/targeted/active/modules && "
 		"mkdir disabled && touch disabled/unconfined");
-	CHECK(selinux_confines_daemons(root));
+	CHECK(host_selinux_confines_daemons(root));
 	in_root("mkdir -p usr/sbin && touch usr/sbin/gausshad");
-	CHECK(selinux_confines_daemons(root));
+	CHECK(host_selinux_confines_daemons(root));
 	snprintf(path, sizeof(path), "%s/usr/sbin/gausshad", root);
 	/* No label helps.  Only root may be able to set one. */
 	(void)setxattr(path, "security.selinux", label, sizeof(label), 0);
-	CHECK(selinux_confines_daemons(root));
+	CHECK(host_selinux_confines_daemons(root));
 	in_root("rm usr/sbin/gausshad && echo 0 >sys/fs/selinux/enforce");
-	CHECK(!selinux_confines_daemons(root));
+	CHECK(!host_selinux_confines_daemons(root));
 	in_root("rm -r sys usr var && rmdir $PWD");
 }
 

@@ -9,7 +9,7 @@
 static bool
 is_good(const char *text)
 {
-	return IS_EQ(vip_address_objection(text)[0], '\0');
+	return IS_EQ(vip_address_error(text)[0], '\0');
 }
 
 static void
@@ -30,20 +30,20 @@ what_is_no_address_is_none(void)
 		"1234:1234:1234:1234:1234:1234:1234:1234:1234:1234:1234" };
 
 	for (size_t i = 0; i < sizeof(none) / sizeof(none[0]); i++)
-		CHECK_STR(vip_address_objection(none[i]), "is not an address");
+		CHECK_STR(vip_address_error(none[i]), "is not an address");
 }
 
 static void
 what_no_host_can_have_is_told_apart(void)
 {
-	CHECK_HAS(vip_address_objection("10.0.0.0/24"), "network itself");
-	CHECK_HAS(vip_address_objection("10.0.0.255/24"), "broadcast");
-	CHECK_HAS(vip_address_objection("127.0.0.1"), "reach");
-	CHECK_HAS(vip_address_objection("0.0.0.0"), "reach");
-	CHECK_HAS(vip_address_objection("224.0.0.5/4"), "reach");
-	CHECK_HAS(vip_address_objection("::1"), "reach");
-	CHECK_HAS(vip_address_objection("ff02::1"), "reach");
-	CHECK_HAS(vip_address_objection("::"), "reach");
+	CHECK_HAS(vip_address_error("10.0.0.0/24"), "network itself");
+	CHECK_HAS(vip_address_error("10.0.0.255/24"), "broadcast");
+	CHECK_HAS(vip_address_error("127.0.0.1"), "reach");
+	CHECK_HAS(vip_address_error("0.0.0.0"), "reach");
+	CHECK_HAS(vip_address_error("224.0.0.5/4"), "reach");
+	CHECK_HAS(vip_address_error("::1"), "reach");
+	CHECK_HAS(vip_address_error("ff02::1"), "reach");
+	CHECK_HAS(vip_address_error("::"), "reach");
 }
 
 CHECK_CASES(an_address_may_have_the_length_of_its_network,

@@ -16,7 +16,7 @@ is_proven(uint32_t sender, uint64_t question, uint64_t answer)
 {
 	const struct freshness_numbers numbers = { question, answer };
 
-	return freshness_is_proven(&freshness, sender, &numbers);
+	return link_message_is_fresh(&freshness, sender, &numbers);
 }
 
 static void
@@ -24,22 +24,22 @@ note(uint32_t sender, uint64_t question)
 {
 	const struct freshness_numbers numbers = { question, 0 };
 
-	freshness_note(&freshness, sender, &numbers);
+	link_nonce_note_sender(&freshness, sender, &numbers);
 }
 
 static void
 only_a_reply_to_a_late_question_is_fresh(void)
 {
 	freshness = (struct freshness){ 0 };
-	CHECK(freshness_is_due(&freshness, at(0)));
-	freshness_ask(&freshness, 71, at(0));
-	CHECK(!freshness_is_due(&freshness, at(900)));
+	CHECK(link_nonce_is_due(&freshness, at(0)));
+	link_nonce_renew(&freshness, 71, at(0));
+	CHECK(!link_nonce_is_due(&freshness, at(900)));
 	CHECK(!is_proven(2, 5, 0) && !is_proven(2, 5, 70));
 	CHECK(is_proven(2, 5, 71) && is_proven(2, 0, 71));
-	CHECK(freshness_is_due(&freshness, at(1000)));
-	freshness_ask(&freshness, 72, at(1000));
+	CHECK(link_nonce_is_due(&freshness, at(1000)));
+	link_nonce_renew(&freshness, 72, at(1000));
 	CHECK(is_proven(2, 5, 71) && is_proven(2, 5, 72));
-	freshness_ask(&freshness, 73, at(2000));
+	link_nonce_renew(&freshness, 73, at(2000));
 	CHECK(!is_proven(2, 5, 71));
 }
 
@@ -47,7 +47,7 @@ static void
 an_older_release_is_believed_until_its_node_has_replied(void)
 {
 	freshness = (struct freshness){ 0 };
-	freshness_ask(&freshness, 71, at(0));
+	link_nonce_renew(&freshness, 71, at(0));
 	CHECK(is_proven(2, 0, 0));
 	note(2, 0);
 	CHECK(is_proven(2, 0, 0));

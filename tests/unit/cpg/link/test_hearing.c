@@ -12,7 +12,7 @@
 #define WORD   200 /* ms */
 #define BIT(i) (UINT32_C(1) << (i))
 
-static struct hearing nodes[N];
+static struct heartbeats nodes[N];
 static bool is_lost[N][N]; /* from, to */
 static uint32_t linked;    /* whom corosync reaches, anywhere */
 static struct moment now;
@@ -24,20 +24,20 @@ begin(void)
 	linked = 0;
 	memset(is_lost, 0, sizeof(is_lost));
 	for (unsigned i = 0; i < N; i++) {
-		hearing_begin(&nodes[i], N, i, 10 + i, now);
-		nodes[i].nodes[i].word.has_corosync = true;
+		heartbeats_begin(&nodes[i], N, i, 10 + i, now);
+		nodes[i].nodes[i].heartbeat.has_corosync = true;
 	}
 }
 
 static void
 speak(unsigned from)
 {
-	nodes[from].nodes[from].word.number++;
+	nodes[from].nodes[from].heartbeat.number++;
 	for (unsigned to = 0; to < N; to++)
 		for (unsigned about = 0; about < N; about++)
 			if (to != from && !is_lost[from][to])
-				hearing_take(&nodes[to], about,
-				    &nodes[from].nodes[about].word,
+				heartbeats_record(&nodes[to], about,
+				    &nodes[from].nodes[about].heartbeat,
 				    about == from, now);
 }
 
@@ -49,14 +49,14 @@ pass(unsigned words)
 		for (unsigned i = 0; i < N; i++)
 			speak(i);
 		for (unsigned i = 0; i < N; i++)
-			hearing_judge(&nodes[i], NEEDED, linked);
+			heartbeats_judge(&nodes[i], NEEDED, linked);
 	}
 }
 
-static const struct hearing_word *
+static const struct heartbeat *
 said(unsigned by, unsigned as_known_to)
 {
-	return &nodes[as_known_to].nodes[by].word;
+	return &nodes[as_known_to].nodes[by].heartbeat;
 }
 
 static void
@@ -69,7 +69,7 @@ who_is_heard_for_a_while_is_heard(void)
 	for (unsigned i = 0; i < N; i++) {
 		CHECK_EQ(said(i, i)->hears, 7 & ~BIT(i));
 		CHECK_EQ(said(i, i)->deaf, 0);
-		CHECK_EQ(hearing_alive(&nodes[i], now), 7);
+		CHECK_EQ(heartbeats_alive(&nodes[i], now), 7);
 	}
 }
 
@@ -85,7 +85,7 @@ one_way_is_found_and_told_to_all(void)
 	CHECK_EQ(said(0, 0)->deaf, 0);
 	for (unsigned i = 0; i < N; i++) {
 		CHECK_EQ(said(2, i)->deaf, BIT(0));
-		CHECK_EQ(hearing_alive(&nodes[i], now), 7);
+		CHECK_EQ(heartbeats_alive(&nodes[i], now), 7);
 	}
 	is_lost[0][2] = false;
 	pass(NEEDED + 2);
@@ -102,7 +102,7 @@ who_is_dead_is_not_unheard(void)
 	pass(10);
 	CHECK_EQ(said(1, 1)->deaf, 0);
 	CHECK_EQ(said(2, 2)->deaf, 0);
-	CHECK_EQ(hearing_alive(&nodes[1], now), BIT(1) | BIT(2));
+	CHECK_EQ(heartbeats_alive(&nodes[1], now), BIT(1) | BIT(2));
 }
 
 static void
@@ -127,11 +127,11 @@ a_new_life_is_heard_from_its_beginning(void)
 	pass(10);
 	is_lost[0][2] = true;
 	pass(10);
-	hearing_begin(&nodes[2], N, 2, 99, now);
-	nodes[2].nodes[2].word.has_corosync = true;
+	heartbeats_begin(&nodes[2], N, 2, 99, now);
+	nodes[2].nodes[2].heartbeat.has_corosync = true;
 	pass(1);
 	CHECK_EQ(said(2, 2)->deaf, 0);
-	CHECK_EQ(said(2, 0)->life, 99);
+	CHECK_EQ(said(2, 0)->epoch, 99);
 	pass(NEEDED + 1);
 	CHECK_EQ(said(2, 2)->deaf, BIT(0));
 	CHECK_EQ(said(2, 0)->deaf, BIT(0));
@@ -140,15 +140,15 @@ a_new_life_is_heard_from_its_beginning(void)
 static void
 an_earlier_life_is_not_believed_while_the_later_one_speaks(void)
 {
-	struct hearing_word old = { .life = 1, .number = 1000 };
+	struct heartbeat old = { .epoch = 1, .number = 1000 };
 
 	begin();
 	pass(10);
-	hearing_take(&nodes[0], 1, &old, true, now);
-	CHECK_EQ(said(1, 0)->life, 11);
+	heartbeats_record(&nodes[0], 1, &old, true, now);
+	CHECK_EQ(said(1, 0)->epoch, 11);
 	now = moment_after(now, 10000);
-	hearing_take(&nodes[0], 1, &old, true, now);
-	CHECK_EQ(said(1, 0)->life, 1);
+	heartbeats_record(&nodes[0], 1, &old, true, now);
+	CHECK_EQ(said(1, 0)->epoch, 1);
 }
 
 static struct why
@@ -185,16 +185,16 @@ a_primary_beside_the_cluster_is_known_while_its_node_speaks(void)
 {
 	begin();
 	pass(2);
-	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
-	nodes[0].nodes[0].word.has_primary = true;
+	CHECK_EQ(heartbeats_beside(&nodes[1], now), 0);
+	nodes[0].nodes[0].heartbeat.has_primary = true;
 	pass(1);
-	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
-	nodes[0].nodes[0].word.has_corosync = false;
+	CHECK_EQ(heartbeats_beside(&nodes[1], now), 0);
+	nodes[0].nodes[0].heartbeat.has_corosync = false;
 	pass(1);
-	CHECK_EQ(hearing_beside(&nodes[1], now), BIT(0));
-	CHECK_EQ(hearing_beside(&nodes[0], now), 0);
-	now = moment_after(now, HEARING_ALIVE_MS);
-	CHECK_EQ(hearing_beside(&nodes[1], now), 0);
+	CHECK_EQ(heartbeats_beside(&nodes[1], now), BIT(0));
+	CHECK_EQ(heartbeats_beside(&nodes[0], now), 0);
+	now = moment_after(now, HEARTBEAT_ALIVE_MS);
+	CHECK_EQ(heartbeats_beside(&nodes[1], now), 0);
 }
 
 static void
@@ -219,7 +219,7 @@ an_overflow_of_the_socket_during_a_stall_is_no_broken_link(void)
 	begin();
 	nodes[2].forgives_stalls = true;
 	pass(10);
-	nodes[0].nodes[0].word.number += 100;
+	nodes[0].nodes[0].heartbeat.number += 100;
 	is_lost[0][2] = true;
 	pass(1);
 	CHECK_EQ(said(2, 2)->deaf, 0);

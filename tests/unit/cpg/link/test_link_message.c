@@ -19,13 +19,13 @@ sample(unsigned nnodes)
 
 	for (unsigned i = 0; i < nnodes; i++) {
 		message.nodes[i] = 4242 + i;
-		message.words[i] = (struct hearing_word){ .life = 77 + i,
+		message.heartbeats[i] = (struct heartbeat){ .epoch = 77 + i,
 			.number = 1000 * i,
 			.has_corosync = true,
 			.has_primary = i == 2,
 			.is_troubled = i == 1,
 			.is_unfit = i == 3,
-			.tells_fitness = i != 4,
+			.reports_fitness = i != 4,
 			.deaf = i,
 			.hears = 0xffffffff,
 			.outside = 4 };
@@ -47,24 +47,24 @@ what_is_said_is_heard(void)
 	CHECK(IS_EQ(heard.sender, 4242) && IS_EQ(heard.served_s, 86400) &&
 	      heard.is_answer && IS_EQ(heard.nnodes, CONFIG_NODES_MAX));
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {
-		const struct hearing_word *a = &heard.words[i];
-		const struct hearing_word *b = &said.words[i];
+		const struct heartbeat *a = &heard.heartbeats[i];
+		const struct heartbeat *b = &said.heartbeats[i];
 
 		CHECK_EQ(heard.nodes[i], said.nodes[i]);
-		CHECK(IS_EQ(a->life, b->life) && IS_EQ(a->number, b->number));
+		CHECK(IS_EQ(a->epoch, b->epoch) && IS_EQ(a->number, b->number));
 		CHECK(a->has_corosync && IS_EQ(a->has_primary, i == 2) &&
 		      IS_EQ(a->is_troubled, i == 1) &&
 		      IS_EQ(a->is_unfit, i == 3) &&
-		      IS_EQ(a->tells_fitness, i != 4));
+		      IS_EQ(a->reports_fitness, i != 4));
 		CHECK(IS_EQ(a->deaf, b->deaf) && IS_EQ(a->hears, b->hears) &&
 		      IS_EQ(a->outside, b->outside));
 		CHECK(IS_EQ(heard.lease.replies[i].node, 4242 + i) &&
-		      IS_EQ(heard.lease.replies[i].life, 21) &&
+		      IS_EQ(heard.lease.replies[i].epoch, 21) &&
 		      IS_EQ(heard.lease.replies[i].number, 22 + i));
 	}
 	CHECK_EQ(heard.lease.nreplies, CONFIG_NODES_MAX);
 	CHECK(IS_EQ(heard.lease.question.group, 11) &&
-	      IS_EQ(heard.lease.question.life, 12) &&
+	      IS_EQ(heard.lease.question.epoch, 12) &&
 	      IS_EQ(heard.lease.question.number, 13) &&
 	      IS_EQ(heard.lease.question.lease_ms, 4400));
 }

@@ -31,9 +31,9 @@ begin(int fd)
 			.nnodes = 3,
 			.nodes = { { .id = 1 }, { .id = 2 }, { .id = 3 } } } }
 	};
-	hearing_begin(&watch.hearing, 3, 2, 99, now);
+	heartbeats_begin(&watch.heartbeats, 3, 2, 99, now);
 	watch.begun = now;
-	freshness_ask(&watch.freshness, 71, now);
+	link_nonce_renew(&watch.freshness, 71, now);
 }
 
 /* A message from a list that has had a primary for longer, after these many
@@ -55,7 +55,7 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
 	CHECK_EQ(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	begin(ends[0]);
 	for (uint32_t node = 1; node <= nupgraded; node++)
-		freshness_note(&watch.freshness, node, &question);
+		link_nonce_note_sender(&watch.freshness, node, &question);
 	CHECK_GT(
 	    send(ends[1], bytes, link_message_put(&word, watch.key, bytes), 0),
 	    0);
@@ -63,7 +63,7 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
 	 * and ends. */
 	pid = fork();
 	if (pid == 0) {
-		link_watch_hear(&watch, moment_now());
+		link_watch_receive(&watch, moment_now());
 		_exit(watch.left_out_by == 0 ? GOES_ON : 1);
 	}
 	CHECK_EQ(waitpid(pid, &status, 0), pid);
@@ -115,12 +115,12 @@ a_silent_node_is_believed_only_if_it_replies(void)
 	struct link_message word = { .sender = 1,
 		.nnodes = 3,
 		.nodes = { 1, 2, 3 },
-		.words = { { .life = 5, .number = 100 } },
+		.heartbeats = { { .epoch = 5, .number = 100 } },
 		.numbers = { 5, 0 } };
 	static struct link_watch node1;
 	struct moment now = moment_now();
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	struct hearing_node *heard = &watch.hearing.nodes[0];
+	struct heartbeat_node *heard = &watch.heartbeats.nodes[0];
 	int fd1, fd3;
 	uint16_t port1 = open_socket(&fd1), port3 = open_socket(&fd3);
 	struct sockaddr_in to = { .sin_family = AF_INET,
@@ -132,28 +132,28 @@ a_silent_node_is_believed_only_if_it_replies(void)
 	watch.socket.links[0].family = AF_INET;
 	node1 = watch;
 	node1.corosync.config.self = 1;
-	hearing_begin(&node1.hearing, 3, 0, 5, now);
-	freshness_ask(&node1.freshness, 5, now);
+	heartbeats_begin(&node1.heartbeats, 3, 0, 5, now);
+	link_nonce_renew(&node1.freshness, 5, now);
 	begin(fd3);
 	watch.socket.port = port1;
 	watch.socket.links[0].family = AF_INET;
-	heard->word = (struct hearing_word){ .life = 9, .number = 1000 };
+	heard->heartbeat = (struct heartbeat){ .epoch = 9, .number = 1000 };
 	heard->at = (struct moment){ now.ms - 10000 };
 	/* Node 1 has excluded node 3, and the packet filter is set. */
 	watch.left_out_by = 1;
-	watch.kept_off = ~(UINT32_C(1) << 2);
+	watch.blocked = ~(UINT32_C(1) << 2);
 	watch.filtered = now;
 
 	/* It may have been recorded. */
 	CHECK_GT(sendto(fd1, bytes, link_message_put(&word, watch.key, bytes),
 		     0, (struct sockaddr *)&to, sizeof(to)),
 	    0);
-	link_watch_hear(&watch, now);
-	CHECK(IS_EQ(heard->word.life, 9) && IS_EQ(watch.left_out_by, 1));
+	link_watch_receive(&watch, now);
+	CHECK(IS_EQ(heard->heartbeat.epoch, 9) && IS_EQ(watch.left_out_by, 1));
 	/* Node 1 runs, and replies to the question. */
-	link_watch_hear(&node1, now);
-	link_watch_hear(&watch, now);
-	CHECK(IS_EQ(heard->word.life, 5) && IS_EQ(watch.left_out_by, 0));
+	link_watch_receive(&node1, now);
+	link_watch_receive(&watch, now);
+	CHECK(IS_EQ(heard->heartbeat.epoch, 5) && IS_EQ(watch.left_out_by, 0));
 	/* Nobody replies to a reply. */
 	CHECK_LT(recv(fd1, bytes, sizeof(bytes), MSG_DONTWAIT), 0);
 	close(fd1);

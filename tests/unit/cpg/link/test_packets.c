@@ -47,7 +47,7 @@ the_watch_of_links_reads_a_bounded_number_at_once(void)
 
 	CHECK_GT(sent, PACKETS_AT_ONCE);
 	watch.socket.links[0].fd = ends[0];
-	link_watch_hear(&watch, moment_now());
+	link_watch_receive(&watch, moment_now());
 	CHECK_EQ(drain(ends), sent - PACKETS_AT_ONCE);
 }
 
@@ -59,7 +59,7 @@ a_foreign_echo_is_read_alone(void)
 	uint16_t number;
 	int ends[2], sent = flood(ends);
 
-	CHECK_EQ(echo_receive(&echo, ends[0], &from, &number), PACKET_FOREIGN);
+	CHECK_EQ(ping_receive(&echo, ends[0], &from, &number), PACKET_FOREIGN);
 	CHECK_EQ(drain(ends), sent - 1);
 }
 

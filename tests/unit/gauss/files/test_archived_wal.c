@@ -22,14 +22,14 @@ add(const char *name, time_t time)
 	snprintf(path, sizeof(path), "%s/%s", scratch.datadir, name);
 	scratch_write(&scratch, path, "");
 	CHECK_EQ(utime(path, &times), 0);
-	archived_wal_done(&archive);
-	CHECK(archived_wal_read(&instance, scratch.datadir, &archive));
+	wal_archived_done(&archive);
+	CHECK(wal_archived_read(&instance, scratch.datadir, &archive));
 }
 
 static void
 finish(void)
 {
-	archived_wal_done(&archive);
+	wal_archived_done(&archive);
 	scratch_drop(&scratch);
 }
 
@@ -38,7 +38,7 @@ names(const char *command, const char *wanted)
 {
 	char directory[PATH_MAX];
 
-	return archived_wal_directory(command, directory)
+	return wal_archived_directory(command, directory)
 		   ? strcmp(directory, wanted) == 0
 		   : wanted[0] == '\0';
 }
@@ -61,17 +61,17 @@ the_newest_gap_is_found(void)
 
 	scratch = scratch_make();
 	add(".gaussha-restored-100", 0);
-	CHECK(archived_wal_is_empty(&archive));
+	CHECK(wal_archived_is_empty(&archive));
 	add(WAL "00FE", 0);
 	add(WAL "00FF.gz", 0);
 	add("000000010000000100000000", 0);
 	add(WAL "0003.00000028.backup", 0);
-	archived_wal_find_gap(&archive, &gap);
-	CHECK(!archived_wal_is_empty(&archive) && IS_EQ(gap.nmissing, 0));
+	wal_archived_find_gap(&archive, &gap);
+	CHECK(!wal_archived_is_empty(&archive) && IS_EQ(gap.nmissing, 0));
 	add(WAL "00F0", 0);
 	add("000000010000000100000003", 0);
 	add("000000010000000100000001.20260131T120000", 0);
-	archived_wal_find_gap(&archive, &gap);
+	wal_archived_find_gap(&archive, &gap);
 	CHECK_EQ(gap.nmissing, 2);
 	CHECK_STR(gap.first, "000000010000000100000001");
 	CHECK_STR(gap.next, "000000010000000100000003");
@@ -86,9 +86,9 @@ the_first_restore_after_a_time_is_found(void)
 	add(".gaussha-restored-300", 0);
 	add(".gaussha-restored-100", 0);
 	add(".gaussha-restored-200", 0);
-	CHECK_EQ(archived_wal_restore_after(&archive, 99), 100);
-	CHECK_EQ(archived_wal_restore_after(&archive, 100), 200);
-	CHECK_EQ(archived_wal_restore_after(&archive, 300), 0);
+	CHECK_EQ(wal_archived_restore_after(&archive, 99), 100);
+	CHECK_EQ(wal_archived_restore_after(&archive, 100), 200);
+	CHECK_EQ(wal_archived_restore_after(&archive, 300), 0);
 	finish();
 }
 
@@ -101,8 +101,8 @@ only_files_of_the_same_history_count_as_beyond_the_end(void)
 	add(WAL "0002", 200);
 	add(WAL "0004", 100);
 	add(WAL "0005", 400);
-	CHECK_EQ(archived_wal_count_beyond(&archive, end, 300), 0);
-	CHECK_EQ(archived_wal_count_beyond(&archive, end, 500), 1);
+	CHECK_EQ(wal_archived_count_beyond(&archive, end, 300), 0);
+	CHECK_EQ(wal_archived_count_beyond(&archive, end, 500), 1);
 	finish();
 }
 

@@ -19,7 +19,7 @@ mark(const char *rules)
 	char text[512];
 
 	snprintf(text, sizeof(text), "%s", rules);
-	return likeness_mark_of_hba(text, peers, 2);
+	return fingerprint_hash_hba(text, peers, 2);
 }
 
 static void
@@ -49,12 +49,12 @@ the_nodes_own_rules_do_not_count(void)
 }
 
 static bool
-says(const struct likeness *next, const struct likeness *primary,
+says(const struct fingerprint *next, const struct fingerprint *primary,
     const char *sentence)
 {
 	struct why why;
 	bool ok =
-	    decide_likeness(next, primary, &why) == (sentence[0] == '\0') &&
+	    decide_fingerprint(next, primary, &why) == (sentence[0] == '\0') &&
 	    strcmp(why.text, sentence) == 0;
 
 	if (!ok)
@@ -65,12 +65,12 @@ says(const struct likeness *next, const struct likeness *primary,
 static void
 what_clients_would_miss_is_told(void)
 {
-	struct likeness primary = { .hba = 1,
+	struct fingerprint primary = { .hba = 1,
 		.settings = { 5, 6 },
 		.nofile = 65536,
 		.memory_mb = 64000,
 		.free_mb = 1000 };
-	struct likeness next = primary;
+	struct fingerprint next = primary;
 
 	CHECK(says(&next, &primary, ""));
 	next.memory_mb = 63000;
@@ -98,8 +98,10 @@ what_clients_would_miss_is_told(void)
 static void
 what_is_not_known_is_no_difference(void)
 {
-	struct likeness primary = { .hba = 1, .settings = { 5 }, .nofile = 9 };
-	struct likeness next = { 0 };
+	struct fingerprint primary = {
+		.hba = 1, .settings = { 5 }, .nofile = 9
+	};
+	struct fingerprint next = { 0 };
 
 	CHECK(says(&next, &primary, ""));
 	CHECK(says(&primary, &next, ""));

@@ -15,9 +15,9 @@ the_installation_is_read_from_the_file(void)
 	struct instance instance = scratch_instance(&scratch);
 	char home[32];
 
-	CHECK(!opts_file_gausshome(&instance, home, sizeof(home)));
+	CHECK(!server_opts_gausshome(&instance, home, sizeof(home)));
 	scratch_file(&scratch, "postmaster.opts", COMMAND "\n");
-	CHECK(opts_file_gausshome(&instance, home, sizeof(home)));
+	CHECK(server_opts_gausshome(&instance, home, sizeof(home)));
 	CHECK_STR(home, "/opt/openGauss");
 	scratch_drop(&scratch);
 }
@@ -27,15 +27,16 @@ the_server_tells_its_installation(void)
 {
 	char home[16] = "untouched";
 
-	CHECK(!opts_file_parse_gausshome("gaussdb \"-D\"", home, sizeof(home)));
-	CHECK(!opts_file_parse_gausshome(
+	CHECK(
+	    !server_opts_parse_gausshome("gaussdb \"-D\"", home, sizeof(home)));
+	CHECK(!server_opts_parse_gausshome(
 	    "/bin/gaussdb \"-D\"", home, sizeof(home)));
-	CHECK(!opts_file_parse_gausshome(
+	CHECK(!server_opts_parse_gausshome(
 	    "/opt/a/longer/one/bin/gaussdb \"-D\"", home, sizeof(home)));
-	CHECK(!opts_file_parse_gausshome(
+	CHECK(!server_opts_parse_gausshome(
 	    "/og/bin/x \"/bin/gaussdb \"", home, sizeof(home)));
 	CHECK_STR(home, "untouched");
-	CHECK(opts_file_parse_gausshome(
+	CHECK(server_opts_parse_gausshome(
 	    "/opt/o g/bin/gaussdb \"-D\" \"/d\"\n", home, sizeof(home)));
 	CHECK_STR(home, "/opt/o g");
 }

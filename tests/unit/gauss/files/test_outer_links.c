@@ -20,15 +20,15 @@ only_an_administrators_links_to_directories_leave_for_a_build(void)
 	CHECK_EQ(symlink("..", path), 0);
 	snprintf(path, sizeof(path), "%s/archive", instance.datadir);
 	CHECK_EQ(symlink("..", path), 0);
-	CHECK(outer_links_park(&instance, &why));
-	CHECK(outer_links_park(&instance, &why));
+	CHECK(outside_links_park(&instance, &why));
+	CHECK(outside_links_park(&instance, &why));
 	CHECK(!scratch_has(&scratch, "archive"));
 	CHECK(scratch_has(&scratch, "pg_xlog") &&
 	      scratch_has(&scratch, "server.crt"));
 	CHECK_EQ(mkdir(path, 0700), 0);
-	CHECK(!outer_links_return(&instance, &why));
+	CHECK(!outside_links_return(&instance, &why));
 	CHECK_HAS(why.text, "the link archive cannot be moved");
-	CHECK(IS_EQ(rmdir(path), 0) && outer_links_return(&instance, &why));
+	CHECK(IS_EQ(rmdir(path), 0) && outside_links_return(&instance, &why));
 	CHECK_GT(readlink(path, target, sizeof(target) - 1), 0);
 	CHECK_STR(target, "..");
 	scratch_drop(&scratch);

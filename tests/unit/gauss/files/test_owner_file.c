@@ -113,10 +113,10 @@ within_another_take_nothing_changes(void)
 	struct instance instance = scratch_instance(&scratch);
 	struct owner_euid guise;
 
-	CHECK(owner_euid_take(&instance, &guise));
+	CHECK(owner_euid_switch(&instance, &guise));
 	CHECK(owner_file_exists(&instance, "PG_VERSION"));
 	CHECK_EQ(geteuid(), scratch.uid);
-	owner_euid_drop(&guise);
+	owner_euid_restore(&guise);
 	CHECK_EQ(geteuid(), getuid());
 	scratch_drop(&scratch);
 }

@@ -42,9 +42,9 @@ the_flag_behind_the_prefix_counts(void)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		CHECK_EQ(
-		    recovery_slot_is_one(state, state_of(rows[i].text, state)),
+		    restore_slot_is_one(state, state_of(rows[i].text, state)),
 		    rows[i].is_one);
-	CHECK(!recovery_slot_is_one("", 0));
+	CHECK(!restore_slot_is_one("", 0));
 }
 
 static void
@@ -77,13 +77,13 @@ the_slot_is_found_among_others(void)
 	char name[RECOVERY_SLOT_MAX] = "";
 
 	strcpy(instance.datadir, scratch.datadir);
-	CHECK(!recovery_slot_find(&instance, name));
+	CHECK(!restore_slot_find(&instance, name));
 	write_state(&scratch, "dn_2", "numbers");
 	write_state(&scratch, "archive", "NAS;/archive;0;1");
 	write_state(&scratch, "no'name", "NAS;/archive;1;1");
-	CHECK(!recovery_slot_find(&instance, name));
+	CHECK(!restore_slot_find(&instance, name));
 	write_state(&scratch, "from_obs", "NAS;/archive;1;0");
-	CHECK(recovery_slot_find(&instance, name));
+	CHECK(restore_slot_find(&instance, name));
 	CHECK_STR(name, "from_obs");
 	scratch_drop(&scratch);
 }

@@ -12,7 +12,7 @@ add(const char *name, const char *value, const char *unit, const char *restart)
 {
 	const char *const columns[] = { name, value, unit, restart };
 
-	CHECK(running_settings_take(&settings, columns));
+	CHECK(survey_settings_add_row(&settings, columns));
 }
 
 static void
@@ -31,8 +31,8 @@ pends(const char *conf, const char *names)
 	char text[512], found[64];
 
 	snprintf(text, sizeof(text), "%s", conf);
-	running_settings_compare(&settings, text);
-	running_settings_pending(&settings, found, sizeof(found));
+	survey_settings_compare(&settings, text);
+	survey_settings_pending(&settings, found, sizeof(found));
 	if (strcmp(found, names) != 0)
 		printf("pending: %s\n", found);
 	return strcmp(found, names) == 0;
@@ -63,10 +63,10 @@ a_lower_value_is_known_as_such(void)
 	begin();
 	CHECK(pends(
 	    "max_locks_per_transaction = 64\n", "max_locks_per_transaction"));
-	CHECK_EQ(running_settings_find(&settings, "max_locks_per_transaction")
+	CHECK_EQ(survey_settings_find(&settings, "max_locks_per_transaction")
 		     ->change,
 	    SETTING_IS_LOWERED);
-	CHECK(running_settings_find(&settings, "work_mem") == NULL);
+	CHECK(survey_settings_find(&settings, "work_mem") == NULL);
 }
 
 static void
@@ -77,7 +77,7 @@ names_are_whole_or_left_out(void)
 	begin();
 	CHECK(pends("max_connections = 1\nshared_buffers = 1\n",
 	    "max_connections, shared_buffers"));
-	running_settings_pending(&settings, names, sizeof(names));
+	survey_settings_pending(&settings, names, sizeof(names));
 	CHECK_STR(names, "max_connections");
 }
 

@@ -102,13 +102,16 @@ below_root_s_directory_it_is_given_to_the_owner_and_never_twice(void)
 
 	check_need_root();
 	/* /var/run is root's link. */
-	CHECK_EQ(roots_directory_make("/var/run/gaussha-unit-test", 1, 1), 0);
+	CHECK_EQ(
+	    owner_directory_make_as_root("/var/run/gaussha-unit-test", 1, 1),
+	    0);
 	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 1) &&
 	      IS_EQ(st.st_gid, 1) && IS_EQ(st.st_mode & 07777, 0700));
-	CHECK_EQ(roots_directory_make(path, 2, 2), -EEXIST);
+	CHECK_EQ(owner_directory_make_as_root(path, 2, 2), -EEXIST);
 	CHECK(IS_EQ(stat(path, &st), 0) && IS_EQ(st.st_uid, 1));
 	CHECK_EQ(
-	    roots_directory_make("/run/gaussha-unit-test/below", 1, 1), -EPERM);
+	    owner_directory_make_as_root("/run/gaussha-unit-test/below", 1, 1),
+	    -EPERM);
 	CHECK_EQ(rmdir(path), 0);
 }
 
@@ -140,16 +143,16 @@ only_a_whole_line_with_the_same_user_and_path_lists_a_directory(void)
 	static const char list[] =
 	    "1900 /run/db\n1900 /var/log/omm\n1900 /etc/x\n";
 
-	CHECK(granted_directory_is_listed(list, 1900, "/run/db"));
-	CHECK(granted_directory_is_listed(list, 1900, "/var/log/omm"));
-	CHECK(!granted_directory_is_listed(list, 900, "/run/db"));
-	CHECK(!granted_directory_is_listed(list, 1901, "/run/db"));
-	CHECK(!granted_directory_is_listed(list, 1900, "/run/d"));
-	CHECK(!granted_directory_is_listed(list, 1900, "/run/db/x"));
-	CHECK(!granted_directory_is_listed(list, 1900, "/run/systemd"));
-	CHECK(!granted_directory_is_listed(list, 1900, "/etc/x"));
-	CHECK(!granted_directory_is_listed("1 /run/..\n", 1, "/run/.."));
-	CHECK(!granted_directory_is_listed("", 1900, "/run/db"));
+	CHECK(server_directory_is_granted(list, 1900, "/run/db"));
+	CHECK(server_directory_is_granted(list, 1900, "/var/log/omm"));
+	CHECK(!server_directory_is_granted(list, 900, "/run/db"));
+	CHECK(!server_directory_is_granted(list, 1901, "/run/db"));
+	CHECK(!server_directory_is_granted(list, 1900, "/run/d"));
+	CHECK(!server_directory_is_granted(list, 1900, "/run/db/x"));
+	CHECK(!server_directory_is_granted(list, 1900, "/run/systemd"));
+	CHECK(!server_directory_is_granted(list, 1900, "/etc/x"));
+	CHECK(!server_directory_is_granted("1 /run/..\n", 1, "/run/.."));
+	CHECK(!server_directory_is_granted("", 1900, "/run/db"));
 }
 
 CHECK_CASES(what_is_missing_below_the_owner_s_directory_is_created,

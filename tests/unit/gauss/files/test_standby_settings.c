@@ -116,7 +116,7 @@ no_value_of_the_primary_becomes_syntax(void)
 
 	CHECK(make_with("listen_addresses = 'it''s,a\\\\b,10.0.0.1'", text,
 	    sizeof(text), &why));
-	conf_file_take(text, &listen, 1);
+	conf_file_parse(text, &listen, 1);
 	CHECK_STR(listen.value, "it's,a\\b,10.0.0.3");
 	CHECK(make_with("replconninfo3 = '" ENDS("10.0.0.1", "a''b") "'", text,
 	    sizeof(text), &why));
@@ -228,17 +228,17 @@ the_release_of_the_primary_is_sent_with_its_settings(void)
 	FILE *file;
 
 	CHECK(mkdtemp(home) != NULL);
-	CHECK(!release_name_read(home, getuid(), getgid(), name));
+	CHECK(!installation_read_release(home, getuid(), getgid(), name));
 	snprintf(path, sizeof(path), "%s/version.cfg", home);
 	file = fopen(path, "w");
 	CHECK(file != NULL);
 	fputs("openGauss-Server-6.0.2\n92.920\n", file);
 	fclose(file);
 	CHECK_EQ(chmod(home, 0755), 0);
-	CHECK(release_name_read(home, 65534, 65534, name));
+	CHECK(installation_read_release(home, 65534, 65534, name));
 	CHECK_STR(name, "6.0.2");
 	CHECK_EQ(truncate(path, 9), 0);
-	CHECK(!release_name_read(home, 65534, 65534, name));
+	CHECK(!installation_read_release(home, 65534, 65534, name));
 	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(home), 0));
 	CHECK(primary_settings_release("# release 5.0.3\na = 1\n", name));
 	CHECK_STR(name, "5.0.3");
@@ -257,12 +257,13 @@ a_file_system_that_should_be_mounted_is_found(void)
 	      "/dev/c /nowhere/data ext4 defaults 0 1\n",
 	    file);
 	fclose(file);
-	CHECK(unmounted_find(fstab, "/nowhere/data/db", mount));
+	CHECK(file_system_find_unmounted(fstab, "/nowhere/data/db", mount));
 	CHECK_STR(mount, "/nowhere/data");
-	CHECK(unmounted_find(fstab, "/nowhere/data", mount));
-	CHECK(!unmounted_find(fstab, "/nowhere/data2", mount));
-	CHECK(!unmounted_find(fstab, "/proc/db", mount));
-	CHECK(!unmounted_find("/nowhere/fstab", "/nowhere/data/db", mount));
+	CHECK(file_system_find_unmounted(fstab, "/nowhere/data", mount));
+	CHECK(!file_system_find_unmounted(fstab, "/nowhere/data2", mount));
+	CHECK(!file_system_find_unmounted(fstab, "/proc/db", mount));
+	CHECK(!file_system_find_unmounted(
+	    "/nowhere/fstab", "/nowhere/data/db", mount));
 	unlink(fstab);
 }
 

@@ -15,7 +15,7 @@ a_standby_that_must_be_rebuilt_says_why(void)
 {
 	struct state_file state;
 
-	CHECK(state_file_parse(standby, sizeof(standby), &state));
+	CHECK(server_state_file_parse(standby, sizeof(standby), &state));
 	CHECK_EQ(state.role, ROLE_STANDBY);
 	CHECK_EQ(state.db_state, DB_STATE_NEED_REPAIR);
 	CHECK_EQ(state.detail, DETAIL_WAL_SEGMENT_REMOVED);
@@ -33,10 +33,10 @@ a_build_says_how_far_it_is(void)
 	memcpy(bytes, standby, sizeof(bytes));
 	bytes[8] = 7;
 	bytes[56] = 45;
-	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
+	CHECK(server_state_file_parse(bytes, sizeof(bytes), &state));
 	CHECK(state.building && IS_EQ(state.percent, 45));
 	bytes[56] = 101;
-	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
+	CHECK(server_state_file_parse(bytes, sizeof(bytes), &state));
 	CHECK_EQ(state.percent, -1);
 }
 
@@ -47,16 +47,16 @@ a_short_or_senseless_file_says_nothing(void)
 	struct state_file state;
 
 	for (size_t n = 0; n < STATE_FILE_SIZE; n++)
-		CHECK(!state_file_parse(standby, n, &state));
+		CHECK(!server_state_file_parse(standby, n, &state));
 	memcpy(bytes, standby, sizeof(bytes));
 	bytes[0] = 9;
-	CHECK(!state_file_parse(bytes, sizeof(bytes), &state));
+	CHECK(!server_state_file_parse(bytes, sizeof(bytes), &state));
 	bytes[0] = 2;
 	bytes[8] = 10;
-	CHECK(!state_file_parse(bytes, sizeof(bytes), &state));
+	CHECK(!server_state_file_parse(bytes, sizeof(bytes), &state));
 	bytes[8] = 1;
 	bytes[64] = 200;
-	CHECK(state_file_parse(bytes, sizeof(bytes), &state));
+	CHECK(server_state_file_parse(bytes, sizeof(bytes), &state));
 	CHECK(IS_EQ(state.role, ROLE_PRIMARY) &&
 	      IS_EQ(state.detail, DETAIL_UNKNOWN));
 }

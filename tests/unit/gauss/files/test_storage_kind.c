@@ -13,7 +13,7 @@ is_refused(const struct scratch *scratch, const char *conf, const char *words)
 	struct instance instance = scratch_instance(scratch);
 
 	scratch_file(scratch, "postgresql.conf", conf);
-	return !storage_kind_is_supported(&instance, &why) &&
+	return !instance_storage_is_supported(&instance, &why) &&
 	       HAS_STR(why.text, words);
 }
 
@@ -39,10 +39,10 @@ streaming_replication_is_supported(void)
 
 	for (size_t i = 0; i < sizeof(confs) / sizeof(confs[0]); i++) {
 		scratch_file(&scratch, "postgresql.conf", confs[i]);
-		CHECK(storage_kind_is_supported(&instance, &why));
+		CHECK(instance_storage_is_supported(&instance, &why));
 	}
 	scratch_drop(&scratch);
-	CHECK(storage_kind_is_supported(&instance, &why));
+	CHECK(instance_storage_is_supported(&instance, &why));
 }
 
 CHECK_CASES(what_chooses_its_own_primary_is_refused_by_name,

@@ -27,7 +27,7 @@ static bool
 finds(const char *name, bool has_tablespaces, const char *other)
 {
 	struct tablespace_name found =
-	    tablespace_name_look(scratch.datadir, name);
+	    tablespace_name_find(scratch.datadir, name);
 
 	return IS_EQ(found.has_tablespaces, has_tablespaces) &&
 	       IS_STR(found.other, other);

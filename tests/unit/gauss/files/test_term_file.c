@@ -20,7 +20,7 @@ a_term_is_four_bytes_as_gs_ctl_writes_them(void)
 	uint32_t term = 0;
 
 	strcpy(instance.datadir, scratch.datadir);
-	CHECK(term_file_write(&instance, 0x01020304, &why));
+	CHECK(server_term_file_write(&instance, 0x01020304, &why));
 	CHECK_EQ(
 	    small_file_read(scratch.datadir, "term_file", bytes, sizeof(bytes)),
 	    4);
@@ -37,7 +37,7 @@ a_term_that_four_bytes_do_not_hold_is_refused(void)
 	struct why why = { "" };
 
 	strcpy(instance.datadir, scratch.datadir);
-	CHECK(!term_file_write(&instance, 0x100000001, &why));
+	CHECK(!server_term_file_write(&instance, 0x100000001, &why));
 	CHECK_HAS(why.text, "4294967297");
 	CHECK(!scratch_has(&scratch, "term_file"));
 	scratch_drop(&scratch);
@@ -52,16 +52,16 @@ a_primary_that_tells_no_term_has_that_of_the_file(void)
 	struct why why = { "" };
 
 	strcpy(instance.datadir, scratch.datadir);
-	term_file_complete(&instance, &state);
+	server_term_file_complete(&instance, &state);
 	CHECK_EQ(state.term, 0);
-	CHECK(term_file_write(&instance, 7, &why));
-	term_file_complete(&instance, &state);
+	CHECK(server_term_file_write(&instance, 7, &why));
+	server_term_file_complete(&instance, &state);
 	CHECK_EQ(state.term, 7);
 	state.term = 3;
-	term_file_complete(&instance, &state);
+	server_term_file_complete(&instance, &state);
 	CHECK_EQ(state.term, 3);
 	state = (struct server_state){ .role = ROLE_STANDBY };
-	term_file_complete(&instance, &state);
+	server_term_file_complete(&instance, &state);
 	CHECK_EQ(state.term, 0);
 	scratch_drop(&scratch);
 }

@@ -8,9 +8,9 @@ links_are_resolved_in_the_part_that_exists(void)
 {
 	char real[PATH_MAX];
 
-	unmounted_resolve("/proc/self/root/proc/no/data", real, sizeof(real));
+	file_system_resolve("/proc/self/root/proc/no/data", real, sizeof(real));
 	CHECK_STR(real, "/proc/no/data");
-	unmounted_resolve("/no/such/data", real, sizeof(real));
+	file_system_resolve("/no/such/data", real, sizeof(real));
 	CHECK_STR(real, "/no/such/data");
 }
 
@@ -19,9 +19,9 @@ a_path_that_does_not_fit_is_empty(void)
 {
 	char real[sizeof("/proc/no")];
 
-	unmounted_resolve("/proc/no", real, sizeof(real));
+	file_system_resolve("/proc/no", real, sizeof(real));
 	CHECK_STR(real, "/proc/no");
-	unmounted_resolve("/proc/not", real, sizeof(real));
+	file_system_resolve("/proc/not", real, sizeof(real));
 	CHECK_STR(real, "");
 }
 

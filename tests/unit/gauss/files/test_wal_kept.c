@@ -9,7 +9,7 @@ the_files_are_counted(void)
 {
 	struct scratch scratch = scratch_make();
 	struct instance instance = scratch_instance(&scratch);
-	struct wal_kept kept = { 0 };
+	struct wal_usage kept = { 0 };
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/pg_xlog", scratch.datadir);
@@ -18,7 +18,7 @@ the_files_are_counted(void)
 	scratch_file(&scratch, "pg_xlog/000000010000000A000000FF", "");
 	scratch_file(&scratch, "pg_xlog/000000010000000000000002.backup", "");
 	scratch_file(&scratch, "pg_xlog/00000002.history", "");
-	wal_kept_observe(&instance, &kept);
+	wal_usage_observe(&instance, &kept);
 	CHECK(IS_EQ(kept.mb, 32) && IS_GT(kept.free_mb, 0));
 	scratch_drop(&scratch);
 }

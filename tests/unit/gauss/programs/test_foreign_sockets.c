@@ -61,7 +61,7 @@ only_files_of_others_at_the_servers_ports_go(void)
 	put(".s.PGSQL.5433", OTHER_UID);
 	put(".s.PGSQL.5433.lock", scratch.uid);
 	put(".s.PGSQL.5434", OTHER_UID);
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 2);
 	CHECK_EQ(why.text[0], '\0');
 	CHECK(!exists(".s.PGSQL.5432.lock") && !exists(".s.PGSQL.5433"));
 	CHECK(exists(".s.PGSQL.5433.lock") && exists(".s.PGSQL.5434"));
@@ -83,7 +83,7 @@ a_directory_in_the_place_of_a_lock_file_goes_too(void)
 		      IS_EQ(chown(path, OTHER_UID, OTHER_UID), 0));
 	}
 	put(".s.PGSQL.5433.lock/entry", OTHER_UID);
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 2);
 	CHECK(!exists(".s.PGSQL.5432.lock") && !exists(".s.PGSQL.5433.lock"));
 	scratch_drop(&scratch);
 }
@@ -103,14 +103,14 @@ a_socket_that_is_served_stays_and_its_user_is_named(void)
 	      IS_EQ(listen(fd, 1), 0));
 	CHECK_EQ(chown(local.sun_path, OTHER_UID, OTHER_UID), 0);
 	put(".s.PGSQL.5432.lock", OTHER_UID);
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 0);
 	CHECK_HAS(why.text, "user id 54321 has a server at");
 	CHECK(exists(".s.PGSQL.5432") && exists(".s.PGSQL.5432.lock"));
 	/* The directory may be written in another way than by that server. */
 	strcat(instance.socket_dir, "/.");
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 0);
 	close(fd);
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 2);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 2);
 	scratch_drop(&scratch);
 }
 
@@ -141,11 +141,11 @@ a_server_that_is_starting_keeps_its_lock_file(void)
 	file = fopen(path, "r+");
 	CHECK(file != NULL && IS_GT(fprintf(file, "%d\n", (int)pid), 0) &&
 	      IS_EQ(fclose(file), 0));
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 0);
 	CHECK(exists(".s.PGSQL.5432.lock"));
 	CHECK(
 	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 1);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 1);
 	scratch_drop(&scratch);
 }
 
@@ -159,7 +159,7 @@ no_file_goes_in_a_directory_that_is_not_open_to_everybody(void)
 	scratch = scratch_with_sockets();
 	put(".s.PGSQL.5432", OTHER_UID);
 	CHECK_EQ(chmod(instance.socket_dir, 0755), 0);
-	CHECK_EQ(foreign_sockets_remove(&instance, &why), 0);
+	CHECK_EQ(server_sockets_remove_foreign(&instance, &why), 0);
 	CHECK(exists(".s.PGSQL.5432"));
 	scratch_drop(&scratch);
 }

@@ -132,14 +132,14 @@ what_it_said_last_is_told(void)
 	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	await_end();
 	CHECK_EQ(child.exit_status, 3);
-	gs_ctl_last_words(&child, &why);
+	gs_ctl_last_message(&child, &why);
 	CHECK_STR(why.text, "port 5 is in use");
 	/* The next one's words are its own. */
 	scratch_program(&scratch, "gs_ctl", "#!/bin/sh\nexit 0\n");
 	CHECK(gs_ctl_begin_start(
 	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	await_end();
-	gs_ctl_last_words(&child, &why);
+	gs_ctl_last_message(&child, &why);
 	CHECK_EQ(why.text[0], '\0');
 	gs_ctl_end(&child);
 	drop(&scratch);

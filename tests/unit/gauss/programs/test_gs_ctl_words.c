@@ -14,7 +14,7 @@ says(const char *text, const char *sentence)
 {
 	char words[256];
 
-	gs_ctl_words_last(text, words, sizeof(words));
+	gs_ctl_summarize(text, words, sizeof(words));
 	if (strcmp(words, sentence) == 0)
 		return 1;
 	printf("said: %s\n", words);
@@ -105,7 +105,7 @@ a_long_sentence_is_cut(void)
 {
 	char words[8];
 
-	gs_ctl_words_last("it does not end", words, sizeof(words));
+	gs_ctl_summarize("it does not end", words, sizeof(words));
 	CHECK_STR(words, "it does");
 }
 

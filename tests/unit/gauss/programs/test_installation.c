@@ -32,7 +32,7 @@ hang(const char *directory)
 static enum ocf_status
 check(const struct instance *instance, struct why *why)
 {
-	struct installation_look look;
+	struct installation_check look;
 
 	installation_begin(instance, &look);
 	return installation_end(instance, &look, why);

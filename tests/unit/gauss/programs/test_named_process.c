@@ -56,15 +56,15 @@ one_is_found_by_its_name_however_long_and_is_not_when_it_has_ended(void)
 	pid_t pid;
 
 	check_need_root();
-	CHECK(!named_process_runs(LONG, NULL));
+	CHECK(!proc_daemon_runs(LONG, NULL));
 	pid = start(NULL);
-	CHECK_EQ(named_process_daemon(LONG, NULL, &started_s), pid);
+	CHECK_EQ(proc_find_daemon(LONG, NULL, &started_s), pid);
 	CHECK(IS_GT(started_s, boot_s() - 60) && IS_LE(started_s, boot_s()));
-	CHECK(!named_process_runs("gaussha-a", NULL));
+	CHECK(!proc_daemon_runs("gaussha-a", NULL));
 	CHECK_EQ(kill(pid, SIGKILL), 0);
 	/* A zombie does not run. */
 	CHECK_EQ(waitid(P_PID, (id_t)pid, NULL, WEXITED | WNOWAIT), 0);
-	CHECK(!named_process_runs(LONG, NULL));
+	CHECK(!proc_daemon_runs(LONG, NULL));
 	CHECK_EQ(waitpid(pid, NULL, 0), pid);
 }
 
@@ -75,9 +75,9 @@ a_process_of_another_user_does_not_count(void)
 
 	check_need_root();
 	pid = start("nobody");
-	CHECK(!named_process_runs(LONG, NULL));
-	CHECK(!named_process_runs(LONG, "daemon"));
-	CHECK(named_process_runs(LONG, "nobody"));
+	CHECK(!proc_daemon_runs(LONG, NULL));
+	CHECK(!proc_daemon_runs(LONG, "daemon"));
+	CHECK(proc_daemon_runs(LONG, "nobody"));
 	CHECK(
 	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
 }
@@ -115,9 +115,9 @@ nor_does_a_set_user_id_program(void)
 	snprintf(copy, sizeof(copy), "cp /bin/sleep %s", path);
 	CHECK_EQ(system(copy), 0);
 	pid = start_program(path);
-	CHECK(named_process_runs(LONG, NULL));
+	CHECK(proc_daemon_runs(LONG, NULL));
 	CHECK_EQ(chmod(path, 04755), 0);
-	CHECK(!named_process_runs(LONG, NULL));
+	CHECK(!proc_daemon_runs(LONG, NULL));
 	CHECK(
 	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
 	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(rmdir(directory), 0));

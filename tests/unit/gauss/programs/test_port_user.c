@@ -32,10 +32,10 @@ the_users_of_listeners_are_told_apart(void)
 		if (fd < 0)
 			continue; /* a host without IPv6 */
 		port = listen_at(fd, families[i]);
-		CHECK(!port_user_is_other(port, 1, geteuid()));
-		CHECK(port_user_is_other(port - 1, 2, geteuid() + 1));
+		CHECK(!sockets_have_other_listener(port, 1, geteuid()));
+		CHECK(sockets_have_other_listener(port - 1, 2, geteuid() + 1));
 		close(fd);
-		CHECK(!port_user_is_other(port, 1, geteuid() + 1));
+		CHECK(!sockets_have_other_listener(port, 1, geteuid() + 1));
 	}
 }
 

@@ -10,15 +10,14 @@
 static void
 a_server_that_will_soon_answer_is_starting(void)
 {
-	CHECK_EQ(server_words_failure(SOCKET
+	CHECK_EQ(server_text_failure(SOCKET
 		     "FATAL:  57P03: the database system is starting up\n"
 		     "LOCATION:  ProcessStartupPacket, postmaster.c:2\n"),
 	    SESSION_STARTING);
-	CHECK_EQ(server_words_failure(
+	CHECK_EQ(server_text_failure(
 		     "FATAL:  57P03: the database system is in recovery mode"),
 	    SESSION_STARTING);
-	CHECK_EQ(
-	    server_words_failure("FATAL:  57P03: \xe6\x95\xb0\xe6\x8d\xae"),
+	CHECK_EQ(server_text_failure("FATAL:  57P03: \xe6\x95\xb0\xe6\x8d\xae"),
 	    SESSION_STARTING);
 }
 
@@ -27,54 +26,53 @@ a_server_that_will_soon_answer_is_starting(void)
 static void
 the_code_is_found_behind_a_translated_severity(void)
 {
-	CHECK_EQ(server_words_failure(SOCKET FATAL_IN_CHINESE
+	CHECK_EQ(server_text_failure(SOCKET FATAL_IN_CHINESE
 		     "57P03: \u6570\u636e\u5e93\u6b63\u5728\u542f\u52a8\n"),
 	    SESSION_STARTING);
-	CHECK_EQ(server_words_failure(SOCKET FATAL_IN_CHINESE
+	CHECK_EQ(server_text_failure(SOCKET FATAL_IN_CHINESE
 		     "57P01: \u7ec8\u6b62\u8fde\u63a5\n"),
 	    SESSION_STOPPING);
-	CHECK(server_words_want_password(
+	CHECK(server_text_want_password(
 	    SOCKET FATAL_IN_CHINESE "28000: \u62d2\u7edd\n"));
 	/* Neither a severity nor a number is a code. */
-	CHECK(!server_words_is_sqlstate("FATAL:"));
-	CHECK(!server_words_is_sqlstate("57p03"));
-	CHECK(!server_words_is_sqlstate("57P0"));
+	CHECK(!server_text_is_sqlstate("FATAL:"));
+	CHECK(!server_text_is_sqlstate("57p03"));
+	CHECK(!server_text_is_sqlstate("57P0"));
 }
 
 static void
 a_server_on_its_way_out_is_stopping(void)
 {
-	CHECK_EQ(server_words_failure(
+	CHECK_EQ(server_text_failure(
 		     "FATAL:  57P03: the database system is shutting down"),
 	    SESSION_STOPPING);
 	CHECK_EQ(
-	    server_words_failure("FATAL:  57P01: terminating connection due "
-				 "to administrator command\nserver closed "
-				 "the connection unexpectedly\n"),
+	    server_text_failure("FATAL:  57P01: terminating connection due "
+				"to administrator command\nserver closed "
+				"the connection unexpectedly\n"),
 	    SESSION_STOPPING);
-	CHECK_EQ(server_words_failure("server closed the connection "
-				      "unexpectedly\n\tThis probably means the "
-				      "server terminated abnormally"),
+	CHECK_EQ(server_text_failure("server closed the connection "
+				     "unexpectedly\n\tThis probably means the "
+				     "server terminated abnormally"),
 	    SESSION_STOPPING);
 }
 
 static void
 what_will_not_pass_by_waiting_is_a_denial(void)
 {
-	CHECK_EQ(server_words_failure(
+	CHECK_EQ(server_text_failure(
 		     "FATAL:  57P03: can not accept connection if hot standby "
 		     "off"),
 	    SESSION_DENIED);
 	CHECK_EQ(
-	    server_words_failure(
+	    server_text_failure(
 		"FATAL:  57P03: can not accept connection in pending mode."),
 	    SESSION_DENIED);
-	CHECK_EQ(server_words_failure(
+	CHECK_EQ(server_text_failure(
 		     "FATAL:  53300: sorry, too many clients already"),
 	    SESSION_DENIED);
-	CHECK_EQ(
-	    server_words_failure("none of the server's SASL authentication "
-				 "mechanisms are supported"),
+	CHECK_EQ(server_text_failure("none of the server's SASL authentication "
+				     "mechanisms are supported"),
 	    SESSION_DENIED);
 }
 
@@ -82,16 +80,16 @@ static void
 nobody_there_and_nobody_who_accepts_are_two_things(void)
 {
 	CHECK_EQ(
-	    server_words_failure(SOCKET "Connection refused\n\tIs the server "
-					"running locally?"),
+	    server_text_failure(SOCKET "Connection refused\n\tIs the server "
+				       "running locally?"),
 	    SESSION_REFUSED);
-	CHECK_EQ(server_words_failure(SOCKET "No such file or directory\n"),
+	CHECK_EQ(server_text_failure(SOCKET "No such file or directory\n"),
 	    SESSION_REFUSED);
-	CHECK_EQ(server_words_failure(
+	CHECK_EQ(server_text_failure(
 		     "could not send startup packet: Transport endpoint is not "
 		     "connected\n"),
 	    SESSION_NO_ANSWER);
-	CHECK_EQ(server_words_failure(SOCKET "Connection timed out"),
+	CHECK_EQ(server_text_failure(SOCKET "Connection timed out"),
 	    SESSION_NO_ANSWER);
 }
 
@@ -100,7 +98,7 @@ becomes(const char *message, const char *sentence)
 {
 	char text[128];
 
-	server_words_sentence(message, text, sizeof(text));
+	server_text_sentence(message, text, sizeof(text));
 	if (strcmp(text, sentence) == 0)
 		return 1;
 	printf("became: %s\n", text);
@@ -127,7 +125,7 @@ a_long_sentence_is_cut(void)
 {
 	char text[8];
 
-	server_words_sentence("FATAL:  XX000: 0123456789", text, sizeof(text));
+	server_text_sentence("FATAL:  XX000: 0123456789", text, sizeof(text));
 	CHECK_STR(text, "0123456");
 }
 
@@ -136,11 +134,11 @@ a_standby_is_named_by_what_is_in_the_brackets(void)
 {
 	char name[64];
 
-	CHECK(server_words_standby("WalSender to Standby[node1]", name));
+	CHECK(server_text_standby("WalSender to Standby[node1]", name));
 	CHECK_STR(name, "node1");
-	CHECK(server_words_standby("WalSender to Standby[a[1]]", name));
+	CHECK(server_text_standby("WalSender to Standby[a[1]]", name));
 	CHECK_STR(name, "a[1]");
-	CHECK(server_words_standby("node2", name));
+	CHECK(server_text_standby("node2", name));
 	CHECK_STR(name, "node2");
 }
 
@@ -149,12 +147,12 @@ a_walsender_of_a_build_is_no_standby(void)
 {
 	char name[64], longer[65];
 
-	CHECK(!server_words_standby("WalSender to Build[gs_ctl]", name));
-	CHECK(!server_words_standby("WalSender to Standby[]", name));
-	CHECK(!server_words_standby("", name));
+	CHECK(!server_text_standby("WalSender to Build[gs_ctl]", name));
+	CHECK(!server_text_standby("WalSender to Standby[]", name));
+	CHECK(!server_text_standby("", name));
 	memset(longer, 'x', 64);
 	longer[64] = '\0';
-	CHECK(!server_words_standby(longer, name));
+	CHECK(!server_text_standby(longer, name));
 }
 
 static void
@@ -162,13 +160,13 @@ the_upstream_is_the_far_end_of_the_channel(void)
 {
 	char address[64];
 
-	server_words_upstream("127.0.0.1:44157<--10.0.0.1:15401", address);
+	server_text_upstream("127.0.0.1:44157<--10.0.0.1:15401", address);
 	CHECK_STR(address, "10.0.0.1");
-	server_words_upstream("::1:44157<--fe80::2:15401", address);
+	server_text_upstream("::1:44157<--fe80::2:15401", address);
 	CHECK_STR(address, "fe80::2");
-	server_words_upstream("10.0.0.1:1-->10.0.0.2:2", address);
+	server_text_upstream("10.0.0.1:1-->10.0.0.2:2", address);
 	CHECK_STR(address, "");
-	server_words_upstream("", address);
+	server_text_upstream("", address);
 	CHECK_STR(address, "");
 }
 

@@ -169,7 +169,7 @@ a_reply_that_is_too_long_is_not_read(void)
 	/* The sanitizer's allocator has no statistics. */
 #ifndef __SANITIZE_ADDRESS__
 	CHECK(session != NULL &&
-	      !session_tell(session, deadline, "select 1", &why));
+	      !session_execute(session, deadline, "select 1", &why));
 	CHECK_GT(moment_left_ms(deadline, moment_now()), 0);
 #endif
 	session_close(session);

@@ -27,7 +27,7 @@ begin(void)
 			.addresses = {
 			    { AF_INET, { 10, 0, 0, (uint8_t)(i + 1) } } } };
 	database = (struct access_database){ .access = LOCAL_ACCESS_OWNER };
-	access_region_take(REGIONS, &database.regions);
+	access_region_parse(REGIONS, &database.regions);
 	peers.npeers = 2;
 	for (unsigned i = 0; i < 2; i++)
 		peers.peer[i] = (struct peer){ .node = i + 2,

@@ -238,8 +238,8 @@ static void
 the_other_region_is_admitted_only_at_the_addresses_of_regions(void)
 {
 	begin(LOCAL_ACCESS_OWNER);
-	access_region_take(REGIONS, &facts.databases[0].regions);
-	access_region_take("a=typo", &facts.databases[0].regions);
+	access_region_parse(REGIONS, &facts.databases[0].regions);
+	access_region_parse("a=typo", &facts.databases[0].regions);
 	CHECK(
 	    from(
 		"set remote_0_ip {\ntype ipv4_addr\nelements = { 10.9.0.1, 10.9.0.2 }") !=
@@ -254,7 +254,7 @@ the_other_region_is_admitted_only_at_the_addresses_of_regions(void)
 	strcpy(facts.databases[0].replication_access, "nodes");
 	CHECK(from(REMOTE "tcp dport 15401 " SYN) != NULL &&
 	      from("15400") == NULL);
-	access_region_take("", &facts.databases[0].regions);
+	access_region_parse("", &facts.databases[0].regions);
 	CHECK(from("remote") == NULL);
 }
 

@@ -12,15 +12,15 @@ note(const char *address)
 {
 	uint32_t hash = addresses_hash(address);
 
-	address_traces_note(&hash, 1, now);
+	addresses_note_recent(&hash, 1, now);
 }
 
 static void
 an_address_that_nobody_had_has_left_no_trace(void)
 {
-	CHECK(!address_traces_has("192.0.2.1", now));
-	address_traces_note(NULL, 0, now);
-	CHECK(!address_traces_has("192.0.2.1", now));
+	CHECK(!addresses_is_recent("192.0.2.1", now));
+	addresses_note_recent(NULL, 0, now);
+	CHECK(!addresses_is_recent("192.0.2.1", now));
 }
 
 static void
@@ -28,12 +28,12 @@ a_trace_lasts_for_some_seconds(void)
 {
 	note("192.0.2.1");
 	now = moment_after(now, 5000);
-	CHECK(address_traces_has("192.0.2.1", now));
-	CHECK(!address_traces_has("192.0.2.2", now));
+	CHECK(addresses_is_recent("192.0.2.1", now));
+	CHECK(!addresses_is_recent("192.0.2.2", now));
 	now = moment_after(now, 5000);
-	CHECK(!address_traces_has("192.0.2.1", now));
+	CHECK(!addresses_is_recent("192.0.2.1", now));
 	note("192.0.2.1");
-	CHECK(address_traces_has("192.0.2.1", now));
+	CHECK(addresses_is_recent("192.0.2.1", now));
 }
 
 static void
@@ -46,10 +46,10 @@ the_oldest_of_many_is_forgotten(void)
 		now = moment_after(now, 10);
 		snprintf(address, sizeof(address), "198.51.100.%u", i);
 		note(address);
-		CHECK(address_traces_has(address, now));
+		CHECK(addresses_is_recent(address, now));
 	}
-	CHECK(!address_traces_has("192.0.2.1", now));
-	CHECK(address_traces_has("198.51.100.0", now));
+	CHECK(!addresses_is_recent("192.0.2.1", now));
+	CHECK(addresses_is_recent("198.51.100.0", now));
 }
 
 CHECK_CASES(an_address_that_nobody_had_has_left_no_trace,

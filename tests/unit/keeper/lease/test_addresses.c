@@ -125,9 +125,9 @@ what_is_on_no_interface_any_more_is_forgotten_after_a_while(void)
 	begin();
 	CHECK(addresses_hold("192.0.2.1", now));
 	CHECK(addresses_hold("127.0.0.1", now));
-	addresses_review(moment_after(now, 19000));
+	addresses_tick(moment_after(now, 19000));
 	CHECK_EQ(count(), 2);
-	addresses_review(moment_after(now, 25000));
+	addresses_tick(moment_after(now, 25000));
 	CHECK_EQ(count(), 1);
 	addresses_leave("127.0.0.1");
 	CHECK(!addresses_any());

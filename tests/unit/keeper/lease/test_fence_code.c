@@ -33,13 +33,14 @@ an_order_and_every_word_come_out_as_they_went_in(void)
 	CHECK(passes(&an_order, &out));
 	CHECK(out.is_order && IS_EQ(out.target, an_order.target) &&
 	      out.is_insistent && IS_EQ(out.action, FENCE_OFF) &&
-	      IS_EQ(out.word, FENCE_SAYS_NOTHING));
+	      IS_EQ(out.reply, FENCE_SAYS_NOTHING));
 	for (int word = FENCE_SAYS_NOTHING; word <= FENCE_SAYS_HARMLESS;
 	     word++) {
-		struct fence_message in = { .word = (enum fence_word)word };
+		struct fence_message in = { .reply =
+						(enum fence_response)word };
 
 		CHECK(passes(&in, &out));
-		CHECK(!out.is_order && IS_EQ(out.word, in.word));
+		CHECK(!out.is_order && IS_EQ(out.reply, in.reply));
 	}
 }
 

@@ -8,7 +8,7 @@
 #include "tests/unit/check.h"
 
 static const struct lease_beat full = {
-	.life = UINT64_C(0x123456789abcdef0),
+	.epoch = UINT64_C(0x123456789abcdef0),
 	.number = 77,
 	.lease_ms = 5000,
 	.blind_ms = 1200,
@@ -27,7 +27,7 @@ a_beat_comes_out_as_it_went_in(void)
 
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	CHECK(lease_code_get(&packet, &beat));
-	CHECK(IS_EQ(beat.life, full.life) && IS_EQ(beat.number, 77) &&
+	CHECK(IS_EQ(beat.epoch, full.epoch) && IS_EQ(beat.number, 77) &&
 	      beat.is_urgent);
 	CHECK(IS_EQ(beat.lease_ms, 5000) && IS_EQ(beat.blind_ms, 1200));
 	CHECK(IS_EQ(beat.nechoes, 2) && IS_EQ(beat.echoes[0].number, 6) &&

@@ -53,7 +53,7 @@ the_lease_is_short_only_if_direct_messages_reach_every_member(void)
 	CHECK_EQ(
 	    lease->asked_ms + 1000, lease->times.lease_ms + TOLERANCE_GUARD_MS);
 	blocked = 0;
-	node_lease_review(now);
+	node_lease_tick(now);
 	CHECK_EQ(lease->times.lease_ms, 31800);
 	CHECK_EQ(lease->times.wait_ms, 32000);
 	blocked = group.nodes[group.nnodes++] = 4;

@@ -38,7 +38,7 @@ standby(void)
 static const char *
 shown(const struct attribute_source *source, enum attribute_kind which)
 {
-	attribute_values_fill(source, &values);
+	node_attributes_fill(source, &values);
 	return values.value[which];
 }
 
@@ -74,11 +74,11 @@ a_primary_has_a_lasting_score_under_the_name_of_the_other(void)
 	struct attribute_source source = standby();
 	char one[ATTRIBUTE_MAX], other[ATTRIBUTE_MAX];
 
-	CHECK_STR(shown(&source, ATTR_KEPT), "");
-	source.is_kept = true;
-	CHECK_STR(shown(&source, ATTR_KEPT), "800");
-	attribute_values_name("db", ATTR_SCORE, one);
-	attribute_values_name("db", ATTR_KEPT, other);
+	CHECK_STR(shown(&source, ATTR_PERMANENT), "");
+	source.has_permanent = true;
+	CHECK_STR(shown(&source, ATTR_PERMANENT), "800");
+	node_attributes_name("db", ATTR_SCORE, one);
+	node_attributes_name("db", ATTR_PERMANENT, other);
 	CHECK_STR(one, other);
 }
 

@@ -59,10 +59,10 @@ only_the_record_of_a_probe_that_found_a_running_database_is_removed(void)
 static void
 it_is_searched_for_at_once_after_a_probe_and_from_time_to_time(void)
 {
-	CHECK(decide_probe_record_look(0, 1000));
-	CHECK(!decide_probe_record_look(9999, 999));
-	CHECK(!decide_probe_record_look(10000, 9999));
-	CHECK(decide_probe_record_look(3600000, 10000));
+	CHECK(decide_probe_record_search(0, 1000));
+	CHECK(!decide_probe_record_search(9999, 999));
+	CHECK(!decide_probe_record_search(10000, 9999));
+	CHECK(decide_probe_record_search(3600000, 10000));
 }
 
 CHECK_CASES(only_the_record_of_a_probe_that_found_a_running_database_is_removed,

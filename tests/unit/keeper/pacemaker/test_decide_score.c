@@ -35,7 +35,7 @@ healthy(void)
 				    .position = { 1, { 100 } } },
 			},
 		},
-		.is_looked_for = true,
+		.is_checked = true,
 		.runs = true,
 		.answers = true,
 		.has_answered = true,
@@ -204,9 +204,9 @@ a_new_keeper_does_not_take_a_database_for_dead_before_it_has_looked(void)
 	struct score_facts facts = healthy();
 
 	facts.runs = facts.answers = facts.has_answered = false;
-	facts.is_looked_for = false;
+	facts.is_checked = false;
 	CHECK(stays(&facts));
-	facts.is_looked_for = true;
+	facts.is_checked = true;
 	CHECK(is(&facts, SCORE_NONE, "its database does not run"));
 }
 
@@ -459,19 +459,19 @@ a_score_is_what_a_promotion_would_be_answered(void)
 		facts.is_failover_overdue = rand() % 2 == 0;
 		verdict = decide_score(&facts, name);
 		if (verdict.score != SCORE_NONE)
-			CHECK_EQ(decide_promotion(&facts.world).objection,
+			CHECK_EQ(decide_promotion(&facts.world).veto,
 			    PROMOTION_SAFE);
 		else
 			CHECK_NE(verdict.why.text[0], '\0');
 	}
 }
 
-static enum score_kept
+static enum score_permanent
 kept(const struct score_facts *facts)
 {
 	struct score_verdict verdict = decide_score(facts, name);
 
-	return decide_score_kept(facts, &verdict);
+	return decide_score_permanent(facts, &verdict);
 }
 
 static void
@@ -479,19 +479,19 @@ a_primary_alone_has_the_lasting_score(void)
 {
 	struct score_facts facts = healthy();
 
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 	facts.is_primary = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_HERE);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_HERE);
 	facts.stands_down = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 	facts.stands_down = false;
 	facts.is_superseded = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 	facts.is_superseded = false;
 	facts.is_sick = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
-	CHECK(
-	    IS_GT(SCORE_KEPT, SCORE_READY) && IS_LT(SCORE_KEPT, SCORE_PRIMARY));
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK(IS_GT(SCORE_PERMANENT, SCORE_READY) &&
+	      IS_LT(SCORE_PERMANENT, SCORE_PRIMARY));
 }
 
 static void
@@ -501,9 +501,9 @@ a_primary_of_long_ago_loses_it_before_anybody_has_a_view(void)
 
 	facts.world.record = NULL;
 	CHECK(stays(&facts));
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 	facts.runs = false;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 }
 
 static void
@@ -512,24 +512,24 @@ the_lasting_score_is_left_alone_where_nothing_can_be_said(void)
 	struct score_facts facts = healthy();
 
 	facts.has_grant = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
-	facts.is_looked_for = false;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
+	facts.is_checked = false;
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
 	facts.answers = false;
 	facts.was_primary = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts.was_primary = false;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 	facts.has_answered = false;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
 	facts.runs = false;
 	facts.is_reviving = true;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_AS_IT_IS);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts.is_reviving = false;
-	CHECK_EQ(kept(&facts), SCORE_KEPT_NOT);
+	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
 }
 
 static void
@@ -561,11 +561,11 @@ who_is_never_promoted_has_no_score(void)
 static void
 a_node_whose_disk_is_as_full_takes_nothing_over(void)
 {
-	struct survey full = { .is_made = true, .likeness.free_mb = 10 };
-	struct survey other = { .is_made = true, .likeness.free_mb = 20 };
+	struct survey full = { .is_made = true, .fingerprint.free_mb = 10 };
+	struct survey other = { .is_made = true, .fingerprint.free_mb = 20 };
 
 	CHECK(decide_score_is_as_full(&full, &other));
-	other.likeness.free_mb = 500;
+	other.fingerprint.free_mb = 500;
 	CHECK(!decide_score_is_as_full(&full, &other));
 	CHECK(!decide_score_is_as_full(&other, &full));
 	CHECK(!decide_score_is_as_full(&full, &(struct survey){ 0 }));

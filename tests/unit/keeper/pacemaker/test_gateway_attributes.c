@@ -16,13 +16,13 @@ next(int s)
 {
 	struct moment now = { 1000000 + 1000 * (int64_t)s };
 
-	return gateway_attributes_next(&vote, now, &message);
+	return pacemaker_gateway_next(&vote, now, &message);
 }
 
 static void
 answer(const struct pacemaker_worker_answer *with, int s)
 {
-	gateway_attributes_on_answer(
+	pacemaker_gateway_on_answer(
 	    with, (struct moment){ 1000000 + 1000 * (int64_t)s });
 }
 

@@ -16,7 +16,7 @@ name(uint32_t node)
 }
 
 static struct record record;
-static struct outlook_facts facts;
+static struct forecast_facts facts;
 
 /* n1 is the primary by "1 of n2, n3", all are well. Each case spoils it. */
 static void
@@ -29,7 +29,7 @@ all_is_well(void)
 	rule_group_add(&rule.groups[0], (struct member){ 3, { 30 } });
 	memset(&record, 0, sizeof(record));
 	record_grant(&record, &rule, 0);
-	facts = (struct outlook_facts){
+	facts = (struct forecast_facts){
 		.world = {
 			.record = &record,
 			.ndatabases = 3,
@@ -50,15 +50,15 @@ all_is_well(void)
 }
 
 static bool
-says(enum outlook outlook, const char *sentence)
+says(enum forecast outlook, const char *sentence)
 {
-	struct outlook_verdict verdict = decide_outlook(&facts);
+	struct forecast_verdict verdict = decide_forecast(&facts);
 	struct why why;
 
-	decide_outlook_why(&facts, &verdict, name, &why);
+	decide_forecast_why(&facts, &verdict, name, &why);
 	if (strcmp(why.text, sentence) != 0)
 		printf("it says: %s\n", why.text);
-	return verdict.outlook == outlook && strcmp(why.text, sentence) == 0;
+	return verdict.forecast == outlook && strcmp(why.text, sentence) == 0;
 }
 
 static bool
@@ -66,7 +66,7 @@ objects(uint32_t node, const char *sentence)
 {
 	struct why why;
 
-	decide_outlook_objection(&facts, node, name, &why);
+	decide_forecast_veto(&facts, node, name, &why);
 	if (strcmp(why.text, sentence) != 0)
 		printf("it says: %s\n", why.text);
 	return strcmp(why.text, sentence) == 0;
@@ -77,7 +77,7 @@ of_equals_the_first_takes_over(void)
 {
 	all_is_well();
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	CHECK(objects(1, "") && objects(2, "") && objects(3, ""));
 	CHECK(objects(4, "the database of n4 does not answer"));
 }
@@ -88,7 +88,7 @@ who_has_more_takes_over(void)
 	all_is_well();
 	facts.world.candidates[1].position.lsn.bytes = 110;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	CHECK(objects(2, "n2 has older data than n3"));
 }
 
@@ -98,7 +98,7 @@ of_equals_who_is_in_the_primarys_zone_takes_over(void)
 	all_is_well();
 	facts.nodes[0].distance = 12;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 }
 
 static void
@@ -106,12 +106,12 @@ a_paused_replay_is_told_with_its_remedy(void)
 {
 	all_is_well();
 	facts.nodes[1].is_replay_paused = true;
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; replay is paused on "
 	    "n3, which can delay a failover: type select "
 	    "pg_xlog_replay_resume() there"));
 	facts.nodes[0].is_replay_paused = true;
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; replay is paused on "
 	    "n2, n3, which can delay a failover: type select "
 	    "pg_xlog_replay_resume() there"));
@@ -124,16 +124,16 @@ a_long_replay_is_told_of_the_node_that_would_take_over(void)
 	facts.nodes[0].backlog = UINT64_C(129) << 20;
 	facts.nodes[0].replay_ms = 4600;
 	facts.nodes[1].replay_ms = 60000;
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; it would first replay "
 	    "129 MB, in about 5 s"));
 	facts.nodes[0].replay_ms = -1;
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; it would first replay "
 	    "129 MB"));
 	facts.nodes[0].replay_ms = 1999;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 }
 
 static void
@@ -141,7 +141,7 @@ an_old_rule_asks_for_who_is_not_here(void)
 {
 	all_is_well();
 	facts.world.ncandidates = 1;
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "nobody could take over: 2 of the nodes that may have commits of "
 	    "n1 must be online, and n3 is not"));
 }
@@ -154,15 +154,15 @@ a_standby_that_is_built_or_remote_is_told(void)
 	facts.world.ncandidates = 1;
 	facts.world.candidates[0].building = true;
 	CHECK(says(
-	    OUTLOOK_NOBODY, "nobody could take over: n2 is being rebuilt"));
+	    FORECAST_NOBODY, "nobody could take over: n2 is being rebuilt"));
 	facts.world.candidates[0].building = false;
 	facts.world.candidates[0].cascaded = true;
 	CHECK(says(
-	    OUTLOOK_NOBODY, "nobody could take over: n2 follows a standby"));
+	    FORECAST_NOBODY, "nobody could take over: n2 follows a standby"));
 	facts.world.candidates[0].cascaded = false;
 	facts.world.candidates[0].remote = true;
 	CHECK(says(
-	    OUTLOOK_NOBODY, "nobody could take over: n2 is in another city"));
+	    FORECAST_NOBODY, "nobody could take over: n2 is in another city"));
 }
 
 static void
@@ -173,7 +173,7 @@ a_primary_that_acknowledges_alone_is_followed_by_nobody(void)
 	all_is_well();
 	record_add_rule(&record, &alone);
 	record_keep_last_rule(&record);
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "nobody could take over: n1 may have acknowledged "
 	    "commits that no other node has"));
 }
@@ -184,10 +184,10 @@ nobody_takes_over_while_promotions_are_paused(void)
 	all_is_well();
 	record.paused = true;
 	CHECK(says(
-	    OUTLOOK_NOBODY, "nobody could take over: promotions are paused"));
+	    FORECAST_NOBODY, "nobody could take over: promotions are paused"));
 	/* Its cluster is stopped for an upgrade, and the database runs on. */
 	facts.primary = 0;
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "promotions are paused, and no primary is seen here: n1 may serve "
 	    "while its cluster is stopped; gaussha status there shows it"));
 }
@@ -197,7 +197,7 @@ a_primary_without_standbys_is_followed_by_nobody(void)
 {
 	all_is_well();
 	facts.world.ncandidates = 0;
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "nobody could take over: no other database answers"));
 }
 
@@ -206,20 +206,20 @@ a_pair_needs_the_device_or_only_survives_the_database(void)
 {
 	all_is_well();
 	facts.votes = 1;
-	CHECK(says(OUTLOOK_DATABASE_ONLY,
+	CHECK(says(FORECAST_DATABASE_ONLY,
 	    "n2 would take over if the database of n1 died, but nobody if its "
 	    "node died: 1 of the 2 votes needed would be left"));
 	facts.device_votes = 1;
-	CHECK(says(OUTLOOK_WITH_DEVICE,
+	CHECK(says(FORECAST_WITH_DEVICE,
 	    "n2 would take over if the quorum device votes for it, nothing "
 	    "would be lost"));
 	facts.lacks_gateway = true;
-	CHECK(says(OUTLOOK_DATABASE_ONLY,
+	CHECK(says(FORECAST_DATABASE_ONLY,
 	    "n2 would take over if the database of n1 died, but nobody if its "
 	    "node died: the gateway does not answer"));
 	facts.votes = 2;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 }
 
 static void
@@ -228,12 +228,12 @@ without_a_view_nothing_is_foretold(void)
 	all_is_well();
 	facts.world.record = NULL;
 	facts.nkeepers_here = 1;
-	CHECK(says(OUTLOOK_NO_VIEW, "nobody may be promoted: the keepers have "
-				    "no majority, 1 of 3 is online"));
+	CHECK(says(FORECAST_NO_VIEW, "nobody may be promoted: the keepers have "
+				     "no majority, 1 of 3 is online"));
 	CHECK(objects(2, "the keepers have no majority"));
 	facts.nkeepers = 0;
 	facts.nkeepers_here = 0;
-	CHECK(says(OUTLOOK_NO_VIEW,
+	CHECK(says(FORECAST_NO_VIEW,
 	    "nobody may be promoted: the keepers have no majority, and "
 	    "corosync does not say who they are"));
 }
@@ -244,14 +244,14 @@ without_a_primary_it_says_who_may_be_promoted(void)
 	all_is_well();
 	facts.primary = 0;
 	facts.votes = 0; /* nobody has to die first */
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "no primary: n2 may be promoted, nothing would be lost"));
 	facts.world.ncandidates = 0;
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "no primary, and nobody may be promoted: no database answers"));
 	memset(&record, 0, sizeof(record));
 	facts.world.ncandidates = 2;
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "no primary, and nobody may be promoted: the first promotion needs "
 	    "all 3 databases, 2 of them online"));
 }
@@ -264,14 +264,14 @@ who_is_waited_for_and_keeps_up_is_preferred(void)
 	all_is_well();
 	facts.nodes[0].catches_up = true;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	facts.nodes[0].catches_up = false;
 	rule.groups[0].k = 1;
 	rule_group_add(&rule.groups[0], (struct member){ 3, { 30 } });
 	record_add_rule(&record, &rule);
 	record_keep_last_rule(&record);
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 }
 
 /* The promise: whoever is named would be granted, in that world, and if nobody
@@ -281,7 +281,7 @@ whoever_is_named_would_be_granted(void)
 {
 	srandom(1);
 	for (int i = 0; i < 20000; i++) {
-		struct outlook_verdict verdict;
+		struct forecast_verdict verdict;
 		bool may = false;
 
 		all_is_well();
@@ -293,16 +293,16 @@ whoever_is_named_would_be_granted(void)
 			one->building = random() % 4 == 0;
 			one->data.incarnation.id += random() % 4 == 0;
 		}
-		verdict = decide_outlook(&facts);
+		verdict = decide_forecast(&facts);
 		for (uint32_t node = 2; node <= 3; node++) {
 			facts.world.node = node;
-			may |= decide_promotion(&facts.world).objection ==
+			may |= decide_promotion(&facts.world).veto ==
 			       PROMOTION_SAFE;
 		}
 		facts.world.node = verdict.node;
-		CHECK_EQ(may, verdict.outlook == OUTLOOK_TAKES_OVER);
+		CHECK_EQ(may, verdict.forecast == FORECAST_TAKES_OVER);
 		if (may)
-			CHECK_EQ(decide_promotion(&facts.world).objection,
+			CHECK_EQ(decide_promotion(&facts.world).veto,
 			    PROMOTION_SAFE);
 	}
 }
@@ -313,10 +313,10 @@ who_is_kept_for_the_last_takes_over_from_nobody_else(void)
 	all_is_well();
 	facts.nodes[0].is_last = true;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	facts.nodes[1].is_last = true;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.world.candidates[0].excluded = true;
 	CHECK(objects(2, "never_promoted names n2"));
 }
@@ -329,13 +329,13 @@ a_failed_refusal_counts_as_it_does_for_the_grant(void)
 	facts.world.nlaggards = 1;
 	facts.world.laggards[0] =
 	    (struct promotion_laggard){ 3, "it replays", "" };
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "no primary: n2 may not be promoted: waiting for n3: it replays"));
 	facts.world.laggards[0].reader = "session 7";
 	CHECK(objects(3,
 	    "n3 may not be promoted: waiting for n3, whose replay is blocked by session 7"));
 	record.rules[0].groups[0].k = 2;
-	CHECK(says(OUTLOOK_TAKES_OVER,
+	CHECK(says(FORECAST_TAKES_OVER,
 	    "no primary: n2 may be promoted, nothing would be lost"));
 }
 
@@ -345,12 +345,13 @@ the_answer_to_an_agent_overrules_the_simulation(void)
 	all_is_well();
 	strcpy(facts.nodes[1].holdup.request, "waiting for the lease");
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.primary = 0;
-	CHECK(says(OUTLOOK_HELD_UP,
+	CHECK(says(FORECAST_HELD_UP,
 	    "no primary: n3 is not promoted yet: waiting for the lease"));
 	strcpy(facts.nodes[0].holdup.request, "n2 may not be promoted: why");
-	CHECK(says(OUTLOOK_HELD_UP, "no primary: n2 may not be promoted: why"));
+	CHECK(
+	    says(FORECAST_HELD_UP, "no primary: n2 may not be promoted: why"));
 }
 
 static void
@@ -360,16 +361,16 @@ no_takeover_is_promised_by_a_node_that_could_not_serve(void)
 	facts.nodes[0].defect = (struct defect){ DEFECT_TLS, "no key" };
 	facts.nodes[1].is_last = true;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	CHECK(objects(2, "n2 could not serve clients with TLS: no key"));
 	facts.nodes[1].defect = (struct defect){ DEFECT_DIRECTORY, "no /a" };
-	CHECK(says(OUTLOOK_CANNOT_SERVE,
+	CHECK(says(FORECAST_CANNOT_SERVE,
 	    "n2 is the best candidate, but n2 could not serve clients with TLS: no key"));
 	facts.primarys_defect = DEFECT_TLS;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.nodes[0].is_closed = true;
-	CHECK(says(OUTLOOK_CANNOT_SERVE,
+	CHECK(says(FORECAST_CANNOT_SERVE,
 	    "n2 is the best candidate, but its clients' port is closed"));
 	facts.primarys_defect = DEFECT_SETTINGS;
 	for (unsigned i = 0; i < 2; i++) {
@@ -377,7 +378,7 @@ no_takeover_is_promised_by_a_node_that_could_not_serve(void)
 		    (struct defect){ DEFECT_SETTINGS, "line 7" };
 		facts.world.candidates[i].defect = DEFECT_SETTINGS;
 	}
-	CHECK(says(OUTLOOK_NOBODY,
+	CHECK(says(FORECAST_NOBODY,
 	    "nobody could take over: n2 cannot reload its settings, start again or be promoted: line 7"));
 }
 
@@ -387,9 +388,9 @@ a_missing_quorum_device_matters_if_its_vote_is_needed(void)
 	all_is_well();
 	facts.nodes[0].lacks_device = true;
 	CHECK(says(
-	    OUTLOOK_TAKES_OVER, "n2 would take over, nothing would be lost"));
+	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.votes = facts.device_votes = 1;
-	CHECK(says(OUTLOOK_DATABASE_ONLY,
+	CHECK(says(FORECAST_DATABASE_ONLY,
 	    "n2 would take over if the database of n1 died, but nobody if its node died: the quorum device (gaussha-quorumd) does not run on n2"));
 }
 

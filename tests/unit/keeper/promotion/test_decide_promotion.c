@@ -52,7 +52,7 @@ after_a_crash(void)
 }
 
 static bool
-objects(const struct promotion_facts *facts, enum promotion_objection objection,
+objects(const struct promotion_facts *facts, enum promotion_veto objection,
     const char *sentence)
 {
 	struct promotion_verdict verdict = decide_promotion(facts);
@@ -61,8 +61,7 @@ objects(const struct promotion_facts *facts, enum promotion_objection objection,
 	decide_promotion_why(facts, &verdict, name, &why);
 	if (strcmp(why.text, sentence) != 0)
 		printf("it says: %s\n", why.text);
-	return verdict.objection == objection &&
-	       strcmp(why.text, sentence) == 0;
+	return verdict.veto == objection && strcmp(why.text, sentence) == 0;
 }
 
 static void
@@ -103,7 +102,7 @@ a_standby_behind_a_witness_may_not(void)
 	CHECK(objects(&facts, PROMOTION_IS_BEHIND,
 	    "n2 may not be promoted: n3 has newer data"));
 	facts.node = 3;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
 static void
@@ -112,7 +111,7 @@ a_later_term_counts_more_than_a_later_byte(void)
 	struct promotion_facts facts = after_a_crash();
 
 	facts.candidates[1].position = (struct position){ 2, { 50 } };
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_IS_BEHIND);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_IS_BEHIND);
 }
 
 static void
@@ -132,10 +131,10 @@ data_built_anew_does_not_count(void)
 	struct promotion_facts facts = after_a_crash();
 
 	facts.candidates[1].data.incarnation.id = 31;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 	facts.candidates[1].data.incarnation.id = 30;
 	facts.candidates[1].building = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 }
 
 static void
@@ -159,9 +158,9 @@ the_old_primary_may_always_come_back(void)
 	facts.candidates[0] = (struct candidate){ .data = { 1, { 10 } },
 		.refusing = true,
 		.position = { 1, { 1 } } };
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[0].data.incarnation.id = 11;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 }
 
 /* Rule (0): what was acknowledged alone, its primary alone can vouch for. */
@@ -183,17 +182,17 @@ a_switchover_needs_the_old_primary_as_standby(void)
 {
 	struct promotion_facts facts = acknowledged_alone();
 
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].is_primary = true;
 	CHECK(objects(&facts, PROMOTION_OWNER_ONLY,
 	    "n2 may not be promoted: n1 acknowledged commits alone, and is not "
 	    "online as a standby"));
 	facts.candidates[1].is_primary = false;
 	facts.candidates[1].has_grant = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_OWNER_ONLY);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_OWNER_ONLY);
 	facts.candidates[1].has_grant = false;
 	facts.candidates[1].position.lsn.bytes++;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_OWNER_ONLY);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_OWNER_ONLY);
 }
 
 static void
@@ -205,9 +204,9 @@ every_rule_must_be_answered(void)
 	rule.groups[0].k = 1;
 	rule_group_add(&rule.groups[0], (struct member){ 1, { 10 } });
 	record_add_rule(&record, &rule);
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].is_primary = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 }
 
 static void
@@ -219,9 +218,9 @@ one_group_of_a_rule_is_enough(void)
 	record.rules[0].groups[1] = (struct rule_group){
 		.k = 1, .nmembers = 1, .members = { { 4, { 40 } } }
 	};
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].refusing = false;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 }
 
 static void
@@ -234,7 +233,7 @@ the_first_promotion_hears_everybody(void)
 	    "n2 may not be promoted: 2 of 3 databases answer, and the first "
 	    "promotion needs all"));
 	facts.ndatabases = 2;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].position.lsn.bytes++;
 	CHECK(objects(&facts, PROMOTION_FIRST_IS_BEHIND,
 	    "n2 may not be promoted: n3 has newer data"));
@@ -246,7 +245,7 @@ a_full_record_stops_promotions(void)
 	struct promotion_facts facts = after_a_crash();
 
 	record.nrules = RECORD_RULES_MAX;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_NO_ROOM);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_RECORD_FULL);
 }
 
 /* The invariant: who may be promoted has what any k of S may have had. */
@@ -263,7 +262,7 @@ whoever_may_has_the_latest_log_of_any_k(void)
 		two->position.lsn.bytes = 1 + (uint64_t)random() % 3;
 		three->position.lsn.bytes = 1 + (uint64_t)random() % 3;
 		three->refusing = random() % 2;
-		if (decide_promotion(&facts).objection != PROMOTION_SAFE)
+		if (decide_promotion(&facts).veto != PROMOTION_SAFE)
 			continue;
 		if (record.rules[0].groups[0].k == 1)
 			CHECK(
@@ -342,19 +341,19 @@ after_one_failover_of_lite_mode_only_a_person_or_the_primary_itself_goes_on(
 	struct promotion_facts facts = after_a_crash();
 
 	record.spent = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.is_lite = true;
 	CHECK(objects(&facts, PROMOTION_SPENT,
 	    "n2 may not be promoted: mode=lite has failed over once: gaussha "
 	    "rearm allows the next failover"));
 	facts.is_wanted = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.is_wanted = false;
 	facts.candidates[0].is_primary = true;
-	CHECK_NE(decide_promotion(&facts).objection, PROMOTION_SPENT);
+	CHECK_NE(decide_promotion(&facts).veto, PROMOTION_SPENT);
 	facts.candidates[0].is_primary = false;
 	record.primary = (struct member){ 2, { 20 } };
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
 static void
@@ -363,11 +362,11 @@ one_in_another_city_is_promoted_when_a_person_wants_it_and_it_is_safe(void)
 	struct promotion_facts facts = after_a_crash();
 
 	facts.candidates[0].remote = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_REMOTE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_REMOTE);
 	facts.is_wanted = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].position.lsn.bytes = 200;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_IS_BEHIND);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_IS_BEHIND);
 }
 
 static void
@@ -376,13 +375,13 @@ a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate(void)
 	struct promotion_facts facts = after_a_crash();
 
 	facts.candidates[1].ran_alone = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].position.lsn.bytes = 200;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_IS_BEHIND);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_IS_BEHIND);
 	facts.node = facts.candidates[1].data.node;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_RAN_ALONE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_RAN_ALONE);
 	facts.is_forced = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
 static void
@@ -400,9 +399,9 @@ who_must_have_a_watchdog_and_has_none_is_not_promoted_and_says_why(void)
 	    "lease=soft was not chosen"));
 	/* Not by force either; but whoever serves goes on. */
 	facts.is_forced = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_UNGUARDED);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_UNGUARDED);
 	facts.candidates[0].is_primary = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
 static void
@@ -414,16 +413,16 @@ who_is_never_promoted_is_so_by_force_alone(void)
 	CHECK(objects(&facts, PROMOTION_EXCLUDED,
 	    "n2 may not be promoted: never_promoted names it"));
 	facts.is_wanted = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_EXCLUDED);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_EXCLUDED);
 	facts.is_forced = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.is_forced = false;
 	facts.candidates[0].is_primary = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	/* It still bears witness for others. */
 	facts = after_a_crash();
 	facts.candidates[1].excluded = true;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
 CHECK_CASES(a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate,

@@ -40,7 +40,7 @@ to_n2(void)
 			},
 		},
 		.is_known = true,
-		.is_heard = true,
+		.is_reporting = true,
 		.follows = true,
 		.is_near = true,
 		.has_primary = true,
@@ -77,7 +77,7 @@ each_obstacle_is_named(void)
 	CHECK(refused(&facts, "n2 does not stream from the primary"));
 	facts.has_primary = false;
 	CHECK(refused(&facts, "there is no primary"));
-	facts.is_heard = false;
+	facts.is_reporting = false;
 	CHECK(refused(&facts, "n2 does not answer"));
 	facts.is_under_way = true;
 	CHECK(refused(&facts, "another promotion is under way"));

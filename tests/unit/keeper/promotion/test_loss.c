@@ -102,9 +102,9 @@ is(enum loss_verdict limit, int64_t ms)
 	struct promotion_verdict verdict = ask(ms);
 
 	return IS_EQ(verdict.limit, limit) &&
-	       IS_EQ(verdict.objection, limit == LOSS_ALLOWED
-					    ? PROMOTION_SAFE
-					    : PROMOTION_OWNER_ONLY);
+	       IS_EQ(verdict.veto, limit == LOSS_ALLOWED
+				       ? PROMOTION_SAFE
+				       : PROMOTION_OWNER_ONLY);
 }
 
 /* The primary's node is lost, and its lease is waited for. */
@@ -281,7 +281,7 @@ other_rules_still_count(void)
 	CHECK(is(LOSS_ALLOWED, 10000));
 	other.groups[0].members[0].node = 3;
 	CHECK(record_add_rule(&record, &other));
-	CHECK_EQ(ask(10000).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(ask(10000).veto, PROMOTION_TOO_FEW);
 	record.rules[1] = (struct rule){ .owner = { 3, { 30 } } };
 	CHECK(is(LOSS_UNKNOWN, 10000));
 }

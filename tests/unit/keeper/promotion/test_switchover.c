@@ -13,7 +13,7 @@ is_wanted_after(int64_t s)
 {
 	struct moment now = moment_after(begun, s * 1000);
 
-	switchover_review(&database, now);
+	switchover_tick(&database, now);
 	return switchover_is_for_us(&database, now);
 }
 

@@ -54,13 +54,13 @@ a_keeper_that_knows_no_regions_promotes_no_node(void)
 		.refusing = true,
 		.position = { 200004, { UINT64_C(1) << 41 } } };
 	region_follow(&record, &offer);
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_OWNER_ONLY);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_OWNER_ONLY);
 	region_lead(&record, 6, &heir);
 	CHECK_EQ(record.term, UINT64_C(6) * REGION_TERMS);
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_SAFE);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	/* Only the heir is known to have the other region's commits. */
 	facts.node = facts.candidates[0].data.node = 8;
-	CHECK_EQ(decide_promotion(&facts).objection, PROMOTION_TOO_FEW);
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_TOO_FEW);
 }
 
 static void
@@ -140,7 +140,7 @@ every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
 		struct region_facts facts = { .side =
 						  turn == 0 ? i % 2 : turn % 2,
 			.own = { REGION_LEADS, turn },
-			.is_heard = true,
+			.is_reporting = true,
 			.other = { REGION_FOLLOWS, turn },
 			.head = end };
 		struct region offered = decide_region_offer(&facts, &end);
@@ -171,15 +171,15 @@ static void
 after_two_takeovers_the_region_that_serves_goes_on(void)
 {
 	struct region_facts north = { .own = { REGION_LEADS, 4 },
-		.is_heard = true,
-		.is_news = true,
+		.is_reporting = true,
+		.is_since_return = true,
 		.other = { REGION_LEADS, 3 },
 		.has_head = true };
 	struct region_facts south = { .side = 1,
 		.own = north.other,
 		.is_confirmed = true,
 		.has_primary = true,
-		.is_heard = true,
+		.is_reporting = true,
 		.other = north.own,
 		.other_is_unconfirmed = true };
 
@@ -207,7 +207,7 @@ static void
 a_switch_needs_a_standby_in_the_other_region(void)
 {
 	struct region_facts facts = { .has_primary = true,
-		.is_heard = true,
+		.is_reporting = true,
 		.other = { REGION_FOLLOWS },
 		.has_head = true };
 
@@ -219,11 +219,11 @@ a_switch_needs_a_standby_in_the_other_region(void)
 static void
 a_notice_from_before_the_return_confirms_nothing(void)
 {
-	struct region_facts facts = { .is_heard = true,
+	struct region_facts facts = { .is_reporting = true,
 		.other = { REGION_FOLLOWS } };
 
 	CHECK(!decide_region_confirms(&facts));
-	facts.is_news = true;
+	facts.is_since_return = true;
 	CHECK(decide_region_confirms(&facts));
 }
 
@@ -232,8 +232,8 @@ a_turn_far_ahead_changes_nothing(void)
 {
 	const uint64_t turns[] = { 8 + 101, 5000, REGION_TURN_MAX };
 	struct region_facts facts = { .own = { REGION_LEADS, 8 },
-		.is_heard = true,
-		.is_news = true,
+		.is_reporting = true,
+		.is_since_return = true,
 		.other = offer };
 
 	for (unsigned i = 0; i < 3; i++) {
@@ -258,7 +258,7 @@ a_turn_far_ahead_changes_nothing(void)
 static void
 a_command_follows_a_turn_far_ahead_unless_few_would_remain(void)
 {
-	struct region_facts facts = { .is_heard = true,
+	struct region_facts facts = { .is_reporting = true,
 		.other = { REGION_LEADS, 5000 },
 		.has_head = true };
 

@@ -35,10 +35,10 @@ end(void)
 	CHECK_EQ(rmdir(directory), 0);
 }
 
-static struct ledger
+static struct stored_state
 sample(void)
 {
-	struct ledger ledger;
+	struct stored_state ledger;
 	struct rule rule;
 
 	memset(&ledger, 0, sizeof(ledger));
@@ -57,8 +57,8 @@ static bool
 write_sample(const char *file)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
-	struct ledger ledger = sample();
-	size_t n = store_put_ledger(buf, sizeof(buf), "db", &ledger);
+	struct stored_state ledger = sample();
+	size_t n = store_put_state(buf, sizeof(buf), "db", &ledger);
 
 	return IS_GT(n, 0) && store_write(directory, file, buf, n, NULL);
 }
@@ -66,13 +66,13 @@ write_sample(const char *file)
 static void
 a_ledger_is_read_as_it_was_written(void)
 {
-	struct ledger written = sample(), read;
+	struct stored_state written = sample(), read;
 	struct why why;
 
 	begin();
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_NONE);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_NONE);
 	CHECK(write_sample("db.record"));
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
 	CHECK(IS_EQ(read.promise, 5) && read.counts);
 	CHECK(record_equal(&read.record, &written.record));
 	end();
@@ -81,7 +81,7 @@ a_ledger_is_read_as_it_was_written(void)
 static void
 a_damaged_file_is_put_aside_and_told(void)
 {
-	struct ledger read = { .promise = 42 };
+	struct stored_state read = { .promise = 42 };
 	struct why why = { "" };
 	char path[128];
 	FILE *file;
@@ -92,10 +92,10 @@ a_damaged_file_is_put_aside_and_told(void)
 	file = fopen(path, "r+");
 	CHECK(file != NULL && IS_EQ(fseek(file, 90, SEEK_SET), 0));
 	CHECK(IS_EQ(fputc('x', file), 'x') && IS_EQ(fclose(file), 0));
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_BROKEN);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_BROKEN);
 	CHECK_HAS(why.text, "db.record is damaged");
 	CHECK_EQ(read.promise, 42);
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_NONE);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_NONE);
 	end();
 }
 
@@ -104,29 +104,29 @@ static void
 electors_are_kept_in_a_file_of_another_kind(void)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
-	struct ledger written = sample(), read;
+	struct stored_state written = sample(), read;
 	struct wire_packet plain, named;
-	size_t n = store_put_ledger(buf, sizeof(buf), "db", &written);
+	size_t n = store_put_state(buf, sizeof(buf), "db", &written);
 
 	CHECK_EQ(wire_open(buf, n, &plain), WIRE_GOOD);
 	written.record.electors = (struct electors){ 3, false, { 1, 2, 3 } };
-	n = store_put_ledger(buf, sizeof(buf), "db", &written);
+	n = store_put_state(buf, sizeof(buf), "db", &written);
 	CHECK_EQ(wire_open(buf, n, &named), WIRE_GOOD);
 	CHECK_NE(named.kind, plain.kind);
-	CHECK(store_get_ledger(buf, n, "db", &read));
+	CHECK(store_get_state(buf, n, "db", &read));
 	CHECK(record_equal(&written.record, &read.record));
 }
 
 static void
 another_databases_file_is_no_ledger_of_this_one(void)
 {
-	struct ledger read;
+	struct stored_state read;
 	struct why why;
 
 	begin();
 	CHECK(write_sample("other.record"));
 	CHECK_EQ(
-	    store_read_ledger(directory, "other", &read, &why), STORE_BROKEN);
+	    store_read_state(directory, "other", &read, &why), STORE_BROKEN);
 	snprintf(
 	    why.text, sizeof(why.text), "%s/other.record.broken", directory);
 	CHECK_EQ(unlink(why.text), 0);
@@ -136,14 +136,14 @@ another_databases_file_is_no_ledger_of_this_one(void)
 static void
 a_write_that_fails_leaves_the_file_before_it(void)
 {
-	struct ledger read;
+	struct stored_state read;
 	struct why why = { "" };
 
 	begin();
 	CHECK(write_sample("db.record"));
 	CHECK(!store_write("/nonexistent/x", "db.record", "x", 1, &why));
 	CHECK_HAS(why.text, "/nonexistent/x");
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
 	end();
 }
 
@@ -262,7 +262,7 @@ a_scribe_writes_in_order_and_answers_each(void)
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct store_worker store_worker;
 	struct store_worker_answer answer;
-	struct ledger ledger = sample(), read;
+	struct stored_state ledger = sample(), read;
 	struct why why;
 
 	begin();
@@ -272,7 +272,7 @@ a_scribe_writes_in_order_and_answers_each(void)
 		size_t n;
 
 		ledger.promise = i;
-		n = store_put_ledger(buf, sizeof(buf), "db", &ledger);
+		n = store_put_state(buf, sizeof(buf), "db", &ledger);
 		CHECK(
 		    store_worker_write(&store_worker, i, "db.record", buf, n));
 	}
@@ -280,7 +280,7 @@ a_scribe_writes_in_order_and_answers_each(void)
 		CHECK(hear(&store_worker, &answer) && IS_EQ(answer.tag, i) &&
 		      answer.ok);
 	CHECK_EQ(store_worker_receive(&store_worker, &answer), WORKER_NOTHING);
-	CHECK_EQ(store_read_ledger(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
 	CHECK_EQ(read.promise, 8);
 	CHECK(store_worker_write(&store_worker, 9, "no/such.record", buf, 1));
 	CHECK(

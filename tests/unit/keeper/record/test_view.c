@@ -116,7 +116,7 @@ request(unsigned node, uint32_t marks)
 static uint32_t
 holder(unsigned node)
 {
-	return nodes[node].ledger.record.marks;
+	return nodes[node].stored.record.marks;
 }
 
 static void
@@ -124,7 +124,7 @@ the_first_view_needs_everybody(void)
 {
 	begin();
 	CHECK(view_is_active(&nodes[0]) && view_is_active(&nodes[2]));
-	CHECK(nodes[0].ledger.counts);
+	CHECK(nodes[0].stored.counts);
 	view_init(&nodes[0], 1, NULL);
 	view_init(&nodes[1], 2, NULL);
 	form(2, 3);
@@ -227,7 +227,7 @@ a_fresh_node_is_no_witness_until_it_was_in_a_view(void)
 	CHECK(!view_is_active(&nodes[1]));
 	form(3, 7);
 	CHECK(view_is_active(&nodes[2]) && IS_EQ(holder(2), 7));
-	CHECK(nodes[2].ledger.counts);
+	CHECK(nodes[2].stored.counts);
 	form(4, 6);
 	CHECK(view_is_active(&nodes[1]));
 }

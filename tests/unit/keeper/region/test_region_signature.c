@@ -70,7 +70,7 @@ the_longest_notice_has_room_for_its_signature(void)
 		.names = { UINT32_MAX, UINT32_MAX },
 		.has_format_2 = true,
 		.filter = ACCESS_PROOF_WEAK,
-		.room_mb = UINT32_MAX,
+		.capacity_mb = UINT32_MAX,
 		.loss_term = INT32_MAX,
 		.loss_id = UINT32_MAX,
 		.answers.n = REGION_ANSWERS_MAX },
@@ -86,7 +86,7 @@ the_longest_notice_has_room_for_its_signature(void)
 	CHECK(region_signature_add(text, key, HOST, PORT));
 	CHECK(region_notice_get(text, &read) && read.has_format_2);
 	CHECK(IS_EQ(read.filter, ACCESS_PROOF_WEAK) && !read.all_verify);
-	CHECK(IS_EQ(read.room_mb, UINT32_MAX) &&
+	CHECK(IS_EQ(read.capacity_mb, UINT32_MAX) &&
 	      IS_EQ(read.loss_term, INT32_MAX));
 	CHECK_EQ(read.loss_id, UINT32_MAX);
 	CHECK_EQ(read.answers.numbers[6], INT64_MAX - 6);
@@ -115,7 +115,7 @@ answers(struct region_questions *questions, uint64_t number, int64_t ms)
 {
 	struct region_notice notice = { .answers = { 2, { 2, number } } };
 
-	return region_signature_take_answer(
+	return region_signature_accept_answer(
 	    questions, &notice, (struct moment){ ms });
 }
 

@@ -18,7 +18,7 @@ learn(struct archive_facts facts)
 #define LEARN(...) learn((struct archive_facts){ __VA_ARGS__ })
 #define STANDBY(file, ...)                                                     \
 	LEARN(.is_standby = true, .end = { FILE_AT(file) + 40 }, __VA_ARGS__)
-#define HEARS(file) .hears_primary = true, .heard = { FILE_AT(file) }
+#define HEARS(file) .is_primary_reporting = true, .primary = { FILE_AT(file) }
 
 static void
 a_standby_that_has_heard_no_primary_archives_all_that_it_has(void)

@@ -34,7 +34,7 @@ look(struct standby *standby, int64_t later_ms)
 	struct consistency_facts *facts = &standby->facts;
 
 	facts->now = moment_after(facts->now, later_ms);
-	facts->looked_at = facts->heard = facts->now;
+	facts->observed_at = facts->reported_at = facts->now;
 	standby->state = decide_consistency(standby->state, facts);
 	return standby->state.doubt;
 }

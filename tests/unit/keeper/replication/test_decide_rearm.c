@@ -35,12 +35,12 @@ all_is_well(void)
 		.datadir = "/data",
 		.names = "ANY 1 (n1)",
 		.meaning = &meaning,
-		.objection = "",
+		.weakness = "",
 		.nstandbys = 1,
 		.standbys = { { .node = "n1",
 		    .name = "dn_1",
 		    .data = { 1, { 10 } },
-		    .is_heard = true,
+		    .is_reporting = true,
 		    .runs = true,
 		    .receives = true,
 		    .detail = DETAIL_NORMAL } },
@@ -75,10 +75,10 @@ the_standby_is_switched_on_then_built_by_hand_then_streams(void)
 	facts.nstandbys = 0;
 	CHECK(says(&facts, "no other database than that of n2 is known"));
 	facts.nstandbys = 1;
-	n1->is_heard = n1->runs = n1->receives = false;
+	n1->is_reporting = n1->runs = n1->receives = false;
 	n1->detail = DETAIL_WAL_SEGMENT_REMOVED;
 	CHECK(says(&facts, "n1 is offline: power it on"));
-	n1->is_heard = true;
+	n1->is_reporting = true;
 	CHECK(says(&facts, "does not run"));
 	n1->building = true;
 	CHECK(says(&facts, "is being rebuilt"));
@@ -97,7 +97,7 @@ whoever_is_heard_is_looked_at_not_who_was_there_once(void)
 	struct rearm_facts facts = all_is_well();
 
 	facts.standbys[1] = facts.standbys[0];
-	facts.standbys[0].is_heard = false;
+	facts.standbys[0].is_reporting = false;
 	facts.standbys[0].data.node = 3;
 	facts.nstandbys = 2;
 	CHECK(decide_rearm(&facts, &why));
@@ -110,7 +110,7 @@ names_that_ask_nobody_are_to_be_set(void)
 
 	meaning = (struct rule){ .owner = { 2, { 20 } } };
 	facts.names = "";
-	facts.objection = "synchronous_standby_names '' names no standby";
+	facts.weakness = "synchronous_standby_names '' names no standby";
 	CHECK(says(&facts, "names no standby: on n2 as the owner of its data, "
 			   "gs_guc reload -D /data -c "
 			   "\"synchronous_standby_names='ANY 1 (dn_1)'\""));
@@ -142,7 +142,7 @@ somebody_else_who_bears_the_name_is_told_of(void)
 
 	(void)rule_group_add(
 	    &meaning.groups[0], (struct member){ RULE_STRANGERS, { 1 } });
-	facts.objection = "another standby calls itself n1 as well";
+	facts.weakness = "another standby calls itself n1 as well";
 	CHECK(says(&facts, "another standby calls itself n1 as well"));
 }
 

@@ -15,7 +15,7 @@ healthy(enum request_task task)
 		.source = "",
 		.is_known = true,
 		.has_database = true,
-		.is_heard = true,
+		.is_reporting = true,
 		.understands = true,
 		.has_primary = true };
 }
@@ -55,7 +55,7 @@ what_cannot_be_is_refused_with_its_reason(void)
 	facts.understands = false;
 	CHECK(says(&facts, "n2 cannot do this while a node has an older "
 			   "GaussHA: upgrade that one first"));
-	facts.is_heard = false;
+	facts.is_reporting = false;
 	CHECK(says(&facts, "n2 is not online"));
 	facts.is_known = false;
 	CHECK(says(&facts, "the keepers know no node \"n2\""));

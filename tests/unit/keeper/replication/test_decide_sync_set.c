@@ -32,8 +32,8 @@ a_trio(void)
 {
 	return (struct sync_facts){ .primary = { 1, { 1 } },
 		.may_drop = true,
-		.nwishes = 1,
-		.wishes = { { .wanted = 2, .acks = 1, .least = 1 } },
+		.ntargets = 1,
+		.targets = { { .wanted = 2, .acks = 1, .least = 1 } },
 		.nstandbys = 2,
 		.standbys = { good(2, 1), good(3, 1) } };
 }
@@ -108,7 +108,7 @@ below_the_least_writes_rather_stop(void)
 	facts.standbys[0].streaming = facts.standbys[1].streaming = false;
 	CHECK(!decide(&facts, &why));
 	CHECK_STR(why.text, "too few standbys stream: writes wait for more");
-	facts.wishes[0].least = 0;
+	facts.targets[0].least = 0;
 	CHECK(decide(&facts, &why));
 	CHECK_EQ(present.ngroups, 0);
 }
@@ -119,11 +119,11 @@ fewer_than_wanted_acknowledge_down_to_the_least(void)
 	struct sync_facts facts = a_trio();
 	struct why why;
 
-	facts.wishes[0].acks = 2;
+	facts.targets[0].acks = 2;
 	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	facts.standbys[0].in_view = false;
 	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 1));
-	facts.wishes[0].least = 2;
+	facts.targets[0].least = 2;
 	facts.standbys[0].in_view = true;
 	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	facts.standbys[0].in_view = false;
@@ -152,7 +152,7 @@ no_cascade_no_build_no_unknown_data(void)
 
 	facts.standbys[0].excluded = true;
 	facts.standbys[1].building = true;
-	facts.wishes[0].least = 0;
+	facts.targets[0].least = 0;
 	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 0));
 	facts.standbys[1].building = false;
 	facts.standbys[1].data.incarnation.id = 0;
@@ -177,10 +177,10 @@ every_zone_that_counts_holds_a_copy(void)
 	struct sync_facts facts = a_trio();
 	struct why why;
 
-	facts.nwishes = 2;
-	facts.wishes[0].zone = 1;
-	facts.wishes[1] = facts.wishes[0];
-	facts.wishes[1].zone = 2;
+	facts.ntargets = 2;
+	facts.targets[0].zone = 1;
+	facts.targets[1] = facts.targets[0];
+	facts.targets[1].zone = 2;
 	facts.nstandbys = 4;
 	facts.standbys[2] = good(4, 2);
 	facts.standbys[3] = good(5, 2);
@@ -189,7 +189,7 @@ every_zone_that_counts_holds_a_copy(void)
 	      rule_group_find(&present.groups[0], 5) == NULL);
 	facts.standbys[2].streaming = facts.standbys[3].streaming = false;
 	CHECK(!decide(&facts, &why));
-	facts.wishes[1].least = 0;
+	facts.targets[1].least = 0;
 	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 1));
 }
 
@@ -199,12 +199,12 @@ a_zone_that_is_lost_is_done_without_down_to_the_least_of_all(void)
 	struct sync_facts facts = a_trio();
 	struct why why;
 
-	facts.nwishes = 2;
+	facts.ntargets = 2;
 	facts.least = 1;
-	facts.wishes[0] =
-	    (struct sync_wish){ .zone = 1, .wanted = 1, .acks = 1 };
-	facts.wishes[1] =
-	    (struct sync_wish){ .zone = 2, .wanted = 1, .acks = 1 };
+	facts.targets[0] =
+	    (struct sync_target){ .zone = 1, .wanted = 1, .acks = 1 };
+	facts.targets[1] =
+	    (struct sync_target){ .zone = 2, .wanted = 1, .acks = 1 };
 	facts.nstandbys = 3;
 	facts.standbys[2] = good(4, 2);
 	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 2));
@@ -221,8 +221,8 @@ a_new_primary_that_hears_no_zone_waits_for_whoever_comes(void)
 	struct why why;
 
 	facts.least = 1;
-	facts.wishes[0] =
-	    (struct sync_wish){ .zone = 3, .wanted = 1, .acks = 1 };
+	facts.targets[0] =
+	    (struct sync_target){ .zone = 3, .wanted = 1, .acks = 1 };
 	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 1));
 	CHECK(IS_EQ(present.groups[0].k, 1) &&
 	      IS_EQ(present.groups[0].nmembers, 1));
@@ -256,7 +256,7 @@ a_new_primary_waits_for_those_who_must_be_rebuilt_last_of_all(void)
 	CHECK(decide(&facts, &why));
 	CHECK(IS_EQ(present.groups[0].nmembers, 1) && rule_names(&present, 2));
 	facts.present = NULL;
-	facts.wishes[0].least = facts.wishes[0].acks = 2;
+	facts.targets[0].least = facts.targets[0].acks = 2;
 	CHECK(decide(&facts, &why));
 	CHECK_EQ(present.groups[0].nmembers, 2);
 }
@@ -289,11 +289,11 @@ a_defective_standby_counts_only_where_a_disk_would_be_lost(void)
 	facts.standbys[0].defective = true;
 	CHECK(decide(&facts, &why) && !rule_names(&present, 2));
 	CHECK_STR(why.text, "n2 is no longer synchronous: it could not serve");
-	facts.wishes[0].acks = 2;
+	facts.targets[0].acks = 2;
 	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
 	/* A pair, which may also commit alone. */
 	facts.nstandbys = 1;
-	facts.wishes[0] = (struct sync_wish){ .wanted = 1, .acks = 1 };
+	facts.targets[0] = (struct sync_target){ .wanted = 1, .acks = 1 };
 	CHECK(decide(&facts, &why) && rule_names(&present, 2));
 }
 

@@ -98,9 +98,9 @@ a_smaller_disk_of_the_other_region_lowers_the_limit(void)
 {
 	struct wal_limit_facts facts = with(9000, INT32_MAX);
 
-	facts.other_room_mb = 20000;
+	facts.other_capacity_mb = 20000;
 	CHECK_EQ(decide_wal_limit_kb(&facts), OURS(5000));
-	facts.other_room_mb = 3000;
+	facts.other_capacity_mb = 3000;
 	CHECK_EQ(decide_wal_limit_kb(&facts), OURS(1500));
 	/* The limit does not grow with the WAL that is kept here. */
 	facts.wal.mb = 2500;

@@ -26,8 +26,8 @@ watch_after(int64_t ms, bool has_report)
 	now = moment_after(now, ms);
 	if (has_report)
 		CHECK(peers_post(&database.peers, &report, now));
-	duplicate_name_watch(&database, now);
-	return duplicate_name_of(&database, 2, now) != NULL;
+	syncrep_watch_duplicates(&database, now);
+	return syncrep_duplicate_address(&database, 2, now) != NULL;
 }
 
 static void

@@ -14,7 +14,7 @@ note(int64_t ms, uint64_t flushed, uint64_t replayed)
 	const struct report_sender standby = { .flushed = { flushed },
 		.replayed = { replayed } };
 
-	replay_progress_note(
+	wal_replay_note(
 	    &progress, &standby, (struct moment){ .ms = 1000000 + ms });
 }
 
@@ -24,7 +24,7 @@ a_standby_that_keeps_up_needs_no_time(void)
 	progress = (struct replay_progress){ 0 };
 	note(0, 100 * MB, 100 * MB);
 	note(1000, 101 * MB, 101 * MB);
-	CHECK_EQ(replay_progress_left_ms(&progress), 0);
+	CHECK_EQ(wal_replay_left_ms(&progress), 0);
 	/* The speed of a quiet primary is not that of the replay. */
 	CHECK_EQ(progress.speed, 0);
 }
@@ -34,13 +34,13 @@ the_time_for_a_backlog_comes_from_the_measured_speed(void)
 {
 	progress = (struct replay_progress){ 0 };
 	note(0, 200 * MB, 100 * MB);
-	CHECK_EQ(replay_progress_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
+	CHECK_EQ(wal_replay_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
 	note(1000, 200 * MB, 120 * MB);
-	CHECK_EQ(replay_progress_left_ms(&progress), 4000);
+	CHECK_EQ(wal_replay_left_ms(&progress), 4000);
 	note(1100, 200 * MB, 121 * MB);
 	CHECK_EQ(progress.replayed.bytes, 120 * MB);
 	note(2000, 200 * MB, 140 * MB);
-	CHECK_EQ(replay_progress_left_ms(&progress), 3000);
+	CHECK_EQ(wal_replay_left_ms(&progress), 3000);
 }
 
 static void
@@ -49,7 +49,7 @@ a_replay_that_stands_still_has_no_end(void)
 	progress = (struct replay_progress){ 0 };
 	note(0, 200 * MB, 100 * MB);
 	note(1000, 200 * MB, 100 * MB);
-	CHECK_EQ(replay_progress_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
+	CHECK_EQ(wal_replay_left_ms(&progress), REPLAY_PROGRESS_UNKNOWN);
 }
 
 /* A rebuild begins at an earlier position. */

@@ -12,7 +12,7 @@
 
 static struct peers peers;
 static struct report reports[3];
-static struct former_names names;
+static struct slot_names names;
 static struct partition_verdict cluster;
 static struct wal_forecast forecast;
 static struct moment now;
@@ -22,7 +22,7 @@ hear_all(void)
 {
 	for (unsigned i = 0; i < 3; i++)
 		(void)peers_post(&peers, &reports[i], now);
-	former_names_note(&names, &peers, &cluster);
+	slot_names_update(&names, &peers, &cluster);
 	wal_forecast_make(&peers, &names, true, now, &forecast);
 }
 
@@ -85,8 +85,8 @@ much_wal_for_an_absent_standby_is_a_warning(void)
 	write_for(10);
 	CHECK(warns("") && IS_EQ(forecast.full_in_s, 5120));
 	write_for(180);
-	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[1], now), 0);
-	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[2], now), 4000);
+	CHECK_EQ(wal_forecast_retained_mb(&peers, &peers.peer[1], now), 0);
+	CHECK_EQ(wal_forecast_retained_mb(&peers, &peers.peer[2], now), 4000);
 	CHECK(warns(
 	    "n1 keeps 4000 MB of WAL, because n3 does not stream; at this rate its disk would be full in 86 min, but beyond 50 GB n3 is given up and must be rebuilt"));
 	cluster.nvoters = 2;
@@ -101,7 +101,7 @@ a_stopped_server_keeps_its_last_position(void)
 	reports[2].lsn.bytes = 0;
 	reports[2].receiving = false;
 	write_for(10);
-	CHECK_EQ(wal_forecast_kept_mb(&peers, &peers.peer[2], now), 200);
+	CHECK_EQ(wal_forecast_retained_mb(&peers, &peers.peer[2], now), 200);
 }
 
 static void
@@ -124,16 +124,16 @@ only_slots_of_nodes_that_left_are_found(void)
 	reports[1].application_name[0] = '\0';
 	cluster.nvoters = 0;
 	hear_all();
-	CHECK(former_names_find_slot(&names, &slots) == NULL);
+	CHECK(slot_names_find_orphan(&names, &slots) == NULL);
 	cluster.nvoters = 2;
 	hear_all();
-	CHECK_STR(former_names_find_slot(&names, &slots), "dn3");
+	CHECK_STR(slot_names_find_orphan(&names, &slots), "dn3");
 	cluster.nvoters = 3;
 	hear_all();
-	CHECK(former_names_find_slot(&names, &slots) == NULL);
+	CHECK(slot_names_find_orphan(&names, &slots) == NULL);
 	strcpy(reports[1].application_name, "dn4");
 	hear_all();
-	CHECK_STR(former_names_find_slot(&names, &slots), "dn2");
+	CHECK_STR(slot_names_find_orphan(&names, &slots), "dn2");
 }
 
 static void
@@ -163,11 +163,10 @@ static bool
 is_dropped(const char *name, bool is_logical)
 {
 	struct slot slot = { .is_logical = is_logical };
-	struct former_names known = { 1, { { "n3", 0 } } };
+	struct slot_names known = { 1, { { "n3", 0 } } };
 
 	strcpy(slot.name, name);
-	return decide_overwrite_is_proof(
-	    former_names_slot_content(&known, &slot));
+	return decide_overwrite_is_proof(slot_names_content(&known, &slot));
 }
 
 static void
