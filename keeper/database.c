@@ -132,16 +132,3 @@ database_preferences(
 		   ? database->registration.preferences
 		   : report->preferences;
 }
-
-void
-database_request(struct database *database, enum database_requester requester,
-    const struct record *next)
-{
-	database->callbacks->request(database, requester, next);
-}
-
-void
-database_report(struct database *database, struct moment now)
-{
-	database->callbacks->report(database, now);
-}

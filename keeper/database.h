@@ -4,9 +4,8 @@
  * reports of the other nodes, and, if it runs here, the database worker's
  * observations.
  *
- * The parts that act on it (replication, promotion, Pacemaker's attributes) are
- * only declared here, so that no folder includes a higher one.
- * database_manager.h owns them.
+ * It contains the state of each part that acts on the database. A part is
+ * named after its module, and database_manager.c passes events to all of them.
  */
 #ifndef KEEPER_DATABASE_H
 #define KEEPER_DATABASE_H
@@ -16,19 +15,45 @@
 #include <stdint.h>
 
 #include "keeper/api/request.h"
+#include "keeper/electors_update.h"
 #include "keeper/firewall/close_order.h"
+#include "keeper/history/metadatabase_export.h"
+#include "keeper/lease/leased_database.h"
 #include "keeper/message_code.h"
 #include "keeper/observer.h"
 #include "keeper/own_report.h"
+#include "keeper/pacemaker/agent_reload.h"
+#include "keeper/pacemaker/monitor_watch.h"
+#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/pacemaker/probe_record.h"
+#include "keeper/pacemaker/start_retry.h"
 #include "keeper/peers.h"
+#include "keeper/promotion/checkpoint_run.h"
+#include "keeper/promotion/commit_watch.h"
+#include "keeper/promotion/double_primary.h"
+#include "keeper/promotion/drain_run.h"
 #include "keeper/promotion/gateway_reach.h"
+#include "keeper/promotion/incumbent.h"
+#include "keeper/promotion/loss_limit.h"
+#include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/switchover.h"
 #include "keeper/record/history.h"
 #include "keeper/record/view.h"
+#include "keeper/region/region_state.h"
+#include "keeper/replication/archive_handover.h"
+#include "keeper/replication/hot_standby.h"
+#include "keeper/replication/own_data.h"
+#include "keeper/replication/port_watch.h"
+#include "keeper/replication/read_only.h"
+#include "keeper/replication/standby_task.h"
+#include "keeper/replication/syncrep.h"
+#include "keeper/replication/upstream.h"
+#include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
 
-struct database;
 struct lease;
 struct primary_settings;
 struct record;
@@ -75,16 +100,6 @@ struct database_callbacks {
 	bool (*may_serve)(struct moment now);
 	/* Returns the gateways that this node reaches. */
 	struct reach (*reach)(struct moment now);
-
-	/* The following callbacks are implemented by the manager, not by the
-	 * daemon. This one requests an update of the record; the requester gets
-	 * its result. */
-	void (*request)(struct database *database,
-	    enum database_requester requester, const struct record *next);
-	void (*report)(struct database *database, struct moment now);
-	/* Must be called when the server has the recorded synchronous standbys,
-	 * so that it acknowledges commits again. */
-	void (*writable)(struct database *database, struct moment now);
 };
 
 /* The progress of this node's promotion. */
@@ -94,12 +109,29 @@ enum database_grant {
 	DATABASE_GRANT_HELD,  /* granted, being recorded, or being withdrawn */
 };
 
+#define DATABASE_MANAGER_QUEUED_MAX 16
+
+/* The state of database_manager.c. */
+struct database_manager {
+	enum database_requester requester;
+	/* Effects of the view that were not passed to the parts yet. */
+	enum view_effect queued[DATABASE_MANAGER_QUEUED_MAX];
+	unsigned nqueued;
+	bool is_dispatching;
+	struct attendance attendance;
+	struct moment writing_since;
+	unsigned nabandoned; /* writes of the record that took too long */
+	struct moment reported_at;
+	bool is_history_new;     /* newer than the file */
+	bool is_history_written; /* a write is pending */
+	bool is_orphaned;        /* a primary was lost recently */
+};
+
 struct database {
 	char name[WIRE_NAME_MAX]; /* "": unused slot */
 	uint32_t tag;             /* a multiple of DATABASE_TAGS */
 	uint32_t self;            /* node id; 0: not known yet */
 	const struct database_callbacks *callbacks;
-	const struct observer_callbacks *observer_callbacks;
 	struct request_registration registration;
 	bool is_registered;
 	bool was_revoked;          /* since the keeper started: registry.h */
@@ -127,43 +159,36 @@ struct database {
 	 * does not. */
 	struct moment out_of_reach_since;
 
-	struct database_manager *manager;
-	struct upstream *upstream;
-	struct blocking_readers *blocking_readers;
-	struct standby_task *standby_task;
-	struct own_data *own_data;
-	struct stalled *stalled;
-	struct consistency_state *consistency;
-	struct syncrep *syncrep;
-	struct read_only *read_only;
-	struct archive_handover *archive_handover;
-	struct wal_limit *wal_limit;
-	struct region_state *region;
-	struct promotion_run *promotion_run;
-	struct switchover *switchover;
-	struct drain_run *drain_run;
-	struct restart_in_place *restart_in_place;
-	struct double_primary *double_primary;
-	struct incumbent *incumbent;
-	struct loss_watch *loss_watch;
-	struct port_watch *port_watch;
-	struct commit_watch *commit_watch;
-	struct node_attributes *node_attributes;
-	struct agent_reload *agent_reload;
-	struct monitor_watch *monitor_watch;
-	struct probe_record *probe_record;
-	struct start_retry *start_retry;
-	struct metadatabase_export *metadatabase_export;
-	struct leased_database *leased_database;
-	struct checkpoint_run *checkpoint_run;
+	struct database_manager manager;
+	struct upstream upstream;
+	struct blocking_readers blocking_readers;
+	struct standby_task standby_task;
+	struct own_data own_data;
+	struct stalled stalled;
+	struct consistency_state consistency;
+	struct syncrep syncrep;
+	struct read_only read_only;
+	struct archive_handover archive_handover;
+	struct wal_limit wal_limit;
+	struct region_state region;
+	struct promotion_run promotion_run;
+	struct switchover switchover;
+	struct drain_run drain_run;
+	struct restart_in_place restart_in_place;
+	struct double_primary double_primary;
+	struct incumbent incumbent;
+	struct loss_watch loss_watch;
+	struct port_watch port_watch;
+	struct commit_watch commit_watch;
+	struct node_attributes node_attributes;
+	struct agent_reload agent_reload;
+	struct monitor_watch monitor_watch;
+	struct probe_record probe_record;
+	struct start_retry start_retry;
+	struct metadatabase_export metadatabase_export;
+	struct leased_database leased_database;
+	struct checkpoint_run checkpoint_run;
 };
-
-/* Requests an update of the record; the requester gets the result. */
-void database_request(struct database *database,
-    enum database_requester requester, const struct record *next);
-
-/* Sends this node's report to the group if it has changed. */
-void database_report(struct database *database, struct moment now);
 
 /* Each sends a message to the group; false if that is impossible. */
 bool database_send_call(struct database *database, enum message_code_kind kind,

@@ -46,12 +46,12 @@ write_stored_state(struct database *database, struct moment now)
 	    buf, sizeof(buf), database->name, &database->view.writing);
 
 	store_record_file(database->name, file);
-	database->manager->writing_since = now;
-	if (n > 0 && database->manager->nabandoned == 0 &&
+	database->manager.writing_since = now;
+	if (n > 0 && database->manager.nabandoned == 0 &&
 	    database->callbacks->write(
 		database->tag | DATABASE_TAG_STATE, file, buf, n))
 		return;
-	if (database->manager->nabandoned == 0)
+	if (database->manager.nabandoned == 0)
 		log_error("%s: the record cannot be given to the disk",
 		    database->name);
 	view_on_written(&database->view, false, &effects);
@@ -67,10 +67,10 @@ dispatch_effect(
 	bool is_update = effect == VIEW_UPDATE_DONE ||
 			 effect == VIEW_UPDATE_REFUSED ||
 			 effect == VIEW_UPDATE_UNKNOWN;
-	enum database_requester requester = database->manager->requester;
+	enum database_requester requester = database->manager.requester;
 
 	if (is_update)
-		database->manager->requester = DATABASE_NOBODY;
+		database->manager.requester = DATABASE_NOBODY;
 	if (!is_update || requester == DATABASE_PROMOTION)
 		promotion_run_on_effect(database, effect, now);
 	if (!is_update || requester == DATABASE_SYNCREP)
@@ -97,9 +97,8 @@ log_effect(const struct database *database, enum view_effect effect)
 static void
 queue_effect(struct database *database, enum view_effect effect)
 {
-	if (database->manager->nqueued < DATABASE_MANAGER_QUEUED_MAX)
-		database->manager->queued[database->manager->nqueued++] =
-		    effect;
+	if (database->manager.nqueued < DATABASE_MANAGER_QUEUED_MAX)
+		database->manager.queued[database->manager.nqueued++] = effect;
 	else
 		log_error("%s: too many effects at once", database->name);
 }
@@ -107,15 +106,15 @@ queue_effect(struct database *database, enum view_effect effect)
 static void
 notify_parts(struct database *database, struct moment now)
 {
-	if (database->manager->is_dispatching)
+	if (database->manager.is_dispatching)
 		return;
-	database->manager->is_dispatching = true;
-	for (unsigned i = 0; i < database->manager->nqueued; i++) {
-		log_effect(database, database->manager->queued[i]);
-		dispatch_effect(database, database->manager->queued[i], now);
+	database->manager.is_dispatching = true;
+	for (unsigned i = 0; i < database->manager.nqueued; i++) {
+		log_effect(database, database->manager.queued[i]);
+		dispatch_effect(database, database->manager.queued[i], now);
 	}
-	database->manager->nqueued = 0;
-	database->manager->is_dispatching = false;
+	database->manager.nqueued = 0;
+	database->manager.is_dispatching = false;
 }
 
 /* Carries out the effects of the view: writes, messages, and leaving the group.
@@ -151,15 +150,15 @@ apply_effects(struct database *database, const struct view_effects *effects,
 }
 
 /* Implements database_request(). */
-static void
-request_update(struct database *database, enum database_requester requester,
+void
+database_request(struct database *database, enum database_requester requester,
     const struct record *next)
 {
 	struct view_effects effects;
 	struct moment now = moment_now();
 
 	/* Only one request can be pending. */
-	if (database->manager->requester != DATABASE_NOBODY) {
+	if (database->manager.requester != DATABASE_NOBODY) {
 		if (requester == DATABASE_PROMOTION)
 			promotion_run_on_effect(
 			    database, VIEW_UPDATE_REFUSED, now);
@@ -167,7 +166,7 @@ request_update(struct database *database, enum database_requester requester,
 			syncrep_on_effect(database, VIEW_UPDATE_REFUSED, now);
 		return;
 	}
-	database->manager->requester = requester;
+	database->manager.requester = requester;
 	view_request(&database->view, next, &effects);
 	apply_effects(database, &effects, now);
 }
@@ -201,8 +200,8 @@ write_history(struct database *database)
 	char file[STORE_NAME_MAX];
 	size_t n;
 
-	if (!database->manager->is_history_new ||
-	    database->manager->is_history_written)
+	if (!database->manager.is_history_new ||
+	    database->manager.is_history_written)
 		return;
 	store_history_file(database->name, file);
 	n = store_put_history(
@@ -210,8 +209,8 @@ write_history(struct database *database)
 	if (n == 0 || !database->callbacks->write(
 			  database->tag | DATABASE_TAG_HISTORY, file, buf, n))
 		return;
-	database->manager->is_history_written = true;
-	database->manager->is_history_new = false;
+	database->manager.is_history_written = true;
+	database->manager.is_history_new = false;
 }
 
 /* Send the history to nodes that have just joined. */
@@ -241,7 +240,7 @@ database_manager_on_group(struct database *database, uint32_t self,
 	if (is_sender)
 		send_history(database);
 	/* No earlier report counts in a new group, so repeat it at once. */
-	database->manager->reported_at = moment_after(now, -REPORT_MS);
+	database->manager.reported_at = moment_after(now, -REPORT_MS);
 	database_report(database, now);
 }
 
@@ -272,13 +271,13 @@ database_manager_on_written(
 		return;
 	}
 	if (tag % DATABASE_TAGS == DATABASE_TAG_HISTORY) {
-		database->manager->is_history_written = false;
+		database->manager.is_history_written = false;
 		if (ok)
 			write_history(database);
 		return;
 	}
-	if (database->manager->nabandoned > 0) {
-		database->manager->nabandoned--;
+	if (database->manager.nabandoned > 0) {
+		database->manager.nabandoned--;
 		return;
 	}
 	view_on_written(&database->view, ok, &effects);
@@ -297,7 +296,7 @@ abandon_write(struct database *database, struct moment now)
 
 	log_error("%s: the disk has not taken the record for %.1f s",
 	    database->name, (double)write_late_ms(database) / 1000);
-	database->manager->nabandoned++;
+	database->manager.nabandoned++;
 	view_on_written(&database->view, false, &effects);
 	apply_effects(database, &effects, now);
 }
@@ -305,7 +304,7 @@ abandon_write(struct database *database, struct moment now)
 static void
 check_disk(struct database *database, struct moment now)
 {
-	int64_t ms = moment_between_ms(database->manager->writing_since, now);
+	int64_t ms = moment_between_ms(database->manager.writing_since, now);
 	struct view_effects effects;
 
 	if (database->view.is_writing && ms >= write_late_ms(database))
@@ -336,7 +335,7 @@ track_primary(struct database *database, struct moment now)
 	database->has_primary = peers_primary(&database->peers, now) != NULL;
 	if (database->has_primary || had)
 		database->had_primary_at = now;
-	database->manager->is_orphaned =
+	database->manager.is_orphaned =
 	    !database->has_primary && database->had_primary_at.ms != 0 &&
 	    moment_between_ms(database->had_primary_at, now) < ORPHANED_MS;
 	if (!had || database->has_primary)
@@ -354,7 +353,7 @@ on_report(
 
 	if (!peers_post(&database->peers, report, now))
 		return;
-	loss_watch_on_report(database->loss_watch, report, now);
+	loss_watch_on_report(&database->loss_watch, report, now);
 	loss_limit_tick(database, now);
 	if (report->node != database->self && report->survey_request != 0 &&
 	    report->survey_request != last_request)
@@ -395,7 +394,7 @@ on_promotion(struct database *database, const struct promotion_entry *entry,
 		    database, is_full ? &oldest : NULL, now);
 	else if (!history_amend(&database->history, entry))
 		return;
-	database->manager->is_history_new = true;
+	database->manager.is_history_new = true;
 	write_history(database);
 }
 
@@ -458,8 +457,8 @@ database_manager_on_packet(struct database *database, uint32_t sender,
 	return true;
 }
 
-static void
-send_report(struct database *database, struct moment now)
+void
+database_report(struct database *database, struct moment now)
 {
 	static unsigned char buf[MESSAGE_CODE_MAX];
 	static struct report report;
@@ -469,14 +468,14 @@ send_report(struct database *database, struct moment now)
 		return;
 	own_report_make(database, &report);
 	if (!own_report_has_changed(&database->own, &report) &&
-	    moment_between_ms(database->manager->reported_at, now) < REPORT_MS)
+	    moment_between_ms(database->manager.reported_at, now) < REPORT_MS)
 		return;
 	report.counter++;
 	n = message_code_put_report(buf, sizeof(buf), database->name, &report);
 	if (n == 0 || !database->callbacks->send(buf, n))
 		return;
 	database->own = report;
-	database->manager->reported_at = now;
+	database->manager.reported_at = now;
 }
 
 void
@@ -492,22 +491,22 @@ database_manager_publish(struct database *database, struct moment now)
 	database->callbacks->publish();
 }
 
-/* Callbacks of the observer. */
+/* Events of the observer. */
 
-static void
-on_death(struct database *database, struct moment now)
+void
+database_manager_on_death(struct database *database, struct moment now)
 {
 	node_attributes_on_death(database, now);
 	database_manager_publish(database, now);
 	syncrep_on_cut(database, now);
 	promotion_run_on_down(database, now);
 	upstream_tick(database, now);
-	send_report(database, now);
+	database_report(database, now);
 }
 
 /* Reports the failure of a primary to Pacemaker at once. */
-static void
-on_observation(struct database *database, struct moment now)
+void
+database_manager_on_observation(struct database *database, struct moment now)
 {
 	if (database->observer.pid == 0 && database->observer.has_died)
 		database_manager_publish(database, now);
@@ -515,12 +514,12 @@ on_observation(struct database *database, struct moment now)
 	syncrep_tick(database, now);
 	upstream_tick(database, now);
 	commit_watch_tick(database, now);
-	send_report(database, now);
+	database_report(database, now);
 }
 
-static void
-on_act(struct database *database, const struct db_worker_answer *answer,
-    struct moment now)
+void
+database_manager_on_act(struct database *database,
+    const struct db_worker_answer *answer, struct moment now)
 {
 	hot_standby_on_answer(database, answer);
 	if (answer->operation == DB_WORKER_REFUSE)
@@ -534,29 +533,19 @@ on_act(struct database *database, const struct db_worker_answer *answer,
 		archive_handover_on_answer(database, answer);
 }
 
-static const struct observer_callbacks observer_callbacks = {
-	.ended = on_death,
-	.is_primary = node_attributes_on_primary,
-	.restarted = syncrep_on_cut,
-	.acted = on_act,
-	.answered = on_observation,
-	.is_busy = database_manager_is_busy,
-	.since = syncrep_since,
-};
-
 bool
 database_manager_is_promoting(const struct database *database)
 {
-	return database->promotion_run->step != PROMOTION_IDLE ||
-	       database->promotion_run->is_asked;
+	return database->promotion_run.step != PROMOTION_IDLE ||
+	       database->promotion_run.is_asked;
 }
 
 bool
 database_manager_is_busy(const struct database *database)
 {
 	return database_manager_is_promoting(database) ||
-	       database->syncrep->step != RULE_CHANGE_IDLE ||
-	       database->manager->is_orphaned || region_state_is_busy(database);
+	       database->syncrep.step != RULE_CHANGE_IDLE ||
+	       database->manager.is_orphaned || region_state_is_busy(database);
 }
 
 void
@@ -583,7 +572,7 @@ database_manager_tick(struct database *database, struct moment now)
 	drain_run_tick(database, now);
 	incumbent_tick(database, now);
 	double_primary_tick(database, now);
-	electors_tick(database, &database->manager->attendance,
+	electors_tick(database, &database->manager.attendance,
 	    !database_manager_is_busy(database), now);
 	gateway_reach_tick(database, now);
 	port_watch_tick(database, now);
@@ -596,58 +585,14 @@ database_manager_tick(struct database *database, struct moment now)
 	database_manager_publish(database, now);
 }
 
-static void
-link_parts(struct database_manager *manager)
-{
-	struct database *database = &manager->database;
-
-	database->manager = manager;
-	database->upstream = &manager->upstream;
-	database->blocking_readers = &manager->blocking_readers;
-	database->standby_task = &manager->standby_task;
-	database->own_data = &manager->own_data;
-	database->stalled = &manager->stalled;
-	database->consistency = &manager->consistency;
-	database->syncrep = &manager->syncrep;
-	database->read_only = &manager->read_only;
-	database->archive_handover = &manager->archive_handover;
-	database->wal_limit = &manager->wal_limit;
-	database->region = &manager->region;
-	manager->region.side = -1;
-	database->promotion_run = &manager->promotion_run;
-	database->switchover = &manager->switchover;
-	database->drain_run = &manager->drain_run;
-	database->restart_in_place = &manager->restart_in_place;
-	database->double_primary = &manager->double_primary;
-	database->incumbent = &manager->incumbent;
-	database->loss_watch = &manager->loss_watch;
-	database->port_watch = &manager->port_watch;
-	database->commit_watch = &manager->commit_watch;
-	database->node_attributes = &manager->node_attributes;
-	database->agent_reload = &manager->agent_reload;
-	database->monitor_watch = &manager->monitor_watch;
-	database->probe_record = &manager->probe_record;
-	database->start_retry = &manager->start_retry;
-	database->metadatabase_export = &manager->metadatabase_export;
-	database->leased_database = &manager->leased_database;
-	database->checkpoint_run = &manager->checkpoint_run;
-}
-
 void
-database_manager_init(struct database_manager *manager, const char *name,
-    uint32_t tag, const struct database_callbacks *callbacks,
+database_manager_init(struct database *database, const char *name, uint32_t tag,
+    const struct database_callbacks *callbacks,
     const struct stored_state *found, const struct history *history)
 {
-	struct database *database = &manager->database;
-
-	memset(manager, 0, sizeof(*manager));
-	link_parts(manager);
-	manager->callbacks = *callbacks;
-	manager->callbacks.request = request_update;
-	manager->callbacks.report = send_report;
-	manager->callbacks.writable = promotion_run_on_writable;
-	database->callbacks = &manager->callbacks;
-	database->observer_callbacks = &observer_callbacks;
+	memset(database, 0, sizeof(*database));
+	database->region.side = -1;
+	database->callbacks = callbacks;
 	snprintf(database->name, sizeof(database->name), "%s", name);
 	database->tag = tag;
 	if (history != NULL)

@@ -18,7 +18,7 @@
 static struct {
 	const struct database_callbacks *callbacks;
 	unsigned n;
-	struct database_manager managers[DATABASES_MAX];
+	struct database databases[DATABASES_MAX];
 	uint32_t self;
 	struct partition_group group;
 	struct partition_verdict verdict;
@@ -36,9 +36,9 @@ add_database(const char *name, const struct stored_state *found,
 		    DATABASES_MAX);
 		return NULL;
 	}
-	database = &all.managers[all.n].database;
-	database_manager_init(&all.managers[all.n], name, DATABASE_TAGS * all.n,
-	    all.callbacks, found, history);
+	database = &all.databases[all.n];
+	database_manager_init(&all.databases[all.n], name,
+	    DATABASE_TAGS * all.n, all.callbacks, found, history);
 	all.n++;
 	return database;
 }
@@ -102,7 +102,7 @@ void
 databases_done(void)
 {
 	for (unsigned i = 0; i < all.n; i++)
-		database_manager_done(&all.managers[i].database);
+		database_manager_done(&all.databases[i]);
 }
 
 void
@@ -112,8 +112,7 @@ databases_on_group(
 	all.self = self;
 	all.group = *group;
 	for (unsigned i = 0; i < all.n; i++)
-		database_manager_on_group(
-		    &all.managers[i].database, self, group, now);
+		database_manager_on_group(&all.databases[i], self, group, now);
 }
 
 void
@@ -124,7 +123,7 @@ databases_on_verdict(const struct partition_verdict *verdict,
 	all.not_exclusive = not_exclusive;
 	for (unsigned i = 0; i < all.n; i++)
 		database_manager_on_verdict(
-		    &all.managers[i].database, verdict, not_exclusive, now);
+		    &all.databases[i], verdict, not_exclusive, now);
 }
 
 static bool
@@ -143,7 +142,7 @@ find_first(void)
 	const struct database *first = NULL;
 
 	for (unsigned i = 0; i < all.n; i++) {
-		const struct database *one = &all.managers[i].database;
+		const struct database *one = &all.databases[i];
 
 		if (view_last_record(&one->view)->view != 0 &&
 		    (first == NULL || strcmp(one->name, first->name) < 0))
@@ -164,7 +163,7 @@ databases_view(struct view_summary *ret_view)
 	ret_view->is_active = true;
 	ret_view->is_common = true;
 	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.managers[i].database.view;
+		const struct view *view = &all.databases[i].view;
 
 		if (view_last_record(view)->view == 0)
 			continue;
@@ -180,7 +179,7 @@ databases_electors(void)
 	const struct electors *most = NULL;
 
 	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.managers[i].database.view;
+		const struct view *view = &all.databases[i].view;
 		const struct electors *electors = view_electors(view);
 
 		if (view_last_record(view)->view == 0)
@@ -209,7 +208,7 @@ databases_expected(void)
 	if (electors == NULL || all.verdict.has_device)
 		return 0;
 	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.managers[i].database.view;
+		const struct view *view = &all.databases[i].view;
 
 		if (view_last_record(view)->view != 0 &&
 		    !view_has_majority(view))
@@ -222,8 +221,8 @@ struct database *
 databases_find(const char *name)
 {
 	for (unsigned i = 0; i < all.n; i++)
-		if (strcmp(all.managers[i].database.name, name) == 0)
-			return &all.managers[i].database;
+		if (strcmp(all.databases[i].name, name) == 0)
+			return &all.databases[i];
 	return NULL;
 }
 
@@ -249,7 +248,7 @@ databases_add(const char *name, struct moment now)
 struct database *
 databases_at(unsigned i)
 {
-	return i < all.n ? &all.managers[i].database : NULL;
+	return i < all.n ? &all.databases[i] : NULL;
 }
 
 bool
@@ -268,20 +267,18 @@ databases_on_written(uint32_t tag, bool ok, struct moment now)
 	uint32_t i = tag / DATABASE_TAGS;
 
 	if (i < all.n)
-		database_manager_on_written(
-		    &all.managers[i].database, tag, ok, now);
+		database_manager_on_written(&all.databases[i], tag, ok, now);
 }
 
 void
 databases_tick(struct moment now)
 {
 	for (unsigned i = 0; i < all.n; i++) {
-		all.managers[i].database.peers.tolerance_s =
-		    connection_tolerance_s();
-		database_manager_tick(&all.managers[i].database, now);
-		monitor_watch_tick(&all.managers[i].database, now);
-		probe_record_tick(&all.managers[i].database, now);
-		start_retry_tick(&all.managers[i].database, now);
+		all.databases[i].peers.tolerance_s = connection_tolerance_s();
+		database_manager_tick(&all.databases[i], now);
+		monitor_watch_tick(&all.databases[i], now);
+		probe_record_tick(&all.databases[i], now);
+		start_retry_tick(&all.databases[i], now);
 	}
 }
 
@@ -289,7 +286,7 @@ bool
 databases_are_busy(void)
 {
 	for (unsigned i = 0; i < all.n; i++)
-		if (database_manager_is_busy(&all.managers[i].database))
+		if (database_manager_is_busy(&all.databases[i]))
 			return true;
 	return false;
 }
@@ -298,7 +295,7 @@ bool
 databases_are_registered(void)
 {
 	for (unsigned i = 0; i < all.n; i++)
-		if (all.managers[i].database.is_registered)
+		if (all.databases[i].is_registered)
 			return true;
 	return false;
 }
@@ -307,7 +304,7 @@ bool
 databases_are_promoting(void)
 {
 	for (unsigned i = 0; i < all.n; i++)
-		if (database_manager_is_promoting(&all.managers[i].database))
+		if (database_manager_is_promoting(&all.databases[i]))
 			return true;
 	return false;
 }

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/record/decide_electors.h"
 #include "lib/log.h"
 

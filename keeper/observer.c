@@ -16,7 +16,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/request.h"
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
@@ -312,7 +312,7 @@ handle_exit(struct database *database, struct moment now)
 	/* A server that is only restarted runs again by the next tick. */
 	if (observer->has_died)
 		ask_for_postmaster(database, now);
-	database->observer_callbacks->ended(database, now);
+	database_manager_on_death(database, now);
 }
 
 static void
@@ -451,7 +451,7 @@ remember_role(struct database *database)
 	observer->has_answered = true;
 	observer->was_primary = observer->seen.state.role == ROLE_PRIMARY;
 	if (observer->was_primary && observer->pid != 0)
-		database->observer_callbacks->is_primary(database);
+		node_attributes_on_primary(database);
 	if (observer->was_primary || observer->seen.state.receiving)
 		observer->holds_back = observer->has_died = false;
 }
@@ -465,7 +465,7 @@ store_observation(struct database *database,
 			 seen->run != 0 && observer->seen.run != seen->run;
 
 	if (restarted)
-		database->observer_callbacks->restarted(database, now);
+		syncrep_on_cut(database, now);
 	observer->seen = *seen;
 	observer->is_seen = true;
 	observer->nseen++;
@@ -520,13 +520,13 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 	case DB_WORKER_REFUSE:
 		if (answer->outcome == DB_WORKER_DONE)
 			store_observation(database, &answer->seen, now);
-		database->observer_callbacks->acted(database, answer, now);
+		database_manager_on_act(database, answer, now);
 		break;
 	case DB_WORKER_NAME:
 	case DB_WORKER_ARCHIVE:
 	case DB_WORKER_DRAIN:
 	case DB_WORKER_END_DRAIN:
-		database->observer_callbacks->acted(database, answer, now);
+		database_manager_on_act(database, answer, now);
 		break;
 	case DB_WORKER_RENEW:
 		if (answer->outcome == DB_WORKER_DONE)
@@ -535,7 +535,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		break;
 	case DB_WORKER_FOLLOW:
 		observer_forget_refusal(database);
-		database->observer_callbacks->acted(database, answer, now);
+		database_manager_on_act(database, answer, now);
 		break;
 	case DB_WORKER_RELEASE:
 		observer_forget_refusal(database);
@@ -577,7 +577,7 @@ db_worker_ready(void *context)
 		any = true;
 	}
 	if (any)
-		database->observer_callbacks->answered(database, now);
+		database_manager_on_observation(database, now);
 }
 
 bool
@@ -650,14 +650,12 @@ static void
 request_observation(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
-	const struct observer_callbacks *callbacks =
-	    database->observer_callbacks;
 	/* A server that is shutting down logs each session that it refuses. */
 	bool is_busy =
-	    callbacks->is_busy(database) && !observer->is_standing_down;
+	    database_manager_is_busy(database) && !observer->is_standing_down;
 	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;
 	struct db_worker_request request = { .operation = DB_WORKER_OBSERVE,
-		.since = callbacks->since(database),
+		.since = syncrep_since(database),
 		.survey = !is_busy && moment_between_ms(observer->surveyed_at,
 					  now) >= SURVEY_MS };
 

@@ -81,26 +81,6 @@ struct observer {
 	int percent;      /* of the build; -1: not known */
 };
 
-/* Called for events; implemented by the manager. */
-struct observer_callbacks {
-	/* The postmaster has ended. */
-	void (*ended)(struct database *database, struct moment now);
-	/* The server answers as a primary. */
-	void (*is_primary)(struct database *database);
-	/* The server was restarted since the last observation. */
-	void (*restarted)(struct database *database, struct moment now);
-	/* Answers to the operations whose results other parts await. */
-	void (*acted)(struct database *database,
-	    const struct db_worker_answer *answer, struct moment now);
-	/* Called after all pending answers were passed on. */
-	void (*answered)(struct database *database, struct moment now);
-	/* Returns true if an operation waits for the next observation. */
-	bool (*is_busy)(const struct database *database);
-	/* Returns the field since of the request DB_WORKER_OBSERVE:
-	 * syncrep_since(). */
-	int64_t (*since)(const struct database *database);
-};
-
 void observer_init(struct database *database);
 
 /* Starts watching; starts again if the instance has changed. */

@@ -135,16 +135,16 @@ region_bits(const struct database *database, const struct report *report)
 
 	if (!region_state_is_on(database))
 		return 0;
-	if (database->region->is_confirmed)
+	if (database->region.is_confirmed)
 		bits |= REPORT_REGION_CONFIRMED;
 	if (report->cascaded && !database->registration.cascaded)
 		bits |= REPORT_REGION_CASCADE;
 	if (region_state_is_leaving(database, moment_now()) &&
 	    node_attributes_has_no_score(database))
 		bits |= REPORT_REGION_GIVES_WAY;
-	if (database->region->trust.verifies)
+	if (database->region.trust.verifies)
 		bits |= REPORT_REGION_VERIFIES;
-	if (database->region->trust.key.is_marked)
+	if (database->region.trust.key.is_marked)
 		bits |= REPORT_REGION_REQUIRES;
 	return bits;
 }
@@ -155,7 +155,7 @@ report_holdup(const struct database *database, struct holdup *holdup)
 	hot_standby_blocker_text(
 	    database, holdup->reader, sizeof(holdup->reader));
 	snprintf(holdup->refusal, sizeof(holdup->refusal), "%.*s",
-	    (int)sizeof(holdup->refusal) - 1, database->upstream->failure.text);
+	    (int)sizeof(holdup->refusal) - 1, database->upstream.failure.text);
 	snprintf(holdup->request, sizeof(holdup->request), "%.*s",
 	    (int)sizeof(holdup->request) - 1,
 	    promotion_status_holdup(database, moment_now()));
@@ -168,7 +168,7 @@ add_more(const struct database *database, struct report *report)
 
 	report->has_more = peers_accept_more(&database->peers);
 	report->preferences = database->registration.preferences;
-	report->task = database->standby_task->kind;
+	report->task = database->standby_task.kind;
 	report->survey = observer->survey;
 	archive_handover_correct(database, &report->survey);
 	report->survey_request = observer->survey_request;
@@ -183,7 +183,7 @@ add_more(const struct database *database, struct report *report)
 	commit_watch_report(database, &report->service);
 	report_holdup(database, &report->holdup);
 	report->is_inconsistent =
-	    database->consistency->doubt != CONSISTENCY_SOUND;
+	    database->consistency.doubt != CONSISTENCY_SOUND;
 	if (report->answered)
 		report->began = observer->seen.run;
 }
@@ -214,29 +214,29 @@ own_report_make(const struct database *database, struct report *report)
 	report->cascaded = of->cascaded;
 	report->running = observer->pid != 0;
 	report->died = node_attributes_has_died(database, moment_now());
-	report->reviving = database->restart_in_place->is_under_way
-			       ? database->restart_in_place->number
+	report->reviving = database->restart_in_place.is_under_way
+			       ? database->restart_in_place.number
 			       : 0;
 	report->yields = node_attributes_yields(database, moment_now());
 	report->sick = of->sick[0] != '\0';
 	report->relearning =
-	    agent_reload_is_under_way(database->agent_reload, moment_now());
+	    agent_reload_is_under_way(&database->agent_reload, moment_now());
 	/* Announce the rebuild early, because the primary must choose other
 	 * synchronous standbys first. */
-	report->wants_build = of->wants_build || database->standby_task->kind ==
+	report->wants_build = of->wants_build || database->standby_task.kind ==
 						     REQUEST_TASK_REBUILD;
 	report->reach = database->callbacks->reach(moment_now());
 	report->leased = database->callbacks->is_leased(moment_now());
 	report->watchdog = database->callbacks->watchdog_state(database, &why);
 	report->has_grant = promotion_status_may_have_grant(database);
-	report->heeded.view = database->upstream->view;
-	report->heeded.ncalls = database->upstream->nprocessed;
+	report->heeded.view = database->upstream.view;
+	report->heeded.ncalls = database->upstream.nprocessed;
 	snprintf(report->application_name, sizeof(report->application_name),
 	    "%s", database->application_name);
 	if (observer->is_seen && report->running)
 		report_server(&observer->seen, report);
 	if (report->role == ROLE_PRIMARY && report->term == 0)
-		report->term = database->incumbent->term;
+		report->term = database->incumbent.term;
 	add_more(database, report);
 	loss_limit_report(database, moment_now(), report);
 }

@@ -127,7 +127,7 @@ fill_surroundings(const struct database *database, struct moment now,
 static bool
 waits_for_long(const struct database *database, struct moment now)
 {
-	return moment_between_ms(database->syncrep->short_since, now) >=
+	return moment_between_ms(database->syncrep.short_since, now) >=
 	       SHORT_MS;
 }
 
@@ -139,7 +139,7 @@ is_stray(const struct database *database, struct moment now)
 	struct member data = database_data(database);
 
 	return !record_is_primary(view_last_record(&database->view), &data) &&
-	       moment_between_ms(database->syncrep->stray_since, now) >=
+	       moment_between_ms(database->syncrep.stray_since, now) >=
 		   SHORT_MS;
 }
 
@@ -276,7 +276,7 @@ register_database(struct database *database, const struct request *request,
 	database->attended_at = now;
 	own_defect_read(database, now);
 	agent_reload_on_registration(
-	    database->agent_reload, request->is_reload, now);
+	    &database->agent_reload, request->is_reload, now);
 	if (request->monitor_s > 0)
 		monitor_watch_on_monitor(database, request->monitor_s, now);
 	else
@@ -292,8 +292,8 @@ register_database(struct database *database, const struct request *request,
 	else
 		request_handler_complaint(database, now, &answer->why);
 	/* Publish a loss before the agent stops the server for its rebuild. */
-	database->own_data->held = (enum content)(request->action & UINT8_MAX);
-	database->own_data->ran_alone |=
+	database->own_data.held = (enum content)(request->action & UINT8_MAX);
+	database->own_data.ran_alone |=
 	    (request->action & CONTENT_RAN_ALONE) != 0;
 	own_data_tick(database, now);
 	fill_surroundings(database, now, &answer->around);
@@ -327,7 +327,7 @@ static void
 reply_with_promotion(
     struct database *database, struct answer *answer, struct moment now)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	promotion_run_tick(database, now);
 	promotion_status(database, answer);
@@ -459,7 +459,8 @@ reply_about(struct database *database, const struct request *request,
 		databases_unregister(database, &request->registration, now);
 		break;
 	case REQUEST_RELOAD:
-		agent_reload_on_registration(database->agent_reload, true, now);
+		agent_reload_on_registration(
+		    &database->agent_reload, true, now);
 		database_report(database, now);
 		break;
 	case REQUEST_GRANT_ASK:

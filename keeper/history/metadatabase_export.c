@@ -45,9 +45,9 @@ decide_export(const struct export_facts *facts)
 void
 metadatabase_export_init(struct database *database)
 {
-	memset(database->metadatabase_export, 0,
-	    sizeof(*database->metadatabase_export));
-	database->metadatabase_export->fd = -1;
+	memset(&database->metadatabase_export, 0,
+	    sizeof(database->metadatabase_export));
+	database->metadatabase_export.fd = -1;
 }
 
 bool
@@ -69,7 +69,7 @@ static void
 write_exported(struct database *database)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 	char file[STORE_NAME_MAX];
 	size_t n;
 
@@ -88,11 +88,11 @@ write_exported(struct database *database)
 void
 metadatabase_export_on_written(struct database *database, bool ok)
 {
-	database->metadatabase_export->is_exported_written = false;
+	database->metadatabase_export.is_exported_written = false;
 	if (ok)
 		write_exported(database);
 	else
-		database->metadatabase_export->is_exported_new = true;
+		database->metadatabase_export.is_exported_new = true;
 }
 
 /* If another metadatabase is configured, it needs all events. */
@@ -103,10 +103,10 @@ check_target(struct database *database)
 	    !history_export_to(
 		&database->history, database->registration.metadatabase))
 		return;
-	database->metadatabase_export->was_tried = false;
-	database->metadatabase_export->trouble.text[0] = '\0';
-	database->metadatabase_export->is_exported_new = true;
-	database->metadatabase_export->nfencings_exported = 0;
+	database->metadatabase_export.was_tried = false;
+	database->metadatabase_export.trouble.text[0] = '\0';
+	database->metadatabase_export.is_exported_new = true;
+	database->metadatabase_export.nfencings_exported = 0;
 }
 
 /* When the history is full, the oldest entry is dropped, even if it was not
@@ -115,13 +115,13 @@ void
 metadatabase_export_on_event(struct database *database,
     const struct promotion_entry *forgotten, struct moment now)
 {
-	database->metadatabase_export->event_at = now;
+	database->metadatabase_export.event_at = now;
 	if (forgotten != NULL && !forgotten->is_exported &&
 	    metadatabase_export_is_wanted(database))
 		log_warning(
 		    "%s: the promotion of term %llu is dropped from the history and may be missing in the metadatabase: %s",
 		    database->name, (unsigned long long)forgotten->term,
-		    database->metadatabase_export->trouble.text);
+		    database->metadatabase_export.trouble.text);
 }
 
 static void
@@ -133,7 +133,7 @@ become_exporter(int socket_fd)
 static void
 drop_child(struct database *database)
 {
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 
 	if (export->fd >= 0) {
 		loop_unwatch(export->fd);
@@ -147,7 +147,7 @@ drop_child(struct database *database)
 static void
 finish_export(struct database *database, const char *trouble, struct moment now)
 {
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 	const char *before = export->trouble.text;
 
 	if (trouble[0] != '\0' && strcmp(before, trouble) != 0)
@@ -166,7 +166,7 @@ static void
 handle_answer(struct database *database,
     const struct export_request_answer *answer, struct moment now)
 {
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 
 	switch (answer->kind) {
 	case EXPORT_REQUEST_WRITTEN:
@@ -189,7 +189,7 @@ static bool
 receive_answer(struct database *database, struct moment now)
 {
 	static struct export_request_answer answer;
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 	ssize_t n = recv(export->fd, &answer, sizeof(answer), MSG_DONTWAIT);
 
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
@@ -212,7 +212,7 @@ metadatabase_export_ready(void *context)
 	struct database *database = context;
 	struct moment now = moment_now();
 
-	while (database->metadatabase_export->fd >= 0 &&
+	while (database->metadatabase_export.fd >= 0 &&
 	       receive_answer(database, now))
 		continue;
 }
@@ -222,7 +222,7 @@ static void
 add_events(struct database *database, struct export_request *request)
 {
 	const struct history *history = &database->history;
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 
 	for (unsigned i = 0; i < history->n; i++)
 		if (!history->entries[i].is_exported)
@@ -248,8 +248,8 @@ request_of(struct database *database, const char *cluster, bool is_probe)
 	    request.database, sizeof(request.database), "%s", database->name);
 	snprintf(request.node, sizeof(request.node), "%s",
 	    database->registration.node);
-	database->metadatabase_export->nfencings_sent =
-	    database->metadatabase_export->nfencings_exported;
+	database->metadatabase_export.nfencings_sent =
+	    database->metadatabase_export.nfencings_exported;
 	if (!is_probe)
 		add_events(database, &request);
 	return &request;
@@ -258,7 +258,7 @@ request_of(struct database *database, const char *cluster, bool is_probe)
 static void
 start_export(struct database *database, bool is_probe, struct moment now)
 {
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 	char cluster[EXPORT_REQUEST_CLUSTER_MAX];
 
 	/* The cluster's name is part of an event's key, so it must be known. */
@@ -290,7 +290,7 @@ static enum export_verdict
 choose_action(const struct database *database, struct moment now)
 {
 	const struct metadatabase_export *export =
-	    database->metadatabase_export;
+	    &database->metadatabase_export;
 	struct export_facts facts = {
 		.is_wanted = metadatabase_export_is_wanted(database),
 		.is_under_way = export->fd >= 0 || export->child.dying != 0,
@@ -310,7 +310,7 @@ choose_action(const struct database *database, struct moment now)
 void
 metadatabase_export_tick(struct database *database, struct moment now)
 {
-	struct metadatabase_export *export = database->metadatabase_export;
+	struct metadatabase_export *export = &database->metadatabase_export;
 
 	(void)worker_exec_is_reaped(&export->child);
 	if (export->fd >= 0 && moment_left_ms(export->deadline, now) == 0)
@@ -338,5 +338,5 @@ void
 metadatabase_export_stop(struct database *database)
 {
 	drop_child(database);
-	(void)worker_exec_is_reaped(&database->metadatabase_export->child);
+	(void)worker_exec_is_reaped(&database->metadatabase_export.child);
 }

@@ -207,7 +207,7 @@ fence_self(enum fence_action action, struct moment now)
 	/* Discard proofs of earlier kills. */
 	for (unsigned i = 0;
 	     !us.is_target && (database = databases_at(i)) != NULL; i++)
-		database->leased_database->killer.is_done = false;
+		database->leased_database.killer.is_done = false;
 	us.action = action;
 	if (!fenced_marker_set("another node had it fenced", &why))
 		log_error(

@@ -27,8 +27,8 @@ may_be_primary(const struct database *database)
 bool
 leased_database_needs_lease(const struct database *database)
 {
-	return may_be_primary(database) || database->promotion_run->is_asked ||
-	       database->promotion_run->step != PROMOTION_IDLE;
+	return may_be_primary(database) || database->promotion_run.is_asked ||
+	       database->promotion_run.step != PROMOTION_IDLE;
 }
 
 bool
@@ -36,13 +36,13 @@ leased_database_lives_by_lease(const struct database *database)
 {
 	return database->observer.pid != 0 &&
 	       (may_be_primary(database) ||
-		   database->promotion_run->step > PROMOTION_LEASING);
+		   database->promotion_run.step > PROMOTION_LEASING);
 }
 
 bool
 leased_database_is_being_killed(const struct database *database)
 {
-	return background_task_is_under_way(&database->leased_database->killer);
+	return background_task_is_under_way(&database->leased_database.killer);
 }
 
 bool
@@ -54,7 +54,7 @@ leased_database_is_harmless(const struct database *database)
 		return false;
 	return observer->pid == 0 ||
 	       (observer->has_answered && !observer->was_primary &&
-		   database->promotion_run->step <= PROMOTION_LEASING);
+		   database->promotion_run.step <= PROMOTION_LEASING);
 }
 
 static bool
@@ -76,7 +76,7 @@ on_killed(void *context)
 {
 	struct database *database = context;
 
-	if (database->leased_database->killer.is_done)
+	if (database->leased_database.killer.is_done)
 		log_warning(
 		    "%s: no process of the database is left", database->name);
 	observer_poll_soon(database);
@@ -85,7 +85,7 @@ on_killed(void *context)
 void
 leased_database_kill(struct database *database, const char *reason)
 {
-	struct leased_database *leased_database = database->leased_database;
+	struct leased_database *leased_database = &database->leased_database;
 	bool is_paused = pause_frees_leases(view_last_record(&database->view));
 
 	if (is_paused && !leased_database->is_logged)
@@ -105,8 +105,8 @@ leased_database_must_still_end(const struct database *database)
 {
 	return database->observer.has_worker &&
 	       (background_task_is_under_way(
-		    &database->leased_database->killer) ||
-		   !database->leased_database->killer.is_done ||
+		    &database->leased_database.killer) ||
+		   !database->leased_database.killer.is_done ||
 		   database->observer.pid != 0);
 }
 
@@ -114,7 +114,7 @@ void
 leased_database_end(struct database *database)
 {
 	if (database->observer.has_worker)
-		background_task_begin(&database->leased_database->killer,
+		background_task_begin(&database->leased_database.killer,
 		    kill_instance, &database->observer.worker.instance,
 		    on_killed, database);
 }

@@ -42,7 +42,7 @@ void
 monitor_watch_on_monitor(
     struct database *database, unsigned interval_s, struct moment now)
 {
-	struct monitor_watch *watch = database->monitor_watch;
+	struct monitor_watch *watch = &database->monitor_watch;
 
 	if (watch->was_refreshed || watch->is_lost)
 		log_info("%s: Pacemaker monitors the database again",
@@ -57,7 +57,7 @@ monitor_watch_on_monitor(
 static enum lost_monitor
 judge_monitor(const struct database *database, struct moment now)
 {
-	const struct monitor_watch *watch = database->monitor_watch;
+	const struct monitor_watch *watch = &database->monitor_watch;
 	struct lost_monitor_facts facts = {
 		.since_ms = moment_between_ms(watch->since, now),
 		.managed_ms =
@@ -112,7 +112,7 @@ static void
 on_query_end(void *context)
 {
 	struct database *database = context;
-	struct monitor_watch *watch = database->monitor_watch;
+	struct monitor_watch *watch = &database->monitor_watch;
 	struct moment now = moment_now();
 	bool was_lost = watch->is_lost;
 	enum lost_monitor verdict;
@@ -146,7 +146,7 @@ on_query_end(void *context)
 void
 monitor_watch_tick(struct database *database, struct moment now)
 {
-	struct monitor_watch *watch = database->monitor_watch;
+	struct monitor_watch *watch = &database->monitor_watch;
 	bool was_paused = moment_between_ms(watch->ticked_at, now) >= PAUSED_MS;
 	int64_t again_ms =
 	    watch->is_lost ? AGAIN_MS : LOST_MONITOR_CONFIRMED_MS;
@@ -174,7 +174,7 @@ void
 monitor_watch_why(
     const struct database *database, struct moment now, struct why *ret_why)
 {
-	const struct monitor_watch *watch = database->monitor_watch;
+	const struct monitor_watch *watch = &database->monitor_watch;
 
 	why_set(ret_why, "%s", "");
 	if (watch->is_lost)

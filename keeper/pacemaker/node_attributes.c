@@ -294,7 +294,7 @@ decide_attribute_update_score(
 void
 node_attributes_init(struct database *database)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 
 	memset(attributes, 0, sizeof(*attributes));
 	for (unsigned i = 0; i < ATTR_COUNT; i++)
@@ -304,14 +304,14 @@ node_attributes_init(struct database *database)
 void
 node_attributes_begin(struct database *database)
 {
-	database->node_attributes->is_judged = false;
-	database->node_attributes->permanent = SCORE_PERMANENT_AS_IT_IS;
+	database->node_attributes.is_judged = false;
+	database->node_attributes.permanent = SCORE_PERMANENT_AS_IT_IS;
 }
 
 void
 node_attributes_on_death(struct database *database, struct moment now)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	const struct observer *observer = &database->observer;
 
 	if (observer->is_standing_down)
@@ -328,27 +328,27 @@ node_attributes_on_death(struct database *database, struct moment now)
 void
 node_attributes_on_primary(struct database *database)
 {
-	database->node_attributes->died_at = (struct moment){ 0 };
+	database->node_attributes.died_at = (struct moment){ 0 };
 }
 
 void
 node_attributes_forget_failure(struct database *database)
 {
-	database->node_attributes->is_failure_due = false;
+	database->node_attributes.is_failure_due = false;
 }
 
 void
 node_attributes_renew(struct database *database)
 {
-	database->node_attributes->is_all_due = true;
+	database->node_attributes.is_all_due = true;
 }
 
 void
 node_attributes_forgotten(struct database *database, bool is_controller)
 {
-	database->node_attributes->is_all_due = true;
-	database->node_attributes->is_forgotten = true;
-	database->node_attributes->after_join |= is_controller;
+	database->node_attributes.is_all_due = true;
+	database->node_attributes.is_forgotten = true;
+	database->node_attributes.after_join |= is_controller;
 }
 
 /* Pacemaker has the score -INFINITY, and no other score is being sent. */
@@ -367,13 +367,13 @@ has_published_never(const struct node_attributes *attributes)
 bool
 node_attributes_has_no_score(const struct database *database)
 {
-	return has_published_never(database->node_attributes);
+	return has_published_never(&database->node_attributes);
 }
 
 unsigned
 node_attributes_yields(const struct database *database, struct moment now)
 {
-	return has_published_never(database->node_attributes)
+	return has_published_never(&database->node_attributes)
 		   ? restart_in_place_elsewhere(database, now)
 		   : 0;
 }
@@ -382,7 +382,7 @@ bool
 node_attributes_is_death_reported(
     const struct database *database, struct moment now)
 {
-	const struct node_attributes *attributes = database->node_attributes;
+	const struct node_attributes *attributes = &database->node_attributes;
 
 	return database->observer.pid == 0 && attributes->died_at.ms != 0 &&
 	       moment_between_ms(attributes->died_at, now) < REPORTED_MS;
@@ -391,7 +391,7 @@ node_attributes_is_death_reported(
 bool
 node_attributes_has_died(const struct database *database, struct moment now)
 {
-	const struct node_attributes *attributes = database->node_attributes;
+	const struct node_attributes *attributes = &database->node_attributes;
 
 	return attributes->died_at.ms != 0 &&
 	       moment_between_ms(attributes->died_at, now) < DIED_MS;
@@ -401,7 +401,7 @@ node_attributes_has_died(const struct database *database, struct moment now)
 static void
 update_score(struct database *database, struct moment now)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	static struct score_facts facts;
 	struct score_verdict verdict;
 	enum score_permanent permanent;
@@ -452,9 +452,9 @@ fill_values(struct database *database, const struct report *own,
 	struct attribute_source source = {
 		.own = own,
 		.primary = peers_primary(&database->peers, now),
-		.score = &database->node_attributes->score,
-		.has_permanent = database->node_attributes->permanent ==
-				 SCORE_PERMANENT_HERE,
+		.score = &database->node_attributes.score,
+		.has_permanent =
+		    database->node_attributes.permanent == SCORE_PERMANENT_HERE,
 		.is_registered = database->is_registered,
 		.record = describe_record(database),
 	};
@@ -477,7 +477,7 @@ void
 node_attributes_tick(
     struct database *database, const struct report *own, struct moment now)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	struct attribute_values values;
 
 	update_score(database, now);
@@ -525,7 +525,7 @@ has_promoted_itself(const struct database *database, struct moment now)
 static struct attribute_update_facts
 attribute_update_facts(const struct database *database, struct moment now)
 {
-	const struct node_attributes *attributes = database->node_attributes;
+	const struct node_attributes *attributes = &database->node_attributes;
 	const struct report *primary = peers_primary(&database->peers, now);
 
 	return (struct attribute_update_facts){
@@ -540,8 +540,8 @@ attribute_update_facts(const struct database *database, struct moment now)
 		.is_relearning = primary != NULL && primary->relearning,
 		.reload_may_follow = cib_watch_reload_may_follow(now),
 		.awaits_demote = primary != NULL &&
-				 database->switchover->node != 0 &&
-				 database->switchover->node != primary->node,
+				 database->switchover.node != 0 &&
+				 database->switchover.node != primary->node,
 		.another_has_grant = another_has_grant(database, now),
 		.had_grant = attributes->grant_at.ms != 0,
 		.since_grant_ms = moment_between_ms(attributes->grant_at, now),
@@ -552,7 +552,7 @@ attribute_update_facts(const struct database *database, struct moment now)
 static bool
 is_urgent(const struct database *database, struct moment now)
 {
-	const struct node_attributes *attributes = database->node_attributes;
+	const struct node_attributes *attributes = &database->node_attributes;
 	const char *seen = attributes->seen.value[ATTR_SCORE];
 	const char *published = attributes->published.value[ATTR_SCORE];
 	struct attribute_update_facts facts;
@@ -567,7 +567,7 @@ is_urgent(const struct database *database, struct moment now)
 bool
 node_attributes_is_outbid(const struct database *database)
 {
-	const struct node_attributes *attributes = database->node_attributes;
+	const struct node_attributes *attributes = &database->node_attributes;
 
 	return attributes->is_judged &&
 	       decide_attribute_update_is_outbid(attributes->score.score,
@@ -614,7 +614,7 @@ static void
 add_attribute(struct database *database, enum attribute_kind which,
     struct pacemaker_worker_message *message)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	struct pacemaker_worker_attribute *attribute =
 	    &message->attributes[message->nattributes++];
 
@@ -629,7 +629,7 @@ static void
 fill_message(struct database *database, struct moment now,
     struct pacemaker_worker_message *message)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	struct attribute_update_facts facts =
 	    attribute_update_facts(database, now);
 	bool is_settled =
@@ -672,7 +672,7 @@ static bool
 is_attended(const struct database *database)
 {
 	return database->observer.is_building &&
-	       moment_between_ms(database->node_attributes->died_at,
+	       moment_between_ms(database->node_attributes.died_at,
 		   database->attended_at) > 0;
 }
 
@@ -681,7 +681,7 @@ static bool
 may_be_attended(const struct database *database, struct moment now)
 {
 	return database->observer.is_building &&
-	       moment_between_ms(database->node_attributes->died_at, now) <
+	       moment_between_ms(database->node_attributes.died_at, now) <
 		   UNATTENDED_MS;
 }
 
@@ -689,7 +689,7 @@ bool
 node_attributes_next(struct database *database, struct moment now,
     struct pacemaker_worker_message *ret_message)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 	int64_t pause_ms = pause_after_failure(attributes);
 
 	if (attributes->is_on_its_way ||
@@ -726,7 +726,7 @@ void
 node_attributes_on_answer(struct database *database,
     const struct pacemaker_worker_answer *answer, struct moment now)
 {
-	struct node_attributes *attributes = database->node_attributes;
+	struct node_attributes *attributes = &database->node_attributes;
 
 	attributes->is_on_its_way = false;
 	if (!answer->ok) {

@@ -38,7 +38,7 @@ decide_probe_record_search(int64_t action_ms, int64_t searched_ms)
 void
 probe_record_on_action(struct database *database, struct moment now)
 {
-	database->probe_record->acted_at = now;
+	database->probe_record.acted_at = now;
 }
 
 /* Runs in a child process, because Pacemaker's tools may be slow. Searches
@@ -76,11 +76,11 @@ remove_entry(const void *subject)
 void
 probe_record_tick(struct database *database, struct moment now)
 {
-	struct probe_record *record = database->probe_record;
+	struct probe_record *record = &database->probe_record;
 
 	if (!database->is_registered ||
 	    background_task_is_under_way(&record->task) ||
-	    agent_reload_is_under_way(database->agent_reload, now) ||
+	    agent_reload_is_under_way(&database->agent_reload, now) ||
 	    !decide_probe_record_search(
 		moment_between_ms(record->acted_at, now),
 		moment_between_ms(record->searched_at, now)))

@@ -61,16 +61,16 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->is_primary = observer_sees_primary(database);
 	facts->has_grant =
 	    promotion_status_has_grant(database) &&
-	    database->promotion_run->step != PROMOTION_WITHDRAWING;
+	    database->promotion_run.step != PROMOTION_WITHDRAWING;
 	facts->is_standby = state->role == ROLE_STANDBY;
 	facts->needs_build = observer->is_building ||
 			     state->db_state == DB_STATE_BUILDING ||
 			     detail_needs_build(state->detail);
 	facts->catches_up = state->db_state == DB_STATE_CATCHUP;
-	facts->is_reviving = database->restart_in_place->is_under_way;
-	facts->others_yield = database->restart_in_place->others_yield;
+	facts->is_reviving = database->restart_in_place.is_under_way;
+	facts->others_yield = database->restart_in_place.others_yield;
 	facts->is_sick = database->registration.sick[0] != '\0';
-	facts->is_sick |= database->commit_watch->hands_over;
+	facts->is_sick |= database->commit_watch.hands_over;
 	facts->is_last = promotion_facts_is_last(database, &database->own);
 	facts->reach = database->own.reach;
 	facts->is_superseded = double_primary_is_here(database);

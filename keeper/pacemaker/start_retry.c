@@ -28,7 +28,7 @@ void
 start_retry_on_registration(
     struct database *database, const struct request *request, struct moment now)
 {
-	struct start_retry *retry = database->start_retry;
+	struct start_retry *retry = &database->start_retry;
 
 	/* Only a monitor or a new start ends the failure. Pacemaker may run a
 	 * demote between a failed start and the stop. */
@@ -76,7 +76,7 @@ do_clients_wait(const struct database *database, struct moment now)
 static bool
 is_due(const struct database *database, int64_t waited_ms, struct moment now)
 {
-	const struct start_retry *retry = database->start_retry;
+	const struct start_retry *retry = &database->start_retry;
 	const struct report *primary = peers_primary(&database->peers, now);
 	static struct score_facts scores;
 
@@ -111,7 +111,7 @@ clear_failure(const void *subject)
 static void
 log_giving_up(struct database *database, int64_t waited_ms)
 {
-	struct start_retry *retry = database->start_retry;
+	struct start_retry *retry = &database->start_retry;
 	bool gives_up =
 	    retry->failed_at.ms != 0 && waited_ms >= START_RETRY_GIVE_UP_MS;
 
@@ -125,7 +125,7 @@ log_giving_up(struct database *database, int64_t waited_ms)
 void
 start_retry_tick(struct database *database, struct moment now)
 {
-	struct start_retry *retry = database->start_retry;
+	struct start_retry *retry = &database->start_retry;
 	int64_t waited_ms = moment_lasted_ms(
 	    &retry->clients_wait_since, do_clients_wait(database, now), now);
 

@@ -31,7 +31,7 @@ static void
 on_checkpoint_end(void *context)
 {
 	struct database *database = context;
-	struct checkpoint_run *run = database->checkpoint_run;
+	struct checkpoint_run *run = &database->checkpoint_run;
 
 	run->ended_at = moment_now();
 	if (run->writer.is_done)
@@ -48,7 +48,7 @@ serves(const struct database *database)
 {
 	return database->observer.has_worker &&
 	       observer_sees_primary(database) &&
-	       database->commit_watch->wait.cause == WAIT_NONE &&
+	       database->commit_watch.wait.cause == WAIT_NONE &&
 	       view_is_active(&database->view) && region_state_leads(database);
 }
 
@@ -56,7 +56,7 @@ static bool
 is_checkpoint_useful(const struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
-	const struct checkpoint_run *run = database->checkpoint_run;
+	const struct checkpoint_run *run = &database->checkpoint_run;
 
 	return serves(database) &&
 	       moment_between_ms(observer->observed_at, now) < FRESH_MS &&
@@ -69,7 +69,7 @@ is_checkpoint_useful(const struct database *database, struct moment now)
 bool
 checkpoint_run_is_under_way(struct database *database, struct moment now)
 {
-	struct checkpoint_run *run = database->checkpoint_run;
+	struct checkpoint_run *run = &database->checkpoint_run;
 
 	if (!background_task_is_under_way(&run->writer) &&
 	    is_checkpoint_useful(database, now)) {

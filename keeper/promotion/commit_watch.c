@@ -187,14 +187,14 @@ gather_handover_facts(const struct database *database, struct moment now,
 		    .refusing = true,
 		    .position = { database->own.term, { UINT64_MAX } } };
 	ret_facts->nneeded = least > 0 ? least : 1;
-	ret_facts->has_tried = database->commit_watch->has_tried;
+	ret_facts->has_tried = database->commit_watch.has_tried;
 }
 
 static void
 check_handover(struct database *database, struct moment now)
 {
 	static struct handover_facts facts;
-	struct commit_watch *watch = database->commit_watch;
+	struct commit_watch *watch = &database->commit_watch;
 	bool was_decided = watch->hands_over;
 
 	if ((watch->wait.cause != WAIT_TOO_FEW &&
@@ -217,7 +217,7 @@ static void
 check_commits(struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
-	struct commit_watch *watch = database->commit_watch;
+	struct commit_watch *watch = &database->commit_watch;
 	struct commit_wait before = watch->wait;
 
 	decide_commit_wait(
@@ -238,7 +238,7 @@ void
 commit_watch_tick(struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
-	struct commit_watch *watch = database->commit_watch;
+	struct commit_watch *watch = &database->commit_watch;
 	bool is_standby = observer_sees_standby(database);
 
 	if (is_standby && observer->seen.state.receiving) {
@@ -257,9 +257,9 @@ void
 commit_watch_report(
     const struct database *database, struct service_state *service)
 {
-	const struct commit_wait *wait = &database->commit_watch->wait;
+	const struct commit_wait *wait = &database->commit_watch.wait;
 
-	service->hands_over = database->commit_watch->hands_over;
+	service->hands_over = database->commit_watch.hands_over;
 	if (wait->cause == WAIT_NONE)
 		return;
 	service->cause = wait->cause;

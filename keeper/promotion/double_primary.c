@@ -84,7 +84,7 @@ send_signal(struct database *database, int number)
 static void
 stop_older_primary(struct database *database, struct moment now)
 {
-	struct double_primary *double_primary = database->double_primary;
+	struct double_primary *double_primary = &database->double_primary;
 	int64_t ms = moment_between_ms(double_primary->since, now);
 	int64_t patience =
 	    (int64_t)database->registration.double_primary_s * 1000;
@@ -108,7 +108,7 @@ stop_older_primary(struct database *database, struct moment now)
 void
 double_primary_tick(struct database *database, struct moment now)
 {
-	struct double_primary *double_primary = database->double_primary;
+	struct double_primary *double_primary = &database->double_primary;
 
 	if (!is_overruled(database, now)) {
 		memset(double_primary, 0, sizeof(*double_primary));
@@ -123,5 +123,5 @@ double_primary_tick(struct database *database, struct moment now)
 bool
 double_primary_is_here(const struct database *database)
 {
-	return database->double_primary->is_logged;
+	return database->double_primary.is_logged;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/drain_run.h"
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/promotion/switchover.h"
 #include "lib/log.h"
 
@@ -32,7 +32,7 @@ void
 drain_run_request(
     struct database *database, const struct request *request, struct moment now)
 {
-	struct drain_run *run = database->drain_run;
+	struct drain_run *run = &database->drain_run;
 
 	run->wanted_term = request->action;
 	run->wanted_until = moment_after(
@@ -57,7 +57,7 @@ static void
 gather_drain_facts(const struct database *database, struct moment now,
     struct drain_facts *ret_facts)
 {
-	const struct drain_run *run = database->drain_run;
+	const struct drain_run *run = &database->drain_run;
 	const struct observer *observer = &database->observer;
 	const struct record *record = view_last_record(&database->view);
 	bool is_primary = observer->pid != 0 && observer->was_primary;
@@ -68,7 +68,7 @@ gather_drain_facts(const struct database *database, struct moment now,
 		.term = record->term,
 		.is_wanted = is_wanted(&database->peers, record->term, now),
 		.drained_term = run->term,
-		.is_switching = database->switchover->node != 0,
+		.is_switching = database->switchover.node != 0,
 		.may_be_marked =
 		    run->must_end || observer->survey.has_write_stop ||
 		    (is_primary && run->checked_term != record->term),
@@ -85,8 +85,8 @@ may_ask(const struct database *database, struct moment now)
 	       !database->observer.is_standing_down &&
 	       database->grant == DATABASE_GRANT_NONE &&
 	       (observer_sees_primary(database) ||
-		   !database->observer_callbacks->is_busy(database)) &&
-	       moment_left_ms(database->drain_run->next_at, now) == 0 &&
+		   !database_manager_is_busy(database)) &&
+	       moment_left_ms(database->drain_run.next_at, now) == 0 &&
 	       !db_worker_is_busy_with(worker, DB_WORKER_DRAIN) &&
 	       !db_worker_is_busy_with(worker, DB_WORKER_END_DRAIN);
 }
@@ -94,7 +94,7 @@ may_ask(const struct database *database, struct moment now)
 void
 drain_run_tick(struct database *database, struct moment now)
 {
-	struct drain_run *run = database->drain_run;
+	struct drain_run *run = &database->drain_run;
 	struct db_worker_request request = { .operation = DB_WORKER_END_DRAIN };
 	struct drain_facts facts;
 
@@ -130,7 +130,7 @@ void
 drain_run_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now)
 {
-	struct drain_run *run = database->drain_run;
+	struct drain_run *run = &database->drain_run;
 	struct observer *observer = &database->observer;
 
 	if (answer->outcome != DB_WORKER_DONE) {
@@ -156,7 +156,7 @@ void
 drain_run_report(const struct database *database, struct moment now,
     struct report_drain *ret_drain)
 {
-	const struct drain_run *run = database->drain_run;
+	const struct drain_run *run = &database->drain_run;
 
 	*ret_drain = (struct report_drain){
 		.is_supported = true,

@@ -40,8 +40,8 @@ learn_term(struct database *database)
 
 		if (peer != NULL &&
 		    sender_query_is_streaming(&seen->senders[i]) &&
-		    peer->report.term > database->incumbent->term)
-			database->incumbent->term = peer->report.term;
+		    peer->report.term > database->incumbent.term)
+			database->incumbent.term = peer->report.term;
 	}
 }
 
@@ -50,7 +50,7 @@ static bool
 knows_its_term(const struct database *database)
 {
 	return database->observer.seen.state.term != 0 ||
-	       database->incumbent->term != 0 ||
+	       database->incumbent.term != 0 ||
 	       database->registration.ndatabases <= 1;
 }
 
@@ -84,12 +84,12 @@ is_forgotten(const struct database *database)
 void
 incumbent_tick(struct database *database, struct moment now)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	if (!database->is_registered ||
 	    (!is_unrecorded(database) && !is_forgotten(database)) ||
 	    !observer_sees_primary(database)) {
-		database->incumbent->term = 0;
+		database->incumbent.term = 0;
 		return;
 	}
 	learn_term(database);

@@ -188,7 +188,7 @@ state_of(const struct view *view)
 void
 loss_limit_tick(struct database *database, struct moment now)
 {
-	loss_watch_on_view(database->loss_watch,
+	loss_watch_on_view(&database->loss_watch,
 	    view_last_record(&database->view), state_of(&database->view), now);
 }
 
@@ -197,7 +197,7 @@ loss_limit_facts(const struct database *database, struct moment now,
     struct loss_facts *ret_facts)
 {
 	const struct partition_group *group = &database->view.group;
-	struct loss_watch watch = *database->loss_watch;
+	struct loss_watch watch = database->loss_watch;
 	const struct lease *lease;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));

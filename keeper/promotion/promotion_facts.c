@@ -35,7 +35,7 @@ promotion_primary_location(const struct database *database)
 static bool
 has_answered(const struct database *database, const struct report *report)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	return report != NULL && report->heeded.view == run->view &&
 	       report->heeded.ncalls >= run->number;
@@ -144,16 +144,16 @@ promotion_facts_gather(const struct database *database, struct moment now,
 	facts->node = database->self;
 	facts->ndatabases = database->registration.ndatabases;
 	facts->is_outdated =
-	    facts->record != NULL && !decide_refusal_is_held(facts->record,
-					 database->promotion_run->view,
-					 database->promotion_run->call_term);
+	    facts->record != NULL &&
+	    !decide_refusal_is_held(facts->record, database->promotion_run.view,
+		database->promotion_run.call_term);
 	facts->is_forced = switchover_forces_us(database, now);
 	facts->is_wanted = switchover_is_for_us(database, now);
 	facts->is_lite = lite_holds(database);
 	region_grant_facts(database, now, facts);
 	promotion_facts_add_laggards(database, now, facts);
 	/* A planned switch must lose nothing. */
-	if (database->promotion_run->is_handover)
+	if (database->promotion_run.is_handover)
 		facts->is_forced = false;
 	else
 		loss_limit_facts(database, now, &facts->loss);
@@ -187,7 +187,7 @@ promotion_facts_are_enough(const struct database *database, struct moment now)
 bool
 promotion_facts_are_fresh(struct database *database)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	if (!observer_sees_primary(database))
 		return true;
@@ -317,8 +317,8 @@ is_under_way(const struct database *database, struct moment now)
 	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_grant)
 			return true;
-	return moment_left_ms(database->switchover->until, now) > 0 &&
-	       database->switchover->node != 0;
+	return moment_left_ms(database->switchover.until, now) > 0 &&
+	       database->switchover.node != 0;
 }
 
 void

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_status.h"
@@ -59,14 +59,14 @@ forget_grant(struct database *database)
 {
 	uint64_t term = view_last_record(&database->view)->term;
 
-	if (database->promotion_run->known_term < term)
-		database->promotion_run->known_term = term;
+	if (database->promotion_run.known_term < term)
+		database->promotion_run.known_term = term;
 }
 
 static struct message_call
 call_of(const struct database *database)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	return (struct message_call){
 		.serial = run->serial,
@@ -82,7 +82,7 @@ awaits_other_region(const struct database *database,
 {
 	static struct record unused;
 
-	return database->promotion_run->is_handover &&
+	return database->promotion_run.is_handover &&
 	       !region_grant_offer(database, facts, now, &unused);
 }
 
@@ -91,7 +91,7 @@ judge_promotion(struct database *database, struct moment now)
 {
 	static struct promotion_facts facts;
 	struct promotion_verdict verdict;
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	promotion_facts_gather(database, now, &facts);
 	verdict = decide_promotion(&facts);
@@ -105,7 +105,7 @@ judge_promotion(struct database *database, struct moment now)
 		return;
 	log_info("%s: %s", database->name, run->why.text);
 	run->loses = verdict.limit == LOSS_ALLOWED;
-	run->ran_alone = database->own_data->ran_alone;
+	run->ran_alone = database->own_data.ran_alone;
 	run->loss = verdict.loss;
 	handle_event(database,
 	    verdict.veto == PROMOTION_SAFE ? PROMOTION_MAY : PROMOTION_VETOED,
@@ -115,7 +115,7 @@ judge_promotion(struct database *database, struct moment now)
 static void
 request_refusals(struct database *database, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	const struct record *record = view_record(&database->view);
 	struct message_call call;
 
@@ -158,7 +158,7 @@ propose_grant(struct database *database, struct moment now)
 {
 	static struct promotion_facts facts;
 	static struct record next;
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	struct rule rule;
 
 	promotion_facts_gather(database, now, &facts);
@@ -200,9 +200,9 @@ pursue_leasing(struct database *database, struct moment now)
 static void
 acquire_lease(struct database *database, struct moment now)
 {
-	database->promotion_run->term = view_last_record(&database->view)->term;
-	database->promotion_run->lsn = database->observer.seen.state.lsn;
-	why_set(&database->promotion_run->why,
+	database->promotion_run.term = view_last_record(&database->view)->term;
+	database->promotion_run.lsn = database->observer.seen.state.lsn;
+	why_set(&database->promotion_run.why,
 	    "waiting until a majority has echoed this node's lease");
 	pursue_leasing(database, now);
 }
@@ -211,7 +211,7 @@ static void
 raise_term(struct database *database, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_RAISE_TERM,
-		.term = database->promotion_run->term };
+		.term = database->promotion_run.term };
 
 	if (observer_sees_primary(database))
 		(void)observer_ask(database, &request, RAISE_MS, now);
@@ -228,7 +228,7 @@ send_over(struct database *database)
 static void
 start_replication(struct database *database, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	bool is_in_place = promotion_cause_is_restart(database, run->from, now);
 
 	if (is_in_place)
@@ -263,7 +263,7 @@ apply_effect(struct database *database, const struct promotion_row *row,
 		start_replication(database, now);
 		break;
 	case PROMOTION_WITHDRAW:
-		why_set(&database->promotion_run->why, "%s", row->why);
+		why_set(&database->promotion_run.why, "%s", row->why);
 		break;
 	}
 }
@@ -272,7 +272,7 @@ static void
 handle_event(
     struct database *database, enum promotion_event event, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	const struct promotion_row *row = promotion_find(run->step, event);
 
 	if (row == NULL)
@@ -297,7 +297,7 @@ void
 promotion_run_ask(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	/* A new request means that the previous promotion has ended. */
 	if (run->step == PROMOTION_WITHDRAWING)
@@ -325,7 +325,7 @@ bool
 promotion_run_renew(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	if (run->step != PROMOTION_IDLE || run->is_asked ||
 	    database->observer.is_standing_down ||
@@ -341,7 +341,7 @@ void
 promotion_run_hand_over(
     struct database *database, struct moment deadline, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	if (run->step != PROMOTION_IDLE || run->is_asked ||
 	    view_record(&database->view) == NULL ||
@@ -356,8 +356,8 @@ void
 promotion_run_give_up(struct database *database, struct moment now)
 {
 	forget_grant(database);
-	database->promotion_run->is_given_up = true;
-	database->promotion_run->is_asked = false;
+	database->promotion_run.is_given_up = true;
+	database->promotion_run.is_asked = false;
 	handle_event(database, PROMOTION_STOPPED, now);
 	promotion_run_tick(database, now);
 }
@@ -371,7 +371,7 @@ void
 promotion_run_on_call(struct database *database, uint32_t candidate,
     const struct message_call *call, uint32_t number, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	if (candidate == database->self) {
 		if (call->serial == run->serial)
@@ -410,7 +410,7 @@ void
 promotion_run_on_effect(
     struct database *database, enum view_effect effect, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	switch (effect) {
 	case VIEW_ENDS:
@@ -442,8 +442,8 @@ void
 promotion_run_on_down(struct database *database, struct moment now)
 {
 	forget_grant(database);
-	database->promotion_run->is_writable = false;
-	if (database->promotion_run->step != PROMOTION_REFUSING)
+	database->promotion_run.is_writable = false;
+	if (database->promotion_run.step != PROMOTION_REFUSING)
 		handle_event(database, PROMOTION_STOPPED, now);
 	promotion_run_tick(database, now);
 }
@@ -451,7 +451,7 @@ promotion_run_on_down(struct database *database, struct moment now)
 void
 promotion_run_on_writable(struct database *database, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	struct promotion_entry entry;
 
 	if (run->is_writable || !promotion_status_is_named(database))
@@ -470,13 +470,13 @@ bool
 promotion_run_gives_way(
     struct database *database, struct moment now, struct why *ret_why)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 	const struct peers *peers = &database->peers;
 	struct give_way_facts facts = { .term = run->term };
 	uint32_t node;
 
 	if (run->is_asked || !promotion_status_is_named(database) ||
-	    !database->syncrep->waits_for_barrier)
+	    !database->syncrep.waits_for_barrier)
 		return false;
 	PEERS_EACH_REPORTING (report, peers, now) {
 		facts.is_rebuilt |= report->building;
@@ -494,7 +494,7 @@ promotion_run_gives_way(
 static void
 start_promotion(struct database *database, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	if (!run->is_asked)
 		return;
@@ -521,7 +521,7 @@ start_promotion(struct database *database, struct moment now)
 static void
 pursue_refusing(struct database *database, struct moment now)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	/* A pending update of the record is no veto: it ends soon. */
 	if (run->number == 0 || (view_is_active(&database->view) &&
@@ -538,7 +538,7 @@ static void
 pursue_promoting(struct database *database, struct moment now)
 {
 	if (observer_sees_primary(database) &&
-	    database->observer.seen.state.term == database->promotion_run->term)
+	    database->observer.seen.state.term == database->promotion_run.term)
 		handle_event(database, PROMOTION_IS_PRIMARY, now);
 }
 
@@ -568,7 +568,7 @@ static void
 pursue_withdrawing(struct database *database, struct moment now)
 {
 	bool is_harmless = database->observer.pid == 0 ||
-			   (database->promotion_run->is_given_up &&
+			   (database->promotion_run.is_given_up &&
 			       observer_sees_standby(database));
 
 	if (!is_harmless)
@@ -580,7 +580,7 @@ pursue_withdrawing(struct database *database, struct moment now)
 static void
 pursue_step(struct database *database, struct moment now)
 {
-	switch (database->promotion_run->step) {
+	switch (database->promotion_run.step) {
 	case PROMOTION_IDLE:
 		start_promotion(database, now);
 		break;
@@ -607,7 +607,7 @@ pursue_step(struct database *database, struct moment now)
 void
 promotion_run_tick(struct database *database, struct moment now)
 {
-	struct promotion_run *run = database->promotion_run;
+	struct promotion_run *run = &database->promotion_run;
 
 	/* The agent removes trigger files before it starts a server. */
 	if (database->observer.is_found && database->observer.pid == 0)

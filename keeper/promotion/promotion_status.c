@@ -24,11 +24,11 @@
 bool
 promotion_status_is_named(const struct database *database)
 {
-	return database->promotion_run->step == PROMOTION_IDLE &&
-	       database->promotion_run->term != 0 &&
+	return database->promotion_run.step == PROMOTION_IDLE &&
+	       database->promotion_run.term != 0 &&
 	       syncrep_facts_verdict(database) == SYNC_NAMES_RULE &&
 	       view_last_record(&database->view)->term ==
-		   database->promotion_run->term;
+		   database->promotion_run.term;
 }
 
 /*
@@ -42,9 +42,9 @@ waits_for_names(const struct database *database)
 	bool is_known = observer_sees(database) &&
 			database->observer.seen.state.role != ROLE_UNKNOWN;
 
-	return database->promotion_run->term != 0 &&
+	return database->promotion_run.term != 0 &&
 	       view_last_record(&database->view)->term ==
-		   database->promotion_run->term &&
+		   database->promotion_run.term &&
 	       (!is_known ||
 		   syncrep_facts_verdict(database) != SYNC_NAMES_CLOSED);
 }
@@ -62,7 +62,7 @@ state_when_idle(const struct promotion_run *run)
 void
 promotion_status(const struct database *database, struct answer *answer)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	answer->term = run->term;
 	answer->why = run->why;
@@ -90,7 +90,7 @@ promotion_status(const struct database *database, struct answer *answer)
 const char *
 promotion_status_holdup(const struct database *database, struct moment now)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 	bool waits = run->is_asked || (run->step != PROMOTION_IDLE &&
 					  run->step < PROMOTION_PROMOTING);
 
@@ -115,14 +115,14 @@ promotion_status_is_guarded(struct database *database)
 	if (observer_sees_primary(database) ||
 	    database->callbacks->is_armed(database, &why))
 		return true;
-	database->promotion_run->why = why;
+	database->promotion_run.why = why;
 	return false;
 }
 
 bool
 promotion_status_has_grant(const struct database *database)
 {
-	return database->promotion_run->step > PROMOTION_REFUSING;
+	return database->promotion_run.step > PROMOTION_REFUSING;
 }
 
 bool
@@ -132,7 +132,7 @@ promotion_status_may_have_grant(const struct database *database)
 	struct member data = database_data(database);
 
 	return promotion_status_has_grant(database) ||
-	       (database->promotion_run->known_term != record->term &&
+	       (database->promotion_run.known_term != record->term &&
 		   decide_promotion_is_untaken(
 		       record, &data, database->observer.seen.state.term));
 }
@@ -157,8 +157,8 @@ promotion_cause_find(const struct database *database, const char *asked,
 	const char *name = peers_name(peers, node);
 
 	if (switchover_is_for_us(database, now) &&
-	    database->switchover->cause[0] != '\0')
-		strcpy(ret_cause, database->switchover->cause);
+	    database->switchover.cause[0] != '\0')
+		strcpy(ret_cause, database->switchover.cause);
 	else if (switchover_forces_us(database, now))
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "somebody forced it, whatever may be lost");
@@ -218,7 +218,7 @@ void
 promotion_cause_entry(const struct database *database, struct moment now,
     struct promotion_entry *ret_entry)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	*ret_entry = (struct promotion_entry){
 		.term = run->term,

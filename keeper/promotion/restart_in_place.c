@@ -12,7 +12,7 @@
 void
 restart_in_place_on_death(struct database *database, struct moment now)
 {
-	struct restart_in_place *restart = database->restart_in_place;
+	struct restart_in_place *restart = &database->restart_in_place;
 	const struct request_registration *of = &database->registration;
 
 	if (of->revive_s == 0 || of->sick[0] != '\0')
@@ -31,9 +31,9 @@ restart_in_place_on_death(struct database *database, struct moment now)
 static void
 end_restart(struct database *database, const char *sentence)
 {
-	*database->restart_in_place =
+	database->restart_in_place =
 	    (struct restart_in_place){ .number =
-					   database->restart_in_place->number };
+					   database->restart_in_place.number };
 	log_info("%s: the restart on its node has ended: %s", database->name,
 	    sentence);
 }
@@ -45,7 +45,7 @@ all_yield(const struct database *database, struct moment now)
 
 	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->node != database->self && report->has_database &&
-		    report->yields != database->restart_in_place->number)
+		    report->yields != database->restart_in_place.number)
 			return false;
 	return true;
 }
@@ -53,13 +53,13 @@ all_yield(const struct database *database, struct moment now)
 void
 restart_in_place_tick(struct database *database, struct moment now)
 {
-	struct restart_in_place *restart = database->restart_in_place;
+	struct restart_in_place *restart = &database->restart_in_place;
 	const struct request_registration *of = &database->registration;
 
 	if (!restart->is_under_way)
 		return;
 	if (observer_sees_primary(database) &&
-	    database->promotion_run->is_writable)
+	    database->promotion_run.is_writable)
 		end_restart(database, "it is the primary again");
 	else if (of->sick[0] != '\0')
 		end_restart(database, of->sick);

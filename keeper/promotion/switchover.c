@@ -154,7 +154,7 @@ switchover_on_message(struct database *database,
 	uint32_t for_ms =
 	    message->for_ms < FOR_MAX_MS ? message->for_ms : FOR_MAX_MS;
 
-	*database->switchover = (struct switchover){
+	database->switchover = (struct switchover){
 		.node = message->node,
 		.from = view_last_record(&database->view)->primary.node,
 		.is_forced = message->is_forced,
@@ -163,7 +163,7 @@ switchover_on_message(struct database *database,
 						? for_ms
 						: SWITCHOVER_FORCED_MS),
 	};
-	strcpy(database->switchover->cause, message->cause);
+	strcpy(database->switchover.cause, message->cause);
 	log_info("%s: %s was asked for as the new primary%s", database->name,
 	    peers_name(&database->peers, message->node),
 	    message->is_forced ? ", even if commits are lost" : "");
@@ -172,7 +172,7 @@ switchover_on_message(struct database *database,
 bool
 switchover_is_for_us(const struct database *database, struct moment now)
 {
-	const struct switchover *switchover = database->switchover;
+	const struct switchover *switchover = &database->switchover;
 
 	return switchover->node != 0 && switchover->node == database->self &&
 	       moment_left_ms(switchover->until, now) > 0;
@@ -181,7 +181,7 @@ switchover_is_for_us(const struct database *database, struct moment now)
 bool
 switchover_forces_us(const struct database *database, struct moment now)
 {
-	return database->switchover->is_forced &&
+	return database->switchover.is_forced &&
 	       switchover_is_for_us(database, now);
 }
 
@@ -203,7 +203,7 @@ static bool
 is_overtaken(const struct database *database)
 {
 	uint32_t primary = view_last_record(&database->view)->primary.node;
-	const struct switchover *switchover = database->switchover;
+	const struct switchover *switchover = &database->switchover;
 
 	return !switchover->is_forced && switchover->from != 0 &&
 	       primary != 0 && primary != switchover->from &&
@@ -213,7 +213,7 @@ is_overtaken(const struct database *database)
 void
 switchover_tick(struct database *database, struct moment now)
 {
-	struct switchover *switchover = database->switchover;
+	struct switchover *switchover = &database->switchover;
 	const struct report *primary = peers_primary(&database->peers, now);
 
 	if (switchover->node == 0)

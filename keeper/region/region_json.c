@@ -69,7 +69,7 @@ static void
 print_signing(struct json *json, const struct database *database,
     const struct region_facts *facts, struct moment now)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	bool is_required = region_trust_is_required(database, now);
 	const struct region_key *key = &state->trust.key;
 
@@ -93,7 +93,7 @@ print_filter(struct json *json, const struct database *database)
 {
 	struct region_filter_facts facts = region_trust_filters(database);
 	const char *veto = decide_region_trust_admits(&facts);
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	struct why why;
 
 	if (facts.is_wanted && facts.is_reported &&
@@ -114,7 +114,7 @@ print_filter(struct json *json, const struct database *database)
 static void
 print_silence(struct json *json, const struct database *database)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	struct why why;
 
 	why_set(&why, "the other region does not answer%s: %.300s",
@@ -189,7 +189,7 @@ print_warnings(struct json *json, const struct database *database,
 {
 	const struct report *namesake = region_state_namesake(database, now);
 	const struct report *head = region_state_head(database, now);
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	bool leads = facts->own.stance == REGION_LEADS;
 	struct why why;
 
@@ -283,7 +283,7 @@ void
 region_json_print(
     struct json *json, const struct database *database, struct moment now)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	const struct report *head;
 	struct region_facts facts;
 

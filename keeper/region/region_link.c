@@ -44,7 +44,7 @@ static void
 make_notice(const struct database *database, struct moment now,
     struct region_notice *notice)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	const struct report *head = region_state_head(database, now);
 	const struct peers *peers = &database->peers;
 	struct content_loss loss = decide_content_last_loss(&database->history);
@@ -102,7 +102,7 @@ prefer_head(struct region_state *state, struct moment now)
 static void
 update_position(struct database *database, const struct server_state *server)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct region_notice *other = &state->other;
 	bool other_leads = other->region.stance == REGION_LEADS;
 	struct position position = other->position;
@@ -140,7 +140,7 @@ static bool
 accept_notice(struct database *database, const struct region_notice *notice,
     const struct server_state *server, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct region_facts facts;
 	struct why why;
 
@@ -184,7 +184,7 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 		[REGION_PROOF_OTHER_KEY] = "is signed with a different key",
 		[REGION_PROOF_STALE] = "is not proven to be recent",
 	};
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	const char *host = other_side(state)->hosts[state->host];
 	enum region_proof proof =
 	    region_trust_judge(database, answer->notice, notice, host, now);
@@ -214,7 +214,7 @@ static void
 on_read(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	const struct regions_side *side = other_side(state);
 	const char *host = side->hosts[state->host];
 	struct region_notice notice;
@@ -240,7 +240,7 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 static void
 post_notice(struct database *database, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct db_worker_request request = { .operation = DB_WORKER_REGION_POST,
 		.deadline = moment_after(now, POST_MS),
 		.question = state->trust.key.state == REGION_KEY_GOOD };
@@ -270,7 +270,7 @@ on_post(struct region_state *state, const struct db_worker_answer *answer)
 static void
 on_admit(struct database *database, const struct db_worker_answer *answer)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	const char *flaw =
 	    answer->outcome == DB_WORKER_DONE ? "" : answer->why.text;
 
@@ -291,7 +291,7 @@ static void
 receive_answers(void *context)
 {
 	struct database *database = context;
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	const struct db_worker_answer *answer;
 	struct moment now = moment_now();
 
@@ -312,7 +312,7 @@ receive_answers(void *context)
 void
 region_link_stop(struct database *database)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	if (state->has_worker) {
 		loop_unwatch(db_worker_fd(&state->worker));
@@ -329,7 +329,7 @@ region_link_stop(struct database *database)
 static bool
 start_link(struct database *database, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	strcpy(state->text, database->registration.regions);
 	if (!regions_parse(state->text, &state->regions, &state->flaw) ||
@@ -355,7 +355,7 @@ must_withhold(const struct database *database)
 static void
 admit_hosts(struct database *database, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct db_worker_request request = { .operation =
 						 DB_WORKER_REGION_ADMIT,
 		.deadline = moment_after(now, ADMIT_MS),
@@ -375,7 +375,7 @@ admit_hosts(struct database *database, struct moment now)
 static void
 exchange_notices(struct database *database, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct db_worker_request request = { .operation = DB_WORKER_REGION_READ,
 		.deadline = moment_after(now, READ_MS),
 		.port = state->port,
@@ -390,7 +390,7 @@ exchange_notices(struct database *database, struct moment now)
 void
 region_link_tick(struct database *database, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	bool is_wanted =
 	    region_state_is_on(database) && database->observer.has_worker;
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_run.h"
@@ -112,7 +112,7 @@ static void
 confirm_lead(struct database *database, const struct record *record,
     const struct region_facts *facts, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	bool has_begun =
 	    state->view == record->view && facts->own.turn > state->last.turn;
 
@@ -128,7 +128,7 @@ static void
 note_change(
     struct database *database, const struct record *record, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	struct region own = region_of(record);
 
 	if (region_state_is_on(database) &&
@@ -147,7 +147,7 @@ note_change(
 		memset(&state->lag, 0, sizeof(state->lag));
 	/* An earlier request for a promotion must not become a takeover. */
 	if (own.stance != REGION_LEADS && own.stance != state->last.stance) {
-		database->switchover->node = 0;
+		database->switchover.node = 0;
 		state->leaving_until = (struct moment){ 0 };
 	}
 	state->last = own;
@@ -186,7 +186,7 @@ leader_stays(const struct database *database, const struct region *own,
 {
 	const struct report *report =
 	    peers_find(&database->peers, own->leader, now);
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 
 	if (report == NULL || !report->has_database)
 		return own->leader != 0 &&
@@ -194,7 +194,7 @@ leader_stays(const struct database *database, const struct region *own,
 	if (moment_between_ms(state->led_at, now) >= STARTING_MS)
 		return false;
 	if (moment_between_ms(state->served_at, now) < UNSERVED_MS ||
-	    database->switchover->node != 0 || region_state_is_busy(database))
+	    database->switchover.node != 0 || region_state_is_busy(database))
 		return true;
 	/* Positions can be compared only while they stand still. */
 	return !report->building && (report->receiving || !report->answered);
@@ -210,7 +210,7 @@ find_leader(
 
 	if (report != NULL &&
 	    (report->building || (report->running && report->answered)))
-		database->region->led_at = now;
+		database->region.led_at = now;
 	if (leader_stays(database, own, now))
 		return own->leader;
 	next = choose_leader(database, own->leader, now);
@@ -222,7 +222,7 @@ find_leader(
 static bool
 has_returned(const struct database *database, struct moment now)
 {
-	uint64_t term = database->region->other.position.term;
+	uint64_t term = database->region.other.position.term;
 	unsigned nreporting = 0;
 
 	if (region_state_head(database, now) == NULL || term == 0)
@@ -244,7 +244,7 @@ update_record(struct database *database, struct moment now)
 	struct region next = decide_region_next(&facts);
 
 	if (decide_region_other_serves(&facts) || next.stance == REGION_LEADS)
-		database->region->served_at = now;
+		database->region.served_at = now;
 	if (next.stance == REGION_LEADS)
 		return;
 	next.leader = find_leader(database, &next, now);
@@ -262,7 +262,7 @@ static void
 renew_turn(struct database *database, const struct region_facts *facts,
     struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	if (!decide_region_renews(facts) || !observer_sees_primary(database) ||
 	    view_last_record(&database->view)->paused ||
@@ -311,7 +311,7 @@ advance_switch(
 	    peers_get(&database->peers, record->primary.node);
 	bool has_stopped = region_state_primary_has_stopped(database, now);
 	struct region_facts facts = region_state_facts(database, now);
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	state->hurry_until = moment_after(now, HURRY_MS);
 	state->has_given_way |=
@@ -347,7 +347,7 @@ static void
 end_fast_polling(struct database *database, const struct region_facts *facts,
     struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 	bool other_serves = facts->other.stance == REGION_LEADS &&
 			    facts->has_head && !state->other.is_leaving;
 
@@ -367,10 +367,10 @@ measure_lag(struct database *database, struct moment now)
 		return;
 	position = (struct position){ head->term, head->lsn };
 	if (region_state_leads(database))
-		region_lag_on_primary(&database->region->lag, &position,
+		region_lag_on_primary(&database->region.lag, &position,
 		    peers_get(&database->peers, head->node)->received_at);
 	else if (region_state_own(database).stance == REGION_FOLLOWS)
-		region_lag_on_leader(&database->region->lag, &position);
+		region_lag_on_leader(&database->region.lag, &position);
 }
 
 static bool
@@ -387,7 +387,7 @@ region_run_tick(struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
 	struct region_facts facts = region_state_facts(database, now);
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	if (state->active_at.ms == 0 ||
 	    moment_between_ms(state->active_at, now) >= REGION_AWAY_MS) {
@@ -401,8 +401,8 @@ region_run_tick(struct database *database, struct moment now)
 	if (decide_region_offered_turn(&facts) != 0)
 		state->offered_turn = decide_region_offered_turn(&facts);
 	state->is_taking_over = facts.own.stance != REGION_LEADS &&
-				database->switchover->node != 0 &&
-				database->switchover->is_forced;
+				database->switchover.node != 0 &&
+				database->switchover.is_forced;
 	end_fast_polling(database, &facts, now);
 	if (record == NULL)
 		return;
@@ -425,7 +425,7 @@ void
 region_run_on_switch(
     struct database *database, int64_t for_ms, struct moment now)
 {
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	if (region_state_is_leaving(database, now))
 		return;
@@ -439,7 +439,7 @@ region_run_on_switch(
 bool
 region_run_bars(const struct database *database, struct moment now)
 {
-	const struct promotion_run *run = database->promotion_run;
+	const struct promotion_run *run = &database->promotion_run;
 
 	if (run->is_handover && run->step != PROMOTION_IDLE)
 		return true;
@@ -448,7 +448,7 @@ region_run_bars(const struct database *database, struct moment now)
 	return region_state_is_leaving(database, now) &&
 	       database->grant == DATABASE_GRANT_NONE &&
 	       (!database->observer.was_primary ||
-		   database->region->has_given_way);
+		   database->region.has_given_way);
 }
 
 /* The administrator's commands. */
@@ -464,7 +464,7 @@ common_veto(const struct database *database, struct moment now)
 		return view_why_no_record(&database->view);
 	if (view_record(&database->view)->paused)
 		return "promotions are paused";
-	if (database->region->side < 0)
+	if (database->region.side < 0)
 		return "this node does not know its region: see gaussha status";
 	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_database && report->region == 0)
@@ -482,9 +482,9 @@ begin_switch(struct database *database, struct moment now)
 
 	if (veto != NULL)
 		return veto;
-	if (database->switchover->node != 0)
+	if (database->switchover.node != 0)
 		return "a switchover is under way";
-	if (region_lag_bytes(&database->region->lag) > SWITCH_LAG_BYTES)
+	if (region_lag_bytes(&database->region.lag) > SWITCH_LAG_BYTES)
 		return "the other region is too far behind";
 	return database_send_switchover(database, &message)
 		   ? NULL

@@ -106,20 +106,20 @@ region_state_has_primary_or_follows(
 bool
 region_state_is_leaving(const struct database *database, struct moment now)
 {
-	return moment_left_ms(database->region->leaving_until, now) > 0 &&
+	return moment_left_ms(database->region.leaving_until, now) > 0 &&
 	       region_state_leads(database);
 }
 
 bool
 region_state_is_busy(const struct database *database)
 {
-	return database->region->hurry_until.ms != 0;
+	return database->region.hurry_until.ms != 0;
 }
 
 struct region_facts
 region_state_facts(const struct database *database, struct moment now)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	const struct region_notice *other = &state->other;
 	bool has_primary = peers_primary(&database->peers, now) != NULL;
 
@@ -154,14 +154,14 @@ bool
 region_state_has_inherited(const struct database *database, uint64_t term)
 {
 	return decide_region_has_inherited(term,
-	    region_state_own(database).turn, database->region->offered_turn);
+	    region_state_own(database).turn, database->region.offered_turn);
 }
 
 bool
 region_state_has_rival(const struct database *database, struct moment now)
 {
 	struct region_facts facts = region_state_facts(database, now);
-	struct moment rival_at = database->region->rival_at;
+	struct moment rival_at = database->region.rival_at;
 
 	return decide_region_other_serves(&facts) ||
 	       (rival_at.ms != 0 &&
@@ -227,7 +227,7 @@ region_state_count_streaming(const struct database *database, struct moment now)
 const struct report *
 region_state_namesake(const struct database *database, struct moment now)
 {
-	const struct region_notice *other = &database->region->other;
+	const struct region_notice *other = &database->region.other;
 	const struct peers *peers = &database->peers;
 
 	PEERS_EACH_REPORTING (report, peers, now)

@@ -252,7 +252,7 @@ region_trust_count_verifying(const struct database *database, struct moment now)
 static struct region_signing_facts
 signing_facts(const struct database *database, struct moment now)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	struct region_signing_facts facts = {
 		.is_marked = state->trust.key.is_marked,
 		.verifies = state->trust.verifies,
@@ -280,7 +280,7 @@ region_trust_is_required(const struct database *database, struct moment now)
 bool
 region_trust_tick(struct database *database, struct moment now)
 {
-	struct region_trust *trust = &database->region->trust;
+	struct region_trust *trust = &database->region.trust;
 	struct region_signing_facts facts;
 
 	trust->verifies &= key_of(trust) != NULL;
@@ -293,7 +293,7 @@ region_trust_tick(struct database *database, struct moment now)
 void
 region_trust_forget(struct database *database)
 {
-	struct region_trust *trust = &database->region->trust;
+	struct region_trust *trust = &database->region.trust;
 
 	region_key_forget(&trust->key);
 	memset(trust, 0, sizeof(*trust));
@@ -303,7 +303,7 @@ void
 region_trust_put(const struct database *database, struct region_notice *notice,
     struct moment now, char ret_text[WHY_MAX])
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	const uint8_t *key = key_of(&state->trust);
 
 	notice->has_format_2 = true;
@@ -322,7 +322,7 @@ region_trust_put(const struct database *database, struct region_notice *notice,
 uint64_t
 region_trust_question(struct database *database, struct moment now)
 {
-	struct region_trust *trust = &database->region->trust;
+	struct region_trust *trust = &database->region.trust;
 	uint64_t random;
 
 	if (key_of(trust) == NULL ||
@@ -354,12 +354,12 @@ enum region_proof
 region_trust_judge(struct database *database, const char *text,
     const struct region_notice *notice, const char *host, struct moment now)
 {
-	struct region_trust *trust = &database->region->trust;
+	struct region_trust *trust = &database->region.trust;
 	bool is_required = region_trust_is_required(database, now);
 
 	trust->last = find_proof(trust,
 	    region_signature_check(
-		text, key_of(trust), host, database->region->port),
+		text, key_of(trust), host, database->region.port),
 	    notice, now);
 	if (trust->last == REGION_PROOF_GOOD) {
 		trust->verifies = true;
@@ -373,7 +373,7 @@ region_trust_judge(struct database *database, const char *text,
 struct region_filter_facts
 region_trust_filters(const struct database *database)
 {
-	const struct region_state *state = database->region;
+	const struct region_state *state = &database->region;
 	bool has_notice = state->received_at.ms != 0;
 
 	return (struct region_filter_facts){

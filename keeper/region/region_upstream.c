@@ -25,7 +25,7 @@ follow_leader(
 	const struct db_worker_observation *seen = &database->observer.seen;
 	struct db_worker_request request = { .operation = DB_WORKER_FOLLOW,
 		.port = leader->ha_port };
-	struct region_state *state = database->region;
+	struct region_state *state = &database->region;
 
 	if (seen->following == FOLLOWING_ONE &&
 	    state->pinned_run == seen->run &&
@@ -72,11 +72,11 @@ region_upstream_lift(struct database *database, struct moment now)
 	if (!region_state_is_on(database) ||
 	    view_record(&database->view) == NULL || !is_cascade(database) ||
 	    region_state_role(database) != ROLE_STANDBY ||
-	    database->region->lifted_run == run ||
+	    database->region.lifted_run == run ||
 	    observer_ask(database, &request, REQUEST_MS, now) == 0)
 		return;
-	database->region->lifted_run = run;
-	database->region->pinned_run = 0;
+	database->region.lifted_run = run;
+	database->region.pinned_run = 0;
 	observer_poll_soon(database);
 	log_info("%s: the cascade becomes an ordinary standby", database->name);
 }
@@ -151,7 +151,7 @@ static bool
 is_before_loss(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
 {
-	const struct region_notice *other = &database->region->other;
+	const struct region_notice *other = &database->region.other;
 	uint32_t known = data->watermark->other_loss_id;
 
 	return (data->term < other->loss_term ||
@@ -217,7 +217,7 @@ region_upstream_fill_answer(const struct database *database,
 	around->primary[0] = '\0';
 	if (decide_region_follow(&facts) != NULL || ++around->nprimaries > 1)
 		return;
-	strcpy(around->primary, database->region->other.head);
+	strcpy(around->primary, database->region.other.head);
 	around->primary_term = facts.head.term;
 	around->is_foreign = is_foreign(database, &facts);
 	veto = rebuild_veto(database, refusal, &facts, now);

@@ -50,7 +50,7 @@ is_position_known(const struct archive_handover *handover)
 static void
 request_archiving(struct database *database, struct moment now)
 {
-	struct archive_handover *handover = database->archive_handover;
+	struct archive_handover *handover = &database->archive_handover;
 	struct db_worker_request request = {
 		.operation = DB_WORKER_ARCHIVE,
 		.position = archive_handover_position(handover).bytes,
@@ -65,7 +65,7 @@ void
 archive_handover_tick(struct database *database, struct moment now)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
-	struct archive_handover *handover = database->archive_handover;
+	struct archive_handover *handover = &database->archive_handover;
 	struct archive_facts facts = {
 		.data = database_data(database).incarnation.id,
 		.is_primary = observer_sees_primary(database),
@@ -91,7 +91,7 @@ void
 archive_handover_on_answer(
     struct database *database, const struct db_worker_answer *answer)
 {
-	struct archive_handover *handover = database->archive_handover;
+	struct archive_handover *handover = &database->archive_handover;
 	char position[LSN_TEXT_MAX];
 
 	if (answer->outcome != DB_WORKER_DONE || !handover->is_due ||
@@ -109,7 +109,7 @@ archive_handover_on_answer(
 void
 archive_handover_correct(const struct database *database, struct survey *survey)
 {
-	const struct archive_handover *handover = database->archive_handover;
+	const struct archive_handover *handover = &database->archive_handover;
 
 	if (observer_sees_primary(database) && handover->is_due &&
 	    (is_position_known(handover) || survey->archive.from.bytes != 0))

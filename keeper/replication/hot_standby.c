@@ -135,8 +135,8 @@ gather_consistency(const struct database *database, struct moment now)
 	if (!region_state_leads(database)) {
 		if (observer->seen.state.replayed_all)
 			facts.replayed = facts.received;
-		facts.written = database->region->lag.seen.lsn;
-		facts.reported_at = database->region->lag.seen_at;
+		facts.written = database->region.lag.seen.lsn;
+		facts.reported_at = database->region.lag.seen_at;
 		return facts;
 	}
 	primary = peers_primary(&database->peers, now);
@@ -175,11 +175,11 @@ void
 hot_standby_consistency_tick(struct database *database, struct moment now)
 {
 	struct consistency_facts facts = gather_consistency(database, now);
-	enum consistency_doubt before = database->consistency->doubt;
+	enum consistency_doubt before = database->consistency.doubt;
 
-	*database->consistency =
-	    decide_consistency(*database->consistency, &facts);
-	log_doubt(database->name, before, database->consistency->doubt);
+	database->consistency =
+	    decide_consistency(database->consistency, &facts);
+	log_doubt(database->name, before, database->consistency.doubt);
 }
 
 /* If two standbys amend an entry at once, the second must send it again. */
@@ -191,7 +191,7 @@ void
 hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer)
 {
-	struct blocking_readers *readers = database->blocking_readers;
+	struct blocking_readers *readers = &database->blocking_readers;
 	const struct readers *ended = &answer->ended;
 
 	/* A session that is slow to exit is ended again. */
@@ -232,7 +232,7 @@ is_history_current(const struct database *database, struct moment now)
 void
 hot_standby_blockers_tick(struct database *database, struct moment now)
 {
-	struct blocking_readers *readers = database->blocking_readers;
+	struct blocking_readers *readers = &database->blocking_readers;
 	const struct history *history = &database->history;
 	struct promotion_entry entry;
 

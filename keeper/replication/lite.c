@@ -9,7 +9,7 @@
 #include <time.h>
 
 #include "gauss/sync_names.h"
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
@@ -397,16 +397,16 @@ lite_rule(const struct database *database, struct why *ret_why)
 static bool
 may_try(struct database *database, struct moment now)
 {
-	if (moment_between_ms(database->syncrep->sent_at, now) < AGAIN_MS)
+	if (moment_between_ms(database->syncrep.sent_at, now) < AGAIN_MS)
 		return false;
-	database->syncrep->sent_at = now;
+	database->syncrep.sent_at = now;
 	return true;
 }
 
 void
 lite_unsettle(struct database *database)
 {
-	database->syncrep->lite = (struct lite){ 0 };
+	database->syncrep.lite = (struct lite){ 0 };
 }
 
 static int64_t
@@ -423,7 +423,7 @@ server_clock_us(void)
 static void
 watch_names(struct database *database, bool is_asked, struct moment now)
 {
-	struct lite *lite = &database->syncrep->lite;
+	struct lite *lite = &database->syncrep.lite;
 	const struct sync_settings *settings =
 	    &database->observer.seen.sync_settings;
 
@@ -450,7 +450,7 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 static unsigned
 unsettled_s(const struct database *database, struct moment now)
 {
-	const struct lite *lite = &database->syncrep->lite;
+	const struct lite *lite = &database->syncrep.lite;
 	int64_t left =
 	    lite->since.ms == 0
 		? SETTLED_MS
@@ -534,7 +534,7 @@ static void
 drop_old_rules(struct database *database, struct moment now)
 {
 	static struct record next;
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct force_facts facts;
 
@@ -586,10 +586,10 @@ lite_tick(struct database *database, struct moment now)
 		if (may_drop(database, &rule, &why, now))
 			drop_old_rules(database, now);
 		else
-			database->syncrep->barrier = (struct lsn){ 0 };
+			database->syncrep.barrier = (struct lsn){ 0 };
 		return;
 	}
-	database->syncrep->barrier = (struct lsn){ 0 };
+	database->syncrep.barrier = (struct lsn){ 0 };
 	if (may_try(database, now))
 		add_rule(database, &rule, &why);
 }

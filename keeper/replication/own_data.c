@@ -321,7 +321,7 @@ void
 own_data_load(
     struct database *database, const struct watermark *found, bool is_inherited)
 {
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 
 	if (found != NULL)
 		own->watermark = *found;
@@ -379,7 +379,7 @@ writes_alone(const struct database *database)
 static void
 note_acknowledged(struct database *database, struct moment now)
 {
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 	struct lsn end = database->observer.seen.state.lsn;
 	struct force_facts facts;
 
@@ -420,7 +420,7 @@ static bool
 is_replicated(const struct database *database, struct moment now)
 {
 	const struct report *primary = find_primary(database, now);
-	const struct own_data *own = database->own_data;
+	const struct own_data *own = &database->own_data;
 
 	if (is_granted(database))
 		return own->granted_end.bytes != 0 &&
@@ -434,7 +434,7 @@ static void
 raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 	struct watermark *mark = &own->watermark;
 
 	if (seen->incarnation == 0)
@@ -461,7 +461,7 @@ static void
 follow_commits(struct database *database, struct moment now)
 {
 	const struct report *primary = find_primary(database, now);
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 
 	if (is_granted(database)) {
 		raise_watermark(
@@ -483,8 +483,7 @@ static bool
 was_replicated(const struct database *database)
 {
 	return observer_sees(database) &&
-	       database->observer.seen.run ==
-		   database->own_data->replicated_run;
+	       database->observer.seen.run == database->own_data.replicated_run;
 }
 
 /* After gs_ctl failover a standby writes WAL in place of commits that it may
@@ -495,7 +494,7 @@ note_promotion_by_hand(struct database *database, struct moment now)
 	const struct record *record = view_last_record(&database->view);
 	const struct report *recorded =
 	    peers_find(&database->peers, record->primary.node, now);
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 	int64_t run = database->observer.seen.run;
 
 	if (observer_sees_standby(database))
@@ -512,7 +511,7 @@ note_promotion_by_hand(struct database *database, struct moment now)
 static void
 track_lone_run(struct database *database, struct moment now)
 {
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 
 	note_promotion_by_hand(database, now);
 	if (own->was_promoted_by_hand || is_astray(database, now)) {
@@ -535,8 +534,8 @@ track_lone_run(struct database *database, struct moment now)
 static void
 note_other_loss(struct database *database, struct moment now)
 {
-	uint32_t id = database->region->other.loss_id;
-	struct own_data *own = database->own_data;
+	uint32_t id = database->region.other.loss_id;
+	struct own_data *own = &database->own_data;
 
 	if (id == own->watermark.other_loss_id ||
 	    !is_replicated(database, now) ||
@@ -550,7 +549,7 @@ static void
 note_primary(struct database *database, struct moment now)
 {
 	const struct report *primary = find_primary(database, now);
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 
 	if (primary == NULL || primary->term == own->primary_term)
 		return;
@@ -563,7 +562,7 @@ own_data_facts(const struct database *database, struct moment now)
 {
 	const struct db_worker_observation *seen = &database->observer.seen;
 	const struct report *primary = find_primary(database, now);
-	const struct own_data *own = database->own_data;
+	const struct own_data *own = &database->own_data;
 	struct content_facts facts = {
 		.incarnation = own->watermark.incarnation,
 		.term = own->watermark.term,
@@ -612,8 +611,8 @@ own_data_fill_answer(const struct database *database, struct moment now,
 
 	around->sees_server = observer_sees(database);
 	around->is_replicated = was_replicated(database);
-	around->is_astray = database->own_data->was_promoted_by_hand ||
-			    is_astray(database, now);
+	around->is_astray =
+	    database->own_data.was_promoted_by_hand || is_astray(database, now);
 	around->content = CONTENT_UNSEEN;
 	if (database->observer.pid == 0 ||
 	    cannot_follow(database, facts.primary_term))
@@ -638,7 +637,7 @@ static void
 detect_loss(struct database *database, struct moment now)
 {
 	struct content_facts facts = own_data_facts(database, now);
-	struct watermark *mark = &database->own_data->watermark;
+	struct watermark *mark = &database->own_data.watermark;
 	struct content_verdict verdict;
 	char to[LSN_TEXT_MAX];
 
@@ -656,7 +655,7 @@ detect_loss(struct database *database, struct moment now)
 	    database->name, lsn_text(verdict.lost.to, to),
 	    (unsigned long long)verdict.lost_by_term);
 	mark->lost = verdict.lost;
-	database->own_data->is_new = true;
+	database->own_data.is_new = true;
 	amend_history(database, &verdict);
 }
 
@@ -665,7 +664,7 @@ static void
 forget_loss(struct database *database)
 {
 	const struct observer *observer = &database->observer;
-	struct watermark *mark = &database->own_data->watermark;
+	struct watermark *mark = &database->own_data.watermark;
 
 	if (mark->lost.to.bytes == 0 ||
 	    (!is_streaming(database) && !is_granted(database)) ||
@@ -675,14 +674,14 @@ forget_loss(struct database *database)
 	log_info("%s: no copy with the lost commits is left on this node",
 	    database->name);
 	mark->lost = (struct lost_wal){ 0 };
-	database->own_data->is_new = true;
+	database->own_data.is_new = true;
 }
 
 static void
 write_watermark(struct database *database, struct moment now)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
-	struct own_data *own = database->own_data;
+	struct own_data *own = &database->own_data;
 	char file[STORE_NAME_MAX];
 	size_t n;
 
@@ -703,9 +702,9 @@ write_watermark(struct database *database, struct moment now)
 void
 own_data_on_written(struct database *database, bool ok, struct moment now)
 {
-	database->own_data->is_writing = false;
-	database->own_data->is_new |= !ok;
-	database->own_data->written_at = now;
+	database->own_data.is_writing = false;
+	database->own_data.is_new |= !ok;
+	database->own_data.written_at = now;
 }
 
 void
@@ -724,7 +723,7 @@ own_data_tick(struct database *database, struct moment now)
 void
 own_data_report(const struct database *database, struct report *report)
 {
-	const struct own_data *own = database->own_data;
+	const struct own_data *own = &database->own_data;
 
 	if (is_granted(database))
 		report->acknowledged = own->acknowledged;

@@ -232,7 +232,7 @@ may_be_missing(
 static bool
 is_complete(const struct database *database)
 {
-	const struct region_state *region = database->region;
+	const struct region_state *region = &database->region;
 	unsigned nremote = region->side < 0
 			       ? 0
 			       : region->regions.sides[1 - region->side].nhosts;

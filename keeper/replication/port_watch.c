@@ -338,7 +338,7 @@ port_watch_tick(struct database *database, struct moment now)
 	const struct report *primary = peers_primary(&database->peers, now);
 	bool do_commits_wait =
 	    primary != NULL && primary->service.cause != WAIT_NONE;
-	struct port_watch *watch = database->port_watch;
+	struct port_watch *watch = &database->port_watch;
 	bool has_started = false;
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
@@ -361,10 +361,10 @@ port_watch_tick(struct database *database, struct moment now)
 void
 port_watch_stop(struct database *database)
 {
-	loop_unset(&database->port_watch->timer);
+	loop_unset(&database->port_watch.timer);
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		for (unsigned kind = 0; kind < PORT_KINDS; kind++)
-			reset_port(&database->port_watch->ports[i][kind]);
+			reset_port(&database->port_watch.ports[i][kind]);
 }
 
 void
@@ -379,7 +379,7 @@ port_watch_report(
 	for (unsigned i = 0; i < peers->npeers; i++)
 		for (unsigned kind = 0; kind < PORT_KINDS; kind++) {
 			const struct watched_port *port =
-			    &database->port_watch->ports[i][kind];
+			    &database->port_watch.ports[i][kind];
 
 			service->ports[kind] |=
 			    port_results_bits(peers, port->node, port->state);

@@ -35,7 +35,7 @@ void
 read_only_tick(struct database *database, struct moment now)
 {
 	const struct survey *survey = &database->observer.survey;
-	struct read_only *read_only = database->read_only;
+	struct read_only *read_only = &database->read_only;
 	struct read_only_facts facts = {
 		.used_percent = survey->used_percent,
 		.at_percent = database->registration.read_only_at,

@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/upstream.h"
@@ -208,7 +208,7 @@ standby_task_on_message(struct database *database,
 	if (message->node != database->self ||
 	    message->task > REQUEST_TASK_REBUILD)
 		return;
-	*database->standby_task = (struct standby_task){
+	database->standby_task = (struct standby_task){
 		.kind = (enum request_task)message->task,
 		.source = message->source,
 		.until = moment_after(now, for_ms),
@@ -223,9 +223,9 @@ standby_task_on_message(struct database *database,
 static void
 standby_task_restart(struct database *database, struct moment now)
 {
-	if (database->standby_task->kind != REQUEST_TASK_NONE)
+	if (database->standby_task.kind != REQUEST_TASK_NONE)
 		return;
-	*database->standby_task = (struct standby_task){
+	database->standby_task = (struct standby_task){
 		.kind = REQUEST_TASK_RESTART,
 		.until = moment_after(now, FOR_MS),
 	};
@@ -248,7 +248,7 @@ void
 standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around)
 {
-	around->task = (uint8_t)database->standby_task->kind;
+	around->task = (uint8_t)database->standby_task.kind;
 	if (around->task != REQUEST_TASK_REBUILD || !is_in_any_rule(database) ||
 	    report_is_stranded(&database->own))
 		return;
@@ -261,19 +261,19 @@ void
 standby_task_claim(struct database *database, struct why *ret_source)
 {
 	const struct peer *source =
-	    peers_get(&database->peers, database->standby_task->source);
+	    peers_get(&database->peers, database->standby_task.source);
 
 	why_set(ret_source, "%s", "");
 	if (source != NULL && source->report.ha_host[0] != '\0')
 		why_set(ret_source, "remotehost=%s remoteport=%u",
 		    source->report.ha_host, source->report.ha_port);
-	*database->standby_task = (struct standby_task){ REQUEST_TASK_NONE };
+	database->standby_task = (struct standby_task){ REQUEST_TASK_NONE };
 }
 
 void
 standby_task_tick(struct database *database, struct moment now)
 {
-	struct standby_task *task = database->standby_task;
+	struct standby_task *task = &database->standby_task;
 
 	/* Otherwise the restart would follow the repair unexpectedly. */
 	if (task->kind == REQUEST_TASK_RESTART &&
@@ -324,7 +324,7 @@ standby_task_stall_tick(struct database *database, struct moment now)
 	    !lite_holds(database) &&
 	    upstream_verdict(database) == REFUSAL_FOLLOWS)
 		facts.primary_term = primary->term;
-	if (!decide_stalled(database->stalled, &facts, now))
+	if (!decide_stalled(&database->stalled, &facts, now))
 		return;
 	log_warning(
 	    "%s: the standby has not connected to the new primary for %d s: it is restarted",

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/replication/decide_build.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/decide_sync_set.h"
@@ -85,7 +85,7 @@ static void
 sync_settings_repair_close(struct database *database, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_REPAIR };
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	char text[256];
 
 	if (syncrep->closed_gap_at.ms != 0 &&
@@ -146,9 +146,9 @@ int64_t
 syncrep_since(const struct database *database)
 {
 	if (lite_is_on(database))
-		return database->syncrep->lite.settled_at;
-	return database->syncrep->step == RULE_CHANGE_ENFORCING
-		   ? database->syncrep->since
+		return database->syncrep.lite.settled_at;
+	return database->syncrep.step == RULE_CHANGE_ENFORCING
+		   ? database->syncrep.since
 		   : 0;
 }
 
@@ -156,9 +156,9 @@ static bool
 may_try(struct database *database, struct moment now)
 {
 	if (is_naming(database) ||
-	    moment_between_ms(database->syncrep->sent_at, now) < AGAIN_MS)
+	    moment_between_ms(database->syncrep.sent_at, now) < AGAIN_MS)
 		return false;
-	database->syncrep->sent_at = now;
+	database->syncrep.sent_at = now;
 	return true;
 }
 
@@ -168,7 +168,7 @@ static void
 record_both(struct database *database, struct moment now)
 {
 	static struct record next;
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct rule alone = { .owner = database_data(database) };
 
@@ -217,7 +217,7 @@ is_gap_recorded(const struct record *record)
 static void
 set_names(struct database *database, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct db_worker_request request = { .operation = DB_WORKER_NAME,
 		.prove = true };
@@ -257,7 +257,7 @@ static void
 apply_effect(struct database *database, const struct rule_change_row *row,
     struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 
 	switch (row->effect) {
 	case RULE_CHANGE_NOTHING:
@@ -288,7 +288,7 @@ static void
 handle_event(
     struct database *database, enum rule_change_event event, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct rule_change_row *row =
 	    rule_change_find(syncrep->step, event);
 
@@ -343,7 +343,7 @@ void
 syncrep_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 
 	count_probe(syncrep, answer, now);
 	if (answer->outcome != DB_WORKER_DONE ||
@@ -353,7 +353,7 @@ syncrep_on_answer(struct database *database,
 		syncrep->is_unproven = false;
 		syncrep->sent_at = (struct moment){ 0 };
 		if (!syncrep->waits_for_barrier)
-			database->callbacks->writable(database, now);
+			promotion_run_on_writable(database, now);
 		set_names(database, now);
 	}
 	if (answer->mark.bytes == 0)
@@ -365,7 +365,7 @@ syncrep_on_answer(struct database *database,
 	syncrep->probe_waited = answer->probe_waited;
 	handle_event(database, RULE_CHANGE_NAMED, now);
 	if (!syncrep->waits_for_barrier)
-		database->callbacks->writable(database, now);
+		promotion_run_on_writable(database, now);
 }
 
 void
@@ -379,18 +379,18 @@ syncrep_on_primary(
     struct database *database, bool is_in_place, struct moment now)
 {
 	syncrep_facts_expect(database, now);
-	database->syncrep->is_unproven = true;
-	database->syncrep->waits_for_barrier = is_in_place;
+	database->syncrep.is_unproven = true;
+	database->syncrep.waits_for_barrier = is_in_place;
 	if (database->registration.full)
 		handle_event(database, RULE_CHANGE_FOUND, now);
 	else
-		database->callbacks->writable(database, now);
+		promotion_run_on_writable(database, now);
 }
 
 static bool
 wants_new_rule(struct database *database, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct sync_facts facts;
 
@@ -425,7 +425,7 @@ is_setting_outdated(struct database *database, const struct record *record)
 	char names[DB_WORKER_NAMES_MAX];
 
 	return rule_text_instead_of(setting, record_last_rule(record),
-		   &database->peers, names, &database->syncrep->why) &&
+		   &database->peers, names, &database->syncrep.why) &&
 	       strcmp(names, setting) != 0;
 }
 
@@ -438,7 +438,7 @@ clear_spent(struct record *record)
 static void
 advance_idle(struct database *database, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 
 	if (record->spent && may_try(database, now)) {
@@ -453,7 +453,7 @@ advance_idle(struct database *database, struct moment now)
 		   is_setting_outdated(database, record)) {
 		handle_event(database, RULE_CHANGE_FOUND, now);
 	} else {
-		database->callbacks->writable(database, now);
+		promotion_run_on_writable(database, now);
 		if (!wants_new_rule(database, now))
 			return;
 		log_info("%s: %s", database->name, syncrep->why.text);
@@ -465,8 +465,8 @@ advance_idle(struct database *database, struct moment now)
 static bool
 was_observed_since_change(const struct database *database)
 {
-	return database->syncrep->is_named &&
-	       database->observer.nseen != database->syncrep->nnamed;
+	return database->syncrep.is_named &&
+	       database->observer.nseen != database->syncrep.nnamed;
 }
 
 /* Looks for another rule, because the standbys that the change waits for may
@@ -487,7 +487,7 @@ try_alternatives(struct database *database, struct moment now)
 static bool
 may_probe_again(const struct database *database, struct moment now)
 {
-	return moment_between_ms(database->syncrep->answered_at, now) >=
+	return moment_between_ms(database->syncrep.answered_at, now) >=
 	       PROBE_AGAIN_MS;
 }
 
@@ -499,10 +499,9 @@ syncrep_delay(
 	struct force_facts facts;
 
 	why_set(ret_why, "%s", "");
-	if (record == NULL ||
-	    database->syncrep->step != RULE_CHANGE_ENFORCING ||
+	if (record == NULL || database->syncrep.step != RULE_CHANGE_ENFORCING ||
 	    !was_observed_since_change(database) ||
-	    moment_between_ms(database->syncrep->sent_at, now) < DELAY_MS)
+	    moment_between_ms(database->syncrep.sent_at, now) < DELAY_MS)
 		return;
 	syncrep_facts_of_force(database, now, &facts);
 	decide_sync_names_delay(record, &facts, ret_why);
@@ -518,8 +517,8 @@ advance_enforcing(struct database *database, struct moment now)
 		return;
 	syncrep_facts_of_force(database, now, &facts);
 	if (decide_sync_names_in_force(record, &facts)) {
-		database->syncrep->nnamed = database->observer.nseen;
-		database->syncrep->nprobes_failed = 0;
+		database->syncrep.nnamed = database->observer.nseen;
+		database->syncrep.nprobes_failed = 0;
 		handle_event(database, RULE_CHANGE_IN_FORCE, now);
 	} else if (decide_sync_names_must_probe_again(record, &facts) &&
 		   may_probe_again(database, now)) {
@@ -532,7 +531,7 @@ advance_enforcing(struct database *database, struct moment now)
 static void
 advance_waiting(struct database *database, struct moment now)
 {
-	struct syncrep *syncrep = database->syncrep;
+	struct syncrep *syncrep = &database->syncrep;
 	const struct record *record = view_record(&database->view);
 	struct force_facts facts;
 
@@ -551,7 +550,7 @@ advance_waiting(struct database *database, struct moment now)
 static void
 advance_change(struct database *database, struct moment now)
 {
-	switch (database->syncrep->step) {
+	switch (database->syncrep.step) {
 	case RULE_CHANGE_IDLE:
 		advance_idle(database, now);
 		break;
@@ -596,8 +595,8 @@ keep_closed(struct database *database, struct moment now)
 void
 syncrep_begin(struct database *database, struct moment now)
 {
-	database->syncrep->short_since = now;
-	database->syncrep->stray_since = now;
+	database->syncrep.short_since = now;
+	database->syncrep.stray_since = now;
 }
 
 void
@@ -617,12 +616,12 @@ syncrep_tick(struct database *database, struct moment now)
 	verdict = syncrep_facts_verdict(database);
 	/* The times start anew after a restart of the keeper, because it has no
 	 * reports about the standbys yet. */
-	if (!is_primary || database->syncrep->short_since.ms == 0 ||
+	if (!is_primary || database->syncrep.short_since.ms == 0 ||
 	    syncrep_facts_shortage(database, NULL) == NULL)
-		database->syncrep->short_since = now;
-	if (!is_primary || database->syncrep->stray_since.ms == 0 ||
+		database->syncrep.short_since = now;
+	if (!is_primary || database->syncrep.stray_since.ms == 0 ||
 	    verdict != SYNC_NAMES_CLOSED)
-		database->syncrep->stray_since = now;
+		database->syncrep.stray_since = now;
 	switch (verdict) {
 	case SYNC_NAMES_STAY:
 		break;

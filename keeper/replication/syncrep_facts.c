@@ -109,8 +109,8 @@ contradicts_primary(const struct database *database, const struct peer *peer,
 	       peers_presence(peer, now) == PEERS_REPORTING &&
 	       moment_between_ms(peer->received_at, now) < REPORT_OLD_MS &&
 	       duplicate_name_is_contradicted(&peer->report,
-		   position_to_confirm(&database->syncrep->duplicate_names,
-		       peer->node, sender));
+		   position_to_confirm(
+		       &database->syncrep.duplicate_names, peer->node, sender));
 }
 
 /* A tolerated stall of this node does not count, because the first reports that
@@ -135,7 +135,7 @@ syncrep_watch_duplicates(struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;
 	struct duplicate_names *duplicate_names =
-	    &database->syncrep->duplicate_names;
+	    &database->syncrep.duplicate_names;
 
 	skip_stall(duplicate_names, peers->tolerance_s, now);
 	for (unsigned i = 0; i < peers->npeers; i++) {
@@ -156,7 +156,7 @@ syncrep_duplicate_address(
     const struct database *database, uint32_t node, struct moment now)
 {
 	const struct duplicate_names *duplicate_names =
-	    &database->syncrep->duplicate_names;
+	    &database->syncrep.duplicate_names;
 	unsigned i = contradiction_index(duplicate_names, node);
 
 	if (i == PARTITION_NODES_MAX ||
@@ -204,7 +204,7 @@ syncrep_facts_watch(struct database *database, struct moment now)
 		    sender_query_is_streaming(&seen->senders[i]) &&
 		    syncrep_duplicate_address(database, peer->node, now) ==
 			NULL)
-			note_streaming(database->syncrep, peer->node, now);
+			note_streaming(&database->syncrep, peer->node, now);
 	}
 }
 
@@ -216,7 +216,7 @@ syncrep_facts_expect(struct database *database, struct moment now)
 
 	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++)
 		for (unsigned i = 0; i < rule->groups[g].nmembers; i++)
-			note_streaming(database->syncrep,
+			note_streaming(&database->syncrep,
 			    rule->groups[g].members[i].node, now);
 }
 
@@ -336,7 +336,7 @@ syncrep_facts_of_primary(const struct database *database, struct moment now,
 		if (!is_standby(database, peer, ret_facts))
 			continue;
 		standby.streaming =
-		    streamed_lately(database->syncrep, peer->node, now);
+		    streamed_lately(&database->syncrep, peer->node, now);
 		standby.is_near = is_near(database, &peer->report) &&
 				  !duplicate_name_is_contradicted(
 				      &peer->report, (struct lsn){ 0 }) &&
@@ -459,7 +459,7 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->record = view_record(&database->view);
 	ret_facts->short_ms =
-	    moment_between_ms(database->syncrep->short_since, now);
+	    moment_between_ms(database->syncrep.short_since, now);
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 
@@ -486,10 +486,10 @@ syncrep_facts_of_force(const struct database *database, struct moment now,
 	const struct db_worker_observation *seen = &database->observer.seen;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	ret_facts->reload = database->syncrep->mark;
+	ret_facts->reload = database->syncrep.mark;
 	ret_facts->is_statement_old = seen->is_statement_old;
 	ret_facts->old_session = database->observer.old_session;
-	ret_facts->probe_waited = database->syncrep->probe_waited;
+	ret_facts->probe_waited = database->syncrep.probe_waited;
 	for (unsigned i = 0; i < seen->nsenders; i++) {
 		const struct sender *sender = &seen->senders[i];
 		const struct peer *peer =

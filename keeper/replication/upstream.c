@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/region/region_state.h"
 #include "keeper/region/region_upstream.h"
 #include "keeper/replication/lite.h"
@@ -54,7 +54,7 @@ uint32_t
 upstream_on_call(struct database *database, uint32_t candidate,
     const struct message_call *call, struct moment now)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 
 	if (database->view.phase != VIEW_ACTIVE ||
 	    call->view != database->view.number)
@@ -80,7 +80,7 @@ void
 upstream_on_over(struct database *database, uint32_t candidate,
     const struct message_call *call)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		if (upstream->calls[i].candidate == candidate &&
@@ -91,10 +91,10 @@ upstream_on_over(struct database *database, uint32_t candidate,
 static void
 mark_processed(struct database *database, uint32_t n, struct moment now)
 {
-	if (database->upstream->nprocessed >= n)
+	if (database->upstream.nprocessed >= n)
 		return;
-	database->upstream->nprocessed = n;
-	database->upstream->nattempted = 0;
+	database->upstream.nprocessed = n;
+	database->upstream.nattempted = 0;
 	database_report(database, now);
 }
 
@@ -103,21 +103,21 @@ void
 upstream_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now)
 {
-	uint32_t n = database->upstream->nattempted;
+	uint32_t n = database->upstream.nattempted;
 
 	if (answer->has_resumed)
 		log_warning(
 		    "%s: the replay of WAL was paused here and has been resumed: no standby can be promoted until this one has replayed all that it received",
 		    database->name);
-	database->upstream->failed_at = (struct moment){ 0 };
-	database->upstream->failure.text[0] = '\0';
+	database->upstream.failed_at = (struct moment){ 0 };
+	database->upstream.failure.text[0] = '\0';
 	/* The refusal failed: drop the cached state. */
 	if (answer->outcome != DB_WORKER_DONE) {
 		observer_forget_refusal(database);
-		database->upstream->failed_at = now;
-		database->upstream->failure = answer->why;
+		database->upstream.failed_at = now;
+		database->upstream.failure = answer->why;
 	}
-	database->upstream->nattempted = 0;
+	database->upstream.nattempted = 0;
 	mark_processed(database, n, now);
 }
 
@@ -126,7 +126,7 @@ upstream_on_answer(struct database *database,
 static struct refusal_facts
 facts_of(const struct database *database)
 {
-	const struct upstream *upstream = database->upstream;
+	const struct upstream *upstream = &database->upstream;
 	struct refusal_facts facts = {
 		.record = view_record(&database->view),
 		.own_term = database->observer.seen.state.term,
@@ -204,7 +204,7 @@ has_died(const struct database *database, struct moment now)
 static void
 note_loss(struct database *database, struct moment now)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 
 	if (!is_primary_lost(database, now)) {
 		upstream->lost_at = (struct moment){ 0 };
@@ -223,7 +223,7 @@ note_loss(struct database *database, struct moment now)
 static bool
 refuses_early(const struct database *database, struct moment now)
 {
-	struct moment lost_at = database->upstream->lost_at;
+	struct moment lost_at = database->upstream.lost_at;
 
 	return lost_at.ms != 0 && moment_between_ms(lost_at, now) >= 0 &&
 	       moment_between_ms(lost_at, now) < AHEAD_MS &&
@@ -235,7 +235,7 @@ refuses_early(const struct database *database, struct moment now)
 static bool
 was_observed_since_loss(const struct database *database)
 {
-	return moment_between_ms(database->upstream->lost_at,
+	return moment_between_ms(database->upstream.lost_at,
 		   database->observer.observed_at) >= 0;
 }
 
@@ -244,7 +244,7 @@ was_observed_since_loss(const struct database *database)
 static bool
 must_try_again(const struct database *database, struct moment now)
 {
-	struct moment failed_at = database->upstream->failed_at;
+	struct moment failed_at = database->upstream.failed_at;
 
 	return failed_at.ms != 0 &&
 	       moment_between_ms(failed_at, now) >= REFUSE_AGAIN_MS &&
@@ -257,7 +257,7 @@ must_try_again(const struct database *database, struct moment now)
 static int64_t
 stream_ended_ms(const struct database *database, struct moment now)
 {
-	int64_t lost_ms = database->upstream->lost_at.ms;
+	int64_t lost_ms = database->upstream.lost_at.ms;
 
 	if (lost_ms == 0)
 		return 0;
@@ -274,7 +274,7 @@ stream_ended_ms(const struct database *database, struct moment now)
 static bool
 may_resume_replay(const struct database *database)
 {
-	const struct upstream *upstream = database->upstream;
+	const struct upstream *upstream = &database->upstream;
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		if (upstream->calls[i].candidate == database->self &&
@@ -288,7 +288,7 @@ may_resume_replay(const struct database *database)
 static void
 attempt_refusal(struct database *database, struct moment now)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 	struct db_worker_request request = { .operation = DB_WORKER_REFUSE };
 	bool is_ahead =
 	    refuses_early(database, now) && was_observed_since_loss(database);
@@ -332,7 +332,7 @@ static void
 log_new_primary(
     struct database *database, const struct report *primary, uint64_t term)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 
 	if (upstream->logged_node == primary->node &&
 	    upstream->logged_term == term)
@@ -372,7 +372,7 @@ follow_primary(struct database *database, struct moment now)
 			decide_refusal_is_needed(record, database->self);
 	if (observer_ask(database, &request, FOLLOW_MS, now) == 0)
 		return;
-	database->upstream->tried_at = now;
+	database->upstream.tried_at = now;
 	log_new_primary(database, primary, record->term);
 }
 
@@ -385,7 +385,7 @@ release_upstream(struct database *database, struct moment now)
 	if ((following != FOLLOWING_NOBODY && following != FOLLOWING_ONE) ||
 	    observer_ask(database, &request, FOLLOW_MS, now) == 0)
 		return;
-	database->upstream->tried_at = now;
+	database->upstream.tried_at = now;
 	log_info("%s: the standby looks for its primary by itself again",
 	    database->name);
 }
@@ -401,7 +401,7 @@ is_cascade(const struct database *database)
 static bool
 was_tried_lately(const struct database *database, struct moment now)
 {
-	const struct upstream *upstream = database->upstream;
+	const struct upstream *upstream = &database->upstream;
 	bool is_new =
 	    region_state_leads(database) &&
 	    upstream_verdict(database) == REFUSAL_FOLLOWS &&
@@ -415,14 +415,14 @@ static bool
 is_being_lifted(const struct database *database)
 {
 	return is_cascade(database) &&
-	       database->region->lifted_run == database->observer.seen.run;
+	       database->region.lifted_run == database->observer.seen.run;
 }
 
 static void
 end_refusal(struct database *database, struct moment now)
 {
 	if (!observer_sees_standby(database) || is_being_lifted(database) ||
-	    database->upstream->nattempted != 0 ||
+	    database->upstream.nattempted != 0 ||
 	    db_worker_is_busy_with(
 		&database->observer.worker, DB_WORKER_FOLLOW) ||
 	    db_worker_is_busy_with(
@@ -433,7 +433,7 @@ end_refusal(struct database *database, struct moment now)
 	if (!region_state_leads(database)) {
 		if (upstream_verdict(database) != REFUSAL_STAYS &&
 		    region_upstream_connect(database, now))
-			database->upstream->tried_at = now;
+			database->upstream.tried_at = now;
 		return;
 	}
 	switch (upstream_verdict(database)) {
@@ -463,7 +463,7 @@ end_refusal(struct database *database, struct moment now)
 static void
 forget_failure(struct database *database, struct moment now)
 {
-	struct upstream *upstream = database->upstream;
+	struct upstream *upstream = &database->upstream;
 	bool is_stale =
 	    upstream->failed_at.ms != 0 &&
 	    moment_between_ms(upstream->failed_at, now) >= STALE_MS &&

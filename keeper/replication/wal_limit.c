@@ -105,7 +105,7 @@ gather_limit_facts(const struct database *database, struct moment now)
 	struct wal_limit_facts facts = {
 		.percent = database->registration.wal_limit,
 		.wal = survey->wal,
-		.other_capacity_mb = database->region->other_capacity_mb,
+		.other_capacity_mb = database->region.other_capacity_mb,
 		.oldest = survey->slots.oldest,
 	};
 
@@ -141,16 +141,16 @@ drop_slot(struct database *database, const char *name, enum content content,
 		return false;
 	snprintf(request.names, sizeof(request.names), "%s", name);
 	return send_throttled(
-	    database, &request, &database->wal_limit->dropped_at, now);
+	    database, &request, &database->wal_limit.dropped_at, now);
 }
 
 static enum content
 content_of(const struct database *database, const struct slot *slot)
 {
 	if (!slot->is_logical &&
-	    region_notice_names(&database->region->other, slot->name))
+	    region_notice_names(&database->region.other, slot->name))
 		return CONTENT_CONTAINED;
-	return slot_names_content(&database->wal_limit->names, slot);
+	return slot_names_content(&database->wal_limit.names, slot);
 }
 
 static void
@@ -164,7 +164,7 @@ enforce_limit(struct database *database, struct moment now)
 
 	if (request.limit_kb != 0 && database->registration.full &&
 	    send_throttled(
-		database, &request, &database->wal_limit->limited_at, now))
+		database, &request, &database->wal_limit.limited_at, now))
 		log_info(
 		    "%s: max_size_for_xlog_prune becomes %u MB, by wal_limit=%u",
 		    database->name, (unsigned)((request.limit_kb + 1) >> 10),
@@ -184,7 +184,7 @@ static void
 drop_former(struct database *database, struct moment now)
 {
 	const char *name = slot_names_find_orphan(
-	    &database->wal_limit->names, &database->observer.survey.slots);
+	    &database->wal_limit.names, &database->observer.survey.slots);
 
 	if (name != NULL && drop_slot(database, name, CONTENT_CONTAINED, now))
 		log_info(
@@ -197,7 +197,7 @@ drop_former(struct database *database, struct moment now)
 static void
 drop_former_leader(struct database *database, struct moment now)
 {
-	const struct region_notice *other = &database->region->other;
+	const struct region_notice *other = &database->region.other;
 	struct region_facts facts = region_state_facts(database, now);
 	struct slots slots = database->observer.survey.slots;
 	char *rest;
@@ -218,7 +218,7 @@ drop_former_leader(struct database *database, struct moment now)
 void
 wal_limit_tick(struct database *database, struct moment now)
 {
-	slot_names_update(&database->wal_limit->names, &database->peers,
+	slot_names_update(&database->wal_limit.names, &database->peers,
 	    &database->view.verdict);
 	if (!database->observer.survey.is_made || !observer_sees(database) ||
 	    database->grant != DATABASE_GRANT_NONE)

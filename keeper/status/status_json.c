@@ -219,10 +219,10 @@ print_machines(struct json *json, const struct database *database)
 
 	json_open(json, "promotion", '{');
 	json_text(
-	    json, "step", promotion_step_text(database->promotion_run->step));
-	json_text(json, "why", database->promotion_run->why.text);
-	json_number(json, "term", (int64_t)database->promotion_run->term);
-	json_flag(json, "writable", database->promotion_run->is_writable);
+	    json, "step", promotion_step_text(database->promotion_run.step));
+	json_text(json, "why", database->promotion_run.why.text);
+	json_number(json, "term", (int64_t)database->promotion_run.term);
+	json_flag(json, "writable", database->promotion_run.is_writable);
 	json_close(json, '}');
 	json_open(json, "watchdog", '{');
 	json_text(json, "guard",
@@ -232,8 +232,8 @@ print_machines(struct json *json, const struct database *database)
 	json_text(json, "why", why.text);
 	json_close(json, '}');
 	json_open(json, "rule", '{');
-	json_text(json, "step", rule_change_step_text(database->syncrep->step));
-	json_text(json, "why", database->syncrep->why.text);
+	json_text(json, "step", rule_change_step_text(database->syncrep.step));
+	json_text(json, "why", database->syncrep.why.text);
 	json_text(json, "names", database->observer.seen.sync_settings.names);
 	json_close(json, '}');
 }
@@ -287,7 +287,7 @@ static void
 print_switchover(
     struct json *json, const struct database *database, struct moment now)
 {
-	const struct switchover *switchover = database->switchover;
+	const struct switchover *switchover = &database->switchover;
 
 	if (switchover->node == 0)
 		return;
@@ -316,7 +316,7 @@ static void
 print_metadatabase(struct json *json, const struct database *database)
 {
 	const struct metadatabase_export *export =
-	    database->metadatabase_export;
+	    &database->metadatabase_export;
 
 	if (!metadatabase_export_is_wanted(database))
 		return;

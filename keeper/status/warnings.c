@@ -406,7 +406,7 @@ void
 warnings_find_wal(const struct database *database, struct moment now,
     struct wal_warnings *ret_found)
 {
-	wal_forecast_make(&database->peers, &database->wal_limit->names,
+	wal_forecast_make(&database->peers, &database->wal_limit.names,
 	    database->registration.wal_limit != 0, now, &ret_found->forecast);
 	slot_loss_find(
 	    &database->peers, now, &ret_found->loss, &ret_found->loss_remedy);

@@ -25,7 +25,7 @@
 #define QUEUE   512
 #define PACKET  4096
 
-static struct database_manager managers[KEEPERS];
+static struct database databases[KEEPERS];
 static struct database *keepers[KEEPERS];
 static struct {
 	uint32_t sender;
@@ -191,9 +191,9 @@ begin(void)
 	now = (struct moment){ 100000 };
 	memset(writes, 0, sizeof(writes));
 	for (unsigned i = 0; i < KEEPERS; i++) {
-		keepers[i] = &managers[i].database;
+		keepers[i] = &databases[i];
 		database_manager_init(
-		    &managers[i], "db", 0, &callbacks, NULL, NULL);
+		    &databases[i], "db", 0, &callbacks, NULL, NULL);
 	}
 	regroup(7, 1);
 }
@@ -320,7 +320,7 @@ who_does_not_refuse_is_not_promoted(void)
 		tick_all(250);
 	CHECK_EQ(state_of(2).kind, ANSWER_REFUSED);
 	CHECK_HAS(state_of(2).why.text, "n3 may not be promoted");
-	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(keepers[2]->promotion_run.step, PROMOTION_IDLE);
 	CHECK_EQ(view_record(&keepers[0]->view)->term, 0);
 }
 
@@ -329,7 +329,7 @@ pretend_refusals(void)
 {
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		keepers[i]->observer.seen.is_refusing = true;
-		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream.nprocessed = keepers[i]->upstream.ncalls;
 		acting = i;
 		database_report(keepers[i], now);
 	}
@@ -418,14 +418,14 @@ clients_wait_from_the_loss_of_the_primary_on(void)
 	CHECK_EQ(promotion_cause_since(database, now).ms, now.ms);
 	database->had_primary_at = moment_after(now, -3000);
 	promotion_run_ask(database, "test", 60000, now);
-	CHECK_EQ(database->promotion_run->lost_at.ms, now.ms - 3000);
+	CHECK_EQ(database->promotion_run.lost_at.ms, now.ms - 3000);
 }
 
 /* The primary that ended gave both the last of its log, one after the other. */
 static void
 who_was_looked_at_before_another_is_not_behind_it_yet(void)
 {
-	struct observer *observer = &managers[0].database.observer;
+	struct observer *observer = &databases[0].observer;
 	static struct score_facts facts;
 
 	begin();
@@ -503,7 +503,7 @@ a_primary_from_before_is_granted_the_first_term_in_its_place(void)
 	a_primary_from_before_serves();
 	tick_all(1000);
 	tick_all(250);
-	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_REFUSING);
+	CHECK_EQ(keepers[0]->promotion_run.step, PROMOTION_REFUSING);
 	pretend_refusals();
 	/* The standbys have got what it wrote since it was looked at. */
 	CHECK_EQ(state_of(0).kind, ANSWER_WAITING);
@@ -522,16 +522,16 @@ a_primary_from_before_is_not_granted_what_another_may_have(void)
 	keepers[2]->observer.seen.state.role = ROLE_PRIMARY;
 	tick_all(1000);
 	tick_all(250);
-	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(keepers[0]->promotion_run.step, PROMOTION_IDLE);
 	keepers[2]->observer.seen.state.role = ROLE_STANDBY;
 	keepers[2]->observer.seen.run = 0;
 	tick_all(1000);
 	tick_all(250);
-	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(keepers[0]->promotion_run.step, PROMOTION_IDLE);
 	keepers[2]->observer.seen.run = 1;
 	tick_all(1000);
 	tick_all(250);
-	CHECK_EQ(keepers[0]->promotion_run->step, PROMOTION_REFUSING);
+	CHECK_EQ(keepers[0]->promotion_run.step, PROMOTION_REFUSING);
 }
 
 static void
@@ -544,12 +544,12 @@ a_node_whose_watchdog_does_not_work_waits_until_it_does(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	/* Nobody is asked to refuse in vain. */
-	CHECK_EQ(keepers[0]->upstream->ncalls, 0);
+	CHECK_EQ(keepers[0]->upstream.ncalls, 0);
 	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	CHECK_STR(state_of(2).why.text, "there is no watchdog");
 	guarded = WATCHDOG_ARMED;
 	tick_all(250);
-	CHECK_GT(keepers[0]->upstream->ncalls, 0);
+	CHECK_GT(keepers[0]->upstream.ncalls, 0);
 	pretend_refusals();
 	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
 	guarded = WATCHDOG_SOFT;
@@ -567,7 +567,7 @@ a_grant_waits_for_a_watchdog_that_failed_meanwhile(void)
 	guarded = WATCHDOG_MISSING;
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		keepers[i]->observer.seen.is_refusing = true;
-		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream.nprocessed = keepers[i]->upstream.ncalls;
 	}
 	tick_all(250);
 	CHECK_NE(state_of(2).kind, ANSWER_GRANTED);
@@ -586,7 +586,7 @@ a_primary_whose_names_are_still_to_come_waits_while_nobody_can_say_more(void)
 	acting = 2;
 	promotion_run_tick(keepers[2], now);
 	promotion_run_tick(keepers[2], now);
-	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(keepers[2]->promotion_run.step, PROMOTION_IDLE);
 	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	/* A look that the database did not answer says nothing against it. */
 	state->role = ROLE_UNKNOWN;
@@ -614,7 +614,7 @@ a_refusal_that_fails_is_not_answered_by_an_earlier_one(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	acting = 1;
-	keepers[1]->upstream->nattempted = keepers[1]->upstream->ncalls;
+	keepers[1]->upstream.nattempted = keepers[1]->upstream.ncalls;
 	upstream_on_answer(keepers[1], &failed, now);
 	settle(7);
 	report = peers_find(&keepers[2]->peers, 2, now);
@@ -663,7 +663,7 @@ a_refusal_that_failed_is_tried_again_while_somebody_waits_for_it(void)
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
 	acting = 1;
-	keepers[1]->upstream->nattempted = keepers[1]->upstream->ncalls;
+	keepers[1]->upstream.nattempted = keepers[1]->upstream.ncalls;
 	upstream_on_answer(keepers[1], &failed, now);
 	worker = watch_worker(1);
 	upstream_tick(keepers[1], now);
@@ -742,7 +742,7 @@ a_standby_that_cannot_refuse_yet_is_waited_for(void)
 	settle(3);
 	keepers[1]->observer.seen.is_refusing = true;
 	for (unsigned i = 0; i < 2; i++)
-		keepers[i]->upstream->nprocessed = keepers[i]->upstream->ncalls;
+		keepers[i]->upstream.nprocessed = keepers[i]->upstream.ncalls;
 	for (int i = 0; i < 8; i++)
 		tick_all(250);
 	CHECK_EQ(state_of(1).kind, ANSWER_WAITING);
@@ -769,11 +769,11 @@ a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(&managers[2], "db", 0, &callbacks, &disk, NULL);
+	database_manager_init(&databases[2], "db", 0, &callbacks, &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	settle(7);
-	CHECK_EQ(keepers[2]->promotion_run->step, PROMOTION_IDLE);
+	CHECK_EQ(keepers[2]->promotion_run.step, PROMOTION_IDLE);
 	CHECK(has_grant(2) && !has_grant(1));
 	acting = 2;
 	promotion_run_give_up(keepers[2], now);
@@ -790,7 +790,7 @@ the_third_is_primary_and_its_keeper_comes_anew(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(&managers[2], "db", 0, &callbacks, &disk, NULL);
+	database_manager_init(&databases[2], "db", 0, &callbacks, &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	keepers[2]->observer.seen.state.role = ROLE_PRIMARY;
@@ -859,7 +859,7 @@ a_commit_that_was_not_seen_to_wait_is_probed_again(void)
 		.outcome = DB_WORKER_DONE,
 		.mark = { 1200 },
 		.probe_waited = false };
-	struct syncrep *syncrep = keepers[2]->syncrep;
+	struct syncrep *syncrep = &keepers[2]->syncrep;
 
 	the_third_is_primary_and_its_keeper_comes_anew();
 	the_others_stream();
@@ -917,7 +917,7 @@ a_slow_host_gets_more_time_for_each_test_commit(void)
 		.outcome = DB_WORKER_DONE,
 		.mark = { 1200 },
 		.probe_waited = true };
-	struct syncrep *syncrep = keepers[2]->syncrep;
+	struct syncrep *syncrep = &keepers[2]->syncrep;
 	int worker;
 
 	the_third_is_primary_and_its_keeper_comes_anew();
@@ -1097,7 +1097,7 @@ a_disk_that_hangs_counts_as_one_that_fails(void)
 	begin();
 	acting = 0;
 	keepers[0]->view.is_writing = true;
-	managers[0].writing_since = now;
+	databases[0].manager.writing_since = now;
 	database_manager_tick(keepers[0], moment_after(now, 2000));
 	CHECK_EQ(nleft, 0);
 	database_manager_tick(keepers[0], moment_after(now, 4000));
@@ -1125,8 +1125,8 @@ nobody_is_sent_where_there_is_no_metadatabase(void)
 	settle(7);
 	acting = 0;
 	database_manager_tick(keepers[0], moment_after(now, 120000));
-	CHECK(IS_EQ(keepers[0]->metadatabase_export->fd, -1) &&
-	      !keepers[0]->metadatabase_export->was_tried);
+	CHECK(IS_EQ(keepers[0]->metadatabase_export.fd, -1) &&
+	      !keepers[0]->metadatabase_export.was_tried);
 	CHECK_EQ(metadatabase_export_backlog(keepers[0]), 0);
 }
 
@@ -1159,8 +1159,8 @@ the_newest_wait_for_a_metadatabase_that_is_away(void)
 	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	acting = 0;
 	metadatabase_export_tick(database, moment_after(now, 120000));
-	CHECK(IS_EQ(database->metadatabase_export->fd, -1) &&
-	      !database->metadatabase_export->was_tried);
+	CHECK(IS_EQ(database->metadatabase_export.fd, -1) &&
+	      !database->metadatabase_export.was_tried);
 	/* The name of it is new here: what was marked was for another. */
 	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX);
 	database->observer.has_worker = false;
@@ -1211,7 +1211,7 @@ count_scores_sent(struct database *database, unsigned seconds)
 		node_attributes_tick(database, &database->own, now);
 		if (!node_attributes_next(database, now, &message))
 			continue;
-		n += database->node_attributes->is_sent[ATTR_SCORE];
+		n += database->node_attributes.is_sent[ATTR_SCORE];
 		node_attributes_on_answer(database, &answer, now);
 	}
 	return n;

@@ -24,8 +24,8 @@
 #include "tests/unit/db_worker_here.h"
 #include "tests/unit/scratch.h"
 
-static struct database_manager manager;
-static struct database *const database = &manager.database;
+static struct database observed;
+static struct database *const database = &observed;
 static struct loop_timer timer;
 static struct moment until;
 static bool (*awaited)(void);
@@ -162,7 +162,7 @@ observe(const struct scratch *scratch)
 	strcpy(registration.datadir, scratch->datadir);
 	strcpy(registration.gausshome, scratch->gausshome);
 	strcpy(registration.node, "n1");
-	database_manager_init(&manager, "db", 0, &callbacks, NULL, NULL);
+	database_manager_init(database, "db", 0, &callbacks, NULL, NULL);
 	CHECK(observer_start(database, &registration, moment_now(), &why));
 	if (why.text[0] != '\0')
 		printf("%s\n", why.text);
@@ -383,7 +383,7 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 		check_skip("needs to mount a file system");
 	}
 	alarm(20);
-	database_manager_init(&manager, "db", 0, &callbacks, NULL, NULL);
+	database_manager_init(database, "db", 0, &callbacks, NULL, NULL);
 	registration->port = 15400;
 	strcpy(registration->datadir, scratch.datadir);
 	strcpy(registration->gausshome, scratch.gausshome);

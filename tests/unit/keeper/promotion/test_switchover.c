@@ -4,8 +4,7 @@
 #include "keeper/database.h"
 #include "tests/unit/check.h"
 
-static struct switchover switchover;
-static struct database database = { .self = 2, .switchover = &switchover };
+static struct database database = { .self = 2 };
 static struct moment begun;
 
 static bool
@@ -29,7 +28,7 @@ who_was_chosen_is_wanted_for_as_long_as_the_old_primary_takes_to_stop(void)
 	for (int s = 0; s < 110; s++)
 		CHECK(is_wanted_after(s));
 	CHECK(!is_wanted_after(125));
-	CHECK_EQ(switchover.node, 0);
+	CHECK_EQ(database.switchover.node, 0);
 }
 
 CHECK_CASES(

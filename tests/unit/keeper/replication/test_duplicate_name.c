@@ -8,7 +8,6 @@
 #include "tests/unit/check.h"
 
 static struct database database;
-static struct syncrep syncrep;
 static struct moment now = { 100000 };
 
 /* Returns true if the standby counts as foreign after that time. */
@@ -34,7 +33,6 @@ static void
 begin(void)
 {
 	database.self = 1;
-	database.syncrep = &syncrep;
 	database.observer.seen.nsenders = 1;
 	database.observer.seen.senders[0] = (struct sender){
 		.name = "dn2", .state = "Streaming", .flushed = { 2000 }
