@@ -334,11 +334,9 @@ take_operand(const struct subcommand *subcommand, const char *word,
 		return true;
 	}
 	if (subcommand->operand == NULL || takes_command(subcommand) ||
-	    arguments->operand[0] != '\0') {
-		why_set(why, "unexpected argument of %s: \"%s\"",
+	    arguments->operand[0] != '\0')
+		return why_fail(why, "unexpected argument of %s: \"%s\"",
 		    subcommand->name, word);
-		return false;
-	}
 	arguments->operand = word;
 	return true;
 }
@@ -350,22 +348,17 @@ is_complete(const struct subcommand *subcommand, uint64_t given,
     const struct arguments *arguments, struct why *why)
 {
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
-		if ((subcommand->needs & ~given & ACCEPTS(i)) != 0) {
-			why_set(why, "%s needs %s%s%s", subcommand->name,
-			    rows[i].text.name,
+		if ((subcommand->needs & ~given & ACCEPTS(i)) != 0)
+			return why_fail(why, "%s needs %s%s%s",
+			    subcommand->name, rows[i].text.name,
 			    rows[i].text.value == NULL ? "" : " ",
 			    rows[i].text.value == NULL ? ""
 						       : rows[i].text.value);
-			return false;
-		}
 	if (subcommand->operand != NULL && subcommand->operand[0] != '[' &&
 	    (arguments->operand[0] == '\0' ||
-		(has_two_operands(subcommand) &&
-		    arguments->second[0] == '\0'))) {
-		why_set(
+		(has_two_operands(subcommand) && arguments->second[0] == '\0')))
+		return why_fail(
 		    why, "%s needs %s", subcommand->name, subcommand->operand);
-		return false;
-	}
 	return true;
 }
 

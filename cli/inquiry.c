@@ -21,10 +21,9 @@ inquiry_make(enum request_kind kind, const char *database,
 {
 	memset(ret_request, 0, sizeof(*ret_request));
 	ret_request->kind = kind;
-	if (strlen(database) >= sizeof(ret_request->database)) {
-		why_set(why, "the database's name is too long: %s", database);
-		return false;
-	}
+	if (strlen(database) >= sizeof(ret_request->database))
+		return why_fail(
+		    why, "the database's name is too long: %s", database);
 	strcpy(ret_request->database, database);
 	return true;
 }
@@ -32,10 +31,8 @@ inquiry_make(enum request_kind kind, const char *database,
 bool
 inquiry_name_node(const char *node, struct request *request, struct why *why)
 {
-	if (strlen(node) >= sizeof(request->node)) {
-		why_set(why, "the node's name is too long: %s", node);
-		return false;
-	}
+	if (strlen(node) >= sizeof(request->node))
+		return why_fail(why, "the node's name is too long: %s", node);
 	strcpy(request->node, node);
 	return true;
 }

@@ -89,10 +89,9 @@ poll_failures(const char *node, struct why *why)
 		progress_update(why->text, 0);
 		(void)poll(NULL, 0, POLL_MS);
 	} while (moment_left_ms(until, moment_now()) > 0);
-	why_set(why,
+	return why_fail(why,
 	    "Pacemaker still has the failed action %.300s: remove its cause, and run pcs resource cleanup",
 	    failure.text);
-	return false;
 }
 
 bool

@@ -20,8 +20,8 @@
 static bool
 fail(struct why *why, const char *what, const char *path)
 {
-	why_set(why, "%s cannot be %s: %s", path, what, strerror(errno));
-	return false;
+	return why_fail(
+	    why, "%s cannot be %s: %s", path, what, strerror(errno));
 }
 
 bool
@@ -58,8 +58,7 @@ quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 	ret_text[total] = '\0';
 	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
 		return true;
-	why_set(why, "%s is too long, or not a text file", QUORUM_FILE);
-	return false;
+	return why_fail(why, "%s is too long, or not a text file", QUORUM_FILE);
 }
 
 /* Writes the new file, with the owner and permissions of the old one. */

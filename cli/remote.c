@@ -139,8 +139,7 @@ send_input(struct remote_node *node)
 	if (part_transfer_await_peer(&node->transfer, deadline))
 		return part_transfer_send_input(
 		    &node->transfer, node->input, deadline, &node->why);
-	why_set(&node->why, "its keeper (gausshad) does not answer");
-	return false;
+	return why_fail(&node->why, "its keeper (gausshad) does not answer");
 }
 
 void
@@ -190,10 +189,8 @@ read_result(struct remote_node *node, int fd)
 
 	node->output = size > 0 ? calloc(1, (size_t)size) : NULL;
 	if (node->output == NULL || pread(fd, &status, 1, 0) != 1 ||
-	    pread(fd, node->output, (size_t)size - 1, 1) != size - 1) {
-		why_set(&node->why, "its output cannot be read");
-		return false;
-	}
+	    pread(fd, node->output, (size_t)size - 1, 1) != size - 1)
+		return why_fail(&node->why, "its output cannot be read");
 	node->exit_status = status;
 	return true;
 }

@@ -251,7 +251,6 @@ status_lookup_would_start(const struct json_value *node, struct why *why)
 	if (!json_read_flag(node, "running") ||
 	    !json_read_flag(defect, "prevents_start"))
 		return true;
-	why_set(why, "%s; %s", json_read_text(defect, "sentence"),
+	return why_fail(why, "%s; %s", json_read_text(defect, "sentence"),
 	    json_read_text(defect, "remedy"));
-	return false;
 }

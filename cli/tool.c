@@ -36,8 +36,7 @@ tool_run_into(const char *const argv[], struct moment deadline,
 	if (run_it->noutput <
 	    (ret_text != NULL ? size : sizeof(run_it->output)) - 1)
 		return true;
-	why_set(why, "%s printed too much", argv[0]);
-	return false;
+	return why_fail(why, "%s printed too much", argv[0]);
 }
 
 bool

@@ -185,27 +185,21 @@ check_syntax(const char *text, struct why *why)
 	struct line line;
 	unsigned number = 0, nsections;
 
-	if (strncmp(text, "\xef\xbb\xbf", 3) == 0) {
-		why_set(why,
+	if (strncmp(text, "\xef\xbb\xbf", 3) == 0)
+		return why_fail(why,
 		    "corosync.conf begins with a byte-order mark, which "
 		    "corosync takes for a part of the first word: save it as "
 		    "UTF-8 without one");
-		return false;
-	}
 	while (next_line(&reader, &line)) {
 		number++;
 		track_section(&reader, &line);
-		if (!reader.is_valid) {
-			why_set(why,
+		if (!reader.is_valid)
+			return why_fail(why,
 			    "line %u of corosync.conf is not understood",
 			    number);
-			return false;
-		}
 	}
-	if (reader.depth != 0) {
-		why_set(why, "a section of corosync.conf does not end");
-		return false;
-	}
+	if (reader.depth != 0)
+		return why_fail(why, "a section of corosync.conf does not end");
 	nsections = count_sections(text, "quorum");
 	if (nsections == 0)
 		why_set(why,
@@ -233,21 +227,19 @@ check_no_conflict(const char *text, struct why *why)
 		if (!corosync_conf_get(text, path, value, sizeof(value)) ||
 		    strcmp(value, "0") == 0)
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "corosync.conf has quorum.%s, which lets less than a "
 		    "majority act: remove it first",
 		    options[i]);
-		return false;
 	}
 	if (!corosync_conf_get(
 		text, "quorum.device.model", value, sizeof(value)) ||
 	    strcmp(value, CONFIG_MODEL) == 0)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "corosync.conf has a quorum device of the model %s: remove it "
 	    "first (pcs quorum device remove)",
 	    value);
-	return false;
 }
 
 static bool
@@ -270,9 +262,9 @@ has_nodes(const char *text, struct why *why)
 {
 	if (corosync_conf_count_nodes(text) > 0)
 		return true;
-	why_set(why, "corosync.conf has no nodelist, by which the quorum "
-		     "device knows the nodes: add it first");
-	return false;
+	return why_fail(why,
+	    "corosync.conf has no nodelist, by which the quorum "
+	    "device knows the nodes: add it first");
 }
 
 /* Returns false if votequorum is not the provider, because corosync then
@@ -285,11 +277,10 @@ has_provider(const char *text, struct why *why)
 	if (corosync_conf_get(text, "quorum.provider", value, sizeof(value)) &&
 	    strcmp(value, "corosync_votequorum") == 0)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "corosync.conf has no \"provider: corosync_votequorum\" in "
 	    "its section quorum, and without it there is no quorum: "
 	    "add it on every node, then stop and start the cluster");
-	return false;
 }
 
 /* Returns false if a node does not have exactly one vote, because the device's
@@ -308,21 +299,17 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 		    strcmp(reader.path, "nodelist.node.") != 0)
 			continue;
 		if (is_at(&reader, &line, "nodelist.node.quorum_votes") &&
-		    (n != 1 || line.value[0] != '1')) {
-			why_set(why,
+		    (n != 1 || line.value[0] != '1'))
+			return why_fail(why,
 			    "corosync.conf gives a node %.*s votes "
 			    "(quorum_votes), and the quorum device is for "
 			    "nodes with one each: remove that line first",
 			    n, line.value);
-			return false;
-		}
 		if (line.nword > 5 && strncmp(line.word, "ring", 4) == 0 &&
-		    has_word(gateways, line.value, line.nvalue)) {
-			why_set(why,
+		    has_word(gateways, line.value, line.nvalue))
+			return why_fail(why,
 			    "%.*s is the address of a node, and no gateway", n,
 			    line.value);
-			return false;
-		}
 	}
 	return true;
 }
@@ -425,8 +412,7 @@ rewrite(const char *text, const struct corosync_conf_device *device,
 	}
 	if (writer.fits)
 		return true;
-	why_set(why, "corosync.conf becomes too long");
-	return false;
+	return why_fail(why, "corosync.conf becomes too long");
 }
 
 bool
@@ -450,11 +436,10 @@ corosync_conf_disable(
 		return false;
 	if (!corosync_conf_get(
 		text, "quorum.device.model", model, sizeof(model)) ||
-	    strcmp(model, CONFIG_MODEL) != 0) {
-		why_set(why, "corosync.conf has no quorum device of the "
-			     "model " CONFIG_MODEL);
-		return false;
-	}
+	    strcmp(model, CONFIG_MODEL) != 0)
+		return why_fail(why,
+		    "corosync.conf has no quorum device of the "
+		    "model " CONFIG_MODEL);
 	return rewrite(text, NULL, ret_text, why);
 }
 
@@ -575,11 +560,9 @@ corosync_conf_set_timers(const char *text,
 
 	if (!check_syntax(text, why))
 		return false;
-	if (count_sections(text, "totem") != 1) {
-		why_set(
+	if (count_sections(text, "totem") != 1)
+		return why_fail(
 		    why, "corosync.conf must have exactly one section totem");
-		return false;
-	}
 	(void)corosync_conf_get(
 	    text, "quorum.device.model", model, sizeof(model));
 	(void)corosync_conf_get(

@@ -88,8 +88,7 @@ corosync_map_own_index(cmap_handle_t map, uint32_t *ret_index, struct why *why)
 {
 	if (cmap_get_uint32(map, "nodelist.local_node_pos", ret_index) == CS_OK)
 		return true;
-	why_set(why, "corosync.conf has no nodelist with this node");
-	return false;
+	return why_fail(why, "corosync.conf has no nodelist with this node");
 }
 
 uint32_t

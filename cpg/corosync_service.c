@@ -14,11 +14,10 @@ is_corosync(const struct corosync_service *service,
 {
 	if (socket_holder_is_trusted(holder))
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "no connection to corosync: process %d of user %u has taken the "
 	    "name of its socket, %s",
 	    (int)holder->pid, (unsigned)holder->uid, service->socket);
-	return false;
 }
 
 /* Checks the process at the other end again, because the name may have changed

@@ -72,9 +72,8 @@ ring_changed(cpg_handle_t handle, struct cpg_ring_id id, uint32_t nmembers,
 static bool
 refused(struct why *why, const char *what, cs_error_t error)
 {
-	why_set(
+	return why_fail(
 	    why, "corosync's process groups: %s: %s", what, cs_strerror(error));
-	return false;
 }
 
 static bool
@@ -84,11 +83,10 @@ join(struct group *group, const char *name, struct why *why)
 	cs_error_t error;
 	size_t length = strlen(name);
 
-	if (length >= sizeof(group_name.value)) {
-		why_set(why, "a process group's name has at most %zu letters",
+	if (length >= sizeof(group_name.value))
+		return why_fail(why,
+		    "a process group's name has at most %zu letters",
 		    sizeof(group_name.value) - 1);
-		return false;
-	}
 	memset(&group_name, 0, sizeof(group_name));
 	memcpy(group_name.value, name, length);
 	group_name.length = (uint32_t)length;

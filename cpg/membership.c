@@ -38,9 +38,8 @@ quorum_changed(quorum_handle_t handle, uint32_t quorate,
 static bool
 refused(struct why *why, const char *what, cs_error_t error)
 {
-	why_set(
+	return why_fail(
 	    why, "corosync's quorum service: %s: %s", what, cs_strerror(error));
-	return false;
 }
 
 static bool
@@ -48,11 +47,9 @@ track_quorum(struct membership *membership, struct why *why)
 {
 	cs_error_t error;
 
-	if (membership->type != QUORUM_SET) {
-		why_set(why, "corosync has no quorum provider: "
-			     "corosync.conf needs quorum.provider");
-		return false;
-	}
+	if (membership->type != QUORUM_SET)
+		return why_fail(why, "corosync has no quorum provider: "
+				     "corosync.conf needs quorum.provider");
 	error = quorum_trackstart(
 	    membership->handle, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
 	return error == CS_OK || refused(why, "follow", error);

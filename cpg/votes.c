@@ -22,8 +22,7 @@ struct votes {
 static bool
 refused(struct why *why, const char *what, cs_error_t error)
 {
-	why_set(why, "corosync's %s: %s", what, cs_strerror(error));
-	return false;
+	return why_fail(why, "corosync's %s: %s", what, cs_strerror(error));
 }
 
 static void

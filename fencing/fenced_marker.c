@@ -25,11 +25,9 @@ fenced_marker_set(const char *reason, struct why *why)
 	bool ok;
 
 	if (strcmp(path, FENCED_MARKER_PATH) == 0 &&
-	    own_directory_make(FENCED_MARKER_DIRECTORY) != 0) {
-		why_set(
+	    own_directory_make(FENCED_MARKER_DIRECTORY) != 0)
+		return why_fail(
 		    why, "%s: %s", FENCED_MARKER_DIRECTORY, strerror(errno));
-		return false;
-	}
 	fd = open(
 	    path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644);
 	/* The existence of the file is enough. If the disk is full, only the

@@ -33,11 +33,9 @@ read_properties(struct watchdog *watchdog, struct why *why)
 	memset(&info, 0, sizeof(info));
 	if (ioctl(watchdog->fd, WDIOC_GETSUPPORT, &info) != 0 ||
 	    ioctl(watchdog->fd, WDIOC_GETTIMEOUT, &timeout_s) != 0 ||
-	    timeout_s <= 0) {
-		why_set(why, "%s is no watchdog: %s", watchdog->traits.path,
-		    strerror(errno));
-		return false;
-	}
+	    timeout_s <= 0)
+		return why_fail(why, "%s is no watchdog: %s",
+		    watchdog->traits.path, strerror(errno));
 	watchdog->traits.timeout_s = (unsigned)timeout_s;
 	watchdog_parse_options(info.options, &watchdog->traits);
 	snprintf(watchdog->traits.identity, sizeof(watchdog->traits.identity),
@@ -112,9 +110,8 @@ watchdog_feed(struct watchdog *watchdog, struct why *why)
 {
 	if (write(watchdog->fd, FOOD, 1) == 1)
 		return true;
-	why_set(why, "the watchdog %s cannot be fed: %s", watchdog->traits.path,
-	    strerror(errno));
-	return false;
+	return why_fail(why, "the watchdog %s cannot be fed: %s",
+	    watchdog->traits.path, strerror(errno));
 }
 
 /*
@@ -128,9 +125,8 @@ watchdog_stop(struct watchdog *watchdog, struct why *why)
 
 	if (ioctl(watchdog->fd, WDIOC_SETOPTIONS, &disable) != 0) {
 		watchdog->is_unstoppable = true;
-		why_set(why, "the watchdog %s cannot be stopped: %s",
+		return why_fail(why, "the watchdog %s cannot be stopped: %s",
 		    watchdog->traits.path, strerror(errno));
-		return false;
 	}
 	(void)!write(watchdog->fd, MAGIC_CLOSE, 1);
 	watchdog_leave(watchdog);

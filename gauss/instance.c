@@ -44,12 +44,11 @@ instance_storage_is_supported(const struct instance *instance, struct why *why)
 	for (size_t i = 0; i < NOTHERS; i++) {
 		if (!conf_value_is_on(settings[i].value))
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "%s = %.16s in %s/postgresql.conf: a database on %s is not "
 		    "supported, only one that replicates to standbys",
 		    others[i].setting, settings[i].value, instance->datadir,
 		    others[i].kind);
-		return false;
 	}
 	return true;
 }
@@ -232,11 +231,10 @@ copy_setting(const struct conf_setting *setting, const char *fallback,
 	const char *text =
 	    setting->value[0] != '\0' ? setting->value : fallback;
 
-	if (strlen(text) >= size) {
-		why_set(why, "%s in postgresql.conf is too long: %.64s...",
+	if (strlen(text) >= size)
+		return why_fail(why,
+		    "%s in postgresql.conf is too long: %.64s...",
 		    setting->name, text);
-		return false;
-	}
 	strcpy(ret_text, text);
 	return true;
 }

@@ -259,11 +259,9 @@ sync_names_parse(const char *text, struct sync_rule *ret_rule, struct why *why)
 	struct sync_rule rule = { 0 };
 	const char *objection = parse_rule(&reader, &rule);
 
-	if (objection != NULL) {
-		why_set(why, "synchronous_standby_names '%.200s': %s", text,
-		    objection);
-		return false;
-	}
+	if (objection != NULL)
+		return why_fail(why, "synchronous_standby_names '%.200s': %s",
+		    text, objection);
 	*ret_rule = rule;
 	return true;
 }

@@ -233,36 +233,29 @@ upgrade_store_switch(const struct instance *instance,
 	unsigned installed;
 	int error = 0;
 
-	if (state.phase == UPGRADE_INVALID) {
-		why_set(why,
+	if (state.phase == UPGRADE_INVALID)
+		return why_fail(why,
 		    "the parameter upgrade is invalid, so it is unknown which programs to start: restore its value");
-		return false;
-	}
-	if (!owner_euid_switch(instance, &saved_ids)) {
-		why_set(why, "cannot become the database's owner: %s",
+	if (!owner_euid_switch(instance, &saved_ids))
+		return why_fail(why, "cannot become the database's owner: %s",
 		    strerror(errno));
-		return false;
-	}
 	if (upgrade_store_number(instance, UPGRADE_STORE) == state.to)
 		error = switch_parts(instance, to_new);
 	installed = upgrade_store_number(instance, ".");
 	owner_euid_restore(&saved_ids);
-	if (error != 0) {
-		why_set(why,
+	if (error != 0)
+		return why_fail(why,
 		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
 		    ": %s",
 		    instance->gausshome, strerror(error));
-		return false;
-	}
 	/* Only programs from the store are sure to have a version.cfg. */
 	if ((installed == state.to) == to_new ||
 	    (installed == 0 && !upgrade_state_keeps_old_formats(state)))
 		return true;
-	why_set(why, "%s lacks the programs with the number %u: %s",
+	return why_fail(why, "%s lacks the programs with the number %u: %s",
 	    instance->gausshome, to_new ? state.to : state.from,
 	    to_new ? "run gaussha upgrade --archive FILE on this node"
 		   : "install the old release there");
-	return false;
 }
 
 /* A failure must not prevent the start of the server. */

@@ -425,11 +425,9 @@ daemon_start(const char *into, struct why *why)
 	if (!store_worker_start(&store_worker, directory,
 		moment_after(moment_now(), LOCK_MS), why))
 		return false;
-	if (!loop_watch(store_worker.fd, store_worker_ready, NULL)) {
-		why_set(why,
+	if (!loop_watch(store_worker.fd, store_worker_ready, NULL))
+		return why_fail(why,
 		    "the process that writes the records cannot be watched");
-		return false;
-	}
 	access_filter_start(directory, write_file, moment_now());
 	stalls_start(directory, write_file);
 	peer_entries_start(directory, write_file);

@@ -609,8 +609,7 @@ observer_start(struct database *database,
 		db_worker_fd(&observer->worker), db_worker_ready, database)) {
 		db_worker_stop(&observer->worker);
 		observer->has_worker = false;
-		why_set(why, "too much is watched already");
-		return false;
+		return why_fail(why, "too much is watched already");
 	}
 	ask_for_postmaster(database, now);
 	return true;

@@ -70,6 +70,6 @@ privilege_drop(
 	    syscall(SYS_capset, &header, data) == 0 &&
 	    prctl(PR_SET_DUMPABLE, 0) == 0)
 		return true;
-	why_set(why, "root's rights cannot be given up: %s", strerror(errno));
-	return false;
+	return why_fail(
+	    why, "root's rights cannot be given up: %s", strerror(errno));
 }

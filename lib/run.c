@@ -553,8 +553,7 @@ start_in_time(struct run *run, struct child *child, struct why *why)
 	if (moment_left_ms(run->deadline, moment_now()) > 0)
 		return start_child(run, child, why);
 	run->timed_out = true;
-	why_set(why, "no time was left to run %s", spawn_program(run));
-	return false;
+	return why_fail(why, "no time was left to run %s", spawn_program(run));
 }
 
 /* Advances all children; returns false when all have ended. */
@@ -579,11 +578,9 @@ run_all(struct run *runs, size_t nruns, struct why *why)
 	size_t nstarted = 0;
 	bool all_well = true;
 
-	if (nruns > RUNS_MAX) {
-		why_set(
+	if (nruns > RUNS_MAX)
+		return why_fail(
 		    why, "%zu programs at the same time are too many", nruns);
-		return false;
-	}
 	for (size_t i = 0; i < nruns; i++)
 		forget_results(&runs[i]);
 	/* If one child cannot be started, do not try the others. */
@@ -670,11 +667,9 @@ run_detached(const struct run *run, const char *output_path, pid_t *ret_pid,
 		close(failure[0]);
 		close(failure[1]);
 	}
-	if (pid < 0) {
-		why_set(why, "%s could not be started: %s", spawn_program(run),
-		    strerror(errno));
-		return false;
-	}
+	if (pid < 0)
+		return why_fail(why, "%s could not be started: %s",
+		    spawn_program(run), strerror(errno));
 	if (pid == 0)
 		become_detached(run, output_path, failure[1], parent);
 	close(failure[1]);

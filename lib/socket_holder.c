@@ -124,12 +124,11 @@ are_safe(const char *const *sockets, struct why *why)
 		}
 		if (error == -ECONNREFUSED)
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "the process that has the name of the cluster's socket %s "
 		    "is another user's or accepts no connections: \"ss -xap\" "
 		    "shows it",
 		    sockets[i]);
-		return false;
 	}
 	if (!is_running)
 		why_set(why, "%s",

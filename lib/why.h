@@ -8,6 +8,8 @@
 #ifndef LIB_WHY_H
 #define LIB_WHY_H
 
+#include <stdbool.h>
+
 #define WHY_MAX 512
 
 struct why {
@@ -18,6 +20,10 @@ struct why {
  * truncated. */
 void why_set(struct why *why, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* As why_set(), with the value false. It is a macro so that compilers and
+ * analysers see that value. */
+#define why_fail(...) (why_set(__VA_ARGS__), false)
 
 /* Adds "<prefix>: " in front of the sentence. */
 void why_prefix(struct why *why, const char *format, ...)

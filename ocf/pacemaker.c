@@ -89,12 +89,10 @@ pacemaker_forget_node(const char *name, struct moment deadline, struct why *why)
 
 		if (pacemaker_node_by_name(&known, name) == NULL)
 			return true;
-		if (moment_left_ms(deadline, moment_now()) == 0) {
-			why_set(why,
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return why_fail(why,
 			    "Pacemaker's controller still has %s: run crm_node --force --remove %s until crm_node --list no longer shows it",
 			    name, name);
-			return false;
-		}
 		if (!run(&forget, why))
 			(void)poll(NULL, 0, AGAIN_MS);
 	}
@@ -180,11 +178,10 @@ pacemaker_members(
 	       (rest = next_word(
 		    rest, members.name[members.n], NODE_NAME_MAX)) != NULL)
 		members.n++;
-	if (members.n == 0 || (rest != NULL && rest[strspn(rest, BLANKS)])) {
-		why_set(why, "crm_node names no members that can be used: %s",
+	if (members.n == 0 || (rest != NULL && rest[strspn(rest, BLANKS)]))
+		return why_fail(why,
+		    "crm_node names no members that can be used: %s",
 		    partition.output);
-		return false;
-	}
 	*ret_members = members;
 	return true;
 }
@@ -199,11 +196,9 @@ pacemaker_set_attributes(const struct attribute *attributes, size_t nattributes,
 	static char names[RUNS_MAX][OPTION_MAX], values[RUNS_MAX][OPTION_MAX];
 	static const char *argv[RUNS_MAX][4];
 
-	if (nattributes > RUNS_MAX) {
-		why_set(why, "%zu node attributes at once are too many",
+	if (nattributes > RUNS_MAX)
+		return why_fail(why, "%zu node attributes at once are too many",
 		    nattributes);
-		return false;
-	}
 	for (size_t i = 0; i < nattributes; i++) {
 		const struct attribute *attribute = &attributes[i];
 
@@ -290,8 +285,8 @@ pacemaker_has_joined(const char *node, struct moment deadline, struct why *why)
 	for (size_t i = 0; i < sizeof(joined) / sizeof(joined[0]); i++)
 		if (strstr(status.output, joined[i]) != NULL)
 			return true;
-	why_set(why, "Pacemaker's controller here has not joined the others");
-	return false;
+	return why_fail(
+	    why, "Pacemaker's controller here has not joined the others");
 }
 
 bool

@@ -137,32 +137,27 @@ parse(const struct param *row, const char *text, union value *ret_value,
 	const char *error = parse_by_type(row, text, ret_value);
 	const char *cut = strlen(text) > SHOWN_MAX ? "..." : "";
 
-	if (error == NULL && is_out_of_range(row, ret_value)) {
-		why_set(why,
+	if (error == NULL && is_out_of_range(row, ret_value))
+		return why_fail(why,
 		    "parameter %s: \"%.*s%s\" is not between %u and %u%s",
 		    row->name, SHOWN_MAX, text, cut, row->min, row->max,
 		    row->type == PARAM_SECONDS ? " seconds" : "");
-		return false;
-	}
 	if (error == NULL && row->validate != NULL)
 		error = row->validate(text);
 	if (error == NULL)
 		return true;
-	why_set(why, "parameter %s: \"%.*s%s\" %s%s%s", row->name, SHOWN_MAX,
-	    text, cut, error, row->type == PARAM_CHOICE ? ": " : "",
+	return why_fail(why, "parameter %s: \"%.*s%s\" %s%s%s", row->name,
+	    SHOWN_MAX, text, cut, error, row->type == PARAM_CHOICE ? ": " : "",
 	    row->type == PARAM_CHOICE ? row->choices : "");
-	return false;
 }
 
 /* Uses the default of a parameter. An empty default is not checked. */
 static bool
 fall_back(const struct param *row, union value *ret_value, struct why *why)
 {
-	if (row->fallback == NULL) {
-		why_set(
+	if (row->fallback == NULL)
+		return why_fail(
 		    why, "parameter %s is required, but not given", row->name);
-		return false;
-	}
 	if (row->fallback[0] == '\0' &&
 	    (row->type == PARAM_TEXT || row->type == PARAM_CHOICE)) {
 		ret_value->text = row->fallback;
@@ -212,10 +207,9 @@ read_rows(const struct param *rows, size_t nrows,
 	union value value;
 
 	for (size_t i = 0; i < nrows; i++) {
-		if (rows[i].offset + field_size(rows[i].type) > values_size) {
-			why_set(why, "parameter %s has no field", rows[i].name);
-			return false;
-		}
+		if (rows[i].offset + field_size(rows[i].type) > values_size)
+			return why_fail(
+			    why, "parameter %s has no field", rows[i].name);
 		if (!read_row(&rows[i], lookup, lenient, &value, why))
 			return false;
 	}

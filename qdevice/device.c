@@ -36,8 +36,8 @@ nodelist_changed(votequorum_handle_t handle, uint64_t given,
 static bool
 refused(struct why *why, const char *what, cs_error_t error)
 {
-	why_set(why, "corosync's votequorum: %s: %s", what, cs_strerror(error));
-	return false;
+	return why_fail(
+	    why, "corosync's votequorum: %s: %s", what, cs_strerror(error));
 }
 
 /* Registers the device with corosync. Until corosync has replied, this process
@@ -62,11 +62,10 @@ start_device(struct device *device, struct why *why)
 {
 	cs_error_t error = register_device(device);
 
-	if (error == CS_ERR_EXIST) {
-		why_set(why, "another quorum device is registered in this "
-			     "cluster");
-		return false;
-	}
+	if (error == CS_ERR_EXIST)
+		return why_fail(why,
+		    "another quorum device is registered in this "
+		    "cluster");
 	if (error != CS_OK)
 		return refused(why, "register", error);
 	error = votequorum_context_set(device->handle, device);

@@ -120,11 +120,10 @@ ether_open(struct ether *ether, const struct config_node *self,
     const struct address gateways[], unsigned ngateways, struct why *why)
 {
 	*ether = (struct ether){ .fd = -1 };
-	if (!find_interface(ether, self, gateways, ngateways)) {
-		why_set(why, "no link of corosync is in the (IPv4) network of "
-			     "a gateway: nothing can be relayed");
-		return false;
-	}
+	if (!find_interface(ether, self, gateways, ngateways))
+		return why_fail(why,
+		    "no link of corosync is in the (IPv4) network of "
+		    "a gateway: nothing can be relayed");
 	if (open_packet_socket(ether))
 		return true;
 	why_set(

@@ -58,17 +58,14 @@ ping_open(struct echo *echo, const char *interface, struct why *why)
 	if (getrandom(&echo->mark, sizeof(echo->mark), 0) !=
 		(ssize_t)sizeof(echo->mark) ||
 	    getrandom(&echo->id, sizeof(echo->id), 0) !=
-		(ssize_t)sizeof(echo->id)) {
-		why_set(why, "no random numbers: %s", strerror(errno));
-		return false;
-	}
+		(ssize_t)sizeof(echo->id))
+		return why_fail(why, "no random numbers: %s", strerror(errno));
 	echo->fd4 = open_family(AF_INET, interface);
 	echo->fd6 = open_family(AF_INET6, interface);
 	if (echo->fd4 >= 0 || echo->fd6 >= 0)
 		return true;
-	why_set(why, "nothing can be pinged%s%s: %s",
+	return why_fail(why, "nothing can be pinged%s%s: %s",
 	    interface[0] != '\0' ? " by " : "", interface, strerror(errno));
-	return false;
 }
 
 void

@@ -34,8 +34,7 @@ probing_init(struct quorumd *quorumd, void (*received)(void), struct why *why)
 		(ssize_t)sizeof(quorumd->facts.epoch) &&
 	    quorumd->facts.epoch != 0)
 		return true;
-	why_set(why, "no random numbers: %s", strerror(errno));
-	return false;
+	return why_fail(why, "no random numbers: %s", strerror(errno));
 }
 
 /* Returns the configured nodes that are not in corosync's ring. */
@@ -257,10 +256,9 @@ static bool
 are_elsewhere(const struct setting *setting, struct why *why)
 {
 	for (unsigned i = 0; i < setting->ngateways; i++)
-		if (ether_is_own(&setting->gateways[i])) {
-			why_set(why, "a gateway's address is this host's own");
-			return false;
-		}
+		if (ether_is_own(&setting->gateways[i]))
+			return why_fail(
+			    why, "a gateway's address is this host's own");
 	return true;
 }
 

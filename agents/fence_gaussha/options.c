@@ -123,10 +123,8 @@ set_option(struct options *options, const struct option_row *row,
 {
 	char *field = (char *)options + row->offset;
 
-	if (strlen(value) >= OPTIONS_VALUE_MAX) {
-		why_set(why, "%s is too long", row->name);
-		return false;
-	}
+	if (strlen(value) >= OPTIONS_VALUE_MAX)
+		return why_fail(why, "%s is too long", row->name);
 	strcpy(field, value);
 	return true;
 }
@@ -182,10 +180,8 @@ read_lines(struct options *options, FILE *in, struct why *why)
 
 	while (fgets(line, sizeof(line), in) != NULL) {
 		if (strlen(line) == sizeof(line) - 1 &&
-		    line[sizeof(line) - 2] != '\n') {
-			why_set(why, "a line of the input is too long");
-			return false;
-		}
+		    line[sizeof(line) - 2] != '\n')
+			return why_fail(why, "a line of the input is too long");
 		if (!parse_line(options, line, why))
 			return false;
 	}
@@ -222,18 +218,14 @@ parse_args(struct options *options, int argc, char **argv, struct why *why)
 		const char *value;
 		const struct option_row *row = find_flag(argv[i], &value);
 
-		if (row == NULL) {
-			why_set(why, "unknown option %s", argv[i]);
-			return false;
-		}
+		if (row == NULL)
+			return why_fail(why, "unknown option %s", argv[i]);
 		if (row->kind == OPTION_FLAG)
 			value = "1";
 		else if (value == NULL && i + 1 < argc)
 			value = argv[++i];
-		if (value == NULL) {
-			why_set(why, "%s needs a value", row->flag);
-			return false;
-		}
+		if (value == NULL)
+			return why_fail(why, "%s needs a value", row->flag);
 		if (!set_option(options, row, value, why))
 			return false;
 	}
@@ -274,16 +266,12 @@ options_check(const struct options *options, struct why *why)
 		const char *value = (const char *)options + row->offset;
 
 		if (row->kind == OPTION_CHOICE &&
-		    !text_has_word(row->choices, value)) {
-			why_set(why, "%s=%s: it is one of %s", row->name, value,
-			    row->choices);
-			return false;
-		}
-		if (row->kind == OPTION_SECONDS && options_seconds(value) < 0) {
-			why_set(why, "%s=%s: it is a number of seconds",
+		    !text_has_word(row->choices, value))
+			return why_fail(why, "%s=%s: it is one of %s",
+			    row->name, value, row->choices);
+		if (row->kind == OPTION_SECONDS && options_seconds(value) < 0)
+			return why_fail(why, "%s=%s: it is a number of seconds",
 			    row->name, value);
-			return false;
-		}
 	}
 	return true;
 }

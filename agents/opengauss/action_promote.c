@@ -302,10 +302,8 @@ prepare_promotion(
 	promotion->until =
 	    moment_after(call->deadline, -left * BACK_SHARE / 100);
 	await_process(promotion);
-	if (promotion->facts.presence != PROCESS_RUNNING) {
-		why_set(why, "the database is not running");
-		return false;
-	}
+	if (promotion->facts.presence != PROCESS_RUNNING)
+		return why_fail(why, "the database is not running");
 	keeper_register(&promotion->observer, KEEPER_USUAL, promotion->until,
 	    &promotion->facts);
 	*why = promotion->facts.keeper_problem;
@@ -321,8 +319,7 @@ promote_released(
 	    &promotion->observer, call->deadline, &promotion->facts);
 	if (is_primary(&promotion->facts))
 		return true;
-	why_set(why, "the database is given back to its administrator");
-	return false;
+	return why_fail(why, "the database is given back to its administrator");
 }
 
 enum ocf_status

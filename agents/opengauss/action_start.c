@@ -89,10 +89,9 @@ has_readable_mark(const struct observer *observer, struct why *why)
 
 	if (restore_mark_read(&observer->instance, &mark))
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "gaussha.restored in %.300s cannot be read, so the data may be from before the last restore: repair the file, or delete it to rebuild this node",
 	    observer->instance.datadir);
-	return false;
 }
 
 static enum ocf_status

@@ -260,9 +260,9 @@ await_up(struct observer *observer, enum launch_until until,
 			    observer, child, begun, deadline, why);
 			return false;
 		case START_AS_PRIMARY:
-			why_set(why, "the database came up as a primary, "
-				     "though it was started as a standby");
-			return false;
+			return why_fail(why,
+			    "the database came up as a primary, "
+			    "though it was started as a standby");
 		case START_DENIED:
 			why_prefix(why, "the database has started, but refuses "
 					"this agent's connection");

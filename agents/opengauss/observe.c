@@ -33,13 +33,11 @@ find_user(const struct opengauss_params *params, const char *resource,
 		*ret_uid = last_run_uid(resource, params->datadir);
 		return true;
 	}
-	if (!account_find_named(params->user, &account) || account.uid == 0) {
-		why_set(why,
+	if (!account_find_named(params->user, &account) || account.uid == 0)
+		return why_fail(why,
 		    "user=%.64s is no ordinary user of this node, as openGauss "
 		    "needs one",
 		    params->user);
-		return false;
-	}
 	*ret_uid = account.uid;
 	return true;
 }

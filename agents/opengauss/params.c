@@ -505,33 +505,26 @@ regions_fit(const struct opengauss_params *params, struct why *why)
 		return true;
 	if (!params_are_lite(params))
 		return regions_parse(params->regions, &regions, why);
-	why_set(why, "regions needs mode=full");
-	return false;
+	return why_fail(why, "regions needs mode=full");
 }
 
 bool
 params_fit(const struct opengauss_params *params, struct why *why)
 {
-	if (params->sync_acks > params->sync_standbys) {
-		why_set(why,
+	if (params->sync_acks > params->sync_standbys)
+		return why_fail(why,
 		    "sync_acks=%u is more than sync_standbys=%u: so many "
 		    "could never acknowledge a commit",
 		    params->sync_acks, params->sync_standbys);
-		return false;
-	}
-	if (params->sync_least > params->sync_acks) {
-		why_set(why,
+	if (params->sync_least > params->sync_acks)
+		return why_fail(why,
 		    "sync_least=%u is more than sync_acks=%u: writes would "
 		    "not stop while that many acknowledge",
 		    params->sync_least, params->sync_acks);
-		return false;
-	}
-	if (!replication_access_is_valid(params->replication_access)) {
-		why_set(why,
+	if (!replication_access_is_valid(params->replication_access))
+		return why_fail(why,
 		    "replication_access=%.100s is neither all, nor nodes followed by at most %d IP addresses",
 		    params->replication_access, REPLICATION_ACCESS_ADDRESSES);
-		return false;
-	}
 	return regions_fit(params, why) &&
 	       zones_fit(params->zones, params->sync_zones, why);
 }

@@ -230,9 +230,8 @@ has_space_for_copy(
 	rebuild_measure_space(observer, deadline, &facts);
 	if (decide_rebuild_fits_beside(&facts))
 		return true;
-	why_set(why, "%u MB are free, the primary has %u MB",
+	return why_fail(why, "%u MB are free, the primary has %u MB",
 	    facts.space.free_mb, facts.space.needed_mb);
-	return false;
 }
 
 /* Sets the node attribute from which "gaussha restore" reports. */

@@ -182,11 +182,9 @@ restore_settings(const struct observer *observer, struct moment deadline,
 		name_file(observer, RESTORED, file);
 	init_former(&former);
 	n = small_file_read(DIRECTORY, file, former.text, sizeof(former.text));
-	if (n < 0 && n != -ENOENT) {
-		why_set(why, "cannot read %s/%s: %s", DIRECTORY, file,
+	if (n < 0 && n != -ENOENT)
+		return why_fail(why, "cannot read %s/%s: %s", DIRECTORY, file,
 		    strerror((int)-n));
-		return false;
-	}
 	if (n >= 0)
 		conf_file_parse(former.text, former.settings, NOWNED);
 	*ret_names = former.settings[0].found ? former.settings[0].value
@@ -241,8 +239,8 @@ reload_settings(const struct instance *instance, const char *names,
 		if (!has_other_names(instance, names, until))
 			return true;
 	}
-	why_set(why, "the server has not reloaded them: run gs_ctl reload");
-	return false;
+	return why_fail(
+	    why, "the server has not reloaded them: run gs_ctl reload");
 }
 
 void

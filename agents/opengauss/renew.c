@@ -90,10 +90,8 @@ receive_files(const char *resource, struct moment deadline,
 	while (request_piece(resource, ret_files->nreceived,
 	    moment_earlier(deadline, moment_after(moment_now(), WAIT_MS)),
 	    &settings, ret_has_keeper)) {
-		if (settings.piece.kind == PIECE_REFUSED) {
-			why_set(why, "%.200s", settings.piece.text);
-			return false;
-		}
+		if (settings.piece.kind == PIECE_REFUSED)
+			return why_fail(why, "%.200s", settings.piece.text);
 		if (primary_settings_collect(ret_files, &settings))
 			return true;
 		why_set(why, "the primary's settings did not arrive in time");
@@ -144,9 +142,8 @@ check_release(const struct opengauss_params *params,
 	    strcmp(here, there) == 0)
 		return true;
 	/* Pacemaker keeps 128 characters of the sentence. */
-	why_set(why, "install release %s, as on the primary: here is %s", there,
-	    here);
-	return false;
+	return why_fail(why,
+	    "install release %s, as on the primary: here is %s", there, here);
 }
 
 static bool
@@ -159,11 +156,10 @@ store_as_last_run(const struct opengauss_params *params, const char *resource,
 	int error;
 
 	if (params->user[0] != '\0' &&
-	    strcmp(params->user, settings->owner) != 0) {
-		why_set(why, "the primary runs as %s, not as user=%.64s",
+	    strcmp(params->user, settings->owner) != 0)
+		return why_fail(why,
+		    "the primary runs as %s, not as user=%.64s",
 		    settings->owner, params->user);
-		return false;
-	}
 	if (!check_release(params, settings, why) ||
 	    !no_data_begin(params->datadir, settings->owner, &last, why))
 		return false;

@@ -116,22 +116,19 @@ all_are_zones(const char *zones, struct why *why)
 	for (unsigned i = 1; next_token(&rest, '@', &token); i++) {
 		unsigned number, city;
 
-		if (token.more != NULL && !is_name(token.more)) {
-			why_set(why,
+		if (token.more != NULL && !is_name(token.more))
+			return why_fail(why,
 			    "zones=%.200s: the city \"%s\" of \"%s\" is no "
 			    "name",
 			    zones, token.more, token.text);
-			return false;
-		}
 		if (is_name(token.text) &&
 		    zones_find(zones, token.text, &number, &city) &&
 		    number == i)
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "zones=%.200s: \"%s\" is no name, or is there "
 		    "twice",
 		    zones, token.text);
-		return false;
 	}
 	return true;
 }
@@ -145,23 +142,19 @@ are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 	for (unsigned i = 0; next_token(&rest, '=', &token); i++) {
 		unsigned wanted, acks, number, city;
 
-		if (i == REQUEST_SYNC_TARGETS_MAX) {
-			why_set(why, "sync_zones=%.200s: more than %d zones",
-			    sync_zones, REQUEST_SYNC_TARGETS_MAX);
-			return false;
-		}
-		if (!zones_find(zones, token.text, &number, &city)) {
-			why_set(why, "sync_zones=%.200s: %s is none of zones",
+		if (i == REQUEST_SYNC_TARGETS_MAX)
+			return why_fail(why,
+			    "sync_zones=%.200s: more than %d zones", sync_zones,
+			    REQUEST_SYNC_TARGETS_MAX);
+		if (!zones_find(zones, token.text, &number, &city))
+			return why_fail(why,
+			    "sync_zones=%.200s: %s is none of zones",
 			    sync_zones, token.text);
-			return false;
-		}
-		if (!read_numbers(token.more, &wanted, &acks)) {
-			why_set(why,
+		if (!read_numbers(token.more, &wanted, &acks))
+			return why_fail(why,
 			    "sync_zones=%.200s: %s needs a number from 1 to "
 			    "%d, and behind a / one that is not more",
 			    sync_zones, token.text, NUMBER_MAX);
-			return false;
-		}
 	}
 	return true;
 }
@@ -176,12 +169,10 @@ has_no_duplicates(const char *sync_zones, struct why *why)
 		const char *behind = rest;
 
 		while (next_token(&behind, '=', &other))
-			if (strcmp(token.text, other.text) == 0) {
-				why_set(why,
+			if (strcmp(token.text, other.text) == 0)
+				return why_fail(why,
 				    "sync_zones=%.200s: %s is there twice",
 				    sync_zones, token.text);
-				return false;
-			}
 	}
 	return true;
 }

@@ -91,9 +91,8 @@ remove_address(struct nlmsg_socket *netlink, const struct target *target,
 		    "%s is no longer on %s", target->text, holder->link.name);
 		return true;
 	}
-	why_set(why, "%s cannot be taken from %s: %s", target->text,
+	return why_fail(why, "%s cannot be taken from %s: %s", target->text,
 	    holder->link.name, strerror(-result));
-	return false;
 }
 
 /* Removes the address from all interfaces, repeatedly if it is added again
@@ -105,12 +104,10 @@ remove_everywhere(
 	const struct target target = facts->target;
 
 	for (int round = 0; facts->nholders > 0; round++) {
-		if (round == ROUNDS) {
-			why_set(why,
+		if (round == ROUNDS)
+			return why_fail(why,
 			    "%s comes back as often as it is taken from %s",
 			    target.text, facts->holders[0].link.name);
-			return false;
-		}
 		for (unsigned i = 0; i < facts->nholders; i++)
 			if (!remove_address(
 				netlink, &target, &facts->holders[i], why))

@@ -493,11 +493,9 @@ client_reset_begin(
 	unsigned nkeep = 1;
 	pid_t pid;
 
-	if (lock_fd < 0) {
-		why_set(
+	if (lock_fd < 0)
+		return why_fail(
 		    why, "without a lock file, a later start could not end it");
-		return false;
-	}
 	for (unsigned i = 0; i < own.nlisteners; i++) {
 		keep[nkeep++] = &own.listeners[i].segments.fd;
 		keep[nkeep++] = &own.listeners[i].neighbours.fd;

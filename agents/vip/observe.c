@@ -207,11 +207,10 @@ observe_host(const struct target *target, struct moment deadline,
 	} while (
 	    result == -ENODEV && moment_left_ms(deadline, moment_now()) > 0);
 	nlmsg_close(&netlink);
-	if (result != 0) {
-		why_set(why, "cannot read the addresses of this host: %s",
+	if (result != 0)
+		return why_fail(why,
+		    "cannot read the addresses of this host: %s",
 		    strerror(-result));
-		return false;
-	}
 	*ret_facts = facts;
 	return true;
 }
@@ -309,11 +308,9 @@ send_probes(struct question *question, const struct vip_params *params,
 		struct moment until =
 		    moment_after(moment_now(), params->probe_wait_ms);
 
-		if (moment_between_ms(until, deadline) < 0) {
-			why_set(why,
+		if (moment_between_ms(until, deadline) < 0)
+			return why_fail(why,
 			    "no time left to check whether another machine has the address");
-			return false;
-		}
 		if (!packet_send(&question->packet, question->to, question->nto,
 			question->bytes, question->size, why))
 			return false;

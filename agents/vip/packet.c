@@ -190,8 +190,8 @@ packet_join(struct packet *packet, const uint8_t *group_mac, struct why *why)
 	if (setsockopt(packet->fd, SOL_PACKET, PACKET_ADD_MEMBERSHIP, &request,
 		sizeof(request)) == 0)
 		return true;
-	why_set(why, "no multicast on the interface: %s", strerror(errno));
-	return false;
+	return why_fail(
+	    why, "no multicast on the interface: %s", strerror(errno));
 }
 
 bool
@@ -207,8 +207,8 @@ packet_send(struct packet *packet, const uint8_t *to, unsigned nto,
 	if (sendto(packet->fd, bytes, size, 0, &address.any, sizeof(address)) ==
 	    (ssize_t)size)
 		return true;
-	why_set(why, "cannot send on the interface: %s", strerror(errno));
-	return false;
+	return why_fail(
+	    why, "cannot send on the interface: %s", strerror(errno));
 }
 
 /* Returns false if there is no packet, or only one of our own. */

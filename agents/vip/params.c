@@ -120,20 +120,16 @@ params_validate_label(const char *value)
 static bool
 choose_prefix(struct target *target, unsigned netmask, struct why *why)
 {
-	if (target->prefix != 0 && netmask != 0 && target->prefix != netmask) {
-		why_set(why,
+	if (target->prefix != 0 && netmask != 0 && target->prefix != netmask)
+		return why_fail(why,
 		    "ip says /%u and cidr_netmask says %u: give one of them",
 		    target->prefix, netmask);
-		return false;
-	}
 	if (target->prefix == 0)
 		target->prefix = netmask;
-	if (target->prefix > ip_bits(&target->ip)) {
-		why_set(why,
+	if (target->prefix > ip_bits(&target->ip))
+		return why_fail(why,
 		    "cidr_netmask %u is longer than an address like %s has bits",
 		    target->prefix, target->text);
-		return false;
-	}
 	return true;
 }
 
@@ -142,17 +138,14 @@ label_fits(const struct target *target, struct why *why)
 {
 	if (target->iflabel[0] == '\0')
 		return true;
-	if (target->ip.family != AF_INET) {
-		why_set(why, "iflabel is for IPv4 only, and %s is IPv6",
+	if (target->ip.family != AF_INET)
+		return why_fail(why, "iflabel is for IPv4 only, and %s is IPv6",
 		    target->text);
-		return false;
-	}
 	if (strlen(target->nic) < NIC_NAME_MAX &&
-	    strlen(target->nic) + 1 + strlen(target->iflabel) >= NIC_NAME_MAX) {
-		why_set(why, "the label %s:%s has more than 15 characters",
-		    target->nic, target->iflabel);
-		return false;
-	}
+	    strlen(target->nic) + 1 + strlen(target->iflabel) >= NIC_NAME_MAX)
+		return why_fail(why,
+		    "the label %s:%s has more than 15 characters", target->nic,
+		    target->iflabel);
 	return true;
 }
 
@@ -163,10 +156,8 @@ params_parse_ip(
 	struct target target = { 0 };
 	unsigned prefix;
 
-	if (!parse_ip(params->ip, &target.ip, &prefix)) {
-		why_set(why, "ip %s is not an address", params->ip);
-		return false;
-	}
+	if (!parse_ip(params->ip, &target.ip, &prefix))
+		return why_fail(why, "ip %s is not an address", params->ip);
 	ip_text(&target.ip, target.text);
 	*ret_target = target;
 	return true;
@@ -186,12 +177,10 @@ params_parse_target(
 	if (!choose_prefix(&target, parse_netmask(params->cidr_netmask), why) ||
 	    !label_fits(&target, why))
 		return false;
-	if (ip_is_link_local6(&target.ip) && target.nic[0] == '\0') {
-		why_set(why,
+	if (ip_is_link_local6(&target.ip) && target.nic[0] == '\0')
+		return why_fail(why,
 		    "%s is link-local: every interface has that network, so nic must say which",
 		    target.text);
-		return false;
-	}
 	*ret_target = target;
 	return true;
 }

@@ -43,20 +43,14 @@ find_copy(const char *directory, struct instance *ret_copy, struct why *why)
 	const char *gausshome = getenv("GAUSSHOME");
 	char path[PATH_MAX];
 
-	if (gausshome == NULL) {
-		why_set(why,
+	if (gausshome == NULL)
+		return why_fail(why,
 		    "GAUSSHOME is not set: run this as the database's owner, for example after su - omm");
-		return false;
-	}
-	if (realpath(directory, path) == NULL) {
-		why_set(why, "%.300s: %s", directory, strerror(errno));
-		return false;
-	}
-	if (strpbrk(path, UNQUOTABLE) != NULL) {
-		why_set(why,
+	if (realpath(directory, path) == NULL)
+		return why_fail(why, "%.300s: %s", directory, strerror(errno));
+	if (strpbrk(path, UNQUOTABLE) != NULL)
+		return why_fail(why,
 		    "the directory's name must have no quote, backslash, dollar sign or line break");
-		return false;
-	}
 	if (instance_open(path, gausshome, 0, 0, ret_copy, why) != OCF_SUCCESS)
 		return false;
 	why_set(why,

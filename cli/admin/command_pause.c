@@ -44,10 +44,9 @@ can_stay(const struct choice *choice, struct why *why)
 	if (leftover == NULL)
 		return true;
 	decide_leftover_tell(leftover, &what);
-	why_set(why,
+	return why_fail(why,
 	    "%.300s: the primary would leave %.64s immediately; run pcs resource clear %.64s first",
 	    what.text, primary, leftover->what);
-	return false;
 }
 
 static bool

@@ -52,8 +52,7 @@ is_confirmed(const struct arguments *arguments, const struct choice *choice,
 	summary_add(&summary, "Undo", "none");
 	if (summary_confirm(&summary, question, node))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 int

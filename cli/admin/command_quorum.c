@@ -106,18 +106,15 @@ quorum_unit_write(struct why *why)
 {
 	int error;
 
-	if (find_unit(UNIT_DIRECTORY) == FOUND_FOREIGN) {
-		why_set(why,
+	if (find_unit(UNIT_DIRECTORY) == FOUND_FOREIGN)
+		return why_fail(why,
 		    "%s/%s was not made by gaussha: pcs would start it in addition to this quorum device",
 		    UNIT_DIRECTORY, UNIT_NAME);
-		return false;
-	}
 	error = small_file_write(UNIT_DIRECTORY, UNIT_NAME, unit, strlen(unit));
-	if (error != 0 || chmod(UNIT_DIRECTORY "/" UNIT_NAME, 0644) != 0) {
-		why_set(why, "%s/%s cannot be written: %s", UNIT_DIRECTORY,
-		    UNIT_NAME, strerror(error != 0 ? -error : errno));
-		return false;
-	}
+	if (error != 0 || chmod(UNIT_DIRECTORY "/" UNIT_NAME, 0644) != 0)
+		return why_fail(why, "%s/%s cannot be written: %s",
+		    UNIT_DIRECTORY, UNIT_NAME,
+		    strerror(error != 0 ? -error : errno));
 	return reload_systemd(why);
 }
 
@@ -140,11 +137,9 @@ quorum_unit_remove(struct why *why)
 	if (find_unit(UNIT_DIRECTORY) != FOUND_OURS)
 		return true;
 	error = small_file_remove(UNIT_DIRECTORY, UNIT_NAME);
-	if (error != 0) {
-		why_set(why, "%s/%s cannot be removed: %s", UNIT_DIRECTORY,
-		    UNIT_NAME, strerror(-error));
-		return false;
-	}
+	if (error != 0)
+		return why_fail(why, "%s/%s cannot be removed: %s",
+		    UNIT_DIRECTORY, UNIT_NAME, strerror(-error));
 	return reload_systemd(why);
 }
 
@@ -180,9 +175,8 @@ request_off(const char *node, const struct qdevice_occasion *occasion,
 		return false;
 	if (ret_answer->kind == ANSWER_DONE)
 		return true;
-	why_set(why, "%s cannot be confirmed as off: %s", node,
+	return why_fail(why, "%s cannot be confirmed as off: %s", node,
 	    ret_answer->why.text);
-	return false;
 }
 
 static void
@@ -236,8 +230,7 @@ is_confirmed(const struct arguments *arguments, const struct answer *answer,
 	summary_add(&summary, "Undo", "none");
 	if (summary_confirm(&summary, question, arguments->off))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 /* Returns true if all databases are in an active view, in which the keepers can
@@ -276,10 +269,9 @@ await_active(struct why *why)
 	progress_end();
 	if (ok)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "this node still waits after %d s: if several nodes remain, run this on each of them for each missing node; the log of gaussha-quorumd shows what is missing",
 	    ACTIVE_MS / 1000);
-	return false;
 }
 
 /* Runs "gaussha quorum confirm --off NODE" and returns its exit status. */
@@ -319,18 +311,15 @@ are_addresses(const char *text, struct why *why)
 	struct address address;
 	unsigned n = 0;
 
-	if (strlen(text) >= sizeof(copy) || strpbrk(text, "{}#\n\r") != NULL) {
-		why_set(why, "the gateways' addresses are not valid");
-		return false;
-	}
+	if (strlen(text) >= sizeof(copy) || strpbrk(text, "{}#\n\r") != NULL)
+		return why_fail(why, "the gateways' addresses are not valid");
 	strcpy(copy, text);
 	while ((token = strsep(&rest, " \t,")) != NULL) {
 		if (token[0] == '\0')
 			continue;
-		if (!address_parse(token, &address)) {
-			why_set(why, "%s is neither IPv4 nor IPv6", token);
-			return false;
-		}
+		if (!address_parse(token, &address))
+			return why_fail(
+			    why, "%s is neither IPv4 nor IPv6", token);
 		n++;
 	}
 	if (n == 0)
@@ -341,11 +330,9 @@ are_addresses(const char *text, struct why *why)
 static bool
 can_enable(const struct arguments *arguments, struct why *why)
 {
-	if (proc_daemon_runs("corosync-qdevice", NULL)) {
-		why_set(why,
+	if (proc_daemon_runs("corosync-qdevice", NULL))
+		return why_fail(why,
 		    "corosync-qdevice runs here, and a cluster has only one quorum device: run pcs quorum device remove");
-		return false;
-	}
 	return are_addresses(arguments->gateway, why) &&
 	       decide_sbd_allows(sbd_watchdog_s(), SYNC_MS, why);
 }
@@ -388,9 +375,8 @@ wait_until_retired(struct why *why)
 		(void)nanosleep(&pause, NULL);
 	}
 	progress_end();
-	why_set(why, "corosync still has the quorum device after %d s",
+	return why_fail(why, "corosync still has the quorum device after %d s",
 	    RETIRE_MS / 1000);
-	return false;
 }
 
 static void

@@ -267,8 +267,7 @@ is_confirmed(const struct arguments *arguments, const struct summary *summary,
 	snprintf(line, sizeof(line), "%s Type its name, %s:", question, name);
 	if (arguments->yes || summary_confirm(summary, line, name))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 /* True if a switch is in progress. It continues without the command that began

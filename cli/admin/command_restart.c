@@ -111,14 +111,10 @@ restart_plan_make(const struct json_value *database, const char *only,
 	const struct json_value *primary = status_lookup_primary(database);
 
 	*ret_plan = (struct restart_plan){ .primary = "" };
-	if (only[0] != '\0' && status_lookup_node(database, only) == NULL) {
-		why_set(why, "the keepers know no node \"%s\"", only);
-		return false;
-	}
-	if (primary == NULL && !region_text_follows(database)) {
-		why_set(why, "there is no primary: see gaussha status");
-		return false;
-	}
+	if (only[0] != '\0' && status_lookup_node(database, only) == NULL)
+		return why_fail(why, "the keepers know no node \"%s\"", only);
+	if (primary == NULL && !region_text_follows(database))
+		return why_fail(why, "there is no primary: see gaussha status");
 	if (lowers_locks(database, why) ||
 	    !would_all_start(database, only, why))
 		return false;
@@ -130,8 +126,7 @@ restart_plan_make(const struct json_value *database, const char *only,
 		ret_plan->primary = json_read_text(primary, "name");
 	if (ret_plan->nstandbys > 0 || ret_plan->primary[0] != '\0')
 		return true;
-	why_set(why, "%s has no running database", only);
-	return false;
+	return why_fail(why, "%s has no running database", only);
 }
 
 /* A node has no database for a moment between Pacemaker's stop and start, and
@@ -292,10 +287,9 @@ can_switch(const struct arguments *arguments, const struct choice *choice,
 		return switch_over_next(choice, arguments->to, why) != NULL;
 	if (arguments->to[0] == '\0')
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "--to names the new primary, but %s, which is to be restarted, is not the primary",
 	    arguments->node);
-	return false;
 }
 
 static bool

@@ -107,9 +107,8 @@ survive_cut_nodelist(const char *text, const char *const names[],
 	ret_text[n] = '\0';
 	if (ncut == nnames && *text == '\0')
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "corosync.conf does not list all lost nodes as corosync does: remove them by hand, then run corosync-cfgtool -R");
-	return false;
 }
 
 /* Returns a setting of the node in corosync's nodelist, or "" if it is not set.
@@ -254,15 +253,12 @@ survive_plan_make(const struct survive_facts *facts,
 	}
 	ret_plan->is_reduced = nleft == ret_plan->nnodes;
 	add_removed(facts, ret_plan);
-	if (nleft == ret_plan->nnodes) {
-		why_set(why, "no node is lost: all nodes are in the cluster");
-		return false;
-	}
-	if (nleft == 0) {
-		why_set(why,
+	if (nleft == ret_plan->nnodes)
+		return why_fail(
+		    why, "no node is lost: all nodes are in the cluster");
+	if (nleft == 0)
+		return why_fail(why,
 		    "corosync does not report the cluster's members: run pcs cluster start");
-		return false;
-	}
 	format_names(ret_plan, false, &ret_plan->lost);
 	format_names(ret_plan, true, &ret_plan->left);
 	ret_plan->is_alone = nleft == 1;
@@ -341,10 +337,8 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 
 	if (!tool_run(argv, &tool, why))
 		return false;
-	if (!settings_read(&file)) {
-		why_set(why, "%s cannot be read", QUORUM_FILE);
-		return false;
-	}
+	if (!settings_read(&file))
+		return why_fail(why, "%s cannot be read", QUORUM_FILE);
 	survive_note_read(unfinished);
 	settings_of_cmap(tool.output, &running);
 	return survive_plan_make(&facts, ret_plan, why);
@@ -378,10 +372,9 @@ answer_no_ping(const struct survive_plan *plan, struct why *why)
 	for (size_t i = 0; i < n; i++) {
 		if (pings[i].exit_status != 0)
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "%s answers at %s, so it is not off. Repair the connection to it, or switch it off",
 		    whose[i]->name, argv[i][7]);
-		return false;
 	}
 	return true;
 }
@@ -460,8 +453,7 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	    &summary, "Undo", "none; a node that returns must be added again");
 	if (summary_confirm(&summary, question, "yes"))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 /* Returns the node with the most WAL of those with a running database, or
@@ -567,9 +559,8 @@ await_primary(const struct arguments *arguments,
 	progress_end();
 	if (stage != STAGE_WAITS)
 		return ok;
-	why_set(why,
+	return why_fail(why,
 	    "the cluster consists of the remaining nodes, but no database was promoted in time: gaussha status shows why");
-	return false;
 }
 
 static bool
@@ -633,19 +624,15 @@ survive(const struct arguments *arguments, const struct choice *choice,
 
 	/* The rest of the cluster has removed this node and continued without
 	 * it, so it may have newer commits. */
-	if (taken_out[0] != '\0') {
-		why_set(why, "%s", taken_out);
-		return false;
-	}
+	if (taken_out[0] != '\0')
+		return why_fail(why, "%s", taken_out);
 	if (!quorum_file_lock(why) || !read_nodes(choice->name, &plan, why))
 		return false;
 	if (!plan.is_reduced &&
 	    json_read_flag(
-		json_read_member(choice->database, "view"), "active")) {
-		why_set(why,
+		json_read_member(choice->database, "view"), "active"))
+		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
-		return false;
-	}
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, choice, why) ||

@@ -37,10 +37,9 @@ switchover_drain_is_supported(
 			oldest = node;
 	if (oldest == NULL)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "--wait needs GaussHA 0.5.0 on all nodes, but the keeper of %.64s is %.16s: upgrade it, or switch over without --wait",
 	    json_read_text(oldest, "name"), json_read_text(oldest, "version"));
-	return false;
 }
 
 /* Returns the term of the keepers' record, or 0 while there is none. */

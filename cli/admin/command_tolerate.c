@@ -58,22 +58,16 @@ decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
 	unsigned sbd_s = facts->corosync.sbd_watchdog_s;
 	struct why cause;
 
-	if (!facts->cluster.is_there) {
-		why_set(
+	if (!facts->cluster.is_there)
+		return why_fail(
 		    why, "Pacemaker does not answer: run pcs cluster start");
-		return false;
-	}
-	if (facts->corosync.refusal.text[0] != '\0') {
-		why_set(why, "corosync.conf has an error: %s",
+	if (facts->corosync.refusal.text[0] != '\0')
+		return why_fail(why, "corosync.conf has an error: %s",
 		    facts->corosync.refusal.text);
-		return false;
-	}
-	if (sbd_s != 0 && sbd_s <= seconds) {
-		why_set(why,
+	if (sbd_s != 0 && sbd_s <= seconds)
+		return why_fail(why,
 		    "SBD resets a node that stalls for %u s: raise SBD_WATCHDOG_TIMEOUT first",
 		    sbd_s);
-		return false;
-	}
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
 		const struct cib_database *of =
 		    &facts->cluster.cib.databases[i];
@@ -85,10 +79,9 @@ decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
 		if (of->is_soft ||
 		    keeps_watchdog(survey, &facts->watchdog, reset_s, &cause))
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "%.300s: choose a higher tolerance, or another watchdog",
 		    cause.text);
-		return false;
 	}
 	return true;
 }
@@ -128,17 +121,16 @@ accepts_reply(const struct remote_node *node, bool needs_all, struct why *why)
 		    node->name);
 		return !needs_all;
 	case REMOTE_TOO_OLD:
-		why_set(why,
+		return why_fail(why,
 		    "%s runs a GaussHA before 0.6.0, which has no tolerance: upgrade it first",
 		    node->name);
-		return false;
 	case REMOTE_FAILED:
 	case REMOTE_RUNNING:
 	case REMOTE_NOT_SENT:
 		break;
 	}
-	why_set(why, "%s has not replied: %s", node->name, node->why.text);
-	return false;
+	return why_fail(
+	    why, "%s has not replied: %s", node->name, node->why.text);
 }
 
 bool
@@ -509,9 +501,9 @@ poll_nodes(struct change *change, struct why *why)
 		if (pending == NULL)
 			return true;
 	} while (moment_left_ms(until, moment_now()) > 0);
-	why_set(why, "%s does not use the new timers: see Corosync's log there",
+	return why_fail(why,
+	    "%s does not use the new timers: see Corosync's log there",
 	    pending);
-	return false;
 }
 
 static bool

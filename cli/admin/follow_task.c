@@ -228,10 +228,8 @@ follow_task(const char *database, const char *node, enum request_task task,
 	if (!ok)
 		return false;
 	if (snprintf(request.address, sizeof(request.address), "%s", source) >=
-	    (int)sizeof(request.address)) {
-		why_set(why, "the node's name is too long: %s", source);
-		return false;
-	}
+	    (int)sizeof(request.address))
+		return why_fail(why, "the node's name is too long: %s", source);
 	request.action = task;
 	if (!inquiry_tell(&request, why))
 		return false;

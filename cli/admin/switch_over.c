@@ -123,9 +123,8 @@ is_free_to_move(const struct choice *choice, const char *to, struct why *why)
 	if (leftover == NULL)
 		return true;
 	decide_leftover_tell(leftover, &left);
-	why_set(why, "%.300s: run pcs resource clear %s first", left.text,
-	    leftover->what);
-	return false;
+	return why_fail(why, "%.300s: run pcs resource clear %s first",
+	    left.text, leftover->what);
 }
 
 /* Returns the requested node, or the best standby if to is "". */

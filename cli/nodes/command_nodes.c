@@ -201,10 +201,9 @@ nodes_change_parse(const char *operand, const char *addresses,
 	if ((size_t)n < sizeof(text) && text[0] != '-' &&
 	    node_list_parse(text, ret_node))
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "\"%.100s\" is not a node: type NAME, or NAME=ADDRESS with an IP address",
 	    text);
-	return false;
 }
 
 static bool
@@ -275,12 +274,10 @@ prepare_change(const struct arguments *arguments,
 	if ((needs_password && !authorise_node(arguments, password, why)) ||
 	    ((needs_password || !arguments->yes) && !make_plan(request, why)))
 		return false;
-	if (password_is_needed(&planned.script)) {
-		why_set(why,
+	if (password_is_needed(&planned.script))
+		return why_fail(why,
 		    "pcsd of %s does not accept this node: pcs pcsd status %s says why",
 		    observed.node.name, observed.node.name);
-		return false;
-	}
 	if (needs_password || arguments->yes)
 		plan_print_notes(&planned.script, stdout);
 	return true;

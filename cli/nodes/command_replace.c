@@ -70,12 +70,10 @@ find_lost_address(const struct json_value *database,
 			    items_same(address, to) ||
 			    items_same(address, ret_from))
 				continue;
-			if (ret_from[0] != '\0') {
-				why_set(why,
+			if (ret_from[0] != '\0')
+				return why_fail(why,
 				    "%s or %s could be the address of %s: replace it by hand",
 				    ret_from, address, options->old);
-				return false;
-			}
 			snprintf(ret_from, 64, "%s", address);
 		}
 	}
@@ -88,8 +86,8 @@ find_lost_address(const struct json_value *database,
 		snprintf(ret_from, 64, "%s", to);
 	if (ret_from[0] != '\0')
 		return true;
-	why_set(why, "no node is lost that could be \"%s\"", options->old);
-	return false;
+	return why_fail(
+	    why, "no node is lost that could be \"%s\"", options->old);
 }
 
 static void
@@ -178,17 +176,15 @@ check_addresses(const struct replace_options *options, struct why *why)
 	unsigned n = 0;
 
 	for (; items_take(&addresses, address); n++)
-		if (!items_is_ip(address)) {
-			why_set(why, "\"%s\" is not an address", address);
-			return false;
-		}
+		if (!items_is_ip(address))
+			return why_fail(
+			    why, "\"%s\" is not an address", address);
 	if (options->nlinks == 0 || n == options->nlinks)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "--addr names %u address%s, but the cluster has %u link%s: name one address for each link, the database's first",
 	    n, n == 1 ? "" : "es", options->nlinks,
 	    options->nlinks == 1 ? "" : "s");
-	return false;
 }
 
 bool
@@ -204,10 +200,9 @@ replace_plan_make(const struct json_value *database,
 	    !check_addresses(options, why))
 		return false;
 	(void)items_take(&addresses, to);
-	if (is_of_member(database, to)) {
-		why_set(why, "%s is the address of a node that is online", to);
-		return false;
-	}
+	if (is_of_member(database, to))
+		return why_fail(
+		    why, "%s is the address of a node that is online", to);
 	snprintf(ret_plan->to, sizeof(ret_plan->to), "%.63s", to);
 	ret_plan->is_filtered = is_filtered(database);
 	/* The databases may have forgotten the address of a removed node. */
@@ -500,11 +495,9 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
 	observe_cluster(&cluster);
 	if (cib_has_open_upgrade(&cluster.cib, "", why))
 		return false;
-	if (options.is_removed && !nodes_observe_was_listed(options.old)) {
-		why_set(
+	if (options.is_removed && !nodes_observe_was_listed(options.old))
+		return why_fail(
 		    why, "no node is lost that could be \"%s\"", options.old);
-		return false;
-	}
 	if (arguments->apply && arguments->password_file[0] != '\0' &&
 	    !password_read(
 		arguments->password_file, PASSWORD_EXISTING, password, why))

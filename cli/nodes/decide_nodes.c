@@ -324,22 +324,17 @@ decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
 {
 	const char *name = facts->node.name;
 
-	if (facts->is_online) {
-		why_set(why, "%s is online: only a lost node can be replaced",
-		    name);
-		return false;
-	}
-	if (facts->is_unclean) {
-		why_set(why, NOT_FENCED, name);
-		return false;
-	}
+	if (facts->is_online)
+		return why_fail(why,
+		    "%s is online: only a lost node can be replaced", name);
+	if (facts->is_unclean)
+		return why_fail(why, NOT_FENCED, name);
 	for (unsigned i = 0; i < facts->ndatabases && facts->is_listed; i++) {
 		const struct nodes_database *database = &facts->databases[i];
 
-		if (!items_have(facts->others, database->primary)) {
-			why_set(why, NO_PRIMARY, database->resource.name, name);
-			return false;
-		}
+		if (!items_have(facts->others, database->primary))
+			return why_fail(
+			    why, NO_PRIMARY, database->resource.name, name);
 	}
 	return true;
 }
@@ -347,12 +342,10 @@ decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
 bool
 decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
 {
-	if (facts->offline[0] != '\0') {
-		why_set(why,
+	if (facts->offline[0] != '\0')
+		return why_fail(why,
 		    "a node can only be added while all others are online: start %.300s, or omit --password-file to remove only %s",
 		    facts->offline, facts->node.name);
-		return false;
-	}
 	for (unsigned i = 0; i < facts->ndatabases; i++)
 		if (!check_primary(&facts->databases[i], why) ||
 		    !check_resource(&facts->databases[i], why))

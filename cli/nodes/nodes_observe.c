@@ -86,11 +86,9 @@ streams(const struct json_value *status, const char *name,
 {
 	const struct json_value *node = status_lookup_node(status, name);
 
-	if (node == NULL) {
-		why_set(
+	if (node == NULL)
+		return why_fail(
 		    &state->missing, "%s has not joined the cluster yet", name);
-		return false;
-	}
 	if (await_is_healthy(node, state))
 		return true;
 	/* Pacemaker has the agent's reason for not copying the database. */
@@ -134,11 +132,10 @@ reach_gateway(const struct json_value *status, struct why *why)
 		if (!json_read_flag(node, "has_database") ||
 		    (reach[0] != '\0' && reach[0] != '0'))
 			continue;
-		why_set(why, "the quorum device of %s %s",
+		return why_fail(why, "the quorum device of %s %s",
 		    json_read_text(node, "name"),
 		    reach[0] == '0' ? "gets no reply from the gateway"
 				    : "does not run yet");
-		return false;
 	}
 	return true;
 }
@@ -148,8 +145,7 @@ has_left(const struct json_value *status, const char *node, struct why *why)
 {
 	if (status_lookup_node(status, node) == NULL)
 		return true;
-	why_set(why, "the keepers still count on %s", node);
-	return false;
+	return why_fail(why, "the keepers still count on %s", node);
 }
 
 void
@@ -671,11 +667,9 @@ nodes_observe(const struct nodes_request *request,
 	ret_facts->is_replacement = request->is_replacement;
 	observe_cluster(&cluster);
 	if (!settings_read(&corosync) || !cluster.is_there ||
-	    cluster.cib.ndatabases == 0) {
-		why_set(why,
+	    cluster.cib.ndatabases == 0)
+		return why_fail(why,
 		    "no cluster with a database runs here: type the command on a running node of the cluster");
-		return false;
-	}
 	if (!observe_members(&corosync, ret_facts, why) ||
 	    (request->joins &&
 		!observe_addresses(&cluster.cib, ret_facts, why)))

@@ -57,8 +57,7 @@ write_summary(const char *directory, const struct remote_nodes *peers,
 		summarize(out, peers, span);
 	if (out != NULL && fclose(out) == 0)
 		return true;
-	why_set(why, "cannot write %.256s", path);
-	return false;
+	return why_fail(why, "cannot write %.256s", path);
 }
 
 static bool
@@ -78,10 +77,8 @@ make(const struct report_file *file, struct remote_nodes *peers,
 		return false;
 	progress_update("waiting for the logs of the other nodes", 0);
 	report_peers_fetch(peers, file->content);
-	if (report_part_is_interrupted()) {
-		why_set(why, "interrupted: no report was written");
-		return false;
-	}
+	if (report_part_is_interrupted())
+		return why_fail(why, "interrupted: no report was written");
 	progress_update("writing the archive", 0);
 	return write_summary(file->content, peers, span, why) &&
 	       report_file_write(file, why);

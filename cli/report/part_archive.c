@@ -23,17 +23,14 @@ is_plain(const char *listing, struct why *why)
 		size_t n = strcspn(listing, "\n");
 		const char *gid = listing + strcspn(listing, "/\n");
 
-		if (strchr("-d", listing[0]) == NULL || *gid != '/') {
-			why_set(why, "its part has other than plain files");
-			return false;
-		}
+		if (strchr("-d", listing[0]) == NULL || *gid != '/')
+			return why_fail(
+			    why, "its part has other than plain files");
 		size = strtoull(gid + strcspn(gid, " \n"), NULL, 10);
-		if (size > left) {
-			why_set(why,
+		if (size > left)
+			return why_fail(why,
 			    "its part has more than %d MB: choose a shorter time span",
 			    PART_ARCHIVE_MB_MAX);
-			return false;
-		}
 		left -= size;
 		listing += n + (listing[n] == '\n');
 	}
@@ -76,9 +73,8 @@ part_archive_unpack(int fd, const char *directory, struct why *why)
 
 	if (listing == NULL || !is_plain(listing, why))
 		return false;
-	if (mkdir(directory, 0700) != 0) {
-		why_set(why, "its part cannot be stored: %s", strerror(errno));
-		return false;
-	}
+	if (mkdir(directory, 0700) != 0)
+		return why_fail(
+		    why, "its part cannot be stored: %s", strerror(errno));
 	return run_tar(extract, fd, why) != NULL;
 }

@@ -23,8 +23,7 @@
 static bool
 fail(const char *path, struct why *why)
 {
-	why_set(why, "%.400s: %s", path, strerror(errno));
-	return false;
+	return why_fail(why, "%.400s: %s", path, strerror(errno));
 }
 
 static uint64_t

@@ -191,10 +191,8 @@ report_node_collect(const char *directory, struct time_span span,
 	    PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	int error;
 
-	if (part == MAP_FAILED) {
-		why_set(why, "out of memory");
-		return false;
-	}
+	if (part == MAP_FAILED)
+		return why_fail(why, "out of memory");
 	part->span = span;
 	part->deadline = moment_after(moment_now(), PART_TRANSFER_COLLECT_MS);
 	part->directory =

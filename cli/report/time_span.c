@@ -69,10 +69,9 @@ parse_time(const char *text, time_t now, time_t *ret_time)
 static bool
 refuse_time(const char *option, const char *text, struct why *why)
 {
-	why_set(why,
+	return why_fail(why,
 	    "%s takes a time such as \"2026-12-25 18:30\" or 18:30, not \"%.64s\"",
 	    option, text);
-	return false;
 }
 
 bool
@@ -82,26 +81,20 @@ time_span_parse(const char *since, const char *from, const char *to, time_t now,
 	struct time_span span = { .to = now };
 	time_t duration = DAY_S;
 
-	if (since != NULL && (from != NULL || to != NULL)) {
-		why_set(why, "give either --since, or --from and --to");
-		return false;
-	}
-	if (since != NULL && !parse_duration(since, &duration)) {
-		why_set(why,
+	if (since != NULL && (from != NULL || to != NULL))
+		return why_fail(why, "give either --since, or --from and --to");
+	if (since != NULL && !parse_duration(since, &duration))
+		return why_fail(why,
 		    "--since takes a duration such as 30m, 2h or 7d, not \"%.64s\"",
 		    since);
-		return false;
-	}
 	if (to != NULL && !parse_time(to, now, &span.to))
 		return refuse_time("--to", to, why);
 	span.from = span.to > duration ? span.to - duration : 0;
 	if (from != NULL && !parse_time(from, now, &span.from))
 		return refuse_time("--from", from, why);
-	if (span.from > span.to) {
-		why_set(why, "--from is %s",
+	if (span.from > span.to)
+		return why_fail(why, "--from is %s",
 		    to != NULL ? "later than --to" : "in the future");
-		return false;
-	}
 	*ret_span = span;
 	return true;
 }

@@ -431,9 +431,8 @@ is_confirmed(const struct restore *restore, const char *last_commit,
 				       : "which this node keeps");
 	if (summary_confirm(&summary, question, restore->node))
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
-	return false;
 }
 
 /* Shows how far the recovery has come. was_asked: before the recovery, which is
@@ -452,12 +451,10 @@ is_accepted(const struct arguments *arguments, const struct restore *restore,
 	if (is_short) {
 		const struct why missed = *why;
 
-		if (arguments->yes) {
-			why_set(why,
+		if (arguments->yes)
+			return why_fail(why,
 			    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
 			    missed.text);
-			return false;
-		}
 		table_say_format(
 		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed.text);
 	}

@@ -56,9 +56,8 @@ find_resource(const char *name, struct restore *restore, struct why *why)
 		restore->resource = cluster.cib.databases[i];
 		return !cib_has_open_upgrade(&cluster.cib, name, why);
 	}
-	why_set(
+	return why_fail(
 	    why, "Pacemaker does not run here, or has no resource %.64s", name);
-	return false;
 }
 
 static bool
@@ -68,12 +67,10 @@ find_present(struct restore *restore, struct why *why)
 	struct instance *present = &restore->present;
 
 	if (!last_run_read(
-		restore->resource.name, restore->resource.datadir, &last)) {
-		why_set(why,
+		restore->resource.name, restore->resource.datadir, &last))
+		return why_fail(why,
 		    "%s has never run on this node, so its settings here are not known: restore on another node",
 		    restore->resource.name);
-		return false;
-	}
 	strcpy(present->datadir, last.directory);
 	snprintf(present->gausshome, sizeof(present->gausshome), "%s",
 	    restore->resource.gausshome);
@@ -144,17 +141,13 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 	struct restore_facts *facts = &restore->facts;
 	char path[PATH_MAX];
 
-	if (!resolve(&restore->present, directory, path)) {
-		why_set(why,
+	if (!resolve(&restore->present, directory, path))
+		return why_fail(why,
 		    "there is no directory %.300s that the database's owner can access",
 		    directory);
-		return false;
-	}
-	if (strpbrk(path, UNQUOTABLE) != NULL) {
-		why_set(why,
+	if (strpbrk(path, UNQUOTABLE) != NULL)
+		return why_fail(why,
 		    "the directory's name must have no quote, backslash, dollar sign or line break");
-		return false;
-	}
 	strcpy(restore->restored.datadir, path);
 	snprintf(restore->origin, sizeof(restore->origin), "%s:%s",
 	    restore->node, path);
@@ -168,11 +161,9 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 	if (instance_open(path, restore->resource.gausshome, 0,
 		restore->present.uid, &restore->restored, why) != OCF_SUCCESS)
 		return false;
-	if (instance_is_half_built(&restore->restored)) {
-		why_set(why, "a build was begun in %.300s and never finished",
-		    path);
-		return false;
-	}
+	if (instance_is_half_built(&restore->restored))
+		return why_fail(why,
+		    "a build was begun in %.300s and never finished", path);
 	facts->is_backup =
 	    owner_file_exists(&restore->restored, "backup_label") ||
 	    owner_file_exists(&restore->restored, RESTORE_RESULT_LOG);

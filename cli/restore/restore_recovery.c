@@ -61,9 +61,8 @@ restore_filter_set(unsigned port, uid_t owner, struct why *why)
 		    strerror(-result));
 	else if (ring_filter_set_within(text, NFT_MS, &error))
 		return true;
-	why_set(why, "other users cannot be kept from the recovery: %.400s",
-	    error.text);
-	return false;
+	return why_fail(why,
+	    "other users cannot be kept from the recovery: %.400s", error.text);
 }
 
 static void
@@ -380,9 +379,8 @@ await_end(const struct instance *instance, struct why *why)
 		(void)poll(NULL, 0, POLL_MS);
 	}
 	restore_result_read_log(instance, &log);
-	why_set(why, "the recovery has failed, see %.200s/" LOG "%s%s",
+	return why_fail(why, "the recovery has failed, see %.200s/" LOG "%s%s",
 	    instance->datadir, log.error[0] == '\0' ? "" : ": ", log.error);
-	return false;
 }
 
 static bool
@@ -393,12 +391,10 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 
 	/* The server of another, interrupted restore still needs its filter. */
 	if (step == RECOVERY_START &&
-	    sockets_have_other_listener(PORT, 2, NO_USER)) {
-		why_set(why,
+	    sockets_have_other_listener(PORT, 2, NO_USER))
+		return why_fail(why,
 		    "port %d or %d is in use, perhaps by an interrupted restore: finish that one, or stop its server",
 		    PORT, PORT + 1);
-		return false;
-	}
 	progress_begin_logged("waiting for the backup to replay its WAL");
 	ok = restore_filter_set(PORT, instance->uid, why) &&
 	     (step != RECOVERY_START || start_recovery(restore, why)) &&

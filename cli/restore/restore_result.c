@@ -276,11 +276,9 @@ restore_result_observe(const struct restore *restore,
 	/* Without the log, the file is from an earlier recovery. */
 	if (n == -ENOENT || !owner_file_exists(instance, RESTORE_RESULT_LOG))
 		return true;
-	if (n < 0) {
-		why_set(why, DONE " in %.300s cannot be read: %s",
+	if (n < 0)
+		return why_fail(why, DONE " in %.300s cannot be read: %s",
 		    instance->datadir, strerror((int)-n));
-		return false;
-	}
 	restore_target_parse(text, &ret_result->target);
 	facts->has_conf = true;
 	facts->has_target = ret_result->target.text[0] != '\0';

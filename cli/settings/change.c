@@ -60,20 +60,16 @@ parse_setting(const char *text, struct change_item *item, struct why *why)
 	int n = 0;
 
 	if (sscanf(text, " %63[A-Za-z0-9_.] =%n", item->name, &n) != 1 ||
-	    n == 0 || !isalpha((unsigned char)item->name[0])) {
-		why_set(why,
+	    n == 0 || !isalpha((unsigned char)item->name[0]))
+		return why_fail(why,
 		    "\"%.200s\" is not NAME=VALUE: write work_mem=64MB, and put a value with blanks in quotes",
 		    text);
-		return false;
-	}
 	for (char *at = item->name; *at != '\0'; at++)
 		*at = (char)tolower((unsigned char)*at);
-	if (!parse_value(text + n, item->value)) {
-		why_set(why,
+	if (!parse_value(text + n, item->value))
+		return why_fail(why,
 		    "the value of %s has unmatched or typographic quotes: write \"%s='VALUE'\"",
 		    item->name, item->name);
-		return false;
-	}
 	why_set(why,
 	    "the value of %s is too long or has a tab: shorten it, and use blanks",
 	    item->name);
@@ -115,24 +111,19 @@ is_addable(const char *rule, const char *from_method, struct why *why)
 	(void)sscanf(rule, "%15s", type);
 	if (strstr(rule, " @") != NULL || strstr(rule, ",@") != NULL ||
 	    strchr(method, '"') != NULL || strcmp(method, "ldap") == 0) {
-		why_set(why,
+		return why_fail(why,
 		    "a rule with an @file, a quoted method or LDAP cannot be checked: add it with gs_guc on every node");
-		return false;
 	}
 	if (!text_has_word("host hostssl hostnossl", type) &&
-	    (strcmp(type, "local") != 0 || text_has_word("gss krb5", method))) {
-		why_set(why,
+	    (strcmp(type, "local") != 0 || text_has_word("gss krb5", method)))
+		return why_fail(why,
 		    "openGauss rejects the method %s for \"%s\": begin the rule with host",
 		    method, type);
-		return false;
-	}
 	while ((option = strtok_r(NULL, " ,", &rest)) != NULL)
-		if (!is_option_valid(type, method, option)) {
-			why_set(why,
+		if (!is_option_valid(type, method, option))
+			return why_fail(why,
 			    "openGauss rejects \"%.100s\" after the method %s in a %s rule: leave it out",
 			    option, method, type);
-			return false;
-		}
 	return true;
 }
 
@@ -151,13 +142,12 @@ parse_rule(
 		return true;
 	if (method != NULL && kind == CHANGE_ADD)
 		return is_addable(ret_rule, method, why);
-	why_set(why,
+	return why_fail(why,
 	    "the rule \"%.200s\" is invalid, because %.100s: write it like " RULE_EXAMPLE,
 	    ret_rule,
 	    hba_method(whole, NULL) != NULL && !hba_covers(ret_rule, ret_rule)
 		? "a column is missing"
 		: error.text);
-	return false;
 }
 
 static bool
@@ -174,28 +164,22 @@ change_add(struct change *change, const char *operand, struct why *why)
 {
 	struct change_item item = { 0 };
 
-	if (change->n == (change->kind == CHANGE_SET ? CHANGE_ITEMS_MAX : 1)) {
-		why_set(why,
+	if (change->n == (change->kind == CHANGE_SET ? CHANGE_ITEMS_MAX : 1))
+		return why_fail(why,
 		    "the change is too large: split it into several commands");
-		return false;
-	}
-	if (!is_one_line(operand)) {
-		why_set(why,
+	if (!is_one_line(operand))
+		return why_fail(why,
 		    "a setting or rule must be one line of at most %d bytes, without control characters",
 		    LINE_BYTES_MAX);
-		return false;
-	}
 	if (change->kind == CHANGE_SET
 		? !parse_setting(operand, &item, why)
 		: !parse_rule(operand, change->kind, item.value, why))
 		return false;
 	for (unsigned i = 0; i < change->n; i++)
-		if (strcmp(change->items[i].name, item.name) == 0) {
-			why_set(why,
+		if (strcmp(change->items[i].name, item.name) == 0)
+			return why_fail(why,
 			    "%s is given twice: keep one of the values",
 			    item.name);
-			return false;
-		}
 	change->items[change->n++] = item;
 	return true;
 }
@@ -348,10 +332,9 @@ decide_change_setting(const struct change_item *item, struct why *why)
 	for (size_t i = 0; i < sizeof(refusals) / sizeof(refusals[0]); i++)
 		if (text_has_word(refusals[i].names, item->name) &&
 		    (refusals[i].is_refused == NULL ||
-			refusals[i].is_refused(item->value))) {
-			why_set(why, "%s %s", item->name, refusals[i].reason);
-			return false;
-		}
+			refusals[i].is_refused(item->value)))
+			return why_fail(
+			    why, "%s %s", item->name, refusals[i].reason);
 	why_set(why,
 	    "%s belongs to a single node: change it there with gs_guc, as the database's owner",
 	    item->name);

@@ -461,12 +461,10 @@ parse_operands(const struct arguments *arguments, struct change *ret_change,
 	bool adds = strcmp(arguments->operand, "add") == 0;
 	char rule[CHANGE_OPERAND_MAX] = "";
 
-	if (!adds && strcmp(arguments->operand, "remove") != 0) {
-		why_set(why,
+	if (!adds && strcmp(arguments->operand, "remove") != 0)
+		return why_fail(why,
 		    "hba takes add or remove before the rule, not \"%.200s\"",
 		    arguments->operand);
-		return false;
-	}
 	for (unsigned i = 1; i < arguments->noperands; i++) {
 		size_t n = strlen(rule);
 

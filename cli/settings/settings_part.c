@@ -152,9 +152,9 @@ local_change_read(struct local_change *local, const char *file, struct why *why)
 
 	if (n >= 0 && strlen(local->before) == (size_t)n)
 		return true;
-	why_set(why, "cannot read %.300s/%s: %s", local->instance.datadir, file,
+	return why_fail(why, "cannot read %.300s/%s: %s",
+	    local->instance.datadir, file,
 	    n < 0 ? strerror((int)-n) : "it is not a text file");
-	return false;
 }
 
 /* Gets the value or rule of local->before that the item replaces, or "". */
@@ -192,12 +192,10 @@ local_change_edit(
 		else
 			n = conf_text_set(local->after, item->name, item->value,
 			    text, sizeof(text));
-		if (n < 0) {
-			why_set(why,
+		if (n < 0)
+			return why_fail(why,
 			    "postgresql.conf would exceed %d bytes: delete some comments",
 			    CONF_FILE_MAX);
-			return false;
-		}
 		if (n > 0)
 			strcpy(local->after, text);
 	}
@@ -253,19 +251,15 @@ examine_settings(const struct instance *instance, const char *text,
 	struct defect defect;
 	bool is_known;
 
-	if (error != 0) {
-		why_set(why, "cannot write in %.300s: %s", instance->datadir,
-		    strerror(-error));
-		return false;
-	}
+	if (error != 0)
+		return why_fail(why, "cannot write in %.300s: %s",
+		    instance->datadir, strerror(-error));
 	is_known = conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect);
 	(void)owner_file_remove(instance, TRIAL_FILE);
 	if (!is_known ||
-	    !requirements_examine_with(instance, text, deadline, ret_found)) {
-		why_set(why,
+	    !requirements_examine_with(instance, text, deadline, ret_found))
+		return why_fail(why,
 		    "gaussdb did not finish its check of the settings: run gaussha check, and try again");
-		return false;
-	}
 	if (defect.kind != DEFECT_NONE)
 		ret_found->start = defect;
 	return true;
@@ -413,11 +407,9 @@ local_change_write(
 				  local->before, local->after, deadline);
 	} while (
 	    error == -EAGAIN && moment_left_ms(deadline, moment_now()) > 0);
-	if (error != 0) {
-		why_set(why, "cannot write %.300s/%s: %s",
+	if (error != 0)
+		return why_fail(why, "cannot write %.300s/%s: %s",
 		    local->instance.datadir, file, strerror(-error));
-		return false;
-	}
 	for (unsigned i = 0;
 	     i < RELOADS && conf_change_reload(&local->instance, NULL); i++)
 		(void)poll(NULL, 0, RELOAD_MS);

@@ -188,11 +188,9 @@ adopt_server_choose(
 		return true;
 	}
 	n = adopt_server_find("", servers);
-	if (n == 0) {
-		why_set(why,
+	if (n == 0)
+		return why_fail(why,
 		    "no openGauss server runs here: run gaussha adopt on the primary's node");
-		return false;
-	}
 	list_datadirs(servers, n, why);
 	why_prefix(why,
 	    datadir[0] == '\0'
@@ -385,11 +383,9 @@ find_nodes(struct adopt_facts *facts, struct why *why)
 
 	if (!replconninfo_read(&facts->instance, peers, &npeers, why))
 		return false;
-	if (npeers == 0) {
-		why_set(why,
+	if (npeers == 0)
+		return why_fail(why,
 		    "postgresql.conf names no other node (replconninfo1): without a standby there is nothing to manage");
-		return false;
-	}
 	if (owner_file_read(&facts->instance, "pg_hba.conf", hba, sizeof(hba)) <
 	    0)
 		hba[0] = '\0';
@@ -561,12 +557,10 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	struct server_settings settings;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
-	if (server->gausshome[0] == '\0') {
-		why_set(why,
+	if (server->gausshome[0] == '\0')
+		return why_fail(why,
 		    "GAUSSHOME is not in the environment of process %d in %s: set it for gaussha adopt",
 		    (int)server->pid, server->datadir);
-		return false;
-	}
 	if (instance_open_leniently(server->datadir, server->gausshome, 0, 0,
 		&ret_facts->instance, &ret_facts->flaw) != OCF_SUCCESS) {
 		*why = ret_facts->flaw;

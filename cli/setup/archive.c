@@ -241,11 +241,10 @@ archive_fits(const char *directory, uint64_t bytes, struct why *why)
 
 	if (!find_free_space(directory, &available) || available / MB >= needed)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "openGauss needs %" PRIu64 " MB in %s, but %" PRIu64
 	    " MB are free: make room there",
 	    needed, directory, available / MB);
-	return false;
 }
 
 static bool
@@ -263,10 +262,9 @@ find_server(int fd, const char *path, struct archive *archive,
 	}
 	if (ret_listing->has_server)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "%.200s has no openGauss server: bin/gs_initdb is neither in it, nor in a .tar.bz2 or an openGauss-Lite-*.bin inside it",
 	    path);
-	return false;
 }
 
 /*
@@ -302,10 +300,9 @@ is_for_this_host(const char *path, const char *machine, struct why *why)
 	if (machine == NULL || uname(&host) != 0 ||
 	    strcmp(machine, host.machine) == 0)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "%.200s has openGauss for %s, but this server is %s: use the archive for %s",
 	    path, machine, host.machine, host.machine);
-	return false;
 }
 
 static bool
@@ -315,26 +312,20 @@ is_intact(int fd, const char *path, const char *sha256,
 	char sum[128];
 	struct stat st;
 
-	if (fstat(fd, &st) != 0 || (st.st_mode & S_IWOTH) != 0) {
-		why_set(why,
+	if (fstat(fd, &st) != 0 || (st.st_mode & S_IWOTH) != 0)
+		return why_fail(why,
 		    "every user can change %.200s, and so become the database's owner: copy it again, with mode 644",
 		    path);
-		return false;
-	}
 	if (sha256[0] == '\0')
 		return true;
-	if (run_on_archive(fd, archive, "sha256sum", "", sum, sizeof(sum)) <
-	    0) {
-		why_set(why, "sha256sum cannot read %.200s", path);
-		return false;
-	}
+	if (run_on_archive(fd, archive, "sha256sum", "", sum, sizeof(sum)) < 0)
+		return why_fail(why, "sha256sum cannot read %.200s", path);
 	sum[strcspn(sum, " ")] = '\0';
 	if (strcasecmp(sum, sha256) == 0)
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "%.200s has the SHA-256 checksum %.64s, not the one of --sha256: download it again",
 	    path, sum);
-	return false;
 }
 
 bool

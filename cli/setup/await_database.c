@@ -23,9 +23,8 @@ is_writable(const struct json_value *database, struct why *why)
 
 	if (json_read_flag(promotion, "writable"))
 		return true;
-	why_set(why, "writes wait: %s",
+	return why_fail(why, "writes wait: %s",
 	    reason[0] != '\0' ? reason : "this node is not the primary yet");
-	return false;
 }
 
 static void

@@ -175,8 +175,7 @@ confirm_undo(const struct plan *plan, const char *name,
 	if (arguments->yes ||
 	    summary_confirm(&summary, "Run these commands? Type yes:", "yes"))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 /* The other nodes' keepers report the end of their instances a moment later. */

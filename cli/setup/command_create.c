@@ -111,8 +111,8 @@ authorise_nodes(const char *database, struct create_facts *facts,
 	findings_text_print(&findings, stdout);
 	if (findings_count(&findings, SEVERITY_FAULT) == 0)
 		return true;
-	why_set(why, "no cluster was set up: the above must be solved first");
-	return false;
+	return why_fail(
+	    why, "no cluster was set up: the above must be solved first");
 }
 
 static bool
@@ -154,10 +154,8 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 		create_print_warnings(plan, &facts->adopt, stdout);
 	else if (plan->nsteps > 0) {
 		create_print_plan(plan, &facts->adopt, true, stdout);
-		if (!is_confirmed(facts)) {
-			why_set(why, SUMMARY_DECLINED);
-			return false;
-		}
+		if (!is_confirmed(facts))
+			return why_fail(why, SUMMARY_DECLINED);
 	}
 	if (password_is_needed(plan) &&
 	    (!password_read(

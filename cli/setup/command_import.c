@@ -152,8 +152,7 @@ is_confirmed(
 	summary_add(&summary, "Undo", "gaussha adopt --undo");
 	if (summary_confirm(&summary, question, "yes"))
 		return true;
-	why_set(why, SUMMARY_DECLINED);
-	return false;
+	return why_fail(why, SUMMARY_DECLINED);
 }
 
 static bool

@@ -92,10 +92,9 @@ try_unpacked(
 	(void)tool_run(remove, &tool, why);
 	decide_fitness_start(&trial, facts->is_debian, &findings);
 	findings_text_print(&findings, stdout);
-	why_set(why,
+	return why_fail(why,
 	    "%.200s was not installed, because its programs do not start here: solve the above, and repeat this command",
 	    path);
-	return false;
 }
 
 /* nunpacking: the result of decide_prepare_plan(). */

@@ -64,13 +64,11 @@ has_own_ip(const struct import_conversion *conversion, const char *section)
 
 	for (unsigned i = 0; i < conversion->nhosts; i++)
 		if (items_same(
-			value(conversion, conversion->hosts[i], "ip"), ip)) {
-			why_set(conversion->why,
+			value(conversion, conversion->hosts[i], "ip"), ip))
+			return why_fail(conversion->why,
 			    "line %u: [%s] has the same ip as [%s]: %s",
 			    line_of(conversion, section, "ip"), section,
 			    conversion->hosts[i], ip);
-			return false;
-		}
 	return true;
 }
 
@@ -95,10 +93,9 @@ find_hosts(struct import_conversion *conversion)
 	}
 	if (conversion->nhosts >= 2)
 		return true;
-	why_set(conversion->why,
+	return why_fail(conversion->why,
 	    "it has %u nodes with an ip in [host1] to [host9], but a cluster needs at least 2",
 	    conversion->nhosts);
-	return false;
 }
 
 static bool
@@ -122,11 +119,10 @@ are_hosts(const struct import_conversion *conversion, const char *zone,
 
 		if (has_item && has_host(conversion, host))
 			continue;
-		why_set(conversion->why,
+		return why_fail(conversion->why,
 		    "line %u: %s of [%s]: there is no section [%s] with an ip",
 		    line_of(conversion, zone, name), name, zone,
 		    has_item ? host : list);
-		return false;
 	}
 	return true;
 }
@@ -144,13 +140,11 @@ is_free(const struct import_conversion *conversion, const char *zone)
 			address) ||
 		    items_have(value(conversion, conversion->hosts[i],
 				   "heartbeat_ips"),
-			address)) {
-			why_set(conversion->why,
+			address))
+			return why_fail(conversion->why,
 			    "line %u: vip of [%s] is an own address of [%s], but must be a free address: %s",
 			    line_of(conversion, zone, "vip"), zone,
 			    conversion->hosts[i], vip);
-			return false;
-		}
 	return true;
 }
 
@@ -161,20 +155,14 @@ import_check(struct import_conversion *conversion)
 {
 	char conninfo[CONNINFO_MAX];
 
-	if (conversion->conf->n == 0) {
-		why_set(conversion->why, "it has no settings");
-		return false;
-	}
-	if (value(conversion, "config", "db_datadir")[0] == '\0') {
-		why_set(conversion->why, "[config] has no db_datadir");
-		return false;
-	}
-	if (!import_meta_conninfo(conversion->conf, conninfo)) {
-		why_set(conversion->why,
+	if (conversion->conf->n == 0)
+		return why_fail(conversion->why, "it has no settings");
+	if (value(conversion, "config", "db_datadir")[0] == '\0')
+		return why_fail(conversion->why, "[config] has no db_datadir");
+	if (!import_meta_conninfo(conversion->conf, conninfo))
+		return why_fail(conversion->why,
 		    "host, port, db and user of [meta] make a connection string of more than %d bytes",
 		    CONNINFO_MAX - 1);
-		return false;
-	}
 	if (!import_mapping_check(conversion->conf, conversion->why) ||
 	    !find_hosts(conversion))
 		return false;

@@ -63,10 +63,9 @@ local_access_choose(const struct arguments *arguments, bool will_run,
 	const char *value = arguments->local_access;
 
 	if (value == NULL && will_run && !arguments->yes &&
-	    isatty(STDIN_FILENO) && (value = ask_for_value()) == NULL) {
-		why_set(why, "local_access was not chosen: nothing was done");
-		return false;
-	}
+	    isatty(STDIN_FILENO) && (value = ask_for_value()) == NULL)
+		return why_fail(
+		    why, "local_access was not chosen: nothing was done");
 	if (value != NULL) {
 		local_access_set(plan, value);
 	} else {

@@ -175,12 +175,10 @@ node_conf_parse(const char *text, struct node_conf *ret_conf, struct why *why)
 		unsigned before = ret_conf->n;
 		const char *error = parse_line(&parser, line);
 
-		if (error[0] != '\0') {
-			why_set(why, "line %u: %s", number,
+		if (error[0] != '\0')
+			return why_fail(why, "line %u: %s", number,
 			    is_in_other_encoding(line) ? NODE_CONF_NOT_UTF8
 						       : error);
-			return false;
-		}
 		if (ret_conf->n > before)
 			ret_conf->list[before].line = number;
 		text = line.to + (*line.to == '\n');

@@ -100,9 +100,9 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 			return true;
 		fputs("The two passwords differ.\n", stderr);
 	}
-	why_set(why, "no password was chosen in %d attempts: nothing was done",
+	return why_fail(why,
+	    "no password was chosen in %d attempts: nothing was done",
 	    ATTEMPTS);
-	return false;
 }
 
 static void
@@ -151,10 +151,8 @@ password_read_file(
 	ssize_t n = read_beginning(file, bytes, sizeof(bytes));
 	const char *end;
 
-	if (n < 0) {
-		why_set(why, "%s: %s", file, strerror((int)-n));
-		return false;
-	}
+	if (n < 0)
+		return why_fail(why, "%s: %s", file, strerror((int)-n));
 	/* Anything may follow the first line.  But a character of UTF-16 may
 	 * contain the byte '\n', so such a file is converted as a whole. */
 	end = memchr(bytes, '\n', (size_t)n);

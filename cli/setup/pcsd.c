@@ -157,17 +157,14 @@ pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
 	bool is_answered;
 	int fd;
 
-	if (!pcsd_host_read(node, &host)) {
-		why_set(why, "pcs has no token for it");
-		return false;
-	}
+	if (!pcsd_host_read(node, &host))
+		return why_fail(why, "pcs has no token for it");
 	fd = write_field(paths, field, sizeof(field)) ? store_options(&host)
 						      : -1;
 	explicit_bzero(&host, sizeof(host));
-	if (fd < 0) {
-		why_set(why, "the request to its pcsd cannot be written");
-		return false;
-	}
+	if (fd < 0)
+		return why_fail(
+		    why, "the request to its pcsd cannot be written");
 	curl = (struct run){ .argv = argv,
 		.input_fd = fd,
 		.deadline = moment_after(moment_now(), PCSD_HOST_REPLY_MS) };

@@ -118,14 +118,10 @@ plain_text_of(const char *bytes, size_t nbytes, char *ret_text, size_t size,
 	struct writer writer = { .text = ret_text, .size = size };
 
 	if (!decode_text(bytes, nbytes, &writer) ||
-	    memchr(ret_text, '\0', writer.n) != NULL) {
-		why_set(why, "it is not a text file");
-		return false;
-	}
-	if (writer.n == size) {
-		why_set(why, "it is too long");
-		return false;
-	}
+	    memchr(ret_text, '\0', writer.n) != NULL)
+		return why_fail(why, "it is not a text file");
+	if (writer.n == size)
+		return why_fail(why, "it is too long");
 	ret_text[writer.n] = '\0';
 	return true;
 }

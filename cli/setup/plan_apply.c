@@ -222,10 +222,8 @@ run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 	const char *const as[] = { "su", "-", step->user, "-c", line, NULL };
 	bool done;
 
-	if (!plan_format_step(step, line)) {
-		why_set(why, "the command is too long");
-		return false;
-	}
+	if (!plan_format_step(step, line))
+		return why_fail(why, "the command is too long");
 	if (step->needs_rules && !await_rules(plan, why))
 		return false;
 	for (unsigned w = 0; w < step->nargs; w++)

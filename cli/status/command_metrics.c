@@ -27,8 +27,7 @@ struct output {
 static bool
 fail(const char *path, struct why *why)
 {
-	why_set(why, "%s: %s", path, strerror(errno));
-	return false;
+	return why_fail(why, "%s: %s", path, strerror(errno));
 }
 
 static bool
@@ -36,10 +35,9 @@ fail_at_directory(const char *path, struct why *why)
 {
 	if (errno != ELOOP)
 		return fail(path, why);
-	why_set(why,
+	return why_fail(why,
 	    "%s: a directory above it is a symbolic link that another user may have created: use the path without the link",
 	    path);
-	return false;
 }
 
 static bool

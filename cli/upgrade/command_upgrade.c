@@ -81,10 +81,9 @@ enter_state(struct upgrade_state next, struct why *why)
 	await_pacemaker();
 	if (!upgrade_cluster_observe(name, &cluster, why))
 		return false;
-	if (memcmp(&before, &cluster.facts.state, sizeof(before)) != 0) {
-		why_set(why, "the upgrade's phase was changed meanwhile");
-		return false;
-	}
+	if (memcmp(&before, &cluster.facts.state, sizeof(before)) != 0)
+		return why_fail(
+		    why, "the upgrade's phase was changed meanwhile");
 	if (!tool_run(next.phase == UPGRADE_NONE ? unset : set, &tool, why))
 		return false;
 	await_pacemaker();
@@ -199,10 +198,8 @@ begin_change(const struct arguments *arguments, struct upgrade_step step,
 		return false;
 	summarize(step.next, &summary);
 	if (!arguments->yes &&
-	    !summary_confirm(&summary, "Continue? Type yes:", "yes")) {
-		why_set(why, SUMMARY_DECLINED);
-		return false;
-	}
+	    !summary_confirm(&summary, "Continue? Type yes:", "yes"))
+		return why_fail(why, SUMMARY_DECLINED);
 	if (state.phase == UPGRADE_APPLIED &&
 	    step.next.phase == UPGRADE_UNDOING &&
 	    !run_task("Trying the rollback of the catalog", step.node,
@@ -328,11 +325,9 @@ reach_goal(const struct arguments *arguments, struct upgrade_request request,
 		nrepeats = step.action == last.action && step.node == last.node
 			       ? nrepeats + 1
 			       : 0;
-		if (nrepeats == REPEATS_MAX) {
-			why_set(why,
+		if (nrepeats == REPEATS_MAX)
+			return why_fail(why,
 			    "the last step has had no effect: see crm_mon and gaussha check");
-			return false;
-		}
 		if (!run_step(arguments, step, why)) {
 			if (step.action > ACTION_BEGIN)
 				why_prefix(why,

@@ -107,12 +107,10 @@ has_old_formats(const struct upgrade_facts *facts, struct why *why)
 		return true;
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (facts->nodes[i].report.working > facts->state.from ||
-		    facts->nodes[i].report.had_new_formats) {
-			why_set(why,
+		    facts->nodes[i].report.had_new_formats)
+			return why_fail(why,
 			    "the server on %s has used the new formats already, as after setting upgrade_mode or starting it by hand, so the old programs may not read the data: run gaussha upgrade --apply, then --commit",
 			    facts->nodes[i].name);
-			return false;
-		}
 	return true;
 }
 

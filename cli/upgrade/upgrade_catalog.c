@@ -369,11 +369,9 @@ upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
 	if (upgrade_store_number(instance, UPGRADE_STORE) != state.to ||
 	    !owner_file_exists(
 		instance, upgrade_store_path(
-			      instance, UPGRADE_STORE "/upgrade_sql", path))) {
-		why_set(why,
+			      instance, UPGRADE_STORE "/upgrade_sql", path)))
+		return why_fail(why,
 		    "the catalog scripts are missing: run gaussha upgrade --archive FILE there, or switch over to another node");
-		return false;
-	}
 	while (next_database(instance, &database, why)) {
 		if (database.rank == 0)
 			return true;
@@ -415,13 +413,11 @@ verify_libraries(const struct instance *instance,
 	while (state.phase == UPGRADE_PREPARING &&
 	       (library = strsep(&rest, "\n")) != NULL)
 		if (has_library(instance, ".", library) &&
-		    !has_library(instance, UPGRADE_STORE "/new", library)) {
-			why_set(why,
+		    !has_library(instance, UPGRADE_STORE "/new", library))
+			return why_fail(why,
 			    "the database %s uses the library %.64s, which the new release lacks: install a build for that release in %s/" UPGRADE_STORE
 			    "/new/lib/postgresql",
 			    database->name, library, instance->gausshome);
-			return false;
-		}
 	return true;
 }
 

@@ -302,12 +302,10 @@ upgrade_programs_prepare(
 	if (!owner_file_exists(instance, upgrade_store_path(instance,
 					     to_new ? UPGRADE_STORE "/new/bin"
 						    : UPGRADE_STORE "/old/bin",
-					     path))) {
-		why_set(why,
+					     path)))
+		return why_fail(why,
 		    "%s is missing: unpack the %s release's server into the directory above it",
 		    path, to_new ? "new" : "old");
-		return false;
-	}
 	return run_script(instance, check_parts, &input, why) &&
 	       run_script(instance, copy_site_files,
 		   to_new ? &into_new : &into_old, why) &&
@@ -450,10 +448,8 @@ run_task(const char *task, const struct cib_database *resource,
 	if (strcmp(task, UPGRADE_TASK_VERIFY) == 0)
 		return verify_node(&instance, state, why);
 	/* The task of an interrupted command may have waited for the lock. */
-	if (memcmp(&state, &resource->upgrade, sizeof(state)) != 0) {
-		why_set(why, "the upgrade is in another phase now");
-		return false;
-	}
+	if (memcmp(&state, &resource->upgrade, sizeof(state)) != 0)
+		return why_fail(why, "the upgrade is in another phase now");
 	if (strcmp(task, UPGRADE_TASK_MODE) == 0)
 		return set_mode(&instance, state, why);
 	if (strcmp(task, UPGRADE_TASK_SCRIPTS) == 0)

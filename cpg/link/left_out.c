@@ -53,7 +53,6 @@ left_out_save(
 
 	if (error == 0 || error == -ENOENT)
 		return true;
-	why_set(why, "%s/%s cannot be written: %s", directory, NAME,
+	return why_fail(why, "%s/%s cannot be written: %s", directory, NAME,
 	    strerror(-error));
-	return false;
 }

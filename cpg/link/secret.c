@@ -31,12 +31,10 @@ read_secret(const char *path, unsigned char ret_secret[SECRET_MAX],
 		n = read(fd, ret_secret, SECRET_MAX);
 		close(fd);
 	}
-	if (n < SECRET_LEAST) {
-		why_set(why,
+	if (n < SECRET_LEAST)
+		return why_fail(why,
 		    "the nodes share no secret: %s cannot be read (%s)", path,
 		    n < 0 ? strerror(errno) : "too short");
-		return false;
-	}
 	*ret_n = (size_t)n;
 	return true;
 }

@@ -185,16 +185,13 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 	ssize_t n;
 
 	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
-	if (realpath(path, conf->path) == NULL) {
-		why_set(why, "cannot find %s: %s", path, strerror(errno));
-		return false;
-	}
+	if (realpath(path, conf->path) == NULL)
+		return why_fail(
+		    why, "cannot find %s: %s", path, strerror(errno));
 	n = small_file_read("/", conf->path, conf->text, sizeof(conf->text));
-	if (n < 0 || memchr(conf->text, '\0', (size_t)n) != NULL) {
-		why_set(why, "cannot read %s: %s", path,
+	if (n < 0 || memchr(conf->text, '\0', (size_t)n) != NULL)
+		return why_fail(why, "cannot read %s: %s", path,
 		    n < 0 ? strerror((int)-n) : "it is no text");
-		return false;
-	}
 	conf->size = 0;
 	if (conf->from != NULL && !has_value(conf->text, name, conf->from))
 		return true;
@@ -202,9 +199,8 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 	    conf->text, name, value, conf->changed, sizeof(conf->changed));
 	if (conf->size >= 0)
 		return true;
-	why_set(
+	return why_fail(
 	    why, "%.64s cannot be set to '%.128s' in %s", name, value, path);
-	return false;
 }
 
 /* Writes the new text into the existing file, for a postgresql.conf that is a
@@ -290,11 +286,9 @@ conf_change_from(const struct instance *instance, const char *name,
 	struct owner_euid saved_ids;
 	bool done;
 
-	if (!owner_euid_switch(instance, &saved_ids)) {
-		why_set(why, "cannot become %s: %s", instance->owner,
+	if (!owner_euid_switch(instance, &saved_ids))
+		return why_fail(why, "cannot become %s: %s", instance->owner,
 		    strerror(errno));
-		return false;
-	}
 	done = change_setting(instance, name, from, value, deadline, why);
 	owner_euid_restore(&saved_ids);
 	return done;
@@ -352,8 +346,8 @@ conf_change_reload(const struct instance *instance, struct why *why)
 {
 	if (process_signal_server(instance, SIGHUP))
 		return true;
-	why_set(why, "the database cannot be told to read its settings again");
-	return false;
+	return why_fail(
+	    why, "the database cannot be told to read its settings again");
 }
 
 bool

@@ -386,20 +386,17 @@ conf_file_is_accepted(
 	ssize_t n = owner_file_read(instance, name, text, sizeof(text));
 	unsigned number = 1;
 
-	if (n >= 0 && strlen(text) != (size_t)n) {
-		why_set(why, "%s/%s is no text: openGauss does not start",
+	if (n >= 0 && strlen(text) != (size_t)n)
+		return why_fail(why,
+		    "%s/%s is no text: openGauss does not start",
 		    instance->datadir, name);
-		return false;
-	}
 	for (const char *line = n < 0 ? NULL : text; line != NULL; number++) {
 		const char *wrong = wrong_with(instance, line);
 
-		if (wrong[0] != '\0') {
-			why_set(why, "line %u of %s/%s: %s: %.*s", number,
-			    instance->datadir, name, wrong,
+		if (wrong[0] != '\0')
+			return why_fail(why, "line %u of %s/%s: %s: %.*s",
+			    number, instance->datadir, name, wrong,
 			    (int)strcspn(line, "\r\n"), line);
-			return false;
-		}
 		line = strchr(line, '\n');
 		line = line == NULL ? NULL : line + 1;
 	}

@@ -427,11 +427,9 @@ hba_find_strangers(const char *text, const char *user, const char *hosts,
 bool
 hba_is_accepted(const char *text, struct why *why)
 {
-	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0) {
-		why_set(why,
+	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0)
+		return why_fail(why,
 		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
-		return false;
-	}
 	for (unsigned number = 1; *text != '\0'; number++) {
 		const char *begin = text;
 		struct line line;
@@ -439,10 +437,9 @@ hba_is_accepted(const char *text, struct why *why)
 
 		if (error[0] == '\0')
 			continue;
-		why_set(why,
+		return why_fail(why,
 		    "line %u of pg_hba.conf: %s, and openGauss ignores the whole file: %.*s",
 		    number, error, (int)strcspn(begin, "\r\n"), begin);
-		return false;
 	}
 	return true;
 }
@@ -465,10 +462,9 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 {
 	bool has_rules = false;
 
-	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0) {
-		why_set(why, "line 1: it begins with a byte-order mark");
-		return false;
-	}
+	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0)
+		return why_fail(
+		    why, "line 1: it begins with a byte-order mark");
 	for (unsigned number = 1; *text != '\0'; number++) {
 		struct line line;
 		/* Only the server reads the words of an included "@file". */
@@ -477,10 +473,8 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 
 		if (error[0] == '\0')
 			error = find_conflict(&line, has_tls);
-		if (error[0] != '\0' && !includes) {
-			why_set(why, "line %u: %s", number, error);
-			return false;
-		}
+		if (error[0] != '\0' && !includes)
+			return why_fail(why, "line %u: %s", number, error);
 		has_rules |= includes || line.method[0] != '\0';
 	}
 	why_set(why, "it has no rules");

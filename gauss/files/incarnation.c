@@ -90,11 +90,9 @@ incarnation_renew(const struct instance *instance, const char *node,
 		error = -ENAMETOOLONG;
 	if (error == 0)
 		error = owner_file_write(instance, FILE_NAME, text, (size_t)n);
-	if (error != 0) {
-		why_set(why, "%s in %s cannot be written: %s", FILE_NAME,
-		    instance->datadir, strerror(-error));
-		return false;
-	}
+	if (error != 0)
+		return why_fail(why, "%s in %s cannot be written: %s",
+		    FILE_NAME, instance->datadir, strerror(-error));
 	*ret_id = id;
 	return true;
 }
@@ -106,9 +104,8 @@ incarnation_remove(const struct instance *instance, struct why *why)
 
 	if (error == 0)
 		return true;
-	why_set(why, "%s in %s cannot be removed: %s", FILE_NAME,
+	return why_fail(why, "%s in %s cannot be removed: %s", FILE_NAME,
 	    instance->datadir, strerror(-error));
-	return false;
 }
 
 bool

@@ -524,12 +524,10 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 		return check_result(copy, CONF, -EFBIG, why);
 	if (strcmp(text, changed) == 0)
 		return true;
-	if (process_runs_server(copy)) {
-		why_set(why,
+	if (process_runs_server(copy))
+		return why_fail(why,
 		    "a server with other settings runs in %.200s: run gaussha copy close %.200s",
 		    copy->datadir, copy->datadir);
-		return false;
-	}
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
 	       /* Another server may have that pid by now. */

@@ -119,11 +119,9 @@ new_directory_keep_parts(const char *resource, const struct instance *owner,
 
 	if (last_run_file(resource, "postgresql.conf", conf, sizeof(conf)) > 0)
 		conf_file_parse(conf, &name, 1);
-	if (!owner_euid_switch(owner, &saved_ids)) {
-		why_set(why, "the owner's rights cannot be taken: %s",
+	if (!owner_euid_switch(owner, &saved_ids))
+		return why_fail(why, "the owner's rights cannot be taken: %s",
 		    strerror(errno));
-		return false;
-	}
 	is_kept =
 	    outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
 	owner_euid_restore(&saved_ids);

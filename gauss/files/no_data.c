@@ -401,32 +401,25 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 
 	memset(ret_last, 0, sizeof(*ret_last));
 	snprintf(ret_last->datadir, sizeof(ret_last->datadir), "%s", datadir);
-	if (!account_find_named(owner, &account) || account.uid == 0) {
-		why_set(
+	if (!account_find_named(owner, &account) || account.uid == 0)
+		return why_fail(
 		    why, "the database runs as %s, who is no user here", owner);
-		return false;
-	}
 	ret_last->uid = account.uid;
 	ret_last->gid = account.gid;
 	if (!resolve_path(datadir, &walk) ||
-	    !find_disk(walk.path, &ret_last->file_system)) {
-		why_set(why, "%.300s: %s", datadir, strerror(errno));
-		return false;
-	}
+	    !find_disk(walk.path, &ret_last->file_system))
+		return why_fail(why, "%.300s: %s", datadir, strerror(errno));
 	strcpy(ret_last->directory, walk.path);
-	if (walk.has_loose_link) {
-		why_set(why,
+	if (walk.has_loose_link)
+		return why_fail(why,
 		    "%.150s leads to %.150s by a link in a directory that is not root's: name that directory instead",
 		    datadir, ret_last->directory);
-		return false;
-	}
 	if (!file_system_find_unmounted(
 		UNMOUNTED_FSTAB, ret_last->directory, mount))
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "%.300s is not mounted: mount it, or take it out of " UNMOUNTED_FSTAB,
 	    mount);
-	return false;
 }
 
 bool

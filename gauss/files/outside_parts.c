@@ -114,10 +114,9 @@ keep_part(const char *part, unsigned time_s, struct why *why)
 			return true;
 		}
 	}
-	why_set(why,
+	return why_fail(why,
 	    "%.300s has files of the former data: move them away, then the database is built anew. It cannot be renamed: %s",
 	    part, strerror(errno));
-	return false;
 }
 
 /* Other servers of the host may use the same location, under their names. */
@@ -210,11 +209,10 @@ move_links(const struct instance *instance, const char *subdirectory,
 	DIR *entries;
 	int data_fd;
 
-	if (!owner_euid_switch(instance, &saved_ids)) {
-		why_set(why, "%.300s cannot be read with its owner's rights",
+	if (!owner_euid_switch(instance, &saved_ids))
+		return why_fail(why,
+		    "%.300s cannot be read with its owner's rights",
 		    instance->datadir);
-		return false;
-	}
 	snprintf(path, sizeof(path), "%s/%s", instance->datadir, subdirectory);
 	data_fd = open(instance->datadir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	entries = opendir(path);

@@ -169,10 +169,9 @@ add_peer(const struct instance *instance, const char *to,
 	if (unused < PEERS_MAX && copy_peer(&peers, to, value))
 		return conf_change(
 		    instance, peers.names[unused], value, deadline, why);
-	why_set(why, "%s",
+	return why_fail(why, "%s",
 	    unused == PEERS_MAX ? "replconninfo1 to 8 are all in use"
 				: "no replconninfo names another node");
-	return false;
 }
 
 /* openGauss reads its own address from replconninfo1, which therefore gets the

@@ -51,12 +51,10 @@ parse_side(char *word, struct regions *regions, struct regions_side *side,
 	size_t n = strspn(word, LETTERS);
 	char *rest;
 
-	if (n == 0 || n >= REGIONS_NAME_MAX || word[n] != '=') {
-		why_set(why,
+	if (n == 0 || n >= REGIONS_NAME_MAX || word[n] != '=')
+		return why_fail(why,
 		    "regions: %.64s does not begin with NAME=, of up to %d letters and digits",
 		    word, REGIONS_NAME_MAX - 1);
-		return false;
-	}
 	memcpy(side->name, word, n);
 	for (const char *host = strtok_r(word + n + 1, ",", &rest);
 	     host != NULL; host = strtok_r(NULL, ",", &rest))
@@ -77,25 +75,20 @@ regions_parse(const char *text, struct regions *ret_regions, struct why *why)
 
 	memset(ret_regions, 0, sizeof(*ret_regions));
 	sides = ret_regions->sides;
-	if (snprintf(copy, sizeof(copy), "%s", text) >= (int)sizeof(copy)) {
-		why_set(why, "regions is longer than %d characters",
+	if (snprintf(copy, sizeof(copy), "%s", text) >= (int)sizeof(copy))
+		return why_fail(why, "regions is longer than %d characters",
 		    REGIONS_TEXT_MAX - 1);
-		return false;
-	}
 	for (unsigned i = 0; i < 3; i++)
 		words[i] = strtok_r(i == 0 ? copy : NULL, " ", &rest);
-	if (words[1] == NULL || words[2] != NULL) {
-		why_set(why,
+	if (words[1] == NULL || words[2] != NULL)
+		return why_fail(why,
 		    "regions needs two words of the form NAME=ADDRESS,ADDRESS");
-		return false;
-	}
 	if (!parse_side(words[0], ret_regions, &sides[0], why) ||
 	    !parse_side(words[1], ret_regions, &sides[1], why))
 		return false;
-	if (strcmp(sides[0].name, sides[1].name) == 0) {
-		why_set(why, "regions: both have the name %s", sides[0].name);
-		return false;
-	}
+	if (strcmp(sides[0].name, sides[1].name) == 0)
+		return why_fail(
+		    why, "regions: both have the name %s", sides[0].name);
 	if (strcmp(sides[0].name, sides[1].name) > 0) {
 		first = sides[1];
 		sides[1] = sides[0];

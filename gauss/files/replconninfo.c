@@ -97,20 +97,16 @@ replconninfo_parse(
 	/* A comma begins a second channel to the same node. */
 	while (*p != '\0' && *p != ',') {
 		p = parse_pair(p, &pair);
-		if (p == NULL || !store_pair(&peer, &pair)) {
-			why_set(why, "cannot read \"%.200s\"", value);
-			return false;
-		}
+		if (p == NULL || !store_pair(&peer, &pair))
+			return why_fail(why, "cannot read \"%.200s\"", value);
 		p = skip_blanks(p);
 	}
 	if (peer.host[0] == '\0' || peer.port == 0 ||
-	    peer.local_host[0] == '\0' || peer.local_port == 0) {
-		why_set(why,
+	    peer.local_host[0] == '\0' || peer.local_port == 0)
+		return why_fail(why,
 		    "\"%.200s\" does not name localhost, localport, "
 		    "remotehost and remoteport",
 		    value);
-		return false;
-	}
 	peer.has_more_channels = *p == ',';
 	*ret_peer = peer;
 	return true;

@@ -112,8 +112,7 @@ is_accessible(const char *path, int mode, struct why *why)
 {
 	if (access(path, mode) == 0)
 		return true;
-	why_set(why, "%s: %s", path, strerror(errno));
-	return false;
+	return why_fail(why, "%s: %s", path, strerror(errno));
 }
 
 /* openGauss applies this rule to certificates as well as to keys. */
@@ -127,9 +126,8 @@ is_private(const char *path, struct why *why)
 	if (stat(path, &st) != 0 || ((st.st_mode & (S_IRWXG | S_IRWXO)) == 0 &&
 					(st.st_mode & S_IRWXU) != S_IRWXU))
 		return true;
-	why_set(why, "%s has mode %04o, which openGauss refuses", path,
+	return why_fail(why, "%s has mode %04o, which openGauss refuses", path,
 	    (unsigned)st.st_mode & ALLPERMS);
-	return false;
 }
 
 /* The password of a key is in two files beside it, or in the data directory if
@@ -163,10 +161,8 @@ has_pem_file(
 	if (!is_private(path, why))
 		return false;
 	if (small_file_read_head("/", path, text, sizeof(text)) < 0 ||
-	    strstr(text, "-----BEGIN ") == NULL) {
-		why_set(why, "%s is not in the format PEM", path);
-		return false;
-	}
+	    strstr(text, "-----BEGIN ") == NULL)
+		return why_fail(why, "%s is not in the format PEM", path);
 	return setting != KEY || strstr(text, "ENCRYPTED") == NULL ||
 	       has_key_password(exam, why);
 }

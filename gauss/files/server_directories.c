@@ -212,9 +212,9 @@ server_directories_are_usable(const struct instance *instance, struct why *why)
 
 		if (error == 0)
 			continue;
-		why_set(why, "%s, which %s names, cannot be written: %s",
-		    named[i].path, named[i].setting, strerror(error));
-		return false;
+		return why_fail(why,
+		    "%s, which %s names, cannot be written: %s", named[i].path,
+		    named[i].setting, strerror(error));
 	}
 	return true;
 }

@@ -251,17 +251,14 @@ server_term_file_write(
 	uint32_t value = (uint32_t)term;
 	int error;
 
-	if (value != term) {
-		why_set(why,
+	if (value != term)
+		return why_fail(why,
 		    "the term %" PRIu64 " is above what openGauss knows", term);
-		return false;
-	}
 	error = owner_file_write(instance, "term_file", &value, sizeof(value));
 	if (error == 0)
 		return true;
-	why_set(why, "term_file in %s cannot be written: %s", instance->datadir,
-	    strerror(-error));
-	return false;
+	return why_fail(why, "term_file in %s cannot be written: %s",
+	    instance->datadir, strerror(-error));
 }
 
 void

@@ -207,11 +207,10 @@ standby_settings_make(const char *conf, const struct standby_node *node,
 	unsigned npeers = 0;
 	size_t n;
 
-	if (!find_link(conf, node, &primary, &here)) {
-		why_set(why, "no replconninfo of the primary names an address "
-			     "of this node");
-		return false;
-	}
+	if (!find_link(conf, node, &primary, &here))
+		return why_fail(why,
+		    "no replconninfo of the primary names an address "
+		    "of this node");
 	while (parse_line(&conf, &line, &n, name, value)) {
 		if (strcasecmp(name, "application_name") == 0)
 			continue;
@@ -224,16 +223,13 @@ standby_settings_make(const char *conf, const struct standby_node *node,
 			    is_own(node, peer.host) ? &primary : &peer);
 	}
 	put_setting(&out, "application_name", node->name);
-	if (out.refused[0] != '\0') {
-		why_set(why,
+	if (out.refused[0] != '\0')
+		return why_fail(why,
 		    "%s of the primary is too long or has a control character",
 		    out.refused);
-		return false;
-	}
 	if (out.n + 1 < size)
 		return true;
-	why_set(why, "postgresql.conf of the primary is too long");
-	return false;
+	return why_fail(why, "postgresql.conf of the primary is too long");
 }
 
 bool

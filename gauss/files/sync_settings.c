@@ -187,12 +187,10 @@ change_settings(const struct instance *instance, struct moment deadline,
 
 		if ((gaps & (unsigned)gap->gap) == 0)
 			continue;
-		if (gap->setting == NULL) {
-			why_set(why, "%s, which only a restart changes",
+		if (gap->setting == NULL)
+			return why_fail(why, "%s, which only a restart changes",
 			    sync_settings_text(
 				(unsigned)gap->gap, text, sizeof(text)));
-			return false;
-		}
 		if (!conf_change(
 			instance, gap->setting, gap->value, deadline, why))
 			return false;
@@ -219,9 +217,8 @@ await_closed(const struct instance *instance, struct session *session,
 		if (settings.gaps == 0)
 			return true;
 	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
-	why_set(why, "%s, though postgresql.conf says otherwise",
+	return why_fail(why, "%s, though postgresql.conf says otherwise",
 	    sync_settings_text(settings.gaps, text, sizeof(text)));
-	return false;
 }
 
 bool

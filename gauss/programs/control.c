@@ -123,7 +123,6 @@ control_read(const struct instance *instance, struct moment deadline,
 		return false;
 	if (control_parse(controldata.output, ret_control))
 		return true;
-	why_set(why, "pg_controldata says nothing of use about %s",
+	return why_fail(why, "pg_controldata says nothing of use about %s",
 	    instance->datadir);
-	return false;
 }

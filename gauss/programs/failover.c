@@ -88,8 +88,7 @@ failover_insist(struct failover *failover, struct why *why)
 		    failover->deadline, &failover->child, why);
 	}
 	gs_ctl_last_message(&failover->child, &words);
-	why_set(why, "gs_ctl did not promote: %.400s", words.text);
-	return false;
+	return why_fail(why, "gs_ctl did not promote: %.400s", words.text);
 }
 
 void

@@ -451,10 +451,8 @@ gs_ctl_begin_failover(const struct instance *instance, uint64_t term,
 	struct command command;
 	char text[24];
 
-	if (term == 0 || term > UINT32_MAX) {
-		why_set(why, "%" PRIu64 " is no term", term);
-		return false;
-	}
+	if (term == 0 || term > UINT32_MAX)
+		return why_fail(why, "%" PRIu64 " is no term", term);
 	snprintf(text, sizeof(text), "%" PRIu64, term);
 	begin_command(&command, instance, "failover");
 	add_arg(&command, "-T");
@@ -629,10 +627,8 @@ add_source(struct command *command, const struct instance *instance,
 		return true;
 	if (!replconninfo_read(instance, peers, &npeers, why))
 		return false;
-	if (npeers == 0) {
-		why_set(why, "postgresql.conf has no replconninfo1");
-		return false;
-	}
+	if (npeers == 0)
+		return why_fail(why, "postgresql.conf has no replconninfo1");
 	snprintf(command->source, sizeof(command->source),
 	    "localhost=%s localport=%u %s", peers[0].local_host,
 	    peers[0].local_port, source);
@@ -648,14 +644,12 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	struct command command;
 	int percent;
 
-	if (gs_ctl_build_progress(instance, &percent) == BUILD_RUNNING) {
-		why_set(why, "%s is being built already", instance->datadir);
-		return false;
-	}
-	if (!is_build_mode(mode)) {
-		why_set(why, "%.32s is no way to build a standby", mode);
-		return false;
-	}
+	if (gs_ctl_build_progress(instance, &percent) == BUILD_RUNNING)
+		return why_fail(
+		    why, "%s is being built already", instance->datadir);
+	if (!is_build_mode(mode))
+		return why_fail(
+		    why, "%.32s is no way to build a standby", mode);
 	/* Remove the pid of the previous build; otherwise it would be read
 	 * until gs_ctl has written its own. */
 	(void)owner_file_remove(instance, "gs_build.pid");

@@ -570,15 +570,13 @@ process_kill_all(
 
 		if (npids == 0)
 			return true;
-		if (npids < 0) {
-			why_set(why, "cannot read /proc: %s", strerror(errno));
-			return false;
-		}
-		if (moment_left_ms(deadline, moment_now()) == 0) {
-			why_set(why, "process %d in %s does not die of SIGKILL",
+		if (npids < 0)
+			return why_fail(
+			    why, "cannot read /proc: %s", strerror(errno));
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return why_fail(why,
+			    "process %d in %s does not die of SIGKILL",
 			    (int)pids[0], instance->datadir);
-			return false;
-		}
 		kill_some(instance, pids, npids, deadline);
 	}
 }

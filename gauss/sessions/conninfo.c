@@ -25,18 +25,16 @@ conninfo_is_fit(const char *text, struct why *why)
 	PQconninfoOption *options;
 	const char *secret;
 
-	if (strlen(text) >= CONNINFO_MAX) {
-		why_set(why, "it has more than %d bytes", CONNINFO_MAX - 1);
-		return false;
-	}
+	if (strlen(text) >= CONNINFO_MAX)
+		return why_fail(
+		    why, "it has more than %d bytes", CONNINFO_MAX - 1);
 	options = libpq()->conninfoParse(text, &message);
 	if (options == NULL) {
 		/* libpq's message may repeat a password. */
 		if (message != NULL)
 			libpq()->freemem(message);
-		why_set(why, "it is no connection string, such as "
-			     "\"host=NAME dbname=NAME user=NAME\"");
-		return false;
+		return why_fail(why, "it is no connection string, such as "
+				     "\"host=NAME dbname=NAME user=NAME\"");
 	}
 	secret = find_secret(options);
 	if (secret != NULL)

@@ -51,10 +51,8 @@ specify(struct session *session, struct moment deadline, const char *host,
 {
 	char literal[160], sql[256];
 
-	if (!session_quote(session, host, literal, sizeof(literal))) {
-		why_set(why, "%.64s is no address to follow", host);
-		return false;
-	}
+	if (!session_quote(session, host, literal, sizeof(literal)))
+		return why_fail(why, "%.64s is no address to follow", host);
 	snprintf(sql, sizeof(sql),
 	    "select disable_conn('specify_connection', %s, %u)", literal, port);
 	return session_execute(session, deadline, sql, why);

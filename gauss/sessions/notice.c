@@ -47,10 +47,8 @@ notice_post(struct session *session, struct moment deadline, const char *text,
 	char sql[sizeof(PREFIX) + WHY_MAX + sizeof(QUESTIONS)];
 	struct found found = { ret_questions, size };
 
-	if (strpbrk(text, "'\\") != NULL || strlen(text) >= WHY_MAX) {
-		why_set(why, "this is no notice: %.64s", text);
-		return false;
-	}
+	if (strpbrk(text, "'\\") != NULL || strlen(text) >= WHY_MAX)
+		return why_fail(why, "this is no notice: %.64s", text);
 	snprintf(sql, sizeof(sql), PREFIX "%s'%s", text,
 	    ret_questions == NULL ? "" : QUESTIONS);
 	if (ret_questions == NULL)
@@ -94,7 +92,6 @@ notice_read(struct session *session, struct moment deadline, uint64_t question,
 		return false;
 	if (ret_text[0] != '\0')
 		return true;
-	why_set(why,
+	return why_fail(why,
 	    "its keeper has no majority or no parameter regions, or track_activities is off");
-	return false;
 }

@@ -248,7 +248,7 @@ recovery_end_await(struct session *session, struct moment deadline,
 		wake(&end, session, deadline, state.receiving);
 		(void)poll(NULL, 0, LOOK_MS);
 	}
-	why_set(why, "the database has not replayed all of its log yet%s",
+	return why_fail(why,
+	    "the database has not replayed all of its log yet%s",
 	    is_paused ? ": its replay is paused" : "");
-	return false;
 }

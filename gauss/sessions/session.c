@@ -491,8 +491,7 @@ session_send(struct session *session, struct moment deadline, const char *sql,
 	    flush_output(session->conn, deadline))
 		return true;
 	session->broken = true;
-	why_set(why, "the database has cut the connection");
-	return false;
+	return why_fail(why, "the database has cut the connection");
 }
 
 bool

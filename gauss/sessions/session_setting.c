@@ -42,10 +42,9 @@ session_setting(struct session *session, struct moment deadline,
 	struct value value = { ret_value, size };
 	char sql[128];
 
-	if (!session_setting_is_name(name)) {
-		why_set(why, "%.64s is not the name of a setting", name);
-		return false;
-	}
+	if (!session_setting_is_name(name))
+		return why_fail(
+		    why, "%.64s is not the name of a setting", name);
 	snprintf(sql, sizeof(sql), "show %s", name);
 	return session_ask(
 	    session, deadline, sql, 1, parse_value_row, &value, why);
@@ -58,14 +57,12 @@ session_alter_system(struct session *session, struct moment deadline,
 	/* The server accepts at most 1024 bytes. */
 	char literal[2100], sql[2200];
 
-	if (!session_setting_is_name(name)) {
-		why_set(why, "%.64s is not the name of a setting", name);
-		return false;
-	}
-	if (!session_quote(session, value, literal, sizeof(literal))) {
-		why_set(why, "%s cannot have the value %.128s", name, value);
-		return false;
-	}
+	if (!session_setting_is_name(name))
+		return why_fail(
+		    why, "%.64s is not the name of a setting", name);
+	if (!session_quote(session, value, literal, sizeof(literal)))
+		return why_fail(
+		    why, "%s cannot have the value %.128s", name, value);
 	snprintf(sql, sizeof(sql), "alter system set %s = %s", name, literal);
 	return session_execute(session, deadline, sql, why);
 }

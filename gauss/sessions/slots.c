@@ -113,10 +113,9 @@ slots_drop_unused(struct session *session, const char *name,
 	char literal[2 * SLOTS_NAME_MAX + 4], sql[384];
 
 	if (!slots_is_name(name) ||
-	    !session_quote(session, name, literal, sizeof(literal))) {
-		why_set(why, "invalid name of a replication slot: %.64s", name);
-		return false;
-	}
+	    !session_quote(session, name, literal, sizeof(literal)))
+		return why_fail(
+		    why, "invalid name of a replication slot: %.64s", name);
 	snprintf(sql, sizeof(sql),
 	    "select pg_drop_replication_slot(slot_name::name)"
 	    " from pg_get_replication_slots() where slot_name = %s"

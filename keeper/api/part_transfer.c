@@ -129,11 +129,9 @@ part_transfer_send_input(struct part_transfer *transfer, const char *text,
 	struct part_message input = { .kind = PART_CODE_PIECE };
 	size_t n = strlen(text);
 
-	if (n > sizeof(input.bytes)) {
-		why_set(why, "the input has more than %zu bytes",
+	if (n > sizeof(input.bytes))
+		return why_fail(why, "the input has more than %zu bytes",
 		    sizeof(input.bytes));
-		return false;
-	}
 	input.size = input.nbytes = (uint32_t)n;
 	memcpy(input.bytes, text, input.nbytes);
 	return send_message(transfer, &input, deadline, why);

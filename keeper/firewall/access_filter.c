@@ -359,8 +359,7 @@ set_rules(const struct access_facts *facts, struct why *why)
 	access_hold_set(facts);
 	if (access_rules_write(facts, text))
 		return ring_filter_set_within(text, NFT_MS, why);
-	why_set(why, "too many rules");
-	return false;
+	return why_fail(why, "too many rules");
 }
 
 static void
@@ -403,8 +402,7 @@ write_rules(const void *subject)
 		return false;
 	if (facts->n == 0 || facts->cluster.nnodes > 0)
 		return true;
-	why_set(&us.outcome->why, "Corosync's addresses are not known");
-	return false;
+	return why_fail(&us.outcome->why, "Corosync's addresses are not known");
 }
 
 /* Stores the facts for the next keeper if they have changed. */

@@ -37,10 +37,8 @@ access_boot_set(const char *directory, struct why *why)
 	facts.recovery = restore_note_read();
 	if (!access_facts_need_rules(&facts))
 		return true;
-	if (!access_rules_write(&facts, text)) {
-		why_set(why, "too many rules");
-		return false;
-	}
+	if (!access_rules_write(&facts, text))
+		return why_fail(why, "too many rules");
 	while (!ring_filter_set(text, why))
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;

@@ -185,9 +185,8 @@ sets_admit_pcs(void)
 		0 &&
 	    peer_host_quotes_all(&cluster, text))
 		return true;
-	why_set(&us.outcome->left_open,
+	return why_fail(&us.outcome->left_open,
 	    "pcs does not know every node by one of Corosync's addresses: run pcs host auth with NODE addr=ADDRESS");
-	return false;
 }
 
 /* The order stays until both of firewalld's configurations are closed, so a

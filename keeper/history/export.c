@@ -136,11 +136,9 @@ insert_promotion(struct session *session, const struct export_request *request,
 	static char sql[SQL_MAX];
 
 	if (!make_literals(session, request, entry, &literals) ||
-	    !print_insert(&literals, entry, sql)) {
-		why_set(why, "the event of term %" PRIu64 " makes no row",
-		    entry->term);
-		return false;
-	}
+	    !print_insert(&literals, entry, sql))
+		return why_fail(why,
+		    "the event of term %" PRIu64 " makes no row", entry->term);
 	return insert_row(session, sql, deadline, why);
 }
 
@@ -192,11 +190,9 @@ insert_fencing(struct session *session, const struct export_request *request,
 	static char sql[SQL_MAX];
 
 	if (!make_fencing_literals(session, request, entry, &literals) ||
-	    !print_fencing_insert(&literals, sql)) {
-		why_set(
+	    !print_fencing_insert(&literals, sql))
+		return why_fail(
 		    why, "the fencing of %.63s makes no row", entry->target);
-		return false;
-	}
 	return insert_row(session, sql, deadline, why);
 }
 
@@ -218,10 +214,8 @@ write_events(struct session *session, const struct export_request *request,
 
 		if (!insert_promotion(session, request, entry, deadline, why))
 			return false;
-		if (!send_answer(&answer)) {
-			why_set(why, "the keeper has gone");
-			return false;
-		}
+		if (!send_answer(&answer))
+			return why_fail(why, "the keeper has gone");
 	}
 	for (unsigned i = 0; i < request->fencings.n && i < FENCINGS_MAX; i++)
 		if (!insert_fencing(session, request,

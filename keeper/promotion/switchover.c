@@ -39,10 +39,9 @@ decide_switchover(const struct switchover_facts *facts,
 	const char *sentence = find_veto(facts);
 	struct promotion_verdict verdict;
 
-	if (sentence != NULL) {
-		why_set(ret_why, "%s %s", name(facts->world.node), sentence);
-		return false;
-	}
+	if (sentence != NULL)
+		return why_fail(
+		    ret_why, "%s %s", name(facts->world.node), sentence);
 	if (!facts->is_forced && decide_defect_is_worse(facts->defect.kind,
 				     facts->primarys_defect)) {
 		decide_defect_why(
@@ -124,11 +123,10 @@ switchover_request(struct database *database, const struct request *request,
 		const struct peer *peer =
 		    peers_named(&database->peers, request->node);
 
-		if (peer == NULL) {
-			why_set(why, "no keeper has reported a database on %s",
+		if (peer == NULL)
+			return why_fail(why,
+			    "no keeper has reported a database on %s",
 			    request->node);
-			return false;
-		}
 		node = peer->node;
 		if (!may_switch_to(database, node, true, is_forced, now, why))
 			return false;
@@ -138,9 +136,8 @@ switchover_request(struct database *database, const struct request *request,
 		    peers_name(&database->peers, node));
 		return true;
 	}
-	why_set(
+	return why_fail(
 	    why, "cannot notify the other keepers: corosync is not running");
-	return false;
 }
 
 #define FOR_MAX_MS 600000

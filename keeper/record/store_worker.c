@@ -121,14 +121,12 @@ wait_until_ready(
 		case WORKER_MESSAGE:
 			return true;
 		case WORKER_GONE:
-			why_set(why, "%s cannot be locked", directory);
-			return false;
+			return why_fail(why, "%s cannot be locked", directory);
 		case WORKER_NOTHING:
 			break;
 		}
 	} while (left > 0);
-	why_set(why, "another keeper still writes into %s", directory);
-	return false;
+	return why_fail(why, "another keeper still writes into %s", directory);
 }
 
 bool
@@ -137,10 +135,8 @@ store_worker_start(struct store_worker *store_worker, const char *where,
 {
 	*store_worker = (struct store_worker){ .fd = -1 };
 	directory = where;
-	if (own_directory_make(directory) != 0) {
-		why_set(why, "%s: %s", directory, strerror(errno));
-		return false;
-	}
+	if (own_directory_make(directory) != 0)
+		return why_fail(why, "%s: %s", directory, strerror(errno));
 	if (!start_child(store_worker, why))
 		return false;
 	if (wait_until_ready(store_worker, deadline, why))

@@ -65,23 +65,17 @@ decide_build(const struct build_facts *facts,
 {
 	const struct rule *rule;
 
-	if (facts->record == NULL) {
-		why_set(ret_why, "the keepers have no majority");
-		return false;
-	}
-	if (facts->source.node == 0) {
-		why_set(ret_why, "there is no primary to copy from");
-		return false;
-	}
-	if (facts->refusal == REFUSAL_STAYS) {
-		why_set(ret_why, "another node's promotion needs its answer");
-		return false;
-	}
+	if (facts->record == NULL)
+		return why_fail(ret_why, "the keepers have no majority");
+	if (facts->source.node == 0)
+		return why_fail(ret_why, "there is no primary to copy from");
+	if (facts->refusal == REFUSAL_STAYS)
+		return why_fail(
+		    ret_why, "another node's promotion needs its answer");
 	rule = find_rule(facts);
 	if (rule == NULL)
 		return true;
-	why_set(ret_why,
+	return why_fail(ret_why,
 	    "its old data may have commits of %s: the rebuild waits until enough other standbys have them",
 	    name(rule->owner.node));
-	return false;
 }

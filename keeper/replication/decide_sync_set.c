@@ -249,17 +249,14 @@ decide_sync_set(const struct sync_facts *facts,
 	rule.owner = facts->primary;
 	if (!choose_groups(facts, &rule) ||
 	    (count_members(&rule) < facts->least &&
-		!choose_from_any_zone(facts, &rule))) {
-		why_set(why, "too few standbys stream: writes wait for more");
-		return false;
-	}
+		!choose_from_any_zone(facts, &rule)))
+		return why_fail(
+		    why, "too few standbys stream: writes wait for more");
 	if (facts->present != NULL && rule_equal(facts->present, &rule))
 		return false;
-	if (!facts->may_drop && removes_members(facts, &rule)) {
-		why_set(why,
+	if (!facts->may_drop && removes_members(facts, &rule))
+		return why_fail(why,
 		    "this node is alone and may not continue alone yet: writes wait");
-		return false;
-	}
 	*ret_rule = rule;
 	explain_change(facts, &rule, name, why);
 	return true;

@@ -279,28 +279,23 @@ decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
 	const struct rule *last = record_last_rule(facts->record);
 
 	why_set(ret_why, "%s", "");
-	if (standby == NULL) {
-		why_set(ret_why,
+	if (standby == NULL)
+		return why_fail(ret_why,
 		    "no other database than that of %s is known: power on the other node and start its cluster, pcs cluster start",
 		    facts->primary);
-		return false;
-	}
 	if (!check_streaming(facts, standby, ret_why) ||
 	    !names_are_good(facts, standby, ret_why))
 		return false;
-	if (last == NULL || !rule_equal(last, facts->meaning)) {
-		why_set(ret_why,
+	if (last == NULL || !rule_equal(last, facts->meaning))
+		return why_fail(ret_why,
 		    "the record does not have the synchronous_standby_names of %s yet: retry",
 		    facts->primary);
-		return false;
-	}
 	if (!decide_rearm_settled(facts, ret_why))
 		return false;
 	if (facts->record->nrules == 1)
 		return true;
-	why_set(ret_why, "%s has not received all WAL of %s yet: retry",
+	return why_fail(ret_why, "%s has not received all WAL of %s yet: retry",
 	    standby->node, facts->primary);
-	return false;
 }
 
 #define AGAIN_MS 500

@@ -482,24 +482,19 @@ peer_readdress_request(
 	struct new_peer_message message;
 
 	if (!readdress_is_host(request->node) ||
-	    !readdress_is_host(request->address)) {
-		why_set(why, "\"%s\" and \"%s\" must be two addresses",
+	    !readdress_is_host(request->address))
+		return why_fail(why, "\"%s\" and \"%s\" must be two addresses",
 		    request->node, request->address);
-		return false;
-	}
-	if (old != NULL) {
-		why_set(why,
+	if (old != NULL)
+		return why_fail(why,
 		    "%s has an older GaussHA, which cannot do this: upgrade it first",
 		    old);
-		return false;
-	}
 	memcpy(message.from, request->node, sizeof(message.from));
 	memcpy(message.to, request->address, sizeof(message.to));
 	if (database_send_peer(database, &message))
 		return true;
-	why_set(
+	return why_fail(
 	    why, "cannot notify the other keepers: corosync is not running");
-	return false;
 }
 
 void

@@ -48,40 +48,32 @@ decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 				   ? facts->source
 				   : NULL;
 
-	if (stranger != NULL) {
-		why_set(ret_why, "the keepers know no node \"%s\"", stranger);
-		return false;
-	}
+	if (stranger != NULL)
+		return why_fail(
+		    ret_why, "the keepers know no node \"%s\"", stranger);
 	if (sentence == NULL && facts->task == REQUEST_TASK_REBUILD)
 		sentence = source_veto(facts);
-	if (sentence != NULL) {
-		why_set(ret_why, "%s %s", facts->node, sentence);
-		return false;
-	}
+	if (sentence != NULL)
+		return why_fail(ret_why, "%s %s", facts->node, sentence);
 	if (decide_defect_prevents_start(facts->defect.kind) &&
 	    (facts->task != REQUEST_TASK_REBUILD ||
 		facts->defect.kind != DEFECT_DAMAGE)) {
 		struct why why;
 
 		decide_defect_why(&facts->defect, facts->node, &why);
-		why_set(ret_why, "%s; %s", why.text,
+		return why_fail(ret_why, "%s; %s", why.text,
 		    decide_defect_remedy(facts->defect.kind));
-		return false;
 	}
 	if (facts->task != REQUEST_TASK_REBUILD)
 		return true;
-	if (!facts->has_primary) {
-		why_set(ret_why, "there is no primary that %s could follow",
-		    facts->node);
-		return false;
-	}
-	if (facts->nmissing > 0) {
-		why_set(ret_why,
+	if (!facts->has_primary)
+		return why_fail(ret_why,
+		    "there is no primary that %s could follow", facts->node);
+	if (facts->nmissing > 0)
+		return why_fail(ret_why,
 		    "commits wait for %s: %u more standby%s would have to stream before it can be rebuilt, or sync_least be lower",
 		    facts->node, facts->nmissing,
 		    facts->nmissing == 1 ? "" : "s");
-		return false;
-	}
 	return true;
 }
 
@@ -179,10 +171,8 @@ standby_task_request(struct database *database, const struct request *request,
 		.for_ms = FOR_MS };
 
 	if (request->action != REQUEST_TASK_RESTART &&
-	    request->action != REQUEST_TASK_REBUILD) {
-		why_set(why, "the keeper does not know this task");
-		return false;
-	}
+	    request->action != REQUEST_TASK_REBUILD)
+		return why_fail(why, "the keeper does not know this task");
 	gather_task_facts(database, request, peer, source, now, &facts);
 	if (!decide_standby_task(&facts, why))
 		return false;
@@ -193,9 +183,8 @@ standby_task_request(struct database *database, const struct request *request,
 		    task_participle(request->action));
 		return true;
 	}
-	why_set(
+	return why_fail(
 	    why, "cannot notify the other keepers: corosync is not running");
-	return false;
 }
 
 void

@@ -119,8 +119,7 @@ syncrep_first_rule(struct database *database, struct moment now,
 		*ret_rule = *facts.present;
 	if (rule_is_sound(ret_rule))
 		return true;
-	why_set(why, "no rule can be made for it: %s", what.text);
-	return false;
+	return why_fail(why, "no rule can be made for it: %s", what.text);
 }
 
 #define NAME_MS  5000

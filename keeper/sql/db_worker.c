@@ -225,18 +225,15 @@ db_worker_start(struct db_worker *worker, const struct instance *instance,
 	worker->poll_fd = -1;
 	worker->instance = *instance;
 	if (snprintf(worker->node, sizeof(worker->node), "%s", node) >=
-	    (int)sizeof(worker->node)) {
-		why_set(why, "%.64s... is too long for a node's name", node);
-		return false;
-	}
+	    (int)sizeof(worker->node))
+		return why_fail(
+		    why, "%.64s... is too long for a node's name", node);
 	worker->poll_fd = epoll_create1(EPOLL_CLOEXEC);
-	if (worker->poll_fd < 0) {
-		why_set(why,
+	if (worker->poll_fd < 0)
+		return why_fail(why,
 		    "no descriptor for the process that talks to the database: "
 		    "%s",
 		    strerror(errno));
-		return false;
-	}
 	worker->pause_ms = PAUSE_MIN_MS;
 	start_or_pause(worker, now);
 	return true;

@@ -89,11 +89,9 @@ operation_region_admit(struct operation_context *context,
 	    !replconninfo_read(context->instance, peers, &npeers, &answer->why))
 		return false;
 	own = npeers == 0 ? -1 : regions_find(&regions, peers[0].local_host);
-	if (own < 0) {
-		why_set(&answer->why,
+	if (own < 0)
+		return why_fail(&answer->why,
 		    "regions lacks this node's address, the localhost of its replconninfo1");
-		return false;
-	}
 	strcpy(answer->seen.ha_host, peers[0].local_host);
 	answer->seen.ha_port = peers[0].local_port;
 	for (int side = 0; side < 2 && request->adds_nodes; side++)

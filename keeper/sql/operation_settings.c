@@ -45,8 +45,8 @@ await_shown(struct operation_context *context, const char *names,
 		}
 		(void)poll(NULL, 0, SHOW_AGAIN_MS);
 	}
-	why_set(why, NAMES " was set, but the database still has '%s'", shown);
-	return false;
+	return why_fail(
+	    why, NAMES " was set, but the database still has '%s'", shown);
 }
 
 /* Sets synchronous_standby_names. ALTER SYSTEM is faster, but would replace a
@@ -218,8 +218,7 @@ reload_until_shown(struct operation_context *context, struct moment deadline,
 		if (is_set(context, deadline, value, why))
 			return true;
 	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
-	why_set(why, READ_ONLY " could not be set to %s", value);
-	return false;
+	return why_fail(why, READ_ONLY " could not be set to %s", value);
 }
 
 static bool
@@ -316,7 +315,6 @@ operation_readdress(struct operation_context *context,
 	if (to != NULL && are_hosts(hosts, to))
 		return readdress(context->instance, hosts, to,
 		    request->deadline, &answer->why);
-	why_set(
+	return why_fail(
 	    &answer->why, "these are no two addresses: %.128s", request->names);
-	return false;
 }

@@ -21,9 +21,8 @@ is_standby(
 		return false;
 	if (operation_is_standby(state.role))
 		return true;
-	why_set(why, "the database runs as %s, which follows nobody",
+	return why_fail(why, "the database runs as %s, which follows nobody",
 	    role_text(state.role));
-	return false;
 }
 
 /* Returns true if the standby was proven to refuse its primary and still does.
@@ -136,7 +135,6 @@ operation_lift_cascade(struct operation_context *context,
 	if (state.role != ROLE_CASCADE_STANDBY ||
 	    failover_lift_cascade(context->instance))
 		return true;
-	why_set(
+	return why_fail(
 	    &answer->why, "cannot make the cascade standby an ordinary one");
-	return false;
 }

@@ -45,9 +45,8 @@ operation_archive(struct operation_context *context,
 		return false;
 	if (state.role == ROLE_PRIMARY)
 		return resume_archiving(context, request, state.lsn, answer);
-	why_set(why, "the database runs as %s, which archives no WAL",
+	return why_fail(why, "the database runs as %s, which archives no WAL",
 	    role_text(state.role));
-	return false;
 }
 
 bool
@@ -89,19 +88,17 @@ operation_raise_term(struct operation_context *context,
 	if (!operation_connect(context, request->deadline, &failure, why) ||
 	    !operation_state(context, request->deadline, &state, why))
 		return false;
-	if (state.role != ROLE_PRIMARY) {
-		why_set(why,
+	if (state.role != ROLE_PRIMARY)
+		return why_fail(why,
 		    "the database runs as %s: only a primary takes a "
 		    "term so",
 		    role_text(state.role));
-		return false;
-	}
 	if (!server_term_file_write(context->instance, request->term, why) ||
 	    !operation_state(context, request->deadline, &state, why))
 		return false;
 	if (state.term >= request->term)
 		return true;
-	why_set(why, "the database has the term %" PRIu64 " and not %" PRIu64,
+	return why_fail(why,
+	    "the database has the term %" PRIu64 " and not %" PRIu64,
 	    state.term, request->term);
-	return false;
 }
