@@ -50,6 +50,9 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
                   r"|atoi|fnmatch|popcount[sd]i2"
                   r"|inet_(pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
                   r"|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
+# The one exception.  pg_hba.conf is read as the server reads it: numbers by
+# getaddrinfo(), and "samehost" and "samenet" by this host's interfaces.
+TOLERATED = {"gauss/files/hba.c": ("getaddrinfo", "freeaddrinfo", "getifaddrs", "freeifaddrs")}
 
 
 def sources(pattern):
@@ -113,7 +116,7 @@ def check_purity():
             target = sections.get((section[0], symbol)) or sections.get((None, symbol))
             path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
             if target is None:
-                if not PURE.fullmatch(symbol):
+                if not PURE.fullmatch(symbol) and symbol not in TOLERATED.get(section[0], ()):
                     yield f"{section[0]}: an impure call: {path}"
             elif not target[1].startswith((".text", ".rodata", ".data.rel.ro")):
                 yield f"{section[0]}: a variable: {path}"
