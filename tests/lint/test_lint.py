@@ -16,6 +16,7 @@ RULES = {
     "functions and files are short": "size.sh",
     "exported names start with their subject": "structure.py names",
     "the maps name only what exists": "map.sh",
+    "the page on a failover matches the code": "diagrams.py",
     "pages quote and link to what there is": "quotes.py",
     "every user page has a matching Chinese page": "languages.py",
     "every source carries its licence": "texts.sh",
