@@ -54,6 +54,7 @@
 #include "lib/moment.h"
 #include "lib/wire.h"
 
+struct database;
 struct lease;
 struct primary_settings;
 struct record;

@@ -3,7 +3,7 @@
  * A world in which corosync takes its time to form a ring, keepers read late
  * what it delivered, and questions go from node to node meanwhile: nobody who
  * may act takes a holder for one that has no lease.  Without any of the rules
- * of lease.h or lease.h somebody does.
+ * of lease.h somebody does.
  */
 #include "fencing/lease.h"
 
