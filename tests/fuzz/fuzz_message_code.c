@@ -74,6 +74,9 @@ write_again(const struct wire_packet *packet)
 	struct report report;
 	struct message_call call;
 	struct promotion_entry entry;
+	struct switchover_message switchover;
+	struct task_message task;
+	struct new_peer_message peer;
 	struct close_order order;
 
 	if (message_code_get_message(packet, 1, &message))
@@ -93,6 +96,16 @@ write_again(const struct wire_packet *packet)
 	if (message_code_get_promotion(packet, &entry))
 		return message_code_put_promotion(
 		    again, sizeof(again), "db", &entry);
+	if (message_code_get_switchover(packet, &switchover)) {
+		/* The cause is in a block, which may be longer. */
+		switchover.cause[0] = '\0';
+		return message_code_put_switchover(
+		    again, sizeof(again), "db", &switchover);
+	}
+	if (message_code_get_task(packet, &task))
+		return message_code_put_task(again, sizeof(again), "db", &task);
+	if (message_code_get_peer(packet, &peer))
+		return message_code_put_peer(again, sizeof(again), "db", &peer);
 	if (close_order_get(packet, &order)) {
 		if (order.has_parameters)
 			write_parameters_again(&order);
