@@ -47,12 +47,12 @@ struct field {
 #define FIELD_IS_FLAG(type, member)                                            \
 	.kind = FIELD_FLAG, .nbytes = 1, .max = 1, FIELD_AT(type, member)
 #define FIELD_IS_NUMBER(type, member, n)                                       \
-	.kind = FIELD_NUMBER, .nbytes = n, FIELD_AT(type, member)
+	.kind = FIELD_NUMBER, .nbytes = (n), FIELD_AT(type, member)
 #define FIELD_IS_PERCENT(type, member)                                         \
 	.kind = FIELD_PERCENT, .nbytes = 1, .max = 100, FIELD_AT(type, member)
 #define FIELD_IS_ENUM(type, member, last, other, to_text)                      \
-	.kind = FIELD_ENUM, .nbytes = 1, .max = last, .unknown = other,        \
-	.text = to_text, FIELD_AT(type, member)
+	.kind = FIELD_ENUM, .nbytes = 1, .max = (last), .unknown = (other),    \
+	.text = (to_text), FIELD_AT(type, member)
 #define FIELD_IS_TEXT(type, member) .kind = FIELD_TEXT, FIELD_AT(type, member)
 #define FIELD_IS_POSITION(type, member)                                        \
 	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
