@@ -114,8 +114,8 @@ send_call(struct remote_node *node)
 
 	if (getrandom(&request.action, sizeof(request.action), 0) < 0)
 		request.action += (uint32_t)getpid();
-	snprintf(request.cause, sizeof(request.cause), "%u %u", node->id,
-	    (unsigned)node->command);
+	snprintf(request.remote_call, sizeof(request.remote_call), "%u %u",
+	    node->id, (unsigned)node->command);
 	if (!part_transfer_open(
 		&node->transfer, request.action, node->id, &node->why) ||
 	    client_ask(&request, moment_after(moment_now(), ANSWER_MS), &answer,

@@ -299,7 +299,7 @@ daemon_on_vote(const struct request *request, struct qdevice *ret_status)
 		connection_update_verdict();
 	node_lease_on_evidence(&request->evidence, now);
 	qdevice_state_on_lease(&qdevice_state, node_lease_lease());
-	qdevice_state_note_foreign(request->cause, now);
+	qdevice_state_note_foreign(request->foreign_host, now);
 	databases_view(&view);
 	qdevice_state_fill_status(
 	    &qdevice_state, connection_nodeid(), &view, now, ret_status);

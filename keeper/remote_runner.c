@@ -92,7 +92,7 @@ remote_runner_request(
 	struct remote_call call = { .id = request->action };
 	char *rest;
 
-	call.node = (uint32_t)strtoul(request->cause, &rest, 10);
+	call.node = (uint32_t)strtoul(request->remote_call, &rest, 10);
 	call.command = (uint32_t)strtoul(rest, NULL, 10);
 	text[0] = (char)send_call(&call, &answer->why);
 	answer->ntext = 1;
@@ -196,7 +196,7 @@ remote_part_request(const struct request *request, struct answer *answer)
 	char *rest;
 
 	message.id = request->action;
-	message.from_s = (uint32_t)strtoul(request->cause, &rest, 10);
+	message.from_s = (uint32_t)strtoul(request->time_span, &rest, 10);
 	message.to_s = (uint32_t)strtoul(rest, NULL, 10);
 	if (database == NULL)
 		why_set(&answer->why,

@@ -610,7 +610,7 @@ close_ports(
 	unsigned nnodes = 0;
 
 	snprintf(order.owner, sizeof(order.owner), "%.*s",
-	    (int)sizeof(order.owner) - 1, request->cause);
+	    (int)sizeof(order.owner) - 1, request->owner);
 	if (database == NULL || !database_send_order(database, &order)) {
 		refuse(
 		    answer, "the keeper cannot send the rules of local_access");

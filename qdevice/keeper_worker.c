@@ -43,8 +43,8 @@ keeper_worker_main(int fd)
 		untrusted_read_flag(&question.vote.has_gateway);
 		request.vote = question.vote;
 		request.evidence = question.evidence;
-		put_foreign(
-		    &question.foreign, request.cause, sizeof(request.cause));
+		put_foreign(&question.foreign, request.foreign_host,
+		    sizeof(request.foreign_host));
 		request.kind = REQUEST_VOTE_STATUS;
 		/* Taken before the request, so that an echo seems a little
 		 * older than it is: that is the safe side. */

@@ -38,7 +38,7 @@ report_peers_ask(struct remote_nodes *peers, struct time_span span)
 	bool ok = true;
 
 	request.action = (uint32_t)getpid() ^ (uint32_t)time(NULL) << 16;
-	snprintf(request.cause, sizeof(request.cause), "%u %u",
+	snprintf(request.time_span, sizeof(request.time_span), "%u %u",
 	    clamp(span.from), clamp(span.to));
 	for (unsigned i = 0; ok && i < peers->n; i++) {
 		peers->others[i].transfer.is_cancelled =

@@ -188,7 +188,7 @@ await_rules(const struct plan *plan, struct why *why)
 		return false;
 	request.registration.port = plan->rules.port;
 	request.registration.ndatabases = plan->rules.nnodes;
-	snprintf(request.cause, sizeof(request.cause), "%s", plan->rules.owner);
+	snprintf(request.owner, sizeof(request.owner), "%s", plan->rules.owner);
 	progress_begin_logged("waiting for the packet filters of all nodes");
 	while (!(is_set = inquiry_tell(&request, why)) &&
 	       moment_left_ms(until, moment_now()) > 0)

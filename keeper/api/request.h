@@ -120,20 +120,19 @@ enum request_kind {
 	 * keeper has requested it from the others. */
 	REQUEST_SETTINGS,
 	/* All nodes must set the rules of local_access=owner for a database
-	 * that has no resource yet. registration: port, ndatabases; cause: the
-	 * owner's name. WAITING until all have reported them. */
+	 * that has no resource yet. It has request->owner, and port and
+	 * ndatabases in the registration. WAITING until all have reported
+	 * them. */
 	REQUEST_CLOSE,
 	/* The primary of term request->action takes no new writes for the next
 	 * request->deadline_ms: drain_run.h. */
 	REQUEST_DRAIN,
 	/* The other nodes collect their parts of the report request->action:
-	 * part_transfer.h. Its time span is request->cause, "FROM TO" in
-	 * seconds since 1970. */
+	 * part_transfer.h. It covers request->time_span. */
 	REQUEST_PARTS,
 	REQUEST_REGION, /* action: enum request_region */
-	/* Starts a command on another node: remote_command.h.  action: the id;
-	 * cause: "NODE COMMAND" as numbers.  One byte follows the answer: enum
-	 * remote_state. */
+	/* Starts request->remote_call on another node: remote_command.h.
+	 * action: the id. One byte follows the answer: enum remote_state. */
 	REQUEST_REMOTE,
 };
 
@@ -204,6 +203,7 @@ enum local_access {
 #define REQUEST_DEVICE_MAX       128
 #define REQUEST_SYNC_TARGETS_MAX 4
 #define REQUEST_SENTENCE_MAX     256
+#define REQUEST_TEXT_MAX         128
 
 /* How many synchronous standbys are required: one entry for each zone, or a
  * single one with zone 0 for all nodes. See decide_sync_set.h. */
@@ -260,7 +260,19 @@ struct request {
 	char database[REQUEST_NAME_MAX];          /* the resource's name */
 	struct request_registration registration; /* REGISTER */
 	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
-	char cause[128];      /* for history; VOTE_STATUS: qdevice_state.h */
+	/* One text, whose meaning depends on the kind. */
+	union {
+		/* GRANT_ASK, SWITCHOVER, FORCE, OFF, REGION: for the history */
+		char cause[REQUEST_TEXT_MAX];
+		char owner[REQUEST_TEXT_MAX]; /* CLOSE: a user's name */
+		/* PARTS: "FROM TO", in seconds since 1970 */
+		char time_span[REQUEST_TEXT_MAX];
+		/* REMOTE: "NODE COMMAND", as numbers */
+		char remote_call[REQUEST_TEXT_MAX];
+		/* VOTE_STATUS: "NODE MAC" if another host answers for that
+		 * node's address; else "". */
+		char foreign_host[REQUEST_TEXT_MAX];
+	};
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
 	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
 	 * the enum content of data that waits, or 0, plus CONTENT_RAN_ALONE. */
