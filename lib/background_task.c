@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -16,10 +17,20 @@
 /* In the child: the pipe whose closing tells the keeper that the task ended. */
 #define END_FD 3
 
+#define POLL_MS 10
+
 bool
 background_task_is_under_way(const struct background_task *task)
 {
 	return task->pid != 0;
+}
+
+static void
+stop_watching(struct background_task *task)
+{
+	loop_unwatch(task->fd);
+	loop_unset(&task->poll);
+	close(task->fd);
 }
 
 static void
@@ -29,8 +40,7 @@ child_ended(void *context)
 	int status = 1;
 	pid_t pid;
 
-	loop_unwatch(task->fd);
-	close(task->fd);
+	stop_watching(task);
 	do {
 		pid = waitpid(task->pid, &status, 0);
 	} while (pid < 0 && errno == EINTR);
@@ -39,6 +49,29 @@ child_ended(void *context)
 	    pid > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 	if (task->ended != NULL)
 		task->ended(task->context);
+}
+
+static void
+poll_child(void *context)
+{
+	struct background_task *task = context;
+	struct pollfd poll_fd = { .fd = task->fd, .events = POLLIN };
+
+	if (poll(&poll_fd, 1, 0) > 0)
+		child_ended(task);
+	else
+		loop_set(&task->poll, POLL_MS, poll_child, task);
+}
+
+/* The event loop watches a limited number of descriptors; beyond that a timer
+ * polls. Returns false if neither is possible. */
+static bool
+start_watching(struct background_task *task)
+{
+	if (loop_watch(task->fd, child_ended, task))
+		return true;
+	loop_set(&task->poll, POLL_MS, poll_child, task);
+	return task->poll.handle != 0;
 }
 
 /* No child could be started: runs the task in the keeper itself, unless it may
@@ -81,7 +114,7 @@ background_task_begin(struct background_task *task,
     bool (*work)(const void *subject), const void *subject,
     void (*ended)(void *context), void *context)
 {
-	int ends[2];
+	int ends[2], error;
 
 	if (task->pid != 0)
 		return;
@@ -92,18 +125,19 @@ background_task_begin(struct background_task *task,
 		run_in_parent(task, work, subject);
 		return;
 	}
-	task->pid = fork();
+	task->fd = ends[0];
+	/* Watch first: once a child exists, the task must not run here too. */
+	task->pid = start_watching(task) ? fork() : -1;
 	if (task->pid == 0) {
 		detach(ends[1]);
 		_exit(work(subject) ? 0 : 1);
 	}
+	error = errno;
 	close(ends[1]);
-	task->fd = ends[0];
-	if (task->pid > 0 && loop_watch(task->fd, child_ended, task))
-		return;
-	close(task->fd);
 	if (task->pid > 0)
-		(void)waitpid(task->pid, NULL, 0);
+		return;
+	stop_watching(task);
+	errno = error;
 	run_in_parent(task, work, subject);
 }
 

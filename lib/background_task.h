@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <sys/types.h>
 
+#include "lib/loop.h"
+
 struct background_task {
 	pid_t pid;    /* of the child; 0: none */
 	int fd;       /* closed when the child ends */
@@ -19,6 +21,7 @@ struct background_task {
 	/* If no child can be started, skip the task instead of blocking the
 	 * keeper with it. */
 	bool may_be_left;
+	struct loop_timer poll; /* if the event loop cannot watch fd */
 };
 
 /*

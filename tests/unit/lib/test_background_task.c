@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/eventfd.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -93,5 +94,62 @@ a_task_writes_to_the_keepers_log(void)
 	unlink(path);
 }
 
+struct runs {
+	unsigned count;
+	pid_t pid;
+};
+
+static struct runs *runs;
+
+static bool
+count_run(const void *subject)
+{
+	(void)subject;
+	runs->count++;
+	runs->pid = getpid();
+	return true;
+}
+
+static void
+ignore(void *context)
+{
+	(void)context;
+}
+
+static void
+a_task_runs_once_in_a_child_if_the_loop_is_full(void)
+{
+	struct background_task task = { 0 };
+
+	runs = background_task_share(NULL, sizeof(*runs));
+	CHECK(loop_open());
+	while (loop_watch(eventfd(0, EFD_CLOEXEC), ignore, NULL))
+		continue;
+	background_task_begin(&task, count_run, NULL, end_loop, NULL);
+	CHECK(background_task_is_under_way(&task));
+	if (background_task_is_under_way(&task))
+		loop_run();
+	CHECK(task.is_done);
+	CHECK_EQ(runs->count, 1);
+	CHECK_NE(runs->pid, getpid());
+}
+
+static void
+without_a_loop_a_task_runs_once_or_is_left(void)
+{
+	struct background_task task = { .may_be_left = true };
+
+	runs = background_task_share(NULL, sizeof(*runs));
+	background_task_begin(&task, count_run, NULL, NULL, NULL);
+	CHECK(!task.is_done);
+	CHECK_EQ(runs->count, 0);
+	task.may_be_left = false;
+	background_task_begin(&task, count_run, NULL, NULL, NULL);
+	CHECK(task.is_done && !background_task_is_under_way(&task));
+	CHECK_EQ(runs->count, 1);
+}
+
 CHECK_CASES(a_task_does_not_keep_the_keepers_sockets,
-    a_task_is_not_named_like_the_keeper, a_task_writes_to_the_keepers_log)
+    a_task_is_not_named_like_the_keeper, a_task_writes_to_the_keepers_log,
+    a_task_runs_once_in_a_child_if_the_loop_is_full,
+    without_a_loop_a_task_runs_once_or_is_left)
