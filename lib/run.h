@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * run.h - runs another program with a deadline, or starts it detached. To run a
- * function in a child, see worker.h and background_task.h; some modules also
- * call fork() themselves.
+ * function in a child, see child.h, worker.h and background_task.h. Code
+ * outside of lib/ starts processes only through these four headers.
  *
  * No shell is involved. The child leads a new process group, and a new session
  * without a terminal if it runs as another user. At the deadline the group

@@ -1,8 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/text.h"
 
+#include <stdarg.h>
 #include <string.h>
 #include <strings.h>
+
+bool
+text_append(char *text, size_t size, const char *format, ...)
+{
+	size_t used = strlen(text);
+	va_list args;
+	int n;
+
+	va_start(args, format);
+	n = vsnprintf(text + used, size - used, format, args);
+	va_end(args);
+	return n >= 0 && (size_t)n < size - used;
+}
+
+bool
+text_next_line(const char **rest, struct text_line *ret_line)
+{
+	const char *at = *rest;
+	size_t length = strcspn(at, "\n");
+
+	*ret_line = (struct text_line){ at, length, at[length] == '\n' };
+	*rest = at + length + ret_line->has_newline;
+	return *at != '\0';
+}
 
 size_t
 text_control_length(const char *at)
