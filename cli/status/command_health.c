@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/status/health_answer.h"
+#include "cli/status/health_http.h"
 #include "cli/status/health_server.h"
 #include "cli/status/http_request.h"
 #include "cli/subcommand.h"

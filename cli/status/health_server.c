@@ -12,7 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/status/health_answer.h"
+#include "cli/status/health_http.h"
 #include "cli/status/http_request.h"
 #include "lib/moment.h"
 

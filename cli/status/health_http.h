@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * health_answer.h - the HTTP response to a load balancer's request.
+ * health_http.h - the HTTP response to a load balancer's request.
  */
-#ifndef CLI_STATUS_HEALTH_ANSWER_H
-#define CLI_STATUS_HEALTH_ANSWER_H
+#ifndef CLI_STATUS_HEALTH_HTTP_H
+#define CLI_STATUS_HEALTH_HTTP_H
 
 #include <stddef.h>
 
