@@ -236,6 +236,14 @@ status_lookup_taken_out(const struct json_value *database)
 	return json_read_text(json_read_member(database, "view"), "taken_out");
 }
 
+bool
+status_lookup_follows_region(const struct json_value *database)
+{
+	const struct json_value *region = json_read_member(database, "region");
+
+	return region != NULL && !json_read_flag(region, "leads");
+}
+
 const struct json_value *
 status_lookup_defect(const struct json_value *node)
 {

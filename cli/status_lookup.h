@@ -93,6 +93,9 @@ bool status_lookup_lag(const struct json_value *primary,
  * it, otherwise "". */
 const char *status_lookup_taken_out(const struct json_value *database);
 
+/* Returns true if the database has two regions and this one does not lead. */
+bool status_lookup_follows_region(const struct json_value *database);
+
 /* Returns why a node that is online could not serve, or NULL. */
 const struct json_value *status_lookup_defect(const struct json_value *node);
 

@@ -3,6 +3,7 @@
  * command_region.c - gaussha region switch, takeover and follow. Each sends a
  * request, and waits until it has taken effect.
  */
+#include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +16,6 @@
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
-#include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
@@ -320,6 +320,48 @@ was_taking_over(const struct choice *choice)
 	return leads;
 }
 
+#define TIME_MAX 40
+
+/* Rounds down, so that no later time is claimed than is known. */
+static const char *
+time_before(time_t now, int64_t ms, char text[TIME_MAX])
+{
+	time_t then = now - (time_t)((ms + 999) / 1000);
+	struct tm parts;
+
+	if (localtime_r(&then, &parts) == NULL ||
+	    strftime(text, TIME_MAX, "%F %T %Z", &parts) == 0)
+		return "an unknown time";
+	return text;
+}
+
+/* Describes which commits a takeover keeps, and which it may lose. */
+static void
+describe_loss(const struct json_value *region, time_t now, struct why *ret_text)
+{
+	const char *other =
+	    json_read_text(json_read_member(region, "other"), "name");
+	char complete[TIME_MAX], seen[TIME_MAX];
+
+	if (json_read_flag(region, "leads"))
+		why_set(ret_text,
+		    "This region has all of its own commits. If %s has taken over meanwhile, all commits since then are missing here.",
+		    other);
+	else if (json_read_member(region, "lag_ms") == NULL)
+		why_set(ret_text,
+		    "It is not known which commits of %s are missing here: this keeper has not seen the leader catch up.",
+		    other);
+	else
+		why_set(ret_text,
+		    "All commits up to %s are here. Later ones may be lost: at least %" PRId64
+		    " bytes of WAL, and all that %s has written since it was last seen, at %s.",
+		    time_before(
+			now, json_read_number(region, "lag_ms"), complete),
+		    json_read_number(region, "lag_bytes"), other,
+		    time_before(now,
+			json_read_number(region, "primary_seen_ms"), seen));
+}
+
 static bool
 take_over(const struct arguments *arguments, const struct choice *choice,
     struct why *why)
@@ -335,7 +377,7 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 			   choice->name, arguments->timeout_s, why);
 	if (!choice_make(choice->name, &present, why))
 		return false;
-	region_text_loss(region_of(&present), time(NULL), why);
+	describe_loss(region_of(&present), time(NULL), why);
 	choice_drop(&present);
 	table_say(stdout, why->text);
 	table_say_format(stdout,
@@ -373,7 +415,7 @@ record_return(const struct choice *choice, struct why *why)
 		if (!follow_wait(until) ||
 		    !choice_make(choice->name, &present, why))
 			return false;
-		returns = region_text_follows(present.database) &&
+		returns = status_lookup_follows_region(present.database) &&
 			  strcmp(json_read_text(region_of(&present), "stance"),
 			      "replaced") != 0;
 		choice_drop(&present);

@@ -14,7 +14,6 @@
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/progress.h"
-#include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
@@ -64,7 +63,7 @@ is_last_standby(const struct json_value *database,
 	while (items_take(&peers, address))
 		nothers++;
 	if (region != NULL)
-		nothers = region_text_follows(database)
+		nothers = status_lookup_follows_region(database)
 			      ? 0
 			      : (unsigned)json_read_number(region, "nodes") - 1;
 	if (plan->nstandbys != 1 || nothers < 2)
@@ -113,7 +112,7 @@ restart_plan_make(const struct json_value *database, const char *only,
 	*ret_plan = (struct restart_plan){ .primary = "" };
 	if (only[0] != '\0' && status_lookup_node(database, only) == NULL)
 		return why_fail(why, "the keepers know no node \"%s\"", only);
-	if (primary == NULL && !region_text_follows(database))
+	if (primary == NULL && !status_lookup_follows_region(database))
 		return why_fail(why, "there is no primary: see gaussha status");
 	if (lowers_locks(database, why) ||
 	    !would_all_start(database, only, why))

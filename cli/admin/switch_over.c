@@ -13,7 +13,6 @@
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/progress.h"
-#include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "lib/moment.h"
@@ -88,7 +87,7 @@ switch_over_makes_sense(
 	const struct json_value *target =
 	    status_lookup_node(choice->database, to);
 
-	if (region_text_follows(choice->database))
+	if (status_lookup_follows_region(choice->database))
 		why_set(why,
 		    "this region does not lead: run gaussha region switch in the other one");
 	else if (primary == NULL)

@@ -8,7 +8,6 @@
 #include "cli/check/standby_nodes.h"
 #include "cli/inquiry.h"
 #include "cli/items.h"
-#include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
 #include "gauss/defect.h"
 
@@ -89,7 +88,8 @@ find_outlook(const struct json_value *database, struct check_keeper *keeper)
 	    json_read_member(database, "outlook");
 
 	if (json_read_member(outlook, "safe") == NULL ||
-	    json_read_flag(outlook, "safe") || region_text_follows(database) ||
+	    json_read_flag(outlook, "safe") ||
+	    status_lookup_follows_region(database) ||
 	    (is_known && (has_primary || !keeper->has_primary)))
 		return;
 	why_set(&keeper->outlook, "%s: %s", json_read_text(database, "name"),

@@ -9,7 +9,6 @@
 #include "cli/check/observe_check.h"
 #include "cli/choice.h"
 #include "cli/restore/restore_result.h"
-#include "cli/status/region_text.h"
 #include "cli/status_lookup.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
@@ -34,7 +33,7 @@ read_status(const struct json_value *database, struct restore *restore)
 	facts->has_majority =
 	    json_read_flag(json_read_member(database, "view"), "active");
 	facts->is_paused = json_read_flag(record, "held");
-	facts->follows_region = region_text_follows(database);
+	facts->follows_region = status_lookup_follows_region(database);
 	facts->is_mixed = status_lookup_is_mixed(database);
 	facts->is_cascade = json_read_flag(self, "cascaded");
 	facts->is_started_here = json_read_flag(self, "has_database") &&

@@ -1,7 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_status.c - gaussha status, history and metrics, which query the
+ * keeper and print its reply.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -13,7 +22,10 @@
 #include "cli/color.h"
 #include "cli/inquiry.h"
 #include "cli/json_read.h"
+#include "cli/output_directory.h"
 #include "cli/settings/differences.h"
+#include "cli/status/history_table.h"
+#include "cli/status/metrics_text.h"
 #include "cli/status/status_table.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
@@ -22,9 +34,9 @@
 #include "cli/upgrade/upgrade_cluster.h"
 #include "lib/why.h"
 
-#define WATCH_MS  1000
-#define ANSWER_MS 2000
-#define CIB_MS    30000
+#define WATCH_MS     1000
+#define PACEMAKER_MS 2000
+#define CIB_MS       30000
 
 static bool
 show_json(const char *database, struct why *why)
@@ -59,17 +71,17 @@ has_stopped_database(const struct json_document *document)
 static const struct cib *
 read_cib(void)
 {
-	static struct check_cluster known, fresh;
+	static struct check_cluster cached, fresh;
 	static struct moment until;
 
 	if (moment_left_ms(until, moment_now()) == 0) {
 		observe_cluster_by(
-		    moment_after(moment_now(), ANSWER_MS), &fresh);
+		    moment_after(moment_now(), PACEMAKER_MS), &fresh);
 		if (fresh.is_there)
-			known = fresh;
+			cached = fresh;
 		until = moment_after(moment_now(), CIB_MS);
 	}
-	return known.is_there ? &known.cib : NULL;
+	return cached.is_there ? &cached.cib : NULL;
 }
 
 /* Begins an update of --watch.  A terminal is cleared and gets a clock. */
@@ -110,7 +122,7 @@ show_table(const struct arguments *arguments, struct json_document *before,
 
 	if (ok && has_stopped_database(&document))
 		standby_nodes_find(
-		    moment_after(moment_now(), ANSWER_MS), in_standby);
+		    moment_after(moment_now(), PACEMAKER_MS), in_standby);
 	/* Only now, so that the screen is not empty during a slow answer. */
 	if (arguments->watch)
 		begin_update(is_terminal);
@@ -209,4 +221,142 @@ command_status(const struct arguments *arguments)
 	}
 	json_read_close(&shown);
 	return 0;
+}
+
+int
+command_history(const struct arguments *arguments)
+{
+	struct json_document document;
+	const char *text;
+	struct why why;
+
+	if (arguments->json) {
+		if (!inquiry_text(
+			REQUEST_HISTORY, arguments->operand, &text, &why))
+			return tell_failure(&why);
+		puts(text);
+		return 0;
+	}
+	if (!inquiry_document(
+		REQUEST_HISTORY, arguments->operand, &document, &why))
+		return tell_failure(&why);
+	history_table_print(&document, stdout);
+	json_read_close(&document);
+	return 0;
+}
+
+/* The file of gaussha metrics --output.  It is written under a temporary name
+ * in the same directory and then renamed, so that a collector never reads an
+ * incomplete file. */
+struct metrics_file {
+	const char *path;
+	char temporary[PATH_MAX];
+	int directory;
+	FILE *file;
+};
+
+static bool
+fail(const char *path, struct why *why)
+{
+	return why_fail(why, "%s: %s", path, strerror(errno));
+}
+
+static bool
+fail_at_directory(const char *path, struct why *why)
+{
+	if (errno != ELOOP)
+		return fail(path, why);
+	return why_fail(why,
+	    "%s: a directory above it is a symbolic link that another user may have created: use the path without the link",
+	    path);
+}
+
+static bool
+open_output(const char *path, struct metrics_file *output, struct why *why)
+{
+	const char *name;
+	int fd;
+
+	output->path = path;
+	if (snprintf(output->temporary, sizeof(output->temporary), "%s.new",
+		path) >= (int)sizeof(output->temporary)) {
+		errno = ENAMETOOLONG;
+		return fail("--output", why);
+	}
+	output->directory = output_directory_open(path);
+	if (output->directory < 0)
+		return fail_at_directory(output->temporary, why);
+	name = output_directory_name(output->temporary);
+	/* The collector may own the directory, and could have placed a link
+	 * to another file there.  O_EXCL after unlink() always creates a new
+	 * file. */
+	(void)unlinkat(output->directory, name, 0);
+	fd = openat(output->directory, name,
+	    O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+	if (fd < 0)
+		return fail(output->temporary, why);
+	/* The collector must be able to read the file, regardless of the umask.
+	 */
+	(void)fchmod(fd, 0644);
+	output->file = fdopen(fd, "w");
+	if (output->file != NULL)
+		return true;
+	close(fd);
+	return fail(output->temporary, why);
+}
+
+static bool
+rename_output(struct metrics_file *output, struct why *why)
+{
+	const char *name = output_directory_name(output->temporary);
+	bool ok = ferror(output->file) == 0;
+
+	if (fclose(output->file) == 0 && ok &&
+	    renameat(output->directory, name, output->directory,
+		output_directory_name(output->path)) == 0)
+		return true;
+	(void)fail(output->path, why);
+	(void)unlinkat(output->directory, name, 0);
+	return false;
+}
+
+/* Writes the file even if the keeper does not answer, because the values of the
+ * previous file would look current. */
+static int
+write_metrics_file(const char *path, const struct json_document *document,
+    const struct why *error)
+{
+	struct metrics_file output;
+	struct why why;
+
+	if (!open_output(path, &output, &why))
+		return tell_failure(&why);
+	if (document != NULL)
+		metrics_text_print(document, output.file);
+	else
+		metrics_text_print_silence(output.file);
+	if (!rename_output(&output, &why))
+		return tell_failure(&why);
+	return document != NULL ? 0 : tell_failure(error);
+}
+
+int
+command_metrics(const struct arguments *arguments)
+{
+	struct json_document document;
+	struct why why;
+	bool has_status = inquiry_document(
+	    REQUEST_STATUS, arguments->operand, &document, &why);
+	int status = 0;
+
+	if (arguments->output[0] != '\0')
+		status = write_metrics_file(
+		    arguments->output, has_status ? &document : NULL, &why);
+	else if (has_status)
+		metrics_text_print(&document, stdout);
+	else
+		status = tell_failure(&why);
+	if (has_status)
+		json_read_close(&document);
+	return status;
 }

@@ -61,7 +61,7 @@ is_standby_leader(const struct balancer_facts *facts)
 static const struct {
 	const char *path;
 	bool (*holds)(const struct balancer_facts *facts);
-} questions[] = {
+} endpoints[] = {
 	{ "/", serves_writes }, { "/primary", serves_writes },
 	{ "/master", serves_writes }, { "/leader", serves_writes },
 	{ "/read-write", serves_writes }, { "/replica", serves_reads },
@@ -72,7 +72,7 @@ static const struct {
 	{ "/standby-leader", is_standby_leader }, { "/health", runs },
 	{ "/readiness", serves_either }, { "/liveness", has_keeper },
 	{ "/patroni", has_keeper },
-	{ "/cluster", runs }, /* only asked if there are no nodes to list */
+	{ "/cluster", runs }, /* only reached if there are no nodes to list */
 };
 
 static bool
@@ -90,9 +90,9 @@ int
 decide_balancer(const char *path, const struct balancer_limits *limits,
     const struct balancer_facts *facts)
 {
-	for (size_t i = 0; i < sizeof(questions) / sizeof(questions[0]); i++)
-		if (strcmp(questions[i].path, path) == 0)
-			return questions[i].holds(facts) &&
+	for (size_t i = 0; i < sizeof(endpoints) / sizeof(endpoints[0]); i++)
+		if (strcmp(endpoints[i].path, path) == 0)
+			return endpoints[i].holds(facts) &&
 				       is_new_enough(limits, facts)
 				   ? BALANCER_YES
 				   : BALANCER_NO;

@@ -1,18 +1,132 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/status/health_http.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cli/inquiry.h"
 #include "cli/status/decide_balancer.h"
-#include "cli/status/http_request.h"
 #include "cli/status/metrics_text.h"
 #include "cli/status_lookup.h"
 #include "lib/json.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+
+bool
+http_request_is_whole(const char *text, size_t n)
+{
+	return memmem(text, n, "\r\n\r\n", 4) != NULL ||
+	       memmem(text, n, "\n\n", 2) != NULL;
+}
+
+/* Copies the token at *text, and advances *text past it and the following
+ * blank. */
+static bool
+next_token(const char **text, char *ret_token, size_t size)
+{
+	size_t n = strcspn(*text, " \r\n");
+
+	if (n == 0 || n >= size)
+		return false;
+	memcpy(ret_token, *text, n);
+	ret_token[n] = '\0';
+	*text += n + ((*text)[n] == ' ');
+	return true;
+}
+
+/* Parses a size as PostgreSQL and Patroni write it: 1024, 100kB, 16MB, 1GB. */
+static bool
+parse_size(const char *text, uint64_t *ret_bytes)
+{
+	static const struct {
+		const char *name;
+		unsigned shift;
+	} units[] = { { "", 0 }, { "B", 0 }, { "kB", 10 }, { "MB", 20 },
+		{ "GB", 30 }, { "TB", 40 } };
+	uint64_t value = 0;
+
+	if (!isdigit((unsigned char)*text))
+		return false;
+	for (; isdigit((unsigned char)*text); text++) {
+		if (value > UINT32_MAX)
+			return false;
+		value = value * 10 + (uint64_t)(*text - '0');
+	}
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
+		if (strcasecmp(text, units[i].name) == 0 &&
+		    value <= UINT64_MAX >> units[i].shift) {
+			*ret_bytes = value << units[i].shift;
+			return true;
+		}
+	return false;
+}
+
+/* Some clients write the slash as %2F. */
+static bool
+parse_lsn(const char *text, struct lsn *ret_lsn)
+{
+	const char *slash = strcasestr(text, "%2F");
+	char plain[LSN_TEXT_MAX];
+
+	if (slash == NULL)
+		return lsn_parse(text, ret_lsn);
+	return (size_t)snprintf(plain, sizeof(plain), "%.*s/%s",
+		   (int)(slash - text), text, slash + 3) < sizeof(plain) &&
+	       lsn_parse(plain, ret_lsn);
+}
+
+/* Ignores other parameters, such as Patroni's tags. */
+static bool
+parse_parameter(const char *parameter, struct http_request *request)
+{
+	if (strncmp(parameter, "lag=", 4) == 0) {
+		request->limits.has_lag = true;
+		return parse_size(parameter + 4, &request->limits.lag);
+	}
+	if (strncmp(parameter, "lsn=", 4) == 0)
+		return parse_lsn(parameter + 4, &request->limits.lsn);
+	if (strncmp(parameter, "database=", 9) == 0) {
+		if (strlen(parameter + 9) >= sizeof(request->database))
+			return false;
+		strcpy(request->database, parameter + 9);
+	}
+	return true;
+}
+
+int
+http_request_read(const char *text, struct http_request *ret_request)
+{
+	char method[16], target[512];
+	char *query, *next;
+
+	memset(ret_request, 0, sizeof(*ret_request));
+	if (!next_token(&text, method, sizeof(method)) ||
+	    !next_token(&text, target, sizeof(target)) || target[0] != '/' ||
+	    strncmp(text, "HTTP/1.", 7) != 0)
+		return HTTP_BAD_REQUEST;
+	if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0 &&
+	    strcmp(method, "OPTIONS") != 0)
+		return HTTP_METHOD_NOT_ALLOWED;
+	ret_request->wants_body = method[0] == 'G';
+	ret_request->wants_length = method[0] != 'O';
+	query = target + strcspn(target, "?");
+	if (*query != '\0')
+		*query++ = '\0';
+	if (strlen(target) >= sizeof(ret_request->path))
+		return HTTP_BAD_REQUEST;
+	strcpy(ret_request->path, target);
+	for (; *query != '\0'; query = next) {
+		next = query + strcspn(query, "&");
+		if (*next != '\0')
+			*next++ = '\0';
+		if (!parse_parameter(query, ret_request))
+			return HTTP_BAD_REQUEST;
+	}
+	return 0;
+}
 
 #define AGE_MAX_MS 100
 
@@ -77,7 +191,7 @@ find_facts(const struct json_value *database, const struct json_value *node,
 }
 
 static const char *
-reason(int status)
+reason_phrase(int status)
 {
 	switch (status) {
 	case BALANCER_YES:
@@ -102,7 +216,7 @@ respond(FILE *out, int status, const char *type, const char *body,
 	fprintf(out,
 	    "HTTP/1.0 %d %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"
 	    "Cache-Control: no-store\r\nConnection: close\r\n\r\n%s",
-	    status, reason(status), type, length,
+	    status, reason_phrase(status), type, length,
 	    request->wants_body ? body : "");
 }
 
@@ -244,17 +358,17 @@ respond_state(FILE *out, const struct health_status *status,
 }
 
 char *
-health_answer(const char *text, const char *database, size_t *ret_size)
+health_respond(const char *text, const char *database, size_t *ret_size)
 {
 	struct http_request request = { 0 };
-	int trouble = http_request_read(text, &request);
+	int error = http_request_read(text, &request);
 	char *response = NULL;
 	FILE *out = open_memstream(&response, ret_size);
 
 	if (out == NULL)
 		return NULL;
-	if (trouble != 0)
-		respond(out, trouble, "text/plain", "", &request);
+	if (error != 0)
+		respond(out, error, "text/plain", "", &request);
 	else if (strcmp(request.path, "/metrics") == 0)
 		respond_metrics(out, get_status(), &request);
 	else

@@ -1,18 +1,42 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * health_http.h - the HTTP response to a load balancer's request.
+ * health_http.h - parses a load balancer's HTTP request, and makes the response
+ * from the keeper's status.
  */
 #ifndef CLI_STATUS_HEALTH_HTTP_H
 #define CLI_STATUS_HEALTH_HTTP_H
 
+#include <stdbool.h>
 #include <stddef.h>
+
+#include "cli/status/decide_balancer.h"
+
+#define HTTP_REQUEST_MAX 8192 /* including headers */
+
+#define HTTP_BAD_REQUEST        400
+#define HTTP_METHOD_NOT_ALLOWED 405
+
+struct http_request {
+	bool wants_body;   /* GET, but not HEAD or OPTIONS */
+	bool wants_length; /* GET and HEAD: reply with Content-Length */
+	char path[64];
+	char database[64]; /* ?database=, or "" */
+	/* ?lag=, in bytes such as 100 or 10MB, and ?lsn=, such as 0/3000148 */
+	struct balancer_limits limits;
+};
+
+/* Returns true once the blank line after the headers has been received. */
+bool http_request_is_whole(const char *text, size_t n);
+
+/* text is NUL-terminated.  Returns 0, or the HTTP status for the error. */
+int http_request_read(const char *text, struct http_request *ret_request);
 
 /*
  * request: "" if it is incomplete. database: the default if the request names
  * none, or "".  Waits for the keeper.  The caller frees the response, which is
  * NULL if memory is short.
  */
-char *health_answer(
+char *health_respond(
     const char *request, const char *database, size_t *ret_size);
 
 #endif

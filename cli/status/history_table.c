@@ -17,7 +17,7 @@ enum column {
 	COLUMNS_COUNT,
 };
 
-static const char *const heads[] = {
+static const char *const headings[] = {
 	[COLUMN_WHEN] = "WHEN",
 	[COLUMN_FROM] = "FROM",
 	[COLUMN_TO] = "TO",
@@ -36,7 +36,7 @@ enum fencing_column {
 	FENCINGS_COUNT,
 };
 
-static const char *const fencing_heads[] = {
+static const char *const fencing_headings[] = {
 	[FENCING_WHEN] = "WHEN",
 	[FENCING_TARGET] = "FENCED",
 	[FENCING_BY] = "BY",
@@ -59,7 +59,7 @@ static void
 put_promotion(struct table *table, const struct json_value *promotion)
 {
 	const char *from = json_read_text(promotion, "from");
-	int64_t took_ms = json_read_number(promotion, "duration_ms");
+	int64_t duration_ms = json_read_number(promotion, "duration_ms");
 
 	table_row(table);
 	put_when(
@@ -70,7 +70,7 @@ put_promotion(struct table *table, const struct json_value *promotion)
 	    json_read_number(promotion, "term"));
 	table_set(table, COLUMN_LSN, "%s", json_read_text(promotion, "lsn"));
 	table_set(table, COLUMN_TOOK, "%" PRId64 ".%03" PRId64 " s",
-	    took_ms / 1000, took_ms % 1000);
+	    duration_ms / 1000, duration_ms % 1000);
 	table_set(
 	    table, COLUMN_CAUSE, "%s", json_read_text(promotion, "cause"));
 }
@@ -88,7 +88,7 @@ print_database(const struct json_value *database, FILE *out)
 		return;
 	}
 	fputc('\n', out);
-	table_begin(&table, heads, COLUMNS_COUNT);
+	table_begin(&table, headings, COLUMNS_COUNT);
 	for (; promotion != NULL; promotion = promotion->next)
 		put_promotion(&table, promotion);
 	table_print(&table, out);
@@ -117,7 +117,7 @@ print_fencings(const struct json_value *fencing, FILE *out)
 	if (fencing == NULL)
 		return;
 	fputs("\nfencings:\n", out);
-	table_begin(&table, fencing_heads, FENCINGS_COUNT);
+	table_begin(&table, fencing_headings, FENCINGS_COUNT);
 	for (; fencing != NULL; fencing = fencing->next)
 		put_fencing(&table, fencing);
 	table_print(&table, out);

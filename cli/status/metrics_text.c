@@ -21,7 +21,7 @@ part(const struct point *point, const char *name)
 }
 
 static bool
-keepers_here(const struct point *point, int64_t *ret_value)
+connected_keepers(const struct point *point, int64_t *ret_value)
 {
 	const struct json_value *one =
 	    json_read_first(part(point, "view"), "group");
@@ -89,7 +89,7 @@ region_lag(const struct point *point, int64_t *ret_value)
 }
 
 static bool
-node_heard(const struct point *point, int64_t *ret_value)
+node_online(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_heard(point->node);
 	return true;
@@ -97,7 +97,7 @@ node_heard(const struct point *point, int64_t *ret_value)
 
 /* Parses "1 of 2".  Fails if the node's quorum device pings no gateways. */
 static bool
-read_gateways(const struct point *point, int *ret_answering, int *ret_all)
+parse_gateways(const struct point *point, int *ret_answering, int *ret_all)
 {
 	return status_lookup_is_heard(point->node) &&
 	       sscanf(json_read_text(point->node, "gateway"), "%3d of %3d",
@@ -109,7 +109,7 @@ node_gateways(const struct point *point, int64_t *ret_value)
 {
 	int answering, all;
 
-	if (!read_gateways(point, &answering, &all))
+	if (!parse_gateways(point, &answering, &all))
 		return false;
 	*ret_value = all;
 	return true;
@@ -120,7 +120,7 @@ node_gateways_answering(const struct point *point, int64_t *ret_value)
 {
 	int answering, all;
 
-	if (!read_gateways(point, &answering, &all))
+	if (!parse_gateways(point, &answering, &all))
 		return false;
 	*ret_value = answering;
 	return true;
@@ -228,14 +228,14 @@ node_wal(const struct point *point, int64_t *ret_value)
 
 /* Also of a node that is off. */
 static bool
-node_wal_kept(const struct point *point, int64_t *ret_value)
+node_wal_retained(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = json_read_number(point->node, "wal_kept_mb") * 1024 * 1024;
 	return json_read_member(point->node, "wal_kept_mb") != NULL;
 }
 
 static bool
-slot_wal_kept(const struct point *point, int64_t *ret_value)
+slot_wal_retained(const struct point *point, int64_t *ret_value)
 {
 	const struct json_value *wal = part(point, "wal");
 
@@ -256,7 +256,7 @@ static const struct family {
 	{ "keepers_configured", "Keepers of all configured nodes",
 	    .part = "view", .member = "keepers" },
 	{ "keepers_here", "Keepers that this keeper is connected to",
-	    .measure = keepers_here },
+	    .measure = connected_keepers },
 	{ "promotions_paused", "1 between gaussha pause and resume",
 	    .part = "record", .member = "held" },
 	{ "has_primary", "1 while there is a primary", .measure = has_primary },
@@ -307,12 +307,12 @@ static const struct family {
 	    .measure = metadatabase_backlog },
 	{ "slot_wal_kept_bytes",
 	    "WAL that is kept for the oldest logical or unused replication slot",
-	    .measure = slot_wal_kept },
+	    .measure = slot_wal_retained },
 	{ "wal_disk_full_seconds",
 	    "When WAL that piles up would fill the primary's disk at the present rate",
 	    .part = "wal", .member = "full_in_s" },
 	{ "node_heard", "1 while the node's keeper responds", .of_nodes = true,
-	    .measure = node_heard },
+	    .measure = node_online },
 	{ "node_running", "1 while the node's database runs", .of_nodes = true,
 	    .member = "running" },
 	{ "node_answers", "1 while the node's database answers",
@@ -358,7 +358,7 @@ static const struct family {
 	    .measure = node_wal },
 	{ "node_wal_kept_bytes",
 	    "WAL that the primary keeps because this node does not stream",
-	    .of_nodes = true, .measure = node_wal_kept },
+	    .of_nodes = true, .measure = node_wal_retained },
 	{ "node_archive_waiting", "WAL files that the primary has to archive",
 	    .of_nodes = true, .member = "archive_waiting" },
 	{ "node_archive_late_seconds",

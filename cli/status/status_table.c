@@ -5,9 +5,8 @@
 #include <string.h>
 
 #include "cli/cib.h"
+#include "cli/color.h"
 #include "cli/items.h"
-#include "cli/status/region_text.h"
-#include "cli/status/status_color.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "gauss/lsn.h"
@@ -29,7 +28,7 @@ enum column {
 	COLUMNS_COUNT,
 };
 
-static const char *const heads[] = {
+static const char *const headings[] = {
 	[COLUMN_NODE] = "NODE",
 	[COLUMN_ZONE] = "ZONE",
 	[COLUMN_KEEPER] = "KEEPER",
@@ -65,7 +64,7 @@ static void
 put_server_state(
     struct table *table, const struct json_value *node, bool is_terminal)
 {
-	const char *refusal =
+	const char *detached =
 	    is_terminal ? ", waits for a new primary" : ", cut off by GaussHA";
 	const char *state = json_read_text(node, "db_state");
 	const char *detail = json_read_text(node, "detail");
@@ -82,7 +81,7 @@ put_server_state(
 		table_set(table, COLUMN_STATE, "%s%s%s%s%s", state,
 		    is_bare ? "" : " (", is_bare ? "" : detail,
 		    is_bare ? "" : ")",
-		    json_read_flag(node, "refusing") ? refusal : "");
+		    json_read_flag(node, "refusing") ? detached : "");
 }
 
 /* Returns true if the server was stopped for a rebuild, which may not have
@@ -194,13 +193,84 @@ put_node(struct table *table, const struct json_value *primary,
 	put_database(table, primary, node);
 }
 
+/*
+ * Colours: red if an administrator has to act, yellow if the problem may pass
+ * by itself.
+ */
+
+static enum color
+keeper_color(const struct json_value *node)
+{
+	return status_lookup_is_heard(node) ? COLOR_GOOD : COLOR_BAD;
+}
+
+static enum color
+state_color(const struct json_value *node)
+{
+	const char *state = json_read_text(node, "db_state");
+
+	if (!json_read_flag(node, "has_database"))
+		return COLOR_NONE;
+	if (!json_read_flag(node, "running") ||
+	    !json_read_flag(node, "answered") ||
+	    strcmp(state, "Need repair") == 0 || strcmp(state, "Coredump") == 0)
+		return COLOR_BAD;
+	return strcmp(state, "Normal") == 0 && !json_read_flag(node, "refusing")
+		   ? COLOR_GOOD
+		   : COLOR_WARNING;
+}
+
+static enum color
+lease_color(const struct json_value *node)
+{
+	return strcmp(json_read_text(node, "guard"), "no watchdog") == 0
+		   ? COLOR_WARNING
+		   : COLOR_NONE;
+}
+
+static enum color
+gateway_color(const struct json_value *node)
+{
+	unsigned nreplying, n;
+
+	if (sscanf(json_read_text(node, "gateway"), "%u of %u", &nreplying,
+		&n) != 2)
+		return COLOR_NONE;
+	if (nreplying == 0)
+		return COLOR_BAD;
+	return nreplying < n ? COLOR_WARNING : COLOR_GOOD;
+}
+
+static enum color
+heading_color(const struct json_value *database)
+{
+	const struct json_value *record = json_read_member(database, "record");
+
+	if (status_lookup_primary(database) == NULL ||
+	    json_read_number(
+		json_read_member(database, "service"), "writes_waiting_s") > 0)
+		return COLOR_BAD;
+	return json_read_flag(record, "held") || json_read_flag(record, "spent")
+		   ? COLOR_WARNING
+		   : COLOR_NONE;
+}
+
+static enum color
+forecast_color(const struct json_value *database)
+{
+	if (json_read_flag(json_read_member(database, "outlook"), "safe"))
+		return COLOR_GOOD;
+	return status_lookup_primary(database) == NULL ? COLOR_BAD
+						       : COLOR_WARNING;
+}
+
 static void
 color_node(struct table *table, const struct json_value *node)
 {
-	table_color(table, COLUMN_KEEPER, status_color_keeper(node));
-	table_color(table, COLUMN_STATE, status_color_state(node));
-	table_color(table, COLUMN_LEASE, status_color_lease(node));
-	table_color(table, COLUMN_GATEWAY, status_color_gateway(node));
+	table_color(table, COLUMN_KEEPER, keeper_color(node));
+	table_color(table, COLUMN_STATE, state_color(node));
+	table_color(table, COLUMN_LEASE, lease_color(node));
+	table_color(table, COLUMN_GATEWAY, gateway_color(node));
 }
 
 /* Returns true if the database does not run because its node is in standby. */
@@ -233,7 +303,7 @@ put_nodes(struct table *table, const struct json_value *database,
 	const struct json_value *primary = status_lookup_primary(database);
 	bool is_mixed = status_lookup_is_mixed(database);
 
-	table_begin(table, heads, COLUMNS_COUNT);
+	table_begin(table, headings, COLUMNS_COUNT);
 	for (const struct json_value *node = json_read_first(database, "nodes");
 	     node != NULL; node = node->next) {
 		put_node(table, primary, node);
@@ -267,7 +337,7 @@ mark_changes(struct table *table, const struct json_value *before,
 
 /* Writes "db: primary n1, term 7, promotions are paused". */
 static void
-write_head(const struct json_value *database, char *line, size_t size)
+write_heading(const struct json_value *database, char *line, size_t size)
 {
 	const struct json_value *record = json_read_member(database, "record");
 	const struct json_value *primary = status_lookup_primary(database);
@@ -283,9 +353,9 @@ write_head(const struct json_value *database, char *line, size_t size)
 	}
 	n = (size_t)snprintf(line, size, "%s: %s%s, term %" PRId64,
 	    json_read_text(database, "name"),
-	    primary != NULL                 ? "primary "
-	    : region_text_follows(database) ? "read-only region"
-					    : "no primary",
+	    primary != NULL                          ? "primary "
+	    : status_lookup_follows_region(database) ? "read-only region"
+						     : "no primary",
 	    primary == NULL ? "" : status_lookup_name(primary, buf),
 	    json_read_number(record, "term"));
 	if (json_read_flag(record, "held") && n < size)
@@ -299,7 +369,7 @@ write_head(const struct json_value *database, char *line, size_t size)
 }
 
 static const char *
-outlook_of(const struct json_value *database)
+forecast_of(const struct json_value *database)
 {
 	return json_read_text(
 	    json_read_member(database, "outlook"), "sentence");
@@ -308,19 +378,19 @@ outlook_of(const struct json_value *database)
 /* The keeper uses this condition only while the device works, so it is no cause
  * for doubt. */
 static void
-write_outlook(const struct json_value *database, bool is_terminal,
-    struct why *ret_outlook)
+write_forecast(const struct json_value *database, bool is_terminal,
+    struct why *ret_forecast)
 {
 	static const char condition[] = "if the quorum device votes for it";
-	const char *sentence = outlook_of(database);
+	const char *sentence = forecast_of(database);
 	const char *found = strstr(sentence, condition);
 
 	if (is_terminal && found != NULL)
-		why_set(ret_outlook, "%.*swith the quorum device's vote%s",
+		why_set(ret_forecast, "%.*swith the quorum device's vote%s",
 		    (int)(found - sentence), sentence,
 		    found + strlen(condition));
 	else
-		why_set(ret_outlook, "%s", sentence);
+		why_set(ret_forecast, "%s", sentence);
 }
 
 static bool
@@ -439,6 +509,60 @@ print_metadatabase(const struct json_value *of, FILE *out)
 }
 
 static void
+describe_region_lag(const struct json_value *region, char *text, size_t size)
+{
+	if (json_read_member(region, "lag_ms") == NULL)
+		snprintf(text, size, ", lag unknown");
+	else
+		snprintf(text, size,
+		    ", lag %" PRId64 " s and %s%" PRId64 " bytes",
+		    json_read_number(region, "lag_ms") / 1000,
+		    json_read_flag(region, "other_answers") ||
+			    json_read_flag(region, "leads")
+			? ""
+			: "at least ",
+		    json_read_number(region, "lag_bytes"));
+}
+
+static void
+describe_region(const struct json_value *of, const char *which, const char *lag,
+    struct why *line)
+{
+	const char *stance = json_read_text(of, "stance");
+	const char *head = json_read_text(of, "head");
+	const char *name = json_read_text(of, "name");
+
+	if (stance[0] == '\0')
+		why_set(
+		    line, "%s region %s: does not answer%s", which, name, lag);
+	else if (strcmp(stance, "leads") == 0)
+		why_set(line, "%s region %s: leads, %s%s", which, name,
+		    head[0] == '\0' ? "no primary" : "primary ", head);
+	else
+		why_set(line,
+		    "%s region %s: %s, %s%s, %" PRId64 " of %" PRId64
+		    " nodes stream%s",
+		    which, name, stance,
+		    head[0] == '\0' ? "no leader" : "leader ", head,
+		    json_read_number(of, "streaming"),
+		    json_read_number(of, "nodes"), lag);
+}
+
+/* One line for this region, and one for the other.  The line of the region
+ * that follows has the lag. */
+static void
+describe_regions(const struct json_value *region, struct why ret_lines[2])
+{
+	bool leads = json_read_flag(region, "leads");
+	char lag[96];
+
+	describe_region_lag(region, lag, sizeof(lag));
+	describe_region(region, "this", leads ? "" : lag, &ret_lines[0]);
+	describe_region(json_read_member(region, "other"), "other",
+	    leads ? lag : "", &ret_lines[1]);
+}
+
+static void
 print_regions(const struct json_value *region, FILE *out)
 {
 	const struct json_value *warning = json_read_first(region, "warnings");
@@ -446,7 +570,7 @@ print_regions(const struct json_value *region, FILE *out)
 
 	if (region == NULL)
 		return;
-	region_text_lines(region, lines);
+	describe_regions(region, lines);
 	table_say(out, lines[0].text);
 	table_say(out, lines[1].text);
 	for (; warning != NULL; warning = warning->next)
@@ -462,14 +586,14 @@ print_database(const struct json_document *document,
 	const bool in_color = options->in_color;
 	int64_t tolerance_s = json_read_number(document->root, "tolerance_s");
 	static struct table table;
-	char head[512], head_before[512];
-	struct why outlook;
+	char heading[512], heading_before[512];
+	struct why forecast;
 
-	write_head(database, head, sizeof(head));
-	write_head(before, head_before, sizeof(head_before));
-	table_say_in_color(out, head,
-	    in_color ? status_color_head(database) : COLOR_NONE,
-	    before != NULL && strcmp(head, head_before) != 0);
+	write_heading(database, heading, sizeof(heading));
+	write_heading(before, heading_before, sizeof(heading_before));
+	table_say_in_color(out, heading,
+	    in_color ? heading_color(database) : COLOR_NONE,
+	    before != NULL && strcmp(heading, heading_before) != 0);
 	if (options->is_terminal)
 		print_address(database, options->cib, out);
 	put_nodes(&table, database, options);
@@ -495,11 +619,11 @@ print_database(const struct json_document *document,
 	if (options->find_differences != NULL)
 		fputs(options->find_differences(document, database), out);
 	print_survive_hint(database, out);
-	write_outlook(database, options->is_terminal, &outlook);
-	table_say_in_color(out, outlook.text,
-	    in_color ? status_color_outlook(database) : COLOR_NONE,
+	write_forecast(database, options->is_terminal, &forecast);
+	table_say_in_color(out, forecast.text,
+	    in_color ? forecast_color(database) : COLOR_NONE,
 	    before != NULL &&
-		strcmp(outlook_of(database), outlook_of(before)) != 0);
+		strcmp(forecast_of(database), forecast_of(before)) != 0);
 	print_metadatabase(json_read_member(database, "metadatabase"), out);
 }
 

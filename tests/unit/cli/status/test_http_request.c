@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/status/http_request.h"
+#include "cli/status/health_http.h"
 
 #include <string.h>
 
