@@ -21,7 +21,7 @@ struct why;
  *
  * The numbers are openGauss's own for the old and the new release. Pacemaker
  * stores the parameter, so it also holds after a crash, and for a node that was
- * off. doc/developers/upgrading.md has the order of the phases.
+ * off. doc/developers/operations.md has the order of the phases.
  */
 
 #define UPGRADE_STATE_MAX 32

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Files, disks and programs beside the primary are full, gone or read-only: it
-goes on serving.  doc/developers/surroundings.md has the list."""
+goes on serving.  doc/developers/failures.md has the list."""
 import time
 
 import pytest

@@ -14,8 +14,9 @@ wrong=$(
 			[ -e "$path" ] || echo "$page:$line: there is no $path"
 		done
 	done
-	# A row of failures.md: | fault | result | `suite`, `suite` |, below tests/.
-	grep -n '^| ' doc/developers/failures.md | grep -v '^[0-9]*:| *\(fault \|---\)' |
+	# A row of a table of faults: | fault | result | `suite`, `suite` |, below tests/.
+	awk '!/^\|/ { rows = 0 } rows && !/^\| ---/ { print NR ":" $0 } /^\| fault / { rows = 1 }' \
+		doc/developers/failures.md |
 	while IFS='|' read -r line fault _ suites _; do
 		suites=$(echo "$suites" | tr -d '`,' | sed 's/^ *//')
 		[ -n "$suites" ] || echo "doc/developers/failures.md:$line${fault}names no suite"
