@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The keeper prints every key of the tables in cli/keeper_status.c, in that
+ * object and with that type.  If it prints a new key only in some state, add
+ * that state to add_nodes() or add_features().
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/json_read.h"
+#include "cli/json_table.h"
+#include "cli/keeper_status.h"
+#include "fencing/lease.h"
+#include "keeper/database.h"
+#include "keeper/databases.h"
+#include "keeper/history/fencing_history.h"
+#include "keeper/status/status_json.h"
+#include "keeper/status/virtual_ips.h"
+#include "tests/unit/check.h"
+
+/* A record with a rule, a history and a fencing. */
+#define STORED "tests/compat/0.5.0"
+
+static const struct moment earlier = { 1000000 }, now = { 1060000 };
+static char text[ANSWER_TEXT_MAX];
+static struct json_document document;
+
+const struct virtual_ips *
+virtual_ips_get(const char *database)
+{
+	static const struct virtual_ips ips = { 1, { "192.0.2.1" } };
+
+	(void)database;
+	return &ips;
+}
+
+static bool
+is_leased(struct moment at)
+{
+	(void)at;
+	return true;
+}
+
+static const struct lease *
+lease(void)
+{
+	static const struct lease none;
+
+	return &none;
+}
+
+static enum watchdog_state
+watchdog_state(const struct database *database, struct why *ret_why)
+{
+	(void)database;
+	why_set(ret_why, "%s", "");
+	return WATCHDOG_SOFT;
+}
+
+/* A primary whose WAL piles up, and a standby that could take over. */
+static void
+add_nodes(struct database *database)
+{
+	static const uint32_t ids[] = { 1, 2 };
+	struct report report = { .node = 1,
+		.name = "n1",
+		.has_database = true,
+		.running = true,
+		.answered = true,
+		.role = ROLE_PRIMARY,
+		.lsn = { 1 },
+		.nsenders = 1,
+		.has_more = true,
+		.held = CONTENT_UNSEEN + 1,
+		.drain.is_on = true,
+		.service.client_port = 5432,
+		.defect.kind = DEFECT_HOST,
+		.survey = { .is_made = true,
+		    .conf_mark = 1,
+		    .wal.mb = 1,
+		    .archive = { .from = { 1 }, .nwaiting = 1000 } } };
+
+	peers_regroup(&database->peers, ids, 2);
+	CHECK(peers_post(&database->peers, &report, earlier));
+	report.lsn.bytes = 1 << 30;
+	CHECK(peers_post(&database->peers, &report, now));
+	report.node = 2;
+	report.role = ROLE_STANDBY;
+	CHECK(peers_post(&database->peers, &report, now));
+	database->view.phase = VIEW_ACTIVE;
+	database->view.verdict.quorate = true;
+	database->view.group =
+	    (struct partition_group){ .nnodes = 2, .nodes = { 1, 2 } };
+}
+
+static void
+add_features(struct database *database)
+{
+	struct region_state *region = &database->region;
+
+	database->is_registered = database->observer.has_worker = true;
+	database->switchover.node = 2;
+	database->monitor_watch.is_lost = true;
+	strcpy(database->registration.metadatabase, "host=192.0.2.9");
+	database->registration.max_lag_bytes = 1;
+	loss_cause_write(
+	    &(struct loss){ .bytes = 1 }, database->history.entries[0].cause);
+	strcpy(database->registration.regions, "a=192.0.2.2 b=192.0.2.3");
+	region->received_at = region->lag.complete_at = now;
+	region->lag.seen_at = now;
+	region->lag.arrived.lsn.bytes = 1;
+}
+
+static bool
+has_type_of(const struct json_row *row, const struct json_value *value)
+{
+	static const enum json_kind kinds[] = { [JSON_ROW_FLAG] = JSON_FLAG,
+		[JSON_ROW_NUMBER] = JSON_NUMBER,
+		[JSON_ROW_TEXT] = JSON_TEXT,
+		[JSON_ROW_OBJECT] = JSON_OBJECT,
+		[JSON_ROW_LIST] = JSON_LIST };
+
+	return row->kind == JSON_ROW_HAS || value->kind == kinds[row->kind];
+}
+
+/* Returns true if this value, or one below it, fills the wanted row. */
+static bool
+fills(const struct json_table *table, const struct json_value *value,
+    const struct json_row *wanted)
+{
+	for (size_t i = 0; i < table->nrows; i++) {
+		const struct json_row *row = &table->rows[i];
+		const struct json_value *member =
+		    row->key == NULL ? value
+				     : json_read_member(value, row->key);
+
+		if (member == NULL || !has_type_of(row, member))
+			continue;
+		if (row == wanted || (row->kind == JSON_ROW_OBJECT &&
+					 fills(row->table, member, wanted)))
+			return true;
+		if (row->kind != JSON_ROW_LIST)
+			continue;
+		for (member = member->first; member != NULL;
+		     member = member->next)
+			if (fills(row->table, member, wanted))
+				return true;
+	}
+	return false;
+}
+
+static void
+list_unfilled(const struct json_table *root, const struct json_table *table,
+    const char *path, FILE *out)
+{
+	for (size_t i = 0; i < table->nrows; i++) {
+		const struct json_row *row = &table->rows[i];
+		char below[256];
+
+		snprintf(below, sizeof(below), "%s.%s", path,
+		    row->key == NULL ? "[]" : row->key);
+		if (!fills(root, document.root, row))
+			fprintf(out, "%s ", below);
+		else if (row->table != NULL)
+			list_unfilled(root, row->table, below, out);
+	}
+}
+
+/* Returns the paths of the rows for which the text has no value. */
+static const char *
+never_printed(const struct json_table *table)
+{
+	static char paths[8192];
+	FILE *out = fmemopen(paths, sizeof(paths), "w");
+	struct why why;
+
+	paths[0] = '\0';
+	CHECK(json_read_open(text, strlen(text), &document, &why));
+	list_unfilled(table, table, "", out);
+	json_read_close(&document);
+	fclose(out);
+	return paths;
+}
+
+static void
+set_up(void)
+{
+	static const struct database_callbacks callbacks = { .is_leased =
+								 is_leased,
+		.lease = lease,
+		.watchdog_state = watchdog_state };
+
+	databases_init(&callbacks, STORED);
+	fencing_history_init(NULL, STORED);
+	add_nodes(databases_at(0));
+	add_features(databases_at(0));
+}
+
+/* The key "error" replaces a reply that does not fit. */
+static void
+the_keeper_prints_every_key_of_the_status(void)
+{
+	set_up();
+	(void)status_json_print("", now, text, sizeof(text));
+	CHECK_STR(never_printed(&keeper_status_table), ".error ");
+	(void)status_json_print("", now, text, 64);
+	CHECK_LACKS(never_printed(&keeper_status_table), ".error ");
+}
+
+static void
+the_keeper_prints_every_key_of_the_history(void)
+{
+	set_up();
+	(void)status_json_print_history("", text, sizeof(text));
+	CHECK_STR(never_printed(&keeper_history_table), ".error ");
+	(void)status_json_print_history("", text, 64);
+	CHECK_LACKS(never_printed(&keeper_history_table), ".error ");
+}
+
+static void
+a_wrong_key_or_type_is_found(void)
+{
+	static const struct json_row rows[] = {
+		{ .key = "tolerance_s", .kind = JSON_ROW_NUMBER },
+		{ .key = "tolerence_s", .kind = JSON_ROW_NUMBER },
+		{ .key = "version", .kind = JSON_ROW_NUMBER },
+		{ .key = "name", .kind = JSON_ROW_TEXT },
+	};
+	static const struct json_table table = JSON_TABLE(keeper_status, rows);
+
+	set_up();
+	(void)status_json_print("", now, text, sizeof(text));
+	CHECK_STR(never_printed(&table), ".tolerence_s .version .name ");
+}
+
+CHECK_CASES(the_keeper_prints_every_key_of_the_status,
+    the_keeper_prints_every_key_of_the_history, a_wrong_key_or_type_is_found)
