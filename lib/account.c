@@ -15,10 +15,10 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "lib/child.h"
 #include "lib/moment.h"
 #include "lib/process.h"
 
@@ -33,7 +33,6 @@ enum {
 	 * long may be incomplete. */
 	TIMED_OUT_MS = 2000,
 	CHILD_S = 120,
-	ANSWER_FD = 3,
 };
 
 static void
@@ -129,52 +128,35 @@ run_query_child(const struct account_query *query, int answer_fd, size_t size,
 	struct moment begun = moment_now();
 	char *text = malloc(size);
 	size_t length;
-	int null_fd;
 
-	/* The process may outlive the caller. Close the caller's output,
-	 * because its reader would wait for this process. */
-	setsid();
 	process_reset_signals();
 	(void)sched_setscheduler(0, SCHED_OTHER, &normal);
 	(void)alarm(CHILD_S);
-	answer_fd = fcntl(answer_fd, F_DUPFD, ANSWER_FD + 1);
-	null_fd = open("/dev/null", O_RDWR);
-	if (text == NULL || chdir("/") != 0 || answer_fd < 0 || null_fd < 0)
+	if (text == NULL)
 		_exit(1);
-	for (int fd = 0; fd < ANSWER_FD; fd++)
-		(void)dup2(null_fd, fd);
-	(void)dup2(answer_fd, ANSWER_FD);
-	process_close_from(ANSWER_FD + 1);
 	if (!may_ask(query, is_cached))
 		_exit(0);
 	length = query->ask(query->context, text, size);
 	if (length > 0 && (!is_cached || moment_between_ms(begun,
 					     moment_now()) < TIMED_OUT_MS))
 		write_cache(query, text, length);
-	if (length > 0 && write(ANSWER_FD, text, length) < 0)
+	if (length > 0 && !child_reply(answer_fd, text, length))
 		_exit(1);
 	_exit(0);
 }
 
-/* Runs the query in a grandchild, so that the caller need not reap it. Returns
- * a pipe for reading the result, or -1. */
+/* Runs the query in a process that may outlive the caller, to fill the cache.
+ * Returns a pipe for reading the result, or -1. */
 static int
 start_query(const struct account_query *query, size_t size, bool is_cached)
 {
 	int fds[2];
-	pid_t pid;
 
 	if (pipe2(fds, O_CLOEXEC) != 0)
 		return -1;
-	pid = fork();
-	if (pid == 0) {
-		if (fork() == 0)
-			run_query_child(query, fds[1], size, is_cached);
-		_exit(0);
-	}
+	if (child_detach(NULL, (int *const[]){ &fds[1] }, 1) == 0)
+		run_query_child(query, fds[1], size, is_cached);
 	close(fds[1]);
-	while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
-		;
 	return fds[0];
 }
 

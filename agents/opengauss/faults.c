@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -14,7 +13,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -30,6 +28,7 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_environment.h"
+#include "lib/child.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/why.h"
@@ -156,7 +155,7 @@ measure_temporary_files(
 static void
 send_report(int fd, const struct probe_report *report)
 {
-	if (write(fd, report, sizeof(*report)) != (ssize_t)sizeof(*report))
+	if (!child_reply(fd, report, sizeof(*report)))
 		_exit(EXIT_FAILURE);
 }
 
@@ -220,36 +219,22 @@ try_volume(const struct volume *volume, void *probe)
 }
 
 /* Runs as the owner, because root may also write into the reserved space. */
-static void
-probe_in_child(const struct instance *instance, int out)
+static bool
+probe_in_child(const void *context, int out)
 {
+	const struct instance *instance = context;
 	struct probe probe = { .datadir = instance->datadir, .out = out };
-	int none = open("/dev/null", O_RDWR | O_CLOEXEC);
 
-	/* Close the agent's output, because its reader would wait for this
-	 * process. */
-	for (int fd = STDIN_FILENO; none >= 0 && fd <= STDERR_FILENO; fd++)
-		(void)dup2(none, fd);
 	(void)signal(SIGPIPE, SIG_DFL);
 	if (!owner_setuid_become(instance))
-		_exit(EXIT_FAILURE);
+		return false;
 	try_directory(&probe, instance->datadir, false);
 	volumes_each(instance->datadir, try_volume, &probe);
 	send_report(out, &(struct probe_report){ .is_over = true });
-	_exit(EXIT_SUCCESS);
+	return true;
 }
 
 /* The following functions run in the agent. */
-
-static bool
-receive_report(int fd, struct moment until, struct probe_report *report)
-{
-	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
-	int64_t ms = moment_left_ms(until, moment_now());
-
-	return poll(&poll_fd, 1, (int)ms) > 0 &&
-	       read(fd, report, sizeof(*report)) == (ssize_t)sizeof(*report);
-}
 
 static void
 name_mount(const char *path, struct disk_facts *disk)
@@ -261,11 +246,13 @@ name_mount(const char *path, struct disk_facts *disk)
 /* Reads the child's reports until the first fault. If the child stops
  * reporting, the file system hangs. */
 static void
-collect_reports(int fd, struct moment until, struct disk_facts *disk)
+collect_reports(
+    const struct child *child, struct moment until, struct disk_facts *disk)
 {
 	struct probe_report report = { .is_over = true };
 
-	while (receive_report(fd, until, &report) && !report.is_over)
+	while (child_receive(child, until, &report, sizeof(report)) &&
+	       !report.is_over)
 		continue;
 	report.path[sizeof(report.path) - 1] = '\0';
 	disk->trouble = report.trouble;
@@ -282,28 +269,19 @@ static void
 run_probe(const struct instance *instance, struct moment until,
     struct disk_facts *disk)
 {
-	int fds[2];
-	pid_t pid;
+	struct child child;
 
-	if (pipe2(fds, O_CLOEXEC) != 0)
+	if (!child_start(probe_in_child, instance, &child))
 		return;
-	pid = fork();
-	if (pid == 0) {
-		close(fds[0]);
-		probe_in_child(instance, fds[1]);
-	}
-	close(fds[1]);
-	if (pid > 0) {
-		collect_reports(fds[0], until, disk);
-		disk->is_new = disk->trouble == DISK_HANGS;
-		/* Do not kill a child that hangs: as long as it has the lock,
-		 * later checks know that its write hangs. init reaps it. */
-		if (!disk->is_new) {
-			(void)kill(pid, SIGKILL);
-			(void)waitpid(pid, NULL, 0);
-		}
-	}
-	close(fds[0]);
+	collect_reports(&child, until, disk);
+	disk->is_new = disk->trouble == DISK_HANGS;
+	/* Do not kill a child that hangs: as long as it has the lock, later
+	 * checks know that its write hangs. Any other child must be gone before
+	 * the next check, even on a busy host. */
+	if (disk->is_new)
+		child_abandon(&child);
+	else if (!child_wait(&child, moment_after(moment_now(), HANGS_MS)))
+		child_end(&child);
 }
 
 /* The check that began to hang has left the mount point in its lock file. */

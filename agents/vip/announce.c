@@ -252,15 +252,15 @@ bool
 announce_repeatedly(const struct link *link, const struct ip *ip,
     unsigned times, unsigned interval_ms, struct why *why)
 {
-	pid_t pid;
+	int side;
 
 	if (times == 0 || !link->resolves)
 		return true;
 	/* Limits the life of the child in case it hangs. */
-	pid = background_start("vip-announce",
+	side = background_start("vip-announce",
 	    times * interval_ms / 1000 + SPARE_MS / 1000 + 1, NULL, 0, why);
-	if (pid != 0)
-		return pid > 0;
+	if (side != 0)
+		return side > 0;
 	repeat_announcements(link, ip, times, interval_ms);
 	_exit(0);
 }

@@ -6,65 +6,30 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include "agents/vip/ip.h"
+#include "lib/child.h"
 #include "lib/own_files.h"
 #include "lib/process.h"
 #include "lib/why.h"
 
-#define FIRST 3 /* after stdin, stdout and stderr */
-
-/* Moves the descriptors to the numbers from FIRST on, and closes all others. */
-static void
-keep_only(int *const keep[], unsigned nkeep)
-{
-	int end = FIRST + (int)nkeep;
-
-	/* Copy them to higher numbers first, so that none is overwritten. */
-	for (unsigned i = 0; i < nkeep; i++) {
-		*keep[i] = fcntl(*keep[i], F_DUPFD_CLOEXEC, end);
-		if (*keep[i] < 0)
-			_exit(1);
-	}
-	for (unsigned i = 0; i < nkeep; i++) {
-		*keep[i] = dup3(*keep[i], FIRST + (int)i, O_CLOEXEC);
-		if (*keep[i] < 0)
-			_exit(1);
-	}
-	process_close_from(end);
-	for (int fd = 0; fd < FIRST; fd++)
-		close(fd);
-	if (open("/dev/null", O_RDWR) != 0 || dup(0) < 0 || dup(0) < 0)
-		_exit(1);
-}
-
-pid_t
+int
 background_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why)
 {
-	pid_t pid;
+	int side = child_detach(name, keep, nkeep);
 
-	if (nkeep > BACKGROUND_KEEP_MAX)
-		abort();
-	pid = fork();
-	if (pid < 0)
+	if (side < 0)
 		why_set(why, "cannot start a process: %s", strerror(errno));
-	if (pid != 0)
-		return pid; /* init reaps the child */
-	prctl(PR_SET_NAME, name);
-	setsid();
-	keep_only(keep, nkeep);
-	if (chdir("/") != 0)
-		_exit(1);
-	process_reset_signals();
-	alarm(lifetime_s);
-	return 0;
+	if (side == 0) {
+		process_reset_signals();
+		alarm(lifetime_s);
+	}
+	return side;
 }
 
 #define AGAIN_MS 2

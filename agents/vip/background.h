@@ -7,7 +7,6 @@
 #define AGENTS_VIP_BACKGROUND_H
 
 #include <stdbool.h>
-#include <sys/types.h>
 
 #include "lib/moment.h"
 
@@ -21,14 +20,8 @@ struct why;
  * until all processes have closed them, so the child closes both.
  */
 
-#define BACKGROUND_KEEP_MAX 20
-
-/*
- * Like fork(). The child has its own session and name. It keeps only the file
- * descriptors in keep[], which gets their new numbers. SIGALRM ends it after
- * lifetime_s.
- */
-pid_t background_start(const char *name, unsigned lifetime_s, int *const keep[],
+/* As child_detach(), but signals end the process, SIGALRM after lifetime_s. */
+int background_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why);
 
 /*

@@ -285,9 +285,6 @@ enum {
 	NUDGE_MS = 700,    /* clients reply within half a second */
 };
 
-_Static_assert(
-    1 + 2 * HOLDERS_MAX <= BACKGROUND_KEEP_MAX, "the child's descriptors");
-
 static bool
 open_listener(struct reset_listener *listener, const struct link *link,
     const struct ip *ip, struct why *why)
@@ -489,9 +486,9 @@ client_reset_begin(
     const struct client_reset *reset, int lock_fd, struct why *why)
 {
 	struct client_reset own = *reset;
-	int *keep[BACKGROUND_KEEP_MAX] = { &lock_fd };
+	int *keep[1 + 2 * HOLDERS_MAX] = { &lock_fd };
 	unsigned nkeep = 1;
-	pid_t pid;
+	int side;
 
 	if (lock_fd < 0)
 		return why_fail(
@@ -500,9 +497,9 @@ client_reset_begin(
 		keep[nkeep++] = &own.listeners[i].segments.fd;
 		keep[nkeep++] = &own.listeners[i].neighbours.fd;
 	}
-	pid = background_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
-	if (pid != 0)
-		return pid > 0;
+	side = background_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
+	if (side != 0)
+		return side > 0;
 	run_child(&own, lock_fd);
 	_exit(0);
 }

@@ -3,12 +3,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "cli/cib.h"
@@ -19,6 +16,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "lib/child.h"
 #include "lib/run.h"
 #include "lib/why.h"
 
@@ -137,41 +135,45 @@ add(struct report_part *part, const struct cib_database *database)
 		add_control_data(part, &instance, prefix);
 }
 
+struct task {
+	struct report_part *part;
+	const struct cib_database *database;
+};
+
+static bool
+add_in_child(const void *context, int reply_fd)
+{
+	const struct task *task = context;
+
+	(void)reply_fd;
+	add(task->part, task->database);
+	return true;
+}
+
 void
 report_database_add(
     struct report_part *part, const struct cib_database *database)
 {
 	struct moment deadline = moment_after(moment_now(), DATABASE_MS);
-	pid_t pid = fork();
-	int status = 0;
+	struct child child;
 
-	if (pid == 0) {
-		int null_fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
-
-		/* A child that hangs must not keep the caller's pipes open. */
-		if (null_fd < 0 || dup2(null_fd, STDOUT_FILENO) < 0 ||
-		    dup2(null_fd, STDERR_FILENO) < 0)
-			_exit(1);
-		add(part, database);
-		_exit(0);
-	}
-	if (pid < 0) {
+	if (!child_start(
+		add_in_child, &(struct task){ part, database }, &child)) {
 		report_part_note(
 		    part, "%s: %s", database->name, strerror(errno));
 		return;
 	}
-	while (waitpid(pid, &status, WNOHANG) == 0) {
+	while (!child_wait(&child, moment_after(moment_now(), LOOK_MS))) {
 		if (report_part_is_over(part) ||
 		    moment_left_ms(deadline, moment_now()) == 0) {
-			(void)kill(pid, SIGKILL);
+			child_end(&child);
 			report_part_note(part,
 			    "%s: its files were not read in time",
 			    database->name);
 			return;
 		}
-		(void)poll(NULL, 0, LOOK_MS);
 	}
-	if (status != 0)
+	if (!child.has_succeeded)
 		report_part_note(part,
 		    "%s: the process that reads its files failed",
 		    database->name);

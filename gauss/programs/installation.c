@@ -2,13 +2,9 @@
 #include "gauss/programs/installation.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
@@ -110,9 +106,10 @@ check_version(const struct instance *instance, struct why *why)
 
 /* Checks the installation in the child process, which first gives up root's
  * rights for good. */
-static void __attribute__((noreturn))
-check_installation(const struct instance *instance, int answer_fd)
+static bool
+check_installation(const void *context, int reply_fd)
 {
+	const struct instance *instance = context;
 	struct verdict verdict = { .status = OCF_ERR_GENERIC };
 
 	if (!owner_setuid_become(instance)) {
@@ -125,39 +122,15 @@ check_installation(const struct instance *instance, int answer_fd)
 		if (verdict.status == OCF_SUCCESS)
 			verdict.status = check_version(instance, &verdict.why);
 	}
-	_exit(write(answer_fd, &verdict, sizeof(verdict)) !=
-	      (ssize_t)sizeof(verdict));
-}
-
-static bool
-receive_result(int fd, struct moment until, struct verdict *ret_verdict)
-{
-	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
-	int n;
-
-	do
-		n = poll(&poll_fd, 1, (int)moment_left_ms(until, moment_now()));
-	while (n < 0 && errno == EINTR);
-	return n > 0 && read(fd, ret_verdict, sizeof(*ret_verdict)) ==
-			    (ssize_t)sizeof(*ret_verdict);
+	return child_reply(reply_fd, &verdict, sizeof(verdict));
 }
 
 void
 installation_begin(
     const struct instance *instance, struct installation_check *ret_check)
 {
-	int fds[2];
-
-	*ret_check = (struct installation_check){ .pid = -1,
-		.fd = -1,
-		.until = moment_after(moment_now(), ANSWER_MS) };
-	if (pipe2(fds, O_CLOEXEC) != 0)
-		return;
-	ret_check->pid = fork();
-	if (ret_check->pid == 0)
-		check_installation(instance, fds[1]);
-	close(fds[1]);
-	ret_check->fd = fds[0];
+	ret_check->until = moment_after(moment_now(), ANSWER_MS);
+	(void)child_start(check_installation, instance, &ret_check->child);
 }
 
 enum ocf_status
@@ -165,18 +138,10 @@ installation_end(const struct instance *instance,
     struct installation_check *check, struct why *why)
 {
 	struct verdict verdict;
-	bool is_answered =
-	    check->pid > 0 && receive_result(check->fd, check->until, &verdict);
+	bool is_answered = child_receive(
+	    &check->child, check->until, &verdict, sizeof(verdict));
 
-	if (check->fd >= 0)
-		close(check->fd);
-	if (check->pid > 0) {
-		/* Do not wait for a child that is blocked on a dead disk; init
-		 * reaps it. */
-		if (!is_answered)
-			(void)kill(check->pid, SIGKILL);
-		(void)waitpid(check->pid, NULL, is_answered ? 0 : WNOHANG);
-	}
+	child_end(&check->child);
 	if (!is_answered) {
 		why_set(why,
 		    "%s does not answer within %d s: is its disk away?",

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "lib/child.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
 
@@ -16,8 +17,7 @@ struct instance;
 struct why;
 
 struct installation_check {
-	pid_t pid;
-	int fd;
+	struct child child;
 	struct moment until;
 };
 

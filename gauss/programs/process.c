@@ -11,18 +11,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/types.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/proc_table.h"
-#include "lib/process.h"
+#include "lib/child.h"
 #include "lib/why.h"
 
 /*
@@ -91,9 +89,6 @@ is_same_directory(pid_t pid, const char *directory)
 
 #define LOOK_MS 10
 
-/* Descriptors of the helper process, which closes all others. */
-enum { DIRECTORY_FD, PIPE_FD, NFDS };
-
 /*
  * Returns true if the process has ended. An open directory in /proc stays bound
  * to its process: it has no files after the process has exited, even if the pid
@@ -118,52 +113,21 @@ has_ended(int directory)
 	       strchr("ZXx", stat.state) != NULL && stat.nthreads <= 1;
 }
 
-/* Runs in the helper process until the watched process has ended. The helper
- * holds no output, directory or terminal open. All signals but SIGKILL are
- * blocked in it. */
-static void __attribute__((noreturn)) look_on(int directory, int pipe_fd)
-{
-	struct pollfd listener = { .fd = PIPE_FD };
-
-	directory = fcntl(directory, F_DUPFD, NFDS);
-	pipe_fd = fcntl(pipe_fd, F_DUPFD, NFDS);
-	if (directory < 0 || pipe_fd < 0 || dup2(directory, DIRECTORY_FD) < 0 ||
-	    dup2(pipe_fd, PIPE_FD) < 0 || chdir("/") != 0)
-		_exit(1);
-	process_close_from(NFDS);
-	(void)setsid();
-	(void)prctl(PR_SET_NAME, "gaussha-waitpid");
-	/* An event on the pipe means that the caller has closed the other
-	 * end. */
-	while (!has_ended(DIRECTORY_FD) && poll(&listener, 1, LOOK_MS) <= 0)
-		;
-	_exit(0);
-}
-
-/* Starts the helper process with all signals blocked, so that it does not run
- * the caller's signal handlers. */
+/* Starts the helper process, which exits when the watched process has ended. */
 static bool
 start_exit_watch(int directory, int pipe_fd)
 {
-	sigset_t all, former;
-	pid_t child, ended;
-	int status = 1;
+	struct pollfd listener = { .fd = pipe_fd };
+	int *const keep[] = { &directory, &listener.fd };
+	int side = child_detach("gaussha-waitpid", keep, 2);
 
-	sigfillset(&all);
-	sigprocmask(SIG_SETMASK, &all, &former);
-	child = fork();
-	if (child == 0) {
-		pid_t grandchild = fork();
-
-		if (grandchild == 0)
-			look_on(directory, pipe_fd);
-		_exit(grandchild > 0 ? 0 : 1);
-	}
-	do
-		ended = child < 0 ? -1 : waitpid(child, &status, 0);
-	while (ended < 0 && child > 0 && errno == EINTR);
-	sigprocmask(SIG_SETMASK, &former, NULL);
-	return ended > 0 && status == 0;
+	if (side != 0)
+		return side > 0;
+	/* An event on the pipe means that the caller has closed the other
+	 * end. */
+	while (!has_ended(directory) && poll(&listener, 1, LOOK_MS) <= 0)
+		;
+	_exit(0);
 }
 
 /*

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | purity | names
+usage: structure.py includes | libraries | forks | purity | names
 Run it in the checkout.  The last two read the objects in build/."""
 import collections
 import pathlib
@@ -45,6 +45,15 @@ LIBRARY_USERS = {
     "openssl/": "lib/sha256.c",
 }
 
+# The only files that may call fork(), each with its reason.
+FORKERS = {
+    "lib/run.c": "runs programs",
+    "lib/child.c": "calls a function with a deadline, or detached",
+    "lib/worker.c": "starts a child that serves requests",
+    "lib/background_task.c": "starts a child whose end the event loop reports",
+    "keeper/observer.c": "never kills a child that hangs, and starts no other until that one has exited",
+}
+
 # What a decision may use of the C library and the compiler.
 PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+|v?snprintf|sscanf|qsort"
                   r"|atoi|fnmatch|popcount[sd]i2"
@@ -85,6 +94,15 @@ def check_libraries():
         for library, users in LIBRARY_USERS.items():
             if header.startswith(library) and source not in users.split():
                 yield f"{source}: only {users} may include <{header}>"
+
+
+def check_forks():
+    for source in sources("*.[ch]"):
+        text = pathlib.Path(source).read_text(encoding="utf-8")
+        code = re.sub(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"', "", text, flags=re.DOTALL)
+        for call in re.findall(r"\b(v?fork|daemon|popen|system|posix_spawnp?)\(", code):
+            if call != "fork" or source not in FORKERS:
+                yield f"{source}: calls {call}(); use lib/child.h or lib/run.h"
 
 
 def read_references():
@@ -135,7 +153,7 @@ def check_names():
                 yield f"{source}: {name}() is not named after its subject"
 
 
-CHECKS = {"includes": check_includes, "libraries": check_libraries,
+CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
           "purity": check_purity, "names": check_names}
 
 if __name__ == "__main__":

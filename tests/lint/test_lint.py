@@ -11,6 +11,7 @@ pytestmark = pytest.mark.quick
 RULES = {
     "folders include only what they may": "structure.py includes",
     "a foreign library is used in few files": "structure.py libraries",
+    "processes are started in lib": "structure.py forks",
     "decisions are pure": "structure.py purity",
     "nothing is too new for the oldest systems": "oldest.sh build",
     "functions and files are short": "size.sh",
