@@ -11,7 +11,7 @@
 #ifndef CLI_REMOTE_H
 #define CLI_REMOTE_H
 
-#include "cli/settings.h"
+#include "cli/corosync_settings.h"
 #include "keeper/api/part_transfer.h"
 #include "keeper/api/remote_command.h"
 

@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "cli/color.h"
+#include "cli/output.h"
 
 #define TABLE_COLUMNS_MAX 16
 #define TABLE_ROWS_MAX    64

@@ -6,7 +6,7 @@
 #ifndef CLI_TOLERANCE_SETTINGS_H
 #define CLI_TOLERANCE_SETTINGS_H
 
-#include "cli/settings.h"
+#include "cli/corosync_settings.h"
 #include "fencing/tolerance.h"
 
 #define TOLERANCE_RANGE "whole seconds from 2 to 120"

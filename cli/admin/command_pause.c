@@ -7,12 +7,12 @@
 #include <stdio.h>
 
 #include "cli/arguments.h"
-#include "cli/check/decide_leftover.h"
+#include "cli/check/check_cluster.h"
 #include "cli/check/observe_check.h"
-#include "cli/choice.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/tell.h"

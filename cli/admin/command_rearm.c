@@ -2,10 +2,10 @@
 #include <stdio.h>
 
 #include "cli/arguments.h"
-#include "cli/choice.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cli/tell.h"
 #include "lib/why.h"

@@ -5,8 +5,8 @@
 
 #include "cli/admin/follow_task.h"
 #include "cli/arguments.h"
-#include "cli/choice.h"
 #include "cli/interrupt.h"
+#include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
 #include "cli/tell.h"

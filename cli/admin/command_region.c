@@ -11,11 +11,11 @@
 
 #include "cli/arguments.h"
 #include "cli/caller.h"
-#include "cli/choice.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/choice.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/choice.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "lib/why.h"

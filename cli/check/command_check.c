@@ -10,7 +10,7 @@
 #include "cli/check/findings_text.h"
 #include "cli/check/observe_check.h"
 #include "cli/check/observe_timeouts.h"
-#include "cli/color.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/subcommand.h"

@@ -10,7 +10,7 @@
 
 #include "cli/check/check_host.h"
 #include "cli/check/findings.h"
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 
 /* The names of the server's archive differ between openGauss's releases. */
 #define FITNESS_ARCHIVE_REMEDY                                                 \

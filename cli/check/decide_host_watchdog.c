@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_host_watchdog.h"
+#include "cli/check/check_watchdog.h"
 
 #include <string.h>
 

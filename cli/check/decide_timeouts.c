@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_timeouts.h"
+#include "cli/check/check_timeouts.h"
 
 static const struct {
 	unsigned default_s;

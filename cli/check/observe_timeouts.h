@@ -6,7 +6,7 @@
 #ifndef CLI_CHECK_OBSERVE_TIMEOUTS_H
 #define CLI_CHECK_OBSERVE_TIMEOUTS_H
 
-#include "cli/check/decide_timeouts.h"
+#include "cli/check/check_timeouts.h"
 
 /* Returns false and sets *why if Pacemaker does not answer. */
 bool observe_timeouts(

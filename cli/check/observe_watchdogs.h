@@ -6,7 +6,7 @@
 #ifndef CLI_CHECK_OBSERVE_WATCHDOGS_H
 #define CLI_CHECK_OBSERVE_WATCHDOGS_H
 
-#include "cli/check/decide_host_watchdog.h"
+#include "cli/check/check_watchdog.h"
 
 /* For a server that is being set up. The limits are those of a cluster that
  * gaussha create makes, unless only the existing cluster's allow a device. */

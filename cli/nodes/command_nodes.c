@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/files.h"
 #include "cli/interrupt.h"
-#include "cli/lock_file.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/pacemaker_idle.h"
+#include "cli/pacemaker_state.h"
 #include "cli/progress.h"
 #include "cli/quorum_file.h"
 #include "cli/setup/await_database.h"

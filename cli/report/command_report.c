@@ -4,12 +4,12 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/corosync_settings.h"
 #include "cli/progress.h"
 #include "cli/report/report_file.h"
 #include "cli/report/report_node.h"
 #include "cli/report/report_part.h"
 #include "cli/report/report_peers.h"
-#include "cli/settings.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
 #include "cli/tell.h"

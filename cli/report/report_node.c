@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
+#include "cli/corosync_settings.h"
 #include "cli/report/report_database.h"
 #include "cli/report/report_logs.h"
 #include "cli/report/report_part.h"
-#include "cli/settings.h"
 #include "gauss/files/small_file.h"
 #include "keeper/api/part_transfer.h"
 #include "lib/run.h"

@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "cli/check/observe_check.h"
-#include "cli/choice.h"
 #include "cli/restore/restore_result.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"

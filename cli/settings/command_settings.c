@@ -12,11 +12,11 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/choice.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
+#include "cli/selection.h"
 #include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/hba_edit.h"

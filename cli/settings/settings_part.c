@@ -14,9 +14,9 @@
 
 #include "cli/cib.h"
 #include "cli/cib_query.h"
+#include "cli/files.h"
 #include "cli/items.h"
 #include "cli/local_database.h"
-#include "cli/lock_file.h"
 #include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/hba_edit.h"

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "cli/arguments.h"
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"

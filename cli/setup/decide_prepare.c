@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/check/check_watchdog.h"
 #include "cli/check/decide_fitness.h"
-#include "cli/check/decide_host_watchdog.h"
 #include "cli/check/profile.h"
 #include "cli/setup/plan.h"
 #include "gauss/instance.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/decide_timeouts.h"
+#include "cli/check/check_timeouts.h"
 #include "cli/cib.h"
 #include "cli/items.h"
 #include "cli/setup/cluster_steps.h"

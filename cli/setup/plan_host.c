@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/corosync_settings.h"
 #include "cli/items.h"
-#include "cli/settings.h"
 #include "cli/tolerance_settings.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/check/decide_host_watchdog.h"
+#include "cli/check/check_watchdog.h"
 #include "cli/inquiry.h"
 #include "cli/setup/local_access.h"
 #include "cli/setup/plan.h"

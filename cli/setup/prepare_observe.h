@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 #include "cli/setup/plan_host.h"
 #include "lib/account.h"
 

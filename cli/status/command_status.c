@@ -15,13 +15,13 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/decide_leftover.h"
+#include "cli/check/check_cluster.h"
 #include "cli/check/disks.h"
 #include "cli/check/observe_check.h"
 #include "cli/check/standby_nodes.h"
-#include "cli/color.h"
 #include "cli/inquiry.h"
 #include "cli/json_read.h"
+#include "cli/output.h"
 #include "cli/output_directory.h"
 #include "cli/settings/differences.h"
 #include "cli/status/history_table.h"

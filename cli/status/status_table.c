@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "cli/cib.h"
-#include "cli/color.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "gauss/lsn.h"

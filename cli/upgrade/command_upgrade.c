@@ -6,9 +6,9 @@
 
 #include "cli/admin/command_restart.h"
 #include "cli/arguments.h"
+#include "cli/files.h"
 #include "cli/interrupt.h"
-#include "cli/lock_file.h"
-#include "cli/pacemaker_idle.h"
+#include "cli/pacemaker_state.h"
 #include "cli/progress.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"

@@ -8,7 +8,7 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/observe_check.h"
-#include "cli/choice.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "cli/upgrade/upgrade_node.h"

@@ -6,12 +6,12 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/trial_start.h"
-#include "cli/choice.h"
+#include "cli/check/fitness.h"
+#include "cli/files.h"
 #include "cli/follow.h"
 #include "cli/local_database.h"
-#include "cli/lock_file.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/setup/archive.h"
 #include "cli/table.h"
 #include "cli/upgrade/decide_upgrade.h"

@@ -15,7 +15,7 @@
 #include "cli/check/logind.h"
 #include "cli/check/profile.h"
 #include "cli/check/sbd.h"
-#include "cli/settings.h"
+#include "cli/corosync_settings.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/password.h"
 #include "cpg/corosync_conf.h"

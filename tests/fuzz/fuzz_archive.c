@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 #include "cli/setup/archive.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/pacemaker_idle.h"
+#include "cli/pacemaker_state.h"
 #include "cli/setup/plan_print.h"
 #include "cli/status_lookup.h"
 #include "cpg/corosync_conf.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_leftover.h"
+#include "cli/check/check_cluster.h"
 
 #include <stddef.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What gaussha prepare, check and import make of a server's watchdogs. */
-#include "cli/check/decide_host_watchdog.h"
+#include "cli/check/check_watchdog.h"
 
 #include <stdio.h>
 #include <string.h>

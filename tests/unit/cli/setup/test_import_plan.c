@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/corosync_settings.h"
 #include "cli/items.h"
-#include "cli/settings.h"
 #include "cli/setup/import_mapping.h"
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"

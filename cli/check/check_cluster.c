@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/check/decide_leftover.h"
+#include "cli/check/check_cluster.h"
 #include "cli/setup/plan.h"
 #include "lib/text.h"
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_host_watchdog.h - does this server have a watchdog for the keeper, at
+ * check_watchdog.h - does this server have a watchdog for the keeper, at
  * this boot and at the next one?
  *
  * The keeper's unit loads softdog whenever it starts. So a server has a
  * watchdog after a boot if modprobe can load that module.
  */
-#ifndef CLI_CHECK_DECIDE_HOST_WATCHDOG_H
-#define CLI_CHECK_DECIDE_HOST_WATCHDOG_H
+#ifndef CLI_CHECK_CHECK_WATCHDOG_H
+#define CLI_CHECK_CHECK_WATCHDOG_H
 
 #include <stdbool.h>
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_leftover.h - would a constraint that "pcs resource move" or "ban" has
+ * check_cluster.h - would a constraint that "pcs resource move" or "ban" has
  * left prevent a switchover to the requested node?
  */
-#ifndef CLI_CHECK_DECIDE_LEFTOVER_H
-#define CLI_CHECK_DECIDE_LEFTOVER_H
+#ifndef CLI_CHECK_CHECK_CLUSTER_H
+#define CLI_CHECK_CHECK_CLUSTER_H
 
 #include <stdbool.h>
 

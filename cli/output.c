@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/color.h"
+#include "cli/output.h"
 
 #include <string.h>
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * lock_file.h - excludes other commands on this node, by files in /run/gaussha.
+ * files.h - excludes other commands on this node, by files in /run/gaussha.
  * A lock lasts until the process exits.
  */
-#ifndef CLI_LOCK_FILE_H
-#define CLI_LOCK_FILE_H
+#ifndef CLI_FILES_H
+#define CLI_FILES_H
 
 #include <stdbool.h>
 

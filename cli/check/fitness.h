@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * trial_start.h - finds out whether openGauss's programs start on this host.
+ * fitness.h - finds out whether openGauss's programs start on this host.
  * An archive that was built for another system lacks libraries here.
  */
-#ifndef CLI_CHECK_TRIAL_START_H
-#define CLI_CHECK_TRIAL_START_H
+#ifndef CLI_CHECK_FITNESS_H
+#define CLI_CHECK_FITNESS_H
 
 #include <stdbool.h>
 

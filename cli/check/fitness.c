@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/trial_start.h"
+#include "cli/check/fitness.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/choice.h"
+#include "cli/selection.h"
 
 #include <stdio.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * pacemaker_idle.h - waits until a resource's parameters can be changed. During
- * a transition, or with a failed action, Pacemaker may answer a change by
- * moving the virtual IP or the primary.
+ * pacemaker_state.h - waits until a resource's parameters can be changed.
+ * During a transition, or with a failed action, Pacemaker may answer a change
+ * by moving the virtual IP or the primary.
  */
-#ifndef CLI_PACEMAKER_IDLE_H
-#define CLI_PACEMAKER_IDLE_H
+#ifndef CLI_PACEMAKER_STATE_H
+#define CLI_PACEMAKER_STATE_H
 
 #include <stdbool.h>
 #include <stdint.h>

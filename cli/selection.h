@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * choice.h - the database that a command applies to, with the keeper's status
- * of it.
+ * selection.h - the database that a command applies to, with the keeper's
+ * status of it.
  */
-#ifndef CLI_CHOICE_H
-#define CLI_CHOICE_H
+#ifndef CLI_SELECTION_H
+#define CLI_SELECTION_H
 
 #include <stdbool.h>
 

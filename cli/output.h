@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * color.h - colours for terminals.
+ * output.h - colours for terminals.
  */
-#ifndef CLI_COLOR_H
-#define CLI_COLOR_H
+#ifndef CLI_OUTPUT_H
+#define CLI_OUTPUT_H
 
 #include <stdbool.h>
 #include <stdio.h>

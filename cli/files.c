@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/lock_file.h"
+#include "cli/files.h"
 
 #include <errno.h>
 #include <fcntl.h>

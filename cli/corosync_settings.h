@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * settings.h - corosync's settings as names and values, such as "totem.token"
- * and "1000".  They come from corosync.conf, or from the output of
- * corosync-cmapctl while corosync runs.
+ * corosync_settings.h - corosync's settings as names and values, such as
+ * "totem.token" and "1000".  They come from corosync.conf, or from the output
+ * of corosync-cmapctl while corosync runs.
  */
-#ifndef CLI_SETTINGS_H
-#define CLI_SETTINGS_H
+#ifndef CLI_COROSYNC_SETTINGS_H
+#define CLI_COROSYNC_SETTINGS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_timeouts.h - which timeouts of Pacemaker and openGauss must change
+ * check_timeouts.h - which timeouts of Pacemaker and openGauss must change
  * with the tolerance, so that none of them expires during a tolerated stall.
  */
-#ifndef CLI_CHECK_DECIDE_TIMEOUTS_H
-#define CLI_CHECK_DECIDE_TIMEOUTS_H
+#ifndef CLI_CHECK_CHECK_TIMEOUTS_H
+#define CLI_CHECK_CHECK_TIMEOUTS_H
 
 #include <stdbool.h>
 #include <stdint.h>
