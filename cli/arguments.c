@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/corosync_settings.h"
 #include "cli/subcommand.h"
-#include "cli/tolerance_settings.h"
 #include "gauss/files/conf_file.h"
 #include "lib/why.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/chinese.h"
+#include "cli/help.h"
 
 #include <string.h>
 

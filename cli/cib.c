@@ -4,10 +4,101 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
-#include "cli/check/cib_leftover.h"
+#include "cli/tool.h"
 #include "cli/xml.h"
+#include "gauss/files/last_run.h"
+#include "gauss/instance.h"
+#include "lib/run.h"
+#include "lib/socket_holder.h"
 #include "lib/why.h"
+
+/* Applies a time zone: "Z", "+08:00", or "" for local time. */
+static int64_t
+add_zone(struct tm *tm, const char *zone)
+{
+	unsigned hours, minutes = 0;
+	int64_t offset;
+	char sign;
+
+	zone += strspn(zone, " ");
+	if (*zone == '\0') {
+		tm->tm_isdst = -1;
+		return mktime(tm);
+	}
+	if (*zone == 'Z')
+		return timegm(tm);
+	if (sscanf(zone, "%c%2u:%2u", &sign, &hours, &minutes) < 2 ||
+	    (sign != '+' && sign != '-'))
+		return 0;
+	offset = (int64_t)hours * 3600 + (int64_t)minutes * 60;
+	return timegm(tm) - (sign == '+' ? offset : -offset);
+}
+
+/* Parses a time as crm_resource writes it: "2026-12-22 21:36:56Z".  Returns 0
+ * for other formats. */
+static int64_t
+read_time(const char *text)
+{
+	struct tm tm = { 0 };
+	const char *rest = strptime(text, "%Y-%m-%d", &tm);
+
+	if (rest != NULL)
+		rest = strptime(rest + (*rest == 'T'), "%H:%M:%S", &tm);
+	return rest == NULL ? 0 : add_zone(&tm, rest);
+}
+
+/* A constraint with a lifetime has its node and expiry in a rule. */
+static void
+read_rule(const xmlNode *rule, struct cib_leftover *leftover)
+{
+	for (const xmlNode *one = rule->children; one != NULL;
+	     one = one->next) {
+		if (xml_is(one, "expression") &&
+		    xml_has(one, "attribute", "#uname") &&
+		    xml_has(one, "operation", "eq"))
+			xml_copy(one, "value", leftover->node,
+			    sizeof(leftover->node));
+		else if (xml_is(one, "date_expression") &&
+			 !xml_has(rule, "boolean-op", "or"))
+			xml_copy(
+			    one, "end", leftover->end, sizeof(leftover->end));
+	}
+	leftover->end_s = read_time(leftover->end);
+}
+
+/* Returns false if this rsc_location was written by an administrator. */
+static bool
+read_leftover(const xmlNode *location, struct cib_leftover *ret_leftover)
+{
+	struct cib_leftover leftover = { 0 };
+
+	xml_copy(location, "id", leftover.id, sizeof(leftover.id));
+	if (strncmp(leftover.id, "cli-ban-", 8) != 0 &&
+	    strncmp(leftover.id, "cli-prefer-", 11) != 0)
+		return false;
+	xml_copy(location, "rsc", leftover.what, sizeof(leftover.what));
+	xml_copy(location, "node", leftover.node, sizeof(leftover.node));
+	for (const xmlNode *one = location->children; one != NULL;
+	     one = one->next)
+		if (xml_is(one, "rule"))
+			read_rule(one, &leftover);
+	*ret_leftover = leftover;
+	return true;
+}
+
+void
+cib_leftover_drop_expired(struct cib *cib, int64_t now)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < cib->nleftovers; i++)
+		if (cib->leftovers[i].end_s == 0 ||
+		    cib->leftovers[i].end_s > now)
+			cib->leftovers[n++] = cib->leftovers[i];
+	cib->nleftovers = n;
+}
 
 /* Counts one more entry, or sets is_too_large if the array is full. */
 static bool
@@ -280,7 +371,7 @@ add_leftover(const xmlNode *node, struct cib *cib)
 {
 	struct cib_leftover leftover;
 
-	if (cib_leftover_read(node, &leftover) &&
+	if (read_leftover(node, &leftover) &&
 	    has_room(&cib->nleftovers, CIB_THINGS_MAX, cib))
 		cib->leftovers[cib->nleftovers - 1] = leftover;
 }
@@ -352,4 +443,57 @@ cib_find_database(const struct cib *cib, const char *name, struct why *why)
 			return &cib->databases[i];
 	why_set(why, "Pacemaker has no resource %.64s", name);
 	return NULL;
+}
+
+#define SECTION_MAX (4 * 1024 * 1024)
+
+/* Exit status of Pacemaker's tools if they reach no daemon: CRM_EX_DISCONNECT,
+ * since 2.0. */
+#define STATUS_DISCONNECT 102
+
+bool
+cib_query(const char *section, struct moment deadline,
+    struct cib_answer *ret_answer, struct why *why)
+{
+	const char *const argv[] = { "cibadmin", "--query", "--scope", section,
+		NULL };
+	static char text[SECTION_MAX];
+	static struct run tool;
+
+	bool ok = tool_run_into(argv, deadline, &tool, text, sizeof(text), why);
+
+	*ret_answer = (struct cib_answer){ text, tool.noutput, tool.timed_out };
+	/* Without a daemon the tool is not even started: lib/socket_holder.h.
+	 */
+	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
+		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
+		why_set(why, CIB_QUERY_STOPPED);
+	return ok;
+}
+
+const struct cib_database *
+local_database_find(const char *name, struct cib *cib, struct why *why)
+{
+	struct cib_answer answer;
+
+	if (!cib_query("resources", moment_after(moment_now(), TOOL_MS),
+		&answer, why) ||
+	    !cib_add(answer.text, answer.size, cib, why))
+		return NULL;
+	return cib_find_database(cib, name, why);
+}
+
+bool
+local_database_open(const struct cib_database *resource,
+    struct instance *ret_instance, struct why *ret_flaw)
+{
+	return instance_open_leniently(resource->datadir, resource->gausshome,
+		   0, last_run_uid(resource->name, resource->datadir),
+		   ret_instance, ret_flaw) == OCF_SUCCESS;
+}
+
+bool
+local_database_has_run(const struct cib_database *resource)
+{
+	return last_run_uid(resource->name, resource->datadir) != 0;
 }

@@ -14,13 +14,15 @@
 #include <stdint.h>
 
 #include "gauss/upgrade.h"
+#include "lib/moment.h"
+
+struct instance;
+struct why;
 
 /* Without this delay, Pacemaker may sleep for a second after a node is lost,
  * because its own updates of the CIB are not done. pcs refuses milliseconds. */
 #define CIB_SET_TRANSITION_DELAY                                               \
 	"crm_attribute --name transition-delay --update 50ms"
-
-struct why;
 
 #define CIB_NAME_MAX   64
 #define CIB_PATH_MAX   256
@@ -118,5 +120,35 @@ bool cib_has_open_upgrade(
 /* Returns NULL and sets *why if there is no resource of this name. */
 const struct cib_database *cib_find_database(
     const struct cib *cib, const char *name, struct why *why);
+
+/* Removes expired constraints from *cib.  Pacemaker keeps them in its
+ * configuration, without effect. now: seconds since 1970. */
+void cib_leftover_drop_expired(struct cib *cib, int64_t now);
+
+/* The reason of a failure if Pacemaker is stopped. */
+#define CIB_QUERY_STOPPED "it does not run here"
+
+struct cib_answer {
+	const char *text; /* valid until the next query */
+	size_t size;
+	bool is_late; /* timed out */
+};
+
+/* Returns false and sets *why if cibadmin fails or times out. */
+bool cib_query(const char *section, struct moment deadline,
+    struct cib_answer *ret_answer, struct why *why);
+
+/* Adds Pacemaker's resources to *cib, and returns the one of this name. Returns
+ * NULL and sets *why on failure. */
+const struct cib_database *local_database_find(
+    const char *name, struct cib *cib, struct why *why);
+
+/* Opens the instance for the user that has run it, as instance_open_leniently()
+ * does. */
+bool local_database_open(const struct cib_database *resource,
+    struct instance *ret_instance, struct why *ret_flaw);
+
+/* Returns false on a node that only votes, or that is new. */
+bool local_database_has_run(const struct cib_database *resource);
 
 #endif

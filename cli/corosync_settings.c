@@ -1,12 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/corosync_settings.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
+#include "lib/run.h"
+#include "lib/why.h"
 
 #define DEPTH_MAX 8
 
@@ -45,7 +53,7 @@ static void
 add(struct settings *settings, const char *prefix, struct piece name,
     struct piece value)
 {
-	struct setting *setting = &settings->list[settings->n];
+	struct settings_entry *setting = &settings->list[settings->n];
 
 	if (settings->n == SETTINGS_MAX ||
 	    strlen(prefix) + name.n >= sizeof(setting->name) ||
@@ -235,7 +243,6 @@ settings_nodes(const struct settings *settings)
 	return n;
 }
 
-/* Link numbers can have gaps, and need not start with 0. */
 bool
 settings_lists(const struct settings *settings, const char *node)
 {
@@ -250,6 +257,7 @@ settings_lists(const struct settings *settings, const char *node)
 	return false;
 }
 
+/* Link numbers can have gaps, and need not start with 0. */
 unsigned
 settings_links(const struct settings *settings)
 {
@@ -283,4 +291,313 @@ settings_of_node(
 
 	snprintf(name, sizeof(name), "nodelist.node.%u.%s", node, what);
 	return settings_find(settings, name);
+}
+
+#define TOKEN_MS       3000 /* corosync's defaults */
+#define COEFFICIENT_MS 650
+
+bool
+tolerance_settings_parse(const char *text, unsigned *ret_seconds)
+{
+	char *unit;
+	unsigned long number = strtoul(text, &unit, 10);
+
+	*ret_seconds = (unsigned)number;
+	return text[0] >= '0' && text[0] <= '9' &&
+	       (unit[0] == '\0' || strcmp(unit, "s") == 0) &&
+	       number >= TOLERANCE_MIN_S && number <= TOLERANCE_MAX_S;
+}
+
+long
+tolerance_settings_token_ms(const struct settings *settings)
+{
+	long coefficient = settings_number(
+	    settings, "totem.token_coefficient", COEFFICIENT_MS);
+	long nnodes = settings_nodes(settings);
+
+	return settings_number(settings, "runtime.config.totem.token",
+	    settings_number(settings, "totem.token", TOKEN_MS) +
+		coefficient * (nnodes > 2 ? nnodes - 2 : 0));
+}
+
+long
+tolerance_settings_consensus_ms(const struct settings *settings)
+{
+	return settings_number(settings, "runtime.config.totem.consensus",
+	    settings_number(settings, "totem.consensus",
+		tolerance_settings_token_ms(settings) * 6 / 5));
+}
+
+unsigned
+tolerance_settings_seconds(const struct settings *settings)
+{
+	return tolerance_of((uint32_t)tolerance_settings_token_ms(settings),
+	    (uint32_t)tolerance_settings_consensus_ms(settings));
+}
+
+static bool
+has(const struct settings *settings, const char *section, const char *name,
+    long value)
+{
+	char key[SETTINGS_NAME_MAX];
+
+	snprintf(key, sizeof(key), "%s.%s", section, name);
+	return settings_number(settings, key, -1) == value;
+}
+
+/* Counts them, because a file's sections do not have their links' numbers. */
+static bool
+has_link_timers(
+    const struct settings *settings, const struct tolerance_timers *timers)
+{
+	const char *transport = settings_find(settings, "totem.transport");
+	unsigned n = 0;
+	char link[32];
+
+	for (unsigned i = 0; i < SETTINGS_LINKS_MAX; i++) {
+		snprintf(link, sizeof(link), "totem.interface.%u", i);
+		n += has(settings, link, "knet_ping_interval",
+			 timers->ping_interval_ms) &&
+		     has(settings, link, "knet_ping_timeout",
+			 timers->ping_timeout_ms) &&
+		     has(settings, link, "knet_pong_count", timers->pong_count);
+	}
+	return n >= settings_links(settings) ||
+	       (transport != NULL && strcmp(transport, "knet") != 0);
+}
+
+static bool
+has_device_timers(
+    const struct settings *settings, const struct tolerance_timers *timers)
+{
+	const char *model = settings_find(settings, "quorum.device.model");
+
+	return model == NULL || strcmp(model, "gateway") != 0 ||
+	       (has(settings, "quorum.device", "timeout",
+		    timers->device_timeout_ms) &&
+		   has(settings, "quorum.device", "sync_timeout",
+		       timers->sync_timeout_ms));
+}
+
+unsigned
+tolerance_settings_complete_s(const struct settings *settings)
+{
+	unsigned seconds = tolerance_settings_seconds(settings);
+	struct tolerance_timers timers;
+
+	if (seconds == 0)
+		return 0;
+	timers = tolerance_timers(seconds);
+	if (has(settings, "totem", "token_coefficient", 0) &&
+	    has(settings, "totem", "token_retransmits_before_loss_const",
+		timers.retransmits) &&
+	    has_link_timers(settings, &timers) &&
+	    has_device_timers(settings, &timers))
+		return seconds;
+	return 0;
+}
+
+#define LINE_SIZE 512
+
+/*
+ * Lines look like "Dec 18 18:00:28.562 error   [MAIN  ] parse error in config:
+ * ...", possibly without the time.  Output that bypasses corosync's log has no
+ * prefix at all.
+ */
+static const char *
+message_of(const char *line)
+{
+	static const char *const levels[] = { "emerg", "alert", "crit",
+		"error" };
+	const char *tag = strchr(line, '['), *end = strstr(line, "] ");
+
+	if (tag == NULL || end == NULL || end < tag)
+		return line;
+	for (size_t i = 0; i < sizeof(levels) / sizeof(levels[0]); i++) {
+		const char *level = strstr(line, levels[i]);
+
+		if (level != NULL && level < tag)
+			return end + 2;
+	}
+	return NULL;
+}
+
+bool
+quorum_cause_find(const char *output, char *ret_message, size_t size)
+{
+	while (*output != '\0') {
+		size_t n = strcspn(output, "\n");
+		char line[LINE_SIZE];
+		const char *message;
+
+		snprintf(line, sizeof(line), "%.*s", (int)n, output);
+		output += n + (output[n] == '\n');
+		message = message_of(line);
+		if (message == NULL ||
+		    message[strspn(message, " \t\r")] == '\0' ||
+		    strstr(message, "exiting with status") != NULL)
+			continue;
+		snprintf(ret_message, size, "%s", message);
+		return true;
+	}
+	return false;
+}
+
+#define DIRECTORY "/etc/corosync"
+#define NEW_FILE  QUORUM_FILE ".gaussha-new"
+
+static bool
+fail(struct why *why, const char *what, const char *path)
+{
+	return why_fail(
+	    why, "%s cannot be %s: %s", path, what, strerror(errno));
+}
+
+bool
+quorum_file_lock(struct why *why)
+{
+	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (fd < 0)
+		return fail(why, "opened", DIRECTORY);
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	why_set(why,
+	    "another gaussha command that changes corosync.conf is running on this node, or waits for confirmation");
+	close(fd);
+	return false;
+}
+
+bool
+quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	int fd = open(QUORUM_FILE, O_RDONLY | O_CLOEXEC);
+	ssize_t n, total = 0;
+
+	if (fd < 0)
+		return fail(why, "read", QUORUM_FILE);
+	do {
+		n = read(fd, ret_text + total,
+		    (size_t)(COROSYNC_CONF_MAX - 1 - total));
+		total += n > 0 ? n : 0;
+	} while (n > 0);
+	close(fd);
+	if (n < 0)
+		return fail(why, "read", QUORUM_FILE);
+	ret_text[total] = '\0';
+	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
+		return true;
+	return why_fail(why, "%s is too long, or not a text file", QUORUM_FILE);
+}
+
+/* Writes the new file, with the owner and permissions of the old one. */
+static bool
+write_new_file(const char *text, struct why *why)
+{
+	size_t n = strlen(text);
+	struct stat before;
+	bool good;
+	int fd;
+
+	(void)unlink(NEW_FILE);
+	fd = open(NEW_FILE, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return fail(why, "written", NEW_FILE);
+	good = stat(QUORUM_FILE, &before) == 0 &&
+	       write(fd, text, n) == (ssize_t)n &&
+	       fchown(fd, before.st_uid, before.st_gid) == 0 &&
+	       fchmod(fd, before.st_mode & 07777) == 0 && fsync(fd) == 0;
+	if (!good)
+		(void)fail(why, "written", NEW_FILE);
+	close(fd);
+	return good;
+}
+
+static bool
+sync_directory(void)
+{
+	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	bool good = fd >= 0 && fsync(fd) == 0;
+
+	if (fd >= 0)
+		close(fd);
+	return good;
+}
+
+/* Renames the new file to corosync.conf.  Hard-links the old file to its backup
+ * name first, so that corosync.conf exists at all times. */
+static bool
+put_in_place(struct why *why)
+{
+	if (unlink(QUORUM_FILE_BACKUP) != 0 && errno != ENOENT)
+		return fail(why, "replaced", QUORUM_FILE_BACKUP);
+	if (link(QUORUM_FILE, QUORUM_FILE_BACKUP) != 0)
+		return fail(why, "kept", QUORUM_FILE);
+	if (rename(NEW_FILE, QUORUM_FILE) != 0 || !sync_directory())
+		return fail(why, "replaced", QUORUM_FILE);
+	return true;
+}
+
+#define TEST_MS 15000
+
+static struct run test;
+
+/* Runs corosync with another configuration file.  Corosync 3 takes its path
+ * from the option -c, corosync 2 from an environment variable. */
+static bool
+run_test(const char *const argv[], const char *path, struct why *why)
+{
+	char variable[512];
+	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+		variable, NULL };
+
+	snprintf(
+	    variable, sizeof(variable), "COROSYNC_MAIN_CONFIG_FILE=%s", path);
+	test = (struct run){ .argv = argv,
+		.env = env,
+		.deadline = moment_after(moment_now(), TEST_MS) };
+	return run(&test, why);
+}
+
+static bool
+is_version_2(void)
+{
+	return strstr(test.output, "invalid option") != NULL;
+}
+
+/* Has corosync test a new configuration file, which must be in the directory of
+ * corosync.conf, because corosync reads further files from there.  Does not
+ * find errors that only votequorum reports when it starts. */
+static bool
+passes_test(const char *path, struct why *why)
+{
+	const char *const version_3[] = { "corosync", "-c", path, "-t", NULL };
+	const char *const version_2[] = { "corosync", "-t", NULL };
+	char words[WHY_MAX / 2];
+
+	if (run_test(version_3, path, why) ||
+	    (is_version_2() && run_test(version_2, path, why)))
+		return true;
+	if (test.exit_status < 0 || is_version_2())
+		why_prefix(why,
+		    "the new corosync.conf is not installed, because corosync -t could not test it");
+	else if (quorum_cause_find(test.output, words, sizeof(words)))
+		why_set(why,
+		    "corosync does not accept the new corosync.conf: %s",
+		    words);
+	else
+		why_set(why,
+		    "corosync does not accept the new corosync.conf: corosync -t exited with status %d, and only its log has the reason",
+		    test.exit_status);
+	return false;
+}
+
+bool
+quorum_file_replace(const char *text, struct why *why)
+{
+	if (write_new_file(text, why) && passes_test(NEW_FILE, why) &&
+	    put_in_place(why))
+		return true;
+	(void)unlink(NEW_FILE);
+	return false;
 }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * corosync_settings.h - corosync's settings as names and values, such as
+ * corosync_settings.h - Corosync's settings as names and values, such as
  * "totem.token" and "1000".  They come from corosync.conf, or from the output
- * of corosync-cmapctl while corosync runs.
+ * of corosync-cmapctl while Corosync runs.  This file also finds the tolerance
+ * (fencing/tolerance.h) in them, and replaces corosync.conf.
  */
 #ifndef CLI_COROSYNC_SETTINGS_H
 #define CLI_COROSYNC_SETTINGS_H
@@ -10,20 +11,25 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "cpg/corosync_conf.h"
+#include "fencing/tolerance.h"
+
+struct why;
+
 #define SETTINGS_MAX       512
 #define SETTINGS_NAME_MAX  96
 #define SETTINGS_VALUE_MAX 160
 #define SETTINGS_NODES_MAX 32 /* nodes in nodelist */
 #define SETTINGS_LINKS_MAX 8  /* links of a node */
 
-struct setting {
+struct settings_entry {
 	char name[SETTINGS_NAME_MAX];
 	char value[SETTINGS_VALUE_MAX];
 };
 
 struct settings {
 	size_t n;
-	struct setting list[SETTINGS_MAX];
+	struct settings_entry list[SETTINGS_MAX];
 };
 
 /*
@@ -67,5 +73,44 @@ unsigned settings_links(const struct settings *settings);
 
 /* Returns how many names start with this prefix. */
 size_t settings_count(const struct settings *settings, const char *prefix);
+
+#define TOLERANCE_RANGE "whole seconds from 2 to 120"
+_Static_assert(TOLERANCE_MIN_S == 2 && TOLERANCE_MAX_S == 120,
+    "the text has the same range");
+
+/* Parses a tolerance as a user types it: "30" or "30s". */
+bool tolerance_settings_parse(const char *text, unsigned *ret_seconds);
+
+/* Returns the timers in effect.  For a file, computes them as corosync would.
+ */
+long tolerance_settings_token_ms(const struct settings *settings);
+long tolerance_settings_consensus_ms(const struct settings *settings);
+
+/* Returns the tolerance as the keepers see it, or 0 if there is none. */
+unsigned tolerance_settings_seconds(const struct settings *settings);
+
+/* The same, but returns 0 unless all other timers belong to it, too. */
+unsigned tolerance_settings_complete_s(const struct settings *settings);
+
+#define QUORUM_FILE        "/etc/corosync/corosync.conf"
+#define QUORUM_FILE_BACKUP QUORUM_FILE ".before-gaussha"
+
+/* Locks corosync.conf until the program exits, so that no other gaussha command
+ * changes it between reading and replacing.  Returns false and sets *why if
+ * another command has the lock. */
+bool quorum_file_lock(struct why *why);
+
+bool quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
+
+/* Writes a new file, has corosync test it, and renames it to corosync.conf.  If
+ * this fails, or the power does, the old file remains.  A copy of the previous
+ * version is kept. */
+bool quorum_file_replace(const char *text, struct why *why);
+
+/* Finds the reason in corosync's output when it refuses its configuration.
+ * Pure. Copies the first error without its time and level, and ignores the
+ * message that corosync exits.  Returns false if there is no error, for example
+ * because of "to_stderr: no". */
+bool quorum_cause_find(const char *output, char *ret_words, size_t size);
 
 #endif

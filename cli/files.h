@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * files.h - excludes other commands on this node, by files in /run/gaussha.
- * A lock lasts until the process exits.
+ * files.h - the files that a command creates: locks, and output.
+ *
+ * A lock is a file in /run/gaussha.  It excludes other commands on this node,
+ * and lasts until the process exits.
  */
 #ifndef CLI_FILES_H
 #define CLI_FILES_H
@@ -20,5 +22,15 @@ bool lock_file_wait(const char *name, struct why *why);
 /* The lock of the commands that change the nodes, their timers or programs. */
 bool lock_file_try_nodes(struct why *why);
 bool lock_file_are_nodes_locked(void);
+
+/* Opens the directory of a file that root writes for another user.  That user
+ * may own the directory or one above it, and could replace it with a link to a
+ * directory of the system.  So a link is followed only in a directory where
+ * nobody but root and the caller can create one. Returns a descriptor for
+ * openat(), or -1 and errno: ELOOP for a link that is not followed. */
+int output_directory_open(const char *path_of_file);
+
+/* Returns the part of the path behind the last slash. */
+const char *output_directory_name(const char *path_of_file);
 
 #endif

@@ -6,9 +6,9 @@
 
 #include "cli/admin/handover.h"
 #include "cli/inquiry.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "lib/why.h"
 
 #define POLL_MS           100

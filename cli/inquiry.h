@@ -2,13 +2,14 @@
 /*
  * inquiry.h - sends requests to the local keeper.
  *
- * Each function returns false and sets *why if no keeper runs, or if it refuses
+ * A request returns false and sets *why if no keeper runs, or if it refuses
  * or does not answer in time.
  */
 #ifndef CLI_INQUIRY_H
 #define CLI_INQUIRY_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #include "cli/json_read.h"
 #include "keeper/api/request.h"
@@ -35,5 +36,9 @@ bool inquiry_make(enum request_kind kind, const char *database,
 /* Adds the name of a node to the request. */
 bool inquiry_name_node(
     const char *node, struct request *request, struct why *why);
+
+/* Names the command and its user, for the history. Writes, for example,
+ * "gaussha switchover, by root from 10.0.0.5". */
+void caller_cause(const char *what, char *ret_cause, size_t size);
 
 #endif

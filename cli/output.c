@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/output.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
+
+#include "lib/text.h"
+#include "lib/why.h"
 
 bool
 color_is_wanted(
@@ -33,4 +38,59 @@ color_end(FILE *out, enum color color, bool is_changed)
 {
 	if (color != COLOR_NONE || is_changed)
 		fputs("\033[0m", out);
+}
+
+static void
+put(FILE *out, const char *text)
+{
+	while (*text != '\0') {
+		size_t ncontrol = text_control_length(text);
+
+		fputc(ncontrol > 0 ? '?' : *text, out);
+		text += ncontrol > 0 ? ncontrol : 1;
+	}
+}
+
+void
+output_text(FILE *out, const char *text, enum color color, bool is_changed)
+{
+	color_begin(out, color, is_changed);
+	put(out, text);
+	color_end(out, color, is_changed);
+}
+
+void
+table_say(FILE *out, const char *sentence)
+{
+	table_say_in_color(out, sentence, COLOR_NONE, false);
+}
+
+void
+table_say_format(FILE *out, const char *format, ...)
+{
+	static char line[16384];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(line, sizeof(line), format, ap);
+	va_end(ap);
+	table_say(out, line);
+}
+
+void
+table_say_in_color(
+    FILE *out, const char *sentence, enum color color, bool is_changed)
+{
+	output_text(out, sentence, color, is_changed);
+	fputc('\n', out);
+}
+
+int
+tell_failure(const struct why *why)
+{
+	/* Both streams may lead to one file. */
+	(void)fflush(stdout);
+	fputs("gaussha: ", stderr);
+	table_say(stderr, why->text);
+	return 1;
 }

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * output.h - colours for terminals.
+ * output.h - prints lines and error messages, with colours on a terminal.
+ *
+ * Control characters are printed as "?", because some text comes from other
+ * nodes.
  */
 #ifndef CLI_OUTPUT_H
 #define CLI_OUTPUT_H
 
 #include <stdbool.h>
 #include <stdio.h>
+
+struct why;
 
 enum color {
 	COLOR_NONE,
@@ -26,5 +31,20 @@ bool color_is_wanted(
  * back. */
 void color_begin(FILE *out, enum color color, bool is_changed);
 void color_end(FILE *out, enum color color, bool is_changed);
+
+/* Prints a part of a line. */
+void output_text(
+    FILE *out, const char *text, enum color color, bool is_changed);
+
+/* Print one line. */
+void table_say(FILE *out, const char *sentence);
+void table_say_format(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+void table_say_in_color(
+    FILE *out, const char *sentence, enum color color, bool is_changed);
+
+/* Prints "gaussha: " and the sentence on stderr.  Returns 1, the exit status
+ * for a failure. */
+int tell_failure(const struct why *why);
 
 #endif

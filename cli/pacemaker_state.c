@@ -2,12 +2,16 @@
 #include "cli/pacemaker_state.h"
 
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/cib.h"
+#include "cli/items.h"
 #include "cli/progress.h"
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
@@ -117,4 +121,126 @@ pacemaker_idle_await(int64_t timeout_ms, struct why *why)
 	    argv, moment_after(moment_now(), timeout_ms), &tool, NULL, 0, why);
 	progress_end();
 	return ok;
+}
+
+#define QUERY_MS 5000
+
+struct search {
+	const char *resource;
+	struct why reason;
+	long changed; /* seconds since 1970; 0 while nothing was found */
+};
+
+/* Instances of a clone can be called "db:1". */
+static bool
+is_of(const xmlNode *lrm_resource, const char *resource)
+{
+	char id[128];
+
+	xml_copy(lrm_resource, "id", id, sizeof(id));
+	id[strcspn(id, ":")] = '\0';
+	return strcmp(id, resource) == 0;
+}
+
+/* Keeps the reason of the latest operation that has one. */
+static void
+look_at_operation(const xmlNode *operation, struct search *search)
+{
+	char reason[WHY_MAX], changed[32];
+
+	xml_copy(operation, "exit-reason", reason, sizeof(reason));
+	xml_copy(operation, "last-rc-change", changed, sizeof(changed));
+	if (reason[0] == '\0' || strtol(changed, NULL, 10) < search->changed)
+		return;
+	search->changed = strtol(changed, NULL, 10);
+	why_set(&search->reason, "%s", reason);
+}
+
+/* A node's operations are in lrm, lrm_resources, lrm_resource. */
+static void
+look_at(const xmlNode *parent, struct search *search)
+{
+	for (const xmlNode *at = parent->children; at != NULL; at = at->next)
+		if (xml_is(at, "lrm") || xml_is(at, "lrm_resources") ||
+		    (xml_is(at, "lrm_resource") && is_of(at, search->resource)))
+			look_at(at, search);
+		else if (xml_is(at, "lrm_rsc_op"))
+			look_at_operation(at, search);
+}
+
+bool
+failure_reason_parse(const char *text, size_t n, const char *resource,
+    const char *node, struct why *ret_reason)
+{
+	struct search search = { .resource = resource };
+	struct why why;
+	xmlDoc *document = xml_read(text, n, &why);
+	const xmlNode *root =
+	    document == NULL ? NULL : xmlDocGetRootElement(document);
+
+	for (const xmlNode *at = root == NULL ? NULL : root->children;
+	     at != NULL; at = at->next)
+		if (xml_is(at, "node_state") && xml_has(at, "uname", node))
+			look_at(at, &search);
+	if (document != NULL)
+		xmlFreeDoc(document);
+	if (search.reason.text[0] == '\0')
+		return false;
+	*ret_reason = search.reason;
+	return true;
+}
+
+bool
+failure_reason_find(
+    const char *resource, const char *node, struct why *ret_reason)
+{
+	struct cib_answer answer;
+	struct why why;
+
+	return cib_query("status", moment_after(moment_now(), QUERY_MS),
+		   &answer, &why) &&
+	       failure_reason_parse(
+		   answer.text, answer.size, resource, node, ret_reason);
+}
+
+/* Accepts what Pacemaker takes for true. */
+static bool
+is_true(const char *value)
+{
+	return text_has_word_any_case("true on yes y 1", value);
+}
+
+void
+standby_nodes_parse(
+    const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX])
+{
+	struct why why;
+	xmlDoc *document = xml_read(xml, n, &why);
+	const xmlNode *root =
+	    document == NULL ? NULL : xmlDocGetRootElement(document);
+	char name[NODE_CONF_NAME_MAX], value[16];
+
+	ret_names[0] = '\0';
+	for (const xmlNode *node = root == NULL ? NULL : root->children;
+	     node != NULL; node = node->next) {
+		if (!xml_is(node, "node") ||
+		    !xml_find_pair(node, "instance_attributes", "standby",
+			value, sizeof(value)) ||
+		    !is_true(value))
+			continue;
+		xml_copy(node, "uname", name, sizeof(name));
+		items_append(ret_names, STANDBY_NODES_MAX, name);
+	}
+	xmlFreeDoc(document);
+}
+
+void
+standby_nodes_find(struct moment deadline, char ret_names[STANDBY_NODES_MAX])
+{
+	struct cib_answer answer;
+	struct why why;
+
+	ret_names[0] = '\0';
+	if (cib_query("nodes", deadline, &answer, &why))
+		standby_nodes_parse(answer.text, answer.size, ret_names);
 }

@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * pacemaker_state.h - waits until a resource's parameters can be changed.
- * During a transition, or with a failed action, Pacemaker may answer a change
- * by moving the virtual IP or the primary.
+ * pacemaker_state.h - reads what Pacemaker is doing: its transitions, failed
+ * actions, and nodes in standby.
+ *
+ * A command waits before it changes a resource's parameters.  During a
+ * transition, or with a failed action, Pacemaker may answer a change by moving
+ * the virtual IP or the primary.
  */
 #ifndef CLI_PACEMAKER_STATE_H
 #define CLI_PACEMAKER_STATE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
+
+#include "lib/moment.h"
 
 struct why;
 
@@ -26,5 +32,25 @@ const char *pacemaker_idle_read_status(struct why *why);
  * Pure. */
 bool pacemaker_idle_parse_failure(const char *xml, const char *node,
     struct why *ret_failure, struct why *why);
+
+/* Finds out why a resource has failed on a node. Returns false, and leaves
+ * *ret_reason unchanged, if Pacemaker has stored no reason. */
+bool failure_reason_find(
+    const char *resource, const char *node, struct why *ret_reason);
+
+/* text: the section "status" of Pacemaker's CIB.  Pure. */
+bool failure_reason_parse(const char *text, size_t n, const char *resource,
+    const char *node, struct why *ret_reason);
+
+#define STANDBY_NODES_MAX 2048
+
+/* Finds the nodes that "pcs node standby" keeps free of resources. Writes the
+ * names, separated by blanks; none if Pacemaker does not answer. */
+void standby_nodes_find(
+    struct moment deadline, char ret_names[STANDBY_NODES_MAX]);
+
+/* Reads them from the section "nodes" of Pacemaker's configuration. */
+void standby_nodes_parse(
+    const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX]);
 
 #endif

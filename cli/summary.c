@@ -5,8 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/caller.h"
-#include "cli/table.h"
+#include "cli/output.h"
 
 void
 summary_add(struct summary *summary, const char *label, const char *format, ...)
@@ -49,4 +48,19 @@ summary_confirm(
 	(void)fflush(stdout);
 	summary_print(summary, stderr);
 	return caller_confirms(question, word);
+}
+
+bool
+caller_confirms(const char *question, const char *word)
+{
+	char line[128];
+
+	fprintf(stderr, "%s ", question);
+	(void)fflush(stderr);
+	if (fgets(line, sizeof(line), stdin) == NULL) {
+		fputc('\n', stderr);
+		return false;
+	}
+	line[strcspn(line, "\n")] = '\0';
+	return strcmp(line, word) == 0;
 }

@@ -37,4 +37,8 @@ void summary_print(const struct summary *summary, FILE *out);
 bool summary_confirm(
     const struct summary *summary, const char *question, const char *word);
 
+/* Prints the question to stderr.  Returns true if the line read from stdin, a
+ * terminal or not, is word. */
+bool caller_confirms(const char *question, const char *word);
+
 #endif

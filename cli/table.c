@@ -94,25 +94,6 @@ column_width(const struct table *table, size_t column)
 	return width_of(table->heads[column]);
 }
 
-static void
-put(FILE *out, const char *text)
-{
-	while (*text != '\0') {
-		size_t ncontrol = text_control_length(text);
-
-		fputc(ncontrol > 0 ? '?' : *text, out);
-		text += ncontrol > 0 ? ncontrol : 1;
-	}
-}
-
-static void
-put_in_color(FILE *out, const char *text, enum color color, bool is_changed)
-{
-	color_begin(out, color, is_changed);
-	put(out, text);
-	color_end(out, color, is_changed);
-}
-
 /* Writes padding only when more text follows, so that no line ends with
  * blanks. */
 static void
@@ -133,7 +114,7 @@ print_row(const struct table_cell cells[], const struct table_layout *layout,
 			    start > printed ? start - printed : printed > 0;
 
 			fprintf(out, "%*s", (int)padding, "");
-			put_in_color(
+			output_text(
 			    out, cell->text, cell->color, cell->is_changed);
 			printed += padding + width_of(cell->text);
 		}
@@ -167,30 +148,4 @@ table_print(const struct table *table, FILE *out)
 	struct table_layout layout = { .last = table->ncolumns - 1 };
 
 	table_print_steady(table, &layout, out);
-}
-
-void
-table_say(FILE *out, const char *sentence)
-{
-	table_say_in_color(out, sentence, COLOR_NONE, false);
-}
-
-void
-table_say_format(FILE *out, const char *format, ...)
-{
-	static char line[16384];
-	va_list ap;
-
-	va_start(ap, format);
-	vsnprintf(line, sizeof(line), format, ap);
-	va_end(ap);
-	table_say(out, line);
-}
-
-void
-table_say_in_color(
-    FILE *out, const char *sentence, enum color color, bool is_changed)
-{
-	put_in_color(out, sentence, color, is_changed);
-	fputc('\n', out);
 }

@@ -65,11 +65,4 @@ struct table_layout {
 void table_print_steady(
     const struct table *table, struct table_layout *layout, FILE *out);
 
-/* Print one line, without control characters. */
-void table_say(FILE *out, const char *sentence);
-void table_say_format(FILE *out, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-void table_say_in_color(
-    FILE *out, const char *sentence, enum color color, bool is_changed);
-
 #endif

@@ -11,9 +11,9 @@
 
 #include "cli/arguments.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/subcommand.h"
-#include "cli/tell.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"

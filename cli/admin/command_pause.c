@@ -8,14 +8,14 @@
 
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 #define PAUSE_S 5

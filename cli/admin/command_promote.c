@@ -5,11 +5,10 @@
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 /* Prints which commits may be lost and asks for confirmation. */

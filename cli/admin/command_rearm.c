@@ -4,10 +4,10 @@
 #include "cli/arguments.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 /* How long to repeat the request.  The keepers refuse it until new

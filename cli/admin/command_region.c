@@ -10,17 +10,15 @@
 #include <time.h>
 
 #include "cli/arguments.h"
-#include "cli/caller.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "lib/run.h"

@@ -12,12 +12,11 @@
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 static bool

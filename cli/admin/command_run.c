@@ -9,12 +9,11 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "cpg/partition.h"
 #include "lib/moment.h"
 #include "lib/why.h"

@@ -11,13 +11,12 @@
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/settings/differences.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 /* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper

@@ -13,22 +13,20 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_timeouts.h"
-#include "cli/check/observe_watchdogs.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_timeouts.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/corosync_settings.h"
 #include "cli/files.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
-#include "cli/quorum_file.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_apply.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/table.h"
-#include "cli/tell.h"
-#include "cli/tolerance_settings.h"
 
 /* A node that has no watchdog now loses nothing.  A keeper changes to another
  * device if it must, unless the present one cannot be stopped. */

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "cli/output.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "gauss/lsn.h"
 #include "lib/why.h"
 

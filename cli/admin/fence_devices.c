@@ -6,7 +6,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/cib_query.h"
+#include "cli/cib.h"
 #include "cli/xml.h"
 #include "lib/run.h"
 #include "lib/why.h"

@@ -6,10 +6,10 @@
 
 #include "cli/follow.h"
 #include "cli/inquiry.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "lib/why.h"
 
 #define TIMEOUT_MS  20000

@@ -6,15 +6,14 @@
 #include <stdio.h>
 
 #include "cli/admin/handover.h"
-#include "cli/caller.h"
 #include "cli/check/check_cluster.h"
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

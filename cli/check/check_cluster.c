@@ -1,11 +1,146 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_check.h"
-
-#include <string.h>
-
 #include "cli/check/check_cluster.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "cli/check/check_facts.h"
+#include "cli/cib.h"
 #include "cli/setup/plan.h"
+#include "cli/setup/plan_host.h"
+#include "cli/tool.h"
+#include "lib/run.h"
 #include "lib/text.h"
+#include "lib/why.h"
+#include "ocf/pacemaker.h"
+
+static bool
+add_section(
+    const char *name, struct moment deadline, struct check_cluster *cluster)
+{
+	struct cib_answer answer;
+	bool ok =
+	    cib_query(name, deadline, &answer, &cluster->why) &&
+	    cib_add(answer.text, answer.size, &cluster->cib, &cluster->why);
+
+	cluster->is_late = answer.is_late;
+	return ok;
+}
+
+/* Reads Pacemaker's configuration, without the section "status", which is large
+ * and not needed. */
+void
+observe_cluster_by(struct moment deadline, struct check_cluster *ret_cluster)
+{
+	static const char *const sections[] = { "crm_config", "resources",
+		"constraints" };
+
+	memset(ret_cluster, 0, sizeof(*ret_cluster));
+	for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++)
+		if (!add_section(sections[i], deadline, ret_cluster))
+			return;
+	cib_leftover_drop_expired(&ret_cluster->cib, time(NULL));
+	ret_cluster->is_there = true;
+}
+
+void
+observe_cluster(struct check_cluster *ret_cluster)
+{
+	observe_cluster_by(moment_after(moment_now(), TOOL_MS), ret_cluster);
+}
+
+#define ATTRIBUTE_MS 3000
+
+/* Returns true if the address runs nowhere and its agent has recorded a
+ * failure.  One condition is not enough: an address that belongs to one zone is
+ * also stopped, without a failure, while the primary is in another zone. */
+static bool
+has_failed(const char *vip)
+{
+	const char *const argv[] = { "crm_resource", "--resource", vip,
+		"--locate", NULL };
+	static struct node_attribute values[NODES_MAX];
+	static struct run tool;
+	char attribute[ATTRIBUTE_MAX];
+	unsigned nvalues;
+	struct why why;
+
+	pacemaker_failed_attribute(vip, attribute);
+	return pacemaker_get_everywhere(attribute, values, &nvalues,
+		   moment_after(moment_now(), ATTRIBUTE_MS)) &&
+	       tool_run(argv, &tool, &why) &&
+	       strstr(tool.output, "NOT running") != NULL;
+}
+
+void
+observe_vips(struct check_cluster *cluster)
+{
+	static struct plan_host here;
+
+	memset(&here, 0, sizeof(here));
+	plan_host_read_cluster(&here);
+	for (unsigned i = 0; i < cluster->cib.nvips; i++) {
+		const struct cib_vip *vip = &cluster->cib.vips[i];
+		const char *node = plan_host_find_node(&here, vip->ip);
+
+		snprintf(cluster->vip_owners[i], sizeof(cluster->vip_owners[i]),
+		    "%.63s", node == NULL ? "" : node);
+		cluster->vip_has_failed[i] = has_failed(vip->name);
+	}
+}
+
+bool
+decide_leftover_is_of(const struct cib *cib,
+    const struct cib_leftover *leftover, const char *database)
+{
+	const char *what = leftover->what;
+
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, database) == 0 &&
+		    strcmp(cib->databases[i].clone, what) == 0)
+			return true;
+	return strcmp(what, database) == 0;
+}
+
+/* Returns true if the constraint would prevent the switchover.  Ignores a rule
+ * without a node: pcs always names one, so an administrator has written the
+ * rule. */
+static bool
+prevents_switchover(
+    const struct cib_leftover *leftover, const char *primary, const char *to)
+{
+	bool is_ban = strncmp(leftover->id, "cli-ban-", 8) == 0;
+
+	if (leftover->node[0] == '\0')
+		return false;
+	if (to[0] == '\0')
+		return !is_ban && strcmp(leftover->node, primary) == 0;
+	return is_ban == (strcmp(leftover->node, to) == 0);
+}
+
+const struct cib_leftover *
+decide_leftover(const struct cib *cib, const char *database,
+    const char *primary, const char *to)
+{
+	for (unsigned i = 0; i < cib->nleftovers; i++)
+		if (decide_leftover_is_of(cib, &cib->leftovers[i], database) &&
+		    prevents_switchover(&cib->leftovers[i], primary, to))
+			return &cib->leftovers[i];
+	return NULL;
+}
+
+void
+decide_leftover_tell(const struct cib_leftover *leftover, struct why *ret_why)
+{
+	bool has_node = leftover->node[0] != '\0';
+	bool has_end = leftover->end[0] != '\0';
+
+	why_set(ret_why, "a move or a ban has left %s, %s%s%s%s", leftover->id,
+	    has_node ? "about node " : "with its own rule", leftover->node,
+	    has_end ? ", until " : "", leftover->end);
+}
 
 static const char subject[] = "pacemaker";
 

@@ -1,19 +1,45 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * check_cluster.h - would a constraint that "pcs resource move" or "ban" has
- * left prevent a switchover to the requested node?
+ * check_cluster.h - gaussha check's facts and rules about Pacemaker's
+ * configuration: properties, resources and constraints.
  */
 #ifndef CLI_CHECK_CHECK_CLUSTER_H
 #define CLI_CHECK_CHECK_CLUSTER_H
 
 #include <stdbool.h>
 
-struct cib;
-struct cib_leftover;
-struct why;
+#include "cli/cib.h"
+#include "lib/moment.h"
+#include "lib/why.h"
 
-/* to: the requested node, or "" for the best standby.  Returns the constraint,
- * or NULL if there is none. */
+struct check_facts;
+struct findings;
+
+struct check_cluster {
+	bool is_there;
+	bool is_late; /* timed out, may still run */
+	struct cib cib;
+	/* nodes that use a virtual address as their own */
+	char vip_owners[CIB_THINGS_MAX][64];
+	bool vip_has_failed[CIB_THINGS_MAX]; /* failed to start, runs nowhere */
+	struct why why;                      /* why the CIB could not be read */
+};
+
+void observe_cluster(struct check_cluster *ret_cluster);
+
+void observe_cluster_by(
+    struct moment deadline, struct check_cluster *ret_cluster);
+
+/* Finds virtual addresses that are a node's own address in corosync's nodelist,
+ * and those that failed to start. */
+void observe_vips(struct check_cluster *cluster);
+
+void decide_check_cluster(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Finds a constraint that "pcs resource move" or "ban" has left, and that would
+ * prevent a switchover. to: the requested node, or "" for the best standby.
+ * Returns the constraint, or NULL if there is none. */
 const struct cib_leftover *decide_leftover(const struct cib *cib,
     const char *database, const char *primary, const char *to);
 

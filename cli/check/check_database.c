@@ -1,28 +1,309 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_check.h"
+#include "cli/check/check_database.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cli/check/decide_lookalike.h"
-#include "cli/check/server_settings.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_server_files.h"
 #include "cli/items.h"
+#include "cpg/link/address.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/replication_access.h"
+#include "gauss/files/hba.h"
+#include "gauss/files/no_data.h"
+#include "gauss/files/restore_files.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
+#include "gauss/sessions/session.h"
+#include "lib/run.h"
 #include "lib/shell_words.h"
-#include "lib/text.h"
+#include "lib/why.h"
 
-/* The database under examination. */
-struct looked_at {
-	const struct check_facts *facts;
-	const struct cib_database *of;
-	const struct check_database *database;
-	struct findings *findings;
-};
+#define ANSWER_MS 5000
+
+static bool
+add_level(void *context, const char *const columns[])
+{
+	struct check_database *database = context;
+	struct check_own_level *own =
+	    &database->own_levels[database->nown_levels];
+
+	if (columns[0] == NULL || columns[1] == NULL)
+		return false;
+	if (database->nown_levels ==
+	    sizeof(database->own_levels) / sizeof(*own))
+		return true;
+	snprintf(own->whose, sizeof(own->whose), "%s", columns[0]);
+	snprintf(own->level, sizeof(own->level), "%s", columns[1]);
+	database->nown_levels++;
+	return true;
+}
+
+/* Reads synchronous_commit as set for single users and databases.  Finds none
+ * if the server does not answer.  The setting can belong to a user, a database,
+ * or a user in one database. */
+static void
+observe_own_levels(
+    const struct instance *instance, struct check_database *database)
+{
+	static const char sql[] =
+	    "select case when setrole = 0 then 'database ' ||"
+	    " quote_ident(datname) when setdatabase = 0 then 'user ' ||"
+	    " quote_ident(rolname) else 'user ' || quote_ident(rolname) ||"
+	    " ' in database ' || quote_ident(datname) end,"
+	    " split_part(own, '=', 2)"
+	    " from (select setrole, setdatabase, unnest(setconfig) as own"
+	    " from pg_db_role_setting) as settings"
+	    " left join pg_roles on pg_roles.oid = setrole"
+	    " left join pg_database on pg_database.oid = setdatabase"
+	    " where split_part(own, '=', 1) = 'synchronous_commit'"
+	    " and (setrole != 0 or setdatabase != 0)"
+	    " order by 1";
+	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	enum session_failure failure;
+	struct why why;
+	struct session *session =
+	    session_open(instance, deadline, &failure, &why);
+
+	if (session != NULL)
+		(void)session_ask(
+		    session, deadline, sql, 2, add_level, database, &why);
+	session_close(session);
+}
+
+#define GS_CTL_MS 10000
+
+/* Parses "gs_ctl (openGauss 6.0.2 build ...)".  Derived products such as MogDB
+ * have other version numbers.  A Lite server calls itself openGauss-lite if it
+ * was built with CMake, but openGauss if it was built with configure. */
+static void
+find_version(struct check_database *database)
+{
+	static const char product[] = "(openGauss ";
+	const char *version = strstr(database->gs_ctl_version, product);
+
+	database->is_lite =
+	    strstr(database->gs_ctl_version, "(openGauss-lite ") != NULL;
+	if (version == NULL ||
+	    sscanf(version + strlen(product), "%u.%u", &database->version[0],
+		&database->version[1]) != 2)
+		database->version[0] = 0;
+}
+
+/* Runs the program like the resource agent: as the owner, in openGauss's
+ * environment. Keeps only the first line of the output, without the time of
+ * compilation. */
+static bool
+ask_version(const struct instance *instance, const char *program,
+    struct run *tool, struct why *why)
+{
+	char path[OWNER_RUN_PROGRAM_MAX];
+	const char *argv[] = { program, "--version", NULL };
+	char *details;
+	bool runs;
+
+	owner_run_prepare(
+	    instance, argv, moment_after(moment_now(), GS_CTL_MS), path, tool);
+	runs = run(tool, why);
+	tool->output[strcspn(tool->output, "\n")] = '\0';
+	details = strstr(tool->output, " compiled at ");
+	if (details != NULL)
+		*details = '\0';
+	return runs;
+}
+
+/* Some releases print "gs_ctl (openGauss) 9.2.4", the version of PostgreSQL
+ * from which they derive. The server prints the release. */
+static void
+try_gs_ctl(const struct instance *instance, struct check_database *database)
+{
+	static struct run tool;
+	struct why why;
+	bool has_release;
+
+	database->gs_ctl_runs =
+	    ask_version(instance, "gs_ctl", &tool, &database->gs_ctl_why);
+	database->gs_ctl_is_late = tool.timed_out;
+	has_release = strstr(tool.output, ") 9.2.") == NULL ||
+		      ask_version(instance, "gaussdb", &tool, &why);
+	snprintf(database->gs_ctl_version, sizeof(database->gs_ctl_version),
+	    "%.95s", has_release ? tool.output : "gs_ctl");
+	find_version(database);
+}
 
 static void
-type_gs_guc(const struct looked_at *at, struct finding *finding,
+read_settings(const struct instance *instance, struct check_database *database)
+{
+	static struct conf_setting settings[] = {
+		{ .name = "most_available_sync" },
+		{ .name = "synchronous_commit" },
+		{ .name = "hot_standby" },
+		{ .name = "wal_receiver_status_interval" },
+		{ .name = "listen_addresses" },
+		{ .name = "track_activities" },
+		{ .name = "enable_ffic_log" },
+		{ .name = "enable_thread_pool" },
+		{ .name = "remote_read_mode" },
+		{ .name = "recovery_parse_workers" },
+		{ .name = "max_wal_senders" },
+	};
+	char workers[16], senders[16];
+	struct {
+		char *to;
+		size_t size;
+	} places[] = {
+		{ database->most_available_sync,
+		    sizeof(database->most_available_sync) },
+		{ database->synchronous_commit,
+		    sizeof(database->synchronous_commit) },
+		{ database->hot_standby, sizeof(database->hot_standby) },
+		{ database->wal_receiver_status_interval,
+		    sizeof(database->wal_receiver_status_interval) },
+		{ database->listen_addresses,
+		    sizeof(database->listen_addresses) },
+		{ database->track_activities,
+		    sizeof(database->track_activities) },
+		{ database->enable_ffic_log,
+		    sizeof(database->enable_ffic_log) },
+		{ database->enable_thread_pool,
+		    sizeof(database->enable_thread_pool) },
+		{ database->remote_read_mode,
+		    sizeof(database->remote_read_mode) },
+		{ workers, sizeof(workers) },
+		{ senders, sizeof(senders) },
+	};
+
+	if (!conf_file_read(instance, "postgresql.conf", settings,
+		sizeof(settings) / sizeof(settings[0]), &database->unreadable))
+		return;
+	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
+		snprintf(places[i].to, places[i].size, "%s", settings[i].value);
+	database->parse_workers = strtol(workers, NULL, 10);
+	database->wal_senders = strtol(senders, NULL, 10);
+}
+
+/* If Corosync knows a node by name, or none at all, the hosts of replconninfo
+ * count as nodes. Those of the other region always do. */
+static void
+find_strangers(
+    const char *hba, const char *nodes, struct check_database *database)
+{
+	char hosts[8192], host[256];
+	bool is_complete = nodes[0] != '\0';
+	struct address address;
+	int n;
+
+	snprintf(hosts, sizeof(hosts), "%s", nodes);
+	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
+		is_complete &= address_parse(host, &address);
+	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
+		size_t length = strlen(hosts);
+
+		snprintf(hosts + length, sizeof(hosts) - length, " %s",
+		    database->peers[i].host);
+	}
+	for (unsigned i = 0; i < database->region.other.nhosts; i++)
+		items_append(
+		    hosts, sizeof(hosts), database->region.other.hosts[i]);
+	database->nstrangers = hba_find_strangers(
+	    hba, database->owner, hosts, database->strangers);
+}
+
+/* Finds out which nodes pg_hba.conf trusts.  The local node must be one of
+ * them: a rebuild copies the file from another node. */
+static void
+read_peers(const struct instance *instance, const char *nodes,
+    struct check_database *database)
+{
+	static char hba[CONF_FILE_HBA_MAX];
+	struct peer_address peers[PEERS_MAX];
+	unsigned n = 0;
+
+	if (!replconninfo_read(instance, peers, &n, &database->unreadable) ||
+	    !conf_file_read_hba(instance, hba, &database->unreadable))
+		return;
+	if (database->refusal.text[0] == '\0')
+		(void)hba_is_accepted(hba, &database->refusal);
+	database->npeers = n;
+	database->nhosts = n > 0 ? n + 1 : 0;
+	for (unsigned i = 0; i < database->nhosts; i++) {
+		const char *host = i < n ? peers[i].host : peers[0].local_host;
+
+		snprintf(database->peers[i].host,
+		    sizeof(database->peers[i].host), "%.63s", host);
+		database->peers[i].is_trusted =
+		    hba_trusts(hba, instance->owner, host);
+		database->peers[i].obstacle =
+		    hba_find_obstacle(hba, instance->owner, host);
+	}
+	find_strangers(hba, nodes, database);
+}
+
+/* Finds the port in use and the port after the next start.  They differ if the
+ * port was changed in postgresql.conf, which has no visible effect before. */
+static void
+find_ports(const struct instance *instance, struct check_database *database)
+{
+	struct conf_setting settings[] = { { .name = "include" },
+		{ .name = "include_if_exists" }, { .name = "include_dir" } };
+	struct instance now = *instance;
+	struct why why;
+
+	/* Report nothing if there are included files, because they may override
+	 * the port. */
+	if (!conf_file_read(instance, "postgresql.conf", settings,
+		sizeof(settings) / sizeof(settings[0]), &why) ||
+	    settings[0].found || settings[1].found || settings[2].found ||
+	    !instance_follow_server(&now))
+		return;
+	database->port_now = now.port;
+	database->port_next = instance->port;
+}
+
+void
+observe_database(const struct cib_database *of,
+    const struct check_corosync *corosync, struct check_database *ret_database)
+{
+	static struct last_run last;
+	struct instance instance;
+
+	memset(ret_database, 0, sizeof(*ret_database));
+	ret_database->is_fit =
+	    instance_open(of->datadir, of->gausshome, 0,
+		last_run_uid(of->name, of->datadir), &instance,
+		&ret_database->unfit) == OCF_SUCCESS;
+	if (!ret_database->is_fit) {
+		struct why cause = ret_database->unfit;
+
+		if (no_data_probe(of->name, of->datadir, &last,
+			&ret_database->unfit) == NO_DATA_UNKNOWN)
+			why_set(&ret_database->unfit,
+			    "%.300s: a new node copies the primary's data by itself, except with mode=lite or rebuild=never; crm_mon -1 shows why it has not",
+			    cause.text);
+		return;
+	}
+	snprintf(ret_database->owner, sizeof(ret_database->owner), "%s",
+	    instance.owner);
+	ret_database->uid = instance.uid;
+	find_ports(&instance, ret_database);
+	try_gs_ctl(&instance, ret_database);
+	(void)conf_file_is_accepted(
+	    &instance, "postgresql.conf", &ret_database->refusal);
+	read_settings(&instance, ret_database);
+	observe_wal_settings(&instance, ret_database);
+	observe_region(&instance, of->regions, &ret_database->region);
+	read_peers(&instance, corosync->addresses, ret_database);
+	ret_database->open_port = replconninfo_find_open_port(&instance);
+	observe_server_files(&instance, &ret_database->files);
+	observe_own_levels(&instance, ret_database);
+	(void)restore_slot_find(&instance, ret_database->recovery_slot);
+}
+
+static void
+type_gs_guc(const struct examined_database *at, struct finding *finding,
     const char *operation, const char *setting)
 {
 	findings_type_setting(finding, at->database->owner, at->of->datadir,
@@ -30,7 +311,7 @@ type_gs_guc(const struct looked_at *at, struct finding *finding,
 }
 
 static void
-type_setting(const struct looked_at *at, struct finding *finding,
+type_setting(const struct examined_database *at, struct finding *finding,
     const char *name, const char *value)
 {
 	char setting[128];
@@ -53,7 +334,7 @@ is_zero(const char *value)
 }
 
 static void
-check_settings(const struct looked_at *at)
+check_settings(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 	const struct {
@@ -91,7 +372,7 @@ check_settings(const struct looked_at *at)
 
 /* A primary keeps all WAL that it could not archive. */
 static void
-check_archive(const struct looked_at *at)
+check_archive(const struct examined_database *at)
 {
 	if (at->database->archives_nowhere)
 		type_setting(at,
@@ -102,7 +383,7 @@ check_archive(const struct looked_at *at)
 }
 
 static void
-check_archive_gap(const struct looked_at *at)
+check_archive_gap(const struct examined_database *at)
 {
 	const struct archived_gap *gap = &at->database->archive_gap;
 
@@ -118,7 +399,7 @@ check_archive_gap(const struct looked_at *at)
 /* A user's or database's own synchronous_commit overrides postgresql.conf, and
  * is easily overlooked. */
 static void
-check_own_levels(const struct looked_at *at)
+check_own_levels(const struct examined_database *at)
 {
 	for (unsigned i = 0; i < at->database->nown_levels; i++) {
 		const struct check_own_level *own =
@@ -155,7 +436,7 @@ has_both(const struct check_database *database)
 /* Checks whether hot_standby should be on or off.  The keeper can query a
  * standby in either case; hot_standby=off only shuts out clients. */
 static void
-check_hot_standby(const struct looked_at *at)
+check_hot_standby(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 	enum known both =
@@ -177,7 +458,7 @@ check_hot_standby(const struct looked_at *at)
 /* Reports that uce_detection has no effect.  It looks for memory errors in the
  * crash report that the server writes with enable_ffic_log=on. */
 static void
-check_crash_report(const struct looked_at *at)
+check_crash_report(const struct examined_database *at)
 {
 	if (conf_value_is_off(at->database->enable_ffic_log) &&
 	    !conf_value_is_off(at->of->uce_detection))
@@ -203,7 +484,7 @@ listens_to(const char *addresses, const char *ip)
 /* A server that listens only on certain addresses must also listen on the
  * virtual ones. */
 static void
-check_listening(const struct looked_at *at)
+check_listening(const struct examined_database *at)
 {
 	const struct cib *cib = &at->facts->cluster.cib;
 
@@ -220,7 +501,8 @@ check_listening(const struct looked_at *at)
 
 /* Suggests the first unused replconninfo setting, with placeholders. */
 static void
-type_peer(const struct looked_at *at, struct finding *finding, unsigned place)
+type_peer(
+    const struct examined_database *at, struct finding *finding, unsigned place)
 {
 	char setting[128];
 
@@ -232,7 +514,8 @@ type_peer(const struct looked_at *at, struct finding *finding, unsigned place)
 
 /* The remedy is a reload, after the administrator has edited pg_hba.conf. */
 static void
-type_edit(const struct looked_at *at, struct finding *finding, const char *edit)
+type_edit(const struct examined_database *at, struct finding *finding,
+    const char *edit)
 {
 	const char *const words[] = { "gs_ctl", "reload", "-D", at->of->datadir,
 		NULL };
@@ -245,7 +528,7 @@ type_edit(const struct looked_at *at, struct finding *finding, const char *edit)
 }
 
 static void
-type_rule(const struct looked_at *at, struct finding *finding,
+type_rule(const struct examined_database *at, struct finding *finding,
     const struct check_peer *peer)
 {
 	const char *host = peer->host;
@@ -269,7 +552,7 @@ type_rule(const struct looked_at *at, struct finding *finding,
 }
 
 static void
-check_senders(const struct looked_at *at)
+check_senders(const struct examined_database *at)
 {
 	long senders = at->database->wal_senders;
 	unsigned npeers = at->database->npeers;
@@ -286,7 +569,7 @@ check_senders(const struct looked_at *at)
 }
 
 static void
-check_peers(const struct looked_at *at)
+check_peers(const struct examined_database *at)
 {
 	unsigned nnodes = at->facts->corosync.nnodes;
 	unsigned npeers = at->database->npeers - at->database->region.npeers;
@@ -337,7 +620,7 @@ is_peer(
 /* A removed node's line remains on a node that was down at the time. Only a
  * warning, because the site may want the line. */
 static void
-check_strangers(const struct looked_at *at)
+check_strangers(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 
@@ -355,147 +638,16 @@ check_strangers(const struct looked_at *at)
 	}
 }
 
-static bool
-trusts_a_node(const struct check_database *database)
-{
-	for (unsigned i = 0; i < database->nhosts; i++)
-		if (database->peers[i].is_trusted)
-			return true;
-	return false;
-}
-
-/* Warns if local users of a node can log in as the owner.  They can if
- * pg_hba.conf trusts the addresses of the nodes and local_access does not
- * exclude them. */
 static void
-check_local_users(const struct looked_at *at)
-{
-	const char *access = at->of->local_access;
-	const char *owner = at->database->owner;
-	const char *name = at->of->name;
-
-	if (!trusts_a_node(at->database) || strcmp(access, "owner") == 0)
-		return;
-	if (strcmp(access, "vip") == 0)
-		findings_type(
-		    findings_add(at->findings, SEVERITY_WARNING, name,
-			"a local user of a node can log in as %s by the virtual address",
-			owner),
-		    "pcs resource update %s local_access=owner   # if no application runs on a node",
-		    name);
-	else
-		findings_type(
-		    findings_add(at->findings, SEVERITY_WARNING, name,
-			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
-			owner),
-		    "pcs resource update %s local_access=owner   # vip, if an application runs on a node",
-		    name);
-}
-
-bool
-decide_check_database_has_filter(const char *local_access)
-{
-	return text_has_word("owner vip", local_access);
-}
-
-/* Independent of pg_hba.conf, which openGauss ignores at that port. */
-static void
-check_replication_port(const struct looked_at *at)
-{
-	if (!replication_access_is_closed(at->of->replication_access,
-		decide_check_database_has_filter(at->of->local_access)))
-		findings_type(
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
-			"only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password"),
-		    "pcs resource update %s replication_access=nodes   # \"nodes ADDRESS...\" also admits subscribers",
-		    at->of->name);
-}
-
-static void
-check_admitted_hosts(const struct looked_at *at)
-{
-	const char *words = at->of->replication_access;
-	char word[NODE_CONF_NAME_MAX],
-	    hosts[sizeof(at->of->replication_access) + 1] = "";
-
-	while (items_take(&words, word))
-		if (items_is_ip(word))
-			items_append(hosts, sizeof(hosts), word);
-	if (hosts[0] != '\0')
-		findings_type(
-		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
-			"replication_access admits %s to the replication port: any user there may become the superuser",
-			hosts + strspn(hosts, " ")),
-		    "pcs resource update %s replication_access=nodes   # when no other host needs it",
-		    at->of->name);
-}
-
-static void
-check_open_port(const struct looked_at *at)
-{
-	if (at->database->open_port != 0)
-		findings_type(
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
-			"replconninfo or cross_cluster_replconninfo has localport=%u: the packet filter leaves that port open, and openGauss does not always ask for a password there",
-			at->database->open_port),
-		    "make localport the database's port plus 1, on all nodes, then run gaussha restart");
-}
-
-static void
-check_loss(const struct looked_at *at)
+check_loss(const struct examined_database *at)
 {
 	if (at->of->allows_loss)
 		findings_add(at->findings, SEVERITY_NOTE, at->of->name,
 		    "max_lag_bytes is set: a failover can lose acknowledged commits");
 }
 
-/* For settings that take effect at the next start. */
 static void
-type_restart(
-    const struct looked_at *at, struct finding *finding, const char *setting)
-{
-	findings_type_setting(finding, at->database->owner, at->of->datadir,
-	    "set", setting, "on every node, then gaussha restart");
-}
-
-static void
-check_replication_clients(const struct looked_at *at)
-{
-	const struct check_database *database = at->database;
-	char address[64];
-	const char *node;
-
-	if (conf_value_is_on(database->enable_thread_pool))
-		return;
-	if (database->version[0] >= 3)
-		type_restart(at,
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
-			THREAD_POOL_RISK),
-		    THREAD_POOL_ON);
-	else if (decide_lookalike(database, address, &node))
-		type_restart(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
-			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
-			address, node),
-		    THREAD_POOL_ON);
-}
-
-/* Later versions read remote pages by an ordinary session. */
-static void
-check_remote_read(const struct looked_at *at)
-{
-	const unsigned *version = at->database->version;
-
-	if (strcmp(at->database->remote_read_mode, "non_authentication") == 0 &&
-	    (version[0] == 1 || (version[0] == 2 && version[1] == 0)))
-		type_restart(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
-			"every host that reaches the port localservice of replconninfo can read the database's pages without a password: openGauss before 2.1 serves them there with remote_read_mode=non_authentication"),
-		    "remote_read_mode=off");
-}
-
-static void
-check_port(const struct looked_at *at)
+check_port(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 	char setting[32];
@@ -514,7 +666,7 @@ void
 decide_check_database(
     const struct check_facts *facts, unsigned i, struct findings *findings)
 {
-	struct looked_at at = { facts, &facts->cluster.cib.databases[i],
+	struct examined_database at = { facts, &facts->cluster.cib.databases[i],
 		&facts->databases[i], findings };
 	const struct check_database *database = at.database;
 
@@ -556,12 +708,7 @@ decide_check_database(
 	check_senders(&at);
 	check_peers(&at);
 	check_strangers(&at);
-	check_local_users(&at);
-	check_replication_port(&at);
-	check_admitted_hosts(&at);
-	check_open_port(&at);
-	check_replication_clients(&at);
-	check_remote_read(&at);
+	decide_check_access(&at);
 	decide_check_region(&database->region, at.of->name, database->owner,
 	    at.of->datadir, findings);
 }

@@ -1,22 +1,99 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/check_host.h"
+
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
-#include "cli/check/boot_units.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/findings.h"
 #include "cli/check/logind.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/profile.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/account.h"
+#include "lib/clean_environment.h"
 #include "lib/firewalld_sets.h"
 #include "lib/privilege.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"
+
+static const char *const queries[UNITS_COUNT][4] = {
+	[UNIT_COROSYNC] = { "systemctl", "is-enabled", "corosync.service" },
+	[UNIT_PACEMAKER] = { "systemctl", "is-enabled", "pacemaker.service" },
+	[UNIT_KEEPER] = { "systemctl", "is-enabled", "gausshad.service" },
+	[UNIT_QUORUMD] = { "systemctl", "is-enabled",
+	    "gaussha-quorumd.service" },
+	[UNIT_QDEVICE] = { "systemctl", "is-enabled",
+	    "corosync-qdevice.service" },
+};
+
+/* The exit status does not suffice: it is 0 for a unit that is enabled only
+ * until the next boot, and 1 for every error. */
+static enum known
+read_state(const char *output)
+{
+	if (strcmp(output, "enabled\n") == 0)
+		return KNOWN_YES;
+	if (strcmp(output, "disabled\n") == 0 ||
+	    strcmp(output, "masked\n") == 0 ||
+	    strcmp(output, "enabled-runtime\n") == 0)
+		return KNOWN_NO;
+	return KNOWN_NOT;
+}
+
+void
+boot_units_look(enum known ret_enabled[UNITS_COUNT])
+{
+	static struct run tools[UNITS_COUNT];
+
+	for (unsigned i = 0; i < UNITS_COUNT; i++)
+		tools[i] = (struct run){ .argv = queries[i],
+			.deadline = moment_after(moment_now(), TOOL_MS) };
+	(void)run_all(tools, UNITS_COUNT, NULL);
+	for (unsigned i = 0; i < UNITS_COUNT; i++)
+		ret_enabled[i] = read_state(tools[i].output);
+}
+
+static bool
+names_libraries(const char *line)
+{
+	line += strspn(line, " \t");
+	return *line != '#' &&
+	       (strstr(line, "LD_LIBRARY_PATH=") != NULL ||
+		   strstr(line, "PYTHONPATH=") != NULL) &&
+	       (strstr(line, "$GPHOME") != NULL ||
+		   strstr(line, "${GPHOME") != NULL);
+}
+
+bool
+profile_names_libraries(const char *text)
+{
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+		char line[1024];
+
+		snprintf(line, sizeof(line), "%.*s",
+		    (int)(n < sizeof(line) ? n : sizeof(line) - 1), text);
+		if (names_libraries(line))
+			return true;
+		text += n + (text[n] == '\n');
+	}
+	return false;
+}
+
+bool
+profile_in_etc_names_libraries(void)
+{
+	static char text[65536];
+
+	return clean_environment_names_others(CLEAN_ENVIRONMENT_LIBRARIES) ||
+	       clean_environment_names_others("PYTHONPATH") ||
+	       (small_file_read("/etc", "profile", text, sizeof(text)) > 0 &&
+		   profile_names_libraries(text));
+}
 
 #define NAME_MS 5000
 
@@ -160,4 +237,209 @@ observe_host(struct check_host *ret_host)
 	ret_host->runs_chrony = proc_daemon_runs(
 	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");
 	ret_host->profile_names_libraries = profile_in_etc_names_libraries();
+}
+
+void
+decide_profile(struct findings *findings)
+{
+	findings_type(
+	    findings_add(findings, SEVERITY_WARNING, "host",
+		"root's environment or /etc/profile sets LD_LIBRARY_PATH or PYTHONPATH to a directory of another user, as openGauss's installer does: programs of root, such as pcs, load libraries that this user can replace"),
+	    "in /etc/profile, /etc/profile.d and root's .bashrc: move the lines with GPHOME or GAUSSHOME to .bashrc of the database's owner, and log in again");
+}
+
+static const char *
+installer(const struct check_facts *facts)
+{
+	return facts->host.is_debian ? "apt" : "dnf";
+}
+
+void
+decide_check_programs(
+    const struct check_facts *facts, struct findings *findings)
+{
+	static const struct {
+		const char *name, *package, *debian;
+	} programs[PROGRAMS_COUNT] = {
+		[PROGRAM_COROSYNC] = { "corosync", "corosync", "corosync" },
+		[PROGRAM_PACEMAKER] = { "pacemakerd", "pacemaker",
+		    "pacemaker" },
+		[PROGRAM_CIBADMIN] = { "cibadmin", "pacemaker",
+		    "pacemaker-cli-utils" },
+		[PROGRAM_PCS] = { "pcs", "pcs", "pcs" },
+		[PROGRAM_KEEPER] = { "gausshad", "gaussha", "gaussha" },
+	};
+
+	for (unsigned i = 0; i < PROGRAMS_COUNT; i++) {
+		const struct check_version *version = &facts->host.programs[i];
+
+		if (version->is_late)
+			findings_add(findings, SEVERITY_WARNING, "programs",
+			    "%s is installed, but did not print its version in time: the host is busy, or the program hangs",
+			    programs[i].name);
+		else if (version->is_there)
+			findings_add(findings, SEVERITY_OK, "programs", "%s %s",
+			    programs[i].name, version->version);
+		else
+			findings_type(
+			    findings_add(findings, SEVERITY_FAULT, "programs",
+				"%s is not installed, or not in PATH",
+				programs[i].name),
+			    "%s install %s", installer(facts),
+			    facts->host.is_debian ? programs[i].debian
+						  : programs[i].package);
+	}
+}
+
+/* Reports RemoveIPC once, for the owner with the highest uid, because systemd
+ * spares only system users. */
+static void
+check_ipc(const struct check_facts *facts, struct findings *findings)
+{
+	unsigned highest = 0;
+
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		if (facts->databases[i].uid > highest)
+			highest = facts->databases[i].uid;
+	(void)decide_ipc(facts->host.removes_ipc, highest, findings);
+}
+
+static void
+check_oom_policy(const struct check_facts *facts, struct findings *findings)
+{
+	const char *policy = facts->host.oom_policy;
+
+	if (policy[0] == '\0' || strcmp(policy, "continue") == 0)
+		return;
+	findings_type(
+	    findings_add(findings, SEVERITY_WARNING, "host",
+		"OOMPolicy of pacemaker.service is %s: when the kernel kills one of its processes because memory is short, systemd stops Pacemaker and the database",
+		policy),
+	    "mkdir -p /etc/systemd/system/pacemaker.service.d && printf '[Service]\\nOOMPolicy=continue\\n' >/etc/systemd/system/pacemaker.service.d/oom.conf && systemctl daemon-reload");
+}
+
+static void
+check_packet_user(const struct check_host *host, struct findings *findings)
+{
+	if (host->lacks_packet_user && host->programs[PROGRAM_KEEPER].is_there)
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, "host",
+			"the user gaussha does not exist: packets from the network are read as root"),
+		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd");
+}
+
+#define PCSD_RISK                                                              \
+	"every host can reach pcsd at 2224/tcp, and with the password of hacluster become root on all nodes"
+
+/* Until a cluster exists, pcsd must be open to nodes that it does not know. */
+static void
+check_pcsd(const struct check_facts *facts, struct findings *findings)
+{
+	const struct check_host *host = &facts->host;
+
+	if (!host->runs_pcsd || !facts->corosync.runs)
+		return;
+	if (!host->runs_firewalld)
+		findings_add(findings, SEVERITY_NOTE, "host",
+		    "firewalld does not run: unless another firewall prevents it, " PCSD_RISK);
+	if (host->opens_service)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"firewalld opens the service high-availability: " PCSD_RISK),
+		    "gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md");
+	if (host->opens_pcsd_port)
+		findings_type(findings_add(findings, SEVERITY_WARNING, "host",
+				  "firewalld opens the port: " PCSD_RISK),
+		    "firewall-cmd --permanent --remove-port=2224/tcp && firewall-cmd --reload   # if another rule admits the nodes");
+}
+
+static void
+check_clock(const struct check_host *host, struct findings *findings)
+{
+	const char *remedy =
+	    "dnf install chrony && systemctl enable --now chronyd";
+
+	if (host->clock_is_synchronised != KNOWN_NO)
+		return;
+	if (host->runs_chrony)
+		remedy =
+		    "chronyc sources   # chrony.conf must name a time server that this host reaches";
+	else if (host->is_debian)
+		remedy = "apt install chrony";
+	findings_type(
+	    findings_add(findings, SEVERITY_WARNING, "host",
+		"this host's clock is not synchronised: times in histories and logs of the nodes cannot be compared"),
+	    "%s", remedy);
+}
+
+/* Without a keeper the service fails too, and that has its own finding. */
+static void
+check_metrics(const struct check_facts *facts, struct findings *findings)
+{
+	if (facts->host.metrics_timer_fails && facts->keeper.answers)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
+		    "journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist");
+}
+
+void
+decide_check_host(const struct check_facts *facts, struct findings *findings)
+{
+	check_ipc(facts, findings);
+	check_oom_policy(facts, findings);
+	if (facts->host.profile_names_libraries)
+		decide_profile(findings);
+	check_packet_user(&facts->host, findings);
+	check_pcsd(facts, findings);
+	check_clock(&facts->host, findings);
+	check_metrics(facts, findings);
+	/* With databases configured, decide_check_watchdog() covers this. */
+	if (facts->cluster.cib.ndatabases == 0)
+		decide_check_watchdog_of_host(
+		    &facts->watchdog, "host", findings);
+}
+
+/* Pacemaker's unit starts Corosync, Corosync's starts the keeper and the quorum
+ * device if they are enabled, and the placeholder corosync-qdevice starts
+ * gaussha-quorumd. */
+static bool
+lacks_device(const struct check_facts *facts)
+{
+	const enum known *enabled = facts->host.enabled;
+
+	if (strcmp(facts->corosync.device, "gateway") == 0)
+		return enabled[UNIT_QUORUMD] == KNOWN_NO &&
+		       enabled[UNIT_QDEVICE] != KNOWN_YES;
+	return facts->corosync.device[0] != '\0' &&
+	       enabled[UNIT_QDEVICE] == KNOWN_NO;
+}
+
+/* These are warnings, because some sites inspect a fenced node before they
+ * start it, and the cluster that runs now is sound. */
+void
+decide_check_boot(const struct check_facts *facts, struct findings *findings)
+{
+	const enum known *enabled = facts->host.enabled;
+
+	if (!facts->corosync.is_known)
+		return;
+	if (enabled[UNIT_PACEMAKER] == KNOWN_NO)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"this node does not start %s at boot: it stays out of the cluster after a fencing or a power cut",
+			enabled[UNIT_COROSYNC] == KNOWN_NO
+			    ? "corosync and pacemaker"
+			    : "pacemaker"),
+		    "pcs cluster enable   # unless you start the cluster by hand on purpose");
+	else if (lacks_device(facts))
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"this node does not start its quorum device at boot: it then lacks that vote, and cannot continue alone"),
+		    "pcs cluster enable");
+	if (enabled[UNIT_KEEPER] == KNOWN_NO)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"this node does not start gausshad with the cluster at boot: its databases then do not start"),
+		    "systemctl enable gausshad");
 }

@@ -1,9 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* check_host.h - facts for gaussha check about this host and its programs. */
+/*
+ * check_host.h - gaussha check's facts and rules about this host: its programs,
+ * services and environment.
+ */
 #ifndef CLI_CHECK_CHECK_HOST_H
 #define CLI_CHECK_CHECK_HOST_H
 
 #include <stdbool.h>
+#include <stdint.h>
+
+struct check_facts;
+struct findings;
 
 enum known {
 	KNOWN_NOT, /* not determined */
@@ -44,11 +51,45 @@ struct check_host {
 	/* firewalld's default zone opens these to everybody. */
 	bool opens_service, opens_pcsd_port;
 	enum known removes_ipc;
-	bool profile_names_libraries; /* /etc/profile, see profile.h */
+	bool profile_names_libraries; /* in /etc/profile */
 	char oom_policy[16];          /* of pacemaker.service, "" if unknown */
 	enum known clock_is_synchronised;
 	bool metrics_timer_fails;
 	bool runs_chrony, lacks_packet_user; /* PRIVILEGE_USER */
 };
+
+void observe_host(struct check_host *ret_host);
+
+/* The part of observe_host() that runs the programs, in parallel. */
+void observe_host_versions(
+    int64_t timeout_ms, struct check_version ret_versions[PROGRAMS_COUNT]);
+
+/* Finds which of the cluster's services systemd starts at boot. Leaves a unit
+ * KNOWN_NOT if systemctl fails, or if the unit can be neither enabled nor
+ * disabled. */
+void boot_units_look(enum known ret_enabled[UNITS_COUNT]);
+
+/* Recognises what openGauss's installer (gs_preinstall) writes into a shell's
+ * profile. Returns true if a line makes programs load libraries or modules from
+ * the installer's directory: "export LD_LIBRARY_PATH=$GPHOME/lib:...", or the
+ * same with PYTHONPATH. */
+bool profile_names_libraries(const char *text);
+
+/* The same for /etc/profile, which root's shell reads. Also returns true if
+ * root's present environment has such a directory, whichever file set it. */
+bool profile_in_etc_names_libraries(void);
+
+/* Adds the warning that /etc/profile loads the installer's libraries. Pure. */
+void decide_profile(struct findings *findings);
+
+/* The first part of decide_check(), which needs only the facts of the host. */
+void decide_check_programs(
+    const struct check_facts *facts, struct findings *findings);
+
+void decide_check_host(
+    const struct check_facts *facts, struct findings *findings);
+
+void decide_check_boot(
+    const struct check_facts *facts, struct findings *findings);
 
 #endif

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/check_keeper.h"
+
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 #include <time.h>
 
-#include "cli/check/observe_check.h"
-#include "cli/check/standby_nodes.h"
+#include "cli/check/check_facts.h"
 #include "cli/inquiry.h"
 #include "cli/items.h"
+#include "cli/pacemaker_state.h"
 #include "cli/status_lookup.h"
 #include "gauss/defect.h"
 
@@ -258,6 +261,64 @@ find_stall(const struct json_value *status, struct check_keeper *keeper)
 		    "%F %R", &parts);
 }
 
+/* Adds the nodes of a database on which replay is paused. */
+static void
+find_paused_replay(
+    const struct json_value *database, struct check_keeper *keeper)
+{
+	const struct json_value *node = json_read_first(database, "nodes");
+	size_t n = strlen(keeper->paused);
+	char buf[32];
+
+	for (; node != NULL && n < sizeof(keeper->paused); node = node->next)
+		if (status_lookup_is_heard(node) &&
+		    json_read_flag(node, "replay_paused"))
+			n += (size_t)snprintf(keeper->paused + n,
+			    sizeof(keeper->paused) - n, "%s%s",
+			    n == 0 ? "" : ", ", status_lookup_name(node, buf));
+}
+
+static void
+add_warnings(const struct json_value *database, const char *part,
+    struct check_keeper *keeper)
+{
+	const struct json_value *one =
+	    json_read_first(json_read_member(database, part), "warnings");
+	const unsigned most =
+	    sizeof(keeper->warnings) / sizeof(keeper->warnings[0]);
+
+	for (; one != NULL && keeper->nwarnings < most; one = one->next) {
+		struct check_warning *to =
+		    &keeper->warnings[keeper->nwarnings++];
+
+		snprintf(to->database, sizeof(to->database), "%s",
+		    json_read_text(database, "name"));
+		why_set(&to->what, "%s", json_read_text(one, "sentence"));
+		why_set(&to->remedy, "%s", json_read_text(one, "remedy"));
+		to->is_fault = json_read_flag(one, "fault");
+	}
+}
+
+/* Adds a database's warnings about WAL and slots, and its replay time. */
+static void
+find_wal_warnings(
+    const struct json_value *database, struct check_keeper *keeper)
+{
+	const char *name = json_read_text(database, "name");
+	long replay_ms = (long)json_read_number(
+	    json_read_member(database, "outlook"), "replay_ms");
+
+	add_warnings(database, "content", keeper);
+	add_warnings(database, "service", keeper);
+	add_warnings(database, "wal", keeper);
+	add_warnings(database, "region", keeper);
+	if (replay_ms > keeper->replay_ms) {
+		keeper->replay_ms = replay_ms;
+		snprintf(keeper->slow_replay, sizeof(keeper->slow_replay), "%s",
+		    name);
+	}
+}
+
 void
 observe_keeper(struct check_keeper *ret_keeper)
 {
@@ -295,8 +356,325 @@ observe_keeper(struct check_keeper *ret_keeper)
 		find_unrestarted(database, ret_keeper);
 		find_defects(database, json_read_number(document.root, "node"),
 		    ret_keeper);
-		observe_replay(database, ret_keeper);
-		observe_wal(database, ret_keeper);
+		find_paused_replay(database, ret_keeper);
+		find_wal_warnings(database, ret_keeper);
 	}
 	json_read_close(&document);
+}
+
+/* Returns true if wanted is in the list.  The comparison is case-sensitive, as
+ * in the resource agent (zones_names()). */
+static bool
+knows(const char *nodes, const char *wanted)
+{
+	char node[NODE_CONF_NAME_MAX];
+
+	while (items_take(&nodes, node))
+		if (strcmp(node, wanted) == 0)
+			return true;
+	return false;
+}
+
+static void
+check_names(const char *database, const char *parameter, const char *names,
+    const struct check_keeper *keeper, struct findings *findings)
+{
+	char name[NODE_CONF_NAME_MAX];
+
+	while (items_take(&names, name))
+		if (!knows(keeper->nodes, name))
+			findings_type(
+			    findings_add(findings, SEVERITY_WARNING, database,
+				"%s names %s, which the keepers do not know; the nodes are%s",
+				parameter, name, keeper->nodes),
+			    "pcs resource update %s %s=NODE", database,
+			    parameter);
+}
+
+/* Counts the standbys of this cluster that may be synchronous. A node that only
+ * votes is not in replconninfo. */
+static int
+count_standbys(const struct check_facts *facts, unsigned i)
+{
+	const struct cib_database *of = &facts->cluster.cib.databases[i];
+	const struct check_database *database = &facts->databases[i];
+	int n = (int)(database->npeers - database->region.npeers);
+	const char *nodes = facts->keeper.nodes;
+	char node[NODE_CONF_NAME_MAX];
+
+	if (n >= (int)facts->corosync.nnodes)
+		n = (int)facts->corosync.nnodes - 1;
+	while (items_take(&nodes, node))
+		n -= knows(of->never_sync, node) || knows(of->cascades, node);
+	return n;
+}
+
+/* Reports the settings that remain after a pair has grown, or after gaussha
+ * survive. */
+static void
+check_pair_settings(
+    const struct cib_database *of, int nstandbys, struct findings *findings)
+{
+	if (of->is_lite || nstandbys < 2)
+		return;
+	if (of->may_stand_alone)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, of->name,
+			"sync_least=0 is meant for a pair, but there are %d standbys: the primary may still acknowledge commits that are on its disk only",
+			nstandbys),
+		    "pcs resource update %s sync_least=1%s", of->name,
+		    of->wants_one_standby ? " sync_standbys=2" : "");
+	else if (of->wants_one_standby)
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, of->name,
+			"with sync_standbys=1 only one of %d standbys is synchronous: when it fails, writes wait until another has replaced it",
+			nstandbys),
+		    "pcs resource update %s sync_standbys=2", of->name);
+}
+
+/* Checks parameters that depend on the nodes' names or number. */
+static void
+check_preferences(const struct check_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		const struct cib_database *of =
+		    &facts->cluster.cib.databases[i];
+
+		check_pair_settings(of, count_standbys(facts, i), findings);
+		check_names(of->name, "never_sync", of->never_sync,
+		    &facts->keeper, findings);
+		check_names(of->name, "never_promoted", of->never_promoted,
+		    &facts->keeper, findings);
+		check_names(of->name, "promoted_last", of->promoted_last,
+		    &facts->keeper, findings);
+	}
+}
+
+/* Reports that nodes have different releases.  Such a cluster works, except for
+ * features that the older release lacks. */
+static void
+check_releases(const struct check_facts *facts, struct findings *findings)
+{
+	if (facts->keeper.behind[0] == '\0')
+		return;
+	findings_type(
+	    findings_add(findings, SEVERITY_NOTE, "keeper",
+		"an upgrade to %s is in progress: new parameters and commands work only where it is installed; an earlier release is on %s",
+		facts->keeper.newest, facts->keeper.behind),
+	    facts->host.is_debian ? "apt install ./gaussha_%s*.deb   # on %s"
+				  : "dnf upgrade ./gaussha-%s-*.rpm   # on %s",
+	    facts->keeper.newest, facts->keeper.behind);
+}
+
+static void
+check_outlook(const struct check_facts *facts, struct findings *findings)
+{
+	const struct check_keeper *keeper = &facts->keeper;
+	struct finding *finding;
+
+	if (keeper->outlook.text[0] == '\0')
+		return;
+	finding = findings_add(findings,
+	    keeper->has_primary ? SEVERITY_WARNING : SEVERITY_FAULT, "keeper",
+	    "%s: %s",
+	    keeper->has_primary ? "the next failure may stop the service"
+				: "there is no primary",
+	    keeper->outlook.text);
+	findings_type(finding,
+	    "gaussha status; crm_mon -1 shows why a database does not run");
+	decide_check_corosync_prefer_votes(facts, finding);
+}
+
+static bool
+is_online(const struct check_keeper *keeper, long id)
+{
+	for (unsigned i = 0; i < keeper->nonline; i++)
+		if (keeper->online[i] == id)
+			return true;
+	return false;
+}
+
+/* Uses Corosync's list, because a keeper knows only the nodes that it has met.
+ * Without a database or without Corosync it knows none, not even its own. */
+static void
+check_offline(const struct check_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0;
+	     facts->keeper.nonline > 0 && i < SETTINGS_NODES_MAX; i++) {
+		const struct check_node *node = &facts->corosync.nodes[i];
+
+		if (node->id != 0 && !is_online(&facts->keeper, node->id))
+			findings_type(
+			    findings_add(findings, SEVERITY_WARNING, "keeper",
+				DECIDE_CHECK_OFFLINE, node->name),
+			    "on %s: pcs cluster start; systemctl status gausshad",
+			    node->name);
+	}
+}
+
+static void
+check_down(const struct check_facts *facts, struct findings *findings)
+{
+	struct finding *finding;
+
+	if (facts->keeper.down[0] == '\0')
+		return;
+	finding = findings_add(findings, SEVERITY_WARNING, "keeper",
+	    "no database runs: %s", facts->keeper.down);
+	findings_type(finding,
+	    "crm_mon -1   # shows why; correct that, then: pcs resource cleanup");
+	decide_check_corosync_prefer_votes(facts, finding);
+}
+
+static void
+check_unrestarted(const struct check_keeper *keeper, struct findings *findings)
+{
+	if (keeper->unrestarted[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "keeper",
+			"a change of enable_thread_pool or unix_socket_permissions is not in effect yet: %s",
+			keeper->unrestarted),
+		    "gaussha restart");
+}
+
+/* Reports a database that Pacemaker does not monitor.  A keeper refreshes a
+ * standby's resource by itself.  For a primary that would interrupt the virtual
+ * address, so the administrator chooses the time. */
+static void
+check_monitor(const struct check_keeper *keeper, struct findings *findings)
+{
+	if (keeper->unmonitored[0] != '\0')
+		findings_type(findings_add(findings, SEVERITY_WARNING,
+				  keeper->unmonitored, "%s",
+				  keeper->unmonitored_why.text),
+		    "crm_resource --refresh --resource %s --node %s   # interrupts a primary's address for about a second",
+		    keeper->unmonitored, keeper->unmonitored_on);
+}
+
+/* Returns the value of local_access in Pacemaker's configuration. */
+static const char *
+find_local_access(const struct cib *cib, const char *database)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, database) == 0)
+			return cib->databases[i].local_access;
+	return "";
+}
+
+/* Reports the nodes whose packet filter does not do what local_access wants. */
+static void
+check_filters(const struct check_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->keeper.nfilters; i++) {
+		const struct check_filter *filter = &facts->keeper.filters[i];
+		const char *wanted =
+		    find_local_access(&facts->cluster.cib, filter->database);
+		struct finding *finding;
+
+		if (!decide_check_database_has_filter(wanted)) {
+			if (filter->trouble[0] != '\0')
+				findings_add(findings, SEVERITY_FAULT,
+				    filter->database,
+				    "replication_access may have no full effect on %s: %s",
+				    filter->node, filter->trouble);
+			continue;
+		}
+		if (strcmp(filter->rules, wanted) == 0 &&
+		    filter->trouble[0] == '\0')
+			continue;
+		finding = findings_add(findings, SEVERITY_FAULT,
+		    filter->database,
+		    "local_access=%s has no full effect on %s, whose other users may log in as the database's superuser: %s",
+		    wanted, filter->node,
+		    filter->trouble[0] != '\0'
+			? filter->trouble
+			: "the keeper has not set the rules yet");
+		if (strcmp(filter->rules, wanted) != 0)
+			findings_type(finding,
+			    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port?",
+			    filter->node);
+	}
+}
+
+static void
+check_packets(const struct check_keeper *keeper, struct findings *findings)
+{
+	if (keeper->lost_packets.text[0] != '\0')
+		findings_type(findings_add(findings, SEVERITY_FAULT, "network",
+				  "%s", keeper->lost_packets.text),
+		    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
+}
+
+void
+decide_check_keeper(const struct check_facts *facts, struct findings *findings)
+{
+	if (!facts->keeper.answers) {
+		findings_type(findings_add(findings, SEVERITY_FAULT, "keeper",
+				  "%s", facts->keeper.why.text),
+		    "systemctl enable --now gausshad");
+		return;
+	}
+	findings_add(findings, SEVERITY_OK, "keeper", "it answers");
+	/* This keeper's other information is about a cluster that has removed
+	 * its node. */
+	if (facts->keeper.taken_out.text[0] != '\0') {
+		findings_add(findings, SEVERITY_FAULT, "keeper", "%s",
+		    facts->keeper.taken_out.text);
+		return;
+	}
+	check_packets(&facts->keeper, findings);
+	check_releases(facts, findings);
+	check_outlook(facts, findings);
+	check_offline(facts, findings);
+	check_down(facts, findings);
+	check_unrestarted(&facts->keeper, findings);
+	check_monitor(&facts->keeper, findings);
+	check_filters(facts, findings);
+	check_preferences(facts, findings);
+	if (facts->keeper.not_exclusive[0] != '\0' &&
+	    !decide_check_corosync_awaits_node(facts))
+		findings_add(findings, SEVERITY_FAULT, "keeper",
+		    "two parts of the cluster could be quorate at the same time: %s",
+		    facts->keeper.not_exclusive);
+	if (facts->keeper.shared_name[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT, "keeper",
+			"the databases of %s and %s have the same application_name, %s: a primary cannot distinguish them",
+			facts->keeper.sharing[0], facts->keeper.sharing[1],
+			facts->keeper.shared_name),
+		    "as the database's owner on %1$s: gs_guc set -D DIRECTORY -c \"application_name='%1$s'\"; then as root: pcs node standby %1$s --wait && pcs node unstandby %1$s",
+		    facts->keeper.sharing[1]);
+	if (facts->keeper.untold[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING, facts->keeper.untold,
+		    "the metadatabase gets no events from this node, %ld waiting: %s",
+		    facts->keeper.backlog, facts->keeper.trouble);
+}
+
+/*
+ * Before a standby is promoted, the other standbys must prove that they receive
+ * no more WAL from the old primary, and have replayed what they received.
+ */
+void
+decide_check_refusal(const struct check_facts *facts, struct findings *findings)
+{
+	if (facts->keeper.paused[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, "keeper",
+			"replay is paused on %s: a failover resumes it, and waits until all WAL received since is replayed",
+			facts->keeper.paused),
+		    "select pg_xlog_replay_resume(); in gsql, on %s",
+		    facts->keeper.paused);
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		const char *slot = facts->databases[i].recovery_slot;
+
+		if (slot[0] == '\0')
+			continue;
+		findings_type(
+		    findings_add(findings, SEVERITY_FAULT,
+			facts->cluster.cib.databases[i].name,
+			"the replication slot %s restores from an archive: a standby that has it refuses disable_conn(), and no standby can be promoted",
+			slot),
+		    "select pg_drop_replication_slot('%s'); in gsql, on this node",
+		    slot);
+	}
 }

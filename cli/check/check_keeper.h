@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * check_keeper.h - facts for gaussha check from the local keeper's status:
- * about itself, the other keepers and their databases.
+ * check_keeper.h - gaussha check's facts and rules from the local keeper's
+ * status: about itself, the other keepers and their databases.
  */
 #ifndef CLI_CHECK_CHECK_KEEPER_H
 #define CLI_CHECK_CHECK_KEEPER_H
@@ -9,6 +9,11 @@
 #include <stdbool.h>
 
 #include "lib/why.h"
+
+struct check_facts;
+struct findings;
+
+#define DECIDE_CHECK_OFFLINE "%s is offline, or its keeper does not respond"
 
 struct check_keeper {
 	bool answers;
@@ -63,5 +68,15 @@ struct check_keeper {
 	struct why taken_out;    /* set if the cluster has removed this node */
 	struct why lost_packets; /* set if a link loses long packets */
 };
+
+void observe_keeper(struct check_keeper *ret_keeper);
+
+void decide_check_keeper(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Finds conditions under which standbys cannot prove, or prove late, that they
+ * no longer receive from a lost primary. */
+void decide_check_refusal(
+    const struct check_facts *facts, struct findings *findings);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * check_region.h - facts for gaussha check about the link to the other region:
- * the settings in force on this node's server and on each of that region's.
+ * check_region.h - gaussha check's facts and rules about the link to the other
+ * region: the settings in force on this node's server and on each of that
+ * region's.
  */
 #ifndef CLI_CHECK_CHECK_REGION_H
 #define CLI_CHECK_CHECK_REGION_H
@@ -11,6 +12,9 @@
 #include "gauss/files/regions.h"
 #include "gauss/files/tablespace_name.h"
 #include "lib/why.h"
+
+struct findings;
+struct instance;
 
 enum check_region_setting {
 	CHECK_REGION_AUTH_MODE, /* "" before openGauss 5.0 */
@@ -48,9 +52,6 @@ struct check_region {
 	struct check_region_server own, servers[REGIONS_HOSTS_MAX];
 	struct tablespace_name tablespaces; /* of this node's server */
 };
-
-struct findings;
-struct instance;
 
 /* regions: the value of the parameter. */
 void observe_region(const struct instance *instance, const char *regions,

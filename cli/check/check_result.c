@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/decide_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/json_read.h"
 #include "lib/json.h"
 

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/check_server_files.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/check/check_server_files.h"
-#include "cli/check/server_settings.h"
+#include "cli/check/findings.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/requirements.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/instance.h"
@@ -13,6 +15,45 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
 #include "lib/account.h"
+#include "lib/why.h"
+
+/* The default is 0700. Connecting needs write permission. */
+static bool
+is_wide(const char *mode, const char *directory)
+{
+	struct stat st;
+
+	return (strtoul(mode, NULL, 0) & (S_IWGRP | S_IWOTH)) != 0 &&
+	       (stat(directory, &st) != 0 ||
+		   (st.st_mode & (S_IXGRP | S_IXOTH)) != 0);
+}
+
+bool
+server_settings_read(
+    const struct instance *instance, struct server_settings *ret_settings)
+{
+	enum { POOL, SOCKET, TRACK, SENDERS, LISTEN, COUNT };
+	struct conf_setting file[COUNT] = {
+		[POOL] = { .name = "enable_thread_pool" },
+		[SOCKET] = { .name = "unix_socket_permissions" },
+		[TRACK] = { .name = "track_activities" },
+		[SENDERS] = { .name = "max_wal_senders" },
+		[LISTEN] = { .name = "listen_addresses" },
+	};
+
+	*ret_settings = (struct server_settings){ .wal_senders = -1 };
+	if (!conf_file_read(instance, "postgresql.conf", file, COUNT, NULL))
+		return false;
+	ret_settings->lacks_thread_pool = !conf_value_is_on(file[POOL].value);
+	ret_settings->has_wide_socket =
+	    is_wide(file[SOCKET].value, instance->socket_dir);
+	ret_settings->hides_standbys = conf_value_is_off(file[TRACK].value);
+	if (file[SENDERS].found)
+		ret_settings->wal_senders =
+		    strtol(file[SENDERS].value, NULL, 10);
+	strcpy(ret_settings->listen_addresses, file[LISTEN].value);
+	return true;
+}
 
 #define EXAMINE_MS 10000
 
@@ -112,4 +153,70 @@ observe_server_files(
 		    sizeof(ret_files->missing[i].path), "%.255s",
 		    missing[i].path);
 	}
+}
+
+struct finding *
+decide_unix_socket(const char *subject, const char *owner, const char *datadir,
+    struct findings *findings)
+{
+	struct finding *finding = findings_add(findings, SEVERITY_FAULT,
+	    subject,
+	    "unix_socket_permissions admits other users than %s: they can be the database's superuser without a password, whatever pg_hba.conf says",
+	    owner);
+
+	findings_type_setting(finding, owner, datadir, "set",
+	    "unix_socket_permissions=0700",
+	    "on every node; from the next start on");
+	return finding;
+}
+
+static void
+check_defect(const struct defect *defect, const char *database,
+    struct findings *findings)
+{
+	struct why why;
+
+	if (defect->kind == DEFECT_NONE)
+		return;
+	decide_defect_why(defect, "this node", &why);
+	findings_type(
+	    findings_add(findings, SEVERITY_FAULT, database, "%s", why.text),
+	    "%s", decide_defect_remedy(defect->kind));
+}
+
+void
+decide_check_server_files(const struct check_server_files *files,
+    const char *database, const char *owner, const char *datadir,
+    struct findings *findings)
+{
+	check_defect(&files->start, database, findings);
+	check_defect(&files->tls, database, findings);
+	if (files->lost_socket[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, database,
+			"%s is missing while the server listens there: local clients cannot connect",
+			files->lost_socket),
+		    "gaussha restart --node $(crm_node -n)   # first exclude the sockets from any cleanup of their directory");
+	for (unsigned i = 0; i < files->nmissing; i++)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, database,
+			"%s, which %s names, does not exist",
+			files->missing[i].path, files->missing[i].setting),
+		    "if no other program uses it, create it for %s with mode 0700; if a boot removes it, add it to a file in /etc/tmpfiles.d (man tmpfiles.d)",
+		    owner);
+	if (files->has_wide_socket)
+		decide_unix_socket(database, owner, datadir, findings);
+	if (files->loose_program[0] != '\0')
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, database,
+			"other users can change %s, and so run any program as %s",
+			files->loose_program, owner),
+		    "give it to root or %s with chown, and remove others' write permission with chmod o-w",
+		    owner);
+	if (files->has_single_log)
+		findings_type_setting(
+		    findings_add(findings, SEVERITY_NOTE, database,
+			"logging_collector is off: the server's log is a single file that grows without limit"),
+		    owner, datadir, "set", "logging_collector=on",
+		    "from the next start on");
 }

@@ -10,6 +10,11 @@
 #include <stdbool.h>
 
 #include "gauss/defect.h"
+#include "gauss/files/conf_file.h"
+
+struct finding;
+struct findings;
+struct instance;
 
 #define CHECK_MISSING_MAX 5
 
@@ -18,7 +23,7 @@ struct check_server_files {
 	/* socket file deleted while the server listens */
 	char lost_socket[256];
 	bool has_single_log;  /* logging_collector is off */
-	bool has_wide_socket; /* see server_settings.h */
+	bool has_wide_socket; /* see struct server_settings */
 	/* a part of GAUSSHOME or of its path that other users can change, or ""
 	 */
 	char loose_program[256];
@@ -29,9 +34,6 @@ struct check_server_files {
 	} missing[CHECK_MISSING_MAX];
 };
 
-struct findings;
-struct instance;
-
 void observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files);
 
@@ -39,5 +41,37 @@ void observe_server_files(
 void decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings);
+
+#define THREAD_POOL_ON "enable_thread_pool=on"
+#define THREAD_POOL_RISK                                                       \
+	"enable_thread_pool is off: whoever reaches the clients' port may become the superuser, because openGauss does not always ask for a password there"
+
+/* Each standby needs a WAL sender, and two while it is built. */
+#define WAL_SENDERS_NEEDED(nstandbys) ((nstandbys) + 1)
+/* Enough for eight standbys that are built at the same time. gs_initdb may set
+ * only 4. */
+#define WAL_SENDERS_FOR_ALL "max_wal_senders=16"
+
+struct server_settings {
+	/* Without the pool the clients' port serves replication, too. */
+	bool lacks_thread_pool;
+	/* unix_socket_permissions and the socket's directory admit other users
+	 * than the owner. A replication client needs no password there. */
+	bool has_wide_socket;
+	/* track_activities is off, so pg_stat_replication is empty. */
+	bool hides_standbys;
+	long wal_senders; /* max_wal_senders; -1 if not configured */
+	char listen_addresses[CONF_VALUE_MAX];
+};
+
+/* Reads the settings of postgresql.conf that create, adopt and check have in
+ * common. Returns false if the file cannot be read. Then no flag is set, and
+ * nothing counts as configured. */
+bool server_settings_read(
+    const struct instance *instance, struct server_settings *ret_settings);
+
+/* Adds the fault for has_wide_socket, and returns it. Pure. */
+struct finding *decide_unix_socket(const char *subject, const char *owner,
+    const char *datadir, struct findings *findings);
 
 #endif

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/observe_timeouts.h"
+#include "cli/check/check_timeouts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/cib_query.h"
+#include "cli/check/check_facts.h"
+#include "cli/cib.h"
 #include "cli/items.h"
-#include "cli/local_database.h"
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "gauss/files/conf_file.h"
@@ -215,4 +215,173 @@ observe_timeouts(
 		   &answer, why) &&
 	       observe_timeouts_parse(
 		   answer.text, answer.size, ret_timeouts, why);
+}
+
+static const struct {
+	unsigned default_s;
+	unsigned factor, margin_s; /* of the tolerance, and added to it */
+} rules[] = {
+	[TIMEOUT_OPERATION] = { 20, 1, 10 },
+	[TIMEOUT_SLOW_OPERATION] = { 120, 1, 30 },
+	/* These four may wait for the end of another node's lease. */
+	[TIMEOUT_ADDRESS_START] = { 20, 2, 10 },
+	[TIMEOUT_PROMOTION] = { 60, 2, 30 },
+	[TIMEOUT_PROOF] = { 50, 3, 10 },
+	[TIMEOUT_FENCING] = { 60, 3, 20 },
+	/* openGauss sends a heartbeat every second.  A receiver disconnects
+	 * when it has had none for half of its timeout. */
+	[TIMEOUT_WAL_SENDER] = { 6, 1, 4 },
+	[TIMEOUT_WAL_RECEIVER] = { 6, 2, 2 },
+};
+
+static unsigned
+least_s(enum timeout_kind kind, unsigned tolerance_s)
+{
+	return rules[kind].factor * tolerance_s + rules[kind].margin_s;
+}
+
+unsigned
+decide_timeouts_default_s(enum timeout_kind kind)
+{
+	return rules[kind].default_s;
+}
+
+bool
+decide_timeouts_defaults_suffice(unsigned tolerance_s)
+{
+	for (unsigned kind = 0; kind < sizeof(rules) / sizeof(rules[0]); kind++)
+		if (least_s(kind, tolerance_s) > rules[kind].default_s)
+			return false;
+	return true;
+}
+
+/* While the defaults suffice, a shorter timeout is the site's choice. */
+unsigned
+decide_timeouts_goal_s(
+    const struct timeout *timeout, unsigned old_s, unsigned new_s)
+{
+	unsigned goal_s = least_s(timeout->kind, new_s);
+	unsigned given_s = least_s(timeout->kind, old_s);
+
+	if (timeout->ms > 0 && timeout->ms < (int64_t)goal_s * 1000)
+		return decide_timeouts_defaults_suffice(new_s) ? 0 : goal_s;
+	if (goal_s < rules[timeout->kind].default_s)
+		goal_s = rules[timeout->kind].default_s;
+	return timeout->ms == (int64_t)given_s * 1000 && goal_s < given_s
+		   ? goal_s
+		   : 0;
+}
+
+const struct timeout *
+decide_timeouts_find_short(
+    const struct timeouts *timeouts, unsigned tolerance_s)
+{
+	for (unsigned i = 0; i < timeouts->n; i++)
+		if (decide_timeouts_goal_s(
+			&timeouts->list[i], tolerance_s, tolerance_s) != 0)
+			return &timeouts->list[i];
+	return NULL;
+}
+
+static const char subject[] = "corosync";
+
+#define REMEDY "gaussha tolerate %u --apply"
+
+static void
+describe(const struct lease_times *times, struct findings *findings)
+{
+	if (times->tolerance_s != 0)
+		findings_add(findings, SEVERITY_OK, subject,
+		    "the cluster tolerates stalls of %u s", times->tolerance_s);
+	else
+		findings_add(findings, SEVERITY_OK, subject,
+		    "a silent primary is fenced %ld s after its last message; gaussha tolerate sets this time",
+		    (long)(times->wait_ms + 999) / 1000);
+}
+
+/* Returns true and sets *ret_timer if one would expire during a stall. */
+static bool
+find_short_timer(const struct check_facts *facts, unsigned tolerance_s,
+    struct why *ret_timer)
+{
+	const struct check_corosync *corosync = &facts->corosync;
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+	const struct timeout *timeout =
+	    decide_timeouts_find_short(&facts->timeouts, tolerance_s);
+
+	if (corosync->ping_timeout_ms > 0 &&
+	    corosync->ping_timeout_ms < (long)timers.ping_timeout_ms)
+		why_set(ret_timer, "knet_ping_timeout");
+	else if (strcmp(corosync->device, "gateway") == 0 &&
+		 corosync->device_timeout_ms < (long)timers.device_timeout_ms)
+		why_set(ret_timer, "the quorum device's timeout");
+	else if (timeout != NULL)
+		why_set(ret_timer, "%s%s of %s",
+		    timeout->kind <= TIMEOUT_PROMOTION ? "the timeout of " : "",
+		    timeout->name, timeout->resource);
+	else
+		return false;
+	return true;
+}
+
+static void
+check_consistency(const struct check_facts *facts, unsigned tolerance_s,
+    struct findings *findings)
+{
+	const struct check_corosync *corosync = &facts->corosync;
+	struct why timer;
+
+	if (corosync->file_tolerance_s != tolerance_s)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, subject,
+			"corosync.conf has other timers than are in effect, as after an interrupted gaussha tolerate"),
+		    REMEDY,
+		    corosync->file_tolerance_s != 0 ? corosync->file_tolerance_s
+						    : tolerance_s);
+	else if (tolerance_s != 0 &&
+		 find_short_timer(facts, tolerance_s, &timer))
+		findings_type(findings_add(findings, SEVERITY_WARNING, subject,
+				  "%s is too short for stalls of %u s",
+				  timer.text, tolerance_s),
+		    REMEDY, tolerance_s);
+	if (corosync->sbd_watchdog_s != 0 &&
+	    corosync->sbd_watchdog_s <= tolerance_s)
+		findings_type(
+		    findings_add(findings, SEVERITY_WARNING, subject,
+			"SBD resets a node that stalls for %u s, although the tolerance is %u s",
+			corosync->sbd_watchdog_s, tolerance_s),
+		    "in /etc/sysconfig/sbd or /etc/default/sbd: raise SBD_WATCHDOG_TIMEOUT; on every node, then stop and start the cluster");
+}
+
+/* Advises twice the longest stall.  It is a note, because a site may prefer a
+ * quick failover, or may have removed the cause. */
+static void
+check_stall(const struct check_facts *facts, struct findings *findings)
+{
+	const struct check_keeper *keeper = &facts->keeper;
+	long tolerated_s =
+	    (facts->corosync.token_ms + facts->corosync.consensus_ms) / 1000;
+	long advised_s = (2 * keeper->stall_ms + 999) / 1000;
+
+	if (advised_s > TOLERANCE_MAX_S)
+		advised_s = TOLERANCE_MAX_S;
+	if (advised_s > tolerated_s)
+		findings_type(
+		    findings_add(findings, SEVERITY_NOTE, subject,
+			"a node or the network stalled for %.1f s at %s, and a node is rebooted after about %ld s",
+			(double)keeper->stall_ms / 1000, keeper->stall_time,
+			tolerated_s),
+		    REMEDY "   # a failover then takes longer",
+		    (unsigned)advised_s);
+}
+
+void
+decide_check_tolerance(
+    const struct check_facts *facts, struct findings *findings)
+{
+	struct lease_times times = check_corosync_times(&facts->corosync);
+
+	describe(&times, findings);
+	check_consistency(facts, times.tolerance_s, findings);
+	check_stall(facts, findings);
 }

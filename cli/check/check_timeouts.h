@@ -11,6 +11,9 @@
 
 #include "cli/cib.h"
 
+struct check_facts;
+struct findings;
+
 #define TIMEOUTS_MAX (CIB_THINGS_MAX * 16)
 
 enum timeout_kind {
@@ -53,5 +56,19 @@ const struct timeout *decide_timeouts_find_short(
 
 /* Returns true if new resources need no change for this tolerance. */
 bool decide_timeouts_defaults_suffice(unsigned tolerance_s);
+
+/* Reads the timeouts from Pacemaker's configuration and from this node's
+ * postgresql.conf files. Returns false and sets *why if Pacemaker does not
+ * answer. */
+bool observe_timeouts(
+    const struct cib *cib, struct timeouts *ret_timeouts, struct why *why);
+
+/* Adds the timeouts of GaussHA's resources in the CIB's section
+ * "configuration".  Returns false and sets *why if the text is not XML. */
+bool observe_timeouts_parse(
+    const char *xml, size_t n, struct timeouts *timeouts, struct why *why);
+
+void decide_check_tolerance(
+    const struct check_facts *facts, struct findings *findings);
 
 #endif

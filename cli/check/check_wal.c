@@ -1,53 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 
-#include "cli/check/observe_check.h"
-#include "cli/status_lookup.h"
+#include "cli/check/check_facts.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/programs/owner_process.h"
 
 #define ARCHIVE_MS   5000
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
-
-static void
-add_warnings(const struct json_value *database, const char *part,
-    struct check_keeper *keeper)
-{
-	const struct json_value *one =
-	    json_read_first(json_read_member(database, part), "warnings");
-
-	for (; one != NULL && keeper->nwarnings < COUNT(keeper->warnings);
-	     one = one->next) {
-		struct check_warning *to =
-		    &keeper->warnings[keeper->nwarnings++];
-
-		snprintf(to->database, sizeof(to->database), "%s",
-		    json_read_text(database, "name"));
-		why_set(&to->what, "%s", json_read_text(one, "sentence"));
-		why_set(&to->remedy, "%s", json_read_text(one, "remedy"));
-		to->is_fault = json_read_flag(one, "fault");
-	}
-}
-
-void
-observe_wal(const struct json_value *database, struct check_keeper *keeper)
-{
-	const char *name = json_read_text(database, "name");
-	long replay_ms = (long)json_read_number(
-	    json_read_member(database, "outlook"), "replay_ms");
-
-	add_warnings(database, "content", keeper);
-	add_warnings(database, "service", keeper);
-	add_warnings(database, "wal", keeper);
-	add_warnings(database, "region", keeper);
-	if (replay_ms > keeper->replay_ms) {
-		keeper->replay_ms = replay_ms;
-		snprintf(keeper->slow_replay, sizeof(keeper->slow_replay), "%s",
-		    name);
-	}
-}
 
 static void
 find_gap(const struct instance *instance, const void *directory,
@@ -109,4 +71,65 @@ observe_wal_settings(
 	    !conf_value_is_on(settings[SLOT_LOG].value);
 	database->has_replay_target =
 	    strtol(settings[TARGET].value, NULL, 10) > 0;
+}
+
+/* From this time on, replay is the longest step of a failover. */
+#define LONG_REPLAY_MS 10000
+
+static void
+type_setting(const struct check_facts *facts, unsigned i,
+    struct finding *finding, const char *setting)
+{
+	findings_type_setting(finding, facts->databases[i].owner,
+	    facts->cluster.cib.databases[i].datadir, "reload", setting,
+	    "on every node");
+}
+
+static void
+check_replay(
+    const struct check_facts *facts, unsigned i, struct findings *findings)
+{
+	const struct check_database *database = &facts->databases[i];
+	const char *name = facts->cluster.cib.databases[i].name;
+
+	if (database->is_lite && database->has_replay_target)
+		type_setting(facts, i,
+		    findings_add(findings, SEVERITY_FAULT, name,
+			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
+		    "recovery_time_target=0");
+	if (!database->is_lite && !database->has_replay_target &&
+	    facts->keeper.replay_ms >= LONG_REPLAY_MS &&
+	    strcmp(facts->keeper.slow_replay, name) == 0)
+		type_setting(facts, i,
+		    findings_add(findings, SEVERITY_NOTE, name,
+			"a failover would first replay WAL for %ld s: recovery_time_target limits that by slowing the primary down (not in a server built with --enable-lite-mode)",
+			facts->keeper.replay_ms / 1000),
+		    "recovery_time_target=10");
+}
+
+void
+decide_check_wal(const struct check_facts *facts, struct findings *findings)
+{
+	for (unsigned i = 0; i < facts->keeper.nwarnings; i++) {
+		const struct check_warning *one = &facts->keeper.warnings[i];
+		struct finding *finding = findings_add(findings,
+		    one->is_fault ? SEVERITY_FAULT : SEVERITY_WARNING,
+		    one->database, "%s", one->what.text);
+
+		findings_type(finding, "%s", one->remedy.text);
+		/* Without a majority, a new node's start would fail again. */
+		if (strstr(one->remedy.text, "pcs resource cleanup") != NULL)
+			decide_check_corosync_prefer_votes(facts, finding);
+	}
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		if (!facts->databases[i].is_fit)
+			continue;
+		if (facts->databases[i].loses_slots)
+			type_setting(facts, i,
+			    findings_add(findings, SEVERITY_NOTE,
+				facts->cluster.cib.databases[i].name,
+				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
+			    "enable_slot_log=on");
+		check_replay(facts, i, findings);
+	}
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * check_watchdog.h - does this server have a watchdog for the keeper, at
- * this boot and at the next one?
+ * check_watchdog.h - facts and rules about the watchdog: does this server have
+ * one for the keeper, at this boot and at the next one?  Observing opens no
+ * device and loads no module.
  *
  * The keeper's unit loads softdog whenever it starts. So a server has a
  * watchdog after a boot if modprobe can load that module.
@@ -13,6 +14,9 @@
 
 #include "fencing/decide_watchdog.h"
 #include "lib/why.h"
+
+struct check_facts;
+struct findings;
 
 /* The name under which modules-load.d loads a blacklisted softdog. */
 #define HOST_WATCHDOG_ALIAS "gaussha-softdog"
@@ -46,5 +50,33 @@ struct host_watchdog_verdict {
 
 void decide_host_watchdog(const struct host_watchdog *host,
     struct host_watchdog_verdict *ret_verdict);
+
+/* The watchdog of a database resource. */
+struct check_watchdog {
+	struct watchdog_survey
+	    named; /* if watchdog_device is not the default */
+	/* The local keeper's objection to the device, or "". */
+	struct why objection;
+};
+
+/* For a server that is being set up. The limits are those of a cluster that
+ * gaussha create makes, unless only the existing cluster's allow a device. */
+void observe_watchdogs_of_host(struct host_watchdog *ret_host);
+
+/* The same, with the verdict. Returns true if lease=watchdog will work here. */
+bool observe_watchdogs_suffice(struct host_watchdog_verdict *ret_verdict);
+
+/* Sets the limits that the devices must meet with this tolerance. */
+void observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s);
+
+/* Fills in the watchdogs of all databases. */
+void observe_watchdogs(struct check_facts *facts);
+
+void decide_check_watchdog(const struct check_facts *facts, unsigned which,
+    int64_t lease_ms, struct findings *findings);
+
+/* For a server without a database resource. */
+void decide_check_watchdog_of_host(const struct host_watchdog *host,
+    const char *subject, struct findings *findings);
 
 #endif

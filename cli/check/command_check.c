@@ -4,18 +4,36 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/check/check_facts.h"
 #include "cli/check/check_result.h"
-#include "cli/check/decide_check.h"
+#include "cli/check/check_timeouts.h"
 #include "cli/check/disks.h"
-#include "cli/check/findings_text.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_timeouts.h"
+#include "cli/check/findings.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/subcommand.h"
-#include "cli/tell.h"
 #include "cli/upgrade/upgrade_check.h"
+
+void
+decide_check(const struct check_facts *facts, struct findings *ret_findings)
+{
+	ret_findings->n = 0;
+	decide_check_programs(facts, ret_findings);
+	decide_check_host(facts, ret_findings);
+	decide_check_boot(facts, ret_findings);
+	decide_check_corosync(facts, ret_findings);
+	decide_check_cluster(facts, ret_findings);
+	decide_check_keeper(facts, ret_findings);
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		decide_check_database(facts, i, ret_findings);
+	decide_check_refusal(facts, ret_findings);
+	decide_check_wal(facts, ret_findings);
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		decide_check_watchdog(facts, i,
+		    decide_check_corosync_lease_ms(&facts->corosync),
+		    ret_findings);
+}
 
 /* A connection to a Corosync that hangs would block, so none is tried unless it
  * has just answered. */

@@ -6,6 +6,8 @@
 #ifndef CLI_CHECK_DISKS_H
 #define CLI_CHECK_DISKS_H
 
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 
 struct findings;
@@ -17,5 +19,21 @@ void disks_check(struct findings *findings);
 void disks_print(FILE *out);
 
 void disks_print_metrics(FILE *out);
+
+#define DISKS_COUNT 3
+
+struct disk {
+	const char *path; /* a directory on the disk */
+	bool is_there;
+	/* st_dev: directories with the same value share a disk */
+	uint64_t device;
+	bool is_read_only;
+	/* used blocks or used inodes, whichever is more */
+	unsigned used_percent;
+};
+
+/* Reports full, nearly full and read-only disks, each with a remedy. */
+void decide_disks(
+    const struct disk disks[DISKS_COUNT], struct findings *findings);
 
 #endif

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/check/check_result.h"
+#include "cli/output.h"
 #include "lib/shell_words.h"
 
 struct finding *
@@ -77,4 +79,118 @@ findings_severity(enum severity severity)
 		return "fault";
 	}
 	return "unknown";
+}
+
+static const enum color colors[] = {
+	[SEVERITY_OK] = COLOR_GOOD,
+	[SEVERITY_NOTE] = COLOR_NONE,
+	[SEVERITY_WARNING] = COLOR_WARNING,
+	[SEVERITY_FAULT] = COLOR_BAD,
+};
+
+static void
+print_finding(const struct finding *finding, bool has_color, FILE *out)
+{
+	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
+
+	color_begin(out, color, false);
+	fprintf(out, "%-8s", findings_severity(finding->severity));
+	color_end(out, color, false);
+	table_say_format(
+	    out, " %-10s %s", finding->subject, finding->what.text);
+	if (finding->remedy[0] != '\0')
+		table_say_format(out, "         type: %s", finding->remedy);
+}
+
+void
+findings_text_print(const struct findings *findings, FILE *out)
+{
+	for (unsigned i = 0; i < findings->n; i++)
+		print_finding(&findings->list[i], false, out);
+}
+
+static bool
+is_shown(const struct findings_display *display, const struct finding *finding)
+{
+	for (unsigned i = 0; i < display->shown.n; i++)
+		if (check_result_is_same(&display->shown.list[i], finding))
+			return true;
+	return false;
+}
+
+void
+findings_text_print_passed(
+    struct findings_display *display, const struct findings *findings)
+{
+	for (unsigned i = 0; display->is_terminal && i < findings->n; i++) {
+		const struct finding *finding = &findings->list[i];
+
+		if (finding->severity != SEVERITY_OK ||
+		    display->shown.n == FINDINGS_MAX ||
+		    is_shown(display, finding))
+			continue;
+		display->shown.list[display->shown.n++] = *finding;
+		print_finding(finding, display->has_color, display->out);
+	}
+	fflush(display->out);
+}
+
+/* Without a terminal, a finding of all nodes looks as it does with --local. */
+static void
+print_with_nodes(const struct findings_display *display,
+    const struct check_result *result, unsigned i)
+{
+	uint64_t reporters = result->reporters[i];
+
+	print_finding(
+	    &result->findings.list[i], display->has_color, display->out);
+	if (reporters != 0 && result->nnodes > 1 &&
+	    (display->is_terminal || reporters != result->checked))
+		table_say_format(display->out, "         reported by: %s",
+		    check_result_names(result, reporters));
+}
+
+static void
+print_by_severity(
+    const struct findings_display *display, const struct check_result *result)
+{
+	const struct findings *findings = &result->findings;
+
+	for (enum severity s = SEVERITY_OK; s <= SEVERITY_FAULT; s++) {
+		for (unsigned i = 0; i < findings->n; i++)
+			if (findings->list[i].severity == s &&
+			    !is_shown(display, &findings->list[i]))
+				print_with_nodes(display, result, i);
+		if (findings_count(findings, s) > 0)
+			fputc('\n', display->out);
+	}
+}
+
+static void
+print_totals(
+    const struct findings_display *display, const struct findings *findings)
+{
+	unsigned nfaults = findings_count(findings, SEVERITY_FAULT);
+	unsigned nwarnings = findings_count(findings, SEVERITY_WARNING);
+	enum color color = nfaults > 0     ? COLOR_BAD
+			   : nwarnings > 0 ? COLOR_WARNING
+					   : COLOR_GOOD;
+	char line[64];
+
+	snprintf(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
+	    nfaults == 1 ? "" : "s", nwarnings, nwarnings == 1 ? "" : "s");
+	table_say_in_color(
+	    display->out, line, display->has_color ? color : COLOR_NONE, false);
+}
+
+void
+findings_text_print_result(
+    const struct findings_display *display, const struct check_result *result)
+{
+	if (display->is_terminal)
+		print_by_severity(display, result);
+	else
+		for (unsigned i = 0; i < result->findings.n; i++)
+			print_with_nodes(display, result, i);
+	print_totals(display, &result->findings);
 }

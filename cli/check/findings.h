@@ -5,7 +5,12 @@
 #ifndef CLI_CHECK_FINDINGS_H
 #define CLI_CHECK_FINDINGS_H
 
+#include <stdbool.h>
+#include <stdio.h>
+
 #include "lib/why.h"
+
+struct check_result;
 
 enum severity {
 	SEVERITY_OK,
@@ -49,5 +54,24 @@ unsigned findings_count(
     const struct findings *findings, enum severity severity);
 
 const char *findings_severity(enum severity severity);
+
+/* Prints findings for people: a line each, and the remedy below it. */
+void findings_text_print(const struct findings *findings, FILE *out);
+
+/* The output of gaussha check. */
+struct findings_display {
+	FILE *out;
+	bool is_terminal, has_color;
+	struct findings shown; /* by findings_text_print_passed() */
+};
+
+/* On a terminal, prints the findings that are ok and have not been shown. */
+void findings_text_print_passed(
+    struct findings_display *display, const struct findings *findings);
+
+/* Prints the remaining findings and the totals.  On a terminal the most severe
+ * come last; otherwise they keep their order, because scripts read them. */
+void findings_text_print_result(
+    const struct findings_display *display, const struct check_result *result);
 
 #endif

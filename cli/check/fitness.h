@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fitness.h - finds out whether openGauss's programs start on this host.
- * An archive that was built for another system lacks libraries here.
+ * fitness.h - whether a host's programs can run a cluster, for gaussha prepare
+ * and gaussha create.  An archive of openGauss that was built for another
+ * system lacks libraries here, so its programs are started on trial.
  */
 #ifndef CLI_CHECK_FITNESS_H
 #define CLI_CHECK_FITNESS_H
 
 #include <stdbool.h>
 
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
 #include "lib/why.h"
 
 #define TRIAL_LIBRARIES_MAX 6
@@ -44,5 +47,22 @@ void trial_start_parse(const char *output, struct trial_start *trial);
 
 /* Returns the release in the output of --version, or 0.  Pure. */
 unsigned trial_start_release(const char *output);
+
+/* The names of the server's archive differ between openGauss's releases. */
+#define FITNESS_ARCHIVE_REMEDY                                                 \
+	"gaussha prepare --archive FILE   # on every node; FILE is like openGauss-Server-6.0.2-*.tar.bz2 or openGauss-5.0.3-*-64bit.tar.bz2, see doc/install.md"
+
+/* For observe_host_versions(): pcs needs long to start on a slow host. */
+#define FITNESS_VERSIONS_MS 120000
+
+/* Adds a fault for a pcs or a Pacemaker that is too old, and a warning if a
+ * version is unknown.  Ignores a program that is not installed. */
+void decide_fitness_versions(
+    const struct check_version programs[PROGRAMS_COUNT],
+    struct findings *findings);
+
+/* Adds a fault if a program of openGauss does not start. */
+void decide_fitness_start(
+    const struct trial_start *trial, bool is_debian, struct findings *findings);
 
 #endif

@@ -7,7 +7,8 @@
 #ifndef CLI_CHECK_LOGIND_H
 #define CLI_CHECK_LOGIND_H
 
-#include "cli/check/check_facts.h"
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
 
 /* Sets *removes if the text contains a valid RemoveIPC, and otherwise leaves it
  * unchanged. */
@@ -22,5 +23,11 @@ enum known logind_decide(enum known in_force, bool runs, enum known configured);
 
 /* Returns KNOWN_NOT if logind runs, and neither it nor a file has the value. */
 enum known logind_removes_ipc(void);
+
+/* Reports that systemd could remove the semaphores of a running database.
+ * removes: the value of RemoveIPC in logind.conf, which does not affect system
+ * users.  Returns NULL if the database is safe. */
+struct finding *decide_ipc(
+    enum known removes, unsigned owner_uid, struct findings *findings);
 
 #endif

@@ -6,12 +6,13 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/corosync_settings.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/nodes/nodes_observe.h"
+#include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/progress.h"
-#include "cli/quorum_file.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/node_list.h"
 #include "cli/setup/password.h"
@@ -21,7 +22,6 @@
 #include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/tell.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"

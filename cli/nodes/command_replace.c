@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/corosync_settings.h"
 #include "cli/files.h"
 #include "cli/follow.h"
@@ -14,6 +14,7 @@
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/nodes/command_nodes.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/setup/cluster_steps.h"
@@ -24,7 +25,6 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/tell.h"
 #include "lib/why.h"
 
 static bool

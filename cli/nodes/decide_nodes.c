@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/arguments.h"
+#include "cli/check/check_server_files.h"
 #include "cli/check/fitness.h"
-#include "cli/check/server_settings.h"
 #include "cli/items.h"
 #include "cli/setup/plan.h"
 #include "cpg/decide_device_votes.h"

@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/boot_units.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/server_settings.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_host.h"
+#include "cli/check/check_server_files.h"
+#include "cli/cib.h"
+#include "cli/corosync_settings.h"
 #include "cli/items.h"
-#include "cli/local_database.h"
 #include "cli/pacemaker_state.h"
-#include "cli/quorum_file.h"
 #include "cli/remote.h"
 #include "cli/selection.h"
 #include "cli/setup/decide_create.h"

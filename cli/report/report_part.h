@@ -15,10 +15,11 @@
 #include "cli/report/time_span.h"
 #include "lib/moment.h"
 
+struct instance;
+struct run;
+
 /* The path by which a report runs other commands of gaussha. */
 #define REPORT_PART_SELF "/proc/self/exe"
-
-struct run;
 
 /* The limit for each log, with its rotated files, and for each tool. */
 #define REPORT_PART_SOURCE_MAX ((size_t)8 * 1024 * 1024)
@@ -52,5 +53,23 @@ void report_part_note(struct report_part *part, const char *format, ...)
  * the next call, or NULL on failure. */
 const char *report_part_add_run(struct report_part *part, const char *name,
     enum redact_format format, struct run *tool);
+
+struct report_logs {
+	const char *prefix; /* of the names in the report */
+	const char *directory;
+	const char *patterns[3]; /* of names; ends with NULL */
+	/* Only lines with one of these words; ends with NULL. NULL: all. */
+	const char *const *words;
+	/* The files are read with this owner's rights. NULL: as root. */
+	const struct instance *owner;
+	/* Every user can create files there: only root's own count. */
+	bool is_public;
+};
+
+/* Adds the entries of the time span from log files. Adds the newest entries
+ * first, up to REPORT_PART_SOURCE_MAX. Returns how many files match the
+ * patterns. */
+unsigned report_logs_add(
+    struct report_part *part, const struct report_logs *logs);
 
 #endif

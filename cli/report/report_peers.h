@@ -6,8 +6,12 @@
 #ifndef CLI_REPORT_REPORT_PEERS_H
 #define CLI_REPORT_REPORT_PEERS_H
 
+#include <stdbool.h>
+
 #include "cli/remote.h"
 #include "cli/report/time_span.h"
+
+struct why;
 
 /* Makes the other nodes begin to collect. */
 void report_peers_ask(struct remote_nodes *peers, struct time_span span);
@@ -15,5 +19,13 @@ void report_peers_ask(struct remote_nodes *peers, struct time_span span);
 /* Unpacks each part into a new directory with the node's name.  If a part is
  * missing, the node's why has the reason. */
 void report_peers_fetch(struct remote_nodes *peers, const char *directory);
+
+#define PART_ARCHIVE_MB_MAX 1024
+
+/* Examines and unpacks another node's part.  Root does that, so the part must
+ * have only plain files of a limited size. fd is a tar file with gzip that has
+ * the directories REPORT/NODE. Their content goes into the directory, which
+ * must not exist. */
+bool part_archive_unpack(int fd, const char *directory, struct why *why);
 
 #endif

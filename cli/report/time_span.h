@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * time_span.h - parses the time span of gaussha report.
+ * time_span.h - the time span of gaussha report: parses it, and finds its
+ * entries in a text log.  A log's times are those of the local zone, as
+ * "2026-12-25 18:24:41" or "Dec 25 18:24:41".
  */
 #ifndef CLI_REPORT_TIME_SPAN_H
 #define CLI_REPORT_TIME_SPAN_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <time.h>
 
 struct why;
@@ -26,5 +29,20 @@ bool time_span_parse(const char *since, const char *from, const char *to,
 
 /* Returns ret_text: "2026-12-25 18:30:00 +0800". */
 const char *time_span_text(time_t when, char ret_text[TIME_SPAN_TEXT_MAX]);
+
+bool log_span_has_time(const char *line, size_t n);
+
+struct log_span {
+	size_t begin, end; /* offsets in the text */
+	bool is_cut;       /* older entries of the span exceed the limit */
+};
+
+/*
+ * Returns the newest entries of the span that fit into limit bytes. A text
+ * without any time counts as a whole. written: when the log last changed, which
+ * gives the year to lines that have none.
+ */
+struct log_span log_span_find(const char *text, size_t n, struct time_span span,
+    time_t written, size_t limit);
 
 #endif

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/restore/restore_result.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/output.h"
 #include "cli/restore/restore_observe.h"
-#include "cli/table.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/wal_files.h"
 #include "gauss/owner.h"

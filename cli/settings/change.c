@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/server_settings.h"
+#include "cli/check/check_server_files.h"
 #include "cli/settings/hba_edit.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"

@@ -7,7 +7,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/cib_query.h"
+#include "cli/cib.h"
 #include "cli/setup/plan.h"
 #include "cli/tool.h"
 #include "cli/xml.h"

@@ -14,6 +14,7 @@
 #include "cli/arguments.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/selection.h"
@@ -26,8 +27,6 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 

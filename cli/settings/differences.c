@@ -7,11 +7,11 @@
 
 #include "cli/cib.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/remote.h"
 #include "cli/settings/change.h"
 #include "cli/settings/settings_part.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "lib/fnv1a.h"
 #include "lib/shell_words.h"
 

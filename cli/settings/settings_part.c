@@ -13,10 +13,8 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
-#include "cli/cib_query.h"
 #include "cli/files.h"
 #include "cli/items.h"
-#include "cli/local_database.h"
 #include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/hba_edit.h"

@@ -7,15 +7,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/check/check_facts.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/check_timeouts.h"
+#include "cli/check/check_watchdog.h"
 #include "cli/check/logind.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_timeouts.h"
-#include "cli/check/observe_watchdogs.h"
-#include "cli/check/server_settings.h"
+#include "cli/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/setup/plan_host.h"
 #include "cli/setup/vip_address.h"
-#include "cli/tolerance_settings.h"
 #include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/conf_file.h"

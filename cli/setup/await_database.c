@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/failure_reason.h"
 #include "cli/inquiry.h"
+#include "cli/output.h"
+#include "cli/pacemaker_state.h"
 #include "cli/progress.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "gauss/detail.h"
 #include "lib/moment.h"
 #include "lib/why.h"

@@ -9,12 +9,13 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/findings_text.h"
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/findings.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_adopt.h"
@@ -26,7 +27,6 @@
 #include "cli/subcommand.h"
 #include "cli/summary.h"
 #include "cli/table.h"
-#include "cli/tell.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 

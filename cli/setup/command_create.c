@@ -5,9 +5,10 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/findings_text.h"
+#include "cli/check/findings.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
@@ -20,7 +21,6 @@
 #include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/tell.h"
 
 static void
 warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)

@@ -6,9 +6,10 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_watchdogs.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_watchdog.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/import_plan.h"
 #include "cli/setup/local_access.h"
@@ -18,7 +19,6 @@
 #include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-#include "cli/tell.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"

@@ -3,11 +3,12 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/decide_check.h"
-#include "cli/check/decide_fitness.h"
-#include "cli/check/findings_text.h"
-#include "cli/check/observe_watchdogs.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/check/findings.h"
+#include "cli/check/fitness.h"
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/archive.h"
 #include "cli/setup/decide_prepare.h"
@@ -17,8 +18,6 @@
 #include "cli/setup/plan_apply.h"
 #include "cli/setup/prepare_observe.h"
 #include "cli/subcommand.h"
-#include "cli/table.h"
-#include "cli/tell.h"
 #include "cli/tool.h"
 #include "lib/run.h"
 

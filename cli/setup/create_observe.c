@@ -10,12 +10,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/check/boot_units.h"
-#include "cli/check/decide_fitness.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_host.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/check/fitness.h"
 #include "cli/check/logind.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_watchdogs.h"
-#include "cli/check/server_settings.h"
 #include "cli/items.h"
 #include "cli/selection.h"
 #include "cli/setup/adopt_observe.h"

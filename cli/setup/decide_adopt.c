@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/check/decide_ipc.h"
-#include "cli/check/server_settings.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/logind.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
 #include "gauss/role.h"

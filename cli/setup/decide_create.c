@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/check/decide_fitness.h"
-#include "cli/check/server_settings.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/fitness.h"
 #include "cli/items.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"

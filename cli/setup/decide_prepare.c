@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/check/check_host.h"
 #include "cli/check/check_watchdog.h"
-#include "cli/check/decide_fitness.h"
-#include "cli/check/profile.h"
+#include "cli/check/fitness.h"
 #include "cli/setup/plan.h"
 #include "gauss/instance.h"
 #include "lib/firewalld_sets.h"

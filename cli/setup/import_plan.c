@@ -7,7 +7,9 @@
 
 #include "cli/check/check_timeouts.h"
 #include "cli/cib.h"
+#include "cli/corosync_settings.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/import_mapping.h"
 #include "cli/setup/plain_text.h"
@@ -15,8 +17,6 @@
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"
 #include "cli/setup/vip_address.h"
-#include "cli/table.h"
-#include "cli/tolerance_settings.h"
 #include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
 

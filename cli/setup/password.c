@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "cli/interrupt.h"
+#include "cli/output.h"
 #include "cli/setup/file_writer.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
-#include "cli/table.h"
 #include "lib/why.h"
 
 #define ATTEMPTS 3

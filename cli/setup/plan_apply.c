@@ -8,11 +8,11 @@
 
 #include "cli/inquiry.h"
 #include "cli/items.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_print.h"
-#include "cli/table.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

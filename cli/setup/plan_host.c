@@ -13,7 +13,6 @@
 
 #include "cli/corosync_settings.h"
 #include "cli/items.h"
-#include "cli/tolerance_settings.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"

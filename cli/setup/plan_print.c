@@ -5,10 +5,10 @@
 
 #include "cli/check/check_watchdog.h"
 #include "cli/inquiry.h"
+#include "cli/output.h"
 #include "cli/setup/local_access.h"
 #include "cli/setup/plan.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "lib/shell_words.h"
 
 bool

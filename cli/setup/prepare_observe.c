@@ -9,11 +9,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/check/decide_fitness.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/check_host.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/check/fitness.h"
 #include "cli/check/logind.h"
-#include "cli/check/observe_check.h"
-#include "cli/check/observe_watchdogs.h"
-#include "cli/check/profile.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"

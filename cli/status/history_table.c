@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "cli/output.h"
 #include "cli/table.h"
 
 enum column {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/check/findings.h"
-#include "cli/local_database.h"
+#include "cli/cib.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"

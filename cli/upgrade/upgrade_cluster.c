@@ -7,10 +7,10 @@
 
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
+#include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
-#include "cli/table.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/files/conf_file.h"
 

@@ -12,9 +12,9 @@
 #include <unistd.h>
 
 #if RELEASE > 500
+#include "cli/check/check_corosync.h"
+#include "cli/check/check_host.h"
 #include "cli/check/logind.h"
-#include "cli/check/profile.h"
-#include "cli/check/sbd.h"
 #include "cli/corosync_settings.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/password.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/observe_timeouts.h"
+#include "cli/check/check_timeouts.h"
 #include "cli/nodes/nodes_observe.h"
 #include "lib/why.h"
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cli/check/cib_leftover.h"
 #include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/output.h"
 #include "cli/table.h"
 
 #include <stdbool.h>

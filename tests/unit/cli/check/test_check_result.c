@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/check/decide_check.h"
-#include "cli/check/findings_text.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/findings.h"
 #include "tests/unit/check.h"
 
 static struct findings own, other;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_check.h"
+#include "cli/check/check_facts.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_disks.h"
+#include "cli/check/disks.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/check/decide_check.h"
-#include "cli/check/decide_fitness.h"
+#include "cli/check/check_facts.h"
+#include "cli/check/fitness.h"
 #include "tests/unit/check.h"
 
 static struct findings findings;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/gateway_words.h"
+#include "cli/check/check_corosync.h"
 
 #include <stdio.h>
 #include <string.h>

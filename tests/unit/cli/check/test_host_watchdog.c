@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/check/decide_check.h"
+#include "cli/check/check_facts.h"
 #include "cli/json_read.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_print.h"

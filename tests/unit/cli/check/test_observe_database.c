@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "cli/check/observe_check.h"
+#include "cli/check/check_facts.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/profile.h"
+#include "cli/check/check_host.h"
 
 #include "tests/unit/check.h"
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/decide_sbd.h"
-#include "cli/check/sbd.h"
+#include "cli/check/check_corosync.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/report/log_span.h"
+#include "cli/report/time_span.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/report/part_archive.h"
+#include "cli/report/report_peers.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_access.c - gaussha check's rules about who can reach a database without
+ * a password.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/check/check_database.h"
+#include "cli/check/findings.h"
+#include "cli/items.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/replication_access.h"
+#include "lib/text.h"
+
+static bool
+trusts_a_node(const struct check_database *database)
+{
+	for (unsigned i = 0; i < database->nhosts; i++)
+		if (database->peers[i].is_trusted)
+			return true;
+	return false;
+}
+
+/* Warns if local users of a node can log in as the owner.  They can if
+ * pg_hba.conf trusts the addresses of the nodes and local_access does not
+ * exclude them. */
+static void
+check_local_users(const struct examined_database *at)
+{
+	const char *access = at->of->local_access;
+	const char *owner = at->database->owner;
+	const char *name = at->of->name;
+
+	if (!trusts_a_node(at->database) || strcmp(access, "owner") == 0)
+		return;
+	if (strcmp(access, "vip") == 0)
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, name,
+			"a local user of a node can log in as %s by the virtual address",
+			owner),
+		    "pcs resource update %s local_access=owner   # if no application runs on a node",
+		    name);
+	else
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, name,
+			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
+			owner),
+		    "pcs resource update %s local_access=owner   # vip, if an application runs on a node",
+		    name);
+}
+
+bool
+decide_check_database_has_filter(const char *local_access)
+{
+	return text_has_word("owner vip", local_access);
+}
+
+/* Independent of pg_hba.conf, which openGauss ignores at that port. */
+static void
+check_replication_port(const struct examined_database *at)
+{
+	if (!replication_access_is_closed(at->of->replication_access,
+		decide_check_database_has_filter(at->of->local_access)))
+		findings_type(
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password"),
+		    "pcs resource update %s replication_access=nodes   # \"nodes ADDRESS...\" also admits subscribers",
+		    at->of->name);
+}
+
+static void
+check_admitted_hosts(const struct examined_database *at)
+{
+	const char *words = at->of->replication_access;
+	char word[NODE_CONF_NAME_MAX],
+	    hosts[sizeof(at->of->replication_access) + 1] = "";
+
+	while (items_take(&words, word))
+		if (items_is_ip(word))
+			items_append(hosts, sizeof(hosts), word);
+	if (hosts[0] != '\0')
+		findings_type(
+		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+			"replication_access admits %s to the replication port: any user there may become the superuser",
+			hosts + strspn(hosts, " ")),
+		    "pcs resource update %s replication_access=nodes   # when no other host needs it",
+		    at->of->name);
+}
+
+static void
+check_open_port(const struct examined_database *at)
+{
+	if (at->database->open_port != 0)
+		findings_type(
+		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+			"replconninfo or cross_cluster_replconninfo has localport=%u: the packet filter leaves that port open, and openGauss does not always ask for a password there",
+			at->database->open_port),
+		    "make localport the database's port plus 1, on all nodes, then run gaussha restart");
+}
+
+#define DIGITS "0123456789abcdefABCDEF"
+
+static bool
+is_node(const struct check_database *database, const char *address)
+{
+	for (unsigned i = 0; i < database->nhosts; i++)
+		if (items_same(database->peers[i].host, address))
+			return true;
+	return false;
+}
+
+/* Finds an address in the network of the nodes that is no node's, but part of
+ * one.  Returns false if there is none.  With enable_thread_pool=off openGauss
+ * accepts a replication client without a password at the database's port if its
+ * address is part of the text of replconninfo.  So with a node 10.0.0.11 the
+ * host 10.0.0.1 can copy the database. */
+static bool
+find_lookalike(const struct check_database *database, char ret_address[64],
+    const char **ret_node)
+{
+	for (unsigned i = 0; i < database->nhosts; i++) {
+		const char *host = database->peers[i].host;
+		size_t n = strlen(host);
+
+		/* Remove digits from the end, up to the dot or colon. */
+		while (items_is_ip(host) && n > 1 &&
+		       strchr(DIGITS, host[n - 2]) != NULL) {
+			snprintf(ret_address, 64, "%.*s", (int)--n, host);
+			*ret_node = host;
+			if (!is_node(database, ret_address))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* For settings that take effect at the next start. */
+static void
+type_restart(const struct examined_database *at, struct finding *finding,
+    const char *setting)
+{
+	findings_type_setting(finding, at->database->owner, at->of->datadir,
+	    "set", setting, "on every node, then gaussha restart");
+}
+
+static void
+check_replication_clients(const struct examined_database *at)
+{
+	const struct check_database *database = at->database;
+	char address[64];
+	const char *node;
+
+	if (conf_value_is_on(database->enable_thread_pool))
+		return;
+	if (database->version[0] >= 3)
+		type_restart(at,
+		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+			THREAD_POOL_RISK),
+		    THREAD_POOL_ON);
+	else if (find_lookalike(database, address, &node))
+		type_restart(at,
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
+			address, node),
+		    THREAD_POOL_ON);
+}
+
+/* Later versions read remote pages by an ordinary session. */
+static void
+check_remote_read(const struct examined_database *at)
+{
+	const unsigned *version = at->database->version;
+
+	if (strcmp(at->database->remote_read_mode, "non_authentication") == 0 &&
+	    (version[0] == 1 || (version[0] == 2 && version[1] == 0)))
+		type_restart(at,
+		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+			"every host that reaches the port localservice of replconninfo can read the database's pages without a password: openGauss before 2.1 serves them there with remote_read_mode=non_authentication"),
+		    "remote_read_mode=off");
+}
+
+void
+decide_check_access(const struct examined_database *at)
+{
+	check_local_users(at);
+	check_replication_port(at);
+	check_admitted_hosts(at);
+	check_open_port(at);
+	check_replication_clients(at);
+	check_remote_read(at);
+}

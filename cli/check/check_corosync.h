@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_corosync.h - gaussha check's facts and rules about Corosync: its nodes,
+ * links and votes, the quorum device, and SBD's timeout.
+ */
+#ifndef CLI_CHECK_CHECK_COROSYNC_H
+#define CLI_CHECK_CHECK_COROSYNC_H
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "cli/check/check_host.h"
+#include "cli/corosync_settings.h"
+#include "fencing/tolerance.h"
+#include "lib/why.h"
+
+struct check_facts;
+struct config;
+struct finding;
+struct findings;
+struct why;
+
+struct check_corosync {
+	bool is_known; /* from the daemon or from corosync.conf */
+	bool runs, is_encrypted;
+	bool is_late; /* timed out, may still run */
+	unsigned nnodes, nlinks;
+	char addresses[4096]; /* of all nodes and links, separated by blanks */
+	struct check_node {
+		long id; /* 0 if not configured */
+		char name[64];
+	} nodes[SETTINGS_NODES_MAX];
+	unsigned nnameless; /* nodes without a name for Pacemaker */
+	/* a node, and the removed node that Pacemaker takes it for, or "" */
+	char mistaken[64], mistaken_for[64];
+	bool has_provider;   /* quorum.provider is set */
+	char votes[8];       /* first quorum_votes other than 1, or "" */
+	long expected_votes; /* 0 if not configured */
+	struct why refusal;  /* error of "corosync -t", or "" */
+	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
+	/* The tolerance of corosync.conf; 0 if it has none. */
+	unsigned file_tolerance_s;
+	/* tolerance_settings_complete_s(), in effect and of the file */
+	unsigned complete_s, file_complete_s;
+	long device_timeout_ms;
+	/* of a knet link, 0 if unknown */
+	long ping_interval_ms, ping_timeout_ms;
+	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
+	enum known wait_for_all;    /* KNOWN_NOT if not configured */
+	char device[32];            /* quorum.device.model, or "" */
+	long device_votes;          /* -1 if not configured */
+	long sync_timeout_ms;       /* defaults to corosync's 30 s */
+	unsigned sbd_watchdog_s;    /* 0 if SBD does not run */
+	struct why objection, hint; /* see gateway_words() */
+	/* The device's address and relay; "" if not configured. */
+	char gateways[SETTINGS_VALUE_MAX], relay[16];
+};
+
+/* Returns the tolerance, and the keepers' times, for these settings. */
+static inline struct lease_times
+check_corosync_times(const struct check_corosync *corosync)
+{
+	bool has_device = corosync->device[0] != '\0';
+	const struct tolerance_cluster cluster = {
+		.token_ms = (uint32_t)corosync->token_ms,
+		.consensus_ms = (uint32_t)corosync->consensus_ms,
+		.sync_timeout_ms =
+		    has_device ? (uint32_t)corosync->sync_timeout_ms : 0,
+		.has_device_vote = has_device && corosync->device_votes != 0,
+		.is_gateway_pair = corosync->nnodes == 2 &&
+				   strcmp(corosync->device, "gateway") == 0,
+	};
+
+	return tolerance_lease(&cluster);
+}
+
+/* The gateway as seen by this node's quorum device. */
+struct check_gateway {
+	bool is_told;
+	bool is_late; /* Pacemaker timed out */
+	unsigned nanswering;
+	char relay[24]; /* node attribute gaussha-relay, or "" */
+};
+
+void observe_corosync(struct check_corosync *ret_corosync);
+
+void observe_gateway(struct check_gateway *ret_gateway);
+
+/* Predicts what gaussha-quorumd will log about its section of corosync.conf.
+ * Pure. rows: the options of that section.  *ret_objection is an error,
+ * *ret_hint a warning; both are "" if the section is fine. */
+void gateway_words(
+    const struct config *rows, struct why *ret_objection, struct why *ret_hint);
+
+/* Returns SBD_WATCHDOG_TIMEOUT in seconds, or 0 if SBD does not run. */
+unsigned sbd_watchdog_s(void);
+
+/* Parses the text of SBD's configuration file.  Returns 0 if the timeout is not
+ * set. */
+unsigned sbd_read_watchdog_s(const char *text);
+
+/* A node has no quorum while Corosync waits for a quorum device, and SBD must
+ * not reset the node during that time. watchdog_s: 0 if SBD does not run.
+ * Returns false and sets *why if the timeout is too short. */
+bool decide_sbd_allows(
+    unsigned watchdog_s, long sync_timeout_ms, struct why *why);
+
+void decide_check_corosync(
+    const struct check_facts *facts, struct findings *findings);
+
+/* Returns the duration of the keepers' lease, which follows from corosync's
+ * timeouts, or 0 if these are unknown. */
+int64_t decide_check_corosync_lease_ms(const struct check_corosync *corosync);
+
+/* Returns whether two nodes without a quorum device await a third one, which
+ * the database's configuration already names. */
+bool decide_check_corosync_awaits_node(const struct check_facts *facts);
+
+/* For a finding that ends when a missing node is added, as during gaussha
+ * replace. If replconninfo names more nodes than the cluster has, adding the
+ * node becomes the remedy, and the finding's own is the alternative. finding
+ * may be NULL. */
+void decide_check_corosync_prefer_node(
+    const struct check_facts *facts, struct finding *finding);
+
+/* For a finding that can follow from keepers without a majority. If they lack
+ * only the vote that the quorum device should not have, taking it away becomes
+ * the remedy. finding may be NULL. */
+void decide_check_corosync_prefer_votes(
+    const struct check_facts *facts, struct finding *finding);
+
+#endif

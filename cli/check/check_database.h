@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * check_database.h - gaussha check's facts and rules about one database on this
+ * node: its programs, settings and pg_hba.conf.  The part about the WAL is in
+ * check_wal.c.
+ */
+#ifndef CLI_CHECK_CHECK_DATABASE_H
+#define CLI_CHECK_CHECK_DATABASE_H
+
+#include "cli/check/check_region.h"
+#include "cli/check/check_server_files.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/cib.h"
+#include "gauss/files/hba.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/wal_files.h"
+#include "lib/why.h"
+
+struct check_corosync;
+struct check_facts;
+struct findings;
+struct instance;
+
+struct check_peer {
+	char host[64];
+	bool is_trusted;   /* pg_hba.conf lets the owner connect from there */
+	unsigned obstacle; /* see hba_find_obstacle() */
+};
+
+/* Facts about an entry of cib.databases; both arrays have the same order. */
+struct check_database {
+	struct check_watchdog watchdog;
+	struct check_server_files files;
+	struct check_region region;
+	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
+	struct archived_gap archive_gap;
+	struct why unfit;
+	char owner[64];
+	unsigned uid;
+	unsigned port_now, port_next; /* port_next: after a restart */
+	unsigned open_port;           /* replconninfo_find_open_port() */
+	bool gs_ctl_runs, gs_ctl_is_late;
+	struct why gs_ctl_why;
+	char gs_ctl_version[96];
+	unsigned version[2]; /* openGauss's; 0 if unknown */
+	bool is_lite;        /* by the version string, which may omit it */
+	char most_available_sync[16], synchronous_commit[16], hot_standby[16];
+	char track_activities[16], remote_read_mode[24];
+	char wal_receiver_status_interval[16], listen_addresses[256];
+	char enable_ffic_log[16], enable_thread_pool[16];
+	long parse_workers; /* recovery_parse_workers; 0 if not configured */
+	long wal_senders;   /* max_wal_senders, likewise */
+	unsigned nown_levels;
+	/* synchronous_commit as ALTER USER or ALTER DATABASE set it */
+	struct check_own_level {
+		char whose[160]; /* the user or database: "user app" */
+		char level[32];
+	} own_levels[8];
+	struct why refusal;     /* why the server refuses a file, or "" */
+	char recovery_slot[64]; /* see gauss/files/restore_files.h; or "" */
+	unsigned npeers;        /* other nodes in replconninfo */
+	struct check_peer
+	    peers[PEERS_MAX + 1]; /* followed by this node's own address */
+	unsigned nhosts;          /* npeers, or npeers + 1 */
+	unsigned nstrangers;
+	struct hba_stranger strangers[HBA_STRANGERS_MAX];
+	struct why unreadable; /* what could not be read, or "" */
+};
+
+void observe_database(const struct cib_database *of,
+    const struct check_corosync *corosync, struct check_database *ret_database);
+
+void decide_check_database(
+    const struct check_facts *facts, unsigned i, struct findings *findings);
+
+/* The database under examination. */
+struct examined_database {
+	const struct check_facts *facts;
+	const struct cib_database *of;
+	const struct check_database *database;
+	struct findings *findings;
+};
+
+/* The part of decide_check_database() that is in check_access.c. */
+void decide_check_access(const struct examined_database *at);
+
+/* Returns true if this value of local_access needs the packet filter. */
+bool decide_check_database_has_filter(const char *local_access);
+
+/* Reads the settings of the archive, of logical slots and of replay. */
+void observe_wal_settings(
+    const struct instance *instance, struct check_database *database);
+
+/* Reports kept WAL, slow replay, and logical slots that a failover would lose.
+ */
+void decide_check_wal(
+    const struct check_facts *facts, struct findings *findings);
+
+#endif
