@@ -31,13 +31,13 @@ parse_seconds(const char *value, unsigned *ret_seconds)
 }
 
 static bool
-take_timeout(struct arguments *arguments, const char *value)
+parse_timeout(struct arguments *arguments, const char *value)
 {
 	return parse_seconds(value, &arguments->timeout_s);
 }
 
 static bool
-take_wait(struct arguments *arguments, const char *value)
+parse_wait(struct arguments *arguments, const char *value)
 {
 	return parse_seconds(value, &arguments->wait_s);
 }
@@ -45,11 +45,11 @@ take_wait(struct arguments *arguments, const char *value)
 static bool
 parse_tolerance(struct arguments *arguments, const char *value)
 {
-	return tolerance_settings_parse(value, &arguments->tolerance_s);
+	return settings_parse_tolerance(value, &arguments->tolerance_s);
 }
 
 static bool
-take_color(struct arguments *arguments, const char *value)
+parse_color(struct arguments *arguments, const char *value)
 {
 	arguments->color = value;
 	return strcmp(value, "auto") == 0 || strcmp(value, "always") == 0 ||
@@ -57,7 +57,7 @@ take_color(struct arguments *arguments, const char *value)
 }
 
 static bool
-take_on(struct arguments *arguments, const char *value)
+parse_role(struct arguments *arguments, const char *value)
 {
 	arguments->on = value;
 	return strcmp(value, "primary") == 0 || strcmp(value, "standby") == 0 ||
@@ -65,7 +65,7 @@ take_on(struct arguments *arguments, const char *value)
 }
 
 static bool
-take_sha256(struct arguments *arguments, const char *value)
+parse_sha256(struct arguments *arguments, const char *value)
 {
 	arguments->sha256 = value;
 	return strlen(value) == 64 &&
@@ -73,7 +73,7 @@ take_sha256(struct arguments *arguments, const char *value)
 }
 
 static bool
-take_relay(struct arguments *arguments, const char *value)
+parse_relay(struct arguments *arguments, const char *value)
 {
 	arguments->relay = value;
 	return strcmp(value, "on") == 0 || strcmp(value, "off") == 0 ||
@@ -81,7 +81,7 @@ take_relay(struct arguments *arguments, const char *value)
 }
 
 static bool
-take_local_access(struct arguments *arguments, const char *value)
+parse_local_access(struct arguments *arguments, const char *value)
 {
 	arguments->local_access = value;
 	return strcmp(value, "owner") == 0 || strcmp(value, "vip") == 0 ||
@@ -91,7 +91,7 @@ take_local_access(struct arguments *arguments, const char *value)
 /* Adds every value that consists of the characters of an IP address with a
  * prefix length.  The resource agent validates the rest. */
 static bool
-take_vip(struct arguments *arguments, const char *value)
+parse_vip(struct arguments *arguments, const char *value)
 {
 	size_t n = strlen(arguments->vip);
 
@@ -104,7 +104,7 @@ take_vip(struct arguments *arguments, const char *value)
 }
 
 static bool
-take_port(struct arguments *arguments, const char *value)
+parse_port(struct arguments *arguments, const char *value)
 {
 	return conf_file_port(value, &arguments->port);
 }
@@ -116,7 +116,7 @@ static const struct row {
 	const char *wanted; /* valid values, for the error message */
 	size_t offset;      /* where struct arguments has the value */
 	/* Validates and stores the value; NULL if any text is valid. */
-	bool (*take)(struct arguments *arguments, const char *value);
+	bool (*parse)(struct arguments *arguments, const char *value);
 } rows[OPTIONS_COUNT] = {
 	[OPTION_JSON] = { { "--json", NULL, "Prints JSON, for programs." },
 	    NULL, FIELD(json) },
@@ -125,7 +125,7 @@ static const struct row {
 	    NULL, FIELD(watch) },
 	[OPTION_COLOR] = { { "--color", "auto|always|never",
 			       "Uses colours; by default only on a terminal." },
-	    "auto, always or never", .take = take_color },
+	    "auto, always or never", .parse = parse_color },
 	[OPTION_TO] = { { "--to", "NODE", "Makes this node the new primary." },
 	    "the name of a node", FIELD(to) },
 	[OPTION_FORCE] = { { "--force", "NODE",
@@ -135,7 +135,7 @@ static const struct row {
 	    FIELD(yes) },
 	[OPTION_TIMEOUT] = { { "--timeout", "SECONDS",
 				 "Waits at most this long; the default is 60." },
-	    "a number from 1 to 3600", .take = take_timeout },
+	    "a number from 1 to 3600", .parse = parse_timeout },
 	[OPTION_APPLY] = { { "--apply", NULL,
 			       "Runs the commands instead of only printing them." },
 	    NULL, FIELD(apply) },
@@ -144,7 +144,7 @@ static const struct row {
 	    "an address, or several", FIELD(gateway) },
 	[OPTION_RELAY] = { { "--relay", "on|off|required",
 			       "Sets whether the gateway relays between nodes." },
-	    "on, off or required", .take = take_relay },
+	    "on, off or required", .parse = parse_relay },
 	[OPTION_OUTPUT] = { { "--output", "FILE",
 				"Writes to this file, and replaces it atomically." },
 	    "the path of a file", FIELD(output) },
@@ -153,7 +153,7 @@ static const struct row {
 	    "the name of a node", FIELD(off) },
 	[OPTION_VIP] = { { "--vip", "ADDRESS",
 			     "Gives the primary this virtual IP. It may be repeated." },
-	    "an address", .take = take_vip },
+	    "an address", .parse = parse_vip },
 	[OPTION_UNDO] = { { "--undo", NULL,
 			      "Stops managing the database, and keeps it running." },
 	    NULL, FIELD(undo) },
@@ -179,13 +179,13 @@ static const struct row {
 	    "a path", FIELD(datadir) },
 	[OPTION_PORT] = { { "--port", "PORT",
 			      "Names the database's port; the default is 15400." },
-	    "a number from 1 to 65535", .take = take_port },
+	    "a number from 1 to 65535", .parse = parse_port },
 	[OPTION_ARCHIVE] = { { "--archive", "FILE",
 				 "Installs openGauss from this published archive." },
 	    "the path of a file", FIELD(archive) },
 	[OPTION_SHA256] = { { "--sha256", "SUM",
 				"Refuses the archive unless it has this checksum." },
-	    "64 hexadecimal digits", .take = take_sha256 },
+	    "64 hexadecimal digits", .parse = parse_sha256 },
 	[OPTION_COMMIT] = { { "--commit", NULL, "Makes the upgrade final." },
 	    NULL, FIELD(commit) },
 	[OPTION_ROLL_BACK] = { { "--undo", NULL,
@@ -196,10 +196,10 @@ static const struct row {
 	    "the number of a release", FIELD(from) },
 	[OPTION_ON] = { { "--on", "primary|standby|any",
 			    "Chooses a node of this role." },
-	    "primary, standby or any", .take = take_on },
+	    "primary, standby or any", .parse = parse_role },
 	[OPTION_WAIT] = { { "--wait", "SECONDS",
 			      "First gives running transactions this long to end." },
-	    "a number from 1 to 3600", .take = take_wait },
+	    "a number from 1 to 3600", .parse = parse_wait },
 	[OPTION_SINCE] = { { "--since", "DURATION",
 			       "Takes logs of the last 30m, 2h or 7d; the default is 1d." },
 	    "a duration", FIELD(since) },
@@ -215,10 +215,10 @@ static const struct row {
 	    NULL, FIELD(strict) },
 	[OPTION_LOCAL_ACCESS] = { { "--local-access", "owner|vip|all",
 				      "Limits which users of the nodes can connect." },
-	    "owner, vip or all", .take = take_local_access },
+	    "owner, vip or all", .parse = parse_local_access },
 	[OPTION_TOLERATE] = { { "--tolerate", "SECONDS",
 				  "Tolerates stalls this long; by default 2, in a VM 5." },
-	    TOLERANCE_RANGE, .take = parse_tolerance },
+	    TOLERANCE_RANGE, .parse = parse_tolerance },
 };
 
 const struct option_text *
@@ -227,16 +227,16 @@ arguments_option_text(enum option option)
 	return &rows[option].text;
 }
 
-/* word: "--to" or "--to=n2".  Returns NULL for an unknown option. */
+/* argument: "--to" or "--to=n2".  Returns NULL for an unknown option. */
 static const struct row *
-find(const struct subcommand *subcommand, const char *word)
+find_option(const struct subcommand *subcommand, const char *argument)
 {
-	size_t n = strcspn(word, "=");
+	size_t n = strcspn(argument, "=");
 
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
 		if ((subcommand->accepts & ACCEPTS(i)) != 0 &&
 		    strlen(rows[i].text.name) == n &&
-		    strncmp(rows[i].text.name, word, n) == 0)
+		    strncmp(rows[i].text.name, argument, n) == 0)
 			return &rows[i];
 	return NULL;
 }
@@ -244,12 +244,13 @@ find(const struct subcommand *subcommand, const char *word)
 /* Stores the value of an option.  Its length is checked where the value is
  * used. */
 static bool
-take(const struct row *row, const char *value, struct arguments *arguments)
+store_value(
+    const struct row *row, const char *value, struct arguments *arguments)
 {
 	void *field = (char *)arguments + row->offset;
 
-	if (row->take != NULL)
-		return row->take(arguments, value);
+	if (row->parse != NULL)
+		return row->parse(arguments, value);
 	if (row->text.value == NULL) {
 		*(bool *)field = true;
 		return true;
@@ -258,14 +259,14 @@ take(const struct row *row, const char *value, struct arguments *arguments)
 	return value[0] != '\0';
 }
 
-/* Returns the number of words consumed, or 0 with *why set. */
+/* Returns the number of arguments consumed, or 0 with *why set. */
 static int
-take_option(const struct subcommand *subcommand, char *const argv[], int left,
+parse_option(const struct subcommand *subcommand, char *const argv[], int left,
     struct arguments *arguments, struct why *why)
 {
-	const struct row *row = find(subcommand, argv[0]);
+	const struct row *row = find_option(subcommand, argv[0]);
 	const char *value = strchr(argv[0], '=');
-	int taken = 1;
+	int nparsed = 1;
 
 	if (row == NULL) {
 		why_set(why, "%s has no option %s", subcommand->name, argv[0]);
@@ -275,24 +276,24 @@ take_option(const struct subcommand *subcommand, char *const argv[], int left,
 		value++;
 	else if (row->text.value != NULL && left > 1) {
 		value = argv[1];
-		taken = 2;
+		nparsed = 2;
 	}
 	if ((value == NULL) != (row->text.value == NULL)) {
 		why_set(why, "%s takes %s", row->text.name,
 		    row->text.value == NULL ? "no value" : row->text.value);
 		return 0;
 	}
-	if (!take(row, value, arguments)) {
+	if (!store_value(row, value, arguments)) {
 		why_set(why, "%s takes %s, not \"%s\"", row->text.name,
 		    row->wanted, value);
 		return 0;
 	}
-	return taken;
+	return nparsed;
 }
 
 /* Returns true for the operand "-- COMMAND...". */
 static bool
-takes_command(const struct subcommand *subcommand)
+accepts_command(const struct subcommand *subcommand)
 {
 	return subcommand->operand != NULL &&
 	       strncmp(subcommand->operand, "--", 2) == 0;
@@ -302,42 +303,42 @@ takes_command(const struct subcommand *subcommand)
 static bool
 has_two_operands(const struct subcommand *subcommand)
 {
-	return subcommand->operand != NULL && !takes_command(subcommand) &&
+	return subcommand->operand != NULL && !accepts_command(subcommand) &&
 	       strchr(subcommand->operand, ' ') != NULL;
 }
 
 /* Returns true for an operand such as "NODE...". */
 static bool
-takes_many_operands(const struct subcommand *subcommand)
+accepts_many_operands(const struct subcommand *subcommand)
 {
-	return subcommand->operand != NULL && !takes_command(subcommand) &&
+	return subcommand->operand != NULL && !accepts_command(subcommand) &&
 	       strstr(subcommand->operand, "...") != NULL;
 }
 
 static bool
-take_operand(const struct subcommand *subcommand, const char *word,
+parse_operand(const struct subcommand *subcommand, const char *argument,
     struct arguments *arguments, struct why *why)
 {
-	if (takes_many_operands(subcommand) &&
+	if (accepts_many_operands(subcommand) &&
 	    arguments->noperands < (strstr(subcommand->operand, "NODE") != NULL
 					   ? OPERANDS_MAX
 					   : OPERANDS_OTHER_MAX)) {
-		arguments->operands[arguments->noperands++] = word;
+		arguments->operands[arguments->noperands++] = argument;
 		arguments->operand = arguments->operands[0];
 		if (arguments->noperands == 2)
-			arguments->second = word;
+			arguments->second = argument;
 		return true;
 	}
 	if (has_two_operands(subcommand) && arguments->operand[0] != '\0' &&
 	    arguments->second[0] == '\0') {
-		arguments->second = word;
+		arguments->second = argument;
 		return true;
 	}
-	if (subcommand->operand == NULL || takes_command(subcommand) ||
+	if (subcommand->operand == NULL || accepts_command(subcommand) ||
 	    arguments->operand[0] != '\0')
 		return why_fail(why, "unexpected argument of %s: \"%s\"",
-		    subcommand->name, word);
-	arguments->operand = word;
+		    subcommand->name, argument);
+	arguments->operand = argument;
 	return true;
 }
 
@@ -392,24 +393,25 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 	bool options_ended = false;
 
 	for (int i = 0; i < argc;) {
-		int taken = 1;
+		int nparsed = 1;
 
 		if (!options_ended && strcmp(argv[i], "--") == 0) {
 			options_ended = true;
-			if (takes_command(subcommand) && i + 1 < argc) {
-				arguments.words = argv + i + 1;
+			if (accepts_command(subcommand) && i + 1 < argc) {
+				arguments.command = argv + i + 1;
 				arguments.operand = argv[i + 1];
 				break;
 			}
 		} else if (!options_ended && argv[i][0] == '-') {
-			taken = take_option(
+			nparsed = parse_option(
 			    subcommand, argv + i, argc - i, &arguments, why);
-			if (taken == 0)
+			if (nparsed == 0)
 				return false;
-			given |= ACCEPTS(find(subcommand, argv[i]) - rows);
-		} else if (!take_operand(subcommand, argv[i], &arguments, why))
+			given |=
+			    ACCEPTS(find_option(subcommand, argv[i]) - rows);
+		} else if (!parse_operand(subcommand, argv[i], &arguments, why))
 			return false;
-		i += taken;
+		i += nparsed;
 	}
 	if (!is_complete(subcommand, given, &arguments, why))
 		return false;

@@ -71,9 +71,9 @@ struct arguments {
 	/* All operands of a subcommand that takes "NODE...". */
 	unsigned noperands;
 	const char *operands[OPERANDS_OTHER_MAX];
-	/* The words after "--" of a subcommand that takes a command; ends with
-	 * NULL. */
-	char *const *words;
+	/* The arguments after "--" of a subcommand that takes a command; ends
+	 * with NULL. */
+	char *const *command;
 	bool json, watch, yes, apply, commit, undo, dry_run;
 	const char *to, *force; /* names of nodes */
 	const char *on;         /* "primary", "standby" or "any" */

@@ -102,7 +102,7 @@ cib_leftover_drop_expired(struct cib *cib, int64_t now)
 
 /* Counts one more entry, or sets is_too_large if the array is full. */
 static bool
-has_room(unsigned *n, unsigned max, struct cib *cib)
+reserve_entry(unsigned *n, unsigned max, struct cib *cib)
 {
 	if (*n == max) {
 		cib->is_too_large = true;
@@ -258,7 +258,7 @@ add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 	static const char set[] = "instance_attributes";
 	char promotable[8] = "";
 
-	if (!has_room(&cib->ndatabases, CIB_THINGS_MAX, cib))
+	if (!reserve_entry(&cib->ndatabases, CIB_THINGS_MAX, cib))
 		return;
 	memset(database, 0, sizeof(*database));
 	xml_copy(primitive, "id", database->name, sizeof(database->name));
@@ -288,7 +288,7 @@ add_vip(const xmlNode *primitive, struct parents parents, struct cib *cib)
 	struct cib_vip *vip = &cib->vips[cib->nvips];
 	char role[16];
 
-	if (!has_room(&cib->nvips, CIB_THINGS_MAX, cib))
+	if (!reserve_entry(&cib->nvips, CIB_THINGS_MAX, cib))
 		return;
 	memset(vip, 0, sizeof(*vip));
 	xml_copy(primitive, "id", vip->name, sizeof(vip->name));
@@ -347,7 +347,7 @@ add_bond(const xmlNode *node, bool is_order, struct cib *cib)
 {
 	struct cib_bond *bond = &cib->bonds[cib->nbonds];
 
-	if (!has_room(&cib->nbonds, CIB_BONDS_MAX, cib))
+	if (!reserve_entry(&cib->nbonds, CIB_BONDS_MAX, cib))
 		return;
 	memset(bond, 0, sizeof(*bond));
 	bond->is_order = is_order;
@@ -372,7 +372,7 @@ add_leftover(const xmlNode *node, struct cib *cib)
 	struct cib_leftover leftover;
 
 	if (read_leftover(node, &leftover) &&
-	    has_room(&cib->nleftovers, CIB_THINGS_MAX, cib))
+	    reserve_entry(&cib->nleftovers, CIB_THINGS_MAX, cib))
 		cib->leftovers[cib->nleftovers - 1] = leftover;
 }
 
@@ -472,7 +472,7 @@ cib_query(const char *section, struct moment deadline,
 }
 
 const struct cib_database *
-local_database_find(const char *name, struct cib *cib, struct why *why)
+cib_query_database(const char *name, struct cib *cib, struct why *why)
 {
 	struct cib_answer answer;
 
@@ -484,7 +484,7 @@ local_database_find(const char *name, struct cib *cib, struct why *why)
 }
 
 bool
-local_database_open(const struct cib_database *resource,
+cib_open_instance(const struct cib_database *resource,
     struct instance *ret_instance, struct why *ret_flaw)
 {
 	return instance_open_leniently(resource->datadir, resource->gausshome,
@@ -493,7 +493,7 @@ local_database_open(const struct cib_database *resource,
 }
 
 bool
-local_database_has_run(const struct cib_database *resource)
+cib_database_has_run(const struct cib_database *resource)
 {
 	return last_run_uid(resource->name, resource->datadir) != 0;
 }

@@ -297,7 +297,7 @@ settings_of_node(
 #define COEFFICIENT_MS 650
 
 bool
-tolerance_settings_parse(const char *text, unsigned *ret_seconds)
+settings_parse_tolerance(const char *text, unsigned *ret_seconds)
 {
 	char *unit;
 	unsigned long number = strtoul(text, &unit, 10);
@@ -309,7 +309,7 @@ tolerance_settings_parse(const char *text, unsigned *ret_seconds)
 }
 
 long
-tolerance_settings_token_ms(const struct settings *settings)
+settings_token_ms(const struct settings *settings)
 {
 	long coefficient = settings_number(
 	    settings, "totem.token_coefficient", COEFFICIENT_MS);
@@ -321,18 +321,18 @@ tolerance_settings_token_ms(const struct settings *settings)
 }
 
 long
-tolerance_settings_consensus_ms(const struct settings *settings)
+settings_consensus_ms(const struct settings *settings)
 {
 	return settings_number(settings, "runtime.config.totem.consensus",
 	    settings_number(settings, "totem.consensus",
-		tolerance_settings_token_ms(settings) * 6 / 5));
+		settings_token_ms(settings) * 6 / 5));
 }
 
 unsigned
-tolerance_settings_seconds(const struct settings *settings)
+settings_tolerance_s(const struct settings *settings)
 {
-	return tolerance_of((uint32_t)tolerance_settings_token_ms(settings),
-	    (uint32_t)tolerance_settings_consensus_ms(settings));
+	return tolerance_of((uint32_t)settings_token_ms(settings),
+	    (uint32_t)settings_consensus_ms(settings));
 }
 
 static bool
@@ -380,9 +380,9 @@ has_device_timers(
 }
 
 unsigned
-tolerance_settings_complete_s(const struct settings *settings)
+settings_complete_tolerance_s(const struct settings *settings)
 {
-	unsigned seconds = tolerance_settings_seconds(settings);
+	unsigned seconds = settings_tolerance_s(settings);
 	struct tolerance_timers timers;
 
 	if (seconds == 0)
@@ -423,7 +423,7 @@ message_of(const char *line)
 }
 
 bool
-quorum_cause_find(const char *output, char *ret_message, size_t size)
+corosync_find_error(const char *output, char *ret_message, size_t size)
 {
 	while (*output != '\0') {
 		size_t n = strcspn(output, "\n");
@@ -444,7 +444,7 @@ quorum_cause_find(const char *output, char *ret_message, size_t size)
 }
 
 #define DIRECTORY "/etc/corosync"
-#define NEW_FILE  QUORUM_FILE ".gaussha-new"
+#define NEW_FILE  COROSYNC_FILE ".gaussha-new"
 
 static bool
 fail(struct why *why, const char *what, const char *path)
@@ -454,7 +454,7 @@ fail(struct why *why, const char *what, const char *path)
 }
 
 bool
-quorum_file_lock(struct why *why)
+corosync_file_lock(struct why *why)
 {
 	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
@@ -469,13 +469,13 @@ quorum_file_lock(struct why *why)
 }
 
 bool
-quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
+corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	int fd = open(QUORUM_FILE, O_RDONLY | O_CLOEXEC);
+	int fd = open(COROSYNC_FILE, O_RDONLY | O_CLOEXEC);
 	ssize_t n, total = 0;
 
 	if (fd < 0)
-		return fail(why, "read", QUORUM_FILE);
+		return fail(why, "read", COROSYNC_FILE);
 	do {
 		n = read(fd, ret_text + total,
 		    (size_t)(COROSYNC_CONF_MAX - 1 - total));
@@ -483,11 +483,12 @@ quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 	} while (n > 0);
 	close(fd);
 	if (n < 0)
-		return fail(why, "read", QUORUM_FILE);
+		return fail(why, "read", COROSYNC_FILE);
 	ret_text[total] = '\0';
 	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
 		return true;
-	return why_fail(why, "%s is too long, or not a text file", QUORUM_FILE);
+	return why_fail(
+	    why, "%s is too long, or not a text file", COROSYNC_FILE);
 }
 
 /* Writes the new file, with the owner and permissions of the old one. */
@@ -503,7 +504,7 @@ write_new_file(const char *text, struct why *why)
 	fd = open(NEW_FILE, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return fail(why, "written", NEW_FILE);
-	good = stat(QUORUM_FILE, &before) == 0 &&
+	good = stat(COROSYNC_FILE, &before) == 0 &&
 	       write(fd, text, n) == (ssize_t)n &&
 	       fchown(fd, before.st_uid, before.st_gid) == 0 &&
 	       fchmod(fd, before.st_mode & 07777) == 0 && fsync(fd) == 0;
@@ -527,14 +528,14 @@ sync_directory(void)
 /* Renames the new file to corosync.conf.  Hard-links the old file to its backup
  * name first, so that corosync.conf exists at all times. */
 static bool
-put_in_place(struct why *why)
+install_new_file(struct why *why)
 {
-	if (unlink(QUORUM_FILE_BACKUP) != 0 && errno != ENOENT)
-		return fail(why, "replaced", QUORUM_FILE_BACKUP);
-	if (link(QUORUM_FILE, QUORUM_FILE_BACKUP) != 0)
-		return fail(why, "kept", QUORUM_FILE);
-	if (rename(NEW_FILE, QUORUM_FILE) != 0 || !sync_directory())
-		return fail(why, "replaced", QUORUM_FILE);
+	if (unlink(COROSYNC_FILE_BACKUP) != 0 && errno != ENOENT)
+		return fail(why, "replaced", COROSYNC_FILE_BACKUP);
+	if (link(COROSYNC_FILE, COROSYNC_FILE_BACKUP) != 0)
+		return fail(why, "kept", COROSYNC_FILE);
+	if (rename(NEW_FILE, COROSYNC_FILE) != 0 || !sync_directory())
+		return fail(why, "replaced", COROSYNC_FILE);
 	return true;
 }
 
@@ -573,7 +574,7 @@ passes_test(const char *path, struct why *why)
 {
 	const char *const version_3[] = { "corosync", "-c", path, "-t", NULL };
 	const char *const version_2[] = { "corosync", "-t", NULL };
-	char words[WHY_MAX / 2];
+	char message[WHY_MAX / 2];
 
 	if (run_test(version_3, path, why) ||
 	    (is_version_2() && run_test(version_2, path, why)))
@@ -581,10 +582,10 @@ passes_test(const char *path, struct why *why)
 	if (test.exit_status < 0 || is_version_2())
 		why_prefix(why,
 		    "the new corosync.conf is not installed, because corosync -t could not test it");
-	else if (quorum_cause_find(test.output, words, sizeof(words)))
+	else if (corosync_find_error(test.output, message, sizeof(message)))
 		why_set(why,
 		    "corosync does not accept the new corosync.conf: %s",
-		    words);
+		    message);
 	else
 		why_set(why,
 		    "corosync does not accept the new corosync.conf: corosync -t exited with status %d, and only its log has the reason",
@@ -593,10 +594,10 @@ passes_test(const char *path, struct why *why)
 }
 
 bool
-quorum_file_replace(const char *text, struct why *why)
+corosync_file_replace(const char *text, struct why *why)
 {
 	if (write_new_file(text, why) && passes_test(NEW_FILE, why) &&
-	    put_in_place(why))
+	    install_new_file(why))
 		return true;
 	(void)unlink(NEW_FILE);
 	return false;

@@ -79,38 +79,38 @@ _Static_assert(TOLERANCE_MIN_S == 2 && TOLERANCE_MAX_S == 120,
     "the text has the same range");
 
 /* Parses a tolerance as a user types it: "30" or "30s". */
-bool tolerance_settings_parse(const char *text, unsigned *ret_seconds);
+bool settings_parse_tolerance(const char *text, unsigned *ret_seconds);
 
 /* Returns the timers in effect.  For a file, computes them as corosync would.
  */
-long tolerance_settings_token_ms(const struct settings *settings);
-long tolerance_settings_consensus_ms(const struct settings *settings);
+long settings_token_ms(const struct settings *settings);
+long settings_consensus_ms(const struct settings *settings);
 
 /* Returns the tolerance as the keepers see it, or 0 if there is none. */
-unsigned tolerance_settings_seconds(const struct settings *settings);
+unsigned settings_tolerance_s(const struct settings *settings);
 
 /* The same, but returns 0 unless all other timers belong to it, too. */
-unsigned tolerance_settings_complete_s(const struct settings *settings);
+unsigned settings_complete_tolerance_s(const struct settings *settings);
 
-#define QUORUM_FILE        "/etc/corosync/corosync.conf"
-#define QUORUM_FILE_BACKUP QUORUM_FILE ".before-gaussha"
+#define COROSYNC_FILE        "/etc/corosync/corosync.conf"
+#define COROSYNC_FILE_BACKUP COROSYNC_FILE ".before-gaussha"
 
 /* Locks corosync.conf until the program exits, so that no other gaussha command
  * changes it between reading and replacing.  Returns false and sets *why if
  * another command has the lock. */
-bool quorum_file_lock(struct why *why);
+bool corosync_file_lock(struct why *why);
 
-bool quorum_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
+bool corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
 /* Writes a new file, has corosync test it, and renames it to corosync.conf.  If
  * this fails, or the power does, the old file remains.  A copy of the previous
  * version is kept. */
-bool quorum_file_replace(const char *text, struct why *why);
+bool corosync_file_replace(const char *text, struct why *why);
 
 /* Finds the reason in corosync's output when it refuses its configuration.
  * Pure. Copies the first error without its time and level, and ignores the
  * message that corosync exits.  Returns false if there is no error, for example
  * because of "to_stderr: no". */
-bool quorum_cause_find(const char *output, char *ret_words, size_t size);
+bool corosync_find_error(const char *output, char *ret_message, size_t size);
 
 #endif

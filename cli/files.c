@@ -40,7 +40,7 @@ lock(const char *name, int operation, struct why *why)
 }
 
 bool
-lock_file_try(const char *name, const char *commands, struct why *why)
+file_try_lock(const char *name, const char *commands, struct why *why)
 {
 	int error = lock(name, F_OFD_SETLK, why);
 
@@ -52,20 +52,20 @@ lock_file_try(const char *name, const char *commands, struct why *why)
 }
 
 bool
-lock_file_wait(const char *name, struct why *why)
+file_await_lock(const char *name, struct why *why)
 {
 	return lock(name, F_OFD_SETLKW, why) == 0;
 }
 
 bool
-lock_file_try_nodes(struct why *why)
+file_try_lock_nodes(struct why *why)
 {
-	return lock_file_try(
+	return file_try_lock(
 	    NODES_LOCK, "add, remove, replace, tolerate or upgrade", why);
 }
 
 bool
-lock_file_are_nodes_locked(void)
+file_are_nodes_locked(void)
 {
 	return lock(NODES_LOCK, F_OFD_GETLK, NULL) == EAGAIN;
 }
@@ -107,7 +107,7 @@ enter(int above, const char *name)
 }
 
 const char *
-output_directory_name(const char *path_of_file)
+file_base_name(const char *path_of_file)
 {
 	const char *slash = strrchr(path_of_file, '/');
 
@@ -115,9 +115,9 @@ output_directory_name(const char *path_of_file)
 }
 
 int
-output_directory_open(const char *path_of_file)
+file_open_directory(const char *path_of_file)
 {
-	size_t n = (size_t)(output_directory_name(path_of_file) - path_of_file);
+	size_t n = (size_t)(file_base_name(path_of_file) - path_of_file);
 	char path[PATH_MAX], *rest = path, *name;
 	int fd;
 

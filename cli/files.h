@@ -14,23 +14,23 @@ struct why;
 
 /* Fails if another process has the lock. The error message then names the
  * given commands as its possible holders. */
-bool lock_file_try(const char *name, const char *commands, struct why *why);
+bool file_try_lock(const char *name, const char *commands, struct why *why);
 
 /* Waits for the lock. */
-bool lock_file_wait(const char *name, struct why *why);
+bool file_await_lock(const char *name, struct why *why);
 
 /* The lock of the commands that change the nodes, their timers or programs. */
-bool lock_file_try_nodes(struct why *why);
-bool lock_file_are_nodes_locked(void);
+bool file_try_lock_nodes(struct why *why);
+bool file_are_nodes_locked(void);
 
 /* Opens the directory of a file that root writes for another user.  That user
  * may own the directory or one above it, and could replace it with a link to a
  * directory of the system.  So a link is followed only in a directory where
  * nobody but root and the caller can create one. Returns a descriptor for
  * openat(), or -1 and errno: ELOOP for a link that is not followed. */
-int output_directory_open(const char *path_of_file);
+int file_open_directory(const char *path_of_file);
 
 /* Returns the part of the path behind the last slash. */
-const char *output_directory_name(const char *path_of_file);
+const char *file_base_name(const char *path_of_file);
 
 #endif

@@ -34,7 +34,7 @@ follow_print_progress(struct moment begun, const struct why *why)
 
 	printf("%3lld.%01lld s  ", (long long)(ms / 1000),
 	    (long long)(ms % 1000 / 100));
-	table_say(stdout, why->text);
+	output_line(stdout, why->text);
 	(void)fflush(stdout);
 	last_printed = moment_now();
 }
@@ -187,20 +187,20 @@ follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
 {
 	struct moment deadline =
 	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
-	struct why look_why;
+	struct why poll_why;
 	struct pause pause;
 	unsigned npolls = 0;
 	bool agreed = false;
 
 	do {
-		if (!read_pause(request->database, &pause, &look_why)) {
-			*why = look_why;
+		if (!read_pause(request->database, &pause, &poll_why)) {
+			*why = poll_why;
 			return false;
 		}
 		if (is_complete(&pause, request->flag))
 			return true;
 		if (npolls++ % POLLS_PER_REQUEST == 0)
-			agreed = inquiry_tell(request, why);
+			agreed = inquiry_send(request, why);
 	} while (follow_wait(deadline));
 	if (agreed)
 		explain_pause(&pause, timeout_s, why);
@@ -214,15 +214,15 @@ follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
 {
 	struct moment deadline =
 	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
-	struct why look_why;
+	struct why poll_why;
 	unsigned npolls = 0;
 	bool spent = true, agreed = false;
 
 	do {
 		if (npolls++ % POLLS_PER_REQUEST == 0)
-			agreed = inquiry_tell(request, why);
-		if (!read_flag(request, "spent", &spent, &look_why)) {
-			*why = look_why;
+			agreed = inquiry_send(request, why);
+		if (!read_flag(request, "spent", &spent, &poll_why)) {
+			*why = poll_why;
 			return false;
 		}
 		if (agreed && !spent)

@@ -101,7 +101,7 @@ put_converted(FILE *out, const char *utf8)
 {
 	char charset[CHARSET_MAX], text[TEXT_MAX];
 	char *from = (char *)utf8, *to = text;
-	size_t left = strlen(utf8), room = sizeof(text);
+	size_t left = strlen(utf8), nfree = sizeof(text);
 	iconv_t converter;
 	bool is_converted;
 
@@ -109,7 +109,7 @@ put_converted(FILE *out, const char *utf8)
 	converter = iconv_open(charset, "UTF-8");
 	if ((intptr_t)converter == -1)
 		return false;
-	is_converted = iconv(converter, &from, &left, &to, &room) == 0;
+	is_converted = iconv(converter, &from, &left, &to, &nfree) == 0;
 	iconv_close(converter);
 	if (is_converted)
 		fwrite(text, 1, (size_t)(to - text), out);
@@ -133,7 +133,7 @@ put_translated(FILE *out, const char *english)
 
 static const char *const headings[PURPOSES_COUNT] = {
 	[PURPOSE_SET_UP] = "Set up a cluster:",
-	[PURPOSE_LOOK] = "Look at it:",
+	[PURPOSE_INSPECT] = "Look at it:",
 	[PURPOSE_OPERATE] = "Operate it:",
 	[PURPOSE_EMERGENCY] = "In an emergency:",
 };

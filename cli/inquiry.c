@@ -42,7 +42,7 @@ inquiry_name_node(const char *node, struct request *request, struct why *why)
 }
 
 bool
-inquiry_tell(const struct request *request, struct why *why)
+inquiry_send(const struct request *request, struct why *why)
 {
 	struct answer answer;
 
@@ -106,7 +106,7 @@ inquiry_text(enum request_kind kind, const char *database,
 	if (n >= 0)
 		return select_database(n, database, why);
 	if (inquiry_make(kind, database, &request, why) &&
-	    inquiry_tell(&request, why))
+	    inquiry_send(&request, why))
 		return true;
 	if (n == -EACCES && strcmp(why->text, CLIENT_DENIED) == 0)
 		explain_denial(why);
@@ -186,7 +186,7 @@ host_of_caller(char *ret_host, size_t size)
 }
 
 void
-caller_cause(const char *what, char *ret_cause, size_t size)
+inquiry_describe_caller(const char *what, char *ret_cause, size_t size)
 {
 	char host[64];
 

@@ -17,7 +17,7 @@
 struct why;
 
 /* Returns true if the keeper agreed.  *why is then its remark, or "". */
-bool inquiry_tell(const struct request *request, struct why *why);
+bool inquiry_send(const struct request *request, struct why *why);
 
 /* kind: REQUEST_STATUS or REQUEST_HISTORY. database: "" for all databases.
  * *ret_text is the keeper's JSON, valid until the next request. */
@@ -39,6 +39,6 @@ bool inquiry_name_node(
 
 /* Names the command and its user, for the history. Writes, for example,
  * "gaussha switchover, by root from 10.0.0.5". */
-void caller_cause(const char *what, char *ret_cause, size_t size);
+void inquiry_describe_caller(const char *what, char *ret_cause, size_t size);
 
 #endif

@@ -21,7 +21,7 @@ static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
 
 static void
-say(const char *text)
+write_stderr(const char *text)
 {
 	ssize_t written = write(STDERR_FILENO, text, strlen(text));
 
@@ -40,9 +40,9 @@ end_command(void)
 	process_end_descendants(command, GRACE_MS);
 	if (advice == NULL)
 		return;
-	say("\ngaussha: interrupted: ");
-	say(advice);
-	say("\n");
+	write_stderr("\ngaussha: interrupted: ");
+	write_stderr(advice);
+	write_stderr("\n");
 }
 
 /* Also runs in a child before its exec, and for a second signal in another

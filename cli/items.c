@@ -22,7 +22,7 @@ span(const char *list, bool of_separators)
 }
 
 bool
-items_take(const char **list, char ret_item[NODE_CONF_NAME_MAX])
+items_next(const char **list, char ret_item[NODE_CONF_NAME_MAX])
 {
 	size_t n;
 
@@ -67,7 +67,7 @@ items_have(const char *list, const char *wanted)
 {
 	char item[NODE_CONF_NAME_MAX];
 
-	while (items_take(&list, item))
+	while (items_next(&list, item))
 		if (items_same(item, wanted))
 			return true;
 	return false;

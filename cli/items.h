@@ -14,7 +14,7 @@
 
 /* Copies the next item and advances *list past it.  Returns false at the end of
  * the list, or if the item is too long. */
-bool items_take(const char **list, char ret_item[NODE_CONF_NAME_MAX]);
+bool items_next(const char **list, char ret_item[NODE_CONF_NAME_MAX]);
 
 /* Returns true if no item is left. */
 bool items_are_over(const char *list);

@@ -74,7 +74,7 @@ static const struct subcommand subcommands[] = {
 	    ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_WATCH) |
 		ACCEPTS(OPTION_COLOR),
 	    0, "show every node, and what would happen if the primary died now",
-	    command_status, PURPOSE_LOOK,
+	    command_status, PURPOSE_INSPECT,
 	    "Shows the role, state and lag of every node. The sentence below the table\n"
 	    "says what would happen if the primary failed now. The terms are explained in\n"
 	    "/usr/share/doc/gaussha/glossary.md.",
@@ -83,14 +83,14 @@ static const struct subcommand subcommands[] = {
 	    ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_COLOR) |
 		ACCEPTS(OPTION_LOCAL) | ACCEPTS(OPTION_STRICT),
 	    0, "find faults on all nodes of the cluster, with remedies",
-	    command_check, PURPOSE_LOOK,
+	    command_check, PURPOSE_INSPECT,
 	    "Examines all nodes, the cluster and the database's settings, and prints\n"
 	    "remedies. It changes nothing. Run it as root on any node. The exit status\n"
 	    "is 1 if it finds a fault.",
 	    "gaussha check" },
 	{ "history", "[DATABASE]", ACCEPTS(OPTION_JSON), 0,
 	    "show every promotion: when, from which node to which, why",
-	    command_history, PURPOSE_LOOK,
+	    command_history, PURPOSE_INSPECT,
 	    "Shows the recent promotions with their cause and duration, and the recent\n"
 	    "fencings.",
 	    "gaussha history" },
@@ -99,20 +99,20 @@ static const struct subcommand subcommands[] = {
 		ACCEPTS(OPTION_END) | ACCEPTS(OPTION_LOCAL) |
 		ACCEPTS(OPTION_OUTPUT),
 	    0, "collect logs and configuration of all nodes into one file",
-	    command_report, PURPOSE_LOOK,
+	    command_report, PURPOSE_INSPECT,
 	    "Collects the logs, status and configuration of all nodes into one archive.\n"
 	    "Run it as root. Known kinds of passwords are removed, but logs can contain\n"
 	    "SQL and its data.",
 	    "gaussha report --since 2h" },
 	{ "metrics", "[DATABASE]", ACCEPTS(OPTION_OUTPUT), 0,
 	    "print the status as OpenMetrics, for Prometheus", command_metrics,
-	    PURPOSE_LOOK,
+	    PURPOSE_INSPECT,
 	    "Prints the status as OpenMetrics, for Prometheus. Once enabled,\n"
 	    "gaussha-metrics.timer writes it to a file every 15 seconds.",
 	    "gaussha metrics --output gaussha.prom" },
 	{ "health", "[DATABASE]", 0, 0,
 	    "answer one HTTP request of a load balancer", command_health,
-	    PURPOSE_LOOK,
+	    PURPOSE_INSPECT,
 	    "Answers a load balancer's HTTP request for this node's role. Enable\n"
 	    "gaussha-health.socket to serve port 8008. Run by hand, it reads one request\n"
 	    "from standard input.",
@@ -285,19 +285,19 @@ find(const char *name)
 }
 
 static bool
-asks_for_help(const char *word)
+is_help_option(const char *argument)
 {
-	return strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0;
+	return strcmp(argument, "--help") == 0 || strcmp(argument, "-h") == 0;
 }
 
 static int
-refuse_subcommand(const char *word)
+refuse_subcommand(const char *argument)
 {
 	struct why why;
 
-	why_set(&why, "there is no command \"%s\"", word);
-	(void)tell_failure(&why);
-	if (!help_suggest(stderr, word, subcommands, NSUBCOMMANDS))
+	why_set(&why, "there is no command \"%s\"", argument);
+	(void)output_failure(&why);
+	if (!help_suggest(stderr, argument, subcommands, NSUBCOMMANDS))
 		help_all(stderr, subcommands, NSUBCOMMANDS);
 	return STATUS_USAGE;
 }
@@ -309,7 +309,7 @@ help(int argc, char **argv)
 	const struct subcommand *subcommand = argc > 0 ? find(argv[0]) : NULL;
 
 	if (argc > 0 && subcommand == NULL && strcmp(argv[0], "help") != 0 &&
-	    !asks_for_help(argv[0]))
+	    !is_help_option(argv[0]))
 		return refuse_subcommand(argv[0]);
 	if (subcommand != NULL)
 		help_one(stdout, subcommand);
@@ -326,13 +326,13 @@ dispatch(const struct subcommand *subcommand, int argc, char **argv)
 
 	/* --help takes precedence over all other arguments. */
 	for (int i = 0; i < argc && strcmp(argv[i], "--") != 0; i++)
-		if (asks_for_help(argv[i])) {
+		if (is_help_option(argv[i])) {
 			help_one(stdout, subcommand);
 			return 0;
 		}
 	if (arguments_parse(subcommand, argc, argv, &arguments, &why))
 		return subcommand->run(&arguments);
-	(void)tell_failure(&why);
+	(void)output_failure(&why);
 	help_usage(stderr, subcommand);
 	return STATUS_USAGE;
 }
@@ -346,7 +346,7 @@ run_command(int argc, char **argv)
 		help_all(stderr, subcommands, NSUBCOMMANDS);
 		return STATUS_USAGE;
 	}
-	if (strcmp(argv[1], "help") == 0 || asks_for_help(argv[1]))
+	if (strcmp(argv[1], "help") == 0 || is_help_option(argv[1]))
 		return help(argc - 2, argv + 2);
 	if (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0) {
 		printf("gaussha %s\n", GAUSSHA_VERSION);
@@ -380,6 +380,6 @@ main(int argc, char **argv)
 	if (fflush(stdout) == 0 && ferror(stdout) == 0)
 		return status;
 	why_set(&why, "the answer could not be written: %s", strerror(errno));
-	(void)tell_failure(&why);
+	(void)output_failure(&why);
 	return status == 0 ? 1 : status;
 }

@@ -9,7 +9,7 @@
 #include "lib/why.h"
 
 bool
-color_is_wanted(
+output_wants_color(
     const char *when, bool is_terminal, const char *no_color, const char *term)
 {
 	if (strcmp(when, "auto") != 0)
@@ -19,7 +19,7 @@ color_is_wanted(
 }
 
 void
-color_begin(FILE *out, enum color color, bool is_changed)
+output_begin_color(FILE *out, enum color color, bool is_changed)
 {
 	static const char *const signs[] = {
 		[COLOR_NONE] = "",
@@ -34,7 +34,7 @@ color_begin(FILE *out, enum color color, bool is_changed)
 }
 
 void
-color_end(FILE *out, enum color color, bool is_changed)
+output_end_color(FILE *out, enum color color, bool is_changed)
 {
 	if (color != COLOR_NONE || is_changed)
 		fputs("\033[0m", out);
@@ -54,19 +54,19 @@ put(FILE *out, const char *text)
 void
 output_text(FILE *out, const char *text, enum color color, bool is_changed)
 {
-	color_begin(out, color, is_changed);
+	output_begin_color(out, color, is_changed);
 	put(out, text);
-	color_end(out, color, is_changed);
+	output_end_color(out, color, is_changed);
 }
 
 void
-table_say(FILE *out, const char *sentence)
+output_line(FILE *out, const char *sentence)
 {
-	table_say_in_color(out, sentence, COLOR_NONE, false);
+	output_line_in_color(out, sentence, COLOR_NONE, false);
 }
 
 void
-table_say_format(FILE *out, const char *format, ...)
+output_line_format(FILE *out, const char *format, ...)
 {
 	static char line[16384];
 	va_list ap;
@@ -74,11 +74,11 @@ table_say_format(FILE *out, const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(line, sizeof(line), format, ap);
 	va_end(ap);
-	table_say(out, line);
+	output_line(out, line);
 }
 
 void
-table_say_in_color(
+output_line_in_color(
     FILE *out, const char *sentence, enum color color, bool is_changed)
 {
 	output_text(out, sentence, color, is_changed);
@@ -86,11 +86,11 @@ table_say_in_color(
 }
 
 int
-tell_failure(const struct why *why)
+output_failure(const struct why *why)
 {
 	/* Both streams may lead to one file. */
 	(void)fflush(stdout);
 	fputs("gaussha: ", stderr);
-	table_say(stderr, why->text);
+	output_line(stderr, why->text);
 	return 1;
 }

@@ -24,27 +24,27 @@ enum color {
  * when: "always", "never" or "auto". "auto" means a terminal, unless the
  * environment has NO_COLOR or TERM=dumb. no_color and term may be NULL.
  */
-bool color_is_wanted(
+bool output_wants_color(
     const char *when, bool is_terminal, const char *no_color, const char *term);
 
-/* Switches to this colour, inverted if is_changed is set. color_end() switches
- * back. */
-void color_begin(FILE *out, enum color color, bool is_changed);
-void color_end(FILE *out, enum color color, bool is_changed);
+/* Switches to this colour, inverted if is_changed is set. output_end_color()
+ * switches back. */
+void output_begin_color(FILE *out, enum color color, bool is_changed);
+void output_end_color(FILE *out, enum color color, bool is_changed);
 
 /* Prints a part of a line. */
 void output_text(
     FILE *out, const char *text, enum color color, bool is_changed);
 
 /* Print one line. */
-void table_say(FILE *out, const char *sentence);
-void table_say_format(FILE *out, const char *format, ...)
+void output_line(FILE *out, const char *sentence);
+void output_line_format(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-void table_say_in_color(
+void output_line_in_color(
     FILE *out, const char *sentence, enum color color, bool is_changed);
 
 /* Prints "gaussha: " and the sentence on stderr.  Returns 1, the exit status
  * for a failure. */
-int tell_failure(const struct why *why);
+int output_failure(const struct why *why);
 
 #endif

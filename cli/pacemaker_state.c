@@ -21,7 +21,7 @@
 #define STATUS_MAX (4 * 1024 * 1024)
 
 const char *
-pacemaker_idle_read_status(struct why *why)
+pacemaker_read_status(struct why *why)
 {
 	/* Pacemaker before 2.0.3 has only the second option. */
 	static const char *const options[] = { "--output-as=xml", "--as-xml" };
@@ -56,7 +56,7 @@ find_failure(const xmlNode *list, const char *node, struct why *failure)
 }
 
 bool
-pacemaker_idle_parse_failure(
+pacemaker_parse_failure(
     const char *xml, const char *node, struct why *ret_failure, struct why *why)
 {
 	xmlDoc *document = xml_read(xml, strlen(xml), why);
@@ -81,10 +81,10 @@ poll_failures(const char *node, struct why *why)
 	struct why failure;
 
 	do {
-		const char *xml = pacemaker_idle_read_status(why);
+		const char *xml = pacemaker_read_status(why);
 
 		if (xml == NULL ||
-		    !pacemaker_idle_parse_failure(xml, node, &failure, why))
+		    !pacemaker_parse_failure(xml, node, &failure, why))
 			return false;
 		if (failure.text[0] == '\0')
 			return true;
@@ -99,7 +99,7 @@ poll_failures(const char *node, struct why *why)
 }
 
 bool
-pacemaker_idle_await_no_failure(const char *node, struct why *why)
+pacemaker_await_no_failure(const char *node, struct why *why)
 {
 	bool ok;
 
@@ -110,7 +110,7 @@ pacemaker_idle_await_no_failure(const char *node, struct why *why)
 }
 
 bool
-pacemaker_idle_await(int64_t timeout_ms, struct why *why)
+pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 {
 	static const char *const argv[] = { "crm_resource", "--wait", NULL };
 	static struct run tool;
@@ -144,7 +144,7 @@ is_of(const xmlNode *lrm_resource, const char *resource)
 
 /* Keeps the reason of the latest operation that has one. */
 static void
-look_at_operation(const xmlNode *operation, struct search *search)
+note_exit_reason(const xmlNode *operation, struct search *search)
 {
 	char reason[WHY_MAX], changed[32];
 
@@ -158,18 +158,18 @@ look_at_operation(const xmlNode *operation, struct search *search)
 
 /* A node's operations are in lrm, lrm_resources, lrm_resource. */
 static void
-look_at(const xmlNode *parent, struct search *search)
+search_operations(const xmlNode *parent, struct search *search)
 {
 	for (const xmlNode *at = parent->children; at != NULL; at = at->next)
 		if (xml_is(at, "lrm") || xml_is(at, "lrm_resources") ||
 		    (xml_is(at, "lrm_resource") && is_of(at, search->resource)))
-			look_at(at, search);
+			search_operations(at, search);
 		else if (xml_is(at, "lrm_rsc_op"))
-			look_at_operation(at, search);
+			note_exit_reason(at, search);
 }
 
 bool
-failure_reason_parse(const char *text, size_t n, const char *resource,
+pacemaker_parse_exit_reason(const char *text, size_t n, const char *resource,
     const char *node, struct why *ret_reason)
 {
 	struct search search = { .resource = resource };
@@ -181,7 +181,7 @@ failure_reason_parse(const char *text, size_t n, const char *resource,
 	for (const xmlNode *at = root == NULL ? NULL : root->children;
 	     at != NULL; at = at->next)
 		if (xml_is(at, "node_state") && xml_has(at, "uname", node))
-			look_at(at, &search);
+			search_operations(at, &search);
 	if (document != NULL)
 		xmlFreeDoc(document);
 	if (search.reason.text[0] == '\0')
@@ -191,7 +191,7 @@ failure_reason_parse(const char *text, size_t n, const char *resource,
 }
 
 bool
-failure_reason_find(
+pacemaker_find_exit_reason(
     const char *resource, const char *node, struct why *ret_reason)
 {
 	struct cib_answer answer;
@@ -199,7 +199,7 @@ failure_reason_find(
 
 	return cib_query("status", moment_after(moment_now(), QUERY_MS),
 		   &answer, &why) &&
-	       failure_reason_parse(
+	       pacemaker_parse_exit_reason(
 		   answer.text, answer.size, resource, node, ret_reason);
 }
 
@@ -211,7 +211,7 @@ is_true(const char *value)
 }
 
 void
-standby_nodes_parse(
+pacemaker_parse_standby_nodes(
     const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX])
 {
 	struct why why;
@@ -235,12 +235,14 @@ standby_nodes_parse(
 }
 
 void
-standby_nodes_find(struct moment deadline, char ret_names[STANDBY_NODES_MAX])
+pacemaker_find_standby_nodes(
+    struct moment deadline, char ret_names[STANDBY_NODES_MAX])
 {
 	struct cib_answer answer;
 	struct why why;
 
 	ret_names[0] = '\0';
 	if (cib_query("nodes", deadline, &answer, &why))
-		standby_nodes_parse(answer.text, answer.size, ret_names);
+		pacemaker_parse_standby_nodes(
+		    answer.text, answer.size, ret_names);
 }

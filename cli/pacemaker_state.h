@@ -20,37 +20,37 @@ struct why;
 
 /* Waits until the failed actions on this node have expired; with "", on all
  * nodes. */
-bool pacemaker_idle_await_no_failure(const char *node, struct why *why);
+bool pacemaker_await_no_failure(const char *node, struct why *why);
 
 /* Waits until Pacemaker has no actions left to run. */
-bool pacemaker_idle_await(int64_t timeout_ms, struct why *why);
+bool pacemaker_await_idle(int64_t timeout_ms, struct why *why);
 
 /* Returns the XML of crm_mon, valid until the next call, or NULL. */
-const char *pacemaker_idle_read_status(struct why *why);
+const char *pacemaker_read_status(struct why *why);
 
 /* Finds the first such failure in the XML of crm_mon; "" if there is none.
  * Pure. */
-bool pacemaker_idle_parse_failure(const char *xml, const char *node,
+bool pacemaker_parse_failure(const char *xml, const char *node,
     struct why *ret_failure, struct why *why);
 
 /* Finds out why a resource has failed on a node. Returns false, and leaves
  * *ret_reason unchanged, if Pacemaker has stored no reason. */
-bool failure_reason_find(
+bool pacemaker_find_exit_reason(
     const char *resource, const char *node, struct why *ret_reason);
 
 /* text: the section "status" of Pacemaker's CIB.  Pure. */
-bool failure_reason_parse(const char *text, size_t n, const char *resource,
-    const char *node, struct why *ret_reason);
+bool pacemaker_parse_exit_reason(const char *text, size_t n,
+    const char *resource, const char *node, struct why *ret_reason);
 
 #define STANDBY_NODES_MAX 2048
 
 /* Finds the nodes that "pcs node standby" keeps free of resources. Writes the
  * names, separated by blanks; none if Pacemaker does not answer. */
-void standby_nodes_find(
+void pacemaker_find_standby_nodes(
     struct moment deadline, char ret_names[STANDBY_NODES_MAX]);
 
 /* Reads them from the section "nodes" of Pacemaker's configuration. */
-void standby_nodes_parse(
+void pacemaker_parse_standby_nodes(
     const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX]);
 
 #endif

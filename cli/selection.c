@@ -8,48 +8,50 @@
 #include "lib/why.h"
 
 bool
-choice_make(const char *name, struct choice *ret_choice, struct why *why)
+selection_open(
+    const char *name, struct selection *ret_selection, struct why *why)
 {
-	struct choice choice;
+	struct selection selection;
 
-	if (!inquiry_document(REQUEST_STATUS, name, &choice.document, why))
+	if (!inquiry_document(REQUEST_STATUS, name, &selection.document, why))
 		return false;
-	choice.database = status_lookup_database(&choice.document, name, why);
-	if (choice.database == NULL) {
-		json_read_close(&choice.document);
+	selection.database =
+	    status_lookup_database(&selection.document, name, why);
+	if (selection.database == NULL) {
+		json_read_close(&selection.document);
 		return false;
 	}
-	snprintf(choice.name, sizeof(choice.name), "%s",
-	    json_read_text(choice.database, "name"));
-	*ret_choice = choice;
+	snprintf(selection.name, sizeof(selection.name), "%s",
+	    json_read_text(selection.database, "name"));
+	*ret_selection = selection;
 	return true;
 }
 
-enum choice_misnomer
-choice_misnomer(const char *name)
+enum selection_error
+selection_error(const char *name)
 {
-	enum choice_misnomer misnomer = CHOICE_MISNOMER_UNKNOWN;
-	struct choice choice;
+	enum selection_error error = SELECTION_ERROR_UNKNOWN;
+	struct selection selection;
 	struct why unknown;
 
-	if (name[0] == '\0' || !choice_make("", &choice, &unknown))
-		return CHOICE_MISNOMER_NONE;
-	if (status_lookup_node(choice.database, name) != NULL)
-		misnomer = CHOICE_MISNOMER_NODE;
-	choice_drop(&choice);
-	return misnomer;
+	if (name[0] == '\0' || !selection_open("", &selection, &unknown))
+		return SELECTION_ERROR_NONE;
+	if (status_lookup_node(selection.database, name) != NULL)
+		error = SELECTION_ERROR_IS_NODE;
+	selection_close(&selection);
+	return error;
 }
 
 void
-choice_drop(struct choice *choice)
+selection_close(struct selection *selection)
 {
-	json_read_close(&choice->document);
+	json_read_close(&selection->document);
 }
 
 bool
-choice_request(const struct choice *choice, enum request_kind kind,
+selection_request(const struct selection *selection, enum request_kind kind,
     const char *node, struct request *ret_request, struct why *why)
 {
-	return inquiry_make(kind, choice->name, ret_request, why) &&
+	return inquiry_make(kind, selection->name, ret_request, why) &&
 	       inquiry_name_node(node, ret_request, why);
 }

@@ -13,31 +13,33 @@
 
 struct why;
 
-struct choice {
+struct selection {
 	struct json_document document;
 	const struct json_value *database;
 	char name[REQUEST_NAME_MAX];
 };
 
 /* name: "" for the only database.  On failure returns false and sets *why;
- * choice_drop() is not needed then. */
-bool choice_make(const char *name, struct choice *ret_choice, struct why *why);
+ * selection_close() is not needed then. */
+bool selection_open(
+    const char *name, struct selection *ret_selection, struct why *why);
 
-/* Why choice_make() found no database of this name. */
-enum choice_misnomer {
+/* Why selection_open() found no database of this name. */
+enum selection_error {
 	/* the name is fine, or the keeper does not answer */
-	CHOICE_MISNOMER_NONE,
-	CHOICE_MISNOMER_NODE, /* it is the name of a node */
-	CHOICE_MISNOMER_UNKNOWN,
+	SELECTION_ERROR_NONE,
+	SELECTION_ERROR_IS_NODE, /* it is the name of a node */
+	SELECTION_ERROR_UNKNOWN,
 };
 
-enum choice_misnomer choice_misnomer(const char *name);
+enum selection_error selection_error(const char *name);
 
-void choice_drop(struct choice *choice);
+void selection_close(struct selection *selection);
 
 /* Prepares a request about the database and a node ("" for none).  Returns
  * false and sets *why if the node's name is too long. */
-bool choice_request(const struct choice *choice, enum request_kind kind,
-    const char *node, struct request *ret_request, struct why *why);
+bool selection_request(const struct selection *selection,
+    enum request_kind kind, const char *node, struct request *ret_request,
+    struct why *why);
 
 #endif

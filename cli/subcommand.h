@@ -16,7 +16,7 @@ struct arguments;
 /* The groups of gaussha help. */
 enum purpose {
 	PURPOSE_SET_UP,
-	PURPOSE_LOOK,
+	PURPOSE_INSPECT,
 	PURPOSE_OPERATE,
 	PURPOSE_EMERGENCY,
 	PURPOSES_COUNT,

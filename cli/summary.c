@@ -36,7 +36,7 @@ summary_print(const struct summary *summary, FILE *out)
 		fprintf(out, "  %s:%*s", label,
 		    (int)(width - strlen(label) + 1), "");
 		/* A list of items.h begins with a blank. */
-		table_say(out, text + strspn(text, " "));
+		output_line(out, text + strspn(text, " "));
 	}
 	fputc('\n', out);
 }
@@ -47,11 +47,11 @@ summary_confirm(
 {
 	(void)fflush(stdout);
 	summary_print(summary, stderr);
-	return caller_confirms(question, word);
+	return summary_prompt(question, word);
 }
 
 bool
-caller_confirms(const char *question, const char *word)
+summary_prompt(const char *question, const char *word)
 {
 	char line[128];
 

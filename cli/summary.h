@@ -33,12 +33,12 @@ void summary_add(struct summary *summary, const char *label, const char *format,
 
 void summary_print(const struct summary *summary, FILE *out);
 
-/* Prints the summary on stderr, and then asks as caller_confirms() does. */
+/* Prints the summary on stderr, and then asks as summary_prompt() does. */
 bool summary_confirm(
     const struct summary *summary, const char *question, const char *word);
 
 /* Prints the question to stderr.  Returns true if the line read from stdin, a
  * terminal or not, is word. */
-bool caller_confirms(const char *question, const char *word);
+bool summary_prompt(const char *question, const char *word);
 
 #endif

@@ -154,13 +154,13 @@ command_copy(const struct arguments *arguments)
 	if (!opens && strcmp(arguments->operand, "close") != 0) {
 		why_set(&why, "copy takes open or close, not \"%.64s\"",
 		    arguments->operand);
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
 	interrupt_advise(
 	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");
 	if (!find_copy(arguments->second, &copy, &why) ||
 	    !(opens ? open_copy(&copy, &why) : close_copy(&copy, &why)))
-		return tell_failure(&why);
+		return output_failure(&why);
 	return 0;
 }

@@ -27,35 +27,35 @@
 /* Returns false if "pcs resource move" has left a constraint that would move
  * the primary as soon as promotions are allowed. */
 static bool
-can_stay(const struct choice *choice, struct why *why)
+can_stay(const struct selection *selection, struct why *why)
 {
 	static struct check_cluster cluster;
 	const char *primary =
-	    json_read_text(status_lookup_primary(choice->database), "name");
+	    json_read_text(status_lookup_primary(selection->database), "name");
 	const struct cib_leftover *leftover;
 	struct why what;
 
 	if (primary[0] == '\0')
 		return true;
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	leftover = cluster.is_there ? decide_leftover(&cluster.cib,
-					  choice->name, primary, primary)
+					  selection->name, primary, primary)
 				    : NULL;
 	if (leftover == NULL)
 		return true;
-	decide_leftover_tell(leftover, &what);
+	decide_leftover_describe(leftover, &what);
 	return why_fail(why,
 	    "%.300s: the primary would leave %.64s immediately; run pcs resource clear %.64s first",
 	    what.text, primary, leftover->what);
 }
 
 static bool
-request_pause(const struct choice *choice, bool paused, struct why *why)
+request_pause(const struct selection *selection, bool paused, struct why *why)
 {
 	static struct request request;
 	bool ok;
 
-	if (!choice_request(choice, REQUEST_PAUSE, "", &request, why))
+	if (!selection_request(selection, REQUEST_PAUSE, "", &request, why))
 		return false;
 	request.flag = paused;
 	interrupt_advise("gaussha status shows whether promotions are paused");
@@ -69,19 +69,19 @@ request_pause(const struct choice *choice, bool paused, struct why *why)
 static int
 pause_set(const char *database, bool paused)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
-	if (!choice_make(database, &choice, &why))
-		return tell_failure(&why);
-	ok = (paused || can_stay(&choice, &why)) &&
-	     request_pause(&choice, paused, &why);
+	if (!selection_open(database, &selection, &why))
+		return output_failure(&why);
+	ok = (paused || can_stay(&selection, &why)) &&
+	     request_pause(&selection, paused, &why);
 	if (ok)
-		printf("promotions of %s are %s\n", choice.name,
+		printf("promotions of %s are %s\n", selection.name,
 		    paused ? "paused" : "allowed");
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }
 
 int

@@ -13,35 +13,36 @@
 
 /* Prints which commits may be lost and asks for confirmation. */
 static bool
-is_confirmed(const struct arguments *arguments, const struct choice *choice,
-    struct why *why)
+is_confirmed(const struct arguments *arguments,
+    const struct selection *selection, struct why *why)
 {
 	const char *node = arguments->force;
 	const char *loss = "no acknowledged commit is lost";
 	struct summary summary = { 0 };
 	char question[256];
 
-	switch (data_loss_judge(choice->database, node, why)) {
+	switch (data_loss_judge(selection->database, node, why)) {
 	case DATA_LOSS_NOT_PROMOTABLE:
 		return false;
 	case DATA_LOSS_NONE:
-		table_say(stdout, why->text);
+		output_line(stdout, why->text);
 		break;
 	case DATA_LOSS_POSSIBLE:
 		loss = "acknowledged commits may be lost";
 		printf("Acknowledged commits may be lost if %s is promoted:\n",
 		    node);
-		table_say(stdout, why->text);
-		data_loss_print(choice->database, node, stdout);
+		output_line(stdout, why->text);
+		data_loss_print(selection->database, node, stdout);
 		break;
 	}
 	(void)fflush(stdout);
 	if (arguments->yes)
 		return true;
 	snprintf(question, sizeof(question),
-	    "Promote %s of %s? Type the name of the node:", node, choice->name);
+	    "Promote %s of %s? Type the name of the node:", node,
+	    selection->name);
 	summary_add(&summary, "Action", "make %s the primary of %s by force",
-	    node, choice->name);
+	    node, selection->name);
 	summary_add(&summary, "Nodes",
 	    "the others follow %s, and are rebuilt if their data differs",
 	    node);
@@ -57,18 +58,18 @@ is_confirmed(const struct arguments *arguments, const struct choice *choice,
 int
 command_promote(const struct arguments *arguments)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
-	if (!choice_make(arguments->operand, &choice, &why))
-		return tell_failure(&why);
+	if (!selection_open(arguments->operand, &selection, &why))
+		return output_failure(&why);
 	interrupt_advise(INTERRUPT_UNCHANGED);
-	ok = is_confirmed(arguments, &choice, &why);
+	ok = is_confirmed(arguments, &selection, &why);
 	interrupt_advise(
 	    "a promotion that has begun continues: see gaussha status");
-	ok = ok && switch_primary(&choice, REQUEST_FORCE, arguments->force,
+	ok = ok && switch_primary(&selection, REQUEST_FORCE, arguments->force,
 		       "promote --force", arguments->timeout_s, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

@@ -163,7 +163,7 @@ request_off(const char *node, const struct qdevice_occasion *occasion,
 	if (occasion != NULL) {
 		request.flag = true;
 		request.occasion = *occasion;
-		caller_cause(
+		inquiry_describe_caller(
 		    "quorum confirm", request.cause, sizeof(request.cause));
 	}
 	if (client_ask(&request, moment_after(moment_now(), ANSWER_MS),
@@ -198,7 +198,7 @@ print_conditions(const char *node, const struct answer *answer)
 	snprintf(line, sizeof(line),
 	    "%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients.",
 	    node, last_seen, alone);
-	table_say(stdout, line);
+	output_line(stdout, line);
 	(void)fflush(stdout);
 }
 
@@ -278,16 +278,16 @@ quorum_confirm(const struct arguments *arguments)
 	struct why why;
 
 	if (!request_off(arguments->off, NULL, &answer, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	print_conditions(arguments->off, &answer);
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!is_confirmed(arguments, &answer, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	interrupt_advise(
 	    "the confirmation may be in effect: see gaussha status");
 	if (!request_off(arguments->off, &answer.occasion, &answer, &why) ||
 	    !await_active(&why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	printf("This node continues without %s.\n", arguments->off);
 	return 0;
 }
@@ -330,7 +330,7 @@ can_enable(const struct arguments *arguments, struct why *why)
 		return why_fail(why,
 		    "corosync-qdevice runs here, and a cluster has only one quorum device: run pcs quorum device remove");
 	return are_addresses(arguments->gateway, why) &&
-	       decide_sbd_allows(sbd_watchdog_s(), SYNC_MS, why);
+	       decide_sbd_allows(corosync_sbd_timeout_s(), SYNC_MS, why);
 }
 
 static bool
@@ -379,8 +379,8 @@ static void
 print_next_steps(const char *what)
 {
 	printf("On every other node:\n\n    gaussha quorum %s\n\n", what);
-	printf(
-	    "The previous corosync.conf is saved as %s.\n", QUORUM_FILE_BACKUP);
+	printf("The previous corosync.conf is saved as %s.\n",
+	    COROSYNC_FILE_BACKUP);
 }
 
 /* Without a tolerance the device has Corosync's default timeout. */
@@ -391,7 +391,7 @@ add_device(const char *gateway, const char *relay, struct why *why)
 		SYNC_MS };
 	static struct settings settings;
 	unsigned tolerance_s = settings_of_file(before, &settings)
-				   ? tolerance_settings_seconds(&settings)
+				   ? settings_tolerance_s(&settings)
 				   : 0;
 
 	if (tolerance_s != 0) {
@@ -416,16 +416,16 @@ enable_device(const struct arguments *arguments)
 	struct why why;
 	unsigned nnodes;
 
-	if (!can_enable(arguments, &why) || !quorum_file_lock(&why) ||
-	    !quorum_file_read(before, &why) ||
+	if (!can_enable(arguments, &why) || !corosync_file_lock(&why) ||
+	    !corosync_file_read(before, &why) ||
 	    !add_device(arguments->gateway, relay, &why))
-		return tell_failure(&why);
-	if (strcmp(before, after) != 0 && !quorum_file_replace(after, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
+	if (strcmp(before, after) != 0 && !corosync_file_replace(after, &why))
+		return output_failure(&why);
 	if (!quorum_unit_write(&why) || !run_tool(at_boot, &why) ||
 	    !run_tool(start, &why) || !reload_corosync(&why)) {
 		why_prefix(&why, "corosync.conf is changed, but");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	nnodes = corosync_conf_count_nodes(after);
 	printf("The gateway %s is this node's quorum device.\n",
@@ -452,16 +452,16 @@ disable_device(const struct arguments *arguments)
 	struct why why;
 
 	(void)arguments;
-	if (!quorum_file_lock(&why) || !quorum_file_read(before, &why) ||
+	if (!corosync_file_lock(&why) || !corosync_file_read(before, &why) ||
 	    !corosync_conf_disable(before, after, &why) ||
-	    !quorum_file_replace(after, &why))
-		return tell_failure(&why);
+	    !corosync_file_replace(after, &why))
+		return output_failure(&why);
 	if (!reload_corosync(&why) || !wait_until_retired(&why) ||
 	    !run_tool(not_at_boot, &why) || !run_tool(stop, &why) ||
 	    (quorum_unit_is_there() && !run_tool(pcs_s, &why)) ||
 	    !quorum_unit_remove(&why)) {
 		why_prefix(&why, "corosync.conf is changed, but");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	printf("This node no longer has a quorum device.\n");
 	if (corosync_conf_count_nodes(after) == 2)
@@ -484,7 +484,7 @@ print_foreign_answer(void)
 		return;
 	sentence = json_read_text(document.root, "foreign_answer");
 	if (sentence[0] != '\0')
-		table_say(stdout, sentence);
+		output_line(stdout, sentence);
 	json_read_close(&document);
 }
 
@@ -496,8 +496,8 @@ print_device_status(const struct arguments *arguments)
 	struct why why;
 
 	(void)arguments;
-	if (!quorum_file_read(before, &why))
-		return tell_failure(&why);
+	if (!corosync_file_read(before, &why))
+		return output_failure(&why);
 	if (!corosync_conf_get(before, "quorum.device.gateway.address", address,
 		sizeof(address))) {
 		printf("corosync.conf has no quorum device with a gateway.\n");
@@ -528,7 +528,7 @@ usage_error(const char *format, ...)
 	va_start(args, format);
 	vsnprintf(why.text, sizeof(why.text), format, args);
 	va_end(args);
-	(void)tell_failure(&why);
+	(void)output_failure(&why);
 	return STATUS_USAGE;
 }
 

@@ -18,22 +18,22 @@ int
 command_rearm(const struct arguments *arguments)
 {
 	static struct request request;
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
-	if (!choice_make(arguments->operand, &choice, &why))
-		return tell_failure(&why);
+	if (!selection_open(arguments->operand, &selection, &why))
+		return output_failure(&why);
 	interrupt_advise(
 	    "gaussha status shows whether the next failover is allowed");
 	progress_begin("waiting for the keepers to allow the next failover");
-	ok = choice_request(&choice, REQUEST_REARM, "", &request, &why) &&
+	ok = selection_request(&selection, REQUEST_REARM, "", &request, &why) &&
 	     follow_rearm(&request, STORED_S, &why);
 	progress_end();
 	if (ok)
 		printf(
 		    "%s is armed: its standby takes over once, if its primary is lost\n",
-		    choice.name);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+		    selection.name);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

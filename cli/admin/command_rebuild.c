@@ -62,12 +62,12 @@ static enum new_disk
 accept_new_disk(const struct arguments *arguments, struct why *why)
 {
 	enum new_disk outcome;
-	struct choice choice;
+	struct selection selection;
 
-	if (!choice_make(arguments->database, &choice, why))
+	if (!selection_open(arguments->database, &selection, why))
 		return NEW_DISK_NONE;
-	outcome = confirm_disk(choice.name, arguments->operand, why);
-	choice_drop(&choice);
+	outcome = confirm_disk(selection.name, arguments->operand, why);
+	selection_close(&selection);
 	return outcome;
 }
 
@@ -80,11 +80,11 @@ command_rebuild(const struct arguments *arguments)
 	    "a rebuild that has begun continues: gaussha status shows its progress");
 	switch (accept_new_disk(arguments, &why)) {
 	case NEW_DISK_ACCEPTED:
-		table_say(stdout,
+		output_line(stdout,
 		    "The standby is being rebuilt on this disk: gaussha status shows the progress");
 		return 0;
 	case NEW_DISK_FAILED:
-		return tell_failure(&why);
+		return output_failure(&why);
 	case NEW_DISK_NONE:
 		break;
 	}
@@ -92,5 +92,5 @@ command_rebuild(const struct arguments *arguments)
 		REQUEST_TASK_REBUILD, arguments->from, arguments->timeout_s,
 		&why))
 		return 0;
-	return tell_failure(&why);
+	return output_failure(&why);
 }

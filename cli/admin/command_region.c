@@ -50,19 +50,20 @@ poll_steps(
 {
 	struct moment begun = moment_now(), since = begun;
 	struct why printed = { "" };
-	struct choice choice;
+	struct selection selection;
 	enum step step;
 
 	do {
-		if (!choice_make(name, &choice, why))
+		if (!selection_open(name, &selection, why))
 			continue;
-		step = find(choice.database,
-		    json_read_member(choice.database, "region"), why);
+		step = find(selection.database,
+		    json_read_member(selection.database, "region"), why);
 		if (step != STEP_FAILED)
-			progress_update(why->text,
-			    step == STEP_WORKS ? copied_percent(choice.database)
-					       : 0);
-		choice_drop(&choice);
+			progress_update(
+			    why->text, step == STEP_WORKS
+					   ? copied_percent(selection.database)
+					   : 0);
+		selection_close(&selection);
 		if (step == STEP_FAILED &&
 		    moment_between_ms(begun, moment_now()) >= BEGINS_MS)
 			return false;
@@ -189,11 +190,11 @@ print_kept(
 	stamp = strrchr(value, '.');
 	if (strncmp(value, KEPT_DIRECTORY_NOT, n) == 0) {
 		if (!is_done)
-			table_say_format(stdout,
+			output_line_format(stdout,
 			    "%s: no copy can be kept: %s. Save its data, then run gaussha rebuild %s",
 			    node, value + n, node);
 	} else if (stamp != NULL && strcmp(stamp, oldest) >= 0) {
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "%s: its former data is kept in %s until you delete it",
 		    node, value);
 	}
@@ -206,19 +207,19 @@ region_await_following(
     const char *database, unsigned timeout_s, unsigned begun_s, struct why *why)
 {
 	bool is_done;
-	struct choice choice;
+	struct selection selection;
 	struct why ignored;
 
 	is_done = await_steps(database, find_follow_step, timeout_s, why);
-	if (!choice_make(database, &choice, &ignored))
+	if (!selection_open(database, &selection, &ignored))
 		return is_done;
 	for (const struct json_value *node =
-		 json_read_first(choice.database, "nodes");
+		 json_read_first(selection.database, "nodes");
 	     node != NULL; node = node->next)
 		if (status_lookup_is_heard(node))
 			print_kept(database, json_read_text(node, "name"),
 			    begun_s, is_done);
-	choice_drop(&choice);
+	selection_close(&selection);
 	return is_done;
 }
 
@@ -229,27 +230,28 @@ region_await_following(
 #define SKEW_S 2
 
 static const struct json_value *
-region_of(const struct choice *choice)
+region_of(const struct selection *selection)
 {
-	return json_read_member(choice->database, "region");
+	return json_read_member(selection->database, "region");
 }
 
 static bool
-send_region_request(const struct choice *choice, enum request_region action,
-    bool only_asks, struct why *why)
+send_region_request(const struct selection *selection,
+    enum request_region action, bool only_asks, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), REPEAT_MS);
 	static struct request request;
 	bool ok;
 
-	if (!choice_request(choice, REQUEST_REGION, "", &request, why))
+	if (!selection_request(selection, REQUEST_REGION, "", &request, why))
 		return false;
 	request.action = action;
 	request.flag = only_asks;
-	caller_cause("region takeover", request.cause, sizeof(request.cause));
+	inquiry_describe_caller(
+	    "region takeover", request.cause, sizeof(request.cause));
 	progress_begin("waiting for the keepers to accept the request");
 	do
-		ok = inquiry_tell(&request, why);
+		ok = inquiry_send(&request, why);
 	while (!ok && follow_wait(until));
 	progress_end();
 	return ok;
@@ -283,13 +285,13 @@ is_switching(const struct json_value *region)
 }
 
 static bool
-switch_regions(const struct arguments *arguments, const struct choice *choice,
-    struct why *why)
+switch_regions(const struct arguments *arguments,
+    const struct selection *selection, struct why *why)
 {
-	return (is_switching(region_of(choice)) ||
+	return (is_switching(region_of(selection)) ||
 		   send_region_request(
-		       choice, REQUEST_REGION_SWITCH, false, why)) &&
-	       region_await_switch(choice->name, arguments->timeout_s, why);
+		       selection, REQUEST_REGION_SWITCH, false, why)) &&
+	       region_await_switch(selection->name, arguments->timeout_s, why);
 }
 
 static bool
@@ -303,18 +305,18 @@ leads_without_doubt(const struct json_value *region)
  * earlier, interrupted command has started one, and the region had no primary
  * yet when this command began. */
 static bool
-was_taking_over(const struct choice *choice)
+was_taking_over(const struct selection *selection)
 {
-	struct choice present;
+	struct selection present;
 	struct why ignored;
 	bool leads;
 
-	if ((leads_without_doubt(region_of(choice)) &&
-		json_read_text(region_of(choice), "head")[0] != '\0') ||
-	    !choice_make(choice->name, &present, &ignored))
+	if ((leads_without_doubt(region_of(selection)) &&
+		json_read_text(region_of(selection), "head")[0] != '\0') ||
+	    !selection_open(selection->name, &present, &ignored))
 		return false;
 	leads = leads_without_doubt(region_of(&present));
-	choice_drop(&present);
+	selection_close(&present);
 	return leads;
 }
 
@@ -361,24 +363,24 @@ describe_loss(const struct json_value *region, time_t now, struct why *ret_text)
 }
 
 static bool
-take_over(const struct arguments *arguments, const struct choice *choice,
+take_over(const struct arguments *arguments, const struct selection *selection,
     struct why *why)
 {
 	const char *other = json_read_text(
-	    json_read_member(region_of(choice), "other"), "name");
-	struct choice present;
+	    json_read_member(region_of(selection), "other"), "name");
+	struct selection present;
 	struct summary summary = { 0 };
 
-	if (!send_region_request(choice, REQUEST_REGION_TAKEOVER, true, why))
-		return was_taking_over(choice) &&
+	if (!send_region_request(selection, REQUEST_REGION_TAKEOVER, true, why))
+		return was_taking_over(selection) &&
 		       region_await_primary(
-			   choice->name, arguments->timeout_s, why);
-	if (!choice_make(choice->name, &present, why))
+			   selection->name, arguments->timeout_s, why);
+	if (!selection_open(selection->name, &present, why))
 		return false;
 	describe_loss(region_of(&present), time(NULL), why);
-	choice_drop(&present);
-	table_say(stdout, why->text);
-	table_say_format(stdout,
+	selection_close(&present);
+	output_line(stdout, why->text);
+	output_line_format(stdout,
 	    "If %s still runs, both regions accept writes until they reach each other.",
 	    other);
 	summary_add(
@@ -394,29 +396,29 @@ take_over(const struct arguments *arguments, const struct choice *choice,
 	return is_confirmed(arguments, &summary, "Is the other region lost?",
 		   other, why) &&
 	       (send_region_request(
-		    choice, REQUEST_REGION_TAKEOVER, false, why) ||
-		   was_taking_over(choice)) &&
-	       region_await_primary(choice->name, arguments->timeout_s, why);
+		    selection, REQUEST_REGION_TAKEOVER, false, why) ||
+		   was_taking_over(selection)) &&
+	       region_await_primary(selection->name, arguments->timeout_s, why);
 }
 
 /* Repeats the request, because another change of the record can displace it. */
 static bool
-record_return(const struct choice *choice, struct why *why)
+record_return(const struct selection *selection, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), REPEAT_MS);
-	struct choice present;
+	struct selection present;
 	bool returns = false;
 
-	while (!returns &&
-	       send_region_request(choice, REQUEST_REGION_FOLLOW, false, why)) {
+	while (!returns && send_region_request(
+			       selection, REQUEST_REGION_FOLLOW, false, why)) {
 		why_set(why, "the keepers have not recorded the request");
 		if (!follow_wait(until) ||
-		    !choice_make(choice->name, &present, why))
+		    !selection_open(selection->name, &present, why))
 			return false;
 		returns = status_lookup_follows_region(present.database) &&
 			  strcmp(json_read_text(region_of(&present), "stance"),
 			      "replaced") != 0;
-		choice_drop(&present);
+		selection_close(&present);
 	}
 	return returns;
 }
@@ -424,10 +426,10 @@ record_return(const struct choice *choice, struct why *why)
 /* The other region's data would count as older than this cluster's last
  * restore, and would not be started. */
 static bool
-forget_restore(const struct choice *choice, struct why *why)
+forget_restore(const struct selection *selection, struct why *why)
 {
-	const char *const argv[] = { "crm_resource", "--resource", choice->name,
-		"--delete-parameter", "restored", NULL };
+	const char *const argv[] = { "crm_resource", "--resource",
+		selection->name, "--delete-parameter", "restored", NULL };
 	static struct run tool;
 
 	return tool_run(argv, &tool, why);
@@ -435,17 +437,17 @@ forget_restore(const struct choice *choice, struct why *why)
 
 static bool
 follow_other_region(const struct arguments *arguments,
-    const struct choice *choice, struct why *why)
+    const struct selection *selection, struct why *why)
 {
-	const char *name = json_read_text(region_of(choice), "name");
+	const char *name = json_read_text(region_of(selection), "name");
 	unsigned begun_s = (unsigned)time(NULL) - SKEW_S;
 	const char *other = json_read_text(
-	    json_read_member(region_of(choice), "other"), "name");
+	    json_read_member(region_of(selection), "other"), "name");
 	struct summary summary = { 0 };
 
-	if (!send_region_request(choice, REQUEST_REGION_FOLLOW, true, why))
+	if (!send_region_request(selection, REQUEST_REGION_FOLLOW, true, why))
 		return false;
-	table_say_format(stdout,
+	output_line_format(stdout,
 	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
 	    name, other);
 	summary_add(&summary, "Action", "%s follows %s", name, other);
@@ -457,15 +459,16 @@ follow_other_region(const struct arguments *arguments,
 	    &summary, "Undo", "none; gaussha copy open reads a kept copy");
 	return is_confirmed(arguments, &summary,
 		   "Replace the data of this region?", name, why) &&
-	       record_return(choice, why) && forget_restore(choice, why) &&
+	       record_return(selection, why) &&
+	       forget_restore(selection, why) &&
 	       region_await_following(
-		   choice->name, arguments->timeout_s, begun_s, why);
+		   selection->name, arguments->timeout_s, begun_s, why);
 }
 
 static const struct {
 	const char *name;
 	bool (*run)(const struct arguments *arguments,
-	    const struct choice *choice, struct why *why);
+	    const struct selection *selection, struct why *why);
 } verbs[] = {
 	{ "follow", follow_other_region },
 	{ "switch", switch_regions },
@@ -476,7 +479,7 @@ int
 command_region(const struct arguments *arguments)
 {
 	const size_t nverbs = sizeof(verbs) / sizeof(verbs[0]);
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	size_t i = 0;
 	bool ok;
@@ -485,18 +488,18 @@ command_region(const struct arguments *arguments)
 		i++;
 	if (i == nverbs) {
 		why_set(&why, "region needs follow, switch or takeover");
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	if (!choice_make(arguments->database, &choice, &why))
-		return tell_failure(&why);
+	if (!selection_open(arguments->database, &selection, &why))
+		return output_failure(&why);
 	why_set(&why,
 	    "%s has no second region: set its parameter regions in both clusters",
-	    choice.name);
+	    selection.name);
 	interrupt_advise(
 	    "the keepers continue what was requested; " INTERRUPT_REPEAT);
-	ok = region_of(&choice) != NULL &&
-	     verbs[i].run(arguments, &choice, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	ok = region_of(&selection) != NULL &&
+	     verbs[i].run(arguments, &selection, &why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

@@ -59,7 +59,7 @@ is_last_standby(const struct json_value *database,
 	char address[NODE_CONF_NAME_MAX];
 	unsigned nothers = 0;
 
-	while (items_take(&peers, address))
+	while (items_next(&peers, address))
 		nothers++;
 	if (region != NULL)
 		nothers = status_lookup_follows_region(database)
@@ -205,7 +205,7 @@ print_pending_settings(const struct json_value *database)
 			continue;
 		snprintf(line, sizeof(line), "%s waits for a restart: %s",
 		    json_read_text(node, "name"), settings);
-		table_say(stdout, line);
+		output_line(stdout, line);
 	}
 }
 
@@ -213,21 +213,21 @@ print_pending_settings(const struct json_value *database)
  * that is still not ready after most_ms is left to the plan.  Returns the
  * status that was judged, because the next one may differ. */
 static bool
-await_quiet(const char *database, int64_t most_ms, struct choice *ret_choice,
-    struct why *why)
+await_quiet(const char *database, int64_t most_ms,
+    struct selection *ret_selection, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), most_ms);
 	struct why printed = { "" };
 
 	for (;;) {
-		if (!choice_make(database, ret_choice, why))
+		if (!selection_open(database, ret_selection, why))
 			return false;
-		if (!restart_plan_must_wait(ret_choice->database, why) ||
+		if (!restart_plan_must_wait(ret_selection->database, why) ||
 		    !follow_wait(until))
 			return true;
-		choice_drop(ret_choice);
+		selection_close(ret_selection);
 		if (strcmp(why->text, printed.text) != 0) {
-			table_say(stdout, why->text);
+			output_line(stdout, why->text);
 			(void)fflush(stdout);
 			printed = *why;
 		}
@@ -238,16 +238,16 @@ await_quiet(const char *database, int64_t most_ms, struct choice *ret_choice,
  * restarted standby becomes synchronous a moment after it streams. Returns
  * false only if the status cannot be read. */
 static bool
-await_successor(const char *database, const char *to, struct choice *ret_choice,
-    struct why *why)
+await_successor(const char *database, const char *to,
+    struct selection *ret_selection, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), SUCCESSOR_MS);
 
-	while (choice_make(database, ret_choice, why)) {
-		if (switch_over_next(ret_choice, to, why) != NULL ||
+	while (selection_open(database, ret_selection, why)) {
+		if (switch_over_next(ret_selection, to, why) != NULL ||
 		    !follow_wait(until))
 			return true;
-		choice_drop(ret_choice);
+		selection_close(ret_selection);
 	}
 	return false;
 }
@@ -259,18 +259,18 @@ restart_primary(const struct arguments *arguments, const char *command,
     const char *database, const char *primary, struct why *why)
 {
 	struct task_progress progress;
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
 	progress_begin("waiting until a standby is ready to take over");
-	ok = await_successor(database, arguments->to, &choice, why);
+	ok = await_successor(database, arguments->to, &selection, why);
 	progress_end();
 	if (!ok)
 		return false;
-	progress = task_progress_begin(choice.database, primary, false);
+	progress = task_progress_begin(selection.database, primary, false);
 	ok = switch_over(
-	    &choice, arguments->to, command, arguments->timeout_s, why);
-	choice_drop(&choice);
+	    &selection, arguments->to, command, arguments->timeout_s, why);
+	selection_close(&selection);
 	return ok && follow_task_progress(
 			 &progress, database, arguments->timeout_s, why);
 }
@@ -278,11 +278,11 @@ restart_primary(const struct arguments *arguments, const char *command,
 /* Returns false and sets *why if the switchover at the end of the restart is
  * not possible.  Called before anything is restarted. */
 static bool
-can_switch(const struct arguments *arguments, const struct choice *choice,
+can_switch(const struct arguments *arguments, const struct selection *selection,
     const struct restart_plan *plan, struct why *why)
 {
 	if (plan->primary[0] != '\0')
-		return switch_over_next(choice, arguments->to, why) != NULL;
+		return switch_over_next(selection, arguments->to, why) != NULL;
 	if (arguments->to[0] == '\0')
 		return true;
 	return why_fail(why,
@@ -292,43 +292,45 @@ can_switch(const struct arguments *arguments, const struct choice *choice,
 
 static bool
 restart_all(const struct arguments *arguments, const char *command,
-    const struct choice *choice, struct why *why)
+    const struct selection *selection, struct why *why)
 {
 	struct restart_plan plan;
 
-	if (!restart_plan_make(choice->database, arguments->node, &plan, why) ||
-	    !can_switch(arguments, choice, &plan, why))
+	if (!restart_plan_make(
+		selection->database, arguments->node, &plan, why) ||
+	    !can_switch(arguments, selection, &plan, why))
 		return false;
-	print_pending_settings(choice->database);
+	print_pending_settings(selection->database);
 	restart_plan_describe(&plan, why);
-	table_say(stdout, why->text);
+	output_line(stdout, why->text);
 	(void)fflush(stdout);
 	if (arguments->dry_run)
 		return true;
 	for (unsigned i = 0; i < plan.nstandbys; i++)
-		if (!follow_task(choice->name, plan.standbys[i],
+		if (!follow_task(selection->name, plan.standbys[i],
 			REQUEST_TASK_RESTART, "", arguments->timeout_s, why))
 			return false;
-	return plan.primary[0] == '\0' || restart_primary(arguments, command,
-					      choice->name, plan.primary, why);
+	return plan.primary[0] == '\0' ||
+	       restart_primary(
+		   arguments, command, selection->name, plan.primary, why);
 }
 
 bool
 command_restart_run(
     const struct arguments *arguments, const char *command, struct why *why)
 {
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
 	surveys_await(arguments->operand);
 	progress_begin("waiting until all nodes are ready");
 	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
-	    &choice, why);
+	    &selection, why);
 	progress_end();
 	if (!ok)
 		return false;
-	ok = restart_all(arguments, command, &choice, why);
-	choice_drop(&choice);
+	ok = restart_all(arguments, command, &selection, why);
+	selection_close(&selection);
 	return ok;
 }
 
@@ -342,5 +344,5 @@ command_restart(const struct arguments *arguments)
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
 	return command_restart_run(arguments, "restart", &why)
 		   ? 0
-		   : tell_failure(&why);
+		   : output_failure(&why);
 }

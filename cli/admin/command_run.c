@@ -84,35 +84,36 @@ name_of(const struct json_value *database, int64_t id, char buf[32])
 /* Returns 1 if the command is to run here.  Otherwise sets *why, and returns 0
  * if it runs on another node, or -1 if that is not known. */
 static int
-runs_here(const struct choice *choice, enum run_role role, struct why *why)
+runs_here(
+    const struct selection *selection, enum run_role role, struct why *why)
 {
 	struct run_node nodes[PARTITION_NODES_MAX];
 	const struct json_value *node =
-	    json_read_first(choice->database, "nodes");
+	    json_read_first(selection->database, "nodes");
 	size_t n = 0;
 	int64_t id;
 	char buf[32];
 
 	if (!json_read_flag(
-		json_read_member(choice->database, "view"), "active")) {
+		json_read_member(selection->database, "view"), "active")) {
 		why_set(why, "this node is not connected to a majority");
 		return -1;
 	}
 	for (; node != NULL && n < PARTITION_NODES_MAX; node = node->next)
 		nodes[n++] = node_of(node);
 	if (decide_run(RUN_PRIMARY, nodes, n) < 0) {
-		why_set(why, "%s has no primary", choice->name);
+		why_set(why, "%s has no primary", selection->name);
 		return -1;
 	}
 	id = decide_run(role, nodes, n);
 	if (id < 0) {
-		why_set(why, "%s has no standby that streams", choice->name);
+		why_set(why, "%s has no standby that streams", selection->name);
 		return -1;
 	}
 	why_set(why,
 	    "the command was not run here: %s is the node that runs it",
-	    name_of(choice->database, id, buf));
-	return id == json_read_number(choice->document.root, "node");
+	    name_of(selection->database, id, buf));
+	return id == json_read_number(selection->document.root, "node");
 }
 
 /* Waits for the end of a failover. */
@@ -121,14 +122,14 @@ await_role(const struct arguments *arguments, struct why *why)
 {
 	struct moment until =
 	    moment_after(moment_now(), (int64_t)arguments->timeout_s * 1000);
-	struct choice choice;
+	struct selection selection;
 	int here;
 
 	do {
-		if (!choice_make(arguments->database, &choice, why))
+		if (!selection_open(arguments->database, &selection, why))
 			return -1;
-		here = runs_here(&choice, role_of(arguments->on), why);
-		choice_drop(&choice);
+		here = runs_here(&selection, role_of(arguments->on), why);
+		selection_close(&selection);
 	} while (here < 0 && moment_left_ms(until, moment_now()) > 0 &&
 		 poll(NULL, 0, POLL_MS) == 0);
 	return here;
@@ -144,14 +145,14 @@ command_run(const struct arguments *arguments)
 	here = await_role(arguments, &why);
 	progress_end();
 	if (here < 0)
-		return tell_failure(&why);
+		return output_failure(&why);
 	/* cron would mail any output. */
 	if (here == 0 && isatty(STDERR_FILENO))
-		table_say_format(stderr, "gaussha: %s", why.text);
+		output_line_format(stderr, "gaussha: %s", why.text);
 	if (here == 0)
 		return 0;
-	execvp(arguments->words[0], arguments->words);
-	why_set(&why, "%s: %s", arguments->words[0], strerror(errno));
-	(void)tell_failure(&why);
+	execvp(arguments->command[0], arguments->command);
+	why_set(&why, "%s: %s", arguments->command[0], strerror(errno));
+	(void)output_failure(&why);
 	return errno == ENOENT ? 127 : 126;
 }

@@ -229,7 +229,7 @@ add_removed(const struct survive_facts *facts, struct survive_plan *plan)
 	const char *names = facts->unfinished;
 	char name[NODE_CONF_NAME_MAX];
 
-	while (plan->nnodes < SETTINGS_NODES_MAX && items_take(&names, name))
+	while (plan->nnodes < SETTINGS_NODES_MAX && items_next(&names, name))
 		if (!settings_lists(facts->running, name))
 			snprintf(plan->nodes[plan->nnodes++].name,
 			    SETTINGS_NAME_MAX, "%.64s", name);
@@ -337,7 +337,7 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 	if (!tool_run(argv, &tool, why))
 		return false;
 	if (!settings_read(&file))
-		return why_fail(why, "%s cannot be read", QUORUM_FILE);
+		return why_fail(why, "%s cannot be read", COROSYNC_FILE);
 	survive_note_read(unfinished);
 	settings_of_cmap(tool.output, &running);
 	return survive_plan_make(&facts, ret_plan, why);
@@ -407,14 +407,14 @@ are_off(const struct survive_plan *plan, struct why *why)
 
 static bool
 is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
-    const struct choice *choice, struct why *why)
+    const struct selection *selection, struct why *why)
 {
 	const struct json_value *self =
-	    json_read_first(choice->database, "nodes");
+	    json_read_first(selection->database, "nodes");
 	char question[WHY_MAX + 64];
 	struct summary summary = { 0 };
 	struct why owners;
-	bool may_lose = data_loss_owners(choice->database, &owners);
+	bool may_lose = data_loss_owners(selection->database, &owners);
 	char buf[32];
 
 	while (self != NULL && !status_lookup_is_heard(self))
@@ -427,7 +427,7 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	else
 		printf("It should have all commits that were acknowledged:\n");
 	data_loss_print(
-	    choice->database, status_lookup_name(self, buf), stdout);
+	    selection->database, status_lookup_name(self, buf), stdout);
 	if (plan->is_alone)
 		printf(
 		    "Until it has a standby, commits are only on its own disk (sync_least=0).\n");
@@ -506,26 +506,26 @@ enum stage { STAGE_WAITS, STAGE_SERVES, STAGE_NEEDS_FORCE };
 /* Forces a promotion only once the databases of all remaining nodes answer,
  * since a better candidate could still start. */
 static enum stage
-find_stage(const struct choice *choice, const struct survive_plan *plan)
+find_stage(const struct selection *selection, const struct survive_plan *plan)
 {
 	unsigned nleft = 0, nrunning = 0;
-	const struct json_value *best = find_best(choice->database);
+	const struct json_value *best = find_best(selection->database);
 	struct why why;
 	char buf[32];
 
-	if (status_lookup_primary(choice->database) != NULL)
+	if (status_lookup_primary(selection->database) != NULL)
 		return STAGE_SERVES;
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		nleft += plan->nodes[i].is_here;
 	for (const struct json_value *node =
-		 json_read_first(choice->database, "nodes");
+		 json_read_first(selection->database, "nodes");
 	     node != NULL; node = node->next)
 		nrunning += status_lookup_is_heard(node) &&
 			    json_read_flag(node, "answered");
 	if (best == NULL || nrunning < nleft ||
 	    !json_read_flag(
-		json_read_member(choice->database, "view"), "active") ||
-	    data_loss_judge(choice->database, status_lookup_name(best, buf),
+		json_read_member(selection->database, "view"), "active") ||
+	    data_loss_judge(selection->database, status_lookup_name(best, buf),
 		&why) != DATA_LOSS_POSSIBLE)
 		return STAGE_WAITS;
 	return STAGE_NEEDS_FORCE;
@@ -538,7 +538,7 @@ await_primary(const struct arguments *arguments,
 	struct moment until = moment_after(
 	    moment_now(), (int64_t)arguments->timeout_s * 1000 + UNFORCED_MS);
 	enum stage stage = STAGE_WAITS;
-	struct choice choice;
+	struct selection selection;
 	char buf[32];
 	bool ok = true;
 
@@ -546,14 +546,15 @@ await_primary(const struct arguments *arguments,
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for a primary");
 	while (stage == STAGE_WAITS && follow_wait(until)) {
-		if (!choice_make(arguments->operand, &choice, why))
+		if (!selection_open(arguments->operand, &selection, why))
 			continue;
-		stage = find_stage(&choice, plan);
+		stage = find_stage(&selection, plan);
 		if (stage == STAGE_NEEDS_FORCE)
-			ok = switch_primary(&choice, REQUEST_FORCE,
-			    status_lookup_name(find_best(choice.database), buf),
+			ok = switch_primary(&selection, REQUEST_FORCE,
+			    status_lookup_name(
+				find_best(selection.database), buf),
 			    "survive", arguments->timeout_s, why);
-		choice_drop(&choice);
+		selection_close(&selection);
 	}
 	progress_end();
 	if (stage != STAGE_WAITS)
@@ -574,13 +575,13 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 			lost[nlost++] = plan->nodes[i].name;
 	if (nlost == 0)
 		return true;
-	if (!quorum_file_read(before, why) ||
+	if (!corosync_file_read(before, why) ||
 	    !survive_cut_nodelist(
 		before, lost, nlost, after, sizeof(after), why) ||
-	    !quorum_file_replace(after, why))
+	    !corosync_file_replace(after, why))
 		return false;
 	printf("# corosync.conf lists only %s; the previous version is %s\n",
-	    plan->left.text, QUORUM_FILE_BACKUP);
+	    plan->left.text, COROSYNC_FILE_BACKUP);
 	return true;
 }
 
@@ -615,55 +616,56 @@ reduce_cluster(const struct arguments *arguments, struct survive_plan *plan,
 }
 
 static bool
-survive(const struct arguments *arguments, const struct choice *choice,
+survive(const struct arguments *arguments, const struct selection *selection,
     struct why *why)
 {
-	const char *taken_out = status_lookup_taken_out(choice->database);
+	const char *taken_out = status_lookup_taken_out(selection->database);
 	static struct survive_plan plan;
 
 	/* The rest of the cluster has removed this node and continued without
 	 * it, so it may have newer commits. */
 	if (taken_out[0] != '\0')
 		return why_fail(why, "%s", taken_out);
-	if (!quorum_file_lock(why) || !read_nodes(choice->name, &plan, why))
+	if (!corosync_file_lock(why) ||
+	    !read_nodes(selection->name, &plan, why))
 		return false;
 	if (!plan.is_reduced &&
 	    json_read_flag(
-		json_read_member(choice->database, "view"), "active"))
+		json_read_member(selection->database, "view"), "active"))
 		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
-	    !is_confirmed(arguments, &plan, choice, why) ||
+	    !is_confirmed(arguments, &plan, selection, why) ||
 	    !reduce_cluster(arguments, &plan, why))
 		return false;
 	survive_note_remove();
 	if (plan.is_alone)
 		printf(
 		    "Once it has standbys again, run pcs resource update %s sync_least=1\n",
-		    choice->name);
+		    selection->name);
 	return true;
 }
 
 int
 command_survive(const struct arguments *arguments)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
 	if (geteuid() != 0) {
 		why_set(&why, "survive changes the cluster: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
-	if (!choice_make(arguments->operand, &choice, &why)) {
-		if (choice_misnomer(arguments->operand) != CHOICE_MISNOMER_NONE)
+	if (!selection_open(arguments->operand, &selection, &why)) {
+		if (selection_error(arguments->operand) != SELECTION_ERROR_NONE)
 			why_set(&why,
 			    "there is no database \"%.64s\". survive detects the remaining nodes itself: run gaussha survive",
 			    arguments->operand);
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
-	ok = survive(arguments, &choice, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	ok = survive(arguments, &selection, &why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

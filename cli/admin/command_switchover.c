@@ -73,7 +73,7 @@ switchover_drain_count(const struct json_value *database)
 #define PRINT_AGAIN_MS 1000
 
 struct wait {
-	const struct choice *choice;
+	const struct selection *selection;
 	int64_t term;
 	int64_t count, printed_count; /* of transactions; -1: not known */
 	struct moment begun, seen_at, printed_at;
@@ -85,29 +85,30 @@ stop_writes(const struct wait *wait, uint32_t for_ms)
 	static struct request request;
 	struct why why;
 
-	if (!choice_request(wait->choice, REQUEST_DRAIN, "", &request, &why))
+	if (!selection_request(
+		wait->selection, REQUEST_DRAIN, "", &request, &why))
 		return;
 	request.action = (uint32_t)wait->term;
 	request.deadline_ms = for_ms;
-	(void)inquiry_tell(&request, &why);
+	(void)inquiry_send(&request, &why);
 }
 
 /* Returns false if waiting is pointless. */
 static bool
 poll_drain(struct wait *wait, struct why *why)
 {
-	struct choice now;
+	struct selection now;
 	int64_t term = 0;
 
 	wait->count = -1;
-	if (choice_make(wait->choice->name, &now, why)) {
+	if (selection_open(wait->selection->name, &now, why)) {
 		term = drain_status_term(now.database);
 		wait->count = switchover_drain_count(now.database);
 		if (status_lookup_primary(now.database) != NULL)
 			wait->seen_at = moment_now();
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
-		choice_drop(&now);
+		selection_close(&now);
 	}
 	return term <= wait->term &&
 	       moment_between_ms(wait->seen_at, moment_now()) < ABSENT_MS;
@@ -169,13 +170,14 @@ static bool
 switch_now(
     const struct wait *wait, const struct arguments *arguments, struct why *why)
 {
-	struct choice now;
+	struct selection now;
 	bool ok = false;
 
 	interrupt_advise(
 	    SWITCH_OVER_CONTINUES "; otherwise writes return in about 10 s");
 	stop_writes(wait, LAST_MS);
-	if (!switch_over_choose(wait->choice->name, arguments->to, &now, why))
+	if (!switch_over_choose(
+		wait->selection->name, arguments->to, &now, why))
 		return false;
 	if (drain_status_term(now.database) > wait->term)
 		why_set(why,
@@ -183,22 +185,22 @@ switch_now(
 	else
 		ok = switch_over(&now, arguments->to, "switchover",
 		    arguments->timeout_s, why);
-	choice_drop(&now);
+	selection_close(&now);
 	return ok;
 }
 
 /* Returns false and sets *why on failure. Writes resume by themselves, also if
  * the process is killed. */
 static bool
-drained_switchover_run(const struct choice *choice,
+drained_switchover_run(const struct selection *selection,
     const struct arguments *arguments, struct why *why)
 {
-	struct wait wait = { .choice = choice,
-		.term = drain_status_term(choice->database) };
+	struct wait wait = { .selection = selection,
+		.term = drain_status_term(selection->database) };
 	bool ok;
 
 	/* Do not stop writes for a switchover that would be refused. */
-	if (switch_over_next(choice, arguments->to, why) == NULL)
+	if (switch_over_next(selection, arguments->to, why) == NULL)
 		return false;
 	wait.begun = wait.seen_at = moment_now();
 	interrupt_advise(
@@ -215,11 +217,11 @@ drained_switchover_run(const struct choice *choice,
 /* Prints which node would take over, and how its settings differ from the
  * primary's. */
 static bool
-dry_run(const struct choice *choice, const char *to, struct why *why)
+dry_run(const struct selection *selection, const char *to, struct why *why)
 {
-	const struct json_value *next = switch_over_next(choice, to, why);
+	const struct json_value *next = switch_over_next(selection, to, why);
 	const struct json_value *primary =
-	    status_lookup_primary(choice->database);
+	    status_lookup_primary(selection->database);
 	const char *differences = json_read_text(next, "unlike_primary");
 	const char *remedies;
 	char line[768];
@@ -229,8 +231,8 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 	snprintf(line, sizeof(line),
 	    "%s would take over from %s, and nothing would be lost",
 	    json_read_text(next, "name"), json_read_text(primary, "name"));
-	table_say(stdout, line);
-	remedies = differences_find(&choice->document, choice->database);
+	output_line(stdout, line);
+	remedies = differences_find(&selection->document, selection->database);
 	if (differences[0] == '\0' &&
 	    differences_concern(json_read_text(next, "name")))
 		differences = "other settings";
@@ -242,7 +244,7 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 		snprintf(line, sizeof(line), "%s differs from %s: %s",
 		    json_read_text(next, "name"),
 		    json_read_text(primary, "name"), differences);
-	table_say(stdout, line);
+	output_line(stdout, line);
 	fputs(remedies, stdout);
 	return true;
 }
@@ -252,38 +254,38 @@ dry_run(const struct choice *choice, const char *to, struct why *why)
 static bool
 makes_sense(const struct arguments *arguments)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool is_so;
 
 	if (!switch_over_choose(
-		arguments->operand, arguments->to, &choice, &why))
+		arguments->operand, arguments->to, &selection, &why))
 		return false;
-	is_so = switch_over_makes_sense(&choice, arguments->to, &why);
-	choice_drop(&choice);
+	is_so = switch_over_makes_sense(&selection, arguments->to, &why);
+	selection_close(&selection);
 	return is_so;
 }
 
 static bool
-run_switchover(const struct choice *choice, const struct arguments *arguments,
-    struct why *why)
+run_switchover(const struct selection *selection,
+    const struct arguments *arguments, struct why *why)
 {
 	if (arguments->wait_s > 0 &&
-	    !switchover_drain_is_supported(choice->database, why))
+	    !switchover_drain_is_supported(selection->database, why))
 		return false;
 	if (arguments->dry_run)
-		return dry_run(choice, arguments->to, why);
+		return dry_run(selection, arguments->to, why);
 	if (arguments->wait_s > 0)
-		return drained_switchover_run(choice, arguments, why);
+		return drained_switchover_run(selection, arguments, why);
 	interrupt_advise(SWITCH_OVER_CONTINUES);
 	return switch_over(
-	    choice, arguments->to, "switchover", arguments->timeout_s, why);
+	    selection, arguments->to, "switchover", arguments->timeout_s, why);
 }
 
 int
 command_switchover(const struct arguments *arguments)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
@@ -291,14 +293,15 @@ command_switchover(const struct arguments *arguments)
 	if (arguments->dry_run && makes_sense(arguments))
 		surveys_await(arguments->operand);
 	if (!switch_over_choose(
-		arguments->operand, arguments->to, &choice, &why)) {
-		if (choice_misnomer(arguments->operand) == CHOICE_MISNOMER_NODE)
+		arguments->operand, arguments->to, &selection, &why)) {
+		if (selection_error(arguments->operand) ==
+		    SELECTION_ERROR_IS_NODE)
 			why_set(&why,
 			    "%s is a node, not a database: run gaussha switchover --to %s",
 			    arguments->operand, arguments->operand);
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
-	ok = run_switchover(&choice, arguments, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	ok = run_switchover(&selection, arguments, &why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

@@ -205,7 +205,7 @@ edit_text(unsigned seconds, struct why *why)
 {
 	struct tolerance_timers timers = tolerance_timers(seconds);
 
-	return quorum_file_read(before, why) &&
+	return corosync_file_read(before, why) &&
 	       corosync_conf_set_timers(before, &timers, after, why) &&
 	       has_present_votes(why);
 }
@@ -217,11 +217,11 @@ try_tolerance(unsigned seconds, struct why *why)
 
 	why_set(why,
 	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
-	if (lock_file_are_nodes_locked())
+	if (file_are_nodes_locked())
 		return false;
-	observe_cluster(&facts.cluster);
-	observe_watchdogs(&facts);
-	observe_watchdogs_assume(&limits, seconds);
+	check_observe_cluster(&facts.cluster);
+	check_observe_watchdogs(&facts);
+	watchdog_assume_tolerance(&limits, seconds);
 	return decide_tolerate_node(&facts, seconds, limits.limit_s, why) &&
 	       edit_text(seconds, why);
 }
@@ -232,13 +232,14 @@ write_tolerance(unsigned seconds, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), LOCK_MS);
 
-	while (!quorum_file_lock(why)) {
+	while (!corosync_file_lock(why)) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return false;
 		(void)poll(NULL, 0, LOCK_POLL_MS);
 	}
 	return edit_text(seconds, why) &&
-	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));
+	       (strcmp(before, after) == 0 ||
+		   corosync_file_replace(after, why));
 }
 
 static bool
@@ -264,9 +265,9 @@ run_part(struct why *why)
 	why_set(why, "the request is not understood");
 	if (scanf("%7s %7s", verb, number) != 2 ||
 	    !items_have("show try write", verb) ||
-	    !tolerance_settings_parse(number, &seconds))
+	    !settings_parse_tolerance(number, &seconds))
 		return false;
-	observe_corosync(&facts.corosync);
+	check_observe_corosync(&facts.corosync);
 	why_set(why, "Corosync does not answer");
 	if (!facts.corosync.runs)
 		return false;
@@ -337,11 +338,11 @@ observe_change(struct change *change, struct why *why)
 	static struct remote_nodes remotes;
 	static struct settings corosync;
 
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	why_set(why,
 	    "the cluster does not run on this node: run pcs cluster start --all");
 	if (!change->corosync.runs || !cluster.is_there ||
-	    !observe_timeouts(&cluster.cib, &change->timeouts, why))
+	    !check_observe_timeouts(&cluster.cib, &change->timeouts, why))
 		return false;
 	why_set(why, "corosync.conf cannot be read: corosync -t says why");
 	if (!settings_read(&corosync))
@@ -393,7 +394,7 @@ print_omissions(const struct change *change)
 			    "%s does not answer, so its timers were not examined.\n",
 			    change->nodes.list[i].remote->name);
 	if (change->timeouts.elsewhere[0] != '\0')
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "This node lacks the files of %s: for its replication timeouts, repeat the command on a node that has them.",
 		    change->timeouts.elsewhere);
 }
@@ -409,7 +410,7 @@ print_plan(const struct change *change)
 		const struct timeout *timeout = &change->timeouts.list[i];
 
 		if (goal_of(change, i) != 0)
-			table_say_format(stdout, "  %s: %s from %g s to %u s",
+			output_line_format(stdout, "  %s: %s from %g s to %u s",
 			    timeout->resource, timeout->name,
 			    (double)timeout->ms / 1000, goal_of(change, i));
 	}
@@ -559,7 +560,7 @@ tolerate(
 		    "Nothing was changed. To make the change, repeat the command with --apply.");
 		return true;
 	}
-	if (!lock_file_try_nodes(why))
+	if (!file_try_lock_nodes(why))
 		return false;
 	why_set(why, SUMMARY_DECLINED);
 	return (arguments->yes || confirm_change(change)) &&
@@ -572,7 +573,7 @@ show_tolerance(const struct change *change)
 	static struct check_keeper keeper;
 
 	print_present(change);
-	observe_keeper(&keeper);
+	check_observe_keeper(&keeper);
 	if (keeper.stall_ms > 0)
 		printf(
 		    "The longest stall that this node has seen lasted %.1f s, at %s.\n",
@@ -587,27 +588,27 @@ command_tolerate(const struct arguments *arguments)
 	struct why why;
 
 	if (!is_query &&
-	    !tolerance_settings_parse(arguments->operand, &change.new_s)) {
+	    !settings_parse_tolerance(arguments->operand, &change.new_s)) {
 		why_set(&why,
 		    "tolerate takes " TOLERANCE_RANGE ", not \"%.100s\"",
 		    arguments->operand);
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
 	why_set(&why, "this command changes all nodes: run it as root");
 	if (!is_query && geteuid() != 0)
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (arguments->apply)
 		interrupt_advise(INTERRUPT_UNCHANGED);
-	observe_corosync(&change.corosync);
+	check_observe_corosync(&change.corosync);
 	why_set(&why,
 	    "this node has no cluster, or its corosync.conf cannot be read: for a new cluster, use gaussha create --tolerate");
 	if (!change.corosync.is_known)
-		return tell_failure(&why);
+		return output_failure(&why);
 	change.old_s = check_corosync_times(&change.corosync).tolerance_s;
 	if (is_query)
 		show_tolerance(&change);
 	else if (!tolerate(arguments, &change, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	return 0;
 }

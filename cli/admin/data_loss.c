@@ -114,7 +114,7 @@ print_rule(
 	if (group == NULL) {
 		why_set(&line, "commits may be only on ");
 		print_member(database, owner, &line);
-		table_say(out, line.text);
+		output_line(out, line.text);
 	}
 	for (; group != NULL; group = group->next) {
 		char buf[32];
@@ -128,7 +128,7 @@ print_rule(
 			print_member(database, member, &line);
 			append(&line, member->next == NULL ? "" : ", ");
 		}
-		table_say(out, line.text);
+		output_line(out, line.text);
 	}
 }
 
@@ -215,7 +215,7 @@ print_longer(
 		    theirs.bytes - ours.bytes, status_lookup_name(node, buf));
 	else
 		return;
-	table_say(out, line.text);
+	output_line(out, line.text);
 }
 
 void

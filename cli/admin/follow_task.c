@@ -156,13 +156,13 @@ poll_task(struct task_progress *progress, const char *database,
 {
 	const enum task_step before = progress->step;
 	const struct json_value *node;
-	struct choice choice;
+	struct selection selection;
 
-	if (!choice_make(database, &choice, why))
+	if (!selection_open(database, &selection, why))
 		return false;
-	node = status_lookup_node(choice.database, progress->node);
+	node = status_lookup_node(selection.database, progress->node);
 	/* On a terminal the bar replaces the lines with percentages. */
-	if (task_progress_update(progress, choice.database, why) &&
+	if (task_progress_update(progress, selection.database, why) &&
 	    (progress->step != before || !progress_is_live())) {
 		follow_print_progress(begun, why);
 	} else {
@@ -176,7 +176,7 @@ poll_task(struct task_progress *progress, const char *database,
 	*ret_is_refused = progress->step == TASK_ASKED &&
 			  !progress->is_rebuild &&
 			  !status_lookup_would_start(node, why);
-	choice_drop(&choice);
+	selection_close(&selection);
 	return true;
 }
 
@@ -216,25 +216,25 @@ follow_task(const char *database, const char *node, enum request_task task,
 {
 	static struct request request;
 	struct task_progress progress;
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
-	if (!choice_make(database, &choice, why))
+	if (!selection_open(database, &selection, why))
 		return false;
 	progress = task_progress_begin(
-	    choice.database, node, task == REQUEST_TASK_REBUILD);
-	ok = choice_request(&choice, REQUEST_TASK, node, &request, why);
-	choice_drop(&choice);
+	    selection.database, node, task == REQUEST_TASK_REBUILD);
+	ok = selection_request(&selection, REQUEST_TASK, node, &request, why);
+	selection_close(&selection);
 	if (!ok)
 		return false;
 	if (snprintf(request.address, sizeof(request.address), "%s", source) >=
 	    (int)sizeof(request.address))
 		return why_fail(why, "the node's name is too long: %s", source);
 	request.action = task;
-	if (!inquiry_tell(&request, why))
+	if (!inquiry_send(&request, why))
 		return false;
 	/* A restart has printed its plan already. */
 	if (task != REQUEST_TASK_RESTART)
-		table_say(stdout, why->text);
-	return follow_task_progress(&progress, choice.name, timeout_s, why);
+		output_line(stdout, why->text);
+	return follow_task_progress(&progress, selection.name, timeout_s, why);
 }

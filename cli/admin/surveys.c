@@ -70,7 +70,7 @@ ask_for_surveys(const char *database)
 	if (!inquiry_make(REQUEST_STATUS, database, &request, &why))
 		return;
 	request.flag = true;
-	(void)inquiry_tell(&request, &why);
+	(void)inquiry_send(&request, &why);
 }
 
 void
@@ -78,27 +78,27 @@ surveys_await(const char *database)
 {
 	struct seen seen[NODES_MAX] = { 0 };
 	struct moment until = moment_after(moment_now(), TIMEOUT_MS);
-	struct choice choice;
+	struct selection selection;
 	struct moment begun = moment_now();
 	bool waits, is_announced = false;
 	struct why why;
 
 	progress_begin("waiting for the settings of all nodes");
 	do {
-		if (!choice_make(database, &choice, &why))
+		if (!selection_open(database, &selection, &why))
 			break;
 		waits = false;
 		for (const struct json_value *node =
-			 json_read_first(choice.database, "nodes");
+			 json_read_first(selection.database, "nodes");
 		     node != NULL; node = node->next)
 			waits |= is_waited_for(seen, node);
-		choice_drop(&choice);
+		selection_close(&selection);
 		/* Repeated, because a keeper takes one request a second. */
 		if (waits)
 			ask_for_surveys(database);
 		if (waits && !is_announced &&
 		    moment_between_ms(begun, moment_now()) >= ANNOUNCE_MS) {
-			table_say(stdout,
+			output_line(stdout,
 			    "reading the settings of all nodes, which takes some seconds");
 			is_announced = true;
 		}

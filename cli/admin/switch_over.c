@@ -18,23 +18,23 @@
 #include "lib/why.h"
 
 bool
-switch_primary(const struct choice *choice, enum request_kind kind,
+switch_primary(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why)
 {
 	static struct request request;
-	struct handover handover = handover_begin(choice->database, node);
+	struct handover handover = handover_begin(selection->database, node);
 
-	if (!choice_request(choice, kind, node, &request, why))
+	if (!selection_request(selection, kind, node, &request, why))
 		return false;
-	caller_cause(what, request.cause, sizeof(request.cause));
-	if (!inquiry_tell(&request, why))
+	inquiry_describe_caller(what, request.cause, sizeof(request.cause));
+	if (!inquiry_send(&request, why))
 		return false;
-	table_say(stdout, why->text);
+	output_line(stdout, why->text);
 	/* After a forced promotion the new primary has no standbys yet, so do
 	 * not wait for them. */
 	return follow_handover(&handover,
 	    kind == REQUEST_FORCE ? HANDOVER_NAMED : HANDOVER_DONE,
-	    choice->name, timeout_s, why);
+	    selection->name, timeout_s, why);
 }
 
 /* How long to retry, and the interval. */
@@ -59,18 +59,18 @@ is_ready(const struct json_value *database, const char *to)
 
 bool
 switch_over_choose(const char *database, const char *to,
-    struct choice *ret_choice, struct why *why)
+    struct selection *ret_selection, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), RETRY_MS);
 	bool ok;
 
 	progress_begin(
 	    "waiting for a primary and a standby that has caught up");
-	while ((ok = choice_make(database, ret_choice, why))) {
-		if (is_ready(ret_choice->database, to) ||
+	while ((ok = selection_open(database, ret_selection, why))) {
+		if (is_ready(ret_selection->database, to) ||
 		    moment_left_ms(deadline, moment_now()) == 0)
 			break;
-		choice_drop(ret_choice);
+		selection_close(ret_selection);
 		(void)poll(NULL, 0, INTERVAL_MS);
 	}
 	progress_end();
@@ -79,14 +79,14 @@ switch_over_choose(const char *database, const char *to,
 
 bool
 switch_over_makes_sense(
-    const struct choice *choice, const char *to, struct why *why)
+    const struct selection *selection, const char *to, struct why *why)
 {
 	const struct json_value *primary =
-	    status_lookup_primary(choice->database);
+	    status_lookup_primary(selection->database);
 	const struct json_value *target =
-	    status_lookup_node(choice->database, to);
+	    status_lookup_node(selection->database, to);
 
-	if (status_lookup_follows_region(choice->database))
+	if (status_lookup_follows_region(selection->database))
 		why_set(why,
 		    "this region does not lead: run gaussha region switch in the other one");
 	else if (primary == NULL)
@@ -105,51 +105,53 @@ switch_over_makes_sense(
 /* Returns false if a constraint in Pacemaker would prevent the switchover: the
  * keepers would only try until they time out. */
 static bool
-is_free_to_move(const struct choice *choice, const char *to, struct why *why)
+is_free_to_move(
+    const struct selection *selection, const char *to, struct why *why)
 {
 	static struct check_cluster cluster;
 	const struct cib_leftover *leftover;
 	struct why left;
 
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	if (!cluster.is_there)
 		return true;
 	leftover = decide_leftover(&cluster.cib,
-	    json_read_text(choice->database, "name"),
-	    json_read_text(status_lookup_primary(choice->database), "name"),
+	    json_read_text(selection->database, "name"),
+	    json_read_text(status_lookup_primary(selection->database), "name"),
 	    to);
 	if (leftover == NULL)
 		return true;
-	decide_leftover_tell(leftover, &left);
+	decide_leftover_describe(leftover, &left);
 	return why_fail(why, "%.300s: run pcs resource clear %s first",
 	    left.text, leftover->what);
 }
 
 /* Returns the requested node, or the best standby if to is "". */
 static const struct json_value *
-find_next(const struct choice *choice, const char *to)
+find_next(const struct selection *selection, const char *to)
 {
 	const char *forecast = json_read_text(
-	    json_read_member(choice->database, "outlook"), "node");
+	    json_read_member(selection->database, "outlook"), "node");
 
 	return status_lookup_node(
-	    choice->database, to[0] == '\0' ? forecast : to);
+	    selection->database, to[0] == '\0' ? forecast : to);
 }
 
 const struct json_value *
-switch_over_next(const struct choice *choice, const char *to, struct why *why)
+switch_over_next(
+    const struct selection *selection, const char *to, struct why *why)
 {
-	const struct json_value *next = find_next(choice, to);
+	const struct json_value *next = find_next(selection, to);
 	const char *veto = json_read_text(next, "objection");
 
-	if (!switch_over_makes_sense(choice, to, why))
+	if (!switch_over_makes_sense(selection, to, why))
 		return NULL;
 	if (json_read_flag(
-		json_read_member(choice->database, "record"), "held")) {
+		json_read_member(selection->database, "record"), "held")) {
 		why_set(why, "promotions are paused: run gaussha resume first");
 		return NULL;
 	}
-	if (!is_free_to_move(choice, to, why))
+	if (!is_free_to_move(selection, to, why))
 		return NULL;
 	if (next != NULL && veto[0] == '\0')
 		return next;
@@ -162,11 +164,11 @@ switch_over_next(const struct choice *choice, const char *to, struct why *why)
 }
 
 bool
-switch_over(const struct choice *choice, const char *to, const char *what,
+switch_over(const struct selection *selection, const char *to, const char *what,
     unsigned timeout_s, struct why *why)
 {
-	return switch_over_makes_sense(choice, to, why) &&
-	       is_free_to_move(choice, to, why) &&
+	return switch_over_makes_sense(selection, to, why) &&
+	       is_free_to_move(selection, to, why) &&
 	       switch_primary(
-		   choice, REQUEST_SWITCHOVER, to, what, timeout_s, why);
+		   selection, REQUEST_SWITCHOVER, to, what, timeout_s, why);
 }

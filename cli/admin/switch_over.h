@@ -10,7 +10,7 @@
 
 #include "keeper/api/request.h"
 
-struct choice;
+struct selection;
 struct json_value;
 struct why;
 
@@ -18,7 +18,7 @@ struct why;
  * kind: REQUEST_SWITCHOVER, or REQUEST_FORCE for a node that may lack
  * acknowledged commits. what: the command line, for the history.  Returns false
  * and sets *why on failure. */
-bool switch_primary(const struct choice *choice, enum request_kind kind,
+bool switch_primary(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why);
 
 /* For interrupt_advise(). */
@@ -27,25 +27,25 @@ bool switch_primary(const struct choice *choice, enum request_kind kind,
 
 /* to: the new primary, or "" for the best standby. what: the command for the
  * history.  Returns false and sets *why on failure. */
-bool switch_over(const struct choice *choice, const char *to, const char *what,
-    unsigned timeout_s, struct why *why);
+bool switch_over(const struct selection *selection, const char *to,
+    const char *what, unsigned timeout_s, struct why *why);
 
 /* Returns the node that would take over: the requested one, or the best standby
  * if to is "".  Returns NULL and sets *why if it could not. */
 const struct json_value *switch_over_next(
-    const struct choice *choice, const char *to, struct why *why);
+    const struct selection *selection, const char *to, struct why *why);
 
 /*
- * Like choice_make(), but retries for some seconds while there seems to be no
- * primary, because a database on a busy host can miss a status query, or while
- * the requested standby is still receiving recent WAL.
+ * Like selection_open(), but retries for some seconds while there seems to be
+ * no primary, because a database on a busy host can miss a status query, or
+ * while the requested standby is still receiving recent WAL.
  */
 bool switch_over_choose(const char *database, const char *to,
-    struct choice *ret_choice, struct why *why);
+    struct selection *ret_selection, struct why *why);
 
 /* Checks the request against the keeper's status: there is a primary, and the
  * requested node is another one and online. */
 bool switch_over_makes_sense(
-    const struct choice *choice, const char *to, struct why *why);
+    const struct selection *selection, const char *to, struct why *why);
 
 #endif

@@ -35,14 +35,14 @@ check_local_users(const struct examined_database *at)
 	if (!trusts_a_node(at->database) || strcmp(access, "owner") == 0)
 		return;
 	if (strcmp(access, "vip") == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, name,
 			"a local user of a node can log in as %s by the virtual address",
 			owner),
 		    "pcs resource update %s local_access=owner   # if no application runs on a node",
 		    name);
 	else
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, name,
 			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
 			owner),
@@ -62,7 +62,7 @@ check_replication_port(const struct examined_database *at)
 {
 	if (!replication_access_is_closed(at->of->replication_access,
 		decide_check_database_has_filter(at->of->local_access)))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password"),
 		    "pcs resource update %s replication_access=nodes   # \"nodes ADDRESS...\" also admits subscribers",
@@ -72,15 +72,15 @@ check_replication_port(const struct examined_database *at)
 static void
 check_admitted_hosts(const struct examined_database *at)
 {
-	const char *words = at->of->replication_access;
-	char word[NODE_CONF_NAME_MAX],
+	const char *list = at->of->replication_access;
+	char item[NODE_CONF_NAME_MAX],
 	    hosts[sizeof(at->of->replication_access) + 1] = "";
 
-	while (items_take(&words, word))
-		if (items_is_ip(word))
-			items_append(hosts, sizeof(hosts), word);
+	while (items_next(&list, item))
+		if (items_is_ip(item))
+			items_append(hosts, sizeof(hosts), item);
 	if (hosts[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
 			"replication_access admits %s to the replication port: any user there may become the superuser",
 			hosts + strspn(hosts, " ")),
@@ -92,7 +92,7 @@ static void
 check_open_port(const struct examined_database *at)
 {
 	if (at->database->open_port != 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			"replconninfo or cross_cluster_replconninfo has localport=%u: the packet filter leaves that port open, and openGauss does not always ask for a password there",
 			at->database->open_port),
@@ -137,10 +137,10 @@ find_lookalike(const struct check_database *database, char ret_address[64],
 
 /* For settings that take effect at the next start. */
 static void
-type_restart(const struct examined_database *at, struct finding *finding,
+suggest_restart(const struct examined_database *at, struct finding *finding,
     const char *setting)
 {
-	findings_type_setting(finding, at->database->owner, at->of->datadir,
+	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
 	    "set", setting, "on every node, then gaussha restart");
 }
 
@@ -154,12 +154,12 @@ check_replication_clients(const struct examined_database *at)
 	if (conf_value_is_on(database->enable_thread_pool))
 		return;
 	if (database->version[0] >= 3)
-		type_restart(at,
+		suggest_restart(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			THREAD_POOL_RISK),
 		    THREAD_POOL_ON);
 	else if (find_lookalike(database, address, &node))
-		type_restart(at,
+		suggest_restart(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
 			address, node),
@@ -174,7 +174,7 @@ check_remote_read(const struct examined_database *at)
 
 	if (strcmp(at->database->remote_read_mode, "non_authentication") == 0 &&
 	    (version[0] == 1 || (version[0] == 2 && version[1] == 0)))
-		type_restart(at,
+		suggest_restart(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"every host that reaches the port localservice of replconninfo can read the database's pages without a password: openGauss before 2.1 serves them there with remote_read_mode=non_authentication"),
 		    "remote_read_mode=off");

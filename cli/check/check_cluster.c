@@ -32,7 +32,8 @@ add_section(
 /* Reads Pacemaker's configuration, without the section "status", which is large
  * and not needed. */
 void
-observe_cluster_by(struct moment deadline, struct check_cluster *ret_cluster)
+check_observe_cluster_by(
+    struct moment deadline, struct check_cluster *ret_cluster)
 {
 	static const char *const sections[] = { "crm_config", "resources",
 		"constraints" };
@@ -46,9 +47,10 @@ observe_cluster_by(struct moment deadline, struct check_cluster *ret_cluster)
 }
 
 void
-observe_cluster(struct check_cluster *ret_cluster)
+check_observe_cluster(struct check_cluster *ret_cluster)
 {
-	observe_cluster_by(moment_after(moment_now(), TOOL_MS), ret_cluster);
+	check_observe_cluster_by(
+	    moment_after(moment_now(), TOOL_MS), ret_cluster);
 }
 
 #define ATTRIBUTE_MS 3000
@@ -75,15 +77,15 @@ has_failed(const char *vip)
 }
 
 void
-observe_vips(struct check_cluster *cluster)
+check_observe_vips(struct check_cluster *cluster)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 
-	memset(&here, 0, sizeof(here));
-	plan_host_read_cluster(&here);
+	memset(&local, 0, sizeof(local));
+	plan_host_read_cluster(&local);
 	for (unsigned i = 0; i < cluster->cib.nvips; i++) {
 		const struct cib_vip *vip = &cluster->cib.vips[i];
-		const char *node = plan_host_find_node(&here, vip->ip);
+		const char *node = plan_host_find_node(&local, vip->ip);
 
 		snprintf(cluster->vip_owners[i], sizeof(cluster->vip_owners[i]),
 		    "%.63s", node == NULL ? "" : node);
@@ -132,7 +134,8 @@ decide_leftover(const struct cib *cib, const char *database,
 }
 
 void
-decide_leftover_tell(const struct cib_leftover *leftover, struct why *ret_why)
+decide_leftover_describe(
+    const struct cib_leftover *leftover, struct why *ret_why)
 {
 	bool has_node = leftover->node[0] != '\0';
 	bool has_end = leftover->end[0] != '\0';
@@ -160,13 +163,13 @@ static void
 check_fencing(const struct cib *cib, struct findings *findings)
 {
 	if (is_off(cib->stonith_enabled))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"fencing is switched off: a node that hangs keeps its addresses"),
 		    "pcs property set %s-enabled=true",
 		    cib->has_new_name ? "fencing" : "stonith");
 	if (cib->nstonith == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"there is no fencing device: no node can take over from a lost one"),
 		    "pcs stonith create fence fence_gaussha   # or that of your power hardware");
@@ -179,22 +182,22 @@ static void
 check_properties(const struct cib *cib, struct findings *findings)
 {
 	if (is_on(cib->maintenance_mode))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"it is in maintenance mode and does not react to failures"),
 		    "pcs property set maintenance-mode=false");
 	if (strcmp(cib->no_quorum_policy, "ignore") == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"no-quorum-policy=ignore: a node that loses contact continues as if it were the whole cluster"),
 		    "pcs property set no-quorum-policy=stop");
 	if (cib->load_threshold[0] == '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, subject,
 			"it limits parallel actions while a host is busy, which delays a failover"),
 		    "pcs property set load-threshold=0%%");
 	if (cib->transition_delay[0] == '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, subject,
 			"it may sleep for a second after the loss of a node, which delays a failover"),
 		    CIB_SET_TRANSITION_DELAY);
@@ -207,8 +210,8 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 		const struct cib_leftover *leftover = &cib->leftovers[i];
 		struct why left;
 
-		decide_leftover_tell(leftover, &left);
-		findings_type(
+		decide_leftover_describe(leftover, &left);
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, leftover->what,
 			"%.300s: it affects every failover%s", left.text,
 			leftover->end[0] == '\0' ? "" : " until then"),
@@ -220,7 +223,7 @@ static void
 check_clone(const struct cib_database *database, struct findings *findings)
 {
 	if (!database->is_promotable)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database->name,
 			"it is not a promotable clone"),
 		    database->clone[0] == '\0'
@@ -229,7 +232,7 @@ check_clone(const struct cib_database *database, struct findings *findings)
 		    database->clone[0] == '\0' ? database->name
 					       : database->clone);
 	if (!database->monitors_promoted || !database->monitors_unpromoted)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database->name,
 			"it is not monitored in the role %s",
 			database->monitors_promoted ? "Unpromoted"
@@ -238,7 +241,7 @@ check_clone(const struct cib_database *database, struct findings *findings)
 		    database->name, database->monitors_promoted ? "4s" : "3s",
 		    database->monitors_promoted ? "Unpromoted" : "Promoted");
 	if (!database->demotes_on_failure)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, database->name,
 			"if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
 		    "pcs resource update %s " PLAN_STEP_PROMOTE,
@@ -283,14 +286,14 @@ check_bonds(
 	if (cib->ndatabases == 0)
 		return false;
 	if (!is_with)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, vip->name,
 			"no constraint keeps %s on the primary's node",
 			vip->ip),
 		    "pcs constraint colocation add %s with Promoted %s",
 		    vip->whole, clone);
 	if (!is_after)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, vip->name,
 			"%s may start before its node has a primary", vip->ip),
 		    "pcs constraint order promote %s then start %s", clone,
@@ -308,14 +311,14 @@ check_vip(const struct check_cluster *cluster, unsigned which,
 	bool is_bonded;
 
 	if (owner[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, vip->name,
 			"%s is %s's own address, which the node loses: choose a free address",
 			vip->ip, owner),
 		    "pcs resource update %s ip=ADDRESS", vip->name);
 	is_bonded = check_bonds(cib, vip, findings);
 	if (cluster->vip_has_failed[which])
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, vip->name,
 			"%s failed to start and is on no node: clients cannot reach the database through it",
 			vip->ip),
@@ -337,8 +340,8 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 		return;
 	}
 	if (!facts->cluster.is_there) {
-		findings_type(findings_add(findings, SEVERITY_FAULT, subject,
-				  "%s", facts->cluster.why.text),
+		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
+					subject, "%s", facts->cluster.why.text),
 		    "pcs cluster start");
 		return;
 	}
@@ -349,7 +352,7 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 	check_properties(cib, findings);
 	check_leftovers(cib, findings);
 	if (cib->ndatabases == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"there is no database: no resource of the agent ocf:gaussha:opengauss"),
 		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=DIRECTORY gausshome=DIRECTORY local_access=owner " PLAN_STEP_OPERATIONS

@@ -25,14 +25,14 @@ struct check_cluster {
 	struct why why;                      /* why the CIB could not be read */
 };
 
-void observe_cluster(struct check_cluster *ret_cluster);
+void check_observe_cluster(struct check_cluster *ret_cluster);
 
-void observe_cluster_by(
+void check_observe_cluster_by(
     struct moment deadline, struct check_cluster *ret_cluster);
 
 /* Finds virtual addresses that are a node's own address in corosync's nodelist,
  * and those that failed to start. */
-void observe_vips(struct check_cluster *cluster);
+void check_observe_vips(struct check_cluster *cluster);
 
 void decide_check_cluster(
     const struct check_facts *facts, struct findings *findings);
@@ -48,7 +48,7 @@ bool decide_leftover_is_of(const struct cib *cib,
     const struct cib_leftover *leftover, const char *database);
 
 /* Writes "a move or a ban has left ID, about node NODE, until END". */
-void decide_leftover_tell(
+void decide_leftover_describe(
     const struct cib_leftover *leftover, struct why *ret_why);
 
 #endif

@@ -24,7 +24,7 @@
 #define SBD_VARIABLE  "SBD_WATCHDOG_TIMEOUT="
 
 unsigned
-sbd_read_watchdog_s(const char *text)
+corosync_parse_sbd_timeout_s(const char *text)
 {
 	unsigned found = 0;
 
@@ -45,7 +45,7 @@ sbd_read_watchdog_s(const char *text)
 }
 
 unsigned
-sbd_watchdog_s(void)
+corosync_sbd_timeout_s(void)
 {
 	static const char *const directories[] = { "/etc/sysconfig",
 		"/etc/default" };
@@ -57,13 +57,13 @@ sbd_watchdog_s(void)
 	for (unsigned i = 0; i < 2 && found == 0; i++)
 		if (small_file_read(directories[i], "sbd", text, sizeof(text)) >
 		    0)
-			found = sbd_read_watchdog_s(text);
+			found = corosync_parse_sbd_timeout_s(text);
 	return found != 0 ? found : SBD_DEFAULT_S;
 }
 
 void
-gateway_words(
-    const struct config *rows, struct why *ret_objection, struct why *ret_hint)
+check_gateway_section(
+    const struct config *rows, struct why *ret_error, struct why *ret_hint)
 {
 	static struct config config;
 	static struct setting setting;
@@ -77,7 +77,7 @@ gateway_words(
 	config.nodes[0].votes = 1;
 	config.sync_timeout_ms = 2000;
 	setting_read(&config, &setting);
-	*ret_objection = setting.error;
+	*ret_error = setting.error;
 	*ret_hint = setting.warning;
 }
 
@@ -187,11 +187,11 @@ test_file(struct why *ret_refusal)
 	static const char *const argv[] = { "corosync", "-t", NULL };
 	static struct run tool;
 	struct why why;
-	char words[WHY_MAX / 2];
+	char message[WHY_MAX / 2];
 
 	if (!tool_run(argv, &tool, &why) && tool.exit_status > 0 &&
-	    quorum_cause_find(tool.output, words, sizeof(words)))
-		why_set(ret_refusal, "%s", words);
+	    corosync_find_error(tool.output, message, sizeof(message)))
+		why_set(ret_refusal, "%s", message);
 }
 
 static void
@@ -218,11 +218,11 @@ fill_timings(const struct settings *settings, struct check_corosync *corosync)
 	static struct settings file;
 	const struct settings *stored = settings_read(&file) ? &file : settings;
 
-	corosync->token_ms = tolerance_settings_token_ms(settings);
-	corosync->consensus_ms = tolerance_settings_consensus_ms(settings);
-	corosync->complete_s = tolerance_settings_complete_s(settings);
-	corosync->file_tolerance_s = tolerance_settings_seconds(stored);
-	corosync->file_complete_s = tolerance_settings_complete_s(stored);
+	corosync->token_ms = settings_token_ms(settings);
+	corosync->consensus_ms = settings_consensus_ms(settings);
+	corosync->complete_s = settings_complete_tolerance_s(settings);
+	corosync->file_tolerance_s = settings_tolerance_s(stored);
+	corosync->file_complete_s = settings_complete_tolerance_s(stored);
 	corosync->device_timeout_ms =
 	    settings_number(settings, "quorum.device.timeout", DEVICE_MS);
 	corosync->sync_timeout_ms = settings_number(
@@ -294,17 +294,18 @@ fill_gateway(const struct settings *settings, struct check_corosync *corosync)
 		snprintf(row->value, sizeof(row->value), "%s", setting->value);
 		config.nrows++;
 	}
-	gateway_words(&config, &corosync->objection, &corosync->hint);
+	check_gateway_section(
+	    &config, &corosync->section_error, &corosync->hint);
 }
 
 void
-observe_corosync(struct check_corosync *ret_corosync)
+check_observe_corosync(struct check_corosync *ret_corosync)
 {
 	static struct settings settings;
 	const char *cipher, *secauth;
 
 	memset(ret_corosync, 0, sizeof(*ret_corosync));
-	if (access(QUORUM_FILE, R_OK) == 0)
+	if (access(COROSYNC_FILE, R_OK) == 0)
 		test_file(&ret_corosync->refusal);
 	ret_corosync->runs = read_cmap(&settings, &ret_corosync->is_late);
 	ret_corosync->is_known = ret_corosync->runs || settings_read(&settings);
@@ -321,7 +322,7 @@ observe_corosync(struct check_corosync *ret_corosync)
 	fill_timings(&settings, ret_corosync);
 	fill_loss_limits(&settings, ret_corosync);
 	fill_quorum(&settings, ret_corosync);
-	ret_corosync->sbd_watchdog_s = sbd_watchdog_s();
+	ret_corosync->sbd_watchdog_s = corosync_sbd_timeout_s();
 	if (strcmp(ret_corosync->device, "gateway") == 0)
 		fill_gateway(&settings, ret_corosync);
 	cipher = settings_find(&settings, "totem.crypto_cipher");
@@ -346,7 +347,7 @@ read_attribute(const char *node, const char *attribute,
 
 /* Reads the attributes that this node's gaussha-quorumd maintains. */
 void
-observe_gateway(struct check_gateway *ret_gateway)
+check_observe_gateway(struct check_gateway *ret_gateway)
 {
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
 	char node[NODE_NAME_MAX], value[ATTRIBUTE_MAX];
@@ -357,7 +358,7 @@ observe_gateway(struct check_gateway *ret_gateway)
 		    moment_left_ms(deadline, moment_now()) == 0;
 		return;
 	}
-	ret_gateway->is_told =
+	ret_gateway->is_published =
 	    read_attribute(node, "gaussha-gateway", value, ret_gateway) &&
 	    sscanf(value, "%u", &ret_gateway->nanswering) == 1;
 	if (read_attribute(node, "gaussha-relay", value, ret_gateway))
@@ -416,7 +417,7 @@ check_expected_votes(
 
 	if (expected == 0 || expected >= (long)corosync->nnodes + device)
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, subject,
 		"expected_votes is %ld, and the nodes%s have %ld votes: %s",
 		expected, device > 0 ? " and the quorum device" : "",
@@ -432,7 +433,7 @@ check_names(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->nnameless == 0)
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, subject,
 		"%u of %u nodes of corosync.conf have no name: fence_gaussha lists their addresses, which Pacemaker does not know, so they cannot be fenced",
 		corosync->nnameless, corosync->nnodes),
@@ -448,7 +449,7 @@ check_mistaken(const struct check_corosync *corosync, struct findings *findings)
 
 	if (node[0] == '\0')
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, subject,
 		"%s has the node id of %s, which was removed, and Pacemaker takes it for %s: %s stays pending",
 		node, old, old, node),
@@ -462,12 +463,12 @@ static void
 check_votes(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (!corosync->has_provider)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"it counts no votes: no node has quorum, and nothing is started"),
 		    "in /etc/corosync/corosync.conf, quorum: provider: corosync_votequorum; then pcs cluster sync && pcs cluster stop --all && pcs cluster start --all");
 	if (corosync->votes[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"a node has %s votes instead of one: without it the others may have no quorum",
 			corosync->votes),
@@ -495,7 +496,7 @@ decide_check_corosync_prefer_node(
 	    !lacks_node(facts))
 		return;
 	memcpy(other, finding->remedy, sizeof(other));
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "gaussha add NODE=ADDRESS --apply   # if no node is to be added: %s",
 	    other);
 }
@@ -527,7 +528,7 @@ report_no_device(const struct check_facts *facts, struct findings *findings)
 		    nnodes == 2 ? SEVERITY_FAULT : SEVERITY_WARNING, subject,
 		    "%u nodes and no quorum device: half of them stop when the other half fails",
 		    nnodes);
-	findings_type(finding, "gaussha quorum enable --gateway ADDRESS");
+	findings_set_remedy(finding, "gaussha quorum enable --gateway ADDRESS");
 	decide_check_corosync_prefer_node(facts, finding);
 }
 
@@ -537,7 +538,7 @@ static void
 check_two_node(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->two_node)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"two_node lets two parts of a cluster be quorate at the same time: a node that is alone must not continue"),
 		    "in /etc/corosync/corosync.conf, quorum: two_node: 0; then pcs cluster sync && pcs cluster reload corosync");
@@ -559,7 +560,7 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 
 	for (size_t i = 0; i < sizeof(features) / sizeof(features[0]); i++)
 		if (features[i].is_set)
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, subject,
 				"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",
 				features[i].name),
@@ -569,9 +570,9 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 
 /* The command sets the votes, and also starts a device that does not run. */
 static void
-type_enable(const struct check_corosync *corosync, struct finding *finding)
+suggest_enable(const struct check_corosync *corosync, struct finding *finding)
 {
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "gaussha quorum enable --gateway \"%s\"%s%s   # on every node; it sets votes: %u",
 	    corosync->gateways[0] != '\0' ? corosync->gateways : "ADDRESS",
 	    corosync->relay[0] != '\0' ? " --relay " : "", corosync->relay,
@@ -588,7 +589,7 @@ decide_check_corosync_prefer_votes(
 	    facts->keeper.nonline == corosync->nnodes &&
 	    corosync->device_votes >
 		(long)decide_device_votes(corosync->nnodes))
-		type_enable(corosync, finding);
+		suggest_enable(corosync, finding);
 }
 
 static void
@@ -608,7 +609,7 @@ check_device_votes(const struct check_facts *facts, struct findings *findings)
 	    corosync->device_votes < 0
 		? ": with the default, one node of four would be quorate"
 		: "");
-	type_enable(corosync, finding);
+	suggest_enable(corosync, finding);
 	if (corosync->device_votes ==
 	    (long)decide_device_votes(corosync->nnodes + 1))
 		decide_check_corosync_prefer_node(facts, finding);
@@ -620,13 +621,13 @@ static void
 check_device(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->sync_timeout_ms > SYNC_TIMEOUT_MAX)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"the cluster may pause for sync_timeout = %ld ms at every membership change, until the quorum device answers",
 			corosync->sync_timeout_ms),
 		    "in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; then pcs cluster sync && pcs cluster reload corosync");
 	if (corosync->wait_for_all != KNOWN_NO)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"wait_for_all is not set to 0: after a full stop a healthy majority would wait for every node"),
 		    "in /etc/corosync/corosync.conf, quorum: wait_for_all: 0; then pcs cluster sync && pcs cluster reload corosync");
@@ -640,7 +641,7 @@ check_sbd(const struct check_corosync *corosync, struct findings *findings)
 	if (decide_sbd_allows(
 		corosync->sbd_watchdog_s, corosync->sync_timeout_ms, &why))
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, subject, "%s", why.text),
 	    "in /etc/sysconfig/sbd or /etc/default/sbd: SBD_WATCHDOG_TIMEOUT, or in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; on every node, then stop and start the cluster");
 }
@@ -648,11 +649,11 @@ check_sbd(const struct check_corosync *corosync, struct findings *findings)
 static void
 check_section(const struct check_corosync *corosync, struct findings *findings)
 {
-	if (corosync->objection.text[0] != '\0')
-		findings_type(
+	if (corosync->section_error.text[0] != '\0')
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"the quorum device gives half of the nodes no vote: %s",
-			corosync->objection.text),
+			corosync->section_error.text),
 		    "gaussha quorum enable --gateway ADDRESS  # on every node");
 	if (corosync->hint.text[0] != '\0')
 		findings_add(findings, SEVERITY_WARNING, subject,
@@ -674,7 +675,7 @@ check_relay(const struct check_facts *facts, struct findings *findings)
 		findings_add(findings, SEVERITY_OK, subject,
 		    "the gateway relays between the nodes");
 	else
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"the gateway as a relay between the nodes: %s; two nodes that lose contact while both reach it are less protected",
 			relay),
@@ -691,13 +692,13 @@ check_gateway(const struct check_facts *facts, struct findings *findings)
 	if (gateway->is_late)
 		findings_add(findings, SEVERITY_WARNING, subject,
 		    "Pacemaker timed out: it is unknown whether the gateway answers");
-	else if (!gateway->is_told)
-		findings_type(
+	else if (!gateway->is_published)
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"the quorum device (gaussha-quorumd) does not report whether the gateway answers"),
 		    "systemctl enable --now gaussha-quorumd; its log: journalctl -u gaussha-quorumd");
 	else if (gateway->nanswering == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"no gateway answers: a node that is left alone stops"),
 		    "ping it; or on every node gaussha quorum enable --gateway ADDRESS, with another");
@@ -736,7 +737,7 @@ check_loss(const struct check_corosync *corosync, struct findings *findings)
 			     corosync->ping_timeout_ms >=
 				 PINGS_MIN * corosync->ping_interval_ms))
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_NOTE, subject,
 		"a network that loses packets, for example because of a bad cable, would interrupt the membership again and again, and with it the service"),
 	    "in /etc/corosync/corosync.conf, totem: link_mode: active; token_retransmits_before_loss_const: 10; interface { linknumber: 0; knet_ping_interval: 200; knet_ping_timeout: 800; knet_pong_count: 1 }, each on its own line; then pcs cluster sync && pcs cluster reload corosync");
@@ -746,12 +747,12 @@ static void
 check_links(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->nlinks < 2)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, subject,
 			"it has one link: when that network fails, so does the cluster"),
 		    "pcs cluster link add NODE=ADDRESS...");
 	if (!corosync->is_encrypted)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"it is not encrypted: any host that can send to its network can impersonate a keeper"),
 		    "pcs cluster config update crypto cipher=aes256 hash=sha256");
@@ -764,7 +765,7 @@ decide_check_corosync(
 	const struct check_corosync *corosync = &facts->corosync;
 
 	if (corosync->refusal.text[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"it will not start with its corosync.conf: %s",
 			corosync->refusal.text),
@@ -772,7 +773,7 @@ decide_check_corosync(
 	if (!corosync->is_known && corosync->refusal.text[0] != '\0')
 		return;
 	if (!corosync->is_known) {
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
 			"there is no cluster here yet, or /etc/corosync/corosync.conf cannot be read"),
 		    "gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt");
@@ -782,8 +783,8 @@ decide_check_corosync(
 		findings_add(findings, SEVERITY_FAULT, subject,
 		    "corosync-cmapctl timed out: the host is busy, or corosync hangs");
 	else if (!corosync->runs)
-		findings_type(findings_add(findings, SEVERITY_FAULT, subject,
-				  "it does not run here"),
+		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
+					subject, "it does not run here"),
 		    "pcs cluster start");
 	check_names(corosync, findings);
 	check_mistaken(corosync, findings);

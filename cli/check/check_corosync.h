@@ -40,18 +40,18 @@ struct check_corosync {
 	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
 	/* The tolerance of corosync.conf; 0 if it has none. */
 	unsigned file_tolerance_s;
-	/* tolerance_settings_complete_s(), in effect and of the file */
+	/* settings_complete_tolerance_s(), in effect and of the file */
 	unsigned complete_s, file_complete_s;
 	long device_timeout_ms;
 	/* of a knet link, 0 if unknown */
 	long ping_interval_ms, ping_timeout_ms;
 	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
-	enum known wait_for_all;    /* KNOWN_NOT if not configured */
-	char device[32];            /* quorum.device.model, or "" */
-	long device_votes;          /* -1 if not configured */
-	long sync_timeout_ms;       /* defaults to corosync's 30 s */
-	unsigned sbd_watchdog_s;    /* 0 if SBD does not run */
-	struct why objection, hint; /* see gateway_words() */
+	enum known wait_for_all;        /* KNOWN_NOT if not configured */
+	char device[32];                /* quorum.device.model, or "" */
+	long device_votes;              /* -1 if not configured */
+	long sync_timeout_ms;           /* defaults to corosync's 30 s */
+	unsigned sbd_watchdog_s;        /* 0 if SBD does not run */
+	struct why section_error, hint; /* see check_gateway_section() */
 	/* The device's address and relay; "" if not configured. */
 	char gateways[SETTINGS_VALUE_MAX], relay[16];
 };
@@ -76,28 +76,28 @@ check_corosync_times(const struct check_corosync *corosync)
 
 /* The gateway as seen by this node's quorum device. */
 struct check_gateway {
-	bool is_told;
+	bool is_published;
 	bool is_late; /* Pacemaker timed out */
 	unsigned nanswering;
 	char relay[24]; /* node attribute gaussha-relay, or "" */
 };
 
-void observe_corosync(struct check_corosync *ret_corosync);
+void check_observe_corosync(struct check_corosync *ret_corosync);
 
-void observe_gateway(struct check_gateway *ret_gateway);
+void check_observe_gateway(struct check_gateway *ret_gateway);
 
 /* Predicts what gaussha-quorumd will log about its section of corosync.conf.
- * Pure. rows: the options of that section.  *ret_objection is an error,
+ * Pure. rows: the options of that section.  *ret_error is an error,
  * *ret_hint a warning; both are "" if the section is fine. */
-void gateway_words(
-    const struct config *rows, struct why *ret_objection, struct why *ret_hint);
+void check_gateway_section(
+    const struct config *rows, struct why *ret_error, struct why *ret_hint);
 
 /* Returns SBD_WATCHDOG_TIMEOUT in seconds, or 0 if SBD does not run. */
-unsigned sbd_watchdog_s(void);
+unsigned corosync_sbd_timeout_s(void);
 
 /* Parses the text of SBD's configuration file.  Returns 0 if the timeout is not
  * set. */
-unsigned sbd_read_watchdog_s(const char *text);
+unsigned corosync_parse_sbd_timeout_s(const char *text);
 
 /* A node has no quorum while Corosync waits for a quorum device, and SBD must
  * not reset the node during that time. watchdog_s: 0 if SBD does not run.

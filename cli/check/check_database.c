@@ -97,7 +97,7 @@ find_version(struct check_database *database)
  * environment. Keeps only the first line of the output, without the time of
  * compilation. */
 static bool
-ask_version(const struct instance *instance, const char *program,
+run_for_version(const struct instance *instance, const char *program,
     struct run *tool, struct why *why)
 {
 	char path[OWNER_RUN_PROGRAM_MAX];
@@ -125,10 +125,10 @@ try_gs_ctl(const struct instance *instance, struct check_database *database)
 	bool has_release;
 
 	database->gs_ctl_runs =
-	    ask_version(instance, "gs_ctl", &tool, &database->gs_ctl_why);
+	    run_for_version(instance, "gs_ctl", &tool, &database->gs_ctl_why);
 	database->gs_ctl_is_late = tool.timed_out;
 	has_release = strstr(tool.output, ") 9.2.") == NULL ||
-		      ask_version(instance, "gaussdb", &tool, &why);
+		      run_for_version(instance, "gaussdb", &tool, &why);
 	snprintf(database->gs_ctl_version, sizeof(database->gs_ctl_version),
 	    "%.95s", has_release ? tool.output : "gs_ctl");
 	find_version(database);
@@ -154,7 +154,7 @@ read_settings(const struct instance *instance, struct check_database *database)
 	struct {
 		char *to;
 		size_t size;
-	} places[] = {
+	} targets[] = {
 		{ database->most_available_sync,
 		    sizeof(database->most_available_sync) },
 		{ database->synchronous_commit,
@@ -179,8 +179,9 @@ read_settings(const struct instance *instance, struct check_database *database)
 	if (!conf_file_read(instance, "postgresql.conf", settings,
 		sizeof(settings) / sizeof(settings[0]), &database->unreadable))
 		return;
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
-		snprintf(places[i].to, places[i].size, "%s", settings[i].value);
+	for (size_t i = 0; i < sizeof(targets) / sizeof(targets[0]); i++)
+		snprintf(
+		    targets[i].to, targets[i].size, "%s", settings[i].value);
 	database->parse_workers = strtol(workers, NULL, 10);
 	database->wal_senders = strtol(senders, NULL, 10);
 }
@@ -264,7 +265,7 @@ find_ports(const struct instance *instance, struct check_database *database)
 }
 
 void
-observe_database(const struct cib_database *of,
+check_observe_database(const struct cib_database *of,
     const struct check_corosync *corosync, struct check_database *ret_database)
 {
 	static struct last_run last;
@@ -293,31 +294,31 @@ observe_database(const struct cib_database *of,
 	(void)conf_file_is_accepted(
 	    &instance, "postgresql.conf", &ret_database->refusal);
 	read_settings(&instance, ret_database);
-	observe_wal_settings(&instance, ret_database);
-	observe_region(&instance, of->regions, &ret_database->region);
+	check_observe_wal(&instance, ret_database);
+	check_observe_region(&instance, of->regions, &ret_database->region);
 	read_peers(&instance, corosync->addresses, ret_database);
 	ret_database->open_port = replconninfo_find_open_port(&instance);
-	observe_server_files(&instance, &ret_database->files);
+	check_observe_server_files(&instance, &ret_database->files);
 	observe_own_levels(&instance, ret_database);
 	(void)restore_slot_find(&instance, ret_database->recovery_slot);
 }
 
 static void
-type_gs_guc(const struct examined_database *at, struct finding *finding,
+suggest_gs_guc(const struct examined_database *at, struct finding *finding,
     const char *operation, const char *setting)
 {
-	findings_type_setting(finding, at->database->owner, at->of->datadir,
+	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
 	    operation, setting, "");
 }
 
 static void
-type_setting(const struct examined_database *at, struct finding *finding,
+suggest_setting(const struct examined_database *at, struct finding *finding,
     const char *name, const char *value)
 {
 	char setting[128];
 
 	snprintf(setting, sizeof(setting), "%s=%s", name, value);
-	type_gs_guc(at, finding, "reload", setting);
+	suggest_gs_guc(at, finding, "reload", setting);
 }
 
 static bool
@@ -363,7 +364,7 @@ check_settings(const struct examined_database *at)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		if (rows[i].is_bad(rows[i].value))
-			type_setting(at,
+			suggest_setting(at,
 			    findings_add(at->findings, SEVERITY_FAULT,
 				at->of->name, "%s is %s: %s", rows[i].name,
 				rows[i].value, rows[i].why),
@@ -375,7 +376,7 @@ static void
 check_archive(const struct examined_database *at)
 {
 	if (at->database->archives_nowhere)
-		type_setting(at,
+		suggest_setting(at,
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"archive_mode is on here, but archive_command and archive_dest are not set: as the primary, this node keeps all WAL until its disk is full"),
 		    "archive_command",
@@ -388,7 +389,7 @@ check_archive_gap(const struct examined_database *at)
 	const struct archived_gap *gap = &at->database->archive_gap;
 
 	if (gap->nmissing != 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"the WAL archive has a gap, at which a restore of an older backup ends: it lacks %s, and continues with %s",
 			gap->first, gap->next),
@@ -406,7 +407,7 @@ check_own_levels(const struct examined_database *at)
 		    &at->database->own_levels[i];
 
 		if (conf_value_is_off(own->level) || is_local(own->level))
-			findings_type(
+			findings_set_remedy(
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->of->name,
 				"sessions of %s have synchronous_commit=%s: a failover can lose their commits",
@@ -443,13 +444,13 @@ check_hot_standby(const struct examined_database *at)
 	    database->parse_workers > 1 ? has_both(database) : KNOWN_YES;
 
 	if (conf_value_is_on(database->hot_standby) && both == KNOWN_NO)
-		type_gs_guc(at,
+		suggest_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			"hot_standby is on and recovery_parse_workers is %ld: this version does not start with both",
 			database->parse_workers),
 		    "set", "hot_standby=off");
 	else if (conf_value_is_off(database->hot_standby) && both == KNOWN_YES)
-		type_gs_guc(at,
+		suggest_gs_guc(at,
 		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
 			"hot_standby is off: clients can read from no standby; a change takes effect at the next start"),
 		    "set", "hot_standby=on");
@@ -462,7 +463,7 @@ check_crash_report(const struct examined_database *at)
 {
 	if (conf_value_is_off(at->database->enable_ffic_log) &&
 	    !conf_value_is_off(at->of->uce_detection))
-		findings_type_setting(
+		findings_set_guc_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 			"enable_ffic_log is %s: uce_detection does not see that a memory error ended the database",
 			at->database->enable_ffic_log),
@@ -491,7 +492,7 @@ check_listening(const struct examined_database *at)
 	for (unsigned i = 0; i < cib->nvips; i++)
 		if (!listens_to(
 			at->database->listen_addresses, cib->vips[i].ip))
-			type_setting(at,
+			suggest_setting(at,
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->of->name,
 				"it does not listen on the address of %s, %s",
@@ -501,54 +502,53 @@ check_listening(const struct examined_database *at)
 
 /* Suggests the first unused replconninfo setting, with placeholders. */
 static void
-type_peer(
-    const struct examined_database *at, struct finding *finding, unsigned place)
+suggest_peer(const struct examined_database *at, struct finding *finding,
+    unsigned number)
 {
 	char setting[128];
 
 	snprintf(setting, sizeof(setting),
 	    "replconninfo%u='localhost=... localport=... remotehost=... remoteport=...'",
-	    place);
-	type_gs_guc(at, finding, "set", setting);
+	    number);
+	suggest_gs_guc(at, finding, "set", setting);
 }
 
 /* The remedy is a reload, after the administrator has edited pg_hba.conf. */
 static void
-type_edit(const struct examined_database *at, struct finding *finding,
+suggest_edit(const struct examined_database *at, struct finding *finding,
     const char *edit)
 {
-	const char *const words[] = { "gs_ctl", "reload", "-D", at->of->datadir,
+	const char *const argv[] = { "gs_ctl", "reload", "-D", at->of->datadir,
 		NULL };
 	char command[REMEDY_MAX - 128];
 
 	if (!shell_words_as(
-		at->database->owner, words, command, sizeof(command)))
+		at->database->owner, argv, command, sizeof(command)))
 		command[0] = '\0';
-	findings_type(finding, "%s   # after you have %s", command, edit);
+	findings_set_remedy(finding, "%s   # after you have %s", command, edit);
 }
 
 static void
-type_rule(const struct examined_database *at, struct finding *finding,
+suggest_rule(const struct examined_database *at, struct finding *finding,
     const struct check_peer *peer)
 {
 	const char *host = peer->host;
 	char rule[192], command[REMEDY_MAX];
-	const char *const words[] = { "gs_guc", "reload", "-D", at->of->datadir,
+	const char *const argv[] = { "gs_guc", "reload", "-D", at->of->datadir,
 		"-h", rule, NULL };
 
 	if (peer->obstacle != 0) {
 		snprintf(rule, sizeof(rule),
 		    "moved line %u of pg_hba.conf below the rules for the nodes",
 		    peer->obstacle);
-		type_edit(at, finding, rule);
+		suggest_edit(at, finding, rule);
 		return;
 	}
 	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
 	    at->database->owner, host,
 	    strchr(host, ':') != NULL ? "128" : "32");
-	if (shell_words_as(
-		at->database->owner, words, command, sizeof(command)))
-		findings_type(finding, "%s", command);
+	if (shell_words_as(at->database->owner, argv, command, sizeof(command)))
+		findings_set_remedy(finding, "%s", command);
 }
 
 static void
@@ -559,7 +559,7 @@ check_senders(const struct examined_database *at)
 
 	if (senders <= 0 || senders >= (long)WAL_SENDERS_NEEDED(npeers))
 		return;
-	type_gs_guc(at,
+	suggest_gs_guc(at,
 	    findings_add(at->findings,
 		senders < (long)npeers ? SEVERITY_FAULT : SEVERITY_WARNING,
 		at->of->name,
@@ -581,7 +581,7 @@ check_peers(const struct examined_database *at)
 		    "replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
 		    npeers, nnodes > 0 ? nnodes - 1 : 0);
 
-		type_peer(at, finding, at->database->npeers + 1);
+		suggest_peer(at, finding, at->database->npeers + 1);
 		decide_check_corosync_prefer_votes(at->facts, finding);
 	}
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
@@ -589,7 +589,7 @@ check_peers(const struct examined_database *at)
 
 		if (peer->is_trusted)
 			continue;
-		type_rule(at,
+		suggest_rule(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
 			"pg_hba.conf does not let %s in from %s%s: the keepers cannot compare the databases, and no node can be rebuilt",
 			at->database->owner, peer->host,
@@ -631,7 +631,7 @@ check_strangers(const struct examined_database *at)
 		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
 		    stranger->line, stranger->from, database->owner);
 
-		type_edit(at, finding,
+		suggest_edit(at, finding,
 		    "deleted the line, or limited it to the nodes");
 		if (is_peer(database, stranger))
 			decide_check_corosync_prefer_node(at->facts, finding);
@@ -655,7 +655,7 @@ check_port(const struct examined_database *at)
 	if (database->port_now == database->port_next)
 		return;
 	snprintf(setting, sizeof(setting), "port=%u", database->port_now);
-	type_gs_guc(at,
+	suggest_gs_guc(at,
 	    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
 		"it listens on port %u, and on %u after its next start",
 		database->port_now, database->port_next),

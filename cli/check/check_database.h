@@ -67,7 +67,7 @@ struct check_database {
 	struct why unreadable; /* what could not be read, or "" */
 };
 
-void observe_database(const struct cib_database *of,
+void check_observe_database(const struct cib_database *of,
     const struct check_corosync *corosync, struct check_database *ret_database);
 
 void decide_check_database(
@@ -88,7 +88,7 @@ void decide_check_access(const struct examined_database *at);
 bool decide_check_database_has_filter(const char *local_access);
 
 /* Reads the settings of the archive, of logical slots and of replay. */
-void observe_wal_settings(
+void check_observe_wal(
     const struct instance *instance, struct check_database *database);
 
 /* Reports kept WAL, slow replay, and logical slots that a failover would lose.

@@ -45,7 +45,7 @@ read_state(const char *output)
 }
 
 void
-boot_units_look(enum known ret_enabled[UNITS_COUNT])
+host_observe_boot_units(enum known ret_enabled[UNITS_COUNT])
 {
 	static struct run tools[UNITS_COUNT];
 
@@ -69,7 +69,7 @@ names_libraries(const char *line)
 }
 
 bool
-profile_names_libraries(const char *text)
+host_profile_names_libraries(const char *text)
 {
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
@@ -85,14 +85,14 @@ profile_names_libraries(const char *text)
 }
 
 bool
-profile_in_etc_names_libraries(void)
+host_root_profile_names_libraries(void)
 {
 	static char text[65536];
 
 	return clean_environment_names_others(CLEAN_ENVIRONMENT_LIBRARIES) ||
 	       clean_environment_names_others("PYTHONPATH") ||
 	       (small_file_read("/etc", "profile", text, sizeof(text)) > 0 &&
-		   profile_names_libraries(text));
+		   host_profile_names_libraries(text));
 }
 
 #define NAME_MS 5000
@@ -108,15 +108,15 @@ static const char *const version_commands[PROGRAMS_COUNT][3] = {
 /* Copies the first word that starts with a digit, as in "Pacemaker 2.1.5" or
  * "'3.1.7'". */
 static void
-find_version(const char *said, char *ret_version, size_t size)
+find_version(const char *output, char *ret_version, size_t size)
 {
 	size_t n = 0;
 
-	while (*said != '\0' && !isdigit((unsigned char)*said))
-		said++;
-	while (n + 1 < size && (isalnum((unsigned char)said[n]) ||
-				   said[n] == '.' || said[n] == '-')) {
-		ret_version[n] = said[n];
+	while (*output != '\0' && !isdigit((unsigned char)*output))
+		output++;
+	while (n + 1 < size && (isalnum((unsigned char)output[n]) ||
+				   output[n] == '.' || output[n] == '-')) {
+		ret_version[n] = output[n];
 		n++;
 	}
 	ret_version[n] = '\0';
@@ -138,7 +138,7 @@ read_version(const struct run *tool, struct check_version *ret_version)
 }
 
 void
-observe_host_versions(
+host_observe_versions(
     int64_t timeout_ms, struct check_version ret_versions[PROGRAMS_COUNT])
 {
 	static struct run tools[PROGRAMS_COUNT];
@@ -214,7 +214,7 @@ read_clock(void)
 }
 
 void
-observe_host(struct check_host *ret_host)
+check_observe_host(struct check_host *ret_host)
 {
 	struct account account;
 	char name[NODE_NAME_MAX];
@@ -223,8 +223,8 @@ observe_host(struct check_host *ret_host)
 	memset(ret_host, 0, sizeof(*ret_host));
 	ret_host->lacks_packet_user =
 	    !account_find_named(PRIVILEGE_USER, &account);
-	observe_host_versions(TOOL_MS, ret_host->programs);
-	boot_units_look(ret_host->enabled);
+	host_observe_versions(TOOL_MS, ret_host->programs);
+	host_observe_boot_units(ret_host->enabled);
 	if (pacemaker_node_name(
 		name, moment_after(moment_now(), NAME_MS), &why))
 		snprintf(ret_host->node, sizeof(ret_host->node), "%.63s", name);
@@ -236,13 +236,13 @@ observe_host(struct check_host *ret_host)
 	ret_host->clock_is_synchronised = read_clock();
 	ret_host->runs_chrony = proc_daemon_runs(
 	    "chronyd", ret_host->is_debian ? "_chrony" : "chrony");
-	ret_host->profile_names_libraries = profile_in_etc_names_libraries();
+	ret_host->profile_names_libraries = host_root_profile_names_libraries();
 }
 
 void
 decide_profile(struct findings *findings)
 {
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_WARNING, "host",
 		"root's environment or /etc/profile sets LD_LIBRARY_PATH or PYTHONPATH to a directory of another user, as openGauss's installer does: programs of root, such as pcs, load libraries that this user can replace"),
 	    "in /etc/profile, /etc/profile.d and root's .bashrc: move the lines with GPHOME or GAUSSHOME to .bashrc of the database's owner, and log in again");
@@ -281,7 +281,7 @@ decide_check_programs(
 			findings_add(findings, SEVERITY_OK, "programs", "%s %s",
 			    programs[i].name, version->version);
 		else
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, "programs",
 				"%s is not installed, or not in PATH",
 				programs[i].name),
@@ -311,7 +311,7 @@ check_oom_policy(const struct check_facts *facts, struct findings *findings)
 
 	if (policy[0] == '\0' || strcmp(policy, "continue") == 0)
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_WARNING, "host",
 		"OOMPolicy of pacemaker.service is %s: when the kernel kills one of its processes because memory is short, systemd stops Pacemaker and the database",
 		policy),
@@ -322,7 +322,7 @@ static void
 check_packet_user(const struct check_host *host, struct findings *findings)
 {
 	if (host->lacks_packet_user && host->programs[PROGRAM_KEEPER].is_there)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "host",
 			"the user gaussha does not exist: packets from the network are read as root"),
 		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd");
@@ -343,13 +343,14 @@ check_pcsd(const struct check_facts *facts, struct findings *findings)
 		findings_add(findings, SEVERITY_NOTE, "host",
 		    "firewalld does not run: unless another firewall prevents it, " PCSD_RISK);
 	if (host->opens_service)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "host",
 			"firewalld opens the service high-availability: " PCSD_RISK),
 		    "gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md");
 	if (host->opens_pcsd_port)
-		findings_type(findings_add(findings, SEVERITY_WARNING, "host",
-				  "firewalld opens the port: " PCSD_RISK),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_WARNING, "host",
+			"firewalld opens the port: " PCSD_RISK),
 		    "firewall-cmd --permanent --remove-port=2224/tcp && firewall-cmd --reload   # if another rule admits the nodes");
 }
 
@@ -366,7 +367,7 @@ check_clock(const struct check_host *host, struct findings *findings)
 		    "chronyc sources   # chrony.conf must name a time server that this host reaches";
 	else if (host->is_debian)
 		remedy = "apt install chrony";
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_WARNING, "host",
 		"this host's clock is not synchronised: times in histories and logs of the nodes cannot be compared"),
 	    "%s", remedy);
@@ -377,7 +378,7 @@ static void
 check_metrics(const struct check_facts *facts, struct findings *findings)
 {
 	if (facts->host.metrics_timer_fails && facts->keeper.answers)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "host",
 			"the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
 		    "journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist");
@@ -425,7 +426,7 @@ decide_check_boot(const struct check_facts *facts, struct findings *findings)
 	if (!facts->corosync.is_known)
 		return;
 	if (enabled[UNIT_PACEMAKER] == KNOWN_NO)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "host",
 			"this node does not start %s at boot: it stays out of the cluster after a fencing or a power cut",
 			enabled[UNIT_COROSYNC] == KNOWN_NO
@@ -433,12 +434,12 @@ decide_check_boot(const struct check_facts *facts, struct findings *findings)
 			    : "pacemaker"),
 		    "pcs cluster enable   # unless you start the cluster by hand on purpose");
 	else if (lacks_device(facts))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "host",
 			"this node does not start its quorum device at boot: it then lacks that vote, and cannot continue alone"),
 		    "pcs cluster enable");
 	if (enabled[UNIT_KEEPER] == KNOWN_NO)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "host",
 			"this node does not start gausshad with the cluster at boot: its databases then do not start"),
 		    "systemctl enable gausshad");

@@ -58,26 +58,26 @@ struct check_host {
 	bool runs_chrony, lacks_packet_user; /* PRIVILEGE_USER */
 };
 
-void observe_host(struct check_host *ret_host);
+void check_observe_host(struct check_host *ret_host);
 
-/* The part of observe_host() that runs the programs, in parallel. */
-void observe_host_versions(
+/* The part of check_observe_host() that runs the programs, in parallel. */
+void host_observe_versions(
     int64_t timeout_ms, struct check_version ret_versions[PROGRAMS_COUNT]);
 
 /* Finds which of the cluster's services systemd starts at boot. Leaves a unit
  * KNOWN_NOT if systemctl fails, or if the unit can be neither enabled nor
  * disabled. */
-void boot_units_look(enum known ret_enabled[UNITS_COUNT]);
+void host_observe_boot_units(enum known ret_enabled[UNITS_COUNT]);
 
 /* Recognises what openGauss's installer (gs_preinstall) writes into a shell's
  * profile. Returns true if a line makes programs load libraries or modules from
  * the installer's directory: "export LD_LIBRARY_PATH=$GPHOME/lib:...", or the
  * same with PYTHONPATH. */
-bool profile_names_libraries(const char *text);
+bool host_profile_names_libraries(const char *text);
 
 /* The same for /etc/profile, which root's shell reads. Also returns true if
  * root's present environment has such a directory, whichever file set it. */
-bool profile_in_etc_names_libraries(void);
+bool host_root_profile_names_libraries(void);
 
 /* Adds the warning that /etc/profile loads the installer's libraries. Pure. */
 void decide_profile(struct findings *findings);

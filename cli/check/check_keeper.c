@@ -28,7 +28,7 @@ find_export_error(
 
 		if (trouble[0] == '\0')
 			continue;
-		snprintf(keeper->untold, sizeof(keeper->untold), "%s",
+		snprintf(keeper->unexported, sizeof(keeper->unexported), "%s",
 		    json_read_text(database, "name"));
 		snprintf(
 		    keeper->trouble, sizeof(keeper->trouble), "%s", trouble);
@@ -83,20 +83,20 @@ find_releases(const struct json_value *database, struct check_keeper *keeper)
 /* Saves why a failover of the database would not succeed.  If several databases
  * have a problem, one without a primary takes precedence. */
 static void
-find_outlook(const struct json_value *database, struct check_keeper *keeper)
+find_forecast(const struct json_value *database, struct check_keeper *keeper)
 {
 	bool has_primary = status_lookup_primary(database) != NULL;
-	bool is_known = keeper->outlook.text[0] != '\0';
-	const struct json_value *outlook =
+	bool is_known = keeper->forecast.text[0] != '\0';
+	const struct json_value *forecast =
 	    json_read_member(database, "outlook");
 
-	if (json_read_member(outlook, "safe") == NULL ||
-	    json_read_flag(outlook, "safe") ||
+	if (json_read_member(forecast, "safe") == NULL ||
+	    json_read_flag(forecast, "safe") ||
 	    status_lookup_follows_region(database) ||
 	    (is_known && (has_primary || !keeper->has_primary)))
 		return;
-	why_set(&keeper->outlook, "%s: %s", json_read_text(database, "name"),
-	    json_read_text(outlook, "sentence"));
+	why_set(&keeper->forecast, "%s: %s", json_read_text(database, "name"),
+	    json_read_text(forecast, "sentence"));
 	keeper->has_primary = has_primary;
 }
 
@@ -147,7 +147,7 @@ find_down(const struct json_value *database, struct check_keeper *keeper)
 {
 	const struct json_value *node = json_read_first(database, "nodes");
 	char in_standby[STANDBY_NODES_MAX] = "";
-	bool is_asked = false;
+	bool is_queried = false;
 
 	for (; node != NULL; node = node->next) {
 		const char *name = json_read_text(node, "name");
@@ -157,10 +157,10 @@ find_down(const struct json_value *database, struct check_keeper *keeper)
 		    json_read_flag(node, "running") ||
 		    json_read_flag(node, "building"))
 			continue;
-		if (!is_asked)
-			standby_nodes_find(
+		if (!is_queried)
+			pacemaker_find_standby_nodes(
 			    moment_after(moment_now(), STANDBY_MS), in_standby);
-		is_asked = true;
+		is_queried = true;
 		if (!items_have(in_standby, name))
 			snprintf(keeper->down + n, sizeof(keeper->down) - n,
 			    "%s%s on %s", n == 0 ? "" : ", ",
@@ -320,7 +320,7 @@ find_wal_warnings(
 }
 
 void
-observe_keeper(struct check_keeper *ret_keeper)
+check_observe_keeper(struct check_keeper *ret_keeper)
 {
 	struct json_document document;
 	const struct json_value *database;
@@ -345,11 +345,11 @@ observe_keeper(struct check_keeper *ret_keeper)
 	find_releases(database, ret_keeper);
 	note_nodes(database, ret_keeper);
 	note_online(database, ret_keeper);
-	why_set(&ret_keeper->taken_out, "%s",
+	why_set(&ret_keeper->removal, "%s",
 	    database == NULL ? "" : status_lookup_taken_out(database));
 	for (; database != NULL; database = database->next) {
 		find_shared_name(database, ret_keeper);
-		find_outlook(database, ret_keeper);
+		find_forecast(database, ret_keeper);
 		find_lost_monitor(database, ret_keeper);
 		find_filters(database, ret_keeper);
 		find_down(database, ret_keeper);
@@ -369,7 +369,7 @@ knows(const char *nodes, const char *wanted)
 {
 	char node[NODE_CONF_NAME_MAX];
 
-	while (items_take(&nodes, node))
+	while (items_next(&nodes, node))
 		if (strcmp(node, wanted) == 0)
 			return true;
 	return false;
@@ -381,9 +381,9 @@ check_names(const char *database, const char *parameter, const char *names,
 {
 	char name[NODE_CONF_NAME_MAX];
 
-	while (items_take(&names, name))
+	while (items_next(&names, name))
 		if (!knows(keeper->nodes, name))
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_WARNING, database,
 				"%s names %s, which the keepers do not know; the nodes are%s",
 				parameter, name, keeper->nodes),
@@ -404,7 +404,7 @@ count_standbys(const struct check_facts *facts, unsigned i)
 
 	if (n >= (int)facts->corosync.nnodes)
 		n = (int)facts->corosync.nnodes - 1;
-	while (items_take(&nodes, node))
+	while (items_next(&nodes, node))
 		n -= knows(of->never_sync, node) || knows(of->cascades, node);
 	return n;
 }
@@ -418,14 +418,14 @@ check_pair_settings(
 	if (of->is_lite || nstandbys < 2)
 		return;
 	if (of->may_stand_alone)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, of->name,
 			"sync_least=0 is meant for a pair, but there are %d standbys: the primary may still acknowledge commits that are on its disk only",
 			nstandbys),
 		    "pcs resource update %s sync_least=1%s", of->name,
 		    of->wants_one_standby ? " sync_standbys=2" : "");
 	else if (of->wants_one_standby)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, of->name,
 			"with sync_standbys=1 only one of %d standbys is synchronous: when it fails, writes wait until another has replaced it",
 			nstandbys),
@@ -457,7 +457,7 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 {
 	if (facts->keeper.behind[0] == '\0')
 		return;
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_NOTE, "keeper",
 		"an upgrade to %s is in progress: new parameters and commands work only where it is installed; an earlier release is on %s",
 		facts->keeper.newest, facts->keeper.behind),
@@ -467,20 +467,20 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 }
 
 static void
-check_outlook(const struct check_facts *facts, struct findings *findings)
+check_forecast(const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_keeper *keeper = &facts->keeper;
 	struct finding *finding;
 
-	if (keeper->outlook.text[0] == '\0')
+	if (keeper->forecast.text[0] == '\0')
 		return;
 	finding = findings_add(findings,
 	    keeper->has_primary ? SEVERITY_WARNING : SEVERITY_FAULT, "keeper",
 	    "%s: %s",
 	    keeper->has_primary ? "the next failure may stop the service"
 				: "there is no primary",
-	    keeper->outlook.text);
-	findings_type(finding,
+	    keeper->forecast.text);
+	findings_set_remedy(finding,
 	    "gaussha status; crm_mon -1 shows why a database does not run");
 	decide_check_corosync_prefer_votes(facts, finding);
 }
@@ -504,7 +504,7 @@ check_offline(const struct check_facts *facts, struct findings *findings)
 		const struct check_node *node = &facts->corosync.nodes[i];
 
 		if (node->id != 0 && !is_online(&facts->keeper, node->id))
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_WARNING, "keeper",
 				DECIDE_CHECK_OFFLINE, node->name),
 			    "on %s: pcs cluster start; systemctl status gausshad",
@@ -521,7 +521,7 @@ check_down(const struct check_facts *facts, struct findings *findings)
 		return;
 	finding = findings_add(findings, SEVERITY_WARNING, "keeper",
 	    "no database runs: %s", facts->keeper.down);
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "crm_mon -1   # shows why; correct that, then: pcs resource cleanup");
 	decide_check_corosync_prefer_votes(facts, finding);
 }
@@ -530,7 +530,7 @@ static void
 check_unrestarted(const struct check_keeper *keeper, struct findings *findings)
 {
 	if (keeper->unrestarted[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "keeper",
 			"a change of enable_thread_pool or unix_socket_permissions is not in effect yet: %s",
 			keeper->unrestarted),
@@ -544,9 +544,9 @@ static void
 check_monitor(const struct check_keeper *keeper, struct findings *findings)
 {
 	if (keeper->unmonitored[0] != '\0')
-		findings_type(findings_add(findings, SEVERITY_WARNING,
-				  keeper->unmonitored, "%s",
-				  keeper->unmonitored_why.text),
+		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
+					keeper->unmonitored, "%s",
+					keeper->unmonitored_why.text),
 		    "crm_resource --refresh --resource %s --node %s   # interrupts a primary's address for about a second",
 		    keeper->unmonitored, keeper->unmonitored_on);
 }
@@ -590,7 +590,7 @@ check_filters(const struct check_facts *facts, struct findings *findings)
 			? filter->trouble
 			: "the keeper has not set the rules yet");
 		if (strcmp(filter->rules, wanted) != 0)
-			findings_type(finding,
+			findings_set_remedy(finding,
 			    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port?",
 			    filter->node);
 	}
@@ -600,8 +600,9 @@ static void
 check_packets(const struct check_keeper *keeper, struct findings *findings)
 {
 	if (keeper->lost_packets.text[0] != '\0')
-		findings_type(findings_add(findings, SEVERITY_FAULT, "network",
-				  "%s", keeper->lost_packets.text),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, "network", "%s",
+			keeper->lost_packets.text),
 		    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
 }
 
@@ -609,22 +610,22 @@ void
 decide_check_keeper(const struct check_facts *facts, struct findings *findings)
 {
 	if (!facts->keeper.answers) {
-		findings_type(findings_add(findings, SEVERITY_FAULT, "keeper",
-				  "%s", facts->keeper.why.text),
+		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
+					"keeper", "%s", facts->keeper.why.text),
 		    "systemctl enable --now gausshad");
 		return;
 	}
 	findings_add(findings, SEVERITY_OK, "keeper", "it answers");
 	/* This keeper's other information is about a cluster that has removed
 	 * its node. */
-	if (facts->keeper.taken_out.text[0] != '\0') {
+	if (facts->keeper.removal.text[0] != '\0') {
 		findings_add(findings, SEVERITY_FAULT, "keeper", "%s",
-		    facts->keeper.taken_out.text);
+		    facts->keeper.removal.text);
 		return;
 	}
 	check_packets(&facts->keeper, findings);
 	check_releases(facts, findings);
-	check_outlook(facts, findings);
+	check_forecast(facts, findings);
 	check_offline(facts, findings);
 	check_down(facts, findings);
 	check_unrestarted(&facts->keeper, findings);
@@ -637,15 +638,16 @@ decide_check_keeper(const struct check_facts *facts, struct findings *findings)
 		    "two parts of the cluster could be quorate at the same time: %s",
 		    facts->keeper.not_exclusive);
 	if (facts->keeper.shared_name[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "keeper",
 			"the databases of %s and %s have the same application_name, %s: a primary cannot distinguish them",
 			facts->keeper.sharing[0], facts->keeper.sharing[1],
 			facts->keeper.shared_name),
 		    "as the database's owner on %1$s: gs_guc set -D DIRECTORY -c \"application_name='%1$s'\"; then as root: pcs node standby %1$s --wait && pcs node unstandby %1$s",
 		    facts->keeper.sharing[1]);
-	if (facts->keeper.untold[0] != '\0')
-		findings_add(findings, SEVERITY_WARNING, facts->keeper.untold,
+	if (facts->keeper.unexported[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING,
+		    facts->keeper.unexported,
 		    "the metadatabase gets no events from this node, %ld waiting: %s",
 		    facts->keeper.backlog, facts->keeper.trouble);
 }
@@ -658,7 +660,7 @@ void
 decide_check_refusal(const struct check_facts *facts, struct findings *findings)
 {
 	if (facts->keeper.paused[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "keeper",
 			"replay is paused on %s: a failover resumes it, and waits until all WAL received since is replayed",
 			facts->keeper.paused),
@@ -669,7 +671,7 @@ decide_check_refusal(const struct check_facts *facts, struct findings *findings)
 
 		if (slot[0] == '\0')
 			continue;
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT,
 			facts->cluster.cib.databases[i].name,
 			"the replication slot %s restores from an archive: a standby that has it refuses disable_conn(), and no standby can be promoted",

@@ -24,7 +24,7 @@ struct check_keeper {
 	/* A database whose history the keeper cannot export to the
 	 * metadatabase: its name, the number of events that wait for the
 	 * export, and the error. */
-	char untold[64]; /* "" if there is none */
+	char unexported[64]; /* "" if there is none */
 	long backlog;
 	char trouble[256];
 	/* The newest release in the cluster, and the nodes with an older
@@ -35,11 +35,11 @@ struct check_keeper {
 	char nodes[1024]; /* known node names, separated by blanks */
 	bool lacks_majority;
 	unsigned nonline;
-	long online[32];    /* ids of the nodes whose keepers report */
-	struct why outlook; /* why a failover would not succeed, or "" */
-	bool has_primary;   /* the database in outlook has a primary */
-	char paused[256];   /* nodes with paused replay, separated by commas */
-	char down[256];     /* nodes whose database should run and does not */
+	long online[32];     /* ids of the nodes whose keepers report */
+	struct why forecast; /* why a failover would not succeed, or "" */
+	bool has_primary;    /* the database in forecast has a primary */
+	char paused[256];    /* nodes with paused replay, separated by commas */
+	char down[256];      /* nodes whose database should run and does not */
 	/* Databases that need a restart to apply a setting that
 	 * restricts access. */
 	char unrestarted[256];
@@ -65,11 +65,11 @@ struct check_keeper {
 	/* The longest stall that the keeper has seen, or 0, and its time. */
 	long stall_ms;
 	char stall_time[24];
-	struct why taken_out;    /* set if the cluster has removed this node */
+	struct why removal;      /* set if the cluster has removed this node */
 	struct why lost_packets; /* set if a link loses long packets */
 };
 
-void observe_keeper(struct check_keeper *ret_keeper);
+void check_observe_keeper(struct check_keeper *ret_keeper);
 
 void decide_check_keeper(
     const struct check_facts *facts, struct findings *findings);

@@ -28,7 +28,7 @@ struct reply {
 };
 
 static bool
-take_setting(void *context, const char *const columns[])
+store_setting(void *context, const char *const columns[])
 {
 	struct check_region_server *server = context;
 
@@ -56,12 +56,12 @@ read_settings(struct session *session, struct moment deadline,
 		    names[i], i + 1 < CHECK_REGION_SETTINGS ? ',' : ')');
 	server->has_answered =
 	    session != NULL &&
-	    session_ask(session, deadline, sql, 2, take_setting, server, &why);
+	    session_ask(session, deadline, sql, 2, store_setting, server, &why);
 	session_close(session);
 }
 
 static void
-ask_in_child(const struct instance *instance, const void *peer,
+query_in_child(const struct instance *instance, const void *peer,
     struct moment deadline, void *ret_reply)
 {
 	struct reply *reply = ret_reply;
@@ -89,12 +89,12 @@ make_printable(char *text, size_t size)
 
 /* peer is NULL for this node's server. Returns false if it times out. */
 static bool
-ask(const struct instance *instance, const struct peer_address *peer,
+query_server(const struct instance *instance, const struct peer_address *peer,
     struct check_region_server *ret_server)
 {
 	struct reply reply;
 
-	if (!owner_call(instance, ask_in_child, peer,
+	if (!owner_call(instance, query_in_child, peer,
 		moment_after(moment_now(), ANSWER_MS), &reply, sizeof(reply)))
 		return false;
 	untrusted_read_flag(&reply.is_silent);
@@ -109,7 +109,7 @@ ask(const struct instance *instance, const struct peer_address *peer,
 }
 
 static void
-ask_others(
+query_other_region(
     const struct instance *instance, unsigned port, struct check_region *region)
 {
 	unsigned nsilent = 0;
@@ -119,13 +119,13 @@ ask_others(
 		struct peer_address peer = { .port = port };
 
 		strcpy(peer.host, region->other.hosts[i]);
-		nsilent += !ask(instance, &peer, &region->servers[i]);
+		nsilent += !query_server(instance, &peer, &region->servers[i]);
 	}
 }
 
 /* The keeper reports an invalid parameter. */
 void
-observe_region(const struct instance *instance, const char *regions,
+check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region)
 {
 	struct peer_address peers[PEERS_MAX];
@@ -145,10 +145,10 @@ observe_region(const struct instance *instance, const char *regions,
 	for (unsigned i = 0; i < npeers; i++)
 		ret_region->npeers +=
 		    regions_find(&parsed, peers[i].host) == 1 - side;
-	(void)ask(instance, NULL, &ret_region->own);
+	(void)query_server(instance, NULL, &ret_region->own);
 	ret_region->tablespaces = tablespace_name_find(
 	    instance->datadir, ret_region->own.values[CHECK_REGION_NODE_NAME]);
-	ask_others(instance, peers[0].local_port, ret_region);
+	query_other_region(instance, peers[0].local_port, ret_region);
 }
 
 #define EVERYWHERE "on every node of both clusters"
@@ -167,7 +167,7 @@ check_denials(const struct examined_link *at)
 
 	for (unsigned i = 0; i < region->other.nhosts; i++)
 		if (region->servers[i].denial.text[0] != '\0')
-			findings_type(
+			findings_set_remedy(
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->name,
 				"a node of the region %s does not admit this one: %s",
@@ -176,37 +176,37 @@ check_denials(const struct examined_link *at)
 			    "gaussha check   # on %s", region->other.hosts[i]);
 }
 
-/* Returns the hash of the word that the server demands and sends, or "". The
- * mode has no effect without a word. */
+/* Returns the hash of the repl_uuid that the server demands and sends, or "".
+ * The mode has no effect without one. */
 static const char *
-word_of(const struct check_region_server *server)
+uuid_hash_of(const struct check_region_server *server)
 {
 	return strcmp(server->values[CHECK_REGION_AUTH_MODE], "uuid") == 0
 		   ? server->values[CHECK_REGION_UUID]
 		   : "";
 }
 
-/* The remedy is no gs_guc command, which would show the word to all users. */
+/* The remedy is no gs_guc command, which would show the secret to all users. */
 static void
-check_word(const struct examined_link *at)
+check_uuid(const struct examined_link *at)
 {
 	const struct check_region *region = at->region;
 	struct finding *finding = NULL;
 
 	for (unsigned i = 0; i < region->other.nhosts && finding == NULL; i++)
 		if (region->servers[i].has_answered &&
-		    strcmp(word_of(&region->servers[i]),
-			word_of(&region->own)) != 0)
+		    strcmp(uuid_hash_of(&region->servers[i]),
+			uuid_hash_of(&region->own)) != 0)
 			finding = findings_add(at->findings, SEVERITY_FAULT,
 			    at->name,
 			    "repl_auth_mode or repl_uuid differs on %s of the region %s: a new stream or a rebuild between the two nodes is refused",
 			    region->other.hosts[i], region->other.name);
-	if (finding == NULL && word_of(&region->own)[0] == '\0' &&
+	if (finding == NULL && uuid_hash_of(&region->own)[0] == '\0' &&
 	    region->own.values[CHECK_REGION_AUTH_MODE][0] != '\0')
 		finding = findings_add(at->findings, SEVERITY_WARNING, at->name,
 		    "repl_auth_mode=uuid with a repl_uuid is not set: only its address identifies a standby in %s",
 		    region->other.name);
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "in postgresql.conf " EVERYWHERE
 	    ": repl_auth_mode = uuid, and the same random repl_uuid = 'WORD'; then gs_ctl reload");
 }
@@ -230,7 +230,7 @@ check_tls(const struct examined_link *at)
 	const struct check_region_server *own = &at->region->own;
 
 	if (!conf_value_is_on(own->values[CHECK_REGION_SSL]))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_NOTE, at->name,
 			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",
 			at->region->other.name),
@@ -239,7 +239,7 @@ check_tls(const struct examined_link *at)
 	else if (is_in_directory(
 		     own->values[CHECK_REGION_CERTIFICATE], at->datadir) ||
 		 is_in_directory(own->values[CHECK_REGION_KEY], at->datadir))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, at->name,
 			"the server's certificate or key is in the data directory: gaussha region follow replaces that without them, and TLS then fails"),
 		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
@@ -257,19 +257,19 @@ static void
 check_copied(const struct examined_link *at, enum check_region_setting setting)
 {
 	const struct check_region *region = at->region;
-	const char *here = region->own.values[setting];
+	const char *local = region->own.values[setting];
 
 	for (unsigned i = 0; i < region->other.nhosts; i++) {
 		const struct check_region_server *server = &region->servers[i];
 
 		if (!server->has_answered ||
-		    strcmp(here, server->values[setting]) == 0 ||
+		    strcmp(local, server->values[setting]) == 0 ||
 		    (keeps_settings(&region->own) && keeps_settings(server)))
 			continue;
-		findings_type_setting(
+		findings_set_guc_remedy(
 		    findings_add(at->findings, SEVERITY_WARNING, at->name,
 			"%s is '%s' here and '%s' on %s of the region %s, but openGauss copies the primary's value to both regions",
-			names[setting], here, server->values[setting],
+			names[setting], local, server->values[setting],
 			region->other.hosts[i], region->other.name),
 		    at->owner, at->datadir, "set",
 		    "sync_config_strategy=none_node",
@@ -285,7 +285,7 @@ check_tablespaces(const struct examined_link *at)
 	const char *stored = at->region->tablespaces.other;
 
 	if (stored[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings, SEVERITY_FAULT, at->name,
 			"a tablespace is stored under the pgxc_node_name %s, but the server has the name %s and cannot read it",
 			stored, at->region->own.values[CHECK_REGION_NODE_NAME]),
@@ -299,21 +299,21 @@ static void
 check_node_name(const struct examined_link *at)
 {
 	const struct check_region *region = at->region;
-	const char *here = region->own.values[CHECK_REGION_NODE_NAME];
+	const char *local = region->own.values[CHECK_REGION_NODE_NAME];
 
 	for (unsigned i = 0; i < region->other.nhosts; i++) {
 		const struct check_region_server *server = &region->servers[i];
-		const char *there = server->values[CHECK_REGION_NODE_NAME];
+		const char *remote = server->values[CHECK_REGION_NODE_NAME];
 
-		if (!server->has_answered || strcmp(here, there) == 0)
+		if (!server->has_answered || strcmp(local, remote) == 0)
 			continue;
-		findings_type(
+		findings_set_remedy(
 		    findings_add(at->findings,
 			region->tablespaces.has_tablespaces ? SEVERITY_FAULT
 							    : SEVERITY_WARNING,
 			at->name,
 			"pgxc_node_name is %s here and %s on %s of the region %s: tablespaces and scheduled jobs work only under one name",
-			here, there, region->other.hosts[i],
+			local, remote, region->other.hosts[i],
 			region->other.name),
 		    "gaussha rebuild NODE   # for each node of the region that follows, its leader first; if none follows yet, gaussha region follow sets the name");
 		return;
@@ -330,7 +330,7 @@ decide_check_region(const struct check_region *region, const char *database,
 	check_denials(&at);
 	if (!region->own.has_answered)
 		return;
-	check_word(&at);
+	check_uuid(&at);
 	check_tls(&at);
 	check_tablespaces(&at);
 	check_node_name(&at);

@@ -54,7 +54,7 @@ struct check_region {
 };
 
 /* regions: the value of the parameter. */
-void observe_region(const struct instance *instance, const char *regions,
+void check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region);
 
 /* database: the name of the resource. */

@@ -175,7 +175,8 @@ add_unchecked(struct check_result *result, const struct remote_node *node,
 	why_set(
 	    &finding.what, "%s was not checked: %.400s", node->name, why->text);
 	if (node->state != REMOTE_OFFLINE)
-		findings_type(&finding, "gaussha check   # on %s", node->name);
+		findings_set_remedy(
+		    &finding, "gaussha check   # on %s", node->name);
 	append(result, &finding, 0);
 }
 

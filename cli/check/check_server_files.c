@@ -128,7 +128,7 @@ find_defects(const struct instance *instance, struct check_server_files *files)
 }
 
 void
-observe_server_files(
+check_observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files)
 {
 	static struct server_directory missing[SERVER_DIRECTORIES_MAX];
@@ -164,7 +164,7 @@ decide_unix_socket(const char *subject, const char *owner, const char *datadir,
 	    "unix_socket_permissions admits other users than %s: they can be the database's superuser without a password, whatever pg_hba.conf says",
 	    owner);
 
-	findings_type_setting(finding, owner, datadir, "set",
+	findings_set_guc_remedy(finding, owner, datadir, "set",
 	    "unix_socket_permissions=0700",
 	    "on every node; from the next start on");
 	return finding;
@@ -179,7 +179,7 @@ check_defect(const struct defect *defect, const char *database,
 	if (defect->kind == DEFECT_NONE)
 		return;
 	decide_defect_why(defect, "this node", &why);
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, database, "%s", why.text),
 	    "%s", decide_defect_remedy(defect->kind));
 }
@@ -192,13 +192,13 @@ decide_check_server_files(const struct check_server_files *files,
 	check_defect(&files->start, database, findings);
 	check_defect(&files->tls, database, findings);
 	if (files->lost_socket[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, database,
 			"%s is missing while the server listens there: local clients cannot connect",
 			files->lost_socket),
 		    "gaussha restart --node $(crm_node -n)   # first exclude the sockets from any cleanup of their directory");
 	for (unsigned i = 0; i < files->nmissing; i++)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, database,
 			"%s, which %s names, does not exist",
 			files->missing[i].path, files->missing[i].setting),
@@ -207,14 +207,14 @@ decide_check_server_files(const struct check_server_files *files,
 	if (files->has_wide_socket)
 		decide_unix_socket(database, owner, datadir, findings);
 	if (files->loose_program[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, database,
 			"other users can change %s, and so run any program as %s",
 			files->loose_program, owner),
 		    "give it to root or %s with chown, and remove others' write permission with chmod o-w",
 		    owner);
 	if (files->has_single_log)
-		findings_type_setting(
+		findings_set_guc_remedy(
 		    findings_add(findings, SEVERITY_NOTE, database,
 			"logging_collector is off: the server's log is a single file that grows without limit"),
 		    owner, datadir, "set", "logging_collector=on",

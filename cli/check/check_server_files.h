@@ -34,7 +34,7 @@ struct check_server_files {
 	} missing[CHECK_MISSING_MAX];
 };
 
-void observe_server_files(
+void check_observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files);
 
 /* database: the name of the resource. */

@@ -165,7 +165,7 @@ read_defaults(const xmlNode *root, struct defaults *defaults)
 }
 
 bool
-observe_timeouts_parse(
+check_parse_timeouts(
     const char *xml, size_t n, struct timeouts *timeouts, struct why *why)
 {
 	xmlDoc *document = xml_read(xml, n, why);
@@ -187,7 +187,7 @@ add_database(const struct cib_database *database, struct timeouts *timeouts)
 	struct instance instance;
 	struct why why;
 
-	if (!local_database_open(database, &instance, &why) ||
+	if (!cib_open_instance(database, &instance, &why) ||
 	    !conf_file_read(&instance, "postgresql.conf", settings, 2, &why)) {
 		strcpy(timeouts->elsewhere, database->name);
 		return;
@@ -199,7 +199,7 @@ add_database(const struct cib_database *database, struct timeouts *timeouts)
 }
 
 bool
-observe_timeouts(
+check_observe_timeouts(
     const struct cib *cib, struct timeouts *ret_timeouts, struct why *why)
 {
 	struct cib_answer answer;
@@ -213,7 +213,7 @@ observe_timeouts(
 			add_database(&cib->databases[i], ret_timeouts);
 	return cib_query("configuration", moment_after(moment_now(), TOOL_MS),
 		   &answer, why) &&
-	       observe_timeouts_parse(
+	       check_parse_timeouts(
 		   answer.text, answer.size, ret_timeouts, why);
 }
 
@@ -332,7 +332,7 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 	struct why timer;
 
 	if (corosync->file_tolerance_s != tolerance_s)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"corosync.conf has other timers than are in effect, as after an interrupted gaussha tolerate"),
 		    REMEDY,
@@ -340,13 +340,14 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 						    : tolerance_s);
 	else if (tolerance_s != 0 &&
 		 find_short_timer(facts, tolerance_s, &timer))
-		findings_type(findings_add(findings, SEVERITY_WARNING, subject,
-				  "%s is too short for stalls of %u s",
-				  timer.text, tolerance_s),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_WARNING, subject,
+			"%s is too short for stalls of %u s", timer.text,
+			tolerance_s),
 		    REMEDY, tolerance_s);
 	if (corosync->sbd_watchdog_s != 0 &&
 	    corosync->sbd_watchdog_s <= tolerance_s)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"SBD resets a node that stalls for %u s, although the tolerance is %u s",
 			corosync->sbd_watchdog_s, tolerance_s),
@@ -366,7 +367,7 @@ check_stall(const struct check_facts *facts, struct findings *findings)
 	if (advised_s > TOLERANCE_MAX_S)
 		advised_s = TOLERANCE_MAX_S;
 	if (advised_s > tolerated_s)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, subject,
 			"a node or the network stalled for %.1f s at %s, and a node is rebooted after about %ld s",
 			(double)keeper->stall_ms / 1000, keeper->stall_time,

@@ -60,12 +60,12 @@ bool decide_timeouts_defaults_suffice(unsigned tolerance_s);
 /* Reads the timeouts from Pacemaker's configuration and from this node's
  * postgresql.conf files. Returns false and sets *why if Pacemaker does not
  * answer. */
-bool observe_timeouts(
+bool check_observe_timeouts(
     const struct cib *cib, struct timeouts *ret_timeouts, struct why *why);
 
 /* Adds the timeouts of GaussHA's resources in the CIB's section
  * "configuration".  Returns false and sets *why if the text is not XML. */
-bool observe_timeouts_parse(
+bool check_parse_timeouts(
     const char *xml, size_t n, struct timeouts *timeouts, struct why *why);
 
 void decide_check_tolerance(

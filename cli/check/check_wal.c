@@ -41,7 +41,7 @@ observe_archive(const struct instance *instance, const char *command,
 }
 
 void
-observe_wal_settings(
+check_observe_wal(
     const struct instance *instance, struct check_database *database)
 {
 	enum { MODE, COMMAND, DEST, LEVEL, SLOT_LOG, TARGET };
@@ -77,10 +77,10 @@ observe_wal_settings(
 #define LONG_REPLAY_MS 10000
 
 static void
-type_setting(const struct check_facts *facts, unsigned i,
+suggest_setting(const struct check_facts *facts, unsigned i,
     struct finding *finding, const char *setting)
 {
-	findings_type_setting(finding, facts->databases[i].owner,
+	findings_set_guc_remedy(finding, facts->databases[i].owner,
 	    facts->cluster.cib.databases[i].datadir, "reload", setting,
 	    "on every node");
 }
@@ -93,14 +93,14 @@ check_replay(
 	const char *name = facts->cluster.cib.databases[i].name;
 
 	if (database->is_lite && database->has_replay_target)
-		type_setting(facts, i,
+		suggest_setting(facts, i,
 		    findings_add(findings, SEVERITY_FAULT, name,
 			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
 		    "recovery_time_target=0");
 	if (!database->is_lite && !database->has_replay_target &&
 	    facts->keeper.replay_ms >= LONG_REPLAY_MS &&
 	    strcmp(facts->keeper.slow_replay, name) == 0)
-		type_setting(facts, i,
+		suggest_setting(facts, i,
 		    findings_add(findings, SEVERITY_NOTE, name,
 			"a failover would first replay WAL for %ld s: recovery_time_target limits that by slowing the primary down (not in a server built with --enable-lite-mode)",
 			facts->keeper.replay_ms / 1000),
@@ -116,7 +116,7 @@ decide_check_wal(const struct check_facts *facts, struct findings *findings)
 		    one->is_fault ? SEVERITY_FAULT : SEVERITY_WARNING,
 		    one->database, "%s", one->what.text);
 
-		findings_type(finding, "%s", one->remedy.text);
+		findings_set_remedy(finding, "%s", one->remedy.text);
 		/* Without a majority, a new node's start would fail again. */
 		if (strstr(one->remedy.text, "pcs resource cleanup") != NULL)
 			decide_check_corosync_prefer_votes(facts, finding);
@@ -125,7 +125,7 @@ decide_check_wal(const struct check_facts *facts, struct findings *findings)
 		if (!facts->databases[i].is_fit)
 			continue;
 		if (facts->databases[i].loses_slots)
-			type_setting(facts, i,
+			suggest_setting(facts, i,
 			    findings_add(findings, SEVERITY_NOTE,
 				facts->cluster.cib.databases[i].name,
 				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),

@@ -16,7 +16,7 @@
 /* Returns modprobe's output, or NULL if it fails. With each of the options that
  * are used here it loads nothing. */
 static const char *
-ask_modprobe(const char *option, const char *module)
+run_modprobe(const char *option, const char *module)
 {
 	/* cron's PATH has no sbin. */
 	static const char *const programs[] = { "modprobe", "/sbin/modprobe" };
@@ -39,17 +39,17 @@ static bool
 file_lists(const char *path, const char *module)
 {
 	FILE *file = fopen(path, "re");
-	char line[256], word[64];
+	char line[256], name[64];
 	bool lists = false;
 
 	if (file == NULL)
 		return false;
 	while (!lists && fgets(line, sizeof(line), file) != NULL) {
-		if (sscanf(line, "%63s", word) != 1)
+		if (sscanf(line, "%63s", name) != 1)
 			continue;
-		for (char *at = word; (at = strchr(at, '-')) != NULL; at++)
+		for (char *at = name; (at = strchr(at, '-')) != NULL; at++)
 			*at = '_';
-		lists = strcmp(word, module) == 0;
+		lists = strcmp(name, module) == 0;
 	}
 	fclose(file);
 	return lists;
@@ -73,28 +73,28 @@ is_listed(const char *module)
 /* --show-depends prints "insmod FILE OPTIONS", "builtin softdog", or "install
  * COMMAND" if the configuration replaces the loading by a command. */
 static void
-look_at_modules(struct host_watchdog *host)
+observe_modules(struct host_watchdog *host)
 {
 	const char *steps;
 
 	host->knows_modules = geteuid() == 0;
 	host->lists_ipmi = is_listed("ipmi_watchdog");
-	host->can_load = ask_modprobe("--dry-run", "softdog") != NULL;
+	host->can_load = run_modprobe("--dry-run", "softdog") != NULL;
 	if (!host->can_load)
 		return;
-	steps = ask_modprobe("--show-depends", "softdog");
+	steps = run_modprobe("--show-depends", "softdog");
 	if (steps != NULL) {
 		host->can_load = strstr(steps, "softdog") != NULL;
 		host->loads_disarmed = watchdog_survey_disarms_softdog(steps);
 		/* With -b, it leaves out a blacklisted module. */
-		steps = ask_modprobe("-bD", "softdog");
+		steps = run_modprobe("-bD", "softdog");
 		host->is_blacklisted =
 		    steps != NULL && strstr(steps, "softdog") == NULL;
 	}
 	host->lists_softdog =
 	    (!host->is_blacklisted && is_listed("softdog")) ||
 	    (is_listed("gaussha_softdog") &&
-		ask_modprobe("--show-depends", HOST_WATCHDOG_ALIAS) != NULL);
+		run_modprobe("--show-depends", HOST_WATCHDOG_ALIAS) != NULL);
 }
 
 static void
@@ -106,7 +106,7 @@ set_limits(struct host_watchdog *host, struct lease_times times)
 }
 
 void
-observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s)
+watchdog_assume_tolerance(struct host_watchdog *host, unsigned tolerance_s)
 {
 	struct tolerance_timers timers = tolerance_timers(tolerance_s);
 	const struct tolerance_cluster cluster = { .token_ms = timers.token_ms,
@@ -116,7 +116,8 @@ observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s)
 }
 
 static void
-take_limits(struct host_watchdog *host, const struct check_corosync *corosync)
+set_cluster_limits(
+    struct host_watchdog *host, const struct check_corosync *corosync)
 {
 	if (corosync->is_known)
 		set_limits(host, check_corosync_times(corosync));
@@ -130,49 +131,49 @@ survey(const char *wanted, bool is_virtual, struct watchdog_survey *ret_survey)
 }
 
 static void
-look(struct host_watchdog *ret_host)
+observe_devices(struct host_watchdog *ret_host)
 {
 	memset(ret_host, 0, sizeof(*ret_host));
 	survey(WATCHDOG_DEFAULT, watchdog_survey_is_virtual(""),
 	    &ret_host->survey);
-	observe_watchdogs_assume(ret_host, TOLERANCE_MIN_S);
-	look_at_modules(ret_host);
+	watchdog_assume_tolerance(ret_host, TOLERANCE_MIN_S);
+	observe_modules(ret_host);
 }
 
 void
-observe_watchdogs_of_host(struct host_watchdog *ret_host)
+watchdog_observe_host(struct host_watchdog *ret_host)
 {
 	static struct check_corosync corosync;
 	struct host_watchdog_verdict verdict;
 
-	look(ret_host);
+	observe_devices(ret_host);
 	decide_host_watchdog(ret_host, &verdict);
 	if (verdict.kind != HOST_WATCHDOG_NONE || ret_host->survey.n == 0)
 		return;
-	observe_corosync(&corosync);
-	take_limits(ret_host, &corosync);
+	check_observe_corosync(&corosync);
+	set_cluster_limits(ret_host, &corosync);
 }
 
 bool
-observe_watchdogs_suffice(struct host_watchdog_verdict *ret_verdict)
+watchdog_is_available(struct host_watchdog_verdict *ret_verdict)
 {
 	struct host_watchdog host;
 
-	observe_watchdogs_of_host(&host);
+	watchdog_observe_host(&host);
 	decide_host_watchdog(&host, ret_verdict);
 	return ret_verdict->kind != HOST_WATCHDOG_NONE;
 }
 
 void
-observe_watchdogs(struct check_facts *facts)
+check_observe_watchdogs(struct check_facts *facts)
 {
 	const struct cib *cib = &facts->cluster.cib;
 	struct json_document document;
 	struct why why;
 	bool answers = inquiry_document(REQUEST_STATUS, "", &document, &why);
 
-	look(&facts->watchdog);
-	take_limits(&facts->watchdog, &facts->corosync);
+	observe_devices(&facts->watchdog);
+	set_cluster_limits(&facts->watchdog, &facts->corosync);
 	for (unsigned i = 0; i < cib->ndatabases; i++) {
 		struct check_watchdog *watchdog = &facts->databases[i].watchdog;
 		const char *wanted = cib->databases[i].watchdog_device;
@@ -182,7 +183,7 @@ observe_watchdogs(struct check_facts *facts)
 			survey(wanted, facts->watchdog.survey.is_virtual,
 			    &watchdog->named);
 		if (answers)
-			why_set(&watchdog->objection, "%s",
+			why_set(&watchdog->rejection, "%s",
 			    json_read_text(
 				json_read_member(
 				    status_lookup_database(&document,
@@ -257,7 +258,7 @@ decide_host_watchdog(
 	*ret_verdict =
 	    (struct host_watchdog_verdict){ .remedy = choose_remedy(host) };
 	n = decide_watchdog_trust_order(survey, host->goal_s, host->limit_s,
-	    order, &ret_verdict->objections);
+	    order, &ret_verdict->rejections);
 	if (n == 0) {
 		if (find_softdog(survey) == NULL && loads_softdog(host))
 			ret_verdict->kind = HOST_WATCHDOG_TO_LOAD;
@@ -297,24 +298,24 @@ check_soft(const struct cib_database *of, struct findings *findings)
 		? " it may acknowledge commits alone (sync_least=0), and"
 		: "");
 
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "pcs resource update %s lease=watchdog   # if the nodes have one: gaussha prepare sets it up",
 	    of->name);
 }
 
 /* any is the verdict on all devices of the node. */
 static void
-type_remedy(struct finding *finding, const struct cib_database *of,
+suggest_remedy(struct finding *finding, const struct cib_database *of,
     const struct host_watchdog_verdict *any)
 {
 	if (!names_device(of))
-		findings_type(finding, "%s", any->remedy);
+		findings_set_remedy(finding, "%s", any->remedy);
 	else if (is_usable(any))
-		findings_type(finding,
+		findings_set_remedy(finding,
 		    "pcs resource update %s watchdog_device=   # each keeper then chooses a device that it can trust, here %s",
 		    of->name, any->device.path);
 	else
-		findings_type(finding,
+		findings_set_remedy(finding,
 		    "pcs resource update %s watchdog_device=; %s", of->name,
 		    any->remedy);
 }
@@ -348,7 +349,7 @@ check_reserve(const struct cib_database *of, const struct host_watchdog *host,
 	    device, decide_watchdog_trust_timeout_s(device, host->goal_s));
 
 	if (tolerance_s != 0 && reset_s <= tolerance_s)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, of->name,
 			"the watchdog %s can reset this node just before a stall has lasted %u s, because it needs an odd tolerance",
 			device->path, tolerance_s),
@@ -370,7 +371,7 @@ check_in_use(const struct cib_database *of, const struct host_watchdog *host,
 		    decide_watchdog_trust(device, host->survey.is_virtual,
 			host->limit_s, &why) == TRUST_GIVEN)
 			continue;
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, of->name,
 			"%s, but the running keeper relies on it", why.text),
 		    "systemctl restart gausshad   # it loads softdog; the database keeps running");
@@ -400,12 +401,13 @@ check_boot(const struct cib_database *of, const struct host_watchdog *all,
     const struct host_watchdog_verdict *any, struct findings *findings)
 {
 	if (verdict->after_boot.text[0] != '\0')
-		findings_type(findings_add(findings, SEVERITY_FAULT, of->name,
-				  "%s: this node will not be promoted",
-				  verdict->after_boot.text),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, of->name,
+			"%s: this node will not be promoted",
+			verdict->after_boot.text),
 		    "%s", verdict->remedy);
 	else if (may_be_renumbered(of, all))
-		type_remedy(
+		suggest_remedy(
 		    findings_add(findings, SEVERITY_WARNING, of->name,
 			"watchdog_device is %s, and the devices' numbers can change at a boot: it may then be an unsuitable one, and this node would not be promoted",
 			of->watchdog_device),
@@ -430,23 +432,23 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 		check_soft(of, findings);
 	else if (lease_ms != 0 &&
 		 check_corosync_times(&facts->corosync).limit_s == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, of->name,
 			"a lease of %.1f s is too short for a watchdog: no node is promoted",
 			(double)lease_ms / 1000),
 		    "gaussha tolerate 2 --apply");
-	else if (watchdog->objection.text[0] != '\0')
-		type_remedy(findings_add(findings, SEVERITY_FAULT, of->name,
-				"%s: this node is not promoted",
-				watchdog->objection.text),
+	else if (watchdog->rejection.text[0] != '\0')
+		suggest_remedy(findings_add(findings, SEVERITY_FAULT, of->name,
+				   "%s: this node is not promoted",
+				   watchdog->rejection.text),
 		    of, &any);
 	else if (!names_device(of) && check_in_use(of, &host, findings))
 		return;
 	else if (!is_usable(&verdict))
-		type_remedy(
+		suggest_remedy(
 		    findings_add(findings, SEVERITY_FAULT, of->name,
 			"%s, and lease=soft is not set: this node is not promoted",
-			verdict.objections.text),
+			verdict.rejections.text),
 		    of, &any);
 	else {
 		if (lease_ms != 0)
@@ -469,10 +471,10 @@ decide_check_watchdog_of_host(const struct host_watchdog *host,
 	decide_host_watchdog(host, &verdict);
 	identity = verdict.device.identity;
 	if (!is_usable(&verdict)) {
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, subject,
 			"%s: without a watchdog a node is promoted only with lease=soft, and then nothing resets it if its keeper hangs",
-			verdict.objections.text),
+			verdict.rejections.text),
 		    "%s", verdict.remedy);
 		return;
 	}
@@ -480,11 +482,11 @@ decide_check_watchdog_of_host(const struct host_watchdog *host,
 	    "there is a watchdog: %s%s%s%s", verdict.device.path,
 	    identity[0] == '\0' ? "" : " (", identity,
 	    identity[0] == '\0' ? "" : ")");
-	if (verdict.objections.text[0] != '\0')
+	if (verdict.rejections.text[0] != '\0')
 		findings_add(findings, SEVERITY_OK, subject, "not used: %s",
-		    verdict.objections.text);
+		    verdict.rejections.text);
 	if (verdict.after_boot.text[0] != '\0')
-		findings_type(findings_add(findings, SEVERITY_WARNING, subject,
-				  "%s", verdict.after_boot.text),
+		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
+					subject, "%s", verdict.after_boot.text),
 		    "%s", verdict.remedy);
 }

@@ -43,7 +43,7 @@ struct host_watchdog_verdict {
 	enum host_watchdog_kind kind;
 	struct watchdog_traits
 	    device;            /* the keeper's choice, if there is one */
-	struct why objections; /* to the other devices */
+	struct why rejections; /* of the other devices */
 	struct why after_boot; /* why there will be none after a boot, or "" */
 	const char *remedy;    /* provides softdog, now and after a boot */
 };
@@ -55,22 +55,23 @@ void decide_host_watchdog(const struct host_watchdog *host,
 struct check_watchdog {
 	struct watchdog_survey
 	    named; /* if watchdog_device is not the default */
-	/* The local keeper's objection to the device, or "". */
-	struct why objection;
+	/* Why the local keeper rejects the device, or "". */
+	struct why rejection;
 };
 
 /* For a server that is being set up. The limits are those of a cluster that
  * gaussha create makes, unless only the existing cluster's allow a device. */
-void observe_watchdogs_of_host(struct host_watchdog *ret_host);
+void watchdog_observe_host(struct host_watchdog *ret_host);
 
 /* The same, with the verdict. Returns true if lease=watchdog will work here. */
-bool observe_watchdogs_suffice(struct host_watchdog_verdict *ret_verdict);
+bool watchdog_is_available(struct host_watchdog_verdict *ret_verdict);
 
 /* Sets the limits that the devices must meet with this tolerance. */
-void observe_watchdogs_assume(struct host_watchdog *host, unsigned tolerance_s);
+void watchdog_assume_tolerance(
+    struct host_watchdog *host, unsigned tolerance_s);
 
 /* Fills in the watchdogs of all databases. */
-void observe_watchdogs(struct check_facts *facts);
+void check_observe_watchdogs(struct check_facts *facts);
 
 void decide_check_watchdog(const struct check_facts *facts, unsigned which,
     int64_t lease_ms, struct findings *findings);

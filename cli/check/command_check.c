@@ -72,32 +72,32 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
     struct findings *findings)
 {
 	progress_update("checking this server", 0);
-	observe_host(&facts->host);
+	check_observe_host(&facts->host);
 	decide_check_programs(facts, findings);
-	findings_text_print_passed(display, findings);
+	findings_print_passed(display, findings);
 
 	progress_update("checking Pacemaker", 0);
-	observe_gateway(&facts->gateway);
-	observe_cluster(&facts->cluster);
-	observe_vips(&facts->cluster);
+	check_observe_gateway(&facts->gateway);
+	check_observe_cluster(&facts->cluster);
+	check_observe_vips(&facts->cluster);
 	decide_check_corosync(facts, findings);
 	decide_check_cluster(facts, findings);
-	findings_text_print_passed(display, findings);
+	findings_print_passed(display, findings);
 
 	progress_update("checking the keeper and the database", 0);
-	observe_keeper(&facts->keeper);
+	check_observe_keeper(&facts->keeper);
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		observe_database(&facts->cluster.cib.databases[i],
+		check_observe_database(&facts->cluster.cib.databases[i],
 		    &facts->corosync, &facts->databases[i]);
-	observe_watchdogs(facts);
+	check_observe_watchdogs(facts);
 	if (facts->cluster.is_there &&
 	    check_corosync_times(&facts->corosync).tolerance_s != 0)
-		(void)observe_timeouts(
+		(void)check_observe_timeouts(
 		    &facts->cluster.cib, &facts->timeouts, &facts->cluster.why);
 	decide_check(facts, findings);
 	disks_check(findings);
 	upgrade_check(&facts->cluster.cib, findings);
-	findings_text_print_passed(display, findings);
+	findings_print_passed(display, findings);
 }
 
 /* The other nodes work while this one is checked. */
@@ -110,7 +110,7 @@ check_nodes(bool is_local, struct findings_display *display,
 	static struct remote_nodes nodes;
 
 	progress_begin("checking Corosync");
-	observe_corosync(&facts.corosync);
+	check_observe_corosync(&facts.corosync);
 	start_other_nodes(&facts.corosync, is_local, &nodes);
 	check_this_node(&facts, display, &own);
 	progress_end();
@@ -136,17 +136,17 @@ command_check(const struct arguments *arguments)
 	if (geteuid() != 0) {
 		why_set(&why,
 		    "check reads the database's files and queries the keeper: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	display.out = stdout;
 	display.is_terminal = !arguments->json && isatty(STDOUT_FILENO) == 1;
-	display.has_color = color_is_wanted(arguments->color,
+	display.has_color = output_wants_color(arguments->color,
 	    display.is_terminal, getenv("NO_COLOR"), getenv("TERM"));
 	check_nodes(arguments->local, &display, &result);
 	if (arguments->json)
 		puts(check_result_json(&result));
 	else
-		findings_text_print_result(&display, &result);
+		findings_print_result(&display, &result);
 	nfailed = findings_count(&result.findings, SEVERITY_FAULT);
 	if (arguments->strict)
 		nfailed += findings_count(&result.findings, SEVERITY_WARNING);

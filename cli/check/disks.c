@@ -24,14 +24,14 @@ static void
 decide_one(const struct disk *disk, struct findings *findings)
 {
 	if (disk->is_read_only)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "disk",
 			"the disk of %s is read-only: this node does not count towards the majority that a failover needs",
 			disk->path),
 		    "dmesg | tail   # shows why; then: mount -o remount,rw \"$(findmnt -nT %s -o TARGET)\"",
 		    disk->path);
 	else if (disk->used_percent >= NEARLY_FULL_PERCENT)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings,
 			disk->used_percent >= 100 ? SEVERITY_FAULT
 						  : SEVERITY_WARNING,
@@ -62,9 +62,9 @@ used(fsblkcnt_t all, fsblkcnt_t left)
 }
 
 static void
-look(struct disk disks[DISKS_COUNT])
+observe_disks(struct disk disks[DISKS_COUNT])
 {
-	struct statvfs room;
+	struct statvfs usage;
 	struct stat st;
 
 	memset(disks, 0, DISKS_COUNT * sizeof(disks[0]));
@@ -72,13 +72,13 @@ look(struct disk disks[DISKS_COUNT])
 		unsigned blocks, inodes;
 
 		disks[i].path = paths[i];
-		if (stat(paths[i], &st) != 0 || statvfs(paths[i], &room) != 0)
+		if (stat(paths[i], &st) != 0 || statvfs(paths[i], &usage) != 0)
 			continue;
-		blocks = used(room.f_blocks, room.f_bfree);
-		inodes = used(room.f_files, room.f_ffree);
+		blocks = used(usage.f_blocks, usage.f_bfree);
+		inodes = used(usage.f_files, usage.f_ffree);
 		disks[i].is_there = true;
 		disks[i].device = st.st_dev;
-		disks[i].is_read_only = (room.f_flag & ST_RDONLY) != 0;
+		disks[i].is_read_only = (usage.f_flag & ST_RDONLY) != 0;
 		disks[i].used_percent = blocks > inodes ? blocks : inodes;
 	}
 }
@@ -88,7 +88,7 @@ disks_check(struct findings *findings)
 {
 	struct disk disks[DISKS_COUNT];
 
-	look(disks);
+	observe_disks(disks);
 	decide_disks(disks, findings);
 }
 
@@ -103,7 +103,7 @@ disks_print(FILE *out)
 	for (unsigned i = 0; i < findings.n; i++) {
 		snprintf(line, sizeof(line), "%s. Run %s",
 		    findings.list[i].what.text, findings.list[i].remedy);
-		table_say(out, line);
+		output_line(out, line);
 	}
 }
 
@@ -112,7 +112,7 @@ disks_print_metrics(FILE *out)
 {
 	struct disk disks[DISKS_COUNT];
 
-	look(disks);
+	observe_disks(disks);
 	fputs(
 	    "# HELP gaussha_disk_used_percent How full the disk of this directory is.\n# TYPE gaussha_disk_used_percent gauge\n",
 	    out);

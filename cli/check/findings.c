@@ -29,7 +29,7 @@ findings_add(struct findings *findings, enum severity severity,
 }
 
 void
-findings_type(struct finding *finding, const char *format, ...)
+findings_set_remedy(struct finding *finding, const char *format, ...)
 {
 	va_list ap;
 
@@ -41,7 +41,7 @@ findings_type(struct finding *finding, const char *format, ...)
 }
 
 void
-findings_type_setting(struct finding *finding, const char *owner,
+findings_set_guc_remedy(struct finding *finding, const char *owner,
     const char *datadir, const char *operation, const char *setting,
     const char *comment)
 {
@@ -52,7 +52,7 @@ findings_type_setting(struct finding *finding, const char *owner,
 
 	if (shell_words_as(owner, words, command,
 		sizeof(command) - strlen(sign) - strlen(comment)))
-		findings_type(finding, "%s%s%s", command, sign, comment);
+		findings_set_remedy(finding, "%s%s%s", command, sign, comment);
 }
 
 unsigned
@@ -93,17 +93,17 @@ print_finding(const struct finding *finding, bool has_color, FILE *out)
 {
 	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
 
-	color_begin(out, color, false);
+	output_begin_color(out, color, false);
 	fprintf(out, "%-8s", findings_severity(finding->severity));
-	color_end(out, color, false);
-	table_say_format(
+	output_end_color(out, color, false);
+	output_line_format(
 	    out, " %-10s %s", finding->subject, finding->what.text);
 	if (finding->remedy[0] != '\0')
-		table_say_format(out, "         type: %s", finding->remedy);
+		output_line_format(out, "         type: %s", finding->remedy);
 }
 
 void
-findings_text_print(const struct findings *findings, FILE *out)
+findings_print(const struct findings *findings, FILE *out)
 {
 	for (unsigned i = 0; i < findings->n; i++)
 		print_finding(&findings->list[i], false, out);
@@ -119,7 +119,7 @@ is_shown(const struct findings_display *display, const struct finding *finding)
 }
 
 void
-findings_text_print_passed(
+findings_print_passed(
     struct findings_display *display, const struct findings *findings)
 {
 	for (unsigned i = 0; display->is_terminal && i < findings->n; i++) {
@@ -146,7 +146,7 @@ print_with_nodes(const struct findings_display *display,
 	    &result->findings.list[i], display->has_color, display->out);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
-		table_say_format(display->out, "         reported by: %s",
+		output_line_format(display->out, "         reported by: %s",
 		    check_result_names(result, reporters));
 }
 
@@ -179,12 +179,12 @@ print_totals(
 
 	snprintf(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
 	    nfaults == 1 ? "" : "s", nwarnings, nwarnings == 1 ? "" : "s");
-	table_say_in_color(
+	output_line_in_color(
 	    display->out, line, display->has_color ? color : COLOR_NONE, false);
 }
 
 void
-findings_text_print_result(
+findings_print_result(
     const struct findings_display *display, const struct check_result *result)
 {
 	if (display->is_terminal)

@@ -41,12 +41,12 @@ struct finding *findings_add(struct findings *findings, enum severity severity,
     __attribute__((format(printf, 4, 5)));
 
 /* Sets the remedy. finding may be NULL. */
-void findings_type(struct finding *finding, const char *format, ...)
+void findings_set_remedy(struct finding *finding, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Sets the remedy to gs_guc, run as the owner, unless that does not fit.
  * operation is "set" or "reload"; comment is a few words, or "". */
-void findings_type_setting(struct finding *finding, const char *owner,
+void findings_set_guc_remedy(struct finding *finding, const char *owner,
     const char *datadir, const char *operation, const char *setting,
     const char *comment);
 
@@ -56,22 +56,22 @@ unsigned findings_count(
 const char *findings_severity(enum severity severity);
 
 /* Prints findings for people: a line each, and the remedy below it. */
-void findings_text_print(const struct findings *findings, FILE *out);
+void findings_print(const struct findings *findings, FILE *out);
 
 /* The output of gaussha check. */
 struct findings_display {
 	FILE *out;
 	bool is_terminal, has_color;
-	struct findings shown; /* by findings_text_print_passed() */
+	struct findings shown; /* by findings_print_passed() */
 };
 
 /* On a terminal, prints the findings that are ok and have not been shown. */
-void findings_text_print_passed(
+void findings_print_passed(
     struct findings_display *display, const struct findings *findings);
 
 /* Prints the remaining findings and the totals.  On a terminal the most severe
  * come last; otherwise they keep their order, because scripts read them. */
-void findings_text_print_result(
+void findings_print_result(
     const struct findings_display *display, const struct check_result *result);
 
 #endif

@@ -28,7 +28,8 @@
 
 /* Copies the name at the beginning of text, if end follows it. */
 static bool
-take_name(const char *text, const char *end, char ret_name[TRIAL_LIBRARY_MAX])
+parse_library(
+    const char *text, const char *end, char ret_name[TRIAL_LIBRARY_MAX])
 {
 	size_t n = strspn(text, NAME_CHARACTERS);
 
@@ -46,7 +47,7 @@ add_missing(const char *text, const char *end, struct trial_start *trial)
 	char name[TRIAL_LIBRARY_MAX];
 
 	if (trial->nmissing == TRIAL_LIBRARIES_MAX ||
-	    !take_name(text, end, name))
+	    !parse_library(text, end, name))
 		return;
 	for (unsigned i = 0; i < trial->nmissing; i++)
 		if (strcmp(trial->missing[i], name) == 0)
@@ -55,7 +56,7 @@ add_missing(const char *text, const char *end, struct trial_start *trial)
 }
 
 void
-trial_start_parse(const char *output, struct trial_start *trial)
+fitness_parse_libraries(const char *output, struct trial_start *trial)
 {
 	for (const char *at = output; *at != '\0'; at++)
 		if (*at == '\t')
@@ -64,14 +65,14 @@ trial_start_parse(const char *output, struct trial_start *trial)
 			add_missing(at + strlen(LOADER), UNOPEN, trial);
 		else if (trial->version[0] == '\0' &&
 			 strncmp(at, VERSION, strlen(VERSION)) == 0)
-			(void)take_name(
+			(void)parse_library(
 			    at + strlen(VERSION), UNFOUND, trial->version);
 }
 
 /* "gaussdb (openGauss-lite 5.0.3 build ...", but not "gs_ctl
  * (openGauss) 9.2.4". */
 unsigned
-trial_start_release(const char *output)
+fitness_parse_release(const char *output)
 {
 	const char *product = strstr(output, "(openGauss");
 	unsigned major, minor, patch;
@@ -125,7 +126,7 @@ describe(const struct run *tool, struct trial_start *trial)
 }
 
 bool
-trial_start_run(
+fitness_try_start(
     const char *owner, const char *gausshome, struct trial_start *ret_trial)
 {
 	static const char *const programs[] = { "gs_initdb", "gs_ctl",
@@ -142,10 +143,10 @@ trial_start_run(
 		if (run(&tool, NULL)) {
 			if (ret_trial->release == 0)
 				ret_trial->release =
-				    trial_start_release(tool.output);
+				    fitness_parse_release(tool.output);
 			continue;
 		}
-		trial_start_parse(tool.output, ret_trial);
+		fitness_parse_libraries(tool.output, ret_trial);
 		if (ret_trial->program != NULL)
 			continue;
 		ret_trial->program = programs[i];
@@ -163,7 +164,7 @@ trial_start_run(
 
 /* Reads one number of "0.10.8", and skips the dot behind it. */
 static unsigned
-take_number(const char **text)
+parse_number(const char **text)
 {
 	unsigned number = 0;
 
@@ -178,8 +179,8 @@ static bool
 is_before(const char *version, const char *least)
 {
 	while (*least != '\0') {
-		unsigned found = take_number(&version);
-		unsigned needed = take_number(&least);
+		unsigned found = parse_number(&version);
+		unsigned needed = parse_number(&least);
 
 		if (found != needed)
 			return found < needed;
@@ -231,9 +232,10 @@ report_missing(const struct trial_start *trial, const char *program,
 	    "%s does not start, because openGauss needs %s: install what is missing; if this system has no such package, use the archive that doc/install.md names for it",
 	    program, names);
 	if (is_debian)
-		findings_type(finding, "apt-file search %s", trial->missing[0]);
+		findings_set_remedy(
+		    finding, "apt-file search %s", trial->missing[0]);
 	else
-		findings_type(finding, "dnf install%s", provides);
+		findings_set_remedy(finding, "dnf install%s", provides);
 }
 
 void

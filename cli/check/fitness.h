@@ -39,20 +39,20 @@ struct trial_start {
  * gausshome is "", the owner's login shell provides programs and libraries.
  * Returns true if all start.
  */
-bool trial_start_run(
+bool fitness_try_start(
     const char *owner, const char *gausshome, struct trial_start *ret_trial);
 
 /* Adds the libraries that the loader and ldd report in this output.  Pure. */
-void trial_start_parse(const char *output, struct trial_start *trial);
+void fitness_parse_libraries(const char *output, struct trial_start *trial);
 
 /* Returns the release in the output of --version, or 0.  Pure. */
-unsigned trial_start_release(const char *output);
+unsigned fitness_parse_release(const char *output);
 
 /* The names of the server's archive differ between openGauss's releases. */
 #define FITNESS_ARCHIVE_REMEDY                                                 \
 	"gaussha prepare --archive FILE   # on every node; FILE is like openGauss-Server-6.0.2-*.tar.bz2 or openGauss-5.0.3-*-64bit.tar.bz2, see doc/install.md"
 
-/* For observe_host_versions(): pcs needs long to start on a slow host. */
+/* For host_observe_versions(): pcs needs long to start on a slow host. */
 #define FITNESS_VERSIONS_MS 120000
 
 /* Adds a fault for a pcs or a Pacemaker that is too old, and a warning if a

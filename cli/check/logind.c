@@ -32,7 +32,7 @@ value_of(const char *line, const char *name)
 
 /* Ignores invalid values, as systemd does. */
 static void
-take(const char *value, enum known *removes)
+parse_boolean(const char *value, enum known *removes)
 {
 	char word[8];
 
@@ -63,7 +63,7 @@ logind_parse(const char *text, enum known *removes)
 			is_ours = strncmp(begin, "[Login]", 7) == 0;
 		value = value_of(begin, "RemoveIPC");
 		if (is_ours && value != NULL)
-			take(value, removes);
+			parse_boolean(value, removes);
 		text += n + (text[n] == '\n');
 	}
 }
@@ -148,11 +148,11 @@ read_files(void)
 }
 
 enum known
-logind_property(const char *said)
+logind_property(const char *output)
 {
-	if (strncmp(said, "b true", 6) == 0)
+	if (strncmp(output, "b true", 6) == 0)
 		return KNOWN_YES;
-	return strncmp(said, "b false", 7) == 0 ? KNOWN_NO : KNOWN_NOT;
+	return strncmp(output, "b false", 7) == 0 ? KNOWN_NO : KNOWN_NOT;
 }
 
 enum known
@@ -194,7 +194,7 @@ decide_ipc(enum known removes, unsigned owner_uid, struct findings *findings)
 	    removes == KNOWN_YES ? SEVERITY_FAULT : SEVERITY_WARNING, "host",
 	    "RemoveIPC is %s: when the database's owner logs out, systemd may remove the semaphores of the running database, which then crashes",
 	    removes == KNOWN_YES ? "yes" : "not set");
-	findings_type(finding,
+	findings_set_remedy(finding,
 	    "mkdir -p /etc/systemd/logind.conf.d && printf '[Login]\\nRemoveIPC=no\\n' >/etc/systemd/logind.conf.d/gaussha.conf && systemctl restart systemd-logind");
 	return finding;
 }

@@ -15,7 +15,7 @@
 void logind_parse(const char *text, enum known *removes);
 
 /* Parses the output of busctl get-property: "b true". */
-enum known logind_property(const char *said);
+enum known logind_property(const char *output);
 
 /* in_force: the value that logind reports; configured: that of its files.
  * Without logind, nothing removes semaphores. */

@@ -97,10 +97,11 @@ set_votes(unsigned votes, struct why *why)
 
 	/* No plan runs gaussha quorum enable after this, which needs the lock.
 	 */
-	is_locked = is_locked || quorum_file_lock(why);
-	return is_locked && quorum_file_read(before, why) &&
+	is_locked = is_locked || corosync_file_lock(why);
+	return is_locked && corosync_file_read(before, why) &&
 	       corosync_conf_set_votes(before, votes, after, why) &&
-	       (strcmp(before, after) == 0 || quorum_file_replace(after, why));
+	       (strcmp(before, after) == 0 ||
+		   corosync_file_replace(after, why));
 }
 
 /* If pcs has failed before it changed the list of nodes, the file must not keep
@@ -168,8 +169,8 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 	if (action == NODES_SET_VOTES)
 		return set_votes(plan->votes, why);
 	if (action == NODES_AWAIT_NO_FAILURE)
-		return pacemaker_idle_await_no_failure("", why) &&
-		       pacemaker_idle_await(SETTLE_MS, why);
+		return pacemaker_await_no_failure("", why) &&
+		       pacemaker_await_idle(SETTLE_MS, why);
 	return await_keepers(facts, action, why);
 }
 
@@ -361,13 +362,13 @@ nodes_change_run(
 	if (geteuid() != 0) {
 		why_set(&why, "%s changes the cluster: run it as root",
 		    request->joins ? "add" : "remove");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (!nodes_change_parse(
 		arguments->operand, arguments->addr, &request->node, &why) ||
-	    (arguments->apply && !lock_file_try_nodes(&why)) ||
+	    (arguments->apply && !file_try_lock_nodes(&why)) ||
 	    nodes_change(arguments, request, "", &why) != NODES_DONE)
-		return tell_failure(&why);
+		return output_failure(&why);
 	return 0;
 }
 

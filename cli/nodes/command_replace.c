@@ -65,7 +65,7 @@ find_lost_address(const struct json_value *database,
 		const char *peers = json_read_text(node, "peers");
 		char address[NODE_CONF_NAME_MAX];
 
-		while (is_member(node) && items_take(&peers, address)) {
+		while (is_member(node) && items_next(&peers, address)) {
 			if (is_of_member(database, address) ||
 			    items_same(address, to) ||
 			    items_same(address, ret_from))
@@ -98,13 +98,13 @@ plan_last(const struct replace_options *options, struct plan *plan)
 
 	plan_step_begin(plan, "pcs host auth");
 	plan_step_arg(plan, "%s", options->new);
-	if (items_take(&addresses, address))
+	if (items_next(&addresses, address))
 		plan_step_arg(plan, "addr=%s", address);
 	plan_step_add(plan, "-u hacluster");
 	plan_step_begin(plan, "pcs cluster node add");
 	plan_step_arg(plan, "%s", options->new);
 	addresses = options->addresses;
-	while (items_take(&addresses, address))
+	while (items_next(&addresses, address))
 		plan_step_arg(plan, "addr=%s", address);
 	plan_step_add(plan, "--start --enable");
 }
@@ -175,7 +175,7 @@ check_addresses(const struct replace_options *options, struct why *why)
 	char address[NODE_CONF_NAME_MAX];
 	unsigned n = 0;
 
-	for (; items_take(&addresses, address); n++)
+	for (; items_next(&addresses, address); n++)
 		if (!items_is_ip(address))
 			return why_fail(
 			    why, "\"%s\" is not an address", address);
@@ -199,7 +199,7 @@ replace_plan_make(const struct json_value *database,
 	if (!can_replace(database, options, why) ||
 	    !check_addresses(options, why))
 		return false;
-	(void)items_take(&addresses, to);
+	(void)items_next(&addresses, to);
 	if (is_of_member(database, to))
 		return why_fail(
 		    why, "%s is the address of a node that is online", to);
@@ -300,35 +300,35 @@ await_changed(const char *database, const char *to, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), CHANGED_MS);
 	const char *missing;
-	struct choice choice;
+	struct selection selection;
 
 	do {
-		if (!choice_make(database, &choice, why))
+		if (!selection_open(database, &selection, why))
 			return false;
-		missing = replace_plan_missing(choice.database, to);
+		missing = replace_plan_missing(selection.database, to);
 		if (missing != NULL)
 			why_set(why,
 			    "%s has not added %s to its configuration: run this command again, or change replconninfo and pg_hba.conf there by hand",
 			    missing, to);
-		choice_drop(&choice);
+		selection_close(&selection);
 	} while (missing != NULL && follow_wait(until));
 	return missing == NULL;
 }
 
 static bool
-change_peers(const struct choice *choice, const struct replace_plan *plan,
+change_peers(const struct selection *selection, const struct replace_plan *plan,
     struct why *why)
 {
 	static struct request request;
 	bool is_changed;
 
-	if (!choice_request(
-		choice, REQUEST_NEW_PEER, plan->from, &request, why))
+	if (!selection_request(
+		selection, REQUEST_NEW_PEER, plan->from, &request, why))
 		return false;
 	snprintf(request.address, sizeof(request.address), "%s", plan->to);
 	progress_begin("waiting for the nodes to configure %s", plan->to);
-	is_changed = inquiry_tell(&request, why) &&
-		     await_changed(choice->name, plan->to, why);
+	is_changed = inquiry_send(&request, why) &&
+		     await_changed(selection->name, plan->to, why);
 	progress_end();
 	return is_changed;
 }
@@ -397,8 +397,9 @@ confirm_removal(const struct arguments *arguments)
 }
 
 static bool
-apply_removal(const struct arguments *arguments, const struct choice *choice,
-    const struct replace_plan *plan, struct why *why)
+apply_removal(const struct arguments *arguments,
+    const struct selection *selection, const struct replace_plan *plan,
+    struct why *why)
 {
 	static struct nodes_facts facts;
 
@@ -409,7 +410,7 @@ apply_removal(const struct arguments *arguments, const struct choice *choice,
 		return false;
 	/* Changes the databases first, while the keepers know the old address.
 	 */
-	if ((plan->is_filtered || change_peers(choice, plan, why)) &&
+	if ((plan->is_filtered || change_peers(selection, plan, why)) &&
 	    remove_node(arguments->operand, plan, why) &&
 	    nodes_apply_forget(arguments->operand, why))
 		return true;
@@ -435,11 +436,11 @@ add_node(
 /* Returns true if an earlier attempt has come as far as adding the new node. */
 static bool
 is_new_listed(
-    const struct choice *choice, const struct replace_options *options)
+    const struct selection *selection, const struct replace_options *options)
 {
 	if (strcmp(options->old, options->new) == 0)
 		return status_lookup_is_heard(
-		    status_lookup_node(choice->database, options->new));
+		    status_lookup_node(selection->database, options->new));
 	return options->is_removed && !is_unlisted(options->new);
 }
 
@@ -481,8 +482,8 @@ finish_replacement(const struct arguments *arguments,
 }
 
 static bool
-replace_node(const struct arguments *arguments, const struct choice *choice,
-    struct why *why)
+replace_node(const struct arguments *arguments,
+    const struct selection *selection, struct why *why)
 {
 	static struct replace_plan plan;
 	const struct replace_options options = { arguments->operand,
@@ -492,7 +493,7 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
 	static struct check_cluster cluster;
 	static struct nodes_facts facts;
 
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	if (cib_has_open_upgrade(&cluster.cib, "", why))
 		return false;
 	if (options.is_removed && !nodes_observe_was_listed(options.old))
@@ -502,9 +503,9 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
 	    !password_read(
 		arguments->password_file, PASSWORD_EXISTING, password, why))
 		return false;
-	if (adds_node(arguments) && is_new_listed(choice, &options))
+	if (adds_node(arguments) && is_new_listed(selection, &options))
 		return add_node(arguments, password, why) == NODES_DONE;
-	if (!replace_plan_make(choice->database, &options, &plan, why) ||
+	if (!replace_plan_make(selection->database, &options, &plan, why) ||
 	    !check_lost(arguments, &facts, why) ||
 	    (password[0] != '\0' && (!decide_nodes_may_add_next(&facts, why) ||
 					!is_prepared(arguments, why))))
@@ -517,7 +518,8 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
 		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
 		    facts.offline);
 	(void)fflush(stdout);
-	if (arguments->apply && !apply_removal(arguments, choice, &plan, why))
+	if (arguments->apply &&
+	    !apply_removal(arguments, selection, &plan, why))
 		return false;
 	if (arguments->apply && adds_node(arguments))
 		return finish_replacement(
@@ -533,18 +535,18 @@ replace_node(const struct arguments *arguments, const struct choice *choice,
 int
 command_replace(const struct arguments *arguments)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	bool ok;
 
 	if (geteuid() != 0) {
 		why_set(&why, "replace changes the cluster: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
-	if ((arguments->apply && !lock_file_try_nodes(&why)) ||
-	    !choice_make(arguments->database, &choice, &why))
-		return tell_failure(&why);
-	ok = replace_node(arguments, &choice, &why);
-	choice_drop(&choice);
-	return ok ? 0 : tell_failure(&why);
+	if ((arguments->apply && !file_try_lock_nodes(&why)) ||
+	    !selection_open(arguments->database, &selection, &why))
+		return output_failure(&why);
+	ok = replace_node(arguments, &selection, &why);
+	selection_close(&selection);
+	return ok ? 0 : output_failure(&why);
 }

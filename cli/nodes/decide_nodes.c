@@ -414,7 +414,7 @@ plan_forget(const char *nodes, struct nodes_plan *plan)
 {
 	char name[NODE_CONF_NAME_MAX];
 
-	while (items_take(&nodes, name)) {
+	while (items_next(&nodes, name)) {
 		cluster_steps_forget(name, &plan->script);
 		plan->actions[plan->script.nsteps - 1] = NODES_FORGET;
 	}

@@ -28,7 +28,7 @@ enum nodes_device {
 	NODES_DEVICE_FOREIGN, /* the administrator's, which is never changed */
 };
 
-/* Releases are numbers as in trial_start.h.  0 means unknown, also for sizes.
+/* Releases are numbers as in fitness.h.  0 means unknown, also for sizes.
  */
 struct nodes_database {
 	struct cib_database resource;

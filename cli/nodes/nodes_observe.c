@@ -188,7 +188,7 @@ count_others(const struct json_value *status, struct nodes_facts *facts,
 	char name[NODE_CONF_NAME_MAX];
 	struct awaited_state state;
 
-	while (items_take(&others, name)) {
+	while (items_next(&others, name)) {
 		const struct json_value *node =
 		    status_lookup_node(status, name);
 
@@ -270,7 +270,7 @@ nodes_status_read(const struct json_value *status, struct nodes_facts *facts,
 static bool
 read_pacemaker(struct nodes_pacemaker *ret_pacemaker, struct why *why)
 {
-	const char *xml = pacemaker_idle_read_status(why);
+	const char *xml = pacemaker_read_status(why);
 
 	return xml != NULL &&
 	       nodes_status_parse(xml, strlen(xml), ret_pacemaker, why);
@@ -359,7 +359,7 @@ observe_members(
 		if (known.nodes[i].id != 0)
 			items_append(pacemaker.known, NODES_LIST_MAX,
 			    known.nodes[i].name);
-	while (items_take(&names, name))
+	while (items_next(&names, name))
 		if (!settings_lists(corosync, name) &&
 		    !items_have(pacemaker.online, name) &&
 		    !items_have(facts->stale, name))
@@ -419,10 +419,10 @@ try_new_device(struct nodes_facts *facts)
 	char address[NODE_CONF_NAME_MAX];
 	struct why why;
 
-	if (!quorum_file_read(before, &why) ||
+	if (!corosync_file_read(before, &why) ||
 	    !corosync_conf_enable(before, &device, after, &why))
 		facts->device_obstacle = why;
-	while (items_take(&gateways, address))
+	while (items_next(&gateways, address))
 		if (!items_is_ip(address))
 			why_set(&facts->device_obstacle,
 			    "\"%s\" is not an IP address", address);
@@ -435,7 +435,7 @@ observe_device(const struct settings *corosync, const char *gateway,
 	const char *model = settings_find(corosync, "quorum.device.model");
 	enum known enabled[UNITS_COUNT] = { KNOWN_NOT };
 
-	boot_units_look(enabled);
+	host_observe_boot_units(enabled);
 	facts->starts_at_boot = enabled[UNIT_COROSYNC] != KNOWN_NO;
 	if (model != NULL) {
 		facts->device = strcmp(model, "gateway") == 0
@@ -458,16 +458,16 @@ observe_databases(const struct cib *cib, struct nodes_facts *facts)
 	facts->has_power_fencing = cib->nstonith > 1;
 	for (unsigned i = 0; i < cib->ndatabases; i++) {
 		struct nodes_database *database = &facts->databases[i];
-		struct choice choice;
+		struct selection selection;
 		struct why why;
 		bool is_known =
-		    choice_make(cib->databases[i].name, &choice, &why);
+		    selection_open(cib->databases[i].name, &selection, &why);
 
 		database->resource = cib->databases[i];
 		nodes_status_read(
-		    is_known ? choice.database : NULL, facts, database);
+		    is_known ? selection.database : NULL, facts, database);
 		if (is_known)
-			choice_drop(&choice);
+			selection_close(&selection);
 	}
 }
 
@@ -550,7 +550,7 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 	char name[NODE_CONF_NAME_MAX];
 
 	memset(&hosts, 0, sizeof(hosts));
-	while (hosts.nnodes < OPERANDS_MAX - 1 && items_take(&others, name))
+	while (hosts.nnodes < OPERANDS_MAX - 1 && items_next(&others, name))
 		snprintf(hosts.nodes[hosts.nnodes++].name, SETTINGS_VALUE_MAX,
 		    "%.64s", name);
 	if (with_node) {
@@ -597,13 +597,13 @@ observe_local_instance(struct nodes_database *database)
 	struct trial_start trial;
 	struct why flaw;
 
-	if (!local_database_open(resource, &instance, &flaw))
+	if (!cib_open_instance(resource, &instance, &flaw))
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;
 	database->size_mb = measure_mb(resource->datadir);
 	if (database->its_release != 0 &&
-	    trial_start_run(instance.owner, resource->gausshome, &trial))
+	    fitness_try_start(instance.owner, resource->gausshome, &trial))
 		database->release = trial.release;
 }
 
@@ -612,7 +612,7 @@ examine_server(struct nodes_facts *facts, struct nodes_database *database)
 {
 	const struct cib_database *resource = &database->resource;
 	char program[CIB_PATH_MAX + 16], data[CIB_PATH_MAX + 16];
-	const char *const paths[] = { AGENT, QUORUM_FILE, KEY_FILE, program,
+	const char *const paths[] = { AGENT, COROSYNC_FILE, KEY_FILE, program,
 		data, NULL };
 	struct nodes_server *server = &facts->server;
 	struct pcsd_marks marks;
@@ -665,7 +665,7 @@ nodes_observe(const struct nodes_request *request,
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->node = request->node;
 	ret_facts->is_replacement = request->is_replacement;
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	if (!settings_read(&corosync) || !cluster.is_there ||
 	    cluster.cib.ndatabases == 0)
 		return why_fail(why,

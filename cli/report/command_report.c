@@ -34,8 +34,8 @@ struct report_file {
 	char content[128];   /* stage/name, for the caller to fill */
 };
 
-#define ROOM_BYTES (UINT64_C(256) * 1024 * 1024)
-#define PACK_MS    60000
+#define FREE_BYTES_MIN (UINT64_C(256) * 1024 * 1024)
+#define PACK_MS        60000
 
 static bool
 fail(const char *path, struct why *why)
@@ -44,7 +44,7 @@ fail(const char *path, struct why *why)
 }
 
 static uint64_t
-room_in(const char *directory)
+free_bytes_in(const char *directory)
 {
 	struct statvfs st;
 
@@ -55,22 +55,23 @@ room_in(const char *directory)
 
 /* A full disk is a common reason for a report. */
 static const char *
-choose_place(void)
+choose_parent(void)
 {
-	uint64_t room = room_in("/var/tmp");
+	uint64_t nfree = free_bytes_in("/var/tmp");
 
-	return room >= ROOM_BYTES || room >= room_in("/run") ? "/var/tmp"
-							     : "/run";
+	return nfree >= FREE_BYTES_MIN || nfree >= free_bytes_in("/run")
+		   ? "/var/tmp"
+		   : "/run";
 }
 
 /* A device such as /dev/stdout must not be replaced. */
 static bool
 open_directory(struct report_file *file, struct why *why)
 {
-	const char *name = output_directory_name(file->path);
+	const char *name = file_base_name(file->path);
 	struct stat st;
 
-	file->directory = output_directory_open(file->path);
+	file->directory = file_open_directory(file->path);
 	if (file->directory < 0)
 		return fail(file->path, why);
 	if (name[0] != '\0' &&
@@ -99,7 +100,7 @@ report_file_close(const struct report_file *file)
 static bool
 report_file_open(const char *output, struct report_file *file, struct why *why)
 {
-	const char *place = choose_place();
+	const char *parent = choose_parent();
 	time_t now = time(NULL);
 	struct tm tm = { 0 };
 
@@ -108,7 +109,7 @@ report_file_open(const char *output, struct report_file *file, struct why *why)
 	    "gaussha-report-%Y%m%d-%H%M%S", &tm);
 	errno = ENAMETOOLONG;
 	if (output[0] == '\0')
-		snprintf(file->path, sizeof(file->path), "%s/%s.tar.gz", place,
+		snprintf(file->path, sizeof(file->path), "%s/%s.tar.gz", parent,
 		    file->name);
 	else if (snprintf(file->path, sizeof(file->path), "%s", output) >=
 		 (int)sizeof(file->path))
@@ -116,9 +117,9 @@ report_file_open(const char *output, struct report_file *file, struct why *why)
 	if (!open_directory(file, why))
 		return false;
 	snprintf(file->stage, sizeof(file->stage), "%s/gaussha-collect-XXXXXX",
-	    place);
+	    parent);
 	if (mkdtemp(file->stage) == NULL) {
-		(void)fail(place, why);
+		(void)fail(parent, why);
 		close(file->directory);
 		return false;
 	}
@@ -159,8 +160,8 @@ report_file_write(const struct report_file *file, struct why *why)
 	int fd;
 
 	snprintf(packed, sizeof(packed), "%s/report.tar.gz", file->stage);
-	snprintf(temporary, sizeof(temporary), ".%s",
-	    output_directory_name(file->stage));
+	snprintf(
+	    temporary, sizeof(temporary), ".%s", file_base_name(file->stage));
 	if (!tool_run_into(
 		argv, moment_after(moment_now(), PACK_MS), &tool, NULL, 0, why))
 		return false;
@@ -170,7 +171,7 @@ report_file_write(const struct report_file *file, struct why *why)
 		return fail(file->path, why);
 	ok = copy(packed, fd) &&
 	     renameat(file->directory, temporary, file->directory,
-		 output_directory_name(file->path)) == 0;
+		 file_base_name(file->path)) == 0;
 	if (!ok) {
 		(void)fail(file->path, why);
 		(void)unlinkat(file->directory, temporary, 0);
@@ -199,7 +200,7 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 			continue;
 		snprintf(line, sizeof(line), "Missing: %s: %s", peer->name,
 		    peer->why.text);
-		table_say(out, line);
+		output_line(out, line);
 		is_complete = false;
 	}
 	if (!is_complete)
@@ -226,7 +227,7 @@ write_summary(const char *directory, const struct remote_nodes *peers,
 }
 
 static bool
-make(const struct report_file *file, struct remote_nodes *peers,
+collect(const struct report_file *file, struct remote_nodes *peers,
     struct time_span span, bool is_local, struct why *why)
 {
 	static struct settings corosync;
@@ -236,7 +237,7 @@ make(const struct report_file *file, struct remote_nodes *peers,
 	remote_list(&corosync, peers);
 	if (is_local)
 		peers->n = 0;
-	report_peers_ask(peers, span);
+	report_peers_start(peers, span);
 	snprintf(own, sizeof(own), "%s/%s", file->content, peers->self.name);
 	if (!report_node_collect(own, span, &corosync, why))
 		return false;
@@ -260,23 +261,23 @@ command_report(const struct arguments *arguments)
 
 	if (!time_span_parse(arguments->since, arguments->begin, arguments->end,
 		time(NULL), &span, &why)) {
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
 	if (geteuid() != 0) {
 		why_set(&why, "only root can read the logs for a report");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	(void)umask(077);
 	report_part_catch_signals();
 	if (!report_file_open(arguments->output, &file, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	progress_begin("collecting this node's logs");
-	ok = make(&file, &peers, span, arguments->local, &why);
+	ok = collect(&file, &peers, span, arguments->local, &why);
 	progress_end();
 	report_file_close(&file);
 	if (!ok)
-		return tell_failure(&why);
+		return output_failure(&why);
 	summarize(stdout, &peers, span);
 	printf(
 	    "Known kinds of passwords and keys are removed. Others can remain, and logs can\n"

@@ -14,7 +14,7 @@
 
 #define COMMAND "_command"
 
-static const char *const words[] = {
+static const char *const keywords[] = {
 	/* connection strings, fence agents, pg_hba.conf, webhooks */
 	"password",
 	"passwd",
@@ -134,7 +134,8 @@ find_secret_keyword(const char *text, size_t n)
 	    begins_keyword(text + at, n - at, "key "))
 		return text + at + strlen("key:");
 	for (at = 0; at < n; at++) {
-		size_t length = match(words, COUNT(words), text + at, n - at);
+		size_t length =
+		    match(keywords, COUNT(keywords), text + at, n - at);
 
 		if (length > 0 &&
 		    match(harmless, COUNT(harmless), text + at, n - at) == 0)
@@ -213,7 +214,7 @@ put_lines(FILE *out, const char *at, const char *end, bool is_log)
 	while (at < end) {
 		const char *stop = find_or_end(at, end, '\n');
 		bool has_time =
-		    is_log && log_span_has_time(at, (size_t)(stop - at));
+		    is_log && time_span_line_has_time(at, (size_t)(stop - at));
 		bool continues = is_log && !has_time &&
 				 (had_time || isspace((unsigned char)*at));
 

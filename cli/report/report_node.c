@@ -25,7 +25,7 @@
 #include "lib/why.h"
 
 #define DATABASE_MS 30000
-#define LOOK_MS     20
+#define POLL_MS     20
 
 enum { LOG_DIRECTORY, LOG_TIMEZONE, REPL_UUID, NSETTINGS };
 
@@ -170,7 +170,7 @@ add_database(struct report_part *part, const struct cib_database *database)
 		    part, "%s: %s", database->name, strerror(errno));
 		return;
 	}
-	while (!child_wait(&child, moment_after(moment_now(), LOOK_MS))) {
+	while (!child_wait(&child, moment_after(moment_now(), POLL_MS))) {
 		if (report_part_is_over(part) ||
 		    moment_left_ms(deadline, moment_now()) == 0) {
 			child_end(&child);
@@ -228,13 +228,14 @@ static const struct journal {
 };
 
 /* The journal is often lost at a reboot, which is how a node is fenced. */
-static const char *const syslog_words[] = { "gaussha", "opengauss", "corosync",
-	"pacemaker", " kernel: ", NULL };
+static const char *const syslog_keywords[] = { "gaussha", "opengauss",
+	"corosync", "pacemaker", " kernel: ", NULL };
 
 static const struct report_logs logs[] = {
 	{ "", "/var/log/pacemaker", .patterns = { "pacemaker.log*" } },
 	{ "", "/dev/shm", { "gaussha-gs_ctl-*.log" }, .is_public = true },
-	{ "", "/var/log", { "messages*", "syslog*" }, .words = syslog_words },
+	{ "", "/var/log", { "messages*", "syslog*" },
+	    .keywords = syslog_keywords },
 };
 
 static const char *

@@ -231,23 +231,23 @@ read_log(
 
 /* Keeps the lines that have one of the words. Returns the new length. */
 static size_t
-filter(char *text, size_t n, const char *const words[])
+filter(char *text, size_t n, const char *const keywords[])
 {
-	size_t kept = 0;
+	size_t nselected = 0;
 
 	for (size_t at = 0, length; at < n; at += length) {
 		const char *end = memchr(text + at, '\n', n - at);
 
 		length = end != NULL ? (size_t)(end - text) + 1 - at : n - at;
-		for (size_t i = 0; words[i] != NULL; i++)
-			if (memmem(text + at, length, words[i],
-				strlen(words[i])) != NULL) {
-				memmove(text + kept, text + at, length);
-				kept += length;
+		for (size_t i = 0; keywords[i] != NULL; i++)
+			if (memmem(text + at, length, keywords[i],
+				strlen(keywords[i])) != NULL) {
+				memmove(text + nselected, text + at, length);
+				nselected += length;
 				break;
 			}
 	}
-	return kept;
+	return nselected;
 }
 
 /* Returns how much of the limit is left. */
@@ -270,9 +270,10 @@ add_file(struct report_part *part, const struct report_logs *logs,
 	if ((size_t)n == READ_MAX)
 		report_part_note(part, "%s/%s: only %zu MB of it were searched",
 		    logs->directory, file->name, READ_MAX >> 20);
-	if (logs->words != NULL)
-		n = (ssize_t)filter(text, (size_t)n, logs->words);
-	found = log_span_find(text, (size_t)n, part->span, file->written, left);
+	if (logs->keywords != NULL)
+		n = (ssize_t)filter(text, (size_t)n, logs->keywords);
+	found = time_span_find_in_log(
+	    text, (size_t)n, part->span, file->written, left);
 	snprintf(name, sizeof(name), "%.80s%.160s", logs->prefix, file->name);
 	if (fnmatch("*.gz", name, 0) == 0)
 		*strrchr(name, '.') = '\0';

@@ -49,8 +49,8 @@ void report_part_note(struct report_part *part, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Runs the tool and adds its output, also if it fails. Sets the deadline and
- * the room of *tool. Returns the output with its secrets, which is valid until
- * the next call, or NULL on failure. */
+ * the buffer of *tool. Returns the output with its secrets, which is valid
+ * until the next call, or NULL on failure. */
 const char *report_part_add_run(struct report_part *part, const char *name,
     enum redact_format format, struct run *tool);
 
@@ -59,7 +59,7 @@ struct report_logs {
 	const char *directory;
 	const char *patterns[3]; /* of names; ends with NULL */
 	/* Only lines with one of these words; ends with NULL. NULL: all. */
-	const char *const *words;
+	const char *const *keywords;
 	/* The files are read with this owner's rights. NULL: as root. */
 	const struct instance *owner;
 	/* Every user can create files there: only root's own count. */

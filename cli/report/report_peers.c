@@ -67,7 +67,7 @@ run_tar(const char *const argv[], int fd, struct why *why)
 }
 
 bool
-part_archive_unpack(int fd, const char *directory, struct why *why)
+report_peers_unpack(int fd, const char *directory, struct why *why)
 {
 	const char *const list[] = { "tar", "-tzvf", "-", "--numeric-owner",
 		"--quoting-style=escape", NULL };
@@ -86,7 +86,7 @@ part_archive_unpack(int fd, const char *directory, struct why *why)
 
 #define JOIN_MS 5000
 
-static struct moment asked_at;
+static struct moment started_at;
 
 static bool
 is_missing(const struct remote_node *peer)
@@ -103,7 +103,7 @@ clamp(time_t seconds)
 /* Joins the groups first, so that a sender can detect that this process is
  * gone. */
 void
-report_peers_ask(struct remote_nodes *peers, struct time_span span)
+report_peers_start(struct remote_nodes *peers, struct time_span span)
 {
 	static struct request request = { .kind = REQUEST_PARTS };
 	struct why why;
@@ -118,8 +118,8 @@ report_peers_ask(struct remote_nodes *peers, struct time_span span)
 		ok = part_transfer_open(&peers->others[i].transfer,
 		    request.action, peers->others[i].id, &why);
 	}
-	asked_at = moment_now();
-	if (peers->n == 0 || (ok && inquiry_tell(&request, &why)))
+	started_at = moment_now();
+	if (peers->n == 0 || (ok && inquiry_send(&request, &why)))
 		return;
 	for (unsigned i = 0; i < peers->n; i++)
 		why_set(&peers->others[i].why, "not asked: %.400s", why.text);
@@ -133,7 +133,7 @@ fetch(struct remote_node *peer, const char *directory)
 	int fd;
 
 	if (!part_transfer_await_peer(
-		&peer->transfer, moment_after(asked_at, JOIN_MS))) {
+		&peer->transfer, moment_after(started_at, JOIN_MS))) {
 		why_set(&peer->why,
 		    "no answer: the node or its keeper is down, or has a release before 0.5.0");
 		return;
@@ -148,8 +148,8 @@ fetch(struct remote_node *peer, const char *directory)
 	(void)unlink(path);
 	snprintf(path, sizeof(path), "%s/%s", directory, peer->name);
 	if (!part_transfer_fetch(&peer->transfer, fd,
-		moment_after(asked_at, PART_TRANSFER_ALL_MS), &why) ||
-	    !part_archive_unpack(fd, path, &why))
+		moment_after(started_at, PART_TRANSFER_ALL_MS), &why) ||
+	    !report_peers_unpack(fd, path, &why))
 		why_set(&peer->why, "%.400s%s", why.text,
 		    peer->transfer.has_peer ? ""
 					    : ", or another report has begun");

@@ -14,7 +14,7 @@
 struct why;
 
 /* Makes the other nodes begin to collect. */
-void report_peers_ask(struct remote_nodes *peers, struct time_span span);
+void report_peers_start(struct remote_nodes *peers, struct time_span span);
 
 /* Unpacks each part into a new directory with the node's name.  If a part is
  * missing, the node's why has the reason. */
@@ -26,6 +26,6 @@ void report_peers_fetch(struct remote_nodes *peers, const char *directory);
  * have only plain files of a limited size. fd is a tar file with gzip that has
  * the directories REPORT/NODE. Their content goes into the directory, which
  * must not exist. */
-bool part_archive_unpack(int fd, const char *directory, struct why *why);
+bool report_peers_unpack(int fd, const char *directory, struct why *why);
 
 #endif

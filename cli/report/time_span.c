@@ -137,7 +137,7 @@ two_digits(const char *text)
 }
 
 static void
-take_clock(const char *text, struct tm *tm)
+parse_clock(const char *text, struct tm *tm)
 {
 	tm->tm_mday = two_digits(text);
 	tm->tm_hour = two_digits(text + 3);
@@ -158,7 +158,7 @@ parse(const char *line, size_t n, struct tm *ret_tm)
 		for (size_t month = 0; month < 12; month++)
 			if (memcmp(line, months + 3 * month, 3) == 0) {
 				ret_tm->tm_mon = (int)month;
-				take_clock(line + 4, ret_tm);
+				parse_clock(line + 4, ret_tm);
 				return true;
 			}
 	for (size_t i = 0; i < n && i < PREFIX_MAX; i++)
@@ -166,14 +166,14 @@ parse(const char *line, size_t n, struct tm *ret_tm)
 			ret_tm->tm_year = two_digits(line + i) * 100 +
 					  two_digits(line + i + 2) - 1900;
 			ret_tm->tm_mon = two_digits(line + i + 5) - 1;
-			take_clock(line + i + 8, ret_tm);
+			parse_clock(line + i + 8, ret_tm);
 			return true;
 		}
 	return false;
 }
 
 bool
-log_span_has_time(const char *line, size_t n)
+time_span_line_has_time(const char *line, size_t n)
 {
 	struct tm tm;
 
@@ -211,7 +211,7 @@ cut(const char *text, struct log_span *found, size_t limit, bool has_times)
 	while (at < found->end) {
 		size_t next = next_line(text, found->end, at);
 
-		if (has_times ? log_span_has_time(text + at, next - at)
+		if (has_times ? time_span_line_has_time(text + at, next - at)
 			      : !isspace((unsigned char)text[at]))
 			break;
 		at = next;
@@ -221,8 +221,8 @@ cut(const char *text, struct log_span *found, size_t limit, bool has_times)
 }
 
 struct log_span
-log_span_find(const char *text, size_t n, struct time_span span, time_t written,
-    size_t limit)
+time_span_find_in_log(const char *text, size_t n, struct time_span span,
+    time_t written, size_t limit)
 {
 	struct log_span found = { 0 };
 	bool has_times = false, is_inside = false;

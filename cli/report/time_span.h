@@ -30,7 +30,7 @@ bool time_span_parse(const char *since, const char *from, const char *to,
 /* Returns ret_text: "2026-12-25 18:30:00 +0800". */
 const char *time_span_text(time_t when, char ret_text[TIME_SPAN_TEXT_MAX]);
 
-bool log_span_has_time(const char *line, size_t n);
+bool time_span_line_has_time(const char *line, size_t n);
 
 struct log_span {
 	size_t begin, end; /* offsets in the text */
@@ -42,7 +42,7 @@ struct log_span {
  * without any time counts as a whole. written: when the log last changed, which
  * gives the year to lines that have none.
  */
-struct log_span log_span_find(const char *text, size_t n, struct time_span span,
-    time_t written, size_t limit);
+struct log_span time_span_find_in_log(const char *text, size_t n,
+    struct time_span span, time_t written, size_t limit);
 
 #endif

@@ -45,17 +45,17 @@ after_s(unsigned seconds)
 
 /* Returns true if there is a primary, or this node has become it. */
 static bool
-promote(const struct restore *restore, const struct choice *choice,
+promote(const struct restore *restore, const struct selection *selection,
     unsigned timeout_s, struct why *why)
 {
 	const struct json_value *record =
-	    json_read_member(choice->database, "record");
+	    json_read_member(selection->database, "record");
 	const char *last =
 	    json_read_text(json_read_member(record, "primary"), "name");
 	const struct json_value *self =
-	    status_lookup_node(choice->database, restore->node);
+	    status_lookup_node(selection->database, restore->node);
 
-	if (status_lookup_primary(choice->database) != NULL)
+	if (status_lookup_primary(selection->database) != NULL)
 		return true;
 	if (!decide_restore_may_force(restore->mark.term,
 		(uint64_t)json_read_number(record, "term"),
@@ -66,7 +66,7 @@ promote(const struct restore *restore, const struct choice *choice,
 	else if (self == NULL || !status_lookup_answers(self))
 		why_set(why, "the restored database does not answer");
 	else
-		return switch_primary(choice, REQUEST_FORCE, restore->node,
+		return switch_primary(selection, REQUEST_FORCE, restore->node,
 		    "restore", timeout_s, why);
 	return false;
 }
@@ -78,20 +78,20 @@ restore_follow_promotion(
     const struct restore *restore, unsigned timeout_s, struct why *why)
 {
 	struct moment until = after_s(timeout_s);
-	struct choice choice;
+	struct selection selection;
 	struct why reason;
 	bool ok = false;
 
 	progress_begin_logged("waiting for the restored database to start");
 	do {
-		if (!choice_make(restore->resource.name, &choice, why))
+		if (!selection_open(restore->resource.name, &selection, why))
 			continue;
-		ok = promote(restore, &choice, timeout_s, why);
-		choice_drop(&choice);
+		ok = promote(restore, &selection, timeout_s, why);
+		selection_close(&selection);
 	} while (!ok && follow_wait(until));
 	progress_end();
-	if (!ok &&
-	    failure_reason_find(restore->resource.name, restore->node, &reason))
+	if (!ok && pacemaker_find_exit_reason(
+		       restore->resource.name, restore->node, &reason))
 		why_set(why, "the restored database does not run: %.400s",
 		    reason.text);
 	return ok;
@@ -187,7 +187,7 @@ print_kept(const struct restore *restore, const struct json_value *node)
 		    name, runs ? "" : "is rebuilt later; ", path);
 		break;
 	case COPY_KEPT:
-		table_say_format(
+		output_line_format(
 		    stdout, "%s: its former data is in %s", name, value);
 		break;
 	case COPY_IMPOSSIBLE:
@@ -201,18 +201,18 @@ print_kept(const struct restore *restore, const struct json_value *node)
 static void
 print_all_kept(const struct restore *restore)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	char buf[32];
 
-	if (!choice_make(restore->resource.name, &choice, &why))
+	if (!selection_open(restore->resource.name, &selection, &why))
 		return;
 	for (const struct json_value *node =
-		 json_read_first(choice.database, "nodes");
+		 json_read_first(selection.database, "nodes");
 	     node != NULL; node = node->next)
 		if (strcmp(status_lookup_name(node, buf), restore->node) != 0)
 			print_kept(restore, node);
-	choice_drop(&choice);
+	selection_close(&selection);
 }
 
 /* Waits until the online nodes stream, and prints where each has kept its data.
@@ -225,18 +225,18 @@ restore_follow_rebuilds(
 	struct moment begun = moment_now(), until = after_s(timeout_s);
 	enum progress progress = PROGRESS_WAITS;
 	struct why printed = { "" };
-	struct choice choice;
+	struct selection selection;
 
 	progress_begin_logged("waiting for the standbys");
 	do {
 		int percent = 0;
 
-		if (!choice_make(restore->resource.name, &choice, why))
+		if (!selection_open(restore->resource.name, &selection, why))
 			continue;
 		progress =
-		    find_progress(restore, choice.database, &percent, why);
+		    find_progress(restore, selection.database, &percent, why);
 		progress_update(why->text, percent);
-		choice_drop(&choice);
+		selection_close(&selection);
 		if (progress == PROGRESS_BUILDS)
 			until = after_s(timeout_s);
 		if (progress < PROGRESS_HELD &&
@@ -331,11 +331,11 @@ keep_present(const struct restore *restore, struct why *why)
 	if (owner_file_exists(present, present->datadir)) {
 		if (!kept_directory_move(present, path, why))
 			return false;
-		table_say_format(stdout, "%s: its former data is in %s",
+		output_line_format(stdout, "%s: its former data is in %s",
 		    restore->node, path);
 	}
 	if (!kept_copy_isolate_all(present, &flaw))
-		table_say_format(
+		output_line_format(
 		    stdout, "A kept copy is not isolated yet: %s", flaw.text);
 	return true;
 }
@@ -454,7 +454,7 @@ is_accepted(const struct arguments *arguments, const struct restore *restore,
 			return why_fail(why,
 			    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
 			    missed.text);
-		table_say_format(
+		output_line_format(
 		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed.text);
 	}
 	if (arguments->yes)
@@ -484,7 +484,7 @@ recover(
 	interrupt_advise(
 	    "the cluster is unchanged; type the same command again to finish it");
 	if (asks_first) {
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "%s is no backup: its own data will be recovered.",
 		    restore->restored.datadir);
 		if (!is_confirmed(restore, "", false, why))
@@ -527,23 +527,23 @@ command_restore(const struct arguments *arguments)
 
 	if (geteuid() != 0) {
 		why_set(&why, "restore changes the cluster: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	interrupt_advise(INTERRUPT_RESUME);
-	if (!lock_file_try("restore.lock", "restore", &why) ||
+	if (!file_try_lock("restore.lock", "restore", &why) ||
 	    !restore_observe(
 		arguments->database, arguments->operand, &restore, &why) ||
 	    !begin_restore(arguments, &restore, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (!start_everywhere(&restore, &why) ||
 	    !restore_follow_promotion(&restore, arguments->timeout_s, &why)) {
 		why_prefix(&why, "not finished; run the command again");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	interrupt_advise(
 	    "the database is restored, and the standbys continue to copy it: see gaussha status");
 	if (!restore_follow_rebuilds(&restore, arguments->timeout_s, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	printf("%s is restored. Make a new base backup now.\n",
 	    restore.resource.name);
 	return 0;

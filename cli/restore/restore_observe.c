@@ -47,7 +47,7 @@ read_status(const struct json_value *database, struct restore *restore)
 static bool
 find_resource(const char *name, struct restore *restore, struct why *why)
 {
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	for (unsigned i = 0; cluster.is_there && i < cluster.cib.ndatabases;
 	     i++) {
 		if (strcmp(cluster.cib.databases[i].name, name) != 0)
@@ -176,7 +176,7 @@ restore_observe(const char *database, const char *directory,
     struct restore *ret_restore, struct why *why)
 {
 	struct restore_facts *facts = &ret_restore->facts;
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
 	memset(ret_restore, 0, sizeof(*ret_restore));
@@ -186,13 +186,13 @@ restore_observe(const char *database, const char *directory,
 	facts->obstacle = ret_restore->obstacle.text;
 	if (!pacemaker_node_name(
 		ret_restore->node, moment_after(moment_now(), NAME_MS), why) ||
-	    !choice_make(database, &choice, why))
+	    !selection_open(database, &selection, why))
 		return false;
-	read_status(choice.database, ret_restore);
-	ok = find_resource(choice.name, ret_restore, why) &&
+	read_status(selection.database, ret_restore);
+	ok = find_resource(selection.name, ret_restore, why) &&
 	     find_present(ret_restore, why) &&
 	     find_restored(directory, ret_restore, why);
-	choice_drop(&choice);
+	selection_close(&selection);
 	facts->is_lite = ret_restore->resource.is_lite;
 	facts->is_marked =
 	    ret_restore->mark.time_s != 0 &&

@@ -300,7 +300,7 @@ restore_result_print(const struct restore_result *result)
 		    "the end of its own WAL, since it has no recovery.conf";
 	else if (!result->facts.has_target)
 		target = "the end of the archive, since recovery.conf has none";
-	table_say_format(stdout, "The target: %s", target);
-	table_say_format(stdout, "The last commit that was replayed: %s",
+	output_line_format(stdout, "The target: %s", target);
+	output_line_format(stdout, "The last commit that was replayed: %s",
 	    last[0] == '\0' ? "none" : last);
 }

@@ -66,19 +66,19 @@ find_targets(struct why *why)
 	static struct remote_nodes nodes;
 	static struct settings corosync;
 	struct remote_node *primary;
-	struct choice choice;
+	struct selection selection;
 	bool is_active;
 
-	if (!choice_make(rollout.arguments->database, &choice, why))
+	if (!selection_open(rollout.arguments->database, &selection, why))
 		return false;
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);
-	strcpy(rollout.database, choice.name);
+	strcpy(rollout.database, selection.name);
 	primary = remote_find(&nodes,
-	    json_read_text(status_lookup_primary(choice.database), "name"));
-	is_active =
-	    json_read_flag(json_read_member(choice.database, "view"), "active");
-	choice_drop(&choice);
+	    json_read_text(status_lookup_primary(selection.database), "name"));
+	is_active = json_read_flag(
+	    json_read_member(selection.database, "view"), "active");
+	selection_close(&selection);
 	why_set(why,
 	    "this node is not in a majority, so the change could get lost: start more nodes, or run it on another one");
 	if (!is_active || !change_queue_read(why))
@@ -253,18 +253,20 @@ print_present(const struct target *target, const struct change_item *item)
 	char text[CONF_VALUE_MAX];
 
 	if (target->timing == TIMING_LATER)
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "  %s is off or being built, and gets the change when its database starts",
 		    target->name);
 	else if (target->timing == TIMING_NEVER)
-		table_say_format(stdout, "  %s has no database", target->name);
+		output_line_format(
+		    stdout, "  %s has no database", target->name);
 	else if (has_replied(target, "previous", item->name, text))
-		table_say_format(stdout, "  %s has '%s'", target->name, text);
+		output_line_format(stdout, "  %s has '%s'", target->name, text);
 	else if (has_replied(target, "default", item->name, text))
-		table_say_format(
+		output_line_format(
 		    stdout, "  %s has the default, '%s'", target->name, text);
 	else
-		table_say_format(stdout, "  %s does not have it", target->name);
+		output_line_format(
+		    stdout, "  %s does not have it", target->name);
 }
 
 static void
@@ -278,14 +280,14 @@ print_plan(void)
 		const struct change_item *item = &change->items[i];
 
 		if (change->kind == CHANGE_SET)
-			table_say_format(stdout,
+			output_line_format(stdout,
 			    "Set %s to '%s' in postgresql.conf:", item->name,
 			    item->value);
 		else if (change->kind == CHANGE_REMOVE)
-			table_say_format(
+			output_line_format(
 			    stdout, "Remove '%s' from pg_hba.conf:", rule);
 		else
-			table_say_format(stdout,
+			output_line_format(stdout,
 			    "Add '%s' to pg_hba.conf%s:", rule,
 			    any_has_replied("previous", "", NULL)
 				? ", in place of the rule for the same connections"
@@ -294,7 +296,7 @@ print_plan(void)
 			print_present(&rollout.targets[k], item);
 	}
 	if (any_has_replied("rivals", "", rivals))
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "Warning: the new rule does not apply to connections that match an earlier one: %s",
 		    rivals);
 	if (change->kind == CHANGE_ADD && strncmp(rule, "host", 4) == 0 &&
@@ -368,18 +370,18 @@ apply_change(struct why *why)
 	make_plan(&plan);
 	if (!plan_apply(&plan, why))
 		return false;
-	table_say_format(
+	output_line_format(
 	    stdout, "# Write %s and reload it", change_file(&rollout.change));
 	(void)fflush(stdout);
 	if (!run_parts("apply", 0, 1, why) ||
 	    !run_parts("apply", 1, rollout.n, why))
 		return false;
-	table_say_format(stdout, "Done on %s.", list_targets(TIMING_NOW));
+	output_line_format(stdout, "Done on %s.", list_targets(TIMING_NOW));
 	if (list_targets(TIMING_LATER)[0] != '\0')
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "Queued for %s, until the database starts there.",
 		    list_targets(TIMING_LATER));
-	table_say(stdout, rollout.effect);
+	output_line(stdout, rollout.effect);
 	return true;
 }
 
@@ -411,28 +413,28 @@ rollout_run(const struct arguments *arguments, const struct change *change)
 	rollout.change = *change;
 	why_set(&why, "this command changes all nodes: run it as root");
 	if (geteuid() != 0)
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (arguments->apply)
 		interrupt_advise(INTERRUPT_REPEAT);
 	if (!find_targets(&why) || !try_everywhere(&why) || !has_work(&why)) {
 		why_prefix(&why, "nothing was changed");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	describe_effect();
 	print_plan();
 	if (!arguments->apply) {
-		table_say(stdout, rollout.effect);
+		output_line(stdout, rollout.effect);
 		puts(
 		    "Nothing was changed. To make the change, repeat the command with --apply.");
 		return 0;
 	}
 	why_set(&why, SUMMARY_DECLINED);
 	if (!arguments->yes && !confirm_change())
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (apply_change(&why))
 		return 0;
 	why_prefix(&why, INTERRUPT_REPEAT);
-	return tell_failure(&why);
+	return output_failure(&why);
 }
 
 int
@@ -443,11 +445,11 @@ command_set(const struct arguments *arguments)
 
 	for (unsigned i = 0; i < arguments->noperands; i++) {
 		if (!change_add(&change, arguments->operands[i], &why)) {
-			(void)tell_failure(&why);
+			(void)output_failure(&why);
 			return STATUS_USAGE;
 		}
 		if (!decide_change_setting(&change.items[i], &why))
-			return tell_failure(&why);
+			return output_failure(&why);
 	}
 	return rollout_run(arguments, &change);
 }
@@ -482,6 +484,6 @@ command_hba(const struct arguments *arguments)
 
 	if (parse_operands(arguments, &change, &why))
 		return rollout_run(arguments, &change);
-	(void)tell_failure(&why);
+	(void)output_failure(&why);
 	return STATUS_USAGE;
 }

@@ -59,7 +59,7 @@ print_difference(struct comparison *comparison, const char *sentence,
 	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
 	    quoted, comparison->database[0] == '\0' ? "" : " --db ",
 	    comparison->database);
-	table_say(comparison->out, line);
+	output_line(comparison->out, line);
 }
 
 static bool
@@ -304,7 +304,7 @@ differences_find(
 		    result->nodes);
 	} else {
 		list_nodes(nodes, (1u << n) - 2, result->nodes);
-		table_say_format(out,
+		output_line_format(out,
 		    "postgresql.conf or pg_hba.conf on %s is not as on %s: run gaussha status %s to see the difference",
 		    result->nodes, nodes[0].name,
 		    geteuid() == 0 ? "again" : "as root");

@@ -482,7 +482,7 @@ lock_queue(const char *database, struct why *why)
 	char name[CIB_NAME_MAX + 16];
 
 	snprintf(name, sizeof(name), "%s.change-lock", database);
-	return lock_file_wait(name, why);
+	return file_await_lock(name, why);
 }
 
 static enum presence
@@ -492,9 +492,9 @@ open_instance(const struct cib_database *of, struct instance *ret_instance)
 	struct why flaw;
 	int percent;
 
-	if (!local_database_open(of, ret_instance, &flaw))
-		return local_database_has_run(of) ? PRESENCE_LATER
-						  : PRESENCE_NEVER;
+	if (!cib_open_instance(of, ret_instance, &flaw))
+		return cib_database_has_run(of) ? PRESENCE_LATER
+						: PRESENCE_NEVER;
 	if (instance_is_half_built(ret_instance) ||
 	    gs_ctl_build_progress(ret_instance, &percent) == BUILD_RUNNING ||
 	    (last_run_read(of->name, of->datadir, &last) && last.restores_hba))
@@ -510,7 +510,7 @@ observe_instance(struct part *part, struct why *why)
 	const struct cib_database *database;
 
 	part->presence = PRESENCE_LATER;
-	database = local_database_find(part->database, &cib, why);
+	database = cib_query_database(part->database, &cib, why);
 	if (database == NULL)
 		return strcmp(why->text, CIB_QUERY_STOPPED) == 0;
 	/* A value would have to suit two releases, and only one is tried. */

@@ -422,7 +422,7 @@ note_online_nodes(struct adopt_facts *facts, const char *list)
 {
 	char name[NODE_CONF_NAME_MAX];
 
-	while (items_take(&list, name)) {
+	while (items_next(&list, name)) {
 		for (unsigned i = 0; i < facts->nnodes; i++)
 			facts->nodes[i].is_online |=
 			    strcmp(facts->nodes[i].name, name) == 0;
@@ -502,7 +502,7 @@ adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 
 	memset(&here, 0, sizeof(here));
 	plan_host_read_cluster(&here);
-	while (error->text[0] == '\0' && items_take(&vips, vip)) {
+	while (error->text[0] == '\0' && items_next(&vips, vip)) {
 		char address[NODE_CONF_NAME_MAX];
 		const char *owner;
 
@@ -545,8 +545,8 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->nodes[i].has_keeper = adopt_observe_has_keeper(
 		    tool.output, facts->nodes[i].address);
-	observe_cluster(&facts->cluster);
-	observe_keeper(&facts->keeper);
+	check_observe_cluster(&facts->cluster);
+	check_observe_keeper(&facts->keeper);
 	return true;
 }
 
@@ -577,8 +577,7 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	    adopt_managers_find(ret_facts->instance.owner, ret_facts->managers);
 	if (!examine_cluster(ret_facts, why))
 		return false;
-	ret_facts->has_watchdog =
-	    observe_watchdogs_suffice(&ret_facts->watchdog);
+	ret_facts->has_watchdog = watchdog_is_available(&ret_facts->watchdog);
 	ret_facts->removes_ipc = logind_removes_ipc();
 	return true;
 }
@@ -589,8 +588,8 @@ recheck_watchdog(struct adopt_facts *facts)
 {
 	struct host_watchdog host;
 
-	observe_watchdogs_of_host(&host);
-	observe_watchdogs_assume(
+	watchdog_observe_host(&host);
+	watchdog_assume_tolerance(
 	    &host, cluster_steps_tolerance_s(&facts->tolerance));
 	decide_host_watchdog(&host, &facts->watchdog);
 	facts->has_watchdog = facts->watchdog.kind != HOST_WATCHDOG_NONE;
@@ -612,15 +611,15 @@ adopt_observe_tolerance(
 	if (!has_cluster && !facts->has_watchdog)
 		recheck_watchdog(facts);
 	if (has_cluster && settings_read(&corosync))
-		tolerance->present_s = tolerance_settings_seconds(&corosync);
+		tolerance->present_s = settings_tolerance_s(&corosync);
 	if (tolerance->present_s == 0)
 		return;
 	if (option_s != 0)
-		observe_corosync(&running);
+		check_observe_corosync(&running);
 	tolerance->is_incomplete =
 	    (option_s != 0 && running.complete_s != option_s) ||
 	    (facts->cluster.is_there &&
-		observe_timeouts(&facts->cluster.cib, &timeouts, &why) &&
+		check_observe_timeouts(&facts->cluster.cib, &timeouts, &why) &&
 		decide_timeouts_find_short(&timeouts, tolerance->present_s) !=
 		    NULL);
 }

@@ -47,8 +47,8 @@ struct adopt_facts {
 	struct instance instance;
 	struct why silence; /* why the server does not answer, or "" */
 	struct server_state state;
-	bool has_wide_socket;   /* see server_settings.h */
-	bool lacks_thread_pool; /* see server_settings.h */
+	bool has_wide_socket;   /* see struct server_settings */
+	bool lacks_thread_pool; /* see struct server_settings */
 	bool hides_standbys;    /* because of track_activities=off */
 
 	unsigned nnodes;

@@ -142,7 +142,7 @@ poll_state(const char *name, await_reader *reader, const void *context,
 	database = json_read_first(document.root, "databases");
 	reader(context, database, ret_state);
 	if (ret_state->stopped[0] != '\0' &&
-	    failure_reason_find(name, ret_state->stopped, &reason)) {
+	    pacemaker_find_exit_reason(name, ret_state->stopped, &reason)) {
 		ret_state->needs_repair = true;
 		why_set(&ret_state->missing,
 		    "the database does not run on %s: %.400s",
@@ -157,7 +157,7 @@ print_progress(const char *text)
 	static char line[WHY_MAX + 8];
 
 	snprintf(line, sizeof(line), "#   %s", text);
-	table_say(stdout, line);
+	output_line(stdout, line);
 	(void)fflush(stdout);
 }
 

@@ -192,7 +192,7 @@ release_record(const char *name, struct why *why)
 		return false;
 	progress_begin("waiting for all nodes to release %s", name);
 	do
-		ok = inquiry_tell(&request, why);
+		ok = inquiry_send(&request, why);
 	while (!ok && follow_wait(until));
 	progress_end();
 	return ok;
@@ -308,10 +308,10 @@ adopt_undo(const struct arguments *arguments)
 	struct why why;
 
 	interrupt_advise(INTERRUPT_RESUME);
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	if (!cluster.is_there) {
 		why_prefix(&cluster.why, "Pacemaker does not answer");
-		return tell_failure(&cluster.why);
+		return output_failure(&cluster.why);
 	}
 	database = choose_database(&cluster.cib, arguments->operand, &why);
 	if (database != NULL)
@@ -320,11 +320,11 @@ adopt_undo(const struct arguments *arguments)
 			       release_database(
 				   &cluster.cib, database, arguments, &why)
 			   ? 0
-			   : tell_failure(&why);
+			   : output_failure(&why);
 	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||
 	    !find_deleted(&cluster.cib, arguments->operand, deleted) ||
 	    !release_record(deleted, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	print_undo_result(true);
 	return 0;
 }
@@ -347,7 +347,7 @@ print_nodes(const struct adopt_facts *facts)
 	    "openGauss in %s, port %u, owner %s, programs in %s",
 	    facts->instance.datadir, facts->instance.port,
 	    facts->instance.owner, facts->instance.gausshome);
-	table_say(stdout, line);
+	output_line(stdout, line);
 	fputc('\n', stdout);
 	table_begin(&table, heads, sizeof(heads) / sizeof(heads[0]));
 	for (unsigned i = 0; i < facts->nnodes; i++) {
@@ -493,7 +493,7 @@ adopt(const struct arguments *arguments)
 		adopt_observe_vips(options.vips, &facts);
 	progress_end();
 	if (!is_found)
-		return tell_failure(&why);
+		return output_failure(&why);
 	adopt_observe_tolerance(
 	    arguments->tolerance_s, facts.has_cluster, &facts);
 	existing = arguments->apply ? decide_resources_find(&facts) : NULL;
@@ -509,14 +509,14 @@ adopt(const struct arguments *arguments)
 		fputs(nfaults > 0 ? "\nThis must be solved first:\n"
 				  : "\nNote:\n",
 		    stdout);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	if (existing != NULL && existing->local_access[0] != '\0')
 		plan.local_access = existing->local_access;
 	if (!plan_check(&plan, &why) ||
 	    (existing == NULL &&
 		!local_access_choose(
 		    arguments, arguments->apply && nfaults == 0, &plan, &why)))
-		return tell_failure(&why);
+		return output_failure(&why);
 	print_plan(&plan);
 	if (decide_resources_is_soft(&facts))
 		plan_warn_soft_lease(&facts.watchdog, plan.database, stdout);
@@ -525,12 +525,12 @@ adopt(const struct arguments *arguments)
 		    "nothing was done: %u of the above must be solved first",
 		    nfaults);
 	if (nfaults > 0)
-		return arguments->apply ? tell_failure(&why) : 1;
+		return arguments->apply ? output_failure(&why) : 1;
 	if (!arguments->apply ||
 	    ((arguments->yes || confirm_takeover(&facts, options.vips, &why)) &&
 		apply_takeover(&plan, &why)))
 		return 0;
-	return tell_failure(&why);
+	return output_failure(&why);
 }
 
 int
@@ -541,16 +541,16 @@ command_adopt(const struct arguments *arguments)
 	if (geteuid() != 0) {
 		why_set(&why,
 		    "adopt reads the database's files and processes: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (arguments->undo && arguments->local_access != NULL) {
 		why_set(&why,
 		    "--undo removes the packet filter, and takes no --local-access");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (arguments->undo && arguments->tolerance_s != 0) {
 		why_set(&why, "--undo takes no --tolerate");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (arguments->apply)
 		interrupt_advise(INTERRUPT_UNCHANGED);

@@ -108,7 +108,7 @@ authorise_nodes(const char *database, struct create_facts *facts,
 	findings.n = 0;
 	decide_create_peers(facts, &findings);
 	decide_directory_peers(facts, &findings);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	if (findings_count(&findings, SEVERITY_FAULT) == 0)
 		return true;
 	return why_fail(
@@ -197,7 +197,7 @@ command_create(const struct arguments *arguments)
 
 	if (geteuid() != 0) {
 		why_set(&why, "create makes a cluster: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (arguments->apply)
 		interrupt_advise(INTERRUPT_UNCHANGED);
@@ -206,21 +206,21 @@ command_create(const struct arguments *arguments)
 	progress_end();
 	decide_create(&facts, &options, &findings);
 	nfaults = findings_count(&findings, SEVERITY_FAULT);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	if (nfaults > 0) {
 		why_set(&why,
 		    "nothing was done: %u of the above must be solved first",
 		    nfaults);
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	decide_create_plan(&facts, &options, &plan);
 	if (!plan_check(&plan, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (!arguments->apply) {
 		create_print_plan(&plan, &facts.adopt, false, stdout);
 		return 0;
 	}
 	return apply_creation(arguments, &facts, &plan, &why)
 		   ? 0
-		   : tell_failure(&why);
+		   : output_failure(&why);
 }

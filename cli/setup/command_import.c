@@ -121,7 +121,7 @@ warn_of_watchdog(void)
 {
 	struct host_watchdog_verdict verdict;
 
-	(void)observe_watchdogs_suffice(&verdict);
+	(void)watchdog_is_available(&verdict);
 	plan_warn_no_watchdog(&verdict, "db", stdout);
 }
 
@@ -160,7 +160,7 @@ is_managed(const char *datadir)
 {
 	static struct check_cluster cluster;
 
-	observe_cluster(&cluster);
+	check_observe_cluster(&cluster);
 	for (unsigned i = 0; i < cluster.cib.ndatabases; i++)
 		if (strcmp(cluster.cib.databases[i].datadir, datadir) == 0)
 			return true;
@@ -201,10 +201,10 @@ command_import(const struct arguments *arguments)
 	struct why why;
 
 	if (!plan_of_file(arguments->operand, &conf, &plan, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (!arguments->apply) {
 		if (!local_access_choose(arguments, false, &plan, &why))
-			return tell_failure(&why);
+			return output_failure(&why);
 		import_print(&plan, &conf, stdout);
 		warn_of_watchdog();
 		return 0;
@@ -213,17 +213,17 @@ command_import(const struct arguments *arguments)
 		why = plan.obstacle;
 	if (why.text[0] != '\0') {
 		why_prefix(&why, "nothing was done");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	plan_print_notes(&plan, stdout);
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!local_access_choose(arguments, true, &plan, &why) ||
 	    (!arguments->yes && !is_confirmed(&plan, &conf, &why)))
-		return tell_failure(&why);
+		return output_failure(&why);
 	interrupt_advise(
 	    "the completed steps remain in effect; gaussha import without --apply lists all steps, so that you can run the others");
 	if (!plan_apply(&plan, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	import_print_rest(&plan, stdout);
 	warn_of_watchdog();
 	return 0;

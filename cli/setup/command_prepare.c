@@ -27,7 +27,7 @@ has_versions(const struct prepare_facts *facts, struct why *why)
 	static struct findings findings;
 
 	decide_fitness_versions(facts->programs, &findings);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	why_set(why, "the above must be solved first");
 	return findings_count(&findings, SEVERITY_FAULT) == 0;
 }
@@ -51,7 +51,7 @@ open_archive(const struct arguments *arguments, const char *owner,
 	if (!account_find_named(owner, &account))
 		account.uid = 0;
 	if (file_writer_find(arguments->archive, account.uid, &how))
-		table_say_format(stderr,
+		output_line_format(stderr,
 		    "gaussha: warning: another user can change the archive, and so become %s: %s",
 		    owner, how.text);
 	return true;
@@ -84,13 +84,13 @@ try_unpacked(
 	bool starts;
 
 	progress_begin("checking that openGauss's programs start");
-	starts = trial_start_run(facts->owner, PREPARE_UNPACKED, &trial);
+	starts = fitness_try_start(facts->owner, PREPARE_UNPACKED, &trial);
 	progress_end();
 	if (starts)
 		return true;
 	(void)tool_run(remove, &tool, why);
 	decide_fitness_start(&trial, facts->is_debian, &findings);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	return why_fail(why,
 	    "%.200s was not installed, because its programs do not start here: solve the above, and repeat this command",
 	    path);
@@ -132,11 +132,11 @@ command_prepare(const struct arguments *arguments)
 
 	if (geteuid() != 0) {
 		why_set(&why, "prepare sets up this server: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	if (arguments->sha256[0] != '\0' && arguments->archive[0] == '\0') {
 		why_set(&why, "--sha256 needs --archive FILE");
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
 	interrupt_advise(INTERRUPT_RESUME);
@@ -150,7 +150,7 @@ command_prepare(const struct arguments *arguments)
 	    (decide_prepare_installs(&facts, arguments->archive) &&
 		!open_archive(arguments, facts.owner, &archive, &why))) {
 		why_prefix(&why, "nothing was done");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	options.sets_password =
 	    password[0] != '\0' &&
@@ -159,7 +159,7 @@ command_prepare(const struct arguments *arguments)
 	if (!supply_password(&plan, password, &why) ||
 	    !apply_preparation(
 		&facts, arguments->archive, &plan, nunpacking, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	pcsd_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
 	    facts.release);
 	decide_prepare(&facts, &options, &findings);
@@ -167,9 +167,9 @@ command_prepare(const struct arguments *arguments)
 		findings_add(&findings, SEVERITY_NOTE, "database",
 		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
 	/* Again, because only a device proves that softdog was loaded. */
-	observe_watchdogs_of_host(&facts.watchdog);
+	watchdog_observe_host(&facts.watchdog);
 	decide_check_watchdog_of_host(&facts.watchdog, "watchdog", &findings);
-	findings_text_print(&findings, stdout);
+	findings_print(&findings, stdout);
 	if (findings_count(&findings, SEVERITY_FAULT) > 0)
 		return 1;
 	if (facts.has_password && !facts.has_cluster && password[0] == '\0' &&

@@ -124,17 +124,17 @@ observe_peer(const char *node, const char *datadir, struct create_peer *peer)
 static bool
 has_record(const char *database)
 {
-	struct choice choice;
+	struct selection selection;
 	struct why why;
 	int64_t primary;
 
-	if (!choice_make(database, &choice, &why))
+	if (!selection_open(database, &selection, &why))
 		return false;
 	primary = json_read_number(
 	    json_read_member(
-		json_read_member(choice.database, "record"), "primary"),
+		json_read_member(selection.database, "record"), "primary"),
 	    "id");
-	choice_drop(&choice);
+	selection_close(&selection);
 	return primary != 0;
 }
 
@@ -215,7 +215,7 @@ observe_corosync_conf(struct create_facts *facts)
 	if (settings_read(&corosync))
 		observe_device(&corosync, facts);
 	facts->runs_corosync = proc_daemon_runs("corosync", NULL);
-	boot_units_look(facts->enabled);
+	host_observe_boot_units(facts->enabled);
 }
 
 /* Without Pacemaker's configuration, a cluster that is only stopped would seem
@@ -268,7 +268,7 @@ find_online_nodes(struct create_facts *facts)
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->is_online &=
 		    items_have(tool.output, facts->nodes[i].name);
-	observe_cluster(&facts->adopt.cluster);
+	check_observe_cluster(&facts->adopt.cluster);
 }
 
 static bool
@@ -369,7 +369,7 @@ is_local(const char *addresses)
 {
 	char address[NODE_CONF_NAME_MAX];
 
-	while (items_take(&addresses, address))
+	while (items_next(&addresses, address))
 		if (strcmp(address, "localhost") != 0 &&
 		    strcmp(address, "::1") != 0 &&
 		    strncmp(address, "127.", 4) != 0)
@@ -508,9 +508,9 @@ observe_programs(struct create_facts *facts)
 	/* gaussha check tries the programs of an existing resource. */
 	if (facts->has_programs &&
 	    decide_resources_find(&facts->adopt) == NULL &&
-	    trial_start_run(
+	    fitness_try_start(
 		facts->owner, facts->adopt.instance.gausshome, &facts->trial))
-		(void)trial_start_run(facts->owner, "", &facts->trial);
+		(void)fitness_try_start(facts->owner, "", &facts->trial);
 }
 
 /* Finds existing standbys of the database, as gaussha adopt does. */
@@ -559,7 +559,7 @@ find_client_networks(const char *vips, struct create_facts *facts)
 {
 	char vip[NODE_CONF_NAME_MAX], network[NODE_CONF_NAME_MAX + 16];
 
-	while (items_take(&vips, vip)) {
+	while (items_next(&vips, vip)) {
 		unsigned bits =
 		    strchr(vip, '/') == NULL ? hba_local_prefix(vip) : 0;
 
@@ -578,7 +578,7 @@ create_observe(
 	ret_facts->has_pcs = access("/usr/sbin/pcs", X_OK) == 0;
 	ret_facts->names_nodes = arguments->noperands > 0;
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
-	observe_host_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
+	host_observe_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
 	observe_corosync_conf(ret_facts);
 	ret_facts->has_example = host_has_debian_example();
 	if (ret_facts->has_pcs)
@@ -600,7 +600,7 @@ create_observe(
 	ret_facts->adopt.nmanagers =
 	    adopt_managers_find(ret_facts->owner, ret_facts->adopt.managers);
 	ret_facts->adopt.has_watchdog =
-	    observe_watchdogs_suffice(&ret_facts->adopt.watchdog);
+	    watchdog_is_available(&ret_facts->adopt.watchdog);
 	adopt_observe_tolerance(
 	    arguments->tolerance_s, ret_facts->has_cluster, &ret_facts->adopt);
 	ret_facts->adopt.removes_ipc = logind_removes_ipc();

@@ -43,7 +43,7 @@ suggest_gs_guc(const struct adopt_facts *facts, struct finding *finding,
 
 	if (shell_words_as(
 		facts->instance.owner, args, command, sizeof(command)))
-		findings_type(finding, "%s   # on every node", command);
+		findings_set_remedy(finding, "%s   # on every node", command);
 }
 
 static void
@@ -77,7 +77,7 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 
 		if (facts->state.role == ROLE_PRIMARY && !node->streams &&
 		    !facts->hides_standbys)
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, database,
 				"the standby on %s does not stream: writes would wait for it",
 				node->address),
@@ -97,7 +97,7 @@ static void
 check_managers(const struct adopt_facts *facts, struct findings *findings)
 {
 	for (unsigned i = 0; i < facts->nmanagers; i++)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s manages it: two managers would work against each other",
 			facts->managers[i].name),
@@ -132,8 +132,8 @@ static void
 check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
 {
 	if (facts->lacks_thread_pool)
-		findings_type(findings_add(findings, SEVERITY_WARNING, database,
-				  THREAD_POOL_RISK),
+		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
+					database, THREAD_POOL_RISK),
 		    "gaussha check   # after the takeover, for the remedy");
 }
 
@@ -148,12 +148,12 @@ check_nodes(const struct adopt_facts *facts, struct findings *findings)
 			    "no cluster node has the address %s, where a database instance runs",
 			    node->address);
 		else if (!node->is_online)
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, cluster,
 				"%s is not online", node->name),
 			    "pcs cluster start %s", node->name);
 		else if (!node->has_keeper)
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, cluster,
 				"the keeper (gausshad) does not run on %s",
 				node->name),
@@ -172,20 +172,22 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 		return;
 	}
 	if (!facts->cluster.is_there) {
-		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
-				  "Pacemaker does not answer: %.400s",
-				  facts->cluster.why.text),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, cluster,
+			"Pacemaker does not answer: %.400s",
+			facts->cluster.why.text),
 		    "pcs cluster start --all");
 		return;
 	}
 	if (resource != NULL)
-		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
-				  "it already manages this database, as %s",
-				  resource->name),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, cluster,
+			"it already manages this database, as %s",
+			resource->name),
 		    "gaussha adopt --apply   # with the same options, to finish an interrupted takeover");
 	check_nodes(facts, findings);
 	if (!facts->has_watchdog)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, cluster,
 			"this node has no watchdog that works: lease=soft will be set, and nothing will reset a node whose keeper hangs"),
 		    "gaussha prepare   # on every node, until it finds a watchdog; after the takeover, pcs resource update db lease=watchdog");
@@ -225,7 +227,7 @@ decide_adopt_rest(const struct adopt_facts *facts,
 		    "%s cannot be renamed to %.64s", existing->name,
 		    options->database);
 	if (local_access != NULL && strcmp(local_access, present) != 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"%s has local_access=%s", existing->name, present),
 		    "pcs resource update %s local_access=%s", existing->name,

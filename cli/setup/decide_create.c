@@ -63,7 +63,7 @@ check_peer(
 	else if (peer->content != CONTENT_UNPROVEN)
 		return;
 	else if (facts->data == CREATE_DATA_NONE)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s has a database in %s, and this node has none: to keep it, type gaussha create on the node that was its primary last; otherwise move it away",
 			node, directory),
@@ -95,7 +95,7 @@ check_local_directory(
 	shell_words_path(facts->adopt.instance.datadir, directory);
 	shell_words_path(local->unmounted, mount);
 	if (local->unmounted[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s is not mounted, and may have a database: mount it, or take it out of /etc/fstab",
 			mount),
@@ -126,7 +126,7 @@ decide_directory(const struct create_facts *facts, struct findings *findings)
 	if (existing == NULL || decide_directory_starts_anew(facts))
 		check_local_directory(facts, findings);
 	else if (is_empty_everywhere(facts))
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"the cluster manages %s, but no node has its data: mount the disks, or restore a backup",
 			existing->name),
@@ -269,9 +269,10 @@ check_hostname(
 		    "%s is the address of %s, not of %s: correct /etc/hosts on every node, or the addresses that you have typed",
 		    node->addresses[0], hostname, node->name);
 	else
-		findings_type(findings_add(findings, SEVERITY_WARNING, nodes,
-				  "the host at %s is called %s, not %s",
-				  node->addresses[0], hostname, node->name),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_WARNING, nodes,
+			"the host at %s is called %s, not %s",
+			node->addresses[0], hostname, node->name),
 		    "hostnamectl set-hostname %s   # there, if hostname -s prints another name",
 		    node->name);
 }
@@ -285,7 +286,7 @@ decide_create_peers(const struct create_facts *facts, struct findings *findings)
 		check_hostname(facts, i, findings);
 		if (ahead_s > -CLOCKS_APART_S && ahead_s < CLOCKS_APART_S)
 			continue;
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, nodes,
 			"the clock of %s is %" PRId64
 			" s %s: the times of backups and logs would be wrong",
@@ -301,18 +302,18 @@ check_other_cluster(
     const struct check_cluster *other, struct findings *findings)
 {
 	if (other->cib.ndatabases > 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"this node already belongs to a cluster with a database, %s: to add a node to it, use gaussha add",
 			other->cib.databases[0].name),
 		    "gaussha check   # says whether all is well");
 	else if (!other->is_there)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"this node belongs to a cluster of other nodes, which may have a database: Pacemaker does not answer"),
 		    "pcs cluster start   # then repeat this command");
 	else
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"this node belongs to a cluster of other nodes"),
 		    "pcs cluster destroy   # if that cluster is not needed");
@@ -323,32 +324,32 @@ check_cluster(const struct create_facts *facts,
     const struct create_options *options, struct findings *findings)
 {
 	if (!facts->has_pcs)
-		findings_type(findings_add(findings, SEVERITY_FAULT, cluster,
-				  "pcs is not installed"),
+		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
+					cluster, "pcs is not installed"),
 		    "dnf install pcs   # on Debian: apt install pcs");
 	decide_fitness_versions(facts->programs, findings);
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (facts->lacks_pcsd[i])
-			findings_type(
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, cluster,
 				"pcsd of %s does not answer at %s, port 2224: the node is not prepared, or a firewall is in between",
 				facts->nodes[i].name,
 				facts->nodes[i].addresses[0]),
 			    "gaussha prepare   # on %s", facts->nodes[i].name);
 	if (facts->has_example)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"the example cluster of Debian's package still exists on this node: pcs cannot authorise other nodes"),
 		    "gaussha prepare   # on every node");
 	if (facts->is_other_cluster)
 		check_other_cluster(&facts->adopt.cluster, findings);
 	else if (facts->hides_resources)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"this cluster may have a database already: Pacemaker does not answer, and its stored configuration cannot be read"),
 		    "pcs cluster start --all   # then repeat this command");
 	if (facts->is_confined)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"the SELinux policy of this host has no module unconfined, and GaussHA does not support such hosts: the keeper could use neither the watchdog nor the packet filter"),
 		    "semodule -e unconfined   # on every node, if your rules allow it");
@@ -377,7 +378,7 @@ check_stranger(const struct adopt_server *stranger, struct findings *findings)
 	char directory[SHELL_WORDS_PATH_MAX];
 
 	shell_words_path(stranger->datadir, directory);
-	findings_type(
+	findings_set_remedy(
 	    findings_add(findings, SEVERITY_FAULT, database,
 		"a database of %s serves in %s: name this directory if you want to cluster that database, or another one for a new database",
 		stranger->owner, directory),
@@ -398,13 +399,14 @@ check_settings(const struct create_facts *facts, const char *stop,
 	if (!adopt->is_alone || decide_resources_find(adopt) != NULL)
 		return;
 	if (adopt->lacks_thread_pool && is_running)
-		findings_type(findings_add(findings, SEVERITY_FAULT, database,
-				  THREAD_POOL_RISK),
+		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
+					database, THREAD_POOL_RISK),
 		    "%s   # gaussha create starts it with the pool", stop);
 	if (facts->lacks_senders && is_running)
-		findings_type(findings_add(findings, SEVERITY_FAULT, database,
-				  "max_wal_senders is too low for %u nodes",
-				  facts->nnodes),
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"max_wal_senders is too low for %u nodes",
+			facts->nnodes),
 		    "%s   # gaussha create starts it with more", stop);
 	if (adopt->has_wide_socket)
 		decide_unix_socket(
@@ -422,7 +424,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 	shell_words_path(adopt->instance.datadir, directory);
 	(void)shell_words_as(facts->owner, stop, command, sizeof(command));
 	if (!facts->has_programs)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"the login shell of %s does not find gs_initdb: "
 			"install openGauss on every node, or set GAUSSHOME, "
@@ -434,12 +436,12 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		findings_add(findings, SEVERITY_FAULT, database, "%s",
 		    facts->unusable.text);
 	if (facts->data == CREATE_DATA_SERVES && !facts->names_peers)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"the server runs without replconninfo, so no standby can copy from it: stop it, and it is started with the new settings"),
 		    "%s", command);
 	else if (facts->is_local && facts->data == CREATE_DATA_SERVES)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"it listens on this node only: neither clients nor the other nodes reach it"),
 		    "gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
@@ -457,7 +459,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 			    "a program listens on port %u of %s: if it is the database that you want to keep, type gaussha create there; otherwise stop it, or choose other ports with --port",
 			    facts->busy_remote_ports[i], facts->nodes[i].name);
 	for (unsigned i = 0; i < adopt->nmanagers; i++)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s manages openGauss here: two managers would fight "
 			"over it",
@@ -465,7 +467,7 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    "%s", adopt->managers[i].remedy);
 	if (facts->data == CREATE_DATA_SERVES && !adopt->is_alone &&
 	    decide_resources_find(adopt) == NULL)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"it serves already, with standbys: gaussha adopt takes it over as it runs"),
 		    "gaussha adopt");
@@ -482,7 +484,7 @@ check_clients(const struct create_facts *facts, struct findings *findings)
 	if (!facts->adopt.is_new ||
 	    decide_resources_find(&facts->adopt) != NULL)
 		return;
-	for (; items_take(&vips, vip); n++)
+	for (; items_next(&vips, vip); n++)
 		if (vip_address_error(vip)[0] == '\0' &&
 		    !vip_address_spans(vip))
 			findings_add(findings, SEVERITY_WARNING, "address",
@@ -715,7 +717,7 @@ plan_rules(
 			need_filter(facts, plan);
 	}
 	why = "Clients in the network of the virtual IP log in with a password";
-	while (facts->adopt.is_new && items_take(&vips, vip)) {
+	while (facts->adopt.is_new && items_next(&vips, vip)) {
 		if (strchr(vip, '/') == NULL)
 			continue;
 		begin_owner_step(facts, plan, why, command);

@@ -349,14 +349,14 @@ find_directory(const struct prepare_facts *facts, struct findings *findings)
 	    facts->has_cluster)
 		return;
 	if (strcmp(facts->directory_user, "root") == 0)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "database",
 			PREPARE_DIRECTORY
 			" belongs to root, so %s cannot create a database in it",
 			facts->owner),
 		    "chown %s: " PREPARE_DIRECTORY, facts->owner);
 	else
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "database",
 			PREPARE_DIRECTORY
 			" belongs to %s, so %s cannot create a database in it: move that directory away, or use that user's openGauss by setting GAUSSHOME for prepare and create",
@@ -369,7 +369,7 @@ find_programs(const struct prepare_facts *facts,
     const struct prepare_options *options, struct findings *findings)
 {
 	if (!facts->is_owner_sure)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "database",
 			"openGauss's directory belongs to %s, not to omm, and "
 			"so would the database: give that directory to omm, or "
@@ -380,7 +380,7 @@ find_programs(const struct prepare_facts *facts,
 		 strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0)
 		return;
 	if (facts->gausshome[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "database",
 			"the login shell of %s does not find openGauss in %s: "
 			"set GAUSSHOME, PATH and LD_LIBRARY_PATH in its "
@@ -388,7 +388,7 @@ find_programs(const struct prepare_facts *facts,
 			facts->owner, facts->gausshome),
 		    "su - %s", facts->owner);
 	else
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, "database",
 			"the login shell of %s does not find openGauss's "
 			"programs: install it, or have it installed",
@@ -422,19 +422,19 @@ decide_prepare(const struct prepare_facts *facts,
 
 	ret_findings->n = 0;
 	if (facts->pcsd.name == NULL)
-		findings_type(findings_add(ret_findings, SEVERITY_FAULT,
-				  "packages", "pcs is not installed"),
+		findings_set_remedy(findings_add(ret_findings, SEVERITY_FAULT,
+					"packages", "pcs is not installed"),
 		    "%s install pcs%s", install,
 		    facts->is_debian ? ""
 				     : "   # on RHEL, from the repository "
 				       "HighAvailability");
 	if (!facts->programs[PROGRAM_PACEMAKER].is_there)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(ret_findings, SEVERITY_FAULT, "packages",
 			"pacemakerd is not installed, or does not start"),
 		    "%s install pacemaker", install);
 	if (facts->clock.name == NULL && !facts->keeps_time)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(ret_findings, SEVERITY_WARNING, "clock",
 			"nobody sets this server's clock: histories and logs "
 			"of the nodes cannot be compared"),
@@ -443,7 +443,7 @@ decide_prepare(const struct prepare_facts *facts,
 		decide_profile(ret_findings);
 	find_firewall(facts, options->port, ret_findings);
 	if (facts->has_unpacked && options->path[0] == '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(ret_findings, SEVERITY_FAULT, "database",
 			"the installation of openGauss in " PREPARE_GAUSSHOME
 			" was interrupted, and may be incomplete"),

@@ -81,7 +81,7 @@ check_vips(const struct adopt_facts *facts,
 	const char *list = options->vips;
 
 	name_clone(facts, options, clone);
-	while (items_take(&list, vip)) {
+	while (items_next(&list, vip)) {
 		const char *error = vip_address_error(vip);
 		const char *rival = find_rival(&facts->cluster.cib, vip, clone);
 
@@ -116,7 +116,7 @@ decide_resources_check(const struct adopt_facts *facts,
 	const char *name = name_of(facts, options);
 
 	if (existing != NULL && existing->is_released && !facts->is_new)
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "database",
 			"gaussha adopt --undo was interrupted, and %s has no failover: finish it first",
 			name),
@@ -289,7 +289,7 @@ plan_vips(const struct adopt_facts *facts,
 	const char *list = options->vips;
 	unsigned number = 0;
 
-	while (items_take(&list, vip)) {
+	while (items_next(&list, vip)) {
 		const struct cib_vip *existing = find_vip(cib, vip);
 
 		if (existing != NULL) {

@@ -107,7 +107,7 @@ are_ips(const char *value)
 	char item[NODE_CONF_NAME_MAX];
 
 	while (!items_are_over(value))
-		if (!items_take(&value, item) || !items_is_ip(item))
+		if (!items_next(&value, item) || !items_is_ip(item))
 			return false;
 	return true;
 }

@@ -48,7 +48,7 @@ node_of(const struct import_conversion *conversion, const char *section)
 	    conversion->here, value(conversion, section, "ip"));
 	char address[NODE_CONF_NAME_MAX];
 
-	while (node == NULL && items_take(&list, address))
+	while (node == NULL && items_next(&list, address))
 		node = plan_host_find_node(conversion->here, address);
 	for (unsigned i = 0; node == NULL && i < conversion->here->naddresses;
 	     i++)
@@ -115,7 +115,7 @@ are_hosts(const struct import_conversion *conversion, const char *zone,
 	char host[NODE_CONF_NAME_MAX];
 
 	while (!items_are_over(list)) {
-		bool has_item = items_take(&list, host);
+		bool has_item = items_next(&list, host);
 
 		if (has_item && has_host(conversion, host))
 			continue;
@@ -297,7 +297,7 @@ note_gateways(const struct import_conversion *conversion)
 		const char *list = conversion->plan->gateways;
 		unsigned n = 0, nleft = 0;
 
-		for (; items_take(&list, gateway); n++)
+		for (; items_next(&list, gateway); n++)
 			nleft += outlives(conversion, gateway, z);
 		if (n == 0 || nleft * 2 > n || !is_half(conversion, z))
 			continue;
@@ -321,7 +321,7 @@ note_broadcast(const struct import_conversion *conversion, const char *zone)
 	const char *vip = node_conf_value(conversion->conf, zone, "vip");
 	char gateway[NODE_CONF_NAME_MAX];
 
-	while (items_take(&list, gateway))
+	while (items_next(&list, gateway))
 		if (vip_address_broadcasts(vip, gateway))
 			plan_note(conversion->plan,
 			    "line %u: %s in ping_list of [%s] looks like a broadcast address, which counts as a gateway that never answers: write the router's address instead",
@@ -433,7 +433,7 @@ config(const struct import_conversion *conversion, const char *name)
 static bool
 next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 {
-	while (items_take(list, ret_link))
+	while (items_next(list, ret_link))
 		if (!items_same(ret_link, ip))
 			return true;
 	return false;
@@ -496,7 +496,7 @@ plan_quorum(const struct import_conversion *conversion)
 	for (unsigned z = 0; z < IMPORT_ZONES_MAX; z++)
 		for (const char *list =
 			 value(conversion, zones[z], "ping_list");
-		     items_take(&list, item);)
+		     items_next(&list, item);)
 			if (!items_have(gateways, item))
 				items_append(gateways,
 				    sizeof(conversion->plan->gateways), item);
@@ -744,7 +744,7 @@ print_settings(const struct node_conf *conf, FILE *out)
 	for (unsigned i = 0; i < conf->n; i++) {
 		const struct node_conf_entry *entry = &conf->list[i];
 
-		table_say_format(out, "# [%s] %s = %s: %s", entry->section,
+		output_line_format(out, "# [%s] %s = %s: %s", entry->section,
 		    entry->name,
 		    strstr(entry->name, "password") != NULL ? "..."
 							    : entry->value,
@@ -761,7 +761,7 @@ print_quorum(const char *text, FILE *out)
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
 
-		table_say_format(out, "#     %.*s", (int)n, text);
+		output_line_format(out, "#     %.*s", (int)n, text);
 		text += n + (text[n] == '\n');
 	}
 }

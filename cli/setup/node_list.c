@@ -24,7 +24,7 @@ node_list_parse(const char *operand, struct cluster_node *ret_node)
 	snprintf(
 	    ret_node->name, sizeof(ret_node->name), "%.*s", (int)n, operand);
 	while (ret_node->naddresses < CLUSTER_LINKS_MAX &&
-	       items_take(&list, address)) {
+	       items_next(&list, address)) {
 		if (!items_is_ip(address))
 			return false;
 		snprintf(ret_node->addresses[ret_node->naddresses++],

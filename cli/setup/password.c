@@ -114,11 +114,11 @@ warn_of_file(const char *file)
 	if (stat(file, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
 	if (file_writer_find(file, 0, &how))
-		table_say_format(stderr,
+		output_line_format(stderr,
 		    "gaussha: warning: another user can change the password file, and so become root on all nodes: %s",
 		    how.text);
 	else if ((st.st_mode & (S_IRGRP | S_IROTH)) != 0)
-		table_say_format(stderr,
+		output_line_format(stderr,
 		    "gaussha: warning: the mode of %s lets other users read a password that is equal to root on all nodes: change it with chmod 600",
 		    file);
 }

@@ -73,7 +73,7 @@ void pcsd_status_parse(
  */
 
 struct pcsd_marks {
-	uint32_t release; /* in gausshome, as in trial_start.h */
+	uint32_t release; /* in gausshome, as in fitness.h */
 	uint32_t free_mb; /* for the data directory */
 };
 

@@ -156,7 +156,7 @@ print_output(const char *text)
 		size_t n = strcspn(text, "\n");
 
 		snprintf(line, sizeof(line), "#   %.*s", (int)n, text);
-		table_say(stdout, line);
+		output_line(stdout, line);
 		text += n + (text[n] == '\n');
 	}
 }
@@ -190,7 +190,7 @@ await_rules(const struct plan *plan, struct why *why)
 	request.registration.ndatabases = plan->rules.nnodes;
 	snprintf(request.owner, sizeof(request.owner), "%s", plan->rules.owner);
 	progress_begin_logged("waiting for the packet filters of all nodes");
-	while (!(is_set = inquiry_tell(&request, why)) &&
+	while (!(is_set = inquiry_send(&request, why)) &&
 	       moment_left_ms(until, moment_now()) > 0)
 		(void)poll(NULL, 0, POLL_MS);
 	progress_end();

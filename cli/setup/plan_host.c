@@ -105,7 +105,7 @@ plan_host_add_nodes(const struct settings *corosync, struct plan_host *here)
 		}
 	}
 	here->has_cluster = here->naddresses > 0;
-	here->tolerance_s = tolerance_settings_seconds(corosync);
+	here->tolerance_s = settings_tolerance_s(corosync);
 }
 
 void

@@ -98,7 +98,7 @@ void
 plan_print_notes(const struct plan *plan, FILE *out)
 {
 	for (unsigned i = 0; i < plan->nnotes; i++)
-		table_say_format(out, "# Note: %s.", plan->notes[i].text);
+		output_line_format(out, "# Note: %s.", plan->notes[i].text);
 }
 
 void
@@ -118,7 +118,7 @@ plan_print_access(const struct plan *plan, FILE *out)
 static void
 print_cause(const struct host_watchdog_verdict *verdict, FILE *out)
 {
-	table_say_format(out, "# On this node %s.", verdict->objections.text);
+	output_line_format(out, "# On this node %s.", verdict->rejections.text);
 	fprintf(out, "# To get a watchdog:\n#     %s\n", verdict->remedy);
 }
 
@@ -164,7 +164,7 @@ plan_warn_node_watchdogs(const struct json_value *database, FILE *out)
 	for (const struct json_value *node = json_read_first(database, "nodes");
 	     node != NULL; node = node->next)
 		if (strcmp(json_read_text(node, "guard"), "no watchdog") == 0)
-			table_say_format(out,
+			output_line_format(out,
 			    "# WARNING: %s has no watchdog that works, and is not promoted: \"gaussha check\" there has the remedy.",
 			    status_lookup_name(node, buf));
 	(void)fflush(out);

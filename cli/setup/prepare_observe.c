@@ -227,11 +227,11 @@ try_programs(
     const char *gausshome, bool is_in_path, struct prepare_facts *facts)
 {
 	bool starts = gausshome[0] == '\0' ||
-		      trial_start_run(facts->owner, gausshome, &facts->trial);
+		      fitness_try_start(facts->owner, gausshome, &facts->trial);
 
 	facts->release = facts->trial.release;
 	if (starts && is_in_path)
-		(void)trial_start_run(facts->owner, "", &facts->trial);
+		(void)fitness_try_start(facts->owner, "", &facts->trial);
 }
 
 void
@@ -294,14 +294,15 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
-	observe_host_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
+	host_observe_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
 	if (access("/usr/sbin/pcsd", X_OK) == 0)
 		ret_facts->pcsd = observe_service("pcsd");
 	observe_clock(ret_facts);
-	ret_facts->profile_names_libraries = profile_in_etc_names_libraries();
+	ret_facts->profile_names_libraries =
+	    host_root_profile_names_libraries();
 	ret_facts->removes_ipc = logind_removes_ipc();
 	ret_facts->has_example = host_has_debian_example();
-	observe_watchdogs_of_host(&ret_facts->watchdog);
+	watchdog_observe_host(&ret_facts->watchdog);
 	ret_facts->has_password = has_password("hacluster");
 	plan_host_observe("", &here);
 	ret_facts->has_cluster = here.has_cluster;

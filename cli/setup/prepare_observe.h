@@ -35,7 +35,7 @@ struct prepare_facts {
 	bool is_serving;   /* a server listens at the database's port */
 	bool is_narrowed;  /* the site has its own rules for these ports */
 	enum known removes_ipc;
-	bool profile_names_libraries; /* /etc/profile, see profile.h */
+	bool profile_names_libraries; /* in /etc/profile */
 	struct host_watchdog watchdog;
 	bool has_cluster;             /* this server is a node of one */
 	bool has_example;             /* see plan_host.h */
@@ -57,7 +57,7 @@ struct prepare_facts {
 	/* The user who has that directory, if the owner can keep no data in it;
 	 * otherwise "". */
 	char directory_user[ACCOUNT_NAME_MAX];
-	unsigned release;         /* of the installation, as in trial_start.h */
+	unsigned release;         /* of the installation, as in fitness.h */
 	struct trial_start trial; /* of the openGauss that is installed */
 	bool runs_server;         /* the owner has a gaussdb process */
 };

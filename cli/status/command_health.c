@@ -373,7 +373,7 @@ serve_all(int nsockets, const char *database)
 
 	run_server(nsockets, database);
 	why_set(&why, "cannot wait for connections: %s", strerror(errno));
-	return tell_failure(&why);
+	return output_failure(&why);
 }
 
 int
@@ -388,6 +388,6 @@ command_health(const struct arguments *arguments)
 		return serve_one(arguments->operand);
 	why_set(&why,
 	    "health reads a load balancer's HTTP request from standard input, such as \"GET /primary HTTP/1.0\" and an empty line");
-	(void)tell_failure(&why);
+	(void)output_failure(&why);
 	return STATUS_USAGE;
 }

@@ -74,7 +74,7 @@ read_cib(void)
 	static struct moment until;
 
 	if (moment_left_ms(until, moment_now()) == 0) {
-		observe_cluster_by(
+		check_observe_cluster_by(
 		    moment_after(moment_now(), PACEMAKER_MS), &fresh);
 		if (fresh.is_there)
 			cached = fresh;
@@ -107,7 +107,7 @@ show_table(const struct arguments *arguments, struct json_document *before,
 	char in_standby[STANDBY_NODES_MAX] = "";
 	const struct status_options options = {
 		.in_standby = in_standby,
-		.in_color = color_is_wanted(arguments->color, is_terminal,
+		.in_color = output_wants_color(arguments->color, is_terminal,
 		    getenv("NO_COLOR"), getenv("TERM")),
 		.before = before->root == NULL ? NULL : before,
 		.is_terminal = is_terminal,
@@ -120,7 +120,7 @@ show_table(const struct arguments *arguments, struct json_document *before,
 	    REQUEST_STATUS, arguments->operand, &document, why);
 
 	if (ok && has_stopped_database(&document))
-		standby_nodes_find(
+		pacemaker_find_standby_nodes(
 		    moment_after(moment_now(), PACEMAKER_MS), in_standby);
 	/* Only now, so that the screen is not empty during a slow answer. */
 	if (arguments->watch)
@@ -155,7 +155,7 @@ watch(const struct arguments *arguments)
 
 	for (;;) {
 		if (!show(arguments, &before, &layout, &why))
-			(void)tell_failure(&why);
+			(void)output_failure(&why);
 		if (fflush(stdout) != 0)
 			return 1;
 		(void)nanosleep(&pause, NULL);
@@ -167,10 +167,10 @@ print_leftover(const struct cib_leftover *leftover, FILE *out)
 {
 	struct why left, line;
 
-	decide_leftover_tell(leftover, &left);
+	decide_leftover_describe(leftover, &left);
 	why_set(&line, "%.300s: run pcs resource clear %s", left.text,
 	    leftover->what);
-	table_say(out, line.text);
+	output_line(out, line.text);
 }
 
 /* Prints the constraints that "pcs resource move" and "ban" have left.  Prints
@@ -212,7 +212,7 @@ command_status(const struct arguments *arguments)
 	if (arguments->watch)
 		return watch(arguments);
 	if (!show(arguments, &shown, NULL, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (!arguments->json) {
 		(void)fflush(stdout);
 		print_leftovers(&shown, stdout);
@@ -232,13 +232,13 @@ command_history(const struct arguments *arguments)
 	if (arguments->json) {
 		if (!inquiry_text(
 			REQUEST_HISTORY, arguments->operand, &text, &why))
-			return tell_failure(&why);
+			return output_failure(&why);
 		puts(text);
 		return 0;
 	}
 	if (!inquiry_document(
 		REQUEST_HISTORY, arguments->operand, &document, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	history_table_print(&document, stdout);
 	json_read_close(&document);
 	return 0;
@@ -282,10 +282,10 @@ open_output(const char *path, struct metrics_file *output, struct why *why)
 		errno = ENAMETOOLONG;
 		return fail("--output", why);
 	}
-	output->directory = output_directory_open(path);
+	output->directory = file_open_directory(path);
 	if (output->directory < 0)
 		return fail_at_directory(output->temporary, why);
-	name = output_directory_name(output->temporary);
+	name = file_base_name(output->temporary);
 	/* The collector may own the directory, and could have placed a link
 	 * to another file there.  O_EXCL after unlink() always creates a new
 	 * file. */
@@ -307,12 +307,12 @@ open_output(const char *path, struct metrics_file *output, struct why *why)
 static bool
 rename_output(struct metrics_file *output, struct why *why)
 {
-	const char *name = output_directory_name(output->temporary);
+	const char *name = file_base_name(output->temporary);
 	bool ok = ferror(output->file) == 0;
 
 	if (fclose(output->file) == 0 && ok &&
 	    renameat(output->directory, name, output->directory,
-		output_directory_name(output->path)) == 0)
+		file_base_name(output->path)) == 0)
 		return true;
 	(void)fail(output->path, why);
 	(void)unlinkat(output->directory, name, 0);
@@ -329,14 +329,14 @@ write_metrics_file(const char *path, const struct json_document *document,
 	struct why why;
 
 	if (!open_output(path, &output, &why))
-		return tell_failure(&why);
+		return output_failure(&why);
 	if (document != NULL)
 		metrics_text_print(document, output.file);
 	else
 		metrics_text_print_silence(output.file);
 	if (!rename_output(&output, &why))
-		return tell_failure(&why);
-	return document != NULL ? 0 : tell_failure(error);
+		return output_failure(&why);
+	return document != NULL ? 0 : output_failure(error);
 }
 
 int
@@ -354,7 +354,7 @@ command_metrics(const struct arguments *arguments)
 	else if (has_status)
 		metrics_text_print(&document, stdout);
 	else
-		status = tell_failure(&why);
+		status = output_failure(&why);
 	if (has_status)
 		json_read_close(&document);
 	return status;

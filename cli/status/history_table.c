@@ -131,7 +131,7 @@ history_table_print(const struct json_document *document, FILE *out)
 	    json_read_first(document->root, "databases");
 
 	if (database == NULL)
-		table_say(out,
+		output_line(out,
 		    "the keeper knows no database yet: an agent registers it when it is started");
 	for (; database != NULL; database = database->next) {
 		print_database(database, out);

@@ -439,12 +439,12 @@ print_address(
 			cib, &cib->vips[i], json_read_text(database, "name")))
 			items_append(vips, sizeof(vips), cib->vips[i].ip);
 	if (vips[0] != '\0' && port != 0)
-		table_say_format(
+		output_line_format(
 		    out, "virtual IP%s, port %" PRId64, vips, port);
 	else if (vips[0] != '\0')
-		table_say_format(out, "virtual IP%s", vips);
+		output_line_format(out, "virtual IP%s", vips);
 	else if (port != 0)
-		table_say_format(out, "port %" PRId64, port);
+		output_line_format(out, "port %" PRId64, port);
 }
 
 static void
@@ -453,7 +453,7 @@ print_remarks(const struct json_value *database, FILE *out)
 	const struct json_value *remark = json_read_first(database, "remarks");
 
 	for (; remark != NULL; remark = remark->next)
-		table_say(out, remark->text);
+		output_line(out, remark->text);
 }
 
 /* Refers to crm_mon if a database does not run: only Pacemaker, not the
@@ -471,7 +471,8 @@ print_crm_mon_hint(
 		is_ended_for_build(node) || is_in_standby(node, in_standby)))
 		node = node->next;
 	if (node != NULL)
-		table_say(out, "crm_mon -1 shows why a database does not run");
+		output_line(
+		    out, "crm_mon -1 shows why a database does not run");
 }
 
 /* Suggests gaussha survive if too few nodes are left for a quorum.  A keeper
@@ -488,9 +489,9 @@ print_survive_hint(const struct json_value *database, FILE *out)
 	    status_lookup_taken_out(database)[0] != '\0')
 		return;
 	if (json_read_number(view, "keepers") == 2)
-		table_say(out,
+		output_line(out,
 		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE");
-	table_say(out,
+	output_line(out,
 	    "if the missing nodes are permanently lost, run gaussha survive");
 }
 
@@ -505,7 +506,7 @@ print_metadatabase(const struct json_value *of, FILE *out)
 	snprintf(line, sizeof(line),
 	    "the metadatabase gets no events, %" PRId64 " waiting: %s",
 	    json_read_number(of, "backlog"), trouble);
-	table_say(out, line);
+	output_line(out, line);
 }
 
 static void
@@ -571,10 +572,10 @@ print_regions(const struct json_value *region, FILE *out)
 	if (region == NULL)
 		return;
 	describe_regions(region, lines);
-	table_say(out, lines[0].text);
-	table_say(out, lines[1].text);
+	output_line(out, lines[0].text);
+	output_line(out, lines[1].text);
 	for (; warning != NULL; warning = warning->next)
-		table_say(out, json_read_text(warning, "sentence"));
+		output_line(out, json_read_text(warning, "sentence"));
 }
 
 /* before: the same database in the previous status, or NULL. */
@@ -591,7 +592,7 @@ print_database(const struct json_document *document,
 
 	write_heading(database, heading, sizeof(heading));
 	write_heading(before, heading_before, sizeof(heading_before));
-	table_say_in_color(out, heading,
+	output_line_in_color(out, heading,
 	    in_color ? heading_color(database) : COLOR_NONE,
 	    before != NULL && strcmp(heading, heading_before) != 0);
 	if (options->is_terminal)
@@ -604,13 +605,13 @@ print_database(const struct json_document *document,
 	else
 		table_print(&table, out);
 	if (is_unmanaged(database)) {
-		table_say(out,
+		output_line(out,
 		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why");
 		print_remarks(database, out);
 		return;
 	}
 	if (tolerance_s != 0)
-		table_say_format(out,
+		output_line_format(out,
 		    "the cluster tolerates stalls of %" PRId64 " s",
 		    tolerance_s);
 	print_regions(json_read_member(database, "region"), out);
@@ -620,7 +621,7 @@ print_database(const struct json_document *document,
 		fputs(options->find_differences(document, database), out);
 	print_survive_hint(database, out);
 	write_forecast(database, options->is_terminal, &forecast);
-	table_say_in_color(out, forecast.text,
+	output_line_in_color(out, forecast.text,
 	    in_color ? forecast_color(database) : COLOR_NONE,
 	    before != NULL &&
 		strcmp(forecast_of(database), forecast_of(before)) != 0);
@@ -638,7 +639,7 @@ status_table_print(const struct json_document *document,
 	struct why why;
 
 	if (database == NULL)
-		table_say(out,
+		output_line(out,
 		    "the keeper knows no database yet: an agent registers it when it is started");
 	for (; database != NULL; database = database->next) {
 		print_database(document, database,

@@ -41,7 +41,7 @@ is_plan_only(const struct arguments *arguments)
 static void
 await_pacemaker(void)
 {
-	(void)pacemaker_idle_await(SETTLE_MS, NULL);
+	(void)pacemaker_await_idle(SETTLE_MS, NULL);
 }
 
 /* A lasting failure prevents only the beginning, because an open upgrade must
@@ -52,10 +52,9 @@ await_no_failure(struct why *why)
 	const struct upgrade_facts *facts = &cluster.facts;
 
 	if (facts->state.phase == UPGRADE_NONE)
-		return pacemaker_idle_await_no_failure("", why);
+		return pacemaker_await_no_failure("", why);
 	if (facts->primary != NULL)
-		(void)pacemaker_idle_await_no_failure(
-		    facts->primary->name, why);
+		(void)pacemaker_await_no_failure(facts->primary->name, why);
 	return true;
 }
 
@@ -217,12 +216,12 @@ finish_upgrade(struct upgrade_state next, struct why *why)
 	    !enter_state(next, why))
 		return false;
 	if (state.phase == UPGRADE_UNDONE)
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "The upgrade is undone, and all nodes run openGauss %s. The new release stays in %s/" UPGRADE_STORE
 		    ".",
 		    report.release, cluster.resource.gausshome);
 	else
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "The upgrade is final, and all nodes run openGauss %s. Run gaussha check, and make a new base backup.",
 		    report.release);
 	return true;
@@ -269,7 +268,7 @@ run_step(const struct arguments *arguments, struct upgrade_step step,
 	case ACTION_FINISH:
 		return finish_upgrade(step.next, why);
 	case ACTION_DONE:
-		table_say(stdout, why->text);
+		output_line(stdout, why->text);
 		return true;
 	}
 	return false;
@@ -409,22 +408,22 @@ command_upgrade(const struct arguments *arguments)
 	bool ok;
 
 	if (!parse_request(arguments, &request, &why)) {
-		(void)tell_failure(&why);
+		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
 	if (geteuid() != 0) {
 		why_set(&why, "upgrade changes the cluster: run it as root");
-		return tell_failure(&why);
+		return output_failure(&why);
 	}
 	interrupt_advise(INTERRUPT_REPEAT);
 	if (arguments->archive[0] != '\0')
-		ok = lock_file_try_nodes(&why) &&
+		ok = file_try_lock_nodes(&why) &&
 		     upgrade_node_stage(arguments, &why);
 	else if (is_plan_only(arguments))
 		ok = print_plan(arguments, request, &why);
 	else
-		ok = lock_file_try_nodes(&why) &&
+		ok = file_try_lock_nodes(&why) &&
 		     reach_goal(arguments, request, &why);
 	(void)fflush(stdout);
-	return ok ? 0 : tell_failure(&why);
+	return ok ? 0 : output_failure(&why);
 }

@@ -92,7 +92,7 @@ find_missing(const struct cib_database *resource, struct why *missing)
 	struct why why;
 	char *sql = NULL;
 
-	if (local_database_open(resource, &instance, &why))
+	if (cib_open_instance(resource, &instance, &why))
 		sql = make_query(&instance);
 	if (sql != NULL)
 		session = session_open(&instance, deadline, &failure, &why);
@@ -110,18 +110,19 @@ check_database(const struct cib_database *resource, struct findings *findings)
 
 	if (resource->upgrade.phase != UPGRADE_NONE) {
 		upgrade_state_describe(resource->upgrade, &what);
-		findings_type(findings_add(findings,
-				  resource->upgrade.phase == UPGRADE_INVALID
-				      ? SEVERITY_FAULT
-				      : SEVERITY_WARNING,
-				  resource->name, "%s", what.text),
+		findings_set_remedy(
+		    findings_add(findings,
+			resource->upgrade.phase == UPGRADE_INVALID
+			    ? SEVERITY_FAULT
+			    : SEVERITY_WARNING,
+			resource->name, "%s", what.text),
 		    "%s %s", upgrade_state_command(resource->upgrade),
 		    resource->name);
 		return;
 	}
 	find_missing(resource, &what);
 	if (what.text[0] != '\0')
-		findings_type(
+		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, resource->name,
 			"the catalog is older than the programs, and lacks objects such as %s: openGauss was replaced without its upgrade scripts",
 			what.text),

@@ -35,7 +35,7 @@ observe_resource(
 	const struct cib *cib = &pacemaker.cib;
 	const struct cib_database *resource;
 
-	observe_cluster(&pacemaker);
+	check_observe_cluster(&pacemaker);
 	*why = pacemaker.why;
 	resource =
 	    pacemaker.is_there ? cib_find_database(cib, name, why) : NULL;
@@ -116,7 +116,8 @@ add_node(struct remote_node *remote, const struct json_value *database,
 }
 
 static void
-observe_nodes(const struct choice *choice, struct upgrade_cluster *cluster)
+observe_nodes(
+    const struct selection *selection, struct upgrade_cluster *cluster)
 {
 	static struct settings corosync;
 	struct remote_nodes *nodes = &cluster->nodes;
@@ -133,12 +134,12 @@ observe_nodes(const struct choice *choice, struct upgrade_cluster *cluster)
 		    &nodes->others[i], REMOTE_COMMAND_UPGRADE_REPORT, input);
 	remote_start(&nodes->self, REMOTE_COMMAND_UPGRADE_REPORT, input);
 	while (n < nodes->n && nodes->others[n].id < nodes->self.id)
-		add_node(&nodes->others[n++], choice->database, facts);
-	add_node(&nodes->self, choice->database, facts);
+		add_node(&nodes->others[n++], selection->database, facts);
+	add_node(&nodes->self, selection->database, facts);
 	while (n < nodes->n)
-		add_node(&nodes->others[n++], choice->database, facts);
-	(void)restart_plan_must_wait(choice->database, &facts->unrest);
-	if (switch_over_next(choice, "", &facts->no_successor) != NULL)
+		add_node(&nodes->others[n++], selection->database, facts);
+	(void)restart_plan_must_wait(selection->database, &facts->unrest);
+	if (switch_over_next(selection, "", &facts->no_successor) != NULL)
 		facts->no_successor.text[0] = '\0';
 }
 
@@ -146,16 +147,16 @@ bool
 upgrade_cluster_observe(
     const char *database, struct upgrade_cluster *cluster, struct why *why)
 {
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
 	memset(&cluster->facts, 0, sizeof(cluster->facts));
-	if (!choice_make(database, &choice, why))
+	if (!selection_open(database, &selection, why))
 		return false;
-	ok = observe_resource(choice.name, cluster, why);
+	ok = observe_resource(selection.name, cluster, why);
 	if (ok)
-		observe_nodes(&choice, cluster);
-	choice_drop(&choice);
+		observe_nodes(&selection, cluster);
+	selection_close(&selection);
 	return ok;
 }
 
@@ -193,11 +194,11 @@ upgrade_cluster_print(const struct upgrade_cluster *cluster, FILE *out)
 		const struct upgrade_report *report = &node->report;
 
 		if (report->working != 0)
-			table_say_format(out, "openGauss on %s: %s (%u)",
+			output_line_format(out, "openGauss on %s: %s (%u)",
 			    node->name, report->release,
 			    decide_upgrade_programs(report));
 		else
-			table_say_format(
+			output_line_format(
 			    out, "openGauss on %s: no answer", node->name);
 	}
 }
@@ -214,7 +215,7 @@ upgrade_cluster_print_status(
 	if (resource == NULL || resource->upgrade.phase == UPGRADE_NONE)
 		return;
 	upgrade_state_describe(resource->upgrade, &why);
-	table_say_format(out, "%s: %s: run %s", database, why.text,
+	output_line_format(out, "%s: %s: run %s", database, why.text,
 	    upgrade_state_command(resource->upgrade));
 	(void)fflush(out);
 	if (geteuid() == 0 && upgrade_cluster_observe(database, &cluster, &why))

@@ -202,7 +202,7 @@ new_programs_start(const struct instance *instance, struct why *why)
 	struct trial_start trial;
 	char path[PATH_MAX];
 
-	if (trial_start_run(instance->owner,
+	if (fitness_try_start(instance->owner,
 		upgrade_store_path(instance, PARTIAL "/new", path), &trial))
 		return true;
 	if (trial.nmissing > 0)
@@ -382,11 +382,11 @@ print_report(const struct cib_database *resource)
 	struct json json = json_begin(text, sizeof(text));
 	struct why why;
 
-	if (local_database_open(resource, &instance, &why))
+	if (cib_open_instance(resource, &instance, &why))
 		observe_instance(&instance, &report);
 	json_open(&json, NULL, '{');
-	json_flag(&json, "has_run", local_database_has_run(resource));
-	json_flag(&json, "busy", lock_file_are_nodes_locked());
+	json_flag(&json, "has_run", cib_database_has_run(resource));
+	json_flag(&json, "busy", file_are_nodes_locked());
 	json_number(&json, "installed", report.installed);
 	json_number(&json, "staged", report.staged);
 	json_number(&json, "working", report.working);
@@ -443,7 +443,7 @@ run_task(const char *task, const struct cib_database *resource,
 {
 	static struct instance instance;
 
-	if (!local_database_open(resource, &instance, why))
+	if (!cib_open_instance(resource, &instance, why))
 		return false;
 	if (strcmp(task, UPGRADE_TASK_VERIFY) == 0)
 		return verify_node(&instance, state, why);
@@ -470,9 +470,9 @@ serve_request(struct why *why)
 
 	why_set(why, "the request is invalid");
 	if (n != (is_report ? 2 : 3) || state.phase == UPGRADE_INVALID ||
-	    (!is_report && !lock_file_wait("upgrade-task.lock", why)))
+	    (!is_report && !file_await_lock("upgrade-task.lock", why)))
 		return false;
-	resource = local_database_find(name, &cib, why);
+	resource = cib_query_database(name, &cib, why);
 	if (resource == NULL)
 		return false;
 	if (!is_report)
@@ -488,7 +488,7 @@ upgrade_node_serve(void)
 
 	if (serve_request(&why))
 		return 0;
-	table_say(stdout, why.text);
+	output_line(stdout, why.text);
 	return 1;
 }
 
@@ -498,17 +498,17 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 	static struct instance instance;
 	const struct cib_database *resource;
 	struct upgrade_report report;
-	struct choice choice;
+	struct selection selection;
 	bool ok;
 
-	if (!choice_make(arguments->operand, &choice, why))
+	if (!selection_open(arguments->operand, &selection, why))
 		return false;
-	resource = local_database_find(choice.name, &cib, why);
-	choice_drop(&choice);
-	if (resource == NULL || !local_database_open(resource, &instance, why))
+	resource = cib_query_database(selection.name, &cib, why);
+	selection_close(&selection);
+	if (resource == NULL || !cib_open_instance(resource, &instance, why))
 		return false;
 	observe_instance(&instance, &report);
-	table_say_format(
+	output_line_format(
 	    stdout, "Checking and unpacking %s", arguments->archive);
 	(void)fflush(stdout);
 	progress_begin_logged("unpacking the archive");
@@ -518,11 +518,11 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 	if (!ok)
 		return false;
 	if (report.staged == decide_upgrade_programs(&report))
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "openGauss %s is installed already, so only its scripts were unpacked, for gaussha upgrade --from.",
 		    report.staged_release);
 	else
-		table_say_format(stdout,
+		output_line_format(stdout,
 		    "openGauss %s is ready on this node. When all nodes have it, run gaussha upgrade --apply.",
 		    report.staged_release);
 	return true;

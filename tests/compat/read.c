@@ -127,7 +127,7 @@ read_corosync(void)
 static void
 read_sbd(void)
 {
-	printf(" %u", sbd_read_watchdog_s(text));
+	printf(" %u", corosync_parse_sbd_timeout_s(text));
 }
 
 #if RELEASE >= 408
@@ -209,7 +209,7 @@ read_password(void)
 static void
 read_profile(void)
 {
-	if (profile_names_libraries(text))
+	if (host_profile_names_libraries(text))
 		printf(" libraries");
 }
 

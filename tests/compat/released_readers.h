@@ -39,6 +39,8 @@
 #endif
 
 /* Their names in those releases. */
-#define file_system_find_unmounted unmounted_find
+#define corosync_parse_sbd_timeout_s sbd_read_watchdog_s
+#define file_system_find_unmounted   unmounted_find
+#define host_profile_names_libraries profile_names_libraries
 
 #endif

@@ -24,8 +24,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	archive_listing_read(text, &listing);
 	if (listing.inner[0] == '-' || (listing.has_dot && !listing.has_server))
 		abort();
-	(void)trial_start_release(text);
-	trial_start_parse(text, &trial);
+	(void)fitness_parse_release(text);
+	fitness_parse_libraries(text, &trial);
 	for (unsigned i = 0; i < trial.nmissing; i++)
 		if (strpbrk(trial.missing[i], "' \n") != NULL)
 			abort();

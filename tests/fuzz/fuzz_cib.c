@@ -20,7 +20,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct why why;
 
 	timeouts.n = 0;
-	(void)observe_timeouts_parse((const char *)data, size, &timeouts, &why);
+	(void)check_parse_timeouts((const char *)data, size, &timeouts, &why);
 	(void)nodes_status_parse((const char *)data, size, &pacemaker, &why);
 	memset(&cib, 0, sizeof(cib));
 	(void)cib_add((const char *)data, size, &cib, &why);

@@ -17,7 +17,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct time_span span = { 0, NOW };
 	struct log_span found =
-	    log_span_find((const char *)data, size, span, NOW, LIMIT);
+	    time_span_find_in_log((const char *)data, size, span, NOW, LIMIT);
 	char *text = strndup((const char *)data, size);
 	struct why why;
 

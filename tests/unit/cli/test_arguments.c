@@ -129,7 +129,8 @@ a_command_keeps_its_own_options(void)
 
 	CHECK(arguments_parse(&run, 7, argv, &arguments, &why));
 	CHECK_STR(arguments.on, "any");
-	CHECK(IS_PTR(arguments.words, argv + 3) && arguments.words[4] == NULL);
+	CHECK(IS_PTR(arguments.command, argv + 3) &&
+	      arguments.command[4] == NULL);
 	CHECK(!arguments_parse(&run, 3, argv, &arguments, &why));
 	CHECK_STR(why.text, "run needs -- COMMAND...");
 	argv[2] = "ls";

@@ -23,14 +23,14 @@ the_latest_reason_of_the_resource_counts(void)
 {
 	struct why reason = { "unchanged" };
 
-	CHECK(
-	    !failure_reason_parse(status, strlen(status), "db", "n1", &reason));
-	CHECK(
-	    !failure_reason_parse(status, strlen(status), "d", "n2", &reason));
-	CHECK(!failure_reason_parse("<", 1, "db", "n2", &reason));
+	CHECK(!pacemaker_parse_exit_reason(
+	    status, strlen(status), "db", "n1", &reason));
+	CHECK(!pacemaker_parse_exit_reason(
+	    status, strlen(status), "d", "n2", &reason));
+	CHECK(!pacemaker_parse_exit_reason("<", 1, "db", "n2", &reason));
 	CHECK_STR(reason.text, "unchanged");
-	CHECK(
-	    failure_reason_parse(status, strlen(status), "db", "n2", &reason));
+	CHECK(pacemaker_parse_exit_reason(
+	    status, strlen(status), "db", "n2", &reason));
 	CHECK_STR(reason.text, "openGauss is not here");
 }
 

@@ -73,7 +73,7 @@ nothing_steers_the_terminal(void)
 	char text[64] = "";
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
-	table_say(out, "a\033[2Jb\nc\x7f\xc2\x9b");
+	output_line(out, "a\033[2Jb\nc\x7f\xc2\x9b");
 	fclose(out);
 	CHECK_STR(text, "a?[2Jb?c??\n");
 }

@@ -128,7 +128,7 @@ the_settings_of_the_other_region_are_queried_by_a_child(void)
 	static struct check_region region;
 
 	begin();
-	observe_region(&observer.instance,
+	check_observe_region(&observer.instance,
 	    "a=127.0.0.1,127.0.0.3 b=" THERE ",127.0.0.4", &region);
 	CHECK_EQ(end(), BY_CHILD);
 	CHECK_HAS(region.servers[0].denial.text, "no entry");

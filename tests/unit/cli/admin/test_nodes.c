@@ -365,9 +365,9 @@ crm_mon_names_the_cluster_nodes_and_a_failure(void)
 	CHECK_STR(seen.known, " n1 n2");
 	CHECK_STR(seen.online, " n1");
 	CHECK_STR(seen.unclean, " n2");
-	CHECK(pacemaker_idle_parse_failure(xml, "", &why, NULL));
+	CHECK(pacemaker_parse_failure(xml, "", &why, NULL));
 	CHECK_STR(why.text, "db_start_0 on n2");
-	CHECK(pacemaker_idle_parse_failure(xml, "n1", &why, NULL));
+	CHECK(pacemaker_parse_failure(xml, "n1", &why, NULL));
 	CHECK_STR(why.text, "");
 }
 
@@ -387,11 +387,11 @@ the_votes_change_without_the_other_options(void)
 static void
 a_release_is_not_the_version_of_postgresql(void)
 {
-	CHECK(trial_start_release("gaussdb (openGauss-lite 5.0.3 build 1)") ==
+	CHECK(fitness_parse_release("gaussdb (openGauss-lite 5.0.3 build 1)") ==
 	      5000003);
-	CHECK(trial_start_release("gs_ctl (openGauss 7.0.0-RC1 build") ==
+	CHECK(fitness_parse_release("gs_ctl (openGauss 7.0.0-RC1 build") ==
 	      7000000);
-	CHECK(trial_start_release("gs_ctl (openGauss) 9.2.4") == 0);
+	CHECK(fitness_parse_release("gs_ctl (openGauss) 9.2.4") == 0);
 }
 
 CHECK_CASES(a_third_node_ends_only_the_settings_of_create,

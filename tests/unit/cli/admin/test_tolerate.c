@@ -20,11 +20,11 @@ only_whole_seconds_in_range_are_parsed(void)
 		"2.5", "5m", "5ms", "4294967301" };
 	unsigned seconds;
 
-	CHECK(tolerance_settings_parse("2", &seconds) && IS_EQ(seconds, 2));
+	CHECK(settings_parse_tolerance("2", &seconds) && IS_EQ(seconds, 2));
 	CHECK(
-	    tolerance_settings_parse("120s", &seconds) && IS_EQ(seconds, 120));
+	    settings_parse_tolerance("120s", &seconds) && IS_EQ(seconds, 120));
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
-		CHECK(!tolerance_settings_parse(bad[i], &seconds));
+		CHECK(!settings_parse_tolerance(bad[i], &seconds));
 }
 
 static void
@@ -34,10 +34,10 @@ check_rewrite(const char *file, unsigned seconds)
 	static struct settings settings;
 
 	CHECK(settings_of_file(file, &settings));
-	CHECK_EQ(tolerance_settings_complete_s(&settings), 0);
+	CHECK_EQ(settings_complete_tolerance_s(&settings), 0);
 	CHECK(corosync_conf_set_timers(file, &timers, text, &why));
 	CHECK(settings_of_file(text, &settings));
-	CHECK_EQ(tolerance_settings_complete_s(&settings), seconds);
+	CHECK_EQ(settings_complete_tolerance_s(&settings), seconds);
 	CHECK(corosync_conf_set_timers(text, &timers, again, &why));
 	CHECK_STR(again, text);
 }
@@ -82,7 +82,7 @@ timeouts_are_read_with_their_units_and_defaults(void)
 	static const unsigned goal_s[] = { 0, 90, 0, 0, 110, 100 };
 	static struct timeouts timeouts;
 
-	CHECK(observe_timeouts_parse(xml, strlen(xml), &timeouts, &why));
+	CHECK(check_parse_timeouts(xml, strlen(xml), &timeouts, &why));
 	CHECK_EQ(timeouts.n, 6);
 	for (unsigned i = 0; i < 6; i++) {
 		CHECK_EQ(timeouts.list[i].ms, present_s[i] * 1000);

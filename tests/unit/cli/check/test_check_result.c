@@ -47,9 +47,9 @@ printed(bool is_terminal, bool has_color)
 	display.is_terminal = is_terminal;
 	display.has_color = has_color;
 	display.shown.n = 0;
-	findings_text_print_passed(&display, &own);
-	findings_text_print_passed(&display, &own);
-	findings_text_print_result(&display, &result);
+	findings_print_passed(&display, &own);
+	findings_print_passed(&display, &own);
+	findings_print_result(&display, &result);
 	fclose(display.out);
 	return text;
 }
@@ -57,7 +57,7 @@ printed(bool is_terminal, bool has_color)
 static void
 check_three_nodes(void)
 {
-	findings_type(
+	findings_set_remedy(
 	    findings_add(&own, SEVERITY_FAULT, "db", "shared"), "mend \"it\"");
 	findings_add(&own, SEVERITY_OK, "keeper", "it answers");
 	other = own;

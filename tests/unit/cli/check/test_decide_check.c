@@ -242,7 +242,7 @@ a_watchdog_is_told_with_its_time_and_what_is_wrong_with_it(void)
 	    ""));
 	facts.watchdog.survey.devices[0].is_nowayout = true;
 	CHECK(finds(SEVERITY_NOTE, "db", "nowayout", ""));
-	why_set(&watchdog->objection, "it is another program's");
+	why_set(&watchdog->rejection, "it is another program's");
 	CHECK(finds(SEVERITY_FAULT, "db",
 	    "it is another program's: this node is not promoted",
 	    "modprobe softdog"));
@@ -296,7 +296,7 @@ what_the_quorum_device_objects_to_is_told(void)
 	strcpy(facts.corosync.device, "gateway");
 	CHECK(!finds(
 	    SEVERITY_FAULT, "corosync", "half of the nodes no vote", "enable"));
-	why_set(&facts.corosync.objection, "no gateway is given");
+	why_set(&facts.corosync.section_error, "no gateway is given");
 	why_set(&facts.corosync.hint, "adress means nothing");
 	CHECK(finds(SEVERITY_FAULT, "corosync", "no gateway is given",
 	    "gaussha quorum enable"));
@@ -332,7 +332,7 @@ what_makes_two_halves_quorate_is_a_fault(void)
 	facts.databases[0].npeers = 1;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "2 nodes and no quorum device",
 	    "gaussha quorum"));
-	strcpy(facts.keeper.untold, "db");
+	strcpy(facts.keeper.unexported, "db");
 	strcpy(facts.keeper.trouble, "nobody answers");
 	facts.keeper.backlog = 3;
 	CHECK(finds(SEVERITY_WARNING, "db",
@@ -866,7 +866,7 @@ a_gateway_that_does_not_do_its_work_is_told(void)
 	facts.corosync.nnodes = 2;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "does not report whether",
 	    "systemctl enable --now gaussha-quorumd"));
-	facts.gateway.is_told = true;
+	facts.gateway.is_published = true;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "no gateway answers",
 	    "gaussha quorum enable"));
 	facts.gateway.nanswering = 1;
@@ -921,7 +921,7 @@ static void
 a_failover_that_is_not_possible_is_told(void)
 {
 	all_is_well();
-	why_set(&facts.keeper.outlook, "db: nobody could take over");
+	why_set(&facts.keeper.forecast, "db: nobody could take over");
 	facts.keeper.has_primary = true;
 	CHECK(finds(SEVERITY_WARNING, "keeper",
 	    "the next failure may stop the service: db: nobody", "crm_mon -1"));
@@ -944,8 +944,8 @@ static void
 whoever_was_taken_out_is_told_that_alone(void)
 {
 	all_is_well();
-	why_set(&facts.keeper.outlook, "db: nobody could take over");
-	why_set(&facts.keeper.taken_out,
+	why_set(&facts.keeper.forecast, "db: nobody could take over");
+	why_set(&facts.keeper.removal,
 	    "this node was taken out of the cluster, which goes on with n3");
 	CHECK(finds(SEVERITY_FAULT, "keeper", "which goes on with n3", ""));
 	CHECK(!finds(SEVERITY_WARNING, "keeper", "nobody", ""));

@@ -79,7 +79,7 @@ it_is_told_with_its_node_and_its_end(void)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct why why;
 
-		decide_leftover_tell(&rows[i].leftover, &why);
+		decide_leftover_describe(&rows[i].leftover, &why);
 		CHECK_STR(why.text, rows[i].text);
 	}
 }

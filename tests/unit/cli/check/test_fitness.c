@@ -58,7 +58,7 @@ try(const char *output)
 		.gausshome = "/opt/og",
 		.why = { "its last line" } };
 
-	trial_start_parse(output, &trial);
+	fitness_parse_libraries(output, &trial);
 	findings.n = 0;
 	decide_fitness_start(&trial, false, &findings);
 }

@@ -8,7 +8,7 @@
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
-static struct why objection, hint;
+static struct why error, hint;
 
 static void
 read_two(const char *address, const char *name, const char *value)
@@ -20,27 +20,27 @@ read_two(const char *address, const char *name, const char *value)
 	snprintf(config.rows[0].value, CONFIG_VALUE_MAX, "%s", address);
 	snprintf(config.rows[1].name, CONFIG_NAME_MAX, "%s", name);
 	snprintf(config.rows[1].value, CONFIG_VALUE_MAX, "%s", value);
-	gateway_words(&config, &objection, &hint);
+	check_gateway_section(&config, &error, &hint);
 }
 
 static void
 a_sensible_section_has_nothing_said_of_it(void)
 {
 	read_two("10.0.0.1", "relay", "required");
-	CHECK(IS_EQ(objection.text[0], '\0') && IS_EQ(hint.text[0], '\0'));
+	CHECK(IS_EQ(error.text[0], '\0') && IS_EQ(hint.text[0], '\0'));
 }
 
 static void
 it_says_what_the_device_will_say(void)
 {
 	read_two("gw", "relay", "on");
-	CHECK_HAS(objection.text, "neither IPv4 nor IPv6");
+	CHECK_HAS(error.text, "neither IPv4 nor IPv6");
 	read_two("10.0.0.1 10.0.0.2", "needed", "1");
-	CHECK_HAS(objection.text, "more than half");
+	CHECK_HAS(error.text, "more than half");
 	read_two("10.0.0.1", "relay", "perhaps");
-	CHECK_HAS(objection.text, "relay");
+	CHECK_HAS(error.text, "relay");
 	read_two("10.0.0.1", "adress", "10.0.0.2");
-	CHECK_EQ(objection.text[0], '\0');
+	CHECK_EQ(error.text[0], '\0');
 	CHECK_HAS(hint.text, "adress means nothing");
 }
 

@@ -25,7 +25,7 @@ observe(const char *gs_ctl, const char *gaussdb, const char *below)
 	    of.datadir, sizeof(of.datadir), "%.200s%s", scratch.datadir, below);
 	snprintf(
 	    of.gausshome, sizeof(of.gausshome), "%.200s", scratch.gausshome);
-	observe_database(&of, &corosync, &database);
+	check_observe_database(&of, &corosync, &database);
 	scratch_drop(&scratch);
 }
 

@@ -15,7 +15,7 @@ static char words[128];
 static bool
 says(const char *output, const char *expected)
 {
-	return quorum_cause_find(output, words, sizeof(words)) &&
+	return corosync_find_error(output, words, sizeof(words)) &&
 	       IS_STR(words, expected);
 }
 
@@ -48,9 +48,9 @@ what_is_no_line_of_its_log_counts_as_it_is(void)
 static void
 an_end_without_a_cause_is_none(void)
 {
-	CHECK(!quorum_cause_find(ENDS, words, sizeof(words)));
-	CHECK(!quorum_cause_find("", words, sizeof(words)));
-	CHECK(!quorum_cause_find("\n\n", words, sizeof(words)));
+	CHECK(!corosync_find_error(ENDS, words, sizeof(words)));
+	CHECK(!corosync_find_error("", words, sizeof(words)));
+	CHECK(!corosync_find_error("\n\n", words, sizeof(words)));
 }
 
 CHECK_CASES(the_cause_is_told_and_not_the_end,

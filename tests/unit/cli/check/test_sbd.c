@@ -9,14 +9,16 @@
 static void
 the_last_assignment_counts_with_quotes_or_without(void)
 {
-	CHECK_EQ(sbd_read_watchdog_s(""), 0);
-	CHECK_EQ(sbd_read_watchdog_s("SBD_DEVICE=\n"), 0);
-	CHECK_EQ(sbd_read_watchdog_s("# SBD_WATCHDOG_TIMEOUT=9\n"), 0);
-	CHECK_EQ(sbd_read_watchdog_s("SBD_WATCHDOG_TIMEOUT=7"), 7);
-	CHECK_EQ(sbd_read_watchdog_s(" \tSBD_WATCHDOG_TIMEOUT=7"), 7);
-	CHECK_EQ(sbd_read_watchdog_s("A=1\nSBD_WATCHDOG_TIMEOUT=\"10\"\n"), 10);
-	CHECK_EQ(sbd_read_watchdog_s("SBD_WATCHDOG_TIMEOUT='3'\n"
-				     "SBD_WATCHDOG_TIMEOUT=4\n"),
+	CHECK_EQ(corosync_parse_sbd_timeout_s(""), 0);
+	CHECK_EQ(corosync_parse_sbd_timeout_s("SBD_DEVICE=\n"), 0);
+	CHECK_EQ(corosync_parse_sbd_timeout_s("# SBD_WATCHDOG_TIMEOUT=9\n"), 0);
+	CHECK_EQ(corosync_parse_sbd_timeout_s("SBD_WATCHDOG_TIMEOUT=7"), 7);
+	CHECK_EQ(corosync_parse_sbd_timeout_s(" \tSBD_WATCHDOG_TIMEOUT=7"), 7);
+	CHECK_EQ(
+	    corosync_parse_sbd_timeout_s("A=1\nSBD_WATCHDOG_TIMEOUT=\"10\"\n"),
+	    10);
+	CHECK_EQ(corosync_parse_sbd_timeout_s("SBD_WATCHDOG_TIMEOUT='3'\n"
+					      "SBD_WATCHDOG_TIMEOUT=4\n"),
 	    4);
 }
 

@@ -8,7 +8,7 @@ is_found(const struct instance *instance, const char *path)
 {
 	static struct check_server_files files;
 
-	observe_server_files(instance, &files);
+	check_observe_server_files(instance, &files);
 	return IS_STR(files.loose_program, path);
 }
 

@@ -24,7 +24,7 @@ static bool
 finds(const char *text, size_t limit, const char *expected, bool is_cut)
 {
 	struct log_span found =
-	    log_span_find(text, strlen(text), span, NOW, limit);
+	    time_span_find_in_log(text, strlen(text), span, NOW, limit);
 
 	return IS_EQ(found.end - found.begin, strlen(expected)) &&
 	       IS_EQ(found.is_cut, is_cut) &&

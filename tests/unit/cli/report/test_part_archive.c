@@ -27,7 +27,7 @@ unpacks(const char *script, struct why *why)
 	snprintf(text, sizeof(text), "%s/part", top);
 	fd = open(text, O_RDONLY);
 	snprintf(text, sizeof(text), "%s/out", top);
-	is_unpacked = part_archive_unpack(fd, text, why);
+	is_unpacked = report_peers_unpack(fd, text, why);
 	close(fd);
 	strcat(text, "/log");
 	CHECK_EQ(is_unpacked, access(text, F_OK) == 0);

@@ -616,7 +616,7 @@ a_plan_without_a_watchdog_says_so_and_promises_no_reboot(void)
 	CHECK(prints(true, "or whose keeper hangs"));
 	facts.adopt.has_watchdog = false;
 	facts.adopt.watchdog =
-	    (struct host_watchdog_verdict){ .objections = { "it is amiss" },
+	    (struct host_watchdog_verdict){ .rejections = { "it is amiss" },
 		    .remedy = "mend it" };
 	make_plan();
 	CHECK(prints(true, " lease=soft sync_standbys=1") &&

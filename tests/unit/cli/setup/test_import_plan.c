@@ -366,7 +366,7 @@ no_setting_of_mogha_is_unknown(void)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		for (const char *names = rows[i].names;
-		     items_take(&names, name);)
+		     items_next(&names, name);)
 			CHECK_LACKS(import_mapping_of(rows[i].section, name),
 			    "unknown");
 	CHECK_STR(import_mapping_of("config", "ip"), "unknown, not taken over");

@@ -122,7 +122,7 @@ a_node_in_standby_is_no_fault(void)
 	    "</instance_attributes></node></nodes>";
 	char names[STANDBY_NODES_MAX];
 
-	standby_nodes_parse(xml, strlen(xml), names);
+	pacemaker_parse_standby_nodes(xml, strlen(xml), names);
 	CHECK(items_have(names, "n3") && !items_have(names, "n1"));
 	in_standby = names;
 	CHECK(shows("\"name\":\"n3\",\"has_database\":true,\"running\":true",
