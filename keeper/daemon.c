@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "cpg/connection.h"
 #include "cpg/corosync_log.h"
 #include "cpg/silent_keeper.h"
 #include "keeper/api/registry.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
 #include "keeper/firewall/access_filter.h"

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "cpg/link/left_out.h"
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
+#include "keeper/connection.h"
 #include "keeper/firewall/access_filter.h"
 #include "keeper/record/decide_electors.h"
 #include "keeper/record/store.h"

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "gauss/defect.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "keeper/pacemaker/node_attributes.h"

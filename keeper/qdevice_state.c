@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "fencing/lease.h"
+#include "keeper/connection.h"
 #include "lib/why.h"
 
 /* Age of the last message from a node that was never heard. Longer than any

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/connection.h"
 #include "keeper/api/part_transfer.h"
 #include "keeper/api/remote_command.h"
+#include "keeper/connection.h"
 #include "keeper/databases.h"
 #include "lib/log.h"
 #include "lib/loop.h"

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "cpg/link/cmap_config.h"
 #include "cpg/link/ring_filter.h"
 #include "gauss/programs/server_sockets.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
 #include "keeper/firewall/access_cib.h"

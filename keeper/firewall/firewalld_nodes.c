@@ -6,9 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/connection.h"
 #include "cpg/link/cmap_config.h"
 #include "gauss/files/small_file.h"
+#include "keeper/connection.h"
 #include "keeper/replication/peer_host.h"
 #include "lib/background_task.h"
 #include "lib/firewalld_sets.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "cpg/connection.h"
 #include "keeper/api/qdevice.h"
+#include "keeper/connection.h"
 #include "keeper/record/decide_history_sender.h"
 #include "keeper/record/decide_view.h"
 #include "keeper/record/fencings.h"

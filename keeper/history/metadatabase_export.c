@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cpg/connection.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/history/export_request.h"
 #include "keeper/history/fencing_history.h"

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "keeper/api/request.h"
+#include "keeper/connection.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_lease.h"
 #include "lib/wire.h"

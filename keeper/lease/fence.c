@@ -7,10 +7,10 @@
 #include <sys/reboot.h>
 #include <unistd.h>
 
-#include "cpg/connection.h"
 #include "fencing/decide_address.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/programs/proc_table.h"
+#include "keeper/connection.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/lease/addresses.h"

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
+#include "keeper/connection.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
 #include "lib/run.h"

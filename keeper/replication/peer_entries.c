@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
 #include "cpg/link/cmap_config.h"
 #include "gauss/files/readdress.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/database_manager.h"
 #include "keeper/databases.h"

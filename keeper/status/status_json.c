@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/connection.h"
+#include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"

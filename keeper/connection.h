@@ -8,8 +8,8 @@
  * fixed size, and the keeper leaves when that is full. So no member ever waits
  * for a message that was lost.
  */
-#ifndef CPG_CONNECTION_H
-#define CPG_CONNECTION_H
+#ifndef KEEPER_CONNECTION_H
+#define KEEPER_CONNECTION_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/connection.h"
+#include "keeper/connection.h"
 
 #include <stdio.h>
 #include <stdlib.h>
