@@ -16,8 +16,6 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-#define DEPTH_MAX 8
-
 /* A substring. */
 struct piece {
 	const char *at;
@@ -86,109 +84,18 @@ settings_of_cmap(const char *text, struct settings *ret_settings)
 	}
 }
 
-/* The parser's position in the file. prefix is, for example,
- * "totem.interface.0.". */
-struct location {
-	unsigned depth;
-	size_t length[DEPTH_MAX]; /* length of prefix outside each section */
-	char prefix[SETTINGS_NAME_MAX];
-	unsigned nodes, interfaces;
-};
-
-/* Enters a section of the file.  Numbers the nodes and interfaces, as corosync
- * does. */
-static bool
-enter(struct location *place, struct piece name)
+static void
+add_entry(void *settings, const struct corosync_conf_entry *entry)
 {
-	size_t n = strlen(place->prefix);
-	char number[16] = "";
-	int length;
-
-	if (place->depth == DEPTH_MAX)
-		return false;
-	if (strcmp(place->prefix, "nodelist.") == 0)
-		snprintf(number, sizeof(number), ".%u", place->nodes++);
-	else if (strcmp(place->prefix, "totem.") == 0)
-		snprintf(number, sizeof(number), ".%u", place->interfaces++);
-	place->length[place->depth++] = n;
-	length = snprintf(place->prefix + n, sizeof(place->prefix) - n,
-	    "%.*s%s.", (int)name.n, name.at, number);
-	return length > 0 && (size_t)length < sizeof(place->prefix) - n;
-}
-
-static bool
-leave(struct location *place)
-{
-	if (place->depth == 0)
-		return false;
-	place->prefix[place->length[--place->depth]] = '\0';
-	return true;
-}
-
-/* Removes everything that corosync treats as a blank in this file. */
-static struct piece
-strip(struct piece piece)
-{
-	static const char blanks[] = " \t\xa0";
-
-	while (piece.n > 0 && strchr(blanks, piece.at[0]) != NULL) {
-		piece.at++;
-		piece.n--;
-	}
-	while (piece.n > 0 && strchr(blanks, piece.at[piece.n - 1]) != NULL)
-		piece.n--;
-	return piece;
-}
-
-/* Splits a line at the first separator. */
-static bool
-split(struct piece line, char separator, struct piece *ret_name,
-    struct piece *ret_rest)
-{
-	const char *at = memchr(line.at, separator, line.n);
-
-	if (at == NULL)
-		return false;
-	*ret_name = strip((struct piece){ line.at, (size_t)(at - line.at) });
-	*ret_rest = strip(
-	    (struct piece){ at + 1, line.n - (size_t)(at - line.at) - 1 });
-	return true;
-}
-
-/* Checks the line in the same order as corosync.  Returns false if corosync
- * would refuse it. */
-static bool
-parse_line(struct settings *settings, struct location *place, struct piece line)
-{
-	struct piece name, rest;
-
-	line = strip(line);
-	if (line.n == 0 || line.at[0] == '#')
-		return true;
-	if (split(line, '{', &name, &rest)) {
-		while (
-		    name.n > 0 && strchr(": \t", name.at[name.n - 1]) != NULL)
-			name.n--;
-		return name.n > 0 && rest.n == 0 && enter(place, name);
-	}
-	if (split(line, ':', &name, &rest)) {
-		add(settings, place->prefix, name, rest);
-		return name.n > 0;
-	}
-	return line.n == 1 && line.at[0] == '}' && leave(place);
+	add(settings, entry->prefix, (struct piece){ entry->key, entry->nkey },
+	    (struct piece){ entry->value, entry->nvalue });
 }
 
 bool
 settings_of_file(const char *text, struct settings *ret_settings)
 {
-	struct location place = { 0 };
-	struct piece line;
-
 	ret_settings->n = 0;
-	while (next_line(&text, &line))
-		if (!parse_line(ret_settings, &place, line))
-			return false;
-	return place.depth == 0;
+	return corosync_conf_parse(text, add_entry, ret_settings);
 }
 
 bool

@@ -38,10 +38,8 @@ struct settings {
  */
 void settings_of_cmap(const char *text, struct settings *ret_settings);
 
-/*
- * Parses corosync.conf as corosync does, and gives nodes and interfaces the
- * same numbers.  Returns false if corosync would refuse the file.
- */
+/* Parses corosync.conf with corosync_conf_parse(), and skips what does not fit.
+ * Returns false for a syntax error. */
 bool settings_of_file(const char *text, struct settings *ret_settings);
 
 /* The same for /etc/corosync/corosync.conf. Also returns false if it cannot be

@@ -11,20 +11,26 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define BLANKS    " \t\r"
+/* Since 3.1.8 Corosync also skips the no-break space of Latin-1. */
+#define BLANKS    " \t\r\n\xa0"
 #define PATH_SIZE 256
 #define DEPTH_MAX 8
 #define LINKS_MAX 8
+/* A path with an index. */
+#define PREFIX_SIZE (PATH_SIZE + 16)
 
-enum line_kind { LINE_OTHER, LINE_OPENS, LINE_CLOSES, LINE_SETS, LINE_ODD };
+#define NODE      "nodelist.node."
+#define INTERFACE "totem.interface."
+
+enum line_kind { LINE_OTHER, LINE_OPENS, LINE_CLOSES, LINE_SETS, LINE_INVALID };
 
 /* One parsed line. */
 struct line {
 	const char *text;
 	size_t length; /* including the newline */
 	enum line_kind kind;
-	const char *word; /* name of the opened section, or the key */
-	size_t nword;
+	const char *name; /* of the opened section, or the key */
+	size_t nname;
 	const char *value;
 	size_t nvalue;
 };
@@ -39,46 +45,57 @@ struct reader {
 	bool is_valid;
 };
 
+/* Returns the length of a text without these characters at its end. */
 static size_t
-trim(const char *from, size_t n)
+trim(const char *from, size_t n, const char *characters)
 {
-	while (n > 0 && strchr(BLANKS "\n", from[n - 1]) != NULL)
+	while (n > 0 && strchr(characters, from[n - 1]) != NULL)
 		n--;
 	return n;
 }
 
-/* Parses a line as corosync does: "name {", "}", "key: value", "# anything". */
+static const char *
+skip_blanks(const char *at, const char *end)
+{
+	while (at < end && strchr(BLANKS, *at) != NULL)
+		at++;
+	return at;
+}
+
+/*
+ * Parses "name {", "key: value", "}" or "# comment".  As in Corosync, a brace
+ * takes precedence over a colon, "name: {" opens the section "name", and a
+ * comment must have a line of its own.
+ *
+ * Corosync also refuses lines of more than 510 bytes and stray carriage
+ * returns.  They are accepted here, because their meaning is clear and
+ * "corosync -t" reports them.
+ */
 static void
 parse_line(struct line *line)
 {
-	const char *text = line->text;
-	size_t n = trim(text, line->length);
-	const char *colon;
+	const char *end = line->text + trim(line->text, line->length, BLANKS);
+	const char *text = skip_blanks(line->text, end);
+	size_t n = (size_t)(end - text);
+	const char *brace = memchr(text, '{', n);
+	const char *separator = brace != NULL ? brace : memchr(text, ':', n);
 
-	while (n > 0 && strchr(BLANKS, text[0]) != NULL) {
-		text++;
-		n--;
-	}
 	line->kind = LINE_OTHER;
 	if (n == 0 || text[0] == '#')
 		return;
-	line->word = text;
-	colon = memchr(text, ':', n);
-	if (text[n - 1] == '{' && memchr(text, '#', n) == NULL) {
-		line->kind = LINE_OPENS;
-		line->nword = trim(text, n - 1);
-	} else if (n == 1 && text[0] == '}') {
-		line->kind = LINE_CLOSES;
-	} else if (colon != NULL) {
-		line->kind = LINE_SETS;
-		line->nword = trim(text, (size_t)(colon - text));
-		line->value = colon + 1 + strspn(colon + 1, BLANKS);
-		line->nvalue = line->value < text + n
-				   ? (size_t)(text + n - line->value)
-				   : 0;
-	} else {
-		line->kind = LINE_ODD;
+	if (separator == NULL) {
+		line->kind =
+		    n == 1 && text[0] == '}' ? LINE_CLOSES : LINE_INVALID;
+		return;
 	}
+	line->name = text;
+	line->nname = trim(text, (size_t)(separator - text), BLANKS ":");
+	line->value = skip_blanks(separator + 1, end);
+	line->nvalue = (size_t)(end - line->value);
+	if (line->nname == 0 || (brace != NULL && line->nvalue > 0))
+		line->kind = LINE_INVALID;
+	else
+		line->kind = brace != NULL ? LINE_OPENS : LINE_SETS;
 }
 
 static bool
@@ -103,21 +120,21 @@ track_section(struct reader *reader, const struct line *line)
 	size_t n = strlen(reader->path);
 
 	if (line->kind == LINE_OPENS) {
-		if (reader->depth == DEPTH_MAX || line->nword == 0 ||
-		    n + line->nword + 2 > sizeof(reader->path)) {
+		if (reader->depth == DEPTH_MAX ||
+		    n + line->nname + 2 > sizeof(reader->path)) {
 			reader->is_valid = false;
 			return;
 		}
 		reader->depths[reader->depth++] = n;
-		memcpy(reader->path + n, line->word, line->nword);
-		strcpy(reader->path + n + line->nword, ".");
+		memcpy(reader->path + n, line->name, line->nname);
+		strcpy(reader->path + n + line->nname, ".");
 	} else if (line->kind == LINE_CLOSES) {
 		if (reader->depth == 0) {
 			reader->is_valid = false;
 			return;
 		}
 		reader->path[reader->depths[--reader->depth]] = '\0';
-	} else if (line->kind == LINE_ODD) {
+	} else if (line->kind == LINE_INVALID) {
 		reader->is_valid = false;
 	}
 }
@@ -134,8 +151,57 @@ is_at(const struct reader *reader, const struct line *line, const char *path)
 	size_t n = strlen(reader->path);
 
 	return strncmp(path, reader->path, n) == 0 &&
-	       strlen(path + n) == line->nword &&
-	       memcmp(path + n, line->word, line->nword) == 0;
+	       strlen(path + n) == line->nname &&
+	       memcmp(path + n, line->name, line->nname) == 0;
+}
+
+/* Writes the open sections with the index of a node or interface, as in
+ * "nodelist.node.0.". */
+static void
+format_prefix(const struct reader *reader, unsigned nnodes,
+    unsigned ninterfaces, char ret_prefix[PREFIX_SIZE])
+{
+	const char *path = reader->path;
+
+	if (strncmp(path, NODE, strlen(NODE)) == 0)
+		snprintf(ret_prefix, PREFIX_SIZE, NODE "%u.%s", nnodes,
+		    path + strlen(NODE));
+	else if (strncmp(path, INTERFACE, strlen(INTERFACE)) == 0)
+		snprintf(ret_prefix, PREFIX_SIZE, INTERFACE "%u.%s",
+		    ninterfaces, path + strlen(INTERFACE));
+	else
+		snprintf(ret_prefix, PREFIX_SIZE, "%s", path);
+}
+
+static bool
+closes(const struct reader *reader, const struct line *line, const char *path)
+{
+	return line->kind == LINE_CLOSES && strcmp(reader->path, path) == 0;
+}
+
+bool
+corosync_conf_parse(const char *text,
+    void (*add)(void *context, const struct corosync_conf_entry *entry),
+    void *context)
+{
+	struct reader reader = reader_for(text);
+	unsigned nnodes = 0, ninterfaces = 0;
+	char prefix[PREFIX_SIZE];
+	struct line line;
+
+	for (; reader.is_valid && next_line(&reader, &line);
+	     track_section(&reader, &line)) {
+		const struct corosync_conf_entry entry = { prefix, line.name,
+			line.value, line.nname, line.nvalue };
+
+		nnodes += closes(&reader, &line, NODE);
+		ninterfaces += closes(&reader, &line, INTERFACE);
+		if (line.kind != LINE_SETS)
+			continue;
+		format_prefix(&reader, nnodes, ninterfaces, prefix);
+		add(context, &entry);
+	}
+	return reader.is_valid && reader.depth == 0;
 }
 
 bool
@@ -143,18 +209,16 @@ corosync_conf_get(
     const char *text, const char *path, char *ret_value, size_t size)
 {
 	struct reader reader = reader_for(text);
-	struct line line;
+	struct line line, last = { .value = NULL };
 
-	while (next_line(&reader, &line)) {
-		if (line.kind == LINE_SETS && is_at(&reader, &line, path) &&
-		    line.nvalue < size) {
-			memcpy(ret_value, line.value, line.nvalue);
-			ret_value[line.nvalue] = '\0';
-			return true;
-		}
-		track_section(&reader, &line);
-	}
-	return false;
+	for (; next_line(&reader, &line); track_section(&reader, &line))
+		if (line.kind == LINE_SETS && is_at(&reader, &line, path))
+			last = line;
+	if (last.value == NULL || last.nvalue >= size)
+		return false;
+	memcpy(ret_value, last.value, last.nvalue);
+	ret_value[last.nvalue] = '\0';
+	return true;
 }
 
 static unsigned
@@ -295,8 +359,7 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		int n = (int)line.nvalue;
 
-		if (line.kind != LINE_SETS ||
-		    strcmp(reader.path, "nodelist.node.") != 0)
+		if (line.kind != LINE_SETS || strcmp(reader.path, NODE) != 0)
 			continue;
 		if (is_at(&reader, &line, "nodelist.node.quorum_votes") &&
 		    (n != 1 || line.value[0] != '1'))
@@ -305,7 +368,7 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 			    "(quorum_votes), and the quorum device is for "
 			    "nodes with one each: remove that line first",
 			    n, line.value);
-		if (line.nword > 5 && strncmp(line.word, "ring", 4) == 0 &&
+		if (line.nname > 5 && strncmp(line.name, "ring", 4) == 0 &&
 		    has_word(gateways, line.value, line.nvalue))
 			return why_fail(why,
 			    "%.*s is the address of a node, and no gateway", n,
@@ -402,8 +465,7 @@ rewrite(const char *text, const struct corosync_conf_device *device,
 	while (next_line(&reader, &line)) {
 		bool dropped = is_dropped(&reader, &line, device != NULL);
 
-		if (device != NULL && line.kind == LINE_CLOSES &&
-		    strcmp(reader.path, "quorum.") == 0)
+		if (device != NULL && closes(&reader, &line, "quorum."))
 			put_device(
 			    &writer, device, corosync_conf_count_nodes(text));
 		if (!dropped)
@@ -467,6 +529,55 @@ corosync_conf_set_votes(const char *text, unsigned votes,
 	return writer.fits;
 }
 
+/* Returns true if the line's value is one of the names. */
+static bool
+is_listed(const struct line *line, const char *const names[], unsigned nnames)
+{
+	for (unsigned i = 0; i < nnames; i++)
+		if (line->value != NULL && strlen(names[i]) == line->nvalue &&
+		    memcmp(names[i], line->value, line->nvalue) == 0)
+			return true;
+	return false;
+}
+
+bool
+corosync_conf_remove_nodes(const char *text, const char *const names[],
+    unsigned nnames, char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	struct writer writer = { .text = ret_text, .fits = true };
+	struct reader reader = reader_for(text);
+	struct line line, name = { .value = NULL }, address = name;
+	unsigned nremoved = 0;
+	size_t node_begin = 0;
+
+	ret_text[0] = '\0';
+	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+		if (line.kind == LINE_OPENS &&
+		    is_at(&reader, &line, "nodelist.node")) {
+			node_begin = writer.n;
+			name.value = address.value = NULL;
+		}
+		if (line.kind == LINE_SETS &&
+		    is_at(&reader, &line, NODE "name"))
+			name = line;
+		if (line.kind == LINE_SETS &&
+		    is_at(&reader, &line, NODE "ring0_addr"))
+			address = line;
+		put(&writer, line.text, line.length);
+		if (closes(&reader, &line, NODE) &&
+		    is_listed(
+			name.value != NULL ? &name : &address, names, nnames)) {
+			writer.n = node_begin;
+			ret_text[node_begin] = '\0';
+			nremoved++;
+		}
+	}
+	if (writer.fits && nremoved == nnames)
+		return true;
+	return why_fail(why,
+	    "corosync.conf does not list all lost nodes as corosync does: remove them by hand, then run corosync-cfgtool -R");
+}
+
 /* Corosync derives token_retransmit and hold from the token unless they are
  * set, and a value for another token could break the ring. */
 static bool
@@ -474,10 +585,10 @@ is_timer(const struct reader *reader, const struct line *line, bool has_device)
 {
 	char key[PATH_SIZE + 64];
 
-	if (line->kind != LINE_SETS || line->nword >= 64)
+	if (line->kind != LINE_SETS || line->nname >= 64)
 		return false;
-	snprintf(key, sizeof(key), "%s%.*s", reader->path, (int)line->nword,
-	    line->word);
+	snprintf(key, sizeof(key), "%s%.*s", reader->path, (int)line->nname,
+	    line->name);
 	if (text_has_word(
 		"quorum.device.timeout quorum.device.sync_timeout", key))
 		return has_device;
@@ -498,8 +609,7 @@ find_bare_links(const char *text)
 	struct line line;
 
 	for (; next_line(&reader, &line); track_section(&reader, &line)) {
-		if (line.kind == LINE_CLOSES &&
-		    strcmp(reader.path, "totem.interface.") == 0) {
+		if (closes(&reader, &line, INTERFACE)) {
 			described |= 1u << link;
 			link = 0;
 		}
@@ -508,10 +618,10 @@ find_bare_links(const char *text)
 		if (is_at(&reader, &line, "totem.interface.linknumber") ||
 		    is_at(&reader, &line, "totem.interface.ringnumber"))
 			link = (unsigned)(line.value[0] - '0') % LINKS_MAX;
-		if (strcmp(reader.path, "nodelist.node.") == 0 &&
-		    strncmp(line.word, "ring", 4) == 0)
+		if (strcmp(reader.path, NODE) == 0 &&
+		    strncmp(line.name, "ring", 4) == 0)
 			used |= 1u
-				<< (unsigned)(line.word[4] - '0') % LINKS_MAX;
+				<< (unsigned)(line.name[4] - '0') % LINKS_MAX;
 	}
 	return used & ~described;
 }
@@ -570,15 +680,12 @@ corosync_conf_set_timers(const char *text,
 	has_device = strcmp(model, CONFIG_MODEL) == 0;
 	is_knet = strcmp(transport, "knet") == 0;
 	for (; next_line(&reader, &line); track_section(&reader, &line)) {
-		const char *closed =
-		    line.kind == LINE_CLOSES ? reader.path : "";
-
-		if (strcmp(closed, "totem.") == 0)
+		if (closes(&reader, &line, "totem."))
 			put_totem_timers(&writer, timers,
 			    is_knet ? find_bare_links(text) : 0);
-		if (strcmp(closed, "totem.interface.") == 0 && is_knet)
+		if (closes(&reader, &line, INTERFACE) && is_knet)
 			put_link_timers(&writer, timers);
-		if (strcmp(closed, "quorum.device.") == 0 && has_device)
+		if (closes(&reader, &line, "quorum.device.") && has_device)
 			print(&writer,
 			    "        timeout: %u\n        sync_timeout: %u\n",
 			    timers->device_timeout_ms, timers->sync_timeout_ms);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * corosync_conf.h - reads corosync.conf as a text, sets its timers, and adds
- * GaussHA's quorum device to it or removes it. Pure.
+ * corosync_conf.h - the parser of corosync.conf.  It also edits the text: sets
+ * its timers, removes nodes, and adds or removes GaussHA's quorum device. Pure.
  *
  * All other text remains unchanged, including comments and white space.
  */
@@ -22,8 +22,22 @@ struct corosync_conf_device {
 	unsigned timeout_ms, sync_timeout_ms;
 };
 
-/* Gets the value of a key such as "quorum.device.model"; the first one if there
- * are several. Returns false if there is none. */
+/* A line "key: value".  key and value are not NUL-terminated. */
+struct corosync_conf_entry {
+	const char *prefix; /* its sections, such as "nodelist.node.0." */
+	const char *key, *value;
+	size_t nkey, nvalue;
+};
+
+/* Calls add() for each entry.  Nodes and interfaces are numbered from 0, in the
+ * order of the file.  Returns false for a syntax error. */
+bool corosync_conf_parse(const char *text,
+    void (*add)(void *context, const struct corosync_conf_entry *entry),
+    void *context);
+
+/* Gets the value of a key such as "quorum.device.model".  Of several, the last
+ * counts, as in Corosync.  Returns false if there is none, or it is too long.
+ */
 bool corosync_conf_get(
     const char *text, const char *path, char *ret_value, size_t size);
 
@@ -53,5 +67,10 @@ bool corosync_conf_disable(
  */
 bool corosync_conf_set_votes(const char *text, unsigned votes,
     char ret_text[COROSYNC_CONF_MAX], struct why *why);
+
+/* names are names of nodes or, for a node without one, its first address.
+ * Returns false and sets *why if a node is not found. */
+bool corosync_conf_remove_nodes(const char *text, const char *const names[],
+    unsigned nnames, char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
 #endif

@@ -14,13 +14,6 @@
 
 struct why;
 
-/* Removes nodes from the text of corosync.conf, and leaves the rest unchanged.
- * names are names of nodes or, for a node without one, its first address.
- * Returns false and sets *why if a node is not found, or the result does not
- * fit. */
-bool survive_cut_nodelist(const char *text, const char *const names[],
-    unsigned nnames, char *ret_text, size_t size, struct why *why);
-
 /* The plan has the lost nodes, and the commands that remove them. */
 
 struct survive_node {

@@ -16,6 +16,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct corosync_conf_device device = { "10.0.0.1", "on",
 		10000, 2000 };
+	static const char *const lost[] = { "n1" };
 	static char text[4096], with[COROSYNC_CONF_MAX],
 	    again[COROSYNC_CONF_MAX];
 	struct tolerance_timers timers = tolerance_timers(30);
@@ -31,6 +32,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	    !corosync_conf_set_timers(with, &timers, again, &why))
 		abort();
 	(void)corosync_conf_count_nodes(text);
+	(void)corosync_conf_remove_nodes(text, lost, 1, with, &why);
 	(void)corosync_conf_disable(text, with, &why);
 	(void)corosync_conf_set_votes(text, 1, with, &why);
 	if (!corosync_conf_enable(text, &device, with, &why))
