@@ -11,6 +11,7 @@ import sys
 import time
 
 from tests.harness.one_host import read
+from tests.polling import poll
 
 LOG = "/tmp/vip.log"
 LAST_FRAME = "88b5"  # an Ethernet type for experiments; it ends a Capture
@@ -30,13 +31,8 @@ def sh(*words, check=True):
 
 
 def eventually(condition, within_s=10.0):
-    """Whether the condition comes true in time; looked at every 30 ms."""
-    end = time.monotonic() + within_s
-    while time.monotonic() < end:
-        if condition():
-            return True
-        time.sleep(0.03)
-    return bool(condition())
+    """Whether the condition comes true in time."""
+    return bool(poll(condition, within_s))
 
 
 class Result:

@@ -7,9 +7,9 @@ import os
 import pwd
 import signal
 import subprocess
-import time
 
 from tests.harness.one_host import CHECKOUT, processes_with, read, wait_for
+from tests.polling import poll
 
 OWNER = pwd.getpwnam("postgres")
 AS_OWNER = ("setpriv", f"--reuid={OWNER.pw_uid}", f"--regid={OWNER.pw_gid}", "--init-groups")
@@ -138,9 +138,4 @@ class Bed:
 
     @staticmethod
     def wait(condition, seconds=30.0):
-        end = time.monotonic() + seconds
-        while not condition():
-            if time.monotonic() > end:
-                return False
-            time.sleep(0.05)
-        return True
+        return bool(poll(condition, seconds, 0.05))

@@ -9,9 +9,9 @@ import signal
 import subprocess
 import tempfile
 import threading
-import time
 
 from tests import CHECKOUT
+from tests.polling import poll
 
 CLONE_FS = 0x200
 NAMESPACES = {"mnt": 0x20000, "ipc": 0x8000000, "net": 0x40000000}
@@ -23,11 +23,8 @@ LIBC = ctypes.CDLL(None, use_errno=True)
 
 def wait_for(what, condition, seconds=30.0):
     """Returns the first true value of condition(); fails with `what` at the deadline."""
-    end = time.monotonic() + seconds
-    while not (value := condition()):
-        if time.monotonic() > end:
-            raise AssertionError(f"not within {seconds} s: {what}")
-        time.sleep(0.03)
+    if not (value := poll(condition, seconds)):
+        raise AssertionError(f"not within {seconds} s: {what}")
     return value
 
 

@@ -6,11 +6,13 @@ import shutil
 import subprocess
 import sys
 import textwrap
+import types
 
 import pytest
 
 from tests.harness import results, selection
 from tests.harness.stage import CHECKOUT
+from tests.polling import poll
 
 pytestmark = pytest.mark.quick
 
@@ -120,6 +122,14 @@ def test_three_consecutive_shares_run_each_rotating_case_once(run, tmp_path):
 def test_shares_are_balanced_by_duration():
     durations = {("rotating", name): seconds for name, seconds in zip("abcde", (9, 6, 5, 4, 3))}
     assert selection.balanced_shares({**durations, ("quick", "f"): 99}) == dict(a=0, b=1, c=2, d=2, e=1)
+
+
+def test_a_wait_returns_the_first_true_value_and_looks_once_after_its_deadline(monkeypatch):
+    assert poll(iter([None, 0, "found", "later"]).__next__, 600, 0) == "found"
+    assert poll(iter(["", "later"]).__next__, 0) == ""
+    stalled = types.SimpleNamespace(monotonic=iter([0, 1, 99]).__next__, sleep=lambda _: None)
+    monkeypatch.setattr("tests.polling.time", stalled)
+    assert poll(iter([None, "meanwhile"]).__next__, 5) == "meanwhile"
 
 
 def test_the_durations_name_only_files_that_exist():

@@ -28,6 +28,7 @@ from tests.lab.links import Links
 from tests.lab.nodefiles import (CLIENT, DATA_DIRECTORY, GATEWAY, INSTALLATION, VIP, address,
                                  address6)
 from tests.lab.switch import LabError, PowerCut, Switch
+from tests.polling import poll
 
 # The lab as its users import it: where things are in a node comes with it.
 __all__ = ["CLIENT", "DATA_DIRECTORY", "GATEWAY", "INSTALLATION", "VIP", "Lab", "LabError",
@@ -447,12 +448,10 @@ class Lab(Links):
                                         *heard[-LAST_WORDS:]])) from None
 
     def wait_until(self, holds, timeout, what, pause=0.05):
-        """Until holds() is true; LabError after timeout (seconds)."""
+        """Returns the seconds until holds() was true; LabError after timeout seconds."""
         begun = time.monotonic()
-        while not holds():
-            if time.monotonic() - begun > timeout:
-                raise LabError(f"after {timeout} s it is not so that {what}")
-            time.sleep(pause)
+        if not poll(holds, timeout, pause):
+            raise LabError(f"after {timeout} s it is not so that {what}")
         return time.monotonic() - begun
 
     def status(self):

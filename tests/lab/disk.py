@@ -4,10 +4,10 @@ as a device while the node is on."""
 import contextlib
 import os
 import subprocess
-import time
 
 from tests.lab.nodefiles import OMM_ID
 from tests.lab.switch import LabError
+from tests.polling import poll
 
 LEFT_S = 20
 
@@ -33,11 +33,8 @@ def attached(path, megabytes):
 
 def await_left(path):
     """Until the boot before has let go of it."""
-    end = time.monotonic() + LEFT_S
-    while run("losetup", "--associated", path):
-        if time.monotonic() > end:
-            raise LabError(f"after {LEFT_S} s {path} is still in use")
-        time.sleep(0.01)
+    if not poll(lambda: not run("losetup", "--associated", path), LEFT_S, 0.01):
+        raise LabError(f"after {LEFT_S} s {path} is still in use")
 
 
 def run(*command):

@@ -4,10 +4,10 @@ system's root directory, below an overlay; namespaces and a control group of its
 import os
 import signal
 import subprocess
-import time
 
 from tests.lab import nodefiles
 from tests.lab.cluster import cgroup_root, remove_cgroup
+from tests.polling import poll
 
 COROSYNC = """
 totem {
@@ -131,11 +131,7 @@ class Machine:
             return "populated 0" in file.read()
 
     def wait_until(self, holds, timeout, what):
-        end = time.monotonic() + timeout
-        while not holds():
-            if time.monotonic() > end:
-                raise AssertionError(f"after {timeout} s it is not so that {what}")
-            time.sleep(0.05)
+        assert poll(holds, timeout, 0.05), f"after {timeout} s it is not so that {what}"
 
     def run(self, *command, timeout=180):
         """A finished command: its status and what it said, in one text."""

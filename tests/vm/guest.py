@@ -12,6 +12,7 @@ import threading
 import time
 
 from tests.vm import network
+from tests.polling import poll
 
 QEMU = "qemu-system-x86_64"
 MACHINES = {
@@ -62,11 +63,8 @@ class Host:
 
     def wait(self, what, condition, pause_s=0.1, patience_s=PATIENCE_S):
         """Returns the first true result of condition()."""
-        end = time.monotonic() + patience_s * self.slow
-        while not (result := condition()):
-            if time.monotonic() > end:
-                raise GuestError(f"timed out waiting until {what}")
-            time.sleep(pause_s * self.slow)
+        if not (result := poll(condition, patience_s * self.slow, pause_s * self.slow)):
+            raise GuestError(f"timed out waiting until {what}")
         return result
 
 
