@@ -122,7 +122,7 @@ class Tablespace(Defects):
 
     def test_a_primary_that_loses_the_disk_hands_over_and_is_rebuilt_on_a_new_one(self):
         begun = now_ms()
-        self.shell(self.primary, f"umount --lazy {MOUNT}", None)
+        self.lab.unmount(self.primary, MOUNT)
         fault = self.await_handover(begun, self.primary)
         self.assertTrue(self.has_table(fault.new))
         # The steps of doc/faults/could-not-serve.md, with the mount forgotten at first.
@@ -142,7 +142,7 @@ class Tablespace(Defects):
         self.shell(self.primary, "fallocate -l 20M /mnt/b", None)
         fault = self.await_handover(begun, self.primary)
         self.await_status(f"{self.primary} could not serve: the file system on {small} is full")
-        self.shell(self.primary, f"umount --lazy {small} /mnt", None)
+        self.lab.unmount(self.primary, small, "/mnt")
         self.assert_healed(fault)
 
 

@@ -60,7 +60,7 @@ class FullDisk(Kept):
         self.keepers.wait_for_view(*self.stage.names, timeout=60)
         self.assertIn(f"the disk of {RECORDS} is read-only",
                       self.says(self.primary, "check --local"))
-        self.lab.exec_(self.primary, "umount", "--lazy", RECORDS, check=True)
+        self.lab.unmount(self.primary, RECORDS)
         self.stage.wait(lambda: self.is_witness(self.primary), 60, "the record is written again")
         self.assertEqual(self.stage.need_primary(), self.primary)
         self.await_answer(5)

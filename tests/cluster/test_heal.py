@@ -239,7 +239,7 @@ class Sick(Case):
             self.await_logged(self.primary, "the host has a memory error: recovery action")
             self.assert_healed(fault)
         finally:
-            self.lab.exec_(self.primary, "umount", "--lazy", "/dev/kmsg", "/proc/meminfo")
+            self.lab.unmount(self.primary, "/dev/kmsg", "/proc/meminfo")
         self.assert_nobody_was_fenced()
 
     def test_a_hung_standby_is_degraded_then_restarted_and_clients_notice_nothing(self):

@@ -108,7 +108,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
     def mounted(self, node, source, target):
         self.on(node, f"mount {source} {target}")
         yield
-        self.on(node, f"umount -l {target}")
+        self.lab.unmount(node, target)
 
     def test_bad_input_changes_nothing(self):
         self.assert_refused("only one node would be left", "remove", "n2")

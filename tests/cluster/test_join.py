@@ -84,7 +84,7 @@ class Join(Kept):
                        timeout=pcsd.COMMAND_S, check=True)
         self.lab.wait_until(lambda: f"cannot change {hba}" in self.lab.exec_(
             self.away, "cat", "/var/log/messages").stdout, CHANGED_S, "the removal fails", 0.25)
-        self.lab.exec_(self.away, "umount", "--lazy", hba, check=True)
+        self.lab.unmount(self.away, hba)
         self.wait_names(others, self.new, False)
         self.wait_admitted(others, others)
         self.lab.wait_until(lambda: self.slots() == {
@@ -175,7 +175,7 @@ class Join(Kept):
         for node in others:
             self.assertEqual(self.names(node, self.new), (False, False), node)
         self.assertIn(address(self.new), self.rules(self.primary))
-        self.lab.exec_(self.new, "umount", "--lazy", nft, check=True)
+        self.lab.unmount(self.new, nft)
         self.lab.wait_until(lambda: "skuid" in self.rules(self.new), 30, "it has the rules")
         self.lab.exec_(self.primary, "pcs", "resource", "cleanup", "db", check=True)
 

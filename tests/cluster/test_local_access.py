@@ -327,7 +327,7 @@ class LocalAccess(Case):
                 lambda: f"no full effect on {self.standby}" in self.check(self.primary), 30,
                 "gaussha check reports it on another node")
         finally:
-            self.lab.exec_(self.standby, "umount", "--lazy", nft, check=True)
+            self.lab.unmount(self.standby, nft)
         self.lab.wait_until(lambda: "skuid" in self.rules(self.standby), 30,
                             "the rules are there again")
         self.lab.wait_until(lambda: "no full effect" not in self.check(self.primary), 30,

@@ -211,7 +211,7 @@ class Findings(Link):
         self.stage.wait(lambda: f"{host}/32 trust" in self.shell(node, f"cat {HBA}"), 20,
                         "the keeper has restored the line")
         # The keeper cannot replace a mount point.
-        self.addCleanup(self.lab.exec_, node, "umount", "--lazy", HBA, check=True)
+        self.addCleanup(self.lab.unmount, node, HBA)
         self.lab.exec_(node, "sh", "-ec", f"grep -vF {host}/32 {HBA} >/run/hba; "
                        f"chown {database.OWNER} /run/hba; mount --bind /run/hba {HBA}", check=True)
         self.await_finding(node, f"fault: pg_hba.conf does not let omm in from {host}"

@@ -232,7 +232,7 @@ class Attached(TwoRegions):
                             in self.stage.warnings(node), 30, "the keeper has seen the gap")
             self.assertFalse(is_trusted())
         finally:
-            self.lab.exec_(node, "umount", "--lazy", nft, check=True)
+            self.lab.unmount(node, nft)
         self.stage.wait(is_trusted, 40, "the line is back with the rules")
 
     def test_commands_in_the_wrong_region_are_refused(self):

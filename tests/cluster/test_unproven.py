@@ -343,7 +343,7 @@ class Moved(Unproven):
         self.stage.wait(lambda: self.lab.exec_(node, "grep", f"^file-system .* {PARENT}$", "/var/lib/gaussha/db.last-run")
                         .returncode == 0, 90, "the new disk is known")
         self.take_out(node)
-        self.lab.exec_(node, "umount", "--lazy", PARENT, check=True)
+        self.lab.unmount(node, PARENT)
         self.put_back(node)
         refusal = f"error: {PARENT} is not mounted, and {DATADIR} has an older copy"
         self.stage.wait(lambda: sum(refusal in line for line in self.lab.logs([node])) >= 2, 90,

@@ -255,6 +255,10 @@ class Lab(Links):
                  "stderr": subprocess.PIPE, "text": True, **options}
         return subprocess.Popen(self.command(node, *command, user=user), **given)
 
+    def unmount(self, node, *targets):
+        """Detaches the mounts lazily, because a daemon may have a file there open."""
+        self.exec_(node, "umount", "--lazy", *targets, check=True)
+
     def start_services(self, nodes, *what):
         """Starts what is enabled on these nodes, all at the same time; or what
         is named: start_services(["n1"], "pacemaker") brings corosync too."""
