@@ -18,6 +18,7 @@ import time
 from tests.double.bed import (
     AS_OWNER, BASE_PORT, ENVIRONMENT, HOME, OWNER, PSQL, copy_template, install, print_logs)
 from tests.harness.one_host import CHECKOUT, processes_with, wait_for
+from tests.harness.programs import link_driver
 
 BUILD = os.path.join(CHECKOUT, os.environ.get("BUILD", "build"))
 AGENT, KEEPER = f"{BUILD}/opengauss", f"{BUILD}/keeper_double"
@@ -67,21 +68,16 @@ with open(os.environ["FAKE_DIR"] + "/calls", "a") as calls:
 
 
 @functools.cache
-def compile_driver(name, archives):
+def compile_driver(name):
     """Returns the program's bytes, because each case has a new /tmp."""
-    extra = ["-fsanitize=address,undefined"] if BUILD.endswith("-san") else []
-    subprocess.run(
-        ["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", *extra, f"-I{CHECKOUT}",
-         "-I/usr/include/postgresql", "-Wl,--gc-sections", f"{CHECKOUT}/tests/agent/{name}.c",
-         *(f"{BUILD}/{archive}.a" for archive in archives), "-lpq", "-lqb", "-o", f"/tmp/{name}"],
-        check=True)
+    link_driver(f"tests/agent/{name}.c", f"/tmp/{name}", BUILD)
     with open(f"/tmp/{name}", "rb") as file:
         return file.read()
 
 
-def install_driver(path, *archives):
-    """Builds the program of that name in this folder, with these archives of the product."""
-    program = compile_driver(os.path.basename(path), archives)
+def install_driver(path):
+    """Builds the program of that name in this folder."""
+    program = compile_driver(os.path.basename(path))
     with open(path, "wb") as file:
         file.write(program)
     os.chmod(path, 0o755)

@@ -98,7 +98,7 @@ class Statement:
 
 class Case(unittest.TestCase):
     def setUp(self):
-        install_driver(DRIVER, "keeper", "cpg", "gauss", "ocf", "lib")
+        install_driver(DRIVER)
         bed = Bed()
         self.addCleanup(bed.print_logs)
         self.primary, self.standby = bed.make_nodes(2)

@@ -29,7 +29,7 @@ class Bed:
         self.top = tempfile.mkdtemp(prefix="gauss-double-")
         os.chmod(self.top, 0o755)
         self.probe_path = self.path("gauss_probe")
-        install_driver(self.probe_path, "gauss", "ocf", "lib")
+        install_driver(self.probe_path)
         os.mkdir(self.path("data"))
         os.chown(self.path("data"), OWNER.pw_uid, OWNER.pw_gid)
         for number in (1, 2):

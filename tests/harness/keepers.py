@@ -2,25 +2,22 @@
 """Keepers in the lab, and what a test asks of them."""
 import json
 import os
-import subprocess
 
 from tests import CHECKOUT
+from tests.harness.programs import link_driver
 
 BUILT = f"{CHECKOUT}/build/cluster"
 KEEPER = "/usr/sbin/gausshad"
-TOOLS = {"ask": ("-lqb",), "shout": ("-lcpg", "-lcorosync_common")}
-ARCHIVES = [f"build/{folder}.a" for folder in ("keeper", "cpg", "gauss", "ocf", "lib")]
+TOOLS = ("ask", "shout")
 
 
 def build():
     """The tools that speak to keepers, from the product's own archives.  Renamed
     into place, since another suite may be reading the older ones."""
     os.makedirs(BUILT, exist_ok=True)
-    for tool, needs in TOOLS.items():
+    for tool in TOOLS:
         new = f"{BUILT}/{tool}.{os.getpid()}"
-        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-I.", "-Wl,--gc-sections",
-                        f"tests/cluster/{tool}.c", *ARCHIVES, *needs, "-o", new],
-                       cwd=CHECKOUT, check=True)
+        link_driver(f"tests/cluster/{tool}.c", new)
         os.replace(new, f"{BUILT}/{tool}")
 
 
