@@ -2,6 +2,7 @@
 """The labs of a pytest run: their names, their logs after a failure, and their removal."""
 import contextlib
 import glob
+import itertools
 import os
 import re
 import shutil
@@ -15,8 +16,8 @@ from tests.harness import database
 from tests.lab import cluster, logs
 
 FAILED = pytest.StashKey[bool]()
-# Has a folder for each lab that went down during the running case, with the nodes' logs.
-COPIES = pytest.StashKey[str]()
+# A folder with the nodes' logs for each lab that went down during the running case.
+KEPT = pytest.StashKey[list]()
 
 
 def labs_named(name):
@@ -37,35 +38,41 @@ def pytest_configure(config):
     config.add_cleanup(lambda: [lab.down() for lab in labs_named(name)])
 
 
-def copy_logs(lab, copies):
-    target = tempfile.mkdtemp(prefix="lab-", dir=copies)
+def copy_logs(lab, target, copy_function=shutil.copy2):
     for node in glob.glob("n?", root_dir=lab.state):
         for source, name in (("/var/log", node), (f"{database.LOGS}/pg_log", f"{node}/pg_log")):
             # A node may have no such logs, or remove one meanwhile.
             with contextlib.suppress(OSError):
-                shutil.copytree(f"{lab.state}/{node}{source}", f"{target}/{name}", symlinks=True)
+                shutil.copytree(f"{lab.state}/{node}{source}", f"{target}/{name}", symlinks=True,
+                                copy_function=copy_function)
 
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_protocol(item):
-    """A case may end its lab before pytest knows that the case has failed."""
-    root = item.config.rootpath / "build" / "logs"
-    root.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=root) as copies, pytest.MonkeyPatch.context() as patch:
-        item.stash[COPIES] = copies
-        patch.setattr(cluster.Lab, "before_removal", lambda lab: copy_logs(lab, copies))
+    """A case may end its lab before pytest knows that the case has failed.  Hard links keep
+    the logs until the case's end, so only a failure costs a copy."""
+    item.stash[KEPT] = []
+    with contextlib.ExitStack() as undo, pytest.MonkeyPatch.context() as patch:
+        def keep_logs(lab):
+            links = undo.enter_context(tempfile.TemporaryDirectory(
+                prefix="gaussha-logs-", dir=os.path.dirname(lab.state)))
+            copy_logs(lab, links, os.link)
+            item.stash[KEPT].append(links)
+        patch.setattr(cluster.Lab, "before_removal", keep_logs)
         yield
 
 
 def save_logs(item, report):
     """Returns the folder that has the failure and each lab's logs, also merged as all.log."""
-    copies = item.stash[COPIES]
-    for lab in labs_named(os.environ["LAB_NAME"]):
-        copy_logs(lab, copies)
     name = re.sub(r"\W+", ".", item.nodeid.removeprefix("tests/").replace(".py", ""))[:200]
     folder = item.config.rootpath / "build" / "logs" / name
     shutil.rmtree(folder, ignore_errors=True)
-    shutil.copytree(copies, folder, symlinks=True)
+    folder.mkdir(parents=True)
+    targets = (folder / f"lab-{number}" for number in itertools.count(1))
+    for links in item.stash[KEPT]:
+        shutil.copytree(links, next(targets), symlinks=True)
+    for lab in labs_named(os.environ["LAB_NAME"]):
+        copy_logs(lab, next(targets))
     for lab in folder.iterdir():
         lines = logs.merged({node.name: node for node in lab.iterdir()})
         (lab / "all.log").write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -57,6 +57,22 @@ def test_each_case_counts_once_and_a_failure_names_values_and_logs(run, tmp_path
     assert "== 41" in (logs / "failure.txt").read_text()
 
 
+def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path):
+    assert run("""
+        import pathlib
+        from tests.lab.cluster import Lab
+        os.environ["LAB_STATE"] = os.path.abspath("state")
+        @pytest.mark.parametrize("outcome", ["good", "bad"])
+        def test_a(outcome):
+            with Lab() as lab:
+                os.makedirs(f"{lab.state}/n1/var/log")
+                pathlib.Path(lab.state, "n1/var/log/messages").write_text(outcome)
+            assert outcome == "good"
+        """)[1] == "1 passed, 1 failed"
+    assert [log.read_text() for log in tmp_path.rglob("messages")] == ["bad"]
+    assert list((tmp_path / "state").iterdir()) == []
+
+
 @pytest.mark.parametrize("source", [
     "import a_missing_module", "del pytestmark\ndef test_a(): pass",
     "def test_a(): speed.limit(1, 2, 'wait')", "@pytest.mark.timeout(0.1)\ndef test_a(): signal.pause()"],

@@ -211,7 +211,7 @@ class Lab(Links):
             shutil.rmtree(self.state)
 
     def before_removal(self):
-        """The tests' harness replaces this method to copy the logs."""
+        """The tests' harness replaces this method to keep the logs."""
 
     def is_empty(self):
         with open(f"{self.cgroup}/cgroup.events", encoding="ascii") as file:
