@@ -9,8 +9,7 @@ import struct
 import sys
 import time
 
-HOME = os.path.dirname(os.path.dirname(os.path.dirname(
-    os.path.realpath(__file__))))
+HOME = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))
 POSTGRES_BIN = "/usr/lib/postgresql/15/bin"
 PROGRAM = os.path.basename(sys.argv[0])
 
