@@ -5,7 +5,9 @@ shorten.  Pure.
 A step needs the line that proves how it ended.  An action that times out or fails, and a
 build that has to be repeated, end with other lines and are not found.
 """
+import collections
 import dataclasses
+import math
 import re
 
 from tests.chaos import logtime
@@ -14,6 +16,9 @@ BUILD = "gs_ctl build runs on"
 START = "the server starts on"
 LOST_RESULT = "Pacemaker waits for a lost result from"
 LOST_FENCING = "Pacemaker waits for a lost request to fence"
+# For how long one node's steps of a kind are excused in one silence.  In the lab a build takes
+# 11 s and a start under 2 s.  The other steps end at a timeout of Pacemaker.
+EXCUSED_MOST_US = {BUILD: 20 * 10 ** 6, START: 5 * 10 ** 6}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -91,10 +96,22 @@ def awaited(steps, begin, end):
     several builds at once clients wait only for the first."""
     ended = [step for step in steps if begin < step.ended <= end]
     built = max((step.ended for step in ended if step.name == BUILD), default=None)
-    if built is None:
-        return ended
-    return ended + [dataclasses.replace(step, ended=built) for step in steps
-                    if step.name == BUILD and step.begun < built and step.ended > end]
+    if built is not None:
+        ended += [dataclasses.replace(step, ended=built) for step in steps
+                  if step.name == BUILD and step.begun < built and step.ended > end]
+    return list(capped(ended, begin))
+
+
+def capped(steps, begin):
+    """Shortens the steps to EXCUSED_MOST_US after begin.  A start or a build also runs code of
+    GaussHA, so one that is slow or repeated may be its fault."""
+    spent = collections.Counter()
+    for step in steps:
+        since = max(step.begun, begin)
+        left = EXCUSED_MOST_US.get(step.name, math.inf) - spent[step.name, step.node]
+        if (length := min(step.ended - since, left)) > 0:
+            spent[step.name, step.node] += length
+            yield dataclasses.replace(step, ended=since + length)
 
 
 def find(lines, year, epoch_us):

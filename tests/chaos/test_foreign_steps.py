@@ -94,6 +94,17 @@ def test_a_step_that_outlasts_the_silence_excuses_nothing():
     assert needless_s(steps("builds"), 30, 50) == 20
 
 
+@pytest.mark.parametrize("name, seconds, excused_s", [
+    (START, [(100, 102)], 2), (START, [(100, 160)], 5), (START, [(90, 104)], 4),
+    (START, [(100, 103), (110, 113), (120, 123)], 5),
+    (BUILD, [(100, 111)], 11), (BUILD, [(100, 160)], 20), (BUILD, [(100, 115), (120, 135)], 20),
+    (LOST_RESULT, [(100, 180)], 80),
+])
+def test_slow_or_repeated_starts_and_builds_are_excused_only_in_part(name, seconds, excused_s):
+    found = [foreign_steps.Step(name, "n1", begun * SECOND, ended * SECOND) for begun, ended in seconds]
+    assert needless_s(found, 100, 200) == 100 - excused_s
+
+
 def test_the_waits_before_and_after_a_step_add_up():
     assert silent_run(steps("lost-fencing"), 75, 100).needless_silences() == []
     assert silent_run(steps("lost-fencing"), 72, 101).needless_silences() == [
