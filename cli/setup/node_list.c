@@ -103,12 +103,15 @@ put_own_first(struct create_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		struct cluster_node first = facts->nodes[0];
+		struct why trouble = facts->troubles[0];
 
 		if (strcasecmp(facts->nodes[i].name, facts->hostname) != 0)
 			continue;
 		facts->is_among_them = true;
 		facts->nodes[0] = facts->nodes[i];
 		facts->nodes[i] = first;
+		facts->troubles[0] = facts->troubles[i];
+		facts->troubles[i] = trouble;
 		return;
 	}
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/arguments.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/command_create.h"
 #include "cli/setup/create_observe.h"
@@ -914,7 +915,26 @@ the_tolerance_is_the_option_the_clusters_or_the_default(void)
 	CHECK_LT(find("pcs cluster config"), find("pcs cluster start"));
 }
 
-CHECK_CASES(clients_get_a_rule_or_the_administrator_a_warning,
+static void
+a_trouble_stays_with_its_node_when_the_own_becomes_first(void)
+{
+	char host[64] = "", own[128];
+	const struct arguments arguments = { .noperands = 2,
+		.operands = { "bad=x", own } };
+
+	CHECK_EQ(gethostname(host, sizeof(host) - 1), 0);
+	snprintf(
+	    own, sizeof(own), "%.*s=10.0.0.11", (int)strcspn(host, "."), host);
+	memset(&facts, 0, sizeof(facts));
+	node_list_read(&arguments, &facts);
+	CHECK(facts.is_among_them);
+	CHECK_STR(facts.nodes[0].addresses[0], "10.0.0.11");
+	CHECK_STR(facts.troubles[0].text, "");
+	CHECK_HAS(facts.troubles[1].text, "bad=x");
+}
+
+CHECK_CASES(a_trouble_stays_with_its_node_when_the_own_becomes_first,
+    clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,
     an_unfinished_directory_is_never_taken_for_a_database,
