@@ -26,7 +26,8 @@ struct check_facts {
 	struct check_gateway gateway;
 	struct check_cluster cluster;
 	struct check_keeper keeper;
-	struct timeouts timeouts; /* only read if there is a tolerance */
+	struct timeouts timeouts;  /* only read if there is a tolerance */
+	struct why timeouts_error; /* why they are incomplete, or "" */
 	struct check_database databases[CIB_THINGS_MAX];
 };
 

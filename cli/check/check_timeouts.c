@@ -345,6 +345,10 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 			"%s is too short for stalls of %u s", timer.text,
 			tolerance_s),
 		    REMEDY, tolerance_s);
+	if (facts->timeouts_error.text[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING, subject,
+		    "Pacemaker's timeouts were not compared with the tolerance: %s",
+		    facts->timeouts_error.text);
 	if (corosync->sbd_watchdog_s != 0 &&
 	    corosync->sbd_watchdog_s <= tolerance_s)
 		findings_set_remedy(

@@ -71,6 +71,8 @@ static void
 check_this_node(struct check_facts *facts, struct findings_display *display,
     struct findings *findings)
 {
+	struct why why;
+
 	progress_update("checking this server", 0);
 	check_observe_host(&facts->host);
 	decide_check_programs(facts, findings);
@@ -91,9 +93,10 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 		    &facts->corosync, &facts->databases[i]);
 	check_observe_watchdogs(facts);
 	if (facts->cluster.is_there &&
-	    check_corosync_times(&facts->corosync).tolerance_s != 0)
-		(void)check_observe_timeouts(
-		    &facts->cluster.cib, &facts->timeouts, &facts->cluster.why);
+	    check_corosync_times(&facts->corosync).tolerance_s != 0 &&
+	    !check_observe_timeouts(
+		&facts->cluster.cib, &facts->timeouts, &why))
+		facts->timeouts_error = why;
 	decide_check(facts, findings);
 	disks_check(findings);
 	upgrade_check(&facts->cluster.cib, findings);

@@ -1146,7 +1146,18 @@ a_tolerance_must_be_consistent_and_is_advised_from_stalls(void)
 	    "wal_sender_timeout of db is too short", "gaussha tolerate 30 "));
 }
 
-CHECK_CASES(a_grown_pair_must_not_keep_its_settings,
+static void
+timeouts_that_cannot_be_read_are_a_warning(void)
+{
+	all_is_well();
+	why_set(&facts.timeouts_error, "cibadmin timed out");
+	CHECK(finds(SEVERITY_WARNING, "corosync",
+	    "not compared with the tolerance: cibadmin timed out", ""));
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
+}
+
+CHECK_CASES(timeouts_that_cannot_be_read_are_a_warning,
+    a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
     a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
     a_missing_user_for_packets_is_a_fault, where_all_is_well_nothing_is_wrong,
