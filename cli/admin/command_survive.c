@@ -509,15 +509,12 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 static bool
 reduce_to_one(struct survive_plan *plan, struct why *why)
 {
-	struct plan *steps = &plan->steps;
-	unsigned nsteps = steps->nsteps;
+	const struct plan *steps = &plan->steps;
 
-	steps->nsteps = 1;
-	if (!plan_apply(steps, why) || !remove_from_nodelist(plan, why))
-		return false;
-	steps->nfirst = 1;
-	steps->nsteps = nsteps;
-	return plan_apply(steps, why) && forget_lost(plan, why);
+	return plan_apply_steps(steps, 0, 1, why) &&
+	       remove_from_nodelist(plan, why) &&
+	       plan_apply_steps(steps, 1, steps->nsteps, why) &&
+	       forget_lost(plan, why);
 }
 
 static bool

@@ -136,19 +136,6 @@ await_keepers(
 }
 
 static bool
-run_command(struct plan *script, unsigned i, struct why *why)
-{
-	unsigned nsteps = script->nsteps;
-	bool is_done;
-
-	script->nfirst = i;
-	script->nsteps = i + 1;
-	is_done = plan_apply(script, why);
-	script->nsteps = nsteps;
-	return is_done;
-}
-
-static bool
 run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
     struct why *why)
 {
@@ -160,9 +147,9 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 		? "the cluster may tolerate no failure now; " INTERRUPT_REPEAT
 		: INTERRUPT_REPEAT);
 	if (action == NODES_RUN)
-		return run_command(&plan->script, i, why);
+		return plan_apply_steps(&plan->script, i, i + 1, why);
 	if (action == NODES_FORGET)
-		return run_command(&plan->script, i, why) &&
+		return plan_apply_steps(&plan->script, i, i + 1, why) &&
 		       nodes_apply_forget(step->args[step->nargs - 1], why);
 	plan_print_steps(&plan->script, i, i + 1, stdout);
 	(void)fflush(stdout);

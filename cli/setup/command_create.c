@@ -87,19 +87,11 @@ create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
  * step that authorises it, then examines these nodes. */
 static bool
 authorise_nodes(const char *database, struct create_facts *facts,
-    struct plan *plan, struct why *why)
+    const struct plan *plan, struct why *why)
 {
 	static struct findings findings;
-	unsigned nsteps = plan->nsteps;
-	bool done;
 
-	if (facts->is_authorised)
-		return true;
-	plan->nsteps = 1;
-	done = plan_apply(plan, why);
-	plan->nsteps = nsteps;
-	plan->nfirst = 1;
-	if (!done)
+	if (!plan_apply_steps(plan, 0, 1, why))
 		return false;
 	progress_begin("examining the other nodes");
 	pcsd_status_query(facts);
@@ -145,6 +137,8 @@ static bool
 apply_creation(const struct arguments *arguments, struct create_facts *facts,
     struct plan *plan, struct why *why)
 {
+	/* Without authorisation the plan begins with the step that gets it. */
+	unsigned nauthorising = facts->is_authorised ? 0 : 1;
 	bool is_ready;
 	char password[PASSWORD_MAX];
 
@@ -163,8 +157,9 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 		!password_supply(plan, "", password, why)))
 		return false;
 	interrupt_advise(INTERRUPT_RESUME);
-	if (!authorise_nodes(arguments->database, facts, plan, why) ||
-	    !plan_apply(plan, why)) {
+	if ((nauthorising > 0 &&
+		!authorise_nodes(arguments->database, facts, plan, why)) ||
+	    !plan_apply_steps(plan, nauthorising, plan->nsteps, why)) {
 		puts("# Solve what follows, and type the same command again: "
 		     "it continues at this step.");
 		(void)fflush(stdout);

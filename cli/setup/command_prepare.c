@@ -99,18 +99,13 @@ try_unpacked(
 /* nunpacking: the result of decide_prepare_plan(). */
 static bool
 apply_preparation(struct prepare_facts *facts, const char *path,
-    struct plan *plan, unsigned nunpacking, struct why *why)
+    const struct plan *plan, unsigned nunpacking, struct why *why)
 {
-	unsigned nsteps = plan->nsteps;
-
 	if (nunpacking == 0)
 		return plan_apply(plan, why);
-	plan->nsteps = nunpacking;
-	if (!plan_apply(plan, why) || !try_unpacked(facts, path, why))
-		return false;
-	plan->nfirst = nunpacking;
-	plan->nsteps = nsteps;
-	if (!plan_apply(plan, why))
+	if (!plan_apply_steps(plan, 0, nunpacking, why) ||
+	    !try_unpacked(facts, path, why) ||
+	    !plan_apply_steps(plan, nunpacking, plan->nsteps, why))
 		return false;
 	prepare_observe_installed(facts);
 	return true;

@@ -596,7 +596,6 @@ create_observe(
 	adopt_observe_vips(arguments->vip, &ret_facts->adopt);
 	find_client_networks(arguments->vip, ret_facts);
 	(void)host_find_default_route(ret_facts->gateway);
-	ret_facts->adopt.has_cluster = true;
 	ret_facts->adopt.nmanagers =
 	    adopt_managers_find(ret_facts->owner, ret_facts->adopt.managers);
 	ret_facts->adopt.has_watchdog =

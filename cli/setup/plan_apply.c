@@ -258,34 +258,42 @@ announce_step(const struct plan *plan, unsigned i)
 /* Completed steps are not undone.  Prints the failed command and, unless the
  * plan can be resumed, those after it. */
 static void
-report_failure(const struct plan *plan, unsigned i, struct why *why)
+report_failure(const struct plan *plan, unsigned begin, unsigned failed,
+    unsigned end, struct why *why)
 {
 	if (plan->is_resumable) {
 		if (plan->is_printed)
-			plan_print_steps(plan, i, i + 1, stdout);
+			plan_print_steps(plan, failed, failed + 1, stdout);
 		(void)fflush(stdout);
 		return;
 	}
 	printf(
 	    "# This command failed. Remaining commands, including this one:\n");
-	plan_print_steps(plan, i, plan->nsteps, stdout);
+	plan_print_steps(plan, failed, end, stdout);
 	(void)fflush(stdout);
 	why_prefix(why,
 	    "%u of %u steps are done and remain in effect; the others are listed above",
-	    i - plan->nfirst, plan->nsteps - plan->nfirst);
+	    failed - begin, end - begin);
+}
+
+bool
+plan_apply_steps(
+    const struct plan *plan, unsigned begin, unsigned end, struct why *why)
+{
+	if (!plan_check(plan, why))
+		return false;
+	for (unsigned i = begin; i < end; i++) {
+		announce_step(plan, i);
+		if (run_step(plan, &plan->steps[i], why))
+			continue;
+		report_failure(plan, begin, i, end, why);
+		return false;
+	}
+	return true;
 }
 
 bool
 plan_apply(const struct plan *plan, struct why *why)
 {
-	if (!plan_check(plan, why))
-		return false;
-	for (unsigned i = plan->nfirst; i < plan->nsteps; i++) {
-		announce_step(plan, i);
-		if (run_step(plan, &plan->steps[i], why))
-			continue;
-		report_failure(plan, i, why);
-		return false;
-	}
-	return true;
+	return plan_apply_steps(plan, plan->nfirst, plan->nsteps, why);
 }

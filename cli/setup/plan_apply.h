@@ -20,11 +20,13 @@ struct why;
  */
 bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 
-/*
- * Skips the first nfirst steps, which the administrator runs by hand.  Prints
- * each command, or its purpose, before it runs.  If one fails, sets *why and
- * returns false.
- */
+/* Runs the steps from begin up to, but not including, end.  Prints each
+ * command, or its purpose, before it runs.  If one fails, sets *why and returns
+ * false. */
+bool plan_apply_steps(
+    const struct plan *plan, unsigned begin, unsigned end, struct why *why);
+
+/* Runs all steps but the first nfirst, which the administrator runs by hand. */
 bool plan_apply(const struct plan *plan, struct why *why);
 
 #endif

@@ -36,7 +36,7 @@ begin(unsigned nnodes)
 	strcpy(facts.adopt.instance.gausshome, "/opt/og");
 	facts.adopt.instance.port = 15400;
 	facts.is_among_them = facts.has_pcs = facts.has_programs = true;
-	facts.adopt.has_cluster = facts.adopt.has_watchdog = true;
+	facts.adopt.has_watchdog = true;
 	facts.adopt.is_alone = facts.adopt.is_new = true;
 	facts.nnodes = facts.adopt.nnodes = nnodes;
 	for (unsigned i = 0; i < nnodes; i++) {
