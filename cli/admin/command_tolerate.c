@@ -450,7 +450,8 @@ confirm_change(const struct change *change)
 	return summary_confirm(&summary, "Make this change? Type yes:", "yes");
 }
 
-/* Each command is a plan of its own, because there may be hundreds. */
+/* Returns an empty plan for one command.  There may be hundreds of timeouts to
+ * change, and a plan holds only PLAN_STEPS_MAX commands. */
 static struct plan *
 begin_plan(void)
 {

@@ -39,7 +39,9 @@ struct nodes_goal {
 void nodes_status_awaited(const void *context, const struct json_value *status,
     struct awaited_state *ret_state);
 
-/* This file names the node of an unfinished gaussha remove or replace. */
+/* This file names the node of an unfinished gaussha remove or replace.  It
+ * remains after a replacement that has not added the new node, so that the same
+ * command can do that later. */
 #define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
 #define NODES_NOTE           "unfinished-remove"
 

@@ -615,10 +615,14 @@ plan_device(
 }
 
 /*
- * Whether the other nodes start at boot is unknown here, so every command that
- * names the nodes enables them.  One that only adds an address or a database
- * leaves that to the site.  Enabling comes first, because the start may time
- * out and still succeed.  Both steps include the quorum device.
+ * Plans the steps that set up, enable and start the cluster.
+ *
+ * This node cannot see whether the other nodes start the cluster at boot.  So
+ * "pcs cluster enable --all" is planned whenever the command line names the
+ * nodes.  A command that only adds an address or a database keeps the site's
+ * setting.  The cluster is enabled before it is started, because the start may
+ * time out, which ends the plan, although the nodes do join later.  Both
+ * commands also apply to the quorum device.
  */
 static void
 plan_cluster(const struct create_facts *facts,

@@ -33,7 +33,7 @@ print_choices(const char *value, FILE *out)
 /* There is no default, so the question is repeated.  Returns NULL at the end of
  * the input. */
 static const char *
-ask_for_value(void)
+prompt_for_value(void)
 {
 	char line[128], word[sizeof(line)];
 
@@ -63,7 +63,7 @@ local_access_choose(const struct arguments *arguments, bool will_run,
 	const char *value = arguments->local_access;
 
 	if (value == NULL && will_run && !arguments->yes &&
-	    isatty(STDIN_FILENO) && (value = ask_for_value()) == NULL)
+	    isatty(STDIN_FILENO) && (value = prompt_for_value()) == NULL)
 		return why_fail(
 		    why, "local_access was not chosen: nothing was done");
 	if (value != NULL) {

@@ -21,12 +21,14 @@
 #define NAMES_MAX 512
 
 /*
- * Errors for which pcs names no remedy, or one that destroys a cluster.  The
- * nodes that have the same error are named together.
+ * Errors of pcs that get GaussHA's own message, because pcs suggests no remedy,
+ * or one that would destroy a cluster.  The message is begin, the names of all
+ * nodes with that error, and end.
  */
 static const struct {
 	const char *error;
-	bool is_behind_node; /* "n2: error", otherwise "error n2" */
+	/* pcs prints the node's name before this text, not after it. */
+	bool follows_node;
 	const char *begin, *end;
 } known_errors[] = {
 	{ "Unable to communicate with ", false, "pcsd does not answer on ",
@@ -96,7 +98,7 @@ is_known(const char *error, size_t k, char names[NAMES_MAX])
 
 	if (at == NULL)
 		return false;
-	if (known_errors[k].is_behind_node)
+	if (known_errors[k].follows_node)
 		snprintf(name, sizeof(name), "%.*s", (int)(at - error), error);
 	else
 		snprintf(name, sizeof(name), "%s",
